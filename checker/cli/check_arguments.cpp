@@ -344,6 +344,8 @@ std::string CheckArguments::ReplayCommand(const std::string& trace) const {
 
 std::string CheckArguments::ResultOptions() const {
   std::string text = VerdictOptions() + GivenValues({"--repairs", "--max-explain", "--list-hidden"});
+  // It is about all traces together, so a replay of one leaves it out.
+  if (check.is_coverage_joint) text += " --require-coverage";
   if (expected_violation) text += " --expect-violation=" + os::QuoteForShell(*expected_violation);
   if (check.with_coverage) text += " --coverage";
   for (const std::string& file : explored_files) text += " --explored " + os::QuotePathForShell(file);
@@ -365,7 +367,6 @@ std::string CheckArguments::VerdictOptions() const {
     text += " --start" + (start_predicate_.empty() ? "" : "=" + os::QuoteForShell(start_predicate_));
   if (check.is_strict) text += " --strict";
   for (const std::string& code : check.accepted_doubts) text += " --accept-doubt " + code;
-  if (check.is_coverage_joint) text += " --require-coverage";
   if (check.requires_end) text += " --require-end";
   if (check.salvage) text += " --salvage";
   if (check.assume_order) text += " --assume-order";

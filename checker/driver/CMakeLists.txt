@@ -10,5 +10,5 @@ kelpie_room(checker/driver
           guesses.cpp logged_sets.cpp misspelt_names.cpp pass_basis.cpp
           driven/driven_run.cpp driven/fair_steps.cpp driven/possible_states.cpp
           page/event_table.cpp page/operation_text.cpp page/pack_run.cpp page/result_fields.cpp page/step_table.cpp
-          input/pipe_copy.cpp input/return_audit.cpp instance_assumptions.cpp
+          input/pipe_copy.cpp input/return_audit.cpp instance_assumptions.cpp exact_writers.cpp
   DEPENDS checker/load checker/os checker/report checker/recheck trace/order trace/io)

@@ -59,6 +59,7 @@ CheckOptions ForVerdictOnly(CheckOptions options) {
   options.with_coverage = false;
   options.evaluation.print = nullptr;
   options.budget.repairs_max = 0;
+  options.budget.finds_writers = false;
   options.budget.is_witness_wanted = false;
   options.budget.is_sensitivity_wanted = false;
   return options;

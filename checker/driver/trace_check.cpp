@@ -7,6 +7,7 @@
 
 #include "checker/base/assert.h"
 #include "checker/driver/canonical_pass.h"
+#include "checker/driver/exact_writers.h"
 #include "checker/driver/guesses.h"
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/input/trace_input.h"
@@ -203,6 +204,7 @@ std::vector<CheckCase> CheckInput(TraceInput&& input) {
   guesses.CompareProcesses(attempt.cases);
   if (!attempt.has_header) guesses.CompareFiles(attempt.cases);
   guesses.CompareSets(attempt.cases);
+  AddExactWriters(input, [](TraceInput& again) { return CheckWithRestarts(again).cases; }, attempt.cases);
   AddRepairs(input.options(), attempt);
   for (std::size_t i = 0; input.options().page.is_wanted && i < attempt.sides.size(); ++i)
     AddPackedRun(attempt.sides[i], input.options(), attempt.cases[i]);

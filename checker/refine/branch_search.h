@@ -31,6 +31,7 @@ class BranchSearch {
     std::optional<eval::State> after;
     std::optional<Check> furthest_failed;
     std::optional<observe::Mismatch> impossible;
+    std::size_t step_count = 0;  // of the branch; FindNearestBranch sets it
   };
   // Completes the candidate `to`, which has its state and action. The step is null for an observation.
   using Linker = std::function<void(const Candidate& from, const observe::ObservedStep* step, Candidate& to)>;

@@ -7,6 +7,7 @@
 #include "checker/eval/work_limit.h"
 #include "checker/refine/branch_search.h"
 #include "checker/refine/explain/ambiguous_value.h"
+#include "checker/refine/explain/behavior.h"
 #include "checker/refine/explain/branch_choice.h"
 #include "checker/refine/explain/explainer.h"
 #include "checker/refine/explain/impossible_path.h"
@@ -47,6 +48,21 @@ const Candidate* BestCandidate(const Frontier& frontier) {
   explanation.span = spec.definition(*spec.FindDefinition(action)).name_span;
   explanation.remark = action + " is defined, but Next has no disjunct of that name";
   return explanation;
+}
+
+// `position`: of the step at which an event of several steps ends, from 0 on.
+[[gnu::cold]] void NamePart(std::size_t position, std::size_t count, EventReference& where) {
+  if (count < 2 || count > UINT16_MAX) return;
+  where.part = static_cast<std::uint16_t>(position + 1);
+  where.part_count = static_cast<std::uint16_t>(count);
+}
+
+[[gnu::cold]] void NameFailedStep(const program::Program& program, const std::vector<ObservedStep>& steps,
+                                  const ObservedStep& step, std::optional<EventReference>& failed_at) {
+  if (!failed_at || steps.size() < 2) return;
+  NamePart(static_cast<std::size_t>(&step - steps.data()), steps.size(), *failed_at);
+  if (step.action) DescribeAction(program, *step.action, *failed_at);
+  failed_at->action = step.action_name;
 }
 
 }  // namespace
@@ -171,15 +187,15 @@ void FrontierSearch::Take(observe::Observation& observation, const EventReferenc
   std::optional<Frontier> probed;
   if (probe_ && observation.variants && !symbolic_.is_active()) probed = frontier_;
   for (const ObservedStep& step : observation.steps) {
-    if (!step.is_disjunct)
-      return verdict_.Violate(ExplainNoDisjunct(*stepper_.program().spec, step.action_name), where);
     const StepContext context{where, kind, frontier_.size() > 1};
-    if (has_branches) {
+    if (!step.is_disjunct) {
+      verdict_.Violate(ExplainNoDisjunct(*stepper_.program().spec, step.action_name), where);
+    } else if (has_branches) {
       StepBranches(step, as_reported(step), context, result);
     } else {
       Step(step, as_reported(step), context, result);
     }
-    if (is_stopped()) return;
+    if (is_stopped()) return NameFailedStep(stepper_.program(), observation.steps, step, verdict_.report().failed_at);
   }
   if (probed) ProbeLine(stepper_, *probed, *observation.variants, where, *probe_);
   for (const ObservedStep& step : observation.steps) vacuity_.NoteStep(as_reported(step));
@@ -244,7 +260,7 @@ void FrontierSearch::StepBranches(const ObservedStep& line, const ObservedStep& 
     result.AddGap({{"mapping-branches", 0, "events that show the variables before a rule with several branches"}});
   }
   if (probe_) ProbeStep(stepper_, hidden_, history_.HiddenRule(), frontier_, reported, context, *probe_);
-  std::optional<ObservedStep> named;  // the last step that leads to the first successor
+  std::optional<ObservedStep> named;  // the step that leads to the first successor, if it is only one
   BranchSearch search(&stepper_, line, context, result);
   search.set_linker([&](const Candidate& from, const ObservedStep* step, Candidate& to) {
     to.parent = from.parent;
@@ -252,7 +268,10 @@ void FrontierSearch::StepBranches(const ObservedStep& line, const ObservedStep& 
     stepper_.Link(from, step != nullptr ? context.kind : WitnessKind::kObserve,
                   step != nullptr ? step->action : std::nullopt, where, to);
     if (step != nullptr) coverage_.Extend(from, *step, to);
-    if (step != nullptr && next_.empty()) named = *step;
+    if (step == nullptr || !next_.empty()) return;
+    // Of several steps, only the way shows which one wrote what.
+    const bool is_first = &from == &frontier_[from.parent];
+    named = is_first ? std::optional(*step) : std::nullopt;
   });
   for (std::uint32_t parent = 0; parent < frontier_.size() && !result.limit; ++parent) {
     frontier_[parent].parent = parent;
@@ -288,6 +307,8 @@ void FrontierSearch::RejectBranches(const ObservedStep& line, const StepContext&
     if (const auto& value = step.action->parameters[i])
       where.arguments.emplace_back(parameters[i].name, ShortText(*value));
   }
+  NamePart(std::get<0>(miss->progress), miss->step_count, where);
+  if (where.part > 1) history_.NoteStep(frontier_[miss->from.parent].state, miss->from.state, line, context.where);
   if (!step.is_disjunct) return verdict_.Violate(ExplainNoDisjunct(*stepper_.program().spec, step.action_name), where);
   if (miss->impossible && !miss->is_observation &&
       !IsPathPossible(miss->impossible->path, from, step, stepper_.evaluator()))

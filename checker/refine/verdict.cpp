@@ -50,6 +50,7 @@ std::string ParameterName(const program::Program& program, const std::string& na
 void DescribeClaim(const program::Program& program, const std::string& claimed_spec, const trace::Event& event,
                    EventReference& where) {
   where.kind = event.kind;
+  if (where.part > 0) return;  // the search has named the step
   for (const trace::Claim& claim : event.claims) {
     if (!claim.spec.empty() && claim.spec != claimed_spec) continue;
     where.action = claim.action;

@@ -235,7 +235,8 @@ Json RepairsToJson(const refine::CheckResult& r) {
                        {"event", repair.event},
                        {"event_id", IdToJson(repair.event_id)},
                        {"refused_then", repair.refused_then == 0 ? Json() : Json(repair.refused_then)},
-                       {"refused_then_id", IdToJson(repair.refused_then_id)}});
+                       {"refused_then_id", IdToJson(repair.refused_then_id)},
+                       {"tried_only_on_next", repair.is_partly_tried ? Json(repair.behind) : Json()}});
   }
   return repairs;
 }
@@ -387,6 +388,50 @@ Json CandidatesToJson(const refine::Explanation& explanation, const CheckCase& c
   return Json{{"count", explanation.formula->candidates.count}, {"nearest", std::move(nearest)}};
 }
 
+Json EarlierStepToJson(const refine::EventReference& step) {
+  Json event = EventToJson(step);
+  if (event.is_null()) return event;
+  event["index"] = step.index;
+  event["action"] = TextOrNull(step.action);
+  if (step.part > 0) event["step"] = step.part;
+  return event;
+}
+
+Json ElementsToJson(const refine::Explanation& explanation) {
+  constexpr std::array kKinds = {"member", "key", "item"};
+  constexpr std::array kOrigins = {"event", "initial", "unknown"};
+  Json elements = Json::array();
+  for (const refine::BlamedElement& element : explanation.elements) {
+    const bool has_event = element.origin == refine::BlamedElement::Origin::kEvent;
+    elements.push_back({{"path", element.location},
+                        {"kind", kKinds.at(static_cast<std::size_t>(element.kind))},
+                        {"value", ToItf(element.value)},
+                        {"position", element.position > 0 ? Json(element.position) : Json()},
+                        {"present", element.is_present},
+                        {"origin", kOrigins.at(static_cast<std::size_t>(element.origin))},
+                        {"event", has_event ? EarlierStepToJson(element.event) : Json()}});
+  }
+  return elements;
+}
+
+Json EntityToJson(const std::optional<refine::EntityHistory>& entity) {
+  if (!entity) return nullptr;
+  Json events = Json::array();
+  for (const refine::EventReference& event : entity->events) events.push_back(EarlierStepToJson(event));
+  return Json{{"name", entity->name}, {"value", ToItf(entity->value)}, {"events", std::move(events)}, {"all", entity->is_whole}};
+}
+
+Json ChangesToJson(const refine::Explanation& explanation) {
+  Json changes = Json::array();
+  for (const refine::ForbiddenChange& change : explanation.changes) {
+    changes.push_back({{"path", change.location},
+                       {"element", change.is_element},
+                       {"before", change.before ? ToItf(*change.before) : Json()},
+                       {"after", change.after ? ToItf(*change.after) : Json()}});
+  }
+  return changes;
+}
+
 Json ExplanationToJson(const refine::Explanation& explanation, const CheckCase& c) {
   Json conjuncts = Json::array();
   for (const auto& conjunct : explanation.conjuncts) conjuncts.push_back(ConjunctToJson(conjunct, explanation, c));
@@ -425,11 +470,11 @@ Json ExplanationToJson(const refine::Explanation& explanation, const CheckCase& 
   for (const observe::Mismatch& more : explanation.also) add(more);
   Json writers = Json::object();
   for (const auto& writer : explanation.written_by) {
-    Json event = EventToJson(writer.event);
+    Json event = EarlierStepToJson(writer.event);
     if (!event.is_null()) {
-      event["index"] = writer.event.index;
-      event["action"] = TextOrNull(writer.event.action);
       if (!writer.container.empty()) event["container"] = writer.container;
+      if (writer.is_of_element) event["of_element"] = true;
+      if (!writer.former_location.empty()) event["former_path"] = writer.former_location;
     }
     writers[writer.location] = std::move(event);
   }
@@ -456,7 +501,10 @@ Json ExplanationToJson(const refine::Explanation& explanation, const CheckCase& 
               {"rule", PlaceOrNull(*c.sources, explanation.rule)},
               {"nearest_action", TextOrNull(explanation.nearest_action)},
               {"candidates", CandidatesToJson(explanation, c)},
-              {"remark", TextOrNull(explanation.remark)}};
+              {"remark", TextOrNull(explanation.remark)},
+              {"elements", ElementsToJson(explanation)},
+              {"entity", EntityToJson(explanation.entity)},
+              {"changes", ChangesToJson(explanation)}};
 }
 
 Json BasisOfModelToJson(const CheckCase& c) {
@@ -609,7 +657,9 @@ Json CaseToJson(const CheckCase& c) {
               {"spec_file", TextOrNull(c.spec_file)},
               {"summary", CheckSummary(c)},
               {"text", StoredCheckText(c)},
-              {"replay", TextOrNull(c.replay)}};
+              {"replay", TextOrNull(c.replay)},
+              {"events_reached", ReachedCount(c.result)},
+              {"failed_step", c.result.failed_at && c.result.failed_at->part > 0 ? Json(c.result.failed_at->part) : Json()}};
 }
 
 // --- shards

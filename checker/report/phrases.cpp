@@ -72,13 +72,46 @@ std::string EventName(const refine::EventReference& event) {
   if (event.kind == trace::EventKind::kInit) return "the initial state (an init event)";
   if (event.kind == trace::EventKind::kObserve) return "a state and no step (an observe event)";
   std::string text = event.action.empty() ? "a step" : event.action + "(";
-  if (event.action.empty()) return text;
+  const std::string part =
+      event.part_count > 1 ? " [step " + std::to_string(event.part) + " of " + std::to_string(event.part_count) + "]" : "";
+  if (event.action.empty()) return text + part;
   bool is_first = true;
   for (const auto& [name, value] : event.arguments) {
     text += (is_first ? "" : ", ") + name + " = " + Shorten(value, 40);
     is_first = false;
   }
-  return trace::PrintableLine(text + ")");
+  return trace::PrintableLine(text + ")") + part;
+}
+
+std::string WriterText(const refine::EventReference& event, const std::optional<refine::EventReference>& rejected) {
+  if (!rejected || rejected->index != event.index || event.is_hidden_step)
+    return EventText(event) + ", " + EventName(event);
+  if (event.part == 0 || event.part == rejected->part) return "this event";
+  return "step " + std::to_string(event.part) + " of this event, " + EventName(event);
+}
+
+std::string ElementText(const refine::BlamedElement& element, const std::optional<refine::EventReference>& rejected) {
+  using Kind = refine::BlamedElement::Kind;
+  using Origin = refine::BlamedElement::Origin;
+  const std::string relation = element.kind == Kind::kItem  ? "item " + std::to_string(element.position) + " of "
+                               : element.kind == Kind::kKey ? "a key of "
+                                                            : "in ";
+  std::string text = Shorten(eval::ToString(element.value), 120) + (element.is_present ? " is " : " is not ") +
+                     relation + Shorten(element.location, 80);
+  if (element.origin == Origin::kUnknown) return text;
+  if (element.origin == Origin::kInitial)
+    return text + (element.is_present ? " since the start" : ": no earlier step added it");
+  const char* verb = element.kind == Kind::kItem ? "written" : element.is_present ? "added" : "removed";
+  return text + ": " + verb + " by " + WriterText(element.event, rejected);
+}
+
+std::string ChangeText(const refine::ForbiddenChange& change) {
+  const std::string place = Shorten(change.location, 80);
+  const std::string before = change.before ? Shorten(eval::ToString(*change.before), 80) : "";
+  const std::string after = change.after ? Shorten(eval::ToString(*change.after), 80) : "";
+  if (change.is_element) return place + (change.after ? " gains " + after : " loses " + before);
+  if (!change.before) return place + " is new, with " + after;
+  return place + (change.after ? " changes from " + before + " to " + after : " is removed, and was " + before);
 }
 
 std::string NearestActionText(const refine::Explanation& explanation) {
@@ -140,9 +173,16 @@ std::string WritingHint(const observe::Mismatch& mismatch, const program::Progra
 
 std::string RepairText(const refine::Repair& repair) {
   const std::string text = trace::PrintableLine(repair.text);
+  if (repair.is_partly_tried && repair.behind == 0) return text + "; tried on no later event";
+  if (repair.is_partly_tried) return text + "; tried only on the next " + Counted(repair.behind, "event");
   if (repair.refused_then == 0) return text;
   return text + "; event " + trace::PrintableLine(refine::EventNumber(repair.refused_then, repair.refused_then_id)) +
          " is rejected then";
+}
+
+std::uint64_t ReachedCount(const refine::CheckResult& result) {
+  const bool is_known = result.verdict == refine::Verdict::kViolates && result.orders && result.orders->reached_count > 0;
+  return is_known ? result.orders->reached_count : result.event_count;
 }
 
 std::string SinceText(const liveness::Obligation& owed, const std::vector<refine::EventReference>& known) {

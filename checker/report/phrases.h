@@ -26,6 +26,14 @@ namespace kelpie::report {
 [[nodiscard]] std::string EventText(const refine::EventReference& event);
 // "Sell(item = apple, n = 2)"; "a step" where no action is claimed.
 [[nodiscard]] std::string EventName(const refine::EventReference& event);
+// "\"a\" is in seen: added by event 1, Handle(id = \"a\")". `rejected`: that event, if the result has one.
+[[nodiscard]] std::string ElementText(const refine::BlamedElement& element,
+                                      const std::optional<refine::EventReference>& rejected);
+// "event 1, Handle(id = \"a\")", "this event" or "step 1 of this event, Warm()".
+[[nodiscard]] std::string WriterText(const refine::EventReference& event,
+                                     const std::optional<refine::EventReference>& rejected);
+// "f.a changes from 0 to 1", "s gains 2".
+[[nodiscard]] std::string ChangeText(const refine::ForbiddenChange& change);
 // "Sell(item = apple)": the action whose conjuncts are shown for an event that names none; else empty.
 [[nodiscard]] std::string NearestActionText(const refine::Explanation& explanation);
 // "the nearest 3 of 12 candidates for Take(m)".
@@ -42,6 +50,8 @@ namespace kelpie::report {
 [[nodiscard]] std::string RepairText(const refine::Repair& repair);
 // "event 2 (n1/1/2), Ask(m = 2)", of those that are known; "the beginning".
 [[nodiscard]] std::string SinceText(const liveness::Obligation& owed, const std::vector<refine::EventReference>& known);
+// The events that were checked. A search over orders may have read more.
+[[nodiscard]] std::uint64_t ReachedCount(const refine::CheckResult& result);
 // Of a search that came to no verdict: what kept it, where, and what would do.
 [[nodiscard]] std::string LimitText(const refine::CheckResult& result);
 // " for p = "ann"": whom a liveness property still owes something; empty where nobody is named.

@@ -94,13 +94,23 @@ class Teller {
   void AddWriters(std::uint64_t end) {
     for (const refine::Explanation& explanation : result_.explanations) {
       for (const refine::Writer& writer : explanation.written_by) {
-        if (writer.event.index == 0 || writer.event.index >= end) continue;
+        if (writer.event.index == 0 || writer.event.index == end) continue;
         StoryEvent& event = Add(writer.event);
         event.is_part = true;
         event.roles.push_back("wrote " + Shorten(writer.location, 60));
         story_.links.push_back({event.index, end, true});
       }
+      if (const auto& entity = explanation.entity) AddEntity(*entity, end);
       return;  // the nearest explanation's alone: the page shows no other
+    }
+  }
+
+  void AddEntity(const refine::EntityHistory& entity, std::uint64_t end) {
+    for (const refine::EventReference& earlier : entity.events) {
+      if (earlier.index == end) continue;
+      StoryEvent& event = Add(earlier);
+      event.is_part = true;
+      if (event.roles.empty()) event.roles.push_back("has the same " + entity.name);
     }
   }
 

@@ -11,6 +11,7 @@
 #include "checker/report/basis.h"
 #include "checker/report/part_name.h"
 #include "checker/report/phrases.h"
+#include "checker/value/value_order.h"
 #include "trace/value/accepted_doubts.h"
 #include "trace/value/printable.h"
 
@@ -22,31 +23,58 @@ using Truth = eval::ConjunctValue::Truth;
 namespace {
 
 std::string SetBy(const refine::Writer& writer, const CheckCase& c) {
-  const bool is_refused =
-      c.result.failed_at && c.result.failed_at->index == writer.event.index && !writer.event.is_hidden_step;
   return (writer.container.empty() ? "set by " : PrintableLine(writer.container) + " was last changed by ") +
-         (is_refused ? "this event" : EventText(writer.event) + ", " + EventName(writer.event));
+         WriterText(writer.event, c.result.failed_at) +
+         (writer.former_location.empty() ? "" : ", as " + Shorten(writer.former_location, 80));
+}
+
+// A set that is too long for its line begins with the elements in question.
+std::string ValueText(const eval::Value& value, const std::string& location, const refine::Explanation& explanation,
+                      std::size_t length_max) {
+  const std::string text = eval::ToString(value);
+  if (text.size() <= length_max || !value.is_set()) return Shorten(text, length_max);
+  std::string first;
+  eval::Value rest = value;
+  for (const refine::BlamedElement& element : explanation.elements) {
+    if (element.location != location || !rest.Contains(element.value) || rest.size() == 1) continue;
+    first += eval::ToString(element.value) + ", ";
+    rest = rest.WithoutElement(element.value);
+  }
+  return Shorten(eval::ToString(rest).insert(1, first), length_max);
 }
 
 // By name: the value that was printed last. Inside an operator the same name may have another one.
 using ShownValues = std::map<std::string, std::string>;
+
+void WriteElements(const std::string& location, const refine::Explanation& explanation, const CheckCase& c,
+                   ShownValues& shown, std::size_t indent, std::string& out) {
+  for (const refine::BlamedElement& element : explanation.elements) {
+    const std::string text = element.location == location ? ElementText(element, c.result.failed_at) : "";
+    if (!text.empty() && shown.emplace(text, "").second) out += std::string(8 + indent, ' ') + text + "\n";
+  }
+}
 
 // Values of a false formula's parts, those that say nothing new left out.
 void WriteParts(const std::vector<eval::ConjunctValue::Part>& parts, const tla::Span& whole,
                 const refine::Explanation& explanation, const CheckCase& c, ShownValues& shown,
                 std::string& out, bool names_places = false, std::size_t indent = 0) {
   for (const auto& part : parts) {
+    if (!part.variable.empty() && !part.is_primed)
+      WriteElements(observe::PathText(part.variable, part.path), explanation, c, shown, indent, out);
+  }
+  for (const auto& part : parts) {
     const std::string text = PartName(part, c);
     const std::string value = eval::ToString(part.value);
     const std::string location = observe::PathText(part.variable, part.path);
     if (part.span == whole && part.variable.empty()) continue;
     if (std::exchange(shown[text], value + location) == value + location) continue;
-    out += std::string(8 + indent, ' ') + Pad(Shorten(text, 40), 28 - indent) + " = " + Shorten(value, 120);
+    out += std::string(8 + indent, ' ') + Pad(Shorten(text, 40), 28 - indent) + " = " +
+           ValueText(part.value, location, explanation, 120);
     if (const std::string place = names_places ? PlaceName(part, c) : ""; !place.empty())
       out += "   that is " + Shorten(place, 80);
     if (!part.variable.empty() && !part.is_primed) {
       for (const auto& writer : explanation.written_by) {
-        if (writer.location == location) out += "   " + SetBy(writer, c);
+        if (writer.location == location && !writer.is_of_element) out += "   " + SetBy(writer, c);
       }
     }
     out += "\n";
@@ -79,7 +107,7 @@ void WriteConjunct(const eval::ConjunctValue& conjunct, const refine::Explanatio
   ShownValues shown;
   WriteParts(conjunct.parts, span, explanation, c, shown, out);
   WriteCauses(conjunct.causes, explanation, c, shown, out);
-  if (conjunct.expected) out += "        the spec says " + Shorten(eval::ToString(*conjunct.expected), 200) + "\n";
+  if (conjunct.expected && explanation.changes.empty()) out += "        the spec says " + Shorten(eval::ToString(*conjunct.expected), 200) + "\n";
 }
 
 void WriteFormula(const refine::Explanation& explanation, const CheckCase& c, std::string& out) {
@@ -139,10 +167,17 @@ void WriteDifference(const observe::Mismatch& m, const refine::Explanation& expl
                      std::string& out) {
   const std::string path = observe::PathText(*c.program, m.path);
   out += "    " + PrintableLine(path + (m.remark.empty() ? "" : " " + m.remark)) + "\n";
+  ShownValues shown;
+  WriteElements(path, explanation, c, shown, 0, out);
   out += "        the event says  " + Shorten(m.found, 200) + "\n";
   out += "        the spec has    " + (m.expected ? Shorten(eval::ToString(*m.expected), 200) : "no such place") + "\n";
   for (const auto& writer : explanation.written_by) {
-    if (writer.location == path) out += "        " + SetBy(writer, c) + "\n";
+    if (writer.location != path || writer.is_of_element) continue;
+    // The writer is that of the value before the step.
+    const eval::Value* const was = observe::ValueAt(explanation.before, m.path);
+    const bool is_kept = was == nullptr || (m.expected && eval::Same(*was, *m.expected));
+    out += "        " + (is_kept ? "" : "before, it was  " + Shorten(eval::ToString(*was), 80) + "   ") + SetBy(writer, c) +
+           "\n";
   }
   if (const std::string hint = WritingHint(m, *c.program); !hint.empty()) out += "        hint: " + hint + "\n";
 }
@@ -160,6 +195,7 @@ void WriteExplanation(const refine::Explanation& explanation, const CheckCase& c
     out += "    the nearest action is " + NearestActionText(explanation) + "\n";
   for (const auto& conjunct : explanation.conjuncts) WriteConjunct(conjunct, explanation, c, out);
   WriteFormula(explanation, c, out);
+  for (const refine::ForbiddenChange& change : explanation.changes) out += "    but " + ChangeText(change) + "\n";
   WriteCore(explanation, c, out);
   if (explanation.clause.is_known() && explanation.conjuncts.empty()) {
     out += "  > " + Pad(Shorten(OneLine(c.sources->TextOf(explanation.clause)), 64), 66) + Pad("FALSE", 7) +
@@ -175,6 +211,18 @@ void WriteExplanation(const refine::Explanation& explanation, const CheckCase& c
                                       : "    " + std::to_string(explanation.alike_count) + " other states that explain";
   out +=
       std::string(" the events before ") + (explanation.alike_count == 1 ? "is" : "are") + " refused in the same way\n";
+}
+
+void WriteEntity(const refine::EntityHistory& entity, std::string& out) {
+  out += std::string(entity.is_whole ? "  earlier" : "  the last") + " steps with " + entity.name + " = " +
+         Shorten(eval::ToString(entity.value), 120) + ":\n";
+  for (refine::EventReference event : entity.events) {
+    for (auto& [name, value] : event.arguments) {
+      constexpr std::size_t kRepeatedMax = 16;
+      if (value.size() > kRepeatedMax && value == eval::ToString(entity.value)) value = "...";
+    }
+    out += "    " + EventText(event) + ", " + EventName(event) + "\n";
+  }
 }
 
 // Choices that lead to the refused event, and were all tried.
@@ -307,7 +355,9 @@ void WriteCoverage(const CheckCase& c, bool with_time, std::string& out) {
     if (!is_setting) unchecked += (unchecked.empty() ? "" : ", ") + name;
   }
   if (!unchecked.empty()) out += "  not checked: " + unchecked + "\n";
-  out += "  checked " + Counted(r.event_count, "event") + " (" + std::to_string(r.ignored_count) + " ignored)" +
+  const std::uint64_t reached = ReachedCount(r);
+  out += "  checked " + Counted(reached, "event") +
+         (reached < r.event_count ? " of " + std::to_string(r.event_count) + " read" : "") + " (" + std::to_string(r.ignored_count) + " ignored)" +
          (with_time ? " in " + Seconds(c.seconds) : "") + "; " + std::to_string(taken) + " of " +
          std::to_string(r.coverage.size()) + " actions seen";
   if (!r.vacuity.never_taken.empty()) {
@@ -362,6 +412,8 @@ void WriteRejection(const CheckCase& c, std::string& out) {
   if (!r.explanations.empty() && r.failed_at && r.failed_at->id.seq > 0)
     out += "  the event claims   " + ClaimText(*r.failed_at, c) + "\n";
   for (const auto& explanation : r.explanations) WriteExplanation(explanation, c, out);
+  if (r.explanations.empty()) return;
+  if (const auto& entity = r.explanations.front().entity) WriteEntity(*entity, out);
 }
 
 std::string Heading(const CheckCase& c) { return PrintableLine(c.trace + c.instance_suffix()) + ": "; }

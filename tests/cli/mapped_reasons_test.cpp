@@ -129,8 +129,7 @@ Next == \E k \in {"a", "b"} : Drop(k) \/ Add(k) \/ Set(k) \/ Deep(k) \/ Zero(k) 
   EXPECT_FALSE(Json(rules, "op=Set k=a\nop=Drop k=a\nop=add9 k=a\n")["written_by"].contains("f.a.n"));
   EXPECT_FALSE(Json(rules, "op=Set k=a\nop=zero9 k=a\n")["written_by"].contains("f.a.n"));
   EXPECT_EQ(Json(rules, "op=Set k=a\nop=Drop k=a\nop=Add k=a\nop=n k=a\n")["written_by"]["f.a.n"]["index"], 3);
-  EXPECT_THAT(Text(rules, "op=Deep k=a\nop=y k=a\n"), HasSubstr("f.a.deep was last changed by event 1"));
-  EXPECT_EQ(Json(rules, "op=Deep k=a\nop=y k=a\n")["written_by"]["f.a.deep.y"]["container"], "f.a.deep");
+  EXPECT_FALSE(Json(rules, "op=Deep k=a\nop=y k=a\n")["written_by"].contains("f.a.deep.y"));
 }
 
 TEST_F(MappedReasons, AFirstStateThatBreaksAnInvariantShowsItsValues) {

@@ -28,8 +28,37 @@ Nearness NearnessOf(const BranchSearch::Miss& miss, UnguardedSteps& steps) {
   return nearest ? *nearest : meter.Of(miss.from.state);
 }
 
+struct BranchMiss {
+  BranchSearch::Miss miss;
+  const std::vector<observe::ObservedStep>* branch = nullptr;
+  std::size_t needed = 0;  // of the steps before the miss: those that the line cannot do without
+};
+
+// As in Repeat, a branch may only add steps to another one. That it gets past the end of the shorter one is no
+// progress.
+void DiscountOptionalSteps(std::vector<BranchMiss>& misses) {
+  const auto is_same_step = [](const observe::ObservedStep& a, const observe::ObservedStep& b) {
+    return a.action_name == b.action_name && a.rule == b.rule;
+  };
+  for (BranchMiss& longer : misses) {
+    longer.needed = std::get<0>(longer.miss.progress);
+    for (const BranchMiss& shorter : misses) {
+      const auto [at, phase, solved] = shorter.miss.progress;
+      if (at < longer.needed && at + 1 == shorter.branch->size() && phase > 0 &&
+          std::equal(shorter.branch->begin(), shorter.branch->end(), longer.branch->begin(), is_same_step))
+        longer.needed = at;
+    }
+  }
+  // An optional step in the middle of a branch shows nothing of the line that could speak for it.
+  std::erase_if(misses, [](const BranchMiss& one) {
+    const std::size_t at = std::get<0>(one.miss.progress);
+    return one.needed < at && at + 1 < one.branch->size();
+  });
+}
+
 // The greatest is the likeliest.
-auto RankOf(const BranchSearch::Miss& miss, Stepper& stepper, UnguardedSteps& steps) {
+auto RankOf(const BranchMiss& one, Stepper& stepper, UnguardedSteps& steps) {
+  const BranchSearch::Miss& miss = one.miss;
   const auto [at, phase, solved] = miss.progress;
   const std::optional<eval::ClaimedAction>& action = miss.step.action;
   const std::optional<Obstacle> obstacle = action ? FindObstacle(stepper, *action, miss.from.state) : std::nullopt;
@@ -43,8 +72,8 @@ auto RankOf(const BranchSearch::Miss& miss, Stepper& stepper, UnguardedSteps& st
   const bool is_possible = !obstacle || !obstacle->is_in_every_state;
   const bool conditions_hold = phase > 0;
   const Nearness nearness = NearnessOf(miss, steps);
-  return std::tuple(at, is_possible, conditions_hold, conditions_hold ? 0 : solved, UINT64_MAX - nearness.weight, phase,
-                    !obstacle, is_enabled, UINT64_MAX - nearness.distance, solved);
+  return std::tuple(one.needed, is_possible, conditions_hold, conditions_hold ? 0 : solved,
+                    UINT64_MAX - nearness.weight, phase, !obstacle, is_enabled, UINT64_MAX - nearness.distance, solved);
 }
 
 }  // namespace
@@ -53,7 +82,8 @@ std::optional<BranchSearch::Miss> FindNearestBranch(Stepper& stepper, const obse
                                                     const StepContext& context, const Frontier& frontier) {
   constexpr std::size_t kRankedMax = BranchSearch::kRefusedMax;
   KELPIE_ASSERT(observe::BranchesOf(line) != nullptr, "the line has branches");
-  std::vector<BranchSearch::Miss> misses;
+  std::vector<BranchMiss> misses;
+  std::vector<BranchSearch::Miss> refused;  // of all branches, so that its limit is about them all
   for (const std::vector<observe::ObservedStep>& branch : *observe::BranchesOf(line)) {
     observe::ObservedStep alone = line;
     alone.terms = std::make_shared<const observe::StateTerms>(observe::StateTerms::Branches{branch});
@@ -62,12 +92,23 @@ std::optional<BranchSearch::Miss> FindNearestBranch(Stepper& stepper, const obse
     Frontier none;
     BranchSearch search(&stepper, alone, context, ignored);
     search.set_nearest(&miss);
-    search.set_refused_steps(&misses);
+    search.set_refused_steps(&refused);
+    search.set_linker([&](const Candidate& from, const observe::ObservedStep* step, Candidate& to) {
+      to.parent = from.parent;
+      stepper.Link(from, step != nullptr ? context.kind : WitnessKind::kObserve,
+                   step != nullptr ? step->action : std::nullopt, context.where, to);
+    });
+    const std::size_t known = refused.size();
     for (const Candidate& candidate : frontier) search.Run(candidate, none);
-    if (miss) misses.push_back(std::move(*miss));
+    if (miss) refused.push_back(std::move(*miss));
+    for (std::size_t i = known; i < refused.size(); ++i) {
+      refused[i].step_count = branch.size();
+      misses.push_back({std::move(refused[i]), &branch});
+    }
   }
-  if (misses.size() < 2) return misses.empty() ? std::nullopt : std::optional(std::move(misses.front()));
-  std::ranges::stable_sort(misses, std::ranges::greater(), &BranchSearch::Miss::progress);
+  DiscountOptionalSteps(misses);
+  if (misses.size() < 2) return misses.empty() ? std::nullopt : std::optional(std::move(misses.front().miss));
+  std::ranges::stable_sort(misses, std::ranges::greater(), [](const BranchMiss& one) { return one.miss.progress; });
   const eval::WorkLimit limit(stepper.budget().explain_work_max);
   UnguardedSteps steps(stepper);
   std::size_t best = 0;
@@ -79,7 +120,7 @@ std::optional<BranchSearch::Miss> FindNearestBranch(Stepper& stepper, const obse
     best = i;
     best_rank = rank;
   }
-  return std::move(misses[best]);
+  return std::move(misses[best].miss);
 }
 
 }  // namespace kelpie::refine

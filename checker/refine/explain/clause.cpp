@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include "checker/program/expanded_action.h"
+#include "checker/refine/explain/part_values.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::refine {
@@ -48,23 +49,6 @@ class ClauseFinder {
            term[0][0].IsVariable(path_.slot);
   }
 
-  // Nothing: the value was not met.
-  std::optional<Value> ValueOf(ExprId id) const {
-    const Expr& e = program_.expr(id);
-    if (e.kind == ExprKind::kString) return Value::String(e.text);
-    if (e.kind == ExprKind::kInt) return e.text.empty() ? Value::Int(e.integer) : Value::BigInt(e.text);
-    const auto met = std::find_if(parts_.begin(), parts_.end(), [&](const Part& part) { return part.span == e.span; });
-    if (met != parts_.end()) return met->value;
-    if (e.kind != ExprKind::kTuple) return std::nullopt;
-    std::vector<Value> elements;
-    for (const ExprId operand : e.operands) {
-      std::optional<Value> element = ValueOf(operand);
-      if (!element) return std::nullopt;
-      elements.push_back(std::move(*element));
-    }
-    return Value::Sequence(std::move(elements));
-  }
-
   // The last one wins, as in TLA+; one of which a key is not known only where no other will do.
   tla::Span RightSide(const Expr& e) const {
     const Expr& right = program_.expr(e.operands[1]);
@@ -76,7 +60,7 @@ class ClauseFinder {
       bool agrees = true;
       bool is_known = true;
       for (std::size_t i = 0; i < update.path.size() && agrees; ++i) {
-        const std::optional<Value> key = ValueOf(update.path[i]);
+        const std::optional<Value> key = ValueAmong(parts_, *program_.spec, update.path[i]);
         is_known = is_known && key;
         agrees = !key || eval::Same(*key, path_.steps[i]);
       }

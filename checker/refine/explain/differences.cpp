@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "checker/value/function_changes.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::refine {
@@ -28,10 +29,6 @@ std::vector<Value> Without(const Value& a, const Value& b) {
     if (!b.Contains(element)) alone.push_back(element);
   }
   return alone;
-}
-
-bool HaveOneDomain(const Value& a, const Value& b) {
-  return a.size() == b.size() && eval::Same(a.Domain(), b.Domain());
 }
 
 std::string ListText(const std::vector<Value>& elements) {

@@ -8,7 +8,6 @@
 #include "checker/observe/state_terms.h"
 #include "checker/refine/explain/clause.h"
 #include "checker/refine/explain/differences.h"
-#include "checker/refine/explain/history.h"
 #include "checker/refine/explain/unapplied_claim.h"
 #include "checker/value/value_order.h"
 
@@ -371,76 +370,6 @@ bool Explainer::ExplainUnclaimed(const State& state, const ObservedStep& said, N
     explanation.arguments = std::move(action.arguments);
   });
   return best.has_value();
-}
-
-namespace {
-
-// Whether the value that a place had before the step has a part in the value that the specification has there.
-bool MattersFor(const Mismatch& mismatch, const Explanation& explanation) {
-  const Value* const was = observe::ValueAt(explanation.before, mismatch.path);
-  if (was == nullptr) return false;
-  if (!mismatch.expected || !mismatch.remark.empty() || eval::Same(*was, *mismatch.expected)) return true;
-  const eval::ConjunctValue* const conjunct = FirstFalseOf(explanation.conjuncts);
-  const std::vector<eval::ConjunctValue::Part>& parts =
-      conjunct != nullptr ? conjunct->parts : explanation.clause_parts;
-  if (parts.empty()) return conjunct == nullptr && !explanation.clause.is_known();
-  // Every EXCEPT reads the whole variable, so that counts only if it is the place.
-  for (observe::StatePath path = mismatch.path;; path.steps.pop_back()) {
-    const Value& read = *observe::ValueAt(explanation.before, path);
-    if (std::ranges::any_of(parts, [&](const auto& part) { return !part.is_primed && eval::Same(part.value, read); }))
-      return true;
-    if (path.steps.size() <= 1) return false;
-  }
-}
-
-}  // namespace
-
-// What a broken invariant reads may have been written by the refused event itself.
-void Explainer::AddWriters(Explanation& explanation) {
-  Writers present(program_.spec->variables.size());
-  const auto candidate = std::ranges::find_if(
-      frontier_, [&](const Candidate& one) { return eval::SameState(one.state, explanation.before); });
-  if (candidate != frontier_.end()) NoteHiddenWriting(*candidate, context_.where, present);
-  if (explanation.check == Check::kInvariant && explanation.after) {
-    auto event = WritingOf(program_, step_, context_.where, present);
-    present.Note(explanation.before, *explanation.after, event);
-  }
-  const auto add = [&](const std::string& variable, const std::vector<Value>& path) {
-    const auto slot = program_.spec->FindVariable(variable);
-    if (!slot) return;
-    const std::string location = observe::PathText(variable, path);
-    for (const Writer& known : explanation.written_by) {
-      if (known.location == location) return;
-    }
-    std::optional<EventReference> event = present.Find(slot->index, path);
-    if (!event) event = writers_.Find(slot->index, path);
-    if (!event) return;
-    explanation.written_by.push_back({location, std::move(*event)});
-    if (path.size() > Writers::kDepth)
-      explanation.written_by.back().container =
-          observe::PathText(variable, {path.begin(), path.begin() + Writers::kDepth});
-  };
-  const auto add_parts = [&](const std::vector<eval::ConjunctValue::Part>& parts) {
-    for (const auto& part : parts) {
-      if (!part.variable.empty() && !part.is_primed) add(part.variable, part.path);
-    }
-  };
-  for (const auto& conjunct : explanation.conjuncts) {
-    if (conjunct.truth != Truth::kFalse) continue;
-    add_parts(conjunct.parts);
-    for (const auto& cause : conjunct.causes) add_parts(cause.parts);
-  }
-  if (explanation.formula) {
-    add_parts(explanation.formula->parts);
-    for (const auto& cause : explanation.formula->causes) add_parts(cause.parts);
-  }
-  add_parts(explanation.clause_parts);
-  for (const auto& cause : explanation.clause_causes) add_parts(cause.parts);
-  const auto add_place = [&](const Mismatch& m) {
-    if (MattersFor(m, explanation)) add(program_.spec->variables[m.path.slot].name, m.path.steps);
-  };
-  if (explanation.mismatch) add_place(*explanation.mismatch);
-  for (const Mismatch& more : explanation.also) add_place(more);
 }
 
 }  // namespace kelpie::refine

@@ -28,7 +28,7 @@ class Explainer {
   // Into `updates`: what the step shows, as it is bound in the first candidate.
   [[nodiscard]] std::vector<Explanation> Explain(std::optional<Check> furthest_failed,
                                                  std::vector<observe::Fact>& updates);
-  // Names the events that wrote the places which an explanation shows.
+  // Names the events that wrote the places and elements which an explanation shows (blame.cpp).
   void AddWriters(Explanation& explanation);
 
  private:

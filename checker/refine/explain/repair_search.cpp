@@ -140,6 +140,7 @@ class Repairs {
   const program::Program& program_;
   const HiddenSteps& hidden_;
   bool is_alone_;  // RefusedEvent::is_alone
+  bool has_last_event_;  // the line ends where the trace does
   TrialSteps steps_;
   const Frontier& frontier_;           // in front of the refused event
   std::vector<const MetEvent*> line_;  // explained ones, the refused one, those behind it
@@ -157,6 +158,7 @@ Repairs::Repairs(Stepper& stepper, HiddenSteps& hidden, const Frontier& frontier
       program_(stepper.program()),
       hidden_(hidden),
       is_alone_(history.refused().is_alone),
+      has_last_event_(history.wants_look_ahead()),
       steps_(stepper, hidden),
       frontier_(frontier),
       line_(history.recent().all()),
@@ -220,6 +222,7 @@ void Repairs::Note(Repair repair, WalkEnd end) {
     repair.refused_then = line_[end.at]->index;
     repair.refused_then_id = line_[end.at]->id;
   }
+  repair.is_partly_tried = repair.refused_then == 0 && (end.at < line_.size() || !has_last_event_);
   const auto changed =
       std::find_if(line_.begin(), line_.end(), [&](const MetEvent* e) { return e->index == repair.event; });
   if (changed != line_.end()) repair.event_id = (**changed).id;

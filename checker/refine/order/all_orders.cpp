@@ -41,7 +41,11 @@ class CallSurvey : public OrderPass {
   std::set<std::uint64_t> unanswered_;
 };
 
-std::uint64_t IndexOf(const CheckResult& result) { return result.failed_at ? result.failed_at->index : 0; }
+// The first event that the result's order does not get past.
+std::uint64_t IndexOf(const CheckResult& result) {
+  if (result.orders && result.orders->waiting_event != 0) return result.orders->waiting_event;
+  return result.failed_at ? result.failed_at->index : 0;
+}
 
 bool IsRejection(const CheckResult& result) {
   return result.verdict == Verdict::kViolates && !result.explanations.empty();
@@ -60,6 +64,7 @@ class AllOrders {
     if (budget.is_still_written) stall_max_ = CutBudget::kUnlimited;
     if (canonical && IsRejection(canonical->result)) {
       canonical->result.orders = OrderReport{.cuts = 0, .order = {}, .is_canonical = true};
+      canonical->result.orders->reached_count = canonical->result.event_count;
       furthest_ = std::move(canonical);
       if (!budget.is_still_written && DecidesCanonical()) return Conclude();
     }
@@ -81,7 +86,9 @@ class AllOrders {
     constexpr std::uint64_t kShortTraceMax = 150;  // items
     Refute(first_rejected_);
     has_failed_ = false;  // the search meets the error again, unless it decides before
-    return IsFurthestRefuted() && read_item_count_ > kShortTraceMax && !setup_.budget.orders.keeps_order;
+    // Only the search shows whether the event just waits for another one of the same time.
+    const bool may_wait = setup_.header.clock_error_ns && furthest_->result.explanations.front().check == Check::kGuard;
+    return IsFurthestRefuted() && !may_wait && read_item_count_ > kShortTraceMax && !setup_.budget.orders.keeps_order;
   }
 
   // Returns a result that needs no further pass.

@@ -212,7 +212,8 @@ void OrderCheck::Blame(const OrderAnswer& answer) {
   const std::vector<OrderItem>& items = items_.all();
   for (ItemId open = 0; !verdict_.is_final() && (open = walk_.FirstOpen(open)) < items.size();) {
     if (!doubt_ && search_.steps().error()) return verdict_.Fail(*search_.steps().error(), items[open].where);
-    walk_.Take(open);
+    // Without clocks the report lists all stuck events.
+    walk_.Take(setup_.header.clock_error_ns ? walk_.FindAwaited(open) : open);
   }
   if (verdict_.is_final()) return;
   if (!doubt_) verdict_.Contradict("the search found no order of the events, and a walk finds one");
@@ -262,6 +263,7 @@ CheckResult OrderCheck::Finish() {
   report.event_count = reader_.seen_count();
   report.ignored_count = reader_.ignored_count();
   walk_.Finish(search_.cuts());
+  if (report.orders && report.orders->reached_count > 0 && reader_.initial()) ++report.orders->reached_count;
   if (verdict_.kind() == Verdict::kConforms && reader_.has_seen_step() && setup_.is_audited) {
     if (const auto fault = walk_.audit().Finish())
       verdict_.Contradict("the audit rejects the order that the search found: " + *fault);

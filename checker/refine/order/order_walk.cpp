@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "checker/refine/event_stepper.h"
+#include "checker/refine/explain/waiting.h"
+
 namespace kelpie::refine {
 
 OrderWalk::OrderWalk(const OrderSetup& setup, const std::string& claimed_spec, OrderItems& items)
@@ -32,6 +35,37 @@ void OrderWalk::Follow(const std::vector<PlacedItem>& order, ItemId goal) {
 void OrderWalk::Take(ItemId id) {
   WalkItem({id, std::nullopt});
   WalkReadyPlaces();
+}
+
+ItemId OrderWalk::FindAwaited(ItemId id) {
+  constexpr std::size_t kStatesMax = 16;
+  constexpr std::size_t kStuckMax = 16;
+  const std::vector<OrderItem>& items = items_.all();
+  const Frontier& frontier = search_.frontier();
+  if (frontier.empty() || frontier.size() > kStatesMax || search_.is_sample()) return id;
+  const auto is_ready = [&](ItemId one) {
+    const OrderItem& item = items[one];
+    return !is_done_[one] && !item.is_optional && item.observation.is_seen &&
+           std::ranges::all_of(item.after, [&](ItemId before) { return is_done_[before]; });
+  };
+  std::vector<ItemId> stuck;
+  for (ItemId one = id; one < items.size() && stuck.size() < kStuckMax; ++one) {
+    if (is_ready(one)) stuck.push_back(one);
+  }
+  if (stuck.size() < 2 || stuck.front() != id) return id;
+  EventStepper steps(stepper_);
+  std::erase_if(stuck, [&](ItemId one) {
+    return std::ranges::any_of(frontier, [&](const Candidate& from) {
+      return !steps.After(from.state, items[one].observation, items[one].where).empty();
+    });
+  });
+  if (stuck.size() < 2 || stuck.front() != id || steps.error() || steps.incomplete() != nullptr) return id;
+  std::vector<const observe::Observation*> events;
+  events.reserve(stuck.size());
+  for (const ItemId one : stuck) events.push_back(&items[one].observation);
+  const ItemId awaited = stuck[FindAwaitedEvent(stepper_, frontier.front().state, events)];
+  if (awaited != id) waiting_event_ = items[id].where.index;
+  return awaited;
 }
 
 // Items without a step are no part of the order that a search finds.
@@ -66,6 +100,8 @@ void OrderWalk::WalkItem(const PlacedItem& placed) {
   const OrderItem& item = items_.all()[placed.item];
   is_done_[placed.item] = true;
   if (item.observation.is_seen) {
+    reached_count_ += item.is_lost ? 0 : 1;
+    has_effects_ = has_effects_ || item.is_effect;
     WalkStep(placed);
     if (is_final()) return;
   }
@@ -124,6 +160,8 @@ void OrderWalk::Finish(std::uint64_t cuts) {
   CheckResult& result = search_.verdict().report();
   result.hidden.insert(result.hidden.end(), lost_.begin(), lost_.end());
   result.orders = OrderReport{.cuts = cuts, .order = std::move(order_)};
+  result.orders->waiting_event = waiting_event_;
+  if (!result.explanations.empty() && !has_effects_) result.orders->reached_count = reached_count_;
 }
 
 void OrderWalk::AddRepairs(CheckResult& result) {

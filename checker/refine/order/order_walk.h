@@ -28,6 +28,9 @@ class OrderWalk {
   void Follow(const std::vector<PlacedItem>& order, ItemId goal);
   // Walks one item, and then the items without a step that are ready. Requires: its predecessors are done.
   void Take(ItemId id);
+  // The item to blame if this one is rejected: another one that is ready and rejected, if its step would enable this
+  // one. Else the item itself.
+  [[nodiscard]] ItemId FindAwaited(ItemId id);
   // Completes the report of the FrontierSearch, but for its repairs.
   void Finish(std::uint64_t cuts);
   void AddRepairs(CheckResult& result);
@@ -57,6 +60,9 @@ class OrderWalk {
   WalkAudit audit_;
   bool follows_states_;  // it takes only the states that the search has found
   bool is_narrowed_ = false;
+  std::uint64_t waiting_event_ = 0;  // these two: as in OrderReport
+  std::uint64_t reached_count_ = 0;
+  bool has_effects_ = false;   // an operation's events are then no count of steps
   std::vector<bool> is_done_;  // by item
   std::vector<ItemId> path_;   // kept for its memory
   std::vector<HiddenUse> lost_;

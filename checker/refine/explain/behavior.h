@@ -1,0 +1,58 @@
+// The steps that led to a state, read backwards to find the one that last changed a part of it.
+//
+//   Behavior behavior(stepper, candidate.way, where.index);
+//   const std::vector<Behavior::Answer> answers = behavior.Ask(questions);
+//
+// Cost: each kept step is applied twice. Memory: one state for every few hundred steps.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "checker/refine/explain/moves.h"
+#include "checker/refine/explain/questions.h"
+#include "checker/refine/stepper.h"
+
+namespace kelpie::refine {
+
+class Behavior {
+ public:
+  struct Answer {
+    BlamedElement::Origin origin = BlamedElement::Origin::kUnknown;
+    EventReference event = {};
+    Question asked;       // as it was after that event; kMentions has become kMember
+    bool is_open = true;  // the change is older than the kept steps
+  };
+
+  // `rejected`: the number of the event after the way. Requires: StartWay began the way; both outlive the object.
+  Behavior(Stepper& stepper, const Way& way, std::uint64_t rejected);
+
+  // Adds the rejected step, for questions about the state after it.
+  void Extend(const eval::State& after, EventReference event) { last_step_ = {after, std::move(event)}; }
+  // One answer for each question, which is about the last state.
+  [[nodiscard]] std::vector<Answer> Ask(const std::vector<Question>& questions);
+  // Adds the last few steps with the entity's value. A number counts only under the same name.
+  void AddEvents(EntityHistory& entity) const;
+
+ private:
+  // Whether the step from `before` to `after` settles the question, which otherwise becomes one about `before`.
+  bool Settles(const eval::State& before, const eval::State& after, Answer& answer) const;
+  [[nodiscard]] EventReference Describe(std::size_t position) const;
+  // Where the claim leaves the action open: names the only one that takes this step.
+  void NameAction(const WayStep& step, const eval::State& before, const eval::State& after, EventReference& event);
+
+  Stepper& stepper_;
+  Moves moves_;
+  std::uint64_t rejected_;
+  std::vector<const WayStep*> steps_;  // the first one is only a state
+  std::optional<std::pair<eval::State, EventReference>> last_step_;
+};
+
+// The name and the known arguments of a claim, into `event`.
+void DescribeAction(const program::Program& program, const eval::ClaimedAction& claim, EventReference& event);
+// Each known argument of a claim under its name.
+[[nodiscard]] std::vector<std::pair<std::string, eval::Value>> ClaimedArguments(const program::Program& program,
+                                                                                const eval::ClaimedAction& claim);
+
+}  // namespace kelpie::refine

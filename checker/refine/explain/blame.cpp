@@ -1,0 +1,134 @@
+// Names the earlier events behind the values and elements that an explanation shows.
+#include <algorithm>
+#include <utility>
+
+#include "checker/observe/state_terms.h"
+#include "checker/refine/explain/behavior.h"
+#include "checker/refine/explain/explainer.h"
+#include "checker/refine/explain/history.h"
+#include "checker/value/value_order.h"
+
+namespace kelpie::refine {
+
+using eval::Value;
+
+namespace {
+
+// The argument that the false formula uses as an element or a key, or else the first one that is a name.
+std::optional<EntityHistory> ChooseEntity(const std::vector<std::pair<std::string, Value>>& arguments,
+                                          const std::vector<Question>& questions) {
+  for (const Question& question : questions) {
+    for (const auto& [name, value] : arguments) {
+      const auto is_key = [&wanted = value](const Value& key) { return Mentions(key, wanted); };
+      const bool is_used = question.kind != Question::Kind::kItem && !value.is_bool() &&
+                           (is_key(question.element) || std::ranges::any_of(question.path.steps, is_key));
+      if (is_used) return EntityHistory{name, value};
+    }
+  }
+  for (const auto& [name, value] : arguments) {
+    if (value.kind() == eval::ValueKind::kString || value.kind() == eval::ValueKind::kModelValue)
+      return EntityHistory{name, value};
+  }
+  return std::nullopt;
+}
+
+// Nothing: the state has no such container, or no element was found that mentions the values.
+std::optional<BlamedElement> ElementOf(const program::Program& program, const Question& question,
+                                       const Behavior::Answer& answer, const eval::State& state) {
+  const Value* const value = observe::ValueAt(state, question.path);
+  if (value == nullptr || answer.asked.kind == Question::Kind::kMentions) return std::nullopt;
+  BlamedElement element{.path = question.path, .value = answer.asked.element, .origin = answer.origin};
+  element.event = answer.event;
+  if (question.kind == Question::Kind::kItem) {
+    element.kind = BlamedElement::Kind::kItem;
+    element.value = *value;
+    element.position = static_cast<std::uint64_t>(element.path.steps.back().as_int());
+    element.path.steps.pop_back();
+    element.is_present = true;
+  } else if (question.kind == Question::Kind::kKey) {
+    element.kind = BlamedElement::Kind::kKey;
+    element.is_present = value->is_function() && value->Apply(element.value) != nullptr;
+  } else {
+    element.is_present = value->is_set() && value->Contains(element.value);
+  }
+  element.location = observe::PathText(program, element.path);
+  return element;
+}
+
+// What the search knows without the steps: the last writers of the upper levels of the state.
+std::optional<Writer> LastWriter(const program::Program& program, const observe::StatePath& path,
+                                 const Writers& present, const Writers& earlier) {
+  std::optional<EventReference> event = present.Find(path.slot, path.steps);
+  if (!event) event = earlier.Find(path.slot, path.steps);
+  if (!event) return std::nullopt;
+  Writer writer{observe::PathText(program, path), std::move(*event)};
+  if (path.steps.size() > Writers::kDepth)
+    writer.container =
+        observe::PathText(program, {path.slot, {path.steps.begin(), path.steps.begin() + Writers::kDepth}});
+  return writer;
+}
+
+}  // namespace
+
+// What a broken invariant reads may have been written by the refused event itself.
+void Explainer::AddWriters(Explanation& explanation) {
+  const observe::StateTerms* const terms = step_.terms ? step_.terms.get() : step_.formulas.get();
+  const resolve::ResolvedSpec* const mapping =
+      terms != nullptr && terms->branches() == nullptr ? terms->states().module().spec.get() : nullptr;
+  explanation.changes = FindForbiddenChanges(*program_.spec, mapping, explanation);
+  const std::vector<Question> questions = FindQuestions(*program_.spec, mapping, explanation);
+  std::optional<EntityHistory> entity;
+  if (step_.action) entity = ChooseEntity(ClaimedArguments(program_, *step_.action), questions);
+
+  const eval::State* const after =
+      explanation.check == Check::kInvariant && explanation.after ? &*explanation.after : nullptr;
+  const auto candidate = std::ranges::find_if(
+      frontier_, [&](const Candidate& one) { return eval::SameState(one.state, explanation.before); });
+  Writers present(program_.spec->variables.size());
+  if (candidate != frontier_.end()) NoteHiddenWriting(*candidate, context_.where, present);
+  if (after != nullptr) present.Note(explanation.before, *after, WritingOf(program_, step_, context_.where, present));
+
+  std::vector<Behavior::Answer> answers;
+  if (candidate != frontier_.end() && candidate->way && candidate->way->snapshot != nullptr) {
+    Behavior behavior(stepper_, candidate->way, context_.where.index);
+    EventReference event = context_.where;
+    if (step_.action) DescribeAction(program_, *step_.action, event);
+    if (after != nullptr) behavior.Extend(*after, std::move(event));
+    answers = behavior.Ask(questions);
+    if (entity) behavior.AddEvents(*entity);
+    if (entity && !entity->events.empty()) explanation.entity = std::move(entity);
+  } else {
+    explanation.lacks_behavior = entity || !questions.empty();
+    for (const Question& question : questions) answers.push_back({.asked = question});
+  }
+
+  for (std::size_t i = 0; i < questions.size(); ++i) {
+    const Question& question = questions[i];
+    const Behavior::Answer& answer = answers[i];
+    if (question.kind != Question::Kind::kValue) {
+      if (auto element = ElementOf(program_, question, answer, after != nullptr ? *after : explanation.before))
+        explanation.elements.push_back(std::move(*element));
+      continue;
+    }
+    const std::string location = observe::PathText(program_, question.path);
+    const auto element = std::ranges::find(explanation.elements, location, &BlamedElement::location);
+    const bool has_element = element != explanation.elements.end();
+    std::optional<Writer> writer;
+    if (has_element && element->origin != BlamedElement::Origin::kUnknown) {
+      if (element->origin == BlamedElement::Origin::kEvent)
+        writer = Writer{.location = location, .event = element->event, .is_of_element = true};
+    } else if (answer.origin == BlamedElement::Origin::kEvent) {
+      writer = Writer{location, answer.event};
+      if (std::string former = observe::PathText(program_, answer.asked.path); former != location)
+        writer->former_location = std::move(former);
+    } else if (answer.is_open) {
+      writer = LastWriter(program_, question.path, present, writers_);
+    }
+    if (!writer) continue;
+    if (has_element && !writer->is_of_element && writer->container.empty()) writer->container = location;
+    explanation.written_by.push_back(std::move(*writer));
+  }
+  std::ranges::stable_partition(explanation.written_by, &Writer::is_of_element);
+}
+
+}  // namespace kelpie::refine

@@ -1,0 +1,353 @@
+"""The earlier events that a report names. The law compares them with a model of the store that is written in Python."""
+
+import json
+import random
+import re
+import unittest
+
+from evidence_fixture import LOCK, EvidenceTest, json_lines, mapping
+from seeds import are_fixed, for_each_seed
+
+KEYS = ("a", "b", "c")
+# Each action has the parameters k and n, and keeps the variables that it does not assign.
+UPDATES = {
+    "Add": ("s", r"s \cup {k}"),
+    "Del": ("s", r"s \ {k}"),
+    "Send": ("m", r"m \cup {[id |-> k, n |-> n]}"),
+    "Take": ("m", r"{x \in m : x.id # k}"),
+    "Open": ("t", "(k :> [a |-> [x |-> n, y |-> 0]]) @@ t"),
+    "Close": ("t", r"[j \in DOMAIN t \ {k} |-> t[j]]"),
+    "SetX": ("t", "[t EXCEPT ![k].a.x = n]"),
+    "SetY": ("t", "[t EXCEPT ![k].a.y = n]"),
+    "Push": ("q", "Append(q, k)"),
+    "Pop": ("q", "Tail(q)"),
+    "Count": ("c", "c + 1"),
+}
+GUARDS = {
+    "NeedIn": r"k \in s",
+    "NeedOut": r"~(k \in s)",
+    "NeedSubset": r"{k} \subseteq s",
+    "NeedKey": r"k \in DOMAIN t",
+    "NeedNoKey": r"k \notin DOMAIN t",
+    "NeedX": "t[k].a.x = 9",
+    "NeedHead": 'Head(q) = "z"',
+    "NeedSecond": 'q[2] = "z"',
+    "NeedMessage": r"\E x \in m : x.id = k",
+    "NeedNoMessage": r"\A x \in m : x.id # k",
+    "NeedCount": "c = 99",
+}
+VARIABLES = ("s", "m", "t", "q", "c", "banned")
+REJECTED = (*GUARDS, "Ban")
+ACTIONS = (*UPDATES, *REJECTED)
+TIMED = '[node |-> event.host, time |-> event.at, clock_error |-> 0, order |-> "causal"]'
+FORMS = ("claims", "steps", "mapped", "nodes")
+
+
+def assignment(variable, value):
+    return f"{variable}' = {value} /\\ UNCHANGED <<{', '.join(one for one in VARIABLES if one != variable)}>>"
+
+
+def module(name, *lines):
+    return {f"{name}.tla": "\n".join((f"---- MODULE {name} ----", *lines, "===="))}
+
+
+STORE = module(
+    "Store", "EXTENDS Naturals, Sequences, TLC", f"VARIABLES {', '.join(VARIABLES)}",
+    r"Init == s = {} /\ m = {} /\ t = <<>> /\ q = <<>> /\ c = 0 /\ banned = {}",
+    *(f"{name}(k, n) == {assignment(*update)}" for name, update in UPDATES.items()),
+    *(f"{name}(k, n) == ({guard}) /\\ {assignment('c', 'c')}" for name, guard in GUARDS.items()),
+    f"Ban(k, n) == {assignment('banned', '{k}')}",
+    r'Next == \E k \in {"a", "b", "c"}, n \in 0..2 : ' + r" \/ ".join(f"{name}(k, n)" for name in ACTIONS),
+    r"NoneBanned == s \cap banned = {}") | {"Store.cfg": "INIT Init NEXT Next INVARIANT NoneBanned"}
+
+
+def rule(names, i):
+    return " \\/ ".join(f'(event.a{i} = "{name}" /\\ {name}(event.k{i}, event.n{i}))' for name in names)
+
+
+def rules_for(events):
+    """All pairs of actions would be slow to load, so only those of the run have a rule."""
+    pairs = sorted({(steps[0][0], steps[1][0]) for steps in events if len(steps) == 2})
+    rules = [rf'event.op = "one" /\ ({rule(ACTIONS, 1)})',
+             r'event.op = "counts" /\ Repeat(Count(event.k1, event.n1), 1, 3) /\ ' "c' = event.c",
+             *(rf'event.op = "two" /\ ({rule([first], 1)} \cdot {rule([second], 2)})' for first, second in pairs)]
+    return "Mapping ==" + "".join(f"\n  \\/ {one}" for one in rules)
+
+
+class Model:
+    """The state, and the step that last changed each part. A step is (event, action, its number in the event)."""
+
+    def __init__(self):
+        self.members, self.messages, self.x, self.queue, self.count = set(), {}, {}, [], 0
+        self.changed = {}
+
+    def allows(self, action, key):
+        return {"Send": key not in self.messages, "SetX": key in self.x, "SetY": key in self.x,
+                "Pop": bool(self.queue)}.get(action, True)
+
+    def take(self, action, key, number, step):
+        if action in ("Add", "Del") and (key in self.members) != (action == "Add"):
+            self.members ^= {key}
+            self.changed["s", key] = step
+        elif action == "Send" or (action == "Take" and key in self.messages):
+            sent = self.messages.setdefault(key, number) if action == "Send" else self.messages.pop(key)
+            self.changed["m", key], self.changed["sent", key] = step, sent
+        elif action in ("Open", "SetX"):
+            if key not in self.x:
+                self.changed["t", key] = step
+            if self.x.get(key) != number:
+                self.x[key], self.changed["x", key] = number, step
+        elif action == "Close" and self.x.pop(key, None) is not None:
+            self.changed["t", key] = step
+        elif action == "Push":
+            self.queue.append((key, step))
+        elif action == "Pop":
+            del self.queue[0]
+        elif action == "Count":
+            self.count, self.changed["c"] = self.count + 1, step
+
+    def rejections(self, key):
+        """By rejected action: the element in question as (path, value, is it there, step), or a writer (path, step)."""
+        member = ("s", key, key in self.members, self.changed.get(("s", key)))
+        entry = ("t", key, key in self.x, self.changed.get(("t", key)))
+        found = dict.fromkeys(("NeedOut", "Ban") if key in self.members else ("NeedIn", "NeedSubset"), member)
+        found["NeedNoKey" if key in self.x else "NeedKey"] = entry
+        found["NeedCount"] = ("c", self.changed.get("c"))
+        if key in self.x:
+            found["NeedX"] = (f"t.{key}.a.x", self.changed["x", key])
+        if ("m", key) in self.changed:
+            message = {"id": key, "n": self.changed["sent", key]}
+            is_there = key in self.messages
+            found["NeedNoMessage" if is_there else "NeedMessage"] = ("m", message, is_there, self.changed["m", key])
+        if self.queue:
+            found["NeedHead"] = ("q", self.queue[0][0], True, self.queue[0][1])
+        if len(self.queue) > 1:
+            found["NeedSecond"] = ("q[2]", self.queue[1][1])
+        return found
+
+
+def make_run(rng, form, wanted):
+    """The events as lists of (action, k, n), of which the last step is rejected, and what the report has to say."""
+    model, events = Model(), []
+
+    def add_steps(count, is_numbered):
+        for position in range(1, count + 1):
+            action, key, number = rng.choice([*UPDATES, "Push"]), rng.choice(KEYS), rng.randrange(3)
+            action = action if model.allows(action, key) else "Add"
+            model.take(action, key, number, (len(events), action, position if is_numbered else None))
+            events[-1].append((action, key, number))
+
+    for _ in range(rng.choice((3, 10, 20, 20, 40, 40, 300))):
+        events.append([])
+        kind = rng.choice(("one", "one", "two", "counts", "ignored")) if form != "claims" else "one"
+        if kind == "counts":
+            count = rng.randint(1, 3)
+            for position in range(1, count + 1):
+                model.take("Count", "a", 0, (len(events), "Count", position if count > 1 else None))
+            events[-1] = [("Count", "a", 0)] * count
+        elif kind != "ignored" or form == "steps":
+            add_steps(1 + (kind == "two"), kind == "two")
+    events.append([])
+    add_steps(form != "claims" and rng.random() < 0.3, True)
+    key = rng.choice([one for one in KEYS if wanted in model.rejections(one)] or KEYS)
+    rejections = model.rejections(key)
+    action = wanted if wanted in rejections else rng.choice(sorted(rejections))
+    events[-1].append((action, key, 0))
+    return events, rejections[action]
+
+
+def log_line(steps, count):
+    op = "counts" if set(steps) == {("Count", "a", 0)} else ("tick", "one", "two")[len(steps)]
+    return {"op": op, "c": count} | {f"{field}{i}": value for i, step in enumerate(steps, 1)
+                                     for field, value in zip("akn", step)}
+
+
+def step_of(event):
+    return event and (event["index"], event["action"], event.get("step"))
+
+
+class BlameLawTest(EvidenceTest):
+    def write_run(self, rng, form, events):
+        """Returns the arguments of the check. Two more events follow the rejected one."""
+        events = [*events, [("Add", "a", 0)], [("Add", "b", 0)]]
+        if form in ("claims", "steps"):
+            claims = [[{"action": action, "args": {"k": key, "n": n}} for action, key, n in steps] for steps in events]
+            self.write({"run.jsonl": json_lines(one[0] if len(one) == 1 else {"steps": one} for one in claims)})
+            return "run.jsonl", "--spec", "Store.tla"
+        lines, count = [], 0
+        for number, steps in enumerate(events, 1):
+            count += sum(step[0] == "Count" for step in steps)
+            lines.append(log_line(steps, count) | {"host": rng.choice(("n1", "n2")), "at": 1_700_000_000 + number})
+        fields = TIMED if form == "nodes" else "<<>>"
+        self.write(mapping(rules_for(events), fields, "Store, Kelpie"), {"run.jsonl": json_lines(lines)})
+        return "run.jsonl", "--map", "M.tla"
+
+    def law(self, seed):
+        rng, form = random.Random(seed), FORMS[seed % len(FORMS)]
+        events, expected = make_run(rng, form, REJECTED[(seed + seed // len(REJECTED)) % len(REJECTED)])
+        result = self.check_json(1, *self.write_run(rng, form, events), "--repairs", "0")
+        text, why = result["text"], result["explanations"][0]
+        action, key, _ = events[-1][-1]
+        self.seen.add(action)
+        self.assertEqual((result["failed_at"], why["action"]), (len(events), action), text)
+        self.assertEqual(result["failed_step"], len(events[-1]) if len(events[-1]) > 1 else None, text)
+        self.assertRegex(text, rf"the event claims +{action}\(")
+
+        checked = sum(1 for steps in events if steps)
+        self.assertEqual(result["events_reached"], checked, text)
+        self.assertIn(f"  checked {checked} event", text)
+
+        path, step = expected[0], expected[-1]
+        if len(expected) == 4:
+            elements = [(one["path"], one["value"], one["present"], step_of(one["event"]))
+                        for one in why["elements"] if one["path"] == path]
+            self.assertEqual(elements, [expected], text)
+            self.assertNotIn("unknown", [one["origin"] for one in why["elements"]], text)
+        self.assertEqual(step_of(why["written_by"].get(path)), step, text)
+        named = set(re.findall(r"(?:set|added|removed|written|changed) by event (\d+)[^,]*, (\w+)\(", text))
+        is_earlier = step is not None and step[0] < len(events)
+        self.assertEqual(named, {(str(step[0]), step[1])} if is_earlier else set(), text)
+        if step:
+            self.assertEqual(why["written_by"][path]["line"], step[0], text)
+        if step and not is_earlier:
+            self.assertIn(f"by step 1 of this event, {step[1]}(", text)
+
+        history = [(number, one[0]) for number, steps in enumerate(events, 1) for one in steps if one[1] == key][:-1]
+        entity = why["entity"] or {"events": [], "all": True}
+        self.assertEqual([step_of(one)[:2] for one in entity["events"]], history[-5:], text)
+        self.assertEqual(entity["all"], len(history) <= 5, text)
+
+    def test_law_the_named_events_and_the_count_are_those_of_the_model(self):
+        self.write(STORE)
+        self.seen = set()
+        for_each_seed(self, 72, self.law)
+        if are_fixed():
+            self.assertEqual(self.seen, set(REJECTED))
+
+
+def claims(*steps):
+    return json_lines({"action": step.split()[0], "args": step.split()[1:]} for step in steps)
+
+
+class BlameTest(EvidenceTest):
+    def report(self, lines, *arguments):
+        self.write({"run.jsonl": lines})
+        return re.sub(" +", " ", self.check(1, "run.jsonl", *(arguments or ("--spec", "S.tla"))))
+
+    def write_spec(self, *lines, model="INIT Init NEXT Next"):
+        self.write(module("S", "EXTENDS Naturals, Sequences, TLC", *lines), {"S.cfg": model})
+
+    def write_inbox(self):
+        self.write_spec("VARIABLE seen", "Init == seen = {}",
+                        r"Handle(id) == [id |-> id] \notin seen /\ seen' = seen \cup {[id |-> id]}",
+                        r"Next == \E id \in STRING : Handle(id)")
+
+    def test_a_long_set_begins_with_the_element(self):
+        self.write_inbox()
+        text = self.report(claims("Handle z", *(f"Handle order{i}" for i in range(600)), "Handle z"),
+                           "--spec", "S.tla", "--repairs", "0")
+        self.assertIn('[id |-> "z"] is in seen: added by event 1, Handle(id = "z")\n id = "z"\n'
+                      ' seen = {[id |-> "z"], ', text)
+
+    def test_without_the_steps_the_report_blames_no_event_for_the_element(self):
+        self.write_inbox()
+        lines = claims("Handle a", "Handle b", "Handle a")
+        self.write({"run.jsonl": lines})
+        for text in (self.check(1, "-", "--spec", "S.tla", input=lines),
+                     self.check(1, "run.jsonl", "--spec", "S.tla", "--max-explain", "59")):
+            self.assertIn('[id |-> "a"] is in seen\n', text)
+            self.assertIn("seen was last changed by event 2", text)
+
+    def test_without_the_steps_a_deep_value_has_the_last_change_around_it(self):
+        self.write_spec("VARIABLE f", "Init == f = <<<<<<0, 0>>>>>>", "Set == f' = [f EXCEPT ![1][1][1] = 1]",
+                        r"Stop == f[1][1][2] = 1 /\ f' = f", r"Next == Set \/ Stop")
+        self.assertIn("f[1][1] was last changed by event 1",
+                      self.check(1, "-", "--spec", "S.tla", input=claims("Set", "Stop")))
+
+    def test_an_element_that_is_older_than_the_kept_steps_has_no_origin(self):
+        self.write_inbox()
+        lines = claims("Handle z", *(f"Handle order{i}" for i in range(100)), "Handle z")
+        text = self.report(lines, "--spec", "S.tla", "--max-explain", "3000", "--repairs", "0")
+        self.assertIn('[id |-> "z"] is in seen\n', text)
+
+    def test_the_writer_is_of_the_behavior_that_survived(self):
+        self.write_spec("VARIABLES x, y", r"Init == x = 0 /\ y = 0", r"Flip == x' \in {0, 1} /\ y' = 1 - x'",
+                        r"Look == y = 0 /\ UNCHANGED <<x, y>>", r"Stop == x = 0 /\ UNCHANGED <<x, y>>",
+                        r"Next == Flip \/ Look \/ Stop")
+        self.assertIn("x = 1 set by event 1, Flip()", self.report(claims("Flip", "Look", "Stop")))
+
+    def test_equal_items_of_a_sequence_that_is_no_queue_have_no_writer(self):
+        self.write_spec("VARIABLE q", "Init == q = <<>>", "Push == q' = Append(q, 0)",
+                        "Pop == q' = SubSeq(q, 1, Len(q) - 1)", r"Stop == q[1] = 1 /\ q' = q",
+                        r"Next == Push \/ Pop \/ Stop")
+        self.assertNotIn("set by", self.report(claims("Push", "Push", "Pop", "Stop")))
+
+    def test_a_step_that_exchanges_copies_of_the_variables_is_not_blamed(self):
+        self.write_spec("VARIABLES x, y, focus, parked", "New == [x |-> 0, y |-> 0]",
+                        r'Init == x = 0 /\ y = 0 /\ focus = "a" /\ parked = [n \in {"a", "b"} |-> New]',
+                        r"Switch(n) == focus' = n /\ x' = parked[n].x /\ y' = parked[n].y /\ "
+                        "parked' = [parked EXCEPT ![focus] = [x |-> x, y |-> y], ![n] = New]",
+                        r"Set == x' = 1 /\ UNCHANGED <<y, focus, parked>>",
+                        r"Stop == x = 2 /\ UNCHANGED <<x, y, focus, parked>>",
+                        r'Next == Set \/ Stop \/ \E n \in {"a", "b"} : Switch(n)')
+        self.assertIn("x = 1 set by event 1, Set()", self.report(claims("Set", "Switch b", "Switch a", "Stop")))
+        self.assertIn("x = 1 set by event 1, Set()", self.report(claims("Set", "Switch b", "Set", "Switch a", "Stop")))
+        self.assertNotIn("set by", self.report(claims("Set", "Switch b", "Stop")))
+
+    def test_a_false_unchanged_says_what_changed(self):
+        self.write_spec("VARIABLES f, s, n", r"Init == f = [a |-> 0, b |-> 0] /\ s = {} /\ n = 0",
+                        "kept == <<f, s, n>>",
+                        r"A(k) == f' = [f EXCEPT ![k] = 1] /\ s' = s \cup {k} /\ n' = n",
+                        r'Next == \E k \in {"a", "b"} : A(k)',
+                        "Frozen == [][s # {} => UNCHANGED kept]_kept", model="INIT Init NEXT Next PROPERTY Frozen")
+        changes = 'but f.b changes from 0 to 1\n but s gains "b"\n'
+        self.assertIn(changes, self.report(claims("A a", "A b")))
+        self.write(mapping(r'Mapping == A(event.k) /\ (event.k = "b" => UNCHANGED <<f, s>>)', extends="S"),
+                   {"S.cfg": "INIT Init NEXT Next"})
+        self.assertIn(changes, self.report(json_lines([{"k": "a"}, {"k": "b"}]), "--map", "M.tla"))
+        self.assertEqual(self.check_json(1, "run.jsonl", "--map", "M.tla")["explanations"][0]["changes"],
+                         [{"path": "f.b", "element": False, "before": 0, "after": 1},
+                          {"path": "s", "element": True, "before": None, "after": "b"}])
+
+    def test_an_optional_step_of_repeat_is_explained_only_if_the_line_speaks_for_it(self):
+        self.write_spec("VARIABLE got", "Init == got = 0", r"Deliver == got < 2 /\ got' = got + 2", "Next == Deliver")
+        self.write(mapping(r"Mapping == Repeat(Deliver, 1, 2) /\ got' = event.total", extends="S, Kelpie"))
+        self.assertRegex(self.report(json.dumps({"total": 1}), "--map", "M.tla"), r"claims Deliver\(\)\n check 4")
+        self.assertRegex(self.report(json.dumps({"total": 4}), "--map", "M.tla"), r"\[step 2 of 2\]\n check 3")
+
+    def test_a_repair_says_that_it_was_tried_only_on_the_next_events(self):
+        self.write(LOCK)
+        for rounds, end in ((1, "\n"), (6, "; tried only on the next 8 events\n")):
+            lines = claims("Acquire ann", "Release bob", *["Acquire cy", "Release cy"] * rounds)
+            self.assertIn('argument w were "ann" instead of "bob"' + end, self.report(lines, "--spec", "Lock.tla"))
+
+    def test_the_replay_of_one_trace_does_not_ask_for_coverage(self):
+        self.write(LOCK)
+        self.assertIn(" replay: kelpie check run.jsonl --spec Lock.tla\n",
+                      self.report(claims("Release bob"), "--spec", "Lock.tla", "--require-coverage"))
+
+    def test_of_two_lines_of_one_time_the_one_that_only_waits_is_not_blamed(self):
+        self.write_spec("VARIABLES left, held", r"Init == left = 0 /\ held = FALSE",
+                        r"Take == ~held /\ held' = TRUE /\ left' = left",
+                        r"Back == held /\ held' = FALSE /\ left' = left + 1",
+                        r"End == ~held /\ UNCHANGED <<left, held>>", r"Next == Take \/ Back \/ End")
+        self.write(mapping(r'''Mapping ==
+            \/ event.op = "take" /\ Take
+            \/ event.op = "back" /\ Back /\ left' = event.left
+            \/ event.op = "end" /\ End''',
+                           TIMED, "S"))
+        for rounds in (1, 100):
+            for waiting, guilty in (("n1", "n2"), ("n2", "n1")):
+                lines = []
+                for i in range(rounds):
+                    at = 1_700_000_000 + 2 * i
+                    lines += [{"op": "take", "host": guilty, "at": at}, {"op": "end", "host": waiting, "at": at + 1},
+                              {"op": "back", "host": guilty, "at": at + 1, "left": i + 1}]
+                    if i + 1 < rounds:
+                        del lines[-2]
+                lines[-1]["left"] = 0
+                self.assertIn("the event claims Back()", self.report(json_lines(lines), "--map", "M.tla"))
+
+
+if __name__ == "__main__":
+    unittest.main()
