@@ -96,7 +96,7 @@ void ReadText(LineValue& value) {
                                                                                             : LineForm::kWord;
   if (value.form != LineForm::kName) return;
   const auto format =
-      text.find_first_of(".-") == std::string::npos ? std::chars_format::fixed : std::chars_format::general;
+      text.find_first_of(".-+") == std::string::npos ? std::chars_format::fixed : std::chars_format::general;
   const char* const last = text.data() + text.size();
   const auto [end, error] = std::from_chars(text.data(), last, value.number, format);
   if (error != std::errc() || !HasDigit(std::string_view(text.data(), end))) return;
@@ -144,7 +144,13 @@ class LineDescriber {
   }
 
   void AddFields() {
-    for (const auto& [key, value] : fields_) {
+    // A logger may write the keys of a record in any order.
+    std::vector<const trace::Value::Field*> sorted;
+    sorted.reserve(fields_.size());
+    for (const trace::Value::Field& field : fields_) sorted.push_back(&field);
+    std::ranges::stable_sort(sorted, {}, &trace::Value::Field::first);
+    for (const trace::Value::Field* const field : sorted) {
+      const auto& [key, value] = *field;
       if ((line_.is_text && key == "text") || options_.ignored.Has("args", key)) continue;
       std::string plain;
       for (const std::string& word : WordsOfKey(key)) plain += word;
@@ -160,7 +166,7 @@ class LineDescriber {
     }
     if (has_label_ || line_.is_text) return;
     std::string keys;
-    for (const auto& [key, value] : fields_) keys += " " + key + "=0";
+    for (const trace::Value::Field* const field : sorted) keys.append(" ").append(field->first).append("=0");
     line_.kind += KindOfText(std::string_view(keys).substr(line_.kind.empty() && !keys.empty() ? 1 : 0));
   }
 
@@ -184,7 +190,7 @@ class LineDescriber {
       AddValue(key + "[_]", value.elements()[i], depth + 1);
     for (const auto& [name, part] : value.fields()) {
       const bool is_id = std::ranges::count_if(name, IsAsciiDigit) > 3;  // and no name such as sha256
-      AddValue(key + (is_id ? "[_]" : "." + name), part, depth + 1);
+      AddValue(key + (is_id ? std::string("[_]") : std::string(".").append(name)), part, depth + 1);
     }
   }
 
@@ -199,15 +205,14 @@ class LineDescriber {
     const bool has_digit = value.form == LineForm::kName || value.form == LineForm::kNumber;
     const LineUnit* const unit = words.size() > 1 && !has_word(" per ") ? FindUnit(words.back()) : nullptr;
     if (has_digit && IsListed(kStampWords, words.back())) return;
+    const bool is_of_machine =
+        has_digit ? IsListed(kVolatileWords, words.back()) || has_word(" pid thread ") || has_word(kHostWords)
+                  : value.form == LineForm::kWord && IsListed(kHostWords, words.back());
     if (value.form == LineForm::kNumber && unit != nullptr) {
       ApplyUnit(*unit, value);
-    } else if (has_digit && options_.id_names.contains(key)) {
-      value.form = LineForm::kName;
-    } else if ((has_digit && (IsListed(kVolatileWords, words.back()) || has_word(" pid thread "))) ||
-               (value.form == LineForm::kWord && IsListed(kHostWords, words.back())) ||
-               (has_digit && has_word(kHostWords))) {
+    } else if (is_of_machine && !options_.id_names.contains(key)) {
       value.form = LineForm::kVolatile;
-    } else if (has_digit && IsListed(kIdWords, words.back())) {
+    } else if (has_digit && (options_.id_names.contains(key) || IsListed(kIdWords, words.back()))) {
       value.form = LineForm::kName;
     } else if (value.form == LineForm::kNumber && has_word(kElapsedWords)) {
       value.form = LineForm::kElapsed;

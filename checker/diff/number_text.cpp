@@ -4,6 +4,8 @@
 #include <charconv>
 #include <cmath>
 
+#include "checker/report/phrases.h"
+
 namespace kelpie::diff {
 
 std::string CountText(std::uint64_t count, const std::string& noun) {
@@ -31,6 +33,13 @@ std::string DurationText(double time_ns) {
     time_ns /= 1000;
   }
   return NumberText(time_ns) + " s";
+}
+
+std::string ListText(const std::set<std::string>& names) {
+  constexpr std::size_t kListBytesMax = 300;
+  std::string text;
+  for (const std::string& name : names) text.append(text.empty() ? "" : ", ").append(name.empty() ? "none" : name);
+  return report::Shorten(text, kListBytesMax);
 }
 
 }  // namespace kelpie::diff

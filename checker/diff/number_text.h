@@ -1,7 +1,8 @@
-// Numbers in sentences.
+// Numbers and lists in sentences.
 #pragma once
 
 #include <cstdint>
+#include <set>
 #include <string>
 
 namespace kelpie::diff {
@@ -14,5 +15,7 @@ namespace kelpie::diff {
 [[nodiscard]] std::string PercentText(double fraction);
 // "850 ms", "1.2 s".
 [[nodiscard]] std::string DurationText(double time_ns);
+// "a, b", and "none" for an empty name. Dots replace what exceeds 300 bytes.
+[[nodiscard]] std::string ListText(const std::set<std::string>& names);
 
 }  // namespace kelpie::diff

@@ -61,8 +61,9 @@ Result<void> RunInput::Open(Use use) {
   const bool has_header = events && HasAnyHeader(*events);
   const bool is_mapped = !options_.check.maps.empty();
   if (use == Use::kSet && !is_mapped && options_.check.specs.empty() && !has_header &&
-      (!events || (events->NextAsWritten() == nullptr && events->error())) && OpenPlainLog())
-    return {};
+      (!events || (events->NextAsWritten() == nullptr && events->error()))) {
+    if (const Result<bool> is_log = OpenPlainLog(); !is_log || *is_log) return is_log.map([](bool) {});
+  }
   if (!events) return Fail(events.error());
   header_ = events->merged().header();
   is_log_ = is_mapped && !has_header;
@@ -71,14 +72,16 @@ Result<void> RunInput::Open(Use use) {
   return may_guess_order || (use == Use::kSet && HasOpenOrder(*events)) ? ReadAsCheck() : Result<void>();
 }
 
-bool RunInput::OpenPlainLog() {
+Result<bool> RunInput::OpenPlainLog() {
   CheckOptions options = FollowerOptions(options_.check);
   options.order = driver::LineOrder::kFile;
   driver::TraceInput log(path_, options);
   const auto as_log = [](trace::file::ReaderOptions& reader) { reader.is_foreign = reader.is_verbatim = true; };
   log.Adjust(as_log);
   driver::TraceInput::Opened events = log.Open(driver::TraceInput::Specs::kOptional);
-  if (!events || HasAnyHeader(*events) || events->NextAsWritten() == nullptr) return false;
+  if (!events) return Fail(events.error());
+  if (HasAnyHeader(*events)) return false;
+  if (events->NextAsWritten() == nullptr && events->error()) return Fail(log.UnreadableCase(*events->error()));
   std::shared_ptr<trace::file::StampOrder> order;
   if (events->merged().files().size() > 1) {
     const auto is_step = [](const trace::file::LocatedEvent&) { return true; };
@@ -96,7 +99,9 @@ bool RunInput::OpenPlainLog() {
   using Kind = trace::DoubtKind;
   settled_ = {Kind::kGuessedNodes, Kind::kPartsAsNodes, Kind::kEqualTimes, Kind::kTimeGoesBack};
   is_log_ = true;
-  return OpenEvents().has_value();
+  const driver::TraceInput::Opened ordered = OpenEvents();
+  if (!ordered) return Fail(ordered.error());
+  return true;
 }
 
 Result<void> RunInput::ReadAsCheck() {

@@ -52,8 +52,8 @@ class RunInput {
 
  private:
   [[nodiscard]] driver::TraceInput::Opened OpenEvents();
-  // False if the run is no log either.
-  [[nodiscard]] bool OpenPlainLog();
+  // False if the run has a header, and so is a trace that cannot be read.
+  [[nodiscard]] Result<bool> OpenPlainLog();
   [[nodiscard]] Result<void> ReadAsCheck();
 
   std::string path_;

@@ -32,10 +32,35 @@ class LinesTest(TillTest):
         self.diff(0, *MAP, "--ignore", "time")
         self.diff(0, *MAP, "--ignore", "args.took_ms")
 
+    def test_load_hides_no_longer_duration_and_rounding_makes_none(self):
+        def write(side, draw):
+            numbers = random.Random(side)
+            self.write({f"{side}/{run}/a.log": "".join(f"INFO sent took_ms={draw(numbers)}\n" for _ in range(30))
+                        for run in range(10)})
+
+        write("base", lambda numbers: round(8 + numbers.uniform(0, 30), 1))
+        write("head", lambda numbers: round(16 + numbers.uniform(0, 30), 1))
+        self.assertIn("slower  minimum of took_ms", self.diff(1))
+        write("base", lambda _: 1)
+        write("head", lambda _: 2)
+        self.assertIn("[rounded-times]", self.diff(0))
+
     def test_a_field_that_a_record_loses(self):
         self.batch("base", "", "json")
         self.batch("head", "lost field", "json")
         self.assertEqual(self.findings(*MAP), ["lost field of the line of Pay: fee"])
+
+    def test_a_new_kind_of_line_that_a_rule_takes(self):
+        self.batch("base")
+        self.batch("head", "late")
+        self.assertRegex(self.findings(*MAP)[0], "gained line of Pay: . WARN paid")
+
+    def test_the_order_of_keys_is_free_and_a_damaged_log_is_named(self):
+        for side, line in (("base", '{"level": "info", "msg": "up"}\n'), ("head", '{"msg": "up", "level": "info"}\n')):
+            self.write({f"{side}/{i}/a.log": line for i in range(5)})
+        self.diff(0, "--strict")
+        self.write({"head/2/a.log": '{"msg": "up" "level": "info"}\n' + line})
+        self.assertRegex(self.diff(3), r"head/2/a.log:1(?!(.|\n)*--map)")
 
     def test_a_field_that_the_step_has_is_no_second_finding(self):
         self.batch("base")

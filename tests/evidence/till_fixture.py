@@ -27,8 +27,8 @@ def records(numbers, change, batch):
     """The (milliseconds, process, level, message, fields) of a run. The machine and the build differ by batch."""
     slowness = 3 if change == "machine" else 1
     ms = 0.0
-    yield ms, "web", "INFO", "starting", {"pid": 1000 * batch + numbers.randrange(99), "build": f"a{batch}f",
-                                         "zone": f"z{batch}"}
+    pid = 1000 * batch + numbers.randrange(99)
+    yield ms, "web", "INFO", "starting", {"pid": pid, "build": f"a{batch}f", "zone": f"z{batch}"}
     for i in range(30):
         order = f"k{numbers.getrandbits(32):08x}"
         ms += slowness * numbers.uniform(20, 30)
@@ -44,7 +44,7 @@ def records(numbers, change, batch):
                   "card": numbers.choice(("visa", "visa" if change == "word" else "amex")), "took_ms": round(took, 1)}
         if change == "lost field":
             del fields["fee"]
-        yield ms, "bank", "INFO", "paid", fields
+        yield ms, "bank", "WARN" if change == "late" and i % 3 == 0 else "INFO", "paid", fields
         if i % (2 if change == "errors" else 15) == 0:
             yield ms, "bank", "ERROR", "ledger is down" if change == "message" and i else "gateway is down", {}
         if change != "lost message":

@@ -69,6 +69,10 @@ bool LineChanges::IsLargeEnough(const Finding& finding) const {
   }
   // The rules for the numbers and the latencies of steps apply to these.
   if (IsLevel(key.kind) && key.source == MeasureSource::kLines && key.aspect != MeasureAspect::kStepCount) return true;
+  // A duration in whole units can gain one by rounding.
+  const auto& [base, head] = finding.sides;
+  if (IsLoggedDuration(key) && std::abs(head.center - base.center) == 1 && std::floor(base.center) == base.center)
+    return false;
   const double workload = key.kind == MeasureKind::kLine ? FactorOf(StepCountKeyOf(key.spec)) : 1;
   return is_all_or_nothing || Exceeds(HeadFactorOf(finding), workload);
 }
@@ -78,17 +82,23 @@ bool LineChanges::FollowsRunTime(const Finding& finding) const {
          !IsErrorKind(finding.outcome) && !Exceeds(HeadFactorOf(finding), FactorOf(RunTimeKeyOf(finding.measure.spec)));
 }
 
-bool LineChanges::FollowsOtherLatencies(const Finding& finding) const {
+std::vector<double> LineChanges::OtherFactorsOf(const MeasureKey& changed, MeasureAspect aspect) const {
   std::vector<double> factors;
   for (const auto& [key, measure] : head_.measures) {
     const bool is_time = key.kind == MeasureKind::kLatency || key.source == MeasureSource::kLoggedDuration;
     const bool is_single = key.source == MeasureSource::kLoggedDuration || measure.span.step_count == 1;
     // The action of a logged duration contains that of its step.
-    if (!is_time || !is_single || key.aspect != finding.measure.aspect || key.action.empty() ||
-        finding.measure.action.find(key.action) != std::string::npos)
+    if (!is_time || !is_single || key.aspect != aspect || key.action.empty() ||
+        changed.action.find(key.action) != std::string::npos)
       continue;
     if (const double factor = FactorOf(key); factor > 0) factors.push_back(factor);
   }
+  return factors;
+}
+
+bool LineChanges::FollowsOtherLatencies(const Finding& finding) const {
+  std::vector<double> factors = OtherFactorsOf(finding.measure, finding.measure.aspect);
+  if (factors.size() < 2) factors = OtherFactorsOf(finding.measure, MeasureAspect::kPlain);
   return factors.size() >= 2 && !Exceeds(HeadFactorOf(finding), MiddleOf(std::move(factors)));
 }
 

@@ -33,6 +33,8 @@ class LineChanges {
  private:
   // Of the medians over the runs of the measure's first outcome. 0 if a side lacks it.
   [[nodiscard]] double FactorOf(const MeasureKey& key) const;
+  // Of the latencies and durations with this aspect that belong to other lines and steps than `changed`.
+  [[nodiscard]] std::vector<double> OtherFactorsOf(const MeasureKey& changed, MeasureAspect aspect) const;
   // Whether `factor` is far enough beyond both 1 and `explained`.
   [[nodiscard]] bool Exceeds(double factor, double explained) const;
 

@@ -177,10 +177,16 @@ void LineMeasures::AddFieldTo(MeasureKey key, const Values& values, Profile& pro
   if (is_time) key.source = MeasureSource::kLoggedDuration;
   add("median", 50);
   if (!is_time && values.IsAmount(sample)) profile.amounts.insert(key);
-  if (sample.size() < kTailValuesMin) return;
+  if (sample.size() < kExtremeValuesMin) return;
+  const std::string title = key.title;
   key.title += kTailTitle;
   key.aspect = MeasureAspect::kTail;
   add("95th percentile", 95);
+  // Load adds waits to most durations, and so can hide a slower step in their median.
+  if (!is_time || !sample.has_usual_minimum()) return;
+  key.title = title + std::string(kShortestTitle);
+  key.aspect = MeasureAspect::kShortest;
+  add("minimum", 0);
 }
 
 void LineMeasures::AddTo(const std::string& spec, Profile& profile) const {

@@ -96,7 +96,7 @@ void Sample::Add(std::int64_t value, LazyExample& step) {
   constexpr std::size_t kExamplesMax = 8;
   if (examples_.size() < kExamplesMax) {
     examples_.emplace_back(value, step.Get());
-  } else if (value > examples_.back().first) {  // so that a tail has an example
+  } else if (value / 2 > examples_.back().first) {  // a tail gets an example, and a counter only a few
     examples_.back() = {value, step.Get()};
   }
   // The hash keeps a period in the stream from lining up with the stride.

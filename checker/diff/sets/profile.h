@@ -39,7 +39,7 @@ inline constexpr std::string_view kIdsTitle = " (ids)";                // likewi
 inline constexpr std::string_view kVaryingValues = "(varying)";
 inline constexpr std::string_view kOneValue = "(mostly one value)";
 
-inline constexpr std::size_t kTailValuesMin = 20;  // of a latency whose tail is measured
+inline constexpr std::size_t kExtremeValuesMin = 20;  // of a latency whose tail and shortest time are measured
 
 [[nodiscard]] MeasureKey StepCountKeyOf(const std::string& spec);
 [[nodiscard]] MeasureKey RunTimeKeyOf(const std::string& spec);
@@ -52,6 +52,13 @@ inline constexpr std::size_t kTailValuesMin = 20;  // of a latency whose tail is
 
 // Of a tail or a shortest time: the key of the median of the same latency. Any other key as it is.
 [[nodiscard]] MeasureKey MedianKeyOf(MeasureKey key);
+
+[[nodiscard]] inline bool IsLoggedDuration(const MeasureKey& key) {
+  return key.source == MeasureSource::kLoggedDuration;
+}
+[[nodiscard]] inline bool IsTimeBetweenSteps(const MeasureKey& key) {
+  return key.kind == MeasureKind::kLatency && !IsLoggedDuration(key);
+}
 
 // Whether the outcomes are the values of a field.
 [[nodiscard]] inline bool IsFieldValue(const MeasureKey& key) {
@@ -109,8 +116,10 @@ class Sample {
   [[nodiscard]] std::size_t size() const { return values_.size(); }
   // Requires: not empty.
   [[nodiscard]] std::int64_t Percentile(int percent) const;
-  // Of the first few values and the greatest later one, the one that is nearest to `value`.
+  // Of the first few values and a much greater later one, the one that is nearest to `value`.
   [[nodiscard]] ExamplePointer ExampleNear(std::int64_t value) const;
+  // A minimum far below the median says nothing about the usual value. Requires: not empty.
+  [[nodiscard]] bool has_usual_minimum() const { return Percentile(0) > Percentile(50) / 4; }
   // Whether the second half is mostly above the first, as of a counter or a clock.
   [[nodiscard]] bool is_growing() const;
 

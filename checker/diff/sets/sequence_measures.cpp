@@ -7,9 +7,8 @@ namespace kelpie::diff {
 
 namespace {
 
-constexpr std::size_t kActionsMax = 1'000;     // further ones are counted together
-constexpr std::size_t kExtremeValuesMin = 40;  // of a latency whose shortest time is measured
-constexpr std::size_t kNodeTimesMax = 1'000;   // a latency counts as spanning at most so many steps of a node
+constexpr std::size_t kActionsMax = 1'000;    // further ones are counted together
+constexpr std::size_t kNodeTimesMax = 1'000;  // a latency counts as spanning at most so many steps of a node
 
 void AddTimeBetween(std::optional<std::int64_t> from_ns, std::optional<std::int64_t> to_ns, LazyExample& example,
                     Sample& sample) {
@@ -29,10 +28,10 @@ void AddPercentile(const MeasureKey& key, const Sample& sample, int percent, Lat
 
 // Other processes only add waits to a step, and rarely to each of its occurrences, so its shortest time stays when
 // they move its median. That fails for a latency that hides several steps, as one does that spans far more steps of its
-// node than is usual. A shortest time far below the median says nothing about the usual step.
+// node than is usual.
 void AddExtremes(const MeasureKey& median, const Sample& times, const LatencySpan& span, std::uint64_t usual_step_count,
                  Profile& profile) {
-  if (times.size() < kTailValuesMin) return;
+  if (times.size() < kExtremeValuesMin) return;
   const auto key = [&](MeasureAspect aspect, std::string_view suffix) {
     MeasureKey extreme = median;
     extreme.title += suffix;
@@ -40,8 +39,7 @@ void AddExtremes(const MeasureKey& median, const Sample& times, const LatencySpa
     return extreme;
   };
   AddPercentile(key(MeasureAspect::kTail, kTailTitle), times, 95, span, profile);
-  if (times.size() >= kExtremeValuesMin && span.node_step_count <= 2 * usual_step_count &&
-      times.Percentile(0) > times.Percentile(50) / 4)
+  if (span.node_step_count <= 2 * usual_step_count && times.has_usual_minimum())
     AddPercentile(key(MeasureAspect::kShortest, kShortestTitle), times, 0, {span.last_action, 1, span.node_step_count},
                   profile);
 }

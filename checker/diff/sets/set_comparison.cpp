@@ -14,14 +14,13 @@
 #include "checker/diff/sets/max_statistic.h"
 #include "checker/diff/sets/older_kinds.h"
 #include "checker/diff/sets/ranking.h"
-#include "checker/report/phrases.h"
+#include "checker/diff/sets/set_doubts.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::diff {
 
 namespace {
 
-constexpr std::size_t kListBytesMax = 300;
 constexpr double kTailFactorMin = 3;
 constexpr double kTailBeyondShiftPercent = 50;  // load lengthens tails unevenly
 
@@ -59,9 +58,6 @@ std::vector<Feature> ListFeatures(const RunSet& base, const RunSet& head) {
 
 bool IsShortest(const MeasureKey& key) { return key.aspect == MeasureAspect::kShortest; }
 
-bool IsLoggedDuration(const MeasureKey& key) { return key.source == MeasureSource::kLoggedDuration; }
-bool IsTimeBetweenSteps(const MeasureKey& key) { return key.kind == MeasureKind::kLatency && !IsLoggedDuration(key); }
-
 // Requires: a measure of the head. Simulated time has no spans.
 bool IsRealLatency(const Measure& measure) { return !measure.span.last_action.empty(); }
 
@@ -79,12 +75,6 @@ std::vector<std::string> DropScheduledFeatures(const RunSet& base, const RunSet&
       "--same-machine does both"};
 }
 
-std::string ListText(const std::set<std::string>& names) {
-  std::string text;
-  for (const std::string& name : names) text.append(text.empty() ? "" : ", ").append(name.empty() ? "none" : name);
-  return text;
-}
-
 // Removes the features of lines that say nothing about the system, and adds a note on those that differ.
 void DropLineFeatures(const LineChanges& lines, std::vector<Feature>& features, std::vector<std::string>& notes) {
   std::set<std::string> renamed;
@@ -98,7 +88,7 @@ void DropLineFeatures(const LineChanges& lines, std::vector<Feature>& features, 
   });
   if (renamed.empty()) return;
   notes.push_back("fields whose names all changed were taken for those of the machine or the build: " +
-                  report::Shorten(ListText(renamed), kListBytesMax));
+                  ListText(renamed));
 }
 
 // The lines that no rule is asked about may be missing from a whole side, which then has none in each run.
@@ -145,10 +135,11 @@ double RoundingOf(const Finding& finding, const Measure* measure) {
   const auto is_rounded = [](const Finding::Side& side) {
     return std::ranges::all_of(side.values, [](double value) { return std::fmod(value, kTickNs) == 0; });
   };
-  if (finding.measure.kind != MeasureKind::kLatency || measure == nullptr || !IsRealLatency(*measure) ||
+  const bool is_logged = IsLoggedDuration(finding.measure);
+  if (finding.measure.kind != MeasureKind::kLatency || measure == nullptr || !(is_logged || IsRealLatency(*measure)) ||
       !std::ranges::all_of(finding.sides, is_rounded))
     return 0;
-  if (IsShortest(finding.measure)) return kTickNs;
+  if (is_logged || IsShortest(finding.measure)) return kTickNs;
   const auto [shorter, longer] = std::minmax(finding.sides[0].center, finding.sides[1].center);
   return measure->span.step_count > 1 || (shorter > kShortNs && longer - shorter <= kTickNs) ? kTickNs : 0;
 }
@@ -206,10 +197,6 @@ void DropRepeatedShortest(std::vector<Finding>& findings) {
   });
 }
 
-bool HasLatency(const RunSet& set) {
-  return std::ranges::any_of(set.measures, [](const auto& one) { return IsTimeBetweenSteps(one.first); });
-}
-
 Result<void> CheckNamedLatencies(const RunSet& set, const std::string& side, const DiffOptions& options) {
   for (const NamedLatency& latency : options.latencies) {
     const auto is_it = [title = latency.Title()](const auto& measure) { return measure.first.title == title; };
@@ -218,28 +205,6 @@ Result<void> CheckNamedLatencies(const RunSet& set, const std::string& side, con
                 "check the names; the events need true_ns, hybrid_ns or wall_ns, or a time in LogFields");
   }
   return {};
-}
-
-// A measure that one side lacks gives no finding, so it must not pass in silence.
-void WarnOfMissingMeasures(const RunSet& base, const RunSet& head, trace::Doubts& warnings) {
-  if (!HasLatency(base) && !head.ignores_time)
-    warnings.emplace_back(trace::DoubtKind::kNoTimes, "no latency was compared, because the base has no times");
-  if (HasLatency(base) && !HasLatency(head))
-    warnings.emplace_back(trace::DoubtKind::kMissingMeasure, "no latency was compared, because the head has no times");
-  for (const auto& [key, measure] : base.measures) {
-    const bool is_in_all_runs = std::ranges::count(measure.is_present, false) == 0;
-    if (key.kind != MeasureKind::kNumber || !is_in_all_runs || head.measures.contains(key)) continue;
-    if (key.aspect == MeasureAspect::kTail) continue;  // a shorter run lacks it
-    // A field of a line that is gone is a finding, and so is an action.
-    if (key.source != MeasureSource::kSteps &&
-        !head.measures.contains(IdKeyOf({key.spec, MeasureKind::kValue, key.action, key.title})))
-      continue;
-    if (std::ranges::none_of(head.measures,
-                             [&, &action = key.action](const auto& one) { return one.first.action == action; }))
-      continue;
-    warnings.emplace_back(trace::DoubtKind::kMissingMeasure,
-                          ShownTitleOf(key) + " was not compared, because the head lacks it or it keeps growing there");
-  }
 }
 
 // By their percentile, the latencies that most runs of both sides have, whether they changed or not.
@@ -298,29 +263,6 @@ void SeparateTimedLines(const LineChanges& lines, SetComparison& comparison) {
   comparison.notes.push_back(
       "the count of " + CountText(timed.size(), "kind") + " of line, such as `" + timed.front().outcome +
       "`, changed only as the time of a run did; --same-machine counts such changes as findings");
-}
-
-void ReportIds(const RunSet& base, SetComparison& comparison) {
-  std::set<std::string> names;
-  for (const auto& [title, name] : base.id_fields) {
-    comparison.id_fields.push_back(title);
-    names.insert(name);
-  }
-  if (names.empty()) return;
-  comparison.warnings.emplace_back(trace::DoubtKind::kGuessedIds,
-                                   "taken for ids or counters, so their values were not compared: " +
-                                       report::Shorten(ListText(names), kListBytesMax));
-}
-
-void WarnOfSameRuns(const RunSet& base, const RunSet& head, trace::Doubts& warnings) {
-  const auto count = static_cast<std::size_t>(std::max(
-      std::ranges::count_if(head.paths,
-                            [&](const std::string& path) { return std::ranges::count(base.paths, path) > 0; }),
-      std::ranges::count_if(head.digests, [&](const std::string& digest) { return base.digests.contains(digest); })));
-  if (count == 0) return;
-  warnings.emplace_back(trace::DoubtKind::kSameRuns,
-                        "the base has " + std::to_string(count) + " of the " + CountText(head.run_count, "head run") +
-                            " too, as the same files or as copies with the same time stamps");
 }
 
 std::string CountsText(std::size_t base_count, std::size_t head_count, double rate) {

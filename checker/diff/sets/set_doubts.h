@@ -1,0 +1,14 @@
+// What a comparison of two sets could not show, although it has no finding about it.
+#pragma once
+
+#include "checker/diff/results.h"
+
+namespace kelpie::diff {
+
+// A measure that one side lacks gives no finding, so it must not pass in silence.
+void WarnOfMissingMeasures(const RunSet& base, const RunSet& head, trace::Doubts& warnings);
+void WarnOfSameRuns(const RunSet& base, const RunSet& head, trace::Doubts& warnings);
+// Names the fields whose values ForgetNoise dropped.
+void ReportIds(const RunSet& base, SetComparison& comparison);
+
+}  // namespace kelpie::diff
