@@ -61,9 +61,9 @@ class LineMeasures {
     std::map<std::string, Values> fields;
   };
   struct Group {
-    std::string action;  // of the measures
+    std::string action;  // of the measures; it identifies the group
     std::string text;    // in their titles
-    friend auto operator<=>(const Group&, const Group&) = default;
+    friend bool operator<(const Group& a, const Group& b) { return a.action < b.action; }
   };
 
   void AddValues(const Group& group, const ReadLine& read, const std::vector<bool>& is_carried, bool has_key,
