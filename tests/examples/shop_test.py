@@ -14,7 +14,8 @@ from example_fixture import BIN, SOURCE, main
 STAMP_LENGTH = len("2000-01-01 00:00:00,000")
 LINES = {"Place": "order placed", "Restock": "item restocked", "Reserve": "stock reserved", "SoldOut": "sold out",
          "Release": "stock released", "Charge": "card charged", "Decline": "card declined", "Ship": "parcel shipped",
-         "Refund": "payment refunded", "RejectAddress": "address rejected"}
+         "Refund": "payment refunded", "RejectAddress": "address rejected", "Cancel": "order cancelled",
+         "Confirm": "order confirmed"}
 ADDS = {"reserved": "Reserve", "charged": "Charge", "shipped": "Ship", "refunded": "Refund", "failed": "Decline"}
 GUILTY_LINES = {"double_charge": "card charged", "overcharge": "card charged", "oversell": "stock reserved",
                 "miscount": "stock released", "leaked_stock": "order cancelled", "ship_early": "parcel shipped",
