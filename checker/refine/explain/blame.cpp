@@ -128,7 +128,8 @@ void Explainer::AddWriters(Explanation& explanation) {
     if (has_element && !writer->is_of_element && writer->container.empty()) writer->container = location;
     explanation.written_by.push_back(std::move(*writer));
   }
-  std::ranges::stable_partition(explanation.written_by, &Writer::is_of_element);
+  std::stable_partition(explanation.written_by.begin(), explanation.written_by.end(),
+                        [](const Writer& writer) { return writer.is_of_element; });
 }
 
 }  // namespace kelpie::refine
