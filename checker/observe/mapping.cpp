@@ -389,13 +389,11 @@ eval::Result<SaidEvent> Mapping::Translate(const trace::Event& event, LinePlace 
   return said;
 }
 
-eval::Result<SaidEvent> Mapping::TranslateContinuation(const trace::Event& event, LinePlace place, bool is_indented) {
+eval::Result<SaidEvent> Mapping::TranslateContinuation(const trace::Event& event, LinePlace place) {
   eval::Status error = ReadLine(event, place);
   if (error) return WithFieldsOf(event, std::move(*error));
   SaidEvent said{.event = WithoutClaims(event), .ignored_kind = "text that continues a record"};
   said.is_declared = audit_->IsDeclaredIgnored(frame_);
-  if (!said.is_declared && !is_indented) error = CheckOtherLine(event, place, said.ignored_kind);
-  if (error) return std::move(*error);
   return said;
 }
 

@@ -48,9 +48,8 @@ class Mapping {
   // An error has its place in the mapping module. With OtherLines == "error", a line that no rule takes and that
   // IgnoredLines does not describe is an error too.
   [[nodiscard]] eval::Result<SaidEvent> Translate(const trace::Event& event, LinePlace place = {});
-  // The same for a line that continues a record, which no rule gets. OtherLines applies to it unless it is indented.
-  [[nodiscard]] eval::Result<SaidEvent> TranslateContinuation(const trace::Event& event, LinePlace place,
-                                                              bool is_indented);
+  // The same for a line that continues a record, which no rule gets. OtherLines does not apply to it.
+  [[nodiscard]] eval::Result<SaidEvent> TranslateContinuation(const trace::Event& event, LinePlace place);
   // Takes back a result of Translate, so that the next one overwrites its claim and allocates nothing.
   void Recycle(SaidEvent&& mapped);
   // The line, if the last error of Translate is of that kind. Otherwise null.

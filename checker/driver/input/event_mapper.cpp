@@ -135,7 +135,7 @@ EventMapper::Mapped EventMapper::MapContinuation(const trace::Event& event, obse
   const OtherReadings readings(use_, [&](const trace::Event& reading) { return Try(reading, place); });
   if (!continuation.is_indented && readings.TakesException(line)) return Map(line, place);
   // The text of an exception differs from run to run, so it needs no more declaration than the indented frames do.
-  Mapped mapped = mapping_->TranslateContinuation(line, place, /*is_indented=*/true);
+  Mapped mapped = mapping_->TranslateContinuation(line, place);
   if (!mapped.ok()) return mapped;
   const std::optional<trace::file::InnerLines> inner = trace::file::InnerLinesOf(event);
   const bool is_wanted = inner && !mapped.value().is_declared && readings.TakesOneOf(line, *inner);
