@@ -307,6 +307,17 @@ class ExplorerTest(RepositoryTest):
         self.assert_shows(action='Read(k = "x") → value = 3')
         self.assertEqual(self.text(".step .text").count(":process 1"), 2)
 
+    def test_spans_show_their_results_and_durations(self):
+        self.write("Spans.tla", "---- MODULE Spans ----\nEXTENDS Register\nVARIABLE event\n"
+                   "LogFields == [start |-> event.start, end |-> event.end]\nMapping ==\n"
+                   ' \\/ event.name = "put" /\\ Write(event.key, event.v)\n'
+                   ' \\/ event.name = "get" /\\ Read(event.key) /\\ value[event.key] = event.v\n====\n')
+        spans = [{"name": name, "key": "x", "v": v, "start": 1714557600000 + start, "end": 1714557600000 + end}
+                 for name, v, start, end in [("put", 1, 0, 30), ("get", 1, 5, 12), ("get", 0, 14, 20)]]
+        self.explore(1, self.write_trace("t.jsonl", *spans), *REGISTER, "--map", "Spans.tla")
+        self.assertEqual(self.visible(".chart .bar"), 'Write("x", 1) → ok|Read("x") → 1|Read("x") → 0')
+        self.assertIn("0.014 s · takes 6 ms", self.text(".where"))
+
     def test_a_diff_aligns_equal_steps(self):
         def event(node, claim):
             return {"node": node, "incarnation": 1, "seq": 1, **claim}

@@ -229,6 +229,7 @@ void WriteDivergingSteps(const Divergence& divergence, report::HtmlWriter& html)
     const auto values = AtDifference({GivenText(first.values[0]), GivenText(first.values[1])}, kValueMax);
     html.Text(": ").Put("code", "", first.field).Text(" is ").Put("code", "", values[0]).Text(" on the left and ");
     html.Put("code", "", values[1]).Text(" on the right");
+    if (!first.remark.empty()) html.Text("; " + first.remark);
   }
   html.Close().Open("table", "steps");
   for (std::size_t i = 0; i < 2; ++i) {

@@ -61,7 +61,7 @@ export class OperationChart {
   drawBar(operation, left) {
     const {run, explorer} = this;
     const {row, call, end, first, effect} = operation;
-    const {request, result} = labelOf(operation, run.data.hasLater);
+    const {request, result} = labelOf(operation);
     const [x, width] = [this.xs[first], this.endOf(operation) - this.xs[first]];
     const point = effect >= 0 && titled("It takes effect here", element("i", "point"));
     if (point) point.style.left = this.xs[effect] - x + "px";
@@ -99,11 +99,10 @@ export class OperationChart {
    * @private
    * @param {Operation} operation
    */
-  labelWidth({row, call, end}) {
+  labelWidth({row, call, result}) {
     const LENGTH_MAX = 48;
     const request = row.action ? row.action.replace(/\w+ = /g, "") : call.fields.join().replace(/\w+ = /g, "");
-    const result = end && end.fields.find(field => !call.fields.includes(field));
-    const resultLength = result ? result.length - result.indexOf(" = ") - 3 : end ? (end.outcome || "ok").length : 22;
+    const resultLength = (result.length > 1 ? result.join(", ") : result[0].replace(/^.*? = /, "")).length;
     return 16 + 6.7 * Math.min(Math.max(request.length, 8) + 3 + resultLength, LENGTH_MAX);
   }
 

@@ -2,7 +2,6 @@
 import {actionName, argumentsOf} from "./actions.js";
 import {element, titled} from "./dom.js";
 import {findIds} from "./ids.js";
-import {resultOf} from "./operations.js";
 import {faultOf} from "./rows.js";
 
 /** @typedef {import("./rows.js").Row} Row */
@@ -17,7 +16,7 @@ const LEADING_STAMP = /^\[?\d[\d\-/:.,TZ+ ]{6,}\d+Z?\]? +/;
  * @param {Row} row
  * @param {boolean} linksAll each argument that could name something leads to its history, not only an id
  */
-export function drawArguments({ids, runs, differences}, side, row, linksAll) {
+export function drawArguments({ids, differences}, side, row, linksAll) {
   const own = row.entry && row.entry.match === "differs" ? differences.filter(field => field[side + 1]) : [];
   const args = argumentsOf(row.action);
   /** @param {string} value */
@@ -33,7 +32,7 @@ export function drawArguments({ids, runs, differences}, side, row, linksAll) {
   ]);
   const others = own.filter(([name]) => !args.some(({label}) => name + " = " === label));
   const request = row.operation && !row.action ? row.operation.call.fields.join(", ") : "";
-  const result = row.operation ? resultOf(row.operation, runs[side].data.hasLater).join(", ") : "";
+  const result = row.operation ? row.operation.result.join(", ") : "";
   return [
     ...list,
     args.length > 0 ? ")" : row.action.slice(actionName(row).length),

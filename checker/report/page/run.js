@@ -25,7 +25,9 @@ export class Run {
     this.slotCount = slots.length;
     // Calls that the check skips belong to another specification.
     const skipsCalls = slots.some(({kind, event}) => kind === "skipped" && event && event.kind === "call");
-    const {rows, operations} = skipsCalls ? {rows: slots, operations: []} : joinOperations(slots, this.events);
+    const {rows, operations} = skipsCalls
+      ? {rows: slots, operations: []}
+      : joinOperations(slots, this.events, data.hasLater);
     this.rows = rows;
     this.operations = operations;
     /**
