@@ -163,7 +163,7 @@ void WriteExercised(const CheckCase& c, HtmlWriter& html) {
   const std::uint64_t most = actions.empty() ? 0 : actions.front().second;
   html.Put("h3", "", "What the trace exercised");
   html.Put("p", "soft",
-           Counted(r.event_count, "event") + " checked, " + std::to_string(r.ignored_count) +
+           Counted(ReachedCount(r), "event") + " checked, " + std::to_string(r.ignored_count) +
                " not about this specification; at most " + std::to_string(r.frontier_max) +
                (r.frontier_max == 1 ? " state" : " states") + " at a time");
   html.Open("div", "actions");

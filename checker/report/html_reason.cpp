@@ -204,7 +204,7 @@ void AddConjunct(const eval::ConjunctValue& conjunct, const refine::Explanation&
   html.Open("div", "inside");
   WriteValues(conjunct.parts, span, explanation, c, html);
   AddCauses(conjunct.causes, explanation, c, html);
-  if (conjunct.expected) {
+  if (conjunct.expected && explanation.changes.empty()) {
     html.Open("p").Text("the specification says ").Put("code", "", Shorten(eval::ToString(*conjunct.expected), 2'000));
     html.Close();
   }
@@ -337,7 +337,11 @@ void WriteReason(const CheckCase& c, HtmlWriter& html) {
       html.Text(", which needs ");
     }
     html.Put("code", "", Shorten(OneLine(c.sources->TextOf(span)), 160));
-    WriteDecidingValues(cause != nullptr ? cause->parts : conjunct->parts, span, explanation, c, html);
+    if (explanation.changes.empty()) {
+      WriteDecidingValues(cause != nullptr ? cause->parts : conjunct->parts, span, explanation, c, html);
+    } else {
+      html.Text(", but " + ChangeText(explanation.changes.front()));
+    }
     html.Text(".");
   } else if (explanation.formula) {
     const observe::FalseFormula& formula = *explanation.formula;
@@ -378,6 +382,8 @@ void WriteExplanations(const CheckCase& c, HtmlWriter& html) {
       for (const auto& conjunct : explanation.conjuncts) AddConjunct(conjunct, explanation, c, html);
       html.Close();
     }
+    for (const refine::ForbiddenChange& change : explanation.changes)
+      html.Put("p", "", "But " + ChangeText(change));
     if (explanation.formula) AddFormula(explanation, c, html);
     AddCore(explanation, c, html);
     WriteClause(explanation, c, html);

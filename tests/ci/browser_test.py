@@ -19,7 +19,8 @@ function describe(frame) {
     attributes: [...new Set(all.flatMap(element => element.getAttributeNames()))],
     headings: page.querySelectorAll("h1").length,
     links: [...page.querySelectorAll("[href]")].map(element => element.getAttribute("href")),
-    checks: [...page.querySelectorAll("main > details.check, main > .passes > details.check")].map(check => [check.className, check.open]),
+    checks: [...page.querySelectorAll("main > details.check, main > .passes > details.check")]
+      .map(check => [check.className, check.open]),
     overflow: page.documentElement.scrollWidth - page.documentElement.clientWidth,
   };
   for (const summary of page.querySelectorAll("details:not([open]) > summary")) summary.click();

@@ -123,6 +123,20 @@ class ExplorerTest(RepositoryTest):
         self.page.click(".screen .id", "o1")
         self.assert_shows(numbers="7")
 
+    def test_the_first_screen_blames_the_element(self):
+        order = self.write_shop("run", charged_again=1)[1]
+        self.explore(1, "run", *SHOP)
+        short = f'"{order[:8]}~"'
+        self.assertIn(f"but charged has {short} (added by event 8 ", self.visible(".reason"))
+        self.assertIn("Added to charged by event 8 Charge, 440 ms earlier", self.visible(".why"))
+        self.assertEqual(self.visible(".pins .what"), f"Charge(order = {short}, amount = 1250)added to charged")
+        self.assertEqual(self.visible(".named .in-question"), f"charged has {short}")
+        self.assertEqual(self.text(".conjunct.false mark"), f'"{order}"')
+        self.page.click(".states > .entry:nth-last-child(4) .fold")
+        self.assertEqual(self.page.texts(".entry .entry")[0], f'"{order}"')
+        self.page.press("c")
+        self.assert_shows(at="Event 8")
+
     def test_a_large_state_begins_with_what_the_step_names(self):
         orders = self.write_shop("run")
         self.explore(0, "run", *SHOP)
@@ -337,6 +351,23 @@ class ExplorerTest(RepositoryTest):
         self.assert_shows(at="Event 2|Event 1", action="Add(n = 2)|Add(n = 2)")
         self.open(self.page.evaluate("document.querySelector('.where a').hash"))
         self.assert_shows(at="Event 2|Event 1")
+
+    def test_a_diff_blames_no_event_that_another_order_explains(self):
+        order = "order=o1"
+        for run, amount in ("left", 1250), ("right", 1750):
+            # The reservation precedes the charge, but has the same stamp and stands in a later file.
+            for node, lines in {"gateway": [(1, f"order placed {order} item=book quantity=1")],
+                                "stock": [(0, "item restocked item=book left=4"),
+                                          (2, f"stock reserved {order} item=book left=3")],
+                                "payments": [(2, f"card charged {order} amount=1250"),
+                                             (4, f"payment refunded {order} amount={amount}")],
+                                "shipping": [(4, f"address rejected {order}")]}.items():
+                self.write(f"{run}/{node}.log", "".join(
+                    f"2024-05-01 10:00:00,{time:03} {'WARNING' if 'rejected' in text else 'INFO'} {text}\n"
+                    for time, text in lines))
+        self.explore(1, "left", "right", *SHOP, verb="diff")
+        self.assertEqual([remark.split(":")[0] for remark in self.page.texts(".steps .open")],
+                         ["its state depends on the order of concurrent events", "the specification rejects this step"])
 
     def test_diff_and_drive(self):
         left = self.write_trace("left.jsonl", put(2), take(1), put(1))

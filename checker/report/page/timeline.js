@@ -79,7 +79,7 @@ export class Timeline {
       entries.length === 0 && element("p", "empty soft", "No row passes the filters."),
       diagram && rows.length > 0 ? diagram.draw(rows, selected.rows[0]) : null,
     );
-    const visible = shown.slice(top, top + this.pageSize() + 1);
+    const visible = shown.slice(top, top + this.pageSize() + 2);
     if (diagram) this.drawPins(visible, diagram, layout);
     overview.showWindow(visible);
   }
