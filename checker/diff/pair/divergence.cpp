@@ -11,13 +11,17 @@ namespace kelpie::diff {
 
 namespace {
 
-// The states that a check of the run finds after an event. That search also tries other orders, and operations.
-States CheckUpTo(RunSide& side, std::uint64_t index) {
+// Checks the run up to an event, or with 0 all of it. That search also tries other orders, and operations.
+report::CheckCase CheckSide(RunSide& side, std::uint64_t index) {
   const RunInput& input = side.reader().input();
   CheckOptions options = driver::ForVerdictOnly(input.options().check);
   options.specs = {side.reader().side()->c.spec_file};
   options.at = index;
-  report::CheckCase checked = std::move(driver::CheckTrace(input.path(), options).front());
+  return std::move(driver::CheckTrace(input.path(), options).front());
+}
+
+States CheckUpTo(RunSide& side, std::uint64_t index) {
+  report::CheckCase checked = CheckSide(side, index);
   return checked.result.verdict == refine::Verdict::kConforms ? std::move(checked.frontier) : States();
 }
 
@@ -37,11 +41,17 @@ StateChange StatesAround(RunSide& side, const Slot* slot, std::string& remark) {
     remark = "the log leaves " + std::to_string(change.after.size()) + " states possible; ? marks what differs in them";
   if (!change.after.empty()) return change;
   spec.c.result = spec.checker->Finish();
-  const refine::CheckResult& result = spec.c.result;
-  if (result.verdict != refine::Verdict::kViolates || !result.failed_at) {
-    remark = "its state is not known; `kelpie check` says why";
+  // The comparison follows one order, and a prefix may end among concurrent events. Only the whole run is refuted.
+  const bool is_order_rejected = spec.c.result.verdict == refine::Verdict::kViolates;
+  const report::CheckCase whole = is_order_rejected ? CheckSide(side, 0) : report::CheckCase();
+  const refine::CheckResult& result = whole.result;
+  const bool is_rejected = is_order_rejected && result.verdict == refine::Verdict::kViolates && result.failed_at;
+  if (!is_rejected || result.failed_at->index > index) {
+    remark = is_rejected || (is_order_rejected && result.verdict == refine::Verdict::kConforms)
+                 ? "its state depends on the order of concurrent events"
+                 : "its state is not known; `kelpie check` says why";
   } else if (result.failed_at->index == index) {
-    remark = "the specification rejects this step: " + RejectionOf(spec.c).Text();
+    remark = "the specification rejects this step: " + RejectionOf(whole).Text();
   } else {
     remark = "its state is not known, because the specification rejects event " +
              std::to_string(result.failed_at->index) + " before it";
