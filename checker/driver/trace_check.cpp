@@ -222,6 +222,11 @@ void ReadAsWholeCheck(TraceInput& input) {
 
 }  // namespace
 
+std::vector<CheckCase> CheckTraceAsDeclared(const std::string& path, const CheckOptions& options) {
+  TraceInput input(path, options);
+  return CheckWithRestarts(input).cases;
+}
+
 std::vector<CheckCase> CheckTrace(const std::string& path, const CheckOptions& options) {
   if (!options.follow) {
     TraceInput input(path, options);

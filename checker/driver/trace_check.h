@@ -15,6 +15,10 @@ class Following;
 // `is_strict`, `jobs` and `progress` of the options are the caller's job.
 [[nodiscard]] std::vector<report::CheckCase> CheckTrace(const std::string& path, const CheckOptions& options);
 
+// The same without other readings, repairs and an explorer. It numbers the events as a plain TraceInput does.
+// Requires: `options.follow` is not set.
+[[nodiscard]] std::vector<report::CheckCase> CheckTraceAsDeclared(const std::string& path, const CheckOptions& options);
+
 // CheckTrace with the caller's way to wait for more events. Requires: `options.follow`.
 [[nodiscard]] std::vector<report::CheckCase> FollowTrace(const std::string& path, const CheckOptions& options,
                                                          Following& following);
