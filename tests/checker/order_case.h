@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "checker/refine/order/order_pass.h"
+#include "checker/refine/order/schedule.h"
 #include "tests/checker/laws.h"
 
 namespace kelpie::laws {
@@ -25,11 +26,21 @@ struct OrderEvent {
   std::vector<std::size_t> causes;  // earlier events of the list
 };
 
+// A liveness property over the state predicates P and Q of a specification, which the oracle decides by itself.
+enum class Promise : std::uint8_t {
+  kLeadsTo,     // P ~> Q
+  kEventually,  // <>Q
+  kSettles,     // <>[]P
+  kStays,       // [](P => []Q)
+  kFalls,       // <><<P /\ ~P'>>_vars
+};
+
 struct OrderCase {
   LawSpec spec;
   std::vector<OrderEvent> events;  // in canonical order
   refine::HiddenOptions hidden;
   bool reduces_at_once = false;  // as OrderSetup has it
+  std::vector<Promise> promises = {};
   [[nodiscard]] std::string Text() const;
 };
 
@@ -44,7 +55,12 @@ struct OrderCase {
 // What the product says when it asks after each event whether no later one can mend what it has seen.
 [[nodiscard]] Judgement JudgeEarly(const OrderCase& one, bool& is_early);
 // What all passes of the product say, if the first window and the widest one have so many items.
-[[nodiscard]] Judgement JudgeInWindows(const OrderCase& one, std::uint64_t window, std::uint64_t window_max);
+[[nodiscard]] Judgement JudgeInWindows(const OrderCase& one, std::uint64_t window, std::uint64_t window_max,
+                                       const refine::OrderThresholds& thresholds = {});
+// Thresholds that traces of a few events reach.
+[[nodiscard]] refine::OrderThresholds RandomThresholds(std::uint64_t seed);
+// What all passes say under thresholds, windows and limits that the seed draws. `schedule` gets what has run.
+[[nodiscard]] Judgement JudgeBySchedule(const OrderCase& one, std::uint64_t seed, refine::Schedule& schedule);
 // Whether the Refuter alone finds that no order is explained.
 [[nodiscard]] bool IsRefuted(const OrderCase& one, std::uint64_t window, refine::OverlookedDependence overlooked = {});
 // The same with hidden steps in parts, and around a focus. The suspect is the property that the listed steps break.

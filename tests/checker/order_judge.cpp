@@ -2,6 +2,7 @@
 #include <map>
 #include <set>
 #include <stdexcept>
+#include <utility>
 
 #include "checker/observe/group_joiner.h"
 #include "checker/refine/checker.h"
@@ -95,6 +96,15 @@ refine::CheckResult Walk(const OrderCase& one) {
   return check.Finish();
 }
 
+refine::OrderOutcome RunAllPasses(const OrderCase& one, const refine::OrderSetup& setup,
+                                  const refine::OrderThresholds& thresholds) {
+  const refine::ReadTrace read = [&](refine::OrderPass& pass) {
+    FeedPass(pass, one);
+    return refine::ReadEnd::kComplete;
+  };
+  return refine::CheckAllOrders(setup, read, {{Walk(one)}}, thresholds).value();
+}
+
 }  // namespace
 
 Judgement JudgeByOrderCheck(const OrderCase& one, refine::OverlookedDependence overlooked) {
@@ -116,15 +126,38 @@ Judgement JudgeEarly(const OrderCase& one, bool& is_early) {
   return JudgementOf(check.Finish());
 }
 
-Judgement JudgeInWindows(const OrderCase& one, std::uint64_t window, std::uint64_t window_max) {
+Judgement JudgeInWindows(const OrderCase& one, std::uint64_t window, std::uint64_t window_max,
+                         const refine::OrderThresholds& thresholds) {
   refine::OrderSetup setup = SetupOf(one);
   setup.window = window;
   setup.budget.orders.events_max = window_max;
-  const refine::ReadTrace read = [&](refine::OrderPass& pass) {
-    FeedPass(pass, one);
-    return refine::ReadEnd::kComplete;
-  };
-  return JudgementOf(refine::CheckAllOrders(setup, read, {{Walk(one)}}).value().result);
+  return JudgementOf(RunAllPasses(one, setup, thresholds).result);
+}
+
+refine::OrderThresholds RandomThresholds(std::uint64_t seed) {
+  Rng rng(~seed);
+  refine::OrderThresholds thresholds;
+  if (!rng.OneIn(4)) thresholds.first_stall_max = 1 + rng.Below(4);
+  thresholds.growth = 2 + rng.Below(7);
+  thresholds.refuter_share = 1 + rng.Below(4);
+  thresholds.local_share = 1 + rng.Below(64);
+  thresholds.short_trace_max = rng.Below(12);
+  std::uint64_t radius = 0;
+  for (std::uint64_t& one : thresholds.radii) one = std::exchange(radius, radius + 1 + rng.Below(3));
+  return thresholds;
+}
+
+Judgement JudgeBySchedule(const OrderCase& one, std::uint64_t seed, refine::Schedule& schedule) {
+  Rng rng(seed << 20U);
+  refine::OrderSetup setup = SetupOf(one);
+  refine::OrderBudget& limits = setup.budget.orders;
+  if (rng.OneIn(2)) setup.window = 1 + rng.Below(10);
+  if (rng.OneIn(8)) limits.events_max = 2 + rng.Below(20);
+  if (rng.OneIn(2)) limits.cuts_max = 4 + rng.Below(40);
+  limits.keeps_order = rng.OneIn(4);
+  refine::OrderOutcome outcome = RunAllPasses(one, setup, RandomThresholds(seed));
+  schedule = std::move(outcome.schedule);
+  return JudgementOf(outcome.result);
 }
 
 bool IsRefuted(const OrderCase& one, std::uint64_t window, refine::OverlookedDependence overlooked) {

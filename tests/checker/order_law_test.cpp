@@ -101,10 +101,10 @@ TEST(OrderLaws, WindowsOfAFewEventsAgreeWithAllOrders) {
     const std::uint64_t window = 1 + seed % 4;
     if (one.events.size() <= window) continue;
     const Verdict expected = JudgeAllOrders(one).verdict;
-    const Judgement growing = JudgeInWindows(one, window, 1'000);
+    const Judgement growing = JudgeInWindows(one, window, 1'000, RandomThresholds(seed));
     if (growing.remark.find("ever observed") != std::string::npos) continue;
     ASSERT_EQ(growing.verdict, expected) << "seed " << seed << " " << growing.remark << "\n" << one.Text();
-    const Judgement fixed = JudgeInWindows(one, window, window);
+    const Judgement fixed = JudgeInWindows(one, window, window, RandomThresholds(seed));
     ++tally[fixed.verdict];
     if (fixed.verdict == Verdict::kInconclusive && fixed.remark == "max-open") continue;
     ASSERT_EQ(fixed.verdict, expected) << "seed " << seed << " " << fixed.remark << "\n" << one.Text();

@@ -35,12 +35,12 @@ class AllOrders {
       return true;
     });
     // Depth first, so that a trace that has an order ends the search early.
-    while (!queue_.empty() && largest_.first < count_) {
+    while (!queue_.empty() && !has_order_) {
       const Point at = std::move(queue_.back());
       queue_.pop_back();
       Visit(at);
     }
-    if (largest_.first == count_) return {};
+    if (has_order_) return {};
     return {Verdict::kViolates, largest_.second + 1, ""};
   }
 
@@ -58,7 +58,38 @@ class AllOrders {
     std::uint32_t effects = 0;          // of operations, by the event that calls
     std::vector<std::uint64_t> lost;    // steps taken for each lost event
     std::vector<std::uint64_t> hidden;  // since the last step or observation
+    std::uint32_t past = 0;             // Past
   };
+  // What the states so far have shown of the predicates P and Q.
+  enum Past : std::uint8_t { kIsP = 1, kAwaitsQ = 2, kHadQ = 4, kHadP = 8, kLostQ = 16, kPFell = 32 };
+
+  std::uint32_t PastAfter(std::uint32_t past, const eval::State& state) {
+    const auto holds = [&](const char* name) {
+      return evaluator_.Holds(program_.Body(*program_.spec->FindDefinition(name)), &state).value();
+    };
+    if (holds("P")) {
+      past |= kIsP | kHadP | kAwaitsQ;
+    } else if ((past & kIsP) != 0) {
+      past = (past - kIsP) | kPFell;
+    }
+    if (holds("Q")) return (past | kHadQ) & ~std::uint32_t{kAwaitsQ};
+    return (past & kHadP) != 0 ? past | kLostQ : past;
+  }
+
+  // A run that has not ended can still keep all promises but one.
+  bool KeepsPromises(std::uint32_t past) const {
+    const bool has_ended = KindOf(count_ - 1) == "end";
+    return std::ranges::all_of(one_.promises, [&](Promise promise) {
+      switch (promise) {
+        case Promise::kLeadsTo: return !has_ended || (past & kAwaitsQ) == 0;
+        case Promise::kEventually: return !has_ended || (past & kHadQ) != 0;
+        case Promise::kSettles: return !has_ended || (past & kIsP) != 0;
+        case Promise::kFalls: return !has_ended || (past & kPFell) != 0;
+        case Promise::kStays: break;
+      }
+      return (past & kLostQ) == 0;
+    });
+  }
 
   // The step is behind all events of the group, and before what follows one that could be its last.
   void AddGroup() {
@@ -102,13 +133,15 @@ class AllOrders {
     at.state = state;
     at.lost.resize(count_);
     at.hidden.resize(one_.hidden.actions.size());
-    std::vector<std::uint64_t> key = {at.happened, at.effects, state};
+    if (!one_.promises.empty()) at.past = PastAfter(at.past, states_[state]);
+    std::vector<std::uint64_t> key = {at.happened, at.effects, state, at.past};
     key.insert(key.end(), at.lost.begin(), at.lost.end());
     key.insert(key.end(), at.hidden.begin(), at.hidden.end());
     if (!seen_.insert(std::move(key)).second) return;
     std::size_t first = 0;
     while (Has(at.happened, first)) ++first;
     largest_ = std::max(largest_, {static_cast<std::size_t>(__builtin_popcount(at.happened)), first});
+    has_order_ = has_order_ || (first == count_ && (one_.promises.empty() || KeepsPromises(at.past)));
     queue_.push_back(std::move(at));
   }
 
@@ -175,10 +208,11 @@ class AllOrders {
     }
   }
 
-  void TwoSteps(const Json& claims, const Point& at, const Point& to) {
+  void TwoSteps(const Json& claims, const Point& at, Point to) {
     const eval::State state = states_[at.state];
     for (const StepOfNext& first : StepsFrom(at.state)) {
       if (!IsStepOf(claims[0], state, first)) continue;
+      if (!one_.promises.empty()) to.past = PastAfter(at.past, first.state);
       for (const StepOfNext& second : StepsFrom(first.next)) {
         if (IsStepOf(claims[1], first.state, second)) Add(to, second.next);
       }
@@ -281,6 +315,7 @@ class AllOrders {
   std::vector<eval::State> states_;                       // by number
   std::unordered_set<std::vector<std::uint64_t>, HashKey> seen_;
   std::vector<Point> queue_;
+  bool has_order_ = false;
   std::pair<std::size_t, std::size_t> largest_ = {0, 0};  // events, the first one outside
 };
 

@@ -38,8 +38,8 @@ TEST(ReductionLaws, TheVerdictAndTheEventAreThoseOfAllOrders) {
     EXPECT_EQ(whole.verdict, expected.verdict) << whole.remark;
     EXPECT_EQ(whole.failed_at, expected.failed_at);
     const std::uint64_t window = 2 + seed % 9;
-    EXPECT_EQ(JudgeInWindows(one, window, 1'000).verdict, expected.verdict);
-    const Judgement fixed = JudgeInWindows(one, window, window);
+    EXPECT_EQ(JudgeInWindows(one, window, 1'000, RandomThresholds(seed)).verdict, expected.verdict);
+    const Judgement fixed = JudgeInWindows(one, window, window, RandomThresholds(seed));
     EXPECT_TRUE(fixed.verdict == expected.verdict || fixed.remark == "max-open") << fixed.remark;
     bool is_early = false;
     EXPECT_EQ(JudgeEarly(one, is_early).verdict, expected.verdict);

@@ -105,25 +105,20 @@ TEST_F(OwedTest, TheBehaviorThatOwesLeastIsTold) {
   EXPECT_EQ(Told("Answered", {Ask(1), Ask(2), R"({"action":"Do"})", kEnd})["result"], "violated");
 }
 
-// The search takes one of the ways that explain the trace, and another may keep the promise.
+// One path that violates a property is no violation while another may satisfy it.
 TEST_F(OwedTest, WhatOneOfSeveralWaysOwesIsNoViolation) {
-  const auto expect_open = [&](const VerbRun& run, const char* option) {
-    EXPECT_EQ(run.exit, 2) << run.out;
-    EXPECT_EQ(run.json()["liveness"][0]["result"], "violated") << run.out;
-    EXPECT_EQ(run.json()["limit"]["option"], option);
-  };
   const std::string ask = R"({"action":"Ask"})";  // 1, or 7, which nobody has to do
   EXPECT_EQ(Told("Answered", {ask, kEnd})["result"], "satisfied");
-  expect_open(Run("Answered", {ask, kEnd}, {"--depth-first", "--assume-order", "--json"}),
-              "a check without --depth-first");
+  const VerbRun run = Run("Answered", {ask, kEnd}, {"--depth-first", "--assume-order", "--json"});
+  EXPECT_EQ(run.exit, 2) << run.out;
+  EXPECT_EQ(run.json()["liveness"][0]["result"], "violated") << run.out;
+  EXPECT_EQ(run.json()["limit"]["option"], "a check without --depth-first");
   const std::string lost = R"({"kind":"lost","lost_count":1})";  // 1 was asked, or 3
   for (const char* more : {"--assume-order", "--json"})
-    expect_open(Run("Quiet", {lost, R"({"action":"Do"})", Ask(2), kEnd}, {"--json", more}),
-                "events that show what happened");
-  // Whether a call had its effect nobody says.
+    EXPECT_EQ(Run("Quiet", {lost, R"({"action":"Do"})", Ask(2), kEnd}, {"--json", more}).exit, 0);
+  // The call may have had its effect.
   const std::string call = R"({"kind":"call","operation":"o","claims":[{"action":"Ask","args":{"m":1}}]})";
-  expect_open(Run("AgainAndAgain", {call, Ask(2), kEnd}, {"--json", "--assume-order"}),
-              "events that show what happened");
+  EXPECT_EQ(Run("AgainAndAgain", {call, Ask(2), kEnd}, {"--json", "--assume-order"}).exit, 0);
 }
 
 }  // namespace

@@ -293,8 +293,9 @@ Next == Set \/ Need \/ Tick)");
   EXPECT_EQ(Text(trace).exit, 0);
   const VerbRun narrow = Text(trace, {"--max-open", "10"});
   EXPECT_EQ(narrow.exit, 2);
-  for (const char* part : {"max-open", "not proved: the search got furthest to event 1", "> x = 1", "--assume-order"})
+  for (const char* part : {"max-open", "not proved: the search got furthest to event 1", "> x = 1", "log `causes`"})
     EXPECT_THAT(narrow.out, HasSubstr(part));
+  EXPECT_EQ(narrow.out.find("--assume-order"), std::string::npos) << "it would reject this correct run";
   const json result = Result(trace, {"--max-open", "10"});
   EXPECT_EQ(result["explanations"][0]["proved"], false);
   EXPECT_EQ(result["check"], nullptr);

@@ -119,8 +119,7 @@ std::string DescribeOrders(const std::vector<OrderItem>& items) {
     causes.emplace_back("operations overlap; log each as one step where it takes effect, or use fewer clients a key");
   } else if (chains.size() > 1) {
     causes.emplace_back(
-        "events of several nodes are concurrent; log `causes`, `vclock`, `versions` or times with a clock error, or "
-        "check the canonical order alone with --assume-order");
+        "events of several nodes are concurrent; log `causes`, `vclock`, `versions` or times with a clock error");
   }
   std::string text;
   for (const std::string& cause : causes) text += (text.empty() ? "" : "; ") + cause;

@@ -1,13 +1,17 @@
 #include "checker/refine/order/all_orders.h"
 
 #include <algorithm>
+#include <array>
+#include <functional>
 #include <map>
 #include <memory>
 #include <string>
 #include <tuple>
 #include <utility>
 
+#include "checker/base/assert.h"
 #include "checker/refine/event_number.h"
+#include "checker/refine/order/last_states.h"
 #include "checker/refine/order/merged_refuter.h"
 #include "checker/refine/order/order_check.h"
 #include "checker/refine/order/refuter.h"
@@ -53,48 +57,77 @@ bool IsRejection(const CheckResult& result) {
 
 class AllOrders {
  public:
-  AllOrders(OrderSetup setup, const ReadTrace& read)
-      : shared_setup_(std::make_shared<OrderSetup>(std::move(setup))), setup_(*shared_setup_), read_(read) {}
+  AllOrders(OrderSetup setup, const ReadTrace& read, const OrderThresholds& thresholds)
+      : shared_setup_(std::make_shared<OrderSetup>(std::move(setup))),
+        setup_(*shared_setup_),
+        read_(read),
+        thresholds_(thresholds) {
+    KELPIE_ASSERT(thresholds.growth > 1 && thresholds.first_stall_max > 0 && setup_.window > 0,
+                  "each retry has more effort than the round before");
+    // A trace that is still written is worth waiting for only once.
+    const std::uint64_t window_max = setup_.budget.orders.events_max;
+    window_ = is_still_written() ? window_max : std::min(setup_.window, window_max);
+    stall_max_ = is_still_written() ? CutBudget::kUnlimited : thresholds.first_stall_max;
+  }
 
   std::optional<OrderOutcome> Run(std::optional<OrderOutcome> canonical) {
-    const OrderBudget& budget = setup_.budget.orders;
     if (canonical) first_rejected_ = IndexOf(canonical->result);
-    // A trace that is still written is worth waiting for only once.
-    window_ = budget.is_still_written ? budget.events_max : std::min(setup_.window, budget.events_max);
-    if (budget.is_still_written) stall_max_ = CutBudget::kUnlimited;
     if (canonical && IsRejection(canonical->result)) {
       canonical->result.orders = OrderReport{.cuts = 0, .order = {}, .is_canonical = true};
       canonical->result.orders->reached_count = canonical->result.event_count;
       furthest_ = std::move(canonical);
-      if (!budget.is_still_written && DecidesCanonical()) return Conclude();
     }
-    while (true) {
-      if (std::optional<OrderOutcome> outcome = FindOrder(); outcome || has_failed_) return outcome;
-      if (!is_interrupted_ && furthest_ && !refutation_) Refute(UINT64_MAX);
-      if (!is_interrupted_ && furthest_) RefuteByMerging();
-      if (has_failed_) return std::nullopt;
-      if (is_interrupted_ || is_overdue() || IsFurthestRefuted() || !Widen()) return Conclude();
+    while (RunRound()) {
+      const std::optional<Retry> retry = PrepareRetry();
+      if (!retry) break;
+      schedule_.retries.push_back(*retry);
     }
+    if (has_failed_) return std::nullopt;
+    OrderOutcome outcome = final_ ? std::move(*final_) : Conclude();
+    outcome.schedule = std::move(schedule_);
+    return outcome;
   }
 
  private:
-  static constexpr std::uint64_t kFirstStallMax = 30'000;  // cuts without progress; then the Refuter has its turn
-  static constexpr std::uint64_t kGrowth = 8;
+  struct Pass {
+    PassKind kind;
+    bool (AllOrders::*applies)() const;
+    Finding (AllOrders::*run)();
+  };
 
-  // Most failing runs end here, after one more reading. A short trace is still searched for its largest cut.
-  bool DecidesCanonical() {
-    constexpr std::uint64_t kShortTraceMax = 150;  // items
-    Refute(first_rejected_);
-    has_failed_ = false;  // the search meets the error again, unless it decides before
-    // Only the search shows whether the event just waits for another one of the same time.
-    const bool may_wait = setup_.header.clock_error_ns && furthest_->result.explanations.front().check == Check::kGuard;
-    return IsFurthestRefuted() && !may_wait && read_item_count_ > kShortTraceMax && !setup_.budget.orders.keeps_order;
+  // Returns whether another round may change the result.
+  bool RunRound() {
+    static constexpr std::array kPasses = {
+        Pass{PassKind::kRefuteCanonical, &AllOrders::MayRefuteCanonical, &AllOrders::RefuteCanonical},
+        Pass{PassKind::kFindOrder, nullptr, &AllOrders::FindOrder},
+        Pass{PassKind::kRefuteByLastStates, &AllOrders::MayRefuteByLastStates, &AllOrders::RefuteByLastStates},
+        Pass{PassKind::kFindLiveOrder, &AllOrders::is_liveness_open, &AllOrders::FindLiveOrder},
+        Pass{PassKind::kRefuteWithAllGuards, &AllOrders::MayRefuteWithAllGuards, &AllOrders::RefuteWithAllGuards},
+        Pass{PassKind::kRefuteLocally, &AllOrders::MayRefuteLocally, &AllOrders::RefuteLocally},
+        Pass{PassKind::kRefuteByMerging, &AllOrders::MayRefuteByMerging, &AllOrders::RefuteByMerging},
+    };
+    for (const Pass& pass : kPasses) {
+      if (pass.applies != nullptr && !(this->*pass.applies)()) continue;
+      schedule_.passes.push_back({pass.kind, (this->*pass.run)()});
+      if (has_failed_ || is_interrupted_ || IsDecided()) return false;
+    }
+    return !is_overdue();
   }
 
-  // Returns a result that needs no further pass.
-  std::optional<OrderOutcome> FindOrder() {
+  [[nodiscard]] bool IsDecided() const { return final_ || (IsFurthestRefuted() && (last_ || !ReportNeedsSearch())); }
+
+  // Whether a trace is still searched once for its largest cut after the canonical order's rejection was proved.
+  [[nodiscard]] bool ReportNeedsSearch() const {
+    // Only the search shows whether the event just waits for another one of the same time.
+    const bool may_wait = setup_.header.clock_error_ns && suspect().check == Check::kGuard;
+    return may_wait || read_item_count_ <= thresholds_.short_trace_max || setup_.budget.orders.keeps_order;
+  }
+
+  // --- finding an order
+
+  Finding FindOrder() {
     OrderCheck::Options options{.window = window_, .stall_max = stall_max_};
-    if (setup_.budget.orders.is_still_written) options.looks_from = first_rejected_;
+    if (is_still_written()) options.looks_from = first_rejected_;
     auto check = std::make_shared<OrderCheck>(setup_, options);
     ReadEnd end = read_(*check);
     // A violation stands if the events before the damage prove it.
@@ -105,20 +138,33 @@ class AllOrders {
     }
     has_failed_ = end == ReadEnd::kFailed;
     is_interrupted_ = end == ReadEnd::kInterrupted;
-    if (has_failed_) return std::nullopt;
+    if (has_failed_) return Finding::kUndecided;
     OrderOutcome outcome{check->Finish(), check->States()};
     outcome.add_repairs = [setup = shared_setup_, check](CheckResult& result) { check->AddRepairs(result); };
-    if (refutation_ && outcome.result.verdict == Verdict::kConforms)
+    if (refutation_ && (outcome.result.verdict == Verdict::kConforms || check->is_liveness_open()))
       VerdictBuilder::Contradict(outcome.result, "the search over orders found one after all had been refuted");
-    if (!check->unproved()) return outcome;
+    if (!check->unproved()) return Decide(std::move(outcome));
     has_calls_ = check->has_calls();
     splits_hidden_ = check->splits_hidden();
     is_whole_ = !check->has_moved();
     const CheckResult& unproved = *check->unproved();
+    if (check->is_liveness_open() && !refutation_) {
+      furthest_.reset();
+      liveness_violation_ = {unproved, outcome.states, outcome.add_repairs};
+      is_closed_ = check->is_closed();
+    }
     if (IsRejection(unproved) && (!furthest_ || IsFurther(unproved)))
       furthest_ = {unproved, outcome.states, outcome.add_repairs};
     last_ = std::move(outcome);
-    return std::nullopt;
+    return Finding::kUndecided;
+  }
+
+  // Takes a result that no further pass would change.
+  Finding Decide(OrderOutcome outcome) {
+    const Verdict verdict = outcome.result.verdict;
+    final_ = std::move(outcome);
+    if (verdict == Verdict::kConforms) return Finding::kFound;
+    return verdict == Verdict::kViolates ? Finding::kRefuted : Finding::kUndecided;
   }
 
   [[nodiscard]] bool IsFurther(const CheckResult& result) const {
@@ -126,43 +172,113 @@ class AllOrders {
     return is_refuted || (!IsFurthestRefuted() && IndexOf(result) >= IndexOf(furthest_->result));
   }
 
+  // --- liveness
+
+  [[nodiscard]] bool is_liveness_open() const { return liveness_violation_.has_value(); }
+
+  [[nodiscard]] bool MayRefuteByLastStates() const {
+    return is_liveness_open() && is_closed_ && setup_.budget.hidden.actions.empty();
+  }
+
+  Finding RefuteByLastStates() {
+    const std::uint64_t window_max = setup_.budget.orders.events_max;
+    for (const std::uint64_t window : {window_, window_max}) {
+      Refuter refuter(setup_, {.window = window,
+                               .relaxation = {.checks_at_end = true},
+                               .cuts_max = thresholds_.refuter_share * stall_max_});
+      if (!RunRefuter(refuter)) break;
+      if (std::exchange(refutation_, std::nullopt))
+        VerdictBuilder::Contradict(last_->result, "the Refuter has refuted all orders after one was found");
+      const std::vector<bool> may_hold = FindPossibleProperties(setup_, refuter);
+      if (!std::ranges::all_of(may_hold, std::identity())) return ViolateLiveness(may_hold);
+      if (!refuter.has_late_race() || window == window_max) break;
+    }
+    return Finding::kUndecided;
+  }
+
+  Finding FindLiveOrder() {
+    OrderCheck check(setup_, {.meets_liveness = true});
+    const ReadEnd end = read_(check);
+    has_failed_ = end == ReadEnd::kFailed;
+    is_interrupted_ = end == ReadEnd::kInterrupted;
+    if (end != ReadEnd::kComplete) return Finding::kUndecided;
+    OrderOutcome outcome{check.Finish(), check.States()};
+    const LivenessAnswer& answer = check.liveness();
+    if (answer.finding == Finding::kFound) return Decide(std::move(outcome));
+    refuter_work_ += answer.cuts;
+    if (answer.finding == Finding::kRefuted) return ViolateLiveness(answer.may_hold);
+    CheckResult& result = liveness_violation_->result;
+    if (answer.error) {
+      VerdictBuilder::Fail(result, *answer.error, result.failed_at);
+    } else if (std::optional<LimitReached>& limit = outcome.result.limit) {
+      limit->cause = "the order found violates a liveness property, and other orders were not ruled out";
+      VerdictBuilder::HitLimit(result, *limit, result.failed_at);
+    } else {
+      return Decide(std::move(outcome));  // the trace has changed since the last reading
+    }
+    return Decide(std::move(*liveness_violation_));
+  }
+
+  // No order satisfies all properties, and the report shows the one that was found. `may_hold`: by property.
+  Finding ViolateLiveness(const std::vector<bool>& may_hold) {
+    CheckResult& result = liveness_violation_->result;
+    KELPIE_ASSERT(result.liveness.size() == may_hold.size(), "the report lists every liveness property");
+    result.orders->cuts += refuter_work_;
+    for (std::size_t i = 0; i < may_hold.size(); ++i) {
+      const liveness::PropertyProgress& property = result.liveness[i];
+      if (!may_hold[i] || property.status != liveness::LivenessStatus::kViolated) continue;
+      result.AddDoubt({trace::DoubtKind::kIncompleteReport,
+                       "another order may satisfy " + property.name + ", but none satisfies all liveness properties"});
+    }
+    return Decide(std::move(*liveness_violation_));
+  }
+
+  // --- refuting all orders
+
   [[nodiscard]] bool IsFurthestRefuted() const {
+    KELPIE_ASSERT(!refutation_ || furthest_, "a refutation has a rejection that explains it");
     return refutation_ && (!refutation_->event || refutation_->event->index == IndexOf(furthest_->result));
   }
 
   [[nodiscard]] bool is_refuting_over() const { return refutation_ || has_failed_ || is_overdue(); }
   [[nodiscard]] bool is_overdue() const { return TimeLimit::IsReached(setup_.budget.time_limit); }
+  [[nodiscard]] bool is_still_written() const { return setup_.budget.orders.is_still_written; }
+  [[nodiscard]] bool is_search_spent() const {
+    return last_->result.limit && last_->result.limit->is(LimitKind::kMaxCuts);
+  }
+  [[nodiscard]] const Explanation& suspect() const { return furthest_->result.explanations.front(); }
+  [[nodiscard]] Finding RefuterFinding() const { return refutation_ ? Finding::kRefuted : Finding::kUndecided; }
 
-  void Refute(std::uint64_t last_index) {
-    const Explanation& suspect = furthest_->result.explanations.front();
-    Refuter::Options options{
-        .window = window_, .relaxation = {.suspect = &suspect}, .last_index = last_index, .cuts_max = 4 * stall_max_};
-    options.relaxation.splits_hidden = splits_hidden_;
-    if (may_refute_ || suspect.name != refuted_property_) {
-      may_refute_ = last_index != UINT64_MAX;
-      refuted_property_ = suspect.name;
-      RefuteWithAllGuards(options);
-    }
-    if (has_abandoned_ && (setup_.budget.hidden.actions.empty() || splits_hidden_)) RefuteLocally(options);
+  [[nodiscard]] Refuter::Options RefuterOptions(std::uint64_t last_index) const {
+    return {.window = window_,
+            .relaxation = {.suspect = &suspect(), .splits_hidden = splits_hidden_},
+            .last_index = last_index,
+            .cuts_max = thresholds_.refuter_share * stall_max_};
   }
 
-  void RefuteByMerging() {
-    const std::uint64_t focus = IndexOf(furthest_->result);
-    const bool is_spent = last_->result.limit && last_->result.limit->is(LimitKind::kMaxCuts);
-    if (is_refuting_over() || !is_spent || setup_.budget.orders.is_still_written ||
-        furthest_->result.explanations.front().check > Check::kEffect || std::exchange(merged_focus_, focus) == focus)
-      return;
-    MergedRefuter refuter(setup_, focus);
-    const ReadEnd end = read_(refuter);
-    has_failed_ = end == ReadEnd::kFailed;
-    if (const std::optional<EventReference> event = end == ReadEnd::kComplete ? refuter.Finish() : std::nullopt) {
-      refutation_ = {event};
-      setup_.refuted_event = event->index;
-    }
-    refuter_work_ += refuter.work();
+  [[nodiscard]] bool MayRefuteCanonical() const { return furthest_ && !last_ && !is_still_written(); }
+
+  // Reads the trace only as far as the rejected event needs.
+  Finding RefuteCanonical() {
+    RefuteUpTo(first_rejected_);
+    if (MayRefuteLocally()) RefuteLocally();
+    has_failed_ = false;  // the search meets the error again, unless it decides before
+    return RefuterFinding();
   }
 
-  void RefuteWithAllGuards(Refuter::Options options) {
+  [[nodiscard]] bool MayRefuteWithAllGuards() const {
+    return furthest_ && !refutation_ && (may_refute_ || suspect().name != refuted_property_);
+  }
+
+  Finding RefuteWithAllGuards() {
+    RefuteUpTo(UINT64_MAX);
+    return RefuterFinding();
+  }
+
+  void RefuteUpTo(std::uint64_t last_index) {
+    may_refute_ = last_index != UINT64_MAX;
+    refuted_property_ = suspect().name;
+    Refuter::Options options = RefuterOptions(last_index);
     const auto run = [&] {
       setup_.overtakings.clear();
       Refuter refuter(setup_, options);
@@ -176,26 +292,58 @@ class AllOrders {
     has_abandoned_ = run();
     // The violation may rest on the bound of a hidden action.
     if (std::exchange(options.relaxation.splits_hidden, false) && !is_refuting_over()) run();
-    if (is_refuting_over() || !has_abandoned_ || options.relaxation.suspect->check != Check::kInvariant) return;
+    if (is_refuting_over() || !has_abandoned_ || suspect().check != Check::kInvariant) return;
     options.relaxation.checks_at_end = true;
     options.last_index = UINT64_MAX;
     run();
   }
 
-  void RefuteLocally(Refuter::Options options) {
-    options.relaxation.focus = options.last_index = IndexOf(furthest_->result);
-    const std::tuple attempt(options.last_index, stall_max_, window_, is_surveyed_);
-    if (std::exchange(local_attempt_, attempt) == attempt) return;
-    for (const std::uint64_t radius : {0U, 8U, 32U, 128U, 512U}) {
-      if (is_refuting_over()) return;
+  // All that the result of a local refutation depends on.
+  using LocalAttempt = std::tuple<std::uint64_t, std::uint64_t, std::uint64_t, bool>;
+  [[nodiscard]] LocalAttempt NextLocalAttempt() const {
+    return {IndexOf(furthest_->result), stall_max_, window_, is_surveyed_};
+  }
+
+  [[nodiscard]] bool MayRefuteLocally() const {
+    return has_abandoned_ && !is_refuting_over() && (setup_.budget.hidden.actions.empty() || splits_hidden_) &&
+           local_attempt_ != NextLocalAttempt();
+  }
+
+  Finding RefuteLocally() {
+    local_attempt_ = NextLocalAttempt();
+    const std::uint64_t focus = IndexOf(furthest_->result);
+    Refuter::Options options = RefuterOptions(focus);
+    options.relaxation.focus = focus;
+    options.cuts_max = thresholds_.local_share * stall_max_;
+    for (const std::uint64_t radius : thresholds_.radii) {
       options.relaxation.radius = radius;
       Refuter refuter(setup_, options);
-      if (!RunRefuter(refuter) || !refuter.has_reached_focus() || radius >= options.last_index) return;
+      if (!RunRefuter(refuter) || is_refuting_over() || !refuter.has_reached_focus() || radius >= focus) break;
     }
+    return RefuterFinding();
+  }
+
+  [[nodiscard]] bool MayRefuteByMerging() const {
+    return furthest_ && !is_refuting_over() && is_search_spent() && !is_still_written() &&
+           suspect().check <= Check::kEffect && merged_focus_ != IndexOf(furthest_->result);
+  }
+
+  Finding RefuteByMerging() {
+    merged_focus_ = IndexOf(furthest_->result);
+    MergedRefuter refuter(setup_, merged_focus_);
+    const ReadEnd end = read_(refuter);
+    has_failed_ = end == ReadEnd::kFailed;
+    if (const std::optional<EventReference> event = end == ReadEnd::kComplete ? refuter.Finish() : std::nullopt) {
+      refutation_ = {event};
+      setup_.refuted_event = event->index;
+    }
+    refuter_work_ += refuter.work();
+    return RefuterFinding();
   }
 
   // Returns whether the trace could be read.
   bool RunRefuter(Refuter& refuter) {
+    KELPIE_ASSERT(!refutation_, "no pass replaces a refutation");
     const ReadEnd end = read_(refuter);
     has_failed_ = end == ReadEnd::kFailed;
     if (end != ReadEnd::kComplete) return false;
@@ -207,39 +355,45 @@ class AllOrders {
     return true;
   }
 
-  // Lets the next passes go on for longer where they get no further. False: that changes nothing.
-  bool Persist() {
-    const bool is_spent = last_->result.limit && last_->result.limit->is(LimitKind::kMaxCuts);
-    if (stall_max_ == CutBudget::kUnlimited || (!is_spent && !is_refuter_spent_)) return false;
+  // --- retries
+
+  // Lets the next passes go on for longer where they get no further. Nothing: that would not help.
+  std::optional<Retry> LengthenStall() {
+    if (stall_max_ == CutBudget::kUnlimited || (!is_search_spent() && !is_refuter_spent_)) return std::nullopt;
+    const bool is_first = stall_max_ == thresholds_.first_stall_max;
     // After a refutation the search only improves the report.
-    if (refutation_ && stall_max_ > kFirstStallMax) return false;
+    if (refutation_ && !is_first) return std::nullopt;
     may_refute_ = std::exchange(is_refuter_spent_, false) || may_refute_;
-    stall_max_ = stall_max_ == kFirstStallMax ? kGrowth * stall_max_ : CutBudget::kUnlimited;
-    return true;
+    stall_max_ = is_first ? thresholds_.growth * stall_max_ : CutBudget::kUnlimited;
+    return Retry::kLongerStall;
   }
 
-  // Prepares the next try. False: there is none.
-  bool Widen() {
+  // Nothing: another round would end as this one did.
+  std::optional<Retry> PrepareRetry() {
+    KELPIE_ASSERT(last_.has_value(), "every round that does not decide has searched for an order");
     const std::uint64_t window_max = setup_.budget.orders.events_max;
-    if (is_whole_) return Persist();
-    if (std::exchange(has_new_order_, false)) return true;
-    if (has_calls_ && !setup_.budget.orders.is_still_written && !std::exchange(is_surveyed_, true)) {
+    if (is_whole_) return LengthenStall();
+    if (std::exchange(has_new_order_, false)) return Retry::kProposedOrder;
+    if (has_calls_ && !is_still_written() && !std::exchange(is_surveyed_, true)) {
       CallSurvey survey;
       if (read_(survey) == ReadEnd::kComplete) setup_.unanswered_calls = survey.Finish();
       if (!setup_.unanswered_calls.empty()) {
         setup_.overtakings.clear();  // the items get other numbers
         may_refute_ = true;
-        return true;
+        return Retry::kUnansweredCalls;
       }
     }
-    if (window_ == window_max) return Persist();
-    window_ = window_ > window_max / kGrowth ? window_max : window_ * kGrowth;
+    if (window_ == window_max) return LengthenStall();
+    window_ = window_ > window_max / thresholds_.growth ? window_max : window_ * thresholds_.growth;
     may_refute_ = may_refute_ || has_late_race_;
-    Persist();
-    return true;
+    LengthenStall();
+    return Retry::kWiderWindow;
   }
 
+  // --- the result, if no pass has a final one
+
   OrderOutcome Conclude() {
+    KELPIE_ASSERT(last_ || refutation_, "the trace was searched or refuted");
     if (is_overdue() && last_ && last_->result.limit) {
       LimitReached limit = setup_.budget.time_limit->Describe();
       limit.cause = last_->result.limit->cause;
@@ -271,25 +425,30 @@ class AllOrders {
   std::shared_ptr<OrderSetup> shared_setup_;  // OrderOutcome::add_repairs keeps it
   OrderSetup& setup_;
   const ReadTrace& read_;
+  const OrderThresholds& thresholds_;
+  Schedule schedule_;
   std::uint64_t first_rejected_ = 0;  // by the canonical order
   std::uint64_t window_ = 0;
-  std::uint64_t stall_max_ = kFirstStallMax;
+  std::uint64_t stall_max_ = 0;
   bool splits_hidden_ = false;
   bool has_failed_ = false;
   bool is_interrupted_ = false;
   bool has_calls_ = false;
   bool is_surveyed_ = false;
 
-  std::optional<OrderOutcome> last_;      // of the last search for an order
-  bool is_whole_ = false;                 // that search had the whole trace in its window
-  std::optional<OrderOutcome> furthest_;  // a violation that is not proved by itself
+  std::optional<OrderOutcome> final_;
+  std::optional<OrderOutcome> last_;                // of the last search for an order
+  bool is_whole_ = false;                           // that search had the whole trace in its window
+  std::optional<OrderOutcome> furthest_;            // a violation that is not proved by itself
+  std::optional<OrderOutcome> liveness_violation_;  // an order of all events that violates a liveness property
+  bool is_closed_ = false;                          // with `liveness_violation_`: the run has ended
 
   std::optional<Refuter::Refutation> refutation_;
   bool may_refute_ = true;        // another pass of the Refuter may have another result
   std::string refuted_property_;  // that the last one checked
   bool has_abandoned_ = false;    // with all guards it has left a part undecided
   bool is_refuter_spent_ = false;
-  std::tuple<std::uint64_t, std::uint64_t, std::uint64_t, bool> local_attempt_;  // what the last local one depended on
+  LocalAttempt local_attempt_;  // the last one
   std::uint64_t merged_focus_ = 0;
   bool has_late_race_ = false;
   bool has_new_order_ = false;  // no search has tried its overtakings yet
@@ -301,8 +460,8 @@ class AllOrders {
 }  // namespace
 
 std::optional<OrderOutcome> CheckAllOrders(OrderSetup setup, const ReadTrace& read,
-                                           std::optional<OrderOutcome> canonical) {
-  return AllOrders(std::move(setup), read).Run(std::move(canonical));
+                                           std::optional<OrderOutcome> canonical, const OrderThresholds& thresholds) {
+  return AllOrders(std::move(setup), read, thresholds).Run(std::move(canonical));
 }
 
 CheckResult CheckAllOrders(OrderSetup setup, const std::vector<trace::Event>& events,

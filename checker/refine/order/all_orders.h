@@ -3,10 +3,10 @@
 //   const auto outcome = CheckAllOrders(setup, [&](OrderPass& pass) { ... pass.Feed(...) ...; return true; },
 //   canonical);
 //
-// Definition: docs/semantics.md. Two passes complement each other. An OrderCheck finds an order and walks it, which
-// shows that a trace conforms. A Refuter shows that the event at which an order ends is rejected in all orders. While
-// neither decides, they are repeated with wider windows, up to OrderBudget::events_max. The result is then
-// inconclusive, with the explanation of the order that got furthest.
+// Definition: docs/semantics.md. Two kinds of passes complement each other. An OrderCheck finds an order and walks it,
+// which shows that a trace conforms. A refuter shows that the event at which an order ends is rejected in all orders.
+// While no pass of a round (schedule.h) decides, the round is repeated with more effort, up to the limits of
+// OrderBudget. The result is then inconclusive, with the explanation of the order that got furthest.
 #pragma once
 
 #include <functional>
@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "checker/refine/order/order_pass.h"
+#include "checker/refine/order/schedule.h"
 
 namespace kelpie::refine {
 
@@ -22,6 +23,7 @@ struct OrderOutcome {
   std::vector<eval::State> states = {};  // as Checker::States has them
   // Searches the repairs of a violation, which may take long. Null: the result is that of the canonical order.
   std::function<void(CheckResult&)> add_repairs = nullptr;
+  Schedule schedule = {};
 };
 
 // How a reading of the trace has ended.
@@ -35,7 +37,8 @@ using ReadTrace = std::function<ReadEnd(OrderPass&)>;
 
 // `canonical`: of the canonical order, if that was checked. Returns nothing if the last reading failed.
 [[nodiscard]] std::optional<OrderOutcome> CheckAllOrders(OrderSetup setup, const ReadTrace& read,
-                                                         std::optional<OrderOutcome> canonical = std::nullopt);
+                                                         std::optional<OrderOutcome> canonical = std::nullopt,
+                                                         const OrderThresholds& thresholds = {});
 
 // The same for events in memory, which are read by name. Each EventReference has an event's id and its index.
 [[nodiscard]] CheckResult CheckAllOrders(OrderSetup setup, const std::vector<trace::Event>& events,

@@ -38,6 +38,7 @@ OrderCheck::OrderCheck(const OrderSetup& setup, Options options)
       walk_(setup, reader_.claimed_spec(), items_),
       verdict_(walk_.search().verdict()) {
   walk_.search().ExpectNodes(setup.header);
+  run_end_.Expect(setup.header);
   options_.window = std::min(options_.window, budget_.orders.events_max);
   if (const auto from = options_.looks_from) next_look_ = NextLook(*from, *from, budget_.orders.is_still_written);
 }
@@ -55,6 +56,7 @@ bool OrderCheck::Feed(const trace::Event& event, const EventReference& where, co
   auto bad = reader_.Add(event, where, terms, group, added_);
   const bool is_of_operation = event.kind == trace::EventKind::kCall || event.kind == trace::EventKind::kReturn;
   walk_.search().NoteEvent(event, reader_.where(), is_of_operation);
+  if (!setup_.program->liveness.empty()) run_end_.Note(event, reader_.where().file, reader_.where().line);
   if (bad) {
     verdict_.RejectInput(std::move(*bad), reader_.where());
     return false;
@@ -120,6 +122,7 @@ bool OrderCheck::Slide() {
     verdict_.HitLimit(*(doubt_ = WindowLimit()), reader_.where());
     return false;
   };
+  if (options_.meets_liveness) return stop();
   if (EventReference where; items_.Prepare(reader_.is_in_time(), setup_.overtakings, where)) return stop();
   OrderAnswer answer{.kind = OrderAnswer::Kind::kFound, .order = {}};
   if (reader_.has_seen_step()) Begin();
@@ -232,7 +235,9 @@ void OrderCheck::Decide() {
   walk_.Begin();
   if (reader_.has_seen_step() || reader_.initial()) Begin();
   if (verdict_.is_final() || !reader_.has_seen_step()) return;
-  const OrderAnswer answer = search_.Run(items_.all(), States(), NewBudget());
+  const OrderAnswer answer =
+      options_.meets_liveness ? SearchLiveOrder() : search_.Run(items_.all(), States(), NewBudget());
+  if (verdict_.is_final()) return;
   walk_.Follow(answer.order, kNoItem);
   if (answer.kind != OrderAnswer::Kind::kFound) {
     Blame(answer);
@@ -244,14 +249,25 @@ void OrderCheck::Decide() {
   }
 }
 
+// Without an order there is nothing to walk, and the verdict is final.
+OrderAnswer OrderCheck::SearchLiveOrder() {
+  liveness_ = FindLiveOrder(setup_, items_.all(), States(), is_closed());
+  if (liveness_.finding == Finding::kFound)
+    return {.kind = OrderAnswer::Kind::kFound, .order = std::move(liveness_.order)};
+  // The items or the initial states may be incomplete.
+  if (liveness_.finding == Finding::kRefuted && (liveness_.limit = LimitOf({}))) liveness_.finding = Finding::kUndecided;
+  verdict_.LeaveUndecided(liveness_.limit);
+  return {};
+}
+
 // Another order may satisfy a liveness property that this one violates.
 void OrderCheck::DoubtLiveness() {
-  const bool is_order_assumed = budget_.orders.is_order_assumed;
-  const bool is_any_open = walk_.is_narrowed() || std::ranges::any_of(items_.all(), &OrderItem::is_optional);
-  if (is_any_open || !is_order_assumed || !items_.is_one_order()) {
-    const char* option = is_any_open || is_order_assumed ? "events that show what happened" : "--assume-order";
-    if (budget_.strategy == Strategy::kDepthFirst) option = "a check without --depth-first";
-    verdict_.LeaveUndecided(LimitReached{"orders", 1, option});
+  if (options_.meets_liveness) return verdict_.Contradict("the walk violates a liveness property that the search met");
+  is_liveness_open_ = walk_.is_narrowed() || is_start_sampled_ || reader_.is_loss_cut_off() ||
+                      std::ranges::any_of(items_.all(), &OrderItem::is_optional) || !items_.is_one_order() ||
+                      (has_moved_ && !budget_.orders.is_order_assumed);
+  if (is_liveness_open_) {
+    doubt_ = LimitReached{"orders", 1, "a check that is not interrupted"};
   } else if (has_moved_) {
     doubt_ = WindowLimit();
   }
@@ -262,7 +278,7 @@ CheckResult OrderCheck::Finish() {
   CheckResult& report = verdict_.report();
   report.event_count = reader_.seen_count();
   report.ignored_count = reader_.ignored_count();
-  walk_.Finish(search_.cuts());
+  walk_.Finish(search_.cuts() + liveness_.cuts);
   if (report.orders && report.orders->reached_count > 0 && reader_.initial()) ++report.orders->reached_count;
   if (verdict_.kind() == Verdict::kConforms && reader_.has_seen_step() && setup_.is_audited) {
     if (const auto fault = walk_.audit().Finish())

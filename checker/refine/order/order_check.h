@@ -16,9 +16,11 @@
 #include <string>
 #include <vector>
 
+#include "checker/refine/order/liveness_search.h"
 #include "checker/refine/order/order_items.h"
 #include "checker/refine/order/order_walk.h"
 #include "checker/refine/order/window_search.h"
+#include "checker/refine/run_end.h"
 
 namespace kelpie::refine {
 
@@ -29,6 +31,9 @@ class OrderCheck : public OrderPass {
     std::uint64_t stall_max = CutBudget::kUnlimited;
     // From this event on it asks now and then whether the events so far are a violation already.
     std::optional<std::uint64_t> looks_from = std::nullopt;
+    // The order must satisfy the liveness properties (liveness_search.h), and the trace must fit into the window. If
+    // none is found, the result is inconclusive and liveness() has the reason.
+    bool meets_liveness = false;
   };
 
   // `setup` outlives the object.
@@ -48,6 +53,10 @@ class OrderCheck : public OrderPass {
   [[nodiscard]] std::vector<eval::State> States() const { return StatesOf(walk_.search().frontier()); }
   // After Finish: the result as it stands if no other order exists. Absent: a wider search would not change it.
   [[nodiscard]] const std::optional<CheckResult>& unproved() const { return unproved_; }
+  // The order explains all events and violates a liveness property, as unproved() says. Another one may satisfy it.
+  [[nodiscard]] bool is_liveness_open() const { return is_liveness_open_; }
+  [[nodiscard]] const LivenessAnswer& liveness() const { return liveness_; }
+  [[nodiscard]] bool is_closed() const { return !run_end_.FindOpenNode(); }
   [[nodiscard]] bool has_calls() const { return reader_.has_calls(); }
   [[nodiscard]] bool splits_hidden() const { return search_.splits_hidden(); }
   [[nodiscard]] bool has_moved() const { return has_moved_; }
@@ -66,6 +75,7 @@ class OrderCheck : public OrderPass {
   void Blame(const OrderAnswer& answer);
   [[nodiscard]] std::optional<LimitReached> LimitOf(const OrderAnswer& answer);
   [[nodiscard]] LimitReached WindowLimit() const;
+  [[nodiscard]] OrderAnswer SearchLiveOrder();
   void DoubtLiveness();
 
   const OrderSetup& setup_;
@@ -86,6 +96,9 @@ class OrderCheck : public OrderPass {
   bool is_largest_ = true;   // as OrderAnswer has it
   std::optional<LimitReached> doubt_;  // why a rejection is no violation
   std::optional<CheckResult> unproved_;
+  RunEnd run_end_;  // gets the events only if the model has a liveness property
+  LivenessAnswer liveness_;
+  bool is_liveness_open_ = false;
 };
 
 }  // namespace kelpie::refine

@@ -5,6 +5,8 @@
 #include <queue>
 #include <utility>
 
+#include "checker/base/assert.h"
+
 namespace kelpie::refine {
 
 namespace {
@@ -51,6 +53,8 @@ void OrderItems::Drop(const std::vector<bool>& is_dropped) {
   std::vector<ItemId> kept;
   for (ItemId id = 0; id < items_.size(); ++id) {
     if (!is_dropped[id]) kept.push_back(id);
+    for (const ItemId before : items_[id].after)
+      KELPIE_ASSERT(is_dropped[before] || !is_dropped[id], "no item that stays precedes one that goes");
   }
   Renumber(kept);
 }
@@ -58,6 +62,8 @@ void OrderItems::Drop(const std::vector<bool>& is_dropped) {
 // Into a chain of which all items come before it, if there is one.
 void OrderItems::Place(OrderItem& item) {
   item.after.SortUnique();
+  KELPIE_ASSERT(item.after.empty() || item.after[item.after.size() - 1] + std::size_t{1} < items_.size(),
+                "an item's predecessors have smaller numbers");
   item.clock.resize(0);
   item.clock.resize(chain_lengths_.size());
   std::uint32_t* const clock = item.clock.begin();

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "checker/base/assert.h"
+
 #include "checker/refine/event_stepper.h"
 #include "checker/refine/explain/waiting.h"
 
@@ -33,6 +35,8 @@ void OrderWalk::Follow(const std::vector<PlacedItem>& order, ItemId goal) {
 }
 
 void OrderWalk::Take(ItemId id) {
+  for (const ItemId before : items_.all()[id].after)
+    KELPIE_ASSERT(is_done_[before], "an item is walked after its predecessors");
   WalkItem({id, std::nullopt});
   WalkReadyPlaces();
 }
@@ -98,6 +102,8 @@ void OrderWalk::WalkReadyPlaces() {
 void OrderWalk::WalkItem(const PlacedItem& placed) {
   using Kind = OrderedEvent::Kind;
   const OrderItem& item = items_.all()[placed.item];
+  KELPIE_ASSERT(!is_done_[placed.item], "an order has each item once");
+  KELPIE_ASSERT(item.closed_by == kNoItem || !is_done_[item.closed_by], "a lost step precedes its node's next event");
   is_done_[placed.item] = true;
   if (item.observation.is_seen) {
     reached_count_ += item.is_lost ? 0 : 1;

@@ -215,6 +215,16 @@ bool Refuter::RefutesFocus() {
   return is_viable == false;
 }
 
+std::optional<std::vector<eval::State>> Refuter::LastStates(const std::vector<bool>& slots) const {
+  const auto may_change = [&](const auto& entry) {
+    const Footprint& footprint = entry.second->footprint;
+    return footprint.is_all ||
+           std::ranges::any_of(footprint.accesses, [&](const Access& one) { return one.is_write && slots[one.slot]; });
+  };
+  if (!frontier_ || is_over_ || refuted_ || std::ranges::any_of(optional_, may_change)) return std::nullopt;
+  return frontier_->States(slots);
+}
+
 // Every order ends in one of the frontier's states, unless an optional item may still come.
 bool Refuter::BreaksInvariantAtEnd() {
   if (!frontier_ || !optional_.empty()) return false;

@@ -51,6 +51,9 @@ class Refuter : public OrderPass {
   [[nodiscard]] std::vector<Overtaking> TakeOvertakings() {
     return frontier_ ? frontier_->TakeOvertakings() : std::vector<Overtaking>();
   }
+  // After Finish, with Relaxation::checks_at_end: every order ends in one of these states, as far as the variables of
+  // `slots` go. Nothing: they are not known.
+  [[nodiscard]] std::optional<std::vector<eval::State>> LastStates(const std::vector<bool>& slots) const;
 
   [[nodiscard]] const ItemReader& reader() const { return reader_; }
   [[nodiscard]] std::uint64_t work() const { return focus_work_ + (frontier_ ? frontier_->work() : 0); }

@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "checker/base/assert.h"
 #include "checker/refine/explain/branching.h"
 #include "checker/refine/order/order_split.h"
 
@@ -106,6 +107,7 @@ OrderProblem WindowSearch::Pose(const std::vector<OrderItem>& items, bool splits
 
 OrderAnswer WindowSearch::Run(const std::vector<OrderItem>& items, const std::vector<eval::State>& states,
                               CutBudget budget, bool only_refutes) {
+  KELPIE_ASSERT(!states.empty(), "a search begins in some state");
   if (!initial_state_) initial_state_ = states.front();
   Suppose(items);
   budget.use_caches = evaluator().uses_caches() && !finder_.is_opaque();
