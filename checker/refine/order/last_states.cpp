@@ -5,6 +5,7 @@
 #include "checker/base/assert.h"
 #include "checker/liveness/formula.h"
 #include "checker/program/formula_parts.h"
+#include "checker/refine/time_limit.h"
 
 namespace kelpie::refine {
 
