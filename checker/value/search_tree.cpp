@@ -103,6 +103,33 @@ std::vector<Value> Insert(const Value& value, const Value& key, Value item) {
   return Pack(std::move(pairs), node.is_leaf());
 }
 
+// The pairs of `value` without an entry. A child that has become small shares the pairs of its neighbor.
+std::vector<Value> Remove(const Value& value, const Value& key) {
+  constexpr std::size_t kPairsMin = 4;
+  const Node node(value);
+  std::size_t begin = node.CountUpTo(key) - 1;
+  std::size_t end = begin + 1;
+  std::vector<Value> replacement;
+  if (!node.is_leaf()) {
+    const bool are_entries = Node(node.below(begin)).is_leaf();
+    std::vector<Value> rest = Remove(node.below(begin), key);
+    if (rest.size() < 2 * kPairsMin) {
+      const bool is_first = begin == 0;
+      const std::span<const Value> other = Node(node.below(is_first ? end++ : --begin)).pairs();
+      rest.insert(is_first ? rest.end() : rest.begin(), other.begin(), other.end());
+    }
+    replacement = Pack(std::move(rest), are_entries);
+  }
+  const std::span<const Value> before = node.pairs().first(2 * begin);
+  const std::span<const Value> after = node.pairs().subspan(2 * end);
+  std::vector<Value> pairs;
+  pairs.reserve(node.pairs().size());
+  pairs.assign(before.begin(), before.end());
+  for (Value& made : replacement) pairs.push_back(std::move(made));
+  pairs.insert(pairs.end(), after.begin(), after.end());
+  return pairs;
+}
+
 // What remains of a tree, as subtrees and single entries.
 class Cursor {
  public:
@@ -238,6 +265,11 @@ Value WithItem(const Value& node, std::size_t index, Value item) {
 }
 
 Value WithEntry(const Value& root, const Value& key, Value item) { return RootOf(Insert(root, key, std::move(item))); }
+
+Value WithoutEntry(const Value& root, const Value& key) {
+  std::vector<Value> pairs = Remove(root, key);
+  return pairs.size() == 2 ? pairs[1] : MakeNode(pairs, Node(root).is_leaf());
+}
 
 bool ForEachChange(const Value& before, const Value& after, ChangeVisitor visit) {
   return VisitChangesBelow(before, after, 0, visit);

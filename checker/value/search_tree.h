@@ -33,6 +33,8 @@ void ForEachItem(const Value& node, FunctionRef<void(const Value&)> visit);
 [[nodiscard]] Value WithItem(const Value& node, std::size_t index, Value item);
 // Requires: the key is new.
 [[nodiscard]] Value WithEntry(const Value& root, const Value& key, Value item);
+// Requires: the tree has the key, and at least two others.
+[[nodiscard]] Value WithoutEntry(const Value& root, const Value& key);
 
 // Visits the keys that only one tree has, or whose items are different objects, until the visitor returns false. `was`
 // and `is` are null where the key is missing; `index` counts the smaller keys of `after`. Shared nodes are skipped.

@@ -1,5 +1,9 @@
-// Large functions that gain keys, as a map does by @@: a search tree of the entries, beside a DOMAIN that is a changed
-// set.
+// Large functions that gain keys, as a map does by @@, or lose them: a search tree of the entries, beside a DOMAIN that
+// is a changed set.
+#include <optional>
+#include <vector>
+
+#include "checker/value/restriction.h"
 #include "checker/value/search_tree.h"
 #include "checker/value/value.h"
 #include "checker/value/value_order.h"
@@ -35,12 +39,27 @@ Value Value::GrownWithItem(std::size_t index, Value value) const {
   return {kind(), made};
 }
 
+// For RestrictByFewKeys, an unset value removes a key of a function that has more than kBlockMax.
 Value Value::WithEntry(const Value& key, Value value) const {
   const Rep& self = rep();
+  const auto grown = [&](const Value& root, Value keys, std::uint64_t sum) -> Value {
+    // Sorted distinct integers from 1 to n are exactly 1..n.
+    const bool is_from_one =
+        Same(search_tree::At(root, 0).key, Int(1)) &&
+        Same(search_tree::At(root, keys.size() - 1).key, Int(static_cast<std::int64_t>(keys.size())));
+    Rep* made = Rep::MakeGrown(root, std::move(keys), 0);
+    made->sum = sum;
+    made->is_hashed = self.is_hashed;
+    return {is_from_one ? ValueKind::kSequence : ValueKind::kFunction, made};
+  };
+  if (const Value* const old = value.is_unset() && size() > kBlockMax ? Apply(key) : nullptr) {
+    return grown(search_tree::WithoutEntry(is_grown() ? search_root() : search_tree::Build(*this), key),
+                 Domain().WithoutElement(key), self.is_hashed ? self.sum - TermOf(key, *old) : 0);
+  }
   const auto size_after = static_cast<std::int64_t>(size() + 1);
   if (is_sequence() && !is_grown() && Same(key, Int(size_after))) return Appended(value);
   const Value domain = Domain();
-  // Only some sizes begin a search tree, so that a map which gains and loses keys in turn mostly stays a block.
+  // Only some sizes begin a search tree, so that a map which is also copied at times mostly stays a block.
   constexpr std::size_t kBeginEvery = 15;
   if (!is_grown() && (size() <= kBlockMax || size() % kBeginEvery != 0)) {
     bool is_found = false;
@@ -55,13 +74,24 @@ Value Value::WithEntry(const Value& key, Value value) const {
   const std::uint64_t sum = self.is_hashed ? self.sum + TermOf(key, value) : 0;
   const Value root =
       search_tree::WithEntry(is_grown() ? search_root() : search_tree::Build(*this), key, std::move(value));
-  Rep* made = Rep::MakeGrown(root, domain.WithElement(key), 0);
-  made->sum = sum;
-  made->is_hashed = self.is_hashed;
-  // Sorted distinct integers from 1 to n are exactly 1..n.
-  const bool is_from_one =
-      Same(search_tree::At(root, 0).key, Int(1)) && Same(search_tree::At(root, size()).key, Int(size_after));
-  return {is_from_one ? ValueKind::kSequence : ValueKind::kFunction, made};
+  return grown(root, domain.WithElement(key), sum);
+}
+
+std::optional<Value> RestrictByFewKeys(const Value& function, const Value& domain) {
+  constexpr std::size_t kEntriesPerRemoval = 64;
+  if (function.kind() != ValueKind::kFunction || domain.size() < Value::kBlockMax || domain.size() > function.size() ||
+      (function.size() - domain.size()) * kEntriesPerRemoval > function.size())
+    return std::nullopt;
+  std::vector<Value> removed;
+  bool is_subset = true;
+  domain.ForEachDifference(function.Domain(), [&](const Value& key, bool is_new) {
+    removed.push_back(key);
+    return is_subset = !is_new;
+  });
+  if (!is_subset) return std::nullopt;
+  Value rest = function;
+  for (const Value& key : removed) rest = rest.WithEntry(key, Value::Unset());
+  return rest;
 }
 
 }  // namespace kelpie::eval

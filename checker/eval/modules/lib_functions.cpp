@@ -2,12 +2,14 @@
 #include <algorithm>
 
 #include "checker/eval/modules/library.h"
+#include "checker/value/restriction.h"
 
 namespace kelpie::eval {
 
 namespace {
 
 Value Restriction(Operands& o, const Value& function, const Value& domain) {
+  if (std::optional<Value> rest = RestrictByFewKeys(function, domain)) return std::move(*rest);
   ValueBuilder values(domain.size());
   for (const Value& key : domain.items()) values.Add(o.Apply(function, key));
   return values.TakeFunction(domain);
