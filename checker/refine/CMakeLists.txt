@@ -22,5 +22,5 @@ kelpie_room(checker/refine
     order/guessed_descent.cpp order/known_failures.cpp order/look_ahead.cpp order/order_guess.cpp order/part_order.cpp
     order/merged_refuter.cpp order/path_outlook.cpp order/pending_stepper.cpp order/twins.cpp order/window_search.cpp
     order/last_states.cpp order/liveness_search.cpp
-    solver/guards.cpp solver/known_places.cpp solver/symbolic_frontier.cpp
+    solver/guards.cpp solver/known_places.cpp solver/logged_constants.cpp solver/symbolic_frontier.cpp
   DEPENDS checker/observe checker/liveness checker/symbolic trace/order)

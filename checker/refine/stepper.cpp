@@ -10,6 +10,7 @@
 #include "checker/observe/state_terms.h"
 #include "checker/refine/branch_search.h"
 #include "checker/refine/pinned_search.h"
+#include "checker/refine/solver/logged_constants.h"
 
 namespace kelpie::refine {
 
@@ -209,6 +210,7 @@ void Stepper::NoteSampledDraw(const EventReference& where, StepResult& result) c
 
 Guards& Stepper::Solver() {
   if (!guards_) {
+    AddLoggedConstants(evaluator_, constants_);
     guards_ = std::make_unique<Guards>(program_, constants_, evaluator_, guard_options_, evaluator_.options().limits);
     guards_->Suppose(likely_);
   }
