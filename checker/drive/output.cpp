@@ -155,6 +155,7 @@ class Timeline {
     std::string request = columns_ + RequestText(event.input);
     mark = is_call ? '|' : '.';
     if (is_call) return {std::move(request), ""};
+    if (driver::IsMarkedAsRefused(event)) event.outcome = trace::Outcome::kRefused;
     // A return has only the outputs.
     event.input = ActionRequest(observe::RequestedClaim(event.input).action, {});
     const std::string answer = AnswerText(event);

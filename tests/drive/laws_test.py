@@ -45,6 +45,13 @@ def generate(chance):
         elif kind == "return":
             call = calls.pop(chance.randrange(len(calls)))
             outcome = chance.choices(["ok", "failed", "unknown"], [5, 1, 1])[0]
+            if call["action"] == "Put" and chance.random() < 0.2:
+                written = next(event for event in driven if event.get("operation") == call["operation"])
+                written["input"] = {**written["input"], "refused": True}
+                plain[plain.index(call)] = {**call, "action": "Refused"}
+                add({"kind": "return", "operation": call["operation"], "outcome": "failed"})
+                plain[-1] = {**plain[-1], "outcome": "ok"}
+                continue
             output = {"args": {"v": chance.choice(values)}} if (call["action"], outcome) == ("Get", "ok") else {}
             add({"kind": "return", "operation": call["operation"], "outcome": outcome, **output})
         elif kind == "refusal":

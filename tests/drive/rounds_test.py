@@ -127,9 +127,24 @@ class RoundsTest(DriveTest):
         self.counter("if action == 'Read' and s.disk: return REFUSED", after_round="s.disk = 1")
         self.assertEqual(self.violation()["check"], 8)
 
-    def test_a_refusal_in_a_round_is_a_doubt(self):
-        self.counter("if action == 'Read' and clients: return REFUSED")
-        self.assertIn("[unchecked-answer]", self.text(2, "--strict"))
+    def test_a_refusal_in_a_round_that_no_order_allows_is_a_violation(self):
+        self.spec(REGISTER)
+        inputs, store = {"Put": ["k"], "Get": []}, """
+            if action == "Put":
+                s.busy.append(k)
+                yield
+                s.busy.remove(k)
+                s.n = k
+            if action == "Get":
+                return {"outcome": "%s"} if s.busy else {"args": {"v": s.n}}
+        """
+        self.clients(inputs, store % "failed")
+        self.assertGreater(self.drive(0)["inputs"]["Get"]["failed"], 0)
+        self.clients(inputs, store % "refused")
+        result = self.violation()
+        self.assertEqual(sorted(text.split()[0] for text in shrunk(result)), ["Get", "Put"])
+        self.assertIn("the system refused Get", result["explanations"][0]["remark"])
+        self.assertIn("-> refused", self.text(1))
 
     def test_a_refusal_that_another_step_explains_is_no_doubt(self):
         self.spec(r"""
@@ -233,14 +248,36 @@ class RoundsTest(DriveTest):
         self.lock(["first = s.holder", "while first and s.holder == first: yield WAIT"])
         self.assertEqual([text.split()[0] for text in shrunk(self.violation())], ["Lock"] * 3 + ["Unlock"])
 
-    def test_a_lost_wake_up_is_a_violation_only_if_the_system_is_idle(self):
+    def test_a_lost_wake_up_is_a_violation_at_once_if_the_system_is_idle(self):
         never_woken = ["first = s.holder", "while first: yield WAIT"]
         self.lock(never_woken, "answer['idle'] = True")
         result = self.violation()
         self.assertEqual(sorted(text.split()[0] for text in shrunk(result)), ["Lock", "Lock", "Unlock"])
         self.assertIn("open call of the fair action Lock", result["explanations"][0]["remark"])
+        self.lock(["while s.holder: yield WAIT"], "answer['idle'] = True")
         self.write("Spec.cfg", "INIT Init\nNEXT Next")
         self.assertIn("no SPECIFICATION with WF or SF", self.text(2, "--strict", "--runs", 4))
+
+    def test_a_lost_wake_up_is_a_violation_after_the_timeout(self):
+        self.lock(["first = s.holder", "while first: yield WAIT"], "time.sleep(0 if history else 0.02)")
+        result = self.drive(1, "--timeout", 1, "--out", "out")
+        self.assertEqual(sorted(text.split()[0] for text in shrunk(result)), ["Lock", "Lock", "Unlock"])
+        remark = "a call of Lock stayed open beyond --timeout"
+        self.assertIn(remark, self.kelpie(1, "check", "out/shrunk.jsonl", "--spec", "Spec.tla"))
+        self.assertIn(remark, self.text(1, "--timeout", 1, "--replay", "out/shrunk.jsonl"))
+        self.lock(["while s.holder: yield WAIT"])
+        self.text(0, "--replay", "out/shrunk.jsonl")
+
+    def test_a_hidden_step_may_explain_an_overdue_call(self):
+        self.spec(LOCK.replace("Next == ", 'Steal == holder = "none" /\\ holder\' = "thief"\n    Next == Steal \\/ '))
+        request = {"action": "Lock", "args": {"c": "a"}}
+        lines = [{"header": {"format": "kelpie.trace/1", "run": "kelpie.drive/1.1 test"}},
+                 {"kind": "init", "input": {"kind": "init"}},
+                 {"kind": "call", "operation": "1", **request, "input": request},
+                 {"kind": "observe", "input": {"kind": "overdue"}}]
+        self.write("run.jsonl", "".join(json.dumps(line) + "\n" for line in lines))
+        self.kelpie(1, "check", "run.jsonl", "--spec", "Spec.tla")
+        self.kelpie(0, "check", "run.jsonl", "--spec", "Spec.tla", "--hidden", "Steal")
 
     def test_a_crash_in_a_round_loses_an_acknowledged_write(self):
         self.spec(REGISTER)
@@ -270,10 +307,11 @@ class RoundsTest(DriveTest):
         result = self.violation()
         self.assertEqual((result["failure"]["adapter_exit"], len(shrunk(result))), ("exit code 5", 2))
 
-    def test_a_hang_in_a_round_is_inconclusive(self):
-        for first, after_round in ("while clients: yield WAIT", "pass"), ("", "time.sleep(100)"):
-            self.counter(first, after_round=after_round)
-            self.assertEqual(self.drive(2, "--timeout", 2, "--max-shrink", 0)["limit"]["name"], "timeout")
+    def test_a_silent_adapter_is_inconclusive_but_a_call_that_hangs_is_a_violation(self):
+        self.counter(after_round="time.sleep(100)")
+        self.assertEqual(self.drive(2, "--timeout", 2, "--max-shrink", 0)["limit"]["name"], "timeout")
+        self.counter("while clients: yield WAIT", after_round="time.sleep(0.02)")
+        self.assertIn("stayed open beyond --timeout", self.text(1, "--timeout", 2, "--max-shrink", 0))
 
     def test_bad_histories(self):
         for change, part in (("answer = {}", "has no history"), ("history.reverse()", "return before its call"),

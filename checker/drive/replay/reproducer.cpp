@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "checker/driver/driven/driven_run.h"
 #include "checker/observe/exchange.h"
 #include "checker/os/interrupt.h"
 #include "trace/file/json_write.h"
@@ -55,7 +56,8 @@ Reason Reason::OfLastRun(Runner& runner) {
   reason.refusal.rule.file = reason.refusal.formula.file = {};  // each runner has loaded the mapping itself
   reason.has_calls = runner.checker().has_calls();
   if (run.has(AdapterFault::Kind::kDied)) reason.death = runner.adapter().exit();
-  reason.is_hang = run.has(AdapterFault::Kind::kTimeout) && CountInputs(run.events) > 0;
+  reason.is_hang = CountInputs(run.events) > 0 &&
+                   (run.has(AdapterFault::Kind::kTimeout) || driver::IsOverdueEvent(run.events.back()));
   if (reason.is_hang) reason.refusal.action = observe::RequestedClaim(run.events.back().input).action;
   const auto violated =
       std::ranges::find(result.liveness, liveness::LivenessStatus::kViolated, &liveness::PropertyProgress::status);

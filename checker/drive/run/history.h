@@ -10,7 +10,6 @@
 #include <cstdint>
 #include <map>
 #include <optional>
-#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -36,7 +35,7 @@ class History {
   void BeginRun();
   // The line of a round. Without calls it asks for the open ones.
   [[nodiscard]] std::string Request(const std::vector<Call>& calls, std::uint64_t wait_ms);
-  // A return that reports other steps than its request also changes the event of its call.
+  // A return that reports a refusal, or other steps than its request, also changes the event of its call.
   [[nodiscard]] std::optional<observe::BadInput> Add(const HistoryEntry& entry, std::vector<trace::Event>& events,
                                                      Returned& returned);
   // Without an answer, each call that was requested may have been made.
@@ -44,19 +43,13 @@ class History {
 
   // The operations that have not returned, by their numbers.
   [[nodiscard]] const std::map<std::uint64_t, Operation>& open() const { return open_; }
-  // The actions that the system refused, although no order of the steps of their round forbids them.
-  [[nodiscard]] std::set<std::uint32_t> UnexplainedRefusals() const;
 
  private:
-  void NoteReturn(const Operation& operation, const trace::Event& answer);
-
   std::size_t client_count_;
   std::uint64_t& operation_count_;
   std::uint64_t earlier_count_ = 0;  // operations of earlier runs
   std::uint64_t round_count_ = 0;
   std::map<std::uint64_t, Operation> open_;
-  std::map<std::uint64_t, std::uint32_t> refused_actions_;  // by round; every order of its requests enables them
-  std::set<std::uint64_t> diverted_rounds_;                 // the system reported a step in them that was not requested
   AnswerReader answers_;
 };
 

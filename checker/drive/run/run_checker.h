@@ -29,6 +29,7 @@ class RunChecker {
   // Empty: the run cannot go on.
   [[nodiscard]] std::vector<eval::State> States(const std::vector<trace::Event>& events);
   [[nodiscard]] bool IsReturnDue(const std::vector<trace::Event>& events) { return Follow(events).IsReturnDue(); }
+  [[nodiscard]] bool IsRefuted(const std::vector<trace::Event>& events) { return Follow(events).is_refuted(); }
   // Returns whether the run conforms.
   [[nodiscard]] bool EndRun(const std::vector<trace::Event>& events);
   // Of the last run, if it does not conform.

@@ -79,7 +79,8 @@ void Runner::SendRound(const std::vector<Call>& calls) {
   const double seconds =
       is_short ? std::clamp(kShortWaitFactor * adapter_.usual_seconds(), kShortWaitSecondsMin, kShortWaitSecondsMax)
                : std::min(kLongWaitSeconds, adapter_.patience_seconds());
-  if (!calls.empty()) last_progress_ = std::chrono::steady_clock::now();
+  last_asked_ = std::chrono::steady_clock::now();
+  if (!calls.empty()) last_progress_ = last_asked_;
   tally_.NoteRound(calls);
   adapter_.Send(history_.Request(calls, static_cast<std::uint64_t>(1000 * seconds)), seconds);
   sent_ = {round_};
@@ -103,7 +104,10 @@ std::optional<AdapterFault> Runner::TakeAnswer(const Call& sent) {
     NoteAnswer(call, event);
     if (event.outcome == trace::Outcome::kUnknown) situation_.uncertain.push_back(call.input);
   }
-  if (sent.input != round_) NoteAnswer(sent, answer->events.front());
+  if (sent.input != round_) {
+    NoteAnswer(sent, answer->events.front());
+    last_progress_ = std::chrono::steady_clock::now();
+  }
   const bool has_ended = !answer->events.empty() && answer->events.back().kind == trace::EventKind::kEnd;
   std::ranges::move(answer->events, std::back_inserter(events));
   if (idle_ && (answer->is_idle || has_ended)) {
@@ -129,26 +133,33 @@ void Runner::EndWithFault(AdapterFault fault, const Call& sent) {
 
 bool Runner::AwaitReturns() {
   if (history_.open().empty()) return false;
-  const double waited = std::chrono::duration<double>(std::chrono::steady_clock::now() - last_progress_).count();
-  const auto must_return = [this](const auto& one) {
+  const bool must_return = std::ranges::any_of(history_.open(), [this](const auto& one) {
     return !one.second.is_called || lister_.hello()[one.second.call.input->action].blocks.empty();
-  };
-  if (std::ranges::any_of(history_.open(), must_return)) {
-    if (waited > adapter_.patience_seconds()) {
-      EndWithFault(adapter_.GiveUp(), {round_});
+  });
+  if (!must_return && (has_overdue_call_ || !checker_.IsReturnDue(run_.events))) return false;
+  // Up to the request, because its answer may have waited while Kelpie served another adapter.
+  if (std::chrono::duration<double>(last_asked_ - last_progress_).count() <= adapter_.patience_seconds()) {
+    SendRound({});
+    return true;
+  }
+  if (checker_.IsReturnDue(run_.events)) {
+    run_.events.push_back(driver::OverdueEvent());
+    checker_.Feed(run_.events);
+    if (checker_.IsRefuted(run_.events)) {
+      (void)adapter_.GiveUp();  // its clients may be stuck
+      EndRun();
       return true;
     }
-  } else if (has_overdue_call_ || !checker_.IsReturnDue(run_.events)) {
-    return false;
-  } else if (waited > adapter_.patience_seconds() || driver::IsIdleEvent(run_.events.back())) {
-    has_overdue_call_ = true;
-    tally_.NoteDoubt(trace::DoubtKind::kOpenCall,
-                     "a call of " + lister_.hello()[history_.open().begin()->second.call.input->action].name +
-                         " stayed open, although the specification let a waiting call return");
-    return false;
   }
-  SendRound({});
-  return true;
+  if (must_return) {
+    EndWithFault(adapter_.GiveUp(), {round_});
+    return true;
+  }
+  has_overdue_call_ = true;
+  tally_.NoteDoubt(trace::DoubtKind::kOpenCall,
+                   "a call of " + lister_.hello()[history_.open().begin()->second.call.input->action].name +
+                       " stayed open, which only a step that nobody reported can explain");
+  return false;
 }
 
 void Runner::Step() {
@@ -196,11 +207,6 @@ void Runner::SendNext(const Input& answered) {
 void Runner::EndRun() {
   for (const auto& [number, operation] : history_.open())
     tally_.NoteAnswer(operation.call, {.outcome = trace::Outcome::kUnknown});
-  for (const std::uint32_t action : history_.UnexplainedRefusals()) {
-    tally_.NoteDoubt(trace::DoubtKind::kUncheckedAnswer,
-                     "the system refused " + lister_.hello()[action].name +
-                         " in a round that enables it in every order; a refusal in a round counts as failed");
-  }
   if (checker_.has_calls()) tally_.NoteOverlaps(run_.events);
   if (!run_.listing_error && (!run_.fault || run_.has(AdapterFault::Kind::kDied)))
     run_.conforms = checker_.EndRun(run_.events);

@@ -64,7 +64,7 @@ class Runner {
   [[nodiscard]] std::optional<AdapterFault> TakeAnswer(const Call& sent);
   void NoteAnswer(const Call& call, const trace::Event& answer);
   void EndWithFault(AdapterFault fault, const Call& sent);
-  // Asks again for calls that should return. False: there are none, or they have had their time.
+  // Asks again for calls that should return. It ends the run if they are overdue. False: the run goes on.
   [[nodiscard]] bool AwaitReturns();
   void SendNext(const Input& answered);
   void EndRun();
@@ -82,6 +82,7 @@ class Runner {
   Situation situation_;
   std::size_t first_new_event_ = 0;
   std::chrono::steady_clock::time_point last_progress_;  // of the present round
+  std::chrono::steady_clock::time_point last_asked_;     // for a round
   bool has_overdue_call_ = false;                        // in any run
   Run run_;
 };

@@ -29,6 +29,25 @@ bool IsIdleEvent(const trace::Event& event) {
   return event.kind == trace::EventKind::kObserve && FieldOrUnknown(event.input, "kind").text() == "idle";
 }
 
+trace::Event OverdueEvent() {
+  return {.kind = trace::EventKind::kObserve,
+          .input = trace::Value::Record({{"kind", trace::Value::String("overdue")}})};
+}
+
+bool IsOverdueEvent(const trace::Event& event) {
+  return event.kind == trace::EventKind::kObserve && FieldOrUnknown(event.input, "kind").text() == "overdue";
+}
+
+void MarkAsRefused(trace::Event& call) {
+  std::vector<trace::Value::Field> fields = call.input.fields();
+  fields.emplace_back("refused", trace::Value::Bool(true));
+  call.input = trace::Value::Record(std::move(fields));
+}
+
+bool IsMarkedAsRefused(const trace::Event& call) {
+  return FieldOrUnknown(call.input, "refused") == trace::Value::Bool(true);
+}
+
 void WeakenForOrders(trace::Event& event) {
   if (observe::HasSystemDied(event)) event = {.id = event.id, .kind = trace::EventKind::kMark};
   if (!event.has_input() || !event.outcome || observe::FindExchangeError(event)) return;
@@ -61,7 +80,11 @@ void CheckExtendedRun(const EventStream& first_pass, SpecSide& side) {
   states.Conclude(events, result);
   if (result.verdict == refine::Verdict::kConforms || !result.failed_at) return;
   const std::size_t index = result.failed_at->index - 1;
-  side.checker->DescribeClaim(events[index], result.failed_at.emplace(places[index]));
+  const trace::Event& failed = events[index];
+  const bool is_return = failed.kind == trace::EventKind::kReturn;
+  side.checker->DescribeClaim(
+      is_return ? *std::ranges::find(events, failed.operation, &trace::Event::operation) : failed,
+      result.failed_at.emplace(places[index]));
   side.add_repairs = [](refine::CheckResult&) {};
 }
 

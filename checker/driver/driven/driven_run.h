@@ -1,4 +1,5 @@
-// The events of a run of `drive` that the searches do not decide: idle events, and refusals and deaths among calls.
+// The events of a run of `drive` that the searches do not decide: idle and overdue events, and refusals and deaths
+// among calls.
 //
 //   if (IsExtendedRun(header)) WeakenForOrders(event);          // before the search over orders gets it
 //   if (IsExtendedRun(header)) CheckExtendedRun(events, side);  // after the searches
@@ -30,6 +31,14 @@ inline constexpr std::string_view kExtendedRunPrefix = "kelpie.drive/1.1 ";
 // The system takes no further step unless it gets one of these inputs.
 [[nodiscard]] trace::Event IdleEvent(const std::vector<std::string>& inputs);
 [[nodiscard]] bool IsIdleEvent(const trace::Event& event);
+
+// For the time of --timeout nothing has happened, and the open calls have not returned.
+[[nodiscard]] trace::Event OverdueEvent();
+[[nodiscard]] bool IsOverdueEvent(const trace::Event& event);
+
+// The return of a refused call says `failed`, which is all that a search over orders needs. Its call has this mark.
+void MarkAsRefused(trace::Event& call);
+[[nodiscard]] bool IsMarkedAsRefused(const trace::Event& call);
 
 // Leaves of a refusal, a death or another outcome only what it says about steps and states.
 void WeakenForOrders(trace::Event& event);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <unordered_map>
+#include <unordered_set>
 #include <utility>
 
 #include "checker/driver/driven/driven_run.h"
@@ -97,6 +98,7 @@ void PossibleStates::Take(const trace::Event& event) {
   }
   if (event.outcome == trace::Outcome::kRefused) ExcludeEnabling(observer_.rejected_input());
   if (IsIdleEvent(event)) ExcludeBusy(event);
+  if (IsOverdueEvent(event)) ExcludeDue();
 }
 
 void PossibleStates::Open(std::span<const trace::Event> events) {
@@ -109,6 +111,15 @@ void PossibleStates::Open(std::span<const trace::Event> events) {
   const auto end = std::ranges::find(events.begin() + 1, events.end(), event.operation, &trace::Event::operation);
   const trace::Outcome outcome =
       end == events.end() ? trace::Outcome::kUnknown : end->outcome.value_or(trace::Outcome::kOk);
+  if (outcome == trace::Outcome::kFailed && IsMarkedAsRefused(event)) {
+    const trace::Event refusal{
+        .id = event.id, .claims = {call.request}, .outcome = trace::Outcome::kRefused, .input = event.input};
+    observe::Observation effect =
+        side_.mapper ? ObserveMapped(side_.mapper->MapLine(refusal, where_)) : Observe(refusal);
+    if (!effect.is_seen) return;
+    call.effect = std::move(effect);
+    call.refused = observer_.rejected_input();
+  }
   if (outcome != trace::Outcome::kOk && outcome != trace::Outcome::kUnknown) return;
   observe::Observation effect =
       ObserveOperation(event, outcome == trace::Outcome::kOk ? std::optional(*end) : std::nullopt);
@@ -120,8 +131,17 @@ void PossibleStates::Close(const trace::Event& returned) {
   if (call == now_.calls.end()) return;
   call->second.is_open = false;
   if (returned.outcome == trace::Outcome::kUnknown) return;
-  if (call->second.effect)
-    std::erase_if(now_.candidates, [&](const Candidate& one) { return !one.applied.contains(call->first); });
+  const auto is_unapplied = [&](const Candidate& one) { return !one.applied.contains(call->first); };
+  if (const std::optional<observe::ObservedStep>& refused = call->second.refused) {
+    std::unordered_set<std::uint64_t> kept;
+    for (const Candidate& one : now_.candidates) {
+      if (!is_unapplied(one)) kept.insert(eval::HashState(one.state));
+    }
+    const auto excluded = std::ranges::find_if(
+        now_.candidates, [&](const Candidate& one) { return !kept.contains(eval::HashState(one.state)); });
+    if (excluded != now_.candidates.end()) NoteRefusal(excluded->state, *refused);
+  }
+  if (call->second.effect) std::erase_if(now_.candidates, is_unapplied);
   for (Candidate& candidate : now_.candidates) candidate.applied.erase(call->first);
   now_.calls.erase(call);
 }
@@ -145,8 +165,9 @@ void PossibleStates::ApplyCalls() {
       if (!call.effect || all[i].applied.contains(operation)) continue;
       std::set<std::string> applied = all[i].applied;
       applied.insert(operation);
-      for (refine::Candidate& next : steps_.After(all[i].state, *call.effect, where_))
-        add({std::move(next.state), applied});
+      for (refine::Candidate& next : steps_.After(all[i].state, *call.effect, where_)) {
+        if (!call.refused || !IsEnabled(next.state, *call.refused)) add({std::move(next.state), applied});
+      }
     }
   }
   if (all.size() <= count_max) return;
@@ -162,15 +183,23 @@ void PossibleStates::NoteExclusion(const std::string& action, const eval::State&
     now_.exclusion.span = program.spec->definition(found->definition).name_span;
 }
 
+bool PossibleStates::IsEnabled(const eval::State& state, const observe::ObservedStep& input) {
+  refine::StepResult result;
+  const std::optional<bool> is_enabled = refine::IsInputEnabled(stepper_, state, input, where_, result);
+  has_undecided_step_ = has_undecided_step_ || !is_enabled;
+  return is_enabled == true;
+}
+
+void PossibleStates::NoteRefusal(const eval::State& state, const observe::ObservedStep& refused) {
+  now_.excluding_event = where_.index;
+  now_.exclusion = refine::ExplainRefusal(stepper_.program(), refused, {{.state = state}});
+}
+
 void PossibleStates::ExcludeEnabling(const observe::ObservedStep& refused) {
   std::erase_if(now_.candidates, [&](const Candidate& one) {
-    refine::StepResult result;
-    const std::optional<bool> is_enabled = refine::IsInputEnabled(stepper_, one.state, refused, where_, result);
-    has_undecided_step_ = has_undecided_step_ || !is_enabled;
-    if (is_enabled != true) return false;
-    now_.excluding_event = where_.index;
-    now_.exclusion = refine::ExplainRefusal(stepper_.program(), refused, {{.state = one.state}});
-    return true;
+    const bool is_enabled = IsEnabled(one.state, refused);
+    if (is_enabled) NoteRefusal(one.state, refused);
+    return is_enabled;
   });
 }
 
@@ -237,14 +266,28 @@ std::vector<eval::State> PossibleStates::States() const {
   return refine::StatesOf(frontier);
 }
 
+const PossibleStates::Call* PossibleStates::FindDueCall(const Candidate& candidate) {
+  for (const auto& [operation, call] : now_.calls) {
+    if (!call.is_open || !call.effect || call.refused) continue;
+    if (candidate.applied.contains(operation) ||
+        !trials_.After(candidate.state, *call.effect, where_, refine::HiddenSteps::Use::kNone).empty())
+      return &call;
+  }
+  return nullptr;
+}
+
 bool PossibleStates::IsReturnDue() {
-  return !now_.candidates.empty() && std::ranges::all_of(now_.candidates, [this](const Candidate& one) {
-    return std::ranges::any_of(now_.calls, [&](const auto& entry) {
-      const Call& call = entry.second;
-      if (!call.is_open || !call.effect) return false;
-      return one.applied.contains(entry.first) ||
-             !trials_.After(one.state, *call.effect, where_, refine::HiddenSteps::Use::kNone).empty();
-    });
+  return !now_.candidates.empty() &&
+         std::ranges::all_of(now_.candidates, [this](const Candidate& one) { return FindDueCall(one) != nullptr; });
+}
+
+void PossibleStates::ExcludeDue() {
+  std::erase_if(now_.candidates, [this](const Candidate& one) {
+    const Call* const due = FindDueCall(one);
+    if (due == nullptr) return false;
+    const std::string& action = due->request.action;
+    NoteExclusion(action, one.state, "a call of " + action + " stayed open beyond --timeout, although it can return");
+    return true;
   });
 }
 
@@ -263,7 +306,8 @@ void PossibleStates::Conclude(std::span<const trace::Event> events, refine::Chec
                    static_cast<std::size_t>(death - events.begin()) + 1);
   }
   const auto needs_states = [](const trace::Event& event) {
-    return IsIdleEvent(event) || event.outcome == trace::Outcome::kRefused;
+    return IsIdleEvent(event) || IsOverdueEvent(event) || event.outcome == trace::Outcome::kRefused ||
+           IsMarkedAsRefused(event);
   };
   if (has_undecided_step_ || (now_.candidates.empty() && std::ranges::any_of(events, needs_states))) {
     result.AddDoubt({trace::DoubtKind::kUncheckedAnswer,

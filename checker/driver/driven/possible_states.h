@@ -39,7 +39,7 @@ class PossibleStates {
   [[nodiscard]] bool is_refuted() const { return now_.is_complete && now_.candidates.empty(); }
   // Whether in every state some open call is enabled, or has taken effect.
   [[nodiscard]] bool IsReturnDue();
-  // Makes `result` a violation if a death, a refusal or an idle event is one. Requires: Follow has had the events.
+  // Makes `result` a violation if an event of driven_run.h is one. Requires: Follow has had the events.
   void Conclude(std::span<const trace::Event> events, refine::CheckResult& result);
 
  private:
@@ -51,13 +51,15 @@ class PossibleStates {
     trace::Claim request;
     std::optional<observe::Observation> effect;  // with the outputs of its return; absent: it is no step
     bool is_open = true;                         // false: its outcome is unknown, so it may take effect at any time
+    // Of a refused call. Its effect is that of an observation, in a state that does not enable this step.
+    std::optional<observe::ObservedStep> refused = {};
   };
   struct Progress {
     std::size_t event_count = 0;
     std::vector<Candidate> candidates;
     std::map<std::string, Call> calls;  // by operation
     bool is_complete = true;
-    // The last refusal or idle event that excluded a state, from 1, and why it did.
+    // The last refusal, idle or overdue event that excluded a state, from 1, and why it did.
     std::size_t excluding_event = 0;
     refine::Explanation exclusion;
   };
@@ -76,6 +78,12 @@ class PossibleStates {
   void ApplyCalls();
   void ExcludeEnabling(const observe::ObservedStep& refused);
   void ExcludeBusy(const trace::Event& idle);
+  void ExcludeDue();
+  // False if that cannot be decided.
+  [[nodiscard]] bool IsEnabled(const eval::State& state, const observe::ObservedStep& input);
+  void NoteRefusal(const eval::State& state, const observe::ObservedStep& refused);
+  // An open call that is enabled or has taken effect; null: there is none.
+  [[nodiscard]] const Call* FindDueCall(const Candidate& candidate);
   void NoteExclusion(const std::string& action, const eval::State& state, std::string remark);
   [[nodiscard]] bool HasFairStep(const eval::State& state, const trace::Claim& claim);
 
