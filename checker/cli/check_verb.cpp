@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <atomic>
 #include <filesystem>
 #include <iterator>
 #include <ostream>
@@ -13,6 +14,7 @@
 #include "checker/cli/verb_support.h"
 #include "checker/cli/verbs.h"
 #include "checker/load/spec_loading.h"
+#include "checker/os/interrupt.h"
 #include "checker/os/result_folder.h"
 #include "checker/os/stack.h"
 #include "checker/refine/time_limit.h"
@@ -81,9 +83,21 @@ Result<std::vector<TraceResult>> CheckWithProgress(const std::vector<std::string
   CheckOptions options = arguments.check;
   refine::TimeLimit time_limit(arguments.seconds_max);
   std::optional<os::Ticker> alarm;
+  std::optional<os::Ticker> last_alarm;
   if (arguments.seconds_max > 0) {
     options.budget.time_limit = &time_limit;
-    alarm.emplace(static_cast<std::uint64_t>(arguments.seconds_max * 1'000) + 1, [&] { time_limit.MarkReached(); });
+    // The solver takes a plain function. Jobs run one after another.
+    static std::atomic<bool> is_time_over;
+    is_time_over = false;
+    options.guards.limits.solver.is_interrupted = [] { return is_time_over || os::Interrupt::is_met(); };
+    constexpr std::uint64_t kGraceMs = 250;
+    const std::uint64_t ms = static_cast<std::uint64_t>(arguments.seconds_max * 1'000) + 1;
+    alarm.emplace(ms, [&] { time_limit.MarkReached(); });
+    last_alarm.emplace(ms + kGraceMs, [&] {
+      time_limit.MarkReached();
+      time_limit.MarkOverdue();
+      is_time_over = true;
+    });
   }
   std::optional<ProgressDisplay> display;
   if (!options.follow) options.progress = display.emplace(traces).progress();

@@ -14,6 +14,7 @@
 #include "checker/driver/log/mapped_lines.h"
 #include "checker/driver/page/pack_run.h"
 #include "checker/driver/pass_basis.h"
+#include "checker/eval/work_limit.h"
 #include "checker/refine/time_limit.h"
 #include "checker/refine/verdict_builder.h"
 #include "trace/value/doubt_kind.h"
@@ -65,6 +66,19 @@ void RequireEnd(const refine::RunEnd& end, refine::CheckResult& result) {
       refine::LimitReached{NameOf(refine::LimitKind::kEnd), 0, "without --require-end", trace::PrintableLine(cause)});
 }
 
+// A search takes a stopped evaluation for an error of one branch, so no verdict after it can be trusted.
+void ApplyTimeLimit(const refine::TimeLimit* limit, std::vector<CheckCase>& cases) {
+  if (!refine::TimeLimit::IsReached(limit)) return;
+  for (CheckCase& c : cases) {
+    const bool is_query_stopped = c.result.limit && c.result.limit->name == "interrupted" && !os::Interrupt::is_met();
+    if (!eval::WorkLimit::is_stopped() && !is_query_stopped) continue;
+    c.result.explanations.clear();
+    c.result.liveness.clear();
+    (void)TakeDoubt(c.result, trace::DoubtKind::kBranchError);
+    refine::VerdictBuilder::HitLimit(c.result, limit->Describe(), c.result.failed_at);
+  }
+}
+
 Attempt CheckOnce(TraceInput& input) {
   const auto begin = std::chrono::steady_clock::now();
   const CheckOptions& options = input.options();
@@ -75,8 +89,10 @@ Attempt CheckOnce(TraceInput& input) {
     return attempt;
   }
   if (options.requires_end) events->TrackEnd();
+  const eval::WorkLimit::Stop stop(refine::TimeLimit::StopOf(options.budget.time_limit));
   CanonicalPass pass(input, *events);
   attempt.cases = pass.Run(begin);
+  ApplyTimeLimit(options.budget.time_limit, attempt.cases);
   if (pass.has_run()) attempt.sides = pass.TakeSides();
   const trace::order::MergedTrace& trace = events->merged();
   attempt.has_new_files = pass.has_run() && input.HasNewFiles(trace.files());

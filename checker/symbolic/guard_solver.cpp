@@ -151,6 +151,10 @@ void GuardSolver::Impl::SolveWay(const Way& way, const GuardRequest& request, Gu
     Assignment model;
     // A query that is settled without the solver is none.
     if (std::any_of(asserted.begin(), asserted.end(), [&](Term t) { return !pool().is_constant(t); })) {
+      if (!symbolic_.MayQuery()) {
+        stop("work", 0, "", "more evaluation work");
+        break;
+      }
       const Answer result = solver_->Check(request.name, {});
       if (result == Answer::kUnsat) break;
       const std::optional<Assignment> found = result == Answer::kSat ? solver_->Model() : std::nullopt;
@@ -215,6 +219,7 @@ void GuardSolver::Impl::CheckErrors(const GuardRequest& request, GuardAnswer& an
   for (const ErrorCase& possible : symbolic_.errors()) all.push_back(possible.when);
   const Term any = pool().Or(std::move(all));
   if (pool().is_false(any)) return;
+  if (!pool().is_constant(any) && !symbolic_.MayQuery()) symbolic_.GiveUp("a query beyond the limit on work", {});
   const Answer result = pool().is_constant(any) ? Answer::kSat : solver_->Check(request.name + ": error", {&any, 1});
   if (result == Answer::kUnsat) return;
   const std::optional<Assignment> model =

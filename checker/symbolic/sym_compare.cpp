@@ -38,6 +38,7 @@ Term SymEvaluator::Equals(const SymValue& a, const SymValue& b, const Span& span
     const std::optional<bool> equal = eval::Equal(a.value(), b.value());
     return equal ? pool_->Bool(*equal) : Refuse(a, b, span, true);
   }
+  SpendWork(span);
   if (a.kind() == SymKind::kPartial && a.is_same_object(b)) return pool_->True();
   if (a.kind() == SymKind::kChoice || b.kind() == SymKind::kChoice) {
     const bool is_left = a.kind() == SymKind::kChoice;

@@ -99,6 +99,10 @@ class SymEvaluator {
   void MayErr(Term when, ErrorKind kind, std::string message, const Span& span);
   [[noreturn]] void Fail(ErrorKind kind, std::string message, const Span& span) const;
   [[noreturn]] void GiveUp(std::string what, const Span& span) const { throw Unsupported{std::move(what), span}; }
+  // Gives up at an eval::WorkLimit::Stop, and in an optional search also at the eval::WorkLimit.
+  void SpendWork(const Span& span) const;
+  // Spends the work of one query about the pool. False: it must not be asked.
+  [[nodiscard]] bool MayQuery() const;
   // Is there an assignment with all of these? Unknown counts as yes.
   bool IsFeasible(const std::vector<Term>& all);
   // Of an optional search. Every condition is then taken to be feasible.

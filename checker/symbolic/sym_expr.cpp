@@ -1,7 +1,9 @@
 // Names, memory, calls; which file gives an opcode its meaning.
 #include <algorithm>
 
+#include "checker/eval/work_limit.h"
 #include "checker/symbolic/sym_evaluator.h"
+#include "checker/symbolic/term_work.h"
 
 namespace kelpie::symbolic {
 
@@ -22,6 +24,7 @@ void SymEvaluator::Begin(std::shared_ptr<const Code> code, const State* state) {
   }
   code_ = std::move(code);
   is_pruner_ready_ = false;
+  term_work = 0;
   pool_ = std::make_unique<TermPool>();
   SymParts strings;
   strings.strings = std::make_shared<StringNumbers>();
@@ -71,7 +74,27 @@ SymValue SymEvaluator::StateValue(std::uint32_t slot, const Span& span) const {
   return (*state_)[slot];
 }
 
+void SymEvaluator::SpendWork(const Span& span) const {
+  constexpr std::uint64_t kBatch = 256;
+  constexpr std::uint64_t kUnitsPerOperation = 4;
+  if (++term_work < kBatch) return;
+  const bool is_optional = counts_.queries_max.has_value();
+  if (!eval::WorkLimit::TrySpend(is_optional ? kUnitsPerOperation * term_work : 0) &&
+      (is_optional || eval::WorkLimit::is_stopped()))
+    GiveUp("a step beyond the limit on work or time", span);
+  term_work = 0;
+}
+
+// The time of a query grows with its terms, and far faster if they are about many values of the state.
+bool SymEvaluator::MayQuery() const {
+  constexpr std::uint64_t kFixedValues = 4;
+  constexpr std::uint64_t kPairsPerUnit = 16;
+  return !counts_.queries_max ||
+         eval::WorkLimit::TrySpend(pool_->size() * (kFixedValues + pool_->lifted().size()) / kPairsPerUnit);
+}
+
 SymValue SymEvaluator::Eval(NodeId id) {
+  SpendWork({});
   const Node& node = code_->node(id);
   switch (node.op) {
     case Opcode::kAnd:

@@ -48,7 +48,7 @@ bool SymEvaluator::IsFeasible(const std::vector<Term>& all) {
     pruner_->Restart(*pool_);
   }
   is_pruner_ready_ = true;
-  if (is_out_of_queries()) return true;
+  if (is_out_of_queries() || !MayQuery()) return true;
   const Answer answer = pruner_->Check("path", terms);
   if (counts_.queries_max && answer == Answer::kUnknown) counts_.queries_max = counts_.queries;
   return answer != Answer::kUnsat;

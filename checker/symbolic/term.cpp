@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "checker/symbolic/term_work.h"
 #include "checker/value/integer.h"
 
 namespace kelpie::symbolic {
@@ -161,6 +162,7 @@ void TermPool::SetKnown(TermNode& made) const {
 }
 
 Term TermPool::Make(TermKind kind, bool is_bool, std::vector<Term> parts) {
+  ++term_work;
   std::uint64_t hash = eval::MixHash(2, static_cast<std::uint64_t>(kind));
   bool is_all_constant = true;
   for (const Term part : parts) {
@@ -200,6 +202,8 @@ Term TermPool::Junction(TermKind kind, std::vector<Term> parts) {
   for (const Term part : parts) {
     if (part == dominant) return dominant;
     if (part == neutral) continue;
+    constexpr std::size_t kComparisonsPerUnit = 64;
+    term_work += kept.size() / kComparisonsPerUnit;
     if (std::find(kept.begin(), kept.end(), part) != kept.end()) continue;
     const Term opposite = Not(part);
     if (std::find(kept.begin(), kept.end(), opposite) != kept.end()) return dominant;

@@ -190,6 +190,7 @@ Answer UnknownStates::Impl::CheckSparingly() {
   std::vector<Term> without;
   for (const Term has : e_.has_element()) without.push_back(pool().Not(has));
   while (true) {
+    if (!e_.MayQuery()) return Answer::kUnknown;
     const Answer answer = solver_->Check("unknown state", without);
     if (answer != Answer::kUnsat) return answer;
     const std::vector<std::size_t> core = solver_->Core();

@@ -30,7 +30,12 @@ class MappingExpander {
     std::vector<Index> rules;
     AddRules(body, rules);
     formula_.root = Join(Kind::kAny, body, std::move(rules));
-    MarkBesideStep(formula_.root, false);
+    if (SizeAsTree() > kTreeSizeMax) {
+      Fail(editor_.expr(body).span, "the mapping is too large once its nested Repeats are written out",
+           "at most 100,000,000 parts; write smaller bounds as numbers");
+    }
+    std::vector<bool> is_marked(formula_.nodes.size());
+    MarkBesideStep(formula_.root, false, is_marked);
     return std::move(formula_);
   }
 
@@ -40,6 +45,7 @@ class MappingExpander {
   using Node = MappingFormula::Node;
   static constexpr std::size_t kAddedMax = 200'000;  // expressions and nodes
   static constexpr std::size_t kDepthMax = 300;
+  static constexpr std::uint64_t kTreeSizeMax = 100'000'000;
 
   struct Place {
     std::optional<tla::Span> negation = {};  // the formula that negates this part
@@ -427,14 +433,29 @@ class MappingExpander {
     return leaf;
   }
 
-  void MarkBesideStep(Index index, bool is_beside) {
+  // What a line may cost: the counts of a Repeat share their factors, but each count decides them again.
+  [[nodiscard]] std::uint64_t SizeAsTree() const {
+    if (is_too_large()) return 0;  // which has its own error
+    std::vector<std::uint64_t> sizes;
+    for (const Node& node : formula_.nodes) {
+      std::uint64_t size = 1;
+      for (const Index child : node.children) size += sizes[child];
+      sizes.push_back(std::min(size, kTreeSizeMax + 1));
+    }
+    return sizes[formula_.root];
+  }
+
+  // Only factors have several parents, and they are beside no step in any of them.
+  void MarkBesideStep(Index index, bool is_beside, std::vector<bool>& is_marked) {
+    if (is_marked[index]) return;
+    is_marked[index] = true;
     Node& node = formula_.nodes[index];
     node.is_beside_step = is_beside;
     const auto names_step = [&](Index child) {
       return formula_.nodes[child].kind == Kind::kAction || formula_.nodes[child].kind == Kind::kNext;
     };
     if (node.kind == Kind::kAll) is_beside = is_beside || std::ranges::any_of(node.children, names_step);
-    for (const Index child : node.children) MarkBesideStep(child, is_beside && node.kind != Kind::kCompose);
+    for (const Index child : node.children) MarkBesideStep(child, is_beside && node.kind != Kind::kCompose, is_marked);
   }
 
   Index Add(Node node) {

@@ -24,6 +24,7 @@ using resolve::Level;
 using Truth = eval::ConjunctValue::Truth;
 
 std::string WorkLimitWarning(const std::string& consequence, const Budget& budget) {
+  if (eval::WorkLimit::is_stopped()) return consequence + ": the time of --seconds is over";
   return consequence + ": the limit max-explain (" + std::to_string(budget.explain_work_max) +
          ") was reached; raise it with --max-explain";
 }

@@ -85,6 +85,7 @@ class Repairs {
   std::vector<Repair> Find();
   [[nodiscard]] bool is_cut_off() const { return is_cut_off_; }
   [[nodiscard]] bool is_out_of_queries() const { return steps_.is_out_of_queries(); }
+  [[nodiscard]] bool has_cut_solver() const { return steps_.has_cut_solver(); }
 
  private:
   struct Unreported {
@@ -649,19 +650,37 @@ void Repairs::TryOtherAction(std::size_t at) {
   NoteInVain(RepairKind::kOtherAction, "reading it as another action", gaps_before);
 }
 
+// A quarter of --max-explain, and more in proportion to the check so far. Only whole millions are added, so that all
+// small checks get the same.
+std::uint64_t WorkForRepairs(Stepper& stepper, std::uint64_t event_count) {
+  constexpr std::uint64_t kPerEvent = 20;
+  constexpr std::uint64_t kPerQuery = 2'000;
+  constexpr std::uint64_t kMillion = 1'000'000;
+  const std::uint64_t work_max = stepper.budget().explain_work_max;
+  const std::uint64_t spent =
+      stepper.evaluator().asked_count() + kPerEvent * event_count + kPerQuery * stepper.solver_counts().queries;
+  return std::min(work_max, work_max / 4 + spent / kMillion * kMillion);
+}
+
 }  // namespace
 
 void FindRepairs(Stepper& stepper, HiddenSteps& hidden, const Frontier& frontier, const History& history,
                  CheckResult& report) {
   if (history.refused().event.index == 0 || frontier.empty()) return;
   const Budget& budget = stepper.budget();
-  const eval::WorkLimit limit(budget.explain_work_max);
+  const std::uint64_t work_max = WorkForRepairs(stepper, history.refused().event.index);
+  const eval::WorkLimit limit(work_max);
+  const eval::WorkLimit::Stop stop(TimeLimit::StopOf(budget.time_limit));
   Repairs search(stepper, hidden, frontier, history);
   report.repairs = search.Find();
-  if (eval::WorkLimit::is_reached())
-    report.AddDoubt({trace::DoubtKind::kIncompleteReport, WorkLimitWarning("not all repairs were tried", budget)});
-  if (TimeLimit::IsReached(budget.time_limit))
+  if (TimeLimit::IsReached(budget.time_limit)) {
     report.AddDoubt({trace::DoubtKind::kIncompleteReport, "not all repairs were tried: the time of --seconds is over"});
+  } else if (eval::WorkLimit::is_reached() || search.has_cut_solver()) {
+    report.AddDoubt({trace::DoubtKind::kIncompleteReport,
+                     "not all repairs were tried: the limit max-explain (" + std::to_string(budget.explain_work_max) +
+                         ") gives those of this check " + std::to_string(work_max) +
+                         " steps; raise it with --max-explain"});
+  }
   if (search.is_out_of_queries()) {
     report.AddDoubt({trace::DoubtKind::kIncompleteReport, "not all repairs were tried: the solver is asked at most " +
                                                               std::to_string(TrialSteps::kQueriesMax) +

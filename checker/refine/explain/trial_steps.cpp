@@ -41,6 +41,20 @@ bool TrialSteps::MaySolve() {
   return !is_out_of_queries() && counts.unknown == counts_before_.unknown;
 }
 
+// One unknown key of a large table may take any amount of work, and cheaper repairs come after it.
+void TrialSteps::RunSolver(eval::FunctionRef<void()> solve) {
+  const std::uint64_t share = eval::WorkLimit::units_left() / 4;
+  std::uint64_t used = 0;
+  {
+    const eval::WorkLimit limit(share);
+    solve();
+    has_cut_solver_ = has_cut_solver_ || eval::WorkLimit::is_reached();
+    if (eval::WorkLimit::is_reached()) NoteGap();
+    used = share - eval::WorkLimit::units_left();
+  }
+  eval::WorkLimit::TrySpend(used);
+}
+
 bool TrialSteps::is_out_of_queries() const {
   return stepper_.solver_counts().queries - counts_before_.queries >= kQueriesMax;
 }
@@ -75,7 +89,8 @@ void TrialSteps::ForEach(const State& state, const ObservedStep& step, const Vis
   if (said == nullptr || Enumerate(state, *said, visit)) return;
   if (!MaySolve()) return NoteGap();
   const auto pinned = observe::PinnedValues(*said, state.size());
-  symbolic::GuardAnswer answer = stepper_.Solver().Solve(state, *said, pinned, "a repair", true);
+  symbolic::GuardAnswer answer;
+  RunSolver([&] { answer = stepper_.Solver().Solve(state, *said, pinned, "a repair", true); });
   if (answer.incomplete || answer.error) NoteGap();
   const Visitor checked = Checked(state, *said, visit);
   for (symbolic::FoundStep& found : answer.steps) {
@@ -116,7 +131,9 @@ void TrialSteps::ForEachBefore(const MetEvent* event, const State& state, const 
   awaited.kind = event->is_observation ? trace::EventKind::kObserve : trace::EventKind::kStep;
   awaited.steps.push_back(event->step);
   const Visitor checked = Checked(state, step, visit);
-  for (const symbolic::Behavior& found : hidden_.StepsEnabling(state, *step.action, awaited, {.index = event->index})) {
+  std::vector<symbolic::Behavior> behaviors;
+  RunSolver([&] { behaviors = hidden_.StepsEnabling(state, *step.action, awaited, {.index = event->index}); });
+  for (const symbolic::Behavior& found : behaviors) {
     ReplayStep(stepper_.evaluator(), stepper_.inversion(), &found.steps.front(), state, found.states[1], checked);
   }
 }
@@ -130,6 +147,7 @@ bool TrialSteps::IsObserved(const State& state, const ObservedStep& observation)
 
 Frontier TrialSteps::WithHidden(Frontier from, const MetEvent& event) {
   if (hidden_.empty() || from.empty()) return from;
+  (void)MaySolve();  // hidden steps may ask the solver, whose work must count
   StepResult result;
   const observe::Observation rule{.hidden = event.hidden};
   hidden_.Closure(from, {.index = event.index}, &rule, result);

@@ -42,6 +42,8 @@ class TrialSteps {
   [[nodiscard]] std::uint64_t gap_count() const { return gap_count_; }
   [[nodiscard]] bool is_out_of_states() const { return seen_count_ > stepper_.budget().repairs_max; }
   [[nodiscard]] bool is_out_of_queries() const;
+  // A search with the solver was too large for its share of the work.
+  [[nodiscard]] bool has_cut_solver() const { return has_cut_solver_; }
   // No further search can find anything.
   [[nodiscard]] bool is_spent() const;
 
@@ -50,6 +52,7 @@ class TrialSteps {
                     const Visitor& visit);
   [[nodiscard]] bool MaySeeMore();
   [[nodiscard]] bool MaySolve();
+  void RunSolver(eval::FunctionRef<void()> solve);
   [[nodiscard]] Visitor Checked(const eval::State& state, const observe::ObservedStep& step, const Visitor& visit);
   // False: an infinite set ended the search.
   [[nodiscard]] bool Enumerate(const eval::State& state, const observe::ObservedStep& step, const Visitor& visit);
@@ -60,6 +63,7 @@ class TrialSteps {
   std::uint64_t gap_count_ = 0;
   symbolic::SolverCounts counts_before_;
   bool may_solve_;
+  bool has_cut_solver_ = false;
 };
 
 }  // namespace kelpie::refine

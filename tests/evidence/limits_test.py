@@ -1,0 +1,156 @@
+"""Limits end the repairs, one step and the expansion of a mapping; a large table or log does not defeat a check."""
+
+import random
+import unittest
+
+from evidence_fixture import EvidenceTest, json_lines
+
+
+def module(name, body, extends="Integers, Sequences, FiniteSets, TLC"):
+    return {f"{name}.tla": f"---- MODULE {name} ----\nEXTENDS {extends}\n{body}\n====\n"}
+
+
+TABLE = module("Table", r"""
+VARIABLE rows
+Init == rows = <<>>
+Open(k, n) == k \notin DOMAIN rows /\ rows' = (k :> n) @@ rows
+Add(k) == k \in DOMAIN rows /\ rows' = [rows EXCEPT ![k] = @ + 1]
+Close(k, n) == k \in DOMAIN rows /\ rows[k] = n /\ rows' = [j \in DOMAIN rows \ {k} |-> rows[j]]
+Next == \E k \in STRING : Add(k) \/ \E n \in Nat : Open(k, n) \/ Close(k, n)
+Small == \A k \in DOMAIN rows : rows[k] < 100000
+""")
+COUNT = module("Count", "VARIABLE n\nInit == n = 0\nInc == n' = n + 1\nNext == Inc")
+
+
+def step(action, *arguments):
+    return {"action": action, "args": arguments}
+
+
+class Repairs(EvidenceTest):
+    def check_table(self, size, *options):
+        events = [step("Open", f"k{i}", i) for i in range(size)] + [step("Close", "k7", 3)]
+        self.write(TABLE, {"t.jsonl": json_lines(events)})
+        return self.check(1, "t.jsonl", "--spec", "Table.tla", *options)
+
+    def test_an_unknown_key_of_a_large_table_does_not_hide_a_cheap_repair(self):
+        report = self.check_table(1000)
+        self.assertIn("the argument n were 7 instead of 3", report)
+        self.assertIn("the limit max-explain (20000000) gives those of this check 5000000 steps", report)
+
+    def test_a_small_table_gets_all_repairs(self):
+        report = self.check_table(10)
+        self.assertIn('the argument k were "k3" instead of "k7"', report)
+        self.assertNotIn("max-explain", report)
+
+
+class Seconds(EvidenceTest):
+    """Each input would take hours."""
+
+    ENDLESS = r"(\A a, b, c \in 1..100000 : a + b + c > x)"
+
+    def write_spec(self, action, model="", more=""):
+        self.write(module("S", f"VARIABLE x\nInit == x = 0\nPut == {action}\nNext == Put\n{more}"),
+                   {"S.cfg": f"INIT Init NEXT Next {model}", "t.jsonl": '{"action": "Put"}\n'})
+
+    def assert_stopped(self):
+        result = self.check_json(2, "t.jsonl", "--spec", "S.tla", "--seconds", "0.3")
+        self.assertEqual(result["limit"]["name"], "seconds")
+
+    def test_a_step_is_stopped(self):
+        self.write_spec(rf"{self.ENDLESS} /\ x' = 1")
+        self.assert_stopped()
+
+    def test_a_stopped_branch_is_no_pass_and_no_violation(self):
+        for first in "x' = 2", "FALSE":
+            self.write_spec(rf"{first} \/ ({self.ENDLESS} /\ x' = 1)")
+            self.assert_stopped()
+
+    def test_an_invariant_is_stopped_in_the_search_over_orders(self):
+        self.write_spec("x' = x + 1", "INVARIANT Slow", f"Slow == x = 2 => {self.ENDLESS}")
+        self.write({"t.jsonl": json_lines({"node": node, "action": "Put"} for node in "ab")})
+        self.assert_stopped()
+
+    def test_a_query_is_stopped(self):
+        self.write_spec(r"\E a, b, c \in Int : a * a * a + b * b * b + c * c * c = 33 /\ x' = a")
+        result = self.check_json(2, "t.jsonl", "--spec", "S.tla", "--seconds", "0.3", "--solver-resources", "0",
+                                 "--solver-timeout", "100000000")
+        self.assertEqual(result["limit"]["name"], "seconds")
+
+    def test_a_stopped_explanation_leaves_the_violation(self):
+        self.write_spec(rf"x > 0 /\ {self.ENDLESS} /\ x' = 1")
+        report = self.check(1, "t.jsonl", "--spec", "S.tla", "--seconds", "2", "--max-explain", str(10 ** 15))
+        self.assertIn("the explanation is incomplete: the time of --seconds is over", report)
+
+
+class NestedRepeats(EvidenceTest):
+    def check_repeats(self, exit_code, bounds):
+        formula = "Inc"
+        for one in bounds:
+            formula = f"Repeat({formula}, {one})"
+        self.write(COUNT, module("Map", f"VARIABLE event\nMapping == {formula} /\\ n' = event.total", "Count, Kelpie"),
+                   {"t.jsonl": '{"a": 2, "total": 4}\n'})
+        return self.check(exit_code, "t.jsonl", "--map", "Map.tla")
+
+    def test_two_levels_conform(self):
+        self.check_repeats(0, ["event.a, event.a"] * 2)
+
+    def test_more_are_refused(self):
+        self.assertIn("once its definitions are expanded", self.check_repeats(3, ["event.a, event.a"] * 3))
+        self.assertIn("nested Repeats", self.check_repeats(3, ["0, 13"] * 3 + ["0, 20"]))
+
+
+class Tables(EvidenceTest):
+    def test_removing_keys_gives_the_function_that_the_constructor_defines(self):
+        # With another body a constructor evaluates each entry.
+        self.write(module("S", r"""
+            VARIABLES fast, slow
+            Init == fast = [k \in 0..600 |-> k] /\ slow = fast
+            Put(k) == fast' = (k :> k) @@ fast /\ slow' = (k :> k) @@ slow
+            Drop(S) == /\ fast' = [k \in DOMAIN fast \ S |-> fast[k]]
+                       /\ slow' = [k \in DOMAIN slow \ S |-> slow[k] + 0]
+            Next == (\E k \in Nat : Put(k)) \/ \E k \in Nat, n \in 0..2 : Drop(k..k + n)
+            Alike == fast = slow /\ Cardinality({fast, slow}) = 1 /\ \A k \in DOMAIN slow : fast[k] = k
+        """), {"S.cfg": "INIT Init NEXT Next INVARIANT Alike"})
+        chance = random.Random(1)
+        starts = [0, *range(598, 500, -3), *range(1, 100, 3), *(chance.randrange(600) for _ in range(400))]
+        events = []
+        for i, k in enumerate(starts):
+            events.append({"action": "Drop", "args": {"k": k, "n": i % 3 if i > 70 or i == 0 else 2}})
+            if i > 70 and i % 2:
+                events.append(step("Put", chance.randrange(700)))
+        self.write({"t.jsonl": json_lines(events)})
+        self.check(0, "t.jsonl", "--spec", "S.tla")
+
+    def test_a_removal_costs_no_work_for_the_other_keys(self):
+        # The repair walks eight removals, and has fewer steps than the table has keys.
+        events = [step("Open", f"k{i}", i) for i in range(3000)] + [step("Open", "k5", 1)]
+        events += [step("Close", f"k{i}", i) for i in range(8)]
+        self.write(TABLE, {"t.jsonl": json_lines(events), "Table.cfg": "INIT Init NEXT Next"})
+        report = self.check(1, "t.jsonl", "--spec", "Table.tla", "--max-explain", "10000")
+        self.assertIn("it had not happened", report)
+
+
+class Start(EvidenceTest):
+    def test_the_solver_gets_ids_from_the_log(self):
+        self.write(module("Doors", r"""
+            CONSTANT Id
+            VARIABLE door
+            TypeOK == door \in [Id -> {"new", "open", "shut"}]
+            Init == door = [d \in Id |-> "new"]
+            Open(d) == door[d] = "new" /\ door' = [door EXCEPT ![d] = "open"]
+            Shut(d) == door[d] = "open" /\ door' = [door EXCEPT ![d] = "shut"]
+            Next == \E d \in Id : Open(d) \/ Shut(d)
+        """), module("Map", r"""
+            VARIABLE event
+            LogFields == <<>>
+            Seen == {LogLines[i].id : i \in DOMAIN LogLines}
+            Mapping == (event.op = "open" /\ Open(event.id)) \/ (event.op = "shut" /\ Shut(event.id))
+        """, "Doors, Kelpie"), {"Map.cfg": "INIT Init NEXT Next CONSTANT Id <- Seen"})
+        log = "".join(f"op=open id=d{i + 3}\nop=shut id=d{i}\n" for i in range(14))
+        self.write({"good.log": log, "bad.log": log + "op=shut id=d5\n"})
+        self.check(0, "good.log", "--map", "Map.tla", "--start", "TypeOK")
+        self.check(1, "bad.log", "--map", "Map.tla", "--start", "TypeOK", "--repairs", "0")
+
+
+if __name__ == "__main__":
+    unittest.main()
