@@ -77,6 +77,12 @@ add_test(NAME order_workloads_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR
 set_tests_properties(order_workloads_test PROPERTIES TIMEOUT 600 ENVIRONMENT KELPIE_BIN=$<TARGET_FILE_DIR:kelpie-checker>)
 kelpie_covers(order_workloads_test TARGETS kelpie-checker ONLY checker/refine checker/program
   PATHS bench/orders.py bench/order_workloads.py)
+# Runs that the depth-first search alone does not decide.
+add_test(NAME timeout_workloads_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/timeouts.py --seed 2 --seconds 60
+  "transactions|limiter, timeouts")
+set_tests_properties(timeout_workloads_test PROPERTIES TIMEOUT 400 ENVIRONMENT KELPIE_BIN=$<TARGET_FILE_DIR:kelpie-checker>)
+kelpie_covers(timeout_workloads_test TARGETS kelpie-checker ONLY checker/refine checker/program
+  PATHS bench/timeouts.py bench/timeout_workloads.py bench/orders.py bench/order_workloads.py)
 if(TARGET node_bench AND TARGET ring_adapter)
   add_test(NAME figures_smoke COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/figures.py --tiny)
   set_tests_properties(figures_smoke PROPERTIES LABELS bench_smoke TIMEOUT 300

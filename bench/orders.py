@@ -61,15 +61,15 @@ def check(name: str, recording: Recording, folder: Path, options: list[str]) -> 
     return bool(is_right)
 
 
-def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__)
+def main(listed: list[Workload], description: str | None) -> int:
+    parser = argparse.ArgumentParser(description=description)
     parser.add_argument("pattern", nargs="?", default="", help="run only the workloads whose names match")
     parser.add_argument("--scale", type=float, default=1, help="multiply the length of each run")
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--seconds", help="the time limit of each check")
     parser.add_argument("--keep", type=Path, metavar="FOLDER", help="write the inputs there")
     options = parser.parse_args()
-    chosen = [one for one in list_workloads() if re.search(options.pattern, one[0])]
+    chosen = [one for one in listed if re.search(options.pattern, one[0])]
     if not chosen:
         parser.error(f"no workload matches {options.pattern}")
     print_header("workload", "workers", "events", "fault", "verdict", "cuts", "CPU (s)", "memory (MB)")
@@ -85,4 +85,4 @@ def main() -> int:
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    sys.exit(main(list_workloads(), __doc__))

@@ -23,10 +23,11 @@ kelpie_law(name_law_nightly_test OF name_law_test)
 kelpie_law(order_law_nightly_test OF law_test FILTER OrderLaws.TheChecker*:OrderLaws.AViolationThat* SECONDS 90)
 kelpie_law(order_step_law_nightly_test OF law_test FILTER OrderLaws.AStepOfSeveralNodes* SECONDS 90)
 kelpie_law(order_window_law_nightly_test OF law_test FILTER OrderLaws.WindowsOf*:OrderLaws.WhatTheRefuter* SECONDS 90)
-kelpie_test(reduction_law_test SOURCES reduction_law_test.cpp schedule_law_test.cpp spelling_test.cpp workload_case.cpp order_case.cpp order_judge.cpp order_spec.cpp order_oracle.cpp
+kelpie_test(reduction_law_test SOURCES reduction_law_test.cpp schedule_law_test.cpp timeout_law_test.cpp spelling_test.cpp workload_case.cpp order_case.cpp order_judge.cpp order_spec.cpp order_oracle.cpp
   DEPENDS checker/driver LINKS kelpie_test_laws LABELS laws)
 kelpie_law(reduction_law_nightly_test OF reduction_law_test FILTER ReductionLaws.TheVerdict*:ReductionLaws.WhatIs* SECONDS 90)
 kelpie_law(schedule_law_nightly_test OF reduction_law_test FILTER ScheduleLaws.* SECONDS 90)
+kelpie_law(timeout_law_nightly_test OF reduction_law_test FILTER TimeoutLaws.* SECONDS 90)
 
 # A thousand single faults in traces; results as JSON where KELPIE_MUTATION_RESULTS says.
 kelpie_law(mutation_nightly_test OF law_test FILTER Mutations.* ENVIRONMENT KELPIE_MUTATIONS=1000)

@@ -33,10 +33,11 @@ const std::vector<Spellings>& AllSpellings() {
         "f' = (k :> f[k] - (-v)) @@ f /\\ s' = s",
         "LET Change(Op(_)) == [f EXCEPT ![k] = Op(@)] IN f' = Change(LAMBDA old : old + v * 1) /\\ s' = s",
         "LET Up(Op(_, _)) == [f EXCEPT ![k] = @ + Op(v, 0)] IN f' = Up( + ) /\\ s' = s"}},
-      {"f[1] = 2, s[1] written",
+      {"f[1] = 2, s[1] := TRUE",
        {R"(f[k] = v /\ s' = s \cup {k} /\ f' = f)", R"(v = f[k] /\ s' = {k} \cup s /\ f' = [f EXCEPT ![k] = @])",
+        R"(v + 1 = 1 + f[k] /\ s' = s \cup {k} /\ f' = f)", R"(f[k] - 3 = v - 3 /\ s' = s \cup {k} /\ f' = f)",
         R"(IF f[k] # v THEN FALSE ELSE s' = s \cup (k..k) /\ f' = f)"}},
-      {"s[1] read, s[1] written",
+      {"s[1] := FALSE, s[1] read",
        {R"(k \in s /\ s' = s \ {k} /\ f' = f)", R"(k \notin (1..2) \ s /\ s' = {e \in s : e # k} /\ f' = f)",
         R"(k \in {j \in 1..2 : j \in s} /\ s' = s \ {k, k} /\ f' = f)"}},
   };

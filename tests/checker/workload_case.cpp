@@ -2,6 +2,7 @@
 
 #include <array>
 #include <map>
+#include <set>
 #include <stdexcept>
 #include <utility>
 #include <vector>
@@ -135,11 +136,29 @@ class WorkloadWriter {
       : rng_(seed),
         one_{SpecOfWorkload(seed % kWorkloads.size(), std::min<std::size_t>(rng_.Below(4), 2))},
         evaluator_(one_.spec.program, {}, {}) {
-    (void)evaluator_.InitialStates([&](const eval::State& state) {
-      state_ = state;
-      return rng_.OneIn(2);
-    });
+    Start();
     if (rng_.OneIn(3)) one_.hidden.actions = {{"H", rng_.OneIn(4) ? 2U : 1U}};
+  }
+
+  WorkloadWriter(const LawSpec& spec, std::uint64_t seed) : rng_(seed), one_{spec}, evaluator_(spec.program, {}, {}) {
+    Start();
+  }
+
+  OrderCase WriteTimeouts() {
+    std::vector<Json> claims(4 + rng_.Below(5));
+    for (std::size_t i = 0; i < claims.size(); ++i) {
+      const eval::State before = state_;
+      claims[i] = TakeStep();
+      if (i + 1 == claims.size() || rng_.OneIn(2)) continue;
+      timeouts_.insert(i);
+      if (rng_.OneIn(3)) state_ = before;
+    }
+    if (rng_.OneIn(2)) {
+      Start();
+      for (std::uint64_t count = 1 + rng_.Below(5); count > 0; --count) claims.back() = TakeStep();
+    }
+    WriteHistory(claims);
+    return std::move(one_);
   }
 
   OrderCase Write() {
@@ -155,6 +174,13 @@ class WorkloadWriter {
   }
 
  private:
+  void Start() {
+    (void)evaluator_.InitialStates([&](const eval::State& state) {
+      state_ = state;
+      return rng_.OneIn(2);
+    });
+  }
+
   // The run may break the properties, and the bound of the hidden action.
   Json TakeStep() {
     std::map<std::string, std::vector<std::pair<Json, eval::State>>> steps;
@@ -188,7 +214,7 @@ class WorkloadWriter {
       lines.emplace(100 + 10 * i - rng_.Below(spread),
                     Json{{"kind", "call"}, {"operation", name}, {"claims", {claims[i]}}});
       Json result = {{"kind", "return"}, {"operation", name}};
-      if (has_timeouts && i > 0 && rng_.OneIn(4)) {
+      if (timeouts_.empty() ? has_timeouts && i > 0 && rng_.OneIn(4) : timeouts_.contains(i)) {
         result["outcome"] = "unknown";
       } else {
         result["claims"] = Json::array({Json{{"action", claims[i]["action"]}}});
@@ -225,6 +251,7 @@ class WorkloadWriter {
   OrderCase one_;
   eval::Evaluator evaluator_;
   eval::State state_;
+  std::set<std::size_t> timeouts_;  // indexes of operations; empty: a few may be drawn
 };
 
 }  // namespace
@@ -240,5 +267,7 @@ LawSpec LoadBody(const std::string& body, const std::string& model) {
 }
 
 OrderCase WorkloadCase(std::uint64_t seed) { return WorkloadWriter(seed).Write(); }
+
+OrderCase TimeoutCase(const LawSpec& spec, std::uint64_t seed) { return WorkloadWriter(spec, seed).WriteTimeouts(); }
 
 }  // namespace kelpie::laws

@@ -16,5 +16,7 @@ namespace kelpie::laws {
 // `body` declares the variables and defines Init and Next. Inv and Prop are checked if it defines them.
 [[nodiscard]] LawSpec LoadBody(const std::string& body, const std::string& model = "");
 [[nodiscard]] OrderCase WorkloadCase(std::uint64_t seed);
+// A history of the specification in which half the operations time out, and a third of those have no effect.
+[[nodiscard]] OrderCase TimeoutCase(const LawSpec& spec, std::uint64_t seed);
 
 }  // namespace kelpie::laws

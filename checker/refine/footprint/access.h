@@ -16,6 +16,7 @@ struct Access {
     kOther,
     kPresence,  // reads only whether the function has the key
     kEquals,    // the step is rejected unless the value before it is the operand
+    kLength,    // the step is rejected unless the length of the value before it is the operand, an integer
     kStores,    // writes the operand
     kAdds,      // adds the operand, an integer
     kAppends,   // extends a sequence or a string

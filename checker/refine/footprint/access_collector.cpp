@@ -35,13 +35,18 @@ bool IsAmount(const Value& value) {
   return value.is_int() && value.as_int() > -kAmountMax && value.as_int() < kAmountMax;
 }
 
+void StoreMembership(bool is_member, Access& write) {
+  write.use = Access::Use::kStores;
+  write.operand = Value::Bool(is_member);
+}
+
 }  // namespace
 
 void AccessCollector::MarkUncertain(std::size_t first) {
   for (std::size_t i = first; i < found_.accesses.size(); ++i) {
     Access& access = found_.accesses[i];
     access.is_certain = false;
-    if (access.use == Access::Use::kEquals) access.use = Access::Use::kOther;
+    if (access.use == Access::Use::kEquals || access.use == Access::Use::kLength) access.use = Access::Use::kOther;
   }
 }
 
@@ -129,9 +134,16 @@ void AccessCollector::ReadMember(Access element, const Term& set) {
 }
 
 bool AccessCollector::ReadEqual(const Term& term, const Value& value) {
-  std::optional<Access> path = value.is_unset() ? std::nullopt : PathOf(term);
+  if (const bool is_plus = term.Is(Builtin::kPlus); (is_plus || term.Is(Builtin::kMinus)) && IsAmount(value)) {
+    const std::size_t inner = is_plus && !term[0].reads_state ? 1 : 0;
+    const Value amount = terms_.Known(term[1 - inner]);
+    return IsAmount(amount) &&
+           ReadEqual(term[inner], Value::Int(value.as_int() + (is_plus ? -1 : 1) * amount.as_int()));
+  }
+  const bool is_length = term.Is(Builtin::kLen) && value.is_int();
+  std::optional<Access> path = value.is_unset() ? std::nullopt : PathOf(is_length ? term[0] : term);
   if (!path) return false;
-  path->use = Access::Use::kEquals;
+  path->use = is_length ? Access::Use::kLength : Access::Use::kEquals;
   path->operand = value;
   found_.accesses.push_back(std::move(*path));
   return true;
@@ -258,10 +270,14 @@ bool AccessCollector::WriteKeys(std::uint32_t slot, const Term& value) {
   if (!value.reads_state) return false;
   if (value.Is(ExprKind::kExcept)) return WriteKeys(slot, value[0]) && WriteUpdates(slot, value);
   if (value.Is(ExprKind::kFunction)) return HasOneBound(value) && WriteRebuilt(slot, value);
-  if (value.Is(ExprKind::kSetFilter)) return WriteFiltered(slot, value) && WriteKeys(slot, value[1]);
+  if (value.Is(ExprKind::kSetFilter)) {
+    if (!WriteFiltered(slot, value)) return false;
+    StoreMembership(false, found_.accesses.back());
+    return WriteKeys(slot, value[1]);
+  }
   if (value.Is(Builtin::kSetMinus) || value.Is(Builtin::kUnion2)) {
     const std::size_t base = value.Is(Builtin::kUnion2) && !value[0].reads_state ? 1 : 0;
-    return WriteKeys(slot, value[base]) && WriteElements(slot, value[1 - base]);
+    return WriteKeys(slot, value[base]) && WriteElements(slot, value[1 - base], value.Is(Builtin::kUnion2));
   }
   if (!value.Is(Builtin::kMergeFunctions)) return value.IsVariable(slot);
   const std::size_t first = found_.accesses.size();
@@ -330,10 +346,13 @@ bool AccessCollector::WriteRebuilt(std::uint32_t slot, const Term& function) {
   return is_domain(set[base]) && added.is_set() && added.size() == 1 && eval::Same(added.item(0), key);
 }
 
-bool AccessCollector::WriteElements(std::uint32_t slot, const Term& set) {
+bool AccessCollector::WriteElements(std::uint32_t slot, const Term& set, std::optional<bool> is_member) {
   const Value elements = terms_.Known(set);
   if (!elements.is_set() || elements.size() > kWrittenKeysMax) return false;
-  for (const Value& element : elements.items()) AddWrite({slot, element});
+  for (const Value& element : elements.items()) {
+    Access& write = AddWrite({slot, element});
+    if (is_member) StoreMembership(*is_member, write);
+  }
   return true;
 }
 

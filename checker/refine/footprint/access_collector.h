@@ -49,7 +49,7 @@ class AccessCollector {
   void ReadPrimed(const Term& term);
   // Of the test whether the key of `element` is in the set.
   void ReadMember(Access element, const Term& set);
-  // Returns false unless the term is a path.
+  // Returns false unless the term is a path or its length, perhaps plus or minus a known amount.
   bool ReadEqual(const Term& term, const eval::Value& value);
   [[nodiscard]] const Term* VariableIn(const Term& term) const;
   [[nodiscard]] Access At(std::uint32_t slot, const Term& key);
@@ -65,7 +65,8 @@ class AccessCollector {
   [[nodiscard]] bool WriteUpdates(std::uint32_t slot, const Term& except);
   [[nodiscard]] bool WriteEntries(std::uint32_t slot, const Term& function);
   [[nodiscard]] bool WriteRebuilt(std::uint32_t slot, const Term& function);
-  [[nodiscard]] bool WriteElements(std::uint32_t slot, const Term& set);
+  // `is_member`: afterwards, if the variable is a set.
+  [[nodiscard]] bool WriteElements(std::uint32_t slot, const Term& set, std::optional<bool> is_member = std::nullopt);
   [[nodiscard]] bool WriteFiltered(std::uint32_t slot, const Term& filter);
   [[nodiscard]] bool WriteAt(const Target& target, const Term& value);
   Access& AddWrite(const Access& path);

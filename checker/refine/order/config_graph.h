@@ -55,6 +55,7 @@ class ConfigGraph {
     budget_.cuts += count;
     cut_count_ += count;
   }
+  void AddBytes(std::uint64_t count) { budget_.bytes += count; }
   [[nodiscard]] std::uint64_t cut_count() const { return cut_count_; }
   // The largest Config::first_outside and Config::count, and the cuts since one of them grew.
   [[nodiscard]] ItemId reach() const { return reach_; }

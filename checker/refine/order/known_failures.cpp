@@ -17,15 +17,20 @@ std::uint32_t KnownFailures::BandOf(ConfigId config, std::uint32_t wanted) {
   return failure.band;
 }
 
+void KnownFailures::NoteUnreachable(ConfigId config, ItemId item) {
+  Failure& failure = FailureOf(config);
+  failure.band = kAllOrders;
+  failure.last_needed = item;
+  last_unreachable_ = std::max(last_unreachable_.value_or(0), item);
+  last_needed_ = std::max(last_needed_, item);
+}
+
 void KnownFailures::LookAt(ConfigId config) {
   Failure& failure = failures_[config];
   const ItemId read =
       ahead_->FindUnreachable(graph_.CutOf(config), graph_.StateOf(config), graph_[config].last, horizon_);
   if (read != kNoItem) {
-    failure.band = kAllOrders;
-    failure.last_needed = read;
-    last_unreachable_ = std::max(last_unreachable_.value_or(0), read);
-    last_needed_ = std::max(last_needed_, read);
+    NoteUnreachable(config, read);
   } else if (eval::State merged = ahead_->WithoutUnread(graph_.CutOf(config), graph_.StateOf(config));
              !merged.empty()) {
     failure.merged_state = graph_.Intern(std::move(merged));

@@ -33,10 +33,17 @@ class KnownFailures {
   // `is_example`: configurations with fewer spare effects are compared with it.
   void Note(ConfigId config, std::uint32_t band, bool is_example = true);
 
+  // No order from the configuration gets past this required item, which is before the horizon.
+  void NoteUnreachable(ConfigId config, ItemId item);
+  // Equal for configurations that differ only in unread values and spare effects. Requires: BandOf was asked.
+  [[nodiscard]] std::uint64_t HashWithoutSpares(ConfigId config) const;
+  // Requires: it has been started.
+  [[nodiscard]] const LookAhead& look_ahead() const { return *ahead_; }
+
   [[nodiscard]] ItemId horizon() const { return horizon_; }
   // Forgets the failures that may rest on an item from the new horizon on. Cost: O(configurations).
   void SetHorizon(ItemId horizon);
-  // The last read by which the look-ahead has ruled out a configuration.
+  // The last read that has been found unreachable from a configuration.
   [[nodiscard]] std::optional<ItemId> last_unreachable() const { return last_unreachable_; }
 
  private:
@@ -51,7 +58,6 @@ class KnownFailures {
   [[nodiscard]] Failure& FailureOf(ConfigId config);
   void LookAt(ConfigId config);
   [[nodiscard]] ConfigGraph::StateId StateOf(ConfigId config) const;
-  [[nodiscard]] std::uint64_t HashWithoutSpares(ConfigId config) const;
   void Inherit(ConfigId config);
 
   const PartOrder& order_;

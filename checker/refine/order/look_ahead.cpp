@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <span>
 #include <utility>
 
 namespace kelpie::refine {
@@ -11,17 +12,27 @@ namespace {
 struct UsesOfPath {
   PathOutlook::Uses writes;
   PathOutlook::Uses reads;
+  PathOutlook::Uses length_reads;
   bool has_unknown_write = false;
   bool has_other_read = false;
 
-  void Add(LocalId local, const Access& access) {
+  void Add(LocalId local, const Access& access, OverlookedDependence overlooked) {
+    const auto add_to = [&](PathOutlook::Uses& uses) {
+      uses.push_back({local, static_cast<std::uint32_t>(uses.size()), &access});
+    };
     if (access.is_write) {
-      has_unknown_write = has_unknown_write || (!writes.empty() && writes.back().local == local);
-      writes.push_back({local, &access});
+      // After several stores of one step the path has the value of one of them.
+      if (!writes.empty() && writes.back().local == local) {
+        has_unknown_write = has_unknown_write || access.use != Access::Use::kStores ||
+                            writes.back().access->use != Access::Use::kStores;
+        if (overlooked == OverlookedDependence::kSecondStores) return;
+      }
+      add_to(writes);
     } else if (access.use == Access::Use::kEquals) {
-      reads.push_back({local, &access});
+      add_to(reads);
     } else if (access.use != Access::Use::kPresence) {
       has_other_read = true;
+      if (access.use == Access::Use::kLength) add_to(length_reads);
     }
   }
 };
@@ -29,6 +40,25 @@ struct UsesOfPath {
 struct UsesOfVariable {
   UsesOfPath whole;
   std::map<eval::Value, UsesOfPath, eval::ValueLess> keys;
+
+  // A read of the whole value reads each key. Of too many such reads the last ones count.
+  void AddKeyReads(std::deque<Access>& accesses) {
+    constexpr std::size_t kKeyReadsMax = 100'000;
+    if (!whole.writes.empty() || whole.reads.empty() || keys.empty()) return;
+    const auto last = std::span(whole.reads).last(std::min(whole.reads.size(), kKeyReadsMax / keys.size() + 1));
+    for (auto& [key, uses] : keys) {
+      if (uses.writes.empty() || uses.has_unknown_write) continue;
+      for (const PathOutlook::Use& read : last) {
+        Access access = *read.access;
+        access.key = key;
+        access.operand = ValueOfPath(access.operand, key);
+        if (!access.operand.is_unset())
+          uses.reads.push_back({read.local, 0, &accesses.emplace_back(std::move(access))});
+      }
+      std::ranges::stable_sort(uses.reads, {}, &PathOutlook::Use::local);
+      for (std::uint32_t i = 0; i < uses.reads.size(); ++i) uses.reads[i].index = i;
+    }
+  }
 
   // A use of the whole is an unknown use of each key, and the other way round.
   std::vector<UsesOfPath*> Paths() {
@@ -53,6 +83,7 @@ bool IsReadByProperty(const OrderProblem& problem, const Access& write) {
 
 LookAhead::LookAhead(const OrderProblem& problem, const PartOrder& order) : order_(order), written_(order.size()) {
   constexpr std::size_t kMergedPathsMax = 8;  // each costs a search for every configuration
+  const OverlookedDependence overlooked = problem.setup.overlooked;
   std::map<std::uint32_t, UsesOfVariable> variables;
   for (LocalId local = 0; local < order.size(); ++local) {
     const Footprint& footprint = problem.footprints[order[local].item];
@@ -60,27 +91,55 @@ LookAhead::LookAhead(const OrderProblem& problem, const PartOrder& order) : orde
     if (footprint.is_all) return;
     for (const Access& access : footprint.accesses) {
       UsesOfVariable& variable = variables[access.slot];
-      (access.key ? variable.keys[*access.key] : variable.whole).Add(local, access);
+      (access.key ? variable.keys[*access.key] : variable.whole).Add(local, access, overlooked);
     }
   }
   for (auto& [slot, variable] : variables) {
+    variable.AddKeyReads(key_reads_);
     for (const UsesOfPath* uses : variable.Paths()) {
       if (uses->writes.empty()) continue;
-      auto outlook = uses->has_unknown_write ? nullptr : PathOutlook::Of(order, uses->writes, uses->reads);
-      is_complete_ = is_complete_ && outlook && !uses->has_other_read;
-      if (!outlook) continue;
-      const auto index = static_cast<std::uint32_t>(paths_.size());
-      Path& path = paths_.emplace_back(Path{uses->writes.front().access, std::move(outlook)});
-      for (const PathOutlook::Use& write : uses->writes) written_[write.local].push_back(index);
-      for (const PathOutlook::Use& read : uses->reads) {
-        if (!order.is_optional(read.local)) path.required_reads.Add(order, read);
-      }
-      const bool has_other_reader = uses->has_other_read || IsReadByProperty(problem, *path.access);
-      if ((!has_other_reader || problem.setup.overlooked == OverlookedDependence::kOtherReaders) &&
+      if (!uses->has_unknown_write && !uses->length_reads.empty())
+        AddPath(uses->writes, uses->length_reads, overlooked);
+      const bool is_known = !uses->has_unknown_write && AddPath(uses->writes, uses->reads, overlooked);
+      is_complete_ = is_complete_ && is_known && !uses->has_other_read;
+      if (!is_known) continue;
+      const bool has_other_reader = uses->has_other_read || IsReadByProperty(problem, *paths_.back().access);
+      if ((!has_other_reader || overlooked == OverlookedDependence::kOtherReaders) &&
           compared_only_.size() < kMergedPathsMax)
-        compared_only_.push_back(index);
+        compared_only_.push_back(static_cast<std::uint32_t>(paths_.size() - 1));
     }
   }
+}
+
+bool LookAhead::AddPath(const PathOutlook::Uses& writes, const PathOutlook::Uses& reads,
+                        OverlookedDependence overlooked) {
+  auto outlook = PathOutlook::Of(order_, writes, reads, overlooked);
+  if (!outlook) return false;
+  const auto index = static_cast<std::uint32_t>(paths_.size());
+  Path& path = paths_.emplace_back(Path{writes.front().access, std::move(outlook)});
+  for (const PathOutlook::Use& read : reads) {
+    if (!order_.is_optional(read.local)) path.required_reads.Add(order_, read);
+  }
+  if (path.required_reads.lanes().empty()) return true;
+  for (const PathOutlook::Use& write : writes) {
+    if (written_[write.local].empty() || written_[write.local].back() != index) written_[write.local].push_back(index);
+  }
+  return true;
+}
+
+std::vector<bool> LookAhead::FindNeeded(const eval::State& state) const {
+  std::vector<bool> is_needed(order_.size());
+  for (const Path& path : paths_) {
+    const eval::Value value = ValueOfPath(state[path.access->slot], path.access->key);
+    if (value.is_unset()) continue;
+    for (const LaneUses::Lane& lane : path.required_reads.lanes()) {
+      for (const LaneUses::Entry& read : lane.entries) {
+        if (const LocalId source = path.outlook->OnlySourceOf(read.use, value); source != kNoLocal)
+          is_needed[source] = true;
+      }
+    }
+  }
+  return is_needed;
 }
 
 ItemId LookAhead::FindUnreachableOn(const Path& path, Cut cut, const eval::State& state, LocalId last,

@@ -8,6 +8,7 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <memory>
 #include <vector>
 
@@ -27,6 +28,8 @@ class LookAhead {
   // The state with one fixed value at the paths whose values no read, guard or property depends on any more. States
   // with the same result have the same orders after the cut. Empty: there is no such path.
   [[nodiscard]] eval::State WithoutUnread(Cut cut, const eval::State& state) const;
+  // By item: whether it is the only one that can store the value of a required read. `state`: before all items.
+  [[nodiscard]] std::vector<bool> FindNeeded(const eval::State& state) const;
   // It knows every path that the part writes.
   [[nodiscard]] bool is_complete() const { return is_complete_; }
 
@@ -37,10 +40,13 @@ class LookAhead {
     LaneUses required_reads = {};
   };
 
+  // Returns false if nothing can be predicted.
+  bool AddPath(const PathOutlook::Uses& writes, const PathOutlook::Uses& reads, OverlookedDependence overlooked);
   [[nodiscard]] ItemId FindUnreachableOn(const Path& path, Cut cut, const eval::State& state, LocalId last,
                                          ItemId horizon) const;
 
   const PartOrder& order_;
+  std::deque<Access> key_reads_;  // that reads of whole variables imply
   std::vector<Path> paths_;
   std::vector<std::vector<std::uint32_t>> written_;  // by item: indexes of paths_
   std::vector<std::uint32_t> compared_only_;         // paths that are only compared with logged values

@@ -30,13 +30,18 @@ enum class OverlookedDependence : std::uint8_t {
   kLateRaces,
   kIndirectRaces,
   kOldEdges,
-  kLaterChanges,  // a step that changes nothing in this state is taken at once
-  kTwinReturns,   // the twin that was called first is taken
-  kTwinFutures,   // the first twin is taken, whatever waits for the other
-  kOtherReaders,  // values are merged although a guard or a property reads them
-  kWrongGuesses,  // a failure of the guesses refutes
-  kHiddenBounds,  // a part refutes although it has met the bound of a hidden action
-  kInequalities,  // values are renamed to one although the specification requires them to differ
+  kLaterChanges,   // a step that changes nothing in this state is taken at once
+  kTwinReturns,    // the twin that was called first is taken
+  kTwinFutures,    // the first twin is taken, whatever waits for the other
+  kOtherReaders,   // values are merged although a guard or a property reads them
+  kWrongGuesses,   // a failure of the guesses refutes
+  kHiddenBounds,   // a part refutes although it has met the bound of a hidden action
+  kInequalities,   // values are renamed to one although the specification requires them to differ
+  kLostStores,     // a store with an unknown outcome overwrites a value for certain
+  kGuardedStores,  // so does a store that only some branches of its step have
+  kSecondStores,   // of two stores of a step into one path, only the first counts
+  kShrinking,      // a sequence never gets shorter although a step replaces it
+  kLostChanges,    // the reachable states lack those after operations with an unknown outcome
 };
 
 // In an order that the Refuter has found possible, an item comes before an earlier one. Both are ItemStamp::number.

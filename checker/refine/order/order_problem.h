@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <vector>
 
 #include "checker/refine/footprint/access.h"
@@ -27,6 +28,8 @@ struct OrderProblem {
   // For order_guess.h: an initial state, and steps whose errors and limits do not count. Null: nothing is guessed.
   const eval::State* probe_state = nullptr;
   FindSteps probe_steps = nullptr;
+  // For reachable_states.h: as find_steps, but an error or a limit only makes it return nothing. May be null.
+  std::function<std::optional<Frontier>(const eval::State&, ItemId)> try_steps = nullptr;
 };
 
 // Of all parts together.

@@ -170,7 +170,16 @@ PartSearch::Attempt PartSearch::AttemptFrom(const eval::State& initial) {
   const ConfigId known_count = graph_.size();
   const ConfigId root = Root(initial);
   if (root >= known_count) graph_.ForgetStall();
-  return {.config = root, .effort = budget_.left(), .is_from_root = true, .is_guess_due = problem_.setup.reduces_at_once};
+  Attempt attempt{.config = root, .effort = budget_.left(), .is_from_root = true, .is_guess_due = problem_.setup.reduces_at_once};
+  // A test's traces are too short to stall. Half of them are left to the descents, which the sweep would keep idle.
+  if (problem_.setup.reduces_at_once && order_.has_spares() && order_.size() % 2 == 0) {
+    attempt.is_guess_due = false;
+    attempt.is_sweep_due = true;
+    for (LocalId local = 0; local < order_.size(); ++local) {
+      if (!order_.is_optional(local)) TryToRefute(attempt, order_[local].item);
+    }
+  }
+  return attempt;
 }
 
 std::uint64_t PartSearch::Left(const Attempt& attempt) const {
@@ -207,7 +216,7 @@ void PartSearch::TakeTurn(Attempt& attempt) {
   }
   if (is_narrow && !search.is_side_turn()) attempt.spent_in_band[band] += budget_.cuts - before;
   constexpr std::uint64_t kStallMin = 1'000;
-  attempt.is_guess_due = attempt.is_from_root && graph_.stall() > kStallMin;
+  attempt.is_guess_due = attempt.is_sweep_due = attempt.is_from_root && graph_.stall() > kStallMin;
 }
 
 // The guesses keep their turn as long as they get further.
@@ -228,6 +237,33 @@ void PartSearch::TakeGuessedTurn(Attempt& attempt) {
   if (attempt.is_guess_due) graph_.ForgetStall();
 }
 
+// The sweep keeps its turn as long as it gets further.
+void PartSearch::TakeSweepTurn(Attempt& attempt) {
+  if (!attempt.sweep) attempt.sweep = std::make_unique<SpareSweep>(problem_, order_, graph_, failures_, *twins_, attempt.config);
+  SpareSweep& sweep = *attempt.sweep;
+  const std::size_t front = sweep.front();
+  const std::uint64_t end = budget_.cuts + std::min(Left(attempt), TurnLength(attempt));
+  if (sweep.Run([&] { return budget_.cuts > end || TimeLimit::IsReached(budget_.time_limit); })) {
+    Step step;
+    for (const SpareSweep::Node& node : sweep.PathBack()) {
+      MarkViable(node.config, step);
+      if (node.taken != kNoLocal) step = {order_[node.taken].item, node.config};
+    }
+    attempt.is_viable = true;
+    return;
+  }
+  attempt.is_sweep_due = sweep.front() > front;
+  if (attempt.is_sweep_due) return graph_.ForgetStall();
+  TryToRefute(attempt, graph_.reach());
+}
+
+void PartSearch::TryToRefute(Attempt& attempt, ItemId item) {
+  if (!problem_.try_steps || item >= failures_.horizon()) return;
+  if (!attempt.reachable)
+    attempt.reachable = std::make_unique<ReachableStates>(problem_, order_, *twins_, graph_.StateOf(attempt.config));
+  if (attempt.reachable->AllReject(item, budget_)) failures_.NoteUnreachable(attempt.config, item);
+}
+
 bool PartSearch::GoOn(Attempt& attempt) {
   const auto is_decided = [&] {
     if (is_viable(attempt.config)) attempt.is_viable = true;
@@ -240,6 +276,8 @@ bool PartSearch::GoOn(Attempt& attempt) {
     const std::uint64_t before = budget_.cuts;
     if (attempt.is_guess_due && may_guess_) {
       TakeGuessedTurn(attempt);
+    } else if (attempt.is_sweep_due && has_reductions_ && order_.has_spares()) {
+      TakeSweepTurn(attempt);
     } else {
       TakeTurn(attempt);
     }

@@ -12,7 +12,8 @@
 // Operations take effect as late as they can in the main descent, and as early in the side one: each way has histories
 // on which it is lost for long. Of those that need not have happened any one will do among several that are the same,
 // and what fails with one left for later fails with it used up. They are tried after all else, the fewest first
-// (spare_closure.h). Once the search has to backtrack much, it also uses twins.h, look_ahead.h and guessed_descent.h.
+// (spare_closure.h). Once the search has to backtrack much, it also uses twins.h, look_ahead.h and guessed_descent.h,
+// and for spare effects spare_sweep.h and reachable_states.h.
 // Threads: one. Cost: a search for steps for each configuration and chain; memory O(configurations).
 #pragma once
 
@@ -25,7 +26,9 @@
 #include "checker/refine/depth_first_search.h"
 #include "checker/refine/order/guessed_descent.h"
 #include "checker/refine/order/known_failures.h"
+#include "checker/refine/order/reachable_states.h"
 #include "checker/refine/order/spare_closure.h"
+#include "checker/refine/order/spare_sweep.h"
 
 namespace kelpie::refine {
 
@@ -76,6 +79,9 @@ class PartSearch {
     bool is_from_root = false;  // it may guess, and ends when it stalls
     std::unique_ptr<GuessedDescent> guessed = nullptr;
     bool is_guess_due = false;
+    std::unique_ptr<SpareSweep> sweep = nullptr;
+    std::unique_ptr<ReachableStates> reachable = nullptr;
+    bool is_sweep_due = false;
   };
   [[nodiscard]] Attempt AttemptFrom(const eval::State& initial);
   // One piece more, each longer than the last. False: it is decided, or nothing is left to spend.
@@ -117,6 +123,9 @@ class PartSearch {
   [[nodiscard]] std::uint64_t TurnLength(const Attempt& attempt) const;
   void TakeTurn(Attempt& attempt);
   void TakeGuessedTurn(Attempt& attempt);
+  void TakeSweepTurn(Attempt& attempt);
+  // Notes a failure of the root if no reachable state accepts this required item.
+  void TryToRefute(Attempt& attempt, ItemId item);
   [[nodiscard]] Descent DescentFrom(ConfigId root, std::uint32_t band, bool is_early);
   void Begin(Descent& descent, ConfigId config);
   [[nodiscard]] bool IsQuiet(ConfigId config, LocalId local);

@@ -1,6 +1,8 @@
 #include "checker/refine/order/path_outlook.h"
 
 #include <algorithm>
+#include <optional>
+#include <span>
 #include <unordered_map>
 #include <utility>
 
@@ -42,16 +44,73 @@ class StoresAhead {
     return false;
   }
 
+  [[nodiscard]] const std::vector<LaneUses::Lane>& lanes() const { return stores_.lanes(); }
+
  private:
   const PartOrder& order_;
   LaneUses stores_;
 };
 
+// Which stores may be the last one before a read. It does not depend on the cut.
+class LastStores {
+ public:
+  // `fits`: whether the read may follow that store.
+  template <typename Fits>
+  LastStores(const PartOrder& order, const StoresAhead& stores, LocalId read, OverlookedDependence overlooked,
+             const Fits& fits) {
+    const auto before = [](const LaneUses::Lane& lane, Cut end) {
+      return std::span(lane.entries).first(lane.FirstOutside(end));
+    };
+    const auto is_certain = [&](const PathOutlook::Use& store) {
+      return (store.access->is_certain || overlooked == OverlookedDependence::kGuardedStores) &&
+             !order.is_optional(store.local);
+    };
+    const auto is_overwritten = [&](LocalId store) {
+      return std::ranges::any_of(certain_, [&](LocalId other) { return order.Precedes(store, other); });
+    };
+    for (const LaneUses::Lane& lane : stores.lanes()) {
+      const auto past = before(lane, order.Past(read));
+      for (std::size_t i = past.size();
+           i-- > 0 && past.size() - i <= kScannedUsesMax && !is_overwritten(past[i].use.local);) {
+        if (!is_certain(past[i].use)) continue;
+        std::erase_if(certain_, [&](LocalId other) { return order.Precedes(other, past[i].use.local); });
+        certain_.push_back(past[i].use.local);
+        break;
+      }
+      if (const LocalId first = lane.entries.front().use.local;
+          overlooked == OverlookedDependence::kLostStores && order.is_spare(first) && first < read)
+        certain_.push_back(first);
+    }
+    for (const LaneUses::Lane& lane : stores.lanes()) {
+      const auto possible = before(lane, order.NotFuture(read));
+      for (std::size_t i = possible.size(); is_listed_ && i-- > 0 && !is_overwritten(possible[i].use.local);) {
+        if (possible[i].use.local != read && fits(possible[i].use)) sources_.push_back(possible[i].use.local);
+        is_listed_ = possible.size() - i <= kScannedUsesMax;
+      }
+    }
+  }
+
+  // Stores that happen before the read in every order. So the read sees no value from before one of them.
+  [[nodiscard]] const std::vector<LocalId>& certain() const { return certain_; }
+  // Those that fit, may precede the read, and precede no certain one. Null: they are too many to find.
+  [[nodiscard]] const std::vector<LocalId>* sources() const { return is_listed_ ? &sources_ : nullptr; }
+
+ private:
+  std::vector<LocalId> certain_;
+  std::vector<LocalId> sources_;
+  bool is_listed_ = true;
+};
+
 // A read sees an extension of the present value, or of a stored one. Without appends that is the value itself.
 class PrefixOutlook : public PathOutlook {
  public:
-  PrefixOutlook(const PartOrder& order, const Uses& writes, Uses reads, bool grows)
-      : order_(order), stores_(order, writes), reads_(std::move(reads)), grows_(grows) {
+  PrefixOutlook(const PartOrder& order, const Uses& writes, Uses reads, bool grows, OverlookedDependence overlooked)
+      : order_(order),
+        stores_(order, writes),
+        reads_(std::move(reads)),
+        last_stores_(reads_.size()),
+        grows_(grows),
+        overlooked_(overlooked) {
     for (const Use& read : reads_) {
       if (std::ranges::binary_search(writes, read.local, {}, &Use::local))
         reads_of_stores_.emplace(read.local, read.access->operand);
@@ -61,15 +120,27 @@ class PrefixOutlook : public PathOutlook {
   }
 
   [[nodiscard]] bool CanReach(const Use& read, Cut cut, const Value& value) const override {
-    if (Extends(read.access->operand, value)) return true;
+    if (stores_.lanes().empty()) return Extends(read.access->operand, value);
+    const LastStores& last = LastStoresOf(read);
+    const auto is_outside = [&](LocalId store) { return !order_.Has(cut, store); };
+    const bool is_extended = Extends(read.access->operand, value);
+    if (is_extended && std::ranges::none_of(last.certain(), is_outside)) return true;
     const auto may_be_last = [&](const Use& store) { return Extends(read.access->operand, store.access->operand); };
     // A store that also reads, as a flush does, has to accept the present value to be the first one.
     const auto may_be_first = [&](const Use& store) {
       const auto own = reads_of_stores_.find(store.local);
       return own == reads_of_stores_.end() || Extends(own->second, value);
     };
-    return stores_.MayPrecede(read.local, cut, may_be_last) &&
-           (reads_of_stores_.empty() || stores_.MayPrecede(read.local, cut, may_be_first));
+    const bool has_source = last.sources() != nullptr ? std::ranges::any_of(*last.sources(), is_outside)
+                                                      : stores_.MayPrecede(read.local, cut, may_be_last);
+    return has_source && (reads_of_stores_.empty() || stores_.MayPrecede(read.local, cut, may_be_first));
+  }
+
+  [[nodiscard]] LocalId OnlySourceOf(const Use& read, const Value& value) const override {
+    const LastStores& last = LastStoresOf(read);
+    if (last.certain().empty() && Extends(read.access->operand, value)) return kNoLocal;
+    const std::vector<LocalId>* const sources = last.sources();
+    return sources != nullptr && !sources->empty() && sources->front() == sources->back() ? sources->front() : kNoLocal;
   }
 
   // The extensions of a value follow it in the lexicographic order.
@@ -86,6 +157,12 @@ class PrefixOutlook : public PathOutlook {
   [[nodiscard]] bool depends_on_order() const override { return true; }
 
  private:
+  [[nodiscard]] const LastStores& LastStoresOf(const Use& read) const {
+    std::optional<LastStores>& last = last_stores_[read.index];
+    const auto fits = [&](const Use& store) { return Extends(read.access->operand, store.access->operand); };
+    return last ? *last : last.emplace(order_, stores_, read.local, overlooked_, fits);
+  }
+
   [[nodiscard]] bool Extends(const Value& longer, const Value& start) const {
     if (!grows_) return eval::Same(longer, start);
     if (longer.kind() != start.kind()) return true;  // the evaluator decides what that means
@@ -103,7 +180,26 @@ class PrefixOutlook : public PathOutlook {
   StoresAhead stores_;
   Uses reads_;  // by value
   std::unordered_map<LocalId, Value> reads_of_stores_;
+  mutable std::vector<std::optional<LastStores>> last_stores_;  // by Use::index
   bool grows_;
+  OverlookedDependence overlooked_;
+};
+
+// Only a store makes a sequence shorter.
+class LengthOutlook : public PathOutlook {
+ public:
+  LengthOutlook(const PartOrder& order, const Uses& writes) : stores_(order, writes) {}
+
+  [[nodiscard]] bool CanReach(const Use& read, Cut cut, const Value& value) const override {
+    return !value.is_sequence() || std::cmp_less_equal(value.size(), read.access->operand.as_int()) ||
+           stores_.MayPrecede(read.local, cut, [](const Use&) { return true; });
+  }
+
+  [[nodiscard]] bool IsUnread(Cut /*cut*/, const Value& /*value*/) const override { return false; }
+  [[nodiscard]] bool depends_on_order() const override { return true; }
+
+ private:
+  StoresAhead stores_;
 };
 
 // A read sees the present value, all additions that must precede it, and some of those that may.
@@ -172,7 +268,8 @@ class SumOutlook : public PathOutlook {
 
 }  // namespace
 
-std::unique_ptr<PathOutlook> PathOutlook::Of(const PartOrder& order, const Uses& writes, const Uses& reads) {
+std::unique_ptr<PathOutlook> PathOutlook::Of(const PartOrder& order, const Uses& writes, const Uses& reads,
+                                             OverlookedDependence overlooked) {
   const auto has = [&](Access::Use use) {
     return std::ranges::any_of(writes, [&](const Use& write) { return write.access->use == use; });
   };
@@ -180,11 +277,13 @@ std::unique_ptr<PathOutlook> PathOutlook::Of(const PartOrder& order, const Uses&
     return std::ranges::all_of(reads, [&](const Use& read) { return read.access->operand.kind() == kind; });
   };
   if (has(Access::Use::kOther)) return nullptr;
+  if (!reads.empty() && reads.front().access->use == Access::Use::kLength)
+    return std::make_unique<LengthOutlook>(order, overlooked == OverlookedDependence::kShrinking ? Uses() : writes);
   const bool grows = has(Access::Use::kAppends);
   if (has(Access::Use::kAdds))
     return !grows && reads_only(eval::ValueKind::kInt) ? std::make_unique<SumOutlook>(order, writes, reads) : nullptr;
   if (grows && !reads_only(eval::ValueKind::kString) && !reads_only(eval::ValueKind::kSequence)) return nullptr;
-  return std::make_unique<PrefixOutlook>(order, writes, reads, grows);
+  return std::make_unique<PrefixOutlook>(order, writes, reads, grows, overlooked);
 }
 
 }  // namespace kelpie::refine

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "checker/refine/footprint/access.h"
+#include "checker/refine/order/order_pass.h"
 #include "checker/refine/order/part_order.h"
 
 namespace kelpie::refine {
@@ -17,17 +18,24 @@ class PathOutlook {
  public:
   struct Use {
     LocalId local = 0;
+    std::uint32_t index = 0;  // in its Uses
     const Access* access = nullptr;
   };
   using Uses = std::vector<Use>;  // by item
 
-  // Null: nothing can be predicted. Requires: `writes` has all writes of the path in the part, at most one for an item,
-  // and `reads` have Access::Use::kEquals. The order and the accesses outlive the result.
-  [[nodiscard]] static std::unique_ptr<PathOutlook> Of(const PartOrder& order, const Uses& writes, const Uses& reads);
+  // Null: nothing can be predicted. Requires: `writes` has all writes of the path in the part, of which
+  // an item has several only if they are stores. Either all `reads` have Access::Use::kEquals, or all have kLength.
+  // The order and the accesses outlive the result.
+  [[nodiscard]] static std::unique_ptr<PathOutlook> Of(const PartOrder& order, const Uses& writes, const Uses& reads,
+                                                       OverlookedDependence overlooked);
   virtual ~PathOutlook() = default;
 
   // `value`: of the path after the cut, which does not have the read.
   [[nodiscard]] virtual bool CanReach(const Use& read, Cut cut, const eval::Value& value) const = 0;
+  // The one store that can give the read its value, if there is just one and the present value will not do.
+  [[nodiscard]] virtual LocalId OnlySourceOf(const Use& /*read*/, const eval::Value& /*value*/) const {
+    return kNoLocal;
+  }
   // Whether every read outside the cut rejects the value and all that it can grow into.
   [[nodiscard]] virtual bool IsUnread(Cut cut, const eval::Value& value) const = 0;
   // Whether CanReach may change through a write that precedes the read in every order.

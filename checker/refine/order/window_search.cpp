@@ -102,6 +102,13 @@ OrderProblem WindowSearch::Pose(const std::vector<OrderItem>& items, bool splits
   problem.probe_steps = [this, &items](const eval::State& state, ItemId item) {
     return probe_steps_.After(state, items[item].observation, items[item].where, HiddenSteps::Use::kNone);
   };
+  if (steps_.has_hidden_steps()) return problem;
+  problem.try_steps = [this, &items](const eval::State& state, ItemId item) -> std::optional<Frontier> {
+    probe_steps_.Reset();
+    Frontier successors = probe_steps_.After(state, items[item].observation, items[item].where);
+    if (probe_steps_.incomplete() != nullptr || probe_steps_.error()) return std::nullopt;
+    return successors;
+  };
   return problem;
 }
 
