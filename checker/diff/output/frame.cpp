@@ -1,6 +1,7 @@
 #include "checker/diff/output/frame.h"
 
 #include <map>
+#include <utility>
 
 #include "checker/diff/number_text.h"
 #include "checker/diff/output/output.h"
@@ -13,13 +14,14 @@ std::string NotesText(const Notes& notes, const trace::file::ReadWarnings& warni
   for (const std::string& note : notes) text.append("note: ").append(trace::PrintableLine(note)).append("\n");
   // Each run of a set may have the same warning.
   constexpr std::size_t kShownMax = 3;
-  std::map<std::string, std::size_t> counts;
+  std::map<std::pair<std::string, std::string>, std::size_t> counts;  // by label and code
   for (const trace::Doubt& doubt : warnings) {
-    if (++counts[doubt.code] <= kShownMax) text += trace::file::RenderWarnings({doubt});
+    const std::string label = doubt.is_note ? "note: " : "warning: ";
+    if (++counts[{label, doubt.code}] <= kShownMax) text.append(label).append(doubt.Text()).append("\n");
   }
-  for (const auto& [code, count] : counts) {
+  for (const auto& [kind, count] : counts) {
     if (count > kShownMax)
-      text += "warning: --json has " + std::to_string(count - kShownMax) + " more of [" + code + "]\n";
+      text += kind.first + "--json has " + std::to_string(count - kShownMax) + " more of [" + kind.second + "]\n";
   }
   return text;
 }

@@ -11,6 +11,7 @@ namespace kelpie::diff {
 namespace {
 
 constexpr double kLineFactorMin = 1.5;
+constexpr double kMediansFactorMin = 1.1;  // of a machine that explains longer tails
 
 double MiddleOf(std::vector<double> values) {
   std::ranges::sort(values);
@@ -98,7 +99,10 @@ std::vector<double> LineChanges::OtherFactorsOf(const MeasureKey& changed, Measu
 
 bool LineChanges::FollowsOtherLatencies(const Finding& finding) const {
   std::vector<double> factors = OtherFactorsOf(finding.measure, finding.measure.aspect);
-  if (factors.size() < 2) factors = OtherFactorsOf(finding.measure, MeasureAspect::kPlain);
+  const std::vector<double> medians = OtherFactorsOf(finding.measure, MeasureAspect::kPlain);
+  // One slow step lengthens the tails of all that wait for it, and a machine moves the medians too.
+  const bool is_longer_tail = finding.measure.aspect == MeasureAspect::kTail && HeadFactorOf(finding) > 1;
+  if (factors.size() < 2 || (is_longer_tail && MiddleOf(medians) < kMediansFactorMin)) factors = medians;
   return factors.size() >= 2 && !Exceeds(HeadFactorOf(finding), MiddleOf(std::move(factors)));
 }
 

@@ -66,6 +66,7 @@ void LineMeasures::Values::Add(const LineValue& value, LazyExample& example) {
   if (!is_number && value.form != Form::kDuration) return;
   if (std::abs(value.number) >= (is_number ? kLineNumberMax : kLineDurationNsMax)) return;
   numbers[value.form].Add(std::llround(value.number * (is_number ? kWholeShare : 1)), example);
+  if (value.form == Form::kNumber) signs[SignOf(value.number)].Add(example);
   has_fraction = has_fraction || value.number != std::floor(value.number);
   fall_count += number_count > 0 && value.number < last_number ? 1 : 0;
   rise_count += number_count > 0 && value.number > last_number ? 1 : 0;
@@ -167,6 +168,7 @@ void LineMeasures::AddFieldTo(MeasureKey key, const Values& values, Profile& pro
       texts = {{"(many values)", values.unlisted.count > 0 ? values.unlisted : most->second}};
     }
     profile.AddShares(key, texts);
+    profile.AddShares(SignKeyOf(key), values.signs);
   }
   if (!is_numeric || is_growing) return;
   const Sample& sample = numbers->second;

@@ -43,6 +43,7 @@ class LineMeasures {
     std::map<std::string, Tally> missing;  // by their spelling
     Tally unlisted;                        // those that `texts` has no place for
     std::map<LineValue::Form, Sample> numbers;
+    std::map<std::string, Tally> signs;  // of the numbers that are no times
     std::uint64_t number_count = 0;
     std::uint64_t fall_count = 0;  // of a number below the one before it
     std::uint64_t rise_count = 0;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -116,6 +117,27 @@ bool IsRefuted(const Shift& shift, const std::vector<Point>& others) {
   return unmoved_count > moved_count + 1;
 }
 
+struct ShiftFit {
+  double direction = 1;
+  std::vector<Point> references;
+  std::vector<Shift> shifts;
+  Shift best;
+  double best_loss = 0;
+};
+
+// Nothing if the other latencies show no shift in the direction of `changed`.
+std::optional<ShiftFit> FitShift(const LatencyChange& changed, const std::vector<LatencyChange>& latencies) {
+  if (changed.base_ns <= 0 || changed.span.last_action.empty() || !CanFitShift(changed, latencies)) return std::nullopt;
+  const double direction = changed.head_ns > changed.base_ns ? 1 : -1;
+  const std::vector<Point> others = ListOthers(changed, latencies, direction);
+  std::vector<Point> references(others.begin(), others.begin() + std::min(std::ssize(others), kReferencesMax));
+  std::vector<Shift> shifts = CandidateShifts(references);
+  const Shift best = std::ranges::min(shifts, {}, [&](const Shift& shift) { return shift.LossOf(references); });
+  const double best_loss = best.LossOf(references);
+  if (IsAsGoodAs(Shift().LossOf(references), best_loss) || IsRefuted(best, others)) return std::nullopt;
+  return ShiftFit{direction, std::move(references), std::move(shifts), best, best_loss};
+}
+
 }  // namespace
 
 LatencyChange LatencyChange::Of(const Finding& latency, LatencySpan span) {
@@ -131,16 +153,15 @@ bool CanFitShift(const LatencyChange& changed, const std::vector<LatencyChange>&
   return other_actions.size() >= 2;
 }
 
+bool HasShift(const LatencyChange& changed, const std::vector<LatencyChange>& latencies) {
+  return FitShift(changed, latencies).has_value();
+}
+
 bool IsExplainedByShift(const LatencyChange& changed, const std::vector<LatencyChange>& latencies,
                         double change_min_percent) {
-  if (changed.base_ns <= 0 || changed.span.last_action.empty() || !CanFitShift(changed, latencies)) return false;
-  const double direction = changed.head_ns > changed.base_ns ? 1 : -1;
-  const std::vector<Point> others = ListOthers(changed, latencies, direction);
-  const std::vector<Point> references(others.begin(), others.begin() + std::min(std::ssize(others), kReferencesMax));
-  const std::vector<Shift> shifts = CandidateShifts(references);
-  const Shift best = std::ranges::min(shifts, {}, [&](const Shift& shift) { return shift.LossOf(references); });
-  const double best_loss = best.LossOf(references);
-  if (IsAsGoodAs(Shift().LossOf(references), best_loss) || IsRefuted(best, others)) return false;
+  const std::optional<ShiftFit> fit = FitShift(changed, latencies);
+  if (!fit) return false;
+  const auto& [direction, references, shifts, best, best_loss] = *fit;
 
   const Point point = PointOf(changed, direction);
   double shift_ns = 0;

@@ -29,6 +29,8 @@ struct LatencyChange {
 
 // Whether enough of them end in other actions.
 [[nodiscard]] bool CanFitShift(const LatencyChange& changed, const std::vector<LatencyChange>& latencies);
+// Whether `latencies` show any shift in the direction of `changed`.
+[[nodiscard]] bool HasShift(const LatencyChange& changed, const std::vector<LatencyChange>& latencies);
 // `change_min_percent`: by how much the latency must exceed the shift. Cost: O(n log n) in the size of `latencies`.
 [[nodiscard]] bool IsExplainedByShift(const LatencyChange& changed, const std::vector<LatencyChange>& latencies,
                                       double change_min_percent);

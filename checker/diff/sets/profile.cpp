@@ -52,6 +52,12 @@ MeasureKey IdKeyOf(MeasureKey key) {
   return key;
 }
 
+MeasureKey SignKeyOf(MeasureKey key) {
+  key.kind = MeasureKind::kValue;
+  key.title += kSignTitle;
+  return key;
+}
+
 double UnitOf(const MeasureKey& key) {
   if (key.kind == MeasureKind::kLatency || key.kind == MeasureKind::kRelation) return 1;
   if (key.aspect == MeasureAspect::kThousandths) return 1000;

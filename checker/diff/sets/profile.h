@@ -35,6 +35,7 @@ inline constexpr std::string_view kShortestTitle = " (shortest)";  // likewise
 inline constexpr std::string_view kSameNodeTitle = " on the same node";
 inline constexpr std::string_view kThousandthsTitle = ", times 1000";  // after a field
 inline constexpr std::string_view kIdsTitle = " (ids)";                // likewise
+inline constexpr std::string_view kSignTitle = ", by sign";            // likewise
 // Outcomes of MeasureAspect::kIds, besides the spellings of a missing value.
 inline constexpr std::string_view kVaryingValues = "(varying)";
 inline constexpr std::string_view kOneValue = "(mostly one value)";
@@ -45,6 +46,14 @@ inline constexpr std::size_t kExtremeValuesMin = 20;  // of a latency whose tail
 [[nodiscard]] MeasureKey RunTimeKeyOf(const std::string& spec);
 // From the key of a field's values.
 [[nodiscard]] MeasureKey IdKeyOf(MeasureKey key);
+// Of the shares of a field's negative, zero and positive values, from a key that has the field's title.
+[[nodiscard]] MeasureKey SignKeyOf(MeasureKey key);
+[[nodiscard]] inline const char* SignOf(double number) {
+  return number < 0 ? "negative" : number > 0 ? "positive" : "zero";
+}
+[[nodiscard]] inline bool IsSign(const MeasureKey& key) {
+  return key.kind == MeasureKind::kValue && key.title.ends_with(kSignTitle);
+}
 // What a stored value of the measure is divided by.
 [[nodiscard]] double UnitOf(const MeasureKey& key);
 // The title without what only keeps it apart in a baseline.

@@ -257,13 +257,19 @@ void ForgetNoise(RunSet& base) {
     if (IsFieldValue(key) && !noise.contains(key)) unsuited.insert(IdKeyOf(key));
   }
   for (const MeasureKey& key : unsuited) base.measures.erase(key);
+  std::set<MeasureKey> signs;  // of amounts; a field with few values shows a new one by itself
   for (const MeasureKey& key : noise) {
     base.measures.erase(key);
     MeasureKey number{key.spec, MeasureKind::kNumber, key.action, key.title};
     const bool has_median = base.measures.contains(number);
     number.title += kThousandthsTitle;
-    if (!has_median && !base.measures.contains(number)) base.id_fields.emplace(key.title, key.field);
+    if (has_median || base.measures.contains(number)) {
+      signs.insert(SignKeyOf(key));
+    } else {
+      base.id_fields.emplace(key.title, key.field);
+    }
   }
+  std::erase_if(base.measures, [&](const auto& one) { return IsSign(one.first) && !signs.contains(one.first); });
   base.noise_count = base.id_fields.size();
 }
 

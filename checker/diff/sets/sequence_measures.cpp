@@ -7,8 +7,9 @@ namespace kelpie::diff {
 
 namespace {
 
-constexpr std::size_t kActionsMax = 1'000;    // further ones are counted together
-constexpr std::size_t kNodeTimesMax = 1'000;  // a latency counts as spanning at most so many steps of a node
+constexpr std::size_t kActionsMax = 1'000;      // further ones are counted together
+constexpr std::size_t kNodeTimesMax = 1'000;    // a latency counts as spanning at most so many steps of a node
+constexpr std::uint64_t kConstantCountMin = 6;  // fewer lines may have one id by chance
 
 void AddTimeBetween(std::optional<std::int64_t> from_ns, std::optional<std::int64_t> to_ns, LazyExample& example,
                     Sample& sample) {
@@ -104,6 +105,9 @@ void SequenceMeasures::Add(const Step& step, LazyExample& example) {
 }
 
 void SequenceMeasures::AddMention(const Step& step, const NamedArgument& mention, LazyExample& example) {
+  Role& role = roles_[mention.role];
+  if (role.count++ == 0) role.only_value = mention.value;
+  if (role.only_value != mention.value) role.only_value.reset();
   Subject& subject = subjects_[mention.value];
   std::vector<Mention>& mentions = subject.mentions;
   if (!mentions.empty() && mentions.back().step == step.number) return;  // two arguments have this value
@@ -191,16 +195,35 @@ std::string SequenceMeasures::SubjectText(const Role& first, const Role& second)
   return " whose " + second.argument + " is that " + first.argument;
 }
 
+std::vector<bool> SequenceMeasures::FindConstantRoles() const {
+  const auto may_be_constant = [&](const Role& role) {
+    return role.only_value && role.action.starts_with('`') && !role.argument.empty() &&
+           !id_names_.contains(role.argument);
+  };
+  std::set<std::optional<std::uint64_t>> constants;
+  for (const Role& role : roles_) {
+    if (may_be_constant(role) && role.count >= kConstantCountMin) constants.insert(role.only_value);
+  }
+  std::vector<bool> is_constant;
+  is_constant.reserve(roles_.size());
+  for (const Role& role : roles_) is_constant.push_back(may_be_constant(role) && constants.contains(role.only_value));
+  return is_constant;
+}
+
 void SequenceMeasures::AddTo(const std::string& spec, Profile& profile) const {
   profile.AddLevel(StepCountKeyOf(spec), "count", static_cast<std::int64_t>(step_count_), nullptr);
   profile.AddShares({spec, MeasureKind::kAction, "", "action"}, actions_);
-  for (const Role& role : roles_) {
+  const std::vector<bool> is_constant = FindConstantRoles();
+  for (std::size_t i = 0; i < roles_.size(); ++i) {
+    if (is_constant[i]) continue;
+    const Role& role = roles_[i];
     const std::string title = "step after " + role.action + SubjectText(role, role);
     profile.AddShares({spec, MeasureKind::kSequence, role.action, title, MeasureAspect::kPlain, role.argument.empty()},
                       role.followers);
   }
   const std::uint64_t usual_step_count = UsualNodeStepCount();
   for (const auto& [roles, latency] : latencies_) {
+    if (is_constant[roles / kRolesMax] || is_constant[roles % kRolesMax]) continue;
     const Role& first = roles_[roles / kRolesMax];
     const Role& second = roles_[roles % kRolesMax];
     const std::string title = "time from " + first.action + " to " + second.action + SubjectText(first, second);

@@ -37,6 +37,8 @@ class SequenceMeasures {
     std::string action;
     std::string argument;  // empty: the subject is the node
     std::map<std::string, Tally> followers;
+    std::uint64_t count = 0;
+    std::optional<std::uint64_t> only_value = {};  // nothing once it has had two
   };
   struct Mention {
     std::uint32_t role = 0;
@@ -69,6 +71,8 @@ class SequenceMeasures {
   void AddMention(const Step& step, const NamedArgument& mention, LazyExample& example);
   [[nodiscard]] std::string FollowerName(const Subject& subject, std::uint32_t role) const;
   void AddNamed(const Step& step, LazyExample& example);
+  // By role, whether it is a constant in a line without a mapping, as `v1` in a path is. A constant links nothing.
+  [[nodiscard]] std::vector<bool> FindConstantRoles() const;
   [[nodiscard]] LatencySpan SpanOf(const NamedLatency& named) const;
   // The median, over the frequent single steps of an argument, of the steps that their node takes meanwhile.
   [[nodiscard]] std::uint64_t UsualNodeStepCount() const;

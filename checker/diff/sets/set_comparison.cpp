@@ -22,6 +22,7 @@ namespace kelpie::diff {
 namespace {
 
 constexpr double kTailFactorMin = 3;
+constexpr double kSignFactorMin = 3;            // of the share of zeros or negative values
 constexpr double kTailBeyondShiftPercent = 50;  // load lengthens tails unevenly
 
 // One outcome of one measure in both sets. Pointers are null where a set does not have it.
@@ -49,6 +50,7 @@ std::vector<Feature> ListFeatures(const RunSet& base, const RunSet& head) {
         for (std::size_t side = 0; side < 2; ++side)
           feature.series[side] =
               FindIn(feature.measures[side] != nullptr ? &feature.measures[side]->outcomes : nullptr, outcome);
+        if (IsSign(key) && feature.measures[0] == nullptr) continue;  // no amount, or an older baseline
         if (set == &base || feature.series[0] == nullptr) features.push_back(feature);
       }
     }
@@ -149,7 +151,11 @@ bool IsLargeEnough(const Finding& finding, double rounding, const SetOptions& op
   const double head = finding.sides[1].center;
   // How many heartbeats a run has depends on the machine.
   if (finding.measure.kind == MeasureKind::kIgnored) return finding.change <= Finding::Change::kGained;
-  // So does a tail, within limits.
+  // So does how often a gauge is 0, within limits.
+  if (IsSign(finding.measure))
+    return finding.change <= Finding::Change::kGained ||
+           (finding.outcome != SignOf(1) && head >= kSignFactorMin * base);
+  // And so does a tail.
   if (finding.measure.aspect == MeasureAspect::kTail && head < kTailFactorMin * base && base < kTailFactorMin * head)
     return false;
   return !IsLevel(finding.measure.kind) ||
@@ -197,6 +203,16 @@ void DropRepeatedShortest(std::vector<Finding>& findings) {
   });
 }
 
+// Nor does the sign of a field.
+void DropRepeatedSigns(std::vector<Finding>& findings) {
+  std::set<MeasureKey> signs;
+  for (const Finding& finding : findings) {
+    const MeasureKey& key = finding.measure;
+    if (key.kind == MeasureKind::kNumber) signs.insert(SignKeyOf({key.spec, key.kind, key.action, ShownTitleOf(key)}));
+  }
+  std::erase_if(findings, [&](const Finding& finding) { return signs.contains(finding.measure); });
+}
+
 Result<void> CheckNamedLatencies(const RunSet& set, const std::string& side, const DiffOptions& options) {
   for (const NamedLatency& latency : options.latencies) {
     const auto is_it = [title = latency.Title()](const auto& measure) { return measure.first.title == title; };
@@ -221,7 +237,8 @@ std::map<std::string, std::vector<LatencyChange>> CommonLatencies(const std::vec
 }
 
 // Moves the findings that a shift of all latencies explains to `shifted`. Load moves tails more than medians, and
-// shortest times less, so each is compared with its like.
+// shortest times less, so each is compared with its like. But one slow step lengthens the tails of all that wait for
+// it, so longer tails are the machine's only if the medians have risen too.
 void SeparateShift(const std::vector<Feature>& features, const RunSet& head, const LineChanges& lines,
                    SetComparison& comparison) {
   auto latencies = CommonLatencies(features);
@@ -229,6 +246,8 @@ void SeparateShift(const std::vector<Feature>& features, const RunSet& head, con
     if (IsLoggedDuration(finding.measure)) return lines.FollowsOtherLatencies(finding);
     if (finding.measure.kind != MeasureKind::kLatency || finding.change <= Finding::Change::kGained) return false;
     const LatencyChange changed = LatencyChange::Of(finding, head.measures.at(finding.measure).span);
+    const bool is_longer_tail = finding.outcome == "95th percentile" && finding.change == Finding::Change::kHigher;
+    if (is_longer_tail && !HasShift(changed, latencies["median"])) return false;
     const std::vector<LatencyChange>& like = latencies[finding.outcome];
     const double percent = std::max(comparison.options.change_min_percent,
                                     finding.measure.aspect == MeasureAspect::kTail ? kTailBeyondShiftPercent : 0);
@@ -361,12 +380,14 @@ Result<SetComparison> CompareSets(const RunSet& base, const RunSet& head, const 
   }
   ReportShift(comparison);
   DropRepeatedShortest(comparison.findings);
+  DropRepeatedSigns(comparison.findings);
   Separate(comparison, comparison.faster, [&](const Finding& finding) {
     return !options.fails_faster &&
            (finding.measure.kind == MeasureKind::kLatency || IsLoggedDuration(finding.measure)) &&
            finding.change == Finding::Change::kLower;
   });
   WarnOfMissingMeasures(base, head, comparison.warnings);
+  WarnOfUniqueKinds(base, head, comparison.warnings);
   WarnOfSameRuns(base, head, comparison.warnings);
   ReportIds(base, comparison);
   if (base.unfollowed_count + head.unfollowed_count > 0) {

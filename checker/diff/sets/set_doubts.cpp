@@ -1,6 +1,7 @@
 #include "checker/diff/sets/set_doubts.h"
 
 #include <algorithm>
+#include <numeric>
 
 #include "checker/diff/number_text.h"
 #include "checker/diff/sets/profile.h"
@@ -9,6 +10,33 @@
 namespace kelpie::diff {
 
 namespace {
+
+constexpr double kUniqueShareMin = 0.1;     // of the lines that no rule takes
+constexpr std::size_t kUniqueKindsMin = 3;  // for each run; fewer are rare messages
+
+// The kinds of line that occur in one run of a set only.
+struct UniqueKinds {
+  std::size_t count = 0;
+  double share = 0;  // of the lines
+  std::string first;
+};
+
+UniqueKinds UniqueKindsOf(const RunSet& set) {
+  UniqueKinds unique;
+  double total = 0;
+  for (const auto& [key, measure] : set.measures) {
+    if (key.kind != MeasureKind::kLine || key.aspect != MeasureAspect::kPlain) continue;
+    for (const auto& [kind, series] : measure.outcomes) {
+      const double lines = std::accumulate(series.values.begin(), series.values.end(), 0.0);
+      total += lines;
+      if (std::ranges::count(series.values, 0) + 1 != std::ssize(series.values)) continue;
+      unique.share += lines;
+      if (unique.count++ == 0) unique.first = kind;
+    }
+  }
+  if (total > 0) unique.share /= total;
+  return unique;
+}
 
 bool HasLatency(const RunSet& set) {
   return std::ranges::any_of(set.measures, [](const auto& one) { return IsTimeBetweenSteps(one.first); });
@@ -37,6 +65,19 @@ void WarnOfMissingMeasures(const RunSet& base, const RunSet& head, trace::Doubts
   }
 }
 
+void WarnOfUniqueKinds(const RunSet& base, const RunSet& head, trace::Doubts& warnings) {
+  for (const RunSet* const set : {&base, &head}) {
+    const UniqueKinds unique = UniqueKindsOf(*set);
+    if (unique.share < kUniqueShareMin || unique.count < kUniqueKindsMin * set->run_count) continue;
+    warnings.emplace_back(trace::DoubtKind::kUncomparedField,
+                          PercentText(unique.share) + " of the " + (set->specs.contains("") ? "" : "unmapped ") +
+                              "lines of the " + (set == &base ? "base" : "head") +
+                              " were not compared, because their kinds occur in one run only, such as `" +
+                              unique.first + "`");
+    return;
+  }
+}
+
 void WarnOfSameRuns(const RunSet& base, const RunSet& head, trace::Doubts& warnings) {
   const auto count = static_cast<std::size_t>(std::max(
       std::ranges::count_if(head.paths,
@@ -55,8 +96,10 @@ void ReportIds(const RunSet& base, SetComparison& comparison) {
     names.insert(name);
   }
   if (names.empty()) return;
-  comparison.warnings.emplace_back(trace::DoubtKind::kGuessedIds,
-                                   "taken for ids or counters, so their values were not compared: " + ListText(names));
+  comparison.warnings.emplace_back(
+      trace::DoubtKind::kGuessedIds,
+      "taken for ids or counters, so only a pattern such as missing or repeated values was compared: " +
+          ListText(names));
 }
 
 }  // namespace kelpie::diff

@@ -7,6 +7,8 @@ namespace kelpie::diff {
 
 // A measure that one side lacks gives no finding, so it must not pass in silence.
 void WarnOfMissingMeasures(const RunSet& base, const RunSet& head, trace::Doubts& warnings);
+// Lines with an id of letters in their text are each a kind of their own, whose rate says nothing.
+void WarnOfUniqueKinds(const RunSet& base, const RunSet& head, trace::Doubts& warnings);
 void WarnOfSameRuns(const RunSet& base, const RunSet& head, trace::Doubts& warnings);
 // Names the fields whose values ForgetNoise dropped.
 void ReportIds(const RunSet& base, SetComparison& comparison);

@@ -125,8 +125,11 @@ void ValueMeasures::AddLeaf(std::uint32_t id, const eval::Value& value, std::uin
   const bool is_stamp = is_integer && (leaf.value >= kTimeStampMin || leaf.value <= -kTimeStampMin);
   if (is_integer) node.sample.Add(leaf.value, example);
   node.large_count += is_stamp ? 1 : 0;
-  if (const std::optional<double> decimal = DecimalOf(value); decimal && std::abs(*decimal) < 1e15 && !node.is_id)
-    node.thousandths.Add(std::llround(*decimal * 1000), example);
+  const std::optional<double> decimal = node.is_id ? std::nullopt : DecimalOf(value);
+  if (decimal && std::abs(*decimal) < 1e15) node.thousandths.Add(std::llround(*decimal * 1000), example);
+  // Whether a variable such as the length of a queue reaches 0 is often the scheduler's choice.
+  if ((is_integer || decimal) && !node.is_update)
+    node.signs[SignOf(decimal.value_or(static_cast<double>(leaf.value)))].Add(example);
   if (const auto previous = std::exchange(previous_[place], leaf.value))
     node.with_previous[Compared(leaf.value, *previous, is_integer)].Add(example);
   if (node.is_overflowed) return;
@@ -178,6 +181,7 @@ void ValueMeasures::AddNodeTo(const std::string& spec, const Node& node, Profile
   std::map<std::string, Tally> values;
   for (const auto& [hash, value] : node.values) values.insert(value);
   profile.AddShares(key(MeasureKind::kValue, name), values);
+  profile.AddShares(SignKeyOf(key(MeasureKind::kValue, name)), node.signs);
   if (node.is_overflowed) profile.overflowed.insert(key(MeasureKind::kValue, name));
   const Comparisons& compared = node.with_previous;
   profile.AddShares(

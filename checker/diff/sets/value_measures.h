@@ -2,8 +2,8 @@
 //
 // A step is taken apart into leaves: scalars, and the sizes of collections. A key that is no field name is written
 // `[_]`, so `held["ann"]` and `held["bob"]` are one leaf. Of each leaf the measures ask which values it has, if they
-// are few; its median, unless it is a counter or a clock; how it compares with the value before; and how it compares
-// with the other leaves of the step. Only the last two say anything about ids and counters.
+// are few; its median and its signs, unless it is a counter or a clock; how it compares with the value before; and how
+// it compares with the other leaves of the step. Only the last two say anything about ids and counters.
 #pragma once
 
 #include <array>
@@ -49,6 +49,7 @@ class ValueMeasures {
     Sample sample;
     Sample thousandths;             // of decimal numbers
     std::uint64_t large_count = 0;  // of the sample's values, those that could be time stamps
+    std::map<std::string, Tally> signs;
     Comparisons with_previous;
     std::array<Tally, 2> repeats;  // of an action: its arguments are new, or occurred before
   };

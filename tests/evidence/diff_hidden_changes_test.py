@@ -1,0 +1,105 @@
+"""`diff` finds changes that leave a median as it was, and says what it could not compare."""
+
+import json
+import random
+import string
+import unittest
+from datetime import datetime, timedelta
+
+from evidence_fixture import json_lines
+from till_fixture import TillTest
+
+
+class HiddenChangesTest(TillTest):
+    def record(self, side, text_of, name="a.log"):
+        self.write({f"{side}/{run}/{name}": text_of(random.Random(f"{side} {run}")) for run in range(10)})
+
+    def test_longer_tails_are_the_machines_only_if_the_medians_rose(self):
+        def steps(factor, stall_ms):
+            def text_of(numbers):
+                events, ns = [], 0
+                for job in range(40):
+                    for action in ("Take", "Price", "Pack", "Send"):
+                        ns += int(1e6 * (factor * numbers.uniform(1, 1.2) + stall_ms * (job % 8 == 3)))
+                        events.append({"action": action, "args": {"job": f"j{job}"}, "wall_ns": ns})
+                return json_lines(events)
+            return text_of
+
+        def durations(factor, stall_ms):
+            return lambda numbers: "".join(
+                f"INFO {word} took_ms={factor * numbers.uniform(1, 1.2) + stall_ms * (job % 8 == 3):.2f}\n"
+                for job in range(40) for word in ("taken", "priced", "packed", "sent"))
+
+        for runs, name in ((steps, "t.jsonl"), (durations, "a.log")):
+            with self.subTest(name):
+                self.record("base", runs(1, 0), name)
+                self.record("head", runs(1, 9), name)
+                self.assertRegex(self.diff(1, "--top", "1"), "slower  95th percentile")
+                self.record("head", runs(2, 9), name)
+                self.assertIn("[slower-machine]", self.diff(0))
+            for path in self.folder.glob(f"*/*/{name}"):
+                path.unlink()
+
+    def test_an_amount_that_becomes_zero_or_negative(self):
+        forms = {"a.log": lambda fee: f"INFO paid fee={fee}\n",
+                 "t.jsonl": lambda fee: json_lines([{"action": "Pay", "args": {"fee": fee}}])}
+        for name, form in forms.items():
+            def fees(odd, share=0.1):
+                return lambda numbers: "".join(
+                    form(odd if numbers.random() < share else numbers.randint(300, 400)) for _ in range(80))
+
+            self.record("base", fees(0, 0), name)
+            for odd, sign in ((0, "zero"), (-7, "negative")):
+                self.record("head", fees(odd), name)
+                self.assertRegex(self.findings()[0], f"gained fee in .*, by sign: {sign}")
+            self.run_verb(0, "diff", "--base", "base", "--save-baseline", "b.jsonl")
+            stored = ("--baseline", "b.jsonl")
+            self.assertEqual(self.findings(base=stored), self.findings())
+            header, *lines = map(json.loads, (self.folder / "b.jsonl").read_text().splitlines())
+            older = [line for line in lines if not line[0].endswith("by sign")]
+            header["lines"] = len(older)
+            self.write({"b.jsonl": "".join(json.dumps(one) + "\n" for one in [header, *older])})
+            self.assertNotIn("by sign", self.run_verb(0, "diff", *stored, "--head", "head", "--strict"))
+            self.record("head", fees(0, 0.9), name)
+            self.assertRegex(" ".join(self.findings()), "^(?!.*by sign).*fee in [^:]*: median")
+            self.record("base", fees(0), name)
+            self.record("head", fees(0), name)
+            self.diff(0, "--strict")
+            for path in self.folder.glob(f"*/*/{name}"):
+                path.unlink()
+
+    def test_guessed_ids_are_a_note_that_agrees_with_a_finding(self):
+        self.batch("base")
+        self.batch("head", "lost id")
+        found = self.diff(1)
+        self.assertRegex(found, r"gained  customer(.|\n)*\nnote: taken for ids.*customer.*\[guessed-ids\]")
+        self.assertNotIn("not compared", found)
+
+    def test_many_kinds_of_one_run_are_a_doubt(self):
+        def mails(count):
+            return lambda numbers: "INFO ready\n" * 9 + "".join(
+                f"INFO mailed {''.join(numbers.choices(string.ascii_lowercase, k=9))}\n" for _ in range(count))
+
+        for count, exit_code in ((1, 0), (9, 2)):
+            self.record("base", mails(count))
+            self.record("head", mails(count))
+            found = self.diff(exit_code, "--strict")
+        self.assertRegex(found, r"50 % of the lines of the base .* one run only.*INFO mailed.*\[uncompared-field\]")
+
+    def test_a_constant_links_no_lines(self):
+        def requests(*paths):
+            def text_of(numbers):
+                begin = datetime(2030, 1, 1) + timedelta(seconds=numbers.randrange(9999))
+                return "".join(f"{(begin + timedelta(milliseconds=i)).isoformat(timespec='milliseconds')} "
+                               f'"POST /v1/{path} HTTP/1.1" 200\n' for i, path in enumerate(["open", *paths * 20]))
+            return text_of
+
+        self.record("base", requests("read", "pay", "hold"))
+        self.record("head", requests("read", "read", "read", "pay", "hold"))
+        found = self.diff(1)
+        self.assertRegex(found, "more    line .*/read")
+        self.assertNotIn("for the same value", found)
+
+
+if __name__ == "__main__":
+    unittest.main()
