@@ -65,7 +65,14 @@ std::string Seconds(double seconds) {
 }
 
 std::string EventText(const refine::EventReference& event) {
-  return "event " + trace::PrintableLine(refine::EventNumber(event.index, event.id));
+  const std::string file = event.file.substr(event.file.rfind('/') + 1);
+  // In one file without nodes the number is that of the line, not counting a header.
+  const bool is_numbered = event.id.node.empty() && (event.line == event.index || event.line == event.index + 1);
+  if (event.line == 0 || file.empty() || is_numbered)
+    return "event " + trace::PrintableLine(refine::EventNumber(event.index, event.id));
+  const bool names_node = event.id.node.empty() || file.starts_with(event.id.node + ".");
+  return trace::PrintableLine("event " + std::to_string(event.index) + " (" + (names_node ? "" : event.id.node + ", ") +
+                              file + ":" + std::to_string(event.line) + ")");
 }
 
 std::string EventName(const refine::EventReference& event) {

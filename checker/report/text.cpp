@@ -92,6 +92,41 @@ void WriteCauses(const std::vector<eval::ConjunctValue::Cause>& causes, const re
   }
 }
 
+bool Reads(const std::vector<eval::ConjunctValue::Part>& parts, const std::string& location) {
+  return std::ranges::any_of(parts, [&](const eval::ConjunctValue::Part& part) {
+    return !part.variable.empty() && !part.is_primed && observe::PathText(part.variable, part.path) == location;
+  });
+}
+
+// The parts and causes of a false formula. Elements that would stand before the first blamed value come at the end.
+void WriteReasons(const std::vector<eval::ConjunctValue::Part>& parts, const tla::Span& span,
+                  const std::vector<eval::ConjunctValue::Cause>& causes, const refine::Explanation& explanation,
+                  const CheckCase& c, std::string& out) {
+  const auto reader_of = [&](const std::string& location) -> std::size_t {
+    if (Reads(parts, location)) return 0;
+    const auto cause = std::ranges::find_if(causes, [&](const auto& one) { return Reads(one.parts, location); });
+    return 1 + static_cast<std::size_t>(cause - causes.begin());
+  };
+  const std::size_t first = explanation.written_by.empty() ? 0 : reader_of(explanation.written_by.front().location);
+  ShownValues shown;
+  std::string last;
+  for (const refine::BlamedElement& element : explanation.elements) {
+    if (first <= causes.size() && reader_of(element.location) < first)
+      WriteElements(element.location, explanation, c, shown, 0, last);
+  }
+  WriteParts(parts, span, explanation, c, shown, out);
+  WriteCauses(causes, explanation, c, shown, out);
+  // No part names the entry that an EXCEPT reads as @.
+  for (const refine::Writer& writer : explanation.written_by) {
+    const auto holds_it = [&](const eval::ConjunctValue::Part& part) {
+      return !part.variable.empty() && writer.location.starts_with(observe::PathText(part.variable, part.path));
+    };
+    if (!explanation.mismatch && reader_of(writer.location) > causes.size() && std::ranges::any_of(parts, holds_it))
+      out += "        " + Shorten(writer.location, 80) + ": " + SetBy(writer, c) + "\n";
+  }
+  out += last;
+}
+
 void WriteConjunct(const eval::ConjunctValue& conjunct, const refine::Explanation& explanation, const CheckCase& c,
                    std::string& out) {
   const tla::Span& span = c.program->expr(conjunct.expr).span;
@@ -104,9 +139,7 @@ void WriteConjunct(const eval::ConjunctValue& conjunct, const refine::Explanatio
   out += Pad(Shorten(OneLine(c.sources->TextOf(span)), 64), 66);
   out += is_false ? Pad(truth, 7) + PlaceText(*c.sources, span) + "\n" : std::string(truth) + "\n";
   if (!is_false) return;
-  ShownValues shown;
-  WriteParts(conjunct.parts, span, explanation, c, shown, out);
-  WriteCauses(conjunct.causes, explanation, c, shown, out);
+  WriteReasons(conjunct.parts, span, conjunct.causes, explanation, c, out);
   if (conjunct.expected && explanation.changes.empty()) out += "        the spec says " + Shorten(eval::ToString(*conjunct.expected), 200) + "\n";
 }
 
@@ -115,9 +148,7 @@ void WriteFormula(const refine::Explanation& explanation, const CheckCase& c, st
   const tla::Span& span = explanation.formula->span;
   out += "  > " + Pad(Shorten(OneLine(c.sources->TextOf(span)), 64), 66) + Pad("FALSE", 7) +
          PlaceText(*c.sources, span) + "\n";
-  ShownValues shown;
-  WriteParts(explanation.formula->parts, span, explanation, c, shown, out);
-  WriteCauses(explanation.formula->causes, explanation, c, shown, out);
+  WriteReasons(explanation.formula->parts, span, explanation.formula->causes, explanation, c, out);
   for (const SideDifference& difference : SideDifferences(*explanation.formula, c))
     out += "      " + PrintableLine(difference.text) + "\n";
   if (!explanation.constant.empty() && !c.config_file.empty() &&
@@ -200,9 +231,7 @@ void WriteExplanation(const refine::Explanation& explanation, const CheckCase& c
   if (explanation.clause.is_known() && explanation.conjuncts.empty()) {
     out += "  > " + Pad(Shorten(OneLine(c.sources->TextOf(explanation.clause)), 64), 66) + Pad("FALSE", 7) +
            PlaceText(*c.sources, explanation.clause) + "\n";
-    ShownValues shown;
-    WriteParts(explanation.clause_parts, explanation.clause, explanation, c, shown, out);
-    WriteCauses(explanation.clause_causes, explanation, c, shown, out);
+    WriteReasons(explanation.clause_parts, explanation.clause, explanation.clause_causes, explanation, c, out);
   }
   if (explanation.mismatch) WriteDifference(*explanation.mismatch, explanation, c, out);
   for (const observe::Mismatch& more : explanation.also) WriteDifference(more, explanation, c, out);

@@ -174,9 +174,9 @@ TEST_F(Html, EventsOfNodesAreNamedBesideTheirNumbers) {
   const std::string trace = Trace("shop.jsonl", sell("b", "") + sell("a", R"(,"causes":[["b",1,1]])"));
   const VerbRun run = Check({trace, "--html", Path("report.html")});
   EXPECT_EQ(run.exit, 1) << run.err;
-  for (const char* part : {"set by event 1 (b/1/1), Sell(i = apple, q = 2)", "swapping events 1 (b/1/1) and 2 (a/1/1)"})
+  for (const char* part : {"set by event 1 (b, shop.jsonl:2), Sell(i = apple, q = 2)", "swapping events 1 (b/1/1) and 2 (a/1/1)"})
     EXPECT_NE(run.out.find(part), std::string::npos) << run.out;
-  EXPECT_NE(AllText(OfClass(Page(), "reason").at(0)).find("(by event 1 (b/1/1), Sell)"), std::string::npos);
+  EXPECT_NE(AllText(OfClass(Page(), "reason").at(0)).find("(by event 1 (b, shop.jsonl:2), Sell)"), std::string::npos);
   const json repairs = Check({trace, "--json"}).json()["explanations"][0]["repairs"];
   ASSERT_FALSE(repairs.empty());
   for (const json& repair : repairs) EXPECT_EQ(repair["event_id"], repair["event"] == 1 ? "b/1/1" : "a/1/1");

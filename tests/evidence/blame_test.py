@@ -204,7 +204,7 @@ class BlameLawTest(EvidenceTest):
             self.assertEqual(elements, [expected], text)
             self.assertNotIn("unknown", [one["origin"] for one in why["elements"]], text)
         self.assertEqual(step_of(why["written_by"].get(path)), step, text)
-        named = set(re.findall(r"(?:set|added|removed|written|changed) by event (\d+)[^,]*, (\w+)\(", text))
+        named = set(re.findall(r"(?:set|added|removed|written|changed) by event (\d+)(?: \([^)]*\))?, (\w+)\(", text))
         is_earlier = step is not None and step[0] < len(events)
         self.assertEqual(named, {(str(step[0]), step[1])} if is_earlier else set(), text)
         if step:
@@ -293,6 +293,73 @@ class BlameTest(EvidenceTest):
         self.assertIn("x = 1 set by event 1, Set()", self.report(claims("Set", "Switch b", "Switch a", "Stop")))
         self.assertIn("x = 1 set by event 1, Set()", self.report(claims("Set", "Switch b", "Set", "Switch a", "Stop")))
         self.assertNotIn("set by", self.report(claims("Set", "Switch b", "Stop")))
+
+    def blamed(self, lines, *arguments):
+        """The paths and events in the order of the blame, which is also that of the text."""
+        self.write({"run.jsonl": lines})
+        result = self.check_json(1, "run.jsonl", *(arguments or ("--spec", "S.tla")), "--repairs", "0")
+        named = re.findall(r"(?:set|added|removed|written|changed) by (?:event (\d+)|this event)", result["text"])
+        events = [int(number or result["failed_at"]) for number in named]
+        self.assertEqual(set(events), {one["index"] for one in result["explanations"][0]["written_by"].values()})
+        return events
+
+    def write_wallets(self, invariant="TRUE", init="<<>>"):
+        keys = '{"a", "b"}' if init == "<<>>" else "1..2"
+        self.write_spec("VARIABLES bal, vip", rf"Init == bal = {init} /\ vip = {{}}",
+                        r"Open(w) == bal' = bal @@ (w :> 0) /\ vip' = vip",
+                        r"Add(w) == bal' = [bal EXCEPT ![w] = @ + 1] /\ vip' = vip",
+                        r"Inc(w) == bal' = [v \in DOMAIN bal |-> bal[v] + (IF v = w THEN 1 ELSE 0)] /\ vip' = vip",
+                        r"Try(w) == [bal EXCEPT ![w] = @ + 1][w] = 0 /\ UNCHANGED <<bal, vip>>",
+                        r"Last(w) == bal[w] = Len(bal) + 5 /\ UNCHANGED <<bal, vip>>",
+                        r"Mark(w) == vip' = vip \cup {w} /\ bal' = bal",
+                        rf"Next == \E w \in {keys} : Open(w) \/ Add(w) \/ Inc(w) \/ Try(w) \/ Last(w) \/ Mark(w)",
+                        f"Inv == {invariant}", model="INIT Init NEXT Next INVARIANT Inv")
+
+    def test_the_writer_of_another_entry_is_not_blamed(self):
+        for init, a, b in (("<<>>", "a", "b"), ("<<0, 0>>", 1, 2)):
+            self.write_wallets(init=init)
+            self.write(mapping(r"""Mapping ==
+                \/ event.op = "Open" /\ Open(event.w)
+                \/ event.op = "Add" /\ Add(event.w) /\ bal'[event.w] = event.bal
+                \/ event.op = "Inc" /\ Inc(event.w) /\ bal'[event.w] = event.bal
+                \/ event.op = "Try" /\ Try(event.w)
+                \/ event.op = "Last" /\ Last(event.w)""", extends="S"))
+            start = [{"op": op, "w": w, "bal": 1} for op in ("Open", "Add") for w in (a, b)]
+            for op in ("Add", "Inc", "Try"):
+                with self.subTest(init=init, op=op):
+                    lines = json_lines([*start, {"op": op, "w": a, "bal": 9}])
+                    self.assertEqual(set(self.blamed(lines, "--map", "M.tla")), {3})
+        # The length is a matter of the whole sequence.
+        self.assertEqual(self.blamed(json_lines([*start, {"op": "Last", "w": a}]), "--map", "M.tla"), [3, 4])
+
+    def test_an_item_at_a_wrong_position_leads_to_the_last_change_of_the_sequence(self):
+        self.write_spec("VARIABLE q", "Init == q = <<1>>", "Push == q' = Append(q, 2)", "Pop == q' = Tail(q)",
+                        r"Next == Push \/ Pop")
+        self.write(mapping(r"Mapping == IF event.head = 0 THEN Push ELSE Pop /\ q'[1] = event.head", extends="S"))
+        self.assertIn(1, self.blamed(json_lines([{"head": 0}, {"head": 9}]), "--map", "M.tla"))
+
+    def test_what_only_bounds_a_quantifier_is_blamed_last_or_not_at_all(self):
+        lines = claims("Open a", "Open b", "Mark a", "Add a", "Add b", "Add a")
+        for invariant, events in ((r"\A w \in DOMAIN bal : bal[w] < 2", [6]),
+                                  (r"~\E w \in DOMAIN bal : bal[w] = 2", [6]),
+                                  (r'\A w \in {"a", "b"} : w \in DOMAIN bal => bal[w] < 2', [6]),
+                                  (r"\A w \in vip : bal[w] < 2", [6, 3]),
+                                  (r"\A w \in DOMAIN bal : w \notin vip", [3, 1])):
+            with self.subTest(invariant):
+                self.write_wallets(invariant)
+                self.assertEqual(self.blamed(lines), events)
+        self.write_wallets(r"\A w \in vip : bal[w] < 1")
+        self.assertEqual(self.blamed(claims("Open a", "Add a", "Mark a")), [3, 2])
+
+    def test_an_earlier_event_of_a_log_has_its_file_and_line(self):
+        self.write_inbox()
+        self.write(mapping("Mapping == Handle(event.id)", extends="S"))
+        lines = [{"time": f"2024-01-01T00:00:0{i}Z", "id": one} for i, one in enumerate("abcdc")]
+        self.write({"logs/api.log": json_lines(lines[:1]), "logs/inbox.log.1": json_lines(lines[1:3]),
+                    "logs/inbox.log": json_lines(lines[3:])})
+        text = self.check(1, "logs", "--map", "M.tla")
+        self.assertIn("added by event 3 (inbox.log.1:2), Handle(", text)
+        self.assertIn("\n    event 3 (inbox.log.1:2), Handle(", text)
 
     def test_a_false_unchanged_says_what_changed(self):
         self.write_spec("VARIABLES f, s, n", r"Init == f = [a |-> 0, b |-> 0] /\ s = {} /\ n = 0",

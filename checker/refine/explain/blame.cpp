@@ -128,8 +128,15 @@ void Explainer::AddWriters(Explanation& explanation) {
     if (has_element && !writer->is_of_element && writer->container.empty()) writer->container = location;
     explanation.written_by.push_back(std::move(*writer));
   }
-  std::stable_partition(explanation.written_by.begin(), explanation.written_by.end(),
-                        [](const Writer& writer) { return writer.is_of_element; });
+  // An element behind the first value only bounds a quantifier. It stays there, unless the rejected event added it.
+  const auto values = std::ranges::find(questions, Question::Kind::kValue, &Question::kind);
+  std::stable_partition(explanation.written_by.begin(), explanation.written_by.end(), [&](const Writer& writer) {
+    const auto is_bound = [&](const Question& one) {
+      return one.kind != Question::Kind::kValue && observe::PathText(program_, one.path) == writer.location;
+    };
+    return writer.is_of_element &&
+           (writer.event.index == context_.where.index || std::none_of(values, questions.end(), is_bound));
+  });
 }
 
 }  // namespace kelpie::refine

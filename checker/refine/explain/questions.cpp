@@ -1,6 +1,7 @@
 #include "checker/refine/explain/questions.h"
 
 #include <algorithm>
+#include <array>
 #include <optional>
 #include <span>
 #include <utility>
@@ -34,6 +35,7 @@ bool MentionsAll(const Value& element, const Value& values) {
 namespace {
 
 constexpr int kDefinitionsMax = 8;  // nested ones that are looked into
+constexpr int kOperatorsMax = 2;    // the same, for the operators that a formula applies
 
 // A false formula or one of its causes.
 struct ShownFormula {
@@ -91,6 +93,11 @@ bool AreSamePath(const observe::StatePath& a, const observe::StatePath& b) {
   return a.slot == b.slot && std::ranges::equal(a.steps, b.steps, eval::ValueSame());
 }
 
+bool IsPathWithin(const observe::StatePath& inner, const observe::StatePath& outer) {
+  return inner.slot == outer.slot && inner.steps.size() >= outer.steps.size() &&
+         std::equal(outer.steps.begin(), outer.steps.end(), inner.steps.begin(), eval::ValueSame());
+}
+
 // Whether the value that a place had before the step has a part in the value that the specification has there.
 bool MattersFor(const observe::Mismatch& mismatch, const Explanation& explanation) {
   const Value* const was = observe::ValueAt(explanation.before, mismatch.path);
@@ -140,6 +147,42 @@ class QuestionFinder {
     if (formula.module == nullptr) return;
     AddWitnesses(formula);
     Visit(formula, formula.expr);
+    FindWholeReads(formula, formula.expr);
+  }
+
+  // The paths that the formulas read and the mismatches depend on. Requires: all elements have been added.
+  void AddValues(const std::vector<ShownFormula>& formulas, const std::vector<observe::Mismatch>& mismatches,
+                 const Explanation& explanation) {
+    const auto clause = std::ranges::find(spec_.exprs, explanation.clause, &Expr::span);
+    if (explanation.clause.is_known() && clause != spec_.exprs.end()) {
+      const ExprId id{static_cast<std::uint32_t>(clause - spec_.exprs.begin())};
+      FindWholeReads({&spec_, id, explanation.clause_parts}, id);
+    }
+    // A mismatch names the entry of an EXCEPT that matters.
+    std::vector<observe::StatePath> read = mismatches.empty() ? updated_ : std::vector<observe::StatePath>();
+    for (const ShownFormula& formula : formulas) {
+      for (const Part& part : formula.parts) {
+        if (std::optional<observe::StatePath> path = PathOf(spec_, part)) read.push_back(std::move(*path));
+      }
+    }
+    std::erase_if(questions_, [&](const Question& question) {
+      observe::StatePath entry = question.path;
+      entry.steps.push_back(question.element);
+      return question.kind == Question::Kind::kKey &&
+             std::ranges::any_of(read, [&](const observe::StatePath& path) { return IsPathWithin(path, entry); });
+    });
+    std::vector<observe::StatePath> entries = read;
+    for (const observe::Mismatch& mismatch : mismatches) entries.push_back(mismatch.path);
+    for (const observe::StatePath& path : read) {
+      if (HasElementIn(path) || !IsAboutEntries(path, entries, explanation.changes)) Add({.path = path});
+    }
+    for (const observe::Mismatch& mismatch : mismatches) {
+      // No part shows the entries that [k \in S |-> f[k]] reads.
+      const auto holds_it = [&](const observe::StatePath& path) { return IsPathWithin(mismatch.path, path); };
+      const bool may_be_read = has_function_constructor_ && std::ranges::any_of(read, holds_it) &&
+                               observe::ValueAt(explanation.before, mismatch.path) != nullptr;
+      if (may_be_read || MattersFor(mismatch, explanation)) Add({.path = mismatch.path});
+    }
   }
 
   // The step itself explains an element that it adds or removes.
@@ -195,9 +238,70 @@ class QuestionFinder {
     if (has_room && std::ranges::none_of(questions_, is_same)) questions_.push_back(std::move(question));
   }
 
-  [[nodiscard]] std::vector<Question> Take() { return std::move(questions_); }
+  // What only bounds a quantifier goes behind all other questions.
+  [[nodiscard]] std::vector<Question> Take() {
+    std::stable_partition(questions_.begin(), questions_.end(), [&](const Question& question) {
+      return std::ranges::none_of(bounds_, [&](const auto& bound) { return AreSamePath(bound, question.path); });
+    });
+    return std::move(questions_);
+  }
 
  private:
+  // Whether only some entries of the value at the path matter. Its last writer may have changed others.
+  [[nodiscard]] bool IsAboutEntries(const observe::StatePath& path, const std::vector<observe::StatePath>& entries,
+                                    const std::vector<ForbiddenChange>& changes) const {
+    const std::string location = observe::PathText(spec_.variables[path.slot].name, path.steps);
+    const auto is_entry = [&](const auto& other) {
+      return other.steps.size() > path.steps.size() && IsPathWithin(other, path);
+    };
+    const auto changes_entry = [&](const ForbiddenChange& change) {
+      return change.location.starts_with(location + ".") || change.location.starts_with(location + "[");
+    };
+    return std::ranges::none_of(read_whole_, [&](const auto& whole) { return AreSamePath(whole, path); }) &&
+           (std::ranges::any_of(entries, is_entry) || std::ranges::any_of(changes, changes_entry));
+  }
+
+  // Finds function constructors and the operands whose size matters, except in the set of a bound variable.
+  void FindWholeReads(const ShownFormula& formula, ExprId id, int depth = 0) {
+    constexpr std::array kSized = {Builtin::kLen,    Builtin::kAppend, Builtin::kTail,
+                                   Builtin::kSubSeq, Builtin::kConcat, Builtin::kCardinality};
+    const Expr& e = formula.module->expr(id);
+    if (e.kind == ExprKind::kPrime) return;
+    if (e.kind == ExprKind::kFunction) has_function_constructor_ = true;
+    const bool is_sized = e.kind == ExprKind::kBuiltin && std::ranges::count(kSized, e.builtin) > 0;
+    for (const ExprId operand : is_sized ? std::span(e.operands) : std::span<const ExprId>()) {
+      const Expr& inner = formula.module->expr(operand);
+      const bool is_domain = inner.kind == ExprKind::kBuiltin && inner.builtin == Builtin::kDomain;
+      for (const Part* part : PlacesAt(formula, is_domain ? inner.operands[0] : operand)) {
+        if (std::optional<observe::StatePath> path = PathOf(spec_, *part)) read_whole_.push_back(std::move(*path));
+      }
+    }
+    resolve::ForEachPart(e, [&](ExprId part) {
+      if (std::ranges::count(e.bounds, part, &resolve::Bound::set) == 0) FindWholeReads(formula, part, depth);
+    });
+    if (e.kind != ExprKind::kApply || depth == kOperatorsMax) return;
+    if (const ExprId body = formula.module->definition(e.definition).body; body.is_valid())
+      FindWholeReads(formula, body, depth + 1);
+  }
+
+  // Finds the entries that an EXCEPT reads as @.
+  void VisitExcept(const ShownFormula& formula, const Expr& except) {
+    for (const resolve::ExceptUpdate& update : except.updates) {
+      const auto is_at = [&](const Expr& e) { return e.kind == ExprKind::kAt && e.local == update.at_local; };
+      if (std::ranges::none_of(formula.module->exprs, is_at)) continue;
+      for (const Part* part : PlacesAt(formula, except.operands[0])) {
+        std::optional<observe::StatePath> path = PathOf(spec_, *part);
+        const Value* entry = path ? &part->value : nullptr;
+        for (const ExprId step : update.path) {
+          const std::optional<Value> key = ValueAmong(formula.parts, *formula.module, step);
+          entry = key && entry != nullptr && entry->is_function() ? entry->Apply(*key) : nullptr;
+          if (path && key) path->steps.push_back(*key);
+        }
+        if (path && entry != nullptr) updated_.push_back(std::move(*path));
+      }
+    }
+  }
+
   [[nodiscard]] bool HasElementIn(const observe::StatePath& container) const {
     return std::ranges::any_of(questions_, [&](const Question& one) {
       observe::StatePath path = one.path;
@@ -254,6 +358,7 @@ class QuestionFinder {
     const Expr* e = &formula.module->expr(formula.expr);
     while (e->kind == ExprKind::kBuiltin && e->builtin == Builtin::kNot) e = &formula.module->expr(e->operands[0]);
     if (e->kind != ExprKind::kForAll && e->kind != ExprKind::kExists) return;
+    const std::size_t first = questions_.size();
     for (const resolve::Bound& bound : e->bounds) {
       if (bound.is_tuple || !bound.set.is_valid()) continue;
       for (const Part& part : formula.inner_parts) {
@@ -264,13 +369,20 @@ class QuestionFinder {
         if (std::ranges::any_of(formula.module->exprs, is_use)) AskIn(formula, bound.set, part.value);
       }
     }
+    for (const Question& witness : std::span(questions_).subspan(first)) {
+      const auto reads_other = [&](const Part& part) {
+        const std::optional<observe::StatePath> path = PathOf(spec_, part);
+        return path && !AreSamePath(*path, witness.path);
+      };
+      if (std::ranges::any_of(formula.inner_parts, reads_other)) bounds_.push_back(witness.path);
+    }
   }
 
   void Visit(const ShownFormula& formula, ExprId id, int depth = 0) {
-    constexpr int kOperatorsMax = 2;
     const Expr& e = formula.module->expr(id);
     if (e.kind == ExprKind::kPrime) return;
     if (e.kind == ExprKind::kBuiltin) VisitBuiltin(formula, e);
+    if (e.kind == ExprKind::kExcept) VisitExcept(formula, e);
     resolve::ForEachPart(e, [&](ExprId part) { Visit(formula, part, depth); });
     if (e.kind != ExprKind::kApply || depth == kOperatorsMax) return;
     if (const ExprId body = formula.module->definition(e.definition).body; body.is_valid())
@@ -298,6 +410,10 @@ class QuestionFinder {
 
   const ResolvedSpec& spec_;
   std::vector<Question> questions_;
+  bool has_function_constructor_ = false;
+  std::vector<observe::StatePath> updated_;
+  std::vector<observe::StatePath> read_whole_;
+  std::vector<observe::StatePath> bounds_;  // the sets of quantifiers whose bodies read other parts of the state
 };
 
 // The paths that the operand of an UNCHANGED lists.
@@ -329,14 +445,7 @@ std::vector<Question> FindQuestions(const ResolvedSpec& spec, const ResolvedSpec
   for (const ShownFormula& formula : formulas) {
     if (mismatches.empty()) finder.AddMentions(formula, explanation.arguments);
   }
-  for (const ShownFormula& formula : formulas) {
-    for (const Part& part : formula.parts) {
-      if (std::optional<observe::StatePath> path = PathOf(spec, part)) finder.Add({.path = std::move(*path)});
-    }
-  }
-  for (const observe::Mismatch& mismatch : mismatches) {
-    if (MattersFor(mismatch, explanation)) finder.Add({.path = mismatch.path});
-  }
+  finder.AddValues(formulas, mismatches, explanation);
   return finder.Take();
 }
 
