@@ -25,7 +25,13 @@ constexpr std::size_t kLineElementsMax = 16;  // of an array; further values of 
 constexpr std::string_view kLevelKeys = " level lvl loglevel levelname severity severitytext priority ";
 constexpr std::string_view kLabelKeys = " msg message body log text event eventname op action type kind f logger ";
 constexpr std::string_view kStampWords = " ts timestamp date datetime asctime at created epoch ";
-constexpr std::string_view kElapsedWords = " took elapsed duration dur latency rt time t delay wait lag age uptime ";
+constexpr std::string_view kElapsedWords = " took elapsed duration dur latency rt time t delay wait lag uptime ";
+constexpr std::string_view kAgingWords = " cache entry message msg queue oldest lock lease conn connection ";
+constexpr std::string_view kCountWords = " count size length len slots position limit ";
+constexpr std::string_view kMeasuredWords = " took elapsed duration dur latency rt in after ";
+constexpr std::string_view kSettingWords = " ttl timeout interval period deadline expiry expires limit max every ";
+constexpr std::string_view kRouteWords = " path route url uri endpoint method rpc handler ";
+constexpr std::string_view kStatusWords = " status statuscode code result outcome ";
 constexpr std::string_view kIdWords = " id ids uuid guid seq ";
 constexpr std::string_view kHostWords = " host hostname pod ";
 constexpr std::string_view kVolatileWords =
@@ -121,6 +127,13 @@ std::string KindOfText(std::string_view text) {
   return kind;
 }
 
+// A clock that counts whole units can give one small number again and again, so that alone makes no setting.
+bool MayBeSetting(const LineValue& value, const std::vector<std::string>& words) {
+  if (value.form != LineForm::kDuration && value.form != LineForm::kElapsed) return false;
+  if (std::ranges::any_of(words, [](const std::string& word) { return IsListed(kSettingWords, word); })) return true;
+  return !IsListed(kMeasuredWords, words.front()) && value.text.size() > 1 && IsAsciiDigit(value.text[1]);
+}
+
 class LineDescriber {
  public:
   LineDescriber(std::span<const trace::Value::Field> fields, const DiffOptions& options, LogLine& line)
@@ -155,7 +168,7 @@ class LineDescriber {
       std::string plain;
       for (const std::string& word : WordsOfKey(key)) plain += word;
       const bool is_level = IsListed(kLevelKeys, plain);
-      if (value.kind() == trace::ValueKind::kString && (is_level || IsListed(kLabelKeys, plain))) {
+      if (value.kind() == trace::ValueKind::kString && (is_level || IsLabel(plain))) {
         AddLabel(key, KindOfText(value.text()));
         AddTokens(value.text());
       } else if (is_level && value.kind() == trace::ValueKind::kInt && value.as_int() % 10 == 0 && !line_.is_text) {
@@ -171,6 +184,19 @@ class LineDescriber {
   }
 
  private:
+  // Beside the field that names a record, one for free text holds data, such as what a user wrote.
+  [[nodiscard]] bool IsLabel(const std::string& key) const {
+    const std::string_view names = key == "message"                ? " msg "
+                                   : key == "text"                 ? " msg message event "
+                                   : key == "body" || key == "log" ? " msg message "
+                                                                   : "";
+    const auto names_it = [&](const trace::Value::Field& field) {
+      return field.second.kind() == trace::ValueKind::kString && !field.second.text().empty() &&
+             IsListed(names, LowerCase(field.first));
+    };
+    return IsListed(kLabelKeys, key) && (names.empty() || std::ranges::none_of(fields_, names_it));
+  }
+
   void AddValue(const std::string& key, const trace::Value& value, std::size_t depth) {
     using Kind = trace::ValueKind;
     switch (value.kind()) {
@@ -214,8 +240,16 @@ class LineDescriber {
       value.form = LineForm::kVolatile;
     } else if (has_digit && (options_.id_names.contains(key) || IsListed(kIdWords, words.back()))) {
       value.form = LineForm::kName;
-    } else if (value.form == LineForm::kNumber && has_word(kElapsedWords)) {
+    } else if (value.form == LineForm::kNumber && !IsListed(kCountWords, words.back()) &&
+               (has_word(kElapsedWords) || (has_word(" age ") && has_word(kAgingWords)))) {
       value.form = LineForm::kElapsed;
+    }
+    if (MayBeSetting(value, words)) {
+      value.role = LineValue::Role::kSetting;
+    } else if (IsListed(kStatusWords, words.back())) {
+      value.role = LineValue::Role::kStatus;
+    } else if (IsListed(kRouteWords, words.back()) || text.starts_with('/')) {
+      value.role = LineValue::Role::kRoute;
     }
     Keep(std::move(value));
   }
@@ -264,6 +298,7 @@ class LineDescriber {
     } else if (value.form == LineForm::kNumber && (text_at(at - 1) == "#" || options_.id_names.contains(value.name))) {
       value.form = LineForm::kName;
     }
+    if (MayBeSetting(value, {before})) value.role = LineValue::Role::kSetting;
     Keep(std::move(value));
   }
 

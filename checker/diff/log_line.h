@@ -33,6 +33,13 @@ struct LineValue {
   Form form = Form::kWord;
   std::string text;
   double number = 0;
+  enum class Role : std::uint8_t {
+    kNone,
+    kRoute,    // the path or the method of a request
+    kStatus,   // its result
+    kSetting,  // a time that is configured and not measured, if it never varies
+  };
+  Role role = Role::kNone;
 };
 
 struct LogLine {

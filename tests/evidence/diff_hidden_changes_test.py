@@ -7,7 +7,7 @@ import unittest
 from datetime import datetime, timedelta
 
 from evidence_fixture import json_lines
-from till_fixture import TillTest
+from till_fixture import TillTest, line_of
 
 
 class HiddenChangesTest(TillTest):
@@ -67,6 +67,71 @@ class HiddenChangesTest(TillTest):
             self.diff(0, "--strict")
             for path in self.folder.glob(f"*/*/{name}"):
                 path.unlink()
+
+    def check_change(self, lines_of, expected, newer):
+        """Only `lines_of(numbers, True)` differs, and not from a baseline without the measures that have `newer`."""
+        self.record("base", lambda numbers: lines_of(numbers, False))
+        self.record("head", lambda numbers: lines_of(numbers, False))
+        self.diff(0, "--strict")
+        self.record("head", lambda numbers: lines_of(numbers, True))
+        found = self.findings()
+        self.assertRegex("\n".join(found), expected)
+        self.run_verb(0, "diff", "--base", "base", "--save-baseline", "b.jsonl")
+        stored = ("--baseline", "b.jsonl")
+        self.assertEqual(self.findings(base=stored), found)
+        if newer:
+            header, *lines = map(json.loads, (self.folder / "b.jsonl").read_text().splitlines())
+            older = [[part for part in line if not (isinstance(part, list) and part[0] == newer)]
+                     for line in lines if newer not in line[0]]
+            header["lines"] = len(older)
+            self.write({"b.jsonl": "".join(json.dumps(one) + "\n" for one in [header, *older])})
+            self.assertEqual(self.findings(base=stored), [])
+
+    def test_the_status_of_one_request(self):
+        for form in ("json", "text"):
+            def replies(numbers, is_changed):
+                return "".join(
+                    line_of(form, datetime(2030, 1, 1) + timedelta(seconds=i), "INFO", "response", {
+                        "path": f"/orders/{numbers.randrange(9999)}/{'pay' if i % 10 else 'cancel'}",
+                        "status": 409 if numbers.random() < 0.4 or (is_changed and i % 10 == 0) else 200})
+                    for i in range(200))
+
+            with self.subTest(form):
+                self.check_change(replies, r"status in .*request /orders/\*/cancel: 409", "for the request")
+
+    @staticmethod
+    def field(key, value_of):
+        return lambda numbers, is_changed: "".join(
+            line_of("json", datetime(2030, 1, 1) + timedelta(seconds=i + numbers.random()), "INFO", "held",
+                    {key: value_of(numbers, is_changed)}) for i in range(80))
+
+    def test_the_low_tail_of_an_amount(self):
+        def fee(numbers, is_changed):
+            return numbers.randint(1150, 1250) // (100 if is_changed and numbers.random() < 0.25 else 1)
+
+        self.check_change(self.field("fee", fee), "lower fee in .*5th percentile", "5th percentile")
+
+    def test_a_constant_time_is_a_setting(self):
+        for key, old, new in (("hold_seconds", 900, 9), ("timeout_s", 5, 4)):
+            self.check_change(self.field(key, lambda _, is_changed: new if is_changed else old),
+                              f"gained {key} in .*a setting: {new}", "a setting")
+        for key, old, new in (("took_ms", 20, 21), ("db_ms", 2, 1)):
+            self.record("base", lambda numbers: self.field(key, lambda *_: old)(numbers, False))
+            self.record("head", lambda numbers: self.field(key, lambda *_: new)(numbers, False))
+            self.diff(0)
+
+    def test_an_age_is_an_amount(self):
+        ages = self.field("guest_age", lambda numbers, is_changed: numbers.randint(18, 80) // (9 if is_changed else 1))
+        self.check_change(ages, "lower guest_age in .*median", "")
+
+    def test_free_text_beside_a_message_is_a_value(self):
+        def chats(numbers, is_changed):
+            return "".join(
+                line_of("json", datetime(2030, 1, 1) + timedelta(seconds=i), "INFO", "sent", {
+                    "text": "".join(numbers.choices("abcdef ", k=20)), "via": "mail" if is_changed else "push"})
+                for i in range(40))
+
+        self.check_change(chats, "gained via in `level=INFO msg=sent`: mail", "")
 
     def test_guessed_ids_are_a_note_that_agrees_with_a_finding(self):
         self.batch("base")

@@ -13,6 +13,7 @@ namespace {
 constexpr std::size_t kLineWordsMax = 32;         // of a field in one run; with more they are ids
 constexpr std::size_t kLineNumbersMax = 12;       // with more they are amounts or counters
 constexpr std::uint64_t kCollapsedValuesMin = 6;  // fewer ids may agree by chance
+constexpr std::size_t kSettingValuesMax = 3;      // of a time in one run; with more it is measured
 constexpr double kLineStampMin = 1e9;             // a larger integer may be a time stamp
 constexpr double kLineNumberMax = 9e12;           // its millionths fit 64 bits
 constexpr double kLineDurationNsMax = 1e15;       // a longer one is a time stamp
@@ -52,12 +53,23 @@ std::int64_t ShareOf(std::uint64_t count, std::uint64_t total) {
   return std::max<std::int64_t>(static_cast<std::int64_t>(count * kWholeShare / total), 1);
 }
 
+// The method and the path of a request, without its ids and its query. Empty if the line has neither.
+std::string RouteOf(const LogLine& line) {
+  std::string route;
+  for (const LineValue& value : line.values) {
+    if (value.role == LineValue::Role::kRoute && value.form == LineValue::Form::kWord)
+      route.append(route.empty() ? "" : " ").append(value.text.substr(0, value.text.find('?')));
+  }
+  return route;
+}
+
 }  // namespace
 
 void LineMeasures::Values::Add(const LineValue& value, LazyExample& example) {
   using Form = LineValue::Form;
   ++count;
   has_key = value.has_key;
+  may_be_setting = may_be_setting || value.role == LineValue::Role::kSetting;
   if (value.form == Form::kMissing) return missing[value.text.empty() ? "\"\"" : value.text].Add(example);
   const bool is_number = value.form == Form::kNumber || value.form == Form::kElapsed;
   is_volatile = is_volatile || value.form == Form::kVolatile || (is_number && std::abs(value.number) >= kLineStampMin);
@@ -136,6 +148,11 @@ void LineMeasures::AddValues(const Group& group, const ReadLine& read, const std
     }
     Values& values = lines.fields[value.name];
     values.Add(value, example);
+    if (value.role == LineValue::Role::kStatus && values.unlisted.count == 0) {
+      const std::string route = RouteOf(read.line);
+      if (!route.empty() && (values.by_route.size() < kRoutesMax || values.by_route.contains(route)))
+        values.by_route[route][value.text].Add(example);
+    }
     values.carried_count += is_carried[i] ? 1 : 0;
     if (std::exchange(values.last_line, lines.count) != lines.count) values.lines.Add(example);
   }
@@ -160,7 +177,11 @@ void LineMeasures::AddFieldTo(MeasureKey key, const Values& values, Profile& pro
   profile.AddShares(IdKeyOf(key), forms);
   if (is_carried || (is_time && is_growing)) return;
 
-  if (!is_time) {
+  if (is_time) {
+    const std::map<std::string, Tally> varying = {{std::string(kVaryingValues), most->second}};
+    profile.AddShares(SettingKeyOf(key), values.texts.size() <= kSettingValuesMax ? values.texts : varying);
+    if (values.may_be_setting) profile.amounts.insert(SettingKeyOf(key));
+  } else {
     std::map<std::string, Tally> texts = values.missing;
     texts.insert(values.texts.begin(), values.texts.end());
     if (values.unlisted.count > 0 || values.is_volatile) {
@@ -169,11 +190,17 @@ void LineMeasures::AddFieldTo(MeasureKey key, const Values& values, Profile& pro
     }
     profile.AddShares(key, texts);
     profile.AddShares(SignKeyOf(key), values.signs);
+    for (const auto& [route, statuses] : values.by_route) {
+      MeasureKey of_route = key;
+      of_route.title.append(kRouteTitle).append(route);
+      if (!profile.overflowed.contains(key)) profile.AddShares(of_route, statuses);
+    }
   }
   if (!is_numeric || is_growing) return;
   const Sample& sample = numbers->second;
-  const auto add = [&](const char* outcome, int percent) {
-    profile.AddLevel(key, outcome, sample.Percentile(percent), sample.ExampleNear(sample.Percentile(percent)));
+  const auto add = [&](std::string_view outcome, int percent) {
+    profile.AddLevel(key, std::string(outcome), sample.Percentile(percent),
+                     sample.ExampleNear(sample.Percentile(percent)));
   };
   key.kind = numbers->first == Form::kDuration ? MeasureKind::kLatency : MeasureKind::kNumber;
   if (is_time) key.source = MeasureSource::kLoggedDuration;
@@ -184,6 +211,7 @@ void LineMeasures::AddFieldTo(MeasureKey key, const Values& values, Profile& pro
   key.title += kTailTitle;
   key.aspect = MeasureAspect::kTail;
   add("95th percentile", 95);
+  if (!is_time) add(kLowTail, 5);
   // Load adds waits to most durations, and so can hide a slower step in their median.
   if (!is_time || !sample.has_usual_minimum()) return;
   key.title = title + std::string(kShortestTitle);

@@ -26,6 +26,7 @@ class LineMeasures {
  public:
   static constexpr std::size_t kKindsMax = 1'000;
   static constexpr std::size_t kFieldsMax = 8'192;
+  static constexpr std::size_t kRoutesMax = 256;  // of one status; further ones count only in its sum
 
   void Add(const ReadLine& read);
   void AddTo(const std::string& spec, Profile& profile) const;
@@ -50,6 +51,8 @@ class LineMeasures {
     double last_number = 0;
     bool has_fraction = false;
     bool is_volatile = false;
+    bool may_be_setting = false;
+    std::map<std::string, std::map<std::string, Tally>> by_route;  // the texts of a status
 
     void Add(const LineValue& value, LazyExample& example);
     [[nodiscard]] bool IsGrowing(const Sample& sample) const;

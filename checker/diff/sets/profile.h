@@ -36,6 +36,9 @@ inline constexpr std::string_view kSameNodeTitle = " on the same node";
 inline constexpr std::string_view kThousandthsTitle = ", times 1000";  // after a field
 inline constexpr std::string_view kIdsTitle = " (ids)";                // likewise
 inline constexpr std::string_view kSignTitle = ", by sign";            // likewise
+inline constexpr std::string_view kSettingTitle = ", a setting";       // likewise
+inline constexpr std::string_view kRouteTitle = ", for the request ";  // between a field and a path
+inline constexpr std::string_view kLowTail = "5th percentile";         // an outcome of the tail of an amount
 // Outcomes of MeasureAspect::kIds, besides the spellings of a missing value.
 inline constexpr std::string_view kVaryingValues = "(varying)";
 inline constexpr std::string_view kOneValue = "(mostly one value)";
@@ -53,6 +56,18 @@ inline constexpr std::size_t kExtremeValuesMin = 20;  // of a latency whose tail
 }
 [[nodiscard]] inline bool IsSign(const MeasureKey& key) {
   return key.kind == MeasureKind::kValue && key.title.ends_with(kSignTitle);
+}
+// Of the values of a logged time, from a key that has the field's title.
+[[nodiscard]] inline MeasureKey SettingKeyOf(MeasureKey key) {
+  key.kind = MeasureKind::kValue;
+  key.title += kSettingTitle;
+  return key;
+}
+[[nodiscard]] inline bool IsSetting(const MeasureKey& key) {
+  return key.source == MeasureSource::kLines && key.title.ends_with(kSettingTitle);
+}
+[[nodiscard]] inline bool IsOfRoute(const MeasureKey& key) {
+  return key.source == MeasureSource::kLines && key.title.find(kRouteTitle) != std::string::npos;
 }
 // What a stored value of the measure is divided by.
 [[nodiscard]] double UnitOf(const MeasureKey& key);
@@ -107,7 +122,7 @@ struct Outcome {
 struct Profile {
   std::map<MeasureKey, std::map<std::string, Outcome>> measures;
   std::set<MeasureKey> overflowed;  // fields with too many values to be a measure
-  std::set<MeasureKey> amounts;     // as in RunSet
+  std::set<MeasureKey> amounts;     // as in RunSet; also the times that may be settings
   std::map<MeasureKey, LatencySpan> spans;
 
   // Each outcome gets its share of the total. Adds nothing if the total is 0.

@@ -237,6 +237,13 @@ Result<RunSet> ReadRunSet(const std::vector<std::string>& runs, const DiffOption
 }
 
 void ForgetNoise(RunSet& base) {
+  std::erase_if(base.measures, [&](const auto& one) {
+    const auto& [key, measure] = one;
+    if (!IsSetting(key)) return false;
+    const auto& [text, series] = *measure.outcomes.begin();
+    return !base.amounts.contains(key) || measure.outcomes.size() > 1 || text == kVaryingValues ||
+           CountRunsWith(series) < 2;
+  });
   std::set<MeasureKey> noise = std::exchange(base.overflowed, {});
   for (auto& [key, measure] : base.measures) {
     std::size_t single_count = 0;
@@ -260,6 +267,7 @@ void ForgetNoise(RunSet& base) {
   std::set<MeasureKey> signs;  // of amounts; a field with few values shows a new one by itself
   for (const MeasureKey& key : noise) {
     base.measures.erase(key);
+    if (IsOfRoute(key)) continue;  // the field is named by its own measure
     MeasureKey number{key.spec, MeasureKind::kNumber, key.action, key.title};
     const bool has_median = base.measures.contains(number);
     number.title += kThousandthsTitle;

@@ -40,6 +40,10 @@ const typename Map::mapped_type* FindIn(const Map* map, const Key& key) {
   return found == map->end() ? nullptr : &found->second;
 }
 
+bool IsLowTail(const MeasureKey& key, const std::string& outcome) {
+  return key.aspect == MeasureAspect::kTail && outcome == kLowTail;
+}
+
 std::vector<Feature> ListFeatures(const RunSet& base, const RunSet& head) {
   std::vector<Feature> features;
   for (const RunSet* const set : {&base, &head}) {
@@ -50,7 +54,8 @@ std::vector<Feature> ListFeatures(const RunSet& base, const RunSet& head) {
         for (std::size_t side = 0; side < 2; ++side)
           feature.series[side] =
               FindIn(feature.measures[side] != nullptr ? &feature.measures[side]->outcomes : nullptr, outcome);
-        if (IsSign(key) && feature.measures[0] == nullptr) continue;  // no amount, or an older baseline
+        if (IsSign(key) && feature.measures[0] == nullptr) continue;            // no amount, or an older baseline
+        if (IsLowTail(key, outcome) && feature.series[0] == nullptr) continue;  // likewise
         if (set == &base || feature.series[0] == nullptr) features.push_back(feature);
       }
     }
@@ -156,8 +161,11 @@ bool IsLargeEnough(const Finding& finding, double rounding, const SetOptions& op
     return finding.change <= Finding::Change::kGained ||
            (finding.outcome != SignOf(1) && head >= kSignFactorMin * base);
   // And so does a tail.
-  if (finding.measure.aspect == MeasureAspect::kTail && head < kTailFactorMin * base && base < kTailFactorMin * head)
+  if (finding.measure.aspect == MeasureAspect::kTail && base * head > 0 &&
+      std::max(head / base, base / head) < kTailFactorMin)
     return false;
+  // The shares of the signs decide on a low tail that reaches or leaves 0.
+  if (IsLowTail(finding.measure, finding.outcome) && base * head <= 0) return false;
   return !IsLevel(finding.measure.kind) ||
          (std::abs(head - base) - rounding) * 100 >= options.change_min_percent * std::abs(base);
 }
@@ -211,6 +219,24 @@ void DropRepeatedSigns(std::vector<Finding>& findings) {
     if (key.kind == MeasureKind::kNumber) signs.insert(SignKeyOf({key.spec, key.kind, key.action, ShownTitleOf(key)}));
   }
   std::erase_if(findings, [&](const Finding& finding) { return signs.contains(finding.measure); });
+}
+
+// Nor does a low tail to its median, the status of one request to that of all, or a duration to its setting.
+void DropRepeatedParts(std::vector<Finding>& findings) {
+  std::set<MeasureKey> keys;
+  std::set<std::pair<MeasureKey, std::string>> outcomes;
+  for (const Finding& finding : findings) {
+    keys.insert(finding.measure);
+    outcomes.emplace(finding.measure, finding.outcome);
+  }
+  std::erase_if(findings, [&](const Finding& finding) {
+    MeasureKey whole = MedianKeyOf(finding.measure);
+    if (IsLowTail(finding.measure, finding.outcome)) return keys.contains(whole);
+    if (IsLoggedDuration(whole)) return keys.contains(SettingKeyOf(whole));
+    if (!IsOfRoute(whole)) return false;
+    whole.title.resize(whole.title.find(kRouteTitle));
+    return outcomes.contains({whole, finding.outcome});
+  });
 }
 
 Result<void> CheckNamedLatencies(const RunSet& set, const std::string& side, const DiffOptions& options) {
@@ -373,6 +399,7 @@ Result<SetComparison> CompareSets(const RunSet& base, const RunSet& head, const 
               ", which whole milliseconds cannot separate from rounding; log more digits of the time");
     }
   }
+  DropRepeatedParts(comparison.findings);
   RankFindings(comparison.findings);
   if (!options.is_same_machine) {
     SeparateShift(features, head, lines, comparison);
