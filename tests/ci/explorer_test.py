@@ -137,6 +137,19 @@ class ExplorerTest(RepositoryTest):
         self.page.press("c")
         self.assert_shows(at="Event 8")
 
+    def test_a_json_line_begins_with_its_message_and_an_item_is_not_its_sequence(self):
+        spec = self.write_spec("Queue", "VARIABLE q\nInit == q = <<>>\nJoin(g) == q' = Append(q, g)\n"
+                               "Admit(g) == q # <<>> /\\ Head(q) = g /\\ q' = Tail(q)\n"
+                               "Next == \\E g \\in 1..2 : Join(g) \\/ Admit(g)")
+        self.write("M.tla", "---- MODULE M ----\nEXTENDS Queue\nVARIABLE event\nMapping ==\n"
+                   ' \\/ event.msg = "joined" /\\ Join(event.g)\n \\/ event.msg = "admitted" /\\ Admit(event.g)\n====\n')
+        lines = [{"msg": "joined", "g": 1}, {"path": "/join", "msg": "request", "trace": 2**60 + 1},
+                 {"msg": "joined", "g": 2}, {"msg": "admitted", "g": 2}]
+        self.write("app.jsonl", "".join(json.dumps({"level": "INFO", **line}) + "\n" for line in lines))
+        self.explore(1, "app.jsonl", *spec, "--map", "M.tla")
+        self.assertIn("item 1 of q was written by event 1 Join", self.text(".why"))
+        self.assertIn(f'"request" path="/join" trace={2**60 + 1}', self.text(".screen .rest"))
+
     def test_a_large_state_begins_with_what_the_step_names(self):
         orders = self.write_shop("run")
         self.explore(0, "run", *SHOP)

@@ -114,7 +114,9 @@ TEST_F(Unread, WhatTheReleaseStoredOpensWhole) {
   const std::string lines = Path("tickets.jsonl");
   for (const char* name : {"tickets.jsonl", "tickets.ktrace", "tickets-zstd.ktrace", "tickets.itf.json"}) {
     EXPECT_TRUE(Exits(Check({Path(name), "--spec", spec, "--strict"}), 0, "checked 10 events")) << name;
-    EXPECT_TRUE(Exits(Call(trace::cli::RunDiff, {Path(name), lines, "--strict"}), 0)) << name;
+    // A file that is compared with itself raises a doubt.
+    const int exit = Path(name) == lines ? 2 : 0;
+    EXPECT_TRUE(Exits(Call(trace::cli::RunDiff, {Path(name), lines, "--strict"}), exit, "are equal")) << name;
   }
   EXPECT_TRUE(Exits(Check({Path("tickets-broken.jsonl"), "--spec", spec}), 1, "at event 10"));
   EXPECT_TRUE(Exits(Call(RunRecheck, {Path("tickets.witness.jsonl"), "--trace", lines, "--spec", spec}), 0));

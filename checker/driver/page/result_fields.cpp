@@ -55,11 +55,14 @@ std::vector<tla::Span> FalseSpansOf(const report::CheckCase& c) {
   return spans;
 }
 
-const char* DeedOf(const refine::Writer& writer, const refine::Explanation& explanation) {
+// Null if the writer is that of a whole value.
+const refine::BlamedElement* ElementOfWriter(const refine::Writer& writer, const refine::Explanation& explanation) {
   const auto element = std::ranges::find(explanation.elements, writer.location, &refine::BlamedElement::location);
-  if (!writer.is_of_element || element == explanation.elements.end() ||
-      element->kind == refine::BlamedElement::Kind::kItem)
-    return "wrote";
+  return writer.is_of_element && element != explanation.elements.end() ? &*element : nullptr;
+}
+
+const char* DeedOf(const refine::BlamedElement* element) {
+  if (element == nullptr || element->kind == refine::BlamedElement::Kind::kItem) return "wrote";
   return element->is_present ? "added" : "removed";
 }
 
@@ -77,10 +80,13 @@ void WriteBlameFields(const refine::Explanation& explanation, trace::file::JsonB
   constexpr std::size_t kBytesMax = 200;
   json.Key("writers").Array();
   for (const refine::Writer& writer : explanation.written_by) {
-    json.Object().Key("place");
-    json.Text(report::Shorten(writer.container.empty() ? writer.location : writer.container, kBytesMax));
+    const refine::BlamedElement* const element = ElementOfWriter(writer, explanation);
+    std::string place = report::Shorten(writer.container.empty() ? writer.location : writer.container, kBytesMax);
+    if (element != nullptr && element->kind == refine::BlamedElement::Kind::kItem)
+      place.insert(0, "item " + std::to_string(element->position) + " of ");
+    json.Object().Key("place").Text(place);
     json.Key("event").Number(writer.event.index).Key("action").Text(writer.event.action);
-    json.Key("isHidden").Boolean(writer.event.is_hidden_step).Key("deed").Text(DeedOf(writer, explanation)).End();
+    json.Key("isHidden").Boolean(writer.event.is_hidden_step).Key("deed").Text(DeedOf(element)).End();
   }
   json.End().Key("elements").Array();
   for (const refine::BlamedElement& element : explanation.elements) WriteBlamedElement(element, json);

@@ -8,6 +8,22 @@ import {faultOf} from "./rows.js";
 /** @typedef {import("./explorer.js").Explorer} Explorer */
 
 const LEADING_STAMP = /^\[?\d[\d\-/:.,TZ+ ]{6,}\d+Z?\]? +/;
+const JSON_PAIR = /"([\w.@-]{1,64})": ?("(?:[^"\\]|\\.)*"|[^\s,{}[\]"]+)/g;
+const MESSAGE_KEY = /^(msg|message)$/;
+const ENVELOPE_KEY = /^(@?(ts|time|timestamp)|level|logger|pid|hostname)$/;
+
+/**
+ * A JSON line that has a message, as that message and then its own fields. Other lines stay as they are. Parsing the
+ * line would round its large numbers.
+ * @param {string} line
+ */
+function messageFirst(line) {
+  const pairs = line.startsWith("{") ? [...line.slice(0, 2000).matchAll(JSON_PAIR)] : [];
+  const message = pairs.find(([, key]) => MESSAGE_KEY.test(key));
+  if (!message) return line;
+  const fields = pairs.filter(pair => pair !== message && !ENVELOPE_KEY.test(pair[1]));
+  return [message[2], ...fields.map(([, key, value]) => `${key}=${value}`)].join(" ");
+}
 
 /**
  * What follows the name of the action.
@@ -50,7 +66,7 @@ export function drawWhat(explorer, side, row) {
   // A line without an action stands for itself, but its time has a column.
   const isBare = !name && !(row.operation && row.operation.call.fields.length > 0);
   const line = isBare && row.event ? row.event.text : "";
-  const shownLine = run.clock.text(run.timeOf(row)) ? line.replace(LEADING_STAMP, "") : line;
+  const shownLine = messageFirst(run.clock.text(run.timeOf(row)) ? line.replace(LEADING_STAMP, "") : line);
   const rest = element("span", "rest", ...explorer.ids.draw(shownLine), ...drawArguments(explorer, side, row, false));
   return element(
     "span",
