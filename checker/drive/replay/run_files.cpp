@@ -78,6 +78,9 @@ void RunFiles::Rename(report::CheckCase& c) const {
   if (c.result.bad_input) rename(c.result.bad_input->hint);
   for (refine::Explanation& explanation : c.result.explanations) {
     for (refine::Writer& writer : explanation.written_by) rename(writer.event.file);
+    for (refine::BlamedElement& element : explanation.elements) rename(element.event.file);
+    if (!explanation.entity) continue;
+    for (refine::EventReference& event : explanation.entity->events) rename(event.file);
   }
   trace::Doubts doubts = c.result.doubts;
   for (trace::Doubt& doubt : doubts) {
