@@ -134,6 +134,15 @@ bool MayBeSetting(const LineValue& value, const std::vector<std::string>& words)
   return !IsListed(kMeasuredWords, words.front()) && value.text.size() > 1 && IsAsciiDigit(value.text[1]);
 }
 
+// An access log has its times in seconds, as decimals without a key after the request and its last quoted field.
+bool IsRequestTime(std::span<const trace::LineToken> tokens, std::size_t at) {
+  const auto is_protocol = [](const trace::LineToken& token) { return token.text.starts_with("HTTP"); };
+  return tokens[at].text.find('.') != std::string_view::npos &&
+         std::ranges::count(tokens.subspan(at), "\"", &trace::LineToken::text) == 0 &&
+         std::ranges::count(tokens.first(at), "\"", &trace::LineToken::text) > 0 &&
+         std::ranges::any_of(tokens.first(at), is_protocol);
+}
+
 class LineDescriber {
  public:
   LineDescriber(std::span<const trace::Value::Field> fields, const DiffOptions& options, LogLine& line)
@@ -291,6 +300,8 @@ class LineDescriber {
                            LowerCase(value.text).find("thread") != std::string::npos;
     if (value.form == LineForm::kNumber && unit != nullptr) {
       ApplyUnit(*unit, value);
+    } else if (value.form == LineForm::kNumber && IsRequestTime(tokens, at)) {
+      ApplyUnit(*FindUnit("s"), value);
     } else if (value.form == LineForm::kNumber && IsListed(kElapsedWords, before)) {
       value.form = LineForm::kElapsed;
     } else if (HasDigit(value.text) && (is_place || is_thread || IsListed(kVolatileWords, before))) {

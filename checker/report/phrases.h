@@ -22,7 +22,7 @@ namespace kelpie::report {
 [[nodiscard]] std::string Counted(std::uint64_t count, std::string_view noun);
 // "12 ms", "3.4 s".
 [[nodiscard]] std::string Seconds(double seconds);
-// "event 1335 (store/1/83)": its place in the canonical order, and the name it has in its file.
+// "event 1335 (store/1/83)": its place in the canonical order, and its id, or its file and line.
 [[nodiscard]] std::string EventText(const refine::EventReference& event);
 // "Sell(item = apple, n = 2)"; "a step" where no action is claimed.
 [[nodiscard]] std::string EventName(const refine::EventReference& event);

@@ -142,7 +142,8 @@ class ExplorerTest(RepositoryTest):
                                "Admit(g) == q # <<>> /\\ Head(q) = g /\\ q' = Tail(q)\n"
                                "Next == \\E g \\in 1..2 : Join(g) \\/ Admit(g)")
         self.write("M.tla", "---- MODULE M ----\nEXTENDS Queue\nVARIABLE event\nMapping ==\n"
-                   ' \\/ event.msg = "joined" /\\ Join(event.g)\n \\/ event.msg = "admitted" /\\ Admit(event.g)\n====\n')
+                   ' \\/ event.msg = "joined" /\\ Join(event.g)\n'
+                   ' \\/ event.msg = "admitted" /\\ Admit(event.g)\n====\n')
         lines = [{"msg": "joined", "g": 1}, {"path": "/join", "msg": "request", "trace": 2**60 + 1},
                  {"msg": "joined", "g": 2}, {"msg": "admitted", "g": 2}]
         self.write("app.jsonl", "".join(json.dumps({"level": "INFO", **line}) + "\n" for line in lines))

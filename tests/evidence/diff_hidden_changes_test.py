@@ -40,6 +40,18 @@ class HiddenChangesTest(TillTest):
             for path in self.folder.glob(f"*/*/{name}"):
                 path.unlink()
 
+    def test_the_request_time_of_an_access_log_is_a_duration(self):
+        def requests(*times):
+            return lambda numbers: "".join(
+                f'127.0.0.1 - - [01/Mar/2026:10:00:00 +0000] "GET /a HTTP/1.1" 200 0 "-" "curl/8.1" {time}\n'
+                for time in numbers.choices(times, k=80))
+
+        self.record("base", requests("0.012", "0.012", "0.013", "0.014"))
+        self.record("head", requests("0.012", "0.012", "0.013"))
+        self.diff(0)
+        self.record("head", requests("0.052", "0.053"))
+        self.assertIn("slower  median", self.diff(1))
+
     def test_an_amount_that_becomes_zero_or_negative(self):
         forms = {"a.log": lambda fee: f"INFO paid fee={fee}\n",
                  "t.jsonl": lambda fee: json_lines([{"action": "Pay", "args": {"fee": fee}}])}

@@ -131,8 +131,8 @@ class Clocks(GuessTest):
     def test_the_time_of_a_node_may_decrease_by_the_clock_error(self):
         fields = r'[node |-> LineFile, clock_error |-> "0.002", time |-> Captures(event.text, "^(\\S+ \\S+)")[1]]'
         for release_ms, exit_code in ((8, 0), (7, 3)):
-            self.use_with_noise({"logs/ann.log": holds("ann", (10, release_ms)), "logs/bob.log": holds("bob", (20, 30))},
-                                fields)
+            files = {"logs/ann.log": holds("ann", (10, release_ms)), "logs/bob.log": holds("bob", (20, 30))}
+            self.use_with_noise(files, fields)
             self.check(exit_code, "logs", *CHECK, "--strict")
         self.write({"logs/ann.log": holds("ann", (25, 24))})
         self.check(1, "logs", *CHECK)
