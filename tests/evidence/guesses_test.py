@@ -55,6 +55,11 @@ class Nodes(GuessTest):
             self.assertRegex(text, r'clock_error \|-> "0.01".*violates at logs/bob.log:3 \[stamp-order\]')
         self.check(0, "logs", *CHECK, "--strict", "--order", "causal")
 
+    def test_stamps_that_begin_after_many_steps_are_compared(self):
+        unstamped = {who: f"INFO op=acquire who={who}\nINFO op=release who={who}\n" * 550 for who in ("ann", "bob")}
+        self.use({f"logs/{who}.log": lines + self.AT_ONCE[f"logs/{who}.log"] for who, lines in unstamped.items()})
+        self.assertNotEqual(self.doubts(2, "logs", "--strict"), [])
+
     def test_a_violation_in_every_order_is_reported_in_that_of_the_stamps(self):
         self.use({"logs/ann.log": holds("ann", (0, 10), (40, 50), (60, 70)),
                   "logs/bob.log": f"{stamp(20)} INFO op=release who=bob\n"})
@@ -183,6 +188,12 @@ class Pipes(GuessTest):
         self.assertEqual(exit_code, 2)
         self.assertIn("violates at <stdin>:3 [time-goes-back]", text)
         self.assertEqual(self.piped(holds("ann", (0, 10), (40000, 50000)) + holds("bob", (20, 30)), "--strict")[0], 0)
+
+    def test_joined_logs_on_a_pipe_that_cannot_be_copied_are_a_doubt(self):
+        self.use({})
+        text = self.check(2, "-", *CHECK, "--strict", input=holds("ann", (0, 2)) + holds("bob", (1, 3)),
+                          env={**os.environ, "TMPDIR": str(self.folder / "absent")})
+        self.assertIn("[time-goes-back]", text)
 
     def test_a_line_that_was_written_late_is_no_violation(self):
         ann, bob = holds("ann", (0, 1)).splitlines(True), holds("bob", (2, 3)).splitlines(True)

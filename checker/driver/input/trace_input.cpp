@@ -42,7 +42,7 @@ TraceInput::Opened TraceInput::Open(Specs specs) {
   reading_ = MergeOptionsOf(options_);
   reading_.lanes.reader.own_fields = own_fields_;
   reading_.lanes.reader.reports_each_late_line =
-      pipe_copy_ || (may_check_again() && !options_.maps.empty() && options_.order == LineOrder::kDefault);
+      is_pipe_order_guessed_ || (may_check_again() && !options_.maps.empty() && options_.order == LineOrder::kDefault);
   if (pipe_copy_) reading_.lanes.reader.copy = PipeCopy::Writer(pipe_copy_);
   if (adjust_) adjust_(reading_.lanes.reader);
   reading_.is_scattered = is_scattered_;
@@ -117,9 +117,10 @@ report::CheckCase TraceInput::BadCase(observe::BadInput bad, std::optional<refin
 void TraceInput::AllowOtherReadings() {
   allows_other_readings_ = true;
   const bool is_whole_check = !options_.follow && options_.at == 0 && !options_.checkpoint.is_wanted();
-  if (is_whole_check && trace::file::IsReadOnce(path_) && !options_.maps.empty() &&
-      options_.order == LineOrder::kDefault)
-    pipe_copy_ = PipeCopy::Create(path_);
+  is_pipe_order_guessed_ = is_whole_check && trace::file::IsReadOnce(path_) && !options_.maps.empty() &&
+                           options_.order == LineOrder::kDefault;
+  // Without a copy, each late line remains a doubt.
+  if (is_pipe_order_guessed_) pipe_copy_ = PipeCopy::Create(path_);
 }
 
 std::string TraceInput::finished_path() const {

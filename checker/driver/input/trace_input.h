@@ -129,6 +129,7 @@ class TraceInput {
   Adjustment adjust_;
   std::shared_ptr<PipeCopy> pipe_copy_;
   bool allows_other_readings_ = false;
+  bool is_pipe_order_guessed_ = false;
   bool has_log_fields_ = false;
   bool allows_early_narrowing_ = false;
   bool has_narrowed_early_ = false;

@@ -64,7 +64,8 @@ LogSurvey SurveyLog(const Log& log, const IsStep& is_step) {
   if (!reader.ok()) return survey;
   survey.has_own_order = reader->has_header();
   LocatedEvent line;
-  while (survey.step_count < kSurveyedStepsMax && survey.step_stamps.size() < kSurveyedStampsMax) {
+  while ((survey.step_count < kSurveyedStepsMax || survey.step_stamps.empty()) &&
+         survey.step_stamps.size() < kSurveyedStampsMax) {
     stamp.reset();
     const Result<bool> more = survey.has_own_order ? Result<bool>(false) : reader->Next(line);
     if (!more.ok() || !*more) break;
@@ -72,6 +73,7 @@ LogSurvey SurveyLog(const Log& log, const IsStep& is_step) {
     survey.has_lines = true;
     survey.has_own_order =
         HasLoggedOrder(event) || event.hybrid_ns || event.id.incarnation != 0 || line.counter || line.is_sorted_by_time;
+    if (survey.step_count >= kSurveyedStepsMax && !stamp) continue;
     const bool is_taken = is_step(line);
     std::vector<TimeStamp>& stamps = is_taken ? survey.step_stamps : survey.other_stamps;
     if (stamp && stamps.size() < kSurveyedStampsMax) stamps.push_back(*stamp);

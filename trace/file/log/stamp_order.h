@@ -47,8 +47,8 @@ struct StampOrder {
 // Whether a rule takes the line.
 using IsStep = std::function<bool(const LocatedEvent& line)>;
 
-// Reads each log up to its 64th step with a stamp, or its 1,024th step. Nothing if no log has stamps, if one can be
-// read only once, or if the lines state an order of their own.
+// Reads each log up to its 64th step with a stamp, or its 1,024th step if one of those has a stamp. Nothing if no log
+// has stamps, if one can be read only once, or if the lines state an order of their own.
 [[nodiscard]] std::optional<StampOrder> FindStampOrder(const std::string& path, const ReaderOptions& options,
                                                        const IsStep& is_step);
 
