@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <span>
 #include <string>
 #include <vector>
@@ -22,6 +23,10 @@ namespace kelpie {
 namespace report {
 struct CheckCase;
 }  // namespace report
+
+namespace driver {
+struct EntityOptions;  // entities/entity_options.h
+}  // namespace driver
 
 // Options of every call that evaluates a specification.
 struct EvaluationOptions {
@@ -89,6 +94,8 @@ struct CheckOptions {
   std::vector<std::string> constants = {};  // --constant: NAME=VALUE; overrides the model file and the header
   PageOptions page = {};
   std::vector<std::string> accepted_doubts = {};  // their codes
+  // For a mapping that defines Entities. Null: the defaults.
+  std::shared_ptr<const driver::EntityOptions> entities = {};
 };
 
 struct RecheckOptions {

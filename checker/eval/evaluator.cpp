@@ -107,8 +107,8 @@ Value Evaluator::SharedDomain(Value domain) { return machine_->interpreter.Share
 
 Result<TemporalFormula> Evaluator::Temporal(ExprId expr) { return machine_->temporal.ExpandTemporal(expr); }
 
-Result<bool> Evaluator::HoldsAtom(AtomId atom, const State& state, const State* next) {
-  return machine_->temporal.HoldsAtom(atom, state, next);
+Result<bool> Evaluator::HoldsAtom(AtomId atom, const State& state, const State* next, Reads* reads) {
+  return machine_->temporal.HoldsAtom(atom, state, next, reads);
 }
 
 Status Evaluator::InitialStates(const StateVisitor& visit, const SuccessorRequest& request) {

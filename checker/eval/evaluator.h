@@ -190,8 +190,9 @@ class Evaluator {
 
   // A temporal formula without free locals, taken apart: temporal.h.
   [[nodiscard]] Result<TemporalFormula> Temporal(ExprId expr);
-  // The truth of an atom of such a formula; `next` is the state after it, for an atom about a step.
-  [[nodiscard]] Result<bool> HoldsAtom(AtomId atom, const State& state, const State* next);
+  // The truth of an atom of such a formula; `next` is the state after it, for an atom about a step. `reads`: as in
+  // HoldsGroup.
+  [[nodiscard]] Result<bool> HoldsAtom(AtomId atom, const State& state, const State* next, Reads* reads = nullptr);
 
   using StateVisitor = std::function<bool(const State&)>;          // false: stop
   using SuccessorVisitor = std::function<bool(const Successor&)>;  // false: stop

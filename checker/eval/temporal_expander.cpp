@@ -217,13 +217,15 @@ Result<TemporalFormula> TemporalExpander::ExpandTemporal(ExprId expr) {
 }
 
 // <<A>>_v and [A]_v look at v first: about a step that leaves it alone, A need not have a truth.
-Result<bool> TemporalExpander::HoldsAtom(AtomId id, const State& state, const State* next) {
+Result<bool> TemporalExpander::HoldsAtom(AtomId id, const State& state, const State* next, Reads* reads) {
   Interpreter::Entry entry(in_);
   const StepAtom& atom = atoms_[id];
   try {
     Value* f = entry.Start(*atom.compiled);
     atom.frame.CopyTo(f);
     in_.LookAt(&state, next);
+    in_.now().reads = reads;
+    in_.now().next_from = next != nullptr ? static_cast<std::uint32_t>(state.size()) : 0;
     const Node& node = in_.node(atom.node);
     if (node.op == Opcode::kAngle) return !in_.Test(node.b, f) && in_.Test(node.a, f);
     if (node.op == Opcode::kSquare) return in_.Test(node.b, f) || in_.Test(node.a, f);

@@ -17,7 +17,7 @@ class TemporalExpander {
   explicit TemporalExpander(Interpreter& in) : in_(in) {}
 
   Result<TemporalFormula> ExpandTemporal(ExprId expr);
-  Result<bool> HoldsAtom(AtomId id, const State& state, const State* next);
+  Result<bool> HoldsAtom(AtomId id, const State& state, const State* next, Reads* reads = nullptr);
   // The atom for a node of the current code with these bound values. Equal atoms have one id.
   AtomId AddAtom(NodeId id, const Value* f, std::size_t frame_size);
 

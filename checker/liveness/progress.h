@@ -24,6 +24,7 @@
 #include "checker/liveness/bound_names.h"
 #include "checker/liveness/formula.h"
 #include "checker/liveness/liveness_types.h"
+#include "checker/liveness/owed.h"
 
 namespace kelpie::liveness {
 
@@ -40,9 +41,6 @@ struct OwedState {
   std::uint64_t event = 0;                                // that led to the present state; 0: none did
   std::optional<eval::EvalError> error;                   // an atom has no value: nothing is decided any more
 };
-using Owed = std::shared_ptr<const OwedState>;
-
-[[nodiscard]] const char* NameOf(LivenessStatus status);
 
 class Progress {
  public:
@@ -80,7 +78,5 @@ class Progress {
   FormulaTable table_;
   std::vector<Property> properties_;
 };
-
-[[nodiscard]] bool IsSame(const Owed& a, const Owed& b);
 
 }  // namespace kelpie::liveness

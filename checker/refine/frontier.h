@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "checker/liveness/progress.h"
+#include "checker/liveness/owed.h"
 #include "checker/refine/way.h"
 #include "checker/value/value.h"
 

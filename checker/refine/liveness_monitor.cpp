@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "checker/liveness/progress.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::refine {

@@ -8,7 +8,7 @@
 
 #include <functional>
 
-#include "checker/liveness/progress.h"
+#include "checker/liveness/owed.h"
 #include "checker/refine/frontier.h"
 #include "checker/refine/run_end.h"
 #include "checker/refine/verdict_builder.h"

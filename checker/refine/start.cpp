@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "checker/eval/work_limit.h"
+#include "checker/liveness/progress.h"
 #include "checker/program/formula_parts.h"
 #include "checker/refine/explain/explainer.h"
 #include "checker/refine/pinned_search.h"

@@ -7,6 +7,7 @@
 #include "checker/eval/action/draw_enumerator.h"
 #include "checker/eval/action/false_assertion.h"
 #include "checker/eval/analysis/comparisons.h"
+#include "checker/liveness/progress.h"
 #include "checker/observe/state_terms.h"
 #include "checker/refine/branch_search.h"
 #include "checker/refine/pinned_search.h"
@@ -56,6 +57,8 @@ Stepper::Stepper(std::shared_ptr<const program::Program> program, eval::Constant
   if (guard_options_.engine == GuardEngine::kZ3 || guard_options_.engine == GuardEngine::kBoth) (void)Solver();
   if (!program_->liveness.empty()) progress_ = std::make_unique<liveness::Progress>(evaluator_);
 }
+
+Stepper::~Stepper() = default;
 
 // --- frontiers
 

@@ -18,7 +18,7 @@
 #include <vector>
 
 #include "checker/eval/evaluator.h"
-#include "checker/liveness/progress.h"
+#include "checker/liveness/owed.h"
 #include "checker/observe/observation.h"
 #include "checker/refine/budget.h"
 #include "checker/refine/frontier.h"
@@ -62,6 +62,7 @@ class Stepper {
 
   Stepper(std::shared_ptr<const program::Program> program, eval::ConstantValues constants, Budget budget,
           eval::EvalOptions options, GuardOptions guards);
+  ~Stepper();
 
   // --- frontiers: successors are appended to `next`, linked to their parents
 

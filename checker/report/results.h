@@ -22,8 +22,9 @@ struct MergeOptions;
 
 namespace kelpie::report {
 
-struct Basis;      // basis.h
-struct PackedRun;  // packed_run.h
+struct Basis;         // basis.h
+struct EntityReport;  // entity_report.h
+struct PackedRun;     // packed_run.h
 
 // The first event of a node that the search did not explain.
 struct StuckEvent {
@@ -64,8 +65,9 @@ struct CheckCase {
   std::optional<ProjectInputs> inputs = {};        // of a check in a project file
   std::string expectation =
       {};  // --expect-violation: the whole outcome; the verdict says whether it was the expected one
-  std::shared_ptr<const PackedRun> run = {};  // with CheckOptions::page: what its explorer shows
-  std::shared_ptr<const Basis> basis = {};    // of a pass
+  std::shared_ptr<const PackedRun> run = {};          // with CheckOptions::page: what its explorer shows
+  std::shared_ptr<const Basis> basis = {};            // of a pass
+  std::shared_ptr<const EntityReport> entities = {};  // of a log that was checked entity by entity
 
   // "@" and the instance of the specification; empty if the trace has only one.
   [[nodiscard]] std::string instance_suffix() const {

@@ -169,6 +169,8 @@ class Value {
   [[nodiscard]] Value WithItem(std::size_t index, Value value, std::size_t block_max = kBlockMax) const;
   // This function with a key that it lacks. Cost: O(n) copies of handles; O(log n) in the mean of many for a large one.
   [[nodiscard]] Value WithEntry(const Value& key, Value value) const;
+  // This function without a key that it has. Requires: it has more than kBlockMax keys. Cost: O(log n) in the mean.
+  [[nodiscard]] Value WithoutEntry(const Value& key) const;
   // Whether this collection is a function or sequence in a search tree. Its Domain() then costs O(1), and may be a
   // changed set; Apply, Key and item cost O(log n).
   [[nodiscard]] bool is_grown() const;

@@ -3,6 +3,7 @@
 #include <optional>
 #include <vector>
 
+#include "checker/base/assert.h"
 #include "checker/value/restriction.h"
 #include "checker/value/search_tree.h"
 #include "checker/value/value.h"
@@ -39,23 +40,30 @@ Value Value::GrownWithItem(std::size_t index, Value value) const {
   return {kind(), made};
 }
 
-// For RestrictByFewKeys, an unset value removes a key of a function that has more than kBlockMax.
+namespace {
+
+// Sorted distinct integers from 1 to n are exactly 1..n.
+ValueKind KindOfGrown(const Value& root, std::size_t size) {
+  const bool is_from_one = Same(search_tree::At(root, 0).key, Value::Int(1)) &&
+                           Same(search_tree::At(root, size - 1).key, Value::Int(static_cast<std::int64_t>(size)));
+  return is_from_one ? ValueKind::kSequence : ValueKind::kFunction;
+}
+
+}  // namespace
+
+Value Value::WithoutEntry(const Value& key) const {
+  const Value* const old = Apply(key);
+  KELPIE_ASSERT(old != nullptr && size() > kBlockMax, "a large function has the key");
+  const Value root = search_tree::WithoutEntry(is_grown() ? search_root() : search_tree::Build(*this), key);
+  const Rep& self = rep();
+  Rep* made = Rep::MakeGrown(root, Domain().WithoutElement(key), 0);
+  made->sum = self.is_hashed ? self.sum - TermOf(key, *old) : 0;
+  made->is_hashed = self.is_hashed;
+  return {KindOfGrown(root, size() - 1), made};
+}
+
 Value Value::WithEntry(const Value& key, Value value) const {
   const Rep& self = rep();
-  const auto grown = [&](const Value& root, Value keys, std::uint64_t sum) -> Value {
-    // Sorted distinct integers from 1 to n are exactly 1..n.
-    const bool is_from_one =
-        Same(search_tree::At(root, 0).key, Int(1)) &&
-        Same(search_tree::At(root, keys.size() - 1).key, Int(static_cast<std::int64_t>(keys.size())));
-    Rep* made = Rep::MakeGrown(root, std::move(keys), 0);
-    made->sum = sum;
-    made->is_hashed = self.is_hashed;
-    return {is_from_one ? ValueKind::kSequence : ValueKind::kFunction, made};
-  };
-  if (const Value* const old = value.is_unset() && size() > kBlockMax ? Apply(key) : nullptr) {
-    return grown(search_tree::WithoutEntry(is_grown() ? search_root() : search_tree::Build(*this), key),
-                 Domain().WithoutElement(key), self.is_hashed ? self.sum - TermOf(key, *old) : 0);
-  }
   const auto size_after = static_cast<std::int64_t>(size() + 1);
   if (is_sequence() && !is_grown() && Same(key, Int(size_after))) return Appended(value);
   const Value domain = Domain();
@@ -74,7 +82,10 @@ Value Value::WithEntry(const Value& key, Value value) const {
   const std::uint64_t sum = self.is_hashed ? self.sum + TermOf(key, value) : 0;
   const Value root =
       search_tree::WithEntry(is_grown() ? search_root() : search_tree::Build(*this), key, std::move(value));
-  return grown(root, domain.WithElement(key), sum);
+  Rep* made = Rep::MakeGrown(root, domain.WithElement(key), 0);
+  made->sum = sum;
+  made->is_hashed = self.is_hashed;
+  return {KindOfGrown(root, size() + 1), made};
 }
 
 std::optional<Value> RestrictByFewKeys(const Value& function, const Value& domain) {
@@ -90,7 +101,7 @@ std::optional<Value> RestrictByFewKeys(const Value& function, const Value& domai
   });
   if (!is_subset) return std::nullopt;
   Value rest = function;
-  for (const Value& key : removed) rest = rest.WithEntry(key, Value::Unset());
+  for (const Value& key : removed) rest = rest.WithoutEntry(key);
   return rest;
 }
 

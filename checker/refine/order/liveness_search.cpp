@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "checker/base/assert.h"
+#include "checker/liveness/progress.h"
 #include "checker/refine/branch_search.h"
 #include "checker/refine/hidden_steps.h"
 #include "checker/refine/order/footprint.h"

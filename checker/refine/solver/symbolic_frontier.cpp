@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "checker/eval/work_limit.h"
+#include "checker/liveness/progress.h"
 #include "checker/observe/mapping/predicate_import.h"
 #include "checker/refine/solver/known_places.h"
 #include "checker/symbolic/unknown_states.h"
