@@ -2,7 +2,8 @@
 import {element, fill} from "./dom.js";
 
 const KEPT_LENGTH = 8;
-const LONG_WORDS = /[A-Za-z0-9][\w-]{15,}/g;
+// Chromium searches about twice as fast with the repetition written out as with {15,}.
+const LONG_WORDS = new RegExp(`[A-Za-z0-9]${"[\\w-]".repeat(15)}+`, "g");
 const LONG_OR_QUOTED_WORDS = /[A-Za-z0-9][\w-]{15,}|"[\w-]{1,15}"/g;
 
 /**
@@ -105,6 +106,16 @@ export class Ids {
       this.heads.added.push(word);
       this.tails.added.push(word);
     }
+  }
+
+  /**
+   * A search of many lines at once is faster than one of each.
+   * @param {string[]} lines
+   */
+  learnLines(lines) {
+    const LINES_PER_SEARCH = 500;
+    for (let i = 0; i < lines.length; i += LINES_PER_SEARCH)
+      this.learn(lines.slice(i, i + LINES_PER_SEARCH).join("\n"));
   }
 
   /** @param {string} text @returns {(HTMLElement | string)[]} */

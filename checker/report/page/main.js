@@ -33,7 +33,7 @@ async function load(index) {
         const lines = await readLines(holders[2 * side + 1]);
         run.events.forEach((event, i) => (event.text = lines[i]));
         explorer.ids.learn(JSON.stringify(run.data.state));
-        for (const text of run.events.length > 0 ? lines : run.rows.map(row => row.action)) explorer.ids.learn(text);
+        explorer.ids.learnLines(run.events.length > 0 ? lines : run.rows.map(row => row.action));
       }
       explorer.complete();
       root.setAttribute("aria-busy", "false");

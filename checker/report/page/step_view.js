@@ -25,11 +25,15 @@ export class StepView {
     this.root = element("div", "step");
     this.root.setAttribute("aria-live", "polite");
     this.source = element("div", "source");
+    /** @type {import("./rows.js").Row | undefined} */
+    this.drawnRow = undefined;
   }
 
   update() {
     const {run, explorer, side} = this;
     const row = explorer.selected.rows[side];
+    const isSameRow = row === this.drawnRow;
+    this.drawnRow = row;
     if (!row) {
       const number = (explorer.selected.events || [])[side];
       const note = number ? `Event ${number} is not on this page.` : "This run has no step here.";
@@ -73,7 +77,7 @@ export class StepView {
       lines.length > 0 && element("pre", "text", ...explorer.ids.draw(lines.join("\n"))),
       ...run.causesOf(row).map(cause => this.drawReference(row, "Depends on", cause.number, cause)),
     );
-    this.drawSource(row);
+    if (!isSameRow) this.drawSource(row);
   }
 
   /**

@@ -28,8 +28,11 @@ export class Timeline {
     this.root.tabIndex = 0;
     this.root.setAttribute("role", "listbox");
     this.root.setAttribute("aria-label", "Steps of the run");
-    this.root.addEventListener("scroll", () => this.draw());
-    new ResizeObserver(() => this.draw()).observe(this.root);
+    this.drawnView = "";
+    // Both also report what `update` has drawn already.
+    const drawIfMoved = () => this.view() !== this.drawnView && this.draw();
+    this.root.addEventListener("scroll", drawIfMoved);
+    new ResizeObserver(drawIfMoved).observe(this.root);
   }
 
   /** On a narrow screen the right row of a pair stands below the left one. */
@@ -60,17 +63,21 @@ export class Timeline {
   draw() {
     const {runs, shown, selected, overview} = this.explorer;
     const height = this.rowHeight();
-    const isNarrow = this.root.clientWidth < NARROW_WIDTH * runs.length;
-    const diagram = this.isPair ? undefined : new LaneDiagram(runs[0], isNarrow);
-    const layout = this.layOut(diagram ? diagram.width : 0, isNarrow);
-    this.root.classList.toggle("is-narrow", isNarrow);
-    this.root.classList.toggle("lacks-labels", this.root.clientWidth < (this.isPair ? 3 : 1) * NARROW_WIDTH);
-    this.root.classList.toggle("is-stacked", this.isStacked());
     this.track.style.height = shown.length * height + "px";
+    // Measuring after a change would make the browser lay the page out once more.
+    const {clientWidth, scrollTop} = this.root;
+    const [pageSize, isStacked] = [this.pageSize(), this.isStacked()];
+    this.drawnView = this.view();
+    const isNarrow = clientWidth < NARROW_WIDTH * runs.length;
+    const diagram = this.isPair ? undefined : new LaneDiagram(runs[0], isNarrow);
+    const layout = this.layOut(diagram ? diagram.width : 0, isNarrow, isStacked);
+    this.root.classList.toggle("is-narrow", isNarrow);
+    this.root.classList.toggle("lacks-labels", clientWidth < (this.isPair ? 3 : 1) * NARROW_WIDTH);
+    this.root.classList.toggle("is-stacked", isStacked);
     this.drawHead(layout);
-    const top = Math.round(this.root.scrollTop / height);
+    const top = Math.round(scrollTop / height);
     const first = Math.max(0, top - 4);
-    const entries = shown.slice(first, first + this.pageSize() + 10);
+    const entries = shown.slice(first, first + pageSize + 10);
     const rows = entries.flatMap(entry => entry.rows[0] || []);
     this.screen.style.top = first * height + "px";
     fill(
@@ -79,13 +86,18 @@ export class Timeline {
       entries.length === 0 && element("p", "empty soft", "No row passes the filters."),
       diagram && rows.length > 0 ? diagram.draw(rows, selected.rows[0]) : null,
     );
-    const visible = shown.slice(top, top + this.pageSize() + 2);
+    const visible = shown.slice(top, top + pageSize + 2);
     if (diagram) this.drawPins(visible, diagram, layout);
     overview.showWindow(visible);
   }
 
-  /** @private @param {number} lanesWidth @param {boolean} isNarrow @returns {Layout} */
-  layOut(lanesWidth, isNarrow) {
+  /** @private */
+  view() {
+    return [this.root.scrollTop, this.root.clientWidth, this.root.clientHeight].join();
+  }
+
+  /** @private @param {number} lanesWidth @param {boolean} isNarrow @param {boolean} isStacked @returns {Layout} */
+  layOut(lanesWidth, isNarrow, isStacked) {
     const {runs, followed, selected} = this.explorer;
     /** @param {(run: import("./run.js").Run) => number} lengthOf */
     const longest = lengthOf => Math.max(...runs.map(lengthOf));
@@ -106,7 +118,7 @@ export class Timeline {
       this.root.style.setProperty("--columns" + side, `${lanesWidth}px ${fixed} minmax(26ch, 6fr)${shares.join("")}`);
     });
     const length = lengths.reduce((sum, one) => sum + one + 1, 27) + 10 * Math.max(...columns.map(own => own.length));
-    const across = this.isPair && !this.isStacked() ? 2 : 1;
+    const across = this.isPair && !isStacked ? 2 : 1;
     this.root.style.setProperty("--width", `calc(${lanesWidth}px + ${across * length + (this.isPair ? 3 : 0)}ch)`);
     return {numberLength, timeLength, ownerLength, columns};
   }
