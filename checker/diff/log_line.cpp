@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "trace/file/log/inner_lines.h"
+#include "trace/file/log/lower_case.h"
 #include "trace/value/line_template.h"
 #include "trace/value/printable.h"
 
@@ -15,11 +16,9 @@ namespace kelpie::diff {
 
 namespace {
 
+using trace::file::LowerCase;
 using LineForm = LineValue::Form;
 using TokenKind = trace::LineToken::Kind;
-
-constexpr std::size_t kLineDepthMax = 4;      // a deeper record has no values
-constexpr std::size_t kLineElementsMax = 16;  // of an array; further values of a text also count as its 16th
 
 // Each list begins and ends with a blank.
 constexpr std::string_view kLevelKeys = " level lvl loglevel levelname severity severitytext priority ";
@@ -48,12 +47,6 @@ bool IsListed(std::string_view list, std::string_view word) {
 bool IsAsciiDigit(char c) { return c >= '0' && c <= '9'; }
 bool IsAsciiUpper(char c) { return c >= 'A' && c <= 'Z'; }
 bool HasDigit(std::string_view text) { return std::ranges::any_of(text, IsAsciiDigit); }
-
-std::string LowerCase(std::string_view text) {
-  std::string lower(text);
-  for (char& c : lower) c = IsAsciiUpper(c) ? static_cast<char>(c - 'A' + 'a') : c;
-  return lower;
-}
 
 // "http.tookMs" has the words http, took and ms. There is at least one, which may be empty.
 std::vector<std::string> WordsOfKey(std::string_view key) {
@@ -143,6 +136,13 @@ bool IsRequestTime(std::span<const trace::LineToken> tokens, std::size_t at) {
          std::ranges::any_of(tokens.first(at), is_protocol);
 }
 
+// Its status follows the request: "GET /a HTTP/1.1" 200
+bool IsRequestStatus(std::span<const trace::LineToken> tokens, std::size_t at) {
+  constexpr std::size_t kProtocolDistance = 5;  // HTTP, the slash, the version, the quote and the blank
+  return at >= kProtocolDistance && tokens[at - kProtocolDistance].text == "HTTP" && tokens[at - 2].text == "\"" &&
+         tokens[at].text.size() == 3;
+}
+
 class LineDescriber {
  public:
   LineDescriber(std::span<const trace::Value::Field> fields, const DiffOptions& options, LogLine& line)
@@ -220,8 +220,12 @@ class LineDescriber {
       case Kind::kRecord:
       case Kind::kMap: break;
     }
-    if (depth == kLineDepthMax) return;
-    for (std::size_t i = 0; i < std::min(value.elements().size(), kLineElementsMax); ++i)
+    if (depth == LogLine::kDepthMax) {
+      if (!value.elements().empty() || !value.fields().empty()) line_.deep_field = key;
+      return;
+    }
+    if (value.elements().size() > LogLine::kElementsMax) line_.long_field = key;
+    for (std::size_t i = 0; i < std::min(value.elements().size(), LogLine::kElementsMax); ++i)
       AddValue(key + "[_]", value.elements()[i], depth + 1);
     for (const auto& [name, part] : value.fields()) {
       const bool is_id = std::ranges::count_if(name, IsAsciiDigit) > 3;  // and no name such as sha256
@@ -284,8 +288,9 @@ class LineDescriber {
 
   void AddPositional(const std::vector<trace::LineToken>& tokens, std::size_t at) {
     const auto text_at = [&](std::size_t i) { return i < tokens.size() ? tokens[i].text : std::string_view(); };
-    position_ = std::min(position_ + 1, kLineElementsMax);
+    position_ = std::min(position_ + 1, LogLine::kElementsMax);
     LineValue value{.name = "value" + std::to_string(position_), .has_key = false, .text = std::string(text_at(at))};
+    if (IsRequestStatus(tokens, at)) value.name = "status";
     if (options_.ignored.Has("args", value.name)) return;
     ReadText(value);
     const std::size_t next = at + (text_at(at + 1) == " " ? 2 : 1);

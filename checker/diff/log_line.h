@@ -43,10 +43,15 @@ struct LineValue {
 };
 
 struct LogLine {
+  static constexpr std::size_t kDepthMax = 4;      // a deeper record has no values
+  static constexpr std::size_t kElementsMax = 16;  // of an array; further values of a text also count as its 16th
+
   std::string kind;
   std::vector<LineValue> values;  // without labels, time stamps and what --ignore names
   bool is_text = false;
-  bool is_record = true;  // false: the exception of a stack trace, which has no values
+  bool is_record = true;        // false: the exception of a stack trace, which has no values
+  std::string deep_field = {};  // one whose parts are beyond kDepthMax
+  std::string long_field = {};  // one with more than kElementsMax elements
 };
 
 // Nothing for a line without content, and for the frames of a stack trace, which change with every edit of the program.

@@ -1,5 +1,6 @@
 """`diff` finds changes that leave a median as it was, and says what it could not compare."""
 
+import itertools
 import json
 import random
 import string
@@ -40,6 +41,55 @@ class HiddenChangesTest(TillTest):
             for path in self.folder.glob(f"*/*/{name}"):
                 path.unlink()
 
+    def test_a_slow_tail_that_the_percentile_of_some_runs_misses(self):
+        def line(job, ms):
+            return f"INFO sent took_ms={ms:.2f}\n"
+
+        def steps(job, ms):
+            return json_lines({"action": action, "args": {"job": f"j{job}"}, "wall_ns": int(1e6 * (100 * job + at))}
+                              for action, at in (("Take", 0), ("Send", ms)))
+
+        for form, name in ((line, "a.log"), (steps, "t.jsonl")):
+            def record(side, slow_counts):
+                counts = iter(slow_counts)
+
+                def text_of(numbers):
+                    count = next(counts)
+                    slow = numbers.sample(range(80), count)
+                    # The runs with few slow times are also the fastest otherwise.
+                    usual = 1.5 if 0 < count < 4 else 2
+                    return "".join(form(job, numbers.uniform(1, usual) + 15 * (job in slow)) for job in range(80))
+                self.record(side, text_of, name)
+
+            with self.subTest(name):
+                record("base", [0] * 10)
+                record("head", [5, 6, 2, 5, 7, 3, 5, 4, 6, 5])
+                self.assertRegex(self.diff(1), "(?s)^(?!.*mean of).*slower  95th percentile")
+                self.run_verb(0, "diff", "--base", "base", "--save-baseline", "b.jsonl")
+                self.assertEqual(self.findings(base=("--baseline", "b.jsonl")), self.findings())
+                record("head", [1] * 10)  # a stall in each run
+                self.diff(0)
+            for path in self.folder.glob(f"*/*/{name}"):
+                path.unlink()
+
+    def test_each_limit_of_a_line_is_a_doubt(self):
+        def routes(count):
+            words = ["".join(letters) for letters in itertools.product("ghjkmnp", repeat=3)]
+            return [{"path": f"/{word}", "status": 200} for word in words[:count]]
+
+        for within, beyond, expected in (
+                (routes(256), routes(257), "a.log:257: .*256 different requests with the field status"),
+                ([{"items": [1] * 16}], [{"items": [1] * 17}], "a.log:1: .*first 16 elements of items"),
+                ([{"a": {"b": {"c": {"d": 1}}}}], [{"a": {"b": {"c": {"d": {"e": 1}}}}}], "a.log:1: .*of a.b.c.d ")):
+            for records in (within, beyond):
+                for side in ("base", "head"):
+                    self.record(side, lambda numbers: "".join(
+                        line_of("json", datetime(2030, 1, 1) + timedelta(seconds=i + numbers.random()), "INFO", "done",
+                                fields) for i, fields in enumerate(records)))
+                self.assertEqual("[uncompared-field]" in self.diff(0), records is beyond)
+            self.assertRegex(self.diff(2, "--strict"), expected + r".*\[uncompared-field\]")
+            self.assertNotIn("[uncompared-field]", self.diff(0, "--ignore", f"args.{next(iter(beyond[0]))}"))
+
     def test_the_request_time_of_an_access_log_is_a_duration(self):
         def requests(*times):
             return lambda numbers: "".join(
@@ -51,6 +101,8 @@ class HiddenChangesTest(TillTest):
         self.diff(0)
         self.record("head", requests("0.052", "0.053"))
         self.assertIn("slower  median", self.diff(1))
+        self.record("head", lambda numbers: requests("0.012", "0.013")(numbers).replace(" 200 ", " 503 "))
+        self.assertRegex(self.diff(1), "gained  status in .*: 503")
 
     def test_an_amount_that_becomes_zero_or_negative(self):
         forms = {"a.log": lambda fee: f"INFO paid fee={fee}\n",

@@ -63,6 +63,11 @@ std::string RouteOf(const LogLine& line) {
   return route;
 }
 
+std::string ExcessText(std::size_t limit, const std::string& what) {
+  return "the run has more than " + std::to_string(limit) + " " + what +
+         ", so this one and later new ones were not compared";
+}
+
 }  // namespace
 
 void LineMeasures::Values::Add(const LineValue& value, LazyExample& example) {
@@ -100,11 +105,24 @@ bool LineMeasures::Values::IsAmount(const Sample& sample) const {
   return 10 * (percentile(99) - percentile(0)) >= std::abs(percentile(50));
 }
 
-void LineMeasures::NoteLimit(const ReadLine& read, const std::string& what, bool& is_noted) {
-  if (std::exchange(is_noted, true)) return;
+void LineMeasures::NoteLimit(const ReadLine& read, const std::string& what, Limit limit) {
+  if (!reached_.insert(limit).second) return;
   doubts_.emplace_back(trace::DoubtKind::kUncomparedField,
-                       trace::Place{.file = read.where.file, .line = read.where.line},
-                       "the run has more than " + what + ", so this one and later new ones were not compared");
+                       trace::Place{.file = read.where.file, .line = read.where.line}, what);
+}
+
+void LineMeasures::NoteCutFields(const ReadLine& read) {
+  if (const std::string& name = read.line.deep_field; !name.empty()) {
+    NoteLimit(read,
+              "the parts of " + name + " were not compared, because they are more than " +
+                  std::to_string(LogLine::kDepthMax) + " levels deep",
+              Limit::kDepth);
+  }
+  if (const std::string& name = read.line.long_field; !name.empty()) {
+    NoteLimit(read,
+              "only the first " + std::to_string(LogLine::kElementsMax) + " elements of " + name + " were compared",
+              Limit::kElements);
+  }
 }
 
 void LineMeasures::Add(const ReadLine& read) {
@@ -119,11 +137,12 @@ void LineMeasures::Add(const ReadLine& read) {
   const std::string& owner = read.step != nullptr ? read.step->action : read.ignored_kind;
   const auto known = tallies.find(owner);
   if (known == tallies.end() || !known->second.contains(line.kind)) {
-    if (kind_count_ == kKindsMax) return NoteLimit(read, std::to_string(kKindsMax) + " kinds of line", has_more_kinds_);
+    if (kind_count_ == kKindsMax) return NoteLimit(read, ExcessText(kKindsMax, "kinds of line"), Limit::kKinds);
     ++kind_count_;
   }
   tallies[owner][line.kind].Add(example);
   if (read.is_operation) operation_kinds_.insert(line.kind);
+  NoteCutFields(read);
   const std::vector<bool> is_carried = FindCarried(read);
   // A key keeps its meaning if the words around it change.
   const Group of_kind{owner + " `" + line.kind + "`", "`" + line.kind + "`"};
@@ -141,7 +160,7 @@ void LineMeasures::AddValues(const Group& group, const ReadLine& read, const std
     if (value.has_key != has_key) continue;
     if (!lines.fields.contains(value.name)) {
       if (field_count_ == kFieldsMax) {
-        NoteLimit(read, std::to_string(kFieldsMax) + " fields in its kinds of line", has_more_fields_);
+        NoteLimit(read, ExcessText(kFieldsMax, "fields in its kinds of line"), Limit::kFields);
         continue;
       }
       ++field_count_;
@@ -150,8 +169,12 @@ void LineMeasures::AddValues(const Group& group, const ReadLine& read, const std
     values.Add(value, example);
     if (value.role == LineValue::Role::kStatus && values.unlisted.count == 0) {
       const std::string route = RouteOf(read.line);
-      if (!route.empty() && (values.by_route.size() < kRoutesMax || values.by_route.contains(route)))
+      if (!route.empty() && (values.by_route.size() < kRoutesMax || values.by_route.contains(route))) {
         values.by_route[route][value.text].Add(example);
+      } else if (!route.empty()) {
+        NoteLimit(read, ExcessText(kRoutesMax, "different requests with the field " + value.name) + " separately",
+                  Limit::kRoutes);
+      }
     }
     values.carried_count += is_carried[i] ? 1 : 0;
     if (std::exchange(values.last_line, lines.count) != lines.count) values.lines.Add(example);
@@ -210,7 +233,8 @@ void LineMeasures::AddFieldTo(MeasureKey key, const Values& values, Profile& pro
   const std::string title = key.title;
   key.title += kTailTitle;
   key.aspect = MeasureAspect::kTail;
-  add("95th percentile", 95);
+  add(kHighTail, 95);
+  if (is_time) profile.AddLevel(key, std::string(kTailMean), sample.TailMean(), nullptr);
   if (!is_time) add(kLowTail, 5);
   // Load adds waits to most durations, and so can hide a slower step in their median.
   if (!is_time || !sample.has_usual_minimum()) return;

@@ -34,6 +34,7 @@ class LineMeasures {
   [[nodiscard]] const trace::Doubts& doubts() const { return doubts_; }
 
  private:
+  enum class Limit : std::uint8_t { kKinds, kFields, kRoutes, kDepth, kElements };
   struct Values {
     bool has_key = true;
     std::uint64_t count = 0;
@@ -72,7 +73,8 @@ class LineMeasures {
 
   void AddValues(const Group& group, const ReadLine& read, const std::vector<bool>& is_carried, bool has_key,
                  LazyExample& example);
-  void NoteLimit(const ReadLine& read, const std::string& what, bool& is_noted);
+  void NoteLimit(const ReadLine& read, const std::string& what, Limit limit);  // once for each limit
+  void NoteCutFields(const ReadLine& read);
   static void AddFieldTo(MeasureKey key, const Values& values, Profile& profile);
 
   std::map<std::string, std::map<std::string, Tally>> taken_;  // by action and kind
@@ -82,8 +84,7 @@ class LineMeasures {
   std::map<std::string, std::pair<std::int64_t, std::int64_t>> times_ns_;  // the first and the last of each file
   std::size_t kind_count_ = 0;
   std::size_t field_count_ = 0;
-  bool has_more_kinds_ = false;
-  bool has_more_fields_ = false;
+  std::set<Limit> reached_;
   trace::Doubts doubts_;
 };
 

@@ -121,6 +121,15 @@ std::int64_t Sample::Percentile(int percent) const {
   return *at;
 }
 
+std::int64_t Sample::TailMean() const {
+  std::vector<std::int64_t> sorted = values_;
+  const auto first = sorted.begin() + std::ssize(sorted) * 95 / 100;
+  std::nth_element(sorted.begin(), first, sorted.end());
+  std::int64_t mean = 0;
+  for (auto one = first; one != sorted.end(); ++one) mean += *one / (sorted.end() - first);  // a sum could overflow
+  return mean;
+}
+
 ExamplePointer Sample::ExampleNear(std::int64_t value) const {
   const auto distance = [value](const auto& one) {
     return std::abs(static_cast<double>(one.first) - static_cast<double>(value));

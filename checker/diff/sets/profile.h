@@ -39,6 +39,9 @@ inline constexpr std::string_view kSignTitle = ", by sign";            // likewi
 inline constexpr std::string_view kSettingTitle = ", a setting";       // likewise
 inline constexpr std::string_view kRouteTitle = ", for the request ";  // between a field and a path
 inline constexpr std::string_view kLowTail = "5th percentile";         // an outcome of the tail of an amount
+inline constexpr std::string_view kHighTail = "95th percentile";
+// An outcome beside kHighTail of a time. It is tested, and its p-value counts for the percentile.
+inline constexpr std::string_view kTailMean = "mean of the slowest 5 %";
 // Outcomes of MeasureAspect::kIds, besides the spellings of a missing value.
 inline constexpr std::string_view kVaryingValues = "(varying)";
 inline constexpr std::string_view kOneValue = "(mostly one value)";
@@ -140,6 +143,8 @@ class Sample {
   [[nodiscard]] std::size_t size() const { return values_.size(); }
   // Requires: not empty.
   [[nodiscard]] std::int64_t Percentile(int percent) const;
+  // The mean of the values from the 95th percentile on. Requires: not empty.
+  [[nodiscard]] std::int64_t TailMean() const;
   // Of the first few values and a much greater later one, the one that is nearest to `value`.
   [[nodiscard]] ExamplePointer ExampleNear(std::int64_t value) const;
   // A minimum far below the median says nothing about the usual value. Requires: not empty.

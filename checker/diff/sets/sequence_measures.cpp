@@ -25,6 +25,7 @@ void AddPercentile(const MeasureKey& key, const Sample& sample, int percent, Lat
                            : percent == 50 ? "median"
                                            : std::to_string(percent) + "th percentile";
   profile.AddLevel(key, name, value, sample.ExampleNear(value));
+  if (name == kHighTail) profile.AddLevel(key, std::string(kTailMean), sample.TailMean(), nullptr);
 }
 
 // Other processes only add waits to a step, and rarely to each of its occurrences, so its shortest time stays when

@@ -56,6 +56,7 @@ std::vector<Feature> ListFeatures(const RunSet& base, const RunSet& head) {
               FindIn(feature.measures[side] != nullptr ? &feature.measures[side]->outcomes : nullptr, outcome);
         if (IsSign(key) && feature.measures[0] == nullptr) continue;            // no amount, or an older baseline
         if (IsLowTail(key, outcome) && feature.series[0] == nullptr) continue;  // likewise
+        if (outcome == kTailMean && feature.series[0] == nullptr) continue;     // an older baseline
         if (set == &base || feature.series[0] == nullptr) features.push_back(feature);
       }
     }
@@ -170,6 +171,19 @@ bool IsLargeEnough(const Finding& finding, double rounding, const SetOptions& op
          (std::abs(head - base) - rounding) * 100 >= options.change_min_percent * std::abs(base);
 }
 
+// If little more than 5 % of the times are slow, chance decides in each run whether the 95th percentile is one of them,
+// and one run on the wrong side spoils the test. The mean of the tail needs only one slow time, but single stalls move
+// it too. So it counts only for a percentile that has tripled, and does not replace that percentile's own test.
+double TestedCorrelationOf(const std::vector<Feature>& features, std::size_t index, const PermutationTest& test) {
+  static_assert(kHighTail < kTailMean && kTailMean < "median", "the mean follows its percentile among the outcomes");
+  const double own = test.CorrelationOf(index);
+  const std::size_t mean = index + 1;
+  if (mean == features.size() || *features[mean].outcome != kTailMean || own <= 0) return own;
+  const Finding percentile = FindingOf(features[index], own, 1);
+  const bool has_tripled = percentile.sides[1].center > kTailFactorMin * percentile.sides[0].center;
+  return has_tripled ? std::max(own, test.CorrelationOf(mean)) : own;
+}
+
 // Moves the findings for which `holds` to `others`.
 template <typename Predicate>
 void Separate(SetComparison& comparison, std::vector<Finding>& others, const Predicate& holds) {
@@ -272,7 +286,7 @@ void SeparateShift(const std::vector<Feature>& features, const RunSet& head, con
     if (IsLoggedDuration(finding.measure)) return lines.FollowsOtherLatencies(finding);
     if (finding.measure.kind != MeasureKind::kLatency || finding.change <= Finding::Change::kGained) return false;
     const LatencyChange changed = LatencyChange::Of(finding, head.measures.at(finding.measure).span);
-    const bool is_longer_tail = finding.outcome == "95th percentile" && finding.change == Finding::Change::kHigher;
+    const bool is_longer_tail = finding.outcome == kHighTail && finding.change == Finding::Change::kHigher;
     if (is_longer_tail && !HasShift(changed, latencies["median"])) return false;
     const std::vector<LatencyChange>& like = latencies[finding.outcome];
     const double percent = std::max(comparison.options.change_min_percent,
@@ -382,10 +396,12 @@ Result<SetComparison> CompareSets(const RunSet& base, const RunSet& head, const 
   std::erase(comparison.specs, "");
   comparison.warnings.insert(comparison.warnings.end(), head.warnings.begin(), head.warnings.end());
   for (std::size_t i = 0; i < features.size(); ++i) {
-    const double p_value = test.PValueOf(test.CorrelationOf(i));
+    if (*features[i].outcome == kTailMean) continue;
+    const double correlation = TestedCorrelationOf(features, i, test);
+    const double p_value = test.PValueOf(correlation);
     const bool is_action = features[i].key->kind == MeasureKind::kAction;
     if (p_value > options.false_alarm_rate && !is_action) continue;
-    Finding finding = FindingOf(features[i], test.CorrelationOf(i), p_value);
+    Finding finding = FindingOf(features[i], correlation, p_value);
     if (is_action) comparison.actions.push_back(finding);
     if (p_value > options.false_alarm_rate || !IsLargeEnough(finding, 0, options)) continue;
     if (finding.measure.source != MeasureSource::kSteps && !lines.IsLargeEnough(finding)) continue;

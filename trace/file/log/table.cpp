@@ -9,6 +9,7 @@
 #include "trace/file/log/line_split.h"
 #include "trace/file/log/log_text.h"
 #include "trace/file/log/loose_json.h"
+#include "trace/file/log/lower_case.h"
 #include "trace/file/log/table_header.h"
 #include "trace/value/doubt_kind.h"
 
@@ -17,12 +18,6 @@ namespace kelpie::trace::file {
 namespace {
 
 bool IsRowEnd(char c) { return c == '\n' || c == '\r'; }
-
-std::string LowerCase(std::string_view text) {
-  std::string lower(text);
-  for (char& c : lower) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  return lower;
-}
 
 std::uint64_t CountLineEnds(std::string_view text) {
   std::uint64_t count = 0;
