@@ -1,6 +1,7 @@
 #include "trace/file/log/edn.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 #include <vector>
 
@@ -13,6 +14,17 @@ namespace {
 
 constexpr std::string_view kEdnSpace = " \t\r\n,";
 constexpr std::string_view kEdnTokenEnds = " \t\r\n,()[]{}\";";
+
+using CharacterSet = std::array<bool, 256>;
+
+constexpr CharacterSet SetOf(std::string_view characters) {
+  CharacterSet set = {};
+  for (const char c : characters) set[static_cast<unsigned char>(c)] = true;
+  return set;
+}
+
+constexpr CharacterSet kIsEdnSpace = SetOf(kEdnSpace);
+constexpr CharacterSet kIsEdnTokenEnd = SetOf(kEdnTokenEnds);
 
 bool IsEdnLetter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
 
@@ -30,6 +42,7 @@ class EdnTranslator {
     if (rest[0] == '{') return Map(depth, out);
     if (rest[0] == '[' || rest[0] == '(') return List(rest[0] == '[' ? ']' : ')', depth, out);
     if (rest[0] == '"') return String(out);
+    if (rest[0] != '#' || rest.starts_with("##")) return Atom(out);
     if (rest.starts_with("#{")) {
       ++at_;
       out += "{\"#set\":";
@@ -42,7 +55,6 @@ class EdnTranslator {
       if (!SkipSpace(depth)) return false;
       return text_.substr(at_).starts_with('{') ? Map(depth, out, space) : Fail("a namespace has no map", "`{`");
     }
-    if (rest[0] != '#' || rest.starts_with("##")) return Atom(out);
     if (rest.size() > 1 && !IsEdnLetter(rest[1])) return Fail("this form of EDN is not supported", "a set or a tag");
     (void)Token();  // the tag says how a program would use the value
     return Value(depth + 1, out);
@@ -60,17 +72,27 @@ class EdnTranslator {
     return false;
   }
 
+  [[gnu::cold]] bool FailAsTooDeep() {
+    failure_ = {.kind = ErrorKind::kTooDeep,
+                .position = at_,
+                .message = "a value is deeper than " + std::to_string(depth_max_) + ", the limit depth_max"};
+    return false;
+  }
+
+  template <typename IsSkipped>
+  void SkipWhile(const IsSkipped& is_skipped) {
+    std::size_t at = at_;
+    while (at < text_.size() && is_skipped(static_cast<unsigned char>(text_[at]))) ++at;
+    at_ = at;
+  }
+
   // Skips comments and discarded values too.
   bool SkipSpace(int depth) {
-    if (depth > depth_max_) {
-      failure_ = {.kind = ErrorKind::kTooDeep,
-                  .position = at_,
-                  .message = "a value is deeper than " + std::to_string(depth_max_) + ", the limit depth_max"};
-      return false;
-    }
+    if (depth > depth_max_) return FailAsTooDeep();
     while (true) {
-      at_ = std::min(text_.find_first_not_of(kEdnSpace, at_), text_.size());
-      if (text_.substr(at_).starts_with(';')) {
+      SkipWhile([](unsigned char c) { return kIsEdnSpace[c]; });
+      if (at_ == text_.size() || (text_[at_] != ';' && text_[at_] != '#')) return true;
+      if (text_[at_] == ';') {
         at_ = std::min(text_.find('\n', at_), text_.size());
       } else if (text_.substr(at_).starts_with("#_")) {
         at_ += 2;
@@ -84,8 +106,8 @@ class EdnTranslator {
 
   std::string_view Token() {
     const std::size_t begin = at_;
-    const std::size_t quoted = text_[at_] == '\\' ? 2 : 0;  // a character may be a bracket
-    at_ = std::min(text_.find_first_of(kEdnTokenEnds, at_ + quoted), text_.size());
+    if (text_[at_] == '\\') at_ = std::min(at_ + 2, text_.size());  // a character may be a bracket
+    SkipWhile([](unsigned char c) { return !kIsEdnTokenEnd[c]; });
     return text_.substr(begin, at_ - begin);
   }
 
@@ -115,6 +137,10 @@ class EdnTranslator {
   bool String(std::string& out) {
     out += '"';
     for (++at_; at_ < text_.size(); ++at_) {
+      const std::size_t plain = at_;
+      SkipWhile([](unsigned char c) { return c >= 0x20 && c != '"' && c != '\\'; });
+      out += text_.substr(plain, at_ - plain);
+      if (at_ == text_.size()) break;
       const char c = text_[at_];
       if (static_cast<unsigned char>(c) < 0x20) {
         const std::string quoted = JsonString({&c, 1});
@@ -131,47 +157,70 @@ class EdnTranslator {
     return Fail("", "a closing quote");
   }
 
-  bool Elements(char closer, int depth, std::vector<std::string>& elements) {
+  // Appends `[` and the elements, with commas between them. `note` gets the position in `out` at which each begins.
+  template <typename Note>
+  bool Elements(char closer, int depth, std::string& out, const Note& note) {
     ++at_;
-    while (SkipSpace(depth)) {
+    out += '[';
+    for (bool is_first = true; SkipSpace(depth); is_first = false) {
       if (at_ < text_.size() && text_[at_] == closer) return true;
-      if (!Value(depth + 1, elements.emplace_back())) return false;
+      if (!is_first) out += ',';
+      note(out.size());
+      if (!Value(depth + 1, out)) return false;
     }
     return false;
   }
 
   bool List(char closer, int depth, std::string& out) {
-    std::vector<std::string> elements;
-    if (!Elements(closer, depth, elements)) return false;
+    if (!Elements(closer, depth, out, [](std::size_t) {})) return false;
     ++at_;
-    out += '[';
-    for (std::size_t i = 0; i < elements.size(); ++i) out.append(i == 0 ? "" : ",").append(elements[i]);
     out += ']';
     return true;
   }
 
   // `space` is the namespace of the keys that have none.
   bool Map(int depth, std::string& out, std::string_view space = "") {
-    std::vector<std::string> elements;
-    if (!Elements('}', depth, elements)) return false;
-    if (elements.size() % 2 != 0) return Fail("a key of an EDN map has no value", "a value");
+    constexpr std::size_t kUsualSize = 32;
+    const std::size_t begin = out.size();
+    std::vector<std::size_t> starts;
+    starts.reserve(kUsualSize);
+    if (!Elements('}', depth, out, [&](std::size_t start) { starts.push_back(start); })) return false;
+    if (starts.size() % 2 != 0) return Fail("a key of an EDN map has no value", "a value");
     ++at_;
+    if (!space.empty()) QualifyKeys(space, starts, out);
+    bool is_record = true;
+    for (std::size_t i = 0; i < starts.size(); i += 2)
+      is_record = is_record && out[starts[i]] == '"' && out[starts[i] + 1] != '#';
+    if (is_record) {
+      out[begin] = '{';
+      for (std::size_t i = 1; i < starts.size(); i += 2) out[starts[i] - 1] = ':';
+      out += '}';
+      return true;
+    }
+    std::string pairs = "{\"#map\":[";
+    starts.push_back(out.size() + 1);
+    for (std::size_t i = 0; i + 2 < starts.size(); i += 2)
+      pairs.append(i == 0 ? "[" : ",[").append(out, starts[i], starts[i + 2] - 1 - starts[i]).append("]");
+    out.resize(begin);
+    out.append(pairs).append("]}");
+    return true;
+  }
+
+  // `starts`: of the keys and values at the end of `out`.
+  static void QualifyKeys(std::string_view space, std::vector<std::size_t>& starts, std::string& out) {
+    if (starts.empty()) return;
     std::string opening = JsonString(space);
     opening.back() = '/';
-    for (std::size_t i = 0; !space.empty() && i < elements.size(); i += 2) {
-      if (elements[i].starts_with('"') && elements[i].find('/') == std::string::npos)
-        elements[i].replace(0, 1, opening);
+    const std::size_t begin = starts.front();
+    const std::string elements = out.substr(begin);
+    out.resize(begin);
+    for (std::size_t i = 0; i < starts.size(); ++i) {
+      const std::size_t end = i + 1 < starts.size() ? starts[i + 1] - begin : elements.size();
+      const std::string_view element = std::string_view(elements).substr(0, end).substr(starts[i] - begin);
+      const bool is_plain_key = i % 2 == 0 && element.starts_with('"') && element.find('/') == std::string_view::npos;
+      starts[i] = out.size();
+      out.append(is_plain_key ? opening : "").append(element.substr(is_plain_key ? 1 : 0));
     }
-    bool is_record = true;
-    for (std::size_t i = 0; i < elements.size(); i += 2)
-      is_record = is_record && elements[i].starts_with('"') && !elements[i].starts_with("\"#");
-    out += is_record ? "{" : "{\"#map\":[";
-    for (std::size_t i = 0; i < elements.size(); i += 2) {
-      out.append(i == 0 ? "" : ",").append(is_record ? "" : "[").append(elements[i]);
-      out.append(is_record ? ":" : ",").append(elements[i + 1]).append(is_record ? "" : "]");
-    }
-    out += is_record ? "}" : "]}";
-    return true;
   }
 
   std::string_view text_;

@@ -1,6 +1,7 @@
 #include "trace/file/log/record_reader.h"
 
 #include <algorithm>
+#include <array>
 #include <cstring>
 #include <tuple>
 #include <utility>
@@ -18,6 +19,17 @@ namespace {
 
 constexpr std::string_view kRecordSpace = " \t\r\n";
 constexpr const char* kLineEndHint = "a carriage return alone ends no line; save the file with LF or CRLF line ends";
+
+// The first position from `at` on with a bracket, a quote, an escape or a bound of a comment; at most `last`.
+std::size_t SkipUnmarked(std::string_view text, std::size_t at, std::size_t last) {
+  static constexpr std::array<bool, 256> kIsMark = [] {
+    std::array<bool, 256> is_mark = {};
+    for (const char c : std::string_view("{[()]}\"\\;\n")) is_mark[static_cast<unsigned char>(c)] = true;
+    return is_mark;
+  }();
+  while (at < last && !kIsMark[static_cast<unsigned char>(text[at])]) ++at;
+  return at;
+}
 
 // The first whole lines of the file, up to a limit. Waits for `awaited` lines only, and takes more if they are there.
 Result<std::string_view> PeekLines(Input& input, std::size_t awaited, std::size_t lines_max, std::size_t bytes_max) {
@@ -606,7 +618,10 @@ Result<bool> RecordReader::FindElementEnd(std::size_t& size) {
       Result<bool> more = input_.Ensure(size + 1);
       if (!more.ok() || !*more) return more;
     }
-    const char c = input_.data()[size++];
+    const std::string_view data = input_.data();
+    if (!is_escaped && !is_atom)
+      size = SkipUnmarked(data, size, std::min<std::size_t>(data.size() - 1, options_.line_bytes_max));
+    const char c = data[size++];
     if (std::exchange(is_escaped, false)) continue;
     is_comment = (c == ';' && !is_string) || (is_comment && c != '\n');
     if (is_comment) continue;
