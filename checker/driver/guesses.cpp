@@ -27,6 +27,10 @@ bool ViolatesByOrder(const report::CheckCase& c) {
   return c.result.verdict == Verdict::kViolates && refine::DependsOnOrder(c.result);
 }
 
+bool HasNodelessEvent(const report::CheckCase& c) {
+  return c.result.cut.contains("") || !c.result.failed_at || c.result.failed_at->id.node.empty();
+}
+
 std::string FailedPlaceOf(const refine::CheckResult& result) {
   if (!result.failed_at || result.failed_at->line == 0) return "";
   return result.failed_at->file + ":" + std::to_string(result.failed_at->line);
@@ -157,6 +161,9 @@ void Guesses::CompareProcesses(Cases& cases) {
   if (std::ranges::none_of(cases, ViolatesByOrder) || input_.options().order != LineOrder::kDefault) return;
   const trace::file::StampOrder* const declared = input_.reading().lanes.reader.stamp_order.get();
   const bool is_declared = declared != nullptr && declared->is_declared && input_.may_check_again();
+  // Only lines without a node can be assigned to processes.
+  const auto& envelope = input_.reading().lanes.reader.envelope;
+  if (declared == nullptr && envelope && envelope->names_node && std::ranges::none_of(cases, HasNodelessEvent)) return;
   std::optional<trace::file::StampOrder> order = is_declared ? *declared : stamps();
   if (!order || order->process_field.empty()) return;
   const std::string field = order->process_field;
