@@ -97,7 +97,7 @@ void ProgressDisplay::Describe(Line& line) const {
       line << "at event " << first->event() << ", " << count << (count == 1 ? " candidate state" : " candidate states");
       break;
     case Phase::kBacktracking: line << "at event " << first->event() << ", depth first, " << count << " states"; break;
-    case Phase::kOrders: line << "searching orders up to event " << first->event() << ", " << count << " cuts"; break;
+    case Phase::kOrders: line << "searching orders up to event " << first->event() << ", " << count << " states"; break;
     case Phase::kRepairs: line << "violated; searching for repairs"; break;
     default: line << "no event checked yet"; break;
   }

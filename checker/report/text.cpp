@@ -504,7 +504,11 @@ std::string ResultText(const CheckCase& c, bool with_time) {
       out += tla::Render(*c.sources, c.diagnostics);
       return out;
   }
-  if (r.orders) out += "  several orders were possible: " + std::to_string(r.orders->cuts) + " cuts looked at\n";
+  if (r.orders)  {
+    out += "  several orders were possible";
+    if (r.orders->cuts > 0) out += ": the search among them visited " + Counted(r.orders->cuts, "state");
+    out += "\n";
+  }
   WriteLiveness(c, out);
   WriteCoverage(c, with_time, out);
   return out;
