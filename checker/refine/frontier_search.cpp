@@ -4,6 +4,7 @@
 #include <functional>
 #include <utility>
 
+#include "checker/base/assert.h"
 #include "checker/eval/work_limit.h"
 #include "checker/refine/branch_search.h"
 #include "checker/refine/explain/ambiguous_value.h"
@@ -94,6 +95,17 @@ void FrontierSearch::Start(const observe::Observation& first, const EventReferen
 void FrontierSearch::StartWays(std::uint64_t event_count) {
   for (Candidate& candidate : frontier_) candidate.way = StartWay(candidate.state, event_count);
   NoteOpenSlots();
+}
+
+void FrontierSearch::KeepSteps(std::uint64_t event_count) {
+  KELPIE_ASSERT(!keeps_ways_ && !stepper_.budget().is_witness_wanted, "no other ways are kept");
+  keeps_ways_ = true;
+  StartWays(event_count);
+}
+
+void FrontierSearch::DropSteps() {
+  keeps_ways_ = false;
+  for (Candidate& candidate : frontier_) candidate.way = nullptr;
 }
 
 void FrontierSearch::NoteOpenSlots() {

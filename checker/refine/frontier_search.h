@@ -74,6 +74,11 @@ class FrontierSearch {
   void Narrow(const eval::State& state);
   // Adds states that another search has found. They serve only to explain the next event, which all of them reject.
   void AddCandidates(const std::vector<eval::State>& states);
+  // Keeps the steps from here on, so that an explanation can name the event behind each value. `event_count`: of the
+  // events so far. Requires: the budget asks for no witness and no kept steps.
+  [[gnu::cold]] void KeepSteps(std::uint64_t event_count);
+  // Undoes KeepSteps.
+  [[gnu::cold]] void DropSteps();
   // Gives an event that is no step its position in the witness.
   void NotePlace(const EventReference& where);
   // The event is explained.
@@ -122,7 +127,7 @@ class FrontierSearch {
                     const StepContext& context, StepResult& result);
   [[gnu::cold]] void RejectBranches(const observe::ObservedStep& line, const StepContext& context);
   void MoveOn();
-  [[nodiscard]] bool keeps_ways() const { return stepper_.budget().kept_steps_min > 0; }
+  [[nodiscard]] bool keeps_ways() const { return keeps_ways_; }
   [[gnu::cold]] void StartWays(std::uint64_t event_count);
   // Sets WayStep::open_slots, if the frontier has all possible states.
   [[gnu::cold]] void NoteOpenSlots();
@@ -152,6 +157,7 @@ class FrontierSearch {
   std::size_t closure_size_ = 0;
   bool is_started_ = false;
   bool defers_repairs_ = false;
+  bool keeps_ways_ = stepper_.budget().kept_steps_min > 0;
   bool is_narrowed_ = false;  // another search has chosen among the states
   Overflow overflow_ = Overflow::kIsLimit;
   std::map<std::string, Position> cut_;        // by node: its last event that is explained

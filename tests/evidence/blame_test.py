@@ -229,6 +229,13 @@ def claims(*steps):
     return json_lines({"action": step.split()[0], "args": step.split()[1:]} for step in steps)
 
 
+def operations(*steps):
+    """One call and its return for each step."""
+    calls = ({"kind": "call", "operation": "o", "claims": [{"action": step.split()[0], "args": step.split()[1:]}]}
+             for step in steps)
+    return json_lines(line for call in calls for line in (call, {"kind": "return", "operation": "o"}))
+
+
 class BlameTest(EvidenceTest):
     def report(self, lines, *arguments):
         self.write({"run.jsonl": lines})
@@ -269,6 +276,19 @@ class BlameTest(EvidenceTest):
         lines = claims("Handle z", *(f"Handle order{i}" for i in range(100)), "Handle z")
         text = self.report(lines, "--spec", "S.tla", "--max-explain", "3000", "--repairs", "0")
         self.assertIn('[id |-> "z"] is in seen\n', text)
+
+    def test_a_history_names_the_writer_without_a_second_check(self):
+        self.write_inbox()
+        lines = operations("Handle z", "Handle y", "Handle z", *(f"Handle order{i}" for i in range(500)))
+        text = self.report(lines, "--spec", "S.tla", "--max-explain", "10000", "--repairs", "0")
+        self.assertIn('[id |-> "z"] is in seen: added by event 2, Handle(id = "z")', text)
+        self.assertRegex(text, r"several orders were possible: the search among them visited \d+ states\n")
+
+    def test_a_history_names_a_writer_before_its_last_window(self):
+        self.write_inbox()
+        lines = operations("Handle z", *(f"Handle order{i}" for i in range(3000)), "Handle z")
+        text = self.report(lines, "--spec", "S.tla", "--repairs", "0")
+        self.assertIn('[id |-> "z"] is in seen: added by event 2, Handle(id = "z")', text)
 
     def test_the_writer_is_of_the_behavior_that_survived(self):
         self.write_spec("VARIABLES x, y", r"Init == x = 0 /\ y = 0", r"Flip == x' \in {0, 1} /\ y' = 1 - x'",

@@ -132,12 +132,13 @@ std::vector<Behavior::Answer> Behavior::Ask(const std::vector<Question>& questio
       }
     }
   }
-  const bool is_whole = steps_.front()->kind == WitnessKind::kInitial && steps_.front()->index == 0;
   for (Answer& answer : answers) {
-    if (is_whole && std::exchange(answer.is_open, false)) answer.origin = Origin::kInitial;
+    if (is_whole() && std::exchange(answer.is_open, false)) answer.origin = Origin::kInitial;
   }
   return answers;
 }
+
+bool Behavior::is_whole() const { return steps_.front()->kind == WitnessKind::kInitial && steps_.front()->index == 0; }
 
 EventReference Behavior::Describe(std::size_t position) const {
   const WayStep& step = *steps_[position];
@@ -179,23 +180,22 @@ void Behavior::NameAction(const WayStep& step, const State& before, const State&
   event.arguments = instances.begin()->second;
 }
 
-void Behavior::AddEvents(EntityHistory& entity) const {
+bool Behavior::AddEvents(EntityHistory& entity) const {
   constexpr std::size_t kEventsMax = 5;
   const auto is_entity = [&](const std::pair<std::string, Value>& argument) {
     return eval::Same(argument.second, entity.value) && (argument.first == entity.name || !entity.value.is_integer());
   };
-  entity.is_whole = steps_.front()->kind == WitnessKind::kInitial && steps_.front()->index == 0;
-  for (std::size_t position = steps_.size() - 1; position > 0; --position) {
+  bool has_older = false;
+  for (std::size_t position = steps_.size() - 1; position > 0 && !has_older; --position) {
     const WayStep& step = *steps_[position];
     if (!step.claim || step.kind == WitnessKind::kHidden) continue;
     if (std::ranges::none_of(ClaimedArguments(stepper_.program(), *step.claim), is_entity)) continue;
-    if (entity.events.size() == kEventsMax) {
-      entity.is_whole = false;
-      break;
-    }
-    entity.events.push_back(Describe(position));
+    has_older = entity.events.size() == kEventsMax;
+    if (!has_older) entity.events.push_back(Describe(position));
   }
   std::ranges::reverse(entity.events);
+  entity.is_whole = is_whole() && !has_older;
+  return has_older;
 }
 
 }  // namespace kelpie::refine

@@ -32,8 +32,11 @@ class Behavior {
   void Extend(const eval::State& after, EventReference event) { last_step_ = {after, std::move(event)}; }
   // One answer for each question, which is about the last state.
   [[nodiscard]] std::vector<Answer> Ask(const std::vector<Question>& questions);
-  // Adds the last few steps with the entity's value. A number counts only under the same name.
-  void AddEvents(EntityHistory& entity) const;
+  // Adds the last few steps with the entity's value. A number counts only under the same name. Returns whether
+  // it has left out older ones.
+  bool AddEvents(EntityHistory& entity) const;
+  // The steps begin in an initial state.
+  [[nodiscard]] bool is_whole() const;
 
  private:
   // Whether the step from `before` to `after` settles the question, which otherwise becomes one about `before`.

@@ -475,6 +475,7 @@ CheckResult CheckAllOrders(OrderSetup setup, const std::vector<trace::Event>& ev
     }
     return ReadEnd::kComplete;
   };
+  setup.budget.finds_writers = false;
   OrderOutcome outcome = CheckAllOrders(std::move(setup), read).value();
   if (outcome.result.verdict == Verdict::kViolates) outcome.add_repairs(outcome.result);
   return std::move(outcome.result);

@@ -131,6 +131,7 @@ bool OrderCheck::Slide() {
   if (answer.kind != OrderAnswer::Kind::kFound && !has_moved_ && Look()) return false;
   has_moved_ = true;
   walk_.Begin();
+  if (answer.kind != OrderAnswer::Kind::kFound) walk_.ExpectRejection();
   walk_.Follow(answer.order, answer.kind == OrderAnswer::Kind::kFound ? budget.goal : kNoItem);
   if (verdict_.is_final() || walk_.FirstOpen() < budget.goal || answer.kind != OrderAnswer::Kind::kFound) Blame(answer);
   if (verdict_.is_final()) return false;
@@ -238,6 +239,7 @@ void OrderCheck::Decide() {
   const OrderAnswer answer =
       options_.meets_liveness ? SearchLiveOrder() : search_.Run(items_.all(), States(), NewBudget());
   if (verdict_.is_final()) return;
+  if (answer.kind != OrderAnswer::Kind::kFound) walk_.ExpectRejection();
   walk_.Follow(answer.order, kNoItem);
   if (answer.kind != OrderAnswer::Kind::kFound) {
     Blame(answer);

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "checker/base/assert.h"
-
 #include "checker/refine/event_stepper.h"
 #include "checker/refine/explain/waiting.h"
 
@@ -21,6 +20,16 @@ ItemId OrderWalk::FirstOpen(ItemId from) const {
   const std::vector<OrderItem>& items = items_.all();
   while (from < items.size() && (is_done_[from] || items[from].is_optional)) ++from;
   return from;
+}
+
+void OrderWalk::ExpectRejection() {
+  constexpr std::uint64_t kWorkPerKeptStep = 200;
+  const Budget& budget = stepper_.budget();
+  if (!budget.finds_writers || budget.kept_steps_min > 0 || budget.is_witness_wanted || keepable_count_ ||
+      search_.is_sample())
+    return;
+  keepable_count_ = budget.explain_work_max / kWorkPerKeptStep;
+  search_.KeepSteps(last_event_);
 }
 
 void OrderWalk::Follow(const std::vector<PlacedItem>& order, ItemId goal) {
@@ -105,6 +114,8 @@ void OrderWalk::WalkItem(const PlacedItem& placed) {
   KELPIE_ASSERT(!is_done_[placed.item], "an order has each item once");
   KELPIE_ASSERT(item.closed_by == kNoItem || !is_done_[item.closed_by], "a lost step precedes its node's next event");
   is_done_[placed.item] = true;
+  last_event_ = item.where.index;
+  if (keepable_count_ && __builtin_sub_overflow(*keepable_count_, search_.width(), &*keepable_count_)) DropSteps();
   if (item.observation.is_seen) {
     reached_count_ += item.is_lost ? 0 : 1;
     has_effects_ = has_effects_ || item.is_effect;
@@ -120,6 +131,10 @@ void OrderWalk::WalkItem(const PlacedItem& placed) {
   }
   if (kind == Kind::kEffect) audit_.WalkEffect(item.where, item.is_optional);
   if (stepper_.budget().orders.keeps_order) order_.push_back({item.where, kind});
+}
+
+void OrderWalk::DropSteps() {
+  if (std::exchange(keepable_count_, std::nullopt)) search_.DropSteps();
 }
 
 // With the whole frontier, or else by the state that the search has found.
@@ -161,6 +176,7 @@ void OrderWalk::Finish(std::uint64_t cuts) {
     const OrderItem& item = items_.all()[id];
     if (!is_done_[id] && !item.is_optional) history.LookAhead(item.observation, item.where);
   }
+  DropSteps();
   search_.DeferRepairs();
   search_.Finish();
   CheckResult& result = search_.verdict().report();

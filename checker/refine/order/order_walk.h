@@ -6,6 +6,8 @@
 //   walk.Finish(cuts);
 #pragma once
 
+#include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -23,6 +25,8 @@ class OrderWalk {
 
   // After the items have changed: none of them has been walked.
   void Begin() { is_done_.assign(items_.all().size(), false); }
+  // Before an order that ends in a rejection: keeps its steps, which spares the second check of exact_writers.h.
+  void ExpectRejection();
   // Walks the order until all required items before `goal` are done, and then the items without a step that are ready.
   // It stops before an item that waits for a step which the order lacks.
   void Follow(const std::vector<PlacedItem>& order, ItemId goal);
@@ -51,6 +55,7 @@ class OrderWalk {
   void WalkItem(const PlacedItem& placed);
   void WalkStep(const PlacedItem& placed);
   void WalkReadyPlaces();
+  void DropSteps();
   void NoteLost(const OrderItem& item);
   [[nodiscard]] bool is_final() { return search_.verdict().is_final(); }
 
@@ -62,9 +67,11 @@ class OrderWalk {
   bool is_narrowed_ = false;
   std::uint64_t waiting_event_ = 0;  // these two: as in OrderReport
   std::uint64_t reached_count_ = 0;
-  bool has_effects_ = false;   // an operation's events are then no count of steps
-  std::vector<bool> is_done_;  // by item
-  std::vector<ItemId> path_;   // kept for its memory
+  std::optional<std::uint64_t> keepable_count_;  // set while steps are kept: how many more may be
+  std::uint64_t last_event_ = 0;                 // that was walked
+  bool has_effects_ = false;                     // an operation's events are then no count of steps
+  std::vector<bool> is_done_;                    // by item
+  std::vector<ItemId> path_;                     // kept for its memory
   std::vector<HiddenUse> lost_;
   std::vector<OrderedEvent> order_;  // if OrderBudget::keeps_order
 };
