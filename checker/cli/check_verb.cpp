@@ -13,8 +13,10 @@
 #include "checker/cli/progress_display.h"
 #include "checker/cli/verb_support.h"
 #include "checker/cli/verbs.h"
+#include "checker/eval/work_limit.h"
 #include "checker/load/spec_loading.h"
 #include "checker/os/interrupt.h"
+#include "checker/os/memory_guard.h"
 #include "checker/os/result_folder.h"
 #include "checker/os/stack.h"
 #include "checker/refine/time_limit.h"
@@ -23,6 +25,7 @@
 #include "checker/report/merged_coverage.h"
 #include "checker/report/required_coverage.h"
 #include "checker/report/text.h"
+#include "checker/value/large_blocks.h"
 
 namespace kelpie::cli {
 
@@ -84,19 +87,24 @@ Result<std::vector<TraceResult>> CheckWithProgress(const std::vector<std::string
   refine::TimeLimit time_limit(arguments.seconds_max);
   std::optional<os::Ticker> alarm;
   std::optional<os::Ticker> last_alarm;
+  options.budget.time_limit = &time_limit;
+  // The solver takes a plain function. Jobs run one after another.
+  static std::atomic<bool> must_stop;
+  must_stop = false;
+  options.guards.limits.solver.is_interrupted = [] { return must_stop || os::Interrupt::is_met(); };
+  eval::on_large_block = [] { eval::WorkLimit::TrySpend(0); };
+  const os::MemoryGuard memory([&](std::uint64_t limit_mib) {
+    time_limit.MarkOutOfMemory(limit_mib);
+    must_stop = true;
+  });
   if (arguments.seconds_max > 0) {
-    options.budget.time_limit = &time_limit;
-    // The solver takes a plain function. Jobs run one after another.
-    static std::atomic<bool> is_time_over;
-    is_time_over = false;
-    options.guards.limits.solver.is_interrupted = [] { return is_time_over || os::Interrupt::is_met(); };
     constexpr std::uint64_t kGraceMs = 250;
     const std::uint64_t ms = static_cast<std::uint64_t>(arguments.seconds_max * 1'000) + 1;
     alarm.emplace(ms, [&] { time_limit.MarkReached(); });
     last_alarm.emplace(ms + kGraceMs, [&] {
       time_limit.MarkReached();
       time_limit.MarkOverdue();
-      is_time_over = true;
+      must_stop = true;
     });
   }
   std::optional<ProgressDisplay> display;

@@ -10,6 +10,9 @@
 #include "checker/driver/trace_check.h"
 #include "checker/eval/work_limit.h"
 #include "checker/os/shell_quote.h"
+#include "checker/refine/explain/check_work.h"
+#include "checker/refine/explain/explainer.h"
+#include "checker/refine/time_limit.h"
 #include "tla/resolve/dump.h"
 #include "trace/file/run.h"
 #include "trace/value/doubt_kind.h"
@@ -121,6 +124,8 @@ class ConstantSearch {
 
   [[nodiscard]] bool is_too_large() const { return trials_left_ == 0 && !constants_.empty(); }
 
+  [[nodiscard]] bool is_out_of_work() const { return is_out_of_work_; }
+
   std::optional<refine::Repair> Run() {
     while (best_.verdict == refine::Verdict::kViolates && !best_.explanations.empty() && Improve()) {
     }
@@ -159,7 +164,10 @@ class ConstantSearch {
         by_rank.emplace(rank++, std::pair(&constant, std::move(value)));
     }
     for (auto& [rank, change] : by_rank) {
-      if (trials_left_ == 0 || eval::WorkLimit::is_reached()) return false;
+      if (trials_left_ == 0 || refine::TimeLimit::IsReached(options_.budget.time_limit)) return false;
+      // A value can only help if the check gets at least as far.
+      is_out_of_work_ = eval::WorkLimit::units_left() <= refine::WorkOf(best_);
+      if (is_out_of_work_) return false;
       std::swap(change.first->value, change.second);
       if (GetsFurther()) return true;
       std::swap(change.first->value, change.second);
@@ -174,9 +182,14 @@ class ConstantSearch {
       if (const std::string value = DumpModelTerm(constant.value); value != constant.original)
         options.constants.push_back(constant.name + "=" + value);
     }
+    const std::uint64_t allowed = eval::WorkLimit::units_left();
     std::vector<report::CheckCase> cases = CheckTrace(path_, options);
-    if (index_ >= cases.size() || eval::WorkLimit::is_reached()) return false;
+    is_out_of_work_ = eval::WorkLimit::is_reached();
+    if (index_ >= cases.size() || is_out_of_work_) return false;
     refine::CheckResult& result = cases[index_].result;
+    // The evaluator counts nothing for reading events, for cuts and for queries.
+    const std::uint64_t counted = allowed - eval::WorkLimit::units_left();
+    eval::WorkLimit::TrySpend(std::max(counted, refine::WorkOf(result)) - counted);
     if (result.limit) trials_left_ = 0;  // the next one would cost as much
     const bool fails_later = result.verdict == refine::Verdict::kViolates && result.failed_at && best_.failed_at &&
                              result.failed_at->index > best_.failed_at->index;
@@ -189,6 +202,7 @@ class ConstantSearch {
   CheckOptions options_;
   std::size_t index_;  // among the cases of the trace
   std::uint64_t trials_left_;
+  bool is_out_of_work_ = false;
   refine::CheckResult best_;
   std::vector<Constant> constants_;
 };
@@ -211,7 +225,7 @@ void AddConstantRepairs(const std::string& path, const CheckOptions& options, st
     if (result.verdict != refine::Verdict::kViolates || !result.failed_at || trace::file::IsReadOnce(path)) continue;
     const refine::EventReference rejected = *result.failed_at;
     if (HasKnownConstants(path, cases[i])) continue;
-    const eval::WorkLimit limit(options.budget.explain_work_max / 4);
+    const eval::WorkLimit limit(refine::AllowanceAfter(refine::WorkOf(result), options.budget));
     ConstantSearch search(path, options, cases[i], i);
     if (search.is_too_large()) {
       result.AddDoubt({trace::DoubtKind::kIncompleteReport,
@@ -219,6 +233,10 @@ void AddConstantRepairs(const std::string& path, const CheckOptions& options, st
                        "--constant sets one"});
     }
     std::optional<refine::Repair> repair = search.Run();
+    if (search.is_out_of_work()) {
+      result.AddDoubt({trace::DoubtKind::kIncompleteReport,
+                       refine::WorkLimitWarning("not all values of the model's constants were tried", options.budget)});
+    }
     if (!repair) continue;
     repair->event = rejected.index;
     repair->event_id = rejected.id;

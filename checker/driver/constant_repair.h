@@ -15,7 +15,7 @@
 
 namespace kelpie::driver {
 
-// For each violation: at most 64 checks, which together read at most 32 MiB and do a quarter of --max-explain's work.
+// For each violation: at most 64 checks, which together read at most 32 MiB. refine::AllowanceAfter bounds their work.
 void AddConstantRepairs(const std::string& path, const CheckOptions& options, std::vector<report::CheckCase>& cases);
 
 }  // namespace kelpie::driver

@@ -7,6 +7,7 @@
 #include "checker/driver/repeated_check.h"
 #include "checker/driver/settings.h"
 #include "checker/os/interrupt.h"
+#include "checker/refine/explain/check_work.h"
 #include "checker/refine/time_limit.h"
 #include "checker/value/value_order.h"
 #include "trace/file/run.h"
@@ -15,18 +16,14 @@ namespace kelpie::driver {
 
 namespace {
 
-// Roughly, in the units of --max-explain.
-std::uint64_t WorkOf(const refine::CheckResult& result) {
-  constexpr std::uint64_t kPerEvent = 20;
-  constexpr std::uint64_t kPerCut = 100;
-  constexpr std::uint64_t kPerQuery = 20'000;
-  return kPerEvent * (result.event_count + result.ignored_count) + kPerQuery * result.solver.queries +
-         (result.orders ? kPerCut * result.orders->cuts : 0);
-}
-
 bool LacksBehavior(const report::CheckCase& c) {
   return c.result.verdict == refine::Verdict::kViolates &&
          std::ranges::any_of(c.result.explanations, &refine::Explanation::lacks_behavior);
+}
+
+// Whether the search over orders has only proved what the canonical order showed.
+bool NeedsNoOtherOrder(const report::CheckCase& c) {
+  return !LacksBehavior(c) || (c.result.orders && c.result.orders->is_canonical);
 }
 
 void TakeWriters(refine::CheckResult& again, refine::CheckResult& result) {
@@ -57,11 +54,12 @@ void AddExactWriters(const TraceInput& input, const std::function<std::vector<re
     return;
   std::uint64_t width = 1;
   for (const report::CheckCase& c : cases) {
-    if (WorkOf(c.result) > budget.explain_work_max) return;
+    if (refine::WorkOf(c.result) > budget.explain_work_max) return;
     width = std::max(width, c.result.frontier_max / kSharingStates);
   }
   CheckOptions options = ForVerdictOnly(input.options());
   options.requires_end = false;
+  options.assume_order |= std::ranges::all_of(cases, NeedsNoOtherOrder);
   options.budget.kept_steps_min = std::max<std::uint64_t>(budget.explain_work_max / kWorkPerKeptStep / width, 1);
   TraceInput again(input.path(), std::move(options));
   again.ShareOwnFields(input);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 #include <filesystem>
+#include <new>
 #include <utility>
 
 #include "checker/base/assert.h"
@@ -204,10 +205,14 @@ void AddRepairs(const CheckOptions& options, Attempt& attempt) {
     refine::CheckResult& result = attempt.cases[i].result;
     const SpecSide& side = attempt.sides[i];
     if (!violates(attempt.cases[i])) continue;
-    if (side.add_repairs) {
-      side.add_repairs(result);
-    } else {
-      side.checker->AddRepairs(result);
+    try {
+      if (side.add_repairs) {
+        side.add_repairs(result);
+      } else {
+        side.checker->AddRepairs(result);
+      }
+    } catch (const std::bad_alloc&) {
+      result.AddDoubt({trace::DoubtKind::kIncompleteReport, "no repairs are shown: the system has no more memory"});
     }
   }
 }

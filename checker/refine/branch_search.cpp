@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "checker/eval/action/false_assertion.h"
+#include "checker/eval/work_limit.h"
 #include "checker/observe/mapping/candidate_ranking.h"
 #include "checker/value/value_order.h"
 
@@ -140,6 +141,12 @@ void BranchSearch::Solve(const Phase& phase, std::size_t index, const eval::Eval
   } else if (values.ok() && !values.value().empty()) {
     if (nearest_ != nullptr && NoteNearestValue(phase, index, values.value())) return;
     for (const Value& value : values.value()) {
+      // Nested quantifiers of a mapping multiply here, where the evaluator counts nothing.
+      if (!eval::WorkLimit::TrySpend(0)) {
+        result_.error = {eval::ErrorKind::kSize, "the limit on evaluation work was reached", {}, "", {}};
+        is_stopped_ = true;
+        return;
+      }
       Assign(goal, value);
       Solve(phase, index + 1, pending);
     }

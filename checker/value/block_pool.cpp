@@ -7,6 +7,8 @@
 #include <cstdlib>
 #include <new>
 
+#include "checker/value/large_blocks.h"
+
 namespace kelpie::eval {
 
 namespace {
@@ -101,6 +103,9 @@ std::uint8_t BlockPool::ClassOf(std::size_t bytes) {
 void* BlockPool::Take(std::size_t bytes, std::uint8_t& size_class) {
   const std::size_t wanted = size_class = ClassOf(bytes);
   if (wanted == 0) {
+    if (bytes >= kLargeBlockBytes) {
+      if (void (*const notify)() = on_large_block.load(std::memory_order_relaxed)) notify();
+    }
     void* memory = std::malloc(bytes);
     if (memory == nullptr) throw std::bad_alloc();
     return memory;

@@ -1,6 +1,7 @@
 """Limits end the repairs, one step and the expansion of a mapping; a large table or log does not defeat a check."""
 
 import random
+import resource
 import unittest
 
 from evidence_fixture import EvidenceTest, json_lines
@@ -42,6 +43,82 @@ class Repairs(EvidenceTest):
         self.assertIn('the argument k were "k3" instead of "k7"', report)
         self.assertNotIn("max-explain", report)
 
+    def test_a_value_that_the_solver_invents_is_not_printed(self):
+        self.write(TABLE, {"t.jsonl": json_lines([step("Open", "k", 1)] * 2)})
+        report = self.check(1, "t.jsonl", "--spec", "Table.tla")
+        self.assertIn('the argument k were a new value instead of "k"', report)
+        self.assertNotIn('"?', report)
+
+    def test_other_constants_are_tried_while_the_work_lasts(self):
+        # The evaluator counts nothing for a step of Inc, and A is tried before Most.
+        spec = "CONSTANTS A, Most\nVARIABLE n\nInit == n = 0\nInc == n < Most /\\ n' = n + 1\nNext == Inc"
+        self.write(module("S", spec), {"S.cfg": "INIT Init NEXT Next CONSTANTS A = 1 Most = 1000",
+                                       "t.jsonl": json_lines([step("Inc")] * 1001)})
+        report = self.check(1, "t.jsonl", "--spec", "S.tla")
+        self.assertIn("Most were 1001", report)
+        self.assertNotIn("max-explain", report)
+        report = self.check(1, "t.jsonl", "--spec", "S.tla", "--max-explain", "120000")
+        self.assertNotIn("Most were 1001", report)
+        self.assertIn("not all values of the model's constants were tried: the limit max-explain (120000)", report)
+
+
+class SecondCheck(EvidenceTest):
+    """Only a second check can tell which event put the head into the queue."""
+
+    def check_queue(self, events):
+        self.write(module("S", r"""
+            VARIABLE q
+            Init == q = <<>>
+            Put(v) == q' = Append(q, v)
+            Take(v) == q # <<>> /\ q[1] = v /\ q' = Tail(q)
+            Next == \E v \in Nat : Put(v) \/ Take(v)
+        """), {"t.jsonl": json_lines(events)})
+        return self.check(1, "t.jsonl", "--spec", "S.tla", "--repairs", "0")
+
+    ENDING = (step("Put", 5), step("Put", 6), step("Take", 5), step("Take", 7))
+
+    def test_it_follows_a_search_over_orders(self):
+        events = [step("Put", 2), step("Take", 2)] * 2000 + list(self.ENDING)
+        chain = [{"node": "ab"[i % 2], "versions": {"q": i + 1}, **one} for i, one in enumerate(events)]
+        report = self.check_queue([*chain, {"node": "c", "kind": "end"}])
+        self.assertIn("several orders were possible", report)
+        self.assertIn("Put(v = 6)", report)
+
+    def test_a_long_trace_gets_it_for_an_item_that_has_moved(self):
+        self.assertIn("Put(v = 6)", self.check_queue([step("Put", 2), step("Take", 2)] * 50_001 + list(self.ENDING)))
+
+
+class Memory(EvidenceTest):
+    """Each input would take many gigabytes. The limit on the address space only protects the machine."""
+
+    HUGE = r"LET s == [j \in 1..500000 |-> j] IN [i \in 1..100000 |-> SubSeq(s, i, 500000)]"
+
+    def check_within(self, exit_code, action, events, *options, more=""):
+        def limit():
+            resource.setrlimit(resource.RLIMIT_RSS, (300 << 20, 300 << 20))
+            resource.setrlimit(resource.RLIMIT_DATA, (4 << 30, 4 << 30))
+
+        self.write(module("S", f"VARIABLE x\nInit == x = <<>>\nPut == {action}\nNext == Put {more}"),
+                   {"t.jsonl": json_lines(events)})
+        return self.check(exit_code, "t.jsonl", "--spec", "S.tla", *options, preexec_fn=limit)
+
+    def test_one_step_is_stopped(self):
+        for action in f"x' = {self.HUGE}", rf"x' = <<1>> \/ x' = {self.HUGE}":
+            self.assertIn("the limit memory (300) was reached", self.check_within(2, action, [step("Put")]))
+
+    def test_a_violation_outlasts_its_repairs(self):
+        report = self.check_within(1, "x # <<>> /\\ x' = x", [step("Put")], "--max-explain", str(10 ** 15),
+                                   more=rf"\/ x' = {self.HUGE}")
+        self.assertIn("not all repairs were tried: the memory limit of 300 MiB was reached", report)
+
+    def test_work_that_cannot_be_stopped_ends_the_process(self):
+        doubled = "RECURSIVE D(_, _) D(s, n) == IF n = 0 \\/ Len(s) = 0 THEN s ELSE D(s \\o s, n - 1)"
+        report = self.check_within(2, f"LET {doubled} IN x' = D(\"ab\", 40)", [step("Put")])
+        self.assertIn("out of memory, in work that cannot be stopped", report)
+
+    def test_a_small_check_passes(self):
+        self.check_within(0, "x' = Append(x, 1)", [step("Put")] * 1000)
+
 
 class Seconds(EvidenceTest):
     """Each input would take hours."""
@@ -70,6 +147,12 @@ class Seconds(EvidenceTest):
         self.write({"t.jsonl": json_lines({"node": node, "action": "Put"} for node in "ab")})
         self.assert_stopped()
 
+    def test_the_quantifiers_of_a_mapping_are_stopped(self):
+        rule = r"\E i, j, k \in 1..100000 : Inc /\ i + j + k = event.a"
+        self.write(COUNT, module("Map", f"VARIABLE event\nMapping == {rule}", "Count"), {"t.jsonl": '{"a": 1}\n'})
+        result = self.check_json(2, "t.jsonl", "--map", "Map.tla", "--seconds", "0.3")
+        self.assertEqual(result["limit"]["name"], "seconds")
+
     def test_a_query_is_stopped(self):
         self.write_spec(r"\E a, b, c \in Int : a * a * a + b * b * b + c * c * c = 33 /\ x' = a")
         result = self.check_json(2, "t.jsonl", "--spec", "S.tla", "--seconds", "0.3", "--solver-resources", "0",
@@ -97,6 +180,12 @@ class NestedRepeats(EvidenceTest):
     def test_more_are_refused(self):
         self.assertIn("once its definitions are expanded", self.check_repeats(3, ["event.a, event.a"] * 3))
         self.assertIn("nested Repeats", self.check_repeats(3, ["0, 13"] * 3 + ["0, 20"]))
+
+    def test_arguments_that_double_are_refused(self):
+        chain = "".join(f"F{i + 1}(x) == F{i}(x + x)\n" for i in range(40))
+        self.write(COUNT, module("Map", f"VARIABLE event\nF0(x) == n' = x\n{chain}Mapping == F40(event.a)", "Count"),
+                   {"t.jsonl": '{"a": 1}\n'})
+        self.assertIn("with each argument written out", self.check(3, "t.jsonl", "--map", "Map.tla"))
 
 
 class Tables(EvidenceTest):

@@ -30,7 +30,9 @@ class MappingExpander {
     std::vector<Index> rules;
     AddRules(body, rules);
     formula_.root = Join(Kind::kAny, body, std::move(rules));
-    if (SizeAsTree() > kTreeSizeMax) {
+    if (unfolded_count_ > kUnfoldedMax) {
+      FailAsTooLarge(editor_.expr(body).span);
+    } else if (SizeAsTree() > kTreeSizeMax) {
       Fail(editor_.expr(body).span, "the mapping is too large once its nested Repeats are written out",
            "at most 100,000,000 parts; write smaller bounds as numbers");
     }
@@ -43,7 +45,8 @@ class MappingExpander {
   using Index = MappingFormula::Index;
   using Kind = MappingFormula::Kind;
   using Node = MappingFormula::Node;
-  static constexpr std::size_t kAddedMax = 200'000;  // expressions and nodes
+  static constexpr std::size_t kAddedMax = 200'000;       // expressions and nodes
+  static constexpr std::size_t kUnfoldedMax = 2'000'000;  // an argument counts wherever its parameter stands
   static constexpr std::size_t kDepthMax = 300;
   static constexpr std::uint64_t kTreeSizeMax = 100'000'000;
 
@@ -66,7 +69,8 @@ class MappingExpander {
            !module_.spec->definition(e.definition).is_recursive;
   }
   [[nodiscard]] bool is_too_large() const {
-    return module_.spec->exprs.size() > exprs_max_ || formula_.nodes.size() > kAddedMax;
+    return module_.spec->exprs.size() > exprs_max_ || formula_.nodes.size() > kAddedMax ||
+           unfolded_count_ > kUnfoldedMax;
   }
   bool IsCondition(ExprId id) { return uses_.Of(id).is_of_event(); }
 
@@ -84,10 +88,7 @@ class MappingExpander {
 
   Index Expand(ExprId id, const Place& place) {
     const Expr e = editor_.expr(id);
-    if (is_too_large() || place.depth > kDepthMax) {
-      return Fail(e.span, "the mapping is too large once its definitions are expanded",
-                  "at most 200,000 expressions, nested at most 300 deep");
-    }
+    if (is_too_large() || place.depth > kDepthMax) return FailAsTooLarge(e.span);
     Place same = place;
     ++same.depth;
     same.is_outer = place.is_outer && e.kind == ExprKind::kApply && e.operands.empty() && !IsCondition(id);
@@ -334,6 +335,7 @@ class MappingExpander {
   ExprId Unfold(ExprId id, std::size_t depth) {
     const Uses& uses = uses_.Of(id);
     if ((!uses.reads_event && uses.bound.empty()) || depth > kDepthMax || is_too_large()) return id;
+    ++unfolded_count_;
     Expr e = editor_.expr(id);
     if (IsInlined(e)) return Unfold(editor_.Inline(id), depth + 1);
     if (e.kind == ExprKind::kLet) return Unfold(editor_.OpenLet(id), depth + 1);
@@ -469,12 +471,18 @@ class MappingExpander {
     return Add({.must_split = true});
   }
 
+  Index FailAsTooLarge(const tla::Span& span) {
+    return Fail(span, "the mapping is too large once its definitions are expanded",
+                "at most 200,000 expressions, nested at most 300 deep, and 2,000,000 with each argument written out");
+  }
+
   const Program& spec_;
   const Program& module_;
   program::ExprEditor& editor_;
   UseFinder& uses_;
   tla::Diagnostics& diagnostics_;
   std::size_t exprs_max_;
+  std::size_t unfolded_count_ = 0;
   MappingFormula formula_;
   std::vector<Index> outer_conditions_;  // of the rule that is being expanded
   std::string last_failure_;             // an inlined definition repeats its error

@@ -9,6 +9,7 @@
 #include "checker/refine/explain/clause.h"
 #include "checker/refine/explain/differences.h"
 #include "checker/refine/explain/unapplied_claim.h"
+#include "checker/refine/time_limit.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::refine {
@@ -24,7 +25,8 @@ using resolve::Level;
 using Truth = eval::ConjunctValue::Truth;
 
 std::string WorkLimitWarning(const std::string& consequence, const Budget& budget) {
-  if (eval::WorkLimit::is_stopped()) return consequence + ": the time of --seconds is over";
+  if (eval::WorkLimit::is_stopped() && budget.time_limit != nullptr)
+    return consequence + ": " + budget.time_limit->Reason();
   return consequence + ": the limit max-explain (" + std::to_string(budget.explain_work_max) +
          ") was reached; raise it with --max-explain";
 }

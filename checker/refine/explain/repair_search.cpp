@@ -11,6 +11,7 @@
 
 #include "checker/eval/work_limit.h"
 #include "checker/refine/event_number.h"
+#include "checker/refine/explain/check_work.h"
 #include "checker/refine/explain/differences.h"
 #include "checker/refine/explain/explainer.h"
 #include "checker/refine/explain/field_changes.h"
@@ -41,10 +42,21 @@ namespace {
 
 constexpr std::size_t kRepairStatesMax = 100;  // in front of one event: enough to tell how far a repair goes
 
+// Where any unused string will do, the solver invents one such as "?22", which would mean nothing to the user.
+std::string ProposedText(const eval::Value& value) {
+  std::string text = ShortText(value);
+  for (std::size_t at = text.find("\"?"); at != std::string::npos; at = text.find("\"?", at + 1)) {
+    const std::size_t number = text.find_first_not_of("?-", at + 1);
+    const std::size_t end = text.find_first_not_of("0123456789", number);
+    if (end != std::string::npos && end > number && text[end] == '"') text.replace(at, end + 1 - at, "a new value");
+  }
+  return text;
+}
+
 std::string ActionText(const std::string& name, const std::vector<std::pair<std::string, eval::Value>>& arguments) {
   std::string text = name;
   for (std::size_t i = 0; i < arguments.size(); ++i)
-    text += (i == 0 ? "(" : ", ") + arguments[i].first + " = " + ShortText(arguments[i].second);
+    text += (i == 0 ? "(" : ", ") + arguments[i].first + " = " + ProposedText(arguments[i].second);
   return arguments.empty() ? text : text + ")";
 }
 
@@ -345,7 +357,7 @@ void Repairs::TryValues(std::size_t at) {
         eval::Value real = *one.second;
         GoToDifference(path, shown, real);
         what = NameOfEvent(at) + (is_read ? " had read " : (at == refused_ ? " showed " : " had shown ")) +
-               observe::PathText(program_, path) + " = " + ShortText(real) + " instead of " + ShortText(shown);
+               observe::PathText(program_, path) + " = " + ProposedText(real) + " instead of " + ShortText(shown);
       }
       Note({RepairKind::kValue, true, std::move(what), event.index, place, {}, 0, 0},
            Walk(std::move(one.first), at + 1));
@@ -362,7 +374,7 @@ void Repairs::TryFields() {
     Frontier behind = Behind(frontier_, {event.index, event.is_observation, std::move(change.step), {}});
     if (behind.empty()) continue;
     Note({RepairKind::kValue, true,
-          change.field + " were " + ShortText(change.proposed) + " instead of " + ShortText(change.logged), event.index,
+          change.field + " were " + ProposedText(change.proposed) + " instead of " + ShortText(change.logged), event.index,
           change.field},
          Walk(std::move(behind), refused_ + 1));
   }
@@ -409,7 +421,7 @@ void Repairs::TryArgument(std::size_t at, const Argument& argument) {
   };
   const std::string claimed = ShortText(argument.claimed);
   for (auto* const one : ByDistance(reached, argument.claimed, [](const auto& entry) { return &entry.second; }))
-    note(ShortText(one->second) + " instead of " + claimed, std::move(one->first));
+    note(ProposedText(one->second) + " instead of " + claimed, std::move(one->first));
   if (reached.empty() && !unnamed.empty()) note("another value than " + claimed, std::move(unnamed));
 }
 
@@ -604,17 +616,17 @@ void Repairs::TryThen(std::size_t at) {
   ObservedStep second;
   second.updates = event.step.updates;
   const Frontier between = Behind(frontier_, {event.index, false, std::move(first), {}});
-  std::map<std::string, Frontier> reached;  // by the second action
+  InstanceStates reached;  // by the second action
   for (const Candidate& candidate : between) {
     steps_.ForEach(candidate.state, second, [&](const eval::Successor& successor) {
       const eval::ActionInstance action = successor.action();
       if (!action.definition.is_valid()) return true;
       const std::string& name = program_.spec->definition(action.definition).name;
-      reached[ActionText(name, action.arguments)].push_back({successor.state, nullptr});
-      return true;
+      return reached.Add(name, successor);
     });
   }
-  for (auto& [name, behind] : reached) {
+  for (auto& [action, arguments, behind] : reached.all) {
+    const std::string name = ActionText(action, arguments);
     Note({RepairKind::kOtherAction,
           true,
           "it were " + event.step.action_name + ", then " + name,
@@ -650,31 +662,20 @@ void Repairs::TryOtherAction(std::size_t at) {
   NoteInVain(RepairKind::kOtherAction, "reading it as another action", gaps_before);
 }
 
-// A quarter of --max-explain, and more in proportion to the check so far. Only whole millions are added, so that all
-// small checks get the same.
-std::uint64_t WorkForRepairs(Stepper& stepper, std::uint64_t event_count) {
-  constexpr std::uint64_t kPerEvent = 20;
-  constexpr std::uint64_t kPerQuery = 2'000;
-  constexpr std::uint64_t kMillion = 1'000'000;
-  const std::uint64_t work_max = stepper.budget().explain_work_max;
-  const std::uint64_t spent =
-      stepper.evaluator().asked_count() + kPerEvent * event_count + kPerQuery * stepper.solver_counts().queries;
-  return std::min(work_max, work_max / 4 + spent / kMillion * kMillion);
-}
-
 }  // namespace
 
 void FindRepairs(Stepper& stepper, HiddenSteps& hidden, const Frontier& frontier, const History& history,
                  CheckResult& report) {
   if (history.refused().event.index == 0 || frontier.empty()) return;
   const Budget& budget = stepper.budget();
-  const std::uint64_t work_max = WorkForRepairs(stepper, history.refused().event.index);
+  const std::uint64_t work_max = AllowanceAfter(
+      stepper.evaluator().asked_count() + WorkOf(history.refused().event.index, stepper.solver_counts().queries), budget);
   const eval::WorkLimit limit(work_max);
   const eval::WorkLimit::Stop stop(TimeLimit::StopOf(budget.time_limit));
   Repairs search(stepper, hidden, frontier, history);
   report.repairs = search.Find();
   if (TimeLimit::IsReached(budget.time_limit)) {
-    report.AddDoubt({trace::DoubtKind::kIncompleteReport, "not all repairs were tried: the time of --seconds is over"});
+    report.AddDoubt({trace::DoubtKind::kIncompleteReport, "not all repairs were tried: " + budget.time_limit->Reason()});
   } else if (eval::WorkLimit::is_reached() || search.has_cut_solver()) {
     report.AddDoubt({trace::DoubtKind::kIncompleteReport,
                      "not all repairs were tried: the limit max-explain (" + std::to_string(budget.explain_work_max) +

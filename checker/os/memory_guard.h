@@ -1,0 +1,26 @@
+// Watches the resident memory of the process from a thread of its own, so that the system need not kill it.
+//
+//   const MemoryGuard guard([&](std::uint64_t limit_mib) { ... });      // asks the work to end
+//
+// The limit is three quarters of MemoryBytesMax(), or that of `ulimit -m` if it is lower. If the work goes on growing,
+// to twice the limit or to nearly all memory, the guard prints an error and ends the process with exit code 2. So it is
+// for programs to use, not for libraries. Without /proc it does nothing.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+
+#include "checker/os/ticker.h"
+
+namespace kelpie::os {
+
+class MemoryGuard {
+ public:
+  // `on_limit` may be called many times.
+  explicit MemoryGuard(std::function<void(std::uint64_t limit_mib)> on_limit);
+
+ private:
+  Ticker ticker_;
+};
+
+}  // namespace kelpie::os
