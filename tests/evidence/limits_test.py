@@ -84,9 +84,6 @@ class SecondCheck(EvidenceTest):
         self.assertIn("several orders were possible", report)
         self.assertIn("Put(v = 6)", report)
 
-    def test_a_long_trace_gets_it_for_an_item_that_has_moved(self):
-        self.assertIn("Put(v = 6)", self.check_queue([step("Put", 2), step("Take", 2)] * 50_001 + list(self.ENDING)))
-
 
 class Memory(EvidenceTest):
     """Each input would take many gigabytes. The limit on the address space only protects the machine."""

@@ -68,20 +68,6 @@ std::optional<Writer> LastWriter(const program::Program& program, const observe:
   return writer;
 }
 
-// Whether the last writer is all that a long trace is asked for: its own arguments name the place, so it has not
-// merely moved the value there, and one scalar has no elements with writers of their own.
-bool IsPlainlyWritten(const Question& question, const eval::State& state, const Writers& writers) {
-  const Value* const value = observe::ValueAt(state, question.path);
-  if (question.kind != Question::Kind::kValue || question.path.steps.size() > Writers::kDepth || value == nullptr ||
-      !value->is_scalar())
-    return false;
-  const std::optional<EventReference> writer = writers.Find(question.path.slot, question.path.steps);
-  if (!writer || writer->action.empty() || writer->is_hidden_step) return false;
-  return question.path.steps.empty() || std::ranges::any_of(writer->arguments, [&](const auto& argument) {
-           return argument.second == eval::ToString(question.path.steps.front());
-         });
-}
-
 }  // namespace
 
 // What a broken invariant reads may have been written by the refused event itself.
@@ -115,12 +101,7 @@ void Explainer::AddWriters(Explanation& explanation) {
                                  (lacks_events || std::ranges::any_of(answers, &Behavior::Answer::is_open));
     if (entity && !entity->events.empty()) explanation.entity = std::move(entity);
   } else {
-    constexpr std::uint64_t kLongTrace = 100'000;  // a second check of a shorter one takes under a second
-    const auto is_answered = [&](const Question& question) {
-      return context_.where.index > kLongTrace && frontier_.size() == 1 &&
-             IsPlainlyWritten(question, explanation.before, writers_);
-    };
-    explanation.lacks_behavior = entity || !std::ranges::all_of(questions, is_answered);
+    explanation.lacks_behavior = entity || !questions.empty();
     for (const Question& question : questions) answers.push_back({.asked = question});
   }
 
