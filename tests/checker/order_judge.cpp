@@ -86,6 +86,7 @@ refine::Budget BudgetOf(const OrderCase& one) {
 refine::OrderSetup SetupOf(const OrderCase& one, refine::OverlookedDependence overlooked = {}) {
   refine::OrderSetup setup{.program = one.spec.program, .budget = BudgetOf(one), .overlooked = overlooked};
   setup.reduces_at_once = one.reduces_at_once;
+  if (one.reduces_at_once) setup.sweep_stall = RandomThresholds(one.Text().size()).sweep_stall;
   if (one.reduces_at_once && one.events.size() % 2 == 0) setup.budget.strategy = refine::Strategy::kDepthFirst;
   return setup;
 }
@@ -144,6 +145,8 @@ refine::OrderThresholds RandomThresholds(std::uint64_t seed) {
   thresholds.short_trace_max = rng.Below(12);
   std::uint64_t radius = 0;
   for (std::uint64_t& one : thresholds.radii) one = std::exchange(radius, radius + 1 + rng.Below(3));
+  // These traces are too short to stall. Some are left to the descents, which the sweep would keep idle.
+  if (!rng.OneIn(3)) thresholds.sweep_stall = rng.OneIn(4) ? 1 + rng.Below(4) : 0;
   return thresholds;
 }
 

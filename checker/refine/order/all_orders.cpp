@@ -64,6 +64,7 @@ class AllOrders {
         thresholds_(thresholds) {
     KELPIE_ASSERT(thresholds.growth > 1 && thresholds.first_stall_max > 0 && setup_.window > 0,
                   "each retry has more effort than the round before");
+    setup_.sweep_stall = thresholds.sweep_stall;
     // A trace that is still written is worth waiting for only once.
     const std::uint64_t window_max = setup_.budget.orders.events_max;
     window_ = is_still_written() ? window_max : std::min(setup_.window, window_max);

@@ -16,6 +16,7 @@
 
 #include "checker/observe/mapping.h"
 #include "checker/refine/budget.h"
+#include "checker/refine/order/schedule.h"
 #include "checker/refine/solver/guards.h"
 #include "checker/refine/verdict.h"
 
@@ -68,6 +69,7 @@ struct OrderSetup {
   bool is_audited = true;                    // false only in tests of the audits
   bool reduces_at_once = false;              // for tests: the reductions of a hard search apply to every search
   std::uint64_t refuted_event = UINT64_MAX;  // no order gets past it, so guesses must not rest on it or on later events
+  std::uint64_t sweep_stall = OrderThresholds().sweep_stall;  // CheckAllOrders sets it from its thresholds
 
   [[nodiscard]] bool starts_in_init() const { return !budget.start && !budget.log_start; }
 };

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "checker/base/assert.h"
+
 namespace kelpie::refine {
 
 namespace {
@@ -15,6 +17,7 @@ PartSearch::PartSearch(const OrderProblem& problem, const std::vector<ItemId>& i
     : problem_(problem), budget_(budget), order_(problem.items, ids, clocks), graph_(problem, order_, budget), failures_(order_, graph_, budget.horizon) {}
 
 PartSearch::Visit& PartSearch::VisitOf(ConfigId config) {
+  KELPIE_ASSERT(config < graph_.size(), "the graph has the configuration");
   if (config >= visits_.size()) visits_.resize(graph_.size() + graph_.size() / 8);
   return visits_[config];
 }
@@ -72,7 +75,10 @@ ItemId PartSearch::ReachFrom(ConfigId root) const {
 std::vector<PartSearch::Step> PartSearch::LongestFrom(ConfigId root, Measure measure) const {
   std::vector<Step> steps;
   if (is_viable(root)) {
-    for (auto step = NextOf(root); step; step = NextOf(step->next)) steps.push_back(*step);
+    for (auto step = NextOf(root); step; step = NextOf(step->next)) {
+      KELPIE_ASSERT(is_viable(step->next) && steps.size() < order_.size(), "viable configurations lead to the end");
+      steps.push_back(*step);
+    }
     return steps;
   }
   for (ConfigId end = Furthest(root, measure); end != root; end = graph_[end].before)
@@ -92,6 +98,7 @@ bool PartSearch::Approach(ConfigId root, ItemId enough) {
   LocalId high = std::min(order_.LocalOf(*failures_.last_unreachable()), local_after(enough));
   for (std::size_t round = 0; low < high; ++round) {
     const LocalId tried = round == 0 && has_failed ? high : round < 2 ? low + 1 : low + (high - low + 1) / 2;
+    KELPIE_ASSERT(low < tried && tried <= high, "each round narrows the range");
     failures_.SetHorizon(order_[tried].item);
     graph_.ForgetStall();
     Attempt attempt{.config = root, .effort = budget_.left(), .is_from_root = true};
@@ -121,6 +128,8 @@ class PartSearch::Graph {
     if (part_.budget_.progress != nullptr) part_.budget_.progress->set_state_count(work());
     if (!part_.has_reductions_ && part_.is_hard()) part_.StartReductions();
     Frame& top = descent.frames.back();
+    KELPIE_ASSERT(top.choices <= descent.choices.size() && top.nexts <= descent.nexts.size(),
+                  "a frame takes no choice or successor of the frames below it");
     if (descent.nexts.size() > top.nexts) {
       const ConfigId next = descent.nexts.back();
       descent.nexts.pop_back();
@@ -136,6 +145,7 @@ class PartSearch::Graph {
 
   void Fail(Descent& descent) {
     const Frame& top = descent.frames.back();
+    KELPIE_ASSERT(!top.is_cut_off || descent.band != kAllOrders, "only a narrow band keeps an item out");
     // A member has failed only when its whole closure has.
     if (!top.is_member || !top.may_take_spares) part_.failures_.Note(top.config, top.is_cut_off ? descent.band : kAllOrders);
     if (top.spares && !top.is_cut_off) {
@@ -171,8 +181,7 @@ PartSearch::Attempt PartSearch::AttemptFrom(const eval::State& initial) {
   const ConfigId root = Root(initial);
   if (root >= known_count) graph_.ForgetStall();
   Attempt attempt{.config = root, .effort = budget_.left(), .is_from_root = true, .is_guess_due = problem_.setup.reduces_at_once};
-  // A test's traces are too short to stall. Half of them are left to the descents, which the sweep would keep idle.
-  if (problem_.setup.reduces_at_once && order_.has_spares() && order_.size() % 2 == 0) {
+  if (problem_.setup.sweep_stall == 0 && has_reductions_ && order_.has_spares()) {
     attempt.is_guess_due = false;
     attempt.is_sweep_due = true;
     for (LocalId local = 0; local < order_.size(); ++local) {
@@ -216,11 +225,13 @@ void PartSearch::TakeTurn(Attempt& attempt) {
   }
   if (is_narrow && !search.is_side_turn()) attempt.spent_in_band[band] += budget_.cuts - before;
   constexpr std::uint64_t kStallMin = 1'000;
-  attempt.is_guess_due = attempt.is_sweep_due = attempt.is_from_root && graph_.stall() > kStallMin;
+  attempt.is_guess_due = attempt.is_from_root && graph_.stall() > kStallMin;
+  attempt.is_sweep_due = attempt.is_from_root && graph_.stall() > problem_.setup.sweep_stall;
 }
 
 // The guesses keep their turn as long as they get further.
 void PartSearch::TakeGuessedTurn(Attempt& attempt) {
+  KELPIE_ASSERT(attempt.is_from_root && twins_, "guesses begin at a root, after the reductions");
   if (!attempt.guessed) attempt.guessed = std::make_unique<GuessedDescent>(problem_, order_, graph_, *twins_, attempt.config);
   GuessedDescent& guessed = *attempt.guessed;
   const std::size_t depth = guessed.depth_max();
@@ -239,6 +250,7 @@ void PartSearch::TakeGuessedTurn(Attempt& attempt) {
 
 // The sweep keeps its turn as long as it gets further.
 void PartSearch::TakeSweepTurn(Attempt& attempt) {
+  KELPIE_ASSERT(attempt.is_from_root && twins_, "a sweep begins at a root, after the reductions");
   if (!attempt.sweep) attempt.sweep = std::make_unique<SpareSweep>(problem_, order_, graph_, failures_, *twins_, attempt.config);
   SpareSweep& sweep = *attempt.sweep;
   const std::size_t front = sweep.front();
@@ -405,6 +417,7 @@ void PartSearch::Settle(std::vector<Frame>& stack) {
       step = {order_[below.taken].item, stack.back().config};
       continue;
     }
+    KELPIE_ASSERT(below.spares && below.spares->tried_count > 0, "the frame below a member owns its closure");
     const std::vector<SpareClosure::Member>& members = below.spares->members();
     for (std::size_t at = below.spares->tried_count - 1; at != 0; at = members[at].parent) {
       MarkViable(members[at].config, step);

@@ -20,6 +20,7 @@ struct OrderThresholds {
   std::uint64_t local_share = 4;           // the same for a local refutation; both are at most 64
   std::uint64_t short_trace_max = 150;     // items; a refuted trace of this size is still searched for its largest cut
   std::array<std::uint64_t, 5> radii = {0, 8, 32, 128, 512};  // events near the focus of a local refutation
+  std::uint64_t sweep_stall = 1'000;  // cuts without progress; then spare effects are swept. 0: before any descent
 };
 
 // In the order in which a round tries them.
