@@ -19,5 +19,6 @@ kelpie_room(checker/eval
     modules/lib_relations.cpp modules/lib_sequences.cpp modules/lib_sets.cpp modules/lib_subsequences.cpp
     modules/lib_svg.cpp modules/library.cpp modules/std_bags.cpp modules/std_random.cpp modules/std_sequences.cpp
     modules/std_tlc.cpp modules/tlc_runtime.cpp modules/lib_kelpie.cpp modules/text_pattern.cpp
+    atom_reads.cpp
   DEPENDS checker/base checker/value checker/program
   LINKS ${RE2_LIBRARY})

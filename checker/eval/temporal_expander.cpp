@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "checker/eval/analysis/code_footprint.h"
 #include "checker/eval/expr/enumeration.h"
 #include "checker/eval/interpreter.h"
 
@@ -54,6 +55,14 @@ std::set<std::uint32_t> AlwaysAssigned(const Code& code, NodeId id) {
     std::erase_if(common, [&](std::uint32_t slot) { return !assigned.contains(slot); });
   }
   return common;
+}
+
+// Whether a node only says that some variables are unchanged.
+bool IsUnchangedVariables(const Code& code, NodeId id) {
+  const Node& node = code.node(id);
+  if (node.op == Opcode::kInline) return IsUnchangedVariables(code, node.a);
+  if (node.op != Opcode::kAnd) return node.op == Opcode::kUnchanged;
+  return std::ranges::all_of(code.list(node), [&](NodeId part) { return IsUnchangedVariables(code, part); });
 }
 
 // Walks the code of one formula. The frame holds what quantifiers and operators around the present place have bound.
@@ -193,7 +202,13 @@ class TemporalWalker {
 
 AtomId TemporalExpander::AddAtom(NodeId id, const Value* f, std::size_t frame_size) {
   StepAtom atom{.compiled = in_.now().compiled, .node = id, .frame = {in_.CapturedSlots(id), f, frame_size}};
-  const auto known = std::find_if(atoms_.begin(), atoms_.end(), [&](const StepAtom& other) {
+  std::uint64_t hash = id;
+  for (const Value& value : atom.frame.values()) {
+    if (!value.is_unset() && !value.is_lazy()) hash = MixHash(hash, value.hash());
+  }
+  const auto [first, last] = by_hash_.equal_range(hash);
+  const auto known = std::find_if(first, last, [&](const auto& entry) {
+    const StepAtom& other = atoms_[entry.second];
     return other.compiled == atom.compiled && other.node == atom.node &&
            std::equal(other.frame.values().begin(), other.frame.values().end(), atom.frame.values().begin(),
                       [](const Value& a, const Value& b) {
@@ -201,7 +216,8 @@ AtomId TemporalExpander::AddAtom(NodeId id, const Value* f, std::size_t frame_si
                                (!a.is_unset() && !b.is_unset() && !a.is_lazy() && !b.is_lazy() && Same(a, b));
                       });
   });
-  if (known != atoms_.end()) return static_cast<AtomId>(known - atoms_.begin());
+  if (known != last) return known->second;
+  by_hash_.emplace(hash, static_cast<AtomId>(atoms_.size()));
   atoms_.push_back(std::move(atom));
   return static_cast<AtomId>(atoms_.size() - 1);
 }
@@ -217,19 +233,59 @@ Result<TemporalFormula> TemporalExpander::ExpandTemporal(ExprId expr) {
 }
 
 // <<A>>_v and [A]_v look at v first: about a step that leaves it alone, A need not have a truth.
+bool TemporalExpander::Test(const StepAtom& atom, Value* f) {
+  const Node& node = in_.node(atom.node);
+  if (node.op == Opcode::kAngle) return !in_.Test(node.b, f) && in_.Test(node.a, f);
+  if (node.op == Opcode::kSquare) return in_.Test(node.b, f) || in_.Test(node.a, f);
+  return in_.Test(atom.node, f);
+}
+
+bool TemporalExpander::TestRecording(StepAtom& atom, Value* f, std::size_t variable_count, Reads& reads) {
+  if (!atom.is_pure.has_value()) {
+    CodeFootprint footprint(in_.code());
+    footprint.Add(atom.node);
+    atom.is_pure = footprint.is_clean() && std::ranges::none_of(atom.frame.values(), &Value::is_lazy);
+  }
+  const bool is_pure = atom.is_pure == true;
+  BeginAtomReads(reads, variable_count, is_pure);
+  if (!is_pure) return Test(atom, f);
+  const auto add_text = [&](NodeId part) {
+    if (!atom.paths) atom.paths = FindPathsInText(in_, part, in_.CapturedSlots(atom.node), f);
+    AddPathsInText(reads, variable_count, *atom.paths);
+  };
+  const Node& node = in_.node(atom.node);
+  const bool is_square = node.op == Opcode::kSquare;
+  if ((!is_square && node.op != Opcode::kAngle) || !IsUnchangedVariables(in_.code(), node.b)) {
+    in_.now().reads = &reads;
+    const bool holds = Test(atom, f);
+    add_text(atom.node);
+    return holds;
+  }
+  // Nearly every step changes the subscript, so it is recorded only where the action does not decide.
+  const bool is_stutter = in_.Test(node.b, f);
+  in_.now().reads = &reads;
+  try {
+    if (in_.Test(node.a, f) == is_square) {
+      add_text(node.a);
+      return is_square;
+    }
+  } catch (const EvalFailure&) {
+    if (!is_stutter) throw;
+  }
+  return in_.Test(node.b, f) == is_square;
+}
+
 Result<bool> TemporalExpander::HoldsAtom(AtomId id, const State& state, const State* next, Reads* reads) {
   Interpreter::Entry entry(in_);
-  const StepAtom& atom = atoms_[id];
+  StepAtom& atom = atoms_[id];
   try {
     Value* f = entry.Start(*atom.compiled);
     atom.frame.CopyTo(f);
     in_.LookAt(&state, next);
-    in_.now().reads = reads;
-    in_.now().next_from = next != nullptr ? static_cast<std::uint32_t>(state.size()) : 0;
-    const Node& node = in_.node(atom.node);
-    if (node.op == Opcode::kAngle) return !in_.Test(node.b, f) && in_.Test(node.a, f);
-    if (node.op == Opcode::kSquare) return in_.Test(node.b, f) || in_.Test(node.a, f);
-    return in_.Test(atom.node, f);
+    if (reads == nullptr) return Test(atom, f);
+    const std::size_t variable_count = in_.program().slot_count();
+    in_.now().next_from = next != nullptr ? static_cast<std::uint32_t>(variable_count) : 0;
+    return TestRecording(atom, f, variable_count, *reads);
   } catch (EvalFailure& failure) {
     return std::move(failure.error);
   }

@@ -46,6 +46,7 @@ class FormulaTable {
   [[nodiscard]] FormulaId Add(const eval::TemporalFormula& formula, std::uint32_t node, bool is_denied);
   [[nodiscard]] FormulaId And(FormulaId a, FormulaId b);
   [[nodiscard]] FormulaId Or(FormulaId a, FormulaId b);
+  [[nodiscard]] FormulaId Always(FormulaId a) { return Release(kFalseId, a); }
 
   [[nodiscard]] const Formula& operator[](FormulaId id) const { return formulas_[id]; }
   [[nodiscard]] std::size_t size() const { return formulas_.size(); }
@@ -59,7 +60,6 @@ class FormulaTable {
   [[nodiscard]] FormulaId Make(FormulaOp op, std::uint32_t a, std::uint32_t b, bool is_step = false);
   [[nodiscard]] FormulaId Until(FormulaId a, FormulaId b);
   [[nodiscard]] FormulaId Release(FormulaId a, FormulaId b);
-  [[nodiscard]] FormulaId Always(FormulaId a) { return Release(kFalseId, a); }
   [[nodiscard]] FormulaId Eventually(FormulaId a) { return Until(kTrueId, a); }
 
   std::vector<Formula> formulas_;

@@ -16,6 +16,8 @@ struct Failure {
   eval::EvalError error;
 };
 
+constexpr std::size_t kFewMax = 8;  // conjuncts; advancing so many costs less than an agenda
+
 const Obligations kNothingOwed(1);  // one set, and it is empty
 const Obligations kNothingWillDo;
 
@@ -56,6 +58,60 @@ Obligations Both(const Obligations& a, const Obligations& b) {
 
 bool IsHopeless(const Conjuncts& conjuncts) { return std::ranges::any_of(conjuncts, &Obligations::empty); }
 
+Conjuncts ListConjuncts(const PropertyState& left) {
+  if (left.violated_at) return {kNothingWillDo};
+  Conjuncts conjuncts;
+  left.conjuncts.ForEach([&](std::uint64_t, const Obligations& conjunct) { conjuncts.push_back(conjunct); });
+  return conjuncts;
+}
+
+std::uint64_t HashOf(const Obligations& conjunct) {
+  std::uint64_t hash = 0;
+  for (const auto& set : conjunct) {
+    hash = eval::MixHash(hash, set.size());
+    for (const FormulaId id : set) hash = eval::MixHash(hash, id);
+  }
+  return hash;
+}
+
+bool HaveSameConjuncts(const PropertyState& a, const PropertyState& b) {
+  if (a.hash != b.hash || a.violated_at.has_value() != b.violated_at.has_value()) return false;
+  // Conjuncts with different numbers may have become equal.
+  return a.conjuncts == b.conjuncts || ListConjuncts(a) == ListConjuncts(b);
+}
+
+std::vector<FormulaId> OperandsOfAnd(const FormulaTable& table, FormulaId id) {
+  std::vector<FormulaId> operands;
+  for (std::vector<FormulaId> open = {id}; !open.empty();) {
+    id = open.back();
+    open.pop_back();
+    if (table[id].op == FormulaOp::kAnd) {
+      open.insert(open.end(), {table[id].b, table[id].a});
+    } else {
+      operands.push_back(id);
+    }
+  }
+  return operands;
+}
+
+// Whether no formula can become an obligation of two of them.
+bool AreIndependent(const FormulaTable& table, const std::vector<FormulaId>& formulas) {
+  std::map<FormulaId, FormulaId> owners;
+  for (const FormulaId owner : formulas) {
+    for (std::vector<FormulaId> open = {owner}; !open.empty();) {
+      const FormulaId id = open.back();
+      open.pop_back();
+      const Formula& f = table[id];
+      const bool is_leaf = f.op == FormulaOp::kTrue || f.op == FormulaOp::kFalse || f.op == FormulaOp::kLiteral;
+      if (is_leaf && !f.is_step) continue;
+      const auto [known, is_new] = owners.emplace(id, owner);
+      if (known->second != owner && f.op != FormulaOp::kAnd && f.op != FormulaOp::kOr) return false;
+      if (!is_leaf && (is_new || known->second != owner)) open.insert(open.end(), {f.a, f.b});
+    }
+  }
+  return true;
+}
+
 }  // namespace
 
 const char* NameOf(LivenessStatus status) {
@@ -68,32 +124,51 @@ const char* NameOf(LivenessStatus status) {
   return "?";
 }
 
-bool IsSame(const Owed& a, const Owed& b) { return a == b || (a && b && a->of_property == b->of_property); }
+bool IsSame(const Owed& a, const Owed& b) {
+  return a == b || (a && b && std::ranges::equal(a->of_property, b->of_property, HaveSameConjuncts));
+}
 
 Progress::Progress(eval::Evaluator& evaluator) : evaluator_(evaluator) {
+  auto begun = std::make_shared<OwedState>();
+  std::uint32_t count = 0;
   for (const program::LivenessProperty& property : evaluator.program().liveness) {
     Property& added = properties_.emplace_back();
     added.name = property.name;
-    const auto formula = evaluator.Temporal(property.expr);
-    if (!formula.ok()) {
+    Changes whole;
+    if (const auto formula = evaluator.Temporal(property.expr); formula.ok()) {
+      for (const FormulaId id : ConjunctsOf(table_.Add(formula.value(), false)))
+        whole.emplace_back(count++, Obligations{{id}});
+      AddObligations(property.expr, formula.value(), added);
+    } else {
       added.error = formula.error();
-      continue;
     }
-    AddConjuncts(table_.Add(formula.value(), false), added.whole);
-    AddObligations(property.expr, formula.value(), added);
+    added.end = count;
+    Apply(std::move(whole), 0, begun->of_property.emplace_back());
   }
+  if (count > kFewMax && evaluator.uses_caches() && !evaluator.counts_truths()) {
+    constexpr std::size_t kPathsPerConjunct = 32;
+    bool has_step_atoms = false;
+    for (FormulaId id = 0; id < table_.size(); ++id) has_step_atoms = has_step_atoms || table_[id].is_step;
+    paths_.emplace(evaluator.program().slot_count(), kPathsPerConjunct * count, has_step_atoms);
+    begun->agenda = std::make_shared<Agenda>(count);
+  }
+  begun_ = std::move(begun);
 }
 
-void Progress::AddConjuncts(FormulaId id, Conjuncts& conjuncts) const {
-  for (std::vector<FormulaId> open = {id}; !open.empty();) {
-    id = open.back();
-    open.pop_back();
-    if (table_[id].op == FormulaOp::kAnd) {
-      open.insert(open.end(), {table_[id].b, table_[id].a});
+// [](p /\ q) is []p /\ []q. Parts that share an obligation stay together, so that equal obligations remain equal.
+std::vector<FormulaId> Progress::ConjunctsOf(FormulaId id) {
+  std::vector<FormulaId> conjuncts;
+  for (const FormulaId operand : OperandsOfAnd(table_, id)) {
+    const Formula f = table_[operand];
+    const bool is_always = f.op == FormulaOp::kRelease && f.a == FormulaTable::kFalseId;
+    const std::vector<FormulaId> parts = is_always ? OperandsOfAnd(table_, f.b) : std::vector<FormulaId>();
+    if (parts.size() > kFewMax && AreIndependent(table_, parts)) {
+      for (const FormulaId part : parts) conjuncts.push_back(table_.Always(part));
     } else {
-      conjuncts.push_back({{id}});
+      conjuncts.push_back(operand);
     }
   }
+  return conjuncts;
 }
 
 // `<>q` and what `p ~> q` leads to, by the id that they have once they are owed.
@@ -110,25 +185,29 @@ void Progress::AddObligations(resolve::ExprId expr, const eval::TemporalFormula&
   }
 }
 
-Owed Progress::Begin() const {
-  auto begun = std::make_shared<OwedState>();
-  for (const Property& property : properties_) {
-    begun->of_property.push_back(property.whole);
-    begun->since.emplace_back();
-    begun->violated_at.push_back(0);
-  }
-  return begun;
-}
+Owed Progress::Begin() const { return begun_; }
 
 bool Progress::Holds(FormulaId literal, Position& position) {
   const Formula& f = table_[literal];
-  const auto known = position.truths.find(literal);
-  if (known != position.truths.end()) return known->second;
-  const auto holds = evaluator_.HoldsAtom(f.a, position.state, f.is_step ? position.after : nullptr);
-  if (!holds.ok()) throw Failure{holds.error()};
-  const bool is_true = holds.value() != (f.b == 1);
-  position.truths.emplace(literal, is_true);
-  return is_true;
+  auto known = position.truths.find(literal);
+  if (known == position.truths.end()) {
+    eval::Reads* const reads = position.reads ? &reads_ : nullptr;
+    const auto holds = evaluator_.HoldsAtom(f.a, position.state, f.is_step ? position.after : nullptr, reads);
+    if (!holds.ok()) throw Failure{holds.error()};
+    known = position.truths.emplace(literal, Truth{holds.value() != (f.b == 1)}).first;
+    const auto paths = reads != nullptr ? eval::PathsOfAtom(reads_, evaluator_.program().slot_count()) : std::nullopt;
+    if (paths && paths_) {
+      std::vector<PathId>& ids = known->second.reads.emplace();
+      for (const eval::StatePath& path : *paths) ids.push_back(paths_->Add(path));
+    }
+  }
+  const Truth& truth = known->second;
+  if (position.reads && truth.reads) {
+    position.reads->insert(position.reads->end(), truth.reads->begin(), truth.reads->end());
+  } else {
+    position.reads.reset();
+  }
+  return truth.holds;
 }
 
 Obligations Progress::Forward(FormulaId id, Position& position) {
@@ -147,16 +226,19 @@ Obligations Progress::Forward(FormulaId id, Position& position) {
   return kNothingOwed;
 }
 
+Obligations Progress::Forward(const Obligations& conjunct, Position& position) {
+  Obligations any;
+  for (const auto& set : conjunct) {
+    Obligations all = kNothingOwed;
+    for (const FormulaId id : set) all = Both(all, Forward(id, position));
+    any = Either(std::move(any), all);
+  }
+  return any;
+}
+
 Conjuncts Progress::Forward(const Conjuncts& owed, Position& position) {
   Conjuncts left;
-  for (const Obligations& conjunct : owed) {
-    Obligations& any = left.emplace_back();
-    for (const auto& set : conjunct) {
-      Obligations all = kNothingOwed;
-      for (const FormulaId id : set) all = Both(all, Forward(id, position));
-      any = Either(std::move(any), all);
-    }
-  }
+  for (const Obligations& conjunct : owed) left.push_back(Forward(conjunct, position));
   std::erase(left, kNothingOwed);
   return IsHopeless(left) ? Conjuncts{kNothingWillDo} : left;
 }
@@ -176,33 +258,86 @@ bool Progress::HoldsForEver(FormulaId id, Position& position) {
   return false;
 }
 
+bool Progress::Advance(std::uint32_t number, const Obligations& conjunct, Position& position, Changes& changes) {
+  Obligations now = Forward(conjunct, position);
+  if (now == conjunct) return true;
+  changes.emplace_back(number, std::move(now));
+  return false;
+}
+
+void Progress::AdvanceDue(const PropertyState& left, const Agenda& agenda, Agenda::Entry& entry, Position& position,
+                          Changes& changes) {
+  const Obligations* const conjunct = left.conjuncts.Find(entry.conjunct);
+  entry.is_finished = conjunct == nullptr;
+  if (conjunct == nullptr) return;
+  position.reads = agenda.ShouldRecord(entry) ? PathIds(std::in_place) : std::nullopt;
+  if (Advance(entry.conjunct, *conjunct, position, changes)) entry.reads = std::move(position.reads);
+}
+
+void Progress::Apply(Changes changes, std::uint64_t event, PropertyState& left) const {
+  const auto count = [&](const Obligations& conjunct, bool is_added) {
+    left.hash += is_added ? HashOf(conjunct) : -HashOf(conjunct);
+    for (const auto& set : conjunct) {
+      for (const FormulaId id : set) {
+        if (table_[id].op != FormulaOp::kUntil) continue;
+        const PropertyState::Since* const known = left.since.Find(id);
+        PropertyState::Since since = known != nullptr ? *known : PropertyState::Since{event};
+        since.count = is_added ? since.count + 1 : since.count - 1;
+        if (since.count > 0) {
+          left.since.Set(id, since);
+        } else {
+          left.since.Erase(id);
+        }
+      }
+    }
+  };
+  // All additions come first: an obligation that passes from one conjunct to another keeps its event.
+  for (const auto& [number, now] : changes) {
+    if (now != kNothingOwed) count(now, true);
+  }
+  for (auto& [number, now] : changes) {
+    if (const Obligations* const was = left.conjuncts.Find(number)) count(*was, false);
+    if (now != kNothingOwed) {
+      left.conjuncts.Set(number, std::move(now));
+    } else {
+      left.conjuncts.Erase(number);
+    }
+  }
+}
+
 Owed Progress::After(const Owed& owed, const State& before, const State& after, std::uint64_t event) {
   auto next = std::make_shared<OwedState>(*owed);
   next->event = event;
   if (next->error) return next;
+  const auto agenda = owed->agenda ? std::make_shared<Agenda>(*owed->agenda) : nullptr;
+  next->agenda = agenda;
+  std::vector<Agenda::Entry> due;
+  if (agenda && paths_) due = agenda->TakeDue(*paths_, before, after);
   Position position{before, &after, {}};
   try {
+    auto entry = due.begin();
     for (std::size_t i = 0; i < properties_.size(); ++i) {
-      Conjuncts& left = next->of_property[i];
-      if (IsHopeless(left)) continue;
-      Conjuncts now = Forward(left, position);
-      if (IsHopeless(now)) {
-        // By the state before the step, if its step does not matter.
-        Position arrived{before, nullptr, {}};
-        next->violated_at[i] = IsHopeless(Forward(left, arrived)) ? owed->event : event;
+      PropertyState& left = next->of_property[i];
+      Changes changes;
+      if (agenda) {
+        for (; entry != due.end() && entry->conjunct < properties_[i].end; ++entry)
+          AdvanceDue(left, *agenda, *entry, position, changes);
+      } else {
+        left.conjuncts.ForEach([&](std::uint64_t number, const Obligations& conjunct) {
+          Advance(static_cast<std::uint32_t>(number), conjunct, position, changes);
+        });
       }
-      left = std::move(now);
-      std::map<FormulaId, std::uint64_t> since;
-      for (const Obligations& conjunct : left) {
-        for (const auto& set : conjunct) {
-          for (const FormulaId id : set) {
-            const auto known = next->since[i].find(id);
-            since.emplace(id, known != next->since[i].end() ? known->second : owed->event);
-          }
-        }
+      if (std::ranges::none_of(changes, [](const auto& change) { return change.second.empty(); })) {
+        Apply(std::move(changes), owed->event, left);
+        continue;
       }
-      next->since[i] = std::move(since);
+      // By the state before the step, if its step does not matter.
+      Position arrived{before, nullptr, {}};
+      const std::uint64_t violated_at = IsHopeless(Forward(ListConjuncts(left), arrived)) ? owed->event : event;
+      left = {};
+      left.violated_at = violated_at;
     }
+    if (agenda && paths_) agenda->PutBack(*paths_, before, after, due);
   } catch (const Failure& failure) {
     next->error = failure.error;
   }
@@ -221,8 +356,8 @@ std::vector<PropertyProgress> Progress::Tell(const Owed& owed, const State& last
       one.reason = error->message;
       continue;
     }
-    const Conjuncts& before = owed->of_property[i];
-    one.at = owed->violated_at[i];
+    const Conjuncts before = ListConjuncts(owed->of_property[i]);
+    one.at = owed->of_property[i].violated_at.value_or(0);
     try {
       const Conjuncts left = Forward(before, at_end);
       const auto holds = [&](const auto& set) {
@@ -240,10 +375,10 @@ std::vector<PropertyProgress> Progress::Tell(const Owed& owed, const State& last
       for (const FormulaId id : fewest) {
         if (table_[id].op != FormulaOp::kUntil) continue;
         const auto known = properties_[i].obligations.find(id);
-        const auto since = owed->since[i].find(id);
+        const PropertyState::Since* const since = owed->of_property[i].since.Find(id);
         Obligation& left_open = one.owed.emplace_back();
         if (known != properties_[i].obligations.end()) left_open = known->second;
-        left_open.since = since != owed->since[i].end() ? since->second : owed->event;
+        left_open.since = since != nullptr ? since->event : owed->event;
       }
     } catch (const Failure& failure) {
       one.status = LivenessStatus::kUndecided;

@@ -12,6 +12,8 @@ foreach(file IN LISTS files)
     ONLY trace checker/observe checker/refine checker/driver checker/report checker/ci checker/init checker/cli ${diff_folder})
 endforeach()
 kelpie_law(gates_law_nightly_test OF evidence_gates_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/gates_test.py -k _law_)
+kelpie_law(obligations_law_nightly_test OF evidence_many_obligations_test
+  COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/many_obligations_test.py -k _law_)
 kelpie_law(blame_law_nightly_test OF evidence_blame_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/blame_test.py -k _law_)
 
 kelpie_test(presentation_laws_test SOURCES presentation_laws_test.cpp presentation.cpp log_style.cpp lock_run.cpp
