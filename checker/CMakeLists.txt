@@ -17,6 +17,7 @@ add_subdirectory(os)
 add_subdirectory(monitor)
 add_subdirectory(load)
 add_subdirectory(driver)
+add_subdirectory(entities)
 add_subdirectory(diff)
 add_subdirectory(minimize)
 add_subdirectory(init)
@@ -25,7 +26,7 @@ add_subdirectory(compat)
 
 # The public interface, checker/kelpie.h.
 add_library(kelpie_checker STATIC kelpie.cpp)
-target_link_libraries(kelpie_checker PUBLIC kelpie_checker_compat kelpie_checker_diff kelpie_checker_drive kelpie_checker_init kelpie_checker_minimize kelpie_checker_monitor PRIVATE kelpie_warnings)
+target_link_libraries(kelpie_checker PUBLIC kelpie_checker_compat kelpie_checker_diff kelpie_checker_drive kelpie_checker_entities kelpie_checker_init kelpie_checker_minimize kelpie_checker_monitor PRIVATE kelpie_warnings)
 kelpie_optimise(kelpie_checker checker)
 
 add_subdirectory(tlc)

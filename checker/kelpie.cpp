@@ -21,6 +21,7 @@
 #include "checker/driver/settings.h"
 #include "checker/driver/trace_check.h"
 #include "checker/driver/witness_reader.h"
+#include "checker/entities/entity_check.h"
 #include "checker/eval/running.h"
 #include "checker/explore/explorer.h"
 #include "checker/explore/simulator.h"
@@ -99,6 +100,13 @@ void WeighDoubts(const CheckOptions& options, refine::CheckResult& result) {
   refine::VerdictBuilder::ApplyStrict(result, !options.is_coverage_joint);
 }
 
+TraceResults CheckOneTrace(const std::string& trace, const CheckOptions& options) {
+  if (std::optional<TraceResult> by_entity = entities::CheckIfDeclared(trace, options)) return {std::move(*by_entity)};
+  TraceResults results = driver::CheckTrace(trace, options);
+  driver::AddConstantRepairs(trace, options, results);
+  return results;
+}
+
 // The results are in the order of the traces, whichever thread finishes first.
 TraceResults CheckInParallel(const std::vector<std::string>& traces, const CheckOptions& options) {
   constexpr std::size_t kKeptStringsMax = 1'000'000;
@@ -113,8 +121,7 @@ TraceResults CheckInParallel(const std::vector<std::string>& traces, const Check
         if (i >= traces.size()) return;
         own.budget.progress = i < options.progress.size() ? &options.progress[i] : nullptr;
         own.page.shows_pass = options.page.shows_pass && i < PageOptions::kPassesMax;
-        by_trace[i] = driver::CheckTrace(traces[i], own);
-        driver::AddConstantRepairs(traces[i], own, by_trace[i]);
+        by_trace[i] = CheckOneTrace(traces[i], own);
         for (TraceResult& result : by_trace[i]) result.position = i + 1;
         if (own.budget.progress != nullptr) own.budget.progress->set_phase(refine::SearchProgress::Phase::kDone);
       }
@@ -273,7 +280,7 @@ Result<std::vector<eval::Value>> Evaluate(const TraceResult& checked, const std:
 bool CanMinimize(const TraceResult& checked) {
   const refine::CheckResult& result = checked.result;
   return result.verdict == Verdict::kViolates && result.failed_at && result.failed_at->index > 0 &&
-         checked.trace != "-";
+         checked.trace != "-" && !checked.entities;
 }
 
 Result<MinimizeResult> Minimize(const TraceResult& violation, const CheckOptions& options,

@@ -39,6 +39,7 @@ CheckArguments::CheckArguments()
                "violates, 2 inconclusive, 3 bad input.") {
   AddCommonOptions();
   AddInputOptions();
+  AddEntityOptions();
   AddReportOptions();
   AddCiOptions();
   AddSearchOptions();
@@ -123,7 +124,7 @@ void CheckArguments::AddInputOptions() {
   command_.AddFlag("--assume-order", check.assume_order, "check only the canonical order of concurrent events");
 
   command_.BeginGroup("Many, long or live traces");
-  command_.Add("--jobs", check.jobs, "traces to check in parallel, by default one a core; the results are the same")
+  command_.Add("--jobs", check.jobs, "threads for traces or entities, by default one a core; the results are the same")
       .Range(1, 1024);
   command_.Add("--seconds", seconds_max, "stop after this time; a trace that is not decided by then is inconclusive");
   command_.AddFlag("--require-end", check.requires_end,
@@ -148,6 +149,18 @@ void CheckArguments::AddInputOptions() {
       .ShowDefault();
   command_.Add("--resume", check.checkpoint.resume, "continue from a checkpoint; the trace may have grown since")
       .ValueName("FILE");
+}
+
+void CheckArguments::AddEntityOptions() {
+  command_.BeginGroup("Mappings that define Entities");
+  command_.Add("--entity", entity_, "check only the entity with this key, and give its whole report").ValueName("KEY");
+  command_.Add("--write-failures", entities->failures_file, "write a JSON line for each entity when it fails")
+      .ValueName("FILE");
+  command_
+      .Add("--max-entities", entities->keys_max,
+           "entities to remember; beyond it the oldest retired ones are forgotten")
+      .AtLeastOne()
+      .ShowDefault();
 }
 
 void CheckArguments::AddReportOptions() {
@@ -327,6 +340,9 @@ bool CheckArguments::Finish(std::ostream& err) {
   check.guards.engine = FindEngine(engine_).value_or(refine::GuardEngine::kAuto);
   check.with_coverage |= ci_outputs.needs_coverage();
   check.is_sole_user = true;
+  if (IsGiven("--entity")) entities->key = entity_;
+  if (!entities->failures_file.empty() && traces.size() > 1) return fail("--write-failures: one trace at a time");
+  check.entities = entities;
   return true;
 }
 
@@ -365,6 +381,8 @@ std::string CheckArguments::VerdictOptions() const {
   for (const std::string& action : hidden_) text += " --hidden " + os::QuoteForShell(action);
   if (check.budget.start)
     text += " --start" + (start_predicate_.empty() ? "" : "=" + os::QuoteForShell(start_predicate_));
+  if (entities->key) text += " --entity=" + os::QuoteForShell(entity_);
+  add_values({"--max-entities"});
   if (check.is_strict) text += " --strict";
   for (const std::string& code : check.accepted_doubts) text += " --accept-doubt " + code;
   if (check.requires_end) text += " --require-end";

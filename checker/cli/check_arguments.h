@@ -7,12 +7,14 @@
 
 #include <initializer_list>
 #include <iosfwd>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "checker/cli/ci_outputs.h"
 #include "checker/cli/report_files.h"
+#include "checker/driver/entity_options.h"
 #include "checker/kelpie.h"
 #include "trace/options/command.h"
 
@@ -46,6 +48,7 @@ class CheckArguments {
   std::vector<std::string> only;
   std::optional<ShardChoice> shard;
   CheckOptions check;
+  std::shared_ptr<driver::EntityOptions> entities = std::make_shared<driver::EntityOptions>();  // also in `check`
   ReportPaths reports;
   CiOutputs ci_outputs;
   MinimizeOptions minimize;
@@ -59,6 +62,7 @@ class CheckArguments {
  private:
   void AddCommonOptions();
   void AddInputOptions();
+  void AddEntityOptions();
   void AddReportOptions();
   void AddCiOptions();
   void AddSearchOptions();
@@ -72,6 +76,7 @@ class CheckArguments {
   std::string expected_text_;
   std::string order_;
   std::string shard_;
+  std::string entity_;
   std::string engine_ = "auto";
 };
 

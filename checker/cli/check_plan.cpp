@@ -72,6 +72,10 @@ void ChooseThreads(std::span<CheckJob> jobs) {
     const bool is_given = jobs[i].arguments->IsGiven("--jobs");
     const bool has_several = jobs[i].traces.size() > 1;
     if (has_several && !is_given) check.jobs = DefaultJobCount(traces, check, {os::CoreCount(), os::MemoryBytesMax()});
+    if (jobs[i].traces.size() == 1) {
+      jobs[i].arguments->entities->jobs =
+          is_given ? check.jobs : DefaultEntityJobCount(jobs[i].traces.front(), check, os::CoreCount());
+    }
     const bool has_threads = has_several && check.jobs > 1;
     check.is_sole_user = !has_later_threads && !(has_threads && is_given);
     has_later_threads = has_later_threads || has_threads;

@@ -61,6 +61,7 @@ std::shared_ptr<trace::io::OutputPlan> PlanCheckFiles(CheckPlan& work) {
   }
   const CheckArguments& arguments = work.shared();
   plan->AddOutput({"--checkpoint", arguments.check.checkpoint.file, Kind::kReport, arguments.check.checkpoint.resume});
+  plan->AddOutput({"--write-failures", arguments.entities->failures_file, Kind::kReport});
   plan->AddOutput({"--minimize", arguments.minimize.folder, Kind::kFolder});
   for (const trace::io::PlannedOutput& report : ReportsOf(arguments)) plan->AddOutput(report);
   return plan;
@@ -148,6 +149,11 @@ int RunJob(const CheckJob& job, const report::OtherCoverage& other, Findings& fi
   const CheckArguments& arguments = *job.arguments;
   if (arguments.check.with_coverage && !findings.coverage) findings.coverage.emplace();
   if (job.traces.empty()) return 0;
+  if (arguments.check.follow) {
+    arguments.entities->on_failure = [&err](const report::EntityFailure& failure) {
+      err << report::EntityFailureText(failure) << "\n" << std::flush;
+    };
+  }
   auto results = CheckWithProgress(job.traces, arguments, findings);
   if (!results) return ReportError(results.error(), err);
   for (TraceResult& c : *results) {

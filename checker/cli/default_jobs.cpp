@@ -18,4 +18,12 @@ std::size_t DefaultJobCount(const std::vector<std::string>& traces, const CheckO
   return std::clamp<std::uint64_t>(fitting_count, 1, std::min(machine.core_count, traces.size()));
 }
 
+std::size_t DefaultEntityJobCount(const std::string& trace, const CheckOptions& options, std::size_t core_count) {
+  constexpr std::uint64_t kShortBytesMax = 256U << 10U;
+  constexpr std::size_t kCountMax = 8;
+  if (options.maps.empty()) return 1;
+  const bool is_finished = !options.follow && !trace::file::IsReadOnce(trace);
+  return is_finished && driver::EstimateTraceBytes(trace) <= kShortBytesMax ? 1 : std::min(core_count, kCountMax);
+}
+
 }  // namespace kelpie::cli

@@ -22,4 +22,8 @@ struct MachineSize {
 [[nodiscard]] std::size_t DefaultJobCount(const std::vector<std::string>& traces, const CheckOptions& options,
                                           MachineSize machine);
 
+// The threads for the entities of one log. One thread reads it, and cannot feed more than a few.
+[[nodiscard]] std::size_t DefaultEntityJobCount(const std::string& trace, const CheckOptions& options,
+                                                std::size_t core_count);
+
 }  // namespace kelpie::cli

@@ -78,14 +78,22 @@ std::optional<observe::BadInput> FindStrayHidden(const refine::HiddenOptions& hi
 
 }  // namespace
 
+std::optional<observe::BadInput> FindStrayNames(const TraceInput& input, const std::vector<SpecSide>& sides) {
+  std::optional<observe::BadInput> bad = FindStrayConstant(input.header(), sides);
+  if (!bad) bad = FindStrayGiven(input.options(), sides);
+  return bad ? bad : FindStrayHidden(input.options().budget.hidden, sides);
+}
+
 CanonicalPass::CanonicalPass(TraceInput& input, EventStream& events)
     : input_(input), options_(input.options()), events_(events), order_(events, input.options()) {}
 
 std::vector<report::CheckCase> CanonicalPass::Run(std::chrono::steady_clock::time_point begin) {
   for (const std::string& file : input_.spec_files()) sides_.push_back(input_.LoadSide(file));
-  std::optional<observe::BadInput> bad = FindStrayConstant(input_.header(), sides_);
-  if (!bad) bad = FindStrayGiven(options_, sides_);
-  if (!bad) bad = FindStrayHidden(options_.budget.hidden, sides_);
+  std::optional<observe::BadInput> bad = FindStrayNames(input_, sides_);
+  if (std::ranges::any_of(sides_, [](const SpecSide& side) { return side.mapping && side.mapping->entities(); })) {
+    bad = {"entities", "only `kelpie check` can use a mapping that defines Entities", "", "",
+           "use a mapping without it, for a specification of all ids"};
+  }
   if (!bad) bad = BeginCheckpoints();
   if (bad) return {input_.BadCase(std::move(*bad))};
   has_run_ = true;

@@ -16,6 +16,10 @@
 
 namespace kelpie::driver {
 
+// A constant or a hidden action that the header or the options name, and none of the specifications has.
+[[nodiscard]] std::optional<observe::BadInput> FindStrayNames(const TraceInput& input,
+                                                              const std::vector<SpecSide>& sides);
+
 class CanonicalPass {
  public:
   // Both outlive the object. Requires: `events` comes from input.Open().

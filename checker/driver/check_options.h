@@ -25,7 +25,7 @@ struct CheckCase;
 }  // namespace report
 
 namespace driver {
-struct EntityOptions;  // entities/entity_options.h
+struct EntityOptions;  // entity_options.h
 }  // namespace driver
 
 // Options of every call that evaluates a specification.

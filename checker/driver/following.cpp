@@ -18,9 +18,9 @@ constexpr int kPauseMs = 20;  // as long as nobody notices, and as seldom as nob
 
 void Pause() { (void)poll(nullptr, 0, kPauseMs); }
 
-bool PauseUnlessReadable(int descriptor) {
+bool AwaitReadable(int descriptor, int timeout_ms) {
   pollfd pipe{.fd = descriptor, .events = POLLIN, .revents = 0};
-  return poll(&pipe, 1, kPauseMs) > 0;
+  return poll(&pipe, 1, timeout_ms) > 0;
 }
 
 // n1.2.jsonl -> n1 and 2; 0: the name has no incarnation.
@@ -78,7 +78,11 @@ bool Following::HasNewFiles(const std::string& path, const std::vector<trace::or
 trace::file::Follower Following::NewFollower(const std::string& path, bool reads_logs) {
   return {path, [this](const std::string& file) { return Wait(file); },
           [handles_signals = interrupt_.has_value()] { return handles_signals && os::Interrupt::is_met(); },
-          PauseUnlessReadable, reads_logs};
+          [this](int descriptor) {
+            if (idle_ && !AwaitReadable(descriptor, 0)) idle_();
+            return AwaitReadable(descriptor, kPauseMs);
+          },
+          reads_logs};
 }
 
 bool Following::WaitForStart(const std::string& path, bool reads_logs) const {
@@ -108,6 +112,7 @@ bool Following::Wait(const std::string& file) {
     replaced_.insert(file);
     return true;
   }
+  if (idle_) idle_();
   Pause();
   return true;
 }

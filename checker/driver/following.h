@@ -37,10 +37,13 @@ class Following {
   [[nodiscard]] trace::file::Follower NewFollower(const std::string& path, bool reads_logs = false);
   // Blocks for a moment at the end of a file. True: there may be more.
   [[nodiscard]] bool Wait(const std::string& file);
+  // `idle` is called on the reader's thread before each pause.
+  void set_idle(std::function<void()> idle) { idle_ = std::move(idle); }
 
  private:
   std::optional<os::Interrupt> interrupt_;
   std::function<void()> wait_;
+  std::function<void()> idle_;
   std::set<std::string> replaced_;  // files whose successor was seen
 };
 

@@ -15,11 +15,11 @@
 #include "checker/driver/log/mapped_lines.h"
 #include "checker/driver/page/pack_run.h"
 #include "checker/driver/pass_basis.h"
+#include "checker/driver/pass_end.h"
 #include "checker/eval/work_limit.h"
 #include "checker/refine/time_limit.h"
 #include "checker/refine/verdict_builder.h"
 #include "trace/value/doubt_kind.h"
-#include "trace/value/printable.h"
 
 namespace kelpie::driver {
 
@@ -36,36 +36,6 @@ struct Attempt {
   OrderFacts order;
   bool has_header = false;
 };
-
-// The merge has compared its events with the readers' records, and each reader its records with the bytes of its file.
-void AccountForInput(const EventStream& events, CheckCase& c) {
-  if (const std::optional<StreamError>& error = events.error())
-    return refine::VerdictBuilder::RejectInput(c.result, error->bad, error->where);
-  KELPIE_ASSERT(c.result.event_count + c.result.ignored_count == events.merged().event_count(),
-                "each event of a trace that conforms was checked or ignored");
-  trace::file::InputCounts& counts = c.input.emplace();
-  for (const trace::order::FileFacts& file : events.merged().files()) {
-    KELPIE_ASSERT(file.is_read_to_end, "a trace that conforms was read to its end");
-    counts += file.counts;
-  }
-}
-
-void RequireEnd(const refine::RunEnd& end, refine::CheckResult& result) {
-  const std::optional<refine::RunEnd::OpenNode> open = end.FindOpenNode();
-  const auto pending =
-      std::ranges::find(result.liveness, liveness::LivenessStatus::kPending, &liveness::PropertyProgress::status);
-  if (!open && pending == result.liveness.end()) return;
-  const std::string cause =
-      !open ? "the property " + pending->name + " is pending in the order that explains the trace"
-      : open->file.empty() && !open->name.empty() ? "a header lists the node " + open->name + ", which has no event"
-            : "the last event" + (open->name.empty() ? "" : " of " + open->name) + " (" + open->file +
-                  (open->line > 0 ? ":" + std::to_string(open->line) : "") +
-                  R"() is no end; in a log, kind |-> "end" of LogFields marks the end of the line's node, )"
-                  "or of all nodes if the line has none";
-  refine::VerdictBuilder::LeaveUndecided(
-      result,
-      refine::LimitReached{NameOf(refine::LimitKind::kEnd), 0, "without --require-end", trace::PrintableLine(cause)});
-}
 
 // A search takes a stopped evaluation for an error of one branch, so no verdict after it can be trusted.
 void ApplyTimeLimit(const refine::TimeLimit* limit, std::vector<CheckCase>& cases) {

@@ -388,4 +388,33 @@ std::vector<PropertyProgress> Progress::Tell(const Owed& owed, const State& last
   return told;
 }
 
+SavedObligations Progress::Save(const Owed& owed) {
+  SavedObligations saved{.event = owed->event};
+  if (owed->error) saved.error = owed->error->message;
+  for (const PropertyState& left : owed->of_property) {
+    SavedObligations::Property& property = saved.properties.emplace_back();
+    property.violated_at = left.violated_at;
+    left.conjuncts.ForEach([&](std::uint64_t number, const Obligations& conjunct) {
+      property.conjuncts.emplace_back(static_cast<std::uint32_t>(number), conjunct);
+    });
+    left.since.ForEach([&](std::uint64_t id, const PropertyState::Since& since) {
+      property.since.emplace_back(static_cast<FormulaId>(id), since.event);
+    });
+  }
+  return saved;
+}
+
+// With the first agenda, the next step advances all conjuncts.
+Owed Progress::Restore(const SavedObligations& saved) const {
+  auto owed = std::make_shared<OwedState>(OwedState{.agenda = begun_->agenda, .event = saved.event});
+  if (saved.error) owed->error = {eval::ErrorKind::kUnsupported, *saved.error, {}, {}, {}};
+  for (const SavedObligations::Property& property : saved.properties) {
+    PropertyState& left = owed->of_property.emplace_back();
+    left.violated_at = property.violated_at;
+    for (const auto& [id, event] : property.since) left.since.Set(id, {event});
+    Apply(property.conjuncts, 0, left);
+  }
+  return owed;
+}
+
 }  // namespace kelpie::liveness

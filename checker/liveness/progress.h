@@ -56,6 +56,18 @@ struct OwedState {
   std::optional<eval::EvalError> error;  // an atom has no value: nothing is decided any more
 };
 
+// Obligations as plain data. They mean the same to each Progress of one program.
+struct SavedObligations {
+  struct Property {
+    std::vector<std::pair<std::uint32_t, Obligations>> conjuncts;
+    std::vector<std::pair<FormulaId, std::uint64_t>> since;
+    std::optional<std::uint64_t> violated_at;
+  };
+  std::vector<Property> properties;
+  std::uint64_t event = 0;
+  std::optional<std::string> error;
+};
+
 class Progress {
  public:
   // The evaluator outlives the object.
@@ -65,6 +77,9 @@ class Progress {
   [[nodiscard]] Owed Begin() const;
   [[nodiscard]] Owed After(const Owed& owed, const eval::State& before, const eval::State& after, std::uint64_t event);
   [[nodiscard]] std::vector<PropertyProgress> Tell(const Owed& owed, const eval::State& last, bool is_closed);
+
+  [[nodiscard]] static SavedObligations Save(const Owed& owed);
+  [[nodiscard]] Owed Restore(const SavedObligations& saved) const;
 
  private:
   struct Property {

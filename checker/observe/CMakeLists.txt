@@ -6,5 +6,5 @@ kelpie_room(checker/observe
           mapping/word_rewriting.cpp types/value_text.cpp mapping/predicate_import.cpp mapping/mapping_declarations.cpp
           audit/field_reads.cpp audit/unread_fields.cpp audit/similar_lines.cpp audit/mapping_audit.cpp
           audit/line_alterer.cpp audit/other_line.cpp audit/other_value.cpp audit/comparison_counter.cpp exchange.cpp
-          mapping/formula_causes.cpp mapping/formula_inspector.cpp types/captured_groups.cpp
+          mapping/formula_causes.cpp mapping/formula_inspector.cpp types/captured_groups.cpp mapping/mapped_entities.cpp
   DEPENDS checker/eval trace/value)

@@ -284,6 +284,15 @@ Result<Value> EventValues::Field(std::size_t field, const trace::Event& event, c
   }
 }
 
+const trace::Value* FindPlainField(const trace::Event& event, const std::string& name) {
+  const trace::LogLine* const log = event.log.get();
+  if (event.claims.size() != 1 || (log != nullptr && !log->parts.empty())) return nullptr;
+  if ((log == nullptr || !log->IsOwn(name)) && FieldOf(name)) return nullptr;
+  const auto& fields = event.claims.front().args.named;
+  const auto field = std::ranges::find(fields, name, &trace::Value::Field::first);
+  return field != fields.end() ? &field->second : nullptr;
+}
+
 Result<std::optional<Value>> EventValues::Read(const Used& used, const trace::Event& event,
                                                const trace::Claim& claim) const {
   if (event.log) {

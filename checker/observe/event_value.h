@@ -31,6 +31,9 @@ namespace kelpie::observe {
 
 [[nodiscard]] const trace::Claim& ClaimOfLine(const trace::Event& event, std::string_view spec);
 
+// The argument that `event.name` certainly reads. Null: there is none, or only EventValues can decide.
+[[nodiscard]] const trace::Value* FindPlainField(const trace::Event& event, const std::string& name);
+
 class EventValues {
  public:
   // `used`: names of fields; nothing: all that an event has.

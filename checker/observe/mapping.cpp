@@ -4,6 +4,7 @@
 #include <set>
 
 #include "checker/observe/mapping/log_init.h"
+#include "checker/observe/mapping/mapped_entities.h"
 #include "checker/observe/mapping/mapping_declarations.h"
 #include "checker/observe/types/captured_groups.h"
 #include "trace/value/printable.h"
@@ -190,6 +191,8 @@ void Mapping::Compile(eval::ConstantValues constants, const eval::EvalOptions& o
   }
   frame_ = states_->Frame(Value::Sequence({}));
   line_variables_.Set({}, {}, frame_);
+  if (DeclaresEntities(*module_->spec))
+    entities_ = std::make_unique<MappedEntities>(*states_, *conversion_, constants_, frame_, diagnostics);
   if (!hidden) return;
   hidden_step_ = std::make_unique<Action>(std::move(*hidden), *states_, *conversion_);
   hidden_step_->is_fixed = !states_->uses().Of(hidden_step->body).reads_event;
@@ -224,6 +227,14 @@ eval::Status Mapping::ReadLine(const trace::Event& event, LinePlace place) {
   if (!start_ || !start_->states.empty()) return std::nullopt;
   conversion_->SetEventFor({log_init_}, frame_);
   return FindLogStart(*states_, constants_, log_init_, frame_, *start_);
+}
+
+eval::Status Mapping::ReadKeys(const trace::Event& event, LinePlace place, LineKeys& keys) {
+  if (entities_->ReadPlainKeys(event, keys)) return std::nullopt;
+  keys.Clear();
+  eval::Status error = ReadLine(event, place);
+  if (!error) error = entities_->EvaluateKeys(keys);
+  return error ? eval::Status(WithFieldsOf(event, std::move(*error))) : std::nullopt;
 }
 
 eval::Status Mapping::Select(Action& action, const trace::LogLine* log) {

@@ -27,6 +27,9 @@
 
 namespace kelpie::observe {
 
+class LineKeys;        // mapping/line_keys.h
+class MappedEntities;  // mapping/mapped_entities.h
+
 struct SaidEvent {
   trace::Event event;
   EventTerms terms;
@@ -57,6 +60,14 @@ class Mapping {
     return error.cause == eval::ErrorCause::kOtherLine ? &other_line_ : nullptr;
   }
   [[nodiscard]] bool refuses_other_lines() const { return other_lines_.is_known(); }
+
+  // Null: the module does not declare entities.
+  [[nodiscard]] MappedEntities* entities() const { return entities_.get(); }
+  // Evaluates Entities for the line. Requires: entities().
+  [[nodiscard]] eval::Status ReadKeys(const trace::Event& event, LinePlace place, LineKeys& keys);
+  [[nodiscard]] bool does_start_read_line() const {
+    return log_init_.is_valid() && states_->uses().Of(log_init_).reads_event;
+  }
 
   // Actions that may happen unreported, and how often between two events.
   [[nodiscard]] const std::vector<std::pair<std::string, std::uint32_t>>& hidden() const { return hidden_; }
@@ -131,6 +142,7 @@ class Mapping {
   std::optional<EventConversion> conversion_;
   std::unique_ptr<Action> rules_;
   std::unique_ptr<Action> hidden_step_;  // null: not defined
+  std::unique_ptr<MappedEntities> entities_;
   std::optional<MappingAudit> audit_;
   std::optional<LineAlterer> alterer_;
   FieldNames order_fields_;  // that only LogFields reads

@@ -12,6 +12,7 @@
 #include "checker/refine/rejected_input.h"
 #include "checker/refine/stepper.h"
 #include "checker/refine/time_limit.h"
+#include "trace/value/doubt_kind.h"
 
 namespace kelpie::refine {
 
@@ -25,8 +26,13 @@ bool HasBranches(const observe::EventTerms& terms) {
 
 Checker::Checker(std::shared_ptr<const program::Program> program, const trace::Header& header,
                  eval::ConstantValues constants, Budget budget, eval::EvalOptions options, GuardOptions guards)
-    : stepper_(std::make_unique<Stepper>(program, std::move(constants), std::move(budget), std::move(options), guards)),
-      observer_(std::move(program), header, &stepper_->evaluator()),
+    : Checker(std::make_shared<Stepper>(std::move(program), std::move(constants), std::move(budget), std::move(options),
+                                        guards),
+              header) {}
+
+Checker::Checker(std::shared_ptr<Stepper> stepper, const trace::Header& header)
+    : stepper_(std::move(stepper)),
+      observer_(stepper_->shared_program(), header, &stepper_->evaluator()),
       search_(std::make_unique<FrontierSearch>(*stepper_, observer_.claimed_spec())),
       adaptive_(std::make_unique<AdaptiveSearch>(*stepper_, *search_)) {
   observer_.AllowRejectedInputs();
@@ -131,6 +137,14 @@ void Checker::AddRepairs(CheckResult& result) {
 bool Checker::is_final() const { return search_->verdict().is_final(); }
 bool Checker::wants_more() const { return !is_final() || search_->history().wants_look_ahead(); }
 std::vector<eval::State> Checker::States() const { return StatesOf(search_->frontier()); }
+bool Checker::HasAllStates(bool /*may_solve*/) {
+  const auto is_error = [](const trace::Doubt& one) {
+    return trace::FindDoubtKind(one.code) == trace::DoubtKind::kBranchError;
+  };
+  VerdictBuilder& verdict = search_->verdict();
+  return !search_->is_sample() && !verdict.incomplete() && std::ranges::none_of(verdict.report().doubts, is_error);
+}
+
 Checkpoint Checker::Remember() const { return search_->Save(); }
 void Checker::GoOnFrom(Checkpoint known) { search_->Restore(std::move(known)); }
 std::uint64_t Checker::event_count() const { return search_->verdict().report().event_count; }

@@ -29,6 +29,8 @@ class Checker {
  public:
   Checker(std::shared_ptr<const program::Program> program, const trace::Header& header, eval::ConstantValues constants,
           Budget budget, eval::EvalOptions options, GuardOptions guards = {});
+  // For many short checks, which then share the compiled specification and the solver.
+  Checker(std::shared_ptr<Stepper> stepper, const trace::Header& header);
   ~Checker();
 
   // Events in canonical order; `terms`: what a mapping says beside the event. False when the verdict is final and no
@@ -52,6 +54,9 @@ class Checker {
   // The states that explain the events so far; after a violation those in front of the refused one. Unless the
   // strategy is kFrontier they may be only some, and lag behind until Finish().
   [[nodiscard]] std::vector<eval::State> States() const;
+  // Between two events: whether States() are all that explain the events so far. Requires: Strategy::kFrontier.
+  // `may_solve`: if they are a sample, the solver may be asked for the others.
+  [[nodiscard]] bool HasAllStates(bool may_solve);
   // Between two events, of a checker that has come to no verdict; checkpoint.h says what is in it. Cost: O(places of
   // the state that were ever written). Requires: Strategy::kFrontier.
   [[nodiscard]] Checkpoint Remember() const;
@@ -70,7 +75,7 @@ class Checker {
   void AdvanceByExchange(const trace::Event& event, const EventReference& where);
   void LookAhead(const trace::Event& event, const EventReference& where, const observe::EventTerms& terms);
 
-  std::unique_ptr<Stepper> stepper_;
+  std::shared_ptr<Stepper> stepper_;
   observe::Observer observer_;
   std::unique_ptr<FrontierSearch> search_;
   std::unique_ptr<AdaptiveSearch> adaptive_;  // decides when `search_` takes each event

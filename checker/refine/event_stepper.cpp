@@ -6,6 +6,8 @@
 #include <utility>
 #include <vector>
 
+#include "checker/refine/branch_search.h"
+#include "checker/refine/coverage/coverage_tracker.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::refine {
@@ -31,15 +33,16 @@ void SortByChange(const eval::State& from, Frontier& successors) {
 
 }  // namespace
 
+void EventStepper::KeepSome(Frontier& frontier) {
+  constexpr std::size_t kKeptMax = 64;
+  result_.AddGap({.limit = FrontierLimit(stepper_.budget()), .overrides = true});
+  result_.limit.reset();
+  frontier.resize(std::min(frontier.size(), kKeptMax));
+}
+
 Frontier EventStepper::After(const eval::State& from, const observe::Observation& event, const EventReference& where,
                              HiddenSteps::Use hidden) {
-  constexpr std::size_t kKeptMax = 64;  // of too many states; they may be enough to explain the trace
   Frontier frontier;
-  const auto keep_some = [&] {
-    result_.AddGap({.limit = FrontierLimit(stepper_.budget()), .overrides = true});
-    result_.limit.reset();
-    frontier.resize(std::min(frontier.size(), kKeptMax));
-  };
   result_.error.reset();
   const bool is_step = event.kind != trace::EventKind::kObserve && event.kind != trace::EventKind::kInit;
   const bool has_hidden = !hidden_.empty() && hidden == HiddenSteps::Use::kAny;
@@ -48,12 +51,12 @@ Frontier EventStepper::After(const eval::State& from, const observe::Observation
     observe::FindPinnedValues(steps.front(), pinned_);
     stepper_.Expand(from, steps.front(), pinned_, {where}, result_, frontier);
     MergeEqual(frontier);
-    if (frontier.size() > stepper_.budget().frontier_max) keep_some();
+    if (frontier.size() > stepper_.budget().frontier_max) KeepSome(frontier);
     steps = steps.subspan(1);
   } else {
     frontier.emplace_back().state = from;
     if (has_hidden) hidden_.Closure(frontier, where, &event, result_);
-    if (result_.limit) keep_some();
+    if (result_.limit) KeepSome(frontier);
   }
   for (const observe::ObservedStep& step : steps) {
     const StepContext context{.where = where, .is_one_of_many = frontier.size() > 1};
@@ -70,11 +73,56 @@ Frontier EventStepper::After(const eval::State& from, const observe::Observation
     }
     MergeEqual(next);
     frontier = std::move(next);
-    if (frontier.size() > stepper_.budget().frontier_max) keep_some();
+    if (frontier.size() > stepper_.budget().frontier_max) KeepSome(frontier);
   }
   if (result_.error && !first_error_) first_error_ = result_.error;
   SortByChange(from, frontier);
   return frontier;
+}
+
+void EventStepper::Step(const Frontier& frontier, const observe::ObservedStep& step, const StepContext& context,
+                        CoverageTracker* coverage) {
+  const bool has_branches = observe::BranchesOf(step) != nullptr;
+  if (coverage != nullptr && (has_branches || context.is_one_of_many)) coverage->NoteBranching();
+  if (has_branches) {
+    BranchSearch search(&stepper_, step, context, result_);
+    search.set_linker([&](const Candidate& from, const observe::ObservedStep* taken, Candidate& to) {
+      to.owed = from.owed;
+      stepper_.Link(from, taken != nullptr ? context.kind : WitnessKind::kObserve,
+                    taken != nullptr ? taken->action : std::nullopt, context.where, to);
+      if (taken != nullptr && coverage != nullptr) coverage->Extend(from, *taken, to);
+    });
+    for (const Candidate& candidate : frontier) search.Run(candidate, next_);
+    return MergeEqual(next_);
+  }
+  if (context.is_observation()) return stepper_.Observe(frontier, step, context.where, result_, next_);
+  stepper_.Step(frontier, step, context, result_, next_);
+  MergeEqual(next_);
+  if (coverage == nullptr) return;
+  if (next_.size() == 1) return coverage->Advance(frontier, step, next_, true);
+  for (Candidate& to : next_) coverage->Extend(frontier[to.parent], step, to);
+}
+
+void EventStepper::Advance(Frontier& frontier, const observe::Observation& event, const EventReference& where,
+                           CoverageTracker* coverage) {
+  result_.error.reset();
+  if (!hidden_.empty()) {
+    if (coverage != nullptr) coverage->NoteBranching();
+    hidden_.Closure(frontier, where, &event, result_, coverage != nullptr);
+    if (result_.limit) KeepSome(frontier);
+  }
+  const WitnessKind kind = event.kind == trace::EventKind::kObserve ? WitnessKind::kObserve : WitnessKind::kStep;
+  for (const observe::ObservedStep& step : event.steps) {
+    if (step.is_disjunct) Step(frontier, step, {where, kind, frontier.size() > 1}, coverage);
+    if (result_.limit || next_.size() > stepper_.budget().frontier_max) KeepSome(next_);
+    if (!frontier.empty()) stepper_.Recycle(frontier.front().state);
+    frontier.swap(next_);
+    next_.clear();
+  }
+  if (result_.error && !first_error_) first_error_ = result_.error;
+  if (coverage == nullptr || frontier.empty() || !frontier.front().pending) return;
+  coverage->EndRun(&frontier.front());
+  for (Candidate& candidate : frontier) candidate.pending.reset();
 }
 
 }  // namespace kelpie::refine

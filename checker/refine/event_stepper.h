@@ -15,6 +15,8 @@
 
 namespace kelpie::refine {
 
+class CoverageTracker;
+
 class EventStepper {
  public:
   // The stepper outlives the object.
@@ -25,6 +27,10 @@ class EventStepper {
   // variables.
   [[nodiscard]] Frontier After(const eval::State& from, const observe::Observation& event, const EventReference& where,
                                HiddenSteps::Use hidden = HiddenSteps::Use::kAny);
+  // The same for a whole frontier, in place. Its candidates carry their liveness obligations and hidden steps along.
+  // `coverage` (null: none) counts the steps that lead to the first successor.
+  void Advance(Frontier& frontier, const observe::Observation& event, const EventReference& where,
+               CoverageTracker* coverage = nullptr);
   [[nodiscard]] bool has_hidden_steps() const { return !hidden_.empty(); }
   [[nodiscard]] HiddenSteps& hidden() { return hidden_; }
 
@@ -37,10 +43,17 @@ class EventStepper {
   }
 
  private:
+  // Of too many states it keeps a few, which may be enough to explain the trace.
+  void KeepSome(Frontier& frontier);
+  // Into `next_`.
+  void Step(const Frontier& frontier, const observe::ObservedStep& step, const StepContext& context,
+            CoverageTracker* coverage);
+
   Stepper& stepper_;
   HiddenSteps hidden_;
   Stepper::Pinned pinned_;
   StepResult result_;
+  Frontier next_;  // kept for its memory
   eval::Status first_error_;
 };
 

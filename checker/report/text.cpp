@@ -10,6 +10,7 @@
 #include "checker/refine/event_number.h"
 #include "checker/report/basis.h"
 #include "checker/report/part_name.h"
+#include "checker/report/entity_report.h"
 #include "checker/report/phrases.h"
 #include "checker/value/value_order.h"
 #include "trace/value/accepted_doubts.h"
@@ -596,7 +597,7 @@ std::string VerdictsText(const std::vector<CheckCase>& cases) {
 
 std::string CheckText(const CheckCase& c) {
   const bool is_violation = c.result.verdict == refine::Verdict::kViolates;
-  return ResultText(c, true) + (is_violation ? "  replay: " + c.replay + "\n" : "");
+  return (c.entities ? EntitiesText(c) : "") + ResultText(c, true) + (is_violation ? "  replay: " + c.replay + "\n" : "");
 }
 
 std::string TextBeforeRepairs(const CheckCase& c) {
@@ -628,6 +629,23 @@ std::string CheckSummary(const CheckCase& c) {
     case refine::Verdict::kBadInput: break;
   }
   return "cannot be checked" + (r.spec.empty() ? "" : " against " + r.spec) + ": " + NoVerdictReason(c);
+}
+
+std::string CauseTitle(const CheckCase& c) {
+  const refine::CheckResult& r = c.result;
+  if (r.verdict == refine::Verdict::kInconclusive) return "inconclusive: " + (r.limit ? r.limit->name : "a limit");
+  if (r.verdict == refine::Verdict::kBadInput) return "bad input: " + (r.bad_input ? r.bad_input->code : "");
+  if (r.verdict == refine::Verdict::kEvaluation) {
+    const bool has_place = r.error && r.error->span.is_known();
+    return "cannot be evaluated" + (has_place ? ": " + Shorten(OneLine(c.sources->TextOf(r.error->span)), 120) : "");
+  }
+  if (r.explanations.empty()) return ViolationReason(c);
+  const refine::Explanation& first = r.explanations.front();
+  const std::string action = first.action.empty() && r.failed_at ? r.failed_at->action : first.action;
+  const std::string prefix = action.empty() ? "" : action + ": ";
+  if (!first.name.empty() || FalsePart(first, c).is_known()) return prefix + ViolationReason(c);
+  if (!first.mismatch) return prefix + FailureOf(first.check);
+  return prefix + c.program->spec->variables[first.mismatch->path.slot].name + " has another value";
 }
 
 std::string StuckText(const StuckEvent& next) {

@@ -10,20 +10,37 @@
 
 #include "checker/value/id_table.h"
 #include "checker/value/text_table.h"
+#include "checker/value/thread_strings.h"
 
 namespace kelpie::eval {
 
 constinit std::atomic<const TextPlaces*> text_places = nullptr;
 
+struct SymbolEntry : Counted {
+  std::uint32_t index = Symbol::kNoIndex;
+  std::uint64_t prefix = 0;  // the first bytes of the text, so that numbers are in the order of texts
+  std::string text;
+  std::uint64_t hash = 0;
+};
+
+namespace {
+
+constinit thread_local ThreadStrings::Table* thread_strings = nullptr;
+
+}  // namespace
+
+struct ThreadStrings::Table {
+  TextTable<SymbolEntry> counted;
+  std::array<std::uint32_t, 512> recent = {};  // numbered strings by their hashes, which are found without the lock
+};
+
+ThreadStrings::ThreadStrings() : table_(std::make_unique<Table>()) { thread_strings = table_.get(); }
+ThreadStrings::~ThreadStrings() { thread_strings = nullptr; }
+
 // Numbered entries never move: block b has 2^b of them. A symbol is known to a thread only after its entry was written.
 class SymbolTable {
  public:
-  struct Entry : Counted {
-    std::uint32_t index = Symbol::kNoIndex;
-    std::uint64_t prefix = 0;  // the first bytes of the text, so that numbers are in the order of texts
-    std::string text;
-    std::uint64_t hash = 0;
-  };
+  using Entry = SymbolEntry;
 
   static SymbolTable& Get() {
     static SymbolTable table;
@@ -41,22 +58,23 @@ class SymbolTable {
   }
 
   Symbol Find(std::string_view text) {
-    const Lock lock(*this);
     const std::uint64_t hash = HashOf(text);
-    if (const Entry* known = counted_.Find(hash, text)) return SymbolOf(*known);
-    if (count_.load(std::memory_order_relaxed) < kept_count_) return Keep(hash, text);
-    if (const std::optional<std::uint32_t> index = index_of_.Find(hash, IsEntryOf{*this, text}))
-      return Symbol(*index);
-    auto made = std::make_unique<Entry>();
-    const Symbol symbol = SymbolOf(*made);
-    if (!symbol.is_address()) return Keep(hash, text);  // so low in memory that it would be taken for a number
-    Write(*made, text);
-    made->references = 0;
-    counted_.Insert(hash, std::move(made));
+    if (thread_strings == nullptr) {
+      const Lock lock(*this);
+      const Entry* const known = counted_.Find(hash, text);
+      return known != nullptr ? SymbolOf(*known) : FindOrCount(hash, text, kept_count_);
+    }
+    if (const Entry* known = thread_strings->counted.Find(hash, text)) return SymbolOf(*known);
+    std::uint32_t& recent = thread_strings->recent[hash % thread_strings->recent.size()];
+    if (entry(recent).text == text) return Symbol(recent);
+    const Lock lock(*this);
+    const Symbol symbol = FindOrCount(hash, text, CountedStrings::kKeptDefault);
+    if (!symbol.is_address()) recent = static_cast<std::uint32_t>(symbol.bits_);
     return symbol;
   }
 
   void Forget(const Entry& string) {
+    if (thread_strings != nullptr) return thread_strings->counted.Erase(HashOf(string.text), string);
     const Lock lock(*this);
     counted_.Erase(HashOf(string.text), string);
   }
@@ -80,6 +98,22 @@ class SymbolTable {
   }
 
  private:
+  TextTable<Entry>& OwnCounted() { return thread_strings != nullptr ? thread_strings->counted : counted_; }
+
+  // Requires: this thread has no counted string with that text.
+  Symbol FindOrCount(std::uint64_t hash, std::string_view text, std::uint32_t kept_count) {
+    if (count_.load(std::memory_order_relaxed) < kept_count) return Keep(hash, text);
+    if (const std::optional<std::uint32_t> index = index_of_.Find(hash, IsEntryOf{*this, text}))
+      return Symbol(*index);
+    auto made = std::make_unique<Entry>();
+    const Symbol symbol = SymbolOf(*made);
+    if (!symbol.is_address()) return Keep(hash, text);  // so low in memory that it would be taken for a number
+    Write(*made, text);
+    made->references = 0;
+    OwnCounted().Insert(hash, std::move(made));
+    return symbol;
+  }
+
   void CountUnplacedComparison() {
     const TextPlaces* places = text_places.load(std::memory_order_acquire);
     // Sorting pays once there were more comparisons than there are texts, and a good part of them has no place.
@@ -126,7 +160,7 @@ class SymbolTable {
   // A counted string gets a number, too, but values know it by its address.
   Symbol Keep(std::uint64_t hash, std::string_view text) {
     const std::uint32_t index = index_of_.IdOf(hash, IsEntryOf{*this, text}, [&] { Add(text); });
-    Entry* const counted = counted_.Find(hash, text);
+    Entry* const counted = OwnCounted().Find(hash, text);
     if (counted == nullptr) return Symbol(index);
     counted->references = Counted::kFrozen;
     counted->index = index;

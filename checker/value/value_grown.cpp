@@ -3,7 +3,6 @@
 #include <optional>
 #include <vector>
 
-#include "checker/base/assert.h"
 #include "checker/value/restriction.h"
 #include "checker/value/search_tree.h"
 #include "checker/value/value.h"
@@ -53,7 +52,6 @@ ValueKind KindOfGrown(const Value& root, std::size_t size) {
 
 Value Value::WithoutEntry(const Value& key) const {
   const Value* const old = Apply(key);
-  KELPIE_ASSERT(old != nullptr && size() > kBlockMax, "a large function has the key");
   const Value root = search_tree::WithoutEntry(is_grown() ? search_root() : search_tree::Build(*this), key);
   const Rep& self = rep();
   Rep* made = Rep::MakeGrown(root, Domain().WithoutElement(key), 0);

@@ -149,7 +149,22 @@ void Resolver::TryModule(const Submodule& submodule) {
 // --- EXTENDS
 
 void Resolver::WalkExtends(NodeId extends) {
-  for (const NodeId name : children(extends)) ExtendBy(text(name), node(name).span);
+  const auto is_entities = [&](NodeId unit) {
+    return node(unit).kind == NodeKind::kOperatorDefinition && text(unit) == "Entities";
+  };
+  for (const NodeId name : children(extends)) {
+    ExtendBy(text(name), node(name).span);
+    if (text(name) != "Kelpie" || std::ranges::none_of(children(syntax().root()), is_entities)) continue;
+    // Like the other names of Kelpie, these give way to a user's own.
+    bool was_found = false;
+    const LoadedModule* const file = library_.Find("KelpieEntities", frame().file->directory, node(name).span, was_found);
+    if (file == nullptr) continue;
+    const std::shared_ptr<Scope> scope = WalkFile(*file, Frame(frame()));
+    for (auto [offered, symbol] : scope->symbols()) {
+      symbol.is_weak = true;
+      frame().scope->Insert(offered, symbol);
+    }
+  }
 }
 
 void Resolver::ExtendBy(std::string_view name, const tla::Span& span) {

@@ -37,6 +37,12 @@ ApaFoldSeqLeft(Op(_, _), base, seq) == FoldLeft(Op, base, seq)
 Repeat(Op(_, _), count, base) == FoldLeft(Op, base, [i \in 1..count |-> i])
 ====
 )"},
+    // Kelpie offers these to a module that defines Entities. checker/observe/mapping/mapped_entities.h knows the values.
+    {"KelpieEntities", R"(---- MODULE KelpieEntities ----
+AllEntities == {<<"Kelpie", "AllEntities">>}
+ThisEntity == {"<this entity>"}
+====
+)"},
     {"Variants", R"(---- MODULE Variants ----
 UNIT == "U_OF_UNIT"
 

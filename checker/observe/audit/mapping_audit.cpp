@@ -240,6 +240,10 @@ MappingAudit::Rows MappingAudit::Save() {
 void MappingAudit::Restore(const Rows& rows) {
   constexpr std::size_t kColumnCount = 6;
   const auto number = [](const std::string& text) { return std::strtoull(text.c_str(), nullptr, 10); };
+  const auto keep_first = []<typename Table>(Table& table, const auto& key, const typename Table::mapped_type& entry) {
+    auto& known = table.try_emplace(key, entry).first->second;
+    if (std::tie(entry.file, entry.line) < std::tie(known.file, known.line)) known = entry;
+  };
   for (std::vector<std::string> row : rows) {
     row.resize(kColumnCount);
     const std::string& table = row[0];
@@ -247,16 +251,20 @@ void MappingAudit::Restore(const Rows& rows) {
     const SimilarLines::Line line{row[2], number(row[3]), row[4], row[5]};
     if (table == "variable") counter_->basis().variables.insert(key);
     if (table == "argument") counter_->basis().arguments[key].insert(row[2]);
-    if (table == "comparison" && number(key) < states_.module().spec->exprs.size())
-      comparisons_[static_cast<std::uint32_t>(number(key))] = row[2];
-    if (table == "unread") unread_.found()[key] = {line.kind, line.file, line.line, !line.reason.empty()};
-    if (table == "rule" && number(key) < formula_.rules.size())
-      counter_->rule_uses()[number(key)] = static_cast<ComparisonCounter::RuleUse>(number(row[2]));
-    if (table == "taken template") similar_.tables().taken_templates[key] = line;
-    if (table == "ignored template") similar_.tables().ignored_templates[key] = line;
-    if (table == "taken") similar_.tables().taken[number(key)] = line;
-    if (table == "ignored") similar_.tables().ignored[number(key)] = line;
-    if (table == "misspelled") similar_.tables().misspelled[key] = line;
+    if (table == "comparison" && number(key) < states_.module().spec->exprs.size()) {
+      std::string& values = comparisons_.try_emplace(static_cast<std::uint32_t>(number(key)), row[2]).first->second;
+      values = std::min(values, row[2]);
+    }
+    if (table == "unread") keep_first(unread_.found(), key, {line.kind, line.file, line.line, !line.reason.empty()});
+    if (table == "rule" && number(key) < formula_.rules.size()) {
+      ComparisonCounter::RuleUse& use = counter_->rule_uses()[number(key)];
+      use = std::max(use, static_cast<ComparisonCounter::RuleUse>(number(row[2])));
+    }
+    if (table == "taken template") keep_first(similar_.tables().taken_templates, key, line);
+    if (table == "ignored template") keep_first(similar_.tables().ignored_templates, key, line);
+    if (table == "taken") keep_first(similar_.tables().taken, number(key), line);
+    if (table == "ignored") keep_first(similar_.tables().ignored, number(key), line);
+    if (table == "misspelled") keep_first(similar_.tables().misspelled, key, line);
   }
 }
 

@@ -68,7 +68,7 @@ class MappingAudit {
   [[nodiscard]] trace::Doubts RuleWarnings(const tla::SourceMap& sources) const;
 
   [[nodiscard]] Rows Save();
-  void Restore(const Rows& rows);
+  void Restore(const Rows& rows);  // adds them to what the audit knows
 
  private:
   [[nodiscard]] bool MayBeCaptured(const std::string& name, const UnreadFields::Field& field) const;

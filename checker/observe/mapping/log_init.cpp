@@ -41,9 +41,18 @@ void AddGiven(const Program& module, ExprId id, std::set<ExprId>& seen, std::set
   }
 }
 
-// Conjuncts of Init that are independent of LogInit come before it, and those that read what it gives after it.
-std::vector<ExprId> MergeWithInit(MappedStates& states, ExprId log_init, const std::set<std::uint32_t>& given,
-                                  bool& is_any_replaced) {
+std::set<std::uint32_t> GivenBy(const Program& module, const std::vector<ExprId>& predicate) {
+  std::set<ExprId> seen;
+  std::set<std::uint32_t> given;
+  for (const ExprId conjunct : predicate) AddGiven(module, conjunct, seen, given);
+  return given;
+}
+
+}  // namespace
+
+// Conjuncts of Init that are independent of the predicate come before it, and those that read what it gives after it.
+std::vector<ExprId> MergeWithInit(MappedStates& states, const std::vector<ExprId>& predicate, bool* is_any_replaced) {
+  const std::set<std::uint32_t> given = GivenBy(states.module(), predicate);
   std::vector<ExprId> conjuncts;
   std::vector<ExprId> later;
   std::set<std::uint32_t> late = given;
@@ -51,7 +60,7 @@ std::vector<ExprId> MergeWithInit(MappedStates& states, ExprId log_init, const s
     for (const ExprId conjunct : program::ConjunctsOf(states.module(), init)) {
       const std::set<std::uint32_t>& read = states.uses().Of(conjunct).state;
       if (!read.empty() && std::ranges::includes(given, read)) {
-        is_any_replaced = true;
+        if (is_any_replaced != nullptr) *is_any_replaced = true;
       } else if (std::ranges::any_of(read, [&](std::uint32_t slot) { return late.contains(slot); })) {
         later.push_back(conjunct);
         late.insert(read.begin(), read.end());
@@ -60,22 +69,17 @@ std::vector<ExprId> MergeWithInit(MappedStates& states, ExprId log_init, const s
       }
     }
   }
-  conjuncts.push_back(log_init);
+  conjuncts.insert(conjuncts.end(), predicate.begin(), predicate.end());
   conjuncts.insert(conjuncts.end(), later.begin(), later.end());
   return conjuncts;
 }
 
-}  // namespace
-
-eval::Status FindLogStart(MappedStates& states, const eval::ConstantValues& constants, ExprId log_init,
-                          const eval::State& frame, LogStart& start) {
-  constexpr std::size_t kStatesMax = 1'000'000;
+eval::Status ListStartStates(MappedStates& states, const eval::ConstantValues& constants,
+                             const std::vector<ExprId>& predicate, const eval::State& frame, LogStart& start) {
   const UseFinder& uses = states.uses();
-  std::set<ExprId> seen;
-  std::set<std::uint32_t> given;
-  AddGiven(states.module(), log_init, seen, given);
+  const std::set<std::uint32_t> given = GivenBy(states.module(), predicate);
   auto module = std::make_shared<Program>(states.module());
-  module->init = MergeWithInit(states, log_init, given, start.is_assumed);
+  module->init = MergeWithInit(states, predicate, &start.is_assumed);
   std::vector<std::optional<eval::Value>> pinned(frame.size());
   std::vector<std::uint32_t> kept;
   for (std::uint32_t slot = 0; slot < frame.size(); ++slot) {
@@ -91,14 +95,19 @@ eval::Status FindLogStart(MappedStates& states, const eval::ConstantValues& cons
   const auto keep = [&](const eval::State& found) {
     eval::State& state = start.states.emplace_back(kept.size());
     for (const std::uint32_t slot : kept) state[uses.SpecSlot(slot)] = found[slot];
-    return start.states.size() <= kStatesMax;
+    return start.states.size() <= kStartStatesMax;
   };
-  eval::Status error = evaluator.InitialStates(keep, {.pinned = &pinned});
-  const tla::Span& span = module->expr(log_init).span;
+  return evaluator.InitialStates(keep, {.pinned = &pinned});
+}
+
+eval::Status FindLogStart(MappedStates& states, const eval::ConstantValues& constants, ExprId log_init,
+                          const eval::State& frame, LogStart& start) {
+  eval::Status error = ListStartStates(states, constants, {log_init}, frame, start);
+  const tla::Span& span = states.module().expr(log_init).span;
   if (!error && start.states.empty()) {
     error = UnsupportedForm("no state satisfies LogInit and the rest of Init", span,
                             "in LogInit, `event` is the first line of the log");
-  } else if (!error && start.states.size() > kStatesMax) {
+  } else if (!error && start.states.size() > kStartStatesMax) {
     error = UnsupportedForm("more than 1,000,000 states satisfy LogInit", span, "give more variables one value");
   }
   if (error) start.states.clear();

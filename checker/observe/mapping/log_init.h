@@ -10,4 +10,15 @@ namespace kelpie::observe {
 [[nodiscard]] eval::Status FindLogStart(MappedStates& states, const eval::ConstantValues& constants, ExprId log_init,
                                         const eval::State& frame, LogStart& start);
 
+inline constexpr std::size_t kStartStatesMax = 1'000'000;
+
+// The conjuncts of a predicate, with those of Init that it does not replace.
+[[nodiscard]] std::vector<ExprId> MergeWithInit(MappedStates& states, const std::vector<ExprId>& predicate,
+                                                bool* is_any_replaced = nullptr);
+
+// The states of those conjuncts. It stops at one more than kStartStatesMax.
+[[nodiscard]] eval::Status ListStartStates(MappedStates& states, const eval::ConstantValues& constants,
+                                           const std::vector<ExprId>& predicate, const eval::State& frame,
+                                           LogStart& start);
+
 }  // namespace kelpie::observe

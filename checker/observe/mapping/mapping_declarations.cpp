@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "checker/observe/mapping/mapped_entities.h"
+
 namespace kelpie::observe {
 
 using resolve::Expr;
@@ -116,7 +118,9 @@ MappingAudit::Declarations ReadDeclarations(MappedStates& states, tla::Diagnosti
     return bodies.empty() ? FieldNames() : FieldReads(module, bodies).names();
   };
   declarations.rule_reads = fields_of({"Mapping", "HiddenStep", "LogInit"});
-  declarations.order_reads = fields_of({"LogFields"});
+  declarations.order_reads = DeclaresEntities(*module.spec)
+                                 ? fields_of({"LogFields", "Entities", "EntityStart", "EntityDone"})
+                                 : fields_of({"LogFields"});
   const resolve::Definition* const unread = UnusedDefinition(module, "UnreadFields");
   if (unread != nullptr && !ReadFieldNames(states, *unread, declarations.unread)) {
     diagnostics.Add(DiagnosticKind::kLevel, unread->name_span,

@@ -18,14 +18,19 @@ namespace {
 // Copies the expressions of one branch. After a failure the ids that it returns are valid but mean nothing.
 class PredicateImporter {
  public:
-  PredicateImporter(const StateTerms& terms, program::ExprEditor& editor)
-      : terms_(terms), uses_(terms.states().uses()), module_(terms.states().module()), editor_(editor) {
+  PredicateImporter(MappedStates& states, const eval::State& frame, program::ExprEditor& editor)
+      : states_(states), frame_(frame), uses_(states.uses()), module_(states.module()), editor_(editor) {
     editor.program()->log_words = module_.log_words;
   }
 
-  std::optional<ExprId> Run() {
+  std::optional<std::vector<ExprId>> ImportAll(std::vector<ExprId> formulas) {
+    for (ExprId& formula : formulas) formula = Import(formula);
+    return is_failed_ ? std::nullopt : std::optional(std::move(formulas));
+  }
+
+  std::optional<ExprId> Run(const PlannedStep& plan) {
     std::vector<ExprId> conjuncts = {Truth(), Truth()};
-    for (const ExprId conjunct : terms_.plan().conjuncts) {
+    for (const ExprId conjunct : plan.conjuncts) {
       if (!uses_.Of(conjunct).reads_next()) {
         conjuncts.push_back(Import(conjunct));
       } else if (module_.expr(conjunct).kind != ExprKind::kUnchanged) {
@@ -47,11 +52,10 @@ class PredicateImporter {
     if (!id.is_valid()) return id;
     Expr e = module_.expr(id);
     const Uses& uses = uses_.Of(id);
-    if (const Value* const field = uses.path ? uses.path->In(terms_.states().EventOf(terms_.frame())) : nullptr)
-      return Literal(*field);
+    if (const Value* const field = uses.path ? uses.path->In(states_.EventOf(frame_)) : nullptr) return Literal(*field);
     // The solver lacks many operators on strings, so what depends on the line alone is evaluated here.
     if (binder_count_ == 0 && uses.reads_event && uses.is_of_event()) {
-      const eval::Result<Value> value = terms_.states().evaluator().Evaluate(id, &terms_.frame(), &terms_.frame());
+      const eval::Result<Value> value = states_.evaluator().Evaluate(id, &frame_, &frame_);
       if (value.ok() && !value.value().is_lazy()) return Literal(value.value());
     }
     if (e.kind == ExprKind::kVariable) return ImportVariable(e);
@@ -88,7 +92,7 @@ class PredicateImporter {
   ExprId ImportVariable(const Expr& e) {
     switch (uses_.KindOf(e.variable.index)) {
       case UseFinder::Slot::kSpec: return editor_.Variable(uses_.SpecSlot(e.variable.index), e.span);
-      case UseFinder::Slot::kEvent: return Literal(terms_.frame()[e.variable.index]);
+      case UseFinder::Slot::kEvent: return Literal(frame_[e.variable.index]);
       default: return Fail();
     }
   }
@@ -138,7 +142,8 @@ class PredicateImporter {
     return module_.log_words->model_values.contains(text) ? editor_.Add(Builtin::kLogWord, {literal}, {}) : Fail();
   }
 
-  const StateTerms& terms_;
+  MappedStates& states_;
+  const eval::State& frame_;
   UseFinder& uses_;
   const Program& module_;
   program::ExprEditor& editor_;
@@ -150,9 +155,15 @@ class PredicateImporter {
 
 }  // namespace
 
+std::optional<std::vector<ExprId>> ImportFormulas(MappedStates& states, const eval::State& frame,
+                                                  std::vector<ExprId> formulas, program::ExprEditor& editor) {
+  return PredicateImporter(states, frame, editor).ImportAll(std::move(formulas));
+}
+
 std::optional<ExprId> ImportPredicate(const ObservedStep& step, program::ExprEditor& editor) {
   const StateTerms::Branches* const branches = BranchesOf(step);
-  if (branches == nullptr) return PredicateImporter(*step.terms, editor).Run();
+  if (branches == nullptr)
+    return PredicateImporter(step.terms->states(), step.terms->frame(), editor).Run(step.terms->plan());
   std::vector<ExprId> disjuncts;
   for (const std::vector<ObservedStep>& branch : *branches) {
     const std::optional<ExprId> one = ImportPredicate(branch.front(), editor);

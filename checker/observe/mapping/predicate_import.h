@@ -5,14 +5,21 @@
 #pragma once
 
 #include <optional>
+#include <vector>
 
 #include "checker/observe/observation.h"
 #include "checker/program/expr_editor.h"
 
 namespace kelpie::observe {
 
+class MappedStates;
+
 // Nothing: a formula has a variable of the mapping or of an \E around it, or an operator that the specification does
 // not name. Requires: the step has terms, and each of its branches is one observation.
 [[nodiscard]] std::optional<resolve::ExprId> ImportPredicate(const ObservedStep& step, program::ExprEditor& editor);
+// The same for formulas of the mapping module. `frame`: with the line.
+[[nodiscard]] std::optional<std::vector<resolve::ExprId>> ImportFormulas(MappedStates& states, const eval::State& frame,
+                                                                         std::vector<resolve::ExprId> formulas,
+                                                                         program::ExprEditor& editor);
 
 }  // namespace kelpie::observe

@@ -1,0 +1,146 @@
+// A compact binary form of plain data, for what is kept of many entities, crosses threads, or goes into a checkpoint.
+//
+//   template <typename Io, OfType<Point> T> void Transfer(Io& io, T& point) { io(point.x, point.name); }
+//   std::string bytes = ToBytes(point);
+//   Point copy = FromBytes<Point>(bytes);
+//
+// A number is a varint, with the sign in its lowest bit if it has one. A text or a container begins with its size.
+#pragma once
+
+#include <concepts>
+#include <cstdint>
+#include <ranges>
+#include <stdexcept>
+#include <string>
+#include <string_view>
+#include <type_traits>
+#include <utility>
+
+namespace kelpie::entities {
+
+template <typename T, typename Plain>
+concept OfType = std::same_as<std::remove_const_t<T>, Plain>;
+
+// FNV-1a of 64 bits. docs/entities.md promises it for the shard of a key.
+[[nodiscard]] inline std::uint64_t StableHash(std::string_view bytes, std::uint64_t hash = 0xcbf29ce484222325U) {
+  for (const char c : bytes) hash = (hash ^ static_cast<unsigned char>(c)) * 0x100000001b3U;
+  return hash;
+}
+
+class ByteWriter {
+ public:
+  explicit ByteWriter(std::string& out) : out_(out) {}
+
+  template <typename... Ts>
+  void operator()(const Ts&... values) {
+    (Put(values), ...);
+  }
+
+ private:
+  void Number(std::uint64_t number) {
+    for (; number >= 0x80U; number >>= 7U) out_.push_back(static_cast<char>(number | 0x80U));
+    out_.push_back(static_cast<char>(number));
+  }
+
+  template <typename T>
+  void Put(const T& value) {
+    if constexpr (std::is_enum_v<T> || std::is_unsigned_v<T>) {
+      Number(static_cast<std::uint64_t>(value));
+    } else if constexpr (std::is_integral_v<T>) {
+      const auto bits = static_cast<std::uint64_t>(static_cast<std::int64_t>(value));
+      Number(value < 0 ? ~(bits << 1U) : bits << 1U);
+    } else if constexpr (std::is_convertible_v<T, std::string_view>) {
+      Number(value.size());
+      out_.append(value);
+    } else if constexpr (requires { value.has_value(); }) {
+      Put(value.has_value());
+      if (value.has_value()) Put(*value);
+    } else if constexpr (requires { value.second; }) {
+      (*this)(value.first, value.second);
+    } else if constexpr (std::ranges::range<T>) {
+      Number(value.size());
+      for (const auto& element : value) Put(element);
+    } else {
+      Transfer(*this, value);
+    }
+  }
+
+  std::string& out_;
+};
+
+// Throws std::out_of_range if the bytes end too early. A checkpoint has a digest, so that is an internal error.
+class ByteReader {
+ public:
+  explicit ByteReader(std::string_view bytes) : rest_(bytes) {}
+
+  template <typename... Ts>
+  void operator()(Ts&... values) {
+    (Get(values), ...);
+  }
+  template <typename T>
+  [[nodiscard]] T Read() {
+    T value{};
+    Get(value);
+    return value;
+  }
+  [[nodiscard]] bool is_at_end() const { return rest_.empty(); }
+
+ private:
+  std::string_view Take(std::uint64_t size) {
+    if (size > rest_.size()) throw std::out_of_range("the stored form of an entity ends too early");
+    return std::exchange(rest_, rest_.substr(size)).substr(0, size);
+  }
+
+  std::uint64_t Number() {
+    std::uint64_t number = 0;
+    for (unsigned shift = 0; shift < 64; shift += 7) {
+      const auto byte = static_cast<unsigned char>(Take(1).front());
+      number |= std::uint64_t{byte & 0x7FU} << shift;
+      if (byte < 0x80U) break;
+    }
+    return number;
+  }
+
+  template <typename T>
+  void Get(T& value) {
+    if constexpr (std::is_enum_v<T> || std::is_unsigned_v<T>) {
+      value = static_cast<T>(Number());
+    } else if constexpr (std::is_integral_v<T>) {
+      const std::uint64_t bits = Number();
+      value = static_cast<T>((bits & 1U) != 0 ? ~(bits >> 1U) : bits >> 1U);
+    } else if constexpr (std::is_convertible_v<T, std::string_view>) {
+      value = Take(Number());
+    } else if constexpr (requires { value.has_value(); }) {
+      value.reset();
+      if (Read<bool>()) value = Read<typename T::value_type>();
+    } else if constexpr (requires { value.second; }) {
+      (*this)(value.first, value.second);
+    } else if constexpr (requires { typename T::mapped_type; }) {
+      value.clear();
+      for (std::uint64_t left = Number(); left > 0; --left)
+        value.insert(Read<std::pair<typename T::key_type, typename T::mapped_type>>());
+    } else if constexpr (std::ranges::range<T>) {
+      value.clear();
+      for (std::uint64_t left = Number(); left > 0; --left) value.insert(value.end(), Read<typename T::value_type>());
+    } else {
+      Transfer(*this, value);
+    }
+  }
+
+  std::string_view rest_;
+};
+
+template <typename T>
+[[nodiscard]] std::string ToBytes(const T& value) {
+  std::string bytes;
+  ByteWriter writer(bytes);
+  writer(value);
+  return bytes;
+}
+
+template <typename T>
+[[nodiscard]] T FromBytes(std::string_view bytes) {
+  return ByteReader(bytes).Read<T>();
+}
+
+}  // namespace kelpie::entities

@@ -1,0 +1,96 @@
+// What is known of one entity, and what comes of its check.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "checker/entities/entity_line.h"
+#include "checker/refine/frontier.h"
+#include "checker/refine/verdict.h"
+
+namespace kelpie::entities {
+
+// Why an entity may be in states that are not known. A rejected line is then inconclusive.
+enum class Loss : std::uint8_t { kNone, kDroppedLines, kOrders, kLateLine, kForgotten };
+
+// The states before the first kept line of an entity.
+struct Origin {
+  enum class Kind : std::uint8_t { kInit, kEntityStart, kStates };
+
+  Kind kind = Kind::kInit;
+  Loss loss = Loss::kNone;
+  std::string states = {};  // of kStates, as state_codec.h writes them
+};
+
+template <typename Io, OfType<Origin> T>
+void Transfer(Io& io, T& origin) {
+  io(origin.kind, origin.loss, origin.states);
+}
+
+// Consecutive lines of one entity. The ordinary checker needs nothing else to check them.
+struct Segment {
+  Origin origin;
+  std::uint64_t earlier_count = 0;  // of the entity's lines before these
+  std::string lines = {};           // as AppendLine writes them
+};
+
+template <typename Io, OfType<Segment> T>
+void Transfer(Io& io, T& segment) {
+  io(segment.origin, segment.earlier_count, segment.lines);
+}
+
+struct Entity {
+  // States that explain the lines. Empty: none of those that were followed does, and the kept lines await a replay.
+  refine::Frontier frontier;
+  Segment kept;
+  std::optional<Origin> other;     // from EntityStart, for the case that `kept.origin` does not explain the lines
+  std::optional<Segment> earlier;  // leads to `kept.origin`; it serves only the explanation
+  LineTimes dropped;               // of the lines before `kept`
+  std::uint32_t kept_count = 0;
+  std::uint32_t counted = 0;  // the first kept lines, which the coverage has
+  bool is_exact = true;       // `frontier` has all states to which the kept lines lead from `kept.origin`
+  bool has_concurrent_lines = false;
+  bool is_assumed = false;  // `other` has become the origin
+  bool is_done = false;     // EntityDone holds, and no liveness obligation is open
+};
+
+// Without the frontier.
+template <typename Io, OfType<Entity> T>
+void Transfer(Io& io, T& entity) {
+  io(entity.kept, entity.other, entity.earlier, entity.dropped, entity.kept_count, entity.counted, entity.is_exact,
+     entity.has_concurrent_lines, entity.is_assumed, entity.is_done);
+}
+
+// What reproduces the result of one entity.
+struct Replay {
+  std::string key;
+  Segment segment;  // in the order that got furthest
+  std::optional<Segment> earlier = {};
+  bool is_assumed = false;
+  bool is_at_end = false;  // of the log, so liveness is decided
+  bool is_closed = false;  // and the run has ended
+  bool lacks_key = false;  // Entities has no value for the one line
+};
+
+template <typename Io, OfType<Replay> T>
+void Transfer(Io& io, T& replay) {
+  io(replay.key, replay.segment, replay.earlier, replay.is_assumed, replay.is_at_end, replay.is_closed,
+     replay.lacks_key);
+}
+
+struct Failure {
+  refine::Verdict verdict = refine::Verdict::kViolates;
+  std::string cause;
+  LinePosition position;
+  std::uint64_t line_count = 0;  // of the entity, up to the failed line
+  std::int64_t time_ns = LineTimes::kNone;
+  Replay replay;
+};
+
+template <typename Io, OfType<Failure> T>
+void Transfer(Io& io, T& failure) {
+  io(failure.verdict, failure.cause, failure.position, failure.line_count, failure.time_ns, failure.replay);
+}
+
+}  // namespace kelpie::entities

@@ -1,0 +1,152 @@
+#include "checker/entities/entity_check.h"
+
+#include <algorithm>
+#include <chrono>
+#include <filesystem>
+#include <memory>
+#include <utility>
+
+#include "checker/driver/canonical_pass.h"
+#include "checker/driver/repeated_check.h"
+#include "checker/entities/entity_pass.h"
+#include "checker/entities/entity_result.h"
+#include "checker/refine/verdict_builder.h"
+
+namespace kelpie::entities {
+
+namespace {
+
+bool DeclaresAny(const load::MappingFiles& mappings) {
+  return std::ranges::any_of(mappings.All(), [](const auto* module) { return observe::DeclaresEntities(*module); });
+}
+
+report::CheckCase RejectOptions(const std::string& trace, std::string message, std::string hint) {
+  report::CheckCase c;
+  c.trace = trace;
+  c.sources = std::make_shared<tla::SourceMap>();
+  refine::VerdictBuilder::RejectInput(c.result, {"entities", std::move(message), "", "", std::move(hint)},
+                                      std::nullopt);
+  return c;
+}
+
+std::optional<report::CheckCase> FindUnusableOption(const std::string& trace, const CheckOptions& options) {
+  const auto reject = [&](const std::string& option, std::string hint) {
+    return RejectOptions(trace, option + " cannot be used with a mapping that defines Entities", std::move(hint));
+  };
+  const std::string one = "--entity KEY --html FILE shows the states of one entity";
+  if (options.budget.start) return reject("--start", "define EntityStart in the mapping");
+  if (options.at > 0) return reject("--at", one);
+  if (options.budget.is_witness_wanted) return reject("--witness", one);
+  if (options.budget.orders.keeps_order && options.is_sole_user) return reject("--write-order", one);
+  if (options.budget.is_sensitivity_wanted) return reject("--sensitivity", "use it on the lines of one entity");
+  if (options.is_depth_first) return reject("--depth-first", "raise --max-frontier");
+  const bool has_key = options.entities && options.entities->key;
+  if (options.checkpoint.is_wanted() && (options.with_coverage || has_key))
+    return RejectOptions(trace, "a checkpoint does not hold all that --coverage or --entity needs", "leave one out");
+  return std::nullopt;
+}
+
+bool IsFolder(const std::string& path) {
+  std::error_code ignored;
+  return std::filesystem::is_directory(path, ignored);
+}
+
+// Unless the user has said what orders the lines, time stamps order the logs of a folder.
+driver::TraceInput::Opened OpenInOrder(driver::TraceInput& input, bool may_guess) {
+  const auto read_stamps = [may_guess](trace::file::ReaderOptions& reader) {
+    reader.keeps_stamps = reader.reports_each_late_line = may_guess;
+  };
+  input.Adjust(read_stamps);
+  driver::TraceInput::Opened events = input.Open();
+  if (!events || !input.is_order_guessed() || !IsFolder(input.path()) || events->merged().files().size() < 2)
+    return events;
+  std::optional<trace::file::StampOrder> stamps = input.FindStampOrder();
+  if (!stamps) return events;
+  events = tl::make_unexpected(report::CheckCase());
+  input.Adjust([order = std::make_shared<const trace::file::StampOrder>(std::move(*stamps))](
+                   trace::file::ReaderOptions& reader) { reader.stamp_order = order; });
+  return input.Open();
+}
+
+LineOrder OrderOf(const driver::TraceInput& input, const trace::order::MergedTrace& trace) {
+  if (input.options().assume_order) return {};
+  const bool is_one_log = trace.files().size() == 1 && !trace.header().clock_error_ns;
+  if (trace.is_as_written() || (is_one_log && input.is_order_guessed()))
+    return {.is_guessed = input.is_order_guessed()};
+  const std::optional<std::int64_t>& error_ns = trace.header().clock_error_ns;
+  return {.are_nodes_concurrent = true, .has_clock = error_ns.has_value(), .clock_error_ns = error_ns.value_or(0)};
+}
+
+Setup SetupOf(const driver::TraceInput& input, const trace::order::MergedTrace& trace) {
+  const CheckOptions& options = input.options();
+  Setup setup{input.path(),
+              input.spec_files().front(),
+              input.header(),
+              options,
+              options.entities ? *options.entities : driver::EntityOptions(),
+              OrderOf(input, trace)};
+  driver::EntityOptions& entities = setup.entities;
+  const bool needs_one_thread = entities.key || options.with_coverage || driver::AllowsSideEffects(options);
+  entities.jobs = needs_one_thread ? 1 : std::clamp<std::size_t>(entities.jobs, 1, kPartitionCount);
+  if (entities.key) entities.kept_lines = PageOptions::kEventsMax / 2;
+  return setup;
+}
+
+// Nothing: the log has to be read again.
+std::optional<report::CheckCase> CheckOnce(driver::TraceInput& input, driver::Following* following, bool may_guess) {
+  driver::TraceInput::Opened events = OpenInOrder(input, may_guess);
+  if (!events) return input.LearnedOwnField() ? std::nullopt : std::optional(std::move(events.error()));
+  std::vector<driver::SpecSide> sides;
+  for (const std::string& file : input.spec_files()) sides.push_back(input.LoadSide(file));
+  driver::SpecSide& side = sides.front();
+  if (!side.checker) return std::move(side.c);
+  if (sides.size() > 1 || !side.mapping || side.mapping->entities() == nullptr) {
+    return input.BadCase({"entities", "a mapping that defines Entities is checked against one specification",
+                          std::to_string(sides.size()) + " specifications", "the one that the mapping extends",
+                          "check the log against each in a call of its own"});
+  }
+  if (std::optional<observe::BadInput> bad = driver::FindStrayNames(input, sides))
+    return input.BadCase(std::move(*bad));
+  side.mapping->SkipLogInit();
+  if (input.options().requires_end || !side.loaded.program->liveness.empty()) events->TrackEnd();
+  const Setup setup = SetupOf(input, events->merged());
+  EntityPass pass(setup, input, *events, side, following);
+  const PassResult result = pass.Run();
+  if (input.LearnedOwnField()) return std::nullopt;
+  input.KeepRotatedParts();
+  return MakeResult({setup, input, *events, pass.findings(), result}, side);
+}
+
+}  // namespace
+
+bool IsDeclared(const std::string& trace, const CheckOptions& options) {
+  tla::SourceMap sources;
+  return !options.maps.empty() && DeclaresAny(LoadMappings(trace, options, sources));
+}
+
+std::optional<report::CheckCase> CheckIfDeclared(const std::string& trace, const CheckOptions& options) {
+  const auto begin = std::chrono::steady_clock::now();
+  tla::SourceMap sources;
+  const load::MappingFiles mappings = LoadMappings(trace, options, sources);
+  if (!DeclaresAny(mappings)) {
+    const driver::EntityOptions* const given = options.entities.get();
+    const bool is_needed =
+        given != nullptr && (given->key || !given->failures_file.empty() || !given->accepted.empty());
+    if (!is_needed || mappings.All().size() < options.maps.size()) return std::nullopt;
+    return RejectOptions(trace, "--entity, --accept and --write-failures need a mapping that defines Entities",
+                         "add Entities == {event.FIELD} to it; no other definition may use that name");
+  }
+  if (std::optional<report::CheckCase> rejected = FindUnusableOption(trace, options)) return rejected;
+  const bool may_guess = options.order == driver::LineOrder::kDefault;
+  CheckOptions reading = options;
+  if (may_guess && !IsFolder(trace) && !mappings.Defines("LogFields")) reading.order = driver::LineOrder::kFile;
+  std::optional<driver::Following> following;
+  driver::Following* const waiting = options.follow ? &following.emplace() : nullptr;
+  driver::TraceInput input(trace, std::move(reading), waiting);
+  std::optional<report::CheckCase> c;
+  while (!c) c = CheckOnce(input, waiting, may_guess);
+  c->seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
+  return c;
+}
+
+}  // namespace kelpie::entities

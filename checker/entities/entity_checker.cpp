@@ -1,0 +1,237 @@
+#include "checker/entities/entity_checker.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "checker/base/assert.h"
+#include "checker/entities/state_codec.h"
+#include "checker/liveness/progress.h"
+#include "trace/value/doubt_kind.h"
+
+namespace kelpie::entities {
+
+using liveness::LivenessStatus;
+using liveness::PropertyProgress;
+using refine::Verdict;
+
+EntityChecker::EntityChecker(const Setup& setup, Tally& tally)
+    : setup_(setup),
+      tally_(tally),
+      side_(setup),
+      coverage_(side_.spec().loaded.program, side_.spec().constants, side_.stepper()->evaluator()) {
+  EntityStarts starts(side_);
+  if (const refine::Frontier* const listed = starts.ListInit()) init_ = *listed;
+  side_.mapping().SkipLogInit();
+}
+
+Replayer& EntityChecker::replayer() {
+  if (!replayer_) replayer_ = std::make_unique<Replayer>(setup_, driver::ForVerdictOnly(setup_.options));
+  return *replayer_;
+}
+
+Entity EntityChecker::Unborn() {
+  if (!init_) return {.is_exact = false};
+  vacuity_.NoteState(init_->front().state);
+  return {.frontier = *init_};
+}
+
+void EntityChecker::Take(const EntityLine& line, Entity& entity, bool is_counted) {
+  AppendLine(line, entity.kept.lines);
+  ++entity.kept_count;
+  entity.is_done = false;
+  if (mapped_ == Mapped::kError) entity.frontier.clear();
+  if (entity.frontier.empty()) return;
+  const observe::Observation& observation = side_.observation();
+  steps_.Advance(entity.frontier, observation, side_.Where(line, entity.kept.earlier_count + entity.kept_count),
+                 is_counted ? &coverage_ : nullptr);
+  if (steps_.incomplete() != nullptr || steps_.error()) {
+    entity.is_exact = false;
+    steps_.Reset();
+  }
+  if (entity.frontier.empty()) return;
+  entity.counted = entity.kept_count;
+  if (is_counted) tally_.hidden_count += refine::LengthOf(entity.frontier.front().hidden);
+  tally_.frontier_max = std::max<std::uint64_t>(tally_.frontier_max, entity.frontier.size());
+  for (refine::Candidate& candidate : entity.frontier) candidate.hidden.reset();
+  vacuity_.NoteState(entity.frontier.front().state);
+  for (const observe::ObservedStep& step : observation.steps) vacuity_.NoteStep(step);
+  entity.is_done = IsDone(side_, entity.frontier);
+}
+
+// An entity for which EntityDone has no value stays open, which hides nothing.
+bool EntityChecker::IsDone(EntitySide& side, const refine::Frontier& frontier) {
+  observe::MappedEntities& declarations = side.declarations();
+  liveness::Progress* const progress = stepper().progress();
+  const auto is_met = [](const PropertyProgress& one) { return one.status == LivenessStatus::kSatisfied; };
+  return declarations.has_done() && std::ranges::all_of(frontier, [&](const refine::Candidate& candidate) {
+           const eval::Result<bool> holds = declarations.IsDone(candidate.state);
+           if (!holds.ok() && tally_.doubts.empty())
+             tally_.doubts.emplace_back(trace::DoubtKind::kBranchError, "EntityDone: " + holds.error().message);
+           return holds.ok() && holds.value() &&
+                  (progress == nullptr ||
+                   std::ranges::all_of(progress->Tell(candidate.owed, candidate.state, true), is_met));
+         });
+}
+
+void EntityChecker::AllowEntityStart(const std::string& key, const EntityLine& line, Entity& entity) {
+  observe::MappedEntities& declarations = side_.declarations();
+  if (!declarations.has_start() || mapped_ == Mapped::kError) return;
+  // The replay reports an error.
+  if (const eval::Result<bool> is_allowed = declarations.AllowsStartAtLine(); is_allowed.ok() && !is_allowed.value())
+    return;
+  const std::string& action = ClaimedAction(side_.observation());
+  auto known = may_have_begun_.find(action);
+  if (known == may_have_begun_.end())
+    known = may_have_begun_.emplace(action, replayer().MayHaveBegun(key, line, action)).first;
+  if (known->second) entity.other = Origin{.kind = Origin::Kind::kEntityStart};
+}
+
+Replayer::Outcome EntityChecker::Search(Replay replay, const Entity& entity, const Origin& origin,
+                                        bool wants_all_states) {
+  replay.segment = {origin, entity.kept.earlier_count, entity.kept.lines};
+  const bool is_other = &origin != &entity.kept.origin;
+  replay.is_assumed = entity.is_assumed || is_other;
+  if (!is_other) replay.earlier = entity.earlier;
+  return replayer().Search(std::move(replay), {entity.has_concurrent_lines, wants_all_states});
+}
+
+void EntityChecker::Adopt(const Replayer::Outcome& outcome, Entity& entity) {
+  entity.frontier = DecodeFrontier(outcome.states, stepper());
+  KELPIE_ASSERT(!entity.frontier.empty(), "lines that conform lead to a state");
+  entity.is_exact = outcome.is_exact;
+  for (; entity.counted < outcome.actions.size(); ++entity.counted) {
+    const std::string& action = outcome.actions[entity.counted];
+    if (!action.empty()) ++tally_.coverage[action];
+  }
+  vacuity_.NoteState(entity.frontier.front().state);
+  if (!outcome.actions.empty()) entity.is_done = IsDone(replayer().side(), entity.frontier);
+}
+
+std::optional<Failure> EntityChecker::Decide(Replay replay, Entity& entity) {
+  Replayer::Outcome first = Search(replay, entity, entity.kept.origin);
+  if (!first.conforms() && entity.other) {
+    Replayer::Outcome second = Search(std::move(replay), entity, *entity.other);
+    const bool is_weaker =
+        second.failure.verdict != Verdict::kViolates || second.failure.line_count > first.failure.line_count;
+    // A line that Init rejects at once says more about the states of EntityStart.
+    const bool is_first_line = first.failure.line_count == 1 && entity.other->kind == Origin::Kind::kEntityStart;
+    if (second.conforms()) {
+      entity.kept.origin = *std::exchange(entity.other, std::nullopt);
+      entity.earlier.reset();
+      tally_.counts.assumed += std::exchange(entity.is_assumed, true) ? 0 : 1;
+    }
+    if (second.conforms() ||
+        (second.has_start && first.failure.verdict == Verdict::kViolates && (is_weaker || is_first_line)))
+      first = std::move(second);
+  }
+  if (!first.conforms()) return std::move(first.failure);
+  Adopt(first, entity);
+  return std::nullopt;
+}
+
+bool EntityChecker::AdvanceOther(const std::string& key, Entity& entity, Cost cost) {
+  const bool needs_solver = entity.other->kind == Origin::Kind::kEntityStart && replayer().is_start_unlisted();
+  if (needs_solver && cost == Cost::kNothing) return false;
+  std::optional<Replayer::Outcome> outcome;
+  if (!needs_solver || cost == Cost::kSolver) outcome = Search({.key = key}, entity, *entity.other, true);
+  const bool is_refuted = outcome && outcome->failure.verdict == Verdict::kViolates;
+  const bool is_exact = is_refuted || (outcome && outcome->conforms() && outcome->is_exact);
+  if (!is_exact && cost == Cost::kNothing) return false;
+  const Loss loss = is_exact ? entity.other->loss : Loss::kDroppedLines;
+  entity.other.reset();
+  if (outcome && outcome->conforms()) {
+    refine::Frontier both = entity.frontier;
+    for (refine::Candidate& one : DecodeFrontier(outcome->states, stepper())) both.push_back(std::move(one));
+    refine::MergeEqual(both);
+    if (both.size() > entity.frontier.size()) entity.other = {Origin::Kind::kStates, loss, outcome->states};
+  }
+  if (!entity.other && !is_refuted && loss != Loss::kNone) entity.kept.origin.loss = loss;
+  return true;
+}
+
+bool EntityChecker::DropLines(const std::string& key, Entity& entity, Cost cost) {
+  if (entity.kept_count == 0) return true;
+  if (!entity.is_exact) {
+    const bool needs_solver = entity.kept.origin.kind == Origin::Kind::kEntityStart && replayer().is_start_unlisted();
+    if (!needs_solver || cost == Cost::kSolver) {
+      const Replayer::Outcome outcome = Search({.key = key}, entity, entity.kept.origin, cost == Cost::kSolver);
+      if (outcome.conforms()) Adopt(outcome, entity);
+    }
+    if (!entity.is_exact && cost == Cost::kNothing) return false;
+  }
+  if (entity.other && !AdvanceOther(key, entity, cost)) return false;
+  const Loss lost = entity.has_concurrent_lines ? Loss::kOrders : Loss::kDroppedLines;
+  const Loss loss = entity.is_exact || entity.kept.origin.loss != Loss::kNone ? entity.kept.origin.loss : lost;
+  Segment next{{Origin::Kind::kStates, loss, EncodeFrontier(entity.frontier, stepper(), !entity.is_done)},
+               entity.kept.earlier_count + entity.kept_count};
+  entity.earlier = std::exchange(entity.kept, std::move(next));
+  if (entity.has_concurrent_lines) entity.earlier.reset();
+  entity.kept_count = entity.counted = 0;
+  entity.is_exact = true;
+  entity.has_concurrent_lines = false;
+  return true;
+}
+
+std::optional<Failure> EntityChecker::Finish(const std::string& key, Entity& entity, const LinePosition& last,
+                                             bool is_closed) {
+  liveness::Progress* const progress = stepper().progress();
+  std::vector<PropertyProgress> best;
+  if (ViolatesLiveness(entity.frontier, stepper(), is_closed)) {
+    std::optional<Failure> failure = Decide({.key = key, .is_at_end = true, .is_closed = is_closed}, entity);
+    if (failure && failure->position.index == 0) failure->position = last;
+    if (failure) return failure;
+  }
+  const auto is_open = [](const PropertyProgress& one) {
+    return !one.owed.empty() || one.status > LivenessStatus::kPending;
+  };
+  for (const refine::Candidate& candidate : entity.frontier) {
+    if (progress == nullptr) break;
+    std::vector<PropertyProgress> found = progress->Tell(candidate.owed, candidate.state, is_closed);
+    if (best.empty() || std::ranges::count_if(found, is_open) < std::ranges::count_if(best, is_open))
+      best = std::move(found);
+  }
+  tally_.counts.open += entity.is_done ? 0 : 1;
+  for (PropertyProgress& property : best) {
+    // The replay has found hidden steps at the end that fulfil it.
+    if (property.status == LivenessStatus::kViolated) property = {.name = property.name, .status = {}};
+    tally_.NoteLiveness(property.name, property.status);
+    if (property.status != LivenessStatus::kUndecided) continue;
+    tally_ += {.doubts = {{trace::DoubtKind::kUndecidedProperty,
+                           "the property " + property.name + " was not decided: " + property.reason}}};
+  }
+  if (const auto open = std::ranges::find_if(best, is_open); open != best.end()) {
+    ++tally_.counts.pending;
+    tally_.AddPending({key, open->name, setup_.files->NameOf(last.file), last.line, last.index});
+  }
+  return std::nullopt;
+}
+
+Failure EntityChecker::Describe(const std::string& key, const Entity& entity, bool is_closed) {
+  return Search({.key = key, .is_at_end = true, .is_closed = is_closed}, entity, entity.kept.origin).failure;
+}
+
+Failure EntityChecker::RejectKeyless(const EntityLine& line) {
+  Replay replay{.lacks_key = mapped_ == Mapped::kTaken};
+  AppendLine(line, replay.segment.lines);
+  Failure failure = replayer().Search(std::move(replay), {}).failure;
+  KELPIE_ASSERT(failure.verdict != Verdict::kConforms, "the replay of a line repeats its error");
+  return failure;
+}
+
+void EntityChecker::AddCounts(Tally& tally) {
+  refine::Checkpoint vacuity;
+  vacuity_.Save(vacuity);
+  const driver::EventMapper& mapper = *side_.spec().mapper;
+  tally += {.coverage = coverage_.CountsOf(nullptr),
+            .antecedents_met = {vacuity.are_antecedents_met.begin(), vacuity.are_antecedents_met.end()},
+            .basis = std::move(vacuity.basis),
+            .rules_taken = side_.mapping().taken(),
+            .ignored = side_.mapping().ignored(),
+            .audit = side_.mapping().audit().Save(),
+            .doubts = mapper.Doubts(),
+            .may_check_error_text = mapper.line_doubts().may_check_error_text()};
+}
+
+void EntityChecker::ReportConditions(refine::CheckResult& result) { coverage_.Report(nullptr, result); }
+
+}  // namespace kelpie::entities

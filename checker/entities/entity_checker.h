@@ -1,0 +1,92 @@
+// Checks the lines of one entity at a time. All entities of a thread share it, and keep only an Entity each.
+//
+//   if (checker.Map(line, key, true) != Mapped::kIgnored) checker.Take(line, entity);
+//   if (entity.frontier.empty()) failure = checker.Resolve(key, entity);
+//
+// Take follows the known states in the order of the log, which is fast and explains nothing. If that leaves none, or
+// might have missed some, the kept lines are replayed through the ordinary checker (replayer.h).
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "checker/entities/replayer.h"
+#include "checker/entities/tally.h"
+#include "checker/refine/coverage/coverage_tracker.h"
+#include "checker/refine/coverage/vacuity.h"
+#include "checker/refine/event_stepper.h"
+
+namespace kelpie::entities {
+
+class EntityChecker {
+ public:
+  using Mapped = EntitySide::Mapped;
+  // What dropping the kept lines of an entity may cost.
+  enum class Cost : std::uint8_t {
+    kNothing,  // they stay, if that would need the solver or lose a state
+    kStates,   // it may lose states, but asks no solver
+    kSolver,   // it asks the solver, and loses states if that does not help
+  };
+
+  // Both outlive the object.
+  EntityChecker(const Setup& setup, Tally& tally);
+
+  // An entity before its first line.
+  [[nodiscard]] Entity Unborn();
+  [[nodiscard]] Mapped Map(const EntityLine& line, std::string_view key, bool is_counted) {
+    return mapped_ = side_.Map(line, key, is_counted);
+  }
+  // The next two are about the line that was mapped last.
+  // `is_counted`: its steps count for the coverage.
+  void Take(const EntityLine& line, Entity& entity, bool is_counted);
+  // After the first line of its own.
+  void AllowEntityStart(const std::string& key, const EntityLine& line, Entity& entity);
+
+  // Replays the kept lines. Nothing: they conform, and the entity has its states.
+  [[nodiscard]] std::optional<Failure> Resolve(const std::string& key, Entity& entity) {
+    return Decide({.key = key}, entity);
+  }
+  // False: the lines stay. Requires: the frontier is not empty.
+  bool DropLines(const std::string& key, Entity& entity, Cost cost);
+  // At the end of the log: decides the entity's liveness, and counts it. `last`: its last line.
+  [[nodiscard]] std::optional<Failure> Finish(const std::string& key, Entity& entity, const LinePosition& last,
+                                              bool is_closed);
+  // What reproduces the entity's result, which may be that it conforms.
+  [[nodiscard]] Failure Describe(const std::string& key, const Entity& entity, bool is_closed);
+  // Of the line that was mapped last, for which Entities has no value.
+  [[nodiscard]] Failure RejectKeyless(const EntityLine& line);
+
+  // Adds the coverage and the mapping's audit so far.
+  void AddCounts(Tally& tally);
+  // Sets `guards` and `truths`, for --coverage. It ends the checks.
+  void ReportConditions(refine::CheckResult& result);
+
+  [[nodiscard]] refine::Stepper& stepper() { return *side_.stepper(); }
+  [[nodiscard]] const driver::LineDoubts& line_doubts() { return side_.spec().mapper->line_doubts(); }
+
+ private:
+  [[nodiscard]] Replayer& replayer();
+  [[nodiscard]] std::optional<Failure> Decide(Replay replay, Entity& entity);
+  [[nodiscard]] Replayer::Outcome Search(Replay replay, const Entity& entity, const Origin& origin,
+                                         bool wants_all_states = false);
+  void Adopt(const Replayer::Outcome& outcome, Entity& entity);
+  // False: `entity.other` stays as it is, and so must the lines.
+  [[nodiscard]] bool AdvanceOther(const std::string& key, Entity& entity, Cost cost);
+  // `side` has read the entity's last line.
+  [[nodiscard]] bool IsDone(EntitySide& side, const refine::Frontier& frontier);
+
+  const Setup& setup_;
+  Tally& tally_;
+  EntitySide side_;
+  refine::EventStepper steps_{*side_.stepper()};
+  refine::CoverageTracker coverage_;
+  refine::VacuityTracker vacuity_{*side_.stepper()};
+  std::optional<refine::Frontier> init_;
+  std::unique_ptr<Replayer> replayer_;                       // made when it is first needed
+  std::map<std::string, bool, std::less<>> may_have_begun_;  // by the action of the first line
+  Mapped mapped_ = Mapped::kIgnored;
+};
+
+}  // namespace kelpie::entities

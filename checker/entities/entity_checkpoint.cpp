@@ -1,0 +1,80 @@
+#include "checker/entities/entity_checkpoint.h"
+
+#include <filesystem>
+#include <fstream>
+#include <sstream>
+#include <string_view>
+#include <utility>
+
+#include "trace/value/digest.h"
+
+namespace kelpie::entities {
+
+template <typename Io, OfType<EntityCheckpoint> T>
+void Transfer(Io& io, T& checkpoint) {
+  io(checkpoint.by.spec, checkpoint.by.modules, checkpoint.by.model, checkpoint.by.mapping, checkpoint.options,
+     checkpoint.files, checkpoint.parts, checkpoint.router, checkpoint.tally, checkpoint.findings, checkpoint.workers);
+}
+
+namespace {
+
+constexpr std::string_view kCheckpointFormat = "kelpie.entity_checkpoint/1\n";
+
+std::string DigestTextOf(std::string_view bytes) {
+  trace::Digest digest;
+  digest.Add(bytes);
+  return digest.Text();
+}
+
+}  // namespace
+
+EntityCheckpoint CheckpointOf(const Setup& setup, driver::CheckedBy by) {
+  std::string options;
+  for (const refine::HiddenAction& hidden : setup.options.budget.hidden.actions)
+    options += " --hidden " + hidden.name + ":" + std::to_string(hidden.times_max);
+  const driver::EntityOptions& entities = setup.entities;
+  if (entities.shard_count > 1)
+    options += " --shard " + std::to_string(entities.shard + 1) + "/" + std::to_string(entities.shard_count);
+  return {std::move(by), std::move(options)};
+}
+
+std::string CheckpointBytes(const EntityCheckpoint& checkpoint) {
+  std::string bytes(kCheckpointFormat);
+  ByteWriter io(bytes);
+  io(checkpoint);
+  return bytes += DigestTextOf(bytes);
+}
+
+tl::expected<EntityCheckpoint, observe::BadInput> ReadEntityCheckpoint(const std::string& path,
+                                                                       const EntityCheckpoint& own) {
+  constexpr std::size_t kDigestBytes = 16;
+  const auto fail = [&](std::string message, std::string hint) {
+    return tl::make_unexpected(observe::BadInput{"bad-checkpoint", std::move(message), path, "", std::move(hint)});
+  };
+  const std::string anew = "check the log from its beginning, without --resume";
+  std::error_code ignored;
+  std::ifstream file(path, std::ios::binary);
+  if (!std::filesystem::is_regular_file(path, ignored) || !file) return fail("the checkpoint cannot be read", anew);
+  std::string format(kCheckpointFormat.size(), '\0');
+  if (!file.read(format.data(), static_cast<std::streamsize>(format.size())) || format != kCheckpointFormat)
+    return fail("this is no checkpoint of a mapping that defines Entities", anew);
+  std::ostringstream content;
+  content << format << file.rdbuf();
+  const std::string bytes = std::move(content).str();
+  const std::string_view body = std::string_view(bytes).substr(0, bytes.size() - kDigestBytes);
+  if (body.size() < format.size() || !bytes.ends_with(DigestTextOf(body)))
+    return fail("the checkpoint is damaged", anew);
+  auto checkpoint = FromBytes<EntityCheckpoint>(body.substr(format.size()));
+  const driver::CheckedBy& by = checkpoint.by;
+  if (by.spec != own.by.spec || by.modules != own.by.modules)
+    return fail("the specification has changed since the checkpoint", anew);
+  if (by.model != own.by.model) return fail("the model has changed since the checkpoint", anew);
+  if (by.mapping != own.by.mapping) return fail("the mapping has changed since the checkpoint", anew);
+  if (checkpoint.options != own.options) {
+    return fail("the checkpoint was written with other options",
+                checkpoint.options.empty() ? "leave out --hidden and --shard" : "give" + checkpoint.options);
+  }
+  return checkpoint;
+}
+
+}  // namespace kelpie::entities

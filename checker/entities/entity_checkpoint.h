@@ -1,0 +1,36 @@
+// The checkpoint of a check by entity, as a file.
+//
+// Format: the line "kelpie.entity_checkpoint/1", the fields below as bytes.h writes them, and the FNV-1a digest of both
+// as 16 hexadecimal digits.
+#pragma once
+
+#include <string>
+#include <tl/expected.hpp>
+#include <vector>
+
+#include "checker/entities/findings.h"
+#include "checker/entities/line_router.h"
+#include "checker/entities/log_position.h"
+#include "checker/entities/tally.h"
+
+namespace kelpie::entities {
+
+struct EntityCheckpoint {
+  driver::CheckedBy by;
+  std::string options;  // those that decide which lines an entity has, and which behaviors explain them
+  std::vector<std::string> files = {};
+  std::vector<LogPart> parts = {};
+  RouterState router = {};
+  Tally tally = {};
+  FindingsState findings = {};
+  std::vector<std::string> workers = {};  // as Worker::Save returns them
+};
+
+// An empty checkpoint of the check.
+[[nodiscard]] EntityCheckpoint CheckpointOf(const Setup& setup, driver::CheckedBy by);
+[[nodiscard]] std::string CheckpointBytes(const EntityCheckpoint& checkpoint);
+// `own`: from CheckpointOf. It is an error if the file is of another specification, mapping or choice of options.
+[[nodiscard]] tl::expected<EntityCheckpoint, observe::BadInput> ReadEntityCheckpoint(const std::string& path,
+                                                                                     const EntityCheckpoint& own);
+
+}  // namespace kelpie::entities

@@ -1,0 +1,155 @@
+#include "checker/entities/entity_line.h"
+
+#include <algorithm>
+#include <memory>
+
+namespace kelpie::entities {
+
+void Transfer(ByteWriter& io, const trace::Value& value) {
+  using trace::ValueKind;
+  io(value.kind());
+  switch (value.kind()) {
+    case ValueKind::kBool: return io(value.as_bool());
+    case ValueKind::kInt: return io(value.as_int());
+    case ValueKind::kString: return io(value.text(), value.is_whole_float());
+    case ValueKind::kBigInt:
+    case ValueKind::kModelValue: return io(value.text());
+    case ValueKind::kSequence:
+    case ValueKind::kSet: return io(value.elements());
+    case ValueKind::kRecord: return io(value.fields());
+    case ValueKind::kMap: return io(value.entries());
+    case ValueKind::kUnknown: return;
+  }
+}
+
+void Transfer(ByteReader& io, trace::Value& value) {
+  using trace::ValueKind;
+  switch (const auto kind = io.Read<ValueKind>()) {
+    case ValueKind::kBool: return value.AssignBool(io.Read<bool>());
+    case ValueKind::kInt: return value.AssignInt(io.Read<std::int64_t>());
+    case ValueKind::kString: {
+      const auto text = io.Read<std::string_view>();
+      return io.Read<bool>() ? value.AssignWholeFloat(text) : value.AssignText(kind, text);
+    }
+    case ValueKind::kBigInt: value = trace::Value::BigInt(io.Read<std::string>()); return;
+    case ValueKind::kModelValue: return value.AssignText(kind, io.Read<std::string_view>());
+    case ValueKind::kSequence:
+    case ValueKind::kSet: return io(value.AssignElements(kind));
+    case ValueKind::kRecord: return io(value.AssignFields());
+    case ValueKind::kMap: return io(value.AssignEntries());
+    case ValueKind::kUnknown: return value.AssignUnknown();
+  }
+}
+
+template <typename Io, OfType<trace::Read> T>
+void Transfer(Io& io, T& read) {
+  io(read.location.variable, read.location.path, read.value);
+}
+
+template <typename Io, OfType<trace::Update> T>
+void Transfer(Io& io, T& update) {
+  io(update.location.variable, update.location.path, update.op, update.value);
+}
+
+template <typename Io, OfType<trace::Claim> T>
+void Transfer(Io& io, T& claim) {
+  io(claim.spec, claim.action, claim.args.named, claim.args.positional, claim.reads, claim.updates, claim.frame_closed,
+     claim.steps);
+}
+
+template <typename Io, OfType<trace::LogLine> T>
+void Transfer(Io& io, T& log) {
+  io(log.is_verbatim, log.own_fields, log.is_text, log.prefix, log.lack, log.parts, log.differing);
+}
+
+namespace {
+
+// What a mapping can read of an event. Most lines of a log have none of it.
+template <typename Io, typename Event>
+void TransferRareFields(Io& io, Event& event) {
+  io(event.operation, event.outcome, event.versions, event.wall_ns, event.true_ns, event.group);
+}
+
+bool HasRareFields(const trace::Event& event) {
+  return !event.operation.empty() || event.outcome || !event.versions.empty() || event.wall_ns || event.true_ns ||
+         !event.group.empty();
+}
+
+std::uint64_t NodeHashOf(const EntityLine& line) { return StableHash(line.event.id.node) | 1U; }
+
+}  // namespace
+
+std::uint32_t FileNames::NumberOf(const std::string& name) {
+  const std::lock_guard lock(mutex_);
+  const auto number = static_cast<std::size_t>(std::ranges::find(names_, name) - names_.begin());
+  if (number == names_.size()) names_.push_back(name);
+  return static_cast<std::uint32_t>(number);
+}
+
+std::string FileNames::NameOf(std::uint32_t number) const {
+  const std::lock_guard lock(mutex_);
+  return names_.at(number);
+}
+
+std::vector<std::string> FileNames::All() const {
+  const std::lock_guard lock(mutex_);
+  return names_;
+}
+
+void AppendLine(const EntityLine& line, std::string& bytes) {
+  const trace::Event& event = line.event;
+  ByteWriter io(bytes);
+  io(line.position, line.offset, line.time_ns, event.id.node, event.id.incarnation, event.id.seq, event.kind,
+     event.hybrid_ns, event.claims, event.log != nullptr, HasRareFields(event));
+  if (event.log) io(*event.log);
+  if (HasRareFields(event)) TransferRareFields(io, event);
+}
+
+std::vector<EntityLine> DecodeLines(std::string_view bytes) {
+  std::vector<EntityLine> lines;
+  for (ByteReader io(bytes); !io.is_at_end();) {
+    EntityLine& line = lines.emplace_back();
+    trace::Event& event = line.event;
+    bool has_log = false;
+    bool has_rare_fields = false;
+    io(line.position, line.offset, line.time_ns, event.id.node, event.id.incarnation, event.id.seq, event.kind,
+       event.hybrid_ns, event.claims, has_log, has_rare_fields);
+    if (has_log) event.log = std::make_shared<const trace::LogLine>(io.Read<trace::LogLine>());
+    if (has_rare_fields) TransferRareFields(io, event);
+  }
+  return lines;
+}
+
+void AppendContent(const trace::Event& event, std::string& bytes) {
+  ByteWriter io(bytes);
+  io(event.kind, event.claims);
+  if (event.log) io(event.log->prefix);
+}
+
+bool LineOrder::HasPassed(std::int64_t time_ns, std::int64_t now_ns) const {
+  constexpr std::int64_t kLatenessNsMax = 5'000'000'000;
+  if (!is_open() || time_ns == LineTimes::kNone) return true;
+  const auto wait_ns = static_cast<std::uint64_t>(are_nodes_concurrent ? clock_error_ns : kLatenessNsMax);
+  return now_ns > time_ns && static_cast<std::uint64_t>(now_ns) - static_cast<std::uint64_t>(time_ns) > wait_ns;
+}
+
+bool LineOrder::IsConcurrent(const LineTimes& earlier, const EntityLine& line) const {
+  if (!line.time_ns) return false;
+  if (!are_nodes_concurrent) return is_guessed && *line.time_ns < earlier.latest_ns;
+  return !HasPassed(NodeHashOf(line) == earlier.node ? earlier.other_node_ns : earlier.latest_ns, *line.time_ns);
+}
+
+bool LineOrder::IsUnordered(const LineTimes& earlier, const EntityLine& line) const {
+  return are_nodes_concurrent && (!line.time_ns || earlier.latest_ns == LineTimes::kNone) && earlier.node != 0 &&
+         earlier.node != NodeHashOf(line);
+}
+
+void LineOrder::Note(const EntityLine& line, LineTimes& times) const {
+  if (are_nodes_concurrent) {
+    const std::uint64_t node = NodeHashOf(line);
+    if (std::exchange(times.node, node) != node) times.other_node_ns = times.latest_ns;
+  }
+  times.latest_ns = std::max(times.latest_ns, line.time_ns.value_or(LineTimes::kNone));
+}
+
+}  // namespace kelpie::entities

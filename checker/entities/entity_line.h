@@ -1,0 +1,86 @@
+// A line of the log as an entity keeps it, and which of an entity's lines may have happened in either order.
+//
+//   AppendLine(line, entity.lines);
+//   for (const EntityLine& line : DecodeLines(entity.lines)) ...
+#pragma once
+
+#include <cstdint>
+#include <mutex>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "checker/entities/bytes.h"
+#include "trace/value/event.h"
+
+namespace kelpie::entities {
+
+// The names of the log's files, by number. Threads: any.
+class FileNames {
+ public:
+  [[nodiscard]] std::uint32_t NumberOf(const std::string& name);
+  [[nodiscard]] std::string NameOf(std::uint32_t number) const;
+  [[nodiscard]] std::vector<std::string> All() const;
+
+ private:
+  mutable std::mutex mutex_;
+  std::vector<std::string> names_;
+};
+
+struct LinePosition {
+  std::uint64_t index = 0;  // among all events of the log, from 1 on
+  std::uint64_t line = 0;
+  std::uint32_t file = 0;
+};
+
+template <typename Io, OfType<LinePosition> T>
+void Transfer(Io& io, T& position) {
+  io(position.index, position.line, position.file);
+}
+
+struct EntityLine {
+  trace::Event event;
+  LinePosition position;
+  std::uint64_t offset = 0;
+  std::optional<std::int64_t> time_ns;  // absent: it has no time that could order it
+};
+
+void AppendLine(const EntityLine& line, std::string& bytes);
+[[nodiscard]] std::vector<EntityLine> DecodeLines(std::string_view bytes);
+// What the line says, without its place and its number in the log.
+void AppendContent(const trace::Event& event, std::string& bytes);
+
+// Enough of some lines to decide whether a later one is concurrent with one of them.
+struct LineTimes {
+  static constexpr std::int64_t kNone = INT64_MIN;
+
+  std::int64_t latest_ns = kNone;
+  std::int64_t other_node_ns = kNone;  // the latest of the nodes other than that of the last line
+  std::uint64_t node = 0;              // of the last line, as a hash; 0: there is no line
+};
+
+template <typename Io, OfType<LineTimes> T>
+void Transfer(Io& io, T& times) {
+  io(times.latest_ns, times.other_node_ns, times.node);
+}
+
+struct LineOrder {
+  // Times order the lines of different nodes, unless they differ by at most the clock error.
+  bool are_nodes_concurrent = false;
+  // Nothing but the file orders the lines, so two whose stamps decrease may have happened in either order.
+  bool is_guessed = false;
+  bool has_clock = false;  // for the lines of different nodes
+  std::int64_t clock_error_ns = 0;
+
+  [[nodiscard]] bool is_open() const { return are_nodes_concurrent || is_guessed; }
+  // Whether no line that is read at the time `now_ns` should be concurrent with one at `time_ns`.
+  [[nodiscard]] bool HasPassed(std::int64_t time_ns, std::int64_t now_ns) const;
+  // `line` was read after those of `earlier`.
+  [[nodiscard]] bool IsConcurrent(const LineTimes& earlier, const EntityLine& line) const;
+  // The line is of another node than the last one, and one of the two has no time.
+  [[nodiscard]] bool IsUnordered(const LineTimes& earlier, const EntityLine& line) const;
+  void Note(const EntityLine& line, LineTimes& times) const;
+};
+
+}  // namespace kelpie::entities

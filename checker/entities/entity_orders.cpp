@@ -1,0 +1,141 @@
+#include "checker/entities/entity_orders.h"
+
+#include <algorithm>
+#include <bit>
+#include <map>
+#include <numeric>
+#include <optional>
+#include <utility>
+
+#include "checker/refine/event_stepper.h"
+#include "checker/value/value_order.h"
+
+namespace kelpie::entities {
+
+namespace {
+
+constexpr std::size_t kWindow = 64;  // lines
+
+class EntityOrderSearch {
+ public:
+  EntityOrderSearch(EntitySide& side, const std::string& key, const std::vector<EntityLine>& lines)
+      : side_(side), steps_(*side.stepper()), lines_(lines) {
+    const LineOrder& order = side.setup().order;
+    LineTimes distant;
+    for (std::size_t i = 0; i < lines.size(); ++i) {
+      const bool is_taken = side.Map(lines[i], key) == EntitySide::Mapped::kTaken;
+      observations_.push_back(is_taken ? std::optional(side.observation()) : std::nullopt);
+      if (i >= kWindow) order.Note(lines[i - kWindow], distant);
+      is_complete_ = is_complete_ && is_taken && !order.IsConcurrent(distant, lines[i]);
+    }
+  }
+
+  Orders Run(const refine::Frontier& start, std::uint64_t earlier_count) {
+    const std::size_t nodes_max = 20'000 + 16 * lines_.size();
+    for (const refine::Candidate& candidate : start) nodes_.push_back({.candidate = candidate});
+    std::size_t layer = 0;
+    std::size_t depth = 0;
+    for (; depth < lines_.size(); ++depth) {
+      const std::size_t end = nodes_.size();
+      by_cut_.clear();
+      for (std::size_t node = layer; node < end; ++node) {
+        // Beyond the limit, the first successors may still explain the lines.
+        if (nodes_.size() > nodes_max && nodes_.size() > end) is_complete_ = false;
+        if (nodes_.size() <= nodes_max || nodes_.size() == end) Expand(node, earlier_count + depth + 1);
+      }
+      if (nodes_.size() == end) break;
+      layer = end;
+    }
+    Orders found{.order = OrderTo(layer),
+                 .is_complete = is_complete_ && steps_.incomplete() == nullptr && !steps_.error()};
+    for (; depth == lines_.size() && layer < nodes_.size(); ++layer)
+      found.frontier.push_back(std::move(nodes_[layer].candidate));
+    return found;
+  }
+
+ private:
+  // The lines before `first` have happened, and those that `later` has from there on.
+  struct Cut {
+    std::size_t first = 0;
+    std::uint64_t later = 0;
+    auto operator<=>(const Cut&) const = default;
+
+    [[nodiscard]] bool Has(std::size_t line) const {
+      return line < first || (line - first < kWindow && ((later >> (line - first)) & 1U) != 0);
+    }
+    [[nodiscard]] Cut With(std::size_t line) const {
+      const std::uint64_t bits = later | std::uint64_t{1} << (line - first);
+      const auto done = static_cast<std::size_t>(std::countr_one(bits));
+      return {first + done, done == kWindow ? 0 : bits >> done};
+    }
+  };
+  struct Node {
+    Cut cut = {};
+    refine::Candidate candidate;
+    std::size_t parent = SIZE_MAX;
+    std::size_t line = 0;  // that led here
+  };
+
+  [[nodiscard]] bool IsReady(const Cut& cut, std::size_t line) const {
+    const LineOrder& order = side_.setup().order;
+    for (std::size_t before = cut.first; before < line; ++before) {
+      LineTimes times;
+      order.Note(lines_[before], times);
+      if (!cut.Has(before) && !order.IsConcurrent(times, lines_[line])) return false;
+    }
+    return !cut.Has(line);
+  }
+
+  void Expand(std::size_t node, std::uint64_t number) {
+    const Cut cut = nodes_[node].cut;
+    for (std::size_t line = cut.first; line < std::min(lines_.size(), cut.first + kWindow); ++line) {
+      const std::optional<observe::Observation>& observation = observations_[line];
+      if (!observation || !IsReady(cut, line)) continue;
+      refine::Frontier next = {nodes_[node].candidate};
+      steps_.Advance(next, *observation, side_.Where(lines_[line], number));
+      for (refine::Candidate& candidate : next) Add({cut.With(line), std::move(candidate), node, line});
+    }
+  }
+
+  void Add(Node node) {
+    node.candidate.hidden = nullptr;
+    std::vector<std::size_t>& known = by_cut_[{node.cut, eval::HashState(node.candidate.state)}];
+    const auto is_equal = [&](std::size_t other) {
+      return eval::SameState(nodes_[other].candidate.state, node.candidate.state) &&
+             liveness::IsSame(nodes_[other].candidate.owed, node.candidate.owed);
+    };
+    if (std::ranges::any_of(known, is_equal)) return;
+    known.push_back(nodes_.size());
+    nodes_.push_back(std::move(node));
+  }
+
+  // The lines that lead to the node, and then the others as they were read.
+  [[nodiscard]] std::vector<std::size_t> OrderTo(std::size_t node) const {
+    std::vector<std::size_t> order;
+    const Cut cut = node < nodes_.size() ? nodes_[node].cut : Cut();
+    for (; node < nodes_.size() && nodes_[node].parent != SIZE_MAX; node = nodes_[node].parent)
+      order.push_back(nodes_[node].line);
+    std::ranges::reverse(order);
+    for (std::size_t line = cut.first; line < lines_.size(); ++line) {
+      if (!cut.Has(line)) order.push_back(line);
+    }
+    return order;
+  }
+
+  EntitySide& side_;
+  refine::EventStepper steps_;
+  const std::vector<EntityLine>& lines_;
+  std::vector<std::optional<observe::Observation>> observations_;             // absent: the mapping fails on the line
+  std::vector<Node> nodes_;                                                   // layer after layer
+  std::map<std::pair<Cut, std::uint64_t>, std::vector<std::size_t>> by_cut_;  // and by the hash of the state
+  bool is_complete_ = true;
+};
+
+}  // namespace
+
+Orders SearchEntityOrders(EntitySide& side, const std::string& key, const std::vector<EntityLine>& lines,
+                          const refine::Frontier& start, std::uint64_t earlier_count) {
+  return EntityOrderSearch(side, key, lines).Run(start, earlier_count);
+}
+
+}  // namespace kelpie::entities

@@ -1,0 +1,280 @@
+#include "checker/entities/entity_pass.h"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include "checker/os/interrupt.h"
+#include "checker/os/shell_quote.h"
+#include "checker/refine/time_limit.h"
+#include "trace/file/log/related_logs.h"
+#include "trace/file/run.h"
+#include "trace/value/doubt_kind.h"
+#include "trace/value/event_names.h"
+
+namespace kelpie::entities {
+
+namespace {
+
+bool IsSupported(const trace::Event& event) {
+  using Kind = trace::EventKind;
+  return !event.has_input() && (event.kind == Kind::kStep || event.kind == Kind::kObserve ||
+                                event.kind == Kind::kMark || event.kind == Kind::kEnd);
+}
+
+}  // namespace
+
+EntityPass::EntityPass(const Setup& setup, driver::TraceInput& input, driver::EventStream& events,
+                       driver::SpecSide& side, driver::Following* following)
+    : setup_(setup), input_(input), events_(events), side_(side), following_(following) {}
+
+PassResult EntityPass::Run() {
+  if (std::optional<observe::BadInput> bad = Begin()) return {.error = {{std::move(*bad), {}}}};
+  std::optional<os::Interrupt> interrupt;
+  if (checkpoint_file_ && following_ == nullptr) interrupt.emplace();
+  const std::size_t worker_count = setup_.entities.jobs;
+  batches_.resize(worker_count == 1 ? 1 : 16, {.shares = std::vector<Batch::Share>(worker_count)});
+  tickets_.resize(batches_.size());
+  WorkerTeam::Run(setup_, worker_count, [this](WorkerTeam& team) {
+    team_ = &team;
+    Check();
+  });
+  if (following_ != nullptr) following_->set_idle(nullptr);
+  result_.read = router_.state();
+  return std::move(result_);
+}
+
+std::optional<observe::BadInput> EntityPass::Begin() {
+  const driver::CheckpointOptions& options = options_.checkpoint;
+  if (!options.is_wanted()) return findings_.OpenFile();
+  EntityCheckpoint& resumed =
+      resumed_.emplace(CheckpointOf(setup_, side_.JudgedBy(input_.header(), input_.mappings())));
+  if (!options.resume.empty()) {
+    auto read = ReadEntityCheckpoint(options.resume, resumed);
+    if (!read) return std::move(read.error());
+    resumed = std::move(*read);
+    for (const std::string& file : resumed.files) (void)setup_.files->NumberOf(file);
+    router_.Restore(resumed.router);
+    findings_.Restore(std::move(resumed.findings));
+    result_.is_resumed = true;
+  }
+  position_.emplace(std::move(resumed.parts), options_.follow);
+  if (!options.file.empty()) {
+    if (const trace::Status status = checkpoint_file_.emplace(options.file).Prepare(); !status.ok())
+      return {{"no-checkpoint", "the checkpoint cannot be written: " + status.error().message, options.file, "", ""}};
+    next_checkpoint_ = Clock::now() + std::chrono::duration_cast<Clock::duration>(
+                                          std::chrono::duration<double>(std::min(options.seconds, 1e6)));
+  }
+  return findings_.OpenFile();
+}
+
+void EntityPass::Check() {
+  if (resumed_) {
+    ForAll([this](Worker& worker, std::vector<Failure>&) { worker.Restore(resumed_->workers); });
+    resumed_->workers.clear();
+  }
+  if (following_ != nullptr) following_->set_idle([this] { Idle(); });
+  if (result_.is_resumed) CatchUp();
+  result_.is_read_whole = !MustStop() && Read(events_) && !os::Interrupt::is_met();
+  if (following_ != nullptr) following_->set_idle(nullptr);
+  Drain();
+  if (position_ && result_.is_read_whole) position_->EndFiles();
+  (void)MustStop();
+  Conclude();
+}
+
+bool EntityPass::IsKnownPart(const std::string& path) {
+  driver::EventStream events(path, input_.reading());
+  Batch scratch;
+  while (const trace::Event* const event = events.Next()) {
+    if (router_.ReadKeys(*event, events.written(), scratch))
+      return position_->BeginsKnownPart(*event, events.written());
+  }
+  return false;
+}
+
+void EntityPass::CatchUp() {
+  if (trace::file::IsReadOnce(setup_.path)) return;
+  std::vector<std::string> logs = {setup_.path};
+  // A finished folder is read with its rotated parts anyway.
+  if (options_.follow) {
+    const auto files = trace::file::Follower::FilesOfFolder(setup_.path, true);
+    if (files.ok() && files->size() == 1) logs = *files;
+  }
+  const std::vector<std::string> parts = trace::file::FindOlderParts(logs.front());
+  if (parts.empty() || IsKnownPart(logs.front())) return;
+  std::size_t end = parts.size();
+  while (end > 0 && !IsKnownPart(parts[end - 1])) --end;
+  for (std::size_t part = end - 1; end > 0 && part < parts.size(); ++part) {
+    driver::EventStream events(parts[part], input_.reading());
+    if (!Read(events)) return;
+    position_->EndFiles();
+    std::ranges::copy(events.merged().Warnings(), std::back_inserter(result_.doubts));
+  }
+}
+
+bool EntityPass::Read(driver::EventStream& events) {
+  while (trace::Event* const event = events.Next()) {
+    if (!Take(*event, events)) return false;
+  }
+  if (events.error()) result_.error = events.error();
+  return !result_.error;
+}
+
+bool EntityPass::Take(trace::Event& event, const driver::EventStream& events) {
+  const trace::file::LocatedEvent& located = events.written();
+  if (!IsSupported(event)) [[unlikely]] {
+    result_.error = {
+        {"entities", "a check by entity takes only steps, and no operations, lost events, inputs or init events",
+         std::string(trace::NameOf(event.kind)), "", "use a mapping without Entities"},
+        events.where()};
+    return false;
+  }
+  const bool is_after_pause = std::exchange(idle_count_, 0) > 0;
+  Batch& batch = batches_[filled_];
+  const bool has_keys = router_.ReadKeys(event, located, batch);
+  if (position_ && position_->IsCovered(event, located, has_keys))
+    return !position_->changed_file() && (following_ != nullptr || !os::Interrupt::is_met());
+  is_saved_ = false;
+  router_.Route(event, located, batch);
+  if (++unsubmitted_count_ < Batch::kLinesMax) return !is_after_pause || !MustStop();
+  Submit();
+  if (MustStop()) return false;
+  if (checkpoint_file_ && Clock::now() >= next_checkpoint_) WriteCheckpoint(false);
+  return true;
+}
+
+// A followed log goes on after an error of one line or entity, because its later lines are worth checking.
+bool EntityPass::MustStop() {
+  if (!result_.error && findings_.write_error()) result_.error = {*findings_.write_error(), {}};
+  if (!result_.error && position_ && position_->changed_file()) {
+    result_.error = {{"other-trace", "this file begins as one that the checkpoint covers, but has other lines or fewer",
+                      "", "a file that has only grown", "check the log from its beginning, without --resume"},
+                     {.file = *position_->changed_file()}};
+  }
+  const refine::TimeLimit* const time_limit = options_.budget.time_limit;
+  if (!result_.limit && refine::TimeLimit::IsReached(time_limit)) result_.limit = time_limit->Describe();
+  if (!result_.limit && following_ == nullptr && os::Interrupt::is_met()) {
+    result_.limit = {NameOf(refine::LimitKind::kInterrupted), router_.state().index,
+                     "--resume " + os::QuotePathForShell(options_.checkpoint.file)};
+  }
+  return result_.error || result_.limit || has_overflow_ || (findings_.first_error() && following_ == nullptr);
+}
+
+// In a file that one process writes, a line that has not come after half a second is not late.
+void EntityPass::Idle() {
+  constexpr std::uint64_t kPausesBeforeFlush = 25;
+  if (++idle_count_ == 1) Drain();
+  if (idle_count_ == kPausesBeforeFlush && !setup_.order.are_nodes_concurrent) {
+    ForAll([](Worker& worker, std::vector<Failure>& failures) { worker.Flush(failures); });
+    is_saved_ = false;
+  }
+  if (checkpoint_file_ && !is_saved_ && Clock::now() >= next_checkpoint_ && !MustStop()) WriteCheckpoint(false);
+}
+
+void EntityPass::Submit() {
+  if (std::exchange(unsubmitted_count_, 0) == 0) return;
+  Batch& batch = batches_[filled_];
+  tickets_[filled_] = team_->Submit([&batch](Worker& worker) { worker.Check(batch); });
+  filled_ = (filled_ + 1) % batches_.size();
+  Collect(filled_);
+  if (refine::SearchProgress* const progress = options_.budget.progress) {
+    progress->set_phase(refine::SearchProgress::Phase::kFrontier);
+    progress->set_event(router_.state().index);
+    progress->set_state_count(0);
+  }
+}
+
+// What was found after the batch that stops the pass depends on the number of workers, and is left out.
+void EntityPass::Collect(std::size_t slot) {
+  if (tickets_[slot] == 0) return;
+  team_->Wait(std::exchange(tickets_[slot], 0));
+  const bool is_stopped = has_overflow_ || (findings_.first_error() && following_ == nullptr);
+  Batch& batch = batches_[slot];
+  std::vector<Failure> failures;
+  for (Batch::Share& share : batch.shares) {
+    std::ranges::move(share.failures, std::back_inserter(failures));
+    has_overflow_ = has_overflow_ || share.has_overflow;
+    share.failures.clear();
+    share.tasks.clear();
+  }
+  batch.size = 0;
+  if (!is_stopped) findings_.Add(std::move(failures));
+}
+
+void EntityPass::Drain() {
+  Submit();
+  for (std::size_t i = 0; i < batches_.size(); ++i) Collect((filled_ + i) % batches_.size());
+}
+
+void EntityPass::ForAll(const std::function<void(Worker&, std::vector<Failure>&)>& job) {
+  Drain();
+  std::vector<std::vector<Failure>> by_worker(team_->size());
+  team_->Wait(team_->Submit([&](Worker& worker) { job(worker, by_worker[worker.number()]); }));
+  std::vector<Failure> failures;
+  for (std::vector<Failure>& of_one : by_worker) std::ranges::move(of_one, std::back_inserter(failures));
+  findings_.Add(std::move(failures));
+}
+
+Tally EntityPass::Counts() {
+  std::vector<Tally> by_worker(team_->size());
+  ForAll([&](Worker& worker, std::vector<Failure>&) { by_worker[worker.number()] = worker.Counts(); });
+  Tally tally = resumed_ ? resumed_->tally : Tally();
+  for (const Tally& of_one : by_worker) tally += of_one;
+  return tally;
+}
+
+// Writing takes at most a twentieth of the time.
+void EntityPass::WriteCheckpoint(bool has_ended) {
+  constexpr int kPauseFactor = 20;
+  const Clock::time_point begin = Clock::now();
+  EntityCheckpoint checkpoint{resumed_->by, resumed_->options};
+  checkpoint.tally = Counts();
+  if (has_overflow_ || (findings_.first_error() && following_ == nullptr) || findings_.write_error()) return;
+  checkpoint.files = setup_.files->All();
+  checkpoint.parts = position_->Save(has_ended);
+  checkpoint.router = router_.state();
+  checkpoint.findings = findings_.state();
+  checkpoint.workers.resize(team_->size());
+  ForAll([&](Worker& worker, std::vector<Failure>&) { checkpoint.workers[worker.number()] = worker.Save(); });
+  // An evaluation that the limit has stopped may have left an entity in no state.
+  if (refine::TimeLimit::IsReached(options_.budget.time_limit)) return;
+  const trace::Status status = checkpoint_file_->Write(CheckpointBytes(checkpoint));
+  if (!status.ok()) checkpoint_error_ = status.error().message;
+  const std::chrono::duration<double> pause(std::min(options_.checkpoint.seconds, 1e6));
+  const Clock::time_point end = Clock::now();
+  next_checkpoint_ = end + std::max(std::chrono::duration_cast<Clock::duration>(pause), kPauseFactor * (end - begin));
+  is_saved_ = true;
+}
+
+// The checkpoint comes first, because the end of this file need not be the end of the log.
+void EntityPass::Conclude() {
+  if (checkpoint_file_ && !result_.error) WriteCheckpoint(result_.is_read_whole && following_ == nullptr);
+  const bool is_closed = result_.is_read_whole && events_.end() && !events_.end()->FindOpenNode();
+  const bool may_finish = !has_overflow_ && !refine::TimeLimit::IsReached(options_.budget.time_limit);
+  if (may_finish) ForAll([&](Worker& worker, std::vector<Failure>& failures) { worker.Finish(is_closed, failures); });
+  (void)MustStop();
+  std::ranges::copy(events_.merged().Warnings(), std::back_inserter(result_.doubts));
+  ForAll([this](Worker& worker, std::vector<Failure>&) {
+    if (worker.number() == 0) result_.doubts = worker.checker().line_doubts().WithoutDeclared(result_.doubts);
+  });
+  result_.tally = Counts();
+  if (options_.with_coverage)
+    ForAll([this](Worker& worker, std::vector<Failure>&) { worker.checker().ReportConditions(result_.conditions); });
+  if (!checkpoint_error_.empty())
+    result_.doubts.emplace_back(trace::DoubtKind::kCheckpoint,
+                                "the checkpoint could not be written: " + checkpoint_error_);
+  if (!result_.is_resumed) return;
+  for (const std::string& file : position_->MissingFiles()) {
+    result_.doubts.push_back(
+        {trace::DoubtKind::kMissingPart,
+         {.file = file},
+         "the checkpoint was written while this file was read, and its later lines were not found"});
+  }
+  if (!position_->has_met_known_part()) {
+    result_.doubts.emplace_back(trace::DoubtKind::kCheckpoint,
+                                "this log is none that the checkpoint covers, and was taken for their continuation");
+  }
+}
+
+}  // namespace kelpie::entities

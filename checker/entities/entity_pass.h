@@ -1,0 +1,91 @@
+// One pass over a log: it reads the lines, hands them to the workers, and collects what they find.
+//
+//   EntityPass pass(setup, input, events, side, following);
+//   PassResult result = pass.Run();
+//
+// The batches are the same however many workers there are, and so are the results.
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "checker/driver/input/trace_input.h"
+#include "checker/entities/entity_checkpoint.h"
+#include "checker/entities/worker_team.h"
+#include "trace/io/output_file.h"
+
+namespace kelpie::entities {
+
+struct PassResult {
+  Tally tally;
+  std::optional<driver::StreamError> error;   // it has ended the pass
+  std::optional<refine::LimitReached> limit;  // or this has
+  bool is_read_whole = false;
+  bool is_resumed = false;
+  trace::Doubts doubts;
+  refine::CheckResult conditions;  // of --coverage
+  RouterState read;
+};
+
+class EntityPass {
+ public:
+  // All outlive the object. `following`: null without --follow.
+  EntityPass(const Setup& setup, driver::TraceInput& input, driver::EventStream& events, driver::SpecSide& side,
+             driver::Following* following);
+
+  // Call it once.
+  [[nodiscard]] PassResult Run();
+  [[nodiscard]] const Findings& findings() const { return findings_; }
+
+ private:
+  using Clock = std::chrono::steady_clock;
+
+  [[nodiscard]] std::optional<observe::BadInput> Begin();
+  void Check();
+  // Reads the parts that rotation has moved away since the checkpoint.
+  void CatchUp();
+  [[nodiscard]] bool IsKnownPart(const std::string& path);
+  // False: the pass is over.
+  bool Read(driver::EventStream& events);
+  [[nodiscard]] bool Take(trace::Event& event, const driver::EventStream& events);
+  [[nodiscard]] bool MustStop();
+  void Idle();
+  void Submit();
+  void Collect(std::size_t slot);
+  void Drain();
+  // Runs a job on all workers, and adds the failures that it finds.
+  void ForAll(const std::function<void(Worker&, std::vector<Failure>&)>& job);
+  [[nodiscard]] Tally Counts();
+  void WriteCheckpoint(bool has_ended);
+  void Conclude();
+
+  const Setup& setup_;
+  const CheckOptions& options_ = setup_.options;
+  driver::TraceInput& input_;
+  driver::EventStream& events_;
+  driver::SpecSide& side_;
+  driver::Following* following_;
+  LineRouter router_{setup_, *side_.mapping};
+  Findings findings_{setup_};
+  PassResult result_;
+
+  WorkerTeam* team_ = nullptr;
+  std::vector<Batch> batches_;          // a ring
+  std::vector<std::uint64_t> tickets_;  // by batch; 0: no worker has it
+  std::size_t filled_ = 0;              // the batch that takes the next line
+  std::size_t unsubmitted_count_ = 0;   // lines
+  bool has_overflow_ = false;
+  std::uint64_t idle_count_ = 0;  // pauses since the last line
+
+  std::optional<EntityCheckpoint> resumed_;  // empty without --resume; absent without checkpoints
+  std::optional<LogPosition> position_;
+  std::optional<trace::io::OutputFile> checkpoint_file_;
+  Clock::time_point next_checkpoint_;
+  bool is_saved_ = false;  // nothing has happened since the last checkpoint
+  std::string checkpoint_error_;
+};
+
+}  // namespace kelpie::entities

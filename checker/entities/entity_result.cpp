@@ -1,0 +1,294 @@
+#include "checker/entities/entity_result.h"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+#include "checker/driver/header_overrides.h"
+#include "checker/driver/input/read_warnings.h"
+#include "checker/driver/log/mapped_lines.h"
+#include "checker/driver/misspelt_names.h"
+#include "checker/driver/pass_end.h"
+#include "checker/entities/examples.h"
+#include "checker/refine/coverage/vacuity.h"
+#include "checker/refine/verdict_builder.h"
+#include "checker/report/basis.h"
+#include "checker/report/phrases.h"
+#include "trace/file/log/related_logs.h"
+#include "trace/value/digest.h"
+#include "trace/value/doubt_kind.h"
+
+namespace kelpie::entities {
+
+namespace {
+
+using refine::Verdict;
+using refine::VerdictBuilder;
+using trace::DoubtKind;
+
+class ResultMaker {
+ public:
+  ResultMaker(const FinishedPass& pass, driver::SpecSide& side)
+      : pass_(pass), setup_(pass.setup), tally_(pass.result.tally), side_(side), result_(side.c.result) {}
+
+  report::CheckCase Make() {
+    if (std::optional<report::CheckCase> rejected = FindError()) {
+      driver::AddReadWarnings(pass_.result.doubts, rejected->result);
+      return std::move(*rejected);
+    }
+    Summarize();
+    Decide();
+    AddCounts();
+    if (!setup_.entities.key && CloseMapping()) return std::move(side_.c);
+    AddDoubts();
+    if (result_.verdict == Verdict::kConforms && setup_.options.requires_end)
+      driver::RequireEnd(pass_.events.end().value_or(refine::RunEnd()), result_);
+    side_.c.basis = BasisOf();
+    side_.c.entities = std::make_shared<const report::EntityReport>(std::move(report_));
+    return std::move(side_.c);
+  }
+
+ private:
+  [[nodiscard]] trace::Place PlaceOf(const Occurrences& occurrences) const {
+    return {.file = setup_.files->NameOf(occurrences.first.file), .line = occurrences.first.line};
+  }
+
+  [[nodiscard]] report::EntityExample Explain(const Failure& failure) const {
+    const bool are_files_kept = pass_.input.is_complete_file() && !pass_.result.is_resumed;
+    return ExplainEntity(setup_, failure, are_files_kept ? &pass_.input.reading().lanes.reader : nullptr);
+  }
+
+  // What leaves the log as a whole without a verdict.
+  [[nodiscard]] std::optional<report::CheckCase> FindError() const {
+    const auto reject = [&](const Occurrences& occurrences, observe::BadInput bad) {
+      const trace::Place place = PlaceOf(occurrences);
+      return pass_.input.BadCase(std::move(bad), refine::EventReference{.file = place.file, .line = place.line});
+    };
+    if (tally_.overflow.count > 0) {
+      return reject(tally_.overflow,
+                    {"max-entities", "too many entities are open", "",
+                     "about " + std::to_string(setup_.entities.keys_max) + " at most",
+                     "define EntityDone, so that entities are retired; or use --shard, or raise --max-entities"});
+    }
+    const std::optional<Failure>& error = pass_.findings.first_error();
+    if (error && !setup_.options.follow) return std::move(Explain(*error).check);
+    if (pass_.result.error) return pass_.input.UnreadableCase(*pass_.result.error);
+    if (tally_.unordered.count > 0) {
+      return reject(tally_.unordered,
+                    {"entities", "nothing orders this line against one of the same entity that another node wrote", "",
+                     "time stamps", "give LogFields a `time` and a `clock_error`, or use --assume-order"});
+    }
+    if (!setup_.entities.key || pass_.findings.selected() || pass_.result.limit) return std::nullopt;
+    return pass_.input.BadCase({"entities", "no line that a rule takes has the key of --entity", *setup_.entities.key,
+                                "a key as the report prints it", ""});
+  }
+
+  void Summarize() {
+    const observe::MappedEntities& declarations = *side_.mapping->entities();
+    report_ = {.counts = tally_.counts,
+               .has_start = declarations.has_start(),
+               .has_done = declarations.has_done(),
+               .failures = pass_.findings.FirstFailures(),
+               .pending = tally_.pending,
+               .are_rules_used = {tally_.rules_taken.begin(), tally_.rules_taken.end()}};
+    if (const std::optional<Failure>& selected = pass_.findings.selected()) report_.selected = Explain(*selected);
+    for (const auto& [title, cause] : pass_.findings.state().causes) {
+      report_.causes.push_back({title, cause.first.verdict, pass_.findings.IsAccepted(cause.first), cause.count,
+                                cause.first, cause.last,
+                                report_.selected ? *report_.selected : Explain(cause.example)});
+    }
+    std::ranges::sort(report_.causes, &report::EntityFailure::Precedes, &report::EntityCause::first);
+    const driver::EntityOptions& options = setup_.entities;
+    const RouterState& read = pass_.result.read;
+    trace::Digest digest;
+    digest.Add(std::to_string(read.digest));
+    if (options.shard_count > 1)
+      report_.shard = {options.shard + 1, options.shard_count, digest.Text(), read.own_pairs, read.foreign_pairs};
+  }
+
+  // A violation outranks an error, and that a limit, as in the exit code of several traces.
+  void Decide() {
+    const report::EntityExample* deciding = report_.selected ? &*report_.selected : nullptr;
+    for (const Verdict verdict :
+         {Verdict::kViolates, Verdict::kEvaluation, Verdict::kBadInput, Verdict::kInconclusive}) {
+      const auto cause = std::ranges::find_if(
+          report_.causes, [&](const report::EntityCause& one) { return one.verdict == verdict && !one.is_accepted; });
+      if (deciding == nullptr && cause != report_.causes.end()) deciding = &cause->example;
+    }
+    if (deciding != nullptr) {
+      result_ = deciding->check.result;
+      side_.c.program = deciding->check.program;
+      side_.c.line_text = deciding->check.line_text;
+      side_.c.owed_since = deciding->check.owed_since;
+    }
+    result_.spec = side_.loaded.program->spec->name;
+    result_.claimed_spec = observe::ClaimedSpec(*side_.loaded.program, setup_.header);
+    const std::optional<refine::LimitReached>& limit = pass_.result.limit;
+    if (limit && (result_.verdict == Verdict::kConforms || result_.verdict == Verdict::kInconclusive)) {
+      result_.explanations.clear();
+      VerdictBuilder::HitLimit(result_, *limit, std::nullopt);
+    }
+    if (deciding != nullptr) return;
+    for (const program::LivenessProperty& property : side_.loaded.program->liveness) {
+      const auto known = tally_.liveness.find(property.name);
+      if (std::ranges::count(result_.liveness, property.name, &liveness::PropertyProgress::name) > 0) continue;
+      result_.liveness.push_back(
+          {property.name, known != tally_.liveness.end() ? known->second : liveness::LivenessStatus::kSatisfied});
+    }
+  }
+
+  void AddCounts() {
+    if (report_.selected) return;
+    result_.event_count = tally_.taken_count;
+    result_.ignored_count = tally_.ignored_count;
+    result_.frontier_max = tally_.frontier_max;
+    result_.hidden.clear();
+    result_.hidden_unlisted = tally_.hidden_count;
+    result_.solver = {};
+    result_.basis = tally_.basis;
+    result_.coverage = tally_.coverage;
+    result_.truths = pass_.result.conditions.truths;
+    result_.guards = pass_.result.conditions.guards;
+    result_.vacuity.never_taken.clear();
+    result_.vacuity.trivial_invariants.clear();
+    for (const auto& [action, count] : result_.coverage) {
+      if (count == 0) result_.vacuity.never_taken.push_back(action);
+    }
+    const std::vector<program::Invariant>& invariants = side_.loaded.program->invariants;
+    const auto is_broken = [&](const std::string& name) {
+      return std::ranges::any_of(report_.causes, [&](const report::EntityCause& cause) {
+        return std::ranges::count(cause.example.check.result.explanations, name, &refine::Explanation::name) > 0;
+      });
+    };
+    for (std::size_t i = 0; i < std::min(invariants.size(), tally_.antecedents_met.size()); ++i) {
+      if (tally_.antecedents_met[i] == 0 && !is_broken(invariants[i].name))
+        result_.vacuity.trivial_invariants.push_back(invariants[i].name);
+    }
+  }
+
+  // True: no rule has taken a line.
+  bool CloseMapping() {
+    observe::Mapping& mapping = *side_.mapping;
+    mapping.GoOnFrom(tally_.rules_taken);
+    mapping.ignored() = tally_.ignored;
+    mapping.audit().Restore(tally_.audit);
+    const bool is_whole = setup_.entities.shard_count == 1 && !pass_.result.limit;
+    if (side_.CloseMapping(is_whole)) return true;
+    driver::WarnOfExcludedLines(side_.c, *side_.c.sources);
+    return false;
+  }
+
+  void WithdrawViolation(const std::string& limit, const trace::Doubt& doubt, std::string cause) {
+    if (result_.verdict == Verdict::kViolates)
+      VerdictBuilder::HitLimit(result_, {limit, 0, std::string(doubt.cure), std::move(cause)}, result_.failed_at);
+  }
+
+  // The order of lines matters only within an entity, so the reader's doubt about late lines gives way to one of those.
+  void AddOrderDoubts() {
+    if (setup_.order.is_guessed && pass_.result.read.now_ns != LineTimes::kNone)
+      (void)driver::TakeDoubt(result_, DoubtKind::kTimeGoesBack);
+    driver::WithdrawViolationIfMisordered(result_);
+    if (tally_.late_for_failure.count > 0) {
+      const trace::Doubt doubt(DoubtKind::kTimeGoesBack, PlaceOf(tally_.late_for_failure),
+                               "by its time stamp this line may precede the one at which its entity has failed (" +
+                                   report::Counted(tally_.late_for_failure.count, "such line") + ")");
+      result_.AddDoubt(doubt);
+      WithdrawViolation("orders", doubt, "the time stamps contradict the order of the lines");
+    } else if (tally_.inverted.count > 0) {
+      result_.AddDoubt({DoubtKind::kTimeGoesBack, PlaceOf(tally_.inverted),
+                        "the time stamp of this line is before that of an earlier line of its entity (" +
+                            report::Counted(tally_.inverted.count, "such line") +
+                            "), so either order of them was accepted"});
+    }
+  }
+
+  void AddEntityDoubts() {
+    if (tally_.counts.assumed > 0) {
+      result_.AddDoubt({DoubtKind::kAssumedEntity, "Init does not explain the lines of " +
+                                                       std::to_string(tally_.counts.assumed) +
+                                                       " entities, so they were taken to have begun before the log"});
+    }
+    if (tally_.assumed_after_forgetting.count > 0) {
+      result_.AddDoubt({DoubtKind::kForgottenEntity, PlaceOf(tally_.assumed_after_forgetting),
+                        "this entity was taken to have begun before the log, but may be a retired one that was "
+                        "forgotten; raise --max-entities"});
+    }
+    for (const driver::EntityOptions::Acceptance& acceptance : setup_.entities.accepted) {
+      const auto cause = std::ranges::find(report_.causes, acceptance.cause, &report::EntityCause::title);
+      if (cause != report_.causes.end() && cause->is_accepted) {
+        result_.AddDoubt({DoubtKind::kAcceptedCause, acceptance.place,
+                          "this cause is accepted, and the later lines of its entities were not checked"});
+      } else if (!setup_.entities.key) {
+        result_.AddDoubt({DoubtKind::kUnusedAcceptance, acceptance.place, "no entity violates for this cause"});
+      }
+    }
+  }
+
+  void AddDoubts() {
+    const driver::TraceInput& input = pass_.input;
+    const tla::SourceMap& sources = *side_.c.sources;
+    driver::AddReadWarnings(pass_.result.doubts, result_);
+    driver::AddReadWarnings(tally_.doubts, result_);
+    if (const trace::Doubt doubt(DoubtKind::kContinuedLine, "");
+        tally_.may_check_error_text && std::ranges::count(setup_.options.accepted_doubts, doubt.code) == 0)
+      WithdrawViolation("readings", doubt, "a checked line may only continue the record before it");
+    if (side_.mapping->refuses_other_lines() && !setup_.options.skip_text) driver::RejectSkippedText(result_);
+    driver::WarnOfUnrecordedEvents(pass_.events, false, result_);
+    AddOrderDoubts();
+    AddEntityDoubts();
+    side_.ListIgnored();
+    driver::AddReadWarnings(driver::FindHeaderOverrides(side_.loaded, setup_.header, side_.constants, side_.search.eval,
+                                                        sources, !setup_.options.config.empty()),
+                            result_);
+    driver::AddReadWarnings(
+        driver::FindMisspeltConstants(side_.loaded, setup_.header, setup_.path, {side_.loaded.program->spec.get()}),
+        result_);
+    if (!pass_.result.is_read_whole) {
+      result_.AddDoubt({DoubtKind::kUnfinishedTrace, "the trace goes on: this is about its first " +
+                                                         report::Counted(pass_.result.read.index, "event")});
+    }
+    if (setup_.options.follow && input.HasNewFiles(pass_.events.merged().files())) {
+      const trace::Doubt doubt(DoubtKind::kUnreadFile, {.file = setup_.path},
+                               "the folder has gained a log since the check began, which was not read; resume from a "
+                               "checkpoint before that, or begin again");
+      result_.AddDoubt(doubt);
+      WithdrawViolation("orders", doubt, "the new log may have lines of the entities that have failed");
+    }
+    const std::vector<std::string> parts = trace::file::FindOlderParts(setup_.path);
+    if (parts.empty() || pass_.result.is_resumed || report_.has_start) return;
+    const trace::Doubt doubt(DoubtKind::kMissingPart, {.file = parts.back()},
+                             "this file is named like an older part of the log, and was not read; EntityStart would "
+                             "describe the entities that began there");
+    result_.AddDoubt(doubt);
+    WithdrawViolation("orders", doubt, "the beginning of the log was not read");
+  }
+
+  [[nodiscard]] std::shared_ptr<const report::Basis> BasisOf() const {
+    auto basis = std::make_shared<report::Basis>();
+    basis->file_count = pass_.events.merged().files().size();
+    if (const auto& stamps = pass_.input.reading().lanes.reader.stamp_order) {
+      basis->order = report::Basis::Order::kStamps;
+      basis->file_count = stamps->log_count;
+      basis->stamped_file_count = stamps->clocks.size();
+      basis->clock_error_ns = stamps->clock_error_ns;
+    } else if (setup_.order.has_clock) {
+      basis->order = report::Basis::Order::kTimes;
+    }
+    return basis;
+  }
+
+  const FinishedPass& pass_;
+  const Setup& setup_;
+  const Tally& tally_;
+  driver::SpecSide& side_;
+  refine::CheckResult& result_;
+  report::EntityReport report_;
+};
+
+}  // namespace
+
+report::CheckCase MakeResult(const FinishedPass& pass, driver::SpecSide& side) {
+  return ResultMaker(pass, side).Make();
+}
+
+}  // namespace kelpie::entities

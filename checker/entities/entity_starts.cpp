@@ -1,0 +1,95 @@
+#include "checker/entities/entity_starts.h"
+
+#include <utility>
+
+#include "checker/liveness/progress.h"
+#include "checker/refine/checker.h"
+
+namespace kelpie::entities {
+
+std::optional<refine::Frontier> EntityStarts::ToFrontier(std::vector<eval::State> states) const {
+  refine::Stepper& stepper = *side_.stepper();
+  if (states.size() > stepper.budget().frontier_max) return std::nullopt;
+  refine::Frontier frontier;
+  for (eval::State& state : states) {
+    eval::Status error;
+    if (stepper.properties().BrokenInvariant(state, error) && !error) continue;
+    if (error) return std::nullopt;
+    frontier.push_back({.state = std::move(state)});
+    if (const liveness::Progress* const progress = stepper.progress()) frontier.back().owed = progress->Begin();
+  }
+  refine::MergeEqual(frontier);
+  return frontier;
+}
+
+const refine::Frontier* EntityStarts::ListInit() {
+  if (std::exchange(has_listed_init_, true)) return init_ ? &*init_ : nullptr;
+  refine::Stepper& stepper = *side_.stepper();
+  observe::Mapping& mapping = side_.mapping();
+  std::vector<eval::State> states;
+  if (const std::shared_ptr<const observe::LogStart> given = mapping.start()) {
+    if (mapping.does_start_read_line() || mapping.ReadFirstLine({}, {})) return nullptr;
+    states = given->states;
+  } else {
+    const auto keep = [&](const eval::State& state) {
+      states.push_back(state);
+      return states.size() <= stepper.budget().frontier_max;
+    };
+    if (stepper.evaluator().InitialStates(keep) || stepper.evaluator().sampled_draw()) return nullptr;
+  }
+  for (const eval::State& state : states) {
+    const auto broken = stepper.evaluator().FirstFalse(stepper.program().initial_property_exprs, state);
+    if (!broken.ok() || broken.value()) return nullptr;
+  }
+  init_ = ToFrontier(std::move(states));
+  if (init_ && init_->empty()) init_.reset();
+  return init_ ? &*init_ : nullptr;
+}
+
+const EntityStarts::Assumed& EntityStarts::FindAssumed() {
+  observe::MappedEntities& declarations = side_.declarations();
+  if (assumed_ && !declarations.do_starts_vary()) return *assumed_;
+  Assumed& assumed = assumed_.emplace();
+  eval::Result<std::vector<eval::State>> states = declarations.ListStarts();
+  if (states.ok()) assumed.listed = ToFrontier(std::move(states.value()));
+  if (assumed.listed) return assumed;
+  if (std::shared_ptr<program::Program> program = declarations.WithStart(side_.stepper()->program())) {
+    assumed.stepper = side_.MakeStepper(std::move(program));
+  } else {
+    assumed.error = observe::UnsupportedForm(
+        "the states of EntityStart cannot be listed" + (states.ok() ? "" : ": " + states.error().message),
+        states.ok() ? side_.mapping().span() : states.error().span,
+        "give each variable a finite set; the solver cannot read variables of the mapping or local operators");
+  }
+  return assumed;
+}
+
+bool EntityStarts::MayFollowAStep(const std::string& action) {
+  // Otherwise the answer would depend on which line asks first.
+  if (side_.declarations().do_starts_vary()) return true;
+  const auto known = may_follow_a_step_.find(action);
+  if (known != may_follow_a_step_.end()) return known->second;
+  return may_follow_a_step_[action] = SearchStepBefore(action);
+}
+
+bool EntityStarts::SearchStepBefore(const std::string& action) {
+  const Assumed& assumed = FindAssumed();
+  if (assumed.error) return true;
+  auto program = std::make_shared<program::Program>((assumed.stepper ? assumed.stepper : side_.stepper())->program());
+  program->liveness.clear();
+  const trace::Header& header = side_.setup().header;
+  const std::string spec = observe::ClaimedSpec(*program, header);
+  refine::Checker checker(side_.MakeStepper(std::move(program), false), header);
+  checker.DeferRepairs();
+  if (assumed.listed) {
+    if (assumed.listed->empty()) return false;
+    refine::Checkpoint start{.is_started = true};
+    for (const refine::Candidate& candidate : *assumed.listed) start.frontier.push_back({.state = candidate.state});
+    checker.GoOnFrom(std::move(start));
+  }
+  (void)checker.Feed({.claims = {{.spec = spec}}}, {.index = 1});
+  (void)checker.Feed({.claims = {{.spec = spec, .action = action}}}, {.index = 2});
+  return !checker.is_final() || checker.Finish().verdict != refine::Verdict::kViolates;
+}
+
+}  // namespace kelpie::entities

@@ -1,0 +1,51 @@
+// The first states of an entity: those of Init, and those of EntityStart.
+//
+//   EntityStarts starts(side);
+//   if (const refine::Frontier* listed = starts.ListInit()) ...
+//
+// The methods about EntityStart require that the side has read the entity's first line last.
+#pragma once
+
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "checker/entities/entity_side.h"
+
+namespace kelpie::entities {
+
+class EntityStarts {
+ public:
+  // `side` outlives the object.
+  explicit EntityStarts(EntitySide& side) : side_(side) {}
+
+  // Null: only the ordinary checker can begin there, because the states are too many, depend on the first line, or need
+  // a remark.
+  [[nodiscard]] const refine::Frontier* ListInit();
+
+  struct Assumed {
+    std::optional<refine::Frontier> listed;    // it may be empty
+    std::shared_ptr<refine::Stepper> stepper;  // else: of the specification with EntityStart in place of Init
+    eval::Status error;                        // else: why there is neither
+  };
+  [[nodiscard]] const Assumed& FindAssumed();
+
+  // Whether some step from EntityStart may come before the action. If none can, an entity whose first line is that
+  // action has not begun before the log. The answer is true where it cannot be decided.
+  [[nodiscard]] bool MayFollowAStep(const std::string& action);
+
+ private:
+  // Without those that break an invariant. Nothing: they are more than the frontier may hold.
+  [[nodiscard]] std::optional<refine::Frontier> ToFrontier(std::vector<eval::State> states) const;
+  [[nodiscard]] bool SearchStepBefore(const std::string& action);
+
+  EntitySide& side_;
+  bool has_listed_init_ = false;
+  std::optional<refine::Frontier> init_;
+  std::optional<Assumed> assumed_;
+  std::map<std::string, bool> may_follow_a_step_;
+};
+
+}  // namespace kelpie::entities

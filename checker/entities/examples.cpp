@@ -1,0 +1,74 @@
+#include "checker/entities/examples.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "checker/driver/log/mapped_lines.h"
+#include "checker/entities/replayer.h"
+
+namespace kelpie::entities {
+
+namespace {
+
+// Finding a line in a compressed file takes as long as reading all before it.
+std::string TextOfLine(const EntityLine& line, const refine::EventReference& where,
+                       const trace::file::ReaderOptions* reader) {
+  const bool is_compressed = where.file.ends_with(".gz") || where.file.ends_with(".zst");
+  std::string text = reader != nullptr && !is_compressed ? driver::LineOf(where, *reader) : "";
+  if (!text.empty()) return text;
+  const trace::Event& event = line.event;
+  for (std::size_t i = 0; event.log && event.log->is_text && i < event.claims.size(); ++i) {
+    const auto& fields = event.claims[i].args.named;
+    const auto whole = std::ranges::find(fields, "text", &trace::Value::Field::first);
+    if (whole != fields.end()) return driver::QuoteRecord(whole->second.text());
+  }
+  return driver::QuoteRecord(driver::FieldsText(event));
+}
+
+Replay WithEarlierLines(Replay replay) {
+  if (!replay.earlier) return replay;
+  replay.earlier->lines += replay.segment.lines;
+  replay.segment = *std::exchange(replay.earlier, std::nullopt);
+  return replay;
+}
+
+}  // namespace
+
+report::EntityExample ExplainEntity(const Setup& setup, const Failure& failure,
+                                    const trace::file::ReaderOptions* reader) {
+  constexpr std::size_t kQuotedLinesMax = 20;
+  CheckOptions options = setup.options;
+  options.with_coverage = false;
+  options.evaluation.print = nullptr;
+  options.budget.kept_steps_min = 2 * PageOptions::kEventsMax;
+  Replayer replayer(setup, options);
+  Replay replay = WithEarlierLines(failure.replay);
+  report::CheckCase c = replayer.Explain(replay);
+  // The states between the two segments may have come from a solver that this replay does not ask as often.
+  if (c.result.verdict != failure.verdict ||
+      (failure.verdict != refine::Verdict::kConforms && report::CauseTitle(c) != failure.cause)) {
+    replay = failure.replay;
+    c = replayer.Explain(replay);
+  }
+  c.result.way = nullptr;
+  report::EntityExample example{.key = replay.key, .is_assumed = replay.is_assumed};
+  const std::vector<EntityLine> lines = DecodeLines(replay.segment.lines);
+  const std::uint64_t earlier_count = replay.segment.earlier_count;
+  const bool has_failed_line = !replay.is_at_end && failure.line_count > earlier_count;
+  const std::size_t end = has_failed_line ? failure.line_count - earlier_count : lines.size();
+  for (std::size_t i = end - std::min(end, kQuotedLinesMax); i < std::min(end, lines.size()); ++i) {
+    const refine::EventReference& where = replayer.side().Where(lines[i], earlier_count + i + 1);
+    example.lines.push_back({where.index, where.file, where.line, TextOfLine(lines[i], where, reader)});
+    c.owed_since.push_back(where);
+    if (c.result.failed_at && c.result.failed_at->index == where.index) c.line_text = example.lines.back().text;
+  }
+  if (c.result.liveness.empty()) c.owed_since.clear();
+  if (lines.empty() && failure.verdict != refine::Verdict::kConforms) {
+    c.result.failed_at = {
+        .index = earlier_count, .file = setup.files->NameOf(failure.position.file), .line = failure.position.line};
+  }
+  example.check = std::move(c);
+  return example;
+}
+
+}  // namespace kelpie::entities

@@ -1,0 +1,91 @@
+#include "checker/entities/findings.h"
+
+#include <algorithm>
+#include <cerrno>
+#include <filesystem>
+#include <system_error>
+#include <tuple>
+#include <utility>
+
+namespace kelpie::entities {
+
+namespace {
+
+void KeepFirstFailures(std::vector<report::EntityFailure>& failures) {
+  std::ranges::sort(failures, &report::EntityFailure::Precedes);
+  failures.resize(std::min(failures.size(), report::EntityReport::kFailuresMax));
+}
+
+}  // namespace
+
+observe::BadInput Findings::WriteError() const {
+  return {"not-written", "--write-failures: " + std::generic_category().message(errno), setup_.entities.failures_file,
+          "a file that can be written", ""};
+}
+
+std::optional<observe::BadInput> Findings::OpenFile() {
+  const std::string& path = setup_.entities.failures_file;
+  if (path.empty()) return std::nullopt;
+  std::error_code error;
+  if (std::filesystem::is_regular_file(path, error)) {
+    state_.file_bytes = std::min<std::uint64_t>(state_.file_bytes, std::filesystem::file_size(path, error));
+    std::filesystem::resize_file(path, state_.file_bytes, error);
+  } else {
+    state_.file_bytes = 0;
+  }
+  file_.open(path, std::ios::binary | std::ios::app);
+  return file_ ? std::nullopt : std::optional(WriteError());
+}
+
+bool Findings::IsAccepted(const report::EntityFailure& failure) const {
+  return failure.verdict == refine::Verdict::kViolates &&
+         std::ranges::count(setup_.entities.accepted, failure.cause, &driver::EntityOptions::Acceptance::cause) > 0;
+}
+
+void Findings::Group(const report::EntityFailure& found, Failure failure) {
+  // An example that has all lines of its entity explains more than one that has lost them.
+  const auto rank = [](const Failure& one) {
+    const Segment& first = one.replay.earlier ? *one.replay.earlier : one.replay.segment;
+    return std::tuple(first.earlier_count > 0, one.replay.is_assumed, one.line_count, one.position.index,
+                      std::string_view(one.replay.key));
+  };
+  Cause& cause = state_.causes[found.cause];
+  const bool is_first = cause.count++ == 0;
+  if (is_first || found.Precedes(cause.first)) cause.first = found;
+  if (is_first || cause.last.Precedes(found)) cause.last = found;
+  if (is_first || rank(failure) < rank(cause.example)) cause.example = std::move(failure);
+  state_.failures.push_back(found);
+  if (state_.failures.size() > 2 * report::EntityReport::kFailuresMax) KeepFirstFailures(state_.failures);
+}
+
+void Findings::Add(std::vector<Failure> failures) {
+  std::ranges::sort(failures, {}, [](const Failure& one) { return std::tie(one.position.index, one.replay.key); });
+  std::string lines;
+  std::vector<report::EntityFailure> reported;
+  for (Failure& failure : failures) {
+    if (setup_.entities.key && !selected_) selected_ = failure;
+    if (failure.verdict == refine::Verdict::kConforms) continue;
+    const bool is_error = failure.verdict >= refine::Verdict::kEvaluation;
+    if (is_error && (!first_error_ || failure.position.index < first_error_->position.index)) first_error_ = failure;
+    const LinePosition& position = failure.position;
+    const report::EntityFailure found{failure.replay.key, failure.verdict,
+                                      failure.cause,      setup_.files->NameOf(position.file),
+                                      position.line,      position.index};
+    if (file_.is_open()) lines.append(report::EntityFailureJson(found, IsAccepted(found))).append("\n");
+    if (setup_.entities.on_failure && !IsAccepted(found)) reported.push_back(found);
+    Group(found, std::move(failure));
+  }
+  if (!lines.empty() && !write_error_) {
+    state_.file_bytes += lines.size();
+    if (!(file_ << lines << std::flush)) write_error_ = WriteError();
+  }
+  for (const report::EntityFailure& found : reported) setup_.entities.on_failure(found);
+}
+
+std::vector<report::EntityFailure> Findings::FirstFailures() const {
+  std::vector<report::EntityFailure> failures = state_.failures;
+  KeepFirstFailures(failures);
+  return failures;
+}
+
+}  // namespace kelpie::entities

@@ -1,0 +1,89 @@
+#include "checker/entities/line_router.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "checker/entities/entity_table.h"
+#include "trace/file/log/inner_lines.h"
+
+namespace kelpie::entities {
+
+bool LineRouter::ReadKeys(const trace::Event& event, const trace::file::LocatedEvent& located, Batch& batch) {
+  observe::LineKeys& keys = batch.lines[batch.size].keys;
+  // A worker reports the error if a rule takes the line.
+  if (event.claims.empty() || mapping_.ReadKeys(event, {located.file, located.line}, keys)) keys.Clear();
+  return keys.is_all() || !keys.keys().empty();
+}
+
+// A log without dates counts its days from its own beginning, so the next file may seem to begin before the last one.
+std::optional<std::int64_t> LineRouter::TimeOf(const trace::Event& event, const trace::file::LocatedEvent& located) {
+  constexpr std::int64_t kYear1973Ns = 100'000'000'000'000'000;
+  if (setup_.order.are_nodes_concurrent) return setup_.order.has_clock ? event.hybrid_ns : std::nullopt;
+  if (!setup_.order.is_guessed || !located.stamp_ns) return std::nullopt;
+  const std::int64_t time_ns = *located.stamp_ns;
+  if (std::exchange(is_resumed_, false) && state_.now_ns < kYear1973Ns &&
+      setup_.order.HasPassed(time_ns, state_.now_ns))
+    shift_ns_ = state_.now_ns - time_ns;
+  return time_ns + shift_ns_;
+}
+
+bool LineRouter::AddTasks(const trace::Event& event, Batch& batch) {
+  using Kind = Batch::Task::Kind;
+  const driver::EntityOptions& options = setup_.entities;
+  const observe::LineKeys& keys = batch.lines[batch.size].keys;
+  const auto line = static_cast<std::uint16_t>(batch.size);
+  const std::size_t worker_count = batch.shares.size();
+  const bool is_first_shard = options.shard == 0;
+  if (keys.is_all()) {
+    for (Batch::Share& share : batch.shares)
+      share.tasks.push_back({line, 0, 0, Kind::kAll, is_first_shard && &share == batch.shares.data()});
+    return true;
+  }
+  if (keys.keys().empty()) {
+    if (options.key) return false;
+    // The doubts about continued and damaged lines need all of those in one place.
+    const bool is_noted = trace::file::HasReaderNotes(event);
+    if (!is_noted && state_.index % options.shard_count != options.shard) return false;
+    const std::size_t worker = is_noted ? 0 : state_.index / options.shard_count % worker_count;
+    batch.shares[worker].tasks.push_back({line, 0, 0, Kind::kKeyless, !is_noted || is_first_shard});
+    return true;
+  }
+  bool is_routed = false;
+  for (std::size_t key = 0; key < keys.keys().size(); ++key) {
+    const std::string& text = keys.keys()[key];
+    const std::uint64_t hash = StableHash(text);
+    const bool is_own = options.key ? text == *options.key : hash % options.shard_count == options.shard;
+    ++(is_own ? state_.own_pairs : state_.foreign_pairs);
+    if (!is_own) continue;
+    // The high bits of the hash alone vary little between keys that differ at their ends.
+    const auto partition = static_cast<std::uint8_t>((hash * 0x9e3779b97f4a7c15U >> 32U) % kPartitionCount);
+    batch.shares[partition % worker_count].tasks.push_back(
+        {line, static_cast<std::uint16_t>(key), partition, Kind::kOne, key == 0 || options.key.has_value()});
+    is_routed = true;
+  }
+  return is_routed;
+}
+
+void LineRouter::Route(trace::Event& event, const trace::file::LocatedEvent& located, Batch& batch) {
+  if (!file_ || located.file != file_name_) {
+    file_name_ = located.file;
+    file_ = setup_.files->NumberOf(file_name_);
+  }
+  const std::optional<std::int64_t> time_ns = TimeOf(event, located);
+  batch.index = ++state_.index;
+  batch.now_ns = state_.now_ns = std::max(state_.now_ns, time_ns.value_or(LineTimes::kNone));
+  if (setup_.entities.shard_count > 1) {
+    content_.clear();
+    AppendContent(event, content_);
+    state_.digest = StableHash(content_, state_.digest + 1);
+  }
+  if (!AddTasks(event, batch)) return;
+  Batch::Line& routed = batch.lines[batch.size++];
+  routed.now_ns = state_.now_ns;
+  routed.line.position = {state_.index, located.line, *file_};
+  routed.line.offset = located.offset;
+  routed.line.time_ns = time_ns;
+  std::swap(routed.line.event, event);
+}
+
+}  // namespace kelpie::entities

@@ -1,0 +1,199 @@
+#include "checker/entities/replayer.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "checker/base/assert.h"
+#include "checker/driver/log/mapped_lines.h"
+#include "checker/entities/entity_orders.h"
+#include "checker/entities/state_codec.h"
+#include "checker/liveness/progress.h"
+#include "checker/refine/verdict_builder.h"
+
+namespace kelpie::entities {
+
+namespace {
+
+std::optional<refine::LimitReached> LimitOf(Loss loss) {
+  switch (loss) {
+    case Loss::kNone: break;
+    case Loss::kDroppedLines:
+      return {{"entity-lines", 0, "--entity KEY, which keeps all its lines",
+               "earlier lines of the entity were dropped while only some of its states were known; give the variables "
+               "finite sets in EntityStart, or let it read `event`"}};
+    case Loss::kOrders:
+      return {{"entity-orders", 0, "finer time stamps or a smaller clock_error",
+               "not all orders of the entity's concurrent lines were tried"}};
+    case Loss::kLateLine:
+      return {{"entity-late-line", 0, "--entity KEY, which keeps all its lines",
+               "a line is concurrent with one that was no longer kept"}};
+    case Loss::kForgotten:
+      return {{"max-entities", 0, "--max-entities", "the entity may be a retired one that was forgotten"}};
+  }
+  return std::nullopt;
+}
+
+void Lose(Loss loss, Origin& origin) {
+  if (origin.loss == Loss::kNone) origin.loss = loss;
+}
+
+}  // namespace
+
+bool ViolatesLiveness(const refine::Frontier& frontier, refine::Stepper& stepper, bool is_closed) {
+  const auto violates = [&](const refine::Candidate& candidate) {
+    return std::ranges::count(stepper.progress()->Tell(candidate.owed, candidate.state, is_closed),
+                              liveness::LivenessStatus::kViolated, &liveness::PropertyProgress::status) > 0;
+  };
+  return stepper.progress() != nullptr && std::ranges::all_of(frontier, violates);
+}
+
+const std::string& ClaimedAction(const observe::Observation& observation) {
+  static const std::string kNoAction;
+  const bool is_plain =
+      observation.steps.size() == 1 && observation.steps.front().action && !observation.steps.front().may_stutter;
+  return is_plain ? observation.steps.front().action_name : kNoAction;
+}
+
+bool Replayer::MayHaveBegun(const std::string& key, const EntityLine& first, const std::string& action) {
+  (void)side_.Map(first, key);
+  const bool may_have_begun = action.empty() || starts_.MayFollowAStep(action);
+  is_start_unlisted_ = side_.declarations().do_starts_vary() || !starts_.FindAssumed().listed;
+  return may_have_begun;
+}
+
+Replayer::Start Replayer::FindStart(const Replay& replay, const std::vector<EntityLine>& lines) {
+  const Origin& origin = replay.segment.origin;
+  Start start{side_.stepper()};
+  if (origin.kind == Origin::Kind::kStates) start.states = DecodeFrontier(origin.states, *start.stepper);
+  if (origin.kind == Origin::Kind::kInit) {
+    if (const refine::Frontier* const listed = starts_.ListInit()) start.states = *listed;
+    if (!start.states) side_.mapping().BeginRun();
+  }
+  if (origin.kind != Origin::Kind::kEntityStart) return start;
+  KELPIE_ASSERT(!lines.empty(), "an entity is assumed to start at a line");
+  const auto first = std::ranges::min_element(lines, {}, [](const EntityLine& one) { return one.position.index; });
+  (void)side_.Map(*first, replay.key);
+  const eval::Result<bool> is_allowed = side_.declarations().AllowsStartAtLine();
+  if (!is_allowed.ok()) return {.stepper = start.stepper, .error = is_allowed.error()};
+  const EntityStarts::Assumed& assumed = starts_.FindAssumed();
+  return {assumed.stepper ? assumed.stepper : start.stepper, assumed.listed, assumed.error};
+}
+
+bool Replayer::SearchOrders(const Start& start, std::vector<EntityLine>& lines, Outcome& outcome) {
+  Replay& replay = outcome.failure.replay;
+  if (!start.states) {
+    Lose(Loss::kOrders, replay.segment.origin);
+    return false;
+  }
+  const Orders found = SearchEntityOrders(side_, replay.key, lines, *start.states, replay.segment.earlier_count);
+  std::vector<EntityLine> ordered;
+  replay.segment.lines.clear();
+  for (const std::size_t line : found.order) AppendLine(ordered.emplace_back(lines[line]), replay.segment.lines);
+  lines = std::move(ordered);
+  if (found.frontier.empty() ||
+      (replay.is_at_end && ViolatesLiveness(found.frontier, *start.stepper, replay.is_closed))) {
+    if (!found.is_complete) Lose(Loss::kOrders, replay.segment.origin);
+    return false;
+  }
+  outcome.states = EncodeFrontier(found.frontier, *start.stepper);
+  outcome.is_exact = found.is_complete;
+  return true;
+}
+
+void Replayer::Feed(const Replay& replay, const Start& start, const std::vector<EntityLine>& lines) {
+  driver::SpecSide& spec = side_.spec();
+  spec.checker = std::make_unique<refine::Checker>(start.stepper, side_.setup().header);
+  spec.checker->DeferRepairs();
+  spec.mapping_error = start.error;
+  if (!lines.empty()) spec.erred_at = side_.Where(lines.front(), replay.segment.earlier_count + 1);
+  if (replay.lacks_key) {
+    observe::LineKeys keys;
+    spec.mapping_error = spec.mapping->ReadKeys(lines.front().event, {spec.erred_at.file, spec.erred_at.line}, keys);
+  }
+  const std::optional<refine::LimitReached> loss = LimitOf(replay.segment.origin.loss);
+  spec.checker->GoOnFrom({.is_started = start.states.has_value(),
+                          .has_observed = true,
+                          .is_complete = !loss,
+                          .event_count = replay.segment.earlier_count,
+                          .lost = loss,
+                          .frontier = start.states.value_or(refine::Frontier())});
+  side_.declarations().Select(replay.key);
+  std::uint64_t number = replay.segment.earlier_count;
+  for (auto line = lines.begin(); line != lines.end() && !spec.is_over(); ++line)
+    spec.Feed(line->event, side_.Where(*line, ++number));
+  if (!replay.is_closed || spec.is_judged()) return;
+  const trace::Event end{.kind = trace::EventKind::kEnd, .log = std::make_shared<const trace::LogLine>()};
+  (void)spec.checker->Feed(end, {.index = number});
+}
+
+report::CheckCase Replayer::Finish(const Replay& replay, const std::vector<EntityLine>& lines) {
+  driver::SpecSide& spec = side_.spec();
+  spec.c.result = spec.checker->Finish();
+  if (spec.mapping_error) (void)spec.CloseMapping(false);
+  report::CheckCase c = spec.c;
+  c.result.ignored_count = 0;
+  c.line_text.clear();
+  if (c.result.verdict == refine::Verdict::kConforms || lines.empty()) return c;
+  // The checker does not know the line of a liveness property.
+  const std::uint64_t first = replay.segment.earlier_count + 1;
+  const std::uint64_t number = c.result.failed_at ? c.result.failed_at->index : 0;
+  const EntityLine& line = lines[std::clamp<std::uint64_t>(number, first, first + lines.size() - 1) - first];
+  if (!c.result.failed_at || c.result.failed_at->file.empty())
+    c.result.failed_at = side_.Where(line, first + static_cast<std::uint64_t>(&line - lines.data()));
+  c.line_text = driver::FieldsText(line.event);
+  return c;
+}
+
+std::vector<std::string> Replayer::ActionsOf(const std::string& key, const std::vector<EntityLine>& lines) {
+  std::vector<std::string> actions;
+  actions.reserve(lines.size());
+  for (const EntityLine& line : lines)
+    actions.push_back(side_.Map(line, key) == EntitySide::Mapped::kTaken ? ClaimedAction(side_.observation()) : "");
+  return actions;
+}
+
+Replayer::Outcome Replayer::Search(Replay replay, const Request& request) {
+  Outcome outcome{.failure = {.verdict = refine::Verdict::kConforms, .replay = std::move(replay)}};
+  Failure& failure = outcome.failure;
+  const std::vector<EntityLine> as_read = DecodeLines(failure.replay.segment.lines);
+  const Start start = FindStart(failure.replay, as_read);
+  if (start.states && start.states->empty()) {
+    outcome.has_start = false;
+    failure.verdict = refine::Verdict::kViolates;
+    return outcome;
+  }
+  std::vector<EntityLine> lines = as_read;
+  if (!request.has_concurrent_lines || !SearchOrders(start, lines, outcome)) {
+    Feed(failure.replay, start, lines);
+    refine::Checker& checker = *side_.spec().checker;
+    if (!side_.spec().is_judged()) {
+      outcome.is_exact = checker.HasAllStates(request.wants_all_states);
+      outcome.states = EncodeFrontier(checker.Remember().frontier, *start.stepper);
+    }
+    if (side_.spec().is_judged() || failure.replay.is_at_end) {
+      const report::CheckCase c = Finish(failure.replay, lines);
+      failure.verdict = c.result.verdict;
+      if (!outcome.conforms()) failure.cause = report::CauseTitle(c);
+      failure.line_count = c.result.failed_at ? c.result.failed_at->index : 0;
+    }
+  }
+  if (outcome.conforms()) outcome.actions = ActionsOf(failure.replay.key, as_read);
+  if (outcome.conforms() || lines.empty()) return outcome;
+  const std::uint64_t first = failure.replay.segment.earlier_count + 1;
+  failure.line_count = std::clamp<std::uint64_t>(failure.line_count, first, first + lines.size() - 1);
+  const EntityLine& failed = lines[failure.line_count - first];
+  failure.position = failed.position;
+  failure.time_ns = failed.time_ns.value_or(LineTimes::kNone);
+  return outcome;
+}
+
+report::CheckCase Replayer::Explain(const Replay& replay) {
+  const std::vector<EntityLine> lines = DecodeLines(replay.segment.lines);
+  Feed(replay, FindStart(replay, lines), lines);
+  report::CheckCase c = Finish(replay, lines);
+  if (c.result.verdict == refine::Verdict::kViolates && side_.spec().search.budget.repairs_max > 0)
+    side_.spec().checker->AddRepairs(c.result);
+  return c;
+}
+
+}  // namespace kelpie::entities

@@ -1,0 +1,75 @@
+// Gives the kept lines of one entity to the ordinary checker, which decides every verdict.
+//
+//   Replayer::Outcome outcome = replayer.Search({.key = key, .segment = entity.kept}, {});
+//   report::CheckCase example = replayer.Explain(outcome.failure.replay);
+//
+// It has a side of its own, so that the counts of the mapping's audit do not see a line twice.
+#pragma once
+
+#include <cstddef>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "checker/entities/entity.h"
+#include "checker/entities/entity_starts.h"
+#include "checker/refine/checker.h"
+
+namespace kelpie::entities {
+
+class Replayer {
+ public:
+  struct Request {
+    bool has_concurrent_lines = false;
+    bool wants_all_states = false;  // even if that needs the solver
+  };
+  struct Outcome {
+    Failure failure;                        // its verdict may be kConforms
+    std::string states = {};                // of kConforms: after the lines
+    bool is_exact = false;                  // they are all to which the lines lead from the origin
+    bool has_start = true;                  // false: EntityStart has no state for the first line
+    std::vector<std::string> actions = {};  // of kConforms, by line: the one that it claims, or empty
+
+    [[nodiscard]] bool conforms() const { return failure.verdict == refine::Verdict::kConforms; }
+  };
+
+  explicit Replayer(const Setup& setup) : side_(setup) {}
+  Replayer(const Setup& setup, const CheckOptions& options) : side_(setup, options) {}
+
+  [[nodiscard]] Outcome Search(Replay replay, const Request& request);
+  // The whole result, with repairs if the options ask for them. Its events are numbered among the entity's lines.
+  [[nodiscard]] report::CheckCase Explain(const Replay& replay);
+
+  // For an entity whose first line is that one. Requires: the mapping has EntityStart.
+  [[nodiscard]] bool MayHaveBegun(const std::string& key, const EntityLine& first, const std::string& action);
+  // Whether EntityStart is known to need the solver.
+  [[nodiscard]] bool is_start_unlisted() const { return is_start_unlisted_; }
+  [[nodiscard]] EntitySide& side() { return side_; }
+
+ private:
+  struct Start {
+    std::shared_ptr<refine::Stepper> stepper;
+    std::optional<refine::Frontier> states = {};  // absent: the initial states of the stepper's program
+    eval::Status error = {};
+  };
+
+  [[nodiscard]] Start FindStart(const Replay& replay, const std::vector<EntityLine>& lines);
+  // Reorders the lines. True: the outcome is complete, because an order explains them.
+  [[nodiscard]] bool SearchOrders(const Start& start, std::vector<EntityLine>& lines, Outcome& outcome);
+  // The checker is the side's then.
+  void Feed(const Replay& replay, const Start& start, const std::vector<EntityLine>& lines);
+  [[nodiscard]] report::CheckCase Finish(const Replay& replay, const std::vector<EntityLine>& lines);
+  [[nodiscard]] std::vector<std::string> ActionsOf(const std::string& key, const std::vector<EntityLine>& lines);
+
+  EntitySide side_;
+  EntityStarts starts_{side_};
+  bool is_start_unlisted_ = false;
+};
+
+// Whether the behavior of each candidate violates a liveness property.
+[[nodiscard]] bool ViolatesLiveness(const refine::Frontier& frontier, refine::Stepper& stepper, bool is_closed);
+
+// The action of a line that is one plain claim; otherwise empty.
+[[nodiscard]] const std::string& ClaimedAction(const observe::Observation& observation);
+
+}  // namespace kelpie::entities

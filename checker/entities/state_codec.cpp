@@ -1,0 +1,101 @@
+#include "checker/entities/state_codec.h"
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+#include "checker/base/assert.h"
+#include "checker/entities/bytes.h"
+#include "checker/liveness/progress.h"
+#include "checker/observe/mapping/mapped_entities.h"
+#include "checker/value/value_order.h"
+
+namespace kelpie::entities {
+
+template <typename Io, OfType<liveness::SavedObligations::Property> T>
+void Transfer(Io& io, T& property) {
+  io(property.conjuncts, property.since, property.violated_at);
+}
+
+template <typename Io, OfType<liveness::SavedObligations> T>
+void Transfer(Io& io, T& saved) {
+  io(saved.properties, saved.event, saved.error);
+}
+
+namespace {
+
+using eval::Value;
+using eval::ValueKind;
+
+void WriteValue(const Value& value, ByteWriter& io) {
+  KELPIE_ASSERT(!value.is_lazy() && !value.is_unset(), "a state has only finite values");
+  io(value.kind());
+  if (value.is_bool() || value.is_int()) return io(value.as_int());
+  if (value.is_scalar()) return io(value.symbol().text());
+  io(value.size());
+  std::size_t index = 0;
+  for (const Value& item : value.items()) {
+    if (value.kind() == ValueKind::kFunction) WriteValue(value.Key(index++), io);
+    WriteValue(item, io);
+  }
+}
+
+Value ReadValue(ByteReader& io, const Value* key) {
+  const auto kind = io.Read<ValueKind>();
+  switch (kind) {
+    case ValueKind::kBool: return Value::Bool(io.Read<std::int64_t>() != 0);
+    case ValueKind::kInt: return Value::Int(io.Read<std::int64_t>());
+    case ValueKind::kBigInt: return Value::BigInt(io.Read<std::string_view>());
+    case ValueKind::kModelValue: return Value::ModelValue(io.Read<std::string_view>());
+    case ValueKind::kString: {
+      const auto text = io.Read<std::string_view>();
+      return key != nullptr && text == observe::kEntityPlaceholder ? *key : Value::String(text);
+    }
+    default: break;
+  }
+  std::vector<std::pair<Value, Value>> entries(io.Read<std::size_t>());
+  for (auto& [first, second] : entries) {
+    first = ReadValue(io, key);
+    if (kind == ValueKind::kFunction) second = ReadValue(io, key);
+  }
+  if (kind != ValueKind::kSequence) std::ranges::sort(entries, eval::ValueLess(), &std::pair<Value, Value>::first);
+  std::vector<Value> firsts;
+  std::vector<Value> seconds;
+  for (auto& [first, second] : entries) {
+    firsts.push_back(std::move(first));
+    seconds.push_back(std::move(second));
+  }
+  if (kind == ValueKind::kSequence) return Value::Sequence(std::move(firsts));
+  const Value set = Value::SetFromSorted(std::move(firsts));
+  return kind == ValueKind::kSet ? set : Value::Function(set, std::move(seconds));
+}
+
+}  // namespace
+
+std::string EncodeFrontier(const refine::Frontier& frontier, refine::Stepper& stepper, bool keeps_events) {
+  std::string bytes;
+  ByteWriter io(bytes);
+  for (const refine::Candidate& candidate : frontier) {
+    io(candidate.state.size());
+    for (const Value& value : candidate.state) WriteValue(value, io);
+    if (stepper.progress() == nullptr) continue;
+    liveness::SavedObligations saved = liveness::Progress::Save(candidate.owed);
+    if (!keeps_events) saved.event = 0;
+    io(saved);
+  }
+  return bytes;
+}
+
+refine::Frontier DecodeFrontier(std::string_view bytes, refine::Stepper& stepper, const Value* key) {
+  refine::Frontier frontier;
+  for (ByteReader io(bytes); !io.is_at_end();) {
+    refine::Candidate& candidate = frontier.emplace_back();
+    candidate.state.resize(io.Read<std::size_t>());
+    for (Value& value : candidate.state) value = ReadValue(io, key);
+    if (const liveness::Progress* const progress = stepper.progress())
+      candidate.owed = progress->Restore(io.Read<liveness::SavedObligations>());
+  }
+  return frontier;
+}
+
+}  // namespace kelpie::entities

@@ -1,0 +1,116 @@
+#include "checker/entities/tally.h"
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+#include "trace/value/doubt_kind.h"
+
+namespace kelpie::entities {
+
+template <typename Io, OfType<Occurrences> T>
+void Transfer(Io& io, T& occurrences) {
+  io(occurrences.count, occurrences.first);
+}
+
+template <typename Io, OfType<observe::IgnoredLines> T>
+void Transfer(Io& io, T& lines) {
+  auto& span = lines.condition;
+  io(lines.kind, lines.count, lines.file, lines.line, span.file.index, span.line, span.column, span.end_line,
+     span.end_column, lines.declared_count);
+}
+
+void Transfer(ByteWriter& io, const trace::Doubt& doubt) {
+  io(std::string(doubt.code), doubt.place.file, doubt.place.line, doubt.message, doubt.subject);
+}
+
+void Transfer(ByteReader& io, trace::Doubt& doubt) {
+  doubt = {trace::FindDoubtKind(io.Read<std::string_view>()).value_or(trace::DoubtKind::kCheckpoint), ""};
+  io(doubt.place.file, doubt.place.line, doubt.message, doubt.subject);
+}
+
+namespace {
+
+template <typename Io, typename T>
+void TransferTally(Io& io, T& tally) {
+  io(tally.counts.all, tally.counts.assumed, tally.taken_count, tally.ignored_count, tally.hidden_count,
+     tally.frontier_max, tally.inverted, tally.late_for_failure, tally.unordered, tally.assumed_after_forgetting,
+     tally.overflow, tally.coverage, tally.antecedents_met, tally.basis.variables, tally.basis.arguments,
+     tally.rules_taken, tally.ignored, tally.audit, tally.doubts, tally.may_check_error_text);
+}
+
+void AddEach(const std::vector<std::uint64_t>& added, std::vector<std::uint64_t>& sums) {
+  sums.resize(std::max(sums.size(), added.size()));
+  for (std::size_t i = 0; i < added.size(); ++i) sums[i] += added[i];
+}
+
+void AddIgnored(const observe::IgnoredLines& added, std::vector<observe::IgnoredLines>& all) {
+  const auto known = std::ranges::find_if(all, [&](const observe::IgnoredLines& lines) {
+    return lines.kind == added.kind && lines.condition.is_known() == added.condition.is_known();
+  });
+  if (known == all.end()) return all.push_back(added);
+  const observe::IgnoredLines other =
+      std::tie(added.file, added.line) < std::tie(known->file, known->line) ? std::exchange(*known, added) : added;
+  known->count += other.count;
+  known->declared_count += other.declared_count;
+}
+
+// Each thread reports the first line of a kind.
+void AddFirstDoubt(const trace::Doubt& added, trace::Doubts& all) {
+  const auto known = std::ranges::find(all, added.code, &trace::Doubt::code);
+  if (known == all.end()) return all.push_back(added);
+  if (std::tie(added.place.file, added.place.line, added.message) <
+      std::tie(known->place.file, known->place.line, known->message))
+    *known = added;
+}
+
+}  // namespace
+
+void Transfer(ByteWriter& io, const Tally& tally) { TransferTally(io, tally); }
+void Transfer(ByteReader& io, Tally& tally) { TransferTally(io, tally); }
+
+void Tally::operator+=(const Tally& other) {
+  counts.all += other.counts.all;
+  counts.assumed += other.counts.assumed;
+  counts.open += other.counts.open;
+  counts.pending += other.counts.pending;
+  counts.forgotten += other.counts.forgotten;
+  taken_count += other.taken_count;
+  ignored_count += other.ignored_count;
+  hidden_count += other.hidden_count;
+  frontier_max = std::max(frontier_max, other.frontier_max);
+  inverted += other.inverted;
+  late_for_failure += other.late_for_failure;
+  unordered += other.unordered;
+  assumed_after_forgetting += other.assumed_after_forgetting;
+  overflow += other.overflow;
+  for (const auto& [action, count] : other.coverage) coverage[action] += count;
+  AddEach(other.antecedents_met, antecedents_met);
+  basis.variables.insert(other.basis.variables.begin(), other.basis.variables.end());
+  for (const auto& [action, names] : other.basis.arguments) basis.arguments[action].insert(names.begin(), names.end());
+  AddEach(other.rules_taken, rules_taken);
+  for (const observe::IgnoredLines& lines : other.ignored) AddIgnored(lines, ignored);
+  std::ranges::sort(ignored, {}, [](const observe::IgnoredLines& one) { return std::tie(one.file, one.line); });
+  audit.insert(audit.end(), other.audit.begin(), other.audit.end());
+  std::ranges::sort(audit);
+  audit.erase(std::unique(audit.begin(), audit.end()), audit.end());
+  for (const trace::Doubt& doubt : other.doubts) AddFirstDoubt(doubt, doubts);
+  std::ranges::sort(doubts, {}, [](const trace::Doubt& one) { return std::string(one.code); });
+  may_check_error_text = may_check_error_text || other.may_check_error_text;
+  for (const auto& [property, status] : other.liveness) NoteLiveness(property, status);
+  for (const report::PendingEntity& entity : other.pending) AddPending(entity);
+}
+
+void Tally::AddPending(report::PendingEntity entity) {
+  const auto order = [](const report::PendingEntity& one) { return std::tie(one.index, one.key); };
+  const auto place = std::ranges::upper_bound(pending, order(entity), {}, order);
+  pending.insert(place, std::move(entity));
+  if (pending.size() > report::EntityReport::kPendingMax) pending.pop_back();
+}
+
+void Tally::NoteLiveness(const std::string& property, liveness::LivenessStatus status) {
+  liveness::LivenessStatus& worst = liveness.try_emplace(property, status).first->second;
+  worst = std::max(worst, status);
+}
+
+}  // namespace kelpie::entities

@@ -1,0 +1,307 @@
+#include "checker/entities/worker.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "checker/entities/state_codec.h"
+#include "checker/eval/work_limit.h"
+
+namespace kelpie::entities {
+
+namespace {
+
+using Cost = EntityChecker::Cost;
+using Mapped = EntityChecker::Mapped;
+
+// Lines that cannot be dropped without a loss are kept up to this multiple of EntityOptions::kept_lines.
+constexpr std::size_t kKeptLinesFactor = 32;
+
+// Requires: it keeps no lines.
+std::string ParkedBytes(const Entity& entity) {
+  std::string bytes;
+  ByteWriter io(bytes);
+  io(entity.kept.origin, entity.other, entity.is_assumed, entity.is_done);
+  return bytes;
+}
+
+Entity FromParkedBytes(std::string_view bytes, refine::Stepper& stepper) {
+  Entity entity;
+  ByteReader io(bytes);
+  io(entity.kept.origin, entity.other, entity.is_assumed, entity.is_done);
+  entity.frontier = DecodeFrontier(entity.kept.origin.states, stepper);
+  return entity;
+}
+
+}  // namespace
+
+Worker::Worker(const Setup& setup, std::size_t number, std::size_t count)
+    : setup_(setup), number_(number), count_(count) {}
+
+void Worker::Check(Batch& batch) {
+  Batch::Share& share = batch.shares[number_];
+  failures_ = &share.failures;
+  for (const Batch::Task& task : share.tasks) {
+    const Batch::Line& line = batch.lines[task.line];
+    now_ns_ = line.now_ns;
+    index_ = line.line.position.index;
+    SettleDue(false);
+    Run(task, line);
+  }
+  now_ns_ = batch.now_ns;
+  index_ = batch.index;
+  SettleDue(false);
+  share.has_overflow = tally_.overflow.count > 0;
+}
+
+void Worker::Run(const Batch::Task& task, const Batch::Line& line) {
+  using Kind = Batch::Task::Kind;
+  const bool has_key = task.kind == Kind::kOne;
+  const std::string_view key = has_key ? std::string_view(line.keys.keys()[task.key]) : std::string_view();
+  const Mapped mapped = checker_.Map(line.line, key, task.is_counted);
+  if (task.is_counted) ++(mapped == Mapped::kIgnored ? tally_.ignored_count : tally_.taken_count);
+  if (mapped == Mapped::kIgnored) return;
+  if (has_key) return TakeForOne(line.line, line.keys.keys()[task.key], task.partition);
+  if (task.kind == Kind::kAll && mapped == Mapped::kTaken) return TakeForAll(line.line);
+  if (task.is_counted && !eval::WorkLimit::is_stopped()) failures_->push_back(checker_.RejectKeyless(line.line));
+}
+
+Entity* Worker::Prepare(const EntityLine& line, Entry& entry) {
+  constexpr std::size_t kBytesPerLineMax = 1'024;  // in the mean
+  EntityTable::Slot& slot = entry.second;
+  if (slot.parked != nullptr) {
+    Entity& revived = Revive(entry);
+    if (order_.IsConcurrent(shared_times_, line)) revived.kept.origin.loss = Loss::kLateLine;
+  }
+  if (slot.live && slot.live->kept_count >= kKeptLinesFactor * setup_.entities.kept_lines) {
+    Settle(entry, true);
+    if (slot.parked != nullptr) Revive(entry);
+    if (slot.live) DropLines(entry, Cost::kSolver);
+  }
+  const bool is_concurrent = order_.IsConcurrent(slot.times, line);
+  if (!slot.live) {
+    if (is_concurrent) tally_.late_for_failure.Note(line.position);
+    return nullptr;
+  }
+  Entity& entity = *slot.live;
+  if (order_.IsUnordered(slot.times, line)) tally_.unordered.Note(line.position);
+  if (is_concurrent) {
+    entity.has_concurrent_lines = true;
+    entity.is_exact = false;
+    if (order_.IsConcurrent(entity.dropped, line)) entity.kept.origin.loss = Loss::kLateLine;
+    if (order_.is_guessed) tally_.inverted.Note(line.position);
+  } else if (const std::size_t count_max = setup_.entities.kept_lines;
+             (entity.kept_count >= count_max || entity.kept.lines.size() > count_max * kBytesPerLineMax) &&
+             !entity.frontier.empty()) {
+    DropLines(entry, Cost::kSolver);
+  }
+  order_.Note(line, slot.times);
+  return &entity;
+}
+
+void Worker::TakeForOne(const EntityLine& line, const std::string& key, std::size_t partition) {
+  Entry* entry = table_.Find(partition, key);
+  const bool is_new = entry == nullptr;
+  if (is_new) {
+    entry = table_.Add(partition, key);
+    if (entry == nullptr) return tally_.overflow.Note(line.position);
+    ++tally_.counts.all;
+    table_.MakeLive(*entry, unborn_).dropped = entry->second.times = shared_times_;
+  }
+  entry->second.last = line.position;
+  Entity* const entity = Prepare(line, *entry);
+  if (entity == nullptr) return;
+  checker_.Take(line, *entity, true);
+  if (is_new) checker_.AllowEntityStart(key, line, *entity);
+  if (is_new && table_.forgotten_count(partition) > 0 && entity->frontier.empty() && !unborn_.frontier.empty()) {
+    entity->kept.origin.loss = Loss::kForgotten;
+    if (entity->other) tally_.assumed_after_forgetting.Note(line.position);
+  }
+  if (entity->frontier.empty() || entity->is_done) Schedule(*entry);
+  for (Entry* const silent : table_.Surplus(partition)) {
+    Settle(*silent, true);
+    if (silent->second.live && DropLines(*silent, Cost::kStates)) Park(*silent);
+  }
+}
+
+void Worker::AdvanceUnborn(const EntityLine& line) {
+  if (has_unborn_failed_) return;
+  checker_.Take(line, unborn_, false);
+  if (unborn_.frontier.empty() && unborn_.kept_count >= setup_.entities.kept_lines)
+    has_unborn_failed_ = checker_.Resolve("", unborn_).has_value();
+  if (unborn_.frontier.empty()) return;
+  checker_.DropLines("", unborn_, Cost::kSolver);
+  unborn_.earlier.reset();
+  unborn_.kept.earlier_count = 0;
+}
+
+bool Worker::AdvanceParked(const EntityLine& line, EntityTable::ParkedStates::value_type& parked) {
+  Entity entity = FromParkedBytes(parked.first, checker_.stepper());
+  if (entity.other) return false;
+  checker_.Take(line, entity, false);
+  if (entity.frontier.empty() || !entity.is_exact) return false;
+  checker_.DropLines("", entity, Cost::kNothing);
+  parked.second.is_done = entity.is_done;
+  table_.ReplaceParked(parked, ParkedBytes(entity));
+  return true;
+}
+
+void Worker::TakeForAll(const EntityLine& line) {
+  std::vector<Entry*> takers = table_.LiveEntries();
+  bool is_any_marked = false;
+  for (EntityTable::ParkedStates::value_type* const parked : table_.AllParked()) {
+    parked->second.is_marked = !AdvanceParked(line, *parked);
+    is_any_marked = is_any_marked || parked->second.is_marked;
+  }
+  for (std::size_t partition = 0; is_any_marked && partition < kPartitionCount; ++partition) {
+    for (Entry& entry : table_.entries(partition)) {
+      if (entry.second.parked != nullptr && entry.second.parked->second.is_marked) takers.push_back(&entry);
+    }
+  }
+  for (Entry* const entry : takers) {
+    Entity* const entity = Prepare(line, *entry);
+    if (entity == nullptr) continue;
+    checker_.Take(line, *entity, true);
+    if (entity->frontier.empty() || entity->is_done) Schedule(*entry);
+  }
+  AdvanceUnborn(line);
+  order_.Note(line, shared_times_);
+}
+
+void Worker::Schedule(Entry& entry) {
+  if (entry.second.is_due) return;
+  if (order_.HasPassed(entry.second.times.latest_ns, now_ns_)) return Settle(entry, true);
+  entry.second.is_due = true;
+  due_.push_back({&entry, now_ns_, index_});
+}
+
+void Worker::SettleDue(bool is_forced) {
+  constexpr std::uint64_t kWaitedLinesMax = 200'000;  // for a log whose time stands still
+  while (!due_.empty()) {
+    const Due due = due_.front();
+    const bool is_overdue = is_forced || index_ - due.since_index > kWaitedLinesMax;
+    if (!is_overdue && !order_.HasPassed(due.since_ns, now_ns_)) return;
+    due_.pop_front();
+    due.entry->second.is_due = false;
+    Settle(*due.entry, is_overdue);
+  }
+}
+
+void Worker::Settle(Entry& entry, bool is_forced) {
+  if (!entry.second.live) return;
+  Entity& entity = *entry.second.live;
+  if (entity.frontier.empty()) {
+    std::optional<Failure> failure = checker_.Resolve(entry.first, entity);
+    if (failure && !is_forced && !order_.HasPassed(failure->time_ns, now_ns_)) return Schedule(entry);
+    if (failure) return Fail(entry, std::move(*failure));
+  }
+  if (!entity.is_done || setup_.entities.key) return;
+  if (!is_forced && !order_.HasPassed(entry.second.times.latest_ns, now_ns_)) return Schedule(entry);
+  if (DropLines(entry, Cost::kNothing) && entity.is_done) Park(entry);
+}
+
+bool Worker::DropLines(Entry& entry, Cost cost) {
+  Entity& entity = *entry.second.live;
+  if (!checker_.DropLines(entry.first, entity, cost)) return false;
+  entity.dropped = entry.second.times;
+  return true;
+}
+
+void Worker::Park(Entry& entry) {
+  const Entity& entity = *entry.second.live;
+  entry.second.line_count = entity.kept.earlier_count;
+  table_.Park(entry, ParkedBytes(entity), entity.is_done);
+}
+
+Entity& Worker::Revive(Entry& entry) {
+  Entity entity = FromParkedBytes(entry.second.parked->first, checker_.stepper());
+  entity.kept.earlier_count = entry.second.line_count;
+  entity.dropped = entry.second.times;
+  return table_.MakeLive(entry, std::move(entity));
+}
+
+// After a stop, an evaluation fails whatever the entity did.
+void Worker::Fail(Entry& entry, Failure failure) {
+  entry.second.times = {.latest_ns = failure.time_ns};
+  table_.Clear(entry);
+  if (!eval::WorkLimit::is_stopped()) failures_->push_back(std::move(failure));
+}
+
+void Worker::Flush(std::vector<Failure>& failures) {
+  failures_ = &failures;
+  SettleDue(true);
+}
+
+void Worker::Finish(bool is_closed, std::vector<Failure>& failures) {
+  Flush(failures);
+  const bool has_liveness = checker_.stepper().progress() != nullptr;
+  for (std::size_t partition = 0; partition < kPartitionCount; ++partition) {
+    for (Entry& entry : table_.entries(partition)) {
+      EntityTable::Slot& slot = entry.second;
+      if (slot.has_failed() || (slot.parked != nullptr && slot.parked->second.is_done)) continue;
+      if (slot.parked != nullptr && !has_liveness) {
+        ++tally_.counts.open;
+        continue;
+      }
+      Entity& entity = slot.live ? *slot.live : Revive(entry);
+      std::optional<Failure> failure = checker_.Finish(entry.first, entity, slot.last, is_closed);
+      if (!failure && setup_.entities.key) failure = checker_.Describe(entry.first, entity, is_closed);
+      if (failure) Fail(entry, std::move(*failure));
+      table_.Clear(entry);
+    }
+  }
+}
+
+Tally Worker::Counts() {
+  Tally tally = tally_;
+  checker_.AddCounts(tally);
+  for (std::size_t partition = 0; partition < kPartitionCount; ++partition)
+    tally.counts.forgotten += table_.forgotten_count(partition);
+  return tally;
+}
+
+std::string Worker::Save() {
+  std::string bytes;
+  ByteWriter io(bytes);
+  io(unborn_, EncodeFrontier(unborn_.frontier, checker_.stepper()), has_unborn_failed_, shared_times_, now_ns_, index_);
+  for (std::size_t partition = number_; partition < kPartitionCount; partition += count_) {
+    io(partition, table_.forgotten_count(partition), table_.entries(partition).size());
+    for (const auto& [key, slot] : table_.entries(partition)) {
+      io(key, slot.times, slot.last, slot.line_count, slot.is_due, slot.live != nullptr, slot.parked != nullptr);
+      if (slot.live) io(*slot.live, EncodeFrontier(slot.live->frontier, checker_.stepper()));
+      if (slot.parked != nullptr) io(slot.parked->first, slot.parked->second.is_done);
+    }
+  }
+  return bytes;
+}
+
+void Worker::Restore(std::span<const std::string> saved) {
+  for (const std::string& bytes : saved) {
+    ByteReader io(bytes);
+    std::string_view states;
+    io(unborn_, states, has_unborn_failed_, shared_times_, now_ns_, index_);
+    unborn_.frontier = DecodeFrontier(states, checker_.stepper());
+    while (!io.is_at_end()) {
+      const std::size_t partition = io.Read<std::size_t>() % kPartitionCount;
+      const bool is_own = partition % count_ == number_;
+      if (const auto forgotten_count = io.Read<std::uint64_t>(); is_own)
+        table_.forgotten_count(partition) = forgotten_count;
+      for (auto left = io.Read<std::size_t>(); left > 0; --left) {
+        std::string key;
+        EntityTable::Slot slot{.partition = static_cast<std::uint8_t>(partition)};
+        bool is_live = false;
+        bool is_parked = false;
+        Entity entity;
+        io(key, slot.times, slot.last, slot.line_count, slot.is_due, is_live, is_parked);
+        if (is_live) io(entity, states);
+        if (is_parked) io(states, entity.is_done);
+        if (!is_own) continue;
+        Entry& entry = *table_.entries(partition).emplace(std::move(key), std::move(slot)).first;
+        if (is_parked) table_.Park(entry, std::string(states), entity.is_done);
+        if (is_live) table_.MakeLive(entry, std::move(entity)).frontier = DecodeFrontier(states, checker_.stepper());
+        if (entry.second.is_due) due_.push_back({&entry, now_ns_, index_});
+      }
+    }
+  }
+}
+
+}  // namespace kelpie::entities

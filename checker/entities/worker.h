@@ -1,0 +1,83 @@
+// Checks the entities of some partitions. One thread makes it, uses it and destroys it.
+//
+//   worker.Check(batch);                       // for each batch, in order
+//   worker.Finish(is_closed, failures);
+//
+// A rejected entity waits until no line that is concurrent with the rejected one can come. So does one that is done,
+// before it is retired.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "checker/entities/batch.h"
+#include "checker/entities/entity_checker.h"
+#include "checker/entities/entity_table.h"
+
+namespace kelpie::entities {
+
+class Worker {
+ public:
+  // It has the partitions that are `number` modulo `count`. `setup` outlives the object.
+  Worker(const Setup& setup, std::size_t number, std::size_t count);
+
+  void Check(Batch& batch);
+  // Ends all waiting.
+  void Flush(std::vector<Failure>& failures);
+  // At the end of the log. With --entity, that entity is among the failures even if it conforms.
+  void Finish(bool is_closed, std::vector<Failure>& failures);
+  [[nodiscard]] Tally Counts();
+
+  // Its entities, for a checkpoint.
+  [[nodiscard]] std::string Save();
+  // `saved`: by all workers of the earlier check, however many they were.
+  void Restore(std::span<const std::string> saved);
+
+  [[nodiscard]] std::size_t number() const { return number_; }
+  [[nodiscard]] EntityChecker& checker() { return checker_; }
+
+ private:
+  using Entry = EntityTable::Entry;
+  struct Due {
+    Entry* entry = nullptr;
+    std::int64_t since_ns = 0;
+    std::uint64_t since_index = 0;
+  };
+
+  void Run(const Batch::Task& task, const Batch::Line& line);
+  void TakeForOne(const EntityLine& line, const std::string& key, std::size_t partition);
+  void TakeForAll(const EntityLine& line);
+  void AdvanceUnborn(const EntityLine& line);
+  // False: the entities that share these states must take the line one by one.
+  [[nodiscard]] bool AdvanceParked(const EntityLine& line, EntityTable::ParkedStates::value_type& parked);
+  // Null: the entity has failed at an earlier line.
+  [[nodiscard]] Entity* Prepare(const EntityLine& line, Entry& entry);
+  void Schedule(Entry& entry);
+  void SettleDue(bool is_forced);
+  void Settle(Entry& entry, bool is_forced);
+  bool DropLines(Entry& entry, EntityChecker::Cost cost);
+  void Park(Entry& entry);
+  Entity& Revive(Entry& entry);
+  void Fail(Entry& entry, Failure failure);
+
+  const Setup& setup_;
+  const LineOrder& order_ = setup_.order;
+  std::size_t number_;
+  std::size_t count_;
+  Tally tally_;
+  EntityChecker checker_{setup_, tally_};
+  EntityTable table_{setup_.entities};
+  Entity unborn_ = checker_.Unborn();  // after the lines about all entities
+  bool has_unborn_failed_ = false;
+  LineTimes shared_times_;  // of those lines
+  std::deque<Due> due_;
+  std::int64_t now_ns_ = LineTimes::kNone;
+  std::uint64_t index_ = 0;
+  std::vector<Failure>* failures_ = nullptr;  // of the present call
+};
+
+}  // namespace kelpie::entities

@@ -1,0 +1,181 @@
+#include "checker/observe/mapping/mapped_entities.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "checker/observe/event_value.h"
+#include "checker/observe/mapping/log_init.h"
+#include "checker/observe/mapping/mapping_declarations.h"
+#include "checker/observe/mapping/predicate_import.h"
+#include "checker/program/formula_parts.h"
+
+namespace kelpie::observe {
+
+namespace {
+
+bool IsAllEntities(const eval::Value& key) {
+  return key.is_sequence() && key.size() == 2 && KeyText(key.item(0)) == "Kelpie" &&
+         KeyText(key.item(1)) == "AllEntities";
+}
+
+}  // namespace
+
+bool DeclaresEntities(const resolve::ResolvedSpec& module) {
+  const auto own = [&](std::string_view name) {
+    const auto id = module.FindDefinition(name);
+    return id && module.definition(*id).module == module.name ? id : std::nullopt;
+  };
+  const auto entities = own("Entities");
+  if (!entities) return false;
+  bool is_applied = false;
+  for (const resolve::Expr& e : module.exprs) {
+    if (!e.definition.is_valid()) continue;
+    if (module.definition(e.definition).module == "KelpieEntities") return true;
+    is_applied = is_applied || e.definition == *entities;
+  }
+  const resolve::Definition& definition = module.definition(*entities);
+  return own("EntityStart") || own("EntityDone") ||
+         (!is_applied && definition.parameters.empty() && definition.level == resolve::Level::kState);
+}
+
+std::string KeyText(const eval::Value& key) {
+  const bool is_word = key.kind() == eval::ValueKind::kString || key.kind() == eval::ValueKind::kModelValue;
+  return is_word ? key.symbol().text() : eval::ToString(key);
+}
+
+MappedEntities::MappedEntities(MappedStates& states, EventConversion& conversion, const eval::ConstantValues& constants,
+                               eval::State& frame, tla::Diagnostics& diagnostics)
+    : states_(states), conversion_(conversion), constants_(constants), frame_(frame) {
+  const Program& module = states.module();
+  const auto fail = [&](const resolve::Definition& definition, const std::string& fault, std::string rule) {
+    diagnostics.Add(tla::DiagnosticKind::kLevel, definition.name_span,
+                    {.found = definition.name + " " + fault, .expected = std::move(rule)});
+  };
+  const auto predicate = [&](std::string_view name) {
+    const resolve::Definition* const definition = OptionalDefinition(module, name);
+    if (definition == nullptr) return ExprId();
+    if (definition->parameters.empty() && definition->level <= resolve::Level::kState) return definition->body;
+    fail(*definition, "is no predicate about one state", "write it without parameters and primes");
+    return ExprId();
+  };
+  const resolve::Definition& keys = *OptionalDefinition(module, "Entities");
+  if (!keys.parameters.empty() || !states.uses().Of(keys.body).is_of_event()) {
+    fail(keys, "depends on more than `event`", "it is the set of the line's keys, such as {event.order}");
+    return;
+  }
+  keys_ = keys.body;
+  FindPlainFields();
+  done_ = predicate("EntityDone");
+  does_done_read_line_ = has_done() && states.uses().Of(done_).reads_event;
+  if (does_done_read_line_) conversion.AddFormula(done_);
+  const ExprId start = predicate("EntityStart");
+  if (!start.is_valid()) return;
+  for (const ExprId conjunct : program::ConjunctsOf(module, start)) {
+    const Uses& uses = states.uses().Of(conjunct);
+    if (uses.reads_event) conversion.AddFormula(conjunct);
+    (uses.is_of_event() ? start_conditions_ : start_conjuncts_).push_back(conjunct);
+    do_starts_vary_ = do_starts_vary_ || (uses.reads_event && !uses.is_of_event());
+  }
+  if (!has_start()) {
+    fail(*OptionalDefinition(module, "EntityStart"), "mentions no variable",
+         "it describes the states of an entity that began before the log, as a type invariant does");
+  }
+}
+
+void MappedEntities::FindPlainFields() {
+  const resolve::Expr& set = states_.module().expr(keys_);
+  if (set.kind != resolve::ExprKind::kSetEnumeration) return;
+  for (const ExprId element : set.operands) {
+    const std::optional<FieldPath>& path = states_.uses().Of(element).path;
+    if (!path || path->names.size() != 1 || path->names[0].kind() != eval::ValueKind::kString)
+      return plain_fields_.clear();
+    plain_fields_.push_back(path->names[0].symbol().text());
+  }
+}
+
+bool MappedEntities::ReadPlainKeys(const trace::Event& event, LineKeys& keys) const {
+  keys.Clear();
+  for (const std::string& field : plain_fields_) {
+    const trace::Value* const key = FindPlainField(event, field);
+    if (key == nullptr) return false;
+    if (key->kind() == trace::ValueKind::kInt) {
+      keys.Add(std::to_string(key->as_int()));
+    } else if (key->kind() == trace::ValueKind::kString && key->text().size() <= kKeyBytesMax) {
+      keys.Add(key->text());
+    } else {
+      return false;
+    }
+  }
+  return !plain_fields_.empty();
+}
+
+eval::Status MappedEntities::EvaluateKeys(LineKeys& keys) {
+  keys.Clear();
+  const auto fail = [&](std::string message, std::string hint) {
+    keys.Clear();
+    return UnsupportedForm(std::move(message), states_.module().expr(keys_).span, std::move(hint));
+  };
+  const eval::Result<eval::Value> set = states_.Evaluate(keys_, frame_, frame_);
+  if (!set.ok()) return set.error();
+  if (!set.value().is_set()) return fail("Entities is no finite set", "write one key as a set too: {event.order}");
+  if (set.value().size() == 0) {
+    return fail("a rule takes this line, but Entities is empty for it",
+                "give the line a key, or AllEntities if it concerns all");
+  }
+  if (set.value().size() > kKeysMax)
+    return fail("Entities has more than 1,024 keys for this line", "use AllEntities for a line that concerns all");
+  for (const eval::Value& key : set.value().items()) {
+    if (IsAllEntities(key)) {
+      keys.AddAll();
+      continue;
+    }
+    const std::string text = KeyText(key);
+    if (text.size() > kKeyBytesMax) {
+      return fail("a key of this line has " + std::to_string(text.size()) + " bytes, and the limit is 1,024",
+                  "let Entities read only the id");
+    }
+    keys.Add(text);
+  }
+  return std::nullopt;
+}
+
+const eval::State& MappedEntities::FrameFor(const std::vector<ExprId>& formulas) {
+  std::vector<ExprId> readers = formulas;
+  std::erase_if(readers, [&](ExprId formula) { return !states_.uses().Of(formula).reads_event; });
+  if (!readers.empty()) conversion_.SetEventFor(readers, frame_);
+  return frame_;
+}
+
+eval::Result<bool> MappedEntities::IsDone(const eval::State& state) {
+  const eval::State whole = states_.Make(state, does_done_read_line_ ? FrameFor({done_}) : frame_);
+  return states_.Holds(done_, whole, whole);
+}
+
+eval::Result<bool> MappedEntities::AllowsStartAtLine() {
+  for (const ExprId condition : start_conditions_) {
+    const eval::State& frame = FrameFor({condition});
+    eval::Result<bool> holds = states_.Holds(condition, frame, frame);
+    if (!holds.ok() || !holds.value()) return holds;
+  }
+  return true;
+}
+
+eval::Result<std::vector<eval::State>> MappedEntities::ListStarts() {
+  LogStart start;
+  if (eval::Status error = ListStartStates(states_, constants_, start_conjuncts_, FrameFor(start_conjuncts_), start))
+    return std::move(*error);
+  return std::move(start.states);
+}
+
+std::shared_ptr<Program> MappedEntities::WithStart(const Program& spec) {
+  program::ExprEditor editor(spec);
+  const std::optional<std::vector<ExprId>> init =
+      ImportFormulas(states_, FrameFor(start_conjuncts_), MergeWithInit(states_, start_conjuncts_), editor);
+  if (!init || spec.carried_count > 0) return nullptr;
+  editor.program()->init = *init;
+  editor.program()->initial_properties.clear();
+  editor.program()->initial_property_exprs.clear();
+  return editor.program();
+}
+
+}  // namespace kelpie::observe

@@ -1,0 +1,81 @@
+// Entities, EntityStart and EntityDone of a mapping (docs/entities.md).
+//
+//   eval::Status error = mapping.ReadKeys(event, place, keys);
+//   mapping.entities()->Select(keys.keys().front());
+//   mapping.Translate(event, place);
+//   eval::Result<bool> is_done = mapping.entities()->IsDone(state);
+//
+// "The line" is the one that the mapping has read last.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "checker/observe/mapping/line_keys.h"
+#include "checker/observe/mapping/mapped_states.h"
+#include "checker/observe/types/event_conversion.h"
+#include "tla/source/diagnostic.h"
+
+namespace kelpie::observe {
+
+// The one element of ThisEntity in a model file, which stands for each key.
+inline constexpr std::string_view kEntityPlaceholder = "<this entity>";
+
+// Whether the mapping is checked entity by entity. An `Entities` that the module applies, or that is a constant, is an
+// ordinary definition unless the module also has EntityStart or EntityDone, or uses AllEntities or ThisEntity.
+[[nodiscard]] bool DeclaresEntities(const resolve::ResolvedSpec& module);
+
+// As LineKeys has it.
+[[nodiscard]] std::string KeyText(const eval::Value& key);
+
+class MappedEntities {
+ public:
+  static constexpr std::size_t kKeyBytesMax = 1'024;
+  static constexpr std::size_t kKeysMax = 1'024;  // of one line
+
+  // The references outlive the object; `frame` holds the line. Requires: DeclaresEntities. The object can be used only
+  // if no error was added.
+  MappedEntities(MappedStates& states, EventConversion& conversion, const eval::ConstantValues& constants,
+                 eval::State& frame, tla::Diagnostics& diagnostics);
+
+  // Without an evaluator. False: Entities is no set of plain fields, or the event lacks a word or an integer there.
+  [[nodiscard]] bool ReadPlainKeys(const trace::Event& event, LineKeys& keys) const;
+  // Of the line. An empty set is an error, and so is one beyond the limits.
+  [[nodiscard]] eval::Status EvaluateKeys(LineKeys& keys);
+  // The next lines are translated for this entity. Empty: for all at once. The text outlives their translation.
+  void Select(std::string_view key) { selected_ = key; }
+
+  [[nodiscard]] bool has_done() const { return done_.is_valid(); }
+  [[nodiscard]] eval::Result<bool> IsDone(const eval::State& state);
+
+  [[nodiscard]] bool has_start() const { return !start_conjuncts_.empty(); }
+  // The conjuncts of EntityStart that read only `event`.
+  [[nodiscard]] eval::Result<bool> AllowsStartAtLine();
+  // Whether the other conjuncts read `event`, too.
+  [[nodiscard]] bool do_starts_vary() const { return do_starts_vary_; }
+  // The states of those conjuncts. A variable that they do not mention begins as Init says.
+  [[nodiscard]] eval::Result<std::vector<eval::State>> ListStarts();
+  // `spec` with that predicate in place of Init. Null: it cannot be written in the words of the specification.
+  [[nodiscard]] std::shared_ptr<Program> WithStart(const Program& spec);
+
+ private:
+  void FindPlainFields();
+  [[nodiscard]] const eval::State& FrameFor(const std::vector<ExprId>& formulas);
+
+  MappedStates& states_;
+  EventConversion& conversion_;
+  const eval::ConstantValues& constants_;
+  eval::State& frame_;
+  ExprId keys_;
+  std::vector<std::string> plain_fields_;
+  std::string_view selected_;
+  ExprId done_;
+  bool does_done_read_line_ = false;
+  std::vector<ExprId> start_conditions_;
+  std::vector<ExprId> start_conjuncts_;
+  bool do_starts_vary_ = false;
+};
+
+}  // namespace kelpie::observe

@@ -1,0 +1,111 @@
+// The result of a log that was checked entity by entity (docs/entities.md). CheckCase::result is then that of the first
+// cause that decides the verdict, with the counts, coverage and doubts of the whole log.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "checker/report/results.h"
+
+namespace kelpie::report {
+
+// The line at which the check of an entity ended.
+struct EntityFailure {
+  std::string key;
+  refine::Verdict verdict = refine::Verdict::kViolates;
+  std::string cause;  // as EntityCause::title
+  std::string file;
+  std::uint64_t line = 0;
+  std::uint64_t index = 0;  // of the line among all events of the log, from 1 on
+
+  // In the order of the log.
+  [[nodiscard]] bool Precedes(const EntityFailure& other) const {
+    return index != other.index ? index < other.index : key < other.key;
+  }
+};
+
+struct QuotedLine {
+  std::uint64_t event = 0;  // its number among the lines of its entity, by which a CheckResult names it
+  std::string file;
+  std::uint64_t line = 0;
+  std::string text;
+};
+
+// The ordinary result of one entity.
+struct EntityExample {
+  std::string key;
+  CheckCase check;
+  std::vector<QuotedLine> lines;  // the last ones, up to the failed one
+  bool is_assumed = false;        // it was checked from EntityStart
+};
+
+struct EntityCause {
+  std::string title;  // it has no values and no line numbers, so a file of accepted causes can name it
+  refine::Verdict verdict = refine::Verdict::kViolates;
+  bool is_accepted = false;
+  std::uint64_t count = 0;
+  EntityFailure first;
+  EntityFailure last;
+  EntityExample example;  // the entity with the fewest lines, and of those the first
+};
+
+// An entity that has not yet fulfilled a liveness property, at its last line.
+struct PendingEntity {
+  std::string key;
+  std::string property;
+  std::string file;
+  std::uint64_t line = 0;
+  std::uint64_t index = 0;
+};
+
+struct EntityCounts {
+  std::uint64_t all = 0;
+  std::uint64_t assumed = 0;    // were checked from EntityStart
+  std::uint64_t open = 0;       // have not failed, and do not satisfy EntityDone at the end
+  std::uint64_t pending = 0;    // have not failed, and have a liveness obligation at the end
+  std::uint64_t forgotten = 0;  // were retired or had failed, and were dropped for --max-entities
+};
+
+// What shows that the results of all shards are of one log, and cover it.
+struct EntityShard {
+  std::size_t index = 1;
+  std::size_t count = 1;
+  std::string log_digest;
+  std::uint64_t own_pairs = 0;  // of a line and one of its keys
+  std::uint64_t foreign_pairs = 0;
+};
+
+struct EntityReport {
+  static constexpr std::size_t kFailuresMax = 10'000;
+  static constexpr std::size_t kPendingMax = 10;
+
+  EntityCounts counts;
+  bool has_start = false;                 // the mapping defines EntityStart
+  bool has_done = false;                  // and EntityDone
+  std::vector<EntityCause> causes;        // in the order of their first lines
+  std::vector<EntityFailure> failures;    // the first kFailuresMax
+  std::vector<PendingEntity> pending;     // the kPendingMax that have been silent longest
+  std::optional<EntityExample> selected;  // of --entity; its result is that of the whole check
+  std::optional<EntityShard> shard;
+  std::vector<bool> are_rules_used;  // by rule of the mapping
+
+  // The entities that have failed with that verdict, without those of accepted causes.
+  [[nodiscard]] std::uint64_t CountOf(refine::Verdict verdict) const;
+  [[nodiscard]] std::uint64_t CountAccepted() const;
+};
+
+// EntityCause::title of a result that does not conform.
+[[nodiscard]] std::string CauseTitle(const CheckCase& c);
+
+// "app.log:12: entity 7f3a: Ship: paid = total is false"
+[[nodiscard]] std::string EntityFailureText(const EntityFailure& failure);
+// A line of --write-failures, without its end.
+[[nodiscard]] std::string EntityFailureJson(const EntityFailure& failure, bool is_accepted);
+
+// The heading, the counts and the causes with their examples. Requires: `c.entities`.
+[[nodiscard]] std::string EntitiesText(const CheckCase& c);
+
+}  // namespace kelpie::report

@@ -1,0 +1,25 @@
+// Lets one of several threads free its strings after use, as CountedStrings (symbol.h) lets a sole thread.
+//
+//   const ThreadStrings strings;      // before the thread has any value
+//
+// Requires: the thread shares no value with another one, and all its values are gone before this object is.
+#pragma once
+
+#include <memory>
+
+namespace kelpie::eval {
+
+class ThreadStrings {
+ public:
+  struct Table;
+
+  ThreadStrings();
+  ~ThreadStrings();
+  ThreadStrings(const ThreadStrings&) = delete;
+  ThreadStrings& operator=(const ThreadStrings&) = delete;
+
+ private:
+  std::unique_ptr<Table> table_;
+};
+
+}  // namespace kelpie::eval
