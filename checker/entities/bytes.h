@@ -7,7 +7,9 @@
 // A number is a varint, with the sign in its lowest bit if it has one. A text or a container begins with its size.
 #pragma once
 
+#include <array>
 #include <concepts>
+#include <cstddef>
 #include <cstdint>
 #include <ranges>
 #include <stdexcept>
@@ -33,13 +35,32 @@ class ByteWriter {
 
   template <typename... Ts>
   void operator()(const Ts&... values) {
+    ++depth_;
     (Put(values), ...);
+    if (--depth_ == 0) Flush();
   }
 
  private:
-  void Number(std::uint64_t number) {
-    for (; number >= 0x80U; number >>= 7U) out_.push_back(static_cast<char>(number | 0x80U));
-    out_.push_back(static_cast<char>(number));
+  void Flush() { out_.append(buffer_.data(), std::exchange(size_, 0)); }
+
+  [[gnu::always_inline]] void Number(std::uint64_t number) {
+    constexpr std::size_t kNumberBytesMax = 10;
+    if (size_ > buffer_.size() - kNumberBytesMax) [[unlikely]]
+      Flush();
+    std::size_t size = size_;
+    for (; number >= 0x80U; number >>= 7U) buffer_[size++] = static_cast<char>(number | 0x80U);
+    buffer_[size] = static_cast<char>(number);
+    size_ = size + 1;
+  }
+
+  void Text(std::string_view text) {
+    Number(text.size());
+    if (text.size() > buffer_.size() - size_) {
+      Flush();
+      out_.append(text);
+    } else if (!text.empty()) {
+      size_ += text.copy(buffer_.data() + size_, text.size());
+    }
   }
 
   template <typename T>
@@ -50,8 +71,7 @@ class ByteWriter {
       const auto bits = static_cast<std::uint64_t>(static_cast<std::int64_t>(value));
       Number(value < 0 ? ~(bits << 1U) : bits << 1U);
     } else if constexpr (std::is_convertible_v<T, std::string_view>) {
-      Number(value.size());
-      out_.append(value);
+      Text(value);
     } else if constexpr (requires { value.has_value(); }) {
       Put(value.has_value());
       if (value.has_value()) Put(*value);
@@ -66,6 +86,9 @@ class ByteWriter {
   }
 
   std::string& out_;
+  std::array<char, 256> buffer_;  // NOLINT(cppcoreguidelines-pro-type-member-init): only `size_` bytes are read
+  std::size_t size_ = 0;
+  int depth_ = 0;  // of the calls; the outermost one leaves `out_` complete
 };
 
 // Throws std::out_of_range if the bytes end too early. A checkpoint has a digest, so that is an internal error.

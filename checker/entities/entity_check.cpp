@@ -37,7 +37,6 @@ std::optional<report::CheckCase> FindUnusableOption(const std::string& trace, co
   if (options.budget.start) return reject("--start", "define EntityStart in the mapping");
   if (options.at > 0) return reject("--at", one);
   if (options.budget.is_witness_wanted) return reject("--witness", one);
-  if (options.budget.orders.keeps_order && options.is_sole_user) return reject("--write-order", one);
   if (options.budget.is_sensitivity_wanted) return reject("--sensitivity", "use it on the lines of one entity");
   if (options.is_depth_first) return reject("--depth-first", "raise --max-frontier");
   const bool has_key = options.entities && options.entities->key;

@@ -18,7 +18,7 @@ void Transfer(Io& io, T& checkpoint) {
 
 namespace {
 
-constexpr std::string_view kCheckpointFormat = "kelpie.entity_checkpoint/1\n";
+constexpr std::string_view kCheckpointFormat = "{\"format\":\"kelpie.entity_checkpoint/1\"}\n";
 
 std::string DigestTextOf(std::string_view bytes) {
   trace::Digest digest;

@@ -1,7 +1,7 @@
 // The checkpoint of a check by entity, as a file.
 //
-// Format: the line "kelpie.entity_checkpoint/1", the fields below as bytes.h writes them, and the FNV-1a digest of both
-// as 16 hexadecimal digits.
+// Format: the line {"format":"kelpie.entity_checkpoint/1"}, the fields below as bytes.h writes them, and the FNV-1a
+// digest of both as 16 hexadecimal digits.
 #pragma once
 
 #include <string>

@@ -96,6 +96,18 @@ std::vector<std::string> FileNames::All() const {
   return names_;
 }
 
+void TakeEvent(trace::Event& event, EntityLine& line) {
+  trace::Event& own = line.event;
+  if (HasRareFields(event) || HasRareFields(own)) return std::swap(own, event);
+  own.claims.swap(event.claims);
+  if (own.log != event.log) own.log = event.log;
+  if (own.id.node != event.id.node) own.id.node = event.id.node;
+  own.id.incarnation = event.id.incarnation;
+  own.id.seq = event.id.seq;
+  own.kind = event.kind;
+  own.hybrid_ns = event.hybrid_ns;
+}
+
 void AppendLine(const EntityLine& line, std::string& bytes) {
   const trace::Event& event = line.event;
   ByteWriter io(bytes);

@@ -46,6 +46,8 @@ struct EntityLine {
   std::optional<std::int64_t> time_ns;  // absent: it has no time that could order it
 };
 
+// Moves what a mapping can read of `event` into the line, and leaves the memory of its earlier event behind.
+void TakeEvent(trace::Event& event, EntityLine& line);
 void AppendLine(const EntityLine& line, std::string& bytes);
 [[nodiscard]] std::vector<EntityLine> DecodeLines(std::string_view bytes);
 // What the line says, without its place and its number in the log.

@@ -252,7 +252,10 @@ void EntityPass::Conclude() {
   if (checkpoint_file_ && !result_.error) WriteCheckpoint(result_.is_read_whole && following_ == nullptr);
   const bool is_closed = result_.is_read_whole && events_.end() && !events_.end()->FindOpenNode();
   const bool may_finish = !has_overflow_ && !refine::TimeLimit::IsReached(options_.budget.time_limit);
-  if (may_finish) ForAll([&](Worker& worker, std::vector<Failure>& failures) { worker.Finish(is_closed, failures); });
+  if (may_finish)
+    ForAll([&](Worker& worker, std::vector<Failure>& failures) {
+      worker.Finish(result_.is_read_whole, is_closed, failures);
+    });
   (void)MustStop();
   std::ranges::copy(events_.merged().Warnings(), std::back_inserter(result_.doubts));
   ForAll([this](Worker& worker, std::vector<Failure>&) {

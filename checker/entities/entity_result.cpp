@@ -15,6 +15,7 @@
 #include "checker/report/basis.h"
 #include "checker/report/phrases.h"
 #include "trace/file/log/related_logs.h"
+#include "trace/file/run.h"
 #include "trace/value/digest.h"
 #include "trace/value/doubt_kind.h"
 
@@ -225,7 +226,6 @@ class ResultMaker {
   }
 
   void AddDoubts() {
-    const driver::TraceInput& input = pass_.input;
     const tla::SourceMap& sources = *side_.c.sources;
     driver::AddReadWarnings(pass_.result.doubts, result_);
     driver::AddReadWarnings(tally_.doubts, result_);
@@ -247,7 +247,28 @@ class ResultMaker {
       result_.AddDoubt({DoubtKind::kUnfinishedTrace, "the trace goes on: this is about its first " +
                                                          report::Counted(pass_.result.read.index, "event")});
     }
-    if (setup_.options.follow && input.HasNewFiles(pass_.events.merged().files())) {
+    AddCopyDoubt();
+    AddUnreadFileDoubts();
+  }
+
+  // Without stamps, two processes may well write the same lines.
+  void AddCopyDoubt() {
+    const trace::file::ReaderOptions& reader = pass_.input.reading().lanes.reader;
+    if (result_.verdict != Verdict::kViolates || !reader.stamp_order ||
+        (reader.envelope && reader.envelope->names_node))
+      return;
+    const trace::Result<trace::file::Logs> logs = trace::file::ListLogs(setup_.path, reader);
+    const auto copies = logs.ok() ? trace::file::FindCopiedLogs(logs->all) : std::vector<trace::file::CopiedLog>();
+    if (copies.empty()) return;
+    const trace::Doubt doubt(DoubtKind::kCopiedLines, {.file = copies.front().path},
+                             "each line of this file is also in " + copies.front().original +
+                                 ", with the same time stamp, and was checked twice");
+    result_.AddDoubt(doubt);
+    WithdrawViolation("orders", doubt, "the verdict may depend on how the log is read");
+  }
+
+  void AddUnreadFileDoubts() {
+    if (setup_.options.follow && pass_.input.HasNewFiles(pass_.events.merged().files())) {
       const trace::Doubt doubt(DoubtKind::kUnreadFile, {.file = setup_.path},
                                "the folder has gained a log since the check began, which was not read; resume from a "
                                "checkpoint before that, or begin again");

@@ -3,9 +3,30 @@
 #include <utility>
 
 #include "checker/liveness/progress.h"
+#include "checker/program/expr_editor.h"
 #include "checker/refine/checker.h"
 
 namespace kelpie::entities {
+
+namespace {
+
+// The specification with only those steps that change its state, or only those that do not.
+std::shared_ptr<program::Program> WithStepsThat(bool change_state, const program::Program& spec) {
+  program::ExprEditor editor(spec);
+  std::vector<resolve::ExprId> conjuncts(2, editor.Add({.kind = resolve::ExprKind::kBool, .integer = 1}));
+  for (std::uint32_t slot = 0; !spec.IsCarried(slot); ++slot) {
+    const resolve::ExprId variable = editor.Variable(slot, {});
+    const resolve::ExprId primed = editor.Add(resolve::ExprKind::kPrime, {variable}, {});
+    conjuncts.push_back(editor.Add(resolve::Builtin::kEqual, {primed, variable}, {}));
+  }
+  resolve::ExprId condition = editor.Add(resolve::ExprKind::kAnd, std::move(conjuncts), {});
+  if (change_state) condition = editor.Add(resolve::Builtin::kNot, {condition}, {});
+  editor.program()->named_conjuncts.insert(spec.next);
+  editor.program()->next = editor.Add(resolve::ExprKind::kAnd, {spec.next, condition}, {});
+  return editor.program();
+}
+
+}  // namespace
 
 std::optional<refine::Frontier> EntityStarts::ToFrontier(std::vector<eval::State> states) const {
   refine::Stepper& stepper = *side_.stepper();
@@ -69,13 +90,14 @@ bool EntityStarts::MayFollowAStep(const std::string& action) {
   if (side_.declarations().do_starts_vary()) return true;
   const auto known = may_follow_a_step_.find(action);
   if (known != may_follow_a_step_.end()) return known->second;
-  return may_follow_a_step_[action] = SearchStepBefore(action);
+  return may_follow_a_step_[action] = AllowsSteps({"", action}, true) || AllowsSteps({action}, false);
 }
 
-bool EntityStarts::SearchStepBefore(const std::string& action) {
+bool EntityStarts::AllowsSteps(const std::vector<std::string>& actions, bool change_state) {
   const Assumed& assumed = FindAssumed();
   if (assumed.error) return true;
-  auto program = std::make_shared<program::Program>((assumed.stepper ? assumed.stepper : side_.stepper())->program());
+  std::shared_ptr<program::Program> program =
+      WithStepsThat(change_state, (assumed.stepper ? assumed.stepper : side_.stepper())->program());
   program->liveness.clear();
   const trace::Header& header = side_.setup().header;
   const std::string spec = observe::ClaimedSpec(*program, header);
@@ -87,8 +109,11 @@ bool EntityStarts::SearchStepBefore(const std::string& action) {
     for (const refine::Candidate& candidate : *assumed.listed) start.frontier.push_back({.state = candidate.state});
     checker.GoOnFrom(std::move(start));
   }
-  (void)checker.Feed({.claims = {{.spec = spec}}}, {.index = 1});
-  (void)checker.Feed({.claims = {{.spec = spec, .action = action}}}, {.index = 2});
+  refine::EventReference where;
+  for (const std::string& action : actions) {
+    ++where.index;
+    (void)checker.Feed({.claims = {{.spec = spec, .action = action}}}, where);
+  }
   return !checker.is_final() || checker.Finish().verdict != refine::Verdict::kViolates;
 }
 

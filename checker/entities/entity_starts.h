@@ -32,14 +32,15 @@ class EntityStarts {
   };
   [[nodiscard]] const Assumed& FindAssumed();
 
-  // Whether some step from EntityStart may come before the action. If none can, an entity whose first line is that
+  // Whether a change of state from EntityStart may precede the action. If none can, an entity whose first line is that
   // action has not begun before the log. The answer is true where it cannot be decided.
   [[nodiscard]] bool MayFollowAStep(const std::string& action);
 
  private:
   // Without those that break an invariant. Nothing: they are more than the frontier may hold.
   [[nodiscard]] std::optional<refine::Frontier> ToFrontier(std::vector<eval::State> states) const;
-  [[nodiscard]] bool SearchStepBefore(const std::string& action);
+  // From some state of EntityStart. An empty name is any action.
+  [[nodiscard]] bool AllowsSteps(const std::vector<std::string>& actions, bool change_state);
 
   EntitySide& side_;
   bool has_listed_init_ = false;

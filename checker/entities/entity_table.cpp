@@ -9,6 +9,8 @@ namespace kelpie::entities {
 
 namespace {
 
+constexpr std::size_t kKeysPerLive = 64;
+
 // Keeps those that have been silent longest.
 void KeepOldest(std::size_t count, std::vector<EntityTable::Entry*>& entries) {
   std::ranges::sort(entries, {},
@@ -20,7 +22,7 @@ void KeepOldest(std::size_t count, std::vector<EntityTable::Entry*>& entries) {
 
 EntityTable::EntityTable(const driver::EntityOptions& options)
     : keys_max_((options.keys_max + kPartitionCount - 1) / kPartitionCount),
-      live_max_((options.live_keys_max + kPartitionCount - 1) / kPartitionCount) {}
+      live_max_(std::max<std::size_t>(keys_max_ / kKeysPerLive, 1)) {}
 
 EntityTable::Entry* EntityTable::Add(std::size_t partition, const std::string& key) {
   Partition& own = partitions_[partition];

@@ -83,7 +83,7 @@ void LineRouter::Route(trace::Event& event, const trace::file::LocatedEvent& loc
   routed.line.position = {state_.index, located.line, *file_};
   routed.line.offset = located.offset;
   routed.line.time_ns = time_ns;
-  std::swap(routed.line.event, event);
+  TakeEvent(event, routed.line);
 }
 
 }  // namespace kelpie::entities

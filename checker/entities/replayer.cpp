@@ -26,7 +26,7 @@ std::optional<refine::LimitReached> LimitOf(Loss loss) {
                "not all orders of the entity's concurrent lines were tried"}};
     case Loss::kLateLine:
       return {{"entity-late-line", 0, "--entity KEY, which keeps all its lines",
-               "a line is concurrent with one that was no longer kept"}};
+               "a line may be concurrent with one that was not read, or no longer kept"}};
     case Loss::kForgotten:
       return {{"max-entities", 0, "--max-entities", "the entity may be a retired one that was forgotten"}};
   }

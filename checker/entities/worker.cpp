@@ -231,7 +231,11 @@ void Worker::Flush(std::vector<Failure>& failures) {
   SettleDue(true);
 }
 
-void Worker::Finish(bool is_closed, std::vector<Failure>& failures) {
+void Worker::Finish(bool is_read_whole, bool is_closed, std::vector<Failure>& failures) {
+  for (const Due& due : due_) {
+    const std::unique_ptr<Entity>& entity = due.entry->second.live;
+    if (!is_read_whole && order_.are_nodes_concurrent && entity) entity->kept.origin.loss = Loss::kLateLine;
+  }
   Flush(failures);
   const bool has_liveness = checker_.stepper().progress() != nullptr;
   for (std::size_t partition = 0; partition < kPartitionCount; ++partition) {

@@ -1,7 +1,7 @@
 // Checks the entities of some partitions. One thread makes it, uses it and destroys it.
 //
 //   worker.Check(batch);                       // for each batch, in order
-//   worker.Finish(is_closed, failures);
+//   worker.Finish(true, is_closed, failures);
 //
 // A rejected entity waits until no line that is concurrent with the rejected one can come. So does one that is done,
 // before it is retired.
@@ -29,7 +29,7 @@ class Worker {
   // Ends all waiting.
   void Flush(std::vector<Failure>& failures);
   // At the end of the log. With --entity, that entity is among the failures even if it conforms.
-  void Finish(bool is_closed, std::vector<Failure>& failures);
+  void Finish(bool is_read_whole, bool is_closed, std::vector<Failure>& failures);
   [[nodiscard]] Tally Counts();
 
   // Its entities, for a checkpoint.
