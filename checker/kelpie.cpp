@@ -34,9 +34,11 @@
 #include "checker/program/formula_parts.h"
 #include "checker/refine/verdict_builder.h"
 #include "checker/report/required_coverage.h"
+#include "checker/slice/proof.h"
 #include "checker/symbolic/induction.h"
 #include "checker/value/symbol.h"
 #include "trace/value/accepted_doubts.h"
+#include "trace/value/doubt_kind.h"
 
 namespace kelpie {
 
@@ -100,10 +102,22 @@ void WeighDoubts(const CheckOptions& options, refine::CheckResult& result) {
   refine::VerdictBuilder::ApplyStrict(result, !options.is_coverage_joint);
 }
 
+void NoteIndependentIds(TraceResult& checked) {
+  if (checked.result.verdict != Verdict::kInconclusive || !checked.program) return;
+  const std::string ids = slice::FindIndependentIds(*checked.program);
+  if (ids.empty()) return;
+  checked.result.AddDoubt({trace::DoubtKind::kIndependentIds,
+                           "the specification relates no two elements of " + ids +
+                               ", so the log can be checked id by id: write Entities == {event.FIELD} in the mapping, "
+                               "and CONSTANT " +
+                               ids + " <- ThisEntity in its model file"});
+}
+
 TraceResults CheckOneTrace(const std::string& trace, const CheckOptions& options) {
   if (std::optional<TraceResult> by_entity = entities::CheckIfDeclared(trace, options)) return {std::move(*by_entity)};
   TraceResults results = driver::CheckTrace(trace, options);
   driver::AddConstantRepairs(trace, options, results);
+  std::ranges::for_each(results, NoteIndependentIds);
   return results;
 }
 

@@ -11,6 +11,7 @@
 #include "checker/entities/entity_pass.h"
 #include "checker/entities/entity_result.h"
 #include "checker/refine/verdict_builder.h"
+#include "checker/slice/proof.h"
 
 namespace kelpie::entities {
 
@@ -91,6 +92,22 @@ Setup SetupOf(const driver::TraceInput& input, const trace::order::MergedTrace& 
   return setup;
 }
 
+// With ThisEntity for a set of ids. The rest of the proof is part of loading the mapping.
+bool RejectHiddenStepsOfAll(driver::SpecSide& side) {
+  const program::Program& spec = *side.loaded.program;
+  if (side.search.budget.hidden.actions.empty() || !slice::IsSliced(spec)) return false;
+  const slice::SpecProof proof = slice::ProveSpecification(spec);
+  tla::Diagnostics diagnostics;
+  for (const refine::HiddenAction& hidden : side.search.budget.hidden.actions) {
+    if (const auto refusal = slice::ProveHidden(spec, proof, hidden.name))
+      refusal->Report(*side.c.sources, diagnostics);
+  }
+  if (!diagnostics.has_errors()) return false;
+  side.c.diagnostics = diagnostics.list();
+  side.Fail({"bad-mapping", "the mapping cannot be used", "", "", "see the diagnostics"});
+  return true;
+}
+
 // Nothing: the log has to be read again.
 std::optional<report::CheckCase> CheckOnce(driver::TraceInput& input, driver::Following* following, bool may_guess) {
   driver::TraceInput::Opened events = OpenInOrder(input, may_guess);
@@ -106,6 +123,7 @@ std::optional<report::CheckCase> CheckOnce(driver::TraceInput& input, driver::Fo
   }
   if (std::optional<observe::BadInput> bad = driver::FindStrayNames(input, sides))
     return input.BadCase(std::move(*bad));
+  if (RejectHiddenStepsOfAll(side)) return std::move(side.c);
   side.mapping->SkipLogInit();
   if (input.options().requires_end || !side.loaded.program->liveness.empty()) events->TrackEnd();
   const Setup setup = SetupOf(input, events->merged());

@@ -1,10 +1,13 @@
 #include "checker/entities/examples.h"
 
 #include <algorithm>
+#include <stdexcept>
 #include <utility>
 
 #include "checker/driver/log/mapped_lines.h"
 #include "checker/entities/replayer.h"
+#include "checker/entities/state_codec.h"
+#include "checker/slice/proof.h"
 
 namespace kelpie::entities {
 
@@ -32,6 +35,58 @@ Replay WithEarlierLines(Replay replay) {
   return replay;
 }
 
+bool Repeats(const report::CheckCase& c, const Failure& failure) {
+  return c.result.verdict == failure.verdict &&
+         (failure.verdict == refine::Verdict::kConforms || report::CauseTitle(c) == failure.cause);
+}
+
+// Sets `replay` to the one that is shown. `key`: as for DecodeFrontier.
+report::CheckCase ReplayFailure(Replayer& replayer, const Failure& failure, const eval::Value* key, Replay& replay) {
+  const auto explain = [&] {
+    Origin& origin = replay.segment.origin;
+    refine::Stepper& stepper = *replayer.side().stepper();
+    if (key != nullptr && origin.kind == Origin::Kind::kStates)
+      origin.states = EncodeFrontier(DecodeFrontier(origin.states, stepper, key), stepper);
+    return replayer.Explain(replay);
+  };
+  replay = WithEarlierLines(failure.replay);
+  report::CheckCase c = explain();
+  // The states between the two segments may have come from a solver that this replay does not ask as often.
+  if (Repeats(c, failure)) return c;
+  replay = failure.replay;
+  return explain();
+}
+
+// The key is a string unless one of the kept lines shows otherwise.
+eval::Value KeyValueOf(EntitySide& side, const Replay& replay) {
+  for (const EntityLine& line : DecodeLines(WithEarlierLines(replay).segment.lines)) {
+    (void)side.Map(line, replay.key);
+    if (const eval::Value keys = side.declarations().FindSelected(); keys.size() > 0) return keys.item(0);
+  }
+  return eval::Value::String(replay.key);
+}
+
+// With the key in place of the placeholder of ThisEntity. Nothing: there is no placeholder, or the result differs.
+std::optional<report::CheckCase> ReplayWithKey(EntitySide& side, const CheckOptions& options, const Failure& failure,
+                                               Replay& replay) {
+  const program::Program& spec = *side.spec().loaded.program;
+  const std::optional<resolve::ConstantId> ids = slice::FindIdConstant(spec);
+  if (!ids || failure.replay.key.empty()) return std::nullopt;
+  const eval::Value key = KeyValueOf(side, failure.replay);
+  Setup keyed = side.setup();
+  keyed.header.constants.emplace_back(spec.spec->constants[ids->index].name,
+                                      observe::ToTrace(eval::Value::SetFromSorted({key})));
+  std::optional<Replayer> replayer;
+  try {
+    replayer.emplace(keyed, options);
+  } catch (const std::runtime_error&) {
+    return std::nullopt;  // the key breaks an ASSUME
+  }
+  report::CheckCase c = ReplayFailure(*replayer, failure, &key, replay);
+  c.result.way = nullptr;
+  return Repeats(c, failure) ? std::optional(std::move(c)) : std::nullopt;
+}
+
 }  // namespace
 
 report::EntityExample ExplainEntity(const Setup& setup, const Failure& failure,
@@ -42,14 +97,9 @@ report::EntityExample ExplainEntity(const Setup& setup, const Failure& failure,
   options.evaluation.print = nullptr;
   options.budget.kept_steps_min = 2 * PageOptions::kEventsMax;
   Replayer replayer(setup, options);
-  Replay replay = WithEarlierLines(failure.replay);
-  report::CheckCase c = replayer.Explain(replay);
-  // The states between the two segments may have come from a solver that this replay does not ask as often.
-  if (c.result.verdict != failure.verdict ||
-      (failure.verdict != refine::Verdict::kConforms && report::CauseTitle(c) != failure.cause)) {
-    replay = failure.replay;
-    c = replayer.Explain(replay);
-  }
+  Replay replay;
+  std::optional<report::CheckCase> with_key = ReplayWithKey(replayer.side(), options, failure, replay);
+  report::CheckCase c = with_key ? std::move(*with_key) : ReplayFailure(replayer, failure, nullptr, replay);
   c.result.way = nullptr;
   report::EntityExample example{.key = replay.key, .is_assumed = replay.is_assumed};
   const std::vector<EntityLine> lines = DecodeLines(replay.segment.lines);

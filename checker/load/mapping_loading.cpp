@@ -9,6 +9,7 @@
 #include "checker/observe/mapping/line_variables.h"
 #include "checker/observe/mapping/word_rewriting.h"
 #include "checker/program/expr_editor.h"
+#include "checker/slice/this_entity.h"
 
 namespace kelpie::load {
 
@@ -68,6 +69,23 @@ std::shared_ptr<const program::Program> Carrying(std::shared_ptr<const program::
     ++editor->program()->carried_count;
   }
   return editor ? editor->program() : std::move(program);
+}
+
+// For `Id <- ThisEntity`. False: it has added an error.
+bool Slice(const program::Program& spec, program::Program& module, const tla::SourceMap& sources,
+           tla::Diagnostics& diagnostics) {
+  const slice::SpecProof proof = slice::ProveSpecification(spec);
+  const slice::MappingProof rules =
+      proof.refusal ? slice::MappingProof{.refusal = proof.refusal} : slice::ProveMapping(module, spec, proof);
+  if (rules.refusal) {
+    rules.refusal->Report(sources, diagnostics);
+    return false;
+  }
+  const std::size_t variable_count = module.spec->variables.size();
+  module.spec = slice::WithLineIds(module, rules);
+  for (auto& [definition, slot] : module.abstract_slots)
+    slot += static_cast<std::uint32_t>(module.spec->variables.size() - variable_count);
+  return true;
 }
 
 }  // namespace
@@ -216,12 +234,13 @@ std::unique_ptr<observe::Mapping> MappingFiles::Bind(const LoadedSpec& loaded, c
   if (!model) return nullptr;
   const auto words = std::make_shared<const program::LogWords>(observe::ModelValueNames(*loaded.program, header));
   const auto rewritten = observe::WithLogWords(*found->module, *loaded.program->spec, *words);
-  const auto built = program::BuildProgram(observe::WithLineVariables(rewritten), model, diagnostics);
+  const auto built = program::BuildProgram(slice::WithThisEntity(observe::WithLineVariables(rewritten)), model, diagnostics);
   if (!built) return nullptr;
   auto module = std::make_shared<program::Program>(*built);
   module->words_as_read = loaded.program->words_as_read;  // CHOOSE takes what it takes in the specification
   module->log = loaded.program->log;
   module->log_words = words;
+  if (slice::IsSliced(*module) && !Slice(*loaded.program, *module, sources, diagnostics)) return nullptr;
   return observe::Mapping::Make(loaded.program, module, header, options, diagnostics);
 }
 

@@ -224,6 +224,7 @@ eval::Status Mapping::ReadLine(const trace::Event& event, LinePlace place) {
   if (events_->has_seen_null()) states_->ExpectNulls();
   states_->SetEvent(frame_, std::move(value.value()), event.log.get());
   line_variables_.Set(event, place, frame_);
+  if (entities_) entities_->SetThisEntity();
   if (!start_ || !start_->states.empty()) return std::nullopt;
   conversion_->SetEventFor({log_init_}, frame_);
   return FindLogStart(*states_, constants_, log_init_, frame_, *start_);
@@ -381,6 +382,8 @@ eval::Result<SaidEvent> Mapping::Translate(const trace::Event& event, LinePlace 
   eval::Status error;
   if (is_read || (start_ && start_->states.empty())) error = ReadLine(event, place);
   if (is_read && !error) error = Select(*rules_, event.log.get());
+  if (entities_ && !error && plans_.size() > 1)
+    error = entities_->CheckSeveralBranches(rules_->selector.branches().back().span);
   if (error) return WithFieldsOf(event, std::move(*error));
   const bool is_taken = !plans_.empty();
   if (is_taken) {

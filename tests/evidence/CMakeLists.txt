@@ -4,17 +4,22 @@ foreach(file IN LISTS files)
   string(REPLACE .py "" name evidence_${file})
   add_test(NAME ${name} COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/${file})
   set_tests_properties(${name} PROPERTIES LABELS evidence TIMEOUT 600 ENVIRONMENT KELPIE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
-  set(diff_folder "")
+  set(more_folders "")
   if(name MATCHES "diff|gates|baseline")
-    set(diff_folder checker/diff)
+    set(more_folders checker/diff)
+  endif()
+  if(name MATCHES "slicing")
+    set(more_folders checker/slice checker/load checker/entities)
   endif()
   kelpie_covers(${name} TARGETS kelpie-checker kelpie-trace PATHS tests/evidence/${file}
-    ONLY trace checker/observe checker/refine checker/driver checker/report checker/ci checker/init checker/cli ${diff_folder})
+    ONLY trace checker/observe checker/refine checker/driver checker/report checker/ci checker/init checker/cli ${more_folders})
 endforeach()
 kelpie_law(gates_law_nightly_test OF evidence_gates_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/gates_test.py -k _law_)
 kelpie_law(obligations_law_nightly_test OF evidence_many_obligations_test
   COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/many_obligations_test.py -k _law_)
 kelpie_law(blame_law_nightly_test OF evidence_blame_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/blame_test.py -k _law_)
+kelpie_law(slicing_law_nightly_test OF evidence_slicing_laws_test
+  COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/slicing_laws_test.py -k _law_)
 
 kelpie_test(presentation_laws_test SOURCES presentation_laws_test.cpp presentation.cpp log_style.cpp lock_run.cpp
   DEPENDS checker/cli LINKS ${ISAL_LIBRARY} ${ZSTD_LIBRARY} LABELS evidence)

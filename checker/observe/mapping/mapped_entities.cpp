@@ -59,12 +59,15 @@ MappedEntities::MappedEntities(MappedStates& states, EventConversion& conversion
     return ExprId();
   };
   const resolve::Definition& keys = *OptionalDefinition(module, "Entities");
-  if (!keys.parameters.empty() || !states.uses().Of(keys.body).is_of_event()) {
+  this_entity_ = module.spec->FindVariable(kThisEntityVariable);
+  if (!keys.parameters.empty() || !states.uses().Of(keys.body).is_of_event() ||
+      (this_entity_ && program::VariablesRead(module, keys.body)[this_entity_->index])) {
     fail(keys, "depends on more than `event`", "it is the set of the line's keys, such as {event.order}");
     return;
   }
   keys_ = keys.body;
   FindPlainFields();
+  SetThisEntity();
   done_ = predicate("EntityDone");
   does_done_read_line_ = has_done() && states.uses().Of(done_).reads_event;
   if (does_done_read_line_) conversion.AddFormula(done_);
@@ -137,6 +140,40 @@ eval::Status MappedEntities::EvaluateKeys(LineKeys& keys) {
     keys.Add(text);
   }
   return std::nullopt;
+}
+
+eval::Value MappedEntities::FindSelected() {
+  const auto is_selected = [&](const eval::Value& key) {
+    return key.kind() == eval::ValueKind::kString ? key.symbol().text() == selected_
+                                                  : !key.is_unset() && KeyText(key) == selected_;
+  };
+  if (selected_.empty()) return eval::Value::SetFromSorted({});
+  // One by one, because two keys may be of different kinds.
+  const resolve::Expr& keys = states_.module().expr(keys_);
+  if (keys.kind == resolve::ExprKind::kSetEnumeration) {
+    for (const ExprId element : keys.operands) {
+      const eval::Result<eval::Value> key = states_.Evaluate(element, frame_, frame_);
+      if (key.ok() && is_selected(key.value())) return eval::Value::SetFromSorted({key.value()});
+    }
+  } else if (const auto set = states_.Evaluate(keys_, frame_, frame_); set.ok() && set.value().is_set()) {
+    for (const eval::Value& key : set.value().items()) {
+      if (is_selected(key)) return eval::Value::SetFromSorted({key});
+    }
+  }
+  return eval::Value::SetFromSorted({});
+}
+
+eval::Status MappedEntities::CheckSeveralBranches(const tla::Span& rule) const {
+  if (!this_entity_ || !selected_.empty()) return std::nullopt;
+  const Program& module = states_.module();
+  const auto is_sliced = [&](const auto& given) {
+    return given.second.definition && given.second.definition == module.spec->FindDefinition("ThisEntity");
+  };
+  if (std::ranges::none_of(module.model->constants, is_sliced) &&
+      std::ranges::none_of(module.model->definitions, is_sliced))
+    return std::nullopt;
+  return UnsupportedForm("several branches of the mapping take a line that has no key of its own", rule,
+                         "each id could take another one; let the fields of a line of AllEntities select one branch");
 }
 
 const eval::State& MappedEntities::FrameFor(const std::vector<ExprId>& formulas) {

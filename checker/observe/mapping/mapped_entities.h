@@ -9,6 +9,7 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -22,6 +23,8 @@ namespace kelpie::observe {
 
 // The one element of ThisEntity in a model file, which stands for each key.
 inline constexpr std::string_view kEntityPlaceholder = "<this entity>";
+// The variable that stands for ThisEntity in the text of a mapping. No module can declare such a name.
+inline constexpr std::string_view kThisEntityVariable = "Kelpie!ThisEntity";
 
 // Whether the mapping is checked entity by entity. An `Entities` that the module applies, or that is a constant, is an
 // ordinary definition unless the module also has EntityStart or EntityDone, or uses AllEntities or ThisEntity.
@@ -44,8 +47,19 @@ class MappedEntities {
   [[nodiscard]] bool ReadPlainKeys(const trace::Event& event, LineKeys& keys) const;
   // Of the line. An empty set is an error, and so is one beyond the limits.
   [[nodiscard]] eval::Status EvaluateKeys(LineKeys& keys);
-  // The next lines are translated for this entity. Empty: for all at once. The text outlives their translation.
-  void Select(std::string_view key) { selected_ = key; }
+  // The next lines are translated for this entity. Empty: for all at once.
+  void Select(std::string_view key) {
+    if (this_entity_) selected_ = key;
+  }
+  // Gives ThisEntity its value for the line.
+  void SetThisEntity() {
+    if (this_entity_) frame_[this_entity_->index] = FindSelected();
+  }
+  // The set with the selected key, as Entities has it for the line. Empty if it lacks it, or if nothing uses
+  // ThisEntity.
+  [[nodiscard]] eval::Value FindSelected();
+  // For a line that several branches of the mapping take: the ids of a sliced specification could choose differently.
+  [[nodiscard]] eval::Status CheckSeveralBranches(const tla::Span& rule) const;
 
   [[nodiscard]] bool has_done() const { return done_.is_valid(); }
   [[nodiscard]] eval::Result<bool> IsDone(const eval::State& state);
@@ -70,7 +84,8 @@ class MappedEntities {
   eval::State& frame_;
   ExprId keys_;
   std::vector<std::string> plain_fields_;
-  std::string_view selected_;
+  std::optional<resolve::VariableId> this_entity_;
+  std::string selected_;
   ExprId done_;
   bool does_done_read_line_ = false;
   std::vector<ExprId> start_conditions_;

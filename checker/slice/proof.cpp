@@ -1,0 +1,201 @@
+#include "checker/slice/proof.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "checker/observe/mapping/mapping_declarations.h"
+#include "checker/program/formula_parts.h"
+#include "checker/slice/id_walk.h"
+
+namespace kelpie::slice {
+
+namespace {
+
+using program::Program;
+using Role = IdWalk::Role;
+
+std::vector<tla::Span> SlicedNames(const Program& program) {
+  const auto is_sliced = [&](const resolve::Replacement& replacement) {
+    return replacement.definition && IsThisEntity(*program.spec, *replacement.definition);
+  };
+  std::vector<tla::Span> names;
+  for (const auto& [id, replacement] : program.model->constants) {
+    if (is_sliced(replacement)) names.push_back(program.spec->constants[id.index].span);
+  }
+  for (const auto& [id, replacement] : program.model->definitions) {
+    if (is_sliced(replacement)) names.push_back(program.spec->definition(id).name_span);
+  }
+  return names;
+}
+
+// It has to hold of all ids exactly if it holds of each.
+Sort CheckPointwise(IdWalk& walk, ExprId predicate, Role role) {
+  Sort formula = walk.FormulaOf(predicate, role);
+  for (const Branch& branch : formula.branches) {
+    if (branch.some.is_valid())
+      walk.Refuse(branch.some, "asks for some id, and not something of each", "check it on the whole log");
+    if (branch.choice.is_valid() && (branch.pointwise().is_valid() || !branch.pinned.empty())) {
+      walk.Refuse(branch.choice, "depends on a choice that all ids have in common",
+                  "let each id choose for itself, below \\A or in [Id -> S], or check it on the whole log");
+    }
+  }
+  return formula;
+}
+
+// `needed`: variables that must have one value if they are shared, besides those that the conjuncts read.
+void CheckStart(IdWalk& walk, const Program& program, const std::vector<ExprId>& conjuncts, Role role,
+                const Slots& needed) {
+  std::map<std::uint32_t, ExprId> open;
+  Slots pinned;
+  for (const ExprId conjunct : conjuncts) {
+    const Sort formula = CheckPointwise(walk, conjunct, role);
+    for (const std::uint32_t slot : formula.reads) {
+      open.emplace(slot, conjunct);
+      if (std::ranges::all_of(formula.branches, [&](const Branch& one) { return one.pinned.contains(slot); }))
+        pinned.insert(slot);
+    }
+  }
+  for (const std::uint32_t slot : conjuncts.empty() ? Slots() : needed) open.emplace(slot, conjuncts.front());
+  for (const auto& [slot, conjunct] : open) {
+    if (!walk.IsShared(slot) || pinned.contains(slot)) continue;
+    const std::string& name = program.spec->variables[slot].name;
+    walk.Refuse(conjunct, "does not give one known value to " + name + ", which all ids share",
+                role == Role::kInit ? "write " + name + " = e, where e does not read the line"
+                                    : "add " + name + " = event.FIELD, its value before the entity's first line");
+  }
+}
+
+std::vector<ExprId> AllConjuncts(const Program& program, const std::vector<ExprId>& formulas) {
+  std::vector<ExprId> conjuncts;
+  for (const ExprId formula : formulas) {
+    for (const ExprId conjunct : program::ConjunctsOf(program, formula)) conjuncts.push_back(conjunct);
+  }
+  return conjuncts;
+}
+
+// With the temporal conjuncts of the specification, which a check of a trace treats as properties.
+std::vector<ExprId> PropertiesOf(const Program& spec) {
+  std::vector<ExprId> properties;
+  for (const DefinitionId id : spec.model->invariants) properties.push_back(spec.Body(id));
+  for (const DefinitionId id : spec.model->properties) properties.push_back(spec.Body(id));
+  if (!spec.model->specification) return properties;
+  for (const ExprId conjunct : program::ConjunctsOf(spec, spec.Body(*spec.model->specification))) {
+    const resolve::Expr& e = spec.expr(conjunct);
+    if (e.level != resolve::Level::kTemporal || program::IsFairness(spec, conjunct)) continue;
+    const bool is_next =
+        e.kind == resolve::ExprKind::kAlways && spec.expr(e.operands[0]).kind == resolve::ExprKind::kSquareAction;
+    if (!is_next) properties.push_back(conjunct);
+  }
+  return properties;
+}
+
+void CheckNext(IdWalk& walk, const Program& spec, SpecProof& proof) {
+  for (const Branch& branch : walk.FormulaOf(spec.next, Role::kNext).branches) {
+    walk.CheckStep(branch);
+    proof.widened.insert(branch.widened.begin(), branch.widened.end());
+    for (const auto& [slot, place] : branch.changes) proof.changed.insert(slot);
+    if (!branch.global().is_valid()) continue;
+    proof.global.emplace(DefinitionId(), branch.global());  // for Next itself
+    for (const DefinitionId action : branch.actions) proof.global.emplace(action, branch.global());
+  }
+}
+
+}  // namespace
+
+void Refusal::Report(const tla::SourceMap& sources, tla::Diagnostics& diagnostics) const {
+  constexpr std::size_t kQuotedMax = 160;
+  std::string text;
+  for (const char c : span.is_known() ? sources.TextOf(span) : "") {
+    const bool is_space = c == ' ' || c == '\n' || c == '\r' || c == '\t';
+    if (text.size() >= kQuotedMax && is_space) {
+      text += " ...";
+      break;
+    }
+    if (!is_space || !text.ends_with(' ')) text += is_space ? ' ' : c;
+  }
+  diagnostics.Add(tla::DiagnosticKind::kModelConflict, span,
+                  {.found = "the log cannot be checked id by id, because `" + text + "` " + reason, .expected = cure});
+}
+
+bool IsSliced(const Program& program) { return !SlicedNames(program).empty(); }
+
+std::optional<resolve::ConstantId> FindIdConstant(const Program& program) {
+  for (const auto& [id, replacement] : program.model->constants) {
+    if (replacement.definition && IsThisEntity(*program.spec, *replacement.definition)) return id;
+  }
+  return std::nullopt;
+}
+
+SpecProof ProveSpecification(const Program& spec, std::optional<resolve::ConstantId> ids) {
+  SpecProof proof;
+  if (const std::vector<tla::Span> names = SlicedNames(spec); names.size() > 1) {
+    proof.refusal = {names[1], "is a second set of ids", "give only one name the value ThisEntity"};
+    return proof;
+  }
+  if (!spec.next.is_valid()) return proof;
+  const auto own_end = spec.init.end() - static_cast<std::ptrdiff_t>(spec.carried_count);
+  const std::vector<ExprId> init = AllConjuncts(spec, {spec.init.begin(), own_end});
+  IdWalk walk(spec, ids);
+  do {
+    walk.Restart();
+    proof = {};
+    CheckNext(walk, spec, proof);
+    for (const ExprId property : PropertiesOf(spec)) CheckPointwise(walk, property, Role::kProperty);
+    CheckStart(walk, spec, init, Role::kInit, {});
+  } while (walk.has_learned());
+  proof.refusal = walk.refusal();
+  for (std::uint32_t slot = 0; slot < spec.spec->variables.size(); ++slot) proof.kinds.push_back(walk.KindOf(slot));
+  return proof;
+}
+
+MappingProof ProveMapping(const Program& module, const Program& spec, const SpecProof& proof) {
+  const auto own = [&](std::string_view name) {
+    const resolve::Definition* const definition = observe::OptionalDefinition(module, name);
+    return definition != nullptr ? std::vector{definition->body} : std::vector<ExprId>();
+  };
+  Slots changed;
+  for (const std::uint32_t slot : proof.changed) {
+    if (const auto variable = module.spec->FindVariable(spec.spec->variables[slot].name))
+      changed.insert(variable->index);
+  }
+  const std::optional<DefinitionId> rules = module.spec->FindDefinition("Mapping");
+  IdWalk walk(module, spec, proof);
+  do {
+    walk.Restart();
+    if (rules) walk.CheckRule(walk.FormulaOf(module.Body(*rules), Role::kRule));
+    for (const ExprId step : own("HiddenStep")) {
+      for (const Branch& branch : walk.FormulaOf(step, Role::kNext).branches) {
+        if (branch.global().is_valid())
+          walk.Refuse(branch.global(), "concerns all ids, in a hidden step", "a hidden step belongs to one id");
+      }
+    }
+    CheckStart(walk, module, AllConjuncts(module, own("LogInit")), Role::kInit, {});
+    CheckStart(walk, module, AllConjuncts(module, own("EntityStart")), Role::kEntityStart, changed);
+    for (const ExprId done : own("EntityDone")) CheckPointwise(walk, done, Role::kProperty);
+  } while (walk.has_learned());
+  MappingProof found = walk.found();
+  found.refusal = walk.refusal();
+  return found;
+}
+
+std::optional<Refusal> ProveHidden(const Program& spec, const SpecProof& proof, const std::string& action) {
+  const program::ActionOperator* const hidden = spec.FindClaimable(action);
+  if (hidden == nullptr) return std::nullopt;
+  const auto global =
+      proof.global.find(spec.Body(hidden->definition) == spec.next ? DefinitionId() : hidden->definition);
+  if (global == proof.global.end()) return std::nullopt;
+  return Refusal{spec.expr(global->second).span, "concerns all ids, in the hidden action " + action,
+                 "a hidden step belongs to one id; log this one, with AllEntities as its keys"};
+}
+
+std::string FindIndependentIds(const Program& spec) {
+  for (std::uint32_t i = 0; i < spec.spec->constants.size(); ++i) {
+    if (spec.spec->constants[i].arity > 0) continue;
+    const SpecProof proof = ProveSpecification(spec, resolve::ConstantId{i});
+    const auto has_ids = [](Sort::Kind kind) { return kind != Sort::Kind::kData; };
+    if (!proof.refusal && std::ranges::any_of(proof.kinds, has_ids)) return spec.spec->constants[i].name;
+  }
+  return "";
+}
+
+}  // namespace kelpie::slice

@@ -1,0 +1,59 @@
+// Proves that a specification over a set of ids can be checked id by id. README.md has the conditions.
+//
+//   const SpecProof proof = ProveSpecification(spec);
+//   const MappingProof rules = ProveMapping(module, spec, proof);      // if proof has no refusal
+#pragma once
+
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "checker/program/program.h"
+#include "checker/slice/sort.h"
+#include "tla/source/diagnostic.h"
+
+namespace kelpie::slice {
+
+struct Refusal {
+  tla::Span span;
+  std::string reason;  // a predicate of the expression there
+  std::string cure;
+
+  void Report(const tla::SourceMap& sources, tla::Diagnostics& diagnostics) const;
+};
+
+struct SpecProof {
+  std::optional<Refusal> refusal;
+  std::vector<Sort::Kind> kinds;          // by slot
+  Slots changed;                          // shared variables that some step changes
+  std::set<DefinitionId> widened;         // actions that are only a part of what their step does to ids
+  std::map<DefinitionId, ExprId> global;  // actions of a step about all ids, and where it is so
+};
+
+struct MappingProof {
+  std::optional<Refusal> refusal;
+  std::map<ExprId, bool> line_ids;   // values of the line that serve as ids. True: it may also be an id already
+  std::set<ExprId> global_formulas;  // parts of rules that only a line about all ids may use
+};
+
+// Whether the model puts ThisEntity in place of something.
+[[nodiscard]] bool IsSliced(const program::Program& program);
+// The constant among that.
+[[nodiscard]] std::optional<resolve::ConstantId> FindIdConstant(const program::Program& program);
+
+// Init, Next, the invariants and the properties. `ids`: the set of ids, if it is not ThisEntity.
+[[nodiscard]] SpecProof ProveSpecification(const program::Program& spec,
+                                           std::optional<resolve::ConstantId> ids = std::nullopt);
+// The rules, HiddenStep, LogInit, EntityStart and EntityDone. `module`: a result of WithThisEntity.
+[[nodiscard]] MappingProof ProveMapping(const program::Program& module, const program::Program& spec,
+                                        const SpecProof& proof);
+// Nothing: the action concerns one id, so it may be hidden.
+[[nodiscard]] std::optional<Refusal> ProveHidden(const program::Program& spec, const SpecProof& proof,
+                                                 const std::string& action);
+
+// The name of a constant over which the specification has variables and passes the proof. Empty: there is none.
+[[nodiscard]] std::string FindIndependentIds(const program::Program& spec);
+
+}  // namespace kelpie::slice

@@ -1,0 +1,199 @@
+"""A check with `Id <- ThisEntity` has the verdict of the whole log, or is refused."""
+
+import json
+import random
+import unittest
+
+from evidence_fixture import EvidenceTest, json_lines, run_verb
+
+import seeds
+
+SPEC = r"""---- MODULE S ----
+EXTENDS Integers, FiniteSets, TLC
+CONSTANT Id
+VARIABLES x, s, now
+vars == <<x, s, now>>
+Init == {init}
+Inc(k) == ({guard}) /\ ({inc}) /\ UNCHANGED <<s, now>>
+Add(k) == {add} /\ UNCHANGED x /\ {keep}
+Drop(k) == k \in s /\ s' = s \ {{k}} /\ UNCHANGED <<x, now>>
+Tick(d) == {tick}
+Next == {next} \/ (\E k \in Id : Inc(k) \/ Add(k) \/ Drop(k)) \/ \E d \in 0..2 : Tick(d)
+Inv == {inv}
+Prop == {prop}
+====
+"""
+MAPPING = r"""---- MODULE {name} ----
+EXTENDS S, Kelpie
+VARIABLE event
+LogFields == <<>>
+{declarations}
+Mapping ==
+  \/ event.op = "inc" /\ {inc_rule}
+  \/ event.op = "add" /\ Add(event.id)
+  \/ event.op = "drop" /\ Drop(event.id)
+  \/ event.op = "see" /\ {see}
+  \/ event.op = "tick" /\ {tick_rule}
+====
+"""
+ZERO = r"x = [k \in Id |-> 0]"
+
+# The first form of each part is the default.
+ACCEPTED = {
+    "init": [ZERO + r" /\ s = {} /\ now = 0", r"x \in [Id -> 0..1] /\ s = {} /\ now = 0",
+             ZERO + r" /\ s \in SUBSET Id /\ now = 1", r"now = 1 /\ x = [k \in Id |-> now] /\ s = Id"],
+    "guard": ["TRUE", "x[k] < 2 + now", r"(k \in s => x[k] # 1)", r"LET v == x[k] IN v < 3 \/ k \notin s"],
+    "inc": ["x' = [x EXCEPT ![k] = @ + 1]", r"\E d \in 1..2 : x' = [x EXCEPT ![k] = x[k] + d]",
+            r"x' = [j \in Id |-> IF j = k THEN x[j] + 1 ELSE x[j]]",
+            r"x' = IF k \in s THEN x ELSE [x EXCEPT ![k] = @ + now]"],
+    "add": [r"s' = s \cup {k}", r"k \notin s /\ s' = {k} \cup s", r"(s' = s \cup {k} \/ UNCHANGED s)"],
+    "keep": ["now' = now"],
+    "tick": [r"now' = now + d /\ UNCHANGED <<x, s>>", r"now' = now + d /\ x' = [k \in Id |-> x[k] \div 2] /\ s' = s",
+             r"now' = now + d /\ s' = {k \in s : x[k] > now} /\ x' = x",
+             r"(\A k \in s : x[k] < 3) /\ now' = now + d /\ UNCHANGED <<x, s>>",
+             r"now' = now /\ s' \in SUBSET s /\ x' = x"],
+    "next": ["FALSE"],
+    "inv": ["TRUE", r"x \in [Id -> 0..3] /\ s \subseteq Id", r"\A k \in s : x[k] < 3", r"~\E k \in Id : x[k] > now + 2",
+            r"s \cap {k \in Id : x[k] = 2} = {}", r"{k \in Id : x[k] > 2} \subseteq s",
+            r"now > 2 => \A k \in Id : x[k] # 1"],
+    "prop": ["[](now >= 0)", r"\A k \in Id : [][x'[k] >= x[k]]_vars", r"\A k \in Id : [][x'[k] = x[k] + 1]_(x[k])",
+             r"[][s \subseteq s']_s"],
+    "inc_rule": ["Inc(event.id)", r"Inc(event.id) /\ x'[event.id] > event.n", r"\E k \in ThisOne : Inc(k)"],
+    "see": ["x[event.id] >= event.n", r"(event.n = 2 => event.id \in s)", "now + x[event.id] >= event.n"],
+    "tick_rule": ["Tick(event.n)"],
+    "keys": ['IF event.op = "tick" THEN AllEntities ELSE {event.id}'],
+}
+
+# For each condition of the proof: forms that break it, a log whose verdict slicing would change, and the text that
+# the error quotes. A line is OP:ID:N.
+STEP = r"now' = now + d /\ s' = s /\ "
+WITNESSES = {
+    "a guard reads all ids": ({"guard": r"(\A j \in Id : x[j] = 0)"}, "inc:a inc:b", r"\A j \in Id : x[j] = 0"),
+    "a guard asks for some id": ({"guard": r"(\E j \in Id : j \in s)"}, "add:a inc:b", r"\E j \in Id : j \in s"),
+    "a guard counts ids": ({"guard": "Cardinality(s) = 0"}, "add:a inc:b", "Cardinality(s)"),
+    "a guard compares a whole set": ({"guard": "s = {}"}, "add:a inc:b", "s = {}"),
+    "a step changes other entries": ({"inc": r"x' = [j \in Id |-> x[j] + 1]"}, "see:b inc:a see:b:1", "x' = [j"),
+    "a step replaces a subset": ({"add": "s' = {k}"}, "add:a add:b drop:a", "s' = {k}"),
+    "a step of one id changes a shared variable": (
+        {"keep": "now' = now + 1", "inv": "now < 2"}, "add:a add:b", "now' = now + 1"),
+    "an id is chosen": ({"guard": r"k = CHOOSE j \in Id : TRUE"}, "inc:a inc:b", r"CHOOSE j \in Id : TRUE"),
+    "a shared variable holds an id": (
+        {"init": ZERO + r' /\ s = {} /\ now = "none"', "guard": 'now = "none"', "keep": "now' = k",
+         "tick": "FALSE", "prop": "[]TRUE"}, "add:a inc:b", "now' = k"),
+    "an invariant binds two ids": ({"inv": r"\A i, j \in s : i = j"}, "add:a add:b", "i = j"),
+    "an invariant asks for some id": ({"inv": r"\E k \in Id : x[k] = 0"}, "inc:a see:b", r"\E k \in Id : x[k] = 0"),
+    "an invariant has two alternatives for all ids": (
+        {"inv": r"s = {} \/ \A k \in Id : x[k] = 0"}, "add:a inc:b", r"s = {} \/ \A k"),
+    "an invariant has a common value": (
+        {"inv": r"\E c \in 0..9 : \A k \in Id : x[k] = c"}, "inc:a see:b", r"\A k \in Id : x[k] = c"),
+    "an invariant denies something of all ids": ({"inv": "s # Id"}, "add:a see:b", "s # Id"),
+    "a property is false of an id that rests": (
+        {"prop": r"\A k \in Id : [][x'[k] > x[k]]_x"}, "inc:a inc:b", "[x'[k] > x[k]]_x"),
+    "the subscript of a property lacks a variable": (
+        {"prop": r"\A k \in Id : [][x'[k] <= x[k]]_s",
+         "tick": r"now' = now /\ s' = {} /\ x' = [k \in Id |-> IF k \in s THEN 0 ELSE 1]"},
+        "add:a see:b tick", "[x'[k] <= x[k]]_s"),
+    "Init has a common choice": (
+        {"init": r"(\E c \in 0..1 : x = [k \in Id |-> c]) /\ s = {} /\ now = 0", "see": "x[event.id] = event.n"},
+        "see:a:0 see:b:1", r"x = [k \in Id |-> c]"),
+    "a shared variable has two first values": (
+        {"init": ZERO + r" /\ s = {} /\ now \in 0..1", "see": "now + x[event.id] = event.n"},
+        "see:a:0 see:b:1", r"now \in 0..1"),
+    "a step of all has a common value": (
+        {"tick": STEP + r"\E c \in 0..1 : x' = [k \in Id |-> c]", "see": "x[event.id] = event.n"},
+        "tick see:a:0 see:b:1", r"x' = [k \in Id |-> c]"),
+    "a step of all has two alternatives": (
+        {"tick": STEP + r"(x' = x \/ x' = [k \in Id |-> 1])", "see": "x[event.id] = event.n"},
+        "tick see:a:0 see:b:1", r"x' = x \/ x' = [k"),
+    "a step of all has a chosen condition": (
+        {"tick": STEP + r"\E c \in BOOLEAN : IF c THEN x' = x ELSE x' = [k \in Id |-> 1]",
+         "see": "x[event.id] = event.n"}, "tick see:a:0 see:b:1", "IF c THEN"),
+    "a shared variable has two next values": (
+        {"tick": r"now' \in 0..1 /\ UNCHANGED <<x, s>>", "see": "now + x[event.id] = event.n"},
+        "tick see:a:0 see:b:1", r"now' \in 0..1"),
+    "two rules take a line of all": (
+        {"tick_rule": r"(Tick(0) \/ Tick(1))", "see": "now + x[event.id] = event.n"},
+        "tick see:a:0 see:b:1", "several branches"),
+    "Next adds to the claimed action": (
+        {"next": r"(Pause /\ x' = [k \in Id |-> x[k] + 1])", "inc_rule": "Pause",
+         "tick": "FALSE", "init": ZERO + r" /\ s = {} /\ now = 0" + "\nPause == UNCHANGED <<s, now>>"},
+        "see:b inc:a see:b:1", "Pause"),
+    "a rule leaves the id open": (
+        {"inc_rule": r"\E k \in Id : Inc(k)"}, "see:b inc:a see:b:1", r"\E k \in Id : Inc(k)"),
+    "a rule names no action": (
+        {"inc_rule": "x'[event.id] = 0", "add": "FALSE", "tick": "FALSE"}, "see:b inc:a", "x'[event.id] = 0"),
+    "a rule uses an id that is not the key": ({"inc_rule": 'Inc("b")'}, "see:b inc:a see:b:1", "must be the one key"),
+    "a line with a key takes a step of all": (
+        {"keys": "{event.id}", "inv": "now < 2"}, "tick:a:1 tick:b:1", "must be AllEntities"),
+    "a line with a key observes all": (
+        {"see": r"\A k \in Id : x[k] = 0"}, "inc:a see:b", "must be AllEntities"),
+}
+
+
+def parse_log(text):
+    lines = [(word + "::").split(":") for word in text.split()]
+    return [{"op": op, "id": key, "n": int(n or 0)} for op, key, n, *_ in lines]
+
+
+def random_log(draw, keys):
+    operations = ["inc", "inc", "inc", "add", "add", "drop", "see", "tick"]
+    lines = [{"op": draw.choice(operations), "id": draw.choice(keys), "n": draw.choice([0, 0, 0, 1, 2])}
+             for _ in range(draw.randint(2, 9))]
+    # Every key has a line, so that both checks have the same ids.
+    return lines + [{"op": "see", "id": key, "n": 0} for key in keys]
+
+
+class SlicingLaws(EvidenceTest):
+    def write_model(self, forms):
+        forms = {part: choices[0] for part, choices in ACCEPTED.items()} | forms
+        model = "INIT Init NEXT Next INVARIANT Inv PROPERTY Prop CONSTANT Id <- "
+        whole = 'Seen == {LogLines[i].id : i \\in DOMAIN LogLines} \\ {""}\nThisOne == {event.id}'
+        sliced = f"Entities == {forms['keys']}\nThisOne == ThisEntity"
+        self.write({"S.tla": SPEC.format(**forms), "Whole.cfg": model + "Seen", "Sliced.cfg": model + "ThisEntity",
+                    "Whole.tla": MAPPING.format(name="Whole", declarations=whole, **forms),
+                    "Sliced.tla": MAPPING.format(name="Sliced", declarations=sliced, **forms)})
+
+    def results(self, mapping, logs):
+        self.write({f"{i}.log": json_lines(log) for i, log in enumerate(logs)})
+        names = [f"{i}.log" for i in range(len(logs))]
+        done = run_verb(self.folder, "check", *names, "--map", mapping + ".tla", "--json")
+        self.assertIn(done.returncode, (0, 1, 3), done.stdout + done.stderr)
+        return json.loads(done.stdout)["checks"]
+
+    def test_each_condition_has_a_log_that_slicing_would_get_wrong(self):
+        for condition, (forms, text, quoted) in WITNESSES.items():
+            with self.subTest(condition):
+                self.write_model(forms)
+                log = parse_log(text)
+                slices = [[line for line in log if line["id"] in (key, "")] for key in "ab"]
+                whole, *parts = (result["verdict"] for result in self.results("Whole", [log, *slices]))
+                self.assertIn(whole, ("conforms", "violates"))
+                self.assertNotEqual(whole == "conforms", parts == ["conforms", "conforms"])
+                self.assertIn(quoted, self.check(3, "0.log", "--map", "Sliced.tla"))
+
+    def test_law_sliced_and_whole_checks_agree(self):
+        def outcome(result):
+            return result["verdict"], result["event"]["line"] if result["verdict"] == "violates" else None
+
+        verdicts = set()
+
+        def law(seed):
+            draw = random.Random(seed)
+            forms = {part: draw.choice(choices) for part, choices in ACCEPTED.items()}
+            is_offending = draw.random() < 0.25
+            if is_offending:
+                forms |= draw.choice(list(WITNESSES.values()))[0]
+            self.write_model(forms)
+            logs = [random_log(draw, ["a", "b", "c"]) for _ in range(4)]
+            for log, whole, sliced in zip(logs, self.results("Whole", logs), self.results("Sliced", logs)):
+                verdicts.add(sliced["verdict"])
+                if not is_offending or sliced["verdict"] == "conforms":
+                    self.assertEqual(outcome(whole), outcome(sliced), (forms, log))
+
+        seeds.for_each_seed(self, 16, law)
+        if seeds.are_fixed():
+            self.assertLessEqual({"conforms", "violates"}, verdicts)
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,204 @@
+"""ThisEntity: in the text of a mapping, and as the set of ids of an unchanged specification."""
+
+import json
+import random
+import unittest
+
+from evidence_fixture import EvidenceTest, json_lines, mapping
+
+ORDERS = r"""---- MODULE Orders ----
+EXTENDS Naturals
+CONSTANT Id
+VARIABLES stage, total, paid, back
+Stages == {"none", "open", "shipped", "delivered", "cancelled", "closed"}
+TypeOK == stage \in [Id -> Stages] /\ total \in [Id -> Nat] /\ paid \in [Id -> Nat] /\ back \in [Id -> Nat]
+NoLoss == \A o \in Id : back[o] <= paid[o]
+Zero == [o \in Id |-> 0]
+Init == stage = [o \in Id |-> "none"] /\ total = Zero /\ paid = Zero /\ back = Zero
+Go(o, s) == stage' = [stage EXCEPT ![o] = s] /\ UNCHANGED <<total, paid, back>>
+Create(o, n) == /\ stage[o] = "none" /\ stage' = [stage EXCEPT ![o] = "open"]
+                /\ total' = [total EXCEPT ![o] = n] /\ UNCHANGED <<paid, back>>
+Pay(o, n) == /\ stage[o] = "open"
+             /\ paid[o] + n <= total[o]
+             /\ paid' = [paid EXCEPT ![o] = @ + n] /\ UNCHANGED <<stage, total, back>>
+Ship(o) == stage[o] = "open" /\ paid[o] = total[o] /\ Go(o, "shipped")
+Deliver(o) == stage[o] = "shipped" /\ Go(o, "delivered")
+Refund(o, n) == stage[o] = "delivered" /\ back' = [back EXCEPT ![o] = @ + n] /\ UNCHANGED <<stage, total, paid>>
+Cancel(o) == stage[o] = "open" /\ paid[o] = 0 /\ Go(o, "cancelled")
+Close(o) == stage[o] \in {"delivered", "cancelled"} /\ Go(o, "closed")
+Next == \E o \in Id : \/ Ship(o) \/ Deliver(o) \/ Cancel(o) \/ Close(o)
+                      \/ \E n \in Nat : Create(o, n) \/ Pay(o, n) \/ Refund(o, n)
+====
+"""
+ORDER_RULES = r"""Entities == {Key}
+EntityStart == TypeOK /\ NoLoss
+EntityDone == \A o \in Id : stage[o] = "closed"
+Mapping ==
+  \/ event.op = "create"  /\ Create(Key, event.amount)
+  \/ event.op = "pay"     /\ Pay(Key, event.amount) /\ total[Key] - paid'[Key] = event.due
+  \/ event.op = "ship"    /\ Ship(Key)
+  \/ event.op = "deliver" /\ Deliver(Key)
+  \/ event.op = "refund"  /\ Refund(Key, event.amount)
+  \/ event.op = "cancel"  /\ Cancel(Key)
+  \/ event.op = "close"   /\ Close(Key)
+"""
+# OP:AMOUNT:DUE; a star marks the wrong line.
+LIVES = ["create:9 pay:4:5 pay:5:0 ship deliver refund:2 close", "create:9 cancel close",
+         "create:9 pay:4:5 *ship deliver", "create:9 pay:9:0 *pay:9:0 ship", "create:9 *pay:4:9 pay:5:0",
+         "create:9 pay:9:0 ship deliver *refund:12 close", "create:9 cancel *deliver close",
+         "create:9 cancel close *pay:9:0"]
+
+SESSIONS = r"""---- MODULE Sessions ----
+EXTENDS Naturals
+CONSTANT Id
+VARIABLES state, now
+Init == state = [s \in Id |-> "new"] /\ now = 0
+Go(s, from, to) == state[s] \in from /\ state' = [state EXCEPT ![s] = to] /\ now' = now
+Login(s) == Go(s, {"new"}, "active")
+Doze(s) == Go(s, {"active"}, "idle")
+Logout(s) == Go(s, {"active", "idle"}, "closed")
+Tick == now' = now + 1 /\ UNCHANGED state
+Next == Tick \/ \E s \in Id : Login(s) \/ Doze(s) \/ Logout(s)
+====
+"""
+SESSION_RULES = r"""Mapping == \/ event.op = "login" /\ Login(event.id)
+           \/ event.op = "logout" /\ Logout(event.id)
+"""
+SLICED = "INIT Init NEXT Next CONSTANT Id <- ThisEntity\n"
+
+LEASES = r"""---- MODULE Leases ----
+EXTENDS Integers, Sequences
+CONSTANTS Id, Term(_)
+ASSUME Id # {}
+VARIABLES lease, held, now
+vars == <<lease, held, now>>
+Clock == INSTANCE Clock WITH time <- now
+RECURSIVE Sum(_)
+Sum(q) == IF q = <<>> THEN 0 ELSE Head(q) + Sum(Tail(q))
+Over(k) == lease[k].until <= now
+Lapsed == {k \in Id : Over(k)}
+Init == lease = [k \in Id |-> [until |-> 0, uses |-> <<>>]] /\ held = {} /\ Clock!Init
+With(Test(_), k) == Test(k)
+Take(k) == /\ With(LAMBDA j : j \notin held, k)
+           /\ lease' = [lease EXCEPT ![k].until = now + Term(k), ![k].uses = Append(@, 1)]
+           /\ held' = held \cup {k} /\ UNCHANGED now
+Tick(t) == Clock!Set(t) /\ held' = {k \in held : lease[k].until > t} /\ UNCHANGED lease
+Next == (\E k \in Id : Take(k)) \/ \E t \in Nat : Tick(t)
+Spec == Init /\ [][Next]_vars /\ \A k \in Id : WF_vars(Take(k))
+Safe == held \cap Lapsed = {} /\ \A k \in DOMAIN lease : Sum(lease[k].uses) < 3
+Ends == \A k \in Id : k \in held ~> k \notin held
+====
+"""
+CLOCK = r"""---- MODULE Clock ----
+EXTENDS Naturals
+VARIABLE time
+Init == time = 0
+Set(t) == t >= time /\ time' = t
+====
+"""
+LEASE_RULES = r"""Five(k) == 5
+Entities == IF event.op = "tick" THEN AllEntities ELSE {event.id}
+Free(k) == k \notin held
+EntityDone == \A k \in Id : Free(k)
+Mapping == \/ event.op = "take" /\ Take(event.id)
+           \/ event.op = "free" /\ Free(event.id)
+           \/ event.op = "tick" /\ Tick(event.t)
+"""
+
+
+def order_log(count, key_of):
+    """The lines, and the numbers of the wrong ones."""
+    draw = random.Random(1)
+    live = [(n, LIVES[n % len(LIVES)].split()) for n in range(count)]
+    lines, wrong = [], []
+    while live:
+        at = draw.randrange(min(len(live), 20))
+        number, words = live[at]
+        op, *numbers = words.pop(0).split(":")
+        lines.append({"op": op.lstrip("*"), **key_of(number), **dict(zip(["amount", "due"], map(int, numbers)))})
+        if op.startswith("*"):
+            wrong.append(len(lines))
+        if not words:
+            del live[at]
+    return lines, wrong
+
+
+class Slicing(EvidenceTest):
+    def failures(self, *arguments):
+        (self.folder / "failed.jsonl").unlink(missing_ok=True)
+        text = self.check(1, "a.log", "--map", "M.tla", "--write-failures", "failed.jsonl", *arguments)
+        return text, [json.loads(line) for line in (self.folder / "failed.jsonl").read_text().splitlines()]
+
+    def test_orders_fail_at_their_wrong_lines_in_six_causes_whatever_a_key_is(self):
+        for key, key_of, shown in [("event.order", lambda n: {"order": f"o{n}"}, r'o = "o\d+"'),
+                                   ("event.order", lambda n: {"order": n}, r"o = \d+"),
+                                   ("<<event.shop, event.n>>", lambda n: {"shop": n % 3, "n": n // 3}, r"o = <<\d, ")]:
+            with self.subTest(shown):
+                lines, wrong = order_log(80, key_of)
+                self.write({"Orders.tla": ORDERS, "M.cfg": SLICED + "INVARIANTS TypeOK NoLoss\n",
+                            "a.log": json_lines(lines)},
+                           mapping(f"Key == {key}\n" + ORDER_RULES, extends="Orders, Kelpie"))
+                text, failed = self.failures()
+                self.assertEqual(sorted(one["line"] for one in failed), wrong)
+                self.assertEqual(len({one["cause"] for one in failed}), 6)
+                self.assertRegex(text, shown)
+                self.assertNotIn("this entity>", text)
+
+    def write_sessions(self, declarations, model):
+        words = [f"login s{i}" for i in range(60)] + [f"logout s{i}" for i in [*range(20), 7]]
+        self.write({"Sessions.tla": SESSIONS, "M.cfg": model,
+                    "a.log": "".join("op={} id={}\n".format(*line.split()) for line in words)},
+                   mapping(declarations + "\n" + SESSION_RULES, extends="Sessions, Kelpie"))
+
+    def test_hidden_steps_of_many_ids_do_not_multiply(self):
+        self.write_sessions("Entities == {event.id}", SLICED)
+        _, failed = self.failures("--hidden", "Doze")
+        self.assertEqual([(one["entity"], one["line"]) for one in failed], [("s7", 81)])
+
+    def test_a_hidden_step_of_all_ids_is_refused(self):
+        self.write_sessions("Entities == {event.id}", SLICED)
+        text = self.check(3, "a.log", "--map", "M.tla", "--hidden", "Tick")
+        self.assertIn("Sessions.tla:10", text)
+        self.assertIn("`now' = now + 1` concerns all ids, in the hidden action Tick", text)
+
+    def test_entity_start_has_to_give_a_clock_its_value(self):
+        self.write_sessions('Entities == {event.id}\nEntityStart == state \\in [Id -> {"active"}]', SLICED)
+        self.assertIn("does not give one known value to now", self.check(3, "a.log", "--map", "M.tla"))
+
+    def test_an_inconclusive_check_says_whether_it_could_be_sliced(self):
+        seen = "Seen == {LogLines[i].id : i \\in DOMAIN LogLines}\nOne == \\A i, j \\in Id : i = j \\/ TRUE"
+        for invariant, is_noted in [("", True), ("INVARIANT One", False)]:
+            self.write_sessions(seen, "INIT Init NEXT Next CONSTANT Id <- Seen " + invariant)
+            text = self.check(2, "a.log", "--map", "M.tla", "--hidden", "Doze", "--max-frontier", "20")
+            self.assertEqual("CONSTANT Id <- ThisEntity in its model file [independent-ids]" in text, is_noted, text)
+
+    def test_the_usual_forms_of_a_specification_pass_the_proof(self):
+        words = "take a,take b,tick 4,tick 5,free a,take a,take c,free c,tick 10,take a,take b"
+        lines = [{"op": op, "t": int(what)} if op == "tick" else {"op": op, "id": what}
+                 for op, what in map(str.split, words.split(","))]
+        self.write({"Leases.tla": LEASES, "Clock.tla": CLOCK, "a.log": json_lines(lines),
+                    "M.cfg": "SPECIFICATION Spec INVARIANT Safe PROPERTY Ends CONSTANTS Id <- ThisEntity Term <- Five"},
+                   mapping(LEASE_RULES, extends="Leases, Kelpie"))
+        text, failed = self.failures()
+        self.assertEqual([(one["entity"], one["line"]) for one in failed], [("c", 8), ("a", 10)], text)
+
+    def test_a_rule_of_one_account_learns_which_key_it_is_checked_for(self):
+        account = ("---- MODULE Account ----\nEXTENDS Integers\nVARIABLE sum\nInit == sum = 5\n"
+                   "Debit(n) == sum >= n /\\ sum' = sum - n\nCredit(n) == sum' = sum + n\n"
+                   "Next == \\E n \\in Nat : Debit(n) \\/ Credit(n)\n====\n")
+        moves = [(1, 2, 5), (2, 3, 10), (3, 1, 15), (2, 1, 1), (1, 3, 16)]
+        for is_debited in ["event.from \\in ThisEntity", "event.from = Me"]:
+            rules = ("Entities == {event.from, event.to}\nMe == CHOOSE k \\in ThisEntity : TRUE\n"
+                     f"Mapping == IF {is_debited} THEN Debit(event.n) ELSE Credit(event.n)")
+            self.write({"Account.tla": account, "Account.cfg": "INIT Init NEXT Next",
+                        "a.log": json_lines({"from": a, "to": b, "n": n} for a, b, n in moves)},
+                       mapping(rules, extends="Account, Kelpie"))
+            self.assertEqual([(one["entity"], one["line"]) for one in self.failures()[1]], [("2", 4)])
+
+    def test_entities_cannot_read_this_entity(self):
+        self.write_sessions("Entities == {event.id} \\cup ThisEntity", SLICED)
+        self.assertIn("Entities depends on more than `event`", self.check(3, "a.log", "--map", "M.tla"))
+
+
+if __name__ == "__main__":
+    unittest.main()
