@@ -25,7 +25,7 @@ inputs:
     description: The folder to run in. Without arguments, Kelpie runs the checks of the nearest kelpie.toml.
     default: .
   shard:
-    description: I/N checks one share of the traces and writes only its result, for a later job to merge.
+    description: I/N checks one share of the traces, or of the entities of a log, and writes only its result, for a later job to merge.
     default: ''
   results:
     description: A folder with the results of all shards. The action merges them and checks nothing itself.

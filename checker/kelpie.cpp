@@ -33,6 +33,7 @@
 #include "checker/os/worker_pool.h"
 #include "checker/program/formula_parts.h"
 #include "checker/refine/verdict_builder.h"
+#include "checker/report/entity_report.h"
 #include "checker/report/required_coverage.h"
 #include "checker/slice/proof.h"
 #include "checker/symbolic/induction.h"
@@ -92,14 +93,16 @@ Result<T> RunComparison(const DiffOptions& options, const Compare& compare) {
 }
 
 // Marks the accepted doubts, and applies --strict to the others.
-void WeighDoubts(const CheckOptions& options, refine::CheckResult& result) {
+void WeighDoubts(const CheckOptions& options, TraceResult& checked) {
+  refine::CheckResult& result = checked.result;
   if (!options.accepted_doubts.empty()) {
     trace::AcceptDoubts(options.accepted_doubts, result.doubts);
     result.SetDoubts(result.doubts);
   }
   if (!options.is_strict || options.at > 0) return;
   if (options.is_coverage_joint) report::DeferUnusedRules(result);
-  refine::VerdictBuilder::ApplyStrict(result, !options.is_coverage_joint);
+  const bool has_some_entities = checked.entities && (checked.entities->shard || checked.entities->selected);
+  refine::VerdictBuilder::ApplyStrict(result, !options.is_coverage_joint && !has_some_entities);
 }
 
 void NoteIndependentIds(TraceResult& checked) {
@@ -248,7 +251,7 @@ Result<TraceResults> CheckTraces(const std::vector<std::string>& traces, const C
     return Failure("following and checkpoints take one trace at a time");
   return RunGuarded<TraceResults>([&] {
     TraceResults results = CheckInParallel(traces, options);
-    for (TraceResult& checked : results) WeighDoubts(options, checked.result);
+    for (TraceResult& checked : results) WeighDoubts(options, checked);
     return results;
   });
 }
@@ -316,7 +319,7 @@ Result<DriveResult> Drive(const DriveOptions& options) {
     Result<DriveResult> result = WithError(is_export ? drive::ExportRuns(options) : drive::DriveSystem(options));
     for (std::size_t i = 0; result && i < result->cases.size(); ++i) {
       result->cases[i].position = i + 1;
-      WeighDoubts(check, result->cases[i].result);
+      WeighDoubts(check, result->cases[i]);
     }
     return result;
   });

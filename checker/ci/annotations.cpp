@@ -46,7 +46,7 @@ std::string GroupAnnotations(const FindingGroup& group) {
                       check.trace + ": " + finding.message + "\n" + others);
   }
   std::string out = Annotation("error", finding.locations.front(), finding.message,
-                               FirstLines(check.text, kExplanationBytesMax) + others);
+                               FirstLines(check.TextOf(finding), kExplanationBytesMax) + others);
   const auto event = std::ranges::find(finding.locations, Location::Kind::kLog, &Location::kind);
   if (event != finding.locations.end() && event != finding.locations.begin() && event->line > 0)
     out += Annotation("notice", *event, "Kelpie: " + event->label, finding.message);

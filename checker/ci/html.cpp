@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "checker/ci/formats.h"
+#include "checker/report/html_entities.h"
 #include "checker/report/html_page.h"
 #include "checker/report/phrases.h"
 
@@ -10,7 +11,22 @@ namespace {
 
 using report::HtmlPage;
 
+// The text has the causes between its heading and the counts of the whole log.
+void WriteEntityCheck(const Check& check, bool is_open, HtmlPage& html) {
+  html.BeginBox(check.verdict, check.text.substr(0, check.text.find('\n')), is_open);
+  if (check.verdict != refine::Verdict::kConforms && !check.do_causes_decide)
+    html.Put("p", "reason", check.findings.front().message);
+  html.Put("p", "soft",
+           report::Counted(check.event_count, "event") + (check.name.empty() ? "" : " \u00b7 " + check.name));
+  for (const std::string& line : check.basis) html.Put("p", "soft", line);
+  report::WriteCauseTable(*check.entities, html);
+  report::WriteCauseBoxes(*check.entities, check.verdict, html.BeginBody());
+  html.Put("h3", "", "The whole log").Put("pre", "", check.text.substr(check.text.rfind("\n  checked ") + 1));
+  html.EndBox();
+}
+
 void WriteCheck(const Check& check, bool is_open, HtmlPage& html) {
+  if (check.entities) return WriteEntityCheck(check, is_open, html);
   const bool conforms = check.verdict == refine::Verdict::kConforms;
   html.BeginBox(check.verdict, conforms ? check.trace + " conforms to " + check.spec : check.findings.front().message,
                 is_open);

@@ -79,7 +79,7 @@ std::string FailureSection(const FindingGroup& group, bool is_folded) {
                     ShortCode(check.trace) +
                     (group.checks.size() > 1 ? ", and likewise in " + OtherTraces(group) : "") + ".\n\n" +
                     (is_folded ? "<details><summary>Explanation</summary>\n\n" : "") +
-                    CodeBlock(FirstLines(check.text, kExplanationBytesMax)) + "\n";
+                    CodeBlock(FirstLines(check.TextOf(finding), kExplanationBytesMax)) + "\n";
   for (std::size_t i = 0; i < std::min(finding.locations.size(), kLocationsMax); ++i) {
     const Location& location = finding.locations[i];
     if (!location.label.empty())

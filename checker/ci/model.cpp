@@ -71,9 +71,10 @@ std::vector<FindingGroup> GroupFindings(const Model& model) {
       // A place in the specification identifies the cause of an error. Without one, the message does.
       const auto part = std::ranges::find(finding.locations, Location::Kind::kSpecification, &Location::kind);
       const bool has_part = part != finding.locations.end();
+      const bool is_placed = has_part && !finding.rule->is_warning();
       const auto [known, is_new] = index_by_cause.try_emplace(
           {finding.rule, SpecLabel(check.name, check.spec), has_part ? LocationText(*part) : "",
-           has_part ? part->column : 0, has_part && !finding.rule->is_warning() ? "" : finding.message},
+           has_part ? part->column : 0, is_placed || !finding.cause.empty() ? finding.cause : finding.message},
           groups.size());
       if (is_new) groups.push_back({&finding});
       std::vector<const Check*>& checks = groups[known->second].checks;

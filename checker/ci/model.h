@@ -8,6 +8,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <span>
 #include <string>
@@ -17,6 +18,10 @@
 #include "checker/ci/expected.h"
 #include "checker/ci/source_root.h"
 #include "checker/refine/verdict.h"
+
+namespace kelpie::report {
+struct EntityReport;
+}
 
 namespace kelpie::ci {
 
@@ -51,6 +56,10 @@ struct Finding {
   const Rule* rule = nullptr;
   std::string message;              // one line, without the name of the trace
   std::vector<Location> locations;  // at least one; the first is where a review shows the finding
+  // Of one cause for which entities fail. Other findings have none of these.
+  std::string cause = {};
+  std::uint64_t entity_count = 0;
+  std::string text = {};  // it replaces Check::text
 };
 
 // The result for one trace and one specification, or of one comparison: then `spec` is "diff" or "bench".
@@ -64,7 +73,13 @@ struct Check {
   double seconds = 0;
   std::string text;  // the whole explanation, with the replay command if it does not conform
   std::vector<Finding> findings;
-  std::vector<std::string> basis = {};  // of a pass: the lines that say what it rests on
+  std::vector<std::string> basis = {};                        // of a pass: the lines that say what it rests on
+  std::shared_ptr<const report::EntityReport> entities = {};  // of a log whose causes are listed
+  bool do_causes_decide = false;                              // no other finding gives the verdict
+
+  [[nodiscard]] const std::string& TextOf(const Finding& finding) const {
+    return finding.text.empty() ? text : finding.text;
+  }
 };
 
 // What the traces exercised of one specification.

@@ -1,9 +1,12 @@
 #include <algorithm>
 #include <iterator>
+#include <memory>
 #include <sstream>
 
 #include "checker/ci/json_fields.h"
 #include "checker/ci/model.h"
+#include "checker/report/entity_json.h"
+#include "checker/report/entity_text.h"
 #include "checker/report/json.h"
 #include "checker/report/phrases.h"
 
@@ -157,6 +160,28 @@ class ModelReader {
             WithPrimary(std::move(locations), check)};
   }
 
+  static void ReadEntityReport(const Json& json, Check& check) {
+    if (!json.contains("entities") || json.at("entities").is_null() || !json.at("entities").at("selected").is_null())
+      return;
+    check.entities = std::make_shared<const report::EntityReport>(report::ReadEntities(json.at("entities")));
+    const std::string limit = json.at("limit").is_null() ? "" : TextField(json.at("limit"), "name");
+    check.do_causes_decide =
+        check.verdict != refine::Verdict::kConforms && report::DoCausesDecide(*check.entities, check.verdict, limit);
+  }
+
+  void AddCauses(const Json& json, Check& check) const {
+    for (std::size_t i = 0; i < check.entities->causes.size(); ++i) {
+      const report::EntityCause& cause = check.entities->causes[i];
+      if (cause.is_accepted) continue;
+      const Json& example = json.at("entities").at("causes").at(i).at("example").at("check");
+      const Check failure{.verdict = report::VerdictOfCause(cause, check.verdict),
+                          .failed_check = static_cast<int>(CountField(example, "check"))};
+      check.findings.push_back({&RuleOfFailure(failure, !ListField(example, "explanations").empty()),
+                                report::CauseSummary(cause), WithPrimary(LocateFailure(example), json),
+                                trace::PrintableLine(cause.title), cause.count, report::CauseText(cause)});
+    }
+  }
+
   [[nodiscard]] Check ReadCheck(const Json& json) const {
     const std::optional<refine::Verdict> verdict = report::VerdictNamed(TextField(json, "verdict"));
     if (!verdict) throw MalformedResult("`" + TextField(json, "verdict") + "` is not a verdict");
@@ -173,12 +198,15 @@ class ModelReader {
       for (const Json& line : ListField(basis, "text"))
         check.basis.push_back(trace::PrintableLine(line.get<std::string>()));
     }
+    ReadEntityReport(json, check);
     if (check.verdict != refine::Verdict::kConforms) {
       if (!json.at("replay").is_null()) check.text += "  replay: " + LineField(json, "replay") + "\n";
       const Rule& rule = json.value("expects_violation", false)
                              ? RuleNamed("violation/expected")
                              : RuleOfFailure(check, !ListField(json, "explanations").empty());
-      check.findings.push_back({&rule, LineField(json, "summary"), WithPrimary(LocateFailure(json), json)});
+      if (!check.do_causes_decide)
+        check.findings.push_back({&rule, LineField(json, "summary"), WithPrimary(LocateFailure(json), json)});
+      if (check.entities) AddCauses(json, check);
     }
     for (const Json& diagnostic : ListField(json, "diagnostics")) {
       // A result of an earlier release has its doubts only here, under this code.

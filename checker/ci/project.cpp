@@ -207,6 +207,9 @@ class ProjectReader {
     constexpr ProjectKey kTraces = {"traces", KeyType::kPaths};
     RefuseUnknownKeys(table, kCheckKeys, {kName.name, kTraces.name});
     ProjectCheck check{.line = LineOf(table), .settings = ReadSettings(kCheckKeys, table, defaults)};
+    for (Setting& setting : check.settings) {
+      if (setting.option == "--write-failures") setting.paths.clear();  // it need not exist
+    }
     if (!table.contains(kName.name)) throw Mistake{check.line, "the check has no name", "add name = \"...\""};
     check.name = ReadText(kName, *table.get(kName.name));
     check.traces = ReadPatterns(kTraces.name, table);

@@ -66,7 +66,7 @@ Json SarifResult(const Finding& finding, const Check& check) {
   const std::string headline = check.trace + ": " + finding.message;
   Json message{{"text", PlainMessage(headline)}};
   if (!finding.rule->is_warning()) {
-    const std::string explanation = FirstLines(check.text, kExplanationBytesMax);
+    const std::string explanation = FirstLines(check.TextOf(finding), kExplanationBytesMax);
     message = {{"text", PlainMessage(headline + ".\n\n" + explanation)},
                {"markdown", WithDoubledBraces(CodeSpan(headline) + "\n\n" + CodeBlock(explanation))}};
   }
@@ -75,13 +75,15 @@ Json SarifResult(const Finding& finding, const Check& check) {
     related.push_back(SarifLocation(finding.locations[i]));
     related.back()["id"] = i;
   }
+  Json properties = {{"check", check.name}, {"trace", check.trace}, {"spec", check.spec}};
+  if (!finding.cause.empty()) properties.update({{"cause", finding.cause}, {"entities", finding.entity_count}});
   return {{"ruleId", finding.rule->id},
           {"ruleIndex", finding.rule - AllRules().data()},
           {"level", LevelOf(*finding.rule)},
           {"message", std::move(message)},
           {"locations", Json::array({SarifLocation(finding.locations.front())})},
           {"relatedLocations", std::move(related)},
-          {"properties", {{"check", check.name}, {"trace", check.trace}, {"spec", check.spec}}}};
+          {"properties", std::move(properties)}};
 }
 
 Json SarifRule(const Rule& rule) {

@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 
+#include "checker/ci/entity_merge.h"
 #include "checker/ci/input_file.h"
 #include "checker/ci/json_fields.h"
 #include "checker/report/coverage_json.h"
@@ -35,15 +36,22 @@ class ShardMerger {
     if (shard.at("covered") == true && CountField(shard, "count") > 1)
       return InputError(file, "every shard would add the counts of --covered again",
                         "run the shards without --covered");
-    AddChecks(result);
+    AddChecks(file, result);
     coverage_.Add(result);
     return {};
   }
 
-  [[nodiscard]] Expected<Json> Finish() {
+  [[nodiscard]] Expected<Json> Finish(std::string& current_file) {
     if (const std::string missing = MissingShards(); !missing.empty())
       return InputError("kelpie report", missing,
                         "give the result of every shard; a job that failed may have left none");
+    for (auto& [position, by_index] : parts_) {
+      std::vector<ResultFile> parts;
+      for (auto& [index, part] : by_index) parts.push_back(std::move(part));
+      Expected<Json> whole = MergeEntityChecks(parts, current_file);
+      if (!whole) return whole;
+      checks_.emplace(position, std::move(*whole));
+    }
     Json checks = Json::array();
     Json unseen = Json::array();
     for (const auto& [position, check] : checks_) checks.push_back(check);
@@ -55,6 +63,8 @@ class ShardMerger {
   }
 
  private:
+  static std::set<std::uint64_t> SplitOf(const Json& shard) { return shard.value("split", std::set<std::uint64_t>()); }
+
   [[nodiscard]] std::string Fraction(std::uint64_t index) const {
     return std::to_string(index) + "/" + first_.at("count").dump();
   }
@@ -76,6 +86,7 @@ class ShardMerger {
     if (differs("options")) return OptionsDifference(ListField(shard, "options"), ListField(first_, "options"));
     if (differs("traces")) return both("traces", "trace");
     if (differs("traces_digest")) return "the traces have other names, or another order, than for " + first_file_;
+    if (SplitOf(shard) != SplitOf(first_)) return "a mapping defines Entities for only one of this and " + first_file_;
     for (const auto& [path, digest] : shard.at("files").items()) {
       const auto& [known, witness] = digests_.try_emplace(path, digest.get<std::string>(), file).first->second;
       if (digest != known) return std::string(path).append(" has another text than for ").append(witness);
@@ -84,27 +95,38 @@ class ShardMerger {
   }
 
   // The positions must be exactly those that --shard selects, or a trace would be lost or counted twice.
-  void AddChecks(const Json& result) {
+  void AddChecks(const std::string& file, const Json& result) {
     const Json& shard = result.at("shard");
     const Json::array_t& checks = ListField(result, "checks");
     const std::uint64_t count = CountField(shard, "count");
-    const std::uint64_t trace_count = CountField(shard, "traces");
-    std::uint64_t next = CountField(shard, "index");
-    if (next < 1 || next > count || count > trace_count) throw MalformedResult("`shard` is out of range");
+    const std::uint64_t index = CountField(shard, "index");
+    const std::set<std::uint64_t> split = SplitOf(shard);
+    // These two leave out the logs that all shards have.
+    const std::uint64_t trace_count = CountField(shard, "traces") - split.size();
+    std::uint64_t next = index;
+    if (index < 1 || index > count || split.size() > CountField(shard, "traces") ||
+        (count > trace_count && split.empty()))
+      throw MalformedResult("`shard` is out of range");
     if (ListField(shard, "positions").size() != checks.size())
       throw MalformedResult("`positions` does not fit `checks`");
     std::map<std::string, std::uint64_t> position_by_trace;
     for (std::size_t i = 0; i < checks.size(); ++i) {
       const auto position = shard.at("positions").at(i).get<std::uint64_t>();
-      if (position == next && next <= trace_count) {
+      if (split.contains(position) && parts_[position].try_emplace(index, ResultFile{file, checks[i]}).second) continue;
+      const std::uint64_t number = position - std::distance(split.begin(), split.lower_bound(position));
+      if (number == next && next <= trace_count && !split.contains(position)) {
         next += count;
-      } else if (i == 0 || position != next - count) {
+      } else if (next == index || number != next - count || split.contains(position)) {
         throw MalformedResult("trace " + std::to_string(position) + " is out of place in this shard");
       }
       checks_.emplace(position, checks[i]);
       position_by_trace.try_emplace(TextField(checks[i], "trace"), position);
     }
     if (next <= trace_count) throw MalformedResult("trace " + std::to_string(next) + " has no check");
+    for (const std::uint64_t position : split) {
+      if (!parts_[position].contains(index))
+        throw MalformedResult("trace " + std::to_string(position) + " has no check");
+    }
     for (const Json& entry : ListField(result, "unseen"))
       unseen_.emplace(position_by_trace[TextField(entry, "trace")], entry);
   }
@@ -127,6 +149,7 @@ class ShardMerger {
   std::map<std::string, std::pair<std::string, std::string>> digests_;  // by path: the digest, and a result that has it
   std::multimap<std::uint64_t, Json> checks_;                           // by position
   std::multimap<std::uint64_t, Json> unseen_;
+  std::map<std::uint64_t, std::map<std::uint64_t, ResultFile>> parts_;  // of split logs, by position and shard
   report::ShardCoverageSum coverage_;
 };
 
@@ -139,7 +162,7 @@ Expected<Json> MergeShards(const std::vector<ResultFile>& shards, std::string& c
     if (const Expected<void> added = merger.Add(shard.path, shard.json); !added)
       return tl::make_unexpected(added.error());
   }
-  return merger.Finish();
+  return merger.Finish(current_file);
 }
 
 }  // namespace kelpie::ci

@@ -53,7 +53,8 @@ std::string JUnit(const Model& model) {
   std::vector<report::JUnitCheck> checks;
   checks.reserve(model.checks.size());
   for (const Check& c : model.checks)
-    checks.push_back({c.name, c.trace, c.spec, c.verdict, c.failed_check, c.text, c.seconds});
+    checks.push_back(
+        {c.name, c.trace, c.spec, c.verdict, c.failed_check, c.text, c.seconds, c.entities, c.do_causes_decide});
   return report::CheckJUnit(checks);
 }
 

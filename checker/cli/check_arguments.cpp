@@ -7,6 +7,7 @@
 
 #include "checker/cli/list_words.h"
 #include "checker/cli/verb_support.h"
+#include "checker/diff/sets/acceptance.h"
 #include "checker/os/shell_quote.h"
 #include "trace/cli/strict.h"
 
@@ -138,7 +139,10 @@ void CheckArguments::AddInputOptions() {
            "pass only if each trace violates, with this text in the one-line summary")
       .ValueName("TEXT")
       .OptionalValue();
-  command_.Add("--shard", shard_, "check only every N-th trace, beginning with the I-th").ValueName("I/N");
+  command_
+      .Add("--shard", shard_,
+           "check only every N-th trace, beginning with the I-th; of a log with Entities, one N-th of the keys")
+      .ValueName("I/N");
   command_.AddFlag("--follow", check.follow,
                    "check a trace while it is being written, until its last `end` event, a violation or SIGINT");
   command_.Add("--checkpoint", check.checkpoint.file, "save the progress periodically, and on SIGINT before exiting")
@@ -154,6 +158,8 @@ void CheckArguments::AddInputOptions() {
 void CheckArguments::AddEntityOptions() {
   command_.BeginGroup("Mappings that define Entities");
   command_.Add("--entity", entity_, "check only the entity with this key, and give its whole report").ValueName("KEY");
+  command_.Add("--accept", accepted_file, "a file of known causes, one title on each line; they do not fail the check")
+      .ValueName("FILE");
   command_.Add("--write-failures", entities->failures_file, "write a JSON line for each entity when it fails")
       .ValueName("FILE");
   command_
@@ -342,6 +348,11 @@ bool CheckArguments::Finish(std::ostream& err) {
   check.is_sole_user = true;
   if (IsGiven("--entity")) entities->key = entity_;
   if (!entities->failures_file.empty() && traces.size() > 1) return fail("--write-failures: one trace at a time");
+  if (IsGiven("--accept")) {
+    const auto lines = diff::ReadAcceptedLines(accepted_file);
+    if (!lines) return fail(lines.error().text.substr(0, lines.error().text.size() - 1));
+    for (const auto& [cause, place] : *lines) entities->accepted.push_back({cause, place});
+  }
   check.entities = entities;
   return true;
 }
@@ -356,6 +367,10 @@ std::string CheckArguments::GivenValues(std::initializer_list<const char*> optio
 
 std::string CheckArguments::ReplayCommand(const std::string& trace) const {
   return "kelpie check " + os::QuotePathForShell(trace) + VerdictOptions();
+}
+
+std::string CheckArguments::ReplayCommand(const std::string& trace, const std::string& key) const {
+  return ReplayCommand(trace) + (entities->key ? "" : " --entity=" + os::QuoteForShell(key));
 }
 
 std::string CheckArguments::ResultOptions() const {
@@ -382,7 +397,7 @@ std::string CheckArguments::VerdictOptions() const {
   if (check.budget.start)
     text += " --start" + (start_predicate_.empty() ? "" : "=" + os::QuoteForShell(start_predicate_));
   if (entities->key) text += " --entity=" + os::QuoteForShell(entity_);
-  add_values({"--max-entities"});
+  add_values({"--accept", "--max-entities"});
   if (check.is_strict) text += " --strict";
   for (const std::string& code : check.accepted_doubts) text += " --accept-doubt " + code;
   if (check.requires_end) text += " --require-end";

@@ -40,6 +40,8 @@ class CheckArguments {
   [[nodiscard]] bool Finish(std::ostream& err);
   // The command that repeats the check of one trace.
   [[nodiscard]] std::string ReplayCommand(const std::string& trace) const;
+  // The same for one entity of it.
+  [[nodiscard]] std::string ReplayCommand(const std::string& trace, const std::string& key) const;
   // The options that can change a result or its coverage, each after a space.
   [[nodiscard]] std::string ResultOptions() const;
 
@@ -56,6 +58,7 @@ class CheckArguments {
   std::vector<std::string> covered_files;
   std::optional<std::string> expected_violation;  // a part of its summary
   std::string base_coverage;
+  std::string accepted_file;
   double seconds_max = 0;  // 0: no limit
   bool is_json = false;
 

@@ -8,6 +8,7 @@
 
 #include "checker/ci/input_file.h"
 #include "checker/cli/default_jobs.h"
+#include "checker/entities/entity_check.h"
 #include "checker/os/stack.h"
 #include "checker/os/worker_pool.h"
 #include "trace/value/digest.h"
@@ -49,8 +50,18 @@ ci::Expected<CheckJob> MakeProjectJob(const ci::Project& project, const ci::Proj
   if (!arguments) return tl::make_unexpected(arguments.error());
   auto traces = ci::ExpandTraces(project, check);
   if (!traces) return tl::make_unexpected(traces.error());
+  if (traces->size() > 1 && !(*arguments)->entities->failures_file.empty())
+    return ci::InputError(ci::FileAndLine(project.file, check.line), "write-failures takes one trace at a time");
   (*arguments)->traces = std::move(*traces);
   return CheckJob{.name = check.name, .arguments = std::move(*arguments), .digest = check.digest};
+}
+
+// --entity and --expect-violation need the result of the whole log, so one shard gets it.
+bool IsSplitByEntity(const CheckArguments& arguments) {
+  if (arguments.entities->key || arguments.expected_violation || arguments.check.maps.empty()) return false;
+  bool is_declared = false;
+  os::RunOnLargeStack([&] { is_declared = entities::IsDeclared(arguments.traces.front(), arguments.check); });
+  return is_declared;
 }
 
 // A pipe cannot be read a second time, so it has the digest of an empty file.
@@ -118,6 +129,9 @@ ci::Expected<void> CheckPlan::AddProjectJobs(const CheckArguments& command_line,
   for (const ci::ProjectCheck& check : project->checks) {
     auto job = MakeProjectJob(*project, check, command_line, words);
     if (!job) return tl::make_unexpected(job.error());
+    if (const std::string& file = job->arguments->entities->failures_file;
+        !file.empty() && !command_line.IsGiven("--write-failures"))
+      project_reports_.push_back(file);
     jobs_.push_back(std::move(*job));
   }
   for (const ci::Setting& setting : project->reports) {
@@ -130,14 +144,21 @@ ci::Expected<void> CheckPlan::AddProjectJobs(const CheckArguments& command_line,
 ci::Expected<void> CheckPlan::SelectShard() {
   const auto [index, count] = shared().shard.value_or(CheckArguments::ShardChoice());
   std::size_t position = 0;
+  std::size_t dealt_count = 0;
   for (CheckJob& job : jobs_) {
+    job.is_split = count > 1 && IsSplitByEntity(*job.arguments);
+    if (job.is_split) {
+      job.arguments->entities->shard = index - 1;
+      job.arguments->entities->shard_count = count;
+    }
     for (const std::string& trace : job.arguments->traces) {
-      if (position++ % count != index - 1) continue;
+      ++position;
+      if (!job.is_split && dealt_count++ % count != index - 1) continue;
       job.traces.push_back(trace);
       job.positions.push_back(position);
     }
   }
-  if (index <= position) return {};
+  if (index <= dealt_count || dealt_count < position) return {};
   const std::string all = std::to_string(position);
   return tl::make_unexpected("--shard " + std::to_string(index) + "/" + std::to_string(count) +
                              ": there is none of the " + all +
@@ -159,10 +180,12 @@ std::optional<report::Shard> CheckPlan::DescribeShard(const std::vector<TraceRes
     shard.options.push_back((job.name.empty() ? "" : job.name + ": ") + "kelpie check" +
                             job.arguments->ResultOptions());
     if (job.arguments->check.is_coverage_joint) shard.required.push_back(job.name);
+    if (job.is_split) shard.split.insert(shard.split.end(), job.positions.begin(), job.positions.end());
     shard.trace_count += job.arguments->traces.size();
     for (const std::string& trace : job.arguments->traces) names.Add(job.name + '\0' + trace + '\0');
     std::ranges::for_each(job.arguments->check.maps, add_file);
     std::ranges::for_each(job.arguments->explored_files, add_file);
+    add_file(job.arguments->accepted_file);
   }
   shard.traces_digest = names.Text();
   for (const TraceResult& result : results) {

@@ -25,6 +25,7 @@ struct CheckJob {
   std::vector<std::string> traces;            // of this shard; there may be none
   std::vector<std::size_t> positions;         // of those among the traces of all jobs and shards, from 1
   std::string digest = {};                    // of its keys in the project file
+  bool is_split = false;                      // every shard reads its logs, and checks some of their entities
 };
 
 class CheckPlan {

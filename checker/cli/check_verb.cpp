@@ -40,6 +40,7 @@ void PlanCheckInputs(const CheckArguments& arguments, trace::io::OutputPlan& pla
   }
   plan.AddInput(options.config);
   plan.AddInput(arguments.base_coverage);
+  plan.AddInput(arguments.accepted_file);
   if (options.checkpoint.file.empty()) plan.AddInput(options.checkpoint.resume);
   for (const std::string& file : arguments.explored_files) plan.AddInput(file);
   for (const std::string& file : arguments.covered_files) plan.AddInput(file);
@@ -61,7 +62,8 @@ std::shared_ptr<trace::io::OutputPlan> PlanCheckFiles(CheckPlan& work) {
   }
   const CheckArguments& arguments = work.shared();
   plan->AddOutput({"--checkpoint", arguments.check.checkpoint.file, Kind::kReport, arguments.check.checkpoint.resume});
-  plan->AddOutput({"--write-failures", arguments.entities->failures_file, Kind::kReport});
+  for (const CheckJob& job : work.jobs())
+    plan->AddOutput({"--write-failures", job.arguments->entities->failures_file, Kind::kReport});
   plan->AddOutput({"--minimize", arguments.minimize.folder, Kind::kFolder});
   for (const trace::io::PlannedOutput& report : ReportsOf(arguments)) plan->AddOutput(report);
   return plan;
@@ -120,8 +122,10 @@ Result<std::vector<TraceResult>> CheckWithProgress(const std::vector<std::string
   return CheckTraces(traces, options);
 }
 
-std::vector<std::string> InputPathsOf(const TraceResult& c, const CheckOptions& options) {
+std::vector<std::string> InputPathsOf(const TraceResult& c, const CheckArguments& arguments) {
+  const CheckOptions& options = arguments.check;
   std::vector<std::string> paths = {c.trace, c.spec_file, c.config_file};
+  if (!arguments.accepted_file.empty()) paths.push_back(arguments.accepted_file);
   paths.insert(paths.end(), options.maps.begin(), options.maps.end());
   // Without --config, the model files beside the specification and beside a mapping both count.
   if (options.config.empty() && !options.maps.empty() && !c.spec_file.empty()) {
@@ -144,6 +148,13 @@ void SuggestFolder(const std::vector<std::string>& traces, const std::vector<Tra
   err << "note: each file was checked as a run of its own; if they are the logs of one run, name their folder\n";
 }
 
+void AddEntityReplays(const CheckArguments& arguments, TraceResult& c) {
+  report::EntityReport entities = *c.entities;
+  for (report::EntityCause& cause : entities.causes)
+    cause.example.check.replay = arguments.ReplayCommand(c.trace, cause.example.key);
+  c.entities = std::make_shared<const report::EntityReport>(std::move(entities));
+}
+
 // Appends the results of a job. Returns 0, or the exit code of an error that it has printed.
 int RunJob(const CheckJob& job, const report::OtherCoverage& other, Findings& findings, std::ostream& err) {
   const CheckArguments& arguments = *job.arguments;
@@ -160,8 +171,9 @@ int RunJob(const CheckJob& job, const report::OtherCoverage& other, Findings& fi
     c.name = job.name;
     c.position = job.positions[c.position - 1];
     if (!c.spec_file.empty()) c.replay = arguments.ReplayCommand(c.trace);
+    if (c.entities) AddEntityReplays(arguments, c);
     if (c.program) AddSpecInputs(*c.program, c.config_file, *arguments.check.evaluation.outside.plan);
-    if (findings.digests) c.inputs = findings.digests->Describe(job.digest, InputPathsOf(c, arguments.check));
+    if (findings.digests) c.inputs = findings.digests->Describe(job.digest, InputPathsOf(c, arguments));
   }
   if (!arguments.expected_violation) SuggestFolder(job.traces, *results, err);
   if (arguments.expected_violation && arguments.check.at == 0)
@@ -280,7 +292,10 @@ std::optional<bool> ReportFindings(Findings& findings, CheckPlan& work, ReportFi
 int MinimizeFirst(const std::vector<TraceResult>& results, std::span<const CheckJob> jobs, std::ostream& err) {
   const auto violation = std::ranges::find_if(results, CanMinimize);
   if (violation == results.end()) {
-    err << "--minimize: no trace that can be read again is refused at an event\n";
+    const bool has_entities = std::ranges::any_of(results, [](const TraceResult& c) { return c.entities != nullptr; });
+    err << (has_entities ? "--minimize does not apply to a mapping that defines Entities; each example is the shortest "
+                           "of its cause, and --entity KEY checks one entity\n"
+                         : "--minimize: no trace that can be read again is refused at an event\n");
     return 0;
   }
   const CheckArguments& arguments = *std::ranges::find(jobs, violation->name, &CheckJob::name)->arguments;

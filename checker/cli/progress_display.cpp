@@ -94,6 +94,11 @@ void ProgressDisplay::Describe(Line& line) const {
   const std::uint64_t count = first->state_count();
   switch (first->phase()) {
     case Phase::kFrontier:
+      // A check by entity has no single frontier.
+      if (count == 0) {
+        line << first->event() << (first->event() == 1 ? " line read" : " lines read");
+        break;
+      }
       line << "at event " << first->event() << ", " << count << (count == 1 ? " candidate state" : " candidate states");
       break;
     case Phase::kBacktracking: line << "at event " << first->event() << ", depth first, " << count << " states"; break;

@@ -42,6 +42,7 @@ class ResultMaker {
     AddCounts();
     if (!setup_.entities.key && CloseMapping()) return std::move(side_.c);
     AddDoubts();
+    ListDoubts();
     if (result_.verdict == Verdict::kConforms && setup_.options.requires_end)
       driver::RequireEnd(pass_.events.end().value_or(refine::RunEnd()), result_);
     side_.c.basis = BasisOf();
@@ -107,15 +108,11 @@ class ResultMaker {
       report_.shard = {options.shard + 1, options.shard_count, digest.Text(), read.own_pairs, read.foreign_pairs};
   }
 
-  // A violation outranks an error, and that a limit, as in the exit code of several traces.
   void Decide() {
-    const report::EntityExample* deciding = report_.selected ? &*report_.selected : nullptr;
-    for (const Verdict verdict :
-         {Verdict::kViolates, Verdict::kEvaluation, Verdict::kBadInput, Verdict::kInconclusive}) {
-      const auto cause = std::ranges::find_if(
-          report_.causes, [&](const report::EntityCause& one) { return one.verdict == verdict && !one.is_accepted; });
-      if (deciding == nullptr && cause != report_.causes.end()) deciding = &cause->example;
-    }
+    const report::EntityCause* const cause = report_.FindDecidingCause();
+    const report::EntityExample* const deciding = report_.selected   ? &*report_.selected
+                                                  : cause != nullptr ? &cause->example
+                                                                     : nullptr;
     if (deciding != nullptr) {
       result_ = deciding->check.result;
       side_.c.program = deciding->check.program;
@@ -167,12 +164,42 @@ class ResultMaker {
     }
   }
 
+  void DescribeShard(report::EntityShard& shard) {
+    shard.is_strict = setup_.options.is_strict;
+    shard.is_coverage_joint = setup_.options.is_coverage_joint;
+    shard.accepted_doubts = setup_.options.accepted_doubts;
+    shard.limit = pass_.result.limit;
+    shard.audit = side_.mapping->audit().Save();
+    for (const tla::Span& rule : side_.mapping->UnusedRules())
+      shard.unused_rules.push_back(side_.c.sources->PlaceOf(rule));
+    if (shard.limit || shard.unused_rules.size() < side_.mapping->rule_count()) return;
+    report::CheckCase own = side_.c;
+    if (side_.CloseMapping(true)) shard.unused_mapping = std::make_shared<const report::CheckCase>(side_.c);
+    side_.c = std::move(own);
+  }
+
+  // A shard leaves to `kelpie report` those that the lines of another shard can settle.
+  void ListDoubts() {
+    trace::Doubts doubts = result_.doubts;
+    report::SortDoubts(doubts);
+    if (report_.shard) {
+      report_.shard->doubts = doubts;
+      std::erase_if(doubts, [](const trace::Doubt& doubt) {
+        const std::optional<DoubtKind> kind = trace::FindDoubtKind(doubt.code);
+        return kind == DoubtKind::kUnusedRule || kind == DoubtKind::kUnusedAcceptance ||
+               kind == DoubtKind::kNeverEqual || kind == DoubtKind::kUnreadField;
+      });
+    }
+    result_.SetDoubts(std::move(doubts));
+  }
+
   // True: no rule has taken a line.
   bool CloseMapping() {
     observe::Mapping& mapping = *side_.mapping;
     mapping.GoOnFrom(tally_.rules_taken);
     mapping.ignored() = tally_.ignored;
     mapping.audit().Restore(tally_.audit);
+    if (report_.shard) DescribeShard(*report_.shard);
     const bool is_whole = setup_.entities.shard_count == 1 && !pass_.result.limit;
     if (side_.CloseMapping(is_whole)) return true;
     driver::WarnOfExcludedLines(side_.c, *side_.c.sources);
@@ -180,8 +207,9 @@ class ResultMaker {
   }
 
   void WithdrawViolation(const std::string& limit, const trace::Doubt& doubt, std::string cause) {
-    if (result_.verdict == Verdict::kViolates)
-      VerdictBuilder::HitLimit(result_, {limit, 0, std::string(doubt.cure), std::move(cause)}, result_.failed_at);
+    const refine::LimitReached withdrawal{limit, 0, std::string(doubt.cure), std::move(cause)};
+    if (report_.shard && !report_.shard->withdrawal) report_.shard->withdrawal = withdrawal;
+    if (result_.verdict == Verdict::kViolates) VerdictBuilder::HitLimit(result_, withdrawal, result_.failed_at);
   }
 
   // The order of lines matters only within an entity, so the reader's doubt about late lines gives way to one of those.
@@ -204,11 +232,7 @@ class ResultMaker {
   }
 
   void AddEntityDoubts() {
-    if (tally_.counts.assumed > 0) {
-      result_.AddDoubt({DoubtKind::kAssumedEntity, "Init does not explain the lines of " +
-                                                       std::to_string(tally_.counts.assumed) +
-                                                       " entities, so they were taken to have begun before the log"});
-    }
+    if (tally_.counts.assumed > 0) result_.AddDoubt(report::AssumedEntitiesDoubt(tally_.counts.assumed));
     if (tally_.assumed_after_forgetting.count > 0) {
       result_.AddDoubt({DoubtKind::kForgottenEntity, PlaceOf(tally_.assumed_after_forgetting),
                         "this entity was taken to have begun before the log, but may be a retired one that was "

@@ -5,6 +5,8 @@
 #include <utility>
 
 #include "checker/driver/log/mapped_lines.h"
+#include "checker/driver/page/event_table.h"
+#include "checker/driver/page/pack_run.h"
 #include "checker/entities/replayer.h"
 #include "checker/entities/state_codec.h"
 #include "checker/slice/proof.h"
@@ -14,10 +16,13 @@ namespace kelpie::entities {
 namespace {
 
 // Finding a line in a compressed file takes as long as reading all before it.
+bool IsInFile(const refine::EventReference& where, const trace::file::ReaderOptions* reader) {
+  return reader != nullptr && !where.file.ends_with(".gz") && !where.file.ends_with(".zst");
+}
+
 std::string TextOfLine(const EntityLine& line, const refine::EventReference& where,
                        const trace::file::ReaderOptions* reader) {
-  const bool is_compressed = where.file.ends_with(".gz") || where.file.ends_with(".zst");
-  std::string text = reader != nullptr && !is_compressed ? driver::LineOf(where, *reader) : "";
+  std::string text = IsInFile(where, reader) ? driver::LineOf(where, *reader) : "";
   if (!text.empty()) return text;
   const trace::Event& event = line.event;
   for (std::size_t i = 0; event.log && event.log->is_text && i < event.claims.size(); ++i) {
@@ -66,47 +71,86 @@ eval::Value KeyValueOf(EntitySide& side, const Replay& replay) {
   return eval::Value::String(replay.key);
 }
 
+struct KeyedReplayer {
+  std::optional<Setup> setup;
+  std::optional<Replayer> replayer;
+};
+
 // With the key in place of the placeholder of ThisEntity. Nothing: there is no placeholder, or the result differs.
 std::optional<report::CheckCase> ReplayWithKey(EntitySide& side, const CheckOptions& options, const Failure& failure,
-                                               Replay& replay) {
+                                               KeyedReplayer& keyed, Replay& replay) {
   const program::Program& spec = *side.spec().loaded.program;
   const std::optional<resolve::ConstantId> ids = slice::FindIdConstant(spec);
   if (!ids || failure.replay.key.empty()) return std::nullopt;
   const eval::Value key = KeyValueOf(side, failure.replay);
-  Setup keyed = side.setup();
-  keyed.header.constants.emplace_back(spec.spec->constants[ids->index].name,
+  Setup& setup = keyed.setup.emplace(side.setup());
+  setup.header.constants.emplace_back(spec.spec->constants[ids->index].name,
                                       observe::ToTrace(eval::Value::SetFromSorted({key})));
-  std::optional<Replayer> replayer;
   try {
-    replayer.emplace(keyed, options);
+    keyed.replayer.emplace(setup, options);
   } catch (const std::runtime_error&) {
     return std::nullopt;  // the key breaks an ASSUME
   }
-  report::CheckCase c = ReplayFailure(*replayer, failure, &key, replay);
-  c.result.way = nullptr;
+  report::CheckCase c = ReplayFailure(*keyed.replayer, failure, &key, replay);
   return Repeats(c, failure) ? std::optional(std::move(c)) : std::nullopt;
+}
+
+void AddExplorer(Replayer& replayer, const std::vector<EntityLine>& lines, std::uint64_t earlier_count,
+                 const trace::file::ReaderOptions* reader, report::CheckCase& c) {
+  driver::KeptLines kept{.reader = reader != nullptr ? *reader : trace::file::ReaderOptions()};
+  for (const EntityLine& line : lines) {
+    const refine::EventReference& where = replayer.side().Where(line, earlier_count + kept.lines.size() + 1);
+    kept.lines.push_back(
+        {&line.event, where, line.time_ns, IsInFile(where, reader) ? "" : TextOfLine(line, where, nullptr)});
+  }
+  driver::AddPackedRun(replayer.side().spec(), replayer.side().setup().options, c, &kept);
+}
+
+// Of a violation at that line.
+std::string FindHint(Replayer& replayer, const report::EntityExample& example, const EntityLine& line) {
+  observe::MappedEntities& declarations = replayer.side().declarations();
+  const std::vector<refine::Explanation>& explanations = example.check.result.explanations;
+  if (explanations.empty()) return "";
+  if (example.line_count == 1 && !declarations.has_start()) {
+    return "this is the entity's first line; if entities may have begun before the log, define EntityStart in the "
+           "mapping";
+  }
+  if (example.line_count == 1 || !declarations.has_done() || explanations.front().before.empty()) return "";
+  const eval::Result<bool> is_done = declarations.IsDone(explanations.front().before);
+  if (!is_done.ok() || !is_done.value()) return "";
+  Replay alone{.key = example.key};
+  AppendLine(line, alone.segment.lines);
+  if (!replayer.Search(std::move(alone), {}).conforms()) return "";
+  return "the entity was done, and this line could begin a new one; if ids are reused, the specification must allow "
+         "that step after EntityDone, or the key in Entities must tell the two lives apart";
 }
 
 }  // namespace
 
 report::EntityExample ExplainEntity(const Setup& setup, const Failure& failure,
                                     const trace::file::ReaderOptions* reader) {
-  constexpr std::size_t kQuotedLinesMax = 20;
+  const std::size_t quoted_max = setup.entities.key ? 1'000 : 20;
   CheckOptions options = setup.options;
   options.with_coverage = false;
   options.evaluation.print = nullptr;
   options.budget.kept_steps_min = 2 * PageOptions::kEventsMax;
   Replayer replayer(setup, options);
+  KeyedReplayer keyed;
   Replay replay;
-  std::optional<report::CheckCase> with_key = ReplayWithKey(replayer.side(), options, failure, replay);
+  std::optional<report::CheckCase> with_key = ReplayWithKey(replayer.side(), options, failure, keyed, replay);
+  Replayer& explainer = with_key && keyed.replayer ? *keyed.replayer : replayer;
   report::CheckCase c = with_key ? std::move(*with_key) : ReplayFailure(replayer, failure, nullptr, replay);
-  c.result.way = nullptr;
-  report::EntityExample example{.key = replay.key, .is_assumed = replay.is_assumed};
+  const Segment& first = failure.replay.earlier ? *failure.replay.earlier : failure.replay.segment;
+  report::EntityExample example{.key = replay.key,
+                                .is_assumed = replay.is_assumed,
+                                .lacks_first_lines = first.earlier_count > 0,
+                                .line_count = failure.line_count,
+                                .index = failure.position.index};
   const std::vector<EntityLine> lines = DecodeLines(replay.segment.lines);
   const std::uint64_t earlier_count = replay.segment.earlier_count;
   const bool has_failed_line = !replay.is_at_end && failure.line_count > earlier_count;
   const std::size_t end = has_failed_line ? failure.line_count - earlier_count : lines.size();
-  for (std::size_t i = end - std::min(end, kQuotedLinesMax); i < std::min(end, lines.size()); ++i) {
+  for (std::size_t i = end - std::min(end, quoted_max); i < std::min(end, lines.size()); ++i) {
     const refine::EventReference& where = replayer.side().Where(lines[i], earlier_count + i + 1);
     example.lines.push_back({where.index, where.file, where.line, TextOfLine(lines[i], where, reader)});
     c.owed_since.push_back(where);
@@ -117,7 +161,11 @@ report::EntityExample ExplainEntity(const Setup& setup, const Failure& failure,
     c.result.failed_at = {
         .index = earlier_count, .file = setup.files->NameOf(failure.position.file), .line = failure.position.line};
   }
+  if (options.page.is_wanted && !lines.empty()) AddExplorer(explainer, lines, earlier_count, reader, c);
+  c.result.way = nullptr;
   example.check = std::move(c);
+  if (failure.verdict == refine::Verdict::kViolates && has_failed_line && end <= lines.size())
+    example.hint = FindHint(explainer, example, lines[end - 1]);
   return example;
 }
 

@@ -70,11 +70,7 @@ void Transfer(ByteWriter& io, const Tally& tally) { TransferTally(io, tally); }
 void Transfer(ByteReader& io, Tally& tally) { TransferTally(io, tally); }
 
 void Tally::operator+=(const Tally& other) {
-  counts.all += other.counts.all;
-  counts.assumed += other.counts.assumed;
-  counts.open += other.counts.open;
-  counts.pending += other.counts.pending;
-  counts.forgotten += other.counts.forgotten;
+  counts += other.counts;
   taken_count += other.taken_count;
   ignored_count += other.ignored_count;
   hidden_count += other.hidden_count;

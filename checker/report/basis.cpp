@@ -4,6 +4,7 @@
 #include <array>
 #include <sstream>
 
+#include "checker/report/entity_report.h"
 #include "checker/report/phrases.h"
 
 namespace kelpie::report {
@@ -44,6 +45,7 @@ const char* NameOf(Basis::Order order) {
 }
 
 std::vector<std::string> UncomparedVariables(const CheckCase& c) {
+  if (!c.program && c.entities) return c.entities->merged_uncompared;
   std::vector<std::string> names;
   for (std::size_t slot = 0; c.program && slot < c.program->spec->variables.size(); ++slot) {
     const std::string& name = c.program->spec->variables[slot].name;
@@ -76,8 +78,11 @@ std::vector<std::string> BasisLines(const CheckCase& c) {
     lines.push_back((basis.unread_fields.size() == 1 ? "no rule reads the field " : "no rule reads the fields ") +
                     FirstNames(basis.unread_fields, kNamesMax));
   }
-  if (c.program && !c.program->model->switches.empty())
-    lines.push_back("switches that the trace's header sets: " + FirstNames(c.program->model->switches, kNamesMax));
+  const std::string switches = c.program    ? FirstNames(c.program->model->switches, kNamesMax)
+                               : c.entities ? FirstNames(c.entities->merged_switches, kNamesMax)
+                                            : "";
+  if (!switches.empty()) lines.push_back("switches that the trace's header sets: " + switches);
+  if (c.entities) lines.emplace_back("no relation between entities was checked");
   if (!c.basis) return lines;
   if (const std::string order = OrderText(*c.basis); !order.empty()) lines.push_back("order: " + order);
   std::vector<std::string> sets;

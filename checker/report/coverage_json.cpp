@@ -264,7 +264,13 @@ void ShardCoverageSum::Add(const Json& result) {
     std::shared_ptr<OfSpec>& spec = specs_[exercised.at(i).at("name").dump() + details.at("files").dump()];
     if (!spec) spec = std::make_shared<OfSpec>();
     spec->rank = std::min(spec->rank, {ReadCount(details.at("position")), i});
+    const std::uint64_t trace_count = spec->counts.trace_count;
     spec->Add(exercised.at(i), details);
+    // A log whose entities are dealt out is one trace, although every shard has it.
+    const Json split = result.at("shard").value("split", Json::array());
+    if (result.at("shard").at("index") != 1 &&
+        std::find(split.begin(), split.end(), details.at("position")) != split.end())
+      spec->counts.trace_count = trace_count;
   }
 }
 

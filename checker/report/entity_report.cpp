@@ -1,27 +1,41 @@
 #include "checker/report/entity_report.h"
 
+#include <algorithm>
+#include <string_view>
+#include <tuple>
+
+#include "checker/report/entity_text.h"
 #include "checker/report/phrases.h"
-#include "checker/report/text.h"
 #include "trace/file/json_builder.h"
+#include "trace/value/doubt_kind.h"
 #include "trace/value/printable.h"
 
 namespace kelpie::report {
 
-namespace {
-
-std::string FileAndLine(const std::string& file, std::uint64_t line) {
-  return trace::PrintableLine(file) + ":" + std::to_string(line);
+bool EntityExample::Precedes(const EntityExample& other) const {
+  const auto rank = [](const EntityExample& one) {
+    return std::tie(one.lacks_first_lines, one.is_assumed, one.line_count, one.index, one.key);
+  };
+  return rank(*this) < rank(other);
 }
 
-std::string ExampleText(const EntityExample& example) {
-  std::string out = "  entity " + Shorten(example.key, 200) + (example.is_assumed ? ", from EntityStart" : "") + ":\n";
-  for (const QuotedLine& line : example.lines)
-    out += "    " + Pad(std::to_string(line.event), 4) + FileAndLine(line.file, line.line) + "  " +
-           Shorten(line.text, 160) + "\n";
-  return out + StoredCheckText(example.check);
+void EntityCounts::operator+=(const EntityCounts& other) {
+  all += other.all;
+  assumed += other.assumed;
+  open += other.open;
+  pending += other.pending;
+  forgotten += other.forgotten;
 }
 
-}  // namespace
+const EntityCause* EntityReport::FindDecidingCause() const {
+  using enum refine::Verdict;
+  for (const refine::Verdict verdict : {kViolates, kEvaluation, kBadInput, kInconclusive}) {
+    const auto cause = std::ranges::find_if(
+        causes, [&](const EntityCause& one) { return one.verdict == verdict && !one.is_accepted; });
+    if (cause != causes.end()) return &*cause;
+  }
+  return nullptr;
+}
 
 std::uint64_t EntityReport::CountOf(refine::Verdict verdict) const {
   std::uint64_t count = 0;
@@ -36,7 +50,7 @@ std::uint64_t EntityReport::CountAccepted() const {
 }
 
 std::string EntityFailureText(const EntityFailure& failure) {
-  return FileAndLine(failure.file, failure.line) + ": entity " + Shorten(failure.key, 200) + ": " +
+  return FailurePlaceText(failure) + ": entity " + Shorten(failure.key, 200) + ": " +
          trace::PrintableLine(failure.cause);
 }
 
@@ -47,20 +61,17 @@ std::string EntityFailureJson(const EntityFailure& failure, bool is_accepted) {
   return json.Key("file").Text(failure.file).Key("line").Number(failure.line).End().text();
 }
 
-std::string EntitiesText(const CheckCase& c) {
-  const EntityReport& report = *c.entities;
-  const EntityCounts& counts = report.counts;
-  std::string out = trace::PrintableLine(c.trace) + ": " + std::to_string(counts.all) +
-                    " entities: " + std::to_string(report.CountOf(refine::Verdict::kViolates)) + " violate, " +
-                    std::to_string(report.CountOf(refine::Verdict::kInconclusive)) + " inconclusive, " +
-                    std::to_string(counts.assumed) + " assumed, " + std::to_string(counts.open) + " open, " +
-                    std::to_string(counts.pending) + " pending\n";
-  for (const EntityCause& cause : report.causes) {
-    out += "\n" + trace::PrintableLine(cause.title) + "   (" + std::to_string(cause.count) + "; first " +
-           FileAndLine(cause.first.file, cause.first.line) + ", last " + FileAndLine(cause.last.file, cause.last.line) +
-           ")\n" + ExampleText(cause.example);
-  }
-  return out + "\n";
+trace::Doubt AssumedEntitiesDoubt(std::uint64_t count) {
+  return {trace::DoubtKind::kAssumedEntity, "Init does not explain the lines of " + std::to_string(count) +
+                                                (count == 1 ? " entity, so it was" : " entities, so they were") +
+                                                " taken to have begun before the log"};
+}
+
+void SortDoubts(trace::Doubts& doubts) {
+  std::ranges::sort(doubts, {}, [](const trace::Doubt& one) {
+    return std::tuple(std::string_view(one.code), std::string_view(one.place.file), one.place.line,
+                      std::string_view(one.message));
+  });
 }
 
 }  // namespace kelpie::report

@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -40,6 +41,14 @@ struct EntityExample {
   CheckCase check;
   std::vector<QuotedLine> lines;  // the last ones, up to the failed one
   bool is_assumed = false;        // it was checked from EntityStart
+  bool lacks_first_lines = false;
+  std::uint64_t line_count = 0;  // up to the failed line
+  std::uint64_t index = 0;       // of that line, as EntityFailure::index
+  std::string hint = {};
+  std::string saved_text = {};  // of an example that was read from JSON; it stands for `check`
+
+  // Whether it is the better example, as one call chooses it.
+  [[nodiscard]] bool Precedes(const EntityExample& other) const;
 };
 
 struct EntityCause {
@@ -67,6 +76,8 @@ struct EntityCounts {
   std::uint64_t open = 0;       // have not failed, and do not satisfy EntityDone at the end
   std::uint64_t pending = 0;    // have not failed, and have a liveness obligation at the end
   std::uint64_t forgotten = 0;  // were retired or had failed, and were dropped for --max-entities
+
+  void operator+=(const EntityCounts& other);
 };
 
 // What shows that the results of all shards are of one log, and cover it.
@@ -76,6 +87,17 @@ struct EntityShard {
   std::string log_digest;
   std::uint64_t own_pairs = 0;  // of a line and one of its keys
   std::uint64_t foreign_pairs = 0;
+
+  // With the rest, `kelpie report` decides what depends on the whole log.
+  bool is_strict = false;
+  bool is_coverage_joint = false;
+  std::vector<std::string> accepted_doubts = {};
+  std::optional<refine::LimitReached> limit = {};       // has stopped the reading
+  std::optional<refine::LimitReached> withdrawal = {};  // leaves a violation of any shard unproved
+  trace::Doubts doubts = {};                            // also those that the shard's own result leaves out
+  std::vector<std::vector<std::string>> audit = {};     // of observe::MappingAudit::Save
+  std::vector<tla::Place> unused_rules = {};
+  std::shared_ptr<const CheckCase> unused_mapping = {};  // the result if no other shard has a checked line either
 };
 
 struct EntityReport {
@@ -92,9 +114,15 @@ struct EntityReport {
   std::optional<EntityShard> shard;
   std::vector<bool> are_rules_used;  // by rule of the mapping
 
+  // Of merged shards, which have no program: what the basis would take from it.
+  std::vector<std::string> merged_uncompared = {};
+  std::vector<std::string> merged_switches = {};
+
   // The entities that have failed with that verdict, without those of accepted causes.
   [[nodiscard]] std::uint64_t CountOf(refine::Verdict verdict) const;
   [[nodiscard]] std::uint64_t CountAccepted() const;
+  // A violation outranks an error, and that a limit, as in the exit code of several traces. Null if none fails.
+  [[nodiscard]] const EntityCause* FindDecidingCause() const;
 };
 
 // EntityCause::title of a result that does not conform.
@@ -105,7 +133,8 @@ struct EntityReport {
 // A line of --write-failures, without its end.
 [[nodiscard]] std::string EntityFailureJson(const EntityFailure& failure, bool is_accepted);
 
-// The heading, the counts and the causes with their examples. Requires: `c.entities`.
-[[nodiscard]] std::string EntitiesText(const CheckCase& c);
+[[nodiscard]] trace::Doubt AssumedEntitiesDoubt(std::uint64_t count);
+// By code and place, so that their order does not depend on the shards.
+void SortDoubts(trace::Doubts& doubts);
 
 }  // namespace kelpie::report

@@ -4,6 +4,8 @@
 #include <iterator>
 
 #include "checker/report/basis.h"
+#include "checker/report/entity_text.h"
+#include "checker/report/html_entities.h"
 #include "checker/report/html_page.h"
 #include "checker/report/html_parts.h"
 #include "checker/report/phrases.h"
@@ -18,6 +20,7 @@ namespace {
 std::string Headline(const CheckCase& c) {
   const refine::CheckResult& r = c.result;
   if (!c.expectation.empty()) return c.trace + ": " + c.expectation;
+  if (IsByEntity(c)) return EntitiesHeadline(c);
   switch (r.verdict) {
     case Verdict::kConforms: return c.trace + " conforms to " + r.spec;
     case Verdict::kViolates:
@@ -76,6 +79,11 @@ void WriteSummary(const CheckCase& c, HtmlWriter& html) {
   const std::string name = c.name.empty() ? "" : " \u00b7 " + c.name;
   if (!c.expectation.empty()) {
     html.Put("p", "soft", "--expect-violation" + name);
+  } else if (IsByEntity(c)) {
+    if (const std::string reason = LogReason(c); !reason.empty()) html.Put("p", "reason", reason);
+    html.Put("p", "soft", c.trace + name + " \u00b7 " + Counted(r.event_count, "event") + " in " + Seconds(c.seconds));
+    for (const std::string& line : BasisLines(c)) html.Put("p", "soft", line);
+    WriteCauseTable(*c.entities, html);
   } else if (r.verdict == Verdict::kConforms) {
     html.Put("p", "soft", Counted(r.event_count, "event") + " in " + Seconds(c.seconds) + name);
     for (const std::string& line : BasisLines(c)) html.Put("p", "soft", line);
@@ -101,7 +109,15 @@ void WriteStuckEvents(const CheckCase& c, HtmlWriter& html) {
 
 void WriteDetails(const CheckCase& c, HtmlPage& html) {
   if (c.run) html.AddExplorer(*c.run);
-  if (c.result.verdict == Verdict::kViolates && c.expectation.empty()) {
+  if (c.entities && c.entities->selected) {
+    const EntityExample& entity = *c.entities->selected;
+    html.Put("p", "soft", "entity " + Shorten(entity.key, 200));
+    if (!entity.hint.empty()) html.Put("p", "open", "Hint: " + entity.hint);
+    if (entity.check.run) html.AddExplorer(*entity.check.run);
+  }
+  if (IsByEntity(c)) {
+    WriteCauseBoxes(*c.entities, c.result.verdict, html);
+  } else if (c.result.verdict == Verdict::kViolates && c.expectation.empty()) {
     WriteExplanations(c, html);
     WriteStuckEvents(c, html);
     if (!c.run && !c.around.empty()) WriteStory(c, html);
@@ -114,7 +130,9 @@ void WriteDetails(const CheckCase& c, HtmlPage& html) {
   html.EndBox();
 }
 
-bool IsPlainPass(const CheckCase* c) { return c->result.verdict == Verdict::kConforms && c->expectation.empty(); }
+bool IsPlainPass(const CheckCase* c) {
+  return c->result.verdict == Verdict::kConforms && c->expectation.empty() && !IsByEntity(*c);
+}
 
 // A row for each pass, which unfolds. What holds for all of them is said once.
 void WritePasses(const std::vector<const CheckCase*>& passes, HtmlPage& html) {

@@ -7,6 +7,7 @@
 #include "checker/report/basis.h"
 #include "checker/report/coverage.h"
 #include "checker/report/coverage_json.h"
+#include "checker/report/entity_json.h"
 #include "checker/report/json_value.h"
 #include "checker/report/merged_coverage.h"
 #include "checker/report/part_name.h"
@@ -659,7 +660,8 @@ Json CaseToJson(const CheckCase& c) {
               {"text", StoredCheckText(c)},
               {"replay", TextOrNull(c.replay)},
               {"events_reached", ReachedCount(c.result)},
-              {"failed_step", c.result.failed_at && c.result.failed_at->part > 0 ? Json(c.result.failed_at->part) : Json()}};
+              {"failed_step", c.result.failed_at && c.result.failed_at->part > 0 ? Json(c.result.failed_at->part) : Json()},
+              {"entities", EntitiesToJson(c)}};
 }
 
 // --- shards
@@ -680,7 +682,8 @@ Json ShardToJson(const Shard& shard, const std::vector<CheckCase>& cases, const 
               {"covered", shard.has_earlier_coverage},
               {"positions", std::move(positions)},
               {"coverage", std::move(of_specs)},
-              {"required", shard.required}};
+              {"required", shard.required},
+              {"split", shard.split}};
 }
 
 // --- explore
@@ -719,6 +722,8 @@ const char* InductionName(symbolic::InductionResult::Kind kind) {
 }
 
 }  // namespace
+
+Json CheckToJson(const CheckCase& c) { return CaseToJson(c); }
 
 std::string CheckJson(const std::vector<CheckCase>& cases, const std::vector<MergedCoverage>* coverage,
                       const Shard* shard) {

@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <cstdio>
 
+#include "checker/report/entity_text.h"
 #include "checker/report/text.h"
 #include "checker/report/xml.h"
+#include "trace/value/printable.h"
 
 namespace kelpie::report {
 
@@ -76,6 +78,19 @@ CaseResult ResultOf(refine::Verdict verdict) {
   return CaseResult::kError;
 }
 
+TestCase TestOfCause(const EntityCause& cause, const TestCase& of_log, refine::Verdict log_verdict) {
+  const refine::Verdict verdict = VerdictOfCause(cause, log_verdict);
+  TestCase one{.class_name = of_log.class_name,
+               .name = of_log.name + ": " + trace::PrintableLine(cause.title),
+               .result = cause.is_accepted ? CaseResult::kSkipped : ResultOf(verdict),
+               .type = refine::NameOf(verdict),
+               .message = (cause.is_accepted ? "accepted: " : "") + CauseSummary(cause),
+               .text = CauseText(cause)};
+  if (const auto& check = cause.example.check.result.check; check && one.result == CaseResult::kFailed)
+    one.type += " check " + std::to_string(static_cast<int>(*check));
+  return one;
+}
+
 // What of an exploration is decided, one case each.
 class ExplorationCases {
  public:
@@ -145,7 +160,9 @@ std::string CheckJUnit(const std::vector<JUnitCheck>& checks) {
     one.message = FirstLine(one.text);
     one.seconds = c.seconds;
     seconds += c.seconds;
-    tests.push_back(std::move(one));
+    if (!c.do_causes_decide) tests.push_back(one);
+    if (!c.entities) continue;
+    for (const EntityCause& cause : c.entities->causes) tests.push_back(TestOfCause(cause, one, c.verdict));
   }
   return Write("kelpie check", tests, seconds);
 }
@@ -156,6 +173,10 @@ std::string CheckJUnit(const std::vector<CheckCase>& cases) {
     const int failed_check = c.result.check ? static_cast<int>(*c.result.check) : 0;
     checks.push_back({c.name, c.trace, c.result.spec + c.instance_suffix(), c.result.verdict, failed_check,
                       CheckText(c), c.seconds});
+    if (!IsByEntity(c)) continue;
+    checks.back().entities = c.entities;
+    checks.back().do_causes_decide =
+        DoCausesDecide(*c.entities, c.result.verdict, c.result.limit ? c.result.limit->name : "");
   }
   return CheckJUnit(checks);
 }

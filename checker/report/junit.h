@@ -11,6 +11,7 @@
 // are those of its cases; a run whose exit is not 0 has a failure or an error.
 #pragma once
 
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -27,6 +28,8 @@ struct JUnitCheck {
   int failed_check = 0;  // refine::Check, or 0
   std::string text;
   double seconds = 0;
+  std::shared_ptr<const EntityReport> entities = {};  // each of its causes is a test case
+  bool do_causes_decide = false;                      // they replace the test case of the log
 };
 
 [[nodiscard]] std::string CheckJUnit(const std::vector<JUnitCheck>& checks);

@@ -17,7 +17,8 @@ struct Shard {
   std::vector<std::string> options;                 // for each check, those that can change its results
   std::map<std::string, std::string> file_digests;  // the modules and model files that this shard read, by path
   bool has_earlier_coverage = false;                // --covered
-  std::vector<std::string> required;  // the names of the checks with --require-coverage; "" has no project
+  std::vector<std::string> required;    // the names of the checks with --require-coverage; "" has no project
+  std::vector<std::size_t> split = {};  // the positions of the logs that all shards read, each for its own entities
 };
 
 }  // namespace kelpie::report

@@ -9,8 +9,8 @@
 #include "checker/refine/coverage/sensitivity.h"
 #include "checker/refine/event_number.h"
 #include "checker/report/basis.h"
+#include "checker/report/entity_text.h"
 #include "checker/report/part_name.h"
-#include "checker/report/entity_report.h"
 #include "checker/report/phrases.h"
 #include "checker/value/value_order.h"
 #include "trace/value/accepted_doubts.h"
@@ -453,6 +453,7 @@ void WriteViolation(const CheckCase& c, std::string& out) {
   out += r.spec + " violated at event " + std::to_string(r.failed_at ? r.failed_at->index : 0);
   if (r.failed_at && r.failed_at->id.seq > 0) out += "   (" + Where(*r.failed_at) + ")";
   out += "\n\n";
+  if (c.entities && c.entities->selected) out += ExampleLinesText(*c.entities->selected) + "\n";
   if (r.assumed_start)
     out += "  if the run was in a state that satisfies " + *r.assumed_start + " when the trace begins:\n";
   WriteRejection(c, out);
@@ -463,14 +464,18 @@ void WriteViolation(const CheckCase& c, std::string& out) {
 std::string ResultText(const CheckCase& c, bool with_time) {
   const auto& r = c.result;
   if (!c.expectation.empty()) return Heading(c) + PrintableLine(c.expectation) + "\n";
+  if (IsByEntity(c)) return EntitiesText(c, with_time);
   // `check` may have printed the beginning of a violation already, so only one function renders it.
   std::string out = r.verdict == refine::Verdict::kViolates ? TextBeforeRepairs(c) : Heading(c);
   switch (r.verdict) {
     case refine::Verdict::kConforms: out += "conforms to " + r.spec + "\n"; break;
     case refine::Verdict::kViolates:
       WriteRepairs(r, out);
-      if (r.event_count == 1 && !r.assumed_start && r.check == refine::Check::kGuard)
+      if (c.entities) {
+        if (!c.entities->selected->hint.empty()) out += "  hint: " + c.entities->selected->hint + "\n";
+      } else if (r.event_count == 1 && !r.assumed_start && r.check == refine::Check::kGuard) {
         out += "  hint: if the run had begun before this trace, --start PREDICATE says what held then\n";
+      }
       if (!r.explanations.empty()) out += "\n";
       break;
     case refine::Verdict::kInconclusive:
@@ -505,6 +510,7 @@ std::string ResultText(const CheckCase& c, bool with_time) {
       out += tla::Render(*c.sources, c.diagnostics);
       return out;
   }
+  if (c.entities && r.verdict != refine::Verdict::kViolates) out += ExampleLinesText(*c.entities->selected);
   if (r.orders)  {
     out += "  several orders were possible";
     if (r.orders->cuts > 0) out += ": the search among them visited " + Counted(r.orders->cuts, "state");
@@ -597,7 +603,7 @@ std::string VerdictsText(const std::vector<CheckCase>& cases) {
 
 std::string CheckText(const CheckCase& c) {
   const bool is_violation = c.result.verdict == refine::Verdict::kViolates;
-  return (c.entities ? EntitiesText(c) : "") + ResultText(c, true) + (is_violation ? "  replay: " + c.replay + "\n" : "");
+  return ResultText(c, true) + (is_violation ? "  replay: " + c.replay + "\n" : "");
 }
 
 std::string TextBeforeRepairs(const CheckCase& c) {
@@ -607,10 +613,36 @@ std::string TextBeforeRepairs(const CheckCase& c) {
   return out;
 }
 
+std::string FailureText(const CheckCase& c) {
+  const refine::CheckResult& r = c.result;
+  std::string out;
+  if (r.verdict == refine::Verdict::kInconclusive) {
+    out += "  " + LimitText(r) + "\n";
+    if (r.limit && !r.limit->cause.empty()) out += "  cause: " + r.limit->cause + "\n";
+    if (!r.explanations.empty() && r.failed_at)
+      out += "  not proved: the search rejected event " + std::to_string(r.failed_at->index) + "\n";
+  }
+  WriteRejection(c, out);
+  WriteOpenArguments(r, out);
+  WriteRepairs(r, out);
+  if (r.error) out += ErrorText(*r.error, *c.sources);
+  if (r.bad_input) WriteBadInput(c, out);
+  if (r.explanations.empty() && r.verdict == refine::Verdict::kViolates) WriteLiveness(c, out);
+  return out;
+}
+
+std::string CountsText(const CheckCase& c, bool with_liveness, bool with_time) {
+  std::string out;
+  if (with_liveness) WriteLiveness(c, out);
+  WriteCoverage(c, with_time, out);
+  return out;
+}
+
 std::string StoredCheckText(const CheckCase& c) { return ResultText(c, false); }
 
 std::string CheckSummary(const CheckCase& c) {
   if (!c.expectation.empty()) return c.expectation;
+  if (IsByEntity(c)) return EntitiesSummary(c);
   const refine::CheckResult& r = c.result;
   const bool has_event = r.failed_at && r.failed_at->index > 0;
   const std::string at = has_event ? " at event " + std::to_string(r.failed_at->index) : "";

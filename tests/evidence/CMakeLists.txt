@@ -11,12 +11,17 @@ foreach(file IN LISTS files)
   if(name MATCHES "slicing")
     set(more_folders checker/slice checker/load checker/entities)
   endif()
+  if(name MATCHES "entity_reports")
+    set(diff_folder checker/diff/sets checker/entities)
+  endif()
   kelpie_covers(${name} TARGETS kelpie-checker kelpie-trace PATHS tests/evidence/${file}
     ONLY trace checker/observe checker/refine checker/driver checker/report checker/ci checker/init checker/cli ${more_folders})
 endforeach()
 kelpie_law(gates_law_nightly_test OF evidence_gates_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/gates_test.py -k _law_)
 kelpie_law(obligations_law_nightly_test OF evidence_many_obligations_test
   COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/many_obligations_test.py -k _law_)
+kelpie_law(entity_shards_law_nightly_test OF evidence_entity_reports_test
+  COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/entity_reports_test.py -k _law_)
 kelpie_law(blame_law_nightly_test OF evidence_blame_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/blame_test.py -k _law_)
 kelpie_law(slicing_law_nightly_test OF evidence_slicing_laws_test
   COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/slicing_laws_test.py -k _law_)

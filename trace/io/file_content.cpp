@@ -4,6 +4,7 @@
 #include <array>
 #include <filesystem>
 #include <fstream>
+#include <initializer_list>
 #include <string_view>
 #include <system_error>
 
@@ -25,11 +26,9 @@ bool ConsumeToken(std::string_view& text, std::string_view token) {
   return true;
 }
 
-bool IsOrderLine(std::string_view line) {
+bool HasKeysInOrder(std::string_view line, std::initializer_list<std::string_view> keys) {
   std::size_t at = 0;
-  for (const std::string_view key : {R"({"spec":)", R"(,"trace":)", R"(,"index":)", R"(,"node":)", R"(,"kind":)"}) {
-    at = line.find(key, at);
-  }
+  for (const std::string_view key : keys) at = line.find(key, at);
   return at != std::string_view::npos;
 }
 
@@ -37,7 +36,11 @@ bool IsEarlierResult(std::string_view text) {
   for (const std::string_view start : {"<?xml", "<!DOCTYPE html", "digraph ", "strict digraph ", "<!-- kelpie "}) {
     if (text.starts_with(start)) return true;
   }
-  if (IsOrderLine(text.substr(0, text.find('\n')))) return true;
+  // The lines of --write-order and --write-failures.
+  const std::string_view line = text.substr(0, text.find('\n'));
+  if (HasKeysInOrder(line, {R"({"spec":)", R"(,"trace":)", R"(,"index":)", R"(,"node":)", R"(,"kind":)"}) ||
+      HasKeysInOrder(line, {R"({"entity":)", R"(,"verdict":)", R"(,"cause":)", R"(,"accepted":)", R"(,"file":)"}))
+    return true;
   if (!ConsumeToken(text, "{")) return false;
   if (ConsumeToken(text, R"("$schema")")) return text.substr(0, text.find(',')).find("sarif") != std::string_view::npos;
   if (ConsumeToken(text, R"("witness")") && !(ConsumeToken(text, ":") && ConsumeToken(text, "{"))) return false;

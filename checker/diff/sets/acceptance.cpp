@@ -24,10 +24,8 @@ std::string WithSingleBlanks(const std::string& line) {
 
 }  // namespace
 
-Result<std::vector<Acceptance>> ReadAcceptances(const std::string& path) {
+Result<std::vector<Acceptance>> ReadAcceptedLines(const std::string& path) {
   constexpr std::size_t kSizeBytesMax = 1U << 20U;
-  constexpr std::array<std::string_view, 8> kWords = {"lost",   "gained", "higher", "lower",
-                                                      "slower", "faster", "more",   "fewer"};
   const Result<std::string> text = ReadTextStart(path, kSizeBytesMax + 1);
   if (!text) return tl::unexpected<Failure>(text.error());
   if (text->size() > kSizeBytesMax) return Fail("bad-acceptance", path, "the file is larger than 1 MiB", "");
@@ -37,13 +35,21 @@ Result<std::vector<Acceptance>> ReadAcceptances(const std::string& path) {
   for (std::string line; std::getline(lines, line);) {
     ++number;
     line = WithSingleBlanks(line);
-    if (line.empty() || line.starts_with('#')) continue;
-    if (std::ranges::count(kWords, line.substr(0, line.find(' '))) == 0) {
-      return Fail("bad-acceptance", path + ":" + std::to_string(number),
-                  "this line names no finding: " + report::Shorten(line, 60),
-                  "copy the first line of a finding, such as `gained action Retry`, or begin a comment with #");
-    }
-    acceptances.push_back({line, {.file = path, .line = number}});
+    if (!line.empty() && !line.starts_with('#')) acceptances.push_back({line, {.file = path, .line = number}});
+  }
+  return acceptances;
+}
+
+Result<std::vector<Acceptance>> ReadAcceptances(const std::string& path) {
+  constexpr std::array<std::string_view, 8> kWords = {"lost",   "gained", "higher", "lower",
+                                                      "slower", "faster", "more",   "fewer"};
+  Result<std::vector<Acceptance>> acceptances = ReadAcceptedLines(path);
+  if (!acceptances) return acceptances;
+  for (const auto& [line, place] : *acceptances) {
+    if (std::ranges::count(kWords, line.substr(0, line.find(' '))) > 0) continue;
+    return Fail("bad-acceptance", path + ":" + std::to_string(place.line),
+                "this line names no finding: " + report::Shorten(line, 60),
+                "copy the first line of a finding, such as `gained action Retry`, or begin a comment with #");
   }
   return acceptances;
 }

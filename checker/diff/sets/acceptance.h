@@ -17,6 +17,9 @@ struct Acceptance {
   trace::Place place;
 };
 
+// All lines but comments and empty ones. `check` accepts causes of any form.
+[[nodiscard]] Result<std::vector<Acceptance>> ReadAcceptedLines(const std::string& path);
+// The same, if each begins like a finding.
 [[nodiscard]] Result<std::vector<Acceptance>> ReadAcceptances(const std::string& path);
 [[nodiscard]] bool Accepts(const Acceptance& acceptance, const Finding& finding, const SetComparison& comparison);
 

@@ -55,46 +55,81 @@ class EventClock {
 
 }  // namespace
 
+class EventTable::RowMaker {
+ public:
+  RowMaker(EventTable& table, const report::CheckCase& c, const Options& options,
+           const std::unordered_set<std::uint64_t>& named_events, bool is_file_order)
+      : table_(table),
+        c_(c),
+        named_events_(named_events),
+        operation_text_(c, options.mapping),
+        is_mapped_(options.mapping != nullptr),
+        is_file_order_(is_file_order) {}
+
+  void Add(const trace::Event& event, const refine::EventReference& where, std::optional<std::int64_t> time_ns) {
+    const auto [file, is_new] = file_numbers_.try_emplace(where.file, table_.files_.size());
+    if (is_new) table_.files_.push_back(where.file);
+    trace::file::JsonBuilder json;
+    json.Array().Text(trace::PrintableLine(event.id.node)).Number(event.id.incarnation).Number(file->second);
+    json.Text(trace::NameOf(event.kind)).Number(event.id.seq);
+    json.Raw(where.line == 0 ? "null" : std::to_string(static_cast<std::int64_t>(where.line - event.id.seq))).Array();
+    // In file order the reader makes each line a cause of the next, although their nodes may be independent.
+    last_of_file_.resize(table_.files_.size());
+    const std::uint64_t line_before = std::exchange(last_of_file_[file->second], where.index);
+    for (const std::uint64_t cause : causes_.Add(event, where.index)) {
+      if (!is_file_order_ || cause != line_before) json.Number(where.index - cause);
+    }
+    json.End().Text(named_events_.contains(where.index) ? "" : ClaimTextOf(c_, event, is_mapped_));
+    if (!event.operation.empty() || event.outcome) {
+      json.Text(event.operation).Text(event.outcome ? trace::NameOf(*event.outcome) : "").Text(ClientTextOf(event));
+      for (const std::string& field : operation_text_.FieldsOf(event)) json.Text(field);
+    }
+    Row& row = table_.rows_.emplace_back(Row{where.index, file->second, where.offset, json.End().text(), "", time_ns});
+    if (where.line > 0) return;
+    std::string line;
+    trace::file::AppendJson(event, line);
+    row.line = report::Shorten(line, kQuotedBytesMax);
+  }
+
+ private:
+  EventTable& table_;
+  const report::CheckCase& c_;
+  const std::unordered_set<std::uint64_t>& named_events_;
+  OperationText operation_text_;
+  bool is_mapped_;
+  bool is_file_order_;
+  std::vector<std::uint64_t> last_of_file_;
+  report::CauseFinder causes_;
+  std::map<std::string, std::size_t> file_numbers_;
+};
+
 EventTable::EventTable(const report::CheckCase& c, const Options& options,
                        const std::unordered_set<std::uint64_t>& named_events)
     : trace_(c.trace) {
+  if (options.kept != nullptr) {
+    RowMaker maker(*this, c, options, named_events, true);
+    for (const KeptLines::Line& line : options.kept->lines) {
+      has_later_ = line.where.index > options.last;
+      if (has_later_ || line.where.index < options.first) continue;
+      maker.Add(*line.event, line.where, line.time_ns);
+      if (!line.text.empty()) rows_.back().line = trace::PrintableLine(line.text);
+    }
+    ReadLines(options.kept->reader);
+    return;
+  }
   if (trace::file::IsReadOnce(c.trace)) return;
   trace::order::MergeOptions reading = *c.reading;
   reading.lanes.reader.keeps_stamps = true;
   EventStream stream(c.trace, reading);
-  const OperationText operation_text(c, options.mapping);
+  RowMaker maker(*this, c, options, named_events, reading.lanes.is_file_order);
   EventClock clock;
-  std::vector<std::uint64_t> last_of_file;
-  report::CauseFinder causes;
-  std::map<std::string, std::size_t> file_numbers;
   while (const trace::Event* const event = stream.NextAsWritten()) {
     const refine::EventReference& where = stream.where();
     has_later_ = where.index > options.last;
     if (has_later_) break;
     const std::optional<std::int64_t> time_ns = clock.TimeOf(stream.written());
     if (where.index < options.first) continue;
-    const auto [file, is_new] = file_numbers.try_emplace(where.file, files_.size());
-    if (is_new) files_.push_back(where.file);
-    trace::file::JsonBuilder json;
-    json.Array().Text(trace::PrintableLine(event->id.node)).Number(event->id.incarnation).Number(file->second);
-    json.Text(trace::NameOf(event->kind)).Number(event->id.seq);
-    json.Raw(where.line == 0 ? "null" : std::to_string(static_cast<std::int64_t>(where.line - event->id.seq))).Array();
-    // In file order the reader makes each line a cause of the next, although their nodes may be independent.
-    last_of_file.resize(files_.size());
-    const std::uint64_t line_before = std::exchange(last_of_file[file->second], where.index);
-    for (const std::uint64_t cause : causes.Add(*event, where.index)) {
-      if (!reading.lanes.is_file_order || cause != line_before) json.Number(where.index - cause);
-    }
-    json.End().Text(named_events.contains(where.index) ? "" : ClaimTextOf(c, *event, options.mapping != nullptr));
-    if (!event->operation.empty() || event->outcome) {
-      json.Text(event->operation).Text(event->outcome ? trace::NameOf(*event->outcome) : "").Text(ClientTextOf(*event));
-      for (const std::string& field : operation_text.FieldsOf(*event)) json.Text(field);
-    }
-    Row& row = rows_.emplace_back(Row{where.index, file->second, where.offset, json.End().text(), "", time_ns});
-    if (where.line > 0) continue;
-    std::string line;
-    trace::file::AppendJson(*event, line);
-    row.line = report::Shorten(line, kQuotedBytesMax);
+    maker.Add(*event, where, time_ns);
   }
   ReadLines(c.reading->lanes.reader);
 }
@@ -105,6 +140,7 @@ void EventTable::ReadLines(const trace::file::ReaderOptions& reader) {
     if (row.line.empty()) by_file[row.file].push_back(&row);
   }
   for (std::size_t file = 0; file < files_.size(); ++file) {
+    if (by_file[file].empty()) continue;
     std::ranges::stable_sort(by_file[file], {}, &Row::offset);
     auto text = trace::file::RawTextReader::Open(files_[file], reader);
     if (!text.ok()) continue;

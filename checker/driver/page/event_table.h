@@ -18,12 +18,25 @@
 
 namespace kelpie::driver {
 
+// Some lines of a log that are in memory, such as those of one entity.
+struct KeptLines {
+  struct Line {
+    const trace::Event* event = nullptr;
+    refine::EventReference where;
+    std::optional<std::int64_t> time_ns;
+    std::string text;  // empty: the file has it
+  };
+  std::vector<Line> lines;
+  trace::file::ReaderOptions reader;
+};
+
 class EventTable {
  public:
   struct Options {
     std::uint64_t first = 1;
     std::uint64_t last = 0;
     const observe::Mapping* mapping = nullptr;  // with one, the fields of a line are no claim
+    const KeptLines* kept = nullptr;            // with these, the trace is not read
   };
 
   // The table is empty for a pipe. `named_events` have a step that names their action, so their claims are left out.
@@ -44,6 +57,8 @@ class EventTable {
     std::string line;
     std::optional<std::int64_t> time_ns;
   };
+
+  class RowMaker;
 
   void ReadLines(const trace::file::ReaderOptions& reader);
   void WriteTimes(std::uint64_t first, trace::file::JsonBuilder& json) const;

@@ -19,7 +19,7 @@ class RunPacker {
  public:
   RunPacker(const report::CheckCase& c, const CheckOptions& options) : c_(c), options_(options) {}
 
-  PackedRun Pack(const SpecSide& side) {
+  PackedRun Pack(const SpecSide& side, const KeptLines* kept) {
     constexpr std::uint64_t kLaterEventsMax = 100;
     StepTable steps(c_, side, CompileColumns());
     const refine::CheckResult& result = c_.result;
@@ -29,7 +29,7 @@ class RunPacker {
     const std::uint64_t last =
         has_stopped ? std::clamp(steps.LastEvent(), end, end + PageOptions::kEventsMax) + kLaterEventsMax : end;
     std::uint64_t count = std::min(end + 1 - std::min(steps.FirstEvent(), end + 1), PageOptions::kEventsMax);
-    const EventTable events(c_, {end + 1 - count, last, side.mapping.get()}, steps.EventsWithActions());
+    const EventTable events(c_, {end + 1 - count, last, side.mapping.get(), kept}, steps.EventsWithActions());
     while (true) {
       run_.first_event = end + 1 - count;
       const double fill = TryPack(events, steps);
@@ -75,14 +75,14 @@ class RunPacker {
 
 }  // namespace
 
-void AddPackedRun(const SpecSide& side, const CheckOptions& options, report::CheckCase& c) {
+void AddPackedRun(const SpecSide& side, const CheckOptions& options, report::CheckCase& c, const KeptLines* kept) {
   PackedRun run;
   if (!c.result.way) {
     run.omission = "The check has found no state to show.";
   } else if (c.result.verdict == refine::Verdict::kConforms && !options.page.shows_pass) {
     run.omission = "Of many traces only the first ones and those that fail have them; check this one alone.";
   } else if (!c.result.bad_input) {
-    run = RunPacker(c, options).Pack(side);
+    run = RunPacker(c, options).Pack(side, kept);
   }
   if (!c.result.bad_input) c.run = std::make_shared<const PackedRun>(std::move(run));
   c.result.way = nullptr;

@@ -9,7 +9,10 @@
 
 namespace kelpie::driver {
 
-// Sets `c.run`, unless the input was bad, and releases the way of the result.
-void AddPackedRun(const SpecSide& side, const CheckOptions& options, report::CheckCase& c);
+struct KeptLines;  // event_table.h
+
+// Sets `c.run`, unless the input was bad, and releases the way of the result. With `kept` the trace is not read.
+void AddPackedRun(const SpecSide& side, const CheckOptions& options, report::CheckCase& c,
+                  const KeptLines* kept = nullptr);
 
 }  // namespace kelpie::driver

@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "checker/observe/audit/saved_audit.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::observe {
@@ -61,6 +62,43 @@ trace::Doubt NeverEqualWarning(const tla::SourceMap& sources, const tla::Span& s
   return {trace::DoubtKind::kNeverEqual,
           {.file = place.file, .line = place.line},
           (is_short ? "`" + text + "`" : "a condition") + cause};
+}
+
+trace::Doubts WarningsOfLines(std::vector<SimilarLines::Line> lines) {
+  trace::Doubts warnings;
+  lines.resize(std::min(lines.size(), kWarningsOfCodeMax));
+  for (const SimilarLines::Line& line : lines) {
+    warnings.push_back({trace::DoubtKind::kSimilarLine,
+                        {.file = line.file, .line = line.line},
+                        "this line with " + line.kind + " was ignored, but " + line.reason +
+                            "; give such lines a rule, or describe them in IgnoredLines"});
+  }
+  return warnings;
+}
+
+constexpr std::size_t kAuditColumnCount = 6;
+
+std::uint64_t NumberInRow(const std::string& text) { return std::strtoull(text.c_str(), nullptr, 10); }
+
+SimilarLines::Line LineOfRow(const std::vector<std::string>& row) {
+  return {row[2], NumberInRow(row[3]), row[4], row[5]};
+}
+
+template <typename Table>
+void KeepFirstLine(Table& table, const typename Table::key_type& key, const typename Table::mapped_type& entry) {
+  auto& known = table.try_emplace(key, entry).first->second;
+  if (std::tie(entry.file, entry.line) < std::tie(known.file, known.line)) known = entry;
+}
+
+void RestoreSimilarLine(const std::vector<std::string>& row, SimilarLines::Tables& tables) {
+  const std::string& table = row[0];
+  const std::string& key = row[1];
+  const SimilarLines::Line line = LineOfRow(row);
+  if (table == "taken template") KeepFirstLine(tables.taken_templates, key, line);
+  if (table == "ignored template") KeepFirstLine(tables.ignored_templates, key, line);
+  if (table == "taken") KeepFirstLine(tables.taken, NumberInRow(key), line);
+  if (table == "ignored") KeepFirstLine(tables.ignored, NumberInRow(key), line);
+  if (table == "misspelled") KeepFirstLine(tables.misspelled, key, line);
 }
 
 }  // namespace
@@ -186,18 +224,7 @@ trace::Doubts MappingAudit::InputWarnings() {
   return warnings;
 }
 
-trace::Doubts MappingAudit::SimilarLineWarnings() {
-  trace::Doubts warnings;
-  std::vector<SimilarLines::Line> lines = similar_.Found();
-  lines.resize(std::min(lines.size(), kWarningsOfCodeMax));
-  for (const SimilarLines::Line& line : lines) {
-    warnings.push_back({trace::DoubtKind::kSimilarLine,
-                        {.file = line.file, .line = line.line},
-                        "this line with " + line.kind + " was ignored, but " + line.reason +
-                            "; give such lines a rule, or describe them in IgnoredLines"});
-  }
-  return warnings;
-}
+trace::Doubts MappingAudit::SimilarLineWarnings() { return WarningsOfLines(similar_.Found()); }
 
 trace::Doubts MappingAudit::RuleWarnings(const tla::SourceMap& sources) const {
   trace::Doubts warnings;
@@ -238,34 +265,46 @@ MappingAudit::Rows MappingAudit::Save() {
 }
 
 void MappingAudit::Restore(const Rows& rows) {
-  constexpr std::size_t kColumnCount = 6;
-  const auto number = [](const std::string& text) { return std::strtoull(text.c_str(), nullptr, 10); };
-  const auto keep_first = []<typename Table>(Table& table, const auto& key, const typename Table::mapped_type& entry) {
-    auto& known = table.try_emplace(key, entry).first->second;
-    if (std::tie(entry.file, entry.line) < std::tie(known.file, known.line)) known = entry;
-  };
   for (std::vector<std::string> row : rows) {
-    row.resize(kColumnCount);
+    row.resize(kAuditColumnCount);
     const std::string& table = row[0];
     const std::string& key = row[1];
-    const SimilarLines::Line line{row[2], number(row[3]), row[4], row[5]};
+    const SimilarLines::Line line = LineOfRow(row);
     if (table == "variable") counter_->basis().variables.insert(key);
     if (table == "argument") counter_->basis().arguments[key].insert(row[2]);
-    if (table == "comparison" && number(key) < states_.module().spec->exprs.size()) {
-      std::string& values = comparisons_.try_emplace(static_cast<std::uint32_t>(number(key)), row[2]).first->second;
+    if (table == "comparison" && NumberInRow(key) < states_.module().spec->exprs.size()) {
+      std::string& values =
+          comparisons_.try_emplace(static_cast<std::uint32_t>(NumberInRow(key)), row[2]).first->second;
       values = std::min(values, row[2]);
     }
-    if (table == "unread") keep_first(unread_.found(), key, {line.kind, line.file, line.line, !line.reason.empty()});
-    if (table == "rule" && number(key) < formula_.rules.size()) {
-      ComparisonCounter::RuleUse& use = counter_->rule_uses()[number(key)];
-      use = std::max(use, static_cast<ComparisonCounter::RuleUse>(number(row[2])));
+    if (table == "unread") KeepFirstLine(unread_.found(), key, {line.kind, line.file, line.line, !line.reason.empty()});
+    if (table == "rule" && NumberInRow(key) < formula_.rules.size()) {
+      ComparisonCounter::RuleUse& use = counter_->rule_uses()[NumberInRow(key)];
+      use = std::max(use, static_cast<ComparisonCounter::RuleUse>(NumberInRow(row[2])));
     }
-    if (table == "taken template") keep_first(similar_.tables().taken_templates, key, line);
-    if (table == "ignored template") keep_first(similar_.tables().ignored_templates, key, line);
-    if (table == "taken") keep_first(similar_.tables().taken, number(key), line);
-    if (table == "ignored") keep_first(similar_.tables().ignored, number(key), line);
-    if (table == "misspelled") keep_first(similar_.tables().misspelled, key, line);
+    RestoreSimilarLine(row, similar_.tables());
   }
+}
+
+void ReviseWarnings(const MappingAudit::Rows& rows, trace::Doubts& warnings) {
+  SimilarLines::Tables tables;
+  std::map<std::string, std::string> comparisons;
+  for (std::vector<std::string> row : rows) {
+    row.resize(kAuditColumnCount);
+    RestoreSimilarLine(row, tables);
+    if (row[0] != "comparison") continue;
+    std::string& values = comparisons.try_emplace(row[1], row[2]).first->second;
+    values = std::min(values, row[2]);
+  }
+  std::erase_if(warnings, [&](const trace::Doubt& warning) {
+    const std::optional<trace::DoubtKind> kind = trace::FindDoubtKind(warning.code);
+    if (kind != trace::DoubtKind::kNeverEqual) return kind == trace::DoubtKind::kSimilarLine;
+    return warning.message.find(" compares the ") != std::string::npos &&
+           std::ranges::none_of(comparisons, [&](const auto& one) {
+             return warning.message.find(" compares " + one.second + ",") != std::string::npos;
+           });
+  });
+  for (trace::Doubt& warning : WarningsOfLines(FindSimilarLines(tables))) warnings.push_back(std::move(warning));
 }
 
 }  // namespace kelpie::observe

@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "checker/observe/audit/saved_audit.h"
 #include "checker/observe/audit/unread_fields.h"
 #include "trace/value/line_template.h"
 #include "trace/value/printable.h"
@@ -205,17 +206,20 @@ void SimilarLines::NoteIgnored(const Ignored& ignored) {
   }
 }
 
-std::vector<SimilarLines::Line> SimilarLines::Found() const {
+std::vector<SimilarLines::Line> SimilarLines::Found() const { return FindSimilarLines(tables_); }
+
+std::vector<SimilarLines::Line> FindSimilarLines(const SimilarLines::Tables& tables) {
+  using Line = SimilarLines::Line;
   std::vector<Line> found;
-  for (const auto& [kind, line] : tables_.misspelled) found.push_back(line);
-  for (const auto& [shape, line] : tables_.ignored) {
-    const auto taken = tables_.taken.find(shape);
-    if (taken == tables_.taken.end() || tables_.misspelled.contains(line.kind)) continue;
+  for (const auto& [kind, line] : tables.misspelled) found.push_back(line);
+  for (const auto& [shape, line] : tables.ignored) {
+    const auto taken = tables.taken.find(shape);
+    if (taken == tables.taken.end() || tables.misspelled.contains(line.kind)) continue;
     found.push_back({line.file, line.line, line.kind, "it has the same fields as " + TakenLineText(taken->second)});
   }
-  for (const auto& [key, line] : tables_.ignored_templates) {
-    const auto taken = tables_.taken_templates.find(key);
-    if (taken == tables_.taken_templates.end() || std::ranges::count(found, line.kind, &Line::kind) > 0) continue;
+  for (const auto& [key, line] : tables.ignored_templates) {
+    const auto taken = tables.taken_templates.find(key);
+    if (taken == tables.taken_templates.end() || std::ranges::count(found, line.kind, &Line::kind) > 0) continue;
     found.push_back({line.file, line.line, line.kind, "only its values differ from " + TakenLineText(taken->second)});
   }
   std::ranges::sort(found, {}, [](const Line& one) { return std::tie(one.file, one.line, one.kind); });

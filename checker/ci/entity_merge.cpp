@@ -1,0 +1,343 @@
+#include "checker/ci/entity_merge.h"
+
+#include <algorithm>
+#include <iterator>
+#include <map>
+#include <memory>
+#include <set>
+#include <tuple>
+#include <utility>
+
+#include "checker/ci/entity_doubts.h"
+#include "checker/ci/input_file.h"
+#include "checker/liveness/progress.h"
+#include "checker/refine/verdict_builder.h"
+#include "checker/report/basis.h"
+#include "checker/report/entity_json.h"
+#include "checker/report/required_coverage.h"
+#include "trace/value/accepted_doubts.h"
+
+namespace kelpie::ci {
+
+namespace {
+
+using refine::Verdict;
+using report::EntityCause;
+using report::EntityFailure;
+using report::EntityReport;
+using report::EntityShard;
+
+void CopyFields(const Json& from, std::initializer_list<const char*> names, Json& to) {
+  for (const char* name : names) to[name] = from.at(name);
+}
+
+Verdict VerdictOfCheck(const Json& check) {
+  return report::VerdictNamed(TextField(check, "verdict")).value_or(Verdict::kBadInput);
+}
+
+// An error leaves the whole log without a verdict. One call would have met the earliest.
+const Json* FindFirstError(const std::vector<ResultFile>& parts) {
+  const auto place_of = [](const Json& check) {
+    const Json& event = check.at("event");
+    return event.is_null() ? std::tuple(true, std::string(), std::uint64_t{0})
+                           : std::tuple(false, TextField(event, "file"), CountField(event, "offset"));
+  };
+  const Json* first = nullptr;
+  for (const ResultFile& part : parts) {
+    if (!part.json.at("entities").is_null()) continue;
+    if (VerdictOfCheck(part.json) == Verdict::kConforms) throw MalformedResult("a shard of a log has no `entities`");
+    if (first == nullptr || place_of(part.json) < place_of(*first)) first = &part.json;
+  }
+  return first;
+}
+
+liveness::LivenessStatus ReadLivenessStatus(const Json& property) {
+  using enum liveness::LivenessStatus;
+  for (const liveness::LivenessStatus status : {kSatisfied, kPending, kViolated}) {
+    if (TextField(property, "result") == liveness::NameOf(status)) return status;
+  }
+  return kUndecided;
+}
+
+// NOLINTNEXTLINE(bugprone-exception-escape): clang-tidy takes the default constructor of Json for one that throws
+class EntityMerger {
+ public:
+  explicit EntityMerger(const std::vector<ResultFile>& parts) : parts_(parts) {}
+
+  void Add(const Json& check) {
+    EntityReport part = report::ReadEntities(check.at("entities"));
+    if (!part.shard || part.shard->index != shards_.size() + 1 || part.shard->count != parts_.size())
+      throw MalformedResult("`entities` is of another shard");
+    AddEntities(part, check);
+    AddCounts(check);
+    AddIgnored(check);
+    if (!check.at("basis").is_null()) AddBasis(check.at("basis"), *part.shard);
+    shards_.push_back(std::move(*part.shard));
+  }
+
+  // A shard that a limit has stopped has read less, and keeps the log from passing.
+  [[nodiscard]] Expected<void> Verify() const {
+    constexpr const char* kHint = "give every shard the same finished log, and run them again";
+    const auto first = std::ranges::find_if(shards_, [](const EntityShard& one) { return !one.limit; });
+    std::uint64_t own_pairs = 0;
+    for (const EntityShard& shard : shards_) {
+      own_pairs += shard.own_pairs;
+      if (shard.limit || (shard.log_digest == first->log_digest &&
+                          shard.own_pairs + shard.foreign_pairs == first->own_pairs + first->foreign_pairs))
+        continue;
+      return InputError(parts_[shard.index - 1].path,
+                        "the shards come from different logs: " + TraceName() + " had other lines than for " +
+                            parts_[first->index - 1].path,
+                        kHint);
+    }
+    if (FindShard(&EntityShard::limit) != nullptr || own_pairs == first->own_pairs + first->foreign_pairs) return {};
+    return InputError("kelpie report",
+                      "the shards do not cover " + TraceName() + ": they checked " + std::to_string(own_pairs) +
+                          " pairs of a line and a key, and it has " +
+                          std::to_string(first->own_pairs + first->foreign_pairs),
+                      kHint);
+  }
+
+  [[nodiscard]] Json Finish() {
+    SortEntities();
+    const EntityCause* const cause = entities_.FindDecidingCause();
+    const bool is_pass = cause == nullptr && FindShard(&EntityShard::limit) == nullptr;
+    const auto lacks_lines = [](const ResultFile& part) { return !ShardField(part.json, "unused_mapping").is_null(); };
+    Json json = cause != nullptr ? DecideByCause(*cause) : DecideWithoutCause();
+    if (std::ranges::all_of(parts_, lacks_lines)) {
+      Json error = ShardField(json, "unused_mapping");
+      CopyFields(json, {"name", "inputs", "replay"}, error);
+      return error;
+    }
+    if (cause == nullptr && result_.verdict == Verdict::kBadInput) {
+      json["entities"]["shard"] = nullptr;
+      return json;
+    }
+    WeighDoubts(is_pass);
+    Render(cause == nullptr, json);
+    return json;
+  }
+
+ private:
+  static const Json& ShardField(const Json& check, const char* name) {
+    return check.at("entities").at("shard").at(name);
+  }
+
+  [[nodiscard]] std::string TraceName() const { return trace::PrintableLine(TextField(parts_.front().json, "trace")); }
+
+  // The limit of the first shard that has one.
+  [[nodiscard]] const refine::LimitReached* FindShard(std::optional<refine::LimitReached> EntityShard::*field) const {
+    for (const EntityShard& shard : shards_) {
+      if (const auto& limit = shard.*field) return &*limit;
+    }
+    return nullptr;
+  }
+
+  void AddEntities(EntityReport& part, const Json& check) {
+    entities_.counts += part.counts;
+    entities_.has_start = part.has_start;
+    entities_.has_done = part.has_done;
+    std::ranges::move(part.failures, std::back_inserter(entities_.failures));
+    std::ranges::move(part.pending, std::back_inserter(entities_.pending));
+    for (std::size_t i = 0; i < part.causes.size(); ++i) {
+      const EntityCause& added = part.causes[i];
+      const Json& example = check.at("entities").at("causes").at(i).at("example");
+      const auto known = std::ranges::find(entities_.causes, added.title, &EntityCause::title);
+      const bool is_new = known == entities_.causes.end();
+      if (is_new || added.example.Precedes(known->example)) examples_[added.title] = &example;
+      if (is_new || added.first.Precedes(known->first)) first_checks_[added.title] = &check;
+      if (is_new) {
+        entities_.causes.push_back(added);
+        continue;
+      }
+      known->count += added.count;
+      if (added.first.Precedes(known->first)) known->first = added.first;
+      if (known->last.Precedes(added.last)) known->last = added.last;
+      if (added.example.Precedes(known->example)) known->example = added.example;
+    }
+  }
+
+  void AddCounts(const Json& check) {
+    result_.event_count += CountField(check, "events");
+    result_.ignored_count += CountField(check, "ignored");
+    result_.hidden_unlisted += CountField(check, "hidden_steps");
+    result_.frontier_max = std::max(result_.frontier_max, CountField(check, "frontier_max"));
+    whole_.seconds = std::max(whole_.seconds, check.at("seconds").get<double>());
+    for (const auto& [action, count] : check.at("coverage").items())
+      result_.coverage[action] += count.get<std::uint64_t>();
+    const auto trivial = check.at("vacuity").at("trivial_invariants").get<std::vector<std::string>>();
+    if (shards_.empty()) result_.vacuity.trivial_invariants = trivial;
+    std::erase_if(result_.vacuity.trivial_invariants,
+                  [&](const std::string& name) { return std::ranges::count(trivial, name) == 0; });
+    for (const Json& property : ListField(check, "liveness")) {
+      const std::string name = TextField(property, "name");
+      auto known = std::ranges::find(result_.liveness, name, &liveness::PropertyProgress::name);
+      if (known == result_.liveness.end())
+        known = result_.liveness.insert(known, {name, liveness::LivenessStatus::kSatisfied});
+      known->status = std::max(known->status, ReadLivenessStatus(property));
+    }
+  }
+
+  void AddIgnored(const Json& check) {
+    for (const Json& kind : ListField(check, "ignored_kinds")) {
+      const auto [known, is_new] =
+          ignored_.try_emplace({TextField(kind, "kind"), kind.at("condition").is_null()}, kind);
+      if (is_new) continue;
+      const std::uint64_t count = CountField(known->second, "count") + CountField(kind, "count");
+      if (FirstLineOf(kind) < FirstLineOf(known->second)) known->second = kind;
+      known->second["count"] = count;
+    }
+  }
+
+  static std::pair<std::string, std::uint64_t> FirstLineOf(const Json& kind) {
+    return {TextField(kind, "file"), CountField(kind, "line")};
+  }
+
+  void AddBasis(const Json& json, const EntityShard& shard) {
+    observe::Basis& basis = result_.basis;
+    basis.variables.merge(json.at("variables").get<std::set<std::string>>());
+    for (const auto& [action, names] : json.at("arguments").items())
+      basis.arguments[action].merge(names.get<std::set<std::string>>());
+    const auto unread = json.at("unread_fields").get<std::set<std::string>>();
+    basis.unread_fields.insert(unread.begin(), unread.end());
+    for (const std::vector<std::string>& row : shard.audit) {
+      if (row.size() > 1 && row[0] == "unread" && !unread.contains(row[1])) captured_fields_.push_back(row[1]);
+    }
+    declared_count_ += CountField(json.at("lines"), "declared_noise");
+  }
+
+  void SortEntities() {
+    std::ranges::sort(entities_.causes, &EntityFailure::Precedes, &EntityCause::first);
+    std::ranges::sort(entities_.failures, &EntityFailure::Precedes);
+    entities_.failures.resize(std::min(entities_.failures.size(), EntityReport::kFailuresMax));
+    std::ranges::sort(entities_.pending, {}, [](const auto& one) { return std::tie(one.index, one.key); });
+    entities_.pending.resize(std::min(entities_.pending.size(), EntityReport::kPendingMax));
+  }
+
+  // This and the next return the check whose other fields are kept.
+  Json DecideByCause(const EntityCause& cause) {
+    Json json = *first_checks_.at(cause.title);
+    const Json& example = examples_.at(cause.title)->at("check");
+    result_.verdict = VerdictOfCheck(json);
+    result_.limit = report::ReadLimit((cause.verdict == Verdict::kInconclusive ? example : json).at("limit"));
+    CopyFields(example,
+               {"complete", "start", "start_predicate", "failed_at", "event", "line_text", "cut", "check",
+                "explanations", "open_arguments", "liveness", "stuck", "failed_step"},
+               json);
+    const refine::LimitReached* const limit = result_.verdict == Verdict::kViolates
+                                                  ? FindShard(&EntityShard::withdrawal)
+                                              : cause.verdict == Verdict::kInconclusive ? FindShard(&EntityShard::limit)
+                                                                                        : nullptr;
+    if (limit != nullptr) refine::VerdictBuilder::HitLimit(result_, *limit, std::nullopt);
+    if (cause.verdict != Verdict::kViolates || result_.verdict == Verdict::kViolates) return json;
+    json.update({{"complete", false}, {"check", nullptr}, {"open_arguments", Json::array()}});
+    for (Json& explanation : json["explanations"]) explanation.update({{"proved", false}, {"repairs", Json::array()}});
+    return json;
+  }
+
+  // --strict is decided again, for the whole log.
+  Json DecideWithoutCause() {
+    const auto severity = [&](const ResultFile& part) {
+      const auto limit = report::ReadLimit(part.json.at("limit"));
+      if (!ShardField(part.json, "limit").is_null()) return 3;
+      if (!limit) return VerdictOfCheck(part.json) == Verdict::kConforms ? 0 : 2;
+      return limit->is(refine::LimitKind::kStrict) || limit->is(refine::LimitKind::kStrictDoubts) ? 0 : 1;
+    };
+    const ResultFile& worst = *std::ranges::max_element(parts_, {}, severity);
+    if (severity(worst) > 0) {
+      result_.verdict = VerdictOfCheck(worst.json);
+      result_.limit = report::ReadLimit(worst.json.at("limit"));
+    }
+    return worst.json;
+  }
+
+  void WeighDoubts(bool is_pass) {
+    const EntityShard& options = shards_.front();
+    for (const auto& [action, count] : result_.coverage) {
+      if (count == 0) result_.vacuity.never_taken.push_back(action);
+    }
+    for (const std::string& name : captured_fields_) result_.basis.unread_fields.erase(name);
+    trace::Doubts doubts = MergeEntityDoubts(shards_, entities_, is_pass, captured_fields_);
+    trace::AcceptDoubts(options.accepted_doubts, doubts);
+    result_.SetDoubts(std::move(doubts));
+    if (!options.is_strict) return;
+    if (options.is_coverage_joint) report::DeferUnusedRules(result_);
+    refine::VerdictBuilder::ApplyStrict(result_, !options.is_coverage_joint);
+  }
+
+  // What the text of one call takes from the specification and from the reader.
+  void DescribeModel(const Json& check) {
+    whole_.trace = TextField(check, "trace");
+    whole_.sources = std::make_shared<tla::SourceMap>();
+    whole_.config_file = ShardField(check, "config_of_mapping").get<std::string>();
+    whole_.is_config_of_mapping = !whole_.config_file.empty();
+    result_.spec = TextField(check, "spec");
+    check.at("config_ignored").get_to(result_.config_ignored);
+    if (ShardField(check, "checks_deadlock") == false) std::erase(result_.config_ignored, "CHECK_DEADLOCK");
+    ShardField(check, "switches").get_to(entities_.merged_switches);
+    const Json& basis = check.at("basis");
+    if (basis.is_null()) return;
+    basis.at("uncompared_variables").get_to(entities_.merged_uncompared);
+    std::erase_if(entities_.merged_uncompared,
+                  [&](const std::string& name) { return result_.basis.variables.contains(name); });
+    const Json& order = basis.at("order");
+    if (order.is_null() || TextField(order, "by") != report::NameOf(report::Basis::Order::kStamps)) return;
+    whole_.basis = std::make_shared<report::Basis>(
+        report::Basis{report::Basis::Order::kStamps, CountField(order, "files"), CountField(order, "stamped_files"),
+                      static_cast<std::int64_t>(CountField(order, "clock_error_ns"))});
+  }
+
+  Json ListIgnored() {
+    Json kinds = Json::array();
+    std::multimap<std::pair<std::string, std::uint64_t>, const Json*> by_line;
+    for (const auto& [key, kind] : ignored_) by_line.emplace(FirstLineOf(kind), &kind);
+    for (const auto& [place, kind] : by_line) {
+      kinds.push_back(*kind);
+      whole_.ignored.push_back({TextField(*kind, "kind"), CountField(*kind, "count"), place.first, place.second});
+    }
+    if (!whole_.ignored.empty()) whole_.ignored.front().declared_count = declared_count_;  // only the sum is shown
+    return kinds;
+  }
+
+  void Render(bool with_liveness, Json& json) {
+    DescribeModel(json);
+    json["ignored_kinds"] = ListIgnored();
+    whole_.entities = std::make_shared<const EntityReport>(entities_);
+    Json merged = report::CheckToJson(whole_);
+    for (Json& cause : merged["entities"]["causes"]) cause["example"] = *examples_.at(TextField(cause, "title"));
+    if (Json& basis = merged["basis"]; !basis.is_null()) CopyFields(json.at("basis"), {"model", "order"}, basis);
+    Json& diagnostics = json["diagnostics"];
+    std::erase_if(diagnostics.get_ref<Json::array_t&>(), [](const Json& one) { return one.at("code") == "warning"; });
+    for (const Json& warning : ListField(merged, "diagnostics")) diagnostics.push_back(warning);
+    CopyFields(merged,
+               {"verdict", "events", "ignored", "limit", "vacuity", "basis", "coverage", "frontier_max", "hidden_steps",
+                "hidden_unlisted", "seconds", "doubts", "summary", "text", "events_reached", "entities"},
+               json);
+    if (with_liveness) json["liveness"] = merged.at("liveness");
+  }
+
+  const std::vector<ResultFile>& parts_;
+  std::vector<EntityShard> shards_;
+  EntityReport entities_;
+  std::map<std::string, const Json*> examples_;      // by title
+  std::map<std::string, const Json*> first_checks_;  // by title: of the shard with the first failure
+  std::map<std::pair<std::string, bool>, Json> ignored_;
+  std::uint64_t declared_count_ = 0;
+  std::vector<std::string> captured_fields_;
+  report::CheckCase whole_;
+  refine::CheckResult& result_ = whole_.result;
+};
+
+}  // namespace
+
+Expected<Json> MergeEntityChecks(const std::vector<ResultFile>& parts, std::string& current_file) {
+  if (const Json* const error = FindFirstError(parts)) return *error;
+  EntityMerger merger(parts);
+  for (const ResultFile& part : parts) {
+    current_file = part.path;
+    merger.Add(part.json);
+  }
+  return merger.Verify().map([&] { return merger.Finish(); });
+}
+
+}  // namespace kelpie::ci
