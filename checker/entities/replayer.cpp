@@ -8,7 +8,9 @@
 #include "checker/entities/entity_orders.h"
 #include "checker/entities/state_codec.h"
 #include "checker/liveness/progress.h"
+#include "checker/observe/mapping/predicate_import.h"
 #include "checker/refine/verdict_builder.h"
+#include "checker/symbolic/solver_reuse.h"
 
 namespace kelpie::entities {
 
@@ -35,6 +37,22 @@ std::optional<refine::LimitReached> LimitOf(Loss loss) {
 
 void Lose(Loss loss, Origin& origin) {
   if (origin.loss == Loss::kNone) origin.loss = loss;
+}
+
+// Whether the solver finds a behavior for the lines if there is one, whichever sample it begins with.
+bool IsLeftToSolver(EntitySide& side, refine::Stepper& stepper, const std::string& key,
+                    const std::vector<EntityLine>& lines) {
+  if (stepper.progress() != nullptr || !stepper.budget().hidden.actions.empty()) return false;
+  std::optional<program::ExprEditor> editor;
+  const auto is_plain = [&](const observe::ObservedStep& step) {
+    if (!step.terms) return !step.may_stutter;
+    if (!editor) editor.emplace(stepper.program());
+    const bool is_observation = side.observation().kind == trace::EventKind::kObserve;
+    return !step.may_stutter && observe::ImportStep(step, is_observation, *editor).is_whole;
+  };
+  return std::ranges::all_of(lines, [&](const EntityLine& line) {
+    return side.Map(line, key) == EntitySide::Mapped::kTaken && std::ranges::all_of(side.observation().steps, is_plain);
+  });
 }
 
 }  // namespace
@@ -164,7 +182,16 @@ Replayer::Outcome Replayer::Search(Replay replay, const Request& request) {
   }
   std::vector<EntityLine> lines = as_read;
   if (!request.has_concurrent_lines || !SearchOrders(start, lines, outcome)) {
-    Feed(failure.replay, start, lines);
+    // A reused solver is much faster, but its sample depends on earlier entities. So it is trusted only with a pass
+    // that any sample leads to; an explanation, or a sample that outlives the lines, comes from new solvers.
+    const bool may_reuse = !start.states && failure.replay.segment.origin.kind == Origin::Kind::kEntityStart &&
+                           !request.wants_all_states &&
+                           IsLeftToSolver(side_, *start.stepper, failure.replay.key, lines);
+    if (may_reuse) {
+      const symbolic::SolverReuse reuse;
+      Feed(failure.replay, start, lines);
+    }
+    if (!may_reuse || side_.spec().is_judged()) Feed(failure.replay, start, lines);
     refine::Checker& checker = *side_.spec().checker;
     if (!side_.spec().is_judged()) {
       outcome.is_exact = checker.HasAllStates(request.wants_all_states);

@@ -137,7 +137,8 @@ void Checker::AddRepairs(CheckResult& result) {
 bool Checker::is_final() const { return search_->verdict().is_final(); }
 bool Checker::wants_more() const { return !is_final() || search_->history().wants_look_ahead(); }
 std::vector<eval::State> Checker::States() const { return StatesOf(search_->frontier()); }
-bool Checker::HasAllStates(bool /*may_solve*/) {
+bool Checker::HasAllStates(bool may_solve) {
+  if (may_solve && !is_final()) search_->CompleteSample();
   const auto is_error = [](const trace::Doubt& one) {
     return trace::FindDoubtKind(one.code) == trace::DoubtKind::kBranchError;
   };

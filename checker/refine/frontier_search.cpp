@@ -229,13 +229,15 @@ void FrontierSearch::Step(const ObservedStep& step, const ObservedStep& reported
   result.impossible.reset();
   result.furthest_failed.reset();
   if (symbolic_.is_active()) {
+    std::shared_ptr<const ObservedStep> rule = history_.HiddenRule().hidden;
     history_.BeginEvent(false);
-    return Conclude(symbolic_.Advance(frontier_, step, context, result), step, context, result);
+    return Conclude(symbolic_.Advance(frontier_, step, context, result, std::move(rule)), step, context, result);
   }
   if (probe_) ProbeStep(stepper_, hidden_, history_.HiddenRule(), frontier_, reported, context, *probe_);
   if (is_step) {
     context.may_be_unbounded = symbolic_.is_available() && !step.terms && !step.formulas && !step.may_stutter;
     stepper_.Step(frontier_, step, context, result, next_);
+    if (result.gap && step.terms && SolveWithFormulas(step, context, result)) return;
   } else {
     stepper_.Observe(frontier_, step, where, result, next_);
   }
@@ -260,6 +262,18 @@ void FrontierSearch::Step(const ObservedStep& step, const ObservedStep& reported
     history_.NoteHiddenSteps(next_.front(), frontier_, where);
   }
   MoveOn();
+}
+
+bool FrontierSearch::SolveWithFormulas(const ObservedStep& step, const StepContext& context, StepResult& result) {
+  const std::string& limit = result.gap->limit.name;
+  const bool is_unbounded = limit == "max-witnesses" || limit == "max-unknown-sequence";
+  if (!is_unbounded || !symbolic_.is_available() || step.may_stutter || verdict_.incomplete()) return false;
+  const std::optional<SymbolicFrontier::Outcome> outcome = symbolic_.TryAtStep(frontier_, step, context);
+  if (!outcome) return false;
+  next_.clear();
+  result = {.furthest_failed = result.furthest_failed};
+  Conclude(*outcome, step, context, result);
+  return true;
 }
 
 void FrontierSearch::StepBranches(const ObservedStep& line, const ObservedStep& reported, const StepContext& context,
@@ -398,7 +412,9 @@ void FrontierSearch::Conclude(SymbolicFrontier::Outcome outcome, const ObservedS
   verdict_.NoteGap(result.gap);
   switch (outcome) {
     case SymbolicFrontier::Outcome::kExplained: return verdict_.NoteFrontierSize(frontier_.size());
-    case SymbolicFrontier::Outcome::kRefuted: return Violate(step, context, result);
+    case SymbolicFrontier::Outcome::kRefuted:
+      // States may have been lost before the solver took over.
+      return RejectIfComplete({}, context.where, [&] { Violate(step, context, result); });
     case SymbolicFrontier::Outcome::kError: return verdict_.Fail(*result.error, context.where);
     case SymbolicFrontier::Outcome::kLimit:
       if (!frontier_.empty() && !stepper_.is_interrupted()) Explain(frontier_, step, context, result.furthest_failed);
@@ -497,6 +513,12 @@ void FrontierSearch::FinishConforming() {
     if (!verdict_.is_final()) verdict_.NoteError(result.error, &where);
   };
   liveness_.Finish(frontier_, hidden_.empty() ? nullptr : take_hidden, verdict_);
+  if (!is_sample() || verdict_.kind() != Verdict::kViolates) return;
+  verdict_.Warn(trace::DoubtKind::kIncompleteSearch,
+                "a liveness property is violated by the behaviors that were found, but the first states are too many "
+                "to list");
+  verdict_.HitLimit({"start", 0, "finite sets for the first states"},
+                    verdict_.report().failed_at.value_or(EventReference()));
 }
 
 // --- checkpoints

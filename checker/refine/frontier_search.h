@@ -79,6 +79,10 @@ class FrontierSearch {
   [[gnu::cold]] void KeepSteps(std::uint64_t event_count);
   // Undoes KeepSteps.
   [[gnu::cold]] void DropSteps();
+  // Replaces a sample by all states, if the solver finds that they are few.
+  void CompleteSample() {
+    if (is_sample()) symbolic_.ListLastStates(frontier_);
+  }
   // Gives an event that is no step its position in the witness.
   void NotePlace(const EventReference& where);
   // The event is explained.
@@ -122,6 +126,9 @@ class FrontierSearch {
   void TakeHidden(const EventReference& where, const observe::Observation* next_event, StepResult& result);
   void Step(const observe::ObservedStep& step, const observe::ObservedStep& reported, StepContext context,
             StepResult& result);
+  // The solver has listed only some successors of a step with a mapping's formulas. True: it has decided the step.
+  [[gnu::cold]] bool SolveWithFormulas(const observe::ObservedStep& step, const StepContext& context,
+                                       StepResult& result);
   // A line for which the mapping has branches.
   void StepBranches(const observe::ObservedStep& line, const observe::ObservedStep& reported,
                     const StepContext& context, StepResult& result);

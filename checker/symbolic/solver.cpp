@@ -1,8 +1,12 @@
 #include "checker/symbolic/solver.h"
 
 #include <algorithm>
+#include <tuple>
+#include <utility>
 
 #include <dlfcn.h>
+
+#include "checker/symbolic/solver_reuse.h"
 
 namespace kelpie::symbolic {
 
@@ -41,14 +45,104 @@ const Module& LoadModule() {
   return module;
 }
 
-}  // namespace
-
-SolverStart StartSolver(const TermPool& pool, const SolverLimits& limits, SolverCounts& counts) {
+SolverStart StartNewSolver(const TermPool& pool, const SolverLimits& limits, SolverCounts& counts) {
   const Module& module = LoadModule();
   if (module.make == nullptr) return {nullptr, "the solver's module cannot be loaded: " + module.error};
   Solver* made = module.make(&pool, &limits, &counts);
   if (made == nullptr) return {nullptr, "the solver did not start"};
   return {std::unique_ptr<Solver>(made), ""};
+}
+
+// A solver with counts of its own, so that it can outlive its user.
+struct KeptSolver {
+  SolverLimits limits;
+  SolverCounts counts = {};
+  std::unique_ptr<Solver> solver = nullptr;
+};
+
+struct IdleSolvers;
+thread_local IdleSolvers* idle_solvers = nullptr;
+thread_local bool is_reusing_solvers = false;
+
+struct IdleSolvers {
+  static constexpr std::size_t kCountMax = 8;
+
+  IdleSolvers() { idle_solvers = this; }
+  ~IdleSolvers() { idle_solvers = nullptr; }
+  IdleSolvers(const IdleSolvers&) = delete;
+  IdleSolvers& operator=(const IdleSolvers&) = delete;
+
+  std::vector<std::unique_ptr<KeptSolver>> all;
+};
+
+// Requires: the thread has made a solver. The list is then destroyed before the thread's context of Z3.
+IdleSolvers& ThreadIdleSolvers() {
+  thread_local IdleSolvers idle;
+  return idle;
+}
+
+class LentSolver final : public Solver {
+ public:
+  LentSolver(std::unique_ptr<KeptSolver> kept, SolverCounts& counts)
+      : kept_(std::move(kept)), counts_(counts), home_(&ThreadIdleSolvers()) {}
+  ~LentSolver() override {
+    if (idle_solvers == home_ && home_->all.size() < IdleSolvers::kCountMax) home_->all.push_back(std::move(kept_));
+  }
+  LentSolver(const LentSolver&) = delete;
+  LentSolver& operator=(const LentSolver&) = delete;
+
+  void Restart(const TermPool& pool) override { kept_->solver->Restart(pool); }
+  void Push() override { kept_->solver->Push(); }
+  void Pop() override { kept_->solver->Pop(); }
+  void Assert(Term term) override { kept_->solver->Assert(term); }
+  Answer Check(std::string_view name, std::span<const Term> assumptions) override {
+    kept_->counts = counts_;
+    const Answer answer = kept_->solver->Check(name, assumptions);
+    counts_ = kept_->counts;
+    return answer;
+  }
+  [[nodiscard]] std::optional<Assignment> Model() override { return kept_->solver->Model(); }
+  [[nodiscard]] std::vector<std::size_t> Core() override { return kept_->solver->Core(); }
+  [[nodiscard]] const std::string& reason() const override { return kept_->solver->reason(); }
+  [[nodiscard]] StopCause cause() const override { return kept_->solver->cause(); }
+
+ private:
+  std::unique_ptr<KeptSolver> kept_;
+  SolverCounts& counts_;
+  IdleSolvers* home_;
+};
+
+std::unique_ptr<KeptSolver> TakeIdleSolver(const SolverLimits& limits) {
+  if (idle_solvers == nullptr) return nullptr;
+  const auto fields = [](const SolverLimits& of) {
+    return std::tie(of.resource_max, of.timeout_ms, of.nonlinear_ms, of.seed, of.is_interrupted);
+  };
+  auto& all = idle_solvers->all;
+  const auto fitting =
+      std::ranges::find_if(all, [&](const auto& one) { return fields(one->limits) == fields(limits); });
+  if (fitting == all.end()) return nullptr;
+  std::unique_ptr<KeptSolver> kept = std::move(*fitting);
+  all.erase(fitting);
+  return kept;
+}
+
+}  // namespace
+
+SolverReuse::SolverReuse() : was_reusing_(std::exchange(is_reusing_solvers, true)) {}
+SolverReuse::~SolverReuse() { is_reusing_solvers = was_reusing_; }
+
+SolverStart StartSolver(const TermPool& pool, const SolverLimits& limits, SolverCounts& counts) {
+  if (!is_reusing_solvers) return StartNewSolver(pool, limits, counts);
+  std::unique_ptr<KeptSolver> kept = TakeIdleSolver(limits);
+  if (kept) {
+    kept->solver->Restart(pool);
+  } else {
+    kept = std::make_unique<KeptSolver>(KeptSolver{limits});
+    SolverStart start = StartNewSolver(pool, limits, kept->counts);
+    if (!start.solver) return start;
+    kept->solver = std::move(start.solver);
+  }
+  return {std::make_unique<LentSolver>(std::move(kept), counts), ""};
 }
 
 std::vector<std::size_t> ShrinkCore(Solver& solver, std::string_view name, std::span<const Term> assumptions) {

@@ -58,7 +58,8 @@ Term UnknownStates::Impl::TruthIn(const UnknownBranch& branch, ExprId predicate)
   return Guarded(branch, [&] { return e_.EvalBool(code->units[0].body); });
 }
 
-// [A]_v of the step that led here. Mostly A holds whatever is unknown, and nobody need compare v.
+// [A]_v of the step that led here. Mostly A holds whatever is unknown, and nobody need compare v. Without a
+// subscript, A must hold.
 Term UnknownStates::Impl::Keeps(const UnknownBranch& branch, const program::ActionProperty& property) {
   const std::vector<SymValue>& before = branch.past->state;
   const std::shared_ptr<const Code> code = CodeOf(property.action, Mode::kStep);
@@ -66,7 +67,7 @@ Term UnknownStates::Impl::Keeps(const UnknownBranch& branch, const program::Acti
   for (std::uint32_t slot = 0; slot < branch.state.size(); ++slot) e_.SetNext(slot, branch.state[slot]);
   const std::size_t errors = e_.errors().size();
   const Term holds = Guarded(branch, [&] { return e_.EvalBool(code->units[0].body); });
-  if (pool().is_true(holds)) return holds;
+  if (pool().is_true(holds) || !property.subscript.is_valid()) return holds;
   const std::shared_ptr<const Code> subscript = CodeOf(property.subscript, Mode::kStep);
   const auto value_of = [&](const std::vector<SymValue>& state) -> std::optional<SymValue> {
     if (!Use(subscript, state)) return std::nullopt;

@@ -1,5 +1,6 @@
 #include "checker/observe/mapping/predicate_import.h"
 
+#include <algorithm>
 #include <map>
 #include <utility>
 #include <vector>
@@ -14,6 +15,11 @@ using resolve::Expr;
 using resolve::ExprKind;
 
 namespace {
+
+bool ContainsNull(const Value& value) {
+  if (value.kind() == eval::ValueKind::kModelValue) return value.symbol().text() == program::kLogNull;
+  return (value.is_set() || value.is_function()) && std::ranges::any_of(value.items(), ContainsNull);
+}
 
 // Copies the expressions of one branch. After a failure the ids that it returns are valid but mean nothing.
 class PredicateImporter {
@@ -40,7 +46,63 @@ class PredicateImporter {
     return is_failed_ ? std::nullopt : std::optional(editor_.Add(ExprKind::kAnd, std::move(conjuncts), {}));
   }
 
+  StepFormulas RunStep(const ObservedStep& step, bool is_observation) {
+    const PlannedStep& plan = step.terms->plan();
+    StepFormulas formulas;
+    const auto add = [&](ExprId conjunct) {
+      const bool is_imported =
+          !is_failed_ && !(is_observation && editor_.expr(conjunct).level > resolve::Level::kState);
+      if (is_imported) formulas.conjuncts.push_back(conjunct);
+      formulas.is_whole = formulas.is_whole && is_imported;
+      if (std::exchange(is_failed_, false)) definitions_.clear();
+    };
+    for (const Goal& goal : plan.goals) add(ImportTerm(goal.expr));
+    if (!plan.computed_arguments.empty()) add(ImportApplication(step));
+    for (const RuleFact& fact : plan.computed_facts) add(ImportFact(fact, is_observation));
+    for (const ExprId formula : plan.formulas) add(ImportTerm(formula));
+    return formulas;
+  }
+
  private:
+  // A formula that depends on a null may be an error of the mapping where it is false.
+  ExprId ImportTerm(ExprId id) {
+    const Uses& uses = uses_.Of(id);
+    const Value& event = states_.EventOf(frame_);
+    const auto has_null = [&](const FieldPath& field) {
+      const Value* const value = field.In(event);
+      return value != nullptr && ContainsNull(*value);
+    };
+    const bool reads_null = uses.reads_whole_event ? ContainsNull(event) : std::ranges::any_of(uses.fields, has_null);
+    return reads_null ? Fail() : Import(id);
+  }
+
+  // Pay(total - paid): the action with all its arguments.
+  ExprId ImportApplication(const ObservedStep& step) {
+    if (!step.action || step.action->paths == nullptr) return Fail();
+    const resolve::DefinitionId action = step.action->paths->definition;
+    std::vector<ExprId> arguments;
+    for (const std::optional<Value>& value : step.action->parameters)
+      arguments.push_back(value ? Literal(*value) : ExprId());
+    for (const RuleArgument& argument : step.terms->plan().computed_arguments)
+      arguments[argument.position] = ImportTerm(argument.value);
+    const resolve::Definition& definition = spec().definition(action);
+    const bool is_complete =
+        arguments.size() == definition.parameters.size() && std::ranges::all_of(arguments, &ExprId::is_valid);
+    if (is_failed_ || !is_complete || definition.is_local) return Fail();
+    return editor_.Add({.kind = ExprKind::kApply, .operands = std::move(arguments), .definition = action});
+  }
+
+  ExprId ImportFact(const RuleFact& fact, bool is_observation) {
+    if (uses_.KindOf(fact.path.slot) != UseFinder::Slot::kSpec) return Fail();
+    ExprId place = editor_.Variable(uses_.SpecSlot(fact.path.slot), {});
+    if (!is_observation) place = editor_.Add(ExprKind::kPrime, {place}, {});
+    for (const RulePath::Step& step : fact.path.steps) {
+      const ExprId index = step.expr.is_valid() ? ImportTerm(step.expr) : Literal(Value::String(step.field));
+      place = editor_.Add(ExprKind::kFunctionApply, {place, index}, {});
+    }
+    return editor_.Add(Builtin::kEqual, {place, ImportTerm(fact.value)}, {});
+  }
+
   [[nodiscard]] const resolve::ResolvedSpec& spec() const { return *editor_.program()->spec; }
   ExprId Truth() { return editor_.Add({.kind = ExprKind::kBool, .integer = 1}); }
   ExprId Fail() {
@@ -158,6 +220,14 @@ class PredicateImporter {
 std::optional<std::vector<ExprId>> ImportFormulas(MappedStates& states, const eval::State& frame,
                                                   std::vector<ExprId> formulas, program::ExprEditor& editor) {
   return PredicateImporter(states, frame, editor).ImportAll(std::move(formulas));
+}
+
+StepFormulas ImportStep(const ObservedStep& step, bool is_observation, program::ExprEditor& editor) {
+  if (!step.terms) return {.is_whole = !step.formulas};
+  const StateTerms& terms = *step.terms;
+  if (terms.branches() != nullptr || terms.failure() || terms.states().IsResultUnknown(terms.frame()))
+    return {.is_whole = false};
+  return PredicateImporter(terms.states(), terms.frame(), editor).RunStep(step, is_observation);
 }
 
 std::optional<ExprId> ImportPredicate(const ObservedStep& step, program::ExprEditor& editor) {

@@ -7,6 +7,8 @@
 // of the sample explains an event, it backtracks: the solver looks for other behaviors, from ever earlier points. It
 // becomes inactive when the solver has listed all behaviors.
 // Invariant: kRefuted means that the solver found no behavior through all events since the frontier was complete.
+// With hidden actions it refutes nothing. With liveness properties it stays active after its first event, because other
+// behaviors to the same states may have other obligations.
 #pragma once
 
 #include <cstdint>
@@ -17,6 +19,7 @@
 #include "checker/refine/coverage/coverage_tracker.h"
 #include "checker/refine/coverage/vacuity.h"
 #include "checker/refine/explain/history.h"
+#include "checker/refine/hidden_steps.h"
 #include "checker/refine/stepper.h"
 
 namespace kelpie::refine {
@@ -34,7 +37,7 @@ class SymbolicFrontier {
   SymbolicFrontier(Stepper& stepper, CoverageTracker& coverage, VacuityTracker& vacuity, History& history);
   ~SymbolicFrontier();
 
-  // False with hidden actions, with liveness properties, and without the solver.
+  // Whether it may begin at a step. False with hidden actions, with liveness properties, and without the solver.
   [[nodiscard]] bool is_available() const { return is_available_; }
   [[nodiscard]] bool is_active() const { return window_ != nullptr; }
   // The search goes on with the sample alone, and can no longer refute the trace.
@@ -48,21 +51,34 @@ class SymbolicFrontier {
   // Begins with a step that has too many successors. Requires: is_available(), and the frontier is complete.
   [[nodiscard]] Outcome BeginAtStep(Frontier& frontier, const observe::ObservedStep& step, const StepContext& context,
                                     StepResult& result);
-  // Requires: is_active(). The frontier changes only with kExplained.
+  // The same for a step with formulas of a mapping. Nothing: the solver cannot decide it, and nothing has changed.
+  [[nodiscard]] std::optional<Outcome> TryAtStep(Frontier& frontier, const observe::ObservedStep& step,
+                                                 const StepContext& context);
+  // Requires: is_active(). The frontier changes only with kExplained. `hidden_rule`: as Observation::hidden.
   [[nodiscard]] Outcome Advance(Frontier& frontier, const observe::ObservedStep& step, const StepContext& context,
-                                StepResult& result);
+                                StepResult& result, std::shared_ptr<const observe::ObservedStep> hidden_rule = nullptr);
+  // Becomes inactive if the events so far lead to at most 64 states, which then are the frontier. Requires:
+  // is_active().
+  void ListLastStates(Frontier& frontier);
 
  private:
   struct Window;
 
-  // `program`: the specification with more expressions; null: as it is.
-  void Open(const std::shared_ptr<const program::Program>& program = nullptr);
+  // Returns what a mapping says of the init event `initial` (null: none) as a predicate, if that can be imported.
+  std::optional<resolve::ExprId> Open(const observe::ObservedStep* initial = nullptr);
   [[nodiscard]] bool Follow(Frontier& frontier, const StepContext& context, StepResult& result);
   [[nodiscard]] Frontier FollowAll(const Frontier& frontier, const observe::ObservedStep& step,
                                    const StepContext& context, StepResult& result);
   [[nodiscard]] std::optional<observe::ObservedStep> Choose(const Frontier& frontier, const StepContext& context,
                                                             StepResult& result);
   [[nodiscard]] Outcome Backtrack(Frontier& frontier, const StepContext& context, StepResult& result);
+  [[nodiscard]] bool BacktrackOverHidden(Frontier& frontier, const StepContext& context, StepResult& result);
+  [[nodiscard]] Frontier FollowFromStart(const symbolic::Behavior& behavior);
+  [[nodiscard]] Candidate StartOf(const symbolic::Behavior& behavior, std::size_t place) const;
+  // False: the solver was not told all that the events say.
+  bool Encode(std::size_t place, symbolic::UnknownStates& states, bool is_one, bool has_formulas,
+              const StepContext& context);
+  [[nodiscard]] bool IsStep(const eval::State& before, const observe::ObservedStep& step, const eval::State& after);
   symbolic::FoundBehaviors FindAny(std::size_t place, bool is_one, const StepContext& context, StepResult& result);
   symbolic::FoundBehaviors FindFrom(std::size_t place, symbolic::UnknownStates& states, bool is_one,
                                     const StepContext& context, StepResult& result);
@@ -77,7 +93,8 @@ class SymbolicFrontier {
   VacuityTracker& vacuity_;
   History& history_;
   bool is_available_;
-  std::unique_ptr<eval::Evaluator> start_evaluator_;  // of the program that was given to Open
+  std::unique_ptr<HiddenSteps> hidden_;               // null: there is no hidden action, or no window was opened
+  std::unique_ptr<eval::Evaluator> start_evaluator_;  // of the program with an imported init event
   std::unique_ptr<Window> window_;                    // null: the frontier has all states that explain the events
 };
 
