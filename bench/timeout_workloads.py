@@ -1,4 +1,4 @@
-"""Nine shared objects whose clients may time out: a specification, and a seeded run with or without one late fault.
+"""Shared objects whose clients may time out: a specification, and a seeded run with or without one late fault.
 
 Each fault is a violation whatever the timed-out calls did.
 """
@@ -244,4 +244,67 @@ Next == Refill \/ \E u \in 1..3, n \in 1..3 : Take(u, n, Left(u, n))"""
     record(run, {"tokens": [10] * 3}, operate)
 
 
-ALL = (stack, priority_queue, bank, semaphore, read_write_lock, sized_set, transactions, topic, rate_limiter)
+def measured_queue(run: Recording) -> None:
+    """A push returns the length. The fault delivers the first value again."""
+    run.spec = r"""VARIABLE items
+Init == items = <<>>
+Put(v, n) == n = Len(items) + 1 /\ items' = Append(items, v)
+Get(v) == IF items = <<>> THEN v = 0 /\ UNCHANGED items ELSE v = Head(items) /\ items' = Tail(items)
+Next == (\E v \in Nat : Put(v, Len(items) + 1)) \/ Get(IF items = <<>> THEN 0 ELSE Head(items))"""
+
+    def operate(state: State, client: int, number: int) -> Operation:
+        items = state["items"]
+        if run.draw.random() < 0.48:
+            items.append(number)
+            return "Put", {"v": number}, {"n": len(items)}
+        if not items:
+            return "Get", {}, {"v": 0}
+        first = state.setdefault("first", items[0])
+        return "Get", {}, {"v": first if run.errs(number) else items.pop(0)}
+    record(run, {"items": []}, operate)
+
+
+def audited_bank(run: Recording) -> None:
+    """The states are too many to list. The fault is an audit with a wrong total."""
+    run.spec = r"""VARIABLE balance
+Init == balance = [a \in 1..4 |-> 1000]
+Transfer(a, b, n) == balance[a] >= n /\ balance' = [balance EXCEPT ![a] = @ - n, ![b] = @ + n]
+Audit(all) == all = balance /\ UNCHANGED balance
+Next == Audit(balance) \/ \E a, b \in 1..4, n \in 1..30 : Transfer(a, b, n)"""
+
+    def operate(state: State, client: int, number: int) -> Operation:
+        balance = state["balance"]
+        (source, target), amount = run.draw.sample(range(4), 2), run.draw.randint(1, 30)
+        if run.draw.random() < 0.3 or balance[source] < amount:
+            return "Audit", {}, {"all": [balance[0] - run.errs(number), *balance[1:]]}
+        balance[source] -= amount
+        balance[target] += amount
+        return "Transfer", {"a": source + 1, "b": target + 1, "n": amount}, {}
+    record(run, {"balance": [1000] * 4}, operate)
+
+
+def sorted_set(run: Recording) -> None:
+    """The fault delivers the first job again."""
+    run.spec = r"""VARIABLE jobs
+Init == jobs = <<>>
+Add(j, p) == jobs' = (j :> p) @@ jobs
+Pop(j) == /\ j \in DOMAIN jobs /\ \A k \in DOMAIN jobs : jobs[j] <= jobs[k]
+          /\ jobs' = [k \in DOMAIN jobs \ {j} |-> jobs[k]]
+Next == (\E j \in DOMAIN jobs : Pop(j)) \/ \E j \in Nat, p \in 0..9 : Add(j, p)"""
+
+    def operate(state: State, client: int, number: int) -> Operation:
+        jobs = state["jobs"]
+        if run.draw.random() < 0.42 or not jobs:
+            jobs[number] = run.draw.randrange(10)
+            return "Add", {"j": number, "p": jobs[number]}, {}
+        job = min(jobs, key=jobs.get)
+        first = state.setdefault("first", job)
+        if run.errs(number):
+            return "Pop", {}, {"j": first}
+        del jobs[job]
+        return "Pop", {}, {"j": job}
+    record(run, {"jobs": {}}, operate)
+
+
+ALL = (stack, priority_queue, bank, semaphore, read_write_lock, sized_set, transactions, topic, rate_limiter,
+       measured_queue, audited_bank, sorted_set)

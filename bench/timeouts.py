@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Checks histories of nine shared objects, with many clients or with timeouts, and prints their verdicts and costs.
+"""Checks histories of shared objects, with many clients or with timeouts, and prints their verdicts and costs.
 
 Exit 1 if a run is undecided, has the wrong verdict, or is rejected before its fault.
 """

@@ -188,6 +188,7 @@ void AddRepairs(const CheckOptions& options, Attempt& attempt) {
 }
 
 std::vector<CheckCase> CheckInput(TraceInput&& input) {
+  const auto begin = std::chrono::steady_clock::now();
   input.AllowOtherReadings();
   Guesses guesses(input, [](TraceInput& other) { return CheckWithRestarts(other).cases; });
   Attempt attempt = CheckInBestOrder(input, guesses);
@@ -199,6 +200,8 @@ std::vector<CheckCase> CheckInput(TraceInput&& input) {
   AddRepairs(input.options(), attempt);
   for (std::size_t i = 0; input.options().page.is_wanted && i < attempt.sides.size(); ++i)
     AddPackedRun(attempt.sides[i], input.options(), attempt.cases[i]);
+  const std::chrono::duration<double> spent = std::chrono::steady_clock::now() - begin;
+  for (CheckCase& one : attempt.cases) one.seconds = spent.count();
   return std::move(attempt.cases);
 }
 

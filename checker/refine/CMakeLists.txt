@@ -23,5 +23,6 @@ kelpie_room(checker/refine
     order/merged_refuter.cpp order/path_outlook.cpp order/pending_stepper.cpp order/twins.cpp order/window_search.cpp
     order/last_states.cpp order/liveness_search.cpp
     solver/guards.cpp solver/known_places.cpp solver/logged_constants.cpp solver/symbolic_frontier.cpp
-    order/reachable_states.cpp order/spare_sweep.cpp
+    order/reachable_states.cpp order/spare_sweep.cpp order/conserved_sums.cpp order/key_supply.cpp
+    order/queue_outlook.cpp
   DEPENDS checker/observe checker/liveness checker/symbolic trace/order)

@@ -61,6 +61,31 @@ New(k, v) == x' = x @@ (k :> v)
 Set(k, v) == x' = [x EXCEPT ![k] = v]
 Get(k, v) == v = (IF k \in DOMAIN x THEN x[k] ELSE 0) /\ x' = x
 Next == \E k \in 1..2, v \in 0..2 : Put(k, v) \/ New(k, v) \/ Set(k, v) \/ Get(k, v))",
+    R"(VARIABLE x
+Init == x \in {<<>>, <<2, 1>>}
+Push(v) == x' = Append(x, v)
+Both(v, w) == x' = x \o <<v, w>>
+Pop(v) == x # <<>> /\ v = Head(x) /\ x' = Tail(x)
+Peek(v) == x # <<>> /\ Head(x) = v /\ x' = x
+Trim(v) == x # <<>> /\ v = Head(x) /\ x' = IF Len(x) > 1 THEN Tail(x) ELSE x
+Skip == x' = IF x = <<>> THEN x ELSE Tail(x)
+Next == Skip \/ Both(4, 5) \/ \E v \in 1..5 : Push(v) \/ Pop(v) \/ Peek(v) \/ Trim(v))",
+    // Slip creates money if both accounts are the same, and Swing changes the total in each branch.
+    R"(VARIABLES x, y
+Init == x = [k \in 1..2 |-> 2] /\ y = 0
+Move(a, b, n) == x' = (IF x[a] >= n THEN [x EXCEPT ![a] = @ - n, ![b] = @ + n] ELSE x) /\ y' = y
+Slip(a, b) == x' = [x EXCEPT ![a] = x[a] - 1, ![b] = x[b] + 1] /\ y' = y
+Pay(a) == x' = [x EXCEPT ![a] = @ - 2] /\ y' = y + 1
+Swing == y' = y /\ (x' = [x EXCEPT ![1] = @ + 1] \/ x' = [x EXCEPT ![2] = @ - 1])
+Audit(s, n) == s = x /\ n = y /\ UNCHANGED <<x, y>>
+Next == Swing \/ Audit(x, y) \/ \E a, b \in 1..2, n \in 1..2 : Move(a, b, n) \/ Slip(a, b) \/ Pay(a))",
+    R"(VARIABLES x, y
+Init == x \in {<<>>, 2 :> 0} /\ y = {1}
+Add(k) == x' = (k :> 0) @@ x /\ y' = y \cup {k}
+Pop(k) == k \in DOMAIN x /\ x' = [j \in DOMAIN x \ {k} |-> x[j]] /\ y' = y
+Take(k) == k \in y /\ y' = {j \in y : j # k} /\ x' = x
+Renew(k, j) == k \in y /\ y' = (y \ {k}) \cup {j} /\ x' = x
+Next == \E k, j \in 1..2 : Add(k) \/ Pop(k) \/ Take(k) \/ Renew(k, j))",
 };
 
 OrderCase CaseOf(std::uint64_t seed) {
@@ -74,7 +99,7 @@ OrderCase CaseOf(std::uint64_t seed) {
 
 TEST(TimeoutLaws, TheVerdictAndTheEventAreThoseOfAllOrders) {
   std::map<Verdict, int> tally;
-  test::Seeds seeds(1, 900);
+  test::Seeds seeds(1, 1350);
   for (const std::uint64_t seed : seeds) {
     const OrderCase one = CaseOf(seed);
     SCOPED_TRACE(one.Text());
@@ -113,7 +138,9 @@ TEST_P(UnsoundWithTimeouts, GivesAWrongVerdict) {
 INSTANTIATE_TEST_SUITE_P(Planted, UnsoundWithTimeouts,
                          testing::Values(OverlookedDependence::kLostStores, OverlookedDependence::kGuardedStores,
                                          OverlookedDependence::kSecondStores, OverlookedDependence::kShrinking,
-                                         OverlookedDependence::kLostChanges));
+                                         OverlookedDependence::kLostChanges, OverlookedDependence::kLostAppends,
+                                         OverlookedDependence::kLostDrops, OverlookedDependence::kLostKeys,
+                                         OverlookedDependence::kMixedBranches));
 
 }  // namespace
 }  // namespace kelpie::laws::timeout_law_test

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <span>
 #include <utility>
 
 namespace kelpie::refine {
@@ -40,14 +41,36 @@ void StoreMembership(bool is_member, Access& write) {
   write.operand = Value::Bool(is_member);
 }
 
+// Whether the set is the variable or its domain, perhaps without some elements.
+bool IsPartOf(const Term& set, std::uint32_t slot, bool is_domain) {
+  if (set.Is(Builtin::kSetMinus)) return IsPartOf(set[0], slot, is_domain);
+  if (set.Is(ExprKind::kSetFilter)) return HasOneBound(set) && IsPartOf(set[1], slot, is_domain);
+  return is_domain ? set.Is(Builtin::kDomain) && set[0].IsVariable(slot) : set.IsVariable(slot);
+}
+
+bool AddsNoKey(const Term& value, std::uint32_t slot) {
+  if (value.Is(ExprKind::kFunction)) return HasOneBound(value) && IsPartOf(value[1], slot, true);
+  return IsPartOf(value, slot, false);
+}
+
 }  // namespace
 
-void AccessCollector::MarkUncertain(std::size_t first) {
-  for (std::size_t i = first; i < found_.accesses.size(); ++i) {
+void AccessCollector::MarkBranch(std::size_t first, std::size_t end) {
+  using Use = Access::Use;
+  std::uint32_t branch = 0;
+  for (std::size_t i = first; i < end; ++i) {
     Access& access = found_.accesses[i];
     access.is_certain = false;
-    if (access.use == Access::Use::kEquals || access.use == Access::Use::kLength) access.use = Access::Use::kOther;
+    if (access.use == Use::kEquals || access.use == Use::kLength || access.use == Use::kHead) access.use = Use::kOther;
+    if (access.member == Access::Member::kRequired) access.member = Access::Member::kOther;
+    if (access.branch != 0) continue;
+    if (branch == 0) branch = static_cast<std::uint32_t>(i + 1);
+    access.branch = branch;
   }
+}
+
+void AccessCollector::MarkUncertain(std::size_t first) {
+  for (std::size_t i = first; i < found_.accesses.size(); ++i) MarkBranch(i, i + 1);
 }
 
 // --- reads
@@ -141,12 +164,19 @@ bool AccessCollector::ReadEqual(const Term& term, const Value& value) {
            ReadEqual(term[inner], Value::Int(value.as_int() + (is_plus ? -1 : 1) * amount.as_int()));
   }
   const bool is_length = term.Is(Builtin::kLen) && value.is_int();
-  std::optional<Access> path = value.is_unset() ? std::nullopt : PathOf(is_length ? term[0] : term);
+  const bool is_head = term.Is(Builtin::kHead);
+  std::optional<Access> path = value.is_unset() ? std::nullopt : PathOf(is_length || is_head ? term[0] : term);
   if (!path) return false;
-  path->use = is_length ? Access::Use::kLength : Access::Use::kEquals;
+  path->use = is_length ? Access::Use::kLength : is_head ? Access::Use::kHead : Access::Use::kEquals;
   path->operand = value;
   found_.accesses.push_back(std::move(*path));
   return true;
+}
+
+void AccessCollector::RequireMember(const Value& key, const Term& set) {
+  ReadMember({.key = KeyOrWhole(key)}, set);
+  if (!key.is_unset() && (set.Is(Builtin::kDomain) ? set[0] : set).Is(ExprKind::kVariable))
+    found_.accesses.back().member = Access::Member::kRequired;
 }
 
 void AccessCollector::AddGuard(const ExpandedAction& guard) {
@@ -155,6 +185,8 @@ void AccessCollector::AddGuard(const ExpandedAction& guard) {
     const std::size_t path = term[0].reads_state ? 0 : 1;
     if (ReadEqual(term[path], terms_.Known(term[1 - path]))) return;
   }
+  if (term.Is(guard.is_negated ? Builtin::kNotIn : Builtin::kIn) && !term[0].reads_state && term[1].reads_state)
+    return RequireMember(terms_.Known(term[0]), term[1]);
   AddReads(term);
 }
 
@@ -163,7 +195,7 @@ void AccessCollector::AddArguments(const ExpandedAction& binder) {
     if (argument.source == nullptr || !argument.source->reads_state) continue;
     const Value value = terms_.value_of(argument.name);
     if (binder.kind == ExpandedAction::Kind::kExists) {
-      ReadMember({.key = KeyOrWhole(value)}, *argument.source);
+      RequireMember(value, *argument.source);
     } else if (!ReadEqual(*argument.source, value)) {
       Read(*argument.source);
     }
@@ -216,14 +248,29 @@ bool AccessCollector::IsOld(const Target& target, const Term& term) {
 void AccessCollector::Write(const Target& target, const Term& value) {
   if (value.IsName(target.old) || WriteConditional(target, value)) return;
   const std::size_t first = found_.accesses.size();
-  if (!target.path.key && WriteKeys(target.path.slot, value)) return;
+  if (!target.path.key && WriteKeys(target.path.slot, value)) return ForgetRepeatedAdditions(first, value);
   found_.accesses.resize(first);
   if (WriteGrowth(target, value)) return;
+  const bool drops = value.Is(Builtin::kTail) && IsOld(target, value[0]);
   Access& write = AddWrite(target.path);
+  if (drops) write.use = Access::Use::kDrops;
+  if (!target.path.key && AddsNoKey(value, target.path.slot)) write.member = Access::Member::kRemoved;
   write.reads_old = std::ranges::binary_search(value.free, target.old);
   write.operand = terms_.Known(value);
   if (!write.operand.is_unset()) write.use = Access::Use::kStores;
   AddReads(value);
+}
+
+void AccessCollector::ForgetRepeatedAdditions(std::size_t first, const Term& value) {
+  // The updates of an EXCEPT that use only @ build on each other.
+  if (value.Is(ExprKind::kExcept) && value[0].Is(ExprKind::kVariable) &&
+      std::ranges::count_if(value.parts, [](const Term* part) { return part->reads_state; }) == 1)
+    return;
+  const auto own = std::span(found_.accesses).subspan(first);
+  for (Access& write : own) {
+    const auto is_rival = [&](const Access& other) { return other.is_write && other.Overlaps(write); };
+    if (write.use == Access::Use::kAdds && std::ranges::count_if(own, is_rival) > 1) write.use = Access::Use::kOther;
+  }
 }
 
 bool AccessCollector::WriteConditional(const Target& target, const Term& value) {
@@ -235,7 +282,9 @@ bool AccessCollector::WriteConditional(const Target& target, const Term& value) 
     const bool is_last = i + 1 == value.parts.size();
     const Value truth = is_last ? Value::Bool(true) : terms_.Known(value[i]);
     if (truth.is_bool() && !truth.as_bool()) continue;
+    const std::size_t own = found_.accesses.size();
     Write(target, value[is_last ? i : i + 1]);
+    if (!is_decided || !truth.is_bool()) MarkBranch(own, found_.accesses.size());
     if (truth.is_bool()) break;
     is_decided = false;
     AddReads(value[i]);
@@ -256,6 +305,7 @@ bool AccessCollector::WriteGrowth(const Target& target, const Term& value) {
   write.reads_old = true;
   write.use = is_sum ? Access::Use::kAdds : Access::Use::kAppends;
   if (is_sum) write.operand = value.Is(Builtin::kPlus) ? operand : Value::Int(-operand.as_int());
+  if (!is_sum) write.operand = value.Is(Builtin::kAppend) ? Value::Sequence({operand}) : operand;
   return true;
 }
 
@@ -352,6 +402,7 @@ bool AccessCollector::WriteElements(std::uint32_t slot, const Term& set, std::op
   for (const Value& element : elements.items()) {
     Access& write = AddWrite({slot, element});
     if (is_member) StoreMembership(*is_member, write);
+    if (is_member != true) write.member = Access::Member::kRemoved;
   }
   return true;
 }
@@ -360,7 +411,10 @@ bool AccessCollector::WriteElements(std::uint32_t slot, const Term& set, std::op
 bool AccessCollector::WriteFiltered(std::uint32_t slot, const Term& filter) {
   const Term* const removed =
       HasOneBound(filter) ? ComparedWith(filter[0], Builtin::kNotEqual, filter.names[0]) : nullptr;
-  return removed != nullptr && AddWrite(At(slot, *removed)).key.has_value();
+  if (removed == nullptr) return false;
+  Access& write = AddWrite(At(slot, *removed));
+  write.member = Access::Member::kRemoved;
+  return write.key.has_value();
 }
 
 }  // namespace kelpie::refine

@@ -37,6 +37,8 @@ class AccessCollector {
   void AddFact(const observe::Fact& fact, bool is_after);
   // The accesses from `first` on belong to some branches only.
   void MarkUncertain(std::size_t first);
+  // The same for the accesses of one branch, of which the certain ones happen together.
+  void MarkBranch(std::size_t first, std::size_t end);
 
  private:
   static constexpr program::NameId kNoName = UINT32_MAX;
@@ -49,8 +51,10 @@ class AccessCollector {
   void ReadPrimed(const Term& term);
   // Of the test whether the key of `element` is in the set.
   void ReadMember(Access element, const Term& set);
-  // Returns false unless the term is a path or its length, perhaps plus or minus a known amount.
+  // Returns false unless the term is a path, its length or its head, perhaps plus or minus a known amount.
   bool ReadEqual(const Term& term, const eval::Value& value);
+  // Of a test that the step must pass.
+  void RequireMember(const eval::Value& key, const Term& set);
   [[nodiscard]] const Term* VariableIn(const Term& term) const;
   [[nodiscard]] Access At(std::uint32_t slot, const Term& key);
   [[nodiscard]] std::optional<Access> PathOf(const Term& term);
@@ -58,6 +62,8 @@ class AccessCollector {
   void Write(const Target& target, const Term& value);
   [[nodiscard]] bool WriteConditional(const Target& target, const Term& value);
   [[nodiscard]] bool WriteGrowth(const Target& target, const Term& value);
+  // Of two writes of one value into one key, the second usually replaces the first.
+  void ForgetRepeatedAdditions(std::size_t first, const Term& value);
   [[nodiscard]] bool IsOld(const Target& target, const Term& term);
   // These return false, and may leave accesses behind, unless the value is the variable with other values at known
   // keys.

@@ -5,6 +5,9 @@
 #include <span>
 #include <utility>
 
+#include "checker/refine/order/conserved_sums.h"
+#include "checker/refine/order/key_supply.h"
+
 namespace kelpie::refine {
 
 namespace {
@@ -13,6 +16,7 @@ struct UsesOfPath {
   PathOutlook::Uses writes;
   PathOutlook::Uses reads;
   PathOutlook::Uses length_reads;
+  PathOutlook::Uses head_reads;
   bool has_unknown_write = false;
   bool has_other_read = false;
 
@@ -33,6 +37,7 @@ struct UsesOfPath {
     } else if (access.use != Access::Use::kPresence) {
       has_other_read = true;
       if (access.use == Access::Use::kLength) add_to(length_reads);
+      if (access.use == Access::Use::kHead) add_to(head_reads);
     }
   }
 };
@@ -81,14 +86,16 @@ bool IsReadByProperty(const OrderProblem& problem, const Access& write) {
 
 }  // namespace
 
-LookAhead::LookAhead(const OrderProblem& problem, const PartOrder& order) : order_(order), written_(order.size()) {
+LookAhead::LookAhead(const OrderProblem& problem, const PartOrder& order)
+    : problem_(problem), order_(order), written_(order.size()) {
   constexpr std::size_t kMergedPathsMax = 8;  // each costs a search for every configuration
   const OverlookedDependence overlooked = problem.setup.overlooked;
   std::map<std::uint32_t, UsesOfVariable> variables;
   for (LocalId local = 0; local < order.size(); ++local) {
     const Footprint& footprint = problem.footprints[order[local].item];
     is_complete_ = !footprint.is_all;
-    if (footprint.is_all) return;
+    is_blind_ = footprint.is_all;
+    if (is_blind_) return;
     for (const Access& access : footprint.accesses) {
       UsesOfVariable& variable = variables[access.slot];
       (access.key ? variable.keys[*access.key] : variable.whole).Add(local, access, overlooked);
@@ -98,6 +105,7 @@ LookAhead::LookAhead(const OrderProblem& problem, const PartOrder& order) : orde
     variable.AddKeyReads(key_reads_);
     for (const UsesOfPath* uses : variable.Paths()) {
       if (uses->writes.empty()) continue;
+      if (!uses->has_unknown_write) AddQueue(uses->writes, uses->head_reads);
       if (!uses->has_unknown_write && !uses->length_reads.empty())
         AddPath(uses->writes, uses->length_reads, overlooked);
       const bool is_known = !uses->has_unknown_write && AddPath(uses->writes, uses->reads, overlooked);
@@ -127,8 +135,17 @@ bool LookAhead::AddPath(const PathOutlook::Uses& writes, const PathOutlook::Uses
   return true;
 }
 
+void LookAhead::AddQueue(const PathOutlook::Uses& writes, const PathOutlook::Uses& head_reads) {
+  if (head_reads.empty() || !QueueOutlook::AppliesTo(writes)) return;
+  written_queues_.resize(order_.size());
+  for (const PathOutlook::Use& write : writes)
+    written_queues_[write.local].push_back(static_cast<std::uint32_t>(queues_.size()));
+  queues_.emplace_back(order_, writes, head_reads, problem_.setup.overlooked);
+}
+
 std::vector<bool> LookAhead::FindNeeded(const eval::State& state) const {
   std::vector<bool> is_needed(order_.size());
+  for (const QueueOutlook& queue : queues_) queue.MarkNeeded(state, is_needed);
   for (const Path& path : paths_) {
     const eval::Value value = ValueOfPath(state[path.access->slot], path.access->key);
     if (value.is_unset()) continue;
@@ -161,8 +178,16 @@ ItemId LookAhead::FindUnreachableOn(const Path& path, Cut cut, const eval::State
 ItemId LookAhead::FindUnreachable(Cut cut, const eval::State& state, LocalId last, ItemId horizon) const {
   ItemId first = horizon;
   if (last == kNoLocal) {
+    if (is_blind_) return kNoItem;
     for (const Path& path : paths_) first = FindUnreachableOn(path, cut, state, last, first);
+    for (const QueueOutlook& queue : queues_)
+      first = queue.FindUnreachable(cut, state, std::min(first, queue.FindUnsupplied(state)));
+    first = FindUnsuppliedKey(problem_, order_, state, first);
+    first = FindBrokenSum(problem_, order_, state, first);
   } else {
+    if (!queues_.empty()) {
+      for (const std::uint32_t index : written_queues_[last]) first = queues_[index].FindUnreachable(cut, state, first);
+    }
     for (const std::uint32_t index : written_[last]) first = FindUnreachableOn(paths_[index], cut, state, last, first);
   }
   return first < horizon ? first : kNoItem;

@@ -3,8 +3,9 @@
 //   LookAhead ahead(problem, order);
 //   if (const ItemId read = ahead.FindUnreachable(cut, state, last, horizon); read != kNoItem) ...
 //
-// It uses each path of which all writers in the part have a known effect (path_outlook.h). Hidden steps are in the
-// footprints of the items that they may precede, and optional items count as writers that may happen.
+// It uses each path of which all writers in the part have a known effect (path_outlook.h, queue_outlook.h). Hidden
+// steps are in the footprints of the items that they may precede, and optional items count as writers that may happen.
+// Before the first item it also uses what holds in all orders: conserved_sums.h and key_supply.h.
 #pragma once
 
 #include <cstdint>
@@ -14,6 +15,7 @@
 
 #include "checker/refine/order/order_problem.h"
 #include "checker/refine/order/path_outlook.h"
+#include "checker/refine/order/queue_outlook.h"
 
 namespace kelpie::refine {
 
@@ -42,16 +44,21 @@ class LookAhead {
 
   // Returns false if nothing can be predicted.
   bool AddPath(const PathOutlook::Uses& writes, const PathOutlook::Uses& reads, OverlookedDependence overlooked);
+  void AddQueue(const PathOutlook::Uses& writes, const PathOutlook::Uses& head_reads);
   [[nodiscard]] ItemId FindUnreachableOn(const Path& path, Cut cut, const eval::State& state, LocalId last,
                                          ItemId horizon) const;
 
+  const OrderProblem& problem_;
   const PartOrder& order_;
   std::deque<Access> key_reads_;  // that reads of whole variables imply
   std::vector<Path> paths_;
   std::vector<std::vector<std::uint32_t>> written_;  // by item: indexes of paths_
-  std::vector<std::uint32_t> compared_only_;         // paths that are only compared with logged values
+  std::vector<QueueOutlook> queues_;
+  std::vector<std::vector<std::uint32_t>> written_queues_;  // by item, or empty: indexes of queues_
+  std::vector<std::uint32_t> compared_only_;                // paths that are only compared with logged values
   eval::Value unread_ = eval::Value::ModelValue("an unread value");
   bool is_complete_ = true;
+  bool is_blind_ = false;  // some item may write everything
 };
 
 }  // namespace kelpie::refine

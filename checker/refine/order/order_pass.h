@@ -43,6 +43,10 @@ enum class OverlookedDependence : std::uint8_t {
   kSecondStores,   // of two stores of a step into one path, only the first counts
   kShrinking,      // a sequence never gets shorter although a step replaces it
   kLostChanges,    // the reachable states lack those after operations with an unknown outcome
+  kLostAppends,    // no operation with an unknown outcome adds to a queue
+  kLostDrops,      // none removes the head of a queue
+  kLostKeys,       // none adds a key
+  kMixedBranches,  // a step makes the additions of all its branches together
 };
 
 // In an order that the Refuter has found possible, an item comes before an earlier one. Both are ItemStamp::number.

@@ -276,7 +276,7 @@ std::unique_ptr<PathOutlook> PathOutlook::Of(const PartOrder& order, const Uses&
   const auto reads_only = [&](eval::ValueKind kind) {
     return std::ranges::all_of(reads, [&](const Use& read) { return read.access->operand.kind() == kind; });
   };
-  if (has(Access::Use::kOther)) return nullptr;
+  if (has(Access::Use::kOther) || has(Access::Use::kDrops)) return nullptr;
   if (!reads.empty() && reads.front().access->use == Access::Use::kLength)
     return std::make_unique<LengthOutlook>(order, overlooked == OverlookedDependence::kShrinking ? Uses() : writes);
   const bool grows = has(Access::Use::kAppends);

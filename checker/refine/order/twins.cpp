@@ -4,9 +4,10 @@
 #include <functional>
 #include <map>
 #include <optional>
-#include <tuple>
 #include <unordered_map>
 #include <utility>
+
+#include "checker/observe/state_terms.h"
 
 namespace kelpie::refine {
 
@@ -14,12 +15,11 @@ using eval::Value;
 
 namespace {
 
-// All that the event claims, but for the name of its action. Nothing: it has formulas or unknown parts.
-std::optional<Value> ContentOf(const observe::Observation& event) {
-  if (!event.is_seen || event.steps.size() != 1) return std::nullopt;
-  const observe::ObservedStep& step = event.steps.front();
-  if (!step.action || step.terms || step.formulas) return std::nullopt;
-  std::vector<Value> content = {Value::Bool(step.may_stutter), Value::Int(static_cast<int>(event.kind))};
+// All that the step claims. Nothing: it has formulas or unknown parts.
+std::optional<Value> ContentOf(const observe::ObservedStep& step, bool is_branch) {
+  if (!step.action || step.formulas) return std::nullopt;
+  if (step.terms && (!is_branch || step.terms->plan().is_computed() || step.terms->failure())) return std::nullopt;
+  std::vector<Value> content = {Value::Bool(step.may_stutter), Value::Int(step.action->paths->definition.index)};
   for (const std::optional<Value>& parameter : step.action->parameters)
     content.push_back(Value::Sequence(parameter ? std::vector{*parameter} : std::vector<Value>()));
   for (const auto& [name, value] : step.action->bound) content.push_back(Value::Sequence({Value::String(name), value}));
@@ -35,12 +35,28 @@ std::optional<Value> ContentOf(const observe::Observation& event) {
   return Value::Sequence(std::move(content));
 }
 
+// A line that lacks a result may have a branch of the mapping for each result.
+std::optional<Value> ContentOf(const observe::Observation& event) {
+  if (!event.is_seen || event.steps.size() != 1) return std::nullopt;
+  std::vector<Value> content = {Value::Int(static_cast<int>(event.kind))};
+  const auto add = [&](const observe::ObservedStep& step, bool is_branch) {
+    std::optional<Value> own = ContentOf(step, is_branch);
+    if (own) content.push_back(std::move(*own));
+    return own.has_value();
+  };
+  const auto add_branch = [&](const auto& steps) { return steps.size() == 1 && add(steps.front(), true); };
+  const auto* const branches = observe::BranchesOf(event.steps.front());
+  const bool is_known =
+      branches != nullptr ? std::ranges::all_of(*branches, add_branch) : add(event.steps.front(), false);
+  return is_known ? std::optional(Value::Sequence(std::move(content))) : std::nullopt;
+}
+
 }  // namespace
 
 Twins::Twins(const OrderProblem& problem, const PartOrder& order)
     : order_(order), overlooked_(problem.setup.overlooked) {
   using ByContent = std::unordered_map<Value, LocalId, eval::ValueHash, eval::ValueSame>;
-  std::map<std::tuple<resolve::DefinitionId, const observe::ObservedStep*, bool>, ByContent> known;
+  std::map<std::pair<const observe::ObservedStep*, bool>, ByContent> known;
   for (LocalId local = 0; local < order.size(); ++local) {
     const ItemId id = order[local].item;
     const OrderItem& item = problem.items[id];
@@ -48,10 +64,8 @@ Twins::Twins(const OrderProblem& problem, const PartOrder& order)
     std::optional<Value> content = problem.is_quiet[id] || item.is_closing ? std::nullopt : ContentOf(item.observation);
     if (!content) continue;
     const bool is_relaxed = !problem.is_relaxed.empty() && problem.is_relaxed[id];
-    const resolve::DefinitionId action = item.observation.steps.front().action->paths->definition;
-    first_twin_.back() = known[{action, item.observation.hidden.get(), is_relaxed}]
-                             .try_emplace(std::move(*content), local)
-                             .first->second;
+    first_twin_.back() =
+        known[{item.observation.hidden.get(), is_relaxed}].try_emplace(std::move(*content), local).first->second;
   }
   std::vector<LocalId> last(order.size(), kNoLocal);
   for (LocalId local = 0; local < order.size(); ++local)
