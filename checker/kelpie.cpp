@@ -109,11 +109,12 @@ void NoteIndependentIds(TraceResult& checked) {
   if (checked.result.verdict != Verdict::kInconclusive || !checked.program) return;
   const std::string ids = slice::FindIndependentIds(*checked.program);
   if (ids.empty()) return;
-  checked.result.AddDoubt({trace::DoubtKind::kIndependentIds,
-                           "the specification relates no two elements of " + ids +
-                               ", so the log can be checked id by id: write Entities == {event.FIELD} in the mapping, "
-                               "and CONSTANT " +
-                               ids + " <- ThisEntity in its model file"});
+  checked.result.AddDoubt(
+      {trace::DoubtKind::kIndependentIds,
+       "the specification treats the elements of " + ids +
+           " separately, so the log can be checked id by id: write Entities == {event.FIELD} in the mapping, "
+           "and CONSTANT " +
+           ids + " <- ThisEntity in its model file"});
 }
 
 TraceResults CheckOneTrace(const std::string& trace, const CheckOptions& options) {

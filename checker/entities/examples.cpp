@@ -78,11 +78,12 @@ struct KeyedReplayer {
 
 // With the key in place of the placeholder of ThisEntity. Nothing: there is no placeholder, or the result differs.
 std::optional<report::CheckCase> ReplayWithKey(EntitySide& side, const CheckOptions& options, const Failure& failure,
-                                               KeyedReplayer& keyed, Replay& replay) {
+                                               bool is_text, KeyedReplayer& keyed, Replay& replay) {
   const program::Program& spec = *side.spec().loaded.program;
   const std::optional<resolve::ConstantId> ids = slice::FindIdConstant(spec);
   if (!ids || failure.replay.key.empty()) return std::nullopt;
-  const eval::Value key = KeyValueOf(side, failure.replay);
+  const eval::Value key = is_text ? eval::Value::String(failure.replay.key) : KeyValueOf(side, failure.replay);
+  keyed.replayer.reset();
   Setup& setup = keyed.setup.emplace(side.setup());
   setup.header.constants.emplace_back(spec.spec->constants[ids->index].name,
                                       observe::ToTrace(eval::Value::SetFromSorted({key})));
@@ -137,7 +138,9 @@ report::EntityExample ExplainEntity(const Setup& setup, const Failure& failure,
   Replayer replayer(setup, options);
   KeyedReplayer keyed;
   Replay replay;
-  std::optional<report::CheckCase> with_key = ReplayWithKey(replayer.side(), options, failure, keyed, replay);
+  std::optional<report::CheckCase> with_key = ReplayWithKey(replayer.side(), options, failure, false, keyed, replay);
+  // The other id of a step is a string, which only a string can be compared with.
+  if (!with_key) with_key = ReplayWithKey(replayer.side(), options, failure, true, keyed, replay);
   Replayer& explainer = with_key && keyed.replayer ? *keyed.replayer : replayer;
   report::CheckCase c = with_key ? std::move(*with_key) : ReplayFailure(replayer, failure, nullptr, replay);
   const Segment& first = failure.replay.earlier ? *failure.replay.earlier : failure.replay.segment;

@@ -71,6 +71,14 @@ std::shared_ptr<const program::Program> Carrying(std::shared_ptr<const program::
   return editor ? editor->program() : std::move(program);
 }
 
+// Slice reports a refusal.
+std::shared_ptr<const program::Program> Projected(std::shared_ptr<const program::Program> spec,
+                                                  tla::Diagnostics& diagnostics) {
+  const slice::SpecProof proof = slice::ProveSpecification(*spec);
+  if (proof.refusal || !proof.has_two_ids) return spec;
+  return MakeProgram(slice::WithProjection(*spec, proof.projection), spec->model, true, diagnostics);
+}
+
 // For `Id <- ThisEntity`. False: it has added an error.
 bool Slice(const program::Program& spec, program::Program& module, const tla::SourceMap& sources,
            tla::Diagnostics& diagnostics) {
@@ -212,6 +220,7 @@ LoadedSpec MappingFiles::LoadProgram(const std::string& spec_file, const std::st
   // The mapping's own file is there to differ from the specification's.
   if (second && loaded.program && !is_own_used) second->CompareSettings(*loaded.program->model, overlaid);
   if (second) loaded.other_model = second->report();
+  if (loaded.program && slice::IsSliced(*loaded.program)) loaded.program = Projected(loaded.program, diagnostics);
   if (!loaded.program) return loaded;
   auto program = std::make_shared<program::Program>(*loaded.program);
   program->log_words = std::make_shared<const program::LogWords>(std::move(words));

@@ -17,6 +17,13 @@ namespace {
 
 constexpr const char* kCheckWhole = "check a relation between ids on the whole log, with the ids as a constant";
 
+constexpr const char* kTwoIdsCure =
+    "a step may have two ids from the line if each of its conjuncts reads only one of them; check any other relation "
+    "on the whole log";
+
+constexpr const char* kCommonChoice = "depends on a choice that the ids have in common and the line does not show";
+constexpr const char* kLogChoice = "pass it to the action from the line, or decide it with IF";
+
 bool IsDataSort(const Sort& sort) { return sort.kind == Sort::Kind::kData; }
 bool IsPointwise(const Sort& sort) { return sort.kind == Sort::Kind::kFunction || sort.kind == Sort::Kind::kSubset; }
 
@@ -73,6 +80,8 @@ void IdWalk::Restart() {
   has_learned_ = false;
   refusal_.reset();
   found_.global_formulas.clear();
+  found_.paired_ids.clear();
+  found_.projection = {};
   visit_count_ = 0;
 }
 
@@ -112,8 +121,7 @@ void IdWalk::CheckRule(const Sort& rule) {
       Refuse(branch.prime, "is about a step that any id may take", "name the action, with the line's key");
     if (!branch.global().is_valid()) continue;
     if (branch.choice.is_valid()) {
-      Refuse(branch.choice, "depends on a choice that all ids have in common and the line does not show",
-             "pass it to the action from the line, or decide it with IF");
+      Refuse(branch.choice, kCommonChoice, kLogChoice);
     }
     if (branch.has_claim && !has_all(branch.pinned, &IdWalk::IsShared)) {
       Refuse(branch.changes.empty() ? branch.each : branch.changes.begin()->second,
@@ -126,13 +134,14 @@ void IdWalk::CheckRule(const Sort& rule) {
 // --- conversions
 
 void IdWalk::Join(Sort& sort, const Sort& other, ExprId at) {
-  if (sort.key && other.key && sort.key != other.key) Refuse(at, "relates two ids", kTwoIdsCure);
+  if (other.second || (sort.key && other.key && sort.key != other.key)) Refuse(at, "relates two ids", kTwoIdsCure);
   if (!sort.key) sort.key = other.key;
   sort.DependOn(other);
 }
 
 Sort IdWalk::Joined(const Sort& a, const Sort& b, ExprId at) {
-  Sort both = a.Plain();
+  Sort both;
+  Join(both, a, at);
   Join(both, b, at);
   return both;
 }
@@ -146,7 +155,7 @@ Sort IdWalk::AsData(const Sort& sort, ExprId at) {
   }
   for (const Branch& branch : sort.branches) {
     if (branch.pointwise().is_valid() || branch.some.is_valid()) Refuse(at, "depends on all ids together", kCheckWhole);
-    Join(data, {.key = branch.key}, at);
+    Join(data, {.key = branch.key, .second = branch.second}, at);
   }
   return data;
 }
@@ -199,17 +208,21 @@ Sort IdWalk::ElementOf(const Sort& subset) {
 // --- formulas
 
 Sort IdWalk::And(const Sort& a, const Sort& b, ExprId at) {
-  if (IsDataSort(a) && IsDataSort(b)) return Joined(a, b, at);
+  const bool has_two_ids = is_step() && a.key && b.key && a.key != b.key;
+  if (IsDataSort(a) && IsDataSort(b) && !has_two_ids) return Joined(a, b, at);
   const Sort left = AsFormula(a, at);
   const Sort right = AsFormula(b, at);
   Sort both = WithKind(Joined(left, right, at), Kind::kFormula);
   for (const Branch& one : left.branches) {
     for (const Branch& other : right.branches) {
-      if (one.key && other.key && one.key != other.key) {
-        const ExprId some = one.some.is_valid() ? one.some : other.some;
-        Refuse(some.is_valid() ? some : at, "relates two ids", kTwoIdsCure);
-      }
-      AddBranch(Conjoin(one, other), both.branches);
+      Branch branch = Conjoin(one, other);
+      const auto adds_id = [](const Branch& more, const Branch& known) {
+        return known.key && !(known.Has(more.key) && known.Has(more.second));
+      };
+      const bool is_pair = adds_id(one, other) && adds_id(other, one);
+      if (is_pair && (!is_step() || branch.some.is_valid() || one.second || other.second))
+        Refuse(branch.some.is_valid() ? branch.some : at, "relates two ids", kTwoIdsCure);
+      AddBranch(std::move(branch), both.branches);
     }
   }
   return both;
@@ -218,7 +231,11 @@ Sort IdWalk::And(const Sort& a, const Sort& b, ExprId at) {
 // `is_choice`: more than one disjunct may be true.
 Sort IdWalk::Or(std::vector<Sort> disjuncts, ExprId at, bool is_choice) {
   Sort any;
-  if (std::ranges::all_of(disjuncts, IsDataSort)) {
+  const auto keyed = std::ranges::find_if(disjuncts, [](const Sort& one) { return one.key.has_value(); });
+  const auto is_alike = [&](const Sort& one) {
+    return IsDataSort(one) && (!is_step() || !one.key || one.key == keyed->key);
+  };
+  if (std::ranges::all_of(disjuncts, is_alike)) {
     for (const Sort& one : disjuncts) Join(any, one, at);
     return any;
   }
@@ -231,13 +248,15 @@ Sort IdWalk::Or(std::vector<Sort> disjuncts, ExprId at, bool is_choice) {
     bool is_common = false;
     for (Branch& branch : formula.branches) {
       is_common = is_common || branch.pointwise().is_valid() || !branch.pinned.empty();
-      is_split = is_split || (is_split_ && (branch.has_claim || branch.each.is_valid()));
+      is_split = is_split || (is_split_ && (branch.has_claim || branch.each.is_valid() || branch.second));
       AddBranch(std::move(branch), any.branches);
     }
     common_count += is_common ? 1 : 0;
   }
-  // The mapping refuses a line about all ids that two of its branches take.
-  if (is_choice && common_count > 1 && !is_split) MarkChoice(any, at);
+  // The mapping refuses a line about several ids that two of its branches take.
+  if (!is_choice || is_split) return any;
+  if (common_count > (any.choices.empty() ? 1 : 0)) MarkChoice(any, at);
+  if (role_ == Role::kRule && any.has_two_ids()) Refuse(at, kCommonChoice, kLogChoice);
   return any;
 }
 
@@ -249,6 +268,8 @@ Sort IdWalk::Each(const Sort& sort, ExprId at) {
 }
 
 Sort IdWalk::Not(const Sort& sort, ExprId at) {
+  if (sort.has_two_ids() && sort.reads.empty() && program_.expr(at).builtin == Builtin::kNotEqual)
+    return sort;  // a # b
   Sort rest = sort;
   const auto is_some = [](const Branch& one) { return one.some.is_valid() && !one.pointwise().is_valid(); };
   const bool has_some = std::erase_if(rest.branches, is_some) > 0;
@@ -278,6 +299,7 @@ void IdWalk::NotePin(const Sort& variable, const Sort& value, Sort& equation, Ex
   if (is_pinned) branch.pinned.insert(slot);
   if (!is_kept) return;
   branch.kept.insert(slot);
+  branch.framed.insert(slot);
   branch.changes.erase(slot);
 }
 
@@ -287,16 +309,28 @@ Sort IdWalk::Equal(const Sort& a, const Sort& b, ExprId at) {
     for (std::size_t i = 0; i < a.items.size(); ++i) equation = And(equation, Equal(a.items[i], b.items[i], at), at);
     return equation;
   }
-  if (a.kind == Kind::kId || b.kind == Kind::kId) return Joined(AsId(a, at), AsId(b, at), at);
+  if (a.kind == Kind::kId || b.kind == Kind::kId) {
+    const Sort left = AsId(a, at);
+    const Sort right = AsId(b, at);
+    Sort same = And(left.Plain(), right.Plain(), at);
+    if (same.has_two_ids() && role_ == Role::kRule) found_.paired_ids.insert({left.origin, right.origin});
+    return same;
+  }
   if (IsPointwise(a) || IsPointwise(b)) {
     const Kind kind = IsPointwise(a) ? a.kind : b.kind;
     const Sort left = AsPointwise(a, kind, at);
     const Sort right = AsPointwise(b, kind, at);
-    equation = Joined(left, right, at);
+    const bool is_frame = left.rest == right.rest && left.rest < Sort::kEmpty;
+    const bool has_two_ids = right.second && is_frame && left.variable && !IsOwn(at);
+    equation = Joined(left, has_two_ids ? right.Plain() : right, at);
     if (left.rest != right.rest || left.rest == Sort::kAnything) return Each(equation, at);
     if (left.rest >= Sort::kEmpty) return equation;
     equation = AsFormula(std::move(equation), at);
-    equation.branches.front().frame = at;
+    Branch& branch = equation.branches.front();
+    branch.frame = at;
+    if (left.primed.contains(left.rest) != right.primed.contains(left.rest)) branch.framed = {left.rest};
+    branch.second = right.second;
+    if (has_two_ids && role_ == Role::kRule && !equation.choices.empty()) Refuse(at, kCommonChoice, kLogChoice);
     if (!equation.choices.empty()) MarkChoice(equation, at);
   } else {
     equation = Joined(AsData(a, at), AsData(b, at), at);
@@ -390,10 +424,10 @@ Sort IdWalk::VisitBuiltin(ExprId id, const Expr& e) {
     case Builtin::kImplies: {
       const Sort negation = Not(operand(0), id);
       if (!IsDataSort(negation)) return Or({negation, AsData(operand(1), id)}, id, true);
-      return Choose(negation, {operand(1), Sort()}, id);
+      return Choose(negation, {e.operands[1], {}}, id);
     }
     case Builtin::kEqual: return relate(&IdWalk::Equal);
-    case Builtin::kNotEqual: return AsData(relate(&IdWalk::Equal), id);
+    case Builtin::kNotEqual: return Not(relate(&IdWalk::Equal), id);
     case Builtin::kIn: return relate(&IdWalk::In);
     case Builtin::kNotIn: return AsData(relate(&IdWalk::In), id);
     case Builtin::kSubsetEq: return relate(&IdWalk::Included);
@@ -415,7 +449,12 @@ Sort IdWalk::VisitBuiltin(ExprId id, const Expr& e) {
       const Sort set = operand(0);
       return set.kind == Kind::kSubset ? set.Plain() : AsData(set, id);
     }
-    case Builtin::kRepeat: return And(operand(0), Joined(AsData(operand(1), id), AsData(operand(2), id), id), id);
+    case Builtin::kRepeat: {
+      const Sort counts = Joined(AsData(operand(1), id), AsData(operand(2), id), id);
+      Sort steps = And(operand(0), counts, id);
+      if (counts.key && steps.has_two_ids()) Refuse(id, "relates two ids", kTwoIdsCure);
+      return steps;
+    }
     default: break;
   }
   if (HasRegister(e.builtin)) Refuse(id, "depends on the steps of all ids", kCheckWhole);
@@ -426,15 +465,17 @@ Sort IdWalk::VisitBuiltin(ExprId id, const Expr& e) {
 
 Sort IdWalk::VisitChoice(ExprId id, const std::vector<resolve::CaseArm>& arms) {
   Sort guards;
-  std::vector<Sort> values;
+  std::vector<ExprId> values;
   for (const resolve::CaseArm& arm : arms) {
     if (arm.guard.is_valid()) Join(guards, AsData(Visit(arm.guard), arm.guard), id);
-    values.push_back(Visit(arm.value));
+    values.push_back(arm.value);
   }
-  return Choose(guards, std::move(values), id);
+  return Choose(guards, values, id);
 }
 
-Sort IdWalk::Choose(const Sort& guards, std::vector<Sort> values, ExprId id) {
+// An invalid arm is TRUE.
+Sort IdWalk::Choose(const Sort& guards, const std::vector<ExprId>& arms, ExprId id) {
+  const std::vector<Sort> values = VisitAll(arms);
   if (const auto pointwise = std::ranges::find_if(values, IsPointwise); pointwise != values.end()) {
     const Kind kind = pointwise->kind;
     Sort chosen = WithKind(guards, kind, AsPointwise(values.front(), kind, id).rest);
@@ -445,7 +486,12 @@ Sort IdWalk::Choose(const Sort& guards, std::vector<Sort> values, ExprId id) {
     }
     return chosen;
   }
-  Sort formula = And(guards, Or(std::move(values), id, false), id);
+  Sort formula = And(guards, Or(values, id, false), id);
+  if (formula.has_two_ids()) {
+    if (guards.key) Refuse(id, "lets one id decide what happens to another one", kTwoIdsCure);
+    if (role_ == Role::kRule && !guards.choices.empty()) Refuse(id, kCommonChoice, kLogChoice);
+    if (!is_split_) Project(arms, values);
+  }
   if (!guards.choices.empty()) MarkChoice(formula, id);
   return formula;
 }
@@ -462,14 +508,18 @@ Sort IdWalk::VisitQuantifier(ExprId id, const Expr& e, std::size_t bound, std::s
   Sort element = is_over_ids ? ElementOf(set) : AsData(set, id);
   if (is_exists && !is_over_ids) element.choices.insert(name.index);
   locals_[name] = element;
+  scope_.push_back(name);
   Sort body = VisitQuantifier(id, e, bound, local + 1);
+  scope_.pop_back();
   body.choices.erase(name.index);
   if (!is_over_ids || element.key == set.key) {
     for (Branch& branch : body.branches) {
       if (!is_exists) branch.pinned = branch.kept = {};  // the set may be empty
       if (!is_exists && branch.some.is_valid()) Refuse(id, "relates two ids", kTwoIdsCure);
     }
-    return And(set.Plain(), IsDataSort(body) ? body : AsFormula(std::move(body), id), id);
+    Sort whole = And(set.Plain(), IsDataSort(body) ? body : AsFormula(std::move(body), id), id);
+    if (set.key && whole.has_two_ids()) Refuse(id, "relates two ids", kTwoIdsCure);
+    return whole;
   }
   if (!is_exists) {
     Sort claim = Joined(element, AsData(body, id), id);
@@ -478,7 +528,11 @@ Sort IdWalk::VisitQuantifier(ExprId id, const Expr& e, std::size_t bound, std::s
   }
   Sort formula = AsFormula(And(set.rest == Sort::kFull ? set.Plain() : Joined(set, element, id), body, id), id);
   for (Branch& branch : formula.branches) {
-    if (branch.key == element.key) branch.some = id;
+    if (!branch.Has(element.key)) continue;
+    branch.some = id;
+    if (!branch.second) continue;
+    found_.projection.sets.insert(binder.set);
+    if (!body.has_two_ids() || (set.key && !set.reads.empty())) Refuse(id, "relates two ids", kTwoIdsCure);
   }
   return formula;
 }
@@ -529,11 +583,16 @@ Sort IdWalk::VisitExcept(ExprId id, const Expr& e) {
   const Sort function = Visit(e.operands[0]);
   Sort changed = function.Plain();
   for (const resolve::ExceptUpdate& update : e.updates) {
-    Sort old = Index(function, Visit(update.path[0]), id);
-    for (std::size_t i = 1; i < update.path.size(); ++i) Join(old, AsData(Visit(update.path[i]), id), id);
-    Join(changed, old, id);
-    locals_[update.at_local] = changed;
-    Join(changed, AsData(Visit(update.value), id), id);
+    Sort entry = Index(function, Visit(update.path[0]), id);
+    for (std::size_t i = 1; i < update.path.size(); ++i) Join(entry, AsData(Visit(update.path[i]), id), id);
+    entry.DependOn(changed);
+    if (function.kind != Kind::kFunction) Join(entry, changed, id);
+    locals_[update.at_local] = entry;
+    Join(entry, AsData(Visit(update.value), id), id);
+    if (is_step() && function.kind == Kind::kFunction && changed.key && changed.key != entry.key &&
+        changed.second.value_or(entry.key.value_or(0)) == entry.key)
+      changed.second = std::exchange(entry.key, std::nullopt);
+    Join(changed, entry, id);
   }
   return function.kind == Kind::kFunction ? WithKind(changed, Kind::kFunction, function.rest) : changed;
 }
@@ -570,7 +629,9 @@ Sort IdWalk::VisitEnabled(ExprId id, const Expr& e) {
 Sort IdWalk::WithLocals(const std::vector<resolve::LocalId>& locals, std::vector<Sort> values, ExprId body) {
   values.resize(locals.size());
   for (std::size_t i = 0; i < locals.size(); ++i) std::swap(locals_[locals[i]], values[i]);
+  const std::vector<resolve::LocalId> outer = std::exchange(scope_, locals);
   Sort result = Visit(body);
+  scope_ = outer;
   for (std::size_t i = 0; i < locals.size(); ++i) std::swap(locals_[locals[i]], values[i]);
   return result;
 }
@@ -606,10 +667,23 @@ Sort IdWalk::Reenter(ExprId id, const resolve::Definition& definition, const std
   return data;
 }
 
-void IdWalk::NoteAction(ExprId id, DefinitionId named, Sort& result) {
+const program::ActionOperator* IdWalk::FindClaimed(ExprId id, DefinitionId named) const {
   const bool is_claimed = role_ == Role::kRule && IsOwn(id) && !uses_->IsOwn(named);
-  const program::ActionOperator* const claimed =
-      is_claimed ? spec_->FindClaimable(program_.spec->definition(named).name) : nullptr;
+  return is_claimed ? spec_->FindClaimable(program_.spec->definition(named).name) : nullptr;
+}
+
+// What Next passes an id for is one, even if the action does not read it.
+void IdWalk::NoteIdArguments(ExprId id, DefinitionId named, std::vector<Sort>& arguments) {
+  const program::ActionOperator* const claimed = FindClaimed(id, named);
+  for (std::size_t i = 0; i < arguments.size(); ++i) {
+    if (arguments[i].kind == Kind::kId) id_parameters_.emplace(program_.Effective(named), i);
+    if (claimed != nullptr && proof_->id_parameters.contains({claimed->definition, i}))
+      arguments[i] = AsId(arguments[i], id);
+  }
+}
+
+void IdWalk::NoteAction(ExprId id, DefinitionId named, Sort& result) {
+  const program::ActionOperator* const claimed = FindClaimed(id, named);
   if (claimed != nullptr && proof_->widened.contains(claimed->definition)) {
     Refuse(id, "is conjoined in Next with a formula about further ids or a shared variable",
            "claim an action that contains the whole step");
@@ -633,6 +707,7 @@ Sort IdWalk::Apply(ExprId id, DefinitionId named, std::vector<Sort> arguments) {
   if (definition.is_recursive && !entered_.insert(meant).second) return Reenter(id, definition, arguments);
   std::vector<resolve::LocalId> parameters;
   for (const resolve::Parameter& parameter : definition.parameters) parameters.push_back(parameter.local);
+  NoteIdArguments(id, named, arguments);
   std::vector<Sort> ids = arguments;
   std::erase_if(ids, [](const Sort& argument) { return argument.kind != Kind::kId; });
   Sort result = WithLocals(parameters, std::move(arguments), definition.body);
@@ -640,10 +715,88 @@ Sort IdWalk::Apply(ExprId id, DefinitionId named, std::vector<Sort> arguments) {
     entered_.erase(meant);
     return AsData(result, id);
   }
+  const bool has_two_ids = result.has_two_ids();
+  for (const Sort& one : ids) {
+    if (has_two_ids && role_ == Role::kRule && !uses_->IsOwn(named)) found_.paired_ids.insert(one.origin);
+  }
   if (result.kind != Kind::kFormula || result.primed.empty()) return result;
-  for (const Sort& one : ids) result = And(result, one.Plain(), id);
+  for (Branch& branch : result.branches) {
+    for (const Sort& one : ids) {
+      if (branch.Has(one.key)) continue;
+      if (branch.second || (branch.key && branch.some.is_valid())) Refuse(id, "relates two ids", kTwoIdsCure);
+      (branch.key ? branch.second : branch.key) = one.key;
+    }
+  }
+  if (!has_two_ids && result.has_two_ids()) Refuse(id, "has two ids, and no conjunct about both", kTwoIdsCure);
   NoteAction(id, named, result);
   return result;
+}
+
+// --- steps of two ids
+
+void IdWalk::ProjectPart(ExprId id, const Sort& formula) {
+  Key key;
+  const Branch& first = formula.branches.front();
+  bool is_plain = true;
+  for (const Branch& branch : formula.branches) {
+    if (branch.key && !branch.some.is_valid() && std::exchange(key, branch.key).value_or(*branch.key) != branch.key)
+      return Refuse(id, "relates two ids", kTwoIdsCure);
+    if (branch.global().is_valid()) CheckStep(branch);
+    is_plain = is_plain && !branch.has_claim && !branch.is_frame_mixed && branch.framed == first.framed &&
+               !branch.global().is_valid();
+  }
+  if (!key) return;
+  const auto names_key = [&](resolve::LocalId local) {
+    return locals_[local].kind == Kind::kId && locals_[local].key == key;
+  };
+  const auto local = std::ranges::find_if(scope_, names_key);
+  Projection::Part part{.framed = first.framed};
+  if (IsOwn(id) && uses_ && fields_.contains(key)) {
+    part.field = fields_[key];
+  } else if (!IsOwn(id) && local != scope_.end()) {
+    part.local = *local;
+  } else {
+    is_plain = false;
+  }
+  if (!is_plain || found_.projection.parts.try_emplace(id, part).first->second != part) {
+    Refuse(id, "cannot be separated from the part of the step that is about the other id",
+           "write the step as one action, with both ids as parameters and each conjunct about one of them");
+  }
+}
+
+void IdWalk::Project(const std::vector<ExprId>& operands, const std::vector<Sort>& sorts) {
+  for (std::size_t i = 0; i < sorts.size(); ++i) {
+    if (!sorts[i].has_two_ids()) {
+      ProjectPart(operands[i], AsFormula(sorts[i], operands[i]));
+    } else if (!std::ranges::all_of(sorts[i].branches, [](const Branch& one) { return one.second.has_value(); }) &&
+               is_split_) {
+      Refuse(operands[i], "is about two ids only at times", "write a rule of its own for each case");
+    }
+  }
+}
+
+Sort IdWalk::VisitConjunction(ExprId id, const Expr& e) {
+  const std::vector<Sort> parts = VisitAll(e.operands);
+  Sort all;
+  bool has_choice = false;
+  for (std::size_t i = 0; i < parts.size(); ++i) {
+    const ExprId one = e.operands[i];
+    const Sort part = IsDataSort(parts[i]) && !parts[i].primed.empty() ? AsFormula(parts[i], one) : parts[i];
+    if (e.kind == ExprKind::kCompose && role_ == Role::kRule) CheckRule(AsFormula(part, one));
+    if (e.kind == ExprKind::kCompose && role_ != Role::kRule) Refuse(id, "is several steps in one", kCheckWhole);
+    has_choice = has_choice || (!part.choices.empty() && !part.has_two_ids() && !part.reads.empty());
+    all = And(all, part, id);
+  }
+  if (!all.has_two_ids()) return all;
+  const auto has_key = [](const Sort& part) {
+    return part.key || std::ranges::any_of(part.branches, [](const Branch& one) { return one.key.has_value(); });
+  };
+  if (std::ranges::count_if(parts, has_key) > 1) Project(e.operands, parts);
+  if (has_choice && role_ == Role::kRule) Refuse(id, kCommonChoice, kLogChoice);
+  for (Branch& branch : all.branches) {
+    if (has_choice && branch.second) branch.widened = branch.actions;
+  }
+  return all;
 }
 
 // --- the walk
@@ -669,7 +822,7 @@ bool IdWalk::IsSplit(const Expr& e) const {
 std::vector<Sort> IdWalk::VisitAll(const std::vector<ExprId>& ids) {
   std::vector<Sort> sorts;
   sorts.reserve(ids.size());
-  for (const ExprId id : ids) sorts.push_back(Visit(id));
+  for (const ExprId id : ids) sorts.push_back(id.is_valid() ? Visit(id) : Sort());
   return sorts;
 }
 
@@ -682,22 +835,37 @@ Sort IdWalk::Visit(ExprId id) {
     return {};
   }
   const Expr& e = program_.expr(id);
+  if (e.text == kProjected && (e.kind == ExprKind::kIf || e.kind == ExprKind::kBuiltin))
+    return Visit(e.operands[e.operands.size() - 2]);
   const bool was_split = std::exchange(is_split_, is_split_ && IsSplit(e));
   ++depth_;
   Sort sort = Dispatch(id, e);
   --depth_;
   is_split_ = was_split;
-  if (!IsOwn(id)) return sort;
+  return IsOwn(id) ? NoteOwn(id, std::move(sort)) : sort;
+}
+
+// Of an expression in the text of the mapping.
+Sort IdWalk::NoteOwn(ExprId id, Sort sort) {
+  const Expr& e = program_.expr(id);
   const auto has_each = [](const Branch& branch) { return branch.each.is_valid(); };
   if (role_ == Role::kRule && !IsSplit(e) && std::ranges::any_of(sort.branches, has_each))
     found_.global_formulas.insert(id);
   const auto line_id = found_.line_ids.find(id);
   const bool is_of_line = IsDataSort(sort) && !sort.key && sort.reads.empty();
   if (is_of_line) sort.origin = id;
+  // Without a step of two ids, all ids of a line have to be its one key.
+  if (is_of_line && sort.reads_line && proof_->has_two_ids && is_step() && uses_->Of(id).path) sort.field = id;
   if (line_id == found_.line_ids.end()) return sort;
-  if (is_of_line) return {.kind = Kind::kId, .key = kLineKey};
-  line_id->second = true;
-  return AsId(sort, id);
+  if (!is_of_line) {
+    line_id->second = true;
+    return AsId(sort, id);
+  }
+  if (!sort.field.is_valid()) return {.kind = Kind::kId, .key = kLineKey, .origin = id};
+  const std::string name = uses_->Of(sort.field).path.value_or(observe::FieldPath()).Text();
+  const Key key = field_keys_.try_emplace(name, ++key_count_).first->second;
+  fields_.try_emplace(key, sort.field);
+  return {.kind = Kind::kId, .key = key, .origin = id};
 }
 
 Sort IdWalk::Dispatch(ExprId id, const Expr& e) {
@@ -724,17 +892,13 @@ Sort IdWalk::Dispatch(ExprId id, const Expr& e) {
     case ExprKind::kLabel:
     case ExprKind::kAlways: return operand(0);
     case ExprKind::kAnd:
-    case ExprKind::kCompose: {
-      Sort all;
-      for (const ExprId one : e.operands) {
-        const Sort part = Visit(one);
-        if (e.kind == ExprKind::kCompose && role_ == Role::kRule) CheckRule(AsFormula(part, one));
-        if (e.kind == ExprKind::kCompose && role_ != Role::kRule) Refuse(id, "is several steps in one", kCheckWhole);
-        all = And(all, IsDataSort(part) && !part.primed.empty() ? AsFormula(part, one) : part, id);
-      }
-      return all;
+    case ExprKind::kCompose: return VisitConjunction(id, e);
+    case ExprKind::kOr: {
+      const std::vector<Sort> disjuncts = VisitAll(e.operands);
+      Sort any = Or(disjuncts, id, true);
+      if (any.has_two_ids() && !is_split_) Project(e.operands, disjuncts);
+      return any;
     }
-    case ExprKind::kOr: return Or(VisitAll(e.operands), id, true);
     case ExprKind::kIf: return VisitChoice(id, {{e.operands[0], e.operands[1]}, {{}, e.operands[2]}});
     case ExprKind::kCase: return VisitChoice(id, e.arms);
     case ExprKind::kForAll:
@@ -761,7 +925,11 @@ Sort IdWalk::Dispatch(ExprId id, const Expr& e) {
     }
     case ExprKind::kEnabled: return VisitEnabled(id, e);
     case ExprKind::kSquareAction: return VisitSquare(id, e);
-    case ExprKind::kAngleAction: return And(operand(0), Prime(AsData(operand(1), id), id), id);
+    case ExprKind::kAngleAction: {
+      Sort step = And(operand(0), Prime(AsData(operand(1), id), id), id);
+      if (step.has_two_ids()) Refuse(id, "relates two ids", kTwoIdsCure);
+      return step;
+    }
     default: return VisitOpaque(id, e);
   }
 }

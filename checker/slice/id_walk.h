@@ -19,10 +19,6 @@
 
 namespace kelpie::slice {
 
-inline constexpr const char* kTwoIdsCure =
-    "check a relation between ids on the whole log; for a step of two ids, specify one entity, and let the rule choose "
-    "its part with `event.from \\in ThisEntity`";
-
 // Whether it is the definition ThisEntity of the module Kelpie.
 [[nodiscard]] bool IsThisEntity(const resolve::ResolvedSpec& spec, DefinitionId id);
 
@@ -45,6 +41,7 @@ class IdWalk {
 
   [[nodiscard]] const std::optional<Refusal>& refusal() const { return refusal_; }
   [[nodiscard]] const MappingProof& found() const { return found_; }
+  [[nodiscard]] const auto& id_parameters() const { return id_parameters_; }
   [[nodiscard]] Sort::Kind KindOf(std::uint32_t slot) const { return kinds_[slot]; }
   [[nodiscard]] bool IsOfSpec(std::uint32_t slot) const;
   [[nodiscard]] bool IsShared(std::uint32_t slot) const { return IsOfSpec(slot) && kinds_[slot] == Sort::Kind::kData; }
@@ -56,7 +53,11 @@ class IdWalk {
   [[nodiscard]] bool IsOwn(ExprId id) const { return uses_ && uses_->IsOwnText(program_.expr(id).span); }
   [[nodiscard]] bool IsSplit(const Expr& e) const;
 
+  [[nodiscard]] bool is_step() const { return role_ == Role::kNext || role_ == Role::kRule; }
+
   Sort Visit(ExprId id);
+  Sort NoteOwn(ExprId id, Sort sort);
+  Sort VisitConjunction(ExprId id, const Expr& e);
   Sort Dispatch(ExprId id, const Expr& e);
   std::vector<Sort> VisitAll(const std::vector<ExprId>& ids);
   Sort VisitVariable(std::uint32_t slot) const;
@@ -75,6 +76,12 @@ class IdWalk {
   Sort ApplyOperator(ExprId id, const Sort& op, std::vector<Sort> arguments);
   Sort Reenter(ExprId id, const resolve::Definition& definition, const std::vector<Sort>& arguments);
   Sort WithLocals(const std::vector<resolve::LocalId>& locals, std::vector<Sort> values, ExprId body);
+  // Null: `id` is no application of an action in a rule.
+  [[nodiscard]] const program::ActionOperator* FindClaimed(ExprId id, DefinitionId named) const;
+  void NoteIdArguments(ExprId id, DefinitionId named, std::vector<Sort>& arguments);
+  // For the operands of a formula about two ids.
+  void Project(const std::vector<ExprId>& operands, const std::vector<Sort>& sorts);
+  void ProjectPart(ExprId id, const Sort& formula);
   void NoteAction(ExprId id, DefinitionId named, Sort& result);
 
   // `at`: the expression that needs the operand in this form.
@@ -89,7 +96,7 @@ class IdWalk {
   Sort And(const Sort& a, const Sort& b, ExprId at);
   Sort Or(std::vector<Sort> disjuncts, ExprId at, bool is_choice);
   Sort Not(const Sort& sort, ExprId at);
-  Sort Choose(const Sort& guards, std::vector<Sort> values, ExprId id);
+  Sort Choose(const Sort& guards, const std::vector<ExprId>& arms, ExprId id);
   Sort Each(const Sort& sort, ExprId at);
   Sort Prime(Sort sort, ExprId at);
   Sort Equal(const Sort& a, const Sort& b, ExprId at);
@@ -110,6 +117,10 @@ class IdWalk {
   std::optional<Refusal> refusal_;
   Role role_ = Role::kInit;
   std::map<resolve::LocalId, Sort> locals_;
+  std::vector<resolve::LocalId> scope_;  // the parameters of the innermost definition, and what is bound in it
+  std::map<std::string, Key> field_keys_;
+  std::map<Key, ExprId> fields_;
+  std::set<std::pair<DefinitionId, std::size_t>> id_parameters_;
   std::set<DefinitionId> entered_;  // recursive ones
   std::uint32_t key_count_ = 0;
   std::size_t visit_count_ = 0;

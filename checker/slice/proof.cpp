@@ -94,9 +94,11 @@ void CheckNext(IdWalk& walk, const Program& spec, SpecProof& proof) {
     walk.CheckStep(branch);
     proof.widened.insert(branch.widened.begin(), branch.widened.end());
     for (const auto& [slot, place] : branch.changes) proof.changed.insert(slot);
-    if (!branch.global().is_valid()) continue;
-    proof.global.emplace(DefinitionId(), branch.global());  // for Next itself
-    for (const DefinitionId action : branch.actions) proof.global.emplace(action, branch.global());
+    proof.has_two_ids = proof.has_two_ids || branch.second;
+    const ExprId place = branch.second ? branch.some : branch.global();
+    if (!place.is_valid()) continue;
+    proof.global.emplace(DefinitionId(), place);  // for Next itself
+    for (const DefinitionId action : branch.actions) proof.global.emplace(action, place);
   }
 }
 
@@ -144,6 +146,8 @@ SpecProof ProveSpecification(const Program& spec, std::optional<resolve::Constan
     CheckStart(walk, spec, init, Role::kInit, {});
   } while (walk.has_learned());
   proof.refusal = walk.refusal();
+  proof.projection = walk.found().projection;
+  proof.id_parameters = walk.id_parameters();
   for (std::uint32_t slot = 0; slot < spec.spec->variables.size(); ++slot) proof.kinds.push_back(walk.KindOf(slot));
   return proof;
 }
@@ -165,8 +169,8 @@ MappingProof ProveMapping(const Program& module, const Program& spec, const Spec
     if (rules) walk.CheckRule(walk.FormulaOf(module.Body(*rules), Role::kRule));
     for (const ExprId step : own("HiddenStep")) {
       for (const Branch& branch : walk.FormulaOf(step, Role::kNext).branches) {
-        if (branch.global().is_valid())
-          walk.Refuse(branch.global(), "concerns all ids, in a hidden step", "a hidden step belongs to one id");
+        if (branch.global().is_valid() || branch.second)
+          walk.Refuse(step, "concerns several ids, in a hidden step", "a hidden step belongs to one id");
       }
     }
     CheckStart(walk, module, AllConjuncts(module, own("LogInit")), Role::kInit, {});
@@ -184,8 +188,8 @@ std::optional<Refusal> ProveHidden(const Program& spec, const SpecProof& proof, 
   const auto global =
       proof.global.find(spec.Body(hidden->definition) == spec.next ? DefinitionId() : hidden->definition);
   if (global == proof.global.end()) return std::nullopt;
-  return Refusal{spec.expr(global->second).span, "concerns all ids, in the hidden action " + action,
-                 "a hidden step belongs to one id; log this one, with AllEntities as its keys"};
+  return Refusal{spec.expr(global->second).span, "concerns several ids, in the hidden action " + action,
+                 "a hidden step belongs to one id; log this one"};
 }
 
 std::string FindIndependentIds(const Program& spec) {

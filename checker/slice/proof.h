@@ -8,6 +8,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "checker/program/program.h"
@@ -15,6 +16,9 @@
 #include "tla/source/diagnostic.h"
 
 namespace kelpie::slice {
+
+// Expr::text of an expression that a Projection has put around another one, its last operand but one.
+inline constexpr const char* kProjected = "projected";
 
 struct Refusal {
   tla::Span span;
@@ -24,18 +28,36 @@ struct Refusal {
   void Report(const tla::SourceMap& sources, tla::Diagnostics& diagnostics) const;
 };
 
+// What a step of two ids needs, so that it can be checked for one of them. The other one is then no element of Id.
+struct Projection {
+  // A formula about one id.
+  struct Part {
+    ExprId field;            // of the line, which has that id; or
+    resolve::LocalId local;  // a name for it
+    Slots framed;            // for the other id the formula only keeps these variables
+    friend bool operator==(const Part&, const Part&) = default;
+  };
+  std::map<ExprId, Part> parts;
+  std::set<ExprId> sets;  // of an \E that has to offer the other id too
+};
+
 struct SpecProof {
   std::optional<Refusal> refusal;
   std::vector<Sort::Kind> kinds;          // by slot
   Slots changed;                          // shared variables that some step changes
   std::set<DefinitionId> widened;         // actions that are only a part of what their step does to ids
-  std::map<DefinitionId, ExprId> global;  // actions of a step about all ids, and where it is so
+  std::map<DefinitionId, ExprId> global;  // actions of a step about two or all ids, and where it is so
+  std::set<std::pair<DefinitionId, std::size_t>> id_parameters;
+  Projection projection;
+  bool has_two_ids = false;  // in some step
 };
 
 struct MappingProof {
   std::optional<Refusal> refusal;
   std::map<ExprId, bool> line_ids;   // values of the line that serve as ids. True: it may also be an id already
   std::set<ExprId> global_formulas;  // parts of rules that only a line about all ids may use
+  std::set<ExprId> paired_ids;       // those of `line_ids` that may be the line's other key
+  Projection projection;
 };
 
 // Whether the model puts ThisEntity in place of something.

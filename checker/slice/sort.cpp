@@ -14,15 +14,19 @@ void AddAll(const Set& more, Set& set) {
 }
 
 auto ShapeOf(const Branch& one) {
-  return std::tuple(one.key, one.each.is_valid(), one.frame.is_valid(), one.some.is_valid(), one.choice.is_valid(),
-                    one.prime.is_valid(), one.has_claim, one.changes.empty());
+  return std::tuple(one.key, one.second, one.each.is_valid(), one.frame.is_valid(), one.some.is_valid(),
+                    one.choice.is_valid(), one.prime.is_valid(), one.has_claim, one.changes.empty());
 }
 
 }  // namespace
 
 Branch Conjoin(const Branch& a, const Branch& b) {
   Branch both = a;
-  if (!both.key) both.key = b.key;
+  for (const Key key : {b.key, b.second}) {
+    if (!both.Has(key)) (both.key ? both.second : both.key) = key;
+  }
+  both.is_frame_mixed = a.is_frame_mixed || b.is_frame_mixed;
+  AddAll(b.framed, both.framed);
   for (ExprId Branch::*const fact : {&Branch::each, &Branch::frame, &Branch::some, &Branch::choice, &Branch::prime}) {
     if (!(both.*fact).is_valid()) both.*fact = b.*fact;
   }
@@ -34,7 +38,7 @@ Branch Conjoin(const Branch& a, const Branch& b) {
   AddAll(b.widened, both.widened);
   for (const std::uint32_t slot : both.kept) both.changes.erase(slot);
   for (const auto& [one, other] : {std::pair(&a, &b), std::pair(&b, &a)}) {
-    if (one->key != both.key || (other->global().is_valid() && both.global().is_valid()))
+    if (!one->Has(both.key) || !one->Has(both.second) || (other->global().is_valid() && both.global().is_valid()))
       AddAll(one->actions, both.widened);
   }
   return both;
@@ -45,9 +49,14 @@ void AddBranch(Branch branch, std::vector<Branch>& branches) {
   if (like == branches.end()) return branches.push_back(std::move(branch));
   std::erase_if(like->kept, [&](std::uint32_t slot) { return !branch.kept.contains(slot); });
   std::erase_if(like->pinned, [&](std::uint32_t slot) { return !branch.pinned.contains(slot); });
+  like->is_frame_mixed = like->is_frame_mixed || branch.is_frame_mixed || like->framed != branch.framed;
   like->changes.merge(branch.changes);
   like->actions.merge(branch.actions);
   like->widened.merge(branch.widened);
+}
+
+bool Sort::has_two_ids() const {
+  return std::ranges::any_of(branches, [](const Branch& branch) { return branch.second.has_value(); });
 }
 
 void Sort::DependOn(const Sort& other) {

@@ -22,6 +22,7 @@ inline constexpr Key kLineKey = 0;
 // One way in which a formula may hold. An ExprId is the place of a fact, and invalid without that fact.
 struct Branch {
   Key key = {};
+  Key second = {};     // of a step of two ids
   ExprId each = {};    // it demands something of every id
   ExprId frame = {};   // it demands that the ids other than `key` keep their entries of a variable
   ExprId some = {};    // `key` is bound by this \E
@@ -30,17 +31,20 @@ struct Branch {
   bool has_claim = false;
   std::map<std::uint32_t, ExprId> changes = {};  // shared variables that it primes and does not keep
   Slots kept = {};                               // unchanged variables
+  Slots framed = {};                             // variables whose other entries it keeps
+  bool is_frame_mixed = false;                   // it stands for branches that differ in those
   Slots pinned = {};                             // shared variables with one value that the line determines
   std::set<DefinitionId> actions = {};           // that it applies
   std::set<DefinitionId> widened = {};           // those of them that stand beside a conjunct about further ids
 
+  [[nodiscard]] bool Has(Key one) const { return !one || one == key || one == second; }
   // Where it concerns all ids.
   [[nodiscard]] ExprId global() const { return each.is_valid() || changes.empty() ? each : changes.begin()->second; }
   // Where it concerns all ids, if it is no step.
   [[nodiscard]] ExprId pointwise() const { return each.is_valid() ? each : frame; }
 };
 
-// Requires: they do not have different keys.
+// Of more than two keys some are lost.
 [[nodiscard]] Branch Conjoin(const Branch& a, const Branch& b);
 // Merges it with an equivalent one, so that their number stays small.
 void AddBranch(Branch branch, std::vector<Branch>& branches);
@@ -64,7 +68,8 @@ struct Sort {
   static constexpr std::uint32_t kFreeChoice = UINT32_MAX;  // in `choices`
 
   Kind kind = Kind::kData;
-  Key key = {};  // the id on whose entries it depends
+  Key key = {};     // the id on whose entries it depends
+  Key second = {};  // of an EXCEPT: another id, whose new entry depends only on that id
   Slots reads = {};
   Slots primed = {};
   std::set<std::uint32_t> choices = {};  // by LocalId: the variables of \E on which it depends
@@ -72,11 +77,13 @@ struct Sort {
   std::uint32_t rest = kAnything;
   std::optional<std::uint32_t> variable = {};  // it is just that variable, primed or not
   ExprId origin = {};                          // of data: the expression of the mapping that computes it from the line
+  ExprId field = {};                           // of data: the field of the line that it is
   bool is_listed_set = false;
   bool is_tuple = false;
   std::vector<Sort> items = {};  // of those two
   std::vector<Branch> branches = {};
 
+  [[nodiscard]] bool has_two_ids() const;
   // Adds what `other` depends on, but for its key.
   void DependOn(const Sort& other);
   // Data with the same dependencies.

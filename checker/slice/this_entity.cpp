@@ -17,6 +17,8 @@ using resolve::Expr;
 using resolve::ExprKind;
 using resolve::Level;
 
+constexpr const char* kOtherEntity = "<the other entity>";
+
 class ModuleEditor {
  public:
   explicit ModuleEditor(const resolve::ResolvedSpec& module) : spec_(std::make_shared<resolve::ResolvedSpec>(module)) {}
@@ -44,6 +46,26 @@ class ModuleEditor {
     spec_->local_names.emplace_back("id");
     const ExprId truth = Add({.kind = ExprKind::kBool, .integer = 1});
     return Add({.kind = ExprKind::kChoose, .operands = {truth}, .bounds = {{.locals = {local}, .set = set}}});
+  }
+  ExprId Add(ExprKind kind, std::vector<ExprId> operands) {
+    return Add({.kind = kind, .operands = std::move(operands)});
+  }
+  ExprId Copy(ExprId id) { return Add(spec_->expr(id)); }
+  ExprId OtherEntity() { return Add({.kind = ExprKind::kString, .text = kOtherEntity}); }
+  ExprId Unchanged(const Slots& slots) {
+    std::vector<ExprId> conjuncts = {Add({.kind = ExprKind::kBool, .integer = 1})};
+    for (const std::uint32_t slot : slots) {
+      const ExprId variable = Add({.kind = ExprKind::kVariable, .level = Level::kState, .variable = {slot}});
+      conjuncts.push_back(Add({.kind = ExprKind::kUnchanged, .level = Level::kAction, .operands = {variable}}));
+    }
+    return slots.empty() ? conjuncts.front() : Add(ExprKind::kAnd, std::move(conjuncts));
+  }
+  // `e` gets the place and the level of what it replaces.
+  void Wrap(ExprId id, Expr e) {
+    e.level = spec_->expr(id).level;
+    e.span = spec_->expr(id).span;
+    e.text = kProjected;
+    spec_->exprs[id.index] = std::move(e);
   }
   // `e` reads the line.
   void Replace(ExprId id, Expr e) {
@@ -77,17 +99,51 @@ class ModuleEditor {
 
 Expr SetOfIds(const program::Program& module) {
   if (const auto constant = FindIdConstant(module)) return {.kind = ExprKind::kConstant, .constant = *constant};
-  return {.kind = ExprKind::kApply, .definition = module.spec->FindDefinition("ThisEntity").value_or(DefinitionId())};
+  DefinitionId set{0};
+  while (!IsThisEntity(*module.spec, set)) ++set.index;
+  return {.kind = ExprKind::kApply, .definition = set};
+}
+
+void ProjectNames(const Projection& projection, ExprId ids, ModuleEditor& editor) {
+  for (const auto& [id, part] : projection.parts) {
+    if (part.field.is_valid()) continue;
+    const ExprId is_this = editor.Add(Builtin::kIn, {editor.Add({.kind = ExprKind::kLocal, .local = part.local}), ids});
+    editor.Wrap(id, {.kind = ExprKind::kIf, .operands = {is_this, editor.Copy(id), editor.Unchanged(part.framed)}});
+  }
+  for (const ExprId set : projection.sets) {
+    const ExprId other = editor.Add(ExprKind::kSetEnumeration, {editor.OtherEntity()});
+    editor.Wrap(set, {.kind = ExprKind::kBuiltin, .builtin = Builtin::kUnion2, .operands = {editor.Copy(set), other}});
+  }
+}
+
+// True, or an error.
+ExprId AssertOtherKey(const program::Program& module, ExprId value, const tla::Span& span, ModuleEditor& editor) {
+  const DefinitionId entities = module.spec->FindDefinition("Entities").value_or(DefinitionId());
+  const ExprId keys = module.Body(entities);
+  const ExprId has_two = editor.Add(
+      Builtin::kEqual, {editor.Add(Builtin::kCardinality, {keys}), editor.Add({.kind = ExprKind::kInt, .integer = 2})});
+  return editor.Assert(editor.Add(ExprKind::kAnd, {has_two, editor.Add(Builtin::kIn, {value, keys})}),
+                       "the rule uses this id, so it must be one of the two keys that Entities gives for the line",
+                       span);
 }
 
 }  // namespace
+
+std::shared_ptr<const resolve::ResolvedSpec> WithProjection(const program::Program& spec,
+                                                            const Projection& projection) {
+  ModuleEditor editor(*spec.spec);
+  ProjectNames(projection, editor.Add(SetOfIds(spec)), editor);
+  return editor.Finish();
+}
 
 std::shared_ptr<const resolve::ResolvedSpec> WithThisEntity(std::shared_ptr<const resolve::ResolvedSpec> module) {
   const auto is_use = [&](const Expr& e) { return e.kind == ExprKind::kApply && IsThisEntity(*module, e.definition); };
   if (std::ranges::none_of(module->exprs, is_use)) return module;
   ModuleEditor editor(*module);
   for (std::uint32_t i = 0; i < module->exprs.size(); ++i) {
-    if (is_use(module->exprs[i])) editor.Replace({i}, editor.ThisEntity(module->exprs[i].span));
+    if (!is_use(module->exprs[i])) continue;
+    editor.Copy({i});  // DeclaresEntities looks for it
+    editor.Replace({i}, editor.ThisEntity(module->exprs[i].span));
   }
   return editor.Finish();
 }
@@ -95,7 +151,9 @@ std::shared_ptr<const resolve::ResolvedSpec> WithThisEntity(std::shared_ptr<cons
 std::shared_ptr<const resolve::ResolvedSpec> WithLineIds(const program::Program& module, const MappingProof& proof) {
   ModuleEditor editor(*module.spec);
   const ExprId key = editor.Add(editor.ThisEntity());
-  const ExprId element = editor.ElementOf(editor.Add(SetOfIds(module)));
+  const ExprId ids = editor.Add(SetOfIds(module));
+  const ExprId element = editor.ElementOf(ids);
+  ProjectNames(proof.projection, ids, editor);
   for (const auto& [id, may_be_element] : proof.line_ids) {
     const Expr& e = module.expr(id);
     const ExprId value = editor.Add(e);
@@ -105,9 +163,24 @@ std::shared_ptr<const resolve::ResolvedSpec> WithLineIds(const program::Program&
           Builtin::kEqual, {editor.Add(Builtin::kToString, {value}), editor.Add(Builtin::kToString, {element})});
       is_key = editor.Add({.kind = ExprKind::kOr, .operands = {is_element, is_key}});
     }
+    if (proof.paired_ids.contains(id)) {
+      const ExprId other = editor.OtherEntity();
+      const ExprId checked = editor.Add(ExprKind::kIf, {AssertOtherKey(module, value, e.span, editor), other, other});
+      editor.Replace(id, {.kind = ExprKind::kIf, .span = e.span, .operands = {is_key, element, checked}});
+      continue;
+    }
     const ExprId test = editor.Assert(
         is_key, "the rule uses this id, so it must be the one key that Entities gives for the line", e.span);
     editor.Replace(id, {.kind = ExprKind::kIf, .span = e.span, .operands = {test, element, element}});
+  }
+  for (const auto& [id, part] : proof.projection.parts) {
+    if (!part.field.is_valid()) continue;
+    const tla::Span& span = module.expr(id).span;
+    const ExprId value = editor.Add(module.expr(part.field));
+    const ExprId rest =
+        editor.Add(ExprKind::kAnd, {AssertOtherKey(module, value, span, editor), editor.Unchanged(part.framed)});
+    const ExprId is_key = editor.Add(Builtin::kIn, {value, key}, span);
+    editor.Replace(id, {.kind = ExprKind::kIf, .span = span, .operands = {is_key, editor.Copy(id), rest}});
   }
   const ExprId is_of_all = editor.Add(Builtin::kEqual, {key, editor.Add({.kind = ExprKind::kSetEnumeration})});
   for (const ExprId id : proof.global_formulas) {

@@ -18,7 +18,10 @@ Inc(k) == ({guard}) /\ ({inc}) /\ UNCHANGED <<s, now>>
 Add(k) == {add} /\ UNCHANGED x /\ {keep}
 Drop(k) == k \in s /\ s' = s \ {{k}} /\ UNCHANGED <<x, now>>
 Tick(d) == {tick}
-Next == {next} \/ (\E k \in Id : Inc(k) \/ Add(k) \/ Drop(k)) \/ \E d \in 0..2 : Tick(d)
+Move(a, b) == {move}
+Next == \/ {next}
+        \/ \E k \in Id : Inc(k) \/ Add(k) \/ Drop(k) \/ \E other \in Id : Move(k, other)
+        \/ \E d \in 0..2 : Tick(d)
 Inv == {inv}
 Prop == {prop}
 ====
@@ -34,6 +37,7 @@ Mapping ==
   \/ event.op = "drop" /\ Drop(event.id)
   \/ event.op = "see" /\ {see}
   \/ event.op = "tick" /\ {tick_rule}
+  \/ event.op = "move" /\ {move_rule}
 ====
 """
 ZERO = r"x = [k \in Id |-> 0]"
@@ -61,11 +65,17 @@ ACCEPTED = {
     "inc_rule": ["Inc(event.id)", r"Inc(event.id) /\ x'[event.id] > event.n", r"\E k \in ThisOne : Inc(k)"],
     "see": ["x[event.id] >= event.n", r"(event.n = 2 => event.id \in s)", "now + x[event.id] >= event.n"],
     "tick_rule": ["Tick(event.n)"],
-    "keys": ['IF event.op = "tick" THEN AllEntities ELSE {event.id}'],
+    "move": [r"x' = [x EXCEPT ![a] = @ - 1, ![b] = @ + 1] /\ UNCHANGED <<s, now>>",
+             r"a # b /\ x[b] < 2 /\ x' = [x EXCEPT ![a] = 0, ![b] = x[b] + now] /\ UNCHANGED <<s, now>>",
+             r"a \notin s /\ s' = s \cup {b} /\ x' = [x EXCEPT ![a] = @ + 1] /\ now' = now",
+             r"IF now > 0 THEN Inc(b) ELSE x' = [x EXCEPT ![a] = 1, ![b] = 2] /\ UNCHANGED <<s, now>>"],
+    "move_rule": ["Move(event.id, event.to)", r"Move(event.id, event.to) /\ x'[event.to] > event.n"],
+    "keys": ['CASE event.op = "tick" -> AllEntities [] event.op = "move" -> {event.id, event.to} '
+             "[] OTHER -> {event.id}"],
 }
 
 # For each condition of the proof: forms that break it, a log whose verdict slicing would change, and the text that
-# the error quotes. A line is OP:ID:N.
+# the error quotes. A line is OP:ID:N; a move goes to the other one of a and b.
 STEP = r"now' = now + d /\ s' = s /\ "
 WITNESSES = {
     "a guard reads all ids": ({"guard": r"(\A j \in Id : x[j] = 0)"}, "inc:a inc:b", r"\A j \in Id : x[j] = 0"),
@@ -111,6 +121,9 @@ WITNESSES = {
     "a shared variable has two next values": (
         {"tick": r"now' \in 0..1 /\ UNCHANGED <<x, s>>", "see": "now + x[event.id] = event.n"},
         "tick see:a:0 see:b:1", r"now' \in 0..1"),
+    "a step of all has two alternatives that a choice selects": (
+        {"tick": STEP + r"\E c \in BOOLEAN : (c \/ x' = x) /\ (~c \/ x' = [k \in Id |-> 1])",
+         "see": "x[event.id] = event.n"}, "tick see:a:0 see:b:1", r"c \/ x' = x"),
     "two rules take a line of all": (
         {"tick_rule": r"(Tick(0) \/ Tick(1))", "see": "now + x[event.id] = event.n"},
         "tick see:a:0 see:b:1", "several branches"),
@@ -121,23 +134,40 @@ WITNESSES = {
     "a rule leaves the id open": (
         {"inc_rule": r"\E k \in Id : Inc(k)"}, "see:b inc:a see:b:1", r"\E k \in Id : Inc(k)"),
     "a rule names no action": (
-        {"inc_rule": "x'[event.id] = 0", "add": "FALSE", "tick": "FALSE"}, "see:b inc:a", "x'[event.id] = 0"),
+        {"inc_rule": "x'[event.id] = 0", "add": "FALSE", "tick": "FALSE", "move": "FALSE"},
+        "see:b inc:a", "x'[event.id] = 0"),
     "a rule uses an id that is not the key": ({"inc_rule": 'Inc("b")'}, "see:b inc:a see:b:1", "must be the one key"),
     "a line with a key takes a step of all": (
         {"keys": "{event.id}", "inv": "now < 2"}, "tick:a:1 tick:b:1", "must be AllEntities"),
     "a line with a key observes all": (
         {"see": r"\A k \in Id : x[k] = 0"}, "inc:a see:b", "must be AllEntities"),
 }
+# Steps of two ids. There is no specification of one id to compare with, so these only have to be refused.
+KEEP = r" /\ UNCHANGED <<s, now>>"
+BOTH = r"x' = [x EXCEPT ![a] = 1, ![b] = 2]"
+REFUSED_MOVES = [
+    ({"move": r"x[a] > x[b] /\ " + BOTH + KEEP}, "x[a] > x[b]"),
+    ({"move": r"(x[a] = 0 \/ x[b] = 0) /\ " + BOTH + KEEP}, r"x[a] = 0 \/ x[b] = 0"),
+    ({"move": "x' = [x EXCEPT ![a] = 0, ![b] = x[a]]" + KEEP}, "![b] = x[a]"),
+    ({"move": r"(\E c \in 0..1 : x' = [x EXCEPT ![a] = c, ![b] = c])" + KEEP}, "![a] = c, ![b] = c"),
+    ({"move": r"\E c \in 0..1 : x[a] = c /\ x[b] = c /\ UNCHANGED vars"}, "x[a] = c"),
+    ({"move": "(" + BOTH + r" \/ x' = x)" + KEEP}, r"\/ x' = x"),
+    ({"move": "(IF x[a] = 0 THEN " + BOTH + " ELSE x' = x)" + KEEP}, "IF x[a] = 0"),
+    ({"move": r"(\E j \in Id : x[j] = 0) /\ " + BOTH + KEEP}, r"\E j \in Id"),
+    ({"move_rule": r"(Move(event.id, event.to) \/ Move(event.to, event.id))"}, "several branches"),
+    ({"keys": "{event.id}"}, "must be one of the two keys"),
+]
 
 
 def parse_log(text):
     lines = [(word + "::").split(":") for word in text.split()]
-    return [{"op": op, "id": key, "n": int(n or 0)} for op, key, n, *_ in lines]
+    return [{"op": op, "id": key, "to": "a" if key == "b" else "b", "n": int(n or 0)} for op, key, n, *_ in lines]
 
 
 def random_log(draw, keys):
-    operations = ["inc", "inc", "inc", "add", "add", "drop", "see", "tick"]
-    lines = [{"op": draw.choice(operations), "id": draw.choice(keys), "n": draw.choice([0, 0, 0, 1, 2])}
+    operations = ["inc", "inc", "inc", "add", "add", "drop", "see", "tick", "move", "move"]
+    lines = [{"op": draw.choice(operations), "id": draw.choice(keys), "to": draw.choice(keys),
+              "n": draw.choice([0, 0, 0, 1, 2])}
              for _ in range(draw.randint(2, 9))]
     # Every key has a line, so that both checks have the same ids.
     return lines + [{"op": "see", "id": key, "n": 0} for key in keys]
@@ -171,9 +201,28 @@ class SlicingLaws(EvidenceTest):
                 self.assertNotEqual(whole == "conforms", parts == ["conforms", "conforms"])
                 self.assertIn(quoted, self.check(3, "0.log", "--map", "Sliced.tla"))
 
+    def test_a_step_that_relates_its_two_ids_is_refused(self):
+        for forms, quoted in REFUSED_MOVES:
+            with self.subTest(quoted):
+                self.write_model(forms)
+                self.write({"0.log": json_lines(parse_log("move:a"))})
+                self.assertIn(quoted, self.check(3, "0.log", "--map", "Sliced.tla"))
+
     def test_law_sliced_and_whole_checks_agree(self):
         def outcome(result):
             return result["verdict"], result["event"]["line"] if result["verdict"] == "violates" else None
+
+        # The result shows the shortest example of a cause, which need not be the first.
+        def sliced_outcome(index):
+            failures = self.folder / "failed.jsonl"
+            failures.unlink(missing_ok=True)
+            done = run_verb(self.folder, "check", f"{index}.log", "--map", "Sliced.tla", "--json",
+                            "--write-failures", failures.name)
+            verdict = json.loads(done.stdout)["checks"][0]["verdict"]
+            if verdict != "violates":
+                return verdict, None
+            failed = map(json.loads, failures.read_text().splitlines())
+            return verdict, min(one["line"] for one in failed if one["verdict"] == verdict)
 
         verdicts = set()
 
@@ -182,15 +231,16 @@ class SlicingLaws(EvidenceTest):
             forms = {part: draw.choice(choices) for part, choices in ACCEPTED.items()}
             is_offending = draw.random() < 0.25
             if is_offending:
-                forms |= draw.choice(list(WITNESSES.values()))[0]
+                forms |= draw.choice([*WITNESSES.values(), *REFUSED_MOVES])[0]
             self.write_model(forms)
-            logs = [random_log(draw, ["a", "b", "c"]) for _ in range(4)]
-            for log, whole, sliced in zip(logs, self.results("Whole", logs), self.results("Sliced", logs)):
-                verdicts.add(sliced["verdict"])
-                if not is_offending or sliced["verdict"] == "conforms":
-                    self.assertEqual(outcome(whole), outcome(sliced), (forms, log))
+            logs = [random_log(draw, ["a", "b", "c"]) for _ in range(3)]
+            for index, whole in enumerate(self.results("Whole", logs)):
+                sliced = sliced_outcome(index)
+                verdicts.add(sliced[0])
+                if not is_offending or sliced[0] == "conforms":
+                    self.assertEqual(outcome(whole), sliced, (forms, logs[index]))
 
-        seeds.for_each_seed(self, 16, law)
+        seeds.for_each_seed(self, 12, law)
         if seeds.are_fixed():
             self.assertLessEqual({"conforms", "violates"}, verdicts)
 

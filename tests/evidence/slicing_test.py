@@ -105,6 +105,19 @@ Mapping == \/ event.op = "take" /\ Take(event.id)
            \/ event.op = "tick" /\ Tick(event.t)
 """
 
+BANK = r"""---- MODULE Bank ----
+EXTENDS Integers
+CONSTANT Id
+VARIABLES sum, seen
+Init == sum = [a \in Id |-> 5] /\ seen = {}
+Audit(a) == sum[a] > 0 /\ seen' = seen \cup {a} /\ UNCHANGED sum
+Transfer(a, b, n) == /\ sum[a] >= n
+                     /\ sum' = [sum EXCEPT ![a] = @ - n, ![b] = sum[b] + n]
+                     /\ seen' = seen \ {b}
+Next == \E a \in Id : Audit(a) \/ \E b \in Id \ {a}, n \in Nat : Transfer(a, b, n)
+====
+"""
+
 
 def order_log(count, key_of):
     """The lines, and the numbers of the wrong ones."""
@@ -159,7 +172,7 @@ class Slicing(EvidenceTest):
         self.write_sessions("Entities == {event.id}", SLICED)
         text = self.check(3, "a.log", "--map", "M.tla", "--hidden", "Tick")
         self.assertIn("Sessions.tla:10", text)
-        self.assertIn("`now' = now + 1` concerns all ids, in the hidden action Tick", text)
+        self.assertIn("`now' = now + 1` concerns several ids, in the hidden action Tick", text)
 
     def test_entity_start_has_to_give_a_clock_its_value(self):
         self.write_sessions('Entities == {event.id}\nEntityStart == state \\in [Id -> {"active"}]', SLICED)
@@ -194,6 +207,18 @@ class Slicing(EvidenceTest):
                         "a.log": json_lines({"from": a, "to": b, "n": n} for a, b, n in moves)},
                        mapping(rules, extends="Account, Kelpie"))
             self.assertEqual([(one["entity"], one["line"]) for one in self.failures()[1]], [("2", 4)])
+
+    def test_a_transfer_is_checked_for_each_of_its_two_accounts(self):
+        moves = [(1, 2, 5, 0), (2, 3, 10, 0), (3, 1, 15, 0), (2, 1, 1, -1), (1, 3, 6, 11), (4, 4, 1, 5)]
+        rules = ("Entities == {event.from, event.to}\n"
+                 "Mapping == Transfer(event.from, event.to, event.n) /\\ sum'[event.from] = event.left")
+        self.write({"Bank.tla": BANK, "M.cfg": SLICED,
+                    "a.log": json_lines({"from": a, "to": b, "n": n, "left": left} for a, b, n, left in moves)},
+                   mapping(rules, extends="Bank, Kelpie"))
+        text, failed = self.failures("--hidden", "Audit")
+        self.assertEqual([(one["entity"], one["line"]) for one in failed], [("2", 4), ("1", 5), ("4", 6)], text)
+        self.assertNotIn("this entity>", text)
+        self.assertIn("in the hidden action Transfer", self.check(3, "a.log", "--map", "M.tla", "--hidden", "Transfer"))
 
     def test_entities_cannot_read_this_entity(self):
         self.write_sessions("Entities == {event.id} \\cup ThisEntity", SLICED)

@@ -164,7 +164,7 @@ eval::Value MappedEntities::FindSelected() {
 }
 
 eval::Status MappedEntities::CheckSeveralBranches(const tla::Span& rule) const {
-  if (!this_entity_ || !selected_.empty()) return std::nullopt;
+  if (!this_entity_) return std::nullopt;
   const Program& module = states_.module();
   const auto is_sliced = [&](const auto& given) {
     return given.second.definition && given.second.definition == module.spec->FindDefinition("ThisEntity");
@@ -172,8 +172,12 @@ eval::Status MappedEntities::CheckSeveralBranches(const tla::Span& rule) const {
   if (std::ranges::none_of(module.model->constants, is_sliced) &&
       std::ranges::none_of(module.model->definitions, is_sliced))
     return std::nullopt;
-  return UnsupportedForm("several branches of the mapping take a line that has no key of its own", rule,
-                         "each id could take another one; let the fields of a line of AllEntities select one branch");
+  if (!selected_.empty()) {
+    const eval::Result<eval::Value> keys = states_.Evaluate(keys_, frame_, frame_);
+    if (keys.ok() && keys.value().size() == 1) return std::nullopt;
+  }
+  return UnsupportedForm("several branches of the mapping take a line that is not about one id", rule,
+                         "each id could take another one; let the fields of the line select one branch");
 }
 
 const eval::State& MappedEntities::FrameFor(const std::vector<ExprId>& formulas) {
