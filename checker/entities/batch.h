@@ -23,7 +23,7 @@ struct Batch {
 
     std::uint16_t line = 0;
     std::uint16_t key = 0;  // of kOne, like the next
-    std::uint8_t partition = 0;
+    std::uint64_t hash = 0;
     Kind kind = Kind::kOne;
     bool is_counted = false;  // of all tasks for one line, in all shards, exactly one is
   };

@@ -4,9 +4,11 @@
 #include <iterator>
 #include <utility>
 
+#include "checker/os/free_memory.h"
 #include "checker/os/interrupt.h"
 #include "checker/os/shell_quote.h"
 #include "checker/refine/time_limit.h"
+#include "checker/value/thread_strings.h"
 #include "trace/file/log/related_logs.h"
 #include "trace/file/run.h"
 #include "trace/value/doubt_kind.h"
@@ -30,6 +32,8 @@ EntityPass::EntityPass(const Setup& setup, driver::TraceInput& input, driver::Ev
 
 PassResult EntityPass::Run() {
   if (std::optional<observe::BadInput> bad = Begin()) return {.error = {{std::move(*bad), {}}}};
+  std::optional<eval::CountedStrings> strings;
+  if (options_.is_sole_user && options_.jobs == 1) strings.emplace(eval::ThreadStrings::kKeptCount);
   std::optional<os::Interrupt> interrupt;
   if (checkpoint_file_ && following_ == nullptr) interrupt.emplace();
   const std::size_t worker_count = setup_.entities.jobs;
@@ -40,6 +44,7 @@ PassResult EntityPass::Run() {
     Check();
   });
   if (following_ != nullptr) following_->set_idle(nullptr);
+  if (worker_count > 1) os::ReleaseFreeMemory();
   result_.read = router_.state();
   return std::move(result_);
 }

@@ -5,7 +5,9 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <memory>
+#include <mutex>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -18,6 +20,12 @@
 
 namespace kelpie::entities {
 
+// By action: EntityStarts::MayFollowAStep. The threads share it, so that only one of them needs a solver for it.
+struct SharedAnswers {
+  std::mutex mutex;
+  std::map<std::string, bool> may_follow_a_step;
+};
+
 // What all threads of a check read. It does not change while they run.
 struct Setup {
   std::string path;
@@ -27,6 +35,7 @@ struct Setup {
   driver::EntityOptions entities;
   LineOrder order;
   std::shared_ptr<FileNames> files = std::make_shared<FileNames>();
+  std::shared_ptr<SharedAnswers> answers = std::make_shared<SharedAnswers>();
 };
 
 class EntitySide {

@@ -88,9 +88,11 @@ const EntityStarts::Assumed& EntityStarts::FindAssumed() {
 bool EntityStarts::MayFollowAStep(const std::string& action) {
   // Otherwise the answer would depend on which line asks first.
   if (side_.declarations().do_starts_vary()) return true;
-  const auto known = may_follow_a_step_.find(action);
-  if (known != may_follow_a_step_.end()) return known->second;
-  return may_follow_a_step_[action] = AllowsSteps({"", action}, true) || AllowsSteps({action}, false);
+  SharedAnswers& answers = *side_.setup().answers;
+  const std::lock_guard lock(answers.mutex);
+  const auto known = answers.may_follow_a_step.find(action);
+  if (known != answers.may_follow_a_step.end()) return known->second;
+  return answers.may_follow_a_step[action] = AllowsSteps({"", action}, true) || AllowsSteps({action}, false);
 }
 
 bool EntityStarts::AllowsSteps(const std::vector<std::string>& actions, bool change_state) {

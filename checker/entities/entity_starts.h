@@ -6,7 +6,6 @@
 // The methods about EntityStart require that the side has read the entity's first line last.
 #pragma once
 
-#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -46,7 +45,6 @@ class EntityStarts {
   bool has_listed_init_ = false;
   std::optional<refine::Frontier> init_;
   std::optional<Assumed> assumed_;
-  std::map<std::string, bool> may_follow_a_step_;
 };
 
 }  // namespace kelpie::entities

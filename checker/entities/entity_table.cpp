@@ -24,30 +24,87 @@ EntityTable::EntityTable(const driver::EntityOptions& options)
     : keys_max_((options.keys_max + kPartitionCount - 1) / kPartitionCount),
       live_max_(std::max<std::size_t>(keys_max_ / kKeysPerLive, 1)) {}
 
-EntityTable::Entry* EntityTable::Add(std::size_t partition, const std::string& key) {
-  Partition& own = partitions_[partition];
-  const std::size_t size = own.entries.size();
-  if (size >= keys_max_) Forget(own);
-  if (size >= keys_max_ && own.entries.size() == size) return nullptr;
-  Entry& entry = *own.entries.try_emplace(key).first;
-  entry.second.partition = static_cast<std::uint8_t>(partition);
-  return &entry;
+EntityTable::Entry* EntityTable::Find(std::uint64_t hash, const std::string& key) const {
+  const std::vector<Cell>& cells = partitions_[PartitionOf(hash)].cells;
+  std::size_t at = hash & (cells.size() - 1);
+  while (cells[at].entry && (cells[at].hash != hash || cells[at].entry->first != key))
+    at = (at + 1) & (cells.size() - 1);
+  return cells[at].entry.get();
 }
 
-void EntityTable::Forget(Partition& partition) {
-  std::vector<Entry*> ended;
-  for (Entry& entry : partition.entries) {
-    const Slot& slot = entry.second;
-    if (!slot.is_due && !slot.live && (slot.parked == nullptr || slot.parked->second.is_done)) ended.push_back(&entry);
+void EntityTable::Prefetch(std::uint64_t hash, std::size_t step) const {
+  constexpr std::size_t kLineBytes = 64;
+  const auto fetch = [](const void* begin, std::size_t size) {
+    for (std::size_t at = 0; at < size; at += kLineBytes) __builtin_prefetch(static_cast<const char*>(begin) + at);
+  };
+  const std::vector<Cell>& cells = partitions_[PartitionOf(hash)].cells;
+  std::size_t at = hash & (cells.size() - 1);
+  if (step == 0) return fetch(&cells[at], 1);
+  while (cells[at].entry && cells[at].hash != hash) at = (at + 1) & (cells.size() - 1);
+  const Entry* const entry = cells[at].entry.get();
+  if (entry == nullptr) return;
+  if (step == 1) return fetch(entry, sizeof(Entry));
+  const Entity* const entity = entry->second.live.get();
+  if (step == 2) fetch(entry->first.data(), 1);
+  if (entity == nullptr) return;
+  if (step == 2) return fetch(entity, sizeof(Entity));
+  if (entity->frontier.empty()) return;
+  if (step == 4) return fetch(entity->frontier.front().state.data(), kLineBytes + 1);
+  fetch(entity->frontier.data(), sizeof(refine::Candidate));
+  fetch(entity->kept.lines.data() + entity->kept.lines.size(), 1);
+}
+
+void EntityTable::Place(Cell cell, Partition& partition) {
+  std::vector<Cell>& cells = partition.cells;
+  std::size_t at = cell.hash & (cells.size() - 1);
+  while (cells[at].entry) at = (at + 1) & (cells.size() - 1);
+  cells[at] = std::move(cell);
+}
+
+EntityTable::Entry& EntityTable::Insert(std::uint64_t hash, std::string key) {
+  Partition& partition = partitions_[PartitionOf(hash)];
+  if (4 * ++partition.size > 3 * partition.cells.size()) {
+    for (Cell& cell : std::exchange(partition.cells, std::vector<Cell>(2 * partition.cells.size()))) {
+      if (cell.entry) Place(std::move(cell), partition);
+    }
   }
+  auto entry = std::make_unique<Entry>(std::move(key), Slot{.partition = static_cast<std::uint8_t>(PartitionOf(hash))});
+  Entry& added = *entry;
+  Place({hash, std::move(entry)}, partition);
+  return added;
+}
+
+EntityTable::Entry* EntityTable::Add(std::uint64_t hash, const std::string& key) {
+  const bool is_full = partitions_[PartitionOf(hash)].size >= keys_max_ && !Forget(PartitionOf(hash));
+  return is_full ? nullptr : &Insert(hash, key);
+}
+
+std::vector<EntityTable::Entry*> EntityTable::EntriesOf(std::size_t partition) const {
+  std::vector<Entry*> entries;
+  for (const Cell& cell : partitions_[partition].cells) {
+    if (cell.entry) entries.push_back(cell.entry.get());
+  }
+  return entries;
+}
+
+bool EntityTable::Forget(std::size_t number) {
+  Partition& partition = partitions_[number];
+  std::vector<Entry*> ended = EntriesOf(number);
+  std::erase_if(ended, [](const Entry* entry) {
+    const Slot& slot = entry->second;
+    return slot.is_due || slot.live || (slot.parked != nullptr && !slot.parked->second.is_done);
+  });
   // Finding them costs a look at all, so a few are not worth it.
-  if (ended.size() < partition.entries.size() / 16) return;
-  KeepOldest(std::max(ended.size() / 4, partition.entries.size() / 16) + 1, ended);
-  for (Entry* const entry : ended) {
-    Clear(*entry);
-    partition.entries.erase(partition.entries.find(entry->first));
+  if (ended.size() <= partition.size / 16) return false;
+  KeepOldest(std::max(ended.size() / 4, partition.size / 16) + 1, ended);
+  std::ranges::sort(ended);
+  for (Cell& cell : std::exchange(partition.cells, std::vector<Cell>(partition.cells.size()))) {
+    if (!cell.entry) continue;
+    std::ranges::binary_search(ended, cell.entry.get()) ? Clear(*cell.entry) : Place(std::move(cell), partition);
   }
+  partition.size -= ended.size();
   partition.forgotten_count += ended.size();
+  return true;
 }
 
 Entity& EntityTable::MakeLive(Entry& entry, Entity entity) {

@@ -1,7 +1,7 @@
 // The entities of one thread, by key.
 //
-//   EntityTable::Entry* entry = table.Find(partition, key);
-//   if (entry == nullptr) entry = table.Add(partition, key);
+//   EntityTable::Entry* entry = table.Find(HashOfKey(key), key);
+//   if (entry == nullptr) entry = table.Add(HashOfKey(key), key);
 //
 // An entity is live (it has its states and its last lines), parked (only its states, as bytes that equal entities
 // share), or has failed. A parked entity that is done is retired. The limits hold for each of kPartitionCount
@@ -13,6 +13,7 @@
 #include <cstdint>
 #include <memory>
 #include <string>
+#include <string_view>
 #include <unordered_map>
 #include <utility>
 #include <vector>
@@ -23,6 +24,14 @@
 namespace kelpie::entities {
 
 inline constexpr std::size_t kPartitionCount = 64;
+
+// From the StableHash of a key, whose high bits vary little between keys that differ at their ends.
+[[nodiscard]] inline std::uint64_t MixedHash(std::uint64_t hash) {
+  hash *= 0x9e3779b97f4a7c15U;
+  return hash ^ (hash >> 32U);
+}
+[[nodiscard]] inline std::uint64_t HashOfKey(std::string_view key) { return MixedHash(StableHash(key)); }
+[[nodiscard]] inline std::size_t PartitionOf(std::uint64_t hash) { return (hash >> 32U) % kPartitionCount; }
 
 class EntityTable {
  public:
@@ -45,17 +54,19 @@ class EntityTable {
 
     [[nodiscard]] bool has_failed() const { return !live && parked == nullptr; }
   };
-  using Entries = std::unordered_map<std::string, Slot>;
-  using Entry = Entries::value_type;
+  using Entry = std::pair<const std::string, Slot>;
 
   explicit EntityTable(const driver::EntityOptions& options);
 
-  [[nodiscard]] Entry* Find(std::size_t partition, const std::string& key) {
-    const auto found = partitions_[partition].entries.find(key);
-    return found != partitions_[partition].entries.end() ? &*found : nullptr;
-  }
-  // A full partition forgets the oldest quarter of its retired and failed entities. Null: it has none.
-  [[nodiscard]] Entry* Add(std::size_t partition, const std::string& key);
+  [[nodiscard]] Entry* Find(std::uint64_t hash, const std::string& key) const;
+  // A full partition forgets the oldest quarter of its retired and failed entities. Null: it has too few of those.
+  [[nodiscard]] Entry* Add(std::uint64_t hash, const std::string& key);
+  // The same without a limit. Requires: the key is new.
+  Entry& Insert(std::uint64_t hash, std::string key);
+  // Asks the processor for the memory that a line of this key will need. It lies behind a chain of kPrefetchSteps
+  // pointers, and each step needs what the one before has fetched.
+  static constexpr std::size_t kPrefetchSteps = 5;
+  void Prefetch(std::uint64_t hash, std::size_t step) const;
 
   Entity& MakeLive(Entry& entry, Entity entity);
   void Park(Entry& entry, std::string bytes, bool is_done);
@@ -68,17 +79,24 @@ class EntityTable {
   [[nodiscard]] std::vector<ParkedStates::value_type*> AllParked();
   // For all entities that share it.
   void ReplaceParked(ParkedStates::value_type& parked, std::string bytes);
-  [[nodiscard]] Entries& entries(std::size_t partition) { return partitions_[partition].entries; }
+  [[nodiscard]] std::vector<Entry*> EntriesOf(std::size_t partition) const;
   [[nodiscard]] std::uint64_t& forgotten_count(std::size_t partition) { return partitions_[partition].forgotten_count; }
 
  private:
+  struct Cell {
+    std::uint64_t hash = 0;
+    std::unique_ptr<Entry> entry;
+  };
   struct Partition {
-    Entries entries;
+    std::vector<Cell> cells = std::vector<Cell>(16);  // open addressing; a power of two
+    std::size_t size = 0;
     std::vector<Entry*> live;
     std::uint64_t forgotten_count = 0;
   };
 
-  void Forget(Partition& partition);
+  static void Place(Cell cell, Partition& partition);
+  // False: it has forgotten none.
+  [[nodiscard]] bool Forget(std::size_t number);
   [[nodiscard]] ParkedStates::iterator PlaceOf(const ParkedStates::value_type& parked);
 
   std::size_t keys_max_;  // of a partition, like the next

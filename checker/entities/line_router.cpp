@@ -55,10 +55,8 @@ bool LineRouter::AddTasks(const trace::Event& event, Batch& batch) {
     const bool is_own = options.key ? text == *options.key : hash % options.shard_count == options.shard;
     ++(is_own ? state_.own_pairs : state_.foreign_pairs);
     if (!is_own) continue;
-    // The high bits of the hash alone vary little between keys that differ at their ends.
-    const auto partition = static_cast<std::uint8_t>((hash * 0x9e3779b97f4a7c15U >> 32U) % kPartitionCount);
-    batch.shares[partition % worker_count].tasks.push_back(
-        {line, static_cast<std::uint16_t>(key), partition, Kind::kOne, key == 0 || options.key.has_value()});
+    batch.shares[PartitionOf(MixedHash(hash)) % worker_count].tasks.push_back(
+        {line, static_cast<std::uint16_t>(key), MixedHash(hash), Kind::kOne, key == 0 || options.key.has_value()});
     is_routed = true;
   }
   return is_routed;

@@ -40,7 +40,12 @@ Worker::Worker(const Setup& setup, std::size_t number, std::size_t count)
 void Worker::Check(Batch& batch) {
   Batch::Share& share = batch.shares[number_];
   failures_ = &share.failures;
-  for (const Batch::Task& task : share.tasks) {
+  for (std::size_t i = 0; i < share.tasks.size(); ++i) {
+    for (std::size_t step = 0; step < EntityTable::kPrefetchSteps; ++step) {
+      const std::size_t ahead = i + EntityTable::kPrefetchSteps - step;
+      if (ahead < share.tasks.size()) table_.Prefetch(share.tasks[ahead].hash, step);
+    }
+    const Batch::Task& task = share.tasks[i];
     const Batch::Line& line = batch.lines[task.line];
     now_ns_ = line.now_ns;
     index_ = line.line.position.index;
@@ -60,7 +65,7 @@ void Worker::Run(const Batch::Task& task, const Batch::Line& line) {
   const Mapped mapped = checker_.Map(line.line, key, task.is_counted);
   if (task.is_counted) ++(mapped == Mapped::kIgnored ? tally_.ignored_count : tally_.taken_count);
   if (mapped == Mapped::kIgnored) return;
-  if (has_key) return TakeForOne(line.line, line.keys.keys()[task.key], task.partition);
+  if (has_key) return TakeForOne(line.line, line.keys.keys()[task.key], task.hash);
   if (task.kind == Kind::kAll && mapped == Mapped::kTaken) return TakeForAll(line.line);
   if (task.is_counted && !eval::WorkLimit::is_stopped()) failures_->push_back(checker_.RejectKeyless(line.line));
 }
@@ -98,11 +103,12 @@ Entity* Worker::Prepare(const EntityLine& line, Entry& entry) {
   return &entity;
 }
 
-void Worker::TakeForOne(const EntityLine& line, const std::string& key, std::size_t partition) {
-  Entry* entry = table_.Find(partition, key);
+void Worker::TakeForOne(const EntityLine& line, const std::string& key, std::uint64_t hash) {
+  const std::size_t partition = PartitionOf(hash);
+  Entry* entry = table_.Find(hash, key);
   const bool is_new = entry == nullptr;
   if (is_new) {
-    entry = table_.Add(partition, key);
+    entry = table_.Add(hash, key);
     if (entry == nullptr) return tally_.overflow.Note(line.position);
     ++tally_.counts.all;
     table_.MakeLive(*entry, unborn_).dropped = entry->second.times = shared_times_;
@@ -153,8 +159,8 @@ void Worker::TakeForAll(const EntityLine& line) {
     is_any_marked = is_any_marked || parked->second.is_marked;
   }
   for (std::size_t partition = 0; is_any_marked && partition < kPartitionCount; ++partition) {
-    for (Entry& entry : table_.entries(partition)) {
-      if (entry.second.parked != nullptr && entry.second.parked->second.is_marked) takers.push_back(&entry);
+    for (Entry* const entry : table_.EntriesOf(partition)) {
+      if (entry->second.parked != nullptr && entry->second.parked->second.is_marked) takers.push_back(entry);
     }
   }
   for (Entry* const entry : takers) {
@@ -239,7 +245,8 @@ void Worker::Finish(bool is_read_whole, bool is_closed, std::vector<Failure>& fa
   Flush(failures);
   const bool has_liveness = checker_.stepper().progress() != nullptr;
   for (std::size_t partition = 0; partition < kPartitionCount; ++partition) {
-    for (Entry& entry : table_.entries(partition)) {
+    for (Entry* const known : table_.EntriesOf(partition)) {
+      Entry& entry = *known;
       EntityTable::Slot& slot = entry.second;
       if (slot.has_failed() || (slot.parked != nullptr && slot.parked->second.is_done)) continue;
       if (slot.parked != nullptr && !has_liveness) {
@@ -268,8 +275,10 @@ std::string Worker::Save() {
   ByteWriter io(bytes);
   io(unborn_, EncodeFrontier(unborn_.frontier, checker_.stepper()), has_unborn_failed_, shared_times_, now_ns_, index_);
   for (std::size_t partition = number_; partition < kPartitionCount; partition += count_) {
-    io(partition, table_.forgotten_count(partition), table_.entries(partition).size());
-    for (const auto& [key, slot] : table_.entries(partition)) {
+    const std::vector<Entry*> entries = table_.EntriesOf(partition);
+    io(partition, table_.forgotten_count(partition), entries.size());
+    for (const Entry* const entry : entries) {
+      const auto& [key, slot] = *entry;
       io(key, slot.times, slot.last, slot.line_count, slot.is_due, slot.live != nullptr, slot.parked != nullptr);
       if (slot.live) io(*slot.live, EncodeFrontier(slot.live->frontier, checker_.stepper()));
       if (slot.parked != nullptr) io(slot.parked->first, slot.parked->second.is_done);
@@ -299,7 +308,8 @@ void Worker::Restore(std::span<const std::string> saved) {
         if (is_live) io(entity, states);
         if (is_parked) io(states, entity.is_done);
         if (!is_own) continue;
-        Entry& entry = *table_.entries(partition).emplace(std::move(key), std::move(slot)).first;
+        Entry& entry = table_.Insert(HashOfKey(key), key);
+        entry.second = std::move(slot);
         if (is_parked) table_.Park(entry, std::string(states), entity.is_done);
         if (is_live) table_.MakeLive(entry, std::move(entity)).frontier = DecodeFrontier(states, checker_.stepper());
         if (entry.second.is_due) due_.push_back({&entry, now_ns_, index_});

@@ -49,7 +49,7 @@ class Worker {
   };
 
   void Run(const Batch::Task& task, const Batch::Line& line);
-  void TakeForOne(const EntityLine& line, const std::string& key, std::size_t partition);
+  void TakeForOne(const EntityLine& line, const std::string& key, std::uint64_t hash);
   void TakeForAll(const EntityLine& line);
   void AdvanceUnborn(const EntityLine& line);
   // False: the entities that share these states must take the line one by one.

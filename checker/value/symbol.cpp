@@ -68,7 +68,7 @@ class SymbolTable {
     std::uint32_t& recent = thread_strings->recent[hash % thread_strings->recent.size()];
     if (entry(recent).text == text) return Symbol(recent);
     const Lock lock(*this);
-    const Symbol symbol = FindOrCount(hash, text, CountedStrings::kKeptDefault);
+    const Symbol symbol = FindOrCount(hash, text, ThreadStrings::kKeptCount);
     if (!symbol.is_address()) recent = static_cast<std::uint32_t>(symbol.bits_);
     return symbol;
   }

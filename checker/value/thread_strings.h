@@ -5,6 +5,7 @@
 // Requires: the thread shares no value with another one, and all its values are gone before this object is.
 #pragma once
 
+#include <cstdint>
 #include <memory>
 
 namespace kelpie::eval {
@@ -12,6 +13,7 @@ namespace kelpie::eval {
 class ThreadStrings {
  public:
   struct Table;
+  static constexpr std::uint32_t kKeptCount = 2'048;  // as in CountedStrings; a small table stays in the cache
 
   ThreadStrings();
   ~ThreadStrings();
