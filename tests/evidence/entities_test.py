@@ -1,0 +1,404 @@
+"""A mapping that defines Entities is checked key by key."""
+
+import json
+import random
+import signal
+import subprocess
+import time
+import unittest
+from pathlib import Path
+
+from evidence_fixture import BIN, EvidenceTest, json_lines, run_verb
+from seeds import for_each_seed
+
+CHECK = ("--map", "M.tla")
+JOB = {
+    "Job.tla": """---- MODULE Job ----
+EXTENDS Naturals
+VARIABLES stage, tries
+TypeOK == stage \\in {"new", "queued", "running", "lost", "done"} /\\ tries \\in 0..40
+Init == stage = "new" /\\ tries = 0
+Go(from, to) == stage = from /\\ stage' = to
+Submit == Go("new", "queued") /\\ UNCHANGED tries
+Run(n) == Go("queued", "running") /\\ n = tries + 1 /\\ n <= 40 /\\ tries' = n
+Lose == Go("running", "lost") /\\ UNCHANGED tries
+Retry == Go("lost", "queued") /\\ UNCHANGED tries
+Finish == Go("running", "done") /\\ UNCHANGED tries
+Drain == stage' = (IF stage = "running" THEN "lost" ELSE stage) /\\ UNCHANGED tries
+Next == Submit \\/ Lose \\/ Retry \\/ Finish \\/ Drain \\/ \\E n \\in 1..40 : Run(n)
+Ends == stage = "queued" ~> stage = "done"
+====
+""",
+    "Job.cfg": "INIT Init\nNEXT Next\nINVARIANT TypeOK\n",
+}
+RULES = """Mapping ==
+  \\/ event.op = "submit" /\\ Submit
+  \\/ event.op = "run" /\\ Run(event.n)
+  \\/ event.op = "lose" /\\ Lose
+  \\/ event.op = "retry" /\\ Retry
+  \\/ event.op = "finish" /\\ Finish
+  \\/ event.op = "drain" /\\ Drain
+"""
+KEYS = 'Entities == IF event.op = "drain" THEN AllEntities ELSE {event.job}\n'
+DONE = 'EntityDone == stage = "done"\n'
+START = "EntityStart == TypeOK\n"
+END = '[kind |-> IF event.op = "exit" THEN "end" ELSE "step"]'
+
+
+def mapping(declarations, log_fields="<<>>", name="M", rules=RULES):
+    return {f"{name}.tla": f"---- MODULE {name} ----\nEXTENDS Job, Kelpie\nVARIABLE event\nLogFields == {log_fields}\n"
+                           f"{declarations}{rules}====\n"}
+
+
+def event(words):
+    """'a run 1' is the first run of the job a; 'drain' has no job."""
+    job, op, n = ([None] * (" " not in words) + words.split() + [None])[:3]
+    return {name: value for name, value in (("job", job), ("op", op), ("n", n and int(n))) if value is not None}
+
+
+def log(text):
+    return json_lines(event(words.strip()) for words in text.split(","))
+
+
+def stamped(*lines):
+    """Each line is (milliseconds, words)."""
+    return json_lines({"ts": f"2026-03-02T10:{ms // 60000:02}:{ms // 1000 % 60:02}.{ms % 1000:03}Z", **event(words)}
+                      for ms, words in lines)
+
+
+def life(job, losses=0):
+    words = [f"{job} submit"]
+    for n in range(1, losses + 1):
+        words += [f"{job} run {n}", f"{job} lose", f"{job} retry"]
+    return words + [f"{job} run {losses + 1}", f"{job} finish"]
+
+
+class EntityTest(EvidenceTest):
+    def use(self, declarations, lines=None, log_fields="<<>>", config=""):
+        self.write(JOB, {"Job.cfg": JOB["Job.cfg"] + config}, mapping(declarations, log_fields))
+        self.write(lines if isinstance(lines, dict) else {"t.log": log(lines)} if lines else {})
+
+    def read_failures(self):
+        text = (self.folder / "failures").read_text()
+        return sorted((one["entity"], one["line"], one["cause"]) for one in map(json.loads, text.splitlines()))
+
+    def failures(self, exit_code, *options, trace="t.log", **more):
+        """Returns the key, line and cause of each failure. `text` has the report."""
+        if "--resume" not in options:
+            (self.folder / "failures").unlink(missing_ok=True)
+        self.text = self.check(exit_code, trace, *CHECK, "--write-failures", "failures", *options, **more)
+        return self.read_failures()
+
+
+class Keys(EntityTest):
+    def test_each_key_stops_at_its_first_violation_and_the_others_go_on(self):
+        self.use(KEYS, "a submit, b submit, a finish, b run 2, c submit, a finish, c finish, d submit, d run 1")
+        stage = "Finish: stage = from is false"
+        self.assertEqual(self.failures(1), [("a", 3, stage), ("b", 4, "Run: n = tries + 1 is false"), ("c", 7, stage)])
+
+    def test_a_definition_that_the_mapping_uses_is_an_ordinary_one(self):
+        rules = RULES.replace("/\\ Submit", '/\\ Entities # {} /\\ Submit')
+        self.write(JOB, mapping("Entities == {event.job}\nAllEntities == 1\n", rules=rules),
+                   {"t.log": log("a submit, b run 1")})
+        self.check(0, "t.log", *CHECK)
+        self.assertIn("need a mapping that defines Entities", self.check(3, "t.log", *CHECK, "--entity", "a"))
+
+    def test_a_line_with_several_keys_goes_to_each(self):
+        self.use("Entities == {event.jobs[i] : i \\in DOMAIN event.jobs}\n", {"t.log": json_lines(
+            [{"op": "submit", "jobs": [1, 2]}, {"op": "run", "n": 1, "jobs": [2]}, {"op": "finish", "jobs": [1, 2]}])})
+        self.assertEqual([failure[:2] for failure in self.failures(1)], [("1", 3)])
+
+    def test_a_key_may_be_a_tuple(self):
+        self.use("Entities == {<<event.team, event.job>>}\n", {"t.log": json_lines(
+            {"op": "submit", "team": team, "job": 1} for team in "xyx")})
+        self.assertEqual([failure[:2] for failure in self.failures(1)], [('<<"x", 1>>', 3)])
+        self.check(0, "t.log", *CHECK, "--entity", '<<"y", 1>>')
+
+    def test_a_line_about_all_reaches_open_and_retired_entities_and_later_ones(self):
+        self.use(KEYS + DONE, "a submit, a run 1, b submit, b run 1, b finish, drain, a finish, c submit")
+        self.assertEqual([failure[:2] for failure in self.failures(1)], [("a", 7)])
+        self.write(mapping(KEYS + DONE, rules=RULES.replace("/\\ Drain", '/\\ Drain /\\ stage \\in {"running", "lost"}')))
+        self.assertEqual([failure[:2] for failure in self.failures(1)], [("a", 7), ("b", 6), ("c", 6)])
+
+    def test_the_variables_of_the_mapping_exist_for_each_key(self):
+        rules = 'Mapping == \\/ event.op = "submit" /\\ Submit /\\ last\' = event.n\n' \
+                '           \\/ event.op = "run" /\\ Run(1) /\\ event.n > last /\\ last\' = event.n\n'
+        for start in ("", "LogInit == last = 0\n", "LogInit == last = event.n\n"):
+            self.write(JOB, mapping("VARIABLE last\n" + KEYS + start, rules=rules),
+                       {"t.log": log("a submit 5, b submit 1, b run 2, a run 3")})
+            self.assertEqual([failure[:2] for failure in self.failures(1)], [("a", 4)])
+
+    def test_bad_keys_are_errors_at_their_lines(self):
+        for declaration, line, message in (
+                (KEYS, {"op": "submit"}, "job"),
+                (KEYS, {"op": "submit", "job": "x" * 1025}, "1025 bytes"),
+                ('Entities == {event.job} \\ {"b"}\n', event("b submit"), "Entities is empty"),
+                ('Entities == IF event.job = "b" THEN 1 ELSE {event.job}\n', event("b submit"), "no finite set")):
+            self.use(declaration, {"t.log": json_lines([event("a submit"), {"op": "noise"}, line])})
+            text = self.check(3, "t.log", *CHECK)
+            self.assertIn("t.log:3", text)
+            self.assertIn(message, text)
+        self.use("Entities == {stage}\n")
+        self.assertIn("depends on more than `event`", self.check(3, "t.log", *CHECK))
+
+    def test_options_about_one_behavior_are_refused(self):
+        self.use(KEYS, "a submit")
+        for option in (["--start"], ["--at", "1"], ["--witness", "w"], ["--sensitivity"], ["--entity", "b"]):
+            self.check(3, "t.log", *CHECK, *option)
+
+    def test_coverage_and_unused_rules_concern_the_whole_log(self):
+        self.use(KEYS + DONE, ",".join(life("a", 1) + life("b") + ["noise"]))
+        result = self.check_json(2, "t.log", *CHECK, "--strict", "--jobs", "3")
+        self.assertEqual(result["coverage"], {"Drain": 0, "Finish": 2, "Lose": 1, "Retry": 1, "Run": 3, "Submit": 2})
+        self.assertEqual([doubt["code"] for doubt in result["doubts"]], ["unused-rule"])
+
+
+class Lives(EntityTest):
+    def test_an_entity_that_began_before_the_log_is_assumed(self):
+        self.use(KEYS + START, "a run 7, a finish, b finish, c submit, d lose, d finish")
+        self.assertEqual([failure[:2] for failure in self.failures(1)], [("d", 6)])
+        self.assertIn("assumed-entity", self.text)
+
+    def test_an_entity_whose_first_line_nothing_can_precede_is_not_assumed(self):
+        for start in (START, START.replace("TypeOK", 'stage \\in {"new", "queued", "running"} /\\ tries \\in Nat')):
+            self.use(KEYS + start, "a submit, a run 7, b run 7")
+            self.assertEqual([failure[:2] for failure in self.failures(1)], [("a", 2)])
+
+    def test_an_entity_whose_first_lines_fit_init_by_chance_is_assumed_however_late(self):
+        for count in (1, 50):
+            self.use("Entities == {event.job}\n" + START, ",".join(["a drain"] * count + ["a retry", "a run 9"]))
+            self.assertEqual(self.failures(0), [])
+            self.assertIn("assumed-entity", self.text)
+
+    def test_entity_start_may_be_limited_to_the_first_lines(self):
+        self.use(KEYS + "EntityStart == LineNumber <= 2 /\\ TypeOK\n", "a finish, b finish, c finish")
+        self.assertEqual([failure[:2] for failure in self.failures(1)], [("c", 3)])
+
+    def test_a_retired_entity_is_not_taken_for_an_earlier_one(self):
+        self.use(KEYS + START + DONE, ",".join(life("a") + ["a finish"]))
+        self.assertEqual([failure[:2] for failure in self.failures(1)], [("a", 4)])
+
+    def test_an_id_is_used_again_if_the_specification_allows_it(self):
+        self.use(KEYS + DONE, ",".join(life("a") + life("a") + ["a run 1"]))
+        again = 'Submit == stage \\in {"new", "done"} /\\ stage\' = "queued" /\\ tries\' = 0\nOld =='
+        self.write({"Job.tla": JOB["Job.tla"].replace("Submit ==", again)})
+        self.assertEqual([failure[:2] for failure in self.failures(1)], [("a", 7)])
+
+    def test_hidden_steps_are_bounded_for_each_key(self):
+        self.use(KEYS + "Hidden == [Lose |-> 1]\n", "a submit, b submit, a run 1, b run 1, a retry, b run 2")
+        self.assertEqual([failure[:2] for failure in self.failures(1)], [("b", 6)])
+
+    def test_liveness_is_pending_until_the_run_has_ended(self):
+        lines = ",".join(["b submit", "c submit"] + life("a"))
+        self.use(KEYS + DONE, lines, END, "PROPERTY Ends\n")
+        self.assertEqual(self.failures(0), [])
+        self.check(2, "t.log", *CHECK, "--require-end")
+        self.write({"t.log": log(lines + ", exit")})
+        cause = "the property Ends does not hold"
+        for options in ([], ["--max-entities", "640"]):
+            self.assertEqual(self.failures(1, *options), [("b", 1, cause), ("c", 2, cause)])
+
+    def test_a_limit_leaves_only_its_key_inconclusive(self):
+        rules = RULES + '  \\/ event.op = "any" /\\ Next\n'
+        self.write(JOB, mapping(KEYS, rules=rules), {"t.log": log("a submit, a any, a any, a any, a submit, b submit")})
+        self.assertEqual(self.failures(2, "--max-frontier", "1"), [("a", 2, "inconclusive: max-frontier")])
+
+
+class Memory(EntityTest):
+    def test_too_many_open_entities_are_an_error(self):
+        self.use(KEYS, ",".join(f"j{i} submit" for i in range(2000)))
+        self.assertIn("too many entities are open", self.check(3, "t.log", *CHECK, "--max-entities", "640"))
+
+    def test_a_start_that_may_be_of_a_forgotten_entity_is_a_doubt(self):
+        lines = ",".join([words for i in range(2000) for words in life(f"j{i}")] + ["j0 finish"])
+        self.use(KEYS + DONE + START, lines)
+        self.assertEqual(len(self.failures(1)), 1)
+        self.assertEqual(self.failures(0, "--max-entities", "640"), [])
+        self.assertIn("[forgotten-entity]", self.text)
+        self.use(KEYS + DONE)
+        self.assertEqual(self.failures(2, "--max-entities", "640"), [("j0", 6001, "inconclusive: max-entities")])
+
+
+class Order(EntityTest):
+    def test_stamps_order_the_lines_of_several_processes(self):
+        self.use(KEYS + DONE, {"logs/api.log": stamped((0, "a submit"), (5, "b submit"), (20, "c submit")),
+                               "logs/worker.log": stamped((3, "a run 1"), (4, "b run 1"), (20, "c run 1"))})
+        self.assertEqual([failure[:2] for failure in self.failures(1, trace="logs")], [("b", 2)])
+        self.write(mapping(KEYS + DONE, '[clock_error |-> "0.002"]'))
+        self.assertEqual(self.failures(0, trace="logs"), [])
+
+    def test_lines_of_one_key_that_nothing_orders_are_refused(self):
+        self.use(KEYS, {"logs/api.log": log("a submit"), "logs/worker.log": log("a run 1")})
+        self.assertIn("nothing orders this line", self.check(3, "logs", *CHECK))
+        self.write({"logs/worker.log": log("b submit")})
+        self.check(0, "logs", *CHECK)
+
+    def test_a_file_that_copies_lines_of_another_withdraws_the_verdict(self):
+        self.use(KEYS, {"logs/app.log": stamped((0, "a submit"), (3, "a run 1"), (5, "a lose")),
+                        "logs/errors.log": stamped((5, "a lose"))})
+        self.assertIn("[copied-lines]", self.check(2, "logs", *CHECK))
+
+    def test_a_late_line_matters_only_within_its_key(self):
+        self.use(KEYS, {"t.log": stamped((9000, "a submit"), (0, "b submit"))})
+        self.assertNotIn("time-goes-back", self.check(0, "t.log", *CHECK))
+        self.write({"t.log": stamped((2, "a run 1"), (1, "a submit"))})
+        self.assertIn("t.log:2: the time stamp of this line is before", self.check(0, "t.log", *CHECK))
+        self.check(1, "t.log", *CHECK, "--order", "file")
+
+    def test_a_line_that_comes_long_after_its_entity_has_failed_withdraws_the_verdict(self):
+        self.use(KEYS, {"t.log": stamped((2, "a run 1"), (9000, "b submit"), (1, "a submit"))})
+        self.assertIn("[time-goes-back]", self.check(2, "t.log", *CHECK))
+
+
+class LongRuns(EntityTest):
+    FIRST = "a submit, b submit, x finish, a run 1, b run 1, b finish"
+    SECOND = "a finish, b finish, c submit, c finish"
+
+    def keys(self, exit_code, *options, **more):
+        return [failure[0] for failure in self.failures(exit_code, *options, **more)]
+
+    def test_a_check_resumes_in_a_file_that_has_grown_or_was_rotated(self):
+        resume = ("--resume", "c", "--checkpoint", "c")
+        for files in ({"t.log": log(f"{self.FIRST}, {self.SECOND}")},
+                      {"t.log": log(self.SECOND)},
+                      {"t.log.1": log(f"{self.FIRST}, a finish, b finish"), "t.log": log("c submit, c finish")}):
+            self.use(KEYS + DONE, self.FIRST, config="PROPERTY Ends\n")
+            self.assertEqual(self.keys(1, "--checkpoint", "c", "--jobs", "3"), ["x"])
+            self.write(files)
+            for _ in range(2):
+                self.assertEqual(self.keys(1, *resume, "--jobs", "2"), ["b", "c", "x"])
+
+    def test_a_checkpoint_of_something_else_is_refused(self):
+        self.use(KEYS, self.FIRST)
+        self.check(1, "t.log", *CHECK, "--checkpoint", "c")
+        saved = (self.folder / "c").read_bytes()
+        self.write({"damaged": saved[:60] + bytes([saved[60] ^ 1]) + saved[61:], "short": saved[:45],
+                    "other.log": log(self.FIRST.replace("x", "y")), "cut.log": log("a submit")})
+        for trace, checkpoint, message in (("t.log", "damaged", "damaged"), ("t.log", "short", "damaged"),
+                                           ("t.log", "Job.tla", "no checkpoint"), ("other.log", "c", "other lines"),
+                                           ("cut.log", "c", "fewer")):
+            self.assertIn(message, self.check(3, trace, *CHECK, "--resume", checkpoint))
+        self.use(KEYS + DONE)
+        self.assertIn("mapping has changed", self.check(3, "t.log", *CHECK, "--resume", "c"))
+
+    def test_a_stored_checkpoint_still_opens(self):
+        self.use(KEYS + DONE, self.SECOND, config="PROPERTY Ends\n")
+        stored = str(Path(__file__).with_name("entities.checkpoint"))
+        self.assertEqual(self.keys(1, "--resume", stored), ["b", "c"])
+        self.assertIn("t.log:3", self.text)
+
+    def follow(self, *options):
+        process = subprocess.Popen([BIN / "kelpie-checker", "check", "t.log", *CHECK, "--follow", "--write-failures",
+                                    "failures", "--checkpoint", "c", "--checkpoint-every", "0", *options],
+                                   cwd=self.folder, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
+        self.addCleanup(process.communicate)
+        self.addCleanup(process.kill)
+        return process
+
+    def await_failure(self, process, key):
+        self.assertIn(f"entity {key}: ", process.stderr.readline())
+
+    def test_a_followed_log_is_rotated_and_its_check_is_killed_and_no_finding_is_lost(self):
+        self.use(KEYS + DONE, self.FIRST)
+        process = self.follow()
+        self.await_failure(process, "x")
+        (self.folder / "t.log").rename(self.folder / "t.log.2")
+        self.write({"t.log": log("a finish, b finish")})
+        self.await_failure(process, "b")
+        deadline = time.monotonic() + 120
+        while not (self.folder / "c").exists() and time.monotonic() < deadline:
+            time.sleep(0.01)
+        process.kill()
+        process.wait()
+        with open(self.folder / "t.log", "a") as file:
+            file.write(log("c submit, y finish"))
+        (self.folder / "t.log").rename(self.folder / "t.log.1")
+        self.write({"t.log": log("c run 1, z finish")})
+        process = self.follow("--resume", "c")
+        while "entity z: " not in (line := process.stderr.readline()):
+            self.assertNotEqual(line, "")
+        process.send_signal(signal.SIGTERM)
+        self.assertEqual(process.wait(), 1)
+        self.assertEqual([failure[0] for failure in self.read_failures()], ["b", "x", "y", "z"])
+
+
+class Laws(EntityTest):
+    @staticmethod
+    def draw_lives(draw):
+        lives = {}
+        for job in (f"j{i}" for i in range(10)):
+            words = life(job, draw.choice([0, 0, 1, 2, 12]))
+            at = draw.randrange(len(words))
+            fault = draw.randrange(6)
+            if fault == 0:
+                del words[at]
+            elif fault == 1:
+                words.insert(at, draw.choice(words))
+            lives[job] = words
+        return lives
+
+    def ordinary(self, traces):
+        """The keys that the ordinary check rejects, each by itself, with the line within its own trace."""
+        checks = json.loads(run_verb(self.folder, "check", *traces, "--map", "One.tla", "--json", "--repairs", "0",
+                                     "--jobs", "1").stdout)["checks"]
+        self.assertLessEqual({check["verdict"] for check in checks}, {"conforms", "violates"})
+        return {Path(check["trace"]).stem: check["event"]["line"] for check in checks
+                if check["verdict"] == "violates"}
+
+    def test_the_law_that_failures_are_those_of_each_key_by_itself(self):
+        def law(seed):
+            draw = random.Random(seed)
+            lives = self.draw_lives(draw)
+            hidden = draw.choice(["", "Hidden == [Lose |-> 1]\n", "Hidden == [Lose |-> 1, Retry |-> 1]\n"])
+            lines, own = [], {job: [] for job in lives}
+            while lives:
+                job = draw.choice(sorted(lives))
+                is_drain = draw.random() < 0.01
+                lines.append("drain" if is_drain else lives[job].pop(0))
+                for key in own if is_drain else [job]:
+                    own[key].append(len(lines))
+                lives = {key: words for key, words in lives.items() if words}
+            self.use(KEYS + hidden + draw.choice(["", DONE]), ",".join(lines))
+            self.write(mapping(hidden, name="One"),
+                       {f"{job}.log": log(",".join(lines[n - 1] for n in numbers)) for job, numbers in own.items()})
+            expected = sorted((job, own[job][n - 1]) for job, n in self.ordinary(f"{job}.log" for job in own).items())
+            options = ["--jobs", str(draw.choice([1, 2, 5])), "--repairs", "0"]
+            if draw.random() < 0.5:
+                self.write({"first.log": log(",".join(lines[:draw.randrange(1, len(lines))]))})
+                (self.folder / "failures").unlink(missing_ok=True)
+                run_verb(self.folder, "check", "first.log", *CHECK, "--checkpoint", "c", "--write-failures", "failures")
+                options += ["--resume", "c"] if (self.folder / "c").exists() else []
+            found = self.failures(int(bool(expected)), *options, trace="-", input=log(",".join(lines)))
+            self.assertEqual([failure[:2] for failure in found], expected)
+
+        for_each_seed(self, 8, law)
+
+    def test_the_law_that_concurrent_lines_get_the_verdict_of_all_orders(self):
+        def law(seed):
+            draw = random.Random(seed)
+            log_fields = f'[node |-> LineFile, clock_error |-> "0.00{draw.randrange(3)}"]'
+            nodes = {"p": [], "q": [], "r": []}
+            lives = self.draw_lives(draw)
+            for job, words in lives.items():
+                ms = draw.randrange(10, 30)
+                for one in words:
+                    ms += draw.choice([0, 1, 4])
+                    nodes[draw.choice("pqr")].append((ms - (draw.random() < 0.1) * draw.randrange(3), job, one))
+            files = {}
+            for node, lines in nodes.items():
+                lines.sort(key=lambda line: line[0])
+                files[f"all{seed}/{node}.log"] = stamped(*((ms, one) for ms, _, one in lines))
+                for job in {line[1] for line in lines}:
+                    files[f"{seed}/{job}/{node}.log"] = stamped(*((ms, one) for ms, key, one in lines if key == job))
+            self.use(KEYS + DONE, files, log_fields)
+            self.write(mapping("", log_fields, "One"))
+            expected = sorted(self.ordinary(f"{seed}/{job}" for job in lives))
+            found = self.failures(int(bool(expected)), "--repairs", "0", trace=f"all{seed}")
+            self.assertEqual([failure[0] for failure in found], expected)
+            self.assertNotIn("inconclusive:", str(found))
+
+        for_each_seed(self, 6, law)
+
+
+if __name__ == "__main__":
+    unittest.main()
