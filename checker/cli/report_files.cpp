@@ -4,12 +4,23 @@
 
 #include "checker/cli/order_file.h"
 #include "checker/cli/verb_support.h"
+#include "checker/report/entity_report.h"
 #include "checker/report/html.h"
 #include "checker/report/junit.h"
 #include "checker/report/packed_run.h"
 #include "checker/report/witness.h"
 
 namespace kelpie::cli {
+
+namespace {
+
+const report::PackedRun* FirstRunOf(const TraceResult& c) {
+  if (!c.entities) return c.run.get();
+  if (c.entities->selected) return c.entities->selected->check.run.get();
+  return c.entities->causes.empty() ? nullptr : c.entities->causes.front().example.check.run.get();
+}
+
+}  // namespace
 
 std::vector<trace::io::PlannedOutput> ReportPaths::outputs() const {
   std::vector<trace::io::PlannedOutput> outputs = {
@@ -21,8 +32,9 @@ std::vector<trace::io::PlannedOutput> ReportPaths::outputs() const {
 std::string FindExpressionError(const std::vector<TraceResult>& cases) {
   std::vector<std::string> errors;
   for (const TraceResult& c : cases) {
-    if (!c.run) continue;
-    const std::vector<std::string>& own = c.run->expression_errors;
+    const report::PackedRun* const run = FirstRunOf(c);
+    if (run == nullptr) continue;
+    const std::vector<std::string>& own = run->expression_errors;
     if (errors.empty()) errors = own;
     for (std::size_t i = 0; i < own.size() && i < errors.size(); ++i) {
       if (own[i].empty()) errors[i].clear();

@@ -176,6 +176,7 @@ class FormatsTest(EntityTest):
         for key, exit_code in (("a", 0), ("b", 1)):
             self.check(exit_code, "-", *MAP, "--entity", key, "--html", "p.html", input=json_lines(FAULTY))
             self.assertEqual(self.read("p.html").count('class="explorer"'), 1)
+        self.assertIn("absent", self.check(3, "a.log", *MAP, "--entity", "a", "--html", "p.html", "--eval", "absent"))
 
 
 class AcceptTest(EntityTest):
@@ -213,6 +214,21 @@ class ShardTest(EntityTest):
     def test_an_error_in_one_shard_is_that_of_the_log(self):
         self.write({"a.log": json_lines([*FAULTY, line("f", "open"), line("g", "open")])})
         self.assertEqual(self.assert_shards_equal_one_run(3, "a.log", *MAP)[0], 3)
+
+    def test_an_inconclusive_entity_keeps_the_merged_log_from_passing(self):
+        rules = RULES + '  \\/ event.op = "any" /\\ \\E n \\in 0..5 : Open(n)\n'
+        self.write(mapping(ENTITIES + rules, extends="Job"), {"known": "inconclusive: frontier", "a.log": json_lines(
+            [*GOOD, line("c", "any"), line("c", "grow", 9), line("c", "grow", 9)])})
+        arguments = ["a.log", *MAP, "--max-frontier", "1", "--accept", "known"]
+        exit_code, exits = self.assert_shards_equal_one_run(3, *arguments)
+        self.assertEqual((exit_code, sorted(exits)), (2, [0, 0, 2]))
+        self.assertIn("3 entities, 1 inconclusive", self.check(2, *arguments, "--junit", "j.xml"))
+        self.assertEqual([case[0].tag for case in xml.fromstring(self.read("j.xml")).iter("testcase")], ["error"])
+
+    def test_lines_of_several_or_all_entities_count_once(self):
+        keys = 'Entities == IF event.op = "close" THEN AllEntities ELSE {event.job, "all"}\n'
+        self.write(mapping(keys + RULES, extends="Job, Kelpie"), {"a.log": json_lines([*GOOD, line("c", "open", 1)])})
+        self.assertEqual(self.assert_shards_equal_one_run(3, "a.log", *MAP)[0], 1)
 
     def test_a_project_deals_out_its_other_traces(self):
         self.write({"Plain.tla": mapping(RULES, extends="Job")["M.tla"].replace("MODULE M", "MODULE Plain"),
