@@ -6,7 +6,7 @@
 source "$root/command/testing/packages.sh"
 
 sanitized_part_count=6
-slices=(extended laws tables examples mutants torture-gaps torture-long torture-hosts debian13 compilers threads lint)
+slices=(extended laws tables examples mutants torture-gaps torture-long torture-hosts debian13 compilers spark threads lint)
 for ((part = 1; part <= sanitized_part_count; ++part)); do slices+=("sanitized-$part"); done
 
 test_usage() {
@@ -26,6 +26,7 @@ The three tiers:
     torture-gaps, torture-long, torture-hosts   real nodes under faults
     debian13       the README's commands, the node and the packages in a Debian 13 root
     compilers      the checker with conda-forge's g++ and clang
+    spark          the Spark job on two executors of conda-forge's pyspark, of which one is killed
     threads        the tests that run several threads, under the thread sanitizer
     lint           as below
     sanitized-1 to sanitized-$sanitized_part_count   fuzz, and the tests of the checker under the same sanitizers, unshortened

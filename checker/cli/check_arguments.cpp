@@ -10,6 +10,7 @@
 #include "checker/diff/sets/acceptance.h"
 #include "checker/os/shell_quote.h"
 #include "trace/cli/strict.h"
+#include "trace/file/run.h"
 
 namespace kelpie::cli {
 
@@ -167,6 +168,15 @@ void CheckArguments::AddEntityOptions() {
            "entities to remember; beyond it the oldest retired ones are forgotten")
       .AtLeastOne()
       .ShowDefault();
+  command_.Add("--partition", entities->partition_file, "for the Spark job: only write the shards of each line")
+      .ValueName("FILE")
+      .Needs("--shard");
+  command_.Add("--partition-after", entities->partition_after, "first lines that only show the notation of the log")
+      .Needs("--partition");
+  command_
+      .Add("--part", entities->part_file, "for the Spark job: the pipe has one shard's lines, and FILE their places")
+      .ValueName("FILE")
+      .Needs("--shard");
 }
 
 void CheckArguments::AddReportOptions() {
@@ -353,6 +363,10 @@ bool CheckArguments::Finish(std::ostream& err) {
     if (!lines) return fail(lines.error().text.substr(0, lines.error().text.size() - 1));
     for (const auto& [cause, place] : *lines) entities->accepted.push_back({cause, place});
   }
+  const bool is_split = IsGiven("--partition") || IsGiven("--part");
+  if (is_split && (traces.size() != 1 || check.follow || check.checkpoint.is_wanted() || entities->key))
+    return fail("--partition and --part: one finished trace at a time, without --entity or a checkpoint");
+  if (IsGiven("--part") && !trace::file::IsReadOnce(traces.front())) return fail("--part: the trace must be a pipe");
   check.entities = entities;
   return true;
 }

@@ -64,6 +64,7 @@ std::shared_ptr<trace::io::OutputPlan> PlanCheckFiles(CheckPlan& work) {
   plan->AddOutput({"--checkpoint", arguments.check.checkpoint.file, Kind::kReport, arguments.check.checkpoint.resume});
   for (const CheckJob& job : work.jobs())
     plan->AddOutput({"--write-failures", job.arguments->entities->failures_file, Kind::kReport});
+  plan->AddOutput({"--partition", arguments.entities->partition_file, Kind::kReport});
   plan->AddOutput({"--minimize", arguments.minimize.folder, Kind::kFolder});
   for (const trace::io::PlannedOutput& report : ReportsOf(arguments)) plan->AddOutput(report);
   return plan;

@@ -26,6 +26,10 @@ struct EntityOptions {
   std::size_t shard_count = 1;
   std::size_t jobs = 1;                // --jobs: threads that check entities, beside the one that reads
   std::uint64_t keys_max = 4'000'000;  // --max-entities
+  // See checker/entities/partition.h.
+  std::string partition_file;         // --partition
+  std::uint64_t partition_after = 0;  // --partition-after
+  std::string part_file;              // --part
   // Gets each failure that is not accepted, on the calling thread, soon after its line was read.
   std::function<void(const report::EntityFailure&)> on_failure;
 

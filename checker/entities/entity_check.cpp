@@ -127,6 +127,7 @@ std::optional<report::CheckCase> CheckOnce(driver::TraceInput& input, driver::Fo
   side.mapping->SkipLogInit();
   if (input.options().requires_end || !side.loaded.program->liveness.empty()) events->TrackEnd();
   const Setup setup = SetupOf(input, events->merged());
+  if (!setup.entities.partition_file.empty()) return WriteRoutes(setup, input, *events, *side.mapping);
   EntityPass pass(setup, input, *events, side, following);
   const PassResult result = pass.Run();
   if (input.LearnedOwnField()) return std::nullopt;

@@ -34,6 +34,7 @@ PassResult EntityPass::Run() {
   if (std::optional<observe::BadInput> bad = Begin()) return {.error = {{std::move(*bad), {}}}};
   std::optional<eval::CountedStrings> strings;
   if (options_.is_sole_user && options_.jobs == 1) strings.emplace(eval::ThreadStrings::kKeptCount);
+  if (!setup_.entities.part_file.empty()) part_.emplace(setup_);
   std::optional<os::Interrupt> interrupt;
   if (checkpoint_file_ && following_ == nullptr) interrupt.emplace();
   const std::size_t worker_count = setup_.entities.jobs;
@@ -46,6 +47,7 @@ PassResult EntityPass::Run() {
   if (following_ != nullptr) following_->set_idle(nullptr);
   if (worker_count > 1) os::ReleaseFreeMemory();
   result_.read = router_.state();
+  if (part_) part_->Finish(result_);
   return std::move(result_);
 }
 
@@ -137,11 +139,16 @@ bool EntityPass::Take(trace::Event& event, const driver::EventStream& events) {
   }
   const bool is_after_pause = std::exchange(idle_count_, 0) > 0;
   Batch& batch = batches_[filled_];
-  const bool has_keys = router_.ReadKeys(event, located, batch);
+  const bool has_keys = !part_ && router_.ReadKeys(event, located, batch);
   if (position_ && position_->IsCovered(event, located, has_keys))
     return !position_->changed_file() && (following_ != nullptr || !os::Interrupt::is_met());
   is_saved_ = false;
-  router_.Route(event, located, batch);
+  if (part_) {
+    result_.error = part_->Route(event, located, router_, batch);
+    if (result_.error) return false;
+  } else {
+    router_.Route(event, located, batch);
+  }
   if (++unsubmitted_count_ < Batch::kLinesMax) return !is_after_pause || !MustStop();
   Submit();
   if (MustStop()) return false;

@@ -14,6 +14,7 @@
 
 #include "checker/driver/input/trace_input.h"
 #include "checker/entities/entity_checkpoint.h"
+#include "checker/entities/partition.h"
 #include "checker/entities/worker_team.h"
 #include "trace/io/output_file.h"
 
@@ -69,6 +70,7 @@ class EntityPass {
   driver::SpecSide& side_;
   driver::Following* following_;
   LineRouter router_{setup_, *side_.mapping};
+  std::optional<PartReader> part_;  // of --part
   Findings findings_{setup_};
   PassResult result_;
 

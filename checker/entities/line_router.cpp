@@ -8,6 +8,17 @@
 
 namespace kelpie::entities {
 
+void ListShards(const trace::Event& event, const observe::LineKeys& keys, std::uint64_t turn, std::size_t shard_count,
+                std::vector<std::size_t>& shards) {
+  shards.clear();
+  if (keys.is_all()) return;
+  if (keys.keys().empty() && !trace::file::HasReaderNotes(event)) shards.push_back(turn % shard_count);
+  for (const std::string& key : keys.keys()) {
+    const std::size_t shard = StableHash(key) % shard_count;
+    if (std::ranges::count(shards, shard) == 0) shards.push_back(shard);
+  }
+}
+
 bool LineRouter::ReadKeys(const trace::Event& event, const trace::file::LocatedEvent& located, Batch& batch) {
   observe::LineKeys& keys = batch.lines[batch.size].keys;
   // A worker reports the error if a rule takes the line.
@@ -43,7 +54,7 @@ bool LineRouter::AddTasks(const trace::Event& event, Batch& batch) {
     if (options.key) return false;
     // The doubts about continued and damaged lines need all of those in one place.
     const bool is_noted = trace::file::HasReaderNotes(event);
-    if (!is_noted && state_.index % options.shard_count != options.shard) return false;
+    if (!is_noted && (state_.index - piece_begin_) % options.shard_count != options.shard) return false;
     const std::size_t worker = is_noted ? 0 : state_.index / options.shard_count % worker_count;
     batch.shares[worker].tasks.push_back({line, 0, 0, Kind::kKeyless, !is_noted || is_first_shard});
     return true;
@@ -70,7 +81,7 @@ void LineRouter::Route(trace::Event& event, const trace::file::LocatedEvent& loc
   const std::optional<std::int64_t> time_ns = TimeOf(event, located);
   batch.index = ++state_.index;
   batch.now_ns = state_.now_ns = std::max(state_.now_ns, time_ns.value_or(LineTimes::kNone));
-  if (setup_.entities.shard_count > 1) {
+  if (setup_.entities.shard_count > 1 && setup_.entities.part_file.empty()) {
     content_.clear();
     AppendContent(event, content_);
     state_.digest = StableHash(content_, state_.digest + 1);

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "checker/entities/batch.h"
 #include "checker/entities/entity_side.h"
@@ -28,6 +29,10 @@ void Transfer(Io& io, T& state) {
   io(state.index, state.now_ns, state.digest, state.own_pairs, state.foreign_pairs);
 }
 
+// The shards whose routers take a line; none stands for all. `turn`: its number, which spreads the lines without keys.
+void ListShards(const trace::Event& event, const observe::LineKeys& keys, std::uint64_t turn, std::size_t shard_count,
+                std::vector<std::size_t>& shards);
+
 class LineRouter {
  public:
   // Both outlive the object.
@@ -37,6 +42,11 @@ class LineRouter {
   bool ReadKeys(const trace::Event& event, const trace::file::LocatedEvent& located, Batch& batch);
   // Adds that line, if it concerns this shard. It leaves an earlier event in the place of `event`.
   void Route(trace::Event& event, const trace::file::LocatedEvent& located, Batch& batch);
+  // For a part of the log: the next line is the event `index` of a piece, and other pieces have `before` before it.
+  void SkipTo(std::uint64_t before, std::uint64_t index) {
+    piece_begin_ = before;
+    state_.index = before + index - 1;
+  }
 
   [[nodiscard]] const RouterState& state() const { return state_; }
   void Restore(const RouterState& state) {
@@ -52,6 +62,7 @@ class LineRouter {
   const Setup& setup_;
   observe::Mapping& mapping_;
   RouterState state_;
+  std::uint64_t piece_begin_ = 0;
   std::optional<std::uint32_t> file_;
   std::string file_name_;
   std::string content_;        // kept for its memory

@@ -17,6 +17,7 @@ foreach(file IN LISTS files)
   kelpie_covers(${name} TARGETS kelpie-checker kelpie-trace PATHS tests/evidence/${file}
     ONLY trace checker/observe checker/refine checker/driver checker/report checker/ci checker/init checker/cli ${more_folders})
 endforeach()
+kelpie_covers(evidence_spark_job_test PATHS python/kelpie/spark.py checker/entities/)
 kelpie_law(gates_law_nightly_test OF evidence_gates_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/gates_test.py -k _law_)
 kelpie_law(obligations_law_nightly_test OF evidence_many_obligations_test
   COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/many_obligations_test.py -k _law_)

@@ -1,4 +1,4 @@
-# Kelpie on a newer system, and with newer compilers, than those of CI.
+# Kelpie on a newer system, with newer compilers than those of CI, and on Spark.
 add_test(NAME debian13_test COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/debian13_test.sh ${PROJECT_BINARY_DIR})
 kelpie_covers(debian13_test TARGETS kelpie_installed)
 set(tests debian13_test)
@@ -12,3 +12,10 @@ foreach(test IN LISTS tests)
   kelpie_make_nightly(${test} TIMEOUT 10800)
   set_tests_properties(${test} PROPERTIES SKIP_RETURN_CODE 77 RUN_SERIAL ON)
 endforeach()
+
+add_test(NAME spark_cluster_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/spark_cluster_test.py
+  ${PROJECT_BINARY_DIR} ${PROJECT_BINARY_DIR}/tests/spark)
+kelpie_covers(spark_cluster_test TARGETS kelpie_command ONLY checker/entities
+  PATHS python/kelpie/spark.py tests/systems/spark_cluster_test.py tests/evidence/spark_fixture.py)
+kelpie_make_nightly(spark_cluster_test TIMEOUT 1800)
+set_tests_properties(spark_cluster_test PROPERTIES SKIP_RETURN_CODE 77 RUN_SERIAL ON)
