@@ -74,8 +74,16 @@ void BranchSearch::Take(std::size_t at, const Candidate& from, const observe::St
     if (Stepper::IsObservedIn(from.state, *step, own)) successors.emplace_back().state = from.state;
   } else if (step != nullptr && step->is_disjunct) {
     const StepContext context{.where = context_.where, .is_one_of_many = context_.is_one_of_many};
-    const auto pinned =
-        path_.empty() ? observe::PinnedValues(*step, from.state.size()) : PinToPath(at, computed.value());
+    auto pinned = path_.empty() ? observe::PinnedValues(*step, from.state.size()) : PinToPath(at, computed.value());
+    // If a search has chosen the last state, the other successors need not be listed.
+    if (at + 1 == steps_->size() && !line_.updates.empty()) {
+      const auto chosen = observe::PinnedValues(line_, from.state.size());
+      for (std::uint32_t slot = 0; slot < pinned.size(); ++slot) {
+        if (pinned[slot] || !chosen[slot] || stepper_->program().IsCarried(slot)) continue;
+        pinned[slot] = chosen[slot];
+        if (!eval::Same(*chosen[slot], from.state[slot])) computed.value().may_stutter = false;
+      }
+    }
     stepper_->Expand(from.state, *step, pinned, context, own, successors);
     if (successors.size() > 1) MergeEqual(successors);
     if (successors.size() > stepper_->budget().frontier_max)

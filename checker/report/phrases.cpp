@@ -188,8 +188,11 @@ std::string RepairText(const refine::Repair& repair) {
 }
 
 std::uint64_t ReachedCount(const refine::CheckResult& result) {
-  const bool is_known = result.verdict == refine::Verdict::kViolates && result.orders && result.orders->reached_count > 0;
-  return is_known ? result.orders->reached_count : result.event_count;
+  if (!result.orders) return result.event_count;
+  const bool is_stopped = result.verdict == refine::Verdict::kInconclusive && !result.is_complete && result.failed_at;
+  if ((is_stopped || result.verdict == refine::Verdict::kViolates) && result.orders->reached_count > 0)
+    return result.orders->reached_count;
+  return is_stopped ? std::min(result.failed_at->index, result.event_count) : result.event_count;
 }
 
 std::string SinceText(const liveness::Obligation& owed, const std::vector<refine::EventReference>& known) {

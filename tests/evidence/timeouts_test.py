@@ -31,6 +31,27 @@ Next == Empty \/ \E j \in 1..99 : Pop(j) \/ \E p \in 0..9 : Add(j, p)""", r"""
   \/ event.op = "add" /\ Add(event.job, event.prio)
   \/ event.op = "pop" /\ IF event.job = 0 THEN Empty ELSE Pop(event.job)"""
 
+LOCK = r"""VARIABLES held, token
+Init == held = FALSE /\ token = 0
+Acquire(t) == ~held /\ t > token /\ held' = TRUE /\ token' = t
+Busy == held /\ UNCHANGED <<held, token>>
+Release == held /\ held' = FALSE /\ UNCHANGED token
+Peek(t) == token = t /\ UNCHANGED <<held, token>>
+Next == Busy \/ Release \/ Peek(token) \/ \E t \in Nat : Acquire(t)""", r"""
+  \/ event.op = "acquire" /\ IF event.done THEN Acquire(event.token) ELSE Busy
+  \/ event.op = "release" /\ Release
+  \/ event.op = "peek" /\ Peek(event.token)"""
+
+REGISTRY = r"""VARIABLE reg
+Init == reg = <<>>
+Create(k, v, done) == done = (k \notin DOMAIN reg) /\ reg' = IF done THEN (k :> v) @@ reg ELSE reg
+Delete(k) == reg' = [j \in DOMAIN reg \ {k} |-> reg[j]]
+List == UNCHANGED reg
+Next == List \/ \E k \in 1..8 : Delete(k) \/ \E v \in STRING, d \in BOOLEAN : Create(k, v, d)""", r"""
+  \/ event.op = "create" /\ Create(event.key, event.value, event.done)
+  \/ event.op = "delete" /\ Delete(event.key)
+  \/ event.op = "list" /\ List /\ {reg[k] : k \in DOMAIN reg} = {event.values[i] : i \in DOMAIN event.values}"""
+
 
 def operation(op, call, result=None, client=1):
     """Without a result the call times out."""
@@ -59,7 +80,7 @@ def queue_history():
 
 
 class Timeouts(EvidenceTest):
-    def decide(self, exit_code, model, lines):
+    def decide(self, exit_code, model, lines, *options):
         spec, rules = model
         self.write({
             "S.tla": f"---- MODULE S ----\nEXTENDS Integers, Sequences, TLC\n{spec}\n====\n",
@@ -69,9 +90,10 @@ class Timeouts(EvidenceTest):
                      '              kind |-> IF event.type = "call" THEN "call" ELSE "return"]\n'
                      f"Mapping =={rules}\n====\n",
             "log.jsonl": json_lines(lines)})
-        result = self.check_json(exit_code, "log.jsonl", "--map", "M.tla", "--max-cuts", "100000")
+        result = self.check_json(exit_code, "log.jsonl", "--map", "M.tla", *(options or ("--max-cuts", "100000")))
         if exit_code == 1:
             self.assertEqual(result["event"]["line"], len(lines))
+        return result
 
     def test_a_correct_queue_whose_pushes_return_its_length_conforms(self):
         self.decide(0, QUEUE, queue_history())
@@ -98,6 +120,35 @@ class Timeouts(EvidenceTest):
         lines += operation("add", add, {}) + pop
         self.decide(0, SORTED_SET, lines + operation("add", add) + pop)
         self.decide(1, SORTED_SET, lines + pop)
+
+    def test_the_tokens_of_a_timed_out_call_are_not_listed(self):
+        lines = []
+        for turn in range(1, 4):
+            lines += operation("acquire", {}) + operation("acquire", {}, {"done": False}) + operation("release", {}, {})
+            lines += operation("acquire", {}, {"done": True, "token": 10 * turn}) + operation("release", {}, {})
+        doubts = self.decide(0, LOCK, lines, "--max-cuts", "500")["doubts"]
+        self.assertNotIn("incomplete-search", [doubt["code"] for doubt in doubts])
+
+    def test_a_sample_of_the_tokens_refutes_nothing(self):
+        bounded = LOCK[0].replace("t > token", "t > token /\\ t < 10"), LOCK[1]
+        for token, exit_code in ((1, 0), (5, 0), (9, 0), (10, 1)):
+            self.decide(exit_code, bounded, operation("acquire", {}) + operation("peek", {}, {"token": token}))
+
+    def test_an_undecided_search_counts_the_events_that_it_reached_and_asks_for_no_missing_result(self):
+        lines = operation("acquire", {}) + operation("acquire", {}) + operation("peek", {}, {"token": -1})
+        lines += operation("peek", {}, {"token": 0}) * 10
+        result = self.decide(2, LOCK, lines, "--max-cuts", "10", "--max-witnesses", "40")
+        self.assertEqual((result["events_reached"], result["events"]), (6, 26))
+        self.assertIn("unknown outcome", result["limit"]["cause"])
+        self.assertNotIn("new value", result["limit"]["cause"])
+
+    def test_a_list_shows_which_timed_out_calls_have_created_its_values(self):
+        lines = []
+        for turn in range(5):
+            for key in range(1, 9):
+                lines += operation("create", {"key": key, "value": f"{key}-{turn}"})
+        lines += operation("list", {}, {"values": [f"{key}-{key % 5}" for key in range(1, 9)]})
+        self.decide(0, REGISTRY, lines)
 
 
 if __name__ == "__main__":

@@ -132,6 +132,7 @@ bool OrderCheck::Slide() {
   has_moved_ = true;
   walk_.Begin();
   if (answer.kind != OrderAnswer::Kind::kFound) walk_.ExpectRejection();
+  if (search_.is_sampled()) walk_.FollowStates();
   walk_.Follow(answer.order, answer.kind == OrderAnswer::Kind::kFound ? budget.goal : kNoItem);
   if (verdict_.is_final() || walk_.FirstOpen() < budget.goal || answer.kind != OrderAnswer::Kind::kFound) Blame(answer);
   if (verdict_.is_final()) return false;
@@ -240,6 +241,7 @@ void OrderCheck::Decide() {
       options_.meets_liveness ? SearchLiveOrder() : search_.Run(items_.all(), States(), NewBudget());
   if (verdict_.is_final()) return;
   if (answer.kind != OrderAnswer::Kind::kFound) walk_.ExpectRejection();
+  if (search_.is_sampled()) walk_.FollowStates();
   walk_.Follow(answer.order, kNoItem);
   if (answer.kind != OrderAnswer::Kind::kFound) {
     Blame(answer);

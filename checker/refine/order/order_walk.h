@@ -27,6 +27,8 @@ class OrderWalk {
   void Begin() { is_done_.assign(items_.all().size(), false); }
   // Before an order that ends in a rejection: keeps its steps, which spares the second check of exact_writers.h.
   void ExpectRejection();
+  // From now on it takes only the states that the search has found.
+  void FollowStates() { follows_states_ = true; }
   // Walks the order until all required items before `goal` are done, and then the items without a step that are ready.
   // It stops before an item that waits for a step which the order lacks.
   void Follow(const std::vector<PlacedItem>& order, ItemId goal);

@@ -2,6 +2,9 @@
 
 #include <algorithm>
 #include <tuple>
+#include <unordered_map>
+
+#include "checker/observe/state_terms.h"
 
 namespace kelpie::refine {
 
@@ -11,6 +14,56 @@ constexpr std::uint32_t kSweepsMax = 32;  // in a row without a new level
 
 // The levels of a sweep, and the configurations that it enters from each.
 std::uint64_t SweepSize(std::uint32_t sweep_count) { return std::uint64_t{2} << sweep_count; }
+
+// Visits the steps of the observation, and those of its branches in place of a step that has some.
+void VisitSteps(const std::vector<observe::ObservedStep>& steps,
+                eval::FunctionRef<void(const observe::ObservedStep&)> visit) {
+  for (const observe::ObservedStep& step : steps) {
+    if (const auto* const branches = observe::BranchesOf(step)) {
+      for (const auto& branch : *branches) VisitSteps(branch, visit);
+    } else {
+      visit(step);
+    }
+  }
+}
+
+void VisitStrings(const eval::Value& value, eval::FunctionRef<void(const eval::Value&)> visit) {
+  if (value.is_unset()) return;
+  if (value.kind() == eval::ValueKind::kString) return visit(value);
+  if (!value.is_set() && !value.is_function()) return;
+  for (const eval::Value& item : value.items()) VisitStrings(item, visit);
+}
+
+// The look-ahead does not see a read that is a formula of the mapping. If the line of such a read has a string that
+// only one writer has as an argument, that writer has most likely happened.
+std::vector<bool> WithShownWriters(const OrderProblem& problem, const PartOrder& order, std::vector<bool> is_needed) {
+  std::unordered_map<eval::Value, LocalId, eval::ValueHash, eval::ValueSame> writers;  // kNoLocal: several
+  for (LocalId local = 0; local < order.size(); ++local) {
+    if (!problem.footprints[order[local].item].has_write()) continue;
+    const auto add = [&](const eval::Value& text) {
+      LocalId& writer = writers.try_emplace(text, local).first->second;
+      if (writer != local) writer = kNoLocal;
+    };
+    VisitSteps(problem.items[order[local].item].observation.steps, [&](const observe::ObservedStep& step) {
+      if (!step.action) return;
+      for (const std::optional<eval::Value>& parameter : step.action->parameters) {
+        if (parameter) VisitStrings(*parameter, add);
+      }
+    });
+  }
+  const auto mark = [&](const eval::Value& text) {
+    const auto writer = writers.find(text);
+    if (writer != writers.end() && writer->second != kNoLocal) is_needed[writer->second] = true;
+  };
+  for (LocalId local = 0; local < order.size(); ++local) {
+    if (!problem.is_quiet[order[local].item]) continue;
+    VisitSteps(problem.items[order[local].item].observation.steps, [&](const observe::ObservedStep& step) {
+      if (!step.terms) return;
+      for (const eval::Value& value : step.terms->frame()) VisitStrings(value, mark);
+    });
+  }
+  return is_needed;
+}
 
 }  // namespace
 
@@ -25,7 +78,7 @@ SpareSweep::SpareSweep(const OrderProblem& problem, const PartOrder& order, Conf
       graph_(graph),
       failures_(failures),
       twins_(twins),
-      is_needed_(failures.look_ahead().FindNeeded(graph.StateOf(root))),
+      is_needed_(WithShownWriters(problem, order, failures.look_ahead().FindNeeded(graph.StateOf(root)))),
       levels_(1) {
   Enter({root}, 0, 0);
 }
@@ -99,7 +152,9 @@ bool SpareSweep::Run(eval::FunctionRef<bool()> must_pause) {
     const std::size_t level = level_ + (is_costly(move.local) ? 0 : 1);
     nexts_.clear();
     graph_.Take(nodes_[move.node].config, move.local, nexts_);
+    const ConfigGraph::StateId before = graph_[nodes_[move.node].config].state;
     for (const ConfigId next : nexts_) {
+      if (order_.is_spare(move.local) && graph_[next].state == before) continue;  // it would be used up for nothing
       if (!is_found_ && Enter({next, move.local, move.node}, level, move.cost)) ++entered_count_;
     }
   }

@@ -40,7 +40,19 @@ Budget BudgetOfSteps(Budget budget) {
   return budget;
 }
 
+// The solver stops at the first successor beyond its limit, so it lists two.
+GuardOptions GuardsOfSample(GuardOptions guards) {
+  guards.limits.witnesses_max = std::min<std::size_t>(guards.limits.witnesses_max, 1);
+  return guards;
+}
+
+bool IsUnanswered(const OrderItem& item) { return item.is_effect && item.is_optional; }
+
 }  // namespace
+
+WindowSearch::Sampler::Sampler(const OrderSetup& setup)
+    : stepper(setup.program, setup.constants, BudgetOfSteps(setup.budget), setup.options, GuardsOfSample(setup.guards)),
+      steps(stepper) {}
 
 WindowSearch::WindowSearch(const OrderSetup& setup)
     : setup_(setup),
@@ -52,8 +64,8 @@ WindowSearch::WindowSearch(const OrderSetup& setup)
       hidden_parts_(finder_, steps_.hidden(), properties_) {}
 
 // An argument of a set without end that nobody reported: of all that it may be, what other events show will do mostly.
-void WindowSearch::Suppose(const std::vector<OrderItem>& items) {
-  if (!stepper_.may_solve()) return;
+bool WindowSearch::Suppose(const std::vector<OrderItem>& items) {
+  if (!stepper_.may_solve()) return false;
   Supposed supposed;
   for (const OrderItem& item : items) {
     for (const observe::ObservedStep& step : item.observation.steps) {
@@ -68,14 +80,32 @@ void WindowSearch::Suppose(const std::vector<OrderItem>& items) {
       }
     }
   }
-  stepper_.Suppose(supposed.Get());
+  const std::vector<eval::Value> values = supposed.Get();
+  stepper_.Suppose(values);
+  return !values.empty();
+}
+
+std::optional<Frontier> WindowSearch::Sample(const eval::State& state, const OrderItem& item) {
+  if (!may_sample_ || !IsUnanswered(item)) return std::nullopt;
+  if (!sampler_) sampler_ = std::make_unique<Sampler>(setup_);
+  EventStepper& steps = sampler_->steps;
+  steps.Reset();
+  Frontier successors = steps.After(state, item.observation, item.where, HiddenSteps::Use::kNone);
+  const LimitReached* const limit = steps.incomplete();
+  if (steps.error() || (limit != nullptr ? limit->name != "max-witnesses" : steps.has_hidden_steps()))
+    return std::nullopt;
+  is_sampled_ = is_sampled_ || limit != nullptr;
+  return successors;
 }
 
 Frontier WindowSearch::Step(const eval::State& state, const OrderItem& item) {
   SearchProgress* const progress = setup_.budget.progress;
   if (progress != nullptr && item.where.index > progress->event()) progress->set_event(item.where.index);
+  if (std::optional<Frontier> sample = Sample(state, item)) return std::move(*sample);
   Frontier successors = steps_.After(state, item.observation, item.where);
-  if (successors.size() > widest_.successor_count) widest_ = {state, item.observation, item.where, successors.size()};
+  // Nobody can log the result of a call that has no answer.
+  if (successors.size() > widest_.successor_count && !IsUnanswered(item))
+    widest_ = {state, item.observation, item.where, successors.size()};
   return successors;
 }
 
@@ -100,10 +130,12 @@ OrderProblem WindowSearch::Pose(const std::vector<OrderItem>& items, bool splits
   if (finder_.is_opaque()) return problem;
   problem.probe_state = &*initial_state_;
   problem.probe_steps = [this, &items](const eval::State& state, ItemId item) {
+    if (std::optional<Frontier> sample = Sample(state, items[item])) return std::move(*sample);
     return probe_steps_.After(state, items[item].observation, items[item].where, HiddenSteps::Use::kNone);
   };
   if (steps_.has_hidden_steps()) return problem;
   problem.try_steps = [this, &items](const eval::State& state, ItemId item) -> std::optional<Frontier> {
+    if (is_sampled_) return std::nullopt;  // the reachable states would be incomplete
     probe_steps_.Reset();
     Frontier successors = probe_steps_.After(state, items[item].observation, items[item].where);
     if (probe_steps_.incomplete() != nullptr || probe_steps_.error()) return std::nullopt;
@@ -116,12 +148,43 @@ OrderAnswer WindowSearch::Run(const std::vector<OrderItem>& items, const std::ve
                               CutBudget budget, bool only_refutes) {
   KELPIE_ASSERT(!states.empty(), "a search begins in some state");
   if (!initial_state_) initial_state_ = states.front();
-  Suppose(items);
+  const bool has_likely_values = Suppose(items);
   budget.use_caches = evaluator().uses_caches() && !finder_.is_opaque();
   budget.has_choices = steps_.has_hidden_steps();
+  may_sample_ = stepper_.may_solve() && !finder_.is_opaque();
+  is_sampled_ = false;
+  OrderAnswer sampled = Search(items, states, budget, only_refutes, false);
+  if (!is_sampled_ || sampled.kind == OrderAnswer::Kind::kFound) return sampled;
+  // Without likely values an endless listing costs far more than the next round, so it is left to the last one.
+  const bool may_defer = !has_likely_values && (only_refutes || budget.stall_max != CutBudget::kUnlimited);
+  if (may_defer && sampled.kind == OrderAnswer::Kind::kSpent) return sampled;
+  may_sample_ = is_sampled_ = false;
+  OrderAnswer answer = Search(items, states, budget, only_refutes, may_defer);
+  is_sampled_ = steps_.incomplete() != nullptr;
+  if (may_defer && is_sampled_ && answer.kind != OrderAnswer::Kind::kFound) {
+    answer.kind = OrderAnswer::Kind::kSpent;
+    answer.is_at_limit = true;
+    answer.is_largest = false;
+  }
+  if (answer.kind == OrderAnswer::Kind::kSpent && sampled.order.size() > answer.order.size()) {
+    answer.order = std::move(sampled.order);
+    is_sampled_ = true;
+  }
+  return answer;
+}
+
+OrderAnswer WindowSearch::Search(const std::vector<OrderItem>& items, const std::vector<eval::State>& states,
+                                 const CutBudget& budget, bool only_refutes, bool stops_at_gap) {
   const auto search = [&](bool splits_hidden) {
     steps_.Reset();
-    const OrderProblem problem = Pose(items, splits_hidden);
+    OrderProblem problem = Pose(items, splits_hidden);
+    if (stops_at_gap) {
+      problem.try_steps = nullptr;
+      problem.probe_steps = nullptr;
+      problem.find_steps = [this, find = std::move(problem.find_steps)](const eval::State& state, ItemId item) {
+        return steps_.incomplete() == nullptr ? find(state, item) : Frontier();
+      };
+    }
     const auto parts = SplitItems(items, problem.footprints, properties_, setup_.overlooked);
     OrderSearch orders(problem, parts, budget);
     OrderAnswer answer = only_refutes ? orders.Refute(states) : orders.Run(states);

@@ -6,9 +6,12 @@
 // It has a stepper of its own, so that its steps count neither for coverage nor for the solver's statistics.
 // Hidden steps are first tried only in their own parts (hidden_parts.h). If that finds no order and has met the bound
 // of a hidden action, the search is repeated with all of them before every item.
+// Of an operation with an unknown outcome, the solver first lists only a sample of the successors. A search that has
+// left some out never refutes; it is repeated with all of them.
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -34,6 +37,8 @@ class WindowSearch {
   // Has the limits and errors of the last search.
   [[nodiscard]] const EventStepper& steps() const { return steps_; }
   [[nodiscard]] bool splits_hidden() const { return hidden_parts_.is_split(); }
+  // The last answer may have a step whose successors are too many to list.
+  [[nodiscard]] bool is_sampled() const { return is_sampled_; }
   [[nodiscard]] std::uint64_t cuts() const { return cuts_; }
 
  private:
@@ -45,7 +50,19 @@ class WindowSearch {
     std::size_t successor_count = 1;
   };
 
-  void Suppose(const std::vector<OrderItem>& items);
+  struct Sampler {
+    explicit Sampler(const OrderSetup& setup);
+    Stepper stepper;
+    EventStepper steps;
+  };
+
+  // Returns whether the items show any value.
+  bool Suppose(const std::vector<OrderItem>& items);
+  // `stops_at_gap`: once successors are missing, every further step is rejected.
+  [[nodiscard]] OrderAnswer Search(const std::vector<OrderItem>& items, const std::vector<eval::State>& states,
+                                   const CutBudget& budget, bool only_refutes, bool stops_at_gap);
+  // Nothing: the step has to be taken in full.
+  [[nodiscard]] std::optional<Frontier> Sample(const eval::State& state, const OrderItem& item);
   [[nodiscard]] OrderProblem Pose(const std::vector<OrderItem>& items, bool splits_hidden);
   [[nodiscard]] Frontier Step(const eval::State& state, const OrderItem& item);
 
@@ -60,6 +77,9 @@ class WindowSearch {
   std::optional<eval::State> initial_state_;
   std::uint64_t cuts_ = 0;
   Widest widest_;
+  std::unique_ptr<Sampler> sampler_;  // made for the first operation with an unknown outcome
+  bool may_sample_ = false;
+  bool is_sampled_ = false;
 };
 
 }  // namespace kelpie::refine
