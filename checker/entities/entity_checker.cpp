@@ -14,10 +14,20 @@ using liveness::LivenessStatus;
 using liveness::PropertyProgress;
 using refine::Verdict;
 
+namespace {
+
+// Of infinitely many successors the fast path follows a few. A replay finds others if these fail.
+CheckOptions WithFewWitnesses(CheckOptions options) {
+  options.guards.limits.witnesses_max = std::min<std::uint64_t>(options.guards.limits.witnesses_max, 2);
+  return options;
+}
+
+}  // namespace
+
 EntityChecker::EntityChecker(const Setup& setup, Tally& tally)
     : setup_(setup),
       tally_(tally),
-      side_(setup),
+      side_(setup, WithFewWitnesses(setup.options)),
       coverage_(side_.spec().loaded.program, side_.spec().constants, side_.stepper()->evaluator()) {
   EntityStarts starts(side_);
   if (const refine::Frontier* const listed = starts.ListInit()) init_ = *listed;
@@ -116,7 +126,13 @@ std::optional<Failure> EntityChecker::Decide(Replay replay, Entity& entity) {
     // A line that Init rejects at once says more about the states of EntityStart.
     const bool is_first_line = first.failure.line_count == 1 && entity.other->kind == Origin::Kind::kEntityStart;
     if (second.conforms()) {
-      entity.kept.origin = *std::exchange(entity.other, std::nullopt);
+      // The first origin stays in reserve unless it is refuted for good. A concurrent line may yet help it.
+      const bool is_open =
+          first.failure.verdict == Verdict::kViolates
+              ? setup_.order.are_nodes_concurrent
+              : first.failure.verdict == Verdict::kInconclusive && entity.kept.origin.loss != Loss::kForgotten;
+      std::swap(entity.kept.origin, *entity.other);
+      if (!is_open) entity.other.reset();
       entity.earlier.reset();
       tally_.counts.assumed += std::exchange(entity.is_assumed, true) ? 0 : 1;
     }
