@@ -125,7 +125,8 @@ class ProjectTest(RepositoryTest):
         command_line_only = {
             "help", "json", "github", "source-root", "project", "only", "shard", "allow-exec", "allow-write", "follow",
             "checkpoint", "checkpoint-every", "resume", "at", "eval", "witness", "write-order", "covered", "minimize",
-            "minimize-events", "minimize-tries", "base-coverage", "help-all", "entity"}
+            "minimize-events", "minimize-tries", "base-coverage", "help-all", "entity", "part", "partition",
+            "partition-after"}
         keys = set()
         for table in ["defaults", "report"]:
             self.write("kelpie.toml", f"[{table}]\nqqqqqq = 1")

@@ -8,11 +8,8 @@ foreach(file IN LISTS files)
   if(name MATCHES "diff|gates|baseline")
     set(more_folders checker/diff)
   endif()
-  if(name MATCHES "slicing")
-    set(more_folders checker/slice checker/load checker/entities)
-  endif()
-  if(name MATCHES "entity_reports")
-    set(diff_folder checker/diff/sets checker/entities)
+  if(name MATCHES "slicing|entit")
+    set(more_folders checker/slice checker/load checker/entities checker/diff)
   endif()
   kelpie_covers(${name} TARGETS kelpie-checker kelpie-trace PATHS tests/evidence/${file}
     ONLY trace checker/observe checker/refine checker/driver checker/report checker/ci checker/init checker/cli ${more_folders})
@@ -21,6 +18,9 @@ kelpie_covers(evidence_spark_job_test PATHS python/kelpie/spark.py checker/entit
 kelpie_law(gates_law_nightly_test OF evidence_gates_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/gates_test.py -k _law_)
 kelpie_law(obligations_law_nightly_test OF evidence_many_obligations_test
   COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/many_obligations_test.py -k _law_)
+kelpie_covers(evidence_entities_test PATHS tests/evidence/entities.checkpoint)
+kelpie_law(entities_law_nightly_test OF evidence_entities_test
+  COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/entities_test.py -k _law_)
 kelpie_law(entity_shards_law_nightly_test OF evidence_entity_reports_test
   COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/entity_reports_test.py -k _law_)
 kelpie_law(entity_starts_law_nightly_test OF evidence_entity_starts_test
