@@ -14,6 +14,11 @@ Result<std::unique_ptr<StepReader>> StepReader::Open(RunInput& input, const std:
   std::optional<driver::SpecSide> side;
   if (!spec_file.empty()) side = input.trace().LoadSide(spec_file);
   if (side && !side->checker) return Fail(side->c);
+  if (side && side->mapping && side->mapping->entities()) {
+    return Fail(
+        input.trace().BadCase({"entities", "`kelpie diff` cannot use a mapping that defines Entities", "", "",
+                               "compare the logs without a mapping, or use one for a specification of all ids"}));
+  }
   driver::EventStream events = input.trace().Reopen();
   if (const auto& error = events.error()) return Fail(input.trace().UnreadableCase(*error));
   return std::make_unique<StepReader>(input, std::move(events), std::move(side), horizon);

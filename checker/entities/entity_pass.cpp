@@ -69,8 +69,7 @@ std::optional<observe::BadInput> EntityPass::Begin() {
   if (!options.file.empty()) {
     if (const trace::Status status = checkpoint_file_.emplace(options.file).Prepare(); !status.ok())
       return {{"no-checkpoint", "the checkpoint cannot be written: " + status.error().message, options.file, "", ""}};
-    next_checkpoint_ = Clock::now() + std::chrono::duration_cast<Clock::duration>(
-                                          std::chrono::duration<double>(std::min(options.seconds, 1e6)));
+    next_checkpoint_ = Clock::now();
   }
   return findings_.OpenFile();
 }

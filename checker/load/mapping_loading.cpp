@@ -7,6 +7,7 @@
 #include "checker/load/second_model.h"
 #include "checker/load/shared_specs.h"
 #include "checker/observe/mapping/line_variables.h"
+#include "checker/observe/mapping/mapped_entities.h"
 #include "checker/observe/mapping/word_rewriting.h"
 #include "checker/program/expr_editor.h"
 #include "checker/slice/this_entity.h"
@@ -42,9 +43,8 @@ std::shared_ptr<const resolve::ResolvedSpec> WithDefinitionsOf(const resolve::Re
   return merged;
 }
 
-// F.trace.cfg is the user's choice for traces, so what only F.cfg checks is merely listed.
-std::optional<OtherModel> ChecksOfExploration(const std::string& spec_file, const std::string& used) {
-  const std::string file = DefaultConfig(spec_file, false);
+// The user has chosen `used`, as F.trace.cfg or by --config, so what only `file` checks is merely listed.
+std::optional<OtherModel> ChecksLeftOut(const std::string& file, const std::string& used) {
   if (file.empty() || file == used) return std::nullopt;
   return OtherModel{.file = fs::path(file).filename().string(), .left_out = SecondModel(file, used).ExtraChecks()};
 }
@@ -179,7 +179,8 @@ LoadedSpec MappingFiles::LoadProgram(const std::string& spec_file, const std::st
   const bool has_mapping = mapping != modules_.end();
   const std::string spec_config = config.empty() ? DefaultConfig(spec_file, true) : "";
   std::string own_config = config.empty() && has_mapping ? DefaultConfig(mapping->module->file, true) : "";
-  const bool is_own_used = !own_config.empty() && (spec_config.empty() || mapping->module->FindDefinition("LogFields"));
+  const bool is_own_used = !own_config.empty() && (spec_config.empty() || mapping->module->FindDefinition("LogFields") ||
+                                                   observe::DeclaresEntities(*mapping->module));
   resolve::ModelOptions overlaid = options;
   const std::string& used = is_own_used ? own_config : config;
   const std::string parent = has_mapping ? ParentConfig(used, mapping->module->file, spec_file) : "";
@@ -194,7 +195,9 @@ LoadedSpec MappingFiles::LoadProgram(const std::string& spec_file, const std::st
   if (!own_config.empty() && !spec_config.empty()) {
     second.emplace(is_own_used ? spec_config : own_config, loaded.config_file);
   } else if (!spec_config.empty()) {
-    loaded.other_model = ChecksOfExploration(spec_file, spec_config);
+    loaded.other_model = ChecksLeftOut(DefaultConfig(spec_file, false), spec_config);
+  } else {
+    loaded.other_model = ChecksLeftOut(parent, used);
   }
   if (!has_mapping) return loaded;
   loaded.mapping_config = std::move(own_config);

@@ -103,6 +103,12 @@ class Keys(EntityTest):
         self.check(0, "t.log", *CHECK)
         self.assertIn("need a mapping that defines Entities", self.check(3, "t.log", *CHECK, "--entity", "a"))
 
+    def test_diff_does_not_take_all_keys_for_one(self):
+        self.use(KEYS, {"a.log": log("a submit, b submit"), "b.log": log("a submit")})
+        done = run_verb(self.folder, "diff", "a.log", "b.log", *CHECK)
+        self.assertEqual(done.returncode, 3, done.stdout)
+        self.assertIn("cannot use a mapping that defines Entities", done.stdout + done.stderr)
+
     def test_a_line_with_several_keys_goes_to_each(self):
         self.use("Entities == {event.jobs[i] : i \\in DOMAIN event.jobs}\n", {"t.log": json_lines(
             [{"op": "submit", "jobs": [1, 2]}, {"op": "run", "n": 1, "jobs": [2]}, {"op": "finish", "jobs": [1, 2]}])})
@@ -197,6 +203,12 @@ class Lives(EntityTest):
         cause = "the property Ends does not hold"
         for options in ([], ["--max-entities", "640"]):
             self.assertEqual(self.failures(1, *options), [("b", 1, cause), ("c", 2, cause)])
+
+    def test_an_unlogged_argument_from_an_infinite_set_is_solved(self):
+        self.use(KEYS, "a submit, a run 30, b submit, b run 0, c submit, c run 7, c lose, c retry, c run 9")
+        self.write({"Job.tla": JOB["Job.tla"].replace("/\\ UNCHANGED tries", "/\\ \\E n \\in Nat : tries' = n", 1),
+                    "Job.cfg": "INIT Init\nNEXT Next\n"})
+        self.assertEqual([failure[:2] for failure in self.failures(1)], [("b", 4), ("c", 9)])
 
     def test_a_limit_leaves_only_its_key_inconclusive(self):
         rules = RULES + '  \\/ event.op = "any" /\\ Next\n'

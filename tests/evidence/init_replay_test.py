@@ -90,6 +90,17 @@ Next == \E p, q \in {"x", "y", "z"} : Fly(p, q)
             self.reject(log, "serial=9 net=2 gross=4", "serial=7 net=1 gross=2")
             self.reject(log, "gross=6", "gross=2")
 
+    def test_an_argument_from_all_strings_is_found(self):
+        spec = r"""VARIABLES peer, n
+Init == peer = "" /\ n = 0
+Meet(a) == peer' = a /\ n' = 0
+Hear(a) == peer = a /\ n' = n + 1 /\ UNCHANGED peer
+Next == \E a \in STRING : Meet(a) \/ Hear(a)
+"""
+        log = rows("op={} who={}", "meet ann", "hear ann", "meet bob", "meet cy", "hear cy", "hear cy")
+        self.draft(spec, log)
+        self.reject(log, "hear who=cy", "hear who=bob")
+
     def test_a_field_is_the_new_member(self):
         spec = r"""VARIABLE used
 Init == used = {}

@@ -168,6 +168,15 @@ class Slicing(EvidenceTest):
         _, failed = self.failures("--hidden", "Doze")
         self.assertEqual([(one["entity"], one["line"]) for one in failed], [("s7", 81)])
 
+    def test_the_model_file_of_the_mapping_counts_without_log_fields(self):
+        self.write({"Orders.tla": ORDERS, "Orders.cfg": "INIT Init NEXT Next CONSTANT Id = {1} INVARIANT NoLoss\n",
+                    "M.cfg": "CONSTANT Id <- ThisEntity\n", "a.log": json_lines(order_log(6, lambda n: {"o": n})[0])},
+                   mapping("Key == event.o\n" + ORDER_RULES, log_fields=None, extends="Orders, Kelpie"))
+        self.assertEqual(len(self.failures()[1]), 4)
+        text, failed = self.failures("--config", "M.cfg")
+        self.assertEqual(len(failed), 3)
+        self.assertIn("not checked: NoLoss of Orders.cfg", text)
+
     def test_a_hidden_step_of_all_ids_is_refused(self):
         self.write_sessions("Entities == {event.id}", SLICED)
         text = self.check(3, "a.log", "--map", "M.tla", "--hidden", "Tick")

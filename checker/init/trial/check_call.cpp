@@ -20,6 +20,7 @@ CheckOptions OptionsOf(const CheckCall& call) {
   options.maps = {call.map};
   options.config = call.config;
   options.library = call.library;
+  options.guards.limits.witnesses_max = 16;  // the work limit does not count queries
   options.budget.repairs_max = 0;
   options.budget.explain_work_max = 20'000;
   options.budget.is_vacuity_wanted = false;
