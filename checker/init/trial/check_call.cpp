@@ -86,6 +86,7 @@ CheckAnswer CallCheck(const CheckCall& call) {
     answer.excess = ExcessOf(result);
     answer.hidden_count = result.hidden.size();
     answer.ignored_count = result.ignored_count;
+    answer.queries = result.solver.queries;
     if (result.failed_at && result.failed_at->line > 0) {
       answer.failed = PlaceOfEvent(*result.failed_at);
       answer.lines_before = std::max<std::uint64_t>(result.failed_at->index, 1) - 1;

@@ -43,6 +43,7 @@ struct CheckAnswer {
   std::optional<std::int64_t> excess;  // of the logged integer over that of the specification, where they differ
   std::uint64_t work = 0;
   std::uint64_t cuts = 0;
+  std::uint64_t queries = 0;
 };
 
 [[nodiscard]] CheckAnswer CallCheck(const CheckCall& call);

@@ -18,6 +18,7 @@ constexpr std::uint64_t kExpressionsPerPoint = 700;
 constexpr std::uint64_t kLinesPerPoint = 700;
 constexpr std::uint64_t kWorkPerPoint = 7'000;
 constexpr std::uint64_t kCutsPerPoint = 150;
+constexpr std::uint64_t kQueriesPerPoint = 10;
 constexpr std::uint64_t kBindingsPerPoint = 10;
 constexpr std::uint64_t kExpensivePoints = 80;
 
@@ -172,7 +173,7 @@ Outcome Trials::Check(const Draft& draft, const std::string& log, const LineInde
   for (const Rule& rule : draft.rules)
     binding_count += FirstLineOf(inputs_, *rule.kind) < index.size() ? rule.bindings.size() : 0;
   outcome.points = 1 + binding_count / kBindingsPerPoint + inputs_.spec().exprs.size() / kExpressionsPerPoint +
-                   answer.work / kWorkPerPoint + answer.cuts / kCutsPerPoint +
+                   answer.work / kWorkPerPoint + answer.cuts / kCutsPerPoint + answer.queries / kQueriesPerPoint +
                    (inputs_.envelope.is_file_order ? outcome.progress : index.size()) / kLinesPerPoint;
   return outcome;
 }
