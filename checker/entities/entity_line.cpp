@@ -96,6 +96,16 @@ std::vector<std::string> FileNames::All() const {
   return names_;
 }
 
+void FileNames::Restore(std::vector<std::string> names) {
+  const std::lock_guard lock(mutex_);
+  names_ = std::move(names);
+}
+
+void FileNames::Rename(const std::string& from, const std::string& to) {
+  const std::lock_guard lock(mutex_);
+  std::ranges::replace(names_, from, to);
+}
+
 void TakeEvent(trace::Event& event, EntityLine& line) {
   trace::Event& own = line.event;
   if (HasRareFields(event) || HasRareFields(own)) return std::swap(own, event);

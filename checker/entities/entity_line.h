@@ -22,6 +22,10 @@ class FileNames {
   [[nodiscard]] std::uint32_t NumberOf(const std::string& name);
   [[nodiscard]] std::string NameOf(std::uint32_t number) const;
   [[nodiscard]] std::vector<std::string> All() const;
+  // Takes what All returned.
+  void Restore(std::vector<std::string> names);
+  // A rotation has renamed the file. Its earlier lines keep their number, and `from` gets a new one.
+  void Rename(const std::string& from, const std::string& to);
 
  private:
   mutable std::mutex mutex_;

@@ -58,7 +58,7 @@ class EntityOrderSearch {
   struct Cut {
     std::size_t first = 0;
     std::uint64_t later = 0;
-    auto operator<=>(const Cut&) const = default;
+    bool operator<(const Cut& other) const { return std::pair(first, later) < std::pair(other.first, other.later); }
 
     [[nodiscard]] bool Has(std::size_t line) const {
       return line < first || (line - first < kWindow && ((later >> (line - first)) & 1U) != 0);

@@ -60,12 +60,16 @@ std::optional<observe::BadInput> EntityPass::Begin() {
     auto read = ReadEntityCheckpoint(options.resume, resumed);
     if (!read) return std::move(read.error());
     resumed = std::move(*read);
-    for (const std::string& file : resumed.files) (void)setup_.files->NumberOf(file);
+    setup_.files->Restore(resumed.files);
     router_.Restore(resumed.router);
     findings_.Restore(std::move(resumed.findings));
     result_.is_resumed = true;
   }
-  position_.emplace(std::move(resumed.parts), options_.follow);
+  position_.emplace(std::move(resumed.parts), options_.follow, [this](const std::string& from, const std::string& to) {
+    setup_.files->Rename(from, to);
+    findings_.RenameFile(from, to);
+    router_.ForgetFileNumber();
+  });
   if (!options.file.empty()) {
     if (const trace::Status status = checkpoint_file_.emplace(options.file).Prepare(); !status.ok())
       return {{"no-checkpoint", "the checkpoint cannot be written: " + status.error().message, options.file, "", ""}};

@@ -82,6 +82,17 @@ void Findings::Add(std::vector<Failure> failures) {
   for (const report::EntityFailure& found : reported) setup_.entities.on_failure(found);
 }
 
+void Findings::RenameFile(const std::string& from, const std::string& to) {
+  const auto rename = [&](report::EntityFailure& failure) {
+    if (failure.file == from) failure.file = to;
+  };
+  std::ranges::for_each(state_.failures, rename);
+  for (auto& [title, cause] : state_.causes) {
+    rename(cause.first);
+    rename(cause.last);
+  }
+}
+
 std::vector<report::EntityFailure> Findings::FirstFailures() const {
   std::vector<report::EntityFailure> failures = state_.failures;
   KeepFirstFailures(failures);

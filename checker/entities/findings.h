@@ -56,6 +56,8 @@ class Findings {
   [[nodiscard]] std::optional<observe::BadInput> OpenFile();
   // Those that became known at one time, in any order.
   void Add(std::vector<Failure> failures);
+  // The file of --write-failures keeps the old name.
+  void RenameFile(const std::string& from, const std::string& to);
 
   [[nodiscard]] bool IsAccepted(const report::EntityFailure& failure) const;
   [[nodiscard]] const FindingsState& state() const { return state_; }

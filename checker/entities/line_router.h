@@ -49,6 +49,7 @@ class LineRouter {
   }
 
   [[nodiscard]] const RouterState& state() const { return state_; }
+  void ForgetFileNumber() { file_.reset(); }
   void Restore(const RouterState& state) {
     state_ = state;
     is_resumed_ = true;

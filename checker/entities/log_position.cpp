@@ -22,6 +22,28 @@ void LogPosition::End(const std::string& file, const Cursor& cursor) {
   if (cursor.count < parts_[*cursor.part].count && !changed_file_) changed_file_ = file;
 }
 
+void LogPosition::Rename(const std::string& from, const std::string& to) {
+  bool is_used = false;
+  for (std::size_t part = 0; part < parts_.size(); ++part) {
+    if (parts_[part].file == from && are_read_[part]) return;
+    is_used = is_used || parts_[part].file == from;
+  }
+  if (!is_used) return;
+  on_rename_(from, to);
+  for (LogPart& part : parts_) {
+    if (part.file == from) part.file = to;
+  }
+}
+
+// The parts of a followed file share one name, which therefore stays.
+void LogPosition::NamePart(std::size_t part, const std::string& file) {
+  const std::string old = parts_[part].file;
+  if (old == file) return;
+  Rename(file, "former " + file);
+  if (!old.empty() && std::ranges::count(parts_, old, &LogPart::file) == 1) Rename(old, file);
+  parts_[part].file = file;
+}
+
 void LogPosition::EndFiles() {
   for (const auto& [file, cursor] : cursors_) End(file, cursor);
   cursors_.clear();
@@ -44,8 +66,8 @@ bool LogPosition::IsCovered(const trace::Event& event, const trace::file::Locate
     has_met_known_part_ = has_met_known_part_ || part < parts_.size();
     if (part == parts_.size()) parts_.push_back({.identity = cursor.digest});
     are_read_.resize(parts_.size());
+    NamePart(part, located.file);
     are_read_[part] = true;
-    parts_[part].file = located.file;
     parts_[part].is_open = true;
     cursor.part = part;
   }

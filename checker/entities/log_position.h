@@ -8,6 +8,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -36,8 +37,11 @@ class LogPosition {
  public:
   static constexpr std::size_t kPartsMax = 10'000;
 
-  // `is_followed`: a file may begin again.
-  LogPosition(std::vector<LogPart> known, bool is_followed) : parts_(std::move(known)), is_followed_(is_followed) {}
+  using OnRename = std::function<void(const std::string& from, const std::string& to)>;
+
+  // `is_followed`: a file may begin again. `on_rename` is called when a rotation has renamed a known part.
+  LogPosition(std::vector<LogPart> known, bool is_followed, OnRename on_rename)
+      : parts_(std::move(known)), is_followed_(is_followed), on_rename_(std::move(on_rename)) {}
 
   // For each line in turn. A line that is not covered is covered from now on.
   [[nodiscard]] bool IsCovered(const trace::Event& event, const trace::file::LocatedEvent& located, bool has_keys);
@@ -64,10 +68,14 @@ class LogPosition {
 
   [[nodiscard]] std::uint64_t DigestOf(const trace::Event& event, std::uint64_t line, std::uint64_t before);
   void End(const std::string& file, const Cursor& cursor);
+  // It has no effect if a part has been read under the name `from` since the checkpoint.
+  void Rename(const std::string& from, const std::string& to);
+  void NamePart(std::size_t part, const std::string& file);
 
   std::vector<LogPart> parts_;
   std::vector<bool> are_read_ = std::vector<bool>(parts_.size());  // since the checkpoint
   bool is_followed_;
+  OnRename on_rename_;
   std::map<std::string, Cursor> cursors_;  // by file
   std::optional<std::string> changed_file_;
   bool has_met_known_part_ = false;

@@ -33,7 +33,8 @@ std::vector<Agenda::Entry> Agenda::TakeDue(const PathTable& paths, const eval::S
   }
   if (due.size() == awake_count) return due;
   std::ranges::sort(due, {}, [](const Entry& entry) { return std::pair(entry.conjunct, entry.age); });
-  due.erase(std::ranges::unique(due, {}, &Entry::conjunct).begin(), due.end());
+  const auto is_same = [](const Entry& a, const Entry& b) { return a.conjunct == b.conjunct; };
+  due.erase(std::unique(due.begin(), due.end(), is_same), due.end());
   return due;
 }
 

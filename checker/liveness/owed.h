@@ -7,7 +7,7 @@
 
 namespace kelpie::liveness {
 
-class Progress;
+class Progress;  // NOLINT(bugprone-forward-declaration-namespace): drive and explore have their own
 struct OwedState;
 using Owed = std::shared_ptr<const OwedState>;
 

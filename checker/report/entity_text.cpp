@@ -13,6 +13,14 @@ namespace {
 constexpr std::size_t kKeyLengthMax = 200;
 constexpr std::size_t kExampleLineLengthMax = 200;
 
+// A long line begins with its stamp and ids, and ends with its message.
+std::string WithoutMiddle(std::string_view text) {
+  constexpr std::size_t kBeginLength = 60;
+  if (text.size() <= kExampleLineLengthMax) return Shorten(text, kExampleLineLengthMax);
+  const std::size_t end_at = trace::Utf8Prefix(text, text.size() - (kExampleLineLengthMax - kBeginLength)).size();
+  return Shorten(text, kBeginLength) + trace::PrintableLine(std::string(text.substr(end_at)));
+}
+
 std::string CountedEntities(std::uint64_t count) {
   return std::to_string(count) + (count == 1 ? " entity" : " entities");
 }
@@ -70,8 +78,8 @@ std::vector<const EntityCause*> CausesToExplain(const EntityReport& report) {
   for (const EntityCause& cause : report.causes) {
     if (!cause.is_accepted) causes.push_back(&cause);
   }
-  std::ranges::stable_partition(causes,
-                                [](const EntityCause* cause) { return cause->verdict == refine::Verdict::kViolates; });
+  std::stable_partition(causes.begin(), causes.end(),
+                        [](const EntityCause* cause) { return cause->verdict == refine::Verdict::kViolates; });
   causes.resize(std::min(causes.size(), kExamplesShownMax));
   return causes;
 }
@@ -102,7 +110,7 @@ std::string ExampleLinesText(const EntityExample& example) {
   }
   for (const QuotedLine& line : example.lines) {
     out += "    event " + Pad(std::to_string(line.event), event_width + 2) +
-           Pad(LinePlaceText(line.file, line.line), place_width + 2) + Shorten(line.text, kExampleLineLengthMax) + "\n";
+           Pad(LinePlaceText(line.file, line.line), place_width + 2) + WithoutMiddle(line.text) + "\n";
   }
   return out;
 }

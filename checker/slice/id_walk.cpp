@@ -598,7 +598,7 @@ Sort IdWalk::VisitExcept(ExprId id, const Expr& e) {
 }
 
 Sort IdWalk::VisitSquare(ExprId id, const Expr& e) {
-  const Sort action = Visit(e.operands[0]);
+  Sort action = Visit(e.operands[0]);
   const Sort subscript = Visit(e.operands[1]);
   if (role_ != Role::kProperty || IsDataSort(subscript))
     return Or({action, Equal(Prime(subscript, id), subscript, id)}, id, true);
@@ -876,7 +876,7 @@ Sort IdWalk::Dispatch(ExprId id, const Expr& e) {
     case ExprKind::kAt: return locals_[e.local];
     case ExprKind::kConstant: {
       if (e.constant == ids_) return AllIds();
-      const Sort op{.kind = Kind::kOperator, .origin = id};
+      Sort op{.kind = Kind::kOperator, .origin = id};
       if (e.operands.size() < program_.spec->constants[e.constant.index].arity) return op;
       return ApplyOperator(id, op, VisitAll(e.operands));
     }

@@ -103,6 +103,11 @@ class Keys(EntityTest):
         self.check(0, "t.log", *CHECK)
         self.assertIn("need a mapping that defines Entities", self.check(3, "t.log", *CHECK, "--entity", "a"))
 
+    def test_an_example_shows_the_end_of_a_long_line(self):
+        lines = json_lines({"context": "é" * 200, "job": "a", "op": op} for op in ("submit", "lose"))
+        self.use(KEYS, {"t.log": lines})
+        self.assertRegex(self.check(1, "t.log", *CHECK), r"event 1 .*\.\.\..*submit")
+
     def test_diff_does_not_take_all_keys_for_one(self):
         self.use(KEYS, {"a.log": log("a submit, b submit"), "b.log": log("a submit")})
         done = run_verb(self.folder, "diff", "a.log", "b.log", *CHECK)
@@ -279,6 +284,17 @@ class LongRuns(EntityTest):
             self.write(files)
             for _ in range(2):
                 self.assertEqual(self.keys(1, *resume, "--jobs", "2"), ["b", "c", "x"])
+
+    def test_a_resumed_check_names_the_file_that_has_the_line_now(self):
+        self.use(KEYS, "a submit, a finish")
+        self.check(1, "t.log", *CHECK, "--checkpoint", "c")
+        for count, key, name in ((1, "b", "t.log.1"), (2, "c", "former t.log.1")):
+            for number in range(count, 0, -1):
+                (self.folder / f"t.log.{number - 1}".removesuffix(".0")).rename(self.folder / f"t.log.{number}")
+            self.write({"t.log": log(f"{key} submit, {key} lose")})
+            text = self.check(1, "t.log", *CHECK, "--resume", "c", "--checkpoint", "c")
+            self.assertRegex(text, rf"1 +{name}:2 +{name}:2 +Finish")
+            self.assertRegex(text, r"t\.log:2 +Lose")
 
     def test_a_checkpoint_of_something_else_is_refused(self):
         self.use(KEYS, self.FIRST)

@@ -83,7 +83,7 @@ class EntityStartsTest(EvidenceTest):
     def test_a_wrong_rest_and_a_second_payment_are_violations(self):
         for second in line("pay", 4000, 567), line("pay", 35000, 4566):
             lines = [line("pay", 35000, 4566), second]
-            self.assertIn("1 violate", self.check(1, *self.orders(lines)))
+            self.assertIn("1 violating", self.check(1, *self.orders(lines)))
             self.check(1, *self.orders(lines, declarations=""), "--start", "TypeOK")
 
     def test_a_computed_argument_is_the_one_that_the_step_takes(self):
@@ -110,7 +110,8 @@ class EntityStartsTest(EvidenceTest):
             failures = self.folder / "f.jsonl"
             failures.unlink(missing_ok=True)
             done = run_verb(self.folder, "check", *self.orders(lines, amounts), "--write-failures", failures)
-            self.assertRegex(done.stdout, r"\b0 inconclusive", done.stderr)
+            self.assertRegex(done.stdout, r"\b25 entities", done.stderr)
+            self.assertNotIn("inconclusive", done.stdout)
             return sorted(json.loads(one)["line"] for one in failures.read_text().splitlines())
 
         def law(seed):
@@ -131,7 +132,7 @@ class EntityStartsTest(EvidenceTest):
 
     def test_liveness_is_followed_from_the_assumed_start(self):
         lines = [line("pay", 900, 0), line("ship"), line("close")]
-        self.assertIn("0 pending", self.check(0, *self.orders(lines, model="PROPERTY Closes")))
+        self.assertIn("1 entity, 1 assumed\n", self.check(0, *self.orders(lines, model="PROPERTY Closes")))
         self.assertIn("1 pending", self.check(0, *self.orders(lines[:2], model="PROPERTY Closes")))
         self.check(1, *self.orders([line("pay", 900, 1), line("ship")], model="PROPERTY Closes"))
 
