@@ -149,10 +149,21 @@ void SuggestFolder(const std::vector<std::string>& traces, const std::vector<Tra
   err << "note: each file was checked as a run of its own; if they are the logs of one run, name their folder\n";
 }
 
+// After a resume the lines may be in a rotated part of the trace, or in several parts, which their folder joins.
+std::string TraceWithLines(const report::EntityExample& example, const std::string& trace) {
+  std::error_code ignored;
+  if (example.lines.empty() || !std::filesystem::is_regular_file(trace, ignored)) return trace;
+  const std::filesystem::path first = example.lines.front().file;
+  if (!std::filesystem::is_regular_file(first, ignored)) return trace;
+  if (first == example.lines.back().file)
+    return std::filesystem::equivalent(first, trace, ignored) ? trace : first.string();
+  return first.has_parent_path() ? first.parent_path().string() : ".";
+}
+
 void AddEntityReplays(const CheckArguments& arguments, TraceResult& c) {
   report::EntityReport entities = *c.entities;
   for (report::EntityCause& cause : entities.causes)
-    cause.example.check.replay = arguments.ReplayCommand(c.trace, cause.example.key);
+    cause.example.check.replay = arguments.ReplayCommand(TraceWithLines(cause.example, c.trace), cause.example.key);
   c.entities = std::make_shared<const report::EntityReport>(std::move(entities));
 }
 

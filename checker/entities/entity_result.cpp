@@ -82,7 +82,8 @@ class ResultMaker {
     }
     if (!setup_.entities.key || pass_.findings.selected() || pass_.result.limit) return std::nullopt;
     return pass_.input.BadCase({"entities", "no line that a rule takes has the key of --entity", *setup_.entities.key,
-                                "a key as the report prints it", ""});
+                                "a key as the report prints it",
+                                "if the log was rotated, name the folder of its parts"});
   }
 
   void Summarize() {

@@ -406,7 +406,11 @@ void WriteCoverage(const CheckCase& c, bool with_time, std::string& out) {
   if (r.assumed_start == "LogInit" && r.verdict == refine::Verdict::kConforms)
     out += "  the first state is assumed: it is the one that LogInit describes\n";
   WriteIgnored(c.ignored, out);
-  WriteHidden(r, out);
+  if (c.entities && r.hidden.empty() && r.hidden_unlisted > 0) {
+    out += "  " + Counted(r.hidden_unlisted, "hidden step") + " in all entities\n";
+  } else {
+    WriteHidden(r, out);
+  }
   WriteSensitivity(r, out);
   for (const std::string& name : r.vacuity.trivial_invariants) {
     out += "  note: " + name + " never had a true antecedent; it says nothing about this trace\n";

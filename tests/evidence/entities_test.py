@@ -198,6 +198,8 @@ class Lives(EntityTest):
     def test_hidden_steps_are_bounded_for_each_key(self):
         self.use(KEYS + "Hidden == [Lose |-> 1]\n", "a submit, b submit, a run 1, b run 1, a retry, b run 2")
         self.assertEqual([failure[:2] for failure in self.failures(1)], [("b", 6)])
+        self.write({"t.log": log("a submit, a run 1, a retry")})
+        self.assertIn("1 hidden step in all entities", self.check(0, "t.log", *CHECK))
 
     def test_liveness_is_pending_until_the_run_has_ended(self):
         lines = ",".join(["b submit", "c submit"] + life("a"))
@@ -295,6 +297,7 @@ class LongRuns(EntityTest):
             text = self.check(1, "t.log", *CHECK, "--resume", "c", "--checkpoint", "c")
             self.assertRegex(text, rf"1 +{name}:2 +{name}:2 +Finish")
             self.assertRegex(text, r"t\.log:2 +Lose")
+            self.assertIn("replay: kelpie check t.log.1 --map M.tla --entity=" + "ab"[count - 1], text)
 
     def test_a_checkpoint_of_something_else_is_refused(self):
         self.use(KEYS, self.FIRST)
