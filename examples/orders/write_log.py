@@ -64,7 +64,7 @@ def main() -> None:
             second = (datetime.datetime(2025, 3, 1) + datetime.timedelta(seconds=number // 1000)).isoformat()
         at = draw.randrange(options.live)
         key, lines = live[at]
-        line = {"ts": f"{second}.{number % 1000:03}Z", "order": key, **lines.pop(0)}
+        line: dict[str, str | int] = {"ts": f"{second}.{number % 1000:03}Z", "order": key, **lines.pop(0)}
         if bug := line.pop("bug", None):
             truth.append(f"{number + 1}\t{key}\t{bug}\n")
         sys.stdout.write(json.dumps(line, separators=(",", ":")) + "\n")

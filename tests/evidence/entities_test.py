@@ -128,7 +128,8 @@ class Keys(EntityTest):
     def test_a_line_about_all_reaches_open_and_retired_entities_and_later_ones(self):
         self.use(KEYS + DONE, "a submit, a run 1, b submit, b run 1, b finish, drain, a finish, c submit")
         self.assertEqual([failure[:2] for failure in self.failures(1)], [("a", 7)])
-        self.write(mapping(KEYS + DONE, rules=RULES.replace("/\\ Drain", '/\\ Drain /\\ stage \\in {"running", "lost"}')))
+        rules = RULES.replace("/\\ Drain", '/\\ Drain /\\ stage \\in {"running", "lost"}')
+        self.write(mapping(KEYS + DONE, rules=rules))
         self.assertEqual([failure[:2] for failure in self.failures(1)], [("a", 7), ("b", 6), ("c", 6)])
 
     def test_the_variables_of_the_mapping_exist_for_each_key(self):
