@@ -70,19 +70,20 @@ def measure(options: argparse.Namespace, folder: Path) -> None:
         subprocess.run([*command, "--base", *(folder / base).iterdir(), "--save-baseline", folder / f"{base}.jsonl"],
                        stdout=subprocess.DEVNULL, check=True)
 
-    def findings(base: str, head: str) -> list[str]:
+    def findings(base: str, head: str) -> list[tuple[str, float]]:
         done = subprocess.run([*command, "--baseline", folder / f"{base}.jsonl", "--head", *(folder / head).iterdir()],
                               stdout=subprocess.PIPE)
-        return [f"{one['change']} {one['measure']} {one['outcome']}" for one in json.loads(done.stdout)["findings"]]
+        return [(f"{one['change']} {one['measure']} {one['outcome']}", one["p"])
+                for one in json.loads(done.stdout)["findings"]]
 
     pairs = list(itertools.combinations(clean, 2))
-    alarms = [f"{pair}: {found[0]}" for pair in pairs if (found := findings(*pair))]
+    alarms = [f"{pair}: {found[0][0]}, p = {found[0][1]}" for pair in pairs if (found := findings(*pair))]
     print(f"clean: {len(alarms)} of {len(pairs)} pairs alarm", *alarms, sep="\n  ")
     for change, cause in service.causes.items():
         results = [findings(base, change) for base in clean[:options.bases]]
-        ranked = sum(any(re.search(cause, finding) for finding in found[:2]) for found in results)
+        ranked = sum(any(re.search(cause, finding) for finding, _ in found[:2]) for found in results)
         print(f"{change}: found against {sum(map(bool, results))} of {len(results)} bases, "
-              f"among the first two in {ranked}", *results[0][:2], sep="\n  ", flush=True)
+              f"among the first two in {ranked}", *(text for text, _ in results[0][:2]), sep="\n  ", flush=True)
 
 
 def main() -> None:

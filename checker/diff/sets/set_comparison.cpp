@@ -14,6 +14,7 @@
 #include "checker/diff/sets/max_statistic.h"
 #include "checker/diff/sets/older_kinds.h"
 #include "checker/diff/sets/ranking.h"
+#include "checker/diff/sets/scatter.h"
 #include "checker/diff/sets/set_doubts.h"
 #include "trace/value/doubt_kind.h"
 
@@ -415,6 +416,7 @@ Result<SetComparison> CompareSets(const RunSet& base, const RunSet& head, const 
               ", which whole milliseconds cannot separate from rounding; log more digits of the time");
     }
   }
+  SeparateScatter(comparison);
   DropRepeatedParts(comparison.findings);
   RankFindings(comparison.findings);
   if (!options.is_same_machine) {
