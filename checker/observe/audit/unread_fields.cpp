@@ -1,8 +1,25 @@
 #include "checker/observe/audit/unread_fields.h"
 
+#include <algorithm>
+#include <optional>
 #include <utility>
 
+#include "checker/observe/audit/field_copies.h"
+
 namespace kelpie::observe {
+
+namespace {
+
+bool IsFieldPartlyRead(const FieldNames& read, const std::string& name) {
+  const auto inner = read.lower_bound(name + ".");
+  return inner != read.end() && inner->starts_with(name + ".");
+}
+
+bool IsFieldReadAtAll(const FieldNames& read, const std::string& name) {
+  return CoversField(read, name) || IsFieldPartlyRead(read, name);
+}
+
+}  // namespace
 
 std::uint64_t HashOfFieldName(const std::string& name) {
   std::uint64_t hash = 0;
@@ -38,10 +55,31 @@ UnreadFields::Node* UnreadFields::Child(Node& parent, const std::string& key) {
 
 std::uint64_t UnreadFields::NoteFields(Node& parent, std::span<const trace::Value::Field> fields, std::size_t depth) {
   std::uint64_t shape = 0;
-  for (const auto& [key, value] : fields) {
-    Node* const child = Child(parent, key);
-    shape += child != nullptr ? child->hash : HashOfFieldName(key);
-    if (child != nullptr && !child->is_settled) NoteValue(*child, value, depth + 1);
+  std::optional<FieldCopies> copies;
+  // Of a value that a line has under two names, the copy counts if the mapping reads it, and otherwise the original.
+  const auto note_in_line = [&](Node& node, const trace::Value::Field& field) {
+    if (!copies) copies.emplace(fields);
+    const trace::Value::Field* const holder = copies->HolderOf(field);
+    if (holder != nullptr && !IsFieldPartlyRead(read_, field.first) &&
+        (holder->second.kind() == trace::ValueKind::kRecord || CoversField(read_, holder->first)))
+      return;
+    const auto is_read_as_copy = [&](const trace::Value::Field& inner) {
+      return copies->IsCopied(field, inner) && IsFieldReadAtAll(read_, inner.first);
+    };
+    if (std::ranges::none_of(field.second.fields(), is_read_as_copy)) return NoteValue(node, field.second, 1);
+    for (const trace::Value::Field& inner : field.second.fields()) {
+      if (!is_read_as_copy(inner)) NoteFields(node, {&inner, 1}, 1);
+    }
+  };
+  for (const trace::Value::Field& field : fields) {
+    Node* const child = Child(parent, field.first);
+    shape += child != nullptr ? child->hash : HashOfFieldName(field.first);
+    if (child == nullptr || child->is_settled) continue;
+    if (depth == 0) {
+      note_in_line(*child, field);
+    } else {
+      NoteValue(*child, field.second, depth + 1);
+    }
   }
   return shape;
 }
@@ -50,8 +88,7 @@ void UnreadFields::NoteValue(Node& node, const trace::Value& value, std::size_t 
   if (value.is_unknown()) return;
   if (!node.children || value.kind() != trace::ValueKind::kRecord) {
     const std::string* const namesake = NamesakeOf(node.name);
-    const auto inner = read_.lower_bound(node.name + ".");
-    const bool is_partly_read = inner != read_.end() && inner->starts_with(node.name + ".");
+    const bool is_partly_read = IsFieldPartlyRead(read_, node.name);
     const bool is_whole = value.kind() != trace::ValueKind::kRecord || depth == kDepthMax;
     if (is_partly_read ? is_whole : is_whole || namesake != nullptr) {
       node.is_settled = !is_partly_read;
@@ -81,6 +118,8 @@ std::uint64_t UnreadFields::Note(const trace::Event& event, const trace::Claim& 
   if (!claim.steps.empty()) note(line, "steps");
   if (event.log) {
     for (const auto& [name, part] : event.log->parts) NoteFields(line, part.fields(), 0);
+    // The fields of an operation are those of its call and its return.
+    if (std::ranges::count(event.log->parts, "call", &trace::Value::Field::first) > 0) return ShapeOfLine(claim);
   }
   return NoteFields(line, claim.args.named, 0);
 }
