@@ -13,7 +13,7 @@ kelpie_room(checker/refine
     explain/impossible_path.cpp explain/ambiguous_value.cpp explain/open_arguments.cpp explain/repair_search.cpp explain/state_edits.cpp
     explain/trial_steps.cpp explain/writers.cpp
     explain/behavior.cpp explain/blame.cpp explain/moves.cpp explain/part_values.cpp explain/questions.cpp
-    explain/waiting.cpp
+    explain/waiting.cpp explain/claimed_steps.cpp
     footprint/access.cpp footprint/access_collector.cpp footprint/hidden_parts.cpp footprint/relaxed_step.cpp
     footprint/fixed_domain.cpp footprint/term_evaluator.cpp footprint/value_flow.cpp
     order/access_index.cpp order/all_orders.cpp order/factored_frontier.cpp order/footprint.cpp order/item_reader.cpp

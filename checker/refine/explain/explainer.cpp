@@ -2,10 +2,12 @@
 
 #include <algorithm>
 #include <map>
+#include <string_view>
 #include <tuple>
 
 #include "checker/eval/work_limit.h"
 #include "checker/observe/state_terms.h"
+#include "checker/refine/explain/claimed_steps.h"
 #include "checker/refine/explain/clause.h"
 #include "checker/refine/explain/differences.h"
 #include "checker/refine/explain/unapplied_claim.h"
@@ -23,6 +25,11 @@ using resolve::ExprId;
 using resolve::ExprKind;
 using resolve::Level;
 using Truth = eval::ConjunctValue::Truth;
+
+namespace {
+constexpr std::string_view kNoStepRemark = "no step agrees with the event, whatever the values that it leaves open";
+constexpr std::string_view kNoConjunctRemark = "no step agrees with the event; no conjunct is shown, because ";
+}  // namespace
 
 std::string WorkLimitWarning(const std::string& consequence, const Budget& budget) {
   if (eval::WorkLimit::is_stopped() && budget.time_limit != nullptr)
@@ -48,10 +55,14 @@ std::vector<Explanation> Explainer::Explain(std::optional<Check> furthest_failed
         explanations.front() = {.check = *furthest_failed, .action = said.action_name, .before = state};
       break;
     }
-    if (!stepper_.may_solve() || stepper_.guard_options().engine == GuardEngine::kAuto || context_.is_observation())
+    // Where the evaluator could not come to a false conjunct, the solver names the conjuncts.
+    const bool is_unexplained = explanations.back().remark.starts_with(kNoConjunctRemark);
+    if (!stepper_.may_solve() || context_.is_observation() ||
+        (stepper_.guard_options().engine == GuardEngine::kAuto && !is_unexplained))
       continue;
     const auto pinned = observe::PinnedValues(said, program_.spec->variables.size());
     stepper_.Solver().AddCore(state, said, pinned, QueryName(context_.where, step_), explanations.back());
+    if (is_unexplained && !explanations.back().core.empty()) explanations.back().remark = kNoStepRemark;
   }
   explanations = MergeAlike(std::move(explanations));
   constexpr std::size_t kReportedMax = 3;
@@ -197,14 +208,14 @@ void Explainer::Look(const State& state, const ObservedStep& said, const Pinned*
     best = {check, nearness, successor.state, successor.action()};
     return ++seen < kSeenMax;
   };
-  const eval::Status status = stepper_.evaluator().Successors(state, request, visit);
+  const eval::Status status = ForEachClaimedStep(stepper_, state, request, visit);
   // An argument of a set without end may be told by what the event shows.
   const bool is_endless = status && status->kind == eval::ErrorKind::kNotEnumerable && said.action;
   const auto told = is_endless ? stepper_.inversion().Complete(*said.action, state, said.updates) : std::nullopt;
   if (!told) return;
   if (nearest != nullptr) *nearest = {};
   request.claim = &*told;
-  (void)stepper_.evaluator().Successors(state, request, visit);
+  (void)ForEachClaimedStep(stepper_, state, request, visit);
 }
 
 // With all that was observed of whole variables the search ends at the conjunct that says otherwise. If that is one of
@@ -258,7 +269,7 @@ eval::NearestMiss Explainer::Miss(const State& state, const eval::ActionInstance
   request.claim = &claim;
   request.pinned = &next;
   request.nearest = &nearest;
-  (void)stepper_.evaluator().Successors(state, request, [](const eval::Successor&) { return true; });
+  (void)ForEachClaimedStep(stepper_, state, request, [](const eval::Successor&) { return true; });
   return nearest;
 }
 
@@ -310,7 +321,7 @@ void Explainer::ExplainGuard(const ObservedStep& said, eval::NearestMiss nearest
     explanation.check = Check::kGuard;
     explanation.remark = nearest.error->message;
   } else if (nearest.conjuncts.empty() && nearest.error) {
-    explanation.remark = "no step agrees with the event; no conjunct is shown, because " + nearest.error->message;
+    explanation.remark = std::string(kNoConjunctRemark) + nearest.error->message;
   } else if (nearest.conjuncts.empty() && said.action) {
     explanation.remark =
         "no instance of " + said.action_name + " has the claimed arguments and passes the conditions around it in Next";
