@@ -142,7 +142,12 @@ void AddHelpFlags(CLI::App& app) {
   const bool is_short = dynamic_cast<const ShortHelpFormatter*>(app.get_formatter().get()) != nullptr;
   app.set_help_flag("-h,--help", is_short ? "print the main options and exit" : "print this help and exit");
   CLI::Option* all = app.set_help_all_flag("--help-all", "print all options and exit");
-  if (!is_short) all->group("");
+  if (is_short) return;
+  all->group("");
+  // The message of CLI11 would name the hidden flag as an empty word.
+  app.failure_message([](const CLI::App*, const CLI::Error& error) {
+    return std::string(error.what()) + "\nRun with --help for more information.\n";
+  });
 }
 
 template <typename Value>
