@@ -2,13 +2,17 @@
 #include <cstdio>
 #include <cstring>
 #include <filesystem>
+#include <optional>
 #include <ostream>
 
+#include "checker/cli/progress_display.h"
 #include "checker/cli/verb_support.h"
 #include "checker/cli/verbs.h"
 #include "checker/init/result/summary.h"
+#include "checker/init/trial/check_call.h"
 #include "checker/os/shell_quote.h"
 #include "checker/os/stack.h"
+#include "checker/os/ticker.h"
 #include "trace/io/output_file.h"
 
 namespace kelpie::cli {
@@ -53,6 +57,20 @@ std::string CheckCommandFor(const InitOptions& options, const std::string& modul
   return command;
 }
 
+Result<FirstMapping> ProposeWithProgress(const InitOptions& options) {
+  constexpr std::uint64_t kIntervalMs = 1'000;
+  StatusLine status;
+  std::optional<os::Ticker> ticker;
+  if (status.is_terminal()) {
+    ticker.emplace(kIntervalMs, [&] {
+      const std::uint64_t count = init::EndedCheckCount();
+      status.Show(options.log + ": searching for a mapping, " + std::to_string(count) +
+                  (count == 1 ? " draft checked" : " drafts checked"));
+    });
+  }
+  return kelpie::ProposeMapping(options);
+}
+
 }  // namespace
 
 int RunInit(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
@@ -86,7 +104,7 @@ int RunInit(int argc, const char* const* argv, std::ostream& out, std::ostream& 
   options.module = module_path.stem().string();
   // `check` would use a model file of that name, so it is in the way even if none is written.
   if (IsPathTaken(module_path, err) || IsPathTaken(model_path, err)) return 3;
-  const Result<FirstMapping> mapping = kelpie::ProposeMapping(options);
+  const Result<FirstMapping> mapping = ProposeWithProgress(options);
   if (!mapping) return ReportError(mapping.error(), err);
 
   NewFiles files = {{module_path, mapping->module_text}};

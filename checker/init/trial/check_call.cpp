@@ -1,14 +1,18 @@
 #include "checker/init/trial/check_call.h"
 
+#include <atomic>
 #include <utility>
 
 #include "checker/driver/log/line_listing.h"
 #include "checker/driver/trace_check.h"
 #include "checker/eval/work_limit.h"
+#include "checker/symbolic/solver_reuse.h"
 
 namespace kelpie::init {
 
 namespace {
+
+std::atomic<std::uint64_t> ended_check_count = 0;
 
 LinePlace PlaceOfEvent(const refine::EventReference& event) {
   return {event.file.substr(event.file.rfind('/') + 1), event.line};
@@ -74,9 +78,13 @@ FirstMapping::Verdict VerdictOf(const refine::CheckResult& result) {
 
 CheckAnswer CallCheck(const CheckCall& call) {
   const eval::WorkLimit limit(call.work_max);
+  // Starting solvers would be half of the cost. The last check starts its own, so that it finds what `check` will.
+  std::optional<symbolic::SolverReuse> reuse;
+  if (!call.tries_other_readings) reuse.emplace();
   const std::vector<report::CheckCase> cases = call.tries_other_readings
                                                    ? driver::CheckTrace(call.log, OptionsOf(call))
                                                    : driver::CheckTraceAsDeclared(call.log, OptionsOf(call));
+  ++ended_check_count;
   CheckAnswer answer;
   answer.work = call.work_max - eval::WorkLimit::units_left();
   if (!cases.empty()) {
@@ -108,6 +116,8 @@ CheckAnswer CallCheck(const CheckCall& call) {
   }
   return answer;
 }
+
+std::uint64_t EndedCheckCount() { return ended_check_count; }
 
 void CallMapping(const CheckCall& call, const std::function<bool(const MappedLine&)>& visit) {
   // A log or a mapping that cannot be read is reported by the check of the draft.

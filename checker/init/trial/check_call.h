@@ -47,6 +47,8 @@ struct CheckAnswer {
 };
 
 [[nodiscard]] CheckAnswer CallCheck(const CheckCall& call);
+// The calls of CallCheck that have ended in this process. Any thread may ask, for a progress line.
+[[nodiscard]] std::uint64_t EndedCheckCount();
 
 // A step or an operation, as the rules of a mapping see it.
 struct MappedLine {
