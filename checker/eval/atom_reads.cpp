@@ -138,4 +138,17 @@ std::optional<std::vector<StatePath>> PathsOfAtom(const Reads& reads, std::size_
   return paths;
 }
 
+std::optional<std::vector<StatePath>> PathsInTextOfAtom(const Reads& reads, std::size_t variable_count) {
+  std::vector<StatePath> paths;
+  for (const Reads::Place& place : reads.places()) {
+    if (place.slot == ImpureSlot(variable_count)) return std::nullopt;
+    if (place.slot < TextSlot(variable_count, 0)) continue;
+    StatePath& path = paths.emplace_back(StatePath{static_cast<std::uint32_t>(place.slot % variable_count)});
+    if (place.key.is_unset()) continue;
+    path.keys.assign(place.key.items().begin(), place.key.items().end());
+    path.is_membership = place.kind == Reads::PlaceKind::kMember;
+  }
+  return paths;
+}
+
 }  // namespace kelpie::eval

@@ -31,6 +31,8 @@ struct StatePath {
 
 // Nothing: the truth may change without the state, or the evaluation has effects.
 [[nodiscard]] std::optional<std::vector<StatePath>> PathsOfAtom(const Reads& reads, std::size_t variable_count);
+// The paths that the text of an atom about a state shows, which hold in every state. Nothing: as above.
+[[nodiscard]] std::optional<std::vector<StatePath>> PathsInTextOfAtom(const Reads& reads, std::size_t variable_count);
 
 // --- for HoldsAtom
 

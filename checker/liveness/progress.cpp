@@ -417,4 +417,42 @@ Owed Progress::Restore(const SavedObligations& saved) const {
   return owed;
 }
 
+Owed Progress::Only(const NumberedConjuncts& conjuncts) const {
+  auto owed = std::make_shared<OwedState>();
+  auto conjunct = conjuncts.begin();
+  for (const Property& property : properties_) {
+    Changes own;
+    for (; conjunct != conjuncts.end() && conjunct->first < property.end; ++conjunct) own.push_back(*conjunct);
+    Apply(std::move(own), 0, owed->of_property.emplace_back());
+  }
+  return owed;
+}
+
+std::vector<eval::StatePath> Progress::PathsOf(const Obligations& conjunct, const State& sample) {
+  std::vector<eval::StatePath> paths;
+  std::vector<FormulaId> open;
+  for (const auto& set : conjunct) open.insert(open.end(), set.begin(), set.end());
+  for (std::set<FormulaId> seen; !open.empty();) {
+    const Formula f = table_[open.back()];
+    const bool is_new = seen.insert(open.back()).second;
+    open.pop_back();
+    if (!is_new || f.op == FormulaOp::kTrue || f.op == FormulaOp::kFalse) continue;
+    if (f.op != FormulaOp::kLiteral) {
+      open.insert(open.end(), {f.a, f.b});
+      continue;
+    }
+    // The recorded text of an atom about a step may lack its subscript.
+    const bool is_recorded = !f.is_step && evaluator_.HoldsAtom(f.a, sample, nullptr, &reads_).ok();
+    const auto own = is_recorded ? eval::PathsInTextOfAtom(reads_, evaluator_.program().slot_count()) : std::nullopt;
+    const auto is_derived = [&](const eval::StatePath& path) { return path.variable >= sample.size(); };
+    if (!own || std::ranges::any_of(*own, is_derived)) {
+      paths.clear();
+      for (std::uint32_t variable = 0; variable < sample.size(); ++variable) paths.push_back({variable});
+      return paths;
+    }
+    paths.insert(paths.end(), own->begin(), own->end());
+  }
+  return paths;
+}
+
 }  // namespace kelpie::liveness

@@ -70,6 +70,8 @@ struct SavedObligations {
 
 class Progress {
  public:
+  using NumberedConjuncts = std::vector<std::pair<std::uint32_t, Obligations>>;
+
   // The evaluator outlives the object.
   explicit Progress(eval::Evaluator& evaluator);
 
@@ -80,6 +82,11 @@ class Progress {
 
   [[nodiscard]] static SavedObligations Save(const Owed& owed);
   [[nodiscard]] Owed Restore(const SavedObligations& saved) const;
+
+  // Obligations in which all other conjuncts are fulfilled. Requires: the numbers ascend.
+  [[nodiscard]] Owed Only(const NumberedConjuncts& conjuncts) const;
+  // All that the conjunct may read in any state. `sample`: one state.
+  [[nodiscard]] std::vector<eval::StatePath> PathsOf(const Obligations& conjunct, const eval::State& sample);
 
  private:
   struct Property {
@@ -101,7 +108,7 @@ class Progress {
     std::map<FormulaId, Truth> truths;  // of literals
     PathIds reads = std::nullopt;       // of the conjunct that is being advanced
   };
-  using Changes = std::vector<std::pair<std::uint32_t, Obligations>>;  // conjuncts, and what they become
+  using Changes = NumberedConjuncts;  // conjuncts, and what they become
 
   [[nodiscard]] std::vector<FormulaId> ConjunctsOf(FormulaId id);
   // Returns whether the conjunct stays as it is. Otherwise it is added to the changes.

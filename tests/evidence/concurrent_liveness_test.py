@@ -30,6 +30,19 @@ Mapping == \/ event.op = "ask" /\ Ask(event.id)
            \/ event.op = "serve" /\ \E i \in open : Serve(i)
 ====
 """
+JOBS = r"""---- MODULE Jobs ----
+EXTENDS Naturals, FiniteSets
+VARIABLES todo, doing, done
+Job == 1..41
+Init == todo = {} /\ doing = {} /\ done = {}
+Submit(j) == todo' = todo \cup {j} /\ UNCHANGED <<doing, done>>
+Claim(j) == j \in todo /\ todo' = todo \ {j} /\ doing' = doing \cup {j} /\ UNCHANGED done
+Finish(j) == j \in doing /\ doing' = doing \ {j} /\ done' = done \cup {j} /\ UNCHANGED todo
+Count(n) == n = Cardinality(todo) /\ UNCHANGED <<todo, doing, done>>
+Next == (\E j \in Job : Submit(j) \/ Claim(j) \/ Finish(j)) \/ \E n \in 0..41 : Count(n)
+AllDone == \A j \in Job : j \in todo ~> j \in done
+====
+"""
 
 
 def step(node, action, value):
@@ -80,14 +93,36 @@ class ConcurrentLiveness(EvidenceTest):
         self.decide(0, "Served", events(1))
         self.decide(1, "Served", events(2))
 
+    def test_dozens_of_timeouts(self):
+        def timed_out(action, job):
+            return {**step(f"{action}{job}", action, job), "kind": "call", "operation": f"{action}{job}"}
+
+        def check(exit_code, last_steps, counts):
+            events = [step("w", "Count", 0)] * counts
+            for job in range(1, 41):
+                events += [step("w", "Submit", job), step("w", "Claim", job), timed_out("Finish", job)]
+            events += last_steps + [step("w", "Count", 0)] * counts
+            events += [{"node": node, "kind": "end"} for node in sorted({event["node"] for event in events})]
+            self.write({"Jobs.tla": JOBS, "Jobs.cfg": "INIT Init NEXT Next PROPERTY AllDone\n",
+                        "run.jsonl": json_lines(events)})
+            return self.check(exit_code, "run.jsonl", "--spec", "Jobs.tla")
+
+        for counts in (0, 1):  # the size of a set makes all jobs one part
+            with self.subTest(counts=counts):
+                submit = step("w", "Submit", 41)
+                check(0, [], counts)
+                check(0, [submit, timed_out("Claim", 41), timed_out("Finish", 41)], counts)
+                # The last state alone does not show that the job was ever in `todo`.
+                self.assertIn("j = 41", check(1, [submit, timed_out("Claim", 41)], counts))
+
     def test_a_limit_is_no_verdict_and_its_advice_helps(self):
-        events = [step(f"n{i}", action, i) for i in range(1, 6) for action in ("Ask", "Serve")]
-        for option in ("--max-frontier", "--max-cuts"):
-            output = self.decide(2, "Busy", events, option, "30", ids=5)
-            self.assertIn("other orders were not ruled out", output)
-            self.assertIn(option, output)
-            self.assertNotIn("--assume-order", output)
-        self.decide(1, "Busy", events, ids=5)
+        events = [step(f"n{max(i, 2)}", action, i) for i in range(1, 6) for action in ("Ask", "Serve")]
+        self.decide(1, "Busy", events, "--max-cuts", "30", ids=5)  # no event writes what it reads
+        output = self.decide(2, "Overlap", events, "--max-cuts", "30", ids=5)
+        self.assertIn("other orders were not ruled out", output)
+        self.assertIn("--max-cuts", output)
+        self.assertNotIn("--assume-order", output)
+        self.decide(1, "Overlap", events, ids=5)
 
     def test_logs_whose_mapping_has_branches(self):
         self.write({"Desk.tla": DESK, "DeskMap.tla": MAPPING, "run/web.log": "op=ask id=1\nop=ask id=2\nop=stop\n"})

@@ -1,250 +1,247 @@
 #include "checker/refine/order/liveness_search.h"
 
 #include <algorithm>
-#include <memory>
-#include <unordered_map>
 #include <utility>
 
 #include "checker/base/assert.h"
-#include "checker/liveness/progress.h"
-#include "checker/refine/branch_search.h"
-#include "checker/refine/hidden_steps.h"
+#include "checker/refine/event_stepper.h"
 #include "checker/refine/order/footprint.h"
-#include "checker/refine/stepper.h"
-#include "checker/value/value_order.h"
+#include "checker/refine/order/obligation_slot.h"
+#include "checker/refine/order/order_split.h"
 
 namespace kelpie::refine {
 
 namespace {
 
+// Adds a required item that follows all other required ones.
+void AddLastItem(std::vector<OrderItem>& items, std::uint32_t chain) {
+  OrderItem last(ItemContent{.where = items.back().where});
+  last.observation.is_seen = true;
+  last.number = items.back().number + 1;
+  last.chain = chain;
+  last.clock.resize(chain + 1);
+  std::vector<ItemId> ends(chain + 1, kNoItem);
+  const auto first = static_cast<ItemId>(items.back().chain == chain ? items.size() - 1 : 0);
+  for (ItemId id = first; id < items.size(); ++id) {
+    if (!items[id].is_optional) ends[items[id].chain] = id;
+  }
+  for (const ItemId id : ends) {
+    if (id == kNoItem) continue;
+    const OrderItem& end = items[id];
+    last.after.push_back(id);
+    last.rank = std::max(last.rank, end.rank + 1);
+    std::transform(end.clock.begin(), end.clock.end(), last.clock.begin(), last.clock.begin(), std::ranges::max);
+    last.clock[end.chain] = end.position + 1;
+  }
+  last.after.SortUnique();
+  last.position = last.clock[chain];
+  items.push_back(std::move(last));
+}
+
+// Each candidate of a step is a cut, and counts there.
+Budget BudgetOfSearch(Budget budget) {
+  budget.is_witness_wanted = false;
+  budget.frontier_max = std::max(budget.frontier_max, budget.orders.cuts_max);
+  return budget;
+}
+
+bool ReadsWholeVariable(const Footprint& footprint) {
+  return !footprint.has_write() &&
+         std::ranges::any_of(footprint.accesses, [](const Access& read) { return !read.key; });
+}
+
 class LivenessSearch {
  public:
-  LivenessSearch(const OrderSetup& setup, const std::vector<OrderItem>& items, bool is_closed)
-      : stepper_(setup.program, setup.constants, WithoutWitness(setup.budget), setup.options, setup.guards),
-        hidden_(stepper_),
-        items_(items),
-        is_closed_(is_closed),
-        answer_{.may_hold = std::vector<bool>(setup.program->liveness.size())} {
-    KELPIE_ASSERT(stepper_.progress() != nullptr, "the model has a liveness property");
-    FootprintFinder finder(*setup.program, stepper_.evaluator(), setup.starts_in_init());
-    for (ItemId id = 0; id < items.size(); ++id) {
-      const OrderItem& item = items[id];
-      if (item.chain >= chains_.size()) chains_.resize(item.chain + 1);
-      chains_[item.chain].push_back(id);
-      const bool is_plain = item.observation.is_seen && !item.is_optional && !item.is_closing && hidden_.empty();
-      is_quiet_.push_back(is_plain && !finder.OfEvent(item.observation).has_write());
+  LivenessSearch(const LivenessQuestion& question, std::optional<std::size_t> property)
+      : question_(question),
+        stepper_(question.setup.program, question.setup.constants, BudgetOfSearch(question.setup.budget),
+                 question.setup.options, question.setup.guards),
+        steps_(stepper_),
+        probe_steps_(stepper_),
+        slot_(*stepper_.progress(), question.initial_states.front(), property),
+        items_(question.items),
+        problem_{.setup = question.setup, .items = items_} {
+    for (const eval::State& state : question.initial_states) {
+      if (std::optional<eval::State> first = slot_.Begin(state)) initial_states_.push_back(std::move(*first));
     }
+    Pose();
   }
 
-  LivenessAnswer Run(const std::vector<eval::State>& initial_states) {
-    Counts start(chains_.size());
-    TakePlaces(start);
-    for (const eval::State& state : initial_states)
-      Add({start, {.state = state, .owed = stepper_.progress()->Begin()}, nullptr});
-    while (!next_.empty()) {
-      by_hash_.clear();
-      for (const Config& config : std::exchange(next_, {})) {
-        if (IsComplete(config.cut) && MeetsProperties(config.candidate)) return Found(config);
-        Expand(config);
-        if ((answer_.limit = ReachedLimit())) return std::move(answer_);
-      }
+  LivenessAnswer Run() {
+    if (initial_states_.empty() || IsRefutedWithoutWideReads()) return {.finding = Finding::kRefuted, .cuts = cuts_};
+    Reset();
+    const auto parts = Split(problem_);
+    OrderSearch search(problem_, parts, NewBudget());
+    // A refutation needs no largest cut, which Run would look for.
+    OrderAnswer found = search.Refute(initial_states_);
+    if (found.kind != OrderAnswer::Kind::kNone) found = search.Run(initial_states_);
+    LivenessAnswer answer{.cuts = cuts_ + found.cuts};
+    if (found.kind == OrderAnswer::Kind::kFound) {
+      answer.finding = Finding::kFound;
+      answer.order = OfSpecification(std::move(found.order));
+      return answer;
     }
-    if (result_.gap) answer_.limit = result_.gap->limit;
-    if (!result_.gap) answer_.error = result_.error;
-    if (!answer_.limit && !answer_.error) answer_.finding = Finding::kRefuted;
-    return std::move(answer_);
+    answer.limit = found.kind == OrderAnswer::Kind::kSpent ? SpentLimit(found.cuts) : MissedSteps();
+    if (!answer.limit) answer.error = steps_.error() ? steps_.error() : at_end_.error;
+    if (!answer.limit && !answer.error) answer.finding = Finding::kRefuted;
+    return answer;
   }
 
  private:
-  using Counts = std::vector<std::uint32_t>;  // by chain: the items that have happened
+  using Numbers = ObligationSlot::Numbers;
 
-  // The end of an order. Orders share their beginnings.
-  struct Trail {
-    Trail(PlacedItem item, std::shared_ptr<Trail> before) : placed(std::move(item)), earlier(std::move(before)) {}
-    Trail(const Trail&) = delete;
-    Trail& operator=(const Trail&) = delete;
-    // A long chain must not need a deep stack.
-    ~Trail() {
-      while (earlier.use_count() == 1) earlier = std::shared_ptr(earlier->earlier);
+  // --- the problem
+
+  void Pose() {
+    const OrderSetup& setup = question_.setup;
+    FootprintFinder finder(*setup.program, stepper_.evaluator(), setup.starts_in_init());
+    problem_.properties = finder.Judged();
+    std::uint32_t chain_count = 0;
+    for (const OrderItem& item : items_) {
+      chain_count = std::max(chain_count, item.chain + 1);
+      Footprint footprint{.is_all = item.is_chosen() && (item.is_lost || item.is_closing || has_hidden_steps())};
+      if (item.is_chosen() && !footprint.is_all) footprint = finder.OfEvent(item.observation);
+      affected_.push_back(slot_.AddAccesses(footprint));
+      problem_.is_quiet.push_back(item.is_chosen() && !item.is_optional && !footprint.has_write());
+      problem_.footprints.push_back(std::move(footprint));
     }
+    AddEndItems(chain_count);
+    problem_.find_steps = [this](const eval::State& state, ItemId id) { return Step(steps_, state, id); };
+    if (finder.is_opaque() || has_hidden_steps() || initial_states_.empty()) return;
+    problem_.probe_state = &initial_states_.front();
+    problem_.probe_steps = [this](const eval::State& state, ItemId id) { return Step(probe_steps_, state, id); };
+    problem_.try_steps = [this](const eval::State& state, ItemId id) -> std::optional<Frontier> {
+      probe_steps_.Reset();
+      Frontier successors = Step(probe_steps_, state, id);
+      if (probe_steps_.incomplete() != nullptr || probe_steps_.error()) return std::nullopt;
+      return successors;
+    };
+  }
 
-    PlacedItem placed;
-    std::shared_ptr<Trail> earlier;
-  };
+  // One for each conjunct, but the hidden steps after the last event must serve all conjuncts together.
+  void AddEndItems(std::uint32_t chain) {
+    const auto add = [&](Numbers conjuncts) {
+      AddLastItem(items_, chain);
+      problem_.footprints.push_back(has_hidden_steps() ? Footprint{.is_all = true} : slot_.FootprintOf(conjuncts));
+      problem_.is_quiet.push_back(false);
+      affected_.push_back(std::move(conjuncts));
+    };
+    if (has_hidden_steps()) return add(slot_.all());
+    for (const std::uint32_t number : slot_.all()) add({number});
+  }
 
-  struct Config {
-    Counts cut;
-    Candidate candidate;
-    std::shared_ptr<Trail> trail;
-  };
+  [[nodiscard]] std::vector<std::vector<ItemId>> Split(const OrderProblem& problem) const {
+    return SplitItems(items_, problem.footprints, problem.properties, question_.setup.overlooked);
+  }
 
-  static Budget WithoutWitness(Budget budget) {
-    budget.is_witness_wanted = false;
+  [[nodiscard]] CutBudget NewBudget() {
+    CutBudget budget = question_.budget;
+    budget.use_caches = stepper_.evaluator().uses_caches() && !program::HasEffects(stepper_.program());
+    budget.has_choices = true;  // the walk may need the states
     return budget;
   }
 
-  [[nodiscard]] std::optional<LimitReached> ReachedLimit() const {
-    const Budget& budget = stepper_.budget();
-    if (TimeLimit::IsReached(budget.time_limit)) return budget.time_limit->Describe();
-    if (next_.size() > budget.frontier_max) return FrontierLimit(budget);
-    if (answer_.cuts > budget.orders.cuts_max) return LimitReached{"max-cuts", budget.orders.cuts_max, "--max-cuts"};
-    return result_.limit;
-  }
-
-  // --- cuts
-
-  [[nodiscard]] bool Has(const Counts& cut, ItemId id) const { return items_[id].position < cut[items_[id].chain]; }
-
-  // kNoItem: no item of the chain may be next.
-  [[nodiscard]] ItemId NextOf(const Counts& cut, std::size_t chain) const {
-    if (cut[chain] == chains_[chain].size()) return kNoItem;
-    const ItemId id = chains_[chain][cut[chain]];
-    const OrderItem& item = items_[id];
-    const bool is_ready = std::ranges::all_of(item.after, [&](ItemId before) { return Has(cut, before); });
-    return is_ready && (item.closed_by == kNoItem || !Has(cut, item.closed_by)) ? id : kNoItem;
-  }
-
-  // Items without a step happen once they can.
-  void TakePlaces(Counts& cut) const {
-    for (bool has_grown = true; std::exchange(has_grown, false);) {
-      for (std::size_t chain = 0; chain < cut.size(); ++chain) {
-        for (ItemId id = NextOf(cut, chain); id != kNoItem && !items_[id].is_chosen(); id = NextOf(cut, chain)) {
-          ++cut[chain];
-          has_grown = true;
-        }
-      }
+  // A read such as the size of a set joins the parts of all ids. Without it the problem is only easier.
+  bool IsRefutedWithoutWideReads() {
+    OrderProblem relaxed = problem_;
+    for (Footprint& footprint : relaxed.footprints) {
+      if (ReadsWholeVariable(footprint)) footprint = {};
     }
+    auto parts = Split(relaxed);
+    const auto has_writer = [&](const std::vector<ItemId>& part) {
+      return std::ranges::any_of(part, [&](ItemId id) { return problem_.footprints[id].has_write(); });
+    };
+    if (std::ranges::count_if(parts, has_writer) == std::ranges::count_if(Split(problem_), has_writer)) return false;
+    std::erase_if(parts, [&](const std::vector<ItemId>& part) { return !IsEnd(part.back()); });
+    const OrderAnswer answer = OrderSearch(relaxed, parts, NewBudget()).Refute(initial_states_);
+    cuts_ += answer.cuts;
+    return answer.kind == OrderAnswer::Kind::kNone && !MissedSteps() && !steps_.error();
   }
 
-  // A chain has only optional items, or none.
-  [[nodiscard]] bool IsComplete(const Counts& cut) const {
-    return std::ranges::all_of(chains_, [&](const std::vector<ItemId>& chain) {
-      return items_[chain.back()].is_optional || Has(cut, chain.back());
-    });
-  }
+  // --- steps
 
-  // --- configurations
+  [[nodiscard]] bool has_hidden_steps() const { return steps_.has_hidden_steps(); }
+  [[nodiscard]] bool IsEnd(ItemId id) const { return id >= question_.items.size(); }
 
-  void Add(Config config) {
-    std::uint64_t hash = eval::HashState(config.candidate.state);
-    for (const std::uint32_t count : config.cut) hash = eval::MixHash(hash, count);
-    const auto [first, last] = by_hash_.equal_range(hash);
-    const bool is_known = std::any_of(first, last, [&](const auto& entry) {
-      const Config& known = next_[entry.second];
-      return known.cut == config.cut && eval::SameState(known.candidate.state, config.candidate.state) &&
-             liveness::IsSame(known.candidate.owed, config.candidate.owed);
-    });
-    if (is_known) return;
-    ++answer_.cuts;
-    by_hash_.emplace(hash, next_.size());
-    next_.push_back(std::move(config));
-  }
-
-  void Expand(const Config& config) {
-    std::vector<ItemId> available;
-    for (std::size_t chain = 0; chain < chains_.size(); ++chain) {
-      if (const ItemId id = NextOf(config.cut, chain); id != kNoItem) available.push_back(id);
+  Frontier Step(EventStepper& steps, const eval::State& state, ItemId id) {
+    std::optional<Candidate> from = slot_.Split(state, affected_[id]);
+    if (!from) return {};
+    Frontier frontier = {std::move(*from)};
+    if (IsEnd(id)) return MayEnd(std::move(frontier)) ? Frontier{{slot_.Close(state, affected_[id])}} : Frontier();
+    steps.Advance(frontier, items_[id].observation, items_[id].where);
+    Frontier successors;
+    for (Candidate& next : frontier) {
+      if (std::optional<eval::State> joined = slot_.Join(state, affected_[id], std::move(next)))
+        successors.emplace_back().state = std::move(*joined);
     }
-    std::ranges::sort(available, {}, [&](ItemId id) { return items_[id].rank; });
-    if (std::ranges::any_of(available, [&](ItemId id) { return is_quiet_[id] && Take(config, id); })) return;
-    for (const ItemId id : available) {
-      if (!is_quiet_[id]) Take(config, id);
-    }
+    MergeEqual(successors);
+    return successors;
   }
 
-  // Returns whether the item is accepted.
-  bool Take(const Config& config, ItemId id) {
-    const Frontier successors = After(config.candidate, items_[id]);
-    if (successors.empty()) {
-      ++answer_.cuts;
-      return false;
-    }
-    Counts cut = config.cut;
-    ++cut[items_[id].chain];
-    TakePlaces(cut);
-    for (const Candidate& one : successors) {
-      Add({cut,
-           {.state = one.state, .owed = one.owed},
-           std::make_shared<Trail>(PlacedItem{id, one.state}, config.trail)});
-    }
-    return true;
-  }
-
-  // --- steps, which unlike those of an EventStepper carry the obligations through every state
-
-  Frontier After(const Candidate& from, const OrderItem& item) {
-    const observe::Observation& event = item.observation;
-    Frontier frontier = {from};
-    if (!event.is_seen) return frontier;
-    if (!hidden_.empty()) hidden_.Closure(frontier, item.where, &event, result_);
-    const WitnessKind kind = event.kind == trace::EventKind::kObserve ? WitnessKind::kObserve : WitnessKind::kStep;
-    for (const observe::ObservedStep& step : event.steps) {
-      if (!step.is_disjunct) return {};
-      frontier = Step(frontier, step, {item.where, kind, frontier.size() > 1});
-      MergeEqual(frontier);
-    }
-    return frontier;
-  }
-
-  Frontier Step(const Frontier& frontier, const observe::ObservedStep& step, const StepContext& context) {
-    Frontier next;
-    if (observe::BranchesOf(step) != nullptr) {
-      BranchSearch search(&stepper_, step, context, result_);
-      search.set_linker([&](const Candidate& from, const observe::ObservedStep* taken, Candidate& to) {
-        to.owed = from.owed;
-        stepper_.Link(from, taken != nullptr ? context.kind : WitnessKind::kObserve, std::nullopt, context.where, to);
-      });
-      for (const Candidate& candidate : frontier) search.Run(candidate, next);
-    } else if (context.is_observation()) {
-      stepper_.Observe(frontier, step, context.where, result_, next);
-    } else {
-      stepper_.Step(frontier, step, context, result_, next);
-    }
-    return next;
-  }
-
-  // --- the end of an order, as LivenessMonitor decides it
-
-  bool MeetsProperties(const Candidate& last) {
-    Frontier ends = {last};
-    if (is_closed_ && !hidden_.empty()) hidden_.Closure(ends, items_.back().where, nullptr, result_);
+  // As LivenessMonitor decides it.
+  bool MayEnd(Frontier ends) {
+    if (question_.is_closed && has_hidden_steps()) steps_.hidden().Closure(ends, items_.back().where, nullptr, at_end_);
     return std::ranges::any_of(ends, [&](const Candidate& end) {
-      const auto properties = stepper_.progress()->Tell(end.owed, end.state, is_closed_);
-      bool holds_all = true;
-      for (std::size_t i = 0; i < properties.size(); ++i) {
-        const bool holds = properties[i].status != liveness::LivenessStatus::kViolated;
-        answer_.may_hold[i] = answer_.may_hold[i] || holds;
-        holds_all = holds_all && holds;
-      }
-      return holds_all;
+      const auto properties = stepper_.progress()->Tell(end.owed, end.state, question_.is_closed);
+      return std::ranges::count(properties, liveness::LivenessStatus::kViolated, &liveness::PropertyProgress::status) ==
+             0;
     });
   }
 
-  LivenessAnswer Found(const Config& config) {
-    answer_.finding = Finding::kFound;
-    for (const Trail* at = config.trail.get(); at != nullptr; at = at->earlier.get())
-      answer_.order.push_back(at->placed);
-    std::ranges::reverse(answer_.order);
-    return std::move(answer_);
+  void Reset() {
+    steps_.Reset();
+    at_end_ = {};
   }
 
+  // --- the answer
+
+  [[nodiscard]] std::optional<LimitReached> MissedSteps() const {
+    if (steps_.incomplete() != nullptr) return *steps_.incomplete();
+    return at_end_.gap ? at_end_.gap->limit : at_end_.limit;
+  }
+
+  [[nodiscard]] LimitReached SpentLimit(std::uint64_t cuts) const {
+    const CutBudget& budget = question_.budget;
+    if (TimeLimit::IsReached(budget.time_limit)) return budget.time_limit->Describe();
+    return DescribeCutLimit(question_.setup.budget.orders, cuts);
+  }
+
+  [[nodiscard]] std::vector<PlacedItem> OfSpecification(std::vector<PlacedItem> order) const {
+    std::erase_if(order, [&](const PlacedItem& placed) { return IsEnd(placed.item); });
+    for (PlacedItem& placed : order) {
+      if (placed.state) placed.state->pop_back();
+    }
+    return order;
+  }
+
+  const LivenessQuestion& question_;
   Stepper stepper_;
-  HiddenSteps hidden_;
-  const std::vector<OrderItem>& items_;
-  bool is_closed_;
-  std::vector<std::vector<ItemId>> chains_;
-  std::vector<bool> is_quiet_;  // by item
-  std::vector<Config> next_;    // the layer that is being built
-  std::unordered_multimap<std::uint64_t, std::size_t> by_hash_;
-  StepResult result_;  // of all steps
-  LivenessAnswer answer_;
+  EventStepper steps_;
+  EventStepper probe_steps_;
+  StepResult at_end_;  // of the hidden steps after the last event
+  ObligationSlot slot_;
+  std::vector<OrderItem> items_;   // those of the question, and then the end items
+  std::vector<Numbers> affected_;  // by item
+  OrderProblem problem_;
+  std::vector<eval::State> initial_states_;
+  std::uint64_t cuts_ = 0;
 };
 
 }  // namespace
 
-LivenessAnswer FindLiveOrder(const OrderSetup& setup, const std::vector<OrderItem>& items,
-                             const std::vector<eval::State>& initial_states, bool is_closed) {
-  return LivenessSearch(setup, items, is_closed).Run(initial_states);
+LivenessAnswer FindLiveOrder(const LivenessQuestion& question) {
+  const std::size_t property_count = question.setup.program->liveness.size();
+  KELPIE_ASSERT(property_count > 0 && !question.initial_states.empty() && !question.items.empty(),
+                "the search has a property, a state and an item");
+  LivenessAnswer answer = LivenessSearch(question, std::nullopt).Run();
+  answer.may_hold.resize(property_count);
+  if (answer.finding != Finding::kRefuted || property_count == 1) return answer;
+  for (std::size_t property = 0; property < property_count; ++property) {
+    const LivenessAnswer alone = LivenessSearch(question, property).Run();
+    answer.may_hold[property] = alone.finding != Finding::kRefuted;
+    answer.cuts += alone.cuts;
+  }
+  return answer;
 }
 
 }  // namespace kelpie::refine

@@ -1,12 +1,12 @@
 // Searches an order of a whole trace in which some behavior violates no liveness property.
 //
-//   const LivenessAnswer answer = FindLiveOrder(setup, items, initial_states, is_closed);
+//   const LivenessAnswer answer = FindLiveOrder({setup, items, initial_states, is_closed, budget});
 //   if (answer.finding == Finding::kFound) walk.Follow(answer.order, kNoItem);
 //
-// A configuration is a cut, a state and its liveness obligations. The search is breadth first, so it holds the
-// obligations of two layers only. Its one reduction rests on TLA+ formulas being invariant under stuttering: an item
-// that writes nothing is taken as soon as it is accepted.
-// Limits: --max-frontier configurations in one layer, and --max-cuts in all.
+// It is an ordinary OrderSearch, whose states have the obligations as one more variable (obligation_slot.h). Each
+// conjunct of a property gets an end item, which follows all required items and is accepted if the conjunct is not
+// violated. No operation with an unknown outcome may affect the conjunct after that.
+// Limit: --max-cuts for each search. A refutation of several properties takes one more search for each of them.
 #pragma once
 
 #include <cstdint>
@@ -18,18 +18,25 @@
 
 namespace kelpie::refine {
 
+struct LivenessQuestion {
+  const OrderSetup& setup;
+  const std::vector<OrderItem>& items;  // prepared
+  std::vector<eval::State> initial_states;
+  bool is_closed = false;  // the run has ended
+  CutBudget budget;
+};
+
 struct LivenessAnswer {
   Finding finding = Finding::kUndecided;
   std::vector<PlacedItem> order = {};  // of kFound
-  std::vector<bool> may_hold = {};     // of kRefuted, by property: some order satisfies it, and violates another
+  std::vector<bool> may_hold = {};     // of kRefuted, by property: it was not refuted by itself
   // kUndecided has one of these two.
   std::optional<LimitReached> limit = std::nullopt;
   eval::Status error = std::nullopt;
   std::uint64_t cuts = 0;
 };
 
-// `is_closed`: the run has ended. Requires: the items are prepared, and the model has a liveness property.
-[[nodiscard]] LivenessAnswer FindLiveOrder(const OrderSetup& setup, const std::vector<OrderItem>& items,
-                                           const std::vector<eval::State>& initial_states, bool is_closed);
+// Requires: the model has a liveness property.
+[[nodiscard]] LivenessAnswer FindLiveOrder(const LivenessQuestion& question);
 
 }  // namespace kelpie::refine

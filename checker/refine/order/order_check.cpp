@@ -199,8 +199,7 @@ bool OrderCheck::IsRefuted(const std::set<std::string>& nodes, std::uint64_t ind
 std::optional<LimitReached> OrderCheck::LimitOf(const OrderAnswer& answer) {
   if (is_start_sampled_) return LimitReached{"start", 0, "an event that shows the first state"};
   if (answer.kind == OrderAnswer::Kind::kSpent && !is_refuted_ && (!has_moved_ || answer.is_at_limit)) {
-    LimitReached limit{"max-cuts", budget_.orders.cuts_max, "--max-cuts"};
-    if (budget_.orders.memory_max > 0) limit.value *= std::max<std::uint64_t>(answer.cuts / limit.value, 1);
+    LimitReached limit = DescribeCutLimit(budget_.orders, answer.cuts);
     limit.cause = search_.DescribeCuts(items_.all());
     return limit;
   }
@@ -255,7 +254,7 @@ void OrderCheck::Decide() {
 
 // Without an order there is nothing to walk, and the verdict is final.
 OrderAnswer OrderCheck::SearchLiveOrder() {
-  liveness_ = FindLiveOrder(setup_, items_.all(), States(), is_closed());
+  liveness_ = FindLiveOrder({setup_, items_.all(), States(), is_closed(), NewBudget()});
   if (liveness_.finding == Finding::kFound)
     return {.kind = OrderAnswer::Kind::kFound, .order = std::move(liveness_.order)};
   // The items or the initial states may be incomplete.

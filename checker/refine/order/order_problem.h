@@ -65,4 +65,11 @@ struct CutBudget {
   }
 };
 
+// The limit that a search has reached after so many cuts.
+[[nodiscard]] inline LimitReached DescribeCutLimit(const OrderBudget& limits, std::uint64_t cuts) {
+  LimitReached limit{"max-cuts", limits.cuts_max, "--max-cuts"};
+  if (limits.memory_max > 0) limit.value *= std::max<std::uint64_t>(cuts / limit.value, 1);
+  return limit;
+}
+
 }  // namespace kelpie::refine

@@ -1,0 +1,138 @@
+#include "checker/refine/order/obligation_slot.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "checker/base/assert.h"
+
+namespace kelpie::refine {
+
+using eval::Value;
+
+namespace {
+
+constexpr std::size_t kKeyedConjunctsMax = 64;  // a step that affects more accesses whole variables
+
+Value KeyOfConjunct(std::uint32_t number) { return Value::Int(std::int64_t{number} + 1); }
+
+}  // namespace
+
+ObligationSlot::ObligationSlot(liveness::Progress& progress, const eval::State& sample,
+                               std::optional<std::size_t> property)
+    : progress_(progress), slot_(static_cast<std::uint32_t>(sample.size())), readers_(sample.size()) {
+  const liveness::SavedObligations begun = liveness::Progress::Save(progress.Begin());
+  for (std::size_t i = 0; i < begun.properties.size(); ++i) {
+    if (property.value_or(i) != i) continue;
+    for (const auto& [number, conjunct] : begun.properties[i].conjuncts) AddConjunct(number, conjunct, sample);
+  }
+  std::ranges::sort(all_);
+}
+
+void ObligationSlot::AddConjunct(std::uint32_t number, const liveness::Obligations& conjunct,
+                                 const eval::State& sample) {
+  all_.push_back(number);
+  first_.resize(std::max<std::size_t>(first_.size(), number + 1), Value::Int(kFulfilled));
+  first_[number] = Value::Int(Intern(conjunct));
+  reads_.resize(first_.size());
+  for (const eval::StatePath& path : progress_.PathsOf(conjunct, sample)) {
+    Access& read = reads_[number].accesses.emplace_back(Access{path.variable});
+    if (!path.keys.empty()) read.key = path.keys.front();
+    Readers& readers = readers_[path.variable];
+    (read.key ? readers.of_key[*read.key] : readers.of_whole).push_back(number);
+  }
+}
+
+std::int64_t ObligationSlot::Intern(const liveness::Obligations& conjunct) {
+  const auto [known, is_new] = ids_.try_emplace(conjunct, kFirstOpen + std::ssize(open_));
+  if (is_new) open_.push_back(conjunct);
+  return known->second;
+}
+
+// --- footprints
+
+ObligationSlot::Numbers ObligationSlot::AddAccesses(Footprint& step) const {
+  if (step.is_all) return all_;
+  std::set<std::uint32_t> affected;
+  const auto add = [&](const Numbers& numbers) { affected.insert(numbers.begin(), numbers.end()); };
+  for (const Access& access : step.accesses) {
+    if (!access.is_write) continue;
+    const Readers& readers = readers_[access.slot];
+    add(readers.of_whole);
+    if (!access.key) {
+      for (const auto& [key, numbers] : readers.of_key) add(numbers);
+    } else if (const auto numbers = readers.of_key.find(*access.key); numbers != readers.of_key.end()) {
+      add(numbers->second);
+    }
+  }
+  Numbers conjuncts(affected.begin(), affected.end());
+  step.Append(FootprintOf(conjuncts));
+  return conjuncts;
+}
+
+Footprint ObligationSlot::FootprintOf(const Numbers& conjuncts) const {
+  Footprint found;
+  if (conjuncts.size() <= kKeyedConjunctsMax) {
+    for (const std::uint32_t number : conjuncts) {
+      found.Append(reads_[number]);
+      found.accesses.push_back({.slot = slot_, .key = KeyOfConjunct(number), .is_write = true, .reads_old = true});
+    }
+    return found;
+  }
+  for (std::uint32_t slot = 0; slot < slot_; ++slot) {
+    if (!readers_[slot].of_whole.empty() || !readers_[slot].of_key.empty()) found.accesses.push_back({slot});
+  }
+  found.accesses.push_back({.slot = slot_, .is_write = true, .reads_old = true});
+  return found;
+}
+
+// --- states
+
+std::optional<eval::State> ObligationSlot::Begin(const eval::State& initial) {
+  eval::State state = initial;
+  state.push_back(Value::Sequence(first_));
+  std::optional<Candidate> first = Split(state, all_);
+  KELPIE_ASSERT(first.has_value(), "no conjunct is closed at first");
+  return Join(state, all_, std::move(*first));
+}
+
+std::optional<Candidate> ObligationSlot::Split(const eval::State& state, const Numbers& conjuncts) const {
+  liveness::Progress::NumberedConjuncts open;
+  for (const std::uint32_t number : conjuncts) {
+    const std::int64_t id = state[slot_].item(number).as_int();
+    if (id == kClosed) return std::nullopt;
+    if (id != kFulfilled) open.emplace_back(number, open_[static_cast<std::size_t>(id - kFirstOpen)]);
+  }
+  return Candidate{.state = {state.begin(), state.end() - 1}, .owed = progress_.Only(open)};
+}
+
+std::optional<eval::State> ObligationSlot::Join(const eval::State& before, const Numbers& conjuncts,
+                                                Candidate successor) {
+  // A stuttering step makes the obligations include the new state, so a step that changes nothing leaves them alone.
+  const liveness::Owed owed = progress_.After(successor.owed, successor.state, successor.state, 0);
+  std::map<std::uint32_t, std::int64_t> ids;
+  for (const liveness::PropertyState& left : owed->of_property) {
+    if (left.violated_at) return std::nullopt;
+    // An atom without a value leaves the properties undecided, which is no violation.
+    if (owed->error) continue;
+    left.conjuncts.ForEach([&](std::uint64_t number, const liveness::Obligations& conjunct) {
+      ids.emplace(static_cast<std::uint32_t>(number), Intern(conjunct));
+    });
+  }
+  Value variable = before[slot_];
+  for (const std::uint32_t number : conjuncts) {
+    const auto open = ids.find(number);
+    const std::int64_t id = open != ids.end() ? open->second : kFulfilled;
+    if (variable.item(number).as_int() != id) variable = variable.With(KeyOfConjunct(number), Value::Int(id));
+  }
+  successor.state.push_back(std::move(variable));
+  return std::move(successor.state);
+}
+
+eval::State ObligationSlot::Close(eval::State state, const Numbers& conjuncts) const {
+  for (const std::uint32_t number : conjuncts)
+    state[slot_] = state[slot_].With(KeyOfConjunct(number), Value::Int(kClosed));
+  return state;
+}
+
+}  // namespace kelpie::refine

@@ -1,0 +1,71 @@
+// The liveness obligations of a behavior as one more variable of its state, with one key for each conjunct.
+//
+//   ObligationSlot slot(progress, initial_state, std::nullopt);
+//   const ObligationSlot::Numbers touched = slot.AddAccesses(footprint);
+//   Candidate from = slot.Split(state, touched);             // take a step of the specification from it
+//   if (auto next = slot.Join(state, touched, std::move(successor))) ...
+//
+// TLA+ formulas are invariant under stuttering, so a step advances only the conjuncts that read what it may write.
+// That makes the obligations part of the footprints, and every reduction of the search over orders applies to them.
+// An instance of `\A id` that reads only the paths of its id stays in the part of that id.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <vector>
+
+#include "checker/liveness/progress.h"
+#include "checker/refine/footprint/access.h"
+#include "checker/refine/frontier.h"
+
+namespace kelpie::refine {
+
+class ObligationSlot {
+ public:
+  using Numbers = std::vector<std::uint32_t>;  // of conjuncts, sorted
+
+  // `progress` outlives the object. `sample`: any state. `property`: the only one that counts; absent: all do.
+  ObligationSlot(liveness::Progress& progress, const eval::State& sample, std::optional<std::size_t> property);
+
+  [[nodiscard]] const Numbers& all() const { return all_; }
+  // Adds the accesses that advance the conjuncts which the step can affect, and returns those conjuncts.
+  [[nodiscard]] Numbers AddAccesses(Footprint& step) const;
+  [[nodiscard]] Footprint FootprintOf(const Numbers& conjuncts) const;
+
+  // The state with the variable. Nothing: it violates a property already.
+  [[nodiscard]] std::optional<eval::State> Begin(const eval::State& initial);
+  // The state of the specification, with the obligations of these conjuncts. Nothing: one of them is closed.
+  [[nodiscard]] std::optional<Candidate> Split(const eval::State& state, const Numbers& conjuncts) const;
+  // The successor with the variable of `before`, updated at these conjuncts. Nothing: it violates a property.
+  [[nodiscard]] std::optional<eval::State> Join(const eval::State& before, const Numbers& conjuncts,
+                                                Candidate successor);
+  // After this, no step may affect the conjuncts.
+  [[nodiscard]] eval::State Close(eval::State state, const Numbers& conjuncts) const;
+
+ private:
+  // The values of the variable. Those from kFirstOpen on stand for the elements of `open_`.
+  static constexpr std::int64_t kClosed = -1;
+  static constexpr std::int64_t kFulfilled = 0;
+  static constexpr std::int64_t kFirstOpen = 1;
+
+  struct Readers {
+    Numbers of_whole;
+    std::map<eval::Value, Numbers, eval::ValueLess> of_key;
+  };
+
+  void AddConjunct(std::uint32_t number, const liveness::Obligations& conjunct, const eval::State& sample);
+  [[nodiscard]] std::int64_t Intern(const liveness::Obligations& conjunct);
+
+  liveness::Progress& progress_;
+  std::uint32_t slot_;
+  Numbers all_;
+  std::vector<eval::Value> first_;  // by conjunct, before the initial state
+  std::vector<Footprint> reads_;    // by conjunct
+  std::vector<Readers> readers_;    // by variable
+  std::vector<liveness::Obligations> open_;
+  std::map<liveness::Obligations, std::int64_t> ids_;
+};
+
+}  // namespace kelpie::refine
