@@ -60,7 +60,8 @@ struct OrderCase {
 // Thresholds that traces of a few events reach.
 [[nodiscard]] refine::OrderThresholds RandomThresholds(std::uint64_t seed);
 // What all passes say under thresholds, windows and limits that the seed draws. `schedule` gets what has run.
-[[nodiscard]] Judgement JudgeBySchedule(const OrderCase& one, std::uint64_t seed, refine::Schedule& schedule);
+[[nodiscard]] Judgement JudgeBySchedule(const OrderCase& one, std::uint64_t seed, refine::Schedule& schedule,
+ refine::OverlookedDependence overlooked = {});
 // Whether the Refuter alone finds that no order is explained.
 [[nodiscard]] bool IsRefuted(const OrderCase& one, std::uint64_t window, refine::OverlookedDependence overlooked = {});
 // The same with hidden steps in parts, and around a focus. The suspect is the property that the listed steps break.

@@ -150,9 +150,10 @@ refine::OrderThresholds RandomThresholds(std::uint64_t seed) {
   return thresholds;
 }
 
-Judgement JudgeBySchedule(const OrderCase& one, std::uint64_t seed, refine::Schedule& schedule) {
+Judgement JudgeBySchedule(const OrderCase& one, std::uint64_t seed, refine::Schedule& schedule,
+                          refine::OverlookedDependence overlooked) {
   Rng rng(seed << 20U);
-  refine::OrderSetup setup = SetupOf(one);
+  refine::OrderSetup setup = SetupOf(one, overlooked);
   refine::OrderBudget& limits = setup.budget.orders;
   if (rng.OneIn(2)) setup.window = 1 + rng.Below(10);
   if (rng.OneIn(8)) limits.events_max = 2 + rng.Below(20);

@@ -157,6 +157,7 @@ TEST(ScheduleLaws, LivenessIsViolatedIfNoOrderSatisfiesIt) {
   test::Seeds seeds(1, 700);
   Reached reached;
   std::uint64_t undecided_count = 0;
+  bool is_fault_noticed = false;
   for (const std::uint64_t seed : seeds) {
     OrderCase one = seed % 8 == 0 ? GroupedOrderCase(seed) : RandomOrderCase(seed);
     // With both, the configurations of a violation are so many that a few cases would take most of the time.
@@ -177,9 +178,13 @@ TEST(ScheduleLaws, LivenessIsViolatedIfNoOrderSatisfiesIt) {
     EXPECT_TRUE(drawn.verdict == expected || IsAtDrawnLimit(drawn)) << drawn.remark;
     if (drawn.verdict != expected) {
       EXPECT_EQ(JudgeInWindows(one, 1'000, 1'000).verdict, expected);
+    } else if (!is_fault_noticed && seeds.are_fixed()) {
+      const Judgement planted = JudgeBySchedule(one, seed, schedule, refine::OverlookedDependence::kObligations);
+      is_fault_noticed = planted.verdict != expected && !IsAtDrawnLimit(planted);
     }
   }
   if (!seeds.are_fixed()) return;
+  EXPECT_TRUE(is_fault_noticed) << "the law must notice footprints that lack the obligations";
   EXPECT_LT(undecided_count, seeds.count() / 4);
   reached.Expect(PassKind::kFindLiveOrder, Finding::kFound);
   for (const PassKind kind : {PassKind::kRefuteByLastStates, PassKind::kFindLiveOrder}) {

@@ -93,6 +93,11 @@ class ConcurrentLiveness(EvidenceTest):
         self.decide(0, "Served", events(1))
         self.decide(1, "Served", events(2))
 
+    def test_an_operation_without_a_return_serves_all_properties_or_none(self):
+        late = {**step("a", "Set", 3), "kind": "call", "operation": "o"}
+        for exit_code, properties in ((0, "EndsWithOne"), (0, "Busy"), (1, "EndsWithOne Busy")):
+            self.decide(exit_code, properties, [step("a", "Set", 1), late])
+
     def test_dozens_of_timeouts(self):
         def timed_out(action, job):
             return {**step(f"{action}{job}", action, job), "kind": "call", "operation": f"{action}{job}"}
