@@ -142,6 +142,31 @@ void AddPromises(OrderCase& one, std::uint64_t seed) {
   one.spec = loaded;
 }
 
+// Steps on single keys fall into many parts, which only a property or the size of `s` joins. A third of them time out.
+OrderCase SeparateKeysCase(std::uint64_t seed) {
+  static const LawSpec kKeys = LoadBody(R"(VARIABLES f, g, s, x
+Init == f = [a |-> 0, b |-> 0] /\ g = f /\ s = {} /\ x = 0
+Set(k, v) == f' = [f EXCEPT ![k] = v] /\ UNCHANGED <<g, s, x>>
+Copy(k, v) == v = f[k] /\ g' = [g EXCEPT ![k] = v] /\ UNCHANGED <<f, s, x>>
+Toggle(k, v) == s' = (IF v = 1 THEN s \cup {k} ELSE s \ {k}) /\ UNCHANGED <<f, g, x>>
+IsEmpty(k, v) == (v = 0) = (s = {}) /\ UNCHANGED <<f, g, s, x>>
+Next == \E k \in {"a", "b"}, v \in 0..1 : Set(k, v) \/ Copy(k, v) \/ Toggle(k, v) \/ IsEmpty(k, v))");
+  constexpr std::array kActions = {"Set", "Set", "Set", "Copy", "Toggle", "Toggle", "IsEmpty"};
+  Rng rng(seed);
+  OrderCase one{kKeys};
+  std::map<std::string, std::uint64_t> counts;
+  for (std::uint64_t left = 3 + rng.Below(4); left > 0; --left) {
+    const Json arguments = {{"k", rng.OneIn(2) ? "a" : "b"}, {"v", rng.Below(2)}};
+    const Json claim = {{"action", kActions.at(rng.Below(kActions.size()))}, {"args", arguments}};
+    Json event = {{"kind", "step"}, {"claims", {claim}}};
+    if (rng.OneIn(3)) event.update({{"kind", "call"}, {"operation", "o" + std::to_string(left)}});
+    const std::string node = "n" + std::to_string(rng.Below(3));
+    one.events.push_back({node, ++counts[node], std::move(event), {}});
+  }
+  one.events = InCanonicalOrder(std::move(one.events));
+  return one;
+}
+
 // The ends follow all other events and each other, which keeps the oracle small.
 void EndAllNodes(OrderCase& one) {
   std::map<std::string, std::uint64_t> counts;
@@ -154,12 +179,15 @@ void EndAllNodes(OrderCase& one) {
 }
 
 TEST(ScheduleLaws, LivenessIsViolatedIfNoOrderSatisfiesIt) {
-  test::Seeds seeds(1, 700);
+  test::Seeds seeds(1, 1'000);
   Reached reached;
   std::uint64_t undecided_count = 0;
   bool is_fault_noticed = false;
   for (const std::uint64_t seed : seeds) {
-    OrderCase one = seed % 8 == 0 ? GroupedOrderCase(seed) : RandomOrderCase(seed);
+    // Neighboring seeds share a specification.
+    OrderCase one = seed / 10 % 3 == 2 ? SeparateKeysCase(seed)
+                    : seed % 8 == 0    ? GroupedOrderCase(seed)
+                                       : RandomOrderCase(seed);
     // With both, the configurations of a violation are so many that a few cases would take most of the time.
     const auto is_loss = [](const OrderEvent& event) { return event.json["kind"] == "lost"; };
     if (one.events.size() > 3 && std::ranges::any_of(one.events, is_loss)) one.hidden = {};
@@ -184,7 +212,7 @@ TEST(ScheduleLaws, LivenessIsViolatedIfNoOrderSatisfiesIt) {
     }
   }
   if (!seeds.are_fixed()) return;
-  EXPECT_TRUE(is_fault_noticed) << "the law must notice footprints that lack the obligations";
+  EXPECT_TRUE(is_fault_noticed) << "the law must notice the planted fault";
   EXPECT_LT(undecided_count, seeds.count() / 4);
   reached.Expect(PassKind::kFindLiveOrder, Finding::kFound);
   for (const PassKind kind : {PassKind::kRefuteByLastStates, PassKind::kFindLiveOrder}) {

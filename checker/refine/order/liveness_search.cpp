@@ -101,9 +101,8 @@ class LivenessSearch {
       chain_count = std::max(chain_count, item.chain + 1);
       Footprint footprint{.is_all = item.is_chosen() && (item.is_lost || item.is_closing || has_hidden_steps())};
       if (item.is_chosen() && !footprint.is_all) footprint = finder.OfEvent(item.observation);
-      Footprint with_obligations = footprint;
-      affected_.push_back(slot_.AddAccesses(with_obligations));
-      if (setup.overlooked != OverlookedDependence::kObligations) footprint = std::move(with_obligations);
+      const bool is_overlooked = item.is_optional && setup.overlooked == OverlookedDependence::kObligations;
+      affected_.push_back(is_overlooked ? Numbers() : slot_.AddAccesses(footprint));
       problem_.is_quiet.push_back(item.is_chosen() && !item.is_optional && !footprint.has_write());
       problem_.footprints.push_back(std::move(footprint));
     }

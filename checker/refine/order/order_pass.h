@@ -47,7 +47,7 @@ enum class OverlookedDependence : std::uint8_t {
   kLostDrops,      // none removes the head of a queue
   kLostKeys,       // none adds a key
   kMixedBranches,  // a step makes the additions of all its branches together
-  kObligations,    // the footprint of a step lacks the liveness obligations that it advances
+  kObligations,    // an operation with an unknown outcome advances no liveness obligation
 };
 
 // In an order that the Refuter has found possible, an item comes before an earlier one. Both are ItemStamp::number.
