@@ -171,17 +171,25 @@ std::vector<FormulaId> Progress::ConjunctsOf(FormulaId id) {
   return conjuncts;
 }
 
-// `<>q` and what `p ~> q` leads to, by the id that they have once they are owed.
+// `<>q`, and what `p ~> q` and fairness lead to, by the id that they have once they are owed.
 void Progress::AddObligations(resolve::ExprId expr, const eval::TemporalFormula& formula, Property& property) {
   const std::vector<BoundNames> names = NamesAround(evaluator_, expr, formula);
   eval::TemporalFormula more = formula;
+  const auto apply = [&](Op op, std::uint32_t part) {
+    more.nodes.push_back({.op = op, .parts = {part}});
+    return static_cast<std::uint32_t>(more.nodes.size() - 1);
+  };
+  const auto add = [&](std::uint32_t awaited, std::uint32_t shown) {
+    const FormulaId id = table_.Add(more, apply(Op::kEventually, awaited), false);
+    property.obligations.emplace(id, Obligation{formula.nodes[shown].span, 0, names[shown]});
+  };
   for (std::uint32_t i = 0; i < formula.nodes.size(); ++i) {
     const eval::TemporalFormula::Node& node = formula.nodes[i];
-    if (node.op != Op::kEventually && node.op != Op::kLeadsTo) continue;
-    const std::uint32_t part = node.parts[node.op == Op::kLeadsTo ? 1 : 0];
-    more.nodes.push_back({.op = Op::kEventually, .parts = {part}});
-    const FormulaId id = table_.Add(more, static_cast<std::uint32_t>(more.nodes.size() - 1), false);
-    property.obligations.emplace(id, Obligation{formula.nodes[part].span, 0, names[part]});
+    if (node.op == Op::kEventually || node.op == Op::kLeadsTo) add(node.parts.back(), node.parts.back());
+    if (node.op != Op::kWeakFairness && node.op != Op::kStrongFairness) continue;
+    const std::uint32_t disabled = apply(Op::kNot, node.parts[1]);
+    add(node.op == Op::kWeakFairness ? disabled : apply(Op::kAlways, disabled), i);
+    add(node.parts[0], i);
   }
 }
 
@@ -426,6 +434,23 @@ Owed Progress::Only(const NumberedConjuncts& conjuncts) const {
     Apply(std::move(own), 0, owed->of_property.emplace_back());
   }
   return owed;
+}
+
+bool Progress::DependsOnlyOnEnd(const Obligations& conjunct) const {
+  const auto is_always = [&](const Formula& f) { return f.op == FormulaOp::kRelease && f.a == FormulaTable::kFalseId; };
+  const auto is_eventually = [&](const Formula& f) { return f.op == FormulaOp::kUntil && f.a == FormulaTable::kTrueId; };
+  std::vector<FormulaId> open;
+  for (const auto& set : conjunct) open.insert(open.end(), set.begin(), set.end());
+  while (!open.empty()) {
+    const Formula f = table_[open.back()];
+    open.pop_back();
+    if (f.op == FormulaOp::kAnd || f.op == FormulaOp::kOr) {
+      open.insert(open.end(), {f.a, f.b});
+    } else if (!(is_always(f) && is_eventually(table_[f.b])) && !(is_eventually(f) && is_always(table_[f.b]))) {
+      return false;
+    }
+  }
+  return true;
 }
 
 std::vector<eval::StatePath> Progress::PathsOf(const Obligations& conjunct, const State& sample) {

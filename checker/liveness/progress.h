@@ -85,6 +85,8 @@ class Progress {
 
   // Obligations in which all other conjuncts are fulfilled. Requires: the numbers ascend.
   [[nodiscard]] Owed Only(const NumberedConjuncts& conjuncts) const;
+  // Whether it combines only formulas `<>[]F` and `[]<>F`, such as fairness. No finite prefix changes their truth.
+  [[nodiscard]] bool DependsOnlyOnEnd(const Obligations& conjunct) const;
   // All that the conjunct may read in any state. `sample`: one state.
   [[nodiscard]] std::vector<eval::StatePath> PathsOf(const Obligations& conjunct, const eval::State& sample);
 

@@ -341,6 +341,7 @@ void WriteLiveness(const CheckCase& c, std::string& out) {
   for (const liveness::PropertyProgress& property : c.result.liveness) {
     out += "  property " + property.name + ": " + liveness::NameOf(property.status);
     const bool is_violated = property.status == liveness::LivenessStatus::kViolated;
+    if (is_violated && c.result.verdict == refine::Verdict::kInconclusive) out += " in the behavior that was found";
     if (is_violated && property.at > 0) out += " by event " + std::to_string(property.at) + ", whatever comes";
     if (is_violated && property.at == 0) out += ", for the run is over";
     if (!property.reason.empty()) out += ", " + property.reason;

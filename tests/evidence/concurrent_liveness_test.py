@@ -41,6 +41,8 @@ Finish(j) == j \in doing /\ doing' = doing \ {j} /\ done' = done \cup {j} /\ UNC
 Count(n) == n = Cardinality(todo) /\ UNCHANGED <<todo, doing, done>>
 Next == (\E j \in Job : Submit(j) \/ Claim(j) \/ Finish(j)) \/ \E n \in 0..41 : Count(n)
 AllDone == \A j \in Job : j \in todo ~> j \in done
+Drained == <>[](doing = {})
+Fair == \A j \in Job : WF_<<todo, doing, done>>(Finish(j))
 ====
 """
 
@@ -63,7 +65,7 @@ class ConcurrentLiveness(EvidenceTest):
 
     def test_a_request_that_is_never_served(self):
         self.assertIn("for i = 2", self.decide(1, "Served", requests([1, 2, 3], [1, 3])))
-        self.decide(1, "Fair", requests([1, 2, 3], [1, 3]))
+        self.assertIn(": WF_vars(", self.decide(1, "Fair", requests([1, 2, 3], [1, 3])))
         self.decide(0, "Served Fair", requests([1, 2, 3], [1, 2, 3]))
         self.decide(0, "Served", requests([1, 2, 3], [1, 3]), has_ended=False)
 
@@ -102,15 +104,15 @@ class ConcurrentLiveness(EvidenceTest):
         def timed_out(action, job):
             return {**step(f"{action}{job}", action, job), "kind": "call", "operation": f"{action}{job}"}
 
-        def check(exit_code, last_steps, counts):
+        def check(exit_code, last_steps, counts, *options, properties="AllDone"):
             events = [step("w", "Count", 0)] * counts
             for job in range(1, 41):
                 events += [step("w", "Submit", job), step("w", "Claim", job), timed_out("Finish", job)]
             events += last_steps + [step("w", "Count", 0)] * counts
             events += [{"node": node, "kind": "end"} for node in sorted({event["node"] for event in events})]
-            self.write({"Jobs.tla": JOBS, "Jobs.cfg": "INIT Init NEXT Next PROPERTY AllDone\n",
+            self.write({"Jobs.tla": JOBS, "Jobs.cfg": f"INIT Init NEXT Next PROPERTY {properties}\n",
                         "run.jsonl": json_lines(events)})
-            return self.check(exit_code, "run.jsonl", "--spec", "Jobs.tla")
+            return self.check(exit_code, "run.jsonl", "--spec", "Jobs.tla", *options)
 
         for counts in (0, 1):  # the size of a set makes all jobs one part
             with self.subTest(counts=counts):
@@ -119,6 +121,12 @@ class ConcurrentLiveness(EvidenceTest):
                 check(0, [submit, timed_out("Claim", 41), timed_out("Finish", 41)], counts)
                 # The last state alone does not show that the job was ever in `todo`.
                 self.assertIn("j = 41", check(1, [submit, timed_out("Claim", 41)], counts))
+        stuck = [submit, step("w", "Claim", 41)]
+        check(0, [], 0, properties="Fair")
+        check(1, stuck, 0, properties="Drained AllDone")
+        output = check(2, stuck, 0, "--max-cuts", "2000", properties="Drained")
+        self.assertIn("Drained reads a whole variable", output)
+        self.assertIn("Drained: violated in the behavior that was found", output)
 
     def test_a_limit_is_no_verdict_and_its_advice_helps(self):
         events = [step(f"n{max(i, 2)}", action, i) for i in range(1, 6) for action in ("Ask", "Serve")]

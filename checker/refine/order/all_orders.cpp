@@ -213,6 +213,12 @@ class AllOrders {
       VerdictBuilder::Fail(result, *answer.error, result.failed_at);
     } else if (std::optional<LimitReached>& limit = outcome.result.limit) {
       limit->cause = "the order found violates a liveness property, and other orders were not ruled out";
+      if (answer.wide_property) {
+        limit->cause +=
+            "; " + setup_.program->liveness[*answer.wide_property].name +
+            " reads a whole variable or has fairness; a property of the form \\A id \\in Ids : P(id) ~> Q(id)"
+            " or \\A id \\in Ids : <>[]P(id) is decided id by id";
+      }
       VerdictBuilder::HitLimit(result, *limit, result.failed_at);
     } else {
       return Decide(std::move(outcome));  // the trace has changed since the last reading

@@ -8,6 +8,7 @@
 #include "checker/refine/order/footprint.h"
 #include "checker/refine/order/obligation_slot.h"
 #include "checker/refine/order/order_split.h"
+#include "checker/value/value_order.h"
 
 namespace kelpie::refine {
 
@@ -52,37 +53,47 @@ bool ReadsWholeVariable(const Footprint& footprint) {
 
 class LivenessSearch {
  public:
-  LivenessSearch(const LivenessQuestion& question, std::optional<std::size_t> property)
+  // A scope that omits wide conjuncts also omits the items that only read whole variables.
+  LivenessSearch(const LivenessQuestion& question, const ObligationSlot::Scope& scope)
       : question_(question),
         stepper_(question.setup.program, question.setup.constants, BudgetOfSearch(question.setup.budget),
                  question.setup.options, question.setup.guards),
         steps_(stepper_),
         probe_steps_(stepper_),
-        slot_(*stepper_.progress(), question.initial_states.front(), property),
+        slot_(*stepper_.progress(), question.initial_states.front(), scope),
         items_(question.items),
         problem_{.setup = question.setup, .items = items_} {
     for (const eval::State& state : question.initial_states) {
       if (std::optional<eval::State> first = slot_.Begin(state)) initial_states_.push_back(std::move(*first));
     }
-    Pose();
+    Pose(scope.omits_wide);
+  }
+
+  // What reads a whole variable, such as the size of a set, joins the parts of all ids. Without it the problem is only
+  // easier. Requires: the scope omits that.
+  LivenessAnswer Refute() {
+    if (slot_.all().empty() || (!has_omitted_item_ && !slot_.wide_property())) return {};
+    auto parts = Split();
+    std::erase_if(parts, [&](const std::vector<ItemId>& part) { return !IsEnd(part.back()); });
+    const OrderAnswer found = OrderSearch(problem_, parts, NewBudget()).Refute(initial_states_);
+    const bool is_refuted = found.kind == OrderAnswer::Kind::kNone && !MissedSteps() && !FirstError();
+    return {.finding = is_refuted ? Finding::kRefuted : Finding::kUndecided, .cuts = found.cuts};
   }
 
   LivenessAnswer Run() {
-    if (initial_states_.empty() || IsRefutedWithoutWideReads()) return {.finding = Finding::kRefuted, .cuts = cuts_};
-    Reset();
-    const auto parts = Split(problem_);
+    const auto parts = Split();
     OrderSearch search(problem_, parts, NewBudget());
     // A refutation needs no largest cut, which Run would look for.
     OrderAnswer found = search.Refute(initial_states_);
     if (found.kind != OrderAnswer::Kind::kNone) found = search.Run(initial_states_);
-    LivenessAnswer answer{.cuts = cuts_ + found.cuts};
+    LivenessAnswer answer{.wide_property = slot_.wide_property(), .cuts = found.cuts};
     if (found.kind == OrderAnswer::Kind::kFound) {
       answer.finding = Finding::kFound;
       answer.order = OfSpecification(std::move(found.order));
       return answer;
     }
     answer.limit = found.kind == OrderAnswer::Kind::kSpent ? SpentLimit(found.cuts) : MissedSteps();
-    if (!answer.limit) answer.error = steps_.error() ? steps_.error() : at_end_.error;
+    if (!answer.limit) answer.error = FirstError();
     if (!answer.limit && !answer.error) answer.finding = Finding::kRefuted;
     return answer;
   }
@@ -92,7 +103,7 @@ class LivenessSearch {
 
   // --- the problem
 
-  void Pose() {
+  void Pose(bool omits_wide) {
     const OrderSetup& setup = question_.setup;
     FootprintFinder finder(*setup.program, stepper_.evaluator(), setup.starts_in_init());
     problem_.properties = finder.Judged();
@@ -101,6 +112,10 @@ class LivenessSearch {
       chain_count = std::max(chain_count, item.chain + 1);
       Footprint footprint{.is_all = item.is_chosen() && (item.is_lost || item.is_closing || has_hidden_steps())};
       if (item.is_chosen() && !footprint.is_all) footprint = finder.OfEvent(item.observation);
+      if (omits_wide && ReadsWholeVariable(footprint)) {
+        footprint = {};  // it gets a part of its own, which has no end item
+        has_omitted_item_ = true;
+      }
       const bool is_overlooked = item.is_optional && setup.overlooked == OverlookedDependence::kObligations;
       affected_.push_back(is_overlooked ? Numbers() : slot_.AddAccesses(footprint));
       problem_.is_quiet.push_back(item.is_chosen() && !item.is_optional && !footprint.has_write());
@@ -131,8 +146,8 @@ class LivenessSearch {
     for (const std::uint32_t number : slot_.all()) add({number});
   }
 
-  [[nodiscard]] std::vector<std::vector<ItemId>> Split(const OrderProblem& problem) const {
-    return SplitItems(items_, problem.footprints, problem.properties, question_.setup.overlooked);
+  [[nodiscard]] std::vector<std::vector<ItemId>> Split() const {
+    return SplitItems(items_, problem_.footprints, problem_.properties, question_.setup.overlooked);
   }
 
   [[nodiscard]] CutBudget NewBudget() {
@@ -142,37 +157,21 @@ class LivenessSearch {
     return budget;
   }
 
-  // A read such as the size of a set joins the parts of all ids. Without it the problem is only easier.
-  bool IsRefutedWithoutWideReads() {
-    OrderProblem relaxed = problem_;
-    for (Footprint& footprint : relaxed.footprints) {
-      if (ReadsWholeVariable(footprint)) footprint = {};
-    }
-    auto parts = Split(relaxed);
-    const auto has_writer = [&](const std::vector<ItemId>& part) {
-      return std::ranges::any_of(part, [&](ItemId id) { return problem_.footprints[id].has_write(); });
-    };
-    if (std::ranges::count_if(parts, has_writer) == std::ranges::count_if(Split(problem_), has_writer)) return false;
-    std::erase_if(parts, [&](const std::vector<ItemId>& part) { return !IsEnd(part.back()); });
-    const OrderAnswer answer = OrderSearch(relaxed, parts, NewBudget()).Refute(initial_states_);
-    cuts_ += answer.cuts;
-    return answer.kind == OrderAnswer::Kind::kNone && !MissedSteps() && !steps_.error();
-  }
-
   // --- steps
 
   [[nodiscard]] bool has_hidden_steps() const { return steps_.has_hidden_steps(); }
   [[nodiscard]] bool IsEnd(ItemId id) const { return id >= question_.items.size(); }
 
   Frontier Step(EventStepper& steps, const eval::State& state, ItemId id) {
-    std::optional<Candidate> from = slot_.Split(state, affected_[id]);
-    if (!from) return {};
-    Frontier frontier = {std::move(*from)};
-    if (IsEnd(id)) return MayEnd(std::move(frontier)) ? Frontier{{slot_.Close(state, affected_[id])}} : Frontier();
+    const Numbers& affected = affected_[id];
+    if (IsEnd(id)) return MayEnd(state, affected) ? Frontier{{slot_.Close(state, affected)}} : Frontier();
+    Frontier frontier = {slot_.Split(state, affected)};
     steps.Advance(frontier, items_[id].observation, items_[id].where);
+    const Numbers closed = frontier.empty() ? Numbers() : slot_.ClosedAmong(state, affected);
     Frontier successors;
     for (Candidate& next : frontier) {
-      if (std::optional<eval::State> joined = slot_.Join(state, affected_[id], std::move(next)))
+      std::optional<eval::State> joined = slot_.Join(state, affected, std::move(next));
+      if (joined && (closed.empty() || eval::SameState(*joined, state) || MayEnd(*joined, closed)))
         successors.emplace_back().state = std::move(*joined);
     }
     MergeEqual(successors);
@@ -180,7 +179,8 @@ class LivenessSearch {
   }
 
   // As LivenessMonitor decides it.
-  bool MayEnd(Frontier ends) {
+  bool MayEnd(const eval::State& state, const Numbers& conjuncts) {
+    Frontier ends = {slot_.Split(state, conjuncts, true)};
     if (question_.is_closed && has_hidden_steps()) steps_.hidden().Closure(ends, items_.back().where, nullptr, at_end_);
     return std::ranges::any_of(ends, [&](const Candidate& end) {
       const auto properties = stepper_.progress()->Tell(end.owed, end.state, question_.is_closed);
@@ -189,17 +189,14 @@ class LivenessSearch {
     });
   }
 
-  void Reset() {
-    steps_.Reset();
-    at_end_ = {};
-  }
-
   // --- the answer
 
   [[nodiscard]] std::optional<LimitReached> MissedSteps() const {
     if (steps_.incomplete() != nullptr) return *steps_.incomplete();
     return at_end_.gap ? at_end_.gap->limit : at_end_.limit;
   }
+
+  [[nodiscard]] const eval::Status& FirstError() const { return steps_.error() ? steps_.error() : at_end_.error; }
 
   [[nodiscard]] LimitReached SpentLimit(std::uint64_t cuts) const {
     const CutBudget& budget = question_.budget;
@@ -225,8 +222,16 @@ class LivenessSearch {
   std::vector<Numbers> affected_;  // by item
   OrderProblem problem_;
   std::vector<eval::State> initial_states_;
-  std::uint64_t cuts_ = 0;
+  bool has_omitted_item_ = false;
 };
+
+LivenessAnswer Decide(const LivenessQuestion& question, std::optional<std::size_t> property) {
+  LivenessAnswer relaxed = LivenessSearch(question, {.property = property, .omits_wide = true}).Refute();
+  if (relaxed.finding == Finding::kRefuted) return relaxed;
+  LivenessAnswer answer = LivenessSearch(question, {.property = property}).Run();
+  answer.cuts += relaxed.cuts;
+  return answer;
+}
 
 }  // namespace
 
@@ -234,11 +239,14 @@ LivenessAnswer FindLiveOrder(const LivenessQuestion& question) {
   const std::size_t property_count = question.setup.program->liveness.size();
   KELPIE_ASSERT(property_count > 0 && !question.initial_states.empty() && !question.items.empty(),
                 "the search has a property, a state and an item");
-  LivenessAnswer answer = LivenessSearch(question, std::nullopt).Run();
+  LivenessAnswer answer = Decide(question, std::nullopt);
   answer.may_hold.resize(property_count);
   if (answer.finding != Finding::kRefuted || property_count == 1) return answer;
+  constexpr std::uint64_t kCutsAlone = 20'000;  // the verdict stands, and these searches only improve its report
+  LivenessQuestion brief = question;
+  brief.budget.Shorten(kCutsAlone);
   for (std::size_t property = 0; property < property_count; ++property) {
-    const LivenessAnswer alone = LivenessSearch(question, property).Run();
+    const LivenessAnswer alone = Decide(brief, property);
     answer.may_hold[property] = alone.finding != Finding::kRefuted;
     answer.cuts += alone.cuts;
   }

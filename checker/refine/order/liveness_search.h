@@ -5,8 +5,8 @@
 //
 // It is an ordinary OrderSearch, whose states have the obligations as one more variable (obligation_slot.h). Each
 // conjunct of a property gets an end item, which follows all required items and is accepted if the conjunct is not
-// violated. No operation with an unknown outcome may affect the conjunct after that.
-// Limit: --max-cuts for each search. A refutation of several properties takes one more search for each of them.
+// violated. An operation with an unknown outcome that follows must keep it so.
+// Limit: --max-cuts for each search. A refutation of several properties takes one more short search for each of them.
 #pragma once
 
 #include <cstdint>
@@ -33,6 +33,7 @@ struct LivenessAnswer {
   // kUndecided has one of these two.
   std::optional<LimitReached> limit = std::nullopt;
   eval::Status error = std::nullopt;
+  std::optional<std::size_t> wide_property = std::nullopt;  // it reads a whole variable, which joins its writers
   std::uint64_t cuts = 0;
 };
 

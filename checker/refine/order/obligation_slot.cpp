@@ -1,10 +1,9 @@
 #include "checker/refine/order/obligation_slot.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <set>
 #include <utility>
-
-#include "checker/base/assert.h"
 
 namespace kelpie::refine {
 
@@ -18,29 +17,35 @@ Value KeyOfConjunct(std::uint32_t number) { return Value::Int(std::int64_t{numbe
 
 }  // namespace
 
-ObligationSlot::ObligationSlot(liveness::Progress& progress, const eval::State& sample,
-                               std::optional<std::size_t> property)
+ObligationSlot::ObligationSlot(liveness::Progress& progress, const eval::State& sample, const Scope& scope)
     : progress_(progress), slot_(static_cast<std::uint32_t>(sample.size())), readers_(sample.size()) {
   const liveness::SavedObligations begun = liveness::Progress::Save(progress.Begin());
   for (std::size_t i = 0; i < begun.properties.size(); ++i) {
-    if (property.value_or(i) != i) continue;
-    for (const auto& [number, conjunct] : begun.properties[i].conjuncts) AddConjunct(number, conjunct, sample);
+    if (scope.property.value_or(i) != i) continue;
+    for (const auto& [number, conjunct] : begun.properties[i].conjuncts) {
+      Footprint reads;
+      for (const eval::StatePath& path : progress.PathsOf(conjunct, sample))
+        reads.accesses.push_back({path.variable, path.keys.empty() ? std::nullopt : std::optional(path.keys.front())});
+      const bool is_wide = std::ranges::any_of(reads.accesses, [](const Access& read) { return !read.key; });
+      if (is_wide && !wide_property_) wide_property_ = i;
+      if (!is_wide || !scope.omits_wide) AddConjunct(number, conjunct, std::move(reads));
+    }
   }
   std::ranges::sort(all_);
 }
 
-void ObligationSlot::AddConjunct(std::uint32_t number, const liveness::Obligations& conjunct,
-                                 const eval::State& sample) {
+void ObligationSlot::AddConjunct(std::uint32_t number, const liveness::Obligations& conjunct, Footprint reads) {
   all_.push_back(number);
   first_.resize(std::max<std::size_t>(first_.size(), number + 1), Value::Int(kFulfilled));
   first_[number] = Value::Int(Intern(conjunct));
-  reads_.resize(first_.size());
-  for (const eval::StatePath& path : progress_.PathsOf(conjunct, sample)) {
-    Access& read = reads_[number].accesses.emplace_back(Access{path.variable});
-    if (!path.keys.empty()) read.key = path.keys.front();
-    Readers& readers = readers_[path.variable];
+  is_of_end_.resize(first_.size());
+  is_of_end_[number] = progress_.DependsOnlyOnEnd(conjunct);
+  for (const Access& read : reads.accesses) {
+    Readers& readers = readers_[read.slot];
     (read.key ? readers.of_key[*read.key] : readers.of_whole).push_back(number);
   }
+  reads_.resize(first_.size());
+  reads_[number] = std::move(reads);
 }
 
 std::int64_t ObligationSlot::Intern(const liveness::Obligations& conjunct) {
@@ -91,19 +96,17 @@ Footprint ObligationSlot::FootprintOf(const Numbers& conjuncts) const {
 std::optional<eval::State> ObligationSlot::Begin(const eval::State& initial) {
   eval::State state = initial;
   state.push_back(Value::Sequence(first_));
-  std::optional<Candidate> first = Split(state, all_);
-  KELPIE_ASSERT(first.has_value(), "no conjunct is closed at first");
-  return Join(state, all_, std::move(*first));
+  return Join(state, all_, Split(state, all_));
 }
 
-std::optional<Candidate> ObligationSlot::Split(const eval::State& state, const Numbers& conjuncts) const {
+Candidate ObligationSlot::Split(const eval::State& state, const Numbers& conjuncts, bool is_at_end) const {
   liveness::Progress::NumberedConjuncts open;
   for (const std::uint32_t number : conjuncts) {
-    const std::int64_t id = state[slot_].item(number).as_int();
-    if (id == kClosed) return std::nullopt;
-    if (id != kFulfilled) open.emplace_back(number, open_[static_cast<std::size_t>(id - kFirstOpen)]);
+    const std::int64_t id = std::abs(state[slot_].item(number).as_int());
+    if (id != kFulfilled && (is_at_end || !is_of_end_[number]))
+      open.emplace_back(number, open_[static_cast<std::size_t>(id - kFirstOpen)]);
   }
-  return Candidate{.state = {state.begin(), state.end() - 1}, .owed = progress_.Only(open)};
+  return {.state = {state.begin(), state.end() - 1}, .owed = progress_.Only(open)};
 }
 
 std::optional<eval::State> ObligationSlot::Join(const eval::State& before, const Numbers& conjuncts,
@@ -121,9 +124,11 @@ std::optional<eval::State> ObligationSlot::Join(const eval::State& before, const
   }
   Value variable = before[slot_];
   for (const std::uint32_t number : conjuncts) {
+    if (is_of_end_[number]) continue;
     const auto open = ids.find(number);
-    const std::int64_t id = open != ids.end() ? open->second : kFulfilled;
-    if (variable.item(number).as_int() != id) variable = variable.With(KeyOfConjunct(number), Value::Int(id));
+    const std::int64_t old = variable.item(number).as_int();
+    const std::int64_t id = (open != ids.end() ? open->second : kFulfilled) * (old < 0 ? -1 : 1);
+    if (id != old) variable = variable.With(KeyOfConjunct(number), Value::Int(id));
   }
   successor.state.push_back(std::move(variable));
   return std::move(successor.state);
@@ -131,8 +136,13 @@ std::optional<eval::State> ObligationSlot::Join(const eval::State& before, const
 
 eval::State ObligationSlot::Close(eval::State state, const Numbers& conjuncts) const {
   for (const std::uint32_t number : conjuncts)
-    state[slot_] = state[slot_].With(KeyOfConjunct(number), Value::Int(kClosed));
+    state[slot_] = state[slot_].With(KeyOfConjunct(number), Value::Int(-std::abs(state[slot_].item(number).as_int())));
   return state;
+}
+
+ObligationSlot::Numbers ObligationSlot::ClosedAmong(const eval::State& state, Numbers conjuncts) const {
+  std::erase_if(conjuncts, [&](std::uint32_t number) { return state[slot_].item(number).as_int() >= 0; });
+  return conjuncts;
 }
 
 }  // namespace kelpie::refine
