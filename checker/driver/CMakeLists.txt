@@ -5,7 +5,7 @@ kelpie_room(checker/driver
           input/read_warnings.cpp settings.cpp spec_side.cpp trace_check.cpp input/trace_input.cpp witness_groups.cpp
           witness_trace.cpp log/log_fields.cpp log/log_lines.cpp log/log_time.cpp log/operation_fields.cpp
           constant_repair.cpp repeated_check.cpp log/ambiguous_fields.cpp log/line_listing.cpp log/line_steps.cpp log/other_readings.cpp log/line_use.cpp
-          log/line_doubts.cpp
+          log/line_doubts.cpp log/mixed_fields.cpp
           log/mapped_lines.cpp witness_mapping.cpp refusal.cpp sensitivity_orders.cpp header_overrides.cpp
           guesses.cpp logged_sets.cpp misspelt_names.cpp pass_basis.cpp pass_end.cpp
           driven/driven_run.cpp driven/fair_steps.cpp driven/possible_states.cpp

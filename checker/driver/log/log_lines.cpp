@@ -3,10 +3,13 @@
 #include <algorithm>
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <utility>
 #include <vector>
 
 #include "checker/driver/log/line_use.h"
+#include "checker/driver/log/mixed_fields.h"
+#include "checker/eval/evaluator.h"
 #include "checker/eval/log_source.h"
 #include "checker/observe/event_value.h"
 #include "checker/observe/observer.h"
@@ -43,16 +46,40 @@ eval::EvalError LogLinesError(eval::ErrorKind kind, std::string message, std::st
   return {kind, std::move(message), {}, std::move(hint), {}};
 }
 
+eval::EvalError MixedFieldError(const MixedField& field) {
+  const auto text = [](const MixedField::Lines& lines, const char* kind) {
+    return kind + lines.value + " at " + lines.file + ":" + std::to_string(lines.line) + " (" +
+           std::to_string(lines.count) + (lines.count == 1 ? " such line)" : " such lines)");
+  };
+  return LogLinesError(eval::ErrorKind::kIncomparable,
+                       "the field " + field.path + " is " + text(field.integers, "the integer ") + ", but " +
+                           text(field.texts, "the string ") + ", and these cannot be compared",
+                       "to read every value as a string, write Captures(LogLines[i]." + field.path +
+                           ", \"(.*)\")[1]; or leave out the lines of one kind");
+}
+
+class GivenLogLines final : public program::LogSource {
+ public:
+  explicit GivenLogLines(eval::Value lines) : lines_(std::move(lines)) {}
+  eval::Result<eval::Value> Lines(std::size_t /*count_max*/) override { return lines_; }
+
+ private:
+  eval::Value lines_;
+};
+
 class LogLinesReader final : public program::LogSource {
  public:
-  LogLinesReader(std::string path, std::uint64_t used_count, const LineUse& use, observe::ValueReader names,
-                 const CheckOptions& options)
-      : path_(std::move(path)),
+  LogLinesReader(std::shared_ptr<const program::Program> program, std::string path, std::uint64_t used_count,
+                 const LineUse& use, observe::ValueReader names, const CheckOptions& options)
+      : program_(std::move(program)),
+        evaluation_(EvalOptionsOf(options.evaluation)),
+        path_(std::move(path)),
         used_count_(used_count),
         has_text_(use.reads_text_untested()),
         may_grow_(options.follow || options.checkpoint.is_wanted()),
         reading_(MergeOptionsOf(options).lanes.reader),
         names_(std::move(names)) {
+    evaluation_.print = nullptr;
     reading_.is_verbatim = reading_.allows_plain_clocks = true;
     reading_.envelope = nullptr;
     reading_.own_fields = nullptr;
@@ -60,7 +87,7 @@ class LogLinesReader final : public program::LogSource {
   }
 
   eval::Result<eval::Value> Lines(std::size_t count_max) override {
-    if (!lines_) lines_ = Read(count_max);
+    if (!lines_) lines_ = ReadComparable(count_max);
     return *lines_;
   }
 
@@ -72,6 +99,44 @@ class LogLinesReader final : public program::LogSource {
     const std::string line = error.place.line > 0 ? ":" + std::to_string(error.place.line) : "";
     return LogLinesError(eval::ErrorKind::kFile,
                          "LogLines cannot read " + error.place.file + line + ": " + error.message, error.hint);
+  }
+
+  [[nodiscard]] bool HasIncomparableConstant(const eval::Value& lines) const {
+    auto trial = std::make_shared<program::Program>(*program_);
+    trial->log = std::make_shared<GivenLogLines>(lines);
+    eval::Evaluator evaluator(trial, {}, evaluation_);
+    for (const auto& [id, replacement] : trial->model->constants) {
+      if (!replacement.definition || trial->spec->constants[id.index].arity > 0) continue;
+      const eval::Result<eval::Value> value = evaluator.ConstantValue(id);
+      if (!value.ok() && value.error().kind == eval::ErrorKind::kIncomparable) return true;
+    }
+    return false;
+  }
+
+  // The lines stay as written wherever the constants can be computed from them.
+  eval::Result<eval::Value> ReadComparable(std::size_t count_max) {
+    constexpr std::size_t kSingleFieldsMax = 8;
+    eval::Result<eval::Value> written = Read(count_max);
+    const std::vector<MixedField> mixed = mixed_.Found();
+    if (!written.ok() || mixed.empty() || !HasIncomparableConstant(written.value())) return written;
+    // What to read as text: one field, else the ids, else all.
+    std::vector<std::vector<MixedField>> choices;
+    for (std::size_t i = 0; i < std::min(mixed.size(), kSingleFieldsMax); ++i) choices.push_back({mixed[i]});
+    if (mixed.size() > 1) {
+      std::erase_if(choices.emplace_back(mixed), [](const MixedField& field) { return !field.is_id; });
+      choices.push_back(mixed);
+    }
+    for (const std::vector<MixedField>& fields : choices) {
+      text_paths_.clear();
+      for (const MixedField& field : fields) text_paths_.insert(field.path);
+      eval::Result<eval::Value> lines = Read(count_max);
+      if (!lines.ok()) return lines;
+      if (HasIncomparableConstant(lines.value())) continue;
+      const auto other = std::ranges::find(fields, false, &MixedField::is_id);
+      if (other != fields.end()) return MixedFieldError(*other);
+      return lines;
+    }
+    return written;
   }
 
   eval::Result<eval::Value> Read(std::size_t count_max) {
@@ -87,6 +152,7 @@ class LogLinesReader final : public program::LogSource {
     trace::Result<trace::file::Logs> logs = trace::file::ListLogs(path_, reading_);
     if (!logs.ok()) return Unreadable(logs.error());
     std::vector<eval::Value> lines;
+    bytes_ = 0;
     for (const trace::file::Log& log : logs->all) {
       if (eval::Status error = Append(log, count_max, lines)) return std::move(*error);
     }
@@ -111,6 +177,15 @@ class LogLinesReader final : public program::LogSource {
       }
       if (auto without_text = has_text_ ? std::nullopt : WithoutLineText(line.event))
         line.event = std::move(*without_text);
+      for (trace::Claim& claim : line.event.claims) {
+        for (auto& [name, field] : claim.args.named) {
+          if (!text_paths_.empty()) {
+            DigitsToText(text_paths_, name, field);
+          } else if (reading_.reads_field(name)) {
+            mixed_.Add(name, field, line.file, line.line);
+          }
+        }
+      }
       observe::Result<eval::Value> value = values.Make(line.event, "");
       if (!value.ok()) {
         return Unreadable(
@@ -121,6 +196,8 @@ class LogLinesReader final : public program::LogSource {
     return std::nullopt;
   }
 
+  std::shared_ptr<const program::Program> program_;  // without this object
+  eval::EvalOptions evaluation_;
   std::string path_;
   std::uint64_t used_count_;
   bool has_text_;
@@ -128,6 +205,8 @@ class LogLinesReader final : public program::LogSource {
   trace::file::ReaderOptions reading_;
   observe::ValueReader names_;
   std::uint64_t bytes_ = 0;
+  MixedFields mixed_;
+  std::set<std::string> text_paths_;  // the fields whose integers are read as text
   std::optional<eval::Result<eval::Value>> lines_;
 };
 
@@ -139,8 +218,9 @@ std::shared_ptr<const program::Program> WithLogLines(std::shared_ptr<const progr
   const std::optional<std::uint64_t> used_count = CountUsedLines(module);
   if (!used_count) return program;
   auto with_log = std::make_shared<program::Program>(*program);
-  with_log->log = std::make_shared<LogLinesReader>(
-      path, *used_count, LineUse(module), observe::ValueReader(observe::ModelValueNames(*program, header)), options);
+  with_log->log =
+      std::make_shared<LogLinesReader>(program, path, *used_count, LineUse(module),
+                                       observe::ValueReader(observe::ModelValueNames(*program, header)), options);
   return with_log;
 }
 

@@ -4,6 +4,9 @@
 //
 // The log is read apart from the check, when LogLines is first evaluated, and is then held in memory. A mapping that
 // uses only LogLines[1] or other literal indices holds only that many lines.
+//
+// If a constant has no value because a field has both integers and text, the integers of an id field become text. Any
+// other such field is an error that names a line of each kind.
 #pragma once
 
 #include <memory>

@@ -223,6 +223,12 @@ int SecondFieldScore(const Kind& kind, const Column& column, const std::vector<A
     }
   }
   if (together > alone && together >= kSameName / 2) return 2;
+  // Ids divide nothing, even in a field that is called msg.
+  const auto is_id = [](const std::string& value) {
+    return value.find(' ') == std::string::npos &&
+           std::ranges::count_if(value, [](char c) { return c >= '0' && c <= '9'; }) >= 3;
+  };
+  if (!kind.label.empty() && std::ranges::all_of(values, is_id)) return 0;
   // The lines without the first field get their label from the second.
   if (IsUsualKindName(column.name) && alone < kSameName && (values.size() > 1 || kind.label.empty())) return 2;
   return values.size() > 1 && values.size() < kind.lines.size() ? 1 : 0;

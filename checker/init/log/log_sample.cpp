@@ -4,6 +4,7 @@
 #include <charconv>
 #include <utility>
 
+#include "checker/driver/log/mixed_fields.h"
 #include "checker/init/proposal/names.h"
 #include "trace/file/log/inner_lines.h"
 #include "trace/file/log/log_folder.h"
@@ -76,6 +77,18 @@ std::shared_ptr<const Column> IntegersIn(const Column& column) {
     integers.values.emplace(line, trace::Value::Int(*integer));
   }
   return std::make_shared<const Column>(std::move(integers));
+}
+
+// An id that is all digits by chance becomes text like the others, as it does where a rule passes it to an action.
+void ReadIdsAsText(std::vector<Line>& lines) {
+  driver::MixedFields mixed;
+  for (const Line& line : lines) mixed.Add("event", line.fields, "", 0);
+  std::set<std::string> ids;
+  for (const driver::MixedField& field : mixed.Found()) {
+    if (field.is_id) ids.insert(field.path);
+  }
+  if (ids.empty()) return;
+  for (Line& line : lines) driver::DigitsToText(ids, "event", line.fields);
 }
 
 class ColumnBuilder {
@@ -170,6 +183,7 @@ trace::Result<LogSample> ReadSample(const std::string& path, std::uint64_t lines
     for (const auto& warning : reader->Warnings()) sample.warnings.push_back(warning);
     ++sample.log_count;
   }
+  ReadIdsAsText(sample.lines);
   if (!first_column->empty()) {
     sample.warnings.push_back({trace::DoubtKind::kGuessedHeader,
                                {.file = path},

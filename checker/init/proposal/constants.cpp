@@ -18,6 +18,7 @@ struct Sightings {
   Literals elements;
   std::optional<std::int64_t> greatest;
   std::string field;
+  std::vector<std::string> sources;  // the fields that gave the elements
   std::vector<FieldValues> fields;
   std::int64_t overhang = 0;   // as in Domain
   bool is_of_process = false;  // the values name processes, or the keys of a variable
@@ -36,8 +37,9 @@ trace::Value SetOf(const Literals& literals) {
 
 void AddSighting(const FieldValues& values, const Domain& domain, Sightings& seen) {
   const Column& column = *values.column;
+  const std::string field = column.path.empty() ? "the text" : column.expression;
   if (seen.field.empty()) {
-    seen.field = column.path.empty() ? "the text" : column.expression;
+    seen.field = field;
     seen.overhang = domain.overhang;
   }
   if (seen.overhang != domain.overhang) return;
@@ -47,6 +49,7 @@ void AddSighting(const FieldValues& values, const Domain& domain, Sightings& see
     seen.greatest = std::max(seen.greatest, GreatestOf(column));
   } else if (!std::ranges::all_of(column.DistinctScalars(), is_seen)) {
     for (const auto& [line, value] : column.values) AddLiteral(value, seen.elements);
+    if (std::ranges::count(seen.sources, field) == 0) seen.sources.push_back(field);
   }
 }
 
@@ -94,12 +97,12 @@ std::optional<ConstantProposal> FromElements(const program::Program& program, re
   if (is_covered && !seen.is_of_process && !listed.begin()->starts_with('"')) return std::nullopt;
   const std::string& name = program.spec->constants[constant.index].name;
   ConstantOrigin origin{ConstantOrigin::Form::kAll, seen.fields};
-  if (known == 0) return ConstantProposal{name, SetOf(seen.elements), "the values of " + seen.field, origin};
+  const std::string sources = Listed(seen.sources, " and ");
+  if (known == 0) return ConstantProposal{name, SetOf(seen.elements), "the values of " + sources, origin};
   origin.base = ValueOf(*ModelOf(program, constant)->term);
   for (const trace::Value& element : origin.base.elements())
     seen.elements.insert_or_assign(LiteralOf(element).value_or(""), element);
-  return ConstantProposal{name, SetOf(seen.elements), "the model's values and those of " + seen.field, origin,
-                          is_covered};
+  return ConstantProposal{name, SetOf(seen.elements), "the model's values and those of " + sources, origin, is_covered};
 }
 
 // If a set of names got other elements, the constants that mention the former ones follow: first for first, and so on.
