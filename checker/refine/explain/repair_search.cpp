@@ -89,6 +89,16 @@ struct InstanceStates {
   std::map<eval::Value, std::size_t, eval::ValueLess> positions;
 };
 
+std::vector<eval::Value> ClaimedValuesOf(const ObservedStep& step) {
+  std::vector<eval::Value> values;
+  if (!step.action) return values;
+  for (const std::optional<eval::Value>& parameter : step.action->parameters) {
+    if (parameter) values.push_back(*parameter);
+  }
+  for (const auto& [name, value] : step.action->bound) values.push_back(value);
+  return values;
+}
+
 class Repairs {
  public:
   Repairs(Stepper& stepper, HiddenSteps& hidden, const Frontier& frontier, const History& history);
@@ -111,6 +121,10 @@ class Repairs {
     std::size_t at = 0;      // the first event that is not explained; the end of the line: all are
     bool is_certain = true;  // false: the search was incomplete, and may have missed a step for that event
   };
+  struct Found {
+    Repair repair;
+    bool is_of_others = false;  // the refused event has arguments, and the steps of the repair have none of them
+  };
   // An argument of a claim.
   struct Argument {
     std::string name;
@@ -127,7 +141,8 @@ class Repairs {
   [[nodiscard]] WalkEnd Walk(Frontier from, std::size_t at);
   // The same where `from` has the hidden steps before that event already.
   [[nodiscard]] WalkEnd WalkAfterHidden(Frontier from, std::size_t at);
-  void Note(Repair repair, WalkEnd end);
+  // `about`: the arguments of the steps that the repair changes, moves or removes, besides its own.
+  void Note(Repair repair, WalkEnd end, const std::vector<eval::Value>& about = {});
   // Only if every search since steps_.gap_count() was `gaps_before` has been complete.
   void NoteInVain(RepairKind kind, std::string text, std::uint64_t gaps_before);
   [[nodiscard]] std::vector<Repair> InOrder();
@@ -159,7 +174,7 @@ class Repairs {
   std::vector<const MetEvent*> line_;  // explained ones, the refused one, those behind it
   std::size_t refused_ = 0;            // in the line
   std::vector<Unreported> unreported_;
-  std::map<std::string, Repair> found_;  // by what is changed
+  std::map<std::string, Found> found_;  // by what is changed
   std::vector<Repair> in_vain_;
   bool is_cut_off_ = false;  // the refused event itself was not looked at in all ways
 };
@@ -227,7 +242,7 @@ Repairs::WalkEnd Repairs::WalkAfterHidden(Frontier from, std::size_t at) {
   return end;
 }
 
-void Repairs::Note(Repair repair, WalkEnd end) {
+void Repairs::Note(Repair repair, WalkEnd end, const std::vector<eval::Value>& about) {
   if (end.at <= refused_) return;
   repair.helps = true;
   repair.behind = end.at - refused_ - 1;
@@ -242,8 +257,15 @@ void Repairs::Note(Repair repair, WalkEnd end) {
   // The same step unreported in front of one event or another one is one repair.
   const std::string where = repair.kind == RepairKind::kHidden ? "" : std::to_string(repair.event);
   const std::string key = std::string(NameOf(repair.kind)) + " " + where + " " + repair.subject;
-  const auto [known, is_new] = found_.try_emplace(key, repair);
-  if (!is_new && known->second.behind < repair.behind) known->second = std::move(repair);
+  std::vector<eval::Value> values = about;
+  for (const auto& [name, value] : repair.arguments) values.push_back(value);
+  const std::vector<eval::Value> own = ClaimedValuesOf(line_[refused_]->step);
+  const auto is_same = [](const eval::Value& a, const eval::Value& b) { return eval::Same(a, b); };
+  const bool is_of_others = !own.empty() && std::ranges::find_first_of(values, own, is_same) == values.end();
+  const auto [known, is_new] = found_.try_emplace(key, Found{repair, is_of_others});
+  Found& best = known->second;
+  if (!is_new && std::pair(best.repair.behind, !best.is_of_others) < std::pair(repair.behind, !is_of_others))
+    best = {std::move(repair), is_of_others};
 }
 
 void Repairs::NoteInVain(RepairKind kind, std::string text, std::uint64_t gaps_before) {
@@ -253,26 +275,32 @@ void Repairs::NoteInVain(RepairKind kind, std::string text, std::uint64_t gaps_b
 }
 
 bool Repairs::Helped(RepairKind kind) const {
-  return std::any_of(found_.begin(), found_.end(), [&](const auto& one) { return one.second.kind == kind; });
+  return std::any_of(found_.begin(), found_.end(), [&](const auto& one) { return one.second.repair.kind == kind; });
 }
 
-// What explains the most; then what is near to the refused event; then the plainer change.
+// What explains the most; then what is about the arguments of the refused event; then what is near to it; then the
+// plainer change.
 std::vector<Repair> Repairs::InOrder() {
-  std::vector<Repair> repairs;
+  std::vector<Found> kept;
   std::uint64_t furthest = 0;
-  for (const auto& [key, repair] : found_) furthest = std::max(furthest, repair.behind);
+  for (const auto& [key, one] : found_) furthest = std::max(furthest, one.repair.behind);
   const std::uint64_t refused = line_[refused_]->index;
-  for (auto& [key, repair] : found_) {
+  for (auto& [key, one] : found_) {
+    const Repair& repair = one.repair;
     // Of an earlier event only what explains the line as far as anything does.
     const bool is_near = repair.event >= refused || repair.kind == RepairKind::kSwap ||
                          (repair.kind == RepairKind::kWithout && repair.event + 1 == refused);
-    if (is_near || repair.behind == furthest) repairs.push_back(std::move(repair));
+    if (is_near || repair.behind == furthest) kept.push_back(std::move(one));
   }
-  std::stable_sort(repairs.begin(), repairs.end(), [](const Repair& a, const Repair& b) {
-    if (a.behind != b.behind) return a.behind > b.behind;
-    if (a.event != b.event) return a.event > b.event;
-    return a.kind < b.kind;
+  std::stable_sort(kept.begin(), kept.end(), [](const Found& a, const Found& b) {
+    if (a.repair.behind != b.repair.behind) return a.repair.behind > b.repair.behind;
+    if (a.is_of_others != b.is_of_others) return b.is_of_others;
+    if (a.repair.event != b.repair.event) return a.repair.event > b.repair.event;
+    return a.repair.kind < b.repair.kind;
   });
+  std::vector<Repair> repairs;
+  repairs.reserve(kept.size() + in_vain_.size());
+  for (Found& one : kept) repairs.push_back(std::move(one.repair));
   repairs.insert(repairs.end(), in_vain_.begin(), in_vain_.end());
   return repairs;
 }
@@ -360,7 +388,7 @@ void Repairs::TryValues(std::size_t at) {
                observe::PathText(program_, path) + " = " + ProposedText(real) + " instead of " + ShortText(shown);
       }
       Note({RepairKind::kValue, true, std::move(what), event.index, place, {}, 0, 0},
-           Walk(std::move(one.first), at + 1));
+           Walk(std::move(one.first), at + 1), ClaimedValuesOf(event.step));
     }
   }
   const bool is_any = !event.step.reads.empty() || !event.step.updates.empty();
@@ -376,7 +404,7 @@ void Repairs::TryFields() {
     Note({RepairKind::kValue, true,
           change.field + " were " + ProposedText(change.proposed) + " instead of " + ShortText(change.logged), event.index,
           change.field},
-         Walk(std::move(behind), refused_ + 1));
+         Walk(std::move(behind), refused_ + 1), ClaimedValuesOf(event.step));
   }
 }
 
@@ -413,16 +441,19 @@ void Repairs::TryArgument(std::size_t at, const Argument& argument) {
     Frontier behind = Behind(from, {event.index, false, argument.step_with(guess), {}});
     if (!behind.empty()) reached[eval::ToString(guess)] = {std::move(behind), guess};
   }
-  const auto note = [&](const std::string& value, Frontier behind) {
+  const auto note = [&](const std::string& value, Frontier behind, const std::optional<eval::Value>& proposed) {
+    // Another name may make it the step of another entity, and another number only corrects it.
+    const bool is_renamed =
+        proposed && (proposed->kind() == eval::ValueKind::kString || proposed->kind() == eval::ValueKind::kModelValue);
     const std::string of = at == refused_ ? "" : " of " + NameOfEvent(at);
     Note({RepairKind::kArgument, true, "the argument " + argument.name + of + " were " + value, event.index,
           argument.name},
-         Walk(std::move(behind), at + 1));
+         Walk(std::move(behind), at + 1), ClaimedValuesOf(is_renamed ? argument.step_with(proposed) : event.step));
   };
   const std::string claimed = ShortText(argument.claimed);
   for (auto* const one : ByDistance(reached, argument.claimed, [](const auto& entry) { return &entry.second; }))
-    note(ProposedText(one->second) + " instead of " + claimed, std::move(one->first));
-  if (reached.empty() && !unnamed.empty()) note("another value than " + claimed, std::move(unnamed));
+    note(ProposedText(one->second) + " instead of " + claimed, std::move(one->first), one->second);
+  if (reached.empty() && !unnamed.empty()) note("another value than " + claimed, std::move(unnamed), std::nullopt);
 }
 
 void Repairs::TryArguments(std::size_t at) {
@@ -467,8 +498,10 @@ void Repairs::TrySwap(std::size_t at) {
   Frontier behind = Behind(steps_.WithHidden(std::move(between), first), first);
   if (!behind.empty()) {
     const std::size_t end = Walk(std::move(behind), at + 1).at;
+    std::vector<eval::Value> about = ClaimedValuesOf(first.step);
+    for (const eval::Value& value : ClaimedValuesOf(second.step)) about.push_back(value);
     Note({RepairKind::kSwap, true, events + " were swapped", second.index, "", {}, 0, 0},
-         {end, steps_.gap_count() == gaps_before});
+         {end, steps_.gap_count() == gaps_before}, about);
   }
   if (at == refused_) NoteInVain(RepairKind::kSwap, "swapping " + events, gaps_before);
 }
@@ -488,7 +521,7 @@ void Repairs::TryWithout(std::size_t at) {
         {},
         0,
         0},
-       end);
+       end, ClaimedValuesOf(event.step));
   if (at + 1 == refused_) NoteInVain(RepairKind::kWithout, "leaving out " + NameOfEvent(at), gaps_before);
 }
 
@@ -603,7 +636,7 @@ void Repairs::NoteBounds(const std::vector<std::uint64_t>& taken, WalkEnd end) {
         {},
         0,
         0},
-       end);
+       end, ClaimedValuesOf(line_[refused_]->step));
 }
 
 // The claimed action, and another one behind it that nobody claimed: what is shown is so behind both.
