@@ -120,6 +120,13 @@ std::string KindOfText(std::string_view text) {
   return kind;
 }
 
+// One value without a word, such as the id in msg=83DB1C. It labels nothing, whatever its key.
+bool IsLoneValue(const std::string& text) {
+  if (text.find_first_of(" \t\n") != std::string::npos) return false;
+  const std::vector<trace::LineToken> tokens = trace::TokensOf(trace::Utf8Prefix(text, trace::kTemplateBytesMax));
+  return HasDigit(text) && std::ranges::none_of(tokens, [](const auto& one) { return one.kind <= TokenKind::kKey; });
+}
+
 // A clock that counts whole units can give one small number again and again, so that alone makes no setting.
 bool MayBeSetting(const LineValue& value, const std::vector<std::string>& words) {
   if (value.form != LineForm::kDuration && value.form != LineForm::kElapsed) return false;
@@ -177,7 +184,7 @@ class LineDescriber {
       std::string plain;
       for (const std::string& word : WordsOfKey(key)) plain += word;
       const bool is_level = IsListed(kLevelKeys, plain);
-      if (value.kind() == trace::ValueKind::kString && (is_level || IsLabel(plain))) {
+      if (value.kind() == trace::ValueKind::kString && (is_level || (IsLabel(plain) && !IsLoneValue(value.text())))) {
         AddLabel(key, KindOfText(value.text()));
         AddTokens(value.text());
       } else if (is_level && value.kind() == trace::ValueKind::kInt && value.as_int() % 10 == 0 && !line_.is_text) {
@@ -201,7 +208,7 @@ class LineDescriber {
                                                                    : "";
     const auto names_it = [&](const trace::Value::Field& field) {
       return field.second.kind() == trace::ValueKind::kString && !field.second.text().empty() &&
-             IsListed(names, LowerCase(field.first));
+             IsListed(names, LowerCase(field.first)) && !IsLoneValue(field.second.text());
     };
     return IsListed(kLabelKeys, key) && (names.empty() || std::ranges::none_of(fields_, names_it));
   }

@@ -95,6 +95,12 @@ Result<bool> StepReader::ReadLogLine(const trace::Event& event, Causality::Past&
     if (std::ranges::count(options.latencies, value.name, &NamedLatency::argument) > 0)
       step.line_keys.emplace_back(value.name, value.text);
   }
+  // A label is no value of its line, but --latency may name it too.
+  for (const auto& [name, value] : written.event.claims.front().args.named) {
+    if (value.kind() == trace::ValueKind::kString &&
+        std::ranges::count(options.latencies, name, &NamedLatency::argument) > 0)
+      step.line_keys.emplace_back(name, value.text());
+  }
   ReadLine read{*line, events_.where(), written.time ? written.time : written.stamp_ns};
   Step whole;
   if (side_ && side_->mapper) {

@@ -8,6 +8,7 @@
 
 #include "checker/diff/number_text.h"
 #include "checker/diff/sets/acceptance.h"
+#include "checker/diff/sets/finding_text.h"
 #include "checker/diff/sets/interleaving.h"
 #include "checker/diff/sets/line_changes.h"
 #include "checker/diff/sets/machine_shift.h"
@@ -325,6 +326,41 @@ void SeparateTimedLines(const LineChanges& lines, SetComparison& comparison) {
       "`, changed only as the time of a run did; --same-machine counts such changes as findings");
 }
 
+// Whether a time has changed, in a direction that can fail, by more than rounding explains.
+bool IsChangedTime(const Finding& finding, const Measure* head, const SetOptions& options) {
+  if (finding.measure.kind != MeasureKind::kLatency && !IsLoggedDuration(finding.measure)) return false;
+  if (finding.change <= Finding::Change::kGained || finding.sides[0].center <= 0) return false;
+  const double rise = finding.sides[1].center - finding.sides[0].center;
+  return (options.fails_faster ? std::abs(rise) : rise) > RoundingOf(finding, head);
+}
+
+// `small`: the significant changes of times that are too small for a finding.
+void NoteSmallChanges(std::vector<Finding> small, SetComparison& comparison) {
+  constexpr std::size_t kShownMax = 3;
+  std::set<MeasureKey> found;
+  for (const Finding& finding : comparison.findings) found.insert(MedianKeyOf(finding.measure));
+  std::erase_if(small, [&](const Finding& one) { return found.contains(MedianKeyOf(one.measure)); });
+  std::ranges::stable_sort(small, std::greater<>(),
+                           [](const Finding& one) { return std::abs(one.sides[1].center / one.sides[0].center - 1); });
+  for (std::size_t i = 0; i < std::min(small.size(), kShownMax); ++i) {
+    const Finding& one = small[i];
+    const auto amount_text = one.measure.kind == MeasureKind::kLatency ? DurationText : NumberText;
+    const double base = one.sides[0].center;
+    const double head = one.sides[1].center;
+    const bool is_tail =
+        one.measure.aspect == MeasureAspect::kTail && std::max(base, head) < kTailFactorMin * std::min(base, head);
+    const bool is_below_least = std::abs(head - base) * 100 < comparison.options.change_min_percent * base;
+    const char* const reason = is_tail          ? "a tail counts only if it triples"
+                               : is_below_least ? "that is less than --min-change"
+                                                : "a logged duration must change by more to count";
+    comparison.notes.push_back("a significant change, but " + std::string(reason) + ": from " + amount_text(base) +
+                               " to " + amount_text(head) + " in the " + FindingTitle(one, comparison));
+  }
+  if (small.size() > kShownMax)
+    comparison.notes.push_back(CountText(small.size() - kShownMax, "more time") +
+                               " changed significantly, but by less");
+}
+
 std::string CountsText(std::size_t base_count, std::size_t head_count, double rate) {
   return CountText(base_count, "base run") + " and " + CountText(head_count, "head run") +
          " are too few for a false-alarm rate of " + PercentText(rate);
@@ -396,6 +432,7 @@ Result<SetComparison> CompareSets(const RunSet& base, const RunSet& head, const 
   comparison.notes = std::move(notes);
   std::erase(comparison.specs, "");
   comparison.warnings.insert(comparison.warnings.end(), head.warnings.begin(), head.warnings.end());
+  SetComparison small{.options = options};
   for (std::size_t i = 0; i < features.size(); ++i) {
     if (*features[i].outcome == kTailMean) continue;
     const double correlation = TestedCorrelationOf(features, i, test);
@@ -404,9 +441,11 @@ Result<SetComparison> CompareSets(const RunSet& base, const RunSet& head, const 
     if (p_value > options.false_alarm_rate && !is_action) continue;
     Finding finding = FindingOf(features[i], correlation, p_value);
     if (is_action) comparison.actions.push_back(finding);
-    if (p_value > options.false_alarm_rate || !IsLargeEnough(finding, 0, options)) continue;
-    if (finding.measure.source != MeasureSource::kSteps && !lines.IsLargeEnough(finding)) continue;
-    if (IsLargeEnough(finding, RoundingOf(finding, features[i].measures[1]), options)) {
+    if (p_value > options.false_alarm_rate) continue;
+    if (!IsLargeEnough(finding, 0, options) ||
+        (finding.measure.source != MeasureSource::kSteps && !lines.IsLargeEnough(finding))) {
+      if (IsChangedTime(finding, features[i].measures[1], options)) small.findings.push_back(std::move(finding));
+    } else if (IsLargeEnough(finding, RoundingOf(finding, features[i].measures[1]), options)) {
       comparison.findings.push_back(std::move(finding));
     } else if (!IsShortest(finding.measure) && (finding.change == Finding::Change::kHigher || options.fails_faster)) {
       comparison.warnings.emplace_back(
@@ -421,8 +460,10 @@ Result<SetComparison> CompareSets(const RunSet& base, const RunSet& head, const 
   RankFindings(comparison.findings);
   if (!options.is_same_machine) {
     SeparateShift(features, head, lines, comparison);
+    SeparateShift(features, head, lines, small);
     SeparateTimedLines(lines, comparison);
   }
+  NoteSmallChanges(std::move(small.findings), comparison);
   ReportShift(comparison);
   DropRepeatedShortest(comparison.findings);
   DropRepeatedSigns(comparison.findings);
