@@ -1,4 +1,9 @@
-# Kelpie on a newer system, with newer compilers than those of CI, and on Spark.
+# Kelpie on other systems, with newer compilers than those of CI, and on Spark.
+kelpie_test(page_size_test SOURCES page_size_test.cpp ../trace/record_support.cpp ../trace/support.cpp
+  DEPENDS trace/record trace/file trace/value)
+target_link_options(page_size_test PRIVATE LINKER:--wrap=mmap,--wrap=sysconf)
+kelpie_covers(page_size_test PATHS tests/inputs/testdata/release/killed-recorder/)
+
 add_test(NAME debian13_test COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/debian13_test.sh ${PROJECT_BINARY_DIR})
 kelpie_covers(debian13_test TARGETS kelpie_installed)
 set(tests debian13_test)

@@ -34,7 +34,7 @@ Error Drain::Damage(const RingState& ring, Error error) const {
   char name[32];
   std::snprintf(name, sizeof name, "rings/%04u.ring", ring.header->index);
   error.place.file = directory_ + "/" + name;
-  error.place.offset = kPageBytes + (ring.cursor & (ring.header->capacity - 1));
+  error.place.offset = kPageBytes + ring.header->padding_bytes + (ring.cursor & (ring.header->capacity - 1));
   return error;
 }
 

@@ -77,6 +77,28 @@ char* MapTwice(int descriptor, std::size_t bytes, std::size_t from) {
   return data;
 }
 
+// The same bytes as MapTwice gives, as a copy, for a file whose parts are not whole pages; nullptr on failure.
+char* ReadTwice(int descriptor, std::size_t bytes, std::size_t from) {
+  const std::size_t total = bytes + (bytes - from);
+  void* memory = mmap(nullptr, total, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+  if (memory == MAP_FAILED) return nullptr;
+  char* data = static_cast<char*>(memory);
+  for (std::size_t done = 0; done < bytes;) {
+    const ssize_t count = pread(descriptor, data + done, bytes - done, static_cast<off_t>(done));
+    if (count > 0) {
+      done += static_cast<std::size_t>(count);
+    } else if (count == 0 || errno != EINTR) {
+      if (count == 0) errno = EIO;
+      munmap(memory, total);
+      return nullptr;
+    }
+  }
+  std::memcpy(data + bytes, data + from, bytes - from);
+  return data;
+}
+
+std::size_t MachinePageBytes() { return std::max(kPageBytes, static_cast<std::size_t>(sysconf(_SC_PAGESIZE))); }
+
 Error NewerError(const std::string& path, std::uint32_t version) {
   return {.kind = ErrorKind::kNewerFormat,
           .place = {.file = path},
@@ -183,12 +205,14 @@ Result<RingFile> RingFile::Create(const std::string& folder, std::uint32_t index
   const std::string path = folder + name;
   const std::string temporary = path + ".new";
   const Descriptor file(open(temporary.c_str(), O_RDWR | O_CREAT | O_TRUNC | O_CLOEXEC, kFileMode));
-  const std::size_t bytes = kPageBytes + capacity;
+  const std::size_t page_bytes = MachinePageBytes();
+  capacity = std::max<std::uint64_t>(capacity, page_bytes);
+  const std::size_t bytes = page_bytes + capacity;
   Status allocated = Allocate(temporary, file.get(), bytes);
   if (!allocated.ok()) return allocated.TakeError();
   RingFile ring;
   ring.path_ = path;
-  ring.mapping_.data_ = MapTwice(file.get(), bytes, kPageBytes);
+  ring.mapping_.data_ = MapTwice(file.get(), bytes, page_bytes);
   ring.mapping_.bytes_ = bytes + capacity;
   if (ring.mapping_.data_ == nullptr) {
     const int reason = errno;
@@ -200,6 +224,7 @@ Result<RingFile> RingFile::Create(const std::string& folder, std::uint32_t index
   header->version = kLayoutVersion;
   header->index = index;
   header->capacity = capacity;
+  header->padding_bytes = page_bytes - kPageBytes;
   Status finished = Finish(temporary, path);
   if (!finished.ok()) return finished.TakeError();
   return ring;
@@ -210,15 +235,19 @@ Result<RingFile> RingFile::Open(const std::string& path) {
   std::size_t bytes = 0;
   Status start = CheckStart(path, file.get(), kRingMagic, kPageBytes, bytes);
   if (!start.ok()) return start.TakeError();
-  const std::size_t capacity = bytes - kPageBytes;
   RingFile ring;
   ring.path_ = path;
-  std::uint64_t stated = 0;
-  if (pread(file.get(), &stated, sizeof stated, offsetof(RingHeader, capacity)) != sizeof stated ||
-      stated != capacity || !std::has_single_bit(capacity) || capacity < kPageBytes) {
+  std::uint64_t capacity = 0;
+  std::uint64_t padding = 0;
+  if (pread(file.get(), &capacity, sizeof capacity, offsetof(RingHeader, capacity)) != sizeof capacity ||
+      pread(file.get(), &padding, sizeof padding, offsetof(RingHeader, padding_bytes)) != sizeof padding ||
+      capacity > bytes - kPageBytes || padding != bytes - kPageBytes - capacity || !std::has_single_bit(capacity) ||
+      capacity < kPageBytes) {
     return DamageError(path, "the file is not as long as its header says");
   }
-  ring.mapping_.data_ = MapTwice(file.get(), bytes, kPageBytes);
+  const std::size_t from = kPageBytes + padding;
+  const bool has_whole_pages = from % MachinePageBytes() == 0 && capacity % MachinePageBytes() == 0;
+  ring.mapping_.data_ = has_whole_pages ? MapTwice(file.get(), bytes, from) : ReadTwice(file.get(), bytes, from);
   ring.mapping_.bytes_ = bytes + capacity;
   if (ring.mapping_.data_ == nullptr) return RingFileError(ErrorKind::kCannotRead, path, "cannot be mapped", errno);
   const RingHeader& header = ring.header();

@@ -65,12 +65,13 @@ class ControlFile {
 
 class RingFile {
  public:
-  // Requires: capacity is a power of two and at least a page.
+  // Requires: capacity is a power of two and at least kPageBytes. It is raised to a page of this machine.
   [[nodiscard]] static Result<RingFile> Create(const std::string& folder, std::uint32_t index, std::uint64_t capacity);
+  // For recovery. A ring of a machine with smaller pages is a copy in memory: stores to it do not reach the file.
   [[nodiscard]] static Result<RingFile> Open(const std::string& path);
   [[nodiscard]] RingHeader& header() const { return *reinterpret_cast<RingHeader*>(mapping_.data()); }
   // `capacity` bytes, and the same again behind them.
-  [[nodiscard]] char* data() const { return mapping_.data() + kPageBytes; }
+  [[nodiscard]] char* data() const { return mapping_.data() + kPageBytes + header().padding_bytes; }
   [[nodiscard]] const std::string& path() const { return path_; }
 
  private:

@@ -19,7 +19,7 @@ inline constexpr std::uint32_t kLayoutVersion = 2;
 inline constexpr char kControlMagic[8] = {'K', 'T', 'R', 'C', 'C', 'T', 'L', '\n'};
 inline constexpr char kRingMagic[8] = {'K', 'T', 'R', 'R', 'I', 'N', 'G', '\n'};
 
-inline constexpr std::size_t kPageBytes = 4096;
+inline constexpr std::size_t kPageBytes = 4096;       // of this layout; the machine's may be larger
 inline constexpr std::size_t kLineBytes = 64;         // of the processor's cache
 inline constexpr std::size_t kStreamsMax = 64;        // (node, incarnation) of one process
 inline constexpr std::size_t kRecordBytesMax = 1024;  // of a record that an Emission builds
@@ -53,6 +53,8 @@ struct RingHeader {
   std::uint32_t version;
   std::uint32_t index;
   std::uint64_t capacity;  // bytes of records behind this page; a power of two
+  // Between this page and the records, which must begin where a page of the machine does. 0 with pages of 4 KiB.
+  std::uint64_t padding_bytes;
   // Written by the emitting thread only.
   alignas(kLineBytes) std::atomic<std::uint64_t> head;
   std::atomic<std::uint64_t> event_count;
