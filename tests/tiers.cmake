@@ -21,7 +21,7 @@ kelpie_tier(extended
   collection_test cli_workers_test broken_models_test order_workloads_test diff_notations_test
   "node_torture_(etcd|bug|namespaces)_test" node_soak_test
   "examples_(postgresql|pysyncobj|redis|reference|original_specs)_test"
-  "install_(package|prefix|fetch)_test" "archive_(root|npm|image)_test" "runners_(go|cargo)_test"
+  "install_(package|prefix|fetch)_test" "archive_(root|npm|image)_test" "runners_(wheel|go|cargo)_test"
   "bench_(gate|baseline|origins|runtimes|python313)_test" "node_(slowdown|strict)_test" ".*_bench_smoke" "(scaling|figures)_smoke")
 kelpie_tier(tables shrink_all_test comparisons_all_test guards_all_test power_failures_nightly_test explore_large_test
   broken_models_whole_test)

@@ -4,6 +4,7 @@ usage: runners_test.py FOLDER CLASS      FOLDER has the archive.
 """
 import json
 import os
+import platform
 import shutil
 import subprocess
 import sys
@@ -195,6 +196,46 @@ class PythonTest(ArchiveTest):
     def test_type_checkers_see_the_types(self):
         name = self.save("wrong.py", "import kelpie.drive\nkelpie.Recorder(1)\nkelpie.drive.serve({}, 2)\n")
         self.expect(False, ["python3", "-m", "mypy", name], '1 to "Recorder"', '2 to "serve"', "Found 2 errors")
+
+
+class WheelTest(ArchiveTest):
+    """The wheel that has the checker. No environment is activated, and the PATH has no `kelpie`."""
+
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        cls.environment["PATH"] = "/usr/bin:/bin"
+        (cls.top / ARCHIVE.name).symlink_to(ARCHIVE)
+        script = Path(__file__).resolve().parents[2] / "command/package/platform_wheel.py"
+        cls.wheel = Path(subprocess.check_output([sys.executable, script, cls.top / ARCHIVE.name], text=True).strip())
+
+    def test_a_new_environment(self):
+        self.assertRegex(self.wheel.name, rf"^kelpie_checker-[0-9.]+-py3-none-manylinux_2_35_{platform.machine()}.whl$")
+        self.expect(True, ["python3", "-m", "wheel", "unpack", self.wheel, "--dest", self.top])  # verifies each digest
+        # The system's packages provide pip and pytest.
+        self.expect(True, ["python3", "-m", "venv", "--system-site-packages", "--without-pip", "new env"])
+        python, kelpie = self.project / "new env/bin/python3", self.project / "new env/bin/kelpie"
+        pip = [python, "-m", "pip", "--quiet"]
+        self.expect(True, [*pip, "install", "--no-index", "--no-compile", self.wheel])
+        self.expect(True, [python, "-m", "pytest"], "1 passed", PATH=os.curdir)
+
+        counter = Path(__file__).resolve().with_name("counter.jsonl")  # needs Z3
+        self.expect(True, [kelpie, "check", counter, "--spec", counter.with_name("Counter.tla")], "conforms to Counter")
+        (self.project / "a.jsonl").write_text('{"header": {"format": "kelpie.trace/1", "specs": ["KelpieLease"]}}\n')
+        self.expect(False, [kelpie, "check", "a.jsonl"], "new env/share/kelpie/specs/KelpieLease.trace.cfg")
+
+        # The package without a checker shares its files and the name of its plugin. The PATH does not replace the checker.
+        self.expect(True, [*pip, "install", "--no-index", *self.share.glob("python/*.whl")])
+        (self.project / "kelpie").symlink_to("/bin/true")
+        self.expect(False, [python, "-m", "pytest"], "Seats violated at event 3", OVERSELL="1", PATH=os.curdir)
+        self.expect(True, [*pip, "uninstall", "--yes", "kelpie-checker"])
+        self.assertEqual([path for path in self.project.glob("new env/*/kelpie/**/*") if path.is_file()], [])
+        self.assertFalse(kelpie.exists())
+
+    def test_a_target_folder(self):
+        self.expect(True, ["python3", "-m", "pip", "install", "--quiet", "--no-index", "--no-compile", self.wheel,
+                           "--target", ".packages"])
+        self.expect(True, ["python3", "-m", "pytest"], "1 passed", PYTHONPATH=".packages")
 
 
 if __name__ == "__main__":
