@@ -46,7 +46,9 @@ Value ValueReader::ReadNewName(const std::string& text) const {
   Value value = words_.model_values.contains(text) ? Value::ModelValue(text) : Value::String(text);
   // A trace has few distinct names; one that has many is not worth remembering, and a counted string would stay.
   constexpr std::size_t kNamesMax = std::size_t{1} << 17;
-  if (uses_caches() && names_.size() < kNamesMax && value.symbol().index() != eval::Symbol::kNoIndex)
+  // A long text is mostly an id, which the table of strings finds as fast.
+  const bool is_short = text.size() <= TextEnds::kWholeMax;
+  if (is_short && uses_caches() && names_.size() < kNamesMax && value.symbol().index() != eval::Symbol::kNoIndex)
     names_.Add(text, value);
   return value;
 }

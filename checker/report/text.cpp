@@ -10,6 +10,7 @@
 #include "checker/refine/event_number.h"
 #include "checker/report/basis.h"
 #include "checker/report/entity_text.h"
+#include "checker/report/named_states.h"
 #include "checker/report/part_name.h"
 #include "checker/report/phrases.h"
 #include "checker/value/value_order.h"
@@ -680,7 +681,8 @@ std::string CauseTitle(const CheckCase& c) {
   const refine::Explanation& first = r.explanations.front();
   const std::string action = first.action.empty() && r.failed_at ? r.failed_at->action : first.action;
   const std::string prefix = action.empty() ? "" : action + ": ";
-  if (!first.name.empty() || FalsePart(first, c).is_known()) return prefix + ViolationReason(c);
+  if (!first.name.empty()) return prefix + ViolationReason(c);
+  if (FalsePart(first, c).is_known()) return prefix + ViolationReason(c) + NamedStatesText(first, c);
   if (!first.mismatch) return prefix + FailureOf(first.check);
   return prefix + c.program->spec->variables[first.mismatch->path.slot].name + " has another value";
 }

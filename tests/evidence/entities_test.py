@@ -93,7 +93,7 @@ class EntityTest(EvidenceTest):
 class Keys(EntityTest):
     def test_each_key_stops_at_its_first_violation_and_the_others_go_on(self):
         self.use(KEYS, "a submit, b submit, a finish, b run 2, c submit, a finish, c finish, d submit, d run 1")
-        stage = "Finish: stage = from is false"
+        stage = 'Finish: stage = from is false, with stage = "queued"'
         self.assertEqual(self.failures(1), [("a", 3, stage), ("b", 4, "Run: n = tries + 1 is false"), ("c", 7, stage)])
 
     def test_a_definition_that_the_mapping_uses_is_an_ordinary_one(self):

@@ -36,7 +36,7 @@ ENTITIES = 'Entities == {event.job}\nEntityDone == stage = "closed"\n'
 START = 'EntityStart == stage = "open" /\\ size \\in 0..3\n'
 MAP = ["--map", "M.tla"]
 TOO_LARGE = "Grow: the invariant Small does not hold"
-NOT_OPEN = 'Close: stage = "open" is false'
+NOT_OPEN = 'Close: stage = "open" is false, with stage = "none"'
 
 
 def line(job, op, n=None):
@@ -190,6 +190,21 @@ class AcceptTest(EntityTest):
         self.assertIn("absent", self.check(3, "a.log", *MAP, "--accept", "absent"))
         self.check(3, "a.log", *MAP, "--accept", "one", "--write-failures", "one")
         self.assertIn(TOO_LARGE, self.read("one"))
+
+    def test_an_accepted_cause_does_not_hide_another_state_that_its_guard_rejects(self):
+        never_opened = [line("c", "close")]
+        self.write({"known": NOT_OPEN, "a.log": json_lines(GOOD + never_opened)})
+        self.check(0, "a.log", *MAP, "--accept", "known")
+        self.write({"a.log": json_lines(GOOD + never_opened + [line("a", "close")])})
+        self.assertIn('with stage = "closed"\n', self.check(1, "a.log", *MAP, "--accept", "known"))
+
+    def test_an_id_in_the_state_does_not_split_a_cause(self):
+        self.write(mapping("Entities == {event.job}\nMapping == Own(event.by)\n", extends="Owner"), {
+            "Owner.tla": '---- MODULE Owner ----\nVARIABLE owner\nInit == owner = ""\n'
+                         'Own(u) == owner = "" /\\ owner\' = u\nNext == \\E u \\in STRING : Own(u)\n====\n',
+            "Owner.cfg": "INIT Init NEXT Next\n",
+            "a.log": json_lines({"job": job, "by": job + user} for job in "ab" for user in "xy")})
+        self.assertIn('Own: owner = "" is false (2 entities)', self.check(1, "a.log", *MAP))
 
     def test_a_project_accepts_causes_and_writes_its_failures_again(self):
         self.write({"known": TOO_LARGE, "kelpie.toml": '[[check]]\nname = "jobs"\ntraces = "a.log"\nmap = "M.tla"\n'

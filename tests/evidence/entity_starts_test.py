@@ -75,6 +75,14 @@ class EntityStartsTest(EvidenceTest):
                    {"Register.tla": REGISTER, "Register.cfg": "INIT Init\nNEXT Next\n", "x.log": json_lines(lines)})
         return "x.log", "--map", "M.tla"
 
+    def test_many_finite_starts_with_a_hidden_action(self):
+        self.write(mapping("Entities == {event.id}\nEntityStart == n \\in 0..30000\nMapping == Up(event.k)\n",
+                           extends="Big"), {
+            "Big.tla": "---- MODULE Big ----\nEXTENDS Naturals\nVARIABLE n\nInit == n = 0\nWait == UNCHANGED n\n"
+                       "Up(k) == k = n + 1 /\\ n' = k\nNext == Wait \\/ \\E k \\in 1..30001 : Up(k)\n====\n",
+            "Big.cfg": "INIT Init NEXT Next\n", "x.log": json_lines([{"id": "a", "k": 500}])})
+        self.assertIn("1 assumed", self.check(0, "x.log", "--map", "M.tla", "--hidden", "Wait"))
+
     def test_the_solver_sees_the_formulas_of_a_step(self):
         lines = [line("pay", 35000, 4566), line("pay", 4566, 0), line("ship")]
         self.assertIn("1 assumed", self.check(0, *self.orders(lines)))

@@ -180,7 +180,10 @@ Next == Wait \/ \E n \in 1..14 : Fail(n))");
   const nlohmann::json twice = Result(fail(14) + fail(14), {"--hidden", "Wait"});
   EXPECT_EQ(twice["verdict"], "violates");
   EXPECT_EQ(twice["event"]["seq"], 2);
-  EXPECT_EQ(Result(fail(1), {"--hidden", "Wait", "--max-frontier", "10000"})["limit"]["name"], "max-frontier");
+  // With a limit on the frontier only the solver can hold them.
+  EXPECT_EQ(Text(fail(1), {"--hidden", "Wait", "--max-frontier", "10000"}).exit, 0);
+  EXPECT_EQ(Result(fail(1), {"--hidden", "Wait", "--max-frontier", "10000", "--guards", "concrete"})["limit"]["name"],
+            "max-frontier");
   // Only some of the states fit, which can explain a trace but not refute one.
   const std::vector<std::string> few = {"--hidden", "Wait", "--max-cuts", "22000"};
   EXPECT_EQ(Text(fail(1), few).exit, 0);

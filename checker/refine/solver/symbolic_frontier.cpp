@@ -124,8 +124,8 @@ bool SymbolicFrontier::BeginWhere(std::vector<resolve::ExprId> conjuncts, const 
   const std::vector<PlaceFact> places = KnownPlaces(known, false, is_told);
   const Budget& budget = stepper_.budget();
   if (!budget.holds_unknown || !stepper_.may_solve() || !is_told) return false;
-  // With hidden actions or liveness a sample decides less than a longer list of states.
-  if (!is_available_ && frontier.size() > budget.frontier_max) return false;
+  // With hidden actions or liveness a sample decides less than a longer list of states, if the search can take one.
+  if (!is_available_ && frontier.size() > budget.frontier_max && budget.strategy != Strategy::kFrontier) return false;
   frontier.clear();
   const bool has_formulas = initial != nullptr && initial->terms;
   const std::optional<resolve::ExprId> imported = Open(has_formulas ? initial : nullptr);
