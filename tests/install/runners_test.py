@@ -224,7 +224,7 @@ class WheelTest(ArchiveTest):
         (self.project / "a.jsonl").write_text('{"header": {"format": "kelpie.trace/1", "specs": ["KelpieLease"]}}\n')
         self.expect(False, [kelpie, "check", "a.jsonl"], "new env/share/kelpie/specs/KelpieLease.trace.cfg")
 
-        # The package without a checker shares its files and the name of its plugin. The PATH does not replace the checker.
+        # The wheel without a checker has the same modules and the same plugin. The PATH does not replace the checker.
         self.expect(True, [*pip, "install", "--no-index", *self.share.glob("python/*.whl")])
         (self.project / "kelpie").symlink_to("/bin/true")
         self.expect(False, [python, "-m", "pytest"], "Seats violated at event 3", OVERSELL="1", PATH=os.curdir)
