@@ -32,6 +32,10 @@ class ActionlintTest(RepositoryTest):
         shutil.copy(SOURCE / "action.yml", self.root)
         self.run_program(0, "actionlint")
 
+    def test_the_workflows_of_the_guides_are_valid(self):
+        shutil.copytree(SOURCE / "examples/shop/workflows", self.root / ".github/workflows")
+        self.run_program(0, "actionlint")
+
     def test_the_sample_workflow_fits_the_action(self):
         # actionlint reads the inputs and outputs of an action only if that is in the same repository.
         self.write("action/action.yml", (SOURCE / "action.yml").read_text())

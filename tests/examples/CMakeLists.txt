@@ -31,3 +31,9 @@ add_test(NAME examples_shop_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/
 set_tests_properties(examples_shop_test PROPERTIES LABELS evidence TIMEOUT 600 ENVIRONMENT KELPIE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 kelpie_covers(examples_shop_test TARGETS kelpie-checker PATHS tests/examples/shop_test.py examples/shop/
   ONLY trace checker/observe checker/refine checker/driver checker/report checker/ci checker/cli)
+
+add_test(NAME examples_workflows_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/workflows_test.py)
+set_tests_properties(examples_workflows_test PROPERTIES LABELS evidence ENVIRONMENT KELPIE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+kelpie_covers(examples_workflows_test TARGETS kelpie-checker PATHS tests/examples/workflows_test.py examples/shop/ command/bench/
+  ONLY checker/ci)
+kelpie_make_nightly(examples_workflows_test TIMEOUT 3600)

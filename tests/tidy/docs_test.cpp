@@ -418,16 +418,47 @@ TEST(DocsTest, TheReadmeNamesTheDemoTheTestsAndEveryPage) {
   }
 }
 
+std::ptrdiff_t CountWords(const std::string& path) {
+  std::istringstream text(ReadFile(fs::path(kSourceDir) / path));
+  return std::distance(std::istream_iterator<std::string>(text), {});
+}
+
 // The manual is what a user may have to read. Before you raise the limit, look for something to remove.
 TEST(DocsTest, TheManualIsShort) {
   constexpr std::ptrdiff_t kWordsMax = 40'000;
   std::ptrdiff_t count = 0;
   for (const std::string& path : PagePaths()) {
-    if (path != "README.md" && fs::path(path).parent_path() != "docs") continue;
-    std::istringstream text(ReadFile(fs::path(kSourceDir) / path));
-    count += std::distance(std::istream_iterator<std::string>(text), {});
+    if (path == "README.md" || fs::path(path).parent_path() == "docs") count += CountWords(path);
   }
   EXPECT_LE(count, kWordsMax) << "words in README.md and docs/*.md, as `wc -w` counts them";
+}
+
+// The guides are the numbered list of the README. A new user may have to read all of them.
+TEST(DocsTest, TheGuidesAreShortAndPartOfTheManual) {
+  constexpr std::ptrdiff_t kWordsLimit = 10'000;
+  Lines guides;
+  for (const std::string& line : ReadPage("README.md").prose) {
+    if (line.empty() || !IsDigit(line.front()) || line.find(". [") == std::string::npos) continue;
+    const std::size_t at = line.find("](") + 2;
+    guides.push_back(line.substr(at, line.find(')', at) - at));
+  }
+  ASSERT_GE(guides.size(), 6U);
+  std::ptrdiff_t count = 0;
+  for (const std::string& path : guides) {
+    EXPECT_EQ(fs::path(path).parent_path().string(), "docs") << path << " escapes the limit of the manual";
+    count += CountWords(path);
+  }
+  EXPECT_LT(count, kWordsLimit) << "words in the guides";
+}
+
+// The reference uses the copies of these files.
+TEST(DocsTest, TheFilesOfTheTutorialAreInTenMinutes) {
+  const Page tutorial = ReadPage("docs/tutorial.md");
+  for (const std::string name : {"Tickets.tla", "Tickets.cfg", "tickets.jsonl"}) {
+    const auto block = std::ranges::find(tutorial.blocks, name, &Block::saved_as);
+    ASSERT_TRUE(block != tutorial.blocks.end()) << name;
+    EXPECT_EQ(block->lines, SplitAt(ReadFile(fs::path(kSourceDir) / "docs/ten-minutes" / name), '\n')) << name;
+  }
 }
 
 // Guards against a change of the markup that would leave nothing to run.
