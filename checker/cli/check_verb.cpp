@@ -26,6 +26,7 @@
 #include "checker/report/required_coverage.h"
 #include "checker/report/text.h"
 #include "checker/value/large_blocks.h"
+#include "trace/file/log/related_logs.h"
 
 namespace kelpie::cli {
 
@@ -149,6 +150,10 @@ void SuggestFolder(const std::vector<std::string>& traces, const std::vector<Tra
   err << "note: each file was checked as a run of its own; if they are the logs of one run, name their folder\n";
 }
 
+std::string FolderOf(const std::filesystem::path& file) {
+  return file.has_parent_path() ? file.parent_path().string() : ".";
+}
+
 // After a resume the lines may be in a rotated part of the trace, or in several parts, which their folder joins.
 std::string TraceWithLines(const report::EntityExample& example, const std::string& trace) {
   std::error_code ignored;
@@ -157,13 +162,19 @@ std::string TraceWithLines(const report::EntityExample& example, const std::stri
   if (!std::filesystem::is_regular_file(first, ignored)) return trace;
   if (first == example.lines.back().file)
     return std::filesystem::equivalent(first, trace, ignored) ? trace : first.string();
-  return first.has_parent_path() ? first.parent_path().string() : ".";
+  return FolderOf(first);
 }
 
 void AddEntityReplays(const CheckArguments& arguments, TraceResult& c) {
   report::EntityReport entities = *c.entities;
-  for (report::EntityCause& cause : entities.causes)
-    cause.example.check.replay = arguments.ReplayCommand(TraceWithLines(cause.example, c.trace), cause.example.key);
+  // EntityStart may count the lines of the earlier parts.
+  const bool needs_all_parts = entities.has_start &&
+                               (arguments.check.follow || !arguments.check.checkpoint.resume.empty()) &&
+                               !trace::file::FindOlderParts(c.trace).empty();
+  for (report::EntityCause& cause : entities.causes) {
+    const std::string trace = needs_all_parts ? FolderOf(c.trace) : TraceWithLines(cause.example, c.trace);
+    cause.example.check.replay = arguments.ReplayCommand(trace, cause.example.key);
+  }
   c.entities = std::make_shared<const report::EntityReport>(std::move(entities));
 }
 

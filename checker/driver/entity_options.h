@@ -33,9 +33,7 @@ struct EntityOptions {
   // Gets each failure that is not accepted, on the calling thread, soon after its line was read.
   std::function<void(const report::EntityFailure&)> on_failure;
 
-  // No option of the command sets these two.
-  std::size_t kept_lines = 16;         // of one entity, before older ones are dropped
-  std::size_t live_keys_max = 65'536;  // entities that keep their lines
+  std::size_t kept_lines = 16;  // of one entity, before older ones are dropped; no option of the command sets it
 };
 
 }  // namespace kelpie::driver

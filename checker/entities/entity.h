@@ -11,7 +11,8 @@
 
 namespace kelpie::entities {
 
-// Why an entity may be in states that are not known. A rejected line is then inconclusive.
+// Why an entity may be in states that are not known. A rejected line is then inconclusive, and with kForgotten any
+// line is.
 enum class Loss : std::uint8_t { kNone, kDroppedLines, kOrders, kLateLine, kForgotten };
 
 // The states before the first kept line of an entity.

@@ -10,8 +10,11 @@
 #include "checker/driver/repeated_check.h"
 #include "checker/entities/entity_pass.h"
 #include "checker/entities/entity_result.h"
+#include "checker/observe/mapping/mapping_declarations.h"
+#include "checker/program/formula_parts.h"
 #include "checker/refine/verdict_builder.h"
 #include "checker/slice/proof.h"
+#include "trace/file/log/log_folder.h"
 
 namespace kelpie::entities {
 
@@ -77,7 +80,26 @@ LineOrder OrderOf(const driver::TraceInput& input, const trace::order::MergedTra
   return {.are_nodes_concurrent = true, .has_clock = error_ns.has_value(), .clock_error_ns = error_ns.value_or(0)};
 }
 
-Setup SetupOf(const driver::TraceInput& input, const trace::order::MergedTrace& trace) {
+bool DoesStartCountLines(const observe::Mapping& mapping) {
+  const program::Program& module = *mapping.module();
+  const resolve::Definition* const start = observe::OptionalDefinition(module, "EntityStart");
+  const std::optional<resolve::VariableId> number = module.spec->FindVariable("Kelpie!LineNumber");
+  return start != nullptr && number && program::VariablesRead(module, start->body)[number->index];
+}
+
+std::map<std::string, std::string> OldestPartsOf(const driver::TraceInput& input) {
+  std::map<std::string, std::string> oldest;
+  const trace::Result<trace::file::Logs> logs = trace::file::ListLogs(input.path(), input.reading().lanes.reader);
+  if (!logs.ok()) return oldest;
+  for (const trace::file::Log& log : logs->all) {
+    oldest[log.path] = log.path;
+    for (const std::string& part : log.options.log.later_parts) oldest[part] = log.path;
+  }
+  return oldest;
+}
+
+Setup SetupOf(const driver::TraceInput& input, const trace::order::MergedTrace& trace,
+              const observe::Mapping& mapping) {
   const CheckOptions& options = input.options();
   Setup setup{input.path(),
               input.spec_files().front(),
@@ -85,6 +107,8 @@ Setup SetupOf(const driver::TraceInput& input, const trace::order::MergedTrace& 
               options,
               options.entities ? *options.entities : driver::EntityOptions(),
               OrderOf(input, trace)};
+  setup.does_start_count_lines = DoesStartCountLines(mapping);
+  if (setup.does_start_count_lines && trace.files().size() > 1) setup.oldest_parts = OldestPartsOf(input);
   driver::EntityOptions& entities = setup.entities;
   const bool needs_one_thread = entities.key || options.with_coverage || driver::AllowsSideEffects(options);
   entities.jobs = needs_one_thread ? 1 : std::clamp<std::size_t>(entities.jobs, 1, kPartitionCount);
@@ -126,7 +150,7 @@ std::optional<report::CheckCase> CheckOnce(driver::TraceInput& input, driver::Fo
   if (RejectHiddenStepsOfAll(side)) return std::move(side.c);
   side.mapping->SkipLogInit();
   if (input.options().requires_end || !side.loaded.program->liveness.empty()) events->TrackEnd();
-  const Setup setup = SetupOf(input, events->merged());
+  const Setup setup = SetupOf(input, events->merged(), *side.mapping);
   if (!setup.entities.partition_file.empty()) return WriteRoutes(setup, input, *events, *side.mapping);
   EntityPass pass(setup, input, *events, side, following);
   const PassResult result = pass.Run();

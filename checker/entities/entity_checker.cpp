@@ -86,6 +86,7 @@ bool EntityChecker::IsDone(EntitySide& side, const refine::Frontier& frontier) {
 void EntityChecker::AllowEntityStart(const std::string& key, const EntityLine& line, Entity& entity) {
   observe::MappedEntities& declarations = side_.declarations();
   if (!declarations.has_start() || mapped_ == Mapped::kError) return;
+  side_.ReadAsStart(line);
   // The replay reports an error.
   if (const eval::Result<bool> is_allowed = declarations.AllowsStartAtLine(); is_allowed.ok() && !is_allowed.value())
     return;
@@ -127,10 +128,9 @@ std::optional<Failure> EntityChecker::Decide(Replay replay, Entity& entity) {
     const bool is_first_line = first.failure.line_count == 1 && entity.other->kind == Origin::Kind::kEntityStart;
     if (second.conforms()) {
       // The first origin stays in reserve unless it is refuted for good. A concurrent line may yet help it.
-      const bool is_open =
-          first.failure.verdict == Verdict::kViolates
-              ? setup_.order.are_nodes_concurrent
-              : first.failure.verdict == Verdict::kInconclusive && entity.kept.origin.loss != Loss::kForgotten;
+      const bool is_open = first.failure.verdict == Verdict::kViolates
+                               ? setup_.order.are_nodes_concurrent
+                               : first.failure.verdict == Verdict::kInconclusive;
       std::swap(entity.kept.origin, *entity.other);
       if (!is_open) entity.other.reset();
       entity.earlier.reset();

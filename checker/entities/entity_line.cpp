@@ -121,8 +121,8 @@ void TakeEvent(trace::Event& event, EntityLine& line) {
 void AppendLine(const EntityLine& line, std::string& bytes) {
   const trace::Event& event = line.event;
   ByteWriter io(bytes);
-  io(line.position, line.offset, line.time_ns, event.id.node, event.id.incarnation, event.id.seq, event.kind,
-     event.hybrid_ns, event.claims, event.log != nullptr, HasRareFields(event));
+  io(line.position, line.offset, line.number_in_log, line.time_ns, event.id.node, event.id.incarnation, event.id.seq,
+     event.kind, event.hybrid_ns, event.claims, event.log != nullptr, HasRareFields(event));
   if (event.log) io(*event.log);
   if (HasRareFields(event)) TransferRareFields(io, event);
 }
@@ -134,8 +134,8 @@ std::vector<EntityLine> DecodeLines(std::string_view bytes) {
     trace::Event& event = line.event;
     bool has_log = false;
     bool has_rare_fields = false;
-    io(line.position, line.offset, line.time_ns, event.id.node, event.id.incarnation, event.id.seq, event.kind,
-       event.hybrid_ns, event.claims, has_log, has_rare_fields);
+    io(line.position, line.offset, line.number_in_log, line.time_ns, event.id.node, event.id.incarnation, event.id.seq,
+       event.kind, event.hybrid_ns, event.claims, has_log, has_rare_fields);
     if (has_log) event.log = std::make_shared<const trace::LogLine>(io.Read<trace::LogLine>());
     if (has_rare_fields) TransferRareFields(io, event);
   }

@@ -47,6 +47,7 @@ struct EntityLine {
   trace::Event event;
   LinePosition position;
   std::uint64_t offset = 0;
+  std::uint64_t number_in_log = 0;      // among the events of all parts of its log; 0: EntityStart does not read it
   std::optional<std::int64_t> time_ns;  // absent: it has no time that could order it
 };
 

@@ -24,6 +24,20 @@ bool IsSupported(const trace::Event& event) {
                                 event.kind == Kind::kMark || event.kind == Kind::kEnd);
 }
 
+// The files of which each is the newest part of a log. A finished folder is read with its rotated parts anyway.
+std::vector<std::string> NewestParts(const Setup& setup) {
+  if (!setup.options.follow) return {setup.path};
+  const auto files = trace::file::Follower::FilesOfFolder(setup.path, true);
+  return files.ok() && !files->empty() ? *files : std::vector{setup.path};
+}
+
+std::string FindUnreadPart(const Setup& setup) {
+  for (const std::string& log : NewestParts(setup)) {
+    if (const std::vector<std::string> parts = trace::file::FindOlderParts(log); !parts.empty()) return parts.back();
+  }
+  return "";
+}
+
 }  // namespace
 
 EntityPass::EntityPass(const Setup& setup, driver::TraceInput& input, driver::EventStream& events,
@@ -32,6 +46,7 @@ EntityPass::EntityPass(const Setup& setup, driver::TraceInput& input, driver::Ev
 
 PassResult EntityPass::Run() {
   if (std::optional<observe::BadInput> bad = Begin()) return {.error = {{std::move(*bad), {}}}};
+  if (!result_.is_resumed) result_.unread_part = FindUnreadPart(setup_);
   std::optional<eval::CountedStrings> strings;
   if (options_.is_sole_user && options_.jobs == 1) strings.emplace(eval::ThreadStrings::kKeptCount);
   if (!setup_.entities.part_file.empty()) part_.emplace(setup_);
@@ -87,40 +102,57 @@ void EntityPass::Check() {
   if (result_.is_resumed) CatchUp();
   result_.is_read_whole = !MustStop() && Read(events_) && !os::Interrupt::is_met();
   if (following_ != nullptr) following_->set_idle(nullptr);
+  if (position_ && result_.is_read_whole) EndFiles();
   Drain();
-  if (position_ && result_.is_read_whole) position_->EndFiles();
   (void)MustStop();
   Conclude();
 }
 
-bool EntityPass::IsKnownPart(const std::string& path) {
+LogPosition::Match EntityPass::MatchPart(const std::string& path) {
   driver::EventStream events(path, input_.reading());
   Batch scratch;
+  LogHead head;
   while (const trace::Event* const event = events.Next()) {
-    if (router_.ReadKeys(*event, events.written(), scratch))
-      return position_->BeginsKnownPart(*event, events.written());
+    position_->Extend(*event, events.written().line, head);
+    if (router_.ReadKeys(*event, events.written(), scratch) || head.size() == LogPosition::kHeadLinesMax) break;
   }
-  return false;
+  return position_->MatchOf(head);
 }
 
 void EntityPass::CatchUp() {
+  using Match = LogPosition::Match;
   if (trace::file::IsReadOnce(setup_.path)) return;
-  std::vector<std::string> logs = {setup_.path};
-  // A finished folder is read with its rotated parts anyway.
-  if (options_.follow) {
-    const auto files = trace::file::Follower::FilesOfFolder(setup_.path, true);
-    if (files.ok() && files->size() == 1) logs = *files;
-  }
+  const std::vector<std::string> logs = NewestParts(setup_);
   const std::vector<std::string> parts = trace::file::FindOlderParts(logs.front());
-  if (parts.empty() || IsKnownPart(logs.front())) return;
-  std::size_t end = parts.size();
-  while (end > 0 && !IsKnownPart(parts[end - 1])) --end;
-  for (std::size_t part = end - 1; end > 0 && part < parts.size(); ++part) {
+  if (logs.size() > 1 || parts.empty() || MatchPart(logs.front()) == Match::kSure) return;
+  std::size_t first = parts.size();
+  for (std::size_t part = parts.size(); part-- > 0;) {
+    const Match match = MatchPart(parts[part]);
+    if (match != Match::kNone) first = part;
+    if (match == Match::kSure) break;
+  }
+  for (std::size_t part = first; part < parts.size(); ++part) {
     driver::EventStream events(parts[part], input_.reading());
     if (!Read(events)) return;
-    position_->EndFiles();
+    EndFiles();
     std::ranges::copy(events.merged().Warnings(), std::back_inserter(result_.doubts));
   }
+}
+
+void EntityPass::EndFiles() {
+  position_->EndFiles();
+  RouteReleased();
+}
+
+bool EntityPass::RouteReleased() {
+  std::vector<trace::file::LocatedEvent> lines = position_->TakeReleased();
+  for (trace::file::LocatedEvent& line : lines) {
+    is_saved_ = false;
+    router_.ReadKeys(line.event, line, batches_[filled_]);
+    router_.Route(line.event, line, batches_[filled_]);
+    if (++unsubmitted_count_ == Batch::kLinesMax) Submit();
+  }
+  return !lines.empty();
 }
 
 bool EntityPass::Read(driver::EventStream& events) {
@@ -141,10 +173,13 @@ bool EntityPass::Take(trace::Event& event, const driver::EventStream& events) {
     return false;
   }
   const bool is_after_pause = std::exchange(idle_count_, 0) > 0;
+  const bool has_keys = !part_ && router_.ReadKeys(event, located, batches_[filled_]);
+  if (position_) {
+    const bool is_covered = position_->IsCovered(event, located, has_keys);
+    if (RouteReleased()) router_.ReadKeys(event, located, batches_[filled_]);
+    if (is_covered) return !position_->changed_file() && (following_ != nullptr || !os::Interrupt::is_met());
+  }
   Batch& batch = batches_[filled_];
-  const bool has_keys = !part_ && router_.ReadKeys(event, located, batch);
-  if (position_ && position_->IsCovered(event, located, has_keys))
-    return !position_->changed_file() && (following_ != nullptr || !os::Interrupt::is_met());
   is_saved_ = false;
   if (part_) {
     result_.error = part_->Route(event, located, router_, batch);

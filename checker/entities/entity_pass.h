@@ -26,6 +26,7 @@ struct PassResult {
   std::optional<refine::LimitReached> limit;  // or this has
   bool is_read_whole = false;
   bool is_resumed = false;
+  std::string unread_part;  // it was rotated before the check began
   trace::Doubts doubts;
   refine::CheckResult conditions;  // of --coverage
   RouterState read;
@@ -48,10 +49,13 @@ class EntityPass {
   void Check();
   // Reads the parts that rotation has moved away since the checkpoint.
   void CatchUp();
-  [[nodiscard]] bool IsKnownPart(const std::string& path);
+  [[nodiscard]] LogPosition::Match MatchPart(const std::string& path);
   // False: the pass is over.
   bool Read(driver::EventStream& events);
   [[nodiscard]] bool Take(trace::Event& event, const driver::EventStream& events);
+  // Routes the lines that `position_` has held back, and that the checkpoint does not cover. False: there are none.
+  bool RouteReleased();
+  void EndFiles();
   [[nodiscard]] bool MustStop();
   void Idle();
   void Submit();

@@ -234,10 +234,10 @@ class ResultMaker {
 
   void AddEntityDoubts() {
     if (tally_.counts.assumed > 0) result_.AddDoubt(report::AssumedEntitiesDoubt(tally_.counts.assumed));
-    if (tally_.assumed_after_forgetting.count > 0) {
-      result_.AddDoubt({DoubtKind::kForgottenEntity, PlaceOf(tally_.assumed_after_forgetting),
-                        "this entity was taken to have begun before the log, but may be a retired one that was "
-                        "forgotten; raise --max-entities"});
+    if (tally_.untested_for_reuse.count > 0) {
+      result_.AddDoubt({DoubtKind::kForgottenEntity, PlaceOf(tally_.untested_for_reuse),
+                        "from this line on, a forgotten key that is used again may pass for a new one, because the "
+                        "hashes of the oldest forgotten keys were dropped"});
     }
     for (const driver::EntityOptions::Acceptance& acceptance : setup_.entities.accepted) {
       const auto cause = std::ranges::find(report_.causes, acceptance.cause, &report::EntityCause::title);
@@ -300,9 +300,15 @@ class ResultMaker {
       result_.AddDoubt(doubt);
       WithdrawViolation("orders", doubt, "the new log may have lines of the entities that have failed");
     }
-    const std::vector<std::string> parts = trace::file::FindOlderParts(setup_.path);
-    if (parts.empty() || pass_.result.is_resumed || report_.has_start) return;
-    const trace::Doubt doubt(DoubtKind::kMissingPart, {.file = parts.back()},
+    const std::string& part = pass_.result.unread_part;
+    if (!part.empty() && tally_.counts.assumed > 0 && setup_.does_start_count_lines) {
+      result_.AddDoubt({DoubtKind::kMissingPart,
+                        {.file = part},
+                        "this file is named like an older part of the log, and was not read; LineNumber in EntityStart "
+                        "did not count its lines"});
+    }
+    if (part.empty() || report_.has_start) return;
+    const trace::Doubt doubt(DoubtKind::kMissingPart, {.file = part},
                              "this file is named like an older part of the log, and was not read; EntityStart would "
                              "describe the entities that began there");
     result_.AddDoubt(doubt);

@@ -63,4 +63,9 @@ EntitySide::Mapped EntitySide::Map(const EntityLine& line, std::string_view key,
   return observation_.is_seen ? Mapped::kTaken : Mapped::kIgnored;
 }
 
+// If the line cannot be read, Map has reported that.
+void EntitySide::ReadAsStart(const EntityLine& line) {
+  if (line.number_in_log > 0) (void)mapping().ReadFirstLine(line.event, {where_.file, line.number_in_log});
+}
+
 }  // namespace kelpie::entities

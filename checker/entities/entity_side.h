@@ -34,6 +34,8 @@ struct Setup {
   CheckOptions options;
   driver::EntityOptions entities;
   LineOrder order;
+  bool does_start_count_lines = false;                   // EntityStart reads LineNumber
+  std::map<std::string, std::string> oldest_parts = {};  // then, for a folder of several logs: of each of their files
   std::shared_ptr<FileNames> files = std::make_shared<FileNames>();
   std::shared_ptr<SharedAnswers> answers = std::make_shared<SharedAnswers>();
 };
@@ -49,6 +51,8 @@ class EntitySide {
   // `key`: empty for a line that is translated for all entities at once. `is_counted`: if no rule takes the line, the
   // report lists it as ignored.
   [[nodiscard]] Mapped Map(const EntityLine& line, std::string_view key, bool is_counted = false);
+  // For EntityStart, after Map: LineNumber becomes EntityLine::number_in_log, which no rotation changes.
+  void ReadAsStart(const EntityLine& line);
   // Of the line that was taken last.
   [[nodiscard]] observe::Observation& observation() { return observation_; }
   // `number`: of the line among those of its entity.

@@ -3,7 +3,7 @@
 //   EntityStarts starts(side);
 //   if (const refine::Frontier* listed = starts.ListInit()) ...
 //
-// The methods about EntityStart require that the side has read the entity's first line last.
+// The methods about EntityStart require that the side has read the entity's first line last, with ReadAsStart.
 #pragma once
 
 #include <memory>

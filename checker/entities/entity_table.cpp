@@ -10,6 +10,9 @@ namespace kelpie::entities {
 namespace {
 
 constexpr std::size_t kKeysPerLive = 64;
+// The size of a generation of ForgottenKeys.
+constexpr std::size_t kHashesPerKey = 4;
+constexpr std::size_t kHashesMin = 4'096;
 
 // Keeps those that have been silent longest.
 void KeepOldest(std::size_t count, std::vector<EntityTable::Entry*>& entries) {
@@ -98,12 +101,24 @@ bool EntityTable::Forget(std::size_t number) {
   if (ended.size() <= partition.size / 16) return false;
   KeepOldest(std::max(ended.size() / 4, partition.size / 16) + 1, ended);
   std::ranges::sort(ended);
+  std::vector<std::uint64_t>& hashes = partition.forgotten.newer;
+  if (hashes.size() >= std::max(kHashesPerKey * keys_max_, kHashesMin))
+    partition.forgotten.older = std::exchange(hashes, {});
+  hashes.reserve(hashes.size() + ended.size());
   for (Cell& cell : std::exchange(partition.cells, std::vector<Cell>(partition.cells.size()))) {
     if (!cell.entry) continue;
-    std::ranges::binary_search(ended, cell.entry.get()) ? Clear(*cell.entry) : Place(std::move(cell), partition);
+    if (std::ranges::binary_search(ended, cell.entry.get())) {
+      Clear(*cell.entry);
+      hashes.push_back(cell.hash);
+    } else {
+      Place(std::move(cell), partition);
+    }
   }
+  const auto added = hashes.end() - std::ssize(ended);
+  std::sort(added, hashes.end());
+  std::inplace_merge(hashes.begin(), added, hashes.end());
   partition.size -= ended.size();
-  partition.forgotten_count += ended.size();
+  partition.forgotten.count += ended.size();
   return true;
 }
 

@@ -8,6 +8,7 @@
 // partitions of the keys, so that what is parked or forgotten does not depend on the number of threads.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <cstddef>
 #include <cstdint>
@@ -32,6 +33,23 @@ inline constexpr std::size_t kPartitionCount = 64;
 }
 [[nodiscard]] inline std::uint64_t HashOfKey(std::string_view key) { return MixedHash(StableHash(key)); }
 [[nodiscard]] inline std::size_t PartitionOf(std::uint64_t hash) { return (hash >> 32U) % kPartitionCount; }
+
+// The hashes of the keys that a partition has forgotten last, in two generations. Each is sorted.
+struct ForgottenKeys {
+  std::uint64_t count = 0;  // also of those that are in neither
+  std::vector<std::uint64_t> newer;
+  std::vector<std::uint64_t> older;
+
+  [[nodiscard]] bool Contains(std::uint64_t hash) const {
+    return std::ranges::binary_search(newer, hash) || std::ranges::binary_search(older, hash);
+  }
+  [[nodiscard]] bool has_all() const { return count == newer.size() + older.size(); }
+};
+
+template <typename Io, OfType<ForgottenKeys> T>
+void Transfer(Io& io, T& keys) {
+  io(keys.count, keys.newer, keys.older);
+}
 
 class EntityTable {
  public:
@@ -80,7 +98,7 @@ class EntityTable {
   // For all entities that share it.
   void ReplaceParked(ParkedStates::value_type& parked, std::string bytes);
   [[nodiscard]] std::vector<Entry*> EntriesOf(std::size_t partition) const;
-  [[nodiscard]] std::uint64_t& forgotten_count(std::size_t partition) { return partitions_[partition].forgotten_count; }
+  [[nodiscard]] ForgottenKeys& forgotten(std::size_t partition) { return partitions_[partition].forgotten; }
 
  private:
   struct Cell {
@@ -91,7 +109,7 @@ class EntityTable {
     std::vector<Cell> cells = std::vector<Cell>(16);  // open addressing; a power of two
     std::size_t size = 0;
     std::vector<Entry*> live;
-    std::uint64_t forgotten_count = 0;
+    ForgottenKeys forgotten;
   };
 
   static void Place(Cell cell, Partition& partition);

@@ -5,6 +5,7 @@
 
 #include "checker/entities/entity_table.h"
 #include "trace/file/log/inner_lines.h"
+#include "trace/file/log/related_logs.h"
 
 namespace kelpie::entities {
 
@@ -36,6 +37,17 @@ std::optional<std::int64_t> LineRouter::TimeOf(const trace::Event& event, const 
       setup_.order.HasPassed(time_ns, state_.now_ns))
     shift_ns_ = state_.now_ns - time_ns;
   return time_ns + shift_ns_;
+}
+
+// A single log goes on under any name, as when --resume is given the next file.
+std::uint64_t LineRouter::CountInLog(const std::string& file) {
+  const auto [name, is_new] = log_names_.try_emplace(file);
+  if (is_new) {
+    const auto oldest = setup_.oldest_parts.find(file);
+    name->second = trace::file::LogNameOf(oldest == setup_.oldest_parts.end() ? file : oldest->second);
+  }
+  std::uint64_t& count = state_.counts_by_log[name->second];
+  return count = setup_.oldest_parts.empty() ? state_.index : count + 1;
 }
 
 bool LineRouter::AddTasks(const trace::Event& event, Batch& batch) {
@@ -86,11 +98,13 @@ void LineRouter::Route(trace::Event& event, const trace::file::LocatedEvent& loc
     AppendContent(event, content_);
     state_.digest = StableHash(content_, state_.digest + 1);
   }
+  const std::uint64_t number_in_log = setup_.does_start_count_lines ? CountInLog(located.file) : 0;
   if (!AddTasks(event, batch)) return;
   Batch::Line& routed = batch.lines[batch.size++];
   routed.now_ns = state_.now_ns;
   routed.line.position = {state_.index, located.line, *file_};
   routed.line.offset = located.offset;
+  routed.line.number_in_log = number_in_log;
   routed.line.time_ns = time_ns;
   TakeEvent(event, routed.line);
 }

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -22,11 +23,12 @@ struct RouterState {
   std::uint64_t digest = 0;  // of the lines; only shards have it
   std::uint64_t own_pairs = 0;
   std::uint64_t foreign_pairs = 0;
+  std::map<std::string, std::uint64_t> counts_by_log;  // of events, if EntityStart reads LineNumber
 };
 
 template <typename Io, OfType<RouterState> T>
 void Transfer(Io& io, T& state) {
-  io(state.index, state.now_ns, state.digest, state.own_pairs, state.foreign_pairs);
+  io(state.index, state.now_ns, state.digest, state.own_pairs, state.foreign_pairs, state.counts_by_log);
 }
 
 // The shards whose routers take a line; none stands for all. `turn`: its number, which spreads the lines without keys.
@@ -57,6 +59,7 @@ class LineRouter {
 
  private:
   [[nodiscard]] std::optional<std::int64_t> TimeOf(const trace::Event& event, const trace::file::LocatedEvent& located);
+  [[nodiscard]] std::uint64_t CountInLog(const std::string& file);
   // False: it has added none.
   [[nodiscard]] bool AddTasks(const trace::Event& event, Batch& batch);
 
@@ -66,9 +69,10 @@ class LineRouter {
   std::uint64_t piece_begin_ = 0;
   std::optional<std::uint32_t> file_;
   std::string file_name_;
-  std::string content_;        // kept for its memory
-  bool is_resumed_ = false;    // and no line with a time was read since
-  std::int64_t shift_ns_ = 0;  // of stamps without a date
+  std::map<std::string, std::string> log_names_;  // by file
+  std::string content_;                           // kept for its memory
+  bool is_resumed_ = false;                       // and no line with a time was read since
+  std::int64_t shift_ns_ = 0;                     // of stamps without a date
 };
 
 }  // namespace kelpie::entities

@@ -6,17 +6,71 @@
 
 namespace kelpie::entities {
 
+namespace {
+
+bool BeginsWith(const LogHead& head, const LogHead& front) {
+  return !front.empty() && front.size() <= head.size() && head[front.size() - 1] == front.back();
+}
+
+bool HasWholeHead(const LogPart& part) { return part.count > 0 || part.head.size() == LogPosition::kHeadLinesMax; }
+
+}  // namespace
+
 std::uint64_t LogPosition::DigestOf(const trace::Event& event, std::uint64_t line, std::uint64_t before) {
   content_.clear();
   AppendContent(event, content_);
   return StableHash(content_, before + line + 1);
 }
 
-bool LogPosition::BeginsKnownPart(const trace::Event& event, const trace::file::LocatedEvent& located) {
-  return std::ranges::count(parts_, DigestOf(event, located.line, 0), &LogPart::identity) > 0;
+void LogPosition::Extend(const trace::Event& event, std::uint64_t line, LogHead& head) {
+  head.push_back(DigestOf(event, line, head.empty() ? 0 : head.back()));
 }
 
-void LogPosition::End(const std::string& file, const Cursor& cursor) {
+LogPosition::Match LogPosition::MatchOf(const LogHead& head) const {
+  Match match = Match::kNone;
+  for (const LogPart& part : parts_) {
+    if (BeginsWith(head, part.head)) match = std::max(match, HasWholeHead(part) ? Match::kSure : Match::kPossible);
+  }
+  return match;
+}
+
+bool LogPosition::IsFree(std::size_t part) const {
+  return (!are_read_[part] || parts_[part].count > 0) &&
+         std::ranges::none_of(cursors_, [&](const auto& other) { return other.second.part == part; });
+}
+
+bool LogPosition::MayBecomeKnown(const LogHead& head) const {
+  for (std::size_t part = 0; head.size() < kHeadLinesMax && part < parts_.size(); ++part) {
+    if (BeginsWith(parts_[part].head, head) && IsFree(part)) return true;
+  }
+  return false;
+}
+
+void LogPosition::Identify(const std::string& file, Cursor& cursor) {
+  std::size_t part = parts_.size();
+  std::size_t known_count = 0;
+  for (std::size_t other = 0; other < parts_.size(); ++other) {
+    const LogHead& head = parts_[other].head;
+    if (head.size() <= known_count || !BeginsWith(cursor.head, head) || !IsFree(other)) continue;
+    part = other;
+    known_count = head.size();
+  }
+  has_met_known_part_ = has_met_known_part_ || part < parts_.size();
+  if (part == parts_.size()) parts_.emplace_back();
+  are_read_.resize(parts_.size());
+  NamePart(part, file);
+  are_read_[part] = true;
+  cursor.part = part;
+  cursor.line_count = cursor.held.size();
+  parts_[part].is_open = true;
+  parts_[part].head = std::move(cursor.head);
+  parts_[part].line_count = std::max(parts_[part].line_count, cursor.line_count);
+  for (std::size_t i = known_count; i < cursor.held.size(); ++i) released_.push_back(std::move(cursor.held[i]));
+  cursor.held.clear();
+}
+
+void LogPosition::End(const std::string& file, Cursor& cursor) {
+  if (!cursor.held.empty()) Identify(file, cursor);
   if (!cursor.part) return;
   parts_[*cursor.part].is_open = false;
   if (cursor.count < parts_[*cursor.part].count && !changed_file_) changed_file_ = file;
@@ -39,13 +93,13 @@ void LogPosition::Rename(const std::string& from, const std::string& to) {
 void LogPosition::NamePart(std::size_t part, const std::string& file) {
   const std::string old = parts_[part].file;
   if (old == file) return;
-  Rename(file, "former " + file);
+  Rename(file, file + " (before rotation)");
   if (!old.empty() && std::ranges::count(parts_, old, &LogPart::file) == 1) Rename(old, file);
   parts_[part].file = file;
 }
 
 void LogPosition::EndFiles() {
-  for (const auto& [file, cursor] : cursors_) End(file, cursor);
+  for (auto& [file, cursor] : cursors_) End(file, cursor);
   cursors_.clear();
 }
 
@@ -56,29 +110,29 @@ bool LogPosition::IsCovered(const trace::Event& event, const trace::file::Locate
     End(located.file, cursor);
     cursor = {.first_line = located.line};
   }
-  if (has_keys) cursor.digest = DigestOf(event, located.line, cursor.digest);
-  if (has_keys && !cursor.part) {
-    const auto is_free = [&](std::size_t part) {
-      return std::ranges::none_of(cursors_, [&](const auto& other) { return other.second.part == part; });
-    };
-    std::size_t part = 0;
-    while (part < parts_.size() && (parts_[part].identity != cursor.digest || !is_free(part))) ++part;
-    has_met_known_part_ = has_met_known_part_ || part < parts_.size();
-    if (part == parts_.size()) parts_.push_back({.identity = cursor.digest});
-    are_read_.resize(parts_.size());
-    NamePart(part, located.file);
-    are_read_[part] = true;
-    parts_[part].is_open = true;
-    cursor.part = part;
+  if (!cursor.part) {
+    Extend(event, located.line, cursor.head);
+    if (!has_keys && MayBecomeKnown(cursor.head)) {
+      cursor.held.push_back({.event = event,
+                             .file = located.file,
+                             .offset = located.offset,
+                             .line = located.line,
+                             .stamp_ns = located.stamp_ns});
+      return true;
+    }
+    Identify(located.file, cursor);
+  } else if (!HasWholeHead(parts_[*cursor.part])) {
+    Extend(event, located.line, parts_[*cursor.part].head);
   }
-  if (!cursor.part) return false;
   LogPart& part = parts_[*cursor.part];
+  if (has_keys) cursor.digest = DigestOf(event, located.line, cursor.digest);
   cursor.count += has_keys ? 1 : 0;
-  const bool is_covered = has_keys ? cursor.count <= part.count : located.line <= part.last_line;
+  ++cursor.line_count;
+  const bool is_covered = has_keys ? cursor.count <= part.count : cursor.line_count <= part.line_count;
   if (is_covered && has_keys && cursor.count == part.count && cursor.digest != part.digest && !changed_file_)
     changed_file_ = located.file;
   if (is_covered) return true;
-  part.last_line = std::max(part.last_line, located.line);
+  part.line_count = std::max(part.line_count, cursor.line_count);
   if (has_keys) {
     part.count = cursor.count;
     part.digest = cursor.digest;

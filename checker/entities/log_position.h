@@ -1,9 +1,11 @@
 // Which lines of a log a checkpoint covers, however the log has been rotated since.
 //
-//   if (!position.IsCovered(event, located, has_keys)) ... check the line ...
+//   const bool is_covered = position.IsCovered(event, located, has_keys);
+//   for (trace::file::LocatedEvent& earlier : position.TakeReleased()) ... check that line ...
+//   if (!is_covered) ... check the line ...
 //
-// A part is a file, or what a followed file held between two rotations. Its first line with a key identifies it, and a
-// digest of its lines with keys shows that it has only grown. Memory: the last kPartsMax parts.
+// A part is a file, or what a followed file held between two rotations. Its head identifies it, and a digest of its
+// lines with keys shows that it has only grown. Memory: the last kPartsMax parts.
 #pragma once
 
 #include <cstddef>
@@ -12,6 +14,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "checker/entities/bytes.h"
@@ -19,23 +22,30 @@
 
 namespace kelpie::entities {
 
+// For each line of a part up to its first one with a key, a digest of the lines so far.
+using LogHead = std::vector<std::uint64_t>;
+
 struct LogPart {
-  std::string file;
-  std::uint64_t identity = 0;
+  std::string file = {};
+  LogHead head = {};
   std::uint64_t count = 0;  // of its lines with keys
   std::uint64_t digest = 0;
-  std::uint64_t last_line = 0;  // with or without keys
-  bool is_open = true;          // more lines may have been written to it
+  std::uint64_t line_count = 0;  // with or without keys
+  bool is_open = true;           // more lines may have been written to it
 };
 
 template <typename Io, OfType<LogPart> T>
 void Transfer(Io& io, T& part) {
-  io(part.file, part.identity, part.count, part.digest, part.last_line, part.is_open);
+  io(part.file, part.head, part.count, part.digest, part.line_count, part.is_open);
 }
 
 class LogPosition {
  public:
   static constexpr std::size_t kPartsMax = 10'000;
+  static constexpr std::size_t kHeadLinesMax = 256;
+
+  // kPossible: the known part had no key yet, and each part may begin with the same lines.
+  enum class Match : std::uint8_t { kNone, kPossible, kSure };
 
   using OnRename = std::function<void(const std::string& from, const std::string& to)>;
 
@@ -43,10 +53,14 @@ class LogPosition {
   LogPosition(std::vector<LogPart> known, bool is_followed, OnRename on_rename)
       : parts_(std::move(known)), is_followed_(is_followed), on_rename_(std::move(on_rename)) {}
 
-  // For each line in turn. A line that is not covered is covered from now on.
+  // For each line in turn. A line that is not covered is covered from now on. Lines that may be the head of a known
+  // part count as covered, and are held until that is decided.
   [[nodiscard]] bool IsCovered(const trace::Event& event, const trace::file::LocatedEvent& located, bool has_keys);
-  // Whether a part begins with this line, which has keys.
-  [[nodiscard]] bool BeginsKnownPart(const trace::Event& event, const trace::file::LocatedEvent& located);
+  // The held lines that have turned out to be new.
+  [[nodiscard]] std::vector<trace::file::LocatedEvent> TakeReleased() { return std::exchange(released_, {}); }
+  void Extend(const trace::Event& event, std::uint64_t line, LogHead& head);
+  // Whether a file with this head is a known part.
+  [[nodiscard]] Match MatchOf(const LogHead& head) const;
   // The files that were read have ended for the present.
   void EndFiles();
 
@@ -60,14 +74,22 @@ class LogPosition {
 
  private:
   struct Cursor {
-    std::optional<std::size_t> part;  // absent before the first line with a key
+    std::optional<std::size_t> part = {};  // absent while the lines are held
+    LogHead head = {};                     // of those lines
+    std::vector<trace::file::LocatedEvent> held = {};
+    std::uint64_t line_count = 0;
     std::uint64_t count = 0;
     std::uint64_t digest = 0;
     std::uint64_t first_line = 0;
   };
 
   [[nodiscard]] std::uint64_t DigestOf(const trace::Event& event, std::uint64_t line, std::uint64_t before);
-  void End(const std::string& file, const Cursor& cursor);
+  // Whether a file that has no part yet may be this one.
+  [[nodiscard]] bool IsFree(std::size_t part) const;
+  [[nodiscard]] bool MayBecomeKnown(const LogHead& head) const;
+  // Gives the cursor the known part with the longest head that begins its own, or a new one.
+  void Identify(const std::string& file, Cursor& cursor);
+  void End(const std::string& file, Cursor& cursor);
   // It has no effect if a part has been read under the name `from` since the checkpoint.
   void Rename(const std::string& from, const std::string& to);
   void NamePart(std::size_t part, const std::string& file);
@@ -77,6 +99,7 @@ class LogPosition {
   bool is_followed_;
   OnRename on_rename_;
   std::map<std::string, Cursor> cursors_;  // by file
+  std::vector<trace::file::LocatedEvent> released_;
   std::optional<std::string> changed_file_;
   bool has_met_known_part_ = false;
   std::string content_;  // kept for its memory

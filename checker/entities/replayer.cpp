@@ -30,7 +30,8 @@ std::optional<refine::LimitReached> LimitOf(Loss loss) {
       return {{"entity-late-line", 0, "--entity KEY, which keeps all its lines",
                "a line may be concurrent with one that was not read, or no longer kept"}};
     case Loss::kForgotten:
-      return {{"max-entities", 0, "--max-entities", "the entity may be a retired one that was forgotten"}};
+      return {
+          {"max-entities", 0, "--max-entities", "this key may have been used before, and its states were forgotten"}};
   }
   return std::nullopt;
 }
@@ -74,6 +75,7 @@ const std::string& ClaimedAction(const observe::Observation& observation) {
 
 bool Replayer::MayHaveBegun(const std::string& key, const EntityLine& first, const std::string& action) {
   (void)side_.Map(first, key);
+  side_.ReadAsStart(first);
   const bool may_have_begun = action.empty() || starts_.MayFollowAStep(action);
   is_start_unlisted_ = side_.declarations().do_starts_vary() || !starts_.FindAssumed().listed;
   return may_have_begun;
@@ -91,6 +93,7 @@ Replayer::Start Replayer::FindStart(const Replay& replay, const std::vector<Enti
   KELPIE_ASSERT(!lines.empty(), "an entity is assumed to start at a line");
   const auto first = std::ranges::min_element(lines, {}, [](const EntityLine& one) { return one.position.index; });
   (void)side_.Map(*first, replay.key);
+  side_.ReadAsStart(*first);
   const eval::Result<bool> is_allowed = side_.declarations().AllowsStartAtLine();
   if (!is_allowed.ok()) return {.stepper = start.stepper, .error = is_allowed.error()};
   const EntityStarts::Assumed& assumed = starts_.FindAssumed();
@@ -149,6 +152,8 @@ report::CheckCase Replayer::Finish(const Replay& replay, const std::vector<Entit
   spec.c.result = spec.checker->Finish();
   if (spec.mapping_error) (void)spec.CloseMapping(false);
   report::CheckCase c = spec.c;
+  if (replay.segment.origin.loss == Loss::kForgotten && c.result.verdict == refine::Verdict::kConforms)
+    refine::VerdictBuilder::HitLimit(c.result, *LimitOf(Loss::kForgotten), std::nullopt);
   c.result.ignored_count = 0;
   c.line_text.clear();
   if (c.result.verdict == refine::Verdict::kConforms || lines.empty()) return c;
@@ -181,7 +186,8 @@ Replayer::Outcome Replayer::Search(Replay replay, const Request& request) {
     return outcome;
   }
   std::vector<EntityLine> lines = as_read;
-  if (!request.has_concurrent_lines || !SearchOrders(start, lines, outcome)) {
+  const bool is_forgotten = failure.replay.segment.origin.loss == Loss::kForgotten;
+  if (is_forgotten || !request.has_concurrent_lines || !SearchOrders(start, lines, outcome)) {
     // A reused solver is much faster, but its sample depends on earlier entities. So it is trusted only with a pass
     // that any sample leads to; an explanation, or a sample that outlives the lines, comes from new solvers.
     const bool may_reuse = !start.states && failure.replay.segment.origin.kind == Origin::Kind::kEntityStart &&
@@ -197,7 +203,7 @@ Replayer::Outcome Replayer::Search(Replay replay, const Request& request) {
       outcome.is_exact = checker.HasAllStates(request.wants_all_states);
       outcome.states = EncodeFrontier(checker.Remember().frontier, *start.stepper);
     }
-    if (side_.spec().is_judged() || failure.replay.is_at_end) {
+    if (side_.spec().is_judged() || failure.replay.is_at_end || is_forgotten) {
       const report::CheckCase c = Finish(failure.replay, lines);
       failure.verdict = c.result.verdict;
       if (!outcome.conforms()) failure.cause = report::CauseTitle(c);

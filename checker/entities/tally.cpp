@@ -34,7 +34,7 @@ namespace {
 template <typename Io, typename T>
 void TransferTally(Io& io, T& tally) {
   io(tally.counts.all, tally.counts.assumed, tally.taken_count, tally.ignored_count, tally.hidden_count,
-     tally.frontier_max, tally.inverted, tally.late_for_failure, tally.unordered, tally.assumed_after_forgetting,
+     tally.frontier_max, tally.inverted, tally.late_for_failure, tally.unordered, tally.untested_for_reuse,
      tally.overflow, tally.coverage, tally.antecedents_met, tally.basis.variables, tally.basis.arguments,
      tally.rules_taken, tally.ignored, tally.audit, tally.doubts, tally.may_check_error_text);
 }
@@ -78,7 +78,7 @@ void Tally::operator+=(const Tally& other) {
   inverted += other.inverted;
   late_for_failure += other.late_for_failure;
   unordered += other.unordered;
-  assumed_after_forgetting += other.assumed_after_forgetting;
+  untested_for_reuse += other.untested_for_reuse;
   overflow += other.overflow;
   for (const auto& [action, count] : other.coverage) coverage[action] += count;
   AddEach(other.antecedents_met, antecedents_met);

@@ -31,11 +31,11 @@ struct Tally {
   std::uint64_t ignored_count = 0;
   std::uint64_t hidden_count = 0;  // steps
   std::uint64_t frontier_max = 0;
-  Occurrences inverted;          // lines whose stamps are before that of an earlier line of their entity
-  Occurrences late_for_failure;  // lines that are concurrent with a failure which was reported already
-  Occurrences unordered;         // lines that nothing orders against those of another node
-  Occurrences assumed_after_forgetting;
-  Occurrences overflow;  // lines whose entity was not added, because too many are open
+  Occurrences inverted;            // lines whose stamps are before that of an earlier line of their entity
+  Occurrences late_for_failure;    // lines that are concurrent with a failure which was reported already
+  Occurrences unordered;           // lines that nothing orders against those of another node
+  Occurrences untested_for_reuse;  // first lines of keys that may be forgotten ones whose hashes were dropped
+  Occurrences overflow;            // lines whose entity was not added, because too many are open
   std::map<std::string, std::uint64_t> coverage;
   std::vector<std::uint64_t> antecedents_met;  // by invariant; not 0: its premise was true in some state
   observe::Basis basis;

@@ -103,6 +103,14 @@ Entity* Worker::Prepare(const EntityLine& line, Entry& entry) {
   return &entity;
 }
 
+bool Worker::MayBeForgotten(std::uint64_t hash, const EntityLine& line, const Entity& entity) {
+  const ForgottenKeys& forgotten = table_.forgotten(PartitionOf(hash));
+  if (forgotten.Contains(hash)) return true;
+  if (forgotten.has_all()) return false;
+  tally_.untested_for_reuse.Note(line.position);
+  return entity.frontier.empty() && entity.is_exact;
+}
+
 void Worker::TakeForOne(const EntityLine& line, const std::string& key, std::uint64_t hash) {
   const std::size_t partition = PartitionOf(hash);
   Entry* entry = table_.Find(hash, key);
@@ -117,10 +125,11 @@ void Worker::TakeForOne(const EntityLine& line, const std::string& key, std::uin
   Entity* const entity = Prepare(line, *entry);
   if (entity == nullptr) return;
   checker_.Take(line, *entity, true);
-  if (is_new) checker_.AllowEntityStart(key, line, *entity);
-  if (is_new && table_.forgotten_count(partition) > 0 && entity->frontier.empty() && !unborn_.frontier.empty()) {
+  if (is_new && MayBeForgotten(hash, line, *entity)) {
     entity->kept.origin.loss = Loss::kForgotten;
-    if (entity->other) tally_.assumed_after_forgetting.Note(line.position);
+    entity->frontier.clear();
+  } else if (is_new) {
+    checker_.AllowEntityStart(key, line, *entity);
   }
   if (entity->frontier.empty() || entity->is_done) Schedule(*entry);
   for (Entry* const silent : table_.Surplus(partition)) {
@@ -266,7 +275,7 @@ Tally Worker::Counts() {
   Tally tally = tally_;
   checker_.AddCounts(tally);
   for (std::size_t partition = 0; partition < kPartitionCount; ++partition)
-    tally.counts.forgotten += table_.forgotten_count(partition);
+    tally.counts.forgotten += table_.forgotten(partition).count;
   return tally;
 }
 
@@ -276,7 +285,7 @@ std::string Worker::Save() {
   io(unborn_, EncodeFrontier(unborn_.frontier, checker_.stepper()), has_unborn_failed_, shared_times_, now_ns_, index_);
   for (std::size_t partition = number_; partition < kPartitionCount; partition += count_) {
     const std::vector<Entry*> entries = table_.EntriesOf(partition);
-    io(partition, table_.forgotten_count(partition), entries.size());
+    io(partition, table_.forgotten(partition), entries.size());
     for (const Entry* const entry : entries) {
       const auto& [key, slot] = *entry;
       io(key, slot.times, slot.last, slot.line_count, slot.is_due, slot.live != nullptr, slot.parked != nullptr);
@@ -296,8 +305,7 @@ void Worker::Restore(std::span<const std::string> saved) {
     while (!io.is_at_end()) {
       const std::size_t partition = io.Read<std::size_t>() % kPartitionCount;
       const bool is_own = partition % count_ == number_;
-      if (const auto forgotten_count = io.Read<std::uint64_t>(); is_own)
-        table_.forgotten_count(partition) = forgotten_count;
+      if (auto forgotten = io.Read<ForgottenKeys>(); is_own) table_.forgotten(partition) = std::move(forgotten);
       for (auto left = io.Read<std::size_t>(); left > 0; --left) {
         std::string key;
         EntityTable::Slot slot{.partition = static_cast<std::uint8_t>(partition)};

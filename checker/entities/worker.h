@@ -50,6 +50,8 @@ class Worker {
 
   void Run(const Batch::Task& task, const Batch::Line& line);
   void TakeForOne(const EntityLine& line, const std::string& key, std::uint64_t hash);
+  // Of a new entity that has taken its first line. Once hashes were dropped, a line that Init rejects is sign enough.
+  [[nodiscard]] bool MayBeForgotten(std::uint64_t hash, const EntityLine& line, const Entity& entity);
   void TakeForAll(const EntityLine& line);
   void AdvanceUnborn(const EntityLine& line);
   // False: the entities that share these states must take the line one by one.

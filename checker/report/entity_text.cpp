@@ -143,7 +143,7 @@ std::string EntitiesHeadline(const CheckCase& c) {
   const auto add = [&](std::uint64_t count, const char* what) {
     if (count > 0) out += ", " + std::to_string(count) + " " + what;
   };
-  add(report.CountOf(kViolates), c.result.verdict == kViolates ? "violating" : "rejected without proof");
+  add(report.CountOf(kViolates), c.result.verdict == kViolates ? "violating" : "possibly violating");
   add(report.CountAccepted(), "accepted");
   add(report.CountOf(kEvaluation) + report.CountOf(kBadInput), "with an error");
   add(report.CountOf(kInconclusive), "inconclusive");

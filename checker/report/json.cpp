@@ -585,7 +585,66 @@ Json InputToJson(const CheckCase& c) {
               {"ignored_otherwise", r.ignored_count - declared}};
 }
 
-Json CaseToJson(const CheckCase& c) {
+// --- shards
+
+Json ShardToJson(const Shard& shard, const std::vector<CheckCase>& cases, const std::vector<MergedCoverage>* coverage) {
+  Json positions = Json::array();
+  for (const CheckCase& c : cases) positions.push_back(c.position);
+  Json of_specs = Json::array();
+  if (coverage != nullptr) {
+    for (const MergedCoverage& of_spec : *coverage) of_specs.push_back(ShardCoverageToJson(of_spec));
+  }
+  return Json{{"index", shard.index},
+              {"count", shard.count},
+              {"traces", shard.trace_count},
+              {"traces_digest", shard.traces_digest},
+              {"options", shard.options},
+              {"files", shard.file_digests},
+              {"covered", shard.has_earlier_coverage},
+              {"positions", std::move(positions)},
+              {"coverage", std::move(of_specs)},
+              {"required", shard.required},
+              {"split", shard.split}};
+}
+
+// --- explore
+
+Json TraceToJson(const std::vector<explore::TraceState>& states, const program::Program& program,
+                 const tla::SourceMap& sources) {
+  Json trace = Json::array();
+  for (std::size_t i = 0; i < states.size(); ++i) {
+    const auto& entry = states[i];
+    Json action = nullptr;
+    if (entry.action && entry.action->definition.is_valid()) {
+      Json args = Json::object();
+      for (const auto& [name, value] : entry.action->arguments) args[name] = ToItf(value);
+      action = Json{{"name", program.spec->definition(entry.action->definition).name},
+                    {"args", std::move(args)},
+                    {"place", PlaceOrNull(sources, entry.action->span)}};
+    }
+    trace.push_back({{"index", i + 1},
+                     {"action", std::move(action)},
+                     {"state", StateToJson(entry.state, program)},
+                     {"alias", entry.alias ? ToItf(*entry.alias) : Json(nullptr)}});
+  }
+  return trace;
+}
+
+const char* InductionName(symbolic::InductionResult::Kind kind) {
+  using Kind = symbolic::InductionResult::Kind;
+  switch (kind) {
+    case Kind::kInductive: return "inductive";
+    case Kind::kInitial: return "initial";
+    case Kind::kStep: return "step";
+    case Kind::kInconclusive: return "inconclusive";
+    case Kind::kError: return "evaluation";
+  }
+  return "?";
+}
+
+}  // namespace
+
+Json CheckToJson(const CheckCase& c) {
   const refine::CheckResult& r = c.result;
   Json cut = Json::object();
   for (const auto& [node, position] : r.cut) cut[node] = Json::array({position.first, position.second});
@@ -664,67 +723,6 @@ Json CaseToJson(const CheckCase& c) {
               {"entities", EntitiesToJson(c)}};
 }
 
-// --- shards
-
-Json ShardToJson(const Shard& shard, const std::vector<CheckCase>& cases, const std::vector<MergedCoverage>* coverage) {
-  Json positions = Json::array();
-  for (const CheckCase& c : cases) positions.push_back(c.position);
-  Json of_specs = Json::array();
-  if (coverage != nullptr) {
-    for (const MergedCoverage& of_spec : *coverage) of_specs.push_back(ShardCoverageToJson(of_spec));
-  }
-  return Json{{"index", shard.index},
-              {"count", shard.count},
-              {"traces", shard.trace_count},
-              {"traces_digest", shard.traces_digest},
-              {"options", shard.options},
-              {"files", shard.file_digests},
-              {"covered", shard.has_earlier_coverage},
-              {"positions", std::move(positions)},
-              {"coverage", std::move(of_specs)},
-              {"required", shard.required},
-              {"split", shard.split}};
-}
-
-// --- explore
-
-Json TraceToJson(const std::vector<explore::TraceState>& states, const program::Program& program,
-                 const tla::SourceMap& sources) {
-  Json trace = Json::array();
-  for (std::size_t i = 0; i < states.size(); ++i) {
-    const auto& entry = states[i];
-    Json action = nullptr;
-    if (entry.action && entry.action->definition.is_valid()) {
-      Json args = Json::object();
-      for (const auto& [name, value] : entry.action->arguments) args[name] = ToItf(value);
-      action = Json{{"name", program.spec->definition(entry.action->definition).name},
-                    {"args", std::move(args)},
-                    {"place", PlaceOrNull(sources, entry.action->span)}};
-    }
-    trace.push_back({{"index", i + 1},
-                     {"action", std::move(action)},
-                     {"state", StateToJson(entry.state, program)},
-                     {"alias", entry.alias ? ToItf(*entry.alias) : Json(nullptr)}});
-  }
-  return trace;
-}
-
-const char* InductionName(symbolic::InductionResult::Kind kind) {
-  using Kind = symbolic::InductionResult::Kind;
-  switch (kind) {
-    case Kind::kInductive: return "inductive";
-    case Kind::kInitial: return "initial";
-    case Kind::kStep: return "step";
-    case Kind::kInconclusive: return "inconclusive";
-    case Kind::kError: return "evaluation";
-  }
-  return "?";
-}
-
-}  // namespace
-
-Json CheckToJson(const CheckCase& c) { return CaseToJson(c); }
-
 std::string CheckJson(const std::vector<CheckCase>& cases, const std::vector<MergedCoverage>* coverage,
                       const Shard* shard) {
   return JsonDocument(CheckTree(cases, coverage, shard));
@@ -739,7 +737,7 @@ Json CheckTree(const std::vector<CheckCase>& cases, const std::vector<MergedCove
   Json checks = Json::array();
   Json unseen = Json::array();
   for (const CheckCase& c : cases) {
-    checks.push_back(CaseToJson(c));
+    checks.push_back(CheckToJson(c));
     if (!c.unseen_specs.empty()) unseen.push_back({{"trace", c.trace}, {"specs", c.unseen_specs}});
   }
   return JoinChecks(checks, std::move(unseen), std::move(exercised),

@@ -235,7 +235,7 @@ std::string LimitText(const refine::CheckResult& result) {
   if (result.failed_at && result.failed_at->index > 0) out += " at " + EventText(*result.failed_at);
   const bool is_option = limit.option.starts_with("--");
   const bool is_reason = limit.is(refine::LimitKind::kUnsupported) || limit.is(refine::LimitKind::kSolver);
-  return out + (is_option ? "; raise it with " : is_reason ? ": " : "; what would do: ") + limit.option;
+  return out + (is_option ? "; raise it with " : is_reason ? ": " : "; to get a verdict: ") + limit.option;
 }
 
 std::string BoundText(const liveness::Obligation& owed) {

@@ -73,6 +73,17 @@ def life(job, losses=0):
     return words + [f"{job} run {losses + 1}", f"{job} finish"]
 
 
+def keys_of_one_partition(count):
+    """As PartitionOf(HashOfKey(key)) of checker/entities/entity_table.h has it."""
+    hashes = {"": 0xcbf29ce484222325}
+    for _ in range(4):
+        hashes = {key + chr(c): (bits ^ c) * 0x100000001b3 % 2**64
+                  for key, bits in hashes.items() for c in b"abcdefghijklmnopqrstuvwxyz01"}
+    keys = [key for key, bits in hashes.items() if (bits * 0x9e3779b97f4a7c15 >> 32) % 64 == 0]
+    assert len(keys) >= count
+    return keys[:count]
+
+
 class EntityTest(EvidenceTest):
     def use(self, declarations, lines=None, log_fields="<<>>", config=""):
         self.write(JOB, {"Job.cfg": JOB["Job.cfg"] + config}, mapping(declarations, log_fields))
@@ -229,14 +240,27 @@ class Memory(EntityTest):
         self.use(KEYS, ",".join(f"j{i} submit" for i in range(2000)))
         self.assertIn("too many entities are open", self.check(3, "t.log", *CHECK, "--max-entities", "640"))
 
-    def test_a_start_that_may_be_of_a_forgotten_entity_is_a_doubt(self):
-        lines = ",".join([words for i in range(2000) for words in life(f"j{i}")] + ["j0 finish"])
-        self.use(KEYS + DONE + START, lines)
-        self.assertEqual(len(self.failures(1)), 1)
-        self.assertEqual(self.failures(0, "--max-entities", "640"), [])
-        self.assertIn("[forgotten-entity]", self.text)
-        self.use(KEYS + DONE)
-        self.assertEqual(self.failures(2, "--max-entities", "640"), [("j0", 6001, "inconclusive: max-entities")])
+    def test_a_forgotten_key_that_is_used_again_is_inconclusive(self):
+        lives = [words for i in range(2000) for words in life(f"j{i}")]
+        for start in ("", START):
+            self.use(KEYS + DONE + start, ",".join(lives))
+            self.assertEqual(self.failures(0, "--max-entities", "640", "--checkpoint", "c"), [])
+            self.assertNotIn("forgotten-entity", self.text)
+            self.write({"t.log": log(",".join(lives + ["j0 finish", "j1 submit", "new finish"]))})
+            others = [] if start else [("new", 6003, "Finish: stage = from is false")]
+            self.assertEqual(len(self.failures(1)), 2 + len(others))
+            expected = [("j0", 6001, "inconclusive: max-entities"), ("j1", 6002, "inconclusive: max-entities"), *others]
+            for options in ([], ["--resume", "c"]):
+                (self.folder / "failures").write_text("")
+                self.assertEqual(self.failures(1 if others else 2, "--max-entities", "640", *options), expected)
+
+    def test_beyond_the_hashes_of_forgotten_keys_there_is_a_doubt(self):
+        keys = keys_of_one_partition(8300)
+        self.use(KEYS + START + 'EntityDone == stage = "queued"\n', ",".join(f"{key} submit" for key in keys))
+        self.assertIn("[forgotten-entity]", self.check(0, "t.log", *CHECK, "--max-entities", "640"))
+        with open(self.folder / "t.log", "a") as file:
+            file.write(log(f"{keys[0]} finish, {keys[5000]} submit"))
+        self.assertEqual({failure[0] for failure in self.failures(2, "--max-entities", "640")}, {keys[0], keys[5000]})
 
 
 class Order(EntityTest):
@@ -291,7 +315,7 @@ class LongRuns(EntityTest):
     def test_a_resumed_check_names_the_file_that_has_the_line_now(self):
         self.use(KEYS, "a submit, a finish")
         self.check(1, "t.log", *CHECK, "--checkpoint", "c")
-        for count, key, name in ((1, "b", "t.log.1"), (2, "c", "former t.log.1")):
+        for count, key, name in ((1, "b", "t.log.1"), (2, "c", r"t.log.1 \(before rotation\)")):
             for number in range(count, 0, -1):
                 (self.folder / f"t.log.{number - 1}".removesuffix(".0")).rename(self.folder / f"t.log.{number}")
             self.write({"t.log": log(f"{key} submit, {key} lose")})
@@ -317,7 +341,7 @@ class LongRuns(EntityTest):
         self.use(KEYS + DONE, self.SECOND, config="PROPERTY Ends\n")
         stored = str(Path(__file__).with_name("entities.checkpoint"))
         self.assertEqual(self.keys(1, "--resume", stored), ["b", "c"])
-        self.assertIn("t.log:3", self.text)
+        self.assertIn("t.log (before rotation):3", self.text)
 
     def follow(self, *options):
         process = subprocess.Popen([BIN / "kelpie-checker", "check", "t.log", *CHECK, "--follow", "--write-failures",
@@ -328,7 +352,8 @@ class LongRuns(EntityTest):
         return process
 
     def await_failure(self, process, key):
-        self.assertIn(f"entity {key}: ", process.stderr.readline())
+        while f"entity {key}: " not in (line := process.stderr.readline()):
+            self.assertNotEqual(line, "")
 
     def test_a_followed_log_is_rotated_and_its_check_is_killed_and_no_finding_is_lost(self):
         self.use(KEYS + DONE, self.FIRST)
@@ -347,11 +372,88 @@ class LongRuns(EntityTest):
         (self.folder / "t.log").rename(self.folder / "t.log.1")
         self.write({"t.log": log("c run 1, z finish")})
         process = self.follow("--resume", "c")
-        while "entity z: " not in (line := process.stderr.readline()):
-            self.assertNotEqual(line, "")
+        self.await_failure(process, "z")
         process.send_signal(signal.SIGTERM)
         self.assertEqual(process.wait(), 1)
         self.assertEqual([failure[0] for failure in self.read_failures()], ["b", "x", "y", "z"])
+
+    # The first line of c is the fifth of the log, and that of d the sixth.
+    EARLY = KEYS + "EntityStart == LineNumber <= 5 /\\ TypeOK\n"
+    PARTS = (log("noise, a finish, x submit, x finish") + "\n", log("c finish, d finish"))
+
+    def test_rotation_does_not_renew_the_lines_of_entity_start(self):
+        older, newer = self.PARTS
+        for start in (self.EARLY, KEYS + "EntityStart == TypeOK /\\ (LineNumber <= 5 \\/ stage = \"new\")\n"):
+            self.use(start, {"t.log": older + newer, "logs/t.log.1": older, "logs/t.log": newer})
+            for trace in ("t.log", "logs"):
+                self.assertEqual(self.keys(1, trace=trace), ["d", "x"])
+                self.check(0, trace, *CHECK, "--entity", "c")
+                self.check(1, trace, *CHECK, "--entity", "d")
+        for shard in "12":
+            result = run_verb(self.folder, "check", "logs", *CHECK, "--shard", f"{shard}/2", "--json")
+            self.write({f"{shard}.json": result.stdout})
+        self.assertIn("2 violating, 2 assumed", run_verb(self.folder, "report", "1.json", "2.json").stdout)
+        self.assertIn("[missing-part]", self.check(0, "logs/t.log", *CHECK))
+
+    def test_each_log_of_a_folder_has_its_own_lines_for_entity_start(self):
+        older, newer = self.PARTS
+        self.use(self.EARLY, {"l/t.log": older, "l/u.log": log("noise, e finish, noise, f finish")})
+        self.assertEqual(self.keys(1, "--checkpoint", "c", trace="l"), ["x"])
+        self.write({"l/t.log.1": older, "l/t.log": newer, "l/u.log": log("g finish, h finish")})
+        self.assertEqual(self.keys(1, "--resume", "c", trace="l"), ["d", "h", "x"])
+        self.write({"l/u.log.1": log("noise, e finish, noise, f finish")})
+        self.assertEqual(self.keys(1, trace="l"), ["d", "h", "x"])
+
+    def test_the_rules_still_read_the_number_of_a_line_in_its_file(self):
+        rules = RULES.replace("/\\ Finish", "/\\ Finish /\\ tries = LineNumber /\\ tries < 3")
+        self.write(JOB, mapping(self.EARLY, rules=rules), {"l/t.log.1": log("a submit, b submit"),
+                                                           "l/t.log": log("c finish, d finish")})
+        self.assertEqual(self.keys(0, trace="l"), [])
+
+    def test_a_resume_does_not_renew_the_lines_of_entity_start(self):
+        older, newer = self.PARTS
+        self.use(self.EARLY, {"l/t.log": older})
+        self.assertEqual(self.keys(1, "--checkpoint", "c", trace="l/t.log"), ["x"])
+        for files in ({"l/t.log": older + newer}, {"l/t.log": newer}, {"l/t.log.1": older}):
+            self.write(files)
+            self.assertEqual(self.keys(1, "--resume", "c", trace="l/t.log"), ["d", "x"])
+        self.assertIn("replay: kelpie check l --map M.tla --entity=d", self.text)
+
+    def test_following_does_not_renew_the_lines_of_entity_start(self):
+        older, newer = self.PARTS
+        for declarations, keys in ((self.EARLY, ["d", "x"]), (KEYS, ["a", "c", "d", "x"])):
+            (self.folder / "t.log.1").unlink(missing_ok=True)
+            self.use(declarations, {"t.log": older})
+            process = self.follow()
+            self.await_failure(process, "x")
+            (self.folder / "t.log").rename(self.folder / "t.log.1")
+            self.write({"t.log": newer + log("z submit, z submit")})
+            self.await_failure(process, "z")
+            process.send_signal(signal.SIGTERM)
+            self.assertNotIn("missing-part", process.stdout.read())
+            self.assertEqual((process.wait(), [one[0] for one in self.read_failures()]), (1, keys + ["z"]))
+
+    def test_a_resume_counts_each_line_without_a_key_once(self):
+        def counts(trace, *options):
+            result = self.check_json(0, trace, *CHECK, *options)
+            return result["events"], result["ignored"], result["entities"]["counts"]
+
+        for number, (banner, second) in enumerate(((["hello", "ready"],) * 2, (["hello"] * 300, ["ready"] * 300))):
+            parts = [banner + ["a submit", "noise"], second + ["b submit", "a run 1"]]
+            self.use(KEYS, {f"{number}/t.log.1": log(",".join(parts[0])), f"{number}/t.log": log(",".join(parts[1]))})
+            expected = counts(str(number))
+            for part, count in ((0, 1), (0, len(banner)), (0, 999), (1, 1), (1, len(banner)), (1, len(banner) + 1)):
+                trace = f"{number}-{part}-{count}/t.log"
+                self.write({trace: log(",".join(parts[0][:999 if part else count]))})
+                (self.folder / "c").unlink(missing_ok=True)
+                run_verb(self.folder, "check", trace, *CHECK, "--checkpoint", "c")
+                self.write({trace + ".1": log(",".join(parts[0])), trace: log(",".join(parts[1][:count]))})
+                if part:
+                    counts(trace, "--resume", "c", "--checkpoint", "c")
+                self.write({trace: log(",".join(parts[1]))})
+                self.assertEqual(counts(trace, "--resume", "c"), expected, trace)
+        self.write({trace: log(",".join(banner + ["b submit"]))})
+        self.assertIn("other lines or fewer", self.check(3, trace, *CHECK, "--resume", "c"))
 
 
 class Laws(EntityTest):

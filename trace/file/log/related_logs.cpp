@@ -103,4 +103,13 @@ std::vector<std::string> FindOlderParts(const std::string& path) {
   return older;
 }
 
+std::string LogNameOf(const std::string& path) {
+  const std::filesystem::path file(path);
+  std::string name = file.filename().string();
+  for (const auto& [log, parts] : LogPartsIn(file.has_parent_path() ? file.parent_path().string() : ".")) {
+    if (std::ranges::count(parts, name, &LogPart::file) > 0) return log;
+  }
+  return name;
+}
+
 }  // namespace kelpie::trace::file

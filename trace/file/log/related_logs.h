@@ -21,5 +21,7 @@ struct CopiedLog {
 
 // The rotated parts that lie beside the file at `path`, oldest first. Empty unless that file is the newest part.
 [[nodiscard]] std::vector<std::string> FindOlderParts(const std::string& path);
+// The name that all parts of its log share, such as app.log for logs/app.log.2.gz.
+[[nodiscard]] std::string LogNameOf(const std::string& path);
 
 }  // namespace kelpie::trace::file
