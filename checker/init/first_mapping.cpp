@@ -80,6 +80,18 @@ void StopAtPossibleStep(const Inputs& inputs, const Draft& written, const Outcom
             "this line may be a step, and has no rule yet"};
 }
 
+// Whether a rule took one of the first `explained_count` lines that the check explained.
+bool HasStep(const Inputs& inputs, const Draft& draft, const Outcome& outcome, std::uint64_t explained_count) {
+  const auto is_explained = [&](std::size_t event) {
+    const std::size_t line = inputs.envelope.events[event].first;
+    return line < outcome.is_explained.size() && outcome.is_explained[line] &&
+           (explained_count == outcome.progress || line < explained_count);
+  };
+  return std::ranges::any_of(draft.rules, [&](const Rule& rule) {
+    return rule.is_active() && std::ranges::any_of(rule.kind->lines, is_explained);
+  });
+}
+
 }  // namespace
 
 bool FirstMapping::CanRun() const {
@@ -132,6 +144,12 @@ tl::expected<FirstMapping, std::string> ProposeMapping(const InitOptions& option
   mapping.refuted = refuted;
   mapping.replay = SummaryOf(outcome, inputs.sample);
   StopAtPossibleStep(inputs, written, outcome, mapping.replay);
+  if (FirstMapping::Replay& replay = mapping.replay; replay.verdict != FirstMapping::Verdict::kConforms) {
+    // The check may have read ahead, and only the explained lines count.
+    const bool has_step = HasStep(inputs, draft, outcome, replay.explained_count);
+    replay.ignored_count =
+        has_step ? std::min(replay.ignored_count, replay.explained_count - 1) : replay.explained_count;
+  }
   mapping.edits = TrySeededEdits(inputs, draft, outcome, trials);
   return mapping;
 }

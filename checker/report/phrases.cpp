@@ -229,6 +229,9 @@ std::string LimitText(const refine::CheckResult& result) {
     return VacuityText("--strict", {.unread_fields = result.vacuity.unread_fields});
   if (limit.is(refine::LimitKind::kCoverage)) return VacuityText(limit.required_by.c_str(), result.vacuity, 50);
   if (limit.is(refine::LimitKind::kEnd)) return "no violation, but --require-end found that the run has not ended";
+  // The search followed one order, which is no limit that the user could raise.
+  if (limit.name == "orders" && limit.value == 1)
+    return "other orders or states were not ruled out; to decide, run " + limit.option;
   std::string out = "the limit " + limit.name;
   if (limit.value > 0) out += " (" + std::to_string(limit.value) + ")";
   out += " was reached";

@@ -74,6 +74,12 @@ class ConcurrentLiveness(EvidenceTest):
         output = self.decide(1, "Served", requests(ids, [i for i in ids if i != 77]), ids=300)
         self.assertIn("for i = 77", output)
 
+    def test_one_path_is_not_called_a_limit_to_raise(self):
+        race = [step("a", "Set", 1), {"node": "a", "action": "Set"}]
+        self.decide(0, "EndsWithTwo", race)
+        self.assertIn("other orders or states were not ruled out; to decide, run a check without --depth-first",
+                      self.decide(2, "EndsWithTwo", race, "--depth-first"))
+
     def test_another_order_satisfies_the_property(self):
         race = [step("a", "Set", 1), step("b", "Set", 2)]
         self.decide(0, "EndsWithOne", race, "--witness", "w.json")

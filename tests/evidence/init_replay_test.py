@@ -239,6 +239,17 @@ Next == \E s \in {"n", "w"} : Supply(s)
         log = rows("op={} level={}", "up 2", "down 1", "up 3", "up 5")
         self.assertIn("Low", self.draft(TANK + "Low == level < 5\n", log, exit_code=1))
 
+    def test_lines_without_a_rule_are_not_counted_as_conforming(self):
+        noise = rows("op={} hits={}", *(f"cache {i}" for i in range(5)))
+        spec = TANK + "Low == level < 2\n"
+        self.write({"S.trace.cfg": "INIT Init\nNEXT Next\nINVARIANT Low\n"})
+        self.draft(spec, noise + rows("op={} level={}", "fill 2", "drain 1", "fill 3") + noise, exit_code=1)
+        self.assertIn("No step is accepted, and 10 lines have no rule. The check finds a violation at log:6",
+                      self.summary)
+        self.draft(spec.replace("< 2", "< 3"), noise + rows("op={} level={}", "fill 2", "drain 1", "fill 3") + noise,
+                   exit_code=1)
+        self.assertIn("The log conforms for 7 of 13 lines.", self.summary)
+
 
 if __name__ == "__main__":
     unittest.main()

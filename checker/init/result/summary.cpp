@@ -82,6 +82,13 @@ std::string ReplayText(const FirstMapping& mapping) {
   }
   std::string text = "The log conforms for " + std::to_string(replay.explained_count) + " of " +
                      LinesText(mapping.lines_read) + ". The check then ";
+  if (replay.ignored_count == replay.explained_count) {
+    std::uint64_t count = 0;
+    for (const FirstMapping::Kind& kind : mapping.kinds) count += kind.action.empty() ? kind.line_count : 0;
+    const std::string without_rule =
+        count == 0 ? "" : ", and " + LinesText(count) + (count == 1 ? " has" : " have") + " no rule";
+    text = "No step is accepted" + without_rule + ". The check ";
+  }
   text += replay.verdict == kViolates ? "finds a violation"
           : replay.verdict == kError  ? "stops with an error"
                                       : "is inconclusive";
