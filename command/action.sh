@@ -132,7 +132,7 @@ given() {
 # is_written OUTPUT: did this run write the output's file? One that the arguments name may be left from an earlier run.
 is_written() { [[ -f ${files[$1]:-} && ! ${files[$1]} -ot $folder/started ]]; }
 
-# run_verbs: each verb leaves its JSON result in $folder/results. One that prints nothing ends the step;
+# run_verbs: each verb leaves its JSON result in $folder/results. One that gives none ends the step;
 # `kelpie report` rejects any other output that is no result.
 run_verbs() {
   local verb more word previous='' accepted=()
@@ -148,7 +148,9 @@ run_verbs() {
     [[ $INPUT_COVERAGE == false || $verb == diff || $verb == bench ]] || more=(--coverage "${more[@]}")
     kelpie "$verb" --json "${more[@]}" >"$folder/results/$verb.json" 2>"$folder/$verb.txt" </dev/null || true
     print_inert "$folder/$verb.txt"
-    [ -s "$folder/results/$verb.json" ] || refuse "kelpie $verb gave no result; see its messages above"
+    if [ ! -s "$folder/results/$verb.json" ] || grep -q '^{"format": *"kelpie.error/' "$folder/results/$verb.json"; then
+      refuse "kelpie $verb gave no result; see its messages above"
+    fi
   done
   [ ${#verbs[@]} != 1 ] || words=("${accepted[@]}")
 }

@@ -32,7 +32,10 @@ for argument in "$@"; do
   case $argument in --help | --help-all | -h) usage; exit 0 ;; esac
 done
 if ! python3 -c 'import tomllib' 2>/dev/null; then
-  echo "kelpie bench: Python 3.11 or later is needed; install the package python3" >&2
+  # shellcheck source=/dev/null
+  source "${BASH_SOURCE[0]%/*}/dispatch.sh"
+  fail_in_json "$@"
+  say "bench needs Python 3.11 or later; install the package python3"
   exit 3
 fi
 exec python3 -B "${BASH_SOURCE[0]%/*}/bench" "$@"

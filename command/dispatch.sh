@@ -32,6 +32,39 @@ verbs=(
   'completion|completion|print the completion script for bash, zsh or fish'
 )
 
+messages=''
+# say WORD...: prints a message, and keeps it for print_error_json.
+say() {
+  printf 'kelpie: %s\n' "$*" >&2
+  messages+="${messages:+$'\n'}kelpie: $*"
+}
+
+# print_error_json EXIT: the object that trace/io/program.cpp prints for a program.
+print_error_json() {
+  local LC_ALL=C text code=internal outcome=internal
+  case $1 in 3) code=bad-input outcome=bad_input ;; 70) ;; *) return ;; esac
+  text=${messages//\\/\\\\}
+  text=${text//\"/\\\"}
+  text=${text//$'\n'/\\n}
+  text=${text//[[:cntrl:]]/?}
+  # JSON has to be UTF-8, and a file name need not be.
+  iconv -f UTF-8 -t UTF-16 <<<"$text" &>/dev/null || text=${text//[![:print:]]/?}
+  printf '{"format":"kelpie.error/1","verdict":"%s","result":"%s","exit":%d,"error":{"code":"%s","message":"%s"}}\n' \
+    $outcome $outcome "$1" $code "$text"
+}
+
+# fail_in_json ARGUMENT...: with --json among them, a failure of this shell prints an object. A program that replaces
+# the shell prints its own.
+fail_in_json() {
+  local word
+  for word in "$@"; do
+    case $word in
+      --) return ;;
+      --json) trap 'print_error_json $?' EXIT ;;
+    esac
+  done
+}
+
 # has_program PROGRAM: whether the help lists its verbs. An installation that may lack programs redefines this.
 has_program() { true; }
 
@@ -71,6 +104,7 @@ TEXT
 
 dispatch() {
   local verb=${1:-help} row program
+  fail_in_json "$@"
   shift $(($# > 0))
   case $verb in
     --version) echo "kelpie $version"; exit ;;
@@ -91,7 +125,7 @@ dispatch() {
     completion "$@"
     exit
   done
-  echo "kelpie: no verb '$verb'" >&2
+  say "no verb '$verb'"
   usage >&2
   exit 3
 }

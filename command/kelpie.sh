@@ -17,21 +17,21 @@ run_program() {
     shopt -s execfail
     # shellcheck disable=SC2093  # with execfail, it returns if the program does not start
     exec "$programs/$1" "${@:2}"
-    echo "kelpie: $1 did not start. It needs Linux with glibc on @CMAKE_SYSTEM_PROCESSOR@;" \
-      "on other systems use the container image (share/kelpie/docs/install.md)" >&2
+    say "$1 did not start. It needs Linux with glibc on @CMAKE_SYSTEM_PROCESSOR@;" \
+      "on other systems use the container image (share/kelpie/docs/install.md)"
     exit 3
   fi
   case $1 in
     kelpie-node)
-      echo "kelpie: this installation has no node; install the Debian package kelpie-node, or build with -DKELPIE_NODE=ON" >&2
+      say "this installation has no node; install the Debian package kelpie-node, or build with -DKELPIE_NODE=ON"
       exit 3
       ;;
     kelpie-demo | kelpie-simulate | kelpie-wal)
-      echo "kelpie: this installation has no reference system; install the Debian package kelpie-checker, or use a checkout" >&2
+      say "this installation has no reference system; install the Debian package kelpie-checker, or use a checkout"
       exit 3
       ;;
   esac
-  echo "kelpie: the installation is incomplete: $programs/$1 is missing" >&2
+  say "the installation is incomplete: $programs/$1 is missing"
   exit 70
 }
 

@@ -59,6 +59,8 @@ Expected<Json> ReadResult(const std::string& file) {
     return InputError(file, "this is not one JSON object: " + report::Shorten(ProblemText(error), 200), kResultHint);
   }
   const Json format = json.is_object() ? json.value("format", Json()) : Json();
+  if (format == "kelpie.error/1")
+    return InputError(file, "this is no result: the call that wrote it failed", "see its messages, and run it again");
   if (VerbOf(format) != nullptr && format != kCheckFormat) {
     if (format == "kelpie.diffs/1" || json.contains("text")) return json;
     return InputError(file, "this result has no text: the comparison failed, or an older Kelpie wrote it",
@@ -69,8 +71,6 @@ Expected<Json> ReadResult(const std::string& file) {
         file, format.is_null() ? "there is no field `format`" : "the format is " + report::Shorten(format.dump(), 80),
         kResultHint);
   }
-  if (json.contains("error") && !json.contains("checks"))
-    return InputError(file, "this is no result: the call that wrote it failed", "see its messages, and run it again");
   if (!json.contains("shard"))
     return InputError(file, "an older Kelpie wrote this result, without the explanations", "run the check again");
   if (const Expected<Model> model = ReadModel(*text, SourceRoot("")); !model)
@@ -292,11 +292,6 @@ std::string WithAcceptedStaleness(const std::string& json, const std::vector<Sta
     if (root.at("checks").size() == 1) root.update({{"text", text}, {"doubts", result.at("doubts")}});
   }
   return report::JsonDocument(root);
-}
-
-std::string FailureJson(const std::string& message) {
-  const Json error = {{"code", "bad-input"}, {"message", message}};
-  return report::JsonDocument({{"format", kCheckFormat}, {"verdict", "bad_input"}, {"exit", 3}, {"error", error}});
 }
 
 Expected<std::vector<report::TraceCoverage>> ReadTraceCoverage(const std::string& file) {

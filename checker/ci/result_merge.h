@@ -52,9 +52,6 @@ struct MergeRequest {
 // Adds the accepted doubt `other-sources` to these results. Requires: they and `json` are of one MergedResults.
 [[nodiscard]] std::string WithAcceptedStaleness(const std::string& json, const std::vector<StaleResult>& results);
 
-// What --json prints in place of a result.
-[[nodiscard]] std::string FailureJson(const std::string& message);
-
 inline constexpr const char* kOtherBaseError =
     "--base-coverage: the result is of none of these checks and specifications; give that of the same call on the base "
     "revision";

@@ -68,7 +68,7 @@ class EndSignals {
 }  // namespace
 
 int main(int argc, char** argv) {
-  return kelpie::trace::io::RunProgram([&](std::ostream& out, std::ostream& err) {
+  return kelpie::trace::io::RunProgram(argc, argv, [&](std::ostream& out, std::ostream& err) {
     return ExitCodeOf(err, [&] {
       int exit = 70;
       {

@@ -8,6 +8,7 @@
 #include "checker/os/stack.h"
 #include "trace/cli/strict.h"
 #include "trace/file/json_builder.h"
+#include "trace/io/program.h"
 #include "trace/value/printable.h"
 
 namespace kelpie::cli {
@@ -103,6 +104,7 @@ int RunLines(int argc, const char* const* argv, std::ostream& out, std::ostream&
   if (const auto exit = command.Parse(argc, argv, out, err)) return *exit;
   if (!order.empty()) options.order = order == "file" ? driver::LineOrder::kFile : driver::LineOrder::kCausal;
 
+  trace::io::SetOutputKind(trace::io::OutputKind::kLines);
   driver::Listing listing = driver::ListLines(path, options, [&](const driver::ListedLine& line) {
     return static_cast<bool>(out << (is_json ? ListedJson(line) : ListedText(line)));
   });

@@ -71,8 +71,9 @@ ci::Expected<void> WeighDoubts(const ci::Freshness& freshness, const std::vector
   return {};
 }
 
-// Sets `has_printed` once standard output has the result.
-int Report(int argc, const char* const* argv, std::ostream& out, std::ostream& err, bool& has_printed) {
+}  // namespace
+
+int RunReport(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
   std::vector<std::string> accepted_codes;
   std::vector<std::string> paths;
   std::string project_file;
@@ -160,22 +161,8 @@ int Report(int argc, const char* const* argv, std::ostream& out, std::ostream& e
   for (const trace::io::PlannedOutput& output : outputs.outputs()) plan.AddOutput(output);
   if (!Succeeded(plan.Check(), err) || !outputs.Open(err)) return fail("");
   out << (is_json ? merged->json : outputs.ForLog(ci::TextSummary(*model), *model));
-  has_printed = true;
   out.flush();  // a report may go to the same file or terminal
   return outputs.Write(*model, merged->json, err) || model->exit() == 1 ? model->exit() : 3;
-}
-
-}  // namespace
-
-int RunReport(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
-  const auto* const end = std::find(argv + 1, argv + argc, std::string_view("--"));
-  bool has_printed = false;
-  if (std::find(argv + 1, end, std::string_view("--json")) == end) return Report(argc, argv, out, err, has_printed);
-  std::ostringstream messages;
-  const int exit = Report(argc, argv, out, messages, has_printed);
-  err << messages.str();
-  if (exit != 0 && !has_printed) out << ci::FailureJson(messages.str());
-  return exit;
 }
 
 }  // namespace kelpie::cli

@@ -205,14 +205,14 @@ def main() -> int:
     try:
         return _run_verb()
     except InputError as error:
-        print(f"kelpie bench: {report.printable(str(error))}", file=sys.stderr)
-        if "--json" in sys.argv[1:]:
-            with contextlib.suppress(InputError):
-                _print(report.failure_json(str(error)))
-        return 3
+        exit_code, message = 3, f"kelpie bench: {report.printable(str(error))}"
     except Exception:
-        traceback.print_exc()
-        return 70
+        exit_code, message = 70, traceback.format_exc().rstrip()
+    print(message, file=sys.stderr)
+    if "--json" in sys.argv[1:]:
+        with contextlib.suppress(InputError):
+            _print(report.failure_json(exit_code, message))
+    return exit_code
 
 
 sys.exit(main())

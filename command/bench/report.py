@@ -102,5 +102,8 @@ def to_json(comparison: Comparison) -> str:
                        "error": None, "inputs": comparison.inputs}, indent=2) + "\n"
 
 
-def failure_json(message: str) -> str:
-    return json.dumps({"format": FORMAT, "exit": 3, "error": {"code": "bad-input", "message": message}}) + "\n"
+def failure_json(exit_code: int, message: str) -> str:
+    """The object that trace/io/program.cpp prints for the other verbs."""
+    code, outcome = ("bad-input", "bad_input") if exit_code == 3 else ("internal", "internal")
+    return json.dumps({"format": "kelpie.error/1", "verdict": outcome, "result": outcome, "exit": exit_code,
+                       "error": {"code": code, "message": message}}) + "\n"

@@ -161,7 +161,7 @@ int RunDemo(Arguments arguments, std::ostream& out, std::ostream& err) {
 }  // namespace kelpie::demo
 
 int main(int argc, char** argv) {
-  return kelpie::trace::io::RunProgram([&](std::ostream& out, std::ostream& err) {
+  return kelpie::trace::io::RunProgram(argc, argv, [&](std::ostream& out, std::ostream& err) {
     try {
       kelpie::demo::Arguments arguments;
       std::optional<int> exit = kelpie::demo::Parse(argc, argv, arguments, out, err);

@@ -3,5 +3,5 @@
 
 int main(int argc, char** argv) {
   return kelpie::trace::io::RunProgram(
-      [&](std::ostream& out, std::ostream& err) { return kelpie::cluster::RunSimulate(argc, argv, out, err); });
+      argc, argv, [&](std::ostream& out, std::ostream& err) { return kelpie::cluster::RunSimulate(argc, argv, out, err); });
 }

@@ -12,6 +12,7 @@
 #include "impl/wal/repair.h"
 #include "impl/wal/segment_names.h"
 #include "trace/file/json_write.h"
+#include "trace/io/program.h"
 #include "trace/options/command.h"
 
 namespace kelpie::cluster {
@@ -171,6 +172,7 @@ int RunWal(int argc, const char* const* argv, std::ostream& out, std::ostream& e
     verb.AddFlag("--json", options.json, "print JSON; dump prints one object for each line");
   }
   if (const auto exit = app.Parse(argc, argv, out, err)) return *exit;
+  if (dump.is_chosen()) trace::io::SetOutputKind(trace::io::OutputKind::kLines);
   try {
     return repair.is_chosen() ? RepairLog(options, out, err) : ReadLog(options, dump.is_chosen(), out, err);
   } catch (const std::exception& error) {

@@ -40,5 +40,5 @@ int RunVerb(int argc, const char* const* argv, std::ostream& out, std::ostream& 
 
 int main(int argc, char** argv) {
   return kelpie::trace::io::RunProgram(
-      [&](std::ostream& out, std::ostream& err) { return RunVerb(argc, argv, out, err); });
+      argc, argv, [&](std::ostream& out, std::ostream& err) { return RunVerb(argc, argv, out, err); });
 }

@@ -199,7 +199,9 @@ def run_check(command: Sequence[str], folder: Path) -> Iterator[IO[bytes]]:
         raise
     finally:
         process.wait()
-    if not 0 <= process.returncode <= 3 or (folder / "kelpie-result").stat().st_size == 0:
+    with open(folder / "kelpie-result", "rb") as result:
+        start = result.read(64)
+    if not 0 <= process.returncode <= 3 or not start or b'"kelpie.error/' in start:
         why = " ".join((folder / "kelpie-errors").read_text(errors="replace")[-2000:].split())
         raise JobError(f"kelpie check exited with {process.returncode}: {why}")
 

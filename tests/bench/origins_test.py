@@ -105,7 +105,7 @@ class OriginsTest(Project):
                               capture_output=True, text=True)
         self.assertIn("bench.toml:1: unknown key", json.loads(done.stdout)["error"]["message"])
         self.write("r.json", done.stdout)
-        self.assertIn("the comparison failed", self.report(3, "r.json"))
+        self.assertIn("the call that wrote it failed", self.report(3, "r.json"))
 
 
 if __name__ == "__main__":

@@ -141,7 +141,10 @@ class RepositoryTest(unittest.TestCase):
 
     def assert_refused(self, words, *parts, **options):
         run = self.kelpie(3, *words, **options)
-        self.assertEqual(run.stdout, "")
+        if "--json" in words:
+            self.assertEqual(json.loads(run.stdout)["error"]["message"], run.stderr.rstrip("\n"))
+        else:
+            self.assertEqual(run.stdout, "")
         for part in parts:
             self.assertIn(part, run.stderr)
 

@@ -16,6 +16,8 @@ foreach(file IN LISTS files)
 endforeach()
 kelpie_covers(evidence_spark_job_test PATHS python/kelpie/spark.py checker/entities/)
 kelpie_covers(evidence_troubleshooting_test PATHS docs/troubleshooting.md docs/tutorial.md command/bench/)
+kelpie_covers(evidence_python_values_test PATHS python/kelpie/recorder.py)
+kelpie_covers(evidence_json_failures_test PATHS kelpie command/dispatch.sh command/kelpie.sh command/bench.sh command/bench/)
 kelpie_law(gates_law_nightly_test OF evidence_gates_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/gates_test.py -k _law_)
 kelpie_law(obligations_law_nightly_test OF evidence_many_obligations_test
   COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/many_obligations_test.py -k _law_)

@@ -198,6 +198,11 @@ class SparkJob(EvidenceTest):
         self.assertEqual(job.options[0], "--map=spec/M.tla")
         self.assertEqual({Path(name).name for name in job.files}, {"M.tla", "Account.tla", "Account.cfg"})
 
+    def test_an_unknown_option_is_the_checkers_message(self):
+        with self.assertRaisesRegex(spark.JobError, "exited with 3: .*--typo"):
+            with spark.run_check([*KELPIE, "check", "--typo"], self.folder):
+                pass
+
 
 if __name__ == "__main__":
     unittest.main()

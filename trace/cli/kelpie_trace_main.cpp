@@ -22,5 +22,5 @@ int Dispatch(int argc, const char* const* argv, std::ostream& out, std::ostream&
 
 int main(int argc, char** argv) {
   return kelpie::trace::io::RunProgram(
-      [&](std::ostream& out, std::ostream& err) { return Dispatch(argc, argv, out, err); });
+      argc, argv, [&](std::ostream& out, std::ostream& err) { return Dispatch(argc, argv, out, err); });
 }

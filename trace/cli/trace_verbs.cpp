@@ -9,6 +9,7 @@
 #include "trace/cli/literal_diff.h"
 #include "trace/cli/strict.h"
 #include "trace/cli/trace_output.h"
+#include "trace/io/program.h"
 #include "trace/options/command.h"
 
 namespace kelpie::trace::cli {
@@ -90,7 +91,7 @@ int RunTrace(int argc, const char* const* argv, std::ostream& out, std::ostream&
 
   Command cat = app.AddSubcommand("cat", "print all events as JSON lines, in canonical order");
   AddPaths(cat, read);
-  cat.AddFlag("--json", read.json, "has no effect; the output is always JSON lines");
+  cat.AddFlag("--json", read.json, "after a failure, print the error as the last JSON line");
   cat.AddFlag("--by-file", read.by_file, "print file after file as recorded, without a header line");
   cat.AddOffFlag("--no-header", read.with_header, "omit the header line");
   cat.Add("--from", read.from,
@@ -138,7 +139,10 @@ int RunTrace(int argc, const char* const* argv, std::ostream& out, std::ostream&
 
   return ParseAndRun(app, argc, argv, out, err, [&] {
     if (recover.is_chosen()) return RecoverRun(recovery, out, err);
-    if (cat.is_chosen()) return Cat(read, out, err);
+    if (cat.is_chosen()) {
+      io::SetOutputKind(io::OutputKind::kLines);
+      return Cat(read, out, err);
+    }
     if (stats.is_chosen()) return Stats(read, out, err);
     if (verify.is_chosen()) return Verify(read, out, err);
     const bool is_merge = merge.is_chosen();
@@ -147,6 +151,7 @@ int RunTrace(int argc, const char* const* argv, std::ostream& out, std::ostream&
       return FailVerb(is_merge ? "kelpie.trace.merge/1" : "kelpie.trace.convert/1", safe.error(), write.json, out, err);
     }
     DetectStandardOutput(write);
+    if (write.to == "-") io::SetOutputKind(io::OutputKind::kFile);
     return is_merge ? Merge(read, write, out, err) : Convert(read, write, out, err);
   });
 }

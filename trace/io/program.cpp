@@ -3,6 +3,8 @@
 #include <fcntl.h>
 #include <unistd.h>
 
+#include <algorithm>
+#include <atomic>
 #include <csignal>
 #include <mutex>
 #include <ostream>
@@ -10,6 +12,7 @@
 #include <string>
 #include <string_view>
 
+#include "trace/file/json_builder.h"
 #include "trace/io/destination.h"
 #include "trace/io/temporary_path.h"
 #include "trace/value/printable.h"
@@ -18,11 +21,32 @@ namespace kelpie::trace::io {
 
 namespace {
 
+constexpr int kExitInconclusive = 2;
+constexpr int kExitBadInput = 3;
+constexpr int kExitInternalError = 70;
+constexpr std::size_t kMessageBytesMax = std::size_t{1} << 16U;
+
+std::atomic<OutputKind> output_kind = OutputKind::kResult;
+
 // Has no put area, so every write takes the lock.
 class StandardStreamBuffer : public std::streambuf {
  public:
-  StandardStreamBuffer(int descriptor, std::size_t buffer_size_bytes)
-      : descriptor_(descriptor), buffer_size_bytes_(buffer_size_bytes) {}
+  StandardStreamBuffer(int descriptor, std::size_t buffer_size_bytes, std::size_t tail_size_bytes = 0)
+      : descriptor_(descriptor), buffer_size_bytes_(buffer_size_bytes), tail_size_bytes_(tail_size_bytes) {}
+
+  [[nodiscard]] bool has_text() {
+    const std::lock_guard lock(mutex_);
+    return has_text_;
+  }
+
+  // The last lines that were written, as far as they fit into `tail_size_bytes`.
+  [[nodiscard]] std::string Tail() {
+    const std::lock_guard lock(mutex_);
+    if (tail_.size() <= tail_size_bytes_) return tail_;
+    const std::size_t excess = tail_.size() - tail_size_bytes_;
+    const std::size_t line_end = tail_.find('\n', excess - 1);
+    return tail_.substr(line_end < tail_.size() - 1 ? line_end + 1 : Utf8Prefix(tail_, excess).size());
+  }
 
   // Writes the rest. Returns the errno value of the first failed write, or 0.
   int Finish() {
@@ -35,6 +59,7 @@ class StandardStreamBuffer : public std::streambuf {
   std::streamsize xsputn(const char* text, std::streamsize size) override {
     const std::lock_guard lock(mutex_);
     pending_.append(text, static_cast<std::size_t>(size));
+    has_text_ = has_text_ || size > 0;
     if (pending_.size() > buffer_size_bytes_) Drain(true);
     return failure_ == 0 ? size : 0;
   }
@@ -56,13 +81,19 @@ class StandardStreamBuffer : public std::streambuf {
     escaped_.clear();
     pending_.erase(0, AppendForTerminal(pending_, may_continue, escaped_));
     if (failure_ == 0) failure_ = WriteAll(descriptor_, escaped_);
+    if (tail_size_bytes_ == 0) return;
+    tail_ += escaped_;
+    if (tail_.size() > 3 * tail_size_bytes_) tail_.erase(0, tail_.size() - 2 * tail_size_bytes_);
   }
 
   int descriptor_;
   std::size_t buffer_size_bytes_;
+  std::size_t tail_size_bytes_;
   std::mutex mutex_;
   std::string pending_;
   std::string escaped_;
+  std::string tail_;
+  bool has_text_ = false;
   int failure_ = 0;
 };
 
@@ -78,26 +109,57 @@ void HandleUnlessIgnored(int signal, void (*handler)(int)) {
   if (sigaction(signal, nullptr, &current) == 0 && current.sa_handler != SIG_IGN) std::signal(signal, handler);
 }
 
+// The arguments need not be valid, so this cannot wait for their parser. Those after `--` are not options.
+bool AsksForJson(int argc, const char* const* argv) {
+  const auto* const end = std::find(argv, argv + argc, std::string_view("--"));
+  return std::find(argv, end, std::string_view("--json")) != end;
+}
+
+// command/dispatch.sh and command/bench/report.py write the same object.
+std::string ErrorJson(int exit, std::string_view message) {
+  while (message.ends_with('\n')) message.remove_suffix(1);
+  const char* const code = exit == kExitInconclusive    ? "inconclusive"
+                           : exit == kExitBadInput      ? "bad-input"
+                           : exit == kExitInternalError ? "internal"
+                                                        : "failed";
+  file::JsonBuilder json;
+  json.Object().Key("format").Text("kelpie.error/1");
+  // The verbs call the outcome by either name.
+  for (const char* const key : {"verdict", "result"}) json.Key(key).Text(exit == kExitBadInput ? "bad_input" : code);
+  json.Key("exit").Number(exit).Key("error").Object().Key("code").Text(code).Key("message").Text(message).End();
+  return json.End().text() + "\n";
+}
+
 }  // namespace
 
+void SetOutputKind(OutputKind kind) { output_kind = kind; }
+
 int RunProgram(const std::function<int(std::ostream& out, std::ostream& err)>& verb) {
-  constexpr int kExitCannotWrite = 3;
-  constexpr int kExitInternalError = 70;
+  return RunProgram(0, nullptr, verb);
+}
+
+int RunProgram(int argc, const char* const* argv,
+               const std::function<int(std::ostream& out, std::ostream& err)>& verb) {
   constexpr std::size_t kBufferSizeBytes = std::size_t{1} << 16U;
   OccupyClosedDescriptors();
   for (const int signal : kEndSignals) HandleUnlessIgnored(signal, EndBySignal);
   // An empty handler, because programs that a specification runs would inherit SIG_IGN.
   for (const int signal : {SIGPIPE, SIGXFSZ}) HandleUnlessIgnored(signal, [](int) {});
 
+  const bool is_json = AsksForJson(argc, argv);
+  output_kind = OutputKind::kResult;
   StandardStreamBuffer out_buffer(STDOUT_FILENO, isatty(STDOUT_FILENO) != 0 ? 0 : kBufferSizeBytes);
-  StandardStreamBuffer err_buffer(STDERR_FILENO, 0);
+  StandardStreamBuffer err_buffer(STDERR_FILENO, 0, is_json ? kMessageBytesMax : 0);
   std::ostream out(&out_buffer);
   std::ostream err(&err_buffer);
   err.tie(&out);
   int exit = verb(out, err);
+  const bool lacks_result =
+      output_kind == OutputKind::kLines || (output_kind == OutputKind::kResult && !out_buffer.has_text());
+  if (is_json && exit != 0 && lacks_result) out << ErrorJson(exit, err_buffer.Tail());
   if (const int reason = out_buffer.Finish(); reason != 0) {
     err << CannotWrite("standard output", reason).Render();
-    if (exit != kExitInternalError) exit = kExitCannotWrite;
+    if (exit != kExitInternalError) exit = kExitBadInput;
   }
   err_buffer.Finish();
   return exit;

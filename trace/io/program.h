@@ -1,7 +1,7 @@
 // The body of every `main`: the standard streams and the signals of a program.
 //
 //   int main(int argc, char** argv) {
-//     return RunProgram([&](std::ostream& out, std::ostream& err) { return RunVerb(argc, argv, out, err); });
+//     return RunProgram(argc, argv, [&](std::ostream& out, std::ostream& err) { return Run(argc, argv, out, err); });
 //   }
 //
 // Both streams pass through AppendForTerminal, and several threads may write to them. SIGHUP, SIGINT, SIGQUIT and
@@ -11,6 +11,7 @@
 
 #include <array>
 #include <csignal>
+#include <cstdint>
 #include <functional>
 #include <iosfwd>
 
@@ -20,5 +21,19 @@ inline constexpr std::array kEndSignals = {SIGHUP, SIGINT, SIGQUIT, SIGTERM};
 
 // Returns the exit code of `verb`, or 3 with a message if a write to standard output failed.
 [[nodiscard]] int RunProgram(const std::function<int(std::ostream& out, std::ostream& err)>& verb);
+
+// The same, for a program with the option --json. If that is among the arguments and `verb` fails without a result,
+// standard output gets the object kelpie.error/1, whose message is the end of what `verb` wrote to `err`.
+[[nodiscard]] int RunProgram(int argc, const char* const* argv,
+                             const std::function<int(std::ostream& out, std::ostream& err)>& verb);
+
+enum class OutputKind : std::uint8_t {
+  kResult,  // the default: whatever is printed is the result, also that of a failure
+  kLines,   // JSON lines, of which kelpie.error/1 is the last after any failure
+  kFile,    // the content of an output file, to which nothing is added
+};
+
+// Tells the running RunProgram what standard output holds.
+void SetOutputKind(OutputKind kind);
 
 }  // namespace kelpie::trace::io
