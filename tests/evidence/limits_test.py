@@ -36,7 +36,7 @@ class Repairs(EvidenceTest):
     def test_an_unknown_key_of_a_large_table_does_not_hide_a_cheap_repair(self):
         report = self.check_table(1000)
         self.assertIn("the argument n were 7 instead of 3", report)
-        self.assertIn("the limit max-explain (20000000) gives those of this check 5000000 steps", report)
+        self.assertIn("the limit max-explain (20000000) stops their search after 5000000 steps", report)
 
     def test_a_small_table_gets_all_repairs(self):
         report = self.check_table(10)

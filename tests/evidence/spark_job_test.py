@@ -108,7 +108,8 @@ class SparkJob(EvidenceTest):
     def test_entity_start_counts_the_lines_of_all_parts(self):
         start = 'EntityStart == stage = "open" /\\ balance = 0 /\\ LineNumber <= 152\nEntityDone'
         closes = [{"op": "close", "id": f"z{i}"} for i in range(4)]
-        self.write({"spec/M.tla": ACCOUNTS["spec/M.tla"].replace("EntityDone", start).replace("KelpieEntities", "Kelpie"),
+        module = ACCOUNTS["spec/M.tla"].replace("EntityDone", start).replace("KelpieEntities", "Kelpie")
+        self.write({"spec/M.tla": module,
                     "logs/app.log.1": compact_json(LINES[:150]), "logs/app.log": compact_json(closes)})
         failures = self.assert_like_one_check(1, "logs", "logs/app.log.1", "logs/app.log")["entities"]["failures"]
         self.assertEqual([one["entity"] for one in failures if one["entity"] >= "z"], ["z2", "z3"])

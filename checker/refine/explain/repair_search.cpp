@@ -712,7 +712,7 @@ void FindRepairs(Stepper& stepper, HiddenSteps& hidden, const Frontier& frontier
   } else if (eval::WorkLimit::is_reached() || search.has_cut_solver()) {
     report.AddDoubt({trace::DoubtKind::kIncompleteReport,
                      "not all repairs were tried: the limit max-explain (" + std::to_string(budget.explain_work_max) +
-                         ") gives those of this check " + std::to_string(work_max) +
+                         ") stops their search after " + std::to_string(work_max) +
                          " steps; raise it with --max-explain"});
   }
   if (search.is_out_of_queries()) {
