@@ -116,7 +116,8 @@ run_python_linters() {
   mapfile -t examples < <(printf '%s\n' "${python[@]}" | grep '^examples/')
   flake8 --max-line-length=120 "${python[@]}" || return 1
   [ ${#examples[@]} = 0 ] ||
-    MYPYPATH=examples/drive/adapters:python "${mypy[@]}" --explicit-package-bases "${examples[@]}" || return 1
+    MYPYPATH=examples/drive/adapters:examples/shop:python "${mypy[@]}" --explicit-package-bases "${examples[@]}" ||
+    return 1
   [ ${#typed[@]} = 0 ] || "${mypy[@]}" "${typed[@]}"
 }
 
