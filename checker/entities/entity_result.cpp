@@ -76,9 +76,11 @@ class ResultMaker {
     if (error && !setup_.options.follow) return std::move(Explain(*error).check);
     if (pass_.result.error) return pass_.input.UnreadableCase(*pass_.result.error);
     if (tally_.unordered.count > 0) {
-      return reject(tally_.unordered,
-                    {"entities", "nothing orders this line against one of the same entity that another node wrote", "",
-                     "time stamps", "give LogFields a `time` and a `clock_error`, or use --assume-order"});
+      return reject(
+          tally_.unordered,
+          {"entities", "nothing orders this line against one of the same entity that another node wrote", "",
+           "time stamps",
+           "give LogFields a `time` and a `clock_error`, or join the logs into one file in their true order"});
     }
     if (!setup_.entities.key || pass_.findings.selected() || pass_.result.limit) return std::nullopt;
     return pass_.input.BadCase({"entities", "no line that a rule takes has the key of --entity", *setup_.entities.key,
