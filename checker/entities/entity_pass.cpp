@@ -1,6 +1,7 @@
 #include "checker/entities/entity_pass.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <iterator>
 #include <utility>
 
@@ -9,6 +10,7 @@
 #include "checker/os/shell_quote.h"
 #include "checker/refine/time_limit.h"
 #include "checker/value/thread_strings.h"
+#include "trace/file/log/log_parts.h"
 #include "trace/file/log/related_logs.h"
 #include "trace/file/run.h"
 #include "trace/value/doubt_kind.h"
@@ -31,9 +33,14 @@ std::vector<std::string> NewestParts(const Setup& setup) {
   return files.ok() && !files->empty() ? *files : std::vector{setup.path};
 }
 
+// The part just before a file that is read alone, which need not be the newest one.
 std::string FindUnreadPart(const Setup& setup) {
-  for (const std::string& log : NewestParts(setup)) {
-    if (const std::vector<std::string> parts = trace::file::FindOlderParts(log); !parts.empty()) return parts.back();
+  for (const std::filesystem::path file : NewestParts(setup)) {
+    for (const auto& [log, parts] :
+         trace::file::LogPartsIn(file.has_parent_path() ? file.parent_path().string() : ".")) {
+      const auto own = std::ranges::find(parts, file.filename().string(), &trace::file::LogPart::file);
+      if (own != parts.end() && own != parts.begin()) return (file.parent_path() / std::prev(own)->file).string();
+    }
   }
   return "";
 }

@@ -303,16 +303,13 @@ class ResultMaker {
       WithdrawViolation("orders", doubt, "the new log may have lines of the entities that have failed");
     }
     const std::string& part = pass_.result.unread_part;
-    if (!part.empty() && tally_.counts.assumed > 0 && setup_.does_start_count_lines) {
-      result_.AddDoubt({DoubtKind::kMissingPart,
-                        {.file = part},
-                        "this file is named like an older part of the log, and was not read; LineNumber in EntityStart "
-                        "did not count its lines"});
-    }
-    if (part.empty() || report_.has_start) return;
-    const trace::Doubt doubt(DoubtKind::kMissingPart, {.file = part},
-                             "this file is named like an older part of the log, and was not read; EntityStart would "
-                             "describe the entities that began there");
+    const bool may_matter = tally_.counts.assumed > 0 || result_.verdict == Verdict::kViolates;
+    if (part.empty() || (report_.has_start && !(setup_.does_start_count_lines && may_matter))) return;
+    const trace::Doubt doubt(
+        DoubtKind::kMissingPart, {.file = part},
+        std::string("this file is named like an older part of the log, and this check did not read it; ") +
+            (report_.has_start ? "name their folder, so that LineNumber in EntityStart counts its lines"
+                               : "EntityStart would describe the entities that began there"));
     result_.AddDoubt(doubt);
     WithdrawViolation("orders", doubt, "the beginning of the log was not read");
   }

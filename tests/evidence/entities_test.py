@@ -395,6 +395,13 @@ class LongRuns(EntityTest):
         self.assertIn("2 violating, 2 assumed", run_verb(self.folder, "report", "1.json", "2.json").stdout)
         self.assertIn("[missing-part]", self.check(0, "logs/t.log", *CHECK))
 
+    def test_an_entity_that_began_in_an_unread_part_is_no_violation(self):
+        self.use(self.EARLY, {"logs/t.log.2": log("a submit"), "logs/t.log.1": log("noise, " * 6 + "a run 1"),
+                              "logs/t.log": log("noise, " * 6 + "a finish")})
+        self.check(0, "logs", *CHECK)
+        for part, older in (("t.log", "t.log.1"), ("t.log.1", "t.log.2")):
+            self.assertRegex(self.check(2, f"logs/{part}", *CHECK), rf"logs/{older}: .*name their folder")
+
     def test_each_log_of_a_folder_has_its_own_lines_for_entity_start(self):
         older, newer = self.PARTS
         self.use(self.EARLY, {"l/t.log": older, "l/u.log": log("noise, e finish, noise, f finish")})

@@ -27,6 +27,8 @@ constexpr int kExitInternalError = 70;
 constexpr std::size_t kMessageBytesMax = std::size_t{1} << 16U;
 
 std::atomic<OutputKind> output_kind = OutputKind::kResult;
+std::atomic<bool> is_json = false;
+std::atomic<bool> has_output = false;  // something has reached standard output
 
 // Has no put area, so every write takes the lock.
 class StandardStreamBuffer : public std::streambuf {
@@ -80,6 +82,7 @@ class StandardStreamBuffer : public std::streambuf {
   void Drain(bool may_continue) {
     escaped_.clear();
     pending_.erase(0, AppendForTerminal(pending_, may_continue, escaped_));
+    if (descriptor_ == STDOUT_FILENO && !escaped_.empty()) has_output = true;
     if (failure_ == 0) failure_ = WriteAll(descriptor_, escaped_);
     if (tail_size_bytes_ == 0) return;
     tail_ += escaped_;
@@ -134,6 +137,23 @@ std::string ErrorJson(int exit, std::string_view message) {
 
 void SetOutputKind(OutputKind kind) { output_kind = kind; }
 
+// It must not allocate, so it cannot use ErrorJson.
+void ExitAtOnce(int exit, std::string_view message) {
+  RemoveTemporaryPaths();
+  (void)WriteAll(STDERR_FILENO, message);
+  if (is_json && !has_output && output_kind != OutputKind::kFile) {
+    const auto print = [](std::string_view text) { (void)WriteAll(STDOUT_FILENO, text); };
+    print(R"({"format":"kelpie.error/1",)");
+    print(exit == kExitInconclusive
+              ? R"("verdict":"inconclusive","result":"inconclusive","exit":2,"error":{"code":"inconclusive",)"
+              : R"("verdict":"bad_input","result":"bad_input","exit":3,"error":{"code":"bad-input",)");
+    print(R"("message":")");
+    print(message.substr(0, message.find('\n')));
+    print("\"}}\n");
+  }
+  _exit(exit);
+}
+
 int RunProgram(const std::function<int(std::ostream& out, std::ostream& err)>& verb) {
   return RunProgram(0, nullptr, verb);
 }
@@ -146,7 +166,7 @@ int RunProgram(int argc, const char* const* argv,
   // An empty handler, because programs that a specification runs would inherit SIG_IGN.
   for (const int signal : {SIGPIPE, SIGXFSZ}) HandleUnlessIgnored(signal, [](int) {});
 
-  const bool is_json = AsksForJson(argc, argv);
+  is_json = AsksForJson(argc, argv);
   output_kind = OutputKind::kResult;
   StandardStreamBuffer out_buffer(STDOUT_FILENO, isatty(STDOUT_FILENO) != 0 ? 0 : kBufferSizeBytes);
   StandardStreamBuffer err_buffer(STDERR_FILENO, 0, is_json ? kMessageBytesMax : 0);

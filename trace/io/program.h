@@ -14,6 +14,7 @@
 #include <cstdint>
 #include <functional>
 #include <iosfwd>
+#include <string_view>
 
 namespace kelpie::trace::io {
 
@@ -35,5 +36,10 @@ enum class OutputKind : std::uint8_t {
 
 // Tells the running RunProgram what standard output holds.
 void SetOutputKind(OutputKind kind);
+
+// Ends the process from a signal handler or a watchdog: removes the temporary files, and prints `message`, also as
+// kelpie.error/1 if RunProgram would. Requires: `exit` is 2 or 3, and the first line of the message needs no
+// escape in JSON.
+[[noreturn]] void ExitAtOnce(int exit, std::string_view message);
 
 }  // namespace kelpie::trace::io
