@@ -11,8 +11,7 @@
 #include <utility>
 
 #include "checker/os/stack.h"
-#include "trace/io/destination.h"
-#include "trace/io/temporary_path.h"
+#include "trace/io/program.h"
 
 namespace kelpie::os {
 
@@ -45,9 +44,7 @@ std::function<void()> MakeLook(std::function<void(std::uint64_t)> on_limit) {
     if (bytes <= last) return;
     constexpr std::string_view kMessage =
         "kelpie: limit reached: out of memory, in work that cannot be stopped; the check is inconclusive\n";
-    trace::io::RemoveTemporaryPaths();
-    (void)trace::io::WriteAll(STDERR_FILENO, kMessage);
-    _exit(2);
+    trace::io::ExitAtOnce(2, kMessage);
   };
 }
 

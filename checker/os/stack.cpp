@@ -14,8 +14,7 @@
 #include <utility>
 #include <vector>
 
-#include "trace/io/destination.h"
-#include "trace/io/temporary_path.h"
+#include "trace/io/program.h"
 
 namespace kelpie::os {
 
@@ -57,9 +56,7 @@ void OnSegmentationFault(int signal, siginfo_t* info, void* /*context*/) {
   constexpr std::string_view kMessage =
       "error[evaluation-max-depth]: the stack is used up by a recursion or by a deeply nested value\n"
       "  hint: lower --max-depth to see where, or raise the size of the stack, as with `ulimit -s 1000000`\n";
-  trace::io::RemoveTemporaryPaths();
-  (void)trace::io::WriteAll(STDERR_FILENO, kMessage);
-  _exit(3);
+  trace::io::ExitAtOnce(3, kMessage);
 }
 
 void LimitArenas() {

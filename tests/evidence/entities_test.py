@@ -247,7 +247,7 @@ class Memory(EntityTest):
             self.assertEqual(self.failures(0, "--max-entities", "640", "--checkpoint", "c"), [])
             self.assertNotIn("forgotten-entity", self.text)
             self.write({"t.log": log(",".join(lives + ["j0 finish", "j1 submit", "new finish"]))})
-            others = [] if start else [("new", 6003, "Finish: stage = from is false")]
+            others = [] if start else [("new", 6003, 'Finish: stage = from is false, with stage = "new"')]
             self.assertEqual(len(self.failures(1)), 2 + len(others))
             expected = [("j0", 6001, "inconclusive: max-entities"), ("j1", 6002, "inconclusive: max-entities"), *others]
             for options in ([], ["--resume", "c"]):

@@ -1,5 +1,6 @@
 """Limits end the repairs, one step and the expansion of a mapping; a large table or log does not defeat a check."""
 
+import json
 import random
 import resource
 import unittest
@@ -112,6 +113,10 @@ class Memory(EvidenceTest):
         doubled = "RECURSIVE D(_, _) D(s, n) == IF n = 0 \\/ Len(s) = 0 THEN s ELSE D(s \\o s, n - 1)"
         report = self.check_within(2, f"LET {doubled} IN x' = D(\"ab\", 40)", [step("Put")])
         self.assertIn("out of memory, in work that cannot be stopped", report)
+        both = self.check_within(2, f"LET {doubled} IN x' = D(\"ab\", 40)", [step("Put")], "--json")
+        result = json.loads(next(line for line in both.splitlines() if line.startswith("{")))
+        self.assertEqual((result["format"], result["exit"]), ("kelpie.error/1", 2))
+        self.assertIn("out of memory", result["error"]["message"])
 
     def test_a_small_check_passes(self):
         self.check_within(0, "x' = Append(x, 1)", [step("Put")] * 1000)
