@@ -12,8 +12,14 @@ set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 # Programs find the modules that they load when they need them beside themselves.
-set(CMAKE_BUILD_RPATH "$ORIGIN")
-set(CMAKE_INSTALL_RPATH "$ORIGIN")
+if(APPLE)
+  set(CMAKE_BUILD_RPATH "@loader_path")
+  # The linker of macOS must be told that a weak symbol may stay undefined (checker/load/spec_loading.cpp).
+  add_link_options(LINKER:-U,_kelpie_installed_specs)
+else()
+  set(CMAKE_BUILD_RPATH "$ORIGIN")
+endif()
+set(CMAKE_INSTALL_RPATH "${CMAKE_BUILD_RPATH}")
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
   # The packages put libraries there too. With this option the path also holds for the libraries that those load.
   add_link_options(LINKER:--disable-new-dtags)

@@ -41,7 +41,7 @@ std::string VerdictTable(const Model& model) {
   std::vector<std::string> rows;
   std::size_t failing_count = 0;
   for (const auto& [label, checks] : by_spec) {
-    std::map<refine::Verdict, std::size_t> counts;
+    std::map<refine::Verdict, std::uint64_t> counts;
     std::uint64_t event_count = 0;
     for (const Check* check : checks) {
       ++counts[check->verdict];

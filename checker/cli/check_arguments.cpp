@@ -273,7 +273,7 @@ void CheckArguments::AddSolverOptions() {
           [](const std::string& name) { return FindEngine(name) ? "" : name + " is none of auto, concrete, z3, both"; })
       .ValueName("auto|concrete|z3|both")
       .ShowDefault();
-  const auto add_limit = [this](const char* name, std::uint64_t& limit, const char* help) {
+  const auto add_limit = [this](const char* name, auto& limit, const char* help) {
     command_.Add(name, limit, help).AtLeastOne().ShowDefault();
   };
   add_limit("--max-witnesses", guards.limits.witnesses_max, "successors that Z3 lists for one state and step");

@@ -6,6 +6,7 @@
 
 #include "checker/eval/reading_order.h"
 #include "checker/load/shared_specs.h"
+#include "checker/os/system_calls.h"
 #include "checker/program/action_names.h"
 #include "checker/program/safety_parts.h"
 
@@ -120,8 +121,8 @@ std::vector<std::string> ShippedSpecFolders() {
   if (const char* given = std::getenv("KELPIE_SPECS")) folders.emplace_back(given);
   if (kelpie_installed_specs != nullptr) folders.emplace_back(kelpie_installed_specs());
   std::error_code error;
-  const fs::path program = fs::read_symlink("/proc/self/exe", error);
-  if (error) return folders;
+  const fs::path program = os::ProgramPath();
+  if (program.empty()) return folders;
   for (const char* relative : {"../share/kelpie/specs", "../../share/kelpie/specs"}) {  // from bin, libexec/kelpie
     const fs::path folder = fs::weakly_canonical(program.parent_path() / relative, error);
     if (!error && fs::is_directory(folder, error)) folders.push_back(folder.string());

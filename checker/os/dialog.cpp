@@ -14,6 +14,7 @@
 #include "checker/base/assert.h"
 #include "checker/os/interrupt.h"
 #include "checker/os/process.h"
+#include "checker/os/system_calls.h"
 
 namespace kelpie::os {
 
@@ -53,7 +54,7 @@ std::string Dialog::Start() {
   environment.reserve(variables.size());
   for (const auto& [name, value] : variables) environment.emplace_back(name).append("=").append(value);
   std::array<std::array<int, 2>, 3> pipes = {{{-1, -1}, {-1, -1}, {-1, -1}}};
-  const bool has_pipes = std::ranges::all_of(pipes, [](auto& ends) { return ::pipe2(ends.data(), O_CLOEXEC) == 0; });
+  const bool has_pipes = std::ranges::all_of(pipes, OpenPipe);
   const int reason = !has_pipes ? errno
                                 : guard_.Start(options_.command, std::move(environment), options_.folder,
                                                {pipes[0][0], pipes[1][1], pipes[2][1]});

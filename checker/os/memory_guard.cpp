@@ -19,6 +19,8 @@ namespace {
 
 constexpr std::uint64_t kLookIntervalMs = 20;
 
+#if defined(__linux__) && !defined(KELPIE_POSIX_FALLBACKS)
+
 // Without the pages of files, which the system can drop. It allocates nothing, because memory may be short.
 std::uint64_t ResidentBytes() {
   const int file = open("/proc/self/statm", O_RDONLY | O_CLOEXEC);
@@ -32,6 +34,21 @@ std::uint64_t ResidentBytes() {
   for (std::uint64_t& count : pages) count = std::strtoull(rest, &rest, 10);
   return (pages[1] - std::min(pages[1], pages[2])) * static_cast<std::uint64_t>(sysconf(_SC_PAGESIZE));
 }
+
+#else
+
+// The most that was resident so far, with the pages of files.
+std::uint64_t ResidentBytes() {
+#ifdef __APPLE__
+  constexpr std::uint64_t kUnitBytes = 1;
+#else
+  constexpr std::uint64_t kUnitBytes = 1024;
+#endif
+  rusage usage{};
+  return getrusage(RUSAGE_SELF, &usage) == 0 ? static_cast<std::uint64_t>(usage.ru_maxrss) * kUnitBytes : 0;
+}
+
+#endif
 
 std::function<void()> MakeLook(std::function<void(std::uint64_t)> on_limit) {
   const std::uint64_t all = MemoryBytesMax();

@@ -4,7 +4,7 @@
 //
 // The limit is three quarters of MemoryBytesMax(), or that of `ulimit -m` if it is lower. If the work goes on growing,
 // to twice the limit or to nearly all memory, the guard prints an error and ends the process with exit code 2. So it is
-// for programs to use, not for libraries. Without /proc it does nothing.
+// for programs to use, not for libraries. On Linux without /proc it does nothing.
 #pragma once
 
 #include <cstdint>

@@ -13,6 +13,8 @@
 #include <cstring>
 #include <map>
 
+#include "checker/os/system_calls.h"
+
 namespace kelpie::os {
 
 namespace {
@@ -20,7 +22,7 @@ namespace {
 struct Pipe {
   std::array<int, 2> ends{-1, -1};
   Pipe() {
-    if (::pipe2(ends.data(), O_CLOEXEC) != 0) ends = {-1, -1};
+    if (!OpenPipe(ends)) ends = {-1, -1};
   }
   ~Pipe() {
     CloseWriter();

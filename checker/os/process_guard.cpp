@@ -4,10 +4,13 @@
 #include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
-#include <sys/prctl.h>
 #include <sys/resource.h>
+#include <sys/select.h>
 #include <sys/wait.h>
 #include <unistd.h>
+#ifdef __linux__
+#include <sys/prctl.h>
+#endif
 
 #include <algorithm>
 #include <cerrno>
@@ -16,6 +19,7 @@
 #include <string_view>
 
 #include "checker/base/assert.h"
+#include "checker/os/system_calls.h"
 
 namespace kelpie::os {
 
@@ -31,7 +35,7 @@ constexpr int kDescriptorCount = 6;
 
 struct Launch {
   char* const* command;
-  char* const* environment;
+  char** environment;
   const char* folder;
   std::array<int, kDescriptorCount> descriptors;  // by the number that each gets
 };
@@ -44,8 +48,11 @@ void WriteNumber(int descriptor, int number) {
 // Another guard would never see the end of its lifeline if this one kept a copy.
 void KeepOnly(std::array<int, kDescriptorCount> descriptors) {
   for (int& descriptor : descriptors) descriptor = ::fcntl(descriptor, F_DUPFD, kDescriptorCount);
-  for (int i = 0; i < kDescriptorCount; ++i) ::dup3(descriptors[i], i, i < kLifeline ? 0 : O_CLOEXEC);
+  for (int i = 0; i < kDescriptorCount; ++i) ::dup2(descriptors[i], i);
+  for (int i = kLifeline; i < kDescriptorCount; ++i) ::fcntl(i, F_SETFD, FD_CLOEXEC);
+#if defined(__linux__) && !defined(KELPIE_POSIX_FALLBACKS)
   if (::close_range(kDescriptorCount, ~0U, 0) == 0) return;
+#endif
   rlimit limit{};
   ::getrlimit(RLIMIT_NOFILE, &limit);
   for (rlim_t i = kDescriptorCount; i < std::min<rlim_t>(limit.rlim_cur, 1U << 16U); ++i) ::close(static_cast<int>(i));
@@ -55,12 +62,21 @@ void KeepOnly(std::array<int, kDescriptorCount> descriptors) {
   ::setpgid(0, 0);
   for (int number = 1; number < NSIG; ++number) ::signal(number, SIG_DFL);
   sigset_t none;
-  ::sigemptyset(&none);
+  sigemptyset(&none);
   ::sigprocmask(SIG_SETMASK, &none, nullptr);
-  if (*launch.folder == '\0' || ::chdir(launch.folder) == 0)
-    ::execvpe(launch.command[0], launch.command, launch.environment);
+  environ = launch.environment;
+  if (*launch.folder == '\0' || ::chdir(launch.folder) == 0) ::execvp(launch.command[0], launch.command);
   WriteNumber(kStartError, errno);
   ::_exit(127);
+}
+
+#if defined(__linux__) && !defined(KELPIE_POSIX_FALLBACKS)
+
+constexpr bool kInheritsOrphans = true;
+
+void BecomeReaper() {
+  ::prctl(PR_SET_CHILD_SUBREAPER, 1);
+  ::prctl(PR_SET_NAME, "adapter-guard");
 }
 
 pid_t ParentOf(int proc, const char* name) {
@@ -93,6 +109,15 @@ void SignalChildren(int number) {
   ::close(proc);
 }
 
+#else
+
+// Orphans are reached through the process group alone, so one that has left it lives on.
+constexpr bool kInheritsOrphans = false;
+void BecomeReaper() {}
+void SignalChildren(int /*number*/) {}
+
+#endif
+
 // False: no child is left.
 bool Reap(pid_t program) {
   int status = 0;
@@ -103,11 +128,29 @@ bool Reap(pid_t program) {
   return ended == 0;
 }
 
+bool HasProcesses(pid_t program) { return Reap(program) || (!kInheritsOrphans && ::kill(-program, 0) == 0); }
+
+// True: the lifeline has ended. No signal reports the end of a process that is not a child, so the group is looked at
+// in intervals: once it is empty, its id may become that of another.
+bool AwaitLifeline() {
+  sigset_t all_but_child;
+  sigfillset(&all_but_child);
+  sigdelset(&all_but_child, SIGCHLD);
+  fd_set readable;
+  FD_ZERO(&readable);
+  FD_SET(kLifeline, &readable);
+  const timespec interval{.tv_sec = 0, .tv_nsec = 50'000'000};
+  const timespec* const timeout = kInheritsOrphans ? nullptr : &interval;
+  return ::pselect(kLifeline + 1, &readable, nullptr, nullptr, timeout, &all_but_child) > 0;
+}
+
 void EndAll(pid_t program) {
   constexpr int kPauseMs = 5;
   constexpr int kGraceRounds = 100;
   constexpr int kRoundsMax = 1000;  // a process of another user cannot be killed
-  for (int round = 0; round < kRoundsMax && Reap(program); ++round) {
+  for (int round = 0; round < kRoundsMax; ++round) {
+    // After SIGKILL a group may still hold ended processes that another parent has to collect.
+    if (!(round <= kGraceRounds ? HasProcesses(program) : Reap(program))) return;
     if (round == 0 || round >= kGraceRounds) {
       const int number = round == 0 ? SIGTERM : SIGKILL;
       if (round <= kGraceRounds) ::kill(-program, number);
@@ -120,21 +163,16 @@ void EndAll(pid_t program) {
 // All signals are blocked from the fork on, and SIGCHLD only wakes the wait.
 [[noreturn]] void Run(const Launch& launch) {
   ::setpgid(0, 0);
-  ::prctl(PR_SET_CHILD_SUBREAPER, 1);
-  ::prctl(PR_SET_NAME, "adapter-guard");
+  BecomeReaper();
   KeepOnly(launch.descriptors);
   ::signal(SIGCHLD, [](int) {});
-  const pid_t program = ::_Fork();
+  const pid_t program = ::fork();
   if (program == 0) Execute(launch);
   if (program < 0) WriteNumber(kStartError, errno);
   for (const int descriptor : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO, kStartError}) ::close(descriptor);
   if (program < 0) ::_exit(0);
   ::setpgid(program, program);
-  sigset_t all_but_child;
-  ::sigfillset(&all_but_child);
-  ::sigdelset(&all_but_child, SIGCHLD);
-  pollfd lifeline{kLifeline, POLLIN, 0};
-  while (Reap(program) && ::ppoll(&lifeline, 1, nullptr, &all_but_child) < 0) {
+  while (HasProcesses(program) && !AwaitLifeline()) {
   }
   EndAll(program);
   ::_exit(0);
@@ -166,14 +204,12 @@ int ProcessGuard::Start(std::vector<std::string> command, std::vector<std::strin
   std::array<int, 2> status{-1, -1};
   std::array<int, 2> start_error{-1, -1};
   const std::vector<char*> words = NullTerminated(command);
-  const std::vector<char*> variables = NullTerminated(environment);
+  std::vector<char*> variables = NullTerminated(environment);
   sigset_t all;
   sigset_t before;
-  ::sigfillset(&all);
+  sigfillset(&all);
   ::pthread_sigmask(SIG_SETMASK, &all, &before);
-  if (::pipe2(lifeline.data(), O_CLOEXEC) == 0 && ::pipe2(status.data(), O_CLOEXEC) == 0 &&
-      ::pipe2(start_error.data(), O_CLOEXEC) == 0)
-    guard_ = ::fork();
+  if (OpenPipe(lifeline) && OpenPipe(status) && OpenPipe(start_error)) guard_ = ::fork();
   if (guard_ == 0) {
     guard::Run({words.data(),
                 variables.data(),
@@ -194,7 +230,7 @@ std::string ProcessGuard::ReadExit() const {
   int status = 0;
   if (!ReadNumber(status_, status)) return "an unknown status";
   if (WIFEXITED(status)) return "exit code " + std::to_string(WEXITSTATUS(status));
-  const char* const name = ::sigdescr_np(WTERMSIG(status));
+  const char* const name = ::strsignal(WTERMSIG(status));
   return "signal " + std::to_string(WTERMSIG(status)) + (name != nullptr ? " (" + std::string(name) + ")" : "");
 }
 

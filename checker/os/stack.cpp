@@ -1,14 +1,17 @@
 #include "checker/os/stack.h"
 
-#include <malloc.h>
 #include <sys/resource.h>
 #include <unistd.h>
+#ifdef __GLIBC__
+#include <malloc.h>
+#endif
 
 #include <algorithm>
 #include <csignal>
 #include <cstdint>
 #include <exception>
 #include <fstream>
+#include <memory>
 #include <mutex>
 #include <string_view>
 #include <utility>
@@ -28,7 +31,9 @@ constexpr std::size_t kGuardBytes = kMebibyte;  // larger than any frame, so tha
 
 thread_local bool has_large_stack = false;
 thread_local std::uintptr_t stack_end = 0;  // the lowest address of this thread's stack
-struct sigaction earlier_fault_action;
+thread_local std::uintptr_t stack_top = 0;  // an address in its first frames
+struct sigaction earlier_segmentation_action;
+struct sigaction earlier_bus_action;
 
 // The limit of `ulimit -v`; SIZE_MAX if there is none.
 std::size_t AddressSpaceBytesMax() {
@@ -45,11 +50,12 @@ std::size_t StackBytesFor(std::size_t thread_count) {
   return is_limited ? std::max<std::size_t>(size, limit.rlim_cur) : size;
 }
 
-void OnSegmentationFault(int signal, siginfo_t* info, void* /*context*/) {
+void OnMemoryFault(int signal, siginfo_t* info, void* /*context*/) {
   const auto address = reinterpret_cast<std::uintptr_t>(info->si_addr);
-  const bool is_fault = info->si_code > 0;  // not sent by another process
-  if (!is_fault || stack_end == 0 || address >= stack_end || address < stack_end - kGuardBytes) {
-    sigaction(signal, &earlier_fault_action, nullptr);  // the instruction runs again, and faults again
+  const bool is_fault = info->si_code > 0 && info->si_code != SI_USER && info->si_code != SI_QUEUE;  // not sent
+  if (!is_fault || stack_end == 0 || address >= stack_top || address < stack_end - kGuardBytes) {
+    // The instruction runs again, and faults again.
+    sigaction(signal, signal == SIGBUS ? &earlier_bus_action : &earlier_segmentation_action, nullptr);
     if (!is_fault) std::raise(signal);
     return;
   }
@@ -60,10 +66,12 @@ void OnSegmentationFault(int signal, siginfo_t* info, void* /*context*/) {
 }
 
 void LimitArenas() {
+#if defined(__GLIBC__) && !defined(KELPIE_POSIX_FALLBACKS)
   // malloc reserves 64 MiB of address space for the arena of each thread.
   if (const std::size_t limit = AddressSpaceBytesMax(); limit != SIZE_MAX) {
     mallopt(M_ARENA_MAX, static_cast<int>(std::clamp<std::size_t>(limit / (512 * kMebibyte), 1, 256)));
   }
+#endif
 }
 
 // Returns 0 or an errno value.
@@ -77,7 +85,9 @@ int StartThread(pthread_t& thread, std::size_t stack_bytes, void* (*run)(void*),
   return reason;
 }
 
-std::uintptr_t EndOfOwnStack() {
+// Without a call that knows the end, it is estimated: too low by what the thread has used before its first frames.
+std::uintptr_t EndOfOwnStack([[maybe_unused]] std::size_t stack_bytes) {
+#if defined(__linux__) && !defined(KELPIE_POSIX_FALLBACKS)
   pthread_attr_t attributes;
   if (pthread_getattr_np(pthread_self(), &attributes) != 0) return 0;
   void* end = nullptr;
@@ -85,6 +95,9 @@ std::uintptr_t EndOfOwnStack() {
   pthread_attr_getstack(&attributes, &end, &size);
   pthread_attr_destroy(&attributes);
   return reinterpret_cast<std::uintptr_t>(end);
+#else
+  return stack_top - stack_bytes;
+#endif
 }
 
 // Of the machine, or of the container that this runs in.
@@ -99,11 +112,17 @@ std::uint64_t MemoryOfMachine() {
 
 }  // namespace
 
-LargeStackThread::LargeStackThread(std::function<void()> body, std::size_t thread_count) : body_(std::move(body)) {
+LargeStackThread::LargeStackThread(std::function<void()> body, std::size_t thread_count) {
   static std::once_flag once;
   std::call_once(once, LimitArenas);
+  const auto shared_body = std::make_shared<std::function<void()>>(std::move(body));
   int reason = 0;
   for (std::size_t size = StackBytesFor(thread_count); size >= kStackBytesMin; size /= 2) {
+    body_ = [shared_body, size] {
+      stack_top = reinterpret_cast<std::uintptr_t>(__builtin_frame_address(0));
+      stack_end = EndOfOwnStack(size);
+      (*shared_body)();
+    };
     reason = StartThread(thread_, size, Run, this);
     if (reason == 0) return;
   }
@@ -115,11 +134,12 @@ LargeStackThread::~LargeStackThread() { pthread_join(thread_, nullptr); }
 void* LargeStackThread::Run(void* self) {
   // The handler of an overflow needs a stack of its own.
   std::vector<char> signal_stack(std::size_t{64} << 10U);
-  const stack_t own{.ss_sp = signal_stack.data(), .ss_flags = 0, .ss_size = signal_stack.size()};
+  stack_t own{};
+  own.ss_sp = signal_stack.data();
+  own.ss_size = signal_stack.size();
   stack_t earlier{};
   sigaltstack(&own, &earlier);
   has_large_stack = true;
-  stack_end = EndOfOwnStack();
   static_cast<LargeStackThread*>(self)->body_();
   sigaltstack(&earlier, nullptr);
   return nullptr;
@@ -143,9 +163,10 @@ void ExitOnStackOverflow() {
   static std::once_flag once;
   std::call_once(once, [] {
     struct sigaction action {};
-    action.sa_sigaction = OnSegmentationFault;
+    action.sa_sigaction = OnMemoryFault;
     action.sa_flags = SA_SIGINFO | SA_ONSTACK;
-    sigaction(SIGSEGV, &action, &earlier_fault_action);
+    sigaction(SIGSEGV, &action, &earlier_segmentation_action);
+    sigaction(SIGBUS, &action, &earlier_bus_action);  // what a guard page raises on macOS
   });
 }
 

@@ -110,13 +110,18 @@ void WorkerPool::Run(std::size_t count, const std::function<void(std::size_t)>& 
 }
 
 std::size_t CoreCount() {
+#if defined(__linux__) && !defined(KELPIE_POSIX_FALLBACKS)
   cpu_set_t cores;
   return sched_getaffinity(0, sizeof cores, &cores) == 0 ? static_cast<std::size_t>(CPU_COUNT(&cores)) : 1;
+#else
+  const long count = sysconf(_SC_NPROCESSORS_ONLN);
+  return count > 0 ? static_cast<std::size_t>(count) : 1;
+#endif
 }
 
 bool HasIdleCore() {
   std::string average;
-  int runnable_count = 0;
+  int runnable_count = 0;  // stays so without /proc
   std::ifstream("/proc/loadavg") >> average >> average >> average >> runnable_count;
   return runnable_count < sysconf(_SC_NPROCESSORS_ONLN);
 }

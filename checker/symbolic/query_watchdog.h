@@ -25,7 +25,9 @@ namespace kelpie::symbolic {
 class QueryWatchdog {
  public:
   QueryWatchdog() {
+#ifndef __APPLE__  // macOS has no such clock
     if (pthread_getcpuclockid(pthread_self(), &cpu_clock_) != 0) cpu_clock_ = CLOCK_MONOTONIC;
+#endif
     thread_ = std::thread([this] { Watch(); });
   }
   ~QueryWatchdog() {

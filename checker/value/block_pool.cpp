@@ -70,7 +70,9 @@ void* TakeChunk() {
   if (used == kPageBytes) {
     page = static_cast<char*>(std::aligned_alloc(kPageBytes, kPageBytes));
     if (page == nullptr) return nullptr;
+#ifdef MADV_HUGEPAGE
     (void)madvise(page, kPageBytes, MADV_HUGEPAGE);
+#endif
     used = 0;
   }
   used += kChunkBytes;

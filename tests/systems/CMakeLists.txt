@@ -4,6 +4,17 @@ kelpie_test(page_size_test SOURCES page_size_test.cpp ../trace/record_support.cp
 target_link_options(page_size_test PRIVATE LINKER:--wrap=mmap,--wrap=sysconf)
 kelpie_covers(page_size_test PATHS tests/inputs/testdata/release/killed-recorder/)
 
+# The sources that have fallbacks, compiled again with them. No wrappers exist, so a call of Linux fails the link.
+set(sources checker/base/assert checker/explore/store/large_memory checker/os/memory_guard checker/os/process_guard
+  checker/os/stack checker/os/system_calls checker/os/ticker checker/os/worker_pool trace/io/destination
+  trace/io/temporary_path trace/record/ring_files)
+list(TRANSFORM sources REPLACE ".+" "../../\\0.cpp")
+kelpie_test(posix_fallbacks_test SOURCES posix_fallbacks_test.cpp ${sources} DEPENDS trace/value LINKS ${CMAKE_DL_LIBS})
+target_compile_definitions(posix_fallbacks_test PRIVATE KELPIE_POSIX_FALLBACKS)
+foreach(call close_range getdents64 madvise mallopt mremap pipe2 posix_fallocate prctl pthread_getattr_np sched_getaffinity)
+  target_link_options(posix_fallbacks_test PRIVATE LINKER:--wrap=${call})
+endforeach()
+
 add_test(NAME debian13_test COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/debian13_test.sh ${PROJECT_BINARY_DIR})
 kelpie_covers(debian13_test TARGETS kelpie_installed)
 set(tests debian13_test)
@@ -13,6 +24,10 @@ foreach(compiler g clang)
   kelpie_covers(conda_${compiler}xx_test PATHS tests/systems/compiler_test.sh)
   list(APPEND tests conda_${compiler}xx_test)
 endforeach()
+add_test(NAME conda_macos_test
+  COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/macos_test.py ${PROJECT_BINARY_DIR} ${CMAKE_CURRENT_BINARY_DIR}/macos)
+kelpie_covers(conda_macos_test TARGETS kelpie-checker kelpie-trace PATHS tests/systems/macos_test.py)
+list(APPEND tests conda_macos_test)
 foreach(test IN LISTS tests)
   kelpie_make_nightly(${test} TIMEOUT 10800)
   set_tests_properties(${test} PROPERTIES SKIP_RETURN_CODE 77 RUN_SERIAL ON)

@@ -17,7 +17,7 @@ namespace {
 std::size_t page_bytes = 4096;
 }  // namespace
 
-// NOLINTBEGIN(bugprone-reserved-identifier, readability-identifier-naming): the linker defines these names.
+// NOLINTBEGIN(*-reserved-identifier, readability-identifier-naming): the linker defines these names.
 extern "C" {
 void* __real_mmap(void* address, std::size_t bytes, int protection, int flags, int descriptor, off_t offset);
 long __real_sysconf(int name);
@@ -37,7 +37,7 @@ void* __wrap_mmap(void* address, std::size_t bytes, int protection, int flags, i
   return __real_mmap(address, bytes, protection, flags | MAP_FIXED, descriptor, offset);
 }
 }
-// NOLINTEND(bugprone-reserved-identifier, readability-identifier-naming)
+// NOLINTEND(*-reserved-identifier, readability-identifier-naming)
 
 namespace kelpie::trace::record::test::page_size_test {
 namespace {

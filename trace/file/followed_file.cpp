@@ -30,9 +30,14 @@ struct FileState {
 
 FileState StateOf(const struct stat& facts) {
   constexpr std::int64_t kSecondNs = 1'000'000'000;
+#ifdef __APPLE__
+  const timespec& changed = facts.st_mtimespec;
+#else
+  const timespec& changed = facts.st_mtim;
+#endif
   return {{facts.st_dev, facts.st_ino},
           static_cast<std::uint64_t>(facts.st_size),
-          facts.st_mtim.tv_sec * kSecondNs + facts.st_mtim.tv_nsec,
+          changed.tv_sec * kSecondNs + changed.tv_nsec,
           S_ISREG(facts.st_mode),
           facts.st_nlink == 0};
 }

@@ -16,7 +16,7 @@ namespace {
 
 std::optional<FileIdentity> IdentityFromStatus(const struct stat& status) {
   if (!S_ISREG(status.st_mode) && !S_ISFIFO(status.st_mode) && !S_ISDIR(status.st_mode)) return std::nullopt;
-  return FileIdentity{status.st_dev, status.st_ino};
+  return FileIdentity{static_cast<std::uint64_t>(status.st_dev), status.st_ino};
 }
 
 bool IsOpenAs(int descriptor, const struct stat& file) {
@@ -24,7 +24,7 @@ bool IsOpenAs(int descriptor, const struct stat& file) {
   return fstat(descriptor, &status) == 0 && status.st_dev == file.st_dev && status.st_ino == file.st_ino;
 }
 
-// Empty if the path leads through a link in /proc, which stands for an open descriptor and not for a name.
+// Empty if the path stands for an open descriptor and not for a name: a link in /proc, or without /proc /dev/fd/N.
 fs::path ResolveLinks(const std::string& given, std::error_code& error) {
   constexpr int kLinksMax = 40;  // the kernel's limit
   fs::path path = fs::absolute(given, error);
@@ -37,6 +37,7 @@ fs::path ResolveLinks(const std::string& given, std::error_code& error) {
     path = folder / fs::read_symlink(path, error);
   }
   if (!error) path = fs::weakly_canonical(path, error);
+  if (path.parent_path() == "/dev/fd") return {};
   return path.has_filename() ? path : path.parent_path();
 }
 

@@ -16,11 +16,50 @@
 
 namespace kelpie::trace::io {
 
+// Removes the files of a folder, without allocating: a signal handler does that. The constructor may allocate.
+class FolderSweeper {
+ public:
+  FolderSweeper() = default;
+#if defined(__linux__) && !defined(KELPIE_POSIX_FALLBACKS)
+  explicit FolderSweeper(const std::string& /*folder*/) {}
+
+  // Uses getdents64 because opendir allocates.
+  void UnlinkFilesIn(const char* folder) const {
+    const int descriptor = open(folder, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+    if (descriptor < 0) return;
+    alignas(dirent64) std::array<char, 4096> buffer{};
+    for (ssize_t size = 0; (size = getdents64(descriptor, buffer.data(), buffer.size())) > 0;) {
+      for (ssize_t offset = 0; offset < size;) {
+        const auto* file = reinterpret_cast<const dirent64*>(buffer.data() + offset);
+        unlinkat(descriptor, file->d_name, 0);
+        offset += file->d_reclen;
+      }
+    }
+    close(descriptor);
+  }
+#else
+  explicit FolderSweeper(const std::string& folder) : listing_(opendir(folder.c_str())) {}
+
+  void UnlinkFilesIn(const char* /*folder*/) const {
+    if (!listing_) return;
+    rewinddir(listing_.get());
+    while (const dirent* file = readdir(listing_.get())) unlinkat(dirfd(listing_.get()), file->d_name, 0);
+  }
+
+ private:
+  struct Close {
+    void operator()(DIR* listing) const { closedir(listing); }
+  };
+  std::unique_ptr<DIR, Close> listing_;
+#endif
+};
+
 struct TemporaryPath::Entry {
   std::string path;
   Kind kind = Kind::kFile;
   bool exists = false;
   Entry* next = nullptr;
+  FolderSweeper sweeper;  // for signal handlers
 };
 
 namespace {
@@ -54,22 +93,11 @@ class ListLock {
   sigset_t signals_before_;
 };
 
-// Uses getdents64 because readdir allocates.
-void UnlinkFilesIn(const char* folder) {
-  const int descriptor = open(folder, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
-  if (descriptor < 0) return;
-  alignas(dirent64) std::array<char, 4096> buffer{};
-  for (ssize_t size = 0; (size = getdents64(descriptor, buffer.data(), buffer.size())) > 0;) {
-    for (ssize_t offset = 0; offset < size;) {
-      const auto* file = reinterpret_cast<const dirent64*>(buffer.data() + offset);
-      unlinkat(descriptor, file->d_name, 0);
-      offset += file->d_reclen;
-    }
-  }
-  close(descriptor);
+FolderSweeper SweeperOf(const TemporaryPath::Entry& entry) {
+  return entry.kind == TemporaryPath::Kind::kFolder ? FolderSweeper(entry.path) : FolderSweeper();
 }
 
-void RemoveEntry(const TemporaryPath::Entry& entry) {
+void RemoveEntry(const TemporaryPath::Entry& entry, const FolderSweeper& sweeper) {
   if (!entry.exists) return;
   if (entry.kind == TemporaryPath::Kind::kFile) {
     unlink(entry.path.c_str());
@@ -78,7 +106,7 @@ void RemoveEntry(const TemporaryPath::Entry& entry) {
   // Another thread may still be creating files in the folder.
   constexpr int kAttemptsMax = 100;
   for (int i = 0; i < kAttemptsMax && rmdir(entry.path.c_str()) != 0 && errno == ENOTEMPTY; ++i) {
-    UnlinkFilesIn(entry.path.c_str());
+    sweeper.UnlinkFilesIn(entry.path.c_str());
   }
 }
 
@@ -98,15 +126,17 @@ int CreateEntry(TemporaryPath::Entry& entry) {
 }
 
 // Returns 0 or an errno value.
-int RenameEntry(TemporaryPath::Entry& entry, const char* target, const char* displaced) {
+int RenameEntry(TemporaryPath::Entry& entry, const char* target, TemporaryPath::Entry* displaced) {
+  FolderSweeper sweeper = displaced != nullptr ? FolderSweeper(target) : FolderSweeper();
   const ListLock lock;
-  if (displaced != nullptr && std::rename(target, displaced) != 0) return errno;
+  if (displaced != nullptr && std::rename(target, displaced->path.c_str()) != 0) return errno;
   if (std::rename(entry.path.c_str(), target) == 0) {
+    if (displaced != nullptr) std::swap(displaced->sweeper, sweeper);
     entry.exists = false;
     return 0;
   }
   const int reason = errno;
-  if (displaced != nullptr) std::rename(displaced, target);
+  if (displaced != nullptr) std::rename(displaced->path.c_str(), target);
   return reason;
 }
 
@@ -123,6 +153,11 @@ Result<TemporaryPath> TemporaryPath::Create(const std::string& parent, Kind kind
     reason = CreateEntry(*entry);
   }
   if (reason != 0) return CannotWrite(parent, reason);
+  FolderSweeper sweeper = SweeperOf(*entry);
+  {
+    const ListLock lock;
+    std::swap(entry->sweeper, sweeper);
+  }
   return TemporaryPath(std::move(entry));
 }
 
@@ -132,7 +167,7 @@ TemporaryPath::TemporaryPath(TemporaryPath&& other) noexcept = default;
 
 TemporaryPath::~TemporaryPath() {
   if (!entry_) return;
-  RemoveEntry(*entry_);
+  RemoveEntry(*entry_, SweeperOf(*entry_));
   const ListLock lock;
   Entry** link = &first_entry;
   while (*link != entry_.get()) link = &(*link)->next;
@@ -142,13 +177,14 @@ TemporaryPath::~TemporaryPath() {
 const std::string& TemporaryPath::path() const { return entry_->path; }
 
 Status TemporaryPath::RenameTo(const std::string& target, const TemporaryPath* displaced) {
-  const int reason = RenameEntry(*entry_, target.c_str(), displaced != nullptr ? displaced->path().c_str() : nullptr);
+  const int reason = RenameEntry(*entry_, target.c_str(), displaced != nullptr ? displaced->entry_.get() : nullptr);
   return reason == 0 ? Status() : Status(CannotWrite(target, reason));
 }
 
 void RemoveTemporaryPaths() {
   LockList();
-  for (const TemporaryPath::Entry* entry = first_entry; entry != nullptr; entry = entry->next) RemoveEntry(*entry);
+  for (const TemporaryPath::Entry* entry = first_entry; entry != nullptr; entry = entry->next)
+    RemoveEntry(*entry, entry->sweeper);
 }
 
 void EndBySignal(int signal) {

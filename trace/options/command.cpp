@@ -277,7 +277,11 @@ Option Command::Add(const std::string& name, std::int64_t& value, const std::str
   return AddValue(*app_, name, value, help);
 }
 
-Option Command::Add(const std::string& name, std::uint64_t& value, const std::string& help) {
+Option Command::Add(const std::string& name, unsigned long& value, const std::string& help) {
+  return AddValue(*app_, name, value, help);
+}
+
+Option Command::Add(const std::string& name, unsigned long long& value, const std::string& help) {
   return AddValue(*app_, name, value, help);
 }
 

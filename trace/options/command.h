@@ -79,7 +79,9 @@ class Command {
   Option Add(const std::string& name, std::int32_t& value, const std::string& help);
   Option Add(const std::string& name, std::uint32_t& value, const std::string& help);
   Option Add(const std::string& name, std::int64_t& value, const std::string& help);
-  Option Add(const std::string& name, std::uint64_t& value, const std::string& help);
+  // std::uint64_t and std::size_t, which are different types on some systems.
+  Option Add(const std::string& name, unsigned long& value, const std::string& help);
+  Option Add(const std::string& name, unsigned long long& value, const std::string& help);
   Option Add(const std::string& name, double& value, const std::string& help);
   Option AddFlag(const std::string& name, bool& value, const std::string& help);
   // The flag sets `value` to false.

@@ -45,11 +45,40 @@ class Descriptor {
   int value_;
 };
 
+#if defined(__linux__) && !defined(KELPIE_POSIX_FALLBACKS)
+
+constexpr int kMapAtOnce = MAP_POPULATE;
+
+// Gives an empty file its length and its blocks. Returns 0 or an errno value.
+int AllocateBlocks(int descriptor, std::size_t bytes) {
+  int reason = EINTR;
+  while (reason == EINTR) reason = posix_fallocate(descriptor, 0, static_cast<off_t>(bytes));
+  return reason;
+}
+
+#else
+
+constexpr int kMapAtOnce = 0;
+
+int AllocateBlocks(int descriptor, std::size_t bytes) {
+  static constexpr char kZeros[kPageBytes] = {};
+  for (std::size_t done = 0; done < bytes;) {
+    const ssize_t count = pwrite(descriptor, kZeros, std::min(bytes - done, sizeof kZeros), static_cast<off_t>(done));
+    if (count >= 0) {
+      done += static_cast<std::size_t>(count);
+    } else if (errno != EINTR) {
+      return errno;
+    }
+  }
+  return 0;
+}
+
+#endif
+
 // A file of so many bytes, all allocated; under a name of its own until `Finish`.
 Status Allocate(const std::string& path, int descriptor, std::size_t bytes) {
   if (descriptor < 0) return RingFileError(ErrorKind::kCannotWrite, path, "the file cannot be created", errno);
-  int reason = EINTR;
-  while (reason == EINTR) reason = posix_fallocate(descriptor, 0, static_cast<off_t>(bytes));
+  const int reason = AllocateBlocks(descriptor, bytes);
   if (reason == 0) return Status();
   unlink(path.c_str());
   return RingFileError(ErrorKind::kCannotWrite, path, "there is no room for a ring", reason);
@@ -67,7 +96,7 @@ char* MapTwice(int descriptor, std::size_t bytes, std::size_t from) {
   if (reserved == MAP_FAILED) return nullptr;
   char* data = static_cast<char*>(reserved);
   constexpr int kProtection = PROT_READ | PROT_WRITE;
-  constexpr int kFlags = MAP_SHARED | MAP_FIXED | MAP_POPULATE;
+  constexpr int kFlags = MAP_SHARED | MAP_FIXED | kMapAtOnce;
   if (mmap(data, bytes, kProtection, kFlags, descriptor, 0) == MAP_FAILED ||
       (from != bytes &&
        mmap(data + bytes, bytes - from, kProtection, kFlags, descriptor, static_cast<off_t>(from)) == MAP_FAILED)) {

@@ -124,7 +124,7 @@ void SequenceMeasures::AddMention(const Step& step, const NamedArgument& mention
     const auto later = earlier->time_ns ? std::ranges::upper_bound(times, *earlier->time_ns) : times.end();
     if (step_count == 1) AddTimeBetween(earlier->time_ns, step.time_ns, example, latency.single_step_times);
     latency.step_counts.Add(step_count, example);
-    latency.node_step_counts.Add(std::max(step_count, times.end() - later), example);
+    latency.node_step_counts.Add(std::max<std::int64_t>(step_count, times.end() - later), example);
     if (earlier->role == mention.role || is_node) break;
   }
   std::erase_if(mentions, [&](const Mention& one) { return one.role == mention.role; });

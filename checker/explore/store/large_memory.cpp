@@ -20,6 +20,13 @@ constexpr std::size_t kMappedBytes = LargeMemory::kMappedBytes;
 
 std::size_t InPages(std::size_t bytes) { return (bytes + kPageBytes - 1) / kPageBytes * kPageBytes; }
 
+// A wish: without it everything works, more slowly.
+void AskForLargePages([[maybe_unused]] void* memory, [[maybe_unused]] std::size_t bytes) {
+#if defined(__linux__) && !defined(KELPIE_POSIX_FALLBACKS)
+  (void)madvise(memory, bytes, MADV_HUGEPAGE);
+#endif
+}
+
 // Where a large page begins. Null: there is no room.
 void* Map(std::size_t bytes) {
   const std::size_t taken = InPages(bytes) + kPageBytes;
@@ -29,7 +36,7 @@ void* Map(std::size_t bytes) {
   const std::size_t before = (kPageBytes - reinterpret_cast<std::uintptr_t>(begin) % kPageBytes) % kPageBytes;
   if (before > 0) munmap(begin, before);
   munmap(begin + before + InPages(bytes), kPageBytes - before);
-  (void)madvise(begin + before, InPages(bytes), MADV_HUGEPAGE);  // a wish: without it everything works, more slowly
+  AskForLargePages(begin + before, InPages(bytes));
   return begin + before;
 }
 
@@ -37,8 +44,10 @@ void* Map(std::size_t bytes) {
 void* GrowMapped(void* old, std::size_t old_bytes, std::size_t bytes) {
   void* const wanted = Map(bytes);
   if (wanted == nullptr) return nullptr;
+#if defined(__linux__) && !defined(KELPIE_POSIX_FALLBACKS)
   void* const moved = mremap(old, InPages(old_bytes), InPages(bytes), MREMAP_MAYMOVE | MREMAP_FIXED, wanted);
   if (moved != MAP_FAILED) return moved;
+#endif
   std::memcpy(wanted, old, old_bytes);  // not every system moves pages
   munmap(old, InPages(old_bytes));
   return wanted;
@@ -50,14 +59,26 @@ void* GrowSmall(void* old, std::size_t old_bytes, std::size_t bytes) {
   return memory;
 }
 
-// Not every file system makes files without a name: there one with a name loses it at once.
 int OpenWithoutName(const std::string& directory) {
-  const int file = open(directory.c_str(), O_TMPFILE | O_RDWR | O_CLOEXEC, 0600);
-  if (file >= 0 || (errno != EOPNOTSUPP && errno != EISDIR && errno != EINVAL)) return file;
   std::string path = directory + "/kelpie-spill-XXXXXX";
   const int named = mkostemp(path.data(), O_CLOEXEC);
   if (named >= 0) (void)unlink(path.c_str());
   return named;
+}
+
+// Gives an empty file its length and its blocks. Returns 0 or an errno value.
+int ReserveBlocks(int file, std::size_t bytes) {
+#if defined(__linux__) && !defined(KELPIE_POSIX_FALLBACKS)
+  return posix_fallocate(file, 0, static_cast<off_t>(bytes));
+#else
+  const std::string zeros(std::min(bytes, kPageBytes), '\0');
+  while (bytes > 0) {
+    const ssize_t written = write(file, zeros.data(), std::min(bytes, zeros.size()));
+    if (written < 0 && errno != EINTR) return errno;
+    if (written > 0) bytes -= static_cast<std::size_t>(written);
+  }
+  return 0;
+#endif
 }
 
 }  // namespace
@@ -70,7 +91,7 @@ void* TakePages(std::size_t bytes) {
   }
   void* memory = std::aligned_alloc(kPageBytes, InPages(bytes));
   if (memory == nullptr) throw std::bad_alloc();
-  (void)madvise(memory, bytes, MADV_HUGEPAGE);  // a wish: without it everything works, more slowly
+  AskForLargePages(memory, bytes);
   return memory;
 }
 
@@ -104,7 +125,7 @@ void* LargeMemory::TakeFile(std::size_t bytes) {
   };
   const int file = OpenWithoutName(directory_);
   if (file < 0) fail("there can be no file", errno);
-  int error = posix_fallocate(file, 0, static_cast<off_t>(bytes));
+  int error = ReserveBlocks(file, bytes);
   void* memory = MAP_FAILED;
   if (error == 0) {
     memory = mmap(nullptr, bytes, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
