@@ -48,6 +48,10 @@ endif()
 list(PREPEND CMAKE_CXX_COMPILER_LAUNCHER sh ${PROJECT_SOURCE_DIR}/cmake/keep_warnings.sh)
 # __FILE__ is relative to the checkout, so that messages name no local path and all checkouts share one ccache.
 add_compile_options(-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=)
+if(NOT CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
+  # The same inputs give the same bytes as on x86-64, where char is signed and a * b + c is rounded twice.
+  add_compile_options(-fsigned-char -ffp-contract=off)
+endif()
 
 if(KELPIE_SANITIZE)
   add_compile_options(-fsanitize=${KELPIE_SANITIZE} -fno-omit-frame-pointer -fno-sanitize-recover=all)

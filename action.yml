@@ -5,10 +5,10 @@ inputs:
   archive:
     description: >-
       The URL of Kelpie's archive, or its path from the workspace. Without it the action uses the `kelpie` on the PATH,
-      and if there is none it builds Kelpie.
+      and if there is none it builds Kelpie. `{machine}` stands for the runner's `x86_64` or `aarch64`.
     default: ''
   sha256:
-    description: The SHA-256 of the archive. A URL requires it.
+    description: The SHA-256 of the archive, or a line for each machine. A URL requires it.
     default: ''
   token:
     description: A token that may read the archive's URL, such as that of a release in a private repository.

@@ -21,6 +21,7 @@ add_custom_command(
   OUTPUT ${kelpie_command_dir}/kelpie.1.gz
   BYPRODUCTS ${kelpie_command_dir}/completion.bash ${kelpie_command_dir}/completion.zsh ${kelpie_command_dir}/completion.fish
   COMMAND bash ${PROJECT_SOURCE_DIR}/command/generate.sh ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} ${PROJECT_VERSION} ${kelpie_command_dir}
+    ${CMAKE_CROSSCOMPILING_EMULATOR}
   DEPENDS ${kelpie_programs} command/generate.sh command/dispatch.sh command/completion.sh command/bench.sh
   COMMENT "Generating the man page and the completion scripts"
   VERBATIM)

@@ -36,36 +36,39 @@ unpack() {
   attempt 'the archive cannot be unpacked; give the file kelpie-VERSION-linux-CPU.tar.gz' \
     tar --extract --gzip --force-local --file "$1" --directory "$folder" --strip-components 1 --no-same-owner
   [ -f "$folder/bin/kelpie" ] || refuse 'the archive has no bin/kelpie; give the file kelpie-VERSION-linux-CPU.tar.gz'
-  attempt 'Kelpie does not start on this runner; its archive needs Linux with glibc 2.35 or newer, and the CPU in its name' \
+  attempt "Kelpie does not start on this runner; it needs Linux with glibc 2.35 or newer, and the archive for $(uname -m)" \
     "$folder/bin/kelpie" check --help
   echo "$folder/bin" >>"$GITHUB_PATH"
 }
 
 install_given_archive() {
-  local file=$INPUT_ARCHIVE expected found headers=
-  # The whole line of a .sha256 file is accepted too.
+  local archive file expected found headers=
+  archive=${INPUT_ARCHIVE//'{machine}'/$(uname -m)}
+  file=$archive
+  # The whole line of a .sha256 file is accepted too, and a further line for each other machine.
   [[ ${INPUT_SHA256,,} =~ ^(([0-9a-f]{64})([[:space:]].*)?)?$ ]] || refuse 'the input sha256 must be 64 hexadecimal digits'
-  expected=${BASH_REMATCH[2]}
+  expected=$(sed -nE 's/^([0-9a-f]{64})([[:space:]].*)?$/\1/p' <<<"${INPUT_SHA256,,}")
+  expected=${expected//$'\n'/ or }
   if [[ $file =~ ^https?:// ]]; then
     [ -n "$expected" ] || refuse 'an archive from a URL needs the input sha256'
     type -P curl >/dev/null || refuse 'an archive from a URL needs curl; install it, or give a path'
     file=$RUNNER_TEMP/kelpie-download.tar.gz
     # The token stays off the command line, and curl does not send it to another host after a redirect.
     if [ -n "${INPUT_TOKEN:-}" ]; then
-      [[ $INPUT_ARCHIVE =~ ^(https://|http://127\.0\.0\.1[:/]) ]] || refuse 'the input token needs a URL with https'
+      [[ $archive =~ ^(https://|http://127\.0\.0\.1[:/]) ]] || refuse 'the input token needs a URL with https'
       [[ $INPUT_TOKEN =~ ^[[:graph:]]+$ ]] || refuse 'the input token has a blank or a line break'
       headers="Authorization: Bearer $INPUT_TOKEN"$'\nAccept: application/octet-stream'
     fi
     attempt 'the archive cannot be downloaded' curl --silent --show-error --fail --location --globoff --retry 3 \
       --header @<(printf '%s\n' "$headers") \
-      --max-time 300 --max-filesize 500M --output "$file" --url "$INPUT_ARCHIVE"
+      --max-time 300 --max-filesize 500M --output "$file" --url "$archive"
   elif [[ $file != /* ]]; then
     file=$GITHUB_WORKSPACE/$file
   fi
   [ -f "$file" ] || refuse 'the input archive is neither a URL nor a file; a path is relative to the workspace'
   found=$(sha256sum <"$file")
   found=${found%% *}
-  [[ -z $expected || $found == "$expected" ]] || refuse "the archive has the SHA-256 $found, but the input sha256 is $expected"
+  [[ -z $expected || $expected == *"$found"* ]] || refuse "the archive has the SHA-256 $found, but the input sha256 is $expected"
   unpack "$file"
 }
 

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # Writes the man page and the completion scripts. The build runs it after the programs change.
-# usage: generate.sh PROGRAMS VERSION OUT
+# usage: generate.sh PROGRAMS VERSION OUT [EMULATOR...]
 # shellcheck disable=SC2034  # dispatch.sh reads name
 set -euo pipefail
 here=${BASH_SOURCE[0]%/*}
-programs=$1 version=$2 out=$3 name=kelpie
+programs=$1 version=$2 out=$3 emulator=("${@:4}") name=kelpie
 # shellcheck source=/dev/null
 source "$here/dispatch.sh"
 
@@ -12,8 +12,8 @@ source "$here/dispatch.sh"
 if [ ! -x "$programs/kelpie-node" ]; then mapfile -t verbs < <(printf '%s\n' "${verbs[@]}" | grep -vF '|kelpie-node '); fi
 
 run_program() {
-  [[ $1 != *.sh ]] || programs=$here
-  exec "$programs/$1" "${@:2}"
+  [[ $1 != *.sh ]] || exec "$here/$1" "${@:2}"
+  exec ${emulator[@]+"${emulator[@]}"} "$programs/$1" "${@:2}"
 }
 
 # Turns a help text into roff. A line indented by two spaces starts an entry, whose text follows after two more spaces

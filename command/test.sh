@@ -6,7 +6,8 @@
 source "$root/command/testing/packages.sh"
 
 sanitized_part_count=6
-slices=(extended laws tables examples mutants torture-gaps torture-long torture-hosts debian13 compilers spark threads lint)
+slices=(extended laws tables examples mutants torture-gaps torture-long torture-hosts debian13 compilers aarch64 spark threads
+  lint)
 for ((part = 1; part <= sanitized_part_count; ++part)); do slices+=("sanitized-$part"); done
 
 test_usage() {
@@ -26,6 +27,7 @@ The three tiers:
     torture-gaps, torture-long, torture-hosts   real nodes under faults
     debian13       the README's commands, the node and the packages in a Debian 13 root
     compilers      the checker with conda-forge's g++ and clang
+    aarch64        the cross-built packages, and the manual's examples under qemu against x86-64
     spark          the Spark job on two executors of conda-forge's pyspark, of which one is killed
     threads        the tests that run several threads, under the thread sanitizer
     lint           as below
@@ -204,9 +206,11 @@ provide_for() {
     release) provide test ci docs runner extended ;;
     extended) provide test ci docs runner extended fuzz ;;
     changed | all) provide test ci docs runner extended fuzz lint ;;
-    long | examples) provide test ci docs runner extended junit ;;
-    nightly) provide test ci docs runner extended junit fuzz lint ;;
+    examples) provide test ci docs runner extended junit ;;
+    long) provide test ci docs runner extended junit cross ;;
+    nightly) provide test ci docs runner extended junit fuzz lint cross ;;
     torture-* | debian13) provide test ci extended ;;
+    aarch64) provide test docs runner cross ;;
     fuzz | laws | sanitized*) provide test fuzz ;;
     lint) provide test lint ;;
     *) provide test ;;

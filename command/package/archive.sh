@@ -11,6 +11,9 @@ here=${BASH_SOURCE[0]%/*}
 # shellcheck source=/dev/null
 source "$here/packing.sh"
 build=$1 out=$2
+cached() { sed -n "s/^$1:[A-Z]*=//p" "$build/CMakeCache.txt"; }
+compiler=$(cached CMAKE_CXX_COMPILER) sysroot=$(cached CMAKE_SYSROOT)
+machine=$("$compiler" -dumpmachine | cut -d- -f1)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 prefix=$work/prefix
@@ -21,15 +24,16 @@ compiled_in=(libantlr4-runtime-dev libcli11-dev libexpected-dev libprotobuf-dev 
 # Debian 12's libstdc++.so.6 needs glibc 2.36 for one function. This links the same code again, from libstdc++.a, with
 # the symbol versions of the original and with a private copy of that function.
 link_libstdcxx() {
-  local compiler
-  compiler=$(sed -n 's/^CMAKE_CXX_COMPILER:[A-Z]*=//p' "$build/CMakeCache.txt")
-  nm --dynamic --defined-only "$programs/libstdc++.so.6" | awk '
+  local static
+  static=$("$compiler" -print-file-name=libstdc++.a)
+  [ -z "$sysroot" ] || static=$sysroot/usr/lib/gcc/$machine-linux-gnu/$("$compiler" -dumpversion)/libstdc++.a
+  "$(cached CMAKE_NM)" --dynamic --defined-only "$programs/libstdc++.so.6" | awk '
     split($3, parts, "@@") == 2 { symbols[parts[2]] = symbols[parts[2]] parts[1] "; " }
     END { for (name in symbols) print name " { global: " symbols[name] "};"; print "PRIVATE { local: *; };" }' |
     sort -V >"$work/versions.map"
   "$compiler" -shared -fPIC -O2 -s -nodefaultlibs -o "$programs/libstdc++.so.6" -x c "$here/arc4random.c" -x none \
     -Wl,-soname,libstdc++.so.6,--no-undefined,--version-script="$work/versions.map" \
-    -Wl,--whole-archive "$("$compiler" -print-file-name=libstdc++.a)" -Wl,--no-whole-archive -lm -lc -lgcc_s -lgcc
+    -Wl,--whole-archive "$static" -Wl,--no-whole-archive -lm -lc -lgcc_s -lgcc
 }
 
 # pip installs a wheel without a network. Debian's Python is the one that has Debian's setuptools.
@@ -59,9 +63,9 @@ DESTDIR='' cmake --install "$build" --prefix "$prefix" --component command --str
 rm "$programs"/kelpie-{demo,simulate,wal}
 version=$("$prefix/bin/kelpie" --version | cut -d' ' -f2)
 
-mapfile -t libraries < <(env -u LD_LIBRARY_PATH -u LD_PRELOAD ldd "$programs"/kelpie-{checker,trace,z3.so} |
-  awk '$2 == "=>" && $1 !~ /^lib(c|m|dl|rt|pthread)\.so/ { print $3 }' | sort -u)
-cp --dereference --no-preserve=mode "${libraries[@]}" "$programs"
+loaded=$(libraries_of "$machine" "$programs"/kelpie-{checker,trace,z3.so})
+mapfile -t libraries < <(grep -vE '/lib(c|m|dl|rt|pthread)\.so' <<<"$loaded")
+cp --dereference --no-preserve=mode "${libraries[@]/#/"$sysroot"}" "$programs"
 link_libstdcxx
 owners=$(owners_of "${libraries[@]}")
 # shellcheck disable=SC2086  # names of packages
@@ -73,7 +77,7 @@ write_wheel
 write_npm_manifest
 
 # npm drops links, so the archive has none.
-name=kelpie-$version-linux-$(uname -m).tar.gz
+name=kelpie-$version-linux-$machine.tar.gz
 mv "$prefix" "$work/kelpie-$version"
 reproducible_tar -C "$work" --dereference --hard-dereference --mode=u+w,go-w,a+rX "kelpie-$version" |
   gzip --no-name >"$work/$name"

@@ -1,30 +1,32 @@
 #!/usr/bin/env bash
 # Writes a container image of the checker beside its archive, and prints the image's path. It needs no daemon and no root.
-# usage: image.sh ARCHIVE
+# usage: image.sh ARCHIVE [SYSROOT]
 #
-# The first layer has this machine's glibc and what bin/kelpie runs. The second is the archive itself, so its digest is
-# the archive's checksum. The same archive and Debian packages give the same bytes.
+# The first layer has glibc and what bin/kelpie runs, from SYSROOT or else from this system. The second is the archive
+# itself, so its digest is the archive's checksum. The same archive and Debian packages give the same bytes.
 set -euo pipefail
 export LC_ALL=C
 umask 022
 # shellcheck source=/dev/null
 source "${BASH_SOURCE[0]%/*}/packing.sh"
-archive=$1
-[[ $archive =~ kelpie-([0-9.]+)-linux-[^/]*\.tar\.gz$ ]] || { echo "image.sh: $archive is no archive of Kelpie" >&2; exit 3; }
-version=${BASH_REMATCH[1]}
+archive=$1 sysroot=${2:-}
+[[ $archive =~ kelpie-([0-9.]+)-linux-([^/]*)\.tar\.gz$ ]] || { echo "image.sh: $archive is no archive of Kelpie" >&2; exit 3; }
+version=${BASH_REMATCH[1]} machine=${BASH_REMATCH[2]}
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 base=$work/base layout=$work/layout
 media=application/vnd.oci.image
-platform="\"architecture\": \"$(dpkg --print-architecture)\", \"os\": \"linux\""
+architecture=${machine/x86_64/amd64}
+platform="\"architecture\": \"${architecture/aarch64/arm64}\", \"os\": \"linux\""
 
 write_base() {
-  local owners files=(/bin/bash /bin/cat /bin/readlink /usr/bin/env) programs=$work/kelpie-$version/libexec/kelpie
+  local owners loaded file files=(/bin/bash /bin/cat /bin/readlink /usr/bin/env) programs=$work/kelpie-$version/libexec/kelpie
   tar --extract --gzip --directory "$work" "kelpie-$version/libexec" <"$archive"
-  mapfile -t -O ${#files[@]} files < <(env -u LD_PRELOAD LD_LIBRARY_PATH="$programs" ldd "${files[@]}" "$programs"/kelpie-* |
-    grep -vF "$programs" | grep -o '[[:space:]]/[^ ]*' | cut -c2- | sort -u)
+  loaded=$(libraries_of "$machine" "${files[@]/#/"$sysroot"}" "$programs"/kelpie-*)
+  for file in $loaded; do [ -e "$programs/${file##*/}" ] || files+=("$file"); done
+  files+=("$(readelf --program-headers "$programs/kelpie-checker" | sed -n 's/.*interpreter: \(.*\)\]/\1/p')")
   mkdir -p "$base"/{dev,proc,tmp,work}
-  cp --dereference --parents "${files[@]}" "$base"
+  env -C "$sysroot/" cp --dereference --parents "${files[@]#/}" "$(realpath "$base")"
   chmod 1777 "$base"/{tmp,work}
   ln -s bash "$base/bin/sh"
   ln -s "../../kelpie-$version/bin/kelpie" "$base/usr/bin/kelpie"

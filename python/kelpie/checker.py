@@ -12,14 +12,14 @@ from shutil import which
 from subprocess import DEVNULL, PIPE, STDOUT, Popen
 
 
-def _own_checker() -> Path | None:
+def _own_checker() -> str | None:
     """The program that the wheel kelpie-checker installed with this package. The wheel `kelpie` has none."""
     packages = Path(os.path.abspath(__file__)).parents[1]
     if not any(packages.glob("kelpie_checker-*.dist-info")):
         return None
     # `pip install --target` has one folder for everything. Otherwise this is PREFIX/lib/python3.N/site-packages.
     programs = [prefix / "libexec/kelpie/kelpie-checker" for prefix in (packages, packages.parent.parent.parent)]
-    return next((program for program in programs if program.is_file()), None)
+    return next((str(program) for program in programs if program.is_file()), None)
 
 
 _OWN_CHECKER = _own_checker()

@@ -234,6 +234,17 @@ class InstallTest(JobTest):
             self.assertIn("1 violates", job.summary)
             self.assertNotIn("warning", job.levels())
 
+    def test_one_step_serves_both_machines(self):
+        self.write_program("../foreign", "exit 3")
+        archives = [self.pack("kelpie-x86_64.tar.gz", "foreign"), self.pack("kelpie-aarch64.tar.gz", "program")]
+        sums = [f"{hashlib.sha256(file.read_bytes()).hexdigest()}  {file.name}\n" for file in archives]
+        (self.scratch / "bin/uname").unlink()
+        self.write_program("../bin/uname", "echo aarch64")
+        inputs = {"archive": "kelpie-{machine}.tar.gz", "sha256": "".join(sums)}
+        self.assertIn("1 violates", self.job(1, inputs).summary)
+        self.assert_stops(inputs | {"sha256": sums[0] * 2}, f"has the SHA-256 {sums[1][:64]}")
+        self.assert_stops({"archive": archives[0].name}, "the archive for aarch64")
+
     def test_a_wrong_archive_is_not_installed(self):
         url = self.serve()
         self.write_program("../too-new", "echo \"version 'GLIBC_2.35' not found\"; exit 1")

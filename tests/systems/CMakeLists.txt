@@ -17,7 +17,9 @@ endforeach()
 
 add_test(NAME debian13_test COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/debian13_test.sh ${PROJECT_BINARY_DIR})
 kelpie_covers(debian13_test TARGETS kelpie_installed)
-set(tests debian13_test)
+add_test(NAME aarch64_test COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/aarch64_test.sh ${PROJECT_BINARY_DIR})
+kelpie_covers(aarch64_test TARGETS kelpie_command docs_test ONLY command PATHS command/package/)
+set(tests debian13_test aarch64_test)
 foreach(compiler g clang)
   add_test(NAME conda_${compiler}xx_test
     COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/compiler_test.sh ${compiler}++ ${CMAKE_CURRENT_BINARY_DIR})

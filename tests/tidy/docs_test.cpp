@@ -227,6 +227,18 @@ bool Matches(std::span<const std::string> shown, std::span<const std::string> pr
   return false;
 }
 
+// Appends the whole outputs to the file KELPIE_TRANSCRIPT, so that tests/systems can compare two machines.
+void KeepTranscript(const Lines& places, const std::vector<CommandResult>& results) {
+  const char* path = std::getenv("KELPIE_TRANSCRIPT");
+  if (path == nullptr) return;
+  std::ofstream file(path, std::ios::app);
+  for (std::size_t i = 0; i < results.size(); ++i) {
+    file << places[i] << '\n';
+    for (const std::string& line : results[i].output) file << WithoutDurations(line) << '\n';
+    file << "exit code " << results[i].exit << '\n';
+  }
+}
+
 Problems CheckTranscripts(const Page& page) {
   Problems problems;
   Lines commands;
@@ -255,6 +267,7 @@ Problems CheckTranscripts(const Page& page) {
   const bool numbers_vary = std::ranges::any_of(page.prose, [](const std::string& line) {
     return line.find("Numbers differ from run to run") != std::string::npos;
   });
+  if (!numbers_vary) KeepTranscript(places, results);
   for (std::size_t i = 0; i < commands.size(); ++i) {
     if (!Matches(shown[i], results[i].output, numbers_vary && commands[i] != "echo $?")) {
       problems.push_back(places[i] + "\nprints something else:\n");

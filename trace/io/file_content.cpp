@@ -72,7 +72,7 @@ FileContent ContentOfText(std::string_view text) {
     if (line.starts_with('{')) content = FileContent::kTrace;
     if (IsModelStatement(line)) content = FileContent::kModelFile;
   }
-  const auto is_binary = [](char c) { return c >= '\0' && c < ' ' && (c < '\t' || c > '\r') && c != '\x1b'; };
+  const auto is_binary = [](unsigned char c) { return c < ' ' && (c < '\t' || c > '\r') && c != '\x1b'; };
   return content == FileContent::kOther && std::any_of(text.begin(), text.end(), is_binary) ? FileContent::kBinary
                                                                                             : content;
 }

@@ -328,7 +328,7 @@ std::optional<Value> ReadJsonLines(std::string_view text, const JsonLimits& limi
     const std::size_t end = std::min(text.find_first_of("\r\n"), text.size());
     const std::string_view line = text.substr(0, end);
     text.remove_prefix(std::min(end + 1, text.size()));
-    if (std::all_of(line.begin(), line.end(), [](char c) { return c >= 0 && c <= ' '; })) continue;
+    if (std::all_of(line.begin(), line.end(), [](unsigned char c) { return c <= ' '; })) continue;
     std::optional<Value> value = reader.Read(line);
     if (!value) return std::nullopt;
     if (values.size() >= limits.size_max) {
