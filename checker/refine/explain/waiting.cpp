@@ -1,6 +1,7 @@
 #include "checker/refine/explain/waiting.h"
 
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <utility>
 
@@ -33,35 +34,60 @@ bool IsEnabledIn(Stepper& stepper, const eval::State& state, const observe::Obse
   return is_enabled;
 }
 
+std::vector<eval::State> StatesAfter(UnguardedSteps& unguarded, const eval::State& state,
+                                     const observe::Observation& event) {
+  constexpr std::size_t kStatesMax = 8;
+  std::vector<eval::State> states;
+  const std::optional<observe::ObservedStep> step = ClaimIn(state, event);
+  if (!step) return states;
+  NearnessMeter meter(*step, state);
+  unguarded.ForEach(*step, state, meter, [&](const eval::Successor& successor, const Nearness&) {
+    if (states.size() < kStatesMax) states.push_back(successor.state);
+  });
+  return states;
+}
+
+template <typename WaitsFor>
+std::size_t FollowWaiting(std::size_t blamed, std::size_t count, const WaitsFor& waits_for) {
+  std::vector<bool> is_visited(count);
+  for (std::size_t other = 0; other < count;) {
+    is_visited[blamed] = true;
+    if (is_visited[other] || !waits_for(blamed, other) || waits_for(other, blamed)) {
+      ++other;
+    } else {
+      blamed = std::exchange(other, 0);
+    }
+  }
+  return blamed;
+}
+
 }  // namespace
 
 std::size_t FindAwaitedEvent(Stepper& stepper, const eval::State& state,
-                             const std::vector<const observe::Observation*>& events) {
-  constexpr std::size_t kStatesMax = 8;  // after one event
+                             const std::vector<const observe::Observation*>& events,
+                             const std::vector<HeldUpEvent>& held_up) {
   KELPIE_ASSERT(!events.empty(), "some event is stuck");
   const eval::WorkLimit limit(stepper.budget().explain_work_max);
   UnguardedSteps unguarded(stepper);
-  std::vector<std::vector<eval::State>> states_after(events.size());
-  for (std::size_t i = 0; i < events.size(); ++i) {
-    const std::optional<observe::ObservedStep> step = ClaimIn(state, *events[i]);
-    if (!step) continue;
-    NearnessMeter meter(*step, state);
-    unguarded.ForEach(*step, state, meter, [&](const eval::Successor& successor, const Nearness&) {
-      if (states_after[i].size() < kStatesMax) states_after[i].push_back(successor.state);
-    });
-  }
-  const auto waits_for = [&](std::size_t waiting, std::size_t awaited) {
+  std::map<const observe::Observation*, std::vector<eval::State>> states_after;
+  const auto needs = [&](std::size_t waiting, const observe::Observation* event) {
     const auto enables = [&](const eval::State& after) { return IsEnabledIn(stepper, after, *events[waiting]); };
-    return !enables(state) && std::ranges::any_of(states_after[awaited], enables);
+    if (enables(state)) return false;
+    const auto [after, is_new] = states_after.try_emplace(event);
+    if (is_new) after->second = StatesAfter(unguarded, state, *event);
+    return std::ranges::any_of(after->second, enables);
   };
-  std::size_t blamed = 0;
-  std::vector<bool> is_visited(events.size());
-  for (std::size_t other = 0; other < events.size(); ++other) {
-    is_visited[blamed] = true;
-    if (is_visited[other] || !waits_for(blamed, other) || waits_for(other, blamed)) continue;
-    blamed = std::exchange(other, 0);
-  }
-  return eval::WorkLimit::is_reached() ? 0 : blamed;
+  const auto waits_directly = [&](std::size_t waiting, std::size_t awaited) { return needs(waiting, events[awaited]); };
+  const auto waits = [&](std::size_t waiting, std::size_t awaited) {
+    return waits_directly(waiting, awaited) || std::ranges::any_of(held_up, [&](const HeldUpEvent& later) {
+             return later.follows[awaited] && !later.follows[waiting] && needs(waiting, later.event);
+           });
+  };
+  // Direct waiting is the stronger evidence, so the events that are held up cannot cancel it.
+  const std::size_t direct = FollowWaiting(0, events.size(), waits_directly);
+  if (eval::WorkLimit::is_reached()) return 0;
+  const std::size_t blamed = FollowWaiting(direct, events.size(), waits);
+  return eval::WorkLimit::is_reached() ? direct : blamed;
 }
 
 }  // namespace kelpie::refine

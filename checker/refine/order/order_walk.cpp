@@ -53,6 +53,7 @@ void OrderWalk::Take(ItemId id) {
 ItemId OrderWalk::FindAwaited(ItemId id) {
   constexpr std::size_t kStatesMax = 16;
   constexpr std::size_t kStuckMax = 16;
+  constexpr std::size_t kHeldUpMax = 64;
   const std::vector<OrderItem>& items = items_.all();
   const Frontier& frontier = search_.frontier();
   if (frontier.empty() || frontier.size() > kStatesMax || search_.is_sample()) return id;
@@ -76,7 +77,15 @@ ItemId OrderWalk::FindAwaited(ItemId id) {
   std::vector<const observe::Observation*> events;
   events.reserve(stuck.size());
   for (const ItemId one : stuck) events.push_back(&items[one].observation);
-  const ItemId awaited = stuck[FindAwaitedEvent(stepper_, frontier.front().state, events)];
+  std::vector<HeldUpEvent> held_up;
+  for (ItemId one = id + 1; one < items.size() && held_up.size() < kHeldUpMax; ++one) {
+    if (is_done_[one] || items[one].is_optional || !items[one].observation.is_seen) continue;
+    HeldUpEvent later{&items[one].observation, {}};
+    for (const ItemId before : stuck) later.follows.push_back(before != one && items_.IsBefore(before, one));
+    const auto count = std::count(later.follows.begin(), later.follows.end(), true);
+    if (count > 0 && count < std::ssize(stuck)) held_up.push_back(std::move(later));
+  }
+  const ItemId awaited = stuck[FindAwaitedEvent(stepper_, frontier.front().state, events, held_up)];
   if (awaited != id) waiting_event_ = items[id].where.index;
   return awaited;
 }
