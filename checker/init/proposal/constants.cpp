@@ -67,6 +67,10 @@ void AddSightings(const std::vector<Rule>& rules, std::map<resolve::ConstantId, 
     for (const auto& [constant, values] : rule.keys) AddSighting(values, {.constant = constant}, all[constant]);
     AddSightings(rule.others, all);
   }
+  for (const Rule& rule : rules) {
+    for (const auto& [constant, values] : rule.later_elements)
+      AddSighting(values, {.constant = constant}, all[constant]);
+  }
 }
 
 // The value of a term, with the scalars that `renamed` has replaced.

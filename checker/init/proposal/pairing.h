@@ -59,6 +59,8 @@ struct Rule {
   std::vector<Unconfirmed> unconfirmed = {};
   // Fields that index a variable, each with the constant that is the variable's domain.
   std::vector<std::pair<resolve::ConstantId, FieldValues>> keys = {};
+  // Of a rule that is not active: the fields whose values a set needs once the user completes the rule.
+  std::vector<std::pair<resolve::ConstantId, FieldValues>> later_elements = {};
   std::vector<Rule> others = {};  // further actions that a line may be, with their arguments
   bool may_be_step = false;       // it is not active, and the user has to decide whether its lines are noise
 

@@ -57,6 +57,10 @@ Draft BestDraft(const Inputs& inputs, RuleChoices& choices, Trials& trials) {
   return is_better ? second.draft : first.draft;
 }
 
+bool IsSameResult(const Outcome& before, const Outcome& after) {
+  return after.verdict == before.verdict && (!after.is_violation() || after.progress == before.progress);
+}
+
 // Each constant whose definition gives the sample the same result as its value.
 void TakeConstantsFromLog(const Inputs& inputs, Trials& trials, Draft& draft) {
   if (!trials.can_read_log_again()) return;
@@ -67,8 +71,7 @@ void TakeConstantsFromLog(const Inputs& inputs, Trials& trials, Draft& draft) {
     if (constant.definition.empty()) continue;
     if (!before) before = trials.RunOn(draft, inputs.sample.lines);
     draft.logged_constants.insert(constant.name);
-    const Outcome after = trials.RunOn(draft, inputs.sample.lines);
-    if (after.verdict == before->verdict && (!after.is_violation() || after.progress == before->progress)) continue;
+    if (IsSameResult(*before, trials.RunOn(draft, inputs.sample.lines))) continue;
     draft.logged_constants.erase(constant.name);
     draft.notes.push_back(constant.name + " has a fixed value, so another run may need --constant");
   }
@@ -99,6 +102,56 @@ void MarkPossibleSteps(const Inputs& inputs, RuleChoices& choices, Draft& draft)
     rule.may_be_step = true;
     draft.notes.push_back("the kind " + rule.kind->label + " may be a step, such as " + step->action->name +
                           "; complete its rule, or add it to IgnoredLines");
+  }
+}
+
+// Whether a field of a commented rule has further elements of a set: it is the argument of a possible step, or it
+// shares its name or some words with the fields that give the set.
+bool HasElementsOf(resolve::ConstantId constant, const std::vector<FieldValues>& fields, const Rule& rule,
+                   const Column& column) {
+  const bool is_number = fields.front().column->HasOnly(trace::ValueKind::kInt);
+  if (!column.HasOnly(is_number ? trace::ValueKind::kInt : trace::ValueKind::kString)) return false;
+  for (std::size_t i = 0; rule.may_be_step && i < rule.arguments.size(); ++i) {
+    const Column* const argument = rule.arguments[i].whole;
+    if (argument != nullptr && argument->expression == column.expression &&
+        rule.action->parameters[i].domain.constant == constant)
+      return true;
+  }
+  const auto is_known = [&](const std::string& literal) {
+    return std::ranges::any_of(fields,
+                               [&](const FieldValues& one) { return one.column->DistinctScalars().contains(literal); });
+  };
+  const auto has_its_name = [&](const FieldValues& one) { return one.column->expression == column.expression; };
+  if (std::ranges::all_of(column.DistinctScalars(), is_known)) return false;
+  return std::ranges::any_of(fields, has_its_name) ||
+         (!is_number && std::ranges::any_of(column.DistinctScalars(), is_known));
+}
+
+// So that completing a commented rule is enough. The larger set must give the sample the same result.
+void AddElementsOfCommentedRules(const Inputs& inputs, Trials& trials, Draft& draft) {
+  for (const ConstantProposal& proposal : ConstantsOf(inputs, draft)) {
+    const std::optional<resolve::ConstantId> constant = inputs.spec().FindConstant(proposal.name);
+    const ConstantOrigin& origin = proposal.origin;
+    if (!constant || origin.form != ConstantOrigin::Form::kAll || origin.fields.empty()) continue;
+    Draft larger = draft;
+    bool is_larger = false;
+    for (Rule& rule : larger.rules) {
+      if (rule.is_active()) continue;
+      for (const Column& column : rule.kind->columns) {
+        for (const Column* const form : {&column, column.as_integer.get()}) {
+          if (form == nullptr || !HasElementsOf(*constant, origin.fields, rule, *form)) continue;
+          rule.later_elements.emplace_back(*constant, FieldValues{rule.kind, form});
+          is_larger = true;
+        }
+      }
+    }
+    if (!is_larger) continue;
+    const Outcome before = trials.RunOn(draft, inputs.sample.lines);
+    if (IsSameResult(before, trials.RunOn(larger, inputs.sample.lines))) {
+      draft = std::move(larger);
+    } else {
+      draft.notes.push_back(proposal.name + " lacks the values of commented rules; add them when you complete one");
+    }
   }
 }
 
@@ -149,6 +202,7 @@ FinishedDraft MakeDraft(const Inputs& inputs, Trials& trials) {
   NoteUncertainStarts(inputs, trials, draft);
   TakeConstantsFromLog(inputs, trials, draft);
   MarkPossibleSteps(inputs, choices, draft);
+  AddElementsOfCommentedRules(inputs, trials, draft);
   NoteAssumptions(inputs, choices, draft);
   return finished;
 }

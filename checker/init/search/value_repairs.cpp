@@ -1,6 +1,7 @@
 #include "checker/init/search/value_repairs.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "checker/init/proposal/costs.h"
 #include "checker/init/proposal/names.h"
@@ -249,6 +250,28 @@ void AddInitialConstants(const Inputs& inputs, const Draft& draft, std::size_t r
   }
 }
 
+// An argument of the failing line lies beyond the constant that ends its interval. If that is rare, it is rather a bug.
+// The constant gets a fixed value, so that it still limits other runs.
+void AddLargerBounds(const Inputs& inputs, const Draft& draft, const Failure& failure, const Rule& rule,
+                     std::vector<Repair>& repairs) {
+  for (std::size_t i = 0; rule.action != nullptr && i < rule.arguments.size(); ++i) {
+    const Domain& domain = rule.action->parameters[i].domain;
+    const Column* const column = rule.arguments[i].whole;
+    if (column == nullptr || !domain.upper_bound) continue;
+    const std::string& name = inputs.spec().constants[domain.upper_bound->index].name;
+    const std::optional<std::int64_t> given = ModelNumber(inputs, *domain.upper_bound);
+    const std::optional<std::int64_t> greatest = GreatestOf(*column);
+    if (!given || !greatest || draft.fitted_constants.contains(name)) continue;
+    const auto exceeds = [&](std::size_t line) { return NumberAt(*column, line) > *given + domain.overhang; };
+    const auto is_greatest = [&](std::size_t line) { return NumberAt(*column, line) == greatest; };
+    if (!exceeds(failure.line) ||
+        std::cmp_less(std::ranges::count_if(rule.kind->lines, is_greatest), kConfirmingLinesMin))
+      continue;
+    repairs.emplace_back(Repair{draft, cost::kConstant, 0, false, true}).draft.fitted_constants[name] =
+        FittedConstant(inputs, draft, name, *greatest - domain.overhang, failure.line);
+  }
+}
+
 }  // namespace
 
 std::vector<Repair> InitialConstantRepairs(const Inputs& inputs, const RuleChoices& choices, const Draft& draft,
@@ -277,7 +300,9 @@ void WithdrawInitialConstant(const Inputs& inputs, const Binding& binding, std::
 std::vector<Repair> ValueRepairs(const Inputs& inputs, const Draft& draft, const Failure& failure) {
   std::vector<Repair> repairs;
   // A first result that nobody wrote is a usual bug of a history.
-  if (!failure.rule || inputs.envelope.has_operations || !failure.outcome.is_violation()) return repairs;
+  if (!failure.rule || inputs.envelope.has_operations) return repairs;
+  if (!failure.binding) AddLargerBounds(inputs, draft, failure, draft.rules[*failure.rule], repairs);
+  if (!failure.outcome.is_violation()) return repairs;
   const std::vector<Binding>& bindings = draft.rules[*failure.rule].bindings;
   for (std::size_t b = 0; b < bindings.size(); ++b) {
     if (failure.binding.value_or(b) == b && bindings[b].variable != nullptr && bindings[b].values.column != nullptr)
