@@ -374,7 +374,8 @@ Result<void> CheckRunCounts(std::size_t base_count, std::size_t head_count, doub
   while (SmallestPValue(needed, needed) > false_alarm_rate) ++needed;
   return Fail(
       "too-few-runs", "", CountsText(base_count, head_count, false_alarm_rate),
-      "give at least " + std::to_string(needed) + " runs a side, better 20, or raise --false-alarm-rate" +
+      "give at least " + std::to_string(needed) +
+          " runs a side, better 20 (fewer than 10 can miss a large change), or raise --false-alarm-rate" +
           (std::min(base_count, head_count) == 1 ? "; a folder of trace files is one run, and DIR/* names each file"
                                                  : ""));
 }
