@@ -1,5 +1,7 @@
 #include "checker/refine/run_end.h"
 
+#include "trace/value/log_lanes.h"
+
 namespace kelpie::refine {
 
 void RunEnd::Expect(const trace::Header& header) {
@@ -13,6 +15,8 @@ void RunEnd::Note(const trace::Event& event, const std::string& file, std::uint6
   has_named_log_node_ = has_named_log_node_ || (event.log && !node.empty());
   if (event.kind == trace::EventKind::kEnd) {
     open_.erase(node);
+    if (trace::EndsLanes(event))
+      std::erase_if(open_, [&](const auto& one) { return trace::EndsLane(event, one.first); });
     if (!node.empty()) return;
     // A trace without nodes has one end, whichever nodes its header lists.
     std::erase_if(open_, [&](const auto& one) { return event.log || one.second.file.empty(); });

@@ -14,6 +14,7 @@
 #include "trace/order/run_header.h"
 #include "trace/order/time_ties.h"
 #include "trace/value/event_names.h"
+#include "trace/value/log_lanes.h"
 
 namespace kelpie::trace::order {
 
@@ -181,11 +182,12 @@ class MergedTrace::Impl final : public ReadAhead::Source {
     }
   }
 
-  // Ties of the canonical order.
+  // Ties of the canonical order. The end of a log follows the lines of its other lanes.
   [[nodiscard]] bool ComesFirst(std::size_t a, std::size_t b) const {
     const Event& x = lanes_.Head(a)->event;
     const Event& y = lanes_.Head(b)->event;
-    return std::tie(x.hybrid_ns, x.id) < std::tie(y.hybrid_ns, y.id);
+    if (x.hybrid_ns != y.hybrid_ns) return x.hybrid_ns < y.hybrid_ns;
+    return EndsLanes(x) != EndsLanes(y) ? EndsLanes(y) : x.id < y.id;
   }
 
   // The first head that is not blocked; it may be undecided. Once the window is full, a ready head goes before the

@@ -9,6 +9,7 @@
 #include "trace/file/log/log_folder.h"
 #include "trace/file/run.h"
 #include "trace/file/trace_reader.h"
+#include "trace/value/log_lanes.h"
 
 namespace kelpie::trace::file {
 
@@ -161,16 +162,28 @@ void LineStamps::Apply(LocatedEvent& line, std::string_view text, bool is_number
     ForbidAsStep(event, "its time stamp has another form than those of the first steps of its file");
   }
   std::int64_t time_ns = last_ns_ - (last_ns_ % order_.tick_ns + order_.tick_ns) % order_.tick_ns;
-  if (!order_.sorts_lines || is_numbered) {
-    std::int64_t& greatest_ns = greatest_ns_.try_emplace(is_file_order_ ? "" : event.id.node, time_ns).first->second;
-    time_ns = greatest_ns = std::max(greatest_ns, time_ns);
-  } else if (!names_node && may_rename_ && event.kind == EventKind::kStep) {
+  const bool keeps_place = !order_.sorts_lines || is_numbered;
+  std::int64_t& greatest_ns =
+      greatest_ns_.try_emplace(keeps_place && is_file_order_ ? "" : event.id.node, time_ns).first->second;
+  greatest_ns = std::max(greatest_ns, time_ns);
+  // An end stays behind the lines that other threads stamped a moment later but wrote before it.
+  const bool is_end = event.kind == EventKind::kEnd;
+  const std::int64_t lag_ms = TimeBetween(time_ns, {TimeStamp::Clock::kNumber, greatest_ns}) / kNsPerMs;
+  event.hybrid_ns = keeps_place || (is_end && lag_ms <= options_.log_limits.late_ms_max) ? greatest_ns : time_ns;
+  if (keeps_place || names_node || !may_rename_) return;
+  if (event.kind == EventKind::kStep) {
     Lanes& lanes = LanesOf(event);
     TakeLane(lanes, time_ns);
-    event.id.node += lanes.suffix;
-    if (lanes.current > 0) event.id.node += "#" + std::to_string(lanes.current + 1);
+    event.id.node += lanes.suffix + LaneSuffix(lanes.current);
+  } else if (is_end && !event.id.node.empty()) {  // without a node it ends all nodes anyway
+    LogLine log = event.log ? *event.log : LogLine();
+    NoteEndOfLanes(event.id.node, log);
+    for (const auto& [process, lanes] : process_lanes_) NoteEndOfLanes(event.id.node + lanes.suffix, log);
+    event.log = std::make_shared<const LogLine>(std::move(log));
+    // The next line continues this lane, so it follows the end even if their stamps are equal.
+    if (!lanes_.ends_ns.empty() && lanes_.ends_ns[lanes_.current] <= *event.hybrid_ns)
+      event.id.node += LaneSuffix(lanes_.current);
   }
-  event.hybrid_ns = time_ns;
 }
 
 void LineStamps::Advance(const TimeStamp& stamp) {

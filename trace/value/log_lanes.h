@@ -1,0 +1,43 @@
+// The nodes into which a reader divides one log by itself: `gate`, `gate#2` and so on, where its stamps go back.
+//
+//   NoteEndOfLanes("gate", log);               // the reader, on an `end` line
+//   if (EndsLane(event, "gate#2")) ...
+//
+// Their names alone do not show that, since a line may name any node. The note travels in LogLine::own_fields.
+#pragma once
+
+#include <algorithm>
+#include <cstddef>
+#include <string>
+#include <string_view>
+
+#include "trace/value/event.h"
+
+namespace kelpie::trace {
+
+inline constexpr std::string_view kEndOfLanesNote = "#ends ";
+
+// `lane` counts from 0.
+[[nodiscard]] inline std::string LaneSuffix(std::size_t lane) {
+  return lane == 0 ? "" : "#" + std::to_string(lane + 1);
+}
+
+inline void NoteEndOfLanes(const std::string& first_lane, LogLine& line) {
+  line.own_fields.push_back(std::string(kEndOfLanesNote) + first_lane);
+}
+
+[[nodiscard]] inline bool EndsLanes(const Event& event) {
+  const auto is_note = [](const std::string& field) { return field.starts_with(kEndOfLanesNote); };
+  return event.kind == EventKind::kEnd && event.log && std::ranges::any_of(event.log->own_fields, is_note);
+}
+
+[[nodiscard]] inline bool EndsLane(const Event& event, const std::string& node) {
+  if (!EndsLanes(event)) return false;
+  const auto has_note = [&](const std::string& first_lane) {
+    return std::ranges::count(event.log->own_fields, std::string(kEndOfLanesNote) + first_lane) > 0;
+  };
+  const std::size_t mark = node.find_last_not_of("0123456789");
+  return has_note(node) || (mark != std::string::npos && node[mark] == '#' && has_note(node.substr(0, mark)));
+}
+
+}  // namespace kelpie::trace
