@@ -39,7 +39,7 @@ class CheckFailed(AssertionError):
 
 def check(*arguments: str | os.PathLike[str], cwd: str | os.PathLike[str] | None = None) -> str:
     """Returns the report of a pass, and raises CheckFailed for every other result."""
-    program = _OWN_CHECKER or which("kelpie")
+    program: str | os.PathLike[str] | None = _OWN_CHECKER or which("kelpie")
     if program is None:
         raise FileNotFoundError("kelpie is not on the PATH; add the folder bin of Kelpie's archive to it, or install "
                                 "the wheel kelpie_checker, which has the checker")

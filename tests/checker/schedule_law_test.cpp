@@ -163,7 +163,7 @@ Next == \E k \in {"a", "b"}, v \in 0..1 : Set(k, v) \/ Copy(k, v) \/ Toggle(k, v
     const std::string node = "n" + std::to_string(rng.Below(3));
     one.events.push_back({node, ++counts[node], std::move(event), {}});
   }
-  one.events = InCanonicalOrder(std::move(one.events));
+  std::ranges::stable_sort(one.events, {}, &OrderEvent::node);  // the canonical order
   return one;
 }
 

@@ -17,27 +17,30 @@ namespace {
 std::size_t page_bytes = 4096;
 }  // namespace
 
-// NOLINTBEGIN(*-reserved-identifier, readability-identifier-naming): the linker defines these names.
+// The linker defines the names in the labels.
 extern "C" {
-void* __real_mmap(void* address, std::size_t bytes, int protection, int flags, int descriptor, off_t offset);
-long __real_sysconf(int name);
+void* RealMmap(void* address, std::size_t bytes, int protection, int flags, int descriptor,
+               off_t offset) asm("__real_mmap");
+void* WrapMmap(void* address, std::size_t bytes, int protection, int flags, int descriptor,
+               off_t offset) asm("__wrap_mmap");
+long RealSysconf(int name) asm("__real_sysconf");
+long WrapSysconf(int name) asm("__wrap_sysconf");
 
-long __wrap_sysconf(int name) { return name == _SC_PAGESIZE ? static_cast<long>(page_bytes) : __real_sysconf(name); }
+long WrapSysconf(int name) { return name == _SC_PAGESIZE ? static_cast<long>(page_bytes) : RealSysconf(name); }
 
-void* __wrap_mmap(void* address, std::size_t bytes, int protection, int flags, int descriptor, off_t offset) {
+void* WrapMmap(void* address, std::size_t bytes, int protection, int flags, int descriptor, off_t offset) {
   if (offset % page_bytes != 0 || reinterpret_cast<std::uintptr_t>(address) % page_bytes != 0) {
     errno = EINVAL;
     return MAP_FAILED;
   }
   if (address == nullptr) {
-    void* space = __real_mmap(nullptr, bytes + page_bytes, PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+    void* space = RealMmap(nullptr, bytes + page_bytes, PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
     if (space == MAP_FAILED) return space;
     address = static_cast<char*>(space) + (page_bytes - reinterpret_cast<std::uintptr_t>(space) % page_bytes);
   }
-  return __real_mmap(address, bytes, protection, flags | MAP_FIXED, descriptor, offset);
+  return RealMmap(address, bytes, protection, flags | MAP_FIXED, descriptor, offset);
 }
 }
-// NOLINTEND(*-reserved-identifier, readability-identifier-naming)
 
 namespace kelpie::trace::record::test::page_size_test {
 namespace {
@@ -48,7 +51,7 @@ using trace::test::TempDir;
 class PageSize : public testing::TestWithParam<std::size_t> {
  protected:
   void SetUp() override {
-    if (__real_sysconf(_SC_PAGESIZE) != 4096) GTEST_SKIP() << "this machine cannot imitate pages of 4 KiB";
+    if (RealSysconf(_SC_PAGESIZE) != 4096) GTEST_SKIP() << "this machine cannot imitate pages of 4 KiB";
     page_bytes = GetParam();
   }
 };
