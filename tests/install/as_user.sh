@@ -221,7 +221,17 @@ test_tutorial_page() {
   sed -n '/^```console/,/^```$/{/^```/!p}' "$share/docs/tutorial.md" >page
   sed -n 's/^\$ //p' page >commands
   mkdir tutorial
-  cp -r "$share/docs" "$share/examples" tutorial
+  # The page begins in an empty folder, and has the reader save each file that its commands need.
+  local line name='' saved=''
+  while IFS= read -r line; do
+    if [ -n "$saved" ]; then
+      if [ "$line" = $'\x60\x60\x60' ]; then saved=''; else printf '%s\n' "$line" >>"tutorial/$saved"; fi
+    elif [[ $line =~ Save\ (it|this\ log)\ as\ .([A-Za-z.]+).:$ ]]; then
+      name=${BASH_REMATCH[2]}
+    elif [[ -n $name && -n $line ]]; then
+      saved=$name name=''
+    fi
+  done <"$share/docs/tutorial.md"
   env -C tutorial bash ../commands 2>&1 | sed -E "$without_times" >printed || true
   grep -q 'violated at event' printed || fail "the tutorial shows no violation: $(cat printed)"
   if grep -vE '^(\$ |\.\.\.$)' page | sed -E "$without_times" | grep -vxFf printed; then
