@@ -60,6 +60,12 @@ class TimelessSink final : public EventSink {
   EventSink& sink_;
 };
 
+// What the next facts of a process refer to. Without a common clock, records of other processes may come in between.
+struct OpenStep {
+  store::TransactionReply reply;                               // the last one
+  std::map<store::OperationId, store::Transaction> announced;  // by the last Requests, and still without their fact
+};
+
 // The world as far as the records have been replayed. Each Apply returns what is wrong with its record.
 class Replay final : private WorldView {
  public:
@@ -111,11 +117,11 @@ class Replay final : private WorldView {
   }
 
   std::string Apply(const wire::Requests& requests) {
-    emitter_.Asks(requests.transactions);
-    announced_.clear();
+    auto& announced = steps_[process_].announced;
+    announced.clear();
     for (const store::Transaction& transaction : requests.transactions) {
       if (std::string problem = wire::CheckTransaction(transaction); whole_ && !problem.empty()) return problem;
-      announced_[transaction.operation] = transaction;
+      announced[transaction.operation] = transaction;
     }
     return "";
   }
@@ -125,8 +131,16 @@ class Replay final : private WorldView {
     if (reply.outcome == store::Outcome::kOk && reply.commit_version > commit_version_) {
       return LacksCommit(reply.commit_version);
     }
-    emitter_.Heard(reply);
+    steps_[process_].reply = reply;
     return "";
+  }
+
+  // Hands the emitter the transaction of a request. None: the process has announced no such transaction.
+  std::optional<store::Transaction> TakeAnnounced(const store::OperationId& operation) {
+    auto announced = steps_[process_].announced.extract(operation);
+    if (announced.empty()) return std::nullopt;
+    emitter_.Asks({announced.mapped()});
+    return std::move(announced.mapped());
   }
 
   std::string Apply(const machines::MembershipFact& fact) { return ApplyFact(fact); }
@@ -142,10 +156,11 @@ class Replay final : private WorldView {
   std::string Apply(const machines::CallFact& fact) {
     if (!whole_ || process_.first.empty()) return kMisplacedRecord;
     if (fact.kind == machines::CallFactKind::kRosterRequest) {
-      if (announced_.erase(fact.operation) == 0) return LacksTransaction(fact.operation);
+      if (!TakeAnnounced(fact.operation)) return LacksTransaction(fact.operation);
       emitter_.witness().Call(process_, fact.operation);
       if (committed_.contains(fact.operation)) in_flight_.emplace(fact.operation, false);
     } else if (fact.kind == machines::CallFactKind::kRosterReturn) {
+      emitter_.Heard(steps_[process_].reply);
       emitter_.witness().Return(process_, fact.operation, fact.outcome);
     } else {
       whole_->Fact(process_, fact);
@@ -156,16 +171,17 @@ class Replay final : private WorldView {
   template <typename Fact>
   std::string ApplyFact(const Fact& fact) {
     if (process_.first.empty()) return "the file of the store has a record of a node";
-    const bool is_request = fact.kind == decltype(fact.kind)::kRequest;
-    if (is_request && !announced_.contains(fact.operation)) return LacksTransaction(fact.operation);
-    emitter_.Fact(process_, fact);
-    if (!is_request) {
+    if (fact.kind != decltype(fact.kind)::kRequest) {
+      emitter_.Heard(steps_[process_].reply);
+      emitter_.Fact(process_, fact);
       if (whole_) whole_->Fact(process_, fact);
       return "";
     }
-    const auto announced = announced_.extract(fact.operation);
+    const std::optional<store::Transaction> announced = TakeAnnounced(fact.operation);
+    if (!announced) return LacksTransaction(fact.operation);
+    emitter_.Fact(process_, fact);
     const bool commits = committed_.contains(fact.operation);
-    if (whole_) whole_->Request(process_, fact, announced.mapped(), commits);
+    if (whole_) whole_->Request(process_, fact, *announced, commits);
     // The store's records show that the others never commit. When they were lost or rejected makes no difference.
     if (commits) {
       in_flight_.emplace(fact.operation, true);
@@ -218,8 +234,8 @@ class Replay final : private WorldView {
   std::map<std::string, std::int64_t> clocks_us_;
   store::Rows rows_;
   std::uint64_t commit_version_ = 0;
-  std::map<store::OperationId, store::Transaction> announced_;  // by the last Requests, and still without their fact
-  std::map<store::OperationId, bool> in_flight_;                // true: its commit is a step of a protocol
+  std::map<Tag, OpenStep> steps_;
+  std::map<store::OperationId, bool> in_flight_;  // true: its commit is a step of a protocol
   std::map<store::OperationId, store::Transaction> received_;
   OwnershipEmitter emitter_;
   std::optional<NodeEmitter> whole_;  // none: the processes are OwnershipNodes

@@ -6,9 +6,11 @@
 #include <gtest/gtest.h>
 #include <sys/wait.h>
 
+#include <algorithm>
 #include <cstdlib>
 #include <fstream>
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -109,6 +111,47 @@ std::string ErrorOf(Files files) {
   const auto events =
       node::Projector::Open(std::move(files)).and_then([&sink](const auto& opened) { return opened.Project(sink); });
   return events ? "" : events.error();
+}
+
+// Leaves a free nanosecond after each record.
+std::vector<wire::Record> SpacedRecordsOf(const node::RecordFile& file) {
+  std::vector<wire::Record> records;
+  for (wire::RecordReader reader(file.bytes); std::optional<wire::Record> record = reader.Next().value();) {
+    record->time_ns += record->time_ns % 1'000'000;
+    records.push_back(std::move(*record));
+  }
+  return records;
+}
+
+std::vector<trace::Event> EventsOf(Files files) {
+  node::VectorSink sink;
+  const auto count =
+      node::Projector::Open(std::move(files)).and_then([&sink](const auto& opened) { return opened.Project(sink); });
+  EXPECT_TRUE(count.has_value()) << count.error();
+  return sink.events();
+}
+
+// The order by causes can put any record of one node between a reply or a transaction of another and its facts.
+TEST(ProjectorTest, RecordsOfAnotherProcessWithinAStepChangeNoEvent) {
+  cluster::SystemOptions options = OwnershipRun(1);
+  options.lease.steps = 500;
+  const Files files = RecordsOf(options);
+  const std::vector<trace::Event> expected = EventsOf(files);
+  for (const wire::RecordBody& other :
+       {wire::RecordBody(wire::Requests()), wire::RecordBody(store::TransactionReply{.operation = {"n2", 1, 1'000'000},
+                                            .outcome = store::Outcome::kUnknown})}) {
+    Files mixed = files;
+    for (std::size_t i = 0; i < files.size(); ++i) {
+      std::vector<wire::Record> records = SpacedRecordsOf(files[i]);
+      for (const wire::Record& record : i == 2 ? SpacedRecordsOf(files[1]) : std::vector<wire::Record>()) {
+        if (record.time_ns > records.front().time_ns) records.push_back({record.time_ns + 1, other});
+      }
+      std::ranges::stable_sort(records, {}, &wire::Record::time_ns);
+      mixed[i].bytes.clear();
+      for (const wire::Record& record : records) wire::AppendRecord(record, mixed[i].bytes);
+    }
+    EXPECT_TRUE(EventsOf(mixed) == expected) << "with records of kind " << other.index();
+  }
 }
 
 TEST(ProjectorTest, IncompleteOrMixedRecordsAreAnError) {
