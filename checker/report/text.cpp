@@ -280,16 +280,22 @@ void WriteStuck(const CheckCase& c, std::string& out) {
 // What helps first; then what was tried in vain.
 void WriteRepairs(const refine::CheckResult& r, std::string& out) {
   constexpr std::size_t kShownMax = 6;
-  std::size_t helps = 0;
+  // Any enabled action can stand in for the event, so one that explains no later event yields to a repair that does.
+  const bool explains_later = std::ranges::any_of(r.repairs, [](const refine::Repair& one) { return one.behind > 0; });
+  std::size_t shown = 0;
+  std::size_t omitted = 0;
   std::string in_vain;
   for (const refine::Repair& repair : r.repairs) {
+    const bool is_weak = explains_later && repair.kind == refine::RepairKind::kOtherAction && repair.behind == 0;
     if (!repair.helps) {
       in_vain += "    " + PrintableLine(repair.text) + "\n";
-    } else if (repair.kind == refine::RepairKind::kConstant || ++helps <= kShownMax) {
+    } else if (repair.kind == refine::RepairKind::kConstant || (!is_weak && ++shown <= kShownMax)) {
       out += "  accepted if " + RepairText(repair) + "\n";
+    } else {
+      ++omitted;
     }
   }
-  if (helps > kShownMax) out += "  and " + std::to_string(helps - kShownMax) + " more; --json lists all\n";
+  if (omitted > 0) out += "  and " + std::to_string(omitted) + " more; --json lists all\n";
   if (!in_vain.empty()) out += "  tried, does not help:\n" + in_vain;
 }
 

@@ -1,0 +1,37 @@
+"""The text of a violation leaves out the repairs that say nothing about the run."""
+
+import json
+import unittest
+
+from evidence_fixture import EvidenceTest, json_lines
+
+SPEC = r"""---- MODULE S ----
+EXTENDS Naturals
+VARIABLES count, pings
+Init == count = 0 /\ pings = 0
+Add(n) == n = count + 1 /\ count' = n /\ UNCHANGED pings
+Ping == pings' = pings + 1 /\ UNCHANGED count
+Next == Ping \/ \E n \in 1..9 : Add(n)
+====
+"""
+
+
+class RepairLinesTest(EvidenceTest):
+    def report(self, numbers, *options):
+        self.write({"S.tla": SPEC, "S.cfg": "INIT Init\nNEXT Next\n",
+                    "t.jsonl": json_lines({"action": "Add", "args": {"n": n}} for n in numbers)})
+        return self.check(1, "t.jsonl", "--spec", "S.tla", *options)
+
+    def test_another_action_yields_to_a_repair_that_explains_later_events(self):
+        text = self.report([1, 7, 3, 4])
+        self.assertIn("accepted if the argument n were 2 instead of 7\n", text)
+        self.assertNotIn("it were Ping", text)
+        self.assertIn("more; --json lists all", text)
+        self.assertIn("it were Ping", json.dumps(json.loads(self.report([1, 7, 3, 4], "--json"))))
+
+    def test_it_is_shown_if_no_repair_explains_more(self):
+        self.assertIn("accepted if it were Ping\n", self.report([1, 7]))
+
+
+if __name__ == "__main__":
+    unittest.main()
