@@ -25,7 +25,8 @@ namespace kelpie::os {
 
 namespace {
 
-// The guard is a fork of a process with threads, so its functions allocate nothing and take no lock.
+// The guard is a fork of a process with threads, so its functions allocate nothing and take no lock. Its own fork is
+// safe: that call takes only the locks that the first fork has reset.
 namespace guard {
 
 constexpr int kLifeline = 3;
