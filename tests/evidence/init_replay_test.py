@@ -30,6 +30,22 @@ DOCK = r"""CONSTANTS Berths, N
   }
 } *)
 """
+RENTAL = r"""CONSTANTS Bikes, Bills, MaxLate, Rate, Limit
+VARIABLES out, owed, paid
+Init == out = {} /\ owed = 0 /\ paid = {}
+Rent(b) == b \notin out /\ owed < Limit /\ out' = out \cup {b} /\ UNCHANGED <<owed, paid>>
+Return(b, late) == b \in out /\ out' = out \ {b} /\ owed' = owed + late * Rate /\ UNCHANGED paid
+Settle(r, n) == r \notin paid /\ n = owed /\ paid' = paid \cup {r} /\ owed' = 0 /\ UNCHANGED out
+Next == \/ \E b \in Bikes : Rent(b) \/ \E late \in 0..MaxLate : Return(b, late)
+        \/ \E r \in Bills, n \in 1..owed : Settle(r, n)
+"""
+RENTAL_MODEL = 'INIT Init\nNEXT Next\nCONSTANTS Bikes = {{"b"}} Bills = {{"r"}} MaxLate = 2 Rate = {} Limit = {}\n'
+RENTAL_LOG = "".join(f"09:00:{i:02},000 INFO shop: {text}\n" for i, text in enumerate(
+    text for bike, first, second in (("k7a", 3, 4), ("k2c", 5, 1), ("k9e", 2, 6)) for text in (
+        f"bike rented bike={bike}", f"rental refused bike={bike}",
+        f"bike returned bike={bike} days_late={first} owed={first * 25}", f"bike rented bike={bike}",
+        f"bike returned bike={bike} days_late={second} owed={(first + second) * 25}",
+        f"money came in bill=x{bike} sum={(first + second) * 25}")))
 
 
 def rows(form, *values):
@@ -249,6 +265,28 @@ Next == \E s \in {"n", "w"} : Supply(s)
         self.draft(spec.replace("< 2", "< 3"), noise + rows("op={} level={}", "fill 2", "drain 1", "fill 3") + noise,
                    exit_code=1)
         self.assertIn("The log conforms for 7 of 13 lines.", self.summary)
+
+    def test_a_draft_that_fails_under_the_numbers_of_the_small_model_names_them(self):
+        self.write({"S.tla": f"---- MODULE S ----\nEXTENDS Integers\n{RENTAL}====\n", "log": RENTAL_LOG,
+                    "S.cfg": RENTAL_MODEL.format(1, 2)})
+        summary = self.run_verb(2, "init", "--spec", "S.tla", "log")
+        self.assertIn("the draft assumes the model's value of Rate, Limit;", summary)
+        self.assertIn("Bills <- LoggedBills", (self.folder / "SMap.cfg").read_text())
+
+    def test_names_choose_the_steps_if_no_draft_explains_the_log(self):
+        log = "".join(line for line in RENTAL_LOG.splitlines(keepends=True) if "refused" not in line)
+        log = log.replace("shop: ", "").replace("bike returned", "return").replace("money came in", "open bill settled")
+        report = self.draft(RENTAL, log, 'Bikes = {"b"} Bills = {"r"} MaxLate = 2 Rate = 1 Limit = 2', exit_code=1)
+        self.assertIn("owed < Limit", report)
+        self.assertIn("Settle(event.bill, event.sum)\n", self.summary)
+
+    def test_the_refusal_of_an_action_that_has_a_rule_is_ignored(self):
+        self.write({"S.tla": f"---- MODULE S ----\nEXTENDS Integers\n{RENTAL}====\n", "log": RENTAL_LOG,
+                    "S.cfg": RENTAL_MODEL.format(1, 2), "Real.cfg": RENTAL_MODEL.format(25, 300)})
+        self.summary = self.run_verb(0, "init", "--spec", "S.tla", "log", "--config", "Real.cfg")
+        self.assertNotIn("warning", self.summary)
+        self.assertIn('ignored 3 lines with text like "* INFO shop: rental refused', self.expect(0, RENTAL_LOG))
+        self.reject(RENTAL_LOG, "rental refused", "bike rented")
 
 
 if __name__ == "__main__":

@@ -18,6 +18,7 @@ inline constexpr int kUnboundField = 12;  // that another step would compare
 inline constexpr int kIgnoredArgument = 25;
 inline constexpr int kIgnoredState = 65;
 inline constexpr int kSharedAction = 40;  // an earlier kind names it too
+inline constexpr int kRefusal = 40;       // the line reports a refusal, and the action is not named like one
 inline constexpr int kHiddenChange = 30;  // a hidden action would be a more likely step for some kind
 
 // Repairs.

@@ -256,11 +256,12 @@ std::vector<const Column*> FieldsForArgument(const Rule& rule, std::size_t index
 
 std::vector<Rule> WithOtherArguments(const Rule& rule) {
   constexpr std::size_t kOpenedMax = 4;
+  constexpr int kSimilarEnough = 2 * kSameName / 3;  // as days_late is to late
   Rule opened = rule;
   std::vector<std::size_t> open;
   for (std::size_t p = 0; p < rule.arguments.size() && open.size() < kOpenedMax; ++p) {
     const Column* const column = rule.arguments[p].whole;
-    if (column == nullptr || NameScore(*column, rule.action->parameters[p], false) >= 70) continue;
+    if (column == nullptr || NameScore(*column, rule.action->parameters[p], false) >= kSimilarEnough) continue;
     opened.arguments[p] = {};
     open.push_back(p);
   }

@@ -56,6 +56,14 @@ int NameBonus(const Rule& rule) {
   return similarity / 4;
 }
 
+// As "renewal refused" does for Renew. Such a line seldom stands for that step.
+bool ReportsRefusalOf(const Rule& rule) {
+  const auto has_refusal = [](const std::string& name) {
+    return HasWord(name, {"refuse", "refused", "reject", "rejected", "deny", "denied", "decline", "declined"});
+  };
+  return rule.action->is_leaf && has_refusal(rule.kind->label) && !has_refusal(rule.action->name);
+}
+
 int ActionCost(const Inputs& inputs, const Rule& rule) {
   const Action& action = *rule.action;
   const auto is_changed = [&](const Binding& one) {
@@ -68,7 +76,8 @@ int ActionCost(const Inputs& inputs, const Rule& rule) {
   if (!rule.bindings.empty() && !action.written.empty() && std::ranges::none_of(rule.bindings, is_changed)) ++hints;
   if (IsLocalLabel(inputs, action)) ++hints;
   if (action.is_leaf && std::ranges::any_of(rule.kind->selectors, is_mentioned)) --hints;
-  return std::max(0, (action.is_leaf ? cost::kAction : cost::kProcess) - NameBonus(rule) + hints * cost::kHint);
+  const int price = (action.is_leaf ? cost::kAction : cost::kProcess) + (ReportsRefusalOf(rule) ? cost::kRefusal : 0);
+  return std::max(0, price - NameBonus(rule) + hints * cost::kHint);
 }
 
 // The choice among the actions whose names match the kind best, as "end" matches EndKilled and EndNormal.
@@ -166,6 +175,7 @@ const Rule* FindPossibleStep(const std::vector<RuleChoice>& choices, const std::
   for (const auto& [rule, price] : choices) {
     if (!rule.is_active() || rule.action == nullptr || !rule.action->is_leaf) continue;
     const bool is_unused = !used.contains(rule.action->name);
+    if (!is_unused && ReportsRefusalOf(rule)) continue;
     const std::size_t known = rule.KnownArgumentCount();
     const bool has_arguments = known > 0 && (is_unused || known == rule.arguments.size());
     const int signs = (NameBonus(rule) > 0 ? 1 : 0) + (has_arguments ? 1 : 0) + (is_unused ? 1 : 0);

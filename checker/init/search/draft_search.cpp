@@ -52,7 +52,8 @@ class DraftSearch {
 
   FoundDraft Run(const Kinds& kinds) {
     furthest_ = Root(kinds);
-    if (Draft cheapest = CheapestDraft(); !undecided_.empty() && trials_.Run(cheapest).conforms())
+    Draft cheapest = CheapestDraft();
+    if (!undecided_.empty() && trials_.Run(cheapest).conforms())
       return {std::move(cheapest), true, inputs_.sample.lines.size()};
     Push(furthest_);
     for (std::size_t count = 0; !open_.empty() && count < kDraftsMax && trials_.points_left() > reserve_; ++count) {
@@ -78,6 +79,14 @@ class DraftSearch {
         continue;
       rule = likely;
       rule.evidence = Rule::Evidence::kName;
+    }
+    // If no draft explains much, the model may differ from the program, and names are the better evidence.
+    if (!solution_ && best.reach < inputs_.sample.lines.size() / 2 &&
+        SimilarNameCount(cheapest) > SimilarNameCount(best.change.draft)) {
+      for (Rule& rule : cheapest.rules) {
+        if (HasSimilarName(rule)) rule.evidence = Rule::Evidence::kName;
+      }
+      return {std::move(cheapest), false, 0};
     }
     return {best.change.draft, false, best.reach};
   }

@@ -22,12 +22,6 @@ std::size_t VagueLineCount(const Draft& draft) {
   return count;
 }
 
-std::ptrdiff_t SimilarNameCount(const Draft& draft) {
-  return std::ranges::count_if(draft.rules, [](const Rule& rule) {
-    return rule.is_active() && rule.action != nullptr && Similarity(rule.kind->label, rule.action->name) > 0;
-  });
-}
-
 // Whether each action has a kind of its own. A finer division of the lines can then name no further one.
 bool NamesEachAction(const Inputs& inputs, const Draft& draft) {
   return std::ranges::all_of(inputs.actions, [&](const Action& action) {
@@ -109,7 +103,7 @@ void MarkPossibleSteps(const Inputs& inputs, RuleChoices& choices, Draft& draft)
 // shares its name or some words with the fields that give the set.
 bool HasElementsOf(resolve::ConstantId constant, const std::vector<FieldValues>& fields, const Rule& rule,
                    const Column& column) {
-  const bool is_number = fields.front().column->HasOnly(trace::ValueKind::kInt);
+  const bool is_number = (fields.empty() ? column : *fields.front().column).HasOnly(trace::ValueKind::kInt);
   if (!column.HasOnly(is_number ? trace::ValueKind::kInt : trace::ValueKind::kString)) return false;
   for (std::size_t i = 0; rule.may_be_step && i < rule.arguments.size(); ++i) {
     const Column* const argument = rule.arguments[i].whole;
@@ -127,32 +121,58 @@ bool HasElementsOf(resolve::ConstantId constant, const std::vector<FieldValues>&
          (!is_number && std::ranges::any_of(column.DistinctScalars(), is_known));
 }
 
-// So that completing a commented rule is enough. The larger set must give the sample the same result.
-void AddElementsOfCommentedRules(const Inputs& inputs, Trials& trials, Draft& draft) {
-  for (const ConstantProposal& proposal : ConstantsOf(inputs, draft)) {
-    const std::optional<resolve::ConstantId> constant = inputs.spec().FindConstant(proposal.name);
-    const ConstantOrigin& origin = proposal.origin;
-    if (!constant || origin.form != ConstantOrigin::Form::kAll || origin.fields.empty()) continue;
-    Draft larger = draft;
-    bool is_larger = false;
-    for (Rule& rule : larger.rules) {
-      if (rule.is_active()) continue;
-      for (const Column& column : rule.kind->columns) {
-        for (const Column* const form : {&column, column.as_integer.get()}) {
-          if (form == nullptr || !HasElementsOf(*constant, origin.fields, rule, *form)) continue;
-          rule.later_elements.emplace_back(*constant, FieldValues{rule.kind, form});
-          is_larger = true;
-        }
+// Returns whether a commented rule has elements of the set.
+bool AddLaterElements(resolve::ConstantId constant, const std::vector<FieldValues>& fields, Draft& draft) {
+  bool is_added = false;
+  for (Rule& rule : draft.rules) {
+    if (rule.is_active()) continue;
+    for (const Column& column : rule.kind->columns) {
+      for (const Column* const form : {&column, column.as_integer.get()}) {
+        if (form == nullptr || !HasElementsOf(constant, fields, rule, *form)) continue;
+        rule.later_elements.emplace_back(constant, FieldValues{rule.kind, form});
+        is_added = true;
       }
     }
-    if (!is_larger) continue;
+  }
+  return is_added;
+}
+
+// So that completing a commented rule is enough. The larger set must give the sample the same result.
+void AddElementsOfCommentedRules(const Inputs& inputs, Trials& trials, Draft& draft) {
+  const std::vector<ConstantProposal> proposals = ConstantsOf(inputs, draft);
+  for (resolve::ConstantId id{0}; id.index < inputs.spec().constants.size(); ++id.index) {
+    const std::string& name = inputs.spec().constants[id.index].name;
+    const auto proposal = std::ranges::find(proposals, name, &ConstantProposal::name);
+    const bool is_new = proposal == proposals.end();
+    const ConstantOrigin origin = is_new ? ConstantOrigin() : proposal->origin;
+    if (!is_new && (origin.form != ConstantOrigin::Form::kAll || origin.fields.empty())) continue;
+    Draft larger = draft;
+    if (!AddLaterElements(id, origin.fields, larger)) continue;
+    if (is_new && trials.can_read_log_again()) larger.logged_constants.insert(name);
     const Outcome before = trials.RunOn(draft, inputs.sample.lines);
     if (IsSameResult(before, trials.RunOn(larger, inputs.sample.lines))) {
       draft = std::move(larger);
     } else {
-      draft.notes.push_back(proposal.name + " lacks the values of commented rules; add them when you complete one");
+      draft.notes.push_back(name + " lacks the values of commented rules; add them when you complete one");
     }
   }
+}
+
+// A small model often has other limits and rates than the program, and then no draft fits.
+void NoteNumbersOfModel(const Inputs& inputs, Draft& draft) {
+  const std::vector<ConstantProposal> proposals = ConstantsOf(inputs, draft);
+  std::vector<std::string> numbers;
+  for (const auto& [id, model] : inputs.program().model->constants) {
+    const std::string& name = inputs.spec().constants[id.index].name;
+    const auto uses_it = [&](const Action& action) { return action.words.contains(name); };
+    if (model.term && model.term->kind == resolve::ModelTerm::Kind::kInt &&
+        std::ranges::any_of(inputs.actions, uses_it) &&
+        std::ranges::count(proposals, name, &ConstantProposal::name) == 0)
+      numbers.push_back(name);
+  }
+  if (numbers.empty()) return;
+  draft.notes.push_back("the draft assumes the model's value of " + Listed(numbers) +
+                        "; if the program has another, run init again with a model file of its values as --config");
 }
 
 void NoteAssumptions(const Inputs& inputs, RuleChoices& choices, Draft& draft) {
@@ -193,7 +213,7 @@ FinishedDraft MakeDraft(const Inputs& inputs, Trials& trials) {
     MarkPossibleSteps(inputs, choices, draft);
     return finished;
   }
-  (void)trials.RunOrShorten(draft);
+  const bool is_rejected = trials.RunOrShorten(draft).is_violation();
   FitInitialConstants(inputs, choices, trials, draft);
   ReviewGuessedSteps(inputs, choices, trials, draft);
   RemoveNeedlessAssumptions(inputs, trials, draft);
@@ -204,6 +224,7 @@ FinishedDraft MakeDraft(const Inputs& inputs, Trials& trials) {
   MarkPossibleSteps(inputs, choices, draft);
   AddElementsOfCommentedRules(inputs, trials, draft);
   NoteAssumptions(inputs, choices, draft);
+  if (is_rejected || std::ranges::any_of(draft.rules, &Rule::may_be_step)) NoteNumbersOfModel(inputs, draft);
   return finished;
 }
 

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "checker/init/proposal/names.h"
+
 namespace kelpie::init {
 
 std::optional<std::size_t> RuleOfLine(const Inputs& inputs, const Draft& draft, std::optional<std::size_t> line) {
@@ -34,6 +36,12 @@ bool IsLocalLabel(const Inputs& inputs, const Action& action) {
            return inputs.variables[slot].is_local || inputs.variables[slot].name == "pc";
          });
 }
+
+bool HasSimilarName(const Rule& rule) {
+  return rule.is_active() && rule.action != nullptr && Similarity(rule.kind->label, rule.action->name) > 0;
+}
+
+std::ptrdiff_t SimilarNameCount(const Draft& draft) { return std::ranges::count_if(draft.rules, HasSimilarName); }
 
 std::map<std::string, int> HiddenActionsOf(const Inputs& inputs, const Draft& draft) {
   std::map<std::string, int> hidden = draft.hidden;

@@ -61,6 +61,10 @@ struct Draft {
 // The leaf actions that the active rules name.
 [[nodiscard]] std::set<std::string> NamedLeaves(const Draft& draft);
 
+// Whether the rule is active, and its kind resembles the name of its action.
+[[nodiscard]] bool HasSimilarName(const Rule& rule);
+[[nodiscard]] std::ptrdiff_t SimilarNameCount(const Draft& draft);
+
 // Whether the action is a label of an algorithm: it changes `pc`, and has its own name as a string.
 [[nodiscard]] bool IsLabel(const Inputs& inputs, const Action& action);
 
