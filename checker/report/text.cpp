@@ -280,13 +280,14 @@ void WriteStuck(const CheckCase& c, std::string& out) {
 // What helps first; then what was tried in vain.
 void WriteRepairs(const refine::CheckResult& r, std::string& out) {
   constexpr std::size_t kShownMax = 6;
-  // Any enabled action can stand in for the event, so one that explains no later event yields to a repair that does.
-  const bool explains_later = std::ranges::any_of(r.repairs, [](const refine::Repair& one) { return one.behind > 0; });
+  // Any enabled action can stand in for the event, so it yields to a repair that explains more of the later events.
+  std::uint64_t furthest = 0;
+  for (const refine::Repair& repair : r.repairs) furthest = std::max(furthest, repair.behind);
   std::size_t shown = 0;
   std::size_t omitted = 0;
   std::string in_vain;
   for (const refine::Repair& repair : r.repairs) {
-    const bool is_weak = explains_later && repair.kind == refine::RepairKind::kOtherAction && repair.behind == 0;
+    const bool is_weak = repair.kind == refine::RepairKind::kOtherAction && repair.behind < furthest;
     if (!repair.helps) {
       in_vain += "    " + PrintableLine(repair.text) + "\n";
     } else if (repair.kind == refine::RepairKind::kConstant || (!is_weak && ++shown <= kShownMax)) {
@@ -359,6 +360,11 @@ void WriteLiveness(const CheckCase& c, std::string& out) {
              PlaceText(*c.sources, owed.span) + "\n";
     }
   }
+  const auto is_open = [](const liveness::PropertyProgress& property) {
+    return property.status == liveness::LivenessStatus::kPending && !property.owed.empty();
+  };
+  if (c.result.verdict == refine::Verdict::kConforms && std::ranges::any_of(c.result.liveness, is_open))
+    out += "  a pending property is decided once each node has an event of the kind \"end\"; LogFields can give a line that kind\n";
 }
 
 // The most frequent kinds, and among equals the earliest.

@@ -1,6 +1,5 @@
 """The text of a violation leaves out the repairs that say nothing about the run."""
 
-import json
 import unittest
 
 from evidence_fixture import EvidenceTest, json_lines
@@ -27,7 +26,13 @@ class RepairLinesTest(EvidenceTest):
         self.assertIn("accepted if the argument n were 2 instead of 7\n", text)
         self.assertNotIn("it were Ping", text)
         self.assertIn("more; --json lists all", text)
-        self.assertIn("it were Ping", json.dumps(json.loads(self.report([1, 7, 3, 4], "--json"))))
+        self.assertIn("it were Ping", self.report([1, 7, 3, 4], "--json"))
+
+    def test_it_also_yields_if_it_explains_some_of_them(self):
+        self.write({"S.tla": SPEC, "S.cfg": "INIT Init\nNEXT Next\n", "t.jsonl": json_lines(
+            [{"action": "Add", "args": {"n": 7}}, {"action": "Ping"}, {"action": "Add", "args": {"n": 2}}])})
+        self.assertNotIn("it were Ping", self.check(1, "t.jsonl", "--spec", "S.tla"))
+        self.assertIn("it were Ping", self.check(1, "t.jsonl", "--spec", "S.tla", "--json"))
 
     def test_it_is_shown_if_no_repair_explains_more(self):
         self.assertIn("accepted if it were Ping\n", self.report([1, 7]))
