@@ -25,6 +25,11 @@ kelpie_law(order_step_law_nightly_test OF law_test FILTER OrderLaws.AStepOfSever
 kelpie_law(order_window_law_nightly_test OF law_test FILTER OrderLaws.WindowsOf*:OrderLaws.WhatTheRefuter* SECONDS 90)
 kelpie_test(reduction_law_test SOURCES reduction_law_test.cpp schedule_law_test.cpp timeout_law_test.cpp spelling_test.cpp workload_case.cpp order_case.cpp order_judge.cpp order_spec.cpp order_oracle.cpp
   DEPENDS checker/driver LINKS kelpie_test_laws LABELS laws)
+# In this case two properties are suspected in turn, and the refutation of each proposes the order of the other.
+add_test(NAME alternating_suspects_test
+  COMMAND checker_tests --gtest_filter=ReductionLaws.TheVerdictAndTheEventAreThoseOfAllOrders)
+set_tests_properties(alternating_suspects_test PROPERTIES ENVIRONMENT KELPIE_SEED=202612290002521 TIMEOUT 300)
+kelpie_covers(alternating_suspects_test TARGETS checker_tests ONLY checker/refine)
 kelpie_law(reduction_law_nightly_test OF reduction_law_test FILTER ReductionLaws.TheVerdict*:ReductionLaws.WhatIs* SECONDS 90)
 kelpie_law(schedule_law_nightly_test OF reduction_law_test FILTER ScheduleLaws.* SECONDS 90)
 kelpie_law(timeout_law_nightly_test OF reduction_law_test FILTER TimeoutLaws.* SECONDS 90)

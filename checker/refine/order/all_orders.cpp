@@ -5,6 +5,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <tuple>
 #include <utility>
@@ -274,7 +275,7 @@ class AllOrders {
   }
 
   [[nodiscard]] bool MayRefuteWithAllGuards() const {
-    return furthest_ && !refutation_ && (may_refute_ || suspect().name != refuted_property_);
+    return furthest_ && !refutation_ && (may_refute_ || !tried_properties_.contains(suspect().name));
   }
 
   Finding RefuteWithAllGuards() {
@@ -283,8 +284,8 @@ class AllOrders {
   }
 
   void RefuteUpTo(std::uint64_t last_index) {
-    may_refute_ = last_index != UINT64_MAX;
-    refuted_property_ = suspect().name;
+    if (std::exchange(may_refute_, last_index != UINT64_MAX)) tried_properties_.clear();
+    tried_properties_.insert(suspect().name);
     Refuter::Options options = RefuterOptions(last_index);
     const auto run = [&] {
       setup_.overtakings.clear();
@@ -451,9 +452,10 @@ class AllOrders {
   bool is_closed_ = false;                          // with `liveness_violation_`: the run has ended
 
   std::optional<Refuter::Refutation> refutation_;
-  bool may_refute_ = true;        // another pass of the Refuter may have another result
-  std::string refuted_property_;  // that the last one checked
-  bool has_abandoned_ = false;    // with all guards it has left a part undecided
+  bool may_refute_ = true;  // another pass of the Refuter may have another result
+  // Since `may_refute_` was last set. Two suspects can propose each other's orders, so each gets only one pass.
+  std::set<std::string> tried_properties_;
+  bool has_abandoned_ = false;  // with all guards it has left a part undecided
   bool is_refuter_spent_ = false;
   LocalAttempt local_attempt_;  // the last one
   std::uint64_t merged_focus_ = 0;
