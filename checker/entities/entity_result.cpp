@@ -118,6 +118,8 @@ class ResultMaker {
                                                                      : nullptr;
     if (deciding != nullptr) {
       result_ = deciding->check.result;
+      // The doubts of an example stay with it. Each shard has another example, and they are not about the log.
+      if (!report_.selected) result_.SetDoubts({});
       side_.c.program = deciding->check.program;
       side_.c.line_text = deciding->check.line_text;
       side_.c.owed_since = deciding->check.owed_since;

@@ -89,6 +89,9 @@ Entity* Worker::Prepare(const EntityLine& line, Entry& entry) {
   }
   Entity& entity = *slot.live;
   if (order_.IsUnordered(slot.times, line)) tally_.unordered.Note(line.position);
+  // Until then, the next line of another node may be concurrent with the earlier ones, even if this line is not.
+  const bool is_past_clock_error =
+      !order_.are_nodes_concurrent || !line.time_ns || order_.HasPassed(slot.times.latest_ns, *line.time_ns);
   if (is_concurrent) {
     entity.has_concurrent_lines = true;
     entity.is_exact = false;
@@ -96,7 +99,7 @@ Entity* Worker::Prepare(const EntityLine& line, Entry& entry) {
     if (order_.is_guessed) tally_.inverted.Note(line.position);
   } else if (const std::size_t count_max = setup_.entities.kept_lines;
              (entity.kept_count >= count_max || entity.kept.lines.size() > count_max * kBytesPerLineMax) &&
-             !entity.frontier.empty()) {
+             !entity.frontier.empty() && is_past_clock_error) {
     DropLines(entry, Cost::kSolver);
   }
   order_.Note(line, slot.times);

@@ -538,6 +538,7 @@ class Laws(EntityTest):
             self.assertEqual([failure[0] for failure in found], expected)
             self.assertNotIn("inconclusive:", str(found))
 
+        law(202612290000086)  # a long entity, whose kept lines fill up between lines that are concurrent
         for_each_seed(self, 6, law)
 
 

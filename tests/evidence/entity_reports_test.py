@@ -299,6 +299,7 @@ class ShardTest(EntityTest):
             chosen = [word for option in options if draw.random() < 0.5 for word in option]
             self.assert_shards_equal_one_run(draw.randint(2, 4), "a.log", *MAP, *chosen)
 
+        check_seed(202612290000368)  # only the example of one shard has a doubt
         for_each_seed(self, 10, check_seed)
 
 
