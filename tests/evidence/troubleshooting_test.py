@@ -25,6 +25,8 @@ CASES = [
     (CHECK, ("OfficeLog.tla", "/\\ free' = event.left", "")),
     (CHECK + " --strict", ("office.log", "payment taken", "office open")),
     (CHECK + " --require-end",),
+    (CHECK, ("Tickets.tla", "NeverOversold ==", "SoldOut == <>(free = 0)\nNeverOversold =="),
+     ("OfficeLog.cfg", "CONSTANTS", "PROPERTY SoldOut\nCONSTANTS")),
     ("check tickets.jsonl --spec Tickets.tla --constant Seats=1",),
     ("check run --map OfficeLog.tla", ("OfficeLog.cfg", "100", "99")),
     ("check run/a.log run/b.log --map OfficeLog.tla",),

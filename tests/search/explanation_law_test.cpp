@@ -144,10 +144,12 @@ std::vector<std::string> ClaimsOf(const json& conjuncts, const FormulaWriter& wr
   std::vector<std::string> claims;
   std::map<std::string, std::string> bound;
   const auto add = [&](const json& formula) {
-    for (const auto& [text, value] : formula["bindings"].items()) bound[text] = TlaText(value);
+    // A name without a value is one that the formula does not depend on, so the claim must hold for any value.
+    for (const auto& [text, value] : formula["bindings"].items()) bound[text] = value.is_null() ? "0" : TlaText(value);
     claims.push_back(writer.Close(formula["text"], bound) + " = " + TlaText(formula["value"]));
-    for (const auto& [text, value] : formula["bindings"].items())
-      claims.push_back(writer.Close(text, bound) + " = " + TlaText(value));
+    for (const auto& [text, value] : formula["bindings"].items()) {
+      if (!value.is_null()) claims.push_back(writer.Close(text, bound) + " = " + TlaText(value));
+    }
   };
   for (const json& conjunct : conjuncts) {
     if (conjunct["value"].is_boolean()) add(conjunct);
