@@ -18,6 +18,7 @@ void WriteExampleBox(const EntityCause& cause, refine::Verdict of_log, bool is_o
   if (is_explained && !example.hint.empty()) html.Put("p", "open", "Hint: " + example.hint);
   if (c.run) html.AddExplorer(*c.run);
   if (is_explained) {
+    for (const std::string& warning : c.result.warnings) html.Put("p", "open", "Warning: " + warning);
     WriteExplanations(c, html);
     WriteStates(c, html);
     if (!c.replay.empty()) html.Put("h3", "", "Run this entity again").Put("pre", "replay", c.replay);

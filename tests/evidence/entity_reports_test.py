@@ -276,6 +276,16 @@ class ShardTest(EntityTest):
         self.run_shards(2, *arguments)
         self.assertIn("known has another text", self.run_verb(3, "report", "1.json", "old.json"))
 
+    def test_the_warning_of_an_example_stands_beside_it(self):
+        rules = RULES + '  \\/ event.op = "any" /\\ \\E n \\in 0..20 : Open(n)\n'
+        self.write(mapping(ENTITIES + rules, extends="Job"),
+                   {"a.log": json_lines([*GOOD, line("c", "any"), line("c", "open", 1)])})
+        beside = r"(?s)entity c\n.*warning: event 1: .*\[spec-breaks-property\]\n.*the whole log"
+        self.assertRegex(self.check(1, "a.log", *MAP, "--html", "p.html"), beside)
+        self.assertIn("[spec-breaks-property]", self.read("p.html"))
+        self.run_shards(2, "a.log", *MAP)
+        self.assertRegex(self.run_verb(1, "report", "1.json", "2.json"), beside)
+
     def test_law_merged_shards_equal_one_run(self):
         def check_seed(seed):
             draw = random.Random(seed)
