@@ -134,6 +134,7 @@ Finding FindingOf(const Feature& feature, double correlation, double p_value) {
                    : correlation > 0                        ? Finding::Change::kHigher
                                                             : Finding::Change::kLower;
   finding.example = feature.series[feature.series[1] != nullptr ? 1 : 0]->example;
+  if (feature.measures[1] != nullptr) finding.node_step_count = feature.measures[1]->span.node_step_count;
   return finding;
 }
 
