@@ -280,6 +280,26 @@ Next == \E s \in {"n", "w"} : Supply(s)
         self.assertIn("owed < Limit", report)
         self.assertIn("Settle(event.bill, event.sum)\n", self.summary)
 
+    def test_last_lines_are_proposed_as_ends_that_decide_liveness(self):
+        spec = f"---- MODULE S ----\n{JOBS}Ends == \\A j \\in Job : phase[j] = \"running\" ~> phase[j] = \"gone\"\n====\n"
+        steps = rows("op={} job={}", "launch a", "end_normal a", "purge a", "launch b", "end_normal b", "purge b")
+        model = 'INIT Init\nNEXT Next\nCONSTANT Job = {"a", "b"}\n'
+        for name, log, properties, is_proposed in (
+                ("Safe", steps + "op=bye\n", "", False), ("Open", steps, "PROPERTY Ends\n", False),
+                ("Often", "op=bye\n" + steps + "op=bye\n", "PROPERTY Ends\n", False),
+                ("Ended", steps + "op=bye\n", "PROPERTY Ends\n", True)):
+            self.write({"S.tla": spec, "S.cfg": model + properties, "log": log})
+            (self.folder / "SMap.tla").unlink(missing_ok=True)
+            (self.folder / "SMap.cfg").unlink(missing_ok=True)
+            summary = self.run_verb(0, "init", "--spec", "S.tla", "log")
+            draft = (self.folder / "SMap.tla").read_text()
+            self.assertEqual(("passes as pending" in summary, 'THEN "end"' in draft), (is_proposed,) * 2, name)
+        self.write({"lost": steps.replace("op=purge job=b\n", "op=bye\n")})
+        self.assertIn("property Ends: pending", self.check(0, "lost", "--map", "SMap.tla"))
+        self.write({"SMap.tla": draft.replace("LogFields == <<>>\n", "").replace("\\* LogFields ==", "LogFields ==")})
+        self.check(0, "log", "--map", "SMap.tla", "--require-end")
+        self.assertIn("property Ends: violated", self.check(1, "lost", "--map", "SMap.tla"))
+
     def test_the_refusal_of_an_action_that_has_a_rule_is_ignored(self):
         self.write({"S.tla": f"---- MODULE S ----\nEXTENDS Integers\n{RENTAL}====\n", "log": RENTAL_LOG,
                     "S.cfg": RENTAL_MODEL.format(1, 2), "Real.cfg": RENTAL_MODEL.format(25, 300)})

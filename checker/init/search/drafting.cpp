@@ -6,6 +6,7 @@
 #include "checker/init/search/confirmation.h"
 #include "checker/init/search/draft_search.h"
 #include "checker/init/search/review.h"
+#include "checker/init/search/value_repairs.h"
 #include "checker/init/trial/module_text.h"
 
 namespace kelpie::init {
@@ -165,8 +166,7 @@ void NoteNumbersOfModel(const Inputs& inputs, Draft& draft) {
   for (const auto& [id, model] : inputs.program().model->constants) {
     const std::string& name = inputs.spec().constants[id.index].name;
     const auto uses_it = [&](const Action& action) { return action.words.contains(name); };
-    if (model.term && model.term->kind == resolve::ModelTerm::Kind::kInt &&
-        std::ranges::any_of(inputs.actions, uses_it) &&
+    if (ModelNumber(inputs, id) && std::ranges::any_of(inputs.actions, uses_it) &&
         std::ranges::count(proposals, name, &ConstantProposal::name) == 0)
       numbers.push_back(name);
   }
@@ -225,6 +225,10 @@ FinishedDraft MakeDraft(const Inputs& inputs, Trials& trials) {
   AddElementsOfCommentedRules(inputs, trials, draft);
   NoteAssumptions(inputs, choices, draft);
   if (is_rejected || std::ranges::any_of(draft.rules, &Rule::may_be_step)) NoteNumbersOfModel(inputs, draft);
+  if (!EndCondition(inputs, draft).empty())
+    draft.notes.emplace_back(
+        "unfinished work passes as pending until LogFields marks the end of each process; the comment below LogFields "
+        "proposes how");
   return finished;
 }
 

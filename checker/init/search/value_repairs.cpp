@@ -32,15 +32,6 @@ std::optional<std::int64_t> NumberAt(const Column& column, std::size_t line) {
   return GreatestOf(column.Among({line}));
 }
 
-std::optional<std::int64_t> ModelNumber(const Inputs& inputs, resolve::ConstantId constant) {
-  for (const auto& [id, model] : inputs.program().model->constants) {
-    if (id == constant && model.term && model.term->kind == resolve::ModelTerm::Kind::kInt &&
-        std::in_range<std::int32_t>(model.term->integer))
-      return model.term->integer;
-  }
-  return std::nullopt;
-}
-
 Appearances AppearancesOf(const Draft& draft, const Binding& failing, std::size_t failing_line) {
   Appearances seen;
   for (const Rule& rule : draft.rules) {
@@ -273,6 +264,15 @@ void AddLargerBounds(const Inputs& inputs, const Draft& draft, const Failure& fa
 }
 
 }  // namespace
+
+std::optional<std::int64_t> ModelNumber(const Inputs& inputs, resolve::ConstantId constant) {
+  for (const auto& [id, model] : inputs.program().model->constants) {
+    if (id == constant && model.term && model.term->kind == resolve::ModelTerm::Kind::kInt &&
+        std::in_range<std::int32_t>(model.term->integer))
+      return model.term->integer;
+  }
+  return std::nullopt;
+}
 
 std::vector<Repair> InitialConstantRepairs(const Inputs& inputs, const RuleChoices& choices, const Draft& draft,
                                            std::size_t line_count) {

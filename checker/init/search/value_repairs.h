@@ -1,12 +1,17 @@
 // Proposes the first state and the integer constants that the logged state needs.
 #pragma once
 
+#include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "checker/init/proposal/rule_choices.h"
 #include "checker/init/search/failure.h"
 
 namespace kelpie::init {
+
+// The value that the model file gives the constant, if that is an integer of 32 bits.
+[[nodiscard]] std::optional<std::int64_t> ModelNumber(const Inputs& inputs, resolve::ConstantId constant);
 
 // A first value comes only from the first line that shows the variable under its key. A constant changes only if the
 // specification allows the step and gives another value, or if Init gives the constant to that variable.

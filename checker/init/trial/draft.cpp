@@ -67,4 +67,21 @@ std::vector<ConstantProposal> ConstantsOf(const Inputs& inputs, const Draft& dra
   return constants;
 }
 
+std::string EndCondition(const Inputs& inputs, const Draft& draft) {
+  if (inputs.program().liveness.empty() || !inputs.sample.is_whole || inputs.envelope.has_operations) return "";
+  const std::vector<Line>& lines = inputs.envelope.events;
+  std::map<std::size_t, std::size_t> last_lines;  // by log
+  for (std::size_t i = 0; i < lines.size(); ++i) last_lines[lines[i].log] = i;
+  const auto is_last = [&](std::size_t line) { return last_lines.at(lines[line].log) == line; };
+  std::vector<std::string> conditions;
+  std::size_t ended_count = 0;
+  for (const Rule& rule : draft.rules) {
+    if (rule.is_active() || rule.may_be_step || !std::ranges::all_of(rule.kind->lines, is_last)) continue;
+    conditions.push_back(rule.kind->condition);
+    ended_count += rule.kind->lines.size();
+  }
+  if (ended_count < last_lines.size()) return "";
+  return conditions.size() <= 1 ? Listed(conditions) : "(" + Listed(conditions, ") \\/ (") + ")";
+}
+
 }  // namespace kelpie::init

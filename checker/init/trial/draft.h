@@ -77,6 +77,10 @@ struct Draft {
 // The constants that get another value than the model gives them, or come from the log.
 [[nodiscard]] std::vector<ConstantProposal> ConstantsOf(const Inputs& inputs, const Draft& draft);
 
+// The condition for the lines that may mark the end of a process: each log ends with them, they occur nowhere else, and
+// they are no steps. Empty if there are none, or if the specification has no liveness property that an end decides.
+[[nodiscard]] std::string EndCondition(const Inputs& inputs, const Draft& draft);
+
 [[nodiscard]] inline const Order& OrderOf(const Inputs& inputs, const Draft& draft) {
   const EnvelopeProposal& envelope = inputs.envelope;
   return draft.ignores_clock && envelope.without_clock ? *envelope.without_clock : envelope.order;

@@ -246,6 +246,12 @@ std::string ModuleText(const Inputs& inputs, const Draft& draft, const std::vect
   std::string body = Comment("", order.reason) + LogFieldsText(order.keys, ",\n              ") + "\n";
   if (!order.alternative.empty())
     body += Comment("", order.alternative_reason) + Comment("", LogFieldsText(order.alternative, ", "));
+  if (const std::string end = EndCondition(inputs, draft); !end.empty()) {
+    Order::Keys keys = order.keys;
+    keys.emplace_back("kind", "IF " + end + R"( THEN "end" ELSE "step")");
+    body += Comment("", "If the last lines mean that a process has finished, this decides the liveness properties:");
+    body += Comment("", LogFieldsText(keys, ", "));
+  }
   body += "\n" + MappingText(inputs, draft, lines_max);
   if (draft.ignored) body += "\n" + OtherLinesText(*draft.ignored, draft.rules);
   if (const std::map<std::string, int> hidden = HiddenActionsOf(inputs, draft); !hidden.empty()) {
