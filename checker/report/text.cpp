@@ -297,6 +297,14 @@ void WriteRepairs(const refine::CheckResult& r, std::string& out) {
     }
   }
   if (omitted > 0) out += "  and " + std::to_string(omitted) + " more; --json lists all\n";
+  const auto may_be_late = [](const refine::Repair& repair) {
+    return repair.helps && repair.kind == refine::RepairKind::kHidden &&
+           (repair.is_partly_tried || repair.refused_then > 0);
+  };
+  if (r.failed_at && !r.failed_at->id.node.empty() && std::ranges::any_of(r.repairs, may_be_late)) {
+    out += "  hint: search the later lines for the unreported step; if it is there, it happened or was logged "
+           "too late\n";
+  }
   if (!in_vain.empty()) out += "  tried, does not help:\n" + in_vain;
 }
 
@@ -364,7 +372,7 @@ void WriteLiveness(const CheckCase& c, std::string& out) {
     return property.status == liveness::LivenessStatus::kPending && !property.owed.empty();
   };
   if (c.result.verdict == refine::Verdict::kConforms && std::ranges::any_of(c.result.liveness, is_open))
-    out += "  a pending property is decided once each node has an event of the kind \"end\"; LogFields can give a line that kind\n";
+    out += "  a pending property is decided once each process has ended; in the mapping's LogFields, give its last line the kind \"end\"\n";
 }
 
 // The most frequent kinds, and among equals the earliest.

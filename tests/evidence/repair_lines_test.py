@@ -13,6 +13,15 @@ Ping == pings' = pings + 1 /\ UNCHANGED count
 Next == Ping \/ \E n \in 1..9 : Add(n)
 ====
 """
+MAPPING = r"""---- MODULE M ----
+EXTENDS S, Kelpie
+VARIABLE event
+LogFields == [clock_error |-> 0]
+Mapping == \/ Matches(event.text, "one") /\ Add(1)
+           \/ Matches(event.text, "two") /\ Add(2)
+           \/ Matches(event.text, "ping") /\ Ping
+====
+"""
 
 
 class RepairLinesTest(EvidenceTest):
@@ -36,6 +45,21 @@ class RepairLinesTest(EvidenceTest):
 
     def test_it_is_shown_if_no_repair_explains_more(self):
         self.assertIn("accepted if it were Ping\n", self.report([1, 7]))
+
+    def test_a_step_that_another_process_logs_much_later_is_not_only_called_unreported(self):
+        def line(second, action):
+            return f"2026-01-01 09:00:{second:02},000 {action}\n"
+
+        self.write({"S.tla": SPEC, "S.cfg": "INIT Init\nNEXT Next\n", "M.tla": MAPPING,
+                    "run/a.log": line(1, "two") + "".join(line(2 + i, "ping") for i in range(12)),
+                    "run/b.log": line(30, "one")})
+        text = self.check(1, "run", "--map", "M.tla")
+        self.assertIn("accepted if Add(n = 1) had happened before it, unreported", text)
+        self.assertIn("hint: search the later lines for the unreported step", text)
+        self.write({"run/a.log": line(31, "ping") + line(32, "two"), "run/b.log": line(30, "ping")})
+        text = self.check(1, "run", "--map", "M.tla")
+        self.assertIn("accepted if Add(n = 1) had happened before it, unreported\n", text)
+        self.assertNotIn("hint: search", text)
 
 
 if __name__ == "__main__":

@@ -108,7 +108,7 @@ class UsedEvents(EvidenceTest):
         self.assertIn("[silent-node]", self.check(2, *run(0, end, []), "--strict"))
         self.assertIn("[silent-node]", self.check(0, *run(0, [], []), "--strict"))
         self.assertIn("Cleared: pending", self.check(0, *run(9, end, [])))
-        hint = 'decided once each node has an event of the kind "end"'
+        hint = 'decided once each process has ended'
         self.assertIn(hint, self.check(0, *run(9, [], [])))
         self.assertNotIn(hint, self.check(0, *run(0, [], [])))
         self.check(1, "run/a.jsonl", *run(9, end, [])[1:])
