@@ -94,6 +94,34 @@ class ContinuedLines(LogTest):
         self.expect(2, around(json.dumps({"msg": QUOTE}) + "\n", form=form), "[similar-line]")
 
 
+class CapturedPairs(LogTest):
+    LOG = lines("2026-03-01 10:00:00,000 INFO lock: it has changed op=OP who=WHO holder=zed tries=7", GOOD)
+
+    def write_rules(self, acquire):
+        patterns = "".join(f'{op.title()}s(t) == Captures(t, "op={op} who=(.*) holder=(.*) tries=(.*)")\n'
+                           for op in ("acquire", "release"))
+        self.write(mapping(f"{patterns}Mapping == \\/ Acquires(event.text) # <<>> /\\ {acquire}\n"
+                           "           \\/ Releases(event.text) # <<>> /\\ Release(event.who)\n",
+                           extends="Lock, Kelpie"))
+
+    def test_a_pattern_that_only_tests_a_line_reads_no_pair(self):
+        self.write_rules("Acquire(event.who)")
+        self.expect(2, self.LOG, "no rule reads the fields holder, op, tries", "[unread-field]")
+
+    def test_a_pattern_whose_groups_are_used_may_read_them(self):
+        self.write_rules("Acquire(Acquires(event.text)[1])")
+        self.expect(0, self.LOG, "checked 4 events")
+
+    def test_it_does_not_read_the_pairs_of_another_pattern(self):
+        self.write_rules("Acquire(Acquires(event.text)[1])")
+        self.write({"M.tla": (self.folder / "M.tla").read_text().replace("op=release", "why=.*op=release")})
+        log = self.LOG.replace("op=release", "why=done op=release")
+        for constants in ("", "CONSTANT Free = Free\n"):
+            self.write({"Lock.tla": LOCK["Lock.tla"].replace("VARIABLE", constants[:13] + "\nVARIABLE"),
+                        "Lock.cfg": LOCK["Lock.cfg"] + constants})
+            self.expect(0, log, "no rule reads the field why\n")
+
+
 class Reading(LogTest):
     def test_a_pair_after_a_prefix(self):
         for form in ("INFO:root:op=OP who=WHO", "[main]op=OP who=WHO", "INFO|op=OP who=WHO"):

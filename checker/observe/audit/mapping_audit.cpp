@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "checker/observe/audit/captured_keys.h"
 #include "checker/observe/audit/saved_audit.h"
 #include "trace/value/doubt_kind.h"
 
@@ -148,14 +149,11 @@ void MappingAudit::NoteSharedLine(std::size_t rule, const std::shared_ptr<const 
 
 // A pattern reads a pair in the text by its key, or by its place. Then the check has compared its namesake.
 bool MappingAudit::MayBeCaptured(const std::string& name, const UnreadFields::Field& field) const {
-  if (!has_captures_ || !field.is_of_text) return false;
-  const auto has_key = [&](const Expr& e) {
-    return e.kind == ExprKind::kString && e.text.find(name + "=") != std::string::npos;
-  };
+  const resolve::ResolvedSpec& module = *states_.module().spec;
+  if (!has_captures_ || !field.is_of_text || !ReadsCaptures(module)) return false;
   const Basis& compared = counter_->basis();
   const auto is_namesake = [&](const std::string& one) { return PlainName(one) == PlainName(name); };
-  return std::ranges::any_of(states_.module().spec->exprs, has_key) ||
-         std::ranges::any_of(compared.variables, is_namesake) ||
+  return HasPatternWithKey(module, name) || std::ranges::any_of(compared.variables, is_namesake) ||
          std::ranges::any_of(compared.arguments,
                              [&](const auto& action) { return std::ranges::any_of(action.second, is_namesake); });
 }
