@@ -300,6 +300,14 @@ Next == \E s \in {"n", "w"} : Supply(s)
         self.check(0, "log", "--map", "SMap.tla", "--require-end")
         self.assertIn("property Ends: violated", self.check(1, "lost", "--map", "SMap.tla"))
 
+    def test_a_boolean_as_python_prints_it_is_an_argument(self):
+        spec = TANK.replace("Next ==", "Gauge(high) == high = (level > 1) /\\ UNCHANGED level\n"
+                                       "Next == (\\E b \\in BOOLEAN : Gauge(b)) \\/")
+        log = "".join(f"09:00:{i:02},000 INFO tank: {text}\n" for i, text in enumerate(
+            ["gauge high=False", "fill", "gauge high=True", "drain", "gauge high=False"]))
+        self.draft(spec, log)
+        self.reject(log, "high=True", "high=False")
+
     def test_the_refusal_of_an_action_that_has_a_rule_is_ignored(self):
         self.write({"S.tla": f"---- MODULE S ----\nEXTENDS Integers\n{RENTAL}====\n", "log": RENTAL_LOG,
                     "S.cfg": RENTAL_MODEL.format(1, 2), "Real.cfg": RENTAL_MODEL.format(25, 300)})

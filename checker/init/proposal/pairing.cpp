@@ -40,6 +40,13 @@ std::vector<Match> MatchUniquely(std::vector<Match> candidates) {
   return chosen;
 }
 
+// As Python prints them. The check reads such a word as a Boolean where the specification has one.
+bool HasBooleanWords(const Column& column) {
+  return column.HasOnly(trace::ValueKind::kString) && std::ranges::all_of(column.values, [](const auto& entry) {
+           return entry.second.text() == "True" || entry.second.text() == "False";
+         });
+}
+
 // How well the values fit the domain; 0 if they cannot be its elements.
 int ValueScore(const Column& column, const Domain& domain) {
   using trace::ValueKind;
@@ -50,7 +57,7 @@ int ValueScore(const Column& column, const Domain& domain) {
   if (known > 0 && !is_integer) return static_cast<std::size_t>(known) == distinct.size() ? 60 : 40;
   if (known > 0 && static_cast<std::size_t>(known) == distinct.size()) return 30;
   switch (domain.type) {
-    case Type::kBoolean: return column.HasOnly(ValueKind::kBool) ? 30 : 0;
+    case Type::kBoolean: return column.HasOnly(ValueKind::kBool) || HasBooleanWords(column) ? 30 : 0;
     case Type::kInteger:
       if (is_integer) return IsNodeName(column) && !domain.upper_bound && !domain.constant ? 1 : 20;
       break;
