@@ -164,7 +164,10 @@ class LivenessSearch {
 
   Frontier Step(EventStepper& steps, const eval::State& state, ItemId id) {
     const Numbers& affected = affected_[id];
-    if (IsEnd(id)) return MayEnd(state, affected) ? Frontier{{slot_.Close(state, affected)}} : Frontier();
+    if (IsEnd(id)) {
+      if (!MayEnd(state, affected)) return {};
+      return {Candidate{slot_.Close(state, affected)}};
+    }
     Frontier frontier = {slot_.Split(state, affected)};
     steps.Advance(frontier, items_[id].observation, items_[id].where);
     const Numbers closed = frontier.empty() ? Numbers() : slot_.ClosedAmong(state, affected);
