@@ -103,6 +103,7 @@ Replayer::Outcome EntityChecker::Search(Replay replay, const Entity& entity, con
   const bool is_other = &origin != &entity.kept.origin;
   replay.is_assumed = entity.is_assumed || is_other;
   if (!is_other) replay.earlier = entity.earlier;
+  tally_.has_observed = true;  // a replay does not say whether its lines showed anything
   return replayer().Search(std::move(replay), {entity.has_concurrent_lines, wants_all_states});
 }
 
@@ -245,7 +246,8 @@ void EntityChecker::AddCounts(Tally& tally) {
             .ignored = side_.mapping().ignored(),
             .audit = side_.mapping().audit().Save(),
             .doubts = mapper.Doubts(),
-            .may_check_error_text = mapper.line_doubts().may_check_error_text()};
+            .may_check_error_text = mapper.line_doubts().may_check_error_text(),
+            .has_observed = vacuity.has_observed};
 }
 
 void EntityChecker::ReportConditions(refine::CheckResult& result) { coverage_.Report(nullptr, result); }

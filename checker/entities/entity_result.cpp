@@ -177,9 +177,10 @@ class ResultMaker {
     shard.audit = side_.mapping->audit().Save();
     for (const tla::Span& rule : side_.mapping->UnusedRules())
       shard.unused_rules.push_back(side_.c.sources->PlaceOf(rule));
-    if (shard.limit || shard.unused_rules.size() < side_.mapping->rule_count()) return;
+    if (shard.limit || (tally_.has_observed && shard.unused_rules.size() < side_.mapping->rule_count())) return;
     report::CheckCase own = side_.c;
-    if (side_.CloseMapping(true)) shard.unused_mapping = std::make_shared<const report::CheckCase>(side_.c);
+    if (side_.CloseMapping(true) || RejectIfNothingObserved())
+      shard.unused_mapping = std::make_shared<const report::CheckCase>(side_.c);
     side_.c = std::move(own);
   }
 
@@ -198,7 +199,17 @@ class ResultMaker {
     result_.SetDoubts(std::move(doubts));
   }
 
-  // True: no rule has taken a line.
+  bool RejectIfNothingObserved() {
+    if (tally_.has_observed || result_.verdict != Verdict::kConforms || !report_.causes.empty()) return false;
+    const std::string spec = result_.spec;
+    result_ = {};  // without counts, so that each shard has the same error
+    side_.c.ignored.clear();
+    side_.Fail({"nothing-observed", "no line shows a variable, an action or an argument of " + spec, "",
+                "at least one action name or update", ""});
+    return true;
+  }
+
+  // True: no rule has taken a line, or no line shows anything.
   bool CloseMapping() {
     observe::Mapping& mapping = *side_.mapping;
     mapping.GoOnFrom(tally_.rules_taken);
@@ -206,7 +217,7 @@ class ResultMaker {
     mapping.audit().Restore(tally_.audit);
     if (report_.shard) DescribeShard(*report_.shard);
     const bool is_whole = setup_.entities.shard_count == 1 && !pass_.result.limit;
-    if (side_.CloseMapping(is_whole)) return true;
+    if (side_.CloseMapping(is_whole) || (is_whole && RejectIfNothingObserved())) return true;
     driver::WarnOfExcludedLines(side_.c, *side_.c.sources);
     return false;
   }

@@ -67,7 +67,10 @@ void AddFirstDoubt(const trace::Doubt& added, trace::Doubts& all) {
 }  // namespace
 
 void Transfer(ByteWriter& io, const Tally& tally) { TransferTally(io, tally); }
-void Transfer(ByteReader& io, Tally& tally) { TransferTally(io, tally); }
+void Transfer(ByteReader& io, Tally& tally) {
+  TransferTally(io, tally);
+  tally.has_observed = true;
+}
 
 void Tally::operator+=(const Tally& other) {
   counts += other.counts;
@@ -93,6 +96,7 @@ void Tally::operator+=(const Tally& other) {
   for (const trace::Doubt& doubt : other.doubts) AddFirstDoubt(doubt, doubts);
   std::ranges::sort(doubts, {}, [](const trace::Doubt& one) { return std::string(one.code); });
   may_check_error_text = may_check_error_text || other.may_check_error_text;
+  has_observed = has_observed || other.has_observed;
   for (const auto& [property, status] : other.liveness) NoteLiveness(property, status);
   for (const report::PendingEntity& entity : other.pending) AddPending(entity);
 }

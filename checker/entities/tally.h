@@ -44,6 +44,8 @@ struct Tally {
   observe::MappingAudit::Rows audit;
   trace::Doubts doubts;
   bool may_check_error_text = false;  // as driver::LineDoubts has it
+  // False only if no line has shown a variable, an action or an argument. A checkpoint lacks it, and so implies it.
+  bool has_observed = false;
 
   // These are only known at the end of the log, and no checkpoint has them.
   std::map<std::string, liveness::LivenessStatus> liveness;

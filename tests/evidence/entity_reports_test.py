@@ -276,6 +276,15 @@ class ShardTest(EntityTest):
         self.run_shards(2, *arguments)
         self.assertIn("known has another text", self.run_verb(3, "report", "1.json", "old.json"))
 
+    def test_a_log_that_shows_nothing_is_an_error(self):
+        rules = RULES + '  \\/ event.op = "see" /\\ (event.n = 2 => size = 0)\n'
+        empty = [line(job, "see", 1) for job in "abcdef"]
+        self.write(mapping(ENTITIES + rules, extends="Job"),
+                   {"a.log": json_lines(empty), "b.log": json_lines([*empty, line("a", "open", 1)])})
+        self.assertIn("[nothing-observed]", self.check(3, "a.log", *MAP))
+        self.assertEqual(self.assert_shards_equal_one_run(2, "a.log", *MAP), (3, [0, 0]))
+        self.assertEqual(self.assert_shards_equal_one_run(2, "b.log", *MAP), (0, [0, 0]))
+
     def test_the_warning_of_an_example_stands_beside_it(self):
         rules = RULES + '  \\/ event.op = "any" /\\ \\E n \\in 0..20 : Open(n)\n'
         self.write(mapping(ENTITIES + rules, extends="Job"),

@@ -240,6 +240,7 @@ class SlicingLaws(EvidenceTest):
                 if not is_offending or sliced[0] == "conforms":
                     self.assertEqual(outcome(whole), sliced, (forms, logs[index]))
 
+        law(202612300000102)  # no line of one log shows anything
         seeds.for_each_seed(self, 12, law)
         if seeds.are_fixed():
             self.assertLessEqual({"conforms", "violates"}, verdicts)
