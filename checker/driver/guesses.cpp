@@ -132,8 +132,15 @@ void Guesses::CompareWithStamps(bool has_unordered_nodes, Cases& cases) {
     WithdrawViolationIfMisordered(result);
     if (result.verdict == Verdict::kViolates && !refine::DependsOnOrder(result)) continue;
     if (late && (!has_unordered_nodes || result.verdict == Verdict::kViolates)) {
+      // A doubt without a line is about parts, whose true order may follow neither their names nor their stamps.
+      const bool depends_on_parts = late->place.line == 0 && FailedPlaceOf(other) != FailedPlaceOf(result);
+      const std::string cure(late->cure);
       late->message += "; in the order of the time stamps";
       CompareVerdicts(result, other, std::move(*late));
+      if (depends_on_parts && result.verdict == Verdict::kViolates) {
+        refine::VerdictBuilder::HitLimit(result, {"orders", 0, cure, "the order of the log's parts is unknown"},
+                                         result.failed_at);
+      }
     } else if (has_unordered_nodes && result.verdict != Verdict::kViolates) {
       const std::string advice = other.verdict == Verdict::kViolates && !is_open ? ClockErrorAdvice(i) : "";
       CompareVerdicts(result, other,

@@ -88,6 +88,11 @@ TEST(PresentationLaws, HoldForEverySeed) {
   EXPECT_LT(correct_count, count * 3 / 4);
 }
 
+TEST(PresentationLaws, HoldIfNeitherNamesNorStampsGiveTheOrderOfParts) {
+  const Trial trial = Try(202612300001904, {});
+  EXPECT_TRUE(trial.is_correct && trial.breach == Breach::kNone) << trial.report;
+}
+
 bool IsFound(Breach breach, const WindowOptions& windows, std::uint64_t seed_count) {
   for (std::uint64_t seed = 0; seed < seed_count; ++seed) {
     if (seed % 200 != 199 && Try(seed, windows).breach == breach) return true;
