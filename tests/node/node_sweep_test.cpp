@@ -76,6 +76,8 @@ TEST(NodeSweepTest, CleanRunsConform) {
     ASSERT_EQ(run.exit, 0) << run.output;
     for (const std::string spec : {"NodeLeases", "ClusterMembership", "Ownership", "SingleActivation", "NodeLogs",
                                    "NodeAgents", "NodeCalls", "NodeFences", "StoreWitness"}) {
+      // A run without a tool call has no agent. Each of the fixed seeds has one.
+      if (spec == "NodeAgents" && !seeds.are_fixed() && run.counts.at("tool_calls") == 0) continue;
       EXPECT_THAT(run.output, HasSubstr("conforms to Kelpie" + spec + "\n"));
     }
     for (const auto& [name, count] : run.counts) totals[name] += count;
