@@ -281,7 +281,8 @@ Next == \E s \in {"n", "w"} : Supply(s)
         self.assertIn("Settle(event.bill, event.sum)\n", self.summary)
 
     def test_last_lines_are_proposed_as_ends_that_decide_liveness(self):
-        spec = f"---- MODULE S ----\n{JOBS}Ends == \\A j \\in Job : phase[j] = \"running\" ~> phase[j] = \"gone\"\n====\n"
+        ends = r'Ends == \A j \in Job : phase[j] = "running" ~> phase[j] = "gone"'
+        spec = f"---- MODULE S ----\n{JOBS}{ends}\n====\n"
         steps = rows("op={} job={}", "launch a", "end_normal a", "purge a", "launch b", "end_normal b", "purge b")
         model = 'INIT Init\nNEXT Next\nCONSTANT Job = {"a", "b"}\n'
         for name, log, properties, is_proposed in (
