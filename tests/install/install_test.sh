@@ -20,8 +20,8 @@ demo=(--bug no_fencing)
 # The files as they are now, whether committed or not.
 make_repository() {
   mkdir repository
-  (cd "$source" && cp -r .gitignore CMakeLists.txt README.md bench.toml kelpie bench checker cmake command docs examples impl python \
-    tests tla trace "$work/repository")
+  (cd "$source" && cp -r .gitignore CMakeLists.txt README.md UPGRADING.md bench.toml kelpie bench checker cmake command docs \
+    examples impl python tests tla trace "$work/repository")
   git -C repository init -q -b main
   git -C repository add -A
   git -C repository -c user.name=test -c user.email=test@example.invalid -c commit.gpgsign=false commit -qnm snapshot
