@@ -49,9 +49,10 @@ void EntityChecker::Take(const EntityLine& line, Entity& entity, bool is_counted
   AppendLine(line, entity.kept.lines);
   ++entity.kept_count;
   entity.is_done = false;
-  if (mapped_ == Mapped::kError) entity.frontier.clear();
-  if (entity.frontier.empty()) return;
+  if (mapped_ == Mapped::kError) return entity.frontier.clear();
   const observe::Observation& observation = side_.observation();
+  for (const observe::ObservedStep& step : observation.steps) vacuity_.NoteStep(step);
+  if (entity.frontier.empty()) return;
   steps_.Advance(entity.frontier, observation, side_.Where(line, entity.kept.earlier_count + entity.kept_count),
                  is_counted ? &coverage_ : nullptr);
   if (steps_.incomplete() != nullptr || steps_.error()) {
@@ -64,7 +65,6 @@ void EntityChecker::Take(const EntityLine& line, Entity& entity, bool is_counted
   tally_.frontier_max = std::max<std::uint64_t>(tally_.frontier_max, entity.frontier.size());
   for (refine::Candidate& candidate : entity.frontier) candidate.hidden.reset();
   vacuity_.NoteState(entity.frontier.front().state);
-  for (const observe::ObservedStep& step : observation.steps) vacuity_.NoteStep(step);
   entity.is_done = IsDone(side_, entity.frontier);
 }
 
@@ -103,7 +103,6 @@ Replayer::Outcome EntityChecker::Search(Replay replay, const Entity& entity, con
   const bool is_other = &origin != &entity.kept.origin;
   replay.is_assumed = entity.is_assumed || is_other;
   if (!is_other) replay.earlier = entity.earlier;
-  tally_.has_observed = true;  // a replay does not say whether its lines showed anything
   return replayer().Search(std::move(replay), {entity.has_concurrent_lines, wants_all_states});
 }
 

@@ -41,7 +41,7 @@ EntityCheckpoint CheckpointOf(const Setup& setup, driver::CheckedBy by) {
 std::string CheckpointBytes(const EntityCheckpoint& checkpoint) {
   std::string bytes(kCheckpointFormat);
   ByteWriter io(bytes);
-  io(checkpoint);
+  io(checkpoint, checkpoint.tally.has_observed);
   return bytes += DigestTextOf(bytes);
 }
 
@@ -64,7 +64,9 @@ tl::expected<EntityCheckpoint, observe::BadInput> ReadEntityCheckpoint(const std
   const std::string_view body = std::string_view(bytes).substr(0, bytes.size() - kDigestBytes);
   if (body.size() < format.size() || !bytes.ends_with(DigestTextOf(body)))
     return fail("the checkpoint is damaged", anew);
-  auto checkpoint = FromBytes<EntityCheckpoint>(body.substr(format.size()));
+  ByteReader io(body.substr(format.size()));
+  auto checkpoint = io.Read<EntityCheckpoint>();
+  checkpoint.tally.has_observed = io.is_at_end() || io.Read<bool>();  // the last field is optional
   const driver::CheckedBy& by = checkpoint.by;
   if (by.spec != own.by.spec || by.modules != own.by.modules)
     return fail("the specification has changed since the checkpoint", anew);

@@ -204,12 +204,11 @@ class ResultMaker {
     const std::string spec = result_.spec;
     result_ = {};  // without counts, so that each shard has the same error
     side_.c.ignored.clear();
-    side_.Fail({"nothing-observed", "no line shows a variable, an action or an argument of " + spec, "",
-                "at least one action name or update", ""});
+    side_.Fail(refine::NothingObservedError(spec));
     return true;
   }
 
-  // True: no rule has taken a line, or no line shows anything.
+  // True: the log is rejected, because no rule has taken a line or no line shows a variable, an action or an argument.
   bool CloseMapping() {
     observe::Mapping& mapping = *side_.mapping;
     mapping.GoOnFrom(tally_.rules_taken);

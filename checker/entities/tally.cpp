@@ -67,10 +67,7 @@ void AddFirstDoubt(const trace::Doubt& added, trace::Doubts& all) {
 }  // namespace
 
 void Transfer(ByteWriter& io, const Tally& tally) { TransferTally(io, tally); }
-void Transfer(ByteReader& io, Tally& tally) {
-  TransferTally(io, tally);
-  tally.has_observed = true;
-}
+void Transfer(ByteReader& io, Tally& tally) { TransferTally(io, tally); }
 
 void Tally::operator+=(const Tally& other) {
   counts += other.counts;

@@ -44,7 +44,7 @@ struct Tally {
   observe::MappingAudit::Rows audit;
   trace::Doubts doubts;
   bool may_check_error_text = false;  // as driver::LineDoubts has it
-  // False only if no line has shown a variable, an action or an argument. A checkpoint lacks it, and so implies it.
+  // Whether a line has shown a variable, an action or an argument. A checkpoint stores it apart from the tally.
   bool has_observed = false;
 
   // These are only known at the end of the log, and no checkpoint has them.

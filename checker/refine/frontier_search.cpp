@@ -478,9 +478,7 @@ void FrontierSearch::Finish() {
                           "give a mapping with --map, which `kelpie init` drafts"},
                          std::nullopt);
   } else if (!verdict_.is_final() && !vacuity_.has_observed()) {
-    verdict_.RejectInput({"nothing-observed", "no variable, action or argument of " + report.spec + " is ever observed",
-                          "", "at least one action name or update", ""},
-                         std::nullopt);
+    verdict_.RejectInput(NothingObservedError(report.spec), std::nullopt);
   }
   if (keeps_ways()) report.way = ReportedWay(frontier_, report.explanations);
   report.solver = stepper_.solver_counts();  // without the queries for repairs

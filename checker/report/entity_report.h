@@ -97,7 +97,7 @@ struct EntityShard {
   trace::Doubts doubts = {};                            // also those that the shard's own result leaves out
   std::vector<std::vector<std::string>> audit = {};     // of observe::MappingAudit::Save
   std::vector<tla::Place> unused_rules = {};
-  std::shared_ptr<const CheckCase> unused_mapping = {};  // the result if no other shard has a checked line either
+  std::shared_ptr<const CheckCase> unused_mapping = {};  // the error if every other shard has one too
 };
 
 struct EntityReport {

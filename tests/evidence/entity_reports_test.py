@@ -285,6 +285,22 @@ class ShardTest(EntityTest):
         self.assertEqual(self.assert_shards_equal_one_run(2, "a.log", *MAP), (3, [0, 0]))
         self.assertEqual(self.assert_shards_equal_one_run(2, "b.log", *MAP), (0, [0, 0]))
 
+    def test_a_checkpoint_or_a_replay_does_not_count_as_an_observation(self):
+        rules = RULES + '  \\/ event.op = "see" /\\ (event.n = 2 => size = 0)\n'
+        empty = [line(job, "see", 1) for job in "ab"]
+        self.write(mapping(ENTITIES + rules, extends="Job"), {"a.log": json_lines(empty)})
+        self.check(3, "a.log", *MAP, "--checkpoint", "c")
+        resume = ("a.log", *MAP, "--resume", "c", "--checkpoint", "c")
+        self.assertIn("[nothing-observed]", self.check(3, *resume))
+        self.write({"a.log": json_lines([*empty, line("a", "open", 1)])})
+        for _ in range(2):
+            self.check(0, *resume)
+        # Each line of an entity with infinitely many initial states is replayed.
+        self.write({"Job.tla": JOB["Job.tla"].replace("size = 0\n", "size \\in Nat\n", 1),
+                    "Job.cfg": "INIT Init NEXT Next\n", "b.log": json_lines(empty)})
+        self.assertIn("[nothing-observed]", self.check(3, "b.log", *MAP))
+        self.check(0, "a.log", *MAP)
+
     def test_the_warning_of_an_example_stands_beside_it(self):
         rules = RULES + '  \\/ event.op = "any" /\\ \\E n \\in 0..20 : Open(n)\n'
         self.write(mapping(ENTITIES + rules, extends="Job"),

@@ -7,6 +7,11 @@
 
 namespace kelpie::refine {
 
+observe::BadInput NothingObservedError(const std::string& spec) {
+  return {"nothing-observed", "no variable, action or argument of " + spec + " is ever observed", "",
+          "at least one action name or update", ""};
+}
+
 void VacuityTracker::NoteFields(const trace::Event& event, bool is_operation_read) {
   has_observed_ |= event.has_input();  // even without a step, the system has answered
   is_unread_present_[kGroup] |= !event.group.empty();

@@ -19,6 +19,9 @@
 
 namespace kelpie::refine {
 
+// The error for a whole trace after which `VacuityTracker::has_observed` is false.
+[[nodiscard]] observe::BadInput NothingObservedError(const std::string& spec);
+
 class VacuityTracker {
  public:
   // The stepper outlives the object. Without Budget::is_vacuity_wanted no invariant is reported as trivial.
