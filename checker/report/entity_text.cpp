@@ -119,9 +119,8 @@ std::string ExampleText(const EntityExample& example) {
   if (!example.saved_text.empty()) return example.saved_text;
   CheckCase c = example.check;
   if (!example.lines.empty() && c.line_text.size() <= kExampleLineLengthMax) c.line_text.clear();
-  std::string out = ExampleLinesText(example) + FailureText(c);
-  for (const std::string& warning : c.result.warnings) out += "  warning: " + trace::PrintableLine(warning) + "\n";
-  return out + (example.hint.empty() ? "" : "  hint: " + example.hint + "\n") +
+  return ExampleLinesText(example) + FailureText(c) + WarningsText(c.result) +
+         (example.hint.empty() ? "" : "  hint: " + example.hint + "\n") +
          (c.replay.empty() ? "" : "  replay: " + c.replay + "\n");
 }
 

@@ -437,7 +437,7 @@ void WriteCoverage(const CheckCase& c, bool with_time, std::string& out) {
   for (const std::string& name : r.vacuity.trivial_invariants) {
     out += "  note: " + name + " never had a true antecedent; it says nothing about this trace\n";
   }
-  for (const std::string& warning : r.warnings) out += "  warning: " + PrintableLine(warning) + "\n";
+  out += WarningsText(r);
   if (!r.limit || !(r.limit->is(refine::LimitKind::kStrict) || r.limit->is(refine::LimitKind::kStrictDoubts))) return;
   std::set<std::string> codes;
   for (const trace::Doubt& doubt : r.doubts) {
@@ -636,6 +636,12 @@ std::string TextBeforeRepairs(const CheckCase& c) {
   if (c.result.verdict != refine::Verdict::kViolates) return "";
   std::string out = Heading(c);
   WriteViolation(c, out);
+  return out;
+}
+
+std::string WarningsText(const refine::CheckResult& result) {
+  std::string out;
+  for (const std::string& warning : result.warnings) out += "  warning: " + PrintableLine(warning) + "\n";
   return out;
 }
 

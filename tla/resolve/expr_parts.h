@@ -1,4 +1,4 @@
-// The expressions that stand directly inside another one: operands, sets of bound variables, updates, branches.
+// The parts of an expression: its built-in operator, and its operands, sets of bound variables, updates and branches.
 //
 //   ForEachPart(e, [&](ExprId part) { open.push_back(part); });
 //
@@ -8,6 +8,10 @@
 #include "tla/resolve/resolved_module.h"
 
 namespace kelpie::resolve {
+
+[[nodiscard]] inline bool IsBuiltin(const Expr& e, Builtin builtin) {
+  return e.kind == ExprKind::kBuiltin && e.builtin == builtin;
+}
 
 template <typename Visit>
 void ForEachPart(const Expr& e, const Visit& visit) {

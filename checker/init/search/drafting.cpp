@@ -227,8 +227,8 @@ FinishedDraft MakeDraft(const Inputs& inputs, Trials& trials) {
   if (is_rejected || std::ranges::any_of(draft.rules, &Rule::may_be_step)) NoteNumbersOfModel(inputs, draft);
   if (!EndCondition(inputs, draft).empty())
     draft.notes.emplace_back(
-        "unfinished work passes as pending until LogFields marks the end of each process; the comment below LogFields "
-        "proposes how");
+        "a run with unfinished work conforms until LogFields marks the end of each process; the comment below "
+        "LogFields proposes how");
   return finished;
 }
 

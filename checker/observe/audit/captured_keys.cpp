@@ -6,6 +6,8 @@
 #include <set>
 #include <string>
 
+#include "tla/resolve/expr_parts.h"
+
 namespace kelpie::observe {
 
 namespace {
@@ -15,13 +17,11 @@ using resolve::Expr;
 using resolve::ExprId;
 using resolve::ExprKind;
 
-bool IsCallOf(const Expr& e, Builtin builtin) { return e.kind == ExprKind::kBuiltin && e.builtin == builtin; }
-
 // The expressions whose value is at most compared with <<>>.
 std::set<ExprId> FindTestedExprs(const resolve::ResolvedSpec& module) {
   std::set<ExprId> tested;
   for (const Expr& e : module.exprs) {
-    if (!IsCallOf(e, Builtin::kEqual) && !IsCallOf(e, Builtin::kNotEqual)) continue;
+    if (!IsBuiltin(e, Builtin::kEqual) && !IsBuiltin(e, Builtin::kNotEqual)) continue;
     for (const std::size_t side : {0, 1}) {
       const Expr& other = module.expr(e.operands[1 - side]);
       if (other.kind == ExprKind::kTuple && other.operands.empty()) tested.insert(e.operands[side]);
@@ -44,9 +44,9 @@ std::map<ExprId, bool> FindPatterns(const resolve::ResolvedSpec& module) {
   std::map<ExprId, bool> is_read;
   for (std::uint32_t i = 0; i < module.exprs.size(); ++i) {
     const Expr& e = module.exprs[i];
-    if (!IsCallOf(e, Builtin::kCaptures)) continue;
+    if (!IsBuiltin(e, Builtin::kCaptures)) continue;
     const Expr& pattern = module.expr(e.operands[1]);
-    is_read[IsCallOf(pattern, Builtin::kLogText) ? pattern.operands[0] : e.operands[1]] |= !tested.contains({i});
+    is_read[IsBuiltin(pattern, Builtin::kLogText) ? pattern.operands[0] : e.operands[1]] |= !tested.contains({i});
   }
   return is_read;
 }

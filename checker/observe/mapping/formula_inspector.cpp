@@ -18,8 +18,6 @@ namespace {
 
 constexpr std::size_t kPartsMax = 24;  // more of them help nobody read a report
 
-bool IsBuiltin(const Expr& e, Builtin builtin) { return e.kind == ExprKind::kBuiltin && e.builtin == builtin; }
-
 bool IsRelation(const Expr& e) {
   constexpr std::array kRelations = {Builtin::kEqual,   Builtin::kNotEqual,  Builtin::kLess,
                                      Builtin::kGreater, Builtin::kLessEqual, Builtin::kGreaterEqual,

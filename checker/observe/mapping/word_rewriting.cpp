@@ -5,6 +5,8 @@
 #include <utility>
 #include <vector>
 
+#include "tla/resolve/expr_parts.h"
+
 namespace kelpie::observe {
 
 using program::LogWords;
@@ -35,7 +37,6 @@ LogWords::Words StringsOfModel(const resolve::Model& model) {
 }
 
 bool IsRecordForm(const Expr& e) { return e.kind == ExprKind::kRecord || e.kind == ExprKind::kRecordSet; }
-bool IsBuiltinOf(const Expr& e, Builtin builtin) { return e.kind == ExprKind::kBuiltin && e.builtin == builtin; }
 
 // The records that LogFields may be.
 std::set<const Expr*> RecordsOfLogFields(const resolve::ResolvedSpec& module) {
@@ -88,8 +89,7 @@ class WordRewriter {
  private:
   [[nodiscard]] const Expr& Operand(const Expr& e, std::size_t i) const { return original_.expr(e.operands[i]); }
   [[nodiscard]] bool IsDomainTest(const Expr& e) const {
-    return (IsBuiltinOf(e, Builtin::kIn) || IsBuiltinOf(e, Builtin::kNotIn)) &&
-           IsBuiltinOf(Operand(e, 1), Builtin::kDomain);
+    return (IsBuiltin(e, Builtin::kIn) || IsBuiltin(e, Builtin::kNotIn)) && IsBuiltin(Operand(e, 1), Builtin::kDomain);
   }
 
   void NoteKeys(const Expr& e) {
@@ -174,7 +174,7 @@ class WordRewriter {
       case Builtin::kLen: take_text(0); return e;
       case Builtin::kIn:
       case Builtin::kNotIn:
-        if (IsBuiltinOf(Operand(e, 1), Builtin::kStringSet)) take_text(0);
+        if (IsBuiltin(Operand(e, 1), Builtin::kStringSet)) take_text(0);
         return e;
       case Builtin::kSubSeq: return take_text(0) ? AsWord(e) : e;
       case Builtin::kConcat: {
@@ -230,7 +230,7 @@ LogWords FindLogWords(const resolve::ResolvedSpec& spec, const resolve::Model& m
   const Expr* const hidden = hidden_id ? &module->expr(module->definition(*hidden_id).body) : nullptr;
   const std::set<const Expr*> log_fields = RecordsOfLogFields(*module);
   for (const Expr& e : module->exprs) {
-    words.keeps_nulls = words.keeps_nulls || IsBuiltinOf(e, Builtin::kLogNull);
+    words.keeps_nulls = words.keeps_nulls || IsBuiltin(e, Builtin::kLogNull);
     // These records stay records, because their text is read (driver/log_fields.h, mapping_declarations.h).
     const bool is_declaration = &e == hidden || log_fields.contains(&e);
     for (const std::string& field : e.fields) {
