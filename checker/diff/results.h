@@ -211,8 +211,7 @@ struct Finding {
   double correlation = 0;
   double p_value = 1;      // adjusted for all features
   ExamplePointer example;  // of the base if it was lost, else of the head; may be null
-  // Of a latency in the head: see LatencySpan.
-  std::uint64_t node_step_count = 1;
+  LatencySpan span = {};   // of a latency in the head
 };
 
 struct SetComparison {

@@ -3,8 +3,11 @@
 #include <algorithm>
 #include <cmath>
 #include <cstdint>
+#include <map>
 #include <set>
+#include <string>
 #include <tuple>
+#include <utility>
 
 #include "checker/diff/log_line.h"
 #include "checker/diff/sets/profile.h"
@@ -30,13 +33,44 @@ double FactorOf(const Finding& finding) {
   return std::max(base, head) / std::max(std::min(base, head), 1e-9);
 }
 
-// A wait in a queue grows more than the slow step behind it, but it spans many more steps of its node. So the share of
-// a latency that has changed counts less the more steps it spans. The root keeps a slight change of a short latency
-// behind a great change of a step that runs beside other threads.
+// The changed share of a latency, reduced by the number of its node's steps that it spans: a wait in a queue grows more
+// than the slow step that causes it, but spans many steps. The square root limits the reduction for a slow step that
+// runs beside other threads.
 double WeightOf(const Finding& latency) {
   return (1 - 1 / FactorOf(latency)) /
-         std::sqrt(static_cast<double>(std::max<std::uint64_t>(latency.node_step_count, 1)));
+         std::sqrt(static_cast<double>(std::max<std::uint64_t>(latency.span.node_step_count, 1)));
 }
+
+// A slow step that has a queue of its own shows in two ways. The time since its node's previous step measures the step
+// alone. The time since its subject's previous step includes the queue, but names the work that is late.
+class LatencyRanks {
+ public:
+  explicit LatencyRanks(const std::vector<Finding>& findings) {
+    for (const Finding& finding : findings) {
+      if (finding.measure.kind != MeasureKind::kLatency || !finding.measure.is_of_node) continue;
+      double& weight = node_weights_[EndOf(finding)];
+      weight = std::max(weight, WeightOf(finding));
+    }
+  }
+
+  // Lower ranks come first. The latency of a subject comes directly before the best one of its node.
+  [[nodiscard]] std::pair<double, bool> RankOf(const Finding& finding) const {
+    if (finding.measure.kind != MeasureKind::kLatency) return {};
+    const auto of_node = node_weights_.find(EndOf(finding));
+    if (finding.measure.is_of_node || finding.span.step_count > 1 || of_node == node_weights_.end())
+      return {-WeightOf(finding), true};
+    return {-std::max(WeightOf(finding), of_node->second), false};
+  }
+
+ private:
+  using End = std::tuple<std::string, std::string, MeasureAspect, Finding::Change>;
+
+  static End EndOf(const Finding& latency) {
+    return {latency.measure.spec, latency.measure.action, latency.measure.aspect, latency.change};
+  }
+
+  std::map<End, double> node_weights_;
+};
 
 Tier TierOf(const Finding& finding, const std::set<MeasureKey>& changed) {
   const MeasureKey& key = finding.measure;
@@ -63,11 +97,11 @@ Tier TierOf(const Finding& finding, const std::set<MeasureKey>& changed) {
 void RankFindings(std::vector<Finding>& findings) {
   std::set<MeasureKey> changed;
   for (const Finding& finding : findings) changed.insert(finding.measure);
+  const LatencyRanks latencies(findings);
   // Among findings that are about equally certain, the greatest change is nearest to the cause.
   const auto rank = [&](const Finding& finding) {
-    const bool is_latency = finding.measure.kind == MeasureKind::kLatency;
     return std::tuple(TierOf(finding, changed), finding.measure.kind, -std::round(std::abs(finding.correlation) * 10),
-                      is_latency ? -WeightOf(finding) : 0, -std::abs(finding.correlation));
+                      latencies.RankOf(finding), -std::abs(finding.correlation));
   };
   std::ranges::stable_sort(findings, {}, rank);
 }

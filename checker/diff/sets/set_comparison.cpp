@@ -134,7 +134,7 @@ Finding FindingOf(const Feature& feature, double correlation, double p_value) {
                    : correlation > 0                        ? Finding::Change::kHigher
                                                             : Finding::Change::kLower;
   finding.example = feature.series[feature.series[1] != nullptr ? 1 : 0]->example;
-  if (feature.measures[1] != nullptr) finding.node_step_count = feature.measures[1]->span.node_step_count;
+  if (feature.measures[1] != nullptr) finding.span = feature.measures[1]->span;
   return finding;
 }
 
@@ -460,6 +460,7 @@ Result<SetComparison> CompareSets(const RunSet& base, const RunSet& head, const 
   SeparateScatter(comparison);
   DropRepeatedParts(comparison.findings);
   RankFindings(comparison.findings);
+  if (!options.fails_faster) WarnOfNegativeTimes(comparison);
   if (!options.is_same_machine) {
     SeparateShift(features, head, lines, comparison);
     SeparateShift(features, head, lines, small);

@@ -89,6 +89,18 @@ void WarnOfSameRuns(const RunSet& base, const RunSet& head, trace::Doubts& warni
                             " too, as the same files or as copies with the same time stamps");
 }
 
+void WarnOfNegativeTimes(SetComparison& comparison) {
+  const auto found = std::ranges::find_if(comparison.findings, [](const Finding& one) {
+    return IsTimeBetweenSteps(one.measure) && one.change == Finding::Change::kLower && one.sides[1].center < 0;
+  });
+  if (found == comparison.findings.end()) return;
+  comparison.warnings.emplace_back(
+      trace::DoubtKind::kNegativeTimes,
+      "the " + found->outcome + " " + MedianKeyOf(found->measure).title + " changed from " +
+          DurationText(found->sides[0].center) + " to " + DurationText(found->sides[1].center) +
+          ", which may be a slowdown: the steps were not read in the order of their times");
+}
+
 void ReportIds(const RunSet& base, SetComparison& comparison) {
   std::set<std::string> names;
   for (const auto& [title, name] : base.id_fields) {

@@ -10,6 +10,8 @@ void WarnOfMissingMeasures(const RunSet& base, const RunSet& head, trace::Doubts
 // Lines with an id of letters in their text are each a kind of their own, whose rate says nothing.
 void WarnOfUniqueKinds(const RunSet& base, const RunSet& head, trace::Doubts& warnings);
 void WarnOfSameRuns(const RunSet& base, const RunSet& head, trace::Doubts& warnings);
+// A latency is negative if its steps were read against the order of their times. Then a lower one may be a slowdown.
+void WarnOfNegativeTimes(SetComparison& comparison);
 // Names the fields whose values ForgetNoise dropped.
 void ReportIds(const RunSet& base, SetComparison& comparison);
 
