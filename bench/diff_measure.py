@@ -76,11 +76,14 @@ class Bench:
     def regressions(self) -> bool:
         found = 0
         for name, (kind, change, word) in REGRESSIONS.items():
-            findings = self.against_baseline("--regression", name)["findings"]
+            result = self.against_baseline("--regression", name)
+            findings = result["findings"]
             is_found = any(f["kind"] == kind and f["change"] == change and word in f["measure"] + f["outcome"]
                            for f in findings)
             found += is_found
             print(f"{name}: {'found' if is_found else 'MISSED'}; {describe(findings)}")
+            if not is_found and result["faster"]:
+                print(f"  {len(result['faster'])} shorter latencies were reported; they fail only with --fail-faster")
         return found == len(REGRESSIONS)
 
     def bugs(self) -> bool:
