@@ -50,7 +50,10 @@ bool GuardMeasures::AddTo(const std::string& spec, Profile& profile) {
       return !one.is_local && one.span.file == expr.span.file && one.span.line <= expr.span.line &&
              expr.span.line <= one.span.end_line;
     });
-    const std::string name = definition != program.spec->definitions.end() ? definition->name : "";
+    const bool is_named = definition != program.spec->definitions.end();
+    // A constant, such as the set of all logged ids, is computed once and says nothing about the steps.
+    if (is_named && definition->level == resolve::Level::kConstant && definition->parameters.empty()) continue;
+    const std::string name = is_named ? definition->name : "";
     const std::string text =
         report::Shorten(report::OneLine(reader_.side()->c.sources->TextOf(expr.span)), kTextBytesMax);
     std::string title = "`" + text + "`";

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <cmath>
+#include <cstdint>
+#include <string>
 
 #include "checker/diff/log_line.h"
 #include "checker/diff/sets/profile.h"
@@ -27,6 +29,14 @@ double MiddleOfRuns(const RunSet& set, const MeasureKey& key) {
     if (measure->second.is_present[run]) values.push_back(static_cast<double>(series.values[run]));
   }
   return 2 * values.size() > set.run_count ? MiddleOf(std::move(values)) : 0;
+}
+
+// Whether over a quarter of the runs have mostly one value too, in so few lines that it may be chance.
+bool HasFewValues(const Measure& ids) {
+  const auto few = ids.outcomes.find(std::string(kFewValues));
+  return few != ids.outcomes.end() && 4 * std::ranges::count_if(few->second.values, [](std::int64_t share) {
+                                        return share > 0;
+                                      }) > std::ssize(few->second.values);
 }
 
 double HeadFactorOf(const Finding& finding) {
@@ -65,8 +75,8 @@ bool LineChanges::IsLargeEnough(const Finding& finding) const {
   const MeasureKey& key = finding.measure;
   const bool is_all_or_nothing = finding.change <= Finding::Change::kGained;
   if (key.aspect == MeasureAspect::kIds) {
-    if (finding.outcome == kVaryingValues || finding.correlation < 0) return false;
-    if (finding.outcome == kOneValue) return is_all_or_nothing;
+    if (finding.outcome == kVaryingValues || finding.outcome == kFewValues || finding.correlation < 0) return false;
+    if (finding.outcome == kOneValue) return is_all_or_nothing && !HasFewValues(base_.measures.at(key));
   }
   // The rules for the numbers and the latencies of steps apply to these.
   if (IsLevel(key.kind) && key.source == MeasureSource::kLines && key.aspect != MeasureAspect::kStepCount) return true;

@@ -193,9 +193,12 @@ void LineMeasures::AddFieldTo(MeasureKey key, const Values& values, Profile& pro
   std::map<std::string, Tally> forms = values.missing;
   const auto most = std::ranges::max_element(values.texts, {}, [](const auto& one) { return one.second.count; });
   if (present_count > 0) {
-    const bool is_one = !is_time && !values.is_volatile && present_count >= kCollapsedValuesMin &&
-                        2 * most->second.count > present_count;
-    forms[std::string(is_one ? kOneValue : kVaryingValues)] = {present_count, most->second.example};
+    const bool is_one =
+        !is_time && !values.is_volatile && most->second.count > std::max<std::uint64_t>(present_count / 2, 1);
+    const std::string_view form = !is_one                               ? kVaryingValues
+                                  : present_count < kCollapsedValuesMin ? kFewValues
+                                                                        : kOneValue;
+    forms[std::string(form)] = {present_count, most->second.example};
   }
   profile.AddShares(IdKeyOf(key), forms);
   if (is_carried || (is_time && is_growing)) return;

@@ -44,6 +44,7 @@ inline constexpr std::string_view kHighTail = "95th percentile";
 inline constexpr std::string_view kTailMean = "mean of the slowest 5 %";
 // Outcomes of MeasureAspect::kIds, besides the spellings of a missing value.
 inline constexpr std::string_view kVaryingValues = "(varying)";
+inline constexpr std::string_view kFewValues = "(too few values)";  // to be either varying or mostly one
 inline constexpr std::string_view kOneValue = "(mostly one value)";
 
 inline constexpr std::size_t kExtremeValuesMin = 20;  // of a latency whose tail and shortest time are measured

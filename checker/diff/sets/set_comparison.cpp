@@ -8,6 +8,7 @@
 
 #include "checker/diff/number_text.h"
 #include "checker/diff/sets/acceptance.h"
+#include "checker/diff/sets/dilution.h"
 #include "checker/diff/sets/finding_text.h"
 #include "checker/diff/sets/interleaving.h"
 #include "checker/diff/sets/line_changes.h"
@@ -458,6 +459,7 @@ Result<SetComparison> CompareSets(const RunSet& base, const RunSet& head, const 
     }
   }
   SeparateScatter(comparison);
+  SeparateDilutedShares(base, head, comparison);
   DropRepeatedParts(comparison.findings);
   RankFindings(comparison.findings);
   if (!options.fails_faster) WarnOfNegativeTimes(comparison);
