@@ -2,7 +2,7 @@
 //
 //   template <typename Io, OfType<Point> T> void Transfer(Io& io, T& point) { io(point.x, point.name); }
 //   std::string bytes = ToBytes(point);
-//   Point copy = FromBytes<Point>(bytes);
+//   Point copy = ByteReader(bytes).Read<Point>();
 //
 // A number is a varint, with the sign in its lowest bit if it has one. A text or a container begins with its size.
 #pragma once
@@ -159,11 +159,6 @@ template <typename T>
   ByteWriter writer(bytes);
   writer(value);
   return bytes;
-}
-
-template <typename T>
-[[nodiscard]] T FromBytes(std::string_view bytes) {
-  return ByteReader(bytes).Read<T>();
 }
 
 }  // namespace kelpie::entities

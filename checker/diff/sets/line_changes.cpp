@@ -2,11 +2,11 @@
 
 #include <algorithm>
 #include <cmath>
-#include <cstdint>
 #include <string>
 
 #include "checker/diff/log_line.h"
 #include "checker/diff/sets/profile.h"
+#include "checker/diff/sets/run_set.h"
 
 namespace kelpie::diff {
 
@@ -34,9 +34,7 @@ double MiddleOfRuns(const RunSet& set, const MeasureKey& key) {
 // Whether over a quarter of the runs have mostly one value too, in so few lines that it may be chance.
 bool HasFewValues(const Measure& ids) {
   const auto few = ids.outcomes.find(std::string(kFewValues));
-  return few != ids.outcomes.end() && 4 * std::ranges::count_if(few->second.values, [](std::int64_t share) {
-                                        return share > 0;
-                                      }) > std::ssize(few->second.values);
+  return few != ids.outcomes.end() && 4 * CountRunsWith(few->second) > few->second.values.size();
 }
 
 double HeadFactorOf(const Finding& finding) {

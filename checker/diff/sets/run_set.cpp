@@ -156,10 +156,6 @@ void AddRun(ProfiledRun run, std::size_t index, RunSet& set) {
   set.warnings.insert(set.warnings.end(), run.warnings.begin(), run.warnings.end());
 }
 
-std::size_t CountRunsWith(const Series& series) {
-  return series.values.size() - static_cast<std::size_t>(std::ranges::count(series.values, 0));
-}
-
 // The options that change what is measured, as they are typed. Two sets are comparable only if these agree.
 std::string SettingsText(const DiffOptions& options) {
   std::set<std::string> settings;
@@ -234,6 +230,10 @@ Result<RunSet> ReadRunSet(const std::vector<std::string>& runs, const DiffOption
       measure.is_present.assign(set.run_count, true);
   }
   return set;
+}
+
+std::size_t CountRunsWith(const Series& series) {
+  return series.values.size() - static_cast<std::size_t>(std::ranges::count(series.values, 0));
 }
 
 void ForgetNoise(RunSet& base) {

@@ -28,6 +28,9 @@ namespace kelpie::diff {
 [[nodiscard]] Result<RunSet> ReadRunSet(const std::vector<std::string>& runs, const DiffOptions& options,
                                         bool has_lines = true);
 
+// The runs whose value is not 0.
+[[nodiscard]] std::size_t CountRunsWith(const Series& series);
+
 // Makes the set a base. It drops the values of each field that looks like an id or a counter: it has too many values
 // in a run, or most of its values occur in one run only. Of the measures of a field of a line, it keeps those
 // that suit what the field is. It also drops the examples that no finding would show.

@@ -5,6 +5,7 @@
 
 #include "checker/diff/number_text.h"
 #include "checker/diff/sets/profile.h"
+#include "checker/diff/sets/run_set.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::diff {
@@ -29,7 +30,7 @@ UniqueKinds UniqueKindsOf(const RunSet& set) {
     for (const auto& [kind, series] : measure.outcomes) {
       const double lines = std::accumulate(series.values.begin(), series.values.end(), 0.0);
       total += lines;
-      if (std::ranges::count(series.values, 0) + 1 != std::ssize(series.values)) continue;
+      if (CountRunsWith(series) != 1) continue;
       unique.share += lines;
       if (unique.count++ == 0) unique.first = kind;
     }
