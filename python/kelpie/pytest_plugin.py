@@ -3,18 +3,63 @@
     @pytest.mark.kelpie("--spec", "Seats.tla")
     def test_office(kelpie_trace):
         kelpie_trace.emit("Reserve", {"n": 2})
+
+The teardown of a fixture may record steps, and it may remove the specification. So the folder is checked when the test
+function returns, and again after each teardown that changes it. The last check decides.
 """
 from __future__ import annotations
 
+from collections.abc import Generator
+from os import scandir  # by name, so that a test which replaces it does not hide a change
+from typing import Any
+
 import pytest
-from _pytest.runner import runtestprotocol
+from _pytest import runner
 
 from .checker import CheckFailed, check
 from .recorder import Recorder
 
-RECORDER = pytest.StashKey[Recorder]()
-HAS_RETURNED = pytest.StashKey[bool]()  # the test function raised nothing
-FAILURES = pytest.StashKey[list[pytest.TestReport]]()  # present while the reports of a test are held back
+_NO_VERDICT_EXIT = 3  # and above
+
+
+class _Recording:
+    """One run of a test that has the fixture, with the last check of its folder."""
+
+    def __init__(self, item: pytest.Item, recorder: Recorder) -> None:
+        self.item = item
+        self.recorder = recorder
+        self.has_returned = False  # the test function raised nothing
+        self.call_report: pytest.TestReport | None = None  # until it is logged
+        self._checked_files: list[tuple[str, int, int]] | None = None
+        self._reports: list[str] = []
+        self._failure: Exception | None = None
+
+    def check_if_changed(self) -> None:
+        try:
+            files = sorted((file.name, file.stat().st_size, file.stat().st_mtime_ns)
+                           for file in scandir(self.recorder.folder))
+            if files == self._checked_files:
+                return
+            self._checked_files, self._failure = files, None
+            self._reports = [check(self.recorder.folder, *mark.args, cwd=self.item.path.parent)
+                             for mark in self.item.iter_markers("kelpie")]
+        except Exception as failure:  # a mock of the test may raise anything
+            self._failure = failure
+
+    def conclude(self) -> None:
+        """Raises the failure of the check. Requires: all teardown is over."""
+        has_verdict = isinstance(self._failure, CheckFailed) and 0 < self._failure.exit_code < _NO_VERDICT_EXIT
+        if self._failure is not None and not has_verdict:
+            self._checked_files = None  # a mock, which is gone now, may have been the cause
+        self.check_if_changed()
+        if self._failure is not None:
+            pytest.fail(str(self._failure), pytrace=False)
+        for report in self._reports:
+            self.item.add_report_section("teardown", "kelpie", report)
+
+
+_RECORDING = pytest.StashKey[_Recording]()  # of an item, from the setup of the fixture to the end of all teardown
+_running: list[_Recording] = []  # the same, for the hooks that get no item
 
 
 def pytest_configure(config: pytest.Config) -> None:
@@ -23,22 +68,28 @@ def pytest_configure(config: pytest.Config) -> None:
 
 @pytest.fixture
 def kelpie_trace(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Recorder:
-    """A recorder in a new folder. The recorder is closed, and the folder checked, after the teardown of the test."""
-    recorder = request.node.stash[RECORDER] = Recorder(tmp_path_factory.mktemp("kelpie"))
-    request.node.stash[HAS_RETURNED] = False
-    request.config.add_cleanup(recorder.close)  # for a teardown that raises
-    return recorder
+    """A recorder in a new folder. The check covers all that is recorded there until the teardown of the test ends."""
+    recording = request.node.stash[_RECORDING] = _Recording(request.node, Recorder(tmp_path_factory.mktemp("kelpie")))
+    _running.append(recording)
+    return recording.recorder
 
 
-def pytest_runtest_protocol(item: pytest.Item, nextitem: pytest.Item | None) -> bool | None:
+def pytest_runtest_protocol(item: pytest.Item, nextitem: pytest.Item | None) -> object:
     """Holds back the reports until the check is over, so that a violation counts as the failure of the test."""
-    if item.get_closest_marker("kelpie") is None:
+    if item.get_closest_marker("kelpie") is None and "kelpie_trace" not in getattr(item, "fixturenames", ()):
         return None
+    # Plugins that would come after this one go first. One that reruns tests holds back the reports itself.
+    hooks = item.ihook.pytest_runtest_protocol.get_hookimpls()
+    functions = [hook.function for hook in hooks]
+    arguments = {"item": item, "nextitem": nextitem}
+    first = functions.index(runner.pytest_runtest_protocol) + 1
+    for hook in reversed(hooks[first:functions.index(pytest_runtest_protocol)]):
+        result = hook.function(*(arguments[name] for name in hook.argnames))
+        if result is not None:
+            return result
     item.ihook.pytest_runtest_logstart(nodeid=item.nodeid, location=item.location)
-    failures: list[pytest.TestReport] = []
-    item.stash[FAILURES] = failures
-    for report in runtestprotocol(item, log=False, nextitem=nextitem):
-        item.ihook.pytest_runtest_logreport(report=failures[0] if failures and report.when == "call" else report)
+    for report in runner.runtestprotocol(item, log=False, nextitem=nextitem):
+        item.ihook.pytest_runtest_logreport(report=report)
     item.ihook.pytest_runtest_logfinish(nodeid=item.nodeid, location=item.location)
     return True
 
@@ -47,33 +98,56 @@ def pytest_runtest_protocol(item: pytest.Item, nextitem: pytest.Item | None) -> 
 @pytest.hookimpl(trylast=True)  # type: ignore[misc]  # pluggy 1.0 has no annotations
 def pytest_runtest_call(item: pytest.Item) -> None:
     marks = list(item.iter_markers("kelpie"))
-    if RECORDER not in item.stash and not marks:
+    if _RECORDING not in item.stash and not marks:
         return
-    if RECORDER not in item.stash or not marks or any(mark.kwargs for mark in marks):
+    if _RECORDING not in item.stash or not marks or any(mark.kwargs for mark in marks):
         pytest.fail('nothing was checked: a test needs both the fixture kelpie_trace and a mark such as '
                     '@pytest.mark.kelpie("--spec", "Seats.tla"), without keyword arguments', pytrace=False)
-    item.stash[HAS_RETURNED] = True
+    item.stash[_RECORDING].has_returned = True
+    item.stash[_RECORDING].check_if_changed()
 
 
-def _check_folder(item: pytest.Item) -> None:
-    for mark in item.iter_markers("kelpie"):
-        try:
-            report = check(item.stash[RECORDER].folder, *mark.args, cwd=item.path.parent)
-        except (CheckFailed, OSError) as failure:
-            raise pytest.fail.Exception(str(failure), pytrace=False) from None
-        item.add_report_section("teardown", "kelpie", report)
+def pytest_fixture_post_finalizer() -> None:
+    for recording in _running:
+        if recording.has_returned:
+            recording.check_if_changed()
 
 
-# This runs after the teardown of all fixtures, which may record steps and which removes their mocks, unless it raised.
-@pytest.hookimpl(trylast=True)  # type: ignore[misc]
-def pytest_runtest_teardown(item: pytest.Item) -> None:
-    if RECORDER in item.stash:
-        item.stash[RECORDER].close()  # a later event would not be checked
-    if not item.stash.get(HAS_RETURNED, False):
+def pytest_runtest_logreport(report: pytest.TestReport) -> None:
+    for recording in _running:
+        if recording.call_report is report:
+            recording.call_report = None
+
+
+def _finish(recording: _Recording, teardown: pytest.CallInfo[None]) -> None:
+    item = recording.item
+    del item.stash[_RECORDING]
+    _running.remove(recording)
+    recording.recorder.close()  # a later event would not be checked
+    if not recording.has_returned:
         return
-    call = pytest.CallInfo.from_call(lambda: _check_folder(item), "call", reraise=KeyboardInterrupt)
+    call = pytest.CallInfo.from_call(recording.conclude, "call", reraise=KeyboardInterrupt)
     if call.excinfo is None:
         return
-    if FAILURES not in item.stash:
-        raise call.excinfo.value  # another plugin runs the test, and has reported its call
-    item.stash[FAILURES].append(item.ihook.pytest_runtest_makereport(item=item, call=call))
+    if recording.call_report is not None:
+        # Whoever runs the test has the report already, so it changes in place.
+        fields = vars(recording.call_report)
+        times = {name: fields[name] for name in ("duration", "start", "stop") if name in fields}
+        failed = item.ihook.pytest_runtest_makereport(item=item, call=call)
+        fields.clear()
+        fields.update(vars(failed), **times)
+    elif teardown.excinfo is None:
+        teardown.excinfo = call.excinfo
+    else:
+        item.add_report_section("teardown", "kelpie", str(call.excinfo.value))
+
+
+# Unlike the hooks of the teardown, this also runs after a teardown that has raised.
+@pytest.hookimpl(hookwrapper=True)  # type: ignore[misc]
+def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) -> Generator[None, Any, None]:
+    recording = item.stash.get(_RECORDING, None)
+    if recording is not None and call.when == "teardown":
+        _finish(recording, call)
+    outcome = yield
+    if recording is not None and call.when == "call":
+        recording.call_report = outcome.get_result()

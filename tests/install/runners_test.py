@@ -162,6 +162,73 @@ class PythonTest(ArchiveTest):
             """)
         self.expect(False, [*self.PYTEST, name, "-k", "bad_step"], "1 error", "Seats violated")
 
+    def test_a_fixture_may_provide_the_specification(self):
+        name = self.save("specs/test_made.py", """
+            import os, pathlib, shutil, pytest
+            HERE = pathlib.Path(__file__).parent
+
+            @pytest.fixture
+            def made(request):
+                (HERE / "made").mkdir()
+                for name in ("Seats.tla", "Seats.cfg"): shutil.copy(HERE / name, HERE / "made")
+                request.applymarker(pytest.mark.kelpie("--spec", "made/Seats.tla"))
+                yield
+                shutil.rmtree(HERE / "made")
+
+            @pytest.fixture
+            def last_counts(kelpie_trace):
+                counts = []
+                yield counts
+                for count in counts: kelpie_trace.emit("Reserve", [count])
+
+            def test_good_before(made, kelpie_trace): kelpie_trace.emit("Reserve", [1])
+            def test_good_after(kelpie_trace, made): kelpie_trace.emit("Reserve", [1])
+            def test_good_in_teardown(made, last_counts): last_counts.append(1)
+            @pytest.mark.kelpie("--spec", "Seats.tla")
+            def test_good_without_a_path(kelpie_trace, monkeypatch):
+                monkeypatch.setenv("PATH", os.curdir)
+                kelpie_trace.emit("Reserve", [1])
+            def test_bad(made, kelpie_trace): kelpie_trace.emit("Reserve", [6])
+            def test_bad_in_teardown(made, kelpie_trace, last_counts):
+                kelpie_trace.emit("Reserve", [5])
+                last_counts.append(1)
+            """)
+        output = self.expect(False, [*self.PYTEST, name], "= 2 failed, 4 passed in", "violated at event 2")
+        self.assertNotRegex(output, "PASSED .*test_bad|exited with 3")
+
+    def test_a_violation_is_one_failed_test_with_reruns_or_a_teardown_that_raises(self):
+        name = self.save("specs/test_again.py", """
+            import pytest
+            pytestmark = pytest.mark.kelpie("--spec", "Seats.tla")
+            COUNTS = [1, 6]
+
+            @pytest.fixture
+            def broken():
+                yield
+                raise ValueError("in the teardown")
+
+            def test_raises(broken, kelpie_trace): kelpie_trace.emit("Reserve", [6])
+            def test_always(kelpie_trace): kelpie_trace.emit("Reserve", [6])
+            def test_at_first(kelpie_trace): kelpie_trace.emit("Reserve", [COUNTS.pop()])
+            """)
+        self.expect(False, [*self.PYTEST, name, "-k", "raises"], "= 1 failed, 2 deselected, 1 error in",
+                    "Seats violated", "in the teardown")
+        rerun = """
+            from _pytest.runner import runtestprotocol
+            def pytest_runtest_protocol(item, nextitem):
+                reports = runtestprotocol(item, log=False, nextitem=nextitem)
+                if any(report.failed for report in reports):
+                    item._initrequest()
+                    reports = runtestprotocol(item, log=False, nextitem=nextitem)
+                for report in reports: item.ihook.pytest_runtest_logreport(report=report)
+                return True
+            """
+        # Pytest loads the first before Kelpie's plugin, and the second after it.
+        for plugin, options in (("rerun.py", ["-p", "rerun"]), ("conftest.py", [])):
+            self.save(plugin, rerun)
+            self.expect(False, [*self.PYTEST, *options, name, "-k", "not raises"],
+                        "= 1 failed, 1 passed, 1 deselected in", "Seats violated")
+
     def test_recorder(self):
         self.expect(True, ["python3", self.save("record.py", """
             import collections, concurrent.futures, enum, os, sys, pytest
