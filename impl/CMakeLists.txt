@@ -118,10 +118,20 @@ if(KELPIE_NODE)
     LINKS ${MICROHTTPD_LIBRARY})
   kelpie_impl_proto(node_service server)
   target_link_libraries(kelpie_impl_server PRIVATE kelpie_impl_node_service_proto)
+  kelpie_room(impl/disk SOURCES power_loss.cpp faulty_disk.cpp)
+  add_library(kelpie_disk MODULE disk/preload.cpp)
+  set_target_properties(kelpie_disk PROPERTIES
+    PREFIX "" OUTPUT_NAME kelpie-disk LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+  target_include_directories(kelpie_disk PRIVATE ${PROJECT_SOURCE_DIR})
+  # It runs before a sanitizer has started. Fortified headers would define some of its functions.
+  target_compile_options(kelpie_disk PRIVATE -fno-sanitize=all -U_FORTIFY_SOURCE)
+  target_link_options(kelpie_disk PRIVATE -fno-sanitize=all)
+  target_link_libraries(kelpie_disk PRIVATE ${CMAKE_DL_LIBS} Threads::Threads kelpie_warnings)
+  add_dependencies(kelpie_impl_disk kelpie_disk)
   kelpie_room(impl/torture
     SOURCES small_disk.cpp proxy.cpp child_process.cpp history.cpp local_cluster.cpp workload.cpp unattended.cpp nemesis.cpp torture_run.cpp
-            torture_verb.cpp etcd_cluster.cpp tool_ledger.cpp namespaces.cpp
-    DEPENDS impl/server impl/main impl/sim trace/options trace/file)
+            torture_verb.cpp etcd_cluster.cpp tool_ledger.cpp namespaces.cpp backlog.cpp
+    DEPENDS impl/disk impl/server impl/main impl/sim trace/options trace/file)
   add_executable(kelpie-node torture/kelpie_node_main.cpp)
   target_link_libraries(kelpie-node PRIVATE kelpie_impl_torture kelpie_warnings)
 endif()

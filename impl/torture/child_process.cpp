@@ -7,10 +7,13 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <csignal>
 #include <cstdlib>
+#include <cstring>
 #include <sstream>
+#include <string_view>
 #include <system_error>
 
 #include "impl/server/posix.h"
@@ -33,13 +36,23 @@ std::string FindProgram(const std::string& name, const std::string& package) {
   throw std::system_error(ENOENT, std::generic_category(), name + " (Debian's " + package + ") is not in PATH");
 }
 
-ChildProcess::ChildProcess(const std::vector<std::string>& command, const std::string& output_path, int net) {
+ChildProcess::ChildProcess(const std::vector<std::string>& command, const std::string& output_path, int net,
+                           const std::vector<std::string>& environment) {
   const server::Descriptor output(open(output_path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0644));
   if (!output.is_open()) throw std::system_error(errno, std::generic_category(), "cannot create " + output_path);
   std::vector<char*> arguments;
   arguments.reserve(command.size() + 1);
   for (const std::string& word : command) arguments.push_back(const_cast<char*>(word.c_str()));
   arguments.push_back(nullptr);
+  std::vector<char*> variables;
+  variables.reserve(environment.size());
+  for (const std::string& variable : environment) variables.push_back(const_cast<char*>(variable.c_str()));
+  for (char** variable = environ; *variable != nullptr; ++variable) {
+    const std::string_view name(*variable, std::strcspn(*variable, "=") + 1);
+    const auto has_name = [name](const std::string& own) { return own.starts_with(name); };
+    if (std::none_of(environment.begin(), environment.end(), has_name)) variables.push_back(*variable);
+  }
+  variables.push_back(nullptr);
   const pid_t parent = getpid();
   pid_ = fork();
   if (pid_ < 0) throw std::system_error(errno, std::generic_category(), "cannot start " + command.front());
@@ -50,7 +63,7 @@ ChildProcess::ChildProcess(const std::vector<std::string>& command, const std::s
   if (setpgid(0, 0) == 0 && prctl(PR_SET_PDEATHSIG, SIGKILL) == 0 && getppid() == parent &&
       (net < 0 || setns(net, CLONE_NEWNET) == 0) && dup2(output.number(), STDOUT_FILENO) >= 0 &&
       dup2(output.number(), STDERR_FILENO) >= 0) {
-    execv(arguments.front(), arguments.data());
+    execve(arguments.front(), arguments.data(), variables.data());
   }
   _exit(kExitCannotExecute);
 }

@@ -19,8 +19,10 @@ namespace kelpie::torture {
 class ChildProcess {
  public:
   // Standard output and standard error go to a new file. `net` is a descriptor of the network namespace that the
-  // process runs in; -1: that of this thread.
-  ChildProcess(const std::vector<std::string>& command, const std::string& output_path, int net = -1);
+  // process runs in; -1: that of this thread. `environment` has NAME=VALUE for variables that differ from this
+  // process's.
+  ChildProcess(const std::vector<std::string>& command, const std::string& output_path, int net = -1,
+               const std::vector<std::string>& environment = {});
   ~ChildProcess() { (void)Kill(); }
   ChildProcess(const ChildProcess&) = delete;
   ChildProcess& operator=(const ChildProcess&) = delete;

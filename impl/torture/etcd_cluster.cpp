@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "impl/etcd/etcd_store.h"
-#include "impl/torture/proxy.h"
 
 namespace kelpie::torture {
 namespace {
@@ -25,10 +24,11 @@ std::string RandomLoopbackHost() {
 
 }  // namespace
 
-EtcdCluster::EtcdCluster(std::string folder, std::size_t size, const Namespaces* namespaces)
+EtcdCluster::EtcdCluster(std::string folder, std::size_t size, Namespaces* namespaces, Proxy* proxy)
     : folder_(std::move(folder)),
       program_(FindProgram("etcd", "etcd-server")),
       namespaces_(namespaces),
+      proxy_(namespaces == nullptr ? proxy : nullptr),
       members_(size) {
   std::filesystem::create_directories(folder_ + "/logs");
   const std::string loopback = RandomLoopbackHost();
@@ -40,6 +40,11 @@ EtcdCluster::EtcdCluster(std::string folder, std::size_t size, const Namespaces*
     member.host = has_host ? namespaces_->HostOf(member.name).ip : loopback;
     member.client_port = has_host ? kEtcdClientPort : reserved.emplace_back(ListenOnFreePort(loopback)).port;
     member.peer_port = has_host ? kEtcdPeerPort : reserved.emplace_back(ListenOnFreePort(loopback)).port;
+    member.peer_url = UrlOf("http", member.host, member.peer_port);
+    if (proxy_ == nullptr) continue;
+    member.from_peers = proxy_->AddLink();
+    proxy_->SetTarget(member.from_peers, member.peer_port, member.host);
+    member.peer_url = "http://" + proxy_->AddressOf(member.from_peers);
   }
 }
 
@@ -57,20 +62,19 @@ std::optional<rpc::Tls> EtcdCluster::ClientTls() const {
 void EtcdCluster::StartAll() {
   std::string peers;
   for (const Member& peer : members_) {
-    peers += (peers.empty() ? "" : ",") + peer.name + "=" + UrlOf("http", peer.host, peer.peer_port);
+    peers += (peers.empty() ? "" : ",") + peer.name + "=" + peer.peer_url;
   }
   for (Member& member : members_) {
     if (member.process) continue;
     const Host* host = namespaces_ == nullptr ? nullptr : &namespaces_->HostOf(member.name);
     const std::string client_url = UrlOf(host == nullptr ? "http" : "https", member.host, member.client_port);
-    const std::string peer_url = UrlOf("http", member.host, member.peer_port);
     std::vector<std::string> command = {program_,
                                         "--name=" + member.name,
                                         "--data-dir=" + folder_ + "/data/" + member.name,
                                         "--listen-client-urls=" + client_url,
                                         "--advertise-client-urls=" + client_url,
-                                        "--listen-peer-urls=" + peer_url,
-                                        "--initial-advertise-peer-urls=" + peer_url,
+                                        "--listen-peer-urls=" + UrlOf("http", member.host, member.peer_port),
+                                        "--initial-advertise-peer-urls=" + member.peer_url,
                                         "--initial-cluster=" + peers};
     if (host != nullptr) {
       command.insert(command.end(), {"--client-cert-auth", "--trusted-ca-file=" + host->authority_path,
@@ -85,6 +89,24 @@ void EtcdCluster::StartAll() {
 bool EtcdCluster::Kill(std::size_t member) {
   const std::unique_ptr<ChildProcess> process = std::move(members_[member].process);
   return process && process->Kill();
+}
+
+std::uint64_t EtcdCluster::Isolate(std::optional<std::size_t> member) {
+  if (namespaces_ != nullptr) {
+    if (!member) return namespaces_->Drop({});
+    std::vector<std::string> others;
+    for (std::size_t other = 0; other < size(); ++other) {
+      if (other != *member) others.push_back(NameOf(other));
+    }
+    return namespaces_->Drop({{{NameOf(*member)}, others}, {others, {NameOf(*member)}}});
+  }
+  std::uint64_t bytes = 0;
+  for (std::size_t target = 0; target < size(); ++target) {
+    // A member names its own URL in a header of each request to another one.
+    const std::string greeting = member && target != *member ? members_[*member].peer_url + "\r\n" : "";
+    bytes += proxy_->SetFault(members_[target].from_peers, {member.has_value(), member.has_value(), 0, greeting});
+  }
+  return bytes;
 }
 
 std::optional<std::size_t> EtcdCluster::FindLeader() const {

@@ -17,13 +17,15 @@
 
 #include "impl/torture/child_process.h"
 #include "impl/torture/namespaces.h"
+#include "impl/torture/proxy.h"
 
 namespace kelpie::torture {
 
 class EtcdCluster {
  public:
-  // Requires: the namespaces, if any, have a host for each name of NameOf, and outlive the cluster.
-  EtcdCluster(std::string folder, std::size_t size, const Namespaces* namespaces = nullptr);
+  // Requires: the namespaces, if any, have a host for each name of NameOf, and outlive the cluster. So does the
+  // proxy, through which the members reach each other if there are no namespaces.
+  EtcdCluster(std::string folder, std::size_t size, Namespaces* namespaces = nullptr, Proxy* proxy = nullptr);
 
   [[nodiscard]] static std::string NameOf(std::size_t member) { return "etcd" + std::to_string(member + 1); }
   [[nodiscard]] std::size_t size() const { return members_.size(); }
@@ -36,6 +38,9 @@ class EtcdCluster {
   void StartAll();
   // Returns whether it died of SIGKILL.
   bool Kill(std::size_t member);
+  // Cuts the member off from the others, and not from its clients. None: it heals that. Returns how many bytes or
+  // packets the previous cut held back. Requires: there are namespaces or a proxy.
+  std::uint64_t Isolate(std::optional<std::size_t> member);
   [[nodiscard]] std::optional<std::size_t> FindLeader() const;
   // The log of a member that ended by itself; empty: none did.
   [[nodiscard]] std::string FindCrash();
@@ -46,6 +51,8 @@ class EtcdCluster {
     std::string host;
     std::uint16_t client_port = 0;
     std::uint16_t peer_port = 0;
+    std::string peer_url;  // where the others reach it
+    Proxy::Link from_peers = 0;
     std::unique_ptr<ChildProcess> process;
     int starts = 0;
     std::string log_path;
@@ -53,7 +60,8 @@ class EtcdCluster {
 
   std::string folder_;
   std::string program_;
-  const Namespaces* namespaces_;
+  Namespaces* namespaces_;
+  Proxy* proxy_;
   std::vector<Member> members_;
 };
 

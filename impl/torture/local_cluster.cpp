@@ -47,9 +47,16 @@ LocalCluster::LocalCluster(LocalClusterOptions options)
                                     : nullptr) {
   if (namespaces_) client_tls_ = namespaces_->client_tls();
   std::filesystem::create_directories(options_.folder + "/logs");
-  if (options_.uses_etcd) etcd_ = std::make_unique<EtcdCluster>(options_.folder, kEtcdMembers, namespaces_.get());
+  std::filesystem::create_directories(options_.folder + "/data");
+  if (options_.uses_etcd) {
+    Proxy* proxy = options_.is_bare ? nullptr : &proxy_;
+    etcd_ = std::make_unique<EtcdCluster>(options_.folder, kEtcdMembers, namespaces_.get(), proxy);
+  }
   for (const std::string& name : options_.members) {
     Node& node = nodes_[name] = {.from_clients = proxy_.AddLink(), .from_peers = proxy_.AddLink()};
+    if (!options_.disk_library.empty()) {
+      node.disk = std::make_unique<disk::FaultyDisk>(options_.disk_library, options_.folder + "/data/" + name);
+    }
     for (std::size_t member = 0; member < (etcd_ ? kEtcdMembers : 1); ++member) {
       node.to_store.push_back(proxy_.AddLink());
       if (etcd_) proxy_.SetTarget(node.to_store.back(), etcd_->ClientPort(member), etcd_->HostOf(member));
@@ -125,8 +132,9 @@ void LocalCluster::Start(const std::string& node) {
   for (std::string& word : ClockOptions(node)) command.push_back(std::move(word));
   if (!options_.bug.empty()) add("--bug", options_.bug);
   state.log_path = options_.folder + "/logs/" + node + "." + std::to_string(++state.starts) + ".log";
-  state.process = std::make_unique<ChildProcess>(command, state.log_path,
-                                                 namespaces_ ? namespaces_->HostOf(node).net.number() : -1);
+  state.process =
+      std::make_unique<ChildProcess>(command, state.log_path, namespaces_ ? namespaces_->HostOf(node).net.number() : -1,
+                                     state.disk ? state.disk->Environment() : std::vector<std::string>());
   std::uint16_t port = 0;
   Await(node + " to listen", [&] {
     port = PortInLog(state.log_path);
@@ -161,19 +169,30 @@ bool LocalCluster::FillDisk(const std::string& node, std::uint64_t slack_bytes) 
   const bool is_limited = is_real
                               ? ProcessOf(node).Pause() && disk_->SetFreeBytes(slack_bytes) && ProcessOf(node).Resume()
                               : LimitFiles(node, slack_bytes);
-  Node& state = nodes_.at(node);
-  const std::unique_ptr<ChildProcess> process = std::move(state.process);
+  const std::unique_ptr<ChildProcess> process = std::move(nodes_.at(node).process);
   if (is_limited) Await(node + " to stop on its full disk", [&process] { return process->Poll().has_value(); });
   SetPort(node, 0);
   if (!is_limited || (is_real && !disk_->SetFreeBytes(std::nullopt))) return false;
-  if (process->Wait() != cluster::kExitBadInput) ThrowCrashed(node, process->Wait());
-  const std::string log = server::ReadWholeFile(state.log_path).value_or("");
-  const std::size_t failure = log.find(R"("event":"failed")");
-  return log.find("/data/" + node + "/", failure) != std::string::npos &&
-         log.find(is_real ? "No space left on device" : "File too large", failure) != std::string::npos;
+  return HasReported(node, process->Wait(), is_real ? "No space left on device" : "File too large");
 }
 
-std::uint64_t LocalCluster::SetFault(const std::string& node, LinkFault fault) {
+bool LocalCluster::AwaitDiskFailure(const std::string& node) {
+  const std::unique_ptr<ChildProcess> process = std::move(nodes_.at(node).process);
+  Await("the disk of " + node + " to fail", [&] { return DiskOf(node).hit_count() > 0 || process->Poll(); });
+  const std::int64_t end_ms = server::NowMs() + options_.ttl_ms;
+  Await(node + " to stop", [&] { return process->Poll() || server::NowMs() > end_ms; });
+  SetPort(node, 0);
+  return !process->Kill() && HasReported(node, process->Wait(), "Input/output error");
+}
+
+bool LocalCluster::HasReported(const std::string& node, int exit, const char* error) const {
+  if (exit != cluster::kExitBadInput) ThrowCrashed(node, exit);
+  const std::string log = server::ReadWholeFile(nodes_.at(node).log_path).value_or("");
+  const std::size_t failure = log.find(R"("event":"failed")");
+  return log.find("/data/" + node + "/", failure) != std::string::npos && log.find(error, failure) != std::string::npos;
+}
+
+std::uint64_t LocalCluster::SetFault(const std::string& node, const LinkFault& fault) {
   if (namespaces_) {
     const std::int64_t slow_percent = fault.delay_ms > 0 ? kSlowLinkLossPercent : 0;
     std::vector<PacketLoss> losses = {{{node}, namespaces_->names(), fault.holds_requests ? 100 : slow_percent},
@@ -190,6 +209,14 @@ std::uint64_t LocalCluster::ResetLinks(const std::string& node) {
   std::uint64_t count = proxy_.Reset(nodes_.at(node).from_peers);
   for (const Proxy::Link link : nodes_.at(node).to_store) count += proxy_.Reset(link);
   return count;
+}
+
+void LocalCluster::PinToEtcdMember(const std::string& node, std::optional<std::size_t> member) {
+  const std::vector<Proxy::Link>& links = nodes_.at(node).to_store;
+  for (std::size_t own = 0; own < links.size(); ++own) {
+    proxy_.SetTarget(links[own], etcd_->ClientPort(member.value_or(own)), etcd_->HostOf(member.value_or(own)));
+    if (member != own) proxy_.Reset(links[own]);
+  }
 }
 
 void LocalCluster::Stop(const std::string& node) {

@@ -17,6 +17,7 @@
 #include <string>
 #include <vector>
 
+#include "impl/disk/faulty_disk.h"
 #include "impl/torture/child_process.h"
 #include "impl/torture/etcd_cluster.h"
 #include "impl/torture/namespaces.h"
@@ -49,6 +50,7 @@ struct LocalClusterOptions {
   bool uses_namespaces = false;
   bool has_small_disk = false;  // the first node's directory is a file system of its own, if one can be mounted
   std::optional<std::uint64_t> clock_seed = std::nullopt;  // each node has its own clock; none: all read the machine's
+  std::string disk_library = {};  // the path of disk::kLibraryName; empty: the nodes have no FaultyDisk
 };
 
 class LocalCluster {
@@ -82,13 +84,20 @@ class LocalCluster {
   // Makes the node's writes fail once its files exceed the size of its log by `slack_bytes`.
   // ChildProcess::LimitFileSize lifts the limit.
   bool LimitFiles(const std::string& node, std::uint64_t slack_bytes);
+  // Requires: the options name the library.
+  [[nodiscard]] disk::FaultyDisk& DiskOf(const std::string& node) { return *nodes_.at(node).disk; }
+  // Waits until the disk's fault has hit, and then for up to one TTL until the process has ended. Kills it otherwise.
+  // Returns whether it reported the error of its data directory.
+  bool AwaitDiskFailure(const std::string& node);
   // Requires: the node has a process.
   [[nodiscard]] ChildProcess& ProcessOf(const std::string& node) { return *nodes_.at(node).process; }
   // Of the node's link to the store and of its peers' links to it. They return what Proxy's functions return. With
   // namespaces a fault applies to all packets between the node and other hosts, and replaces any other fault; a delay
   // is that of retransmissions, and no connection is reset.
-  std::uint64_t SetFault(const std::string& node, LinkFault fault);
+  std::uint64_t SetFault(const std::string& node, const LinkFault& fault);
   std::uint64_t ResetLinks(const std::string& node);
+  // Leads all of the node's links to one member of etcd; none: each to its own. It does nothing with namespaces.
+  void PinToEtcdMember(const std::string& node, std::optional<std::size_t> member);
 
   // Stops every node.
   void Shutdown();
@@ -102,6 +111,7 @@ class LocalCluster {
     Proxy::Link from_clients = 0;
     Proxy::Link from_peers = 0;
     std::vector<Proxy::Link> to_store;  // one for each member of etcd
+    std::unique_ptr<disk::FaultyDisk> disk;
     std::unique_ptr<ChildProcess> process;
     int starts = 0;
     std::uint16_t port = 0;
@@ -112,14 +122,16 @@ class LocalCluster {
   [[nodiscard]] std::vector<std::string> NetworkOptions(const std::string& node) const;
   [[nodiscard]] std::vector<std::string> ClockOptions(const std::string& node) const;
   void SetPort(const std::string& node, std::uint16_t port);
+  // Returns whether the last process failed with this error of its data directory. Throws if it crashed.
+  [[nodiscard]] bool HasReported(const std::string& node, int exit, const char* error) const;
   [[noreturn]] void ThrowCrashed(const std::string& node, int exit) const;
 
   LocalClusterOptions options_;
   std::unique_ptr<Namespaces> namespaces_;  // before the proxy, whose thread must start in the new namespace
   std::unique_ptr<SmallDisk> disk_;         // after them, which may give the right to mount, and before any thread
   std::optional<rpc::Tls> client_tls_;
-  std::unique_ptr<EtcdCluster> etcd_;
   Proxy proxy_;
+  std::unique_ptr<EtcdCluster> etcd_;
   std::map<std::string, Node> nodes_;
 };
 

@@ -9,6 +9,13 @@ using server::ActorStatus;
 using server::NowMs;
 using server::SleepMs;
 
+namespace {
+
+constexpr std::int64_t kNothingSurvives = 0;
+constexpr std::int64_t kSomeSurvive = 300;
+
+}  // namespace
+
 std::vector<Nemesis::Fault> Nemesis::Faults(const LocalClusterOptions& options) {
   std::vector<Fault> faults = {{"kill", &Nemesis::KillOwner},
                                {"kill_primary", &Nemesis::KillPrimary},
@@ -24,7 +31,11 @@ std::vector<Nemesis::Fault> Nemesis::Faults(const LocalClusterOptions& options) 
                                {"drain", &Nemesis::DrainAndRejoin},
                                {"full_wal", &Nemesis::FillWal},
                                {"kill_with_backlog", &Nemesis::KillWithBacklog},
-                               {"outage_with_backlog", &Nemesis::AcceptInOutage}};
+                               {"outage_with_backlog", &Nemesis::AcceptInOutage},
+                               {"power_loss", &Nemesis::CutPower},
+                               {"power_loss_all", &Nemesis::CutPowerOfAll},
+                               {"failed_wal_write", &Nemesis::FailWalWrite},
+                               {"failed_wal_sync", &Nemesis::FailWalSync}};
   if (options.uses_namespaces) {
     std::erase_if(faults, [](const Fault& fault) { return fault.inject == &Nemesis::ResetLinks; });
     faults.push_back({"partition", &Nemesis::Partition});
@@ -34,9 +45,13 @@ std::vector<Nemesis::Fault> Nemesis::Faults(const LocalClusterOptions& options) 
   if (options.uses_etcd) {
     faults.push_back({"kill_etcd_leader", &Nemesis::KillEtcdLeader});
     faults.push_back({"lose_quorum", &Nemesis::LoseQuorum});
+    faults.push_back({"lagging_etcd_member", &Nemesis::ReadFromLaggingMember});
   } else {
     faults.push_back({"kill_store", &Nemesis::KillStore});
     faults.push_back({"full_disk", &Nemesis::FillDisk});
+    faults.push_back({"power_loss_store", &Nemesis::CutPowerOfStore});
+    faults.push_back({"failed_store_write", &Nemesis::FailStoreWrite});
+    faults.push_back({"failed_store_sync", &Nemesis::FailStoreSync});
   }
   return faults;
 }
@@ -46,7 +61,8 @@ Nemesis::Nemesis(LocalCluster& cluster, Workload& workload, const sim::Random& r
       workload_(workload),
       options_(cluster.options()),
       random_(random),
-      client_(cluster.ClientAddress(options_.members.front()), cluster.client_tls()) {
+      client_(cluster.ClientAddress(options_.members.front()), cluster.client_tls()),
+      backlog_(cluster) {
   cluster_.Await("the first node to answer", [this] { return client_.Open(SoonMs()).has_value(); });
 }
 
@@ -86,38 +102,139 @@ bool Nemesis::KillWithBacklog() {
   return has_died;
 }
 
-// Only this fault calls the counter, so its count must equal the calls that were accepted.
 bool Nemesis::AcceptInOutage() {
-  constexpr const char* kCounter = "backlog";
   constexpr std::uint64_t kCalls = 300;
-  constexpr std::uint64_t kClients = 4;
-  const std::string victim = PrepareVictim();
-  server::Client client(cluster_.client_tls());
-  const auto complete = [&](const std::string& what, const machines::ClientCall& call, machines::CallOutcome wanted) {
-    std::string reply;
-    cluster_.Await(victim + " to " + what, [&] {
-      const auto result = client.Ask<machines::CallResult>(cluster_.ClientAddress(victim), call, options_.ttl_ms);
-      if (result) reply = result->reply;
-      return result && result->outcome == wanted;
-    });
-    return reply;
-  };
-  cluster_.SetFault(victim, {.holds_requests = true, .holds_replies = true});
-  for (const std::uint64_t end = backlog_count_ + kCalls; backlog_count_ < end; ++backlog_count_) {
-    const std::string name = "nemesis" + std::to_string(backlog_count_ % kClients);
-    complete("accept a call without the store", {kCounter, name, backlog_count_ / kClients + 1, "add", true},
-             machines::CallOutcome::kAccepted);
-  }
+  const std::string victim = PrepareBacklog();
+  backlog_.Accept(victim, kCalls);
   cluster_.Stop(victim);
   const bool was_cut_off = cluster_.SetFault(victim, {}) > 0;
   cluster_.Start(victim);
-  cluster_.Await(victim + " to drain its backlog", [&] { return cluster_.CountLogged(victim, "wal_replayed") > 0; });
-  const std::string count = complete("answer a read", {kCounter, "", 0, "get"}, machines::CallOutcome::kCommitted);
-  if (count != std::to_string(backlog_count_) && backlog_anomaly_.empty()) {
-    backlog_anomaly_ = std::string(kCounter) + ": " + std::to_string(backlog_count_) +
-                       " calls were accepted during outages, and the count is " + count;
-  }
+  backlog_.Verify(victim);
   return was_cut_off;
+}
+
+std::string Nemesis::PrepareBacklog() {
+  std::string victim = PrepareVictim();
+  cluster_.SetFault(victim, {.holds_requests = true, .holds_replies = true});
+  backlog_.Accept(victim, 2 + random_.Below(8));
+  return victim;
+}
+
+void Nemesis::HoldSyncs(const std::string& node) {
+  disk::FaultyDisk& disk = cluster_.DiskOf(node);
+  disk.Inject(disk::Fault::kHeldSyncs);
+  cluster_.Await(node + " to sync", [&] { return backlog_.Offer(node) || disk.hit_count() > 0; });
+}
+
+bool Nemesis::LosePower(const std::vector<std::string>& nodes, std::int64_t survival_per_thousand) {
+  for (const std::string& node : nodes) cluster_.Kill(node);
+  std::uint64_t undone_count = 0;
+  for (const std::string& node : nodes) {
+    undone_count += cluster_.DiskOf(node).LosePower([&] { return random_.Chance(survival_per_thousand); });
+    cluster_.ResetLinks(node);  // the proxy must not deliver what the disk has lost
+    cluster_.SetFault(node, {});
+  }
+  for (const std::string& node : nodes) cluster_.Start(node);
+  for (const std::string& node : nodes) backlog_.AwaitReplay(node);
+  backlog_.Verify(nodes.back());
+  return undone_count > 0;
+}
+
+bool Nemesis::CutPower() {
+  const std::string victim = PrepareBacklog();
+  HoldSyncs(victim);
+  return LosePower({victim}, kNothingSurvives);
+}
+
+bool Nemesis::CutPowerOfStore() {
+  const std::string& victim = options_.members.front();
+  WriteQuietCounterElsewhere();
+  disk::FaultyDisk& disk = cluster_.DiskOf(victim);
+  disk.Inject(disk::Fault::kHeldSyncs, "store");
+  // A store that replies before its sync, or never syncs, commits this call.
+  cluster_.Await(victim + " to sync its store",
+                 [&] { return workload_.WriteQuietCounter(cluster_.ClientAddress(victim)) || disk.hit_count() > 0; });
+  return LosePower({victim}, kNothingSurvives);
+}
+
+bool Nemesis::CutPowerOfAll() {
+  const std::string victim = PrepareBacklog();
+  for (const std::string& node : options_.members) cluster_.DiskOf(node).Inject(disk::Fault::kHeldSyncs);
+  HoldSyncs(victim);
+  return LosePower(options_.members, kSomeSurvive);
+}
+
+bool Nemesis::FailWalWrite() {
+  const std::string victim = PrepareBacklog();
+  disk::FaultyDisk& disk = cluster_.DiskOf(victim);
+  bool has_hit = true;
+  for (const disk::Fault fault : {disk::Fault::kFailedWrite, disk::Fault::kShortWrites}) {
+    disk.Inject(fault, "wal");
+    backlog_.Accept(victim, 2);
+    has_hit = has_hit && disk.hit_count() > 0;
+  }
+  LosePower({victim}, kSomeSurvive);
+  return has_hit;
+}
+
+// Some syncs of the log's recovery fail too.
+bool Nemesis::FailWalSync() {
+  const std::string victim = PrepareBacklog();
+  disk::FaultyDisk& disk = cluster_.DiskOf(victim);
+  disk.Inject(disk::Fault::kFailedSyncs, "wal", 1 + 2 * random_.Below(16));
+  backlog_.Accept(victim, 2);
+  const bool has_hit = disk.hit_count() > 0;
+  LosePower({victim}, kNothingSurvives);
+  return has_hit;
+}
+
+bool Nemesis::FailStoreWrite() {
+  const std::string& victim = options_.members.front();
+  disk::FaultyDisk& disk = cluster_.DiskOf(victim);
+  disk.Inject(disk::Fault::kShortWrites, "store");
+  WriteQuietCounterElsewhere();
+  disk.Inject(disk::Fault::kFailedWrite, "store");
+  const bool has_failed = cluster_.AwaitDiskFailure(victim);
+  cluster_.Start(victim);
+  return has_failed;
+}
+
+// The next process may still read what the sync has lost, and must not rely on it after a power loss.
+bool Nemesis::FailStoreSync() {
+  const std::string& victim = options_.members.front();
+  cluster_.DiskOf(victim).Inject(disk::Fault::kFailedSyncs, "store");
+  const bool has_failed = cluster_.AwaitDiskFailure(victim);
+  if (has_failed && random_.Chance(500)) {
+    cluster_.Start(victim);
+    WriteQuietCounterElsewhere();
+  }
+  LosePower({victim}, kSomeSurvive);
+  return has_failed;
+}
+
+// Any node answers a read of an actor that never had an owner from the store's rows alone. So new counters are written
+// through the leader, and read at a node that reaches only a member which is cut off from it.
+bool Nemesis::ReadFromLaggingMember() {
+  EtcdCluster& etcd = *cluster_.etcd();
+  const std::size_t leader = AwaitEtcdLeader();
+  const std::size_t lagging = (leader + 1 + random_.Below(etcd.size() - 1)) % etcd.size();
+  const std::string victim = DrawFrom(std::span(options_.members).subspan(1));
+  for (const std::string& node : options_.members) cluster_.PinToEtcdMember(node, node == victim ? lagging : leader);
+  const auto serves = [&](const std::string& node) {
+    return workload_.CallOnce(cluster_.ClientAddress(node), {"fresh0", "", 0, "get"});
+  };
+  cluster_.Await("the nodes to reach etcd again", [&] { return serves(options_.members.front()) && serves(victim); });
+  etcd.Isolate(lagging);
+  bool has_missed_commit = false;
+  for (int count = 0; count < 2; ++count) {
+    const std::string counter = "fresh" + std::to_string(++fresh_count_);
+    if (!workload_.CallOnce(cluster_.ClientAddress(options_.members.front()), {counter, "nemesis", 1, "add"})) continue;
+    has_missed_commit = true;
+    workload_.CallOnce(cluster_.ClientAddress(victim), {counter, "", 0, "get"});
+  }
+  const bool was_cut_off = etcd.Isolate(std::nullopt) > 0;
+  for (const std::string& node : options_.members) cluster_.PinToEtcdMember(node, std::nullopt);
+  return has_missed_commit && was_cut_off;
 }
 
 bool Nemesis::KillStore() {
@@ -295,15 +412,10 @@ bool Nemesis::SplitHosts(bool is_two_way) {
 bool Nemesis::IsolateEtcdLeader() {
   EtcdCluster& etcd = *cluster_.etcd();
   const std::size_t leader = AwaitEtcdLeader();
-  const std::vector<std::string> isolated = {EtcdCluster::NameOf(leader)};
-  std::vector<std::string> others;
-  for (std::size_t member = 0; member < etcd.size(); ++member) {
-    if (member != leader) others.push_back(EtcdCluster::NameOf(member));
-  }
-  cluster_.namespaces()->Drop({{isolated, others}, {others, isolated}});
+  etcd.Isolate(leader);
   cluster_.Await("etcd to elect another leader", [&] { return etcd.FindLeader().value_or(leader) != leader; });
   MoveActorsFor(DrawMs(50, 150));
-  return cluster_.namespaces()->Drop({}) > 0;
+  return etcd.Isolate(std::nullopt) > 0;
 }
 
 bool Nemesis::DrainAndRejoin() {

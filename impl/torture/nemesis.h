@@ -4,8 +4,8 @@
 //   for (const Fault& fault : Nemesis::Faults(options)) has_evidence = (nemesis.*fault.inject)();
 //
 // Each function injects one fault into a healthy cluster, heals it, and returns whether it left evidence: a signal that
-// the kernel confirmed, bytes that the proxy held, packets that nftables dropped, or rows of the store that changed. It
-// throws what LocalCluster::Await throws.
+// the kernel confirmed, bytes that the proxy held, packets that nftables dropped, changes that a disk undid, or rows of
+// the store that changed. It throws what LocalCluster::Await throws.
 #pragma once
 
 #include <cstdint>
@@ -16,6 +16,7 @@
 
 #include "impl/server/cluster_client.h"
 #include "impl/sim/random.h"
+#include "impl/torture/backlog.h"
 #include "impl/torture/local_cluster.h"
 #include "impl/torture/workload.h"
 
@@ -39,7 +40,7 @@ class Nemesis {
   // Of all actors, as the store last showed them.
   [[nodiscard]] std::uint64_t MigrationCount() const;
   // How a drained backlog differed from the accepted calls. Empty: none did.
-  [[nodiscard]] const std::string& backlog_anomaly() const { return backlog_anomaly_; }
+  [[nodiscard]] const std::string& backlog_anomaly() const { return backlog_.anomaly(); }
 
  private:
   bool KillOwner();
@@ -50,6 +51,14 @@ class Nemesis {
   bool KillStore();
   bool FillDisk();
   bool FillWal();
+  bool CutPower();
+  bool CutPowerOfStore();
+  bool CutPowerOfAll();
+  bool FailWalWrite();
+  bool FailWalSync();
+  bool FailStoreWrite();
+  bool FailStoreSync();
+  bool ReadFromLaggingMember();
   bool KillEtcdLeader();
   bool LoseQuorum();
   bool KillInMigration();
@@ -68,6 +77,13 @@ class Nemesis {
   bool SplitHosts(bool is_two_way);
   bool KillUntilTakeover(const std::string& victim);
   bool PauseUntilTakeover(const std::string& victim);
+  // Cuts a node off, and lets its log accept some calls. Returns the node.
+  [[nodiscard]] std::string PrepareBacklog();
+  // Holds the node's syncs, and waits until it is in one or has accepted a call without one.
+  void HoldSyncs(const std::string& node);
+  // Kills the nodes, undoes what they have not synced, and starts them again. Each unsynced change survives with this
+  // probability. Returns whether a change was undone.
+  bool LosePower(const std::vector<std::string>& nodes, std::int64_t survival_per_thousand);
   void LeaveAndRejoin(const std::string& node);
 
   // Polls the store, and leaves the status that was accepted in status_.
@@ -97,8 +113,8 @@ class Nemesis {
   server::ClusterStatus status_;
   std::uint64_t takeover_count_ = 0;
   std::uint64_t filler_count_ = 0;
-  std::uint64_t backlog_count_ = 0;
-  std::string backlog_anomaly_;
+  std::uint64_t fresh_count_ = 0;
+  Backlog backlog_;
 };
 
 }  // namespace kelpie::torture

@@ -78,7 +78,7 @@ void Proxy::SetTarget(Link link, std::uint16_t port, const std::string& host) {
   links_[link].target_port = port;
 }
 
-std::uint64_t Proxy::SetFault(Link link, LinkFault fault) {
+std::uint64_t Proxy::SetFault(Link link, const LinkFault& fault) {
   const std::lock_guard lock(mutex_);
   links_[link].fault = fault;
   return std::exchange(links_[link].affected_bytes, 0);
@@ -109,11 +109,17 @@ void Proxy::Poll() {
   auto polled = sockets.begin();
   for (Connection& connection : connections_) {
     LinkState& link = links_[connection.link];
-    if ((polled++)->revents != 0) Read(connection.client, link, link.fault.holds_requests);
-    if ((polled++)->revents != 0) Read(connection.target, link, link.fault.holds_replies);
+    const auto holds = [&](bool is_cut) {
+      return is_cut && connection.greeting.find(link.fault.greeting) != std::string::npos;
+    };
+    if ((polled++)->revents != 0) Read(connection.client, link, holds(link.fault.holds_requests));
+    if (connection.greeting.empty() && !connection.client.chunks.empty()) {
+      connection.greeting = connection.client.chunks.front().bytes;
+    }
+    if ((polled++)->revents != 0) Read(connection.target, link, holds(link.fault.holds_replies));
     connection.is_broken = connection.is_broken ||
-                           (!link.fault.holds_requests && !Forward(connection.client, connection.target)) ||
-                           (!link.fault.holds_replies && !Forward(connection.target, connection.client));
+                           (!holds(link.fault.holds_requests) && !Forward(connection.client, connection.target)) ||
+                           (!holds(link.fault.holds_replies) && !Forward(connection.target, connection.client));
   }
   connections_.remove_if([](const Connection& connection) { return connection.is_broken; });
   for (Link link = 0; polled != sockets.end(); ++link, ++polled) {

@@ -26,6 +26,7 @@ struct LinkFault {
   bool holds_requests = false;  // the bytes from whoever connected
   bool holds_replies = false;
   std::int64_t delay_ms = 0;  // in each direction
+  std::string greeting = {};  // it holds only the connections whose first bytes contain this text
 };
 
 struct Listener {
@@ -47,7 +48,7 @@ class Proxy {
   // For new connections. With port 0 they are closed at once.
   void SetTarget(Link link, std::uint16_t port, const std::string& host = "127.0.0.1");
   // Returns the number of bytes that the previous fault held back or delayed.
-  std::uint64_t SetFault(Link link, LinkFault fault);
+  std::uint64_t SetFault(Link link, const LinkFault& fault);
   // Closes the link's connections, drops what they hold, and returns their number.
   std::uint64_t Reset(Link link);
 
@@ -68,6 +69,7 @@ class Proxy {
     Side client;
     Side target;
     bool is_broken = false;
+    std::string greeting = {};  // the first bytes from the client
   };
   struct LinkState {
     Listener listener;

@@ -188,6 +188,7 @@ int Torture(TortureOptions options, bool json, std::ostream& out, std::ostream& 
   const bool is_temporary = options.cluster.folder.empty();
   const std::string folder = CreateRunFolder(options.cluster.folder);
   options.cluster.program = program;
+  options.cluster.disk_library = program.parent_path() / disk::kLibraryName;
   options.cluster.folder = folder;
   options.cluster.tools = CreateTools(folder, options.cluster.ttl_ms);
   err << "torture: running in " << folder << "\n";

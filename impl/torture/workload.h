@@ -55,6 +55,10 @@ class Workload {
   // commits.
   bool WriteQuietCounter(const std::string& address);
   void ReadQuietCounter(const std::string& address);
+  // Returns whether the call was committed or accepted.
+  bool CallOnce(const std::string& address, const machines::ClientCall& call) {
+    return AttemptAt(address, quiet_, call).has_value();
+  }
   // Also starts no further unattended work.
   void StopLoggedCalls();
   // See Unattended::AwaitEnd. Requires: StopLoggedCalls was called.

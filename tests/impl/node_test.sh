@@ -389,8 +389,8 @@ tortured() {
   at_least queries 1000
 }
 
-test_torture() { tortured embedded 17; }
-test_torture_etcd() { tortured etcd 17; }
+test_torture() { tortured embedded 24; }
+test_torture_etcd() { tortured etcd 22; }
 
 test_torture_bug() {
   expect 1 'KelpieOwnership violated' torture --minutes 0 --faults kill,pause --bug hasty_takeover --out run
