@@ -67,6 +67,7 @@ kelpie_room(impl/node
   SOURCES event_writer.cpp store_witness.cpp lease_terms.cpp emit.cpp lease_node.cpp log_emit.cpp log_node.cpp
           migration_terms.cpp migration_emit.cpp membership_emit.cpp membership_node.cpp
           derived_steps.cpp placement_claims.cpp ownership_emit.cpp projector.cpp causal_order.cpp log_instances.cpp
+          session_ttls.cpp
           node.cpp log_worker.cpp clock_rates.cpp
           node_lease_emit.cpp node_log_emit.cpp node_agent_emit.cpp node_call_emit.cpp node_fence_emit.cpp node_emit.cpp
           agent_emit.cpp agent_node.cpp

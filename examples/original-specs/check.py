@@ -163,6 +163,9 @@ def main(run: str, originals: Path, folder: Path) -> int:
     if constants.get("OwnClocks"):
         print("KelpieLease: inconclusive, because the original needs a true time, and this run has none")
         codes.append(2)
+    elif constants.get("MixedTtls"):
+        print("KelpieLease: inconclusive, because the original has one lease duration, and this run has several TTLs")
+        codes.append(2)
     elif "KelpieLease" in names:
         checks.insert(0, lease_check(constants, events))
     if not checks:

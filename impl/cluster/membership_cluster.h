@@ -30,7 +30,7 @@ struct MembershipClusterOptions {
   machines::Bug bug = machines::Bug::kNone;
   std::optional<sim::FaultOptions> faults;  // none: drawn from the seed (sim::Swarm)
   sim::ExtraFaults extra_faults;            // in addition to those
-  // Nodes with a TTL of their own. The specification has one TTL, so it does not accept the trace of such a run.
+  // Nodes with a TTL of their own. The header has one TTL, so the trace of such a run does not conform.
   std::map<std::string, std::int64_t> node_ttls_ms;
 };
 

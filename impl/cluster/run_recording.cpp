@@ -6,7 +6,7 @@
 namespace kelpie::cluster {
 
 RunRecording::RunRecording(wire::RecordStart start, Stage& stage) : start_(std::move(start)), stage_(stage) {
-  const std::size_t file = AddFile("");
+  const std::size_t file = AddFile("", start_.ttl_ms);
   stage_.store.OnCommit([this, file](const store::CommitRecord& commit) { Append(file, commit); });
   stage_.store.OnDecided([this, file](const store::Transaction& request) { Append(file, wire::Received{request}); },
                          [this](const store::Decision& decision) {
@@ -19,15 +19,18 @@ node::OwnershipObserver& RunRecording::AddProcess(const std::string& node) {
   return recorders_.emplace_back(AddFileOf(node));
 }
 
-node::StepRecorder::Sink RunRecording::AddFileOf(const std::string& node) {
-  return [this, file = AddFile(node)](wire::RecordBody body) { Append(file, std::move(body)); };
+node::StepRecorder::Sink RunRecording::AddFileOf(const std::string& node, std::optional<std::int64_t> ttl_ms) {
+  const std::size_t file = AddFile(node, ttl_ms.value_or(start_.ttl_ms));
+  return [this, file](wire::RecordBody body) { Append(file, std::move(body)); };
 }
 
-std::size_t RunRecording::AddFile(const std::string& node) {
+std::size_t RunRecording::AddFile(const std::string& node, std::int64_t ttl_ms) {
   const std::size_t file = files_.size();
   files_.push_back({(node.empty() ? "store" : node) + "." + std::to_string(file), ""});
-  start_.node = node;
-  Append(file, start_);
+  wire::RecordStart start = start_;
+  start.node = node;
+  start.ttl_ms = ttl_ms;
+  Append(file, std::move(start));
   return file;
 }
 

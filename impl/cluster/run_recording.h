@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <deque>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -25,14 +26,15 @@ class RunRecording {
 
   // The observer lives as long as the recording.
   [[nodiscard]] node::OwnershipObserver& AddProcess(const std::string& node);
-  // The same for a process that writes records itself.
-  [[nodiscard]] node::StepRecorder::Sink AddFileOf(const std::string& node);
+  // The same for a process that writes records itself. Without a TTL, the process has the run's.
+  [[nodiscard]] node::StepRecorder::Sink AddFileOf(const std::string& node,
+                                                   std::optional<std::int64_t> ttl_ms = std::nullopt);
   [[nodiscard]] const std::vector<node::RecordFile>& files() const { return files_; }
   // How many transactions the store has committed, by label.
   [[nodiscard]] const std::map<std::string, std::uint64_t>& commits() const { return commits_; }
 
  private:
-  std::size_t AddFile(const std::string& node);
+  std::size_t AddFile(const std::string& node, std::int64_t ttl_ms);
   void Append(std::size_t file, wire::RecordBody body);
   // Simulated time has whole milliseconds. The nanoseconds count the records within one, which keeps their order.
   [[nodiscard]] std::int64_t NextTimeNs();

@@ -39,11 +39,9 @@ const machines::CallFact* AnswerOfRecord(const wire::RecordBody& body) {
 
 }  // namespace
 
-CausalOrder::CausalOrder(const wire::RecordStart& run, const std::set<store::OperationId>& committed,
-                         std::vector<Source> sources)
-    : committed_(committed),
-      holder_ms_(machines::HolderMs(run.ttl_ms, run.rho_per_thousand)),
-      claimer_ms_(machines::ClaimerMs(run.ttl_ms, run.rho_per_thousand)) {
+CausalOrder::CausalOrder(const SessionTtls& ttls, std::int64_t rho_per_thousand,
+                         const std::set<store::OperationId>& committed, std::vector<Source> sources)
+    : committed_(committed), ttls_(ttls), rho_per_thousand_(rho_per_thousand) {
   for (std::size_t index = 0; index < sources.size(); ++index) {
     Source& source = sources[index];
     clock_names_.push_back(source.clock);
@@ -130,7 +128,7 @@ CausalOrder::Item CausalOrder::TakeOfNode(const std::string& name, const Reading
   const store::OperationId* request = RequestOfRecord(item.record.body);
   if (request != nullptr && committed_.contains(*request)) requested_.insert(*request);
   if (auto* fact = std::get_if<machines::MembershipFact>(&item.record.body)) NoteFact(name, *fact);
-  if (request != nullptr && deadlines_ms_.contains(*request)) node.clock = clock;
+  if (request != nullptr && sent_at_ms_.contains(*request)) node.clock = clock;
   return item;
 }
 
@@ -139,12 +137,14 @@ void CausalOrder::NoteFact(const std::string& name, machines::MembershipFact& fa
   Node& node = nodes_.at(name);
   fact.reading_ms += node.shift_ms;
   fact.request.sent_at_ms += node.shift_ms;
-  if (fact.kind == machines::MembershipFactKind::kObserveSession)
-    node.waits[fact.peer] = {fact.version, fact.reading_ms + claimer_ms_ + 1};
+  if (fact.kind == machines::MembershipFactKind::kObserveSession) {
+    const std::int64_t wait_ms = machines::ClaimerMs(ttls_.At(fact.peer, fact.version), rho_per_thousand_);
+    node.waits[fact.peer] = {fact.version, fact.reading_ms + wait_ms + 1};
+  }
   if (fact.kind != machines::MembershipFactKind::kRequest || !committed_.contains(fact.operation)) return;
   if (fact.request.action == Action::kOpenSession) node.waits.clear();
   if (fact.request.action == Action::kOpenSession || fact.request.action == Action::kRenewSession)
-    deadlines_ms_[fact.operation] = fact.request.sent_at_ms + holder_ms_;
+    sent_at_ms_[fact.operation] = fact.request.sent_at_ms;
 }
 
 CausalOrder::Item CausalOrder::TakeOfStore() {
@@ -154,11 +154,13 @@ CausalOrder::Item CausalOrder::TakeOfStore() {
   if (commit == nullptr) return item;
   commit_version_ = commit->commit_version;
   requested_.erase(commit->operation);
-  const auto deadline = deadlines_ms_.extract(commit->operation);
+  const auto sent_at = sent_at_ms_.extract(commit->operation);
   const auto node = nodes_.find(commit->operation.client);
-  if (deadline.empty() || node == nodes_.end()) return item;
+  if (sent_at.empty() || node == nodes_.end()) return item;
   const auto version = commit->versions.find(machines::SessionKey(node->first));
-  if (version != commit->versions.end()) node->second.session = {version->second, deadline.mapped()};
+  if (version == commit->versions.end()) return item;
+  const std::int64_t life_ms = machines::HolderMs(ttls_.At(node->first, version->second), rho_per_thousand_);
+  node->second.session = {version->second, sent_at.mapped() + life_ms};
   return item;
 }
 

@@ -1,6 +1,6 @@
 // Orders the records of processes that share no clock (docs/adr/0027-runs-on-several-hosts.md).
 //
-//   CausalOrder order(run, committed, std::move(sources));
+//   CausalOrder order(ttls, rho_per_thousand, committed, std::move(sources));
 //   while (const std::optional<CausalOrder::Item> item = order.Next()) Apply(item->record, order.clocks_ms());
 //
 // A node's record follows its earlier ones and the commits that it has seen, itself or through a message. A reply to
@@ -20,6 +20,7 @@
 #include <tuple>
 #include <vector>
 
+#include "impl/node/session_ttls.h"
 #include "impl/wire/record.h"
 
 namespace kelpie::node {
@@ -36,8 +37,9 @@ class CausalOrder {
     wire::Record record;
   };
 
-  // Requires: the sources of one node are in the order of its processes, and `committed` outlives this.
-  CausalOrder(const wire::RecordStart& run, const std::set<store::OperationId>& committed, std::vector<Source> sources);
+  // Requires: the sources of one node are in the order of its processes, and `ttls` and `committed` outlive this.
+  CausalOrder(const SessionTtls& ttls, std::int64_t rho_per_thousand, const std::set<store::OperationId>& committed,
+              std::vector<Source> sources);
 
   // A record whose cause is missing comes when nothing else can, so that its reader reports the gap.
   [[nodiscard]] std::optional<Item> Next();
@@ -73,15 +75,15 @@ class CausalOrder {
   void NoteFact(const std::string& name, machines::MembershipFact& fact);
 
   const std::set<store::OperationId>& committed_;
-  std::int64_t holder_ms_;
-  std::int64_t claimer_ms_;
+  const SessionTtls& ttls_;
+  std::int64_t rho_per_thousand_;
   std::vector<std::string> clock_names_;  // by source
   std::map<std::string, Node> nodes_;
   std::deque<Item> of_store_;
   std::uint64_t commit_version_ = 0;
   std::set<store::OperationId> requested_;
   std::set<std::tuple<std::string, std::uint64_t, std::uint64_t, std::uint64_t>> untaken_answers_;
-  std::map<store::OperationId, std::int64_t> deadlines_ms_;  // of the requests for sessions that will commit
+  std::map<store::OperationId, std::int64_t> sent_at_ms_;  // of the requests for sessions that will commit
   Readings clocks_ms_;
   std::int64_t tick_count_ = 0;
 };

@@ -40,8 +40,8 @@ std::vector<std::string> WithFound(std::vector<std::string> listed, std::set<std
 std::string DifferenceOf(const wire::RecordStart& first, const wire::RecordStart& other) {
   if (first.cluster != other.cluster || first.capacity != other.capacity) return "is of another cluster than";
   if (first.window != other.window) return "is of another kind of node, or has another window of results, than";
-  if (first.ttl_ms != other.ttl_ms || first.rho_per_thousand != other.rho_per_thousand) {
-    return "has another TTL or clock bound, of which the specifications have one each, than";
+  if (first.rho_per_thousand != other.rho_per_thousand) {
+    return "has another clock bound (--rho), of which the specifications have one, than";
   }
   return "";
 }
@@ -256,6 +256,7 @@ tl::expected<Projector, std::string> Projector::Open(std::vector<RecordFile> fil
                    [&projector](const Source& a, const Source& b) {
                      return projector.has_several_clocks_ ? a.number < b.number : a.start_ns < b.start_ns;
                    });
+  projector.ttls_.Finish();
   std::map<std::string, std::uint64_t> processes;
   for (Source& source : projector.sources_) source.process.second = ++processes[source.process.first];
   if (projector.has_several_clocks_) projector.clock_breach_ = projector.FindClockBreach();
@@ -279,12 +280,14 @@ std::string Projector::Add(RecordFile file) {
   has_unnumbered_file_ = has_unnumbered_file_ || start->process == 0;
   if (has_several_clocks_ && has_unnumbered_file_) return kUnordered;
   found_.Add(start->node, *start);
-  while (start->node.empty() || start->window != 0) {
+  ttls_.Add(*start, (*first)->body);
+  while (true) {
     const auto record = reader.Next();
     if (!record) return record.error();
     if (!record->has_value()) break;
     if (const auto* commit = std::get_if<store::CommitRecord>(&(*record)->body)) committed_.insert(commit->operation);
-    found_.Add(start->node, (*record)->body);
+    if (start->node.empty() || start->window != 0) found_.Add(start->node, (*record)->body);
+    ttls_.Add(*start, (*record)->body);
   }
   sources_.push_back({std::move(file), (*first)->time_ns, {start->node, 0}, start->process, start->clock});
   return "";
@@ -307,6 +310,7 @@ MigrationNames Projector::Names() const {
 
 trace::Header Projector::header() const {
   trace::Header header = OwnershipHeader(Names(), run_.capacity, run_.ttl_ms, run_.rho_per_thousand);
+  ttls_.SetConstants(Names().nodes, header);
   if (run_.window != 0) found_.Extend(header, run_.window);
   if (has_several_clocks_) header.constants.emplace_back("OwnClocks", trace::Value::Bool(true));
   if (!clock_breach_.empty()) header.constants.emplace_back("ClocksBeyondRho", trace::Value::Bool(true));
@@ -336,7 +340,7 @@ tl::expected<std::uint64_t, std::string> Projector::ProjectByCauses(EventSink& s
       if (!std::holds_alternative<wire::RecordStart>(next->body)) records.push_back(std::move(*next));
     }
   }
-  CausalOrder order(run_, committed_, std::move(all));
+  CausalOrder order(ttls_, run_.rho_per_thousand, committed_, std::move(all));
   TimelessSink timeless(sink);
   Replay replay(run_, Names(), found_, committed_, timeless);
   while (std::optional<CausalOrder::Item> item = order.Next()) {

@@ -20,6 +20,7 @@
 #include "impl/node/event_writer.h"
 #include "impl/node/migration_emit.h"
 #include "impl/node/node_emit.h"
+#include "impl/node/session_ttls.h"
 #include "impl/wire/record.h"
 
 namespace kelpie::node {
@@ -64,6 +65,7 @@ class Projector {
   bool has_several_clocks_ = false;
   bool has_unnumbered_file_ = false;
   NodeRunNames found_;
+  SessionTtls ttls_;
   std::set<store::OperationId> committed_;
   std::string clock_breach_;
 };

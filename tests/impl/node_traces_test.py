@@ -259,6 +259,26 @@ class NodeTracesTest(NodeTestCase):
         self.run_program("kelpie-checker", "check", "trace", "--all-specs")
         self.assert_named_specifications_are_checked()
 
+    def assert_each_process_has_its_own_ttl(self, *clock):
+        self.options = ["--record", "records"]
+        self.n1 = self.start("n1", *self.options, "--ttl-ms", "1000")
+        for ttl_ms in "2000", "700":
+            self.n2 = self.start("n2", "--join", self.n1.address, *self.options, "--ttl-ms", ttl_ms, *clock)
+            self.take_over()
+        self.project()
+        header = json.loads(next((self.folder / "trace").glob("*.jsonl")).read_text().splitlines()[0])["header"]
+        ttls_ms = {node["#model"]: [change["ms"] for change in changes]
+                   for node, changes in header["constants"]["TtlMs"]["#map"]}
+        self.assertEqual((ttls_ms["n1"], ttls_ms["n2"]), ([1000], [2000, 700]))
+        self.run_program("kelpie-checker", "check", "trace", "--all-specs")
+        self.assert_named_specifications_are_checked()
+
+    def test_each_process_has_its_own_ttl(self):
+        self.assert_each_process_has_its_own_ttl()
+
+    def test_each_process_has_its_own_ttl_on_several_hosts(self):
+        self.assert_each_process_has_its_own_ttl("--clock-offset-ms=500000000", "--clock-drift-ppm=-9000")
+
     def test_clocks_beyond_rho_give_no_pass(self):
         self.options = ["--record", "records", "--ttl-ms", "1000"]
         self.n1 = self.start("n1", *self.options)

@@ -175,13 +175,13 @@ TEST(ProjectorTest, IncompleteOrMixedRecordsAreAnError) {
   altered[1].bytes[200] = static_cast<char>(~altered[1].bytes[200]);
   EXPECT_THAT(ErrorOf(altered), HasSubstr(files[1].name + ": byte "));
 
-  options.lease.ttl_ms *= 2;
+  options.lease.rho_per_thousand *= 2;
   altered = files;
   altered[1] = RecordsOf(options)[1];
-  EXPECT_THAT(ErrorOf(altered), HasSubstr("has another TTL"));
+  EXPECT_THAT(ErrorOf(altered), HasSubstr("has another clock bound"));
   wire::RecordStart start{.clock = "other", .cluster = {"c1", {"n1", "n2", "n3"}, {"a1", "a2", "a3"}}, .capacity = 2};
-  start.ttl_ms = options.lease.ttl_ms / 2;
-  start.rho_per_thousand = options.lease.rho_per_thousand;
+  start.ttl_ms = options.lease.ttl_ms;
+  start.rho_per_thousand = options.lease.rho_per_thousand / 2;
   altered[1].bytes.clear();
   wire::AppendRecord({0, start}, altered[1].bytes);
   EXPECT_THAT(ErrorOf(altered), HasSubstr("was written on another machine"));

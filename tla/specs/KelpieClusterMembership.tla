@@ -26,12 +26,16 @@ CONSTANTS
     RhoPerThousand
 
 ASSUME /\ NoPrimary \notin Nodes
-       /\ TtlMs \in Nat \ {0}
        /\ RhoPerThousand \in 0..999
 
-\* A switch, as in KelpieLease.
+\* Switches, as in KelpieLease.
 OwnClocks == FALSE
+MixedTtls == FALSE
 ASSUME OwnClocks \in BOOLEAN
+ASSUME MixedTtls \in BOOLEAN
+ASSUME IF MixedTtls
+       THEN \A n \in Nodes : TtlMs[n][1].from = 0 /\ \A i \in DOMAIN TtlMs[n] : TtlMs[n][i].ms \in Nat \ {0}
+       ELSE TtlMs \in Nat \ {0}
 
 VARIABLES
     clock,            \* world: true time, ms
@@ -57,14 +61,24 @@ vars == <<clock, nodeClocks, deadline, primaryTerm, membershipView, observed, co
 \* What a node computes from its own variables.
 
 Reading(n) == nodeClocks[n] \div 1000
-HolderMs  == (TtlMs * (1000 - RhoPerThousand)) \div 1000
-ClaimerMs == (TtlMs * (1000 + RhoPerThousand) + 999) \div 1000
+Shortened(ttl)  == (ttl * (1000 - RhoPerThousand)) \div 1000
+Lengthened(ttl) == (ttl * (1000 + RhoPerThousand) + 999) \div 1000
+HolderMs  == Shortened(TtlMs)
+ClaimerMs == Lengthened(TtlMs)
+
+\* Both use the TTL that this version of n's session row states.
+RowTtlMs(n, version) ==
+    LET stated == TtlMs[n]
+        IsLast(i) == \A j \in DOMAIN stated : stated[j].from <= version <=> j <= i
+    IN stated[CHOOSE i \in DOMAIN stated : IsLast(i)].ms
+HolderMsOf(n, version)  == IF MixedTtls THEN Shortened(RowTtlMs(n, version)) ELSE HolderMs
+ClaimerMsOf(n, version) == IF MixedTtls THEN Lengthened(RowTtlMs(n, version)) ELSE ClaimerMs
 
 SessionLive(n) == Reading(n) < deadline[n]
 BelievesPrimary(n) == SessionLive(n) /\ primaryTerm[n] > 0
 
 Waited(n, m) == /\ observed[n][m].version > 0
-                /\ Reading(n) - observed[n][m].at > ClaimerMs
+                /\ Reading(n) - observed[n][m].at > ClaimerMsOf(m, observed[n][m].version)
 
 \* Silence is a reason to look, and to place nothing there. It is no reason to evict.
 MayEvict(n, m) == Waited(n, m)
@@ -115,7 +129,7 @@ RenewSession(n) ==
 \* The deadline counts from the send. A session that lapsed has lost the primary's lease.
 LearnSession(n) ==
     /\ sessions[n].incarnation > 0
-    /\ deadline' = [deadline EXCEPT ![n] = sessions[n].sentAt + HolderMs]
+    /\ deadline' = [deadline EXCEPT ![n] = sessions[n].sentAt + HolderMsOf(n, sessions[n].version)]
     /\ primaryTerm' = [primaryTerm EXCEPT ![n] = IF SessionLive(n) THEN @ ELSE 0]
     /\ UNCHANGED <<worldVars, membershipView, observed, commands, sessions, primary, memberVars>>
 

@@ -27,14 +27,21 @@ CONSTANTS
     RhoPerThousand   \* bound on the rate error of every node's clock
 
 ASSUME /\ NoHolder \notin Nodes
-       /\ TtlMs \in Nat \ {0}
        /\ RhoPerThousand \in 0..999
 
 \* Switches, which a model file or the header of a trace may set.
 Migrating == FALSE   \* a belief begins with an activation and not with a reply, and leases move between nodes
 OwnClocks == FALSE   \* no true time is known: `clock' only counts, and each clock is the least that it can be
+MixedTtls == FALSE   \* each process has its own TTL
 ASSUME Migrating \in BOOLEAN
 ASSUME OwnClocks \in BOOLEAN
+ASSUME MixedTtls \in BOOLEAN
+
+\* With MixedTtls, TtlMs[n] is a sequence of records, ordered by `from': n's session row states
+\* the TTL `ms' from its version `from' on.
+ASSUME IF MixedTtls
+       THEN \A n \in Nodes : TtlMs[n][1].from = 0 /\ \A i \in DOMAIN TtlMs[n] : TtlMs[n][i].ms \in Nat \ {0}
+       ELSE TtlMs \in Nat \ {0}
 
 VARIABLES
     clock,               \* world: true time, ms
@@ -60,15 +67,25 @@ vars == <<clock, nodeClocks, nodeActuallyAlive, nodeBeliefs, observed, requests,
 Reading(n) == nodeClocks[n] \div 1000
 
 \* The holder rounds down, the claimer rounds up.
-HolderMs  == (TtlMs * (1000 - RhoPerThousand)) \div 1000
-ClaimerMs == (TtlMs * (1000 + RhoPerThousand) + 999) \div 1000
+Shortened(ttl)  == (ttl * (1000 - RhoPerThousand)) \div 1000
+Lengthened(ttl) == (ttl * (1000 + RhoPerThousand) + 999) \div 1000
+HolderMs  == Shortened(TtlMs)
+ClaimerMs == Lengthened(TtlMs)
+
+\* Both use the TTL that this version of n's session row states.
+RowTtlMs(n, version) ==
+    LET stated == TtlMs[n]
+        IsLast(i) == \A j \in DOMAIN stated : stated[j].from <= version <=> j <= i
+    IN stated[CHOOSE i \in DOMAIN stated : IsLast(i)].ms
+HolderMsOf(n, version)  == IF MixedTtls THEN Shortened(RowTtlMs(n, version)) ELSE HolderMs
+ClaimerMsOf(n, version) == IF MixedTtls THEN Lengthened(RowTtlMs(n, version)) ELSE ClaimerMs
 
 SessionLive(n) == nodeActuallyAlive[n] /\ Reading(n) < nodeBeliefs[n].deadline
 Believes(n, a) == SessionLive(n) /\ nodeBeliefs[n].tokens[a] > 0
 
 \* n has seen m's session row unchanged for longer than m can have believed in it.
 Waited(n, m) == /\ observed[n][m].version > 0
-                /\ Reading(n) - observed[n][m].at > ClaimerMs
+                /\ Reading(n) - observed[n][m].at > ClaimerMsOf(m, observed[n][m].version)
 
 NoTokens == [a \in Actors |-> 0]
 NoBelief(i) == [incarnation |-> i, session |-> 0, deadline |-> 0, since |-> 0, tokens |-> NoTokens]
@@ -171,7 +188,7 @@ LearnSession(n) ==
           /\ request.kind = "session" /\ request.status = "done"
           /\ request.node = n /\ request.incarnation = nodeBeliefs[n].incarnation
           /\ LET lapsed == ~SessionLive(n)
-                 deadline == request.sentAt + HolderMs
+                 deadline == request.sentAt + HolderMsOf(n, request.version + 1)
              IN nodeBeliefs' = [nodeBeliefs EXCEPT
                     ![n].session = IF request.version + 1 > @ THEN request.version + 1 ELSE @,
                     ![n].deadline = IF deadline > @ THEN deadline ELSE @,
@@ -505,6 +522,8 @@ SessionVersionMonotonic ==
 ModelTimes == {3}
 ModelRates == {1000 - RhoPerThousand, 1000 + RhoPerThousand}
 ModelClockReadings(d) == {nodeClocks[n] + d * rate : n \in Nodes, rate \in ModelRates}
+\* For TtlMs, with MixedTtls: one node's session lives twice as long as the others'.
+ModelTtls == [n \in Nodes |-> <<[from |-> 0, ms |-> IF n = (CHOOSE m \in Nodes : TRUE) THEN 4 ELSE 2]>>]
 
 MaxRequests == 2         \* in flight, of all nodes
 MaxRequestsOfNode == 1

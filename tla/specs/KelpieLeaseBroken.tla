@@ -53,6 +53,11 @@ Silent(n, m) ==
     /\ observed[n][m].version > 0
     /\ Reading(n) - observed[n][m].at >= TtlMs \div 2
 
+\* For Waited: the claimer waits for its own TTL, and not for the holder's.
+WaitedForOwnTtl(n, m) ==
+    /\ observed[n][m].version > 0
+    /\ Reading(n) - observed[n][m].at > ClaimerMsOf(n, sessions[n].version)
+
 \* For LearnSession: the deadline counts from the reply.
 LearnSessionLate(n) ==
     /\ nodeActuallyAlive[n]
