@@ -70,16 +70,23 @@ kelpie_room(impl/node
           session_ttls.cpp
           node.cpp log_worker.cpp clock_rates.cpp
           node_lease_emit.cpp node_log_emit.cpp node_agent_emit.cpp node_call_emit.cpp node_fence_emit.cpp node_emit.cpp
+          client_emit.cpp client_replay.cpp
           agent_emit.cpp agent_node.cpp
           activation_claims.cpp registry_emit.cpp registry_node.cpp transaction_emit.cpp
   DEPENDS impl/wire impl/machines impl/store impl/wal impl/env trace/value)
+kelpie_impl_proto(node_service server)
+kelpie_room(impl/service
+  SOURCES reply.cpp call_service.cpp node_driver.cpp
+  DEPENDS impl/node impl/wire impl/machines impl/actors impl/env
+  LINKS kelpie_impl_node_service_proto)
 kelpie_room(impl/cluster
   SOURCES world_summary.cpp stage.cpp outcome_book.cpp run_summary.cpp counter.cpp workload.cpp cluster.cpp log_disk.cpp log_clients.cpp log_cluster.cpp
           migration_workload.cpp actor_summary.cpp migration_cluster.cpp membership_workload.cpp membership_cluster.cpp
-          run_recording.cpp ownership_cluster.cpp node_workload.cpp node_cluster.cpp
+          run_recording.cpp ownership_cluster.cpp node_settings.cpp node_disk.cpp node_caller.cpp node_workload.cpp
+          node_cluster.cpp
           tool_service.cpp agent_workload.cpp agent_cluster.cpp
           registry_workload.cpp registry_cluster.cpp store_cluster.cpp
-  DEPENDS impl/node impl/machines impl/store impl/sim impl/wal impl/env)
+  DEPENDS impl/service impl/node impl/machines impl/store impl/sim impl/wal impl/env)
 kelpie_room(impl/drive
   SOURCES fields.cpp manual_world.cpp lease_target.cpp membership_target.cpp log_target.cpp adapter.cpp
   DEPENDS impl/cluster impl/node impl/machines impl/store impl/sim impl/wal impl/env trace/file trace/value)
@@ -115,9 +122,8 @@ if(KELPIE_NODE)
             project_verb.cpp tls_options.cpp etcd_service.cpp etcd_records.cpp http_server.cpp metrics.cpp
             log_service.cpp tool_runner.cpp run_command.cpp
             conditions.cpp condition_query.cpp certificate_watch.cpp rollback_guard.cpp etcd_flags.cpp
-    DEPENDS impl/actors impl/wal impl/etcd impl/rpc impl/main impl/node impl/wire impl/rocks impl/machines impl/sim trace/options trace/io trace/file
+    DEPENDS impl/actors impl/wal impl/etcd impl/rpc impl/main impl/service impl/node impl/wire impl/rocks impl/machines impl/sim trace/options trace/io trace/file
     LINKS ${MICROHTTPD_LIBRARY})
-  kelpie_impl_proto(node_service server)
   target_link_libraries(kelpie_impl_server PRIVATE kelpie_impl_node_service_proto)
   kelpie_room(impl/disk SOURCES power_loss.cpp faulty_disk.cpp)
   add_library(kelpie_disk MODULE disk/preload.cpp)

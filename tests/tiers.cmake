@@ -13,7 +13,7 @@ kelpie_tier(quick
   "(inputs|outputs|search|strategy_law|report_law|meaning_diff|diff_law|pluscal|constants)_test"
   "tlc_(verb|language|long_runs|java)_test" evidence_.*_test
   # the simulated node
-  node_named_specs_test)
+  node_named_specs_test clients_spec_test)
 
 # The slices of the night. The tests of `extended` take too long for CI; the others have the label nightly.
 kelpie_tier(extended

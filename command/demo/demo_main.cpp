@@ -70,7 +70,10 @@ void RunAll(const char* label, std::size_t count, std::size_t jobs, const std::f
 }
 
 // One correct run of the whole node, and one run with a bug for each of its specifications.
-void RunWholeNode(const std::vector<Bug>& bugs, std::size_t jobs, Summary& summary, std::ostream& err) {
+void RunWholeNode(std::vector<Bug> bugs, std::size_t jobs, Summary& summary, std::ostream& err) {
+  // The simulator does not list the bugs that only the whole node has.
+  bugs.push_back({"lost_update", "each call of a batch is executed on the committed state", "KelpieClients", 3,
+                  "Commit", "HasEffect(message, reply) => IsOnlyCause(call, effect)"});
   const Runner runner(summary.options);
   summary.node_bugs.resize(kNodeSpecs.size());
   const auto run = [&](std::size_t i) {

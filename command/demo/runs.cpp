@@ -33,7 +33,9 @@ eval::ProgramResult RunTool(const std::vector<std::string>& command) {
 }
 
 // Whether Z3 decides the guards beside the evaluator.
-bool IsSolvedToo(const std::string& spec) { return std::ranges::count(kNodeSpecs, spec, &NodeSpec::name) > 0; }
+bool IsSolvedToo(const std::string& spec) {
+  return std::ranges::any_of(kNodeSpecs, [&spec](const NodeSpec& one) { return one.uses_solver && spec == one.name; });
+}
 
 refine::Verdict WorseOf(refine::Verdict a, refine::Verdict b) {
   return report::WorstExit({report::ExitOf(a), report::ExitOf(b)}) == report::ExitOf(a) ? a : b;

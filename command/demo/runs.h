@@ -22,10 +22,11 @@ inline constexpr int kBugSeedCount = 8;
 struct NodeSpec {
   const char* name;
   const char* bug;
+  bool uses_solver = true;  // Z3 decides the guards beside the evaluator
 };
-inline constexpr std::array kNodeSpecs = {NodeSpec{"KelpieLease", "deadline_from_reply"},
-                                          NodeSpec{"KelpieClusterMembership", "elected_by_silence"},
-                                          NodeSpec{"KelpieWAL", "ack_before_sync"}};
+inline constexpr std::array kNodeSpecs = {
+    NodeSpec{"KelpieLease", "deadline_from_reply"}, NodeSpec{"KelpieClusterMembership", "elected_by_silence"},
+    NodeSpec{"KelpieWAL", "ack_before_sync"}, NodeSpec{"KelpieClients", "lost_update", false}};
 
 struct System {
   struct Count {

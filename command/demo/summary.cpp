@@ -196,7 +196,7 @@ void WriteBugsOfGap(const Summary& summary, const Gap* gap, HtmlWriter& html) {
 }
 
 constexpr const char* kNodeIntroduction =
-    "The whole node against its three specifications. Z3 decides every guard beside the evaluator";
+    "The whole node and its clients. Z3 decides every guard of the first three specifications beside the evaluator";
 
 void WriteNode(const Summary& summary, HtmlWriter& html) {
   html.Put("h2", "", "The whole node").Put("p", "", std::string(kNodeIntroduction) + ".").Open("table");

@@ -5,15 +5,50 @@
 #include <utility>
 
 #include "impl/env/check.h"
+#include "impl/machines/migration/migration_rows.h"
+#include "impl/machines/node/node_rows.h"
+#include "impl/service/node_driver.h"
 
 namespace kelpie::cluster {
 namespace {
 
-// Both are small, so that short runs have expired calls and checkpoints.
-constexpr std::size_t kSimulatedWindow = 3;
-constexpr std::uint64_t kSimulatedSegmentBytes = 512;
 constexpr const char* kSimulatedCluster = "c1";
-constexpr std::int64_t kScanFailurePerThousand = 100;  // in a run with failing syncs
+constexpr const char* kSimulatedClock = "simulator";
+// Without faults, the longest wait for one piece of work is a few takeovers in a row.
+constexpr std::int64_t kStandstillTtlsMax = 30;
+constexpr int kLastReadsMax = 40;
+
+// A simulated process records each step at once, so it releases the outputs after each input.
+class DrivenNode final : public env::Process {
+ public:
+  DrivenNode(const machines::NodeOptions& options, env::Env& env, node::NodeHooks hooks)
+      : driver_(options, env, std::move(hooks)) {}
+
+  void OnStart() override {
+    Step([](node::Node& node) { node.OnStart(); });
+  }
+  void OnWake() override {
+    Step([](node::Node& node) { node.OnWake(); });
+  }
+  void OnMessage(const std::string& from, const env::MessagePtr& message) override {
+    Step([&](node::Node& node) { node.OnMessage(from, message); });
+  }
+  void Call(machines::ClientCall call, machines::CallDone done) {
+    driver_.Call(std::move(call), std::move(done));
+    driver_.Release();
+  }
+  template <typename Input>
+  void Step(const Input& input) {
+    input(driver_.node());
+    driver_.Release();
+  }
+  [[nodiscard]] node::Node& node() { return driver_.node(); }
+
+ private:
+  service::NodeDriver driver_;
+};
+
+node::Node& NodeAt(const sim::Host& host) { return static_cast<DrivenNode&>(*host.process()).node(); }
 
 std::string EndpointOf(const sim::Host& host) { return host.node() + "/" + std::to_string(host.incarnation()); }
 
@@ -51,19 +86,21 @@ sim::FaultOptions NodeFaults(const NodeClusterOptions& options) {
 NodeCluster::NodeCluster(const NodeClusterOptions& options)
     : options_(options),
       nodes_(NodeNames(options.nodes)),
+      actors_(TypedActorNames(options.actors)),
       stage_(options.seed, NodeFaults(options), nodes_),
-      recording_({.clock = "simulator",
+      settings_(DrawRunSettings(stage_.random.Split("settings"))),
+      recording_({.clock = kSimulatedClock,
                   .cluster = {kSimulatedCluster, nodes_, {}},
                   .capacity = NodeCapacity(options),
                   .ttl_ms = options.ttl_ms,
                   .rho_per_thousand = options.rho_per_thousand,
-                  .window = kSimulatedWindow,
+                  .window = settings_.window,
                   .has_digests = true},
                  stage_),
-      disk_random_(stage_.random.Split("disk faults")),
+      recorder_({kSimulatedClock, settings_.window}, recording_.AddFileOfClients()),
+      caller_(stage_.world, stage_.random.Split("requests"), options.ttl_ms, recorder_, DoorsOfCalls()),
       clients_(stage_.world, stage_.random.Split("calls"),
-               {nodes_, TypedActorNames(options.actors), options.clients, kSimulatedWindow, options.ttl_ms},
-               DoorsOfClients()),
+               {nodes_, actors_, options.clients, settings_.window, options.ttl_ms}, caller_, DoorsOfClients()),
       tools_(stage_.world, stage_.random.Split("tools"), options.ttl_ms),
       members_(stage_.world, stage_.random.Split("members"),
                {.nodes = nodes_,
@@ -75,37 +112,46 @@ NodeCluster::NodeCluster(const NodeClusterOptions& options)
                DoorsOfOperators()) {
   IMPL_CHECK(options.nodes > 0 && options.actors > 0, "a cluster needs nodes and actors");
   for (const std::string& node : nodes_)
-    machines_.emplace(node, Machine{sim::Disk(stage_.random.Split("disk/" + node))});
+    machines_.emplace(node, Machine{std::make_unique<NodeDisk>(stage_, node, kSimulatedCluster, options.ttl_ms)});
   machines_.at(nodes_.front()).cluster = kSimulatedCluster;
   stage_.network.Transform(wire::EncodeAndDecode);
   stage_.network.MayCopy([](const env::MessagePtr&) {});
 }
 
 machines::NodeOptions NodeCluster::OptionsOf(const std::string& node, std::uint64_t process) const {
-  return {.node = node,
-          .address = machines_.at(node).address,
-          .process = process,
-          .cluster = machines_.at(node).cluster,
-          .is_founder = node == nodes_.front(),
-          .is_wanted = members_.IsWanted(node),
-          .ttl_ms = options_.ttl_ms,
-          .rho_per_thousand = options_.rho_per_thousand,
-          .call_timeout_ms = options_.ttl_ms / 2,
-          .tool_timeout_ms = options_.ttl_ms / 5,
-          .capacity = NodeCapacity(options_),
-          .window = kSimulatedWindow,
-          .bug = options_.bug,
-          .renewals_per_ttl = options_.renews_eagerly ? 9 : 3};
+  machines::NodeOptions options{.node = node,
+                                .address = machines_.at(node).address,
+                                .process = process,
+                                .cluster = machines_.at(node).cluster,
+                                .is_founder = node == nodes_.front(),
+                                .is_wanted = members_.IsWanted(node),
+                                .ttl_ms = options_.ttl_ms,
+                                .rho_per_thousand = options_.rho_per_thousand,
+                                .capacity = NodeCapacity(options_),
+                                .window = settings_.window,
+                                .bug = options_.bug,
+                                .renewals_per_ttl = options_.renews_eagerly ? 9 : 3};
+  const sim::Random random = stage_.random.Split("settings/" + node + "/" + std::to_string(process));
+  if (settings_.has_mixed_ttls && !options_.has_fixed_ttl)
+    options.ttl_ms = DrawTtlMs(random.Split("ttl"), options_.ttl_ms);
+  DrawLimits(random, options);
+  return options;
 }
 
-node::NodeHooks NodeCluster::HooksOf(sim::Host& host, std::uint64_t process) {
+node::NodeHooks NodeCluster::HooksOf(sim::Host& host, const machines::NodeOptions& options) {
+  const std::uint64_t process = options.process;
   const auto reply = [this, &host, process](const machines::ToolReply& answer) {
     if (host.incarnation() == process) Post(host.node(), [answer](node::Node& node) { node.OnTool(answer); });
   };
-  return {.record = recording_.AddFileOf(host.node()),
-          .disk = [this, &host, process](const machines::DiskCommand& command) { UseDisk(host, process, command); },
+  const auto deliver = [this, &host](const machines::WalInput& result) {
+    Post(host.node(), [result](node::Node& node) { node.OnDisk(result); });
+  };
+  NodeDisk& disk = *machines_.at(host.node()).disk;
+  return {.record = recording_.AddFileOf(host.node(), options.ttl_ms),
+          .disk = [&disk, process, deliver](const auto& command) { disk.Submit(process, command, deliver); },
           .tool = [this, reply](const machines::ToolRequest& request) { tools_.Request(request, reply); },
-          .adopted = [this, &host](const std::string& cluster) { machines_.at(host.node()).cluster = cluster; }};
+          .adopted = [this, &host](const std::string& cluster) { machines_.at(host.node()).cluster = cluster; },
+          .dropped = [this](const machines::DroppedCall& dropped) { recorder_.Drop(dropped.call); }};
 }
 
 void NodeCluster::StartProcess(sim::Host& host) {
@@ -114,80 +160,49 @@ void NodeCluster::StartProcess(sim::Host& host) {
     if (machine.address.empty() || host.has_abandoned()) machine.address = EndpointOf(host);
     stage_.network.Inherit(machine.address, EndpointOf(host));
     const machines::NodeOptions options = OptionsOf(host.node(), process);
-    machine.worker =
-        std::make_unique<node::LogWorker>(options, machine.disk, kSimulatedCluster, kSimulatedSegmentBytes);
-    return std::make_unique<node::Node>(options, env, HooksOf(host, process));
+    machine.disk->Open(options);
+    return std::make_unique<DrivenNode>(options, env, HooksOf(host, options));
   });
 }
 
 void NodeCluster::StartHost(sim::Host& host) {
   StartProcess(host);
+  NodeDisk& disk = *machines_.at(host.node()).disk;
+  disk.FillAgainAndAgain();
   sim::ProcessHooks hooks;
-  hooks.crashed = [this, &host] {
-    if (DiskFaultStrikes("power", stage_.faults.power_failure_per_thousand)) machines_.at(host.node()).disk.LosePower();
-  };
+  hooks.crashed = [&disk] { disk.Crash(); };
   hooks.restart = [this, &host] {
     StartProcess(host);
     clients_.Restarted(host.node());
   };
-  hooks.has_session = [&host] { return static_cast<node::Node&>(*host.process()).has_session(); };
-  hooks.awaits_peer = [&host] {
-    const auto& node = static_cast<node::Node&>(*host.process());
-    return node.counts().forwarded > 0 && node.open_calls() > 0;
-  };
+  hooks.is_at_work = [&disk] { return disk.is_busy(); };
+  hooks.has_session = [&host] { return NodeAt(host).has_session(); };
+  hooks.awaits_peer = [&host] { return NodeAt(host).counts().forwarded > 0 && NodeAt(host).open_calls() > 0; };
   stage_.driver.Drive(host, std::move(hooks));
 }
 
-bool NodeCluster::DiskFaultStrikes(const char* kind, std::int64_t per_thousand) {
-  return disk_random_.Chance(per_thousand) &&
-         stage_.world.Strikes(std::string("disk:") + kind + ":" + std::to_string(++disk_faults_));
-}
-
-// Only a node's present process reaches its disk, as the lock of a real data directory ensures.
-void NodeCluster::UseDisk(sim::Host& host, std::uint64_t process, const machines::DiskCommand& command) {
-  const std::int64_t takes_ms = disk_random_.Between(1, command.kind == machines::DiskCommandKind::kAppend ? 3 : 20);
-  stage_.world.Schedule(stage_.world.now_ms() + takes_ms, [this, &host, process, command] {
-    if (!host.alive() || host.incarnation() != process) return;
-    Machine& machine = machines_.at(host.node());
-    if (DiskFaultStrikes("sync", stage_.faults.sync_failure_per_thousand)) machine.disk.FailNextSync();
-    if (command.kind == machines::DiskCommandKind::kScan && stage_.faults.sync_failure_per_thousand > 0 &&
-        DiskFaultStrikes("scan", kScanFailurePerThousand)) {
-      machine.disk.FailNextList();
-    }
-    Post(host.node(), [result = machine.worker->Execute(command)](node::Node& node) { node.OnDisk(result); });
-    if (log_failure_.empty() && !machine.worker->failure().empty())
-      log_failure_ = "the log of " + host.node() + " cannot be read: " + machine.worker->failure();
-  });
-}
-
-void NodeCluster::FillDisksAgainAndAgain() {
-  if (stage_.faults.disk_full_gap_ms == 0) return;
-  sim::World& world = stage_.world;
-  world.Schedule(world.now_ms() + disk_random_.Between(1, 2 * stage_.faults.disk_full_gap_ms), [this, &world] {
-    sim::Disk& disk = machines_.at(nodes_[disk_random_.Below(nodes_.size())]).disk;
-    disk.SetFull(DiskFaultStrikes("full", 1000));
-    world.Schedule(world.now_ms() + disk_random_.Between(1, options_.ttl_ms), [this, &disk] {
-      disk.SetFull(false);
-      FillDisksAgainAndAgain();
-    });
-  });
-}
-
 void NodeCluster::Post(const std::string& node, std::function<void(node::Node&)> input) {
-  stage_.Post(node, [input = std::move(input)](env::Process& process) { input(static_cast<node::Node&>(process)); });
+  stage_.Post(node,
+              [input = std::move(input)](env::Process& process) { static_cast<DrivenNode&>(process).Step(input); });
+}
+
+CallDoors NodeCluster::DoorsOfCalls() {
+  CallDoors doors;
+  doors.is_up = [this](const std::string& at) { return stage_.hosts.at(at)->alive(); };
+  doors.submit = [this](const std::string& at, const machines::ClientCall& call, const machines::CallDone& done) {
+    stage_.Post(at, [call, done](env::Process& process) { static_cast<DrivenNode&>(process).Call(call, done); });
+  };
+  return doors;
 }
 
 NodeDoors NodeCluster::DoorsOfClients() {
   NodeDoors doors;
-  doors.call = [this](const std::string& at, const machines::ClientCall& call, const machines::CallDone& done) {
-    Post(at, [call, done](node::Node& node) { node.Call(call, done); });
-  };
   doors.move = [this](const std::string& at, const std::string& actor, const std::string& target) {
     Post(at, [actor, target](node::Node& node) { node.Move(actor, target); });
   };
   doors.is_serving = [this](const std::string& at) {
     const sim::Host& host = *stage_.hosts.at(at);
-    return host.alive() && !host.paused() && static_cast<node::Node&>(*host.process()).Ask().is_serving;
+    return host.alive() && !host.paused() && NodeAt(host).Ask().is_serving;
   };
   doors.stall = [this](const std::string& at, std::int64_t ms) {
     if (stage_.faults.delay_ms_max > stage_.faults.delay_ms_min && stage_.world.Strikes("stall:" + at + ":1"))
@@ -211,27 +226,83 @@ MembershipDoors NodeCluster::DoorsOfOperators() {
 NamedCounts NodeCluster::Run() {
   members_.Start();
   clients_.Start();
-  FillDisksAgainAndAgain();
   for (const std::string& node : nodes_) {
     const bool is_late = nodes_.size() > 2 && node == nodes_.back();
     stage_.world.Schedule(is_late ? options_.ttl_ms : 0, [this, &host = *stage_.hosts.at(node)] { StartHost(host); });
   }
   stage_.world.RunSteps(options_.steps);
+  Settle();
   return Summarize();
 }
 
-void NodeCluster::Settle(std::int64_t ms) {
+void NodeCluster::Settle() {
   clients_.Finish();
   members_.Finish();
-  stage_.faults.sync_failure_per_thousand = 0;
-  stage_.faults.disk_full_gap_ms = 0;
-  stage_.Settle(ms);
+  for (auto& [node, machine] : machines_) machine.disk->EndFaults();
+  stage_.network.EndFaults();
+  stage_.Settle(0);
+  AwaitQuiet();
+  // A read wakes an actor, so all rows are looked at first.
+  std::vector<service::ClientRecorder::OpenWork> works;
+  works.reserve(actors_.size());
+  for (const std::string& actor : actors_) works.push_back(OpenWorkOf(actor));
+  for (std::size_t index = 0; index < actors_.size(); ++index) {
+    std::optional<service::Outcome> read;
+    clients_.ReadAtEnd(actors_[index], kLastReadsMax, [&read](service::Outcome outcome) { read = outcome; });
+    while (!read) stage_.world.RunNext();
+    recorder_.Settle(actors_[index], works[index], *read);
+  }
+  clients_.RepeatOpenCalls();
+  AwaitQuiet();
+  for (const auto& [call, runs] : tools_.runs()) {
+    recorder_.CountToolRuns(call.first, call.second, runs.tool, runs.count, runs.absence_count);
+  }
+}
+
+void NodeCluster::AwaitQuiet() {
+  sim::World& world = stage_.world;
+  std::size_t least = CountOpenWork();
+  for (std::int64_t since_ms = world.now_ms();
+       least > 0 && world.now_ms() < since_ms + kStandstillTtlsMax * options_.ttl_ms;) {
+    world.RunFor(options_.ttl_ms / 10);
+    const std::size_t count = CountOpenWork();
+    if (count < least) since_ms = world.now_ms();
+    least = std::min(least, count);
+  }
+}
+
+std::size_t NodeCluster::CountOpenWork() {
+  constexpr std::size_t kUnknownBacklog = std::size_t{1} << 32U;  // more than any that a recovery finds
+  std::size_t count = caller_.open_count();
+  for (const auto& [node, host] : stage_.hosts) {
+    const bool runs = host->alive() && !host->paused();
+    count += runs ? NodeAt(*host).undecided_in_log().value_or(kUnknownBacklog) : kUnknownBacklog;
+  }
+  for (const std::string& actor : actors_) {
+    const service::ClientRecorder::OpenWork work = OpenWorkOf(actor);
+    count += work.is_moving || work.awaits_tool ? 1 : 0;
+  }
+  return count;
+}
+
+service::ClientRecorder::OpenWork NodeCluster::OpenWorkOf(const std::string& actor) {
+  const auto& table = stage_.store.table();
+  const auto data = machines::ParseData(table.RowAt(machines::DataKey(actor)).value.value_or(""));
+  return {.is_moving = IsOpen(machines::DecodeJournal(table.RowAt(machines::JournalKey(actor)))),
+          .awaits_tool = data && data->open};
+}
+
+std::string NodeCluster::log_failure() const {
+  for (const auto& [node, machine] : machines_) {
+    if (!machine.disk->failure().empty()) return machine.disk->failure();
+  }
+  return "";
 }
 
 NamedCounts NodeCluster::Summarize() const {
   NamedCounts named = Named(SummaryOf(stage_.world, 0));
   std::map<machines::CallOutcome, std::uint64_t> outcomes;
-  for (const CallRecord& record : clients_.history()) ++outcomes[record.result.outcome];
+  for (const CallRecord& record : history()) ++outcomes[record.result.outcome];
   for (int number = 0; number < static_cast<int>(machines::CallOutcome::kRejected); ++number) {
     const auto outcome = static_cast<machines::CallOutcome>(number);
     named.emplace_back(std::string("calls_") + ToString(outcome), outcomes[outcome]);

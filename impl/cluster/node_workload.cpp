@@ -4,6 +4,7 @@
 #include <iterator>
 #include <memory>
 
+#include "impl/actors/execute.h"
 #include "impl/machines/node/node_rows.h"
 
 namespace kelpie::cluster {
@@ -12,6 +13,33 @@ namespace {
 machines::ClientCall ReadCallOf(const std::string& actor, const std::string& client) {
   const std::string_view type = actors::TypeNameOf(actor);
   return {actor, client, 0, type == "counter" ? "get" : type == "account" ? "balance" : "status"};
+}
+
+// Any bytes but blanks. Those that escapes and encodings treat specially are frequent.
+std::string DrawWord(sim::Random& random, std::int64_t size) {
+  constexpr std::string_view kSpecial(
+      "%%:/=@\\\"\n\r\t\0\x7f\x80\xff"
+      "0419af",
+      21);
+  std::string word;
+  for (; size > 0; --size) {
+    const char byte = random.Chance(600) ? kSpecial[random.Below(kSpecial.size())] : static_cast<char>(random.Bits());
+    word += byte == ' ' ? '_' : byte;
+  }
+  return word;
+}
+
+// No sample type takes it.
+std::string DrawInvalidMessage(sim::Random& random) {
+  constexpr auto kSizeMax = static_cast<std::int64_t>(actors::kMessageBytesMax);
+  const std::int64_t size = random.Chance(60) ? random.Between(kSizeMax - 1, kSizeMax + 1) : random.Between(2, 24);
+  return "? " + DrawWord(random, size - 2);
+}
+
+bool IsVerdict(service::Outcome outcome) {
+  using service::Outcome;
+  return outcome != Outcome::kUnknown && outcome != Outcome::kAccepted && outcome != Outcome::kRefused &&
+         outcome != Outcome::kConflict;
 }
 
 }  // namespace
@@ -28,7 +56,8 @@ void NodeClients::Start() {
 void NodeClients::CallAgainAndAgain(const std::string& client) {
   world_.Schedule(world_.now_ms() + random_.Between(1, options_.ttl_ms / 2), [this, client] {
     if (is_finished_) return;
-    random_.Chance(30) ? OvertakeOwnCall(client) : Send(NextCall(client), kAttemptsMax);
+    if (random_.Chance(25)) CallInBurst();
+    random_.Chance(30) ? OvertakeOwnCall(client) : Send(NextCall(client), random_.Chance(200) ? 1 : kAttemptsMax);
     CallAgainAndAgain(client);
   });
 }
@@ -74,6 +103,16 @@ void NodeClients::OvertakeOwnCall(const std::string& client) {
   }
 }
 
+void NodeClients::CallInBurst() {
+  const std::string& actor = Any(options_.actors);
+  const std::string& node = Any(options_.nodes);
+  const bool is_logged = random_.Chance(600);
+  for (std::int64_t left = random_.Between(2, 6); left > 0; --left) {
+    const machines::ClientCall call{actor, "b" + std::to_string(++burst_clients_), 1, MessageFor(actor), is_logged};
+    world_.Schedule(world_.now_ms() + random_.Between(0, 4), [this, node, call] { SendTo(node, call, 1); });
+  }
+}
+
 std::string NodeClients::NewTemporaryClient() {
   for (;;) {
     std::string name = "t@" + std::to_string(++temporary_clients_);
@@ -93,9 +132,14 @@ void NodeClients::MoveAgainAndAgain() {
 
 std::string NodeClients::MessageFor(const std::string& actor) {
   const std::string_view type = actors::TypeNameOf(actor);
+  if (random_.Chance(50)) return DrawInvalidMessage(random_);
   if (type == "counter") return random_.Chance(500) ? "add" : "";
-  if (type == "account") return "deposit " + std::to_string(random_.Between(1, 99));
-  return "run " + Any({"search=a", "order=b", "email=c", "email=c search=a"});
+  if (type == "account") {
+    const std::string operation = random_.Chance(300) ? "withdraw " : "deposit ";
+    return operation + std::to_string(random_.Between(0, operation == "deposit " ? 99 : 199));
+  }
+  const std::string tools = Any({"search=", "order=", "email=", "email=c search="});
+  return "run " + tools + DrawWord(random_, random_.Between(0, 8));
 }
 
 machines::ClientCall NodeClients::NextCall(const std::string& client) {
@@ -124,17 +168,42 @@ void NodeClients::Restarted(const std::string& node) {
 }
 
 void NodeClients::SendTo(const std::string& node, const machines::ClientCall& call, int attempts) {
-  const auto has_ended = std::make_shared<bool>(false);
-  const machines::CallDone done = [this, node, call, has_ended, sent_ms = world_.now_ms()](const auto& result) {
-    history_.push_back({call, result, sent_ms, world_.now_ms()});
-    if (result.outcome == machines::CallOutcome::kAccepted) last_accepted_[node] = call;
-    *has_ended = *has_ended || result.outcome != machines::CallOutcome::kUnknown;
+  if (is_finished_) return;
+  const auto is_same = [call](const machines::ClientCall& other) {
+    return other.sequence == call.sequence && other.client == call.client && other.actor == call.actor;
   };
-  for (int copies = random_.Chance(150) ? 3 : 1; copies > 0; --copies) doors_.call(node, call, done);
+  if (call.sequence != 0 && std::ranges::none_of(without_verdict_, is_same)) without_verdict_.push_back(call);
+  if (without_verdict_.size() > kRepeatsAtEndMax) without_verdict_.erase(without_verdict_.begin());
+  const auto has_ended = std::make_shared<bool>(false);
+  const NodeCaller::Done done = [this, node, call, has_ended, is_same](const service::Reply& reply) {
+    if (reply.outcome == service::Outcome::kAccepted) last_accepted_[node] = call;
+    if (IsVerdict(reply.outcome)) std::erase_if(without_verdict_, is_same);
+    // Most refused calls are given up, because a later effect would hide one of the refused request.
+    const bool is_repeated = reply.outcome == service::Outcome::kUnknown ||
+                             (reply.outcome == service::Outcome::kRefused && random_.Chance(300));
+    *has_ended = *has_ended || !is_repeated;
+  };
+  for (std::int64_t copies = random_.Chance(200) ? random_.Between(2, 3) : 1; copies > 0; --copies)
+    caller_.Request(node, call, done);
   if (attempts == 1 || call.sequence == 0) return;
   world_.Schedule(world_.now_ms() + random_.Between(options_.ttl_ms / 4, options_.ttl_ms), [=, this] {
-    if (!*has_ended && !is_finished_) Send(call, attempts - 1);
+    if (!*has_ended) Send(call, attempts - 1);
   });
+}
+
+void NodeClients::ReadAtEnd(const std::string& actor, int tries, std::function<void(service::Outcome outcome)> done) {
+  caller_.Request(
+      Any(options_.nodes), ReadCallOf(actor, "c1"), [=, this, done = std::move(done)](const service::Reply& reply) {
+        if (reply.outcome == service::Outcome::kCommitted || tries == 1) return done(reply.outcome);
+        world_.Schedule(world_.now_ms() + options_.ttl_ms / 4, [=, this] { ReadAtEnd(actor, tries - 1, done); });
+      });
+}
+
+void NodeClients::RepeatOpenCalls() {
+  for (machines::ClientCall& call : std::exchange(without_verdict_, {})) {
+    call.is_logged = false;
+    caller_.Request(Any(options_.nodes), call, [](const service::Reply&) {});
+  }
 }
 
 std::int64_t NodeTools::DrawArrivalMs() {
@@ -149,9 +218,12 @@ void NodeTools::Request(const machines::ToolRequest& request, const Reply& reply
 void NodeTools::Execute(const machines::ToolRequest& request, const Reply& reply) {
   world_.CountStep();
   Runs& runs = runs_[{request.actor, request.call}];
-  runs = {request.tool, runs.count + (request.is_query ? 0 : 1)};
-  const machines::ToolReply answer{request.actor,   request.call,    request.token,
-                                   request.attempt, runs.count == 0, "ok" + std::to_string(request.call)};
+  runs.tool = request.tool;
+  runs.count += request.is_query ? 0 : 1;
+  runs.absence_count += runs.count == 0 ? 1 : 0;
+  machines::ToolReply answer{request.actor,   request.call,    request.token,
+                             request.attempt, runs.count == 0, "ok" + std::to_string(request.call)};
+  if (random_.Chance(80)) answer = {request.actor, request.call, request.token, request.attempt, false, "", true};
   const std::int64_t lot = random_.Between(1, 100);
   for (int replies = lot <= 12 ? 0 : lot <= 24 ? 2 : 1; replies > 0; --replies) {
     world_.Schedule(DrawArrivalMs(), [reply, answer] { reply(answer); });

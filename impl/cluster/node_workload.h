@@ -1,13 +1,13 @@
 // The clients and tools of a simulated cluster of nodes.
 //
-//   NodeClients clients(world, random, options, doors);
+//   NodeClients clients(world, random, options, caller, doors);
 //   clients.Start();
-//   clients.history();   // every result that a client got
 //
-// A client calls any node, and repeats a call at another one until it has a verdict. Some calls are sent twice at once,
-// again long after their verdict, or with another message under the same sequence. Some are held back until later calls
-// have overtaken them: more than the window holds, more than leave their gaps open, or those of younger temporary
-// clients. The last of three or more actors gets its first call at one node while another one is asked to read it.
+// A client calls any node, and mostly repeats a call at another one until it has a verdict. Some calls are sent twice
+// at once, again long after their verdict, or with another message under the same sequence. Some are held back until
+// later calls have overtaken them: more than the window holds, more than leave their gaps open, or those of younger
+// temporary clients. Some messages have any bytes, up to just beyond the limit. The last of three or more actors gets
+// its first call at one node while another one is asked to read it.
 #pragma once
 
 #include <cstddef>
@@ -18,6 +18,7 @@
 #include <utility>
 #include <vector>
 
+#include "impl/cluster/node_caller.h"
 #include "impl/machines/node/node_types.h"
 #include "impl/sim/random.h"
 #include "impl/sim/world.h"
@@ -33,25 +34,17 @@ struct NodeClientsOptions {
 };
 
 struct NodeDoors {
-  // `done` is never called if the node is down or dies.
-  std::function<void(const std::string& node, const machines::ClientCall& call, machines::CallDone done)> call;
   std::function<void(const std::string& node, const std::string& actor, const std::string& target)> move;
   std::function<bool(const std::string& node)> is_serving;
   // The store's replies to the node are held back for so long.
   std::function<void(const std::string& node, std::int64_t ms)> stall;
 };
 
-struct CallRecord {
-  machines::ClientCall call;  // its sequence is 0 if it is read-only
-  machines::CallResult result;
-  std::int64_t sent_ms = 0;
-  std::int64_t ended_ms = 0;
-};
-
 class NodeClients {
  public:
-  NodeClients(sim::World& world, sim::Random random, NodeClientsOptions options, NodeDoors doors)
-      : world_(world), random_(random), options_(std::move(options)), doors_(std::move(doors)) {}
+  // Requires: the world and the caller outlive the clients.
+  NodeClients(sim::World& world, sim::Random random, NodeClientsOptions options, NodeCaller& caller, NodeDoors doors)
+      : world_(world), random_(random), options_(std::move(options)), caller_(caller), doors_(std::move(doors)) {}
 
   void Start();
   // The client of the last call that the node accepted repeats it there, while the node recovers its log. Others
@@ -59,15 +52,22 @@ class NodeClients {
   void Restarted(const std::string& node);
   // No further calls, repetitions or moves.
   void Finish() { is_finished_ = true; }
-  [[nodiscard]] const std::vector<CallRecord>& history() const { return history_; }
+  // After Finish: reads the actor at any node, up to so many times until it answers.
+  void ReadAtEnd(const std::string& actor, int tries, std::function<void(service::Outcome outcome)> done);
+  // After Finish: sends the last calls that have no verdict once more, so that a reply shows whether they had an
+  // effect.
+  void RepeatOpenCalls();
 
  private:
   static constexpr int kAttemptsMax = 4;
+  static constexpr std::size_t kRepeatsAtEndMax = 64;
 
   void CallAgainAndAgain(const std::string& client);
   void MoveAgainAndAgain();
   void RaceForNewActor(const std::string& actor, int tries);
   void OvertakeOwnCall(const std::string& client);
+  // New clients call one actor at one node, at about the same time.
+  void CallInBurst();
   // Its results share a row with those of all others.
   [[nodiscard]] std::string NewTemporaryClient();
   [[nodiscard]] machines::ClientCall NextCall(const std::string& client);
@@ -81,21 +81,24 @@ class NodeClients {
   sim::World& world_;
   sim::Random random_;
   NodeClientsOptions options_;
+  NodeCaller& caller_;
   NodeDoors doors_;
   std::map<std::string, std::vector<machines::ClientCall>> sent_;  // by stream, in the order of sequences
   std::map<std::string, machines::ClientCall> last_accepted_;      // by node
-  std::vector<CallRecord> history_;
+  std::vector<machines::ClientCall> without_verdict_;              // in the order of their first request
+  std::uint64_t burst_clients_ = 0;
   std::uint64_t temporary_clients_ = 0;
   bool is_finished_ = false;
 };
 
-// Tools that execute every call that reaches them, and reply late, twice or never.
+// Tools that execute every call that reaches them, and reply late, twice, never or with a failure.
 class NodeTools {
  public:
   using Reply = std::function<void(const machines::ToolReply& reply)>;
   struct Runs {
     std::string tool;
     std::uint64_t count = 0;
+    std::uint64_t absence_count = 0;  // answers to queries that the tool had not run
   };
 
   NodeTools(sim::World& world, sim::Random random, std::int64_t ttl_ms)

@@ -34,6 +34,11 @@ std::size_t RunRecording::AddFile(const std::string& node, std::int64_t ttl_ms) 
   return file;
 }
 
+node::StepRecorder::Sink RunRecording::AddFileOfClients() {
+  files_.push_back({"clients.1", ""});
+  return [this, file = files_.size() - 1](wire::RecordBody body) { Append(file, std::move(body)); };
+}
+
 void RunRecording::Append(std::size_t file, wire::RecordBody body) {
   if (std::exchange(clocks_ms_, stage_.world.now_ms()) != stage_.world.now_ms()) {
     wire::Clocks clocks;

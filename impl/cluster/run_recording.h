@@ -29,6 +29,8 @@ class RunRecording {
   // The same for a process that writes records itself. Without a TTL, the process has the run's.
   [[nodiscard]] node::StepRecorder::Sink AddFileOf(const std::string& node,
                                                    std::optional<std::int64_t> ttl_ms = std::nullopt);
+  // The file of the clients, which has no record yet.
+  [[nodiscard]] node::StepRecorder::Sink AddFileOfClients();
   [[nodiscard]] const std::vector<node::RecordFile>& files() const { return files_; }
   // How many transactions the store has committed, by label.
   [[nodiscard]] const std::map<std::string, std::uint64_t>& commits() const { return commits_; }

@@ -73,7 +73,7 @@ void Declare(trace::options::Command& command, SimulateOptions& o) {
       .Range(1, 100);
   command
       .Add("--ttl-ms", o.run.lease.ttl_ms,
-           "milliseconds that a session lasts without renewal (default: 1000; 400 for registry)")
+           "milliseconds that a session lasts without renewal (default: 1000; 400 for registry; 500 to 1000 for node)")
       .Range(50, 3'600'000);
   command.Add("--rho", o.run.lease.rho_per_thousand, "the bound on clock drift, in parts per thousand")
       .Range(0, 500)
@@ -166,6 +166,7 @@ std::string RunJson(const SimulateOptions& o, const SystemRun& run) {
   field("clock_fault", o.run.lease.clock_fault ? "true" : "false");
   if (o.run.lease.extra_faults.successors) field("successors", "true");
   if (o.run.lease.extra_faults.store_errors) field("store_errors", "true");
+  if (o.run.system == "node" && o.run.given_ttl_ms) field("fixed_ttl", "true");
   field("bug", o.bug.empty() ? "null" : trace::file::JsonString(o.bug));
   if (!o.regression.empty()) field("regression", trace::file::JsonString(o.regression));
   field("without", o.run.left_out.empty() ? "null" : trace::file::JsonString(o.run.left_out));
@@ -392,7 +393,7 @@ int Simulate(const trace::options::Command& command, SimulateOptions& o, std::os
   if (o.regression == "slow_takeover") o.run.lease.regression = machines::LeaseRegression::kSlowTakeover;
   if (o.regression == "no_release") o.run.lease.regression = machines::LeaseRegression::kNoRelease;
   if (!ReportUnusedOptions(command, o.run.system, err)) return kExitBadInput;
-  if (command.IsGiven("--ttl-ms")) o.run.registry_ttl_ms = o.run.lease.ttl_ms;
+  if (command.IsGiven("--ttl-ms")) o.run.given_ttl_ms = o.run.lease.ttl_ms;
   o.run.lists_faults = o.details;
   if (!o.kept_faults.empty()) {
     o.run.kept_faults.emplace(o.kept_faults.begin(), o.kept_faults.end());

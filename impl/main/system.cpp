@@ -81,6 +81,7 @@ NodeClusterOptions SystemOptions::whole() const {
   auto options = OptionsFrom<NodeClusterOptions>(lease);
   if (clients != 0) options.clients = clients;
   options.renews_eagerly = renews_eagerly;
+  options.has_fixed_ttl = given_ttl_ms.has_value();
   options.ttl_ms = lease.ttl_ms;
   options.rho_per_thousand = lease.rho_per_thousand;
   return options;
@@ -122,7 +123,7 @@ AgentClusterOptions SystemOptions::agent() const {
 
 RegistryClusterOptions SystemOptions::registry() const {
   auto options = OptionsFrom<RegistryClusterOptions>(lease);
-  options.ttl_ms = registry_ttl_ms.value_or(options.ttl_ms);
+  options.ttl_ms = given_ttl_ms.value_or(options.ttl_ms);
   options.rho_per_thousand = lease.rho_per_thousand;
   return options;
 }
@@ -175,6 +176,7 @@ std::string SystemOf(std::string_view spec) {
   if (spec == node::kRegistrySpec || spec == node::kLifecycleSpec || spec == node::kActivationSpec) return "registry";
   if (spec == node::kTransactionSpec) return "store";
   if (spec == node::kNodeLogsSpec || spec == node::kNodeAgentsSpec || spec == node::kNodeCallsSpec) return "node";
+  if (spec == node::kClientsSpec) return "node";
   return spec == node::kLogSpec ? "log" : "";
 }
 
@@ -279,7 +281,7 @@ Summary SizesOf(const SystemOptions& options) {
   if (options.system == "store") return {{"clients", options.store().clients}};
   if (options.system == "agent") return {{"nodes", options.lease.nodes}, {"agents", options.lease.actors}};
   const bool is_registry = options.system == "registry";
-  const bool has_default_times = !options.registry_ttl_ms && options.lease.rho_per_thousand == sim::kRhoPerThousand;
+  const bool has_default_times = !options.given_ttl_ms && options.lease.rho_per_thousand == sim::kRhoPerThousand;
   if (options.system == "migration" || (is_registry && has_default_times)) {
     return {{"nodes", options.lease.nodes}, {"actors", options.lease.actors}};
   }

@@ -35,8 +35,8 @@ struct SystemOptions {
   std::string system;       // node, lease, log, migration, membership, ownership, agent, registry or store
   ClusterOptions lease;     // its seed, steps, bug and extra faults are those of every system
   std::size_t clients = 0;  // of the node, the log or the store; 0: as many as these have by default
-  // Of the registry, whose default differs from that of the other systems; none: its default.
-  std::optional<std::int64_t> registry_ttl_ms;
+  // None: the registry has a default of its own, and the processes of the system `node` may draw theirs.
+  std::optional<std::int64_t> given_ttl_ms;
   // To find out what a run needs to be what it is.
   std::string left_out;                              // a comparison (store::SimStore::LeaveOut); empty: none
   std::optional<std::set<std::string>> kept_faults;  // none: all happen (sim::World::KeepFaults)

@@ -4,6 +4,7 @@
 #include <memory>
 #include <utility>
 
+#include "impl/actors/execute.h"
 #include "impl/env/check.h"
 #include "impl/machines/node/node_rows.h"
 #include "impl/store/messages.h"
@@ -78,10 +79,11 @@ void Node::OnDisk(const machines::WalInput& result) {
 
 void Node::OnTool(const machines::ToolReply& reply) {
   if (hooks_.record && !reply.has_failed && !reply.is_absent) {
-    Record(machines::CallFact{.kind = machines::CallFactKind::kToolReply,
-                              .actor = reply.actor,
-                              .reply = machines::TraceDigestOf(reply.value),
-                              .tool_call = reply.call});
+    Record(machines::CallFact{
+        .kind = machines::CallFactKind::kToolReply,
+        .actor = reply.actor,
+        .reply = machines::TraceDigestOf(std::string_view(reply.value).substr(0, actors::kMessageBytesMax)),
+        .tool_call = reply.call});
   }
   StepHost(reply);
   Flush();

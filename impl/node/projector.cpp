@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "impl/node/causal_order.h"
+#include "impl/node/client_replay.h"
 #include "impl/node/clock_rates.h"
 #include "impl/node/derived_steps.h"
 #include "impl/node/ownership_emit.h"
@@ -60,6 +61,11 @@ class TimelessSink final : public EventSink {
   EventSink& sink_;
 };
 
+struct ReplayedTime final : TrueTime {
+  [[nodiscard]] std::int64_t TrueMs() const override { return time_ns / kNsPerMs; }
+  std::int64_t time_ns = 0;
+};
+
 // What the next facts of a process refer to. Without a common clock, records of other processes may come in between.
 struct OpenStep {
   store::TransactionReply reply;                               // the last one
@@ -87,7 +93,9 @@ class Replay final : private WorldView {
     for (const auto& [node, reading_ms] : readings_ms) clocks_us_[node] = reading_ms * 1000;
   }
 
-  [[nodiscard]] std::uint64_t events() const { return emitter_.events(); }
+  // For events that are no step of a node.
+  void SetTime(std::int64_t time_ns) { true_ms_ = std::max(true_ms_, time_ns / kNsPerMs); }
+  [[nodiscard]] EventWriter& writer() { return emitter_.writer(); }
 
  private:
   [[nodiscard]] std::int64_t TrueMs() const override { return true_ms_; }
@@ -102,6 +110,8 @@ class Replay final : private WorldView {
   }
 
   static std::string Apply(const wire::RecordStart&) { return ""; }
+  static std::string Apply(const wire::ClientStart&) { return kMisplacedRecord; }
+  static std::string Apply(const wire::ClientFact&) { return kMisplacedRecord; }
 
   [[nodiscard]] std::string Apply(const wire::Seen& seen) const {
     if (seen.commit_version <= commit_version_) return "";
@@ -251,7 +261,7 @@ tl::expected<Projector, std::string> Projector::Open(std::vector<RecordFile> fil
       return tl::make_unexpected(place + problem);
     }
   }
-  if (projector.sources_.empty()) return tl::make_unexpected("there are no records");
+  if (projector.sources_.empty() && !projector.clients_) return tl::make_unexpected("there are no records");
   std::stable_sort(projector.sources_.begin(), projector.sources_.end(),
                    [&projector](const Source& a, const Source& b) {
                      return projector.has_several_clocks_ ? a.number < b.number : a.start_ns < b.start_ns;
@@ -268,6 +278,12 @@ std::string Projector::Add(RecordFile file) {
   const auto first = reader.Next();
   if (!first) return first.error();
   if (!first->has_value()) return "";  // its process died before it did anything
+  if (const auto* clients = std::get_if<wire::ClientStart>(&(*first)->body)) {
+    if (clients_) return "the clients of a run share one file, and there is also " + clients_file_.name;
+    clients_ = *clients;
+    clients_file_ = std::move(file);
+    return "";
+  }
   const auto* start = std::get_if<wire::RecordStart>(&(*first)->body);
   if (start == nullptr) return "the first record is missing";
   if (std::string problem = wire::CheckCluster(start->cluster); !problem.empty()) return problem;
@@ -309,6 +325,12 @@ MigrationNames Projector::Names() const {
 }
 
 trace::Header Projector::header() const {
+  trace::Header header = sources_.empty() ? trace::Header() : HeaderOfNodes();
+  if (clients_) AddClients(*clients_, header);
+  return header;
+}
+
+trace::Header Projector::HeaderOfNodes() const {
   trace::Header header = OwnershipHeader(Names(), run_.capacity, run_.ttl_ms, run_.rho_per_thousand);
   ttls_.SetConstants(Names().nodes, header);
   if (run_.window != 0) found_.Extend(header, run_.window);
@@ -321,8 +343,21 @@ trace::Header Projector::header() const {
 }
 
 tl::expected<std::uint64_t, std::string> Projector::Project(EventSink& sink) const {
+  if (sources_.empty()) {
+    ReplayedTime time;
+    EventWriter writer(kClientsSpec, time, sink);
+    ClientReplay clients(clients_file_.bytes, writer, [&time](std::int64_t time_ns) { time.time_ns = time_ns; });
+    return Finish(clients, writer);
+  }
   DerivedStepMarker marker(sink);
   return has_several_clocks_ ? ProjectByCauses(marker) : ProjectByTime(marker);
+}
+
+tl::expected<std::uint64_t, std::string> Projector::Finish(ClientReplay& clients, const EventWriter& writer) const {
+  if (const std::string problem = clients.Finish(); !problem.empty()) {
+    return tl::make_unexpected(clients_file_.name + ": " + problem);
+  }
+  return writer.events();
 }
 
 tl::expected<std::uint64_t, std::string> Projector::ProjectByCauses(EventSink& sink) const {
@@ -350,7 +385,8 @@ tl::expected<std::uint64_t, std::string> Projector::ProjectByCauses(EventSink& s
     if (const std::string problem = replay.Apply(source.process, item->record); !problem.empty())
       return tl::make_unexpected(source.file.name + ": " + problem);
   }
-  return replay.events();
+  ClientReplay clients(clients_file_.bytes, replay.writer(), {});
+  return Finish(clients, replay.writer());
 }
 
 tl::expected<std::uint64_t, std::string> Projector::ProjectByTime(EventSink& sink) const {
@@ -373,14 +409,22 @@ tl::expected<std::uint64_t, std::string> Projector::ProjectByTime(EventSink& sin
     }
   }
   Replay replay(run_, Names(), found_, committed_, sink);
+  // Clients with another clock come after all nodes.
+  const bool shares_clock = clients_ && clients_->clock == run_.clock;
+  ClientReplay clients(clients_file_.bytes, replay.writer(), [&replay, shares_clock](std::int64_t time_ns) {
+    if (shares_clock) replay.SetTime(time_ns);
+  });
   while (!next.empty()) {
     const auto first = next.extract(next.begin());
     const auto [time_ns, index] = first.key();
+    if (const std::string problem = shares_clock ? clients.ReplayUntil(time_ns) : ""; !problem.empty()) {
+      return tl::make_unexpected(clients_file_.name + ": " + problem);
+    }
     std::string problem = replay.Apply(sources_[index].process, first.mapped());
     if (problem.empty()) problem = advance(index, time_ns);
     if (!problem.empty()) return tl::make_unexpected(sources_[index].file.name + ": " + problem);
   }
-  return replay.events();
+  return Finish(clients, replay.writer());
 }
 
 }  // namespace kelpie::node

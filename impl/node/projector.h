@@ -11,11 +11,13 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <set>
 #include <string>
 #include <tl/expected.hpp>
 #include <vector>
 
+#include "impl/node/client_replay.h"
 #include "impl/node/event_sink.h"
 #include "impl/node/event_writer.h"
 #include "impl/node/migration_emit.h"
@@ -33,6 +35,7 @@ struct RecordFile {
 class Projector {
  public:
   // Requires: the files are all that the run's processes and its store wrote, since the store was created.
+  // The file of a test's clients may be among them, or be the only one.
   [[nodiscard]] static tl::expected<Projector, std::string> Open(std::vector<RecordFile> files);
 
   [[nodiscard]] trace::Header header() const;
@@ -55,6 +58,9 @@ class Projector {
   Projector() = default;
   [[nodiscard]] std::string Add(RecordFile file);
   [[nodiscard]] std::string FindClockBreach() const;
+  [[nodiscard]] trace::Header HeaderOfNodes() const;
+  // Writes the remaining events of the clients, and returns the number of all events.
+  [[nodiscard]] tl::expected<std::uint64_t, std::string> Finish(ClientReplay& clients, const EventWriter& writer) const;
   [[nodiscard]] tl::expected<std::uint64_t, std::string> ProjectByTime(EventSink& sink) const;
   [[nodiscard]] tl::expected<std::uint64_t, std::string> ProjectByCauses(EventSink& sink) const;
   // Those that the cluster was founded with, and then those that the records have.
@@ -68,6 +74,8 @@ class Projector {
   SessionTtls ttls_;
   std::set<store::OperationId> committed_;
   std::string clock_breach_;
+  std::optional<wire::ClientStart> clients_;
+  RecordFile clients_file_;
 };
 
 }  // namespace kelpie::node

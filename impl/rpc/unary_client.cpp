@@ -24,7 +24,14 @@ UnaryClient::UnaryClient(const std::string& address, const std::optional<Tls>& t
 
 tl::expected<std::string, std::string> UnaryClient::Call(const std::string& method, const std::string& request,
                                                          std::int64_t timeout_ms) const {
-  if (!channel_) return tl::make_unexpected(channel_.error());
+  UnaryResult result = CallForStatus(method, request, timeout_ms);
+  if (result.code != Code::kOk) return tl::make_unexpected(std::move(result.bytes));
+  return std::move(result.bytes);
+}
+
+UnaryResult UnaryClient::CallForStatus(const std::string& method, const std::string& request,
+                                       std::int64_t timeout_ms) const {
+  if (!channel_) return {Code::kUnavailable, channel_.error()};
   // A call on a broken channel fails without polling, and gRPC itself would reconnect only every five seconds.
   if ((*channel_)->GetState(true) != GRPC_CHANNEL_READY) (*channel_)->WaitForConnected(DeadlineIn(kConnectWaitMs));
   grpc::CompletionQueue queue;
@@ -42,9 +49,10 @@ tl::expected<std::string, std::string> UnaryClient::Call(const std::string& meth
   for (bool is_ok = false; queue.Next(&tag, &is_ok);) {
   }
   if (status.ok()) status = reply.DumpToSingleSlice(&bytes);
-  if (status.ok()) return std::string(bytes.begin(), bytes.end());
+  if (status.ok()) return {Code::kOk, std::string(bytes.begin(), bytes.end())};
   const std::string refusal = CertificateRefusalIn(status.error_message());
-  return tl::make_unexpected(address_ + ": " + (refusal.empty() ? status.error_message() : refusal));
+  return {static_cast<Code>(status.error_code()),
+          address_ + ": " + (refusal.empty() ? status.error_message() : refusal)};
 }
 
 }  // namespace kelpie::rpc

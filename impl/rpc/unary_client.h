@@ -27,6 +27,9 @@ class UnaryClient {
 
   [[nodiscard]] tl::expected<std::string, std::string> Call(const std::string& method, const std::string& request,
                                                             std::int64_t timeout_ms) const;
+  // The same with gRPC's status code, which may be one that Code does not list.
+  [[nodiscard]] UnaryResult CallForStatus(const std::string& method, const std::string& request,
+                                          std::int64_t timeout_ms) const;
 
  private:
   std::string address_;

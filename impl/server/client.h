@@ -32,10 +32,6 @@ struct RequestError {
   bool is_certificate_refused = false;  // this client refused the certificate of the node
 };
 
-// What clients are told of a CallResult with is_refused.
-inline constexpr const char* kLogIsFull =
-    "the node's write-ahead log takes no more calls now; try again, or at another node";
-
 template <typename Reply>
 using RequestResult = tl::expected<Reply, RequestError>;
 

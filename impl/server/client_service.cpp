@@ -2,11 +2,10 @@
 
 #include <utility>
 
-#include "impl/actors/execute.h"
-#include "impl/server/client_names.h"
 #include "impl/server/cluster_client.h"
 #include "impl/server/condition_query.h"
 #include "impl/server/posix.h"
+#include "impl/service/call_service.h"
 #include "impl/wire/schema.h"
 #include "node_service.pb.h"
 
@@ -21,41 +20,6 @@ constexpr std::int64_t kStatusIdleMs = 60'000;
 std::string CheckServedActor(const std::string& actor, const actors::Registry& types) {
   const std::string problem = wire::CheckActorName(actor);
   return problem.empty() ? actors::CheckType(actor, types.names()) : problem;
-}
-
-// Returns what is wrong with the request, or an empty string.
-std::string ParseCallRequest(const std::string& bytes, const actors::Registry& types, machines::ClientCall& call) {
-  api::CallRequest request;
-  if (!request.ParseFromString(bytes)) return "the request is not a CallRequest";
-  if (!api::Wait_IsValid(request.wait())) return "there is no Wait with the number " + std::to_string(request.wait());
-  call = {request.actor(), request.client(), request.sequence(), request.message(),
-          request.wait() == api::WAIT_ACCEPTED};
-  if (std::string problem = CheckClientCall(call); !problem.empty()) return problem;
-  return types.TypeOf(call.actor) == nullptr ? actors::CheckType(call.actor, types.names()) : "";
-}
-
-rpc::UnaryResult CallReplyOf(const machines::CallResult& result) {
-  if (result.is_refused) return {rpc::Code::kResourceExhausted, kLogIsFull};
-  api::CallReply reply;
-  switch (result.outcome) {
-    case machines::CallOutcome::kRejected:
-      return {rpc::Code::kInvalidArgument, "a message that is not read-only needs a client and a sequence from 1"};
-    case machines::CallOutcome::kCommitted:
-      if (result.reply.starts_with(actors::kErrorPrefix)) {
-        reply.set_outcome(api::OUTCOME_REJECTED);
-        reply.set_reason(result.reply.substr(actors::kErrorPrefix.size()));
-      } else {
-        reply.set_outcome(api::OUTCOME_COMMITTED);
-        reply.set_reply(result.reply);
-      }
-      break;
-    case machines::CallOutcome::kAccepted: reply.set_outcome(api::OUTCOME_ACCEPTED); break;
-    case machines::CallOutcome::kExpired: reply.set_outcome(api::OUTCOME_EXPIRED); break;
-    case machines::CallOutcome::kMismatch: reply.set_outcome(api::OUTCOME_NOT_EXECUTED); break;
-    case machines::CallOutcome::kConflict: reply.set_outcome(api::OUTCOME_CONFLICT); break;
-    case machines::CallOutcome::kUnknown: break;
-  }
-  return {rpc::Code::kOk, reply.SerializeAsString()};
 }
 
 api::MemberState ApiStateOf(machines::MemberState state) {
@@ -114,7 +78,7 @@ rpc::UnaryMethods ClientService::Methods() {
       is_running_ ? (this->*method)(bytes, answer) : answer({rpc::Code::kUnavailable, "the node is starting"});
     };
   };
-  return {{"/kelpie.node.v1.Node/Call", once_started(&ClientService::Call)},
+  return {{service::kCallMethod, once_started(&ClientService::Call)},
           {"/kelpie.node.v1.Node/Status", once_started(&ClientService::Status)}};
 }
 
@@ -125,13 +89,12 @@ void ClientService::Start(const std::string& address, Submit submit) {
 }
 
 void ClientService::Call(const std::string& bytes, const rpc::UnaryAnswer& answer) {
-  const google::protobuf::LogSilencer silencer;  // protobuf would report invalid UTF-8 in the node's log
-  machines::ClientCall call;
-  if (std::string problem = ParseCallRequest(bytes, types_, call); !problem.empty()) {
-    return answer({rpc::Code::kInvalidArgument, std::move(problem)});
-  }
-  submit_(
-      std::move(call), [answer](const machines::CallResult& result) { answer(CallReplyOf(result)); }, bytes.size());
+  const auto submit = [this, &bytes](machines::ClientCall call, machines::CallDone done) {
+    submit_(std::move(call), std::move(done), bytes.size());
+  };
+  service::ServeCall(bytes, types_, WallClockMs(), submit, [answer](service::Response response) {
+    answer({static_cast<rpc::Code>(response.code), std::move(response.bytes)});
+  });
 }
 
 void ClientService::Status(const std::string& bytes, const rpc::UnaryAnswer& answer) {

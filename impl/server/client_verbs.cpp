@@ -4,7 +4,6 @@
 #include <optional>
 #include <ostream>
 
-#include "impl/actors/execute.h"
 #include "impl/main/exit_codes.h"
 #include "impl/server/client_names.h"
 #include "impl/server/cluster_client.h"
@@ -122,40 +121,36 @@ std::string CountOf(const std::string& actor, const std::string& text) {
   return text.empty() ? "0" : text;
 }
 
-int ReportCall(ClientVerb& verb, const machines::ClientCall& call, const RequestResult<machines::CallResult>& result) {
+int ReportCall(ClientVerb& verb, const machines::ClientCall& call, const service::Reply& reply) {
   const std::string sequence = std::to_string(call.sequence);
   const std::string id = R"(,"client":)" + JsonString(call.client) + R"(,"sequence":)" + sequence;
-  const auto not_executed = [&](const RequestError& error) {
-    return verb.Fail(kExitFailed, "not_executed", "the call was not executed", error, id);
+  const auto not_executed = [&](const std::string& reason) {
+    return verb.Fail(kExitFailed, "not_executed", "the call was not executed", {RequestError::kNotSent, reason}, id);
   };
-  if (!result && result.error().kind != RequestError::kUnknown) return not_executed(result.error());
-  switch (result ? result->outcome : machines::CallOutcome::kUnknown) {
-    case machines::CallOutcome::kCommitted:
-      if (result->reply.starts_with(actors::kErrorPrefix)) {
-        return verb.BadInput(call.actor +
-                             " rejected the message: " + result->reply.substr(actors::kErrorPrefix.size()));
-      }
+  switch (reply.outcome) {
+    case service::Outcome::kCommitted:
       return verb.Succeed(
-          "committed", result->reply,
-          R"(,"count":)" + CountOf(call.actor, result->reply) + R"(,"reply":)" + JsonString(result->reply) + id);
-    case machines::CallOutcome::kAccepted:
+          "committed", reply.text,
+          R"(,"count":)" + CountOf(call.actor, reply.text) + R"(,"reply":)" + JsonString(reply.text) + id);
+    case service::Outcome::kAccepted:
       return verb.Succeed("accepted", "accepted as --client " + call.client + " --sequence " + sequence, id);
-    case machines::CallOutcome::kExpired:
+    case service::Outcome::kExpired:
       return verb.Fail(kExitInconclusive, "expired",
-                       result->was_executed ? "a call with this id was executed earlier"
-                                            : "the call may have been executed earlier, and will not be now",
+                       reply.was_executed ? "a call with this id was executed earlier"
+                                          : "the call may have been executed earlier, and will not be now",
                        {RequestError::kUnknown, "the actor no longer keeps the result of this sequence"}, id);
-    case machines::CallOutcome::kMismatch:
-      return not_executed({RequestError::kNotSent, "another message was executed under this client and sequence"});
-    case machines::CallOutcome::kConflict:
-      return verb.BadInput("the node has accepted another message under this client and sequence");
-    case machines::CallOutcome::kRejected: return verb.BadInput("the node does not know the type of " + call.actor);
-    case machines::CallOutcome::kUnknown: break;
+    case service::Outcome::kMismatch:
+      return not_executed("another message was executed under this client and sequence");
+    case service::Outcome::kRefused: return not_executed(reply.text);
+    case service::Outcome::kRejected: return verb.BadInput(call.actor + " rejected the message: " + reply.text);
+    case service::Outcome::kConflict:
+    case service::Outcome::kInvalid: return verb.BadInput(reply.text);
+    case service::Outcome::kUnknown: break;
   }
   return verb.Fail(
       kExitInconclusive, "unknown",
       "the call may or may not be executed; repeat it with --client " + call.client + " --sequence " + sequence,
-      result ? RequestError() : result.error(), id);
+      {RequestError::kUnknown, reply.text}, id);
 }
 
 std::string MigrationTarget(const ActorStatus& actor) { return IsOpen(actor.migration) ? actor.migration.target : ""; }
@@ -255,12 +250,12 @@ int RunCall(int argc, const char* const* argv, std::ostream& out, std::ostream& 
   // A new call that is not sent while the store is down has a definite outcome.
   if (is_new && !call.is_logged) {
     const auto members = verb.client().Members(verb.deadline_ms());
-    if (!members) return ReportCall(verb, call, tl::make_unexpected(members.error()));
+    if (!members) return ReportCall(verb, call, ReplyOf(members.error()));
   }
-  auto result = verb.client().Call(call, verb.deadline_ms());
+  service::Reply reply = verb.client().Call(call, verb.deadline_ms());
   // An earlier run may have sent a call with the same id.
-  if (!is_new && !result && result.error().kind == RequestError::kNotSent) result.error().kind = RequestError::kUnknown;
-  return ReportCall(verb, call, result);
+  if (!is_new && reply.outcome == service::Outcome::kRefused) reply.outcome = service::Outcome::kUnknown;
+  return ReportCall(verb, call, reply);
 }
 
 int RunStatus(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {

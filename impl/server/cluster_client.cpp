@@ -39,14 +39,25 @@ ActorStatus ActorStatusIn(const store::Rows& rows, const std::string& actor) {
   const machines::LeaseRow lease =
       machines::DecodeLease(rows.at(machines::LeaseKey(actor))).value_or(machines::LeaseRow{});
   const auto activation = machines::DecodeActivation(rows.at(machines::ActivationKey(actor)));
+  machines::DataRow data = machines::DataOf(rows, actor);
   return {.name = actor,
           .owner = lease.holder,
           .is_active = activation && activation->node == lease.holder && activation->token == lease.token,
-          .state = machines::DataOf(rows, actor).state,
-          .migration = machines::DecodeJournal(rows.at(machines::JournalKey(actor)))};
+          .state = std::move(data.state),
+          .migration = machines::DecodeJournal(rows.at(machines::JournalKey(actor))),
+          .awaits_tool = data.open.has_value()};
 }
 
 }  // namespace
+
+service::Reply ReplyOf(const RequestError& error) {
+  switch (error.kind) {
+    case RequestError::kNotSent: return {service::Outcome::kRefused, error.message};
+    case RequestError::kRejected: return {service::Outcome::kInvalid, error.message};
+    case RequestError::kUnknown: break;
+  }
+  return {service::Outcome::kUnknown, error.message};
+}
 
 RequestResult<wire::Cluster> ClusterClient::Open(std::int64_t deadline_ms) {
   const auto description = Repeat(deadline_ms, [&] { return client_.Connect(address_, AttemptMs(deadline_ms)); });
@@ -131,20 +142,26 @@ RequestResult<void> ClusterClient::Tell(const std::string& node, const wire::Bod
   return {};
 }
 
-RequestResult<machines::CallResult> ClusterClient::Call(const machines::ClientCall& call, std::int64_t deadline_ms) {
-  bool may_have_arrived = false;
-  auto result = Repeat(deadline_ms, [&]() -> RequestResult<machines::CallResult> {
-    auto reply = client_.Ask<machines::CallResult>(address_, call, deadline_ms - NowMs());
-    if (reply && reply->is_refused) return NotYet(kLogIsFull);
-    if (reply && reply->outcome == machines::CallOutcome::kUnknown) {
-      reply =
-          tl::make_unexpected(RequestError{RequestError::kUnknown, "no owner of " + call.actor + " answered in time"});
-    }
-    if (!reply && reply.error().kind == RequestError::kUnknown) may_have_arrived = true;
-    return reply;
-  });
-  if (!result && may_have_arrived) result.error().kind = RequestError::kUnknown;
-  return result;
+service::Reply ClusterClient::Attempt(const machines::ClientCall& call, std::int64_t deadline_ms) {
+  const auto result = client_.Ask<machines::CallResult>(address_, call, deadline_ms - NowMs());
+  if (!result) return ReplyOf(result.error());
+  service::Reply reply = service::ReplyOf(*result);
+  if (reply.outcome == service::Outcome::kUnknown) reply.text = "no owner of " + call.actor + " answered in time";
+  return reply;
+}
+
+service::Reply ClusterClient::Call(const machines::ClientCall& call, std::int64_t deadline_ms) {
+  service::CallRetries retries;
+  service::Reply attempt = Attempt(call, deadline_ms);
+  while (retries.ShouldRepeat(attempt) && NowMs() + kAttemptPauseMs < deadline_ms) {
+    SleepMs(kAttemptPauseMs);
+    attempt = Attempt(call, deadline_ms);
+    // The reason of an attempt that the deadline cut short says less than the one before.
+    const bool has_failed =
+        attempt.outcome == service::Outcome::kUnknown || attempt.outcome == service::Outcome::kRefused;
+    if (has_failed && NowMs() >= deadline_ms) attempt.text = retries.reply().text;
+  }
+  return retries.reply();
 }
 
 RequestResult<void> ClusterClient::RequestMove(const std::string& actor, const std::string& target,

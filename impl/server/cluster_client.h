@@ -16,6 +16,7 @@
 #include "impl/machines/membership/membership_rows.h"
 #include "impl/machines/migration/migration_rows.h"
 #include "impl/server/client.h"
+#include "impl/service/reply.h"
 
 namespace kelpie::server {
 
@@ -31,6 +32,7 @@ struct ActorStatus {
   bool is_active = false;  // the owner has activated it
   std::string state;
   machines::JournalRow migration;  // the last one
+  bool awaits_tool = false;
 };
 
 struct ClusterStatus {
@@ -40,6 +42,9 @@ struct ClusterStatus {
   std::vector<MemberStatus> members;
   std::vector<ActorStatus> actors;
 };
+
+// Of a call that got no result from its node.
+[[nodiscard]] service::Reply ReplyOf(const RequestError& error);
 
 class ClusterClient {
  public:
@@ -55,8 +60,8 @@ class ClusterClient {
   // The nodes that were listed at the founding, or have joined since.
   [[nodiscard]] RequestResult<std::vector<std::string>> Members(std::int64_t deadline_ms);
   [[nodiscard]] RequestResult<ActorStatus> StatusOf(const std::string& actor, std::int64_t deadline_ms);
-  // Repeats the call until it has an outcome other than kUnknown. The error is kNotSent only if no attempt left.
-  [[nodiscard]] RequestResult<machines::CallResult> Call(const machines::ClientCall& call, std::int64_t deadline_ms);
+  // Repeats the call as service::CallRetries decides.
+  [[nodiscard]] service::Reply Call(const machines::ClientCall& call, std::int64_t deadline_ms);
   // Asks the primary once, and does not wait for the migration.
   [[nodiscard]] RequestResult<void> RequestMove(const std::string& actor, const std::string& target,
                                                 std::int64_t deadline_ms);
@@ -68,6 +73,7 @@ class ClusterClient {
  private:
   // A key is read at the same point as the others in its group of 100.
   [[nodiscard]] RequestResult<store::Rows> Read(const std::vector<store::Key>& keys, std::int64_t deadline_ms);
+  [[nodiscard]] service::Reply Attempt(const machines::ClientCall& call, std::int64_t deadline_ms);
   void Place(const std::string& actor, std::int64_t deadline_ms);
   // Returns the address of the node's process, which has answered.
   [[nodiscard]] RequestResult<std::string> Reach(const std::string& node, std::int64_t deadline_ms);

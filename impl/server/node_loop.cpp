@@ -22,17 +22,13 @@ NodeLoop::NodeLoop(const machines::NodeOptions& options, std::optional<RecordWri
       metrics_(metrics),
       clock_(clock),
       random_(RandomBits()),
-      node_(options, *this, MakeHooks()) {}
+      driver_(options, *this, MakeHooks()) {}
 
 node::NodeHooks NodeLoop::MakeHooks() {
   node::NodeHooks hooks;
   if (records_) hooks.record = [this](wire::RecordBody record) { Record(std::move(record)); };
-  hooks.disk = [this](machines::DiskCommand command) {
-    held_outputs_.emplace_back([this, held = std::move(command)] { outputs_.disk(held); });
-  };
-  hooks.tool = [this](machines::ToolRequest request) {
-    held_outputs_.emplace_back([this, held = std::move(request)] { outputs_.tool(held); });
-  };
+  hooks.disk = outputs_.disk;
+  hooks.tool = outputs_.tool;
   hooks.dropped = [this](const machines::DroppedCall& dropped) {
     ++metrics_.calls_dropped;
     log_.Write("call_dropped",
@@ -52,21 +48,19 @@ void NodeLoop::Record(wire::RecordBody record) {
 
 void NodeLoop::Call(machines::ClientCall call, machines::CallDone done) {
   ++metrics_.calls;
-  node_.Call(std::move(call), [this, done = std::move(done)](const machines::CallResult& result) {
+  driver_.Call(std::move(call), [this, done = std::move(done)](const machines::CallResult& result) {
     if (result.outcome == machines::CallOutcome::kCommitted) ++metrics_.calls_committed;
     if (result.outcome == machines::CallOutcome::kAccepted) ++metrics_.calls_accepted;
     if (result.outcome == machines::CallOutcome::kUnknown) ++metrics_.calls_unknown;
-    held_outputs_.emplace_back([done, result] { done(result); });
+    done(result);
   });
 }
 
-void NodeLoop::Send(const std::string& to, env::MessagePtr message) {
-  held_outputs_.emplace_back([this, to, message = std::move(message)] { outputs_.send(to, wire::BodyOf(*message)); });
-}
+void NodeLoop::Send(const std::string& to, env::MessagePtr message) { outputs_.send(to, wire::BodyOf(*message)); }
 
 std::string NodeLoop::Run(const std::function<bool()>& should_stop) {
   std::unique_lock lock(step_mutex_);
-  Step([this] { node_.OnStart(); });
+  Step([this] { node().OnStart(); });
   for (;;) {
     ReleaseOutputs();
     LogChanges();
@@ -82,7 +76,7 @@ std::string NodeLoop::Run(const std::function<bool()>& should_stop) {
     for (const Task& task : tasks) Step(task);
     if (clock_.ReadMs() >= wake_ms_) {
       wake_ms_ = std::numeric_limits<std::int64_t>::max();
-      Step([this] { node_.OnWake(); });
+      Step([this] { node().OnWake(); });
     }
   }
 }
@@ -102,12 +96,11 @@ void NodeLoop::Step(const Task& task) {
 
 void NodeLoop::ReleaseOutputs() {
   if (std::string problem = records_ ? records_->Flush() : ""; problem_.empty()) problem_ = std::move(problem);
-  if (!problem_.empty()) return;
-  for (const Task& output : std::exchange(held_outputs_, {})) output();
+  if (problem_.empty()) driver_.Release();
 }
 
 void NodeLoop::LogChanges() {
-  machines::MembershipStatus status = node_.Ask();
+  machines::MembershipStatus status = node().Ask();
   if (status.view != status_.view) {
     log_.Write("view", {{"number", std::to_string(status.view.number)},
                         {"members", JoinNames({status.view.members.begin(), status.view.members.end()})}});
@@ -126,10 +119,10 @@ void NodeLoop::UpdateMetrics() {
   metrics_.primary = status_.term != 0 ? 1 : 0;
   metrics_.view_number = status_.view.number;
   metrics_.view_members = status_.view.members.size();
-  metrics_.calls_open = node_.open_calls();
-  metrics_.calls_forwarded = node_.counts().forwarded;
-  metrics_.tool_requests = node_.counts().tool_requests;
-  const std::optional<std::size_t> undecided = node_.undecided_in_log();
+  metrics_.calls_open = node().open_calls();
+  metrics_.calls_forwarded = node().counts().forwarded;
+  metrics_.tool_requests = node().counts().tool_requests;
+  const std::optional<std::size_t> undecided = node().undecided_in_log();
   metrics_.wal_undecided = undecided.value_or(0);
   if (undecided == std::size_t{0} && !std::exchange(has_replayed_, true)) log_.Write("wal_replayed");
   metrics_.stepped_ms = NowMs();

@@ -14,14 +14,13 @@
 #include <mutex>
 #include <optional>
 #include <string>
-#include <vector>
 
-#include "impl/node/node.h"
 #include "impl/server/event_log.h"
 #include "impl/server/metrics.h"
 #include "impl/server/node_clock.h"
 #include "impl/server/record_files.h"
 #include "impl/server/work_queue.h"
+#include "impl/service/node_driver.h"
 #include "impl/sim/random.h"
 
 namespace kelpie::server {
@@ -55,7 +54,7 @@ class NodeLoop final : private env::Env {
   void DiscardTasks() { (void)tasks_.TakeAll(0); }
 
   // For tasks only.
-  [[nodiscard]] node::Node& node() { return node_; }
+  [[nodiscard]] node::Node& node() { return driver_.node(); }
   void Call(machines::ClientCall call, machines::CallDone done);
   // Adds a record to the present step, if the node records.
   void Record(wire::RecordBody record);
@@ -83,11 +82,10 @@ class NodeLoop final : private env::Env {
   std::optional<std::int64_t> idle_until_ms_;  // set while Run waits for tasks
   std::int64_t now_ns_ = 0;
   std::int64_t wake_ms_ = 0;
-  std::vector<Task> held_outputs_;
   machines::MembershipStatus status_;  // as last logged
   bool has_replayed_ = false;          // the write-ahead log has been without undecided calls
   std::string problem_;
-  node::Node node_;
+  service::NodeDriver driver_;
 };
 
 }  // namespace kelpie::server

@@ -9,13 +9,13 @@
 #include "impl/rpc/transport.h"
 #include "impl/server/certificate_watch.h"
 #include "impl/server/client.h"
-#include "impl/server/client_names.h"
 #include "impl/server/client_service.h"
 #include "impl/server/etcd_service.h"
 #include "impl/server/log_service.h"
 #include "impl/server/node_loop.h"
 #include "impl/server/peer_links.h"
 #include "impl/server/tool_runner.h"
+#include "impl/service/call_service.h"
 #include "impl/wire/schema.h"
 
 namespace kelpie::server {
@@ -291,7 +291,7 @@ class NodeServer {
   }
 
   std::string Serve(const Origin& origin, const machines::ClientCall& call) {
-    if (std::string problem = CheckClientCall(call); !problem.empty()) return problem;
+    if (std::string problem = service::CheckClientCall(call, WallClockMs()); !problem.empty()) return problem;
     const auto reply = [this, origin](const machines::CallResult& result) { Reply(origin, result); };
     loop_->RunOrPost([this, call, reply] { loop_->Call(call, reply); }, origin.size_bytes);
     return "";

@@ -21,6 +21,12 @@ void Network::Unregister(const std::string& endpoint) {
   for (auto& [from, ways] : ways_) ways.erase(endpoint);
 }
 
+void Network::EndFaults() {
+  EndPartitions();
+  faults_.request_loss_per_thousand = faults_.reply_loss_per_thousand = 0;
+  faults_.late_per_thousand = faults_.copied_per_thousand = faults_.store_error_per_thousand = 0;
+}
+
 void Network::Lose(const env::MessagePtr& message) const {
   if (on_lost_) on_lost_(message);
 }

@@ -51,6 +51,8 @@ class Network {
   void Send(const std::string& from, const std::string& to, env::MessagePtr message);
   // Everybody reaches everybody, from now on.
   void EndPartitions() { partitions_.End(); }
+  // No partitions, and no message is lost, late or copied, from now on. The store answers none with an error.
+  void EndFaults();
   // The message ends here without having been looked at.
   void Lose(const env::MessagePtr& message) const;
 

@@ -11,24 +11,11 @@
 namespace kelpie::wire {
 namespace {
 
-void EncodeCall(const machines::ClientCall& call, proto::ClientCall& out) {
-  out.set_actor(call.actor);
-  out.set_client(call.client);
-  out.set_sequence(call.sequence);
-  out.set_message(call.message);
-  out.set_is_logged(call.is_logged);
-  out.set_places_actor(call.places_actor);
-}
-
 void EncodeResult(const machines::CallResult& result, proto::CallResult& out) {
   out.set_outcome(NumberOf(result.outcome));
   out.set_reply(result.reply);
   out.set_was_executed(result.was_executed);
   out.set_is_refused(result.is_refused);
-}
-
-machines::ClientCall DecodeCall(const proto::ClientCall& call) {
-  return {call.actor(), call.client(), call.sequence(), call.message(), call.is_logged(), call.places_actor()};
 }
 
 machines::CallResult DecodeResult(const proto::CallResult& result) {
@@ -88,11 +75,11 @@ struct BodyEncoder {
   void operator()(const RollbackReport& body) const { out.set_rollback_report(body.evidence); }
   void operator()(const Acknowledgement&) const { out.mutable_acknowledgement(); }
   void operator()(const Rejection& body) const { out.mutable_rejection()->set_reason(body.reason); }
-  void operator()(const machines::ClientCall& body) const { EncodeCall(body, *out.mutable_client_call()); }
+  void operator()(const machines::ClientCall& body) const { ToProto(body, *out.mutable_client_call()); }
   void operator()(const machines::CallResult& body) const { EncodeResult(body, *out.mutable_call_result()); }
   void operator()(const machines::PeerCall& body) const {
     proto::ClientCall& call = *out.mutable_peer_call();
-    EncodeCall(body.call, call);
+    ToProto(body.call, call);
     call.set_reply_to(body.reply_to);
     call.set_process(body.id.process);
     call.set_number(body.id.number);
@@ -156,11 +143,11 @@ Body DecodeBody(const proto::Envelope& in) {
     case proto::Envelope::kRollbackReport: return RollbackReport{in.rollback_report()};
     case proto::Envelope::kAcknowledgement: return Acknowledgement{};
     case proto::Envelope::kRejection: return Rejection{in.rejection().reason()};
-    case proto::Envelope::kClientCall: return DecodeCall(in.client_call());
+    case proto::Envelope::kClientCall: return FromProto(in.client_call());
     case proto::Envelope::kCallResult: return DecodeResult(in.call_result());
     case proto::Envelope::kPeerCall: {
       const proto::ClientCall& call = in.peer_call();
-      return machines::PeerCall{call.reply_to(), {call.process(), call.number()}, call.attempt(), DecodeCall(call)};
+      return machines::PeerCall{call.reply_to(), {call.process(), call.number()}, call.attempt(), FromProto(call)};
     }
     case proto::Envelope::kPeerAnswer: {
       const proto::CallResult& answer = in.peer_answer();

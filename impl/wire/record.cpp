@@ -127,6 +127,22 @@ struct RecordEncoder {
     ToProto(body.operation, *commit.mutable_operation());
     ToProto(body.versions, *commit.mutable_versions());
   }
+  void operator()(const ClientStart& body) const {
+    out.mutable_client_start()->set_clock(body.clock);
+    out.mutable_client_start()->set_window(body.window);
+  }
+  void operator()(const ClientFact& body) const {
+    proto::ClientFact& fact = *out.mutable_client_fact();
+    fact.set_kind(NumberOf(body.kind));
+    fact.set_number(body.number);
+    ToProto(body.call, *fact.mutable_call());
+    fact.set_outcome(NumberOf(body.outcome));
+    fact.set_text(body.text);
+    fact.set_is_moving(body.is_moving);
+    fact.set_awaits_tool(body.awaits_tool);
+    fact.set_run_count(body.run_count);
+    fact.set_absence_count(body.absence_count);
+  }
   void operator()(const Seen& body) const { out.set_seen_commit_version(body.commit_version); }
   void operator()(const Clocks& body) const {
     out.mutable_clocks()->mutable_readings_us()->Assign(body.readings_us.begin(), body.readings_us.end());
@@ -203,6 +219,18 @@ machines::MigrationFact FactOf(const proto::MigrationFact& fact) {
           .activation = {fact.is_active(), fact.token(), fact.version()}};
 }
 
+ClientFact FactOf(const proto::ClientFact& fact) {
+  return {.kind = EnumOf(fact.kind(), ClientFactKind::kToolRuns),
+          .number = fact.number(),
+          .call = FromProto(fact.call()),
+          .outcome = EnumOf(fact.outcome(), ClientOutcome::kInvalid),
+          .text = fact.text(),
+          .is_moving = fact.is_moving(),
+          .awaits_tool = fact.awaits_tool(),
+          .run_count = fact.run_count(),
+          .absence_count = fact.absence_count()};
+}
+
 RecordBody DecodeRecord(const proto::Record& in) {
   switch (in.body_case()) {
     case proto::Record::kStart: return StartOf(in.start());
@@ -217,6 +245,8 @@ RecordBody DecodeRecord(const proto::Record& in) {
     case proto::Record::kMigrationFact: return FactOf(in.migration_fact());
     case proto::Record::kCallFact: return FactOf(in.call_fact());
     case proto::Record::kWalFact: return FactOf(in.wal_fact());
+    case proto::Record::kClientStart: return ClientStart{in.client_start().clock(), in.client_start().window()};
+    case proto::Record::kClientFact: return FactOf(in.client_fact());
     case proto::Record::kReceived: return Received{FromProto(in.received())};
     case proto::Record::kCommit: {
       const proto::Commit& commit = in.commit();

@@ -6,7 +6,8 @@
 //   const auto record = reader.Next();   // an error, a record, or none at the end
 //
 // A file is a sequence of frames: the size of a Record of wire.proto, the complement of that size and the record's
-// CRC32C, each in four bytes, little-endian, and then the record. Its first record is a RecordStart.
+// CRC32C, each in four bytes, little-endian, and then the record. Its first record is a RecordStart, or in the file of
+// a test's clients a ClientStart.
 #pragma once
 
 #include <cstddef>
@@ -21,6 +22,7 @@
 #include "impl/machines/membership/membership_types.h"
 #include "impl/machines/migration/migration_types.h"
 #include "impl/store/commit_record.h"
+#include "impl/wire/client_fact.h"
 #include "impl/wire/envelope.h"
 
 namespace kelpie::wire {
@@ -60,9 +62,9 @@ struct Clocks {
   std::vector<std::int64_t> readings_us;
 };
 
-using RecordBody =
-    std::variant<RecordStart, Requests, store::TransactionReply, machines::MembershipFact, machines::MigrationFact,
-                 Received, store::CommitRecord, Clocks, Seen, machines::CallFact, machines::WalFact>;
+using RecordBody = std::variant<RecordStart, Requests, store::TransactionReply, machines::MembershipFact,
+                                machines::MigrationFact, Received, store::CommitRecord, Clocks, Seen,
+                                machines::CallFact, machines::WalFact, ClientStart, ClientFact>;
 
 struct Record {
   std::int64_t time_ns = 0;

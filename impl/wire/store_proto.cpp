@@ -80,4 +80,17 @@ Cluster FromProto(const proto::Cluster& cluster) {
           {cluster.actors().begin(), cluster.actors().end()}};
 }
 
+void ToProto(const machines::ClientCall& call, proto::ClientCall& out) {
+  out.set_actor(call.actor);
+  out.set_client(call.client);
+  out.set_sequence(call.sequence);
+  out.set_message(call.message);
+  out.set_is_logged(call.is_logged);
+  out.set_places_actor(call.places_actor);
+}
+
+machines::ClientCall FromProto(const proto::ClientCall& call) {
+  return {call.actor(), call.client(), call.sequence(), call.message(), call.is_logged(), call.places_actor()};
+}
+
 }  // namespace kelpie::wire

@@ -37,11 +37,13 @@ void ToProto(const std::map<store::Key, std::uint64_t>& versions, ProtoRows& out
 void ToProto(const store::Transaction& transaction, proto::Transaction& out);
 void ToProto(const store::TransactionReply& reply, proto::TransactionReply& out);
 void ToProto(const Cluster& cluster, proto::Cluster& out);
+void ToProto(const machines::ClientCall& call, proto::ClientCall& out);
 
 [[nodiscard]] store::OperationId FromProto(const proto::OperationId& operation);
 [[nodiscard]] std::map<store::Key, std::uint64_t> VersionsOf(const ProtoRows& rows);
 [[nodiscard]] store::Transaction FromProto(const proto::Transaction& transaction);
 [[nodiscard]] store::TransactionReply FromProto(const proto::TransactionReply& reply);
 [[nodiscard]] Cluster FromProto(const proto::Cluster& cluster);
+[[nodiscard]] machines::ClientCall FromProto(const proto::ClientCall& call);
 
 }  // namespace kelpie::wire

@@ -43,7 +43,7 @@ class OriginalSpecsTest(unittest.TestCase):
     def test_simulated_nodes_conform(self):
         for count in (2, 3, 5):
             with self.subTest(nodes=count):
-                self.assert_all_conform(self.simulate(f"--system node --nodes {count}"), count)
+                self.assert_all_conform(self.simulate(f"--system node --ttl-ms 1000 --nodes {count}"), count)
 
     def test_real_nodes_conform(self):
         run = self.folder / "torture"

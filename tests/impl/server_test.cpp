@@ -87,7 +87,9 @@ std::vector<std::string> RepliesTo(const std::string& address, const std::string
 
 // A call with an unknown outcome is possible on a slow machine.
 bool Serves(server::ClusterClient& client) {
-  return Eventually([&] { return client.Call({"a1", "test", 1, "add"}, NowMs() + 5000).has_value(); });
+  return Eventually([&] {
+    return client.Call({"a1", "test", 1, "add"}, NowMs() + 5000).outcome == service::Outcome::kCommitted;
+  });
 }
 
 TEST(ServerTest, WithoutTlsOnlyLoopbackAddressesAreAccepted) {

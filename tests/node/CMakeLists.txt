@@ -4,6 +4,7 @@ kelpie_test(whole_node_test SOURCES node_test.cpp node_rows_test.cpp results_tes
   clock_rates_test.cpp backlog_test.cpp
   DEPENDS impl/cluster impl/node impl/wire)
 kelpie_test(whole_node_sweep_test SOURCES node_sweep_test.cpp DEPENDS impl/main impl/cluster)
+kelpie_test(clients_spec_test SOURCES clients_spec_test.cpp DEPENDS impl/main impl/service impl/node)
 add_dependencies(whole_node_tests kelpie-checker)
 kelpie_law(whole_node_all_test OF whole_node_sweep_test FILTER *.CleanRunsConform:*.ClientsAndTools* SECONDS 120)
 kelpie_covers(whole_node_test whole_node_sweep_test ONLY impl)

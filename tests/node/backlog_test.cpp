@@ -93,6 +93,35 @@ TEST_F(BacklogTest, AFullDiskRefusesCalls) {
   EXPECT_EQ(Reply("n1", call), "accepted");
 }
 
+// The repeat waits while the first request's append fails. The disk has space again when its turn comes.
+class RefusedRepeatTest : public BacklogTest {
+ protected:
+  // Returns how often a call was executed although both of its requests were refused.
+  std::string CountAfterTwoRefusals() {
+    StartAll();
+    disks_.at("n1").SetFull(true);
+    ClientCall filler{"a0", "c", 1, std::string(16'000, 'x'), true};
+    while (filler.sequence < 10 && Call("n1", filler).outcome == CallOutcome::kAccepted) ++filler.sequence;
+    int refusal_count = 0;
+    for (int copy = 0; copy < 2; ++copy) {
+      At("n1").Call({"a1", "c", 1, "add", true}, [&](const CallResult& result) {
+        refusal_count += result.is_refused ? 1 : 0;
+        disks_.at("n1").SetFull(false);
+      });
+    }
+    Run(3 * kTtlMs);
+    EXPECT_EQ(refusal_count, 2);
+    return Reply("n1", {.actor = "a1", .message = "get"});
+  }
+};
+
+TEST_F(RefusedRepeatTest, HasNoEffect) { EXPECT_EQ(CountAfterTwoRefusals(), "0"); }
+
+TEST_F(RefusedRepeatTest, IsExecutedWithThePlantedBug) {
+  options_.bug = machines::Bug::refused_repeat_is_logged;
+  EXPECT_EQ(CountAfterTwoRefusals(), "1");
+}
+
 TEST_F(BacklogTest, AnActorThatTakesNoCallsDoesNotHoldUpTheOthers) {
   options_.tool_timeout_ms = 1000 * kTtlMs;
   StartAll();

@@ -75,7 +75,7 @@ TEST(NodeSweepTest, CleanRunsConform) {
     const Checked run = SimulateAndCheck(CleanRun(seed));
     ASSERT_EQ(run.exit, 0) << run.output;
     for (const std::string spec : {"NodeLeases", "ClusterMembership", "Ownership", "SingleActivation", "NodeLogs",
-                                   "NodeAgents", "NodeCalls", "NodeFences", "StoreWitness"}) {
+                                   "NodeAgents", "NodeCalls", "NodeFences", "StoreWitness", "Clients"}) {
       // A run without a tool call has no agent. Each of the fixed seeds has one.
       if (spec == "NodeAgents" && !seeds.are_fixed() && run.counts.at("tool_calls") == 0) continue;
       EXPECT_THAT(run.output, HasSubstr("conforms to Kelpie" + spec + "\n"));
@@ -119,7 +119,7 @@ void ExpectOneCounter(const std::vector<cluster::CallRecord>& history) {
   std::map<std::uint64_t, std::pair<std::string, std::uint64_t>> callers;  // by count
   std::map<std::int64_t, std::uint64_t> highest = {{-1, 0}};               // by the time of the result
   for (const auto& [call, result, sent_ms, ended_ms] : history) {
-    if (call.actor != "a1" || result.outcome != CallOutcome::kCommitted) continue;
+    if (call.actor != "a1" || result.outcome != CallOutcome::kCommitted || call.message.starts_with("?")) continue;
     const std::uint64_t count = std::stoull(result.reply);
     if (call.sequence == 0) {
       EXPECT_GE(count, std::prev(highest.lower_bound(sent_ms))->second) << "a stale read";
@@ -145,9 +145,8 @@ TEST(NodeSweepTest, ClientsAndToolsSeeWhatWasPromised) {
     SCOPED_TRACE(Replay(CleanRun(seed)));
     cluster::NodeCluster cluster(CleanRun(seed).whole());
     (void)cluster.Run();
-    cluster.Settle(30'000);
     std::map<std::pair<std::string, std::uint64_t>, std::pair<std::string, std::string>> committed;
-    for (const auto& [call, result, sent_ms, ended_ms] : cluster.clients().history()) {
+    for (const auto& [call, result, sent_ms, ended_ms] : cluster.history()) {
       const std::string stream = machines::StreamOf(call);
       if (result.outcome == CallOutcome::kAccepted) {
         auto row = machines::DecodeResults(cluster.store().table().RowAt(machines::ResultsKey(call)), call.client);
@@ -159,7 +158,7 @@ TEST(NodeSweepTest, ClientsAndToolsSeeWhatWasPromised) {
       }
     }
     ExpectNoWorkLeft(cluster.store().table().rows());
-    ExpectOneCounter(cluster.clients().history());
+    ExpectOneCounter(cluster.history());
     for (const auto& [call, runs] : cluster.tools().runs()) EXPECT_TRUE(runs.tool != "email" || runs.count == 1);
   }
 }

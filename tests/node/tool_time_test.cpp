@@ -39,8 +39,8 @@ std::string RunBurst(const std::string& bug) {
   const auto run_task = [address = cluster.ClientAddress("n1")](const std::string& agent) {
     server::ClusterClient client(address);
     const std::int64_t deadline_ms = NowMs() + kHangMs;
-    ASSERT_TRUE(client.Call({agent, "user", 1, "run email=1"}, deadline_ms).has_value());
-    while (client.Call({agent, "", 0, "status"}, deadline_ms).value().reply.find(" idle") == std::string::npos) {
+    ASSERT_EQ(client.Call({agent, "user", 1, "run email=1"}, deadline_ms).outcome, service::Outcome::kCommitted);
+    while (client.Call({agent, "", 0, "status"}, deadline_ms).text.find(" idle") == std::string::npos) {
       ASSERT_LT(NowMs(), deadline_ms);
       server::SleepMs(100);
     }

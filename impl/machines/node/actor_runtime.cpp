@@ -15,6 +15,42 @@ actors::ToolClass ToolClassOf(const actors::ActorType& type, const OpenIntent& o
   return actors::ClassOf(type, open.intent.tool).value_or(actors::ToolClass::kOnce);
 }
 
+// Passes a step on to the actor's type, and keeps the arguments that the type gets. Digests of these show a step that
+// is run on other data than the runtime believes.
+class WitnessedType final : public actors::ActorType {
+ public:
+  // The arguments stay as given here if the step does not reach the type, or `is_on` is false.
+  WitnessedType(const actors::ActorType& type, bool is_on, const DataRow& data, std::string_view input)
+      : type_(type), is_on_(is_on), data_(is_on ? data : DataRow{}), input_(is_on ? input : "") {}
+
+  [[nodiscard]] bool IsQuery(std::string_view message) const override { return type_.IsQuery(message); }
+  [[nodiscard]] std::vector<actors::Tool> tools() const override { return type_.tools(); }
+  [[nodiscard]] actors::Step Receive(std::string_view state, std::string_view message) const override {
+    Keep(state, message);
+    return type_.Receive(state, message);
+  }
+  [[nodiscard]] actors::Step Resume(std::string_view state, const actors::ToolResult& result) const override {
+    Keep(state, result.value);
+    return type_.Resume(state, result);
+  }
+
+  [[nodiscard]] std::uint64_t StateDigest() const { return is_on_ ? TraceDigestOf(data_) : 0; }
+  // The message, or the tool's value.
+  [[nodiscard]] const std::string& input() const { return input_; }
+
+ private:
+  void Keep(std::string_view state, std::string_view input) const {
+    if (!is_on_) return;
+    data_.state = state;
+    input_ = input;
+  }
+
+  const actors::ActorType& type_;
+  bool is_on_;
+  mutable DataRow data_;
+  mutable std::string input_;
+};
+
 }  // namespace
 
 ResultsRow* ActorRuntime::Activity::ResultsOf(const Waiting& waiting) {
@@ -87,11 +123,11 @@ void ActorRuntime::BeginRead(const std::string& actor, const store::Rows& cached
   if (const auto found = mailboxes_.find(actor); found != mailboxes_.end()) {
     for (Waiting& waiting : found->second.calls) {
       waiting.precedes_read = true;
-      if (streams.size() < kStreamsMax && !waiting.key.empty()) streams.insert(waiting.key);
+      if (streams.size() < options_.result_rows_max && !waiting.key.empty()) streams.insert(waiting.key);
     }
   }
   for (const auto& [key, row] : cached) {
-    if (streams.size() < kStreamsMax && key.starts_with(kResultsPrefix)) streams.insert(key);
+    if (streams.size() < options_.result_rows_max && key.starts_with(kResultsPrefix)) streams.insert(key);
   }
   keys.push_back(DataKey(actor));
   keys.insert(keys.end(), streams.begin(), streams.end());
@@ -176,13 +212,14 @@ void ActorRuntime::AnswerRead(const Waiting& waiting, const actors::ActorType& t
                               CallFactKind kind) {
   ++counts_.reads;
   const PeerCall& from = waiting.from;
-  CallResult result{CallOutcome::kCommitted, actors::Execute(type, data.state, from.call.message).reply};
+  const WitnessedType witness(type, options_.has_digests, data, from.call.message);
+  CallResult result{CallOutcome::kCommitted, actors::Execute(witness, data.state, from.call.message).reply};
   if (options_.has_digests) {
     out_.actor_facts.push_back({.kind = kind,
                                 .actor = from.call.actor,
                                 .operation = ReadIdOf(from.reply_to, from.id),
-                                .call = {.data = DigestOf(from.call.message)},
-                                .before = TraceDigestOf(data),
+                                .call = {.data = DigestOf(witness.input())},
+                                .before = witness.StateDigest(),
                                 .reply = TraceDigestOf(result.reply)});
   }
   const std::string owner = kind == CallFactKind::kRead ? options_.address : "";
@@ -237,12 +274,15 @@ Turn ActorRuntime::ExecuteCalls(Activity& activity, Mailbox& mailbox) {
 
 std::size_t ActorRuntime::Execute(Activity& activity, Waiting& waiting, StreamRow& stream) {
   const ClientCall& call = waiting.from.call;
-  actors::Step step = actors::Execute(activity.type, activity.data.state, call.message);
+  if (Has(Bug::lost_update)) activity.data.state = DataOf(activity.rows, activity.actor).state;
+  const WitnessedType witness(activity.type, options_.has_digests, activity.data, call.message);
+  actors::Step step = actors::Execute(witness, activity.data.state, call.message);
   const std::size_t reply_bytes = step.reply.size();
   waiting.is_attempted = true;
   if (Has(Bug::answers_before_commit)) SendVerdict(waiting, {CallOutcome::kCommitted, step.reply});
   CallFact& fact = AddStep(activity, CallFactKind::kExecute);
-  fact.call = {StreamOf(call), call.sequence, waiting.digest};
+  fact.call = {StreamOf(call), call.sequence, options_.has_digests ? DigestOf(witness.input()) : waiting.digest};
+  fact.before = witness.StateDigest();
   fact.is_late = stream.IsInGap(call.sequence);
   if (options_.has_digests) fact.reply = TraceDigestOf(step.reply);
   stream.Add(call.sequence, {waiting.digest, std::move(step.reply)}, options_.window);
@@ -254,7 +294,6 @@ std::size_t ActorRuntime::Execute(Activity& activity, Waiting& waiting, StreamRo
 void ActorRuntime::Apply(Activity& activity, actors::Step step, CallFact& fact) {
   ++counts_.executed;
   DataRow& data = activity.data;
-  if (options_.has_digests) fact.before = TraceDigestOf(data);
   DataRow next{std::move(step.state), data.tool_calls + (step.intent ? 1 : 0), std::nullopt};
   if (step.intent) next.open = OpenIntent{std::move(*step.intent), activity.token, activity.token};
   if (options_.has_digests) fact.after = TraceDigestOf(next);
@@ -275,8 +314,11 @@ Turn ActorRuntime::PursueIntent(const env::Moment& now, Activity& activity, Mail
     CallFact& fact = AddStep(activity, CallFactKind::kResume);
     fact.is_known = result->outcome == actors::ToolOutcome::kDone;
     fact.tool_call = activity.data.tool_calls;
-    if (options_.has_digests) fact.reply = TraceDigestOf(result->value);
-    Apply(activity, actors::Resume(activity.type, activity.data.state, *result), fact);
+    const WitnessedType witness(activity.type, options_.has_digests, activity.data, result->value);
+    actors::Step step = actors::Resume(witness, activity.data.state, *result);
+    fact.before = witness.StateDigest();
+    if (options_.has_digests) fact.reply = TraceDigestOf(witness.input());
+    Apply(activity, std::move(step), fact);
   }
   return {.writes = {{DataKey(activity.actor), Encode(activity.data)}}};
 }

@@ -56,8 +56,7 @@ class ActorRuntime {
   void RefuseAll(const std::string& actor, const std::string& owner);
 
  private:
-  // Together they keep a read below 4 MiB and a commit below the store's 1 MiB, with the largest states and replies.
-  static constexpr std::size_t kStreamsMax = 12;
+  // It keeps a commit below the store's 1 MiB, with the largest states and replies.
   static constexpr std::size_t kStreamBytesMax = std::size_t{384} * 1024;
 
   struct Waiting {

@@ -22,7 +22,11 @@ void CallLog::Request(const env::Moment& now, const ClientCall& call, CallDone d
 void CallLog::TakeDisk(const env::Moment& now, const WalInput& result) {
   const std::vector<Operation> group = std::exchange(appending_, {});
   if (const auto* appended = std::get_if<AppendedInput>(&result)) {
-    for (std::size_t i = appended->entries.size(); i < group.size(); ++i) AnswerClients(group[i], {.is_refused = true});
+    for (const LogEntry& entry : appended->entries) {
+      const auto [first, last] = clients_of_.equal_range(entry.operation);
+      for (auto client = first; client != last; ++client) clients_.at(client->second).may_be_logged = true;
+    }
+    for (std::size_t i = appended->entries.size(); i < group.size(); ++i) TurnDown(group[i], {.is_refused = true});
   }
   if (const auto* scanned = std::get_if<ScannedInput>(&result); scanned != nullptr && !scanned->ok) {
     out_.log_facts.push_back({.kind = scanned->is_damaged ? WalFactKind::kScanFindsDamage : WalFactKind::kScanFails});
@@ -32,10 +36,11 @@ void CallLog::TakeDisk(const env::Moment& now, const WalInput& result) {
 
 void CallLog::Pursue(const env::Moment& now) {
   while (appending_.empty() && !inputs_.empty()) {
-    Step(now, inputs_.front());
+    const WalInput input = std::move(inputs_.front());
     inputs_.pop_front();
+    Step(now, input);
   }
-  if (decided_ >= kDecidedMax || now.reading_ms >= cleanup_ms_) {
+  if (decided_ >= options_.decided_max || now.reading_ms >= cleanup_ms_) {
     machine_.RequestCleanup();
     decided_ = 0;
     cleanup_ms_ = kNeverMs;
@@ -45,7 +50,8 @@ void CallLog::Pursue(const env::Moment& now) {
   while (!clients_.empty() && clients_.begin()->second.deadline_ms <= now.reading_ms) {
     auto client = clients_.extract(clients_.begin());
     clients_of_.erase(clients_of_.lower_bound(client.mapped().operation));  // the oldest one of its operation
-    out_.results.emplace_back(std::move(client.mapped().done), CallResult{});
+    out_.results.emplace_back(std::move(client.mapped().done),
+                              CallResult{.is_refused = options_.bug == Bug::timeout_is_refusal});
   }
 }
 
@@ -76,14 +82,27 @@ void CallLog::Step(const env::Moment& now, const WalInput& input) {
 // A verdict needs no reply: its client has had kAccepted.
 void CallLog::Reply(const WalReply& reply) {
   if (reply.verdict == Verdict::kAccepted) AnswerClients(reply.operation, {CallOutcome::kAccepted, ""});
-  if (reply.verdict == Verdict::kConflict) AnswerClients(reply.operation, {CallOutcome::kConflict, ""});
+  if (reply.verdict == Verdict::kConflict) TurnDown(reply.operation, {CallOutcome::kConflict, ""});
+}
+
+void CallLog::TurnDown(const Operation& operation, const CallResult& result) {
+  if (options_.bug != Bug::refused_repeat_is_logged) {
+    std::erase_if(inputs_, [&operation](const WalInput& input) {
+      const auto* request = std::get_if<RequestInput>(&input);
+      return request != nullptr && request->operation == operation;
+    });
+    machine_.Withdraw(operation);
+  }
+  AnswerClients(operation, result);
 }
 
 void CallLog::AnswerClients(const Operation& operation, const CallResult& result) {
   const auto [first, last] = clients_of_.equal_range(operation);
   for (auto entry = first; entry != last; ++entry) {
     counts_.accepted += result.outcome == CallOutcome::kAccepted ? 1 : 0;
-    out_.results.emplace_back(std::move(clients_.extract(entry->second).mapped().done), result);
+    Client client = std::move(clients_.extract(entry->second).mapped());
+    const bool is_true = result.outcome == CallOutcome::kAccepted || !client.may_be_logged;
+    out_.results.emplace_back(std::move(client.done), is_true ? result : CallResult{});
   }
   clients_of_.erase(first, last);
 }
@@ -107,7 +126,7 @@ void CallLog::Schedule(const std::string& actor) {
 
 // A full router would return each call at once.
 void CallLog::Route(const env::Moment& now) {
-  for (; !ready_.empty() && routed_ < kRoutedMax && router_.size() < options_.calls_max; ++routed_) {
+  for (; !ready_.empty() && routed_ < options_.submissions_max && router_.size() < options_.calls_max; ++routed_) {
     const std::string actor = std::move(ready_.front());
     ready_.pop_front();
     Backlog& backlog = backlogs_.at(actor);

@@ -41,10 +41,8 @@ class CallLog {
   [[nodiscard]] std::optional<std::size_t> CountUndecided() const { return machine_.CountUndecided(); }
 
  private:
-  static constexpr std::size_t kRoutedMax = 512;         // calls at the router
-  static constexpr std::size_t kRoutedOfActorMax = 128;  // they fit into its mailbox
-  static constexpr std::size_t kDecidedMax = 1024;       // then they leave the log
-  static constexpr std::int64_t kDecidedTtlsMax = 5;     // and after so many TTLs
+  static constexpr std::size_t kRoutedOfActorMax = 128;  // calls at the router; they fit into its mailbox
+  static constexpr std::int64_t kDecidedTtlsMax = 5;     // decided calls leave the log after so many TTLs
 
   // The streams of one actor that have a call to route.
   struct Backlog {
@@ -56,9 +54,13 @@ class CallLog {
     Operation operation;
     std::int64_t deadline_ms = 0;
     CallDone done;
+    bool may_be_logged = false;  // the operation was appended while this client waited
   };
   void Step(const env::Moment& now, const WalInput& input);
   void Reply(const WalReply& reply);
+  // Tells the operation's clients that their requests have no effect, and drops the requests that still wait.
+  void TurnDown(const Operation& operation, const CallResult& result);
+  // A client whose request may be in the log gets no other result than kAccepted or kUnknown.
   void AnswerClients(const Operation& operation, const CallResult& result);
   void Enqueue(const std::string& stream);
   // Gives the actor a turn if it has a call to route, and forgets it if it has none at all.

@@ -34,7 +34,10 @@ MigrationOptions HostOptionsOf(const NodeOptions& options) {
 
 // CallLog repeats a submission until it has a verdict.
 WalOptions WalOptionsOf(const NodeOptions& options) {
-  return {.resubmit_ms = options.ttl_ms / 2, .bug = options.bug, .resubmit_window = 0};
+  return {.resubmit_ms = options.ttl_ms / 2,
+          .group_max = options.appends_per_sync_max,
+          .bug = options.bug,
+          .resubmit_window = 0};
 }
 
 Verdict VerdictOf(CallOutcome outcome) {

@@ -48,6 +48,11 @@ struct NodeOptions {
   std::size_t backlog_max = 200'000;  // accepted calls without a verdict; further ones are refused
   bool has_digests = false;           // facts carry digests of states and replies
   std::int64_t renewals_per_ttl = 3;  // of the session; at least 3
+  std::size_t appends_per_sync_max = 64;
+  std::size_t submissions_max = 512;  // accepted calls at the router; further ones wait in the log
+  std::size_t decided_max = 1024;     // decided calls in the log; then they leave it
+  // Rows of clients' results in one read of an actor. So many keep a read below 4 MiB, with the largest replies.
+  std::size_t result_rows_max = 12;
 };
 
 [[nodiscard]] MembershipOptions MemberOptionsOf(const NodeOptions& options);

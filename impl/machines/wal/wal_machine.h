@@ -45,6 +45,8 @@ class WalMachine {
   [[nodiscard]] std::size_t CountBacklog() const { return undecided_.size() + waiting_.size(); }
   // The log has an operation with this client and key.
   [[nodiscard]] bool Knows(const Operation& operation) const { return index_.contains(KeyOf(operation)); }
+  // Requests of the operation that wait for the next group are not appended.
+  void Withdraw(const Operation& operation) { std::erase(waiting_, operation); }
 
  private:
   enum class Phase : std::uint8_t { kDown, kScanning, kBeginning, kServing };

@@ -1,0 +1,96 @@
+#include "impl/cluster/node_disk.h"
+
+#include <limits>
+#include <utility>
+
+#include "impl/cluster/node_settings.h"
+#include "impl/machines/wal/wal_machine.h"
+
+namespace kelpie::cluster {
+namespace {
+
+// In a run with failing syncs.
+constexpr std::int64_t kScanFailurePerThousand = 100;
+constexpr std::int64_t kSlowCommandPerThousand = 30;
+constexpr std::int64_t kBrieflyFullPerThousand = 150;  // of appends in a run with full disks; few need space
+constexpr std::int64_t kCutCommandPerThousand = 700;   // of crashes during a command
+constexpr std::int64_t kChangesOfCommandMax = 6;       // making a segment takes about so many
+
+}  // namespace
+
+NodeDisk::NodeDisk(Stage& stage, std::string node, const std::string& cluster, std::int64_t ttl_ms)
+    : stage_(stage),
+      node_(std::move(node)),
+      ttl_ms_(ttl_ms),
+      random_(stage.random.Split("disk faults/" + node_)),
+      disk_(stage.random.Split("disk/" + node_)),
+      log_options_(DrawLogOptions(stage.random.Split("log/" + node_), cluster)) {}
+
+void NodeDisk::Open(const machines::NodeOptions& options) {
+  process_ = options.process;
+  worker_ =
+      std::make_unique<node::LogWorker>(disk_, log_options_, machines::WalMachine(WalOptionsOf(options)).Policy(), "");
+}
+
+bool NodeDisk::Strikes(const char* kind, std::int64_t per_thousand) {
+  return has_faults_ && random_.Chance(per_thousand) &&
+         stage_.world.Strikes(std::string("disk:") + kind + ":" + node_ + ":" + std::to_string(++fault_count_));
+}
+
+void NodeDisk::Submit(std::uint64_t process, const machines::DiskCommand& command, Deliver deliver) {
+  if (process != process_) return;
+  pending_ = command;
+  const std::int64_t failures = stage_.faults.sync_failure_per_thousand;
+  std::int64_t takes_ms = random_.Between(1, command.kind == machines::DiskCommandKind::kAppend ? 3 : 20);
+  if (failures > 0 && Strikes("slow", kSlowCommandPerThousand)) takes_ms += random_.Between(1, ttl_ms_);
+  stage_.world.Schedule(stage_.world.now_ms() + takes_ms, [=, this, deliver = std::move(deliver)] {
+    if (process != process_) return;
+    pending_.reset();
+    if (Strikes("sync", failures)) disk_.FailNextSync();
+    const bool is_scan = command.kind == machines::DiskCommandKind::kScan;
+    if (is_scan && failures > 0 && Strikes("scan", kScanFailurePerThousand)) disk_.FailNextList();
+    const bool may_fill = command.kind == machines::DiskCommandKind::kAppend && stage_.faults.disk_full_gap_ms > 0;
+    disk_.SetFull(is_full_ || (may_fill && Strikes("briefly-full", kBrieflyFullPerThousand)));
+    deliver(Execute(command, Strikes("write", failures / 2)));
+  });
+}
+
+machines::WalInput NodeDisk::Execute(const machines::DiskCommand& command, bool is_cut_short) {
+  if (is_cut_short) {
+    const std::int64_t changes_max = random_.Chance(500) ? 1 : kChangesOfCommandMax;
+    disk_.CrashAt(disk_.changes() + static_cast<std::uint64_t>(random_.Between(1, changes_max)));
+  }
+  machines::WalInput result = worker_->Execute(command);
+  disk_.CrashAt(std::numeric_limits<std::uint64_t>::max());
+  if (failure_.empty() && !worker_->failure().empty()) {
+    failure_ = "the log of " + node_ + " cannot be read: " + worker_->failure();
+  }
+  return result;
+}
+
+void NodeDisk::Crash() {
+  if (pending_ && Strikes("cut", kCutCommandPerThousand)) (void)Execute(*pending_, true);
+  pending_.reset();
+  process_ = 0;
+  if (Strikes("power", stage_.faults.power_failure_per_thousand)) disk_.LosePower();
+}
+
+// The gap is that of a cluster of three.
+void NodeDisk::FillAgainAndAgain() {
+  if (!has_faults_ || stage_.faults.disk_full_gap_ms == 0) return;
+  sim::World& world = stage_.world;
+  world.Schedule(world.now_ms() + random_.Between(1, 6 * stage_.faults.disk_full_gap_ms), [this, &world] {
+    is_full_ = Strikes("full", 1000);
+    world.Schedule(world.now_ms() + random_.Between(1, ttl_ms_), [this] {
+      is_full_ = false;
+      FillAgainAndAgain();
+    });
+  });
+}
+
+void NodeDisk::EndFaults() {
+  has_faults_ = false;
+  is_full_ = false;
+}
+
+}  // namespace kelpie::cluster

@@ -1,0 +1,61 @@
+// The disk of a simulated node with its write-ahead log, and the faults that strike them.
+//
+//   NodeDisk disk(stage, "n1", cluster, ttl_ms);
+//   disk.Open(options);              // for each process
+//   disk.Submit(command, deliver);   // `deliver` gets the result later, unless the process dies
+//   disk.Crash();
+//
+// A command may take long, and its writes, sync or listing may fail. A crash may cut a command short, and take the
+// power too. The disk is full at times.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "impl/cluster/stage.h"
+#include "impl/node/log_worker.h"
+#include "impl/sim/disk.h"
+
+namespace kelpie::cluster {
+
+class NodeDisk {
+ public:
+  using Deliver = std::function<void(const machines::WalInput& result)>;
+
+  // Requires: the stage outlives the disk. Faults last in proportion to `ttl_ms`.
+  NodeDisk(Stage& stage, std::string node, const std::string& cluster, std::int64_t ttl_ms);
+
+  // Only this process reaches the disk from now on, as the lock of a real data directory ensures.
+  void Open(const machines::NodeOptions& options);
+  void Submit(std::uint64_t process, const machines::DiskCommand& command, Deliver deliver);
+  void Crash();
+  void FillAgainAndAgain();
+  void EndFaults();
+
+  [[nodiscard]] bool is_busy() const { return pending_.has_value(); }
+  // Why the log could not be read back, which would end a real node. Empty: it always could.
+  [[nodiscard]] const std::string& failure() const { return failure_; }
+
+ private:
+  [[nodiscard]] bool Strikes(const char* kind, std::int64_t per_thousand);
+  [[nodiscard]] machines::WalInput Execute(const machines::DiskCommand& command, bool is_cut_short);
+
+  Stage& stage_;
+  std::string node_;
+  std::int64_t ttl_ms_;
+  sim::Random random_;
+  sim::Disk disk_;
+  wal::LogOptions log_options_;
+  std::unique_ptr<node::LogWorker> worker_;
+  std::uint64_t process_ = 0;  // that has the disk; 0: none
+  std::optional<machines::DiskCommand> pending_;
+  std::uint64_t fault_count_ = 0;
+  bool has_faults_ = true;
+  bool is_full_ = false;
+  std::string failure_;
+};
+
+}  // namespace kelpie::cluster
