@@ -138,7 +138,8 @@ if(KELPIE_NODE)
   kelpie_room(impl/torture
     SOURCES small_disk.cpp proxy.cpp child_process.cpp history.cpp local_cluster.cpp workload.cpp unattended.cpp nemesis.cpp torture_run.cpp
             torture_verb.cpp etcd_cluster.cpp tool_ledger.cpp namespaces.cpp backlog.cpp
-    DEPENDS impl/disk impl/server impl/main impl/sim trace/options trace/file)
+            call_book.cpp caller.cpp last_calls.cpp
+    DEPENDS impl/disk impl/server impl/service impl/rpc impl/main impl/sim trace/options trace/file trace/value)
   add_executable(kelpie-node torture/kelpie_node_main.cpp)
   target_link_libraries(kelpie-node PRIVATE kelpie_impl_torture kelpie_warnings)
 endif()

@@ -11,10 +11,7 @@ constexpr std::uint64_t kBacklogClients = 4;
 bool Backlog::Offer(const std::string& node) {
   const std::string name = "nemesis" + std::to_string(accepted_count_ % kBacklogClients);
   const machines::ClientCall call{kBacklogCounter, name, accepted_count_ / kBacklogClients + 1, "add", true};
-  // A log that opens again drops the calls that wait, so the attempt is short.
-  const auto result =
-      client_.Ask<machines::CallResult>(cluster_.ClientAddress(node), call, cluster_.options().ttl_ms / 4);
-  is_open_ = !result || result->outcome != machines::CallOutcome::kAccepted;
+  is_open_ = caller_.Call(node, call).outcome != service::Outcome::kAccepted;
   if (!is_open_) ++accepted_count_;
   return !is_open_;
 }
@@ -31,11 +28,9 @@ void Backlog::Verify(const std::string& node) {
   AwaitReplay(node);
   std::string count;
   cluster_.Await(node + " to answer a read", [&] {
-    const machines::ClientCall read{kBacklogCounter, "", 0, "get"};
-    const auto result =
-        client_.Ask<machines::CallResult>(cluster_.ClientAddress(node), read, cluster_.options().ttl_ms);
-    if (result) count = result->reply;
-    return result && result->outcome == machines::CallOutcome::kCommitted;
+    const service::Reply reply = caller_.Call(node, ReadOf(kBacklogCounter));
+    count = reply.text;
+    return reply.outcome == service::Outcome::kCommitted;
   });
   const bool is_right =
       count == std::to_string(accepted_count_) || (is_open_ && count == std::to_string(accepted_count_ + 1));

@@ -1,6 +1,6 @@
 // Calls that a node's log accepts while the node is cut off, so that only its disk has them.
 //
-//   Backlog backlog(cluster);
+//   Backlog backlog(cluster, book);
 //   backlog.Accept("n2", 300);   // stop the node, and start it again
 //   backlog.Verify("n2");
 //
@@ -11,15 +11,16 @@
 #include <cstdint>
 #include <string>
 
-#include "impl/server/client.h"
+#include "impl/torture/caller.h"
 #include "impl/torture/local_cluster.h"
 
 namespace kelpie::torture {
 
 class Backlog {
  public:
-  // Requires: the cluster outlives this.
-  explicit Backlog(LocalCluster& cluster) : cluster_(cluster), client_(cluster.client_tls()) {}
+  // A log that opens again drops the calls that wait, so an attempt is short. Requires: both outlive this.
+  Backlog(LocalCluster& cluster, CallBook& book)
+      : cluster_(cluster), caller_(cluster, book, Caller::kAlternating, cluster.options().ttl_ms / 4) {}
 
   // Makes one attempt of the next call, and returns whether the node accepted it.
   bool Offer(const std::string& node);
@@ -34,7 +35,7 @@ class Backlog {
 
  private:
   LocalCluster& cluster_;
-  server::Client client_;
+  Caller caller_;
   std::uint64_t accepted_count_ = 0;
   bool is_open_ = false;  // the next call may have been logged
   std::string anomaly_;

@@ -8,12 +8,13 @@
 #include <utility>
 
 #include "impl/actors/execute.h"
+#include "trace/value/printable.h"
 
 namespace kelpie::torture {
 namespace {
 
 std::string DescribeCall(const ClientCall& call) {
-  return "the call '" + call.message + "'" + (call.id.empty() ? "" : " (" + call.id + ")");
+  return "the call '" + trace::PrintableLine(call.message) + "'" + (call.id.empty() ? "" : " (" + call.id + ")");
 }
 
 // Searches the orders of one actor's calls. It applies a call only when some call's end requires it.
@@ -36,7 +37,7 @@ class OrderSearch {
       if (!Complete(index)) return {.anomaly = "", .undecided = call.actor};
       if (candidates_.empty()) {
         return {.anomaly = call.actor + ": no order of the calls explains that " + DescribeCall(call) + " returned '" +
-                           call.reply.value_or("") + "'",
+                           trace::PrintableLine(call.reply.value_or("")) + "'",
                 .undecided = ""};
       }
       open_.erase(KeyOf(index));
@@ -109,11 +110,22 @@ HistoryVerdict CheckHistory(std::vector<ClientCall> attempts, const actors::Regi
                    [](const ClientCall& a, const ClientCall& b) { return a.begin_ns < b.begin_ns; });
   // The attempts of a call become one call, from the first begin to the first end.
   std::map<std::string, std::vector<ClientCall>> calls_of;
-  std::map<std::pair<std::string, std::string>, std::size_t> index_of;  // by actor and id
+  std::map<std::tuple<std::string, std::string, std::string>, std::size_t> index_of;  // by actor, id and message
+  std::map<std::pair<std::string, std::string>, std::string> executed;  // by actor and id: the message with a reply
   for (const ClientCall& attempt : attempts) {
+    if (attempt.reply && !attempt.id.empty()) executed.try_emplace({attempt.actor, attempt.id}, attempt.message);
+  }
+  for (const ClientCall& attempt : attempts) {
+    if (const auto other = executed.find({attempt.actor, attempt.id});
+        other != executed.end() && other->second != attempt.message) {
+      if (!attempt.reply) continue;
+      return {.anomaly = attempt.actor + ": " + DescribeCall(attempt) + " was executed, and so was '" +
+                         trace::PrintableLine(other->second) + "' under the same id",
+              .undecided = ""};
+    }
     if (!attempt.reply && types.TypeOf(attempt.actor)->IsReadOnly(attempt.message)) continue;
     std::vector<ClientCall>& calls = calls_of[attempt.actor];
-    const auto [known, is_first] = index_of.try_emplace({attempt.actor, attempt.id}, calls.size());
+    const auto [known, is_first] = index_of.try_emplace({attempt.actor, attempt.id, attempt.message}, calls.size());
     if (is_first || attempt.id.empty()) {
       calls.push_back(attempt);
       continue;

@@ -13,6 +13,7 @@ namespace kelpie::torture {
 namespace {
 
 constexpr std::int64_t kAwaitPollMs = 10;
+constexpr std::int64_t kLogCheckMs = 1000;
 constexpr std::size_t kEtcdMembers = 3;
 constexpr const char* kHostPort = ":7400";
 constexpr std::int64_t kSlowLinkLossPercent = 20;
@@ -115,6 +116,14 @@ std::vector<std::string> LocalCluster::ClockOptions(const std::string& node) con
   return {"--clock-offset-ms=" + offset_ms, "--clock-drift-ppm=" + std::to_string(drift_ppm)};
 }
 
+// The faults are timed by the longest TTL. A much shorter one would keep expiring on a busy machine.
+std::int64_t LocalCluster::DrawTtlMs(const std::string& node) const {
+  if (!options_.ttl_seed) return options_.ttl_ms;
+  sim::Random random =
+      sim::Random(*options_.ttl_seed).Split("ttl " + node + " " + std::to_string(nodes_.at(node).starts));
+  return random.Between(options_.ttl_ms * 2 / 3, options_.ttl_ms);
+}
+
 void LocalCluster::Start(const std::string& node) {
   Node& state = nodes_.at(node);
   std::vector<std::string> command = {options_.program, "node"};
@@ -123,11 +132,11 @@ void LocalCluster::Start(const std::string& node) {
   };
   add("--name", node);
   add("--data", options_.folder + "/data/" + node);
-  if (!options_.is_bare) add("--record", options_.folder + "/records");
+  if (!options_.is_bare && !accepts_loss_) add("--record", options_.folder + "/records");
   add("--members", options_.members.front());
   if (!options_.tools.empty()) add("--tools", options_.tools);
   add("--tool-timeout-ms", std::to_string(options_.ttl_ms));
-  add("--ttl-ms", std::to_string(options_.ttl_ms));
+  add("--ttl-ms", std::to_string(DrawTtlMs(node)));
   for (std::string& word : NetworkOptions(node)) command.push_back(std::move(word));
   for (std::string& word : ClockOptions(node)) command.push_back(std::move(word));
   if (!options_.bug.empty()) add("--bug", options_.bug);
@@ -239,12 +248,35 @@ void LocalCluster::KillAll() {
   }
 }
 
+void LocalCluster::RestartAcceptingLoss() {
+  accepts_loss_ = true;
+  if (disk_) disk_->SetFreeBytes(std::nullopt);
+  if (etcd_) etcd_->Isolate(std::nullopt);
+  for (const std::string& node : options_.members) {
+    ResetLinks(node);
+    SetFault(node, {});
+    if (etcd_) PinToEtcdMember(node, std::nullopt);
+    if (nodes_.at(node).disk) DiskOf(node).Inject(disk::Fault::kNone);
+    std::filesystem::remove(options_.folder + "/data/" + node + "/store-seen");
+  }
+  for (const std::string& node : options_.members) Start(node);
+}
+
+void LocalCluster::CheckNodes() {
+  const bool reads_logs = !options_.is_bare && server::NowMs() > logs_checked_ms_ + kLogCheckMs;
+  if (reads_logs) logs_checked_ms_ = server::NowMs();
+  for (auto& [name, state] : nodes_) {
+    if (const auto exit = state.process ? state.process->Poll() : std::nullopt) ThrowCrashed(name, *exit);
+    if (reads_logs && CountLogged(name, "store_rolled_back") > 0) {
+      throw CrashedError(name + " found that its store has lost commits; see " + state.log_path);
+    }
+  }
+}
+
 void LocalCluster::Await(const std::string& what, const std::function<bool()>& is_done) {
   const std::int64_t deadline_ms = server::NowMs() + options_.wait_ms_max;
   for (;;) {
-    for (auto& [name, state] : nodes_) {
-      if (const auto exit = state.process ? state.process->Poll() : std::nullopt) ThrowCrashed(name, *exit);
-    }
+    if (!accepts_loss_) CheckNodes();
     if (const std::string log = etcd_ ? etcd_->FindCrash() : ""; !log.empty())
       throw StalledError("etcd ended; see " + log);
     if (is_done()) return;

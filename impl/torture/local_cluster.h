@@ -31,7 +31,7 @@ struct StalledError : std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 
-// A process ended that nobody had killed.
+// A process ended that nobody had killed, or gave up because its store had lost commits.
 struct CrashedError : std::runtime_error {
   using std::runtime_error::runtime_error;
 };
@@ -50,6 +50,7 @@ struct LocalClusterOptions {
   bool uses_namespaces = false;
   bool has_small_disk = false;  // the first node's directory is a file system of its own, if one can be mounted
   std::optional<std::uint64_t> clock_seed = std::nullopt;  // each node has its own clock; none: all read the machine's
+  std::optional<std::uint64_t> ttl_seed = std::nullopt;    // each process draws a TTL up to ttl_ms; none: all have that
   std::string disk_library = {};  // the path of disk::kLibraryName; empty: the nodes have no FaultyDisk
 };
 
@@ -102,6 +103,9 @@ class LocalCluster {
   // Stops every node.
   void Shutdown();
   void KillAll();
+  // Ends all faults, lets the nodes forget which commits they have seen, and starts them without --record. From then
+  // on a node that ends is no error. Requires: no node has a process.
+  void RestartAcceptingLoss();
 
   // Polls. Throws StalledError after wait_ms_max, and CrashedError.
   void Await(const std::string& what, const std::function<bool()>& is_done);
@@ -121,6 +125,8 @@ class LocalCluster {
   // The options of a node that say where it listens, and how it reaches the store.
   [[nodiscard]] std::vector<std::string> NetworkOptions(const std::string& node) const;
   [[nodiscard]] std::vector<std::string> ClockOptions(const std::string& node) const;
+  [[nodiscard]] std::int64_t DrawTtlMs(const std::string& node) const;
+  void CheckNodes();
   void SetPort(const std::string& node, std::uint16_t port);
   // Returns whether the last process failed with this error of its data directory. Throws if it crashed.
   [[nodiscard]] bool HasReported(const std::string& node, int exit, const char* error) const;
@@ -133,6 +139,8 @@ class LocalCluster {
   Proxy proxy_;
   std::unique_ptr<EtcdCluster> etcd_;
   std::map<std::string, Node> nodes_;
+  bool accepts_loss_ = false;
+  std::int64_t logs_checked_ms_ = 0;
 };
 
 }  // namespace kelpie::torture

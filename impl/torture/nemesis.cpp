@@ -1,7 +1,10 @@
 #include "impl/torture/nemesis.h"
 
 #include <algorithm>
+#include <future>
 #include <vector>
+
+#include "impl/torture/workload.h"
 
 namespace kelpie::torture {
 
@@ -11,6 +14,8 @@ using server::SleepMs;
 
 namespace {
 
+// Only the nemesis calls this counter, so its owner has no commit in flight that would stop it from answering a read.
+constexpr const char* kQuietCounter = "quiet";
 constexpr std::int64_t kNothingSurvives = 0;
 constexpr std::int64_t kSomeSurvive = 300;
 
@@ -26,6 +31,7 @@ std::vector<Nemesis::Fault> Nemesis::Faults(const LocalClusterOptions& options) 
                                {"short_pause", &Nemesis::PauseBriefly},
                                {"cut", &Nemesis::CutOwner},
                                {"short_cut", &Nemesis::CutBriefly},
+                               {"long_cut", &Nemesis::OutlastCallTimeout},
                                {"delay", &Nemesis::DelayLinks},
                                {"reset", &Nemesis::ResetLinks},
                                {"drain", &Nemesis::DrainAndRejoin},
@@ -56,13 +62,14 @@ std::vector<Nemesis::Fault> Nemesis::Faults(const LocalClusterOptions& options) 
   return faults;
 }
 
-Nemesis::Nemesis(LocalCluster& cluster, Workload& workload, const sim::Random& random)
+Nemesis::Nemesis(LocalCluster& cluster, CallBook& book, const sim::Random& random)
     : cluster_(cluster),
-      workload_(workload),
+      book_(book),
       options_(cluster.options()),
       random_(random),
       client_(cluster.ClientAddress(options_.members.front()), cluster.client_tls()),
-      backlog_(cluster) {
+      caller_(cluster, book, Caller::kAlternating, options_.ttl_ms / 2),
+      backlog_(cluster, book) {
   cluster_.Await("the first node to answer", [this] { return client_.Open(SoonMs()).has_value(); });
 }
 
@@ -93,8 +100,9 @@ bool Nemesis::KillWithBacklog() {
   const std::string victim = PrepareVictim();
   Move(kLoggedAccount, victim);
   cluster_.SetFault(victim, {.holds_requests = true, .holds_replies = true});
-  const auto accepted = [&] { return workload_.AcceptedAt(cluster_.ClientAddress(victim)); };
-  cluster_.Await(victim + " to accept a call", [&, before = accepted()] { return accepted() > before; });
+  const machines::ClientCall call{kLoggedAccount, "nemesis", ++deposit_count_, "deposit 1", true};
+  cluster_.Await(victim + " to accept a call",
+                 [&] { return caller_.Call(victim, call).outcome == service::Outcome::kAccepted; });
   const bool has_died = cluster_.Kill(victim);
   cluster_.ResetLinks(victim);
   cluster_.SetFault(victim, {});
@@ -152,8 +160,7 @@ bool Nemesis::CutPowerOfStore() {
   disk::FaultyDisk& disk = cluster_.DiskOf(victim);
   disk.Inject(disk::Fault::kHeldSyncs, "store");
   // A store that replies before its sync, or never syncs, commits this call.
-  cluster_.Await(victim + " to sync its store",
-                 [&] { return workload_.WriteQuietCounter(cluster_.ClientAddress(victim)) || disk.hit_count() > 0; });
+  cluster_.Await(victim + " to sync its store", [&] { return WriteQuietCounter(victim) || disk.hit_count() > 0; });
   return LosePower({victim}, kNothingSurvives);
 }
 
@@ -220,17 +227,15 @@ bool Nemesis::ReadFromLaggingMember() {
   const std::size_t lagging = (leader + 1 + random_.Below(etcd.size() - 1)) % etcd.size();
   const std::string victim = DrawFrom(std::span(options_.members).subspan(1));
   for (const std::string& node : options_.members) cluster_.PinToEtcdMember(node, node == victim ? lagging : leader);
-  const auto serves = [&](const std::string& node) {
-    return workload_.CallOnce(cluster_.ClientAddress(node), {"fresh0", "", 0, "get"});
-  };
+  const auto serves = [&](const std::string& node) { return caller_.Commits(node, ReadOf("fresh0")); };
   cluster_.Await("the nodes to reach etcd again", [&] { return serves(options_.members.front()) && serves(victim); });
   etcd.Isolate(lagging);
   bool has_missed_commit = false;
   for (int count = 0; count < 2; ++count) {
     const std::string counter = "fresh" + std::to_string(++fresh_count_);
-    if (!workload_.CallOnce(cluster_.ClientAddress(options_.members.front()), {counter, "nemesis", 1, "add"})) continue;
+    if (!caller_.Commits(options_.members.front(), {counter, "nemesis", 1, "add"})) continue;
     has_missed_commit = true;
-    workload_.CallOnce(cluster_.ClientAddress(victim), {counter, "", 0, "get"});
+    caller_.Commits(victim, ReadOf(counter));
   }
   const bool was_cut_off = etcd.Isolate(std::nullopt) > 0;
   for (const std::string& node : options_.members) cluster_.PinToEtcdMember(node, std::nullopt);
@@ -259,18 +264,16 @@ bool Nemesis::FillWal() {
   const std::size_t failures = cluster_.CountLogged(victim, "wal_unavailable");
   if (!cluster_.LimitFiles(victim, 8192 + random_.Below(8192))) return false;
   // The counter rejects these messages, which only fill the log.
-  server::Client client(cluster_.client_tls());
   cluster_.Await("the log of " + victim + " to fail", [&] {
     const machines::ClientCall call{"filler", "nemesis", ++filler_count_, std::string(4096, 'x'), true};
-    (void)client.Ask<machines::CallResult>(cluster_.ClientAddress(victim), call, options_.ttl_ms / 4);
+    caller_.Call(victim, call);
     return cluster_.CountLogged(victim, "wal_unavailable") > failures;
   });
   SleepMs(DrawMs(10, 50));
   const bool is_lifted = cluster_.ProcessOf(victim).LimitFileSize(std::nullopt);
   cluster_.Await("the log of " + victim + " to accept a call", [&] {
     const machines::ClientCall call{"filler", "nemesis", ++filler_count_, "", true};
-    const auto result = client.Ask<machines::CallResult>(cluster_.ClientAddress(victim), call, options_.ttl_ms);
-    return result && result->outcome == machines::CallOutcome::kAccepted;
+    return caller_.Call(victim, call).outcome == service::Outcome::kAccepted;
   });
   return is_lifted;
 }
@@ -345,7 +348,7 @@ bool Nemesis::PauseUntilTakeover(const std::string& victim) {
   WriteQuietCounterElsewhere();
   SleepMs(DrawMs(0, 50));
   const bool has_resumed = cluster_.ProcessOf(victim).Resume();
-  workload_.ReadQuietCounter(cluster_.ClientAddress(victim));
+  caller_.Call(victim, ReadOf(kQuietCounter));
   return has_stopped && has_resumed;
 }
 
@@ -363,7 +366,7 @@ bool Nemesis::CutOwner() {
   cluster_.SetFault(victim, DrawCut());
   AwaitTakeover(victim);
   WriteQuietCounterElsewhere();
-  workload_.ReadQuietCounter(cluster_.ClientAddress(victim));
+  caller_.Call(victim, ReadOf(kQuietCounter));
   MoveActorsFor(DrawMs(0, 80));
   return cluster_.SetFault(victim, {}) > 0;
 }
@@ -373,6 +376,25 @@ bool Nemesis::CutBriefly() {
   cluster_.SetFault(victim, DrawCut());
   MoveActorsFor(DrawMs(50, 130));
   return cluster_.SetFault(victim, {}) > 0;
+}
+
+// The node itself gives up on two calls: one that it cannot route, and one whose sync does not end. The second one is
+// executed afterwards.
+bool Nemesis::OutlastCallTimeout() {
+  const std::string victim = PrepareVictim();
+  cluster_.SetFault(victim, {.holds_requests = true, .holds_replies = true});
+  disk::FaultyDisk& disk = cluster_.DiskOf(victim);
+  disk.Inject(disk::Fault::kHeldSyncs, "wal");
+  const auto start = [&](bool is_logged) {
+    return std::async(
+        std::launch::async, [&, call = machines::ClientCall{"late", "nemesis", ++late_count_, "add", is_logged}] {
+          Caller(cluster_, book_, Caller::kService, machines::NodeOptions().call_timeout_ms + options_.ttl_ms)
+              .Call(victim, call);
+        });
+  };
+  for (const std::future<void>& call : {start(false), start(true)}) call.wait();
+  disk.Inject(disk::Fault::kNone);
+  return cluster_.SetFault(victim, {}) > 0 && disk.hit_count() > 0;
 }
 
 bool Nemesis::DelayLinks() {
@@ -486,8 +508,13 @@ void Nemesis::AwaitTakeover(const std::string& victim) {
 }
 
 void Nemesis::WriteQuietCounterElsewhere() {
-  const std::string address = cluster_.ClientAddress(options_.members.front());
-  cluster_.Await("the quiet counter to be taken over", [&] { return workload_.WriteQuietCounter(address); });
+  cluster_.Await("the quiet counter to commit a call", [&] { return WriteQuietCounter(options_.members.front()); });
+}
+
+bool Nemesis::WriteQuietCounter(const std::string& node) {
+  const bool is_committed = caller_.Commits(node, {kQuietCounter, "nemesis", quiet_count_ + 1, "add"});
+  if (is_committed) ++quiet_count_;
+  return is_committed;
 }
 
 void Nemesis::MoveActorsFor(std::int64_t ms) {

@@ -1,6 +1,6 @@
 // The faults of a torture run.
 //
-//   Nemesis nemesis(cluster, workload, random);
+//   Nemesis nemesis(cluster, book, random);
 //   for (const Fault& fault : Nemesis::Faults(options)) has_evidence = (nemesis.*fault.inject)();
 //
 // Each function injects one fault into a healthy cluster, heals it, and returns whether it left evidence: a signal that
@@ -18,7 +18,6 @@
 #include "impl/sim/random.h"
 #include "impl/torture/backlog.h"
 #include "impl/torture/local_cluster.h"
-#include "impl/torture/workload.h"
 
 namespace kelpie::torture {
 
@@ -30,8 +29,8 @@ class Nemesis {
   };
   [[nodiscard]] static std::vector<Fault> Faults(const LocalClusterOptions& options);
 
-  // Requires: the cluster has two members or more, and it and the workload outlive the nemesis.
-  Nemesis(LocalCluster& cluster, Workload& workload, const sim::Random& random);
+  // Requires: the cluster has two members or more, and it and the book outlive the nemesis.
+  Nemesis(LocalCluster& cluster, CallBook& book, const sim::Random& random);
 
   // Waits until every node is an active member and there is a primary.
   void AwaitHealth();
@@ -67,6 +66,7 @@ class Nemesis {
   bool PauseBriefly();
   bool CutOwner();
   bool CutBriefly();
+  bool OutlastCallTimeout();
   bool DelayLinks();
   bool ResetLinks();
   bool DrainAndRejoin();
@@ -97,6 +97,8 @@ class Nemesis {
   void AwaitTakeover(const std::string& victim);
   // Requires: the quiet counter's owner is out of reach. A stale read at that owner then shows in the history.
   void WriteQuietCounterElsewhere();
+  // Makes one attempt. The next one repeats the call until it commits.
+  bool WriteQuietCounter(const std::string& node);
   [[nodiscard]] std::size_t AwaitEtcdLeader();
   // Lets the time pass while actors are asked to move.
   void MoveActorsFor(std::int64_t ms);
@@ -106,7 +108,7 @@ class Nemesis {
   [[nodiscard]] std::int64_t SoonMs() const;
 
   LocalCluster& cluster_;
-  Workload& workload_;
+  CallBook& book_;
   const LocalClusterOptions& options_;
   sim::Random random_;
   server::ClusterClient client_;
@@ -114,6 +116,10 @@ class Nemesis {
   std::uint64_t takeover_count_ = 0;
   std::uint64_t filler_count_ = 0;
   std::uint64_t fresh_count_ = 0;
+  std::uint64_t deposit_count_ = 0;
+  std::uint64_t late_count_ = 0;
+  std::uint64_t quiet_count_ = 0;
+  Caller caller_;
   Backlog backlog_;
 };
 

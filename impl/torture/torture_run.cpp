@@ -8,6 +8,7 @@
 
 #include "impl/server/etcd_records.h"
 #include "impl/server/record_files.h"
+#include "impl/torture/last_calls.h"
 
 namespace kelpie::torture {
 namespace {
@@ -21,13 +22,13 @@ std::vector<std::size_t> ShuffledIndices(std::size_t count, sim::Random& random)
   return indices;
 }
 
-void InjectFaults(const TortureOptions& options, LocalCluster& cluster, Workload& workload, TortureRun& run,
-                  std::ostream& progress) {
+void InjectFaults(const TortureOptions& options, LocalCluster& cluster, CallBook& book, Workload& workload,
+                  TortureRun& run, std::ostream& progress) {
   const std::int64_t begin_ms = server::NowMs();
   const auto has_time = [&] { return server::NowMs() - begin_ms < options.duration_ms; };
   const auto lacks_evidence = [](const FaultCount& count) { return count.with_evidence == 0; };
   for (const std::string& node : options.cluster.members) cluster.Start(node);
-  Nemesis nemesis(cluster, workload, sim::Random(options.seed).Split("faults"));
+  Nemesis nemesis(cluster, book, sim::Random(options.seed).Split("faults"));
   const auto await_recovery = [&](const std::string& after) {
     cluster.Await("every actor to commit a call after " + after,
                   [&workload, healed_ns = server::NowNs()] { return workload.HasServedAllSince(healed_ns); });
@@ -62,15 +63,19 @@ void InjectFaults(const TortureOptions& options, LocalCluster& cluster, Workload
   for (const std::string& node : options.cluster.members) {
     cluster.Await(node + " to replay its log", [&] { return cluster.CountLogged(node, "wal_replayed") > 0; });
   }
-  workload.NoteReplayed();
+  book.NoteReplayed();
   await_recovery("the restart of all nodes");
-  run.unfinished = workload.AwaitUnattended(cluster);
+  const Unattended::End end = workload.AwaitUnattended(cluster);
+  run.unfinished = end.anomaly;
+  workload.Stop();
+  SettleCalls(cluster, book, end.rows);
   cluster.Shutdown();
 }
 
 // Puts them beside the nodes' records, so that the folder can be projected without etcd.
 void SaveEtcdCommits(LocalCluster& cluster) {
   const std::string records = cluster.options().folder + "/records";
+  cluster.etcd()->Isolate(std::nullopt);
   cluster.etcd()->StartAll();
   cluster.Await("etcd to elect a leader", [&cluster] { return cluster.etcd()->FindLeader().has_value(); });
   const auto commits = server::ReadRecordFiles(records).and_then([&cluster](const auto& files) {
@@ -87,22 +92,33 @@ TortureRun RunFaults(const TortureOptions& options, std::ostream& progress) {
   TortureRun run;
   for (const Nemesis::Fault& fault : options.faults) run.faults.push_back({fault.name});
   LocalCluster cluster(options.cluster);
-  Workload workload(cluster, sim::Random(options.seed));
+  CallBook book;
+  Workload workload(cluster, book, sim::Random(options.seed));
   try {
-    InjectFaults(options, cluster, workload, run, progress);
+    InjectFaults(options, cluster, book, workload, run, progress);
   } catch (const StalledError& error) {
     run.stall = error.what();
   } catch (const CrashedError& error) {
     run.crash = error.what();
   }
   cluster.KillAll();
-  run.history = workload.Stop();
-  run.calls = workload.counts();
-  try {
-    if (cluster.etcd() != nullptr) SaveEtcdCommits(cluster);
-  } catch (const StalledError& error) {
-    if (run.stall.empty()) run.stall = error.what();
-  }
+  workload.Stop();
+  const auto try_step = [&run](const auto& step) {
+    try {
+      step();
+    } catch (const StalledError& error) {
+      if (run.stall.empty()) run.stall = error.what();
+    }
+  };
+  const bool has_ended_early = !run.stall.empty() || !run.crash.empty();
+  if (cluster.etcd() != nullptr) try_step([&] { SaveEtcdCommits(cluster); });
+  if (has_ended_early) try_step([&] { ReadWhatIsLeft(cluster, book); });
+  cluster.KillAll();
+  run.tool_effects = ReadToolEffects(options.cluster.folder);
+  book.CountToolRuns(run.tool_effects);
+  book.Save(options.cluster.folder + "/records");
+  run.history = book.History();
+  run.calls = book.Counts();
   return run;
 }
 

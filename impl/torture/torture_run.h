@@ -4,7 +4,7 @@
 //
 // The faults come one at a time, in rounds that have each kind once. After each fault the cluster must become healthy,
 // and every actor must commit a call. At the end all nodes are killed and restarted, so that a lost commit, or a lost
-// accepted call, shows in the history. No process is left when the function returns.
+// accepted call, shows in the last calls. No process is left when the function returns.
 #pragma once
 
 #include <cstdint>
@@ -12,6 +12,7 @@
 #include <string>
 #include <vector>
 
+#include "impl/torture/call_book.h"
 #include "impl/torture/history.h"
 #include "impl/torture/local_cluster.h"
 #include "impl/torture/nemesis.h"
@@ -35,6 +36,7 @@ struct FaultCount {
 struct TortureRun {
   std::vector<FaultCount> faults;
   std::vector<ClientCall> history;
+  std::vector<ToolEffect> tool_effects;
   CallCounts calls;
   std::uint64_t takeovers = 0;
   std::uint64_t migrations = 0;

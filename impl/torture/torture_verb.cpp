@@ -16,6 +16,7 @@
 #include "impl/torture/torture_run.h"
 #include "trace/file/json_write.h"
 #include "trace/options/command.h"
+#include "trace/value/printable.h"
 
 namespace kelpie::torture {
 namespace {
@@ -26,7 +27,6 @@ namespace fs = std::filesystem;
 struct TortureReport {
   TortureRun run;
   HistoryVerdict history;
-  std::size_t tool_effects = 0;
   std::uint64_t events = 0;
   std::uint64_t query_count = 0;  // that Z3 answered
   int checker_exit = cluster::kExitBadInput;
@@ -103,12 +103,14 @@ HistoryVerdict CheckClients(std::vector<ClientCall> history, const std::vector<T
 
 void WriteHistory(const std::vector<ClientCall>& history, const std::string& path) {
   using trace::file::JsonString;
+  // Messages have any bytes, and JSON must be UTF-8.
+  const auto quote = [](const std::string& bytes) { return JsonString(trace::PrintableLine(bytes)); };
   std::ofstream file(path);
   for (const ClientCall& call : history) {
-    file << R"({"actor":)" << JsonString(call.actor) << R"(,"message":)" << JsonString(call.message) << R"(,"id":)"
+    file << R"({"actor":)" << JsonString(call.actor) << R"(,"message":)" << quote(call.message) << R"(,"id":)"
          << JsonString(call.id) << R"(,"begin_ns":)" << call.begin_ns << R"(,"end_ns":)"
          << (call.end_ns == kNeverNs ? "null" : std::to_string(call.end_ns)) << R"(,"reply":)"
-         << (call.reply ? JsonString(*call.reply) : "null") << "}\n";
+         << (call.reply ? quote(*call.reply) : "null") << "}\n";
   }
   file.close();
   if (!file) throw std::system_error(errno, std::generic_category(), "cannot write " + path);
@@ -130,17 +132,30 @@ void CheckGuards(const std::string& checker, const std::string& folder, TortureR
   if (report.checker_exit != server::kExitFailed) report.checker_exit = exit;
 }
 
-void CheckTrace(const std::string& checker, const std::string& folder, TortureReport& report) {
+// Returns why the records give no trace, or an empty string.
+std::string CheckRecords(const std::string& checker, const std::string& records, const std::string& folder,
+                         TortureReport& report) {
   const std::string trace = folder + "/trace";
-  const auto events = server::ProjectRecords({.records = folder + "/records", .out = trace, .is_json_lines = false});
-  if (!events) {
-    report.checker_output = events.error() + "\n";
-    return;
-  }
+  const auto events = server::ProjectRecords({.records = records, .out = trace, .is_json_lines = false});
+  if (!events) return events.error() + "\n";
   report.events = *events;
   report.checker_exit = ChildProcess({checker, "check", "--all-specs", "--", trace}, folder + "/check.txt").Wait();
   report.checker_output = server::ReadWholeFile(folder + "/check.txt").value_or("");
-  CheckGuards(checker, folder, report);
+  return "";
+}
+
+void CheckTrace(const std::string& checker, const std::string& folder, TortureReport& report) {
+  const std::string records = folder + "/records";
+  std::string problem = CheckRecords(checker, records, folder, report);
+  if (problem.empty()) return CheckGuards(checker, folder, report);
+  // The clients' records can still show a violation, but cannot make the run pass.
+  const std::string alone = records + "/clients";
+  fs::create_directory(alone);
+  fs::copy(records + "/" + kClientsFile, alone);
+  problem += "only the clients' records are checked:\n";
+  problem += CheckRecords(checker, alone, folder, report);
+  report.checker_output.insert(0, problem);
+  if (report.checker_exit != server::kExitFailed) report.checker_exit = cluster::kExitBadInput;
 }
 
 void PrintReportJson(const TortureReport& report, const std::string& kept, std::ostream& out) {
@@ -151,8 +166,9 @@ void PrintReportJson(const TortureReport& report, const std::string& kept, std::
       << report.HistoryResult() << R"(","anomaly":)" << or_null(report.history.anomaly) << R"(,"stall":)"
       << or_null(run.stall) << R"(,"crash":)" << or_null(run.crash) << R"(,"calls":{"committed":)"
       << run.calls.committed << R"(,"accepted":)" << run.calls.accepted << R"(,"unknown":)" << run.calls.unknown
-      << R"(,"not_executed":)" << run.calls.not_executed << R"(},"takeovers":)" << run.takeovers
-      << R"(,"tool_effects":)" << report.tool_effects << R"(,"migrations":)" << run.migrations << R"(,"faults":{)";
+      << R"(,"not_executed":)" << run.calls.not_executed << R"(,"rejected":)" << run.calls.rejected << R"(,"expired":)"
+      << run.calls.expired << R"(,"other_message":)" << run.calls.other_message << R"(},"takeovers":)" << run.takeovers
+      << R"(,"tool_effects":)" << run.tool_effects.size() << R"(,"migrations":)" << run.migrations << R"(,"faults":{)";
   for (const FaultCount& fault : run.faults) {
     out << (&fault == run.faults.data() ? "\"" : ",\"") << fault.name << R"(":{"injected":)" << fault.injected
         << R"(,"with_evidence":)" << fault.with_evidence << "}";
@@ -168,9 +184,10 @@ void PrintReport(const TortureReport& report, const std::string& kept, std::ostr
     out << "  " << fault.name << " " << fault.with_evidence << " of " << fault.injected << "\n";
   }
   out << "calls: " << run.calls.committed << " committed, " << run.calls.accepted << " accepted, " << run.calls.unknown
-      << " unknown, " << run.calls.not_executed << " not executed\n"
+      << " unknown, " << run.calls.not_executed << " not executed, " << run.calls.rejected << " rejected, "
+      << run.calls.expired << " expired, " << run.calls.other_message << " with another message\n"
       << "actors: " << run.takeovers << " takeovers, " << run.migrations << " migrations started, "
-      << report.tool_effects << " effects of tools\n"
+      << run.tool_effects.size() << " effects of tools\n"
       << "history: " << report.HistoryResult() << (report.history.anomaly.empty() ? "" : "; ") << report.history.anomaly
       << "\n"
       << "trace: " << report.TraceVerdict() << ", " << report.events << " events; Z3 answered " << report.query_count
@@ -202,9 +219,7 @@ int Torture(TortureOptions options, bool json, std::ostream& out, std::ostream& 
   }
   err << "torture: checking\n";
   WriteHistory(report.run.history, folder + "/history.jsonl");
-  const std::vector<ToolEffect> effects = ReadToolEffects(folder);
-  report.tool_effects = effects.size();
-  report.history = CheckClients(report.run.history, effects);
+  report.history = CheckClients(report.run.history, report.run.tool_effects);
   for (const std::string& anomaly :
        {CheckToolKills(ReadToolKills(folder), options.cluster.ttl_ms), report.run.unfinished, report.run.backlog}) {
     if (report.history.anomaly.empty()) report.history.anomaly = anomaly;
@@ -253,8 +268,9 @@ int RunTorture(int argc, const char* const* argv, std::ostream& out, std::ostrea
       .OneOf({"shared", "own"})
       .ShowDefault();
   command.Add("--faults", faults, "only these kinds of fault (default: all)").ValueName("LIST").CommaSeparated();
-  command.Add("--seed", options.seed, "selects the order of the faults and their random choices").ShowDefault();
-  command.Add("--ttl-ms", options.cluster.ttl_ms, "the time to live of sessions; faults last in proportion")
+  command.Add("--seed", options.seed, "selects the order of the faults, their random choices and the TTLs")
+      .ShowDefault();
+  command.Add("--ttl-ms", options.cluster.ttl_ms, "the longest time to live of a session; faults last in proportion")
       .Range(200, 60'000)
       .ShowDefault();
   command.Add("--wait-ms", options.cluster.wait_ms_max, "the run is inconclusive if a recovery takes longer")
@@ -276,6 +292,7 @@ int RunTorture(int argc, const char* const* argv, std::ostream& out, std::ostrea
     err << "torture: " << problem << "\n";
     return cluster::kExitBadInput;
   }
+  if (options.seed % 4 != 0) options.cluster.ttl_seed = options.seed;  // one TTL for all is the usual setting
   if (clocks == "own") options.cluster.clock_seed = options.seed;
   options.cluster.has_small_disk = std::ranges::any_of(
       options.faults, [](const Nemesis::Fault& fault) { return std::string_view(fault.name) == "full_disk"; });

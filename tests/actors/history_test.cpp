@@ -39,6 +39,14 @@ bool HasLinearization(const std::vector<ClientCall>& left, const std::string& st
   return false;
 }
 
+TEST(HistoryTest, OnlyOneMessageOfAnIdIsExecuted) {
+  const ClientCall first{"account:a", "deposit 1", "c/1", 0, 1, "ok entry=1 balance=1"};
+  const ClientCall accepted{"account:a", "deposit 2", "c/1", 2, 3};
+  EXPECT_EQ(AnomalyOf({first, accepted, {"account:a", "balance", "", 4, 5, "ok entry=1 balance=1"}}), "");
+  EXPECT_NE(AnomalyOf({first, accepted, {"account:a", "balance", "", 4, 5, "ok entry=2 balance=3"}}), "");
+  EXPECT_THAT(AnomalyOf({first, {"account:a", "deposit 2", "c/1", 2, 3, first.reply}}), HasSubstr("under the same id"));
+}
+
 TEST(HistoryTest, FindsALostCommitAndAStaleRead) {
   const ClientCall first{"a", "add", "", 0, 1, "1"};
   EXPECT_EQ(AnomalyOf({first, {"b", "add", "", 2, 3, "1"}, {"a", "add", "", 4}, {"a", "add", "", 6, 7, "3"}}), "");

@@ -387,14 +387,30 @@ tortured() {
   at_least takeovers 1
   at_least migrations 1
   at_least queries 1000
+  at_least other_message 1
+  grep -qF 'conforms to KelpieClients' run/check.txt || fail "the clients were not checked"
 }
 
-test_torture() { tortured embedded 24; }
-test_torture_etcd() { tortured etcd 22; }
+test_torture() { tortured embedded 25; }
+test_torture_etcd() { tortured etcd 23; }
 
 test_torture_bug() {
   expect 1 'KelpieOwnership violated' torture --minutes 0 --faults kill,pause --bug hasty_takeover --out run
   grep -qF '> MayClaim(n, a)' output || fail "the bug was caught elsewhere"
+
+  # A node crashes, and the nodes' records are damaged. The clients still read what is left, and show the bug.
+  "$programs/kelpie-node" torture --minutes 2 --faults delay --bug state_not_stored --out alone >output 2>torture.log &
+  pid[torture]=$!
+  await torture 'torture: [1-9][0-9]* s: delay'
+  cp alone/records/store.1.rec alone/records/store.9.rec
+  local first exit=0
+  read -r first _ <"/proc/${pid[torture]}/task/${pid[torture]}/children" || true
+  kill -KILL "$first"
+  stop torture 0 || exit=$?
+  [ $exit = 1 ] || fail "exit $exit after a crash"
+  grep -qF '"started"' alone/logs/n1.2.log || fail "the nodes were not started for the last reads"
+  grep -qF "only the clients' records are checked" output || fail "the damaged records gave a trace"
+  grep -qF 'KelpieClients violated' output || fail "the clients did not show the bug"
 }
 
 # Repeats the rows of the manual's table. A real run never repeats exactly, so a bug gets up to three, each longer.

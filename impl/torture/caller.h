@@ -1,0 +1,47 @@
+// One client's way to the nodes: the public gRPC service, or the code of `kelpie call`.
+//
+//   Caller caller(cluster, book, Caller::kService, 500);
+//   const service::Reply reply = caller.Call("n1", {"a1", "c1", 1, "add"});
+//
+// Every request and outcome goes into the book. One thread at a time.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+
+#include "impl/rpc/unary_client.h"
+#include "impl/server/cluster_client.h"
+#include "impl/torture/call_book.h"
+#include "impl/torture/local_cluster.h"
+
+namespace kelpie::torture {
+
+// Returns the read-only call of a sample actor.
+[[nodiscard]] machines::ClientCall ReadOf(const std::string& actor);
+
+class Caller {
+ public:
+  enum Route : std::uint8_t { kService, kCommand, kAlternating };
+
+  // Requires: the cluster and the book outlive this.
+  Caller(const LocalCluster& cluster, CallBook& book, Route route, std::int64_t timeout_ms)
+      : cluster_(cluster), book_(book), route_(route), timeout_ms_(timeout_ms) {}
+
+  // The service gets one request, and the command repeats its own until the timeout. See CallBook::Request.
+  service::Reply Call(const std::string& node, const machines::ClientCall& call, bool is_regular = true);
+  bool Commits(const std::string& node, const machines::ClientCall& call) {
+    return Call(node, call).outcome == service::Outcome::kCommitted;
+  }
+
+ private:
+  const LocalCluster& cluster_;
+  CallBook& book_;
+  Route route_;
+  std::int64_t timeout_ms_;
+  std::uint64_t count_ = 0;
+  std::map<std::string, rpc::UnaryClient> services_;  // by node
+  std::map<std::string, server::ClusterClient> commands_;
+};
+
+}  // namespace kelpie::torture
