@@ -94,14 +94,15 @@ cover() {
   local covered=$out/simulated/covered.json steering code
   for ((steering = 0; ; ++steering)); do
     code=0
-    kelpie check "$out"/simulated/seed-* --strict --require-coverage --coverage --json >"$covered" || code=$?
-    [ "$code" = 2 ] && [ "$steering" -lt "$steerings_max" ] || break
+    kelpie check "$out"/simulated/seed-* --strict --require-coverage >"$report" 2>&1 || code=$?
+    if [ "$code" != 2 ] || [ "$steering" = "$steerings_max" ]; then break; fi
+    kelpie check "$out"/simulated/seed-* --coverage --json >"$covered" || break
     kelpie simulate --system node --store-errors --successors --format ktrace --steer "$covered" --runs 2 --tries 12 \
       --seed $((first + seeds + 24 * steering)) --out "$out/simulated" || fail 4 "the simulator failed"
   done
   [ "$code" != 0 ] || return 0
   local replay="kelpie check $out/simulated/seed-* --strict --require-coverage"
-  kelpie check "$out"/simulated/seed-* --strict --require-coverage || true
+  cat "$report"
   end_for "$code" "the batch" "$replay"
 }
 

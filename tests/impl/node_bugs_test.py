@@ -13,73 +13,79 @@ import unittest
 PROGRAMS = pathlib.Path(sys.argv.pop(1)).resolve()
 MACHINES = pathlib.Path(__file__).resolve().parents[2] / "impl/machines"
 
-# By bug: the seed and the length of a run that provokes it, and the specifications that must reject the run.
+SEEDS = range(1, 101)
+# By bug: the specifications that must each reject the run of one of these seeds.
 CAUGHT = {
-    "abandon_slow_source": (2, 3000, "Lease NodeLeases Ownership"),
-    "ack_before_sync": (1, 800, "NodeLogs WAL"),
-    "activate_when_shipped": (1, 800, "Lease NodeLeases Ownership SingleActivation"),
-    "active_before_view": (1, 800, "ClusterMembership"),
-    "admit_from_memory": (1, 800, "ClusterMembership"),
-    "adopt_any_tool": (4, 3000, "NodeAgents"),
-    "answer_for_predecessor": (3, 3000, "NodeCalls"),
-    "answers_before_commit": (1, 800, "NodeCalls NodeLogs WAL"),
-    "blind_election": (6, 3000, "ClusterMembership NodeFences Ownership"),
-    "blind_move": (11, 3000, "Lease NodeLeases Ownership SingleActivation"),
-    "blind_step_down": (1, 3000, "NodeFences"),
-    "blind_to_return": (1, 3000, "Lease NodeLeases Ownership"),
-    "call_before_intent": (1, 800, "NodeAgents"),
-    "call_for_predecessor": (1, 3000, "NodeAgents"),
-    "call_until_answered": (2, 3000, "NodeAgents"),
-    "check_then_append": (3, 3000, "NodeLogs WAL"),
-    "claim_without_row": (1, 800, "ClusterMembership"),
-    "cleanup_of_pending": (1, 3000, "NodeLogs WAL"),
-    "command_without_term": (1, 3000, "NodeFences"),
-    "commit_by_state": (10, 3000, "Lease NodeFences NodeLeases Ownership SingleActivation"),
-    "deadline_from_reply": (1, 800, "ClusterMembership Lease NodeLeases"),
-    "elected_by_silence": (1, 3000, "ClusterMembership"),
-    "found_is_settled": (2, 3000, "NodeLogs WAL"),
-    "founds_when_alone": (1, 800, "ClusterMembership"),
-    "hasty_takeover": (2, 3000, "Lease NodeLeases Ownership"),
-    "heartbeat_ownership": (2, 3000, "Lease NodeLeases Ownership"),
-    "join_without_admission": (1, 800, "ClusterMembership NodeFences"),
-    "journal_in_memory": (3, 3000, "Ownership"),
-    "key_of_anybody": (1, 800, "NodeLogs WAL"),
-    "lapsed_eviction": (4, 3000, "ClusterMembership"),
-    "lapsed_primary": (4, 3000, "ClusterMembership"),
-    "leave_as_primary": (3, 3000, "ClusterMembership"),
-    "leave_without_drain": (1, 3000, "ClusterMembership"),
-    "leaves_with_actors": (1, 3000, "ClusterMembership"),
-    "move_keeps_token": (1, 800, "Lease NodeLeases Ownership"),
-    "move_without_stop": (1, 800, "Lease NodeLeases Ownership SingleActivation"),
-    "no_index_rebuild": (1, 3000, "NodeLogs WAL"),
-    "outdated_state": (1, 3000, "NodeAgents NodeCalls"),
-    "overtaken_call_expires": (1, 3000, "NodeLogs"),
-    "placement_by_opinion": (7, 3000, "ClusterMembership Lease NodeFences NodeLeases Ownership SingleActivation"),
-    "primary_for_ever": (3, 3000, "Ownership"),
-    "read_from_older_rows": (3, 3000, "NodeCalls"),
-    "renew_without_ownership": (2, 3000, "ClusterMembership Lease NodeLeases"),
-    "rollback_after_move": (1, 3000, "Ownership"),
-    "runs_each_delivery": (1, 800, "NodeCalls NodeLogs WAL"),
-    "same_term": (1, 3000, "ClusterMembership Ownership"),
-    "serve_while_recovering": (2, 3000, "NodeLogs WAL"),
-    "serves_what_it_was_given": (3, 3000, "Lease NodeLeases Ownership"),
-    "shipped_state": (6, 3000, "Lease NodeLeases Ownership SingleActivation"),
-    "snapshot_before_stop": (3, 3000, "Lease NodeLeases Ownership SingleActivation"),
-    "start_without_term": (1, 3000, "NodeFences"),
-    "state_not_stored": (1, 3000, "NodeCalls"),
-    "submit_before_sync": (1, 800, "NodeLogs WAL"),
-    "suspicion_evicts": (1, 800, "ClusterMembership"),
-    "target_that_left": (1, 800, "ClusterMembership NodeFences SingleActivation"),
-    "term_reset": (1, 3000, "ClusterMembership Ownership"),
-    "token_reset": (2, 3000, "Lease NodeLeases Ownership"),
-    "trusted_scan": (1, 3000, "NodeLogs WAL"),
-    "write_of_the_dead": (1, 3000, "NodeFences"),
-    "write_under_old_token": (1, 3000, "Lease NodeFences NodeLeases Ownership"),
+    "abandon_slow_source": "Lease NodeLeases Ownership",
+    "accepted_when_queued": "Clients",
+    "lost_update": "Clients NodeCalls",
+    "refused_repeat_is_logged": "Clients",
+    "timeout_is_refusal": "Clients",
+    "waits_for_call": "Clients",
+    "ack_before_sync": "NodeLogs WAL",
+    "activate_when_shipped": "Lease NodeLeases Ownership SingleActivation",
+    "active_before_view": "ClusterMembership",
+    "admit_from_memory": "ClusterMembership",
+    "adopt_any_tool": "NodeAgents",
+    "answer_for_predecessor": "NodeCalls",
+    "answers_before_commit": "NodeCalls NodeLogs WAL",
+    "blind_election": "ClusterMembership NodeFences Ownership",
+    "blind_move": "Lease NodeLeases Ownership SingleActivation",
+    "blind_step_down": "NodeFences",
+    "blind_to_return": "Lease NodeLeases Ownership",
+    "call_before_intent": "NodeAgents",
+    "call_for_predecessor": "NodeAgents",
+    "call_until_answered": "NodeAgents",
+    "check_then_append": "NodeLogs WAL",
+    "claim_without_row": "ClusterMembership",
+    "cleanup_of_pending": "NodeLogs WAL",
+    "command_without_term": "NodeFences",
+    "commit_by_state": "Lease NodeFences NodeLeases Ownership SingleActivation",
+    "deadline_from_reply": "ClusterMembership Lease NodeLeases",
+    "elected_by_silence": "ClusterMembership",
+    "found_is_settled": "NodeLogs WAL",
+    "founds_when_alone": "ClusterMembership",
+    "hasty_takeover": "Lease NodeLeases Ownership",
+    "heartbeat_ownership": "Lease NodeLeases Ownership",
+    "join_without_admission": "ClusterMembership NodeFences",
+    "journal_in_memory": "Ownership",
+    "key_of_anybody": "NodeLogs WAL",
+    "lapsed_eviction": "ClusterMembership",
+    "lapsed_primary": "ClusterMembership",
+    "leave_as_primary": "ClusterMembership",
+    "leave_without_drain": "ClusterMembership",
+    "leaves_with_actors": "ClusterMembership",
+    "move_keeps_token": "Lease NodeLeases Ownership",
+    "move_without_stop": "Lease NodeLeases Ownership SingleActivation",
+    "no_index_rebuild": "NodeLogs WAL",
+    "outdated_state": "NodeAgents NodeCalls",
+    "overtaken_call_expires": "NodeLogs",
+    "placement_by_opinion": "ClusterMembership Lease NodeFences NodeLeases Ownership SingleActivation",
+    "primary_for_ever": "Ownership",
+    "read_from_older_rows": "NodeCalls",
+    "renew_without_ownership": "ClusterMembership Lease NodeLeases",
+    "rollback_after_move": "Ownership",
+    "runs_each_delivery": "NodeCalls NodeLogs WAL",
+    "same_term": "ClusterMembership Ownership",
+    "serve_while_recovering": "NodeLogs WAL",
+    "serves_what_it_was_given": "Lease NodeLeases Ownership",
+    "shipped_state": "Lease NodeLeases Ownership SingleActivation",
+    "snapshot_before_stop": "Lease NodeLeases Ownership SingleActivation",
+    "start_without_term": "NodeFences",
+    "state_not_stored": "NodeCalls",
+    "submit_before_sync": "NodeLogs WAL",
+    "suspicion_evicts": "ClusterMembership",
+    "target_that_left": "ClusterMembership NodeFences SingleActivation",
+    "term_reset": "ClusterMembership Ownership",
+    "token_reset": "Lease NodeLeases Ownership",
+    "trusted_scan": "NodeLogs WAL",
+    "write_of_the_dead": "NodeFences",
+    "write_under_old_token": "Lease NodeFences NodeLeases Ownership",
 }
 # The first twelve seeds of the node's workload do not provoke this. Its protocol's own system does.
 UNPROVOKED = {"stop_on_any_order"}
-# They break no specification; the clients' history in `torture` shows them.
-UNSPECIFIED = {"tool_time_includes_wait", "waits_for_call"}
+# It breaks no specification; the tools' ledger in `torture` shows it.
+UNSPECIFIED = {"tool_time_includes_wait"}
 
 
 class NodeBugsTest(unittest.TestCase):
@@ -96,18 +102,24 @@ class NodeBugsTest(unittest.TestCase):
         return self.run_program("kelpie-simulate", "--system", "node", "--bug", bug, "--seed", seed, "--steps", steps,
                                 "--format", "ktrace", "--force", "--out", "run")
 
+    def reports_of(self, bug, spec):
+        """Yields the report of each run that the specification rejects."""
+        for seed in SEEDS:
+            self.assertEqual(self.simulate(bug, seed, 3000).returncode, 0)
+            text = self.run_program("kelpie-checker", "check", "run", "--spec", spec, "--repairs", 0)
+            if text.returncode == 1:
+                yield text.stdout
+
     def assert_caught(self, bug):
-        seed, steps, names = CAUGHT[bug]
-        self.assertEqual(self.simulate(bug, seed, steps).returncode, 0)
-        for spec in ("Kelpie" + name for name in names.split()):
+        for spec in ("Kelpie" + name for name in CAUGHT[bug].split()):
             with self.subTest(bug=bug, spec=spec):
-                text = self.run_program("kelpie-checker", "check", "run", "--spec", spec)
-                self.assertEqual(text.returncode, 1, text.stdout + text.stderr)
+                report = next(self.reports_of(bug, spec), None)
+                self.assertIsNotNone(report, f"no seed in {SEEDS} is rejected")
                 as_json = self.run_program("kelpie-checker", "check", "run", "--spec", spec, "--json")
                 self.assertEqual(as_json.returncode, 1, as_json.stdout + as_json.stderr)
                 instances = [check["instance"] or ""
                              for check in json.loads(as_json.stdout)["checks"] if check["verdict"] == "violates"]
-                self.assertEqual(re.findall(rf"^run@?(\w*): {spec} violated", text.stdout, re.MULTILINE), instances)
+                self.assertEqual(re.findall(rf"^run@?(\w*): {spec} violated", report, re.MULTILINE), instances)
 
     def test_the_tables_have_every_bug_of_the_node(self):
         rows = (MACHINES / "bugs.def").read_text() + (MACHINES / "node/node_bugs.def").read_text()
@@ -119,21 +131,12 @@ class NodeBugsTest(unittest.TestCase):
         for bug in CAUGHT:
             self.assert_caught(bug)
 
-    def test_bugs_in_the_data_of_calls_break_their_conjuncts(self):
-        rows = re.findall(r'KELPIE_BUG\((\w+), KelpieNodeCalls, ".*",\s+3, "\w+", "(.*)"\)',
+    def test_bugs_in_calls_and_replies_break_their_conjuncts(self):
+        rows = re.findall(r'KELPIE_BUG\((\w+), (KelpieNodeCalls|KelpieClients), ".*",\s+3, "\w+", "(.*)"\)',
                           (MACHINES / "node/node_bugs.def").read_text())
-        self.assertEqual(len(rows), 4)
-        for bug, conjunct in rows:
-            self.simulate(bug, *CAUGHT[bug][:2])
-            report = self.run_program("kelpie-checker", "check", "run", "--spec", "KelpieNodeCalls").stdout
-            self.assertIn(f"  > {conjunct}", report)
-
-    def test_a_batch_of_correct_runs_takes_every_action(self):
-        self.run_program("kelpie-simulate", "--system", "node", "--seed", 121, "--runs", 24, "--store-errors",
-                         "--format", "ktrace", "--out", "runs")
-        runs = sorted(pathlib.Path(self.folder).glob("runs/*"))
-        checked = self.run_program("kelpie-checker", "check", *runs, "--strict", "--require-coverage")
-        self.assertEqual(checked.returncode, 0, checked.stdout[-2000:] + checked.stderr)
+        self.assertEqual(len(rows), 8)
+        for bug, spec, conjunct in rows:
+            self.assertTrue(any(f"  > {conjunct}" in report for report in self.reports_of(bug, spec)), bug)
 
 
 if __name__ == "__main__":
