@@ -1,43 +1,56 @@
-"""Measures how many mutants of the node `check` rejects; docs/reference-system/mutants.md describes the method.
+"""Measures how many unsafe mutants of the node examples/node-checks/check.sh rejects through a specification.
 
-Exits with 1 if a pinned mutant is not killed, or if a survivor has no label.
+docs/reference-system/mutants.md describes the method. Exits with 1 if a pinned mutant is not killed, or if a mutant
+that is not killed has no label.
 """
 import argparse
 import hashlib
-import os
+import json
 import re
-import shutil
-import subprocess
 import sys
 import tempfile
 from collections import Counter
-from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+from scratch import COMMAND, ROOT, Scratch, node_sources
 from sites import Site, find_sites, with_schemata
 
 HERE = Path(__file__).resolve().parent
-ROOT = HERE.parents[1]
-FILES = ["machines/membership/member_*.cpp", "machines/membership/session_keeper.cpp",
-         "machines/migration/actor_host*.cpp", "machines/migration/migration_*.cpp", "machines/node/*.cpp",
-         "machines/wal/wal_machine.cpp", "node/node.cpp", "node/log_worker.cpp", "wal/log.cpp", "wal/log_scan.cpp"]
-# Only the systems of one protocol, or the projector, run these.
-NOT_IN_NODE = re.compile(r" (ActorHost::(Step|Decide|Accepted|Write|RefuseCalls|Take\((Standing|Look|Call)Input\))"
-                         r"|Log::GoOnInPlace|Node::WithRecord|TraceDigestOf\S*|Mix(Word|Bytes)):")
-SWITCH = """#include <cstdlib>
-#ifndef KELPIE_MUTANT
-#define KELPIE_MUTANT
-inline bool Mutant(int number) {
-  static const int chosen = std::atoi(std::getenv("MUTANT"));
-  return number == chosen;
+# A mutant here makes the trace wrong, and not the node.
+RECORDING = ["impl/wire/record.cpp", "impl/server/record_files.cpp"]
+# Each site has a function of its own, so the symbols of a program tell which sites it has.
+SWITCH = """#pragma once
+#include <cerrno>
+#include <cstdio>
+#include <cstdlib>
+#include <type_traits>
+inline bool IsChosenMutant(int number) {
+  const int error = errno;
+  const char* path = std::getenv("MUTANTS_REACHED");
+  if (std::FILE* file = path == nullptr ? nullptr : std::fopen(path, "ae")) {
+    std::fprintf(file, "%d\\n", number);
+    std::fclose(file);
+  }
+  errno = error;
+  const char* chosen = std::getenv("MUTANT");
+  return chosen != nullptr && std::atoi(chosen) == number;
 }
-#endif
+template <int kNumber> [[gnu::noinline]] bool MutantAt() {
+  static const bool is_chosen = IsChosenMutant(kNumber);
+  return is_chosen;
+}
+#define Mutant(number) (!std::is_constant_evaluated() && MutantAt<number>())
 """
-SEEDS = range(1, 13)
-CPU_SECONDS_MAX = 3  # of one simulation, which takes a tenth of a second
-MEMORY_BYTES_MAX = 1 << 30
+SIMULATION_SECONDS_MAX = 10
+# Arguments of check.sh.
+FIRST_SEEDS = ["--seeds", "6", "--rounds", "0"]
+SIMULATED = ["--rounds", "0"]
+REAL = ["--seeds", "0"]
+SAFE_LABELS = ("harmless", "liveness")
+RESULTS = ("killed", "failed", "survived", "unreached")
 
 Mutant = tuple[Path, Site]
+Result = tuple[str, str]  # one of RESULTS, and the details
 
 
 def read_table(name: str) -> list[list[str]]:
@@ -46,9 +59,8 @@ def read_table(name: str) -> list[list[str]]:
 
 def draw(seed: int, count: int, pinned: list[str]) -> list[Mutant]:
     """Returns the pinned mutants and then `count` others. A hash ranks them, so an edit elsewhere changes few."""
-    paths = sorted(path for pattern in FILES for path in (ROOT / "impl").glob(pattern))
-    by_name = {site.name: (path, site) for path in paths for site in find_sites(path.name, path.read_text())
-               if not NOT_IN_NODE.search(site.name)}
+    by_name = {site.name: (path, site) for path in node_sources() if str(path) not in RECORDING
+               for site in find_sites(path.name, (ROOT / path).read_text())}
     if missing := [name for name in pinned if name not in by_name]:
         sys.exit(f"pinned.tsv: the code no longer has these sites: {missing}")
     chosen = [by_name[name] for name in pinned]
@@ -57,79 +69,105 @@ def draw(seed: int, count: int, pinned: list[str]) -> list[Mutant]:
         overlaps = any(path == file and site.begin < other.end and other.begin < site.end for file, other in chosen)
         if not overlaps and len(chosen) < len(pinned) + count:
             chosen.append((path, site))
-    print(f"{len(chosen) - len(pinned)} of {len(by_name)} mutants drawn with seed {seed}", flush=True)
+    print(f"{len(chosen) - len(pinned)} of {len(by_name)} sites drawn with seed {seed}", flush=True)
     return chosen
 
 
-def build(mutants: list[Mutant], work: Path) -> Path:
-    """Builds a copy of the simulator in which the variable MUTANT selects a mutant, counted from 1."""
-    copy = work / "source"
-    for entry in ROOT.iterdir():
-        if entry.is_file():
-            copy.mkdir(parents=True, exist_ok=True)
-            shutil.copy2(entry, copy)
-        elif entry.name in ("checker", "cmake", "command", "impl", "python", "tla", "trace"):
-            shutil.copytree(entry, copy / entry.name, dirs_exist_ok=True)
+def build(mutants: list[Mutant], copy: Scratch) -> list[int]:
+    """The variable MUTANT then selects a mutant, counted from 1. Returns the numbers of those in the node's code."""
+    changed = {Path("impl/mutant.h"): SWITCH}
     for path in {path for path, _ in mutants}:
         sites = {number: site for number, (file, site) in enumerate(mutants, start=1) if file == path}
-        (copy / path.relative_to(ROOT)).write_text(SWITCH + with_schemata(path.read_text(), sites))
-    for command in (["cmake", "--preset", "release", "-DKELPIE_TESTS=OFF", "-DKELPIE_BENCH=OFF"],
-                    ["cmake", "--build", "build/release", "--target", "kelpie-simulate"]):
-        done = subprocess.run(command, cwd=copy, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
-        if done.returncode != 0:
-            sys.exit(f"the mutants do not build:\n{done.stdout[-4000:]}")
-    return copy / "build/release/bin/kelpie-simulate"
+        changed[path] = '#include "impl/mutant.h"\n' + with_schemata((ROOT / path).read_text(), sites)
+    copy.build(changed, "-O1")
+    symbols = copy.linked_symbols()
+    return [number for number in range(1, len(mutants) + 1) if f"_Z8MutantAtILi{number}EEbv" in symbols]
 
 
-def run_mutant(number: int, simulator: Path, checker: Path, run: Path) -> tuple[str, str]:
-    """Returns `killed`, `crashed` or `survived`, and the details. Number 0 is the node as it is."""
-    for seed in SEEDS:
-        faults = ["--successors"] * (seed % 4 == 0) + ["--store-errors"] * (seed % 3 == 0)
-        shutil.rmtree(run, ignore_errors=True)
-        simulated = subprocess.run(
-            ["prlimit", f"--cpu={CPU_SECONDS_MAX}", f"--as={MEMORY_BYTES_MAX}", "--core=0",
-             str(simulator), "--system", "node", "--seed", str(seed), *faults, "--format", "ktrace", "--out", str(run)],
-            env={**os.environ, "MUTANT": str(number)}, capture_output=True, text=True)
-        if simulated.returncode not in (0, 1):
-            return "crashed", f"seed {seed}: exit {simulated.returncode} {simulated.stderr.strip()[-120:]}"
-        checked = subprocess.run([str(checker), "check", str(run), "--repairs", "0"], capture_output=True, text=True)
-        if checked.returncode == 1:
-            specs = sorted(set(re.findall(r": Kelpie(\w+) violated", checked.stdout)))
-            return "killed", f"seed {seed}: {' '.join(specs)}"
-        if checked.returncode != 0 or simulated.returncode != 0:
-            return "crashed", f"seed {seed}: simulate exits {simulated.returncode}, check {checked.returncode}"
+def result_of(code: int, output: str) -> Result:
+    if code == 1:
+        return "killed", " ".join(sorted(set(re.findall(r"\b(Kelpie\w+) violated", output))))
+    if code == 0:
+        return "survived", ""
+    return "failed", f"exit {code}: {' '.join(output.split())[-200:]}"
+
+
+class Trials:
+    """Runs check.sh with one mutant, and remembers the result for as long as the programs stay the same."""
+
+    def __init__(self, copy: Scratch) -> None:
+        self.copy = copy
+        digest = hashlib.sha256()
+        for path in COMMAND, copy.checker, copy.programs / "kelpie-node", copy.programs / "kelpie-simulate", \
+                *sorted((ROOT / "tla/specs").iterdir()):
+            digest.update(path.read_bytes())
+        self.folder = copy.folder / "results" / digest.hexdigest()[:16]
+        self.folder.mkdir(parents=True, exist_ok=True)
+
+    def run(self, number: int, arguments: list[str], **variables: str) -> Result:
+        path = self.folder / f"{number}{''.join(arguments)}.json"
+        if not path.exists():
+            path.write_text(json.dumps(self.copy.check(arguments, {"MUTANT": str(number), **variables})))
+        return result_of(*json.loads(path.read_text()))
+
+    def reached_by(self, arguments: list[str]) -> set[int]:
+        """Runs the unchanged node."""
+        path = self.folder / f"reached{''.join(arguments)}"
+        result, details = self.run(0, arguments, MUTANTS_REACHED=str(path))
+        if result != "survived":
+            sys.exit(f"check.sh {' '.join(arguments)} rejects the node without a mutant: {details}")
+        return set(map(int, path.read_text().split()))
+
+
+def try_mutant(number: int, is_safe: bool, trials: Trials, reached: list[tuple[list[str], set[int]]]) -> Result:
+    """A mutant that is labelled safe does not count, so it gets only a few seeds, which can refute the label."""
+    parts = [arguments for arguments, numbers in reached if number in numbers]
+    if not parts:
+        return "unreached", ""
+    for arguments in [FIRST_SEEDS] * (SIMULATED in parts) if is_safe else parts:
+        result, details = trials.run(number, arguments)
+        if result != "survived":
+            return result, f"{'torture' if arguments == REAL else 'simulate'}: {details}"
     return "survived", ""
+
+
+def score_of(counts: Counter[tuple[str, str]]) -> tuple[int, int]:
+    """Returns how many unsafe mutants were killed, and how many there are. `counts` is by label and result."""
+    unsafe = [result for label, result in counts.elements() if label not in SAFE_LABELS]
+    return unsafe.count("killed"), len(unsafe)
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("checker", type=Path, help="the program kelpie-checker")
-    parser.add_argument("--seed", type=int, default=2, help="of the draw")
-    parser.add_argument("--count", type=int, default=60, help="mutants to draw")
+    parser.add_argument("--seed", type=int, default=3, help="of the draw")
+    parser.add_argument("--count", type=int, default=200, help="sites to draw; about half are not in the node's code")
+    parser.add_argument("--work", type=Path, help="keep the build and the results in this folder")
+    parser.add_argument("--list", action="store_true", help="print the mutants and their labels, and run none")
     args = parser.parse_args()
     pinned = [row[0] for row in read_table("pinned.tsv")]
-    labels = {row[0]: row[1] for row in read_table("survivors.tsv")}
+    labels = {row[0]: row[1] for row in read_table("labels.tsv")} | dict.fromkeys(pinned, "pinned")
     mutants = draw(args.seed, args.count, pinned)
-    counts: Counter[str] = Counter()
-    problems = []
-    with tempfile.TemporaryDirectory() as folder, ThreadPoolExecutor(os.cpu_count()) as pool:
-        simulator = build(mutants, Path(folder))
-        if (unchanged := run_mutant(0, simulator, args.checker, Path(folder) / "run"))[0] != "survived":
-            sys.exit(f"the node fails without a mutant: {unchanged[1]}")
-        results = pool.map(lambda number: run_mutant(number, simulator, args.checker, Path(folder) / str(number)),
-                           range(1, len(mutants) + 1))
-        for (_, site), (result, details) in zip(mutants, results):
-            if site.name in pinned:
-                problems += [f"the pinned mutant {result}: {site.name}"] * (result != "killed")
-            else:
-                result = labels.get(site.name, "unlabelled") if result == "survived" else result
-                counts[result] += 1
-                problems += [f"survivors.tsv has no label for: {site.name}"] * (result == "unlabelled")
-            print(f"{result}\t{site.name}\t{details}", flush=True)
-    harmful = counts["killed"] + counts["unsafe"] + counts["unlabelled"]
-    print(", ".join(f"{count} {result}" for result, count in sorted(counts.items())))
-    print(f"score: {counts['killed']} of {harmful}")
-    print(*problems, sep="\n")
+    counts: Counter[tuple[str, str]] = Counter()
+    with tempfile.TemporaryDirectory() as folder:
+        copy = Scratch(args.work or Path(folder), args.checker, SIMULATION_SECONDS_MAX)
+        names = {number: mutants[number - 1][1].name for number in build(mutants, copy)}
+        problems = [f"the node does not link the pinned mutant {name}" for name in pinned if name not in names.values()]
+        if args.list:
+            print(*(f"{labels.get(name, 'unlabelled')}\t{name}" for name in sorted(names.values())), sep="\n")
+            return 0
+        trials = Trials(copy)
+        reached = [(arguments, trials.reached_by(arguments)) for arguments in (SIMULATED, REAL)]
+        for number, name in names.items():
+            label = labels.get(name, "unlabelled")
+            result, details = try_mutant(number, label in SAFE_LABELS, trials, reached)
+            counts[label, result] += label != "pinned"
+            if label in ("pinned", "unlabelled") and result != "killed":
+                problems.append(f"this {label} mutant was not killed: {name}")
+            print(f"{label}\t{result}\t{name}\t{details}", flush=True)
+    for label in "unsafe", "unlabelled", *SAFE_LABELS:
+        print(f"{label}:", ", ".join(f"{counts[label, result]} {result}" for result in RESULTS))
+    print("score: {} of {}".format(*score_of(counts)), *problems, sep="\n")
     return 1 if problems else 0
 
 

@@ -11,13 +11,17 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
 NOT_CODE = re.compile(r"""//.*|^#.*|"(?:\\.|[^"\\\n])*"|(?<!\w)'(?:\\.|[^'\\\n])'""", re.MULTILINE)
-EXCLUDED = re.compile(r"Bug::|IMPL_CHECK|static_assert|constexpr|has_digests|[fF]acts?\b|Record\(|hooks_\.record")
+EXCLUDED = re.compile(r"Bug::|IMPL_CHECK|static_assert|constexpr|has_digests|[fF]acts?\b|\bRecord\(|hooks_\.record")
 LEFT_END = re.compile(r"(?:[,;?]|\s:|&&|\|\||\s[-+|]?=|\breturn)\s$")
 RIGHT_END = re.compile(r"[,;]|\s+(?:&&|\|\||\?|:)\s")
 # A call, an assignment or an increment. A declaration has a blank after its type instead.
-STATEMENT = re.compile(r"(?:\(void\)|\+\+|--|\*)?(?!(?:if|for|while|switch|return|case|default|else)\b)"
+STATEMENT = re.compile(r"(?:\(void\)|\+\+|--|\*)?(?!(?:if|for|while|switch|return|case|default|else|alignas)\b)"
                        r"[A-Za-z_][\w:]*(?:[.(\[;]|->| [-+]?=\s)")
+CONSTRUCTOR = re.compile(r"\) (?:noexcept|= default|= delete)")
 FUNCTION = re.compile(r"^(?=\S).*?([\w:~]+)\((.*)", re.MULTILINE)
+# A function that a header or a class defines, up to its opening brace.
+INLINE_FUNCTION = re.compile(r"\b(?!(?:if|for|while|switch)\b)(\w+)\(((?:[^(){};]|\([^()]*\))*)\)"
+                             r"(?: const| override)* \{")
 OFF_BY_ONE = {"<": "<=", "<=": "<", ">": ">=", ">=": ">"}
 
 
@@ -54,7 +58,8 @@ def operand_end(code: str, at: int) -> int:
 
 
 def statement_end(code: str, at: int) -> int:
-    while code[at] != ";":
+    """Returns the end of the enclosing block if no semicolon comes before it."""
+    while code[at] not in ";)]}":
         at = closing_bracket(code, at) + 1 if code[at] in "([{" else at + 1
     return at + 1
 
@@ -76,7 +81,7 @@ def mutate_numbers(code: str, text: str) -> Iterator[Site]:
 def drop_conditions(code: str, text: str) -> Iterator[Site]:
     values: dict[tuple[int, int], bool] = {}
     for operator, value in (r"\|\|", False), ("&&", True):
-        for match in re.finditer(rf" {operator}\s+", code):
+        for match in re.finditer(rf" {operator}\s+(?![\s{{])", code):
             values[operand_begin(code, match.start()), match.start()] = value
             values[match.end(), operand_end(code, match.end())] = value
     for match in re.finditer(r"\bif \(", code):
@@ -98,23 +103,33 @@ def drop_statements(code: str, text: str) -> Iterator[Site]:
         if is_in_list or not STATEMENT.match(code, begin):
             continue
         end = statement_end(code, begin)
-        yield Site(begin, end, f"{{ if (!MUTANT) {text[begin:end]} }}", "drop")
+        if code[end - 1] == ";" and not CONSTRUCTOR.search(code, begin, end):
+            yield Site(begin, end, f"{{ if (!MUTANT) {text[begin:end]} }}", "drop")
+
+
+def functions_of(code: str, is_header: bool) -> list[tuple[int, int, str, str]]:
+    """Returns the begin, the end, the name and the parameters of each function, in the order of the text."""
+    found = [] if is_header else [(match.start(), len(code), match[1], match[2]) for match in FUNCTION.finditer(code)]
+    for match in INLINE_FUNCTION.finditer(code):
+        if is_header or code[code.rfind("\n", 0, match.start()) + 1] == " ":
+            found.append((match.end(), closing_bracket(code, match.end() - 1), match[1], match[2]))
+    return sorted(found)
 
 
 def find_sites(file: str, text: str) -> list[Site]:
     code = NOT_CODE.sub(lambda match: (" " if match[0][0] in "/#" else "0") * len(match[0]), text)
-    functions = [(match.start(), match[1], match[2]) for match in FUNCTION.finditer(code)]
-    overloads = Counter(name for _, name, _ in functions)
+    functions = functions_of(code, is_header=file.endswith(".h"))
+    overloads = Counter(name for _, _, name, _ in functions)
     sites = []
     seen: Counter[str] = Counter()
     found = [*mutate_numbers(code, text), *drop_conditions(code, text), *drop_statements(code, text)]
     for site in sorted(found, key=lambda one: one.begin):
         start = max(code.rfind(end, 0, site.begin) for end in (";\n", "{\n", "}\n"))
         statement = code[start:code.find("\n", site.end)]
-        earlier = [function for function in functions if function[0] <= site.begin]
+        earlier = [function for function in functions if function[0] <= site.begin < function[1]]
         if not earlier or EXCLUDED.search(statement):
             continue
-        _, function, parameters = earlier[-1]
+        _, _, function, parameters = earlier[-1]
         if overloads[function] > 1:
             function += "(" + " ".join(re.findall(r"const ([\w:]+)&", parameters)[-1:]) + ")"
         name = f"{file} {function}: {site.name} {' '.join(text[site.begin:site.end].split())}"
