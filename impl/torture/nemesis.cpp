@@ -38,7 +38,7 @@ std::vector<Nemesis::Fault> Nemesis::Faults(const LocalClusterOptions& options) 
                                {"full_wal", &Nemesis::FillWal},
                                {"kill_with_backlog", &Nemesis::KillWithBacklog},
                                {"outage_with_backlog", &Nemesis::AcceptInOutage},
-                               {"power_loss", &Nemesis::CutPower},
+                               {"power_loss", &Nemesis::CutPower, true},
                                {"power_loss_all", &Nemesis::CutPowerOfAll},
                                {"failed_wal_write", &Nemesis::FailWalWrite},
                                {"failed_wal_sync", &Nemesis::FailWalSync}};
@@ -55,7 +55,7 @@ std::vector<Nemesis::Fault> Nemesis::Faults(const LocalClusterOptions& options) 
   } else {
     faults.push_back({"kill_store", &Nemesis::KillStore});
     faults.push_back({"full_disk", &Nemesis::FillDisk});
-    faults.push_back({"power_loss_store", &Nemesis::CutPowerOfStore});
+    faults.push_back({"power_loss_store", &Nemesis::CutPowerOfStore, true});
     faults.push_back({"failed_store_write", &Nemesis::FailStoreWrite});
     faults.push_back({"failed_store_sync", &Nemesis::FailStoreSync});
   }

@@ -26,6 +26,9 @@ class Nemesis {
   struct Fault {
     const char* name;
     bool (Nemesis::*inject)();
+    // It begins each round. After a partial loss, a node that does not sync may only refuse to start, which violates no
+    // specification. So the total losses come first.
+    bool is_early = false;
   };
   [[nodiscard]] static std::vector<Fault> Faults(const LocalClusterOptions& options);
 

@@ -39,7 +39,10 @@ void InjectFaults(const TortureOptions& options, LocalCluster& cluster, CallBook
   await_recovery("the start");
   sim::Random order = sim::Random(options.seed).Split("order");
   while (has_time() || std::any_of(run.faults.begin(), run.faults.end(), lacks_evidence)) {
-    for (const std::size_t index : ShuffledIndices(run.faults.size(), order)) {
+    std::vector<std::size_t> round = ShuffledIndices(run.faults.size(), order);
+    std::stable_partition(round.begin(), round.end(),
+                          [&](std::size_t index) { return options.faults[index].is_early; });
+    for (const std::size_t index : round) {
       FaultCount& count = run.faults[index];
       if (!has_time() && !lacks_evidence(count)) continue;
       if (lacks_evidence(count) && count.injected == kAttemptsWithoutEvidenceMax) {
