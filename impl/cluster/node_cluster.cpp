@@ -113,7 +113,9 @@ NodeCluster::NodeCluster(const NodeClusterOptions& options)
   IMPL_CHECK(options.nodes > 0 && options.actors > 0, "a cluster needs nodes and actors");
   for (const std::string& node : nodes_)
     machines_.emplace(node, Machine{std::make_unique<NodeDisk>(stage_, node, kSimulatedCluster, options.ttl_ms)});
-  machines_.at(nodes_.front()).cluster = kSimulatedCluster;
+  for (auto& [node, machine] : machines_) {
+    if (IsFounder(node)) machine.cluster = kSimulatedCluster;
+  }
   stage_.network.Transform(wire::EncodeAndDecode);
   stage_.network.MayCopy([](const env::MessagePtr&) {});
 }
@@ -123,7 +125,7 @@ machines::NodeOptions NodeCluster::OptionsOf(const std::string& node, std::uint6
                                 .address = machines_.at(node).address,
                                 .process = process,
                                 .cluster = machines_.at(node).cluster,
-                                .is_founder = node == nodes_.front(),
+                                .is_founder = IsFounder(node),
                                 .is_wanted = members_.IsWanted(node),
                                 .ttl_ms = options_.ttl_ms,
                                 .rho_per_thousand = options_.rho_per_thousand,

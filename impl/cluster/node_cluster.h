@@ -67,6 +67,9 @@ class NodeCluster {
     std::string address;
   };
 
+  [[nodiscard]] bool IsFounder(const std::string& node) const {
+    return settings_.has_many_founders || node == nodes_.front();
+  }
   [[nodiscard]] machines::NodeOptions OptionsOf(const std::string& node, std::uint64_t process) const;
   [[nodiscard]] node::NodeHooks HooksOf(sim::Host& host, const machines::NodeOptions& options);
   void StartProcess(sim::Host& host);

@@ -2,6 +2,7 @@
 
 #include <limits>
 #include <utility>
+#include <vector>
 
 #include "impl/cluster/node_settings.h"
 #include "impl/machines/wal/wal_machine.h"
@@ -15,6 +16,31 @@ constexpr std::int64_t kSlowCommandPerThousand = 30;
 constexpr std::int64_t kBrieflyFullPerThousand = 150;  // of appends in a run with full disks; few need space
 constexpr std::int64_t kCutCommandPerThousand = 700;   // of crashes during a command
 constexpr std::int64_t kChangesOfCommandMax = 6;       // making a segment takes about so many
+constexpr std::int64_t kCleanStopPerThousand = 250;
+constexpr std::int64_t kDamagePerThousand = 800;  // of clean stops
+
+// A folder for reading, in which one file is missing.
+class FolderWithout final : public env::Folder {
+ public:
+  FolderWithout(env::Folder& folder, std::string name) : folder_(folder), name_(std::move(name)) {}
+
+  env::FileStatus List(std::vector<std::string>& names) override {
+    env::FileStatus status = folder_.List(names);
+    std::erase(names, name_);
+    return status;
+  }
+  env::FileStatus Read(const std::string& name, std::string& bytes) override { return folder_.Read(name, bytes); }
+  env::FileStatus Create(const std::string&, std::uint64_t, std::unique_ptr<env::File>&) override { return Refusal(); }
+  env::FileStatus Open(const std::string&, std::unique_ptr<env::File>&) override { return Refusal(); }
+  env::FileStatus Publish(const std::string&, const std::string&) override { return Refusal(); }
+  env::FileStatus Remove(const std::string&) override { return Refusal(); }
+
+ private:
+  static env::FileStatus Refusal() { return {env::FileTrouble::kFailed, "the folder is read-only"}; }
+
+  env::Folder& folder_;
+  std::string name_;
+};
 
 }  // namespace
 
@@ -28,8 +54,8 @@ NodeDisk::NodeDisk(Stage& stage, std::string node, const std::string& cluster, s
 
 void NodeDisk::Open(const machines::NodeOptions& options) {
   process_ = options.process;
-  worker_ =
-      std::make_unique<node::LogWorker>(disk_, log_options_, machines::WalMachine(WalOptionsOf(options)).Policy(), "");
+  policy_ = machines::WalMachine(WalOptionsOf(options)).Policy();
+  worker_ = std::make_unique<node::LogWorker>(disk_, log_options_, policy_, "");
 }
 
 bool NodeDisk::Strikes(const char* kind, std::int64_t per_thousand) {
@@ -69,10 +95,36 @@ machines::WalInput NodeDisk::Execute(const machines::DiskCommand& command, bool 
 }
 
 void NodeDisk::Crash() {
-  if (pending_ && Strikes("cut", kCutCommandPerThousand)) (void)Execute(*pending_, true);
+  if (Strikes("stop", kCleanStopPerThousand)) {
+    if (worker_->Close().ok() && Strikes("damage", kDamagePerThousand)) DamageClosedLog();
+  } else if (pending_ && Strikes("cut", kCutCommandPerThousand)) {
+    (void)Execute(*pending_, true);
+  }
   pending_.reset();
   process_ = 0;
   if (Strikes("power", stage_.faults.power_failure_per_thousand)) disk_.LosePower();
+}
+
+void NodeDisk::DamageClosedLog() {
+  std::vector<std::string> names;
+  if (!disk_.List(names).ok() || names.empty()) return;
+  const std::string& name = names[random_.Below(names.size())];
+  std::string bytes;
+  (void)disk_.Read(name, bytes);
+  const std::size_t last = bytes.find_last_not_of('\0');
+  if (last == std::string::npos || random_.Chance(250)) {
+    if (FolderWithout folder(disk_, name); IsReadable(folder)) (void)disk_.Remove(name);
+    return;
+  }
+  const std::uint64_t offset = random_.Below(last + 1);
+  const auto bit = static_cast<char>(1U << random_.Below(8));
+  disk_.Damage(name, offset, bit);
+  if (!IsReadable(disk_)) disk_.Damage(name, offset, bit);
+}
+
+bool NodeDisk::IsReadable(env::Folder& folder) const {
+  node::LogWorker reader(folder, log_options_, policy_, "");
+  return std::get<machines::ScannedInput>(reader.Execute({machines::DiskCommandKind::kScan})).ok;
 }
 
 // The gap is that of a cluster of three.

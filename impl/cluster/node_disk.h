@@ -6,7 +6,8 @@
 //   disk.Crash();
 //
 // A command may take long, and its writes, sync or listing may fail. A crash may cut a command short, and take the
-// power too. The disk is full at times.
+// power too. The disk is full at times. A process may also stop cleanly, and its closed log may then be damaged. If a
+// scan finds that damage, an operator restores the file. Otherwise the next process runs on the damaged log.
 #pragma once
 
 #include <cstdint>
@@ -41,6 +42,8 @@ class NodeDisk {
 
  private:
   [[nodiscard]] bool Strikes(const char* kind, std::int64_t per_thousand);
+  void DamageClosedLog();
+  [[nodiscard]] bool IsReadable(env::Folder& folder) const;
   [[nodiscard]] machines::WalInput Execute(const machines::DiskCommand& command, bool is_cut_short);
 
   Stage& stage_;
@@ -49,6 +52,7 @@ class NodeDisk {
   sim::Random random_;
   sim::Disk disk_;
   wal::LogOptions log_options_;
+  machines::WalPolicy policy_;
   std::unique_ptr<node::LogWorker> worker_;
   std::uint64_t process_ = 0;  // that has the disk; 0: none
   std::optional<machines::DiskCommand> pending_;

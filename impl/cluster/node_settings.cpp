@@ -14,7 +14,9 @@ void MaybeLower(sim::Random& random, std::size_t& limit, std::int64_t low, std::
 
 // The window is always small, so that short runs have expired calls.
 RunSettings DrawRunSettings(sim::Random random) {
-  return {.window = static_cast<std::size_t>(random.Between(2, 4)), .has_mixed_ttls = random.Chance(500)};
+  return {.window = static_cast<std::size_t>(random.Between(2, 4)),
+          .has_mixed_ttls = random.Chance(500),
+          .has_many_founders = random.Chance(300)};
 }
 
 std::int64_t DrawTtlMs(sim::Random random, std::int64_t ttl_ms_max) {
@@ -39,7 +41,7 @@ void DrawLimits(sim::Random random, machines::NodeOptions& options) {
 wal::LogOptions DrawLogOptions(sim::Random random, const std::string& cluster) {
   // Segments are always small, so that short runs have checkpoints.
   wal::LogOptions options{.cluster = cluster, .segment_bytes = std::uint64_t{256} << random.Below(3)};
-  if (random.Chance(kSmallLimitPerThousand)) options.log_bytes_max = options.segment_bytes * (4 + random.Below(4));
+  if (random.Chance(kSmallLimitPerThousand)) options.log_bytes_max = options.segment_bytes * (2 + random.Below(6));
   return options;
 }
 

@@ -20,6 +20,7 @@ namespace kelpie::cluster {
 struct RunSettings {
   std::size_t window = 0;  // all nodes of a cluster have the same
   bool has_mixed_ttls = false;
+  bool has_many_founders = false;  // as on etcd, every node founds the cluster if the store has none
 };
 
 [[nodiscard]] RunSettings DrawRunSettings(sim::Random random);

@@ -29,11 +29,26 @@ std::string DrawWord(sim::Random& random, std::int64_t size) {
   return word;
 }
 
-// No sample type takes it.
+// No sample type takes it. An account repeats the second word in its reply.
 std::string DrawInvalidMessage(sim::Random& random) {
-  constexpr auto kSizeMax = static_cast<std::int64_t>(actors::kMessageBytesMax);
-  const std::int64_t size = random.Chance(60) ? random.Between(kSizeMax - 1, kSizeMax + 1) : random.Between(2, 24);
-  return "? " + DrawWord(random, size - 2);
+  constexpr std::string_view kStart = "deposit ?";
+  constexpr auto kSizeMax = static_cast<std::int64_t>(actors::kMessageBytesMax - kStart.size());
+  std::int64_t size = random.Between(0, random.Chance(400) ? 5000 : 24);
+  if (random.Chance(100)) size = random.Between(kSizeMax - 1, kSizeMax + 1);
+  return std::string(kStart) + DrawWord(random, size);
+}
+
+// Every node must turn it down.
+machines::ClientCall DrawInvalidCall(sim::Random& random, const std::string& actor, std::string message) {
+  machines::ClientCall call{actor, "wrong", 1, std::move(message), random.Chance(500)};
+  switch (random.Below(5)) {
+    case 0: call.actor = "ghost:1"; break;
+    case 1: call.client.clear(); break;
+    case 2: call.client = "wrong/name"; break;
+    case 3: call.client = "wrong@999999999999999"; break;
+    default: call.sequence = 0;
+  }
+  return call;
 }
 
 bool IsVerdict(service::Outcome outcome) {
@@ -132,7 +147,7 @@ void NodeClients::MoveAgainAndAgain() {
 
 std::string NodeClients::MessageFor(const std::string& actor) {
   const std::string_view type = actors::TypeNameOf(actor);
-  if (random_.Chance(50)) return DrawInvalidMessage(random_);
+  if (random_.Chance(70)) return DrawInvalidMessage(random_);
   if (type == "counter") return random_.Chance(500) ? "add" : "";
   if (type == "account") {
     const std::string operation = random_.Chance(300) ? "withdraw " : "deposit ";
@@ -144,7 +159,12 @@ std::string NodeClients::MessageFor(const std::string& actor) {
 
 machines::ClientCall NodeClients::NextCall(const std::string& client) {
   machines::ClientCall call{.actor = Any(options_.actors), .client = client};
-  if (random_.Chance(actors::TypeNameOf(call.actor) == "agent" ? 500 : 300)) return ReadCallOf(call.actor, client);
+  if (random_.Chance(actors::TypeNameOf(call.actor) == "agent" ? 500 : 300)) {
+    call = ReadCallOf(call.actor, client);
+    call.places_actor = random_.Chance(100);
+    return call;
+  }
+  if (random_.Chance(20)) return DrawInvalidCall(random_, call.actor, MessageFor(call.actor));
   std::vector<machines::ClientCall>& sent = sent_[machines::StreamOf(call)];
   if (!sent.empty() && random_.Chance(200)) {
     call = sent[random_.Chance(500) ? sent.size() - 1 : random_.Below(sent.size())];
@@ -207,7 +227,8 @@ void NodeClients::RepeatOpenCalls() {
 }
 
 std::int64_t NodeTools::DrawArrivalMs() {
-  return world_.now_ms() + random_.Between(1, random_.Chance(120) ? ttl_ms_ : std::max<std::int64_t>(1, ttl_ms_ / 40));
+  return world_.now_ms() +
+         random_.Between(1, random_.Chance(120) ? 2 * ttl_ms_ : std::max<std::int64_t>(1, ttl_ms_ / 40));
 }
 
 void NodeTools::Request(const machines::ToolRequest& request, const Reply& reply) {
