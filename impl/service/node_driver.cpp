@@ -15,9 +15,6 @@ node::NodeHooks NodeDriver::WithHeldOutputs(node::NodeHooks hooks) {
 }
 
 void NodeDriver::Call(machines::ClientCall call, machines::CallDone done) {
-  if (call.is_logged && bug_ == machines::Bug::accepted_when_queued) {
-    std::exchange(done, [](const machines::CallResult&) {})({machines::CallOutcome::kAccepted, ""});
-  }
   node_.Call(std::move(call), [this, done = std::move(done)](const machines::CallResult& result) {
     held_.emplace_back([done, result] { done(result); });
   });

@@ -21,7 +21,7 @@ class NodeDriver final : private env::Env {
  public:
   // Requires: env and the options' types outlive the driver.
   NodeDriver(const machines::NodeOptions& options, env::Env& env, node::NodeHooks hooks)
-      : env_(env), bug_(options.bug), node_(options, *this, WithHeldOutputs(std::move(hooks))) {}
+      : env_(env), node_(options, *this, WithHeldOutputs(std::move(hooks))) {}
 
   // For all inputs but the calls of clients.
   [[nodiscard]] node::Node& node() { return node_; }
@@ -37,7 +37,6 @@ class NodeDriver final : private env::Env {
   [[nodiscard]] node::NodeHooks WithHeldOutputs(node::NodeHooks hooks);
 
   env::Env& env_;
-  machines::Bug bug_;
   std::function<void(machines::DiskCommand command)> disk_;
   std::function<void(machines::ToolRequest request)> tool_;
   std::vector<std::function<void()>> held_;

@@ -1,10 +1,53 @@
 #include "impl/torture/caller.h"
 
+#include <algorithm>
+#include <sstream>
 #include <utility>
+#include <vector>
 
+#include "impl/main/exit_codes.h"
+#include "impl/server/verbs.h"
 #include "impl/service/call_service.h"
 
 namespace kelpie::torture {
+namespace {
+
+bool FitsCommandLine(const machines::ClientCall& call) {
+  return !call.client.empty() &&
+         std::ranges::all_of(call.message, [](char byte) { return byte >= ' ' && byte <= '~'; });
+}
+
+// Runs the whole verb, and takes its exit code as a script would. Requires: the call is not read-only.
+service::Reply RunCallVerb(const std::string& address, const machines::ClientCall& call, std::int64_t timeout_ms) {
+  const std::string sequence = std::to_string(call.sequence);
+  const std::string timeout = std::to_string(timeout_ms);
+  const std::vector<const char*> arguments = {"call",
+                                              "--node",
+                                              address.c_str(),
+                                              "--timeout-ms",
+                                              timeout.c_str(),
+                                              "--client",
+                                              call.client.c_str(),
+                                              "--sequence",
+                                              sequence.c_str(),
+                                              "--wait",
+                                              call.is_logged ? "accepted" : "committed",
+                                              "--",
+                                              call.actor.c_str(),
+                                              call.message.c_str()};
+  std::ostringstream out;
+  std::ostringstream err;
+  const int exit = server::RunCall(static_cast<int>(arguments.size()), arguments.data(), out, err);
+  if (exit == cluster::kExitBadInput) return {service::Outcome::kInvalid};
+  // With a given id, the verb reports only a mismatch as not executed.
+  if (exit == server::kExitFailed) return {service::Outcome::kMismatch};
+  if (exit != cluster::kExitOk) return {service::Outcome::kUnknown};
+  if (call.is_logged) return {service::Outcome::kAccepted};
+  const std::string line = out.str();
+  return {service::Outcome::kCommitted, line.substr(0, line.find('\n'))};
+}
+
+}  // namespace
 
 machines::ClientCall ReadOf(const std::string& actor) {
   const std::string_view type = actors::TypeNameOf(actor);
@@ -19,6 +62,8 @@ service::Reply Caller::Call(const std::string& node, const machines::ClientCall&
     const rpc::UnaryClient& client = services_.try_emplace(node, address, cluster_.client_tls()).first->second;
     rpc::UnaryResult result = client.CallForStatus(service::kCallMethod, service::EncodeRequest(call), timeout_ms_);
     reply = service::DecodeResponse({static_cast<std::uint8_t>(result.code), std::move(result.bytes)});
+  } else if (!is_regular && !cluster_.client_tls() && FitsCommandLine(call)) {
+    reply = RunCallVerb(address, call, timeout_ms_);
   } else {
     server::ClusterClient& client = commands_.try_emplace(node, address, cluster_.client_tls()).first->second;
     reply = client.Call(call, server::NowMs() + timeout_ms_);

@@ -3,7 +3,8 @@
 //   Caller caller(cluster, book, Caller::kService, 500);
 //   const service::Reply reply = caller.Call("n1", {"a1", "c1", 1, "add"});
 //
-// Every request and outcome goes into the book. One thread at a time.
+// The requests with the rarer outcomes run the whole verb, and the others its client, which keeps its connection. Every
+// request and outcome goes into the book. One thread at a time.
 #pragma once
 
 #include <cstdint>

@@ -93,7 +93,8 @@ TEST(SourcesTest, NothingDependsOnChanceOrPlatform) {
   const std::vector<std::string> allowed = {"std::thread", "<mutex>", "unordered_"};
   for (const Source& source : Sources()) {
     // The simulator links none of these.
-    if (source.path.starts_with("rpc/") || source.path.starts_with("server/") || source.path.starts_with("torture/")) {
+    if (source.path.starts_with("rpc/") || source.path.starts_with("server/") || source.path.starts_with("torture/") ||
+        source.path.starts_with("disk/")) {
       continue;
     }
     const bool is_of_the_real_world = source.path.starts_with("rocks/") || source.path.starts_with("wal/") ||

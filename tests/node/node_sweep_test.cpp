@@ -119,7 +119,8 @@ void ExpectOneCounter(const std::vector<cluster::CallRecord>& history) {
   std::map<std::uint64_t, std::pair<std::string, std::uint64_t>> callers;  // by count
   std::map<std::int64_t, std::uint64_t> highest = {{-1, 0}};               // by the time of the result
   for (const auto& [call, result, sent_ms, ended_ms] : history) {
-    if (call.actor != "a1" || result.outcome != CallOutcome::kCommitted || call.message.starts_with("?")) continue;
+    if (call.actor != "a1" || result.outcome != CallOutcome::kCommitted || call.message.starts_with("deposit"))
+      continue;
     const std::uint64_t count = std::stoull(result.reply);
     if (call.sequence == 0) {
       EXPECT_GE(count, std::prev(highest.lower_bound(sent_ms))->second) << "a stale read";

@@ -14,6 +14,9 @@ void CallLog::Request(const env::Moment& now, const ClientCall& call, CallDone d
     out_.results.emplace_back(std::move(done), CallResult{.is_refused = true});
     return;
   }
+  if (options_.bug == Bug::accepted_when_queued) {
+    out_.results.emplace_back(std::exchange(done, [](const CallResult&) {}), CallResult{CallOutcome::kAccepted, ""});
+  }
   clients_[++last_client_] = {operation, now.reading_ms + options_.call_timeout_ms, std::move(done)};
   clients_of_.emplace(operation, last_client_);
   inputs_.emplace_back(RequestInput{operation});
