@@ -35,7 +35,8 @@ while [ $# -gt 0 ]; do
   esac
   shift 2
 done
-type -P kelpie >/dev/null || PATH=$(cd "$(dirname "$0")/../.." && pwd):$PATH
+here=$(cd "$(dirname "$0")" && pwd)
+type -P kelpie >/dev/null || PATH=$here/../..:$PATH
 type -P kelpie >/dev/null || fail 3 "kelpie is not on the PATH"
 if [ "$rounds" -gt 1 ] && ! type -P etcd >/dev/null; then
   fail 3 "the second round needs etcd on the PATH; install Debian's etcd-server, or give --rounds 1"
@@ -53,6 +54,11 @@ end_for() {
   esac
 }
 
+# show_failure RUN REPORT: prints the run's earliest violation, or else the whole report.
+show_failure() {
+  kelpie check "$1" --repairs 0 --json 2>/dev/null | python3 "$here/first_violation.py" 2>/dev/null || cat "$2"
+}
+
 # simulate INDEX: the seed also selects the faults and sizes that are options of the verb.
 simulate() {
   local seed=$((first + $1)) options run made=0 checked=0
@@ -66,11 +72,12 @@ simulate() {
   [ -d "$run" ] || fail 4 "the simulator failed with exit code $made; replay: $replay"
   kelpie check "$run" --repairs 0 >"$report" || checked=$?
   if [ "$checked" != 0 ]; then
-    cat "$report"
+    show_failure "$run" "$report"
     end_for "$checked" "the simulated run $run" "$replay"
   fi
   [ "$made" = 0 ] || fail 4 "a simulated node failed; replay: $replay"
   [ "$1" -lt "$batch" ] || rm -r "$run"
+  if ((($1 + 1) % 50 == 0)); then echo "$(($1 + 1)) of $seeds simulated runs conform"; fi
 }
 
 # torture INDEX
@@ -81,7 +88,7 @@ torture() {
   echo "torture, round $(($1 + 1)) of $rounds: $replay"
   result=$(kelpie torture "${options[@]}" --json --out "$run" 2>"$run.txt") || code=$?
   [ "$code" != 0 ] || return 0
-  cat "$run.txt"
+  show_failure "$run/trace" "$run.txt"
   echo "$result"
   if [ "$code" = 1 ] && [[ $result != *'"trace":"violates"'* ]]; then
     fail 4 "the real run $run failed, although no specification rejects it; replay: $replay"

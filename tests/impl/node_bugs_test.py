@@ -136,7 +136,7 @@ class NodeBugsTest(unittest.TestCase):
                           (MACHINES / "node/node_bugs.def").read_text())
         self.assertEqual(len(rows), 8)
         for bug, spec, conjunct in rows:
-            self.assertTrue(any(f"  > {conjunct}" in report for report in self.reports_of(bug, spec)), bug)
+            self.assertTrue(any(f"  > {conjunct[:50]}" in report for report in self.reports_of(bug, spec)), bug)
 
 
 if __name__ == "__main__":

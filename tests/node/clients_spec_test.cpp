@@ -130,7 +130,7 @@ TEST_F(ClientsSpecTest, ARepeatRevealsTheEffectOfARefusedCall) {
   Commit(Get(), "1");
   ExpectConforms();
   Commit(Add("ann"), "1");
-  ExpectViolates("Follows(");
+  EXPECT_THAT(ExpectViolates("> IsNoEffectOfRefusal"), HasSubstr(R"(Refuse(a = "a1", c = "ann", key = 1)"));
 }
 
 TEST_F(ClientsSpecTest, ARequestThatCausedTheEffectIsNotRefusedLater) {

@@ -33,12 +33,13 @@ VARIABLES
     newest,     \* process: by actor, the most effects that a reply has shown, and the call that got that reply
     causeOf,    \* process: by actor and number of an effect, the call that had it
     balances,   \* process: by actor and number of an effect, the balance after it, and the call whose reply shows that
+    refused,    \* process: the calls with a request that was told that it has no effect
     excluded,   \* process: the calls and messages that were answered with a mismatch
     accepted,   \* process: the calls that were answered with accepted
     dropped,    \* process: the calls that a node has reported as dropped
     settled     \* process: by actor, its number of effects when the run had settled
 
-requestVars == <<sent, possible, highest>>
+requestVars == <<sent, possible, highest, refused>>
 replyVars == <<results, newest, causeOf, balances>>
 promiseVars == <<excluded, accepted, dropped, settled>>
 vars == <<open, requestVars, replyVars, promiseVars>>
@@ -64,7 +65,7 @@ MayHaveEffect(message) == AlwaysHasEffect(message) \/ message.op = "withdraw"
 Init ==
     /\ open = Nothing /\ sent = Nothing /\ possible = Nothing /\ highest = Nothing
     /\ results = Nothing /\ newest = Nothing /\ causeOf = Nothing /\ balances = Nothing
-    /\ excluded = {} /\ accepted = {} /\ dropped = {} /\ settled = Nothing
+    /\ refused = {} /\ excluded = {} /\ accepted = {} /\ dropped = {} /\ settled = Nothing
 
 -----------------------------------------------------------------------------
 \* Requests.
@@ -78,6 +79,7 @@ Send(a, c, key, r, message, waitsForLog) ==
            ELSE /\ sent' = With(sent, call, At(sent, call, {}) \cup {message})
                 /\ possible' = With(possible, call, At(possible, call, {}) \cup {request})
                 /\ highest' = With(highest, <<a, c>>, Max({key, At(highest, <<a, c>>, 0)}))
+                /\ UNCHANGED refused
         /\ UNCHANGED <<replyVars, promiseVars>>
 
 Close(r) == open' = [other \in DOMAIN open \ {r} |-> open[other]]
@@ -140,6 +142,9 @@ IsInTime(call, message, reply) ==
     call \in accepted \ dropped /\ ActorOf(call) \in DOMAIN settled /\ HasEffect(message, reply)
         => reply.effects <= settled[ActorOf(call)]
 
+\* If the effect is older than each request that may have had one, then a refused request had it.
+IsNoEffectOfRefusal(call, isExplained) == call \in refused => isExplained
+
 \* The first reply to a call.  An earlier request of the call may have caused its effect.
 Commit(a, c, key, r, reply) ==
     LET call == <<a, c, key>>
@@ -150,7 +155,8 @@ Commit(a, c, key, r, reply) ==
         /\ <<call, message>> \notin excluded
         /\ IsRightReply(message, reply)
         /\ HasEffect(message, reply) => IsOnlyCause(call, effect)
-        /\ Follows(message, reply, seenBeforeRequest)
+        /\ IsNoEffectOfRefusal(call, Follows(message, reply, seenBeforeRequest))
+        /\ call \notin refused => Follows(message, reply, seenBeforeRequest)
         /\ IsInTime(call, message, reply)
         /\ IF reply.kind = "rejected" THEN UNCHANGED <<balances, newest>> ELSE Show(call, message, reply)
         /\ results' = With(results, call, [message |-> message, reply |-> reply])
@@ -174,6 +180,7 @@ RuleOut(call, requests) ==
     IN  /\ call \in DOMAIN results => causes # {}
         /\ call \in DOMAIN results => Follows(results[call].message, results[call].reply, SeenBefore(causes))
         /\ possible' = IF call \in DOMAIN possible THEN [possible EXCEPT ![call] = others] ELSE possible
+        /\ refused' = refused \cup {call}
         /\ UNCHANGED <<sent, highest, replyVars, accepted, dropped, settled>>
 
 Refuse(a, c, key, r) == RuleOut(<<a, c, key>>, {open[r]}) /\ Close(r) /\ UNCHANGED excluded
