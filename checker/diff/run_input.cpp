@@ -1,13 +1,12 @@
 #include "checker/diff/run_input.h"
 
 #include <algorithm>
-#include <memory>
 #include <utility>
 
 #include "checker/driver/input/read_warnings.h"
+#include "checker/driver/reading/settle.h"
 #include "checker/driver/trace_check.h"
 #include "checker/report/text.h"
-#include "trace/file/log/stamp_order.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::diff {
@@ -73,28 +72,13 @@ Result<void> RunInput::Open(Use use) {
 }
 
 Result<bool> RunInput::OpenPlainLog() {
-  CheckOptions options = FollowerOptions(options_.check);
-  options.order = driver::LineOrder::kFile;
-  driver::TraceInput log(path_, options);
-  const auto as_log = [](trace::file::ReaderOptions& reader) { reader.is_foreign = reader.is_verbatim = true; };
-  log.Adjust(as_log);
+  driver::TraceInput log(driver::PlainLogReading(path_), FollowerOptions(options_.check));
   driver::TraceInput::Opened events = log.Open(driver::TraceInput::Specs::kOptional);
   if (!events) return Fail(events.error());
   if (HasAnyHeader(*events)) return false;
   if (events->NextAsWritten() == nullptr && events->error()) return Fail(log.UnreadableCase(*events->error()));
-  std::shared_ptr<trace::file::StampOrder> order;
-  if (events->merged().files().size() > 1) {
-    const auto is_step = [](const trace::file::LocatedEvent&) { return true; };
-    if (auto stamps = trace::file::FindStampOrder(path_, log.reading().lanes.reader, is_step)) {
-      order = std::make_shared<trace::file::StampOrder>(std::move(*stamps));
-      order->sorts_lines = false;
-    }
-  }
-  trace_.emplace(path_, std::move(options));
-  trace_->Adjust([as_log, order](trace::file::ReaderOptions& reader) {
-    as_log(reader);
-    reader.stamp_order = order;
-  });
+  trace_.emplace(events->merged().files().size() > 1 ? driver::OrderPlainLogs(log) : log.corrected_reading(),
+                 FollowerOptions(options_.check));
   // No verdict depends on the order of these lines.
   using Kind = trace::DoubtKind;
   settled_ = {Kind::kGuessedNodes, Kind::kPartsAsNodes, Kind::kEqualTimes, Kind::kTimeGoesBack};
@@ -117,13 +101,13 @@ Result<void> RunInput::ReadAsCheck() {
       for (const refine::OrderedEvent& one : orders->order) order_.push_back(one.event.index);
     }
   }
-  const auto stamps = checked.reading ? checked.reading->lanes.reader.stamp_order : nullptr;
-  if (!stamps || stamps->is_declared) return {};
+  driver::Reading reading = driver::ReadingOf(checked);
+  if (!reading.stamp_order) return {};
   using Kind = trace::DoubtKind;
   for (const Kind kind : {Kind::kGuessedNodes, Kind::kPartsAsNodes, Kind::kEqualTimes}) {
     if (!driver::HasDoubt(checked.result, kind)) settled_.push_back(kind);
   }
-  trace_->Adjust([stamps](trace::file::ReaderOptions& reader) { reader.stamp_order = stamps; });
+  trace_.emplace(std::move(reading), FollowerOptions(options_.check));
   const driver::TraceInput::Opened events = OpenEvents();
   return events ? Result<void>() : Fail(events.error());
 }

@@ -5,6 +5,7 @@
 #include <map>
 
 #include "checker/driver/input/event_stream.h"
+#include "checker/driver/reading/settle.h"
 #include "checker/driver/repeated_check.h"
 #include "checker/driver/settings.h"
 #include "checker/driver/trace_check.h"
@@ -108,7 +109,7 @@ std::uint64_t TrialsAllowedFor(const std::string& path) {
 class ConstantSearch {
  public:
   ConstantSearch(const std::string& path, const CheckOptions& options, const report::CheckCase& c, std::size_t index)
-      : path_(path),
+      : reading_(ReadingOf(c)),
         options_(ForVerdictOnly(options)),
         index_(index),
         trials_left_(TrialsAllowedFor(path)),
@@ -183,7 +184,7 @@ class ConstantSearch {
         options.constants.push_back(constant.name + "=" + value);
     }
     const std::uint64_t allowed = eval::WorkLimit::units_left();
-    std::vector<report::CheckCase> cases = CheckTrace(path_, options);
+    std::vector<report::CheckCase> cases = CheckTraceAs(reading_, options);
     is_out_of_work_ = eval::WorkLimit::is_reached();
     if (index_ >= cases.size() || is_out_of_work_) return false;
     refine::CheckResult& result = cases[index_].result;
@@ -198,7 +199,7 @@ class ConstantSearch {
     return true;
   }
 
-  const std::string& path_;
+  Reading reading_;
   CheckOptions options_;
   std::size_t index_;  // among the cases of the trace
   std::uint64_t trials_left_;

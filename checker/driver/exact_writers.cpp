@@ -44,8 +44,9 @@ void TakeWriters(refine::CheckResult& again, refine::CheckResult& result) {
 
 }  // namespace
 
-void AddExactWriters(const TraceInput& input, const std::function<std::vector<report::CheckCase>(TraceInput&)>& check,
-                     std::vector<report::CheckCase>& cases) {
+void AddExactWriters(const Engine& engine, Attempt& attempt) {
+  const TraceInput& input = *attempt.input;
+  std::vector<report::CheckCase>& cases = attempt.cases;
   constexpr std::uint64_t kWorkPerKeptStep = 200;
   constexpr std::uint64_t kSharingStates = 10;  // more states than these mostly have steps of their own
   const refine::Budget& budget = input.options().budget;
@@ -61,11 +62,7 @@ void AddExactWriters(const TraceInput& input, const std::function<std::vector<re
   options.requires_end = false;
   options.assume_order |= std::ranges::all_of(cases, NeedsNoOtherOrder);
   options.budget.kept_steps_min = std::max<std::uint64_t>(budget.explain_work_max / kWorkPerKeptStep / width, 1);
-  TraceInput again(input.path(), std::move(options));
-  again.ShareOwnFields(input);
-  again.Adjust(input.adjustment());
-  if (input.may_check_again()) again.AllowOtherReadings();
-  std::vector<report::CheckCase> others = check(again);
+  std::vector<report::CheckCase> others = RunEngine(engine, input.corrected_reading(), std::move(options)).cases;
   for (std::size_t i = 0; i < std::min(cases.size(), others.size()); ++i) {
     if (LacksBehavior(cases[i])) TakeWriters(others[i].result, cases[i].result);
   }

@@ -134,14 +134,14 @@ bool FeedMapped(trace::Event& event, const EventContext& context, SpecSide& side
 }
 
 // What the last reading of the trace has shown.
-struct Reading {
+struct ReadFacts {
   ReturnAudit returns;
   bool is_cut_short = false;  // a signal ended a followed trace, and later events may change the verdict
 };
 
 // Feeds events until the trace ends, or until the pass needs no more.
 refine::ReadEnd FeedAll(EventStream& events, const CheckOptions& options, NodeSurvey& survey, SpecSide& side,
-                        refine::OrderPass& pass, Reading& reading) {
+                        refine::OrderPass& pass, ReadFacts& reading) {
   if (!events.is_open()) return refine::ReadEnd::kFailed;
   side.mapping_error.reset();
   side.erred_at = {};
@@ -198,8 +198,8 @@ bool SearchOrders(const EventStream& first_pass, const CheckOptions& options, re
   NodeSurvey survey(first_pass, options);
   std::optional<StreamError> error;
   refine::EventReference last;  // that was read
-  const Reading unread{ReturnAudit(observe::ClaimedSpec(*side.loaded.program, setup.header), side.mapper != nullptr)};
-  Reading reading = unread;
+  const ReadFacts unread{ReturnAudit(observe::ClaimedSpec(*side.loaded.program, setup.header), side.mapper != nullptr)};
+  ReadFacts reading = unread;
   const refine::ReadTrace read = [&](refine::OrderPass& pass) {
     EventStream events = first_pass.Rewind();
     reading = unread;

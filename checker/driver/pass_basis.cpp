@@ -5,7 +5,7 @@
 namespace kelpie::driver {
 
 std::shared_ptr<const report::Basis> BasisOfPass(const TraceInput& input, const trace::order::MergedTrace& trace,
-                                                 const OrderEvidence& evidence) {
+                                                 report::Basis::Order without_times) {
   using Order = report::Basis::Order;
   auto basis = std::make_shared<report::Basis>();
   basis->file_count = trace.files().size();
@@ -19,7 +19,7 @@ std::shared_ptr<const report::Basis> BasisOfPass(const TraceInput& input, const 
   } else if (trace.header().clock_error_ns) {
     basis->order = Order::kTimes;
   } else {
-    basis->order = evidence.has_logged_order() ? Order::kLogged : Order::kUnordered;
+    basis->order = without_times;
   }
   return basis;
 }

@@ -1,7 +1,9 @@
 #include "checker/driver/settings.h"
 
 #include <memory>
+#include <utility>
 
+#include "checker/driver/entity_options.h"
 #include "checker/os/interrupt.h"
 #include "checker/os/outside.h"
 
@@ -62,6 +64,12 @@ CheckOptions ForVerdictOnly(CheckOptions options) {
   options.budget.finds_writers = false;
   options.budget.is_witness_wanted = false;
   options.budget.is_sensitivity_wanted = false;
+  if (options.entities) {
+    auto entities = std::make_shared<EntityOptions>(*options.entities);
+    entities->failures_file.clear();
+    entities->on_failure = nullptr;
+    options.entities = std::move(entities);
+  }
   return options;
 }
 

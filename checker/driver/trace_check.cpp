@@ -2,20 +2,19 @@
 
 #include <algorithm>
 #include <chrono>
-#include <filesystem>
 #include <new>
 #include <utility>
 
 #include "checker/base/assert.h"
 #include "checker/driver/canonical_pass.h"
 #include "checker/driver/exact_writers.h"
-#include "checker/driver/guesses.h"
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/input/trace_input.h"
 #include "checker/driver/log/mapped_lines.h"
 #include "checker/driver/page/pack_run.h"
 #include "checker/driver/pass_basis.h"
 #include "checker/driver/pass_end.h"
+#include "checker/driver/reading/settle.h"
 #include "checker/eval/work_limit.h"
 #include "checker/refine/time_limit.h"
 #include "checker/refine/verdict_builder.h"
@@ -28,14 +27,6 @@ namespace {
 using report::CheckCase;
 
 bool Conforms(const CheckCase& c) { return c.result.verdict == refine::Verdict::kConforms; }
-
-struct Attempt {
-  std::vector<CheckCase> cases;
-  std::vector<SpecSide> sides;        // one for each case, if events were read
-  bool has_new_files = false;         // a followed run has gained files, without which its verdict is not certain
-  OrderFacts order;
-  bool has_header = false;
-};
 
 // A search takes a stopped evaluation for an error of one branch, so no verdict after it can be trusted.
 void ApplyTimeLimit(const refine::TimeLimit* limit, std::vector<CheckCase>& cases) {
@@ -95,74 +86,24 @@ Attempt CheckOnce(TraceInput& input) {
   }
   const bool is_unordered = options.order == LineOrder::kDefault && !trace.is_total() &&
                             !pass.order().has_logged_order() && !trace.header().clock_error_ns;
-  attempt.order.has_unordered_nodes = is_unordered || (input.has_log_fields() && trace.files().size() > 1 && !trace.header().clock_error_ns);
-  attempt.order.has_left_file_order = is_unordered && pass.has_left_file_order() && trace.files().size() == 1 &&
+  attempt.has_unordered_nodes = is_unordered || (input.has_log_fields() && trace.files().size() > 1 && !trace.header().clock_error_ns);
+  attempt.has_left_file_order = is_unordered && pass.has_left_file_order() && trace.files().size() == 1 &&
                                       (is_plain_log || (!input.has_log_fields() && pass.order().has_operations()));
+  attempt.is_start_assumed = static_cast<bool>(attempt.cases.front().result.assumed_start);
+  using Order = report::Basis::Order;
   for (CheckCase& c : attempt.cases) {
-    if (Conforms(c)) c.basis = BasisOfPass(input, trace, pass.order());
+    if (Conforms(c)) c.basis = BasisOfPass(input, trace, pass.order().has_logged_order() ? Order::kLogged : Order::kUnordered);
   }
   return attempt;
 }
 
-// Where time stamps order all files, it does not matter which of them are nodes.
-void DropGuessedNodes(const trace::file::StampOrder* order, refine::CheckResult& result) {
-  if (order == nullptr || order->clocks.size() < order->log_count || HasDoubt(result, trace::DoubtKind::kEqualTimes))
-    return;
-  TakeDoubt(result, trace::DoubtKind::kGuessedNodes);
-  TakeDoubt(result, trace::DoubtKind::kPartsAsNodes);
-}
-
-Attempt CheckWithRestarts(TraceInput& input) {
-  input.AllowEarlyNarrowing();
-  input.AllowWindowedMerge();
-  Attempt attempt = CheckOnce(input);
-  while (input.LearnedOwnField() || input.FoundScattered() || attempt.has_new_files ||
-         input.NeedsAllStates(attempt.cases))
-    attempt = CheckOnce(input);
-  for (CheckCase& c : attempt.cases) {
-    c.reading = std::make_shared<const trace::order::MergeOptions>(input.reading());
-    DropGuessedNodes(input.reading().lanes.reader.stamp_order.get(), c.result);
-  }
-  return attempt;
-}
-
-bool MayGuessOrderOfFiles(const TraceInput& input) {
-  std::error_code ignored;
-  return !input.options().maps.empty() && input.options().order == LineOrder::kDefault && input.is_complete_file() &&
-         std::filesystem::is_directory(input.path(), ignored);
-}
-
-Attempt CheckInStampOrder(TraceInput& input, const trace::file::StampOrder& stamps) {
-  auto order = std::make_shared<trace::file::StampOrder>(stamps);
-  order->sorts_lines = false;
-  input.Adjust([order](trace::file::ReaderOptions& reader) { reader.stamp_order = order; });
-  Attempt attempt = CheckWithRestarts(input);
-  // Stamps that order nothing are no guess.
-  for (CheckCase& c : attempt.cases) TakeDoubt(c.result, trace::DoubtKind::kEqualTimes);
-  return attempt;
-}
-
-// The logs of a folder are concurrent unless the user says otherwise. An order that follows their time stamps is one of
-// those orders and far cheaper to find. If no order conforms, it is the one in which the guilty line fails first.
-Attempt CheckInBestOrder(TraceInput& input, Guesses& guesses) {
-  const bool is_open = input.may_check_again() && MayGuessOrderOfFiles(input) && input.Open();
-  const std::optional<trace::file::StampOrder> stamps = is_open ? guesses.stamps() : std::nullopt;
-  if (!stamps || stamps->clocks.size() < 2) return CheckWithRestarts(input);
-  const auto verdicts_of = [](const Attempt& attempt) {
-    std::vector<refine::Verdict> verdicts;
-    verdicts.reserve(attempt.cases.size());
-    for (const CheckCase& c : attempt.cases) verdicts.push_back(c.result.verdict);
-    return verdicts;
-  };
-  Attempt attempt = CheckInStampOrder(input, *stamps);
-  if (std::ranges::all_of(attempt.cases, Conforms)) return attempt;
-  const std::vector<refine::Verdict> by_stamps = verdicts_of(attempt);
-  input.Adjust(nullptr);
-  attempt = CheckWithRestarts(input);
-  const bool do_agree = by_stamps == verdicts_of(attempt) && std::ranges::count(by_stamps, refine::Verdict::kViolates) > 0;
-  if (do_agree && !refine::TimeLimit::IsReached(input.options().budget.time_limit) && !os::Interrupt::is_met())
-    return CheckInStampOrder(input, *stamps);
-  return attempt;
+Engine WholeLogEngine() {
+  return {Engine::Kind::kWholeLog, [](TraceInput& input) {
+            Attempt attempt = CheckOnce(input);
+            for (CheckCase& c : attempt.cases)
+              c.reading = std::make_shared<const trace::order::MergeOptions>(input.reading());
+            return attempt;
+          }};
 }
 
 // The verdicts are final here.
@@ -187,52 +128,37 @@ void AddRepairs(const CheckOptions& options, Attempt& attempt) {
   }
 }
 
-std::vector<CheckCase> CheckInput(TraceInput&& input) {
+std::vector<CheckCase> CheckInput(const std::string& path, const CheckOptions& options, Following* following) {
   const auto begin = std::chrono::steady_clock::now();
-  input.AllowOtherReadings();
-  Guesses guesses(input, [](TraceInput& other) { return CheckWithRestarts(other).cases; });
-  Attempt attempt = CheckInBestOrder(input, guesses);
-  guesses.CompareOrder(attempt.order, attempt.cases);
-  guesses.CompareProcesses(attempt.cases);
-  if (!attempt.has_header) guesses.CompareFiles(attempt.cases);
-  guesses.CompareSets(attempt.cases);
-  AddExactWriters(input, [](TraceInput& again) { return CheckWithRestarts(again).cases; }, attempt.cases);
-  AddRepairs(input.options(), attempt);
-  for (std::size_t i = 0; input.options().page.is_wanted && i < attempt.sides.size(); ++i)
-    AddPackedRun(attempt.sides[i], input.options(), attempt.cases[i]);
+  const Engine engine = WholeLogEngine();
+  Attempt attempt = Settle(engine, path, options, following);
+  AddExactWriters(engine, attempt);
+  AddRepairs(options, attempt);
+  for (std::size_t i = 0; options.page.is_wanted && i < attempt.sides.size(); ++i)
+    AddPackedRun(attempt.sides[i], options, attempt.cases[i]);
   const std::chrono::duration<double> spent = std::chrono::steady_clock::now() - begin;
   for (CheckCase& one : attempt.cases) one.seconds = spent.count();
   return std::move(attempt.cases);
 }
 
-// --at counts events as the report of the whole check does.
-void ReadAsWholeCheck(TraceInput& input) {
-  CheckOptions options = ForVerdictOnly(input.options());
-  options.at = 0;
-  const auto reading = CheckInput(TraceInput(input.path(), std::move(options))).front().reading;
-  if (!reading || !reading->lanes.reader.stamp_order || reading->lanes.reader.stamp_order->is_declared) return;
-  input.Adjust([reading](trace::file::ReaderOptions& reader) { reader.stamp_order = reading->lanes.reader.stamp_order; });
-}
-
 }  // namespace
 
 std::vector<CheckCase> CheckTraceAsDeclared(const std::string& path, const CheckOptions& options) {
-  TraceInput input(path, options);
-  return CheckWithRestarts(input).cases;
+  return CheckTraceAs({path}, options);
+}
+
+std::vector<CheckCase> CheckTraceAs(const Reading& reading, const CheckOptions& options) {
+  return RunEngine(WholeLogEngine(), reading, options).cases;
 }
 
 std::vector<CheckCase> CheckTrace(const std::string& path, const CheckOptions& options) {
-  if (!options.follow) {
-    TraceInput input(path, options);
-    if (options.at > 0 && MayGuessOrderOfFiles(input)) ReadAsWholeCheck(input);
-    return CheckInput(std::move(input));
-  }
+  if (!options.follow) return CheckInput(path, options, nullptr);
   Following following;
   return FollowTrace(path, options, following);
 }
 
 std::vector<CheckCase> FollowTrace(const std::string& path, const CheckOptions& options, Following& following) {
-  return CheckInput(TraceInput(path, options, &following));
+  return CheckInput(path, options, &following);
 }
 
 }  // namespace kelpie::driver

@@ -10,6 +10,7 @@
 namespace kelpie::driver {
 
 class Following;
+struct Reading;
 
 // One case for each specification, or one without a program if the trace or the specifications cannot be read.
 // `is_strict`, `jobs` and `progress` of the options are the caller's job.
@@ -18,6 +19,8 @@ class Following;
 // The same without other readings, repairs and an explorer. It numbers the events as a plain TraceInput does.
 // Requires: `options.follow` is not set.
 [[nodiscard]] std::vector<report::CheckCase> CheckTraceAsDeclared(const std::string& path, const CheckOptions& options);
+// The same under a reading that an earlier check has settled (reading/settle.h).
+[[nodiscard]] std::vector<report::CheckCase> CheckTraceAs(const Reading& reading, const CheckOptions& options);
 
 // CheckTrace with the caller's way to wait for more events. Requires: `options.follow`.
 [[nodiscard]] std::vector<report::CheckCase> FollowTrace(const std::string& path, const CheckOptions& options,

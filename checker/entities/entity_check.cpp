@@ -2,11 +2,11 @@
 
 #include <algorithm>
 #include <chrono>
-#include <filesystem>
 #include <memory>
 #include <utility>
 
 #include "checker/driver/canonical_pass.h"
+#include "checker/driver/reading/settle.h"
 #include "checker/driver/repeated_check.h"
 #include "checker/entities/entity_pass.h"
 #include "checker/entities/entity_result.h"
@@ -47,28 +47,6 @@ std::optional<report::CheckCase> FindUnusableOption(const std::string& trace, co
   if (options.checkpoint.is_wanted() && (options.with_coverage || has_key))
     return RejectOptions(trace, "a checkpoint does not hold all that --coverage or --entity needs", "leave one out");
   return std::nullopt;
-}
-
-bool IsFolder(const std::string& path) {
-  std::error_code ignored;
-  return std::filesystem::is_directory(path, ignored);
-}
-
-// Unless the user has said what orders the lines, time stamps order the logs of a folder.
-driver::TraceInput::Opened OpenInOrder(driver::TraceInput& input, bool may_guess) {
-  const auto read_stamps = [may_guess](trace::file::ReaderOptions& reader) {
-    reader.keeps_stamps = reader.reports_each_late_line = may_guess;
-  };
-  input.Adjust(read_stamps);
-  driver::TraceInput::Opened events = input.Open();
-  if (!events || !input.is_order_guessed() || !IsFolder(input.path()) || events->merged().files().size() < 2)
-    return events;
-  std::optional<trace::file::StampOrder> stamps = input.FindStampOrder();
-  if (!stamps) return events;
-  events = tl::make_unexpected(report::CheckCase());
-  input.Adjust([order = std::make_shared<const trace::file::StampOrder>(std::move(*stamps))](
-                   trace::file::ReaderOptions& reader) { reader.stamp_order = order; });
-  return input.Open();
 }
 
 LineOrder OrderOf(const driver::TraceInput& input, const trace::order::MergedTrace& trace) {
@@ -132,10 +110,7 @@ bool RejectHiddenStepsOfAll(driver::SpecSide& side) {
   return true;
 }
 
-// Nothing: the log has to be read again.
-std::optional<report::CheckCase> CheckOnce(driver::TraceInput& input, driver::Following* following, bool may_guess) {
-  driver::TraceInput::Opened events = OpenInOrder(input, may_guess);
-  if (!events) return input.LearnedOwnField() ? std::nullopt : std::optional(std::move(events.error()));
+report::CheckCase CheckEntities(driver::TraceInput& input, driver::EventStream& events, driver::Following* following) {
   std::vector<driver::SpecSide> sides;
   for (const std::string& file : input.spec_files()) sides.push_back(input.LoadSide(file));
   driver::SpecSide& side = sides.front();
@@ -149,14 +124,22 @@ std::optional<report::CheckCase> CheckOnce(driver::TraceInput& input, driver::Fo
     return input.BadCase(std::move(*bad));
   if (RejectHiddenStepsOfAll(side)) return std::move(side.c);
   side.mapping->SkipLogInit();
-  if (input.options().requires_end || !side.loaded.program->liveness.empty()) events->TrackEnd();
-  const Setup setup = SetupOf(input, events->merged(), *side.mapping);
-  if (!setup.entities.partition_file.empty()) return WriteRoutes(setup, input, *events, *side.mapping);
-  EntityPass pass(setup, input, *events, side, following);
+  if (input.options().requires_end || !side.loaded.program->liveness.empty()) events.TrackEnd();
+  const Setup setup = SetupOf(input, events.merged(), *side.mapping);
+  if (!setup.entities.partition_file.empty()) return WriteRoutes(setup, input, events, *side.mapping);
+  EntityPass pass(setup, input, events, side, following);
   const PassResult result = pass.Run();
-  if (input.LearnedOwnField()) return std::nullopt;
   input.KeepRotatedParts();
-  return MakeResult({setup, input, *events, pass.findings(), result}, side);
+  return MakeResult({setup, input, events, pass.findings(), result}, side);
+}
+
+driver::Attempt CheckOnce(driver::TraceInput& input, driver::Following* following) {
+  driver::TraceInput::Opened events = input.Open();
+  driver::Attempt attempt;
+  attempt.cases.push_back(events ? CheckEntities(input, *events, following) : std::move(events.error()));
+  attempt.has_header = events && std::ranges::any_of(events->merged().files(), &trace::order::FileFacts::has_header);
+  attempt.is_start_assumed = attempt.cases[0].entities && attempt.cases[0].entities->has_start;
+  return attempt;
 }
 
 }  // namespace
@@ -179,15 +162,15 @@ std::optional<report::CheckCase> CheckIfDeclared(const std::string& trace, const
                          "add Entities == {event.FIELD} to it; no other definition may use that name");
   }
   if (std::optional<report::CheckCase> rejected = FindUnusableOption(trace, options)) return rejected;
-  const bool may_guess = options.order == driver::LineOrder::kDefault;
-  CheckOptions reading = options;
-  if (may_guess && !IsFolder(trace) && !mappings.Defines("LogFields")) reading.order = driver::LineOrder::kFile;
   std::optional<driver::Following> following;
   driver::Following* const waiting = options.follow ? &following.emplace() : nullptr;
-  driver::TraceInput input(trace, std::move(reading), waiting);
-  std::optional<report::CheckCase> c;
-  while (!c) c = CheckOnce(input, waiting, may_guess);
-  c->seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
+  const auto check = [waiting](driver::TraceInput& input) {
+    return CheckOnce(input, input.options().follow ? waiting : nullptr);
+  };
+  const driver::Engine engine{driver::Engine::Kind::kByEntity, check, mappings.Defines("LogFields")};
+  report::CheckCase c = std::move(driver::Settle(engine, trace, options, waiting).cases.front());
+  if (c.entities) ListDoubts(c);
+  c.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
   return c;
 }
 

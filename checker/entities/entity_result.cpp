@@ -8,11 +8,11 @@
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/log/mapped_lines.h"
 #include "checker/driver/misspelt_names.h"
+#include "checker/driver/pass_basis.h"
 #include "checker/driver/pass_end.h"
 #include "checker/entities/examples.h"
 #include "checker/refine/coverage/vacuity.h"
 #include "checker/refine/verdict_builder.h"
-#include "checker/report/basis.h"
 #include "checker/report/phrases.h"
 #include "trace/file/log/related_logs.h"
 #include "trace/file/run.h"
@@ -42,10 +42,9 @@ class ResultMaker {
     AddCounts();
     if (!setup_.entities.key && CloseMapping()) return std::move(side_.c);
     AddDoubts();
-    ListDoubts();
     if (result_.verdict == Verdict::kConforms && setup_.options.requires_end)
       driver::RequireEnd(pass_.events.end().value_or(refine::RunEnd()), result_);
-    side_.c.basis = BasisOf();
+    side_.c.basis = driver::BasisOfPass(pass_.input, pass_.events.merged(), report::Basis::Order::kOne);
     side_.c.entities = std::make_shared<const report::EntityReport>(std::move(report_));
     return std::move(side_.c);
   }
@@ -184,21 +183,6 @@ class ResultMaker {
     side_.c = std::move(own);
   }
 
-  // A shard leaves to `kelpie report` those that the lines of another shard can settle.
-  void ListDoubts() {
-    trace::Doubts doubts = result_.doubts;
-    report::SortDoubts(doubts);
-    if (report_.shard) {
-      report_.shard->doubts = doubts;
-      std::erase_if(doubts, [](const trace::Doubt& doubt) {
-        const std::optional<DoubtKind> kind = trace::FindDoubtKind(doubt.code);
-        return kind == DoubtKind::kUnusedRule || kind == DoubtKind::kUnusedAcceptance ||
-               kind == DoubtKind::kNeverEqual || kind == DoubtKind::kUnreadField;
-      });
-    }
-    result_.SetDoubts(std::move(doubts));
-  }
-
   bool RejectIfNothingObserved() {
     if (tally_.has_observed || result_.verdict != Verdict::kConforms || !report_.causes.empty()) return false;
     const std::string spec = result_.spec;
@@ -286,24 +270,11 @@ class ResultMaker {
       result_.AddDoubt({DoubtKind::kUnfinishedTrace, "the trace goes on: this is about its first " +
                                                          report::Counted(pass_.result.read.index, "event")});
     }
-    AddCopyDoubt();
     AddUnreadFileDoubts();
   }
 
-  // Without stamps, two processes may well write the same lines.
-  void AddCopyDoubt() {
-    const trace::file::ReaderOptions& reader = pass_.input.reading().lanes.reader;
-    if (result_.verdict != Verdict::kViolates || !reader.stamp_order ||
-        (reader.envelope && reader.envelope->names_node))
-      return;
-    const trace::Result<trace::file::Logs> logs = trace::file::ListLogs(setup_.path, reader);
-    const auto copies = logs.ok() ? trace::file::FindCopiedLogs(logs->all) : std::vector<trace::file::CopiedLog>();
-    if (copies.empty()) return;
-    const trace::Doubt doubt(DoubtKind::kCopiedLines, {.file = copies.front().path},
-                             "each line of this file is also in " + copies.front().original +
-                                 ", with the same time stamp, and was checked twice");
-    result_.AddDoubt(doubt);
-    WithdrawViolation("orders", doubt, "the verdict may depend on how the log is read");
+  [[nodiscard]] bool HasHeader() const {
+    return std::ranges::any_of(pass_.events.merged().files(), &trace::order::FileFacts::has_header);
   }
 
   void AddUnreadFileDoubts() {
@@ -315,8 +286,13 @@ class ResultMaker {
       WithdrawViolation("orders", doubt, "the new log may have lines of the entities that have failed");
     }
     const std::string& part = pass_.result.unread_part;
+    // Then the log is checked with its older parts too.
+    const bool has_other_reading = !report_.has_start && pass_.input.is_complete_file() &&
+                                   !setup_.options.checkpoint.is_wanted() && !HasHeader() &&
+                                   !trace::file::FindOlderParts(setup_.path).empty();
     const bool may_matter = tally_.counts.assumed > 0 || result_.verdict == Verdict::kViolates;
-    if (part.empty() || (report_.has_start && !(setup_.does_start_count_lines && may_matter))) return;
+    if (part.empty() || has_other_reading || (report_.has_start && !(setup_.does_start_count_lines && may_matter)))
+      return;
     const trace::Doubt doubt(
         DoubtKind::kMissingPart, {.file = part},
         std::string("this file is named like an older part of the log, and this check did not read it; ") +
@@ -324,20 +300,6 @@ class ResultMaker {
                                : "EntityStart would describe the entities that began there"));
     result_.AddDoubt(doubt);
     WithdrawViolation("orders", doubt, "the beginning of the log was not read");
-  }
-
-  [[nodiscard]] std::shared_ptr<const report::Basis> BasisOf() const {
-    auto basis = std::make_shared<report::Basis>();
-    basis->file_count = pass_.events.merged().files().size();
-    if (const auto& stamps = pass_.input.reading().lanes.reader.stamp_order) {
-      basis->order = report::Basis::Order::kStamps;
-      basis->file_count = stamps->log_count;
-      basis->stamped_file_count = stamps->clocks.size();
-      basis->clock_error_ns = stamps->clock_error_ns;
-    } else if (setup_.order.has_clock) {
-      basis->order = report::Basis::Order::kTimes;
-    }
-    return basis;
   }
 
   const FinishedPass& pass_;
@@ -352,6 +314,27 @@ class ResultMaker {
 
 report::CheckCase MakeResult(const FinishedPass& pass, driver::SpecSide& side) {
   return ResultMaker(pass, side).Make();
+}
+
+void ListDoubts(report::CheckCase& c) {
+  trace::Doubts doubts = c.result.doubts;
+  report::SortDoubts(doubts);
+  if (c.entities->shard) {
+    auto report = std::make_shared<report::EntityReport>(*c.entities);
+    report::EntityShard& shard = *report->shard;
+    shard.doubts = doubts;
+    const report::EntityCause* const cause = report->FindDecidingCause();
+    const bool is_withdrawn =
+        cause != nullptr && cause->verdict == Verdict::kViolates && c.result.verdict == Verdict::kInconclusive;
+    if (is_withdrawn && !shard.withdrawal) shard.withdrawal = c.result.limit;
+    c.entities = std::move(report);
+    std::erase_if(doubts, [](const trace::Doubt& doubt) {
+      const std::optional<DoubtKind> kind = trace::FindDoubtKind(doubt.code);
+      return kind == DoubtKind::kUnusedRule || kind == DoubtKind::kUnusedAcceptance || kind == DoubtKind::kNeverEqual ||
+             kind == DoubtKind::kUnreadField;
+    });
+  }
+  c.result.SetDoubts(std::move(doubts));
 }
 
 }  // namespace kelpie::entities

@@ -16,4 +16,8 @@ struct FinishedPass {
 // `side`: has read only the keys of the lines. It takes over the counts of the workers' mappings.
 [[nodiscard]] report::CheckCase MakeResult(const FinishedPass& pass, driver::SpecSide& side);
 
+// Call it last, when the other readings of the log have been compared. It sorts the doubts. A shard leaves to
+// `kelpie report` those that the lines of another shard can settle. Requires: `c.entities`.
+void ListDoubts(report::CheckCase& c);
+
 }  // namespace kelpie::entities

@@ -83,12 +83,13 @@ Entity* Worker::Prepare(const EntityLine& line, Entry& entry) {
     if (slot.live) DropLines(entry, Cost::kSolver);
   }
   const bool is_concurrent = order_.IsConcurrent(slot.times, line);
+  // Such a line may also precede the one at which its entity has failed.
+  if (order_.IsUnordered(slot.times, line)) tally_.unordered.Note(line.position);
   if (!slot.live) {
     if (is_concurrent) tally_.late_for_failure.Note(line.position);
     return nullptr;
   }
   Entity& entity = *slot.live;
-  if (order_.IsUnordered(slot.times, line)) tally_.unordered.Note(line.position);
   // Until then, the next line of another node may be concurrent with the earlier ones, even if this line is not.
   const bool is_past_clock_error =
       !order_.are_nodes_concurrent || !line.time_ns || order_.HasPassed(slot.times.latest_ns, *line.time_ns);
@@ -239,7 +240,8 @@ Entity& Worker::Revive(Entry& entry) {
 
 // After a stop, an evaluation fails whatever the entity did.
 void Worker::Fail(Entry& entry, Failure failure) {
-  entry.second.times = {.latest_ns = failure.time_ns};
+  LineTimes& times = entry.second.times;
+  times = {.latest_ns = failure.time_ns, .node = failure.time_ns == LineTimes::kNone ? times.node : 0};
   table_.Clear(entry);
   if (!eval::WorkLimit::is_stopped()) failures_->push_back(std::move(failure));
 }

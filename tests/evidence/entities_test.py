@@ -274,13 +274,31 @@ class Order(EntityTest):
     def test_lines_of_one_key_that_nothing_orders_are_refused(self):
         self.use(KEYS, {"logs/api.log": log("a submit"), "logs/worker.log": log("a run 1")})
         self.assertIn("nothing orders this line", self.check(3, "logs", *CHECK))
-        self.write({"logs/worker.log": log("b submit")})
+        self.write({"logs/api.log": log("a run 1"), "logs/worker.log": log("a submit")})
+        self.assertIn("nothing orders this line", self.check(3, "logs", *CHECK))
+        self.write({"logs/api.log": log("a submit"), "logs/worker.log": log("b submit")})
         self.check(0, "logs", *CHECK)
 
     def test_a_file_that_copies_lines_of_another_withdraws_the_verdict(self):
         self.use(KEYS, {"logs/app.log": stamped((0, "a submit"), (3, "a run 1"), (5, "a lose")),
                         "logs/errors.log": stamped((5, "a lose"))})
         self.assertIn("[copied-lines]", self.check(2, "logs", *CHECK))
+
+    def test_a_copied_line_hides_no_violation(self):
+        self.use(KEYS, {"logs/app.log": stamped((0, "a submit"), (3, "a run 1"), (5, "a lose"), (7, "a retry")),
+                        "logs/audit.log": stamped((0, "a submit"))})
+        twice = 'Submit == stage\' = (IF stage = "new" THEN "done" ELSE "queued") /\\ UNCHANGED tries\nOld =='
+        self.write({"Job.tla": JOB["Job.tla"].replace("Submit ==", twice)})
+        self.assertIn("violates at logs/app.log:2 [copied-lines]", self.check(2, "logs", *CHECK, "--strict"))
+
+    def test_a_second_check_writes_no_failures_and_its_doubt_holds_for_all_shards(self):
+        self.use(KEYS, {"logs/app.log": stamped((0, "a submit"), (3, "a run 1"), (5, "a lose"), (6, "b submit")),
+                        "logs/errors.log": stamped((5, "a lose"))})
+        self.assertEqual([failure[0] for failure in self.failures(2, trace="logs")], ["a"])
+        for shard in (1, 2):
+            done = run_verb(self.folder, "check", "logs", *CHECK, "--shard", f"{shard}/2", "--json")
+            self.write({f"results/{shard}.json": done.stdout})
+        self.assertIn("[copied-lines]", self.run_verb(2, "report", "results"))
 
     def test_a_late_line_matters_only_within_its_key(self):
         self.use(KEYS, {"t.log": stamped((9000, "a submit"), (0, "b submit"))})

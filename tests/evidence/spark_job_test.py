@@ -103,7 +103,11 @@ class SparkJob(EvidenceTest):
         self.write({"logs/app.log.1.gz": gzip.compress(compact_json(LINES[:150]).encode()),
                     "logs/app.log": compact_json(LINES[150:])})
         self.assert_like_one_check(1, "logs", "logs/app.log.1.gz", "logs/app.log")
-        self.assert_like_one_check(2, "logs/app.log")
+        # One check reads the older part too, and finds that the log violates with it. The job cannot.
+        exit_code, output = self.finish(self.partition("logs/app.log"), "--json")
+        self.assertEqual(exit_code, 2, output)
+        for result in (json.loads(output)["checks"][0], self.check_json(1, "logs/app.log", *MAP)):
+            self.assertEqual([doubt["code"] for doubt in result["doubts"]], ["missing-part"])
 
     def test_entity_start_counts_the_lines_of_all_parts(self):
         start = 'EntityStart == stage = "open" /\\ balance = 0 /\\ LineNumber <= 152\nEntityDone'

@@ -29,29 +29,55 @@ auto FieldsReadBy(const load::MappingFiles& mappings) {
 
 }  // namespace
 
+TraceInput::TraceInput(Reading reading, CheckOptions options, InputSource source)
+    : given_(std::move(reading)),
+      options_(std::move(options)),
+      following_(source.following),
+      own_fields_(std::make_shared<trace::file::OwnFields>(given_.own_fields)),
+      pipe_copy_(std::move(source.copy)) {
+  KELPIE_ASSERT(options_.follow == (following_ != nullptr), "exactly a followed trace has something to wait with");
+  if (following_ != nullptr) follower_ = following_->NewFollower(path(), !options_.maps.empty());
+  if (given_.is_file_order) options_.order = LineOrder::kFile;
+  options_.constants.insert(options_.constants.end(), given_.constants.begin(), given_.constants.end());
+  if (source.takes_shortcuts) is_scattered_ = std::make_shared<std::atomic<bool>>(false);
+  allows_early_narrowing_ = source.takes_shortcuts && is_complete_file();
+}
+
 TraceInput::TraceInput(std::string path, CheckOptions options, Following* following)
-    : path_(std::move(path)), options_(std::move(options)), following_(following) {
-  KELPIE_ASSERT(options_.follow == (following != nullptr), "exactly a followed trace has something to wait with");
-  if (following_ != nullptr) follower_ = following_->NewFollower(path_, !options_.maps.empty());
+    : TraceInput(Reading{std::move(path)}, std::move(options), InputSource{following}) {}
+
+trace::order::MergeOptions TraceInput::MergeOptionsOfReading() const {
+  trace::order::MergeOptions merge = MergeOptionsOf(options_);
+  trace::file::ReaderOptions& reader = merge.lanes.reader;
+  reader.log.later_parts = given_.later_parts;
+  reader.left_out = given_.left_out;
+  reader.stamp_order = given_.stamp_order;
+  reader.reports_each_late_line = given_.is_order_guessed;
+  reader.keeps_stamps = reader.keeps_stamps || given_.keeps_stamps;
+  if (given_.is_plain_log) reader.is_foreign = reader.is_verbatim = true;
+  reader.own_fields = own_fields_;
+  if (pipe_copy_) reader.copy = PipeCopy::Writer(pipe_copy_);
+  return merge;
+}
+
+const EventStream* TraceInput::Peek() {
+  Opened& events = peeked_ ? *peeked_ : peeked_.emplace(Open());
+  return events ? &*events : nullptr;
 }
 
 TraceInput::Opened TraceInput::Open(Specs specs) {
+  if (std::optional<Opened> peeked = std::exchange(peeked_, std::nullopt)) return std::move(*peeked);
   loaded_side_.reset();
   header_ = {};
   sources_ = std::make_shared<tla::SourceMap>();
-  reading_ = MergeOptionsOf(options_);
-  reading_.lanes.reader.own_fields = own_fields_;
-  reading_.lanes.reader.reports_each_late_line =
-      is_pipe_order_guessed_ || (may_check_again() && !options_.maps.empty() && options_.order == LineOrder::kDefault);
-  if (pipe_copy_) reading_.lanes.reader.copy = PipeCopy::Writer(pipe_copy_);
-  if (adjust_) adjust_(reading_.lanes.reader);
+  reading_ = MergeOptionsOfReading();
   reading_.is_scattered = is_scattered_;
   was_scattered_ = is_scattered_ && *is_scattered_;
   constexpr std::uint64_t kThreadAfter = 2'000;  // events; a shorter trace gains nothing
   if (os::CoreCount() >= 2 * options_.jobs && os::HasIdleCore()) reading_.thread_after = kThreadAfter;
   own_field_count_ = own_fields_->count();
   // If it fails, the error says what is missing.
-  if (following_ != nullptr) (void)following_->WaitForStart(path_, !options_.maps.empty());
+  if (following_ != nullptr) (void)following_->WaitForStart(path(), !options_.maps.empty());
   Failure failure = LoadMappings();
   if (!failure) reading_.lanes.reader.reads_field = FieldsReadBy(mappings());
   // LogFields says how to read the trace, which then has no header that the specifications could depend on.
@@ -59,7 +85,7 @@ TraceInput::Opened TraceInput::Open(Specs specs) {
   if (!failure && has_log_fields_) failure = UseLogFields();
   if (failure) return tl::make_unexpected(std::move(*failure));
 
-  EventStream events(path_, WaitingOptions());
+  EventStream events(path(), WaitingOptions());
   if (const std::optional<StreamError>& error = events.error()) return tl::make_unexpected(UnreadableCase(*error));
   failure = FindMissingNode(events.merged());
   if (!failure && !has_log_fields_) {
@@ -75,10 +101,22 @@ bool TraceInput::LearnedOwnField() {
   return std::exchange(own_field_count_, own_fields_->count()) < own_fields_->count() && is_complete_file();
 }
 
-bool TraceInput::FoundScattered() {
-  return is_scattered_ && *is_scattered_ && !was_scattered_ && !trace::file::IsReadOnce(path_);
+bool TraceInput::Correct(const std::vector<report::CheckCase>& cases) {
+  return LearnedOwnField() || FoundScattered() || NeedsAllStates(cases);
 }
 
+Reading TraceInput::corrected_reading() const {
+  Reading reading = given_;
+  reading.own_fields = *own_fields_;
+  return reading;
+}
+
+// Whether a stream has failed because the window of its merge was too small.
+bool TraceInput::FoundScattered() const {
+  return is_scattered_ && *is_scattered_ && !was_scattered_ && !trace::file::IsReadOnce(path());
+}
+
+// True once if states that were dropped early might decide one of the cases. Later checkers keep them.
 bool TraceInput::NeedsAllStates(const std::vector<report::CheckCase>& cases) {
   const auto is_decided = [](const report::CheckCase& c) {
     return c.result.verdict == refine::Verdict::kConforms || c.result.verdict == refine::Verdict::kViolates;
@@ -90,15 +128,15 @@ bool TraceInput::NeedsAllStates(const std::vector<report::CheckCase>& cases) {
 
 SpecSide TraceInput::LoadSide(const std::string& spec_file) {
   if (loaded_side_ && loaded_side_->c.spec_file == spec_file) return *std::exchange(loaded_side_, std::nullopt);
-  SpecSide side = SpecSide::Load(spec_file, path_, header_, options_, mappings(), *sources_, spec_files_.size() > 1);
+  SpecSide side = SpecSide::Load(spec_file, path(), header_, options_, mappings(), *sources_, spec_files_.size() > 1);
   side.c.sources = sources_;
   if (side.checker && allows_early_narrowing_) side.checker->AllowEarlyNarrowing(has_narrowed_early_);
   return side;
 }
 
 EventStream TraceInput::Reopen() const {
-  KELPIE_ASSERT(!trace::file::IsReadOnce(path_), "a pipe is read only once");
-  return {path_, WaitingOptions()};
+  KELPIE_ASSERT(!trace::file::IsReadOnce(path()), "a pipe is read only once");
+  return {path(), WaitingOptions()};
 }
 
 const load::MappingFiles& TraceInput::mappings() const {
@@ -108,50 +146,31 @@ const load::MappingFiles& TraceInput::mappings() const {
 
 report::CheckCase TraceInput::BadCase(observe::BadInput bad, std::optional<refine::EventReference> where) const {
   report::CheckCase c;
-  c.trace = path_;
+  c.trace = path();
   c.sources = sources_;
   refine::VerdictBuilder::RejectInput(c.result, std::move(bad), std::move(where));
   return c;
 }
 
-void TraceInput::AllowOtherReadings() {
-  allows_other_readings_ = true;
-  const bool is_whole_check = !options_.follow && options_.at == 0 && !options_.checkpoint.is_wanted();
-  is_pipe_order_guessed_ = is_whole_check && trace::file::IsReadOnce(path_) && !options_.maps.empty() &&
-                           options_.order == LineOrder::kDefault;
-  // Without a copy, each late line remains a doubt.
-  if (is_pipe_order_guessed_) pipe_copy_ = PipeCopy::Create(path_);
-}
-
-std::string TraceInput::finished_path() const {
-  if (is_complete_file()) return path_;
-  return pipe_copy_ && pipe_copy_->is_whole() ? pipe_copy_->path() : "";
-}
-
-std::optional<trace::file::StampOrder> TraceInput::FindStampOrder() {
-  if (finished_path().empty()) return std::nullopt;
+std::optional<trace::file::StampOrder> TraceInput::FindStampOrder(const std::string& path) {
   trace::file::ReaderOptions reader = reading_.lanes.reader;
   reader.copy = nullptr;
   // A trace with a header needs no side.
   std::vector<SpecSide> sides;
-  return trace::file::FindStampOrder(finished_path(), reader, [&](const trace::file::LocatedEvent& line) {
+  return trace::file::FindStampOrder(path, reader, [&](const trace::file::LocatedEvent& line) {
     while (sides.size() < spec_files_.size()) sides.push_back(LoadSide(spec_files_[sides.size()]));
-    return std::ranges::any_of(sides, [&](SpecSide& side) { return !side.mapper || side.mapper->IsStep(line); });
+    return sides.empty() ||
+           std::ranges::any_of(sides, [&](SpecSide& side) { return !side.mapper || side.mapper->IsStep(line); });
   });
 }
 
-bool TraceInput::may_check_again() const {
-  return allows_other_readings_ && is_complete_file() && options_.at == 0 && !options_.checkpoint.is_wanted() &&
-         !os::Interrupt::is_met();
-}
-
-bool TraceInput::is_complete_file() const { return !options_.follow && !trace::file::IsReadOnce(path_); }
+bool TraceInput::is_complete_file() const { return !options_.follow && !trace::file::IsReadOnce(path()); }
 
 TraceInput::Failure TraceInput::LoadMappings() {
   tla::Diagnostics diagnostics;
   std::vector<std::string> places = options_.specs;
   places.insert(places.end(), options_.library.begin(), options_.library.end());
-  has_log_fields_ = mappings_.emplace(options_.maps, places, path_, *sources_, diagnostics).Defines("LogFields");
+  has_log_fields_ = mappings_.emplace(options_.maps, places, path(), *sources_, diagnostics).Defines("LogFields");
   if (!diagnostics.has_errors()) return std::nullopt;
   report::CheckCase c = BadCase({"bad-mapping", "the mapping cannot be read", "", "", "see the diagnostics"});
   c.diagnostics = diagnostics.list();
@@ -159,7 +178,7 @@ TraceInput::Failure TraceInput::LoadMappings() {
 }
 
 TraceInput::Failure TraceInput::ChooseSpecs(Specs specs) {
-  load::SpecChoice choice = load::ChooseSpecs(path_, header_, {options_.specs, options_.is_all_specs, reading_},
+  load::SpecChoice choice = load::ChooseSpecs(path(), header_, {options_.specs, options_.is_all_specs, reading_},
                                               mappings().SpecFiles(), *sources_);
   if (choice.trace_error) return UnreadableCase(ToStreamError(*choice.trace_error));
   const bool may_name_none = specs == Specs::kOptional && options_.specs.empty();
@@ -181,12 +200,13 @@ TraceInput::Failure TraceInput::UseLogFields() {
   }
   const auto is_step = [&side](const trace::file::LocatedEvent& line) { return side.mapper->IsStep(line); };
   const auto bind = [&] {
-    return BindLogFields(side.mapping->module(), *sources_, side.search.eval, options_.order, path_, is_step, reading_);
+    return BindLogFields(side.mapping->module(), *sources_, side.search.eval, options_.order, path(), is_step,
+                         reading_);
   };
   trace::Status bound = bind();
   // The clock error is unbounded until the first time stamp shows its unit.
   while (following_ != nullptr && bound.ok() && reading_.lanes.reader.envelope->clock_error_ns == INT64_MAX &&
-         following_->Wait(path_))
+         following_->Wait(path()))
     bound = bind();
   if (!bound.ok()) return UnreadableCase(ToStreamError(bound.error()));
   if (following_ != nullptr && reading_.lanes.reader.stamp_order) {

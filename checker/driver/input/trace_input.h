@@ -1,4 +1,4 @@
-// A trace with all that decides how it is read: its mappings, its specifications and LogFields.
+// A trace under one reading, with its mappings, its specifications and LogFields.
 //
 //   TraceInput input("run-7", options);
 //   TraceInput::Opened events = input.Open();
@@ -11,7 +11,6 @@
 #include <atomic>
 #include <cstddef>
 #include <cstdint>
-#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -22,20 +21,31 @@
 #include "checker/driver/following.h"
 #include "checker/driver/input/event_stream.h"
 #include "checker/driver/input/pipe_copy.h"
+#include "checker/driver/reading/reading.h"
 #include "checker/driver/spec_side.h"
 #include "trace/file/log/stamp_order.h"
 
 namespace kelpie::driver {
 
+// How the bytes of a trace arrive, and what may be risked to read it faster. None of this changes a result.
+struct InputSource {
+  // Waits at the end of files that are still being written; it outlives the input and its streams. It is given if, and
+  // only if, `follow` of the options is set.
+  Following* following = nullptr;
+  std::shared_ptr<PipeCopy> copy = {};  // gets the bytes of a pipe
+  // The merge trusts its window, and the checkers of a finished file drop states early
+  // (refine/backtrack/adaptive_search.h). The caller has to check again whenever TraceInput::Correct says so.
+  bool takes_shortcuts = false;
+};
+
 class TraceInput {
  public:
   // The error is a result with the verdict kBadInput.
   using Opened = tl::expected<EventStream, report::CheckCase>;
-  using Adjustment = std::function<void(trace::file::ReaderOptions&)>;
   enum class Specs : std::uint8_t { kRequired, kOptional };
 
-  // `following`: waits at the end of files that are still being written; it outlives the object and its streams.
-  // Requires: it is given if, and only if, `options.follow` is set.
+  TraceInput(Reading reading, CheckOptions options, InputSource source = {});
+  // As the mapping and the options declare it.
   TraceInput(std::string path, CheckOptions options, Following* following = nullptr);
   TraceInput(const TraceInput&) = delete;
   TraceInput& operator=(const TraceInput&) = delete;
@@ -43,45 +53,30 @@ class TraceInput {
   // Loads the mappings, chooses the specifications and opens the trace. A second call starts over, and no side of the
   // first may be used after it.
   [[nodiscard]] Opened Open(Specs specs = Specs::kRequired);
+  // The stream that the next Open will return, or null if that will fail. It counts as an Open for the methods below.
+  [[nodiscard]] const EventStream* Peek();
   // True once after a stream found that a reserved field is the log's own, if the trace can be read again.
   [[nodiscard]] bool LearnedOwnField();
-  // Lets the checkers of a finished file drop states early (refine/backtrack/adaptive_search.h). The caller has to
-  // check again if NeedsAllStates says so.
-  void AllowEarlyNarrowing() { allows_early_narrowing_ = is_complete_file(); }
-  // True once if states that were dropped early might decide one of the cases. Later checkers keep them.
-  [[nodiscard]] bool NeedsAllStates(const std::vector<report::CheckCase>& cases);
-  // Lets the merge trust its window, which saves a reading. The caller has to check again if FoundScattered says so.
-  void AllowWindowedMerge() { is_scattered_ = std::make_shared<std::atomic<bool>>(false); }
-  // True once after a stream failed because its window was too small, if the trace can be read again.
-  [[nodiscard]] bool FoundScattered();
+  // After a check: true if it showed that the reading or a shortcut was wrong. The next Open does without that.
+  [[nodiscard]] bool Correct(const std::vector<report::CheckCase>& cases);
+  // The given reading, with what the streams have learned so far.
+  [[nodiscard]] Reading corrected_reading() const;
   // After a pass over a followed trace: lets reading() find the parts that rotations have moved away.
   void KeepRotatedParts() { reading_.lanes.reader.wait = trace::file::Follower::WithoutWaiting(follower_); }
   // Whether a followed run has more files than these.
   [[nodiscard]] bool HasNewFiles(const std::vector<trace::order::FileFacts>& known) const {
-    return following_ != nullptr && Following::HasNewFiles(path_, known, follower_);
+    return following_ != nullptr && Following::HasNewFiles(path(), known, follower_);
   }
-  // Takes over the log's own fields from another input of the same trace. Requires: Open was not called yet.
-  void ShareOwnFields(const TraceInput& other) { own_fields_ = other.own_fields_; }
-  // Chooses another reading of the files for each later Open. Null: the usual one.
-  void Adjust(Adjustment adjust) { adjust_ = std::move(adjust); }
-  [[nodiscard]] const Adjustment& adjustment() const { return adjust_; }
-  // Makes every late line a doubt, unless the user has said what orders the lines. The caller has to resolve that doubt
-  // by the other reading (guesses.h).
-  void AllowOtherReadings();
-  // Whether the whole trace may be checked once more.
-  [[nodiscard]] bool may_check_again() const;
   // After Open: the log may be read in the order of its time stamps too.
   [[nodiscard]] bool is_order_guessed() const { return reading_.lanes.reader.reports_each_late_line; }
-  // Where another reading finds the lines: the path, or the copy of a pipe. Empty if the pipe has no whole copy.
-  [[nodiscard]] std::string finished_path() const;
 
   // The following require that Open succeeded.
   // A new checker and a new mapping, which refer to this object.
   [[nodiscard]] SpecSide LoadSide(const std::string& spec_file);
   // The trace from its first event, once more. Requires: it is no pipe.
   [[nodiscard]] EventStream Reopen() const;
-  // The order of the log's time stamps, by the clocks of the lines that rules take.
-  [[nodiscard]] std::optional<trace::file::StampOrder> FindStampOrder();
+  // The order of the time stamps in the log or its copy at `path`, by the clocks of the lines that rules take.
+  [[nodiscard]] std::optional<trace::file::StampOrder> FindStampOrder(const std::string& path);
   [[nodiscard]] const load::MappingFiles& mappings() const;
   [[nodiscard]] bool has_log_fields() const { return has_log_fields_; }
 
@@ -91,7 +86,7 @@ class TraceInput {
     return BadCase(error.bad, error.where);
   }
 
-  [[nodiscard]] const std::string& path() const { return path_; }
+  [[nodiscard]] const std::string& path() const { return given_.path; }
   [[nodiscard]] const CheckOptions& options() const { return options_; }
   // Whether the trace is a finished file or folder.
   [[nodiscard]] bool is_complete_file() const;
@@ -109,27 +104,27 @@ class TraceInput {
  private:
   using Failure = std::optional<report::CheckCase>;
 
+  [[nodiscard]] trace::order::MergeOptions MergeOptionsOfReading() const;
+  [[nodiscard]] bool FoundScattered() const;
+  [[nodiscard]] bool NeedsAllStates(const std::vector<report::CheckCase>& cases);
   [[nodiscard]] Failure LoadMappings();
   [[nodiscard]] Failure ChooseSpecs(Specs specs);
   [[nodiscard]] Failure UseLogFields();
   [[nodiscard]] Failure FindMissingNode(const trace::order::MergedTrace& trace) const;
   [[nodiscard]] trace::order::MergeOptions WaitingOptions() const;
 
-  std::string path_;
+  const Reading given_;
   CheckOptions options_;
   Following* following_;
   trace::file::Follower::Wait follower_;  // of following_; it keeps the files from one Open to the next
-  std::shared_ptr<trace::file::OwnFields> own_fields_ = std::make_shared<trace::file::OwnFields>();
+  std::shared_ptr<trace::file::OwnFields> own_fields_;
   std::size_t own_field_count_ = 0;  // when the trace was opened, or LearnedOwnField was last called
   std::shared_ptr<std::atomic<bool>> is_scattered_;
   bool was_scattered_ = false;  // when the trace was opened
   trace::order::MergeOptions reading_;
   std::shared_ptr<tla::SourceMap> sources_;
   std::optional<load::MappingFiles> mappings_;
-  Adjustment adjust_;
   std::shared_ptr<PipeCopy> pipe_copy_;
-  bool allows_other_readings_ = false;
-  bool is_pipe_order_guessed_ = false;
   bool has_log_fields_ = false;
   bool allows_early_narrowing_ = false;
   bool has_narrowed_early_ = false;
@@ -138,6 +133,7 @@ class TraceInput {
   std::map<std::string, std::string> replaced_specs_;
   std::vector<std::string> unseen_specs_;
   std::optional<SpecSide> loaded_side_;  // that LogFields needed; the first LoadSide of its file takes it
+  std::optional<Opened> peeked_;
 };
 
 }  // namespace kelpie::driver

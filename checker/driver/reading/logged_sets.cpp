@@ -1,4 +1,4 @@
-#include "checker/driver/logged_sets.h"
+#include "checker/driver/reading/logged_sets.h"
 
 #include <algorithm>
 #include <map>

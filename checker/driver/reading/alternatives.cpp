@@ -1,0 +1,122 @@
+#include "checker/driver/reading/alternatives.h"
+
+#include <algorithm>
+#include <array>
+#include <filesystem>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "checker/driver/reading/second_check.h"
+#include "trace/file/log/related_logs.h"
+#include "trace/value/doubt_kind.h"
+
+namespace kelpie::driver {
+
+namespace {
+
+template <typename Predicate>
+bool HasResult(const Attempt& attempt, const Predicate& is_wanted) {
+  return std::ranges::any_of(attempt.cases, is_wanted, &report::CheckCase::result);
+}
+
+bool HasNodelessEvent(const refine::CheckResult& result) {
+  return result.cut.contains("") || !result.failed_at || result.failed_at->id.node.empty();
+}
+
+std::string FileNameOf(const std::string& path) { return std::filesystem::path(path).filename().string(); }
+
+bool MayChooseOtherFiles(const LogSurvey& survey, const Attempt& attempt) {
+  return survey.may_check_again() && !survey.options().maps.empty() && !attempt.has_header &&
+         HasResult(attempt, IsDecided);
+}
+
+// Processes that share a log may write the lines of one instant in any order.
+std::optional<Alternative> WithProcessesApart(LogSurvey& survey, const Attempt& attempt) {
+  if (!HasResult(attempt, ViolatesByOrder) || !survey.is_order_open()) return std::nullopt;
+  const trace::file::ReaderOptions& reader = attempt.input->reading().lanes.reader;
+  const trace::file::StampOrder* const own = reader.stamp_order.get();
+  // Only lines without a node can be assigned to processes.
+  if (own == nullptr && reader.envelope && reader.envelope->names_node && !HasResult(attempt, HasNodelessEvent))
+    return std::nullopt;
+  const bool is_declared = own != nullptr && own->is_declared && survey.may_check_again();
+  std::optional<trace::file::StampOrder> order = is_declared ? *own : survey.Stamps(*attempt.input);
+  if (!order || order->process_field.empty()) return std::nullopt;
+  order->separates_processes = true;
+  return Alternative{InStampOrder(attempt.input->corrected_reading(), *order),
+                     {trace::DoubtKind::kSharedLog,
+                      {.file = survey.path()},
+                      "processes may share a log, and their lines of one instant may have any order; by the time "
+                      "stamps and with node |-> event." +
+                          order->process_field + " in LogFields"},
+                     [](std::size_t, const refine::CheckResult& result, const refine::CheckResult& other) {
+                       return ViolatesByOrder(result) && other.verdict != refine::Verdict::kViolates &&
+                              !other.bad_input;
+                     }};
+}
+
+// Without stamps, two processes may well write the same lines.
+std::optional<Alternative> WithoutCopies(LogSurvey& survey, const Attempt& attempt) {
+  if (!survey.is_folder() || !MayChooseOtherFiles(survey, attempt)) return std::nullopt;
+  const trace::file::ReaderOptions& reader = attempt.input->reading().lanes.reader;
+  const std::optional<trace::file::StampOrder>& guessed = survey.Stamps(*attempt.input);
+  const trace::file::StampOrder* const order = guessed ? &*guessed : reader.stamp_order.get();
+  if (order == nullptr || (reader.envelope && reader.envelope->names_node)) return std::nullopt;
+  std::vector<trace::file::Log> logs = survey.Logs(*attempt.input);
+  std::erase_if(logs, [&](const trace::file::Log& log) { return !order->clocks.contains(log.path); });
+  const std::vector<trace::file::CopiedLog> copies = trace::file::FindCopiedLogs(logs);
+  if (copies.empty()) return std::nullopt;
+  Reading reading = attempt.input->corrected_reading();
+  for (const trace::file::CopiedLog& copy : copies) reading.left_out.push_back(copy.path);
+  // A violation of concurrent logs holds in all their orders, and must do so without the copies too.
+  if (reading.stamp_order && !reading.stamp_order->sorts_lines && HasResult(attempt, ViolatesByOrder))
+    reading.stamp_order = nullptr;
+  return Alternative{std::move(reading),
+                     {trace::DoubtKind::kCopiedLines,
+                      {.file = copies[0].path},
+                      "each line of this file is also in " + FileNameOf(copies[0].original) +
+                          ", with the same time stamp, and was checked twice; without this file"}};
+}
+
+std::optional<Alternative> WithOlderParts(LogSurvey& survey, const Attempt& attempt) {
+  if (survey.is_folder() || attempt.is_start_assumed || !MayChooseOtherFiles(survey, attempt)) return std::nullopt;
+  const std::vector<std::string> parts = trace::file::FindOlderParts(survey.path());
+  if (parts.empty()) return std::nullopt;
+  Reading reading = attempt.input->corrected_reading();
+  reading.path = parts.front();
+  reading.later_parts.assign(parts.begin() + 1, parts.end());
+  reading.later_parts.push_back(survey.path());
+  reading.stamp_order = nullptr;  // it knows a log by its oldest part
+  return Alternative{std::move(reading),
+                     {trace::DoubtKind::kMissingPart,
+                      {.file = survey.path()},
+                      FileNameOf(parts.back()) + " is named like an older part of this log, and was not read; with " +
+                          (parts.size() == 1 ? "it" : "the " + std::to_string(parts.size()) + " older parts")}};
+}
+
+}  // namespace
+
+std::span<const Guess> AllGuesses() {
+  static constexpr std::array<Guess, 3> kGuesses = {WithProcessesApart, WithoutCopies, WithOlderParts};
+  return kGuesses;
+}
+
+Alternative WithWholeSets(const std::vector<LoggedSet>& sets, std::size_t index, const Attempt& attempt) {
+  Reading reading = attempt.input->corrected_reading();
+  std::string sizes;
+  for (const LoggedSet& set : sets) {
+    if (set.padded.empty()) continue;
+    reading.constants.push_back(set.name + "=" + set.padded);
+    sizes += (sizes.empty() ? "" : ", and ") + set.name + " " + std::to_string(set.size) + " of the " +
+             std::to_string(set.model_size) + " elements that it has in " + FileNameOf(set.model_file);
+  }
+  return {std::move(reading),
+          {trace::DoubtKind::kSmallerSet, "the log gives " + sizes + "; with all of them"},
+          [index](std::size_t one, const refine::CheckResult&, const refine::CheckResult&) { return one == index; }};
+}
+
+bool ViolatesByOrder(const refine::CheckResult& result) {
+  return result.verdict == refine::Verdict::kViolates && refine::DependsOnOrder(result);
+}
+
+}  // namespace kelpie::driver

@@ -1,0 +1,39 @@
+// The other readings of a log, one for each guess of the table in docs/logs.md. They hold for every engine.
+//
+//   for (const Guess guess : AllGuesses())
+//     if (const std::optional<Alternative> alternative = guess(survey, attempt)) ...
+//
+// What the user has declared gets no other reading. A guess sees the verdicts as the guesses before it have left them.
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <optional>
+#include <span>
+#include <vector>
+
+#include "checker/driver/reading/engine.h"
+#include "checker/driver/reading/log_survey.h"
+#include "checker/driver/reading/logged_sets.h"
+
+namespace kelpie::driver {
+
+struct Alternative {
+  Reading reading;
+  trace::Doubt doubt;  // as CompareVerdicts takes it
+  // Whether the verdict under `reading` says something about the case with that index. Null: it does.
+  std::function<bool(std::size_t index, const refine::CheckResult& own, const refine::CheckResult& other)> counts = {};
+};
+
+// Nothing if the log leaves no such choice, or if it cannot change a verdict of the attempt.
+using Guess = std::optional<Alternative> (*)(LogSurvey& survey, const Attempt& attempt);
+
+// Requires, for each of them: the check is a whole one.
+[[nodiscard]] std::span<const Guess> AllGuesses();
+
+// For the case with that index, whose specification has these sets. Requires: one of them is smaller than in its model.
+[[nodiscard]] Alternative WithWholeSets(const std::vector<LoggedSet>& sets, std::size_t index, const Attempt& attempt);
+
+[[nodiscard]] bool ViolatesByOrder(const refine::CheckResult& result);
+
+}  // namespace kelpie::driver

@@ -1,0 +1,109 @@
+#include "checker/driver/reading/order_guesses.h"
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "checker/driver/input/read_warnings.h"
+#include "trace/value/doubt_kind.h"
+
+namespace kelpie::driver {
+
+namespace {
+
+class StampComparison {
+ public:
+  StampComparison(const SecondCheck& second, const Attempt& attempt, const trace::file::StampOrder& stamps)
+      : second_(second),
+        reading_(attempt.input->corrected_reading()),
+        stamps_(stamps),
+        has_unordered_nodes_(attempt.has_unordered_nodes),
+        others_(CheckWithError(0)) {}
+
+  void Compare(std::size_t index, refine::CheckResult& result) const {
+    using refine::Verdict;
+    const refine::CheckResult& other = Counterpart(others_, index);
+    const bool is_open = result.verdict == Verdict::kInconclusive && other.verdict == Verdict::kViolates;
+    if (!IsDecided(result) && !is_open) return;
+    std::optional<trace::Doubt> late = TakeDoubt(result, trace::DoubtKind::kTimeGoesBack);
+    WithdrawViolationIfMisordered(result);
+    if (result.verdict == Verdict::kViolates && !refine::DependsOnOrder(result)) return;
+    if (late && (!has_unordered_nodes_ || result.verdict == Verdict::kViolates)) {
+      // A doubt without a line is about parts, whose true order may follow neither their names nor their stamps.
+      const bool depends_on_parts = late->place.line == 0 && FailedPlaceOf(other) != FailedPlaceOf(result);
+      std::string cure(late->cure);
+      late->message += "; in the order of the time stamps";
+      CompareVerdicts(result, other, std::move(*late));
+      if (depends_on_parts) WithdrawViolation(result, std::move(cure), "the order of the log's parts is unknown");
+    } else if (has_unordered_nodes_ && result.verdict != Verdict::kViolates) {
+      const std::string advice = other.verdict == Verdict::kViolates && !is_open ? ClockErrorAdvice(index) : "";
+      CompareVerdicts(result, other,
+                      {trace::DoubtKind::kStampOrder, "nothing orders the nodes, so any order of them may pass" +
+                                                          advice + "; in the order of the time stamps"});
+    }
+  }
+
+ private:
+  [[nodiscard]] std::vector<report::CheckCase> CheckWithError(std::int64_t clock_error_ns) const {
+    trace::file::StampOrder order = stamps_;
+    order.clock_error_ns = clock_error_ns;
+    return second_.Under(InStampOrder(reading_, std::move(order)));
+  }
+
+  [[nodiscard]] std::string ClockErrorAdvice(std::size_t index) const {
+    std::int64_t error_ns = trace::file::kNsPerMs;
+    std::string too_small;
+    for (const std::string seconds : {"0.001", "0.01", "0.1", "1"}) {
+      const refine::Verdict verdict = Counterpart(CheckWithError(error_ns), index).verdict;
+      if (verdict == refine::Verdict::kConforms)
+        return " (the log conforms with clock_error |-> \"" + seconds + "\" in LogFields)";
+      if (verdict != refine::Verdict::kViolates) break;
+      too_small = ", but only if the clocks differ by more than " + seconds + " s";
+      error_ns *= 10;
+    }
+    return too_small;
+  }
+
+  const SecondCheck& second_;
+  Reading reading_;
+  const trace::file::StampOrder& stamps_;
+  bool has_unordered_nodes_;
+  std::vector<report::CheckCase> others_;
+};
+
+void CompareWithFileOrder(const LogSurvey& survey, const SecondCheck& second, Attempt& attempt) {
+  const auto conforms = [](const report::CheckCase& c) { return c.result.verdict == refine::Verdict::kConforms; };
+  if (survey.options().at > 0 || std::ranges::none_of(attempt.cases, conforms)) return;
+  Reading reading = attempt.input->corrected_reading();
+  reading.is_file_order = true;
+  reading.is_order_guessed = false;
+  std::vector<report::CheckCase> as_written;
+  if (attempt.input->is_complete_file()) as_written = second.Under(std::move(reading));
+  for (std::size_t i = 0; i < attempt.cases.size(); ++i) {
+    if (!conforms(attempt.cases[i])) continue;
+    WarnOfFileOrder(survey.path(), as_written.empty() ? nullptr : &Counterpart(as_written, i), attempt.cases[i].result);
+  }
+}
+
+}  // namespace
+
+void CompareOrders(LogSurvey& survey, const SecondCheck& second, Attempt& attempt) {
+  const auto needs_stamps = [&](const report::CheckCase& c) {
+    const refine::Verdict verdict = c.result.verdict;
+    const bool is_unproved = verdict == refine::Verdict::kConforms || verdict == refine::Verdict::kInconclusive;
+    return HasDoubt(c.result, trace::DoubtKind::kTimeGoesBack) || (attempt.has_unordered_nodes && is_unproved);
+  };
+  if (std::ranges::any_of(attempt.cases, needs_stamps)) {
+    if (const std::optional<trace::file::StampOrder>& stamps = survey.Stamps(*attempt.input)) {
+      const StampComparison comparison(second, attempt, *stamps);
+      for (std::size_t i = 0; i < attempt.cases.size(); ++i) comparison.Compare(i, attempt.cases[i].result);
+      return;
+    }
+  }
+  for (report::CheckCase& c : attempt.cases) WithdrawViolationIfMisordered(c.result);
+  if (attempt.has_left_file_order) CompareWithFileOrder(survey, second, attempt);
+}
+
+}  // namespace kelpie::driver

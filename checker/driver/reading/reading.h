@@ -1,0 +1,33 @@
+// One way to read a log: with the mapping and the options, it decides which events a check sees, and in which order.
+//
+//   Reading other = input.corrected_reading();
+//   other.left_out = {"logs/error.log"};
+//   TraceInput again(other, options);
+//
+// A reading is a value, and a TraceInput never changes the one that it was given. settle.h chooses it.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "trace/file/located_event.h"
+
+namespace kelpie::driver {
+
+struct Reading {
+  std::string path;                           // a file, a folder or "-"
+  std::vector<std::string> later_parts = {};  // `path` is then the oldest part of a rotated log
+  std::vector<std::string> left_out = {};     // logs of the folder
+  std::vector<std::string> constants = {};    // beside those of --constant
+  // Null: the options and LogFields order the lines.
+  std::shared_ptr<const trace::file::StampOrder> stamp_order = {};
+  bool is_file_order = false;  // as under --order file
+  // Every late line is a doubt unless LogFields states an order, and whoever chose the reading resolves that doubt.
+  bool is_order_guessed = false;
+  bool keeps_stamps = false;  // each line has its stamp or its `time`, also where that orders nothing
+  bool is_plain_log = false;  // the lines are a log although there is no mapping, and no field name is reserved
+  trace::file::OwnFields own_fields = {};
+};
+
+}  // namespace kelpie::driver

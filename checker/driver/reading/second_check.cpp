@@ -1,0 +1,70 @@
+#include "checker/driver/reading/second_check.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "checker/base/assert.h"
+#include "checker/driver/settings.h"
+#include "checker/refine/verdict_builder.h"
+
+namespace kelpie::driver {
+
+std::vector<report::CheckCase> SecondCheck::Under(Reading reading) const {
+  const std::string finished = survey_.finished_path();
+  KELPIE_ASSERT(!finished.empty(), "a log that gets a second check can be read again");
+  const bool is_copy = finished != survey_.path();
+  if (is_copy) reading.path = finished;
+  CheckOptions options = ForVerdictOnly(survey_.options());
+  options.requires_end = false;
+  std::vector<report::CheckCase> cases = RunEngine(engine_, std::move(reading), std::move(options)).cases;
+  for (report::CheckCase& c : cases) {
+    if (is_copy && c.result.failed_at) c.result.failed_at->file = survey_.path() == "-" ? "<stdin>" : survey_.path();
+  }
+  return cases;
+}
+
+Reading InStampOrder(Reading reading, trace::file::StampOrder order) {
+  reading.is_file_order = false;
+  reading.keeps_stamps = reading.keeps_stamps || order.sorts_lines;
+  reading.stamp_order = std::make_shared<const trace::file::StampOrder>(std::move(order));
+  return reading;
+}
+
+const refine::CheckResult& Counterpart(const std::vector<report::CheckCase>& others, std::size_t index) {
+  KELPIE_ASSERT(!others.empty(), "a check has a result");
+  return others[std::min(index, others.size() - 1)].result;
+}
+
+void CompareVerdicts(refine::CheckResult& result, const refine::CheckResult& other, trace::Doubt doubt) {
+  using refine::Verdict;
+  const std::string place = FailedPlaceOf(other);
+  const bool is_same = result.verdict == other.verdict;
+  if (is_same && (result.verdict == Verdict::kConforms || place == FailedPlaceOf(result))) return;
+  if (other.verdict == Verdict::kConforms) {
+    doubt.message += " the log conforms";
+  } else if (other.verdict == Verdict::kViolates) {
+    doubt.message += " the log violates" + (place.empty() ? "" : " at " + place);
+  } else {
+    doubt.message += " the log could not be decided" + (other.bad_input ? ": " + other.bad_input->message : "");
+  }
+  if (doubt.place.file.empty() && other.failed_at && !place.empty() && other.verdict == Verdict::kViolates)
+    doubt.place = {.file = other.failed_at->file, .line = other.failed_at->line};
+  if (!is_same) WithdrawViolation(result, std::string(doubt.cure), "the verdict depends on how the log is read");
+  result.AddDoubt(std::move(doubt));
+}
+
+void WithdrawViolation(refine::CheckResult& result, std::string cure, std::string cause) {
+  if (result.verdict != refine::Verdict::kViolates) return;
+  refine::VerdictBuilder::HitLimit(result, {"orders", 0, std::move(cure), std::move(cause)}, result.failed_at);
+}
+
+bool IsDecided(const refine::CheckResult& result) {
+  return result.verdict == refine::Verdict::kConforms || result.verdict == refine::Verdict::kViolates;
+}
+
+std::string FailedPlaceOf(const refine::CheckResult& result) {
+  if (!result.failed_at || result.failed_at->line == 0) return "";
+  return result.failed_at->file + ":" + std::to_string(result.failed_at->line);
+}
+
+}  // namespace kelpie::driver

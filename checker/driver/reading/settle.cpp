@@ -1,0 +1,187 @@
+#include "checker/driver/reading/settle.h"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+#include <vector>
+
+#include "checker/driver/reading/alternatives.h"
+#include "checker/driver/reading/order_guesses.h"
+#include "checker/driver/settings.h"
+#include "trace/value/doubt_kind.h"
+
+namespace kelpie::driver {
+
+namespace {
+
+// Late lines stay in their places, so each order of this reading is also one of the concurrent logs.
+Reading InOneOfItsOrders(Reading reading, trace::file::StampOrder stamps) {
+  stamps.sorts_lines = false;
+  return InStampOrder(std::move(reading), std::move(stamps));
+}
+
+std::vector<refine::Verdict> VerdictsOf(const Attempt& attempt) {
+  std::vector<refine::Verdict> verdicts;
+  verdicts.reserve(attempt.cases.size());
+  for (const report::CheckCase& c : attempt.cases) verdicts.push_back(c.result.verdict);
+  return verdicts;
+}
+
+class Settlement {
+ public:
+  Settlement(const Engine& engine, const std::string& path, const CheckOptions& options, Following* following)
+      : engine_(engine), options_(options), following_(following), survey_(path, options), second_(engine, survey_) {}
+
+  Attempt Run() {
+    const bool is_by_entity = engine_.kind == Engine::Kind::kByEntity;
+    Attempt attempt = is_by_entity ? CheckByEntityFirst() : CheckWholeLogFirst();
+    if (!is_by_entity) CompareOrders(survey_, second_, attempt);
+    if (!is_by_entity && !attempt.has_header) DoubtSkippedPart(attempt);
+    if (!survey_.is_whole_check()) return attempt;
+    for (const Guess guess : AllGuesses()) {
+      if (const std::optional<Alternative> alternative = guess(survey_, attempt)) Compare(*alternative, attempt);
+    }
+    if (!survey_.may_check_again()) return attempt;
+    if (!is_by_entity) NoteRotatedStart(attempt);
+    for (std::size_t i = 0; i < attempt.cases.size(); ++i) CompareSets(i, attempt);
+    return attempt;
+  }
+
+ private:
+  [[nodiscard]] std::unique_ptr<TraceInput> FirstInput(Reading reading) const {
+    return InputFor(engine_, std::move(reading), options_, {following_, survey_.pipe_copy()});
+  }
+
+  // Null unless the input is a finished folder of several logs that only their time stamps could order.
+  const trace::file::StampOrder* StampsOfFolder(TraceInput& input) {
+    if (!survey_.is_folder() || !survey_.is_order_open() || !input.is_complete_file()) return nullptr;
+    while (input.Peek() == nullptr) {
+      if (!input.LearnedOwnField()) return nullptr;
+      (void)input.Open();
+    }
+    if (input.Peek()->merged().files().size() < 2) return nullptr;
+    const std::optional<trace::file::StampOrder>& stamps = survey_.Stamps(input);
+    return stamps ? &*stamps : nullptr;
+  }
+
+  // The logs of a folder are concurrent unless the user says otherwise. An order that follows their time stamps is one
+  // of those orders and far cheaper to find. If no order conforms, it is the one in which the guilty line fails first.
+  Attempt CheckWholeLogFirst() {
+    if (options_.at > 0) return RunEngine(engine_, FirstInput(ReadingUpToEvent()));
+    std::unique_ptr<TraceInput> input =
+        FirstInput({.path = survey_.path(), .is_order_guessed = survey_.is_order_open() && survey_.is_whole_check()});
+    const trace::file::StampOrder* const stamps = survey_.may_check_again() ? StampsOfFolder(*input) : nullptr;
+    if (stamps == nullptr || stamps->clocks.size() < 2) return RunEngine(engine_, std::move(input));
+    input = FirstInput(InOneOfItsOrders(input->corrected_reading(), *stamps));
+    Attempt by_stamps = RunEngine(engine_, std::move(input));
+    const std::vector<refine::Verdict> verdicts = VerdictsOf(by_stamps);
+    if (std::ranges::count(verdicts, refine::Verdict::kConforms) == std::ssize(verdicts)) return by_stamps;
+    Reading unordered = by_stamps.input->corrected_reading();
+    unordered.stamp_order = nullptr;
+    Attempt concurrent = RunEngine(engine_, std::move(unordered), options_);
+    const bool has_violation = std::ranges::count(verdicts, refine::Verdict::kViolates) > 0;
+    return std::move(has_violation && verdicts == VerdictsOf(concurrent) ? by_stamps : concurrent);
+  }
+
+  // --at counts events as the report of the whole check does.
+  [[nodiscard]] Reading ReadingUpToEvent() const {
+    if (!survey_.is_folder() || !survey_.is_order_open() || options_.follow) return {survey_.path()};
+    CheckOptions whole = ForVerdictOnly(options_);
+    whole.at = 0;
+    return ReadingOf(Settlement(engine_, survey_.path(), whole, nullptr).CheckWholeLogFirst().cases.front());
+  }
+
+  // One pass cannot search the orders of concurrent logs, so one file is taken as it is written, and several are taken
+  // by their stamps.
+  Attempt CheckByEntityFirst() {
+    const bool is_open = survey_.is_order_open();
+    std::unique_ptr<TraceInput> input =
+        FirstInput({.path = survey_.path(),
+                    .is_file_order = is_open && !survey_.is_folder() && !engine_.has_log_fields,
+                    .is_order_guessed = is_open,
+                    .keeps_stamps = is_open});
+    if (const trace::file::StampOrder* const stamps = StampsOfFolder(*input))
+      input = FirstInput(InStampOrder(input->corrected_reading(), *stamps));
+    return RunEngine(engine_, std::move(input));
+  }
+
+  void Compare(const Alternative& alternative, Attempt& attempt) const {
+    const std::vector<report::CheckCase> others = second_.Under(alternative.reading);
+    for (std::size_t i = 0; i < attempt.cases.size(); ++i) {
+      refine::CheckResult& result = attempt.cases[i].result;
+      const refine::CheckResult& other = Counterpart(others, i);
+      if (IsDecided(result) && (!alternative.counts || alternative.counts(i, result, other)))
+        CompareVerdicts(result, other, alternative.doubt);
+    }
+  }
+
+  void CompareSets(std::size_t index, Attempt& attempt) const {
+    report::CheckCase& c = attempt.cases[index];
+    if (c.result.verdict != refine::Verdict::kConforms) return;
+    const std::vector<LoggedSet> sets = FindLoggedSets(c, options_);
+    AddToBasis(sets, c);
+    if (std::ranges::any_of(sets, [](const LoggedSet& set) { return !set.padded.empty(); }))
+      Compare(WithWholeSets(sets, index, attempt), attempt);
+  }
+
+  // A followed log gets no second check.
+  void DoubtSkippedPart(Attempt& attempt) const {
+    for (report::CheckCase& c : attempt.cases) {
+      if (survey_.skipped_part().empty() || !IsDecided(c.result) || c.result.assumed_start) continue;
+      WithdrawViolation(c.result, "the folder, without --follow", "the beginning of the log was not read");
+      c.result.AddDoubt({trace::DoubtKind::kMissingPart,
+                         {.file = survey_.skipped_part()},
+                         "this part was rotated before --follow began, and was not read"});
+    }
+  }
+
+  // Nothing in a log shows that rotation has deleted its oldest part, so there is no other reading to check.
+  void NoteRotatedStart(Attempt& attempt) {
+    if (!survey_.is_folder() || options_.maps.empty() || attempt.has_header || attempt.is_start_assumed) return;
+    const auto is_rotated = [](const trace::file::Log& log) { return !log.options.log.later_parts.empty(); };
+    for (report::CheckCase& c : attempt.cases) {
+      if (!ViolatesByOrder(c.result)) continue;
+      const std::vector<trace::file::Log>& logs = survey_.Logs(*attempt.input);
+      const auto rotated = std::ranges::find_if(logs, is_rotated);
+      if (rotated == logs.end()) return;
+      c.result.AddDoubt({trace::DoubtKind::kLateStart,
+                         {.file = rotated->path},
+                         "this is the oldest part of a rotated log, and was taken for the beginning of the run; if "
+                         "rotation has deleted older parts, keep more of them or give --start"});
+    }
+  }
+
+  const Engine& engine_;
+  const CheckOptions& options_;
+  Following* following_;
+  LogSurvey survey_;
+  SecondCheck second_;
+};
+
+}  // namespace
+
+Attempt Settle(const Engine& engine, const std::string& path, const CheckOptions& options, Following* following) {
+  return Settlement(engine, path, options, following).Run();
+}
+
+Reading ReadingOf(const report::CheckCase& checked) {
+  Reading reading{checked.trace};
+  if (!checked.reading) return reading;
+  const trace::file::ReaderOptions& reader = checked.reading->lanes.reader;
+  if (reader.stamp_order && !reader.stamp_order->is_declared) reading.stamp_order = reader.stamp_order;
+  if (reader.own_fields) reading.own_fields = *reader.own_fields;
+  return reading;
+}
+
+Reading PlainLogReading(std::string path) {
+  return {.path = std::move(path), .is_file_order = true, .is_plain_log = true};
+}
+
+Reading OrderPlainLogs(TraceInput& input) {
+  Reading reading = input.corrected_reading();
+  std::optional<trace::file::StampOrder> stamps = input.FindStampOrder(input.path());
+  if (stamps) reading.stamp_order = InOneOfItsOrders(reading, std::move(*stamps)).stamp_order;
+  return reading;
+}
+
+}  // namespace kelpie::driver

@@ -1,0 +1,115 @@
+"""A log of one key gets the same exit code and doubts with and without Entities.
+
+The inputs are those of the tests about guesses and time stamps: each of their checks is repeated in both ways.
+"""
+
+import io
+import json
+import re
+import shutil
+import tempfile
+import unittest
+from collections import Counter
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from unittest import mock
+
+import evidence_fixture
+import guesses_test
+import time_stamps_test
+
+ONE_KEY = 'Entities == IF "op" \\in DOMAIN event THEN {"key"} ELSE {}\n'
+REFUSED_OPTIONS = {"--at", "--witness", "--follow"}  # by entity, or they never end
+run_verb = evidence_fixture.run_verb
+
+
+@dataclass(frozen=True)
+class Outcome:
+    exit_code: int
+    doubts: frozenset[str]
+    error: str
+
+
+@dataclass(frozen=True)
+class Pair:
+    whole: Outcome
+    by_entity: Outcome
+
+
+def differs_by(pair: Pair, *codes: str) -> bool:
+    """The exit codes follow from the doubts, which differ only in these."""
+    changed = pair.whole.doubts ^ pair.by_entity.doubts
+    return bool(changed) and changed <= set(codes) and max(pair.whole.exit_code, pair.by_entity.exit_code) <= 2
+
+
+def takes_the_doubted_order(pair: Pair) -> bool:
+    is_doubted = pair.whole.exit_code == 2 and not pair.whole.doubts.isdisjoint({"stamp-order", "file-order"})
+    return is_doubted and pair.by_entity.exit_code != 0
+
+
+# docs/logs/entities.md has the first three, under "Order".
+EXCEPTIONS: dict[str, Callable[[Pair], bool]] = {
+    "a file is taken in its order, and a folder by its stamps": takes_the_doubted_order,
+    "late lines of a key may have either order":
+        lambda pair: differs_by(pair, "time-goes-back") and "time-goes-back" in pair.by_entity.doubts
+        and pair.by_entity.exit_code == 2,
+    "lines of a key that nothing orders are bad input": lambda pair: "nothing orders this line" in pair.by_entity.error,
+    "there is no --start to advise":
+        lambda pair: differs_by(pair, "late-start") and pair.whole.exit_code == pair.by_entity.exit_code,
+}
+
+
+def outcome_of(folder: Path, arguments: Sequence[str], text: str | None) -> Outcome:
+    done = run_verb(folder, "check", *arguments, "--strict", "--json", input=text)
+    result = json.loads(done.stdout)["checks"][0]
+    return Outcome(done.returncode, frozenset(doubt["code"] for doubt in result["doubts"]),
+                   result["summary"] if done.returncode == 3 else "")
+
+
+def check_both_ways(folder: Path, arguments: Sequence[str], text: str | None) -> Pair:
+    arguments = [word for word in arguments if word not in ("--strict", "--json")]
+    mapping = (folder / "M.tla").read_text()
+    with tempfile.TemporaryDirectory() as temporary:
+        copy = Path(temporary)
+        for path in (*folder.glob("*.tla"), *folder.glob("*.cfg")):
+            shutil.copy(path, copy)
+        (copy / "M.tla").write_text(re.sub("^====", lambda end: ONE_KEY + end[0], mapping, flags=re.MULTILINE))
+        with_key = [str(copy / word) if word == "M.tla" else word for word in arguments]
+        return Pair(outcome_of(folder, arguments, text), outcome_of(folder, with_key, text))
+
+
+class OneKey(unittest.TestCase):
+    def test_the_engines_agree(self) -> None:
+        pairs: list[tuple[str, Pair]] = []
+        current = [""]
+
+        def run_and_compare(folder: Path, verb: str, *arguments: str, **options: str) -> object:
+            if verb == "check" and "M.tla" in arguments and REFUSED_OPTIONS.isdisjoint(arguments):
+                pairs.append((f"{current[0]}: {' '.join(arguments)}",
+                              check_both_ways(folder, arguments, options.get("input"))))
+            return run_verb(folder, verb, *arguments, **options)
+
+        class Names(unittest.TextTestResult):
+            def startTest(self, test: unittest.TestCase) -> None:
+                current[0] = test.id()
+
+        with mock.patch.object(evidence_fixture, "run_verb", run_and_compare), \
+                mock.patch.object(guesses_test, "run_verb", run_and_compare):
+            for module in (guesses_test, time_stamps_test):
+                suite = unittest.defaultTestLoader.loadTestsFromModule(module)
+                result = unittest.TextTestRunner(io.StringIO(), resultclass=Names).run(suite)
+                self.assertEqual(result.errors + result.failures, [])
+        counts: Counter[str] = Counter()
+        for name, pair in pairs:
+            is_same = (pair.whole.exit_code, pair.whole.doubts) == (pair.by_entity.exit_code, pair.by_entity.doubts)
+            rule = "same" if is_same else next((rule for rule, holds in EXCEPTIONS.items() if holds(pair)), "")
+            counts[rule] += 1
+            with self.subTest(name):
+                self.assertTrue(rule, f"{pair.whole} as a whole, {pair.by_entity} by entity")
+        self.assertEqual(set(counts), {"same", *EXCEPTIONS})
+        self.assertGreater(counts["same"], 150)
+
+
+if __name__ == "__main__":
+    unittest.main()
