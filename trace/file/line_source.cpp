@@ -272,7 +272,7 @@ Status LineSource::CheckTime(LocatedEvent& out) {
                .message = "the log runs backwards: the time of this line is before that of line " +
                           std::to_string(line) + " of its node, by more than `clock_error`",
                .hint = "put the oldest line first, for example with `tac`; if only the time stamps are out of order, "
-                       "raise `clock_error`, or remove `time` from LogFields, so that the lines are sorted"};
+                       "raise `clock_error`. Lines are sorted only in a finished file, without `seq` or file order"};
 }
 
 void LineSource::ReadJepsenKind(Event& event) {

@@ -102,11 +102,12 @@ bool TraceInput::LearnedOwnField() {
 }
 
 bool TraceInput::Correct(const std::vector<report::CheckCase>& cases) {
-  return LearnedOwnField() || FoundScattered() || NeedsAllStates(cases);
+  return LearnedOwnField() || FoundScattered() || MustSortByTime(cases) || NeedsAllStates(cases);
 }
 
 Reading TraceInput::corrected_reading() const {
   Reading reading = given_;
+  reading.sorts_by_time = sorts_by_time_;
   reading.own_fields = *own_fields_;
   return reading;
 }
@@ -114,6 +115,14 @@ Reading TraceInput::corrected_reading() const {
 // Whether a stream has failed because the window of its merge was too small.
 bool TraceInput::FoundScattered() const {
   return is_scattered_ && *is_scattered_ && !was_scattered_ && !trace::file::IsReadOnce(path());
+}
+
+bool TraceInput::MustSortByTime(const std::vector<report::CheckCase>& cases) {
+  const auto goes_back = [](const report::CheckCase& c) {
+    return c.result.bad_input && c.result.bad_input->code == trace::CodeOf(trace::ErrorKind::kTimeOrder);
+  };
+  return has_log_fields_ && is_complete_file() && !options_.checkpoint.is_wanted() &&
+         std::ranges::any_of(cases, goes_back) && !std::exchange(sorts_by_time_, true);
 }
 
 // True once if states that were dropped early might decide one of the cases. Later checkers keep them.
@@ -199,9 +208,13 @@ TraceInput::Failure TraceInput::UseLogFields() {
                     "check the log against each in a call of its own"});
   }
   const auto is_step = [&side](const trace::file::LocatedEvent& line) { return side.mapper->IsStep(line); };
+  // A checkpoint counts on the order of the lines that it covers.
+  const TimeSorting sorting = options_.follow || options_.checkpoint.is_wanted() ? TimeSorting::kNever
+                              : sorts_by_time_                                   ? TimeSorting::kAlways
+                                                                                 : TimeSorting::kIfNeeded;
   const auto bind = [&] {
-    return BindLogFields(side.mapping->module(), *sources_, side.search.eval, options_.order, path(), is_step,
-                         reading_);
+    return BindLogFields(side.mapping->module(), *sources_, side.search.eval, options_.order, path(), is_step, reading_,
+                         sorting);
   };
   trace::Status bound = bind();
   // The clock error is unbounded until the first time stamp shows its unit.

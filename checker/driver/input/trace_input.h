@@ -106,6 +106,7 @@ class TraceInput {
 
   [[nodiscard]] trace::order::MergeOptions MergeOptionsOfReading() const;
   [[nodiscard]] bool FoundScattered() const;
+  [[nodiscard]] bool MustSortByTime(const std::vector<report::CheckCase>& cases);
   [[nodiscard]] bool NeedsAllStates(const std::vector<report::CheckCase>& cases);
   [[nodiscard]] Failure LoadMappings();
   [[nodiscard]] Failure ChooseSpecs(Specs specs);
@@ -125,6 +126,7 @@ class TraceInput {
   std::shared_ptr<tla::SourceMap> sources_;
   std::optional<load::MappingFiles> mappings_;
   std::shared_ptr<PipeCopy> pipe_copy_;
+  bool sorts_by_time_ = given_.sorts_by_time;
   bool has_log_fields_ = false;
   bool allows_early_narrowing_ = false;
   bool has_narrowed_early_ = false;

@@ -33,6 +33,9 @@ constexpr std::array<std::string_view, 12> kLogKeys = {"node",        "seq",  "v
                                                        "clock_error", "kind", "operation", "outcome", "group", "order"};
 constexpr const char* kLogKeysText =
     "node, seq, vclock, time, start, end, clock_error, kind, operation, outcome, group or order";
+constexpr const char* kTimeText =
+    "like the first time of the log: a time stamp with seconds and an unambiguous date, such as ISO 8601, or a number "
+    "of about the same size";
 // The first lines of each log, in which a time that runs backwards is found before any verdict.
 constexpr std::uint64_t kPreviewedLines = 1'000;
 
@@ -303,7 +306,19 @@ class LogFields final : public trace::file::Envelope {
     is_causal = is_causal || has_intervals_;
     if (has_intervals_) clock_error_ns = 0;
     has_concurrent_lines_ = is_causal || is_folder;
+    may_sort_ =
+        checks_time() && !form_.Has("seq") && !form_.Has("vclock") && stated != "file" && order != LineOrder::kFile;
     return {};
+  }
+
+  [[nodiscard]] bool may_sort() const { return may_sort_; }
+  [[nodiscard]] const LogClock& clock() const { return clock_; }
+  // From now on `time` is the stamp of a line, and the reader orders the lines by it. Returns the clock error.
+  std::int64_t SortByTime() {
+    if (clock_.has_only_cyclic_times()) clock_.AcceptCyclicTimes();
+    is_causal = has_concurrent_lines_ = is_sorted_ = true;
+    time_decrease_max.reset();
+    return clock_.Duration(clock_error_).value_or(INT64_MAX);
   }
 
   [[nodiscard]] bool needs_time_unit() const {
@@ -434,13 +449,14 @@ class LogFields final : public trace::file::Envelope {
     }
     if (has_concurrent_lines_) {
       if (const auto clock = Get("vclock", true)) ReadClock(*clock, line);
-      event.hybrid_ns = line.time = GetTime("time", !clock_error_.empty() || has_intervals_);
+      line.time = GetTime("time", !clock_error_.empty() || has_intervals_);
+      if (!is_sorted_) event.hybrid_ns = line.time;
     } else if (has_time && !problem_ && (checks_time() || reads_all_times || line.line <= kPreviewedLines)) {
-      // In the order of the file a time only shows whether the log runs backwards, so it need not be readable.
+      // In the order of the file a time only shows whether the log runs backwards, so a line may lack it.
       line.time = GetTime("time", false);
       problem_.reset();
     }
-    if (line.time && checks_time() && !time_decrease_max)
+    if (line.time && checks_time() && !is_sorted_ && !time_decrease_max)
       time_decrease_max = clock_.Duration(clock_error_).value_or(INT64_MAX);
   }
 
@@ -450,11 +466,13 @@ class LogFields final : public trace::file::Envelope {
     const std::optional<std::int64_t> time = clock_.Read(LogTextOf(*value));
     // Noise and the lines of a stack trace have other words where a step has its time.
     if (!time && !has_intervals_) {
-      if (has_concurrent_lines_ && lack_.empty())
-        lack_ = "its `time` of LogFields, " + eval::ToString(*value) +
-                ", is not like the first time of the log: ISO 8601, or a number of about the same size";
+      // A stamp without a year in a file that is not sorted is still read as the stamp of its line.
+      const bool is_needed_here =
+          has_concurrent_lines_ || (checks_time() && !trace::file::ParseStamp(LogTextOf(*value)));
+      if (is_needed_here && lack_.empty())
+        lack_ = "its `time` of LogFields, " + eval::ToString(*value) + ", is not " + kTimeText;
     } else if (!time) {
-      Refuse(key, *value, "like the first time of the log: ISO 8601, or a number of about the same size");
+      Refuse(key, *value, kTimeText);
     }
     return time;
   }
@@ -514,7 +532,9 @@ class LogFields final : public trace::file::Envelope {
   LogKeyEvaluator keys_;
   bool has_concurrent_lines_ = false;
   bool has_intervals_ = false;  // a line may be a whole operation
-  std::string clock_error_;     // in the unit of the log; empty: times order nothing
+  bool may_sort_ = false;
+  bool is_sorted_ = false;
+  std::string clock_error_;  // in the unit of the log; empty: times order nothing
   LogClock clock_;
   // Of the line that is being read:
   ExprId record_;
@@ -536,6 +556,7 @@ trace::Status PreviewTimes(const std::string& path, trace::file::ReaderOptions o
                         .hint = "write it to a file first"};
   }
   options.allows_plain_clocks = true;
+  options.stamp_order = nullptr;
   trace::Result<trace::file::Logs> logs = trace::file::ListLogs(path, options);
   if (!logs.ok()) return logs.TakeError();
   trace::file::LocatedEvent line;
@@ -578,7 +599,8 @@ trace::Status OrderByStamps(const std::string& path, std::int64_t clock_error_ns
 
 trace::Status BindLogFields(const std::shared_ptr<const program::Program>& module, const tla::SourceMap& sources,
                             const eval::EvalOptions& options, LineOrder order, const std::string& path,
-                            const trace::file::IsStep& is_step, trace::order::MergeOptions& reading) {
+                            const trace::file::IsStep& is_step, trace::order::MergeOptions& reading,
+                            TimeSorting sorting) {
   const resolve::DefinitionId definition = module->spec->FindDefinition("LogFields").value_or(resolve::DefinitionId());
   if (!module->spec->definition(definition).parameters.empty()) {
     const tla::Place place = sources.PlaceOf(module->spec->definition(definition).name_span);
@@ -598,8 +620,18 @@ trace::Status BindLogFields(const std::shared_ptr<const program::Program>& modul
   if (fields->states_order) reader.reports_each_late_line = false;
   if (fields->stamp_error_ns) status = OrderByStamps(path, *fields->stamp_error_ns, is_step, reader);
   if (!status.ok()) return status;
+  status = PreviewTimes(path, reader, *fields);
+  const bool goes_back = !status.ok() && status.error().kind == trace::ErrorKind::kTimeOrder;
+  const bool is_wanted = sorting == TimeSorting::kAlways || goes_back || fields->clock().has_only_cyclic_times();
+  if (is_wanted && sorting != TimeSorting::kNever && fields->may_sort() && !trace::file::IsReadOnce(path)) {
+    const std::int64_t clock_error = fields->SortByTime();
+    if (!reader.stamp_order) {
+      reader.stamp_order = std::make_shared<const trace::file::StampOrder>(
+          trace::file::StampOrder{.stated_clock = fields->clock().kind()});
+    }
+    status = OrderByStamps(path, clock_error, is_step, reader);
+  }
   reading.lanes.is_file_order = !fields->is_causal && !(reader.stamp_order && reader.stamp_order->sorts_lines);
-  status = PreviewTimes(path, reading.lanes.reader, *fields);
   fields->ScaleClockError();
   return status;
 }

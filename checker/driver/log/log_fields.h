@@ -7,6 +7,7 @@
 // LogLine::lack set, and it is an error only if a rule takes it. docs/logs.md describes the keys.
 #pragma once
 
+#include <cstdint>
 #include <memory>
 #include <string>
 
@@ -17,11 +18,19 @@
 
 namespace kelpie::driver {
 
+// Whether `time` with `clock_error` sorts the lines, as their stamps would.
+enum class TimeSorting : std::uint8_t {
+  kIfNeeded,  // if the first lines of a log go back by more than the clock error, or if the times have no year
+  kAlways,    // unless LogFields or the options state another order
+  kNever,
+};
+
 // Makes `reading` take the lines of the log at `path` verbatim, with the envelope that LogFields gives. An error has
 // its place in the mapping. Requires: `module` defines LogFields and has the variable `event`.
 [[nodiscard]] trace::Status BindLogFields(const std::shared_ptr<const program::Program>& module,
                                           const tla::SourceMap& sources, const eval::EvalOptions& options,
                                           LineOrder order, const std::string& path, const trace::file::IsStep& is_step,
-                                          trace::order::MergeOptions& reading);
+                                          trace::order::MergeOptions& reading,
+                                          TimeSorting sorting = TimeSorting::kIfNeeded);
 
 }  // namespace kelpie::driver

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <charconv>
-#include <chrono>
 #include <string>
 
 namespace kelpie::driver {
@@ -51,49 +50,35 @@ std::optional<std::int64_t> ScaleDecimal(std::string_view text, int decimals) {
   return is_negative ? -number : number;
 }
 
-// 2024-04-09T03:49:09.5+02:00, in nanoseconds since 1970. Without a zone it is UTC.
-std::optional<std::int64_t> ReadIsoTime(std::string_view text) {
-  constexpr int kYearMin = 1700;  // the range of 64 bits
-  constexpr int kYearMax = 2250;
-  int year = 0;
-  int month = 0;
-  int day = 0;
-  int hour = 0;
-  int minute = 0;
-  int second = 0;
-  const bool is_read = TakeNumber(text, 4, kYearMax, year) && TakeOneOf(text, "-/") && TakeNumber(text, 2, 12, month) &&
-                       TakeOneOf(text, "-/") && TakeNumber(text, 2, 31, day) && TakeOneOf(text, "Tt ") &&
-                       TakeNumber(text, 2, 24, hour) && TakeOneOf(text, ":") && TakeNumber(text, 2, 59, minute) &&
-                       TakeOneOf(text, ":") && TakeNumber(text, 2, 60, second);
-  const std::chrono::year_month_day date = std::chrono::year(year) / month / day;
-  if (!is_read || year < kYearMin || !date.ok()) return std::nullopt;
-  const std::string fraction = TakeOneOf(text, ".,") ? "0." + std::string(TakeDigits(text)) : "0";
-  TakeOneOf(text, " ");
-  const int sign = text.starts_with('-') ? -1 : 1;
-  int zone_hours = 0;
-  int zone_minutes = 0;
-  if (!TakeOneOf(text, "Zz") && TakeOneOf(text, "+-")) {
-    if (!TakeNumber(text, 2, 23, zone_hours)) return std::nullopt;
-    if ((TakeOneOf(text, ":") || !text.empty()) && !TakeNumber(text, 2, 59, zone_minutes)) return std::nullopt;
-  }
-  if (!text.empty()) return std::nullopt;
-  const std::chrono::nanoseconds time =
-      std::chrono::sys_days(date).time_since_epoch() + std::chrono::hours(hour - sign * zone_hours) +
-      std::chrono::minutes(minute - sign * zone_minutes) + std::chrono::seconds(second);
-  return time.count() + ScaleDecimal(fraction, kNanosecondDecimals).value_or(0);
-}
-
 }  // namespace
 
 std::optional<std::int64_t> LogClock::Read(std::string_view text) {
-  if (!decimals_) {
-    constexpr std::int64_t kMillisecondsMax = 4'000'000'000'000;  // since 1970; larger numbers have a finer unit
-    is_iso_ = ReadIsoTime(text).has_value();
-    const std::optional<std::int64_t> whole = ScaleDecimal(text, 0);
-    if (is_iso_) decimals_ = kNanosecondDecimals;
-    if (whole) decimals_ = *whole < kMillisecondsMax ? 6 : *whole < 1000 * kMillisecondsMax ? 3 : 0;
+  using trace::file::TimeStamp;
+  if (decimals_ && !is_stamp_) return Duration(text);
+  const std::optional<TimeStamp> stamp = trace::file::ParseStamp(text);
+  if (decimals_) {
+    // Dates with and without a zone share a scale, on which the latter count as UTC.
+    const bool is_alike = stamp && (stamp->has_year() ? TimeStamp{kind_}.has_year() : stamp->clock == kind_);
+    return is_alike ? std::optional(stamp->value) : std::nullopt;
   }
-  return is_iso_ ? ReadIsoTime(text) : Duration(text);
+  if (stamp) {
+    if (stamp->has_year() || !has_only_cyclic_times()) kind_ = stamp->clock;
+    if (!stamp->has_year()) return std::nullopt;
+    is_stamp_ = true;
+    decimals_ = kNanosecondDecimals;
+    return stamp->value;
+  }
+  constexpr std::int64_t kMillisecondsMax = 4'000'000'000'000;  // since 1970; larger numbers have a finer unit
+  const std::optional<std::int64_t> whole = ScaleDecimal(text, 0);
+  if (!whole) return std::nullopt;
+  kind_ = TimeStamp::Clock::kUtc;
+  decimals_ = *whole < kMillisecondsMax ? 6 : *whole < 1000 * kMillisecondsMax ? 3 : 0;
+  return Duration(text);
+}
+
+void LogClock::AcceptCyclicTimes() {
+  is_stamp_ = true;
+  decimals_ = kNanosecondDecimals;
 }
 
 std::int64_t LogClock::Seconds(std::string_view text) {

@@ -4,7 +4,7 @@
 //   std::optional<std::int64_t> time = clock.Read("2024-04-09T03:49:09.5Z");
 //   std::optional<std::int64_t> error = clock.Duration("0.05");
 //
-// The first time stamp fixes the unit: nanoseconds for ISO 8601, and for a number the log's unit with up to six
+// The first time stamp fixes the unit: nanoseconds for a date, and for a number the log's unit with up to six
 // decimals. Further digits are cut off, which never orders two times that are within the clock error.
 #pragma once
 
@@ -12,21 +12,29 @@
 #include <optional>
 #include <string_view>
 
+#include "trace/file/log/time_stamp.h"
+
 namespace kelpie::driver {
 
 class LogClock {
  public:
   // Nothing if the text is no time, is out of range, or is not of the first one's kind.
   [[nodiscard]] std::optional<std::int64_t> Read(std::string_view text);
-  // Takes a number in the log's unit, which is seconds for ISO 8601.
+  // Takes a number in the log's unit, which is seconds unless its times are numbers.
   [[nodiscard]] std::optional<std::int64_t> Duration(std::string_view text) const;
   // A number of seconds, in nanoseconds.
   [[nodiscard]] static std::int64_t Seconds(std::string_view text);
   [[nodiscard]] bool has_unit() const { return decimals_.has_value(); }
+  // Of the times that Read gives. Without a unit: of the first stamp that it refused for lacking a year, if any.
+  [[nodiscard]] trace::file::TimeStamp::Clock kind() const { return kind_; }
+  [[nodiscard]] bool has_only_cyclic_times() const { return !has_unit() && trace::file::TimeStamp{kind_}.is_cyclic(); }
+  // From now on Read takes such stamps, and the caller has to count their days. Requires: has_only_cyclic_times().
+  void AcceptCyclicTimes();
 
  private:
   std::optional<int> decimals_;
-  bool is_iso_ = false;
+  bool is_stamp_ = false;
+  trace::file::TimeStamp::Clock kind_ = trace::file::TimeStamp::Clock::kUtc;
 };
 
 }  // namespace kelpie::driver

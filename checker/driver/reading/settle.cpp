@@ -169,6 +169,7 @@ Reading ReadingOf(const report::CheckCase& checked) {
   if (!checked.reading) return reading;
   const trace::file::ReaderOptions& reader = checked.reading->lanes.reader;
   if (reader.stamp_order && !reader.stamp_order->is_declared) reading.stamp_order = reader.stamp_order;
+  reading.sorts_by_time = reader.stamp_order && reader.stamp_order->stated_clock;
   if (reader.own_fields) reading.own_fields = *reader.own_fields;
   return reading;
 }

@@ -8,7 +8,7 @@
 #include "checker/init/log/text_history.h"
 #include "checker/init/proposal/names.h"
 #include "checker/init/spec/actions.h"
-#include "trace/file/log/time_stamp.h"
+#include "trace/file/log/stamp_order.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::init {
@@ -232,9 +232,23 @@ bool ProposeVectorClock(LogSample& sample, const resolve::ResolvedSpec& spec, En
   return true;
 }
 
-// A line without a stamp gets that of the line before it. Empty unless each log has stamps.
+// As `check` orders them. Empty unless each log has stamps. `stamp_of` gives the stamp of a line, or nothing.
 template <typename StampOf>
-std::vector<std::int64_t> TimesOfLines(const LogSample& sample, const StampOf& stamp_of) {
+std::vector<std::int64_t> TimesOfStamps(const LogSample& sample, const StampOf& stamp_of) {
+  std::vector<std::vector<std::optional<trace::file::TimeStamp>>> logs;
+  for (std::size_t i = 0; i < sample.lines.size(); ++i) {
+    if (i == 0 || sample.lines[i].log != sample.lines[i - 1].log) logs.emplace_back();
+    logs.back().push_back(stamp_of(i));
+  }
+  std::vector<std::int64_t> times;
+  for (const std::vector<std::int64_t>& log : trace::file::TimesOnOneScale(logs))
+    times.insert(times.end(), log.begin(), log.end());
+  return times;
+}
+
+// A line without a number gets that of the line before it. Empty unless each log has numbers.
+template <typename StampOf>
+std::vector<std::int64_t> TimesOfNumbers(const LogSample& sample, const StampOf& stamp_of) {
   driver::LogClock clock;
   std::vector<std::int64_t> times;
   std::map<std::size_t, std::int64_t> last;  // by log
@@ -250,17 +264,22 @@ std::vector<std::int64_t> TimesOfLines(const LogSample& sample, const StampOf& s
 bool ProposeStampOrder(const std::string& node, LogSample& sample, EnvelopeProposal& envelope) {
   constexpr std::int64_t kDateMin = 1'400'000'000'000'000;  // a count since 1970, in any unit of LogClock
   std::string expression;  // of `time`; empty: `check` finds the stamps itself, and then sorts late lines too
-  std::vector<std::int64_t> times = TimesOfLines(sample, [&](std::size_t i) { return StampInText(sample.lines[i]); });
+  std::vector<std::int64_t> times = TimesOfStamps(sample, [&](std::size_t i) {
+    const auto leading = trace::file::FindLeadingStamp(StampInText(sample.lines[i]));
+    return leading ? std::optional(leading->stamp) : std::nullopt;
+  });
   envelope.reads_text = !times.empty();
   for (const Column& column : envelope.columns) {
     if (!times.empty() || !IsStampName(column.name)) continue;
     expression = column.expression;
-    times = TimesOfLines(sample, [&](std::size_t i) {
+    const auto text_of = [&](std::size_t i) {
       const trace::Value* const value = column.At(i);
       return value == nullptr                          ? ""
              : value->kind() == trace::ValueKind::kInt ? std::to_string(value->as_int())
                                                        : value->text();
-    });
+    };
+    times = TimesOfStamps(sample, [&](std::size_t i) { return trace::file::ParseStamp(text_of(i)); });
+    if (times.empty()) times = TimesOfNumbers(sample, text_of);
     const bool is_usual = column.name == "ts" || column.name == "time" || column.name == "timestamp" ||
                           column.name == "@timestamp" || column.name == "asctime";
     if (is_usual && !times.empty() && std::ranges::max(times) >= kDateMin) expression.clear();

@@ -59,8 +59,9 @@ LogSurvey SurveyLog(const Log& log, const IsStep& is_step) {
   ReaderOptions options = log.options;
   options.own_fields = nullptr;
   options.allows_plain_clocks = options.keeps_stamps = true;
-  options.stamp_order =
-      std::make_shared<const StampOrder>(StampOrder{.survey = [&stamp](const TimeStamp& found) { stamp = found; }});
+  options.stamp_order = std::make_shared<const StampOrder>(
+      StampOrder{.survey = [&stamp](const TimeStamp& found) { stamp = found; },
+                 .stated_clock = options.stamp_order ? options.stamp_order->stated_clock : std::nullopt});
   Result<TraceReader> reader = TraceReader::Open(log.path, options);
   if (!reader.ok()) return survey;
   survey.has_own_order = reader->has_header();
@@ -111,12 +112,21 @@ void ShareScale(StampOrder& order) {
   }
 }
 
+// A clock that is set back at the end of summer time stands still.
+std::int64_t TimeAfter(std::int64_t time_ns, std::int64_t from, const TimeStamp& to) {
+  const std::int64_t step_ns = TimeBetween(from, to);
+  std::int64_t sum_ns = 0;
+  const bool stands = (step_ns < 0 && MayEndSummerTime(from, to)) || __builtin_add_overflow(time_ns, step_ns, &sum_ns);
+  return stands ? time_ns : sum_ns;
+}
+
 }  // namespace
 
 std::optional<StampOrder> FindStampOrder(const std::string& path, const ReaderOptions& options, const IsStep& is_step) {
   Result<Logs> logs = ListLogs(path, options);
   if (!logs.ok()) return std::nullopt;
   StampOrder order;
+  if (options.stamp_order) order.stated_clock = options.stamp_order->stated_clock;
   for (const Log& log : logs->all) {
     if (IsReadOnce(log.path)) return std::nullopt;
     const LogSurvey survey = SurveyLog(log, is_step);
@@ -132,6 +142,33 @@ std::optional<StampOrder> FindStampOrder(const std::string& path, const ReaderOp
   return order.clocks.empty() ? std::nullopt : std::optional(std::move(order));
 }
 
+std::vector<std::vector<std::int64_t>> TimesOnOneScale(const std::vector<std::vector<std::optional<TimeStamp>>>& logs) {
+  StampOrder order;
+  for (std::size_t i = 0; i < logs.size(); ++i) {
+    std::vector<TimeStamp> stamps;
+    for (std::size_t line = 0; line < logs[i].size() && stamps.size() < kSurveyedStampsMax; ++line) {
+      if (const std::optional<TimeStamp>& stamp = logs[i][line]) stamps.push_back(*stamp);
+    }
+    if (stamps.empty()) return {};
+    const TimeStamp first = FirstOfMainClock(stamps);
+    order.clocks.emplace(std::to_string(i), StampOrder::Clock{first, first.value});
+  }
+  ShareScale(order);
+  if (order.clocks.size() < logs.size()) return {};
+  std::vector<std::vector<std::int64_t>> times(logs.size());
+  for (std::size_t i = 0; i < logs.size(); ++i) {
+    const StampOrder::Clock& clock = order.clocks.at(std::to_string(i));
+    std::int64_t last = clock.first.value;
+    std::int64_t time_ns = clock.first_ns;
+    for (const std::optional<TimeStamp>& stamp : logs[i]) {
+      if (stamp && stamp->clock == clock.first.clock)
+        time_ns = TimeAfter(time_ns, std::exchange(last, stamp->value), *stamp);
+      times[i].push_back(time_ns);
+    }
+  }
+  return times;
+}
+
 LineStamps::LineStamps(const ReaderOptions& options, const std::string& path)
     : options_(options),
       order_(*options.stamp_order),
@@ -145,8 +182,8 @@ LineStamps::LineStamps(const ReaderOptions& options, const std::string& path)
 
 void LineStamps::Apply(LocatedEvent& line, std::string_view text, bool is_numbered) {
   Event& event = line.event;
-  std::optional<TimeStamp> stamp = finder_.Find(event, text);
-  if (!stamp && line.time) stamp = {TimeStamp::Clock::kStated, *line.time};
+  std::optional<TimeStamp> stamp = order_.stated_clock ? std::nullopt : finder_.Find(event, text);
+  if (!stamp && line.time) stamp = {order_.stated_clock.value_or(TimeStamp::Clock::kStated), *line.time};
   if (order_.survey) return stamp ? order_.survey(*stamp) : void();
   line.is_sorted_by_time = order_.sorts_lines;
   const bool names_node = !event.id.node.empty();
@@ -187,11 +224,7 @@ void LineStamps::Apply(LocatedEvent& line, std::string_view text, bool is_number
 }
 
 void LineStamps::Advance(const TimeStamp& stamp) {
-  const std::int64_t from = std::exchange(last_, stamp).value_or(stamp).value;
-  const std::int64_t step_ns = TimeBetween(from, stamp);
-  std::int64_t sum_ns = 0;
-  if ((step_ns >= 0 || !MayEndSummerTime(from, stamp)) && !__builtin_add_overflow(last_ns_, step_ns, &sum_ns))
-    last_ns_ = sum_ns;
+  last_ns_ = TimeAfter(last_ns_, std::exchange(last_, stamp).value_or(stamp).value, stamp);
 }
 
 // Further processes keep the order of the file among themselves.

@@ -38,6 +38,8 @@ struct StampOrder {
   std::function<void(const TimeStamp&)> survey;  // if set, it gets each stamp, and the lines get no times
   std::string process_field;                     // of logs that several processes may share; empty: there is none
   bool separates_processes = false;              // each value of that field is a node
+  // If set, the stamp of a line is the `time` of LogFields, on a clock of this kind.
+  std::optional<TimeStamp::Clock> stated_clock;
 };
 
 [[nodiscard]] inline bool HasLoggedOrder(const Event& event) {
@@ -48,9 +50,15 @@ struct StampOrder {
 using IsStep = std::function<bool(const LocatedEvent& line)>;
 
 // Reads each log up to its 64th step with a stamp, or its 1,024th step if one of those has a stamp. Nothing if no log
-// has stamps, if one can be read only once, or if the lines state an order of their own.
+// has stamps, if one can be read only once, or if the lines state an order of their own. It keeps
+// the `stated_clock` of `options.stamp_order`.
 [[nodiscard]] std::optional<StampOrder> FindStampOrder(const std::string& path, const ReaderOptions& options,
                                                        const IsStep& is_step);
+
+// The times of the lines of several logs, given their stamps, on the scale that an order by these stamps would have. A
+// line without a stamp of its log's clock has the time of the line before it. Empty unless each log has a clock.
+[[nodiscard]] std::vector<std::vector<std::int64_t>> TimesOnOneScale(
+    const std::vector<std::vector<std::optional<TimeStamp>>>& logs);
 
 // Applies ReaderOptions::stamp_order to the lines of one log.
 class LineStamps {

@@ -4,6 +4,7 @@
 #include <charconv>
 #include <chrono>
 #include <cstring>
+#include <utility>
 
 #include "trace/file/log/field_use.h"
 
@@ -27,7 +28,8 @@ bool IsStampDigit(char c) { return c >= '0' && c <= '9'; }
 // Reads the date and time with which a text begins.
 class StampParser {
  public:
-  explicit StampParser(std::string_view text) : text_(text) {}
+  // `is_alone`: no other text follows the stamp, so some forms are safe that could be misread in a line.
+  explicit StampParser(std::string_view text, bool is_alone = false) : text_(text), is_alone_(is_alone) {}
 
   std::optional<TimeStamp> Read() {
     for (const auto date : {&StampParser::YearFirst, &StampParser::DayFirst, &StampParser::MonthFirst,
@@ -67,7 +69,7 @@ class StampParser {
     return month_ <= 12 && TakeWord(text_.substr(at_, 3));
   }
   bool BeforeTime() {
-    if (!Take("T _,;|:-\t")) return false;
+    if (!Take("Tt _,;|:-\t")) return false;
     Take(" ");
     return true;
   }
@@ -101,8 +103,8 @@ class StampParser {
   }
   bool AmbiguousDate() {
     int part = 0;
-    return Number(1, 2, part) && Take("/-") && Number(1, 2, part) && (!Take("/-") || Number(2, 4, part)) &&
-           BeforeTime();
+    return !is_alone_ && Number(1, 2, part) && Take("/-") && Number(1, 2, part) &&
+           (!Take("/-") || Number(2, 4, part)) && BeforeTime();
   }
   bool NoDate() { return at_ < text_.size(); }
 
@@ -130,7 +132,7 @@ class StampParser {
       unit /= 10;
       fraction += unit * (text_[at_] - '0');
     }
-    if (at_ > begin + 1 && (!is_comma || (at_ == begin + 4 && !text_.substr(at_).starts_with(',')))) {
+    if (is_alone_ || (at_ > begin + 1 && (!is_comma || (at_ == begin + 4 && !text_.substr(at_).starts_with(','))))) {
       tick_ns_ = std::max<std::int64_t>(unit, 1);
       return fraction;
     }
@@ -142,12 +144,16 @@ class StampParser {
     if (Take("Z") || TakeWord(" UTC") || TakeWord(" GMT")) return 0;
     const std::size_t begin = at_;
     const bool is_apart = Take(" ");
+    if (is_alone_ && Take("Zz")) return 0;
     const bool is_west = Take("-");
     int hours = 0;
     int minutes = 0;
-    if ((is_west || Take("+")) && Number(2, 2, hours) && hours <= 14) {
+    if ((is_west || Take("+")) && Number(2, 2, hours) && hours <= (is_alone_ ? 23 : 14)) {
+      const std::size_t hours_end = at_;
       Take(":");
-      if (Number(2, 2, minutes) || !is_apart) return (is_west ? -1 : 1) * (hours * kNsPerHour + minutes * kNsPerMinute);
+      const bool has_minutes = Number(2, 2, minutes);
+      if (is_alone_ ? (has_minutes && minutes < 60) || at_ == hours_end : has_minutes || !is_apart)
+        return (is_west ? -1 : 1) * (hours * kNsPerHour + minutes * kNsPerMinute);
     }
     at_ = begin;
     return std::nullopt;
@@ -155,10 +161,10 @@ class StampParser {
 
   std::optional<TimeStamp> Finish() {
     constexpr int kLeapYear = 1972;
-    constexpr int kYearMax = 2200;
+    const auto [year_min, year_max] = is_alone_ ? std::pair(1700, 2250) : std::pair(1970, 2200);  // 64 bits hold both
     if (month_ == 0) return TimeStamp{StampClock::kTimeOfDay, time_ns_};
     const std::chrono::year_month_day date = std::chrono::year(year_ == 0 ? kLeapYear : year_) / month_ / day_;
-    if (!date.ok() || (year_ != 0 && (year_ < 1970 || year_ > kYearMax))) return std::nullopt;
+    if (!date.ok() || (year_ != 0 && (year_ < year_min || year_ > year_max))) return std::nullopt;
     const std::int64_t ns = std::chrono::sys_days(date).time_since_epoch().count() * kNsPerDay + time_ns_;
     if (year_ == 0) return TimeStamp{StampClock::kYearless, ns};
     const std::optional<std::int64_t> zone = Zone();
@@ -166,6 +172,7 @@ class StampParser {
   }
 
   std::string_view text_;
+  bool is_alone_;
   std::size_t at_ = 0;
   int year_ = 0;
   int month_ = 0;
@@ -277,6 +284,13 @@ bool MayEndSummerTime(std::int64_t from, const TimeStamp& to) {
   const std::chrono::month month = std::chrono::year_month_day(day).month();
   return (month == std::chrono::October || month == std::chrono::November || month == std::chrono::April) &&
          (to.clock == StampClock::kYearless || std::chrono::weekday(day) == std::chrono::Sunday);
+}
+
+std::optional<TimeStamp> ParseStamp(std::string_view text) {
+  if (text.ends_with(' ')) text.remove_suffix(1);
+  StampParser parser(text, true);
+  const std::optional<TimeStamp> stamp = parser.Read();
+  return parser.size() == text.size() ? stamp : std::nullopt;
 }
 
 std::optional<LeadingStamp> FindLeadingStamp(std::string_view line) {
@@ -415,7 +429,8 @@ std::optional<std::int64_t> StampScale::Read(const Event& event, std::string_vie
   const std::optional<TimeStamp> stamp = stamps_.Find(event, text);
   if (!stamp || !stamp->has_unit() || (last_ && last_->clock != stamp->clock)) return std::nullopt;
   std::int64_t time_ns = stamp->value;
-  if (last_ && __builtin_add_overflow(last_ns_, TimeBetween(last_->value, *stamp), &time_ns)) return std::nullopt;
+  const std::int64_t step_ns = last_ && !MayEndSummerTime(last_->value, *stamp) ? TimeBetween(last_->value, *stamp) : 0;
+  if (last_ && __builtin_add_overflow(last_ns_, step_ns, &time_ns)) return std::nullopt;
   last_ = stamp;
   return last_ns_ = time_ns;
 }

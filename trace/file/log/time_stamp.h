@@ -45,6 +45,10 @@ inline constexpr std::int64_t kNsPerMs = 1'000'000;
 // Whether a local time that falls from `from` to `to` may be the end of daylight saving time.
 [[nodiscard]] bool MayEndSummerTime(std::int64_t from, const TimeStamp& to);
 
+// A text that is one stamp and nothing else, such as the value of a declared `time`. Nothing for a date such as
+// 01/02/2026, of which only the time of day could be read.
+[[nodiscard]] std::optional<TimeStamp> ParseStamp(std::string_view text);
+
 struct LeadingStamp {
   TimeStamp stamp;
   std::size_t begin = 0;
