@@ -156,8 +156,14 @@ class LineDescriber {
       : fields_(fields), options_(options), line_(line) {}
 
   void AddText(std::string_view text) {
-    line_.kind = KindOfText(text);
+    line_.kind = KindOfMessage(text);
     AddTokens(text);
+  }
+
+  std::string KindOfMessage(std::string_view text) {
+    std::string kind = KindOfText(text);
+    line_.is_kind_cut = line_.is_kind_cut || (kind.size() >= trace::kTemplateBytesMax && kind.ends_with("..."));
+    return kind;
   }
 
   void AddLabel(const std::string& key, const std::string& label) {
@@ -185,7 +191,7 @@ class LineDescriber {
       for (const std::string& word : WordsOfKey(key)) plain += word;
       const bool is_level = IsListed(kLevelKeys, plain);
       if (value.kind() == trace::ValueKind::kString && (is_level || (IsLabel(plain) && !IsLoneValue(value.text())))) {
-        AddLabel(key, KindOfText(value.text()));
+        AddLabel(key, KindOfMessage(value.text()));
         AddTokens(value.text());
       } else if (is_level && value.kind() == trace::ValueKind::kInt && value.as_int() % 10 == 0 && !line_.is_text) {
         AddLabel(key, std::to_string(value.as_int()));

@@ -52,6 +52,7 @@ struct LogLine {
   bool is_record = true;        // false: the exception of a stack trace, which has no values
   std::string deep_field = {};  // one whose parts are beyond kDepthMax
   std::string long_field = {};  // one with more than kElementsMax elements
+  bool is_kind_cut = false;     // its message has words beyond trace::kTemplateBytesMax
 };
 
 // Nothing for a line without content, and for the frames of a stack trace, which change with every edit of the program.

@@ -1,6 +1,7 @@
 #include "checker/driver/canonical_pass.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <string>
 #include <utility>
 
@@ -12,9 +13,11 @@
 #include "checker/driver/misspelt_names.h"
 #include "checker/driver/order_pass.h"
 #include "checker/driver/sensitivity_orders.h"
+#include "checker/load/spec_loading.h"
 #include "checker/os/shell_quote.h"
 #include "checker/refine/verdict_builder.h"
 #include "trace/value/doubt_kind.h"
+#include "trace/value/printable.h"
 
 namespace kelpie::driver {
 
@@ -76,12 +79,41 @@ std::optional<observe::BadInput> FindStrayHidden(const refine::HiddenOptions& hi
   return std::nullopt;
 }
 
+// A folder stands for all specifications of the run, so one that is neither there nor anywhere else was not left out
+// on purpose. Empty if there is none.
+std::string FindSpecWithoutFile(const TraceInput& input, const std::vector<std::string>& checked_specs) {
+  const std::vector<std::string>& given = input.options().specs;
+  std::error_code ignored;
+  if (std::ranges::none_of(given, [&](const std::string& one) { return std::filesystem::is_directory(one, ignored); }))
+    return "";
+  for (const trace::SpecReference& spec : input.header().specs) {
+    std::string name = spec.name.substr(0, spec.name.find('@'));
+    const auto has_it = [&](const std::string& folder) {
+      return std::filesystem::exists(std::filesystem::path(folder) / (name + ".tla"), ignored);
+    };
+    if (std::ranges::count(checked_specs, spec.name) == 0 && std::ranges::none_of(given, has_it) &&
+        std::ranges::none_of(input.options().library, has_it) && load::FindSpecFile(name, input.path()).empty())
+      return name;
+  }
+  return "";
+}
+
 }  // namespace
 
 std::optional<observe::BadInput> FindStrayNames(const TraceInput& input, const std::vector<SpecSide>& sides) {
   std::optional<observe::BadInput> bad = FindStrayConstant(input.header(), sides);
   if (!bad) bad = FindStrayGiven(input.options(), sides);
   return bad ? bad : FindStrayHidden(input.options().budget.hidden, sides);
+}
+
+trace::file::IsStep StepTestOf(const std::vector<SpecSide>& sides) {
+  std::vector<EventMapper*> mappers;
+  mappers.reserve(sides.size());
+  for (const SpecSide& side : sides) mappers.push_back(side.mapper.get());
+  return [mappers = std::move(mappers)](const trace::file::LocatedEvent& line) {
+    return mappers.empty() ||
+           std::ranges::any_of(mappers, [&](EventMapper* mapper) { return mapper == nullptr || mapper->IsStep(line); });
+  };
 }
 
 CanonicalPass::CanonicalPass(TraceInput& input, EventStream& events)
@@ -97,6 +129,7 @@ std::vector<report::CheckCase> CanonicalPass::Run(std::chrono::steady_clock::tim
   if (!bad) bad = BeginCheckpoints();
   if (bad) return {input_.BadCase(std::move(*bad))};
   has_run_ = true;
+  if (options_.requires_end) events_.TrackEnd(StepTestOf(sides_));
   FeedSides();
   std::vector<report::CheckCase> cases;
   for (SpecSide& side : sides_) {
@@ -132,11 +165,18 @@ void CanonicalPass::WarnOfUnusedEvents(std::vector<report::CheckCase>& cases) {
   for (const report::CheckCase& c : cases) {
     if (c.program) checked_specs.push_back(observe::ClaimedSpec(*c.program, input_.header()));
   }
+  const std::string lost_spec = FindSpecWithoutFile(input_, checked_specs);
   // A mapping gets the claims for any specification, and the report lists those that it ignores.
   const bool is_mapped = std::ranges::any_of(sides_, [](const SpecSide& side) { return side.mapping != nullptr; });
   for (report::CheckCase& c : cases) {
     if (!conforms(c)) continue;
     if (!is_mapped) WarnOfUncheckedClaims(events_, checked_specs, c.result);
+    if (!is_mapped && !lost_spec.empty()) {
+      c.result.AddDoubt({trace::DoubtKind::kUncheckedClaim,
+                         {.file = input_.path()},
+                         "the header lists the specification " + trace::QuotedString(lost_spec) +
+                             ", which the folder of --spec does not have, so nothing checks its claims"});
+    }
     if (options_.follow && !has_seen_all_) continue;
     WarnOfSilentNodes(events_, c.result);
     if (options_.follow) WarnOfUnknownEnd(input_.path(), events_, c.result);

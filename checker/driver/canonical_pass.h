@@ -20,6 +20,9 @@ namespace kelpie::driver {
 [[nodiscard]] std::optional<observe::BadInput> FindStrayNames(const TraceInput& input,
                                                               const std::vector<SpecSide>& sides);
 
+// Whether one of the sides takes a line. The function lives as long as their mappers do.
+[[nodiscard]] trace::file::IsStep StepTestOf(const std::vector<SpecSide>& sides);
+
 class CanonicalPass {
  public:
   // Both outlive the object. Requires: `events` comes from input.Open().

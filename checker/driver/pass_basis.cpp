@@ -10,9 +10,7 @@ std::shared_ptr<const report::Basis> BasisOfPass(const TraceInput& input, const 
   auto basis = std::make_shared<report::Basis>();
   basis->file_count = trace.files().size();
   const auto& stamps = input.reading().lanes.reader.stamp_order;
-  if (stamps && stamps->stated_clock) {
-    basis->order = Order::kTimes;
-  } else if (stamps) {
+  if (stamps && !stamps->stated_clock) {
     basis->order = Order::kStamps;
     basis->file_count = stamps->log_count;
     basis->stamped_file_count = stamps->clocks.size();

@@ -50,7 +50,6 @@ Attempt CheckOnce(TraceInput& input) {
     attempt.cases.push_back(std::move(events.error()));
     return attempt;
   }
-  if (options.requires_end) events->TrackEnd();
   const eval::WorkLimit::Stop stop(refine::TimeLimit::StopOf(options.budget.time_limit));
   CanonicalPass pass(input, *events);
   attempt.cases = pass.Run(begin);

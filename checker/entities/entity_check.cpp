@@ -124,7 +124,8 @@ report::CheckCase CheckEntities(driver::TraceInput& input, driver::EventStream& 
     return input.BadCase(std::move(*bad));
   if (RejectHiddenStepsOfAll(side)) return std::move(side.c);
   side.mapping->SkipLogInit();
-  if (input.options().requires_end || !side.loaded.program->liveness.empty()) events.TrackEnd();
+  if (input.options().requires_end || !side.loaded.program->liveness.empty())
+    events.TrackEnd(driver::StepTestOf(sides));
   const Setup setup = SetupOf(input, events.merged(), *side.mapping);
   if (!setup.entities.partition_file.empty()) return WriteRoutes(setup, input, events, *side.mapping);
   EntityPass pass(setup, input, events, side, following);

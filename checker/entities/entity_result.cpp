@@ -40,7 +40,10 @@ class ResultMaker {
     Summarize();
     Decide();
     AddCounts();
-    if (!setup_.entities.key && CloseMapping()) return std::move(side_.c);
+    if (!setup_.entities.key && CloseMapping()) {
+      driver::AddReadWarnings(tally_.doubts, result_);  // they may say why no rule takes any line
+      return std::move(side_.c);
+    }
     AddDoubts();
     if (result_.verdict == Verdict::kConforms && setup_.options.requires_end)
       driver::RequireEnd(pass_.events.end().value_or(refine::RunEnd()), result_);

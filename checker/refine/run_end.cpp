@@ -11,6 +11,8 @@ void RunEnd::Expect(const trace::Header& header) {
 
 void RunEnd::Note(const trace::Event& event, const std::string& file, std::uint64_t line) {
   const std::string& node = event.id.node;
+  // A mapping leaves no claim of a line that it ignores.
+  if (event.log && event.kind == trace::EventKind::kStep && event.claims.empty()) return;
   has_event_ = true;
   has_named_log_node_ = has_named_log_node_ || (event.log && !node.empty());
   if (event.kind == trace::EventKind::kEnd) {

@@ -193,7 +193,7 @@ Small == round < 9
   ASSERT_EQ(Init("op=vote peer=p1 round=9 load=4\nop=vote peer=p2 round=1 load=1\n").exit, 0);
   EXPECT_EQ(Text("Map.cfg"),
             "\\* The behavior and the constants that are not given here come from the specification's model file.\n"
-            "INVARIANT Small\nCONSTANT MaxRound <- LoggedMaxRound\nCONSTANT Peer <- LoggedPeer\n");
+            "INVARIANT Small\nCONSTANT MaxRound = 9\nCONSTANT Peer <- LoggedPeer\n");
   EXPECT_EQ(CheckLog("op=vote peer=p1 round=8 load=3\nop=vote peer=p2 round=1 load=1\n").exit, 0);
   EXPECT_EQ(CheckLog("op=vote peer=p1 round=9 load=3\n").exit, 1);
   EXPECT_EQ(CheckLog("op=vote peer=p1 round=8 load=4\n").exit, 1);

@@ -64,7 +64,7 @@ class AcceptedDoubts(EvidenceTest):
 
     def test_other_doubts_gaps_and_violations_still_fail(self):
         accept = ["--spec", "Lock.tla", "--strict", "--accept-doubt", "cut-off"]
-        self.write({"run/t.jsonl": CUT, "run/notes.pdf": "", "gap.jsonl": CUT.split("\n", 2)[0] + '\n{"no',
+        self.write({"run/t.jsonl": CUT, "run/notes.pdf": "%PDF", "gap.jsonl": CUT.split("\n", 2)[0] + '\n{"no',
                     "wrong.jsonl": CUT.replace("Release", "Acquire")})
         output = self.check(2, "run", *accept)
         self.assertIn("--accept-doubt cut-off,unread-file\n", output)

@@ -24,6 +24,12 @@ class LinesTest(TillTest):
                 if exit_code is not None:
                     self.assertRegex(self.diff(exit_code, "--top", "1"), ": 500" if exit_code else "no difference")
 
+    def test_the_end_of_a_long_message_is_a_doubt(self):
+        for words, exit_code in ((24, 2), (4, 1)):
+            for side, outcome in (("base", "approved"), ("head", "declined")):
+                self.write({f"{side}/{run}/a.log": f"INFO {'order ' * words}was {outcome}\n" * 8 for run in range(6)})
+            self.assertEqual("[uncompared-field]" in self.diff(exit_code, "--strict"), exit_code == 2)
+
     def test_a_logged_duration_is_a_latency(self):
         self.batch("base")
         self.batch("head", "fast")

@@ -133,9 +133,9 @@ class Clocks(GuessTest):
         self.use({}, "[clock_error |-> 0]")
         self.assertRegex(self.check(3, "logs", *CHECK), r"(?s)bob.log:81.*another form")
 
-    def test_the_time_of_a_node_may_decrease_by_the_clock_error(self):
+    def test_the_time_of_a_node_may_decrease_by_the_clock_error_before_its_lines_are_sorted(self):
         fields = r'[node |-> LineFile, clock_error |-> "0.002", time |-> Captures(event.text, "^(\\S+ \\S+)")[1]]'
-        for release_ms, exit_code in ((8, 0), (7, 3)):
+        for release_ms, exit_code in ((8, 0), (7, 1)):
             files = {"logs/ann.log": holds("ann", (10, release_ms)), "logs/bob.log": holds("bob", (20, 30))}
             self.use_with_noise(files, fields)
             self.check(exit_code, "logs", *CHECK, "--strict")

@@ -227,7 +227,7 @@ class Drafts(EvidenceTest):
         self.assertIn("event.code gives the kind", self.init(files, "--kind", "code"))
         self.assertIn("the lines have code, op, who", self.init(files, "--kind", "cod", exit_code=3))
 
-    def test_a_bound_is_taken_from_logs_only_if_the_sample_exceeds_it_and_a_pass_shows_it(self):
+    def test_a_bound_is_raised_only_if_the_sample_exceeds_it_and_no_later_log_raises_it(self):
         def tries(count):
             return {"run": "".join(f"op=try attempt={n + 1}\n" for n in range(count))}
         retry = {"Lock.tla": "---- MODULE Lock ----\nEXTENDS Naturals\nCONSTANT MaxTries\nVARIABLE n\nInit == n = 0\n"
@@ -238,7 +238,8 @@ class Drafts(EvidenceTest):
         self.check_draft(1, tries(3))
         (self.folder / "LockMap.cfg").unlink(missing_ok=True)
         self.init({**retry, **tries(3)})
-        self.assertIn("from the log: MaxTries = 4", self.check_draft(0, tries(4)))
+        self.check_draft(0, tries(3))
+        self.check_draft(1, tries(4))
 
     def test_a_draft_for_a_folder_reads_its_joined_logs(self):
         def log(*steps):

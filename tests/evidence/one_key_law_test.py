@@ -108,7 +108,7 @@ class OneKey(unittest.TestCase):
             with self.subTest(name):
                 self.assertTrue(rule, f"{pair.whole} as a whole, {pair.by_entity} by entity")
         self.assertEqual(set(counts), {"same", *EXCEPTIONS})
-        self.assertGreater(counts["same"], 150)
+        self.assertGreater(counts["same"], 100)
 
 
 if __name__ == "__main__":

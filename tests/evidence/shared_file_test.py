@@ -72,13 +72,15 @@ class Ends(GarageTest):
         self.expect_end(True, ["8 stop"], **{"gate.log.1": GATE})
         self.expect_end(False, GATE)
 
-    def test_a_restart_opens_the_log_again(self):
+    def test_only_a_step_opens_the_log_again(self):
         for stamp in (8, 9):
-            self.expect_end(False, [*GATE, "8 stop", f"{stamp} start"])
-            self.expect_end(True, [*GATE, "8 stop", f"{stamp} start", "9 stop"])
+            self.expect_end(True, [*GATE, "8 stop", f"{stamp} start"])
+            self.expect_end(False, [*GATE[:3], "8 stop", f"{stamp} start", f"{stamp} leave car=c2"])
+            self.expect_end(True, [*GATE[:3], "8 stop", f"{stamp} leave car=c2", "9 stop"])
 
     def test_an_end_covers_no_other_log(self):
-        self.expect_end(False, [*GATE, "9 stop"], **{"gate@east.log": ["3 start"]})
+        self.expect_end(False, [*GATE[1:], "9 stop"], **{"gate@east.log": GATE[:1]})
+        self.expect_end(True, [*GATE, "9 stop"], **{"gate@east.log": ["3 start"]})
 
     def test_a_declared_node_is_no_lane(self):
         self.write({"M.tla": MAPPING % 'node |-> IF Matches(event.text, "c2") THEN "all#2" ELSE "all", '})

@@ -90,7 +90,9 @@ TEST_F(LogForms, AFieldWithoutASingleValueIsBadInputOnlyIfARuleNeedsIt) {
 TEST_F(LogForms, ALogThatRunsBackwardsIsNamed) {
   const std::string backwards = "ts=1700000009 op=get v=1\nts=1700000008 op=set v=1\nts=1700000007 op=get v=0\n";
   EXPECT_TRUE(Exits(Map(backwards), 2, "log:2: the log runs backwards"));
-  EXPECT_TRUE(Exits(Map(backwards, "[time |-> event.ts, clock_error |-> 0]"), 3, "log:2: error[time-order]"));
+  EXPECT_TRUE(Exits(Map(backwards, "[time |-> event.ts, clock_error |-> 0]", {"--strict"}), 0));
+  EXPECT_TRUE(Exits(Map(backwards, "[time |-> event.ts, clock_error |-> 0]", {"--order", "file"}), 3,
+                    "log:2: error[time-order]"));
   const std::string jitter = "at=5 op=set v=1\nat=4 op=get v=1\nat=6 op=get v=1\n";
   EXPECT_TRUE(Exits(Map(jitter, "[time |-> event.at, clock_error |-> 1]", {"--strict"}), 0));
   EXPECT_TRUE(Exits(Map(jitter, "[time |-> event.at]", {"--strict"}), 2, "[time-goes-back]"));

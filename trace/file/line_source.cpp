@@ -184,7 +184,8 @@ Status LineSource::FinishLogEvent(LocatedEvent& out, LeftOut& left_out) {
   if (options_.is_foreign && !has_header_ && !is_numbered && !is_sorted) direction_.Note(out, input_.path(), record);
   const std::string_view text = record.source.resource == 0 ? record.text : std::string_view();
   if (options_.keeps_stamps) out.stamp_ns = clock_.Read(event, text);
-  if (stamps_) stamps_->Apply(out, text, is_numbered);
+  if (stamps_ && !options_.stamp_order->misplaced_noise.empty()) out.file = input_.path();
+  if (stamps_) stamps_->Apply(out, text, is_numbered, record.source.resource != 0);
   if ((is_text || options_.is_verbatim || options_.wait) && event.id.node.empty()) event.id.node = options_.log.name;
   if (out.has_plain_clock && !options_.allows_plain_clocks) {
     return Error{.kind = ErrorKind::kMixedForms,

@@ -88,6 +88,7 @@ ReadWarnings UnreadEntries(const std::vector<std::string>& paths, const std::set
       const fs::path& name = entry->path();
       if (!entry->is_directory(ignored) && (HasTraceName(name) || BelongsBesideTrace(name))) continue;
       if (also_read.contains(name.string())) continue;
+      if (entry->is_regular_file(ignored) && entry->file_size(ignored) == 0) continue;  // it hides nothing
       const auto is_it = [&](const std::string& named) { return fs::equivalent(named, name, ignored); };
       if (std::none_of(paths.begin(), paths.end(), is_it)) unread.push_back(name);
     }

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "trace/value/doubt_kind.h"
+#include "trace/value/line_template.h"
 
 namespace kelpie::diff {
 
@@ -122,6 +123,12 @@ void LineMeasures::NoteCutFields(const ReadLine& read) {
     NoteLimit(read,
               "only the first " + std::to_string(LogLine::kElementsMax) + " elements of " + name + " were compared",
               Limit::kElements);
+  }
+  if (read.line.is_kind_cut) {
+    NoteLimit(read,
+              "only the words in the first " + std::to_string(trace::kTemplateBytesMax) +
+                  " bytes of this message were compared",
+              Limit::kKindBytes);
   }
 }
 

@@ -30,6 +30,27 @@ bool IsPartOfOperation(const trace::Event& event) {
   return event.kind == trace::EventKind::kCall || event.kind == trace::EventKind::kReturn;
 }
 
+const trace::Value* FieldNamed(const std::vector<trace::Value::Field>& fields, std::string_view name) {
+  const auto field = std::ranges::find(fields, name, &trace::Value::Field::first);
+  return field == fields.end() ? nullptr : &field->second;
+}
+
+// Whether the line of a log is a header of the trace format, with constants.
+bool GivesConstants(const trace::Event& event) {
+  const trace::Value* const header =
+      event.log && event.claims.size() == 1 ? FieldNamed(event.claims[0].args.named, "header") : nullptr;
+  const trace::Value* const format = header != nullptr ? FieldNamed(header->fields(), "format") : nullptr;
+  return format != nullptr && format->text().starts_with("kelpie.trace/") &&
+         FieldNamed(header->fields(), "constants") != nullptr;
+}
+
+bool BeginsXml(const trace::Event& event) {
+  if (!event.log || event.claims.size() != 1) return false;
+  const trace::Value* text = FieldNamed(event.claims[0].args.named, "text");
+  if (text == nullptr) text = FieldNamed(event.log->parts, "text");
+  return text != nullptr && text->text().starts_with("<?xml ");
+}
+
 }  // namespace
 
 EventMapper::Mapped EventMapper::MapLine(const trace::Event& event, const refine::EventReference& where) {
@@ -63,6 +84,11 @@ EventMapper::Mapped EventMapper::Map(const trace::Event& event, observe::LinePla
   if (!has_taken_) [[unlikely]] {
     has_taken_ = !mapped.ok() || !mapped.value().event.claims.empty() || IsPartOfOperation(event);
     if (!has_taken_) NoteIfOtherNotation(event, place);
+    if (!has_taken_ && !withheld_ && !mapped.value().is_declared && !use_.MayRead("header") && GivesConstants(event)) {
+      withheld_ = {trace::DoubtKind::kUnreadPart, DoubtPlaceOf(place),
+                   "under LogFields a header is a line like any other, so its constants were not used; give them by "
+                   "--constant or from LogLines[1], and describe the line in IgnoredLines"};
+    }
   }
   if (mapped.ok() && mapped.value().terms.is_mapped) line_doubts_.NoteTaken();
   if (event.log) RejectIfMisread(event, place, mapped);
@@ -244,6 +270,11 @@ void EventMapper::NoteIfOtherNotation(const trace::Event& event, observe::LinePl
   const bool is_text = event.log && event.log->is_text;
   if (std::exchange(has_only_text_, has_only_text_ && is_text) && !is_text && lacks_header_) other_notation_.reset();
   if (other_notation_) return;
+  if (BeginsXml(event)) {
+    other_notation_ = {trace::DoubtKind::kUnreadPart, DoubtPlaceOf(place),
+                       "this file is XML, which is read only as lines of text; export it as CSV or JSON lines"};
+    return;
+  }
   lacks_header_ = has_only_text_ && !use_.MayRead("text") && trace::file::IsTableName(place.path);
   if (lacks_header_) {
     other_notation_ = {trace::DoubtKind::kUnreadPart, DoubtPlaceOf(place),
@@ -286,8 +317,14 @@ std::optional<observe::SaidEvent> EventMapper::Try(const trace::Event& event, ob
 bool EventMapper::IsStep(const trace::file::LocatedEvent& line) {
   if (line.event.kind != trace::EventKind::kStep) return IsPartOfOperation(line.event);
   if (!trace::file::ContinuationOf(line.event).is_record()) return false;
-  std::optional<Mapped> mapped = TranslateOnTrial(trace::file::WithoutReaderNotes(line.event), {line.file, line.line});
-  return !mapped || !mapped->ok() || !mapped->value().event.claims.empty();
+  const auto is_step = [&](const trace::Event& event) {
+    std::optional<Mapped> mapped = TranslateOnTrial(event, {line.file, line.line});
+    return !mapped || !mapped->ok() || !mapped->value().event.claims.empty();
+  };
+  const trace::Event event = trace::file::WithoutReaderNotes(line.event);
+  if (is_step(event)) return true;
+  const auto without_text = use_.may_notice_text() ? WithoutLineText(event) : std::nullopt;
+  return without_text && WouldTake(*without_text, {line.file, line.line});
 }
 
 bool EventMapper::WouldTake(const trace::Event& event, observe::LinePlace place) {

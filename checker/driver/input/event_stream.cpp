@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "checker/base/assert.h"
-#include "trace/file/log/stamp_order.h"
 #include "trace/file/run.h"
 
 namespace kelpie::driver {
@@ -71,11 +70,12 @@ EventStream EventStream::Rewind() const {
   trace::order::MergeOptions reading = reading_;
   reading.thread_after = 0;
   EventStream again(path_, std::move(reading));
-  if (end_) again.TrackEnd();
+  if (end_) again.TrackEnd(is_step_);
   return again;
 }
 
-void EventStream::TrackEnd() {
+void EventStream::TrackEnd(trace::file::IsStep is_step) {
+  is_step_ = std::move(is_step);
   end_.emplace();
   if (merged_) end_->Expect(CheckedHeader());
 }
@@ -111,8 +111,20 @@ trace::file::LocatedEvent* EventStream::Read() {
   for (const trace::Claim& claim : event.claims) {
     if (!claim.spec.empty()) NoteSpec(claim.spec, **next);
   }
-  if (end_) end_->Note(event, (*next)->file, (*next)->line);
+  if (end_) NoteForEnd(**next);
   return *next;
+}
+
+void EventStream::NoteForEnd(const trace::file::LocatedEvent& located) {
+  const trace::Event& event = located.event;
+  if (event.kind == trace::EventKind::kEnd) stepping_nodes_.clear();
+  const bool is_plain_line = event.log && event.kind == trace::EventKind::kStep && event.group.empty() &&
+                             event.claims.size() == 1 && event.claims[0].steps.empty();
+  if (is_step_ && is_plain_line && !stepping_nodes_.contains(event.id.node)) {
+    if (!is_step_(located)) return;
+    stepping_nodes_.insert(event.id.node);
+  }
+  end_->Note(event, located.file, located.line);
 }
 
 void EventStream::NoteSpec(const std::string& spec, const trace::file::LocatedEvent& located) {

@@ -13,11 +13,13 @@
 #include <deque>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "checker/observe/group_joiner.h"
 #include "checker/refine/run_end.h"
 #include "checker/refine/verdict.h"
+#include "trace/file/log/stamp_order.h"
 #include "trace/order/merged_trace.h"
 
 namespace kelpie::driver {
@@ -49,8 +51,9 @@ class EventStream {
   // Only the end of a trace shows which event of a group is its last. With this, a stream that cannot rewind reads
   // ahead to its end at the first group; without it, that group is an error.
   void AllowReadingAhead() { may_read_ahead_ = true; }
-  // Call it before the first event, for end().
-  void TrackEnd();
+  // Call it before the first event, for end(). A line of a log for which `is_step` is false opens no node; that
+  // function lives as long as this stream and its rewound copies are read.
+  void TrackEnd(trace::file::IsStep is_step = nullptr);
 
   // The event that was returned last, as its file has it unless the caller changed it, and its place.
   [[nodiscard]] const trace::file::LocatedEvent& written() const { return *written_; }
@@ -78,6 +81,7 @@ class EventStream {
  private:
   // Null at the end and at an error of the files.
   trace::file::LocatedEvent* Read();
+  void NoteForEnd(const trace::file::LocatedEvent& located);
   void NoteSpec(const std::string& spec, const trace::file::LocatedEvent& located);
   [[nodiscard]] trace::Event* Join(const trace::Event& member);
   [[nodiscard]] observe::GroupSizes CountGroups();
@@ -92,6 +96,8 @@ class EventStream {
   std::optional<trace::Place> first_loss_;
   std::optional<observe::GroupJoiner> groups_;  // from the first group on
   std::optional<refine::RunEnd> end_;
+  trace::file::IsStep is_step_;
+  std::set<std::string> stepping_nodes_;  // since the last end; their further lines need not be classified
   std::map<std::string, std::string> silent_nodes_;
   std::map<std::string, trace::Place> unlisted_specs_;
   bool has_end_event_ = false;

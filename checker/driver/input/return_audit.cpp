@@ -30,6 +30,7 @@ trace::Place PlaceOfEvent(const refine::EventReference& where) {
 void ReturnAudit::Note(const trace::Event& event, const refine::EventReference& where) {
   if (event.kind == trace::EventKind::kCall) {
     const trace::Claim* const claim = OperationClaimOf(event, spec_);
+    if (!timed_out_.empty()) timed_out_.erase(event.operation);
     const auto early = early_.empty() ? decltype(early_)::node_type() : early_.extract(event.operation);
     open_[event.operation] = {where.index, early ? early.mapped() : unpaired_count_, claim != nullptr,
                               claim != nullptr && (!is_mapped_ || !claim->spec.empty())};
@@ -37,6 +38,12 @@ void ReturnAudit::Note(const trace::Event& event, const refine::EventReference& 
     if (trace::file::IsUnusableAnswer(event)) NoteUnpaired(event, where, "this line was ignored: " + event.log->lack);
   } else if (const auto call = open_.extract(event.operation)) {
     NoteValues(event, where, call.mapped());
+    if (event.outcome == trace::Outcome::kUnknown && call.mapped().is_checked) timed_out_.insert(event.operation);
+  } else if (event.outcome != trace::Outcome::kUnknown && timed_out_.contains(event.operation)) {
+    if (late_return_) return;
+    late_return_.emplace(trace::DoubtKind::kUnpairedReturn, PlaceOfEvent(where),
+                         trace::QuotedString(event.operation) +
+                             " has returned before with an unknown outcome, so this outcome was not used");
   } else if (event.claims.empty() && event.outcome != trace::Outcome::kUnknown) {
     NoteUnpaired(event, where, "this return of " + trace::QuotedString(event.operation) + " has no call");
   }
@@ -67,6 +74,7 @@ void ReturnAudit::NoteValues(const trace::Event& event, const refine::EventRefer
 trace::Doubts ReturnAudit::Doubts() const {
   trace::Doubts doubts;
   if (unread_values_) doubts.push_back(*unread_values_);
+  if (late_return_) doubts.push_back(*late_return_);
   const Call* first = nullptr;
   for (const auto& [operation, call] : open_) {
     const bool may_have_returned = call.is_checked && call.first_unpaired < unpaired_count_;

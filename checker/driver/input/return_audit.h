@@ -5,13 +5,14 @@
 //   for (const trace::Doubt& doubt : audit.Doubts()) ...
 //
 // A call without a return need not take effect. So a return that ends no call matters only if a checked call that it
-// might belong to never returns. Memory: the open operations.
+// might belong to never returns, or has an unknown outcome. Memory: the open operations, and those with that outcome.
 #pragma once
 
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <unordered_map>
+#include <unordered_set>
 #include <utility>
 #include <vector>
 
@@ -52,6 +53,8 @@ class ReturnAudit {
   std::size_t unpaired_count_ = 0;
   std::unordered_map<std::string, std::size_t> early_;  // unpaired returns whose call may come later in this order
   std::optional<trace::Doubt> unread_values_;
+  std::unordered_set<std::string> timed_out_;  // checked operations whose return had an unknown outcome
+  std::optional<trace::Doubt> late_return_;    // of one of those
 };
 
 }  // namespace kelpie::driver

@@ -164,13 +164,20 @@ report::CheckCase TraceInput::BadCase(observe::BadInput bad, std::optional<refin
 std::optional<trace::file::StampOrder> TraceInput::FindStampOrder(const std::string& path) {
   trace::file::ReaderOptions reader = reading_.lanes.reader;
   reader.copy = nullptr;
-  // A trace with a header needs no side.
-  std::vector<SpecSide> sides;
-  return trace::file::FindStampOrder(path, reader, [&](const trace::file::LocatedEvent& line) {
-    while (sides.size() < spec_files_.size()) sides.push_back(LoadSide(spec_files_[sides.size()]));
-    return sides.empty() ||
-           std::ranges::any_of(sides, [&](SpecSide& side) { return !side.mapper || side.mapper->IsStep(line); });
-  });
+  return trace::file::FindStampOrder(path, reader, LazyStepTest());
+}
+
+std::set<trace::file::StampOrder::Line> TraceInput::FindMisplacedNoise() {
+  return trace::file::FindMisplacedNoise(path(), reading_.lanes.reader, LazyStepTest());
+}
+
+// A trace with a header needs no side.
+trace::file::IsStep TraceInput::LazyStepTest() {
+  return [this, sides = std::make_shared<std::vector<SpecSide>>()](const trace::file::LocatedEvent& line) {
+    while (sides->size() < spec_files_.size()) sides->push_back(LoadSide(spec_files_[sides->size()]));
+    return sides->empty() ||
+           std::ranges::any_of(*sides, [&](SpecSide& side) { return !side.mapper || side.mapper->IsStep(line); });
+  };
 }
 
 bool TraceInput::is_complete_file() const { return !options_.follow && !trace::file::IsReadOnce(path()); }

@@ -14,6 +14,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <tl/expected.hpp>
 #include <vector>
@@ -77,6 +78,8 @@ class TraceInput {
   [[nodiscard]] EventStream Reopen() const;
   // The order of the time stamps in the log or its copy at `path`, by the clocks of the lines that rules take.
   [[nodiscard]] std::optional<trace::file::StampOrder> FindStampOrder(const std::string& path);
+  // Requires: the stamps sort the lines of a finished log.
+  [[nodiscard]] std::set<trace::file::StampOrder::Line> FindMisplacedNoise();
   [[nodiscard]] const load::MappingFiles& mappings() const;
   [[nodiscard]] bool has_log_fields() const { return has_log_fields_; }
 
@@ -105,6 +108,7 @@ class TraceInput {
   using Failure = std::optional<report::CheckCase>;
 
   [[nodiscard]] trace::order::MergeOptions MergeOptionsOfReading() const;
+  [[nodiscard]] trace::file::IsStep LazyStepTest();
   [[nodiscard]] bool FoundScattered() const;
   [[nodiscard]] bool MustSortByTime(const std::vector<report::CheckCase>& cases);
   [[nodiscard]] bool NeedsAllStates(const std::vector<report::CheckCase>& cases);

@@ -575,11 +575,16 @@ trace::Status PreviewTimes(const std::string& path, trace::file::ReaderOptions o
 }
 
 trace::Status OrderByStamps(const std::string& path, std::int64_t clock_error_ns, const trace::file::IsStep& is_step,
-                            trace::file::ReaderOptions& options) {
+                            trace::file::ReaderOptions& options,
+                            std::optional<trace::file::TimeStamp::Clock> stated_clock = {}) {
   if (options.stamp_order && options.stamp_order->is_declared) return {};  // another reading has brought it
   std::error_code ignored;
   if (path != "-" && !std::filesystem::exists(path, ignored)) return {};  // the reader reports that
-  std::optional<trace::file::StampOrder> order = trace::file::FindStampOrder(path, options, is_step);
+  // The survey has to list the logs as the readers will.
+  trace::file::ReaderOptions surveyed = options;
+  surveyed.stamp_order = std::make_shared<const trace::file::StampOrder>(
+      trace::file::StampOrder{.is_declared = true, .stated_clock = stated_clock});
+  std::optional<trace::file::StampOrder> order = trace::file::FindStampOrder(path, surveyed, is_step);
   if (!order || !order->clocks.begin()->second.first.has_unit()) {
     const bool is_pipe = trace::file::IsReadOnce(path);
     return trace::Error{
@@ -625,11 +630,7 @@ trace::Status BindLogFields(const std::shared_ptr<const program::Program>& modul
   const bool is_wanted = sorting == TimeSorting::kAlways || goes_back || fields->clock().has_only_cyclic_times();
   if (is_wanted && sorting != TimeSorting::kNever && fields->may_sort() && !trace::file::IsReadOnce(path)) {
     const std::int64_t clock_error = fields->SortByTime();
-    if (!reader.stamp_order) {
-      reader.stamp_order = std::make_shared<const trace::file::StampOrder>(
-          trace::file::StampOrder{.stated_clock = fields->clock().kind()});
-    }
-    status = OrderByStamps(path, clock_error, is_step, reader);
+    status = OrderByStamps(path, clock_error, is_step, reader, fields->clock().kind());
   }
   reading.lanes.is_file_order = !fields->is_causal && !(reader.stamp_order && reader.stamp_order->sorts_lines);
   fields->ScaleClockError();

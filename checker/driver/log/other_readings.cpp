@@ -18,7 +18,7 @@ const trace::Value* FindInReading(const ReadingFields& fields, std::string_view 
 }
 
 // A step in the place of `line`, with these fields.
-trace::Event ReadingOf(const trace::Event& line, ReadingFields fields) {
+trace::Event EventWithFields(const trace::Event& line, ReadingFields fields) {
   trace::Event reading{.id = line.id};
   if (line.log && !line.log->IsOwn("node") && FindInReading(fields, "node") == nullptr)
     fields.emplace_back("node", trace::Value::String(line.id.node));
@@ -55,7 +55,7 @@ void AddLoosePairs(std::string_view text, const LineUse& use, ReadingFields& fie
 bool OtherReadings::IsTaken(const trace::Event& line) const {
   const std::optional<observe::SaidEvent> said = trial_(line);
   if (!said) return false;
-  const std::optional<observe::SaidEvent> empty = trial_(ReadingOf(line, {{"text", trace::Value::String("")}}));
+  const std::optional<observe::SaidEvent> empty = trial_(EventWithFields(line, {{"text", trace::Value::String("")}}));
   return !empty || empty->terms.rule != said->terms.rule || empty->event.claims != said->event.claims;
 }
 
@@ -76,8 +76,9 @@ bool OtherReadings::HasSeveralOperations(const trace::file::InnerLines& inner) c
     return field.first != "text" && use_.MayRead(field.first);
   };
   const auto has_fields = [&](const trace::Value& line) { return std::ranges::count_if(line.fields(), is_read) > 1; };
-  const bool are_copies = inner.cause == InnerCause::kRepeatedKeys && inner.lines.size() == 2 &&
-                          !Differ(ReadingOf({}, inner.lines[0].fields()), ReadingOf({}, inner.lines[1].fields()));
+  const bool are_copies =
+      inner.cause == InnerCause::kRepeatedKeys && inner.lines.size() == 2 &&
+      !Differ(EventWithFields({}, inner.lines[0].fields()), EventWithFields({}, inner.lines[1].fields()));
   return !are_copies && std::ranges::count_if(inner.lines, has_fields) > 1;
 }
 
@@ -89,7 +90,7 @@ bool OtherReadings::HasTakenEvent(const trace::Event& span, const trace::file::I
     return use_.MayRead(field.first) && (value == nullptr || *value != field.second);
   };
   return std::ranges::any_of(events.lines, [&](const trace::Value& event) {
-    return std::ranges::any_of(event.fields(), adds_to_span) && IsTaken(ReadingOf(span, event.fields()));
+    return std::ranges::any_of(event.fields(), adds_to_span) && IsTaken(EventWithFields(span, event.fields()));
   });
 }
 
@@ -102,7 +103,7 @@ bool OtherReadings::IsMisread(const trace::Event& line, const trace::file::Inner
   const bool is_likely = inner.cause != InnerCause::kRepeatedKeys && inner.cause != InnerCause::kPieces;
   std::optional<trace::Event> taken;
   for (const trace::Value& fields : inner.lines) {
-    trace::Event reading = ReadingOf(line, fields.fields());
+    trace::Event reading = EventWithFields(line, fields.fields());
     if (!IsTaken(reading)) continue;
     if (taken && (inner.cause != InnerCause::kRepeatedKeys || Differ(reading, *taken))) return true;
     taken = std::move(reading);
@@ -119,12 +120,12 @@ bool OtherReadings::TakesException(const trace::Event& line) const {
     if (const std::size_t colon = value.text().find(": "); colon != std::string::npos)
       value = trace::Value::String(value.text().substr(colon + 2));
   }
-  return !IsTaken(ReadingOf(line, std::move(fields)));
+  return !IsTaken(EventWithFields(line, std::move(fields)));
 }
 
 bool OtherReadings::TakesOneOf(const trace::Event& line, const trace::file::InnerLines& inner) const {
   return std::ranges::any_of(inner.lines,
-                             [&](const trace::Value& one) { return IsTaken(ReadingOf(line, one.fields())); });
+                             [&](const trace::Value& one) { return IsTaken(EventWithFields(line, one.fields())); });
 }
 
 std::optional<std::string> OtherReadings::FindOtherNotation(const trace::Event& line) const {
@@ -135,7 +136,7 @@ std::optional<std::string> OtherReadings::FindOtherNotation(const trace::Event& 
   for (const auto& [name, value] : written) AddLoosePairs(value.text(), use_, fields, example);
   if (const trace::Value* const text = line.log ? FindInReading(line.log->parts, "text") : nullptr)
     AddLoosePairs(text->text(), use_, fields, example);
-  if (example.empty() || fields == written || !IsTaken(ReadingOf(line, std::move(fields)))) return std::nullopt;
+  if (example.empty() || fields == written || !IsTaken(EventWithFields(line, std::move(fields)))) return std::nullopt;
   return example;
 }
 

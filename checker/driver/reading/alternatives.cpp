@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "checker/driver/reading/clock_guesses.h"
 #include "checker/driver/reading/second_check.h"
 #include "trace/file/log/related_logs.h"
 #include "trace/value/doubt_kind.h"
@@ -97,7 +98,8 @@ std::optional<Alternative> WithOlderParts(LogSurvey& survey, const Attempt& atte
 }  // namespace
 
 std::span<const Guess> AllGuesses() {
-  static constexpr std::array<Guess, 3> kGuesses = {WithProcessesApart, WithoutCopies, WithOlderParts};
+  static constexpr std::array<Guess, 5> kGuesses = {WithProcessesApart, WithoutCopies, WithOlderParts, InOneZone,
+                                                    WithoutCoarseClocks};
   return kGuesses;
 }
 

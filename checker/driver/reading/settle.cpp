@@ -35,6 +35,7 @@ class Settlement {
   Attempt Run() {
     const bool is_by_entity = engine_.kind == Engine::Kind::kByEntity;
     Attempt attempt = is_by_entity ? CheckByEntityFirst() : CheckWholeLogFirst();
+    if (survey_.may_check_again()) KeepNoiseInPlace(attempt);
     if (!is_by_entity) CompareOrders(survey_, second_, attempt);
     if (!is_by_entity && !attempt.has_header) DoubtSkippedPart(attempt);
     if (!survey_.is_whole_check()) return attempt;
@@ -105,6 +106,23 @@ class Settlement {
     return RunEngine(engine_, std::move(input));
   }
 
+  // Where a stamp decreases, the reader lets lines with equal stamps change places. It cannot know that a line is
+  // ignored, and so may free steps that nothing but such a line divides. That only adds orders, so only a pass can be
+  // wrong.
+  void KeepNoiseInPlace(Attempt& attempt) const {
+    const trace::file::StampOrder* const own = attempt.input->reading().lanes.reader.stamp_order.get();
+    const std::vector<refine::Verdict> verdicts = VerdictsOf(attempt);
+    if (own == nullptr || !own->sorts_lines || !own->has_decrease || !*own->has_decrease ||
+        std::ranges::count(verdicts, refine::Verdict::kConforms) == 0)
+      return;
+    trace::file::StampOrder order = *own;
+    order.misplaced_noise = attempt.input->FindMisplacedNoise();
+    if (order.misplaced_noise.empty()) return;
+    const Reading reading = InStampOrder(attempt.input->corrected_reading(), std::move(order));
+    // A pass stays that of the first reading, by which `recheck` numbers the events of its witness.
+    if (VerdictsOf({.cases = second_.Under(reading)}) != verdicts) attempt = RunEngine(engine_, reading, options_);
+  }
+
   void Compare(const Alternative& alternative, Attempt& attempt) const {
     const std::vector<report::CheckCase> others = second_.Under(alternative.reading);
     for (std::size_t i = 0; i < attempt.cases.size(); ++i) {
@@ -168,7 +186,9 @@ Reading ReadingOf(const report::CheckCase& checked) {
   Reading reading{checked.trace};
   if (!checked.reading) return reading;
   const trace::file::ReaderOptions& reader = checked.reading->lanes.reader;
-  if (reader.stamp_order && !reader.stamp_order->is_declared) reading.stamp_order = reader.stamp_order;
+  // LogFields finds its own order again.
+  if (reader.stamp_order && (!reader.stamp_order->is_declared || !reader.stamp_order->misplaced_noise.empty()))
+    reading.stamp_order = reader.stamp_order;
   reading.sorts_by_time = reader.stamp_order && reader.stamp_order->stated_clock;
   if (reader.own_fields) reading.own_fields = *reader.own_fields;
   return reading;

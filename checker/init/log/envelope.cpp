@@ -262,13 +262,9 @@ std::vector<std::int64_t> TimesOfNumbers(const LogSample& sample, const StampOf&
 
 // `node`: the expression that names the writer of a line.
 bool ProposeStampOrder(const std::string& node, LogSample& sample, EnvelopeProposal& envelope) {
-  constexpr std::int64_t kDateMin = 1'400'000'000'000'000;  // a count since 1970, in any unit of LogClock
-  std::string expression;  // of `time`; empty: `check` finds the stamps itself, and then sorts late lines too
-  std::vector<std::int64_t> times = TimesOfStamps(sample, [&](std::size_t i) {
-    const auto leading = trace::file::FindLeadingStamp(StampInText(sample.lines[i]));
-    return leading ? std::optional(leading->stamp) : std::nullopt;
-  });
-  envelope.reads_text = !times.empty();
+  std::string expression;  // of `time`; empty: `check` finds the stamps itself
+  std::vector<std::int64_t> times = TimesOfStamps(sample, [&](std::size_t i) { return sample.lines[i].stamp; });
+  for (std::size_t i = 0; i < times.size(); ++i) sample.lines[i].time_ns = times[i];
   for (const Column& column : envelope.columns) {
     if (!times.empty() || !IsStampName(column.name)) continue;
     expression = column.expression;
@@ -280,9 +276,6 @@ bool ProposeStampOrder(const std::string& node, LogSample& sample, EnvelopePropo
     };
     times = TimesOfStamps(sample, [&](std::size_t i) { return trace::file::ParseStamp(text_of(i)); });
     if (times.empty()) times = TimesOfNumbers(sample, text_of);
-    const bool is_usual = column.name == "ts" || column.name == "time" || column.name == "timestamp" ||
-                          column.name == "@timestamp" || column.name == "asctime";
-    if (is_usual && !times.empty() && std::ranges::max(times) >= kDateMin) expression.clear();
   }
   if (times.empty()) return false;
   std::ranges::stable_sort(sample.lines, {}, [&](const Line& line) { return times[line.first]; });
@@ -314,7 +307,7 @@ std::string WriterOfLines(const LogSample& sample, const std::vector<Column>& co
   const Column* const found = FindColumn(columns, sample.lines.size(), [&](const Column& column) {
     const auto is_like_it = [&](const std::string& name) { return Similarity(name, column.name) == kSameName; };
     const auto has_it = [&](const Line& line) {
-      return column.At(line.first) != nullptr || (line.fields.fields().size() == 1 && StampInText(line).empty());
+      return column.At(line.first) != nullptr || (line.fields.fields().size() == 1 && !line.stamp);
     };
     return IsOneOf(column.name, {"pid", "process", "processid"}) && column.HasOnly(trace::ValueKind::kInt) &&
            column.DistinctScalars().size() > 1 && std::ranges::all_of(sample.lines, has_it) &&
@@ -349,13 +342,6 @@ void ProposeOrder(LogSample& sample, const resolve::ResolvedSpec& spec, Envelope
 }
 
 }  // namespace
-
-std::string StampInText(const Line& line) {
-  const auto own = std::ranges::find(line.fields.fields(), "text", &trace::Value::Field::first);
-  const std::string& text = own != line.fields.fields().end() ? own->second.text() : line.text;
-  const std::optional<trace::file::LeadingStamp> stamp = trace::file::FindLeadingStamp(text);
-  return stamp ? text.substr(stamp->begin, stamp->end - stamp->begin) : "";
-}
 
 bool IsNodeName(const Column& column) {
   return column.position == 0 &&

@@ -29,7 +29,6 @@ struct EnvelopeProposal {
   std::string definitions;             // of the operators that the keys and the columns apply
   bool is_file_order = true;           // the lines are steps, and each follows the one before it
   bool has_operations = false;
-  bool reads_text = false;   // the order needs the stamps in it, also of lines whose fields lack it
   bool has_prefixes = true;  // the first lines of the sample are a run of their own
 
   // What the rules see: the lines, or for each call a record with the fields `call` and `return`.
@@ -39,9 +38,6 @@ struct EnvelopeProposal {
 
 // If the lines have vector clocks, it sorts them so that causes come first. It sorts several logs by their stamps.
 [[nodiscard]] EnvelopeProposal ProposeEnvelope(LogSample& sample, const resolve::ResolvedSpec& spec);
-
-// The time stamp with which the text of a line begins; empty if it has none.
-[[nodiscard]] std::string StampInText(const Line& line);
 
 [[nodiscard]] bool IsNodeName(const Column& column);
 [[nodiscard]] bool IsResultName(const Column& column);

@@ -8,6 +8,7 @@
 #include "checker/init/proposal/names.h"
 #include "trace/file/log/inner_lines.h"
 #include "trace/file/log/log_folder.h"
+#include "trace/file/log/stamp_order.h"
 #include "trace/file/trace_reader.h"
 #include "trace/value/doubt_kind.h"
 #include "trace/value/printable.h"
@@ -155,11 +156,16 @@ trace::Result<LogSample> ReadSample(const std::string& path, std::uint64_t lines
   trace::Result<trace::file::Logs> logs = trace::file::ListLogs(path, options);
   if (!logs.ok()) return logs.TakeError();
   LogSample sample{{}, 0, true, logs->warnings};
-  for (const trace::file::Log& log : logs->all) {
+  std::optional<trace::file::TimeStamp> stamp;
+  const auto survey = std::make_shared<const trace::file::StampOrder>(trace::file::StampOrder{
+      .sorts_lines = false, .survey = [&stamp](const trace::file::TimeStamp& found) { stamp = found; }});
+  for (trace::file::Log& log : logs->all) {
+    log.options.stamp_order = survey;
     trace::Result<trace::file::TraceReader> reader = trace::file::TraceReader::Open(log.path, log.options);
     if (!reader.ok()) return WithHintForTraces(reader.TakeError());
     trace::file::LocatedEvent read;
     for (std::uint64_t count = 0;; ++count) {
+      stamp.reset();
       trace::Result<bool> more = reader->Next(read);
       if (!more.ok()) return more.TakeError();
       if (!*more) break;
@@ -176,6 +182,7 @@ trace::Result<LogSample> ReadSample(const std::string& path, std::uint64_t lines
       const std::size_t index = sample.lines.size();
       sample.lines.push_back({RecordOf(read.event.claims[0].args.named), file + ":" + std::to_string(read.line),
                               sample.log_count, true, index, index});
+      sample.lines.back().stamp = stamp;
       for (std::size_t i = 0; read.event.log && i < read.event.log->parts.size(); ++i) {
         if (const auto& [name, part] = read.event.log->parts[i]; name == "text") sample.lines.back().text = part.text();
       }

@@ -13,6 +13,7 @@
 #include <string_view>
 #include <vector>
 
+#include "trace/file/log/time_stamp.h"
 #include "trace/file/read_warning.h"
 #include "trace/value/result.h"
 #include "trace/value/value.h"
@@ -30,6 +31,8 @@ struct Line {
   std::size_t last = 0;
   std::string text = {};  // the line as it is written, if `fields` lacks it
   bool is_tied = false;   // the logs are ordered by their stamps, and the line before it has the same one
+  std::optional<trace::file::TimeStamp> stamp = {};  // as `check` finds it
+  std::optional<std::int64_t> time_ns = {};          // on the scale of all logs, if those stamps order them
 };
 
 struct LogSample {

@@ -199,11 +199,12 @@ std::optional<ConstantProposal> ProposeConstant(const program::Program& program,
     const std::int64_t least = model != nullptr ? model->term->integer : needed;
     // A bound that this log respects may be a rule of the protocol, such as the number of attempts.
     if (model != nullptr && needed <= least && !seen.is_of_process) return std::nullopt;
-    return ConstantProposal{name,
-                            trace::Value::Int(std::max(needed, least)),
-                            "by the greatest value of " + seen.field,
-                            {ConstantOrigin::Form::kGreatest, seen.fields, trace::Value::Int(least), -seen.overhang},
-                            model != nullptr && needed <= least};
+    // Any log may say how many processes it has. One that set its own bound could never exceed it.
+    const ConstantOrigin origin{ConstantOrigin::Form::kGreatest,
+                                seen.is_of_process ? seen.fields : std::vector<FieldValues>(), trace::Value::Int(least),
+                                -seen.overhang};
+    return ConstantProposal{name, trace::Value::Int(std::max(needed, least)), "by the greatest value of " + seen.field,
+                            origin, model != nullptr && needed <= least};
   }
   if (model != nullptr) return std::nullopt;
   if (IsOnlyAName(*program.spec, constant) && !HasWord(name, {"max", "min", "init", "initial", "limit"}))

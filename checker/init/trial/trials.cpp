@@ -1,6 +1,7 @@
 #include "checker/init/trial/trials.h"
 
 #include <algorithm>
+#include <array>
 #include <filesystem>
 #include <fstream>
 #include <stdexcept>
@@ -38,6 +39,25 @@ std::string NameOfCopy(std::size_t log) {
   std::string name = "aaaa.log";
   for (std::size_t at = 4; at-- > 0; log /= 26) name[at] = static_cast<char>('a' + log % 26);
   return name;
+}
+
+// A day later, because a log without dates may begin before the first day of 1970.
+std::string StampText(std::int64_t time_ns) {
+  constexpr std::int64_t kNsPerSecond = 1'000'000'000;
+  const std::int64_t later_ns = time_ns + 86'400 * kNsPerSecond;
+  const std::int64_t seconds = later_ns / kNsPerSecond;
+  std::int64_t day = seconds / 86'400;
+  std::int64_t month = 0;  // since 1970
+  const auto days_of = [](std::int64_t one) {
+    constexpr std::array<int, 12> kDays = {31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31};
+    const std::int64_t year = 1970 + one / 12;
+    return kDays[one % 12] + (one % 12 == 1 && year % 4 == 0 && (year % 100 != 0 || year % 400 == 0) ? 1 : 0);
+  };
+  for (; day >= days_of(month); ++month) day -= days_of(month);
+  const auto two = [](std::int64_t number) { return std::to_string(100 + number).substr(1); };
+  return std::to_string(1970 + month / 12) + "-" + two(month % 12 + 1) + "-" + two(day + 1) + "T" +
+         two(seconds / 3'600 % 24) + ":" + two(seconds / 60 % 60) + ":" + two(seconds % 60) + "." +
+         std::to_string(kNsPerSecond + later_ns % kNsPerSecond).substr(1) + "Z";
 }
 
 }  // namespace
@@ -115,9 +135,7 @@ std::string Trials::WriteLog(const std::vector<Line>& lines, std::size_t count) 
   for (std::size_t i = 0; i < count; ++i) {
     const std::string name = NameOfCopy(lines[i].log);
     auto& [text, line_count] = files[name];
-    // `check` finds a stamp at the beginning of a line, but not inside the field `text`.
-    if (const std::string stamp = inputs_.envelope.reads_text ? StampInText(lines[i]) : ""; !stamp.empty())
-      text += stamp + " ";
+    if (const std::optional<std::int64_t>& time_ns = lines[i].time_ns) text += StampText(*time_ns) + " ";
     trace::file::AppendJson(lines[i].fields, text);
     text += '\n';
     copied_.emplace(std::pair(name, ++line_count), i);

@@ -43,6 +43,13 @@ bool HasPair(std::string_view text, std::string_view name, std::string_view word
   return false;
 }
 
+std::string WithoutCaseAndMargins(std::string sentence) {
+  if (sentence.ends_with(' ')) sentence.pop_back();
+  if (sentence.starts_with(' ')) sentence.erase(0, 1);
+  for (char& c : sentence) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  return sentence;
+}
+
 std::string RuleTakesText(const std::string& name, const std::string& word) {
   return "a rule takes " + name + " = " + trace::QuotedString(word);
 }
@@ -108,7 +115,8 @@ std::string SimilarLines::TemplateOfLine(const Value& event) const {
     } else if (fields_.contains(name)) {
       text += trace::Utf8Prefix(*word, trace::kTemplateBytesMax);
     } else {
-      text += word->find(' ') == std::string::npos ? trace::TemplateOf(*word) : trace::TemplateOf(*word, names_);
+      text += word->find(' ') == std::string::npos ? trace::TemplateOf(*word)
+                                                   : WithoutCaseAndMargins(trace::TemplateOf(*word, names_));
     }
     text += '\t';
   }

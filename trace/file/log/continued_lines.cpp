@@ -92,6 +92,8 @@ bool IsSourceCode(std::string_view line) {
 bool NamesException(std::string_view line) {
   const std::string_view head = line.substr(0, std::min(line.find_first_of("={"), kPrefixBytesMax));
   if (head.find("Error: ") != kAbsent || head.find("Exception: ") != kAbsent) return true;
+  if (constexpr std::string_view kCause = "Caused by: "; head.starts_with(kCause))
+    return NamesException(head.substr(kCause.size()));
   const std::string_view name = head.substr(0, head.find(": "));
   const std::size_t dot = name.rfind('.');
   return name.size() < head.size() && name.find(' ') == kAbsent && dot < name.size() - 1 && name[dot + 1] >= 'A' &&
@@ -193,7 +195,8 @@ Continuation::Role ContinuedLines::RoleOfUnprefixed(std::string_view line, bool 
     return LineRole::kPart;
   if (last_ != Last::kPrefixed) return LineRole::kRecord;
   if (!FollowsError()) return LineRole::kUnprefixed;
-  return IsIndented(line) ? LineRole::kPart : LineRole::kAfterError;
+  // Node.js closes the properties of an error with a brace in the first column.
+  return IsIndented(line) || text == "}" ? LineRole::kPart : LineRole::kAfterError;
 }
 
 std::string ContinuedLines::WithoutTraces(std::string_view message) {

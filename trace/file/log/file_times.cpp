@@ -40,6 +40,7 @@ FileTimes::FileTimes(ReaderOptions options)
   options_.is_verbatim = options_.allows_plain_clocks = true;
   options_.envelope = nullptr;
   options_.own_fields = nullptr;
+  options_.stamp_order = nullptr;
   options_.buffer_bytes = std::min(options_.buffer_bytes, kBufferBytes);
 }
 

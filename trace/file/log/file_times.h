@@ -1,4 +1,4 @@
-// The times that the files of a folder cover. Private to this library.
+// The times that the files of a folder cover.
 //
 //   FileTimes times(options);
 //   const std::vector<SpanJoint> joints = JointsOf(times.SpansOf({{"0.log"}, {"1.log"}}));
@@ -46,12 +46,13 @@ class FileTimes {
   [[nodiscard]] std::optional<TimeStamp> FirstOf(const Parts& parts);
   // Sorted by beginning and end. Logs that have no stamp of the first one's clock are left out.
   [[nodiscard]] std::vector<TimeSpan> SpansOf(const std::vector<Parts>& logs);
+  // The time from `first` to the greatest stamp, or to one that is more than `enough` later.
+  [[nodiscard]] std::int64_t DurationOf(const Parts& parts, const TimeStamp& first,
+                                        std::int64_t enough = INT64_MAX) const;
 
  private:
   // Calls `visit` for each line, with its stamp if it has one, until it returns false.
   void Scan(const std::string& path, const std::function<bool(const std::optional<TimeStamp>&)>& visit) const;
-  // The time from `first` to the greatest stamp, or to one that is more than `enough` later.
-  [[nodiscard]] std::int64_t DurationOf(const Parts& parts, const TimeStamp& first, std::int64_t enough) const;
 
   ReaderOptions options_;
   std::uint64_t lines_max_;  // lowered once a file has had no stamp in so many lines

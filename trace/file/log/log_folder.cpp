@@ -13,6 +13,7 @@
 #include "trace/file/log/file_times.h"
 #include "trace/file/log/log_family.h"
 #include "trace/file/log/log_parts.h"
+#include "trace/file/log/stamp_order.h"
 #include "trace/file/run.h"
 #include "trace/file/trace_reader.h"
 #include "trace/value/doubt_kind.h"
@@ -62,6 +63,7 @@ bool HasOwnOrder(const Log& log) {
   ReaderOptions options = log.options;
   options.own_fields = nullptr;
   options.allows_plain_clocks = true;
+  options.stamp_order = nullptr;
   options.log.name.clear();
   options.log.is_node = false;
   Result<TraceReader> reader = TraceReader::Open(log.path, options);
@@ -112,7 +114,13 @@ class LogLister {
     }
     const Envelope* const envelope = options_.envelope.get();
     const bool is_stated = envelope != nullptr && (envelope->is_causal || envelope->has_time);
-    if (guessed.size() > 1 && options_.is_foreign && !is_stated) ReviseGuess(std::move(guessed));
+    if (guessed.size() > 1 && options_.is_foreign && !is_stated) {
+      ReviseGuess(std::move(guessed));
+    } else if (guessed.size() > 1 && IsOrderDeclared()) {
+      // The stamps order the files anyway, but a log has only one end.
+      JoinFamilies(guessed);
+      DropJoinedLogs();
+    }
     return std::move(logs_);
   }
 
@@ -124,6 +132,10 @@ class LogLister {
     std::size_t index = 0;  // in logs_.all
   };
 
+  [[nodiscard]] bool IsOrderDeclared() const {
+    return options_.stamp_order && options_.stamp_order->is_declared && !options_.stamp_order->stated_clock;
+  }
+
   static bool IsDated(const LogPart& part) { return !part.date.empty() && part.count < 0; }
 
   [[nodiscard]] std::vector<TimeSpan> SpansOf(const std::vector<Guess>& guessed) {
@@ -133,13 +145,17 @@ class LogLister {
     return times_.SpansOf(paths);
   }
 
-  // Joins the logs that are parts of one, and says what is guessed about the others.
-  void ReviseGuess(std::vector<Guess> guessed) {
+  void JoinFamilies(const std::vector<Guess>& guessed) {
     std::map<std::string, std::vector<Guess>> families;
     for (const Guess& guess : guessed) families[guess.family.family].push_back(guess);
     for (const auto& [family, members] : families) {
       if (members.size() > 1) ReviseFamily(members);
     }
+  }
+
+  // Joins the logs that are parts of one, and says what is guessed about the others.
+  void ReviseGuess(std::vector<Guess> guessed) {
+    JoinFamilies(guessed);
     std::erase_if(guessed, [this](const Guess& guess) { return logs_.all[guess.index].path.empty(); });
     if (guessed.size() > 1) {
       const std::vector<TimeSpan> spans = SpansOf(guessed);
@@ -148,6 +164,10 @@ class LogLister {
       if (gap < joints.size()) SuspectParts(guessed[spans[gap].index], guessed[spans[gap + 1].index], kNoOverlap);
       WarnOfGuess(guessed);
     }
+    DropJoinedLogs();
+  }
+
+  void DropJoinedLogs() {
     std::erase_if(logs_.all, [](const Log& log) { return log.path.empty(); });
     if (logs_.all.size() > 1) return;
     logs_.all[0].options.log.is_node = false;
@@ -188,7 +208,8 @@ class LogLister {
       for (std::string& path : PathsOf(logs_.all[newer.index]))
         oldest.options.log.later_parts.push_back(std::move(path));
       logs_.all[newer.index].path.clear();
-      if (older.family.number && newer.family.number && std::abs(*newer.family.number - *older.family.number) > 1) {
+      if (!IsOrderDeclared() && older.family.number && newer.family.number &&
+          std::abs(*newer.family.number - *older.family.number) > 1) {
         logs_.warnings.push_back(
             {DoubtKind::kMissingPart,
              {.file = folder_},

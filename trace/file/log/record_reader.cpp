@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "trace/file/log/edn.h"
+#include "trace/file/log/field_use.h"
 #include "trace/file/log/log_text.h"
 #include "trace/file/log/loose_json.h"
 #include "trace/file/sniff.h"
@@ -187,6 +188,9 @@ void RecordReader::NoteBatch() {
 
 CollectedLog::Outcome RecordReader::TakeFromBatch(JsonFailure& failure) {
   const OtlpBatch::Taken taken = batch_.Take(translation_);
+  if (const LogField* const dropped = FindField(translation_.fields, "droppedEventsCount");
+      dropped != nullptr && dropped->json != "0" && NamesField(options_, "events"))
+    translation_.Warn(DoubtKind::kLostLines, "this span says that " + dropped->json + " of its events were dropped");
   own_bytes_ = taken.size_bytes;
   record_line_ = written_place_.line + taken.line_count;
   record_offset_ = written_place_.offset + std::min(taken.position, written_.size());

@@ -1,6 +1,7 @@
 #include "trace/file/log/stamp_order.h"
 
 #include <algorithm>
+#include <deque>
 #include <memory>
 #include <set>
 #include <utility>
@@ -112,6 +113,10 @@ void ShareScale(StampOrder& order) {
   }
 }
 
+std::int64_t RoundedDown(std::int64_t time_ns, std::int64_t tick_ns) {
+  return time_ns - (time_ns % tick_ns + tick_ns) % tick_ns;
+}
+
 // A clock that is set back at the end of summer time stands still.
 std::int64_t TimeAfter(std::int64_t time_ns, std::int64_t from, const TimeStamp& to) {
   const std::int64_t step_ns = TimeBetween(from, to);
@@ -120,12 +125,33 @@ std::int64_t TimeAfter(std::int64_t time_ns, std::int64_t from, const TimeStamp&
   return stands ? time_ns : sum_ns;
 }
 
+void AddMisplacedNoise(const Log& log, const IsStep& is_step, std::set<StampOrder::Line>& noise) {
+  constexpr std::size_t kRecentLinesMax = 64;
+  constexpr std::size_t kNoiseLinesMax = 1'000'000;
+  const auto take_if_noise = [&](const LocatedEvent& line) {
+    const bool is_noise = line.event.kind == EventKind::kStep && line.event.group.empty() && !is_step(line);
+    if (is_noise) noise.emplace(line.file, line.line);
+    return is_noise;
+  };
+  Result<TraceReader> reader = TraceReader::Open(log.path, log.options);
+  std::deque<LocatedEvent> recent;  // that keep their stamps
+  for (LocatedEvent line; reader.ok() && noise.size() < kNoiseLinesMax;) {
+    const Result<bool> more = reader->Next(line);
+    if (!more.ok() || !*more || !line.event.hybrid_ns) return;
+    const auto is_late = [&] { return !recent.empty() && line.event.hybrid_ns < recent.back().event.hybrid_ns; };
+    if (is_late() && take_if_noise(line)) continue;
+    while (is_late() && take_if_noise(recent.back())) recent.pop_back();
+    recent.push_back(std::exchange(line, {}));
+    if (recent.size() > kRecentLinesMax) recent.pop_front();
+  }
+}
+
 }  // namespace
 
 std::optional<StampOrder> FindStampOrder(const std::string& path, const ReaderOptions& options, const IsStep& is_step) {
   Result<Logs> logs = ListLogs(path, options);
   if (!logs.ok()) return std::nullopt;
-  StampOrder order;
+  StampOrder order{.has_decrease = std::make_shared<std::atomic<bool>>(false)};
   if (options.stamp_order) order.stated_clock = options.stamp_order->stated_clock;
   for (const Log& log : logs->all) {
     if (IsReadOnce(log.path)) return std::nullopt;
@@ -140,6 +166,14 @@ std::optional<StampOrder> FindStampOrder(const std::string& path, const ReaderOp
   }
   if (order.log_count > 1) ShareScale(order);
   return order.clocks.empty() ? std::nullopt : std::optional(std::move(order));
+}
+
+std::set<StampOrder::Line> FindMisplacedNoise(const std::string& path, const ReaderOptions& options,
+                                              const IsStep& is_step) {
+  std::set<StampOrder::Line> noise;
+  const Result<Logs> logs = ListLogs(path, options);
+  for (std::size_t i = 0; logs.ok() && i < logs->all.size(); ++i) AddMisplacedNoise(logs->all[i], is_step, noise);
+  return noise;
 }
 
 std::vector<std::vector<std::int64_t>> TimesOnOneScale(const std::vector<std::vector<std::optional<TimeStamp>>>& logs) {
@@ -163,7 +197,7 @@ std::vector<std::vector<std::int64_t>> TimesOnOneScale(const std::vector<std::ve
     for (const std::optional<TimeStamp>& stamp : logs[i]) {
       if (stamp && stamp->clock == clock.first.clock)
         time_ns = TimeAfter(time_ns, std::exchange(last, stamp->value), *stamp);
-      times[i].push_back(time_ns);
+      times[i].push_back(RoundedDown(time_ns, order.tick_ns));
     }
   }
   return times;
@@ -178,9 +212,10 @@ LineStamps::LineStamps(const ReaderOptions& options, const std::string& path)
   if (clock == order_.clocks.end()) return;
   last_ = clock->second.first;
   last_ns_ = clock->second.first_ns;
+  is_clock_used_ = clock->second.is_used;
 }
 
-void LineStamps::Apply(LocatedEvent& line, std::string_view text, bool is_numbered) {
+void LineStamps::Apply(LocatedEvent& line, std::string_view text, bool is_numbered, bool is_in_batch) {
   Event& event = line.event;
   std::optional<TimeStamp> stamp = order_.stated_clock ? std::nullopt : finder_.Find(event, text);
   if (!stamp && line.time) stamp = {order_.stated_clock.value_or(TimeStamp::Clock::kStated), *line.time};
@@ -193,12 +228,16 @@ void LineStamps::Apply(LocatedEvent& line, std::string_view text, bool is_number
       ForbidAsStep(event, "the first steps of its file have no time stamps by which they could be ordered");
     return;
   }
+  if (!is_clock_used_) {
+    line.is_sorted_by_time = false;
+    return;
+  }
   if (stamp && stamp->clock == last_->clock) {
     Advance(*stamp);
   } else if (stamp) {
     ForbidAsStep(event, "its time stamp has another form than those of the first steps of its file");
   }
-  std::int64_t time_ns = last_ns_ - (last_ns_ % order_.tick_ns + order_.tick_ns) % order_.tick_ns;
+  std::int64_t time_ns = RoundedDown(last_ns_, order_.tick_ns);
   const bool keeps_place = !order_.sorts_lines || is_numbered;
   std::int64_t& greatest_ns =
       greatest_ns_.try_emplace(keeps_place && is_file_order_ ? "" : event.id.node, time_ns).first->second;
@@ -210,6 +249,9 @@ void LineStamps::Apply(LocatedEvent& line, std::string_view text, bool is_number
   if (keeps_place || names_node || !may_rename_) return;
   if (event.kind == EventKind::kStep) {
     Lanes& lanes = LanesOf(event);
+    if (!order_.misplaced_noise.empty() && !lanes.ends_ns.empty() && !is_in_batch &&
+        order_.misplaced_noise.contains({line.file, line.line}))
+      event.hybrid_ns = time_ns = lanes.ends_ns[lanes.current];
     TakeLane(lanes, time_ns);
     event.id.node += lanes.suffix + LaneSuffix(lanes.current);
   } else if (is_end && !event.id.node.empty()) {  // without a node it ends all nodes anyway
@@ -241,6 +283,7 @@ void LineStamps::TakeLane(Lanes& lanes, std::int64_t time_ns) const {
   constexpr std::size_t kLanesMax = 64;
   std::vector<std::int64_t>& ends_ns = lanes.ends_ns;
   if (ends_ns.empty() || time_ns < ends_ns[lanes.current]) {
+    if (!ends_ns.empty() && order_.has_decrease) *order_.has_decrease = true;
     const auto has_ended = [&](std::int64_t end_ns) {
       return TimeBetween(end_ns, {TimeStamp::Clock::kNumber, time_ns}) > order_.clock_error_ns;
     };

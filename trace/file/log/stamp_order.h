@@ -8,12 +8,16 @@
 // order of their file, unless a stamp decreases between them.
 #pragma once
 
+#include <atomic>
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <vector>
 
 #include "trace/file/located_event.h"
@@ -26,7 +30,10 @@ struct StampOrder {
     TimeStamp first;
     std::int64_t first_ns = 0;  // the same on the scale that all logs share
     bool has_steps = true;      // false: the log is noise, so its clock sets neither the scale nor the tick
+    bool is_used = true;        // false: nothing orders the log against the others
   };
+
+  using Line = std::tuple<std::string, std::uint64_t>;  // its file and number
 
   std::map<std::string, Clock> clocks;  // by the path of a log's oldest part; a log without stamps has none
   std::size_t log_count = 0;            // that have lines
@@ -40,6 +47,9 @@ struct StampOrder {
   bool separates_processes = false;              // each value of that field is a node
   // If set, the stamp of a line is the `time` of LogFields, on a clock of this kind.
   std::optional<TimeStamp::Clock> stated_clock;
+  // If not null, a reader sets it when a stamp decreases, which lets lines with equal stamps change places.
+  std::shared_ptr<std::atomic<bool>> has_decrease;
+  std::set<Line> misplaced_noise;  // these lines stay behind the line before them, whatever their stamps
 };
 
 [[nodiscard]] inline bool HasLoggedOrder(const Event& event) {
@@ -55,6 +65,11 @@ using IsStep = std::function<bool(const LocatedEvent& line)>;
 [[nodiscard]] std::optional<StampOrder> FindStampOrder(const std::string& path, const ReaderOptions& options,
                                                        const IsStep& is_step);
 
+// The lines that are no steps, and without which a stamp would not decrease. It looks back by 64 lines, and finds the
+// first 1,000,000. Requires: `options.stamp_order` sorts the lines.
+[[nodiscard]] std::set<StampOrder::Line> FindMisplacedNoise(const std::string& path, const ReaderOptions& options,
+                                                            const IsStep& is_step);
+
 // The times of the lines of several logs, given their stamps, on the scale that an order by these stamps would have. A
 // line without a stamp of its log's clock has the time of the line before it. Empty unless each log has a clock.
 [[nodiscard]] std::vector<std::vector<std::int64_t>> TimesOnOneScale(
@@ -66,8 +81,8 @@ class LineStamps {
   // `options` must outlive this. Requires: `options.stamp_order`.
   LineStamps(const ReaderOptions& options, const std::string& path);
 
-  // `is_numbered`: the line's seq confirms its place on its node.
-  void Apply(LocatedEvent& line, std::string_view text, bool is_numbered);
+  // `is_numbered`: the line's seq confirms its place on its node. `is_in_batch`: other records share its line.
+  void Apply(LocatedEvent& line, std::string_view text, bool is_numbered, bool is_in_batch = false);
 
  private:
   // The lines of one process. Within a lane, time does not decrease.
@@ -87,6 +102,7 @@ class LineStamps {
   StampFinder finder_{options_};
   bool is_file_order_;
   bool may_rename_;
+  bool is_clock_used_ = true;
   std::optional<TimeStamp> last_;  // absent: the log has no clock
   std::int64_t last_ns_ = 0;
   std::map<std::string, std::int64_t> greatest_ns_;  // by node, where lines stay in their places

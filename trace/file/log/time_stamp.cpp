@@ -1,9 +1,11 @@
 #include "trace/file/log/time_stamp.h"
 
 #include <algorithm>
+#include <cctype>
 #include <charconv>
 #include <chrono>
 #include <cstring>
+#include <initializer_list>
 #include <utility>
 
 #include "trace/file/log/field_use.h"
@@ -243,6 +245,29 @@ std::optional<std::size_t> RankOfStampName(std::string_view name) {
   return std::nullopt;
 }
 
+// A field of another name may be the time of its line too, if the name says no more than that.
+bool MayNameTimeOfLine(std::string_view name) {
+  std::string plain;
+  for (const char c : name) {
+    if (std::isalpha(static_cast<unsigned char>(c)) != 0) plain += static_cast<char>(c | ('a' - 'A'));
+  }
+  std::string_view rest = plain;
+  const auto take_one_of = [&rest](std::initializer_list<std::string_view> words) {
+    const auto* const word = std::ranges::find_if(words, [&](std::string_view one) { return rest.starts_with(one); });
+    if (word != words.end()) rest.remove_prefix(word->size());
+    return word != words.end();
+  };
+  const bool has_subject =
+      take_one_of({"event", "log", "recorded", "record", "created", "occurred", "emitted", "wall"});
+  take_one_of({"ged"});
+  const bool has_time = take_one_of({"timestamp", "time", "datetime", "ts", "epoch", "unix"});
+  const bool has_preposition = has_subject && take_one_of({"at", "on", "date"});
+  while (take_one_of({"timestamp", "time", "epoch", "unix", "utc", "iso", "millis", "micros", "nanos", "seconds", "ms",
+                      "us", "ns", "s"})) {
+  }
+  return rest.empty() && (has_time || has_preposition || plain == "created");
+}
+
 // A level, a word in brackets, or what syslog, Redis and Docker Compose put before the time.
 bool MayPrecedeStamp(std::string_view word, std::string_view rest) {
   const auto is_lower = [](char c) { return c >= 'a' && c <= 'z'; };
@@ -344,6 +369,14 @@ std::optional<TimeStamp> StampFinder::Search(const Fields& fields) {
     best_rank = rank;
     name_ = fields[i].first;
     index_ = i;
+  }
+  for (std::size_t i = 0; name_.empty() && !best && i < fields.size(); ++i) {
+    const auto& [name, value] = fields[i];
+    const std::string& text = value.text();
+    const bool is_date = text.size() > kMinuteTextBytes && text[kMinuteTextBytes - 1] == ':';
+    const bool is_count = value.kind() == ValueKind::kInt && value.as_int() >= kEpochSecondsMin;
+    if ((is_date || is_count) && MayNameTimeOfLine(name) && !MayReadField(options_, name))
+      best = OfField(fields[i], fields);
   }
   return best;
 }

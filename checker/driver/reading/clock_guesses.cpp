@@ -1,0 +1,129 @@
+#include "checker/driver/reading/clock_guesses.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <cstdlib>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "checker/driver/reading/second_check.h"
+#include "trace/file/log/file_times.h"
+#include "trace/value/doubt_kind.h"
+
+namespace kelpie::driver {
+
+namespace {
+
+using ClockKind = trace::file::TimeStamp::Clock;
+
+constexpr std::int64_t kSecondNs = 1'000 * trace::file::kNsPerMs;
+constexpr std::int64_t kHalfHourNs = 1'800 * kSecondNs;
+
+// Null unless the verdicts rest on an order of several logs by their stamps.
+const trace::file::StampOrder* OrderOfSeveralLogs(const LogSurvey& survey, const Attempt& attempt) {
+  const trace::file::StampOrder* const order = attempt.input->reading().lanes.reader.stamp_order.get();
+  const bool is_usable = order != nullptr && !order->stated_clock && order->clocks.size() > 1;
+  return is_usable && survey.may_check_again() ? order : nullptr;
+}
+
+bool HasPass(const Attempt& attempt) {
+  return std::ranges::any_of(attempt.cases,
+                             [](const report::CheckCase& c) { return c.result.verdict == refine::Verdict::kConforms; });
+}
+
+// The time that the logs with steps and one kind of clock cover.
+struct ClockSpan {
+  std::string first_log;  // empty: there is none
+  std::int64_t begin_ns = INT64_MAX;
+  std::int64_t end_ns = INT64_MIN;
+
+  [[nodiscard]] std::int64_t OverlapWith(const ClockSpan& other, std::int64_t shift_ns) const {
+    return std::min(end_ns + shift_ns, other.end_ns) - std::max(begin_ns + shift_ns, other.begin_ns);
+  }
+};
+
+ClockSpan BeginningOf(const trace::file::StampOrder& order, ClockKind kind) {
+  ClockSpan span;
+  for (const auto& [path, clock] : order.clocks) {
+    if (clock.has_steps && clock.first.clock == kind && clock.first_ns < span.begin_ns) span = {path, clock.first_ns};
+  }
+  return span;
+}
+
+void FindEnd(const std::vector<trace::file::Log>& logs, const trace::file::StampOrder& order, ClockKind kind,
+             ClockSpan& span) {
+  for (const trace::file::Log& log : logs) {
+    const auto clock = order.clocks.find(log.path);
+    if (clock == order.clocks.end() || !clock->second.has_steps || clock->second.first.clock != kind) continue;
+    trace::file::FileTimes::Parts parts = log.options.log.later_parts;
+    parts.insert(parts.begin(), log.path);
+    const std::int64_t duration_ns = trace::file::FileTimes(log.options).DurationOf(parts, clock->second.first);
+    span.end_ns = std::max(span.end_ns, clock->second.first_ns + duration_ns);
+  }
+}
+
+}  // namespace
+
+std::optional<Alternative> InOneZone(LogSurvey& survey, const Attempt& attempt) {
+  constexpr std::int64_t kHalfHoursMax = 28;
+  const trace::file::StampOrder* const own = OrderOfSeveralLogs(survey, attempt);
+  if (own == nullptr) return std::nullopt;
+  ClockSpan local = BeginningOf(*own, ClockKind::kLocal);
+  ClockSpan zoned = BeginningOf(*own, ClockKind::kUtc);
+  if (local.first_log.empty() || zoned.first_log.empty()) return std::nullopt;
+  const std::int64_t lead_ns = local.begin_ns - zoned.begin_ns;
+  const std::int64_t half_hours = (std::abs(lead_ns) + kHalfHourNs / 2) / kHalfHourNs;
+  if (half_hours == 0 || half_hours > kHalfHoursMax) return std::nullopt;
+  const std::int64_t shift_ns = (lead_ns < 0 ? half_hours : -half_hours) * kHalfHourNs;
+  // A violation of concurrent logs holds whatever their stamps say.
+  const bool may_mend =
+      own->sorts_lines && std::ranges::any_of(attempt.cases, ViolatesByOrder, &report::CheckCase::result);
+  if (!may_mend && !HasPass(attempt)) return std::nullopt;
+  FindEnd(survey.Logs(*attempt.input), *own, ClockKind::kLocal, local);
+  FindEnd(survey.Logs(*attempt.input), *own, ClockKind::kUtc, zoned);
+  const bool overlaps_more =
+      local.OverlapWith(zoned, shift_ns) > std::max<std::int64_t>(local.OverlapWith(zoned, 0), -1);
+  if (!may_mend && !overlaps_more) return std::nullopt;
+  trace::file::StampOrder order = *own;
+  for (auto& [path, clock] : order.clocks) clock.first_ns += clock.first.clock == ClockKind::kLocal ? shift_ns : 0;
+  const std::string zone =
+      std::string(lead_ns < 0 ? "UTC-" : "UTC+") + std::to_string(half_hours / 2) + (half_hours % 2 == 0 ? "" : ":30");
+  trace::Doubt doubt(trace::DoubtKind::kStampOrder, {.file = local.first_log},
+                     "the stamps of this log have no zone, unlike those of others, and were taken as UTC; as " + zone);
+  doubt.cure = "log the zone, or name the time by `time` in LogFields, which counts it as UTC";
+  return Alternative{InStampOrder(attempt.input->corrected_reading(), std::move(order)), std::move(doubt),
+                     [=](std::size_t, const refine::CheckResult& result, const refine::CheckResult& other) {
+                       return ViolatesByOrder(result) ? may_mend && other.verdict == refine::Verdict::kConforms
+                                                      : overlaps_more && result.verdict == refine::Verdict::kConforms;
+                     }};
+}
+
+std::optional<Alternative> WithoutCoarseClocks(LogSurvey& survey, const Attempt& attempt) {
+  const trace::file::StampOrder* const own = OrderOfSeveralLogs(survey, attempt);
+  if (own == nullptr || own->tick_ns < kSecondNs || own->clock_error_ns >= kSecondNs || !HasPass(attempt))
+    return std::nullopt;
+  trace::file::StampOrder order = *own;
+  order.tick_ns = 1;
+  std::size_t fine_count = 0;
+  std::string coarse_log;
+  for (auto& [path, clock] : order.clocks) {
+    if (!clock.has_steps) continue;
+    clock.is_used = clock.first.tick_ns < kSecondNs;
+    if (clock.is_used) order.tick_ns = std::max(order.tick_ns, clock.first.tick_ns);
+    fine_count += clock.is_used ? 1 : 0;
+    if (!clock.is_used && coarse_log.empty()) coarse_log = path;
+  }
+  if (fine_count < 2) return std::nullopt;
+  return Alternative{InStampOrder(attempt.input->corrected_reading(), std::move(order)),
+                     {trace::DoubtKind::kEqualTimes,
+                      {.file = coarse_log},
+                      "this log has whole seconds, so all logs could take any order within a second; if the others "
+                      "keep the order of their finer stamps"},
+                     [](std::size_t, const refine::CheckResult& result, const refine::CheckResult& other) {
+                       return result.verdict == refine::Verdict::kConforms &&
+                              other.verdict == refine::Verdict::kViolates;
+                     }};
+}
+
+}  // namespace kelpie::driver
