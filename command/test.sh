@@ -23,7 +23,7 @@ The three tiers:
     laws           each law and each fuzzer for a time, from new seeds
     tables         all cases of the tests that otherwise take a sample
     examples       long searches of drive and diff, the JUnit example, and a build from a fresh clone
-    mutants        random mutants of the node, which check must reject
+    mutants        random mutants of the node, which a specification must reject
     torture-gaps, torture-long, torture-hosts   real nodes under faults
     debian13       the README's commands, the node and the packages in a Debian 13 root
     compilers      the checker with conda-forge's g++ and clang
@@ -210,6 +210,7 @@ provide_for() {
     long) provide test ci docs runner extended junit cross ;;
     nightly) provide test ci docs runner extended junit fuzz lint cross ;;
     torture-* | debian13) provide test ci extended ;;
+    mutants) provide test ci ;;
     aarch64) provide test docs runner cross ;;
     fuzz | laws | sanitized*) provide test fuzz ;;
     lint) provide test lint ;;
