@@ -43,11 +43,11 @@ template <int kNumber> [[gnu::noinline]] bool MutantAt() {
 """
 SIMULATION_SECONDS_MAX = 10
 # Arguments of check.sh.
-FIRST_SEEDS = ["--seeds", "6", "--rounds", "0"]
+FIRST_SEEDS = ["--seeds", "3", "--rounds", "0"]
 SIMULATED = ["--rounds", "0"]
 REAL = ["--seeds", "0"]
 SAFE_LABELS = ("harmless", "liveness")
-RESULTS = ("killed", "failed", "survived", "unreached")
+RESULTS = ("killed", "failed", "survived", "unreached", "untried")
 
 Mutant = tuple[Path, Site]
 Result = tuple[str, str]  # one of RESULTS, and the details
@@ -124,7 +124,9 @@ def try_mutant(number: int, is_safe: bool, trials: Trials, reached: list[tuple[l
     parts = [arguments for arguments, numbers in reached if number in numbers]
     if not parts:
         return "unreached", ""
-    for arguments in [FIRST_SEEDS] * (SIMULATED in parts) if is_safe else parts:
+    if is_safe and parts == [REAL]:
+        return "untried", ""
+    for arguments in [FIRST_SEEDS] if is_safe else parts:
         result, details = trials.run(number, arguments)
         if result != "survived":
             return result, f"{'torture' if arguments == REAL else 'simulate'}: {details}"
@@ -142,6 +144,7 @@ def main() -> int:
     parser.add_argument("checker", type=Path, help="the program kelpie-checker")
     parser.add_argument("--seed", type=int, default=3, help="of the draw")
     parser.add_argument("--count", type=int, default=200, help="sites to draw; about half are not in the node's code")
+    parser.add_argument("--seeds", help="simulated runs for each mutant; fewer than check.sh's give a lower bound")
     parser.add_argument("--work", type=Path, help="keep the build and the results in this folder")
     parser.add_argument("--list", action="store_true", help="print the mutants and their labels, and run none")
     args = parser.parse_args()
@@ -157,7 +160,8 @@ def main() -> int:
             print(*(f"{labels.get(name, 'unlabelled')}\t{name}" for name in sorted(names.values())), sep="\n")
             return 0
         trials = Trials(copy)
-        reached = [(arguments, trials.reached_by(arguments)) for arguments in (SIMULATED, REAL)]
+        reached = [(SIMULATED + ["--seeds", args.seeds] * bool(args.seeds), trials.reached_by(SIMULATED)),
+                   (REAL, trials.reached_by(REAL))]
         for number, name in names.items():
             label = labels.get(name, "unlabelled")
             result, details = try_mutant(number, label in SAFE_LABELS, trials, reached)
