@@ -89,10 +89,13 @@ torture() {
   result=$(kelpie torture "${options[@]}" --json --out "$run" 2>"$run.txt") || code=$?
   [ "$code" != 0 ] || return 0
   show_failure "$run/trace" "$run.txt"
-  echo "$result"
+  echo "$result" >"$run.json"
+  echo "The run's faults and all its reports are in $run.txt, and its summary is in $run.json."
   if [ "$code" = 1 ] && [[ $result != *'"trace":"violates"'* ]]; then
+    echo "$result"
     fail 4 "the real run $run failed, although no specification rejects it; replay: $replay"
   fi
+  [ "$code" = 1 ] || echo "$result"
   end_for "$code" "the real run $run" "$replay"
 }
 

@@ -20,6 +20,11 @@ add_test(NAME node_strict_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/st
 set_tests_properties(node_strict_test PROPERTIES TIMEOUT 900 ENVIRONMENT KELPIE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 kelpie_covers(node_strict_test TARGETS kelpie-simulate kelpie-checker ONLY impl PATHS tests/node/strict_test.py)
 
+add_test(NAME node_one_command_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/one_command_test.py)
+set_tests_properties(node_one_command_test PROPERTIES TIMEOUT 900 ENVIRONMENT KELPIE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+kelpie_covers(node_one_command_test TARGETS kelpie-simulate kelpie-checker ONLY impl
+  PATHS tests/node/one_command_test.py examples/node-checks/)
+
 # Real nodes.
 kelpie_test_program(node_soak_tests)
 kelpie_test(node_soak_test SOURCES soak_test.cpp DEPENDS impl/torture impl/server)

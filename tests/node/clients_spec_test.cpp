@@ -86,7 +86,7 @@ TEST_F(ClientsSpecTest, OverlappingCallsMayReturnInAnyOrder) {
 TEST_F(ClientsSpecTest, AStaleReadNamesTheEarlierCall) {
   Commit(Add("ann"), "1");
   Commit(Get(), "0");
-  EXPECT_THAT(ExpectViolates("> IsNotStale"), HasSubstr(R"(<<"a1", "ann", 1>>)"));
+  EXPECT_THAT(ExpectViolates("> IsNotStale"), testing::ContainsRegex(R"(shown\[.*"ann", 1>>.* set by event 2 )"));
 }
 
 TEST_F(ClientsSpecTest, AReadCannotShowALaterCall) {

@@ -31,6 +31,7 @@ VARIABLES
     highest,    \* process: by actor and client, the highest sequence
     results,    \* process: by call, the message that was executed and its reply
     newest,     \* process: by actor, the most effects that a reply has shown, and the call that got that reply
+    shown,      \* process: by actor and number of effects, the same for the first reply that showed so many
     causeOf,    \* process: by actor and number of an effect, the call that had it
     balances,   \* process: by actor and number of an effect, the balance after it, and the call whose reply shows that
     refused,    \* process: the calls with a request that was told that it has no effect
@@ -40,7 +41,7 @@ VARIABLES
     settled     \* process: by actor, its number of effects when the run had settled
 
 requestVars == <<sent, possible, highest, refused>>
-replyVars == <<results, newest, causeOf, balances>>
+replyVars == <<results, newest, shown, causeOf, balances>>
 promiseVars == <<excluded, accepted, dropped, settled>>
 vars == <<open, requestVars, replyVars, promiseVars>>
 
@@ -64,7 +65,7 @@ MayHaveEffect(message) == AlwaysHasEffect(message) \/ message.op = "withdraw"
 
 Init ==
     /\ open = Nothing /\ sent = Nothing /\ possible = Nothing /\ highest = Nothing
-    /\ results = Nothing /\ newest = Nothing /\ causeOf = Nothing /\ balances = Nothing
+    /\ results = Nothing /\ newest = Nothing /\ shown = Nothing /\ causeOf = Nothing /\ balances = Nothing
     /\ refused = {} /\ excluded = {} /\ accepted = {} /\ dropped = {} /\ settled = Nothing
 
 -----------------------------------------------------------------------------
@@ -121,16 +122,20 @@ Show(call, message, reply) ==
         /\ balances' = IF <<a, before>> \in DOMAIN balances /\ <<a, reply.effects>> \in DOMAIN balances
                        THEN balances
                        ELSE Balance(a, before, balanceBefore, call) @@ Balance(a, reply.effects, reply.balance, call) @@ balances
-        /\ newest' = IF reply.effects > Newest(a).effects
-                     THEN With(newest, a, [effects |-> reply.effects, shownTo |-> call])
-                     ELSE newest
+        /\ IF reply.effects > Newest(a).effects
+           THEN /\ newest' = With(newest, a, [effects |-> reply.effects, shownTo |-> call])
+                /\ shown' = With(shown, <<a, reply.effects>>, [effects |-> reply.effects, shownTo |-> call])
+           ELSE UNCHANGED <<newest, shown>>
+
+\* It equals `seen', and lets a report name the event of that reply.
+EarlierReply(a, seen) == At(shown, <<a, seen.effects>>, seen)
 
 IsNotStale(reply, earlierReply) == reply.effects >= earlierReply.effects
 
 Read(a, c, key, r, reply) ==
     /\ open[r].message.op = "read"
     /\ reply.kind = "ok"
-    /\ IsNotStale(reply, open[r].sentAfter)
+    /\ IsNotStale(reply, EarlierReply(a, open[r].sentAfter))
     /\ Show(<<a, c, key>>, open[r].message, reply)
     /\ Close(r)
     /\ UNCHANGED <<requestVars, results, causeOf, promiseVars>>
@@ -150,7 +155,7 @@ Commit(a, c, key, r, reply) ==
     LET call == <<a, c, key>>
         message == open[r].message
         effect == <<a, reply.effects>>
-        seenBeforeRequest == SeenBefore(RequestsWith(message, possible[call]))
+        seenBeforeRequest == EarlierReply(a, SeenBefore(RequestsWith(message, possible[call])))
     IN  /\ call \notin DOMAIN results
         /\ <<call, message>> \notin excluded
         /\ IsRightReply(message, reply)
@@ -158,7 +163,7 @@ Commit(a, c, key, r, reply) ==
         /\ IsNoEffectOfRefusal(call, Follows(message, reply, seenBeforeRequest))
         /\ call \notin refused => Follows(message, reply, seenBeforeRequest)
         /\ IsInTime(call, message, reply)
-        /\ IF reply.kind = "rejected" THEN UNCHANGED <<balances, newest>> ELSE Show(call, message, reply)
+        /\ IF reply.kind = "rejected" THEN UNCHANGED <<balances, newest, shown>> ELSE Show(call, message, reply)
         /\ results' = With(results, call, [message |-> message, reply |-> reply])
         /\ causeOf' = IF HasEffect(message, reply) THEN With(causeOf, effect, call) ELSE causeOf
         /\ Close(r)

@@ -1,0 +1,42 @@
+"""examples/node-checks/check.sh stops at a run that a specification rejects, and names the broken promise."""
+
+import os
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+BIN = Path(os.environ["KELPIE_BIN"])
+SCRIPT = Path(__file__).resolve().parents[2] / "examples/node-checks/check.sh"
+COMMAND = f"""#!/bin/sh
+if [ "$1" = simulate ]; then shift; exec '{BIN}/kelpie-simulate' "$@" $PLANTED; fi
+exec '{BIN}/kelpie-checker' "$@"
+"""
+
+
+class OneCommandTest(unittest.TestCase):
+    def run_script(self, planted, *options):
+        with tempfile.TemporaryDirectory() as folder:
+            command = Path(folder, "kelpie")
+            command.write_text(COMMAND)
+            command.chmod(0o755)
+            environment = {**os.environ, "PATH": f"{folder}:{os.environ['PATH']}", "PLANTED": planted}
+            return subprocess.run([SCRIPT, "--rounds", "0", "--first-seed", "1", *options], cwd=folder, text=True,
+                                  capture_output=True, env=environment)
+
+    def test_a_lost_update_ends_it(self):
+        done = self.run_script("--bug lost_update")
+        self.assertEqual(done.returncode, 1, done.stdout + done.stderr)
+        self.assertIn("What the clients saw: Two calls got the same count", done.stdout)
+        self.assertNotIn("conforms to", done.stdout)
+        self.assertRegex(done.stderr, "a specification rejects .*; replay: kelpie simulate --system node --seed")
+
+    def test_a_simulator_that_fails_is_no_violation(self):
+        self.assertEqual(self.run_script("--bug none_such").returncode, 4)
+
+    def test_a_wrong_option_is_bad_input(self):
+        self.assertEqual(self.run_script("", "--seeds", "many").returncode, 3)
+
+
+if __name__ == "__main__":
+    unittest.main()
