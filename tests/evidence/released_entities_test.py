@@ -22,7 +22,7 @@ class ReleasedEntitiesTest(unittest.TestCase):
         return done.stdout
 
     def test_a_checkpoint_resumes(self):
-        self.run_checker(1, *CHECK, "--resume", "state", "--write-failures", "failures.jsonl")
+        self.run_checker(1, *CHECK, "--resume", "orders.checkpoint", "--write-failures", "failures.jsonl")
         self.assertEqual(len((self.folder / "failures.jsonl").read_text().splitlines()), 3)
 
     def test_the_accepted_causes_keep_their_titles(self):
