@@ -177,8 +177,22 @@ machines::ClientCall NodeClients::NextCall(const std::string& client) {
   return sent.emplace_back(std::move(call));
 }
 
+// The new process opens its session late, so that migrations begin while the store still has the old one as their
+// source.
+void NodeClients::MoveFromPredecessor(const std::string& node) {
+  std::vector<std::string> serving;
+  std::ranges::copy_if(options_.nodes, std::back_inserter(serving), doors_.is_serving);
+  if (serving.empty()) return;
+  doors_.stall(node, options_.ttl_ms / 6);
+  for (int moves = 0; moves < 4; ++moves) {
+    const std::string& target = Any(serving);
+    doors_.move(target, Any(options_.actors), target);
+  }
+}
+
 void NodeClients::Restarted(const std::string& node) {
   if (is_finished_) return;
+  if (random_.Chance(500)) MoveFromPredecessor(node);
   for (int reads = 0; reads < 3; ++reads) SendTo(node, ReadCallOf(Any(options_.actors), "c1"), 1);
   const auto last = last_accepted_.find(node);
   if (last == last_accepted_.end()) return;

@@ -64,6 +64,7 @@ class NodeClients {
 
   void CallAgainAndAgain(const std::string& client);
   void MoveAgainAndAgain();
+  void MoveFromPredecessor(const std::string& node);
   void RaceForNewActor(const std::string& actor, int tries);
   void OvertakeOwnCall(const std::string& client);
   // New clients call one actor at one node, at about the same time.
