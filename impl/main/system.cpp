@@ -43,12 +43,30 @@ node::Projector RunNodes(const SystemOptions& options, SystemRun& run) {
   return std::move(*projector);
 }
 
+class CountingSink final : public node::EventSink {
+ public:
+  explicit CountingSink(node::EventSink& sink) : sink_(sink) {}
+  void Write(const trace::Event& event) override { Take(trace::Event(event)); }
+  void Take(trace::Event&& event) override {
+    ++count_;
+    sink_.Take(std::move(event));
+  }
+  [[nodiscard]] std::uint64_t count() const { return count_; }
+
+ private:
+  node::EventSink& sink_;
+  std::uint64_t count_ = 0;
+};
+
+// A wrong node can write records that give no trace, such as a malformed row. The trace then ends before them.
 SystemRun TraceNodes(const SystemOptions& options, node::EventSink& sink) {
   SystemRun run;
-  const auto events = RunNodes(options, run).Project(sink);
-  IMPL_CHECK(events.has_value(), events.error());
+  CountingSink counted(sink);
+  if (const auto events = RunNodes(options, run).Project(counted); !events) {
+    run.failure = "the trace ends early, because the records are wrong: " + events.error();
+  }
   for (auto& [name, count] : run.summary) {
-    if (name == "events") count = *events;
+    if (name == "events") count = counted.count();
   }
   return run;
 }

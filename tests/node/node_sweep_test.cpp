@@ -57,7 +57,9 @@ Checked SimulateAndCheck(const cluster::SystemOptions& options, const std::strin
   const test::TempDir folder;
   cluster::RunDirectory directory({.path = folder.File("run"), .json_lines = false}, HeaderOf(options));
   EXPECT_EQ(directory.Open(), "");
-  const cluster::Summary summary = RunSystem(options, directory).summary;
+  const cluster::SystemRun run = RunSystem(options, directory);
+  const cluster::Summary& summary = run.summary;
+  EXPECT_TRUE(run.failure.empty() || options.lease.bug != machines::Bug::kNone) << run.failure;
   EXPECT_EQ(directory.Publish("{}\n"), "");
   const std::string command = "cd '" + folder.path() + "' && '" + kBinaryDir + "/bin/kelpie-checker' check run" +
                               (spec.empty() ? "" : " --spec '" + (kSourceDir + ("/tla/specs/" + spec)) + ".tla'") +
