@@ -22,6 +22,7 @@ PROMISES = {
     "EachAcceptedCallHasAnEffect": "An accepted call was never executed.",
     "unclaimedMoney": "The balance of an account is not the total of its calls.",
     "# same": "A call was told that another message has its id, and no other message was sent.",
+    "waitsForLog": "A request that did not wait for the log was answered with accepted.",
     "isMoving": "A migration did not finish after the faults had ended.",
     "awaitsTool": "An agent did not finish after the faults had ended.",
     "hasAnswered": "An actor did not answer after the faults had ended.",
@@ -45,11 +46,11 @@ def main() -> int:
     if not checks:
         return 1
     first, *later = sorted(checks, key=lambda check: check["failed_at"] or 0)
+    for promise in filter(None, map(broken_promise, checks)):
+        print(f"What the clients saw: {promise}")
     print(first["text"].rstrip("\n"))
     for check in later:
         print(f"{check['spec']} is violated too, at event {check['failed_at'] or 0}")
-    for promise in filter(None, map(broken_promise, checks)):
-        print(f"What the clients saw: {promise}")
     return 0
 
 
