@@ -81,7 +81,7 @@ CAUGHT = {
     "write_of_the_dead": "NodeFences",
     "write_under_old_token": "Lease NodeFences NodeLeases Ownership",
 }
-# The node's workload seldom provokes these. The first one's own system does, and tests/node/backlog_test.cpp the second.
+# The node's workload seldom provokes these. The first one's own system does, and backlog_test.cpp the second.
 UNPROVOKED = {"stop_on_any_order", "refused_repeat_is_logged"}
 # It breaks no specification; the tools' ledger in `torture` shows it.
 UNSPECIFIED = {"tool_time_includes_wait"}
