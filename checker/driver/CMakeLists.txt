@@ -6,11 +6,11 @@ kelpie_room(checker/driver
           witness_trace.cpp log/log_fields.cpp log/log_lines.cpp log/log_time.cpp log/operation_fields.cpp
           constant_repair.cpp repeated_check.cpp log/ambiguous_fields.cpp log/line_listing.cpp log/line_steps.cpp log/other_readings.cpp log/line_use.cpp
           log/line_doubts.cpp log/mixed_fields.cpp
-          log/mapped_lines.cpp witness_mapping.cpp refusal.cpp sensitivity_orders.cpp header_overrides.cpp
-          misspelt_names.cpp pass_basis.cpp pass_end.cpp
+          log/mapped_lines.cpp witness_mapping.cpp refusal.cpp sensitivity_orders.cpp constants/header_overrides.cpp
+          constants/misspelt_names.cpp pass/pass_basis.cpp pass/pass_end.cpp
           driven/driven_run.cpp driven/fair_steps.cpp driven/possible_states.cpp
           page/event_table.cpp page/operation_text.cpp page/pack_run.cpp page/result_fields.cpp page/step_table.cpp
-          input/pipe_copy.cpp input/return_audit.cpp instance_assumptions.cpp exact_writers.cpp
+          input/pipe_copy.cpp input/return_audit.cpp constants/instance_assumptions.cpp exact_writers.cpp
           reading/alternatives.cpp reading/clock_guesses.cpp reading/engine.cpp reading/log_survey.cpp
           reading/logged_sets.cpp reading/order_guesses.cpp reading/second_check.cpp reading/settle.cpp
   DEPENDS checker/load checker/os checker/report checker/recheck trace/order trace/io)

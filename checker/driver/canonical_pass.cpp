@@ -5,12 +5,12 @@
 #include <string>
 #include <utility>
 
+#include "checker/driver/constants/header_overrides.h"
+#include "checker/driver/constants/misspelt_names.h"
 #include "checker/driver/driven/driven_run.h"
 #include "checker/driver/events_around.h"
-#include "checker/driver/header_overrides.h"
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/log/mapped_lines.h"
-#include "checker/driver/misspelt_names.h"
 #include "checker/driver/order_pass.h"
 #include "checker/driver/sensitivity_orders.h"
 #include "checker/load/spec_loading.h"

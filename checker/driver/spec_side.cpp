@@ -5,10 +5,10 @@
 #include <fstream>
 #include <sstream>
 
-#include "checker/driver/instance_assumptions.h"
+#include "checker/driver/constants/instance_assumptions.h"
+#include "checker/driver/constants/misspelt_names.h"
 #include "checker/driver/log/log_lines.h"
 #include "checker/driver/log/mapped_lines.h"
-#include "checker/driver/misspelt_names.h"
 #include "checker/load/spec_choice.h"
 #include "checker/os/shell_quote.h"
 #include "checker/refine/coverage/alteration.h"

@@ -4,12 +4,12 @@
 #include <memory>
 #include <utility>
 
-#include "checker/driver/header_overrides.h"
+#include "checker/driver/constants/header_overrides.h"
+#include "checker/driver/constants/misspelt_names.h"
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/log/mapped_lines.h"
-#include "checker/driver/misspelt_names.h"
-#include "checker/driver/pass_basis.h"
-#include "checker/driver/pass_end.h"
+#include "checker/driver/pass/pass_basis.h"
+#include "checker/driver/pass/pass_end.h"
 #include "checker/entities/examples.h"
 #include "checker/refine/coverage/vacuity.h"
 #include "checker/refine/verdict_builder.h"

@@ -21,8 +21,8 @@ kelpie_room(checker/refine
     order/part_search.cpp order/refuter.cpp order/walk_audit.cpp order/config_graph.cpp order/focus_search.cpp
     order/guessed_descent.cpp order/known_failures.cpp order/look_ahead.cpp order/order_guess.cpp order/part_order.cpp
     order/merged_refuter.cpp order/path_outlook.cpp order/pending_stepper.cpp order/twins.cpp order/window_search.cpp
-    order/last_states.cpp order/liveness_search.cpp order/obligation_slot.cpp
+    order/liveness/last_states.cpp order/liveness_search.cpp order/liveness/obligation_slot.cpp
     solver/guards.cpp solver/known_places.cpp solver/logged_constants.cpp solver/symbolic_frontier.cpp
-    order/reachable_states.cpp order/spare_sweep.cpp order/conserved_sums.cpp order/key_supply.cpp
+    order/reachable_states.cpp order/spare_sweep.cpp order/outlook/conserved_sums.cpp order/outlook/key_supply.cpp
     order/queue_outlook.cpp
   DEPENDS checker/observe checker/liveness checker/symbolic trace/order)

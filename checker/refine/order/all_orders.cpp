@@ -12,7 +12,7 @@
 
 #include "checker/base/assert.h"
 #include "checker/refine/event_number.h"
-#include "checker/refine/order/last_states.h"
+#include "checker/refine/order/liveness/last_states.h"
 #include "checker/refine/order/merged_refuter.h"
 #include "checker/refine/order/order_check.h"
 #include "checker/refine/order/refuter.h"

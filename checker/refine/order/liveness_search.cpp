@@ -6,7 +6,7 @@
 #include "checker/base/assert.h"
 #include "checker/refine/event_stepper.h"
 #include "checker/refine/order/footprint.h"
-#include "checker/refine/order/obligation_slot.h"
+#include "checker/refine/order/liveness/obligation_slot.h"
 #include "checker/refine/order/order_split.h"
 #include "checker/value/value_order.h"
 

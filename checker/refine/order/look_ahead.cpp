@@ -5,8 +5,8 @@
 #include <span>
 #include <utility>
 
-#include "checker/refine/order/conserved_sums.h"
-#include "checker/refine/order/key_supply.h"
+#include "checker/refine/order/outlook/conserved_sums.h"
+#include "checker/refine/order/outlook/key_supply.h"
 
 namespace kelpie::refine {
 

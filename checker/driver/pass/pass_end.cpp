@@ -1,4 +1,4 @@
-#include "checker/driver/pass_end.h"
+#include "checker/driver/pass/pass_end.h"
 
 #include <algorithm>
 #include <optional>

@@ -1,4 +1,4 @@
-#include "checker/driver/pass_basis.h"
+#include "checker/driver/pass/pass_basis.h"
 
 #include "trace/file/log/stamp_order.h"
 

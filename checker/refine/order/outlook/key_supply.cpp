@@ -1,4 +1,4 @@
-#include "checker/refine/order/key_supply.h"
+#include "checker/refine/order/outlook/key_supply.h"
 
 #include <algorithm>
 #include <cstddef>

@@ -1,4 +1,4 @@
-#include "checker/driver/header_overrides.h"
+#include "checker/driver/constants/header_overrides.h"
 
 #include <algorithm>
 #include <set>

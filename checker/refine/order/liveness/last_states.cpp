@@ -1,4 +1,4 @@
-#include "checker/refine/order/last_states.h"
+#include "checker/refine/order/liveness/last_states.h"
 
 #include <algorithm>
 

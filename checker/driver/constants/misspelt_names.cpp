@@ -1,4 +1,4 @@
-#include "checker/driver/misspelt_names.h"
+#include "checker/driver/constants/misspelt_names.h"
 
 #include <algorithm>
 #include <cctype>

@@ -1,4 +1,4 @@
-#include "checker/driver/instance_assumptions.h"
+#include "checker/driver/constants/instance_assumptions.h"
 
 #include <optional>
 

@@ -1,4 +1,4 @@
-#include "checker/refine/order/obligation_slot.h"
+#include "checker/refine/order/liveness/obligation_slot.h"
 
 #include <algorithm>
 #include <cstdlib>

@@ -1,4 +1,4 @@
-#include "checker/refine/order/conserved_sums.h"
+#include "checker/refine/order/outlook/conserved_sums.h"
 
 #include <algorithm>
 #include <cstddef>
