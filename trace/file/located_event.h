@@ -20,6 +20,7 @@ namespace kelpie::trace::file {
 enum class Format : std::uint8_t { kJsonLines, kKtrace, kItf, kDelimited, kTlcJson };  // the last two are only read
 
 struct LocatedEvent;
+class LogCache;     // log/log_cache.h
 struct StampOrder;  // log/stamp_order.h
 
 // Says what in a verbatim line of a log is its node, kind and order. The checker implements it with LogFields.
@@ -106,6 +107,8 @@ struct ReaderOptions {
   bool reports_each_late_line = false;  // as time-goes-back, whatever `log_limits` allows
   // If set, it gets the bytes of the file as they are read, and then an empty view at its end.
   std::function<void(std::string_view bytes)> copy;
+  std::shared_ptr<LogCache> cache = {};  // what earlier readers of the same finished logs have found; may be null
+  bool is_read_again = false;            // so the parsed lines are worth keeping in `cache`
 };
 
 struct LocatedEvent {
