@@ -46,6 +46,11 @@ void CallReadWarnings() {
   EXPECT(trace::file::RenderWarnings(copies) ==
          "warning: a line is odd [own]\nwarning: log:7: it ends early [cut-off]\n");
   EXPECT(ReadWarning{DoubtKind::kCutOff, "no place"} == trace::Doubt(DoubtKind::kCutOff, "no place"));
+  std::vector<trace::Doubt> plain;
+  trace::Doubts& doubts = plain;
+  trace::file::ReadWarnings& same = doubts;
+  same.push_back(warnings.back());
+  EXPECT(plain.size() == 1);
   const observe::MappingWarning of_mapping = warnings.back();
   EXPECT(of_mapping.code == "cut-off" && of_mapping.line == 7);
 }

@@ -294,7 +294,7 @@ void LineSource::ReadJepsenKind(Event& event) {
     event.outcome = type == "ok" ? Outcome::kOk : type == "fail" ? Outcome::kFailed : Outcome::kUnknown;
   } else {
     LogLine log = event.log ? *event.log : LogLine();
-    log.lack = LackOfReturn(type == "info" ? Outcome::kUnknown : Outcome::kOk, "its process has no open call");
+    MarkUnusableReturn(log, type == "info" ? Outcome::kUnknown : Outcome::kOk, "its process has no open call");
     event.log = std::make_shared<const LogLine>(std::move(log));
     return;
   }

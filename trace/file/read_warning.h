@@ -18,18 +18,7 @@ namespace kelpie::trace::file {
 class JsonBuilder;
 
 using ReadWarning = DoubtFields;
-
-// Doubts that can also be used as a std::vector<ReadWarning>.
-struct ReadWarnings : Doubts {
-  using Doubts::Doubts;
-  ReadWarnings() = default;
-  // NOLINTBEGIN(google-explicit-constructor)
-  ReadWarnings(Doubts doubts) : Doubts(std::move(doubts)) {}
-  ReadWarnings(const std::vector<ReadWarning>& warnings) : Doubts(warnings.begin(), warnings.end()) {}
-  operator std::vector<ReadWarning>() const { return {begin(), end()}; }
-  // NOLINTEND(google-explicit-constructor)
-  void push_back(ReadWarning warning) { emplace_back(std::move(warning)); }
-};
+using ReadWarnings = Doubts;
 
 // One line "warning: ..." for each.
 [[nodiscard]] std::string RenderWarnings(const ReadWarnings& warnings);

@@ -86,7 +86,7 @@ Status OperationPairs::Pair(file::LocatedEvent& line) {
     return {};
   }
   LogLine log = event.log ? *event.log : LogLine();
-  log.lack = file::LackOfReturn(event.outcome, "its node has no open call");
+  file::MarkUnusableReturn(log, event.outcome, "its node has no open call");
   event.log = std::make_shared<const LogLine>(std::move(log));
   event.kind = EventKind::kStep;
   event.outcome.reset();

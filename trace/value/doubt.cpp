@@ -18,11 +18,12 @@ enum class DoubtEffect : std::uint8_t { kMayHide, kNote };
 struct DoubtRow {
   std::string_view code;
   DoubtEffect effect;
+  DoubtMerge merge;
   std::string_view cure;
 };
 
 constexpr std::array kDoubtRows = {
-#define KELPIE_DOUBT(name, code, effect, cure) DoubtRow{code, DoubtEffect::effect, cure},
+#define KELPIE_DOUBT(name, code, effect, merge, cure) DoubtRow{code, DoubtEffect::effect, DoubtMerge::merge, cure},
 #include "trace/value/doubt_kinds.def"
 #undef KELPIE_DOUBT
 };
@@ -54,12 +55,27 @@ Doubt::Doubt(DoubtKind kind, Place where, std::string cause, std::string what)
 
 Doubt::Doubt(DoubtKind kind, std::string cause) : Doubt(kind, {}, std::move(cause)) {}
 
+Doubt Doubt::WithKey(std::string its_key, std::uint64_t its_count) && {
+  key = std::move(its_key);
+  count = its_count;
+  return std::move(*this);
+}
+
+DoubtMerge MergeOf(DoubtKind kind) { return kDoubtRows[static_cast<std::size_t>(kind)].merge; }
+
+bool DoubtFields::is(DoubtKind kind) const { return code == kDoubtRows[static_cast<std::size_t>(kind)].code; }
+
 std::string DoubtFields::PlaceText() const {
   return place.line == 0 ? place.file : place.file + ":" + std::to_string(place.line);
 }
 
+std::string DoubtFields::CauseText() const {
+  return place.line > 0 && count > 1 ? message + " (" + std::to_string(count) + " such lines)" : message;
+}
+
 std::string DoubtFields::Text() const {
-  return (place.file.empty() ? "" : PlaceText() + ": ") + message + " [" + code + (is_accepted ? "] (accepted)" : "]");
+  return (place.file.empty() ? "" : PlaceText() + ": ") + CauseText() + " [" + code +
+         (is_accepted ? "] (accepted)" : "]");
 }
 
 std::string DoubtFields::SubjectText() const {

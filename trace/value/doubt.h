@@ -9,6 +9,8 @@
 #pragma once
 
 #include <cstdint>
+#include <initializer_list>
+#include <memory>
 #include <optional>
 #include <span>
 #include <string>
@@ -51,9 +53,15 @@ struct DoubtFields {
   bool is_note = code.is_note_;        // it cannot hide a violation, or the user asked for it
   std::string_view cure = code.cure_;  // what the user can do about any doubt of this kind
   bool is_accepted = false;            // the user has accepted doubts of this kind, so it does not fail --strict
+  // How many lines it stands for. If it has a line, that is the first of them, and the message leaves the number out.
+  std::uint64_t count = 1;
+  std::string key = {};  // tells it from others of its kind: the rule, the field or the comparison; may be empty
 
+  [[nodiscard]] bool is(DoubtKind kind) const;
   // "file:line", or the file alone.
   [[nodiscard]] std::string PlaceText() const;
+  // "message (3 such lines)"
+  [[nodiscard]] std::string CauseText() const;
   // "file:line: message [code]"
   [[nodiscard]] std::string Text() const;
   // "cut-off run/a.jsonl:7"
@@ -68,7 +76,43 @@ struct Doubt : DoubtFields {
   // A doubt about the whole trace or specification.
   Doubt(DoubtKind kind, std::string cause);
   Doubt(DoubtFields fields) : DoubtFields(std::move(fields)) {}  // NOLINT(google-explicit-constructor)
+
+  [[nodiscard]] Doubt WithKey(std::string its_key, std::uint64_t its_count = 1) &&;
 };
+
+// It only gives the base of the class below a type of its own.
+template <typename T>
+struct DoubtAllocator : std::allocator<T> {
+  using std::allocator<T>::allocator;
+};
+
+}  // namespace kelpie::trace
+
+// Programs bind references between Doubts, file::ReadWarnings and std::vector<Doubt>, so these are one type. Programs
+// also use that type as a std::vector<file::ReadWarning>, and this specialization adds what they need for that.
+template <>
+class std::vector<kelpie::trace::Doubt>  // NOLINT(cert-dcl58-cpp): it is for a type of this library
+    : public std::vector<kelpie::trace::Doubt, kelpie::trace::DoubtAllocator<kelpie::trace::Doubt>> {
+  using Fields = kelpie::trace::DoubtFields;
+  using Base = std::vector<kelpie::trace::Doubt, kelpie::trace::DoubtAllocator<kelpie::trace::Doubt>>;
+
+ public:
+  using Base::Base;
+  using Base::push_back;
+  vector() = default;
+  // NOLINTBEGIN(google-explicit-constructor)
+  vector(std::initializer_list<kelpie::trace::Doubt> doubts) : Base(doubts) {}
+  vector(const std::vector<Fields>& fields) : Base(fields.begin(), fields.end()) {}
+  operator std::vector<Fields>() const { return {begin(), end()}; }
+  // NOLINTEND(google-explicit-constructor)
+  // For braces that name fields. It is a template, so that the constructors of Doubt take all others.
+  template <typename = void>
+  void push_back(Fields fields) {
+    emplace_back(std::move(fields));
+  }
+};
+
+namespace kelpie::trace {
 
 using Doubts = std::vector<Doubt>;
 

@@ -8,9 +8,14 @@
 namespace kelpie::trace {
 
 enum class DoubtKind : std::uint8_t {
-#define KELPIE_DOUBT(name, code, effect, cure) name,
+#define KELPIE_DOUBT(name, code, effect, merge, cure) name,
 #include "trace/value/doubt_kinds.def"
 #undef KELPIE_DOUBT
 };
+
+// The column `merge` of doubt_kinds.def.
+enum class DoubtMerge : std::uint8_t { kFirst, kSum, kAll };
+
+[[nodiscard]] DoubtMerge MergeOf(DoubtKind kind);
 
 }  // namespace kelpie::trace

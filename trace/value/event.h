@@ -90,6 +90,8 @@ struct LogLine {
   std::vector<Value::Field> parts;     // the records `call` and `return`
   std::vector<std::string> differing;  // fields on which these differ; they are not among the arguments
   bool is_result_unknown = false;      // it has no return, or one with an unknown outcome
+  // It is a return that ends no call, and may say that an operation has succeeded or failed. `lack` says why.
+  bool is_unusable_answer = false;
 
   [[nodiscard]] bool IsOwn(std::string_view name) const {
     return is_verbatim || std::find(own_fields.begin(), own_fields.end(), name) != own_fields.end();

@@ -349,7 +349,8 @@ class LogFields final : public trace::file::Envelope {
     }
     if (lack_.empty()) return {};
     trace::LogLine log = *event.log;
-    log.lack = event.kind == trace::EventKind::kReturn ? trace::file::LackOfReturn(event.outcome, lack_) : lack_;
+    log.lack = lack_;
+    if (event.kind == trace::EventKind::kReturn) trace::file::MarkUnusableReturn(log, event.outcome, lack_);
     event.log = std::make_shared<const trace::LogLine>(std::move(log));
     event.kind = trace::EventKind::kStep;
     event.operation.clear();
