@@ -14,7 +14,7 @@ enum class DoubtKind : std::uint8_t {
 };
 
 // The column `merge` of doubt_kinds.def.
-enum class DoubtMerge : std::uint8_t { kFirst, kSum, kAll };
+enum class DoubtMerge : std::uint8_t { kFirst, kSum, kAll, kEach };
 
 [[nodiscard]] DoubtMerge MergeOf(DoubtKind kind);
 
