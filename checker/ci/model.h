@@ -76,6 +76,7 @@ struct Check {
   std::vector<std::string> basis = {};                        // of a pass: the lines that say what it rests on
   std::shared_ptr<const report::EntityReport> entities = {};  // of a log whose causes are listed
   bool do_causes_decide = false;                              // no other finding gives the verdict
+  std::string counts_text = {};  // of a check by entity: the end of `text`, which is about the whole log
 
   [[nodiscard]] const std::string& TextOf(const Finding& finding) const {
     return finding.text.empty() ? text : finding.text;

@@ -136,7 +136,10 @@ struct MeasureKey {
   MeasureAspect aspect = MeasureAspect::kPlain;
   bool is_of_node = false;  // it relates steps by their node, and not by an argument
   MeasureSource source = MeasureSource::kSteps;
-  std::string field = {};  // whose values it has; a baseline does not store it
+  std::string field = {};   // whose values it has; a baseline does not store it
+  bool is_sign = false;     // the outcomes are the signs of a field
+  bool is_setting = false;  // they are the values of a logged time
+  std::string route = {};   // the measure has only the lines of this request, and the title ends with it
 
   friend bool operator<(const MeasureKey& a, const MeasureKey& b) {
     return std::tie(a.spec, a.kind, a.action, a.title) < std::tie(b.spec, b.kind, b.action, b.title);

@@ -57,6 +57,8 @@ struct Step {
   // With a bound on the clock error: every step whose hybrid time is below `after_ns` happens before this one.
   std::optional<std::int64_t> hybrid_ns;
   std::optional<std::int64_t> after_ns;
+
+  bool is_line = false;  // `action` is the kind of a line that no mapping reads
 };
 
 // `b`, `held.ann'`, `event.amount`.

@@ -36,6 +36,7 @@ struct Setup {
   LineOrder order;
   bool does_start_count_lines = false;                   // EntityStart reads LineNumber
   std::map<std::string, std::string> oldest_parts = {};  // then, for a folder of several logs: of each of their files
+  observe::LineChoices line_choices = {};
   std::shared_ptr<FileNames> files = std::make_shared<FileNames>();
   std::shared_ptr<SharedAnswers> answers = std::make_shared<SharedAnswers>();
 };

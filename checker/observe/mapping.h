@@ -85,6 +85,8 @@ class Mapping {
   }
   // For translations of single lines, of which none is the first of the log.
   void SkipLogInit() { start_.reset(); }
+  // Before the first line, for another reading of the log.
+  void ReadAs(const LineChoices& choices);
   // From now on each line that is taken gets branches (state_terms.h), even if it is one claim.
   void KeepBranches() { keeps_branches_ = true; }
   // From now on each line that is taken gets EventTerms::variants.
@@ -159,6 +161,7 @@ class Mapping {
   eval::State frame_;  // with the line at hand
   Plans plans_;
   std::vector<trace::Claim> spare_claims_;  // none, or one of a single step
+  std::set<Spelling> respelled_;
   bool keeps_branches_ = false;
 };
 

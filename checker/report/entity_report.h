@@ -134,6 +134,8 @@ struct EntityReport {
 [[nodiscard]] std::string EntityFailureJson(const EntityFailure& failure, bool is_accepted);
 
 [[nodiscard]] trace::Doubt AssumedEntitiesDoubt(std::uint64_t count);
+// Of lines whose stamps decrease within an entity. `is_at_failure`: they may precede the line at which it has failed.
+[[nodiscard]] trace::Doubt LateLinesDoubt(trace::Place first, std::uint64_t count, bool is_at_failure);
 // By code and place, so that their order does not depend on the shards.
 void SortDoubts(trace::Doubts& doubts);
 

@@ -20,9 +20,10 @@ struct Attempt {
   std::vector<SpecSide> sides = {};  // of a whole log: one for each case, if events were read
   bool has_new_files = false;        // a followed run has gained files, without which its verdict is not certain
   bool has_header = false;
-  bool is_start_assumed = false;     // the log need not begin with its run
-  bool has_unordered_nodes = false;  // nothing that the user stated orders the lines of different nodes
-  bool has_left_file_order = false;  // and they were taken out of the order of their one file
+  bool is_start_assumed = false;           // the log need not begin with its run
+  bool has_unordered_nodes = false;        // nothing that the user stated orders the lines of different nodes
+  bool has_left_file_order = false;        // and they were taken out of the order of their one file
+  observe::OpenChoices open_choices = {};  // of all its mappings
 };
 
 struct Engine {

@@ -11,6 +11,7 @@
 #include <string>
 #include <vector>
 
+#include "checker/observe/mapping/line_choices.h"
 #include "trace/file/located_event.h"
 
 namespace kelpie::driver {
@@ -27,6 +28,7 @@ struct Reading {
   bool is_order_guessed = false;
   bool keeps_stamps = false;  // each line has its stamp or its `time`, also where that orders nothing
   bool is_plain_log = false;  // the lines are a log although there is no mapping, and no field name is reserved
+  observe::LineChoices line_choices = {};
   // These two are what a restart corrects.
   bool sorts_by_time = false;  // a late line of the log goes back by more than the clock error of LogFields
   trace::file::OwnFields own_fields = {};

@@ -18,6 +18,7 @@
 #include "checker/observe/audit/similar_lines.h"
 #include "checker/observe/audit/unread_fields.h"
 #include "checker/observe/mapping/branch_plan.h"
+#include "checker/observe/mapping/line_choices.h"
 #include "tla/source/source.h"
 #include "trace/value/doubt.h"
 
@@ -51,6 +52,9 @@ class MappingAudit {
                       std::shared_ptr<BranchComparisons>& comparisons);
   // `frame`: with the line. Requires: IgnoredLines does not describe it.
   void NoteIgnored(const eval::State& frame, const trace::Claim& claim, const std::string& kind, LinePlace place);
+  // The fields that the mapping may read, and whose values have a plainer spelling.
+  void NoteSpellings(const trace::Event& event, LinePlace place);
+  [[nodiscard]] OpenChoices& open_choices() { return open_choices_; }
   // Takes the comparisons that the conditions have made for a line.
   void NoteComparisons();
   // Whether IgnoredLines holds for the line.
@@ -82,6 +86,8 @@ class MappingAudit {
   std::shared_ptr<ComparisonCounter> counter_ = std::make_shared<ComparisonCounter>(states_, formula_.rules.size());
   UnreadFields unread_;
   SimilarLines similar_;
+  std::optional<FieldReads> module_reads_;  // made for the first value that has a plain spelling
+  OpenChoices open_choices_;
   std::map<std::uint32_t, std::string> comparisons_;  // by ExprId: why it was false; empty: it was true at times
 };
 

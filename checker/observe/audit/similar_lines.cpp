@@ -69,7 +69,7 @@ bool DescribesError(const trace::Value::Field& field) {
 }  // namespace
 
 SimilarLines::SimilarLines(const MappingFormula& formula, MappedStates& states, const std::vector<std::string>& actions,
-                           const std::vector<std::string>& names)
+                           const std::vector<std::string>& names, const FieldNames& /*order_reads*/)
     : names_(names.begin(), names.end()) {
   const auto label_of = [&](const MappingFormula::Node& node) {
     Label label;
