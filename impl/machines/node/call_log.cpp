@@ -41,7 +41,10 @@ void CallLog::Pursue(const env::Moment& now) {
   while (appending_.empty() && !inputs_.empty()) {
     const WalInput input = std::move(inputs_.front());
     inputs_.pop_front();
-    Step(now, input);
+    // A request that no client waits for may have been turned down, and must then have no effect.
+    const auto* request = std::get_if<RequestInput>(&input);
+    const bool is_abandoned = request != nullptr && !clients_of_.contains(request->operation);
+    if (!is_abandoned || options_.bug == Bug::refused_repeat_is_logged) Step(now, input);
   }
   if (decided_ >= options_.decided_max || now.reading_ms >= cleanup_ms_) {
     machine_.RequestCleanup();
@@ -89,13 +92,7 @@ void CallLog::Reply(const WalReply& reply) {
 }
 
 void CallLog::TurnDown(const Operation& operation, const CallResult& result) {
-  if (options_.bug != Bug::refused_repeat_is_logged) {
-    std::erase_if(inputs_, [&operation](const WalInput& input) {
-      const auto* request = std::get_if<RequestInput>(&input);
-      return request != nullptr && request->operation == operation;
-    });
-    machine_.Withdraw(operation);
-  }
+  if (options_.bug != Bug::refused_repeat_is_logged) machine_.Withdraw(operation);
   AnswerClients(operation, result);
 }
 
