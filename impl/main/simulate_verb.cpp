@@ -233,12 +233,13 @@ struct Written {
 
 // Runs it, and publishes it under its name.
 int Write(const SimulateOptions& o, Written& written, std::ostream& err) {
-  RunDirectory directory(o.directory, HeaderOf(o.run));
+  const PreparedRun prepared = PrepareRun(o.run);
+  RunDirectory directory(o.directory, prepared.header);
   if (const std::string problem = directory.Open(); !problem.empty()) {
     err << "simulate: " << problem << "\n";
     return kExitBadInput;
   }
-  written.run = RunSystem(o.run, directory);
+  written.run = prepared.trace(directory);
   if (const std::string problem = MissingName(o, written.run); !problem.empty()) {
     directory.Discard();
     err << "simulate: " << problem << "\n";

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <memory>
 #include <utility>
 
 #include "impl/env/check.h"
@@ -32,17 +33,6 @@ void Prepare(const SystemOptions& options, SomeCluster& cluster) {
   if (options.lists_faults || options.kept_faults) cluster.world().ListFaults();
 }
 
-// The system `node` is traced as real processes are: it runs to its end, and its records are then projected.
-node::Projector RunNodes(const SystemOptions& options, SystemRun& run) {
-  NodeCluster cluster(options.whole());
-  Prepare(options, cluster);
-  run = {cluster.Run(), cluster.store().comparisons(), cluster.world().fault_list(), cluster.store().table().rows(),
-         cluster.log_failure()};
-  auto projector = node::Projector::Open(cluster.files());
-  IMPL_CHECK(projector.has_value(), projector.error());
-  return std::move(*projector);
-}
-
 class CountingSink final : public node::EventSink {
  public:
   explicit CountingSink(node::EventSink& sink) : sink_(sink) {}
@@ -59,16 +49,31 @@ class CountingSink final : public node::EventSink {
 };
 
 // A wrong node can write records that give no trace, such as a malformed row. The trace then ends before them.
-SystemRun TraceNodes(const SystemOptions& options, node::EventSink& sink) {
-  SystemRun run;
+SystemRun TraceNodes(SystemRun run, const node::Projector& projector, node::EventSink& sink) {
   CountingSink counted(sink);
-  if (const auto events = RunNodes(options, run).Project(counted); !events) {
+  if (const auto events = projector.Project(counted); !events) {
     run.failure = "the trace ends early, because the records are wrong: " + events.error();
   }
   for (auto& [name, count] : run.summary) {
     if (name == "events") count = counted.count();
   }
   return run;
+}
+
+// The system `node` is traced as real processes are: it runs to its end, and its records are then projected. Only the
+// run shows which actors and clients the header has.
+PreparedRun RunNodes(const SystemOptions& options) {
+  NodeCluster cluster(options.whole());
+  Prepare(options, cluster);
+  SystemRun run{cluster.Run(), cluster.store().comparisons(), cluster.world().fault_list(),
+                cluster.store().table().rows(), cluster.log_failure()};
+  auto opened = node::Projector::Open(cluster.files());
+  IMPL_CHECK(opened.has_value(), opened.error());
+  const auto projector = std::make_shared<node::Projector>(std::move(*opened));
+  trace::Header header = projector->header();
+  header.run = "seed-" + std::to_string(options.lease.seed);
+  return {std::move(header),
+          [run = std::move(run), projector](node::EventSink& sink) { return TraceNodes(run, *projector, sink); }};
 }
 
 template <typename SomeCluster, typename Options>
@@ -279,20 +284,30 @@ trace::Header ProtocolHeaderOf(const SystemOptions& options) {
   return header;
 }
 
+SystemRun RunProtocol(const SystemOptions& options, node::EventSink& sink) {
+  if (options.system == "log") return Run<LogCluster>(options, options.log(), sink);
+  if (options.system == "migration") return Run<MigrationCluster>(options, options.migration(), sink);
+  if (options.system == "membership") return Run<MembershipCluster>(options, options.membership(), sink);
+  if (options.system == "ownership") return Run<OwnershipCluster>(options, options.ownership(), sink);
+  if (options.system == "agent") return Run<AgentCluster>(options, options.agent(), sink);
+  if (options.system == "registry") return Run<RegistryCluster>(options, options.registry(), sink);
+  if (options.system == "store") return Run<StoreCluster>(options, options.store(), sink);
+  return Run<Cluster>(options, options.lease, sink);
+}
+
 }  // namespace
 
-trace::Header HeaderOf(const SystemOptions& options) {
-  if (options.system == "node") {
-    SystemRun run;  // only the run shows which actors and clients the trace has
-    trace::Header projected = RunNodes(options, run).header();
-    projected.run = "seed-" + std::to_string(options.lease.seed);
-    return projected;
-  }
+PreparedRun PrepareRun(const SystemOptions& options) {
+  if (options.system == "node") return RunNodes(options);
   trace::Header header = ProtocolHeaderOf(options);
   header.nodes.emplace_back(node::kCommitsTag.first);
   header.specs.push_back({node::kStoreWitnessSpec, ""});
-  return header;
+  return {std::move(header), [options](node::EventSink& sink) { return RunProtocol(options, sink); }};
 }
+
+trace::Header HeaderOf(const SystemOptions& options) { return PrepareRun(options).header; }
+
+SystemRun RunSystem(const SystemOptions& options, node::EventSink& sink) { return PrepareRun(options).trace(sink); }
 
 Summary SizesOf(const SystemOptions& options) {
   if (options.system == "log") return {{"clients", options.log().clients}};
@@ -311,18 +326,6 @@ Summary SizesOf(const SystemOptions& options) {
   if (options.system == "membership") sizes.erase(sizes.begin() + 1);
   if (options.system == "node") sizes.emplace_back("clients", options.whole().clients);
   return sizes;
-}
-
-SystemRun RunSystem(const SystemOptions& options, node::EventSink& sink) {
-  if (options.system == "node") return TraceNodes(options, sink);
-  if (options.system == "log") return Run<LogCluster>(options, options.log(), sink);
-  if (options.system == "migration") return Run<MigrationCluster>(options, options.migration(), sink);
-  if (options.system == "membership") return Run<MembershipCluster>(options, options.membership(), sink);
-  if (options.system == "ownership") return Run<OwnershipCluster>(options, options.ownership(), sink);
-  if (options.system == "agent") return Run<AgentCluster>(options, options.agent(), sink);
-  if (options.system == "registry") return Run<RegistryCluster>(options, options.registry(), sink);
-  if (options.system == "store") return Run<StoreCluster>(options, options.store(), sink);
-  return Run<Cluster>(options, options.lease, sink);
 }
 
 }  // namespace kelpie::cluster

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <set>
 #include <string>
@@ -75,5 +76,11 @@ struct SystemRun {
   std::string failure;                // why a real node would have ended; empty: none would
 };
 [[nodiscard]] SystemRun RunSystem(const SystemOptions& options, node::EventSink& sink);
+// HeaderOf and RunSystem in one, which runs the system `node` only once.
+struct PreparedRun {
+  trace::Header header;
+  std::function<SystemRun(node::EventSink& sink)> trace;
+};
+[[nodiscard]] PreparedRun PrepareRun(const SystemOptions& options);
 
 }  // namespace kelpie::cluster
