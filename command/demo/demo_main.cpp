@@ -72,8 +72,10 @@ void RunAll(const char* label, std::size_t count, std::size_t jobs, const std::f
 // One correct run of the whole node, and one run with a bug for each of its specifications.
 void RunWholeNode(std::vector<Bug> bugs, std::size_t jobs, Summary& summary, std::ostream& err) {
   // The simulator does not list the bugs that only the whole node has.
-  bugs.push_back({"lost_update", "each call of a batch is executed on the committed state", "KelpieClients", 3,
-                  "Commit", "HasEffect(message, reply) => IsOnlyCause(call, effect)"});
+#define KELPIE_BUG(name, spec, description, check, action, conjunct) \
+  bugs.push_back({#name, description, #spec, check, action, conjunct});
+#include "impl/machines/node/node_bugs.def"
+#undef KELPIE_BUG
   const Runner runner(summary.options);
   summary.node_bugs.resize(kNodeSpecs.size());
   const auto run = [&](std::size_t i) {
