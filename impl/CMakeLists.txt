@@ -138,7 +138,7 @@ if(KELPIE_NODE)
   kelpie_room(impl/torture
     SOURCES small_disk.cpp proxy.cpp child_process.cpp history.cpp local_cluster.cpp workload.cpp unattended.cpp nemesis.cpp torture_run.cpp
             torture_verb.cpp etcd_cluster.cpp tool_ledger.cpp namespaces.cpp backlog.cpp
-            call_book.cpp caller.cpp last_calls.cpp
+            call_book.cpp caller.cpp last_calls.cpp lost_files.cpp
     DEPENDS impl/disk impl/server impl/service impl/rpc impl/main impl/sim trace/options trace/file trace/value)
   add_executable(kelpie-node torture/kelpie_node_main.cpp)
   target_link_libraries(kelpie-node PRIVATE kelpie_impl_torture kelpie_warnings)

@@ -4,40 +4,32 @@ usage: kelpie check RUN --json | first_violation.py
 """
 import json
 import sys
+from collections.abc import Iterator
+from pathlib import Path
 from typing import Any
 
-# By a name in the false conjunct of KelpieClients: the promise that the node broke. The first match counts.
-PROMISES = {
-    "IsNoEffectOfRefusal": "A request was told that it has no effect, and it had one.",
-    "IsOnlyCause": "Two calls got the same count, entry or task, so an update was lost.",
-    "IsNotStale": "A read shows fewer effects than a reply that arrived before the read was sent.",
-    "Follows": "A call's reply does not include an effect that was seen before the call was sent.",
-    "IsInTime": "An accepted call was lost; only its repeat at the end of the run executed it.",
-    "IsRightReply": "The reply is not one that the actor's type gives to this message.",
-    "results[<<a, c, key>>]": "A repeat got another reply, or a reply for another message.",
-    "Show(": "Two replies disagree about the balance of an account.",
-    "MayBeForgotten": "A call expired or was dropped, although the actor had to remember it.",
-    "refusedCalls": "The actor has more effects than calls: a refused call was executed, or a call was executed twice.",
-    "EachEffectHasACall": "The actor has an effect that no call explains.",
-    "EachAcceptedCallHasAnEffect": "An accepted call was never executed.",
-    "unclaimedMoney": "The balance of an account is not the total of its calls.",
-    "# same": "A call was told that another message has its id, and no other message was sent.",
-    "waitsForLog": "A request that did not wait for the log was answered with accepted.",
-    "isMoving": "A migration did not finish after the faults had ended.",
-    "awaitsTool": "An agent did not finish after the faults had ended.",
-    "hasAnswered": "An actor did not answer after the faults had ended.",
-    "runs <=": "A tool ran more often than its class allows.",
-}
+
+def comment_above(place: dict[str, Any]) -> str | None:
+    lines = Path(place["file"]).read_text().splitlines()
+    before, marker, comment = lines[place["line"] - 2].partition("\\* ")
+    return comment if marker and before.strip() in ("", "IN") else None
+
+
+def false_parts(conjuncts: list[dict[str, Any]]) -> Iterator[dict[str, Any]]:
+    """Yields the first false conjunct, and then the formulas within it that make it false."""
+    for conjunct in conjuncts:
+        if conjunct["value"] is False:
+            yield conjunct
+            yield from conjunct["causes"]
+            return
 
 
 def broken_promise(check: dict[str, Any]) -> str | None:
-    if check["spec"] != "KelpieClients":
+    """KelpieClients has a comment above each guard, which tells what its violation means."""
+    if check["spec"] != "KelpieClients" or not check["explanations"]:
         return None
-    for explanation in check["explanations"][:1]:
-        for conjunct in explanation["conjuncts"]:
-            if conjunct["value"] is False:
-                return next((text for name, text in PROMISES.items() if name in conjunct["text"]), None)
-    return None
+    comments = (comment_above(part["place"]) for part in false_parts(check["explanations"][0]["conjuncts"]))
+    return next(filter(None, comments), None)
 
 
 def main() -> int:

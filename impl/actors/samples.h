@@ -37,4 +37,9 @@ class Agent : public ActorType {
   }
 };
 
+// Returns the read-only message of the sample type with this name.
+[[nodiscard]] constexpr const char* ReadMessageOf(std::string_view type) {
+  return type == "counter" ? "get" : type == "account" ? "balance" : "status";
+}
+
 }  // namespace kelpie::actors

@@ -257,7 +257,9 @@ void NodeCluster::Settle() {
   clients_.RepeatOpenCalls();
   AwaitQuiet();
   for (const auto& [call, runs] : tools_.runs()) {
-    recorder_.CountToolRuns(call.first, call.second, runs.tool, runs.count, runs.absence_count);
+    for (const auto& [step, count] : runs.counts) {
+      recorder_.CountToolRuns(call.first, call.second, step, count, runs.absence_count);
+    }
   }
 }
 

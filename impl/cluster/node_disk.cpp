@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "impl/cluster/node_settings.h"
-#include "impl/machines/wal/wal_machine.h"
 
 namespace kelpie::cluster {
 namespace {
@@ -13,7 +12,7 @@ namespace {
 // In a run with failing syncs.
 constexpr std::int64_t kScanFailurePerThousand = 100;
 constexpr std::int64_t kSlowCommandPerThousand = 30;
-constexpr std::int64_t kBrieflyFullPerThousand = 150;  // of appends in a run with full disks; few need space
+constexpr std::int64_t kBrieflyFullPerThousand = 400;  // of syncs in a run with full disks; few need space
 constexpr std::int64_t kCutCommandPerThousand = 700;   // of crashes during a command
 constexpr std::int64_t kChangesOfCommandMax = 6;       // making a segment takes about so many
 constexpr std::int64_t kCleanStopPerThousand = 250;
@@ -54,8 +53,8 @@ NodeDisk::NodeDisk(Stage& stage, std::string node, const std::string& cluster, s
 
 void NodeDisk::Open(const machines::NodeOptions& options) {
   process_ = options.process;
-  policy_ = machines::WalMachine(WalOptionsOf(options)).Policy();
-  worker_ = std::make_unique<node::LogWorker>(disk_, log_options_, policy_, "");
+  node_options_ = options;
+  worker_ = std::make_unique<node::LogWorker>(options, disk_, log_options_);
 }
 
 bool NodeDisk::Strikes(const char* kind, std::int64_t per_thousand) {
@@ -75,8 +74,10 @@ void NodeDisk::Submit(std::uint64_t process, const machines::DiskCommand& comman
     if (Strikes("sync", failures)) disk_.FailNextSync();
     const bool is_scan = command.kind == machines::DiskCommandKind::kScan;
     if (is_scan && failures > 0 && Strikes("scan", kScanFailurePerThousand)) disk_.FailNextList();
-    const bool may_fill = command.kind == machines::DiskCommandKind::kAppend && stage_.faults.disk_full_gap_ms > 0;
-    disk_.SetFull(is_full_ || (may_fill && Strikes("briefly-full", kBrieflyFullPerThousand)));
+    // An append needs space after a sync has failed to make the next segment, so the disk stays full for both.
+    const bool may_fill = command.kind == machines::DiskCommandKind::kSync && stage_.faults.disk_full_gap_ms > 0;
+    const bool fills = may_fill && Strikes("briefly-full", kBrieflyFullPerThousand);
+    disk_.SetFull(std::exchange(was_briefly_full_, fills) || fills || is_full_);
     deliver(Execute(command, Strikes("write", failures / 2)));
   });
 }
@@ -123,7 +124,7 @@ void NodeDisk::DamageClosedLog() {
 }
 
 bool NodeDisk::IsReadable(env::Folder& folder) const {
-  node::LogWorker reader(folder, log_options_, policy_, "");
+  node::LogWorker reader(node_options_, folder, log_options_);
   return std::get<machines::ScannedInput>(reader.Execute({machines::DiskCommandKind::kScan})).ok;
 }
 

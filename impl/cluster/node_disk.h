@@ -52,13 +52,14 @@ class NodeDisk {
   sim::Random random_;
   sim::Disk disk_;
   wal::LogOptions log_options_;
-  machines::WalPolicy policy_;
+  machines::NodeOptions node_options_;  // of the last process
   std::unique_ptr<node::LogWorker> worker_;
   std::uint64_t process_ = 0;  // that has the disk; 0: none
   std::optional<machines::DiskCommand> pending_;
   std::uint64_t fault_count_ = 0;
   bool has_faults_ = true;
   bool is_full_ = false;
+  bool was_briefly_full_ = false;  // during the last command
   std::string failure_;
 };
 

@@ -10,10 +10,7 @@
 namespace kelpie::cluster {
 namespace {
 
-machines::ClientCall ReadCallOf(const std::string& actor, const std::string& client) {
-  const std::string_view type = actors::TypeNameOf(actor);
-  return {actor, client, 0, type == "counter" ? "get" : type == "account" ? "balance" : "status"};
-}
+using service::ReadOf;
 
 // Any bytes but blanks. Those that escapes and encodings treat specially are frequent.
 std::string DrawWord(sim::Random& random, std::int64_t size) {
@@ -77,12 +74,17 @@ void NodeClients::CallAgainAndAgain(const std::string& client) {
   });
 }
 
+std::vector<std::string> NodeClients::ServingNodes() const {
+  std::vector<std::string> serving;
+  std::ranges::copy_if(options_.nodes, std::back_inserter(serving), doors_.is_serving);
+  return serving;
+}
+
 // It waits for two nodes that serve. The stall is just shorter than a node waits for a reply.
 void NodeClients::RaceForNewActor(const std::string& actor, int tries) {
   world_.Schedule(world_.now_ms() + options_.ttl_ms / 10 + 1, [this, actor, tries] {
     if (is_finished_) return;
-    std::vector<std::string> serving;
-    std::ranges::copy_if(options_.nodes, std::back_inserter(serving), doors_.is_serving);
+    const std::vector<std::string> serving = ServingNodes();
     if (serving.size() < 2 && tries > 1) return RaceForNewActor(actor, tries - 1);
     options_.actors.push_back(actor);
     if (serving.size() < 2) return;
@@ -90,7 +92,7 @@ void NodeClients::RaceForNewActor(const std::string& actor, int tries) {
     doors_.stall(serving.front(), stall_ms);
     for (const std::int64_t after_ms : {std::int64_t{0}, stall_ms - 1}) {
       world_.Schedule(world_.now_ms() + std::max<std::int64_t>(after_ms, 0),
-                      [this, actor, node = serving.front()] { SendTo(node, ReadCallOf(actor, "c1"), 1); });
+                      [this, actor, node = serving.front()] { SendTo(node, ReadOf(actor, "c1"), 1); });
     }
     std::vector<machines::ClientCall>& sent = sent_[machines::StreamOf({actor, "c1"})];
     SendTo(serving.back(), sent.emplace_back(machines::ClientCall{actor, "c1", 1, MessageFor(actor)}), kAttemptsMax);
@@ -124,7 +126,10 @@ void NodeClients::CallInBurst() {
   const bool is_logged = random_.Chance(600);
   for (std::int64_t left = random_.Between(2, 6); left > 0; --left) {
     const machines::ClientCall call{actor, "b" + std::to_string(++burst_clients_), 1, MessageFor(actor), is_logged};
-    world_.Schedule(world_.now_ms() + random_.Between(0, 4), [this, node, call] { SendTo(node, call, 1); });
+    world_.Schedule(world_.now_ms() + random_.Between(0, 4), [this, node, call] {
+      SendTo(node, call, 1);
+      if (call.is_logged) SendTo(node, call, 1);  // it waits behind the append of the first
+    });
   }
 }
 
@@ -153,14 +158,20 @@ std::string NodeClients::MessageFor(const std::string& actor) {
     const std::string operation = random_.Chance(300) ? "withdraw " : "deposit ";
     return operation + std::to_string(random_.Between(0, operation == "deposit " ? 99 : 199));
   }
-  const std::string tools = Any({"search=", "order=", "email=", "email=c search="});
-  return "run " + tools + DrawWord(random_, random_.Between(0, 8));
+  // Most arguments are unique, so that a run of a tool shows its task.
+  std::string message = "run";
+  for (std::int64_t steps = random_.Chance(550) ? 1 : random_.Between(2, 3); steps > 0; --steps) {
+    message += Any({" search=", " order=", " email=", " email="});
+    if (random_.Chance(900)) message += std::to_string(++argument_count_);
+    message += DrawWord(random_, random_.Between(0, 4));
+  }
+  return message;
 }
 
 machines::ClientCall NodeClients::NextCall(const std::string& client) {
   machines::ClientCall call{.actor = Any(options_.actors), .client = client};
   if (random_.Chance(actors::TypeNameOf(call.actor) == "agent" ? 500 : 300)) {
-    call = ReadCallOf(call.actor, client);
+    call = ReadOf(call.actor, client);
     call.places_actor = random_.Chance(100);
     return call;
   }
@@ -180,8 +191,7 @@ machines::ClientCall NodeClients::NextCall(const std::string& client) {
 // The new process opens its session late, so that migrations begin while the store still has the old one as their
 // source.
 void NodeClients::MoveFromPredecessor(const std::string& node) {
-  std::vector<std::string> serving;
-  std::ranges::copy_if(options_.nodes, std::back_inserter(serving), doors_.is_serving);
+  const std::vector<std::string> serving = ServingNodes();
   if (serving.empty()) return;
   doors_.stall(node, options_.ttl_ms / 6);
   for (int moves = 0; moves < 4; ++moves) {
@@ -193,7 +203,7 @@ void NodeClients::MoveFromPredecessor(const std::string& node) {
 void NodeClients::Restarted(const std::string& node) {
   if (is_finished_) return;
   if (random_.Chance(500)) MoveFromPredecessor(node);
-  for (int reads = 0; reads < 3; ++reads) SendTo(node, ReadCallOf(Any(options_.actors), "c1"), 1);
+  for (int reads = 0; reads < 3; ++reads) SendTo(node, ReadOf(Any(options_.actors), "c1"), 1);
   const auto last = last_accepted_.find(node);
   if (last == last_accepted_.end()) return;
   for (const std::int64_t after_ms : {8, 16, 24}) {
@@ -212,10 +222,9 @@ void NodeClients::SendTo(const std::string& node, const machines::ClientCall& ca
   const NodeCaller::Done done = [this, node, call, has_ended, is_same](const service::Reply& reply) {
     if (reply.outcome == service::Outcome::kAccepted) last_accepted_[node] = call;
     if (IsVerdict(reply.outcome)) std::erase_if(without_verdict_, is_same);
-    // Most refused calls are given up, because a later effect would hide one of the refused request.
-    const bool is_repeated = reply.outcome == service::Outcome::kUnknown ||
-                             (reply.outcome == service::Outcome::kRefused && random_.Chance(300));
-    *has_ended = *has_ended || !is_repeated;
+    const bool is_first_refusal = reply.outcome == service::Outcome::kRefused && !*has_ended;
+    if (is_first_refusal && random_.Chance(700)) RepeatAfterRead(call);
+    *has_ended = *has_ended || reply.outcome != service::Outcome::kUnknown;
   };
   for (std::int64_t copies = random_.Chance(200) ? random_.Between(2, 3) : 1; copies > 0; --copies)
     caller_.Request(node, call, done);
@@ -225,9 +234,21 @@ void NodeClients::SendTo(const std::string& node, const machines::ClientCall& ca
   });
 }
 
+// If the refused request had an effect after all, the read shows it, and the reply to the repeat is older than the
+// read.
+void NodeClients::RepeatAfterRead(const machines::ClientCall& refused) {
+  if (refused.sequence == 0) return;
+  world_.Schedule(world_.now_ms() + random_.Between(options_.ttl_ms / 4, options_.ttl_ms), [this, call = refused] {
+    if (is_finished_) return;
+    caller_.Request(Any(options_.nodes), ReadOf(call.actor, "c1"), [this, call](const service::Reply&) {
+      Send({call.actor, call.client, call.sequence, call.message}, 2);
+    });
+  });
+}
+
 void NodeClients::ReadAtEnd(const std::string& actor, int tries, std::function<void(service::Outcome outcome)> done) {
   caller_.Request(
-      Any(options_.nodes), ReadCallOf(actor, "c1"), [=, this, done = std::move(done)](const service::Reply& reply) {
+      Any(options_.nodes), ReadOf(actor, "c1"), [=, this, done = std::move(done)](const service::Reply& reply) {
         if (reply.outcome == service::Outcome::kCommitted || tries == 1) return done(reply.outcome);
         world_.Schedule(world_.now_ms() + options_.ttl_ms / 4, [=, this] { ReadAtEnd(actor, tries - 1, done); });
       });
@@ -253,12 +274,14 @@ void NodeTools::Request(const machines::ToolRequest& request, const Reply& reply
 void NodeTools::Execute(const machines::ToolRequest& request, const Reply& reply) {
   world_.CountStep();
   Runs& runs = runs_[{request.actor, request.call}];
-  runs.tool = request.tool;
-  runs.count += request.is_query ? 0 : 1;
-  runs.absence_count += runs.count == 0 ? 1 : 0;
-  machines::ToolReply answer{request.actor,   request.call,    request.token,
-                             request.attempt, runs.count == 0, "ok" + std::to_string(request.call)};
-  if (random_.Chance(80)) answer = {request.actor, request.call, request.token, request.attempt, false, "", true};
+  const bool fails = random_.Chance(100);
+  if (!request.is_query && (!fails || random_.Chance(500))) ++runs.counts[request.tool + "=" + request.argument];
+  const bool is_absent = !fails && runs.counts.empty();
+  runs.absence_count += is_absent ? 1 : 0;
+  const machines::ToolReply answer{request.actor, request.call,
+                                   request.token, request.attempt,
+                                   is_absent,     fails ? "" : "ok" + std::to_string(request.call),
+                                   fails};
   const std::int64_t lot = random_.Between(1, 100);
   for (int replies = lot <= 12 ? 0 : lot <= 24 ? 2 : 1; replies > 0; --replies) {
     world_.Schedule(DrawArrivalMs(), [reply, answer] { reply(answer); });

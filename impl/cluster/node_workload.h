@@ -65,7 +65,9 @@ class NodeClients {
   void CallAgainAndAgain(const std::string& client);
   void MoveAgainAndAgain();
   void MoveFromPredecessor(const std::string& node);
+  [[nodiscard]] std::vector<std::string> ServingNodes() const;
   void RaceForNewActor(const std::string& actor, int tries);
+  void RepeatAfterRead(const machines::ClientCall& refused);
   void OvertakeOwnCall(const std::string& client);
   // New clients call one actor at one node, at about the same time.
   void CallInBurst();
@@ -89,17 +91,17 @@ class NodeClients {
   std::vector<machines::ClientCall> without_verdict_;              // in the order of their first request
   std::uint64_t burst_clients_ = 0;
   std::uint64_t temporary_clients_ = 0;
+  std::uint64_t argument_count_ = 0;
   bool is_finished_ = false;
 };
 
-// Tools that execute every call that reaches them, and reply late, twice, never or with a failure.
+// Tools that reply late, twice or never. Some calls fail, before or after their effect.
 class NodeTools {
  public:
   using Reply = std::function<void(const machines::ToolReply& reply)>;
   struct Runs {
-    std::string tool;
-    std::uint64_t count = 0;
-    std::uint64_t absence_count = 0;  // answers to queries that the tool had not run
+    std::map<std::string, std::uint64_t> counts;  // by TOOL=ARGUMENT; a correct node gives a call only one
+    std::uint64_t absence_count = 0;              // answers to queries that the tool had not run
   };
 
   NodeTools(sim::World& world, sim::Random random, std::int64_t ttl_ms)

@@ -28,6 +28,7 @@ enum class Fault : std::uint8_t {
   kFailedSyncs,  // a sync fails with EIO if the next bit of the pattern is set
   kShortWrites,  // each write takes half of its bytes
   kFailedWrite,  // one write takes half of its bytes, and the next one fails with EIO
+  kNoSpace,      // posix_fallocate fails with ENOSPC
 };
 
 struct Change {

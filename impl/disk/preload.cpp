@@ -183,6 +183,13 @@ int Truncate(int file, off_t size) {
   return 0;
 }
 
+int Allocate(int file, off_t offset, off_t size) {
+  const std::optional<OpenFile> open = FindOpenFile(file);
+  if (!open || FaultAt(open->path) != Fault::kNoSpace) return KELPIE_NEXT(posix_fallocate)(file, offset, size);
+  ++journal->hit_count;
+  return ENOSPC;
+}
+
 int Sync(int file, int (*sync)(int)) {
   const std::optional<OpenFile> open = FindOpenFile(file);
   if (!open) return sync(file);
@@ -292,6 +299,7 @@ ssize_t pwrite(int file, const void* bytes, size_t size, off_t offset) {
   return disk::Write(file, bytes, size, offset);
 }
 int ftruncate(int file, off_t size) noexcept { return disk::Truncate(file, size); }
+int posix_fallocate(int file, off_t offset, off_t size) { return disk::Allocate(file, offset, size); }
 int fsync(int file) { return disk::Sync(file, KELPIE_NEXT(fsync)); }
 int fdatasync(int file) { return disk::Sync(file, KELPIE_NEXT(fdatasync)); }
 int mkdir(const char* path, mode_t mode) noexcept { return disk::MakeFolder(AT_FDCWD, path, mode); }
@@ -307,6 +315,7 @@ int renameat(int old_folder, const char* from, int new_folder, const char* to) n
 [[gnu::alias("open")]] int open64(const char* path, int flags, ...);
 [[gnu::alias("openat")]] int openat64(int folder, const char* path, int flags, ...);
 ssize_t pwrite64(int file, const void* bytes, size_t size, off_t offset) { return pwrite(file, bytes, size, offset); }
+int posix_fallocate64(int file, off_t offset, off_t size) { return posix_fallocate(file, offset, size); }
 int ftruncate64(int file, off_t size) noexcept { return ftruncate(file, size); }
 
 }  // extern "C"

@@ -1,10 +1,15 @@
 #include "impl/node/client_emit.h"
 
+#include <algorithm>
 #include <charconv>
 #include <optional>
+#include <span>
 #include <string_view>
 #include <utility>
+#include <vector>
 
+#include "impl/actors/samples.h"
+#include "impl/actors/words.h"
 #include "impl/machines/node/node_rows.h"
 
 namespace kelpie::node {
@@ -41,7 +46,7 @@ std::pair<const char*, std::uint64_t> MeaningOf(const machines::ClientCall& call
   const std::string_view message = call.message;
   if (type == "counter" && (message.empty() || message == "add")) return {"add", 0};
   if (type == "agent" && message.starts_with("run ")) return {"run", 0};
-  if (message == (type == "counter" ? "get" : type == "account" ? "balance" : "status")) return {"read", 0};
+  if (message == actors::ReadMessageOf(type)) return {"read", 0};
   for (const char* operation : {"deposit", "withdraw"}) {
     std::string_view rest = message;
     const std::optional<std::uint64_t> amount = TakeNumber(rest, operation + std::string(" "));
@@ -52,10 +57,43 @@ std::pair<const char*, std::uint64_t> MeaningOf(const machines::ClientCall& call
 
 bool IsRead(const machines::ClientCall& call) { return MeaningOf(call).first == std::string_view("read"); }
 
+// TOOL=VALUE as a record, in which the value is the field `name`.
+trace::Value StepTerm(std::string_view word, const char* name) {
+  const std::size_t equals = word.find('=');
+  const std::string_view value = equals == std::string_view::npos ? "" : word.substr(equals + 1);
+  return trace::Value::Record({{"tool", ShownText(word.substr(0, equals))}, {name, ShownText(value)}});
+}
+
 trace::Value ClientMessageTerm(const machines::ClientCall& call) {
   const auto [operation, amount] = MeaningOf(call);
-  return trace::Value::Record(
-      {{"op", trace::Value::String(operation)}, {"amount", Count(amount)}, {"text", ShownText(call.message)}});
+  NamedValues fields = {
+      {"op", trace::Value::String(operation)}, {"amount", Count(amount)}, {"text", ShownText(call.message)}};
+  if (operation == std::string_view("run")) {
+    const std::vector<std::string_view> words = actors::Words(call.message);
+    std::vector<trace::Value> plan;
+    for (const std::string_view word : std::span(words).subspan(1)) plan.push_back(StepTerm(word, "argument"));
+    fields.emplace_back("plan", trace::Value::Sequence(std::move(plan)));
+  }
+  return trace::Value::Record(std::move(fields));
+}
+
+// Of the reply "task=N running TOOL=OUTCOME...", or the same with "idle". None: the reply has another form.
+std::optional<trace::Value> StatusTerm(std::string_view reply) {
+  if (!TakeNumber(reply, "task=") || !reply.starts_with(' ')) return std::nullopt;
+  const std::vector<std::string_view> words = actors::Words(reply);
+  if (words.empty() || (words.front() != "running" && words.front() != "idle")) return std::nullopt;
+  std::vector<trace::Value> steps;
+  for (const std::string_view word : std::span(words).subspan(1)) {
+    const std::string_view outcome = word.substr(std::min(word.find('='), word.size()));
+    if (outcome != "=done" && outcome != "=failed" && outcome != "=unknown") return std::nullopt;
+    steps.push_back(StepTerm(word, "outcome"));
+  }
+  return trace::Value::Record({{"isRunning", trace::Value::Bool(words.front() == "running")},
+                               {"steps", trace::Value::Sequence(std::move(steps))}});
+}
+
+bool IsStatusRead(const machines::ClientCall& call) {
+  return actors::TypeNameOf(call.actor) == "agent" && IsRead(call);
 }
 
 trace::Value ReplyTerm(const machines::ClientCall& call, const wire::ClientFact& fact) {
@@ -72,8 +110,8 @@ trace::Value ReplyTerm(const machines::ClientCall& call, const wire::ClientFact&
   const char* account_prefix = is_declined ? "declined entry=" : "ok entry=";
   const auto effects = TakeNumber(rest, type == "counter" ? "" : type == "account" ? account_prefix : "task=");
   const auto balance = type == "account" ? TakeNumber(rest, " balance=") : std::optional<std::uint64_t>(0);
-  const bool is_status = type == "agent" && IsRead(call);  // the results of the task follow
-  if (!effects || !balance || (!rest.empty() && !is_status)) return term("malformed", 0, 0);
+  const bool has_right_end = IsStatusRead(call) ? StatusTerm(fact.text).has_value() : rest.empty();
+  if (!effects || !balance || !has_right_end) return term("malformed", 0, 0);
   return term(is_declined ? "declined" : "ok", *effects, *balance);
 }
 
@@ -85,11 +123,13 @@ NamedValues WithCallId(const machines::ClientCall& call, const NamedValues& othe
   return args;
 }
 
+// It does not use TimeOfClient, so that a bug there cannot excuse itself.
 trace::Value IsTemporaryTerm(const machines::ClientCall& call) {
   return trace::Value::Bool(call.client.find('@') != std::string::npos);
 }
 
-const char* ClassOfSampleTool(const std::string& tool) {
+const char* ClassOfSampleTool(std::string_view step) {
+  const std::string_view tool = step.substr(0, step.find('='));
   return tool == "email" ? "once" : tool == "order" ? "queryable" : "idempotent";
 }
 
@@ -130,6 +170,7 @@ std::string ClientEmitter::Add(const wire::ClientFact& fact) {
     case wire::ClientFactKind::kToolRuns:
       Write("CountToolRuns", {{"a", actor},
                               {"toolCall", Count(fact.number)},
+                              {"step", StepTerm(fact.text, "argument")},
                               {"class", trace::Value::String(ClassOfSampleTool(fact.text))},
                               {"runs", Count(fact.run_count)},
                               {"absences", Count(fact.absence_count)}});
@@ -155,6 +196,10 @@ void ClientEmitter::Return(const machines::ClientCall& call, const wire::ClientF
     case Outcome::kRejected: break;
   }
   args.emplace_back("reply", ReplyTerm(call, fact));
+  if (const auto status = IsStatusRead(call) ? StatusTerm(fact.text) : std::nullopt) {
+    args.emplace_back("status", *status);
+    return Write("ReadStatus", std::move(args));
+  }
   if (IsRead(call)) return Write("Read", std::move(args));
   Write(answered_.emplace(call.actor, call.client, call.sequence).second ? "Commit" : "Repeat", std::move(args));
 }

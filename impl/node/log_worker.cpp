@@ -15,10 +15,8 @@ wal::LogOptions WithPolicy(wal::LogOptions options, const machines::WalPolicy& p
 
 }  // namespace
 
-LogWorker::LogWorker(const machines::NodeOptions& options, env::Folder& folder, const std::string& cluster,
-                     std::uint64_t segment_bytes)
-    : LogWorker(folder, {.cluster = cluster, .segment_bytes = segment_bytes},
-                machines::WalMachine(WalOptionsOf(options)).Policy(), "") {}
+LogWorker::LogWorker(const machines::NodeOptions& options, env::Folder& folder, wal::LogOptions log_options)
+    : LogWorker(folder, std::move(log_options), machines::WalMachine(WalOptionsOf(options)).Policy(), "") {}
 
 LogWorker::LogWorker(env::Folder& folder, wal::LogOptions options, const machines::WalPolicy& policy,
                      std::string padding)

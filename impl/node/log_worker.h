@@ -19,8 +19,9 @@ class LogWorker {
   static constexpr std::uint64_t kSegmentBytes = std::uint64_t{64} * 1024;
 
   // Requires: the folder outlives the worker, and no other process uses it.
-  LogWorker(const machines::NodeOptions& options, env::Folder& folder, const std::string& cluster,
-            std::uint64_t segment_bytes = kSegmentBytes);
+  LogWorker(const machines::NodeOptions& options, env::Folder& folder, const std::string& cluster)
+      : LogWorker(options, folder, wal::LogOptions{.cluster = cluster, .segment_bytes = kSegmentBytes}) {}
+  LogWorker(const machines::NodeOptions& options, env::Folder& folder, wal::LogOptions log_options);
   // `padding` follows each operation in its record, and is not read back.
   LogWorker(env::Folder& folder, wal::LogOptions options, const machines::WalPolicy& policy, std::string padding);
 

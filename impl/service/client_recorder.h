@@ -11,10 +11,16 @@
 #include <string>
 #include <utility>
 
+#include "impl/actors/samples.h"
 #include "impl/service/reply.h"
 #include "impl/wire/record.h"
 
 namespace kelpie::service {
+
+// Returns the read-only call of a sample actor.
+[[nodiscard]] inline machines::ClientCall ReadOf(const std::string& actor, const std::string& client = "") {
+  return {actor, client, 0, actors::ReadMessageOf(actors::TypeNameOf(actor))};
+}
 
 class ClientRecorder {
  public:
@@ -46,12 +52,14 @@ class ClientRecorder {
                .is_moving = work.is_moving,
                .awaits_tool = work.awaits_tool});
   }
-  void CountToolRuns(const std::string& actor, std::uint64_t tool_call, const std::string& tool,
+  // `step` is TOOL=ARGUMENT, as the tool got them. Requires: the tool calls of an actor come in the order of their
+  // numbers.
+  void CountToolRuns(const std::string& actor, std::uint64_t tool_call, const std::string& step,
                      std::uint64_t run_count, std::uint64_t absence_count) {
     sink_(Fact{.kind = Kind::kToolRuns,
                .number = tool_call,
                .call = {.actor = actor},
-               .text = tool,
+               .text = step,
                .run_count = run_count,
                .absence_count = absence_count});
   }

@@ -91,10 +91,10 @@ void CallBook::Settle(const std::string& actor, service::ClientRecorder::OpenWor
 }
 
 void CallBook::CountToolRuns(const std::vector<ToolEffect>& effects) {
-  // By actor, tool call and tool: its runs and its absences.
+  // By actor, tool call and TOOL=ARGUMENT: its runs and its absences.
   std::map<std::tuple<std::string, std::uint64_t, std::string>, std::pair<std::uint64_t, std::uint64_t>> counts;
   for (const ToolEffect& effect : effects) {
-    auto& [runs, absences] = counts[{effect.actor, actors::Number(effect.call), effect.tool}];
+    auto& [runs, absences] = counts[{effect.actor, actors::Number(effect.call), effect.tool + "=" + effect.argument}];
     ++runs;
     absences = effect.absences;
   }

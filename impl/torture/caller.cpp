@@ -49,11 +49,6 @@ service::Reply RunCallVerb(const std::string& address, const machines::ClientCal
 
 }  // namespace
 
-machines::ClientCall ReadOf(const std::string& actor) {
-  const std::string_view type = actors::TypeNameOf(actor);
-  return {.actor = actor, .message = type == "counter" ? "get" : type == "account" ? "balance" : "status"};
-}
-
 service::Reply Caller::Call(const std::string& node, const machines::ClientCall& call, bool is_regular) {
   const std::string address = cluster_.ClientAddress(node);
   const CallBook::Request request = book_.Send(call, is_regular);

@@ -18,8 +18,7 @@
 
 namespace kelpie::torture {
 
-// Returns the read-only call of a sample actor.
-[[nodiscard]] machines::ClientCall ReadOf(const std::string& actor);
+using service::ReadOf;
 
 class Caller {
  public:

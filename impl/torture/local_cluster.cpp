@@ -56,7 +56,7 @@ LocalCluster::LocalCluster(LocalClusterOptions options)
   for (const std::string& name : options_.members) {
     Node& node = nodes_[name] = {.from_clients = proxy_.AddLink(), .from_peers = proxy_.AddLink()};
     if (!options_.disk_library.empty()) {
-      node.disk = std::make_unique<disk::FaultyDisk>(options_.disk_library, options_.folder + "/data/" + name);
+      node.disk = std::make_unique<disk::FaultyDisk>(options_.disk_library, DataPath(name));
     }
     for (std::size_t member = 0; member < (etcd_ ? kEtcdMembers : 1); ++member) {
       node.to_store.push_back(proxy_.AddLink());
@@ -124,15 +124,15 @@ std::int64_t LocalCluster::DrawTtlMs(const std::string& node) const {
   return random.Between(options_.ttl_ms * 2 / 3, options_.ttl_ms);
 }
 
-void LocalCluster::Start(const std::string& node) {
+std::unique_ptr<ChildProcess> LocalCluster::Launch(const std::string& node, bool is_recorded) {
   Node& state = nodes_.at(node);
   std::vector<std::string> command = {options_.program, "node"};
   const auto add = [&command](const char* option, const std::string& value) {
     command.insert(command.end(), {option, value});
   };
   add("--name", node);
-  add("--data", options_.folder + "/data/" + node);
-  if (!options_.is_bare && !accepts_loss_) add("--record", options_.folder + "/records");
+  add("--data", DataPath(node));
+  if (is_recorded) add("--record", options_.folder + "/records");
   add("--members", options_.members.front());
   if (!options_.tools.empty()) add("--tools", options_.tools);
   add("--tool-timeout-ms", std::to_string(options_.ttl_ms));
@@ -141,9 +141,26 @@ void LocalCluster::Start(const std::string& node) {
   for (std::string& word : ClockOptions(node)) command.push_back(std::move(word));
   if (!options_.bug.empty()) add("--bug", options_.bug);
   state.log_path = options_.folder + "/logs/" + node + "." + std::to_string(++state.starts) + ".log";
-  state.process =
-      std::make_unique<ChildProcess>(command, state.log_path, namespaces_ ? namespaces_->HostOf(node).net.number() : -1,
-                                     state.disk ? state.disk->Environment() : std::vector<std::string>());
+  return std::make_unique<ChildProcess>(command, state.log_path,
+                                        namespaces_ ? namespaces_->HostOf(node).net.number() : -1,
+                                        state.disk ? state.disk->Environment() : std::vector<std::string>());
+}
+
+bool LocalCluster::RefusesToStart(const std::string& node, bool is_recorded) {
+  std::unique_ptr<ChildProcess> process = Launch(node, is_recorded);
+  Await(node + " to start or to end", [&] { return process->Poll() || CountLogged(node, "started") > 0; });
+  if (const std::optional<int> exit = process->Poll()) {
+    if (*exit != cluster::kExitBadInput) ThrowCrashed(node, *exit);
+    return true;
+  }
+  nodes_.at(node).process = std::move(process);
+  SetPort(node, PortInLog(nodes_.at(node).log_path));
+  return false;
+}
+
+void LocalCluster::Start(const std::string& node) {
+  Node& state = nodes_.at(node);
+  state.process = Launch(node, !options_.is_bare && !accepts_loss_);
   std::uint16_t port = 0;
   Await(node + " to listen", [&] {
     port = PortInLog(state.log_path);
@@ -257,7 +274,7 @@ void LocalCluster::RestartAcceptingLoss() {
     SetFault(node, {});
     if (etcd_) PinToEtcdMember(node, std::nullopt);
     if (nodes_.at(node).disk) DiskOf(node).Inject(disk::Fault::kNone);
-    std::filesystem::remove(options_.folder + "/data/" + node + "/store-seen");
+    std::filesystem::remove(DataPath(node) + "/store-seen");
   }
   for (const std::string& node : options_.members) Start(node);
 }

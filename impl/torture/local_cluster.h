@@ -65,6 +65,7 @@ class LocalCluster {
 
   [[nodiscard]] const std::optional<rpc::Tls>& client_tls() const { return client_tls_; }
 
+  [[nodiscard]] std::string DataPath(const std::string& node) const { return options_.folder + "/data/" + node; }
   // Returns how often the node's present process has logged the event.
   [[nodiscard]] std::size_t CountLogged(const std::string& node, const std::string& event) const;
 
@@ -75,6 +76,9 @@ class LocalCluster {
 
   // Returns once the process listens. Requires: the node has no process.
   void Start(const std::string& node);
+  // Returns whether a new process ends with exit code 3 before it has started; otherwise it runs on. Requires: the node
+  // has no process.
+  [[nodiscard]] bool RefusesToStart(const std::string& node, bool is_recorded);
   // Returns whether the process died of SIGKILL.
   bool Kill(const std::string& node);
   // Sends SIGTERM to the node's process, if it has one, and requires exit code 0.
@@ -122,6 +126,7 @@ class LocalCluster {
     std::string log_path;
   };
 
+  [[nodiscard]] std::unique_ptr<ChildProcess> Launch(const std::string& node, bool is_recorded);
   // The options of a node that say where it listens, and how it reaches the store.
   [[nodiscard]] std::vector<std::string> NetworkOptions(const std::string& node) const;
   [[nodiscard]] std::vector<std::string> ClockOptions(const std::string& node) const;

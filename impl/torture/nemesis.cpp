@@ -4,6 +4,7 @@
 #include <future>
 #include <vector>
 
+#include "impl/torture/lost_files.h"
 #include "impl/torture/workload.h"
 
 namespace kelpie::torture {
@@ -18,6 +19,8 @@ namespace {
 constexpr const char* kQuietCounter = "quiet";
 constexpr std::int64_t kNothingSurvives = 0;
 constexpr std::int64_t kSomeSurvive = 300;
+constexpr std::int64_t kAllSurvives = 1000;
+constexpr std::size_t kFillerBytes = 4096;
 
 }  // namespace
 
@@ -41,7 +44,9 @@ std::vector<Nemesis::Fault> Nemesis::Faults(const LocalClusterOptions& options) 
                                {"power_loss", &Nemesis::CutPower, true},
                                {"power_loss_all", &Nemesis::CutPowerOfAll},
                                {"failed_wal_write", &Nemesis::FailWalWrite},
-                               {"failed_wal_sync", &Nemesis::FailWalSync}};
+                               {"failed_wal_sync", &Nemesis::FailWalSync},
+                               {"no_space_for_wal", &Nemesis::RefuseWalSpace},
+                               {"lost_wal", &Nemesis::LoseWal}};
   if (options.uses_namespaces) {
     std::erase_if(faults, [](const Fault& fault) { return fault.inject == &Nemesis::ResetLinks; });
     faults.push_back({"partition", &Nemesis::Partition});
@@ -58,6 +63,7 @@ std::vector<Nemesis::Fault> Nemesis::Faults(const LocalClusterOptions& options) 
     faults.push_back({"power_loss_store", &Nemesis::CutPowerOfStore, true});
     faults.push_back({"failed_store_write", &Nemesis::FailStoreWrite});
     faults.push_back({"failed_store_sync", &Nemesis::FailStoreSync});
+    faults.push_back({"lost_store_files", &Nemesis::LoseStoreFiles});
   }
   return faults;
 }
@@ -134,14 +140,18 @@ void Nemesis::HoldSyncs(const std::string& node) {
   cluster_.Await(node + " to sync", [&] { return backlog_.Offer(node) || disk.hit_count() > 0; });
 }
 
+std::uint64_t Nemesis::Unplug(const std::string& node, std::int64_t survival_per_thousand) {
+  cluster_.Kill(node);
+  const std::uint64_t count = cluster_.DiskOf(node).LosePower([&] { return random_.Chance(survival_per_thousand); });
+  cluster_.ResetLinks(node);  // the proxy must not deliver what the disk has lost
+  cluster_.SetFault(node, {});
+  return count;
+}
+
 bool Nemesis::LosePower(const std::vector<std::string>& nodes, std::int64_t survival_per_thousand) {
   for (const std::string& node : nodes) cluster_.Kill(node);
   std::uint64_t undone_count = 0;
-  for (const std::string& node : nodes) {
-    undone_count += cluster_.DiskOf(node).LosePower([&] { return random_.Chance(survival_per_thousand); });
-    cluster_.ResetLinks(node);  // the proxy must not deliver what the disk has lost
-    cluster_.SetFault(node, {});
-  }
+  for (const std::string& node : nodes) undone_count += Unplug(node, survival_per_thousand);
   for (const std::string& node : nodes) cluster_.Start(node);
   for (const std::string& node : nodes) backlog_.AwaitReplay(node);
   backlog_.Verify(nodes.back());
@@ -193,6 +203,43 @@ bool Nemesis::FailWalSync() {
   const bool has_hit = disk.hit_count() > 0;
   LosePower({victim}, kNothingSurvives);
   return has_hit;
+}
+
+// The refused calls are not repeated before the end of the run, where a reply would reveal an earlier effect.
+bool Nemesis::RefuseWalSpace() {
+  const std::string victim = PrepareVictim();
+  disk::FaultyDisk& disk = cluster_.DiskOf(victim);
+  disk.Inject(disk::Fault::kNoSpace, "wal");
+  cluster_.Await("the log of " + victim + " to refuse a call", [&] {
+    return CallFiller(victim, kFillerBytes) == service::Outcome::kRefused && disk.hit_count() > 0;
+  });
+  for (const Caller::Route route : {Caller::kService, Caller::kCommand}) {
+    const machines::ClientCall call{"refused", "nemesis" + std::to_string(++refused_count_), 1, "add", true};
+    Caller(cluster_, book_, route, options_.ttl_ms / 4).Call(victim, call, false);
+  }
+  disk.Inject(disk::Fault::kNone);
+  AwaitWalSpace(victim);
+  return true;
+}
+
+// A node that starts without its log has lost the accepted calls, and the end of the run shows that.
+bool Nemesis::LoseWal() {
+  const std::string victim = PrepareBacklog();
+  Unplug(victim, kAllSurvives);
+  if (RefusesWithoutWal(cluster_, victim)) cluster_.Start(victim);
+  backlog_.Verify(victim);
+  return true;
+}
+
+bool Nemesis::LoseStoreFiles() {
+  const std::string& victim = options_.members.front();
+  const StoreLog log = NewestStoreLog(cluster_, victim);
+  WriteQuietCounterElsewhere();  // the store has then acknowledged all that the log had
+  Unplug(victim, kAllSurvives);
+  const bool is_newest = log.size_bytes > 0 && NewestStoreLog(cluster_, victim).path == log.path;
+  if (is_newest) RequireRefusalsWithoutStoreFiles(cluster_, victim, log, random_);
+  cluster_.Start(victim);
+  return is_newest;
 }
 
 bool Nemesis::FailStoreWrite() {
@@ -263,19 +310,24 @@ bool Nemesis::FillWal() {
   const std::string victim = PrepareVictim();
   const std::size_t failures = cluster_.CountLogged(victim, "wal_unavailable");
   if (!cluster_.LimitFiles(victim, 8192 + random_.Below(8192))) return false;
-  // The counter rejects these messages, which only fill the log.
   cluster_.Await("the log of " + victim + " to fail", [&] {
-    const machines::ClientCall call{"filler", "nemesis", ++filler_count_, std::string(4096, 'x'), true};
-    caller_.Call(victim, call);
+    CallFiller(victim, kFillerBytes);
     return cluster_.CountLogged(victim, "wal_unavailable") > failures;
   });
   SleepMs(DrawMs(10, 50));
   const bool is_lifted = cluster_.ProcessOf(victim).LimitFileSize(std::nullopt);
-  cluster_.Await("the log of " + victim + " to accept a call", [&] {
-    const machines::ClientCall call{"filler", "nemesis", ++filler_count_, "", true};
-    return caller_.Call(victim, call).outcome == service::Outcome::kAccepted;
-  });
+  AwaitWalSpace(victim);
   return is_lifted;
+}
+
+// The counter rejects a message that is not empty, so it only fills the log.
+service::Outcome Nemesis::CallFiller(const std::string& node, std::size_t size_bytes) {
+  return caller_.Call(node, {"filler", "nemesis", ++filler_count_, std::string(size_bytes, 'x'), true}).outcome;
+}
+
+void Nemesis::AwaitWalSpace(const std::string& node) {
+  cluster_.Await("the log of " + node + " to accept a call",
+                 [&] { return CallFiller(node, 0) == service::Outcome::kAccepted; });
 }
 
 bool Nemesis::KillEtcdLeader() {

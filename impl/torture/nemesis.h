@@ -58,6 +58,9 @@ class Nemesis {
   bool CutPowerOfAll();
   bool FailWalWrite();
   bool FailWalSync();
+  bool RefuseWalSpace();
+  bool LoseWal();
+  bool LoseStoreFiles();
   bool FailStoreWrite();
   bool FailStoreSync();
   bool ReadFromLaggingMember();
@@ -84,9 +87,13 @@ class Nemesis {
   [[nodiscard]] std::string PrepareBacklog();
   // Holds the node's syncs, and waits until it is in one or has accepted a call without one.
   void HoldSyncs(const std::string& node);
-  // Kills the nodes, undoes what they have not synced, and starts them again. Each unsynced change survives with this
-  // probability. Returns whether a change was undone.
+  // Kills the node, and undoes what it has not synced. Each unsynced change survives with this probability. Returns the
+  // number of undone changes.
+  std::uint64_t Unplug(const std::string& node, std::int64_t survival_per_thousand);
+  // Unplugs the nodes at once, and starts them again. Returns whether a change was undone.
   bool LosePower(const std::vector<std::string>& nodes, std::int64_t survival_per_thousand);
+  service::Outcome CallFiller(const std::string& node, std::size_t size_bytes);
+  void AwaitWalSpace(const std::string& node);
   void LeaveAndRejoin(const std::string& node);
 
   // Polls the store, and leaves the status that was accepted in status_.
@@ -121,6 +128,7 @@ class Nemesis {
   std::uint64_t fresh_count_ = 0;
   std::uint64_t deposit_count_ = 0;
   std::uint64_t late_count_ = 0;
+  std::uint64_t refused_count_ = 0;
   std::uint64_t quiet_count_ = 0;
   Caller caller_;
   Backlog backlog_;

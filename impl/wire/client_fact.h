@@ -46,7 +46,7 @@ struct ClientFact {
   std::uint64_t number = 0;  // of kSend and kReturn: of the request; of kToolRuns: of the tool call
   machines::ClientCall call = {};
   ClientOutcome outcome = ClientOutcome::kUnknown;  // of kReturn; of kSettle: of the last read
-  std::string text = {};                            // of kReturn: the reply; of kToolRuns: the tool
+  std::string text = {};                            // of kReturn: the reply; of kToolRuns: TOOL=ARGUMENT
   bool is_moving = false;                           // of kSettle: a migration is open
   bool awaits_tool = false;                         // of kSettle: a tool call is open
   std::uint64_t run_count = 0;                      // of kToolRuns

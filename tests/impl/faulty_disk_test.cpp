@@ -97,6 +97,15 @@ TEST(FaultyDiskTest, NoLaterSyncSavesWhatAFailedOneLost) {
   EXPECT_EQ(machine.LosePower([] { return true; }), (Files{{"a", "old" + std::string(509, '\0') + "x"}}));
 }
 
+TEST(FaultyDiskTest, AFullDiskReservesNoSpace) {
+  Machine machine;
+  machine.disk().Inject(disk::Fault::kNoSpace, "a");
+  machine.Run(
+      "put('a', 'old'); put('b', 'old'); reserve = lambda name: os.posix_fallocate(os.open(name, os.O_RDWR), 0, 8)\n"
+      "reserve('b')\ntry: reserve('a')\nexcept OSError as error: assert error.errno == 28\nelse: assert False");
+  EXPECT_EQ(machine.disk().hit_count(), 1U);
+}
+
 TEST(FaultyDiskTest, AFailingWriteLeavesHalfOfItsBytes) {
   Machine machine;
   machine.disk().Inject(disk::Fault::kFailedWrite, "a");

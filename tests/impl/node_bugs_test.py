@@ -19,6 +19,7 @@ CAUGHT = {
     "abandon_slow_source": "Lease NodeLeases Ownership",
     "accepted_when_queued": "Clients",
     "lost_update": "Clients NodeCalls",
+    "refused_repeat_is_logged": "Clients",
     "timeout_is_refusal": "Clients",
     "waits_for_call": "Clients",
     "ack_before_sync": "NodeLogs WAL",
@@ -81,8 +82,8 @@ CAUGHT = {
     "write_of_the_dead": "NodeFences",
     "write_under_old_token": "Lease NodeFences NodeLeases Ownership",
 }
-# The node's workload seldom provokes these. The first one's own system does, and backlog_test.cpp the second.
-UNPROVOKED = {"stop_on_any_order", "refused_repeat_is_logged"}
+# The node's workload seldom provokes it, and its own system does.
+UNPROVOKED = {"stop_on_any_order"}
 # It breaks no specification; the tools' ledger in `torture` shows it.
 UNSPECIFIED = {"tool_time_includes_wait"}
 

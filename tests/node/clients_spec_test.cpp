@@ -202,12 +202,111 @@ TEST_F(ClientsSpecTest, NoWorkIsLeftAtTheEnd) {
   ExpectViolates("> ~isMoving");
 }
 
-TEST_F(ClientsSpecTest, AToolRunsAsOftenAsItsClassAllows) {
-  recorder_.CountToolRuns("agent:a", 1, "search", 5, 0);
-  recorder_.CountToolRuns("agent:a", 2, "order", 2, 1);
+class AgentSpecTest : public ClientsSpecTest {
+ protected:
+  AgentSpecTest() { Commit({kAgent, "ann", 1, "run search=s order=o email=e"}, "task=1"); }
+
+  void Status(const std::string& reply) { Commit(service::ReadOf(kAgent), reply); }
+  void Ran(std::uint64_t tool_call, const std::string& step, std::uint64_t runs = 1, std::uint64_t absences = 0) {
+    recorder_.CountToolRuns(kAgent, tool_call, step, runs, absences);
+  }
+
+  static constexpr const char* kAgent = "agent:a";
+};
+
+TEST_F(AgentSpecTest, ATaskGoesThroughItsPlan) {
+  Status("task=1 running");
+  Status("task=1 running search=done");
+  Status("task=1 idle search=done order=done email=unknown");
+  Call({kAgent, "bob", 1, "run email=e"}, Outcome::kUnknown);
+  Status("task=2 idle email=done");
+  Ran(1, "search=s", 5);
+  Ran(2, "order=o", 2, 1);
+  Ran(3, "email=e");
+  Ran(4, "email=e");
   ExpectConforms();
-  recorder_.CountToolRuns("agent:a", 3, "email", 2, 1);
+  Ran(5, "email=e");
+  ExpectViolates("> Cardinality(numbers) <=");
+}
+
+TEST_F(AgentSpecTest, AToolRunsAsOftenAsItsClassAllows) {
+  Ran(1, "search=s");
+  Ran(2, "order=o");
+  Ran(3, "email=e", 2, 1);
   ExpectViolates("runs <= 1");
+}
+
+TEST_F(AgentSpecTest, AnAgentStopsAfterAnUnknownStep) {
+  Status("task=1 idle search=unknown order=unknown");
+  ExpectViolates("> StopsAtFirstFailure");
+}
+
+TEST_F(AgentSpecTest, AnAgentDoesNotRunOnAfterAFailedStep) {
+  Status("task=1 running search=failed");
+  ExpectViolates("> StopsAtFirstFailure");
+}
+
+TEST_F(AgentSpecTest, NoToolRunsAfterTheTaskHasStopped) {
+  Status("task=1 idle search=unknown");
+  Ran(1, "search=s");
+  ExpectConforms();
+  Ran(2, "order=o");
+  ExpectViolates("> Cardinality(numbers) <=");
+}
+
+TEST_F(AgentSpecTest, NoToolRunsBeforeTheOneOfTheStepBefore) {
+  Ran(2, "order=o");
+  ExpectViolates("> Cardinality(numbers) <=");
+}
+
+TEST_F(AgentSpecTest, AToolGetsTheArgumentOfThePlan) {
+  Ran(1, "search=o");
+  ExpectViolates("\\in DOMAIN planned");
+}
+
+TEST_F(AgentSpecTest, EachStepHasItsOwnCallNumber) {
+  Ran(1, "search=s");
+  Ran(1, "order=o");
+  ExpectViolates("> toolCall >");
+}
+
+TEST_F(AgentSpecTest, AStatusNeverGoesBack) {
+  const std::uint64_t early = recorder_.Send(service::ReadOf(kAgent));
+  Status("task=1 running search=done");
+  recorder_.Return(early, {Outcome::kCommitted, "task=1 running"});
+  Ran(1, "search=s");
+  ExpectConforms();
+  Status("task=1 running");
+  ExpectViolates("stepsSeen");
+}
+
+TEST_F(AgentSpecTest, AnOutcomeIsFinal) {
+  Status("task=1 idle search=unknown");
+  Status("task=1 running search=done");
+  ExpectViolates("> MayPrecede");
+}
+
+TEST_F(AgentSpecTest, ATaskDoesNotEndBeforeItsPlan) {
+  Status("task=1 idle search=done");
+  Ran(1, "search=s");
+  ExpectViolates("because FollowsPlan");
+}
+
+TEST_F(AgentSpecTest, ADoneStepHasRun) {
+  Status("task=1 running search=done");
+  ExpectViolates("HasRun(a, plan[i])");
+}
+
+TEST_F(AgentSpecTest, AFailedStepHasNotRun) {
+  Status("task=1 idle search=failed");
+  ExpectConforms();
+  Ran(1, "search=s");
+  ExpectViolates("AgreesWithTools");
+}
+
+TEST_F(AgentSpecTest, AStatusOfAnotherFormIsAViolation) {
+  Status("task=1 running search=later");
+  ExpectViolates(R"(reply.kind = "ok")");
 }
 
 TEST(CallRetriesTest, AnAttemptThatMayHaveAnEffectMakesLaterRefusalsUnknown) {

@@ -162,7 +162,9 @@ TEST(NodeSweepTest, ClientsAndToolsSeeWhatWasPromised) {
     }
     ExpectNoWorkLeft(cluster.store().table().rows());
     ExpectOneCounter(cluster.history());
-    for (const auto& [call, runs] : cluster.tools().runs()) EXPECT_TRUE(runs.tool != "email" || runs.count == 1);
+    for (const auto& [call, runs] : cluster.tools().runs()) {
+      for (const auto& [step, count] : runs.counts) EXPECT_TRUE(!step.starts_with("email=") || count == 1) << step;
+    }
   }
 }
 

@@ -19,8 +19,13 @@
 (* A call is <<a, c, key>>: actor, client and sequence.  A request r is    *)
 (* one sending of it.  A message is [op, amount, text], and a reply is     *)
 (* [kind, effects, balance, text].  Only an account has a balance above 0. *)
+(* The message "run" of an agent also has a plan: a sequence of steps      *)
+(* [tool, argument].  The agent stops at the first step that is not done.  *)
+(*                                                                         *)
+(* The comment directly above a guard tells what its violation means.      *)
+(* examples/node-checks/check.sh prints it.                                *)
 (***************************************************************************)
-EXTENDS Integers, FiniteSets, FiniteSetsExt, TLC
+EXTENDS Integers, Sequences, FiniteSets, FiniteSetsExt, SequencesExt, TLC
 
 CONSTANT ResultsKept   \* an actor keeps the results of so many of a client's highest sequences
 
@@ -38,12 +43,17 @@ VARIABLES
     excluded,   \* process: the calls and messages that were answered with a mismatch
     accepted,   \* process: the calls that were answered with accepted
     dropped,    \* process: the calls that a node has reported as dropped
-    settled     \* process: by actor, its number of effects when the run had settled
+    settled,    \* process: by actor, its number of effects when the run had settled
+    planned,    \* process: by agent and step, the calls with a plan that has the step
+    statuses,   \* process: by agent and task, the most advanced status that a read has shown
+    toolCalls,  \* process: by agent and step, the numbers of the tool calls under which the tool has run it
+    lastToolCall \* process: by agent, the highest of those numbers
 
-requestVars == <<sent, possible, highest, refused>>
+requestVars == <<sent, possible, highest, refused, planned>>
 replyVars == <<results, newest, shown, causeOf, balances>>
 promiseVars == <<excluded, accepted, dropped, settled>>
-vars == <<open, requestVars, replyVars, promiseVars>>
+agentVars == <<statuses, toolCalls, lastToolCall>>
+vars == <<open, requestVars, replyVars, promiseVars, agentVars>>
 
 -----------------------------------------------------------------------------
 Nothing == [x \in {} |-> x]
@@ -63,25 +73,31 @@ Change(message) ==
 AlwaysHasEffect(message) == message.op \in {"add", "deposit", "run"}
 MayHaveEffect(message) == AlwaysHasEffect(message) \/ message.op = "withdraw"
 
+PlanOf(message) == IF message.op = "run" THEN message.plan ELSE <<>>
+StatusOf(a, task) == At(statuses, <<a, task>>, [isRunning |-> TRUE, steps |-> <<>>])
+
 Init ==
     /\ open = Nothing /\ sent = Nothing /\ possible = Nothing /\ highest = Nothing
     /\ results = Nothing /\ newest = Nothing /\ shown = Nothing /\ causeOf = Nothing /\ balances = Nothing
     /\ refused = {} /\ excluded = {} /\ accepted = {} /\ dropped = {} /\ settled = Nothing
+    /\ planned = Nothing /\ statuses = Nothing /\ toolCalls = Nothing /\ lastToolCall = Nothing
 
 -----------------------------------------------------------------------------
 \* Requests.
 
 Send(a, c, key, r, message, waitsForLog) ==
     LET call == <<a, c, key>>
-        request == [number |-> r, message |-> message, waitsForLog |-> waitsForLog, sentAfter |-> Newest(a)]
+        request == [number |-> r, message |-> message, waitsForLog |-> waitsForLog, sentAfter |-> Newest(a),
+                    stepsSeen |-> Len(StatusOf(a, Newest(a).effects).steps)]
     IN  /\ open' = With(open, r, request)
         /\ IF message.op = "read"
            THEN UNCHANGED requestVars
            ELSE /\ sent' = With(sent, call, At(sent, call, {}) \cup {message})
                 /\ possible' = With(possible, call, At(possible, call, {}) \cup {request})
                 /\ highest' = With(highest, <<a, c>>, Max({key, At(highest, <<a, c>>, 0)}))
+                /\ planned' = [s \in {a} \X ToSet(PlanOf(message)) |-> At(planned, s, {}) \cup {call}] @@ planned
                 /\ UNCHANGED refused
-        /\ UNCHANGED <<replyVars, promiseVars>>
+        /\ UNCHANGED <<replyVars, promiseVars, agentVars>>
 
 Close(r) == open' = [other \in DOMAIN open \ {r} |-> open[other]]
 
@@ -117,8 +133,8 @@ Show(call, message, reply) ==
     LET a == ActorOf(call)
         before == EffectsBefore(message, reply)
         balanceBefore == IF HasEffect(message, reply) THEN reply.balance - Change(message) ELSE reply.balance
-    IN  /\ AgreesOnBalance(a, before, balanceBefore)
-        /\ AgreesOnBalance(a, reply.effects, reply.balance)
+    IN  \* Two replies disagree about the balance of an account.
+        /\ AgreesOnBalance(a, before, balanceBefore) /\ AgreesOnBalance(a, reply.effects, reply.balance)
         /\ balances' = IF <<a, before>> \in DOMAIN balances /\ <<a, reply.effects>> \in DOMAIN balances
                        THEN balances
                        ELSE Balance(a, before, balanceBefore, call) @@ Balance(a, reply.effects, reply.balance, call) @@ balances
@@ -132,13 +148,37 @@ EarlierReply(a, seen) == At(shown, <<a, seen.effects>>, seen)
 
 IsNotStale(reply, earlierReply) == reply.effects >= earlierReply.effects
 
-Read(a, c, key, r, reply) ==
+Observe(a, c, key, r, reply) ==
     /\ open[r].message.op = "read"
+    \* The reply is not one that the actor's type gives to a read.
     /\ reply.kind = "ok"
+    \* A read shows fewer effects than a reply that arrived before the read was sent.
     /\ IsNotStale(reply, EarlierReply(a, open[r].sentAfter))
     /\ Show(<<a, c, key>>, open[r].message, reply)
     /\ Close(r)
-    /\ UNCHANGED <<requestVars, results, causeOf, promiseVars>>
+    /\ UNCHANGED <<requestVars, results, causeOf, promiseVars, toolCalls, lastToolCall>>
+
+Read(a, c, key, r, reply) == Observe(a, c, key, r, reply) /\ UNCHANGED statuses
+
+\* A status is [isRunning, steps], and each of its steps is [tool, outcome].
+StopsAtFirstFailure(status) ==
+    \A i \in DOMAIN status.steps : status.steps[i].outcome # "done" => i = Len(status.steps) /\ ~status.isRunning
+
+MayPrecede(status, later) == status = later \/ (status.isRunning /\ IsPrefix(status.steps, later.steps))
+
+\* The read of an agent shows how far its last task has got.
+ReadStatus(a, c, key, r, reply, status) ==
+    LET known == StatusOf(a, reply.effects)
+    IN  /\ Observe(a, c, key, r, reply)
+        \* An agent went on after a step that was not done.
+        /\ StopsAtFirstFailure(status)
+        \* An agent that has had no task shows one.
+        /\ reply.effects = 0 => status = [isRunning |-> FALSE, steps |-> <<>>]
+        \* Two reads disagree about the steps of one task.
+        /\ MayPrecede(known, status) \/ MayPrecede(status, known)
+        \* A read shows fewer steps of a task than a reply that arrived before the read was sent.
+        /\ reply.effects = open[r].sentAfter.effects => Len(status.steps) >= open[r].stepsSeen
+        /\ statuses' = IF MayPrecede(status, known) THEN statuses ELSE With(statuses, <<a, reply.effects>>, status)
 
 \* No update is lost: two calls never get the same count, entry or task.
 IsOnlyCause(call, effect) == At(causeOf, effect, call) = call
@@ -157,23 +197,31 @@ Commit(a, c, key, r, reply) ==
         effect == <<a, reply.effects>>
         seenBeforeRequest == EarlierReply(a, SeenBefore(RequestsWith(message, possible[call])))
     IN  /\ call \notin DOMAIN results
+        \* A message was executed after it had been told that another one has its id.
         /\ <<call, message>> \notin excluded
+        \* The reply is not one that the actor's type gives to this message.
         /\ IsRightReply(message, reply)
+        \* Two calls got the same count, entry or task, so an update was lost.
         /\ HasEffect(message, reply) => IsOnlyCause(call, effect)
+        \* A request was told that it has no effect, and it had one.
         /\ IsNoEffectOfRefusal(call, Follows(message, reply, seenBeforeRequest))
+        \* A call's reply does not include an effect that was seen before the call was sent.
         /\ call \notin refused => Follows(message, reply, seenBeforeRequest)
+        \* An accepted call was lost; only its repeat at the end of the run executed it.
         /\ IsInTime(call, message, reply)
         /\ IF reply.kind = "rejected" THEN UNCHANGED <<balances, newest, shown>> ELSE Show(call, message, reply)
         /\ results' = With(results, call, [message |-> message, reply |-> reply])
         /\ causeOf' = IF HasEffect(message, reply) THEN With(causeOf, effect, call) ELSE causeOf
         /\ Close(r)
-        /\ UNCHANGED <<requestVars, promiseVars>>
+        /\ UNCHANGED <<requestVars, promiseVars, agentVars>>
 
 Repeat(a, c, key, r, reply) ==
+    \* A request got the reply of another message.
     /\ open[r].message = results[<<a, c, key>>].message
+    \* A repeat got another reply than the first request.
     /\ reply = results[<<a, c, key>>].reply
     /\ Close(r)
-    /\ UNCHANGED <<requestVars, replyVars, promiseVars>>
+    /\ UNCHANGED <<requestVars, replyVars, promiseVars, agentVars>>
 
 -----------------------------------------------------------------------------
 \* The other outcomes.
@@ -182,16 +230,19 @@ Repeat(a, c, key, r, reply) ==
 RuleOut(call, requests) ==
     LET others == At(possible, call, {}) \ requests
         causes == RequestsWith(results[call].message, others)
-    IN  /\ call \in DOMAIN results => causes # {}
+    IN  \* A request was told that it has no effect, and no other request explains the call's reply.
+        /\ call \in DOMAIN results => causes # {}
+        \* A request was told that it has no effect, and the call's other requests were sent after its effect.
         /\ call \in DOMAIN results => Follows(results[call].message, results[call].reply, SeenBefore(causes))
         /\ possible' = IF call \in DOMAIN possible THEN [possible EXCEPT ![call] = others] ELSE possible
         /\ refused' = refused \cup {call}
-        /\ UNCHANGED <<sent, highest, replyVars, accepted, dropped, settled>>
+        /\ UNCHANGED <<sent, highest, planned, replyVars, accepted, dropped, settled, agentVars>>
 
 Refuse(a, c, key, r) == RuleOut(<<a, c, key>>, {open[r]}) /\ Close(r) /\ UNCHANGED excluded
 
 \* The node's log has another message under the call's id.
 Conflict(a, c, key, r) ==
+    \* A call was told that another message has its id, and no other message was sent.
     /\ At(sent, <<a, c, key>>, {}) \ {open[r].message} # {}
     /\ RuleOut(<<a, c, key>>, {open[r]})
     /\ Close(r)
@@ -201,31 +252,35 @@ Conflict(a, c, key, r) ==
 Mismatch(a, c, key, r) ==
     LET call == <<a, c, key>>
         same == RequestsWith(open[r].message, At(possible, call, {}))
-    IN  /\ At(possible, call, {}) # same
+    IN  \* A call was told that it was not executed, and no other message was sent under its id.
+        /\ At(possible, call, {}) # same
         /\ RuleOut(call, same)
         /\ excluded' = excluded \cup {<<call, open[r].message>>}
         /\ Close(r)
 
 Accept(a, c, key, r) ==
+    \* A request that did not wait for the log was answered with accepted.
     /\ open[r].waitsForLog
     /\ accepted' = accepted \cup {<<a, c, key>>}
     /\ Close(r)
-    /\ UNCHANGED <<requestVars, replyVars, excluded, dropped, settled>>
+    /\ UNCHANGED <<requestVars, replyVars, excluded, dropped, settled, agentVars>>
 
-Unknown(a, c, key, r) == Close(r) /\ UNCHANGED <<requestVars, replyVars, promiseVars>>
+Unknown(a, c, key, r) == Close(r) /\ UNCHANGED <<requestVars, replyVars, promiseVars, agentVars>>
 
 MayBeForgotten(a, c, key, isTemporary) == ~isTemporary => At(highest, <<a, c>>, 0) >= key + ResultsKept
 
 Expire(a, c, key, r, isTemporary) ==
+    \* A call expired, although the actor had to remember it.
     /\ MayBeForgotten(a, c, key, isTemporary)
     /\ Close(r)
-    /\ UNCHANGED <<requestVars, replyVars, promiseVars>>
+    /\ UNCHANGED <<requestVars, replyVars, promiseVars, agentVars>>
 
 \* An operator reads this in the log of a node.
 ReportDrop(a, c, key, isTemporary) ==
+    \* An accepted call was dropped, although the actor had to remember it.
     /\ Cardinality(At(sent, <<a, c, key>>, {})) <= 1 => MayBeForgotten(a, c, key, isTemporary)
     /\ dropped' = dropped \cup {<<a, c, key>>}
-    /\ UNCHANGED <<open, requestVars, replyVars, excluded, accepted, settled>>
+    /\ UNCHANGED <<open, requestVars, replyVars, excluded, accepted, settled, agentVars>>
 
 -----------------------------------------------------------------------------
 \* The end of a run.
@@ -233,17 +288,60 @@ ReportDrop(a, c, key, isTemporary) ==
 \* The faults have ended, and the nodes have had time to finish.  An operator has looked at the actor's rows, which
 \* wakes no actor, and a client has then read the actor.
 Settle(a, isMoving, awaitsTool, hasAnswered) ==
+    \* A migration did not finish after the faults had ended.
     /\ ~isMoving
+    \* An agent did not finish after the faults had ended.
     /\ ~awaitsTool
+    \* An actor did not answer after the faults had ended.
     /\ hasAnswered
     /\ settled' = With(settled, a, Newest(a).effects)
-    /\ UNCHANGED <<open, requestVars, replyVars, excluded, accepted, dropped>>
+    /\ UNCHANGED <<open, requestVars, replyVars, excluded, accepted, dropped, agentVars>>
 
-\* A tool has counted how often it ran for one call of an agent, and how often it answered that it had not.
-CountToolRuns(a, toolCall, class, runs, absences) ==
-    /\ class = "once" => runs <= 1
-    /\ class = "queryable" => runs <= absences + 1
-    /\ UNCHANGED vars
+HasRun(a, step) == <<a, step>> \in DOMAIN toolCalls
+
+\* The call's task may have got to this step of the message's plan.
+MayReach(call, message, i) ==
+    /\ \A j \in 1..(i - 1) : HasRun(ActorOf(call), message.plan[j])
+    /\ call \in DOMAIN results =>
+          LET status == StatusOf(ActorOf(call), results[call].reply.effects)
+          IN  message = results[call].message /\ (status.isRunning \/ i <= Len(status.steps))
+
+\* The calls, and the places in their plans, at which a task may have called the tool with this argument.
+Occasions(a, step) ==
+    UNION {{<<call, i>> : i \in {j \in DOMAIN PlanOf(message) : message.plan[j] = step /\ MayReach(call, message, j)}} :
+               <<call, message>> \in UNION {{<<call, request.message>> : request \in possible[call]} :
+                                               call \in At(planned, <<a, step>>, {})}}
+
+\* A tool has counted how often it ran for one tool call of an agent, and how often it answered that it had not.  The
+\* tool calls of an agent are reported in the order of their numbers.
+CountToolRuns(a, toolCall, step, class, runs, absences) ==
+    LET numbers == At(toolCalls, <<a, step>>, {}) \cup {toolCall}
+    IN  \* A tool of the class kOnce ran twice.
+        /\ class = "once" => runs <= 1
+        \* A queryable tool ran again, although it had not answered that it had not run.
+        /\ class = "queryable" => runs <= absences + 1
+        \* A tool ran with an argument that no plan gives it.
+        /\ <<a, step>> \in DOMAIN planned
+        \* A tool ran for a step that no task had reached, or it ran one step under two call numbers.
+        /\ Cardinality(numbers) <= Cardinality(Occasions(a, step))
+        \* Two steps got one call number, so a tool may take one for a repeat of the other.
+        /\ toolCall > At(lastToolCall, a, 0)
+        /\ toolCalls' = With(toolCalls, <<a, step>>, numbers)
+        /\ lastToolCall' = With(lastToolCall, a, toolCall)
+        /\ UNCHANGED <<open, requestVars, replyVars, promiseVars, statuses>>
+
+\* The status has the plan's tools in order, and ends where the plan ends or at a step that is not done.
+FollowsPlan(status, plan) ==
+    /\ Len(status.steps) <= Len(plan)
+    /\ \A i \in DOMAIN status.steps : status.steps[i].tool = plan[i].tool
+    /\ status.isRunning <=> Len(status.steps) < Len(plan) /\ \A step \in ToSet(status.steps) : step.outcome = "done"
+
+\* "done" promises that the tool has run, and "failed" that it has not.
+AgreesWithTools(a, status, plan) ==
+    \A i \in DOMAIN status.steps :
+        /\ status.steps[i].outcome = "done" => HasRun(a, plan[i])
+        /\ status.steps[i].outcome = "failed" /\ HasRun(a, plan[i]) =>
+              Cardinality(toolCalls[<<a, plan[i]>>]) < Cardinality(Occasions(a, plan[i]))
 
 Sum(Of(_), set) == FoldSet(LAMBDA x, sum : Of(x) + sum, 0, set)
 
@@ -270,18 +368,36 @@ Audit(a) ==
         claimed == Sum(LAMBDA n : Change(results[causeOf[<<a, n>>]].message), (1..effects) \ unclaimed)
         unclaimedMoney == At(balances, <<a, effects>>, [balance |-> 0]).balance - claimed
         refusedCalls == {call \in DOMAIN possible : ActorOf(call) = a /\ possible[call] = {}}
-    IN  \* The next conjunct implies this one, which names the suspects.
+        tasks == {n \in 1..effects : <<a, n>> \in DOMAIN statuses}
+        status(task) == statuses[<<a, task>>]
+        planOf(task) == PlanOf(results[causeOf[<<a, task>>]].message)
+        silentPlans == {PlanOf(request.message) : request \in UNION {possible[call] : call \in silent}}
+    IN  \* The actor has more effects than calls: a refused call was executed, or a call was executed twice.
         /\ Cardinality(unclaimed) > Cardinality(silent) => refusedCalls = {}
+        \* The actor has an effect that no call explains.
         /\ \A n \in {earliest[call] : call \in silent} \cup {effects} :
               EachEffectHasACall({m \in unclaimed : m <= n}, {call \in silent : earliest[call] < n})
+        \* An accepted call was never executed.
         /\ \A n \in {earliest[call] : call \in due} :
               EachAcceptedCallHasAnEffect({call \in due : earliest[call] >= n}, {m \in unclaimed : n < m /\ m <= settled[a]})
+        \* The balance of an account is below the total of its calls.
         /\ unclaimedMoney >= Sum(LAMBDA call : Min(Changes(call)), due) + Sum(LAMBDA call : Min(Changes(call) \cup {0}), optional)
+        \* The balance of an account is above the total of its calls.
         /\ unclaimedMoney <= Sum(LAMBDA call : Max(Changes(call)), due) + Sum(LAMBDA call : Max(Changes(call) \cup {0}), optional)
+        \* The status of a task has other steps than its plan, or the task ended before its plan did.
+        /\ \A task \in tasks \ unclaimed : FollowsPlan(status(task), planOf(task))
+        \* A step is done although its tool never ran, or has failed although its tool ran.
+        /\ \A task \in tasks \ unclaimed : AgreesWithTools(a, status(task), planOf(task))
+        \* The status of a task fits neither the plan nor the tool runs of any call without a reply.
+        /\ \A task \in tasks \cap unclaimed :
+              \E plan \in silentPlans : FollowsPlan(status(task), plan) /\ AgreesWithTools(a, status(task), plan)
         /\ UNCHANGED vars
 
 -----------------------------------------------------------------------------
-Messages == [op : {"read", "add", "deposit", "withdraw", "run", "invalid"}, amount : Nat, text : STRING]
+Steps == [tool : STRING, argument : STRING]
+Messages == [op : {"read", "add", "deposit", "withdraw", "invalid"}, amount : Nat, text : STRING]
+                \cup [op : {"run"}, amount : {0}, text : STRING, plan : Seq(Steps)]
+Statuses == [isRunning : BOOLEAN, steps : Seq([tool : STRING, outcome : {"done", "failed", "unknown"}])]
 Replies == [kind : {"ok", "declined", "rejected", "malformed"}, effects : Nat, balance : Nat, text : STRING]
 
 Next ==
@@ -290,13 +406,14 @@ Next ==
               \/ \E r \in Nat :
                     \/ \E message \in Messages, waitsForLog \in BOOLEAN : Send(a, c, key, r, message, waitsForLog)
                     \/ \E reply \in Replies : Read(a, c, key, r, reply) \/ Commit(a, c, key, r, reply) \/ Repeat(a, c, key, r, reply)
+                    \/ \E reply \in Replies, status \in Statuses : ReadStatus(a, c, key, r, reply, status)
                     \/ Refuse(a, c, key, r) \/ Conflict(a, c, key, r) \/ Mismatch(a, c, key, r)
                     \/ Accept(a, c, key, r) \/ Unknown(a, c, key, r)
                     \/ \E isTemporary \in BOOLEAN : Expire(a, c, key, r, isTemporary)
               \/ \E isTemporary \in BOOLEAN : ReportDrop(a, c, key, isTemporary)
         \/ \E isMoving \in BOOLEAN, awaitsTool \in BOOLEAN, hasAnswered \in BOOLEAN : Settle(a, isMoving, awaitsTool, hasAnswered)
-        \/ \E toolCall \in Nat, class \in {"idempotent", "queryable", "once"}, runs \in Nat, absences \in Nat :
-              CountToolRuns(a, toolCall, class, runs, absences)
+        \/ \E toolCall \in Nat, step \in Steps, class \in {"idempotent", "queryable", "once"}, runs \in Nat, absences \in Nat :
+              CountToolRuns(a, toolCall, step, class, runs, absences)
         \/ Audit(a)
 
 Spec == Init /\ [][Next]_vars
