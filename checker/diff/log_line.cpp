@@ -9,6 +9,7 @@
 
 #include "trace/file/log/inner_lines.h"
 #include "trace/file/log/lower_case.h"
+#include "trace/value/digest.h"
 #include "trace/value/line_template.h"
 #include "trace/value/printable.h"
 
@@ -120,6 +121,18 @@ std::string KindOfText(std::string_view text) {
   return kind;
 }
 
+// The words beyond the limit of a template are a value of their own. A longer kind would not match stored baselines.
+void AddEndOfText(const std::string& name, std::string_view text, const std::string& kind, LogLine& line) {
+  std::string end = kind.ends_with("...") ? trace::EndOfTemplate(text.substr(0, text.find('\n'))) : "";
+  if (end.size() > trace::kTemplateBytesMax) {
+    trace::Digest digest;
+    digest.Add(end);
+    end = "(" + digest.Text() + ") ..." +
+          end.substr(trace::Utf8Prefix(end, end.size() - trace::kTemplateBytesMax).size());
+  }
+  if (!end.empty()) line.values.push_back({.name = name + " (end)", .has_key = false, .text = std::move(end)});
+}
+
 // One value without a word, such as the id in msg=83DB1C. It labels nothing, whatever its key.
 bool IsLoneValue(const std::string& text) {
   if (text.find_first_of(" \t\n") != std::string::npos) return false;
@@ -156,13 +169,13 @@ class LineDescriber {
       : fields_(fields), options_(options), line_(line) {}
 
   void AddText(std::string_view text) {
-    line_.kind = KindOfMessage(text);
+    line_.kind = KindOfMessage("text", text);
     AddTokens(text);
   }
 
-  std::string KindOfMessage(std::string_view text) {
+  std::string KindOfMessage(const std::string& name, std::string_view text) {
     std::string kind = KindOfText(text);
-    line_.is_kind_cut = line_.is_kind_cut || (kind.size() >= trace::kTemplateBytesMax && kind.ends_with("..."));
+    if (!options_.ignored.Has("args", name)) AddEndOfText(name, text, kind, line_);
     return kind;
   }
 
@@ -191,7 +204,7 @@ class LineDescriber {
       for (const std::string& word : WordsOfKey(key)) plain += word;
       const bool is_level = IsListed(kLevelKeys, plain);
       if (value.kind() == trace::ValueKind::kString && (is_level || (IsLabel(plain) && !IsLoneValue(value.text())))) {
-        AddLabel(key, KindOfMessage(value.text()));
+        AddLabel(key, KindOfMessage(key, value.text()));
         AddTokens(value.text());
       } else if (is_level && value.kind() == trace::ValueKind::kInt && value.as_int() % 10 == 0 && !line_.is_text) {
         AddLabel(key, std::to_string(value.as_int()));
@@ -336,7 +349,7 @@ class LineDescriber {
     if (is_time && options_.ignored.Has("time")) return;
     if (value.form == LineForm::kName && value.text == "0") value.form = LineForm::kMissing;
     if (value.form <= LineForm::kName && value.text.find_first_of(" /\n") != std::string::npos) {
-      value.text = KindOfText(value.text);
+      value.text = KindOfMessage(value.name, value.text);
       value.form = LineForm::kWord;
     }
     value.text.resize(trace::Utf8Prefix(value.text, trace::kTemplateBytesMax).size());
@@ -359,11 +372,11 @@ std::optional<LogLine> DescribeLine(const trace::Event& event, const DiffOptions
   const trace::file::Continuation continuation = trace::file::ContinuationOf(event);
   LogLine line{.is_text = event.log && event.log->is_text && text != claim.args.named.end(),
                .is_record = continuation.is_record()};
+  LineDescriber describer(claim.args.named, options, line);
   if (!line.is_record) {
     if (continuation.is_indented || continuation.role == trace::file::Continuation::Role::kFrame) return std::nullopt;
-    if (text != claim.args.named.end()) line.kind = KindOfText(text->second.text());
+    if (text != claim.args.named.end()) line.kind = describer.KindOfMessage("text", text->second.text());
   } else {
-    LineDescriber describer(claim.args.named, options, line);
     if (line.is_text) describer.AddText(text->second.text());
     if (!line.is_text && event.log) describer.AddText(event.log->prefix);
     if (line.kind.ends_with(' ')) line.kind.pop_back();

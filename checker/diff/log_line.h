@@ -49,10 +49,9 @@ struct LogLine {
   std::string kind;
   std::vector<LineValue> values;  // without labels, time stamps and what --ignore names
   bool is_text = false;
-  bool is_record = true;        // false: the exception of a stack trace, which has no values
+  bool is_record = true;        // false: the exception of a stack trace, which has only words
   std::string deep_field = {};  // one whose parts are beyond kDepthMax
   std::string long_field = {};  // one with more than kElementsMax elements
-  bool is_kind_cut = false;     // its message has words beyond trace::kTemplateBytesMax
 };
 
 // Nothing for a line without content, and for the frames of a stack trace, which change with every edit of the program.

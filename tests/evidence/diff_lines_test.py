@@ -1,5 +1,6 @@
 """`diff` of two sets of logs: their fields, their order, baselines, and comparisons with themselves."""
 
+import itertools
 import json
 import random
 import shutil
@@ -24,11 +25,23 @@ class LinesTest(TillTest):
                 if exit_code is not None:
                     self.assertRegex(self.diff(exit_code, "--top", "1"), ": 500" if exit_code else "no difference")
 
-    def test_the_end_of_a_long_message_is_a_doubt(self):
-        for words, exit_code in ((24, 2), (4, 1)):
+    def test_the_end_of_a_long_message_is_compared(self):
+        forms = ("INFO {} was {}", "INFO {0} was {1} {0}", '{{"msg": "{} was {}"}}', '{{"op": "pay", "why": "{} was {}"}}')
+        for form, words in itertools.product(forms, (4, 24, 400)):
             for side, outcome in (("base", "approved"), ("head", "declined")):
-                self.write({f"{side}/{run}/a.log": f"INFO {'order ' * words}was {outcome}\n" * 8 for run in range(6)})
-            self.assertEqual("[uncompared-field]" in self.diff(exit_code, "--strict"), exit_code == 2)
+                self.write({f"{side}/{run}/a.log": (form.format("order " * words, outcome) + "\n") * 8
+                            for run in range(6)})
+            self.assertRegex(self.diff(1, "--strict"), "declined" if form.count("{0}") == 0 else "gained")
+
+    def test_long_messages_of_unchanged_runs_pass_strict(self):
+        form = "2030-01-01T10:00:{:02}.000Z  WARN {} --- [shop] [  exec-{}] JpaBaseConfiguration$JpaWebConfiguration : " \
+               "spring.jpa.open-in-view is enabled by default. Therefore, order {} of {} may be read during rendering\n"
+        numbers = random.Random(1)
+        for side, run in itertools.product(("base", "head"), range(8)):
+            self.write({f"{side}/{run}/a.log": "".join(
+                form.format(i, 4000 + run, numbers.randrange(9), numbers.getrandbits(24),
+                            "".join(numbers.choices("abcdefgh", k=5))) for i in range(40))})
+        self.diff(0, "--strict")
 
     def test_a_logged_duration_is_a_latency(self):
         self.batch("base")

@@ -115,16 +115,10 @@ class LineTokenizer {
   std::vector<LineToken> tokens_;
 };
 
-}  // namespace
-
-std::vector<LineToken> TokensOf(std::string_view text, const std::set<std::string>& names) {
-  return LineTokenizer(text, names).Run();
-}
-
-std::string TemplateOf(std::string_view text, const std::set<std::string>& names) {
-  constexpr std::size_t kReadBytesMax = 2'000;
+// Stops once it has more than `bytes_max`.
+std::string JoinTemplate(const std::vector<LineToken>& tokens, std::size_t bytes_max) {
   std::string result;
-  for (const LineToken& token : TokensOf(Utf8Prefix(text, kReadBytesMax), names)) {
+  for (const LineToken& token : tokens) {
     if (token.is_value()) {
       if (result.ends_with("* ")) result.pop_back();
       if (!result.ends_with('*')) result += '*';
@@ -133,9 +127,30 @@ std::string TemplateOf(std::string_view text, const std::set<std::string>& names
     } else if (!result.ends_with(' ')) {
       result += ' ';
     }
-    if (result.size() > kTemplateBytesMax) return std::string(Utf8Prefix(result, kTemplateBytesMax)) + "...";
+    if (result.size() > bytes_max) break;
   }
-  return text.size() > kReadBytesMax ? result + "..." : result;
+  return result;
+}
+
+constexpr std::size_t kReadBytesMax = 2'000;
+
+}  // namespace
+
+std::vector<LineToken> TokensOf(std::string_view text, const std::set<std::string>& names) {
+  return LineTokenizer(text, names).Run();
+}
+
+std::string TemplateOf(std::string_view text, const std::set<std::string>& names) {
+  std::string result = JoinTemplate(TokensOf(Utf8Prefix(text, kReadBytesMax), names), kTemplateBytesMax);
+  if (result.size() <= kTemplateBytesMax && text.size() <= kReadBytesMax) return result;
+  return std::string(Utf8Prefix(result, kTemplateBytesMax)) + "...";
+}
+
+std::string EndOfTemplate(std::string_view text) {
+  const std::string head = TemplateOf(text);
+  const std::string whole = JoinTemplate(TokensOf(text), SIZE_MAX);
+  const auto cut = std::ranges::mismatch(whole, head).in1;
+  return cut == whole.end() ? "" : whole.substr(whole.rfind(' ', cut - whole.begin()) + 1);
 }
 
 }  // namespace kelpie::trace

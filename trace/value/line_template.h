@@ -40,4 +40,7 @@ inline constexpr std::size_t kTemplateBytesMax = 120;
 // A * stands for each run of values, and one blank for each run of blanks. Dots replace what exceeds the limit.
 [[nodiscard]] std::string TemplateOf(std::string_view text, const std::set<std::string>& names = {});
 
+// What TemplateOf replaces by dots, from the beginning of the word that they cut. Empty if there is nothing.
+[[nodiscard]] std::string EndOfTemplate(std::string_view text);
+
 }  // namespace kelpie::trace

@@ -124,12 +124,6 @@ void LineMeasures::NoteCutFields(const ReadLine& read) {
               "only the first " + std::to_string(LogLine::kElementsMax) + " elements of " + name + " were compared",
               Limit::kElements);
   }
-  if (read.line.is_kind_cut) {
-    NoteLimit(read,
-              "only the words in the first " + std::to_string(trace::kTemplateBytesMax) +
-                  " bytes of this message were compared",
-              Limit::kKindBytes);
-  }
 }
 
 void LineMeasures::Add(const ReadLine& read) {

@@ -34,7 +34,7 @@ class LineMeasures {
   [[nodiscard]] const trace::Doubts& doubts() const { return doubts_; }
 
  private:
-  enum class Limit : std::uint8_t { kKinds, kFields, kRoutes, kDepth, kElements, kKindBytes };
+  enum class Limit : std::uint8_t { kKinds, kFields, kRoutes, kDepth, kElements };
   struct Values {
     bool has_key = true;
     std::uint64_t count = 0;
