@@ -168,6 +168,21 @@ class Traces(EvidenceTest):
         self.check(0, "good.log", "--map", "RetryMap.tla")
         self.assertIn("bad.log:4", self.check(1, "bad.log", "--map", "RetryMap.tla"))
 
+    def test_a_draft_takes_no_modulus_and_no_stated_limit_from_the_log_under_test(self) -> None:
+        def ticks(count: int, head: str = "") -> str:
+            return head.format(count) + "".join(f"op=tick count={n}\n" for n in range(1, count + 1))
+        for step, head in (("count' = (count + 1) % Limit", ""),
+                           ("count < Limit /\\ count' = count + 1", "op=start limit={}\n")):
+            for old in self.folder.glob("ClockMap.*"):
+                old.unlink()
+            self.write({"Clock.tla": "---- MODULE Clock ----\nEXTENDS Naturals\nCONSTANT Limit\nVARIABLE count\n"
+                                     f"Init == count = 0\nTick == {step}\nNext == Tick\n====\n",
+                        "Clock.cfg": "INIT Init\nNEXT Next\nCONSTANT Limit = 3\n",
+                        "good.log": ticks(9, head), "bad.log": ticks(14, head)})
+            self.run_verb(0, "init", "good.log", "--spec", "Clock.tla")
+            self.check(0, "good.log", "--map", "ClockMap.tla")
+            self.assertIn("violated", self.check(1, "bad.log", "--map", "ClockMap.tla"))
+
 
 if __name__ == "__main__":
     unittest.main()

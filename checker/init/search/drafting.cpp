@@ -56,7 +56,18 @@ bool IsSameResult(const Outcome& before, const Outcome& after) {
   return after.verdict == before.verdict && (!after.is_violation() || after.progress == before.progress);
 }
 
-// Each constant whose definition gives the sample the same result as its value.
+// A variable's first value and the number of its keys only set a run up. Any other number may limit the steps, and a
+// log that stated its own limit could never exceed it.
+bool MayBeLimit(const Inputs& inputs, const ConstantProposal& constant) {
+  const std::optional<resolve::ConstantId> id = inputs.spec().FindConstant(constant.name);
+  const auto sets_up = [&](const Variable& one) {
+    return one.initial_constant == id || std::ranges::count(one.keys, id, &Domain::upper_bound) > 0;
+  };
+  return constant.origin.form == ConstantOrigin::Form::kStated && constant.value.kind() == trace::ValueKind::kInt &&
+         std::ranges::none_of(inputs.variables, sets_up);
+}
+
+// Each constant that is no limit, and whose definition gives the sample the same result as its value.
 void TakeConstantsFromLog(const Inputs& inputs, Trials& trials, Draft& draft) {
   if (!trials.can_read_log_again()) return;
   Draft all = draft;
@@ -64,10 +75,12 @@ void TakeConstantsFromLog(const Inputs& inputs, Trials& trials, Draft& draft) {
   std::optional<Outcome> before;
   for (const ConstantProposal& constant : ConstantsOf(inputs, all)) {
     if (constant.definition.empty()) continue;
-    if (!before) before = trials.RunOn(draft, inputs.sample.lines);
-    draft.logged_constants.insert(constant.name);
-    if (IsSameResult(*before, trials.RunOn(draft, inputs.sample.lines))) continue;
-    draft.logged_constants.erase(constant.name);
+    if (!MayBeLimit(inputs, constant)) {
+      if (!before) before = trials.RunOn(draft, inputs.sample.lines);
+      draft.logged_constants.insert(constant.name);
+      if (IsSameResult(*before, trials.RunOn(draft, inputs.sample.lines))) continue;
+      draft.logged_constants.erase(constant.name);
+    }
     draft.notes.push_back(constant.name + " has a fixed value, so another run may need --constant");
   }
 }
@@ -225,7 +238,8 @@ FinishedDraft MakeDraft(const Inputs& inputs, Trials& trials) {
   AddElementsOfCommentedRules(inputs, trials, draft);
   NoteAssumptions(inputs, choices, draft);
   if (is_rejected || std::ranges::any_of(draft.rules, &Rule::may_be_step)) NoteNumbersOfModel(inputs, draft);
-  if (!EndCondition(inputs, draft).empty())
+  draft.end_condition = EndCondition(inputs, draft);
+  if (!draft.end_condition.empty())
     draft.notes.emplace_back(
         "a run with unfinished work conforms until LogFields marks the end of each process; the comment below "
         "LogFields proposes how");

@@ -6,6 +6,7 @@
 #include "checker/init/proposal/costs.h"
 #include "checker/init/proposal/names.h"
 #include "checker/init/trial/module_text.h"
+#include "tla/resolve/expr_parts.h"
 
 namespace kelpie::init {
 
@@ -148,18 +149,14 @@ class ValueFitter {
         Add(cost::kConstant).fitted_constants[name] = FittedConstant(inputs_, draft_, name, number, failure_.line);
     }
     // A counter that wraps around in the model, and not as early in the run.
-    FieldValues values = binding_.values;
-    const std::optional<std::int64_t> greatest = GreatestOf(*values.column);
+    const std::optional<std::int64_t> greatest = GreatestOf(*binding_.values.column);
     if (!is_operand || !greatest || *greatest < given || !IsModulus(constant)) return;
-    if (values.column->as_integer) values.column = values.column->as_integer.get();
-    ConstantProposal modulus = FittedConstant(inputs_, draft_, name, *greatest + 1, failure_.line);
-    modulus.origin = {ConstantOrigin::Form::kGreatest, {values}, trace::Value::Int(given), 1};
-    Add(cost::kConstant).fitted_constants[name] = std::move(modulus);
+    Add(cost::kConstant).fitted_constants[name] = FittedConstant(inputs_, draft_, name, *greatest + 1, failure_.line);
   }
 
   [[nodiscard]] bool IsModulus(resolve::ConstantId constant) const {
     return std::ranges::any_of(inputs_.spec().exprs, [&](const resolve::Expr& e) {
-      if (e.kind != resolve::ExprKind::kBuiltin || e.builtin != resolve::Builtin::kMod) return false;
+      if (!IsBuiltin(e, resolve::Builtin::kMod)) return false;
       const resolve::Expr& divisor = inputs_.spec().expr(e.operands[1]);
       return divisor.kind == resolve::ExprKind::kConstant && divisor.constant == constant;
     });
@@ -242,7 +239,6 @@ void AddInitialConstants(const Inputs& inputs, const Draft& draft, std::size_t r
 }
 
 // An argument of the failing line lies beyond the constant that ends its interval. If that is rare, it is rather a bug.
-// The constant gets a fixed value, so that it still limits other runs.
 void AddLargerBounds(const Inputs& inputs, const Draft& draft, const Failure& failure, const Rule& rule,
                      std::vector<Repair>& repairs) {
   for (std::size_t i = 0; rule.action != nullptr && i < rule.arguments.size(); ++i) {

@@ -47,6 +47,7 @@ struct Draft {
   bool names_model_values = false;            // see ProposeConstants
   std::set<std::string> kept_constants = {};  // these keep the model's value, whatever the log shows
   std::vector<std::string> notes = {};        // a sentence for each decision that the rules do not show
+  std::string end_condition = {};             // see EndCondition; empty in a trial
   // The disjuncts of IgnoredLines, in a mapping for which any other line is an error. Absent in a trial.
   std::optional<std::vector<std::string>> ignored = {};
 };

@@ -246,9 +246,9 @@ std::string ModuleText(const Inputs& inputs, const Draft& draft, const std::vect
   std::string body = Comment("", order.reason) + LogFieldsText(order.keys, ",\n              ") + "\n";
   if (!order.alternative.empty())
     body += Comment("", order.alternative_reason) + Comment("", LogFieldsText(order.alternative, ", "));
-  if (const std::string end = EndCondition(inputs, draft); !end.empty()) {
+  if (!draft.end_condition.empty()) {
     Order::Keys keys = order.keys;
-    keys.emplace_back("kind", "IF " + end + R"( THEN "end" ELSE "step")");
+    keys.emplace_back("kind", "IF " + draft.end_condition + R"( THEN "end" ELSE "step")");
     body += Comment("", "If the last lines mean that a process has finished, this decides the liveness properties:");
     body += Comment("", LogFieldsText(keys, ", "));
   }

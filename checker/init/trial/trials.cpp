@@ -1,7 +1,7 @@
 #include "checker/init/trial/trials.h"
 
 #include <algorithm>
-#include <array>
+#include <ctime>
 #include <filesystem>
 #include <fstream>
 #include <stdexcept>
@@ -45,19 +45,11 @@ std::string NameOfCopy(std::size_t log) {
 std::string StampText(std::int64_t time_ns) {
   constexpr std::int64_t kNsPerSecond = 1'000'000'000;
   const std::int64_t later_ns = time_ns + 86'400 * kNsPerSecond;
-  const std::int64_t seconds = later_ns / kNsPerSecond;
-  std::int64_t day = seconds / 86'400;
-  std::int64_t month = 0;  // since 1970
-  const auto days_of = [](std::int64_t one) {
-    constexpr std::array<int, 12> kDays = {31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31};
-    const std::int64_t year = 1970 + one / 12;
-    return kDays[one % 12] + (one % 12 == 1 && year % 4 == 0 && (year % 100 != 0 || year % 400 == 0) ? 1 : 0);
-  };
-  for (; day >= days_of(month); ++month) day -= days_of(month);
-  const auto two = [](std::int64_t number) { return std::to_string(100 + number).substr(1); };
-  return std::to_string(1970 + month / 12) + "-" + two(month % 12 + 1) + "-" + two(day + 1) + "T" +
-         two(seconds / 3'600 % 24) + ":" + two(seconds / 60 % 60) + ":" + two(seconds % 60) + "." +
-         std::to_string(kNsPerSecond + later_ns % kNsPerSecond).substr(1) + "Z";
+  const std::time_t seconds = later_ns / kNsPerSecond;
+  std::tm parts{};
+  std::string text(32, ' ');
+  text.resize(std::strftime(text.data(), text.size(), "%Y-%m-%dT%H:%M:%S.", gmtime_r(&seconds, &parts)));
+  return text + std::to_string(kNsPerSecond + later_ns % kNsPerSecond).substr(1) + "Z";
 }
 
 }  // namespace
