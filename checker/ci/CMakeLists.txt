@@ -4,4 +4,4 @@ kelpie_room(checker/ci
           project.cpp project_results.cpp result_merge.cpp sarif.cpp shard_merge.cpp source_root.cpp text_summary.cpp
           entity_doubts.cpp entity_merge.cpp
   DEPENDS checker/report
-  LINKS tomlplusplus::tomlplusplus)
+  LINKS tomlplusplus::tomlplusplus ${ISAL_LIBRARY})

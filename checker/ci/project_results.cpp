@@ -1,5 +1,7 @@
 #include "checker/ci/project_results.h"
 
+#include <isa-l/crc.h>
+
 #include <algorithm>
 #include <array>
 #include <cstdint>
@@ -23,25 +25,16 @@ namespace fs = std::filesystem;
 class Crc32 {
  public:
   void Add(std::string_view text) {
-    for (const char c : text) bits_ = kTable[(bits_ ^ static_cast<unsigned char>(c)) & 0xffU] ^ (bits_ >> 8U);
+    bits_ = crc32_gzip_refl(bits_, reinterpret_cast<const unsigned char*>(text.data()), text.size());
   }
   [[nodiscard]] std::string Text() const {
     std::string text(8, '0');
-    for (std::size_t i = 0; i < text.size(); ++i) text[i] = "0123456789abcdef"[(~bits_ >> (28 - 4 * i)) & 15U];
+    for (std::size_t i = 0; i < text.size(); ++i) text[i] = "0123456789abcdef"[(bits_ >> (28 - 4 * i)) & 15U];
     return text;
   }
 
  private:
-  static constexpr std::array<std::uint32_t, 256> kTable = [] {
-    std::array<std::uint32_t, 256> table{};
-    for (std::uint32_t byte = 0; byte < table.size(); ++byte) {
-      table[byte] = byte;
-      for (int bit = 0; bit < 8; ++bit) table[byte] = (table[byte] >> 1U) ^ ((table[byte] & 1U) * 0xedb88320U);
-    }
-    return table;
-  }();
-
-  std::uint32_t bits_ = ~0U;
+  std::uint32_t bits_ = 0;
 };
 
 template <typename Digest>
