@@ -107,7 +107,9 @@ void SpecSide::StartChecker(const trace::Header& header, const CheckOptions& opt
     c.diagnostics = diagnostics.list();
     return Fail({"bad-mapping", "the mapping cannot be used", "", "", "see the diagnostics"});
   }
-  if (const std::string broken = CheckInstanceAssumptions(*this, sources).broken; !broken.empty()) {
+  auto [broken, unchecked] = CheckInstanceAssumptions(*this, sources);
+  unchecked_assumptions = std::move(unchecked);
+  if (!broken.empty()) {
     return Fail({"assumption-false", "the constants of this trace break an assumption of an instantiated module",
                  broken, "constants for which every ASSUME holds",
                  "see the INSTANCE, the trace's header and " + loaded.config_file});
@@ -172,8 +174,7 @@ void SpecSide::ListIgnored() {
   if (!model.postconditions.empty()) ignored.emplace_back("POSTCONDITION");
   if (!model.possible.empty()) ignored.emplace_back("_POSSIBLE");
   if (model.periodic) ignored.emplace_back("_PERIODIC");
-  for (const std::string& place : CheckInstanceAssumptions(*this, *c.sources).unchecked)
-    ignored.push_back("ASSUME at " + place);
+  for (const std::string& place : unchecked_assumptions) ignored.push_back("ASSUME at " + place);
   for (const tla::Diagnostic& one : c.diagnostics) {
     if (one.kind != tla::DiagnosticKind::kStaleTranslation) continue;
     const tla::Place place = c.sources->PlaceOf(one.span);

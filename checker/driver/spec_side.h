@@ -9,6 +9,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "checker/driver/checkpoint_file.h"
@@ -34,6 +35,7 @@ struct SpecSide {
   report::CheckCase c;
   // Of a search over orders. Null: the checker has the repairs of the result.
   std::function<void(refine::CheckResult&)> add_repairs;
+  std::set<std::string> unchecked_assumptions = {};  // the places of those of instantiated modules
 
   // `target`: as in load::SpecChoice::files.
   [[nodiscard]] static SpecSide Load(const std::string& target, const std::string& trace_path,
