@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "checker/program/formula_parts.h"
+#include "tla/resolve/expr_parts.h"
 
 namespace kelpie::observe {
 
@@ -56,7 +57,7 @@ bool AddActionParts(const program::Program& program, const Expr& e, std::vector<
 
 bool KeepsVariables(const program::Program& program, const Expr& e) {
   if (e.kind == ExprKind::kUnchanged) return program::IsVariables(program, e.operands[0]);
-  for (std::size_t side = 0; e.kind == ExprKind::kBuiltin && e.builtin == Builtin::kEqual && side < 2; ++side) {
+  for (std::size_t side = 0; IsBuiltin(e, Builtin::kEqual) && side < 2; ++side) {
     const Expr& next = program.expr(e.operands[side]);
     if (next.kind == ExprKind::kPrime && AreSameVariables(program, next.operands[0], e.operands[1 - side])) return true;
   }

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "checker/program/formula_parts.h"
+#include "tla/resolve/expr_parts.h"
 
 namespace kelpie::program {
 namespace {
@@ -91,8 +92,7 @@ class SafetyExtractor {
     }
     const auto has_constant_set = [&](const resolve::Bound& bound) { return IsConstant(bound.set, is_rigid); };
     if ((e.kind == ExprKind::kForAll && std::all_of(e.bounds.begin(), e.bounds.end(), has_constant_set)) ||
-        (e.kind == ExprKind::kBuiltin && e.builtin == resolve::Builtin::kImplies &&
-         IsConstant(e.operands[0], is_rigid))) {
+        (IsBuiltin(e, resolve::Builtin::kImplies) && IsConstant(e.operands[0], is_rigid))) {
       e.operands.back() = Select(e.operands.back(), part, is_rigid);
       return e.operands.back().is_valid() ? Add(std::move(e)) : ExprId{};
     }

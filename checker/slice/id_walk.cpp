@@ -547,9 +547,8 @@ std::optional<Sort> IdWalk::VisitUpdate(ExprId id, const Expr& e, const Sort& ea
   if (body.kind != ExprKind::kIf) return std::nullopt;
   const Expr& test = program_.expr(body.operands[0]);
   const Expr& other = program_.expr(body.operands[2]);
-  if (test.kind != ExprKind::kBuiltin || test.builtin != Builtin::kEqual ||
-      std::ranges::count_if(test.operands, is_name) != 1 || other.kind != ExprKind::kFunctionApply ||
-      !is_name(other.operands[1]))
+  if (!IsBuiltin(test, Builtin::kEqual) || std::ranges::count_if(test.operands, is_name) != 1 ||
+      other.kind != ExprKind::kFunctionApply || !is_name(other.operands[1]))
     return std::nullopt;
   const Sort index = AsId(Visit(test.operands[is_name(test.operands[0]) ? 1 : 0]), body.operands[0]);
   const Sort function = AsPointwise(Visit(other.operands[0]), Kind::kFunction, body.operands[2]);

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "checker/observe/stuttering.h"
+#include "tla/resolve/expr_parts.h"
 
 namespace kelpie::observe {
 
@@ -313,8 +314,7 @@ class BranchPlanner {
 
   std::optional<RuleFact> FactOf(const Conjunct& conjunct, bool may_read_state) {
     const Expr& e = ExprOf(conjunct);
-    if (conjunct.node->kind != Kind::kFormula || conjunct.node->is_test || e.kind != ExprKind::kBuiltin ||
-        e.builtin != Builtin::kEqual)
+    if (conjunct.node->kind != Kind::kFormula || conjunct.node->is_test || !IsBuiltin(e, Builtin::kEqual))
       return std::nullopt;
     for (std::size_t side = 0; side < 2; ++side) {
       RuleFact fact{{}, e.operands[1 - side]};

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "tla/resolve/expr_parts.h"
+
 namespace kelpie::observe {
 
 void CandidateRanking::Test(ExprId conjunct, const eval::State& before, const eval::State& after) {
@@ -34,7 +36,7 @@ bool CandidateRanking::Add(const eval::Value& value) {
 
 Candidates::Difference CandidateRanking::Compare(ExprId conjunct, const eval::State& before, const eval::State& after) {
   const resolve::Expr& e = states_.module().expr(conjunct);
-  const bool is_equation = e.kind == resolve::ExprKind::kBuiltin && e.builtin == resolve::Builtin::kEqual;
+  const bool is_equation = IsBuiltin(e, resolve::Builtin::kEqual);
   for (std::size_t side = 0; is_equation && side < 2; ++side) {
     const Uses& other = states_.uses().Of(e.operands[1 - side]);
     if (states_.uses().Of(e.operands[side]).bound.empty() || !other.bound.empty()) continue;

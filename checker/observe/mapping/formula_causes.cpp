@@ -34,10 +34,6 @@ class CauseFinder {
  private:
   using ExprKind = resolve::ExprKind;
 
-  static bool Is(const resolve::Expr& e, resolve::Builtin op) {
-    return e.kind == ExprKind::kBuiltin && e.builtin == op;
-  }
-
   // These return whether they have added a cause. `bound`: the values of the quantifiers that have just been entered.
   bool AddCause(Term term, bool truth, const Parts& bound, Role role = Role::kReason) {
     const resolve::Expr e = inspector_.expr(term.id);
@@ -60,14 +56,14 @@ class CauseFinder {
   bool Follow(Term term, bool truth, Parts bound) {
     if (--visits_left_ < 0) return false;
     const resolve::Expr e = inspector_.expr(term.id);
-    if (Is(e, resolve::Builtin::kNot)) return Follow(term.With(e.operands[0]), !truth, bound);
+    if (IsBuiltin(e, resolve::Builtin::kNot)) return Follow(term.With(e.operands[0]), !truth, bound);
     if (e.kind == ExprKind::kAnd || e.kind == ExprKind::kOr) return FollowJunction(term, truth, bound);
-    if (Is(e, resolve::Builtin::kImplies) && inspector_.TruthOf(term.With(e.operands[0])) == false)
+    if (IsBuiltin(e, resolve::Builtin::kImplies) && inspector_.TruthOf(term.With(e.operands[0])) == false)
       return AddCause(term.With(e.operands[0]), false, bound);
     const bool has_witness = e.kind == (truth ? ExprKind::kExists : ExprKind::kForAll);
-    const std::optional<Term> inner = has_witness                         ? inspector_.FindWitness(term, truth, bound)
-                                      : Is(e, resolve::Builtin::kImplies) ? term.With(e.operands[1])
-                                                                          : inspector_.Enter(term);
+    const std::optional<Term> inner = has_witness ? inspector_.FindWitness(term, truth, bound)
+                                      : IsBuiltin(e, resolve::Builtin::kImplies) ? term.With(e.operands[1])
+                                                                                 : inspector_.Enter(term);
     if (!inner || inspector_.TruthOf(*inner) != truth || !AddCause(*inner, truth, bound)) return false;
     AddConditions(term);
     return true;
@@ -84,7 +80,7 @@ class CauseFinder {
   void AddConditions(Term choice) {
     const resolve::Expr e = inspector_.expr(choice.id);
     if (e.kind == ExprKind::kIf) AddCondition(choice.With(e.operands[0]), Role::kIf);
-    if (Is(e, resolve::Builtin::kImplies) && inspector_.expr(e.operands[0]).kind == ExprKind::kApply)
+    if (IsBuiltin(e, resolve::Builtin::kImplies) && inspector_.expr(e.operands[0]).kind == ExprKind::kApply)
       AddCondition(choice.With(e.operands[0]), Role::kPremise);
     const auto taken = std::ranges::find_if(e.arms, [&](const resolve::CaseArm& arm) {
       return arm.guard.is_valid() && inspector_.TruthOf(choice.With(arm.guard)) == true;

@@ -303,7 +303,7 @@ std::optional<MappedStates::FieldTest> MappedStates::FieldTestOf(ExprId conditio
 
 std::optional<bool> MappedStates::DecideWhole(ExprId expr, const State& frame) {
   const Expr& e = module_->expr(expr);
-  if (e.kind == ExprKind::kBuiltin && e.builtin == Builtin::kNot) {
+  if (IsBuiltin(e, Builtin::kNot)) {
     const std::optional<bool> inner = DecideWhole(e.operands[0], frame);
     return inner ? std::optional(!*inner) : std::nullopt;
   }

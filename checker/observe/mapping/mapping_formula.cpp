@@ -7,6 +7,7 @@
 
 #include "checker/observe/stuttering.h"
 #include "checker/program/formula_parts.h"
+#include "tla/resolve/expr_parts.h"
 
 namespace kelpie::observe {
 
@@ -388,7 +389,7 @@ class MappingExpander {
 
   // `N = event.n` reads like an observation; `event.node = N` selects lines.
   [[nodiscard]] const std::string* ObservedConstant(const Expr& e) const {
-    if (e.kind != ExprKind::kBuiltin || e.builtin != Builtin::kEqual) return nullptr;
+    if (!IsBuiltin(e, Builtin::kEqual)) return nullptr;
     for (const ExprId side : e.operands) {
       const Expr* shown = &editor_.expr(side);
       const bool is_primed = shown->kind == ExprKind::kPrime;

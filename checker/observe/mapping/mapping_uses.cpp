@@ -57,7 +57,7 @@ bool UseFinder::IsOwn(resolve::DefinitionId id) const {
 Value UseFinder::LiteralKey(ExprId id) const {
   const Expr& e = module_.expr(id);
   if (e.kind == ExprKind::kString) return Value::String(e.text);
-  if (e.kind != ExprKind::kBuiltin || e.builtin != resolve::Builtin::kLogWord) return Value::Unset();
+  if (!IsBuiltin(e, resolve::Builtin::kLogWord)) return Value::Unset();
   const Value text = LiteralKey(e.operands[0]);
   const bool is_word = !text.is_unset() && module_.log_words->model_values.contains(text.symbol().text());
   return is_word ? Value::ModelValue(text.symbol().text()) : text;

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "checker/observe/types/type_inference.h"
+#include "tla/resolve/expr_parts.h"
 
 namespace kelpie::observe {
 
@@ -18,7 +19,7 @@ namespace {
 bool GivesCaptures(const Program& module, ExprId id) {
   const Expr& e = module.expr(id);
   if (e.kind == ExprKind::kLet) return GivesCaptures(module, e.operands[0]);
-  if (e.kind != ExprKind::kApply) return e.kind == ExprKind::kBuiltin && e.builtin == Builtin::kCaptures;
+  if (e.kind != ExprKind::kApply) return IsBuiltin(e, Builtin::kCaptures);
   return !module.spec->definition(module.Effective(e.definition)).is_recursive &&
          !module.IsReplacedByValue(e.definition) && GivesCaptures(module, module.Body(e.definition));
 }
@@ -32,7 +33,7 @@ std::set<ExprId> FindPlainGroups(const Program& module, UseFinder& uses) {
       groups.insert({i});
   }
   for (const Expr& e : module.spec->exprs) {
-    if (e.kind == ExprKind::kBuiltin && e.builtin == Builtin::kAtoi) groups.erase(e.operands[0]);
+    if (IsBuiltin(e, Builtin::kAtoi)) groups.erase(e.operands[0]);
   }
   return groups;
 }

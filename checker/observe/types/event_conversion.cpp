@@ -5,6 +5,7 @@
 
 #include "checker/observe/types/signatures.h"
 #include "checker/observe/types/value_text.h"
+#include "tla/resolve/expr_parts.h"
 
 namespace kelpie::observe {
 
@@ -19,8 +20,7 @@ bool MayHaveScalarText(const Program& module, const eval::ConstantValues& consta
   };
   const auto is_string = [&](ExprId id) {
     const resolve::Expr& e = module.expr(id);
-    return e.kind == resolve::ExprKind::kString ||
-           (e.kind == resolve::ExprKind::kBuiltin && e.builtin == resolve::Builtin::kLogText);
+    return e.kind == resolve::ExprKind::kString || IsBuiltin(e, resolve::Builtin::kLogText);
   };
   const auto may_give = [&](const resolve::Expr& e) {
     if (e.kind != resolve::ExprKind::kBuiltin) return e.kind == resolve::ExprKind::kString && spells_scalar(e.text);

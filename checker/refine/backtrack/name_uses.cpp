@@ -135,8 +135,7 @@ bool NameUseFinder::ChoosesInteger(const Expr& choose) const {
   const resolve::Bound& bound = choose.bounds.front();
   if (!bound.set.is_valid() || bound.is_tuple) return false;
   const auto is_builtin = [this](const Expr& e, Builtin builtin) {
-    return e.kind == ExprKind::kBuiltin && e.builtin == builtin &&
-           program_.Replaces(builtin, e.is_instanced) == nullptr;
+    return IsBuiltin(e, builtin) && program_.Replaces(builtin, e.is_instanced) == nullptr;
   };
   const Expr& set = program_.expr(bound.set);
   if (is_builtin(set, Builtin::kInterval)) return true;

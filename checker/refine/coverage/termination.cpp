@@ -5,6 +5,7 @@
 
 #include "checker/observe/stuttering.h"
 #include "checker/program/formula_parts.h"
+#include "tla/resolve/expr_parts.h"
 
 namespace kelpie::refine {
 
@@ -15,7 +16,7 @@ bool SaysDone(const program::Program& program, resolve::ExprId formula) {
   using resolve::ExprKind;
   const resolve::Expr& e = program.expr(formula);
   if (e.kind == ExprKind::kForAll) return SaysDone(program, e.operands[0]);
-  if (e.kind != ExprKind::kBuiltin || e.builtin != resolve::Builtin::kEqual) return false;
+  if (!IsBuiltin(e, resolve::Builtin::kEqual)) return false;
   const resolve::Expr& label = program.expr(e.operands[1]);
   const resolve::Expr& place = program.expr(e.operands[0]);
   const resolve::Expr& counter = place.kind == ExprKind::kFunctionApply ? program.expr(place.operands[0]) : place;
@@ -26,8 +27,7 @@ bool SaysDone(const program::Program& program, resolve::ExprId formula) {
 // Whether the formula is a switch, or the negation of one, that has the value in this model.
 bool IsSwitchAt(const program::Program& program, resolve::ExprId formula, bool value) {
   const resolve::Expr& e = program.expr(formula);
-  if (e.kind == resolve::ExprKind::kBuiltin && e.builtin == resolve::Builtin::kNot)
-    return IsSwitchAt(program, e.operands[0], !value);
+  if (IsBuiltin(e, resolve::Builtin::kNot)) return IsSwitchAt(program, e.operands[0], !value);
   if (e.kind != resolve::ExprKind::kApply || !resolve::IsSwitch(*program.spec, program.Effective(e.definition)))
     return false;
   const auto replaced = program.overrides.find(program.Effective(e.definition).index);

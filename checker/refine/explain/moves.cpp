@@ -5,6 +5,7 @@
 
 #include "checker/value/function_changes.h"
 #include "checker/value/value_order.h"
+#include "tla/resolve/expr_parts.h"
 
 namespace kelpie::refine {
 
@@ -60,9 +61,7 @@ Moves::Moves(const resolve::ResolvedSpec& spec) : spec_(spec), is_queue_(spec.va
     while (e->kind == ExprKind::kFunctionApply || e->kind == ExprKind::kField) e = &spec.expr(e->operands[0]);
     if (e->kind == ExprKind::kVariable) is_queue_[e->variable.index] = true;
   };
-  const auto is_tail = [](const resolve::Expr& e) {
-    return e.kind == ExprKind::kBuiltin && e.builtin == resolve::Builtin::kTail;
-  };
+  const auto is_tail = [](const resolve::Expr& e) { return IsBuiltin(e, resolve::Builtin::kTail); };
   for (const resolve::Expr& e : spec.exprs) {
     if (is_tail(e)) mark_root(&spec.expr(e.operands[0]));
     for (const resolve::ExceptUpdate& update : e.updates) {

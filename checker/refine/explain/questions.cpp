@@ -234,8 +234,8 @@ class QuestionFinder {
       return other.kind == question.kind && AreSamePath(other.path, question.path) &&
              eval::Same(other.element, question.element);
     };
-    const bool has_room = question.kind == Question::Kind::kValue || questions_.size() < kElementsMax;
-    if (has_room && std::ranges::none_of(questions_, is_same)) questions_.push_back(std::move(question));
+    const bool is_within_limit = question.kind == Question::Kind::kValue || questions_.size() < kElementsMax;
+    if (is_within_limit && std::ranges::none_of(questions_, is_same)) questions_.push_back(std::move(question));
   }
 
   // What only bounds a quantifier goes behind all other questions.
@@ -271,7 +271,7 @@ class QuestionFinder {
     const bool is_sized = e.kind == ExprKind::kBuiltin && std::ranges::count(kSized, e.builtin) > 0;
     for (const ExprId operand : is_sized ? std::span(e.operands) : std::span<const ExprId>()) {
       const Expr& inner = formula.module->expr(operand);
-      const bool is_domain = inner.kind == ExprKind::kBuiltin && inner.builtin == Builtin::kDomain;
+      const bool is_domain = IsBuiltin(inner, Builtin::kDomain);
       for (const Part* part : PlacesAt(formula, is_domain ? inner.operands[0] : operand)) {
         if (std::optional<observe::StatePath> path = PathOf(spec_, *part)) read_whole_.push_back(std::move(*path));
       }
@@ -333,7 +333,7 @@ class QuestionFinder {
   // Asks for the element in each path of the state that the set is made of.
   void AskIn(const ShownFormula& formula, ExprId set, const Value& element, int depth = 0) {
     const Expr& e = formula.module->expr(set);
-    const auto is = [&](Builtin builtin) { return e.kind == ExprKind::kBuiltin && e.builtin == builtin; };
+    const auto is = [&](Builtin builtin) { return IsBuiltin(e, builtin); };
     const bool is_key = is(Builtin::kDomain);
     const std::vector<const Part*> places = PlacesAt(formula, is_key ? e.operands[0] : set);
     for (const Part* part : places) {
@@ -356,7 +356,7 @@ class QuestionFinder {
   // The cause after a quantifier shows the value that decides it.
   void AddWitnesses(const ShownFormula& formula) {
     const Expr* e = &formula.module->expr(formula.expr);
-    while (e->kind == ExprKind::kBuiltin && e->builtin == Builtin::kNot) e = &formula.module->expr(e->operands[0]);
+    while (IsBuiltin(*e, Builtin::kNot)) e = &formula.module->expr(e->operands[0]);
     if (e->kind != ExprKind::kForAll && e->kind != ExprKind::kExists) return;
     const std::size_t first = questions_.size();
     for (const resolve::Bound& bound : e->bounds) {
