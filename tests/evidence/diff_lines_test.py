@@ -26,7 +26,8 @@ class LinesTest(TillTest):
                     self.assertRegex(self.diff(exit_code, "--top", "1"), ": 500" if exit_code else "no difference")
 
     def test_the_end_of_a_long_message_is_compared(self):
-        forms = ("INFO {} was {}", "INFO {0} was {1} {0}", '{{"msg": "{} was {}"}}', '{{"op": "pay", "why": "{} was {}"}}')
+        forms = ("INFO {} was {}", "INFO {0} was {1} {0}", '{{"msg": "{} was {}"}}',
+                 '{{"op": "pay", "why": "{} was {}"}}')
         for form, words in itertools.product(forms, (4, 24, 400)):
             for side, outcome in (("base", "approved"), ("head", "declined")):
                 self.write({f"{side}/{run}/a.log": (form.format("order " * words, outcome) + "\n") * 8
@@ -34,7 +35,7 @@ class LinesTest(TillTest):
             self.assertRegex(self.diff(1, "--strict"), "declined" if form.count("{0}") == 0 else "gained")
 
     def test_long_messages_of_unchanged_runs_pass_strict(self):
-        form = "2030-01-01T10:00:{:02}.000Z  WARN {} --- [shop] [  exec-{}] JpaBaseConfiguration$JpaWebConfiguration : " \
+        form = "2030-01-01T10:00:{:02}.000Z  WARN {} --- [shop] [exec-{}] JpaBaseConfiguration$JpaWebConfiguration : " \
                "spring.jpa.open-in-view is enabled by default. Therefore, order {} of {} may be read during rendering\n"
         numbers = random.Random(1)
         for side, run in itertools.product(("base", "head"), range(8)):

@@ -51,7 +51,7 @@ bool LineChanges::IsRenamed(const MeasureKey& key) const {
   if (!IsFieldValue(key)) return false;
   const auto has_own_names = [&](const RunSet& one, const RunSet& other) {
     return std::ranges::all_of(one.measures.at(key).outcomes, [&](const auto& outcome) {
-      return FormOfText(outcome.first) == LineValue::Form::kName &&
+      return FormOfText(outcome.first) == LineValue::Form::kName && outcome.first.find(' ') == std::string::npos &&
              !other.measures.at(key).outcomes.contains(outcome.first);
     });
   };
