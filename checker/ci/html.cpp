@@ -11,7 +11,6 @@ namespace {
 
 using report::HtmlPage;
 
-// The text has the causes between its heading and the counts of the whole log.
 void WriteEntityCheck(const Check& check, bool is_open, HtmlPage& html) {
   html.BeginBox(check.verdict, check.text.substr(0, check.text.find('\n')), is_open);
   if (check.verdict != refine::Verdict::kConforms && !check.do_causes_decide)
@@ -21,7 +20,7 @@ void WriteEntityCheck(const Check& check, bool is_open, HtmlPage& html) {
   for (const std::string& line : check.basis) html.Put("p", "soft", line);
   report::WriteCauseTable(*check.entities, html);
   report::WriteCauseBoxes(*check.entities, check.verdict, html.BeginBody());
-  html.Put("h3", "", "The whole log").Put("pre", "", check.text.substr(check.text.rfind("\n  checked ") + 1));
+  html.Put("h3", "", "The whole log").Put("pre", "", check.counts_text);
   html.EndBox();
 }
 

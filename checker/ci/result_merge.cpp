@@ -286,6 +286,8 @@ std::string WithAcceptedStaleness(const std::string& json, const std::vector<Sta
                                 {"file", nullptr},
                                 {"line", nullptr},
                                 {"message", message},
+                                {"count", doubt.count},
+                                {"key", nullptr},
                                 {"hint", doubt.cure},
                                 {"fails_strict", false},
                                 {"accepted", true}});

@@ -15,6 +15,7 @@ class FieldWriter {
   FieldWriter(const trace::diff::IgnoredFields& ignored, trace::EventKind kind, Step& step)
       : ignored_(ignored), kind_(kind), step_(step) {
     step.action.clear();
+    step.is_line = false;
     step.fields.clear();
   }
 
@@ -119,6 +120,7 @@ void DescribeWritten(const trace::Event& event, const observe::ValueReader& valu
 
 void DescribeLogLine(const LogLine& line, Step& step) {
   step.action = "`" + line.kind + "`";
+  step.is_line = true;
   step.fields.clear();
   for (const LineValue& value : line.values) {
     if (value.form == LineValue::Form::kName)

@@ -7,7 +7,7 @@ kelpie_room(checker/driver
           constant_repair.cpp repeated_check.cpp log/ambiguous_fields.cpp log/line_listing.cpp log/line_steps.cpp log/other_readings.cpp log/line_use.cpp
           log/line_doubts.cpp log/mixed_fields.cpp
           log/mapped_lines.cpp witness_mapping.cpp refusal.cpp sensitivity_orders.cpp constants/header_overrides.cpp
-          constants/misspelt_names.cpp pass/pass_basis.cpp pass/pass_end.cpp
+          constants/misspelt_names.cpp pass/audits.cpp pass/pass_basis.cpp pass/pass_end.cpp
           driven/driven_run.cpp driven/fair_steps.cpp driven/possible_states.cpp
           page/event_table.cpp page/operation_text.cpp page/pack_run.cpp page/result_fields.cpp page/step_table.cpp
           input/pipe_copy.cpp input/return_audit.cpp constants/instance_assumptions.cpp exact_writers.cpp

@@ -1,23 +1,19 @@
 #include "checker/driver/canonical_pass.h"
 
 #include <algorithm>
-#include <filesystem>
 #include <string>
 #include <utility>
 
-#include "checker/driver/constants/header_overrides.h"
-#include "checker/driver/constants/misspelt_names.h"
 #include "checker/driver/driven/driven_run.h"
 #include "checker/driver/events_around.h"
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/log/mapped_lines.h"
 #include "checker/driver/order_pass.h"
+#include "checker/driver/pass/audits.h"
 #include "checker/driver/sensitivity_orders.h"
-#include "checker/load/spec_loading.h"
 #include "checker/os/shell_quote.h"
 #include "checker/refine/verdict_builder.h"
 #include "trace/value/doubt_kind.h"
-#include "trace/value/printable.h"
 
 namespace kelpie::driver {
 
@@ -27,14 +23,6 @@ using refine::VerdictBuilder;
 
 bool AreAllLoaded(const std::vector<SpecSide>& sides) {
   return std::ranges::all_of(sides, [](const SpecSide& side) { return side.loaded.program != nullptr; });
-}
-
-std::vector<const resolve::ResolvedSpec*> SpecsOf(const std::vector<SpecSide>& sides) {
-  std::vector<const resolve::ResolvedSpec*> specs;
-  for (const SpecSide& side : sides) {
-    if (side.loaded.program) specs.push_back(side.loaded.program->spec.get());
-  }
-  return specs;
 }
 
 std::optional<observe::BadInput> FindStrayConstant(const trace::Header& header, const std::vector<SpecSide>& sides) {
@@ -79,25 +67,6 @@ std::optional<observe::BadInput> FindStrayHidden(const refine::HiddenOptions& hi
   return std::nullopt;
 }
 
-// A folder stands for all specifications of the run, so one that is neither there nor anywhere else was not left out
-// on purpose. Empty if there is none.
-std::string FindSpecWithoutFile(const TraceInput& input, const std::vector<std::string>& checked_specs) {
-  const std::vector<std::string>& given = input.options().specs;
-  std::error_code ignored;
-  if (std::ranges::none_of(given, [&](const std::string& one) { return std::filesystem::is_directory(one, ignored); }))
-    return "";
-  for (const trace::SpecReference& spec : input.header().specs) {
-    std::string name = spec.name.substr(0, spec.name.find('@'));
-    const auto has_it = [&](const std::string& folder) {
-      return std::filesystem::exists(std::filesystem::path(folder) / (name + ".tla"), ignored);
-    };
-    if (std::ranges::count(checked_specs, spec.name) == 0 && std::ranges::none_of(given, has_it) &&
-        std::ranges::none_of(input.options().library, has_it) && load::FindSpecFile(name, input.path()).empty())
-      return name;
-  }
-  return "";
-}
-
 }  // namespace
 
 std::optional<observe::BadInput> FindStrayNames(const TraceInput& input, const std::vector<SpecSide>& sides) {
@@ -135,14 +104,11 @@ std::vector<report::CheckCase> CanonicalPass::Run(std::chrono::steady_clock::tim
   for (SpecSide& side : sides_) {
     Conclude(side);
     input_.KeepRotatedParts();
-    if (side.mapper) AddLineDoubts(*side.mapper, options_, side.c.result);
-    WarnOfExcludedLines(side.c, *side.c.sources);
     if (side.mapping) QuoteFailedLine(side.c, input_.reading().lanes.reader);
     side.c.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
     cases.push_back(std::move(side.c));
   }
   cases.back().unseen_specs = input_.unseen_specs();
-  WarnOfUnusedEvents(cases);
   return cases;
 }
 
@@ -157,29 +123,21 @@ void CanonicalPass::TakeFurthestStream() {
     std::swap(events_, *last_order_pass_);
 }
 
-void CanonicalPass::WarnOfUnusedEvents(std::vector<report::CheckCase>& cases) {
+void CanonicalPass::AuditInput(std::vector<report::CheckCase>& cases) {
   const auto conforms = [](const report::CheckCase& c) { return c.result.verdict == refine::Verdict::kConforms; };
-  if (options_.at > 0 || std::ranges::none_of(cases, conforms)) return;
-  TakeFurthestStream();
-  std::vector<std::string> checked_specs;
-  for (const report::CheckCase& c : cases) {
-    if (c.program) checked_specs.push_back(observe::ClaimedSpec(*c.program, input_.header()));
-  }
-  const std::string lost_spec = FindSpecWithoutFile(input_, checked_specs);
-  // A mapping gets the claims for any specification, and the report lists those that it ignores.
-  const bool is_mapped = std::ranges::any_of(sides_, [](const SpecSide& side) { return side.mapping != nullptr; });
-  for (report::CheckCase& c : cases) {
-    if (!conforms(c)) continue;
-    if (!is_mapped) WarnOfUncheckedClaims(events_, checked_specs, c.result);
-    if (!is_mapped && !lost_spec.empty()) {
-      c.result.AddDoubt({trace::DoubtKind::kUncheckedClaim,
-                         {.file = input_.path()},
-                         "the header lists the specification " + trace::QuotedString(lost_spec) +
-                             ", which the folder of --spec does not have, so nothing checks its claims"});
+  if (options_.at == 0 && std::ranges::any_of(cases, conforms)) TakeFurthestStream();
+  const trace::Doubts doubts = events_.merged().Warnings();
+  if (!has_run_) return AddReadWarnings(doubts, cases.front().result);
+  for (std::size_t i = 0; i < cases.size(); ++i) {
+    Audited audited{input_, events_, sides_, sides_[i], cases[i]};
+    audited.has_seen_all = !options_.follow || has_seen_all_;
+    audited.of_reader = doubts;
+    if (const std::unique_ptr<EventMapper>& mapper = sides_[i].mapper) {
+      audited.of_reader = mapper->line_doubts().WithoutDeclared(doubts);
+      audited.of_lines = mapper->Doubts();
+      audited.may_check_error_text = mapper->line_doubts().may_check_error_text();
     }
-    if (options_.follow && !has_seen_all_) continue;
-    WarnOfSilentNodes(events_, c.result);
-    if (options_.follow) WarnOfUnknownEnd(input_.path(), events_, c.result);
+    RunAudits(Engine::Kind::kWholeLog, AuditStage::kInput, audited);
   }
 }
 
@@ -276,36 +234,15 @@ bool CanonicalPass::CloseCheckpoints(refine::CheckResult& result) const {
 }
 
 void CanonicalPass::AddRemarks(SpecSide& side) const {
-  refine::CheckResult& result = side.c.result;
-  const trace::order::MergedTrace& trace = events_.merged();
+  const refine::CheckResult& result = side.c.result;
+  Audited audited{input_, events_, sides_, side, side.c};
+  audited.order = &order_;
   if (options_.follow && result.verdict == refine::Verdict::kConforms && !has_seen_all_)
-    result.AddDoubt({trace::DoubtKind::kUnfinishedTrace, "the trace goes on: this is about its first " +
-                                                             std::to_string(result.event_count + result.ignored_count) +
-                                                             " events"});
-  side.ListIgnored();
-  for (const trace::Doubt& doubt : FindHeaderOverrides(side.loaded, input_.header(), side.constants, side.search.eval,
-                                                       *side.c.sources, !options_.config.empty()))
-    result.AddDoubt(doubt);
-  for (const trace::Doubt& doubt : FindMissingDigests(side.loaded, input_.header(), *side.c.sources))
-    result.AddDoubt(doubt);
-  for (const trace::Doubt& doubt : FindMisspeltConstants(side.loaded, input_.header(), input_.path(), SpecsOf(sides_)))
-    result.AddDoubt(doubt);
-  for (const auto& [asked, file] : input_.replaced_specs()) {
-    if (file != side.c.spec_file) continue;
-    result.AddDoubt({trace::DoubtKind::kReplacedSpec, "the trace has no events of " + asked +
-                                                          ", so neither it nor its model file was checked; " +
-                                                          result.spec + " was, which REPLACES it"});
-  }
-  if (input_.is_complete_file()) {
-    side.c.owed_since = OwedEvents(side, events_);
-    if (!order_.has_logged_order()) side.c.stuck = StuckEvents(side, events_, input_.reading().lanes.reader);
-  }
-  if (order_.has_unused_clock() && (result.orders || !trace.is_total()) && !result.bad_input)
-    WarnOfUnusedClock(input_.has_log_fields(), result);
-  if (const auto& place = order_.untimed_event(); place && !order_.has_logged_order() && !trace.is_total())
-    result.AddDoubt({trace::DoubtKind::kUntimedNode, *place,
-                     "clocks order this run, and this event has no hybrid_ns, so it was tried at any time"});
-  ListUnreadDigest(trace.header(), result);
+    audited.unfinished_count = result.event_count + result.ignored_count;
+  RunAudits(Engine::Kind::kWholeLog, AuditStage::kModel, audited);
+  if (!input_.is_complete_file()) return;
+  side.c.owed_since = OwedEvents(side, events_);
+  if (!order_.has_logged_order()) side.c.stuck = StuckEvents(side, events_, input_.reading().lanes.reader);
 }
 
 }  // namespace kelpie::driver

@@ -34,6 +34,8 @@ class CanonicalPass {
 
   // After Run: brings `events` to its end. If a search over orders has read further, its stream takes that place.
   void SkipToEnd();
+  // After Run, and before TakeSides: the audits of AuditStage::kInput (pass/audits.h).
+  void AuditInput(std::vector<report::CheckCase>& cases);
   // After Run: the sides of the cases. Their checkers have not looked for repairs.
   [[nodiscard]] std::vector<SpecSide> TakeSides() { return std::move(sides_); }
   // After Run: whether it came to read events.
@@ -53,8 +55,6 @@ class CanonicalPass {
   [[nodiscard]] bool CloseCheckpoints(refine::CheckResult& result) const;
   void AddRemarks(SpecSide& side) const;
   void TakeFurthestStream();
-  // Claims and listed nodes on which a pass does not rest.
-  void WarnOfUnusedEvents(std::vector<report::CheckCase>& cases);
 
   TraceInput& input_;
   const CheckOptions& options_;

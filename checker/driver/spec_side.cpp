@@ -10,6 +10,7 @@
 #include "checker/driver/log/log_lines.h"
 #include "checker/driver/log/mapped_lines.h"
 #include "checker/load/spec_choice.h"
+#include "checker/observe/audit/saved_audit.h"
 #include "checker/os/shell_quote.h"
 #include "checker/refine/coverage/alteration.h"
 #include "checker/refine/verdict_builder.h"
@@ -218,11 +219,7 @@ bool SpecSide::CloseMapping(bool is_read_whole) {
   }
   AddAudit(mapping->audit(), sources, r);
   if (r.verdict != refine::Verdict::kConforms) return false;  // what the rest of the trace would have met is not known
-  for (const tla::Span& rule : unused) {
-    const tla::Place place = sources.PlaceOf(rule);
-    const std::string name = std::filesystem::path(place.file).filename().string() + ":" + std::to_string(place.line);
-    r.AddDoubt({trace::DoubtKind::kUnusedRule, {}, "no event met the mapping's rule " + name, "mapping rule " + name});
-  }
+  for (const tla::Span& rule : unused) r.AddDoubt(observe::UnusedRuleWarning(sources.PlaceOf(rule), false));
   return false;
 }
 

@@ -10,10 +10,8 @@
 #include "checker/driver/exact_writers.h"
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/input/trace_input.h"
-#include "checker/driver/log/mapped_lines.h"
 #include "checker/driver/page/pack_run.h"
 #include "checker/driver/pass/pass_basis.h"
-#include "checker/driver/pass/pass_end.h"
 #include "checker/driver/reading/settle.h"
 #include "checker/eval/work_limit.h"
 #include "checker/refine/time_limit.h"
@@ -54,7 +52,6 @@ Attempt CheckOnce(TraceInput& input) {
   CanonicalPass pass(input, *events);
   attempt.cases = pass.Run(begin);
   ApplyTimeLimit(options.budget.time_limit, attempt.cases);
-  if (pass.has_run()) attempt.sides = pass.TakeSides();
   const trace::order::MergedTrace& trace = events->merged();
   attempt.has_new_files = pass.has_run() && input.HasNewFiles(trace.files());
   attempt.has_header = std::ranges::any_of(trace.files(), &trace::order::FileFacts::has_header);
@@ -68,21 +65,8 @@ Attempt CheckOnce(TraceInput& input) {
   const bool may_be_late = pass.has_run() && trace.may_have_late_events() && input.is_complete_file();
   const bool is_out_of_time = refine::TimeLimit::IsReached(options.budget.time_limit) && std::ranges::all_of(attempt.cases, [](const CheckCase& c) { return c.result.verdict == refine::Verdict::kInconclusive; });
   if (!is_out_of_time && (may_disown || is_whole || (may_be_late && !os::Interrupt::is_met()))) pass.SkipToEnd();
-  const trace::Doubts doubts = trace.Warnings();
-  for (std::size_t i = 0; i < attempt.cases.size(); ++i) {
-    const bool is_mapped = i < attempt.sides.size() && attempt.sides[i].mapper;
-    AddReadWarnings(is_mapped ? attempt.sides[i].mapper->line_doubts().WithoutDeclared(doubts) : doubts,
-                    attempt.cases[i].result);
-  }
-  for (std::size_t i = 0; i < attempt.sides.size() && !options.skip_text; ++i) {
-    const std::unique_ptr<observe::Mapping>& mapping = attempt.sides[i].mapping;
-    if (mapping && mapping->refuses_other_lines()) RejectSkippedText(attempt.cases[i].result);
-  }
-  for (CheckCase& c : attempt.cases) {
-    if (!c.result.bad_input) WarnOfUnrecordedEvents(*events, options.budget.start.has_value(), c.result);
-    if (is_whole && Conforms(c) && options.windows.is_audited) AccountForInput(*events, c);
-    if (const auto& end = events->end(); end && options.at == 0 && Conforms(c)) RequireEnd(*end, c.result);
-  }
+  pass.AuditInput(attempt.cases);
+  if (pass.has_run()) attempt.sides = pass.TakeSides();
   const bool is_unordered = options.order == LineOrder::kDefault && !trace.is_total() &&
                             !pass.order().has_logged_order() && !trace.header().clock_error_ns;
   attempt.has_unordered_nodes = is_unordered || (input.has_log_fields() && trace.files().size() > 1 && !trace.header().clock_error_ns);

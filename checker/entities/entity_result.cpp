@@ -4,16 +4,12 @@
 #include <memory>
 #include <utility>
 
-#include "checker/driver/constants/header_overrides.h"
-#include "checker/driver/constants/misspelt_names.h"
 #include "checker/driver/input/read_warnings.h"
-#include "checker/driver/log/mapped_lines.h"
+#include "checker/driver/pass/audits.h"
 #include "checker/driver/pass/pass_basis.h"
-#include "checker/driver/pass/pass_end.h"
 #include "checker/entities/examples.h"
 #include "checker/refine/coverage/vacuity.h"
 #include "checker/refine/verdict_builder.h"
-#include "checker/report/phrases.h"
 #include "trace/file/log/related_logs.h"
 #include "trace/file/run.h"
 #include "trace/value/digest.h"
@@ -45,8 +41,6 @@ class ResultMaker {
       return std::move(side_.c);
     }
     AddDoubts();
-    if (result_.verdict == Verdict::kConforms && setup_.options.requires_end)
-      driver::RequireEnd(pass_.events.end().value_or(refine::RunEnd()), result_);
     side_.c.basis = driver::BasisOfPass(pass_.input, pass_.events.merged(), report::Basis::Order::kOne);
     side_.c.entities = std::make_shared<const report::EntityReport>(std::move(report_));
     return std::move(side_.c);
@@ -203,15 +197,17 @@ class ResultMaker {
     mapping.audit().Restore(tally_.audit);
     if (report_.shard) DescribeShard(*report_.shard);
     const bool is_whole = setup_.entities.shard_count == 1 && !pass_.result.limit;
-    if (side_.CloseMapping(is_whole) || (is_whole && RejectIfNothingObserved())) return true;
-    driver::WarnOfExcludedLines(side_.c, *side_.c.sources);
-    return false;
+    return side_.CloseMapping(is_whole) || (is_whole && RejectIfNothingObserved());
   }
 
-  void WithdrawViolation(const std::string& limit, const trace::Doubt& doubt, std::string cause) {
-    const refine::LimitReached withdrawal{limit, 0, std::string(doubt.cure), std::move(cause)};
-    if (report_.shard && !report_.shard->withdrawal) report_.shard->withdrawal = withdrawal;
-    if (result_.verdict == Verdict::kViolates) VerdictBuilder::HitLimit(result_, withdrawal, result_.failed_at);
+  // Another shard may have the violation.
+  void KeepWithdrawal(const std::optional<refine::LimitReached>& limit) {
+    if (report_.shard && !report_.shard->withdrawal) report_.shard->withdrawal = limit;
+  }
+
+  void AddWithdrawingDoubt(const trace::Doubt& doubt, std::string cause) {
+    result_.AddDoubt(doubt);
+    KeepWithdrawal(driver::Withdraw(result_, doubt, std::move(cause)));
   }
 
   // The order of lines matters only within an entity, so the reader's doubt about late lines gives way to one of those.
@@ -220,16 +216,10 @@ class ResultMaker {
       (void)driver::TakeDoubt(result_, DoubtKind::kTimeGoesBack);
     driver::WithdrawViolationIfMisordered(result_);
     if (tally_.late_for_failure.count > 0) {
-      const trace::Doubt doubt(DoubtKind::kTimeGoesBack, PlaceOf(tally_.late_for_failure),
-                               "by its time stamp this line may precede the one at which its entity has failed (" +
-                                   report::Counted(tally_.late_for_failure.count, "such line") + ")");
-      result_.AddDoubt(doubt);
-      WithdrawViolation("orders", doubt, "the time stamps contradict the order of the lines");
+      AddWithdrawingDoubt(report::LateLinesDoubt(PlaceOf(tally_.late_for_failure), tally_.late_for_failure.count, true),
+                          "the time stamps contradict the order of the lines");
     } else if (tally_.inverted.count > 0) {
-      result_.AddDoubt({DoubtKind::kTimeGoesBack, PlaceOf(tally_.inverted),
-                        "the time stamp of this line is before that of an earlier line of its entity (" +
-                            report::Counted(tally_.inverted.count, "such line") +
-                            "), so either order of them was accepted"});
+      result_.AddDoubt(report::LateLinesDoubt(PlaceOf(tally_.inverted), tally_.inverted.count, false));
     }
   }
 
@@ -246,33 +236,25 @@ class ResultMaker {
         result_.AddDoubt({DoubtKind::kAcceptedCause, acceptance.place,
                           "this cause is accepted, and the later lines of its entities were not checked"});
       } else if (!setup_.entities.key) {
-        result_.AddDoubt({DoubtKind::kUnusedAcceptance, acceptance.place, "no entity violates for this cause"});
+        trace::Doubt doubt(DoubtKind::kUnusedAcceptance, acceptance.place, "no entity violates for this cause");
+        doubt.key = doubt.PlaceText();
+        result_.AddDoubt(doubt);
       }
     }
   }
 
   void AddDoubts() {
-    const tla::SourceMap& sources = *side_.c.sources;
-    driver::AddReadWarnings(pass_.result.doubts, result_);
-    driver::AddReadWarnings(tally_.doubts, result_);
-    if (const trace::Doubt doubt(DoubtKind::kContinuedLine, "");
-        tally_.may_check_error_text && std::ranges::count(setup_.options.accepted_doubts, doubt.code) == 0)
-      WithdrawViolation("readings", doubt, "a checked line may only continue the record before it");
-    if (side_.mapping->refuses_other_lines() && !setup_.options.skip_text) driver::RejectSkippedText(result_);
-    driver::WarnOfUnrecordedEvents(pass_.events, false, result_);
+    driver::Audited audited{pass_.input, pass_.events, {&side_, 1}, side_, side_.c};
+    if (!pass_.result.is_read_whole) audited.unfinished_count = pass_.result.read.index;
+    audited.has_seen_all = pass_.result.is_read_whole && !pass_.result.is_resumed;
+    audited.of_reader = pass_.result.doubts;
+    audited.of_lines = tally_.doubts;
+    audited.may_check_error_text = tally_.may_check_error_text;
+    for (const driver::AuditStage stage : {driver::AuditStage::kModel, driver::AuditStage::kInput})
+      driver::RunAudits(driver::Engine::Kind::kByEntity, stage, audited);
+    KeepWithdrawal(audited.withdrawal);
     AddOrderDoubts();
     AddEntityDoubts();
-    side_.ListIgnored();
-    driver::AddReadWarnings(driver::FindHeaderOverrides(side_.loaded, setup_.header, side_.constants, side_.search.eval,
-                                                        sources, !setup_.options.config.empty()),
-                            result_);
-    driver::AddReadWarnings(
-        driver::FindMisspeltConstants(side_.loaded, setup_.header, setup_.path, {side_.loaded.program->spec.get()}),
-        result_);
-    if (!pass_.result.is_read_whole) {
-      result_.AddDoubt({DoubtKind::kUnfinishedTrace, "the trace goes on: this is about its first " +
-                                                         report::Counted(pass_.result.read.index, "event")});
-    }
     AddUnreadFileDoubts();
   }
 
@@ -285,8 +267,7 @@ class ResultMaker {
       const trace::Doubt doubt(DoubtKind::kUnreadFile, {.file = setup_.path},
                                "the folder has gained a log since the check began, which was not read; resume from a "
                                "checkpoint before that, or begin again");
-      result_.AddDoubt(doubt);
-      WithdrawViolation("orders", doubt, "the new log may have lines of the entities that have failed");
+      AddWithdrawingDoubt(doubt, "the new log may have lines of the entities that have failed");
     }
     const std::string& part = pass_.result.unread_part;
     // Then the log is checked with its older parts too.
@@ -301,8 +282,7 @@ class ResultMaker {
         std::string("this file is named like an older part of the log, and this check did not read it; ") +
             (report_.has_start ? "name their folder, so that LineNumber in EntityStart counts its lines"
                                : "EntityStart would describe the entities that began there"));
-    result_.AddDoubt(doubt);
-    WithdrawViolation("orders", doubt, "the beginning of the log was not read");
+    AddWithdrawingDoubt(doubt, "the beginning of the log was not read");
   }
 
   const FinishedPass& pass_;
@@ -332,9 +312,8 @@ void ListDoubts(report::CheckCase& c) {
     if (is_withdrawn && !shard.withdrawal) shard.withdrawal = c.result.limit;
     c.entities = std::move(report);
     std::erase_if(doubts, [](const trace::Doubt& doubt) {
-      const std::optional<DoubtKind> kind = trace::FindDoubtKind(doubt.code);
-      return kind == DoubtKind::kUnusedRule || kind == DoubtKind::kUnusedAcceptance || kind == DoubtKind::kNeverEqual ||
-             kind == DoubtKind::kUnreadField;
+      return doubt.is(DoubtKind::kUnusedRule) || doubt.is(DoubtKind::kUnusedAcceptance) ||
+             doubt.is(DoubtKind::kNeverEqual) || doubt.is(DoubtKind::kUnreadField);
     });
   }
   c.result.SetDoubts(std::move(doubts));

@@ -8,6 +8,7 @@
 #include "checker/entities/entity_pass.h"
 #include "checker/refine/verdict_builder.h"
 #include "trace/file/log/inner_lines.h"
+#include "trace/value/doubt_kind.h"
 
 namespace kelpie::entities {
 
@@ -226,8 +227,9 @@ void PartReader::MoveToLog(trace::Place& place) const {
 void PartReader::Finish(PassResult& result) {
   for (trace::Doubt& doubt : result.doubts) {
     MoveToLog(doubt.place);
-    // That byte is one of the pipe.
-    doubt.message.resize(std::min(doubt.message.size(), doubt.message.find("; the history ends at byte ")));
+    // The reader would name a byte of the pipe.
+    if (doubt.is(trace::DoubtKind::kCutOff) && !doubt.key.empty())
+      doubt.message = "the last " + doubt.key + " is cut off and was not read";
   }
   if (result.error && result.error->cause) {
     // The partitioner has read this line without an error.

@@ -4,6 +4,7 @@
 #include <tuple>
 #include <utility>
 
+#include "checker/report/doubt_merge.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::entities {
@@ -20,6 +21,7 @@ void Transfer(Io& io, T& lines) {
      span.end_column, lines.declared_count);
 }
 
+// The doubts of a thread have neither a key nor a count.
 void Transfer(ByteWriter& io, const trace::Doubt& doubt) {
   io(std::string(doubt.code), doubt.place.file, doubt.place.line, doubt.message, doubt.subject);
 }
@@ -55,15 +57,6 @@ void AddIgnored(const observe::IgnoredLines& added, std::vector<observe::Ignored
   known->declared_count += other.declared_count;
 }
 
-// Each thread reports the first line of a kind.
-void AddFirstDoubt(const trace::Doubt& added, trace::Doubts& all) {
-  const auto known = std::ranges::find(all, added.code, &trace::Doubt::code);
-  if (known == all.end()) return all.push_back(added);
-  if (std::tie(added.place.file, added.place.line, added.message) <
-      std::tie(known->place.file, known->place.line, known->message))
-    *known = added;
-}
-
 }  // namespace
 
 void Transfer(ByteWriter& io, const Tally& tally) { TransferTally(io, tally); }
@@ -90,8 +83,7 @@ void Tally::operator+=(const Tally& other) {
   audit.insert(audit.end(), other.audit.begin(), other.audit.end());
   std::ranges::sort(audit);
   audit.erase(std::unique(audit.begin(), audit.end()), audit.end());
-  for (const trace::Doubt& doubt : other.doubts) AddFirstDoubt(doubt, doubts);
-  std::ranges::sort(doubts, {}, [](const trace::Doubt& one) { return std::string(one.code); });
+  doubts = report::MergeDoubts({doubts, other.doubts});
   may_check_error_text = may_check_error_text || other.may_check_error_text;
   has_observed = has_observed || other.has_observed;
   for (const auto& [property, status] : other.liveness) NoteLiveness(property, status);

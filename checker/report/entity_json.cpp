@@ -1,5 +1,7 @@
 #include "checker/report/entity_json.h"
 
+#include <algorithm>
+#include <cstdlib>
 #include <utility>
 
 #include "checker/report/entity_text.h"
@@ -78,6 +80,7 @@ EntityExample ReadExample(const Json& json) {
   if (!example.saved_text.ends_with('\n')) example.saved_text += '\n';
   if (const Json& number = json.at("check").at("check"); !number.is_null())
     example.check.result.check = static_cast<refine::Check>(number.get<std::uint8_t>());
+  example.check.result.limit = ReadLimit(json.at("check").at("limit"));
   return example;
 }
 
@@ -119,7 +122,34 @@ Json ShardLimitToJson(const std::optional<refine::LimitReached>& limit) {
 Json ShardDoubtToJson(const trace::Doubt& doubt) {
   return {{"code", doubt.code},           {"file", doubt.place.file}, {"line", doubt.place.line},
           {"offset", doubt.place.offset}, {"message", doubt.message}, {"subject", doubt.subject},
-          {"note", doubt.is_note}};
+          {"note", doubt.is_note}, {"count", doubt.count}, {"key", doubt.key}};
+}
+
+// The shards of earlier releases have the count and the key only in these sentences.
+void RecoverFields(trace::Doubt& doubt) {
+  using trace::DoubtKind;
+  const std::string message = doubt.message;
+  const auto between = [&](std::string_view before, std::string_view after) {
+    const std::size_t end = message.rfind(after);
+    const std::size_t begin = end == std::string::npos ? end : message.rfind(before, end);
+    return begin == std::string::npos ? "" : message.substr(begin + before.size(), end - begin - before.size());
+  };
+  if (doubt.is(DoubtKind::kUnreadField)) doubt.key = between("the field `", "`, which is named");
+  if (doubt.is(DoubtKind::kNeverEqual)) doubt.key = between(" compares ", ", and these are never equal");
+  if (doubt.is(DoubtKind::kUnusedAcceptance)) doubt.key = doubt.PlaceText();
+  if (doubt.is(DoubtKind::kUnusedRule)) {
+    doubt.key = doubt.subject.substr(std::min(doubt.subject.size(), std::string_view("mapping rule ").size()));
+    doubt.count = message.starts_with("no event met") ? 0 : 1;
+  }
+  const std::string digits = between(" (", " such line");
+  const std::uint64_t count = std::strtoull(digits.c_str(), nullptr, 10);
+  if (count > 0 && doubt.is(DoubtKind::kTimeGoesBack)) {
+    doubt = LateLinesDoubt(doubt.place, count, message.starts_with("by its time stamp"));
+  } else if (count > 0 && doubt.is(DoubtKind::kExcludedLine)) {
+    const std::size_t begin = message.rfind(" (" + digits + " such line");
+    doubt.message.erase(begin, message.find(')', begin) + 1 - begin);
+    doubt.count = count;
+  }
 }
 
 trace::Doubt ReadShardDoubt(const Json& json) {
@@ -132,6 +162,8 @@ trace::Doubt ReadShardDoubt(const Json& json) {
   doubt.message = StringAt(json, "message");
   doubt.subject = StringAt(json, "subject");
   json.at("note").get_to(doubt.is_note);
+  if (json.contains("key")) return std::move(doubt).WithKey(StringAt(json, "key"), NumberAt(json, "count"));
+  RecoverFields(doubt);
   return doubt;
 }
 

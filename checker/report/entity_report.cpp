@@ -67,6 +67,14 @@ trace::Doubt AssumedEntitiesDoubt(std::uint64_t count) {
                                                 " taken to have begun before the log"};
 }
 
+trace::Doubt LateLinesDoubt(trace::Place first, std::uint64_t count, bool is_at_failure) {
+  return trace::Doubt(trace::DoubtKind::kTimeGoesBack, std::move(first),
+                      is_at_failure ? "by its time stamp this line may precede the one at which its entity has failed"
+                                    : "the time stamp of this line is before that of an earlier line of its entity, so "
+                                      "either order of them was accepted")
+      .WithKey(is_at_failure ? "failure" : "entity", count);
+}
+
 void SortDoubts(trace::Doubts& doubts) {
   std::ranges::sort(doubts, {}, [](const trace::Doubt& one) {
     return std::tuple(std::string_view(one.code), std::string_view(one.place.file), one.place.line,

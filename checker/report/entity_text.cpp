@@ -63,8 +63,9 @@ std::string CauseTable(const std::vector<EntityCause>& causes) {
 
 bool DoCausesDecide(const EntityReport& report, refine::Verdict verdict, const std::string& limit_name) {
   return std::ranges::any_of(report.causes, [&](const EntityCause& cause) {
+    const std::optional<refine::LimitReached>& limit = cause.example.check.result.limit;
     return !cause.is_accepted && cause.verdict == verdict &&
-           (verdict != refine::Verdict::kInconclusive || cause.title.ends_with(" " + limit_name));
+           (verdict != refine::Verdict::kInconclusive || (limit && limit->name == limit_name));
   });
 }
 

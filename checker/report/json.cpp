@@ -560,7 +560,9 @@ Json DoubtsToJson(const trace::Doubts& doubts) {
     list.push_back({{"code", doubt.code},
                     {"file", TextOrNull(doubt.place.file)},
                     {"line", doubt.place.line > 0 ? Json(doubt.place.line) : Json(nullptr)},
-                    {"message", doubt.message},
+                    {"message", doubt.CauseText()},
+                    {"count", doubt.count},
+                    {"key", TextOrNull(doubt.key)},
                     {"hint", doubt.cure},
                     {"fails_strict", !doubt.is_note && !doubt.is_accepted},
                     {"accepted", doubt.is_accepted}});

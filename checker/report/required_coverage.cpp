@@ -109,7 +109,7 @@ void DeferUnusedRules(refine::CheckResult& result) {
   trace::Doubts doubts = result.doubts;
   for (trace::Doubt& doubt : doubts) {
     if (trace::FindDoubtKind(doubt.code) == trace::DoubtKind::kUnusedRule && !doubt.is_accepted)
-      doubt = {trace::DoubtKind::kRuleUnusedHere, doubt.message};
+      doubt = trace::Doubt(trace::DoubtKind::kRuleUnusedHere, doubt.message).WithKey(doubt.key, doubt.count);
   }
   result.SetDoubts(std::move(doubts));
 }

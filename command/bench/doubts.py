@@ -48,4 +48,4 @@ class Doubt:
 
     def to_fields(self) -> dict[str, object]:
         return {"code": self.code, "file": None, "line": None, "message": self.message, "hint": self.cure,
-                "fails_strict": self.fails_strict, "accepted": self.is_accepted}
+                "count": 1, "key": None, "fails_strict": self.fails_strict, "accepted": self.is_accepted}

@@ -30,7 +30,8 @@ ReadWarnings EventSource::Warnings() const {
     if (count <= kWarningsOfCodeMax) continue;
     Doubt rest = *std::ranges::find(warnings_, code, &Doubt::code);
     rest.place = {.file = rest.place.file};
-    rest.message = std::to_string(count - kWarningsOfCodeMax) + " more warnings of this kind";
+    rest.count = count - kWarningsOfCodeMax;
+    rest.message = std::to_string(rest.count) + " more warnings of this kind";
     all.push_back(std::move(rest));
   }
   return all;

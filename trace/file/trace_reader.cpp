@@ -395,6 +395,7 @@ ReadWarnings TraceReader::Warnings() const {
                          .offset = torn_offset()},
                         "the last " + unit + " is cut off and was not read; the history ends at byte " +
                             std::to_string(torn_offset())});
+    warnings.back().key = unit;
   }
   return warnings;
 }

@@ -92,6 +92,10 @@ trace::Value FieldOf(const trace::Value& record, std::string_view name) {
 // The format identifies a measure of steps by its title, and has no other place for the remaining fields of its key.
 MeasureKey StoredKey(MeasureKey key, const std::string& title) {
   key.title = title;
+  key.is_sign = key.kind == MeasureKind::kValue && title.ends_with(kSignTitle);
+  key.is_setting = key.source == MeasureSource::kLines && title.ends_with(kSettingTitle);
+  if (const std::size_t at = title.find(kRouteTitle); at != std::string::npos && key.source == MeasureSource::kLines)
+    key.route = title.substr(at + kRouteTitle.size());
   if (key.source != MeasureSource::kSteps) return key;
   if (key.kind == MeasureKind::kNumber && title.ends_with(kThousandthsTitle)) key.aspect = MeasureAspect::kThousandths;
   if (key.kind == MeasureKind::kNumber && title == kStepCountTitle) key.aspect = MeasureAspect::kStepCount;

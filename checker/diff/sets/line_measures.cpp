@@ -220,6 +220,7 @@ void LineMeasures::AddFieldTo(MeasureKey key, const Values& values, Profile& pro
     for (const auto& [route, statuses] : values.by_route) {
       MeasureKey of_route = key;
       of_route.title.append(kRouteTitle).append(route);
+      of_route.route = route;
       if (!profile.overflowed.contains(key)) profile.AddShares(of_route, statuses);
     }
   }

@@ -55,6 +55,7 @@ MeasureKey IdKeyOf(MeasureKey key) {
 MeasureKey SignKeyOf(MeasureKey key) {
   key.kind = MeasureKind::kValue;
   key.title += kSignTitle;
+  key.is_sign = true;
   return key;
 }
 

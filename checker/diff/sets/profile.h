@@ -58,21 +58,16 @@ inline constexpr std::size_t kExtremeValuesMin = 20;  // of a latency whose tail
 [[nodiscard]] inline const char* SignOf(double number) {
   return number < 0 ? "negative" : number > 0 ? "positive" : "zero";
 }
-[[nodiscard]] inline bool IsSign(const MeasureKey& key) {
-  return key.kind == MeasureKind::kValue && key.title.ends_with(kSignTitle);
-}
+[[nodiscard]] inline bool IsSign(const MeasureKey& key) { return key.is_sign; }
 // Of the values of a logged time, from a key that has the field's title.
 [[nodiscard]] inline MeasureKey SettingKeyOf(MeasureKey key) {
   key.kind = MeasureKind::kValue;
   key.title += kSettingTitle;
+  key.is_setting = true;
   return key;
 }
-[[nodiscard]] inline bool IsSetting(const MeasureKey& key) {
-  return key.source == MeasureSource::kLines && key.title.ends_with(kSettingTitle);
-}
-[[nodiscard]] inline bool IsOfRoute(const MeasureKey& key) {
-  return key.source == MeasureSource::kLines && key.title.find(kRouteTitle) != std::string::npos;
-}
+[[nodiscard]] inline bool IsSetting(const MeasureKey& key) { return key.is_setting; }
+[[nodiscard]] inline bool IsOfRoute(const MeasureKey& key) { return !key.route.empty(); }
 // What a stored value of the measure is divided by.
 [[nodiscard]] double UnitOf(const MeasureKey& key);
 // The title without what only keeps it apart in a baseline.

@@ -46,9 +46,11 @@ void AddExtremes(const MeasureKey& median, const Sample& times, const LatencySpa
                   profile);
 }
 
-// A step of several actions has the name of each. The kind of a line, which is in backquotes, is named by any part.
-bool IsNamedBy(const std::string& action, const std::string& name) {
-  if (action.starts_with('`')) return action.find(name) != std::string::npos;
+// A step of several actions has the name of each. The kind of a line is named by any part.
+template <typename StepOrRole>
+bool IsNamedBy(const StepOrRole& step, const std::string& name) {
+  const std::string& action = step.action;
+  if (step.is_line) return action.find(name) != std::string::npos;
   return action == name ||
          (action.find(' ') != std::string::npos && (" " + action + " ").find(" " + name + " ") != std::string::npos);
 }
@@ -75,12 +77,12 @@ std::string NamedLatency::Title() const {
   return "time from " + from + " to the next " + to + (argument.empty() ? "" : " with the same " + argument);
 }
 
-std::optional<std::uint32_t> SequenceMeasures::RoleOf(const std::string& action, const std::string& argument) {
-  const std::uint64_t hash = eval::MixHash(TextHash(action), TextHash(argument));
+std::optional<std::uint32_t> SequenceMeasures::RoleOf(const Step& step, const std::string& argument) {
+  const std::uint64_t hash = eval::MixHash(TextHash(step.action), TextHash(argument));
   if (const auto found = role_by_hash_.find(hash); found != role_by_hash_.end()) return found->second;
   has_more_roles_ = roles_.size() == kRolesMax;
   if (has_more_roles_) return std::nullopt;
-  roles_.push_back({action, argument, {}});
+  roles_.push_back({.action = step.action, .argument = argument, .is_line = step.is_line});
   return role_by_hash_[hash] = static_cast<std::uint32_t>(roles_.size() - 1);
 }
 
@@ -98,10 +100,10 @@ void SequenceMeasures::Add(const Step& step, LazyExample& example) {
   for (const Field& field : step.fields) {
     const bool is_subject = IsName(field.value) || (field.value.is_scalar() && id_names_.contains(field.name));
     if (field.kind != Field::Kind::kArgument || !is_subject) continue;
-    if (const auto role = RoleOf(step.action, field.name)) arguments_.push_back({*role, ScalarHash(field.value)});
+    if (const auto role = RoleOf(step, field.name)) arguments_.push_back({*role, ScalarHash(field.value)});
   }
   for (const NamedArgument& argument : arguments_) AddMention(step, argument, example);
-  if (const auto role = RoleOf(step.action, "")) AddMention(step, {*role, TextHash(step.where.id.node)}, example);
+  if (const auto role = RoleOf(step, "")) AddMention(step, {*role, TextHash(step.where.id.node)}, example);
   AddNamed(step, example);
 }
 
@@ -150,8 +152,8 @@ std::string SequenceMeasures::FollowerName(const Subject& subject, std::uint32_t
 void SequenceMeasures::AddNamed(const Step& step, LazyExample& example) {
   for (std::size_t i = 0; i < named_.size(); ++i) {
     const NamedLatency& named = named_[i];
-    const bool is_from = IsNamedBy(step.action, named.from);
-    const bool is_to = IsNamedBy(step.action, named.to);
+    const bool is_from = IsNamedBy(step, named.from);
+    const bool is_to = IsNamedBy(step, named.to);
     if (!is_from && !is_to) continue;
     const auto [keys, has_argument] = KeysOf(step, named.argument);
     for (const std::uint64_t key : keys) {
@@ -171,8 +173,8 @@ LatencySpan SequenceMeasures::Latency::SpanTo(const std::string& action) const {
 LatencySpan SequenceMeasures::SpanOf(const NamedLatency& named) const {
   LatencySpan span{named.to};
   for (const auto& [roles, latency] : latencies_) {
-    if (!IsNamedBy(roles_[roles / kRolesMax].action, named.from) ||
-        !IsNamedBy(roles_[roles % kRolesMax].action, named.to))
+    if (!IsNamedBy(roles_[roles / kRolesMax], named.from) ||
+        !IsNamedBy(roles_[roles % kRolesMax], named.to))
       continue;
     const LatencySpan one = latency.SpanTo(named.to);
     span = {named.to, std::max(span.step_count, one.step_count), std::max(span.node_step_count, one.node_step_count)};
@@ -198,7 +200,7 @@ std::string SequenceMeasures::SubjectText(const Role& first, const Role& second)
 
 std::vector<bool> SequenceMeasures::FindConstantRoles() const {
   const auto may_be_constant = [&](const Role& role) {
-    return role.only_value && role.action.starts_with('`') && !role.argument.empty() &&
+    return role.only_value && role.is_line && !role.argument.empty() &&
            !id_names_.contains(role.argument);
   };
   std::set<std::optional<std::uint64_t>> constants;

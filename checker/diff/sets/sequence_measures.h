@@ -39,6 +39,7 @@ class SequenceMeasures {
     std::map<std::string, Tally> followers;
     std::uint64_t count = 0;
     std::optional<std::uint64_t> only_value = {};  // nothing once it has had two
+    bool is_line = false;  // as in Step
   };
   struct Mention {
     std::uint32_t role = 0;
@@ -67,7 +68,7 @@ class SequenceMeasures {
     std::vector<NamedArgument> arguments;  // of the latest step
   };
 
-  [[nodiscard]] std::optional<std::uint32_t> RoleOf(const std::string& action, const std::string& argument);
+  [[nodiscard]] std::optional<std::uint32_t> RoleOf(const Step& step, const std::string& argument);
   void AddMention(const Step& step, const NamedArgument& mention, LazyExample& example);
   [[nodiscard]] std::string FollowerName(const Subject& subject, std::uint32_t role) const;
   void AddNamed(const Step& step, LazyExample& example);

@@ -252,7 +252,7 @@ void DropRepeatedParts(std::vector<Finding>& findings) {
     if (IsLowTail(finding.measure, finding.outcome)) return keys.contains(whole);
     if (IsLoggedDuration(whole)) return keys.contains(SettingKeyOf(whole));
     if (!IsOfRoute(whole)) return false;
-    whole.title.resize(whole.title.find(kRouteTitle));
+    whole.title.resize(whole.title.size() - kRouteTitle.size() - whole.route.size());
     return outcomes.contains({whole, finding.outcome});
   });
 }

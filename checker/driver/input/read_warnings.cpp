@@ -22,15 +22,14 @@ void AddReadWarnings(const trace::file::ReadWarnings& warnings, refine::CheckRes
 }
 
 bool HasDoubt(const refine::CheckResult& result, trace::DoubtKind kind) {
-  return std::ranges::any_of(result.doubts,
-                             [&](const trace::Doubt& one) { return trace::FindDoubtKind(one.code) == kind; });
+  return std::ranges::any_of(result.doubts, [&](const trace::Doubt& one) { return one.is(kind); });
 }
 
 std::optional<trace::Doubt> TakeDoubt(refine::CheckResult& result, trace::DoubtKind kind) {
   std::optional<trace::Doubt> taken;
   trace::Doubts others;
   for (const trace::Doubt& doubt : result.doubts) {
-    if (trace::FindDoubtKind(doubt.code) != kind) {
+    if (!doubt.is(kind)) {
       others.push_back(doubt);
     } else if (!taken) {
       taken = doubt;
@@ -40,16 +39,21 @@ std::optional<trace::Doubt> TakeDoubt(refine::CheckResult& result, trace::DoubtK
   return taken;
 }
 
+refine::LimitReached Withdraw(refine::CheckResult& result, const trace::Doubt& doubt, std::string cause) {
+  refine::LimitReached limit{doubt.is(trace::DoubtKind::kContinuedLine) ? "readings" : "orders", 0,
+                             std::string(doubt.cure), std::move(cause)};
+  // An error too may come of an event that is still missing.
+  const bool is_unproved = doubt.is(trace::DoubtKind::kUnfinishedTrace) ? refine::DependsOnOrder(result)
+                                                                        : result.verdict == refine::Verdict::kViolates;
+  if (is_unproved) refine::VerdictBuilder::HitLimit(result, limit, result.failed_at);
+  return limit;
+}
+
 void WithdrawViolationIfMisordered(refine::CheckResult& result) {
   const auto doubt = std::ranges::find_if(result.doubts, [](const trace::Doubt& one) {
-    const auto kind = trace::FindDoubtKind(one.code);
-    return kind == trace::DoubtKind::kRunsBackwards || kind == trace::DoubtKind::kTimeGoesBack;
+    return one.is(trace::DoubtKind::kRunsBackwards) || one.is(trace::DoubtKind::kTimeGoesBack);
   });
-  if (result.verdict != refine::Verdict::kViolates || !refine::DependsOnOrder(result) || doubt == result.doubts.end())
-    return;
-  refine::VerdictBuilder::HitLimit(
-      result, {"orders", 0, std::string(doubt->cure), "the time stamps contradict the order of the lines"},
-      result.failed_at);
+  if (doubt != result.doubts.end()) Withdraw(result, *doubt, "the time stamps contradict the order of the lines");
 }
 
 void WarnOfUnrecordedEvents(const EventStream& events, bool is_start_assumed, refine::CheckResult& result) {
@@ -103,11 +107,9 @@ void WarnOfUnknownEnd(const std::string& path, const EventStream& events, refine
 }
 
 void WithdrawViolationOfPrefix(refine::CheckResult& result) {
-  if (!refine::DependsOnOrder(result)) return;
-  refine::VerdictBuilder::HitLimit(result,
-                                   {"orders", 0, "a later event or the end of each node, or a check without --follow",
-                                    "a node that has not ended may still log an event that comes before this one"},
-                                   result.failed_at);
+  trace::Doubt doubt(trace::DoubtKind::kUnfinishedTrace, "");
+  doubt.cure = "a later event or the end of each node, or a check without --follow";
+  Withdraw(result, doubt, "a node that has not ended may still log an event that comes before this one");
 }
 
 void ListUnreadDigest(const trace::Header& header, refine::CheckResult& result) {

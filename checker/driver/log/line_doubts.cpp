@@ -1,20 +1,10 @@
 #include "checker/driver/log/line_doubts.h"
 
 #include <algorithm>
-#include <cstdlib>
 
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::driver {
-
-namespace {
-
-// A reader lists its first doubts of a kind. One without a line begins with the number of the others.
-std::uint64_t LineCountOf(const trace::Doubt& doubt) {
-  return doubt.place.line > 0 ? 1 : std::max<std::uint64_t>(std::strtoull(doubt.message.c_str(), nullptr, 10), 1);
-}
-
-}  // namespace
 
 void LineDoubts::NoteUnprefixed(trace::file::Continuation::Role role, bool is_step, const trace::Place& place) {
   ++unprefixed_count_;
@@ -65,9 +55,9 @@ trace::Doubts LineDoubts::OfContinuedLines() const {
 trace::Doubts LineDoubts::WithoutDeclared(trace::Doubts doubts) const {
   for (const auto& entry : declared_) {
     const Declared& declared = entry.second;
-    const auto is_of_kind = [&](const trace::Doubt& one) { return trace::FindDoubtKind(one.code) == entry.first; };
+    const auto is_of_kind = [&](const trace::Doubt& one) { return one.is(entry.first); };
     std::uint64_t count = 0;
-    for (const trace::Doubt& doubt : doubts) count += is_of_kind(doubt) ? LineCountOf(doubt) : 0;
+    for (const trace::Doubt& doubt : doubts) count += is_of_kind(doubt) ? doubt.count : 0;
     std::erase_if(doubts, [&](const trace::Doubt& one) {
       return is_of_kind(one) && (count == declared.count || declared.places.contains({one.place.file, one.place.line}));
     });

@@ -57,15 +57,12 @@ void QuoteFailedLine(report::CheckCase& c, const trace::file::ReaderOptions& opt
   c.line_text = has_failed && r.failed_at ? LineOf(*r.failed_at, options) : "";
 }
 
-void AddLineDoubts(const EventMapper& mapper, const CheckOptions& options, refine::CheckResult& result) {
-  AddReadWarnings(mapper.Doubts(), result);
+std::optional<refine::LimitReached> AddLineDoubts(const trace::Doubts& doubts, bool may_check_error_text,
+                                                  const CheckOptions& options, refine::CheckResult& result) {
+  AddReadWarnings(doubts, result);
   const trace::Doubt doubt(trace::DoubtKind::kContinuedLine, "");
-  if (result.verdict != refine::Verdict::kViolates || !mapper.line_doubts().may_check_error_text() ||
-      std::ranges::count(options.accepted_doubts, doubt.code) > 0)
-    return;
-  refine::VerdictBuilder::HitLimit(
-      result, {"readings", 0, std::string(doubt.cure), "a checked line may only continue the record before it"},
-      result.failed_at);
+  if (!may_check_error_text || std::ranges::count(options.accepted_doubts, doubt.code) > 0) return std::nullopt;
+  return Withdraw(result, doubt, "a checked line may only continue the record before it");
 }
 
 void AddAudit(observe::MappingAudit& audit, const tla::SourceMap& sources, refine::CheckResult& result) {
@@ -102,9 +99,10 @@ void WarnOfExcludedLines(report::CheckCase& c, const tla::SourceMap& sources) {
   const std::string message = "the outer conditions of a rule hold for this line, but its inner condition `" +
                               report::Shorten(report::OneLine(sources.TextOf(first->condition)), 80) + "` (" +
                               report::PlaceText(sources, first->condition) + ") excludes it, so it was not checked" +
-                              (count > 1 ? " (" + std::to_string(count) + " such lines in all)" : "") +
                               "; give such lines a branch, or describe them in IgnoredLines";
-  AddReadWarnings({{trace::DoubtKind::kExcludedLine, {.file = first->file, .line = first->line}, message}}, c.result);
+  trace::Doubt doubt(trace::DoubtKind::kExcludedLine, {.file = first->file, .line = first->line}, message);
+  doubt.count = count;
+  AddReadWarnings({doubt}, c.result);
 }
 
 }  // namespace kelpie::driver

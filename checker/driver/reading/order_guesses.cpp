@@ -33,10 +33,9 @@ class StampComparison {
     if (late && (!has_unordered_nodes_ || result.verdict == Verdict::kViolates)) {
       // A doubt without a line is about parts, whose true order may follow neither their names nor their stamps.
       const bool depends_on_parts = late->place.line == 0 && FailedPlaceOf(other) != FailedPlaceOf(result);
-      std::string cure(late->cure);
       late->message += "; in the order of the time stamps";
-      CompareVerdicts(result, other, std::move(*late));
-      if (depends_on_parts) WithdrawViolation(result, std::move(cure), "the order of the log's parts is unknown");
+      CompareVerdicts(result, other, *late);
+      if (depends_on_parts) Withdraw(result, *late, "the order of the log's parts is unknown");
     } else if (has_unordered_nodes_ && result.verdict != Verdict::kViolates) {
       const std::string advice = other.verdict == Verdict::kViolates && !is_open ? ClockErrorAdvice(index) : "";
       CompareVerdicts(result, other,

@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "checker/base/assert.h"
+#include "checker/driver/input/read_warnings.h"
 #include "checker/driver/settings.h"
-#include "checker/refine/verdict_builder.h"
 
 namespace kelpie::driver {
 
@@ -49,13 +49,8 @@ void CompareVerdicts(refine::CheckResult& result, const refine::CheckResult& oth
   }
   if (doubt.place.file.empty() && other.failed_at && !place.empty() && other.verdict == Verdict::kViolates)
     doubt.place = {.file = other.failed_at->file, .line = other.failed_at->line};
-  if (!is_same) WithdrawViolation(result, std::string(doubt.cure), "the verdict depends on how the log is read");
+  if (!is_same) Withdraw(result, doubt, "the verdict depends on how the log is read");
   result.AddDoubt(std::move(doubt));
-}
-
-void WithdrawViolation(refine::CheckResult& result, std::string cure, std::string cause) {
-  if (result.verdict != refine::Verdict::kViolates) return;
-  refine::VerdictBuilder::HitLimit(result, {"orders", 0, std::move(cure), std::move(cause)}, result.failed_at);
 }
 
 bool IsDecided(const refine::CheckResult& result) {

@@ -37,9 +37,6 @@ class SecondCheck {
 // `doubt` names the guess and ends with the other reading, as in "...; without it".
 void CompareVerdicts(refine::CheckResult& result, const refine::CheckResult& other, trace::Doubt doubt);
 
-// Makes a violation inconclusive, and leaves other verdicts as they are.
-void WithdrawViolation(refine::CheckResult& result, std::string cure, std::string cause);
-
 [[nodiscard]] bool IsDecided(const refine::CheckResult& result);
 // "file:line", or empty.
 [[nodiscard]] std::string FailedPlaceOf(const refine::CheckResult& result);

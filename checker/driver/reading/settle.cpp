@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "checker/driver/input/read_warnings.h"
 #include "checker/driver/reading/alternatives.h"
 #include "checker/driver/reading/order_guesses.h"
 #include "checker/driver/settings.h"
@@ -146,10 +147,11 @@ class Settlement {
   void DoubtSkippedPart(Attempt& attempt) const {
     for (report::CheckCase& c : attempt.cases) {
       if (survey_.skipped_part().empty() || !IsDecided(c.result) || c.result.assumed_start) continue;
-      WithdrawViolation(c.result, "the folder, without --follow", "the beginning of the log was not read");
-      c.result.AddDoubt({trace::DoubtKind::kMissingPart,
-                         {.file = survey_.skipped_part()},
-                         "this part was rotated before --follow began, and was not read"});
+      trace::Doubt doubt(trace::DoubtKind::kMissingPart, {.file = survey_.skipped_part()},
+                         "this part was rotated before --follow began, and was not read");
+      c.result.AddDoubt(doubt);
+      doubt.cure = "the folder, without --follow";
+      Withdraw(c.result, doubt, "the beginning of the log was not read");
     }
   }
 

@@ -192,12 +192,12 @@ void MappingAudit::AddBasis(Basis& basis) {
 
 trace::Doubts MappingAudit::ComparisonWarnings(const tla::SourceMap& sources) {
   trace::Doubts warnings;
-  const auto add = [&](ExprId expr, const std::string& cause) {
-    trace::Doubt warning = NeverEqualWarning(sources, states_.module().expr(expr).span, cause);
+  const auto add = [&](ExprId expr, const std::string& cause, const std::string& values = "") {
+    trace::Doubt warning = NeverEqualWarning(sources, states_.module().expr(expr).span, cause).WithKey(values);
     if (std::ranges::count(warnings, warning) == 0) warnings.push_back(std::move(warning));
   };
   for (const auto& [index, values] : comparisons_) {
-    if (!values.empty()) add({index}, " compares " + values + ", and these are never equal; write the log's form");
+    if (!values.empty()) add({index}, " compares " + values + ", and these are never equal; write the log's form", values);
   }
   for (const ExprId literal : conversion_.MisplacedLiterals()) {
     add(literal,
@@ -217,6 +217,7 @@ trace::Doubts MappingAudit::InputWarnings() {
                         {.file = field.file, .line = field.line},
                         "no rule reads the field `" + name + "`, which is named like " + field.namesake +
                             "; compare it in a rule, or list it in UnreadFields"});
+    warnings.back().key = name;
   }
   for (trace::Doubt& warning : SimilarLineWarnings()) warnings.push_back(std::move(warning));
   return warnings;
@@ -228,14 +229,7 @@ trace::Doubts MappingAudit::RuleWarnings(const tla::SourceMap& sources) const {
   trace::Doubts warnings;
   for (std::size_t rule = 0; rule < formula_.rules.size(); ++rule) {
     if (counter_->rule_uses()[rule] != ComparisonCounter::RuleUse::kMatched) continue;
-    const tla::Place place = sources.PlaceOf(formula_.rules[rule].span);
-    const std::string name = place.file.substr(place.file.rfind('/') + 1) + ":" + std::to_string(place.line);
-    warnings.push_back({trace::DoubtKind::kUnusedRule,
-                        {},
-                        "the mapping's rule " + name +
-                            " held for none of its lines, and other rules explained them; a line needs only one rule, "
-                            "so make a further demand a conjunct of those rules",
-                        "mapping rule " + name});
+    warnings.push_back(UnusedRuleWarning(sources.PlaceOf(formula_.rules[rule].span), true));
   }
   return warnings;
 }
@@ -284,6 +278,19 @@ void MappingAudit::Restore(const Rows& rows) {
   }
 }
 
+std::string KeyOfRule(const tla::Place& rule) {
+  return rule.file.substr(rule.file.rfind('/') + 1) + ":" + std::to_string(rule.line);
+}
+
+trace::Doubt UnusedRuleWarning(const tla::Place& rule, bool has_lines) {
+  const std::string key = KeyOfRule(rule);
+  const std::string message = !has_lines ? "no event met the mapping's rule " + key
+                                         : "the mapping's rule " + key +
+                                               " held for none of its lines, and other rules explained them; a line "
+                                               "needs only one rule, so make a further demand a conjunct of those rules";
+  return trace::Doubt(trace::DoubtKind::kUnusedRule, {}, message, "mapping rule " + key).WithKey(key, has_lines ? 1 : 0);
+}
+
 void ReviseWarnings(const MappingAudit::Rows& rows, trace::Doubts& warnings) {
   SimilarLines::Tables tables;
   std::map<std::string, std::string> comparisons;
@@ -295,12 +302,9 @@ void ReviseWarnings(const MappingAudit::Rows& rows, trace::Doubts& warnings) {
     values = std::min(values, row[2]);
   }
   std::erase_if(warnings, [&](const trace::Doubt& warning) {
-    const std::optional<trace::DoubtKind> kind = trace::FindDoubtKind(warning.code);
-    if (kind != trace::DoubtKind::kNeverEqual) return kind == trace::DoubtKind::kSimilarLine;
-    return warning.message.find(" compares the ") != std::string::npos &&
-           std::ranges::none_of(comparisons, [&](const auto& one) {
-             return warning.message.find(" compares " + one.second + ",") != std::string::npos;
-           });
+    if (!warning.is(trace::DoubtKind::kNeverEqual)) return warning.is(trace::DoubtKind::kSimilarLine);
+    return !warning.key.empty() &&
+           std::ranges::none_of(comparisons, [&](const auto& one) { return one.second == warning.key; });
   });
   for (trace::Doubt& warning : WarningsOfLines(FindSimilarLines(tables))) warnings.push_back(std::move(warning));
 }

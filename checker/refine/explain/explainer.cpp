@@ -47,6 +47,7 @@ std::vector<Explanation> Explainer::Explain(std::optional<Check> furthest_failed
     const ObservedStep* const here = Stepper::Bind(state, step_, computed, ignored_);
     const ObservedStep& said = here != nullptr ? *here : step_;
     if (i == 0) updates = said.updates;
+    is_unexplained_ = false;
     explanations.push_back(ExplainCandidate(state, said));
     if (eval::WorkLimit::is_reached()) {
       // A search that was cut short may not have come as far as the check itself did.
@@ -56,13 +57,12 @@ std::vector<Explanation> Explainer::Explain(std::optional<Check> furthest_failed
       break;
     }
     // Where the evaluator could not come to a false conjunct, the solver names the conjuncts.
-    const bool is_unexplained = explanations.back().remark.starts_with(kNoConjunctRemark);
     if (!stepper_.may_solve() || context_.is_observation() ||
-        (stepper_.guard_options().engine == GuardEngine::kAuto && !is_unexplained))
+        (stepper_.guard_options().engine == GuardEngine::kAuto && !is_unexplained_))
       continue;
     const auto pinned = observe::PinnedValues(said, program_.spec->variables.size());
     stepper_.Solver().AddCore(state, said, pinned, QueryName(context_.where, step_), explanations.back());
-    if (is_unexplained && !explanations.back().core.empty()) explanations.back().remark = kNoStepRemark;
+    if (is_unexplained_ && !explanations.back().core.empty()) explanations.back().remark = kNoStepRemark;
   }
   explanations = MergeAlike(std::move(explanations));
   constexpr std::size_t kReportedMax = 3;
@@ -322,6 +322,7 @@ void Explainer::ExplainGuard(const ObservedStep& said, eval::NearestMiss nearest
     explanation.remark = nearest.error->message;
   } else if (nearest.conjuncts.empty() && nearest.error) {
     explanation.remark = std::string(kNoConjunctRemark) + nearest.error->message;
+    is_unexplained_ = true;
   } else if (nearest.conjuncts.empty() && said.action) {
     explanation.remark =
         "no instance of " + said.action_name + " has the claimed arguments and passes the conditions around it in Next";

@@ -69,6 +69,7 @@ class Explainer {
   const observe::ObservedStep& step_;
   const StepContext& context_;
   StepResult ignored_;  // the search has reported its errors already
+  bool is_unexplained_ = false;  // an error has kept the last candidate from showing a false conjunct
 };
 
 // Sets `mismatch` and `also`: the first few places where the step differs from what the event shows.
