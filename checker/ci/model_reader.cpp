@@ -164,8 +164,6 @@ class ModelReader {
     if (!json.contains("entities") || json.at("entities").is_null() || !json.at("entities").at("selected").is_null())
       return;
     check.entities = std::make_shared<const report::EntityReport>(report::ReadEntities(json.at("entities")));
-    // A stored result has the causes between its heading and the counts of the whole log.
-    check.counts_text = check.text.substr(check.text.rfind("\n  checked ") + 1);
     const std::string limit = json.at("limit").is_null() ? "" : TextField(json.at("limit"), "name");
     check.do_causes_decide =
         check.verdict != refine::Verdict::kConforms && report::DoCausesDecide(*check.entities, check.verdict, limit);
@@ -210,6 +208,8 @@ class ModelReader {
         check.findings.push_back({&rule, LineField(json, "summary"), WithPrimary(LocateFailure(json), json)});
       if (check.entities) AddCauses(json, check);
     }
+    // A stored result has the causes between its heading and the counts of the whole log.
+    if (check.entities) check.counts_text = check.text.substr(check.text.rfind("\n  checked ") + 1);
     for (const Json& diagnostic : ListField(json, "diagnostics")) {
       // A result of an earlier release has its doubts only here, under this code.
       if (diagnostic.at("severity") != "warning" || (diagnostic.at("code") == "warning" && json.contains("doubts")))

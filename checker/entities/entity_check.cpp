@@ -85,6 +85,7 @@ Setup SetupOf(const driver::TraceInput& input, const trace::order::MergedTrace& 
               options,
               options.entities ? *options.entities : driver::EntityOptions(),
               OrderOf(input, trace)};
+  setup.line_choices = input.corrected_reading().line_choices;
   setup.does_start_count_lines = DoesStartCountLines(mapping);
   if (setup.does_start_count_lines && trace.files().size() > 1) setup.oldest_parts = OldestPartsOf(input);
   driver::EntityOptions& entities = setup.entities;
@@ -110,7 +111,8 @@ bool RejectHiddenStepsOfAll(driver::SpecSide& side) {
   return true;
 }
 
-report::CheckCase CheckEntities(driver::TraceInput& input, driver::EventStream& events, driver::Following* following) {
+report::CheckCase CheckEntities(driver::TraceInput& input, driver::EventStream& events, driver::Following* following,
+                                observe::OpenChoices& choices) {
   std::vector<driver::SpecSide> sides;
   for (const std::string& file : input.spec_files()) sides.push_back(input.LoadSide(file));
   driver::SpecSide& side = sides.front();
@@ -131,13 +133,16 @@ report::CheckCase CheckEntities(driver::TraceInput& input, driver::EventStream& 
   EntityPass pass(setup, input, events, side, following);
   const PassResult result = pass.Run();
   input.KeepRotatedParts();
-  return MakeResult({setup, input, events, pass.findings(), result}, side);
+  report::CheckCase c = MakeResult({setup, input, events, pass.findings(), result}, side);
+  choices = side.mapping->audit().open_choices();
+  return c;
 }
 
 driver::Attempt CheckOnce(driver::TraceInput& input, driver::Following* following) {
   driver::TraceInput::Opened events = input.Open();
   driver::Attempt attempt;
-  attempt.cases.push_back(events ? CheckEntities(input, *events, following) : std::move(events.error()));
+  attempt.cases.push_back(events ? CheckEntities(input, *events, following, attempt.open_choices)
+                                 : std::move(events.error()));
   attempt.has_header = events && std::ranges::any_of(events->merged().files(), &trace::order::FileFacts::has_header);
   attempt.is_start_assumed = attempt.cases[0].entities && attempt.cases[0].entities->has_start;
   return attempt;

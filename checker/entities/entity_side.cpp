@@ -21,6 +21,7 @@ EntitySide::EntitySide(const Setup& setup, const CheckOptions& options)
     throw std::runtime_error("the specification or the mapping has changed while the check began");
   spec_.c.sources = sources_;
   spec_.checker.reset();
+  spec_.mapping->ReadAs(setup.line_choices);
   refine::Budget& budget = spec_.search.budget;
   budget.strategy = refine::Strategy::kFrontier;
   budget.holds_unknown = true;

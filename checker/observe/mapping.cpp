@@ -230,7 +230,16 @@ eval::Status Mapping::ReadLine(const trace::Event& event, LinePlace place) {
   return FindLogStart(*states_, constants_, log_init_, frame_, *start_);
 }
 
+void Mapping::ReadAs(const LineChoices& choices) {
+  if (choices.prefers_narrow_rules) rules_->selector.PreferNarrowBranches();
+  respelled_ = choices.respelled;
+}
+
 eval::Status Mapping::ReadKeys(const trace::Event& event, LinePlace place, LineKeys& keys) {
+  if (!respelled_.empty()) [[unlikely]] {
+    if (const std::optional<trace::Event> other = Respell(event, respelled_)) return ReadKeys(*other, place, keys);
+  }
+  audit_->NoteSpellings(event, place);  // the rules get only the lines of this shard
   if (entities_->ReadPlainKeys(event, keys)) return std::nullopt;
   keys.Clear();
   eval::Status error = ReadLine(event, place);
@@ -374,6 +383,9 @@ eval::Result<std::shared_ptr<const ObservedStep>> Mapping::SayHiddenStep(const t
 
 eval::Result<SaidEvent> Mapping::Translate(const trace::Event& event, LinePlace place) {
   using Kind = trace::EventKind;
+  if (!respelled_.empty()) [[unlikely]] {
+    if (const std::optional<trace::Event> other = Respell(event, respelled_)) return Translate(*other, place);
+  }
   const bool is_read = event.kind == Kind::kStep || event.kind == Kind::kObserve || event.kind == Kind::kInit;
   SaidEvent said;
   plans_.clear();
@@ -472,6 +484,9 @@ void Mapping::NoteTaken(const trace::Event& event, LinePlace place) {
   }
   if (selected.front().rule == selected.back().rule) audit_->counter()->NoteHeld(selected.front().rule);
   audit_->NoteTaken(event, ClaimOfLine(event, observer_.claimed_spec()), place, is_data_read);
+  if (!entities_) audit_->NoteSpellings(event, place);
+  if (selected.size() > 1 && !audit_->open_choices().has_overlap)
+    audit_->open_choices().has_overlap = rules_->selector.HasWideBranch();
   if (taken_[selected.front().rule] <= SimilarLines::kLinesOfRuleMax) audit_->NoteTemplate(frame_, place);
 }
 

@@ -122,7 +122,7 @@ Json ShardLimitToJson(const std::optional<refine::LimitReached>& limit) {
 Json ShardDoubtToJson(const trace::Doubt& doubt) {
   return {{"code", doubt.code},           {"file", doubt.place.file}, {"line", doubt.place.line},
           {"offset", doubt.place.offset}, {"message", doubt.message}, {"subject", doubt.subject},
-          {"note", doubt.is_note}, {"count", doubt.count}, {"key", doubt.key}};
+          {"note", doubt.is_note},        {"count", doubt.count},     {"key", doubt.key}};
 }
 
 // The shards of earlier releases have the count and the key only in these sentences.

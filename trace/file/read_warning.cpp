@@ -18,7 +18,14 @@ void AppendWarnings(const ReadWarnings& warnings, JsonBuilder& json) {
     json.Key("place").Object().Key("file").Text(place.file);
     json.Key("line").Raw(place.line == 0 ? "null" : std::to_string(place.line));
     json.Key("column").Null().Key("end_line").Null().Key("end_column").Null().Key("offset").Number(place.offset).End();
-    json.Key("message").Text(warning.CauseText()).Key("found").Null().Key("expected").Null().Key("hint").Text(warning.cure);
+    json.Key("message")
+        .Text(warning.CauseText())
+        .Key("found")
+        .Null()
+        .Key("expected")
+        .Null()
+        .Key("hint")
+        .Text(warning.cure);
     json.Key("count").Number(warning.count).Key("key");
     warning.key.empty() ? json.Null() : json.Text(warning.key);
     json.Key("fails_strict").Boolean(!warning.is_note && !warning.is_accepted);

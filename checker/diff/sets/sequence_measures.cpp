@@ -173,9 +173,7 @@ LatencySpan SequenceMeasures::Latency::SpanTo(const std::string& action) const {
 LatencySpan SequenceMeasures::SpanOf(const NamedLatency& named) const {
   LatencySpan span{named.to};
   for (const auto& [roles, latency] : latencies_) {
-    if (!IsNamedBy(roles_[roles / kRolesMax], named.from) ||
-        !IsNamedBy(roles_[roles % kRolesMax], named.to))
-      continue;
+    if (!IsNamedBy(roles_[roles / kRolesMax], named.from) || !IsNamedBy(roles_[roles % kRolesMax], named.to)) continue;
     const LatencySpan one = latency.SpanTo(named.to);
     span = {named.to, std::max(span.step_count, one.step_count), std::max(span.node_step_count, one.node_step_count)};
   }
@@ -200,8 +198,7 @@ std::string SequenceMeasures::SubjectText(const Role& first, const Role& second)
 
 std::vector<bool> SequenceMeasures::FindConstantRoles() const {
   const auto may_be_constant = [&](const Role& role) {
-    return role.only_value && role.is_line && !role.argument.empty() &&
-           !id_names_.contains(role.argument);
+    return role.only_value && role.is_line && !role.argument.empty() && !id_names_.contains(role.argument);
   };
   std::set<std::optional<std::uint64_t>> constants;
   for (const Role& role : roles_) {

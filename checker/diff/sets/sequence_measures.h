@@ -39,7 +39,7 @@ class SequenceMeasures {
     std::map<std::string, Tally> followers;
     std::uint64_t count = 0;
     std::optional<std::uint64_t> only_value = {};  // nothing once it has had two
-    bool is_line = false;  // as in Step
+    bool is_line = false;                          // as in Step
   };
   struct Mention {
     std::uint32_t role = 0;

@@ -139,6 +139,7 @@ SpecSide TraceInput::LoadSide(const std::string& spec_file) {
   if (loaded_side_ && loaded_side_->c.spec_file == spec_file) return *std::exchange(loaded_side_, std::nullopt);
   SpecSide side = SpecSide::Load(spec_file, path(), header_, options_, mappings(), *sources_, spec_files_.size() > 1);
   side.c.sources = sources_;
+  if (side.mapping) side.mapping->ReadAs(given_.line_choices);
   if (side.checker && allows_early_narrowing_) side.checker->AllowEarlyNarrowing(has_narrowed_early_);
   return side;
 }

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "checker/driver/reading/clock_guesses.h"
+#include "checker/driver/reading/mapping_guesses.h"
 #include "checker/driver/reading/second_check.h"
 #include "trace/file/log/related_logs.h"
 #include "trace/value/doubt_kind.h"
@@ -98,8 +99,8 @@ std::optional<Alternative> WithOlderParts(LogSurvey& survey, const Attempt& atte
 }  // namespace
 
 std::span<const Guess> AllGuesses() {
-  static constexpr std::array<Guess, 5> kGuesses = {WithProcessesApart, WithoutCopies, WithOlderParts, InOneZone,
-                                                    WithoutCoarseClocks};
+  static constexpr std::array<Guess, 7> kGuesses = {WithProcessesApart,  WithoutCopies,   WithOlderParts,    InOneZone,
+                                                    WithoutCoarseClocks, WithNarrowRules, WithPlainSpellings};
   return kGuesses;
 }
 

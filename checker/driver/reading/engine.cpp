@@ -31,6 +31,12 @@ Attempt RunEngine(const Engine& engine, std::unique_ptr<TraceInput> input) {
   Attempt attempt = engine.check(*input);
   while (input->Correct(attempt.cases) || attempt.has_new_files) attempt = engine.check(*input);
   KELPIE_ASSERT(!attempt.cases.empty(), "a check that need not be repeated has a result");
+  for (const SpecSide& side : attempt.sides) {
+    if (!side.mapping) continue;
+    observe::OpenChoices& choices = side.mapping->audit().open_choices();
+    attempt.open_choices.has_overlap = attempt.open_choices.has_overlap || choices.has_overlap;
+    attempt.open_choices.spellings.merge(choices.spellings);
+  }
   if (const auto& order = input->reading().lanes.reader.stamp_order) {
     for (report::CheckCase& c : attempt.cases) DropDoubtsThatStampsSettle(*order, c.result);
   }

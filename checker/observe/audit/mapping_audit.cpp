@@ -39,6 +39,14 @@ FieldNames AllFieldReads(const MappingAudit::Declarations& declarations) {
   return read;
 }
 
+FieldReads ReadsOfDefinitions(const Program& module, std::initializer_list<std::string_view> names) {
+  std::vector<ExprId> bodies;
+  for (const std::string_view name : names) {
+    if (const auto id = module.spec->FindDefinition(name)) bodies.push_back(module.Body(*id));
+  }
+  return bodies.empty() ? FieldReads() : FieldReads(module, bodies);
+}
+
 std::vector<std::string> VisibleActions(const Program& spec, const std::vector<std::string>& hidden) {
   std::vector<std::string> names;
   for (const program::ActionOperator& action : spec.actions) {
@@ -111,7 +119,8 @@ MappingAudit::MappingAudit(const Program& spec, const MappingFormula& formula, M
       conversion_(conversion),
       declarations_(std::move(declarations)),
       unread_(AllFieldReads(declarations_), FindNamesakes(spec)),
-      similar_(formula, states, VisibleActions(spec, declarations_.hidden), spec.model->words) {
+      similar_(formula, states, VisibleActions(spec, declarations_.hidden), spec.model->words,
+               ReadsOfDefinitions(states.module(), {"LogFields"}).names()) {
   for (const MappingFormula::Node& node : formula.nodes) {
     if (node.kind != MappingFormula::Kind::kCondition) continue;
     for (const FieldPath& field : node.uses->fields) condition_reads_.insert(field.Text());
@@ -136,6 +145,17 @@ bool MappingAudit::ReadsData(const BranchPlan& plan) {
 void MappingAudit::NoteTaken(const trace::Event& event, const trace::Claim& claim, LinePlace place, bool is_data_read) {
   const std::uint64_t shape = unread_.Note(event, claim, place);
   if (is_data_read && !(has_captures_ && event.log && event.log->is_text)) similar_.NoteTaken(shape, place);
+}
+
+void MappingAudit::NoteSpellings(const trace::Event& event, LinePlace place) {
+  if (event.claims.size() != 1) return;
+  const bool is_of_text = event.log && event.log->is_text;
+  for (const auto& [name, value] : event.claims[0].args.named) {
+    if ((!is_of_text && !value.is_whole_float()) || !HasPlainSpelling(value, is_of_text)) continue;
+    if (!module_reads_) module_reads_ = ReadsOfDefinitions(states_.module(), {"Mapping", "Entities"});
+    if (open_choices_.spellings.size() < OpenChoices::kSpellingsMax && module_reads_->Selects(name))
+      open_choices_.spellings.try_emplace({name, value.text()}, OpenChoices::Line{std::string(place.path), place.line});
+  }
 }
 
 void MappingAudit::NoteSharedLine(std::size_t rule, const std::shared_ptr<const BranchPlan>& plan,
@@ -197,7 +217,8 @@ trace::Doubts MappingAudit::ComparisonWarnings(const tla::SourceMap& sources) {
     if (std::ranges::count(warnings, warning) == 0) warnings.push_back(std::move(warning));
   };
   for (const auto& [index, values] : comparisons_) {
-    if (!values.empty()) add({index}, " compares " + values + ", and these are never equal; write the log's form", values);
+    if (!values.empty())
+      add({index}, " compares " + values + ", and these are never equal; write the log's form", values);
   }
   for (const ExprId literal : conversion_.MisplacedLiterals()) {
     add(literal,
@@ -253,6 +274,8 @@ MappingAudit::Rows MappingAudit::Save() {
   for (const auto& [shape, line] : similar_.tables().taken) add_line("taken", std::to_string(shape), line);
   for (const auto& [shape, line] : similar_.tables().ignored) add_line("ignored", std::to_string(shape), line);
   for (const auto& [kind, line] : similar_.tables().misspelled) add_line("misspelled", kind, line);
+  // A checkpoint gets no other reading, but the threads of a check by entity report through this row.
+  if (open_choices_.has_overlap) rows.push_back({"overlap"});
   return rows;
 }
 
@@ -274,6 +297,7 @@ void MappingAudit::Restore(const Rows& rows) {
       ComparisonCounter::RuleUse& use = counter_->rule_uses()[NumberInRow(key)];
       use = std::max(use, static_cast<ComparisonCounter::RuleUse>(NumberInRow(row[2])));
     }
+    if (table == "overlap") open_choices_.has_overlap = true;
     RestoreSimilarLine(row, similar_.tables());
   }
 }
@@ -284,11 +308,13 @@ std::string KeyOfRule(const tla::Place& rule) {
 
 trace::Doubt UnusedRuleWarning(const tla::Place& rule, bool has_lines) {
   const std::string key = KeyOfRule(rule);
-  const std::string message = !has_lines ? "no event met the mapping's rule " + key
-                                         : "the mapping's rule " + key +
-                                               " held for none of its lines, and other rules explained them; a line "
-                                               "needs only one rule, so make a further demand a conjunct of those rules";
-  return trace::Doubt(trace::DoubtKind::kUnusedRule, {}, message, "mapping rule " + key).WithKey(key, has_lines ? 1 : 0);
+  const std::string message = !has_lines
+                                  ? "no event met the mapping's rule " + key
+                                  : "the mapping's rule " + key +
+                                        " held for none of its lines, and other rules explained them; a line "
+                                        "needs only one rule, so make a further demand a conjunct of those rules";
+  return trace::Doubt(trace::DoubtKind::kUnusedRule, {}, message, "mapping rule " + key)
+      .WithKey(key, has_lines ? 1 : 0);
 }
 
 void ReviseWarnings(const MappingAudit::Rows& rows, trace::Doubts& warnings) {

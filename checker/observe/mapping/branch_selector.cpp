@@ -6,6 +6,7 @@
 #include <string_view>
 #include <utility>
 
+#include "checker/observe/mapping/specificity.h"
 #include "checker/value/value_order.h"
 #include "trace/value/line_template.h"
 
@@ -55,7 +56,50 @@ eval::Status BranchSelector::Select(const eval::State& frame, const trace::LogLi
   if (eval::Status error = EmitRules()) return error;
   lacked_ = FieldOfOtherLines();
   if (lacked_ != nullptr) branches_.clear();
-  return std::nullopt;
+  return prefers_narrow_ && HasWideBranch() ? EmitRules() : std::nullopt;
+}
+
+// Makes each disjunct false that another true one outranks. Returns whether there was one.
+bool BranchSelector::DropWideParts(Index index) {
+  const MappingFormula::Node& node = formula_.nodes[index];
+  if (is_result_open_ || !node.has_action || node.uses != nullptr) return false;
+  const auto drops = [this](Index part) { return outcomes_[part].truth == Truth::kTrue && DropWideParts(part); };
+  if (node.kind != MappingFormula::Kind::kAny) return std::ranges::count_if(node.children, drops) > 0;
+  std::vector<Index> disjuncts;
+  ListDisjuncts(index, disjuncts);
+  std::vector<Specificity> ranks(disjuncts.size());
+  for (std::size_t i = 0; disjuncts.size() > 1 && i < disjuncts.size(); ++i) {
+    ranks[i].has_action = formula_.nodes[disjuncts[i]].has_action;
+    AddConditions(disjuncts[i], ranks[i]);
+  }
+  std::vector<Index> wide;
+  for (std::size_t i = 0; i < disjuncts.size(); ++i) {
+    // Within a rule, a disjunct without a condition is a choice that the user offers for all its lines.
+    const bool is_offered = index != formula_.root && ranks[i].condition_count == 0;
+    if (!is_offered && std::ranges::any_of(ranks, [&](const Specificity& one) { return one.Outranks(ranks[i]); }))
+      wide.push_back(disjuncts[i]);
+  }
+  if (wide.size() == disjuncts.size()) wide.clear();  // the ranking has a cycle
+  for (const Index one : wide) outcomes_[one] = {};
+  return std::ranges::count_if(disjuncts, drops) > 0 || !wide.empty();
+}
+
+void BranchSelector::ListDisjuncts(Index index, std::vector<Index>& disjuncts) const {
+  const MappingFormula::Node& node = formula_.nodes[index];
+  if (node.kind != MappingFormula::Kind::kAny || outcomes_[index].is_empty) return disjuncts.push_back(index);
+  for (const Index child : node.children) {
+    if (outcomes_[child].truth == Truth::kTrue) ListDisjuncts(child, disjuncts);
+  }
+}
+
+void BranchSelector::AddConditions(Index index, Specificity& specificity) const {
+  const MappingFormula::Node& node = formula_.nodes[index];
+  if (node.kind == MappingFormula::Kind::kCondition) specificity.Add(*states_.module().spec, node);
+  for (const Index child : node.children) {
+    if (outcomes_[child].truth != Truth::kTrue) continue;
+    AddConditions(child, specificity);
+    if (node.kind == MappingFormula::Kind::kAny) return;  // an absorbing branch leaves the later ones undecided
+  }
 }
 
 eval::Status BranchSelector::EmitRules() {

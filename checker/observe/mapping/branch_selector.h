@@ -27,6 +27,8 @@ inline constexpr std::uint32_t kBeginFactors = UINT32_MAX;  // A \cdot B is: beg
 inline constexpr std::uint32_t kNextFactor = UINT32_MAX - 1;
 inline constexpr std::uint32_t kEndFactors = UINT32_MAX - 2;
 
+struct Specificity;  // specificity.h
+
 class BranchSelector {
  public:
   static constexpr std::size_t kBranchesMax = 10'000;  // of one line
@@ -45,6 +47,10 @@ class BranchSelector {
 
   // Of the last line.
   [[nodiscard]] const std::vector<Selected>& branches() const { return branches_; }  // in the order of the rules
+  // Whether a more specific branch than one of them takes the line. Call it once at most for a line.
+  [[nodiscard]] bool HasWideBranch() { return branches_.size() > 1 && DropWideParts(formula_.root); }
+  // From now on such a branch takes no line.
+  void PreferNarrowBranches() { prefers_narrow_ = true; }
   // What set an ignored line apart: `op = "tick"`, `no op`.
   [[nodiscard]] std::string KindOfLine() const;
   // Of an ignored line for which the outer conditions of a rule hold: the inner condition that is false.
@@ -72,6 +78,10 @@ class BranchSelector {
   Outcome DecideCondition(Index index);
   [[nodiscard]] bool NeedsAbsentField(Index index) const;
   [[nodiscard]] bool IsExpanded(const MappingFormula::Node& node) const;
+  // These three require a true node.
+  bool DropWideParts(Index index);
+  void ListDisjuncts(Index index, std::vector<Index>& disjuncts) const;
+  void AddConditions(Index index, Specificity& specificity) const;
   eval::Status EmitRules();
   bool Emit(Index index, std::vector<Branch>& branches);
   [[nodiscard]] tla::Span InnermostDisjunct(const MappingFormula::Rule& rule) const;
@@ -89,7 +99,8 @@ class BranchSelector {
   EventConversion& conversion_;
   const eval::State* frame_ = nullptr;
   const trace::LogLine* log_ = nullptr;
-  bool is_result_open_ = false;       // conditions that read an absent result are true
+  bool is_result_open_ = false;  // conditions that read an absent result are true
+  bool prefers_narrow_ = false;
   bool is_whole_event_read_ = false;  // by a true condition
   std::vector<Outcome> outcomes_;     // by node; valid for those that Decide reached
   std::vector<Index> untrue_;         // conditions that were false or unknown
