@@ -75,8 +75,13 @@ void CallBook::Return(const Request& request, const service::Reply& reply) {
       break;
   }
   if (attempt.reply) attempt.end_ns = server::NowNs();
-  known.is_answered = known.is_answered || attempt.reply.has_value();
+  if (attempt.reply) known.needs_repeat = false;
   history_.push_back(std::move(attempt));
+}
+
+void CallBook::NeverRepeat(const machines::ClientCall& call) {
+  const std::lock_guard lock(mutex_);
+  calls_.at({call.actor, call.client, call.sequence}).needs_repeat = false;
 }
 
 void CallBook::NoteReplayed() {
@@ -129,7 +134,7 @@ std::vector<machines::ClientCall> CallBook::Unanswered() const {
   for (const auto& [id, known] : calls_) {
     const auto& [actor, client, sequence] = id;
     const bool has_expired = calls_.contains({actor, client, sequence + machines::NodeOptions().window});
-    if (known.is_answered || (known.is_accepted && has_expired)) continue;
+    if (!known.needs_repeat || (known.is_accepted && has_expired)) continue;
     calls.push_back({actor, client, sequence, known.message});
   }
   return calls;

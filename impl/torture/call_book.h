@@ -47,6 +47,8 @@ class CallBook {
 
   [[nodiscard]] Request Send(const machines::ClientCall& call, bool is_regular = true);
   void Return(const Request& request, const service::Reply& reply);
+  // Keeps a call that was sent out of Unanswered.
+  void NeverRepeat(const machines::ClientCall& call);
   // The logs have replayed all that they accepted, so each accepted call must have taken effect by now.
   void NoteReplayed();
   // Requires: a read of the actor has been committed since.
@@ -69,7 +71,7 @@ class CallBook {
   struct Known {
     std::string message;  // the first one
     bool is_accepted = false;
-    bool is_answered = false;
+    bool needs_repeat = true;
   };
 
   mutable std::mutex mutex_;

@@ -17,30 +17,28 @@ bool FitsCommandLine(const machines::ClientCall& call) {
          std::ranges::all_of(call.message, [](char byte) { return byte >= ' ' && byte <= '~'; });
 }
 
-// Runs the whole verb, and takes its exit code as a script would. Requires: the call is not read-only.
+// Runs the whole verb, and takes its exit code as a script would. A call without a client gets its id from the verb.
+// Requires: the call is not read-only.
 service::Reply RunCallVerb(const std::string& address, const machines::ClientCall& call, std::int64_t timeout_ms) {
   const std::string sequence = std::to_string(call.sequence);
   const std::string timeout = std::to_string(timeout_ms);
-  const std::vector<const char*> arguments = {"call",
-                                              "--node",
-                                              address.c_str(),
-                                              "--timeout-ms",
-                                              timeout.c_str(),
-                                              "--client",
-                                              call.client.c_str(),
-                                              "--sequence",
-                                              sequence.c_str(),
-                                              "--wait",
-                                              call.is_logged ? "accepted" : "committed",
-                                              "--",
-                                              call.actor.c_str(),
-                                              call.message.c_str()};
+  std::vector<const char*> arguments = {"call",
+                                        "--node",
+                                        address.c_str(),
+                                        "--timeout-ms",
+                                        timeout.c_str(),
+                                        "--wait",
+                                        call.is_logged ? "accepted" : "committed"};
+  if (!call.client.empty())
+    arguments.insert(arguments.end(), {"--client", call.client.c_str(), "--sequence", sequence.c_str()});
+  arguments.insert(arguments.end(), {"--", call.actor.c_str(), call.message.c_str()});
   std::ostringstream out;
   std::ostringstream err;
   const int exit = server::RunCall(static_cast<int>(arguments.size()), arguments.data(), out, err);
   if (exit == cluster::kExitBadInput) return {service::Outcome::kInvalid};
   // With a given id, the verb reports only a mismatch as not executed.
-  if (exit == server::kExitFailed) return {service::Outcome::kMismatch};
+  if (exit == server::kExitFailed)
+    return {call.client.empty() ? service::Outcome::kRefused : service::Outcome::kMismatch};
   if (exit != cluster::kExitOk) return {service::Outcome::kUnknown};
   if (call.is_logged) return {service::Outcome::kAccepted};
   const std::string line = out.str();
@@ -48,6 +46,13 @@ service::Reply RunCallVerb(const std::string& address, const machines::ClientCal
 }
 
 }  // namespace
+
+void Caller::CallWithoutId(const std::string& node, const machines::ClientCall& call) {
+  const CallBook::Request request = book_.Send(call);
+  book_.NeverRepeat(call);
+  book_.Return(request, RunCallVerb(cluster_.ClientAddress(node), {call.actor, "", 0, call.message, call.is_logged},
+                                    timeout_ms_));
+}
 
 service::Reply Caller::Call(const std::string& node, const machines::ClientCall& call, bool is_regular) {
   const std::string address = cluster_.ClientAddress(node);

@@ -30,6 +30,9 @@ class Caller {
 
   // The service gets one request, and the command repeats its own until the timeout. See CallBook::Request.
   service::Reply Call(const std::string& node, const machines::ClientCall& call, bool is_regular = true);
+  // Runs the verb without --client. The book has the call under its id here, which must be new and which no node sees.
+  // Requires: the cluster has no TLS.
+  void CallWithoutId(const std::string& node, const machines::ClientCall& call);
   bool Commits(const std::string& node, const machines::ClientCall& call) {
     return Call(node, call).outcome == service::Outcome::kCommitted;
   }

@@ -10,19 +10,18 @@
 namespace kelpie::torture {
 namespace {
 
-namespace fs = std::filesystem;
-
 constexpr std::size_t kDamagedBytes = 8;  // more than the padding at the end of a block of RocksDB's log
 
-bool RefusesWithout(LocalCluster& cluster, const std::string& node, const fs::path& path, bool is_recorded) {
-  const fs::path hidden = fs::path(cluster.DataPath(node)) / "taken";
-  fs::rename(path, hidden);
+bool RefusesWithout(LocalCluster& cluster, const std::string& node, const std::filesystem::path& path,
+                    bool is_recorded) {
+  const std::filesystem::path hidden = std::filesystem::path(cluster.DataPath(node)) / "taken";
+  std::filesystem::rename(path, hidden);
   const bool has_refused = cluster.RefusesToStart(node, is_recorded);
-  if (has_refused) fs::rename(hidden, path);
+  if (has_refused) std::filesystem::rename(hidden, path);
   return has_refused;
 }
 
-void Overwrite(const fs::path& path, const std::string& bytes) {
+void Overwrite(const std::filesystem::path& path, const std::string& bytes) {
   std::ofstream file(path, std::ios::binary);
   if (!(file << bytes << std::flush)) throw std::system_error(errno, std::generic_category(), path);
 }
@@ -30,12 +29,13 @@ void Overwrite(const fs::path& path, const std::string& bytes) {
 }  // namespace
 
 StoreLog NewestStoreLog(const LocalCluster& cluster, const std::string& node) {
-  fs::path newest;
-  for (const fs::directory_entry& entry : fs::directory_iterator(cluster.DataPath(node) + "/store")) {
+  std::filesystem::path newest;
+  for (const std::filesystem::directory_entry& entry :
+       std::filesystem::directory_iterator(cluster.DataPath(node) + "/store")) {
     if (entry.path().extension() == ".log") newest = std::max(newest, entry.path());
   }
   std::error_code error;
-  const std::uint64_t size_bytes = fs::file_size(newest, error);
+  const std::uint64_t size_bytes = std::filesystem::file_size(newest, error);
   return {newest, error ? 0 : size_bytes};
 }
 

@@ -18,8 +18,8 @@ namespace kelpie::torture {
 namespace {
 
 // The files are empty, so the limit of the full-disk fault, which the program inherits, does not affect them.
-// Every fourth call usually gets no answer, with or without an effect, so that faults meet open intents. Half of the
-// queries about it crash.
+// Every fourth call usually gets no answer, with or without an effect, so that faults meet open intents. A third of the
+// queries about it crash, and a third outlast their time.
 // A program cannot record its own death by SIGKILL, so a slow call has a watcher outside its process group. The watcher
 // records the program's start in clock ticks and its death in seconds, both since the boot.
 constexpr const char* kToolScript = R"sh(
@@ -35,7 +35,9 @@ if [ "$1" = call ]; then
   fi
   exit $((luck == 0 ? 0 : 2))
 fi
-[ $(($4 % 4 == 0 ? $$ % 2 : 0)) = 0 ] || exit 1
+luck=$(($4 % 4 == 0 ? $$ % 3 : 0))
+[ $luck != 2 ] || sleep "$slow_seconds" "$slow_seconds"
+[ $luck = 0 ] || exit 1
 for effect in "$name "*; do [ ! -e "$effect" ] || exit 0; done
 : >"${0%/*}/absences/$2 $3 $4 $$"
 echo absent

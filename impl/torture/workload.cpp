@@ -25,6 +25,7 @@ constexpr std::int64_t kLateRepeatPerThousand = 60;
 constexpr std::int64_t kNoisePerThousand = 40;
 constexpr std::int64_t kGiveUpPerThousand = 400;
 constexpr std::uint64_t kNoiseBytesMax = 300;
+constexpr const char* kScriptCounter = "scripted";
 constexpr const char* kTwinAccount = "account:twins";
 
 // No sample actor takes a message with such a first byte.
@@ -63,6 +64,8 @@ Workload::Workload(const LocalCluster& cluster, CallBook& book, const sim::Rando
   logging_threads_.push_back(start(&Workload::RunAgentClient, "user", Caller::kService, ttl_ms));
   logging_threads_.push_back(start(&Workload::RunLoggingClient, "logger", Caller::kAlternating, ttl_ms / 2));
   logging_threads_.push_back(start(&Workload::RunTwinClient, "twin", Caller::kAlternating, ttl_ms / 2));
+  if (!cluster.client_tls())
+    logging_threads_.push_back(start(&Workload::RunScriptClient, "script", Caller::kCommand, ttl_ms / 4));
   logging_threads_.push_back(start(&Workload::RunUnattendedClient, "mover", Caller::kCommand, ttl_ms / 2));
 }
 
@@ -123,16 +126,29 @@ void Workload::RunLoggingClient(Session& session) {
   }
 }
 
-// The second message comes after the first one's reply, so it must never be executed.
+// The second message comes after the first one's reply, so it must never be executed. Some repeats have just expired.
 void Workload::RunTwinClient(Session& session) {
   sim::Random& random = session.random;
+  const auto message_of = [](std::uint64_t sequence) { return "deposit " + std::to_string(1 + sequence % 9); };
+  const std::uint64_t window = machines::NodeOptions().window;
   for (std::uint64_t sequence = 1; !is_logging_stopped_; ++sequence) {
     const std::string& node = DrawNode(session);
-    const std::string message = "deposit " + std::to_string(random.Between(1, 9));
+    const std::string message = message_of(sequence);
     if (random.Chance(500)) session.caller.Call(node, {kTwinAccount, session.name, sequence, message, true});
     if (!Complete(session, {kTwinAccount, session.name, sequence, message}, is_logging_stopped_)) return;
     session.caller.Call(node, {kTwinAccount, session.name, sequence, message + "0", random.Chance(500)}, false);
+    if (sequence > window && random.Chance(300)) {
+      session.caller.Call(node, {kTwinAccount, session.name, sequence - window, message_of(sequence - window)}, false);
+    }
     server::SleepMs(random.Between(0, 2 * kLoggingThinkMsMax));
+  }
+}
+
+void Workload::RunScriptClient(Session& session) {
+  for (std::uint64_t count = 1; !is_logging_stopped_; ++count) {
+    const std::string name = session.name + std::to_string(count);
+    session.caller.CallWithoutId(DrawNode(session), {kScriptCounter, name, 1, "add", session.random.Chance(300)});
+    server::SleepMs(session.random.Between(0, kLoggingThinkMsMax));
   }
 }
 

@@ -6,10 +6,10 @@
 //
 // Six clients read and write counters and accounts, one of them under ever new temporary names. They also send messages
 // that the actors reject, give calls up, and repeat old ones. One client gives tasks to an agent, one starts the work
-// of unattended.h, and one sends two messages under each id. One makes deposits that wait only for the write-ahead log,
-// and does not ask for their replies, so that nothing but the log can bring them to the account. It keeps its name, and
-// holds some calls back until more later ones than the window holds have overtaken them. Each request goes to a random
-// node.
+// of unattended.h, one sends two messages under each id, and one runs `kelpie call` without an id. One makes deposits
+// that wait only for the write-ahead log, and does not ask for their replies, so that nothing but the log can bring
+// them to the account. It keeps its name, and holds some calls back until more later ones than the window holds have
+// overtaken them. Each request goes to a random node.
 #pragma once
 
 #include <atomic>
@@ -55,6 +55,7 @@ class Workload {
   void RunAgentClient(Session& session);
   void RunLoggingClient(Session& session);
   void RunTwinClient(Session& session);
+  void RunScriptClient(Session& session);
   void RunUnattendedClient(Session& session);
   [[nodiscard]] const std::string& DrawNode(Session& session) const;
   // Repeats the call until it is accepted or has a reply, and returns whether it came to that.
