@@ -8,13 +8,15 @@ namespace kelpie::trace {
 
 namespace {
 
-constexpr std::string_view kTokenBlanks = " \t\r\n";
+bool IsTokenBlank(char c) { return c == ' ' || c == '\t' || c == '\r' || c == '\n'; }
 
 class LineTokenizer {
  public:
   LineTokenizer(std::string_view text, const std::set<std::string>& names) : text_(text), names_(names) {}
 
   std::vector<LineToken> Run() {
+    constexpr std::size_t kUsualTokens = 32;
+    tokens_.reserve(kUsualTokens);
     while (at_ < text_.size()) {
       if (IsLetter(at_) || (At(at_) == '-' && IsDigit(at_ + 1))) {
         const std::size_t end = EndOfWord();
@@ -77,9 +79,11 @@ class LineTokenizer {
     const bool is_key = is_quoted ? At(end + 1) == ':' : At(end) == '=' && At(end + 1) != '=' && At(end + 1) != '>';
     if (is_key && !IsDigit(at_) && At(at_) != '-') return Kind::kKey;
     const bool is_date = word.size() >= 10 && word[4] == '-' && word[7] == '-';
-    const bool is_clock = word.find(':') == 2 || word.find(':') != word.rfind(':') || word.find(',') < word.size();
-    if (IsDigit(at_) ? is_date || is_clock : IsCalendarWord(word, end)) return Kind::kTime;
-    const bool is_name = is_quoted || word.find_first_of("0123456789") != std::string_view::npos ||
+    const auto is_clock = [&] {
+      return word.find(':') == 2 || word.find(':') != word.rfind(':') || word.find(',') < word.size();
+    };
+    if (IsDigit(at_) ? is_date || is_clock() : IsCalendarWord(word, end)) return Kind::kTime;
+    const bool is_name = is_quoted || std::ranges::any_of(word, [](char c) { return c >= '0' && c <= '9'; }) ||
                          (!names_.empty() && names_.contains(std::string(word)));
     return is_name ? Kind::kName : Kind::kWord;
   }
@@ -104,7 +108,8 @@ class LineTokenizer {
       Take(Kind::kEnclosed, closer);
       return Take(Kind::kMark, closer + 1);
     }
-    std::size_t end = std::min(text_.find_first_of(kTokenBlanks, at_), text_.size());
+    std::size_t end = at_;
+    while (end < text_.size() && !IsTokenBlank(text_[end])) ++end;
     while (end > at_ && std::string_view(",;.)]}\"'").find(At(end - 1)) != std::string_view::npos) --end;
     Take(Kind::kBare, end);
   }
@@ -122,7 +127,7 @@ std::string JoinTemplate(const std::vector<LineToken>& tokens, std::size_t bytes
     if (token.is_value()) {
       if (result.ends_with("* ")) result.pop_back();
       if (!result.ends_with('*')) result += '*';
-    } else if (kTokenBlanks.find(token.text[0]) == std::string_view::npos) {
+    } else if (!IsTokenBlank(token.text[0])) {
       result += token.text;
     } else if (!result.ends_with(' ')) {
       result += ' ';

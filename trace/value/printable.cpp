@@ -33,6 +33,8 @@ void AppendControlEscape(std::uint32_t code_point, std::string& out) {
 }
 
 void AppendPrintableLine(std::string_view text, bool is_quoted, std::string& out) {
+  const auto is_plain = [](char c) { return c >= ' ' && c <= '~' && c != '"' && c != '\\'; };
+  if (std::ranges::all_of(text, is_plain)) return (void)out.append(text);
   while (!text.empty()) {
     const CodePoint next = FirstCodePoint(text);
     if (next.size_bytes == 0) {

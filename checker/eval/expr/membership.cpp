@@ -386,6 +386,31 @@ NodeId DescriptionOf(const Interpreter& in, NodeId id) {
   }
 }
 
+namespace {
+
+// Whether a large set of scalars lies in `a` or `a \ b`, which are variables with sets of its kind and about its size.
+// One pass over them is far cheaper than a search for each element. Nothing: the sets are not of that sort.
+std::optional<bool> IsSubsetByMerging(Interpreter& in, const Value& set, NodeId right, Value* f) {
+  constexpr std::size_t kSizeRatioMax = 4;
+  const auto is_variable = [&](NodeId id) { return in.node(id).op == Opcode::kVariable; };
+  const Node& node = in.node(right);
+  const bool is_difference = node.op == Opcode::kSetMinus && is_variable(node.a) && is_variable(node.b);
+  if ((!is_difference && !is_variable(right)) || !set.is_set() || set.size() == 0) return std::nullopt;
+  const Value a = in.Eval(is_difference ? node.a : right, f);
+  const Value b = is_difference ? in.Eval(node.b, f) : Value::SetFromSorted({});
+  const ValueKind kind = set.items().front().kind();
+  const auto fits = [&](const Value& one) {
+    return one.is_set() && one.size() <= kSizeRatioMax * set.size() &&
+           (one.size() == 0 || (one.items().front().kind() == kind && one.items().back().kind() == kind));
+  };
+  if ((kind != ValueKind::kInt && kind != ValueKind::kString) || !fits(set) || !fits(a) || !fits(b)) return std::nullopt;
+  bool is_in = std::ranges::none_of(b.items(), [&](const Value& element) { return set.Contains(element); });
+  a.ForEachDifference(set, [&](const Value& /*element*/, bool is_in_a) { return is_in = is_in && is_in_a; });
+  return is_in;
+}
+
+}  // namespace
+
 // Sets that are described alike are compared by their parts: SUBSET A \subseteq SUBSET B lists neither side.
 bool IsSubset(Interpreter& in, NodeId id, NodeId left, NodeId right, Value* f) {
   const Node& a = in.node(DescriptionOf(in, left));
@@ -406,7 +431,14 @@ bool IsSubset(Interpreter& in, NodeId id, NodeId left, NodeId right, Value* f) {
     return is_made ? ContainsValue(in, made, element, id) : Contains(in, right, f, element, id);
   };
   const LoopElements elements(in, left, f);
-  if (LoopRun::IsWorthIt(in, left, elements)) return ContainsNewElements(in, right, f, elements, contains);
+  if (LoopRun::IsWorthIt(in, left, elements)) {
+    LoopRun run(in, {right, Loop::kMembership}, elements, f);
+    const std::optional<bool> merged =
+        run.earlier_result().is_unset() ? IsSubsetByMerging(in, elements.value(), right, f) : std::nullopt;
+    if (!(merged ? *merged : run.pending().ForEach(in, f, contains))) return false;
+    run.Keep(Value::Bool(true));
+    return true;
+  }
   const bool are_in = elements.ForEach(in, f, contains);
   if (!is_any) Touch(in, right, f);  // no element asked for it
   return are_in;

@@ -19,25 +19,27 @@ namespace {
 
 // Nothing for a value without a text, which no pattern matches: a field may be a text in one line and a record in the
 // next.
-std::optional<std::string> SearchedText(const Value& value) {
+std::optional<std::string_view> SearchedText(const Value& value, std::string& storage) {
   if (value.kind() == ValueKind::kString || value.kind() == ValueKind::kModelValue) return value.symbol().text();
   if (value.is_set() || value.is_function()) return std::nullopt;
-  return value.is_bool() ? (value.as_bool() ? "true" : "false") : ToString(value);
+  return storage = value.is_bool() ? (value.as_bool() ? "true" : "false") : ToString(value);
 }
 
 const TextPattern& PatternOperand(Operands& o) {
-  const std::string text = o.Text(1);
-  const TextPattern& pattern = TextPattern::Of(text);
+  const Value text = o.Any(1);
+  if (text.kind() != ValueKind::kString) o.Expected(1, "a string", text);
+  const TextPattern& pattern = TextPattern::Of(text.symbol().text());
   if (!pattern.error().empty()) {
-    o.Fail(ErrorKind::kUnsupported,
-           "the pattern " + ShortText(Value::String(text)) + " does not compile: " + pattern.error(),
+    o.Fail(ErrorKind::kUnsupported, "the pattern " + ShortText(text) + " does not compile: " + pattern.error(),
            TextPattern::kHint);
   }
   return pattern;
 }
 
 Value MatchesPattern(Operands& o) {
-  const std::optional<std::string> text = SearchedText(o.Any(0));
+  const Value searched = o.Any(0);
+  std::string storage;
+  const std::optional<std::string_view> text = SearchedText(searched, storage);
   const TextPattern& pattern = PatternOperand(o);
   return Value::Bool(text && pattern.OccursIn(*text));
 }
@@ -83,7 +85,9 @@ Value TextOfWord(Operands& o) {
 Value NullOfLog(Operands& /*o*/) { return Value::ModelValue(program::kLogNull); }
 
 Value CapturesOfPattern(Operands& o) {
-  const std::optional<std::string> text = SearchedText(o.Any(0));
+  const Value searched = o.Any(0);
+  std::string storage;
+  const std::optional<std::string_view> text = SearchedText(searched, storage);
   const TextPattern& pattern = PatternOperand(o);
   std::vector<Value> groups;
   if (text) {

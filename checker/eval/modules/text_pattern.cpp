@@ -15,13 +15,15 @@ const TextPattern& TextPattern::Of(const std::string& pattern) {
 }
 
 TextPattern::TextPattern(const std::string& pattern)
-    : compiled_(std::make_unique<re2::RE2>(pattern, re2::RE2::Quiet)) {}
+    : compiled_(std::make_unique<re2::RE2>(pattern, re2::RE2::Quiet)),
+      is_literal_(pattern.find_first_of(R"(\.+*?()|[]{}^$)") == std::string::npos) {}
 
 TextPattern::~TextPattern() = default;
 
 const std::string& TextPattern::error() const { return compiled_->error(); }
 
 bool TextPattern::OccursIn(std::string_view text) const {
+  if (is_literal_) return text.find(compiled_->pattern()) != std::string_view::npos;
   return compiled_->Match({text.data(), text.size()}, 0, text.size(), re2::RE2::UNANCHORED, nullptr, 0);
 }
 

@@ -37,6 +37,7 @@ class TextPattern {
 
  private:
   std::unique_ptr<re2::RE2> compiled_;
+  bool is_literal_;  // the pattern matches only itself
 };
 
 }  // namespace kelpie::eval
