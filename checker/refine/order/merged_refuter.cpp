@@ -129,7 +129,8 @@ bool MergedRefuter::Refutes(ItemId last, const Values& kept) {
                          .progress = limits.progress,
                          .time_limit = limits.time_limit,
                          .horizon = last + 1,
-                         .goal = last + 1};
+                         .goal = last + 1,
+                         .has_suspect = true};
   WindowSearch search(relaxed_.setup());
   const OrderAnswer answer = search.Run(items, initial_states_, budget, true);
   work_ += search.cuts();

@@ -51,6 +51,8 @@ struct CutBudget {
   // must reach only `goal`, which is no later.
   ItemId horizon = kNoItem;
   ItemId goal = kNoItem;
+  // The item before the horizon is suspected to fail, so ReachableStates::AllRejectInLane is tried before the search.
+  bool has_suspect = false;
 
   [[nodiscard]] std::uint64_t left() const {
     const std::uint64_t limit = bytes < memory_max ? OrderBudget::kCutsFactor * cuts_max : cuts_max;

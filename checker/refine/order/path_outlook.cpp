@@ -148,8 +148,10 @@ class PrefixOutlook : public PathOutlook {
     if (!reads_.empty() && value.kind() != reads_.front().access->operand.kind()) return false;
     auto read =
         std::ranges::partition_point(reads_, [&](const Use& one) { return IsLess(one.access->operand, value); });
-    for (std::size_t count = 0; read != reads_.end() && Extends(read->access->operand, value); ++read) {
-      if (!order_.Has(cut, read->local) || ++count > kScannedUsesMax) return false;
+    constexpr auto kScannedMax = static_cast<std::ptrdiff_t>(kScannedUsesMax);
+    if (reads_.end() - read > kScannedMax && Extends(read[kScannedMax].access->operand, value)) return false;
+    for (; read != reads_.end() && Extends(read->access->operand, value); ++read) {
+      if (!order_.Has(cut, read->local)) return false;
     }
     return true;
   }
