@@ -1,6 +1,7 @@
 #include "checker/driver/order_pass.h"
 
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <set>
 #include <utility>
@@ -8,8 +9,10 @@
 #include "checker/driver/order_evidence.h"
 #include "checker/base/assert.h"
 #include "checker/driver/driven/driven_run.h"
+#include "checker/driver/input/mapped_tape.h"
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/input/return_audit.h"
+#include "checker/driver/log/log_lines.h"
 #include "checker/os/interrupt.h"
 #include "checker/refine/order/all_orders.h"
 #include "checker/refine/verdict_builder.h"
@@ -45,10 +48,10 @@ class OpenNodes {
  public:
   OpenNodes(const trace::order::MergedTrace& trace, NodeSurvey& survey) : trace_(trace), survey_(survey) {}
 
-  void Note(const trace::Event& event) {
-    Said& said = said_[event.id.node];
-    said.incarnation = event.id.incarnation;
-    said.is_over = event.kind == trace::EventKind::kEnd;
+  void Note(const trace::EventId& id, trace::EventKind kind) {
+    Said& said = said_[id.node];
+    said.incarnation = id.incarnation;
+    said.is_over = kind == trace::EventKind::kEnd;
   }
 
   // No further event will be read. From now on the nodes are those that are known, and each is over behind its `end`.
@@ -114,60 +117,140 @@ struct EventContext {
   bool is_counted = false;  // already, if the mapping ignores it
 };
 
-// Returns false if the mapping fails, or if the pass takes no more events.
-bool FeedMapped(trace::Event& event, const EventContext& context, SpecSide& side, refine::OrderPass& pass) {
+bool FeedTranslated(observe::SaidEvent& said, const EventContext& context, SpecSide& side, refine::OrderPass& pass) {
+  if (!context.is_counted) side.mapping->NoteIgnored(said, context.where.file, context.where.line);
+  if (context.is_driven) WeakenForOrders(said.event);
+  return pass.Feed(said.event, context.where, said.terms, context.group);
+}
+
+// Returns false if the mapping fails, or if the pass takes no more events. `keep` gets the translation, or null.
+bool FeedMapped(trace::Event& event, const EventContext& context, SpecSide& side, refine::OrderPass& pass,
+                const std::function<void(const observe::SaidEvent*)>& keep = nullptr) {
   const refine::EventReference& where = context.where;
-  const auto feed = [&](trace::Event& fed, const observe::EventTerms& terms) {
-    if (context.is_driven) WeakenForOrders(fed);
-    return pass.Feed(fed, where, terms, context.group);
-  };
-  if (!side.mapper) return feed(event, {});
+  if (!side.mapper) {
+    if (context.is_driven) WeakenForOrders(event);
+    return pass.Feed(event, where, {}, context.group);
+  }
+  const bool is_paired = event.kind == trace::EventKind::kCall || event.kind == trace::EventKind::kReturn;
+  if (keep && is_paired) keep(nullptr);
   side.mapper->NoteOperation(event, where);
   EventMapper::Mapped mapped = side.mapper->MapLine(event, where);
-  if (!mapped.ok()) {
-    side.mapping_error = mapped.error();
-    side.erred_at = where;
-    return false;
-  }
-  if (!context.is_counted) side.mapping->NoteIgnored(mapped.value(), where.file, where.line);
-  return feed(mapped.value().event, mapped.value().terms);
+  if (keep && !is_paired) keep(mapped.ok() ? &mapped.value() : nullptr);
+  if (mapped.ok()) return FeedTranslated(mapped.value(), context, side, pass);
+  side.mapping_error = mapped.error();
+  side.erred_at = where;
+  return false;
 }
 
-// What the last reading of the trace has shown.
-struct ReadFacts {
-  ReturnAudit returns;
-  bool is_cut_short = false;  // a signal ended a followed trace, and later events may change the verdict
+// Feeds a trace to one pass after another. Under a mapping they share one stream: a pass replays what earlier ones
+// have mapped, and then reads on.
+class PassFeeder {
+ public:
+  // What the last pass has shown.
+  struct Facts {
+    ReturnAudit returns;
+    bool is_cut_short = false;  // a signal ended a followed trace, and later events may change the verdict
+    std::optional<StreamError> error = {};
+    refine::EventReference last = {};  // that was read
+  };
+
+  // `is_read_again`: a second pass is likely. Otherwise only the second pass begins a tape.
+  PassFeeder(const EventStream& first_pass, const CheckOptions& options, SpecSide& side, ReturnAudit returns,
+             bool is_read_again)
+      : first_pass_(first_pass),
+        options_(options),
+        side_(side),
+        unread_{std::move(returns)},
+        is_read_again_(is_read_again) {}
+
+  // Feeds events until the trace ends, or until the pass needs no more.
+  refine::ReadEnd Feed(refine::OrderPass& pass) {
+    facts_ = unread_;
+    EventStream& events = Begin();
+    if (!events.is_open()) {
+      facts_.error = events.error();
+      return refine::ReadEnd::kFailed;
+    }
+    side_.mapping_error.reset();
+    side_.erred_at = {};
+    if (side_.mapper) {
+      side_.mapper->Rewind();
+      pass.set_read_operation(OperationReader(side_, &facts_.returns));
+    }
+    OpenNodes open(events.merged(), survey_);
+    pass.set_open_nodes([&] { return open.Get(); });
+    const bool is_at_end = Replay(open, pass) && ReadOn(events, open, pass);
+    if (is_at_end) facts_.error = events.error();
+    if (options_.follow && is_at_end && !events.error() && os::Interrupt::is_met()) {
+      open.Stop();
+      const auto nodes = open.Get();
+      facts_.is_cut_short = !(nodes && nodes->empty()) && !pass.IsFinalSoFar();
+    }
+    pass.set_open_nodes(nullptr);
+    if (facts_.error || (side_.mapping_error && side_.erred_at.index > 0)) return refine::ReadEnd::kFailed;
+    return os::Interrupt::is_met() ? refine::ReadEnd::kInterrupted : refine::ReadEnd::kComplete;
+  }
+
+  [[nodiscard]] const Facts& facts() const { return facts_; }
+  [[nodiscard]] std::optional<EventStream> TakeStream() { return std::move(events_); }
+
+ private:
+  EventStream& Begin() {
+    if (tape_ && tape_->Flush()) return *events_;
+    may_tape_ = may_tape_ && !tape_;
+    tape_.reset();
+    if (std::exchange(is_read_again_, true) && may_tape_) tape_.emplace(*side_.mapping, SpoolMemoryOf(options_));
+    EventStream& events = events_.emplace(first_pass_.Rewind());
+    is_driven_ = events.is_open() && IsExtendedRun(events.merged().header());
+    return events;
+  }
+
+  // These two return whether the pass wants more.
+  bool Replay(OpenNodes& open, refine::OrderPass& pass) {
+    if (!tape_) return true;
+    MappedTape::Reader taped(*tape_);
+    trace::Result<bool> more = taped.Next();
+    for (; more.ok() && *more; more = taped.Next()) {
+      open.Note(taped.where.id, taped.written_kind);
+      if (!is_driven_) facts_.returns.Note(taped.said.event, taped.where);
+      const EventContext context{taped.where, taped.group, is_driven_};
+      if (taped.is_translated) side_.mapper->NoteOperation(taped.said.event, taped.where);
+      const bool wants_more = taped.is_translated ? FeedTranslated(taped.said, context, side_, pass)
+                                                  : FeedMapped(taped.said.event, context, side_, pass);
+      if (!wants_more || taped.where.index == options_.at) break;
+    }
+    facts_.last = taped.where;
+    if (!more.ok()) facts_.error = ToStreamError(more.error());
+    return more.ok() && !*more;
+  }
+
+  bool ReadOn(EventStream& events, OpenNodes& open, refine::OrderPass& pass) {
+    trace::Event* event = nullptr;
+    std::function<void(const observe::SaidEvent*)> keep;
+    if (tape_) keep = [&](const auto* mapped) { tape_->Add(events.where(), events.written().event, *event, mapped); };
+    while ((event = events.Next()) != nullptr) {
+      const trace::Event& written = events.written().event;
+      open.Note(written.id, written.kind);
+      if (!is_driven_) facts_.returns.Note(*event, events.where());
+      const EventContext context{events.where(), written.group, is_driven_};
+      if (!FeedMapped(*event, context, side_, pass, keep) || events.where().index == options_.at) break;
+    }
+    facts_.last = events.where();
+    return event == nullptr;
+  }
+
+  const EventStream& first_pass_;
+  const CheckOptions& options_;
+  SpecSide& side_;
+  NodeSurvey survey_{first_pass_, options_};
+  const Facts unread_;
+  Facts facts_ = unread_;
+  bool is_read_again_;
+  bool may_tape_ = side_.mapper && !options_.follow;
+  bool is_driven_ = false;
+  std::optional<EventStream> events_;
+  std::optional<MappedTape> tape_;  // of all that `events_` has given
 };
-
-// Feeds events until the trace ends, or until the pass needs no more.
-refine::ReadEnd FeedAll(EventStream& events, const CheckOptions& options, NodeSurvey& survey, SpecSide& side,
-                        refine::OrderPass& pass, ReadFacts& reading) {
-  if (!events.is_open()) return refine::ReadEnd::kFailed;
-  side.mapping_error.reset();
-  side.erred_at = {};
-  if (side.mapper) {
-    side.mapper->Rewind();
-    pass.set_read_operation(OperationReader(side, &reading.returns));
-  }
-  OpenNodes open(events.merged(), survey);
-  pass.set_open_nodes([&] { return open.Get(); });
-  const bool is_driven = IsExtendedRun(events.merged().header());
-  trace::Event* event = nullptr;
-  while ((event = events.Next()) != nullptr) {
-    open.Note(events.written().event);
-    if (!is_driven) reading.returns.Note(*event, events.where());
-    const EventContext context{events.where(), events.written().event.group, is_driven};
-    if (!FeedMapped(*event, context, side, pass) || events.where().index == options.at) break;
-  }
-  if (options.follow && event == nullptr && !events.error() && os::Interrupt::is_met()) {
-    open.Stop();
-    const auto nodes = open.Get();
-    reading.is_cut_short = !(nodes && nodes->empty()) && !pass.IsFinalSoFar();
-  }
-  pass.set_open_nodes(nullptr);
-  if (events.error() || (side.mapping_error && side.erred_at.index > 0)) return refine::ReadEnd::kFailed;
-  return os::Interrupt::is_met() ? refine::ReadEnd::kInterrupted : refine::ReadEnd::kComplete;
-}
 
 refine::OrderSetup OrderSetupOf(const SpecSide& side, const trace::Header& header) {
   return {side.loaded.program, header, side.constants, side.search.budget, side.search.eval, side.search.guards};
@@ -195,29 +278,25 @@ bool SearchOrders(const EventStream& first_pass, const CheckOptions& options, re
   if (options.windows.fault == trace::order::PlantedFault::kForgetsOldEdges)
     setup.overlooked = refine::OverlookedDependence::kOldEdges;
   setup.is_audited = options.windows.is_audited;
-  NodeSurvey survey(first_pass, options);
+  // After a rejection, one pass tries to prove it and another to find an order.
+  PassFeeder feeder(first_pass, options, side,
+                    ReturnAudit(observe::ClaimedSpec(*side.loaded.program, setup.header), side.mapper != nullptr),
+                    canonical.verdict == refine::Verdict::kViolates);
+  const refine::ReadTrace read = [&](refine::OrderPass& pass) { return feeder.Feed(pass); };
+  const PassFeeder::Facts& reading = feeder.facts();
   std::optional<StreamError> error;
-  refine::EventReference last;  // that was read
-  const ReadFacts unread{ReturnAudit(observe::ClaimedSpec(*side.loaded.program, setup.header), side.mapper != nullptr)};
-  ReadFacts reading = unread;
-  const refine::ReadTrace read = [&](refine::OrderPass& pass) {
-    EventStream events = first_pass.Rewind();
-    reading = unread;
-    const refine::ReadEnd end = FeedAll(events, options, survey, side, pass, reading);
-    error = events.error();
-    last = events.where();
-    if (last_pass != nullptr) last_pass->emplace(std::move(events));
-    return end;
-  };
   if (auto outcome = refine::CheckAllOrders(std::move(setup), read, {{std::move(canonical), side.c.frontier}})) {
     result = std::move(outcome->result);
     side.c.frontier = std::move(outcome->states);
     side.add_repairs = std::move(outcome->add_repairs);
-    if (side.mapping_error) side.erred_at = result.bad_input ? result.failed_at.value_or(last) : last;
-    error.reset();
+    if (side.mapping_error) side.erred_at = result.bad_input ? result.failed_at.value_or(reading.last) : reading.last;
     if (reading.is_cut_short) WithdrawViolationOfPrefix(result);
     if (result.verdict == refine::Verdict::kConforms) AddReadWarnings(reading.returns.Doubts(), result);
+  } else {
+    error = reading.error;
   }
+  if (std::optional<EventStream> events = feeder.TakeStream(); events && last_pass != nullptr)
+    last_pass->emplace(std::move(*events));
   if (error) refine::VerdictBuilder::RejectInput(result, error->bad, error->where);
   return !side.CloseMapping(!result.bad_input) && !error;
 }

@@ -49,7 +49,7 @@ void ReportOtherModel(const load::OtherModel& other, const std::string& config_f
 
 SpecSide SpecSide::Load(const std::string& target, const std::string& trace_path, const trace::Header& header,
                         const CheckOptions& options, const load::MappingFiles& mappings, tla::SourceMap& sources,
-                        bool is_one_of_several) {
+                        bool is_one_of_several, SharedLog* shared) {
   SpecSide side;
   side.search = SearchSettingsOf(options);
   tla::Diagnostics diagnostics;
@@ -73,7 +73,7 @@ SpecSide SpecSide::Load(const std::string& target, const std::string& trace_path
     side.Fail({"bad-spec", "the specification cannot be read", "", "", "see the diagnostics"});
   } else {
     if (const resolve::ResolvedSpec* module = mappings.Find(side.loaded.program->spec->name))
-      side.loaded.program = WithLogLines(side.loaded.program, *module, trace_path, header, options);
+      side.loaded.program = WithLogLines(side.loaded.program, *module, trace_path, header, options, shared);
     side.c.program = side.loaded.program;
     side.StartChecker(header, options, mappings, sources);
   }

@@ -23,6 +23,8 @@
 
 namespace kelpie::driver {
 
+class SharedLog;  // log/log_lines.h
+
 struct SpecSide {
   load::LoadedSpec loaded;
   eval::ConstantValues constants;
@@ -41,7 +43,7 @@ struct SpecSide {
   [[nodiscard]] static SpecSide Load(const std::string& target, const std::string& trace_path,
                                      const trace::Header& header, const CheckOptions& options,
                                      const load::MappingFiles& mappings, tla::SourceMap& sources,
-                                     bool is_one_of_several);
+                                     bool is_one_of_several, SharedLog* shared = nullptr);
 
   [[nodiscard]] bool is_judged() const { return !checker || checker->is_final() || mapping_error; }
   [[nodiscard]] bool is_over() const { return !checker || !checker->wants_more() || mapping_error; }

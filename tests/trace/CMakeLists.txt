@@ -22,7 +22,7 @@ kelpie_test(trace_file_test
 
 kelpie_test(trace_order_test
   SOURCES order_test.cpp order_law_test.cpp long_merge_test.cpp log_formats_test.cpp log_records_test.cpp
-          time_sort_test.cpp support.cpp
+          time_sort_test.cpp spool_test.cpp support.cpp
   DEPENDS trace/order trace/file trace/value)
 kelpie_test(trace_record_test
   SOURCES record_test.cpp record_live_test.cpp record_threads_test.cpp record_kill_test.cpp record_loss_test.cpp

@@ -13,6 +13,6 @@ kelpie_room(trace/file
           log/collected_log.cpp log/field_list.cpp log/line_pairs.cpp log/log_text.cpp log/loose_json.cpp log/otlp.cpp log/table.cpp
           log/stamp_order.cpp log/related_logs.cpp
           log/time_direction.cpp log/time_stamp.cpp log/file_times.cpp log/log_family.cpp log/inner_lines.cpp
-          log/line_split.cpp log/continued_lines.cpp log/loss_notice.cpp log/log_parts.cpp log/table_header.cpp
+          log/line_split.cpp log/continued_lines.cpp log/loss_notice.cpp log/log_parts.cpp log/table_header.cpp spool.cpp
   DEPENDS trace/value
   LINKS ${ISAL_LIBRARY} ${ZSTD_LIBRARY})

@@ -85,6 +85,14 @@ class Input {
     next.counts_ = counts_;
     *this = std::move(next);
   }
+  // For a reader that replays what another one has read: the input has no more bytes, and tells of that one's place.
+  // An empty path stands for the present one.
+  void StandAt(std::string_view path, const InputCounts& counts) {
+    if (!path.empty()) path_ = path;
+    counts_ = counts;
+    begin_ = end_;
+    ended_ = true;
+  }
 
  private:
   struct Packed {

@@ -1,10 +1,12 @@
 #include "trace/file/line_source.h"
 
 #include <algorithm>
+#include <bit>
 #include <utility>
 
 #include "trace/file/json_write.h"
 #include "trace/file/log/log_text.h"
+#include "trace/file/run.h"
 #include "trace/file/unusable_return.h"
 #include "trace/value/doubt_kind.h"
 #include "trace/value/reserved_names.h"
@@ -30,6 +32,8 @@ Place LineSource::PlaceOf(std::uint64_t column) const {
 }
 
 Status LineSource::Start() {
+  UseCache();
+  if (Status begun = BeginReplay(); replay_) return begun;
   Result<bool> found = ReadRecord();
   if (!found.ok()) return found.TakeError();
   if (!*found) return Status();
@@ -43,6 +47,7 @@ Status LineSource::Start() {
   }
   header_ = std::move(line_.header);
   has_header_ = true;
+  LeaveCache();
   records_.ReadEventsOnly();
   records_.Consume(&InputCounts::framing_bytes);
   Result<std::uint64_t> minor = MinorVersionOf(header_.format);
@@ -61,11 +66,56 @@ Status LineSource::Start() {
   return Status();
 }
 
+void LineSource::UseCache() {
+  const ReaderOptions& o = options_;
+  if (!o.cache || !o.is_foreign || o.wait || o.salvage || o.skip_text || line_options_.own_fields != 0 ||
+      IsReadOnce(path_))
+    return;
+  cache_key_ = std::to_string(o.buffer_bytes) + (o.is_verbatim ? "v" : "r") + path_;
+  for (const std::string& part : o.log.later_parts) cache_key_.append(1, '\0').append(part);
+  replayed_ = o.cache->FindLog(cache_key_);
+  if (!replayed_) recording_ = o.cache->BeginLog(cache_key_, o.is_read_again);
+}
+
+Status LineSource::BeginReplay() {
+  const bool is_causal = options_.envelope && options_.envelope->is_causal;
+  if (!replayed_ || replayed_->is_causal.value_or(is_causal) != is_causal) return Status();
+  recording_.reset();
+  replay_.emplace(replayed_->lines);
+  const std::uint64_t given_count = std::exchange(line_count_, 0);
+  const auto is_given = [&](const auto& warning) { return warning.first < given_count; };
+  replayed_warning_count_ = static_cast<std::size_t>(std::ranges::count_if(replayed_->warnings, is_given));
+  for (LocatedEvent given; line_count_ < given_count;) {
+    Result<bool> more = ReplayLine(given);
+    if (!more.ok() || !*more) return more.ok() ? Status() : more.TakeError();
+  }
+  return Status();
+}
+
 Result<bool> LineSource::Next(LocatedEvent& out, LeftOut& left_out) {
+  // LogLines reads the whole log when the check has just begun.
+  if (!cache_key_.empty() && !replayed_ && std::has_single_bit(line_count_)) {
+    replayed_ = options_.cache->FindLog(cache_key_);
+    if (Status begun = BeginReplay(); !begun.ok()) return begun.TakeError();
+  }
+  Result<bool> found = replay_ ? ReplayLine(out) : ParseLine(out);
+  if (found.ok() && !*found) direction_.End();
+  if (!found.ok() || !*found) return found;
+  out.has_plain_clock = line_.has_plain_clock;
+  left_out = {.node = !line_.has_node, .incarnation = !line_.has_incarnation, .seq = !line_.has_seq};
+  if (options_.is_foreign || out.has_plain_clock) {
+    Status finished = FinishLogEvent(out, left_out);
+    if (!finished.ok()) return finished.TakeError();
+  }
+  if (!replay_) records_.Consume(&InputCounts::record_bytes);
+  return true;
+}
+
+Result<bool> LineSource::ParseLine(LocatedEvent& out) {
   if (!is_first_pending_) {
     line_.event = std::move(out.event);  // for its memory
     Result<bool> found = ReadRecord();
-    if (found.ok() && !*found) direction_.End();
+    if (found.ok() && !*found && !cache_key_.empty()) RecordLine(nullptr);
     if (!found.ok() || !*found) return found;
     if (line_.is_header) {
       return Error{.kind = ErrorKind::kMisplacedHeader,
@@ -77,14 +127,67 @@ Result<bool> LineSource::Next(LocatedEvent& out, LeftOut& left_out) {
   out.event = std::move(line_.event);
   out.offset = records_.offset();
   out.line = records_.line();
-  out.has_plain_clock = line_.has_plain_clock;
-  left_out = {.node = !line_.has_node, .incarnation = !line_.has_incarnation, .seq = !line_.has_seq};
-  if (options_.is_foreign || out.has_plain_clock) {
-    Status finished = FinishLogEvent(out, left_out);
-    if (!finished.ok()) return finished.TakeError();
-  }
-  records_.Consume(&InputCounts::record_bytes);
+  if (!options_.is_foreign && !line_.has_plain_clock) return true;
+  const Record& record = records_.record();
+  facts_ = {record.text, record.source,
+            record.translation != nullptr ? record.translation->continuation : Continuation(),
+            record.form == Record::Form::kText};
+  out.event.log = log_;
+  if (options_.is_foreign && (record.translation != nullptr || !record.prefix.empty() || line_.has_numeric_node))
+    out.event.log = std::make_shared<const LogLine>(DescribeLine(out.event));
+  if (record.form == Record::Form::kEdn && may_disown()) ReadJepsenKind(out.event);
+  if (recording_) RecordLine(&out);
+  ++line_count_;
   return true;
+}
+
+// Null stands for the end of the log. ReplayLine reads the entries.
+void LineSource::RecordLine(const LocatedEvent* line) {
+  if (recording_) {
+    InputCounts n = input_.counts();
+    if (line == nullptr && torn_offset_) n.skipped_bytes += input_.data().size();
+    const bool is_new_part = recorded_path_ != input_.path();
+    if (is_new_part) recorded_path_ = input_.path();
+    recording_->lines.Append(is_new_part ? recorded_path_ : std::string_view(), n.bytes, n.record_bytes, n.blank_bytes,
+                             n.framing_bytes, n.skipped_bytes, line != nullptr);
+  }
+  if (line == nullptr) {
+    if (recording_) recording_->cut = records_.cut();
+    if (recording_ && !recording_->lines.Flush()) recording_.reset();
+    return options_.cache->EndLog(cache_key_, std::exchange(recording_, nullptr));
+  }
+  recording_->lines.Append(line->event, line->offset, line->line, line_.has_node, line_.has_incarnation, line_.has_seq,
+                           line_.has_plain_clock, names_events_, facts_.text, facts_.source.resource,
+                           facts_.source.scope, facts_.continuation.role, facts_.is_text);
+  if (facts_.source.resource != 0) recording_->is_causal = options_.envelope && options_.envelope->is_causal;
+}
+
+Result<bool> LineSource::ReplayLine(LocatedEvent& out) {
+  const auto& warnings = replayed_->warnings;
+  for (std::size_t& i = replayed_warning_count_; i < warnings.size() && warnings[i].first <= line_count_; ++i)
+    Warn(warnings[i].second);
+  Result<bool> more = replay_->Next();
+  if (!more.ok() || !*more) return more;
+  std::string_view path;
+  InputCounts n;
+  bool is_line = false;
+  replay_->Read(path, n.bytes, n.record_bytes, n.blank_bytes, n.framing_bytes, n.skipped_bytes, is_line);
+  input_.StandAt(path, n);
+  if (!is_line) return NoteCut(false);
+  more = replay_->Next();
+  if (!more.ok()) return more;
+  replay_->Read(out.event, out.offset, out.line, line_.has_node, line_.has_incarnation, line_.has_seq,
+                line_.has_plain_clock, names_events_, facts_.text, facts_.source.resource, facts_.source.scope,
+                facts_.continuation.role, facts_.is_text);
+  ++line_count_;
+  return true;
+}
+
+void LineSource::WarnOfRecord(ReadWarning warning) {
+  constexpr std::size_t kRecordedWarningsMax = 1'000;
+  if (recording_ && recording_->warnings.size() == kRecordedWarningsMax) recording_.reset();
+  if (recording_) recording_->warnings.emplace_back(line_count_, warning);
+  Warn(std::move(warning));
 }
 
 Result<Resumed> LineSource::Resume() {
@@ -116,6 +219,11 @@ Result<bool> LineSource::ReadRecord() {
 bool LineSource::Parse(JsonFailure& failure) {
   const Record& record = records_.record();
   if (!options_.is_foreign) return ReadJsonLine(record.json, line_options_, line_, failure);
+  if (record.has_values) {
+    if (!ReadJsonFields("{}", options_.depth_max, line_, failure)) return false;
+    records_.TakeValues(line_.event.claims[0].args.named);
+    return true;
+  }
   if (options_.is_verbatim || record.form == Record::Form::kText || record.form == Record::Form::kNamed)
     return ReadJsonFields(record.json, options_.depth_max, line_, failure);
   LineOptions options = line_options_;
@@ -143,7 +251,7 @@ bool LineSource::SkipText() {
 }
 
 Result<bool> LineSource::NoteCut(Result<bool> found) {
-  if (const std::optional<Place>& cut = records_.cut()) {
+  if (const std::optional<Place>& cut = replay_ ? replayed_->cut : records_.cut()) {
     torn_offset_ = cut->offset;
     torn_line_ = cut->line;
     torn_file_ = cut->file;
@@ -152,17 +260,12 @@ Result<bool> LineSource::NoteCut(Result<bool> found) {
 }
 
 Status LineSource::FinishLogEvent(LocatedEvent& out, LeftOut& left_out) {
-  const Record& record = records_.record();
   Event& event = out.event;
-  event.log = log_;
-  const bool is_text = record.form == Record::Form::kText;
-  if (options_.is_foreign && (record.translation != nullptr || !record.prefix.empty() || line_.has_numeric_node))
-    event.log = std::make_shared<const LogLine>(DescribeLine(event));
-  if (record.form == Record::Form::kEdn && may_disown()) ReadJepsenKind(event);
+  const Record record{.text = facts_.text, .source = facts_.source};
   if (options_.envelope) {
     out.file = input_.path();
     Status read = options_.envelope->Read(out);
-    const Continuation continuation = record.translation != nullptr ? record.translation->continuation : Continuation();
+    const Continuation continuation = facts_.continuation;
     if (!read.ok() && continuation.role == Continuation::Role::kRecord) return read;
     const bool is_read = read.ok();
     if (!is_read) {
@@ -186,10 +289,10 @@ Status LineSource::FinishLogEvent(LocatedEvent& out, LeftOut& left_out) {
   if (options_.keeps_stamps) out.stamp_ns = clock_.Read(event, text);
   if (stamps_ && !options_.stamp_order->misplaced_noise.empty()) out.file = input_.path();
   if (stamps_) stamps_->Apply(out, text, is_numbered, record.source.resource != 0);
-  if ((is_text || options_.is_verbatim || options_.wait) && event.id.node.empty()) event.id.node = options_.log.name;
+  if ((facts_.is_text || options_.is_verbatim || options_.wait) && event.id.node.empty()) event.id.node = options_.log.name;
   if (out.has_plain_clock && !options_.allows_plain_clocks) {
     return Error{.kind = ErrorKind::kMixedForms,
-                 .place = PlaceOf(0),
+                 .place = PlaceOf(out),
                  .message = "a vclock of plain counters has a meaning only among all events of the run",
                  .hint = "`kelpie trace merge` orders such a run and writes it as one file"};
   }
@@ -269,7 +372,7 @@ Status LineSource::CheckTime(LocatedEvent& out) {
     return Status();
   }
   return Error{.kind = ErrorKind::kTimeOrder,
-               .place = PlaceOf(0),
+               .place = PlaceOf(out),
                .message = "the log runs backwards: the time of this line is before that of line " +
                           std::to_string(line) + " of its node, by more than `clock_error`",
                .hint = "put the oldest line first, for example with `tac`; if only the time stamps are out of order, "
@@ -307,7 +410,7 @@ Status LineSource::CheckCounter(const LocatedEvent& out) {
   const std::int64_t before = std::exchange(last->second, *out.counter);
   if (is_new || before < *out.counter) return Status();
   return Error{.kind = ErrorKind::kSequenceRepeat,
-               .place = PlaceOf(0),
+               .place = PlaceOf(out),
                .message = "the seq of LogFields does not increase, and the lines are read in the order of the file",
                .found = std::to_string(*out.counter),
                .expected = "more than " + std::to_string(before),
@@ -335,6 +438,7 @@ void LineSource::NoteIrregularSeq(Error& error) {
 }
 
 void LineSource::AddOwnField(std::string_view field, const Place& place) {
+  LeaveCache();
   line_options_.own_fields |= FieldsThatNeed(field);
   if (field == "node") names_nodes_ = false;
   log_ = std::make_shared<const LogLine>(LogLine{.own_fields = NamesOfFields(line_options_.own_fields)});

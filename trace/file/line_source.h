@@ -19,6 +19,7 @@
 #include "trace/file/event_source.h"
 #include "trace/file/input.h"
 #include "trace/file/json_read.h"
+#include "trace/file/log/log_cache.h"
 #include "trace/file/log/record_reader.h"
 #include "trace/file/log/stamp_order.h"
 #include "trace/file/log/time_direction.h"
@@ -39,6 +40,27 @@ class LineSource final : public EventSource {
   void NoteIrregularSeq(Error& error);
 
  private:
+  // What the order of a line depends on, beside its event.
+  struct LineFacts {
+    std::string_view text;
+    RecordSource source;
+    Continuation continuation;
+    bool is_text = false;
+  };
+
+  // Looks for a recording of the log, or else may begin one.
+  void UseCache();
+  void LeaveCache() {
+    cache_key_.clear();
+    recording_.reset();
+  }
+  // Goes on in the recording, if one was found that fits.
+  [[nodiscard]] Status BeginReplay();
+  // These two give the next line as it is written, in line_ and facts_. False at the end of the log.
+  [[nodiscard]] Result<bool> ParseLine(LocatedEvent& out);
+  [[nodiscard]] Result<bool> ReplayLine(LocatedEvent& out);
+  void RecordLine(const LocatedEvent* line);
+  void WarnOfRecord(ReadWarning warning);
   // Parses the next record that is not skipped into line_. False at the end of the log.
   [[nodiscard]] Result<bool> ReadRecord();
   [[nodiscard]] bool Parse(JsonFailure& failure);
@@ -58,14 +80,26 @@ class LineSource final : public EventSource {
   void AddOwnField(std::string_view field, const Place& place);
   [[nodiscard]] bool may_disown() const { return options_.is_foreign && !options_.is_verbatim && !has_header_; }
   [[nodiscard]] Place PlaceOf(std::uint64_t column) const;
+  [[nodiscard]] Place PlaceOf(const LocatedEvent& line) const {
+    return {.file = input_.path(), .line = line.line, .offset = line.offset};
+  }
 
   Input& input_;
   ReaderOptions options_;
   std::string path_ = input_.path();  // of the first part
-  RecordReader records_{input_, options_, [this](ReadWarning warning) { Warn(std::move(warning)); }};
+  RecordReader records_{input_, options_, [this](ReadWarning warning) { WarnOfRecord(std::move(warning)); }};
   LineOptions line_options_{.depth_max = options_.depth_max, .is_foreign = options_.is_foreign, .is_lenient = true};
   bool is_first_pending_ = false;  // the first line is an event and was not handed out
   ParsedLine line_;
+  LineFacts facts_;
+
+  std::string cache_key_;  // empty: the log is not cached
+  std::shared_ptr<ParsedLog> recording_;
+  std::string recorded_path_ = path_;
+  std::shared_ptr<const ParsedLog> replayed_;
+  std::optional<TapeReader> replay_;
+  std::uint64_t line_count_ = 0;
+  std::size_t replayed_warning_count_ = 0;
 
   std::shared_ptr<const LogLine> log_;  // what all lines share; null: nothing
   Seen used_fields_ = 0;                // that had their reserved meaning in a line so far

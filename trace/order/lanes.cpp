@@ -69,7 +69,7 @@ Result<Lanes> Lanes::Open(const std::vector<std::string>& paths, const LaneOptio
   }
   Status sorted = lanes.SortOwnFiles();
   if (!sorted.ok()) return sorted.TakeError();
-  lanes.unread_entries_ = file::UnreadEntries(paths, read);
+  lanes.unread_entries_ = file::UnreadEntriesOnce(paths, read, options.reader);
   lanes.unread_entries_.insert(lanes.unread_entries_.end(), of_parts.begin(), of_parts.end());
   return lanes;
 }

@@ -8,6 +8,7 @@
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/log/line_use.h"
 #include "checker/driver/log/log_fields.h"
+#include "checker/driver/log/log_lines.h"
 #include "checker/load/spec_choice.h"
 #include "checker/os/interrupt.h"
 #include "checker/os/worker_pool.h"
@@ -34,9 +35,11 @@ TraceInput::TraceInput(Reading reading, CheckOptions options, InputSource source
       options_(std::move(options)),
       following_(source.following),
       own_fields_(std::make_shared<trace::file::OwnFields>(given_.own_fields)),
-      pipe_copy_(std::move(source.copy)) {
+      pipe_copy_(std::move(source.copy)),
+      is_corrected_(source.is_corrected) {
   KELPIE_ASSERT(options_.follow == (following_ != nullptr), "exactly a followed trace has something to wait with");
   if (following_ != nullptr) follower_ = following_->NewFollower(path(), !options_.maps.empty());
+  if (!shared_ && is_complete_file()) shared_ = std::make_shared<SharedLog>(options_);
   if (given_.is_file_order) options_.order = LineOrder::kFile;
   options_.constants.insert(options_.constants.end(), given_.constants.begin(), given_.constants.end());
   if (source.takes_shortcuts) is_scattered_ = std::make_shared<std::atomic<bool>>(false);
@@ -56,6 +59,7 @@ trace::order::MergeOptions TraceInput::MergeOptionsOfReading() const {
   reader.keeps_stamps = reader.keeps_stamps || given_.keeps_stamps;
   if (given_.is_plain_log) reader.is_foreign = reader.is_verbatim = true;
   reader.own_fields = own_fields_;
+  if (shared_) reader.cache = shared_->cache;
   if (pipe_copy_) reader.copy = PipeCopy::Writer(pipe_copy_);
   return merge;
 }
@@ -109,6 +113,7 @@ Reading TraceInput::corrected_reading() const {
   Reading reading = given_;
   reading.sorts_by_time = sorts_by_time_;
   reading.own_fields = *own_fields_;
+  reading.shared = shared_;
   return reading;
 }
 
@@ -121,8 +126,14 @@ bool TraceInput::MustSortByTime(const std::vector<report::CheckCase>& cases) {
   const auto goes_back = [](const report::CheckCase& c) {
     return c.result.bad_input && c.result.bad_input->code == trace::CodeOf(trace::ErrorKind::kTimeOrder);
   };
-  return has_log_fields_ && is_complete_file() && !options_.checkpoint.is_wanted() &&
-         std::ranges::any_of(cases, goes_back) && !std::exchange(sorts_by_time_, true);
+  if (!has_log_fields_ || !is_complete_file() || options_.checkpoint.is_wanted() || sorts_by_time_) return false;
+  // Only a pass has seen every line.
+  const auto conforms = [](const report::CheckCase& c) { return c.result.verdict == refine::Verdict::kConforms; };
+  const bool may_read_on = is_scattered_ && std::ranges::none_of(cases, conforms) && !os::Interrupt::is_met() &&
+                           !refine::TimeLimit::IsReached(options_.budget.time_limit);
+  sorts_by_time_ =
+      std::ranges::any_of(cases, goes_back) || (may_read_on && GoesBackInTime(path(), reading_.lanes.reader));
+  return sorts_by_time_;
 }
 
 // True once if states that were dropped early might decide one of the cases. Later checkers keep them.
@@ -137,7 +148,9 @@ bool TraceInput::NeedsAllStates(const std::vector<report::CheckCase>& cases) {
 
 SpecSide TraceInput::LoadSide(const std::string& spec_file) {
   if (loaded_side_ && loaded_side_->c.spec_file == spec_file) return *std::exchange(loaded_side_, std::nullopt);
-  SpecSide side = SpecSide::Load(spec_file, path(), header_, options_, mappings(), *sources_, spec_files_.size() > 1);
+  // With several mappings, LogLines may find another header in a table than the check does.
+  SpecSide side = SpecSide::Load(spec_file, path(), header_, options_, mappings(), *sources_, spec_files_.size() > 1,
+                                 options_.maps.size() == 1 ? shared_.get() : nullptr);
   side.c.sources = sources_;
   if (side.mapping) side.mapping->ReadAs(given_.line_choices);
   if (side.checker && allows_early_narrowing_) side.checker->AllowEarlyNarrowing(has_narrowed_early_);
@@ -217,9 +230,10 @@ TraceInput::Failure TraceInput::UseLogFields() {
   }
   const auto is_step = [&side](const trace::file::LocatedEvent& line) { return side.mapper->IsStep(line); };
   // A checkpoint counts on the order of the lines that it covers.
-  const TimeSorting sorting = options_.follow || options_.checkpoint.is_wanted() ? TimeSorting::kNever
-                              : sorts_by_time_                                   ? TimeSorting::kAlways
-                                                                                 : TimeSorting::kIfNeeded;
+  TimeSorting sorting = TimeSorting::kIfNeeded;
+  if (is_corrected_) sorting = is_scattered_ ? TimeSorting::kIfFound : TimeSorting::kIfNeededEarly;
+  if (sorts_by_time_) sorting = TimeSorting::kAlways;
+  if (options_.follow || options_.checkpoint.is_wanted()) sorting = TimeSorting::kNever;
   const auto bind = [&] {
     return BindLogFields(side.mapping->module(), *sources_, side.search.eval, options_.order, path(), is_step, reading_,
                          sorting);

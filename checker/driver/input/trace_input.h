@@ -37,6 +37,8 @@ struct InputSource {
   // The merge trusts its window, and the checkers of a finished file drop states early
   // (refine/backtrack/adaptive_search.h). The caller has to check again whenever TraceInput::Correct says so.
   bool takes_shortcuts = false;
+  // The caller reads to the end and asks TraceInput::Correct, so a time that goes back need not be sought in advance.
+  bool is_corrected = false;
 };
 
 class TraceInput {
@@ -120,6 +122,7 @@ class TraceInput {
 
   const Reading given_;
   CheckOptions options_;
+  std::shared_ptr<SharedLog> shared_ = given_.shared;  // null: the log may still change
   Following* following_;
   trace::file::Follower::Wait follower_;  // of following_; it keeps the files from one Open to the next
   std::shared_ptr<trace::file::OwnFields> own_fields_;
@@ -131,6 +134,7 @@ class TraceInput {
   std::optional<load::MappingFiles> mappings_;
   std::shared_ptr<PipeCopy> pipe_copy_;
   bool sorts_by_time_ = given_.sorts_by_time;
+  bool is_corrected_;
   bool has_log_fields_ = false;
   bool allows_early_narrowing_ = false;
   bool has_narrowed_early_ = false;

@@ -545,7 +545,8 @@ class LogFields final : public trace::file::Envelope {
 
 // The clock error belongs to the header of the trace, and its unit shows in the first time stamp. A log that runs
 // backwards must be refused before its first line is found to violate.
-trace::Status PreviewTimes(const std::string& path, trace::file::ReaderOptions options, const LogFields& fields) {
+trace::Status PreviewTimes(const std::string& path, trace::file::ReaderOptions options, const LogFields& fields,
+                           std::uint64_t lines_max) {
   std::error_code ignored;
   const bool checks_time =
       fields.checks_time() && !trace::file::IsReadOnce(path) && std::filesystem::exists(path, ignored);
@@ -561,10 +562,15 @@ trace::Status PreviewTimes(const std::string& path, trace::file::ReaderOptions o
   trace::Result<trace::file::Logs> logs = trace::file::ListLogs(path, options);
   if (!logs.ok()) return logs.TakeError();
   trace::file::LocatedEvent line;
-  for (const trace::file::Log& log : logs->all) {
+  for (trace::file::Log& log : logs->all) {
+    if (lines_max == 0 && fields.clock().has_unit()) break;
+    log.options.is_read_again = checks_time && lines_max > 0;
     auto reader = trace::file::TraceReader::Open(log.path, log.options);
     if (!reader.ok()) return reader.TakeError();
-    for (std::uint64_t count = 0; fields.needs_time_unit() || (checks_time && count < kPreviewedLines); ++count) {
+    const auto is_wanted = [&](std::uint64_t count) {
+      return checks_time && (count < lines_max || (count < kPreviewedLines && !fields.clock().has_unit()));
+    };
+    for (std::uint64_t count = 0; fields.needs_time_unit() || is_wanted(count); ++count) {
       trace::Result<bool> more = reader->Next(line);
       // Other errors are reported when the check reaches them, because an earlier violation outranks them.
       if (!more.ok() && (fields.needs_time_unit() || more.error().kind == trace::ErrorKind::kTimeOrder))
@@ -603,6 +609,13 @@ trace::Status OrderByStamps(const std::string& path, std::int64_t clock_error_ns
 
 }  // namespace
 
+bool GoesBackInTime(const std::string& path, const trace::file::ReaderOptions& options) {
+  const auto* const fields = dynamic_cast<const LogFields*>(options.envelope.get());
+  if (fields == nullptr || !fields->may_sort() || !fields->time_decrease_max) return false;
+  const trace::Status status = PreviewTimes(path, options, *fields, UINT64_MAX);
+  return !status.ok() && status.error().kind == trace::ErrorKind::kTimeOrder;
+}
+
 trace::Status BindLogFields(const std::shared_ptr<const program::Program>& module, const tla::SourceMap& sources,
                             const eval::EvalOptions& options, LineOrder order, const std::string& path,
                             const trace::file::IsStep& is_step, trace::order::MergeOptions& reading,
@@ -626,7 +639,11 @@ trace::Status BindLogFields(const std::shared_ptr<const program::Program>& modul
   if (fields->states_order) reader.reports_each_late_line = false;
   if (fields->stamp_error_ns) status = OrderByStamps(path, *fields->stamp_error_ns, is_step, reader);
   if (!status.ok()) return status;
-  status = PreviewTimes(path, reader, *fields);
+  status = PreviewTimes(path, reader, *fields,
+                        !fields->may_sort()                 ? kPreviewedLines
+                        : sorting == TimeSorting::kIfNeeded ? UINT64_MAX
+                        : sorting == TimeSorting::kIfFound  ? 0
+                                                            : kPreviewedLines);
   const bool goes_back = !status.ok() && status.error().kind == trace::ErrorKind::kTimeOrder;
   const bool is_wanted = sorting == TimeSorting::kAlways || goes_back || fields->clock().has_only_cyclic_times();
   if (is_wanted && sorting != TimeSorting::kNever && fields->may_sort() && !trace::file::IsReadOnce(path)) {

@@ -20,8 +20,10 @@ namespace kelpie::driver {
 
 // Whether `time` with `clock_error` sorts the lines, as their stamps would.
 enum class TimeSorting : std::uint8_t {
-  kIfNeeded,  // if the first lines of a log go back by more than the clock error, or if the times have no year
-  kAlways,    // unless LogFields or the options state another order
+  kIfNeeded,       // if a line of a log goes back by more than the clock error, or if the times have no year
+  kIfNeededEarly,  // the same for its first lines; the caller starts over with kAlways if a later one goes back
+  kIfFound,        // the caller also starts over if GoesBackInTime says so, and no line is read for it
+  kAlways,         // unless LogFields or the options state another order
   kNever,
 };
 
@@ -32,5 +34,8 @@ enum class TimeSorting : std::uint8_t {
                                           LineOrder order, const std::string& path, const trace::file::IsStep& is_step,
                                           trace::order::MergeOptions& reading,
                                           TimeSorting sorting = TimeSorting::kIfNeeded);
+
+// Whether a `time` of the finished log goes back by more than its clock error. It reads all lines.
+[[nodiscard]] bool GoesBackInTime(const std::string& path, const trace::file::ReaderOptions& options);
 
 }  // namespace kelpie::driver

@@ -14,6 +14,7 @@
 #include "checker/observe/event_value.h"
 #include "checker/observe/observer.h"
 #include "trace/file/log/inner_lines.h"
+#include "trace/file/log/log_cache.h"
 #include "trace/file/log/log_folder.h"
 #include "trace/file/run.h"
 #include "trace/file/trace_reader.h"
@@ -84,6 +85,12 @@ class LogLinesReader final : public program::LogSource {
     reading_.envelope = nullptr;
     reading_.own_fields = nullptr;
     reading_.reads_field = [use](const std::string& field) { return use.MayRead(field); };
+  }
+
+  // Under LogFields the check reads the lines verbatim too.
+  void UseCache(std::shared_ptr<trace::file::LogCache> cache, bool has_log_fields) {
+    reading_.cache = std::move(cache);
+    reading_.is_read_again = has_log_fields && used_count_ == kAllLogLines;
   }
 
   eval::Result<eval::Value> Lines(std::size_t count_max) override {
@@ -212,15 +219,35 @@ class LogLinesReader final : public program::LogSource {
 
 }  // namespace
 
+std::size_t SpoolMemoryOf(const CheckOptions& options) {
+  constexpr std::size_t kMemoryBytes = 1U << 20U;
+  return options.windows.events > 0 ? 0 : kMemoryBytes;
+}
+
+SharedLog::SharedLog(const CheckOptions& options)
+    : cache(std::make_shared<trace::file::LogCache>(SpoolMemoryOf(options))) {}
+
+SharedLog::~SharedLog() { cache->Close(); }
+
 std::shared_ptr<const program::Program> WithLogLines(std::shared_ptr<const program::Program> program,
                                                      const resolve::ResolvedSpec& module, const std::string& path,
-                                                     const trace::Header& header, const CheckOptions& options) {
+                                                     const trace::Header& header, const CheckOptions& options,
+                                                     SharedLog* shared) {
   const std::optional<std::uint64_t> used_count = CountUsedLines(module);
   if (!used_count) return program;
   auto with_log = std::make_shared<program::Program>(*program);
-  with_log->log =
-      std::make_shared<LogLinesReader>(program, path, *used_count, LineUse(module),
-                                       observe::ValueReader(observe::ModelValueNames(*program, header)), options);
+  const program::LogWords names = observe::ModelValueNames(*program, header);
+  const auto reader = std::make_shared<LogLinesReader>(program, path, *used_count, LineUse(module),
+                                                       observe::ValueReader(names), options);
+  with_log->log = reader;
+  if (shared == nullptr) return with_log;
+  reader->UseCache(shared->cache, module.FindDefinition("LogFields").has_value());
+  std::string key = path + '\0' + module.name;
+  for (const auto* words : {&names.model_values, &names.strings, &names.fields}) {
+    for (const std::string& word : *words) key.append(1, '\0').append(word);
+    key += '\n';
+  }
+  with_log->log = shared->log_lines.try_emplace(key, reader).first->second;
   return with_log;
 }
 

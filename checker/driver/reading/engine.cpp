@@ -24,6 +24,7 @@ void DropDoubtsThatStampsSettle(const trace::file::StampOrder& order, refine::Ch
 
 std::unique_ptr<TraceInput> InputFor(const Engine& engine, Reading reading, CheckOptions options, InputSource source) {
   source.takes_shortcuts = engine.kind == Engine::Kind::kWholeLog;
+  source.is_corrected = options.at == 0;
   return std::make_unique<TraceInput>(std::move(reading), std::move(options), std::move(source));
 }
 

@@ -16,6 +16,8 @@
 
 namespace kelpie::driver {
 
+class SharedLog;  // log/log_lines.h
+
 struct Reading {
   std::string path;                           // a file, a folder or "-"
   std::vector<std::string> later_parts = {};  // `path` is then the oldest part of a rotated log
@@ -32,6 +34,8 @@ struct Reading {
   // These two are what a restart corrects.
   bool sorts_by_time = false;  // a late line of the log goes back by more than the clock error of LogFields
   trace::file::OwnFields own_fields = {};
+  // What checks under other readings have parsed, which changes no result. Null: this is the first.
+  std::shared_ptr<SharedLog> shared = {};
 };
 
 }  // namespace kelpie::driver

@@ -102,6 +102,7 @@ bool NamesException(std::string_view line) {
 
 // What a collector has put before an indented line, and the rest.
 std::pair<std::string_view, std::string_view> SplitAtIndentation(std::string_view line) {
+  if (line.find('\t') == kAbsent && line.find("  ") == kAbsent) return {{}, line};
   const std::string_view head = line.substr(0, std::min(line.find_first_of("\"(={"), kPrefixBytesMax));
   const std::size_t gap = std::max(head.rfind("  ") + 1, head.rfind('\t') + 1);
   const std::size_t end = gap == 0 ? 0 : head.find_last_not_of(" \t", gap - 1) + 1;

@@ -38,6 +38,7 @@ FileTimes::FileTimes(ReaderOptions options)
     : options_(std::move(options)), lines_max_(options_.log_limits.origin_lines_max) {
   constexpr std::size_t kBufferBytes = 16U << 10U;
   options_.is_verbatim = options_.allows_plain_clocks = true;
+  options_.cache = nullptr;
   options_.envelope = nullptr;
   options_.own_fields = nullptr;
   options_.stamp_order = nullptr;

@@ -5,6 +5,7 @@
 #include <span>
 #include <utility>
 
+#include "trace/file/json_value.h"
 #include "trace/file/log/log_text.h"
 #include "trace/file/log/loose_json.h"
 
@@ -59,10 +60,29 @@ std::size_t SingleQuotedSize(std::string_view text) {
   return 0;
 }
 
+bool IsJsonLiteral(std::string_view value) {
+  return value == "true" || value == "false" || value == "null" || IsJsonNumber(value);
+}
+
+bool IsSingleQuoted(std::string_view value) { return !value.empty() && SingleQuotedSize(value) == value.size(); }
+
+bool ReadPlainValue(std::string_view text, Value& value) {
+  if (IsJsonLiteral(text)) {
+    JsonCursor cursor(text, 1);
+    JsonValueReader reader(cursor, 1);
+    reader.set_foreign(true);
+    return reader.Read(value);
+  }
+  const bool has_quotes = text.size() > 1 && text.starts_with('"') && text.ends_with('"');
+  if (has_quotes || IsSingleQuoted(text)) text = text.substr(1, text.size() - 2);
+  value.AssignText(ValueKind::kString, text);
+  return !has_quotes || text.find('\\') == std::string_view::npos;
+}
+
 std::string PairValue(const LinePairs::Word& word, int depth_max, std::vector<std::string>& ambiguous) {
   const std::string_view value = word.value;
-  if (value == "true" || value == "false" || value == "null" || IsJsonNumber(value)) return std::string(value);
-  if (!value.empty() && SingleQuotedSize(value) == value.size()) return LogString(value.substr(1, value.size() - 2));
+  if (IsJsonLiteral(value)) return std::string(value);
+  if (IsSingleQuoted(value)) return LogString(value.substr(1, value.size() - 2));
   const bool has_quotes = value.size() > 1 && value.starts_with('"') && value.ends_with('"');
   if (has_quotes || word.has_object) {
     LooseJson loose(value, depth_max, ambiguous);
@@ -158,6 +178,18 @@ void LinePairs::ReadValue(Word& word) {
 const LinePairs::Word* LinePairs::PairAt(std::size_t position) const {
   const auto word = std::ranges::upper_bound(words_, position, {}, &Word::end);
   return word != words_.end() && word->begin <= position && !word->key.empty() ? &*word : nullptr;
+}
+
+bool LinePairs::AddValuesTo(std::vector<Value::Field>& fields) const {
+  return std::ranges::all_of(words_, [&](const Word& word) {
+    const bool is_pair = !word.key.empty();
+    if (!is_pair && !(is_logfmt_ && LogKeySize(word.value) == word.value.size())) return true;
+    const std::string_view key = is_pair ? word.key : word.value;
+    if (!word.is_closed || fields.size() > JsonValueReader::kComparedMax ||
+        std::ranges::count(fields, key, &Value::Field::first) > 0)
+      return false;
+    return ReadPlainValue(is_pair ? word.value : "true", fields.emplace_back(key, Value()).second);
+  });
 }
 
 void LinePairs::AddTo(FieldList& fields, int depth_max, std::vector<std::string>& ambiguous) const {

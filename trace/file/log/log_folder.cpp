@@ -11,6 +11,7 @@
 #include "trace/file/follower.h"
 #include "trace/file/log/field_use.h"
 #include "trace/file/log/file_times.h"
+#include "trace/file/log/log_cache.h"
 #include "trace/file/log/log_family.h"
 #include "trace/file/log/log_parts.h"
 #include "trace/file/log/stamp_order.h"
@@ -348,13 +349,42 @@ class LogLister {
   std::optional<ReadWarning> suspicion_;  // the first sign that logs which stay nodes are parts
 };
 
+// The options on which a listing depends, of those that differ between the users of a cache.
+std::string ListingKey(const std::string& folder, const ReaderOptions& options) {
+  const Envelope* const envelope = options.envelope.get();
+  const StampOrder* const stamps = options.stamp_order.get();
+  std::string key = std::to_string(options.own_fields ? options.own_fields->count() : 0) + " ";
+  for (const bool flag : {options.is_verbatim, envelope != nullptr, envelope != nullptr && envelope->names_node,
+                          envelope != nullptr && (envelope->is_causal || envelope->has_time),
+                          stamps != nullptr && stamps->is_declared && !stamps->stated_clock,
+                          stamps != nullptr && stamps->separates_processes})
+    key += flag ? '1' : '0';
+  return key + folder;
+}
+
+Result<Logs> ListFolder(const std::string& folder, const ReaderOptions& options) {
+  if (!options.cache) return LogLister(folder, options).List();
+  const std::string key = ListingKey(folder, options);
+  if (const std::shared_ptr<const Logs> known = options.cache->FindListing(key)) {
+    Logs logs{.warnings = known->warnings};
+    for (const Log& log : known->all) logs.all.emplace_back(Log{log.path, options}).options.log = log.options.log;
+    return logs;
+  }
+  Result<Logs> logs = LogLister(folder, options).List();
+  if (!logs.ok()) return logs;
+  const auto kept = std::make_shared<Logs>(*logs);
+  for (Log& log : kept->all) log.options = {.log = std::move(log.options.log)};  // they would keep the cache alive
+  options.cache->KeepListing(key, kept);
+  return logs;
+}
+
 }  // namespace
 
 Result<Logs> ListLogs(const std::string& path, const ReaderOptions& options) {
   std::error_code ignored;
   // The parts of a log that is still written change their names.
   if (path != "-" && !options.wait && std::filesystem::is_directory(path, ignored)) {
-    Result<Logs> logs = LogLister(path, options).List();
+    Result<Logs> logs = ListFolder(path, options);
     if (!logs.ok() || !logs->all.empty()) return logs;
   }
   Result<std::vector<std::string>> files = Follower::ListFiles(options.wait, path);
@@ -368,6 +398,17 @@ Result<Logs> ListLogs(const std::string& path, const ReaderOptions& options) {
     log.options.log.is_node = options.is_verbatim && !OriginOf(log.path, options).names_node;
   }
   return logs;
+}
+
+ReadWarnings UnreadEntriesOnce(const std::vector<std::string>& paths, const std::set<std::string>& read,
+                               const ReaderOptions& options) {
+  if (!options.cache || paths.size() != 1) return UnreadEntries(paths, read);
+  std::string key = "unread " + paths.front();
+  for (const std::string& file : read) key.append(1, '\0').append(file);
+  std::shared_ptr<const Logs> known = options.cache->FindListing(key);
+  if (!known) known = std::make_shared<const Logs>(Logs{.warnings = UnreadEntries(paths, read)});
+  options.cache->KeepListing(key, known);
+  return known->warnings;
 }
 
 std::vector<std::string> LogNamedFiles(const std::string& folder) {

@@ -6,6 +6,7 @@
 // docs/logs.md has the rules. A run folder of Kelpie's own events gives the files of OpenRun.
 #pragma once
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -26,6 +27,10 @@ struct Logs {
 
 // A file and "-" stand for themselves. Reads the beginning of each file in a folder.
 [[nodiscard]] Result<Logs> ListLogs(const std::string& path, const ReaderOptions& options);
+
+// UnreadEntries of run.h, from `options.cache` if that has them.
+[[nodiscard]] ReadWarnings UnreadEntriesOnce(const std::vector<std::string>& paths, const std::set<std::string>& read,
+                                             const ReaderOptions& options);
 
 // The files of a folder that are named like a trace, a log or a rotated part of one.
 [[nodiscard]] std::vector<std::string> LogNamedFiles(const std::string& folder);

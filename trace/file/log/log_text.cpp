@@ -1,5 +1,7 @@
 #include "trace/file/log/log_text.h"
 
+#include <algorithm>
+
 #include "trace/file/json_cursor.h"
 #include "trace/file/json_write.h"
 #include "trace/file/log/utf16.h"
@@ -52,6 +54,11 @@ std::string LogString(std::string_view text) {
 
 bool IsJsonNumber(std::string_view text) {
   if (text.empty() || (text[0] != '-' && (text[0] < '0' || text[0] > '9')) || text.back() <= ' ') return false;
+  // The cursor would describe why an id or a date is no number.
+  const auto is_foreign = [](char a, char b) {
+    return b == '-' ? a != 'e' && a != 'E' : b > '9' && b != 'e' && b != 'E';
+  };
+  if (std::ranges::adjacent_find(text, is_foreign) != text.end()) return false;
   JsonCursor cursor(text, 1);
   return cursor.Peek() == JsonCursor::Kind::kNumber && cursor.ReadNumber(text) && cursor.ExpectEnd();
 }

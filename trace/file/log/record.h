@@ -38,6 +38,7 @@ struct Record {
   Form form = Form::kJson;
   bool has_pairs = false;  // of kText
   bool is_repaired = false;
+  bool has_values = false;  // Translation::values has the fields, and there is no `json`
   std::string_view json;
   std::string_view prefix;
   std::string_view text;                     // the line; empty if `json` has all of it
@@ -48,6 +49,7 @@ struct Record {
 // The storage of a record that is not JSON as it is written.
 struct Translation {
   FieldList fields;
+  std::vector<Value::Field> values;    // in place of `fields`, of a line whose keys all differ
   FieldList originals;                 // the unconverted form of what `fields` has, which a mapping can read too
   std::vector<std::string> ambiguous;  // keys that have no single value
   std::vector<std::string> own_names;  // keys that never have a reserved meaning

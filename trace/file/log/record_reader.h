@@ -14,6 +14,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "trace/file/input.h"
 #include "trace/file/located_event.h"
@@ -45,6 +46,8 @@ class RecordReader {
   [[nodiscard]] Result<bool> Next();
   void Consume(ByteClass byte_class = &InputCounts::record_bytes);
   [[nodiscard]] const Record& record() const { return record_; }
+  // Requires: record().has_values.
+  void TakeValues(std::vector<Value::Field>& fields) { fields.swap(translation_.values); }
   [[nodiscard]] std::uint64_t line() const { return record_line_; }
   [[nodiscard]] std::uint64_t offset() const { return record_offset_; }
 

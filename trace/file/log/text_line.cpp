@@ -12,6 +12,7 @@
 #include "trace/file/log/loose_json.h"
 #include "trace/file/log/loss_notice.h"
 #include "trace/value/doubt_kind.h"
+#include "trace/value/event_names.h"
 #include "trace/value/printable.h"
 
 namespace kelpie::trace::file {
@@ -60,8 +61,9 @@ class LineParser {
     bool reads_pairs = true;
     bool reserves_names = false;
     bool may_be_cut = false;
-    std::string_view text;       // the field `text`, if it is more than the line
-    bool begins_object = false;  // it is the first brace of an object over several lines
+    std::string_view text;         // the field `text`, if it is more than the line
+    bool begins_object = false;    // it is the first brace of an object over several lines
+    bool may_give_values = false;  // Record::has_values
   };
 
   LineParser(std::string_view line, const Options& options, LineCounts& counts, Translation& out)
@@ -232,6 +234,7 @@ class LineParser {
       if (TrimBlanks(line_).size() == object.span.end - object.span.begin) record.text = {};
       if (IsOwnEvent(object)) return AssembleOwnEvent(object, record);
     }
+    if (AssembleValues(pairs, record)) return;
     if (record.form == Record::Form::kText)
       out_.fields.push_back({"text", LogString(options_.text.empty() ? line_ : options_.text), Rank::kFirm});
     const std::size_t count = out_.fields.size();
@@ -242,6 +245,23 @@ class LineParser {
     for (Object& object : objects_) Add(std::move(object.fields), object.is_value ? Rank::kCopy : Rank::kPlain);
     if (damage_) Add(std::move(damage_->fields), Rank::kDamaged);
     out_.Finish(record);
+  }
+
+  // The usual line of text has no key twice. Only JSON text can give a name of logfmt its reserved meaning.
+  bool AssembleValues(const LinePairs& pairs, Record& record) {
+    if (!options_.may_give_values || !objects_.empty() || damage_ || !out_.fields.empty() ||
+        (is_logfmt_ && options_.reserves_names) || ValidUtf8Prefix(line_) < line_.size() ||
+        line_.find('\x1B') != kNowhere)
+      return false;
+    out_.values.clear();
+    if (!is_logfmt_) out_.values.emplace_back("text", Value()).second.AssignText(ValueKind::kString, line_);
+    const std::size_t count = out_.values.size();
+    if (!pairs.AddValuesTo(out_.values)) return false;
+    record.has_pairs = out_.values.size() > count;
+    if (record.has_pairs && !is_logfmt_) ++counts_.text_with_pairs;
+    record.has_values = true;
+    record.translation = &out_;
+    return true;
   }
 
   void AssembleOwnEvent(const Object& object, Record& record) {
@@ -341,7 +361,9 @@ bool TextLineReader::Read(std::string_view line, bool may_be_cut, Record& record
   const std::size_t wrapper_count = out.fields.size();
   const bool begins_object =
       !out.inner_json.empty() || (reads_pairs_ && line.starts_with(' ') && TrimBlanks(line) == "{");
-  LineParser parser(line, {depth_max_, reads_pairs_, !is_verbatim_, may_be_cut, {}, begins_object}, counts_, out);
+  const bool gives_values = reads_pairs_ && margin == 0;
+  LineParser parser(line, {depth_max_, reads_pairs_, !is_verbatim_, may_be_cut, {}, begins_object, gives_values},
+                    counts_, out);
   if (!parser.Read(record, failure)) return false;
   AddInnerLines(parser.split(), wrapper_count, line, out);
   return true;
