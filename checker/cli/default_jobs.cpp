@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "checker/driver/repeated_check.h"
+#include "checker/driver/repeat/repeated_check.h"
 #include "trace/file/run.h"
 
 namespace kelpie::cli {

@@ -1,16 +1,21 @@
 # The two files that include nlohmann come first, so that a unity build compiles it once.
 kelpie_room(checker/driver
-  SOURCES checkpoint_file.cpp witness_reader.cpp at_event.cpp canonical_pass.cpp checkpoints.cpp input/event_mapper.cpp
-          input/event_stream.cpp events_around.cpp following.cpp live_check.cpp order_evidence.cpp order_pass.cpp
+  SOURCES checkpoint_file.cpp witness_reader.cpp at_event.cpp pass/canonical_pass.cpp checkpoints.cpp
+          input/event_mapper.cpp
+          input/event_stream.cpp events_around.cpp following.cpp live_check.cpp pass/order_evidence.cpp order_pass.cpp
           input/read_warnings.cpp settings.cpp spec_side.cpp trace_check.cpp input/trace_input.cpp witness_groups.cpp
           witness_trace.cpp log/log_fields.cpp log/log_lines.cpp log/log_time.cpp log/operation_fields.cpp
-          constant_repair.cpp repeated_check.cpp log/ambiguous_fields.cpp log/line_listing.cpp log/line_steps.cpp log/other_readings.cpp log/line_use.cpp
+          repeat/constant_repair.cpp repeat/repeated_check.cpp log/ambiguous_fields.cpp log/line_listing.cpp
+          log/line_steps.cpp log/other_readings.cpp log/line_use.cpp
           log/line_doubts.cpp log/mixed_fields.cpp
-          log/mapped_lines.cpp witness_mapping.cpp refusal.cpp sensitivity_orders.cpp constants/header_overrides.cpp
+          log/mapped_lines.cpp witness_mapping.cpp refusal.cpp pass/sensitivity_orders.cpp
+          constants/header_overrides.cpp
           constants/misspelt_names.cpp pass/audits.cpp pass/pass_basis.cpp pass/pass_end.cpp
           driven/driven_run.cpp driven/fair_steps.cpp driven/possible_states.cpp
           page/event_table.cpp page/operation_text.cpp page/pack_run.cpp page/result_fields.cpp page/step_table.cpp
-          input/mapped_tape.cpp input/pipe_copy.cpp input/return_audit.cpp constants/instance_assumptions.cpp exact_writers.cpp
+          input/mapped_tape.cpp input/pipe_copy.cpp input/return_audit.cpp constants/instance_assumptions.cpp
+          repeat/exact_writers.cpp
           reading/alternatives.cpp reading/clock_guesses.cpp reading/engine.cpp reading/log_survey.cpp
-          reading/logged_sets.cpp reading/mapping_guesses.cpp reading/order_guesses.cpp reading/second_check.cpp reading/settle.cpp
+          reading/logged_sets.cpp reading/mapping_guesses.cpp reading/order_guesses.cpp reading/second_check.cpp
+          reading/settle.cpp
   DEPENDS checker/load checker/os checker/report checker/recheck trace/order trace/io)

@@ -6,13 +6,13 @@
 #include <set>
 #include <utility>
 
-#include "checker/driver/order_evidence.h"
 #include "checker/base/assert.h"
 #include "checker/driver/driven/driven_run.h"
 #include "checker/driver/input/mapped_tape.h"
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/input/return_audit.h"
 #include "checker/driver/log/log_lines.h"
+#include "checker/driver/pass/order_evidence.h"
 #include "checker/os/interrupt.h"
 #include "checker/refine/order/all_orders.h"
 #include "checker/refine/verdict_builder.h"

@@ -6,13 +6,13 @@
 #include <utility>
 
 #include "checker/base/assert.h"
-#include "checker/driver/canonical_pass.h"
-#include "checker/driver/exact_writers.h"
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/input/trace_input.h"
 #include "checker/driver/page/pack_run.h"
+#include "checker/driver/pass/canonical_pass.h"
 #include "checker/driver/pass/pass_basis.h"
 #include "checker/driver/reading/settle.h"
+#include "checker/driver/repeat/exact_writers.h"
 #include "checker/eval/work_limit.h"
 #include "checker/refine/time_limit.h"
 #include "checker/refine/verdict_builder.h"

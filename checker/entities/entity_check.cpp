@@ -5,9 +5,9 @@
 #include <memory>
 #include <utility>
 
-#include "checker/driver/canonical_pass.h"
+#include "checker/driver/pass/canonical_pass.h"
 #include "checker/driver/reading/settle.h"
-#include "checker/driver/repeated_check.h"
+#include "checker/driver/repeat/repeated_check.h"
 #include "checker/entities/entity_pass.h"
 #include "checker/entities/entity_result.h"
 #include "checker/observe/mapping/mapping_declarations.h"

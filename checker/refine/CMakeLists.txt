@@ -1,28 +1,36 @@
 kelpie_room(checker/refine
   SOURCES
     branch_search.cpp checker.cpp event_stepper.cpp frontier.cpp frontier_search.cpp hidden_steps.cpp inversion.cpp
-    liveness_monitor.cpp run_end.cpp property_checker.cpp rejected_input.cpp replay.cpp start.cpp stepper.cpp verdict.cpp
+    liveness_monitor.cpp run_end.cpp property_checker.cpp rejected_input.cpp replay.cpp start.cpp stepper.cpp
+    verdict.cpp
     verdict_builder.cpp way.cpp
     backtrack/adaptive_search.cpp backtrack/name_classes.cpp backtrack/name_uses.cpp backtrack/orbit_frontier.cpp
     backtrack/path_search.cpp backtrack/symmetry.cpp
     coverage/action_pairs.cpp coverage/antecedents.cpp coverage/condition_counts.cpp coverage/coverage_tracker.cpp
-    coverage/alteration.cpp coverage/false_guards.cpp coverage/sensitivity.cpp coverage/termination.cpp coverage/vacuity.cpp
+    coverage/alteration.cpp coverage/false_guards.cpp coverage/sensitivity.cpp coverage/termination.cpp
+    coverage/vacuity.cpp
     explain/branch_choice.cpp explain/field_changes.cpp explain/nearness.cpp explain/unapplied_claim.cpp
     explain/branching.cpp explain/clause.cpp explain/differences.cpp explain/explain_broken.cpp
     explain/explainer.cpp explain/history.cpp
-    explain/impossible_path.cpp explain/ambiguous_value.cpp explain/open_arguments.cpp explain/repair_search.cpp explain/state_edits.cpp
+    explain/impossible_path.cpp explain/ambiguous_value.cpp explain/open_arguments.cpp explain/repair_search.cpp
+    explain/state_edits.cpp
     explain/trial_steps.cpp explain/writers.cpp
     explain/behavior.cpp explain/blame.cpp explain/moves.cpp explain/part_values.cpp explain/questions.cpp
     explain/waiting.cpp explain/claimed_steps.cpp
     footprint/access.cpp footprint/access_collector.cpp footprint/hidden_parts.cpp footprint/relaxed_step.cpp
     footprint/fixed_domain.cpp footprint/term_evaluator.cpp footprint/value_flow.cpp
-    order/access_index.cpp order/all_orders.cpp order/factored_frontier.cpp order/footprint.cpp order/item_reader.cpp
+    order/refute/access_index.cpp order/all_orders.cpp order/refute/factored_frontier.cpp order/footprint.cpp
+    order/item_reader.cpp
     order/order_check.cpp order/order_items.cpp order/order_search.cpp order/order_split.cpp order/order_walk.cpp
-    order/part_search.cpp order/refuter.cpp order/walk_audit.cpp order/config_graph.cpp order/focus_search.cpp
-    order/guessed_descent.cpp order/known_failures.cpp order/look_ahead.cpp order/order_guess.cpp order/part_order.cpp
-    order/merged_refuter.cpp order/path_outlook.cpp order/pending_stepper.cpp order/twins.cpp order/window_search.cpp
-    order/liveness/last_states.cpp order/liveness_search.cpp order/liveness/obligation_slot.cpp
+    order/part_search.cpp order/refute/refuter.cpp order/walk_audit.cpp order/part/config_graph.cpp
+    order/refute/focus_search.cpp
+    order/part/guessed_descent.cpp order/part/known_failures.cpp order/outlook/look_ahead.cpp order/part/order_guess.cpp
+    order/part/part_order.cpp
+    order/refute/merged_refuter.cpp order/outlook/path_outlook.cpp order/refute/pending_stepper.cpp order/part/twins.cpp
+    order/window_search.cpp
+    order/liveness/last_states.cpp order/liveness/liveness_search.cpp order/liveness/obligation_slot.cpp
     solver/guards.cpp solver/known_places.cpp solver/logged_constants.cpp solver/symbolic_frontier.cpp
-    order/reachable_states.cpp order/spare_sweep.cpp order/outlook/conserved_sums.cpp order/outlook/key_supply.cpp
-    order/queue_outlook.cpp
+    order/spares/reachable_states.cpp order/spares/spare_sweep.cpp order/outlook/conserved_sums.cpp
+    order/outlook/key_supply.cpp
+    order/outlook/queue_outlook.cpp
   DEPENDS checker/observe checker/liveness checker/symbolic trace/order)

@@ -7,9 +7,9 @@
 #include "checker/observe/group_joiner.h"
 #include "checker/refine/checker.h"
 #include "checker/refine/order/all_orders.h"
-#include "checker/refine/order/merged_refuter.h"
 #include "checker/refine/order/order_check.h"
-#include "checker/refine/order/refuter.h"
+#include "checker/refine/order/refute/merged_refuter.h"
+#include "checker/refine/order/refute/refuter.h"
 #include "tests/checker/order_case.h"
 #include "trace/file/json_read.h"
 

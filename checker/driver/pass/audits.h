@@ -10,7 +10,7 @@
 #include <optional>
 #include <span>
 
-#include "checker/driver/order_evidence.h"
+#include "checker/driver/pass/order_evidence.h"
 #include "checker/driver/reading/engine.h"
 
 namespace kelpie::driver {

@@ -11,7 +11,7 @@
 // end at a cost that grows with the logarithm of their length. What the spec accepts is followed over a few events
 // more: a wrong value often shows only when somebody uses it.
 // Under a mapping the places are the fields of the line, which observe/audit/line_alterer.h alters.
-// This tries one order of the events; driver/sensitivity_orders.h tries the others.
+// This tries one order of the events; driver/pass/sensitivity_orders.h tries the others.
 #pragma once
 
 #include <cstdint>

@@ -13,9 +13,9 @@
 #include "checker/base/assert.h"
 #include "checker/refine/event_number.h"
 #include "checker/refine/order/liveness/last_states.h"
-#include "checker/refine/order/merged_refuter.h"
 #include "checker/refine/order/order_check.h"
-#include "checker/refine/order/refuter.h"
+#include "checker/refine/order/refute/merged_refuter.h"
+#include "checker/refine/order/refute/refuter.h"
 #include "checker/refine/verdict_builder.h"
 #include "trace/value/doubt_kind.h"
 

@@ -16,7 +16,7 @@
 #include <string>
 #include <vector>
 
-#include "checker/refine/order/liveness_search.h"
+#include "checker/refine/order/liveness/liveness_search.h"
 #include "checker/refine/order/order_items.h"
 #include "checker/refine/order/order_walk.h"
 #include "checker/refine/order/window_search.h"

@@ -24,11 +24,11 @@
 #include <vector>
 
 #include "checker/refine/depth_first_search.h"
-#include "checker/refine/order/guessed_descent.h"
-#include "checker/refine/order/known_failures.h"
-#include "checker/refine/order/reachable_states.h"
-#include "checker/refine/order/spare_closure.h"
-#include "checker/refine/order/spare_sweep.h"
+#include "checker/refine/order/part/guessed_descent.h"
+#include "checker/refine/order/part/known_failures.h"
+#include "checker/refine/order/spares/reachable_states.h"
+#include "checker/refine/order/spares/spare_closure.h"
+#include "checker/refine/order/spares/spare_sweep.h"
 
 namespace kelpie::refine {
 

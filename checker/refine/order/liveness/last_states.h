@@ -10,7 +10,7 @@
 
 #include <vector>
 
-#include "checker/refine/order/refuter.h"
+#include "checker/refine/order/refute/refuter.h"
 
 namespace kelpie::refine {
 

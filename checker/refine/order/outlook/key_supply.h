@@ -7,7 +7,7 @@
 #pragma once
 
 #include "checker/refine/order/order_problem.h"
-#include "checker/refine/order/part_order.h"
+#include "checker/refine/order/part/part_order.h"
 
 namespace kelpie::refine {
 

@@ -1,0 +1,248 @@
+#include "checker/driver/pass/canonical_pass.h"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "checker/driver/driven/driven_run.h"
+#include "checker/driver/events_around.h"
+#include "checker/driver/input/read_warnings.h"
+#include "checker/driver/log/mapped_lines.h"
+#include "checker/driver/order_pass.h"
+#include "checker/driver/pass/audits.h"
+#include "checker/driver/pass/sensitivity_orders.h"
+#include "checker/os/shell_quote.h"
+#include "checker/refine/verdict_builder.h"
+#include "trace/value/doubt_kind.h"
+
+namespace kelpie::driver {
+
+namespace {
+
+using refine::VerdictBuilder;
+
+bool AreAllLoaded(const std::vector<SpecSide>& sides) {
+  return std::ranges::all_of(sides, [](const SpecSide& side) { return side.loaded.program != nullptr; });
+}
+
+std::optional<observe::BadInput> FindStrayConstant(const trace::Header& header, const std::vector<SpecSide>& sides) {
+  // Where the run has more specifications than were asked for, a constant may be another one's.
+  if (!AreAllLoaded(sides) || header.specs.size() > sides.size()) return std::nullopt;
+  for (const auto& constant : header.constants) {
+    const auto declares = [&](const SpecSide& side) {
+      const program::Program& program = *side.loaded.program;
+      return program.spec->FindConstant(constant.first) || program.model->switches.contains(constant.first);
+    };
+    if (std::ranges::any_of(sides, declares)) continue;
+    return observe::BadInput{"unknown-constant", "the trace's header gives a constant that no checked spec declares",
+                             constant.first, "a declared CONSTANT", ""};
+  }
+  return std::nullopt;
+}
+
+std::optional<observe::BadInput> FindStrayGiven(const CheckOptions& options, const std::vector<SpecSide>& sides) {
+  if (!AreAllLoaded(sides)) return std::nullopt;
+  for (const std::string& text : options.constants) {
+    std::string name = text.substr(0, text.find_first_of("=<"));
+    std::erase(name, ' ');
+    const auto has = [&](const SpecSide& side) { return side.loaded.program->model->given.contains(name); };
+    if (std::ranges::any_of(sides, has)) continue;
+    return observe::BadInput{"unknown-constant", "--constant sets a constant that no checked spec declares", name,
+                             "a declared CONSTANT", ""};
+  }
+  return std::nullopt;
+}
+
+std::optional<observe::BadInput> FindStrayHidden(const refine::HiddenOptions& hidden,
+                                                 const std::vector<SpecSide>& sides) {
+  if (!AreAllLoaded(sides)) return std::nullopt;
+  for (const refine::HiddenAction& action : hidden.actions) {
+    const auto has = [&](const SpecSide& side) { return side.loaded.program->FindClaimable(action.name) != nullptr; };
+    if (std::ranges::any_of(sides, has)) continue;
+    std::string specs;
+    for (const SpecSide& side : sides) specs += (specs.empty() ? "" : ", ") + side.loaded.program->spec->name;
+    return observe::BadInput{"unknown-hidden-action", "an action that may be hidden is no disjunct of Next",
+                             action.name, "the name of an action of " + specs, "see --hidden"};
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
+std::optional<observe::BadInput> FindStrayNames(const TraceInput& input, const std::vector<SpecSide>& sides) {
+  std::optional<observe::BadInput> bad = FindStrayConstant(input.header(), sides);
+  if (!bad) bad = FindStrayGiven(input.options(), sides);
+  return bad ? bad : FindStrayHidden(input.options().budget.hidden, sides);
+}
+
+trace::file::IsStep StepTestOf(const std::vector<SpecSide>& sides) {
+  std::vector<EventMapper*> mappers;
+  mappers.reserve(sides.size());
+  for (const SpecSide& side : sides) mappers.push_back(side.mapper.get());
+  return [mappers = std::move(mappers)](const trace::file::LocatedEvent& line) {
+    return mappers.empty() ||
+           std::ranges::any_of(mappers, [&](EventMapper* mapper) { return mapper == nullptr || mapper->IsStep(line); });
+  };
+}
+
+CanonicalPass::CanonicalPass(TraceInput& input, EventStream& events)
+    : input_(input), options_(input.options()), events_(events), order_(events, input.options()) {}
+
+std::vector<report::CheckCase> CanonicalPass::Run(std::chrono::steady_clock::time_point begin) {
+  for (const std::string& file : input_.spec_files()) sides_.push_back(input_.LoadSide(file));
+  std::optional<observe::BadInput> bad = FindStrayNames(input_, sides_);
+  if (std::ranges::any_of(sides_, [](const SpecSide& side) { return side.mapping && side.mapping->entities(); })) {
+    bad = {"entities", "only `kelpie check` can use a mapping that defines Entities", "", "",
+           "use a mapping without it, for a specification of all ids"};
+  }
+  if (!bad) bad = BeginCheckpoints();
+  if (bad) return {input_.BadCase(std::move(*bad))};
+  has_run_ = true;
+  if (options_.requires_end) events_.TrackEnd(StepTestOf(sides_));
+  FeedSides();
+  std::vector<report::CheckCase> cases;
+  for (SpecSide& side : sides_) {
+    Conclude(side);
+    input_.KeepRotatedParts();
+    if (side.mapping) QuoteFailedLine(side.c, input_.reading().lanes.reader);
+    side.c.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
+    cases.push_back(std::move(side.c));
+  }
+  cases.back().unseen_specs = input_.unseen_specs();
+  return cases;
+}
+
+void CanonicalPass::SkipToEnd() {
+  TakeFurthestStream();
+  events_.SkipToEnd();
+}
+
+void CanonicalPass::TakeFurthestStream() {
+  if (last_order_pass_ && !last_order_pass_->error() && !events_.error() &&
+      last_order_pass_->where().index > events_.where().index)
+    std::swap(events_, *last_order_pass_);
+}
+
+void CanonicalPass::AuditInput(std::vector<report::CheckCase>& cases) {
+  const auto conforms = [](const report::CheckCase& c) { return c.result.verdict == refine::Verdict::kConforms; };
+  if (options_.at == 0 && std::ranges::any_of(cases, conforms)) TakeFurthestStream();
+  const trace::Doubts doubts = events_.merged().Warnings();
+  if (!has_run_) return AddReadWarnings(doubts, cases.front().result);
+  for (std::size_t i = 0; i < cases.size(); ++i) {
+    Audited audited{input_, events_, sides_, sides_[i], cases[i]};
+    audited.has_seen_all = !options_.follow || has_seen_all_;
+    audited.of_reader = doubts;
+    if (const std::unique_ptr<EventMapper>& mapper = sides_[i].mapper) {
+      audited.of_reader = mapper->line_doubts().WithoutDeclared(doubts);
+      audited.of_lines = mapper->Doubts();
+      audited.may_check_error_text = mapper->line_doubts().may_check_error_text();
+    }
+    RunAudits(Engine::Kind::kWholeLog, AuditStage::kInput, audited);
+  }
+}
+
+std::optional<observe::BadInput> CanonicalPass::BeginCheckpoints() {
+  const bool is_any_unusable = std::ranges::any_of(sides_, [](const SpecSide& side) { return !side.checker; });
+  if (!options_.checkpoint.is_wanted() || is_any_unusable) return std::nullopt;
+  if (!options_.checkpoint.file.empty() && !options_.follow) interrupt_.emplace();
+  std::string search;
+  for (const refine::HiddenAction& hidden : options_.budget.hidden.actions)
+    search += "--hidden " + hidden.name + ":" + std::to_string(hidden.times_max) + " ";
+  if (options_.budget.start) search += "--start=" + *options_.budget.start;
+  std::vector<Checkpoints::Part> parts;
+  for (const SpecSide& side : sides_) {
+    std::string obstacle = refine::WhyNotRemembered(*side.loaded.program, side.search.budget);
+    if (options_.with_coverage) obstacle = "--coverage";
+    if (options_.at > 0) obstacle = "--at";
+    if (options_.is_depth_first) obstacle = "--depth-first";
+    if (!obstacle.empty())
+      return observe::BadInput{"no-checkpoint", "a checkpoint does not hold all that this needs", obstacle, "", ""};
+    parts.push_back({side.JudgedBy(input_.header(), input_.mappings()), side.checker.get(), side.mapping.get()});
+  }
+  return checkpoints_.emplace(options_.checkpoint, std::move(search)).Begin(std::move(parts));
+}
+
+// A violation of one specification ends a trace that is still being written, for the others too.
+bool CanonicalPass::IsOver() const {
+  return options_.follow ? std::ranges::any_of(sides_, &SpecSide::is_judged)
+                         : std::ranges::all_of(sides_, &SpecSide::is_over);
+}
+
+void CanonicalPass::FeedSides() {
+  while (!IsOver()) {
+    const trace::Event* const event = events_.Next();
+    if (event == nullptr) {
+      error_ = events_.error();
+      has_seen_all_ = !error_ && !os::Interrupt::is_met();
+      return;
+    }
+    const refine::EventReference& where = events_.where();
+    event_count_ = where.index;
+    order_.Note(events_.written());
+    const bool is_resumed = checkpoints_ && checkpoints_->Knows(events_.written().event);
+    for (SpecSide& side : sides_) {
+      if (!is_resumed && !side.is_over()) side.Feed(*event, where);
+      // An error of LogInit would have ended the check that wrote the checkpoint.
+      if (is_resumed && where.index == 1 && side.mapping)
+        (void)side.mapping->ReadFirstLine(*event, {where.file, where.line});
+    }
+    if (checkpoints_ && !is_resumed) checkpoints_->After();
+    if ((checkpoints_ && checkpoints_->is_over()) || where.index == options_.at) return;
+  }
+}
+
+void CanonicalPass::Conclude(SpecSide& side) {
+  if (!side.checker) return;
+  const bool was_final = side.checker->is_final();
+  side.checker->DeferRepairs();
+  refine::CheckResult& result = side.c.result = side.checker->Finish();
+  refine::CheckResult canonical =
+      refine::DependsOnOrder(result) || side.checker->needs_orders() ? result : refine::CheckResult();
+  side.c.at = options_.at;
+  if (options_.at > 0) side.c.frontier = side.checker->States();
+  if ((side.mapping_error || !side.checker->needs_orders()) && side.CloseMapping(!error_)) return;
+  if (!was_final && CloseCheckpoints(result)) return;
+  std::optional<StreamError> error = was_final ? std::nullopt : error_;
+  if (!error && refine::DependsOnOrder(result)) error = order_.ReadOnWhileTotal();
+  if (error) return VerdictBuilder::RejectInput(result, std::move(error->bad), std::move(error->where));
+  if (NeedsOrders(side, order_.IsOneOrder()) || (events_.has_scattered_group() && !options_.assume_order)) {
+    if (!SearchOrders(events_, options_, std::move(canonical), side, &last_order_pass_)) return;
+    if (last_order_pass_ && last_order_pass_->has_logged_order()) order_.NoteLoggedOrder();
+    has_searched_orders_ = true;
+    has_seen_all_ = !os::Interrupt::is_met();
+  } else if (order_.is_cut_short()) {
+    WithdrawViolationOfPrefix(result);
+  }
+  if (result.orders || !order_.IsOneOrder()) SearchOrdersOfAlterations(events_, options_, side);
+  AddRemarks(side);
+  if (IsExtendedRun(input_.header())) CheckExtendedRun(events_, side);
+}
+
+bool CanonicalPass::CloseCheckpoints(refine::CheckResult& result) const {
+  if (!checkpoints_) return false;
+  if (!checkpoints_->write_error().empty())
+    result.AddDoubt(
+        {trace::DoubtKind::kCheckpoint, "the checkpoint could not be written: " + checkpoints_->write_error()});
+  if (auto bad = error_ ? std::nullopt : checkpoints_->End()) {
+    VerdictBuilder::RejectInput(result, std::move(*bad), refine::EventReference());
+    return true;
+  }
+  if (!checkpoints_->is_stopped() || options_.follow) return false;
+  const std::string resume = "--resume " + os::QuotePathForShell(options_.checkpoint.file);
+  VerdictBuilder::HitLimit(result, {"interrupted", event_count_, resume}, result.failed_at);
+  return true;
+}
+
+void CanonicalPass::AddRemarks(SpecSide& side) const {
+  const refine::CheckResult& result = side.c.result;
+  Audited audited{input_, events_, sides_, side, side.c};
+  audited.order = &order_;
+  if (options_.follow && result.verdict == refine::Verdict::kConforms && !has_seen_all_)
+    audited.unfinished_count = result.event_count + result.ignored_count;
+  RunAudits(Engine::Kind::kWholeLog, AuditStage::kModel, audited);
+  if (!input_.is_complete_file()) return;
+  side.c.owed_since = OwedEvents(side, events_);
+  if (!order_.has_logged_order()) side.c.stuck = StuckEvents(side, events_, input_.reading().lanes.reader);
+}
+
+}  // namespace kelpie::driver

@@ -1,0 +1,251 @@
+#include "checker/driver/repeat/constant_repair.h"
+
+#include <algorithm>
+#include <charconv>
+#include <map>
+
+#include "checker/driver/input/event_stream.h"
+#include "checker/driver/reading/settle.h"
+#include "checker/driver/repeat/repeated_check.h"
+#include "checker/driver/settings.h"
+#include "checker/driver/trace_check.h"
+#include "checker/eval/work_limit.h"
+#include "checker/os/shell_quote.h"
+#include "checker/refine/explain/check_work.h"
+#include "checker/refine/explain/explainer.h"
+#include "checker/refine/time_limit.h"
+#include "tla/resolve/dump.h"
+#include "trace/file/run.h"
+#include "trace/value/doubt_kind.h"
+#include "trace/value/reserved_names.h"
+
+namespace kelpie::driver {
+
+namespace {
+
+using resolve::DumpModelTerm;
+using resolve::ModelTerm;
+
+bool IsSmallNumber(std::int64_t number) { return number > INT32_MIN && number < INT32_MAX; }
+
+// The numbers and words that the explanation of a violation shows.
+struct ShownValues {
+  std::vector<std::int64_t> numbers;
+  std::vector<std::string> words;
+
+  explicit ShownValues(const refine::CheckResult& result) {
+    const refine::Explanation& explanation = result.explanations.front();
+    if (explanation.mismatch) Add(explanation.mismatch->found_value);
+    if (explanation.mismatch) Add(explanation.mismatch->expected);
+    // A stale read is no sign of a set that is too small, and each candidate costs a whole check.
+    if (explanation.check == refine::Check::kGuard) words.clear();
+    if (const auto& formula = explanation.formula) {
+      if (formula->sides) AddParts({formula->sides->logged, formula->sides->computed});
+      AddParts(formula->parts);
+    }
+    for (const auto& [name, text] : result.failed_at.value_or(refine::EventReference()).arguments) AddPrinted(text);
+    for (const eval::ConjunctValue& conjunct : explanation.conjuncts) {
+      if (conjunct.truth == eval::ConjunctValue::Truth::kFalse) AddParts(conjunct.parts);
+      for (const eval::ConjunctValue::Cause& cause : conjunct.causes) AddParts(cause.parts);
+    }
+  }
+
+  void AddPrinted(const std::string& text) {
+    std::int64_t number = 0;
+    if (std::from_chars(text.data(), text.data() + text.size(), number).ec == std::errc())
+      return Add(eval::Value::Int(number));
+    Add(eval::Value::String(text.starts_with('"') ? text.substr(1, text.size() - 2) : text));
+  }
+
+  void AddParts(const std::vector<eval::ConjunctValue::Part>& parts) {
+    for (const eval::ConjunctValue::Part& part : parts) Add(part.value);
+  }
+
+  void Add(const std::optional<eval::Value>& value) {
+    const auto add = [](auto& list, const auto& one) {
+      constexpr std::size_t kCountMax = 3;
+      if (list.size() < kCountMax && std::ranges::count(list, one) == 0) list.push_back(one);
+    };
+    if (value && value->is_int() && IsSmallNumber(value->as_int())) add(numbers, value->as_int());
+    if (value && value->kind() == eval::ValueKind::kString) add(words, value->symbol().text());
+  }
+};
+
+// The nearest values come first.
+std::vector<ModelTerm> OtherValues(const ModelTerm& term, const ShownValues& shown) {
+  std::vector<ModelTerm> others;
+  if (term.kind == ModelTerm::Kind::kInt && term.text.empty() && IsSmallNumber(term.integer)) {
+    std::set<std::pair<std::int64_t, std::int64_t>> changes = {{1, 1}};
+    for (const std::int64_t a : shown.numbers) {
+      changes.emplace(std::abs(a - term.integer), a - term.integer);
+      for (const std::int64_t b : shown.numbers) changes.emplace(std::abs(a - b), a - b);
+    }
+    for (const auto& [distance, change] : changes) {
+      if (distance > 0 && (term.integer + change >= 0 || term.integer < 0))
+        others.push_back({.integer = term.integer + change});
+    }
+  }
+  if (term.elements.empty()) return others;
+  const auto add_element = [&](const ModelTerm& element) {
+    if (std::ranges::count(term.elements, DumpModelTerm(element), DumpModelTerm) == 0)
+      others.emplace_back(term).elements.push_back(element);
+  };
+  const ModelTerm::Kind kind = term.elements.front().kind;
+  if (kind == ModelTerm::Kind::kInt) {
+    for (const std::int64_t number : shown.numbers) add_element({.integer = number});
+  } else if (kind == ModelTerm::Kind::kString || kind == ModelTerm::Kind::kModelValue) {
+    for (const std::string& word : shown.words) add_element({.kind = kind, .text = word});
+  }
+  return others;
+}
+
+std::uint64_t TrialsAllowedFor(const std::string& path) {
+  constexpr std::uint64_t kTrialsMax = 64;
+  constexpr std::uint64_t kBytesMax = 32U << 20U;
+  const std::uint64_t bytes = EstimateTraceBytes(path);
+  return std::min(kTrialsMax, kBytesMax / std::max<std::uint64_t>(bytes, 1));
+}
+
+class ConstantSearch {
+ public:
+  ConstantSearch(const std::string& path, const CheckOptions& options, const report::CheckCase& c, std::size_t index)
+      : reading_(ReadingOf(c)),
+        options_(ForVerdictOnly(options)),
+        index_(index),
+        trials_left_(TrialsAllowedFor(path)),
+        best_(c.result) {
+    options_.budget.progress = nullptr;
+    options_.budget.explain_work_max /= 64;
+    for (const auto& [id, replacement] : c.program->model->constants) {
+      const resolve::Constant& constant = c.program->spec->constants[id.index];
+      if (replacement.term && constant.arity == 0)
+        constants_.push_back({constant.name, DumpModelTerm(*replacement.term), *replacement.term});
+    }
+  }
+
+  [[nodiscard]] bool is_too_large() const { return trials_left_ == 0 && !constants_.empty(); }
+
+  [[nodiscard]] bool is_out_of_work() const { return is_out_of_work_; }
+
+  std::optional<refine::Repair> Run() {
+    while (best_.verdict == refine::Verdict::kViolates && !best_.explanations.empty() && Improve()) {
+    }
+    refine::Repair repair{.kind = refine::RepairKind::kConstant, .helps = true};
+    std::string flags;
+    for (const Constant& constant : constants_) {
+      const std::string value = DumpModelTerm(constant.value);
+      if (value == constant.original) continue;
+      repair.text += (flags.empty() ? "the model's constant " : ", and ") + constant.name + " were " + value +
+                     " instead of " + constant.original;
+      flags += " --constant " + os::QuoteForShell(constant.name + "=" + value);
+    }
+    if (flags.empty()) return std::nullopt;
+    repair.text += " (" + flags.substr(1) + ")";
+    if (best_.verdict == refine::Verdict::kViolates && best_.failed_at) {
+      repair.refused_then = best_.failed_at->index;
+      repair.refused_then_id = best_.failed_at->id;
+    }
+    return repair;
+  }
+
+ private:
+  struct Constant {
+    std::string name;
+    std::string original;
+    ModelTerm value;
+  };
+
+  // Each constant gets its nearest candidate before any gets its second.
+  bool Improve() {
+    const ShownValues shown(best_);
+    std::multimap<std::size_t, std::pair<Constant*, ModelTerm>> by_rank;
+    for (Constant& constant : constants_) {
+      std::size_t rank = constant.value.elements.empty() ? 1 : 0;
+      for (ModelTerm& value : OtherValues(constant.value, shown))
+        by_rank.emplace(rank++, std::pair(&constant, std::move(value)));
+    }
+    for (auto& [rank, change] : by_rank) {
+      if (trials_left_ == 0 || refine::TimeLimit::IsReached(options_.budget.time_limit)) return false;
+      // A value can only help if the check gets at least as far.
+      is_out_of_work_ = eval::WorkLimit::units_left() <= refine::WorkOf(best_);
+      if (is_out_of_work_) return false;
+      std::swap(change.first->value, change.second);
+      if (GetsFurther()) return true;
+      std::swap(change.first->value, change.second);
+    }
+    return false;
+  }
+
+  bool GetsFurther() {
+    --trials_left_;
+    CheckOptions options = options_;
+    for (const Constant& constant : constants_) {
+      if (const std::string value = DumpModelTerm(constant.value); value != constant.original)
+        options.constants.push_back(constant.name + "=" + value);
+    }
+    const std::uint64_t allowed = eval::WorkLimit::units_left();
+    std::vector<report::CheckCase> cases = CheckTraceAs(reading_, options);
+    is_out_of_work_ = eval::WorkLimit::is_reached();
+    if (index_ >= cases.size() || is_out_of_work_) return false;
+    refine::CheckResult& result = cases[index_].result;
+    // The evaluator counts nothing for reading events, for cuts and for queries.
+    const std::uint64_t counted = allowed - eval::WorkLimit::units_left();
+    eval::WorkLimit::TrySpend(std::max(counted, refine::WorkOf(result)) - counted);
+    if (result.limit) trials_left_ = 0;  // the next one would cost as much
+    const bool fails_later = result.verdict == refine::Verdict::kViolates && result.failed_at && best_.failed_at &&
+                             result.failed_at->index > best_.failed_at->index;
+    if (result.verdict != refine::Verdict::kConforms && !fails_later) return false;
+    best_ = std::move(result);
+    return true;
+  }
+
+  Reading reading_;
+  CheckOptions options_;
+  std::size_t index_;  // among the cases of the trace
+  std::uint64_t trials_left_;
+  bool is_out_of_work_ = false;
+  refine::CheckResult best_;
+  std::vector<Constant> constants_;
+};
+
+// A run states its constants in its header, and a driven system receives them from Kelpie.
+bool HasKnownConstants(const std::string& path, const report::CheckCase& checked) {
+  if (checked.program->model->has_supplied_constants) return true;
+  if (!checked.reading) return false;
+  const EventStream stream(path, *checked.reading);
+  return stream.is_open() && stream.merged().header().run.starts_with(trace::kDrivenRunPrefix);
+}
+
+}  // namespace
+
+void AddConstantRepairs(const std::string& path, const CheckOptions& options, std::vector<report::CheckCase>& cases) {
+  if (options.budget.repairs_max == 0 || options.follow || options.checkpoint.is_wanted() || AllowsSideEffects(options))
+    return;
+  for (std::size_t i = 0; i < cases.size(); ++i) {
+    refine::CheckResult& result = cases[i].result;
+    if (result.verdict != refine::Verdict::kViolates || !result.failed_at || trace::file::IsReadOnce(path)) continue;
+    const refine::EventReference rejected = *result.failed_at;
+    if (HasKnownConstants(path, cases[i])) continue;
+    const eval::WorkLimit limit(refine::AllowanceAfter(refine::WorkOf(result), options.budget));
+    ConstantSearch search(path, options, cases[i], i);
+    if (search.is_too_large()) {
+      result.AddDoubt({trace::DoubtKind::kIncompleteReport,
+                       "other values of the model's constants were not tried, because the trace has over 32 MiB; "
+                       "--constant sets one"});
+    }
+    std::optional<refine::Repair> repair = search.Run();
+    if (search.is_out_of_work()) {
+      result.AddDoubt({trace::DoubtKind::kIncompleteReport,
+                       refine::WorkLimitWarning("not all values of the model's constants were tried", options.budget)});
+    }
+    if (!repair) continue;
+    repair->event = rejected.index;
+    repair->event_id = rejected.id;
+    const auto explains_less = [end = repair->refused_then](const refine::Repair& other) {
+      return end == 0 || !other.helps || (other.refused_then != 0 && other.refused_then < end);
+    };
+    result.repairs.insert(std::ranges::find_if(result.repairs, explains_less), std::move(*repair));
+  }
+}
+
+}  // namespace kelpie::driver
