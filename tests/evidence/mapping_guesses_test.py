@@ -110,28 +110,12 @@ class OverlappingRules(MappingGuessTest):
         self.check(0, "-", "--map", "M.tla", "--strict", "--accept-doubt", "overlapping-rules", input=self.OVERDRAFT)
 
 
-class UnknownMessages(MappingGuessTest):
-    def between(self, text: str) -> str:
-        return sentences("lock taken key=k1 user=ann", text, "lock freed key=k1 user=ann")
-
-    def test_a_sentence_with_all_the_fields_of_an_action(self) -> None:
-        for entities in ("", "Entities == {event.key}\n"):
-            self.use(LOCKS, entities + TAKEN_AND_FREED)
-            self.expect(2, self.between("stole the lock key=k1 user=bob from=ann"), ("similar-line", 2))
-            self.expect(2, self.between("handed over ms=3 user=bob why=idle key=k1"), ("similar-line", 2))
-
-    def test_a_record_with_them(self) -> None:
-        self.use(LOCKS, rules(rf'event.op = "lock" /\ {LOCK}', rf'event.op = "free" /\ {UNLOCK}'))
-        lock, free = ({"op": op, "key": "k1", "user": "ann", "ms": 1} for op in ("lock", "free"))
-        self.expect(2, json_lines([lock, {"op": "steal", "key": "k1", "user": "bob"}, free]), ("similar-line", 2))
-        self.expect(2, json_lines([lock, {**lock, "op": "steal", "from": "ann"}, free]), ("similar-line", 2))
-
-    def test_other_lines_still_pass(self) -> None:
+class Noise(MappingGuessTest):
+    def test_a_line_with_all_the_fields_of_an_action_raises_no_doubt(self) -> None:
+        """A logger with bound context writes such lines."""
         self.use(LOCKS, TAKEN_AND_FREED)
-        self.expect(0, self.between("cache hit key=k1 ms=3"))
-        self.expect(0, self.between("gave up key=k1 user=bob error=timeout"))
-        self.use(LOCKS, TAKEN_AND_FREED + 'IgnoredLines == Says("waits")')
-        self.expect(0, self.between("waits key=k1 user=bob for=ann"))
+        for text in ("upstream slow, retrying key=k1 user=ann attempt=1", "progress key=k1 user=ann done=50"):
+            self.expect(0, sentences("lock taken key=k1 user=ann", text, "lock freed key=k1 user=ann"))
 
 
 class Spellings(MappingGuessTest):

@@ -119,8 +119,7 @@ MappingAudit::MappingAudit(const Program& spec, const MappingFormula& formula, M
       conversion_(conversion),
       declarations_(std::move(declarations)),
       unread_(AllFieldReads(declarations_), FindNamesakes(spec)),
-      similar_(formula, states, VisibleActions(spec, declarations_.hidden), spec.model->words,
-               ReadsOfDefinitions(states.module(), {"LogFields"}).names()) {
+      similar_(formula, states, VisibleActions(spec, declarations_.hidden), spec.model->words) {
   for (const MappingFormula::Node& node : formula.nodes) {
     if (node.kind != MappingFormula::Kind::kCondition) continue;
     for (const FieldPath& field : node.uses->fields) condition_reads_.insert(field.Text());

@@ -69,7 +69,7 @@ bool DescribesError(const trace::Value::Field& field) {
 }  // namespace
 
 SimilarLines::SimilarLines(const MappingFormula& formula, MappedStates& states, const std::vector<std::string>& actions,
-                           const std::vector<std::string>& names, const FieldNames& order_reads)
+                           const std::vector<std::string>& names)
     : names_(names.begin(), names.end()) {
   const auto label_of = [&](const MappingFormula::Node& node) {
     Label label;
@@ -102,18 +102,6 @@ SimilarLines::SimilarLines(const MappingFormula& formula, MappedStates& states, 
     if (!labels.empty()) outer_labels_.push_back(std::move(labels));
   }
   for (const std::string& action : actions) actions_.emplace(PlainName(action), action);
-  // One field, such as the id of an order, is in all kinds of other lines.
-  for (const MappingFormula::Node& node : formula.nodes) {
-    if (node.kind != MappingFormula::Kind::kAction) continue;
-    std::set<std::string> data;
-    for (const FieldPath& field : node.uses->fields) data.insert(field.Text());
-    std::erase_if(data, [&](const std::string& name) {
-      return name == "node" || name == "text" || fields_.contains(name) || CoversField(order_reads, name);
-    });
-    const resolve::Expr& e = states.module().expr(node.expr);
-    if (data.size() > 1 && e.kind == resolve::ExprKind::kApply)
-      actions_with_data_.emplace_back(states.module().spec->definition(e.definition).name, node.uses);
-  }
 }
 
 // Single words and Booleans are constant, as labels and flags are. Numbers and collections are values.
@@ -204,15 +192,6 @@ std::string SimilarLines::FindMisspelling(const Ignored& ignored) const {
   return "";
 }
 
-std::string SimilarLines::FindActionWithItsFields(const Ignored& ignored) const {
-  const auto has = [&](const FieldPath& field) { return field.In(ignored.event) != nullptr; };
-  for (const auto& [name, uses] : actions_with_data_) {
-    if (std::ranges::all_of(uses->fields, has) && std::ranges::none_of(ignored.claim.args.named, DescribesError))
-      return "it has all the fields that a rule gives to " + name;
-  }
-  return "";
-}
-
 void SimilarLines::NoteIgnored(const Ignored& ignored) {
   if (has_tests_) {
     std::string key = TemplateOfLine(ignored.event);
@@ -229,7 +208,6 @@ void SimilarLines::NoteIgnored(const Ignored& ignored) {
   if (reason.empty() && !is_new_shape) return;
   Line line{std::string(ignored.place.path), ignored.place.line, ignored.kind, std::move(reason)};
   if (line.reason.empty()) {
-    line.reason = FindActionWithItsFields(ignored);
     tables_.ignored.emplace(shape, std::move(line));
   } else {
     tables_.misspelled.emplace(ignored.kind, std::move(line));
@@ -244,12 +222,8 @@ std::vector<SimilarLines::Line> FindSimilarLines(const SimilarLines::Tables& tab
   for (const auto& [kind, line] : tables.misspelled) found.push_back(line);
   for (const auto& [shape, line] : tables.ignored) {
     const auto taken = tables.taken.find(shape);
-    if (tables.misspelled.contains(line.kind)) continue;
-    if (taken != tables.taken.end()) {
-      found.push_back({line.file, line.line, line.kind, "it has the same fields as " + TakenLineText(taken->second)});
-    } else if (!line.reason.empty()) {
-      found.push_back(line);
-    }
+    if (taken == tables.taken.end() || tables.misspelled.contains(line.kind)) continue;
+    found.push_back({line.file, line.line, line.kind, "it has the same fields as " + TakenLineText(taken->second)});
   }
   for (const auto& [key, line] : tables.ignored_templates) {
     const auto taken = tables.taken_templates.find(key);

@@ -15,7 +15,6 @@
 #include <string>
 #include <vector>
 
-#include "checker/observe/audit/field_reads.h"
 #include "checker/observe/mapping/line_variables.h"
 #include "checker/observe/mapping/mapped_states.h"
 
@@ -48,9 +47,8 @@ class SimilarLines {
   };
 
   // `actions`: the names of those that are not hidden. `names`: of the model; in a sentence they are values.
-  // `order_reads`: the fields that LogFields reads.
   SimilarLines(const MappingFormula& formula, MappedStates& states, const std::vector<std::string>& actions,
-               const std::vector<std::string>& names, const FieldNames& order_reads = {});
+               const std::vector<std::string>& names);
 
   void NoteTaken(std::uint64_t shape, LinePlace place) {
     if (tables_.taken.size() < kEntriesMax && !tables_.taken.contains(shape))
@@ -76,8 +74,6 @@ class SimilarLines {
   [[nodiscard]] std::string TemplateOfLine(const eval::Value& event) const;
   [[nodiscard]] bool IsOfKnownKind(const eval::Value& event) const;
   [[nodiscard]] bool LacksInnerLabels(const eval::Value& event) const;
-  // Empty unless the line has all the fields of the arguments of an action.
-  [[nodiscard]] std::string FindActionWithItsFields(const Ignored& ignored) const;
   // Empty: nothing in the line resembles a label.
   [[nodiscard]] std::string FindMisspelling(const Ignored& ignored) const;
   [[nodiscard]] std::string FindSimilarWord(const std::string& name, const LabelField& label,
@@ -89,7 +85,6 @@ class SimilarLines {
   std::map<std::string, const FieldPath*> tested_fields_;  // of all conditions, by name
   bool has_tests_ = false;   // a condition is no label; otherwise lines of one template meet the same rules
   bool tests_keys_ = false;  // a condition reads the whole line
-  std::vector<std::pair<std::string, const Uses*>> actions_with_data_;  // that take two fields of data or more
   std::set<std::string> names_;
   Tables tables_;
 };
