@@ -13,7 +13,8 @@ DECLARED = "[time |-> event.done, clock_error |-> %s]"
 MIDNIGHT = 14 * 3600
 STAMPS = ["%Y-%m-%dT%H:%M:%SZ", "%Y-%m-%dt%H:%M:%S,5z", "%Y-%m-%d %H:%M:%S.25 UTC", "%Y/%m/%d %H:%M:%S +02",
           "%d/%b/%Y:%H:%M:%S +0000", "%d.%m.%Y %H:%M:%S", "%b %e, %Y %I:%M:%S %p", "%Y%m%d %H:%M:%S",
-          "%b %e %H:%M:%S", "I%m%d %H:%M:%S.000001", "%H:%M:%S"]
+          "%b %e %H:%M:%S", "I%m%d %H:%M:%S.000001", "%H:%M:%S", "%a %b %d %H:%M:%S.100456 %Y",
+          "%a %b %e %H:%M:%S %Y", "[%Y-%m-%d %H:%M:%S +0000]"]
 
 
 def timed(form: str, seconds: list[int], events: list[tuple[str, str]] = GOOD) -> str:

@@ -313,9 +313,14 @@ bool MayEndSummerTime(std::int64_t from, const TimeStamp& to) {
 
 std::optional<TimeStamp> ParseStamp(std::string_view text) {
   if (text.ends_with(' ')) text.remove_suffix(1);
+  if (text.starts_with('[') && text.ends_with(']')) text = text.substr(1, text.size() - 2);
   StampParser parser(text, true);
   const std::optional<TimeStamp> stamp = parser.Read();
-  return parser.size() == text.size() ? stamp : std::nullopt;
+  if (!stamp) return std::nullopt;
+  // The form of ctime has its year behind the time. A stamp at the start of a line is read without that year too.
+  const std::string_view rest = text.substr(parser.size());
+  const bool is_year = rest.size() == 5 && rest[0] == ' ' && std::ranges::all_of(rest.substr(1), IsStampDigit);
+  return rest.empty() || (is_year && !stamp->has_year()) ? stamp : std::nullopt;
 }
 
 std::optional<LeadingStamp> FindLeadingStamp(std::string_view line) {
