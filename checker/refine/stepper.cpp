@@ -12,6 +12,7 @@
 #include "checker/refine/branch_search.h"
 #include "checker/refine/pinned_search.h"
 #include "checker/refine/solver/logged_constants.h"
+#include "checker/symbolic/solver.h"
 
 namespace kelpie::refine {
 
@@ -29,6 +30,15 @@ bool FormulasHold(const ObservedStep& step, const State& before, const State& af
   const eval::Result<bool> hold = step.formulas->Hold(before, after);
   if (!hold.ok()) result.error = hold.error();
   return hold.ok() && hold.value();
+}
+
+bool CanStartSolver() {
+  static const bool can_start = [] {
+    const symbolic::TermPool pool;
+    symbolic::SolverCounts counts;
+    return symbolic::StartSolver(pool, {}, counts).solver != nullptr;
+  }();
+  return can_start;
 }
 
 }  // namespace
@@ -54,6 +64,8 @@ Stepper::Stepper(std::shared_ptr<const program::Program> program, eval::Constant
       pinned_(program_->spec->variables.size()) {
   // The solver knows Next alone, which says nothing of the variables of a mapping.
   if (program_->carried_count > 0) guard_options_.engine = GuardEngine::kConcrete;
+  // Without Z3 nothing would be compared. The engine z3 reports that it is missing.
+  if (guard_options_.engine == GuardEngine::kBoth && !CanStartSolver()) guard_options_.engine = GuardEngine::kZ3;
   if (guard_options_.engine == GuardEngine::kZ3 || guard_options_.engine == GuardEngine::kBoth) (void)Solver();
   if (!program_->liveness.empty()) progress_ = std::make_unique<liveness::Progress>(evaluator_);
 }

@@ -2,6 +2,7 @@
 
 import json
 import os
+import shutil
 import subprocess
 import tempfile
 import unittest
@@ -41,6 +42,16 @@ class NamedSpecsTest(unittest.TestCase):
                 runs = (self.check(spec, seed, "--bug", bug) for seed in range(1, 9))
                 texts = (result["text"] for code, results in runs if code == 1 for result in results)
                 self.assertTrue(any(f"  > {conjunct}" in text for text in texts), f"{bug} was not caught in 8 seeds")
+
+    def test_a_check_without_the_module_of_z3_is_inconclusive(self):
+        with tempfile.TemporaryDirectory() as folder:
+            subprocess.run([BIN / "kelpie-simulate", "--steps", "50", "--out", "run"], cwd=folder, check=True,
+                           stdout=subprocess.PIPE)
+            spec = Path(__file__).resolve().parents[2] / "tla/specs/KelpieLease.tla"
+            done = subprocess.run([shutil.copy(BIN / "kelpie-checker", folder), "check", "run", "--spec", spec,
+                                   "--guards", "both"], cwd=folder, text=True, capture_output=True)
+        self.assertEqual(done.returncode, 2, done.stdout + done.stderr)
+        self.assertIn("the solver's module cannot be loaded", done.stdout)
 
     def test_the_manual_has_the_number_of_bugs_that_the_demo_plants(self):
         listed = subprocess.run([BIN / "kelpie-simulate", "--list-bugs", "--json"], check=True, capture_output=True)
