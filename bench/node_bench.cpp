@@ -261,7 +261,8 @@ void TakeOver(benchmark::State& state, std::size_t actors) {
       threads.emplace_back([&, actor, address = cluster->ClientAddress(actor % 2 == 0 ? "n1" : "n3")] {
         const auto result =
             server::ClusterClient(address).Call({"a" + std::to_string(actor), "c", 1, "add"}, NowMs() + kHangMs);
-        bench::Require(result && result->reply == "1", "a call after the kill did not commit");
+        bench::Require(result.outcome == service::Outcome::kCommitted && result.text == "1",
+                       "a call after the kill did not commit");
         seconds[actor] = SecondsSince(kill_ns);
       });
     }
