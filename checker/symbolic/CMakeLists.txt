@@ -4,7 +4,7 @@ kelpie_room(checker/symbolic
           step_walker_act.cpp confirm.cpp guard_solver.cpp unknown_states.cpp unknown_behaviors.cpp induction.cpp
   DEPENDS checker/eval LINKS ${CMAKE_DL_LIBS})
 # Z3's door, loaded on the first question: what never asks does not pay for loading Z3.
-add_library(kelpie_z3 MODULE z3_solver.cpp)
+add_library(kelpie_z3 MODULE z3_solver.cpp z3_evaluator.cpp)
 set_target_properties(kelpie_z3 PROPERTIES PREFIX "" OUTPUT_NAME kelpie-z3 LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 target_include_directories(kelpie_z3 PRIVATE ${PROJECT_SOURCE_DIR})
 target_link_libraries(kelpie_z3 PRIVATE z3 Threads::Threads kelpie_warnings)

@@ -6,7 +6,7 @@
 //   if (answer == Answer::kSat) ... start.solver->Model() ...
 //
 // Z3 is loaded with the first solver that is started, from a module that stands beside the program
-// (z3_solver.cpp is all of it), so that what never asks pays nothing. Its headers, its types and
+// (the files z3_* are all of it), so that what never asks pays nothing. Its headers, its types and
 // its exceptions stay in that module.
 // Answers are deterministic: a fixed seed, and a budget in Z3's own resource units. The units do not
 // bound the time of nonlinear arithmetic, so such a query has a limit on processor time as well. A

@@ -1,4 +1,4 @@
-// The module that is Z3's door: the only file that sees its headers, types and exceptions.
+// The module that is Z3's door: only the files z3_* see its headers, types and exceptions.
 // Built apart from the checker, loaded by solver.cpp, and uses nothing of it but inline functions.
 #include <z3++.h>
 
@@ -9,6 +9,8 @@
 
 #include "checker/symbolic/query_watchdog.h"
 #include "checker/symbolic/solver.h"
+#include "checker/symbolic/z3_evaluator.h"
+#include "checker/symbolic/z3_operators.h"
 #include "checker/value/integer.h"
 
 namespace kelpie::symbolic {
@@ -257,26 +259,8 @@ class Z3Solver final : public Solver {
       case TermKind::kBigConstant: return context_.int_val(pool_->DigitsOf(node).c_str());
       case TermKind::kBoolUnknown: return context_.bool_const(UniqueName(node).c_str());
       case TermKind::kIntUnknown: return context_.int_const(UniqueName(node).c_str());
-      case TermKind::kNot: return !Part(node, 0);
-      case TermKind::kAnd: return z3::mk_and(Parts(node));
-      case TermKind::kOr: return z3::mk_or(Parts(node));
-      case TermKind::kIff:
-      case TermKind::kEqual: return Part(node, 0) == Part(node, 1);
-      case TermKind::kIte: return z3::ite(Part(node, 0), Part(node, 1), Part(node, 2));
-      case TermKind::kLess: return Part(node, 0) < Part(node, 1);
-      case TermKind::kLessEqual: return Part(node, 0) <= Part(node, 1);
-      case TermKind::kAdd: return Part(node, 0) + Part(node, 1);
-      case TermKind::kSubtract: return Part(node, 0) - Part(node, 1);
-      case TermKind::kMultiply: return Part(node, 0) * Part(node, 1);
-      case TermKind::kModulo: return z3::mod(Part(node, 0), Part(node, 1));
-      case TermKind::kDivide: {
-        // SMT-LIB's remainder is never negative, which is the floor for positive divisors only.
-        const z3::expr a = Part(node, 0);
-        const z3::expr b = Part(node, 1);
-        return z3::ite(b > 0, a / b, (-a) / (-b));
-      }
+      default: return ApplyOperator(node.kind, Parts(node));
     }
-    return context_.bool_val(false);
   }
 
   std::string UniqueName(const TermNode& node) const {
@@ -303,6 +287,85 @@ class Z3Solver final : public Solver {
   std::string failure_;  // of a term that could not be asserted: no answer can be trusted
 };
 
+// Gives closed queries to the evaluator. From the first other one until the next restart, the solver gets everything.
+class EvaluatingSolver final : public Solver {
+ public:
+  EvaluatingSolver(const TermPool& pool, const SolverLimits& limits, SolverCounts& counts)
+      : pool_(&pool), counts_(counts), solver_(pool, limits, counts), evaluator_(ThreadContext()) {}
+
+  void Restart(const TermPool& pool) override {
+    pool_ = &pool;
+    asserted_.clear();
+    levels_.clear();
+    is_solving_ = false;
+  }
+  void Push() override { is_solving_ ? solver_.Push() : levels_.push_back(asserted_.size()); }
+  void Pop() override {
+    if (is_solving_) return solver_.Pop();
+    asserted_.resize(levels_.back());
+    levels_.pop_back();
+  }
+  void Assert(Term term) override { is_solving_ ? solver_.Assert(term) : asserted_.push_back(term); }
+
+  Answer Check(std::string_view name, std::span<const Term> assumptions) override {
+    // The core of several assumptions needs the solver.
+    const bool is_closed = pool_->lifted().size() == pool_->unknowns().size() && assumptions.size() <= 1;
+    if (!is_solving_ && is_closed && !counts_.is_interrupted) {
+      if (const std::optional<bool> holds = Evaluate(assumptions)) return *holds ? Answer::kSat : Answer::kUnsat;
+    }
+    if (!is_solving_) BeginSolving();
+    return solver_.Check(name, assumptions);
+  }
+
+  std::optional<Assignment> Model() override {
+    if (is_solving_) return solver_.Model();
+    Assignment values;
+    for (const Term unknown : pool_->unknowns()) values.small.push_back(pool_->known(unknown));
+    return values;
+  }
+  std::vector<std::size_t> Core() override {
+    return is_solving_ ? solver_.Core() : std::vector<std::size_t>(assumption_count_, 0);
+  }
+  const std::string& reason() const override { return solver_.reason(); }
+  StopCause cause() const override { return solver_.cause(); }
+
+ private:
+  std::optional<bool> Evaluate(std::span<const Term> assumptions) {
+    const auto begin = std::chrono::steady_clock::now();
+    std::vector<Term> terms = asserted_;
+    terms.insert(terms.end(), assumptions.begin(), assumptions.end());
+    assumption_count_ = assumptions.size();
+    try {
+      const std::optional<bool> holds = evaluator_.Decide(*pool_, terms);
+      counts_.queries += holds ? 1 : 0;
+      counts_.ms += std::chrono::duration<double, std::milli>(std::chrono::steady_clock::now() - begin).count();
+      return holds;
+    } catch (const z3::exception&) {
+      return std::nullopt;  // the solver reports it
+    }
+  }
+
+  void BeginSolving() {
+    is_solving_ = true;
+    solver_.Restart(*pool_);
+    std::size_t next = 0;
+    for (const std::size_t level : levels_) {
+      while (next < level) solver_.Assert(asserted_[next++]);
+      solver_.Push();
+    }
+    while (next < asserted_.size()) solver_.Assert(asserted_[next++]);
+  }
+
+  const TermPool* pool_;
+  SolverCounts& counts_;
+  Z3Solver solver_;
+  ClosedEvaluator evaluator_;
+  bool is_solving_ = false;
+  std::vector<Term> asserted_;        // until it is solving
+  std::vector<std::size_t> levels_;   // the size of `asserted_` at each Push
+  std::size_t assumption_count_ = 0;  // of the last query that was evaluated
+};
+
 }  // namespace
 }  // namespace kelpie::symbolic
 
@@ -310,7 +373,7 @@ extern "C" kelpie::symbolic::Solver* kelpie_make_solver(const kelpie::symbolic::
                                                         const kelpie::symbolic::SolverLimits* limits,
                                                         kelpie::symbolic::SolverCounts* counts) {
   try {
-    return new kelpie::symbolic::Z3Solver(*pool, *limits, *counts);
+    return new kelpie::symbolic::EvaluatingSolver(*pool, *limits, *counts);
   } catch (const z3::exception&) {
     return nullptr;
   } catch (const std::system_error&) {
