@@ -55,11 +55,12 @@ bool ReachableStates::AllReject(ItemId item, CutBudget& budget) {
 }
 
 bool ReachableStates::Step(const StateSet& from, ItemId item, StateSet& to, CutBudget& budget) {
-  constexpr std::size_t kStepsMax = 4'096;
+  constexpr std::uint64_t kStepsMax = 4'096;
+  constexpr std::uint64_t kBudgetShares = 16;  // the search that follows a failure needs the others
   for (const std::uint32_t state : from) {
     ++budget.cuts;
     std::optional<Frontier> successors = problem_.try_steps(states_[state], item);
-    if (!successors || ++lane_step_count_ > kStepsMax) return false;
+    if (!successors || ++lane_step_count_ > std::min(kStepsMax, budget.left() / kBudgetShares)) return false;
     for (Candidate& successor : *successors) to.insert(Add(std::move(successor.state)));
   }
   return true;
