@@ -43,7 +43,8 @@ void CallLog::Pursue(const env::Moment& now) {
     inputs_.pop_front();
     // A request that no client waits for may have been turned down, and must then have no effect.
     const auto* request = std::get_if<RequestInput>(&input);
-    const bool is_abandoned = request != nullptr && !clients_of_.contains(request->operation);
+    const bool is_of_last_client = inputs_.empty() && clients_.contains(last_client_);  // usual, and cheap to test
+    const bool is_abandoned = request != nullptr && !is_of_last_client && !clients_of_.contains(request->operation);
     if (!is_abandoned || options_.bug == Bug::refused_repeat_is_logged) Step(now, input);
   }
   if (decided_ >= options_.decided_max || now.reading_ms >= cleanup_ms_) {
