@@ -391,8 +391,8 @@ tortured() {
   grep -qF 'conforms to KelpieClients' run/check.txt || fail "the clients were not checked"
 }
 
-test_torture() { tortured embedded 25; }
-test_torture_etcd() { tortured etcd 23; }
+test_torture() { tortured embedded 28; }
+test_torture_etcd() { tortured etcd 25; }
 
 test_torture_bug() {
   expect 1 'KelpieOwnership violated' torture --minutes 0 --faults kill,pause --bug hasty_takeover --out run
