@@ -49,12 +49,12 @@ bool ClosedEvaluator::Collect(const TermPool& pool, std::span<const Term> roots)
 
 const ClosedEvaluator::Shape& ClosedEvaluator::FindShape(const TermPool& pool, std::span<const Term> roots) {
   std::u32string key(1, static_cast<char32_t>(roots.size()));
-  for (const Term root : roots) key += places_[root.index];
+  for (const Term root : roots) key += static_cast<char32_t>(places_[root.index]);
   for (const Term term : terms_) {
     const TermNode& node = pool.node(term);
     key += static_cast<char32_t>(node.parts.size());
     key += node.parts.empty() ? static_cast<char32_t>(node.is_bool) : static_cast<char32_t>(node.kind);
-    for (const Term part : node.parts) key += places_[part.index];
+    for (const Term part : node.parts) key += static_cast<char32_t>(places_[part.index]);
   }
   if (const auto found = shapes_.find(key); found != shapes_.end()) return found->second;
   if (node_count_ > kNodesMax) {
