@@ -17,6 +17,8 @@ constexpr const char* kSimulatedClock = "simulator";
 // Without faults, the longest wait for one piece of work is a few takeovers in a row.
 constexpr std::int64_t kStandstillTtlsMax = 30;
 constexpr int kLastReadsMax = 40;
+constexpr std::int64_t kLastTaskPerThousand = 200;
+constexpr std::int64_t kCleanupTtls = 6;  // by then the decided calls have left the logs
 
 // A simulated process records each step at once, so it releases the outputs after each input.
 class DrivenNode final : public env::Process {
@@ -244,6 +246,8 @@ void NodeCluster::Settle() {
   stage_.network.EndFaults();
   stage_.Settle(0);
   AwaitQuiet();
+  if (stage_.faults.crash_gap_ms > 0 && stage_.random.Split("last task").Chance(kLastTaskPerThousand))
+    CrashInLastTask();
   // A read wakes an actor, so all rows are looked at first.
   std::vector<service::ClientRecorder::OpenWork> works;
   works.reserve(actors_.size());
@@ -261,6 +265,20 @@ void NodeCluster::Settle() {
       recorder_.CountToolRuns(call.first, call.second, step, count, runs.absence_count);
     }
   }
+}
+
+// Neither a client nor a log calls the agent afterwards, so the nodes must find its open task themselves.
+void NodeCluster::CrashInLastTask() {
+  const auto agent =
+      std::ranges::find(actors_, "agent", [](const std::string& name) { return actors::TypeNameOf(name); });
+  if (agent == actors_.end()) return;
+  stage_.world.RunFor(kCleanupTtls * options_.ttl_ms);
+  bool has_ended = false;
+  caller_.Request(nodes_.front(), {*agent, "last", 1, "run search=last order=last"},
+                  [&has_ended](const service::Reply&) { has_ended = true; });
+  while (!has_ended) stage_.world.RunNext();
+  stage_.driver.KillAll();
+  AwaitQuiet();
 }
 
 void NodeCluster::AwaitQuiet() {

@@ -82,6 +82,7 @@ class NodeCluster {
   void Settle();
   // Runs until no work is left, or the work has not shrunk for a long time.
   void AwaitQuiet();
+  void CrashInLastTask();
   // Nodes that do not run, open requests, accepted calls without a verdict, migrations and tool calls.
   [[nodiscard]] std::size_t CountOpenWork();
   [[nodiscard]] service::ClientRecorder::OpenWork OpenWorkOf(const std::string& actor);

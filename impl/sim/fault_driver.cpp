@@ -16,6 +16,13 @@ void FaultDriver::Drive(Host& host, ProcessHooks hooks) {
   if (faults_.crash_gap_ms > 0) PlanCrash(kept);
 }
 
+void FaultDriver::KillAll() {
+  IMPL_CHECK(is_stopped_, "a crash would be planned twice");
+  for (const auto& [node, driven] : driven_) {
+    if (driven->host->alive()) Kill(*driven, driven->random.Between(1, faults_.pivot_ms));
+  }
+}
+
 std::int64_t FaultDriver::DrawPauseMs(Random& random) const {
   const std::int64_t pivot = faults_.pivot_ms;
   if (random.Chance(500)) return random.Between(std::max<std::int64_t>(1, pivot * 7 / 10), pivot * 13 / 10 + 1);

@@ -35,6 +35,8 @@ class FaultDriver {
   void Drive(Host& host, ProcessHooks hooks);
   // No further pauses and crashes; what is down or paused comes back in its time.
   void Stop() { is_stopped_ = true; }
+  // Crashes each process once more, and restarts it. Requires: Stop was called.
+  void KillAll();
 
  private:
   struct Driven {
