@@ -107,8 +107,8 @@ cover() {
     kelpie check "$out"/simulated/seed-* --strict --require-coverage >"$report" 2>&1 || code=$?
     if [ "$code" != 2 ] || [ "$steering" = "$steerings_max" ]; then break; fi
     kelpie check "$out"/simulated/seed-* --coverage --json >"$covered" || break
-    kelpie simulate --system node --store-errors --successors --format ktrace --steer "$covered" --runs 2 --tries 12 \
-      --seed $((first + seeds + 24 * steering)) --out "$out/simulated" || fail 4 "the simulator failed"
+    kelpie simulate --system node --store-errors --successors --format ktrace --steer "$covered" --runs 2 --tries 24 \
+      --seed $((first + seeds + 48 * steering)) --out "$out/simulated" || fail 4 "the simulator failed"
   done
   [ "$code" != 0 ] || return 0
   local replay="kelpie check $out/simulated/seed-* --strict --require-coverage"
