@@ -401,7 +401,12 @@ test_torture_bug() {
   # A node crashes, and the nodes' records are damaged. The clients still read what is left, and show the bug.
   "$programs/kelpie-node" torture --minutes 2 --faults delay --bug state_not_stored --out alone >output 2>torture.log &
   pid[torture]=$!
-  await torture 'torture: [1-9][0-9]* s: delay'
+  # With this bug the run may never reach its first fault. The third step of a task shows that clients have had replies.
+  local end=$((SECONDS + 120))
+  until compgen -G 'alone/tools/effects/email *' >/dev/null; do
+    [ $SECONDS -lt $end ] || fail "no agent sent an email"
+    sleep 0.05
+  done
   cp alone/records/store.1.rec alone/records/store.9.rec
   local first exit=0
   read -r first _ <"/proc/${pid[torture]}/task/${pid[torture]}/children" || true
