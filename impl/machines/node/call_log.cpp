@@ -74,6 +74,7 @@ void CallLog::Step(const env::Moment& now, const WalInput& input) {
   if (std::holds_alternative<AnswerInput>(input) && decided_++ == 0) {
     cleanup_ms_ = now.reading_ms + kDecidedTtlsMax * options_.ttl_ms;
   }
+  if (out_.log_facts.empty()) out_.log_facts.swap(outputs.facts);  // the usual case needs no allocation
   std::move(outputs.facts.begin(), outputs.facts.end(), std::back_inserter(out_.log_facts));
   for (const WalReply& reply : outputs.replies) Reply(reply);
   for (const Operation& operation : outputs.submissions) {
