@@ -50,6 +50,24 @@ class Declared(LogTest):
             self.write(mapping(log_fields=DECLARED % clock_error))
             self.expect(exit_code, log)
 
+    def test_a_step_that_is_late_within_the_clock_error_is_sorted_as_by_a_guessed_stamp(self) -> None:
+        swapped = [GOOD[1], GOOD[0], *GOOD[2:]]
+        for entities in ("", '\nEntities == {"all"}'):
+            self.write(mapping(log_fields=DECLARED % 2 + entities))
+            self.expect(0, timed(STAMPS[0], [1, 0, 10, 20], swapped))
+            self.expect(0, timed(STAMPS[0], [1, 0, 10, 20]))
+            self.expect(1, timed(STAMPS[0], [0, 1, 20, 19], swapped))
+
+    def test_a_late_line_that_no_rule_takes_stays_in_its_place(self) -> None:
+        noise = timed(STAMPS[0], [5], [("tick", "ann")])
+        ignored = '\nIgnoredLines == event.op = "tick"'
+        log = timed(STAMPS[0], [10, 20]) + noise + timed(STAMPS[0], [30, 40], GOOD[2:])
+        for order in ("", ', order |-> "file"', ", seq |-> LineNumber"):
+            self.write(mapping(log_fields=DECLARED % f"0{order}" + ignored, extends="Lock, Kelpie"))
+            self.expect(0, log)
+            self.expect(1, timed(STAMPS[0], [10]) + noise + timed(STAMPS[0], [30, 40], GOOD[2:]), "a.log:3")
+        self.expect(3, timed(STAMPS[0], [10, 20]) + noise + timed(STAMPS[0], [15, 40], GOOD[2:]), "a.log:4")
+
     def test_a_stated_order_is_not_sorted(self) -> None:
         self.write(mapping(log_fields='[time |-> event.done, clock_error |-> 0, order |-> "file"]'))
         self.expect(3, timed(STAMPS[0], [20, 30, 0, 10]), "a.log:3", "runs backwards")

@@ -280,6 +280,7 @@ Status LineSource::FinishLogEvent(LocatedEvent& out, LeftOut& left_out) {
       event.operation = event.group = "";
       event.outcome.reset();
     }
+    if (Status checked = CheckTime(out); !checked.ok()) return checked;
   }
   // A seq of the trace format counts without gaps, which confirms the order of its node.
   const bool is_numbered = line_.has_seq && (event.id.node.empty() || !direction_.is_file_order());
@@ -296,12 +297,7 @@ Status LineSource::FinishLogEvent(LocatedEvent& out, LeftOut& left_out) {
                  .message = "a vclock of plain counters has a meaning only among all events of the run",
                  .hint = "`kelpie trace merge` orders such a run and writes it as one file"};
   }
-  if (!options_.envelope) return Status();
-  if (out.time) {
-    Status checked = CheckTime(out);
-    if (!checked.ok()) return checked;
-  }
-  return options_.envelope->is_causal ? Status() : CheckCounter(out);
+  return !options_.envelope || options_.envelope->is_causal ? Status() : CheckCounter(out);
 }
 
 LogLine LineSource::DescribeLine(const Event& event) const {
@@ -366,7 +362,9 @@ Status LineSource::CheckTime(LocatedEvent& out) {
     line = out.line;
   }
   const std::uint64_t decrease = static_cast<std::uint64_t>(greatest) - static_cast<std::uint64_t>(*out.time);
-  if (decrease <= static_cast<std::uint64_t>(*decrease_max)) {
+  const bool is_too_late = decrease > static_cast<std::uint64_t>(*decrease_max);
+  if (!is_too_late || (options_.envelope->is_step && IsNoise(out, options_.envelope->is_step))) {
+    if (is_too_late) out.time = greatest;
     // A thread may take its stamp before another one writes. The line stays in its place on the node.
     if (out.event.hybrid_ns) out.event.hybrid_ns = greatest;
     return Status();

@@ -35,6 +35,8 @@ class Envelope {
   bool has_time = false;
   std::optional<std::int64_t> clock_error_ns;
   std::optional<std::int64_t> time_decrease_max;  // from one line of a node to the next; absent: any
+  // Whether a rule takes the line. The reader asks it about a line that is later than that allows. Null: it does.
+  std::function<bool(const LocatedEvent& line)> is_step;
 };
 
 // Reserved fields that turned out to be a log's own after earlier lines had used them. The reader that finds one fails;

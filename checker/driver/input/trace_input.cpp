@@ -72,6 +72,7 @@ const EventStream* TraceInput::Peek() {
 TraceInput::Opened TraceInput::Open(Specs specs) {
   if (std::optional<Opened> peeked = std::exchange(peeked_, std::nullopt)) return std::move(*peeked);
   loaded_side_.reset();
+  step_test_.reset();
   header_ = {};
   sources_ = std::make_shared<tla::SourceMap>();
   reading_ = MergeOptionsOfReading();
@@ -250,6 +251,12 @@ TraceInput::Failure TraceInput::UseLogFields() {
                     "name the time of a line by `time` in LogFields, or check it without --follow; with --order file, "
                     "one file is followed as it is written"});
   }
+  // A result keeps its reading, to show lines that the check has accepted, after this object is gone.
+  step_test_ = std::make_shared<trace::file::IsStep>(LazyStepTest());
+  reading_.lanes.reader.envelope->is_step = [test = std::weak_ptr(step_test_)](const trace::file::LocatedEvent& line) {
+    const auto is_taken = test.lock();
+    return is_taken && (*is_taken)(line);
+  };
   loaded_side_ = std::move(side);
   return std::nullopt;
 }

@@ -142,7 +142,8 @@ class TraceInput {
   std::vector<std::string> spec_files_;
   std::map<std::string, std::string> replaced_specs_;
   std::vector<std::string> unseen_specs_;
-  std::optional<SpecSide> loaded_side_;  // that LogFields needed; the first LoadSide of its file takes it
+  std::optional<SpecSide> loaded_side_;             // that LogFields needed; the first LoadSide of its file takes it
+  std::shared_ptr<trace::file::IsStep> step_test_;  // for the envelope
   std::optional<Opened> peeked_;
 };
 

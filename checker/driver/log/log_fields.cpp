@@ -12,6 +12,7 @@
 
 #include "checker/driver/log/line_use.h"
 #include "checker/driver/log/log_time.h"
+#include "checker/eval/scoped_value.h"
 #include "checker/observe/event_value.h"
 #include "checker/observe/mapping/line_variables.h"
 #include "checker/observe/observer.h"
@@ -610,8 +611,9 @@ trace::Status OrderByStamps(const std::string& path, std::int64_t clock_error_ns
 }  // namespace
 
 bool GoesBackInTime(const std::string& path, const trace::file::ReaderOptions& options) {
-  const auto* const fields = dynamic_cast<const LogFields*>(options.envelope.get());
+  auto* const fields = dynamic_cast<LogFields*>(options.envelope.get());
   if (fields == nullptr || !fields->may_sort() || !fields->time_decrease_max) return false;
+  const eval::ScopedValue<std::optional<std::int64_t>> without_tolerance(fields->time_decrease_max, 0);
   const trace::Status status = PreviewTimes(path, options, *fields, UINT64_MAX);
   return !status.ok() && status.error().kind == trace::ErrorKind::kTimeOrder;
 }
@@ -629,6 +631,7 @@ trace::Status BindLogFields(const std::shared_ptr<const program::Program>& modul
                         .hint = "it reads the line from `event`"};
   }
   const auto fields = std::make_shared<LogFields>(module, module->Body(definition), options);
+  const eval::ScopedValue<trace::file::IsStep> during_this_call(fields->is_step, is_step);
   fields->reads_all_times = reading.lanes.reader.keeps_stamps;
   std::error_code ignored;
   trace::Status status = fields->Start(sources, order, std::filesystem::is_directory(path, ignored));

@@ -32,7 +32,7 @@ struct Reading {
   bool is_plain_log = false;  // the lines are a log although there is no mapping, and no field name is reserved
   observe::LineChoices line_choices = {};
   // These two are what a restart corrects.
-  bool sorts_by_time = false;  // a late line of the log goes back by more than the clock error of LogFields
+  bool sorts_by_time = false;  // the `time` of LogFields goes back, so the lines cannot stay in their places
   trace::file::OwnFields own_fields = {};
   // What checks under other readings have parsed, which changes no result. Null: this is the first.
   std::shared_ptr<SharedLog> shared = {};

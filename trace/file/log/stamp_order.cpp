@@ -129,7 +129,7 @@ void AddMisplacedNoise(const Log& log, const IsStep& is_step, std::set<StampOrde
   constexpr std::size_t kRecentLinesMax = 64;
   constexpr std::size_t kNoiseLinesMax = 1'000'000;
   const auto take_if_noise = [&](const LocatedEvent& line) {
-    const bool is_noise = line.event.kind == EventKind::kStep && line.event.group.empty() && !is_step(line);
+    const bool is_noise = IsNoise(line, is_step);
     if (is_noise) noise.emplace(line.file, line.line);
     return is_noise;
   };

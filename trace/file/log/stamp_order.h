@@ -59,6 +59,11 @@ struct StampOrder {
 // Whether a rule takes the line.
 using IsStep = std::function<bool(const LocatedEvent& line)>;
 
+// Whether the line is neither a step nor a part of one, nor the end of a run.
+[[nodiscard]] inline bool IsNoise(const LocatedEvent& line, const IsStep& is_step) {
+  return line.event.kind == EventKind::kStep && line.event.group.empty() && !is_step(line);
+}
+
 // Reads each log up to its 64th step with a stamp, or its 1,024th step if one of those has a stamp. Nothing if no log
 // has stamps, if one can be read only once, or if the lines state an order of their own. It keeps
 // the `stated_clock` of `options.stamp_order`.
