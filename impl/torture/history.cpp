@@ -46,7 +46,7 @@ class OrderSearch {
   }
 
  private:
-  using Key = std::pair<std::int64_t, std::size_t>;  // a call's end and index
+  using Key = std::tuple<std::int64_t, bool, std::size_t>;  // a call's end, whether it lacks a reply, and its index
 
   struct Candidate {
     std::string state;
@@ -56,7 +56,7 @@ class OrderSearch {
     }
   };
 
-  [[nodiscard]] Key KeyOf(std::size_t index) const { return {calls_[index].end_ns, index}; }
+  [[nodiscard]] Key KeyOf(std::size_t index) const { return {calls_[index].end_ns, !calls_[index].reply, index}; }
 
   // Replaces the candidates with those that have applied the call. Returns false at the limit.
   bool Complete(std::size_t index) {
@@ -80,17 +80,23 @@ class OrderSearch {
 
   [[nodiscard]] std::vector<Candidate> Successors(const Candidate& from) const {
     std::vector<Candidate> successors;
-    // Equal messages without a reply are interchangeable, so only the one that ends first is tried.
-    std::set<std::string_view> tried;
-    for (const auto& [end_ns, index] : open_) {
+    // Of the equal messages that fit here, one that ends earlier can take the place of a later one. The exception is a
+    // later one with a reply after earlier ones without, since that reply may fit nowhere else.
+    std::map<std::string_view, bool> tried;  // by message: whether the call has a reply
+    for (const auto& [end_ns, lacks_reply, index] : open_) {
       const ClientCall& call = calls_[index];
       const auto position = std::lower_bound(from.applied.begin(), from.applied.end(), index);
       if (position != from.applied.end() && *position == index) continue;
-      if (!call.reply && !tried.insert(call.message).second) continue;
+      const auto earlier = tried.find(call.message);
+      if (earlier != tried.end() && (lacks_reply || earlier->second)) continue;
       actors::Step step = actors::Execute(type_, from.state, call.message);
       if (call.reply && *call.reply != step.reply) continue;
-      Candidate& next = successors.emplace_back(Candidate{std::move(step.state), from.applied});
+      tried[call.message] = !lacks_reply;
+      Candidate next{std::move(step.state), from.applied};
       next.applied.insert(next.applied.begin() + (position - from.applied.begin()), index);
+      // A read changes nothing, so the first state that gives its reply is as good as any later one.
+      if (type_.IsReadOnly(call.message)) return {std::move(next)};
+      successors.push_back(std::move(next));
     }
     return successors;
   }

@@ -41,6 +41,10 @@ struct TortureReport {
     if (!history.anomaly.empty()) return "violates";
     return history.undecided.empty() ? "conforms" : "inconclusive";
   }
+  [[nodiscard]] std::string HistoryLimit() const {
+    if (history.undecided.empty()) return "";
+    return "limit: the open calls of " + history.undecided + " have too many orders to try; see history.jsonl\n";
+  }
   [[nodiscard]] int Exit() const {
     if (checker_exit == server::kExitFailed || !history.anomaly.empty() || !run.crash.empty())
       return server::kExitFailed;
@@ -192,6 +196,7 @@ void PrintReport(const TortureReport& report, const std::string& kept, std::ostr
       << "\n"
       << "trace: " << report.TraceVerdict() << ", " << report.events << " events; Z3 answered " << report.query_count
       << " queries\n";
+  out << report.HistoryLimit();
   if (!run.crash.empty()) out << "crash: " << run.crash << "\n";
   if (!run.stall.empty()) out << "stall: " << run.stall << "\n";
   if (!kept.empty()) out << "files: " << kept << "\n";
@@ -228,6 +233,7 @@ int Torture(TortureOptions options, bool json, std::ostream& out, std::ostream& 
   const bool is_kept = !is_temporary || report.Exit() != cluster::kExitOk;
   if (!is_kept) fs::remove_all(folder);
   if (json && report.checker_exit != cluster::kExitOk) err << report.checker_output;
+  if (json) err << report.HistoryLimit();
   (json ? PrintReportJson : PrintReport)(report, is_kept ? folder : "", out);
   return report.Exit();
 }

@@ -77,9 +77,36 @@ TEST(HistoryTest, IsUndecidedAtItsLimit) {
   EXPECT_EQ(verdict.undecided, "account:a");
 }
 
-TEST(HistoryTest, AgreesWithASearchOverAllOrders) {
-  const std::vector<std::string> messages = {"deposit 1", "deposit 1", "deposit 2", "withdraw 2", "balance"};
-  const actors::ActorType& account = *actors::SampleTypes().TypeOf("account:a");
+// Clients give up on calls, and repeat them when the run ends. Some repeats get their replies, and the others expire.
+TEST(HistoryTest, DecidesManyCallsThatStayOpen) {
+  constexpr std::int64_t kRounds = 40;
+  constexpr std::int64_t kEnd = 1000;
+  std::vector<ClientCall> calls;
+  for (std::int64_t round = 0; round < kRounds; ++round) {
+    const std::int64_t now = 10 * round;
+    calls.push_back({"a", "add", "", now});
+    calls.push_back({"a", "add", "", now + 1, kEnd, std::to_string(2 * round + 1)});
+    calls.push_back({"a", "get", "", now + 2, kEnd, std::to_string(2 * round + 1)});
+    calls.push_back({"a", "add", "", now + 3, now + 4, std::to_string(2 * round + 2)});
+  }
+  EXPECT_EQ(AnomalyOf(calls), "");
+  calls.push_back({"a", "get", "", kEnd + 1, kEnd + 2, std::to_string(3 * kRounds + 1)});
+  EXPECT_THAT(AnomalyOf(calls), HasSubstr("'get' returned '121'"));
+}
+
+// The calls that fill a node's log are accepted, and are all rejected later.
+TEST(HistoryTest, DecidesManyEqualCallsWithEqualReplies) {
+  const std::string error = "error: a counter takes 'add' or 'get'";
+  std::vector<ClientCall> calls(40, {"a", "filler", "", 0, 10, error});
+  calls.insert(calls.end(), 40, {"a", "filler", "", 0, 10});
+  calls.push_back({"a", "add", "", 1, 2, "1"});
+  EXPECT_EQ(AnomalyOf(calls), "");
+  calls.front().reply = "2";
+  EXPECT_THAT(AnomalyOf(calls), HasSubstr("'filler' returned '2'"));
+}
+
+void CompareWithAllOrders(const std::string& actor, const std::vector<std::string>& messages) {
+  const actors::ActorType& type = *actors::SampleTypes().TypeOf(actor);
   sim::Random random(1);
   int linearizable = 0;
   constexpr int kRounds = 3000;
@@ -88,8 +115,8 @@ TEST(HistoryTest, AgreesWithASearchOverAllOrders) {
     std::vector<ClientCall> calls(1 + random.Below(6));
     std::string state;
     for (ClientCall& call : calls) {
-      call = {"account:a", messages[random.Below(messages.size())], "", random.Between(0, 10)};
-      const actors::Step step = actors::Execute(account, state, call.message);
+      call = {actor, messages[random.Below(messages.size())], "", random.Between(0, 10)};
+      const actors::Step step = actors::Execute(type, state, call.message);
       if (random.Chance(900)) state = step.state;
       if (random.Chance(200)) continue;
       call.end_ns = call.begin_ns + random.Between(0, 6);
@@ -101,6 +128,11 @@ TEST(HistoryTest, AgreesWithASearchOverAllOrders) {
   }
   EXPECT_GT(linearizable, kRounds / 5);
   EXPECT_LT(linearizable, kRounds * 4 / 5);
+}
+
+TEST(HistoryTest, AgreesWithASearchOverAllOrders) {
+  CompareWithAllOrders("account:a", {"deposit 1", "deposit 1", "deposit 2", "withdraw 2", "balance"});
+  CompareWithAllOrders("a", {"add", "add", "get", "wrong"});
 }
 
 }  // namespace
