@@ -1,7 +1,7 @@
 // The events of a trace in canonical order and as a mapping has translated them, for the further passes of a search.
 //
 //   tape.Add(where, written, event, &mapped);   // in the first pass
-//   for (MappedTape::Reader reader(tape); *reader.Next();) use(reader.where, reader.said);
+//   for (MappedTape::Reader reader(tape); *reader.Next();) use(reader.where, reader.mapped);
 //
 // Terms about states cannot be stored, and calls and returns are mapped as a pair. Such an event is kept as it was
 // read, and each pass maps it.
@@ -38,8 +38,8 @@ class MappedTape {
     refine::EventReference where;
     trace::EventKind written_kind = trace::EventKind::kStep;
     std::string group;
-    bool is_translated = false;  // otherwise only `said.event` has a meaning, and is the event as it was read
-    observe::SaidEvent said;
+    bool is_translated = false;  // otherwise only `mapped.event` has a meaning, and is the event as it was read
+    observe::SaidEvent mapped;
 
    private:
     const observe::Mapping& mapping_;
