@@ -10,16 +10,22 @@ from log_fixture import EPOCH, GOOD, LogTest
 from time_stamps_test import FORMS, stamped
 
 DECLARED = "[time |-> event.done, clock_error |-> %s]"
+FINE = "%%Y-%%m-%%dT%%H:%%M:%%S.%d00Z"
 MIDNIGHT = 14 * 3600
 STAMPS = ["%Y-%m-%dT%H:%M:%SZ", "%Y-%m-%dt%H:%M:%S,5z", "%Y-%m-%d %H:%M:%S.25 UTC", "%Y/%m/%d %H:%M:%S +02",
           "%d/%b/%Y:%H:%M:%S +0000", "%d.%m.%Y %H:%M:%S", "%b %e, %Y %I:%M:%S %p", "%Y%m%d %H:%M:%S",
           "%b %e %H:%M:%S", "I%m%d %H:%M:%S.000001", "%H:%M:%S", "%a %b %d %H:%M:%S.100456 %Y",
-          "%a %b %e %H:%M:%S %Y", "[%Y-%m-%d %H:%M:%S +0000]"]
+          "%a %b %e %H:%M:%S %Y", "[%Y-%m-%d %H:%M:%S +0000]", "%a %b %e %H:%M:%S %Y +01:00",
+          "%a %b %e %H:%M:%S UTC %Y"]
 
 
 def timed(form: str, seconds: list[int], events: list[tuple[str, str]] = GOOD) -> str:
     return str(json_lines({"op": op, "who": who, "done": time.strftime(form, time.gmtime(EPOCH + second))}
                           for second, (op, who) in zip(seconds, events)))
+
+
+def numbered(times: list[int], events: list[tuple[str, str]] = GOOD) -> str:
+    return str(json_lines({"op": op, "who": who, "done": done} for done, (op, who) in zip(times, events)))
 
 
 class Declared(LogTest):
@@ -67,6 +73,36 @@ class Declared(LogTest):
             self.expect(0, log)
             self.expect(1, timed(STAMPS[0], [10]) + noise + timed(STAMPS[0], [30, 40], GOOD[2:]), "a.log:3")
         self.expect(3, timed(STAMPS[0], [10, 20]) + noise + timed(STAMPS[0], [15, 40], GOOD[2:]), "a.log:4")
+
+    def test_the_tick_of_a_coarse_clock_counts_as_with_a_guessed_stamp(self) -> None:
+        ann = timed(FINE % 1, [1]) + timed(FINE % 2, [1], GOOD[1:])
+        for entities in ("", '\nEntities == {"all"}'):
+            self.write(mapping(log_fields=DECLARED % '"0.002"' + entities))
+            self.expect(0, {"ann.log": ann, "bob.log": timed(STAMPS[0], [1, 2], GOOD[2:])})
+            self.expect(1, {"ann.log": ann, "bob.log": timed(STAMPS[0], [0, 2], GOOD[2:])}, "ann.log:1")
+
+    def test_a_declared_time_without_a_zone_may_be_local(self) -> None:
+        ann = timed("%Y-%m-%dT%H:%M:%S+01:00", [1, 5])
+        local = "%Y/%m/%d %H:%M:%S"
+        self.expect(2, {"ann.log": ann, "bob.log": timed(local, [3, 7], GOOD[2:])}, "as UTC+1 the log violates")
+        self.write(mapping(log_fields='[time |-> event.done \\o " +01:00", clock_error |-> 0]',
+                           extends="Lock, Sequences"))
+        self.expect(1, {"ann.log": timed(local, [1, 5]), "bob.log": timed(local, [3, 7], GOOD[2:])}, "bob.log:1")
+
+    def test_counts_since_1970_must_have_one_unit(self) -> None:
+        ann = numbered([EPOCH, EPOCH + 6])
+        for factor in (1000, 10 ** 6):
+            bob = numbered([(EPOCH + 3) * factor, (EPOCH + 9) * factor], GOOD[2:])
+            self.expect(3, {"ann.log": ann, "bob.log": bob}, "in the same unit")
+            self.expect(3, {"a.log": bob, "b.log": ann}, "in the same unit")
+
+    def test_nanoseconds_since_the_start_may_grow_a_thousandfold(self) -> None:
+        self.expect(0, numbered([count * 15 * 10 ** 8 for count in (1, 10, 1000, 1001)]))
+
+    def test_processes_may_share_a_log_with_a_declared_time(self) -> None:
+        steps = [(1, "acquire", "ann"), (2, "acquire", "bob"), (2, "release", "ann"), (3, "release", "bob")]
+        self.expect(2, json_lines({"op": op, "who": who, "pid": who, "done": f"2026-03-01T10:00:0{second}.000Z"}
+                                  for second, op, who in steps), "[shared-log]")
 
     def test_a_stated_order_is_not_sorted(self) -> None:
         self.write(mapping(log_fields='[time |-> event.done, clock_error |-> 0, order |-> "file"]'))

@@ -35,12 +35,31 @@ class Clocks(LogTest):
                     "as UTC+1 the log conforms", strict=False)
         self.expect(1, {"ann.log": ann, "bob.log": stamped([2, 3, HOUR + 2, HOUR + 3], GOOD[2:], ZONED)})
 
+    def test_the_ends_of_two_logs_show_the_zone_after_an_idle_start(self) -> None:
+        self.write(mapping(log_fields=BY_STAMPS))
+        idle = 20 * 60
+        ann = stamped([HOUR, HOUR + 1, HOUR + idle + 3, HOUR + idle + 6], GOOD[:2], MILLIS)
+        self.expect(2, {"ann.log": ann, "bob.log": stamped([idle + 4, idle + 5], GOOD[2:], ZONED)},
+                    "as UTC+1 the log violates")
+        self.expect(0, {"ann.log": ann, "bob.log": stamped([idle + 1, idle + 2], GOOD[2:], ZONED)})
+
+    def test_a_year_behind_the_time_is_read(self) -> None:
+        self.write(mapping(log_fields=BY_STAMPS))
+        for stamp in ("[%a %b %d %H:%M:%S.MS000 %Y]", "%a %b %e %H:%M:%S %Y", "%a %b %e %H:%M:%S UTC %Y"):
+            ann = stamped([1, 15 * HOUR + 4], form=stamp + " op=OP who=WHO")
+            self.expect(0, {"ann.log": ann, "bob.log": stamped([15 * HOUR + 6, 15 * HOUR + 8], GOOD[2:], MILLIS)})
+            self.expect(1, {"ann.log": ann, "bob.log": stamped([15 * HOUR + 2, 15 * HOUR + 8], GOOD[2:], MILLIS)})
+            self.expect(1, {"ann.log": ann, "bob.log": stamped([-24 * HOUR + 6, 15 * HOUR + 8], GOOD[2:], MILLIS)})
+        ann = stamped([HOUR + 1, HOUR + 4], form="[%a %b %d %H:%M:%S.MS %Y] op=OP who=WHO")
+        self.expect(2, {"ann.log": ann, "bob.log": stamped([2, 8], GOOD[2:], ZONED)}, "as UTC+1 the log violates")
+
     def test_a_coarse_clock_does_not_blur_two_fine_ones(self) -> None:
-        for fields in (None, BY_STAMPS):
+        # A declared clock error says how far the two fine clocks can differ, so the overlap is proved.
+        for fields, exit_code, words in ((None, 2, "bob.log:1 [equal-times]"), (BY_STAMPS, 1, "bob.log:1)")):
             self.write(mapping(log_fields=fields))
             logs = {"ann.log": stamped([1.1, 1.4], form=MILLIS),
                     "cy.log": stamped([1, 1, 5, 6], [("acquire", "cy"), ("release", "cy")])}
-            self.expect(2, {**logs, "bob.log": stamped([1.2, 1.8], GOOD[2:], MILLIS)}, "bob.log:1 [equal-times]")
+            self.expect(exit_code, {**logs, "bob.log": stamped([1.2, 1.8], GOOD[2:], MILLIS)}, words)
             self.expect(0, {**logs, "bob.log": stamped([1.5, 1.8], GOOD[2:], MILLIS)})
 
     def test_a_stamp_under_another_name(self) -> None:

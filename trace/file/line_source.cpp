@@ -362,8 +362,9 @@ Status LineSource::CheckTime(LocatedEvent& out) {
     line = out.line;
   }
   const std::uint64_t decrease = static_cast<std::uint64_t>(greatest) - static_cast<std::uint64_t>(*out.time);
+  if (decrease > 0) options_.envelope->has_late_line = true;
   const bool is_too_late = decrease > static_cast<std::uint64_t>(*decrease_max);
-  if (!is_too_late || (options_.envelope->is_step && IsNoise(out, options_.envelope->is_step))) {
+  if (!is_too_late || (options_.envelope->is_step && IsIgnoredLine(out, options_.envelope->is_step))) {
     if (is_too_late) out.time = greatest;
     // A thread may take its stamp before another one writes. The line stays in its place on the node.
     if (out.event.hybrid_ns) out.event.hybrid_ns = greatest;

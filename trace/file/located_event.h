@@ -22,6 +22,10 @@ enum class Format : std::uint8_t { kJsonLines, kKtrace, kItf, kDelimited, kTlcJs
 struct LocatedEvent;
 class LogCache;     // log/log_cache.h
 struct StampOrder;  // log/stamp_order.h
+struct TimeStamp;   // log/time_stamp.h
+
+// Whether a rule takes the line.
+using IsStep = std::function<bool(const LocatedEvent& line)>;
 
 // Says what in a verbatim line of a log is its node, kind and order. The checker implements it with LogFields.
 class Envelope {
@@ -35,8 +39,9 @@ class Envelope {
   bool has_time = false;
   std::optional<std::int64_t> clock_error_ns;
   std::optional<std::int64_t> time_decrease_max;  // from one line of a node to the next; absent: any
-  // Whether a rule takes the line. The reader asks it about a line that is later than that allows. Null: it does.
-  std::function<bool(const LocatedEvent& line)> is_step;
+  IsStep is_step;  // the reader asks it about a line that is later than that allows; null: each line is a step
+  bool has_late_line = false;            // a reader has seen a time decrease, however little
+  const TimeStamp* last_stamp = nullptr;  // the time of the last line, if it is written as a stamp
 };
 
 // Reserved fields that turned out to be a log's own after earlier lines had used them. The reader that finds one fails;

@@ -9,6 +9,7 @@
 #include "checker/driver/log/line_use.h"
 #include "checker/driver/log/log_fields.h"
 #include "checker/driver/log/log_lines.h"
+#include "checker/eval/scoped_value.h"
 #include "checker/load/spec_choice.h"
 #include "checker/os/interrupt.h"
 #include "checker/os/worker_pool.h"
@@ -130,10 +131,18 @@ bool TraceInput::MustSortByTime(const std::vector<report::CheckCase>& cases) {
   if (!has_log_fields_ || !is_complete_file() || options_.checkpoint.is_wanted() || sorts_by_time_) return false;
   // Only a pass has seen every line.
   const auto conforms = [](const report::CheckCase& c) { return c.result.verdict == refine::Verdict::kConforms; };
-  const bool may_read_on = is_scattered_ && std::ranges::none_of(cases, conforms) && !os::Interrupt::is_met() &&
+  const auto violates = [](const report::CheckCase& c) { return c.result.verdict == refine::Verdict::kViolates; };
+  const trace::file::ReaderOptions& reader = reading_.lanes.reader;
+  const bool may_read_on = reader.envelope && MaySortByTime(reader) && std::ranges::none_of(cases, conforms) &&
+                           (is_scattered_ || is_corrected_) && !os::Interrupt::is_met() &&
                            !refine::TimeLimit::IsReached(options_.budget.time_limit);
+  // Only sorted lines can be assigned to the processes that share a log.
+  const auto has_processes = [&] { return trace::file::HasProcessField(path(), reader, LazyStepTest()); };
+  // A check by entity has read every line.
   sorts_by_time_ =
-      std::ranges::any_of(cases, goes_back) || (may_read_on && GoesBackInTime(path(), reading_.lanes.reader));
+      std::ranges::any_of(cases, goes_back) ||
+      (may_read_on && (is_scattered_ || reader.envelope->has_late_line) && GoesBackInTime(path(), reader)) ||
+      (may_read_on && !reader.envelope->names_node && std::ranges::any_of(cases, violates) && has_processes());
   return sorts_by_time_;
 }
 
@@ -229,7 +238,15 @@ TraceInput::Failure TraceInput::UseLogFields() {
                     std::to_string(spec_files_.size()) + " specifications", "the one that the mapping extends",
                     "check the log against each in a call of its own"});
   }
-  const auto is_step = [&side](const trace::file::LocatedEvent& line) { return side.mapper->IsStep(line); };
+  // The side answers during this call, which saves loading another one.
+  step_test_ = std::make_shared<trace::file::IsStep>(LazyStepTest());
+  const eval::ScopedValue<trace::file::IsStep> by_side(
+      *step_test_, [&side](const trace::file::LocatedEvent& line) { return side.mapper->IsStep(line); });
+  // A result keeps its reading after this object is gone, to show lines. The check has accepted their times.
+  const auto is_step = [test = std::weak_ptr(step_test_)](const trace::file::LocatedEvent& line) {
+    const auto is_taken = test.lock();
+    return is_taken && (*is_taken)(line);
+  };
   // A checkpoint counts on the order of the lines that it covers.
   TimeSorting sorting = TimeSorting::kIfNeeded;
   if (is_corrected_) sorting = is_scattered_ ? TimeSorting::kIfFound : TimeSorting::kIfNeededEarly;
@@ -251,12 +268,6 @@ TraceInput::Failure TraceInput::UseLogFields() {
                     "name the time of a line by `time` in LogFields, or check it without --follow; with --order file, "
                     "one file is followed as it is written"});
   }
-  // A result keeps its reading, to show lines that the check has accepted, after this object is gone.
-  step_test_ = std::make_shared<trace::file::IsStep>(LazyStepTest());
-  reading_.lanes.reader.envelope->is_step = [test = std::weak_ptr(step_test_)](const trace::file::LocatedEvent& line) {
-    const auto is_taken = test.lock();
-    return is_taken && (*is_taken)(line);
-  };
   loaded_side_ = std::move(side);
   return std::nullopt;
 }

@@ -36,7 +36,7 @@ constexpr const char* kLogKeysText =
     "node, seq, vclock, time, start, end, clock_error, kind, operation, outcome, group or order";
 constexpr const char* kTimeText =
     "like the first time of the log: a time stamp with seconds and an unambiguous date, such as ISO 8601, or a number "
-    "of about the same size";
+    "in the same unit";
 // The first lines of each log, in which a time that runs backwards is found before any verdict.
 constexpr std::uint64_t kPreviewedLines = 1'000;
 
@@ -313,13 +313,14 @@ class LogFields final : public trace::file::Envelope {
   }
 
   [[nodiscard]] bool may_sort() const { return may_sort_; }
+  [[nodiscard]] std::int64_t clock_error() const { return clock_.Duration(clock_error_).value_or(INT64_MAX); }
   [[nodiscard]] const LogClock& clock() const { return clock_; }
   // From now on `time` is the stamp of a line, and the reader orders the lines by it. Returns the clock error.
   std::int64_t SortByTime() {
-    if (clock_.has_only_cyclic_times()) clock_.AcceptCyclicTimes();
+    if (!clock_.has_numbers()) clock_.AcceptAllStamps();
     is_causal = has_concurrent_lines_ = is_sorted_ = true;
     time_decrease_max.reset();
-    return clock_.Duration(clock_error_).value_or(INT64_MAX);
+    return clock_error();
   }
 
   [[nodiscard]] bool needs_time_unit() const {
@@ -367,6 +368,7 @@ class LogFields final : public trace::file::Envelope {
  private:
   // Fills in `line` from what the keys make of `seen`.
   void ReadKeys(const trace::Event& seen, trace::file::LocatedEvent& line) {
+    last_stamp = nullptr;
     line.counter.reset();
     line.time.reset();
     line.end_time.reset();
@@ -466,13 +468,17 @@ class LogFields final : public trace::file::Envelope {
     const std::optional<eval::Value> value = Get(key, is_needed);
     if (!value) return std::nullopt;
     const std::optional<std::int64_t> time = clock_.Read(LogTextOf(*value));
+    last_stamp = clock_.last_stamp();
     // Noise and the lines of a stack trace have other words where a step has its time.
     if (!time && !has_intervals_) {
       // A stamp without a year in a file that is not sorted is still read as the stamp of its line.
       const bool is_needed_here =
           has_concurrent_lines_ || (checks_time() && !trace::file::ParseStamp(LogTextOf(*value)));
       if (is_needed_here && lack_.empty())
-        lack_ = "its `time` of LogFields, " + eval::ToString(*value) + ", is not " + kTimeText;
+        lack_ = "its `time` of LogFields, " + eval::ToString(*value) +
+                (last_stamp != nullptr && last_stamp->is_cyclic()
+                     ? ", has no year, so it can only order a finished log that has no other order"
+                     : ", is not " + std::string(kTimeText));
     } else if (!time) {
       Refuse(key, *value, kTimeText);
     }
@@ -582,6 +588,31 @@ trace::Status PreviewTimes(const std::string& path, trace::file::ReaderOptions o
   return {};
 }
 
+// Whether the first stamps of the logs differ in their kind, or in a precision that the clock error does not cover.
+bool HaveUnlikeClocks(const std::string& path, trace::file::ReaderOptions options, const LogFields& fields) {
+  constexpr int kStampsMax = 16;  // of each log; a stamp may lack its trailing zeros
+  options.allows_plain_clocks = true;
+  options.stamp_order = nullptr;
+  const trace::Result<trace::file::Logs> logs = trace::file::ListLogs(path, options);
+  if (!logs.ok() || logs->all.size() < 2) return false;
+  const std::int64_t covered_ns = fields.clock_error();
+  std::set<std::pair<trace::file::TimeStamp::Clock, std::int64_t>> forms;
+  trace::file::LocatedEvent line;
+  for (const trace::file::Log& log : logs->all) {
+    auto reader = trace::file::TraceReader::Open(log.path, log.options);
+    trace::file::TimeStamp finest{.tick_ns = INT64_MAX};
+    for (int count = 0; reader.ok() && count < kStampsMax && finest.tick_ns > covered_ns;) {
+      const trace::Result<bool> more = reader->Next(line);
+      if (!more.ok() || !*more || line.line > kPreviewedLines) break;
+      if (fields.last_stamp == nullptr) continue;
+      ++count;
+      if (fields.last_stamp->tick_ns < finest.tick_ns) finest = *fields.last_stamp;
+    }
+    if (finest.tick_ns != INT64_MAX) forms.emplace(finest.clock, std::max(finest.tick_ns, covered_ns));
+  }
+  return forms.size() > 1;
+}
+
 trace::Status OrderByStamps(const std::string& path, std::int64_t clock_error_ns, const trace::file::IsStep& is_step,
                             trace::file::ReaderOptions& options,
                             std::optional<trace::file::TimeStamp::Clock> stated_clock = {}) {
@@ -610,9 +641,14 @@ trace::Status OrderByStamps(const std::string& path, std::int64_t clock_error_ns
 
 }  // namespace
 
+bool MaySortByTime(const trace::file::ReaderOptions& options) {
+  const auto* const fields = dynamic_cast<const LogFields*>(options.envelope.get());
+  return fields != nullptr && fields->may_sort() && !options.stamp_order;
+}
+
 bool GoesBackInTime(const std::string& path, const trace::file::ReaderOptions& options) {
   auto* const fields = dynamic_cast<LogFields*>(options.envelope.get());
-  if (fields == nullptr || !fields->may_sort() || !fields->time_decrease_max) return false;
+  if (!MaySortByTime(options) || !fields->time_decrease_max) return false;
   const eval::ScopedValue<std::optional<std::int64_t>> without_tolerance(fields->time_decrease_max, 0);
   const trace::Status status = PreviewTimes(path, options, *fields, UINT64_MAX);
   return !status.ok() && status.error().kind == trace::ErrorKind::kTimeOrder;
@@ -631,7 +667,7 @@ trace::Status BindLogFields(const std::shared_ptr<const program::Program>& modul
                         .hint = "it reads the line from `event`"};
   }
   const auto fields = std::make_shared<LogFields>(module, module->Body(definition), options);
-  const eval::ScopedValue<trace::file::IsStep> during_this_call(fields->is_step, is_step);
+  fields->is_step = is_step;
   fields->reads_all_times = reading.lanes.reader.keeps_stamps;
   std::error_code ignored;
   trace::Status status = fields->Start(sources, order, std::filesystem::is_directory(path, ignored));
@@ -648,8 +684,9 @@ trace::Status BindLogFields(const std::shared_ptr<const program::Program>& modul
                         : sorting == TimeSorting::kIfFound  ? 0
                                                             : kPreviewedLines);
   const bool goes_back = !status.ok() && status.error().kind == trace::ErrorKind::kTimeOrder;
-  const bool is_wanted = sorting == TimeSorting::kAlways || goes_back || fields->clock().has_only_cyclic_times();
-  if (is_wanted && sorting != TimeSorting::kNever && fields->may_sort() && !trace::file::IsReadOnce(path)) {
+  const bool can_sort = sorting != TimeSorting::kNever && fields->may_sort() && !trace::file::IsReadOnce(path);
+  if (can_sort && (sorting == TimeSorting::kAlways || goes_back || fields->clock().has_only_cyclic_times() ||
+                   (status.ok() && !fields->clock().has_numbers() && HaveUnlikeClocks(path, reader, *fields)))) {
     const std::int64_t clock_error = fields->SortByTime();
     status = OrderByStamps(path, clock_error, is_step, reader, fields->clock().kind());
   }

@@ -20,7 +20,8 @@ namespace kelpie::driver {
 
 // Whether `time` with `clock_error` sorts the lines, as their stamps would.
 enum class TimeSorting : std::uint8_t {
-  kIfNeeded,       // if a step of a log goes back by more than the clock error, or if the times have no year
+  kIfNeeded,  // if a step of a log goes back by more than the clock error, or if the times have no year or differ in
+              // form
   kIfNeededEarly,  // the same for its first lines; the caller starts over with kAlways if a later one goes back
   kIfFound,        // the caller also starts over if GoesBackInTime says so, and no line is read for it
   kAlways,         // unless LogFields or the options state another order
@@ -34,6 +35,9 @@ enum class TimeSorting : std::uint8_t {
                                           LineOrder order, const std::string& path, const trace::file::IsStep& is_step,
                                           trace::order::MergeOptions& reading,
                                           TimeSorting sorting = TimeSorting::kIfNeeded);
+
+// Whether the `time` of LogFields could sort the lines, and does not.
+[[nodiscard]] bool MaySortByTime(const trace::file::ReaderOptions& options);
 
 // Whether the `time` of a step of the finished log goes back, however little. It reads all lines.
 [[nodiscard]] bool GoesBackInTime(const std::string& path, const trace::file::ReaderOptions& options);

@@ -54,11 +54,11 @@ std::optional<std::int64_t> ScaleDecimal(std::string_view text, int decimals) {
 
 std::optional<std::int64_t> LogClock::Read(std::string_view text) {
   using trace::file::TimeStamp;
-  if (decimals_ && !is_stamp_) return Duration(text);
-  const std::optional<TimeStamp> stamp = trace::file::ParseStamp(text);
+  if (has_numbers()) return ReadNumber(text);
+  const std::optional<TimeStamp>& stamp = last_stamp_ = trace::file::ParseStamp(text);
   if (decimals_) {
     // Dates with and without a zone share a scale, on which the latter count as UTC.
-    const bool is_alike = stamp && (stamp->has_year() ? TimeStamp{kind_}.has_year() : stamp->clock == kind_);
+    const bool is_alike = stamp && (stamp->has_year() || accepts_all_stamps_);
     return is_alike ? std::optional(stamp->value) : std::nullopt;
   }
   if (stamp) {
@@ -73,11 +73,31 @@ std::optional<std::int64_t> LogClock::Read(std::string_view text) {
   if (!whole) return std::nullopt;
   kind_ = TimeStamp::Clock::kUtc;
   decimals_ = *whole < kMillisecondsMax ? 6 : *whole < 1000 * kMillisecondsMax ? 3 : 0;
+  constexpr std::int64_t kSecondsMin = 1'000'000'000;  // of a count since 1970
+  may_be_since_1970_ = *whole >= kSecondsMin;
+  least_ = greatest_ = static_cast<double>(Duration(text).value_or(0));
   return Duration(text);
 }
 
-void LogClock::AcceptCyclicTimes() {
-  is_stamp_ = true;
+// Seconds since 1970 beside milliseconds would put one log before the other. A count from the start of a run may be as
+// large, but it grows through the numbers in between.
+std::optional<std::int64_t> LogClock::ReadNumber(std::string_view text) {
+  const std::optional<std::int64_t> time = Duration(text);
+  if (!time || !may_be_since_1970_) return time;
+  constexpr double kSpread = 1.02;  // about a year
+  const auto number = static_cast<double>(*time);
+  const auto is_like_others = [&](double scaled) { return least_ / kSpread < scaled && scaled < greatest_ * kSpread; };
+  const auto is_unit = [&](double factor) {
+    return is_like_others(number * factor) || is_like_others(number / factor);
+  };
+  if (greatest_ < least_ * kSpread && (is_unit(1e3) || is_unit(1e6) || is_unit(1e9))) return std::nullopt;
+  least_ = std::min(least_, number);
+  greatest_ = std::max(greatest_, number);
+  return time;
+}
+
+void LogClock::AcceptAllStamps() {
+  is_stamp_ = accepts_all_stamps_ = true;
   decimals_ = kNanosecondDecimals;
 }
 

@@ -28,12 +28,23 @@ class LogClock {
   // Of the times that Read gives. Without a unit: of the first stamp that it refused for lacking a year, if any.
   [[nodiscard]] trace::file::TimeStamp::Clock kind() const { return kind_; }
   [[nodiscard]] bool has_only_cyclic_times() const { return !has_unit() && trace::file::TimeStamp{kind_}.is_cyclic(); }
-  // From now on Read takes such stamps, and the caller has to count their days. Requires: has_only_cyclic_times().
-  void AcceptCyclicTimes();
+  // From now on Read takes stamps of every kind, and the caller has to put them on one scale. Requires: the times so
+  // far are no numbers.
+  void AcceptAllStamps();
+  // Of the last text that Read was given, also if it refused that. Null: it is no stamp.
+  [[nodiscard]] const trace::file::TimeStamp* last_stamp() const { return last_stamp_ ? &*last_stamp_ : nullptr; }
+  [[nodiscard]] bool has_numbers() const { return has_unit() && !is_stamp_; }
 
  private:
+  [[nodiscard]] std::optional<std::int64_t> ReadNumber(std::string_view text);
+
   std::optional<int> decimals_;
   bool is_stamp_ = false;
+  bool accepts_all_stamps_ = false;
+  bool may_be_since_1970_ = false;
+  double least_ = 0;  // of the numbers so far, in the unit of Read
+  double greatest_ = 0;
+  std::optional<trace::file::TimeStamp> last_stamp_;
   trace::file::TimeStamp::Clock kind_ = trace::file::TimeStamp::Clock::kUtc;
 };
 

@@ -9,6 +9,7 @@
 
 #include "checker/driver/reading/second_check.h"
 #include "trace/file/log/file_times.h"
+#include "trace/file/trace_reader.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::driver {
@@ -18,12 +19,18 @@ namespace {
 using ClockKind = trace::file::TimeStamp::Clock;
 
 constexpr std::int64_t kSecondNs = 1'000 * trace::file::kNsPerMs;
-constexpr std::int64_t kHalfHourNs = 1'800 * kSecondNs;
+constexpr std::int64_t kMinuteNs = 60 * kSecondNs;
+constexpr std::int64_t kHalfHourNs = 30 * kMinuteNs;
+
+std::int64_t DistanceToHalfHour(std::int64_t duration_ns) {
+  const std::int64_t rest_ns = std::abs(duration_ns) % kHalfHourNs;
+  return std::min(rest_ns, kHalfHourNs - rest_ns);
+}
 
 // Null unless the verdicts rest on an order of several logs by their stamps.
 const trace::file::StampOrder* OrderOfSeveralLogs(const LogSurvey& survey, const Attempt& attempt) {
   const trace::file::StampOrder* const order = attempt.input->reading().lanes.reader.stamp_order.get();
-  const bool is_usable = order != nullptr && !order->stated_clock && order->clocks.size() > 1;
+  const bool is_usable = order != nullptr && order->clocks.size() > 1;
   return is_usable && survey.may_check_again() ? order : nullptr;
 }
 
@@ -51,11 +58,27 @@ ClockSpan BeginningOf(const trace::file::StampOrder& order, ClockKind kind) {
   return span;
 }
 
+// A declared time may stand anywhere in its line, so only the reader finds it.
+std::int64_t LastTimeOf(const trace::file::Log& log) {
+  std::int64_t last_ns = INT64_MIN;
+  trace::Result<trace::file::TraceReader> reader = trace::file::TraceReader::Open(log.path, log.options);
+  for (trace::file::LocatedEvent line; reader.ok();) {
+    const trace::Result<bool> more = reader->Next(line);
+    if (!more.ok() || !*more) break;
+    last_ns = std::max(last_ns, line.time.value_or(last_ns));
+  }
+  return last_ns;
+}
+
 void FindEnd(const std::vector<trace::file::Log>& logs, const trace::file::StampOrder& order, ClockKind kind,
              ClockSpan& span) {
   for (const trace::file::Log& log : logs) {
     const auto clock = order.clocks.find(log.path);
     if (clock == order.clocks.end() || !clock->second.has_steps || clock->second.first.clock != kind) continue;
+    if (order.stated_clock) {
+      span.end_ns = std::max({span.end_ns, clock->second.first_ns, LastTimeOf(log)});
+      continue;
+    }
     trace::file::FileTimes::Parts parts = log.options.log.later_parts;
     parts.insert(parts.begin(), log.path);
     const std::int64_t duration_ns = trace::file::FileTimes(log.options).DurationOf(parts, clock->second.first);
@@ -72,7 +95,17 @@ std::optional<Alternative> InOneZone(LogSurvey& survey, const Attempt& attempt) 
   ClockSpan local = BeginningOf(*own, ClockKind::kLocal);
   ClockSpan zoned = BeginningOf(*own, ClockKind::kUtc);
   if (local.first_log.empty() || zoned.first_log.empty()) return std::nullopt;
-  const std::int64_t lead_ns = local.begin_ns - zoned.begin_ns;
+  const auto find_ends = [&] {
+    if (local.end_ns != INT64_MIN) return;
+    FindEnd(survey.Logs(*attempt.input), *own, ClockKind::kLocal, local);
+    FindEnd(survey.Logs(*attempt.input), *own, ClockKind::kUtc, zoned);
+  };
+  std::int64_t lead_ns = local.begin_ns - zoned.begin_ns;
+  // A server may idle before one of its logs begins, and then the ends of the logs show the zone better.
+  if (DistanceToHalfHour(lead_ns) > kMinuteNs) {
+    find_ends();
+    if (DistanceToHalfHour(local.end_ns - zoned.end_ns) <= kMinuteNs) lead_ns = local.end_ns - zoned.end_ns;
+  }
   const std::int64_t half_hours = (std::abs(lead_ns) + kHalfHourNs / 2) / kHalfHourNs;
   if (half_hours == 0 || half_hours > kHalfHoursMax) return std::nullopt;
   const std::int64_t shift_ns = (lead_ns < 0 ? half_hours : -half_hours) * kHalfHourNs;
@@ -80,8 +113,7 @@ std::optional<Alternative> InOneZone(LogSurvey& survey, const Attempt& attempt) 
   const bool may_mend =
       own->sorts_lines && std::ranges::any_of(attempt.cases, ViolatesByOrder, &report::CheckCase::result);
   if (!may_mend && !HasPass(attempt)) return std::nullopt;
-  FindEnd(survey.Logs(*attempt.input), *own, ClockKind::kLocal, local);
-  FindEnd(survey.Logs(*attempt.input), *own, ClockKind::kUtc, zoned);
+  find_ends();
   const bool overlaps_more =
       local.OverlapWith(zoned, shift_ns) > std::max<std::int64_t>(local.OverlapWith(zoned, 0), -1);
   if (!may_mend && !overlaps_more) return std::nullopt;
@@ -91,7 +123,7 @@ std::optional<Alternative> InOneZone(LogSurvey& survey, const Attempt& attempt) 
       std::string(lead_ns < 0 ? "UTC-" : "UTC+") + std::to_string(half_hours / 2) + (half_hours % 2 == 0 ? "" : ":30");
   trace::Doubt doubt(trace::DoubtKind::kStampOrder, {.file = local.first_log},
                      "the stamps of this log have no zone, unlike those of others, and were taken as UTC; as " + zone);
-  doubt.cure = "log the zone, or name the time by `time` in LogFields, which counts it as UTC";
+  doubt.cure = R"(log the zone, or append it to the `time` of LogFields, as in event.ts \o " +01:00")";
   return Alternative{InStampOrder(attempt.input->corrected_reading(), std::move(order)), std::move(doubt),
                      [=](std::size_t, const refine::CheckResult& result, const refine::CheckResult& other) {
                        return ViolatesByOrder(result) ? may_mend && other.verdict == refine::Verdict::kConforms
@@ -123,7 +155,8 @@ std::optional<Alternative> WithoutCoarseClocks(LogSurvey& survey, const Attempt&
                      [](std::size_t, const refine::CheckResult& result, const refine::CheckResult& other) {
                        return result.verdict == refine::Verdict::kConforms &&
                               other.verdict == refine::Verdict::kViolates;
-                     }};
+                     },
+                     own->is_declared};
 }
 
 }  // namespace kelpie::driver

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "checker/driver/input/read_warnings.h"
+#include "checker/driver/log/log_fields.h"
 #include "checker/driver/reading/alternatives.h"
 #include "checker/driver/reading/order_guesses.h"
 #include "checker/driver/settings.h"
@@ -39,6 +40,7 @@ class Settlement {
     if (survey_.may_check_again()) KeepNoiseInPlace(attempt);
     if (!is_by_entity) CompareOrders(survey_, second_, attempt);
     if (!is_by_entity && !attempt.has_header) DoubtSkippedPart(attempt);
+    if (!is_by_entity && options_.follow) CompareWithFinishedLog(attempt);
     if (!survey_.is_whole_check()) return attempt;
     for (const Guess guess : AllGuesses()) {
       if (const std::optional<Alternative> alternative = guess(survey_, attempt)) Compare(*alternative, attempt);
@@ -129,8 +131,12 @@ class Settlement {
     for (std::size_t i = 0; i < attempt.cases.size(); ++i) {
       refine::CheckResult& result = attempt.cases[i].result;
       const refine::CheckResult& other = Counterpart(others, i);
-      if (IsDecided(result) && (!alternative.counts || alternative.counts(i, result, other)))
-        CompareVerdicts(result, other, alternative.doubt);
+      if (!IsDecided(result) || (alternative.counts && !alternative.counts(i, result, other))) continue;
+      if (alternative.is_proof) {
+        attempt = RunEngine(engine_, alternative.reading, options_);
+        return;
+      }
+      CompareVerdicts(result, other, alternative.doubt);
     }
   }
 
@@ -143,7 +149,29 @@ class Settlement {
       Compare(WithWholeSets(sets, index, attempt), attempt);
   }
 
-  // A followed log gets no second check.
+  // --follow takes each declared time as it comes. It cannot sort a late step, or allow for the tick of a coarse clock.
+  void CompareWithFinishedLog(Attempt& attempt) const {
+    const auto is_open = [](const report::CheckCase& c) { return ViolatesByOrder(c.result); };
+    if (std::ranges::none_of(attempt.cases, is_open) || !MaySortByTime(attempt.input->reading().lanes.reader) ||
+        trace::file::IsReadOnce(survey_.path()) || options_.checkpoint.is_wanted())
+      return;
+    CheckOptions finished = ForVerdictOnly(options_);
+    finished.requires_end = false;
+    const Attempt whole = Settlement(engine_, survey_.path(), finished, nullptr).Run();
+    trace::Doubt doubt(trace::DoubtKind::kStampOrder, {.file = survey_.path()},
+                       "--follow neither sorts late steps nor allows for the tick of a coarse clock; without it");
+    doubt.cure = "check the finished log without --follow";
+    for (std::size_t i = 0; i < attempt.cases.size(); ++i) {
+      refine::CheckResult& result = attempt.cases[i].result;
+      const refine::CheckResult& other = Counterpart(whole.cases, i);
+      // A file that rotation has replaced no longer has the rejected line.
+      if (ViolatesByOrder(result) && other.verdict != refine::Verdict::kViolates && !other.bad_input &&
+          other.event_count >= result.event_count)
+        CompareVerdicts(result, other, doubt);
+    }
+  }
+
+  // Only the whole log could show whether the skipped part matters.
   void DoubtSkippedPart(Attempt& attempt) const {
     for (report::CheckCase& c : attempt.cases) {
       if (survey_.skipped_part().empty() || !IsDecided(c.result) || c.result.assumed_start) continue;
@@ -189,7 +217,10 @@ Reading ReadingOf(const report::CheckCase& checked) {
   if (!checked.reading) return reading;
   const trace::file::ReaderOptions& reader = checked.reading->lanes.reader;
   // LogFields finds its own order again.
-  if (reader.stamp_order && (!reader.stamp_order->is_declared || !reader.stamp_order->misplaced_noise.empty()))
+  const auto is_unused = [](const auto& clock) { return !clock.second.is_used; };
+  if (const trace::file::StampOrder* const order = reader.stamp_order.get();
+      order != nullptr &&
+      (!order->is_declared || !order->misplaced_noise.empty() || std::ranges::any_of(order->clocks, is_unused)))
     reading.stamp_order = reader.stamp_order;
   reading.sorts_by_time = reader.stamp_order && reader.stamp_order->stated_clock;
   if (reader.own_fields) reading.own_fields = *reader.own_fields;

@@ -27,6 +27,8 @@ struct LogSurvey {
   std::vector<TimeStamp> other_stamps;
   std::string process_field;
   std::set<std::string> processes;
+
+  [[nodiscard]] bool is_shared(std::size_t log_count) const { return processes.size() > (log_count == 1 ? 0 : 1); }
 };
 
 // Nothing if the line has no such field.
@@ -54,7 +56,7 @@ void ForbidAsStep(Event& event, std::string reason) {
 }
 
 // A file that cannot be read has no stamps; the check reports why.
-LogSurvey SurveyLog(const Log& log, const IsStep& is_step) {
+LogSurvey SurveyLog(const Log& log, const IsStep& is_step, bool accepts_times = false) {
   LogSurvey survey;
   std::optional<TimeStamp> stamp;
   ReaderOptions options = log.options;
@@ -74,8 +76,8 @@ LogSurvey SurveyLog(const Log& log, const IsStep& is_step) {
     if (!more.ok() || !*more) break;
     const Event& event = line.event;
     survey.has_lines = true;
-    survey.has_own_order =
-        HasLoggedOrder(event) || event.hybrid_ns || event.id.incarnation != 0 || line.counter || line.is_sorted_by_time;
+    survey.has_own_order = HasLoggedOrder(event) || (event.hybrid_ns && !accepts_times) || event.id.incarnation != 0 ||
+                           line.counter || line.is_sorted_by_time;
     if (survey.step_count >= kSurveyedStepsMax && !stamp) continue;
     const bool is_taken = is_step(line);
     std::vector<TimeStamp>& stamps = is_taken ? survey.step_stamps : survey.other_stamps;
@@ -129,7 +131,7 @@ void AddMisplacedNoise(const Log& log, const IsStep& is_step, std::set<StampOrde
   constexpr std::size_t kRecentLinesMax = 64;
   constexpr std::size_t kNoiseLinesMax = 1'000'000;
   const auto take_if_noise = [&](const LocatedEvent& line) {
-    const bool is_noise = IsNoise(line, is_step);
+    const bool is_noise = IsIgnoredLine(line, is_step);
     if (is_noise) noise.emplace(line.file, line.line);
     return is_noise;
   };
@@ -158,7 +160,7 @@ std::optional<StampOrder> FindStampOrder(const std::string& path, const ReaderOp
     const LogSurvey survey = SurveyLog(log, is_step);
     if (survey.has_own_order) return std::nullopt;
     order.log_count += survey.has_lines ? 1 : 0;
-    if (survey.processes.size() > (logs->all.size() == 1 ? 0 : 1)) order.process_field = survey.process_field;
+    if (survey.is_shared(logs->all.size())) order.process_field = survey.process_field;
     const std::vector<TimeStamp>& stamps = survey.step_stamps.empty() ? survey.other_stamps : survey.step_stamps;
     if (stamps.empty()) continue;
     const TimeStamp first = FirstOfMainClock(stamps);
@@ -166,6 +168,13 @@ std::optional<StampOrder> FindStampOrder(const std::string& path, const ReaderOp
   }
   if (order.log_count > 1) ShareScale(order);
   return order.clocks.empty() ? std::nullopt : std::optional(std::move(order));
+}
+
+bool HasProcessField(const std::string& path, const ReaderOptions& options, const IsStep& is_step) {
+  const Result<Logs> logs = ListLogs(path, options);
+  return logs.ok() && std::ranges::any_of(logs->all, [&](const Log& log) {
+           return SurveyLog(log, is_step, true).is_shared(logs->all.size());
+         });
 }
 
 std::set<StampOrder::Line> FindMisplacedNoise(const std::string& path, const ReaderOptions& options,
@@ -218,7 +227,11 @@ LineStamps::LineStamps(const ReaderOptions& options, const std::string& path)
 void LineStamps::Apply(LocatedEvent& line, std::string_view text, bool is_numbered, bool is_in_batch) {
   Event& event = line.event;
   std::optional<TimeStamp> stamp = order_.stated_clock ? std::nullopt : finder_.Find(event, text);
-  if (!stamp && line.time) stamp = {order_.stated_clock.value_or(TimeStamp::Clock::kStated), *line.time};
+  if (!stamp && line.time) {
+    const TimeStamp* const written = order_.stated_clock ? options_.envelope->last_stamp : nullptr;
+    stamp =
+        written != nullptr ? *written : TimeStamp{order_.stated_clock.value_or(TimeStamp::Clock::kStated), *line.time};
+  }
   if (order_.survey) return stamp ? order_.survey(*stamp) : void();
   line.is_sorted_by_time = order_.sorts_lines;
   const bool names_node = !event.id.node.empty();
@@ -232,7 +245,8 @@ void LineStamps::Apply(LocatedEvent& line, std::string_view text, bool is_number
     line.is_sorted_by_time = false;
     return;
   }
-  if (stamp && stamp->clock == last_->clock) {
+  // The declared times of one log share a scale, on which a date without a zone counts as UTC.
+  if (stamp && (stamp->clock == last_->clock || (order_.stated_clock && stamp->has_year() && last_->has_year()))) {
     Advance(*stamp);
   } else if (stamp) {
     ForbidAsStep(event, "its time stamp has another form than those of the first steps of its file");

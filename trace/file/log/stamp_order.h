@@ -45,7 +45,7 @@ struct StampOrder {
   std::function<void(const TimeStamp&)> survey;  // if set, it gets each stamp, and the lines get no times
   std::string process_field;                     // of logs that several processes may share; empty: there is none
   bool separates_processes = false;              // each value of that field is a node
-  // If set, the stamp of a line is the `time` of LogFields, on a clock of this kind.
+  // If set, the stamp of a line is the `time` of LogFields. A number is on a clock of this kind.
   std::optional<TimeStamp::Clock> stated_clock;
   // If not null, a reader sets it when a stamp decreases, which lets lines with equal stamps change places.
   std::shared_ptr<std::atomic<bool>> has_decrease;
@@ -56,11 +56,8 @@ struct StampOrder {
   return !event.causes.empty() || !event.vclock.empty() || !event.versions.empty();
 }
 
-// Whether a rule takes the line.
-using IsStep = std::function<bool(const LocatedEvent& line)>;
-
 // Whether the line is neither a step nor a part of one, nor the end of a run.
-[[nodiscard]] inline bool IsNoise(const LocatedEvent& line, const IsStep& is_step) {
+[[nodiscard]] inline bool IsIgnoredLine(const LocatedEvent& line, const IsStep& is_step) {
   return line.event.kind == EventKind::kStep && line.event.group.empty() && !is_step(line);
 }
 
@@ -69,6 +66,9 @@ using IsStep = std::function<bool(const LocatedEvent& line)>;
 // the `stated_clock` of `options.stamp_order`.
 [[nodiscard]] std::optional<StampOrder> FindStampOrder(const std::string& path, const ReaderOptions& options,
                                                        const IsStep& is_step);
+
+// Whether the first steps of the logs have a field by which StampOrder::separates_processes could tell them apart.
+[[nodiscard]] bool HasProcessField(const std::string& path, const ReaderOptions& options, const IsStep& is_step);
 
 // The lines that are no steps, and without which a stamp would not decrease. It looks back by 64 lines, and finds the
 // first 1,000,000. Requires: `options.stamp_order` sorts the lines.

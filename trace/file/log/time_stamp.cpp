@@ -38,6 +38,7 @@ class StampParser {
                             &StampParser::LevelFirst, &StampParser::AmbiguousDate, &StampParser::NoDate}) {
       at_ = 0;
       year_ = month_ = day_ = 0;
+      has_weekday_ = false;
       if (!(this->*date)() || !TimeOfDay()) continue;
       std::optional<TimeStamp> stamp = Finish();
       if (stamp) stamp->tick_ns = tick_ns_;
@@ -91,7 +92,8 @@ class StampParser {
   bool MonthFirst() {
     if (!MonthName()) {
       at_ = std::min<std::size_t>(3, text_.size());
-      if (!Take(" ") || !MonthName()) return false;
+      has_weekday_ = Take(" ") && MonthName();
+      if (!has_weekday_) return false;
     }
     if (!Take(" ")) return false;
     Take(" ");
@@ -161,21 +163,36 @@ class StampParser {
     return std::nullopt;
   }
 
+  // ctime writes the year behind the time, and `date` writes a zone between them. Returns that zone.
+  std::optional<std::int64_t> LateYear(int year_min, int year_max) {
+    const std::size_t begin = at_;
+    const std::optional<std::int64_t> zone = Zone();
+    if (Take(" ") && Number(4, 5, year_) && year_ >= year_min && year_ <= year_max &&
+        (at_ == text_.size() || std::isalpha(static_cast<unsigned char>(text_[at_])) == 0))
+      return zone;
+    at_ = begin;
+    year_ = 0;
+    return std::nullopt;
+  }
+
   std::optional<TimeStamp> Finish() {
     constexpr int kLeapYear = 1972;
     const auto [year_min, year_max] = is_alone_ ? std::pair(1700, 2250) : std::pair(1970, 2200);  // 64 bits hold both
     if (month_ == 0) return TimeStamp{StampClock::kTimeOfDay, time_ns_};
+    std::optional<std::int64_t> zone;
+    if (year_ == 0 && (has_weekday_ || is_alone_)) zone = LateYear(year_min, year_max);
     const std::chrono::year_month_day date = std::chrono::year(year_ == 0 ? kLeapYear : year_) / month_ / day_;
     if (!date.ok() || (year_ != 0 && (year_ < year_min || year_ > year_max))) return std::nullopt;
     const std::int64_t ns = std::chrono::sys_days(date).time_since_epoch().count() * kNsPerDay + time_ns_;
     if (year_ == 0) return TimeStamp{StampClock::kYearless, ns};
-    const std::optional<std::int64_t> zone = Zone();
+    if (!zone) zone = Zone();
     return TimeStamp{zone ? StampClock::kUtc : StampClock::kLocal, ns - zone.value_or(0)};
   }
 
   std::string_view text_;
   bool is_alone_;
   std::size_t at_ = 0;
+  bool has_weekday_ = false;
   int year_ = 0;
   int month_ = 0;
   int day_ = 0;
@@ -316,11 +333,7 @@ std::optional<TimeStamp> ParseStamp(std::string_view text) {
   if (text.starts_with('[') && text.ends_with(']')) text = text.substr(1, text.size() - 2);
   StampParser parser(text, true);
   const std::optional<TimeStamp> stamp = parser.Read();
-  if (!stamp) return std::nullopt;
-  // The form of ctime has its year behind the time. A stamp at the start of a line is read without that year too.
-  const std::string_view rest = text.substr(parser.size());
-  const bool is_year = rest.size() == 5 && rest[0] == ' ' && std::ranges::all_of(rest.substr(1), IsStampDigit);
-  return rest.empty() || (is_year && !stamp->has_year()) ? stamp : std::nullopt;
+  return parser.size() == text.size() ? stamp : std::nullopt;
 }
 
 std::optional<LeadingStamp> FindLeadingStamp(std::string_view line) {
