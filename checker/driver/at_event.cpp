@@ -8,6 +8,7 @@
 #include "checker/driver/input/event_stream.h"
 #include "checker/driver/settings.h"
 #include "checker/load/mapping_loading.h"
+#include "checker/load/second_model.h"
 #include "checker/load/spec_loading.h"
 #include "checker/observe/mapping/mapping_uses.h"
 #include "checker/report/text.h"
@@ -132,7 +133,9 @@ class Expression {
                        : c.config_file.empty()
                            ? resolve::DefaultModel(*spec, model_options, sources_, diagnostics)
                            : resolve::LoadModel(c.config_file, *spec, model_options, sources_, diagnostics);
-    const auto built = model ? program::BuildProgram(spec, model, diagnostics) : nullptr;
+    const std::string parent = extended == c.spec_file ? "" : load::ParentConfig(c.config_file, extended, c.spec_file);
+    const auto built =
+        model ? program::BuildProgram(spec, load::WithBehaviorOf(parent, model, *spec), diagnostics) : nullptr;
     error_ = AboutExpression(tla::Render(sources_, diagnostics.list()), file_, option_);
     if (!built) return;
     auto program = std::make_shared<program::Program>(*built);

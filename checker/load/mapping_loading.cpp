@@ -49,13 +49,6 @@ std::optional<OtherModel> ChecksLeftOut(const std::string& file, const std::stri
   return OtherModel{.file = fs::path(file).filename().string(), .left_out = SecondModel(file, used).ExtraChecks()};
 }
 
-// The specification's model file, if `config` is the one beside the mapping and so inherits from it. Otherwise empty.
-std::string ParentConfig(const std::string& config, const std::string& mapping_file, const std::string& spec_file) {
-  std::error_code ignored;
-  const bool is_own = !config.empty() && fs::equivalent(config, DefaultConfig(mapping_file, true), ignored);
-  return is_own ? DefaultConfig(spec_file, true) : "";
-}
-
 // `program` with the variables that only the mapping declares, but for `event`.
 std::shared_ptr<const program::Program> Carrying(std::shared_ptr<const program::Program> program,
                                                  const resolve::ResolvedSpec& module) {

@@ -1,6 +1,7 @@
 #include "checker/load/second_model.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <map>
 #include <optional>
 #include <set>
@@ -75,6 +76,13 @@ std::string WrittenText(const ModelValue& value) {
 bool IsInheritable(const syntax::ModelAssignment& assignment, const resolve::ResolvedSpec& spec) {
   return assignment.value && assignment.arguments.empty() && !assignment.module &&
          spec.FindConstant(assignment.name.text);
+}
+
+std::string ParentConfig(const std::string& config, const std::string& mapping_file, const std::string& spec_file) {
+  std::error_code ignored;
+  const bool is_own =
+      !config.empty() && std::filesystem::equivalent(config, DefaultConfig(mapping_file, true), ignored);
+  return is_own ? DefaultConfig(spec_file, true) : "";
 }
 
 std::shared_ptr<const resolve::Model> WithBehaviorOf(const std::string& file,

@@ -92,6 +92,7 @@ class TwoModelFilesTest(EvidenceTest):
                 with self.subTest(text=text, options=options):
                     self.write({"Pool.cfg": text})
                     self.check_mapped(exit_code, *options)
+                    self.assertIn("7", self.check_mapped(0, *options, "--at", "1", "--eval", "Size + 4").split())
         self.write({"Pool.cfg": model(behavior="Growing"), "M.cfg": "SPECIFICATION Base"})
         self.check_mapped(0)
 
