@@ -1,6 +1,8 @@
 #include "checker/symbolic/term.h"
 
 #include <algorithm>
+#include <span>
+#include <unordered_set>
 
 #include "checker/symbolic/term_work.h"
 #include "checker/value/integer.h"
@@ -198,15 +200,18 @@ Term TermPool::Not(Term a) {
 Term TermPool::Junction(TermKind kind, std::vector<Term> parts) {
   const Term neutral = kind == TermKind::kAnd ? True() : False();
   const Term dominant = kind == TermKind::kAnd ? False() : True();
+  constexpr std::size_t kSearchedMax = 32;  // more are looked up by their hash
   std::vector<Term> kept;
+  std::unordered_set<std::uint32_t> later;
+  const auto is_kept = [&](Term part) {
+    const auto first = std::span(kept).first(std::min(kept.size(), kSearchedMax));
+    return std::ranges::find(first, part) != first.end() || later.contains(part.index);
+  };
   for (const Term part : parts) {
     if (part == dominant) return dominant;
-    if (part == neutral) continue;
-    constexpr std::size_t kComparisonsPerUnit = 64;
-    term_work += kept.size() / kComparisonsPerUnit;
-    if (std::find(kept.begin(), kept.end(), part) != kept.end()) continue;
-    const Term opposite = Not(part);
-    if (std::find(kept.begin(), kept.end(), opposite) != kept.end()) return dominant;
+    if (part == neutral || is_kept(part)) continue;
+    if (is_kept(Not(part))) return dominant;
+    if (kept.size() >= kSearchedMax) later.insert(part.index);
     kept.push_back(part);
   }
   if (kept.empty()) return neutral;
