@@ -46,7 +46,7 @@ set(kelpie_hot_state_sources
   "checker/(value|explore)/.*" "trace/(value|record)/.*"
   "checker/eval/(evaluator|interpreter|truth_counts|(cache|closure|expr|incremental)/.*)"
   "checker/eval/action/(assignments|claimed_action|reads|successor_generator)"
-  "checker/eval/modules/(library|std_.*|text_pattern|tlc_runtime)"
+  "checker/eval/modules/(folds|library|std_.*|text_pattern|tlc_runtime)"
   "checker/eval/modules/lib_(functions|kelpie|orders|relations|sequences|sets|subsequences)"
   "checker/refine/([^/]*|(backtrack|footprint|order)/.*|coverage/(antecedents|coverage_tracker)|explain/(history|writers))")
 # -O2, with the inlining of the above: what reads, orders or maps every event.
@@ -58,6 +58,7 @@ set(kelpie_hot_step_sources
   "checker/liveness/.*" "impl/(actors|cluster|env|machines|node|rocks|sim|store|wal|wire)/.*")
 # Files in the folders above that run once per specification, or only for a violation.
 set(kelpie_cold_sources
+  "checker/eval/cache/(expression_shape|input_finder|loop_reads)"
   "checker/refine/(start|backtrack/name_uses|footprint/(fixed_domain|hidden_parts|relaxed_step|value_flow))"
   "checker/refine/order/(.*/)?(all_orders|focus_search|last_states|liveness_search|merged_refuter|order_check|pending_stepper)"
   "checker/observe/(.*/)?(candidate_ranking|formula_inspector|predicate_import|word_rewriting)"

@@ -1,6 +1,7 @@
 #include "checker/driver/spec_side.h"
 
 #include <algorithm>
+#include <chrono>
 #include <filesystem>
 #include <fstream>
 #include <sstream>
@@ -9,6 +10,7 @@
 #include "checker/driver/constants/misspelt_names.h"
 #include "checker/driver/log/log_lines.h"
 #include "checker/driver/log/mapped_lines.h"
+#include "checker/eval/formula_costs.h"
 #include "checker/load/spec_choice.h"
 #include "checker/observe/audit/saved_audit.h"
 #include "checker/os/shell_quote.h"
@@ -52,6 +54,8 @@ SpecSide SpecSide::Load(const std::string& target, const std::string& trace_path
                         bool is_one_of_several, SharedLog* shared) {
   SpecSide side;
   side.search = SearchSettingsOf(options);
+  side.search.eval.costs = std::make_shared<eval::FormulaCosts>(
+      [] { return std::chrono::duration<double>(std::chrono::steady_clock::now().time_since_epoch()).count(); });
   tla::Diagnostics diagnostics;
   const auto [file, instance] = load::SplitTarget(target);
   resolve::ModelOptions model = load::ModelOptionsOf(header);

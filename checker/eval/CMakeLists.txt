@@ -5,9 +5,11 @@ kelpie_room(checker/eval
     constraints.cpp evaluator.cpp interpreter.cpp reading_order.cpp temporal_expander.cpp truth_counts.cpp
     closure/closure.cpp closure/general.cpp closure/specialized.cpp
     expr/arithmetic.cpp expr/enumeration.cpp expr/functions.cpp expr/membership.cpp expr/quantifiers.cpp expr/rules.cpp
-    expr/loop_elements.cpp expr/set_operations.cpp expr/sets.cpp
+    expr/large_choices.cpp expr/large_collections.cpp expr/large_functions.cpp expr/loop_elements.cpp
+    expr/decided_loop.cpp expr/set_operations.cpp expr/sets.cpp
     cache/expression_cache.cpp cache/expression_shape.cpp cache/loop_cache.cpp cache/operator_cache.cpp
-    cache/interval_cache.cpp cache/result_table.cpp
+    cache/affected_elements.cpp cache/element_index.cpp cache/input_finder.cpp cache/interval_cache.cpp
+    cache/loop_reads.cpp cache/loop_table.cpp cache/result_table.cpp
     action/assignments.cpp action/claimed_action.cpp action/group_planner.cpp action/miss.cpp action/reads.cpp
     action/conjunct_explainer.cpp action/part_collector.cpp action/successor_generator.cpp
     analysis/code_footprint.cpp analysis/code_places.cpp analysis/comparisons.cpp analysis/frame_conditions.cpp
@@ -19,6 +21,6 @@ kelpie_room(checker/eval
     modules/lib_relations.cpp modules/lib_sequences.cpp modules/lib_sets.cpp modules/lib_subsequences.cpp
     modules/lib_svg.cpp modules/library.cpp modules/std_bags.cpp modules/std_random.cpp modules/std_sequences.cpp
     modules/std_tlc.cpp modules/tlc_runtime.cpp modules/lib_kelpie.cpp modules/text_pattern.cpp
-    atom_reads.cpp
+    analysis/element_tests.cpp atom_reads.cpp formula_costs.cpp modules/folds.cpp
   DEPENDS checker/base checker/value checker/program
   LINKS ${RE2_LIBRARY})

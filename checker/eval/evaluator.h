@@ -38,6 +38,8 @@ namespace kelpie::eval {
 
 struct RunningExploration;
 
+class FormulaCosts;  // formula_costs.h
+
 struct EvalOptions {
   EvalLimits limits;
   std::function<void(const std::string&)> print;  // what Print and PrintT write; absent: dropped
@@ -60,6 +62,10 @@ struct EvalOptions {
   [[nodiscard]] bool follows_changes() const { return large_min != SIZE_MAX; }
   // For tests of the tests: this operator is computed wrongly (as its opposite or neighbour).
   std::optional<program::Opcode> planted_fault;
+  // For tests of the tests: a loop that follows a change overlooks a part of it.
+  enum class Overlooked : std::uint8_t { kNothing, kLostMembers, kShift, kKeyErrors };
+  Overlooked overlooked = Overlooked::kNothing;
+  std::shared_ptr<FormulaCosts> costs = {};  // gets the time of the formulas that visit many elements; may be null
 };
 
 // The same for who follows one behavior, with the sizes that check_bench found good.

@@ -644,6 +644,15 @@ const char* InductionName(symbolic::InductionResult::Kind kind) {
   return "?";
 }
 
+Json SlowFormulaToJson(const CheckCase& c) {
+  if (!c.slow_formula || !c.sources) return {};
+  const SlowFormula& slow = *c.slow_formula;
+  const tla::Place place = c.sources->PlaceOf(slow.span);
+  return {{"file", place.file},         {"line", place.line},
+          {"text", OneLine(c.sources->TextOf(slow.span))}, {"share", slow.share},
+          {"evaluations", slow.evaluation_count}, {"elements", slow.size_max}};
+}
+
 }  // namespace
 
 Json CheckToJson(const CheckCase& c) {
@@ -722,7 +731,8 @@ Json CheckToJson(const CheckCase& c) {
               {"replay", TextOrNull(c.replay)},
               {"events_reached", ReachedCount(c.result)},
               {"failed_step", c.result.failed_at && c.result.failed_at->part > 0 ? Json(c.result.failed_at->part) : Json()},
-              {"entities", EntitiesToJson(c)}};
+              {"entities", EntitiesToJson(c)},
+              {"slow_formula", SlowFormulaToJson(c)}};
 }
 
 std::string CheckJson(const std::vector<CheckCase>& cases, const std::vector<MergedCoverage>* coverage,

@@ -38,6 +38,14 @@ struct ProjectInputs {
   std::map<std::string, std::string> files = {};  // digests, by the path from the project's folder
 };
 
+// A formula that has taken most of the time of a slow check.
+struct SlowFormula {
+  tla::Span span;
+  double share = 0;  // of the time
+  std::uint64_t evaluation_count = 0;
+  std::uint64_t size_max = 0;  // of the collection that it visits
+};
+
 // One checked pair of trace and spec, with what is needed to show places and names.
 struct CheckCase {
   std::string trace;
@@ -68,6 +76,7 @@ struct CheckCase {
   std::shared_ptr<const PackedRun> run = {};          // with CheckOptions::page: what its explorer shows
   std::shared_ptr<const Basis> basis = {};            // of a pass
   std::shared_ptr<const EntityReport> entities = {};  // of a log that was checked entity by entity
+  std::optional<SlowFormula> slow_formula = {};
 
   // "@" and the instance of the specification; empty if the trace has only one.
   [[nodiscard]] std::string instance_suffix() const {

@@ -1,6 +1,7 @@
 #include "checker/report/text.h"
 
 #include <algorithm>
+#include <cmath>
 #include <map>
 #include <set>
 #include <utility>
@@ -419,6 +420,15 @@ void WriteCoverage(const CheckCase& c, bool with_time, std::string& out) {
     out += ")";
   }
   out += "\n";
+  if (const std::optional<SlowFormula>& slow = c.slow_formula; slow && with_time && c.sources) {
+    constexpr std::size_t kFormulaBytesMax = 100;
+    const std::string formula = OneLine(c.sources->TextOf(slow->span));
+    out += "  slow: " + std::to_string(std::lround(100 * slow->share)) + " % of the time went to " +
+           PrintableLine(trace::Utf8Prefix(formula, kFormulaBytesMax)) +
+           (formula.size() > kFormulaBytesMax ? "..." : "") + "   " + PlaceText(*c.sources, slow->span) +
+           "\n    it was evaluated " + Counted(slow->evaluation_count, "time") + ", over up to " +
+           Counted(slow->size_max, "element") + "; docs/long-traces.md says which formulas follow a change\n";
+  }
   if (r.solver.queries > 0) {
     const std::uint64_t answered = r.solver.queries - r.solver.unknown;
     out += "  Z3 answered " + std::to_string(answered) + (answered == 1 ? " query\n" : " queries\n");

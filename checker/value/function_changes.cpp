@@ -17,21 +17,26 @@ bool AreComparedByKey(const Value& before, const Value& after) {
   return !before.is_sequence() || !after.is_sequence() || before.size() < after.size();
 }
 
-namespace {
-
-bool ForEachItemChange(const Value& before, const Value& after, EntryVisitor visit) {
-  std::size_t i = 0;
-  if (before.size() < after.size() && after.StartsWith(before)) i = before.size();
-  for (; i < std::max(before.size(), after.size()); ++i) {
-    const Value* const was = i < before.size() ? &before.item(i) : nullptr;
-    const Value* const is = i < after.size() ? &after.item(i) : nullptr;
-    if (was != nullptr && is != nullptr && was->is_same_object(*is)) continue;
-    if (!visit(Value::Int(static_cast<std::int64_t>(i) + 1), was, is)) return false;
-  }
-  return true;
+bool ForEachItemChange(const Value& before, const Value& after, std::ptrdiff_t shift, EntryVisitor visit) {
+  const auto at = [](const Value& sequence, std::ptrdiff_t index) {
+    return index >= 0 && index < std::ssize(sequence) ? &sequence.item(static_cast<std::size_t>(index)) : nullptr;
+  };
+  const auto visit_one = [&](std::ptrdiff_t index) {
+    const Value* const was = at(before, index + shift);
+    const Value* const is = at(after, index);
+    return (was == nullptr && is == nullptr) || visit(Value::Int(index + 1), was, is);
+  };
+  const auto visit_all = [&](std::ptrdiff_t begin, std::ptrdiff_t end) {
+    while (begin < end && visit_one(begin)) ++begin;
+    return begin >= end;
+  };
+  const auto [first, overlap_begin] = std::minmax({std::ptrdiff_t{0}, -shift});
+  const auto [overlap_end, last] = std::minmax({std::ssize(after), std::ssize(before) - shift});
+  return visit_all(first, overlap_begin) &&
+         after.ForEachChangeInOverlap(before, shift,
+                                      [&](std::size_t index) { return visit_one(static_cast<std::ptrdiff_t>(index)); }) &&
+         visit_all(std::max(overlap_begin, overlap_end), last);
 }
-
-}  // namespace
 
 bool ForEachEntryChange(const Value& before, const Value& after, EntryVisitor visit) {
   if (before.is_grown() && after.is_grown()) {
@@ -40,7 +45,12 @@ bool ForEachEntryChange(const Value& before, const Value& after, EntryVisitor vi
     };
     return search_tree::ForEachChange(before.search_root(), after.search_root(), by_key);
   }
-  if (before.is_sequence() && after.is_sequence()) return ForEachItemChange(before, after, visit);
+  if (before.is_sequence() && after.is_sequence()) return ForEachItemChange(before, after, 0, visit);
+  if (HaveOneDomain(before, after)) {
+    bool goes_on = true;
+    after.ForEachChange(before, [&](std::size_t i) { return goes_on = visit(after.Key(i), &before.item(i), &after.item(i)); });
+    return goes_on;
+  }
   const Value old_domain = before.Domain();
   const Value new_domain = after.Domain();
   const std::span<const Value> old_keys = old_domain.items();

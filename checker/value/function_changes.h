@@ -24,4 +24,8 @@ using EntryVisitor = FunctionRef<bool(const Value& key, const Value* was, const 
 
 bool ForEachEntryChange(const Value& before, const Value& after, EntryVisitor visit);
 
+// The same of two sequences, of which `after` has lost `shift` items at its beginning. A key is the position in
+// `after`, so it is less than 1 for those items.
+bool ForEachItemChange(const Value& before, const Value& after, std::ptrdiff_t shift, EntryVisitor visit);
+
 }  // namespace kelpie::eval

@@ -234,7 +234,7 @@ Value Value::InOwnBlock() const {
   if (kind() == ValueKind::kFunction) made.domain = self.domain.InOneBlock();
   made.sum = self.sum;
   made.is_hashed = self.is_hashed;
-  made.has_shared_parts = self.has_shared_parts && !is_grown();
+  made.has_shared_parts = self.has_shared_parts && !is_grown() && !is_slice();
   return builder.Take(kind());
 }
 
@@ -243,6 +243,8 @@ Value Value::InOwnBlock() const {
 Value Value::WithItem(std::size_t index, Value value, std::size_t block_max) const {
   if (is_grown()) [[unlikely]]
     return GrownWithItem(index, std::move(value));
+  if (is_slice()) [[unlikely]]
+    return SliceWithItem(index, std::move(value));
   const Rep& self = rep();
   std::uint64_t sum = 0;
   if (self.is_hashed) {
@@ -266,8 +268,8 @@ std::uint64_t Value::HashOf(ValueKind kind, std::uint64_t term_sum, std::size_t 
 }
 
 void Value::ReplaceItem(std::size_t index, Value value) {
-  if (is_grown()) [[unlikely]] {
-    *this = GrownWithItem(index, std::move(value));
+  if (rep().tree_shift >= Rep::kSlice) [[unlikely]] {
+    *this = WithItem(index, std::move(value));
     return;
   }
   auto& self = const_cast<Rep&>(rep());
@@ -290,6 +292,8 @@ std::size_t Value::PlaceOf(const Value& element, bool* is_found) const {
 Value Value::Appended(const Value& last) const {
   if (is_grown()) [[unlikely]]
     return WithEntry(Int(static_cast<std::int64_t>(size()) + 1), last);
+  if (is_slice()) [[unlikely]]
+    return SliceWithItem(size(), last);
   const Rep& self = rep();
   Rep* longer = nullptr;
   if (self.tree_shift == 0 && self.count + 1 < Rep::kTreeMin) {

@@ -11,7 +11,8 @@
 // A large function that was changed is a tree of blocks inside (value_tree.cpp): what takes part in that is Apply,
 // item, With and comparing. A large set that was changed is another one and what was put in and taken out
 // (value_changed_set.cpp): Contains, WithElement and ForEachDifference. A large function that gained keys is a search
-// tree (value_grown.cpp). items() makes one block of any of them, once.
+// tree (value_grown.cpp). A long part of a sequence is that sequence and an offset (value_slice.cpp). items() makes one
+// block of any of them, once.
 // The total order is internal. TLA+ equality, which refuses to compare some values as TLC
 // does, is Equal() in value_order.h.
 // Threads: reference counts are not atomic, and a value belongs to one thread until it is frozen. Frozen values are
@@ -20,6 +21,7 @@
 
 #include <cstdint>
 #include <new>
+#include <optional>
 #include <span>
 #include <string>
 #include <utility>
@@ -127,6 +129,9 @@ class Value {
   // false. Requires: equal DOMAINs. Cost: O(size); of a large function that was changed, of the one or the other made,
   // O(changes * log size).
   void ForEachChange(const Value& before, FunctionRef<bool(std::size_t)> visit) const;
+  // The same of two sequences of any lengths: it compares item(index) with before.item(index + shift), where both
+  // exist. False: the visitor has stopped. It is as fast if `shift` is the difference of their slice_offset().
+  bool ForEachChangeInOverlap(const Value& before, std::ptrdiff_t shift, FunctionRef<bool(std::size_t)> visit) const;
   // Calls visit(element, is_in) for each element that is in one of two sets only, in order, until it returns false;
   // is_in: in this one. Cost: O(size of both); mostly O(changes) where WithElement and WithoutElement made a large one
   // of the other.
@@ -137,8 +142,11 @@ class Value {
   [[nodiscard]] Value InOneBlock() const;
   // Are these the same changes of one large set? Then they are equal; else nothing is said.
   [[nodiscard]] bool HasSameChanges(const Value& other) const;
-  // Any element of a set that has some. Cost: O(what was taken out).
+  // Any element of a set that has some.
   [[nodiscard]] const Value& SomeElement() const;
+  // The first and the last element of a set that has some. Cost of the last: O(what was taken out behind it).
+  [[nodiscard]] const Value& Least() const;
+  [[nodiscard]] const Value& Greatest() const;
   // Part by part: of two with as many items, item by item as well. Empty: it is no tree.
   [[nodiscard]] std::span<const Value> tree_parts() const;
   // Number of elements, or size of the DOMAIN.
@@ -194,6 +202,11 @@ class Value {
   // WithoutElement(out).WithElement(in), as a message that is answered by another one.
   [[nodiscard]] Value Exchanged(const Value& out, const Value& in) const;
   [[nodiscard]] Value Appended(const Value& last) const;
+  // `count` items of this sequence from the index `begin` on. Cost: O(1) in the mean for more than kBlockMax items.
+  [[nodiscard]] Value Slice(std::size_t begin, std::size_t count) const;
+  [[nodiscard]] bool is_slice() const;
+  // How many items lie in front of this sequence in the one that it shares them with; 0 unless is_slice().
+  [[nodiscard]] std::size_t slice_offset() const;
   // Does this sequence begin with all items of another one? Cost: O(log n) where it is a long one that Appended made
   // of the other, else O(size of that).
   [[nodiscard]] bool StartsWith(const Value& beginning) const;
@@ -261,6 +274,8 @@ class Value {
   [[nodiscard]] Value ChangedSet(const Value& element, bool is_in) const;
   [[nodiscard]] const Value& SomeUnchangedElement() const;
   [[nodiscard]] bool ChangedContains(const Value& element) const;
+  // value_slice.cpp
+  [[nodiscard]] Value SliceWithItem(std::size_t index, Value value) const;
   // value_grown.cpp
   [[nodiscard]] std::size_t IndexInGrown(const Value& argument) const;
   [[nodiscard]] Value KeyInGrown(std::size_t index) const;

@@ -85,9 +85,21 @@ Value Value::InOneBlock() const {
 }
 
 const Value& Value::SomeUnchangedElement() const {
+  return rep().items()[1].item(static_cast<std::size_t>(rep().items()[4].as_int()));
+}
+
+const Value& Value::Least() const {
+  const Value* const added = Rep::ChangesOf(*this).added;
+  if (added == nullptr || added->size() == 0) return SomeElement();
+  return std::min(SomeElement(), added->Least(), ValueLess());
+}
+
+const Value& Value::Greatest() const {
   const Rep::Changes changes = Rep::ChangesOf(*this);
-  const std::span<const Value> elements = changes.base.items();
-  return *std::find_if(elements.begin(), elements.end(), [&](const Value& e) { return !changes.removed->Contains(e); });
+  const Value* last = &changes.base.items().back();
+  if (changes.added == nullptr) return *last;
+  while (changes.removed->Contains(*last)) --last;
+  return changes.added->size() == 0 ? *last : std::max(*last, changes.added->Greatest(), ValueLess());
 }
 
 bool Value::ChangedContains(const Value& element) const {
@@ -111,7 +123,7 @@ bool Value::HasSameChanges(const Value& other) const {
 Value Value::ChangedSet(const Value& element, bool is_in) const {
   const Rep::Changes old = Rep::ChangesOf(*this);
   bool is_in_base = false;
-  (void)old.base.PlaceOf(element, &is_in_base);
+  const std::size_t place = old.base.PlaceOf(element, &is_in_base);
   const Value none = SetFromSorted({});
   Value added = old.added == nullptr ? none : *old.added;
   Value removed = old.removed == nullptr ? none : *old.removed;
@@ -121,11 +133,17 @@ Value Value::ChangedSet(const Value& element, bool is_in) const {
   if (changes.size() == size_before) return *this;
   const std::size_t change_count = added.size() + removed.size();
   if (change_count == 0) return old.base;
-  Rep* made = Rep::Make(4);
+  std::size_t first = old.added == nullptr ? 0 : static_cast<std::size_t>(rep().items()[4].as_int());
+  if (is_in_base && is_in) first = std::min(first, place);
+  if (is_in_base && place == first) {
+    while (first < old.base.size() && removed.Contains(old.base.item(first))) ++first;
+  }
+  Rep* made = Rep::Make(Rep::kChangedSetBlockCount);
   made->Push(Unset());
   made->Push(old.base);
   made->Push(std::move(added));
   made->Push(std::move(removed));
+  made->Push(Int(static_cast<std::int64_t>(first)));
   made->tree_shift = Rep::kChangedSet;
   made->count = static_cast<std::uint32_t>(is_in ? size() + 1 : size() - 1);
   made->sum = EntrySum() + (is_in ? TermOf(element) : -TermOf(element));

@@ -11,7 +11,7 @@
 namespace kelpie::eval {
 
 Value::Rep* Value::Rep::MakeGrown(Value root, Value domain, std::int64_t age) {
-  Rep* made = Make(kGrownBlockCount);
+  Rep* made = Make(kIndirectBlockCount);
   made->Push(Unset());
   made->Push(std::move(root));
   made->Push(Int(age));

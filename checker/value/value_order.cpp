@@ -38,7 +38,7 @@ int CompareSizes(std::size_t a, std::size_t b) { return a < b ? -1 : (a > b ? 1 
   return refused_order;
 }
 
-// As CompareFrom, of two grown functions with one DOMAIN.
+// As CompareFrom, of two functions with one DOMAIN that items() would copy.
 [[gnu::noinline]] int CompareChangedItems(const Value& left, const Value& right, bool* refused) {
   std::vector<Value> a;
   std::vector<Value> b;
@@ -51,7 +51,8 @@ int CompareSizes(std::size_t a, std::size_t b) { return a < b ? -1 : (a > b ? 1 
 
 // Requires: as many of each.
 [[gnu::noinline]] int CompareItems(const Value& left, const Value& right, bool* refused) {
-  if (left.is_grown() && right.is_grown()) [[unlikely]]
+  if (left.size() >= Value::kBlockMax &&
+      ((left.is_grown() && right.is_grown()) || left.is_slice() || right.is_slice())) [[unlikely]]
     return CompareChangedItems(left, right, refused);
   std::span<const Value> a = left.tree_parts();
   std::span<const Value> b = right.tree_parts();

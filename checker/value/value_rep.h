@@ -9,19 +9,22 @@ namespace kelpie::eval {
 
 // One block of memory: the head, then the items. Of a tree: what items() made of it, or nothing yet, then sequences of
 // 2^tree_shift items each, the last one of what is left. Of a changed set: the same first, then the set that it was
-// made of, which is none itself, what was put in and what was taken out. Of a grown function: the same first, then the
-// root of its search tree, and how often it was changed since it gained a key.
+// made of, which is none itself, what was put in, what was taken out, and the index of the first element that it still
+// has of that set. Of a grown function: the same first, then the root of its search tree, and how often it was changed
+// since it gained a key. Of a slice: the same first, then a block or tree, and the offset in it.
 struct Value::Rep : Counted {
   static constexpr std::uint32_t kTreeMin = kBlockMax + 1;
   static constexpr std::uint32_t kBranches = 1U << 4;  // of a tree, so that a block fits the pool; fewer items are none
+  static constexpr std::uint8_t kSlice = 61;
   static constexpr std::uint8_t kGrown = 62;
   static constexpr std::uint8_t kChangedSet = 63;
-  static constexpr std::uint32_t kGrownBlockCount = 3;
+  static constexpr std::uint32_t kIndirectBlockCount = 3;  // of a slice or a grown function
+  static constexpr std::uint32_t kChangedSetBlockCount = 5;
 
   std::uint8_t size_class = 0;  // of its block
   mutable bool is_hashed : 1 = false;
   mutable bool has_shared_parts : 1 = false;  // ShareParts has been here
-  std::uint8_t tree_shift : 6 = 0;            // 0: one block; kGrown, kChangedSet: no tree either
+  std::uint8_t tree_shift : 6 = 0;            // 0: one block; from kSlice on: no tree either
   mutable std::uint16_t table = 0;            // that gave it `number`; 0: none
   std::uint32_t count = 0;
   mutable std::uint32_t number = 0;
@@ -33,10 +36,11 @@ struct Value::Rep : Counted {
   // How many values the block holds.
   [[nodiscard]] std::uint32_t block_count() const {
     if (tree_shift == 0) return count;
-    if (tree_shift >= kGrown) return is_changed_set() ? 4 : kGrownBlockCount;
+    if (tree_shift >= kSlice) return is_changed_set() ? kChangedSetBlockCount : kIndirectBlockCount;
     return 2 + ((count - 1) >> tree_shift);
   }
   [[nodiscard]] bool is_changed_set() const { return tree_shift == kChangedSet; }
+  [[nodiscard]] bool is_slice() const { return tree_shift == kSlice; }
 
   // value_tree.cpp. Copies have neither DOMAIN nor hash.
   static Rep* MakeTree(std::span<const Value> items);
@@ -45,12 +49,20 @@ struct Value::Rep : Counted {
   [[nodiscard]] Rep* TreeWith(std::size_t index, Value value) const;
   void ReplaceInTree(std::size_t index, Value value);
   [[nodiscard]] static Rep* TreeAppended(const Value& tree, const Value& last);
-  [[nodiscard]] static bool IsBeginning(const Rep& beginning, const Rep& all);
   [[nodiscard]] const Value& Descend(std::size_t index) const;  // Requires: a block or a tree
   [[nodiscard]] const Value& ItemOfTree(std::size_t index) const;
   [[nodiscard]] std::span<const Value> ItemsOfTree() const;
-  static bool VisitChanges(const Rep& before, const Rep& after, std::size_t offset,
+  static bool VisitChanges(const Rep& before, const Rep& after, std::size_t begin, std::size_t end, std::size_t offset,
                            FunctionRef<bool(std::size_t)> visit);
+
+  // value_slice.cpp
+  struct Window {
+    const Value& base;
+    std::size_t offset;
+  };
+  [[nodiscard]] static Window WindowOf(const Value& function);
+  [[nodiscard]] static Value MakeSlice(Value base, std::size_t offset, std::size_t count,
+                                       std::optional<std::uint64_t> sum);
 
   // value_changed_set.cpp
   struct Changes;
@@ -106,7 +118,7 @@ inline ValueBuilder::~ValueBuilder() {
 
 inline std::span<const Value> Value::tree_parts() const {
   const Rep& self = rep();
-  if (self.tree_shift == 0 || self.tree_shift >= Rep::kGrown) return {};
+  if (self.tree_shift == 0 || self.tree_shift >= Rep::kSlice) return {};
   return {self.items() + 1, self.block_count() - 1};
 }
 
@@ -124,7 +136,15 @@ void Value::ShareParts(const Share& share) const {
   auto& self = const_cast<Rep&>(rep());
   // What items() has made of a tree is read as one block, and so is a DOMAIN.
   for (std::uint32_t i = self.tree_shift == 0 ? 0 : 1; i < self.block_count(); ++i) {
-    if (self.items()[i].is_boxed() && self.items()[i].size() > 0) share(self.items()[i]);
+    Value& part = self.items()[i];
+    if (!part.is_boxed() || part.size() == 0) continue;
+    if (self.tree_shift == 0) {
+      share(part);
+    } else {  // the parts of a tree and the base of a slice stay blocks or trees
+      Value shared = part;
+      share(shared);
+      if (shared.is_set() || shared.rep().tree_shift < Rep::kSlice) part = std::move(shared);
+    }
   }
   if (kind() == ValueKind::kFunction) {
     Value domain = self.domain;
@@ -152,6 +172,8 @@ inline bool Value::IsHashedWithin(std::size_t item_count) const {
 inline const Value& Value::domain_ref() const { return rep().domain; }
 
 inline bool Value::is_grown() const { return rep().tree_shift == Rep::kGrown; }
+
+inline bool Value::is_slice() const { return rep().is_slice(); }
 
 inline const Value& Value::search_root() const { return rep().items()[1]; }
 

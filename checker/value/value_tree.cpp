@@ -41,7 +41,8 @@ Value::Rep* Value::Rep::MakeTree(std::span<const Value> items) {
 Value Value::Rep::Part(const Rep* block) { return Value(ValueKind::kSequence, block); }
 
 const Value& Value::Rep::ItemOfTree(std::size_t index) const {
-  if (tree_shift < kGrown) return Descend(index);
+  if (tree_shift < kSlice) return Descend(index);
+  if (is_slice()) return items()[1].rep().Descend(index + static_cast<std::size_t>(items()[2].as_int()));
   return is_changed_set() ? ItemsOfTree()[index] : search_tree::At(items()[1], index).item;
 }
 
@@ -124,37 +125,15 @@ Value::Rep* Value::Rep::TreeAppended(const Value& tree, const Value& last) {
   return made;
 }
 
-// Requires: it has no more items.
-bool Value::Rep::IsBeginning(const Rep& beginning, const Rep& all) {
-  const Rep* other = &all;
-  const bool are_trees = beginning.tree_shift != kGrown && all.tree_shift != kGrown;
-  while (are_trees && other->tree_shift > beginning.tree_shift &&
-         beginning.count <= std::size_t{1} << other->tree_shift)
-    other = &other->items()[1].rep();
-  if (other == &beginning) return true;
-  if (beginning.tree_shift == kGrown && all.tree_shift == kGrown) {
+bool Value::StartsWith(const Value& beginning) const {
+  if (beginning.size() > size()) return false;
+  if (is_grown() && beginning.is_grown()) {
     const auto is_kept = [](std::size_t, const Value&, const Value* was, const Value* is) {
       return was == nullptr || Same(*was, *is);
     };
-    return search_tree::ForEachChange(beginning.items()[1], all.items()[1], is_kept);
+    return search_tree::ForEachChange(beginning.search_root(), search_root(), is_kept);
   }
-  if (beginning.tree_shift == 0 || beginning.tree_shift != other->tree_shift) {
-    for (std::uint32_t i = 0; i < beginning.count; ++i) {
-      if (!Same(beginning.tree_shift == 0 ? beginning.items()[i] : beginning.ItemOfTree(i),
-                other->tree_shift == 0 ? other->items()[i] : other->ItemOfTree(i))) {
-        return false;
-      }
-    }
-    return true;
-  }
-  for (std::uint32_t i = 1; i < beginning.block_count(); ++i) {
-    if (!IsBeginning(beginning.items()[i].rep(), other->items()[i].rep())) return false;
-  }
-  return true;
-}
-
-bool Value::StartsWith(const Value& beginning) const {
-  return beginning.size() <= size() && Rep::IsBeginning(beginning.rep(), rep());
+  return ForEachChangeInOverlap(beginning, 0, [&](std::size_t i) { return Same(item(i), beginning.item(i)); });
 }
 
 // For who looks at all items: they are put into one block, which is kept.
@@ -174,38 +153,68 @@ std::span<const Value> Value::Rep::ItemsOfTree() const {
   return {known.rep().items(), count};
 }
 
-bool Value::Rep::VisitChanges(const Rep& before, const Rep& after, std::size_t offset,
-                              FunctionRef<bool(std::size_t)> visit) {
+// Compares the items from `begin` to `end`, which both have, and adds `offset` to the index of each change. Requires:
+// blocks or trees.
+bool Value::Rep::VisitChanges(const Rep& before, const Rep& after, std::size_t begin, std::size_t end,
+                              std::size_t offset, FunctionRef<bool(std::size_t)> visit) {
+  if (&before == &after) return true;
   if (before.tree_shift == 0 && after.tree_shift == 0) {
-    const std::size_t count = after.count;
-    for (std::size_t i = 0; (i = FirstOtherObject(before.items(), after.items(), i, count)) < count; ++i) {
+    for (std::size_t i = begin; (i = FirstOtherObject(before.items(), after.items(), i, end)) < end; ++i) {
       if (!visit(offset + i)) return false;
     }
     return true;
   }
-  if (before.tree_shift != after.tree_shift) {
+  const std::uint8_t shift = std::max(before.tree_shift, after.tree_shift);
+  const std::size_t part_size = std::size_t{1} << shift;
+  if (before.tree_shift != after.tree_shift && end > part_size) {
     // One of them was never changed.
-    for (std::uint32_t i = 0; i < after.count; ++i) {
-      const Value& was = before.tree_shift == 0 ? before.items()[i] : before.ItemOfTree(i);
-      const Value& is = after.tree_shift == 0 ? after.items()[i] : after.ItemOfTree(i);
-      if (!is.is_same_object(was) && !visit(offset + i)) return false;
+    for (std::size_t i = begin; i < end; ++i) {
+      if (!after.Descend(i).is_same_object(before.Descend(i)) && !visit(offset + i)) return false;
     }
     return true;
   }
-  if (after.tree_shift == kGrown) {
-    const auto at = [&](std::size_t index, const Value&, const Value*, const Value*) { return visit(offset + index); };
-    return search_tree::ForEachChange(before.items()[1], after.items()[1], at);
-  }
-  const std::size_t count = after.block_count();
-  for (std::size_t i = 1; (i = FirstOtherObject(before.items(), after.items(), i, count)) < count; ++i) {
-    const std::size_t begin = offset + ((i - 1) << after.tree_shift);
-    if (!VisitChanges(before.items()[i].rep(), after.items()[i].rep(), begin, visit)) return false;
+  // A tree that is lower than the other one is compared with the first part of that.
+  const auto part_of = [shift](const Rep& all, std::size_t index) -> const Rep& {
+    return all.tree_shift == shift ? all.items()[1 + index].rep() : all;
+  };
+  for (std::size_t index = begin >> shift, first = index << shift; first < end; ++index, first += part_size) {
+    const Rep& was = part_of(before, index);
+    const Rep& is = part_of(after, index);
+    if (&was != &is &&
+        !VisitChanges(was, is, std::max(begin, first) - first, std::min(end - first, part_size), offset + first, visit))
+      return false;
   }
   return true;
 }
 
 void Value::ForEachChange(const Value& before, FunctionRef<bool(std::size_t)> visit) const {
-  if (!is_same_object(before)) (void)Rep::VisitChanges(before.rep(), rep(), 0, visit);
+  if (is_same_object(before)) return;
+  if (rep().tree_shift < Rep::kSlice && before.rep().tree_shift < Rep::kSlice) [[likely]] {
+    (void)Rep::VisitChanges(before.rep(), rep(), 0, size(), 0, visit);
+  } else if (is_grown() && before.is_grown()) {
+    const auto at = [&](std::size_t index, const Value&, const Value*, const Value*) { return visit(index); };
+    (void)search_tree::ForEachChange(before.search_root(), search_root(), at);
+  } else {
+    (void)ForEachChangeInOverlap(before, 0, visit);
+  }
+}
+
+bool Value::ForEachChangeInOverlap(const Value& before, std::ptrdiff_t shift,
+                                   FunctionRef<bool(std::size_t)> visit) const {
+  const std::ptrdiff_t first = std::max<std::ptrdiff_t>(0, -shift);
+  const std::ptrdiff_t last = std::min(std::ssize(*this), std::ssize(before) - shift);
+  if (first >= last) return true;
+  const auto begin = static_cast<std::size_t>(first);
+  const auto end = static_cast<std::size_t>(last);
+  const auto ahead = static_cast<std::size_t>(shift);  // the sums below wrap around if it is negative
+  const Rep::Window was = Rep::WindowOf(before);
+  const Rep::Window is = Rep::WindowOf(*this);
+  if (!is_grown() && !before.is_grown() && was.offset + ahead == is.offset)
+    return Rep::VisitChanges(was.base.rep(), is.base.rep(), is.offset + begin, is.offset + end, -is.offset, visit);
+  for (std::size_t i = begin; i < end; ++i) {
+    if (!item(i).is_same_object(before.item(i + ahead)) && !visit(i)) return false;
+  }
+  return true;
 }
 
 }  // namespace kelpie::eval

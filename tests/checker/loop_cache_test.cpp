@@ -193,6 +193,20 @@ TEST_F(LoopCacheTest, AFilterVisitsOnlyTheElementsWhoseEntriesChanged) {
   EXPECT_LT(counted.asked_count(), 20 * kStepCount) << "the four filters have 240 elements";
 }
 
+TEST_F(LoopCacheTest, AnIndexTakesInAnElementWhoseKeyHadAnError) {
+  Load({R"({x \in msgs : bag[x] = k})", R"({x \in msgs : IF bag[x] = k THEN TRUE ELSE FALSE})"}, "FALSE");
+  ASSERT_NE(program_, nullptr);
+  Evaluator cached(program_, {}, AlongBehaviors({.cached_loop_min = 1}));
+  Evaluator general(program_, {}, {.use_caches = false});
+  const Value three = Value::Sequence({Value::Int(1), Value::Int(2), Value::Int(3)});
+  const Value four = three.Appended(Value::Int(0));
+  for (std::int64_t step = 0; step < 40; ++step) {
+    // For a few steps, the set has an element that the function lacks.
+    const State state = {Value(), (step < 20 ? three : four).Domain(), step < 23 ? three : four, Value::Int(step % 4)};
+    ASSERT_EQ(ValuesIn(cached, state), ValuesIn(general, state)) << "step " << step;
+  }
+}
+
 // Long enough for search trees and shared intervals. The keys of `bag` arrive nearly in order, so that it is a sequence
 // at times.
 TEST_F(LoopCacheTest, ChangesNoValueAlongLongBehaviors) {

@@ -39,6 +39,20 @@ class Repairs(EvidenceTest):
         self.assertIn("the argument n were 7 instead of 3", report)
         self.assertIn("the limit max-explain (20000000) stops their search after 5000000 steps", report)
 
+    def test_the_dear_queries_about_a_large_table_of_numbers_count_as_work(self):
+        self.write(module("S", r"""
+VARIABLE until
+Init == until = <<>>
+Grant(k, t) == k \notin DOMAIN until /\ until' = [x \in DOMAIN until \cup {k} |-> IF x = k THEN t ELSE until[x]]
+Renew(k, t) == k \in DOMAIN until /\ t > until[k] /\ until' = [until EXCEPT ![k] = t]
+Revoke(k) == k \in DOMAIN until /\ until' = [x \in DOMAIN until \ {k} |-> until[x]]
+Next == \E k \in Nat : Revoke(k) \/ \E t \in Nat : Grant(k, t) \/ Renew(k, t)
+"""), {"t.jsonl": json_lines([step("Grant", 7 * i, i) for i in range(1500)] + [step("Renew", 700, 5)])})
+        report = self.check(1, "t.jsonl", "--spec", "S.tla")
+        self.assertIn("the argument t were 101 instead of 5", report)
+        self.assertIn("the limit max-explain", report)
+        self.assertNotIn("the solver is asked at most", report)
+
     def test_a_small_table_gets_all_repairs(self):
         report = self.check_table(10)
         self.assertIn('the argument k were "k3" instead of "k7"', report)
@@ -89,7 +103,7 @@ class SecondCheck(EvidenceTest):
 class Memory(EvidenceTest):
     """Each input would take many gigabytes. The limit on the address space only protects the machine."""
 
-    HUGE = r"LET s == [j \in 1..500000 |-> j] IN [i \in 1..100000 |-> SubSeq(s, i, 500000)]"
+    HUGE = r"LET s == [j \in 1..500000 |-> j] IN [i \in 1..100000 |-> <<i>> \o s]"
 
     def check_within(self, exit_code, action, events, *options, more=""):
         def limit():

@@ -150,6 +150,11 @@ bool ContainsClaimed(Interpreter& in, NodeId set, Value* f, const Value& value, 
   return is_found;
 }
 
+Loop LoopOf(const Interpreter& in, NodeId exists, const Binder& binder, std::size_t slot) {
+  return {exists, static_cast<std::uint32_t>(&binder - in.code().bound(in.node(exists)).data()),
+          static_cast<std::uint32_t>(slot)};
+}
+
 bool MayRead(const Code& code, NodeId from, std::uint32_t variable) {
   std::set<NodeId> seen{from};
   std::vector<NodeId> open{from};
@@ -536,9 +541,11 @@ bool SuccessorGenerator::ActExists(NodeId id, const Node& node, std::size_t inde
     in_.Bind(binder, slot, element, f);
     return rest();
   };
-  const bool goes_on = ForEachInLoop(in_, LoopElements(in_, binder.set, f), f, visit, [&] {
-    return !misses_.is_wanted() && HasFalseLoopGuard(in_, node, binder.slots[slot], f);
-  });
+  const auto is_useless = [&] { return !misses_.is_wanted() && HasFalseLoopGuard(in_, node, binder.slots[slot], f); };
+  LoopElements elements(in_, binder.set, f);
+  const bool goes_on = MayBeMany(in_, elements) ? ForEachOfMany(in_, LoopOf(in_, id, binder, slot), elements, f,
+                                                                !misses_.is_wanted(), visit, is_useless)
+                                                : ForEachInLoop(in_, elements, f, visit, is_useless);
   if (!is_any) misses_.Miss(id, f);
   return goes_on;
 }
@@ -786,7 +793,12 @@ bool SuccessorGenerator::BindClaimed(NodeId id, const Binder& binder, std::size_
       has_hint = true;
       goes_on = goes_on && take_given(element);
     }
-    if (!has_hint) goes_on = ForEach(in_, binder.set, f, take);
+    if (!has_hint) {
+      LoopElements elements(in_, binder.set, f);
+      goes_on = MayBeMany(in_, elements) ? ForEachOfMany(in_, LoopOf(in_, id, binder, slot), elements, f,
+                                                         !misses_.is_wanted(), take, [] { return false; })
+                                         : elements.ForEach(in_, f, take);
+    }
   }
   if (!is_any) misses_.Miss(id, f);
   return goes_on;

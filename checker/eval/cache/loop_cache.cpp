@@ -5,51 +5,15 @@
 #include <vector>
 
 #include "checker/eval/analysis/code_footprint.h"
-#include "checker/eval/analysis/increment.h"
-#include "checker/value/function_changes.h"
+#include "checker/eval/cache/affected_elements.h"
+#include "checker/eval/expr/set_operations.h"
+#include "checker/eval/scoped_value.h"
+#include "checker/value/type_signature.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::eval {
 
 namespace {
-
-constexpr std::size_t kStaleMax = 64;  // with more changed entries, a filter starts over
-
-// Do `depth` applications that succeeded on `earlier` give the same values on `now`?
-bool Extends(const Value& now, const Value& earlier, std::size_t depth, const ExpressionShape& body) {
-  if (now.is_same_object(earlier)) return true;
-  if (depth == 0 || !now.is_function()) return AreOneValue(now, earlier);
-  if (!earlier.is_function() || now.size() < earlier.size()) return false;
-  // SubSeq counts as an application, but fails once a new key has made the sequence another function.
-  if (now.kind() != earlier.kind() && std::ranges::count(body.tokens, static_cast<std::uint64_t>(Opcode::kSubSeq)) > 0)
-    return false;
-  bool extends = true;
-  if (HaveOneDomain(earlier, now)) {
-    now.ForEachChange(earlier,
-                      [&](std::size_t i) { return extends = Extends(now.item(i), earlier.item(i), depth - 1, body); });
-    return extends;
-  }
-  return ForEachEntryChange(earlier, now, [&](const Value&, const Value* was, const Value* is) {
-    return was == nullptr || (is != nullptr && Extends(*is, *was, depth - 1, body));
-  });
-}
-
-// Whether the loop is a filter that reads the input, a variable, only at its own element, as in {x \in S : v[x].f = n}.
-bool IsReadAtElement(Interpreter& in, const Loop& loop, NodeId input) {
-  const Node& filter = in.node(loop.id);
-  const Node& variable = in.node(input);
-  if (loop.binder == Loop::kMembership || filter.op != Opcode::kSetFilter) return false;
-  if (variable.op != Opcode::kVariable && variable.op != Opcode::kNextVariable) return false;
-  const Binder& binder = in.code().bound(filter)[0];
-  if (binder.is_tuple) return false;
-  const auto variable_count = static_cast<std::uint32_t>(in.spec().variables.size());
-  const std::uint32_t slot = variable.a + (variable.op == Opcode::kNextVariable ? variable_count : 0);
-  const Increment::Access at_element{.index = binder.slots[0]};
-  const auto reads = FindReads(in.code(), filter.a, {binder.slots[0]}, variable_count);
-  return reads && std::ranges::all_of(*reads, [&](const Increment::Read& read) {
-           return read.slot != slot || (!read.place.empty() && read.place.front() == at_element);
-         });
-}
 
 // A key only chooses an entry, so it leaves out what may grow or takes long to hash.
 std::uint64_t MixIntoKey(std::uint64_t key, const Value& value) {
@@ -60,47 +24,77 @@ std::uint64_t MixIntoKey(std::uint64_t key, const Value& value) {
   return is_small ? MixHash(key, value.hash()) : key;
 }
 
+LoopBody BodyOfOperator(const Code& code, const Loop& loop) {
+  LoopBody body;
+  program::ForEachChild(code, code.node(loop.id), [&](NodeId child) {
+    const Node& lambda = code.node(child);
+    if (lambda.op != Opcode::kLambda) return;
+    body.parts.push_back(lambda.a);
+    body.bound.insert(body.bound.end(), code.list(lambda).begin(), code.list(lambda).end());
+    if (loop.slot < lambda.list_size) body.element = {code.list(lambda)[loop.slot]};
+  });
+  return body;
+}
+
+// Adds to `outer_slots` the variables that the node binds before the loop's own.
+LoopBody BodyOfBinder(const Code& code, const Loop& loop, std::vector<SlotId>& outer_slots) {
+  const std::span<const Binder> binders = code.bound(code.node(loop.id));
+  LoopBody body{.element = SlotsOfElement(binders[loop.binder], loop.slot),
+                .is_tuple = binders[loop.binder].is_tuple,
+                .can_be_indexed = true,
+                .rest = loop.id,
+                .rest_binder = loop.binder,
+                .rest_slot = loop.slot + 1};
+  for (std::size_t index = 0; index < binders.size(); ++index) {
+    for (std::size_t slot = 0; slot < binders[index].slots.size(); ++slot) {
+      const bool is_outer = std::pair(index, slot) < std::pair<std::size_t, std::size_t>(loop.binder, loop.slot);
+      (is_outer ? outer_slots : body.bound).push_back(binders[index].slots[slot]);
+    }
+  }
+  return body;
+}
+
+// The free variables of the set and of the tests. Those that only say which group is wanted share one index.
+std::vector<SlotId> OuterSlotsOfIndex(const Code& code, const Loop& loop) {
+  CodeFootprint footprint(code);
+  footprint.Add(code.bound(code.node(loop.id))[loop.binder].set);
+  for (const NodeId part : loop.body->parts) footprint.Add(part);
+  std::vector<SlotId> slots = footprint.FreeLocals();
+  std::erase_if(slots, [&](SlotId slot) { return std::ranges::count(loop.body->bound, slot) > 0; });
+  return slots;
+}
+
 }  // namespace
 
 LoopCache::Site& LoopCache::SiteOf(Interpreter& in, const Loop& loop, const Value* f) {
-  const auto [place, is_new] = sites_.try_emplace({in.now().compiled, loop.id, loop.binder, loop.slot});
+  const bool is_followed = LoopRun::IsFollowed(in);
+  const auto [place, is_new] = sites_.try_emplace(
+      {{in.now().compiled, loop.id, loop.binder, loop.slot, loop.at}, loop.result, loop.body, is_followed});
   Site& site = place->second;
   if (!is_new) return site;
   CodeFootprint footprint(in.code());
-  footprint.Add(loop.id);
-  site.outer_slots = footprint.FreeLocals();
-  LoopBody body{.frame = f};
-  if (loop.binder == Loop::kMembership) {
-    body.parts = {loop.id};
+  footprint.Add(loop.at != kNoNode ? loop.at : loop.id);
+  site.outer_slots = loop.body != nullptr ? OuterSlotsOfIndex(in.code(), loop) : footprint.FreeLocals();
+  LoopBody body;
+  if (loop.body != nullptr) {
+    body = *loop.body;
+  } else if (loop.binder == Loop::kOperator) {
+    body = BodyOfOperator(in.code(), loop);
+  } else if (loop.binder == Loop::kMembership || loop.binder == Loop::kMembershipOfItems) {
+    body = {.asked = loop.id, .asks_for_element = loop.binder == Loop::kMembership};
   } else {
-    const Node& node = in.node(loop.id);
-    const std::span<const Binder> binders = in.code().bound(node);
-    for (std::size_t index = 0; index < binders.size(); ++index) {
-      const Binder& binder = binders[index];
-      for (std::size_t slot = 0; slot < binder.slots.size(); ++slot) {
-        const bool is_outer = std::pair(index, slot) < std::pair<std::size_t, std::size_t>(loop.binder, loop.slot);
-        (is_outer ? site.outer_slots : body.bound).push_back(binder.slots[slot]);
-      }
-      const bool has_inner_slot =
-          index > loop.binder || (index == loop.binder && !binder.is_tuple && loop.slot + 1 < binder.slots.size());
-      if (!has_inner_slot) continue;
-      if (binder.set == kNoNode) return site;
-      body.parts.push_back(binder.set);
-    }
-    body.parts.push_back(node.a);
-    if ((node.op == Opcode::kForAll || node.op == Opcode::kExists) && !binders[loop.binder].is_tuple)
-      body.index = binders[loop.binder].slots[loop.slot];
+    body = BodyOfBinder(in.code(), loop, site.outer_slots);
   }
-  site.body = FindShape(*in.now().compiled, body);
+  site.reads = FindLoopReads(*in.now().compiled, body, f, is_followed);
   return site;
 }
 
-const std::optional<LoopElements::Change>& LoopCache::ChangeOf(const LoopElements& earlier, const LoopElements& now) {
-  if (!now.value().is_set() || !now.value().is_same_object(changed_to_) ||
-      !earlier.value().is_same_object(changed_from_)) {
-    change_ = now.ChangeSince(earlier);
-    changed_from_ = earlier.value();
-    changed_to_ = now.value();
+const std::optional<LoopElements::Change>& LoopCache::ChangeOf(const LoopElements& earlier, const LoopElements& now,
+                                                               std::int64_t shift) {
+  if (now.is_range() || !now.IsSameObject(changed_to_) || !earlier.IsSameObject(changed_from_)) {
+    change_ = now.ChangeSince(earlier, shift);
+    changed_from_ = earlier;
+    changed_to_ = now;
   }
   return change_;
 }
@@ -108,108 +102,161 @@ const std::optional<LoopElements::Change>& LoopCache::ChangeOf(const LoopElement
 void LoopCache::Insert(Site& site, std::uint64_t key, Entry entry) {
   constexpr std::size_t kHeldMax = std::size_t{1} << 21;
   constexpr std::size_t kItemsPerEntry = 8;
+  constexpr std::size_t kItemsPerRow = 6;  // of a table
   // The entries of one state share its collections, so only the first of them counts these.
   const auto count = [&](const Value& value, const Value* of_newest) {
     if (of_newest == nullptr || !value.is_same_object(*of_newest)) entry.held_count += value.size();
   };
-  const Entry* const newest = site.newest;
-  entry.held_count = kItemsPerEntry + entry.inputs.size() + entry.result.size();
-  count(entry.elements.value(), newest != nullptr ? &newest->elements.value() : nullptr);
+  const std::shared_ptr<const Entry> newest = site.newest.lock();
+  entry.held_count = kItemsPerEntry + entry.inputs.size() + entry.result.size() +
+                     (entry.table ? kItemsPerRow * entry.elements.size() : 0);
+  count(entry.elements.value(), newest ? &newest->elements.value() : nullptr);
   for (std::size_t i = 0; i < entry.inputs.size(); ++i)
-    count(entry.inputs[i], newest != nullptr ? &newest->inputs[i] : nullptr);
+    count(entry.inputs[i], newest && i < newest->inputs.size() ? &newest->inputs[i] : nullptr);
+  for (std::size_t i = 0; i < entry.sets.size(); ++i)
+    count(entry.sets[i].value(), newest ? &newest->sets[i].value() : nullptr);
   largest_count_ = std::max(largest_count_, entry.held_count);
-  if (held_count_ > kHeldMax + sites_.size() * largest_count_) {
-    for (auto& [loop, one] : sites_) {
-      one.entries.clear();
-      one.newest = nullptr;
-    }
-    held_count_ = 0;
-  }
-  Entry& place = site.entries[key];
-  held_count_ += entry.held_count - place.held_count;
-  site.newest = &(place = std::move(entry));
+  if (held_count_ > kHeldMax + sites_.size() * largest_count_) ForgetOlderRuns();
+  std::shared_ptr<Entry>& place = site.entries[key];
+  const std::size_t added_count = entry.held_count - (place ? place->held_count : 0);
+  held_count_ += added_count;
+  site.held_count += added_count;
+  site.newest = place = std::make_shared<Entry>(std::move(entry));
 }
 
-LoopRun::LoopRun(Interpreter& in, const Loop& loop, const LoopElements& elements, Value* f)
-    : in_(in),
-      elements_(elements),
-      depth_(in.cache(), in.now().depth),
-      site_(in.loops().SiteOf(in, loop, f)),
-      change_{elements} {
+// A loop inside an action with parameters leaves a run for each step. It must not displace the runs of other loops.
+void LoopCache::ForgetOlderRuns() {
+  Site& fullest = std::ranges::max_element(sites_, {}, [](const auto& one) { return one.second.held_count; })->second;
+  const std::shared_ptr<Entry> newest = fullest.newest.lock();
+  std::erase_if(fullest.entries, [&](const auto& one) { return one.second != newest; });
+  held_count_ -= std::exchange(fullest.held_count, fullest.entries.empty() ? 0 : newest->held_count);
+  held_count_ += fullest.held_count;
+}
+
+void LoopCache::Erase(Site& site, std::uint64_t key) {
+  const auto erased = site.entries.extract(key);
+  if (!erased) return;
+  held_count_ -= erased.mapped()->held_count;
+  site.held_count -= erased.mapped()->held_count;
+}
+
+LoopRun::LoopRun(Interpreter& in, const Loop& loop, const LoopElements& elements, Value* f,
+                 std::span<const Value> operands)
+    : in_(in), depth_(in.cache(), in.now().depth), site_(in.loops().SiteOf(in, loop, f)), now_{elements} {
   is_cacheable_ = FindInputs(f);
   if (!is_cacheable_) return;
-  for (const SlotId slot : site_.outer_slots) key_ = MixIntoKey(key_, f[slot]);
-  // The sequences of [S -> Seq(T)] have no bound variable that tells them apart.
-  if (elements.value().is_sequence() && !elements.value().is_grown()) key_ = MixIntoKey(key_, elements.value().item(0));
-  const auto found = site_.entries.find(key_);
-  if (found == site_.entries.end()) return;
-  const LoopCache::Entry& earlier = found->second;
-  if (in.now().depth + earlier.depth >= in.options().limits.depth_max) return;
-  const Value& set = elements.value();
-  const bool is_same_set = set.is_set() && set.is_same_object(earlier.elements.value());
-  Value stale = Value::SetFromSorted({});  // the elements whose entries have changed
-  for (std::size_t i = 0; i < site_.body->inputs.size(); ++i) {
-    const Value& input = inputs_[i];
-    if (Extends(input, earlier.inputs[i], site_.body->applied_counts[i], *site_.body)) continue;
-    if (!is_same_set || !HaveOneDomain(earlier.inputs[i], input) || !IsReadAtElement(in, loop, site_.body->inputs[i]))
-      return;
-    input.ForEachChange(earlier.inputs[i], [&](std::size_t place) {
-      if (const Value key = input.Key(place); set.Contains(key)) stale = stale.WithElement(key);
-      return stale.size() <= kStaleMax;
-    });
-    if (stale.size() > kStaleMax) return;
+  now_.inputs.insert(now_.inputs.end(), operands.begin(), operands.end());
+  key_ = in.loops().path();
+  for (const SlotId slot : site_.outer_slots) {
+    // SubSeq(a, 1, i) = SubSeq(b, 1, i) goes on from the comparison for another i.
+    const bool is_position = loop.result == Loop::Result::kInclusion && f[slot].is_int() &&
+                             static_cast<std::size_t>(f[slot].as_int()) >= elements.size();
+    if (!is_position) key_ = MixIntoKey(key_, f[slot]);
   }
-  const std::optional<std::int64_t> crossed = FirstCrossed(earlier);
-  const bool is_range = elements.value().is_unset();
-  if (!crossed || (*crossed != INT64_MAX && !is_range)) return;
-  const std::optional<LoopElements::Change>& change = in.loops().ChangeOf(earlier.elements, elements);
-  if (!change) return;
-  change_ = stale.size() > 0 ? LoopElements::Change{LoopElements(stale), stale} : *change;
-  if (*crossed != INT64_MAX) change_.added = elements.RangeFrom(*crossed, change_.added);
-  earlier_result_ = earlier.result;
-  in.cache().NoteDepth(in.now().depth + earlier.depth);
+  const auto found = site_.entries.find(key_);
+  // An inner loop may replace the entry.
+  std::shared_ptr<LoopCache::Entry> earlier = found != site_.entries.end() ? found->second : nullptr;
+  // The operands of an operator may differ little although the parameters of the action are new.
+  if (!earlier && loop.binder == Loop::kOperator && loop.result <= Loop::Result::kInclusion)
+    earlier = site_.newest.lock();
+  if (!earlier) return;
+  if (in.now().depth + earlier->depth >= in.options().limits.depth_max || !FindChange(loop, *earlier, f)) return;
+  in.cache().NoteDepth(in.now().depth + earlier->depth);
+  earlier_ = std::move(earlier);
 }
 
 // Finding the inputs records every read that the body can make, so the record does not depend on what is cached. A rule
 // is no input, because it may read any variable.
 bool LoopRun::FindInputs(Value* f) {
-  if (!site_.body) return false;
-  inputs_.reserve(site_.body->inputs.size() + site_.body->thresholds.size());
-  const auto add = [&](NodeId input) {
-    const Value* value = in_.Find(input, f);
-    if (value == nullptr || value->is_lazy()) return false;
-    inputs_.push_back(*value);
-    return true;
-  };
-  return std::ranges::all_of(site_.body->inputs, add) &&
-         std::ranges::all_of(site_.body->thresholds, add, &ExpressionShape::Threshold::node);
-}
-
-std::optional<std::int64_t> LoopRun::FirstCrossed(const LoopCache::Entry& earlier) const {
-  constexpr std::int64_t kThresholdMax = std::int64_t{1} << 62;
-  const ExpressionShape& body = *site_.body;
-  std::int64_t first = INT64_MAX;
-  for (std::size_t i = 0; i < body.thresholds.size(); ++i) {
-    Value was = earlier.inputs[body.inputs.size() + i];
-    Value is = inputs_[body.inputs.size() + i];
-    if (body.thresholds[i].is_domain) {
-      if (HaveOneDomain(was, is)) continue;
-      if (!was.is_sequence() || !is.is_sequence()) return std::nullopt;
-      was = Value::Int(static_cast<std::int64_t>(was.size()));
-      is = Value::Int(static_cast<std::int64_t>(is.size()));
+  if (!site_.reads) return false;
+  const LoopReads& reads = *site_.reads;
+  for (const SlotId slot : reads.memo_slots) f[slot] = Value::Unset();
+  now_.inputs.reserve(reads.inputs.size());
+  try {
+    for (const LoopReads::Input& input : reads.inputs) {
+      const Value* const found = input.is_computed ? nullptr : in_.Find(input.node, f);
+      if (found == nullptr && !input.is_computed) return false;
+      if (now_.inputs.emplace_back(found != nullptr ? *found : in_.Eval(input.node, f)).is_lazy()) return false;
     }
-    if (AreOneValue(was, is)) continue;
-    if (!was.is_int() || !is.is_int()) return std::nullopt;
-    const std::int64_t least = std::min(was.as_int(), is.as_int());
-    if (least < -kThresholdMax || least > kThresholdMax) return std::nullopt;
-    first = std::min(first, least - body.offset_max);
+    return std::ranges::all_of(reads.selections, [&](const LoopReads::Selection& selection) {
+      return now_.sets.emplace_back(in_, selection.set, f).is_listed();
+    });
+  } catch (const EvalFailure&) {
+    return false;  // the loop meets the error if it gets that far
   }
-  return first;
 }
 
-void LoopRun::Keep(Value result) {
-  if (is_cacheable_)
-    in_.loops().Insert(site_, key_, {elements_, std::move(inputs_), std::move(result), depth_.nested()});
+// The first sequence whose items the loop reads decides. Any shift is sound, because the items are then compared.
+std::int64_t LoopRun::FindShift(const LoopCache::Entry& earlier) const {
+  if (!site_.reads || site_.reads->reads_position || !now_.elements.is_range()) return 0;
+  const auto item = std::ranges::find_if(site_.reads->uses, &LoopReads::Use::is_item);
+  const std::size_t input = item != site_.reads->uses.end() ? item->input : site_.reads->inputs.size();
+  if (input == now_.inputs.size() || !now_.inputs[input].is_sequence() || !earlier.inputs[input].is_sequence())
+    return 0;
+  return static_cast<std::int64_t>(now_.inputs[input].slice_offset() - earlier.inputs[input].slice_offset());
+}
+
+bool LoopRun::FindChange(const Loop& loop, const LoopCache::Entry& earlier, Value* f) {
+  if (!site_.reads || now_.inputs.size() != earlier.inputs.size()) return false;
+  const LoopElements& elements = now_.elements;
+  const auto is_same = [](const Value& a, const Value& b) { return a.is_same_object(b); };
+  const bool has_same_inputs = std::ranges::equal(now_.inputs, earlier.inputs, is_same) &&
+                               std::ranges::equal(now_.sets, earlier.sets, &LoopElements::IsSameObject);
+  if (!has_same_inputs && loop.may_shift) shift_ = FindShift(earlier);
+  const std::optional<LoopElements::Change> change = in_.loops().ChangeOf(earlier.elements, elements, shift_);
+  if (!change) return false;
+  std::optional<std::uint64_t> element_type;
+  if (earlier.element_type) element_type = CommonType(change->added, *earlier.element_type);
+  if (!has_same_inputs) {
+    const ScopedValue of_this_run(in_.loops().path(), key_);  // for the indexes of its elements
+    AffectedElements affected(in_, loop, *site_.reads, elements, f, shift_);
+    affected.element_type() = element_type;
+    if (!affected.AddInputs(earlier.inputs, now_.inputs) || !affected.AddSelections(earlier.sets, now_.sets))
+      return false;
+    changed_keys_ = affected.TakeKeys();
+    element_type = affected.element_type();
+  }
+  now_.element_type = element_type;
+  is_unchanged_ = has_same_inputs && elements.IsSameObject(earlier.elements);
+  std::vector<Value> affected;
+  for (const Value& key : changed_keys_) {
+    if (elements.Contains(key) && !change->added.Contains(key)) affected.push_back(key);
+  }
+  pending_ = LoopElements(change->added);
+  removed_ = change->removed;
+  if (affected.empty()) return true;
+  const Value stale = Value::SetFromSorted(std::move(affected));
+  pending_ = LoopElements(CombineComparable(Opcode::kUnion, change->added, stale));
+  removed_ = CombineComparable(Opcode::kUnion, change->removed, stale);
+  return true;
+}
+
+std::shared_ptr<LoopTable> LoopRun::TakeTable() {
+  if (!earlier_ || !earlier_->table ||
+      pending_.size() + removed_.size() > now_.elements.size() / 2 + AffectedElements::kAlwaysAllowed) {
+    earlier_.reset();
+    is_unchanged_ = false;
+    shift_ = 0;
+    return nullptr;
+  }
+  site_.patience -= (site_.patience + 7) / 8;
+  return is_unchanged_ ? earlier_->table : std::move(earlier_->table);
+}
+
+bool LoopRun::MayBuildTable() {
+  constexpr std::size_t kPatienceFactor = 8;
+  Forget();
+  if (!is_cacheable_ || site_.runs_without_table++ < site_.patience) return false;
+  site_.runs_without_table = 0;
+  site_.patience = std::min(2 * site_.patience + 4, kPatienceFactor * in_.options().cached_loop_min);
+  return true;
+}
+
+void LoopRun::Keep(Value result, std::shared_ptr<LoopTable> table) {
+  if (!is_cacheable_ || (is_unchanged_ && result.is_same_object(earlier_result()))) return;
+  in_.loops().Insert(site_, key_,
+                     {now_.elements, std::move(now_.inputs), std::move(now_.sets), std::move(result), std::move(table),
+                      now_.element_type, depth_.nested()});
 }
 
 }  // namespace kelpie::eval

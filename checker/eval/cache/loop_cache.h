@@ -1,75 +1,113 @@
-// Lets a loop over a large collection visit only the elements that are new since its last run.
+// Lets a loop over a large collection visit only the elements that a change concerns.
 //
 //   if (LoopRun::IsWorthIt(in, set, elements)) {
 //     LoopRun run(in, {.id = forall}, elements, f);
 //     if (run.pending().ForEach(in, f, holds)) run.Keep(Value::Bool(true));
 //   }
 //
-// The body gives its old result for an old element if each of its inputs (expression_shape.h) is unchanged. An input
-// that the body only applies, such as a log, may also have gained entries: the last run had no error, so it read none
-// of them. So invariants, filters and images of a growing log, history or bag cost by what a step added.
-// A quantifier over a range may also compare its variable with a value that has changed, such as the length of the log.
-// It then visits the indices from the lesser of the old and the new value on.
+// The body gives its old result for an old element unless something that it may read for that element has changed
+// (loop_reads.h, affected_elements.h). So the pending elements are the new ones and the affected ones. The last run had
+// no error, and the pending elements are visited in their order, so the first error is that of the whole loop.
+// Source: the maintenance of views in databases; Gupta and Mumick, Maintenance of Materialized Views (1995).
 //
 // A loop remembers one run for each value of the variables that are bound around it. All loops together keep about two
-// million items alive, and the largest run once for each loop; beyond that they forget everything.
+// million items alive, and the largest run once for each loop; beyond that, the loop that holds most forgets its older
+// runs.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
+#include <span>
 #include <tuple>
 #include <unordered_map>
 #include <vector>
 
-#include "checker/eval/cache/expression_shape.h"
 #include "checker/eval/cache/interval_cache.h"
+#include "checker/eval/cache/loop_reads.h"
 #include "checker/eval/expr/loop_elements.h"
 
 namespace kelpie::eval {
 
+class LoopTable;  // loop_table.h
+
 struct Loop {
-  // Of the loop that asks whether each element is in the set `id`.
+  // In place of a binder: the loop asks whether each element is in the set `id`, or whether some value for each is; or
+  // it is the work of the operator `id`, whose operator argument gets the element as its parameter `slot`.
   static constexpr std::uint32_t kMembership = UINT32_MAX;
+  static constexpr std::uint32_t kMembershipOfItems = UINT32_MAX - 1;
+  static constexpr std::uint32_t kOperator = UINT32_MAX - 2;
+  static constexpr std::uint32_t kNoParameter = UINT32_MAX;
+  // A node may have a loop for each kind of result.
+  enum class Result : std::uint8_t { kOwn, kInclusion, kIndex, kImage, kSum };
 
   NodeId id = kNoNode;       // a node with binders
   std::uint32_t binder = 0;  // the loop binds this variable, and its body all later ones
   std::uint32_t slot = 0;
+  // The result does not depend on the elements themselves, so a loop over a queue may move along with the items.
+  bool may_shift = false;
+  NodeId at = kNoNode;  // the formula whose free variables tell runs apart, if it is not `id`
+  Result result = Result::kOwn;
+  const LoopBody* body = nullptr;  // in place of the node's own; it outlives the cache
+};
+
+// The tests by which an index groups the elements of a loop (element_index.h).
+struct IndexPlan {
+  std::vector<ElementTest> tests;  // empty: the loop has no index
+  LoopBody body;
 };
 
 class LoopCache {
  public:
+  using Place = std::tuple<const Compiled*, NodeId, std::uint32_t, std::uint32_t, NodeId>;
+
   [[nodiscard]] IntervalCache& intervals() { return intervals_; }
+  // By the loop, its binder and slot, and the node that the plan begins at.
+  [[nodiscard]] std::map<Place, IndexPlan>& plans() { return plans_; }
+  // Where the value that a set is being asked for lies in the whole one. It tells the sequences of [S -> Seq(T)] apart.
+  [[nodiscard]] std::uint64_t& path() { return path_; }
 
  private:
   friend class LoopRun;
 
   struct Entry {
     LoopElements elements;
-    std::vector<Value> inputs;  // and then the thresholds
+    std::vector<Value> inputs;       // and then the operands
+    std::vector<LoopElements> sets;  // of the selections
     Value result = Value::Unset();
-    std::size_t depth = 0;  // operators nested inside the body
+    std::shared_ptr<LoopTable> table;
+    std::optional<std::uint64_t> element_type;  // as in AffectedElements
+    std::size_t depth = 0;                      // operators nested inside the body
     std::size_t held_count = 0;
   };
   struct Site {
-    std::optional<ExpressionShape> body;               // nothing: it cannot be cached
-    std::vector<SlotId> outer_slots;                   // the variables that are bound around the loop
-    std::unordered_map<std::uint64_t, Entry> entries;  // by a hash of their values
-    const Entry* newest = nullptr;
+    std::optional<LoopReads> reads;                                     // nothing: it cannot be cached
+    std::vector<SlotId> outer_slots;                                    // the variables that are bound around the loop
+    std::unordered_map<std::uint64_t, std::shared_ptr<Entry>> entries;  // by a hash of their values
+    std::weak_ptr<Entry> newest;
+    std::size_t held_count = 0;
+    std::size_t patience = 1;  // the runs that go without a table before another one is built
+    std::size_t runs_without_table = 0;
   };
 
   Site& SiteOf(Interpreter& in, const Loop& loop, const Value* f);
   // An inner loop asks for the same change once for each value of the outer variable.
-  const std::optional<LoopElements::Change>& ChangeOf(const LoopElements& earlier, const LoopElements& now);
+  const std::optional<LoopElements::Change>& ChangeOf(const LoopElements& earlier, const LoopElements& now,
+                                                      std::int64_t shift);
   void Insert(Site& site, std::uint64_t key, Entry entry);
+  void Erase(Site& site, std::uint64_t key);
+  void ForgetOlderRuns();
 
-  std::map<std::tuple<const Compiled*, NodeId, std::uint32_t, std::uint32_t>, Site> sites_;
+  std::map<std::tuple<Place, Loop::Result, const LoopBody*, bool>, Site> sites_;
+  std::map<Place, IndexPlan> plans_;
   std::size_t held_count_ = 0;
   std::size_t largest_count_ = 0;  // that one entry has held
+  std::uint64_t path_ = 0;
   IntervalCache intervals_;
-  Value changed_from_;
-  Value changed_to_;
+  LoopElements changed_from_;
+  LoopElements changed_to_;
   std::optional<LoopElements::Change> change_;
 };
 
@@ -79,35 +117,71 @@ class LoopRun {
   [[nodiscard]] static bool IsWorthIt(const Interpreter& in, std::size_t element_count) {
     return element_count >= in.options().cached_loop_min && in.options().use_caches;
   }
-  // `set` is the node that gave the elements. A constant set never gains any.
+  // `set` is the node that gave the elements. A constant set gains none, but along one behavior few of the entries that
+  // are read for them change.
   [[nodiscard]] static bool IsWorthIt(const Interpreter& in, NodeId set, const LoopElements& elements) {
-    return IsWorthIt(in, elements.size()) && in.node(set).op != Opcode::kOnce && in.node(set).op != Opcode::kConstant;
+    return IsWorthIt(in, elements.size()) &&
+           (IsFollowed(in) || (in.node(set).op != Opcode::kOnce && in.node(set).op != Opcode::kConstant));
   }
-  // Requires: the elements are listed, and outlive the run.
-  LoopRun(Interpreter& in, const Loop& loop, const LoopElements& elements, Value* f);
+  // Whether the evaluator follows one behavior, so that tables and indexes pay. While reads are recorded they are off,
+  // because the record must not depend on what is cached.
+  [[nodiscard]] static bool IsFollowed(const Interpreter& in) {
+    return in.options().follows_changes() && in.options().use_caches && in.now().reads == nullptr;
+  }
+  // The same for a loop whose work for each element is small.
+  [[nodiscard]] static bool IsFollowed(const Interpreter& in, std::size_t element_count) {
+    constexpr std::size_t kCheapFactor = 4;
+    return element_count > kCheapFactor * (in.options().cached_loop_min - 1) && IsFollowed(in);
+  }
 
-  // The result of the earlier run that this one continues. Unset: there is none, and all elements are pending.
-  [[nodiscard]] const Value& earlier_result() const { return earlier_result_; }
-  [[nodiscard]] const LoopElements& pending() const { return change_.added; }
-  // As LoopElements::Change::removed.
-  [[nodiscard]] const Value& removed() const { return change_.removed; }
+  // The loop also asks each operand for the element: a set for membership, and a function for its entry.
+  // Requires: the elements are listed, and outlive the run.
+  LoopRun(Interpreter& in, const Loop& loop, const LoopElements& elements, Value* f,
+          std::span<const Value> operands = {});
+
+  // Whether this run continues an earlier one. Otherwise all elements are pending, and none of the following is valid.
+  [[nodiscard]] bool goes_on() const { return earlier_ != nullptr; }
+  [[nodiscard]] const LoopElements& pending() const { return goes_on() ? pending_ : now_.elements; }
+  [[nodiscard]] const Value& earlier_result() const { return earlier_->result; }
+  // The set of the earlier elements that are gone or pending.
+  [[nodiscard]] const Value& removed() const { return removed_; }
+  // The keys at which something has changed, whether or not they are elements.
+  [[nodiscard]] std::span<const Value> changed_keys() const { return changed_keys_; }
+  // What was subtracted from the earlier elements, because a queue has lost so many items.
+  [[nodiscard]] std::int64_t shift() const { return shift_; }
+  // Nothing that the loop reads is another object.
+  [[nodiscard]] bool is_unchanged() const { return is_unchanged_; }
+
+  // The table of the earlier run, which the caller may change. Null: there is none, and all elements are pending.
+  [[nodiscard]] std::shared_ptr<LoopTable> TakeTable();
+  // Whether the caller should build a table. A loop whose tables do not last gets one less and less often.
+  [[nodiscard]] bool MayBuildTable();
+
   // Requires: the body has been evaluated without an error for all elements, in this run or in earlier ones.
-  void Keep(Value result);
+  void Keep(Value result, std::shared_ptr<LoopTable> table = nullptr);
+  // The next run starts over.
+  void Forget() {
+    site_.newest.reset();
+    in_.loops().Erase(site_, key_);
+  }
 
  private:
   [[nodiscard]] bool FindInputs(Value* f);
-  // The least index for which a comparison with a threshold may have another result; INT64_MAX: none. Nothing: any may.
-  [[nodiscard]] std::optional<std::int64_t> FirstCrossed(const LoopCache::Entry& earlier) const;
+  [[nodiscard]] bool FindChange(const Loop& loop, const LoopCache::Entry& earlier, Value* f);
+  [[nodiscard]] std::int64_t FindShift(const LoopCache::Entry& earlier) const;
 
   Interpreter& in_;
-  const LoopElements& elements_;
   OperatorCache::DepthScope depth_;
   LoopCache::Site& site_;
   bool is_cacheable_ = false;
+  bool is_unchanged_ = false;
   std::uint64_t key_ = 0;
-  std::vector<Value> inputs_;
-  Value earlier_result_ = Value::Unset();
-  LoopElements::Change change_;
+  LoopCache::Entry now_;
+  std::shared_ptr<LoopCache::Entry> earlier_;
+  LoopElements pending_;
+  Value removed_;
+  std::vector<Value> changed_keys_;
+  std::int64_t shift_ = 0;
 };
 
 }  // namespace kelpie::eval

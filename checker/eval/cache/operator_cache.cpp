@@ -7,6 +7,7 @@
 
 #include "checker/eval/analysis/code_footprint.h"
 #include "checker/eval/expr/enumeration.h"
+#include "checker/eval/formula_costs.h"
 #include "checker/eval/incremental/derived_since.h"
 #include "checker/eval/interpreter.h"
 
@@ -51,6 +52,9 @@ Value OperatorCache::EvalCall(NodeId id, const Node& node, Value* f) {
   in_.set_frame_size(caller_size);
   in_.PassArguments(unit, node, f, frame.get());
   in_.set_frame_size(unit.frame_size);
+  CostScope cost;
+  for (std::size_t i = 0; in_.now().depth == 1 && i < unit.parameters.size(); ++i)
+    cost.Note(in_, id, frame.get()[unit.parameters[i]].size());
   const auto evaluate = [&] {
     try {
       return in_.Eval(unit.body, frame.get());

@@ -11,6 +11,7 @@
 #include "checker/eval/expr/arithmetic.h"
 #include "checker/eval/expr/enumeration.h"
 #include "checker/eval/expr/functions.h"
+#include "checker/eval/expr/large_collections.h"
 #include "checker/eval/expr/membership.h"
 #include "checker/eval/expr/quantifiers.h"
 #include "checker/eval/expr/rules.h"
@@ -170,23 +171,12 @@ bool TestQuantifier(Interpreter& in, NodeId, const Node& node, Value* f) {
 
 bool TestEqual(Interpreter& in, const Closure& self, Value* f) {
   const Node& node = in.node(self.id);
-  // SubSeq(s, 1, Len(t)) = t, which says that a history only grows, builds no sequence.
-  if (const Node& slice = in.node(node.a); slice.op == Opcode::kSubSeq && in.node(node.b).is_place()) {
-    if (const Value* right = in.Place(node.b, f); right != nullptr && right->is_sequence()) {
-      const Value prefix = *right;  // NOLINT(performance-unnecessary-copy-initialization): the place may be replaced
-      const Value whole = in.Finite(slice.a, f);
-      if (whole.is_sequence() && prefix.size() > 0 && prefix.size() <= whole.size() && in.Int(slice.b, f) == 1 &&
-          in.Int(slice.c, f) == static_cast<std::int64_t>(prefix.size()) && whole.StartsWith(prefix)) {
-        return true;
-      }
-    }
-  }
   Value left_held;
   Value right_held;
   const Value& a = in.Ref(node.a, f, left_held);
   const Value& b = in.Ref(node.b, f, right_held);
   if (a.is_same_object(b) && !a.is_lazy()) return true;
-  return !(a.is_int() && b.is_int()) && !AreNamesWithoutType(a, b) && in.EqualValues(a, b, self.id);
+  return !(a.is_int() && b.is_int()) && !AreNamesWithoutType(a, b) && AreEqual(in, self.id, a, b, f);
 }
 
 bool TestIn(Interpreter& in, const Closure& self, Value* f) {
@@ -224,7 +214,7 @@ bool TestAssigned(Interpreter& in, NodeId id, const Node& node, Value* f) {
   const Value& given = in.NextRef(id, node);
   Value scratch;
   const Value& value = in.Ref(node.b, f, scratch);
-  return (given.is_same_object(value) && !value.is_lazy()) || in.EqualValues(given, value, id);
+  return (given.is_same_object(value) && !value.is_lazy()) || AreEqual(in, id, given, value, f);
 }
 
 bool TestUnchanged(Interpreter& in, NodeId id, const Node& node, Value*) {

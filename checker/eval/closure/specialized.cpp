@@ -8,6 +8,7 @@
 #include "checker/eval/closure/general.h"
 #include "checker/eval/closure/tuple_key.h"
 #include "checker/eval/expr/arithmetic.h"
+#include "checker/eval/expr/large_collections.h"
 #include "checker/eval/expr/membership.h"
 #include "checker/eval/interpreter.h"
 
@@ -210,7 +211,7 @@ struct Equality {
     if (are_plain) return (left->Identity() == right->Identity()) == kWanted;
     if (left->is_lazy() || right->is_lazy()) return TestGenerally(in, self, f);
     if (left->kind() == right->kind() && left->size() != right->size()) return !kWanted;
-    return (left->is_same_object(*right) || in.EqualValues(*left, *right, self.id)) == kWanted;
+    return (left->is_same_object(*right) || AreEqual(in, self.id, *left, *right, f)) == kWanted;
   }
 };
 

@@ -6,9 +6,12 @@
 #include <utility>
 #include <vector>
 
+#include "checker/eval/expr/large_choices.h"
 #include "checker/eval/expr/membership.h"
+#include "checker/eval/expr/quantifiers.h"
 #include "checker/eval/expr/rules.h"
 #include "checker/eval/expr/sets.h"
+#include "checker/eval/formula_costs.h"
 #include "checker/eval/interpreter.h"
 #include "checker/eval/modules/standard.h"
 #include "checker/eval/reading_order.h"
@@ -314,21 +317,27 @@ Value EvalChoose(Interpreter& in, NodeId id, const Node& node, Value* f) {
     in.Fail(ErrorKind::kNotEnumerable, "an unbounded CHOOSE cannot be evaluated", id,
             "give it a set, or override the definition by a model value");
   }
+  const LoopElements elements(in, binder.set, f);
+  const CostScope cost(in, id, elements.is_listed() ? elements.size() : CostScope::kUnlisted);
   Value chosen = Value::Unset();
+  if (LoopRun::IsWorthIt(in, elements.size()) && LoopRun::IsFollowed(in) && !node.has_effects()) {
+    chosen = ChooseDirectly(in, id, elements, f);
+    if (!chosen.is_unset()) return chosen;
+  }
   const auto choose = [&](const Value& element) {
     in.Bind(binder, 0, element, f);
     if (in.Test(node.a, f)) chosen = element;
     return chosen.is_unset();
   };
   std::vector<Value> words;
-  ForEach(in, binder.set, f, [&](const Value& element) {
+  (void)elements.ForEach(in, f, [&](const Value& element) {
     if (words.empty() && !IsOrderedAsRead(in.program().words_as_read, element)) return choose(element);
     words.push_back(element);
     return words.size() <= kOrderedAsReadMax;
   });
   in.CountWork(2 + 3 * words.size());
   if (words.size() > kOrderedAsReadMax) {
-    ForEach(in, binder.set, f, choose);
+    (void)elements.ForEach(in, f, choose);
   } else if (!words.empty()) {
     for (const std::size_t place : OrderAsRead(in.program().words_as_read, words)) {
       if (!choose(words[place])) break;

@@ -6,11 +6,12 @@
 #include <vector>
 
 #include "checker/eval/expr/enumeration.h"
+#include "checker/eval/expr/large_functions.h"
 #include "checker/eval/expr/membership.h"
 #include "checker/eval/expr/rules.h"
 #include "checker/eval/expr/sets.h"
+#include "checker/eval/formula_costs.h"
 #include "checker/eval/interpreter.h"
-#include "checker/value/restriction.h"
 
 namespace kelpie::eval {
 
@@ -82,21 +83,6 @@ std::optional<Value> PartThrough(Interpreter& in, NodeId function, const Value& 
                   ShortText(argument),
               at);
   }
-}
-
-// [k \in S |-> g[k]], where g is large and S lacks few of its keys. Nothing: the constructor is another one.
-[[gnu::noinline]] std::optional<Value> AsRestriction(Interpreter& in, const Node& node, const Value& domain, Value* f) {
-  const auto binders = in.code().bound(node);
-  const Node& body = in.node(node.a);
-  if (binders[0].is_tuple || CountArguments(binders) != 1 || body.op != Opcode::kApply || body.has_effects())
-    return std::nullopt;
-  const SlotId key = binders[0].slots[0];
-  // Only a function that exists already, since g[k] need not evaluate all of g.
-  if (!in.node(body.a).is_place() || in.node(body.b).op != Opcode::kLocal || in.node(body.b).a != key ||
-      std::ranges::binary_search(in.CapturedSlots(body.a), key))
-    return std::nullopt;
-  const Value* const function = in.Place(body.a, f);
-  return function != nullptr ? RestrictByFewKeys(*function, domain) : std::nullopt;
 }
 
 }  // namespace
@@ -214,10 +200,12 @@ Value EvalFunction(Interpreter& in, NodeId id, const Node& node, Value* f) {
   for (const Binder& binder : binders) is_finite = is_finite && IsFinite(in, binder.set, f);
   if (!is_finite) return MakeLazy(in, id, f);
   const Value domain = DomainOf(in, binders, f, id);
-  if (domain.size() >= Value::kBlockMax && in.options().use_caches) [[unlikely]] {
-    if (std::optional<Value> rest = AsRestriction(in, node, domain, f)) return std::move(*rest);
-  }
+  const CostScope cost(in, id, domain.size());
   try {
+    if (domain.size() >= 4 * in.options().cached_loop_min && in.options().use_caches && CountArguments(binders) == 1)
+        [[unlikely]] {
+      if (std::optional<Value> similar = BuildFromSimilar(in, id, domain, f)) return std::move(*similar);
+    }
     ValueBuilder values(domain.size());
     for (const Value& key : domain.items()) {
       BindArgument(in, binders, key, f);

@@ -1,9 +1,9 @@
 #include "checker/eval/expr/loop_elements.h"
 
+#include <algorithm>
 #include <vector>
 
 #include "checker/eval/expr/sets.h"
-#include "checker/value/function_changes.h"
 
 namespace kelpie::eval {
 
@@ -34,42 +34,61 @@ void LoopElements::LoadRange(Interpreter& in, NodeId set, Value* f) {
   }
 }
 
-LoopElements LoopElements::RangeFrom(std::int64_t least, const LoopElements& part) const {
-  if (least <= first_) return *this;
-  const std::uint64_t skipped = static_cast<std::uint64_t>(least) - static_cast<std::uint64_t>(first_);
-  return skipped < size_ - part.size_ ? LoopElements(Value::Unset(), least, size_ - skipped) : part;
+// The first element often ends a loop, and to list a set that has changed costs its size.
+bool LoopElements::ForEachOfLargeSet(ElementVisitor visit) const {
+  return visit(value_.Least()) && std::ranges::all_of(value_.items().subspan(1), visit);
 }
 
-std::optional<LoopElements::Change> LoopElements::ChangeSince(const LoopElements& earlier) const {
-  if (value_.is_function() && earlier.value_.is_function()) {
-    std::vector<Value> added;
-    const auto add = [&](const Value&, const Value*, const Value* is) {
-      if (is != nullptr) added.push_back(*is);
-      return true;
-    };
-    if (HaveOneDomain(earlier.value_, value_)) {
-      value_.ForEachChange(earlier.value_, [&](std::size_t i) { return add({}, nullptr, &value_.item(i)); });
-    } else {
-      ForEachEntryChange(earlier.value_, value_, add);
-    }
-    return Change{LoopElements(Value::Sequence(std::move(added)))};
+void LoopElements::ForEachFrom(const Value& least, ElementVisitor visit) const {
+  if (is_range()) {
+    const std::int64_t end = first_ + static_cast<std::int64_t>(size_);
+    for (std::int64_t i = std::max(first_, least.as_int()); i < end && visit(Value::Int(i));) ++i;
+  } else if (!value_.Contains(least) || visit(least)) {
+    bool is_found = false;
+    const std::size_t place = value_.PlaceOf(least, &is_found);
+    (void)std::ranges::all_of(value_.items().subspan(is_found ? place + 1 : place), visit);
   }
-  if (value_.kind() != earlier.value_.kind()) return std::nullopt;
-  if (value_.is_set()) {
-    std::vector<Value> added;
-    std::vector<Value> removed;
+}
+
+LoopElements LoopElements::KeysOf(const Value& function) {
+  if (!function.is_sequence() || function.is_grown()) return LoopElements(function.Domain());
+  LoopElements positions;
+  positions.first_ = 1;
+  positions.size_ = function.size();
+  return positions;
+}
+
+bool LoopElements::Contains(const Value& element) const {
+  if (!is_range()) return value_.Contains(element);
+  return element.is_int() && element.Identity() - static_cast<std::uint64_t>(first_) < size_;
+}
+
+std::optional<LoopElements::Change> LoopElements::ChangeSince(const LoopElements& earlier, std::int64_t shift) const {
+  constexpr std::int64_t kFirstMax = std::int64_t{1} << 62;  // so that no sum below overflows
+  if (is_range() != earlier.is_range()) return std::nullopt;
+  std::vector<Value> added;
+  std::vector<Value> removed;
+  if (is_range()) {
+    if (std::max(first_, earlier.first_) > kFirstMax || std::min(first_, earlier.first_) < -kFirstMax)
+      return std::nullopt;
+    const std::int64_t old_first = earlier.size_ == 0 ? first_ : earlier.first_ - shift;
+    const std::int64_t old_end = old_first + static_cast<std::int64_t>(earlier.size_);
+    const std::int64_t end = first_ + static_cast<std::int64_t>(size_);
+    if (std::max(first_, old_first) > std::min(end, old_end)) return std::nullopt;
+    const auto add = [](std::int64_t from, std::int64_t to, std::vector<Value>& out) {
+      for (; from < to; ++from) out.push_back(Value::Int(from));
+    };
+    add(first_, old_first, added);
+    add(old_end, end, added);
+    add(old_first, first_, removed);
+    add(end, old_end, removed);
+  } else {
     value_.ForEachDifference(earlier.value_, [&](const Value& element, bool is_added) {
       (is_added ? added : removed).push_back(element);
       return true;
     });
-    return Change{LoopElements(Value::SetFromSorted(std::move(added))), Value::SetFromSorted(std::move(removed))};
   }
-  if (first_ != earlier.first_) return std::nullopt;
-  if (size_ < earlier.size_) return Change{};
-  Change change{.removed = Value::SetFromSorted({})};
-  if (size_ > earlier.size_)
-    change.added = {value_, first_ + static_cast<std::int64_t>(earlier.size_), size_ - earlier.size_};
-  return change;
+  return Change{Value::SetFromSorted(std::move(added)), Value::SetFromSorted(std::move(removed))};
 }
 
 }  // namespace kelpie::eval

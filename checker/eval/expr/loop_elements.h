@@ -21,8 +21,9 @@ class LoopElements {
   LoopElements() = default;
   // Evaluates the set of a binder, unless the set is described.
   LoopElements(Interpreter& in, NodeId set, Value* f) { Load(in, set, f); }
-  // The elements of a set, or the items of a function.
-  explicit LoopElements(Value collection) : LoopElements(std::move(collection), 0, 0) { size_ = value_.size(); }
+  explicit LoopElements(Value set) : value_(std::move(set)), size_(value_.size()) {}
+  // The DOMAIN of a function.
+  [[nodiscard]] static LoopElements KeysOf(const Value& function);
 
   // False: the elements are known only as they are visited, or the node is no set.
   [[nodiscard]] bool is_listed() const { return unlisted_ == kNoNode; }
@@ -31,31 +32,39 @@ class LoopElements {
   // Unset for a range, and for a set that was not evaluated.
   [[nodiscard]] const Value& value() const { return value_; }
 
+  // These require that the elements are listed.
+  [[nodiscard]] bool is_range() const { return value_.is_unset(); }
+  [[nodiscard]] bool Contains(const Value& element) const;
+  // Requires: there is one.
+  [[nodiscard]] Value SomeElement() const { return is_range() ? Value::Int(first_) : value_.SomeElement(); }
+  [[nodiscard]] bool IsSameObject(const LoopElements& other) const {
+    return value_.is_same_object(other.value_) && first_ == other.first_ && size_ == other.size_;
+  }
+
   // False: the visitor stopped the loop.
   template <typename Visit>
   [[gnu::always_inline]] bool ForEach(Interpreter& in, Value* f, const Visit& visit) const {
     if (!is_listed())
       return value_.is_unset() ? ForEachDescribed(in, unlisted_, f, visit) : ForEachValue(in, value_, unlisted_, visit);
+    if (size_ > Value::kBlockMax && value_.is_set()) [[unlikely]]
+      return ForEachOfLargeSet(visit);
     const Value* const elements = value_.is_set() ? value_.items().data() : nullptr;
     Value made;
     for (std::size_t i = 0; i < size_; ++i) {
-      if (!visit(elements != nullptr ? elements[i] : made = At(i))) return false;
+      if (!visit(elements != nullptr ? elements[i] : made = Value::Int(first_ + static_cast<std::int64_t>(i))))
+        return false;
     }
     return true;
   }
 
-  // The integers of a range from `least` on, or from the first one of `part` if that is less. Requires: `part` is a
-  // range that ends where this one does, or it is empty.
-  [[nodiscard]] LoopElements RangeFrom(std::int64_t least, const LoopElements& part) const;
+  // As ForEach, from the first element that is not less than `least`. Requires: the elements are listed.
+  void ForEachFrom(const Value& least, ElementVisitor visit) const;
 
-  // Nothing: the two are of different forms. Requires: both are listed. Cost: O(1) for ranges; as ForEachEntryChange
-  // and Value::ForEachDifference for the others.
-  [[nodiscard]] std::optional<Change> ChangeSince(const LoopElements& earlier) const;
+  // `shift` is first subtracted from an earlier range. Nothing: the two are of different forms, or are ranges that do
+  // not overlap. Requires: both are listed. Cost: O(changes) for ranges; as Value::ForEachDifference for sets.
+  [[nodiscard]] std::optional<Change> ChangeSince(const LoopElements& earlier, std::int64_t shift = 0) const;
 
  private:
-  LoopElements(Value value, std::int64_t first, std::size_t size)
-      : value_(std::move(value)), first_(first), size_(size) {}
-
   [[gnu::always_inline]] void Load(Interpreter& in, NodeId set, Value* f) {
     const Node& node = in.node(set);
     if (node.is_described()) {
@@ -66,6 +75,7 @@ class LoopElements {
       LoadValue(set, in.Eval(set, f));
     }
   }
+  [[nodiscard]] bool ForEachOfLargeSet(ElementVisitor visit) const;
   void LoadRange(Interpreter& in, NodeId set, Value* f);
   void LoadValue(NodeId set, Value value) {
     value_ = std::move(value);
@@ -75,21 +85,16 @@ class LoopElements {
       unlisted_ = set;
     }
   }
-  // Of a range or a function.
-  [[nodiscard]] Value At(std::size_t index) const {
-    const std::int64_t position = first_ + static_cast<std::int64_t>(index);
-    return value_.is_unset() ? Value::Int(position) : value_.item(static_cast<std::size_t>(position));
-  }
 
   Value value_ = Value::Unset();
-  std::int64_t first_ = 0;  // the least integer of a range; the index of a sequence's first item
+  std::int64_t first_ = 0;  // the least integer of a range
   std::size_t size_ = 0;
   NodeId unlisted_ = kNoNode;
 };
 
 struct LoopElements::Change {
-  LoopElements added;
-  Value removed = Value::Unset();  // a set; unset: a range has lost elements, or these are items of functions
+  Value added;  // these are sets
+  Value removed;
 };
 
 }  // namespace kelpie::eval

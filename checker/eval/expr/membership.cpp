@@ -7,10 +7,14 @@
 
 #include "checker/eval/cache/loop_cache.h"
 #include "checker/eval/expr/enumeration.h"
+#include "checker/eval/expr/large_collections.h"
 #include "checker/eval/expr/rules.h"
 #include "checker/eval/expr/sets.h"
+#include "checker/eval/formula_costs.h"
 #include "checker/eval/interpreter.h"
 #include "checker/eval/modules/standard.h"
+#include "checker/eval/scoped_value.h"
+#include "checker/value/hash_multiplier.h"
 #include "checker/value/integer.h"
 #include "checker/value/model_value.h"
 
@@ -58,10 +62,16 @@ namespace {
   return of_two([&] { return ContainsValue(in, a, value, at); }, [&] { return ContainsValue(in, b, value, at); });
 }
 
-// `contains` asks the set `set` for one element.
-[[gnu::noinline]] bool ContainsNewElements(Interpreter& in, NodeId set, Value* f, const LoopElements& elements,
-                                           ElementVisitor contains) {
-  LoopRun run(in, {set, Loop::kMembership}, elements, f);
+// Whether the set `set` has each element of a large set, or each value of a large function.
+[[gnu::noinline]] bool ContainsAllOf(Interpreter& in, NodeId set, Value* f, const Value& all, NodeId at) {
+  const CostScope cost(in, at, all.size());
+  const bool is_set = all.is_set();
+  const LoopElements keys = is_set ? LoopElements(all) : LoopElements::KeysOf(all);
+  LoopRun run(in, {set, is_set ? Loop::kMembership : Loop::kMembershipOfItems, 0, true, at}, keys, f,
+              {&all, is_set ? 0U : 1U});
+  const auto contains = [&](const Value& key) {
+    return is_set ? Contains(in, set, f, key, at) : ContainsPart(in, set, f, *all.Apply(key), key.hash(), at);
+  };
   if (!run.pending().ForEach(in, f, contains)) return false;
   run.Keep(Value::Bool(true));
   return true;
@@ -72,20 +82,19 @@ bool InFunctionSet(Interpreter& in, const Node& node, Value* f, const Value& val
   Value scratch;
   const Value& domain = SetRef(in, node.a, f, scratch);
   const bool is_same = value.kind() == ValueKind::kFunction && value.domain_ref().is_same_object(domain);
-  if (!is_same && !in.EqualValues(DomainOfValue(in, value, at), domain, at)) return false;
+  if (!is_same && !AreEqual(in, at, DomainOfValue(in, value, at), domain, f)) return false;
   // Of [S -> SUBSET T], a T that has to be made is made once for all.
   const Node& range = in.node(node.b);
   const bool is_made = range.op == Opcode::kPowerSet && IsMadeToBeAsked(in.code(), range.a);
   const Value base = is_made && value.size() > 0 ? in.Eval(range.a, f) : Value();
   // A function over a fixed set is checked by what changed where it is a variable (incremental_checker.h).
-  if (!is_made && !in.node(node.a).is_fixed_set() && LoopRun::IsWorthIt(in, value.size())) {
-    const auto contains = [&](const Value& item) { return Contains(in, node.b, f, item, at); };
-    return ContainsNewElements(in, node.b, f, LoopElements(value), contains);
-  }
+  if (!is_made && LoopRun::IsWorthIt(in, value.size()) && (!in.node(node.a).is_fixed_set() || LoopRun::IsFollowed(in)))
+    return ContainsAllOf(in, node.b, f, value, at);
   const auto is_in_base = [&](const Value& element) { return ContainsValue(in, base, element, at); };
+  std::uint64_t place = 0;
   return std::ranges::all_of(value.items(), [&](const Value& item) {
     return base.is_set() && item.is_set() ? std::ranges::all_of(item.items(), is_in_base)
-                                          : Contains(in, node.b, f, item, at);
+                                          : ContainsPart(in, node.b, f, item, ++place, at);
   });
 }
 
@@ -94,7 +103,7 @@ bool InFunctionSet(Interpreter& in, const Node& node, Value* f, const Value& val
   if (IsUntypedModelValue(value)) return false;
   const auto all_in = [&](NodeId set) {
     const auto contains = [&](const Value& item) { return Contains(in, set, f, item, at); };
-    if (LoopRun::IsWorthIt(in, value.size())) return ContainsNewElements(in, set, f, LoopElements(value), contains);
+    if (LoopRun::IsWorthIt(in, value.size())) return ContainsAllOf(in, set, f, value, at);
     return std::ranges::all_of(value.items(), contains);
   };
   switch (node.op) {
@@ -371,6 +380,12 @@ bool Contains(Interpreter& in, NodeId id, Value* f, const Value& value, NodeId a
   return ContainsOther(in, id, f, value, at);
 }
 
+bool ContainsPart(Interpreter& in, NodeId id, Value* f, const Value& part, std::uint64_t place, NodeId at) {
+  if (part.is_scalar()) return Contains(in, id, f, part, at);
+  const ScopedValue below(in.loops().path(), (in.loops().path() + place + 1) * kHashMultiplier);
+  return Contains(in, id, f, part, at);
+}
+
 // The node that describes a set: behind names and what remembers it.
 NodeId DescriptionOf(const Interpreter& in, NodeId id) {
   for (;;) {
@@ -385,31 +400,6 @@ NodeId DescriptionOf(const Interpreter& in, NodeId id) {
     }
   }
 }
-
-namespace {
-
-// Whether a large set of scalars lies in `a` or `a \ b`, which are variables with sets of its kind and about its size.
-// One pass over them is far cheaper than a search for each element. Nothing: the sets are not of that sort.
-std::optional<bool> IsSubsetByMerging(Interpreter& in, const Value& set, NodeId right, Value* f) {
-  constexpr std::size_t kSizeRatioMax = 4;
-  const auto is_variable = [&](NodeId id) { return in.node(id).op == Opcode::kVariable; };
-  const Node& node = in.node(right);
-  const bool is_difference = node.op == Opcode::kSetMinus && is_variable(node.a) && is_variable(node.b);
-  if ((!is_difference && !is_variable(right)) || !set.is_set() || set.size() == 0) return std::nullopt;
-  const Value a = in.Eval(is_difference ? node.a : right, f);
-  const Value b = is_difference ? in.Eval(node.b, f) : Value::SetFromSorted({});
-  const ValueKind kind = set.items().front().kind();
-  const auto fits = [&](const Value& one) {
-    return one.is_set() && one.size() <= kSizeRatioMax * set.size() &&
-           (one.size() == 0 || (one.items().front().kind() == kind && one.items().back().kind() == kind));
-  };
-  if ((kind != ValueKind::kInt && kind != ValueKind::kString) || !fits(set) || !fits(a) || !fits(b)) return std::nullopt;
-  bool is_in = std::ranges::none_of(b.items(), [&](const Value& element) { return set.Contains(element); });
-  a.ForEachDifference(set, [&](const Value& /*element*/, bool is_in_a) { return is_in = is_in && is_in_a; });
-  return is_in;
-}
-
-}  // namespace
 
 // Sets that are described alike are compared by their parts: SUBSET A \subseteq SUBSET B lists neither side.
 bool IsSubset(Interpreter& in, NodeId id, NodeId left, NodeId right, Value* f) {
@@ -431,11 +421,10 @@ bool IsSubset(Interpreter& in, NodeId id, NodeId left, NodeId right, Value* f) {
     return is_made ? ContainsValue(in, made, element, id) : Contains(in, right, f, element, id);
   };
   const LoopElements elements(in, left, f);
+  const CostScope cost(in, id, elements.size());
   if (LoopRun::IsWorthIt(in, left, elements)) {
-    LoopRun run(in, {right, Loop::kMembership}, elements, f);
-    const std::optional<bool> merged =
-        run.earlier_result().is_unset() ? IsSubsetByMerging(in, elements.value(), right, f) : std::nullopt;
-    if (!(merged ? *merged : run.pending().ForEach(in, f, contains))) return false;
+    LoopRun run(in, {.id = right, .binder = Loop::kMembership, .at = id}, elements, f);
+    if (!run.pending().ForEach(in, f, contains)) return false;
     run.Keep(Value::Bool(true));
     return true;
   }

@@ -8,6 +8,8 @@
 namespace kelpie::eval {
 
 bool Contains(Interpreter& in, NodeId id, Value* f, const Value& value, NodeId at);
+// The same for one of several parts of a value, which `place` tells apart for the cache of loops.
+bool ContainsPart(Interpreter& in, NodeId id, Value* f, const Value& part, std::uint64_t place, NodeId at);
 // Of a set that is a value, or a rule.
 bool ContainsValue(Interpreter& in, const Value& set, const Value& value, NodeId at);
 [[gnu::noinline]] bool IsSubset(Interpreter& in, NodeId id, NodeId left, NodeId right, Value* f);

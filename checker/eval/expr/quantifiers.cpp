@@ -3,18 +3,28 @@
 #include <algorithm>
 #include <utility>
 
-#include "checker/eval/cache/loop_cache.h"
+#include "checker/eval/cache/element_index.h"
+#include "checker/eval/expr/decided_loop.h"
+#include "checker/eval/formula_costs.h"
 
 namespace kelpie::eval {
 
 namespace {
 
 // The visitor sets `is_decided`. If the loop ends without that, none of the other elements decides it either.
-[[gnu::noinline]] void VisitNewElements(Interpreter& in, const Loop& loop, const LoopElements& elements, Value* f,
-                                        ElementVisitor visit, FunctionRef<bool()> is_useless, const bool& is_decided) {
-  LoopRun run(in, loop, elements, f);
-  (void)ForEachInLoop(in, run.pending(), f, visit, is_useless);
-  if (!is_decided) run.Keep(Value::Bool(true));
+[[gnu::noinline]] void VisitMany(Interpreter& in, const Loop& loop, LoopElements& elements, Value* f,
+                                 ElementVisitor visit, FunctionRef<bool()> is_useless, const bool& is_decided) {
+  const CostScope cost(in, loop.id, elements.is_listed() ? elements.size() : CostScope::kUnlisted);
+  if (LoopRun::IsWorthIt(in, elements.size())) SelectElements(in, loop, elements, f);
+  // An \E mostly ends early, so only a much larger one gains.
+  constexpr std::size_t kExistsFactor = 8;
+  const Node& node = in.node(loop.id);
+  if (!LoopRun::IsWorthIt(in, in.code().bound(node)[loop.binder].set, elements) ||
+      (node.op == Opcode::kExists && !LoopRun::IsWorthIt(in, elements.size() / kExistsFactor))) {
+    (void)ForEachInLoop(in, elements, f, visit, is_useless);
+    return;
+  }
+  FollowQuantifier(in, loop, elements, f, visit, is_useless, is_decided);
 }
 
 // `index` is the binder and `slot` its variable from which on the quantifier is not bound yet.
@@ -38,14 +48,11 @@ bool HasDecisiveFrom(Interpreter& in, const Node& node, std::size_t index, std::
                                                 f, wanted);
     return !is_decided;
   };
-  const LoopElements elements(in, binder.set, f);
+  LoopElements elements(in, binder.set, f);
   const auto is_useless = [&] { return wanted && HasFalseLoopGuard(in, node, binder.slots[slot], f); };
-  // An \E mostly ends early, so only a much larger one gains.
-  constexpr std::size_t kExistsFactor = 8;
-  if (LoopRun::IsWorthIt(in, binder.set, elements) &&
-      (!wanted || LoopRun::IsWorthIt(in, elements.size() / kExistsFactor))) {
-    VisitNewElements(in, {in.IdOf(node), static_cast<std::uint32_t>(index), static_cast<std::uint32_t>(slot)}, elements,
-                     f, visit, is_useless, is_decided);
+  if (MayBeMany(in, elements)) [[unlikely]] {
+    VisitMany(in, {in.IdOf(node), static_cast<std::uint32_t>(index), static_cast<std::uint32_t>(slot), true}, elements,
+              f, visit, is_useless, is_decided);
   } else {
     (void)ForEachInLoop(in, elements, f, visit, is_useless);
   }
@@ -56,6 +63,13 @@ bool HasDecisiveFrom(Interpreter& in, const Node& node, std::size_t index, std::
 
 bool HasDecisive(Interpreter& in, const Node& node, Value* f, bool wanted) {
   return HasDecisiveFrom(in, node, 0, 0, f, wanted);
+}
+
+bool ForEachOfMany(Interpreter& in, const Loop& loop, LoopElements& elements, Value* f, bool may_select,
+                   ElementVisitor visit, FunctionRef<bool()> is_useless) {
+  const CostScope cost(in, loop.id, elements.is_listed() ? elements.size() : CostScope::kUnlisted);
+  if (may_select && LoopRun::IsWorthIt(in, elements.size())) SelectElements(in, loop, elements, f);
+  return ForEachInLoop(in, elements, f, visit, is_useless);
 }
 
 bool HasFalseLoopGuard(Interpreter& in, const Node& exists, SlotId slot, Value* f) {

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "checker/eval/analysis/loop_guards.h"
+#include "checker/eval/cache/loop_cache.h"
 #include "checker/eval/expr/loop_elements.h"
 #include "checker/eval/interpreter.h"
 
@@ -34,5 +35,14 @@ template <typename Visit, typename IsUseless>
   };
   return elements.ForEach(in, f, goes_on) || is_ended;
 }
+
+// Whether the loop may gain from a cache, or is worth timing.
+[[nodiscard]] inline bool MayBeMany(const Interpreter& in, const LoopElements& elements) {
+  return elements.size() >= in.options().cached_loop_min || (!elements.is_listed() && in.options().costs);
+}
+
+// As ForEachInLoop, for the \E of an action. With `may_select` it leaves out elements for which a guard is false.
+bool ForEachOfMany(Interpreter& in, const Loop& loop, LoopElements& elements, Value* f, bool may_select,
+                   ElementVisitor visit, FunctionRef<bool()> is_useless);
 
 }  // namespace kelpie::eval

@@ -6,10 +6,12 @@
 #include <utility>
 #include <vector>
 
-#include "checker/eval/cache/loop_cache.h"
+#include "checker/eval/cache/element_index.h"
 #include "checker/eval/expr/enumeration.h"
+#include "checker/eval/expr/large_collections.h"
 #include "checker/eval/expr/rules.h"
 #include "checker/eval/expr/set_operations.h"
+#include "checker/eval/formula_costs.h"
 #include "checker/eval/interpreter.h"
 #include "checker/eval/modules/standard.h"
 
@@ -64,15 +66,14 @@ Value Comparable(const Interpreter& in, std::optional<Value> set, NodeId at) {
 [[gnu::noinline]] Value FilterNewElements(Interpreter& in, NodeId id, const LoopElements& base, Value* f,
                                           ElementVisitor is_kept) {
   LoopRun run(in, {id}, base, f);
-  const bool goes_on = !run.earlier_result().is_unset() && !run.removed().is_unset();
   std::vector<Value> kept;
-  (void)(goes_on ? run.pending() : base).ForEach(in, f, [&](const Value& element) {
+  (void)run.pending().ForEach(in, f, [&](const Value& element) {
     if (is_kept(element)) kept.push_back(element);
     return true;
   });
   const bool is_whole_set = base.value().is_set() && kept.size() == base.size();
   Value filtered = is_whole_set ? base.value() : Value::SetFromSorted(std::move(kept));
-  if (goes_on && !is_whole_set) {
+  if (run.goes_on() && !is_whole_set) {
     filtered = CombineComparable(Opcode::kUnion, CombineComparable(Opcode::kSetMinus, run.earlier_result(), run.removed()),
                                  filtered);
   }
@@ -92,11 +93,18 @@ std::optional<Value> ImagesOf(Interpreter& in, const Node& map, const LoopElemen
   return MakeSet(images);
 }
 
-// An image may be that of several elements, so the earlier images help only if no element has gone.
+// An image may be that of several elements, so without a table the earlier images help only if no element has gone.
 [[gnu::noinline]] Value MapNewElements(Interpreter& in, NodeId id, const LoopElements& base, Value* f) {
+  const auto image_of = [&](const Value& element) {
+    in.Bind(in.code().bound(in.node(id))[0], 0, element, f);
+    return in.Finite(in.node(id).a, f);
+  };
+  if (LoopRun::IsFollowed(in)) {
+    if (std::optional<Value> followed = FollowImage(in, {id}, base, f, {}, image_of)) return std::move(*followed);
+  }
   LoopRun run(in, {id}, base, f);
   std::optional<Value> images;
-  if (!run.earlier_result().is_unset() && run.removed().is_set() && run.removed().size() == 0) {
+  if (run.goes_on() && run.removed().size() == 0) {
     images = ImagesOf(in, in.node(id), run.pending(), f);
     if (images) images = Combine(Opcode::kUnion, run.earlier_result(), *images);
   }
@@ -133,6 +141,7 @@ const Value& SetRef(Interpreter& in, NodeId id, Value* f, Value& scratch) {
 
 Value Listed(Interpreter& in, NodeId id, Value* f) {
   std::vector<Value> elements;
+  const CostScope cost(in, id, in.node(id).op == Opcode::kInterval ? 0 : CostScope::kUnlisted);
   ForEachDescribed(in, id, f, [&](const Value& element) {
     elements.push_back(Force(in, element));
     CheckSize(in, elements.size(), id);
@@ -201,6 +210,12 @@ Value EvalSetOperation(Interpreter& in, NodeId id, const Node& node, Value* f) {
   const Value& a = SetRef(in, node.a, f, left);
   const Value& b = SetRef(in, node.b, f, right);
   if (a.is_lazy() || b.is_lazy()) return IsFinite(in, id, f) ? Listed(in, id, f) : MakeLazy(in, id, f);
+  const std::size_t smaller = std::min(a.size(), b.size());
+  const CostScope cost(in, id, smaller);
+  if (LoopRun::IsFollowed(in, smaller)) [[unlikely]] {
+    std::optional<Value> followed = FollowSetOperation(in, {id, Loop::kOperator}, node.op, a, b, f);
+    if (followed && followed->size() <= in.options().limits.set_size_max) return std::move(*followed);
+  }
   return CombineSets(in, id, node.op, a, b);
 }
 
@@ -229,10 +244,9 @@ Value EvalSetFilter(Interpreter& in, NodeId id, const Node& node, Value* f) {
     in.Bind(binder, 0, element, f);
     return in.Test(node.a, f);
   };
-  // A constant set gains no elements, but along a behavior few of the entries that the filter reads change.
-  const bool is_followed = in.options().follows_changes() && base.value().is_set();
-  if (is_followed ? LoopRun::IsWorthIt(in, base.size()) : LoopRun::IsWorthIt(in, binder.set, base))
-    return FilterNewElements(in, id, base, f, is_kept);
+  const CostScope cost(in, id, base.size());
+  if (LoopRun::IsWorthIt(in, base.size())) SelectElements(in, {id}, base, f);
+  if (LoopRun::IsWorthIt(in, binder.set, base)) return FilterNewElements(in, id, base, f, is_kept);
   if (!base.value().is_set()) {
     ValueBuilder numbers(base.size());
     (void)base.ForEach(in, f, [&](const Value& number) {
@@ -261,6 +275,7 @@ Value EvalSetMap(Interpreter& in, NodeId id, const Node& node, Value* f) {
   if (only != kNoNode) {
     const LoopElements base(in, only, f);
     CheckSize(in, base.size(), id);
+    const CostScope cost(in, id, base.size());
     if (LoopRun::IsWorthIt(in, only, base)) return MapNewElements(in, id, base, f);
     if (base.is_listed()) return Comparable(in, ImagesOf(in, node, base, f), id);
     (void)base.ForEach(in, f, [&](const Value& element) {
@@ -268,6 +283,7 @@ Value EvalSetMap(Interpreter& in, NodeId id, const Node& node, Value* f) {
       return add();
     });
   } else {
+    const CostScope cost(in, id, CostScope::kUnlisted);
     (void)ForEachBinding(in, binders, f, id, add);
   }
   return SetOf(in, std::move(elements), id);
@@ -288,7 +304,9 @@ bool ForEachPart(Interpreter& in, const Node& big_union, Value* f, FunctionRef<b
 Value EvalBigUnion(Interpreter& in, NodeId id, const Node& node, Value* f) {
   if (node.is_described() && !IsFinite(in, id, f)) return MakeLazy(in, id, f);
   std::vector<Value> elements;
+  CostScope cost;
   ForEach(in, node.a, f, [&](const Value& inner) {
+    cost.Note(in, id, elements.size() + inner.size());
     if (!inner.is_set()) in.Fail(ErrorKind::kType, "UNION of a set that has " + ToString(inner) + " as an element", id);
     elements.insert(elements.end(), inner.items().begin(), inner.items().end());
     return true;

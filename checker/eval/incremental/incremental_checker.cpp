@@ -7,8 +7,10 @@
 #include <utility>
 #include <vector>
 
+#include "checker/eval/cache/element_index.h"
 #include "checker/eval/expr/enumeration.h"
 #include "checker/eval/expr/membership.h"
+#include "checker/eval/formula_costs.h"
 #include "checker/eval/incremental/change_finder.h"
 #include "checker/eval/incremental/given_step.h"
 #include "checker/eval/incremental/margins.h"
@@ -27,6 +29,7 @@ class BindingWalk {
 
   bool Holds(const ChangedBinding& fixed) {
     fixed_ = &fixed;
+    if (const std::optional<bool> holds = HoldsForSelected()) return *holds;
     return IsPlain() ? HoldsForOpen(0) : HoldsFrom(0);
   }
 
@@ -36,6 +39,47 @@ class BindingWalk {
     SlotId slot;
     const Value* set;
   };
+
+  // Of \A a, b \in S : a.id = b.id => ..., with a value for one of the two: an index has the values of the other.
+  // Nothing: another number of variables is open, or the index does not narrow them.
+  std::optional<bool> HoldsForSelected() {
+    if (bounds_.size() < 2 || fixed_->count + 1 != bounds_.size() || !LoopRun::IsFollowed(in_)) return std::nullopt;
+    const auto open = std::ranges::find(bounds_, nullptr, [this](const auto& one) { return fixed_->Find(one.slot); });
+    if (open == bounds_.end() || in_.node(open->set).is_described()) return std::nullopt;
+    LoopElements elements;
+    try {
+      for (auto bound = bounds_.begin(); bound != bounds_.end(); ++bound) {
+        if (bound == open) {
+          elements = LoopElements(in_, open->set, f_);
+          if (!LoopRun::IsWorthIt(in_, elements.size())) return std::nullopt;
+          continue;
+        }
+        const ChangedBinding::Key* const key = fixed_->Find(bound->slot);
+        if (key == nullptr || (bound > open && std::ranges::binary_search(in_.CapturedSlots(bound->set), open->slot)))
+          return std::nullopt;
+        if (!Contains(in_, bound->set, f_, key->value, bound->quantifier)) return true;
+        f_[bound->slot] = key->value;
+      }
+    } catch (const EvalFailure&) {
+      return std::nullopt;  // the walk meets the error if it gets that far
+    }
+    const std::size_t size = elements.size();
+    SelectElements(in_, LoopOfBound(*open), elements, f_, increment_.body);
+    if (elements.size() == size) return std::nullopt;
+    return elements.ForEach(in_, f_, [&](const Value& element) {
+      in_.CountAsked();
+      f_[open->slot] = element;
+      return in_.Test(increment_.body, f_);
+    });
+  }
+
+  [[nodiscard]] Loop LoopOfBound(const Increment::Bound& bound) const {
+    const std::span<const Binder> binders = in_.code().bound(in_.node(bound.quantifier));
+    const auto binder =
+        std::ranges::find_if(binders, [&](const Binder& one) { return std::ranges::count(one.slots, bound.slot) > 0; });
+    return {bound.quantifier, static_cast<std::uint32_t>(binder - binders.begin()),
+            static_cast<std::uint32_t>(std::ranges::find(binder->slots, bound.slot) - binder->slots.begin())};
+  }
 
   // Sets that are there already, whatever is bound: then only what has no value yet is gone through.
   bool IsPlain() {
@@ -64,6 +108,7 @@ class BindingWalk {
     const bool is_last = index + 1 == open_count_;
     // As in HasDecisive: a test that is the same for all values, and where it is false all hold.
     bool is_asked_first = is_last && open.slot == bounds_.back().slot && increment_.once != kNoNode;
+    const CostScope cost(in_, increment_.root, open.set->size());
     for (const Value& element : open.set->items()) {
       in_.CountAsked();
       f_[open.slot] = element;
@@ -101,6 +146,7 @@ class BindingWalk {
       const bool is_domain = place != nullptr && key->domain != nullptr && place->is_same_object(*key->domain);
       return (!is_domain && !Contains(in_, bound.set, f_, key->value, bound.quantifier)) || go(key->value);
     }
+    const CostScope cost(in_, increment_.root, place != nullptr ? place->size() : CostScope::kUnlisted);
     if (place == nullptr || !place->is_set()) return ForEach(in_, bound.set, f_, go);
     const Value set = *place;  // a copy: what is evaluated may replace the place
     return std::all_of(set.items().begin(), set.items().end(), go);
@@ -140,12 +186,11 @@ bool ContainsSince(Interpreter& in, NodeId set, Value* f, const Value& before, c
   const Node& node = in.node(DescriptionOf(in, set));
   if (node.op == Opcode::kPowerSet && before.is_set() && after.is_set())
     return IsSubsetSince(in, node.a, f, before, after, at);
-  if (node.op == Opcode::kSeqSet && before.is_sequence() && after.is_sequence() && before.size() > 0 &&
-      after.StartsWith(before)) {
-    for (std::size_t i = before.size(); i < after.size(); ++i) {
-      if (!Contains(in, node.a, f, after.item(i), at)) return false;
-    }
-    return true;
+  if (node.op == Opcode::kSeqSet && before.is_sequence() && after.is_sequence() && before.size() > 0) {
+    const auto shift = static_cast<std::ptrdiff_t>(after.slice_offset() - before.slice_offset());
+    return ForEachItemChange(before, after, shift, [&](const Value&, const Value*, const Value* item) {
+      return item == nullptr || Contains(in, node.a, f, *item, at);
+    });
   }
   if (SetOfItem(in.code(), node, 0) == kNoNode || !HaveOneDomain(before, after)) return Contains(in, set, f, after, at);
   bool is_in = true;

@@ -1,7 +1,7 @@
 // Functions and BagsExt: functions as sets of pairs, folds over them, bags.
 #include <algorithm>
 
-#include "checker/eval/modules/library.h"
+#include "checker/eval/modules/folds.h"
 #include "checker/value/restriction.h"
 
 namespace kelpie::eval {
@@ -51,6 +51,7 @@ Value Pointwise(Operands& o) {
 }
 
 Value ValuesOf(Operands& o, const Value& function) {
+  if (std::optional<Value> range = FoldedItems::OfFunction(o, function).FollowedRange()) return std::move(*range);
   return o.MakeSet({function.items().begin(), function.items().end()});
 }
 
@@ -148,38 +149,22 @@ void AddJection(LibraryTable& table, Builtin set, Builtin exists) {
 
 // op(f[x], acc) for each x of a set, the least first.
 Value FoldFunctionOnSet(Operands& o) {
-  const Value function = o.Applicable(2);
-  Value acc = o.Any(1);
-  (void)o.Each(3, [&](const Value& key) {
-    const Value item = o.Apply(function, key);
-    acc = o.Call(0, {&item, &acc});
-    return true;
-  });
-  return acc;
+  Value function = o.Applicable(2);
+  Value base = o.Any(1);
+  return FoldedItems::OfSet(o, 3, std::move(function)).Fold(0, std::move(base), false);
 }
 
 Value FoldFunction(Operands& o) {
-  const Value function = o.Function(2);
-  Value acc = o.Any(1);
-  for (const Value& item : function.items()) acc = o.Call(0, {&item, &acc});
-  return acc;
+  const FoldedItems items = FoldedItems::OfFunction(o, o.Function(2));
+  return items.Fold(0, o.Any(1), false);
 }
 
 Value SumFunctionOnSet(Operands& o) {
-  const Value function = o.Applicable(0);
-  Value sum = Value::Int(0);
-  (void)o.Each(1, [&](const Value& key) {
-    sum = o.Plus(o.IntegerOf(o.Apply(function, key)), sum);
-    return true;
-  });
-  return sum;
+  return FoldedItems::OfSet(o, 1, o.Applicable(0)).Sum([](const Value& item) { return item; });
 }
 
 Value SumFunction(Operands& o) {
-  const Value function = o.Function(0);
-  Value sum = Value::Int(0);
-  for (const Value& item : function.items()) sum = o.Plus(o.IntegerOf(item), sum);
-  return sum;
+  return FoldedItems::OfFunction(o, o.Function(0)).Sum([](const Value& item) { return item; });
 }
 
 // --- bags

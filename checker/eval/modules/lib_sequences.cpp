@@ -1,7 +1,8 @@
 // SequencesExt: sequences and their elements; folds.
 #include <algorithm>
 
-#include "checker/eval/modules/library.h"
+#include "checker/eval/modules/folds.h"
+#include "checker/value/type_signature.h"
 
 namespace kelpie::eval {
 
@@ -215,6 +216,7 @@ Value SeqMod(Operands& o) {
 Value Fold(Operands& o, std::size_t base, std::size_t sequence, bool is_left, bool is_of_places) {
   const Value folded = o.Sequence(sequence);
   Value acc = o.Any(base);
+  if (is_left && !is_of_places) return FoldedItems::OfFunction(o, folded).Fold(0, std::move(acc), true);
   for (std::size_t i = 0; i < folded.size(); ++i) {
     const std::size_t at = is_left ? i : folded.size() - 1 - i;
     const Value item = is_of_places ? Value::Int(static_cast<std::int64_t>(at) + 1) : folded.items()[at];
@@ -224,10 +226,8 @@ Value Fold(Operands& o, std::size_t base, std::size_t sequence, bool is_left, bo
 }
 
 Value FoldSeq(Operands& o) {
-  const Value function = o.Function(2);
-  Value acc = o.Any(1);
-  for (const Value& item : function.items()) acc = o.Call(0, {&item, &acc});
-  return acc;
+  const FoldedItems items = FoldedItems::OfFunction(o, o.Function(2));
+  return items.Fold(0, o.Any(1), false);
 }
 
 Value FlattenSeq(Operands& o) {
@@ -277,6 +277,7 @@ Value Interleave(Operands& o) {
 void AddSequences(LibraryTable& table) {
   table.Set(Builtin::kToSet, [](Operands& o) {
     const Value function = o.Function(0);
+    if (std::optional<Value> range = FoldedItems::OfFunction(o, function).FollowedRange()) return std::move(*range);
     return o.MakeSet({function.items().begin(), function.items().end()});
   });
   table.Set(Builtin::kToBag, ToBag);
@@ -291,7 +292,11 @@ void AddSequences(LibraryTable& table) {
   table.SetMember(Builtin::kBoundedSeq, InSeqOf);
   table.Set(Builtin::kSeqContains, [](Operands& o) {
     const Value sequence = o.Sequence(0);
-    return Value::Bool(HasItem(o, sequence, o.Any(1)));
+    const Value wanted = o.Any(1);
+    const std::optional<Value> range = FoldedItems::OfFunction(o, sequence).FollowedRange();
+    const auto is_alike = [&](const Value& item) { return TypeSignature(item) == TypeSignature(wanted); };
+    const bool can_ask = range && is_alike(range->Least()) && is_alike(range->Greatest());
+    return Value::Bool(can_ask ? range->Contains(wanted) : HasItem(o, sequence, wanted));
   });
   table.Set(Builtin::kIsSorted, IsSorted);
   table.Set(Builtin::kReverse, Reverse);

@@ -1,7 +1,7 @@
 // Folds, FiniteSetsExt and Quorum.
 #include <algorithm>
 
-#include "checker/eval/modules/library.h"
+#include "checker/eval/modules/folds.h"
 #include "checker/value/integer.h"
 
 namespace kelpie::eval {
@@ -10,11 +10,7 @@ namespace {
 
 // op(x, acc) for each element, the least first.
 Value FoldSet(Operands& o, std::size_t op, std::size_t set, Value acc) {
-  (void)o.Each(set, [&](const Value& element) {
-    acc = o.Call(op, {&element, &acc});
-    return true;
-  });
-  return acc;
+  return FoldedItems::OfSet(o, set).Fold(op, std::move(acc), false);
 }
 
 // op(f(x), the fold of the rest), x = choose(S): the element chosen first is outermost.
@@ -37,23 +33,21 @@ Value MapThenFoldSet(Operands& o) {
   return acc;
 }
 
-Value SumOrProduct(Operands& o, bool is_sum) {
-  Value result = Value::Int(is_sum ? 0 : 1);
+Value SumSet(Operands& o) {
+  return FoldedItems::OfSet(o, 0).Sum([](const Value& element) { return element; });
+}
+
+Value ProductSet(Operands& o) {
+  Value product = Value::Int(1);
   (void)o.Each(0, [&](const Value& element) {
-    const Value number = o.IntegerOf(element);
-    result = is_sum ? o.Plus(number, result) : o.Times(number, result);
+    product = o.Times(o.IntegerOf(element), product);
     return true;
   });
-  return result;
+  return product;
 }
 
 Value MapThenSumSet(Operands& o) {
-  Value sum = Value::Int(0);
-  (void)o.Each(1, [&](const Value& element) {
-    sum = o.Plus(o.IntegerOf(o.Call(0, {&element})), sum);
-    return true;
-  });
-  return sum;
+  return FoldedItems::OfSet(o, 1).Sum([&](const Value& element) { return o.Call(0, {&element}); });
 }
 
 Value SymDiff(Operands& o) {
@@ -70,12 +64,7 @@ Value SymDiff(Operands& o) {
 }
 
 Value Quantify(Operands& o) {
-  std::int64_t count = 0;
-  (void)o.Each(0, [&](const Value& element) {
-    if (o.Test(1, {&element})) ++count;
-    return true;
-  });
-  return Value::Int(count);
+  return FoldedItems::OfSet(o, 0).Sum([&](const Value& element) { return Value::Int(o.Test(1, {&element}) ? 1 : 0); });
 }
 
 Value KSubset(Operands& o) {
@@ -109,8 +98,11 @@ bool InKSubset(Operands& o, const Value& value) {
 }
 
 Value Extreme(Operands& o, bool is_max) {
+  const LoopElements elements(o.interpreter(), o.node(0), o.frame());
+  if (const Value& set = elements.value(); set.is_set() && set.size() > 0 && set.Least().is_int() && set.Greatest().is_int())
+    return is_max ? set.Greatest() : set.Least();
   std::optional<Value> best;
-  (void)o.Each(0, [&](const Value& element) {
+  (void)elements.ForEach(o.interpreter(), o.frame(), [&](const Value& element) {
     const Value number = o.IntegerOf(element);
     if (!best || (CompareIntegers(number, *best) > 0) == is_max) best = number;
     return true;
@@ -197,8 +189,8 @@ void AddSets(LibraryTable& table) {
   table.Set(Builtin::kMapThenFoldSet, MapThenFoldSet);
   table.Set(Builtin::kFoldSet, [](Operands& o) { return FoldSet(o, 0, 2, o.Any(1)); });
   table.Set(Builtin::kReduceSet, [](Operands& o) { return FoldSet(o, 0, 1, o.Any(2)); });
-  table.Set(Builtin::kSumSet, [](Operands& o) { return SumOrProduct(o, true); });
-  table.Set(Builtin::kProductSet, [](Operands& o) { return SumOrProduct(o, false); });
+  table.Set(Builtin::kSumSet, SumSet);
+  table.Set(Builtin::kProductSet, ProductSet);
   table.Set(Builtin::kMapThenSumSet, MapThenSumSet);
   table.Set(Builtin::kSymDiff, SymDiff);
   table.Set(Builtin::kQuantify, Quantify);

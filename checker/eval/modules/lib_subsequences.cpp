@@ -1,6 +1,7 @@
 // SequencesExt: parts of sequences and strings.
 #include <algorithm>
 
+#include "checker/eval/expr/large_collections.h"
 #include "checker/eval/modules/library.h"
 
 namespace kelpie::eval {
@@ -27,7 +28,7 @@ Value RemoveAt(Operands& o) {
 Value Last(Operands& o) {
   const Value sequence = o.Sequence(0);
   if (sequence.size() == 0) o.Fail(ErrorKind::kOutsideDomain, "Last of the empty sequence");
-  return sequence.items().back();
+  return sequence.item(sequence.size() - 1);
 }
 
 // Does `whole` have `part` at this place, from 0?
@@ -58,7 +59,11 @@ std::optional<std::size_t> FindPart(Operands& o, const Value& whole, const Value
 // Does t begin with s?
 bool IsPrefix(Operands& o, const Value& s, const Value& t) {
   CheckSameKind(o, s, t);
-  return LengthOf(s) <= LengthOf(t) && HasAt(o, t, s, 0);
+  if (LengthOf(s) > LengthOf(t)) return false;
+  if (IsText(s)) return HasAt(o, t, s, 0);
+  const auto are_equal = [&](std::size_t i) { return o.Equal(s.item(i), t.item(i)); };
+  return FollowInclusion(o.interpreter(), o.at(), s, t, o.frame(),
+                         [&] { return s.ForEachChangeInOverlap(t, 0, are_equal); });
 }
 
 Value IsPrefixOf(Operands& o, bool is_strict) {

@@ -41,6 +41,7 @@ void Operands::Expected(std::size_t i, const char* what, const Value& found) {
 Value Operands::Any(std::size_t i) {
   Value value = in_.Finite(nodes_[i], frame_);
   in_.CountWork(value.size() / 2);  // most operators look at each item
+  NoteSize(value.size());
   return value;
 }
 
@@ -188,9 +189,7 @@ Value PartOf(Operands& o, const Value& value, std::int64_t from, std::int64_t to
   const auto first = static_cast<std::size_t>(from - 1);
   const auto size = static_cast<std::size_t>(to - from + 1);
   if (is_text) return Value::String(value.symbol().text().substr(first, size));
-  ValueBuilder builder(size);
-  for (std::size_t i = 0; i < size; ++i) builder.Add(value.items()[first + i]);
-  return builder.TakeSequence();
+  return value.Slice(first, size);
 }
 
 Value Join(Operands& o, const Value& left, const Value& right) {
@@ -200,10 +199,7 @@ Value Join(Operands& o, const Value& left, const Value& right) {
     o.Fail(ErrorKind::kType, std::string(o.name()) + " would put " + ToString(left) + " and " + ToString(right) +
                                  " together, which are not two sequences");
   }
-  ValueBuilder builder(left.size() + right.size());
-  for (const Value& item : left.items()) builder.Add(item);
-  for (const Value& item : right.items()) builder.Add(item);
-  return builder.TakeSequence();
+  return Concatenated(left, right);
 }
 
 const LibraryTable& Library() {

@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "checker/eval/context.h"
+#include "checker/eval/formula_costs.h"
 #include "checker/eval/modules/tlc_runtime.h"
 
 namespace kelpie::eval {
@@ -74,12 +75,21 @@ class Operands {
   // What this evaluator has read; a file that it writes is forgotten.
   [[nodiscard]] FileValues& files();
 
+  // For operators that follow the change of a collection.
+  [[nodiscard]] Interpreter& interpreter() { return in_; }
+  [[nodiscard]] NodeId at() const { return at_; }
+  [[nodiscard]] NodeId node(std::size_t i) const { return nodes_[i]; }
+  [[nodiscard]] Value* frame() { return frame_; }
+  // The operator visits so many items.
+  void NoteSize(std::size_t size) { cost_.Note(in_, at_, size); }
+
  private:
   Interpreter& in_;
   NodeId at_;
   Builtin builtin_;
   std::span<const NodeId> nodes_;
   Value* frame_;
+  CostScope cost_;
 };
 
 using LibraryFunction = Value (*)(Operands&);

@@ -17,6 +17,7 @@ Value EvalModuleOperator(Interpreter& in, NodeId id, const Node& node, Value* f)
 Value EvalSequence(Interpreter& in, NodeId id, const Node& node, Value* f);
 Value EvalSubSeq(Interpreter& in, NodeId id, const Node& node, Value* f);
 // Evaluates an argument of the operator `op`; fails unless it is a sequence.
+Value Concatenated(const Value& left, const Value& right);  // of two sequences
 Value SequenceArgument(Interpreter& in, NodeId id, Value* f, const char* op);
 
 // Bags.

@@ -1,7 +1,9 @@
 // Operators of the module Sequences, and operators given as arguments.
 #include <string>
 
+#include "checker/eval/cache/loop_cache.h"
 #include "checker/eval/expr/functions.h"
+#include "checker/eval/formula_costs.h"
 #include "checker/eval/interpreter.h"
 #include "checker/eval/modules/standard.h"
 
@@ -9,18 +11,48 @@ namespace kelpie::eval {
 
 namespace {
 
-Value Slice(const Value& sequence, std::size_t from, std::size_t to) {
-  ValueBuilder builder(to - from);
-  for (std::size_t i = from; i < to; ++i) builder.Add(sequence.items()[i]);
-  return builder.TakeSequence();
-}
-
 void RequireSequence(Interpreter& in, const Value& value, NodeId id, const char* op) {
   if (!value.is_sequence())
     in.Fail(ErrorKind::kType, std::string(op) + " expects a sequence, found " + ToString(value), id);
 }
 
+// Along one behavior, it continues its last run if the sequence has only grown.
+Value SelectItems(Interpreter& in, NodeId id, const Value& sequence, Value* f) {
+  const CostScope cost(in, id, sequence.size());
+  const auto select_from = [&](std::size_t begin) {
+    ValueBuilder kept(sequence.size() - begin);
+    for (std::size_t i = begin; i < sequence.size(); ++i) {
+      const Value keep = CallLambda(in, in.node(id).b, f, {&sequence.item(i)});
+      if (!keep.is_bool()) in.Fail(ErrorKind::kType, "the test of SelectSeq gave " + ToString(keep), id);
+      if (keep.as_bool()) kept.Add(sequence.item(i));
+    }
+    return kept.TakeSequence();
+  };
+  if (!LoopRun::IsFollowed(in, sequence.size())) return select_from(0);
+  const LoopElements positions = LoopElements::KeysOf(sequence);
+  LoopRun run(in, {id, Loop::kOperator, Loop::kNoParameter}, positions, f, {&sequence, 1});
+  Value selected = run.goes_on() && run.removed().size() == 0
+                       ? Concatenated(run.earlier_result(), select_from(sequence.size() - run.pending().size()))
+                       : select_from(0);
+  run.Keep(selected);
+  return selected;
+}
+
 }  // namespace
+
+Value Concatenated(const Value& left, const Value& right) {
+  constexpr std::size_t kItemsPerAppend = 32;  // to append one costs as much as to copy so many
+  if (right.size() == 0) return left;
+  if (left.size() > Value::kBlockMax && right.size() * kItemsPerAppend <= left.size()) {
+    Value longer = left;
+    for (const Value& item : right.items()) longer = longer.Appended(item);
+    return longer;
+  }
+  ValueBuilder builder(left.size() + right.size());
+  for (const Value& item : left.items()) builder.Add(item);
+  for (const Value& item : right.items()) builder.Add(item);
+  return builder.TakeSequence();
+}
 
 Value SequenceArgument(Interpreter& in, NodeId id, Value* f, const char* op) {
   Value value = in.Finite(id, f);
@@ -52,7 +84,7 @@ Value EvalSequence(Interpreter& in, NodeId id, const Node& node, Value* f) {
       if (value.size() == 0) {
         in.Fail(ErrorKind::kOutsideDomain, std::string(is_head ? "Head" : "Tail") + " of the empty sequence", id);
       }
-      return is_head ? value.items().front() : Slice(value, 1, value.size());
+      return is_head ? value.item(0) : value.Slice(1, value.size() - 1);
     }
     case Opcode::kAppend: {
       const Value value = SequenceArgument(in, node.a, f, "Append");
@@ -67,26 +99,12 @@ Value EvalSequence(Interpreter& in, NodeId id, const Node& node, Value* f) {
       if (!left.is_sequence() || !right.is_sequence()) {
         in.Fail(ErrorKind::kType, "\\o expects two sequences, found " + ToString(left) + " and " + ToString(right), id);
       }
-      constexpr std::size_t kAppendedMax = 8;
-      if (left.size() > Value::kBlockMax && right.size() <= kAppendedMax) {
-        Value longer = left;
-        for (const Value& item : right.items()) longer = longer.Appended(item);
-        return longer;
-      }
-      ValueBuilder builder(left.size() + right.size());
-      for (const Value& item : left.items()) builder.Add(item);
-      for (const Value& item : right.items()) builder.Add(item);
-      return builder.TakeSequence();
+      const CostScope cost(in, id, left.size() + right.size());
+      return Concatenated(left, right);
     }
     default: {  // kSelectSeq
       const Value value = SequenceArgument(in, node.a, f, "SelectSeq");
-      ValueBuilder kept(value.size());
-      for (const Value& item : value.items()) {
-        const Value keep = CallLambda(in, node.b, f, {&item});
-        if (!keep.is_bool()) in.Fail(ErrorKind::kType, "the test of SelectSeq gave " + ToString(keep), id);
-        if (keep.as_bool()) kept.Add(item);
-      }
-      return kept.TakeSequence();
+      return SelectItems(in, id, value, f);
     }
   }
 }
@@ -110,7 +128,7 @@ Value EvalSubSeq(Interpreter& in, NodeId id, const Node& node, Value* f) {
   const auto first = static_cast<std::size_t>(from - 1);
   const auto last = static_cast<std::size_t>(to);
   if (first == 0 && last == length) return value;
-  return is_string ? Value::String(value.symbol().text().substr(first, last - first)) : Slice(value, first, last);
+  return is_string ? Value::String(value.symbol().text().substr(first, last - first)) : value.Slice(first, last - first);
 }
 
 }  // namespace kelpie::eval

@@ -11,6 +11,18 @@ namespace kelpie::refine {
 
 using eval::Value;
 
+namespace {
+
+// The key of the place that stands for all items of a long queue that have no place of their own.
+Value OtherItems() { return Value::String("(other items)"); }
+
+// Whether a long sequence has lost items at its beginning, which gives all others another position.
+bool HasMoved(const Value& before, const Value& after) {
+  return before.is_sequence() && after.is_sequence() && after.is_slice() && after.slice_offset() > before.slice_offset();
+}
+
+}  // namespace
+
 eval::Symbol Writers::SymbolOf(std::string_view text) {
   constexpr std::size_t kKnownMax = 100'000;
   if (const eval::Symbol* known = texts_.Find(text)) return *known;
@@ -62,7 +74,7 @@ Writers::Place& Writers::Place::Below(const Value& wanted) {
 void Writers::Place::ForgetGone(const Value& function) {
   constexpr std::size_t kGoneMin = 64;  // so that a small map is not gone through in each step
   if (below.size() <= 2 * function.size() + kGoneMin) return;
-  const auto is_gone = [&](const Place& place) { return function.Apply(place.key) == nullptr; };
+  const auto is_gone = [&](const Place& place) { return function.Apply(place.key) == nullptr && !eval::Same(place.key, OtherItems()); };
   std::vector<Place> all = std::exchange(below, {});
   index.reset();
   for (Place& place : all) {
@@ -86,10 +98,11 @@ void Writers::NoteValue(const Value& before, const Value& after, const std::shar
                         int depth, Place& place) {
   place.writing = writing;
   if (depth == 0) return;
-  if (!before.is_function() || !after.is_function()) {
+  if (const bool has_moved = HasMoved(before, after); has_moved || !before.is_function() || !after.is_function()) {
     // It is new as a whole, so the writers of the parts that it once had no longer count.
     place.below.clear();
     place.index.reset();
+    if (has_moved) place.Below(OtherItems()).writing = writing;
     return;
   }
   if (eval::HaveOneDomain(before, after)) return NoteItems(before, after, writing, depth, place);
@@ -98,7 +111,7 @@ void Writers::NoteValue(const Value& before, const Value& after, const std::shar
     if (was == nullptr || !eval::Same(*was, is))
       NoteValue(was != nullptr ? *was : Value(), is, writing, depth - 1, place.Below(key));
   };
-  if (eval::AreComparedByKey(before, after)) {
+  if (eval::AreComparedByKey(before, after) || after.is_slice()) {
     eval::ForEachEntryChange(before, after, [&](const Value& key, const Value* was, const Value* is) {
       if (is != nullptr) note(key, was, *is);
       if (is == nullptr && place.below.empty()) place.Below(key).writing = writing;
@@ -122,7 +135,7 @@ void Writers::Note(const eval::State& before, const eval::State& after, const st
        ++slot) {
     const Value& was = before[slot];
     const Value& is = after[slot];
-    if (!eval::HaveOneDomain(was, is)) {
+    if (!eval::HaveOneDomain(was, is) || HasMoved(was, is)) {
       if (!eval::Same(was, is)) NoteValue(was, is, writing, kDepth, places_[slot]);
     } else {
       NoteItems(was, is, writing, kDepth, places_[slot]);
@@ -155,6 +168,8 @@ std::optional<EventReference> Writers::Find(std::uint32_t slot, const std::vecto
   const Place* place = &places_[slot];
   for (const Value& step : path) {
     const std::size_t at = place->IndexOf(step);
+    if (const std::size_t other = place->IndexOf(OtherItems()); at == place->below.size() && other < at)
+      return Tell(place->below[other]);
     if (at == place->below.size()) {
       // Something below was written, but never this part.
       return place->below.empty() ? Tell(*place) : std::nullopt;

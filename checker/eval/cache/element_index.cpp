@@ -1,0 +1,174 @@
+#include "checker/eval/cache/element_index.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "checker/eval/analysis/code_footprint.h"
+#include "checker/eval/expr/set_operations.h"
+
+namespace kelpie::eval {
+
+namespace {
+
+using TestKind = ElementTest::Kind;
+
+IndexPlan PlanOf(const Code& code, const Loop& loop, ElementTests tests) {
+  const Binder& binder = code.bound(code.node(loop.id))[loop.binder];
+  const std::vector<SlotId> element = SlotsOfElement(binder, loop.slot);
+  IndexPlan plan{std::move(tests.all),
+                 {.memo_slots = std::move(tests.memo_slots),
+                  .bound = element,
+                  .element = element,
+                  .is_tuple = binder.is_tuple,
+                  .can_be_indexed = true,
+                  .catches_errors = true}};
+  for (const ElementTest& test : plan.tests) {
+    if (test.kind == TestKind::kOfElement) plan.body.parts.push_back(test.node);
+    if (test.has_key()) plan.body.parts.push_back(test.key);
+  }
+  return plan;
+}
+
+// An index is built again whenever an input of its tests changes as a whole, as `now` does in IsDue(m, now). So it
+// has only the tests that it needs to reach a first equality, and behind that none that reads more than the element.
+void CutTests(const Code& code, const Loop& loop, std::vector<ElementTest>& tests) {
+  const Node& node = code.node(loop.id);
+  const std::vector<SlotId> element = SlotsOfElement(code.bound(node)[loop.binder], loop.slot);
+  const auto reads_more = [&](const ElementTest& test) {
+    CodeFootprint footprint(code);
+    footprint.Add(test.node);
+    return test.kind == TestKind::kOfElement &&
+           (!footprint.variables().empty() || footprint.ReadsOtherLocals({element.begin(), element.end()}));
+  };
+  auto first = std::ranges::find(tests, TestKind::kEquality, &ElementTest::kind);
+  // Without an equality, a \A or a filter follows the change of its elements by itself.
+  const bool needs_index = node.op != Opcode::kForAll && node.op != Opcode::kSetFilter;
+  const TestKind last_kind = first != tests.end() ? TestKind::kEquality : TestKind::kOfElement;
+  if (first == tests.end() && needs_index) first = std::ranges::find(tests, last_kind, &ElementTest::kind);
+  tests.erase(first == tests.end() ? tests.begin() : std::find_if(first + 1, tests.end(), reads_more), tests.end());
+  while (!tests.empty() && tests.back().kind != last_kind) tests.pop_back();
+}
+
+// The values that the keys are compared with, up to a test that no element passes. Nothing: one of them has an error.
+std::optional<std::vector<Value>> FindWanted(Interpreter& in, const IndexPlan& plan, Value* f) {
+  for (const SlotId slot : plan.body.memo_slots) f[slot] = Value::Unset();
+  std::vector<Value> wanted;
+  try {
+    for (const ElementTest& test : plan.tests) {
+      if (test.kind == TestKind::kOfContext && in.Test(test.node, f) != test.truth) break;
+      if (test.has_key() && !wanted.emplace_back(in.Finite(test.wanted, f)).is_integer() && test.is_order)
+        return std::nullopt;
+      if (test.kind == TestKind::kSet && !LoopElements(in, test.node, f).is_listed()) return std::nullopt;
+    }
+  } catch (const EvalFailure&) {
+    return std::nullopt;  // the loop meets the error if it gets that far
+  }
+  return wanted;
+}
+
+std::shared_ptr<const ElementIndex> FollowIndex(Interpreter& in, const Loop& loop, const IndexPlan& plan,
+                                                const LoopElements& elements, Value* f, bool drops_errors) {
+  const Binder& binder = in.code().bound(in.node(loop.id))[loop.binder];
+  const auto group_of = [&](ElementIndex& index, const Value& element) {
+    in.Bind(binder, loop.slot, element, f);
+    return index.GroupOf(in, plan, f, drops_errors);
+  };
+  try {
+    return FollowTable<ElementIndex>(in, {.id = loop.id, .binder = loop.binder, .slot = loop.slot, .body = &plan.body},
+                                     elements, f, {}, group_of);
+  } catch (const EvalFailure&) {
+    return nullptr;  // an element is no tuple, or a limit is reached
+  }
+}
+
+}  // namespace
+
+Value ElementIndex::GroupOf(Interpreter& in, const IndexPlan& plan, Value* f, bool drops_errors) {
+  for (const SlotId slot : plan.body.memo_slots) f[slot] = Value::Unset();
+  std::uint64_t group = 0;
+  std::size_t key_count = 0;
+  try {
+    for (const ElementTest& test : plan.tests) {
+      if (test.kind == TestKind::kOfElement && in.Test(test.node, f) != test.truth) return Value::Unset();
+      if (!test.has_key()) continue;
+      const Value key = in.Finite(test.key, f);
+      const std::uint64_t type = TypeSignature(key);
+      if (key_count == columns_.size()) columns_.push_back({test.kind == TestKind::kEquality});
+      Column& column = columns_[key_count++];
+      if (!AreOfOneType(column.type, type) || (test.is_order && !key.is_integer())) break;
+      if (column.type == kAnyType) column.type = type;
+      if (column.is_grouping) group = MixHash(group, key.hash());
+    }
+  } catch (const EvalFailure& failure) {
+    // These depend on where the loop is evaluated.
+    if (failure.error.kind == ErrorKind::kDepth || WorkLimit::is_reached()) throw;
+    if (drops_errors) return Value::Unset();
+  }
+  return Value::Int(static_cast<std::int64_t>(group));
+}
+
+void ElementIndex::Add(const Value& row, const Value& value) {
+  Value& rows = groups_[value.Identity()];
+  rows = rows.is_set() ? rows.WithElement(row) : Value::SetFromSorted({row});
+}
+
+void ElementIndex::Remove(const Value& row, const Value& value) {
+  const auto group = groups_.find(value.Identity());
+  if (group->second.size() > 1) {
+    group->second = group->second.WithoutElement(row);
+  } else {
+    groups_.erase(group);
+  }
+}
+
+std::optional<Value> ElementIndex::Select(std::span<const Value> wanted) const {
+  Value rows = Value::Unset();
+  const auto add = [&](std::uint64_t group) {
+    if (const auto found = groups_.find(group); found != groups_.end())
+      rows = rows.is_unset() ? found->second : CombineComparable(Opcode::kUnion, found->second, rows);
+  };
+  std::uint64_t group = 0;
+  add(group);
+  for (std::size_t i = 0; i < std::min(wanted.size(), columns_.size()); ++i) {
+    if (!AreOfOneType(columns_[i].type, TypeSignature(wanted[i]))) return std::nullopt;
+    if (columns_[i].is_grouping) add(group = MixHash(group, wanted[i].hash()));
+  }
+  if (origin() == 0 && rows.is_set()) return rows;
+  ValueBuilder elements(rows.size());
+  for (const Value& row : rows.items()) elements.Add(Value::Int(row.as_int() - origin()));
+  return elements.TakeSet();
+}
+
+void SelectElements(Interpreter& in, const Loop& loop, LoopElements& elements, Value* f, NodeId body) {
+  if (!LoopRun::IsFollowed(in)) return;
+  const Node& node = in.node(loop.id);
+  const auto [place, is_new] =
+      in.loops().plans().try_emplace({in.now().compiled, loop.id, loop.binder, loop.slot, body});
+  if (is_new) {
+    ElementTests tests = FindElementTests(in.code(), node, loop.binder, loop.slot, body);
+    CutTests(in.code(), loop, tests.all);
+    place->second = PlanOf(in.code(), loop, std::move(tests));
+  }
+  const IndexPlan& plan = place->second;
+  if (plan.tests.empty()) return;
+  const std::optional<std::vector<Value>> wanted = FindWanted(in, plan, f);
+  const auto index = wanted ? FollowIndex(in, loop, plan, elements, f, false) : nullptr;
+  std::optional<Value> selected = index ? index->Select(*wanted) : std::nullopt;
+  if (!selected) return;
+  // A loop that visits all of a large group follows a range better than a set of positions.
+  constexpr std::size_t kFewPositions = 32;
+  if (!elements.is_range() || selected->size() < kFewPositions || node.op == Opcode::kExists)
+    elements = LoopElements(std::move(*selected));
+}
+
+std::shared_ptr<const ElementIndex> IndexByKey(Interpreter& in, const Loop& loop, NodeId key,
+                                               const std::vector<SlotId>& memo_slots, const LoopElements& elements,
+                                               Value* f) {
+  // The index by a key may need one by a part of that key, but never itself.
+  const auto [place, is_new] =
+      in.loops().plans().try_emplace({in.now().compiled, loop.id, loop.binder, loop.slot, key});
+  if (is_new) place->second = PlanOf(in.code(), loop, {{{TestKind::kEquality, key, true, key}}, memo_slots});
+  return FollowIndex(in, loop, place->second, elements, f, true);
+}
+
+}  // namespace kelpie::eval

@@ -1,0 +1,58 @@
+// Groups the elements of a loop by the keys that its first tests compare, so that the loop visits one group.
+//
+//   LoopElements elements(in, binder.set, f);       // \E m \in msgs : m.type = "ask" /\ m.id = i /\ ...
+//   SelectElements(in, {.id = exists}, elements, f);   // now those with that type and that id
+//
+// The loop still evaluates its whole body for each selected element, in order, so a group may have too many elements.
+// An element for which a test fails with an error, or whose key is of another type than the others, belongs to all
+// groups that agree with its keys so far. So the loop meets the same errors as without the index.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <span>
+#include <unordered_map>
+#include <vector>
+
+#include "checker/eval/cache/loop_table.h"
+#include "checker/value/type_signature.h"
+
+namespace kelpie::eval {
+
+class ElementIndex final : public LoopTable {
+ public:
+  static constexpr Loop::Result kResult = Loop::Result::kIndex;
+
+  // The set of the elements whose first keys may be these. Nothing: the index has keys of another type.
+  [[nodiscard]] std::optional<Value> Select(std::span<const Value> wanted) const;
+  // The set of those that belong to all groups.
+  [[nodiscard]] Value Unkeyed() const { return *Select({}); }
+
+  // The group of the element that is bound. Unset: it has none. An error leaves it out if `drops_errors`.
+  [[nodiscard]] Value GroupOf(Interpreter& in, const IndexPlan& plan, Value* f, bool drops_errors);
+
+ private:
+  // One for each test with a key that an element has reached.
+  struct Column {
+    bool is_grouping = false;
+    std::uint64_t type = kAnyType;  // of the first key that has one
+  };
+
+  void Add(const Value& row, const Value& value) override;
+  void Remove(const Value& row, const Value& value) override;
+
+  std::unordered_map<std::uint64_t, Value> groups_;  // sets of rows, by a hash of their keys
+  std::vector<Column> columns_;
+};
+
+// Narrows the elements of a quantifier, a filter or a CHOOSE to those that may matter, if its body begins with tests
+// that allow that. `body`: as in FindElementTests. Requires: the elements are listed.
+void SelectElements(Interpreter& in, const Loop& loop, LoopElements& elements, Value* f, NodeId body = kNoNode);
+
+// An index of the elements by the one node `key`, without those for which it has an error. Null: there is none now.
+[[nodiscard]] std::shared_ptr<const ElementIndex> IndexByKey(Interpreter& in, const Loop& loop, NodeId key,
+                                                             const std::vector<SlotId>& memo_slots,
+                                                             const LoopElements& elements, Value* f);
+
+}  // namespace kelpie::eval

@@ -1,0 +1,74 @@
+// The time of the formulas that visit large collections, so that a slow check can name the one that costs most.
+//
+//   options.costs = std::make_shared<FormulaCosts>(ReadSeconds);
+//   ...
+//   if (const FormulaCosts::Cost* cost = options.costs->Dominant(seconds)) ...
+//
+// The time of a formula includes that of its parts. Threads: one.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <utility>
+
+#include "checker/eval/interpreter.h"
+
+namespace kelpie::eval {
+
+class FormulaCosts {
+ public:
+  static constexpr std::size_t kSizeMin = 128;  // a smaller collection is not worth reading the clock
+
+  struct Cost {
+    tla::Span span;
+    double seconds = 0;
+    std::uint64_t evaluation_count = 0;
+    std::uint64_t size_max = 0;  // of its collection; of one that is not listed, the elements that were visited
+    bool is_open = false;        // it is being evaluated
+  };
+
+  // `read_seconds` reads a clock that does not go back.
+  explicit FormulaCosts(double (*read_seconds)()) : read_seconds_(read_seconds) {}
+
+  // The innermost formula that has taken more than half of so many seconds. Null: none has.
+  [[nodiscard]] const Cost* Dominant(double seconds) const;
+
+ private:
+  friend class CostScope;
+  double (*read_seconds_)();
+  std::map<std::pair<const program::Program*, std::uint32_t>, Cost> costs_;  // by expression
+};
+
+// Counts its own lifetime for a node.
+class CostScope {
+ public:
+  static constexpr std::size_t kUnlisted = SIZE_MAX;
+
+  CostScope() = default;
+  CostScope(Interpreter& in, NodeId id, std::size_t size) { Note(in, id, size); }
+  CostScope(const CostScope&) = delete;
+  CostScope& operator=(const CostScope&) = delete;
+  ~CostScope() {
+    if (cost_ != nullptr) [[unlikely]]
+      End();
+  }
+
+  // The node visits a collection of this size. The time counts from the first large one.
+  void Note(Interpreter& in, NodeId id, std::size_t size) {
+    if (size >= FormulaCosts::kSizeMin && in.options().costs) [[unlikely]]
+      Begin(in, id, size);
+  }
+
+ private:
+  void Begin(Interpreter& in, NodeId id, std::size_t size);
+  void End();
+
+  FormulaCosts::Cost* cost_ = nullptr;
+  const Interpreter* counting_ = nullptr;  // the collection is not listed, so its count gives the size
+  std::uint64_t asked_before_ = 0;
+  double (*read_seconds_)() = nullptr;
+  double begin_seconds_ = 0;
+};
+
+}  // namespace kelpie::eval

@@ -1,0 +1,221 @@
+#include "drawn_loops.h"
+
+#include <utility>
+
+namespace kelpie::test {
+
+using eval::Value;
+
+DrawnFormulas::Bound DrawnFormulas::Bind() {
+  const std::string x = "x" + std::to_string(++name_count_);
+  const auto over = [&](const std::vector<std::string>& sets) { return x + " \\in " + OneOf(sets); };
+  switch (choices_.Below(5)) {
+    case 0: return {over({"S", "S", "T", "S \\ T", "{m.id : m \\in M}", "g.a"}), x, x, "At(f, " + x + ")"};
+    case 1: return {over({"DOMAIN f"}), x, OneOf({x, "f[" + x + "].id"}), "f[" + x + "]"};
+    case 2:
+      return {over({"DOMAIN q", "1..Len(q)", "2..Len(q) - 1"}), x, OneOf({x, "q[" + x + "].id", "q[" + x + "].id"}),
+              "q[" + x + "]"};
+    default: return {over({"M", "M", "M", "Range(q)", "{m \\in M : m.type = \"b\"}"}), x, x + ".id", x};
+  }
+}
+
+std::string DrawnFormulas::Integer(bool is_innermost) {
+  if (!is_innermost && (bound_.size() < 2 || choices_.Below(4) == 0))
+    return OneOf({"k", "k", "k + 1", "Len(r)", "Cardinality(T)", "Cardinality(g.b)", "3"});
+  const Bound& bound = is_innermost ? bound_.back() : bound_[bound_.size() - 2];
+  return OneOf({bound.integer, bound.integer, bound.integer, bound.record + ".v", bound.integer + " + 1"});
+}
+
+std::string DrawnFormulas::Record(bool is_innermost) {
+  const std::string key = Integer(is_innermost);
+  return OneOf({bound_.back().record, bound_.back().record, "At(f, " + key + ")", "At(r, " + key + ")",
+                "[type |-> \"a\", id |-> " + key + ", v |-> 1]"});
+}
+
+std::string DrawnFormulas::IntegerSet() {
+  return OneOf({"S", "T", "T", "S \\cup T", "S \\ T", "S \\cap T", "DOMAIN f", "DOMAIN r", "1..k", "k..Len(q)",
+                "{m.id : m \\in M}", "{r[j].id : j \\in DOMAIN r}", "g.a"});
+}
+
+std::string DrawnFormulas::Atom() {
+  const std::string own = Integer(true);
+  const std::string other = Integer(false);
+  switch (choices_.Below(12)) {
+    case 0:
+    case 1:
+    case 2: return OneOf({own + " = " + other, other + " = " + own, "Eq(" + own + ", " + other + ")"});
+    case 3: return own + OneOf({" < ", " >= ", " # "}) + other;
+    case 4:
+    case 5: return own + OneOf({" \\in ", " \\notin "}) + IntegerSet();
+    case 6: return Record(true) + ".type = \"a\"";
+    case 7: return Record(true) + OneOf({" \\in M", " \\notin Range(r)", ".v > 0"});
+    case 8: return "(\\E n \\in {\"a\", \"b\"} : " + own + OneOf({" \\in g[n])", " <= Cardinality(g[n]))"});
+    case 9: return OneOf({"k % 3 # 0", "(\\E v \\in 0..1 : [type |-> \"a\", id |-> " + own + ", v |-> v] \\in M)"});
+    default: return bound_.size() < 2 ? Quantifier() : Record(true) + ".type # \"b\"";
+  }
+}
+
+std::string DrawnFormulas::Conjunction() {
+  std::string text = Atom();
+  for (std::uint64_t count = choices_.Below(3); count > 0; --count) text += " /\\ " + Atom();
+  return text;
+}
+
+std::string DrawnFormulas::Quantifier() {
+  const std::size_t outer_count = bound_.size();
+  std::string binders = bound_.emplace_back(Bind()).binder;
+  if (outer_count == 0 && choices_.Below(3) == 0) binders += ", " + bound_.emplace_back(Bind()).binder;
+  const std::string premise = Conjunction();
+  // A conclusion that is mostly true lets a \A hold for several steps.
+  const std::string conclusion =
+      OneOf({Atom(), Integer(true) + " # " + std::to_string(size_), Integer(true) + " < " + std::to_string(2 * size_)});
+  bound_.resize(outer_count);
+  return OneOf({"(\\A " + binders + " : " + premise + " => " + conclusion + ")",
+                "(\\E " + binders + " : " + premise + ")",
+                "~(\\E " + binders + " : " + premise + " /\\ ~(" + conclusion + "))"});
+}
+
+std::string DrawnFormulas::Loop() {
+  const Bound bound = bound_.emplace_back(Bind());
+  const std::string test = Conjunction();
+  const std::string term = OneOf({Integer(true), Record(true) + ".v", "(IF " + Atom() + " THEN 1 ELSE 0)"});
+  const std::string set = bound.binder.substr(bound.binder.find("\\in") + 3);
+  const std::string lambda = "LAMBDA " + bound.name;
+  bound_.clear();
+  return OneOf(
+      {"{" + bound.binder + " : " + test + "}", "{" + bound.binder + " : " + test + "}",
+       "{" + term + " : " + bound.binder + "}", "CHOOSE " + bound.binder + " : " + test,
+       "[" + bound.binder + " |-> " + term + "]", "Quantify(" + set + ", " + lambda + " : " + test + ")",
+       "FoldSet(" + lambda + ", sum : " + OneOf({"sum + ", "(3 * sum % 101) + "}) + term + ", 1, " + set + ")"});
+}
+
+std::string DrawnFormulas::Operation() {
+  const std::string a = "(" + IntegerSet() + ")";
+  const std::string b = "(" + IntegerSet() + ")";
+  const std::string type =
+      "[type : {\"a\", \"b\"}, id : " + OneOf({"Nat", "0..Len(q) + 3 * k", "S \\cup Nat"}) + ", v : Nat]";
+  const std::string keys = OneOf({"DOMAIN f", "DOMAIN f \\cup {k}", "DOMAIN f \\ {k}", "S"});
+  const std::string condition =
+      OneOf({"x = k", "x \\notin DOMAIN f", "x \\in {k, 2} \\/ k = 3", "f[x].id = k", "x \\in T"});
+  return OneOf(
+      {a + OneOf({" \\cup ", " \\cap ", " \\ ", " = "}) + b, a + " \\subseteq " + b,
+       a + " \\subseteq " + b + " \\cup S",
+       OneOf({"M \\subseteq " + type, "q \\in Seq(" + type + ")", "f \\in [DOMAIN f -> " + type + "]"}),
+       OneOf({"IsPrefix(r, q)", "r = SubSeq(q, 1, Len(r))", "IsPrefix(Tail(r), Tail(q))"}),
+       OneOf({"Range(q)", "ToSet(r)", "Range(f)", "IsInjective(q)", "Contains(q, At(r, k))"}),
+       OneOf({"SelectSeq(q, LAMBDA e : e.id \\in T)", "SelectSeq(r, LAMBDA e : e.v = 1)"}),
+       OneOf({"FoldLeft(LAMBDA sum, e : sum + e.id, k, q)", "FoldLeft(LAMBDA sum, e : (sum * 3 + e.v) % 101, 0, q)",
+              "FoldFunctionOnSet(LAMBDA e, sum : e.v + sum, 0, f, S \\cap DOMAIN f)", "SumSet" + a}),
+       OneOf({"Max" + a, "Min" + a,
+              "CHOOSE x \\in " + a + " : \\A y \\in " + OneOf({a, b}) + OneOf({" : y <= x", " : y >= x"})}),
+       "[x \\in " + keys + " |-> IF " + condition + " THEN None ELSE f[x]]",
+       "[x \\in " + keys + " |-> IF ~(" + condition + ") THEN f[x] ELSE None]"});
+}
+
+std::string DrawnFormulas::Formula() {
+  const std::uint64_t form = choices_.Below(3);
+  return form == 0 ? Quantifier() : form == 1 ? Loop() : Operation();
+}
+
+std::string DrawnFormulas::Action() {
+  const Bound bound = bound_.emplace_back(Bind());
+  const std::string guard = Conjunction();
+  bound_.clear();
+  return "\\E " + bound.binder + " : " + guard + " /\\ k' = " + bound.integer +
+         " /\\ UNCHANGED <<S, T, M, f, q, r, g>>";
+}
+
+namespace {
+
+enum DrawnVariable : std::uint8_t { kS, kT, kM, kF, kQ, kR, kG, kK };
+
+}  // namespace
+
+DrawnSteps::DrawnSteps(Choices& choices, std::size_t size) : choices_(choices), size_(size) {
+  const Value none = Value::SetFromSorted({});
+  eval::State state = {none, none, none, Value::Sequence({}), Value::Sequence({}), Value(), Value(), Integer()};
+  while (state[kS].size() < size) state[kS] = state[kS].WithElement(Integer());
+  while (state[kM].size() < size) state[kM] = state[kM].WithElement(Record());
+  for (const Value& key : state[kS].items()) {
+    if (choices_.Below(20) > 0) state[kT] = state[kT].WithElement(key);
+    state[kF] = state[kF].WithEntry(key, Record());
+    state[kQ] = state[kQ].Appended(Record());
+  }
+  state[kR] = state[kQ].Copied().Slice(0, size - 2);
+  state[kG] = Value::Record({{eval::Intern("a"), state[kS]}, {eval::Intern("b"), none}});
+  has_odd_records_ = choices_.Below(2) == 0;
+  states_.push_back(std::move(state));
+}
+
+Value DrawnSteps::Integer() { return Value::Int(static_cast<std::int64_t>(choices_.Below(2 * size_ + 1))); }
+
+Value DrawnSteps::Record() {
+  const std::uint64_t form = has_odd_records_ ? choices_.Below(24) : 3;
+  std::vector<std::pair<eval::Symbol, Value>> fields = {
+      {eval::Intern("type"), Value::String(form < 3                 ? "odd"
+                                           : choices_.Below(3) == 0 ? "b"
+                                                                    : "a")}};
+  if (form != 0) fields.emplace_back(eval::Intern("id"), form == 2 ? Value::String("x") : Integer());
+  if (form != 1) fields.emplace_back(eval::Intern("v"), Value::Int(static_cast<std::int64_t>(choices_.Below(3))));
+  return Value::Record(std::move(fields));
+}
+
+Value DrawnSteps::ChangedSet(const Value& set, const Value& element) {
+  if (set.size() == 0 || choices_.Below(2) == 0) return set.WithElement(element);
+  return set.WithoutElement(choices_.Below(3) == 0 ? set.Least() : set.item(choices_.Below(set.size())));
+}
+
+Value DrawnSteps::ChangedTable(const Value& table) {
+  const Value key = Integer();
+  if (table.Apply(key) == nullptr) return table.WithEntry(key, Record());
+  if (choices_.Below(2) == 0) return table.With(key, Record());
+  if (table.size() > Value::kBlockMax) return table.WithoutEntry(key);
+  const Value keys = table.Domain().WithoutElement(key);
+  std::vector<Value> rows;
+  for (const Value& kept : keys.items()) rows.push_back(*table.Apply(kept));
+  return Value::Function(keys, std::move(rows));
+}
+
+Value DrawnSteps::ChangedSequence(const Value& sequence, const Value& other) {
+  const std::size_t size = sequence.size();
+  switch (size == 0 ? 0 : choices_.Below(6)) {
+    case 0:
+    case 1:
+    case 2: return sequence.Appended(size < other.size() && choices_.Below(8) > 0 ? other.item(size) : Record());
+    case 3: return sequence.Slice(0, size - 1);
+    case 4: return sequence.WithItem(choices_.Below(size), Record());
+    default: return sequence.Slice(1, size - 1);
+  }
+}
+
+void DrawnSteps::Change(eval::State& state) {
+  const std::size_t slot = choices_.Below(state.size() + 1);
+  switch (slot) {
+    case kS:
+    case kT: state[slot] = ChangedSet(state[slot], Integer()); break;
+    case kM: state[kM] = ChangedSet(state[kM], Record()); break;
+    case kF: state[kF] = ChangedTable(state[kF]); break;
+    case kQ:
+    case kR: state[slot] = ChangedSequence(state[slot], state[kQ + kR - slot]); break;
+    case kG: {
+      const std::size_t index = choices_.Below(2);
+      state[kG] = state[kG].WithItem(index, ChangedSet(state[kG].item(index), Integer()));
+      break;
+    }
+    case kK: state[kK] = choices_.Below(2) == 0 ? Integer() : Value::Int(state[kK].as_int() + 1); break;
+    default:  // both queues move, and an item of one changes in the same step
+      if (state[kQ].size() < 2 || state[kR].size() < 2) break;
+      for (const std::size_t queue : {kQ, kR}) state[queue] = state[queue].Slice(1, state[queue].size() - 1);
+      if (choices_.Below(2) == 0) state[kQ] = state[kQ].WithItem(choices_.Below(state[kQ].size()), Record());
+  }
+}
+
+eval::State DrawnSteps::Next() {
+  constexpr std::size_t kStepsBackMax = 5;
+  const std::size_t back = choices_.Below(12) == 0 ? choices_.Below(std::min(kStepsBackMax, states_.size())) : 0;
+  eval::State state = states_[states_.size() - 1 - back];
+  for (std::uint64_t count = 1 + choices_.Below(2); count > 0; --count) Change(state);
+  return states_.emplace_back(std::move(state));
+}
+
+}  // namespace kelpie::test

@@ -1,0 +1,84 @@
+// Draws formulas that loop over collections, and states that change those collections a little at a time.
+//
+//   DrawnFormulas formulas(choices, 300);   const std::string text = formulas.Formula();
+//   DrawnSteps steps(choices, 300);         const eval::State state = steps.Next();
+//
+// S and T are sets of integers, M is a set of records, f maps integers to records, q and r are sequences of records,
+// g maps two names to sets, and k is an integer. A few records lack a field, or have a string in place of an integer.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "checker/value/value.h"
+#include "tests/support/chance.h"
+
+namespace kelpie::test {
+
+class DrawnFormulas {
+ public:
+  static constexpr const char* kHead = R"(---- MODULE R ----
+EXTENDS Integers, Sequences, FiniteSets, TLC, SequencesExt, FiniteSetsExt, Functions
+VARIABLES S, T, M, f, q, r, g, k
+Init == S = {} /\ T = {} /\ M = {} /\ f = <<>> /\ q = <<>> /\ r = <<>> /\ g = <<>> /\ k = 0
+None == [type |-> "a", id |-> 0, v |-> 0]
+At(h, key) == IF key \in DOMAIN h THEN h[key] ELSE None
+Eq(left, right) == left = right
+)";
+
+  // `size`: as of DrawnSteps.
+  DrawnFormulas(Choices& choices, std::size_t size) : choices_(choices), size_(size) {}
+
+  [[nodiscard]] std::string Formula();
+  // It changes only k.
+  [[nodiscard]] std::string Action();
+
+ private:
+  // A bound variable, by the integer and the record that it gives.
+  struct Bound {
+    std::string binder;
+    std::string name;
+    std::string integer;
+    std::string record;
+  };
+
+  [[nodiscard]] std::string OneOf(const std::vector<std::string>& texts) { return choices_.Pick(texts); }
+  [[nodiscard]] Bound Bind();
+  [[nodiscard]] std::string Integer(bool is_innermost);
+  [[nodiscard]] std::string Record(bool is_innermost);
+  [[nodiscard]] std::string IntegerSet();
+  [[nodiscard]] std::string Atom();
+  [[nodiscard]] std::string Conjunction();
+  [[nodiscard]] std::string Quantifier();
+  [[nodiscard]] std::string Loop();
+  [[nodiscard]] std::string Operation();
+
+  Choices& choices_;
+  std::size_t size_;
+  std::vector<Bound> bound_;
+  int name_count_ = 0;
+};
+
+class DrawnSteps {
+ public:
+  // The first state has about `size` elements in each collection.
+  DrawnSteps(Choices& choices, std::size_t size);
+
+  // Mostly the last state with one or two changes, and at times an earlier one.
+  [[nodiscard]] eval::State Next();
+
+ private:
+  [[nodiscard]] eval::Value Integer();
+  [[nodiscard]] eval::Value Record();
+  [[nodiscard]] eval::Value ChangedSet(const eval::Value& set, const eval::Value& element);
+  [[nodiscard]] eval::Value ChangedTable(const eval::Value& table);
+  [[nodiscard]] eval::Value ChangedSequence(const eval::Value& sequence, const eval::Value& other);
+  void Change(eval::State& state);
+
+  Choices& choices_;
+  std::size_t size_;
+  bool has_odd_records_ = false;
+  std::vector<eval::State> states_;
+};
+
+}  // namespace kelpie::test

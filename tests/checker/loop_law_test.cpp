@@ -1,0 +1,143 @@
+// The law of loops that follow a change: on drawn formulas and steps they give the values, the errors and the choices
+// of the evaluator without caches.
+#include <gtest/gtest.h>
+
+#include <string>
+#include <vector>
+
+#include "checker/eval/evaluator.h"
+#include "checker/value/value_order.h"
+#include "drawn_loops.h"
+#include "load_program.h"
+#include "random_models.h"
+#include "tests/support/seeds.h"
+
+namespace kelpie::eval::loop_law_test {
+namespace {
+
+using Overlooked = EvalOptions::Overlooked;
+
+struct Scale {
+  std::size_t size;             // of the first collections
+  std::size_t cached_loop_min;  // as in EvalOptions
+  int formula_count;
+  int step_count;
+};
+constexpr Scale kSmall = {6, 1, 24, 80};
+constexpr Scale kLarge = {290, 32, 5, 36};  // for trees, slices and changed sets
+
+struct Outcome {
+  std::string difference;  // empty: there is none
+  std::uint64_t asked_with_caches = 0;
+  std::uint64_t asked_without = 0;
+  int value_count = 0;
+  int error_count = 0;
+};
+
+std::string TextOf(const Result<Value>& value) { return value.ok() ? ToString(value.value()) : value.error().message; }
+
+std::string SuccessorsText(Evaluator& evaluator, const State& state) {
+  std::string text;
+  const Status status = evaluator.Successors(state, {}, [&](const Successor& step) {
+    text += ToString(step.state.back()) + " ";
+    return true;
+  });
+  return status ? text + status->message : text;
+}
+
+class Comparison {
+ public:
+  Comparison(std::uint64_t seed, const Scale& scale, Overlooked overlooked) : choices_(seed), scale_(scale) {
+    test::DrawnFormulas drawn(choices_, scale.size);
+    std::string text = test::DrawnFormulas::kHead;
+    for (int i = 0; i < scale.formula_count; ++i)
+      text += "E" + std::to_string(i) + " == " + formulas_.emplace_back(drawn.Formula()) + "\n";
+    formulas_.push_back(drawn.Action());
+    program_ = explore::LoadProgram(
+        test::WriteModel(folder_, text + "Next == " + formulas_.back() + "\n====\n", "INIT Init NEXT Next\n"));
+    options_ = {.cached_loop_min = scale.cached_loop_min, .overlooked = overlooked};
+    // Every fourth run has the options of an exploration.
+    if (seed % 4 != 0) options_ = AlongBehaviors(options_);
+  }
+
+  Outcome Run() {
+    if (program_ == nullptr) return {"the formulas cannot be loaded"};
+    Evaluator cached(program_, {}, options_);
+    Evaluator plain(program_, {}, {.use_caches = false});
+    test::DrawnSteps steps(choices_, scale_.size);
+    std::vector<State> valid(formulas_.size());  // the last state that satisfied each formula
+    for (int step = 0; step < scale_.step_count && outcome_.difference.empty(); ++step) {
+      const State state = steps.Next();
+      State copy;
+      for (const Value& value : state) copy.push_back(value.Copied());
+      for (std::size_t i = 0; i + 1 < formulas_.size(); ++i) {
+        const ExprId body =
+            program_->Body(program_->spec->FindDefinition("E" + std::to_string(i)).value_or(DefinitionId()));
+        const Result<Value> expected = plain.Evaluate(body, &copy, nullptr);
+        ++(expected.ok() ? outcome_.value_count : outcome_.error_count);
+        Compare(i, step, TextOf(cached.Evaluate(body, &state, nullptr)), TextOf(expected));
+        const bool holds = expected.ok() && Same(expected.value(), Value::Bool(true));
+        // The check by what changed may meet another one of several faults first.
+        if (!valid[i].empty()) {
+          const auto first_false = cached.FirstFalse({&body, 1}, state, &valid[i]);
+          Compare(i, step, first_false.ok() && !first_false.value() ? "holds" : "fails", holds ? "holds" : "fails");
+        }
+        if (holds) valid[i] = state;
+      }
+      Compare(formulas_.size() - 1, step, SuccessorsText(cached, state), SuccessorsText(plain, copy));
+    }
+    outcome_.asked_with_caches = cached.asked_count();
+    outcome_.asked_without = plain.asked_count();
+    return outcome_;
+  }
+
+ private:
+  void Compare(std::size_t formula, int step, const std::string& found, const std::string& expected) {
+    constexpr std::size_t kShownMax = 300;
+    if (found == expected || !outcome_.difference.empty()) return;
+    outcome_.difference = formulas_[formula] + "\nat step " + std::to_string(step) + " gives " +
+                          found.substr(0, kShownMax) + "\nand without caches " + expected.substr(0, kShownMax);
+  }
+
+  test::Choices choices_;
+  Scale scale_;
+  test::TempDir folder_;
+  std::vector<std::string> formulas_;  // the last one is the action
+  std::shared_ptr<const program::Program> program_;
+  EvalOptions options_;
+  Outcome outcome_;
+};
+
+void ExpectLaw(const Scale& scale, std::uint64_t seed_count) {
+  test::Seeds seeds(1, seed_count);
+  Outcome sum;
+  for (const std::uint64_t seed : seeds) {
+    const Outcome outcome = Comparison(seed, scale, Overlooked::kNothing).Run();
+    EXPECT_EQ(outcome.difference, "");
+    sum.asked_with_caches += outcome.asked_with_caches;
+    sum.asked_without += outcome.asked_without;
+    sum.value_count += outcome.value_count;
+    sum.error_count += outcome.error_count;
+  }
+  if (!seeds.are_fixed()) return;
+  EXPECT_GT(sum.error_count, sum.value_count / 50);
+  EXPECT_LT(sum.error_count, sum.value_count);
+  EXPECT_LT(sum.asked_with_caches, sum.asked_without);
+}
+
+TEST(LoopLaws, CachesChangeNothingOnSmallCollections) { ExpectLaw(kSmall, 120); }
+
+TEST(LoopLaws, CachesChangeNothingOnLargeCollections) { ExpectLaw(kLarge, 12); }
+
+TEST(LoopLawsOfFaults, AnUnsoundLoopBreaksTheLaw) {
+  constexpr std::uint64_t kSeedsMax = 400;
+  for (const Overlooked overlooked : {Overlooked::kLostMembers, Overlooked::kShift, Overlooked::kKeyErrors}) {
+    const Scale& scale = overlooked == Overlooked::kShift ? kLarge : kSmall;
+    std::uint64_t seed = 1;
+    while (seed <= kSeedsMax && Comparison(seed, scale, overlooked).Run().difference.empty()) ++seed;
+    EXPECT_LE(seed, kSeedsMax) << "fault " << static_cast<int>(overlooked);
+  }
+}
+
+}  // namespace
+}  // namespace kelpie::eval::loop_law_test
