@@ -134,6 +134,7 @@ TraceResults CheckInParallel(const std::vector<std::string>& traces, const Check
     os::WorkerPool(jobs).Run(jobs, [&](std::size_t) {
       CheckOptions own = options;
       own.jobs = jobs;
+      if (traces.size() > 1) own.spec_jobs = 1;
       while (eval::CountedStrings::TableSize() < strings_max) {
         const std::size_t i = next++;
         if (i >= traces.size()) return;

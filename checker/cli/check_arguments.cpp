@@ -126,7 +126,7 @@ void CheckArguments::AddInputOptions() {
   command_.AddFlag("--assume-order", check.assume_order, "check only the canonical order of concurrent events");
 
   command_.BeginGroup("Many, long or live traces");
-  command_.Add("--jobs", check.jobs, "threads for traces or entities, by default one a core; the results are the same")
+  command_.Add("--jobs", check.jobs, "threads for traces, specifications or entities, by default one a core")
       .Range(1, 1024);
   command_.Add("--seconds", seconds_max, "stop after this time; a trace that is not decided by then is inconclusive");
   command_.AddFlag("--require-end", check.requires_end,

@@ -84,6 +84,7 @@ void ChooseThreads(std::span<CheckJob> jobs) {
     const bool has_several = jobs[i].traces.size() > 1;
     if (has_several && !is_given) check.jobs = DefaultJobCount(traces, check, {os::CoreCount(), os::MemoryBytesMax()});
     if (jobs[i].traces.size() == 1) {
+      check.spec_jobs = is_given ? check.jobs : os::CoreCount();
       jobs[i].arguments->entities->jobs =
           is_given ? check.jobs : DefaultEntityJobCount(jobs[i].traces.front(), check, os::CoreCount());
     }

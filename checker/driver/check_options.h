@@ -96,6 +96,8 @@ struct CheckOptions {
   std::vector<std::string> accepted_doubts = {};  // their codes
   // For a mapping that defines Entities. Null: the defaults.
   std::shared_ptr<const driver::EntityOptions> entities = {};
+  // --jobs for one trace: the threads among which its specifications are shared. Ignored for several traces.
+  std::size_t spec_jobs = 1;
 };
 
 struct RecheckOptions {

@@ -13,9 +13,11 @@
 #include "checker/driver/pass/pass_basis.h"
 #include "checker/driver/reading/settle.h"
 #include "checker/driver/repeat/exact_writers.h"
+#include "checker/eval/formula_costs.h"
 #include "checker/eval/work_limit.h"
 #include "checker/refine/time_limit.h"
 #include "checker/refine/verdict_builder.h"
+#include "checker/symbolic/solver.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::driver {
@@ -39,7 +41,7 @@ void ApplyTimeLimit(const refine::TimeLimit* limit, std::vector<CheckCase>& case
   }
 }
 
-Attempt CheckOnce(TraceInput& input) {
+Attempt CheckOnce(TraceInput& input, std::size_t thread_count) {
   const auto begin = std::chrono::steady_clock::now();
   const CheckOptions& options = input.options();
   TraceInput::Opened events = input.Open();
@@ -49,7 +51,7 @@ Attempt CheckOnce(TraceInput& input) {
     return attempt;
   }
   const eval::WorkLimit::Stop stop(refine::TimeLimit::StopOf(options.budget.time_limit));
-  CanonicalPass pass(input, *events);
+  CanonicalPass pass(input, *events, thread_count);
   attempt.cases = pass.Run(begin);
   ApplyTimeLimit(options.budget.time_limit, attempt.cases);
   const trace::order::MergedTrace& trace = events->merged();
@@ -82,7 +84,12 @@ Attempt CheckOnce(TraceInput& input) {
 
 Engine WholeLogEngine() {
   return {Engine::Kind::kWholeLog, [](TraceInput& input) {
-            Attempt attempt = CheckOnce(input);
+            Attempt attempt;
+            try {
+              attempt = CheckOnce(input, input.options().spec_jobs);
+            } catch (const symbolic::SolverBan::Breach&) {
+              attempt = CheckOnce(input, 1);
+            }
             for (CheckCase& c : attempt.cases)
               c.reading = std::make_shared<const trace::order::MergeOptions>(input.reading());
             return attempt;
@@ -111,10 +118,21 @@ void AddRepairs(const CheckOptions& options, Attempt& attempt) {
   }
 }
 
+// Requires: each case still has the time of its own attempt.
+void NoteSlowFormulas(Attempt& attempt) {
+  for (std::size_t i = 0; i < attempt.sides.size(); ++i) {
+    CheckCase& c = attempt.cases[i];
+    if (const eval::FormulaCosts::Cost* const cost = attempt.sides[i].search.eval.costs->Dominant(c.seconds))
+      c.slow_formula = {cost->span, std::min(1.0, cost->seconds / c.seconds), cost->evaluation_count, cost->size_max};
+  }
+}
+
 std::vector<CheckCase> CheckInput(const std::string& path, const CheckOptions& options, Following* following) {
   const auto begin = std::chrono::steady_clock::now();
   const Engine engine = WholeLogEngine();
   Attempt attempt = Settle(engine, path, options, following);
+  constexpr std::chrono::seconds kSlowAfter(5);
+  if (std::chrono::steady_clock::now() - begin > kSlowAfter) NoteSlowFormulas(attempt);
   AddExactWriters(engine, attempt);
   AddRepairs(options, attempt);
   for (std::size_t i = 0; options.page.is_wanted && i < attempt.sides.size(); ++i)

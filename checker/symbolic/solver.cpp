@@ -63,6 +63,8 @@ struct KeptSolver {
 struct IdleSolvers;
 thread_local IdleSolvers* idle_solvers = nullptr;
 thread_local bool is_reusing_solvers = false;
+thread_local bool are_solvers_banned = false;
+thread_local std::uint64_t started_solver_count = 0;
 
 struct IdleSolvers {
   static constexpr std::size_t kCountMax = 8;
@@ -131,7 +133,14 @@ std::unique_ptr<KeptSolver> TakeIdleSolver(const SolverLimits& limits) {
 SolverReuse::SolverReuse() : was_reusing_(std::exchange(is_reusing_solvers, true)) {}
 SolverReuse::~SolverReuse() { is_reusing_solvers = was_reusing_; }
 
+SolverBan::SolverBan() { are_solvers_banned = true; }
+SolverBan::~SolverBan() { are_solvers_banned = false; }
+
+std::uint64_t StartedSolverCount() { return started_solver_count; }
+
 SolverStart StartSolver(const TermPool& pool, const SolverLimits& limits, SolverCounts& counts) {
+  if (are_solvers_banned) throw SolverBan::Breach();
+  ++started_solver_count;
   if (!is_reusing_solvers) return StartNewSolver(pool, limits, counts);
   std::unique_ptr<KeptSolver> kept = TakeIdleSolver(limits);
   if (kept) {

@@ -69,4 +69,18 @@ struct SolverStart {
 [[nodiscard]] std::vector<std::size_t> ShrinkCore(Solver& solver, std::string_view name,
                                                   std::span<const Term> assumptions);
 
+// While one lives, StartSolver throws on this thread. It protects work that moves between threads.
+class SolverBan {
+ public:
+  struct Breach {};
+
+  SolverBan();
+  ~SolverBan();
+  SolverBan(const SolverBan&) = delete;
+  SolverBan& operator=(const SolverBan&) = delete;
+};
+
+// The calls of StartSolver on this thread so far.
+[[nodiscard]] std::uint64_t StartedSolverCount();
+
 }  // namespace kelpie::symbolic

@@ -11,8 +11,10 @@
 #include "checker/driver/order_pass.h"
 #include "checker/driver/pass/audits.h"
 #include "checker/driver/pass/sensitivity_orders.h"
+#include "checker/driver/pass/side_team.h"
 #include "checker/os/shell_quote.h"
 #include "checker/refine/verdict_builder.h"
+#include "checker/symbolic/solver.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::driver {
@@ -85,10 +87,15 @@ trace::file::IsStep StepTestOf(const std::vector<SpecSide>& sides) {
   };
 }
 
-CanonicalPass::CanonicalPass(TraceInput& input, EventStream& events)
-    : input_(input), options_(input.options()), events_(events), order_(events, input.options()) {}
+CanonicalPass::CanonicalPass(TraceInput& input, EventStream& events, std::size_t thread_count)
+    : input_(input),
+      options_(input.options()),
+      events_(events),
+      thread_count_(thread_count),
+      order_(events, input.options()) {}
 
 std::vector<report::CheckCase> CanonicalPass::Run(std::chrono::steady_clock::time_point begin) {
+  const std::uint64_t solver_count = symbolic::StartedSolverCount();
   for (const std::string& file : input_.spec_files()) sides_.push_back(input_.LoadSide(file));
   std::optional<observe::BadInput> bad = FindStrayNames(input_, sides_);
   if (std::ranges::any_of(sides_, [](const SpecSide& side) { return side.mapping && side.mapping->entities(); })) {
@@ -99,7 +106,7 @@ std::vector<report::CheckCase> CanonicalPass::Run(std::chrono::steady_clock::tim
   if (bad) return {input_.BadCase(std::move(*bad))};
   has_run_ = true;
   if (options_.requires_end) events_.TrackEnd(StepTestOf(sides_));
-  FeedSides();
+  FeedSides(solver_count);
   std::vector<report::CheckCase> cases;
   for (SpecSide& side : sides_) {
     Conclude(side);
@@ -168,17 +175,34 @@ bool CanonicalPass::IsOver() const {
                          : std::ranges::all_of(sides_, &SpecSide::is_over);
 }
 
-void CanonicalPass::FeedSides() {
-  while (!IsOver()) {
-    const trace::Event* const event = events_.Next();
-    if (event == nullptr) {
-      error_ = events_.error();
-      has_seen_all_ = !error_ && !os::Interrupt::is_met();
-      return;
-    }
-    const refine::EventReference& where = events_.where();
-    event_count_ = where.index;
+const trace::Event* CanonicalPass::NextEvent() {
+  const trace::Event* const event = events_.Next();
+  if (event == nullptr) {
+    error_ = events_.error();
+    has_seen_all_ = !error_ && !os::Interrupt::is_met();
+  } else {
+    event_count_ = events_.where().index;
     order_.Note(events_.written());
+  }
+  return event;
+}
+
+void CanonicalPass::FeedTeam(std::size_t thread_count) {
+  SideTeam team(sides_, thread_count, options_.budget.time_limit);
+  for (const trace::Event* event = nullptr; !IsOver() && (event = NextEvent()) != nullptr;)
+    team.Add(*event, events_.where());
+  team.Flush();
+}
+
+// `solver_count`: symbolic::StartedSolverCount before the sides were loaded.
+void CanonicalPass::FeedSides(std::uint64_t solver_count) {
+  while (!IsOver()) {
+    // A pipe may deliver its next event much later.
+    if (event_count_ == SideTeam::kEventsMin && input_.is_complete_file() && SideTeam::CanShare(sides_, options_))
+      return FeedTeam(symbolic::StartedSolverCount() == solver_count ? thread_count_ : 1);
+    const trace::Event* const event = NextEvent();
+    if (event == nullptr) return;
+    const refine::EventReference& where = events_.where();
     const bool is_resumed = checkpoints_ && checkpoints_->Knows(events_.written().event);
     for (SpecSide& side : sides_) {
       if (!is_resumed && !side.is_over()) side.Feed(*event, where);

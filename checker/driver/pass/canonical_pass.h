@@ -26,7 +26,8 @@ namespace kelpie::driver {
 class CanonicalPass {
  public:
   // Both outlive the object. Requires: `events` comes from input.Open().
-  CanonicalPass(TraceInput& input, EventStream& events);
+  // With several threads, Run may throw symbolic::SolverBan::Breach; the check then has to start over with one.
+  CanonicalPass(TraceInput& input, EventStream& events, std::size_t thread_count = 1);
 
   // A case for each specification, or a single one if the options or the header do not fit them. Call it once.
   // `begin`: the start of the time that the cases report.
@@ -49,7 +50,11 @@ class CanonicalPass {
  private:
   [[nodiscard]] std::optional<observe::BadInput> BeginCheckpoints();
   [[nodiscard]] bool IsOver() const;
-  void FeedSides();
+  void FeedSides(std::uint64_t solver_count);
+  // Requires: SideTeam::CanShare.
+  void FeedTeam(std::size_t thread_count);
+  // Null at the end of the trace.
+  [[nodiscard]] const trace::Event* NextEvent();
   void Conclude(SpecSide& side);
   // True if the check has no verdict about the whole trace.
   [[nodiscard]] bool CloseCheckpoints(refine::CheckResult& result) const;
@@ -59,6 +64,7 @@ class CanonicalPass {
   TraceInput& input_;
   const CheckOptions& options_;
   EventStream& events_;
+  std::size_t thread_count_;
   std::optional<EventStream> last_order_pass_;
   OrderEvidence order_;
   std::vector<SpecSide> sides_;

@@ -1,0 +1,59 @@
+// Feeds the events of one long trace to several specifications at once, batch by batch.
+//
+//   SideTeam team(sides, thread_count, nullptr);
+//   while (const trace::Event* event = events.Next()) team.Add(*event, events.where());
+//   team.Flush();
+//
+// Each thread takes the dearest specification that has not yet seen the batch. The batches are the same for any number
+// of threads, and so are the results. Only a sole thread frees strings, so the team works on one thread once the
+// process has 250,000 of them.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "checker/driver/spec_side.h"
+#include "checker/os/worker_pool.h"
+#include "checker/refine/time_limit.h"
+#include "checker/value/symbol.h"
+
+namespace kelpie::driver {
+
+class SideTeam {
+ public:
+  static constexpr std::uint64_t kEventsMin = 2'000;  // the first events go to each specification in turn
+
+  // Whether the order in which the specifications get an event has no effect.
+  [[nodiscard]] static bool CanShare(const std::vector<SpecSide>& sides, const CheckOptions& options);
+
+  // Requires: CanShare; with several threads, no side has a solver. A solver belongs to the thread that starts it, so
+  // Add and Flush then throw symbolic::SolverBan::Breach if a side needs one.
+  SideTeam(std::vector<SpecSide>& sides, std::size_t thread_count, const refine::TimeLimit* time_limit);
+
+  void Add(const trace::Event& event, const refine::EventReference& where);
+  void Flush();
+
+ private:
+  struct Member {
+    SpecSide* side;
+    double seconds = 0;  // for the last batch
+  };
+  struct Placed {
+    trace::Event event;
+    refine::EventReference where;
+  };
+
+  void Feed(Member& member) const;
+
+  std::vector<Member> members_;
+  std::vector<Placed> batch_;  // its elements are reused
+  std::size_t batch_size_ = 0;
+  std::size_t thread_count_;
+  const refine::TimeLimit* time_limit_;
+  std::optional<eval::CountedStrings> keeps_strings_;
+  std::optional<os::WorkerPool> threads_;
+};
+
+}  // namespace kelpie::driver

@@ -1,0 +1,78 @@
+"""A long trace is shared among threads by specification, and a slow check names its dearest formula."""
+
+import json
+import unittest
+
+from evidence_fixture import EvidenceTest, json_lines, run_verb
+
+EVENT_COUNT = 6000
+
+
+def specification(name, put, initial="{}"):
+    return {f"{name}.tla": f"---- MODULE {name} ----\nEXTENDS Integers, FiniteSets\nVARIABLE x\nInit == x = {initial}\n"
+                           f"Put(i, key) == {put}\nNext == \\E i \\in Nat, key \\in STRING : Put(i, key)\n====\n",
+            f"{name}.cfg": "INIT Init\nNEXT Next\n"}
+
+
+def puts(count):
+    return json_lines({"action": "Put", "args": [i, f"key{i}"]} for i in range(1, count + 1))
+
+
+class Threads(EvidenceTest):
+    SPECIFICATIONS = {
+        "Keys": ("key \\notin x /\\ x' = x \\cup {key}", "{}"),
+        "Rows": ("(\\A row \\in x : row.id # i) /\\ x' = x \\cup {[id |-> i, key |-> key]}", "{}"),
+        "Count": ("i = x + 1 /\\ x' = i", "0"),
+        "Short": ("i # 4321 /\\ x' = x", "0"),
+        "Broken": ("x' = 1 \\div (5000 - i)", "0"),
+        # Only the solver can take its last step, and a solver cannot move between threads.
+        "Open": (f"IF i = {EVENT_COUNT} THEN \\E n \\in Int : n > i /\\ x' = n ELSE x' = x", "0"),
+    }
+
+    def verdicts(self, exit_code, *names):
+        """Requires the same result from one thread and from several."""
+        self.write({"t.jsonl": puts(EVENT_COUNT)}, *(specification(name, *self.SPECIFICATIONS[name]) for name in names))
+        results = []
+        for jobs in "1", "2", "4":
+            options = [word for name in names for word in ("--spec", f"{name}.tla")]
+            done = run_verb(self.folder, "check", "t.jsonl", *options, "--jobs", jobs, "--json")
+            self.assertEqual(done.returncode, exit_code, done.stdout + done.stderr)
+            checks = json.loads(done.stdout)["checks"]
+            results.append([{field: value for field, value in check.items()
+                             if field not in ("seconds", "slow_formula", "replay", "solver")} for check in checks])
+            self.assertEqual(results[-1], results[0])
+        return [check["verdict"] for check in results[0]]
+
+    def test_a_pass(self):
+        self.assertEqual(self.verdicts(0, "Keys", "Rows", "Count"), ["conforms"] * 3)
+
+    def test_one_specification_rejects_a_late_event(self):
+        self.assertEqual(self.verdicts(1, "Keys", "Short", "Rows"), ["conforms", "violates", "conforms"])
+
+    def test_one_specification_cannot_be_evaluated(self):
+        self.assertEqual(self.verdicts(3, "Broken", "Rows")[1], "conforms")
+
+    def test_one_specification_needs_the_solver_late(self):
+        self.assertEqual(self.verdicts(0, "Rows", "Open", "Count"), ["conforms"] * 3)
+
+
+class SlowFormulas(EvidenceTest):
+    PAIRS = "(\\A a, b \\in x : a + b < 2 * i)"
+
+    def test_the_report_names_the_formula_and_its_size(self):
+        # The whole trace would take hours, so the limit ends the check on any machine.
+        self.write({"t.jsonl": puts(20000)}, specification("S", f"{self.PAIRS} /\\ x' = x \\cup {{i}}"))
+        report = self.check(2, "t.jsonl", "--spec", "S.tla", "--seconds", "6")
+        self.assertRegex(report, r"slow: \d+ % of the time went to \(\\A a, b \\in x : a \+ b < 2 \* i\) +S.tla:5\n"
+                                 r" +it was evaluated \d+ times, over up to \d{3,} elements")
+        slow = self.check_json(2, "t.jsonl", "--spec", "S.tla", "--seconds", "6")["slow_formula"]
+        self.assertEqual((slow["line"], slow["text"]), (5, self.PAIRS))
+        self.assertGreater(slow["share"], 0.5)
+
+    def test_a_small_collection_is_not_named(self):
+        self.write({"t.jsonl": puts(100)}, specification("S", f"{self.PAIRS} /\\ x' = x \\cup {{i}}"))
+        self.assertIsNone(self.check_json(0, "t.jsonl", "--spec", "S.tla")["slow_formula"])
+
+
+if __name__ == "__main__":
+    unittest.main()
