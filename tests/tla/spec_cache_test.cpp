@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "tests/support/temp_dir.h"
+#include "tla/pluscal/module.h"
 
 namespace kelpie::spec_cache_test {
 namespace {
@@ -28,7 +29,9 @@ class SpecCacheTest : public testing::Test {
     std::string text = tla::Render(sources, diagnostics.list()) + std::to_string(sources.file_count());
     if (!spec_) return text;
     for (const resolve::Expr& e : spec_->exprs)
-      text.append("\n" + sources.name(e.span.file) + " " + e.text + " ").append(sources.TextOf(e.span));
+      text.append("\n" + sources.name(e.span.file) + " " + e.text + " ")
+          .append(sources.TextOf(e.span))
+          .append(sources.TextOf(sources.origins().Cite(e.span)));
     return text;
   }
 
@@ -71,6 +74,23 @@ TEST_F(SpecCacheTest, EachLoadReportsItsErrors) {
     Write("library/Low", body);
     EXPECT_EQ(Load(), nullptr);
     EXPECT_EQ(Load(), nullptr);
+  }
+}
+
+TEST_F(SpecCacheTest, AKnownTranslationKeepsItsOriginsAndAStaleOneItsWarning) {
+  const auto algorithm = [](const std::string& value) {
+    return "(* --algorithm Top\nvariable x = " + value + "; begin A: x := 2; end algorithm *)\n";
+  };
+  tla::SourceMap sources;
+  tla::Diagnostics diagnostics;
+  const tla::FileId file = sources.Add("Top.tla", "---- MODULE Top ----\n" + algorithm("1") + "====\n");
+  const std::string translated = pluscal::WithTranslation(file, sources, {}, diagnostics).value_or("");
+  std::string stale = translated;
+  stale.replace(stale.find(algorithm("1")), algorithm("1").size(), algorithm("3"));
+  for (const std::string& text : {translated, translated, stale, stale, translated}) {
+    dir_.Write("Top.tla", text);
+    for (const int earlier_file_count : {0, 1}) EXPECT_NE(Load(earlier_file_count), nullptr);
+    EXPECT_EQ(Describe(cache_, 0).find("translation has changed") != std::string::npos, text == stale);
   }
 }
 

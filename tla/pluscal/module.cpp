@@ -37,8 +37,12 @@ std::uint32_t LineOfOffset(std::string_view text, std::size_t offset) {
 }
 
 void CheckTranslation(tla::FileId file, const ast::Module& module, const Outline& outline, Range lines,
-                      tla::SourceMap& sources, tla::Diagnostics& diagnostics) {
+                      tla::SourceMap& sources, tla::Diagnostics& diagnostics, KnownTranslations& known) {
+  constexpr std::size_t kKnownMax = 16;
   const std::string_view text = sources.text(file);
+  for (const auto& [known_text, origins] : known) {
+    if (origins.file.index == file.index && known_text == text) return sources.origins().Add(origins);
+  }
   const auto warn = [&](const tla::Span& span, std::string reason) {
     // TLC's way to say that the translation was edited on purpose.
     if (outline.begin_marker.value_or(Range()).In(text).find("(pcal) \\in STRING") != std::string_view::npos) return;
@@ -59,9 +63,14 @@ void CheckTranslation(tla::FileId file, const ast::Module& module, const Outline
     if (best->differences.size() != 1 || best->differences.front().name != "Spec") break;
   }
   if (!best) return;
-  if (!best->differences.empty())
+  tla::Origins::Translation origins{.file = file, .links = std::move(best->links)};
+  if (best->differences.empty()) {
+    if (known.size() == kKnownMax) known.pop_front();
+    known.emplace_back(text, origins);
+  } else {
     warn(best->differences.front().span, "they differ in " + tla::Quoted(best->differences.front().name));
-  sources.origins().Add({.file = file, .links = std::move(best->links)});
+  }
+  sources.origins().Add(std::move(origins));
 }
 
 void ReportNoMarkers(tla::FileId file, std::string_view text, const Outline& outline, std::string situation,
@@ -93,12 +102,18 @@ std::string WithLineEndsOf(std::string_view model, std::string_view lines) {
 
 Reading ReadAlgorithm(tla::FileId file, const ast::Module& module, tla::SourceMap& sources,
                       tla::Diagnostics& diagnostics) {
+  KnownTranslations none;
+  return ReadAlgorithm(file, module, sources, diagnostics, none);
+}
+
+Reading ReadAlgorithm(tla::FileId file, const ast::Module& module, tla::SourceMap& sources,
+                      tla::Diagnostics& diagnostics, KnownTranslations& known) {
   const std::string_view text = sources.text(file);
   const std::optional<Outline> outline = FindAlgorithm(text);
   if (!outline || !outline->translation) return Reading::kUnchanged;
   const Range lines = *outline->translation;
   if (outline->is_translated) {
-    CheckTranslation(file, module, *outline, lines, sources, diagnostics);
+    CheckTranslation(file, module, *outline, lines, sources, diagnostics, known);
     return Reading::kUnchanged;
   }
   if (!outline->begin_marker && (!outline->is_evident || HasOwnBehavior(module))) return Reading::kUnchanged;

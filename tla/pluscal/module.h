@@ -4,21 +4,30 @@
 //   std::optional<std::string> text = WithTranslation(file, sources, {}, diagnostics);
 #pragma once
 
+#include <deque>
 #include <optional>
 #include <string>
+#include <utility>
 
 #include "tla/ast/ast.h"
 #include "tla/pluscal/options.h"
 #include "tla/source/diagnostic.h"
+#include "tla/source/origins.h"
 
 namespace kelpie::pluscal {
 
 enum class Reading { kUnchanged, kInserted, kFailed };
 
+// The origins of the last translations that gave no warning, with the text of their files. The oldest is first.
+using KnownTranslations = std::deque<std::pair<std::string, tla::Origins::Translation>>;
+
 // Inserts a missing translation into the text in `sources`, or warns if the present one is stale, and records its
 // origins. `module` is the parsed file. kFailed exactly when an error was reported. O(text) without an algorithm.
 [[nodiscard]] Reading ReadAlgorithm(tla::FileId file, const ast::Module& module, tla::SourceMap& sources,
                                     tla::Diagnostics& diagnostics);
+// The same, but it translates no text again that is in `known`.
+[[nodiscard]] Reading ReadAlgorithm(tla::FileId file, const ast::Module& module, tla::SourceMap& sources,
+                                    tla::Diagnostics& diagnostics, KnownTranslations& known);
 
 // The file's text with a fresh translation between the markers. Nothing exactly when an error was reported.
 [[nodiscard]] std::optional<std::string> WithTranslation(tla::FileId file, const tla::SourceMap& sources,

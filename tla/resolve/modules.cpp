@@ -268,7 +268,8 @@ const LoadedModule* ModuleLibrary::Load(const std::string& path, std::string_vie
     loaded.syntax.reset();
     return nullptr;
   }
-  const pluscal::Reading reading = pluscal::ReadAlgorithm(file, *loaded.syntax, sources_, diagnostics_);
+  const pluscal::Reading reading =
+      pluscal::ReadAlgorithm(file, *loaded.syntax, sources_, diagnostics_, trees_.translations());
   if (reading == pluscal::Reading::kFailed) loaded.syntax.reset();
   if (reading == pluscal::Reading::kInserted)
     loaded.syntax = trees_.Parse(file, sources_, options_.nesting_depth_max, diagnostics_, 0);

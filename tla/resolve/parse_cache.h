@@ -11,6 +11,7 @@
 #include <string>
 
 #include "tla/ast/ast.h"
+#include "tla/pluscal/module.h"
 #include "tla/source/diagnostic.h"
 
 namespace kelpie::resolve {
@@ -20,6 +21,8 @@ class ParseCache {
   [[nodiscard]] std::optional<ast::Module> Parse(tla::FileId file, const tla::SourceMap& sources,
                                                  std::size_t nesting_depth_max, tla::Diagnostics& diagnostics,
                                                  std::size_t begin);
+
+  [[nodiscard]] pluscal::KnownTranslations& translations() { return translations_; }
 
  private:
   static constexpr std::size_t kEntriesMax = 128;
@@ -31,6 +34,7 @@ class ParseCache {
     ast::Module module;
   };
   std::deque<Entry> entries_;  // the oldest first
+  pluscal::KnownTranslations translations_;
 };
 
 // How many were added, whether they are listed or not.
