@@ -147,6 +147,20 @@ Value RandomCollection(std::mt19937& random, std::size_t kind, int depth) {
   return kind == 1 ? Value::Sequence(std::move(items)) : Value::Function(domain, std::move(items));
 }
 
+// Blame replays every step of a run, so a copy of the queue for each would be quadratic.
+TEST(StateEdits, ShareTheItemsOfALongQueue) {
+  Value queue = Value::Sequence({});
+  for (std::int64_t i = 0; i < 1000; ++i) queue = queue.Appended(Value::Int(i));
+  const Value tail = queue.Slice(1, queue.size() - 1);
+  for (const Value& after : {tail, tail.Appended(Value::Int(0)), queue.Slice(0, queue.size() - 1)}) {
+    eval::State state{queue};
+    for (const refine::StateEdit& edit : refine::DiffStates(state, {after}))
+      ASSERT_TRUE(refine::ApplyEdit(edit, state));
+    EXPECT_TRUE(eval::Same(state[0], after));
+    EXPECT_TRUE(state[0].is_slice());
+  }
+}
+
 TEST(StateEdits, MakeTheSecondStateOfTheFirst) {
   std::mt19937 random(1);
   std::set<refine::EditKind> kinds;

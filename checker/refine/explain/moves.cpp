@@ -15,34 +15,27 @@ using resolve::ExprKind;
 
 namespace {
 
-// Whether `after` begins with all but the first `dropped` items of `before`.
-bool IsShifted(const Value& before, const Value& after, std::size_t dropped) {
-  if (before.size() - dropped > after.size()) return false;
-  for (std::size_t i = dropped; i < before.size(); ++i) {
-    if (!eval::Same(before.item(i), after.item(i - dropped))) return false;
-  }
-  return true;
-}
-
 // Turns an index of `after` into the one that the item had in `before`. Requires: two sequences that differ.
 Moves::Outcome FollowItem(const Value& before, const Value& after, bool is_queue, std::size_t& index) {
   using Outcome = Moves::Outcome;
   if (after.size() > before.size() && after.StartsWith(before))
     return index < before.size() ? Outcome::kExisted : Outcome::kNew;
+  const std::size_t dropped = before.size() > after.size() ? before.size() - after.size() : 1;
+  const auto is_shifted = [&] { return is_queue && dropped < before.size() && IsShifted(before, after, dropped); };
+  const auto shift = [&] { return (index += dropped) < before.size() ? Outcome::kExisted : Outcome::kNew; };
+  const bool is_one_length = before.size() == after.size();
+  if (!is_one_length && is_shifted()) return shift();
   const std::size_t common = std::min(before.size(), after.size());
-  std::size_t prefix = 0;
-  while (prefix < common && eval::Same(before.item(prefix), after.item(prefix))) ++prefix;
+  std::size_t prefix = common;
+  after.ForEachChangeInOverlap(before, 0, [&](std::size_t i) {
+    if (!eval::Same(before.item(i), after.item(i))) prefix = i;
+    return prefix == common;
+  });
+  if (is_one_length && !is_queue) return Outcome::kExisted;
   std::size_t suffix = 0;
   while (suffix < common && eval::Same(before.item(before.size() - 1 - suffix), after.item(after.size() - 1 - suffix)))
     ++suffix;
-  const bool is_one_length = before.size() == after.size();
-  if (is_one_length && (!is_queue || prefix + suffix + 1 >= common)) return Outcome::kExisted;
-  const std::size_t dropped = before.size() > after.size() ? before.size() - after.size() : 1;
-  if (is_queue && dropped < before.size() && IsShifted(before, after, dropped)) {
-    index += dropped;
-    return index < before.size() ? Outcome::kExisted : Outcome::kNew;
-  }
-  if (is_one_length) return Outcome::kExisted;
+  if (is_one_length) return prefix + suffix + 1 < common && is_shifted() ? shift() : Outcome::kExisted;
   const bool is_in_suffix = index >= after.size() - suffix;
   if (index < prefix) return is_in_suffix ? Outcome::kUnclear : Outcome::kExisted;
   if (is_in_suffix) {
@@ -55,6 +48,12 @@ Moves::Outcome FollowItem(const Value& before, const Value& after, bool is_queue
 }
 
 }  // namespace
+
+bool IsShifted(const Value& before, const Value& after, std::size_t dropped) {
+  const auto is_same = [&](std::size_t i) { return eval::Same(before.item(i + dropped), after.item(i)); };
+  return before.size() - dropped <= after.size() &&
+         after.ForEachChangeInOverlap(before, static_cast<std::ptrdiff_t>(dropped), is_same);
+}
 
 Moves::Moves(const resolve::ResolvedSpec& spec) : spec_(spec), is_queue_(spec.variables.size()) {
   const auto mark_root = [&](const resolve::Expr* e) {

@@ -15,6 +15,9 @@
 
 namespace kelpie::refine {
 
+// Whether `after` begins with all but the first `dropped` items of `before`. Cost: O(log size) after Tail and Append.
+[[nodiscard]] bool IsShifted(const eval::Value& before, const eval::Value& after, std::size_t dropped);
+
 class Moves {
  public:
   enum class Outcome : std::uint8_t {

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "checker/eval/evaluator.h"
+#include "checker/refine/explain/moves.h"
 #include "checker/value/function_changes.h"
 #include "checker/value/value_order.h"
 
@@ -91,10 +92,8 @@ class ValueDiffer {
   bool DiffQueues(const Value& before, const Value& after) {
     constexpr std::size_t kLeftMax = 8;
     for (std::size_t left = 1; left <= kLeftMax && left < before.size(); ++left) {
+      if (!IsShifted(before, after, left)) continue;
       const std::size_t kept = before.size() - left;
-      std::size_t same = 0;
-      while (same < kept && same < after.size() && eval::Same(before.item(left + same), after.item(same))) ++same;
-      if (same < kept) continue;
       Add(EditKind::kSplice, Value::Sequence({}), 1, left);
       if (kept < after.size()) Add(EditKind::kSplice, Subsequence(after, kept, after.size()), kept + 1, 0);
       return true;
@@ -114,6 +113,8 @@ class ValueDiffer {
       return Add(EditKind::kSplice, Subsequence(after, before.size(), after.size()), before.size() + 1, 0);
     }
     if (DiffQueues(before, after)) return;
+    if (after.size() < before.size() && before.StartsWith(after))
+      return Add(EditKind::kSplice, Value::Sequence({}), after.size() + 1, before.size() - after.size());
     const std::size_t common = std::min(before.size(), after.size());
     std::size_t suffix = 0;
     while (suffix < common &&
@@ -132,6 +133,7 @@ class ValueDiffer {
 };
 
 Value WithoutKey(const Value& function, const Value& key) {
+  if (function.size() > Value::kBlockMax && !function.is_sequence()) return function.WithoutEntry(key);
   const Value domain = function.Domain();
   std::vector<Value> keys(domain.items().begin(), domain.items().end());
   std::vector<Value> items(function.items().begin(), function.items().end());
@@ -150,6 +152,8 @@ std::optional<Value> Splice(const Value& sequence, const StateEdit& edit) {
     for (const Value& item : edit.value.items()) longer = longer.Appended(item);
     return longer;
   }
+  if (edit.value.size() == 0 && (begin == 0 || begin + edit.count == sequence.size()))
+    return sequence.Slice(begin == 0 ? edit.count : 0, sequence.size() - edit.count);
   const std::span<const Value> old = sequence.items();
   std::vector<Value> items(old.begin(), old.begin() + static_cast<std::ptrdiff_t>(begin));
   items.insert(items.end(), edit.value.items().begin(), edit.value.items().end());
