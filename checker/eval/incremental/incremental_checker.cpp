@@ -300,10 +300,13 @@ bool IncrementalChecker::ForAllHoldsSince(const Increment& increment, const Know
   }
   if (!finder.AddAll(increment.reads, in_.now().compiled->through_counts.data())) return in_.Test(increment.root, f);
   BindingWalk walk(in_, increment, f);
-  for (const ChangedBinding& one : found_.all()) {
-    if (!walk.Holds(one)) return false;
+  try {
+    return std::ranges::all_of(found_.all(), [&](const ChangedBinding& one) { return walk.Holds(one); });
+  } catch (const EvalFailure&) {
+    if (WorkLimit::is_reached()) throw;
   }
-  return true;
+  // A changed key may be of a type that the formula itself never compares with its set.
+  return in_.Test(increment.root, f);
 }
 
 // Requires: the formula holds in `known`.
