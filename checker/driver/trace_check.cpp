@@ -131,14 +131,17 @@ std::vector<CheckCase> CheckInput(const std::string& path, const CheckOptions& o
   const auto begin = std::chrono::steady_clock::now();
   const Engine engine = WholeLogEngine();
   Attempt attempt = Settle(engine, path, options, following);
-  constexpr std::chrono::seconds kSlowAfter(5);
-  if (std::chrono::steady_clock::now() - begin > kSlowAfter) NoteSlowFormulas(attempt);
+  NoteSlowFormulas(attempt);
   AddExactWriters(engine, attempt);
   AddRepairs(options, attempt);
   for (std::size_t i = 0; options.page.is_wanted && i < attempt.sides.size(); ++i)
     AddPackedRun(attempt.sides[i], options, attempt.cases[i]);
   const std::chrono::duration<double> spent = std::chrono::steady_clock::now() - begin;
-  for (CheckCase& one : attempt.cases) one.seconds = spent.count();
+  constexpr std::chrono::seconds kSlowAfter(5);
+  for (CheckCase& one : attempt.cases) {
+    one.seconds = spent.count();
+    if (spent <= kSlowAfter) one.slow_formula.reset();
+  }
   return std::move(attempt.cases);
 }
 

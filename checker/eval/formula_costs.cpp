@@ -5,9 +5,12 @@
 namespace kelpie::eval {
 
 const FormulaCosts::Cost* FormulaCosts::Dominant(double seconds) const {
+  double most = 0;
+  for (const auto& [expression, cost] : costs_) most = std::max(most, cost.seconds);
+  const double least = std::max(most / 2, seconds / 5);
   const Cost* innermost = nullptr;
   for (const auto& [expression, cost] : costs_) {
-    if (2 * cost.seconds > seconds && (innermost == nullptr || cost.seconds < innermost->seconds)) innermost = &cost;
+    if (cost.seconds > least && (innermost == nullptr || cost.seconds < innermost->seconds)) innermost = &cost;
   }
   return innermost;
 }
