@@ -34,17 +34,22 @@ std::string DrawnFormulas::Record(bool is_innermost) {
 
 std::string DrawnFormulas::IntegerSet() {
   return OneOf({"S", "T", "T", "S \\cup T", "S \\ T", "S \\cap T", "DOMAIN f", "DOMAIN r", "1..k", "k..Len(q)",
-                "{m.id : m \\in M}", "{r[j].id : j \\in DOMAIN r}", "g.a"});
+                "{m.id : m \\in M}", "{r[j].id : j \\in DOMAIN r}", "g.a", "Ids.b"});
 }
 
 std::string DrawnFormulas::Atom() {
   const std::string own = Integer(true);
   const std::string other = Integer(false);
-  switch (choices_.Below(12)) {
+  switch (choices_.Below(13)) {
     case 0:
     case 1:
     case 2: return OneOf({own + " = " + other, other + " = " + own, "Eq(" + own + ", " + other + ")"});
-    case 3: return own + OneOf({" < ", " >= ", " # "}) + other;
+    case 3: {
+      const std::string order = OneOf({" < ", " <= ", " > ", " >= ", " # "});
+      return OneOf({own + order + other, own + order + other, other + order + own, "~(" + own + order + other + ")"});
+    }
+    case 10:
+      return own + OneOf({" \\in g[", " \\notin g[", " \\in Ids[", " \\notin Ids["}) + bound_.back().record + ".type]";
     case 4:
     case 5: return own + OneOf({" \\in ", " \\notin "}) + IntegerSet();
     case 6: return Record(true) + ".type = \"a\"";

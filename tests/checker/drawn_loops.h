@@ -23,6 +23,7 @@ VARIABLES S, T, M, f, q, r, g, k
 Init == S = {} /\ T = {} /\ M = {} /\ f = <<>> /\ q = <<>> /\ r = <<>> /\ g = <<>> /\ k = 0
 None == [type |-> "a", id |-> 0, v |-> 0]
 At(h, key) == IF key \in DOMAIN h THEN h[key] ELSE None
+Ids == [n \in {"a", "b"} |-> {e.id : e \in {d \in M : d.type = n}}]
 Eq(left, right) == left = right
 )";
 

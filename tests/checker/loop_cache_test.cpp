@@ -193,6 +193,32 @@ TEST_F(LoopCacheTest, AFilterVisitsOnlyTheElementsWhoseEntriesChanged) {
   EXPECT_LT(counted.asked_count(), 20 * kStepCount) << "the four filters have 240 elements";
 }
 
+TEST_F(LoopCacheTest, AnOrderOrASecondKeySelectsFewMessages) {
+  const auto work_of = [&](std::int64_t step_count) {
+    Evaluator evaluator(program_, {}, AlongBehaviors({}));
+    const Value node = Value::String("a");
+    State state = {Value::Record({{Intern("a"), Value::SetFromSorted({})}}), Value::SetFromSorted({}), {}, {}};
+    for (std::int64_t step = 0; step < step_count; ++step) {
+      const Value id = Value::Int(step);
+      state[0] = state[0].With(node, state[0].item(0).WithElement(id));
+      state[kMsgs] = state[kMsgs].WithElement(Value::Record({{Intern("to"), node}, {Intern("id"), id}}));
+      state[3] = Value::Int(step - 1);
+      const ExprId body = program_->Body(program_->spec->FindDefinition("E0").value_or(DefinitionId()));
+      EXPECT_TRUE(evaluator.Evaluate(body, &state, nullptr).ok());
+    }
+    return evaluator.asked_count();
+  };
+  for (
+      const char* formula :
+      {R"(CHOOSE m \in msgs : m.to = "a" /\ m.id > k)", R"(CHOOSE m \in msgs : ~(k >= m.id) /\ m.id % 2 < k + 3)",
+       R"(\A m \in msgs : m.id \in log[m.to])",
+       R"(LET ids == [n \in Node |-> {x.id : x \in {y \in msgs : y.to = n}}] IN \A m \in msgs : m.id \in ids[m.to])"}) {
+    Load({formula}, "FALSE");
+    ASSERT_NE(program_, nullptr);
+    EXPECT_LT(work_of(2000), 3 * work_of(1000)) << formula;
+  }
+}
+
 TEST_F(LoopCacheTest, AnIndexTakesInAnElementWhoseKeyHadAnError) {
   Load({R"({x \in msgs : bag[x] = k})", R"({x \in msgs : IF bag[x] = k THEN TRUE ELSE FALSE})"}, "FALSE");
   ASSERT_NE(program_, nullptr);

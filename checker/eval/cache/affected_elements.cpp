@@ -57,8 +57,10 @@ bool AffectedElements::Compare(const Use& use, std::size_t depth, const Value& w
 }
 
 bool AffectedElements::CompareEntries(const Use& use, const Value& was, const Value& is) {
-  const auto add = [&](const Value& key, const Value* before, const Value* /*after*/) {
+  const auto add = [&](const Value& key, const Value* before, const Value* after) {
     if (before == nullptr && !reads_.observes_errors) return true;
+    if (use.of_entry && before != nullptr && after != nullptr && IsSharedByMany(use.key, key))
+      return Compare(*use.of_entry, 0, *before, *after);
     return use.offset == 0 ? AddKey(use.key, key) : key.is_int() && AddKeysAround(use, key.as_int(), key.as_int());
   };
   if (shift_ == 0 || !use.is_item()) return ForEachEntryChange(was, is, add);
@@ -178,6 +180,12 @@ bool AffectedElements::AddKey(const Key& key, const Value& changed) {
   const Value found = index->Select({part, 1}).value_or(index->Unkeyed());
   return ++change_count_ <= elements_.size() &&
          std::ranges::all_of(found.items(), [this](const Value& element) { return Add(element); });
+}
+
+bool AffectedElements::IsSharedByMany(const Key& key, const Value& value) {
+  const ElementIndex* const index = key.path.empty() ? IndexOf(key) : nullptr;
+  const std::optional<Value> found = index != nullptr ? index->Select({&value, 1}) : std::nullopt;
+  return found && found->size() > in_.options().cached_loop_min;
 }
 
 bool AffectedElements::Add(Value element) {

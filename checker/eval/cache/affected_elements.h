@@ -55,6 +55,7 @@ class AffectedElements {
   bool AreComparable(const Key& key, const Value& value);
   bool AddKeysAround(const Use& use, std::int64_t least, std::int64_t greatest);
   bool AddKey(const Key& key, const Value& changed);
+  bool IsSharedByMany(const Key& key, const Value& value);
   bool Add(Value element);
   // Null: there is none at present.
   const ElementIndex* IndexOf(const Key& key);

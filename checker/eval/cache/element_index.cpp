@@ -1,6 +1,7 @@
 #include "checker/eval/cache/element_index.h"
 
 #include <algorithm>
+#include <functional>
 #include <utility>
 
 #include "checker/eval/analysis/code_footprint.h"
@@ -11,6 +12,8 @@ namespace kelpie::eval {
 namespace {
 
 using TestKind = ElementTest::Kind;
+
+bool IsSorting(const ElementTest& test) { return test.is_order && test.has_key(); }
 
 IndexPlan PlanOf(const Code& code, const Loop& loop, ElementTests tests) {
   const Binder& binder = code.bound(code.node(loop.id))[loop.binder];
@@ -44,9 +47,12 @@ void CutTests(const Code& code, const Loop& loop, std::vector<ElementTest>& test
   // Without an equality, a \A or a filter follows the change of its elements by itself.
   const bool needs_index = node.op != Opcode::kForAll && node.op != Opcode::kSetFilter;
   const TestKind last_kind = first != tests.end() ? TestKind::kEquality : TestKind::kOfElement;
-  if (first == tests.end() && needs_index) first = std::ranges::find(tests, last_kind, &ElementTest::kind);
+  const auto is_useful = [&](const ElementTest& test) {
+    return test.kind == last_kind || (needs_index && IsSorting(test));
+  };
+  if (first == tests.end() && needs_index) first = std::ranges::find_if(tests, is_useful);
   tests.erase(first == tests.end() ? tests.begin() : std::find_if(first + 1, tests.end(), reads_more), tests.end());
-  while (!tests.empty() && tests.back().kind != last_kind) tests.pop_back();
+  while (!tests.empty() && !is_useful(tests.back())) tests.pop_back();
 }
 
 // The values that the keys are compared with, up to a test that no element passes. Nothing: one of them has an error.
@@ -64,6 +70,27 @@ std::optional<std::vector<Value>> FindWanted(Interpreter& in, const IndexPlan& p
     return std::nullopt;  // the loop meets the error if it gets that far
   }
   return wanted;
+}
+
+// Of the first test that compares integers. Nothing: no element reaches one.
+std::optional<ElementIndex::Range> RangeOf(const Interpreter& in, const IndexPlan& plan,
+                                           std::span<const Value> wanted) {
+  const auto test = std::ranges::find_if(plan.tests, IsSorting);
+  const auto column =
+      static_cast<std::size_t>(std::count_if(plan.tests.begin(), test, std::mem_fn(&ElementTest::has_key)));
+  if (test == plan.tests.end() || column >= wanted.size() || !wanted[column].is_int()) return std::nullopt;
+  const std::int64_t limit = wanted[column].as_int();
+  if (limit == INT64_MIN || limit == INT64_MAX) return std::nullopt;
+  const Node& node = in.node(test->node);
+  const bool is_less = node.op == Opcode::kLess || node.op == Opcode::kLessEqual;
+  const std::int64_t gap = (node.op == Opcode::kLess || node.op == Opcode::kGreater) == test->truth ? 1 : 0;
+  ElementIndex::Range range{.count_max = in.options().cached_loop_min};
+  if ((is_less == (test->key == node.a)) == test->truth) {
+    range.greatest = limit - gap;
+  } else {
+    range.least = limit + gap;
+  }
+  return range;
 }
 
 std::shared_ptr<const ElementIndex> FollowIndex(Interpreter& in, const Loop& loop, const IndexPlan& plan,
@@ -87,6 +114,7 @@ Value ElementIndex::GroupOf(Interpreter& in, const IndexPlan& plan, Value* f, bo
   for (const SlotId slot : plan.body.memo_slots) f[slot] = Value::Unset();
   std::uint64_t group = 0;
   std::size_t key_count = 0;
+  Value sort_key = Value::Unset();
   try {
     for (const ElementTest& test : plan.tests) {
       if (test.kind == TestKind::kOfElement && in.Test(test.node, f) != test.truth) return Value::Unset();
@@ -97,6 +125,7 @@ Value ElementIndex::GroupOf(Interpreter& in, const IndexPlan& plan, Value* f, bo
       Column& column = columns_[key_count++];
       if (!AreOfOneType(column.type, type) || (test.is_order && !key.is_integer())) break;
       if (column.type == kAnyType) column.type = type;
+      if (test.is_order && sort_key.is_unset()) sort_key = key;
       if (column.is_grouping) group = MixHash(group, key.hash());
     }
   } catch (const EvalFailure& failure) {
@@ -104,28 +133,53 @@ Value ElementIndex::GroupOf(Interpreter& in, const IndexPlan& plan, Value* f, bo
     if (failure.error.kind == ErrorKind::kDepth || WorkLimit::is_reached()) throw;
     if (drops_errors) return Value::Unset();
   }
-  return Value::Int(static_cast<std::int64_t>(group));
+  const Value number = Value::Int(static_cast<std::int64_t>(group));
+  return sort_key.is_int() ? Value::Sequence({number, sort_key}) : number;
 }
 
 void ElementIndex::Add(const Value& row, const Value& value) {
-  Value& rows = groups_[value.Identity()];
-  rows = rows.is_set() ? rows.WithElement(row) : Value::SetFromSorted({row});
+  Group& group = groups_[(value.is_int() ? value : value.item(0)).Identity()];
+  if (!value.is_int()) {
+    if (group.sorted.empty()) group.unsorted = group.all;
+    Value& rows = group.sorted[value.item(1).as_int()];
+    rows = rows.is_set() ? rows.WithElement(row) : Value::SetFromSorted({row});
+  } else if (!group.sorted.empty()) {
+    group.unsorted = group.unsorted.WithElement(row);
+  }
+  group.all = group.all.WithElement(row);
 }
 
 void ElementIndex::Remove(const Value& row, const Value& value) {
-  const auto group = groups_.find(value.Identity());
-  if (group->second.size() > 1) {
-    group->second = group->second.WithoutElement(row);
-  } else {
-    groups_.erase(group);
+  const auto found = groups_.find((value.is_int() ? value : value.item(0)).Identity());
+  Group& group = found->second;
+  if (group.all.size() == 1) return void(groups_.erase(found));
+  group.all = group.all.WithoutElement(row);
+  if (!value.is_int()) {
+    const auto rows = group.sorted.find(value.item(1).as_int());
+    rows->second = rows->second.WithoutElement(row);
+    if (rows->second.size() == 0) group.sorted.erase(rows);
+  } else if (!group.sorted.empty()) {
+    group.unsorted = group.unsorted.WithoutElement(row);
   }
 }
 
-std::optional<Value> ElementIndex::Select(std::span<const Value> wanted) const {
+Value ElementIndex::Group::Within(const Range& range) const {
+  if (sorted.empty()) return all;
+  Value rows = unsorted;
+  for (auto one = sorted.lower_bound(range.least); one != sorted.end() && one->first <= range.greatest; ++one) {
+    if (rows.size() + one->second.size() > range.count_max) return all;
+    rows = CombineComparable(Opcode::kUnion, rows, one->second);
+  }
+  return rows;
+}
+
+std::optional<Value> ElementIndex::Select(std::span<const Value> wanted, const Range* range) const {
   Value rows = Value::Unset();
   const auto add = [&](std::uint64_t group) {
-    if (const auto found = groups_.find(group); found != groups_.end())
-      rows = rows.is_unset() ? found->second : CombineComparable(Opcode::kUnion, found->second, rows);
+    const auto found = groups_.find(group);
+    if (found == groups_.end()) return;
+    const Value more = range != nullptr ? found->second.Within(*range) : found->second.all;
+    rows = rows.is_unset() ? more : CombineComparable(Opcode::kUnion, more, rows);
   };
   std::uint64_t group = 0;
   add(group);
@@ -153,7 +207,9 @@ void SelectElements(Interpreter& in, const Loop& loop, LoopElements& elements, V
   if (plan.tests.empty()) return;
   const std::optional<std::vector<Value>> wanted = FindWanted(in, plan, f);
   const auto index = wanted ? FollowIndex(in, loop, plan, elements, f, false) : nullptr;
-  std::optional<Value> selected = index ? index->Select(*wanted) : std::nullopt;
+  if (!index) return;
+  const std::optional<ElementIndex::Range> range = RangeOf(in, plan, *wanted);
+  std::optional<Value> selected = index->Select(*wanted, range ? &*range : nullptr);
   if (!selected) return;
   // A loop that visits all of a large group follows a range better than a set of positions.
   constexpr std::size_t kFewPositions = 32;

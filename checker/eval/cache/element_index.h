@@ -6,9 +6,12 @@
 // The loop still evaluates its whole body for each selected element, in order, so a group may have too many elements.
 // An element for which a test fails with an error, or whose key is of another type than the others, belongs to all
 // groups that agree with its keys so far. So the loop meets the same errors as without the index.
+//
+// A group is also sorted by the key of the first test such as m.ballot > seen, which may leave only a few of it.
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <span>
@@ -24,12 +27,21 @@ class ElementIndex final : public LoopTable {
  public:
   static constexpr Loop::Result kResult = Loop::Result::kIndex;
 
+  // The integers that pass a test, both ends included.
+  struct Range {
+    std::int64_t least = INT64_MIN;
+    std::int64_t greatest = INT64_MAX;
+    std::size_t count_max = 0;  // if more of a group pass, the whole group is selected
+  };
+
   // The set of the elements whose first keys may be these. Nothing: the index has keys of another type.
-  [[nodiscard]] std::optional<Value> Select(std::span<const Value> wanted) const;
+  // `range` is of the first test that compares integers.
+  [[nodiscard]] std::optional<Value> Select(std::span<const Value> wanted, const Range* range = nullptr) const;
   // The set of those that belong to all groups.
   [[nodiscard]] Value Unkeyed() const { return *Select({}); }
 
-  // The group of the element that is bound. Unset: it has none. An error leaves it out if `drops_errors`.
+  // The group of the element that is bound, in a pair with its sort key if it has one. Unset: it has none. An error
+  // leaves it out if `drops_errors`.
   [[nodiscard]] Value GroupOf(Interpreter& in, const IndexPlan& plan, Value* f, bool drops_errors);
 
  private:
@@ -39,10 +51,19 @@ class ElementIndex final : public LoopTable {
     std::uint64_t type = kAnyType;  // of the first key that has one
   };
 
+  // Sets of rows.
+  struct Group {
+    Value all = Value::SetFromSorted({});
+    Value unsorted = all;  // those without a sort key; valid only if `sorted` has a row
+    std::map<std::int64_t, Value> sorted;
+
+    [[nodiscard]] Value Within(const Range& range) const;
+  };
+
   void Add(const Value& row, const Value& value) override;
   void Remove(const Value& row, const Value& value) override;
 
-  std::unordered_map<std::uint64_t, Value> groups_;  // sets of rows, by a hash of their keys
+  std::unordered_map<std::uint64_t, Group> groups_;  // by a hash of their keys
   std::vector<Column> columns_;
 };
 

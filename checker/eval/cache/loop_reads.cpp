@@ -192,7 +192,9 @@ class LoopReadWalker {
           use = {.kind = Use::Kind::kEntry, .key = {Key::Kind::kElement}, .offset = offset};
         } else if (Key key = WalkKey(node.b, frame); key.kind != Key::Kind::kAny) {
           Discard(use);
-          use = {Use::Kind::kEntry, std::move(key)};
+          const bool has_two_keys = key.kind == Key::Kind::kComputed && use.key.kind != Key::Kind::kAny;
+          const auto of_entry = has_two_keys ? std::make_shared<const Use>(use) : nullptr;
+          use = {.kind = Use::Kind::kEntry, .key = std::move(key), .of_entry = of_entry};
         } else {
           const Node& argument = code_.node(node.b);
           use.way.insert(use.way.begin(),
@@ -320,10 +322,13 @@ class LoopReadWalker {
 
   // Whether the node builds a collection that is the same for all elements, and that follows a change itself.
   [[nodiscard]] bool IsComputedInput(NodeId id) const {
-    const Node& node = code_.node(id);
+    const Node& named = code_.node(id);
+    const Node& node =
+        named.op == Opcode::kCall && named.list_size == 0 ? code_.node(code_.units[named.a].body) : named;
     const auto is = [&](Builtin one) { return node.op == Opcode::kModuleOperator && code_.builtins[node.a] == one; };
     const bool is_built = node.op == Opcode::kSetMap || node.op == Opcode::kSetFilter || node.op == Opcode::kSubSeq ||
-                          node.op == Opcode::kSelectSeq || is(Builtin::kRange) || is(Builtin::kToSet);
+                          node.op == Opcode::kSelectSeq || node.op == Opcode::kFunction || is(Builtin::kRange) ||
+                          is(Builtin::kToSet);
     return is_followed_ && is_built && !node.is_described() && keys_.ReadsOnly(id, {});
   }
 

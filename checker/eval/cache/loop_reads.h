@@ -11,6 +11,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <vector>
 
@@ -70,6 +71,8 @@ struct LoopReads {
     bool is_equality = false;     // of a limit: the key itself is compared by = or #
     bool is_lower = false;        // of a required limit: it may fall, where another one may rise
     std::size_t input = 0;
+    // Of an entry with a computed key, which many elements may share: how the entry itself is used.
+    std::shared_ptr<const Use> of_entry = nullptr;
     // Only this use lets a loop over the positions of a sequence move along with the items.
     [[nodiscard]] bool is_item() const {
       return kind == Kind::kEntry && key.kind == Key::Kind::kElement && key.path.empty() && way.empty();
