@@ -31,7 +31,8 @@ class GuardSolver::Impl {
         confirmer_(program_, evaluator),
         limits_(limits),
         counts_(counts),
-        symbolic_(*program_, constants, Options(eval_limits, limits), counts) {
+        loops_(*program_, constants, evaluator.options()),
+        symbolic_(*program_, constants, Options(eval_limits, limits, loops_), counts) {
     auto made = program::Compile(*program_, program_->next, program::Mode::kStep, {});
     code_ = std::move(made.code);
     compile_error_ = std::move(made.message);
@@ -41,8 +42,9 @@ class GuardSolver::Impl {
   std::vector<GuardCore> Explain(const GuardRequest& request);
 
  private:
-  static SymOptions Options(eval::EvalLimits eval_limits, const GuardLimits& limits) {
+  static SymOptions Options(eval::EvalLimits eval_limits, const GuardLimits& limits, ConcreteLoops& loops) {
     SymOptions options;
+    options.loops = &loops;
     options.limits = eval_limits;
     options.solver = limits.solver;
     options.paths_max = limits.paths_max;
@@ -65,6 +67,7 @@ class GuardSolver::Impl {
   Confirmer confirmer_;
   GuardLimits limits_;
   SolverCounts& counts_;
+  ConcreteLoops loops_;
   SymEvaluator symbolic_;
   std::shared_ptr<const Code> code_;
   std::string compile_error_;
@@ -180,6 +183,7 @@ void GuardSolver::Impl::SolveWay(const Way& way, const GuardRequest& request, Gu
            request.name + ": more successors than the limit");
       break;
     }
+    if (pool().lifted().size() == pool().unknowns().size()) break;  // there is no other assignment
     const Term again = LeadsTo(way, *predicted);
     if (pool().is_true(again)) break;
     asserted.push_back(pool().Not(again));

@@ -59,7 +59,7 @@ void StepWalker::Conjoin(NodeId id, Term term, Continuation k) {
 }
 
 // A truth under the conjuncts so far; what errs is remembered with the way and holds nowhere.
-Term StepWalker::Truth(NodeId id, const std::function<Term()>& body) {
+Term StepWalker::Truth(NodeId id, FunctionRef<Term()> body) {
   const std::size_t before = e_.errors().size();
   Term term = pool().False();
   try {
@@ -72,8 +72,8 @@ Term StepWalker::Truth(NodeId id, const std::function<Term()>& body) {
   return term;
 }
 
-void StepWalker::ForEachCase(NodeId id, const std::function<std::vector<Case>()>& body,
-                             const std::function<void(const SymValue&)>& k) {
+void StepWalker::ForEachCase(NodeId id, FunctionRef<std::vector<Case>()> body,
+                             FunctionRef<void(const SymValue&)> k) {
   const std::size_t before = e_.errors().size();
   const std::size_t errors_on_way = way_.errors.size();
   std::vector<Case> cases;

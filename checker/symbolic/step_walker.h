@@ -50,7 +50,7 @@ class StepWalker {
 
  private:
   using Role = eval::Role;
-  using Continuation = const std::function<void()>&;
+  using Continuation = FunctionRef<void()>;
 
   TermPool& pool() { return e_.pool(); }
   const Node& node(NodeId id) const { return e_.code().node(id); }
@@ -67,7 +67,9 @@ class StepWalker {
   void ActAssign(NodeId id, const Node& n, Continuation k);
   void ActMember(NodeId id, const Node& n, Continuation k);
   void ActLeaf(NodeId id, Continuation k);
-  void Assign(NodeId id, std::uint32_t slot, const std::function<SymValue()>& value, Continuation k);
+  void Assign(NodeId id, std::uint32_t slot, FunctionRef<SymValue()> value, Continuation k);
+  // Goes on while the variable has this next value.
+  void GoOnWith(NodeId id, std::uint32_t slot, const SymValue& value, Continuation k);
   void ActUnfollowed(NodeId id);
   std::vector<std::optional<SymValue>> ArgumentsOf(const program::Call& call);
   // Conjoins that the application has the claimed arguments: those that read the next state, or the others.
@@ -76,9 +78,9 @@ class StepWalker {
   // Adds a conjunct and goes on unless it cannot hold.
   void Conjoin(NodeId id, Term term, Continuation k);
   // The values of a piece of evaluation, one way each; errors and gaps end the way.
-  void ForEachCase(NodeId id, const std::function<std::vector<Case>()>& body,
-                   const std::function<void(const SymValue&)>& k);
-  Term Truth(NodeId id, const std::function<Term()>& body);
+  void ForEachCase(NodeId id, FunctionRef<std::vector<Case>()> body,
+                   FunctionRef<void(const SymValue&)> k);
+  Term Truth(NodeId id, FunctionRef<Term()> body);
   void Finish();
   Term IsChange(const PlaceFact& fact, const SymValue& before, const SymValue& after);
   Term Agrees(const PlaceFact& fact);

@@ -118,7 +118,7 @@ void StepWalker::ActCall(NodeId id, const Node& n, Role role, Continuation k) {
 
 // --- next values
 
-void StepWalker::Assign(NodeId id, std::uint32_t slot, const std::function<SymValue()>& value, Continuation k) {
+void StepWalker::Assign(NodeId id, std::uint32_t slot, FunctionRef<SymValue()> value, Continuation k) {
   const bool is_pinned = IsPinned(slot);
   if (is_pinned || e_.next(slot)) {
     const std::size_t errors_on_way = way_.errors.size();
@@ -133,18 +133,21 @@ void StepWalker::Assign(NodeId id, std::uint32_t slot, const std::function<SymVa
     return;
   }
   ForEachCase(
-      id, [&] { return e_.JoinCases(value); },
-      [&](const SymValue& made) {
-        e_.SetNext(slot, made);
-        Conjoin(id, pool().True(), k);
-        e_.SetNext(slot, std::nullopt);
-      });
+      id, [&] { return e_.JoinCases(value); }, [&](const SymValue& made) { GoOnWith(id, slot, made, k); });
+}
+
+void StepWalker::GoOnWith(NodeId id, std::uint32_t slot, const SymValue& value, Continuation k) {
+  e_.SetNext(slot, value);
+  Conjoin(id, pool().True(), k);
+  e_.SetNext(slot, std::nullopt);
 }
 
 void StepWalker::ActAssign(NodeId id, const Node& n, Continuation k) {
   if (n.op == Opcode::kAssign)
     return Assign(
         id, n.a, [&] { return e_.EvalForced(n.b); }, k);
+  // Most conjuncts of a step are UNCHANGED, which neither splits nor fails.
+  if (!IsPinned(n.a) && !e_.next(n.a) && e_.state_ != nullptr) return GoOnWith(id, n.a, e_.StateValue(n.a, {}), k);
   Assign(
       id, n.a, [&] { return e_.StateValue(n.a, e_.SpanOf(id)); }, k);
 }
@@ -182,11 +185,7 @@ void StepWalker::ActMember(NodeId id, const Node& n, Continuation k) {
     }
     return cases;
   };
-  ForEachCase(id, body, [&](const SymValue& element) {
-    e_.SetNext(n.a, element);
-    Conjoin(id, pool().True(), k);
-    e_.SetNext(n.a, std::nullopt);
-  });
+  ForEachCase(id, body, [&](const SymValue& element) { GoOnWith(id, n.a, element, k); });
 }
 
 // --- the end
@@ -239,9 +238,9 @@ void StepWalker::Finish() {
   const std::function<void(std::size_t)> observe = [&](std::size_t i) {
     if (i == request_.facts.size()) {
       way_.is_finished = true;
-      way_.next.clear();
-      for (std::uint32_t slot = 0; slot < request_.state->size(); ++slot) way_.next.push_back(e_.next(slot));
-      ways_.push_back(way_);
+      std::vector<std::optional<SymValue>>& next = ways_.emplace_back(way_).next;
+      next.reserve(request_.state->size());
+      for (std::uint32_t slot = 0; slot < request_.state->size(); ++slot) next.push_back(e_.next(slot));
       way_.is_finished = false;
       return;
     }

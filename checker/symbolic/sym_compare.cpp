@@ -152,14 +152,14 @@ Term SymEvaluator::In(const SymValue& element, const SymValue& set, const Span& 
 
 Term SymEvaluator::InListed(const SymValue& element, const SymValue& set, const Span& span) {
   if (set.is_concrete()) {
-    const auto items = set.value().items();
-    if (items.empty()) return pool_->False();
+    if (set.value().size() == 0) return pool_->False();
     if (element.is_concrete()) {
       bool refused = false;
-      (void)eval::CompareChecked(items.front(), element.value(), &refused);
-      if (refused) return Refuse(element, items.front(), span, true);
+      (void)eval::CompareChecked(set.value().Least(), element.value(), &refused);
+      if (refused) return Refuse(element, set.value().Least(), span, true);
       return pool_->Bool(set.value().Contains(element.value()));
     }
+    const auto items = set.value().items();
     // Distinct sorted integers from the first to the last without a gap are an interval.
     const bool is_interval =
         items.front().is_int() && items.back().is_int() && element.kind() == SymKind::kInt &&

@@ -18,6 +18,7 @@
 
 #include "checker/eval/evaluator.h"
 #include "checker/program/compile.h"
+#include "checker/symbolic/concrete_loops.h"
 #include "checker/symbolic/solver.h"
 #include "checker/symbolic/sym_value.h"
 #include "checker/value/value_order.h"
@@ -26,6 +27,7 @@ namespace kelpie::symbolic {
 
 using eval::ErrorKind;
 using eval::EvalError;
+using eval::FunctionRef;
 using eval::State;
 using program::Binder;
 using program::Code;
@@ -57,6 +59,7 @@ struct SymOptions {
   std::size_t sequence_length_max = 4;  // --max-unknown-sequence: of a sequence nothing is known of
   std::size_t terms_max = 2'000'000;    // --max-terms: of one step
   bool is_lifting = true;               // integers and Booleans of the state are solver constants
+  ConcreteLoops* loops = nullptr;       // only where the code is Next and the state is concrete; it outlives the evaluator
 };
 
 class SymEvaluator {
@@ -80,22 +83,22 @@ class SymEvaluator {
   [[nodiscard]] SymValue StateValue(std::uint32_t slot, const Span& span) const;
 
   // --- sym_fork.cpp
-  using Body = std::function<SymValue()>;
+  using Body = FunctionRef<SymValue()>;
   // All values that the body can have, merged as far as they can be. Throws when every path errs.
-  std::vector<Case> JoinCases(const Body& body);
-  SymValue Join(const Body& body);
+  std::vector<Case> JoinCases(Body body);
+  SymValue Join(Body body);
   // A Boolean under a guard; errors of it are errors only where the guard holds, and where it errs
   // it counts as `fallback`.
-  Term BoolUnder(Term guard, const std::function<Term()>& body, bool fallback);
+  Term BoolUnder(Term guard, FunctionRef<Term()> body, bool fallback);
   // Runs the body under a guard; an error of it is one only where the guard holds. False: it erred.
-  bool Attempt(Term guard, const std::function<void()>& body);
+  bool Attempt(Term guard, FunctionRef<void()> body);
   // A term holds on the present path; the path is split where it is open.
   bool Decide(Term term);
   // The integer on the present path, one path for each value that is possible.
   std::int64_t Concretize(Term term, const Span& span);
   SymValue MergeOrFork(std::vector<Case> cases);
   // The operation on each alternative of a choice, merged.
-  SymValue Spread(const SymValue& choice, const std::function<SymValue(const SymValue&)>& body);
+  SymValue Spread(const SymValue& choice, FunctionRef<SymValue(const SymValue&)> body);
   void MayErr(Term when, ErrorKind kind, std::string message, const Span& span);
   [[noreturn]] void Fail(ErrorKind kind, std::string message, const Span& span) const;
   [[noreturn]] void GiveUp(std::string what, const Span& span) const { throw Unsupported{std::move(what), span}; }
@@ -206,6 +209,8 @@ class SymEvaluator {
   std::optional<bool> FindDecision(Term term) const;
   bool AddDecision(Term term);
   static bool Advance(Trail& trail);
+  // Runs the body on each path and adds the cases. Returns the value instead if the body decides nothing.
+  std::optional<SymValue> RunPaths(Body body, std::vector<Case>& cases);
   std::vector<Case> MergeClasses(std::vector<Case> cases);
 
   SymValue EvalPlain(NodeId id, const Node& node);
@@ -227,8 +232,13 @@ class SymEvaluator {
   SymValue EvalUnordered(const Node& node, const std::vector<Member>& members);
   Term IsBefore(const SymValue& a, const SymValue& b);
   SymValue EvalChoose(NodeId id, const Node& node);
-  using BindingVisitor = std::function<bool(Term guard)>;  // false: stop
-  bool ForEachBinding(const Node& node, std::size_t binder, Term guard, const BindingVisitor& visit);
+  using BindingVisitor = FunctionRef<bool(Term guard)>;  // false: stop
+  bool ForEachBinding(const Node& node, std::size_t binder, Term guard, BindingVisitor visit);
+  // The value of a loop over `set`, its only one, if that is large and ConcreteLoops takes it.
+  std::optional<Value> EvalLargeLoop(NodeId id, const SymValue& set);
+  // As ForEachBinding from one variable of a binder on, whose set has these members.
+  bool BindMembers(const Node& node, std::size_t binder, std::size_t slot, const std::vector<Member>& members,
+                   Term guard, BindingVisitor visit);
   void AddCase(std::vector<Case>& cases, Term when, NodeId body, std::optional<Failure>& failure);
 
   // --- sym_arithmetic.cpp

@@ -32,7 +32,8 @@ void SymEvaluator::Begin(std::shared_ptr<const Code> code, const State* state) {
   state_ = state;
   variables_.assign(program_.spec->variables.size(), std::nullopt);
   next_.assign(program_.spec->variables.size(), std::nullopt);
-  frame_ = std::make_shared<Frame>();
+  if (frame_.use_count() != 1) frame_ = std::make_shared<Frame>();
+  for (FrameSlot& slot : frame_->slots) slot.value.reset();
   if (code_) frame_->slots.resize(code_->units[0].frame_size);
   errors_.clear();
   constraints_.clear();

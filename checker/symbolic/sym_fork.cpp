@@ -20,6 +20,7 @@ void SymEvaluator::MayErr(Term when, ErrorKind kind, std::string message, const 
 // --- paths
 
 Term SymEvaluator::TrailCondition(const Trail& trail) {
+  if (trail.at == 0) return pool_->True();
   std::vector<Term> all;
   for (std::size_t i = 0; i < trail.at; ++i) {
     const Decision& decision = trail.decisions[i];
@@ -30,7 +31,7 @@ Term SymEvaluator::TrailCondition(const Trail& trail) {
 
 Term SymEvaluator::Path() {
   const Term decided = trail_ != nullptr ? TrailCondition(*trail_) : pool_->True();
-  return pool_->And({entry_, decided, guard_});
+  return decided == pool_->True() ? pool_->And(entry_, guard_) : pool_->And({entry_, decided, guard_});
 }
 
 bool SymEvaluator::IsFeasible(const std::vector<Term>& all) {
@@ -202,15 +203,15 @@ std::vector<Case> SymEvaluator::MergeClasses(std::vector<Case> cases) {
   return merged;
 }
 
-std::vector<Case> SymEvaluator::JoinCases(const Body& body) {
+std::optional<SymValue> SymEvaluator::RunPaths(Body body, std::vector<Case>& cases) {
   Trail trail;
-  std::vector<Case> cases;
   std::optional<Failure> failure;
   std::size_t paths = 0;
   TrailScope scope(*this, trail);
   while (true) {
     try {
       SymValue value = body();
+      if (trail.decisions.empty()) return value;
       cases.push_back({TrailCondition(trail), std::move(value)});
     } catch (Failure& failed) {
       if (trail.decisions.empty()) throw;
@@ -228,6 +229,12 @@ std::vector<Case> SymEvaluator::JoinCases(const Body& body) {
     }
   }
   if (cases.empty()) throw Failure{*failure};
+  return std::nullopt;
+}
+
+std::vector<Case> SymEvaluator::JoinCases(Body body) {
+  std::vector<Case> cases;
+  if (std::optional<SymValue> only = RunPaths(body, cases)) cases.push_back({pool_->True(), std::move(*only)});
   return MergeClasses(std::move(cases));
 }
 
@@ -239,13 +246,13 @@ SymValue SymEvaluator::MergeOrFork(std::vector<Case> cases) {
   return classes.back().value;
 }
 
-SymValue SymEvaluator::Join(const Body& body) {
-  std::vector<Case> cases = JoinCases(body);
-  if (cases.size() == 1) return std::move(cases.front().value);
-  return MergeOrFork(std::move(cases));
+SymValue SymEvaluator::Join(Body body) {
+  std::vector<Case> cases;
+  if (std::optional<SymValue> only = RunPaths(body, cases)) return std::move(*only);
+  return MergeOrFork(MergeClasses(std::move(cases)));
 }
 
-Term SymEvaluator::BoolUnder(Term guard, const std::function<Term()>& body, bool fallback) {
+Term SymEvaluator::BoolUnder(Term guard, FunctionRef<Term()> body, bool fallback) {
   if (pool_->is_false(guard)) return pool_->Bool(fallback);
   const Under under(*this, guard);
   try {
@@ -259,7 +266,7 @@ Term SymEvaluator::BoolUnder(Term guard, const std::function<Term()>& body, bool
   }
 }
 
-bool SymEvaluator::Attempt(Term guard, const std::function<void()>& body) {
+bool SymEvaluator::Attempt(Term guard, FunctionRef<void()> body) {
   const Under under(*this, guard);
   try {
     body();
@@ -271,7 +278,7 @@ bool SymEvaluator::Attempt(Term guard, const std::function<void()>& body) {
   }
 }
 
-SymValue SymEvaluator::Spread(const SymValue& choice, const std::function<SymValue(const SymValue&)>& body) {
+SymValue SymEvaluator::Spread(const SymValue& choice, FunctionRef<SymValue(const SymValue&)> body) {
   std::vector<Case> cases;
   std::optional<Failure> failure;
   // Copied: the body may replace what holds the choice.

@@ -85,6 +85,7 @@ SymValue SymEvaluator::ApplyRule(const SymValue& rule, const SymValue& argument,
   const Node& node = code_->node(parts.node);
   const bool is_single = parts.items.size() == 1;
   const auto outside = [&](Term when) {
+    if (pool_->is_false(when)) return;
     MayErr(when, ErrorKind::kOutsideDomain,
            "the function is applied to " + ToString(*pool_, argument) + ", outside its DOMAIN", span);
   };
@@ -158,7 +159,8 @@ SymValue SymEvaluator::ApplyAt(const SymValue& function, const SymValue& argumen
     inside.push_back(here);
     cases.push_back({here, items[i]});
   }
-  MayErr(pool_->Not(pool_->Or(std::move(inside))), ErrorKind::kOutsideDomain, outside(), span);
+  const Term is_outside = pool_->Not(pool_->Or(std::move(inside)));
+  if (!pool_->is_false(is_outside)) MayErr(is_outside, ErrorKind::kOutsideDomain, outside(), span);
   if (cases.empty()) Fail(ErrorKind::kOutsideDomain, outside(), span);
   return MergeOrFork(std::move(cases));
 }
@@ -185,6 +187,15 @@ SymValue SymEvaluator::UpdateAt(const SymValue& base, const program::Update& upd
   const bool is_partial = base.kind() == SymKind::kPartial;
   if (!is_partial && !IsFunction(base)) {
     Fail(ErrorKind::kType, "EXCEPT changes " + ToString(*pool_, base) + ", which is no function", update.span);
+  }
+  if (base.is_concrete() && path[step].is_concrete()) {
+    const std::size_t at = base.value().IndexOf(path[step].value());
+    if (at == Value::kNowhere) return base;
+    SymValue item = UpdateAt(base.value().item(at), update, path, step + 1);
+    if (item.is_concrete()) return base.value().WithItem(at, item.value());
+    std::vector<SymValue> items = ItemsOf(base);
+    items[at] = std::move(item);
+    return SymValue::Function(DomainOf(base), std::move(items));
   }
   auto [keys, items] = EntriesOf(*pool_, base);
   // What is outside the DOMAIN changes nothing; so do the semantics of TLA+.

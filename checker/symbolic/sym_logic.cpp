@@ -96,7 +96,19 @@ SymValue SymEvaluator::EvalCase(NodeId id, const Node& node) {
 
 // --- bound variables
 
-bool SymEvaluator::ForEachBinding(const Node& node, std::size_t index, Term guard, const BindingVisitor& visit) {
+std::optional<Value> SymEvaluator::EvalLargeLoop(NodeId id, const SymValue& set) {
+  if (options_.loops == nullptr) return std::nullopt;
+  std::size_t size = set.is_concrete() && set.value().is_set() ? set.value().size() : 0;
+  if (set.kind() == SymKind::kDescribed && set.parts().op == Opcode::kInterval) {
+    const std::optional<std::int64_t> low = pool_->known(ToInt(set.parts().items[0], {}));
+    const std::optional<std::int64_t> high = pool_->known(ToInt(set.parts().items[1], {}));
+    if (low && high && *low <= *high) size = static_cast<std::size_t>(*high) - static_cast<std::size_t>(*low) + 1;
+  }
+  if (!options_.loops->IsLarge(size) || size > options_.limits.set_size_max) return std::nullopt;
+  return options_.loops->Evaluate(*code_, id, *frame_, *state_);
+}
+
+bool SymEvaluator::ForEachBinding(const Node& node, std::size_t index, Term guard, BindingVisitor visit) {
   if (index == node.c) return visit(guard);
   const Binder& binder = code_->bound(node)[index];
   if (binder.set == program::kNoNode) {
@@ -104,24 +116,26 @@ bool SymEvaluator::ForEachBinding(const Node& node, std::size_t index, Term guar
   }
   std::vector<Member> members;
   if (!Attempt(guard, [&] { members = List(Eval(binder.set), binder.span); })) return true;
+  return BindMembers(node, index, 0, members, guard, visit);
+}
+
+bool SymEvaluator::BindMembers(const Node& node, std::size_t index, std::size_t slot,
+                               const std::vector<Member>& members, Term guard, BindingVisitor visit) {
+  const Binder& binder = code_->bound(node)[index];
   // `x, y \in S` is one set and two variables.
-  const std::size_t count = binder.is_tuple ? 1 : binder.slots.size();
-  const std::function<bool(std::size_t, Term)> bind = [&](std::size_t i, Term inner) -> bool {
-    if (i == count) return ForEachBinding(node, index + 1, inner, visit);
-    for (const Member& member : members) {
-      const Term here = pool_->And(inner, member.when);
-      if (pool_->is_false(here)) continue;
-      if (binder.is_tuple) {
-        const Under under(*this, here);
-        BindElement(binder, member.value);
-      } else {
-        frame_->slots[binder.slots[i]].value = member.value;
-      }
-      if (!bind(i + 1, here)) return false;
+  if (slot == (binder.is_tuple ? 1 : binder.slots.size())) return ForEachBinding(node, index + 1, guard, visit);
+  for (const Member& member : members) {
+    const Term here = pool_->And(guard, member.when);
+    if (pool_->is_false(here)) continue;
+    if (binder.is_tuple) {
+      const Under under(*this, here);
+      BindElement(binder, member.value);
+    } else {
+      frame_->slots[binder.slots[slot]].value = member.value;
     }
-    return true;
-  };
-  return bind(0, guard);
+    if (!BindMembers(node, index, slot + 1, members, here, visit)) return false;
+  }
+  return true;
 }
 
 std::vector<Case> SymEvaluator::DefiniteBindings(const Node& node, std::vector<std::vector<SymValue>>& all) {
@@ -200,23 +214,28 @@ Term SymEvaluator::IsBefore(const SymValue& a, const SymValue& b) {
   return is_int(a) && is_int(b) ? pool_->Less(ToInt(a, {}), ToInt(b, {})) : pool_->False();
 }
 
-SymValue SymEvaluator::EvalQuantifier(NodeId, const Node& node) {
+SymValue SymEvaluator::EvalQuantifier(NodeId id, const Node& node) {
   const bool is_exists = node.op == Opcode::kExists;
   const Binder& first = code_->bound(node)[0];
-  if (node.c == 1 && first.set != program::kNoNode && (first.is_tuple || first.slots.size() == 1)) {
-    const std::vector<Member> members = List(Eval(first.set), first.span);
-    const bool is_ordered =
-        std::all_of(members.begin(), members.end(), [](const Member& m) { return m.value.is_concrete(); });
-    if (!is_ordered) return EvalUnordered(node, members);
-  }
   Term found = pool_->False();  // a witness of \E, a counterexample of \A
-  ForEachBinding(node, 0, pool_->True(), [&](Term guard) {
+  const auto visit = [&](Term guard) {
     const Term reached = pool_->And(guard, pool_->Not(found));
     const Term body = BoolUnder(
         reached, [&] { return EvalBool(node.a); }, !is_exists);
     found = pool_->Or(found, pool_->And(guard, is_exists ? body : pool_->Not(body)));
     return !pool_->is_true(found);
-  });
+  };
+  if (node.c == 1 && first.set != program::kNoNode && (first.is_tuple || first.slots.size() == 1)) {
+    const SymValue set = Eval(first.set);
+    if (std::optional<Value> value = EvalLargeLoop(id, set)) return std::move(*value);
+    const std::vector<Member> members = List(set, first.span);
+    const bool is_ordered =
+        std::all_of(members.begin(), members.end(), [](const Member& m) { return m.value.is_concrete(); });
+    if (!is_ordered) return EvalUnordered(node, members);
+    BindMembers(node, 0, 0, members, pool_->True(), visit);
+  } else {
+    ForEachBinding(node, 0, pool_->True(), visit);
+  }
   return SymValue::Bool(*pool_, is_exists ? found : pool_->Not(found));
 }
 

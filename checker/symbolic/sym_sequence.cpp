@@ -25,6 +25,15 @@ SymValue SymEvaluator::ExpectSequence(const SymValue& value, const char* op, con
 namespace {
 bool IsString(const SymValue& v) { return v.is_concrete() && v.value().kind() == ValueKind::kString; }
 const std::string& TextOf(const SymValue& v) { return v.value().symbol().text(); }
+std::int64_t LengthOf(const SymValue& sequence) {
+  return static_cast<std::int64_t>((sequence.is_concrete() ? sequence.value() : sequence.domain()).size());
+}
+SymValue SliceOf(const SymValue& sequence, std::int64_t begin, std::int64_t end) {
+  const auto count = static_cast<std::size_t>(end - begin);
+  if (sequence.is_concrete()) return sequence.value().Slice(static_cast<std::size_t>(begin), count);
+  const std::vector<SymValue>& items = sequence.parts().items;
+  return SymValue::Function(SequenceDomain(count), {items.begin() + begin, items.begin() + end});
+}
 }  // namespace
 
 SymValue SymEvaluator::EvalSequence(NodeId id, const Node& node) {
@@ -49,7 +58,7 @@ SymValue SymEvaluator::SequenceOn(Opcode op, const SymValue& first, const SymVal
   switch (op) {
     case Opcode::kLen:
       if (IsString(first)) return Value::Int(static_cast<std::int64_t>(TextOf(first).size()));
-      return Value::Int(static_cast<std::int64_t>(DomainOf(ExpectSequence(first, "Len", span)).size()));
+      return Value::Int(LengthOf(ExpectSequence(first, "Len", span)));
     case Opcode::kHead:
     case Opcode::kTail: {
       const char* name = op == Opcode::kHead ? "Head" : "Tail";
@@ -57,13 +66,13 @@ SymValue SymEvaluator::SequenceOn(Opcode op, const SymValue& first, const SymVal
         if (TextOf(first).empty()) Fail(ErrorKind::kOutsideDomain, "Tail of the empty string", span);
         return Value::String(TextOf(first).substr(1));
       }
-      std::vector<SymValue> items = ItemsOf(ExpectSequence(first, name, span));
-      if (items.empty()) Fail(ErrorKind::kOutsideDomain, std::string(name) + " of the empty sequence", span);
-      if (op == Opcode::kHead) return items.front();
-      items.erase(items.begin());
-      return SequenceOf(std::move(items));
+      const std::int64_t length = LengthOf(ExpectSequence(first, name, span));
+      if (length == 0) Fail(ErrorKind::kOutsideDomain, std::string(name) + " of the empty sequence", span);
+      if (op == Opcode::kTail) return SliceOf(first, 1, length);
+      return first.is_concrete() ? first.value().item(0) : first.parts().items.front();
     }
     case Opcode::kAppend: {
+      if (first.is_concrete() && second.is_concrete() && IsSequence(first)) return first.value().Appended(second.value());
       std::vector<SymValue> items = ItemsOf(ExpectSequence(first, "Append", span));
       items.push_back(second);
       return SequenceOf(std::move(items));
@@ -82,7 +91,7 @@ SymValue SymEvaluator::SubSequence(const SymValue& sequence, Term from_term, Ter
   const bool is_string = IsString(sequence);  // TLC takes strings for sequences here
   if (!is_string) (void)ExpectSequence(sequence, "SubSeq", span);
   if (Decide(pool_->Less(to_term, from_term))) return is_string ? Value::String("") : Value::Sequence({});
-  const auto length = static_cast<std::int64_t>(is_string ? TextOf(sequence).size() : DomainOf(sequence).size());
+  const auto length = is_string ? std::ssize(TextOf(sequence)) : LengthOf(sequence);
   const Term outside = pool_->Or(pool_->Less(from_term, pool_->Int(1)), pool_->Less(pool_->Int(length), to_term));
   if (Decide(outside))
     Fail(ErrorKind::kOutsideDomain, "SubSeq of a sequence of length " + std::to_string(length), span);
@@ -91,8 +100,7 @@ SymValue SymEvaluator::SubSequence(const SymValue& sequence, Term from_term, Ter
   if (is_string)
     return Value::String(
         TextOf(sequence).substr(static_cast<std::size_t>(from - 1), static_cast<std::size_t>(to - from + 1)));
-  const std::vector<SymValue> items = ItemsOf(sequence);
-  return SequenceOf({items.begin() + (from - 1), items.begin() + to});
+  return SliceOf(sequence, from - 1, to);
 }
 
 SymValue SymEvaluator::CallLambda(NodeId lambda, const std::vector<SymValue>& args) {

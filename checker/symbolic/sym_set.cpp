@@ -1,6 +1,7 @@
 // Sets: as lists of candidates, and described by rules.
 #include <algorithm>
 
+#include "checker/eval/expr/set_operations.h"
 #include "checker/symbolic/sym_evaluator.h"
 #include "checker/value/value_order.h"
 
@@ -32,7 +33,7 @@ SymValue SymEvaluator::SetOf(std::vector<Member> members, const Span& span, bool
   for (const Member& member : members) {
     if (member.value.is_concrete() && pool_->is_constant(member.when)) certain.push_back(member.value.value());
   }
-  if (!eval::MakeSet(certain)) {
+  if (!SetOfMostlySorted(std::move(certain))) {
     Fail(ErrorKind::kIncomparable, "a set has elements that cannot be compared with one another", span);
   }
   for (std::size_t i = 1; i < members.size(); ++i) {
@@ -90,6 +91,13 @@ SymValue SymEvaluator::EvalSetOperation(NodeId id, const Node& node) {
     case Opcode::kSetMinus: {
       SymValue left = ExpectSet(Eval(node.a), span);
       SymValue right = ExpectSet(Eval(node.b), span);
+      if (left.is_concrete() && right.is_concrete() && !node.is_described()) {
+        // Elements that cannot be compared get their error below.
+        if (std::optional<Value> set = eval::Combine(node.op, left.value(), right.value())) {
+          CheckSize(set->size(), span);
+          return std::move(*set);
+        }
+      }
       const SymValue both = Described(node.op, {std::move(left), std::move(right)});
       // [S -> T] \cup {none} is asked, not listed: it may be finite and have too many elements.
       return IsFinite(both) && !node.is_described() ? Force(both, span) : both;
@@ -155,6 +163,7 @@ Term SymEvaluator::RuleHolds(const SymParts& parts, const SymValue& element) {
 SymValue SymEvaluator::EvalFilter(NodeId id, const Node& node) {
   const Binder& binder = code_->bound(node)[0];
   SymValue base = ExpectSet(Eval(binder.set), SpanOf(id));
+  if (std::optional<Value> value = EvalLargeLoop(id, base)) return std::move(*value);
   if (base.kind() == SymKind::kDescribed && base.parts().op != Opcode::kInterval) {
     // {f \in [S -> Int] : P(f)} answers membership.
     SymParts parts;
@@ -180,14 +189,21 @@ SymValue SymEvaluator::EvalFilter(NodeId id, const Node& node) {
 
 SymValue SymEvaluator::EvalSetMap(NodeId id, const Node& node) {
   std::vector<Member> members;
-  ForEachBinding(node, 0, pool_->True(), [&](Term guard) {
+  const auto visit = [&](Term guard) {
     (void)Attempt(guard, [&] {
-      for (Case& c : JoinCases([&] { return EvalForced(node.a); }))
+      std::vector<Case> cases;
+      if (std::optional<SymValue> only = RunPaths([&] { return EvalForced(node.a); }, cases))
+        return members.push_back({guard, std::move(*only)});
+      for (Case& c : MergeClasses(std::move(cases)))
         members.push_back({pool_->And(guard, c.when), std::move(c.value)});
     });
     CheckSize(members.size(), SpanOf(id));
     return true;
-  });
+  };
+  const Binder& first = code_->bound(node)[0];
+  const SymValue set = Eval(first.set);
+  if (std::optional<Value> value = node.c == 1 ? EvalLargeLoop(id, set) : std::nullopt) return std::move(*value);
+  BindMembers(node, 0, 0, List(set, first.span), pool_->True(), visit);
   return SetOf(std::move(members), SpanOf(id));
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "checker/eval/expr/set_operations.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::symbolic {
@@ -58,22 +59,29 @@ SymValue SymValue::Function(const Value& domain, std::vector<SymValue> values) {
   return made;
 }
 
+std::optional<Value> SetOfMostlySorted(std::vector<Value> elements) {
+  bool refused = false;
+  const auto last_sorted = std::ranges::adjacent_find(
+      elements, [&](const Value& a, const Value& b) { return eval::CompareChecked(a, b, &refused) >= 0; });
+  if (refused) return std::nullopt;
+  if (last_sorted == elements.end()) return Value::SetFromSorted(std::move(elements));
+  const std::optional<Value> rest = eval::MakeSet({last_sorted + 1, elements.end()});
+  if (!rest) return std::nullopt;
+  elements.erase(last_sorted + 1, elements.end());
+  return eval::Combine(program::Opcode::kUnion, Value::SetFromSorted(std::move(elements)), *rest);
+}
+
 SymValue SymValue::Set(TermPool& pool, std::vector<Member> members, bool is_distinct) {
-  std::vector<Member> kept;
-  bool is_concrete = true;
-  for (Member& member : members) {
-    if (member.when == pool.False()) continue;
-    is_concrete = is_concrete && member.value.is_concrete() && member.when == pool.True();
-    kept.push_back(std::move(member));
-  }
-  if (is_concrete) {
+  std::erase_if(members, [&](const Member& m) { return m.when == pool.False(); });
+  if (std::ranges::all_of(members, [&](const Member& m) { return m.value.is_concrete() && m.when == pool.True(); })) {
     std::vector<Value> elements;
-    for (const Member& member : kept) elements.push_back(member.value.value());
+    elements.reserve(members.size());
+    for (const Member& member : members) elements.push_back(member.value.value());
     // Elements that cannot be compared were refused where the set was made.
-    if (std::optional<Value> set = eval::MakeSet(elements)) return std::move(*set);
+    if (std::optional<Value> set = SetOfMostlySorted(std::move(elements))) return std::move(*set);
   }
   SymParts parts;
-  parts.members = std::move(kept);
+  parts.members = std::move(members);
   parts.is_distinct = is_distinct;
   return OfParts(SymKind::kSet, std::move(parts));
 }
@@ -116,9 +124,8 @@ bool IsSequence(const SymValue& value) {
 
 std::vector<SymValue> ItemsOf(const SymValue& function) {
   if (!function.is_concrete()) return function.parts().items;
-  std::vector<SymValue> items;
-  for (const Value& item : function.value().items()) items.emplace_back(item);
-  return items;
+  const auto items = function.value().items();
+  return {items.begin(), items.end()};
 }
 
 namespace {
@@ -152,6 +159,7 @@ bool AreComparable(const SymValue& a, const SymValue& b) {
 std::vector<Member> MembersOf(const TermPool& pool, const SymValue& set) {
   if (!set.is_concrete()) return set.parts().members;
   std::vector<Member> members;
+  members.reserve(set.value().size());
   for (const Value& element : set.value().items()) members.push_back({pool.True(), element});
   return members;
 }
@@ -324,7 +332,7 @@ std::optional<Value> ValueUnder(const SymValue& v, const Valuation& valuation) {
         if (!value) return std::nullopt;
         elements.push_back(std::move(*value));
       }
-      return eval::MakeSet(std::move(elements));
+      return SetOfMostlySorted(std::move(elements));
     }
     case SymKind::kDescribed:
     case SymKind::kRule: return std::nullopt;

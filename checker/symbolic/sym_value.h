@@ -146,6 +146,8 @@ struct Entries {
 };
 [[nodiscard]] Entries EntriesOf(const TermPool& pool, const SymValue& function);
 
+// As eval::MakeSet, in linear time for the elements of a set that are followed by a few others.
+[[nodiscard]] std::optional<Value> SetOfMostlySorted(std::vector<Value> elements);
 // Elements 1..n, the DOMAIN of a sequence.
 [[nodiscard]] Value SequenceDomain(std::size_t size);
 // Of these, a function with an open DOMAIN is none.

@@ -192,6 +192,7 @@ Term TermPool::Make(TermKind kind, bool is_bool, std::vector<Term> parts) {
 // --- logic
 
 Term TermPool::Not(Term a) {
+  if (a == True() || a == False()) return Bool(a == False());
   const TermNode& n = node(a);
   if (n.kind == TermKind::kNot) return n.parts[0];
   return Make(TermKind::kNot, true, {a});
@@ -201,26 +202,33 @@ Term TermPool::Junction(TermKind kind, std::vector<Term> parts) {
   const Term neutral = kind == TermKind::kAnd ? True() : False();
   const Term dominant = kind == TermKind::kAnd ? False() : True();
   constexpr std::size_t kSearchedMax = 32;  // more are looked up by their hash
-  std::vector<Term> kept;
+  std::size_t kept_count = 0;               // the parts that stay move to the front
   std::unordered_set<std::uint32_t> later;
   const auto is_kept = [&](Term part) {
-    const auto first = std::span(kept).first(std::min(kept.size(), kSearchedMax));
-    return std::ranges::find(first, part) != first.end() || later.contains(part.index);
+    const auto first = std::span(parts).first(std::min(kept_count, kSearchedMax));
+    return std::ranges::find(first, part) != first.end() || (!later.empty() && later.contains(part.index));
   };
   for (const Term part : parts) {
     if (part == dominant) return dominant;
     if (part == neutral || is_kept(part)) continue;
-    if (is_kept(Not(part))) return dominant;
-    if (kept.size() >= kSearchedMax) later.insert(part.index);
-    kept.push_back(part);
+    ++term_work;
+    if (kept_count >= kSearchedMax) later.insert(part.index);
+    parts[kept_count++] = part;
   }
-  if (kept.empty()) return neutral;
-  if (kept.size() == 1) return kept.front();
-  return Make(kind, true, std::move(kept));
+  if (kept_count < 2) return kept_count == 0 ? neutral : parts.front();
+  parts.resize(kept_count);
+  const auto denies_another = [&](Term part) { return node(part).kind == TermKind::kNot && is_kept(node(part).parts[0]); };
+  return std::ranges::any_of(parts, denies_another) ? dominant : Make(kind, true, std::move(parts));
 }
 
-Term TermPool::And(Term a, Term b) { return Junction(TermKind::kAnd, {a, b}); }
-Term TermPool::Or(Term a, Term b) { return Junction(TermKind::kOr, {a, b}); }
+Term TermPool::And(Term a, Term b) {
+  if (a == True() || b == True()) return a == True() ? b : a;
+  return Junction(TermKind::kAnd, {a, b});
+}
+Term TermPool::Or(Term a, Term b) {
+  if (a == False() || b == False()) return a == False() ? b : a;
+  return Junction(TermKind::kOr, {a, b});
+}
 Term TermPool::And(std::vector<Term> parts) { return Junction(TermKind::kAnd, std::move(parts)); }
 Term TermPool::Or(std::vector<Term> parts) { return Junction(TermKind::kOr, std::move(parts)); }
 

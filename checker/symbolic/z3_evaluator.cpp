@@ -7,7 +7,8 @@
 
 namespace kelpie::symbolic {
 
-std::optional<bool> ClosedEvaluator::Decide(const TermPool& pool, std::span<const Term> roots) {
+std::optional<bool> ClosedEvaluator::Decide(const TermPool& pool, std::span<const Term> terms) {
+  const std::span<const Term> roots = Conjuncts(pool, terms);
   const bool are_known = std::ranges::all_of(roots, [&pool](Term root) { return pool.node(root).is_known; });
   if (!are_known || !Collect(pool, roots)) return std::nullopt;
   const Shape& shape = FindShape(pool, roots);
@@ -15,7 +16,7 @@ std::optional<bool> ClosedEvaluator::Decide(const TermPool& pool, std::span<cons
   for (const Term term : terms_) {
     const TermNode& node = pool.node(term);
     if (!node.parts.empty()) continue;
-    const z3::expr value = node.is_bool ? context_.bool_val(node.known != 0) : context_.int_val(node.known);
+    const z3::expr value = node.is_bool ? context_.bool_val(node.known != 0) : Numeral(node.known);
     Z3_add_const_interp(context_, model_, *parameter++, value);
   }
   const z3::expr result = model_.eval(shape.formula, true);
@@ -25,6 +26,30 @@ std::optional<bool> ClosedEvaluator::Decide(const TermPool& pool, std::span<cons
   const bool is_expected_true = std::ranges::all_of(roots, [&pool](Term root) { return pool.is_true(root); });
   if (!(is_expected_true ? result.is_true() : result.is_false())) return std::nullopt;
   return result.is_true();
+}
+
+// A branch's condition is a chain of conjunctions, and Z3 is faster with one list. A conjunction is known although a
+// part may not be, so only those that hold are taken apart. The limit keeps shared parts from multiplying.
+std::span<const Term> ClosedEvaluator::Conjuncts(const TermPool& pool, std::span<const Term> terms) {
+  constexpr std::size_t kConjunctsMax = 256;
+  conjuncts_.assign(terms.begin(), terms.end());
+  for (std::size_t next = 0; next < conjuncts_.size() && conjuncts_.size() < kConjunctsMax;) {
+    const TermNode& node = pool.node(conjuncts_[next]);
+    if (node.kind != TermKind::kAnd || !pool.is_true(conjuncts_[next])) {
+      ++next;
+      continue;
+    }
+    conjuncts_[next] = node.parts.front();
+    conjuncts_.insert(conjuncts_.end(), node.parts.begin() + 1, node.parts.end());
+  }
+  std::erase(conjuncts_, pool.True());
+  return conjuncts_;
+}
+
+const z3::expr& ClosedEvaluator::Numeral(std::int64_t number) {
+  if (const auto found = numerals_.find(number); found != numerals_.end()) return found->second;
+  if (numerals_.size() >= kNumeralsMax) numerals_.clear();
+  return numerals_.emplace(number, context_.int_val(number)).first->second;
 }
 
 bool ClosedEvaluator::Collect(const TermPool& pool, std::span<const Term> roots) {

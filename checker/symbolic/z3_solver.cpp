@@ -6,6 +6,7 @@
 #include <system_error>
 #include <unordered_map>
 #include <unordered_set>
+#include <utility>
 
 #include "checker/symbolic/query_watchdog.h"
 #include "checker/symbolic/solver.h"
@@ -45,17 +46,17 @@ class Z3Solver final : public Solver {
     // Z3's procedure for nonlinear reals does not count its work in resource units.
     params.set("smt.arith.nl.nra", false);
     solver_.set(params);
-    solver_.push();  // so that the first use is as all others
   }
 
+  // Requires: this comes before any other call. The first push makes Z3's solver, which closed queries never need.
   void Restart(const TermPool& pool) override {
+    if (!std::exchange(is_started_, true)) solver_.push();  // so that the first use is as all others
     solver_.pop(static_cast<unsigned>(levels_.size()) + 1);
     solver_.push();
     pool_ = &pool;
     translated_.clear();
     literals_.clear();
     levels_.clear();
-    held_count_ = 0;
     asserted_.clear();
     is_asserted_.clear();
     core_.clear();
@@ -66,12 +67,11 @@ class Z3Solver final : public Solver {
 
   void Push() override {
     solver_.push();
-    levels_.push_back({held_count_, asserted_.size()});
+    levels_.push_back(asserted_.size());
   }
   void Pop() override {
     solver_.pop();
-    held_count_ = levels_.back().held_count;
-    while (asserted_.size() > levels_.back().asserted_count) {
+    while (asserted_.size() > levels_.back()) {
       is_asserted_.erase(asserted_.back());
       asserted_.pop_back();
     }
@@ -104,8 +104,9 @@ class Z3Solver final : public Solver {
       Assignment values;
       values.small.resize(pool_->unknowns().size());
       for (std::size_t i = 0; i < values.small.size(); ++i) {
+        values.small[i] = pool_->known(pool_->unknowns()[i]);
         const auto known = translated_.find(pool_->unknowns()[i].index);
-        if (known == translated_.end()) continue;
+        if (values.small[i] || known == translated_.end()) continue;
         const z3::expr value = model.eval(known->second, true);
         std::int64_t number = 0;
         if (value.is_bool()) {
@@ -137,7 +138,6 @@ class Z3Solver final : public Solver {
     // Z3 4.13 can say "incomplete" when a nonlinear query runs out of resources, so these are counted too.
     std::optional<unsigned> units_before;
     try {
-      HoldLifted();
       z3::expr_vector literals(context_);
       std::unordered_map<unsigned, std::size_t> position;
       for (std::size_t i = 0; i < assumptions.size(); ++i) {
@@ -180,22 +180,6 @@ class Z3Solver final : public Solver {
       return static_cast<unsigned>(static_cast<std::uint64_t>(statistics.double_value(i)));
     }
     return 0;
-  }
-
-  struct Level {
-    std::size_t held_count = 0;
-    std::size_t asserted_count = 0;
-  };
-
-  // Asserted when the solver is asked, not when it was made: the pool grows in between. A level
-  // that is left takes its own along; then they are asserted again.
-  void HoldLifted() {
-    for (; held_count_ < pool_->lifted().size(); ++held_count_) {
-      const Term unknown = pool_->lifted()[held_count_];
-      const TermNode& node = pool_->node(unknown);
-      const z3::expr leaf = Translate(unknown);
-      solver_.add(node.is_bool ? (node.known != 0 ? leaf : !leaf) : leaf == context_.int_val(node.known));
-    }
   }
 
   // Assumptions of Z3 are literals: a new one stands for each formula.
@@ -257,8 +241,11 @@ class Z3Solver final : public Solver {
       case TermKind::kBoolConstant: return context_.bool_val(node.value != 0);
       case TermKind::kIntConstant: return context_.int_val(node.value);
       case TermKind::kBigConstant: return context_.int_val(pool_->DigitsOf(node).c_str());
-      case TermKind::kBoolUnknown: return context_.bool_const(UniqueName(node).c_str());
-      case TermKind::kIntUnknown: return context_.int_const(UniqueName(node).c_str());
+      // A lifted unknown is its value, so that Z3 computes with it and does not search for it.
+      case TermKind::kBoolUnknown:
+        return node.is_known ? context_.bool_val(node.known != 0) : context_.bool_const(UniqueName(node).c_str());
+      case TermKind::kIntUnknown:
+        return node.is_known ? context_.int_val(node.known) : context_.int_const(UniqueName(node).c_str());
       default: return ApplyOperator(node.kind, Parts(node));
     }
   }
@@ -276,13 +263,13 @@ class Z3Solver final : public Solver {
   z3::solver solver_;
   std::unordered_map<std::uint32_t, z3::expr> translated_;
   std::unordered_map<std::uint32_t, z3::expr> literals_;
-  std::vector<Level> levels_;
-  std::size_t held_count_ = 0;           // lifted unknowns asserted so far
+  std::vector<std::size_t> levels_;      // the size of `asserted_` at each Push
   std::vector<std::uint32_t> asserted_;  // terms whose literals imply them
   std::unordered_set<std::uint32_t> is_asserted_;
   std::vector<std::size_t> core_;
   std::string reason_;
   StopCause cause_ = StopCause::kUndecided;
+  bool is_started_ = false;
   bool is_nonlinear_ = false;  // some term since the last restart is
   std::string failure_;  // of a term that could not be asserted: no answer can be trusted
 };

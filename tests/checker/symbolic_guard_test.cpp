@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "checker/eval/work_limit.h"
 #include "checker/refine/solver/guards.h"
 #include "tests/checker/symbolic_random.h"
 #include "tests/checker/symbolic_support.h"
@@ -22,12 +23,12 @@ bool Has(const std::vector<State>& states, const State& state) {
 
 // One spec with both engines.
 struct Engines {
-  explicit Engines(const std::string& body, GuardLimits limits = {}, std::optional<Opcode> fault = {}) {
+  explicit Engines(const std::string& body, GuardLimits limits = {}, std::optional<Opcode> fault = {},
+                   eval::EvalOptions options = {}) {
     std::string why;
     program = folder.Load(kHead + body + "\n====\n", kConfig, &why);
     EXPECT_TRUE(program) << why;
     if (!program) return;
-    eval::EvalOptions options;
     options.planted_fault = fault;
     concrete = std::make_unique<eval::Evaluator>(program, eval::ConstantValues{}, options);
     solver = std::make_unique<GuardSolver>(program, eval::ConstantValues{}, *concrete, options.limits, limits, counts);
@@ -73,6 +74,86 @@ std::vector<std::int64_t> FirstOf(const GuardAnswer& answer) {
   for (const FoundStep& step : answer.steps) values.push_back(step.next[0].as_int());
   std::sort(values.begin(), values.end());
   return values;
+}
+
+// --- large loops
+
+constexpr std::int64_t kLogSize = 300;
+
+// x, a log of records, and a sequence of numbers.
+std::string LogSpec(const std::string& guard) {
+  return R"(VARIABLES x, log, numbers
+Init == x = 0 /\ log = <<>> /\ numbers = <<>>
+Range(s) == {s[i] : i \in 1..Len(s)}
+Entry(k) == [key |-> k]
+Knows(entry) == \E known \in Range(log) : known.key = entry.key
+Next == /\ )" +
+         guard + R"(
+        /\ x' = x /\ log' = Append(Tail(log), Entry(Head(log).key + Len(log))) /\ UNCHANGED numbers)";
+}
+
+State LogState() {
+  std::vector<Value> entries;
+  std::vector<Value> numbers;
+  for (std::int64_t key = 1; key <= kLogSize; ++key) {
+    entries.push_back(Value::Function(Value::SetFromSorted({Value::String("key")}), {Value::Int(key)}));
+    numbers.push_back(Value::Int(key));
+  }
+  return {Value::Int(3), Value::Sequence(entries), Value::Sequence(numbers)};
+}
+
+// Without caches the symbolic evaluator runs every loop itself.
+TEST(Guards, GiveLargeLoopsAwayWithTheSameStepsErrorsAndQueries) {
+  for (const char* guard : {
+           R"(Knows(Entry(3)))",
+           R"(Knows(Entry(x)))",
+           R"(\E k \in {2, 303} : ~Knows(Entry(k)))",
+           R"(Entry(4) \in Range(SubSeq(log, 1, 200)))",
+           R"(7 \in Range(numbers))",
+           R"(\A i \in 1..Len(log) : log[i].key < 304)",
+           R"(\A e \in Range(log) : e.key # x + 300)",
+           R"(LET last == x + 301 IN \A e \in Range(log) : e.key # last)",
+           R"(Cardinality({e \in Range(log) : e.key < 5}) > 0)",
+           R"(\A e \in Range(log) : \A d \in {1, 2} : 10 \div (e.key - 302 - d) < 20)",
+       }) {
+    SCOPED_TRACE(guard);
+    Engines given(LogSpec(guard), {}, {}, eval::AlongBehaviors({}));
+    Engines own(LogSpec(guard), {}, {}, {.use_caches = false});
+    State state = LogState();
+    for (int step = 0; step < 8; ++step) {
+      const GuardAnswer answer = given.Solve(state);
+      const GuardAnswer expected = own.Solve(state);
+      ASSERT_FALSE(answer.disagreement || answer.incomplete);
+      ASSERT_EQ(answer.error.has_value(), expected.error.has_value());
+      ASSERT_EQ(answer.steps.size(), expected.steps.size());
+      ASSERT_EQ(given.counts.queries, own.counts.queries);
+      if (answer.steps.empty()) {
+        EXPECT_GT(step, 0);
+        break;
+      }
+      ASSERT_TRUE(eval::SameState(answer.steps[0].next, expected.steps[0].next));
+      state = answer.steps[0].next;
+    }
+  }
+}
+
+TEST(Guards, SpendOnALargeLoopWhatTheStepChanges) {
+  Engines engines(LogSpec("Knows(Entry(250))"), {}, {}, eval::AlongBehaviors({}));
+  State state = LogState();
+  for (int step = 0; step < 20; ++step) {
+    // In an optional search, the symbolic evaluator counts its own work too.
+    engines.counts.queries_max = UINT32_MAX;
+    const eval::WorkLimit limit(step < 5 ? 1'000'000 : kLogSize);
+    const GuardAnswer answer = engines.Solve(state);
+    ASSERT_EQ(answer.steps.size(), 1U) << step;
+    state = answer.steps[0].next;
+  }
+}
+
+TEST(Guards, NoticeAWrongEvaluatorInALargeLoop) {
+  const std::string spec = LogSpec(R"(\A e \in Range(log) : e.key >= 1)");
+  EXPECT_FALSE(Engines(spec).Solve(LogState()).disagreement);
+  EXPECT_TRUE(Engines(spec, {}, Opcode::kGreaterEqual).Solve(LogState()).disagreement);
 }
 
 // --- what enumeration cannot do
