@@ -1,23 +1,62 @@
 #include "impl/torture/backlog.h"
 
+#include <algorithm>
+#include <cstddef>
+#include <future>
+#include <vector>
+
 namespace kelpie::torture {
 namespace {
 
-constexpr const char* kBacklogCounter = "backlog";
-constexpr std::uint64_t kBacklogClients = 4;
+constexpr std::size_t kBacklogCounters = 4;
+constexpr std::size_t kClientsPerCounter = 4;
+// Each batch gets the whole of --wait-ms, so that a slow machine does not count as a stalled node.
+constexpr std::uint64_t kBatchCallsPerClient = 25;
 
 }  // namespace
 
+Backlog::Backlog(LocalCluster& cluster, CallBook& book) : cluster_(cluster) {
+  // A log that opens again drops the calls that wait, so an attempt is short.
+  const std::int64_t timeout_ms = cluster.options().ttl_ms / 4;
+  for (std::size_t index = 0; index < kBacklogCounters * kClientsPerCounter; ++index) {
+    clients_.push_back({.caller = Caller(cluster, book, Caller::kAlternating, timeout_ms),
+                        .name = "nemesis" + std::to_string(index % kClientsPerCounter),
+                        .counter = "backlog" + std::to_string(index / kClientsPerCounter)});
+  }
+}
+
+bool Backlog::Offer(Client& client, const std::string& node) {
+  const machines::ClientCall call{client.counter, client.name, client.accepted_count + 1, "add", true};
+  client.is_open = client.caller.Call(node, call).outcome != service::Outcome::kAccepted;
+  if (!client.is_open) ++client.accepted_count;
+  return !client.is_open;
+}
+
 bool Backlog::Offer(const std::string& node) {
-  const std::string name = "nemesis" + std::to_string(accepted_count_ % kBacklogClients);
-  const machines::ClientCall call{kBacklogCounter, name, accepted_count_ / kBacklogClients + 1, "add", true};
-  is_open_ = caller_.Call(node, call).outcome != service::Outcome::kAccepted;
-  if (!is_open_) ++accepted_count_;
-  return !is_open_;
+  const bool is_accepted = Offer(clients_[turn_ % kClientsPerCounter], node);
+  if (is_accepted) ++turn_;
+  return is_accepted;
 }
 
 void Backlog::Accept(const std::string& node, std::uint64_t count) {
   for (; count > 0; --count) cluster_.Await(node + " to accept a call", [&] { return Offer(node); });
+}
+
+void Backlog::AcceptConcurrently(const std::string& node, std::uint64_t count) {
+  for (std::uint64_t done = 0; done < count; done += kBatchCallsPerClient * clients_.size()) {
+    std::vector<std::uint64_t> missing(clients_.size(), kBatchCallsPerClient);
+    cluster_.Await(node + " to accept a batch of calls", [&] {
+      std::vector<std::future<void>> senders;
+      senders.reserve(clients_.size());
+      for (std::size_t index = 0; index < clients_.size(); ++index) {
+        senders.push_back(std::async(std::launch::async, [&, index] {
+          while (missing[index] > 0 && Offer(clients_[index], node)) --missing[index];
+        }));
+      }
+      for (std::future<void>& sender : senders) sender.get();
+      return std::ranges::max(missing) == 0;
+    });
+  }
 }
 
 void Backlog::AwaitReplay(const std::string& node) {
@@ -26,16 +65,30 @@ void Backlog::AwaitReplay(const std::string& node) {
 
 void Backlog::Verify(const std::string& node) {
   AwaitReplay(node);
+  for (std::size_t index = 0; index < clients_.size(); index += kClientsPerCounter)
+    VerifyCounter(node, clients_[index].counter);
+}
+
+void Backlog::VerifyCounter(const std::string& node, const std::string& counter) {
+  std::uint64_t accepted_count = 0;
+  std::uint64_t open_count = 0;
+  for (const Client& client : clients_) {
+    if (client.counter != counter) continue;
+    accepted_count += client.accepted_count;
+    open_count += client.is_open ? 1 : 0;
+  }
+  if (accepted_count + open_count == 0) return;
   std::string count;
   cluster_.Await(node + " to answer a read", [&] {
-    const service::Reply reply = caller_.Call(node, ReadOf(kBacklogCounter));
+    const service::Reply reply = clients_.front().caller.Call(node, ReadOf(counter));
     count = reply.text;
     return reply.outcome == service::Outcome::kCommitted;
   });
-  const bool is_right =
-      count == std::to_string(accepted_count_) || (is_open_ && count == std::to_string(accepted_count_ + 1));
-  if (is_right || !anomaly_.empty()) return;
-  anomaly_ = std::string(kBacklogCounter) + ": " + std::to_string(accepted_count_) +
+  for (std::uint64_t executed = 0; executed <= open_count; ++executed) {
+    if (count == std::to_string(accepted_count + executed)) return;
+  }
+  if (!anomaly_.empty()) return;
+  anomaly_ = counter + ": " + std::to_string(accepted_count) +
              " calls were accepted during outages, and the count is " + count;
 }
 

@@ -4,11 +4,12 @@
 //   backlog.Accept("n2", 300);   // stop the node, and start it again
 //   backlog.Verify("n2");
 //
-// Nothing else calls their counter, so its count must equal the calls that were accepted. The functions throw what
+// Nothing else calls their counters, so each count must equal the calls that were accepted. The functions throw what
 // LocalCluster::Await throws.
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <string>
 
 #include "impl/torture/caller.h"
@@ -18,26 +19,38 @@ namespace kelpie::torture {
 
 class Backlog {
  public:
-  // A log that opens again drops the calls that wait, so an attempt is short. Requires: both outlive this.
-  Backlog(LocalCluster& cluster, CallBook& book)
-      : cluster_(cluster), caller_(cluster, book, Caller::kAlternating, cluster.options().ttl_ms / 4) {}
+  // Requires: both outlive this.
+  Backlog(LocalCluster& cluster, CallBook& book);
 
   // Makes one attempt of the next call, and returns whether the node accepted it.
   bool Offer(const std::string& node);
   void Accept(const std::string& node, std::uint64_t count);
+  // The same from all clients at once, so that their calls share the log's syncs. It rounds `count` up to a multiple of
+  // 400.
+  void AcceptConcurrently(const std::string& node, std::uint64_t count);
   // Waits until the node's process has drained its log.
   void AwaitReplay(const std::string& node);
-  // Does that, and reads the count.
+  // Does that, and reads the counts.
   void Verify(const std::string& node);
 
   // How a count differed from the accepted calls. Empty: none did.
   [[nodiscard]] const std::string& anomaly() const { return anomaly_; }
 
  private:
+  struct Client {
+    Caller caller;
+    std::string name;
+    std::string counter;
+    std::uint64_t accepted_count = 0;
+    bool is_open = false;  // the next call may have been logged
+  };
+
+  static bool Offer(Client& client, const std::string& node);
+  void VerifyCounter(const std::string& node, const std::string& counter);
+
   LocalCluster& cluster_;
-  Caller caller_;
-  std::uint64_t accepted_count_ = 0;
-  bool is_open_ = false;  // the next call may have been logged
+  std::deque<Client> clients_;  // those of one counter are adjacent
+  std::uint64_t turn_ = 0;      // counts the single calls that were accepted
   std::string anomaly_;
 };
 

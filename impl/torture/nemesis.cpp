@@ -117,9 +117,9 @@ bool Nemesis::KillWithBacklog() {
 }
 
 bool Nemesis::AcceptInOutage() {
-  constexpr std::uint64_t kCalls = 300;
+  constexpr std::uint64_t kCalls = 8000;
   const std::string victim = PrepareBacklog();
-  backlog_.Accept(victim, kCalls);
+  backlog_.AcceptConcurrently(victim, kCalls);
   cluster_.Stop(victim);
   const bool was_cut_off = cluster_.SetFault(victim, {}) > 0;
   cluster_.Start(victim);

@@ -382,7 +382,7 @@ tortured() {
   expect 0 '"verdict":"passed","trace":"conforms"' torture --store "$1" --minutes 0 --wait-ms 120000 --out run --json
   [ "$(grep -oE '"with_evidence":[1-9]' output | wc -l)" = "$2" ] || fail "a fault left no evidence"
   at_least committed 60
-  at_least accepted 5
+  at_least accepted 8000
   at_least tool_effects 3
   at_least takeovers 1
   at_least migrations 1
