@@ -23,6 +23,7 @@ seeds=300 rounds=2 first=$((RANDOM * 32768 + RANDOM)) out=out
 batch=24          # runs that are kept, for coverage
 early=40          # runs before the torture; they find most bugs sooner
 steerings_max=12  # then the coverage is inconclusive
+with_z3=(--guards both --spec KelpieLease --spec KelpieClusterMembership --spec KelpieWAL)
 while [ $# -gt 0 ]; do
   case $1 in
     -h | --help) usage; exit 0 ;;
@@ -74,6 +75,11 @@ simulate() {
   if [ "$checked" != 0 ]; then
     show_failure "$run" "$report"
     end_for "$checked" "the simulated run $run" "$replay"
+  fi
+  kelpie check "$run" "${with_z3[@]}" --repairs 0 >"$report" 2>&1 || checked=$?
+  if [ "$checked" != 0 ]; then
+    cat "$report"
+    end_for "$checked" "the simulated run $run with Z3" "$replay ${with_z3[*]}"
   fi
   [ "$made" = 0 ] || fail 4 "a simulated node failed; replay: $replay"
   [ "$1" -lt "$batch" ] || rm -r "$run"

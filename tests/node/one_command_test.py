@@ -10,17 +10,19 @@ BIN = Path(os.environ["KELPIE_BIN"])
 SCRIPT = Path(__file__).resolve().parents[2] / "examples/node-checks/check.sh"
 COMMAND = f"""#!/bin/sh
 if [ "$1" = simulate ]; then shift; exec '{BIN}/kelpie-simulate' "$@" $PLANTED; fi
+case "$*" in *"--guards both"*) [ -z "$DISAGREES" ] || exit 70 ;; esac
 exec '{BIN}/kelpie-checker' "$@"
 """
 
 
 class OneCommandTest(unittest.TestCase):
-    def run_script(self, planted, *options):
+    def run_script(self, planted, *options, disagrees=""):
         with tempfile.TemporaryDirectory() as folder:
             command = Path(folder, "kelpie")
             command.write_text(COMMAND)
             command.chmod(0o755)
-            environment = {**os.environ, "PATH": f"{folder}:{os.environ['PATH']}", "PLANTED": planted}
+            environment = {**os.environ, "PATH": f"{folder}:{os.environ['PATH']}", "PLANTED": planted,
+                           "DISAGREES": disagrees}
             return subprocess.run([SCRIPT, "--rounds", "0", "--first-seed", "1", *options], cwd=folder, text=True,
                                   capture_output=True, env=environment)
 
@@ -30,6 +32,12 @@ class OneCommandTest(unittest.TestCase):
         self.assertIn("What the clients saw: Two calls got the same count", done.stdout)
         self.assertNotIn("conforms to", done.stdout)
         self.assertRegex(done.stderr, "a specification rejects .*; replay: kelpie simulate --system node --seed")
+
+    def test_a_disagreement_with_z3_ends_it(self):
+        self.assertEqual(self.run_script("", "--seeds", "1").returncode, 0)
+        done = self.run_script("", "--seeds", "1", disagrees="yes")
+        self.assertEqual(done.returncode, 4, done.stdout + done.stderr)
+        self.assertRegex(done.stderr, "with Z3 failed with exit code 70; replay: .* --guards both --spec KelpieLease")
 
     def test_a_simulator_that_fails_is_no_violation(self):
         self.assertEqual(self.run_script("--bug none_such").returncode, 4)
