@@ -65,7 +65,7 @@ if(TARGET kelpie-node)
   add_executable(node_bench node_bench.cpp)
   target_link_libraries(node_bench PRIVATE kelpie_impl_torture kelpie_places kelpie_warnings benchmark::benchmark
     ${ROCKSDB_LIBRARY})
-  add_dependencies(node_bench kelpie-node kelpie-checker)
+  add_dependencies(node_bench kelpie-node kelpie-checker kelpie-simulate)
   kelpie_bench_smoke(node_bench)
 endif()
 add_test(NAME scaling_smoke

@@ -11,6 +11,7 @@
 #include <functional>
 #include <iostream>
 #include <memory>
+#include <optional>
 #include <string>
 #include <thread>
 #include <vector>
@@ -18,6 +19,8 @@
 #include "bench/support.h"
 #include "impl/etcd/etcd_store.h"
 #include "impl/server/cluster_client.h"
+#include "impl/server/verbs.h"
+#include "impl/service/client_recorder.h"
 #include "impl/torture/local_cluster.h"
 
 namespace kelpie {
@@ -275,7 +278,7 @@ void TakeOver(benchmark::State& state, std::size_t actors) {
 }
 
 // Runs a program of this build, which must succeed. Returns its CPU seconds.
-double RunProgram(BenchCluster& cluster, std::vector<std::string> command) {
+double RunProgram(const std::string& folder, std::vector<std::string> command) {
   const auto children_seconds = [] {
     rusage usage{};
     getrusage(RUSAGE_CHILDREN, &usage);
@@ -284,8 +287,9 @@ double RunProgram(BenchCluster& cluster, std::vector<std::string> command) {
   };
   const double before = children_seconds();
   command.front() = OwnProgram().parent_path() / command.front();
-  torture::ChildProcess process(command, cluster->options().folder + "/" + command[1] + ".txt");
-  bench::Require(process.Wait() == 0, command[1] + " has failed");
+  static std::size_t runs = 0;
+  torture::ChildProcess process(command, folder + "/output" + std::to_string(++runs) + ".txt");
+  bench::Require(process.Wait() == 0, command.front() + " has failed");
   return children_seconds() - before;
 }
 
@@ -304,11 +308,10 @@ CheckCost CostOfCheck(std::size_t count, bool is_each_new, const std::vector<std
   cluster->Stop("n1");
   const std::string folder = cluster->options().folder;
   const std::string trace = folder + "/trace";
-  cost.project =
-      RunProgram(cluster, {"kelpie-node", "project", folder + "/records", "--format=ktrace", "--out", trace});
+  cost.project = RunProgram(folder, {"kelpie-node", "project", folder + "/records", "--format=ktrace", "--out", trace});
   std::vector<std::string> check = {"kelpie-checker", "check", trace};
   check.insert(check.end(), check_options.begin(), check_options.end());
-  cost.check = RunProgram(cluster, check);
+  cost.check = RunProgram(folder, check);
   return cost;
 }
 
@@ -333,6 +336,73 @@ void CheckActors(benchmark::State& state, std::size_t actors) {
   }
 }
 
+// Has the second node accept `count` calls in rounds, and waits after each until they are executed. With `has_outage`
+// the store is down while it accepts. Returns the CPU seconds for each event of the check with all specifications.
+double CostOfLoggedCalls(std::size_t count, std::size_t round_size, bool has_outage) {
+  constexpr std::size_t kActors = 20;
+  BenchCluster cluster({"n1", "n2"}, false, 6000, true);
+  const std::string address = cluster->ClientAddress("n2");
+  server::ClusterClient reader(address);
+  for (std::size_t done = 0; done < count; done += round_size) {
+    bench::Require(!has_outage || cluster->Kill("n1"), "the node did not die");
+    std::size_t next = done;
+    Pipeline(address, kActors, round_size, [&](const std::string& reply) {
+      const std::optional<wire::Envelope> answer = reply.empty() ? std::nullopt : std::optional(*wire::Decode(reply));
+      const bool is_retry =
+          answer && std::get<machines::CallResult>(answer->body).outcome != machines::CallOutcome::kAccepted;
+      const std::size_t index = is_retry ? answer->request : next++;
+      const machines::ClientCall call{"a" + std::to_string(index % kActors), "c", 1 + index / kActors, "add", true};
+      return NextRequest{wire::Encode({cluster.id(), index, call}), is_retry};
+    });
+    if (has_outage) cluster->Start("n1");
+    for (std::size_t actor = 0; actor < kActors; ++actor) {
+      cluster->Await("the backlog to drain", [&] {
+        return reader.Call(service::ReadOf("a" + std::to_string(actor)), NowMs() + kHangMs).text ==
+               std::to_string((done + round_size) / kActors);
+      });
+    }
+  }
+  cluster->Stop("n2");
+  cluster->Stop("n1");
+  const std::string folder = cluster->options().folder;
+  const auto events =
+      server::ProjectRecords({.records = folder + "/records", .out = folder + "/trace", .is_json_lines = false});
+  bench::Require(events.has_value(), "the records give no trace");
+  return RunProgram(folder, {"kelpie-checker", "check", folder + "/trace", "--jobs=1"}) / static_cast<double>(*events);
+}
+
+// The ratio is the cost of an event with a backlog of `count` calls, to that with backlogs of at most 200.
+void CheckBacklog(benchmark::State& state, std::size_t count) {
+  for (auto _ : state) {
+    const double without = CostOfLoggedCalls(count, 200, false);
+    const double with = CostOfLoggedCalls(count, count, true);
+    state.SetIterationTime(with);
+    state.counters["ratio"] = with / without;
+  }
+}
+
+// The ratio is the CPU time of checking a simulated run with `--guards both`, to that with the evaluator alone.
+void CheckGuards(benchmark::State& state, std::size_t steps) {
+  const bench::Folder folder;
+  const std::string run = folder.Path("run");
+  RunProgram(folder.Path(""), {"kelpie-simulate", "--system=node", "--seed=9", "--format=ktrace", "--out", run,
+                               "--steps", std::to_string(steps)});
+  std::vector<std::string> check = {"kelpie-checker", "check", run, "--jobs=1"};
+  for (const char* spec : {"KelpieLease", "KelpieClusterMembership", "KelpieWAL"})
+    check.insert(check.end(), {"--spec", spec});
+  std::vector<std::string> both = check;
+  both.emplace_back("--guards=both");
+  double evaluator_seconds = 0;
+  double both_seconds = 0;
+  for (auto _ : state) {
+    evaluator_seconds += RunProgram(folder.Path(""), check);
+    const double seconds = RunProgram(folder.Path(""), both);
+    state.SetIterationTime(seconds);
+    both_seconds += seconds;
+  }
+  state.counters["ratio"] = both_seconds / evaluator_seconds;
+}
+
 void Once(benchmark::internal::Benchmark* benchmark) {
   benchmark->Iterations(1)->UseManualTime()->Unit(benchmark::kMillisecond);
 }
@@ -354,6 +424,11 @@ BENCHMARK_CAPTURE(CheckCalls, tiny, 128)->Apply(Once);
 BENCHMARK_CAPTURE(CheckCalls, 64_actors, 16'000)->Apply(Once);
 BENCHMARK_CAPTURE(CheckActors, tiny, 64)->Apply(Once);
 BENCHMARK_CAPTURE(CheckActors, 1000, 1000)->Apply(Once);
+BENCHMARK_CAPTURE(CheckBacklog, tiny, 200)->Apply(Once);
+BENCHMARK_CAPTURE(CheckBacklog, 20000, 20'000)->Apply(Once);
+BENCHMARK_CAPTURE(CheckGuards, tiny, 200)->Apply(Once);
+BENCHMARK_CAPTURE(CheckGuards, 4000, 4000)->Apply(Once);
+BENCHMARK_CAPTURE(CheckGuards, 40000, 40'000)->Apply(Once);
 
 }  // namespace
 }  // namespace kelpie
