@@ -63,12 +63,13 @@ class Figures:
         print_header("a run of the whole node", "events", "Z3's queries", "evaluator (s)", "with Z3 (s)", "ratio")
         runs = {}
         for steps in (self.size(4_000), self.size(40_000)):
-            self.once("kelpie-simulate", "--system", "node", "--steps", steps, "--format", "ktrace", "--out", steps)
+            self.once("kelpie-simulate", "--system", "node", "--seed", 9, "--steps", steps, "--format", "ktrace",
+                      "--out", steps)
             runs[str(steps)] = f"{steps:,} simulated steps"
         if not self.is_tiny:
             self.once("kelpie-node", "torture", "--minutes", 0, "--out", "torture")
             runs["torture/trace"] = "one round of `torture`"
-        specs = ["--spec", "KelpieLease", "--spec", "KelpieClusterMembership", "--spec", "KelpieWAL"]
+        specs = ["--jobs", "1", "--spec", "KelpieLease", "--spec", "KelpieClusterMembership", "--spec", "KelpieWAL"]
         for folder, text in runs.items():
             alone, _ = self.checker("check", folder, *specs)
             both, report = self.checker("check", folder, *specs, "--guards", "both")
