@@ -73,8 +73,8 @@ std::optional<std::vector<Value>> FindWanted(Interpreter& in, const IndexPlan& p
 }
 
 // Of the first test that compares integers. Nothing: no element reaches one.
-std::optional<ElementIndex::Range> RangeOf(const Interpreter& in, const IndexPlan& plan,
-                                           std::span<const Value> wanted) {
+std::optional<ElementIndex::Range> PassingRange(const Interpreter& in, const IndexPlan& plan,
+                                                std::span<const Value> wanted) {
   const auto test = std::ranges::find_if(plan.tests, IsSorting);
   const auto column =
       static_cast<std::size_t>(std::count_if(plan.tests.begin(), test, std::mem_fn(&ElementTest::has_key)));
@@ -208,7 +208,7 @@ void SelectElements(Interpreter& in, const Loop& loop, LoopElements& elements, V
   const std::optional<std::vector<Value>> wanted = FindWanted(in, plan, f);
   const auto index = wanted ? FollowIndex(in, loop, plan, elements, f, false) : nullptr;
   if (!index) return;
-  const std::optional<ElementIndex::Range> range = RangeOf(in, plan, *wanted);
+  const std::optional<ElementIndex::Range> range = PassingRange(in, plan, *wanted);
   std::optional<Value> selected = index->Select(*wanted, range ? &*range : nullptr);
   if (!selected) return;
   // A loop that visits all of a large group follows a range better than a set of positions.
