@@ -1,9 +1,32 @@
 // Branches on unknowns: decisions, paths, what is merged and what is not; errors under conditions.
 #include <algorithm>
 
+#include "checker/eval/work_limit.h"
 #include "checker/symbolic/sym_evaluator.h"
 
 namespace kelpie::symbolic {
+
+namespace {
+
+// A query with thousands of terms, as for an unknown key of a large table, takes quadratic time.
+std::uint64_t WorkOfLargeQuery(const TermPool& pool, std::vector<Term> pending) {
+  constexpr std::uint64_t kCheapTerms = 1'000;
+  constexpr std::uint64_t kPairsPerUnit = 48;
+  if (pool.size() <= kCheapTerms) return 0;
+  std::vector<bool> is_seen(pool.size());
+  std::uint64_t count = 0;
+  while (!pending.empty()) {
+    const Term term = pending.back();
+    pending.pop_back();
+    if (is_seen[term.index]) continue;
+    is_seen[term.index] = true;
+    ++count;
+    pending.insert(pending.end(), pool.node(term).parts.begin(), pool.node(term).parts.end());
+  }
+  return count <= kCheapTerms ? 0 : count * (count - kCheapTerms) / kPairsPerUnit;
+}
+
+}  // namespace
 
 void SymEvaluator::Fail(ErrorKind kind, std::string message, const Span& span) const {
   throw Failure{EvalError{kind, std::move(message), span, "", {}}};
@@ -50,6 +73,7 @@ bool SymEvaluator::IsFeasible(const std::vector<Term>& all) {
   }
   is_pruner_ready_ = true;
   if (is_out_of_queries() || !MayQuery()) return true;
+  if (counts_.queries_max && !eval::WorkLimit::TrySpend(WorkOfLargeQuery(*pool_, terms))) return true;
   const Answer answer = pruner_->Check("path", terms);
   if (counts_.queries_max && answer == Answer::kUnknown) counts_.queries_max = counts_.queries;
   return answer != Answer::kUnsat;
