@@ -45,7 +45,8 @@ class Clocks(LogTest):
 
     def test_a_year_behind_the_time_is_read(self) -> None:
         self.write(mapping(log_fields=BY_STAMPS))
-        for stamp in ("[%a %b %d %H:%M:%S.MS000 %Y]", "%a %b %e %H:%M:%S %Y", "%a %b %e %H:%M:%S UTC %Y"):
+        for stamp in ("[%a %b %d %H:%M:%S.MS000 %Y]", "%a %b %e %H:%M:%S %Y", "%a %b %e %H:%M:%S UTC %Y",
+                      "%a %b %e %H:%M:%S CET %Y", "%a %b %e %H:%M:%S ChST %Y", "%a %d %b %H:%M:%S AEDT %Y"):
             ann = stamped([1, 15 * HOUR + 4], form=stamp + " op=OP who=WHO")
             self.expect(0, {"ann.log": ann, "bob.log": stamped([15 * HOUR + 6, 15 * HOUR + 8], GOOD[2:], MILLIS)})
             self.expect(1, {"ann.log": ann, "bob.log": stamped([15 * HOUR + 2, 15 * HOUR + 8], GOOD[2:], MILLIS)})

@@ -478,6 +478,8 @@ Seen FieldsThatNeed(std::string_view field) {
   return Bit(kEventFields, field) | (field == "node" ? kOfNode : 0);
 }
 
+bool IsEventField(std::string_view name) { return FindEventField(name) < kEventFields.size(); }
+
 Seen FieldsNamed(const std::vector<std::string>& names) {
   Seen fields = 0;
   for (const std::string& name : names) fields |= Bit(kEventFields, name);

@@ -42,6 +42,7 @@ struct ParsedLine {
 
 // A field of events, and those that have no meaning without it.
 [[nodiscard]] Seen FieldsThatNeed(std::string_view field);
+[[nodiscard]] bool IsEventField(std::string_view name);
 [[nodiscard]] Seen FieldsNamed(const std::vector<std::string>& names);
 [[nodiscard]] std::vector<std::string> NamesOfFields(Seen fields);
 

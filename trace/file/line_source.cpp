@@ -219,16 +219,23 @@ Result<bool> LineSource::ReadRecord() {
 bool LineSource::Parse(JsonFailure& failure) {
   const Record& record = records_.record();
   if (!options_.is_foreign) return ReadJsonLine(record.json, line_options_, line_, failure);
+  const bool reserves_names =
+      !options_.is_verbatim && record.form != Record::Form::kText && record.form != Record::Form::kNamed;
   if (record.has_values) {
     if (!ReadJsonFields("{}", options_.depth_max, line_, failure)) return false;
+    line_.fields = 0;
+    if (reserves_names && !NoteReservedFields()) return false;
     records_.TakeValues(line_.event.claims[0].args.named);
     return true;
   }
-  if (options_.is_verbatim || record.form == Record::Form::kText || record.form == Record::Form::kNamed)
-    return ReadJsonFields(record.json, options_.depth_max, line_, failure);
+  if (!reserves_names) return ReadJsonFields(record.json, options_.depth_max, line_, failure);
   LineOptions options = line_options_;
   if (record.translation != nullptr) options.own_fields |= FieldsNamed(record.translation->own_names);
-  if (!ReadJsonLine(record.json, options, line_, failure)) return false;
+  return ReadJsonLine(record.json, options, line_, failure) && NoteReservedFields();
+}
+
+// False if only some lines of the log name a node.
+bool LineSource::NoteReservedFields() {
   if (!may_disown() || line_.is_header) return true;
   const bool has_node = !line_.event.id.node.empty();
   if (!names_nodes_) names_nodes_ = has_node;

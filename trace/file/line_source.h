@@ -64,6 +64,7 @@ class LineSource final : public EventSource {
   // Parses the next record that is not skipped into line_. False at the end of the log.
   [[nodiscard]] Result<bool> ReadRecord();
   [[nodiscard]] bool Parse(JsonFailure& failure);
+  [[nodiscard]] bool NoteReservedFields();
   [[nodiscard]] bool SkipText();
   [[nodiscard]] Result<bool> NoteCut(Result<bool> found);
   // Completes an event that does not come from a line of Kelpie's own.

@@ -125,25 +125,26 @@ bool TraceInput::FoundScattered() const {
 }
 
 bool TraceInput::MustSortByTime(const std::vector<report::CheckCase>& cases) {
-  const auto goes_back = [](const report::CheckCase& c) {
+  if (!has_log_fields_ || !is_complete_file() || options_.checkpoint.is_wanted() || sorts_by_time_) return false;
+  const auto has_met_late_line = [](const report::CheckCase& c) {
     return c.result.bad_input && c.result.bad_input->code == trace::CodeOf(trace::ErrorKind::kTimeOrder);
   };
-  if (!has_log_fields_ || !is_complete_file() || options_.checkpoint.is_wanted() || sorts_by_time_) return false;
-  // Only a pass has seen every line.
-  const auto conforms = [](const report::CheckCase& c) { return c.result.verdict == refine::Verdict::kConforms; };
-  const auto violates = [](const report::CheckCase& c) { return c.result.verdict == refine::Verdict::kViolates; };
-  const trace::file::ReaderOptions& reader = reading_.lanes.reader;
-  const bool may_read_on = reader.envelope && MaySortByTime(reader) && std::ranges::none_of(cases, conforms) &&
-                           (is_scattered_ || is_corrected_) && !os::Interrupt::is_met() &&
-                           !refine::TimeLimit::IsReached(options_.budget.time_limit);
-  // Only sorted lines can be assigned to the processes that share a log.
-  const auto has_processes = [&] { return trace::file::HasProcessField(path(), reader, LazyStepTest()); };
-  // A check by entity has read every line.
-  sorts_by_time_ =
-      std::ranges::any_of(cases, goes_back) ||
-      (may_read_on && (is_scattered_ || reader.envelope->has_late_line) && GoesBackInTime(path(), reader)) ||
-      (may_read_on && !reader.envelope->names_node && std::ranges::any_of(cases, violates) && has_processes());
+  sorts_by_time_ = std::ranges::any_of(cases, has_met_late_line) || RestOfLogNeedsSorting(cases);
   return sorts_by_time_;
+}
+
+// A check that has not passed may have stopped before the line that shows the need.
+bool TraceInput::RestOfLogNeedsSorting(const std::vector<report::CheckCase>& cases) {
+  const auto has = [&](refine::Verdict verdict) {
+    return std::ranges::any_of(cases, [&](const report::CheckCase& c) { return c.result.verdict == verdict; });
+  };
+  const trace::file::ReaderOptions& reader = reading_.lanes.reader;
+  if (!MaySortByTime(reader) || has(refine::Verdict::kConforms) || !(is_scattered_ || is_corrected_)) return false;
+  if (os::Interrupt::is_met() || refine::TimeLimit::IsReached(options_.budget.time_limit)) return false;
+  if ((is_scattered_ || reader.envelope->has_late_line) && GoesBackInTime(path(), reader)) return true;
+  // Only sorted lines can be assigned to the processes that share a log.
+  return !reader.envelope->names_node && has(refine::Verdict::kViolates) &&
+         trace::file::HasProcessField(path(), reader, LazyStepTest());
 }
 
 // True once if states that were dropped early might decide one of the cases. Later checkers keep them.

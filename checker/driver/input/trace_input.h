@@ -113,6 +113,7 @@ class TraceInput {
   [[nodiscard]] trace::file::IsStep LazyStepTest();
   [[nodiscard]] bool FoundScattered() const;
   [[nodiscard]] bool MustSortByTime(const std::vector<report::CheckCase>& cases);
+  [[nodiscard]] bool RestOfLogNeedsSorting(const std::vector<report::CheckCase>& cases);
   [[nodiscard]] bool NeedsAllStates(const std::vector<report::CheckCase>& cases);
   [[nodiscard]] Failure LoadMappings();
   [[nodiscard]] Failure ChooseSpecs(Specs specs);

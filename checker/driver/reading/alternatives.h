@@ -24,7 +24,7 @@ struct Alternative {
   // Whether the verdict under `reading` says something about the case with that index. Null: it does.
   std::function<bool(std::size_t index, const refine::CheckResult& own, const refine::CheckResult& other)> counts = {};
   // Each order that the user's declaration allows is one of this reading, so a violation that counts is the result.
-  bool is_proof = false;
+  bool is_conclusive = false;
 };
 
 // Nothing if the log leaves no such choice, or if it cannot change a verdict of the attempt.

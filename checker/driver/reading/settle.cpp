@@ -132,7 +132,7 @@ class Settlement {
       refine::CheckResult& result = attempt.cases[i].result;
       const refine::CheckResult& other = Counterpart(others, i);
       if (!IsDecided(result) || (alternative.counts && !alternative.counts(i, result, other))) continue;
-      if (alternative.is_proof) {
+      if (alternative.is_conclusive) {
         attempt = RunEngine(engine_, alternative.reading, options_);
         return;
       }

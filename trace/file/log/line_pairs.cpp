@@ -67,12 +67,7 @@ bool IsJsonLiteral(std::string_view value) {
 bool IsSingleQuoted(std::string_view value) { return !value.empty() && SingleQuotedSize(value) == value.size(); }
 
 bool ReadPlainValue(std::string_view text, Value& value) {
-  if (IsJsonLiteral(text)) {
-    JsonCursor cursor(text, 1);
-    JsonValueReader reader(cursor, 1);
-    reader.set_foreign(true);
-    return reader.Read(value);
-  }
+  if (IsJsonLiteral(text)) return ReadJsonLiteral(text, value);
   const bool has_quotes = text.size() > 1 && text.starts_with('"') && text.ends_with('"');
   if (has_quotes || IsSingleQuoted(text)) text = text.substr(1, text.size() - 2);
   value.AssignText(ValueKind::kString, text);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "trace/file/json_cursor.h"
+#include "trace/file/json_value.h"
 #include "trace/file/json_write.h"
 #include "trace/file/log/utf16.h"
 #include "trace/value/event_names.h"
@@ -61,6 +62,13 @@ bool IsJsonNumber(std::string_view text) {
   if (std::ranges::adjacent_find(text, is_foreign) != text.end()) return false;
   JsonCursor cursor(text, 1);
   return cursor.Peek() == JsonCursor::Kind::kNumber && cursor.ReadNumber(text) && cursor.ExpectEnd();
+}
+
+bool ReadJsonLiteral(std::string_view text, Value& value) {
+  JsonCursor cursor(text, 1);
+  JsonValueReader reader(cursor, 1);
+  reader.set_foreign(true);
+  return reader.Read(value);
 }
 
 std::string_view TrimBlanks(std::string_view text) {

@@ -8,6 +8,8 @@
 #include <string>
 #include <string_view>
 
+#include "trace/value/value.h"
+
 namespace kelpie::trace::file {
 
 // Removes the escape sequences with which programs colour the text on a terminal (ECMA-48).
@@ -20,6 +22,8 @@ void AppendAsUtf8(std::string_view text, std::string& out);
 [[nodiscard]] std::string LogString(std::string_view text);
 
 [[nodiscard]] bool IsJsonNumber(std::string_view text);
+// Requires: the text is a number, true, false or null. False if no value can hold the number.
+[[nodiscard]] bool ReadJsonLiteral(std::string_view text, Value& value);
 [[nodiscard]] std::string_view TrimBlanks(std::string_view text);
 
 }  // namespace kelpie::trace::file

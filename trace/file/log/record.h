@@ -80,6 +80,10 @@ struct Translation {
     doubt = kind;
     warning = std::move(message);
   }
+  void FinishWithValues(Record& record) const {
+    record.has_values = true;
+    record.translation = this;
+  }
   void Finish(Record& record) {
     json = JoinFields(fields, ambiguous);
     record.json = json;

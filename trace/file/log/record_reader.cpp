@@ -330,10 +330,14 @@ Result<bool> RecordReader::NextRow() {
     }
     if (role == Table::Role::kData) {
       record_ = {.form = Record::Form::kNamed, .text = written_};
-      table_->Translate(row, translation_);
+      if (lines_.reads_pairs() && table_->ReadValues(row, translation_.values)) {
+        translation_.FinishWithValues(record_);
+      } else {
+        table_->Translate(row, translation_);
+        translation_.Finish(record_);
+      }
       table_->CheckBooleans(row, translation_);
       if (row.line_count > 1) table_->AddInnerRows(written_, translation_);
-      translation_.Finish(record_);
       return true;
     }
     Consume(row.width() == 0 ? &InputCounts::blank_bytes : &InputCounts::framing_bytes);

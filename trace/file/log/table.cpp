@@ -1,6 +1,7 @@
 #include "trace/file/log/table.h"
 
 #include <algorithm>
+#include <set>
 #include <span>
 #include <utility>
 
@@ -44,10 +45,23 @@ std::optional<bool> BooleanOfCell(const std::string& cell) {
   return lower == "true" || lower == "false" ? std::optional(lower == "true") : std::nullopt;
 }
 
-std::string CellValue(const std::string& cell, int depth_max, std::vector<std::string>& ambiguous) {
+// Empty if the cell is no number, Boolean or absent value.
+std::string_view LiteralOfCell(const std::string& cell) {
   if (cell.empty()) return "null";
   if (IsJsonNumber(cell)) return cell;
   if (const std::optional<bool> truth = BooleanOfCell(cell)) return *truth ? "true" : "false";
+  return {};
+}
+
+// False if the cell may have fields of its own.
+bool ReadPlainCell(const std::string& cell, Value& value) {
+  if (const std::string_view literal = LiteralOfCell(cell); !literal.empty()) return ReadJsonLiteral(literal, value);
+  value.AssignText(ValueKind::kString, cell);
+  return cell[0] != '{' && cell[0] != '[' && cell.find('=') == std::string::npos;
+}
+
+std::string CellValue(const std::string& cell, int depth_max, std::vector<std::string>& ambiguous) {
+  if (const std::string_view literal = LiteralOfCell(cell); !literal.empty()) return std::string(literal);
   if (cell[0] == '{' || cell[0] == '[') {
     LooseJson loose(cell, depth_max, ambiguous);
     if (std::string json; cell != "{}" && loose.Any(json) && loose.IsAtEnd()) return json;
@@ -129,6 +143,8 @@ void Table::SetHeader(Row row, char separator) {
     if (!name.empty() && name != "text" && reads_field_(name)) read_columns_.push_back(column);
   }
   is_header_confirmed_ = !read_columns_.empty();
+  const std::set<std::string_view> names(header_.cells.begin(), header_.cells.end());
+  has_distinct_names_ = names.size() == header_.cells.size() && !names.contains("");
 }
 
 // Requires: the header is confirmed, and the row stands above it or is a directive.
@@ -176,6 +192,16 @@ Table::Role Table::NextRole(const Row& row, std::string_view text) {
   if (index > header_index_ && !(has_directives_ && text.starts_with('#')))
     return row.cells.size() == 1 ? Role::kText : Role::kData;
   return is_header_confirmed_ && IsTitle(row) ? Role::kLayout : Role::kText;
+}
+
+bool Table::ReadValues(const Row& row, std::vector<Value::Field>& values) const {
+  if (!has_distinct_names_ || row.cells.size() != header_.cells.size()) return false;
+  values.resize(row.cells.size());
+  for (std::size_t column = 0; column < row.cells.size(); ++column) {
+    values[column].first = header_.cells[column];
+    if (!ReadPlainCell(row.cells[column], values[column].second)) return false;
+  }
+  return true;
 }
 
 void Table::Translate(const Row& row, Translation& out) const {

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "trace/file/json_read.h"
 #include "trace/file/log/edn.h"
 #include "trace/file/log/line_pairs.h"
 #include "trace/file/log/log_text.h"
@@ -250,17 +251,17 @@ class LineParser {
   // The usual line of text has no key twice. Only JSON text can give a name of logfmt its reserved meaning.
   bool AssembleValues(const LinePairs& pairs, Record& record) {
     if (!options_.may_give_values || !objects_.empty() || damage_ || !out_.fields.empty() ||
-        (is_logfmt_ && options_.reserves_names) || ValidUtf8Prefix(line_) < line_.size() ||
-        line_.find('\x1B') != kNowhere)
+        ValidUtf8Prefix(line_) < line_.size() || line_.find('\x1B') != kNowhere)
       return false;
     out_.values.clear();
     if (!is_logfmt_) out_.values.emplace_back("text", Value()).second.AssignText(ValueKind::kString, line_);
     const std::size_t count = out_.values.size();
     if (!pairs.AddValuesTo(out_.values)) return false;
+    if (is_logfmt_ && options_.reserves_names && std::ranges::any_of(out_.values, IsEventField, &Value::Field::first))
+      return false;
     record.has_pairs = out_.values.size() > count;
     if (record.has_pairs && !is_logfmt_) ++counts_.text_with_pairs;
-    record.has_values = true;
-    record.translation = &out_;
+    out_.FinishWithValues(record);
     return true;
   }
 

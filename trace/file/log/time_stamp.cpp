@@ -88,12 +88,14 @@ class StampParser {
     return Number(1, 2, day_) && (Take(".") ? Number(1, 2, month_) : Take("/- ") && MonthName()) && Take("./- ") &&
            Number(4, 4, year_) && BeforeTime();
   }
-  // Mar  1, Sun Mar 01, Mar 1, 2026
+  // Mar  1, Sun Mar 01, Sun 01 Mar, Mar 1, 2026
   bool MonthFirst() {
     if (!MonthName()) {
       at_ = std::min<std::size_t>(3, text_.size());
-      has_weekday_ = Take(" ") && MonthName();
-      if (!has_weekday_) return false;
+      if (!Take(" ")) return false;
+      has_weekday_ = true;
+      if (Number(1, 2, day_)) return Take(" ") && MonthName() && Take(" ");
+      if (!MonthName()) return false;
     }
     if (!Take(" ")) return false;
     Take(" ");
@@ -163,10 +165,23 @@ class StampParser {
     return std::nullopt;
   }
 
+  // A name such as CST stands for several offsets, so the stamp stays a local time.
+  void SkipZoneName() {
+    constexpr std::array<std::string_view, 48> kNames = {
+        "ACDT", "ACST", "ADT", "AEDT", "AEST", "AKDT", "AKST", "AST",  "AWST", "BST", "CAT", "CDT",
+        "CEST", "CET",  "CST", "ChST", "EAT",  "EDT",  "EEST", "EET",  "EST",  "HDT", "HKT", "HST",
+        "IDT",  "IST",  "JST", "KST",  "MDT",  "MEST", "MET",  "MSK",  "MST",  "NDT", "NST", "NZDT",
+        "NZST", "PDT",  "PKT", "PST",  "SAST", "SST",  "WAT",  "WEST", "WET",  "WIB", "WIT", "WITA"};
+    if (!text_.substr(at_).starts_with(' ')) return;
+    const std::string_view name = text_.substr(at_ + 1, text_.find(' ', at_ + 1) - at_ - 1);
+    if (std::ranges::count(kNames, name) > 0) at_ += 1 + name.size();
+  }
+
   // ctime writes the year behind the time, and `date` writes a zone between them. Returns that zone.
   std::optional<std::int64_t> LateYear(int year_min, int year_max) {
     const std::size_t begin = at_;
     const std::optional<std::int64_t> zone = Zone();
+    if (!zone) SkipZoneName();
     if (Take(" ") && Number(4, 5, year_) && year_ >= year_min && year_ <= year_max &&
         (at_ == text_.size() || std::isalpha(static_cast<unsigned char>(text_[at_])) == 0))
       return zone;
