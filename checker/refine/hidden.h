@@ -22,13 +22,20 @@
 namespace kelpie::refine {
 
 struct HiddenAction {
+  static constexpr std::uint32_t kAny = UINT32_MAX;  // Nat in a mapping, and `any` after --hidden
+
   std::string name;
   std::uint32_t times_max = 1;  // between two adjacent events
+
+  [[nodiscard]] bool is_unbounded() const { return times_max == kAny; }
+  // As --hidden takes it: "Restock:3".
+  [[nodiscard]] std::string Text() const { return name + ":" + (is_unbounded() ? "any" : std::to_string(times_max)); }
 };
 
 struct HiddenOptions {
   // Of two bounds of one action the larger one holds: they do not add up.
   void Allow(const HiddenAction& action);
+  [[nodiscard]] bool has_unbounded() const;
 
   std::vector<HiddenAction> actions;  // each once
   std::uint64_t steps_max = 10;       // --max-hidden

@@ -111,6 +111,8 @@ void HiddenOptions::Allow(const HiddenAction& action) {
   }
 }
 
+bool HiddenOptions::has_unbounded() const { return std::ranges::any_of(actions, &HiddenAction::is_unbounded); }
+
 HiddenSteps::HiddenSteps(Stepper& stepper) : stepper_(stepper), options_(stepper.budget().hidden) {
   const program::Program& program = stepper.program();
   for (const HiddenAction& hidden : options_.actions) {

@@ -104,6 +104,13 @@ struct ForbiddenChange {
   bool is_element = false;            // of the set at `location`
 };
 
+// A hidden action that writes what a false formula reads, and that could not happen.
+struct BlockedAction {
+  std::string action;
+  std::vector<std::pair<std::string, eval::Value>> arguments;  // of its nearest instance
+  std::vector<eval::ConjunctValue> conjuncts;                  // of that instance; one of them is false
+};
+
 // Why the nearest candidate died.
 struct Explanation {
   Check check = Check::kWellFormed;
@@ -134,6 +141,7 @@ struct Explanation {
   std::optional<EntityHistory> entity = {};
   std::vector<ForbiddenChange> changes = {};
   bool lacks_behavior = false;  // a search with Budget::kept_steps_min could name the writers more exactly
+  std::vector<BlockedAction> blocked = {};
 };
 
 // What an event before the refused one left open, and every value of it that explains the events up to there.
@@ -207,6 +215,7 @@ struct Vacuity {
   std::vector<std::string> unread_fields;       // the subjects of the doubts that fail --strict
   std::vector<std::string> never_taken;         // actions of the spec that no event took
   std::vector<std::string> trivial_invariants;  // that never came to a conclusion: of P => Q, P was never true
+  std::vector<std::string> unlogged = {};       // actions that the mapping declares to be absent from the log
 };
 
 // An event in the order that was found, or a step that it stands for: the effect of an operation, before its return;

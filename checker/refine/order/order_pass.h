@@ -48,6 +48,8 @@ enum class OverlookedDependence : std::uint8_t {
   kLostKeys,       // none adds a key
   kMixedBranches,  // a step makes the additions of all its branches together
   kObligations,    // an operation with an unknown outcome advances no liveness obligation
+  kLoweredPaths,   // a path counts as only rising although a hidden step may lower it
+  kOtherOrders,    // the abstraction follows only the canonical order
 };
 
 // In an order that the Refuter has found possible, an item comes before an earlier one. Both are ItemStamp::number.

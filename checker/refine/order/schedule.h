@@ -32,6 +32,8 @@ enum class PassKind : std::uint8_t {
   kRefuteWithAllGuards,
   kRefuteLocally,
   kRefuteByMerging,
+  kFindHiddenSteps,  // these two come first where the hidden steps are too many to list, and otherwise last
+  kRefuteByAbstraction,
 };
 
 enum class Finding : std::uint8_t { kFound, kRefuted, kUndecided };
