@@ -6,8 +6,8 @@
 source "$root/command/testing/packages.sh"
 
 sanitized_part_count=6
-slices=(extended laws tables examples mutants torture-gaps torture-long torture-hosts debian13 compilers aarch64 spark threads
-  lint)
+slices=(extended laws tables examples servers mutants torture-gaps torture-long torture-hosts debian13 compilers aarch64 spark
+  threads lint)
 for ((part = 1; part <= sanitized_part_count; ++part)); do slices+=("sanitized-$part"); done
 
 test_usage() {
@@ -23,6 +23,7 @@ The three tiers:
     laws           each law and each fuzzer for a time, from new seeds
     tables         all cases of the tests that otherwise take a sample
     examples       long searches of drive and diff, the JUnit example, and a build from a fresh clone
+    servers        new runs of etcd and Redis Sentinel under kills, checked from their own logs
     mutants        random mutants of the node, which a specification must reject
     torture-gaps, torture-long, torture-hosts   real nodes under faults
     debian13       the README's commands, the node and the packages in a Debian 13 root
@@ -207,8 +208,9 @@ provide_for() {
     extended) provide test ci docs runner extended fuzz ;;
     changed | all) provide test ci docs runner extended fuzz lint ;;
     examples) provide test ci docs runner extended junit ;;
-    long) provide test ci docs runner extended junit cross ;;
-    nightly) provide test ci docs runner extended junit fuzz lint cross ;;
+    servers) provide test servers ;;
+    long) provide test ci docs runner extended servers junit cross ;;
+    nightly) provide test ci docs runner extended servers junit fuzz lint cross ;;
     torture-* | debian13) provide test ci extended ;;
     mutants) provide test ci ;;
     aarch64) provide test docs runner cross ;;

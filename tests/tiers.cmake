@@ -27,6 +27,7 @@ kelpie_tier(tables shrink_all_test comparisons_all_test guards_all_test power_fa
   broken_models_whole_test)
 kelpie_tier(examples examples_cluster_test examples_reference_nightly_test diff_nightly_test diff_shift_nightly_test
   runners_junit_test install_clone_test examples_workflows_test)
+kelpie_tier(servers servers_new_runs_test)
 kelpie_tier(mutants node_mutants_test)
 kelpie_tier(torture-gaps node_torture_gaps_test node_torture_calls_test)
 kelpie_tier(torture-long node_torture_long_test node_soak_million_test)

@@ -14,8 +14,9 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        slice: [extended, laws, tables, examples, mutants, torture-gaps, torture-long, torture-hosts, debian13, compilers,
-                aarch64, spark, threads, lint, sanitized-1, sanitized-2, sanitized-3, sanitized-4, sanitized-5, sanitized-6]
+        slice: [extended, laws, tables, examples, servers, mutants, torture-gaps, torture-long, torture-hosts, debian13,
+                compilers, aarch64, spark, threads, lint, sanitized-1, sanitized-2, sanitized-3, sanitized-4, sanitized-5,
+                sanitized-6]
     container:
       image: debian:12
       options: --init --privileged  # tests make mount and network namespaces

@@ -4,8 +4,10 @@
 ci_packages=(chromium cmark-gfm curl iproute2 lcov nodejs openssl python3-grpcio python3-grpc-tools python3-yaml tzdata)
 docs_packages=(golang-go rustc "${bench_packages[@]}")
 runner_packages=(mypy python3-pip python3-pytest)
-# The clients of the examples of `drive`, and the libraries of the servers that provide_server unpacks.
-drive_packages=(python3-psycopg2 python3-pysyncobj python3-redis libatomic1 libicu-dev libjemalloc2 liblzf1 libxml2)
+# The libraries of Redis, which provide_server only unpacks.
+servers_packages=(libatomic1 libjemalloc2 liblzf1)
+# The clients of the examples of `drive`, and the libraries of their servers.
+drive_packages=(python3-psycopg2 python3-pysyncobj python3-redis libicu-dev libxml2 "${servers_packages[@]}")
 extended_packages=(cargo debootstrap nftables skopeo umoci "${drive_packages[@]}")
 junit_packages=(default-jdk-headless junit5 maven libmaven-compiler-plugin-java libmaven-resources-plugin-java libsurefire-java)
 fuzz_packages=(clang libclang-rt-dev)
@@ -29,13 +31,17 @@ provide_server() {
   for deb in "$folder"/*.deb; do dpkg-deb --extract "$deb" "$folder" || exit 70; done
 }
 
+provide_etcd() { provide_server etcd /usr/bin 'etcd etcdctl' etcd-server etcd-client; }
+
+provide_redis() { provide_server redis /usr/bin 'redis-server redis-sentinel' redis-server redis-sentinel redis-tools; }
+
 provide_databases() {
   local version
   has_apt || return 0
   [ -n "$(apt-cache depends postgresql 2>/dev/null)" ] || [ "$(id -u)" != 0 ] || apt-get update -qq >&2
   version=$(apt-cache depends postgresql | sed -n 's/^ *Depends: postgresql-\([0-9]*\)$/\1/p' | head -n 1)
   provide_server postgresql "/usr/lib/postgresql/$version/bin" 'initdb postgres' "postgresql-$version"
-  provide_server redis /usr/bin redis-server redis-server redis-tools
+  provide_redis
 }
 
 # The tests start Python very often, and a version manager's wrapper makes each start several times slower.
@@ -68,8 +74,12 @@ provide() {
   install_packages
   provide_python
   if [[ " $* " == *' ci '* ]]; then
-    provide_server etcd /usr/bin 'etcd etcdctl' etcd-server etcd-client
+    provide_etcd
     provide_from_conda actionlint actionlint
+  fi
+  if [[ " $* " == *' servers '* ]]; then
+    provide_etcd
+    provide_redis
   fi
   if [[ " $* " == *' extended '* ]]; then
     provide_databases

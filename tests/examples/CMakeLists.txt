@@ -37,3 +37,16 @@ set_tests_properties(examples_workflows_test PROPERTIES LABELS evidence ENVIRONM
 kelpie_covers(examples_workflows_test TARGETS kelpie-checker PATHS tests/examples/workflows_test.py examples/shop/ command/bench/
   ONLY checker/ci)
 kelpie_make_nightly(examples_workflows_test TIMEOUT 3600)
+
+# kelpie_servers_test(name class): `check` on the logs of the servers in examples/real-servers.
+function(kelpie_servers_test name class)
+  add_test(NAME ${name} COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/real_servers_test.py ${class})
+  set_tests_properties(${name} PROPERTIES LABELS evidence TIMEOUT 600 ENVIRONMENT KELPIE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+  kelpie_covers(${name} TARGETS kelpie-checker PATHS tests/examples/real_servers_test.py examples/real-servers/
+    ONLY trace checker/observe checker/refine checker/driver checker/report checker/cli)
+endfunction()
+
+kelpie_servers_test(servers_stored_runs_test StoredRunsTest)
+kelpie_servers_test(servers_new_runs_test NewRunsTest)
+kelpie_make_nightly(servers_new_runs_test TIMEOUT 3600)
+kelpie_covers(docs_test PATHS examples/real-servers/)

@@ -124,6 +124,13 @@ Lines PagePaths() {
   return paths;
 }
 
+// The pages, and the guides that stand beside their examples.
+Lines CheckedPaths() {
+  Lines paths = PagePaths();
+  paths.emplace_back("examples/real-servers/README.md");
+  return paths;
+}
+
 // --- running commands
 
 struct CommandResult {
@@ -409,7 +416,7 @@ TEST_P(DocsPageTest, CommandsPrintWhatIsShown) { ExpectNone(CheckTranscripts(Rea
 TEST_P(DocsPageTest, FilesAndOptionsAreReal) { ExpectNone(CheckOtherBlocks(ReadPage(GetParam()))); }
 TEST_P(DocsPageTest, LinksLeadSomewhere) { ExpectNone(CheckLinks(ReadPage(GetParam()))); }
 
-INSTANTIATE_TEST_SUITE_P(All, DocsPageTest, testing::ValuesIn(PagePaths()), [](const auto& page) {
+INSTANTIATE_TEST_SUITE_P(All, DocsPageTest, testing::ValuesIn(CheckedPaths()), [](const auto& page) {
   std::string name = fs::path(page.param).replace_extension().string();
   if (name.starts_with("docs/")) name.erase(0, name.find('/') + 1);
   std::replace(name.begin(), name.end(), '-', '_');

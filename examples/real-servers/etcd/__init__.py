@@ -1,0 +1,1 @@
+"""Three members of etcd 3.4."""

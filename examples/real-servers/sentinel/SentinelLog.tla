@@ -1,0 +1,28 @@
+---------------------------- MODULE SentinelLog ----------------------------
+(* What the lines of a Redis sentinel mean for Failover.                  *)
+EXTENDS Failover, Kelpie, IOUtils
+VARIABLE event
+
+LogFields == [clock_error |-> 0]  \* the sentinels share a clock
+Says(pattern) == Matches(event.text, pattern)
+Words(pattern) == Captures(event.text, pattern)
+Found(pattern) == {Captures(LogLines[i].text, pattern) : i \in DOMAIN LogLines} \ {<<>>}
+
+\* Votes name a sentinel by its id, but a line names its writer only by the process id.
+Ids == Found("^(\\d+):X.* Sentinel ID is (\\w+)")
+Me == (CHOOSE pair \in Ids : pair[1] = Words("^(\\d+):X")[1])[2]
+LoggedSentinels == {pair[2] : pair \in Ids}
+LoggedServers == {atoi(port[1]) : port \in Found("\\+(?:monitor master|slave slave) \\S+ \\S+ (\\d+)")}
+
+Mapping ==
+  \/ Says("Sentinel ID is") /\ Restart(Me)
+  \/ Says("\\+monitor") /\ config[Me].master = atoi(Words("(\\d+) quorum")[1])
+  \/ Says("\\+new-epoch") /\ LET e == atoi(Words("(\\d+)$")[1]) IN LearnEpoch(Me, e) \/ (TryFailover(Me) /\ epoch'[Me] = e)
+  \/ Says("\\+try-failover") /\ phase[Me] = "candidate" /\ attempt[Me] = epoch[Me]
+  \/ Says("\\+vote-for-leader") /\ LET w == Words("(\\w+) (\\d+)$") IN Vote(Me, w[1], atoi(w[2]))
+  \/ Says(" voted for ") /\ LET w == Words("(\\w+) voted for (\\w+) (\\d+)") IN HearVote(Me, w[1], w[2], atoi(w[3]))
+  \/ Says("\\+elected-leader") /\ Win(Me)
+  \/ Says("\\+promoted-slave") /\ Promote(Me, atoi(Words("(\\d+) @")[1]))
+  \/ Says("-failover-abort") /\ Abort(Me)
+  \/ Says("\\+switch-master") /\ Switch(Me, atoi(Words("(\\d+)$")[1]))
+=============================================================================

@@ -1,0 +1,1 @@
+"""Three sentinels of Redis 7.0."""
