@@ -4,6 +4,7 @@ kelpie_room(checker/refine
     liveness_monitor.cpp run_end.cpp property_checker.cpp rejected_input.cpp replay.cpp start.cpp stepper.cpp
     verdict.cpp
     verdict_builder.cpp way.cpp
+    abstract/abstract_refuter.cpp abstract/abstract_stepper.cpp abstract/abstract_value.cpp abstract/term_interpreter.cpp
     backtrack/adaptive_search.cpp backtrack/name_classes.cpp backtrack/name_uses.cpp backtrack/orbit_frontier.cpp
     backtrack/path_search.cpp backtrack/symmetry.cpp
     coverage/action_pairs.cpp coverage/antecedents.cpp coverage/condition_counts.cpp coverage/coverage_tracker.cpp

@@ -25,6 +25,9 @@ kelpie_law(order_step_law_nightly_test OF law_test FILTER OrderLaws.AStepOfSever
 kelpie_law(order_window_law_nightly_test OF law_test FILTER OrderLaws.WindowsOf*:OrderLaws.WhatTheRefuter* SECONDS 90)
 kelpie_test(reduction_law_test SOURCES reduction_law_test.cpp schedule_law_test.cpp timeout_law_test.cpp spelling_test.cpp workload_case.cpp order_case.cpp order_judge.cpp order_spec.cpp order_oracle.cpp
   DEPENDS checker/driver LINKS kelpie_test_laws LABELS laws)
+kelpie_test(abstraction_law_test SOURCES abstraction_law_test.cpp order_case.cpp order_judge.cpp order_spec.cpp order_oracle.cpp
+  DEPENDS checker/driver LINKS kelpie_test_laws LABELS laws)
+kelpie_law(abstraction_law_nightly_test OF abstraction_law_test FILTER AbstractionLaws.What*:AbstractionLaws.TheOperations* SECONDS 90)
 # In this case two properties are suspected in turn, and the refutation of each proposes the order of the other.
 add_test(NAME alternating_suspects_test
   COMMAND checker_tests --gtest_filter=ReductionLaws.TheVerdictAndTheEventAreThoseOfAllOrders)

@@ -70,6 +70,8 @@ struct OrderCase {
 // The event that no order gets past once the copied values are merged; 0: there is none.
 [[nodiscard]] std::uint64_t RefuteByMerging(const OrderCase& one, std::uint64_t focus,
                                             refine::OverlookedDependence overlooked = {});
+// The event that no order gets past in the abstraction; 0: there is none.
+[[nodiscard]] std::uint64_t RefuteByAbstraction(const OrderCase& one, refine::OverlookedDependence overlooked = {});
 // The order of the list alone, which is what `check` walks first: what it accepts conforms.
 [[nodiscard]] Judgement JudgeByWalk(const OrderCase& one);
 

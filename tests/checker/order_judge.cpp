@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "checker/observe/group_joiner.h"
+#include "checker/refine/abstract/abstract_refuter.h"
 #include "checker/refine/checker.h"
 #include "checker/refine/order/all_orders.h"
 #include "checker/refine/order/order_check.h"
@@ -193,6 +194,12 @@ bool IsRefutedLocally(const OrderCase& one, std::optional<std::uint64_t> focus, 
 
 std::uint64_t RefuteByMerging(const OrderCase& one, std::uint64_t focus, refine::OverlookedDependence overlooked) {
   refine::MergedRefuter refuter(SetupOf(one, overlooked), focus);
+  FeedPass(refuter, one);
+  return refuter.Finish().value_or(refine::EventReference()).index;
+}
+
+std::uint64_t RefuteByAbstraction(const OrderCase& one, refine::OverlookedDependence overlooked) {
+  refine::AbstractRefuter refuter(SetupOf(one, overlooked));
   FeedPass(refuter, one);
   return refuter.Finish().value_or(refine::EventReference()).index;
 }

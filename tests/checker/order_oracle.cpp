@@ -252,7 +252,7 @@ class AllOrders {
     for (std::size_t i = 0; i < one_.hidden.actions.size(); ++i) {
       if (at.hidden[i] == one_.hidden.actions[i].times_max) continue;
       Point to = at;
-      ++to.hidden[i];
+      if (!one_.hidden.actions[i].is_unbounded()) ++to.hidden[i];
       for (const StepOfNext& step : StepsFrom(at.state)) {
         if (step.action == one_.hidden.actions[i].name) Add(to, step.next);
       }
