@@ -48,7 +48,7 @@ set(kelpie_hot_state_sources
   "checker/eval/action/(assignments|claimed_action|reads|successor_generator)"
   "checker/eval/modules/(folds|library|std_.*|text_pattern|tlc_runtime)"
   "checker/eval/modules/lib_(functions|kelpie|orders|relations|sequences|sets|subsequences)"
-  "checker/refine/([^/]*|(backtrack|footprint|order)/.*|coverage/(antecedents|coverage_tracker)|explain/(history|writers))")
+  "checker/refine/([^/]*|(backtrack|directed|footprint|order)/.*|coverage/(antecedents|coverage_tracker)|explain/(history|writers))")
 # -O2, with the inlining of the above: what reads, orders or maps every event.
 set(kelpie_hot_event_sources
   "trace/(file|order)/.*" "checker/entities/(entity_checker|entity_line|entity_table|line_router|state_codec|worker)"
@@ -60,7 +60,7 @@ set(kelpie_hot_step_sources
 # Files in the folders above that run once per specification, or only for a violation.
 set(kelpie_cold_sources
   "checker/eval/cache/(expression_shape|input_finder|loop_reads)"
-  "checker/refine/(start|backtrack/name_uses|footprint/(fixed_domain|hidden_parts|relaxed_step|value_flow))"
+  "checker/refine/(start|backtrack/name_uses|directed/(directed_search|preconditions)|footprint/(fixed_domain|hidden_parts|relaxed_step|value_flow))"
   "checker/refine/order/(.*/)?(all_orders|focus_search|last_states|liveness_search|merged_refuter|order_check|pending_stepper)"
   "checker/observe/(.*/)?(candidate_ranking|formula_inspector|predicate_import|word_rewriting)"
   "checker/observe/(.*/)?(signatures|type_graph|type_inference)"

@@ -333,7 +333,7 @@ bool CheckArguments::Finish(std::ostream& err) {
   }
   for (const std::string& text : hidden_) {
     const auto action = ReadHidden(text);
-    if (!action) return fail("--hidden " + text + ": expected ACTION or ACTION:N, where N is a number from 1 to 1000");
+    if (!action) return fail("--hidden " + text + ": expected ACTION or ACTION:N, where N is 1 to 1000 or `any`");
     check.budget.hidden.Allow(*action);
   }
   check.page.is_wanted = !reports.html.empty() && check.at == 0;

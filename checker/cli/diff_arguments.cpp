@@ -202,7 +202,7 @@ std::string DiffArguments::FindUnusedOption() const {
 std::string DiffArguments::FillReadOptions() {
   for (const std::string& text : hidden_) {
     const auto action = ReadHidden(text);
-    if (!action) return "--hidden " + text + ": expected ACTION or ACTION:N, where N is a number from 1 to 1000";
+    if (!action) return "--hidden " + text + ": expected ACTION or ACTION:N, where N is 1 to 1000 or `any`";
     options.check.budget.hidden.Allow(*action);
   }
   for (const std::string& text : latencies_) {

@@ -156,7 +156,7 @@ bool DriveArguments::Finish(std::ostream& err) {
     return fail("--export starts no adapter; leave out its command");
   for (const std::string& text : hidden_) {
     const auto action = ReadHidden(text);
-    if (!action) return fail("--hidden " + text + ": expected ACTION or ACTION:N, where N is a number from 1 to 1000");
+    if (!action) return fail("--hidden " + text + ": expected ACTION or ACTION:N, where N is 1 to 1000 or `any`");
     drive.check.budget.hidden.Allow(*action);
   }
   if (strategy_ == "random") drive.strategy = drive::Strategy::kRandom;

@@ -54,6 +54,7 @@ std::optional<refine::HiddenAction> ReadHidden(const std::string& text) {
   refine::HiddenAction action{text.substr(0, colon), 1};
   if (action.name.empty()) return std::nullopt;
   if (colon == std::string::npos) return action;
+  if (text.substr(colon) == ":any") return refine::HiddenAction{action.name, refine::HiddenAction::kAny};
   const char* const end = text.data() + text.size();
   const auto [last, error] = std::from_chars(text.data() + colon + 1, end, action.times_max);
   const bool is_number = error == std::errc() && last == end && action.times_max > 0 && action.times_max <= kTimesMax;

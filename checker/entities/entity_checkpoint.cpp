@@ -31,7 +31,7 @@ std::string DigestTextOf(std::string_view bytes) {
 EntityCheckpoint CheckpointOf(const Setup& setup, driver::CheckedBy by) {
   std::string options;
   for (const refine::HiddenAction& hidden : setup.options.budget.hidden.actions)
-    options += " --hidden " + hidden.name + ":" + std::to_string(hidden.times_max);
+    options += " --hidden " + hidden.Text();
   const driver::EntityOptions& entities = setup.entities;
   if (entities.shard_count > 1)
     options += " --shard " + std::to_string(entities.shard + 1) + "/" + std::to_string(entities.shard_count);

@@ -10,6 +10,8 @@ kelpie_room(checker/refine
     coverage/action_pairs.cpp coverage/antecedents.cpp coverage/condition_counts.cpp coverage/coverage_tracker.cpp
     coverage/alteration.cpp coverage/false_guards.cpp coverage/sensitivity.cpp coverage/termination.cpp
     coverage/vacuity.cpp
+    directed/directed_search.cpp directed/distance.cpp directed/gap_search.cpp directed/preconditions.cpp
+    directed/state_change.cpp
     explain/branch_choice.cpp explain/field_changes.cpp explain/nearness.cpp explain/unapplied_claim.cpp
     explain/branching.cpp explain/clause.cpp explain/differences.cpp explain/explain_broken.cpp
     explain/explainer.cpp explain/history.cpp

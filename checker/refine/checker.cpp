@@ -71,6 +71,7 @@ void Checker::FeedEvent(const trace::Event& event, const EventReference& where, 
     } else {
       adaptive_->Advance(observation_, where);
     }
+    needs_orders_ = adaptive_->needs_directed_search();
     if (stepper_->is_interrupted() && (!verdict.is_final() || verdict.kind() == Verdict::kInconclusive))
       verdict.HitLimit({"interrupted", where.index - 1, "the same command"}, where);
   }

@@ -143,6 +143,23 @@ void FrontierSearch::AdvanceTo(const eval::State& after, const observe::Observat
   history_.ForgetEvents();  // a repair must not change what no event has shown
 }
 
+void FrontierSearch::AdvanceAlong(std::span<const eval::State> path, const std::optional<eval::State>& after,
+                                  const observe::Observation& observation, const EventReference& where,
+                                  WitnessKind kind) {
+  Narrow(path.front());
+  frontier_.resize(1);
+  coverage_.NoteBranching();
+  StepResult result;
+  if (!eval::SameState(frontier_.front().state, path.front()) ||
+      !hidden_.Follow(frontier_.front(), path, observation, where, result))
+    return verdict_.Contradict("the directed search found hidden steps that are rejected before event " +
+                               std::to_string(where.index));
+  verdict_.NoteError(result.error, &where);
+  if (after) return AdvanceTo(*after, observation, where, kind, HiddenSteps::Use::kNone);
+  observe::Observation own = observation;
+  Take(own, where, kind, nullptr, HiddenSteps::Use::kNone);
+}
+
 void FrontierSearch::Narrow(const eval::State& state) {
   is_narrowed_ = true;
   const auto is_other = [&](const Candidate& candidate) { return !eval::SameState(candidate.state, state); };

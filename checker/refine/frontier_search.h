@@ -17,6 +17,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
@@ -70,6 +71,10 @@ class FrontierSearch {
   // Advances to one state that another search has found after the event.
   void AdvanceTo(const eval::State& after, const observe::Observation& observation, const EventReference& where,
                  WitnessKind kind = WitnessKind::kStep, HiddenSteps::Use hidden = HiddenSteps::Use::kAny);
+  // Takes the hidden steps that another search has found, through the states of `path`, and then the event: to `after`,
+  // or without it to all its successors. Requires: a candidate has the first state of the path.
+  void AdvanceAlong(std::span<const eval::State> path, const std::optional<eval::State>& after,
+                    const observe::Observation& observation, const EventReference& where, WitnessKind kind);
   // Drops the candidates with another state, if some candidate has this one.
   void Narrow(const eval::State& state);
   // Adds states that another search has found. They serve only to explain the next event, which all of them reject.

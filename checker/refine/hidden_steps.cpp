@@ -192,9 +192,66 @@ std::vector<symbolic::Behavior> HiddenSteps::StepsEnabling(const State& from, co
   return states.Find(kWaysMax).behaviors;
 }
 
+Candidate HiddenSteps::Extend(const Candidate& from, const State& next, std::size_t action,
+                              const eval::ClaimedAction& claim, std::vector<std::pair<std::string, Value>> arguments,
+                              const EventReference& where) {
+  auto step = std::make_shared<HiddenStep>();
+  step->before = where.index;
+  step->before_id = where.id;
+  step->action = options_.actions[action].name;
+  step->arguments = std::move(arguments);
+  step->from = from.state;
+  step->earlier = from.hidden;
+  step->count = LengthOf(from.hidden) + 1;
+  Candidate to{next, std::move(step)};
+  stepper_.Link(from, WitnessKind::kHidden, claim, where, to);
+  return to;
+}
+
+void HiddenSteps::ForEachStep(const State& from, std::size_t action, const observe::Observation& next_event,
+                              const EventReference& where, StepResult& result,
+                              eval::FunctionRef<void(const eval::Successor&)> visit) {
+  const auto& rule = next_event.hidden ? next_event.hidden : options_.last_rule;
+  std::optional<std::set<State, StateLess>> allowed;
+  eval::Status status = stepper_.evaluator().Successors(from, {.claim = &claims_[action]}, [&](const auto& next) {
+    if (eval::SameState(from, next.state)) return true;
+    if (rule && !allowed) allowed = SuccessorsBy(stepper_, *rule, claims_[action], from, {where}, result);
+    if (!allowed || allowed->contains(next.state)) visit(next);
+    return true;
+  });
+  eval::DropFalseAssertion(stepper_.program(), status);
+  if (status) result.error = status;
+}
+
+bool HiddenSteps::Follow(Candidate& candidate, std::span<const State> path, const observe::Observation& next_event,
+                         const EventReference& where, StepResult& result) {
+  if (path.size() - 1 > options_.steps_max) return false;
+  DropUnlisted(candidate.hidden, options_.listed_max);
+  std::vector<std::uint32_t> taken(claims_.size());
+  for (const State& next : path.subspan(1)) {
+    std::optional<Candidate> reached;
+    for (std::size_t action = 0; action < claims_.size() && !reached; ++action) {
+      if (taken[action] == options_.actions[action].times_max) continue;
+      ForEachStep(candidate.state, action, next_event, where, result, [&](const eval::Successor& successor) {
+        if (reached || !eval::SameState(successor.state, next)) return;
+        reached = Extend(candidate, next, action, claims_[action], successor.action().arguments, where);
+        CoverageTracker::AddHiddenStep(successor.definition, *reached);
+        ++taken[action];
+      });
+    }
+    if (!reached || !stepper_.properties().Holds(candidate.state, next, result.error)) return false;
+    candidate = std::move(*reached);
+  }
+  return true;
+}
+
 void HiddenSteps::Closure(Frontier& frontier, const EventReference& where, const observe::Observation* next_event,
                           StepResult& result, bool is_counted) {
   const Budget& budget = stepper_.budget();
+  if (is_endless_) {
+    result.limit = FrontierLimit(budget);
+    return;
+  }
   const StepContext context{.where = where, .is_one_of_many = frontier.size() > 1};
   ReachedStates reached;
   for (Candidate& candidate : frontier) {
@@ -227,18 +284,10 @@ void HiddenSteps::Closure(Frontier& frontier, const EventReference& where, const
           result.AddGap({.limit = {"max-hidden", options_.steps_max, "--max-hidden"}, .overrides = true});
           return false;
         }
-        auto step = std::make_shared<HiddenStep>();
-        step->before = where.index;
-        step->before_id = where.id;
-        step->action = options_.actions[action].name;
-        step->arguments = std::move(arguments);
-        step->from = state;
-        step->earlier = from.candidate.hidden;
-        step->count = LengthOf(from.candidate.hidden) + 1;
-        Reached more{{next, std::move(step)}, from.taken, from.depth + 1};
-        stepper_.Link(from.candidate, WitnessKind::kHidden, claim, where, more.candidate);
+        Reached more{Extend(from.candidate, next, action, claim, std::move(arguments), where), from.taken,
+                     from.depth + 1};
         if (is_counted) CoverageTracker::AddHiddenStep(taken, more.candidate);
-        ++more.taken[action];
+        more.taken[action] += options_.actions[action].is_unbounded() ? 0 : 1;
         reached.Add(std::move(more));
         return reached.size() <= reached_max;
       };
@@ -271,6 +320,7 @@ void HiddenSteps::Closure(Frontier& frontier, const EventReference& where, const
   const bool is_cut_off = reached.size() > reached_max;
   frontier = std::move(reached).Candidates();
   if (is_cut_off || frontier.size() > budget.frontier_max) result.limit = FrontierLimit(budget);
+  is_endless_ = is_cut_off && options_.has_unbounded();
 }
 
 namespace {

@@ -8,6 +8,7 @@
 
 #include <memory>
 #include <optional>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -45,6 +46,15 @@ class HiddenSteps {
   // coverage. Requires: !empty().
   void Closure(Frontier& frontier, const EventReference& where, const observe::Observation* next_event,
                StepResult& result, bool is_counted = false);
+  // Visits the steps of one declared action that the mapping's HiddenStep allows before the event. It checks neither
+  // bounds nor properties.
+  void ForEachStep(const eval::State& from, std::size_t action, const observe::Observation& next_event,
+                   const EventReference& where, StepResult& result,
+                   eval::FunctionRef<void(const eval::Successor&)> visit);
+  // Takes the candidate, whose state is the first one of `path`, through the others by hidden steps, which count for
+  // coverage. False: a step is no hidden one, breaks a property or exceeds a bound.
+  [[nodiscard]] bool Follow(Candidate& candidate, std::span<const eval::State> path,
+                            const observe::Observation& next_event, const EventReference& where, StepResult& result);
   // Asks the solver for a few steps of `action` after which the event can happen.
   [[nodiscard]] std::vector<symbolic::Behavior> StepsEnabling(const eval::State& from,
                                                               const eval::ClaimedAction& action,
@@ -56,6 +66,11 @@ class HiddenSteps {
  private:
   [[nodiscard]] bool CanFollow(const eval::State& state, const observe::Observation& event, const StepContext& context,
                                StepResult& result);
+  // The candidate after one more hidden step, which is an application of `claim` with these arguments.
+  [[nodiscard]] Candidate Extend(const Candidate& from, const eval::State& next, std::size_t action,
+                                 const eval::ClaimedAction& claim,
+                                 std::vector<std::pair<std::string, eval::Value>> arguments,
+                                 const EventReference& where);
 
   Stepper& stepper_;
   const HiddenOptions& options_;
@@ -64,6 +79,7 @@ class HiddenSteps {
   Instances all_;  // the claims
   const Instances* restriction_ = nullptr;
   bool has_met_bound_ = false;
+  bool is_endless_ = false;  // a closure under an action without a bound has overflowed, so no other is tried
   std::optional<observe::BadInput> bad_input_;
 };
 

@@ -165,7 +165,7 @@ std::string SettingsText(const DiffOptions& options) {
     settings.insert("--latency " + one.from + ":" + one.to + (one.argument.empty() ? "" : ":" + one.argument));
   if (!options.has_guards) settings.insert("--no-guards");
   for (const refine::HiddenAction& hidden : options.check.budget.hidden.actions)
-    settings.insert("--hidden " + hidden.name + ":" + std::to_string(hidden.times_max));
+    settings.insert("--hidden " + hidden.Text());
   for (const std::string& map : options.check.maps)
     settings.insert("--map " + std::filesystem::path(map).filename().string());
   std::string text;

@@ -153,8 +153,7 @@ std::optional<observe::BadInput> CanonicalPass::BeginCheckpoints() {
   if (!options_.checkpoint.is_wanted() || is_any_unusable) return std::nullopt;
   if (!options_.checkpoint.file.empty() && !options_.follow) interrupt_.emplace();
   std::string search;
-  for (const refine::HiddenAction& hidden : options_.budget.hidden.actions)
-    search += "--hidden " + hidden.name + ":" + std::to_string(hidden.times_max) + " ";
+  for (const refine::HiddenAction& hidden : options_.budget.hidden.actions) search += "--hidden " + hidden.Text() + " ";
   if (options_.budget.start) search += "--start=" + *options_.budget.start;
   std::vector<Checkpoints::Part> parts;
   for (const SpecSide& side : sides_) {

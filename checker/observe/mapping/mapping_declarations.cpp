@@ -93,13 +93,17 @@ std::vector<std::pair<std::string, std::uint32_t>> ReadHidden(const Program& spe
       fail(span, e.fields[i] + " is no disjunct of Next", "only an action of " + spec.spec->name + " can be hidden");
       continue;
     }
+    if (IsBuiltin(states.module().expr(e.operands[i]), resolve::Builtin::kNat)) {
+      hidden.emplace_back(e.fields[i], UINT32_MAX);  // refine::HiddenAction::kAny
+      continue;
+    }
     constexpr std::int64_t kTimesMax = 1000;
     const auto times = states.evaluator().Evaluate(e.operands[i]);
     const bool is_number =
         times.ok() && times.value().is_int() && times.value().as_int() > 0 && times.value().as_int() <= kTimesMax;
     if (!is_number) {
       fail(span, "the bound of " + e.fields[i] + " is no number from 1 to 1000",
-           "it says how often the action may happen between two events");
+           "it says how often the action may happen between two events; Nat allows any number");
       continue;
     }
     hidden.emplace_back(e.fields[i], static_cast<std::uint32_t>(times.value().as_int()));

@@ -14,6 +14,8 @@ using Phase = SearchProgress::Phase;
 
 namespace {
 
+constexpr std::uint64_t kStatesBeforeDirectedSearch = 50'000;
+
 // Liveness, coverage and sensitivity are about all states, and effects would be repeated.
 bool NeedsAllStates(Stepper& stepper) {
   const program::Program& program = stepper.program();
@@ -41,6 +43,7 @@ AdaptiveSearch::AdaptiveSearch(Stepper& stepper, FrontierSearch& search)
 Stepper& AdaptiveSearch::path_stepper() {
   if (!path_stepper_) {
     Budget budget = budget_;
+    if (gives_up_early()) budget.orders.cuts_max = std::min(budget.orders.cuts_max, kStatesBeforeDirectedSearch);
     budget.frontier_max = std::max(budget.frontier_max, budget.orders.cuts_max / 10);  // successors of one state
     eval::EvalOptions options = stepper_.evaluator().options();
     options.print = nullptr;
@@ -60,12 +63,22 @@ void AdaptiveSearch::Advance(observe::Observation& observation, const EventRefer
   if (budget_.strategy == Strategy::kFrontier || observation.kind == trace::EventKind::kInit) {
     search_.Advance(observation, where);
     if (is_final()) DescribeFrontierLimit(observation, where);
+  } else if (budget_.hidden.has_unbounded()) {
+    AdvanceWithoutBound(observation, where);
   } else if (path_ || PrefersPath(observation, where)) {
     AdvanceByPath(observation, where);
   } else if (!is_final() && !search_.TryAdvance(observation, where)) {
     is_overflow_known_ = true;
     AdvanceByPath(observation, where);
   }
+}
+
+// A depth-first search would never leave the first gap.
+void AdaptiveSearch::AdvanceWithoutBound(observe::Observation& observation, const EventReference& where) {
+  const bool is_wide = gives_up_early() && PrefersPath(observation, where);
+  if (is_final() || (!is_wide && search_.TryAdvance(observation, where))) return;
+  needs_directed_search_ = true;
+  search_.verdict().HitLimit(FrontierLimit(budget_), where);
 }
 
 bool AdaptiveSearch::PrefersPath(const observe::Observation& observation, const EventReference& where) {
@@ -100,7 +113,8 @@ void AdaptiveSearch::AdvanceByPath(const observe::Observation& observation, cons
     FollowPath(0);
     is_narrowed_ = false;
   } else if (pending_.size() / 2 >= budget_.backtrack_max ||
-             (pending_.size() > 1 && path_->state_count() > search_.frontier().size() + budget_.orders.cuts_max / 2)) {
+             (pending_.size() > 1 &&
+              path_->state_count() > search_.frontier().size() + path_stepper().budget().orders.cuts_max / 2)) {
     Shrink();
   }
 }
@@ -225,6 +239,8 @@ void AdaptiveSearch::Conclude(PathSearch::Outcome outcome) {
   search_.Narrow(root_);
   (void)search_.TryAdvance(event.observation, event.where);
   search_.verdict().HitLimitAfterRejection(*limit, event.where);
+  needs_directed_search_ = gives_up_early() && (limit->is(LimitKind::kMaxCuts) || is_narrowed_);
+  if (needs_directed_search_) *has_narrowed_early_ = true;
 }
 
 void AdaptiveSearch::Reject(const std::vector<eval::State>& candidates) {

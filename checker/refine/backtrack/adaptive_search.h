@@ -39,11 +39,19 @@ class AdaptiveSearch {
   // frontier overflows. It then sets the flag, which outlives the object. If the verdict is neither conforms nor
   // violates after that, a search without this permission may still decide the trace.
   void AllowEarlyNarrowing(bool& has_narrowed) { has_narrowed_early_ = &has_narrowed; }
+  // The search has stopped because hidden steps lead to too many states. A directed search may find those that matter.
+  [[nodiscard]] bool needs_directed_search() const { return needs_directed_search_; }
   // The frontier lags behind the events, or has lost states to a path.
   [[nodiscard]] bool has_left_frontier() const { return path_ != nullptr || has_followed_path_; }
 
  private:
   [[nodiscard]] bool PrefersPath(const observe::Observation& observation, const EventReference& where);
+  void AdvanceWithoutBound(observe::Observation& observation, const EventReference& where);
+  // Whether the depth-first search gives up early, because a directed one follows and a thorough one can.
+  [[nodiscard]] bool gives_up_early() const {
+    return has_narrowed_early_ != nullptr && !needs_all_states_ && !budget_.hidden.actions.empty() &&
+           budget_.strategy == Strategy::kAdaptive;
+  }
   void AdvanceByPath(const observe::Observation& observation, const EventReference& where);
   // Searches all pending events again, from the frontier.
   [[nodiscard]] PathSearch::Outcome Restart(bool stops_at_gap);
@@ -83,6 +91,7 @@ class AdaptiveSearch {
   bool is_overflow_known_ = false;    // the frontier cannot take the first pending event
   bool has_followed_path_ = false;
   bool is_rejected_by_path_ = false;
+  bool needs_directed_search_ = false;
 };
 
 }  // namespace kelpie::refine

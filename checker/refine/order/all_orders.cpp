@@ -56,6 +56,12 @@ bool IsRejection(const CheckResult& result) {
   return result.verdict == Verdict::kViolates && !result.explanations.empty();
 }
 
+bool HasTooManyStates(const CheckResult& result) {
+  const std::optional<LimitReached>& limit = result.limit;
+  return limit &&
+         (limit->is(LimitKind::kMaxFrontier) || limit->is(LimitKind::kMaxCuts) || limit->name == "max-backtrack");
+}
+
 class AllOrders {
  public:
   AllOrders(OrderSetup setup, const ReadTrace& read, const OrderThresholds& thresholds)
@@ -74,6 +80,9 @@ class AllOrders {
 
   std::optional<OrderOutcome> Run(std::optional<OrderOutcome> canonical) {
     if (canonical) first_rejected_ = IndexOf(canonical->result);
+    has_overflowed_ = canonical && !IsRejection(canonical->result)
+                          ? setup_.budget.hidden.has_unbounded() || HasTooManyStates(canonical->result)
+                          : !canonical && setup_.budget.hidden.has_unbounded();
     if (canonical && IsRejection(canonical->result)) {
       canonical->result.orders = OrderReport{.cuts = 0, .order = {}, .is_canonical = true};
       canonical->result.orders->reached_count = canonical->result.event_count;
@@ -100,6 +109,7 @@ class AllOrders {
   // Returns whether another round may change the result.
   bool RunRound() {
     static constexpr std::array kPasses = {
+        Pass{PassKind::kFindHiddenSteps, &AllOrders::MayFindHiddenSteps, &AllOrders::FindHiddenSteps},
         Pass{PassKind::kRefuteCanonical, &AllOrders::MayRefuteCanonical, &AllOrders::RefuteCanonical},
         Pass{PassKind::kFindOrder, nullptr, &AllOrders::FindOrder},
         Pass{PassKind::kRefuteByLastStates, &AllOrders::MayRefuteByLastStates, &AllOrders::RefuteByLastStates},
@@ -107,6 +117,7 @@ class AllOrders {
         Pass{PassKind::kRefuteWithAllGuards, &AllOrders::MayRefuteWithAllGuards, &AllOrders::RefuteWithAllGuards},
         Pass{PassKind::kRefuteLocally, &AllOrders::MayRefuteLocally, &AllOrders::RefuteLocally},
         Pass{PassKind::kRefuteByMerging, &AllOrders::MayRefuteByMerging, &AllOrders::RefuteByMerging},
+        Pass{PassKind::kFindHiddenSteps, &AllOrders::MayFindHiddenSteps, &AllOrders::FindHiddenSteps},
     };
     for (const Pass& pass : kPasses) {
       if (pass.applies != nullptr && !(this->*pass.applies)()) continue;
@@ -127,15 +138,33 @@ class AllOrders {
 
   // --- finding an order
 
+  [[nodiscard]] bool MayFindHiddenSteps() const {
+    return has_overflowed_ && !was_directed_ && !refutation_ && !is_liveness_open() && !is_overdue() &&
+           !setup_.budget.hidden.actions.empty();
+  }
+
+  Finding FindHiddenSteps() {
+    was_directed_ = true;
+    const Finding finding = FindOrderWith({.window = window_, .is_directed = true});
+    if (last_ && !final_) directed_ = last_->result;
+    return finding;
+  }
+
   Finding FindOrder() {
-    OrderCheck::Options options{.window = window_, .stall_max = stall_max_};
+    const Finding finding = FindOrderWith({.window = window_, .stall_max = stall_max_});
+    has_overflowed_ = has_overflowed_ || (last_ && HasTooManyStates(last_->result));
+    return finding;
+  }
+
+  Finding FindOrderWith(OrderCheck::Options options) {
     if (is_still_written()) options.looks_from = first_rejected_;
     auto check = std::make_shared<OrderCheck>(setup_, options);
     ReadEnd end = read_(*check);
     // A violation stands if the events before the damage prove it.
     if (end == ReadEnd::kFailed && !options.looks_from && !check->has_moved()) {
-      check =
-          std::make_shared<OrderCheck>(setup_, OrderCheck::Options{.window = window_, .looks_from = first_rejected_});
+      options.stall_max = CutBudget::kUnlimited;
+      options.looks_from = first_rejected_;
+      check = std::make_shared<OrderCheck>(setup_, options);
       end = read_(*check);
     }
     has_failed_ = end == ReadEnd::kFailed;
@@ -425,6 +454,8 @@ class AllOrders {
       return std::move(*furthest_);
     }
     if (!last_->result.limit) return std::move(*last_);
+    if (directed_ && directed_->limit && IndexOf(*directed_) >= IndexOf(result) && !is_overdue())
+      last_->result.limit = directed_->limit;
     result.orders->cuts = last_->result.orders->cuts;
     VerdictBuilder::HitLimit(result, *last_->result.limit, result.failed_at);
     return std::move(*furthest_);
@@ -450,6 +481,10 @@ class AllOrders {
   std::optional<OrderOutcome> furthest_;            // a violation that is not proved by itself
   std::optional<OrderOutcome> liveness_violation_;  // an order of all events that violates a liveness property
   bool is_closed_ = false;                          // with `liveness_violation_`: the run has ended
+
+  bool has_overflowed_ = false;  // a search has met too many states
+  bool was_directed_ = false;
+  std::optional<CheckResult> directed_;  // where the directed search has ended
 
   std::optional<Refuter::Refutation> refutation_;
   bool may_refute_ = true;  // another pass of the Refuter may have another result

@@ -104,6 +104,13 @@ CutBudget OrderCheck::NewBudget() const {
   return {.cuts_max = budget_.orders.cuts_max, .memory_max = budget_.orders.memory_max, .stall_max = options_.stall_max, .progress = budget_.progress, .time_limit = budget_.time_limit};
 }
 
+OrderAnswer OrderCheck::Search(const CutBudget& budget) {
+  if (!options_.is_directed) return search_.Run(items_.all(), States(), budget);
+  OrderAnswer answer = search_.RunDirected(items_.all(), States(), budget);
+  walk_.FollowHiddenPaths(std::move(answer.blocked));
+  return answer;
+}
+
 // --- the window
 
 LimitReached OrderCheck::WindowLimit() const {
@@ -127,7 +134,7 @@ bool OrderCheck::Slide() {
   OrderAnswer answer{.kind = OrderAnswer::Kind::kFound, .order = {}};
   if (reader_.has_seen_step()) Begin();
   if (verdict_.is_final()) return budget_.start && stop();  // with --start a later event may be the first
-  if (reader_.has_seen_step()) answer = search_.Run(items_.all(), States(), budget);
+  if (reader_.has_seen_step()) answer = Search(budget);
   if (answer.kind != OrderAnswer::Kind::kFound && !has_moved_ && Look()) return false;
   has_moved_ = true;
   walk_.Begin();
@@ -198,6 +205,11 @@ bool OrderCheck::IsRefuted(const std::set<std::string>& nodes, std::uint64_t ind
 
 std::optional<LimitReached> OrderCheck::LimitOf(const OrderAnswer& answer) {
   if (is_start_sampled_) return LimitReached{"start", 0, "an event that shows the first state"};
+  if (options_.is_directed && !is_refuted_) {
+    const std::string cause = "no hidden steps were found that explain this event, but not all were tried";
+    if (answer.is_at_limit) return LimitReached{"max-cuts", budget_.orders.cuts_max, "--max-cuts", cause};
+    return LimitReached{"hidden", 0, "log one of the hidden actions, or limit them by HiddenStep", cause};
+  }
   if (answer.kind == OrderAnswer::Kind::kSpent && !is_refuted_ && (!has_moved_ || answer.is_at_limit)) {
     LimitReached limit = DescribeCutLimit(budget_.orders, answer.cuts);
     limit.cause = search_.DescribeCuts(items_.all());
@@ -236,8 +248,7 @@ void OrderCheck::Decide() {
   walk_.Begin();
   if (reader_.has_seen_step() || reader_.initial()) Begin();
   if (verdict_.is_final() || !reader_.has_seen_step()) return;
-  const OrderAnswer answer =
-      options_.meets_liveness ? SearchLiveOrder() : search_.Run(items_.all(), States(), NewBudget());
+  const OrderAnswer answer = options_.meets_liveness ? SearchLiveOrder() : Search(NewBudget());
   if (verdict_.is_final()) return;
   if (answer.kind != OrderAnswer::Kind::kFound) walk_.ExpectRejection();
   if (search_.is_sampled()) walk_.FollowStates();

@@ -34,6 +34,8 @@ class OrderCheck : public OrderPass {
     // The order must satisfy the liveness properties (liveness_search.h), and the trace must fit into the window. If
     // none is found, the result is inconclusive and liveness() has the reason.
     bool meets_liveness = false;
+    // A directed search proposes the order and the hidden steps. Its dead end is never a violation.
+    bool is_directed = false;
   };
 
   // `setup` outlives the object.
@@ -65,6 +67,7 @@ class OrderCheck : public OrderPass {
   void Begin();
   [[nodiscard]] observe::Observation First() const;
   [[nodiscard]] CutBudget NewBudget() const;
+  [[nodiscard]] OrderAnswer Search(const CutBudget& budget);
   // Makes space in a full window. False: no further event is needed.
   [[nodiscard]] bool Slide();
   void DropWalked(ItemId goal);

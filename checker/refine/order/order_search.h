@@ -28,6 +28,8 @@ namespace kelpie::refine {
 struct PlacedItem {
   ItemId item = kNoItem;
   std::optional<eval::State> state;  // behind it; absent: the order leaves no choice of states
+  // Of a directed search: the state before the hidden steps in front of the item, and those after each of them.
+  std::vector<eval::State> hidden_path = {};
 };
 
 struct OrderAnswer {
@@ -37,6 +39,7 @@ struct OrderAnswer {
   bool is_largest = true;         // of kNone: no order explains more
   std::uint64_t cuts = 0;         // configurations looked at
   bool is_at_limit = false;       // of kSpent: more cuts may decide
+  std::vector<PlacedItem> blocked = {};  // of a directed search: how near it came to the items that are ready next
 };
 
 class OrderSearch {

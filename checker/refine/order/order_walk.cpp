@@ -6,6 +6,7 @@
 #include "checker/base/assert.h"
 #include "checker/refine/event_stepper.h"
 #include "checker/refine/explain/waiting.h"
+#include "checker/value/value_order.h"
 
 namespace kelpie::refine {
 
@@ -46,7 +47,14 @@ void OrderWalk::Follow(const std::vector<PlacedItem>& order, ItemId goal) {
 void OrderWalk::Take(ItemId id) {
   for (const ItemId before : items_.all()[id].after)
     KELPIE_ASSERT(is_done_[before], "an item is walked after its predecessors");
-  WalkItem({id, std::nullopt});
+  PlacedItem placed{id, std::nullopt};
+  if (blocked_ && !search_.frontier().empty()) {
+    const eval::State& state = search_.frontier().front().state;
+    const auto nearest = std::ranges::find(*blocked_, id, &PlacedItem::item);
+    const bool fits = nearest != blocked_->end() && eval::SameState(nearest->hidden_path.front(), state);
+    placed.hidden_path = fits ? nearest->hidden_path : std::vector<eval::State>{state};
+  }
+  WalkItem(placed);
   WalkReadyPlaces();
 }
 
@@ -68,9 +76,10 @@ ItemId OrderWalk::FindAwaited(ItemId id) {
   }
   if (stuck.size() < 2 || stuck.front() != id) return id;
   EventStepper steps(stepper_);
+  const HiddenSteps::Use hidden = blocked_ ? HiddenSteps::Use::kNone : HiddenSteps::Use::kAny;
   std::erase_if(stuck, [&](ItemId one) {
     return std::ranges::any_of(frontier, [&](const Candidate& from) {
-      return !steps.After(from.state, items[one].observation, items[one].where).empty();
+      return !steps.After(from.state, items[one].observation, items[one].where, hidden).empty();
     });
   });
   if (stuck.size() < 2 || stuck.front() != id || steps.error() || steps.incomplete() != nullptr) return id;
@@ -152,6 +161,10 @@ void OrderWalk::WalkStep(const PlacedItem& placed) {
   const WitnessKind kind = item.is_lost     ? WitnessKind::kLost
                            : item.is_effect ? WitnessKind::kEffect
                                             : WitnessKind::kStep;
+  if (!placed.hidden_path.empty()) {
+    is_narrowed_ = true;
+    return search_.AdvanceAlong(placed.hidden_path, placed.state, item.observation, item.where, kind);
+  }
   const Budget& budget = stepper_.budget();
   // Only a liveness property needs all states.
   if (budget.strategy == Strategy::kAdaptive && search_.width() > budget.small_frontier_max &&

@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "checker/refine/frontier_search.h"
@@ -29,6 +30,8 @@ class OrderWalk {
   void ExpectRejection();
   // From now on it takes only the states that the search has found.
   void FollowStates() { follows_states_ = true; }
+  // From now on it takes only the hidden steps that a directed search has found. `blocked`: as OrderAnswer has it.
+  void FollowHiddenPaths(std::vector<PlacedItem> blocked) { blocked_ = std::move(blocked); }
   // Walks the order until all required items before `goal` are done, and then the items without a step that are ready.
   // It stops before an item that waits for a step which the order lacks.
   void Follow(const std::vector<PlacedItem>& order, ItemId goal);
@@ -67,7 +70,8 @@ class OrderWalk {
   WalkAudit audit_;
   bool follows_states_;  // it takes only the states that the search has found
   bool is_narrowed_ = false;
-  std::uint64_t waiting_event_ = 0;  // these two: as in OrderReport
+  std::optional<std::vector<PlacedItem>> blocked_;  // set by FollowHiddenPaths
+  std::uint64_t waiting_event_ = 0;                 // these two: as in OrderReport
   std::uint64_t reached_count_ = 0;
   std::optional<std::uint64_t> keepable_count_;  // set while steps are kept: how many more may be
   std::uint64_t last_event_ = 0;                 // that was walked

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "checker/base/assert.h"
+#include "checker/refine/directed/directed_search.h"
 #include "checker/refine/explain/branching.h"
 #include "checker/refine/order/order_split.h"
 
@@ -36,7 +37,7 @@ class Supposed {
 
 // Of one step from one state each candidate is a cut, and counts there.
 Budget BudgetOfSteps(Budget budget) {
-  budget.frontier_max = std::max(budget.frontier_max, budget.orders.cuts_max);
+  if (!budget.hidden.has_unbounded()) budget.frontier_max = std::max(budget.frontier_max, budget.orders.cuts_max);
   return budget;
 }
 
@@ -170,6 +171,13 @@ OrderAnswer WindowSearch::Run(const std::vector<OrderItem>& items, const std::ve
     answer.order = std::move(sampled.order);
     is_sampled_ = true;
   }
+  return answer;
+}
+
+OrderAnswer WindowSearch::RunDirected(const std::vector<OrderItem>& items, const std::vector<eval::State>& states,
+                                      const CutBudget& budget) {
+  OrderAnswer answer = DirectedSearch(stepper_, items, budget).Run(states);
+  cuts_ += answer.cuts;
   return answer;
 }
 

@@ -30,6 +30,9 @@ class WindowSearch {
   // `only_refutes`: the answer is kSpent if there may be an order. Requires: the first call has the initial states.
   [[nodiscard]] OrderAnswer Run(const std::vector<OrderItem>& items, const std::vector<eval::State>& states,
                                 CutBudget budget, bool only_refutes = false);
+  // Proposes the hidden steps too, and never refutes (directed/directed_search.h).
+  [[nodiscard]] OrderAnswer RunDirected(const std::vector<OrderItem>& items, const std::vector<eval::State>& states,
+                                        const CutBudget& budget);
   // What made the search large, as LimitReached::cause.
   [[nodiscard]] std::string DescribeCuts(const std::vector<OrderItem>& items);
 

@@ -41,7 +41,7 @@ OrderSetup Relaxed(const OrderSetup& setup, const Relaxation& relaxation) {
   relaxed.budget.holds_unknown = false;
   relaxed.options.counts_truths = false;
   for (HiddenAction& action : relaxed.budget.hidden.actions) {
-    if (relaxation.splits_hidden) action.times_max = UINT32_MAX;
+    if (relaxation.splits_hidden) action.times_max = std::max(action.times_max, HiddenAction::kAny - 1);
   }
   return relaxed;
 }

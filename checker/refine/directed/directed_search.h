@@ -1,0 +1,104 @@
+// Proposes an order of the items, and the hidden steps before each, where those steps are too many to list.
+//
+//   const OrderAnswer answer = DirectedSearch(stepper, items, budget).Run(states);
+//
+// It extends one path item by item, and a GapSearch fills each gap. If no ready item can happen, their preconditions
+// are carried back to the latest gap in which hidden steps can meet them, and the later gaps are filled again. When
+// that fails too, it becomes more patient, and at last begins again further back with other choices.
+// It only proposes: an OrderWalk replays what it finds, and it never answers that there is no order.
+// Limits: optional items are left out. It stops after a quarter of CutBudget::cuts_max states without getting further.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <unordered_set>
+#include <vector>
+
+#include "checker/refine/directed/gap_search.h"
+#include "checker/refine/order/order_search.h"
+
+namespace kelpie::refine {
+
+class DirectedSearch {
+ public:
+  // The stepper and the items outlive the object.
+  DirectedSearch(Stepper& stepper, const std::vector<OrderItem>& items, const CutBudget& budget);
+
+  // kFound, or kSpent with the longest path and the nearest miss of each item that is ready after it.
+  [[nodiscard]] OrderAnswer Run(const std::vector<eval::State>& initial_states);
+
+ private:
+  using Cut = std::vector<std::uint32_t>;  // by chain: how many of its steps have happened
+
+  // The situation before an item.
+  struct Point {
+    Cut cut;
+    std::vector<HiddenPath> starts;  // the possible states, without steps
+  };
+  struct Gap {
+    Point point;
+    ItemId item = kNoItem;
+    HiddenPath path;
+  };
+  using Path = std::vector<std::shared_ptr<const Gap>>;
+  // An item that cannot happen, with the conditions that earlier hidden steps might meet.
+  struct Blocked {
+    ItemId item = kNoItem;
+    GapSearch::Result nearest;
+    Conditions conditions = {};
+  };
+
+  [[nodiscard]] bool IsReady(ItemId item, const Cut& cut) const;
+  // The preferred ones first. Empty: the path is complete.
+  [[nodiscard]] std::vector<ItemId> ReadyItems() const;
+  // Empty: the path has grown. Otherwise the items that were tried.
+  [[nodiscard]] std::vector<Blocked> Extend(const std::vector<ItemId>& ready);
+  [[nodiscard]] bool CarryBack(std::vector<Blocked> blocked);
+  // Keeps the conditions that the item of this gap leaves alone. False: earlier gaps cannot help.
+  [[nodiscard]] bool PassOver(std::size_t index, Blocked& blocked);
+  [[nodiscard]] bool MeetInGap(std::size_t index, const Blocked& blocked);
+  [[nodiscard]] bool MoveBefore(std::size_t index, ItemId item);
+  // Whether this attempt has not been made yet with the present patience.
+  [[nodiscard]] bool IsNew(std::size_t index, ItemId item, std::uint64_t kind);
+  void BeginAgain();
+  void NoteDeadEnd(const std::vector<Blocked>& blocked);
+
+  [[nodiscard]] GapSearch::Result Search(std::span<const HiddenPath> starts, ItemId item, const Conditions& carried,
+                                         std::uint64_t patience);
+  // The preconditions of the item's branch that is nearest in this state.
+  [[nodiscard]] const Conditions& OwnConditions(ItemId item, const eval::State& state) const;
+  // Replaces the gaps from `index` on by one.
+  void Place(std::size_t index, ItemId item, HiddenPath path);
+  [[nodiscard]] std::vector<HiddenPath> StartsOf(std::vector<eval::State> states) const;
+  [[nodiscard]] const Point& PointAt(std::size_t index) const;
+  [[nodiscard]] const eval::State& StateAfter(std::size_t index) const;
+  [[nodiscard]] std::uint64_t patience() const;
+  [[nodiscard]] std::uint64_t states_left() const;
+  [[nodiscard]] OrderAnswer Answer(const Path& path, const Point& end, OrderAnswer::Kind kind) const;
+
+  Stepper& stepper_;
+  EventStepper steps_;
+  const std::vector<OrderItem>& items_;
+  CutBudget budget_;
+  PreconditionFinder finder_;
+  std::vector<std::vector<Conditions>> branches_;  // by item
+  DistanceMeter::Slots slots_;
+  std::vector<std::vector<ItemId>> chains_;  // the required steps
+  Path path_;
+  Point end_;                             // of the path
+  std::map<ItemId, Conditions> carried_;  // what later items need of the gap before this one
+  std::unordered_set<std::uint64_t> tried_;
+  std::uint64_t effort_ = 1;
+  std::uint64_t round_ = 0;  // how often the search has begun again since it last got further
+  std::size_t longest_ = 0;  // path so far
+  std::uint64_t state_count_ = 0;
+  std::uint64_t state_count_at_longest_ = 0;
+  // The nearest miss after a longest path.
+  Path best_path_;
+  Point best_end_;
+  std::vector<Blocked> best_blocked_;
+};
+
+}  // namespace kelpie::refine

@@ -1,0 +1,151 @@
+#include "checker/refine/directed/gap_search.h"
+
+#include <algorithm>
+#include <numeric>
+#include <utility>
+
+#include "checker/value/value_order.h"
+
+namespace kelpie::refine {
+
+namespace {
+
+constexpr std::uint64_t kEnabledStepCost = 1;
+constexpr std::uint64_t kRepeatedStepCost = 3;
+constexpr std::uint64_t kUnrelatedStepCost = 20;
+constexpr std::uint64_t kKnownAtomsCost = 10;
+constexpr std::uint64_t kPatienceAfterFall = 4;
+
+std::uint64_t LabelOf(std::size_t action, const eval::Successor& successor) {
+  std::uint64_t label = action;
+  for (const auto& [name, value] : successor.action().arguments) label = MixHashes(label, value.hash());
+  return label;
+}
+
+}  // namespace
+
+GapSearch::Result GapSearch::Run(std::uint64_t patience, std::uint64_t states_max) {
+  for (std::uint32_t i = 0; i < problem_.starts.size() && (i == 0 || nodes_[nearest_].level > 0); ++i) {
+    Node start{.state = problem_.starts[i].states.back(), .action = i};
+    seen_.insert(HashOfSlots(start.state, slots_));
+    start.level = Measure(start, kUnreachable);
+    ++state_count_;
+    Push(std::move(start));
+  }
+  const GoalDistance first = nodes_[nearest_].level;
+  for (std::uint64_t stall = 0; !open_.empty() && state_count_ < states_max; ++stall) {
+    const GoalDistance least = nodes_[nearest_].level;
+    if (least == 0 || least == kUnreachable || stall >= patience * (least < first ? kPatienceAfterFall : 1)) break;
+    const NodeId id = std::get<2>(open_.top());
+    open_.pop();
+    if (KeepsProperties(nodes_[id])) Expand(id);
+    if (nodes_[nearest_].level < least) stall = 0;
+  }
+  return {PathTo(nearest_), nodes_[nearest_].level};
+}
+
+void GapSearch::Expand(NodeId id) {
+  const HiddenOptions& options = stepper_.budget().hidden;
+  const auto is_unbounded = [](const HiddenAction& action) { return action.is_unbounded(); };
+  const bool has_bounds = options.steps_max < HiddenAction::kAny || !std::ranges::all_of(options.actions, is_unbounded);
+  const std::vector<std::uint32_t> taken = has_bounds ? PathTo(id, false).taken : std::vector<std::uint32_t>();
+  if (std::accumulate(taken.begin(), taken.end(), std::uint64_t{0}) >= options.steps_max) return;
+  Node& from = nodes_[id];
+  std::vector<Node> successors;
+  for (std::uint32_t action = 0; action < options.actions.size(); ++action) {
+    if (has_bounds && taken[action] >= options.actions[action].times_max) continue;
+    StepResult ignored;
+    steps_.hidden().ForEachStep(from.state, action, problem_.event.observation, problem_.event.where, ignored,
+                                [&](const eval::Successor& next) {
+                                  successors.push_back({next.state, id, action, LabelOf(action, next)});
+                                });
+  }
+  state_count_ += 1 + successors.size();
+  for (Node& node : successors) {
+    const StateChange change(from.state, node.state, slots_);
+    from.effects.push_back(change.effect);
+    if (nodes_[nearest_].level > 0 && seen_.insert(HashOfSlots(node.state, slots_)).second)
+      Consider(std::move(node), change);
+  }
+}
+
+void GapSearch::Consider(Node node, const StateChange& change) {
+  const Node& from = nodes_[node.parent];
+  node.level = Measure(node, from.level);
+  if (node.level < from.level) {
+    if (KeepsProperties(node)) Push(std::move(node));
+    return;
+  }
+  const int novelty = NoveltyOf(node, change);
+  if (novelty > 2) return;
+  const bool was_possible =
+      from.parent == kNoNode || std::ranges::count(nodes_[from.parent].effects, change.effect) > 0;
+  node.cost = from.cost + (novelty > 1 ? kKnownAtomsCost : 0) +
+              (was_possible               ? kUnrelatedStepCost
+               : node.label == from.label ? kRepeatedStepCost
+                                          : kEnabledStepCost);
+  Push(std::move(node));
+}
+
+// The event itself is tried only where its conditions hold and the result matters, because it costs the most.
+GoalDistance GapSearch::Measure(Node& node, GoalDistance bound) {
+  const Node* const from = node.parent == kNoNode ? nullptr : &nodes_[node.parent];
+  const auto sum_of = [&](const Conditions& conditions) {
+    GoalDistance sum = 0;
+    for (const Condition* condition : conditions) {
+      const auto is_kept = [&](std::uint32_t slot) { return node.state[slot].is_same_object(from->state[slot]); };
+      const bool is_known = from != nullptr && std::ranges::all_of(condition->slots, is_kept);
+      node.distances.push_back(is_known ? from->distances[node.distances.size()] : condition->distance(node.state));
+      sum = AddDistances(sum, node.distances.back());
+    }
+    return sum;
+  };
+  const GoalDistance own = sum_of(problem_.own);
+  const GoalDistance all = AddDistances(own, sum_of(problem_.carried));
+  if (all >= bound) return bound;
+  const ItemContent& event = problem_.event;
+  const bool is_enabled =
+      own == 0 && (!event.observation.is_seen ||
+                   !steps_.After(node.state, event.observation, event.where, HiddenSteps::Use::kNone).empty());
+  return is_enabled ? all : all + 1;
+}
+
+int GapSearch::NoveltyOf(const Node& node, const StateChange& change) {
+  Novelty& known = levels_.at(node.level);
+  const std::vector<std::uint64_t> changed = StateChange(nodes_[known.first].state, node.state, slots_).atoms;
+  int novelty = 3;
+  for (const std::uint64_t atom : change.atoms) {
+    if (std::ranges::count(changed, atom) > 0 && known.tuples.insert(atom).second) novelty = 1;
+    for (const std::uint64_t other : changed) {
+      if (other != atom && known.tuples.insert(atom + other).second) novelty = std::min(novelty, 2);
+    }
+  }
+  return novelty;
+}
+
+bool GapSearch::KeepsProperties(const Node& node) {
+  eval::Status error;
+  return node.parent == kNoNode || stepper_.properties().Holds(nodes_[node.parent].state, node.state, error);
+}
+
+void GapSearch::Push(Node node) {
+  const auto id = static_cast<NodeId>(nodes_.size());
+  levels_.try_emplace(node.level, Novelty{id, {}});
+  open_.emplace(node.level, node.cost, id);
+  if (nearest_ == kNoNode || node.level < nodes_[nearest_].level) nearest_ = id;
+  nodes_.push_back(std::move(node));
+}
+
+HiddenPath GapSearch::PathTo(NodeId id, bool has_states) const {
+  std::vector<NodeId> steps;
+  for (; nodes_[id].parent != kNoNode; id = nodes_[id].parent) steps.push_back(id);
+  const HiddenPath& start = problem_.starts[nodes_[id].action];
+  HiddenPath path{has_states ? start.states : std::vector<eval::State>(), start.taken};
+  for (auto step = steps.rbegin(); step != steps.rend(); ++step) {
+    ++path.taken[nodes_[*step].action];
+    if (has_states) path.states.push_back(nodes_[*step].state);
+  }
+  return path;
+}
+
+}  // namespace kelpie::refine
