@@ -20,7 +20,7 @@ kelpie_tier(extended
   "impl_(.*_)?cluster_test" sweep_test guards_test node_bugs_test cli_small_traces_test cli_auxiliary_test diff_reference_test
   collection_test cli_workers_test broken_models_test order_workloads_test diff_notations_test
   "node_torture_(etcd|bug|namespaces)_test" node_soak_test
-  "examples_(postgresql|pysyncobj|redis|reference|original_specs)_test"
+  "examples_(postgresql|pysyncobj|redis|reference|original_specs)_test" servers_raft_spec_test
   "install_(package|prefix|fetch)_test" "archive_(root|npm|image)_test" "runners_(wheel|go|cargo)_test"
   "bench_(gate|baseline|origins|runtimes|python313)_test" "node_(slowdown|strict)_test" ".*_bench_smoke" "(scaling|figures)_smoke")
 kelpie_tier(tables shrink_all_test comparisons_all_test guards_all_test power_failures_nightly_test explore_large_test

@@ -47,6 +47,8 @@ function(kelpie_servers_test name class)
 endfunction()
 
 kelpie_servers_test(servers_stored_runs_test StoredRunsTest)
+kelpie_servers_test(servers_raft_spec_test RaftSpecTest)
+set_tests_properties(servers_raft_spec_test PROPERTIES SKIP_RETURN_CODE 77)
 kelpie_servers_test(servers_new_runs_test NewRunsTest)
 kelpie_make_nightly(servers_new_runs_test TIMEOUT 3600)
 kelpie_covers(docs_test PATHS examples/real-servers/)

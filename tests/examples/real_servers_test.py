@@ -89,6 +89,16 @@ class StoredRunsTest(ServersTest):
         self.assert_ends(recorder, members, "interrupted")
 
 
+@unittest.skipUnless("KELPIE_RAFT_SPEC" in os.environ, "KELPIE_RAFT_SPEC does not name raft.tla")
+class RaftSpecTest(ServersTest):
+    def check(self, exit_code, run, *options):
+        return self.kelpie(exit_code, "check", run, "--map", EXAMPLE / "etcd/RaftLog.tla",
+                           "--spec", os.environ["KELPIE_RAFT_SPEC"], *options)
+
+    def test_the_stored_run_passes(self):
+        self.check(0, EXAMPLE / "etcd/run")
+
+
 class NewRunsTest(ServersTest):
     """A missing server fails this test. The runs stay in the working folder, because no seed repeats their timing."""
     RUN_COUNT = 5
