@@ -1,6 +1,6 @@
 kelpie_room(checker/refine
   SOURCES
-    branch_search.cpp checker.cpp event_stepper.cpp frontier.cpp frontier_search.cpp hidden_steps.cpp inversion.cpp
+    branch_search.cpp repeat_options.cpp checker.cpp event_stepper.cpp frontier.cpp frontier_search.cpp hidden_steps.cpp inversion.cpp
     liveness_monitor.cpp run_end.cpp property_checker.cpp rejected_input.cpp replay.cpp start.cpp stepper.cpp
     verdict.cpp
     verdict_builder.cpp way.cpp
@@ -19,7 +19,7 @@ kelpie_room(checker/refine
     explain/state_edits.cpp
     explain/trial_steps.cpp explain/writers.cpp
     explain/behavior.cpp explain/blame.cpp explain/moves.cpp explain/part_values.cpp explain/questions.cpp
-    explain/waiting.cpp explain/claimed_steps.cpp
+    explain/waiting.cpp explain/claimed_steps.cpp explain/blocked_actions.cpp
     footprint/access.cpp footprint/access_collector.cpp footprint/hidden_parts.cpp footprint/relaxed_step.cpp
     footprint/fixed_domain.cpp footprint/term_evaluator.cpp footprint/value_flow.cpp
     order/refute/access_index.cpp order/all_orders.cpp order/refute/factored_frontier.cpp order/footprint.cpp

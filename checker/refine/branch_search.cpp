@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <set>
+#include <tuple>
+#include <unordered_set>
 #include <utility>
 
 #include "checker/eval/action/false_assertion.h"
@@ -25,12 +27,27 @@ constexpr int kConcluded = kTaken + static_cast<int>(Check::kEffect) + 1;
 
 }  // namespace
 
+struct BranchSearch::Rounds {
+  struct Hash {
+    std::size_t operator()(const State& state) const { return eval::HashState(state); }
+  };
+  struct Same {
+    bool operator()(const State& a, const State& b) const { return eval::SameState(a, b); }
+  };
+
+  std::size_t first_step = 0;
+  const std::vector<std::size_t>& options;
+  std::vector<std::unordered_set<State, Hash, Same>> begun;  // by round: states, with the outer variables behind them
+};
+
 void BranchSearch::Run(const Candidate& from, Frontier& next) {
   next_ = &next;
   first_found_ = next.size();
   is_stopped_ = false;
-  for (const std::vector<ObservedStep>& branch : *observe::BranchesOf(line_)) {
-    if (!path_.empty() && path_.size() != branch.size() + 1) continue;
+  const observe::StateTerms::Branches& branches = *observe::BranchesOf(line_);
+  for (std::size_t i = 0; i < branches.size(); ++i) {
+    const std::vector<ObservedStep>& branch = branches[i];
+    if (options_.empty() ? !path_.empty() && path_.size() != branch.size() + 1 : !options_.IsFirst(i)) continue;
     steps_ = &branch;
     mapped_ = &branch.front().terms->states();
     frame_ = branch.front().terms->frame();
@@ -41,7 +58,10 @@ void BranchSearch::Run(const Candidate& from, Frontier& next) {
 }
 
 void BranchSearch::Enter(std::size_t at, const Candidate& from) {
-  if (is_stopped_ || (!path_.empty() && !eval::SameState(from.state, path_[at]))) return;
+  if (is_stopped_) return;
+  if (!path_.empty() &&
+      (!eval::SameState(from.state, path_[DepthOf(at)]) || (at == steps_->size()) != (DepthOf(at) + 1 == path_.size())))
+    return;
   if (at == steps_->size()) {
     // The order search may have chosen the state.
     if (observe::FirstUpdateMismatch(line_, states_.front(), from.state)) return;
@@ -52,6 +72,56 @@ void BranchSearch::Enter(std::size_t at, const Candidate& from) {
     if (is_stopped_) result_.AddGap({.limit = FrontierLimit(stepper_->budget()), .overrides = true});
     return;
   }
+  if ((*steps_)[at].terms->plan().repetition) return EnterRound(at, from);
+  Begin(at, from);
+}
+
+void BranchSearch::EnterRound(std::size_t at, const Candidate& from) {
+  const observe::StateTerms::Branches& branches = *observe::BranchesOf(line_);
+  const observe::PlannedStep& plan = (*steps_)[at].terms->plan();
+  const observe::Repetition& repetition = *plan.repetition;
+  if (plan.round > 0 && !IsNewRound(plan, at, from)) return;
+  const auto outer = std::tuple(steps_, rounds_, round_at_, round_depth_);
+  std::optional<Rounds> own;
+  if (plan.round == 0) {
+    rounds_ = &own.emplace(Rounds{at, options_.At(steps_ - branches.data(), at), {}});
+    rounds_->begun.resize(repetition.round_steps.size());
+  }
+  const std::size_t first = rounds_->first_step;
+  round_depth_ = DepthOf(at);
+  std::vector<State> states = std::move(states_);
+  State frame = std::move(frame_);
+  for (const std::size_t option : rounds_->options) {
+    if (is_stopped_) break;
+    steps_ = &branches[option];
+    const std::vector<std::uint32_t>& round_steps = (*steps_)[first].terms->plan().repetition->round_steps;
+    round_at_ = first + round_steps[plan.round] - round_steps.front();
+    // No later goal reads the states or the variables of an earlier round.
+    states_.assign(states.begin(), states.begin() + static_cast<std::ptrdiff_t>(first) + 1);
+    states_.resize(steps_->size() + 1);
+    states_[round_at_] = from.state;
+    frame_ = steps_->front().terms->frame();
+    for (const std::uint32_t slot : repetition.outer_slots) frame_[slot] = frame[slot];
+    Begin(round_at_, from);
+  }
+  states_ = std::move(states);
+  frame_ = std::move(frame);
+  std::tie(steps_, rounds_, round_at_, round_depth_) = outer;
+}
+
+bool BranchSearch::IsNewRound(const observe::PlannedStep& plan, std::size_t at, const Candidate& from) {
+  State key = from.state;
+  for (const std::uint32_t slot : plan.repetition->outer_slots) key.push_back(frame_[slot]);
+  if (!path_.empty()) key.push_back(Value::Int(static_cast<std::int64_t>(DepthOf(at))));
+  auto& begun = rounds_->begun[plan.round];
+  if (!begun.insert(std::move(key)).second) return false;
+  if (stepper_ == nullptr || begun.size() <= stepper_->budget().frontier_max) return true;
+  is_stopped_ = true;
+  result_.AddGap({.limit = FrontierLimit(stepper_->budget()), .overrides = true});
+  return false;
+}
+
+void BranchSearch::Begin(std::size_t at, const Candidate& from) {
   const ObservedStep& step = (*steps_)[at];
   if (bool is_impossible = false; !observe::ReadsAgree(step.reads, from.state, is_impossible)) {
     Miss* const miss = NoteMiss(at, from, kGuarded, 0);
@@ -74,7 +144,8 @@ void BranchSearch::Take(std::size_t at, const Candidate& from, const observe::St
     if (Stepper::IsObservedIn(from.state, *step, own)) successors.emplace_back().state = from.state;
   } else if (step != nullptr && step->is_disjunct) {
     const StepContext context{.where = context_.where, .is_one_of_many = context_.is_one_of_many};
-    auto pinned = path_.empty() ? observe::PinnedValues(*step, from.state.size()) : PinToPath(at, computed.value());
+    auto pinned =
+        path_.empty() ? observe::PinnedValues(*step, from.state.size()) : PinToPath(DepthOf(at), computed.value());
     // If a search has chosen the last state, the other successors need not be listed.
     if (at + 1 == steps_->size() && !line_.updates.empty()) {
       const auto chosen = observe::PinnedValues(line_, from.state.size());
@@ -246,13 +317,15 @@ void BranchSearch::Assign(const Goal& goal, const Value& value) {
 }
 
 BranchSearch::Miss* BranchSearch::NoteMiss(std::size_t at, const Candidate& from, int phase, std::size_t solved) {
-  const auto progress = std::tuple(at, phase, solved);
+  const auto progress = std::tuple(DepthOf(at), phase, solved);
   if (nearest_ == nullptr) return nullptr;
   const ObservedStep& step = (*steps_)[at];
-  if (refused_ != nullptr && refused_->size() < kRefusedMax && phase != kGuarded && phase != kConcluded)
-    return &refused_->emplace_back(Miss{progress, from, step, step.terms->plan().is_observation});
-  if (nearest_->has_value() && nearest_->value().progress >= progress) return nullptr;
-  return &nearest_->emplace(Miss{progress, from, step, step.terms->plan().is_observation});
+  const bool is_listed =
+      refused_ != nullptr && refused_->size() < kRefusedMax && phase != kGuarded && phase != kConcluded;
+  if (!is_listed && nearest_->has_value() && nearest_->value().progress >= progress) return nullptr;
+  Miss miss{progress, from, step, step.terms->plan().is_observation};
+  miss.step_count = DepthOf(steps_->size());
+  return is_listed ? &refused_->emplace_back(std::move(miss)) : &nearest_->emplace(std::move(miss));
 }
 
 bool BranchSearch::NoteNearestValue(const Phase& phase, std::size_t index, const std::vector<Value>& values) {

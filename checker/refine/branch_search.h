@@ -4,7 +4,8 @@
 //   search.Run(candidate, next);
 //
 // A depth-first search through each branch: it solves the goals of a step, lets the Stepper take the step as a claim,
-// and goes on from each successor. Every step of a branch is checked as a step of an event is.
+// and goes on from each successor. Every step of a branch is checked as a step of an event is. Each round of a Repeat
+// tries all its options, once for each state that it begins in.
 #pragma once
 
 #include <cstddef>
@@ -15,6 +16,7 @@
 #include <vector>
 
 #include "checker/observe/state_terms.h"
+#include "checker/refine/repeat_options.h"
 #include "checker/refine/stepper.h"
 
 namespace kelpie::refine {
@@ -31,14 +33,14 @@ class BranchSearch {
     std::optional<eval::State> after;
     std::optional<Check> furthest_failed;
     std::optional<observe::Mismatch> impossible;
-    std::size_t step_count = 0;  // of the branch; FindNearestBranch sets it
+    std::size_t step_count = 0;  // of the branch
   };
   // Completes the candidate `to`, which has its state and action. The step is null for an observation.
   using Linker = std::function<void(const Candidate& from, const observe::ObservedStep* step, Candidate& to)>;
 
   // `stepper`: may be null if all steps are observations. All arguments outlive the object.
   BranchSearch(Stepper* stepper, const observe::ObservedStep& line, const StepContext& context, StepResult& result)
-      : stepper_(stepper), line_(line), context_(context), result_(result) {}
+      : stepper_(stepper), line_(line), context_(context), result_(result), options_(*observe::BranchesOf(line)) {}
 
   void set_linker(Linker linker) { linker_ = std::move(linker); }
   // Keeps the nearest miss of all later runs there.
@@ -64,7 +66,13 @@ class BranchSearch {
     eval::FunctionRef<void()> then;
   };
 
+  struct Rounds;  // of one pass through a Repeat
+
   void Enter(std::size_t at, const Candidate& from);
+  void EnterRound(std::size_t at, const Candidate& from);
+  // False: the round has begun so before, or with too many states.
+  bool IsNewRound(const observe::PlannedStep& plan, std::size_t at, const Candidate& from);
+  void Begin(std::size_t at, const Candidate& from);
   void Take(std::size_t at, const Candidate& from, const observe::StateTerms::DeferredError* deferred);
   void Leave(std::size_t at, const Candidate& from, const observe::ObservedStep& step, Candidate to);
   void Solve(const Phase& phase, std::size_t index, const eval::EvalError* pending);
@@ -79,12 +87,15 @@ class BranchSearch {
   bool NoteNearestValue(const Phase& phase, std::size_t index, const std::vector<eval::Value>& values);
   std::vector<std::optional<eval::Value>> PinToPath(std::size_t at, observe::ObservedStep& step) const;
   void NoteFalseGoal(const Phase& phase, std::size_t index);
+  // How many steps lie before this one of the branch. The options of earlier rounds may have had other lengths.
+  [[nodiscard]] std::size_t DepthOf(std::size_t at) const { return round_depth_ + at - round_at_; }
   [[nodiscard]] eval::State ModuleState(std::size_t at) const { return mapped_->Make(states_[at], frame_); }
 
   Stepper* stepper_;
   const observe::ObservedStep& line_;
   const StepContext& context_;
   StepResult& result_;
+  RepeatOptions options_;
   Linker linker_;
   const eval::ClaimedAction* default_action_ = nullptr;
   std::optional<Miss>* nearest_ = nullptr;
@@ -99,6 +110,9 @@ class BranchSearch {
   observe::MappedStates* mapped_ = nullptr;
   std::vector<eval::State> states_;  // before each step, and after the last
   eval::State frame_;
+  Rounds* rounds_ = nullptr;  // of the last Repeat that has begun
+  std::size_t round_at_ = 0;  // the step with which the last round has begun
+  std::size_t round_depth_ = 0;
 };
 
 }  // namespace kelpie::refine

@@ -9,6 +9,7 @@
 #include "checker/refine/branch_search.h"
 #include "checker/refine/explain/ambiguous_value.h"
 #include "checker/refine/explain/behavior.h"
+#include "checker/refine/explain/blocked_actions.h"
 #include "checker/refine/explain/branch_choice.h"
 #include "checker/refine/explain/explainer.h"
 #include "checker/refine/explain/impossible_path.h"
@@ -215,6 +216,8 @@ void FrontierSearch::Take(observe::Observation& observation, const EventReferenc
   if (observation.kind == trace::EventKind::kObserve) kind = WitnessKind::kObserve;
   std::optional<Frontier> probed;
   if (probe_ && observation.variants && !symbolic_.is_active()) probed = frontier_;
+  std::optional<Frontier> closure;  // the frontier moves on with each step
+  if (observation.steps.size() > 1 && !hidden_.empty()) closure = frontier_;
   for (const ObservedStep& step : observation.steps) {
     const StepContext context{where, kind, frontier_.size() > 1};
     if (!step.is_disjunct) {
@@ -224,7 +227,11 @@ void FrontierSearch::Take(observe::Observation& observation, const EventReferenc
     } else {
       Step(step, as_reported(step), context, result);
     }
-    if (is_stopped()) return NameFailedStep(stepper_.program(), observation.steps, step, verdict_.report().failed_at);
+    if (!is_stopped()) continue;
+    if (!hidden_.empty())
+      AddBlockedActions(stepper_, hidden_.claims(), closure ? *closure : frontier_, observation, context,
+                        verdict_.report());
+    return NameFailedStep(stepper_.program(), observation.steps, step, verdict_.report().failed_at);
   }
   if (probed) ProbeLine(stepper_, *probed, *observation.variants, where, *probe_);
   for (const ObservedStep& step : observation.steps) vacuity_.NoteStep(as_reported(step));

@@ -391,6 +391,13 @@ void WriteExplanations(const CheckCase& c, HtmlWriter& html) {
     for (const observe::Mismatch& more : explanation.also) WriteMismatch(more, explanation, c, html);
     if (explanation.alike_count > 0)
       html.Put("p", "soft", std::to_string(explanation.alike_count) + " more that explained them died in the same way");
+    for (const refine::BlockedAction& blocked : explanation.blocked) {
+      html.Open("p", "blocked").Text("The hidden action ");
+      html.Put("code", "", NearestActionText({.arguments = blocked.arguments, .nearest_action = blocked.action}));
+      html.Text(" changes what this reads, but could not happen").Close().Open("ol", "conjuncts");
+      for (const auto& conjunct : blocked.conjuncts) AddConjunct(conjunct, {}, c, html);
+      html.Close();
+    }
     html.Close();
   }
   AddOpenArguments(c.result, html);

@@ -30,6 +30,7 @@ class BranchPlanner {
 
   eval::Result<BranchPlan> Run() {
     ReadFactor();
+    for (const Rounds& rounds : repeats_) PlanRounds(rounds);
     for (std::uint32_t at = 0; at < plan_.steps.size() && !error_; ++at) PlanStep(at);
     for (const Conjunct& conjunct : conjuncts_) {
       if (!conjunct.is_done) FailUnbound(conjunct);
@@ -58,6 +59,15 @@ class BranchPlanner {
     bool is_done = false;
   };
 
+  // What the rounds of a Repeat take up of branch_ and of conjuncts_. The ends are exclusive.
+  struct Rounds {
+    std::size_t token_begin = 0;
+    std::size_t conjunct_begin = 0;
+    std::size_t token_end = 0;
+    std::size_t conjunct_end = 0;
+    std::vector<std::uint32_t> first_steps = {};
+  };
+
   [[nodiscard]] const Expr& ExprOf(const Conjunct& conjunct) const { return module_.expr(conjunct.node->expr); }
   [[nodiscard]] const std::string& NameOf(const Conjunct& action) const {
     return module_.spec->definition(ExprOf(action).definition).name;
@@ -76,10 +86,9 @@ class BranchPlanner {
     std::size_t composition_count = 0;
     while (next_ < branch_.size() && branch_[next_] != kNextFactor && branch_[next_] != kEndFactors) {
       const std::uint32_t token = branch_[next_++];
-      if (token == kBeginFactors) {
+      if (token >= kBeginFactors) {
         ++composition_count;
-        do ReadFactor();
-        while (branch_[next_++] == kNextFactor);
+        ReadComposition(token >= kBeginRounds);
       } else {
         own.push_back({&formula_.nodes[token], from});
       }
@@ -93,6 +102,36 @@ class BranchPlanner {
       } else {
         FailBesideComposition(conjunct.node->expr);
       }
+    }
+  }
+
+  void ReadComposition(bool has_rounds) {
+    Rounds rounds{next_, conjuncts_.size()};
+    do {
+      rounds.first_steps.push_back(static_cast<std::uint32_t>(plan_.steps.size()));
+      ReadFactor();
+    } while (branch_[next_++] == kNextFactor);
+    rounds.token_end = next_;
+    rounds.conjunct_end = conjuncts_.size();
+    if (has_rounds) repeats_.push_back(std::move(rounds));
+  }
+
+  void PlanRounds(const Rounds& rounds) {
+    auto repetition = std::make_shared<Repetition>();
+    for (std::size_t i = 0; i < branch_.size(); ++i) {
+      if (i < rounds.token_begin || i >= rounds.token_end) repetition->context.push_back(branch_[i]);
+    }
+    std::set<std::uint32_t> outer;
+    for (std::size_t i = 0; i < conjuncts_.size(); ++i) {
+      const Uses& uses = *conjuncts_[i].node->uses;
+      if (i < rounds.conjunct_begin || i >= rounds.conjunct_end) outer.insert(uses.bound.begin(), uses.bound.end());
+    }
+    repetition->outer_slots.assign(outer.begin(), outer.end());
+    repetition->round_steps = rounds.first_steps;
+    repetition->plan_size = static_cast<std::uint32_t>(plan_.steps.size());
+    for (std::uint32_t round = 0; round < rounds.first_steps.size(); ++round) {
+      plan_.steps[rounds.first_steps[round]].repetition = repetition;
+      plan_.steps[rounds.first_steps[round]].round = round;
     }
   }
 
@@ -367,6 +406,7 @@ class BranchPlanner {
   bool is_hidden_;
   std::size_t next_ = 0;  // in branch_
   std::vector<Conjunct> conjuncts_;
+  std::vector<Rounds> repeats_;
   std::set<std::uint32_t> bound_;                               // slots of bound variables that have a value
   std::set<std::pair<std::uint32_t, std::uint32_t>> assigned_;  // slot of a variable of the mapping, and state
   BranchPlan plan_;

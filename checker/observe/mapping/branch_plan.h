@@ -8,6 +8,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -55,6 +56,16 @@ struct Goal {
   std::vector<RuleArgument> unknown = {};
 };
 
+// One count of Repeat(A \/ B, low, high) has the branches A \cdot A \cdot ... and B \cdot B \cdot ..., its *options*.
+// They also stand for all mixed sequences: a search may go over to another option wherever a *round*, or factor,
+// begins.
+struct Repetition {
+  Branch context;                          // the branch without these rounds; it is equal in all options
+  std::vector<std::uint32_t> outer_slots;  // the bound variables that the context uses
+  std::vector<std::uint32_t> round_steps;  // the first step of each round
+  std::uint32_t plan_size = 0;             // in steps
+};
+
 struct PlannedStep {
   std::string action;  // empty: any step of Next, or an observation
   bool is_observation = false;
@@ -68,8 +79,10 @@ struct PlannedStep {
   // Evaluated once the state after it is known, in this order.
   std::vector<ExprId> formulas;
   std::vector<Goal> late_goals;
-  std::vector<ExprId> state_reads;  // the expressions by which the computed parts read the state
-  std::vector<ExprId> conjuncts;    // of a branch that is one observation: all its leaves
+  std::vector<ExprId> state_reads;                         // the expressions by which the computed parts read the state
+  std::vector<ExprId> conjuncts;                           // of a branch that is one observation: all its leaves
+  std::shared_ptr<const Repetition> repetition = nullptr;  // null: no round begins with this step
+  std::uint32_t round = 0;
 
   [[nodiscard]] bool is_computed() const {
     return !goals.empty() || !computed_arguments.empty() || !computed_facts.empty() || !formulas.empty() ||

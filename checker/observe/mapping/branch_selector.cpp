@@ -292,6 +292,9 @@ bool BranchSelector::Emit(Index index, std::vector<Branch>& branches) {
     for (Branch& branch : branches) branch.push_back(index);
     return true;
   }
+  // KeepBranchesOfOperation weighs the fields that each combination of options reads.
+  if (node.has_rounds && !is_in_round_ && !(is_result_open_ && states_.uses().Of(node.expr).reads_event))
+    return EmitRounds(index, branches);
   if (node.kind != MappingFormula::Kind::kAny) {
     for (const Index child : node.children) {
       mark(child == node.children.front() ? kBeginFactors : kNextFactor);
@@ -309,6 +312,33 @@ bool BranchSelector::Emit(Index index, std::vector<Branch>& branches) {
     std::vector<Branch> more = before;
     if (!Emit(child, more) || branches.size() + more.size() > kBranchesMax) return false;
     std::ranges::move(more, std::back_inserter(branches));
+  }
+  return true;
+}
+
+// One branch for each option of the repeated action, which has that option in every round.
+bool BranchSelector::EmitRounds(Index index, std::vector<Branch>& branches) {
+  std::vector<Branch> options;
+  for (const Index round : formula_.nodes[index].children) {
+    std::vector<Branch> of_round(1);
+    is_in_round_ = true;
+    const bool is_emitted = Emit(round, of_round);
+    is_in_round_ = false;
+    if (!is_emitted || branches.size() * of_round.size() > kBranchesMax) return false;
+    const bool is_first = options.empty();
+    if (is_first) options.resize(of_round.size());
+    if (of_round.size() != options.size()) return false;  // a condition has a value only at times
+    for (std::size_t i = 0; i < options.size(); ++i) {
+      options[i].push_back(is_first ? kBeginRounds + index : kNextFactor);
+      options[i].insert(options[i].end(), of_round[i].begin(), of_round[i].end());
+    }
+  }
+  for (const Branch& before : std::exchange(branches, {})) {
+    for (const Branch& option : options) {
+      Branch& branch = branches.emplace_back(before);
+      branch.insert(branch.end(), option.begin(), option.end());
+      branch.push_back(kEndFactors);
+    }
   }
   return true;
 }

@@ -23,9 +23,11 @@ namespace kelpie::observe {
 
 // The leaves of one branch in text order, as indices of nodes and the marks below. Conditions are left out.
 using Branch = std::vector<std::uint32_t>;
-inline constexpr std::uint32_t kBeginFactors = UINT32_MAX;  // A \cdot B is: begin, A, next, B, end
-inline constexpr std::uint32_t kNextFactor = UINT32_MAX - 1;
-inline constexpr std::uint32_t kEndFactors = UINT32_MAX - 2;
+inline constexpr std::uint32_t kEndFactors = 1U << 31U;  // the least mark
+inline constexpr std::uint32_t kNextFactor = kEndFactors + 1;
+inline constexpr std::uint32_t kBeginFactors = kEndFactors + 2;  // A \cdot B is: begin, A, next, B, end
+// With the index of a node added, in place of kBeginFactors: the factors are rounds of a Repeat (branch_plan.h).
+inline constexpr std::uint32_t kBeginRounds = kEndFactors + 3;
 
 struct Specificity;  // specificity.h
 
@@ -84,6 +86,7 @@ class BranchSelector {
   void AddConditions(Index index, Specificity& specificity) const;
   eval::Status EmitRules();
   bool Emit(Index index, std::vector<Branch>& branches);
+  bool EmitRounds(Index index, std::vector<Branch>& branches);
   [[nodiscard]] tla::Span InnermostDisjunct(const MappingFormula::Rule& rule) const;
   void KeepBranchesOfOperation();
   [[nodiscard]] bool BindsToAbsentResult(const MappingFormula::Node& leaf) const;
@@ -101,6 +104,7 @@ class BranchSelector {
   const trace::LogLine* log_ = nullptr;
   bool is_result_open_ = false;  // conditions that read an absent result are true
   bool prefers_narrow_ = false;
+  bool is_in_round_ = false;          // of Emit
   bool is_whole_event_read_ = false;  // by a true condition
   std::vector<Outcome> outcomes_;     // by node; valid for those that Decide reached
   std::vector<Index> untrue_;         // conditions that were false or unknown

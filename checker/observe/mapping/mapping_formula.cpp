@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -16,6 +17,11 @@ using resolve::Expr;
 using resolve::ExprKind;
 
 namespace {
+
+bool IsInfiniteSet(const Expr& e) {
+  return e.kind == ExprKind::kBuiltin && (e.builtin == Builtin::kNat || e.builtin == Builtin::kIntSet ||
+                                          e.builtin == Builtin::kStringSet || e.builtin == Builtin::kSeq);
+}
 
 class MappingExpander {
  public:
@@ -202,13 +208,19 @@ class MappingExpander {
     return Simplest(Join(Kind::kAny, id, {idle, active}), id, place);
   }
 
+  bool ReadsOpenSlot(ExprId id) {
+    return std::ranges::any_of(uses_.Of(id).bound, [&](std::uint32_t slot) { return open_slots_.contains(slot); });
+  }
+
   Index Exists(ExprId id, const Expr& e, const Place& place) {
     program::ExprEditor::Scope scope;
     std::vector<Index> parts;
     const auto bind = [&](const resolve::Bound& bound) {
       const std::uint32_t slot = editor_.AddVariable("(bound)", bound.span);
-      if (bound.set.is_valid()) {
-        const ExprId set = editor_.Substitute(bound.set, scope);
+      const ExprId set = bound.set.is_valid() ? editor_.Substitute(bound.set, scope) : ExprId();
+      if (!set.is_valid() || IsInfiniteSet(editor_.expr(set)) || uses_.Of(set).reads_next() || ReadsOpenSlot(set))
+        open_slots_.insert(slot);
+      if (set.is_valid()) {
         parts.push_back(Leaf(editor_.Add(Builtin::kIn, {editor_.Variable(slot, {}), set}, bound.span), {}));
       }
       return editor_.Variable(slot, {});
@@ -264,6 +276,7 @@ class MappingExpander {
     const std::int64_t first = is_fixed ? editor_.expr(low).integer : 0;
     const std::int64_t last = is_fixed ? editor_.expr(high).integer : kCountMax;
     if (first < 0 || first > last || last > kCountMax) return Fail(e.span, "these bounds cannot be used", kRule);
+    const bool has_rounds = !ReadsOpenSlot(e.operands[0]);
     std::vector<Index> factors;
     std::vector<Index> counts;
     for (std::int64_t count = 0; count <= last; ++count) {
@@ -272,6 +285,7 @@ class MappingExpander {
       const Index steps = count == 0   ? Leaf(UnchangedSlots(uses_.SlotsOf(UseFinder::Slot::kSpec), e.span), {})
                           : count == 1 ? Expand(e.operands[0], place.Inner())
                                        : Join(Kind::kCompose, id, factors);
+      if (count > 1) formula_.nodes[steps].has_rounds = has_rounds;
       counts.push_back(is_fixed ? steps : Join(Kind::kAll, id, {Leaf(within(number(count), low, high), {}), steps}));
     }
     const Index any = Join(Kind::kAny, id, std::move(counts));
@@ -486,6 +500,7 @@ class MappingExpander {
   std::size_t unfolded_count_ = 0;
   MappingFormula formula_;
   std::vector<Index> outer_conditions_;  // of the rule that is being expanded
+  std::set<std::uint32_t> open_slots_;   // variables of \E whose set cannot be listed before the first step
   std::string last_failure_;             // an inlined definition repeats its error
 };
 

@@ -39,6 +39,8 @@ struct MappingFormula {
     bool is_negated = false;     // of a kCondition
     bool is_test = false;        // of a kFormula: it decides an IF, so it is evaluated exactly as its negation is
     bool is_check = false;       // of a kFormula: it applies an operator that Next lacks and that changes nothing
+    // Of a kCompose: a Repeat made it, and no factor gives a value to a variable of an \E around it.
+    bool has_rounds = false;
     std::optional<Index> expansion = {};  // of a kFormula that stands for several leaves: their tree
     tla::Span disjunct = {};              // known: it is written as an operand of \/ or an arm of CASE
     // Of the whole subtree.

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "checker/base/assert.h"
+#include "checker/refine/repeat_options.h"
 
 namespace kelpie::refine {
 
@@ -85,7 +86,11 @@ std::optional<AbstractState> AbstractStepper::After(AbstractState state, const o
   for (const ObservedStep& step : event.steps) {
     std::optional<AbstractState> end;
     if (const auto* const branches = observe::BranchesOf(step); branches != nullptr && !step.guess) {
-      for (const std::vector<ObservedStep>& branch : *branches) AddEnds(branch, false, false, state, end);
+      // The options of a Repeat also stand for their mixed sequences, so nothing is known behind them.
+      const bool has_choice = RepeatOptions(*branches).has_choice();
+      if (has_choice) end = AbstractState(state.size());
+      for (std::size_t i = 0; !has_choice && i < branches->size(); ++i)
+        AddEnds((*branches)[i], false, false, state, end);
     } else {
       AddEnds({&step, 1}, true, event.kind == trace::EventKind::kObserve, state, end);
     }

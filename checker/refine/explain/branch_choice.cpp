@@ -44,7 +44,8 @@ void DiscountOptionalSteps(std::vector<BranchMiss>& misses) {
     longer.needed = std::get<0>(longer.miss.progress);
     for (const BranchMiss& shorter : misses) {
       const auto [at, phase, solved] = shorter.miss.progress;
-      if (at < longer.needed && at + 1 == shorter.branch->size() && phase > 0 &&
+      if (at < longer.needed && at + 1 == shorter.miss.step_count && phase > 0 &&
+          shorter.branch->size() <= longer.branch->size() &&
           std::equal(shorter.branch->begin(), shorter.branch->end(), longer.branch->begin(), is_same_step))
         longer.needed = at;
     }
@@ -52,7 +53,7 @@ void DiscountOptionalSteps(std::vector<BranchMiss>& misses) {
   // An optional step in the middle of a branch shows nothing of the line that could speak for it.
   std::erase_if(misses, [](const BranchMiss& one) {
     const std::size_t at = std::get<0>(one.miss.progress);
-    return one.needed < at && at + 1 < one.branch->size();
+    return one.needed < at && at + 1 < one.miss.step_count;
   });
 }
 
@@ -84,9 +85,14 @@ std::optional<BranchSearch::Miss> FindNearestBranch(Stepper& stepper, const obse
   KELPIE_ASSERT(observe::BranchesOf(line) != nullptr, "the line has branches");
   std::vector<BranchMiss> misses;
   std::vector<BranchSearch::Miss> refused;  // of all branches, so that its limit is about them all
-  for (const std::vector<observe::ObservedStep>& branch : *observe::BranchesOf(line)) {
+  const observe::StateTerms::Branches& branches = *observe::BranchesOf(line);
+  const RepeatOptions options(branches);
+  for (std::size_t first = 0; first < branches.size(); ++first) {
+    if (!options.IsFirst(first)) continue;
+    observe::StateTerms::Branches own;
+    for (const std::size_t option : options.ReachedFrom(first)) own.push_back(branches[option]);
     observe::ObservedStep alone = line;
-    alone.terms = std::make_shared<const observe::StateTerms>(observe::StateTerms::Branches{branch});
+    alone.terms = std::make_shared<const observe::StateTerms>(std::move(own));
     std::optional<BranchSearch::Miss> miss;
     StepResult ignored;
     Frontier none;
@@ -101,10 +107,7 @@ std::optional<BranchSearch::Miss> FindNearestBranch(Stepper& stepper, const obse
     const std::size_t known = refused.size();
     for (const Candidate& candidate : frontier) search.Run(candidate, none);
     if (miss) refused.push_back(std::move(*miss));
-    for (std::size_t i = known; i < refused.size(); ++i) {
-      refused[i].step_count = branch.size();
-      misses.push_back({std::move(refused[i]), &branch});
-    }
+    for (std::size_t i = known; i < refused.size(); ++i) misses.push_back({std::move(refused[i]), &branches[first]});
   }
   DiscountOptionalSteps(misses);
   if (misses.size() < 2) return misses.empty() ? std::nullopt : std::optional(std::move(misses.front().miss));

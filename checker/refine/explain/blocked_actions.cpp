@@ -1,0 +1,261 @@
+#include "checker/refine/explain/blocked_actions.h"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <tuple>
+#include <utility>
+
+#include "checker/eval/work_limit.h"
+#include "checker/refine/explain/claimed_steps.h"
+#include "checker/refine/explain/differences.h"
+#include "checker/refine/explain/explainer.h"
+#include "checker/refine/explain/nearness.h"
+#include "checker/refine/order/footprint.h"
+#include "checker/value/value_order.h"
+#include "trace/value/doubt_kind.h"
+
+namespace kelpie::refine {
+
+namespace {
+
+// A place that the false formula reads.
+struct ReadPlace {
+  observe::StatePath path;
+  std::optional<eval::Value> wanted;  // what the formula compares it with
+};
+
+void AddReadPlaces(const program::Program& program, const std::vector<eval::ConjunctValue::Part>& parts,
+                   std::vector<ReadPlace>& places) {
+  for (const eval::ConjunctValue::Part& part : parts) {
+    const auto variable = part.variable.empty() ? std::nullopt : program.spec->FindVariable(part.variable);
+    if (!variable) continue;
+    const auto other = std::ranges::find_if(parts, [&](const eval::ConjunctValue::Part& one) {
+      return one.variable.empty() && !one.value.is_bool() && one.value.kind() == part.value.kind();
+    });
+    places.push_back({{variable->index, part.path}, other != parts.end() ? std::optional(other->value) : std::nullopt});
+  }
+}
+
+std::vector<ReadPlace> ReadPlacesOf(const program::Program& program, const Explanation& explanation) {
+  std::vector<ReadPlace> places;
+  const auto add = [&](const auto& parts, const std::vector<eval::ConjunctValue::Cause>& causes) {
+    AddReadPlaces(program, parts, places);
+    for (const eval::ConjunctValue::Cause& cause : causes) AddReadPlaces(program, cause.parts, places);
+  };
+  if (explanation.mismatch) places.push_back({explanation.mismatch->path, explanation.mismatch->found_value});
+  for (const observe::Mismatch& more : explanation.also) places.push_back({more.path, more.found_value});
+  for (const eval::ConjunctValue& conjunct : explanation.conjuncts) {
+    if (conjunct.truth == eval::ConjunctValue::Truth::kFalse) add(conjunct.parts, conjunct.causes);
+  }
+  if (explanation.formula) add(explanation.formula->parts, explanation.formula->causes);
+  add(explanation.clause_parts, explanation.clause_causes);
+  // A formula that reads x[k] also shows all of x.
+  const std::vector<ReadPlace> all = places;
+  std::erase_if(places, [&](const ReadPlace& whole) {
+    return std::ranges::any_of(all, [&](const ReadPlace& part) {
+      const std::vector<eval::Value>& steps = whole.path.steps;
+      return part.path.slot == whole.path.slot && part.path.steps.size() > steps.size() &&
+             std::equal(steps.begin(), steps.end(), part.path.steps.begin(), eval::ValueSame());
+    });
+  });
+  return places;
+}
+
+std::size_t FalseGuardCount(const eval::NearestMiss& miss) {
+  if (!miss.is_guard) return 0;
+  return static_cast<std::size_t>(
+      std::ranges::count(miss.conjuncts, eval::ConjunctValue::Truth::kFalse, &eval::ConjunctValue::truth));
+}
+
+class BlockedActionFinder {
+ public:
+  BlockedActionFinder(Stepper& stepper, const Frontier& frontier, const observe::Observation& event,
+                      const StepContext& context, std::vector<ReadPlace> places)
+      : stepper_(stepper),
+        program_(stepper.program()),
+        frontier_(frontier),
+        event_(event),
+        context_(context),
+        places_(std::move(places)),
+        footprints_(program_, stepper.evaluator()) {
+    // The last states have the most hidden steps behind them.
+    for (std::size_t i = frontier.size(); i-- > 0;) {
+      if (i < kStatesMax / 2 || i + kStatesMax / 2 >= frontier.size()) states_.push_back(&frontier[i].state);
+    }
+  }
+
+  std::optional<BlockedAction> Find(const eval::ClaimedAction& hidden) {
+    observe::ObservedStep step;
+    step.action = hidden;
+    if (!MayWrite(step)) return std::nullopt;
+    std::vector<Instance> instances;
+    const eval::State* without_step = nullptr;
+    for (const eval::State* state : states_) {
+      if (!AddInstances(step, *state, instances) && without_step == nullptr) without_step = state;
+    }
+    if (!instances.empty()) return Nearest(hidden, instances);
+    // Without its guard, an action such as q # <<>> /\ x' = Head(q) has no value.
+    return without_step != nullptr ? Blocked(MissOf(hidden, *without_step, nullptr), hidden) : std::nullopt;
+  }
+
+ private:
+  static constexpr std::size_t kStatesMax = 64;
+  static constexpr std::size_t kInstancesMax = 1'000;
+  static constexpr std::size_t kComparedMax = 100;  // instances that are equally near
+
+  // A step that changes a place, and that no hidden step has taken.
+  struct Instance {
+    std::pair<bool, std::uint64_t> rank;  // whether the event stays impossible; the distance
+    const eval::State* before = nullptr;
+    eval::State after;
+    eval::ActionInstance action;
+  };
+
+  bool MayWrite(const observe::ObservedStep& step) {
+    const Footprint footprint = footprints_.Of(step);
+    return footprint.is_all || std::ranges::any_of(places_, [&](const ReadPlace& place) {
+             const std::vector<eval::Value>& steps = place.path.steps;
+             const Access read{place.path.slot, steps.empty() ? std::nullopt : std::optional(steps.front())};
+             return std::ranges::any_of(footprint.accesses,
+                                        [&](const Access& one) { return one.is_write && one.Overlaps(read); });
+           });
+  }
+
+  // False: the action has no step in this state, not even without its guards.
+  bool AddInstances(const observe::ObservedStep& step, const eval::State& before, std::vector<Instance>& instances) {
+    if (!unguarded_) unguarded_.emplace(stepper_);
+    bool has_step = false;
+    NearnessMeter meter(step, before);
+    unguarded_->ForEach(step, before, meter, [&](const eval::Successor& successor, const Nearness&) {
+      has_step = true;
+      const eval::State& after = successor.state;
+      const auto is_it = [&](const Candidate& one) { return eval::SameState(one.state, after); };
+      if (instances.size() == kInstancesMax || !ChangesPlace(before, after) || std::ranges::any_of(frontier_, is_it))
+        return;
+      instances.push_back({{!AllowsEvent(after), DistanceIn(after)}, &before, after, successor.action()});
+    });
+    return has_step;
+  }
+
+  [[nodiscard]] bool ChangesPlace(const eval::State& before, const eval::State& after) const {
+    return std::ranges::any_of(places_, [&](const ReadPlace& place) {
+      const eval::Value* const old_value = observe::ValueAt(before, place.path);
+      const eval::Value* const new_value = observe::ValueAt(after, place.path);
+      return old_value != nullptr && new_value != nullptr ? !eval::Same(*old_value, *new_value)
+                                                          : old_value != new_value;
+    });
+  }
+
+  [[nodiscard]] std::uint64_t DistanceIn(const eval::State& state) const {
+    constexpr std::uint64_t kFar = UINT32_MAX;
+    std::uint64_t sum = 0;
+    for (const ReadPlace& place : places_) {
+      const eval::Value* const value = observe::ValueAt(state, place.path);
+      if (place.wanted) sum += value != nullptr ? std::min(Distance(*value, *place.wanted), kFar) : kFar;
+    }
+    return sum;
+  }
+
+  bool AllowsEvent(const eval::State& state) {
+    StepResult ignored;
+    Frontier reached = {{state}};
+    for (const observe::ObservedStep& step : event_.steps) {
+      if (context_.is_observation()) return Stepper::IsObservedIn(state, step, ignored);
+      if (!step.is_disjunct) return false;
+      const Stepper::Pinned pinned = observe::PinnedValues(step, state.size());
+      for (const Candidate& from : std::exchange(reached, {}))
+        stepper_.Expand(from.state, step, pinned, context_, ignored, reached);
+    }
+    return !reached.empty();
+  }
+
+  std::optional<BlockedAction> Nearest(const eval::ClaimedAction& hidden, std::vector<Instance>& instances) {
+    std::ranges::stable_sort(instances, {}, &Instance::rank);
+    std::optional<eval::NearestMiss> best;
+    for (std::size_t i = 0; i < std::min(instances.size(), kComparedMax) && instances[i].rank == instances[0].rank;
+         ++i) {
+      const Instance& one = instances[i];
+      const Stepper::Pinned pinned(one.after.begin(), one.after.end());
+      std::optional<eval::NearestMiss> miss = MissOf(ClaimOf(one.action, hidden), *one.before, &pinned);
+      if (!miss) return std::nullopt;
+      const std::size_t count = FalseGuardCount(*miss);
+      if (count > 0 && (!best || count < FalseGuardCount(*best))) best = std::move(miss);
+    }
+    return Blocked(std::move(best), hidden);
+  }
+
+  eval::ClaimedAction ClaimOf(const eval::ActionInstance& action, const eval::ClaimedAction& hidden) {
+    if (!action.definition.is_valid()) return hidden;
+    auto paths = paths_.find(action.definition.index);
+    if (paths == paths_.end())
+      paths = paths_.emplace(action.definition.index, program::FindClaimPaths(program_, action.definition)).first;
+    eval::ClaimedAction claim{&paths->second, {}, {}};
+    for (const resolve::Parameter& parameter : program_.spec->definition(paths->second.definition).parameters) {
+      const auto given =
+          std::ranges::find(action.arguments, parameter.name, &std::pair<std::string, eval::Value>::first);
+      claim.parameters.push_back(given != action.arguments.end() ? std::optional(given->second) : std::nullopt);
+    }
+    return claim;
+  }
+
+  // Nothing: the action has such a step.
+  std::optional<eval::NearestMiss> MissOf(const eval::ClaimedAction& claim, const eval::State& state,
+                                          const Stepper::Pinned* next) {
+    eval::NearestMiss miss;
+    bool is_enabled = false;
+    (void)ForEachClaimedStep(stepper_, state, {.claim = &claim, .pinned = next, .nearest = &miss},
+                             [&](const eval::Successor&) { return !(is_enabled = true); });
+    return is_enabled ? std::nullopt : std::optional(std::move(miss));
+  }
+
+  [[nodiscard]] std::optional<BlockedAction> Blocked(std::optional<eval::NearestMiss> miss,
+                                                     const eval::ClaimedAction& hidden) const {
+    if (!miss || FalseGuardCount(*miss) == 0) return std::nullopt;
+    const resolve::DefinitionId named =
+        miss->action.definition.is_valid() ? miss->action.definition : hidden.paths->definition;
+    std::erase_if(miss->conjuncts, [&](const eval::ConjunctValue& conjunct) {
+      return program_.expr(conjunct.expr).level >= resolve::Level::kAction &&
+             conjunct.truth != eval::ConjunctValue::Truth::kFalse;
+    });
+    return BlockedAction{program_.spec->definition(named).name, std::move(miss->action.arguments),
+                         std::move(miss->conjuncts)};
+  }
+
+  Stepper& stepper_;
+  const program::Program& program_;
+  const Frontier& frontier_;
+  const observe::Observation& event_;
+  const StepContext& context_;
+  std::vector<ReadPlace> places_;
+  FootprintFinder footprints_;
+  std::vector<const eval::State*> states_;
+  std::optional<UnguardedSteps> unguarded_;  // it compiles a copy of the specification
+  std::map<std::uint32_t, program::ClaimPaths> paths_;
+};
+
+}  // namespace
+
+void AddBlockedActions(Stepper& stepper, const std::vector<eval::ClaimedAction>& hidden, const Frontier& frontier,
+                       const observe::Observation& event, const StepContext& context, CheckResult& report) {
+  if (report.explanations.empty() || stepper.budget().repairs_max == 0 || stepper.is_interrupted()) return;
+  Explanation& explanation = report.explanations.front();
+  if (explanation.check != Check::kGuard && explanation.check != Check::kEffect) return;
+  std::vector<ReadPlace> places = ReadPlacesOf(stepper.program(), explanation);
+  if (places.empty()) return;
+  if (report.truths.empty()) report.truths = stepper.evaluator().TruthCounts();  // without what is evaluated here
+  const eval::WorkLimit limit(stepper.budget().explain_work_max);
+  BlockedActionFinder finder(stepper, frontier, event, context, std::move(places));
+  for (const eval::ClaimedAction& action : hidden) {
+    std::optional<BlockedAction> blocked = finder.Find(action);
+    if (eval::WorkLimit::is_reached()) {
+      return report.AddDoubt({trace::DoubtKind::kIncompleteReport,
+                              WorkLimitWarning("the guards of hidden actions are not all shown", stepper.budget())});
+    }
+    const auto is_same = [&](const BlockedAction& one) { return one.action == blocked->action; };
+    if (blocked && std::ranges::none_of(explanation.blocked, is_same))
+      explanation.blocked.push_back(std::move(*blocked));
+  }
+}
+
+}  // namespace kelpie::refine
