@@ -5,6 +5,7 @@
 
 #include "checker/init/proposal/names.h"
 #include "checker/init/result/ignored_lines.h"
+#include "checker/init/result/outline.h"
 #include "checker/init/result/seeded_edits.h"
 #include "checker/init/search/drafting.h"
 #include "checker/init/trial/module_text.h"
@@ -114,14 +115,15 @@ tl::expected<FirstMapping, std::string> ProposeMapping(const InitOptions& option
   if (!read) return tl::unexpected(read.error());
   const Inputs& inputs = *read;
   Trials trials(inputs, folder->path());
-  const auto [draft, refuted] = MakeDraft(inputs, trials);
+  const auto [draft, refuted] = MakeDraft(inputs, trials).value_or(FinishedDraft{OutlineDraft(inputs), {}});
   const Outcome outcome = std::ranges::any_of(draft.rules, &Rule::is_active) ? trials.RunFinal(draft) : Outcome();
   const std::vector<ConstantProposal> constants = ConstantsOf(inputs, draft);
-  const Draft written = WithIgnoredLines(inputs, draft, trials);
+  const Draft written = draft.is_outline ? draft : WithIgnoredLines(inputs, draft, trials);
 
   FirstMapping mapping;
   mapping.unpaired_actions = UnpairedActions(inputs, draft, outcome.taken);
-  mapping.module_text = ModuleText(inputs, written, mapping.unpaired_actions);
+  mapping.module_text =
+      draft.is_outline ? OutlineText(inputs, draft) : ModuleText(inputs, written, mapping.unpaired_actions);
   if (!options.config.empty() || !inputs.model.repairs.empty()) {
     mapping.model_text = WithConstants(inputs.model.text, constants);
   } else if (!constants.empty()) {
@@ -140,7 +142,8 @@ tl::expected<FirstMapping, std::string> ProposeMapping(const InitOptions& option
                                  one.reason + (one.definition.empty() ? "" : ", read from each log that is checked")});
   mapping.notes = inputs.model.repairs;
   mapping.notes.insert(mapping.notes.end(), written.notes.begin(), written.notes.end());
-  if (trials.points_left() == 0) mapping.notes.emplace_back("init used up its trials, so some bindings were not tried");
+  if (trials.points_left() == 0 && !draft.is_outline)
+    mapping.notes.emplace_back("init used up its trials, so some bindings were not tried");
   mapping.refuted = refuted;
   mapping.replay = SummaryOf(outcome, inputs.sample);
   StopAtPossibleStep(inputs, written, outcome, mapping.replay);

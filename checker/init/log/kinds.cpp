@@ -41,6 +41,8 @@ void DefineCaptures(const Sentence& sentence, const std::string& name, const Col
   const std::string captures = name + "(" + texts.expression + ")";
   kind.definition = name + "(" + text + ") == Captures(" + text + ", " + pattern + ")\n";
   kind.condition = captures + " # <<>>";
+  kind.captures = captures;
+  kind.captures_inline = "Captures(" + texts.expression + ", " + pattern + ")";
   for (const Sentence::Capture& capture : sentence.captures)
     kind.columns.push_back(
         {NameOfCapture(capture, spec), captures + "[" + std::to_string(kind.columns.size() + 1) + "]", 1, 0, {}});
@@ -236,7 +238,8 @@ int SecondFieldScore(const Kind& kind, const Column& column, const std::vector<A
 
 // Without a literal: the lines that lack the second field.
 Kind PartOfKind(const Kind& kind, const Column& second, const std::optional<std::string>& literal) {
-  Kind part{kind.label, kind.condition + " /\\ ", {}, {}, {}, false, {}, kind.state_names, kind.definition};
+  Kind part{kind.label,    kind.condition + " /\\ ", {}, {}, {}, false, {}, kind.state_names, kind.definition,
+            kind.captures, kind.captures_inline};
   std::ranges::copy_if(kind.lines, std::back_inserter(part.lines), [&](std::size_t line) {
     return (second.At(line) != nullptr ? LiteralOf(*second.At(line)) : std::nullopt) == literal;
   });
@@ -355,15 +358,30 @@ std::string KindCondition(const std::string& field, const trace::Value& value, c
   return ConditionFor(field, value, SentenceIn(value, names));
 }
 
-std::vector<Kinds> FindKinds(const EnvelopeProposal& envelope, const std::vector<ChangeList>& lists,
-                             const std::vector<Action>& actions, const program::Program& program,
-                             const std::string& chosen) {
+namespace {
+
+std::vector<Kinds> DivideLines(const EnvelopeProposal& envelope, const std::vector<ChangeList>& lists,
+                               const std::vector<Action>& actions, const program::Program& program,
+                               const std::string& chosen) {
   std::vector<Kinds> divisions = {KindsByOneField(envelope, lists, actions, program, chosen)};
   if (divisions[0].all.size() > kKindsMax) return divisions;
   if (Kinds named = Refined(divisions[0], 2, actions, program); !named.second_fields.empty()) {
     divisions.insert(divisions.begin(), std::move(named));
   } else if (Kinds unnamed = Refined(divisions[0], 1, actions, program); !unnamed.second_fields.empty()) {
     divisions.push_back(std::move(unnamed));
+  }
+  return divisions;
+}
+
+}  // namespace
+
+std::vector<Kinds> FindKinds(const EnvelopeProposal& envelope, const std::vector<ChangeList>& lists,
+                             const std::vector<Action>& actions, const program::Program& program,
+                             const std::string& chosen) {
+  std::vector<Kinds> divisions = DivideLines(envelope, lists, actions, program, chosen);
+  const std::optional<Column> files = envelope.has_operations ? std::nullopt : FileColumnOf(envelope.events);
+  for (Kinds& kinds : divisions) {
+    for (Kind& kind : kinds.all) kind.file = files ? std::optional(files->Among(kind.lines)) : std::nullopt;
   }
   return divisions;
 }

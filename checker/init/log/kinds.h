@@ -1,6 +1,7 @@
 // Divides the lines of a log into kinds, by the fields that fit the actions and the shapes of the lines best.
 #pragma once
 
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -21,6 +22,9 @@ struct Kind {
   std::vector<Column> selectors = {};      // the fields that the condition reads
   std::set<std::string> state_names = {};  // of the columns that are named like variables
   std::string definition = {};             // of the operator that gives the values in a sentence
+  std::string captures = {};               // its application to the line
+  std::string captures_inline = {};        // the same without that operator
+  std::optional<Column> file = {};         // the name of each line's file, in a folder of several logs
 };
 
 struct Kinds {

@@ -22,6 +22,7 @@ using trace::ValueKind;
 constexpr std::size_t kColumnsMax = 1'000;
 constexpr std::size_t kDepthMax = 5;
 constexpr std::size_t kElementsMax = 6;
+constexpr std::string_view kCapturesOfFile = "Captures(LineFile, ";
 
 // A mapping does not see fields that are null.
 trace::Value RecordOf(std::vector<trace::Value::Field> fields) {
@@ -251,6 +252,37 @@ std::vector<Column> ColumnsOf(const std::vector<Line>& lines, const std::string&
   const Column whole{"", root, 0, 0, {}};
   for (std::size_t i = 0; i < lines.size(); ++i) builder.AddParts(lines[i].fields, whole, i);
   return builder.Take();
+}
+
+std::optional<Column> FileColumnOf(const std::vector<Line>& lines) {
+  for (const bool has_endings : {true, false}) {
+    const std::string pattern = has_endings ? R"re("^(.+?)\\.[a-z]")re" : R"re("(.+)")re";
+    Column column{"file", std::string(kCapturesOfFile) + pattern + ")[1]", 1, 0, {}};
+    std::set<std::size_t> logs;
+    std::set<std::pair<std::size_t, std::string>> names;
+    for (std::size_t i = 0; i < lines.size(); ++i) {
+      std::string name = FileOf(lines[i]);
+      if (has_endings) {
+        const auto begins_ending = [](char dot, char c) { return dot == '.' && c >= 'a' && c <= 'z'; };
+        const auto ending = std::adjacent_find(name.begin() + 1, name.end(), begins_ending);
+        if (ending == name.end()) break;
+        name.erase(ending, name.end());
+      }
+      logs.insert(lines[i].log);
+      names.emplace(lines[i].log, name);
+      column.values.emplace(i, trace::Value::String(name));
+    }
+    if (column.values.size() == lines.size() && logs.size() > 1 && names.size() == logs.size() &&
+        column.DistinctScalars().size() == logs.size())
+      return column;
+  }
+  return std::nullopt;
+}
+
+std::string WithFileFrom(std::string text, const std::string& record) {
+  for (std::size_t at = 0; (at = text.find(kCapturesOfFile, at)) != std::string::npos; ++at)
+    text.insert(at + kCapturesOfFile.find('(') + 1, record + ".");
+  return text;
 }
 
 bool IsPartOf(const std::string& expression, const std::string& whole) {

@@ -85,6 +85,13 @@ struct Column {
 [[nodiscard]] std::vector<Column> ColumnsOf(const std::vector<Line>& lines, const std::string& root = "event",
                                             const std::string& parser = "");
 
+// The name of each line's file, without its endings if the names differ before them. Nothing unless there are several
+// logs, each with a name of its own.
+[[nodiscard]] std::optional<Column> FileColumnOf(const std::vector<Line>& lines);
+// A text with that column, for a record that has the field LineFile.
+[[nodiscard]] std::string WithFileFrom(std::string text, const std::string& record);
+[[nodiscard]] inline std::string FileOf(const Line& line) { return line.place.substr(0, line.place.rfind(':')); }
+
 // Whether `expression` is `whole` or selects a part of it.
 [[nodiscard]] bool IsPartOf(const std::string& expression, const std::string& whole);
 

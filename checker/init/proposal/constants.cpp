@@ -37,7 +37,9 @@ trace::Value SetOf(const Literals& literals) {
 
 void AddSighting(const FieldValues& values, const Domain& domain, Sightings& seen) {
   const Column& column = *values.column;
-  const std::string field = column.path.empty() ? "the text" : column.expression;
+  const std::optional<Column>* const file = values.kind != nullptr ? &values.kind->file : nullptr;
+  const bool is_file = file != nullptr && *file && (&column == &**file || &column == (*file)->as_integer.get());
+  const std::string field = is_file ? "the file names" : column.path.empty() ? "the text" : column.expression;
   if (seen.field.empty()) {
     seen.field = field;
     seen.overhang = domain.overhang;

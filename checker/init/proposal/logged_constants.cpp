@@ -27,7 +27,7 @@ std::string AboutLine(const std::string& formula, const std::string& line, bool 
     text += is_event ? line : formula.substr(at, length);
     at += length;
   }
-  return text;
+  return WithFileFrom(std::move(text), line);
 }
 
 // Outside of a rule, reading an absent field is an error. Returns the tests before and after the kind's condition.

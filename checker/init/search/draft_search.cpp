@@ -57,7 +57,7 @@ class DraftSearch {
       return {std::move(cheapest), true, inputs_.sample.lines.size()};
     Push(furthest_);
     for (std::size_t count = 0; !open_.empty() && count < kDraftsMax && trials_.points_left() > reserve_; ++count) {
-      if (unrun_count_ == kUnrunDraftsMax) break;
+      if (unrun_count_ == kUnrunDraftsMax || (!solution_ && trials_.is_search_over())) break;
       SearchNode node = std::move(open_.extract(open_.begin()).mapped());
       if (solution_ && LeastCost(node) + (node.rejection ? cost::kBugMin : 0) >= solution_->cost) continue;
       if (node.rejection) {
@@ -88,7 +88,7 @@ class DraftSearch {
       }
       return {std::move(cheapest), false, 0};
     }
-    return {best.change.draft, false, best.reach};
+    return {best.change.draft, false, best.reach, bug_ && &best == &*bug_};
   }
 
  private:
@@ -160,6 +160,7 @@ class DraftSearch {
   void Try(SearchNode node) {
     const Draft& draft = node.change.draft;
     const std::string text = ModuleText(inputs_, draft) + WithConstants("", ConstantsOf(inputs_, draft));
+    trials_.CountDraft(text.size());
     if (tried_.contains({node.decided, text}) || (node.repaired && !Helps(node.change, *node.repaired, trials_)))
       return;
     tried_.emplace(node.decided, text);

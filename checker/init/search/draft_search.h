@@ -17,10 +17,12 @@ struct FoundDraft {
   Draft draft;
   bool conforms = false;
   std::size_t reach = 0;  // the lines that it explains
+  bool is_bug = false;    // it fails at a line after the rule of that line has held
 };
 
 // The result may reject the log, if a bug explains that better than any change of the rules.
 // Limits: `points` of the trials' budget, a twelfth of them after the first draft that conforms, and 2,000 drafts.
+// Without such a draft it also ends at Trials::is_search_over.
 [[nodiscard]] FoundDraft SearchDraft(const Inputs& inputs, const Kinds& kinds, RuleChoices& choices, Trials& trials,
                                      std::uint64_t points);
 

@@ -5,6 +5,7 @@
 #include "checker/init/proposal/names.h"
 #include "checker/init/search/confirmation.h"
 #include "checker/init/search/draft_search.h"
+#include "checker/init/search/file_arguments.h"
 #include "checker/init/search/review.h"
 #include "checker/init/search/value_repairs.h"
 #include "checker/init/trial/module_text.h"
@@ -34,22 +35,45 @@ bool NamesEachAction(const Inputs& inputs, const Draft& draft) {
 }
 
 // The second division of the lines is tried if the first leaves something open, and must then do better.
-Draft BestDraft(const Inputs& inputs, RuleChoices& choices, Trials& trials) {
+FoundDraft BestDraft(const Inputs& inputs, RuleChoices& choices, Trials& trials) {
   FoundDraft first = SearchDraft(inputs, inputs.divisions.front(), choices, trials, trials.points_left() * 3 / 5);
-  if (first.conforms && NamesEachAction(inputs, first.draft)) return first.draft;
+  if (first.conforms && NamesEachAction(inputs, first.draft)) return first;
   const Kinds& other = inputs.divisions.back();
   const auto is_divided = [&](const Rule& rule) {
     return std::ranges::count(other.all, rule.kind->condition, &Kind::condition) == 0 &&
            (!first.conforms || (rule.evidence != Rule::Evidence::kName && other.all.size() > first.draft.rules.size()));
   };
-  if (std::ranges::none_of(first.draft.rules, is_divided)) return first.draft;
+  if (std::ranges::none_of(first.draft.rules, is_divided) || (!first.conforms && trials.is_search_over())) return first;
   FoundDraft second = SearchDraft(inputs, other, choices, trials, trials.points_left() / 3);
   const bool wins_tie = !first.conforms || (SimilarNameCount(second.draft) > SimilarNameCount(first.draft) &&
                                             NamedLeaves(second.draft).size() > NamedLeaves(first.draft).size());
   const bool is_better = second.conforms &&
                          VagueLineCount(second.draft) < VagueLineCount(first.draft) + (wins_tie ? 1 : 0) &&
                          NamedLeaves(second.draft).size() >= NamedLeaves(first.draft).size();
-  return is_better ? second.draft : first.draft;
+  return is_better ? second : first;
+}
+
+// A draft that does not accept the log may still be right, because the log may show a bug.
+bool IsSupported(const Inputs& inputs, const FoundDraft& found, Trials& trials) {
+  constexpr std::size_t kConvincingSteps = 50;
+  constexpr std::ptrdiff_t kFewRules = 10;  // among more, some names are similar by chance
+  const bool is_search_over = trials.is_search_over();
+  const auto is_guessed = [](const Rule& rule) { return rule.is_active() && rule.evidence != Rule::Evidence::kName; };
+  const bool is_named = std::ranges::none_of(found.draft.rules, is_guessed);
+  const auto rule_count = std::ranges::count_if(found.draft.rules, &Rule::is_active);
+  const bool is_small_and_similar = rule_count <= kFewRules && 2 * SimilarNameCount(found.draft) >= rule_count;
+  if (!is_search_over && (is_named || is_small_and_similar || found.is_bug)) return true;
+  const Outcome outcome = trials.Run(found.draft);
+  if (outcome.conforms() || (found.conforms && !outcome.was_run())) return true;
+  std::size_t step_count = 0;
+  std::size_t explained_count = 0;
+  for (const Rule& rule : found.draft.rules) {
+    if (!rule.is_active()) continue;
+    step_count += rule.kind->lines.size();
+    for (const std::size_t line : rule.kind->lines)
+      explained_count += outcome.Explains(inputs.envelope.events[line]) ? 1 : 0;
+  }
+  return explained_count > 0 && (is_named || 2 * explained_count >= step_count || explained_count >= kConvincingSteps);
 }
 
 bool IsSameResult(const Outcome& before, const Outcome& after) {
@@ -214,9 +238,12 @@ void NoteAssumptions(const Inputs& inputs, RuleChoices& choices, Draft& draft) {
 
 }  // namespace
 
-FinishedDraft MakeDraft(const Inputs& inputs, Trials& trials) {
+std::optional<FinishedDraft> MakeDraft(const Inputs& inputs, Trials& trials) {
   RuleChoices choices(inputs);
-  FinishedDraft finished{BestDraft(inputs, choices, trials), {}};
+  FoundDraft found = BestDraft(inputs, choices, trials);
+  TakeArgumentsFromFiles(inputs, choices, trials, found.draft);
+  if (!IsSupported(inputs, found, trials)) return std::nullopt;
+  FinishedDraft finished{std::move(found.draft), {}};
   Draft& draft = finished.draft;
   RemoveUntestedBindings(inputs, trials, draft);
   const auto lacks_value = [](const ConstantProposal& one) { return one.value.is_unknown(); };

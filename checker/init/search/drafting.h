@@ -1,6 +1,7 @@
 // The order of the stages that make a draft.
 #pragma once
 
+#include <optional>
 #include <vector>
 
 #include "checker/init/trial/trials.h"
@@ -12,6 +13,7 @@ struct FinishedDraft {
   std::vector<FirstMapping::Refuted> refuted;
 };
 
-[[nodiscard]] FinishedDraft MakeDraft(const Inputs& inputs, Trials& trials);
+// Nothing: no draft accepts the log, and neither the replay nor the names support the best one.
+[[nodiscard]] std::optional<FinishedDraft> MakeDraft(const Inputs& inputs, Trials& trials);
 
 }  // namespace kelpie::init

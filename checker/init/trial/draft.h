@@ -50,6 +50,7 @@ struct Draft {
   std::string end_condition = {};             // see EndCondition; empty in a trial
   // The disjuncts of IgnoredLines, in a mapping for which any other line is an error. Absent in a trial.
   std::optional<std::vector<std::string>> ignored = {};
+  bool is_outline = false;  // no rules were found (result/outline.h)
 };
 
 // The rule whose kind has a line of the sample.

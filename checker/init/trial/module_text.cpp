@@ -16,11 +16,6 @@ namespace {
 constexpr std::size_t kCommentedKindsMax = 50;
 constexpr std::size_t kSampleBytesMax = 240;
 
-// No text can end the comment early, since line breaks become escapes.
-std::string Comment(std::string_view indent, std::string_view text) {
-  return std::string(indent) + "\\* " + trace::PrintableLine(text) + "\n";
-}
-
 std::string SampleComment(const Kind& kind, const std::vector<Line>& lines) {
   const auto complete = std::ranges::find_if(kind.lines, [&](std::size_t line) { return lines[line].is_complete; });
   const Line& sample = lines[complete != kind.lines.end() ? *complete : kind.lines.front()];
@@ -167,6 +162,10 @@ std::string OtherLinesText(const std::vector<std::string>& ignored, const std::v
 
 }  // namespace
 
+std::string Comment(std::string_view indent, std::string_view text) {
+  return std::string(indent) + "\\* " + trace::PrintableLine(text) + "\n";
+}
+
 std::string Shortened(std::string_view text, std::size_t bytes_max) {
   return std::string(trace::Utf8Prefix(text, bytes_max)) + (text.size() > bytes_max ? " ..." : "");
 }
@@ -240,18 +239,23 @@ std::vector<std::string> UnpairedActions(const Inputs& inputs, const Draft& draf
   return names;
 }
 
-std::string ModuleText(const Inputs& inputs, const Draft& draft, const std::vector<std::string>& unpaired,
-                       std::size_t lines_max) {
+std::string OrderText(const Inputs& inputs, const Draft& draft) {
   const Order& order = OrderOf(inputs, draft);
-  std::string body = Comment("", order.reason) + LogFieldsText(order.keys, ",\n              ") + "\n";
+  std::string text = Comment("", order.reason) + LogFieldsText(order.keys, ",\n              ") + "\n";
   if (!order.alternative.empty())
-    body += Comment("", order.alternative_reason) + Comment("", LogFieldsText(order.alternative, ", "));
+    text += Comment("", order.alternative_reason) + Comment("", LogFieldsText(order.alternative, ", "));
   if (!draft.end_condition.empty()) {
     Order::Keys keys = order.keys;
     keys.emplace_back("kind", "IF " + draft.end_condition + R"( THEN "end" ELSE "step")");
-    body += Comment("", "If the last lines mean that a process has finished, this decides the liveness properties:");
-    body += Comment("", LogFieldsText(keys, ", "));
+    text += Comment("", "If the last lines mean that a process has finished, this decides the liveness properties:");
+    text += Comment("", LogFieldsText(keys, ", "));
   }
+  return text;
+}
+
+std::string ModuleText(const Inputs& inputs, const Draft& draft, const std::vector<std::string>& unpaired,
+                       std::size_t lines_max) {
+  std::string body = OrderText(inputs, draft);
   body += "\n" + MappingText(inputs, draft, lines_max);
   if (draft.ignored) body += "\n" + OtherLinesText(*draft.ignored, draft.rules);
   if (const std::map<std::string, int> hidden = HiddenActionsOf(inputs, draft); !hidden.empty()) {

@@ -10,6 +10,9 @@
 
 namespace kelpie::init {
 
+// One line. No text can end the comment early, since line breaks become escapes.
+[[nodiscard]] std::string Comment(std::string_view indent, std::string_view text);
+
 // Ends with dots if it was cut.
 [[nodiscard]] std::string Shortened(std::string_view text, std::size_t bytes_max);
 
@@ -28,6 +31,9 @@ namespace kelpie::init {
 
 // An expression of the specification as it is written, in one line.
 [[nodiscard]] std::string SourceText(const Inputs& inputs, resolve::ExprId id);
+
+// LogFields, with its comments.
+[[nodiscard]] std::string OrderText(const Inputs& inputs, const Draft& draft);
 
 // It leaves out the kinds that the first `lines_max` lines of the sample lack. With that limit the text is for a
 // trial, and has only the active rules.

@@ -23,6 +23,17 @@ constexpr std::uint64_t kQueriesPerPoint = 10;
 constexpr std::uint64_t kBindingsPerPoint = 10;
 constexpr std::uint64_t kExpensivePoints = 80;
 
+// The CPU time of a search, from counts. The factors are fitted to the logs of etcd and Apache, on one x86 core.
+constexpr std::uint64_t kSearchEffortUsMax = 5'000'000;
+constexpr std::uint64_t kUsPerTrial = 3'000;
+constexpr std::uint64_t kDraftBytesPerUs = 10;
+constexpr std::uint64_t kUsPerModuleByte = 2;
+constexpr std::uint64_t kUsPerExpression = 8;
+constexpr std::uint64_t kUsPerLine = 10;
+constexpr std::uint64_t kWorkPerUs = 5;
+constexpr std::uint64_t kUsPerCut = 20;
+constexpr std::uint64_t kUsPerQuery = 500;
+
 constexpr std::uint64_t kWorkOfTrial = 600'000;
 constexpr std::uint64_t kWorkPerLine = 100;
 constexpr std::uint64_t kCutsOfTrial = 10'000;
@@ -66,6 +77,7 @@ Outcome Trials::Run(const Draft& draft, std::size_t lines_max) {
   const std::size_t count = std::min(lines_max, lines_max_);
   const std::string text =
       std::to_string(count) + ModuleText(inputs_, draft, {}, count) + WithConstants("", ConstantsOf(inputs_, draft));
+  CountDraft(text.size());
   if (const auto known = outcomes_.find(text); known != outcomes_.end()) return known->second;
   if (points_left_ == 0) return {};
   if (copy_.empty() || copied_.size() != count) copy_ = WriteLog(inputs_.sample.lines, count);
@@ -75,6 +87,10 @@ Outcome Trials::Run(const Draft& draft, std::size_t lines_max) {
   is_one_order_ |= outcome.points > kExpensivePoints && inputs_.envelope.without_clock && inputs_.sample.log_count == 1;
   return outcome;
 }
+
+void Trials::CountDraft(std::size_t text_bytes) { effort_us_ += text_bytes / kDraftBytesPerUs; }
+
+bool Trials::is_search_over() const { return effort_us_ >= kSearchEffortUsMax; }
 
 Outcome Trials::RunOrShorten(const Draft& draft) {
   constexpr std::size_t kShortestLog = 25;
@@ -128,7 +144,14 @@ std::string Trials::WriteLog(const std::vector<Line>& lines, std::size_t count) 
     const std::string name = NameOfCopy(lines[i].log);
     auto& [text, line_count] = files[name];
     if (const std::optional<std::int64_t>& time_ns = lines[i].time_ns) text += StampText(*time_ns) + " ";
-    trace::file::AppendJson(lines[i].fields, text);
+    if (inputs_.divisions.front().all.front().file) {
+      std::vector<trace::Value::Field> fields = lines[i].fields.fields();
+      std::erase_if(fields, [](const trace::Value::Field& field) { return field.first == "LineFile"; });
+      fields.emplace_back("LineFile", trace::Value::String(FileOf(lines[i])));
+      trace::file::AppendJson(trace::Value::Record(std::move(fields)), text);
+    } else {
+      trace::file::AppendJson(lines[i].fields, text);
+    }
     text += '\n';
     copied_.emplace(std::pair(name, ++line_count), i);
   }
@@ -136,12 +159,15 @@ std::string Trials::WriteLog(const std::vector<Line>& lines, std::size_t count) 
   return files.size() == 1 ? folder + "/" + files.begin()->first : folder;
 }
 
-std::optional<CheckCall> Trials::WriteDraft(const Draft& draft, const std::string& log, std::size_t lines_max) const {
+std::optional<CheckCall> Trials::WriteDraft(const Draft& draft, const std::string& log, std::size_t lines_max) {
   const std::vector<ConstantProposal> constants = ConstantsOf(inputs_, draft);
   if (std::ranges::any_of(constants, [](const ConstantProposal& one) { return one.value.is_unknown(); })) return {};
   const InitOptions& options = inputs_.options;
   const std::string module = folder_ + "/" + options.module;
-  WriteTrialFile(module + ".tla", ModuleText(inputs_, draft, {}, lines_max));
+  const std::string text = ModuleText(inputs_, draft, {}, lines_max);
+  // The copies have other names, so their lines carry those of the log.
+  WriteTrialFile(module + ".tla", log == options.log ? text : WithFileFrom(text, "event"));
+  effort_us_ += kUsPerModuleByte * text.size();
   WriteTrialFile(module + ".cfg", WithConstants(inputs_.model.trial_text, constants));
   return CheckCall{log, options.spec, module + ".tla", module + ".cfg", options.library};
 }
@@ -185,6 +211,9 @@ Outcome Trials::Check(const Draft& draft, const std::string& log, const LineInde
   outcome.points = 1 + binding_count / kBindingsPerPoint + inputs_.spec().exprs.size() / kExpressionsPerPoint +
                    answer.work / kWorkPerPoint + answer.cuts / kCutsPerPoint + answer.queries / kQueriesPerPoint +
                    (inputs_.envelope.is_file_order ? outcome.progress : index.size()) / kLinesPerPoint;
+  effort_us_ += kUsPerTrial + kUsPerExpression * inputs_.spec().exprs.size() + answer.work / kWorkPerUs +
+                kUsPerLine * (inputs_.envelope.is_file_order ? outcome.progress : index.size()) +
+                kUsPerCut * answer.cuts + kUsPerQuery * answer.queries;
   return outcome;
 }
 

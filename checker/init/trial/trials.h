@@ -62,6 +62,10 @@ class Trials {
   [[nodiscard]] bool can_read_log_again() const;
 
   [[nodiscard]] std::uint64_t points_left() const { return points_left_; }
+  // Counts the work of writing and comparing a draft with a text of that size.
+  void CountDraft(std::size_t text_bytes);
+  // Whether the counted work amounts to about five CPU seconds.
+  [[nodiscard]] bool is_search_over() const;
 
  private:
   enum class Purpose : std::uint8_t { kChoice, kEdit, kResult };
@@ -70,7 +74,7 @@ class Trials {
   [[nodiscard]] std::string WriteLog(const std::vector<Line>& lines, std::size_t count);
   // Nothing if a constant has no value.
   [[nodiscard]] std::optional<CheckCall> WriteDraft(const Draft& draft, const std::string& log,
-                                                    std::size_t lines_max = SIZE_MAX) const;
+                                                    std::size_t lines_max = SIZE_MAX);
   [[nodiscard]] Outcome Check(const Draft& draft, const std::string& log, const LineIndex& index, Purpose purpose);
 
   const Inputs& inputs_;
@@ -79,6 +83,7 @@ class Trials {
   std::string copy_;       // its path, if it holds the first lines of the sample
   std::size_t lines_max_;  // of Run
   std::uint64_t points_left_;
+  std::uint64_t effort_us_ = 0;  // an estimate from counts; points leave out the work of loading a draft
   // Once a search over orders was expensive, Run takes lines with vector clocks in the order of the sample. What it
   // accepts then, the check accepts too.
   bool is_one_order_ = false;
