@@ -102,7 +102,8 @@ void WeighDoubts(const CheckOptions& options, TraceResult& checked) {
   if (!options.is_strict || options.at > 0) return;
   if (options.is_coverage_joint) report::DeferUnusedRules(result);
   const bool has_some_entities = checked.entities && (checked.entities->shard || checked.entities->selected);
-  refine::VerdictBuilder::ApplyStrict(result, !options.is_coverage_joint && !has_some_entities);
+  const bool is_left_to_base = options.has_base_coverage && result.vacuity.trivial_invariants.empty();
+  refine::VerdictBuilder::ApplyStrict(result, !options.is_coverage_joint && !has_some_entities && !is_left_to_base);
 }
 
 void NoteIndependentIds(TraceResult& checked) {

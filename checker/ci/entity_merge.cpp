@@ -62,7 +62,8 @@ liveness::LivenessStatus ReadLivenessStatus(const Json& property) {
 // NOLINTNEXTLINE(bugprone-exception-escape): clang-tidy takes the default constructor of Json for one that throws
 class EntityMerger {
  public:
-  explicit EntityMerger(const std::vector<ResultFile>& parts) : parts_(parts) {}
+  EntityMerger(const std::vector<ResultFile>& parts, bool has_base_coverage)
+      : parts_(parts), has_base_coverage_(has_base_coverage) {}
 
   void Add(const Json& check) {
     EntityReport part = report::ReadEntities(check.at("entities"));
@@ -165,6 +166,8 @@ class EntityMerger {
     whole_.seconds = std::max(whole_.seconds, check.at("seconds").get<double>());
     for (const auto& [action, count] : check.at("coverage").items())
       result_.coverage[action] += count.get<std::uint64_t>();
+    for (const Json& action : check.at("vacuity").value("unlogged", Json::array()))
+      unlogged_.insert(action.get<std::string>());
     const auto trivial = check.at("vacuity").at("trivial_invariants").get<std::vector<std::string>>();
     if (shards_.empty()) result_.vacuity.trivial_invariants = trivial;
     std::erase_if(result_.vacuity.trivial_invariants,
@@ -254,7 +257,8 @@ class EntityMerger {
   void WeighDoubts(bool is_pass) {
     const EntityShard& options = shards_.front();
     for (const auto& [action, count] : result_.coverage) {
-      if (count == 0) result_.vacuity.never_taken.push_back(action);
+      if (count > 0) continue;
+      (unlogged_.contains(action) ? result_.vacuity.unlogged : result_.vacuity.never_taken).push_back(action);
     }
     for (const std::string& name : captured_fields_) result_.basis.unread_fields.erase(name);
     trace::Doubts doubts = MergeEntityDoubts(shards_, entities_, is_pass, captured_fields_);
@@ -262,7 +266,8 @@ class EntityMerger {
     result_.SetDoubts(std::move(doubts));
     if (!options.is_strict) return;
     if (options.is_coverage_joint) report::DeferUnusedRules(result_);
-    refine::VerdictBuilder::ApplyStrict(result_, !options.is_coverage_joint);
+    const bool is_left_to_base = has_base_coverage_ && result_.vacuity.trivial_invariants.empty();
+    refine::VerdictBuilder::ApplyStrict(result_, !options.is_coverage_joint && !is_left_to_base);
   }
 
   // What the text of one call takes from the specification and from the reader.
@@ -317,6 +322,8 @@ class EntityMerger {
   }
 
   const std::vector<ResultFile>& parts_;
+  bool has_base_coverage_;
+  std::set<std::string> unlogged_;
   std::vector<EntityShard> shards_;
   EntityReport entities_;
   std::map<std::string, const Json*> examples_;      // by title
@@ -330,9 +337,10 @@ class EntityMerger {
 
 }  // namespace
 
-Expected<Json> MergeEntityChecks(const std::vector<ResultFile>& parts, std::string& current_file) {
+Expected<Json> MergeEntityChecks(const std::vector<ResultFile>& parts, bool has_base_coverage,
+                                 std::string& current_file) {
   if (const Json* const error = FindFirstError(parts)) return *error;
-  EntityMerger merger(parts);
+  EntityMerger merger(parts, has_base_coverage);
   for (const ResultFile& part : parts) {
     current_file = part.path;
     merger.Add(part.json);

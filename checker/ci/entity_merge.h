@@ -13,6 +13,7 @@ namespace kelpie::ci {
 
 // `parts`: the check of each shard with the file of its result, in the order of the shards. Throws as json_fields.h,
 // about `current_file`.
-[[nodiscard]] Expected<Json> MergeEntityChecks(const std::vector<ResultFile>& parts, std::string& current_file);
+[[nodiscard]] Expected<Json> MergeEntityChecks(const std::vector<ResultFile>& parts, bool has_base_coverage,
+                                               std::string& current_file);
 
 }  // namespace kelpie::ci

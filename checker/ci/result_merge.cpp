@@ -85,6 +85,8 @@ report::TraceCoverage TraceCoverageOf(const Json& check) {
                               .spec_file = TextField(check, "spec_file"),
                               .conforms = check.at("verdict") == "conforms"};
   check.at("coverage").get_to(trace.step_counts);
+  for (const Json& action : check.at("vacuity").value("unlogged", Json::array()))
+    trace.step_counts.erase(action.get<std::string>());
   check.at("vacuity").at("trivial_invariants").get_to(trace.trivial_invariants);
   for (const Json& doubt : check.value("doubts", Json::array())) {
     if (doubt.at("code") == "rule-unused-here") trace.unused_rules.push_back(TextField(doubt, "message"));
@@ -124,7 +126,7 @@ class ResultMerger {
       }
     }
     if (!shards.empty()) {
-      Expected<Json> whole = MergeShards(shards, current_file);
+      Expected<Json> whole = MergeShards(shards, !request.base_coverage.empty(), current_file);
       if (!whole) return tl::make_unexpected(whole.error());
       whole->at("required").get_to(required_);
       (*whole)["format"] = kCheckFormat;

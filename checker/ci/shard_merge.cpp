@@ -41,14 +41,14 @@ class ShardMerger {
     return {};
   }
 
-  [[nodiscard]] Expected<Json> Finish(std::string& current_file) {
+  [[nodiscard]] Expected<Json> Finish(bool has_base_coverage, std::string& current_file) {
     if (const std::string missing = MissingShards(); !missing.empty())
       return InputError("kelpie report", missing,
                         "give the result of every shard; a job that failed may have left none");
     for (auto& [position, by_index] : parts_) {
       std::vector<ResultFile> parts;
       for (auto& [index, part] : by_index) parts.push_back(std::move(part));
-      Expected<Json> whole = MergeEntityChecks(parts, current_file);
+      Expected<Json> whole = MergeEntityChecks(parts, has_base_coverage, current_file);
       if (!whole) return whole;
       checks_.emplace(position, std::move(*whole));
     }
@@ -155,14 +155,14 @@ class ShardMerger {
 
 }  // namespace
 
-Expected<Json> MergeShards(const std::vector<ResultFile>& shards, std::string& current_file) {
+Expected<Json> MergeShards(const std::vector<ResultFile>& shards, bool has_base_coverage, std::string& current_file) {
   ShardMerger merger;
   for (const ResultFile& shard : shards) {
     current_file = shard.path;
     if (const Expected<void> added = merger.Add(shard.path, shard.json); !added)
       return tl::make_unexpected(added.error());
   }
-  return merger.Finish(current_file);
+  return merger.Finish(has_base_coverage, current_file);
 }
 
 }  // namespace kelpie::ci

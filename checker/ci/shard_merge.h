@@ -19,6 +19,8 @@ struct ResultFile {
 
 // Takes all shards of one call, each once and in any order. Returns the fields `checks`, `unseen` and `exercised`, and
 // `required`: the names of the checks with --require-coverage. Throws as json_fields.h, about `current_file`.
-[[nodiscard]] Expected<Json> MergeShards(const std::vector<ResultFile>& shards, std::string& current_file);
+// `has_base_coverage`: as in CheckOptions.
+[[nodiscard]] Expected<Json> MergeShards(const std::vector<ResultFile>& shards, bool has_base_coverage,
+                                         std::string& current_file);
 
 }  // namespace kelpie::ci

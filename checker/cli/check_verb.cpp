@@ -356,6 +356,7 @@ int RunPlan(CheckPlan& work, Findings& findings, std::ostream& out, std::ostream
     err << base.error() << "\n";
     return 3;
   }
+  for (const CheckJob& job : work.jobs()) job.arguments->check.has_base_coverage = !base->empty();
   ReportFiles files(arguments.reports);
   if (!files.Open(err) || !arguments.ci_outputs.Open(err)) return 3;
 

@@ -62,6 +62,7 @@ struct CheckOptions {
   std::vector<std::string> maps;     // --map
   bool is_strict = false;            // --strict
   bool is_coverage_joint = false;    // --require-coverage: `is_strict` leaves coverage to report::FindUncovered
+  bool has_base_coverage = false;    // --base-coverage: `is_strict` leaves the actions to report::FindLostCoverage
   bool salvage = false;              // --salvage
   bool assume_order = false;         // --assume-order
   driver::LineOrder order = driver::LineOrder::kDefault;                               // --order

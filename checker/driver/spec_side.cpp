@@ -10,6 +10,7 @@
 #include "checker/driver/constants/misspelt_names.h"
 #include "checker/driver/log/log_lines.h"
 #include "checker/driver/log/mapped_lines.h"
+#include "checker/driver/log/unlogged_actions.h"
 #include "checker/eval/formula_costs.h"
 #include "checker/load/spec_choice.h"
 #include "checker/observe/audit/saved_audit.h"
@@ -222,6 +223,8 @@ bool SpecSide::CloseMapping(bool is_read_whole) {
     return true;
   }
   AddAudit(mapping->audit(), sources, r);
+  ExemptUnloggedActions(*loaded.program, *mapping, r);
+  NoteLoggedActions(*loaded.program, *mapping, search.budget.hidden, r);
   if (r.verdict != refine::Verdict::kConforms) return false;  // what the rest of the trace would have met is not known
   for (const tla::Span& rule : unused) r.AddDoubt(observe::UnusedRuleWarning(sources.PlaceOf(rule), false));
   return false;

@@ -149,6 +149,7 @@ class ResultMaker {
     result_.truths = pass_.result.conditions.truths;
     result_.guards = pass_.result.conditions.guards;
     result_.vacuity.never_taken.clear();
+    result_.vacuity.unlogged.clear();
     result_.vacuity.trivial_invariants.clear();
     for (const auto& [action, count] : result_.coverage) {
       if (count == 0) result_.vacuity.never_taken.push_back(action);

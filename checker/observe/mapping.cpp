@@ -92,6 +92,17 @@ void AddLeaves(const MappingFormula& formula, std::vector<ExprId>& leaves) {
   }
 }
 
+// Whether each branch of the node applies this action.
+bool AlwaysApplies(const Program& module, const MappingFormula& formula, MappingFormula::Index index,
+                   const std::string& action) {
+  const MappingFormula::Node& node = formula.nodes[index];
+  if (node.kind == MappingFormula::Kind::kAction)
+    return module.spec->definition(module.expr(node.expr).definition).name == action;
+  const auto applies = [&](MappingFormula::Index child) { return AlwaysApplies(module, formula, child, action); };
+  if (node.kind != MappingFormula::Kind::kAny) return node.has_action && std::ranges::any_of(node.children, applies);
+  return !node.children.empty() && std::ranges::all_of(node.children, applies);
+}
+
 // Those of the specification have been checked before.
 void CheckOwnAssumptions(const Program& spec, MappedStates& states, tla::Diagnostics& diagnostics) {
   const std::vector<resolve::Assumption>& all = states.module().spec->assumptions;
@@ -177,6 +188,7 @@ void Mapping::Compile(eval::ConstantValues constants, const eval::EvalOptions& o
   conversion_.emplace(*states_, constants_);
   rules_ = std::make_unique<Action>(std::move(rules), *states_, *conversion_);
   hidden_ = ReadHidden(*spec_, *states_, diagnostics);
+  unlogged_ = ReadUnlogged(*spec_, *states_, diagnostics);
   MappingAudit::Declarations declarations = ReadDeclarations(*states_, diagnostics);
   other_lines_ = declarations.other_lines;
   for (const auto& [name, times] : hidden_) declarations.hidden.push_back(name);
@@ -564,6 +576,18 @@ void Mapping::NoteIgnored(const SaidEvent& said, const std::string& file, std::u
     known = ignored_.insert(known, {std::string(kind), 0, file, line, is_operation, said.excluded_by});
   ++known->count;
   known->declared_count += said.is_declared ? 1 : 0;
+}
+
+std::vector<std::string> Mapping::LoggedActions() const {
+  std::vector<std::string> logged;
+  const MappingFormula& formula = rules_->formula;
+  for (const program::ActionOperator& action : spec_->actions) {
+    bool is_logged = false;
+    for (std::size_t i = 0; i < taken_.size() && !is_logged; ++i)
+      is_logged = taken_[i] > 0 && AlwaysApplies(states_->module(), formula, formula.rules[i].node, action.name);
+    if (is_logged) logged.push_back(action.name);
+  }
+  return logged;
 }
 
 std::vector<tla::Span> Mapping::UnusedRules() const {

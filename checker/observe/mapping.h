@@ -71,6 +71,10 @@ class Mapping {
 
   // Actions that may happen unreported, and how often between two events.
   [[nodiscard]] const std::vector<std::pair<std::string, std::uint32_t>>& hidden() const { return hidden_; }
+  // Actions that the mapping declares to be absent from the log.
+  [[nodiscard]] const std::vector<std::string>& unlogged() const { return unlogged_; }
+  // The actions that some rule has in each of its branches, if that rule has taken a line.
+  [[nodiscard]] std::vector<std::string> LoggedActions() const;
   // HiddenStep after the last line. Null: the module does not define it.
   [[nodiscard]] const std::shared_ptr<const ObservedStep>& last_hidden_step() const { return last_hidden_step_; }
   // The states of LogInit, which the first call of Translate fills in. Null: the module does not define it.
@@ -150,6 +154,7 @@ class Mapping {
   FieldNames order_fields_;  // that only LogFields reads
   std::shared_ptr<const ObservedStep> last_hidden_step_;
   std::vector<std::pair<std::string, std::uint32_t>> hidden_;
+  std::vector<std::string> unlogged_;
   ExprId log_init_;
   eval::ConstantValues constants_;
   std::shared_ptr<LogStart> start_;

@@ -433,6 +433,18 @@ Json ChangesToJson(const refine::Explanation& explanation) {
   return changes;
 }
 
+Json BlockedToJson(const refine::Explanation& explanation, const CheckCase& c) {
+  Json actions = Json::array();
+  for (const refine::BlockedAction& blocked : explanation.blocked) {
+    Json args = Json::object();
+    for (const auto& [name, value] : blocked.arguments) args[name] = ToItf(value);
+    Json conjuncts = Json::array();
+    for (const auto& conjunct : blocked.conjuncts) conjuncts.push_back(ConjunctToJson(conjunct, {}, c));
+    actions.push_back({{"action", blocked.action}, {"args", std::move(args)}, {"conjuncts", std::move(conjuncts)}});
+  }
+  return actions;
+}
+
 Json ExplanationToJson(const refine::Explanation& explanation, const CheckCase& c) {
   Json conjuncts = Json::array();
   for (const auto& conjunct : explanation.conjuncts) conjuncts.push_back(ConjunctToJson(conjunct, explanation, c));
@@ -505,7 +517,8 @@ Json ExplanationToJson(const refine::Explanation& explanation, const CheckCase& 
               {"remark", TextOrNull(explanation.remark)},
               {"elements", ElementsToJson(explanation)},
               {"entity", EntityToJson(explanation.entity)},
-              {"changes", ChangesToJson(explanation)}};
+              {"changes", ChangesToJson(explanation)},
+              {"blocked", BlockedToJson(explanation, c)}};
 }
 
 Json BasisOfModelToJson(const CheckCase& c) {
@@ -704,7 +717,8 @@ Json CheckToJson(const CheckCase& c) {
               {"open_arguments", OpenArgumentsToJson(r)},
               {"vacuity", Json{{"unread_fields", r.vacuity.unread_fields},
                                {"never_taken", r.vacuity.never_taken},
-                               {"trivial_invariants", r.vacuity.trivial_invariants}}},
+                               {"trivial_invariants", r.vacuity.trivial_invariants},
+                               {"unlogged", r.vacuity.unlogged}}},
               {"basis", BasisToJson(c)},
               {"coverage", r.coverage},
               {"frontier_max", r.frontier_max},

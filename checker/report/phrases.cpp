@@ -216,6 +216,9 @@ std::string VacuityText(const char* option, const refine::Vacuity& vacuity, std:
   add(vacuity.unread_fields, "input that was not checked");
   add(vacuity.never_taken, "actions that were never taken");
   add(vacuity.trivial_invariants, "invariants that held only vacuously");
+  // The base has shown that the log can have these actions.
+  if (!vacuity.never_taken.empty() && std::string_view(option) != "--base-coverage")
+    found += "; if the log never shows an action, list it in the mapping: Unlogged == {\"" + vacuity.never_taken[0] + "\"}";
   return std::string("no violation, but ") + option + " found " + found;
 }
 

@@ -37,11 +37,13 @@ TraceCoverage TraceCoverage::Of(const CheckCase& c) {
   for (const trace::Doubt& doubt : c.result.doubts) {
     if (trace::FindDoubtKind(doubt.code) == trace::DoubtKind::kRuleUnusedHere) unused_rules.push_back(doubt.message);
   }
+  std::map<std::string, std::uint64_t> step_counts = c.result.coverage;
+  for (const std::string& action : c.result.vacuity.unlogged) step_counts.erase(action);
   return {.name = c.name,
           .spec = c.result.spec,
           .spec_file = c.spec_file,
           .conforms = c.result.verdict == refine::Verdict::kConforms,
-          .step_counts = {c.result.coverage.begin(), c.result.coverage.end()},
+          .step_counts = std::move(step_counts),
           .trivial_invariants = c.result.vacuity.trivial_invariants,
           .unused_rules = std::move(unused_rules)};
 }

@@ -216,6 +216,14 @@ void WriteDifference(const observe::Mismatch& m, const refine::Explanation& expl
   if (const std::string hint = WritingHint(m, *c.program); !hint.empty()) out += "        hint: " + hint + "\n";
 }
 
+void WriteAlike(const refine::Explanation& explanation, std::string& out) {
+  if (explanation.alike_count == 0) return;
+  out += explanation.alike_count == 1 ? "    another state that explains"
+                                      : "    " + std::to_string(explanation.alike_count) + " other states that explain";
+  out +=
+      std::string(" the events before ") + (explanation.alike_count == 1 ? "is" : "are") + " refused in the same way\n";
+}
+
 void WriteExplanation(const refine::Explanation& explanation, const CheckCase& c, std::string& out) {
   const bool is_initial = explanation.check == refine::Check::kActionProperty && explanation.before.empty();
   out += std::string("  ") +
@@ -238,11 +246,12 @@ void WriteExplanation(const refine::Explanation& explanation, const CheckCase& c
   }
   if (explanation.mismatch) WriteDifference(*explanation.mismatch, explanation, c, out);
   for (const observe::Mismatch& more : explanation.also) WriteDifference(more, explanation, c, out);
-  if (explanation.alike_count == 0) return;
-  out += explanation.alike_count == 1 ? "    another state that explains"
-                                      : "    " + std::to_string(explanation.alike_count) + " other states that explain";
-  out +=
-      std::string(" the events before ") + (explanation.alike_count == 1 ? "is" : "are") + " refused in the same way\n";
+  WriteAlike(explanation, out);
+  for (const refine::BlockedAction& blocked : explanation.blocked) {
+    out += "  the hidden action " + NearestActionText({.arguments = blocked.arguments, .nearest_action = blocked.action}) +
+           " changes what this reads, but could not happen\n";
+    for (const auto& conjunct : blocked.conjuncts) WriteConjunct(conjunct, {}, c, out);
+  }
 }
 
 void WriteEntity(const refine::EntityHistory& entity, std::string& out) {
@@ -420,6 +429,11 @@ void WriteCoverage(const CheckCase& c, bool with_time, std::string& out) {
     out += ")";
   }
   out += "\n";
+  if (!r.vacuity.unlogged.empty() && !r.failed_at) {
+    out += "  never taken, and declared as not logged: ";
+    for (std::size_t i = 0; i < r.vacuity.unlogged.size(); ++i) out += (i > 0 ? ", " : "") + r.vacuity.unlogged[i];
+    out += "\n";
+  }
   if (const std::optional<SlowFormula>& slow = c.slow_formula; slow && with_time && c.sources) {
     constexpr std::size_t kFormulaBytesMax = 100;
     const std::string formula = OneLine(c.sources->TextOf(slow->span));

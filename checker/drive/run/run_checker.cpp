@@ -28,6 +28,7 @@ void AddResult(const refine::CheckResult& more, refine::CheckResult& all) {
   for (const auto& [action, names] : more.basis.arguments)
     all.basis.arguments[action].insert(names.begin(), names.end());
   KeepCommon(all.vacuity.never_taken, more.vacuity.never_taken);
+  KeepCommon(all.vacuity.unlogged, more.vacuity.unlogged);
   KeepCommon(all.vacuity.trivial_invariants, more.vacuity.trivial_invariants);
   for (const trace::Doubt& doubt : more.doubts) all.AddDoubt(doubt);
 }

@@ -43,6 +43,36 @@ std::optional<std::uint64_t> CountUsedLines(const resolve::ResolvedSpec& module)
   return uses == 0 ? static_cast<std::uint64_t>(last) : kAllLogLines;
 }
 
+// A line has the fields LineFile, LineNumber and LinePrefix only for a module that names them, so that a line which is
+// compared as a whole is as written.
+class PlaceFields {
+ public:
+  explicit PlaceFields(const resolve::ResolvedSpec& module) {
+    for (const resolve::Expr& e : module.exprs) {
+      const bool is_name = e.kind == resolve::ExprKind::kField || e.kind == resolve::ExprKind::kString;
+      if (is_name && (e.text == "LineFile" || e.text == "LineNumber" || e.text == "LinePrefix")) used_.insert(e.text);
+    }
+  }
+
+  // A field of the log's own that has such a name stays.
+  void AddTo(trace::file::LocatedEvent& line) const {
+    if (used_.empty()) return;
+    trace::LogLine log = line.event.log ? *line.event.log : trace::LogLine();
+    const auto& own = observe::ClaimOfLine(line.event, "").args.named;
+    const auto add = [&](const std::string& name, trace::Value value) {
+      if (used_.contains(name) && std::ranges::count(own, name, &trace::Value::Field::first) == 0)
+        log.parts.emplace_back(name, std::move(value));
+    };
+    add("LineFile", trace::Value::String(line.file.substr(line.file.rfind('/') + 1)));
+    add("LineNumber", trace::Value::Int(static_cast<std::int64_t>(line.line)));
+    add("LinePrefix", trace::Value::String(log.prefix));
+    line.event.log = std::make_shared<const trace::LogLine>(std::move(log));
+  }
+
+ private:
+  std::set<std::string> used_;
+};
+
 eval::EvalError LogLinesError(eval::ErrorKind kind, std::string message, std::string hint) {
   return {kind, std::move(message), {}, std::move(hint), {}};
 }
@@ -71,12 +101,13 @@ class GivenLogLines final : public program::LogSource {
 class LogLinesReader final : public program::LogSource {
  public:
   LogLinesReader(std::shared_ptr<const program::Program> program, std::string path, std::uint64_t used_count,
-                 const LineUse& use, observe::ValueReader names, const CheckOptions& options)
+                 const LineUse& use, PlaceFields place_fields, observe::ValueReader names, const CheckOptions& options)
       : program_(std::move(program)),
         evaluation_(EvalOptionsOf(options.evaluation)),
         path_(std::move(path)),
         used_count_(used_count),
         has_text_(use.reads_text_untested()),
+        place_fields_(std::move(place_fields)),
         may_grow_(options.follow || options.checkpoint.is_wanted()),
         reading_(MergeOptionsOf(options).lanes.reader),
         names_(std::move(names)) {
@@ -193,6 +224,7 @@ class LogLinesReader final : public program::LogSource {
           }
         }
       }
+      place_fields_.AddTo(line);
       observe::Result<eval::Value> value = values.Make(line.event, "");
       if (!value.ok()) {
         return Unreadable(
@@ -208,6 +240,7 @@ class LogLinesReader final : public program::LogSource {
   std::string path_;
   std::uint64_t used_count_;
   bool has_text_;
+  PlaceFields place_fields_;
   bool may_grow_;
   trace::file::ReaderOptions reading_;
   observe::ValueReader names_;
@@ -237,7 +270,7 @@ std::shared_ptr<const program::Program> WithLogLines(std::shared_ptr<const progr
   if (!used_count) return program;
   auto with_log = std::make_shared<program::Program>(*program);
   const program::LogWords names = observe::ModelValueNames(*program, header);
-  const auto reader = std::make_shared<LogLinesReader>(program, path, *used_count, LineUse(module),
+  const auto reader = std::make_shared<LogLinesReader>(program, path, *used_count, LineUse(module), PlaceFields(module),
                                                        observe::ValueReader(names), options);
   with_log->log = reader;
   if (shared == nullptr) return with_log;

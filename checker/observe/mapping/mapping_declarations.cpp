@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "checker/observe/mapping/mapped_entities.h"
+#include "trace/value/printable.h"
 
 namespace kelpie::observe {
 
@@ -21,6 +22,22 @@ bool IsApplied(const Program& module, const resolve::Definition* definition) {
 const resolve::Definition* UnusedDefinition(const Program& module, std::string_view name) {
   const resolve::Definition* const definition = OptionalDefinition(module, name);
   return definition == nullptr || IsApplied(module, definition) ? nullptr : definition;
+}
+
+bool IsUsedByModel(const Program& module, const resolve::Definition* definition) {
+  const auto names_it = [&](const auto& entry) {
+    return entry.second.definition && &module.spec->definition(*entry.second.definition) == definition;
+  };
+  return std::ranges::any_of(module.model->constants, names_it) || std::ranges::any_of(module.overrides, names_it);
+}
+
+// Where the definition has this string. Its name, if the string is computed.
+tla::Span SpanOfString(const Program& module, const resolve::Definition& definition, const std::string& text) {
+  for (const ExprId element : module.expr(definition.body).operands) {
+    const Expr& e = module.expr(element);
+    if (e.kind == ExprKind::kString && e.text == text) return e.span;
+  }
+  return definition.name_span;
 }
 
 bool ReadFieldNames(MappedStates& states, const resolve::Definition& definition, FieldNames& names) {
@@ -109,6 +126,21 @@ std::vector<std::pair<std::string, std::uint32_t>> ReadHidden(const Program& spe
     hidden.emplace_back(e.fields[i], static_cast<std::uint32_t>(times.value().as_int()));
   }
   return hidden;
+}
+
+std::vector<std::string> ReadUnlogged(const Program& spec, MappedStates& states, tla::Diagnostics& diagnostics) {
+  const Program& module = states.module();
+  const resolve::Definition* const definition = UnusedDefinition(module, "Unlogged");
+  FieldNames names;
+  if (definition == nullptr || IsUsedByModel(module, definition) || !ReadFieldNames(states, *definition, names))
+    return {};
+  for (const std::string& name : names) {
+    if (spec.FindClaimable(name) != nullptr) continue;
+    diagnostics.Add(DiagnosticKind::kLevel, SpanOfString(module, *definition, name),
+                    {.found = trace::QuotedString(name) + " is no action of Next",
+                     .expected = "Unlogged names the actions of " + spec.spec->name + " that the log never shows"});
+  }
+  return {names.begin(), names.end()};
 }
 
 MappingAudit::Declarations ReadDeclarations(MappedStates& states, tla::Diagnostics& diagnostics) {

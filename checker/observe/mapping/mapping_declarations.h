@@ -1,5 +1,5 @@
-// Reads the definitions that a mapping module may have beside its rules: Hidden, UnreadFields, IgnoredLines and
-// OtherLines.
+// Reads the definitions that a mapping module may have beside its rules: Hidden, Unlogged, UnreadFields, IgnoredLines
+// and OtherLines.
 #pragma once
 
 #include <cstdint>
@@ -20,6 +20,11 @@ namespace kelpie::observe {
 // Hidden == [Renew |-> 3, Tick |-> 1]
 [[nodiscard]] std::vector<std::pair<std::string, std::uint32_t>> ReadHidden(const Program& spec, MappedStates& states,
                                                                             tla::Diagnostics& diagnostics);
+
+// Unlogged == {"LoseLetter"}. A definition of that name that is no set of strings, or that the module or the model
+// file uses, is an ordinary one.
+[[nodiscard]] std::vector<std::string> ReadUnlogged(const Program& spec, MappedStates& states,
+                                                    tla::Diagnostics& diagnostics);
 
 // All but `hidden`. A definition that the module applies somewhere is an ordinary one, whatever its name, unless the
 // mapping has OtherLines == "error".
