@@ -59,10 +59,10 @@ bool IsSupported(const Inputs& inputs, const FoundDraft& found, Trials& trials) 
   constexpr std::ptrdiff_t kFewRules = 10;  // among more, some names are similar by chance
   const bool is_search_over = trials.is_search_over();
   const auto is_guessed = [](const Rule& rule) { return rule.is_active() && rule.evidence != Rule::Evidence::kName; };
-  const bool is_named = std::ranges::none_of(found.draft.rules, is_guessed);
   const auto rule_count = std::ranges::count_if(found.draft.rules, &Rule::is_active);
-  const bool is_small_and_similar = rule_count <= kFewRules && 2 * SimilarNameCount(found.draft) >= rule_count;
-  if (!is_search_over && (is_named || is_small_and_similar || found.is_bug)) return true;
+  const bool is_named = std::ranges::none_of(found.draft.rules, is_guessed) ||
+                        (rule_count <= kFewRules && 2 * SimilarNameCount(found.draft) >= rule_count);
+  if (!is_search_over && (is_named || found.is_bug)) return true;
   const Outcome outcome = trials.Run(found.draft);
   if (outcome.conforms() || (found.conforms && !outcome.was_run())) return true;
   std::size_t step_count = 0;

@@ -25,10 +25,10 @@ constexpr std::uint64_t kExpensivePoints = 80;
 
 // The CPU time of a search, from counts. The factors are fitted to the logs of etcd and Apache, on one x86 core.
 constexpr std::uint64_t kSearchEffortUsMax = 5'000'000;
-constexpr std::uint64_t kUsPerTrial = 3'000;
+constexpr std::uint64_t kUsPerTrial = 500;
 constexpr std::uint64_t kDraftBytesPerUs = 10;
-constexpr std::uint64_t kUsPerModuleByte = 2;
-constexpr std::uint64_t kUsPerExpression = 8;
+constexpr std::uint64_t kUsPerModuleByte = 1;
+constexpr std::uint64_t kUsPerExpression = 14;
 constexpr std::uint64_t kUsPerLine = 10;
 constexpr std::uint64_t kWorkPerUs = 5;
 constexpr std::uint64_t kUsPerCut = 20;
