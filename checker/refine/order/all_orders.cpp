@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "checker/base/assert.h"
+#include "checker/refine/abstract/abstract_refuter.h"
 #include "checker/refine/event_number.h"
 #include "checker/refine/order/liveness/last_states.h"
 #include "checker/refine/order/order_check.h"
@@ -110,6 +111,7 @@ class AllOrders {
   bool RunRound() {
     static constexpr std::array kPasses = {
         Pass{PassKind::kFindHiddenSteps, &AllOrders::MayFindHiddenSteps, &AllOrders::FindHiddenSteps},
+        Pass{PassKind::kRefuteByAbstraction, &AllOrders::MayRefuteByAbstraction, &AllOrders::RefuteByAbstraction},
         Pass{PassKind::kRefuteCanonical, &AllOrders::MayRefuteCanonical, &AllOrders::RefuteCanonical},
         Pass{PassKind::kFindOrder, nullptr, &AllOrders::FindOrder},
         Pass{PassKind::kRefuteByLastStates, &AllOrders::MayRefuteByLastStates, &AllOrders::RefuteByLastStates},
@@ -118,6 +120,7 @@ class AllOrders {
         Pass{PassKind::kRefuteLocally, &AllOrders::MayRefuteLocally, &AllOrders::RefuteLocally},
         Pass{PassKind::kRefuteByMerging, &AllOrders::MayRefuteByMerging, &AllOrders::RefuteByMerging},
         Pass{PassKind::kFindHiddenSteps, &AllOrders::MayFindHiddenSteps, &AllOrders::FindHiddenSteps},
+        Pass{PassKind::kRefuteByAbstraction, &AllOrders::MayRefuteByAbstraction, &AllOrders::RefuteByAbstraction},
     };
     for (const Pass& pass : kPasses) {
       if (pass.applies != nullptr && !(this->*pass.applies)()) continue;
@@ -127,7 +130,9 @@ class AllOrders {
     return !is_overdue();
   }
 
-  [[nodiscard]] bool IsDecided() const { return final_ || (IsFurthestRefuted() && (last_ || !ReportNeedsSearch())); }
+  [[nodiscard]] bool IsDecided() const {
+    return final_ || abstraction_ == Finding::kRefuted || (IsFurthestRefuted() && (last_ || !ReportNeedsSearch()));
+  }
 
   // Whether a trace is still searched once for its largest cut after the canonical order's rejection was proved.
   [[nodiscard]] bool ReportNeedsSearch() const {
@@ -378,6 +383,20 @@ class AllOrders {
     return RefuterFinding();
   }
 
+  [[nodiscard]] bool MayRefuteByAbstraction() const {
+    return directed_ && !abstraction_ && furthest_ && !is_refuting_over() && !is_still_written();
+  }
+
+  Finding RefuteByAbstraction() {
+    AbstractRefuter refuter(setup_);
+    const ReadEnd end = read_(refuter);
+    has_failed_ = end == ReadEnd::kFailed;
+    const std::optional<EventReference> event = end == ReadEnd::kComplete ? refuter.Finish() : std::nullopt;
+    if (event) refutation_ = {event};
+    refuter_work_ += refuter.cut_count();
+    return *(abstraction_ = RefuterFinding());
+  }
+
   // Returns whether the trace could be read.
   bool RunRefuter(Refuter& refuter) {
     KELPIE_ASSERT(!refutation_, "no pass replaces a refutation");
@@ -441,7 +460,13 @@ class AllOrders {
     result.orders->cuts += refuter_work_;
     if (refutation_) {
       if (result.orders->is_canonical) std::tie(result.event_count, result.ignored_count) = read_counts_;
-      if (!IsFurthestRefuted()) {
+      if (abstraction_ == Finding::kRefuted && !IsFurthestRefuted()) {
+        const EventReference& event = *refutation_->event;
+        const std::string place = event.line == 0 ? "" : " (" + event.file + ":" + std::to_string(event.line) + ")";
+        result.AddDoubt({trace::DoubtKind::kIncompleteReport,
+                         "other hidden steps may get past this event, but none get past event " +
+                             std::to_string(event.index) + place + " in any order"});
+      } else if (!IsFurthestRefuted()) {
         const EventReference& event = *refutation_->event;
         result.AddDoubt(
             {trace::DoubtKind::kIncompleteReport,
@@ -494,6 +519,7 @@ class AllOrders {
   bool is_refuter_spent_ = false;
   LocalAttempt local_attempt_;  // the last one
   std::uint64_t merged_focus_ = 0;
+  std::optional<Finding> abstraction_;  // what the AbstractRefuter has found; one pass is enough
   bool has_late_race_ = false;
   bool has_new_order_ = false;  // no search has tried its overtakings yet
   std::uint64_t refuter_work_ = 0;
