@@ -8,9 +8,10 @@ Says(pattern) == Matches(event.text, pattern)
 Words(pattern) == Captures(event.text, pattern)
 Found(pattern) == {Captures(LogLines[i].text, pattern) : i \in DOMAIN LogLines} \ {<<>>}
 
-\* Votes name a sentinel by its id, but a line names its writer only by the process id.
-Ids == Found("^(\\d+):X.* Sentinel ID is (\\w+)")
-Me == (CHOOSE pair \in Ids : pair[1] = Words("^(\\d+):X")[1])[2]
+\* Votes name a sentinel by its id, but a line does not name its writer. Each file gives its id at the start.
+Ids == {<<LogLines[i].LineFile, Captures(LogLines[i].text, "(\\w+)$")[1]>> :
+          i \in {j \in DOMAIN LogLines : Matches(LogLines[j].text, "Sentinel ID is")}}
+Me == (CHOOSE pair \in Ids : pair[1] = LineFile)[2]
 LoggedSentinels == {pair[2] : pair \in Ids}
 LoggedServers == {atoi(port[1]) : port \in Found("\\+(?:monitor master|slave slave) \\S+ \\S+ (\\d+)")}
 
