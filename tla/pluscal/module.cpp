@@ -40,9 +40,6 @@ void CheckTranslation(tla::FileId file, const ast::Module& module, const Outline
                       tla::SourceMap& sources, tla::Diagnostics& diagnostics, KnownTranslations& known) {
   constexpr std::size_t kKnownMax = 16;
   const std::string_view text = sources.text(file);
-  for (const auto& [known_text, origins] : known) {
-    if (origins.file.index == file.index && known_text == text) return sources.origins().Add(origins);
-  }
   const auto warn = [&](const tla::Span& span, std::string reason) {
     // TLC's way to say that the translation was edited on purpose.
     if (outline.begin_marker.value_or(Range()).In(text).find("(pcal) \\in STRING") != std::string_view::npos) return;
@@ -51,6 +48,13 @@ void CheckTranslation(tla::FileId file, const ast::Module& module, const Outline
                      .expected = std::move(reason),
                      .hint = "only the translation is checked; run `kelpie pcal FILE`, or delete the translation"});
   };
+  const auto report = [&](const KnownTranslation& one) {
+    if (one.difference) warn(one.difference->first, "they differ in " + tla::Quoted(one.difference->second));
+    sources.origins().Add(one.origins);
+  };
+  for (const KnownTranslation& one : known) {
+    if (one.origins.file.index == file.index && one.text == text) return report(one);
+  }
   std::optional<Comparison> best;
   for (const Options& options : PossibleOptions(lines.In(text))) {
     tla::Diagnostics errors;
@@ -63,14 +67,11 @@ void CheckTranslation(tla::FileId file, const ast::Module& module, const Outline
     if (best->differences.size() != 1 || best->differences.front().name != "Spec") break;
   }
   if (!best) return;
-  tla::Origins::Translation origins{.file = file, .links = std::move(best->links)};
-  if (best->differences.empty()) {
-    if (known.size() == kKnownMax) known.pop_front();
-    known.emplace_back(text, origins);
-  } else {
-    warn(best->differences.front().span, "they differ in " + tla::Quoted(best->differences.front().name));
-  }
-  sources.origins().Add(std::move(origins));
+  if (known.size() == kKnownMax) known.pop_front();
+  known.push_back({std::string(text), {.file = file, .links = std::move(best->links)}, std::nullopt});
+  if (!best->differences.empty())
+    known.back().difference.emplace(best->differences.front().span, best->differences.front().name);
+  report(known.back());
 }
 
 void ReportNoMarkers(tla::FileId file, std::string_view text, const Outline& outline, std::string situation,

@@ -18,8 +18,13 @@ namespace kelpie::pluscal {
 
 enum class Reading { kUnchanged, kInserted, kFailed };
 
-// The origins of the last translations that gave no warning, with the text of their files. The oldest is first.
-using KnownTranslations = std::deque<std::pair<std::string, tla::Origins::Translation>>;
+// What the comparison of a file's translation with its algorithm has found.
+struct KnownTranslation {
+  std::string text;  // of the file
+  tla::Origins::Translation origins;
+  std::optional<std::pair<tla::Span, std::string>> difference;  // the first definition that is stale, and its name
+};
+using KnownTranslations = std::deque<KnownTranslation>;  // the oldest is first
 
 // Inserts a missing translation into the text in `sources`, or warns if the present one is stale, and records its
 // origins. `module` is the parsed file. kFailed exactly when an error was reported. O(text) without an algorithm.
