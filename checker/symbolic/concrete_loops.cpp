@@ -6,6 +6,7 @@
 
 #include "checker/base/assert.h"
 #include "checker/eval/action/successor_generator.h"
+#include "checker/eval/cache/element_index.h"
 #include "checker/eval/interpreter.h"
 #include "checker/program/compile.h"
 
@@ -27,12 +28,12 @@ class PlainReads {
   }
 
   // The body of an image may be a place. The caller must then see that the values cannot be lifted.
-  [[nodiscard]] bool IsPlainLoop(const program::Node& loop) {
+  [[nodiscard]] bool IsPlainLoop(const program::Node& loop, bool is_very_large) {
     const program::Binder& binder = code_.bound(loop)[0];
     // What the set reads has decided only its shape.
     may_lift_ = true;
     if (!IsPlain(binder.set)) return false;
-    may_lift_ = false;
+    may_lift_ = is_very_large;
     entered_.clear();
     inner_ = binder.slots;
     program::NodeId body = loop.a;
@@ -109,17 +110,40 @@ class ConcreteLoops::Machine {
 
   // Throws eval::EvalFailure.
   Value Evaluate(const program::Code& code, program::NodeId loop, const Frame& frame, const eval::State& state) {
+    return *InFrame(frame, state, [&](Value* f) {
+      KELPIE_ASSERT(interpreter_.code().nodes.size() == code.nodes.size(), "Next was compiled in two ways");
+      return interpreter_.Finite(loop, f);
+    });
+  }
+
+  // Throws eval::EvalFailure.
+  std::optional<Value> Select(program::NodeId exists, const Frame& frame, const eval::State& state) {
+    return InFrame(frame, state, [&](Value* f) -> std::optional<Value> {
+      constexpr std::size_t kSelectedMax = 64;
+      const auto is_unknown = [&](program::SlotId slot) { return frame.slots[slot].value && f[slot].is_unset(); };
+      if (std::ranges::any_of(interpreter_.CapturedSlots(exists), is_unknown)) return std::nullopt;
+      const program::NodeId set = interpreter_.code().bound(interpreter_.node(exists))[0].set;
+      if (interpreter_.node(set).is_step() || interpreter_.node(set).has_effects()) return std::nullopt;
+      eval::LoopElements elements(interpreter_, set, f);
+      if (!elements.is_listed()) return std::nullopt;
+      eval::SelectElements(interpreter_, {exists}, elements, f);
+      if (elements.is_range() || elements.size() > kSelectedMax) return std::nullopt;
+      return elements.value();
+    });
+  }
+
+ private:
+  std::optional<Value> InFrame(const Frame& frame, const eval::State& state,
+                               eval::FunctionRef<std::optional<Value>(Value*)> run) {
     eval::Interpreter::Entry entry(interpreter_);
     (void)interpreter_.BeginEvaluation(entry, interpreter_.program().next, &state, nullptr);
-    KELPIE_ASSERT(interpreter_.code().nodes.size() == code.nodes.size(), "Next was compiled in two ways");
     const eval::Interpreter::FrameScope scope(interpreter_, frame.slots.size());
     std::ranges::transform(frame.slots, scope.get(), [](const FrameSlot& slot) {
       return slot.value && slot.value->is_concrete() ? slot.value->value() : Value::Unset();
     });
-    return interpreter_.Finite(loop, scope.get());
+    return run(scope.get());
   }
 
- private:
   eval::Interpreter interpreter_;
   eval::SuccessorGenerator successors_;
 };
@@ -137,16 +161,28 @@ ConcreteLoops::ConcreteLoops(const program::Program& program, eval::ConstantValu
 
 ConcreteLoops::~ConcreteLoops() = default;
 
+ConcreteLoops::Machine& ConcreteLoops::machine() {
+  if (!machine_) machine_ = std::make_unique<Machine>(program_, constants_, options_);
+  return *machine_;
+}
+
+std::optional<Value> ConcreteLoops::Select(program::NodeId exists, const Frame& frame, const eval::State& state) {
+  try {
+    return machine().Select(exists, frame, state);
+  } catch (const eval::EvalFailure&) {
+    return std::nullopt;
+  }
+}
+
 std::optional<Value> ConcreteLoops::Evaluate(const program::Code& code, program::NodeId loop, const Frame& frame,
-                                             const eval::State& state) {
+                                             const eval::State& state, bool is_very_large) {
   const program::Node& node = code.node(loop);
   PlainReads reads(code, frame, state);
-  if (node.is_step() || node.has_effects() || !reads.IsPlainLoop(node)) return std::nullopt;
-  if (!machine_) machine_ = std::make_unique<Machine>(program_, constants_, options_);
+  if (node.is_step() || node.has_effects() || !reads.IsPlainLoop(node, is_very_large)) return std::nullopt;
   try {
-    Value value = machine_->Evaluate(code, loop, frame, state);
+    Value value = machine().Evaluate(code, loop, frame, state);
     // Booleans and integers are the least values.
-    const bool is_image_of_place = node.op == program::Opcode::kSetMap && reads.IsPlace(node.a);
+    const bool is_image_of_place = !is_very_large && node.op == program::Opcode::kSetMap && reads.IsPlace(node.a);
     if (is_image_of_place && value.size() > 0 && IsLiftable(value.Least())) return std::nullopt;
     return value;
   } catch (const eval::EvalFailure&) {

@@ -5,6 +5,7 @@
 //
 // The symbolic evaluator would reach the same plain value, and no term would come of it. So a loop stays with the
 // symbolic evaluator if its body could read an integer or a Boolean of the state, which the solver must decide about.
+// That does not hold for a very large loop, whose terms would make the check quadratic in the length of the run.
 // The interpreter is not the one that confirms witnesses, and shares no cache with it. Threads: one.
 #pragma once
 
@@ -28,13 +29,19 @@ class ConcreteLoops {
   [[nodiscard]] bool IsLarge(std::size_t element_count) const {
     return options_.use_caches && element_count >= options_.cached_loop_min;
   }
-  // Returns the value of a quantifier, a filter or an image. None: it reads something else, or it fails.
+  [[nodiscard]] bool IsVeryLarge(std::size_t element_count) const { return IsLarge(element_count / 4); }
+  // Returns the value of a quantifier, a filter, an image or a function. None: it reads something else, or it fails.
   // Requires: `code` is Next, compiled with the default limits, and the loop's one set has no unknown.
   [[nodiscard]] std::optional<Value> Evaluate(const program::Code& code, program::NodeId loop, const Frame& frame,
-                                              const eval::State& state);
+                                              const eval::State& state, bool is_very_large);
+  // The elements of a very large set for which the leading guards of an action's \E may hold, in its first variable.
+  // None: they are not few. Requires: as above.
+  [[nodiscard]] std::optional<Value> Select(program::NodeId exists, const Frame& frame, const eval::State& state);
 
  private:
   class Machine;
+
+  Machine& machine();
 
   const program::Program& program_;
   eval::ConstantValues constants_;

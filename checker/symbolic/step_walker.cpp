@@ -248,6 +248,10 @@ void StepWalker::ActExists(NodeId id, const Node& n, std::size_t index, std::siz
         cases.push_back({pool().And(set.when, e_.BoolUnder(set.when, is_in, false)), SymValue(*claimed)});
         continue;
       }
+      if (const auto few = index == 0 && slot == 0 ? e_.SelectFromLarge(id, set.value) : std::nullopt) {
+        for (const eval::Value& element : few->items()) cases.push_back({set.when, SymValue(element)});
+        continue;
+      }
       for (Case& c : e_.Unknown(set.value, name, binder.span))
         cases.push_back({pool().And(set.when, c.when), std::move(c.value)});
     }

@@ -104,8 +104,8 @@ class SymEvaluator {
   [[noreturn]] void GiveUp(std::string what, const Span& span) const { throw Unsupported{std::move(what), span}; }
   // Gives up at an eval::WorkLimit::Stop, and in an optional search also at the eval::WorkLimit.
   void SpendWork(const Span& span) const;
-  // Spends the work of one query about the pool. False: it must not be asked.
-  [[nodiscard]] bool MayQuery() const;
+  // Spends the work of one query about the pool, and about `terms` if they are known. False: it must not be asked.
+  [[nodiscard]] bool MayQuery(const std::vector<Term>& terms = {}) const;
   // Is there an assignment with all of these? Unknown counts as yes.
   bool IsFeasible(const std::vector<Term>& all);
   // Of an optional search. Every condition is then taken to be feasible.
@@ -236,6 +236,11 @@ class SymEvaluator {
   bool ForEachBinding(const Node& node, std::size_t binder, Term guard, BindingVisitor visit);
   // The value of a loop over `set`, its only one, if that is large and ConcreteLoops takes it.
   std::optional<Value> EvalLargeLoop(NodeId id, const SymValue& set);
+  // Of the set of the first variable of an action's \E: the few elements that may pass its guards, if it is very large.
+  std::optional<Value> SelectFromLarge(NodeId exists, const SymValue& set);
+  // Beside such a collection, lifted values count as plain ones: terms for all its parts would cost too much.
+  [[nodiscard]] bool IsVeryLarge(const SymValue& collection) const;
+  [[nodiscard]] Frame FrameWithoutLifted() const;
   // As ForEachBinding from one variable of a binder on, whose set has these members.
   bool BindMembers(const Node& node, std::size_t binder, std::size_t slot, const std::vector<Member>& members,
                    Term guard, BindingVisitor visit);

@@ -86,14 +86,6 @@ void SymEvaluator::SpendWork(const Span& span) const {
   term_work = 0;
 }
 
-// The time of a query grows with its terms, and far faster if they are about many values of the state.
-bool SymEvaluator::MayQuery() const {
-  constexpr std::uint64_t kFixedValues = 4;
-  constexpr std::uint64_t kPairsPerUnit = 16;
-  return !counts_.queries_max ||
-         eval::WorkLimit::TrySpend(pool_->size() * (kFixedValues + pool_->lifted().size()) / kPairsPerUnit);
-}
-
 SymValue SymEvaluator::Eval(NodeId id) {
   SpendWork({});
   const Node& node = code_->node(id);

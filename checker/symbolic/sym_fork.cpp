@@ -57,6 +57,15 @@ Term SymEvaluator::Path() {
   return decided == pool_->True() ? pool_->And(entry_, guard_) : pool_->And({entry_, decided, guard_});
 }
 
+// The time of a query grows with its terms, and far faster if they are about many values of the state.
+bool SymEvaluator::MayQuery(const std::vector<Term>& terms) const {
+  constexpr std::uint64_t kFixedValues = 4;
+  constexpr std::uint64_t kPairsPerUnit = 16;
+  return !counts_.queries_max ||
+         (eval::WorkLimit::TrySpend(pool_->size() * (kFixedValues + pool_->lifted().size()) / kPairsPerUnit) &&
+          eval::WorkLimit::TrySpend(WorkOfLargeQuery(*pool_, terms)));
+}
+
 bool SymEvaluator::IsFeasible(const std::vector<Term>& all) {
   std::vector<Term> terms = constraints_;
   for (const Term term : all) {
@@ -72,8 +81,7 @@ bool SymEvaluator::IsFeasible(const std::vector<Term>& all) {
     pruner_->Restart(*pool_);
   }
   is_pruner_ready_ = true;
-  if (is_out_of_queries() || !MayQuery()) return true;
-  if (counts_.queries_max && !eval::WorkLimit::TrySpend(WorkOfLargeQuery(*pool_, terms))) return true;
+  if (is_out_of_queries() || !MayQuery(terms)) return true;
   const Answer answer = pruner_->Check("path", terms);
   if (counts_.queries_max && answer == Answer::kUnknown) counts_.queries_max = counts_.queries;
   return answer != Answer::kUnsat;

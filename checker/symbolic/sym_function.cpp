@@ -29,7 +29,11 @@ std::vector<Value> SymEvaluator::Definite(const std::vector<Member>& members, co
         elements.push_back(alternatives[at].value);
         break;
       }
-      default: GiveUp("a DOMAIN with unknown elements of this shape", span);
+      default: {
+        const SymValue plain = WithoutLifted(*pool_, member.value);
+        if (!plain.is_concrete()) GiveUp("a DOMAIN with unknown elements of this shape", span);
+        elements.push_back(plain.value());
+      }
     }
   }
   return elements;
@@ -43,6 +47,9 @@ SymValue SymEvaluator::EvalFunction(NodeId id, const Node& node) {
   bool is_finite = true;
   for (const Binder& binder : code_->bound(node)) {
     SymValue set = ExpectSet(Eval(binder.set), binder.span);
+    if (node.op == Opcode::kFunction && node.c == 1 && binder.slots.size() == 1) {
+      if (std::optional<Value> value = EvalLargeLoop(id, set)) return std::move(*value);
+    }
     is_finite = is_finite && IsFinite(set);
     const std::size_t count = binder.is_tuple ? 1 : binder.slots.size();
     for (std::size_t i = 0; i < count; ++i) rule.items.push_back(set);
@@ -124,6 +131,9 @@ SymValue SymEvaluator::Apply(const SymValue& function, const SymValue& argument,
   if (function.kind() == SymKind::kChoice) {
     return Spread(function, [&](const SymValue& v) { return Apply(v, argument, span); });
   }
+  if (!argument.is_concrete() && IsVeryLarge(function)) {
+    if (const SymValue key = WithoutLifted(*pool_, argument); key.is_concrete()) return Apply(function, key, span);
+  }
   if (argument.kind() == SymKind::kChoice) {
     return Spread(argument, [&](const SymValue& v) { return Apply(function, v, span); });
   }
@@ -188,10 +198,13 @@ SymValue SymEvaluator::UpdateAt(const SymValue& base, const program::Update& upd
   if (!is_partial && !IsFunction(base)) {
     Fail(ErrorKind::kType, "EXCEPT changes " + ToString(*pool_, base) + ", which is no function", update.span);
   }
-  if (base.is_concrete() && path[step].is_concrete()) {
-    const std::size_t at = base.value().IndexOf(path[step].value());
+  const bool is_very_large = IsVeryLarge(base);
+  const SymValue key = is_very_large ? WithoutLifted(*pool_, path[step]) : path[step];
+  if (base.is_concrete() && key.is_concrete()) {
+    const std::size_t at = base.value().IndexOf(key.value());
     if (at == Value::kNowhere) return base;
     SymValue item = UpdateAt(base.value().item(at), update, path, step + 1);
+    if (is_very_large) item = WithoutLifted(*pool_, item);
     if (item.is_concrete()) return base.value().WithItem(at, item.value());
     std::vector<SymValue> items = ItemsOf(base);
     items[at] = std::move(item);

@@ -105,7 +105,27 @@ std::optional<Value> SymEvaluator::EvalLargeLoop(NodeId id, const SymValue& set)
     if (low && high && *low <= *high) size = static_cast<std::size_t>(*high) - static_cast<std::size_t>(*low) + 1;
   }
   if (!options_.loops->IsLarge(size) || size > options_.limits.set_size_max) return std::nullopt;
-  return options_.loops->Evaluate(*code_, id, *frame_, *state_);
+  // A guard may be one loop, so Z3 keeps loops up to a greater size than keys and parts.
+  if (options_.loops->IsVeryLarge(size / 4)) return options_.loops->Evaluate(*code_, id, FrameWithoutLifted(), *state_, true);
+  return options_.loops->Evaluate(*code_, id, *frame_, *state_, false);
+}
+
+std::optional<Value> SymEvaluator::SelectFromLarge(NodeId exists, const SymValue& set) {
+  return IsVeryLarge(set) ? options_.loops->Select(exists, FrameWithoutLifted(), *state_) : std::nullopt;
+}
+
+bool SymEvaluator::IsVeryLarge(const SymValue& collection) const {
+  return options_.loops != nullptr && collection.is_concrete() &&
+         (collection.value().is_set() || collection.value().is_function()) &&
+         options_.loops->IsVeryLarge(collection.value().size());
+}
+
+Frame SymEvaluator::FrameWithoutLifted() const {
+  Frame frame = *frame_;
+  for (FrameSlot& slot : frame.slots) {
+    if (slot.value) slot.value = WithoutLifted(*pool_, *slot.value);
+  }
+  return frame;
 }
 
 bool SymEvaluator::ForEachBinding(const Node& node, std::size_t index, Term guard, BindingVisitor visit) {

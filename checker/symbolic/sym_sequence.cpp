@@ -1,6 +1,7 @@
 // Sequences, and the operators of other modules.
 #include <algorithm>
 
+#include "checker/eval/modules/standard.h"
 #include "checker/symbolic/sym_evaluator.h"
 #include "checker/value/value_order.h"
 #include "tla/resolve/builtins.h"
@@ -34,14 +35,28 @@ SymValue SliceOf(const SymValue& sequence, std::int64_t begin, std::int64_t end)
   const std::vector<SymValue>& items = sequence.parts().items;
   return SymValue::Function(SequenceDomain(count), {items.begin() + begin, items.begin() + end});
 }
+// Nothing: a key of `few` cannot be compared with those of `many`.
+std::optional<Value> WithEntries(Value many, const Value& few, bool replaces) {
+  for (std::size_t i = 0; i < few.size(); ++i) {
+    const Value key = few.Key(i);
+    if (!eval::Equal(key, many.Key(0))) return std::nullopt;
+    if (const std::size_t at = many.IndexOf(key); at == Value::kNowhere) {
+      many = many.WithEntry(key, few.item(i));
+    } else if (replaces) {
+      many = many.WithItem(at, few.item(i));
+    }
+  }
+  return many;
+}
 }  // namespace
 
 SymValue SymEvaluator::EvalSequence(NodeId id, const Node& node) {
   const Span& span = SpanOf(id);
-  const SymValue first = EvalForced(node.a);
+  SymValue first = EvalForced(node.a);
   if (node.op == Opcode::kSelectSeq) return SelectSequence(first, node.b, span);
-  const SymValue second =
-      node.op == Opcode::kAppend || node.op == Opcode::kConcat ? EvalForced(node.b) : SymValue(Value());
+  SymValue second = node.op == Opcode::kAppend || node.op == Opcode::kConcat ? EvalForced(node.b) : SymValue(Value());
+  if (IsVeryLarge(first)) second = WithoutLifted(*pool_, second);
+  if (IsVeryLarge(second)) first = WithoutLifted(*pool_, first);
   const Term from = node.op == Opcode::kSubSeq ? EvalInt(node.b) : pool_->Int(0);
   const Term to = node.op == Opcode::kSubSeq ? EvalInt(node.c) : pool_->Int(0);
   return SequenceOn(node.op, first, second, from, to, span);
@@ -79,6 +94,8 @@ SymValue SymEvaluator::SequenceOn(Opcode op, const SymValue& first, const SymVal
     }
     case Opcode::kConcat: {
       if (IsString(first) && IsString(second)) return Value::String(TextOf(first) + TextOf(second));
+      if (first.is_concrete() && second.is_concrete() && IsSequence(first) && IsSequence(second))
+        return eval::Concatenated(first.value(), second.value());
       std::vector<SymValue> items = ItemsOf(ExpectSequence(first, "\\o", span));
       for (SymValue& item : ItemsOf(ExpectSequence(second, "\\o", span))) items.push_back(std::move(item));
       return SequenceOf(std::move(items));
@@ -138,6 +155,11 @@ SymValue SymEvaluator::MergeFunctions(const SymValue& left, const SymValue& righ
   const auto is_map = [](const SymValue& v) { return v.kind() == SymKind::kPartial || IsFunction(v); };
   if (!is_map(left) || !is_map(right)) Fail(ErrorKind::kType, "@@ expects two functions", span);
   if (!IsFunction(left) || !IsFunction(right)) return MergeOpen(left, right);
+  if (const bool is_left_large = IsVeryLarge(left); is_left_large != IsVeryLarge(right)) {
+    const SymValue few = WithoutLifted(*pool_, is_left_large ? right : left);
+    const Value& many = (is_left_large ? left : right).value();
+    if (auto merged = few.is_concrete() ? WithEntries(many, few.value(), !is_left_large) : std::nullopt) return *merged;
+  }
   const Value left_domain = DomainOf(left);
   const Value right_domain = DomainOf(right);
   std::vector<Value> keys(left_domain.items().begin(), left_domain.items().end());

@@ -278,6 +278,47 @@ std::optional<SymValue> Merge(TermPool& pool, const std::vector<Case>& given) {
 
 // --- under an assignment
 
+namespace {
+
+std::optional<Value> KnownValue(const TermPool& pool, const SymValue& v) {
+  std::vector<Value> parts;
+  const auto add = [&](const SymValue& part) {
+    std::optional<Value> known = KnownValue(pool, part);
+    if (known) parts.push_back(std::move(*known));
+    return known.has_value();
+  };
+  switch (v.kind()) {
+    case SymKind::kConcrete: return v.value();
+    case SymKind::kInt:
+    case SymKind::kBool: {
+      const std::optional<std::int64_t> number = pool.known(v.term());
+      if (!number) return std::nullopt;
+      return v.kind() == SymKind::kInt ? Value::Int(*number) : Value::Bool(*number != 0);
+    }
+    case SymKind::kChoice:
+      for (const Alternative& alternative : v.parts().alternatives) {
+        if (pool.is_true(alternative.when)) return alternative.value;
+      }
+      return std::nullopt;
+    case SymKind::kFunction:
+      if (!std::ranges::all_of(v.parts().items, add)) return std::nullopt;
+      return Value::Function(v.domain(), std::move(parts));
+    case SymKind::kSet:
+      for (const Member& member : v.parts().members) {
+        if (!pool.is_false(member.when) && !(pool.is_true(member.when) && add(member.value))) return std::nullopt;
+      }
+      return SetOfMostlySorted(std::move(parts));
+    default: return std::nullopt;
+  }
+}
+
+}  // namespace
+
+SymValue WithoutLifted(const TermPool& pool, const SymValue& value) {
+  std::optional<Value> known = value.is_concrete() ? std::nullopt : KnownValue(pool, value);
+  return known ? SymValue(std::move(*known)) : value;
+}
+
 std::optional<Value> ValueUnder(const SymValue& v, const Valuation& valuation) {
   switch (v.kind()) {
     case SymKind::kConcrete: return v.value();

@@ -166,6 +166,9 @@ struct Entries {
 // that are out of range.
 [[nodiscard]] std::optional<Value> ValueUnder(const SymValue& value, const Valuation& valuation);
 
+// The plain value of one that has no unknown but lifted ones. Any other value stays as it is.
+[[nodiscard]] SymValue WithoutLifted(const TermPool& pool, const SymValue& value);
+
 // For reports: as TLA+ text, `?` for unknown leaves.
 [[nodiscard]] std::string ToString(const TermPool& pool, const SymValue& value);
 

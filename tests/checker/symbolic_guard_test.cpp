@@ -156,6 +156,50 @@ TEST(Guards, NoticeAWrongEvaluatorInALargeLoop) {
   EXPECT_TRUE(Engines(spec, {}, Opcode::kGreaterEqual).Solve(LogState()).disagreement);
 }
 
+// Each step follows an action that reads or writes integers of a state with very large collections.
+TEST(Guards, TakeTheSameStepsInAVeryLargeStateWithoutTermsForItsParts) {
+  constexpr std::int64_t kSize = 600;
+  const std::string head = R"(VARIABLES x, f, msgs
+Init == x = 0 /\ f = <<>> /\ msgs = <<>>
+Earliest(m) == ~\E o \in DOMAIN msgs : msgs[o] >= 1 /\ o.id < m.id
+Next == x' = x + 1 /\ )";
+  std::vector<Value> numbers;
+  std::vector<Value> messages;
+  std::vector<Value> counts;
+  for (std::int64_t id = 1; id <= kSize; ++id) {
+    numbers.push_back(Value::Int(id));
+    messages.push_back(Value::Function(Value::SetFromSorted({Value::String("id")}), {Value::Int(id)}));
+    counts.push_back(Value::Int(id % 100 == 0 ? 1 : 0));
+  }
+  for (const char* action : {
+           R"(f[x] < 595 /\ f' = [f EXCEPT ![x] = @ + x] /\ UNCHANGED msgs)",
+           R"(f[x + 6] > 0 /\ UNCHANGED <<f, msgs>>)",
+           R"(f' = Append(f, [at |-> x].at) \o <<x>> /\ UNCHANGED msgs)",
+           R"(msgs' = ([id |-> 3 * x - 1175] :> x) @@ msgs @@ ([id |-> 1] :> 7) /\ UNCHANGED f)",
+           R"((\A i \in DOMAIN f : f[i] + x < 1195) /\ UNCHANGED <<f, msgs>>)",
+           R"(f' = [i \in DOMAIN f |-> IF i = x THEN x ELSE f[i]] /\ UNCHANGED msgs)",
+           R"(f' = f /\ \E m \in DOMAIN msgs : msgs[m] >= 1 /\ Earliest(m) /\ msgs' = [msgs EXCEPT ![m] = 0])",
+           R"(f' = f /\ \E m \in DOMAIN msgs : msgs[m] = 1 /\ msgs' = [msgs EXCEPT ![m] = x])",
+       }) {
+    SCOPED_TRACE(action);
+    Engines engines(head + action, {.terms_max = 200}, {}, eval::AlongBehaviors({}));
+    Engines plain(head + action, {}, {}, {.use_caches = false});
+    State state = {Value::Int(591), Value::Sequence(numbers), Value::Function(Value::SetFromSorted(messages), counts)};
+    for (int step = 0; step < 8; ++step) {
+      eval::Status error;
+      const std::vector<State> expected = plain.Enumerate(state, {}, &error);
+      const GuardAnswer answer = engines.Solve(state);
+      ASSERT_FALSE(answer.disagreement);
+      ASSERT_FALSE(answer.incomplete) << step << ": " << answer.incomplete->reason;
+      ASSERT_EQ(answer.error.has_value(), error.has_value());
+      ASSERT_EQ(answer.steps.size(), expected.size());
+      for (const FoundStep& found : answer.steps) ASSERT_TRUE(Has(expected, found.next));
+      if (expected.empty()) break;
+      state = expected.front();
+    }
+  }
+}
+
 // --- what enumeration cannot do
 
 TEST(Guards, FindAllStepsOfAnUnboundedArgumentThatGuardsBound) {
