@@ -31,7 +31,7 @@ class FormulaCosts {
   // `read_seconds` reads a clock that does not go back.
   explicit FormulaCosts(double (*read_seconds)()) : read_seconds_(read_seconds) {}
 
-  // The innermost formula with over a fifth of so many seconds, and over half the time of the dearest. Null: none.
+  // The innermost formula with over a fifth of so many seconds, and over half the time of the slowest. Null: none.
   [[nodiscard]] const Cost* Dominant(double seconds) const;
 
  private:

@@ -1,10 +1,12 @@
 // Loops that visit only new elements give the values and errors of whole loops, and cost by what a step added.
 #include <gtest/gtest.h>
 
+#include <memory>
 #include <string>
 #include <vector>
 
 #include "checker/eval/evaluator.h"
+#include "checker/eval/formula_costs.h"
 #include "checker/explore/explorer.h"
 #include "load_program.h"
 #include "random_models.h"
@@ -289,6 +291,27 @@ TEST_F(LoopCacheTest, AnExplorationOfOneLongBehaviorTakesLinearWork) {
     }
     EXPECT_LT(work[1], work[0] * 5 / 2) << invariant;
   }
+}
+
+TEST_F(LoopCacheTest, AFormulaIsDominantWithOverAFifthOfTheTime) {
+  Load({R"(\A i \in 1..200 : i > k)", R"(\A i \in 1..100 : i > k)"}, "UNCHANGED <<log, msgs, bag, k>>");
+  ASSERT_NE(program_, nullptr);
+  // Each evaluation of the large loop takes one second by this clock, and the small one is not timed.
+  const auto costs = std::make_shared<FormulaCosts>([] {
+    static double now = 0;
+    return ++now;
+  });
+  EvalOptions options{.use_caches = false};
+  options.costs = costs;
+  Evaluator evaluator(program_, {}, options);
+  const State state = InitialState(evaluator);
+  EXPECT_EQ(costs->Dominant(0), nullptr);
+  for (int i = 0; i < 2; ++i) ValuesIn(evaluator, state);
+  EXPECT_EQ(costs->Dominant(10), nullptr);
+  const FormulaCosts::Cost* const cost = costs->Dominant(9.9);
+  ASSERT_NE(cost, nullptr);
+  EXPECT_EQ(cost->evaluation_count, 2U);
+  EXPECT_EQ(cost->size_max, 200U);
 }
 
 }  // namespace

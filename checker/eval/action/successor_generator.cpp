@@ -16,6 +16,7 @@
 #include "checker/eval/action/false_assertion.h"
 #include "checker/eval/action/group_planner.h"
 #include "checker/eval/action/miss.h"
+#include "checker/eval/cache/element_index.h"
 #include "checker/eval/expr/enumeration.h"
 #include "checker/eval/expr/functions.h"
 #include "checker/eval/expr/membership.h"
@@ -148,11 +149,6 @@ bool ContainsClaimed(Interpreter& in, NodeId set, Value* f, const Value& value, 
     if (failure.error.kind != ErrorKind::kNotEnumerable && failure.error.kind != ErrorKind::kSize) throw;
   }
   return is_found;
-}
-
-Loop LoopOf(const Interpreter& in, NodeId exists, const Binder& binder, std::size_t slot) {
-  return {exists, static_cast<std::uint32_t>(&binder - in.code().bound(in.node(exists)).data()),
-          static_cast<std::uint32_t>(slot)};
 }
 
 bool MayRead(const Code& code, NodeId from, std::uint32_t variable) {
@@ -543,7 +539,7 @@ bool SuccessorGenerator::ActExists(NodeId id, const Node& node, std::size_t inde
   };
   const auto is_useless = [&] { return !misses_.is_wanted() && HasFalseLoopGuard(in_, node, binder.slots[slot], f); };
   LoopElements elements(in_, binder.set, f);
-  const bool goes_on = MayBeMany(in_, elements) ? ForEachOfMany(in_, LoopOf(in_, id, binder, slot), elements, f,
+  const bool goes_on = MayBeMany(in_, elements) ? ForEachOfMany(in_, LoopOf(in_, id, binder.slots[slot]), elements, f,
                                                                 !misses_.is_wanted(), visit, is_useless)
                                                 : ForEachInLoop(in_, elements, f, visit, is_useless);
   if (!is_any) misses_.Miss(id, f);
@@ -795,7 +791,7 @@ bool SuccessorGenerator::BindClaimed(NodeId id, const Binder& binder, std::size_
     }
     if (!has_hint) {
       LoopElements elements(in_, binder.set, f);
-      goes_on = MayBeMany(in_, elements) ? ForEachOfMany(in_, LoopOf(in_, id, binder, slot), elements, f,
+      goes_on = MayBeMany(in_, elements) ? ForEachOfMany(in_, LoopOf(in_, id, binder.slots[slot]), elements, f,
                                                          !misses_.is_wanted(), take, [] { return false; })
                                          : elements.ForEach(in_, f, take);
     }

@@ -55,6 +55,12 @@ NodeId BehindOperators(const Code& code, NodeId id) {
   return id;
 }
 
+NodeId BehindNames(const Code& code, NodeId id) {
+  const Node& node = code.node(id);
+  if (node.op == Opcode::kMemo || node.op == Opcode::kOnce) return BehindNames(code, node.b);
+  return node.op == Opcode::kInline ? BehindNames(code, node.a) : id;
+}
+
 NodeId RootOf(const Code& code, NodeId id, const std::vector<SlotId>& bound, Increment::Place& place) {
   const Node& node = code.node(id);
   if (node.op != Opcode::kApply) return id;

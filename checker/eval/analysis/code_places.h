@@ -23,6 +23,9 @@ namespace kelpie::eval {
 // Behind operators that are put in place and remember nothing.
 [[nodiscard]] program::NodeId BehindOperators(const program::Code& code, program::NodeId id);
 
+// The expression that an argument, a definition or a constant expression stands for.
+[[nodiscard]] program::NodeId BehindNames(const program::Code& code, program::NodeId id);
+
 // What is applied in v[x].f[y], a variable or whatever else, and the first Increment::kPlaceMax steps from there.
 [[nodiscard]] program::NodeId RootOf(const program::Code& code, program::NodeId id,
                                      const std::vector<program::SlotId>& bound, Increment::Place& place);

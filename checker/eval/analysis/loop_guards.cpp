@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "checker/eval/analysis/code_footprint.h"
+#include "checker/eval/analysis/code_places.h"
 
 namespace kelpie::eval {
 
@@ -22,7 +23,8 @@ class GuardFinder {
       const auto first =
           varying_.empty() ? std::find(binder.slots.begin(), binder.slots.end(), slot) : binder.slots.begin();
       varying_.insert(varying_.end(), first, binder.slots.end());
-      if (!binder.is_tuple && binder.set != program::kNoNode && Behind(binder.set).op == Opcode::kInterval)
+      if (!binder.is_tuple && binder.set != program::kNoNode &&
+          code_.node(BehindNames(code_, binder.set)).op == Opcode::kInterval)
         integers_.insert(integers_.end(), binder.slots.begin(), binder.slots.end());
     }
     Visit(exists.a);
@@ -38,24 +40,17 @@ class GuardFinder {
            std::find_first_of(read.begin(), read.end(), varying_.begin(), varying_.end()) == read.end();
   }
 
-  // What an argument, a definition or a constant expression stands for.
-  [[nodiscard]] const program::Node& Behind(NodeId id) const {
-    const program::Node& node = code_.node(id);
-    if (node.op == Opcode::kMemo || node.op == Opcode::kOnce) return Behind(node.b);
-    return node.op == Opcode::kInline ? Behind(node.a) : node;
-  }
-
   // Is it an integer for every binding? So are literals, variables over intervals, their sums, and <<a, b>>[1].
   [[nodiscard]] bool IsInteger(NodeId id) const {
-    const program::Node& node = Behind(id);
+    const program::Node& node = code_.node(BehindNames(code_, id));
     switch (node.op) {
       case Opcode::kLiteral: return code_.literals[node.a].kind == program::Literal::Kind::kInt;
       case Opcode::kLocal: return std::find(integers_.begin(), integers_.end(), node.a) != integers_.end();
       case Opcode::kPlus:
       case Opcode::kMinus: return IsInteger(node.a) && IsInteger(node.b);
       case Opcode::kApply: {
-        const program::Node& tuple = Behind(node.a);
-        const program::Node& index = Behind(node.b);
+        const program::Node& tuple = code_.node(BehindNames(code_, node.a));
+        const program::Node& index = code_.node(BehindNames(code_, node.b));
         if (tuple.op != Opcode::kTuple || index.op != Opcode::kLiteral || !IsInteger(node.b)) return false;
         const std::int64_t position = code_.literals[index.a].integer;
         return position >= 1 && position <= std::int64_t{tuple.list_size} &&

@@ -2,6 +2,8 @@
 
 #include <vector>
 
+#include "checker/eval/analysis/code_places.h"
+
 namespace kelpie::eval {
 
 namespace {
@@ -19,8 +21,8 @@ class Mirror {
 
   bool AreMirrored(NodeId a, NodeId b) {
     if (++asked_count_ > kAskedMax) return false;
-    const Node& x = code_.node(Behind(a));
-    const Node& y = code_.node(Behind(b));
+    const Node& x = code_.node(BehindNames(code_, a));
+    const Node& y = code_.node(BehindNames(code_, b));
     if (x.op != y.op) return false;
     switch (x.op) {
       case Opcode::kLocal: return y.a == (x.a == one_ ? other_ : x.a == other_ ? one_ : x.a);
@@ -54,20 +56,6 @@ class Mirror {
   static constexpr std::size_t kAskedMax = 400;
   static constexpr std::uint32_t kListMax = 8;
 
-  // Operators put in place, and names that stand for what they were given, are what they are made of.
-  [[nodiscard]] NodeId Behind(NodeId id) const {
-    for (;;) {
-      const Node& node = code_.node(id);
-      if (node.op == Opcode::kInline) {
-        id = node.a;
-      } else if (node.op == Opcode::kMemo || node.op == Opcode::kOnce) {
-        id = node.b;
-      } else {
-        return id;
-      }
-    }
-  }
-
   bool AreListsMirrored(const Node& x, const Node& y) {
     if (x.list_size != y.list_size || x.list_size > kListMax) return false;
     std::uint32_t taken = 0;
@@ -86,7 +74,7 @@ class Mirror {
   }
 
   bool Reads(NodeId id, SlotId slot) {
-    const Node& node = code_.node(Behind(id));
+    const Node& node = code_.node(BehindNames(code_, id));
     if (node.op == Opcode::kLocal) return node.a == slot;
     bool reads = ++asked_count_ > kAskedMax;
     program::ForEachChild(code_, node, [&](NodeId child) { reads = reads || Reads(child, slot); });

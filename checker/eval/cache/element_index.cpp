@@ -193,6 +193,14 @@ std::optional<Value> ElementIndex::Select(std::span<const Value> wanted, const R
   return elements.TakeSet();
 }
 
+Loop LoopOf(const Interpreter& in, NodeId id, SlotId variable) {
+  const std::span<const Binder> binders = in.code().bound(in.node(id));
+  const auto binder =
+      std::ranges::find_if(binders, [&](const Binder& one) { return std::ranges::count(one.slots, variable) > 0; });
+  return {id, static_cast<std::uint32_t>(binder - binders.begin()),
+          static_cast<std::uint32_t>(std::ranges::find(binder->slots, variable) - binder->slots.begin())};
+}
+
 void SelectElements(Interpreter& in, const Loop& loop, LoopElements& elements, Value* f, NodeId body) {
   if (!LoopRun::IsFollowed(in)) return;
   const Node& node = in.node(loop.id);

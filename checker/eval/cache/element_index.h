@@ -67,6 +67,9 @@ class ElementIndex final : public LoopTable {
   std::vector<Column> columns_;
 };
 
+// The loop of one variable of a node with binders. Requires: the node binds that slot.
+[[nodiscard]] Loop LoopOf(const Interpreter& in, NodeId id, SlotId variable);
+
 // Narrows the elements of a quantifier, a filter or a CHOOSE to those that may matter, if its body begins with tests
 // that allow that. `body`: as in FindElementTests. Requires: the elements are listed.
 void SelectElements(Interpreter& in, const Loop& loop, LoopElements& elements, Value* f, NodeId body = kNoNode);

@@ -24,6 +24,12 @@ bool IsKnownByObject(const Value& value) {
   return !value.is_scalar() && !value.IsHashedWithin(kHashedItemsMax);
 }
 
+// Two large sets that are equal, as those of replicas, take longer to compare than an index takes for the result.
+bool IsWorthComparing(const Value& input, std::uint64_t saved_work) {
+  return !input.is_scalar() && !IsKnownByObject(input) &&
+         input.size() <= std::max<std::uint64_t>(Value::kBlockMax, saved_work);
+}
+
 // The items that only this value keeps alive.
 std::size_t OwnedItemCount(const Value& value) {
   if (!value.is_sole_owner() || value.is_lazy()) return 0;
@@ -63,7 +69,7 @@ const ResultTable::Entry* ResultTable::Find(std::uint64_t hash, Inputs inputs) {
   const Value* key = keys_.data() + index * input_count_;
   for (const Value* input : inputs) {
     const bool is_same =
-        key->is_same_object(*input) || (!input->is_scalar() && !IsKnownByObject(*input) && AreOneValue(*key, *input));
+        key->is_same_object(*input) || (IsWorthComparing(*input, slot.entry.work) && AreOneValue(*key, *input));
     if (!is_same) return nullptr;
     ++key;
   }

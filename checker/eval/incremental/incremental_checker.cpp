@@ -64,21 +64,13 @@ class BindingWalk {
       return std::nullopt;  // the walk meets the error if it gets that far
     }
     const std::size_t size = elements.size();
-    SelectElements(in_, LoopOfBound(*open), elements, f_, increment_.body);
+    SelectElements(in_, LoopOf(in_, open->quantifier, open->slot), elements, f_, increment_.body);
     if (elements.size() == size) return std::nullopt;
     return elements.ForEach(in_, f_, [&](const Value& element) {
       in_.CountAsked();
       f_[open->slot] = element;
       return in_.Test(increment_.body, f_);
     });
-  }
-
-  [[nodiscard]] Loop LoopOfBound(const Increment::Bound& bound) const {
-    const std::span<const Binder> binders = in_.code().bound(in_.node(bound.quantifier));
-    const auto binder =
-        std::ranges::find_if(binders, [&](const Binder& one) { return std::ranges::count(one.slots, bound.slot) > 0; });
-    return {bound.quantifier, static_cast<std::uint32_t>(binder - binders.begin()),
-            static_cast<std::uint32_t>(std::ranges::find(binder->slots, bound.slot) - binder->slots.begin())};
   }
 
   // Sets that are there already, whatever is bound: then only what has no value yet is gone through.

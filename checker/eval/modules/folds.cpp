@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "checker/eval/analysis/code_places.h"
+
 namespace kelpie::eval {
 
 namespace {
@@ -10,17 +12,11 @@ namespace {
 bool AddsTerm(Interpreter& in, NodeId id, std::size_t accumulator) {
   const Node& lambda = in.node(id);
   const SlotId slot = in.code().list(lambda)[accumulator];
-  const auto behind = [&](NodeId part) -> const Node& {
-    const Node* node = &in.node(part);
-    while (node->op == Opcode::kInline || node->op == Opcode::kMemo)
-      node = &in.node(node->op == Opcode::kInline ? node->a : node->b);
-    return *node;
-  };
   const auto is_sum = [&](NodeId left, NodeId right) {
-    return behind(left).op == Opcode::kLocal && behind(left).a == slot &&
-           !std::ranges::binary_search(in.CapturedSlots(right), slot);
+    const Node& name = in.node(BehindNames(in.code(), left));
+    return name.op == Opcode::kLocal && name.a == slot && !std::ranges::binary_search(in.CapturedSlots(right), slot);
   };
-  const Node& sum = behind(lambda.a);
+  const Node& sum = in.node(BehindNames(in.code(), lambda.a));
   return sum.op == Opcode::kPlus && (is_sum(sum.a, sum.b) || is_sum(sum.b, sum.a));
 }
 
