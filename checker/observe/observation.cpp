@@ -79,10 +79,14 @@ std::optional<Mismatch> CheckUpdate(const Fact& fact, const State& before, const
   const Value* old = Follow(before[fact.path.slot], fact.path.steps, &is_impossible);
   if (old == nullptr) return MakeMismatch(fact, now, "was not there before");
   if (fact.op == UpdateOp::kAppend) {
-    const bool is_appended = old->is_sequence() && now->is_sequence() && now->size() == old->size() + 1 &&
-                             now->StartsWith(*old) && fact.pattern.Agrees(now->item(old->size()));
-    if (is_appended) return std::nullopt;
-    return MakeMismatch(fact, now, "is not the old sequence with one element more");
+    const bool is_appended =
+        old->is_sequence() && now->is_sequence() && now->size() == old->size() + 1 && now->StartsWith(*old);
+    if (!is_appended) return MakeMismatch(fact, now, "is not the old sequence with one element more");
+    const Value& last = now->item(old->size());
+    if (fact.pattern.Agrees(last)) return std::nullopt;
+    Mismatch mismatch = MakeMismatch(fact, &last);
+    mismatch.path.steps.push_back(Value::Int(static_cast<std::int64_t>(now->size())));
+    return mismatch;
   }
   if (!old->is_set() || !now->is_set()) return MakeMismatch(fact, now, "is no set");
   const Value& element = fact.pattern.value();

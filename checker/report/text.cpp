@@ -197,6 +197,21 @@ void WriteCore(const refine::Explanation& explanation, const CheckCase& c, std::
   }
 }
 
+std::string WithoutLineComments(std::string_view formula) {
+  std::string out;
+  bool is_in_string = false;
+  for (std::size_t i = 0; i < formula.size(); ++i) {
+    if (!is_in_string && formula.substr(i).starts_with("\\*")) {
+      i = std::min(formula.find('\n', i), formula.size()) - 1;
+      continue;
+    }
+    is_in_string = is_in_string != (formula[i] == '"');
+    if (is_in_string && formula[i] == '\\' && i + 1 < formula.size()) out += formula[i++];
+    out += formula[i];
+  }
+  return out;
+}
+
 void WriteDifference(const observe::Mismatch& m, const refine::Explanation& explanation, const CheckCase& c,
                      std::string& out) {
   const std::string path = observe::PathText(*c.program, m.path);
@@ -436,12 +451,12 @@ void WriteCoverage(const CheckCase& c, bool with_time, std::string& out) {
   }
   if (const std::optional<SlowFormula>& slow = c.slow_formula; slow && with_time && c.sources) {
     constexpr std::size_t kFormulaBytesMax = 100;
-    const std::string formula = OneLine(c.sources->TextOf(slow->span));
+    const std::string formula = OneLine(WithoutLineComments(c.sources->TextOf(slow->span)));
     out += "  slow: " + std::to_string(std::lround(100 * slow->share)) + " % of the time went to " +
            PrintableLine(trace::Utf8Prefix(formula, kFormulaBytesMax)) +
            (formula.size() > kFormulaBytesMax ? "..." : "") + "   " + PlaceText(*c.sources, slow->span) +
            "\n    it was evaluated " + Counted(slow->evaluation_count, "time") + ", over up to " +
-           Counted(slow->size_max, "element") + "; docs/long-traces.md says which formulas follow a change\n";
+           Counted(slow->size_max, "element") + "; docs/long-traces.md says which loops visit every element\n";
   }
   if (r.solver.queries > 0) {
     const std::uint64_t answered = r.solver.queries - r.solver.unknown;

@@ -1,4 +1,4 @@
-"""A long trace is shared among threads by specification, and a slow check names its dearest formula."""
+"""A long trace is shared among threads by specification, and a slow check names its slowest formula."""
 
 import json
 import unittest
@@ -68,6 +68,11 @@ class SlowFormulas(EvidenceTest):
         slow = self.check_json(2, "t.jsonl", "--spec", "S.tla", "--seconds", "6")["slow_formula"]
         self.assertEqual((slow["line"], slow["text"]), (5, self.PAIRS))
         self.assertGreater(slow["share"], 0.5)
+
+    def test_a_check_of_under_five_seconds_names_nothing(self):
+        self.write({"t.jsonl": puts(20000)}, specification("S", f"{self.PAIRS} /\\ x' = x \\cup {{i}}"))
+        result = self.check_json(2, "t.jsonl", "--spec", "S.tla", "--seconds", "1")
+        self.assertEqual(result["slow_formula"] is not None, result["seconds"] > 5)
 
     def test_a_small_collection_is_not_named(self):
         self.write({"t.jsonl": puts(100)}, specification("S", f"{self.PAIRS} /\\ x' = x \\cup {{i}}"))
