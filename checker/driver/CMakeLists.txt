@@ -5,13 +5,13 @@ kelpie_room(checker/driver
           input/event_stream.cpp events_around.cpp following.cpp live_check.cpp pass/order_evidence.cpp order_pass.cpp
           input/read_warnings.cpp settings.cpp spec_side.cpp trace_check.cpp input/trace_input.cpp witness_groups.cpp
           witness_trace.cpp log/log_fields.cpp log/log_lines.cpp log/log_time.cpp log/operation_fields.cpp
-          repeat/constant_repair.cpp repeat/repeated_check.cpp log/ambiguous_fields.cpp log/line_listing.cpp
+          repeat/constant_repair.cpp repeat/step_trial.cpp repeat/repeated_check.cpp log/ambiguous_fields.cpp log/line_listing.cpp
           log/line_steps.cpp log/other_readings.cpp log/line_use.cpp
           log/line_doubts.cpp log/mixed_fields.cpp log/unlogged_actions.cpp
           log/mapped_lines.cpp witness_mapping.cpp refusal.cpp pass/sensitivity_orders.cpp
           constants/header_overrides.cpp
           constants/misspelt_names.cpp pass/audits.cpp pass/pass_basis.cpp pass/pass_end.cpp
-          pass/side_team.cpp pass/pass_feeder.cpp
+          pass/parallel_specs.cpp pass/pass_feeder.cpp
           driven/driven_run.cpp driven/fair_steps.cpp driven/possible_states.cpp
           page/event_table.cpp page/operation_text.cpp page/pack_run.cpp page/result_fields.cpp page/step_table.cpp
           input/mapped_tape.cpp input/pipe_copy.cpp input/return_audit.cpp constants/instance_assumptions.cpp

@@ -83,6 +83,7 @@ Json ToJson(const Checkpoint& known) {
   for (const refine::WrittenPlace& place : known.written) {
     written.push_back({place.slot, ToJson(place.path),
                        writings.Of(place.writing.get(), [](const Writing& writing) { return ToJson(writing); })});
+    if (place.is_of_other_items) written.back().push_back(true);
   }
   Json lost = nullptr;
   if (known.lost) lost = {known.lost->name, known.lost->value, known.lost->option};
@@ -153,8 +154,10 @@ class CheckpointReader {
       known.frontier.push_back({ReadAll(one.at(0)), ReadNumber(one.at(1), steps)});
     std::vector<std::shared_ptr<const Writing>> writings;
     for (const Json& one : json.at("writings")) writings.push_back(ReadWriting(one));
-    for (const Json& one : json.at("written"))
-      known.written.push_back({one.at(0).get<std::uint32_t>(), ReadAll(one.at(1)), ReadNumber(one.at(2), writings)});
+    for (const Json& one : json.at("written")) {
+      known.written.push_back({one.at(0).get<std::uint32_t>(), ReadAll(one.at(1)), ReadNumber(one.at(2), writings),
+                               one.size() > 3 && one.at(3).get<bool>()});
+    }
     return known;
   }
 

@@ -118,6 +118,8 @@ void Stepper::Link(const Candidate& from, WitnessKind kind, const std::optional<
   if (budget_.is_witness_wanted || from.way) [[unlikely]] {
     to.way = ExtendWay(from.way, from.state, to.state, kind, claim, where, to.action,
                        budget_.is_witness_wanted ? 0 : budget_.kept_steps_min);
+  } else if (unkept_arguments_ && claim) [[unlikely]] {
+    unkept_arguments_->Add(*claim);
   }
 }
 

@@ -21,6 +21,7 @@
 #include "checker/liveness/owed.h"
 #include "checker/observe/observation.h"
 #include "checker/refine/budget.h"
+#include "checker/refine/explain/argument_filter.h"
 #include "checker/refine/frontier.h"
 #include "checker/refine/inversion.h"
 #include "checker/refine/property_checker.h"
@@ -78,6 +79,8 @@ class Stepper {
   // Gives `to` the hidden steps, pending coverage, liveness obligations and witness path of `from`, one step later.
   void Link(const Candidate& from, WitnessKind kind, const std::optional<eval::ClaimedAction>& claim,
             const EventReference& where, Candidate& to);
+  // While it is set, Link adds the claim of each step that no way keeps. Set it before the first step, or never.
+  [[nodiscard]] std::optional<ArgumentFilter>& unkept_arguments() { return unkept_arguments_; }
 
   // --- single states
 
@@ -138,6 +141,7 @@ class Stepper {
   std::unique_ptr<liveness::Progress> progress_;
   std::unique_ptr<Guards> guards_;
   std::vector<eval::Value> likely_;
+  std::optional<ArgumentFilter> unkept_arguments_;
   Pinned pinned_;  // this and the next are kept for their memory
   eval::State spare_state_;
 };

@@ -290,6 +290,23 @@ class BlameTest(EvidenceTest):
         text = self.report(lines, "--spec", "S.tla", "--repairs", "0")
         self.assertIn('[id |-> "z"] is in seen: added by event 2, Handle(id = "z")', text)
 
+    def test_a_long_history_knows_without_a_second_check_that_an_id_has_no_older_steps(self):
+        self.write_spec("VARIABLE last", 'Init == last = ""', r"Handle(id) == id # last /\ last' = id",
+                        r"Next == \E id \in STRING : Handle(id)")
+        others = [f"Handle order{i}" for i in range(20000)]
+        no_second_check = ("--max-explain", "2000000")
+        for first, limit, title, count in (("y", no_second_check, "earlier", 1), ("z", no_second_check, "the last", 1),
+                                           ("z", (), "earlier", 2)):
+            lines = operations(f"Handle {first}", *others, "Handle z", "Handle z")
+            text = self.report(lines, "--spec", "S.tla", "--repairs", "0", *limit)
+            self.assertRegex(text, rf'\n {title} steps with id = "z":\n( event .*\n){{{count}}}(?! event)')
+
+    def test_a_wrong_field_of_an_appended_item_is_named(self):
+        self.write_spec("VARIABLE h", "Init == h = <<>>", "Next == h' = Append(h, [key |-> 1, val |-> 6])")
+        text = self.report(json_lines({"updates": [{"path": ["h"], "op": "append", "value": {"key": 1, "val": val}}]}
+                                      for val in (6, 6, 8)))
+        self.assertIn(" h[3].val\n the event says 8\n the spec has 6\n", text)
+
     def test_the_writer_is_of_the_behavior_that_survived(self):
         self.write_spec("VARIABLES x, y", r"Init == x = 0 /\ y = 0", r"Flip == x' \in {0, 1} /\ y' = 1 - x'",
                         r"Look == y = 0 /\ UNCHANGED <<x, y>>", r"Stop == x = 0 /\ UNCHANGED <<x, y>>",

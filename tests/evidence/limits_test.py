@@ -76,6 +76,35 @@ Next == \E k \in Nat : Revoke(k) \/ \E t \in Nat : Grant(k, t) \/ Renew(k, t)
         self.assertNotIn("Most were 1001", report)
         self.assertIn("not all values of the model's constants were tried: the limit max-explain (120000)", report)
 
+    def test_a_constant_that_helps_the_canonical_order_gets_the_search_over_orders(self):
+        # With Most = 3001 the canonical order gets as far as Need, which has to wait for Give.
+        spec = r"""
+            CONSTANTS A, Most
+            VARIABLES n, given
+            Init == n = 0 /\ given = FALSE
+            Inc == n < Most /\ n' = n + 1 /\ UNCHANGED given
+            Give == given' = TRUE /\ UNCHANGED n
+            Need == given /\ UNCHANGED <<n, given>>
+            Next == Inc \/ Give \/ Need
+        """
+        events = [{"node": "ab"[i % 2], "versions": {"n": i + 1}, **step("Inc")} for i in range(3001)]
+        events += [{"node": "a", **step("Need")}, {"node": "b", **step("Give")}]
+        self.write(module("S", spec), {"S.cfg": "INIT Init NEXT Next CONSTANTS A = 1 Most = 3000",
+                                       "t.jsonl": json_lines(events)})
+        report = self.check(1, "t.jsonl", "--spec", "S.tla")
+        self.assertRegex(report, r"the search among them visited \d{4,} states")
+        self.assertIn("Most were 3001 instead of 3000 (--constant Most=3001)\n", report)
+
+    def test_a_long_trace_is_checked_again_only_for_a_constant_that_may_help(self):
+        # The work lasts for few whole checks, and the useless constants come first.
+        useless = [f"A{i}" for i in range(8)]
+        for init, action in ("0", r"n < Most /\ n' = n + 1"), ("Most", r"n > 0 /\ n' = n - 1"):
+            spec = f"CONSTANTS {', '.join(useless)}, Most\nVARIABLE n\nInit == n = {init}\nInc == {action}\nNext == Inc"
+            model = f"INIT Init NEXT Next CONSTANTS {' '.join(f'{name} = 1' for name in useless)} Most = 12000"
+            self.write(module("S", spec), {"S.cfg": model, "t.jsonl": json_lines([step("Inc")] * 12001)})
+            self.assertIn("Most were 12001 instead of 12000",
+                          self.check(1, "t.jsonl", "--spec", "S.tla", "--max-explain", "6000000"))
+
 
 class SecondCheck(EvidenceTest):
     """Only a second check can tell which event put the head into the queue."""

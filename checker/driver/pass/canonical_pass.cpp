@@ -10,8 +10,8 @@
 #include "checker/driver/log/mapped_lines.h"
 #include "checker/driver/order_pass.h"
 #include "checker/driver/pass/audits.h"
+#include "checker/driver/pass/parallel_specs.h"
 #include "checker/driver/pass/sensitivity_orders.h"
-#include "checker/driver/pass/side_team.h"
 #include "checker/os/shell_quote.h"
 #include "checker/refine/verdict_builder.h"
 #include "checker/symbolic/solver.h"
@@ -186,19 +186,20 @@ const trace::Event* CanonicalPass::NextEvent() {
   return event;
 }
 
-void CanonicalPass::FeedTeam(std::size_t thread_count) {
-  SideTeam team(sides_, thread_count, options_.budget.time_limit);
+void CanonicalPass::FeedInParallel(std::size_t thread_count) {
+  ParallelSpecs specs(sides_, thread_count, options_.budget.time_limit);
   for (const trace::Event* event = nullptr; !IsOver() && (event = NextEvent()) != nullptr;)
-    team.Add(*event, events_.where());
-  team.Flush();
+    specs.Add(*event, events_.where());
+  specs.Flush();
 }
 
 // `solver_count`: symbolic::StartedSolverCount before the sides were loaded.
 void CanonicalPass::FeedSides(std::uint64_t solver_count) {
   while (!IsOver()) {
     // A pipe may deliver its next event much later.
-    if (event_count_ == SideTeam::kEventsMin && input_.is_complete_file() && SideTeam::CanShare(sides_, options_))
-      return FeedTeam(symbolic::StartedSolverCount() == solver_count ? thread_count_ : 1);
+    if (event_count_ == ParallelSpecs::kEventsMin && input_.is_complete_file() &&
+        ParallelSpecs::CanShare(sides_, options_))
+      return FeedInParallel(symbolic::StartedSolverCount() == solver_count ? thread_count_ : 1);
     const trace::Event* const event = NextEvent();
     if (event == nullptr) return;
     const refine::EventReference& where = events_.where();

@@ -51,8 +51,8 @@ class CanonicalPass {
   [[nodiscard]] std::optional<observe::BadInput> BeginCheckpoints();
   [[nodiscard]] bool IsOver() const;
   void FeedSides(std::uint64_t solver_count);
-  // Requires: SideTeam::CanShare.
-  void FeedTeam(std::size_t thread_count);
+  // Requires: ParallelSpecs::CanShare.
+  void FeedInParallel(std::size_t thread_count);
   // Null at the end of the trace.
   [[nodiscard]] const trace::Event* NextEvent();
   void Conclude(SpecSide& side);

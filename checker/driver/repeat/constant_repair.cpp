@@ -2,11 +2,14 @@
 
 #include <algorithm>
 #include <charconv>
+#include <chrono>
 #include <map>
+#include <set>
 
 #include "checker/driver/input/event_stream.h"
 #include "checker/driver/reading/settle.h"
 #include "checker/driver/repeat/repeated_check.h"
+#include "checker/driver/repeat/step_trial.h"
 #include "checker/driver/settings.h"
 #include "checker/driver/trace_check.h"
 #include "checker/eval/work_limit.h"
@@ -106,6 +109,48 @@ std::uint64_t TrialsAllowedFor(const std::string& path) {
   return std::min(kTrialsMax, kBytesMax / std::max<std::uint64_t>(bytes, 1));
 }
 
+// A long search over orders has come no further than the canonical order. Another value is then worth that search only
+// if the canonical order gets past the event. 0: every value is worth it.
+std::uint64_t EventToPassInCanonicalOrder(const refine::CheckResult& result) {
+  constexpr std::uint64_t kCheapCuts = 1'000;
+  const bool is_long = result.orders && result.orders->cuts > kCheapCuts;
+  return is_long && result.failed_at && result.failed_at->index == result.orders->first_rejected
+             ? result.failed_at->index
+             : 0;
+}
+
+// A unit for each byte of the module with Next. LogLines reads the whole log when the specification is loaded.
+std::uint64_t WorkOfLoading(const report::CheckCase& c) {
+  const program::Program& program = *c.program;
+  const bool has_text = c.sources && program.next.is_valid() && program.expr(program.next).span.is_known();
+  const std::uint64_t line_count = program.log ? c.result.event_count + c.result.ignored_count : 0;
+  return (has_text ? c.sources->text(program.expr(program.next).span.file).size() : 0) + refine::WorkOf(line_count, 0);
+}
+
+// The constants on which a value of an initial state depends, apart from the keys of functions.
+std::set<std::uint32_t> ConstantsOfInitialValues(const program::Program& program) {
+  using resolve::ExprKind;
+  std::set<std::uint32_t> constants;
+  std::vector<bool> is_seen(program.spec->exprs.size());
+  std::vector<resolve::ExprId> open = program.init;
+  while (!open.empty()) {
+    const resolve::ExprId id = open.back();
+    open.pop_back();
+    if (!id.is_valid() || is_seen[id.index]) continue;
+    is_seen[id.index] = true;
+    const resolve::Expr& expr = program.expr(id);
+    if (expr.kind == ExprKind::kConstant) constants.insert(expr.constant.index);
+    if (expr.definition.is_valid()) open.push_back(program.Body(expr.definition));
+    open.insert(open.end(), expr.operands.begin(), expr.operands.end());
+    for (const resolve::Bound& bound : expr.bounds) {
+      if (expr.kind != ExprKind::kFunction) open.push_back(bound.set);
+    }
+    for (const resolve::ExceptUpdate& update : expr.updates) open.push_back(update.value);
+    for (const resolve::CaseArm& arm : expr.arms) open.insert(open.end(), {arm.guard, arm.value});
+  }
+  return constants;
+}
+
 class ConstantSearch {
  public:
   ConstantSearch(const std::string& path, const CheckOptions& options, const report::CheckCase& c, std::size_t index)
@@ -113,13 +158,16 @@ class ConstantSearch {
         options_(ForVerdictOnly(options)),
         index_(index),
         trials_left_(TrialsAllowedFor(path)),
-        best_(c.result) {
+        best_(c.result),
+        load_work_(WorkOfLoading(c)) {
+    const std::set<std::uint32_t> initial = ConstantsOfInitialValues(*c.program);
     options_.budget.progress = nullptr;
     options_.budget.explain_work_max /= 64;
     for (const auto& [id, replacement] : c.program->model->constants) {
       const resolve::Constant& constant = c.program->spec->constants[id.index];
       if (replacement.term && constant.arity == 0)
-        constants_.push_back({constant.name, DumpModelTerm(*replacement.term), *replacement.term});
+        constants_.push_back(
+            {constant.name, DumpModelTerm(*replacement.term), *replacement.term, initial.contains(id.index)});
     }
   }
 
@@ -153,6 +201,7 @@ class ConstantSearch {
     std::string name;
     std::string original;
     ModelTerm value;
+    bool is_initial = false;  // a value of an initial state depends on it
   };
 
   // Each constant gets its nearest candidate before any gets its second.
@@ -164,33 +213,44 @@ class ConstantSearch {
       for (ModelTerm& value : OtherValues(constant.value, shown))
         by_rank.emplace(rank++, std::pair(&constant, std::move(value)));
     }
+    // A long check is repeated only for a value that helps the rejected step, or that changes the first state.
+    constexpr std::uint64_t kCheapWork = 200'000;
+    std::optional<StepTrial> step;
+    if (best_.failed_at && refine::WorkOf(best_) > kCheapWork) step.emplace(reading_, index_, best_);
     for (auto& [rank, change] : by_rank) {
       if (trials_left_ == 0 || refine::TimeLimit::IsReached(options_.budget.time_limit)) return false;
       // A value can only help if the check gets at least as far.
       is_out_of_work_ = eval::WorkLimit::units_left() <= refine::WorkOf(best_);
       if (is_out_of_work_) return false;
       std::swap(change.first->value, change.second);
-      if (GetsFurther()) return true;
+      const bool is_useless = step && !change.first->is_initial && step->IsRejectedAlike(TrialOptions());
+      if (is_useless) eval::WorkLimit::TrySpend(load_work_ + kCheapWork / 2);
+      if (!is_useless && GetsFurther()) return true;
       std::swap(change.first->value, change.second);
     }
     return false;
   }
 
-  bool GetsFurther() {
-    --trials_left_;
+  [[nodiscard]] CheckOptions TrialOptions() const {
     CheckOptions options = options_;
+    options.budget.orders.canonical_events_min = EventToPassInCanonicalOrder(best_);
     for (const Constant& constant : constants_) {
       if (const std::string value = DumpModelTerm(constant.value); value != constant.original)
         options.constants.push_back(constant.name + "=" + value);
     }
+    return options;
+  }
+
+  bool GetsFurther() {
+    --trials_left_;
     const std::uint64_t allowed = eval::WorkLimit::units_left();
-    std::vector<report::CheckCase> cases = CheckTraceAs(reading_, options);
+    std::vector<report::CheckCase> cases = CheckTraceAs(reading_, TrialOptions());
     is_out_of_work_ = eval::WorkLimit::is_reached();
     if (index_ >= cases.size() || is_out_of_work_) return false;
     refine::CheckResult& result = cases[index_].result;
     // The evaluator counts nothing for reading events, for cuts and for queries.
     const std::uint64_t counted = allowed - eval::WorkLimit::units_left();
-    eval::WorkLimit::TrySpend(std::max(counted, refine::WorkOf(result)) - counted);
+    eval::WorkLimit::TrySpend(std::max({counted, refine::WorkOf(result), load_work_}) - counted);
     if (result.limit) trials_left_ = 0;  // the next one would cost as much
     const bool fails_later = result.verdict == refine::Verdict::kViolates && result.failed_at && best_.failed_at &&
                              result.failed_at->index > best_.failed_at->index;
@@ -205,6 +265,7 @@ class ConstantSearch {
   std::uint64_t trials_left_;
   bool is_out_of_work_ = false;
   refine::CheckResult best_;
+  std::uint64_t load_work_;  // of one trial
   std::vector<Constant> constants_;
 };
 
@@ -233,7 +294,9 @@ void AddConstantRepairs(const std::string& path, const CheckOptions& options, st
                        "other values of the model's constants were not tried, because the trace has over 32 MiB; "
                        "--constant sets one"});
     }
+    const auto begin = std::chrono::steady_clock::now();
     std::optional<refine::Repair> repair = search.Run();
+    cases[i].seconds += std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
     if (search.is_out_of_work()) {
       result.AddDoubt({trace::DoubtKind::kIncompleteReport,
                        refine::WorkLimitWarning("not all values of the model's constants were tried", options.budget)});

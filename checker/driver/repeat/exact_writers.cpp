@@ -26,6 +26,10 @@ bool NeedsNoOtherOrder(const report::CheckCase& c) {
   return !LacksBehavior(c) || (c.result.orders && c.result.orders->is_canonical);
 }
 
+bool NeedsOnlyFirstSearch(const report::CheckCase& c) {
+  return !LacksBehavior(c) || (c.result.orders && c.result.orders->is_of_first_search);
+}
+
 void TakeWriters(refine::CheckResult& again, refine::CheckResult& result) {
   if (!again.failed_at || !result.failed_at || again.spec != result.spec ||
       again.failed_at->index != result.failed_at->index || again.failed_at->id != result.failed_at->id)
@@ -61,6 +65,7 @@ void AddExactWriters(const Engine& engine, Attempt& attempt) {
   CheckOptions options = ForVerdictOnly(input.options());
   options.requires_end = false;
   options.assume_order |= std::ranges::all_of(cases, NeedsNoOtherOrder);
+  options.budget.orders.is_first_search_enough = std::ranges::all_of(cases, NeedsOnlyFirstSearch);
   options.budget.kept_steps_min = std::max<std::uint64_t>(budget.explain_work_max / kWorkPerKeptStep / width, 1);
   std::vector<report::CheckCase> others = RunEngine(engine, input.corrected_reading(), std::move(options)).cases;
   for (std::size_t i = 0; i < std::min(cases.size(), others.size()); ++i) {

@@ -194,7 +194,8 @@ bool Behavior::AddEvents(EntityHistory& entity) const {
     if (!has_older) entity.events.push_back(Describe(position));
   }
   std::ranges::reverse(entity.events);
-  entity.is_whole = is_whole() && !has_older;
+  const std::optional<ArgumentFilter>& unkept = stepper_.unkept_arguments();
+  entity.is_whole = !has_older && (is_whole() || (unkept && !unkept->MayContain(entity.value)));
   return has_older;
 }
 

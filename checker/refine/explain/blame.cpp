@@ -95,7 +95,7 @@ void Explainer::AddWriters(Explanation& explanation) {
     if (step_.action) DescribeAction(program_, *step_.action, event);
     if (after != nullptr) behavior.Extend(*after, std::move(event));
     answers = behavior.Ask(questions);
-    const bool lacks_events = entity && !behavior.AddEvents(*entity);
+    const bool lacks_events = entity && !behavior.AddEvents(*entity) && !entity->is_whole;
     // The search over orders keeps only the steps of its last window.
     explanation.lacks_behavior = stepper_.budget().kept_steps_min == 0 && !behavior.is_whole() &&
                                  (lacks_events || std::ranges::any_of(answers, &Behavior::Answer::is_open));

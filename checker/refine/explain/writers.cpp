@@ -13,9 +13,6 @@ using eval::Value;
 
 namespace {
 
-// The key of the place that stands for all items of a long queue that have no place of their own.
-Value OtherItems() { return Value::String("(other items)"); }
-
 // Whether a long sequence has lost items at its beginning, which gives all others another position.
 bool HasMoved(const Value& before, const Value& after) {
   return before.is_sequence() && after.is_sequence() && after.is_slice() && after.slice_offset() > before.slice_offset();
@@ -74,7 +71,7 @@ Writers::Place& Writers::Place::Below(const Value& wanted) {
 void Writers::Place::ForgetGone(const Value& function) {
   constexpr std::size_t kGoneMin = 64;  // so that a small map is not gone through in each step
   if (below.size() <= 2 * function.size() + kGoneMin) return;
-  const auto is_gone = [&](const Place& place) { return function.Apply(place.key) == nullptr && !eval::Same(place.key, OtherItems()); };
+  const auto is_gone = [&](const Place& place) { return function.Apply(place.key) == nullptr; };
   std::vector<Place> all = std::exchange(below, {});
   index.reset();
   for (Place& place : all) {
@@ -102,7 +99,7 @@ void Writers::NoteValue(const Value& before, const Value& after, const std::shar
     // It is new as a whole, so the writers of the parts that it once had no longer count.
     place.below.clear();
     place.index.reset();
-    if (has_moved) place.Below(OtherItems()).writing = writing;
+    place.of_other_items = has_moved ? writing : nullptr;
     return;
   }
   if (eval::HaveOneDomain(before, after)) return NoteItems(before, after, writing, depth, place);
@@ -149,9 +146,9 @@ std::string ScalarOrDots(const Value& value) {
 }
 }  // namespace
 
-std::optional<EventReference> Writers::Tell(const Place& place) {
-  if (place.writing == nullptr) return std::nullopt;
-  const Writing& writing = *place.writing;
+std::optional<EventReference> Writers::Tell(const Writing* written) {
+  if (written == nullptr) return std::nullopt;
+  const Writing& writing = *written;
   EventReference event;
   event.id = {writing.node.text(), writing.incarnation, writing.seq};
   event.index = writing.index;
@@ -168,20 +165,20 @@ std::optional<EventReference> Writers::Find(std::uint32_t slot, const std::vecto
   const Place* place = &places_[slot];
   for (const Value& step : path) {
     const std::size_t at = place->IndexOf(step);
-    if (const std::size_t other = place->IndexOf(OtherItems()); at == place->below.size() && other < at)
-      return Tell(place->below[other]);
     if (at == place->below.size()) {
+      if (place->of_other_items) return Tell(place->of_other_items.get());
       // Something below was written, but never this part.
-      return place->below.empty() ? Tell(*place) : std::nullopt;
+      return place->below.empty() ? Tell(place->writing.get()) : std::nullopt;
     }
     place = &place->below[at];
   }
-  return Tell(*place);
+  return Tell(place->writing.get());
 }
 
 void Writers::AddAll(const Place& place, WrittenPlace& at, std::vector<WrittenPlace>& all) {
   at.writing = place.writing;
   if (at.writing != nullptr) all.push_back(at);
+  if (place.of_other_items) all.push_back({at.slot, at.path, place.of_other_items, true});
   std::vector<const Place*> below;
   below.reserve(place.below.size());
   for (const auto& part : place.below) below.push_back(&part);
@@ -204,7 +201,7 @@ void Writers::Put(const WrittenPlace& written) {
   if (written.slot >= places_.size()) return;
   Place* place = &places_[written.slot];
   for (const Value& step : written.path) place = &place->Below(step);
-  place->writing = written.writing;
+  (written.is_of_other_items ? place->of_other_items : place->writing) = written.writing;
 }
 
 }  // namespace kelpie::refine

@@ -39,6 +39,7 @@ struct WrittenPlace {
   std::uint32_t slot = 0;
   std::vector<eval::Value> path;
   std::shared_ptr<const Writing> writing;
+  bool is_of_other_items = false;  // it wrote the items below `path` that have no place of their own
 };
 
 class Writers {
@@ -71,6 +72,8 @@ class Writers {
     eval::Value key;
     std::shared_ptr<const Writing> writing;
     std::vector<Place> below;
+    // Of a long queue that has moved: who wrote the items that are not in `below`.
+    std::shared_ptr<const Writing> of_other_items;
     // Where each key is in `below`; null: they are few, as the fields of a record are.
     std::unique_ptr<std::unordered_map<eval::Value, std::size_t, KeyHash, KeyEqual>> index;
 
@@ -82,7 +85,7 @@ class Writers {
                         const std::shared_ptr<const Writing>& writing, int depth, Place& place);
   static void NoteValue(const eval::Value& before, const eval::Value& after,
                         const std::shared_ptr<const Writing>& writing, int depth, Place& place);
-  static std::optional<EventReference> Tell(const Place& place);
+  static std::optional<EventReference> Tell(const Writing* written);
   static void AddAll(const Place& place, WrittenPlace& at, std::vector<WrittenPlace>& all);
   std::vector<Place> places_;
   observe::NameTable<eval::Symbol> texts_;

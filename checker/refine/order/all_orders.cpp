@@ -85,6 +85,7 @@ class AllOrders {
                           ? setup_.budget.hidden.has_unbounded() || HasTooManyStates(canonical->result)
                           : !canonical && setup_.budget.hidden.has_unbounded();
     if (canonical && IsRejection(canonical->result)) {
+      if (first_rejected_ > 0 && first_rejected_ <= setup_.budget.orders.canonical_events_min) return canonical;
       canonical->result.orders = OrderReport{.cuts = 0, .order = {}, .is_canonical = true};
       canonical->result.orders->reached_count = canonical->result.event_count;
       furthest_ = std::move(canonical);
@@ -97,6 +98,7 @@ class AllOrders {
     if (has_failed_) return std::nullopt;
     OrderOutcome outcome = final_ ? std::move(*final_) : Conclude();
     outcome.schedule = std::move(schedule_);
+    if (outcome.result.orders) outcome.result.orders->first_rejected = first_rejected_;
     return outcome;
   }
 
@@ -179,11 +181,14 @@ class AllOrders {
     outcome.add_repairs = [setup = shared_setup_, check](CheckResult& result) { check->AddRepairs(result); };
     if (refutation_ && (outcome.result.verdict == Verdict::kConforms || check->is_liveness_open()))
       VerdictBuilder::Contradict(outcome.result, "the search over orders found one after all had been refuted");
+    if (outcome.result.orders) outcome.result.orders->is_of_first_search = !last_;
     if (!check->unproved()) return Decide(std::move(outcome));
     has_calls_ = check->has_calls();
     splits_hidden_ = check->splits_hidden();
     is_whole_ = !check->has_moved();
-    const CheckResult& unproved = *check->unproved();
+    CheckResult unproved = *check->unproved();
+    if (unproved.orders) unproved.orders->is_of_first_search = !last_;
+    if (setup_.budget.orders.is_first_search_enough) return Decide({std::move(unproved), std::move(outcome.states)});
     if (check->is_liveness_open() && !refutation_) {
       furthest_.reset();
       liveness_violation_ = {unproved, outcome.states, outcome.add_repairs};
@@ -298,7 +303,9 @@ class AllOrders {
             .cuts_max = thresholds_.refuter_share * stall_max_};
   }
 
-  [[nodiscard]] bool MayRefuteCanonical() const { return furthest_ && !last_ && !is_still_written(); }
+  [[nodiscard]] bool MayRefuteCanonical() const {
+    return furthest_ && !last_ && !is_still_written() && !setup_.budget.orders.is_first_search_enough;
+  }
 
   // Reads the trace only as far as the rejected event needs.
   Finding RefuteCanonical() {

@@ -35,6 +35,8 @@ void OrderWalk::ExpectRejection() {
 
 void OrderWalk::Follow(const std::vector<PlacedItem>& order, ItemId goal) {
   const std::vector<OrderItem>& items = items_.all();
+  // Only the steps of the last window will be kept.
+  if (goal != kNoItem && last_event_ == 0 && stepper_.budget().finds_writers) stepper_.unkept_arguments().emplace();
   ItemId open = 0;  // the first required step that is not done
   for (const PlacedItem& placed : order) {
     while ((open = FirstOpen(open)) < items.size() && !items[open].is_chosen()) ++open;
@@ -152,7 +154,9 @@ void OrderWalk::WalkItem(const PlacedItem& placed) {
 }
 
 void OrderWalk::DropSteps() {
-  if (std::exchange(keepable_count_, std::nullopt)) search_.DropSteps();
+  if (!std::exchange(keepable_count_, std::nullopt)) return;
+  search_.DropSteps();
+  stepper_.unkept_arguments().reset();  // it lacks the steps that were kept
 }
 
 // With the whole frontier, or else by the state that the search has found.

@@ -77,7 +77,11 @@ AccessIndex::Lane& AccessIndex::LaneOf(const PathUse& use, std::uint32_t chain) 
 void AccessIndex::Add(PendingItem& item) {
   for (PathUse& use : item.uses) {
     Lane& lane = LaneOf(use, item.stamp->chain);
-    (lane.first == nullptr ? lane.first : lane.last->next) = &use;
+    if (lane.first == nullptr) {
+      lane.SetFirst(&use);
+    } else {
+      lane.last->next = &use;
+    }
     lane.last = &use;
   }
 }
@@ -88,7 +92,11 @@ void AccessIndex::Remove(PendingItem& item) {
     Lane& lane = LaneOf(use, item.stamp->chain);
     PathUse* before = nullptr;
     for (PathUse* at = lane.first; at != &use; at = at->next) before = at;
-    (before == nullptr ? lane.first : before->next) = use.next;
+    if (before == nullptr) {
+      lane.SetFirst(use.next);
+    } else {
+      before->next = use.next;
+    }
     if (lane.last == &use) lane.last = before;
   }
 }
@@ -125,6 +133,7 @@ bool AccessIndex::AddRaces(std::vector<PendingItem*>& races, std::size_t count_m
   for (std::size_t i = 0; i < (is_transitive ? races.size() : 1) && races.size() <= count_max; ++i) {
     const PendingItem& member = *races[i];
     const auto add = [&](const Lane& lane) {
+      if (lane.first == nullptr || lane.IsAfter(due)) return;
       for (const PathUse* at = lane.first; at != nullptr && races.size() <= count_max; at = at->next) {
         PendingItem& other = *at->item;
         if (other.stamp->Follows(due) || other.stamp->Follows(*member.stamp)) {

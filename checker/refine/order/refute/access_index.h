@@ -14,6 +14,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <span>
 #include <unordered_map>
 #include <vector>
 
@@ -99,6 +100,16 @@ class AccessIndex {
     std::uint32_t taken_count = 0;  // of the chain: up to the last due item that had such an access among its races
     PathUse* first = nullptr;
     PathUse* last = nullptr;
+    // The clock of the first item. Most lanes are settled by it, and the way to it costs three cache misses.
+    std::span<const std::uint32_t> first_clock = {};
+
+    void SetFirst(PathUse* use) {
+      first = use;
+      if (use != nullptr) first_clock = use->item->stamp->clock;
+    }
+    [[nodiscard]] bool IsAfter(const ItemStamp& item) const {
+      return chain != ItemStamp::kNoChain && item.chain < first_clock.size() && first_clock[item.chain] > item.position;
+    }
   };
   struct Node {
     Path path;

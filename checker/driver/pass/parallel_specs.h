@@ -1,11 +1,11 @@
 // Feeds the events of one long trace to several specifications at once, batch by batch.
 //
-//   SideTeam team(sides, thread_count, nullptr);
-//   while (const trace::Event* event = events.Next()) team.Add(*event, events.where());
-//   team.Flush();
+//   ParallelSpecs specs(sides, thread_count, nullptr);
+//   while (const trace::Event* event = events.Next()) specs.Add(*event, events.where());
+//   specs.Flush();
 //
-// Each thread takes the dearest specification that has not yet seen the batch. The batches are the same for any number
-// of threads, and so are the results. Only a sole thread frees strings, so the team works on one thread once the
+// Each thread takes the slowest specification that has not yet seen the batch. The batches are the same for any number
+// of threads, and so are the results. Only a sole thread frees strings, so one thread does all the work once the
 // process has 250,000 of them.
 #pragma once
 
@@ -21,7 +21,7 @@
 
 namespace kelpie::driver {
 
-class SideTeam {
+class ParallelSpecs {
  public:
   static constexpr std::uint64_t kEventsMin = 2'000;  // the first events go to each specification in turn
 
@@ -30,7 +30,7 @@ class SideTeam {
 
   // Requires: CanShare; with several threads, no side has a solver. A solver belongs to the thread that starts it, so
   // Add and Flush then throw symbolic::SolverBan::Breach if a side needs one.
-  SideTeam(std::vector<SpecSide>& sides, std::size_t thread_count, const refine::TimeLimit* time_limit);
+  ParallelSpecs(std::vector<SpecSide>& sides, std::size_t thread_count, const refine::TimeLimit* time_limit);
 
   void Add(const trace::Event& event, const refine::EventReference& where);
   void Flush();

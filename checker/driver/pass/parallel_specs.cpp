@@ -1,4 +1,4 @@
-#include "checker/driver/pass/side_team.h"
+#include "checker/driver/pass/parallel_specs.h"
 
 #include <algorithm>
 #include <atomic>
@@ -13,7 +13,7 @@
 
 namespace kelpie::driver {
 
-bool SideTeam::CanShare(const std::vector<SpecSide>& sides, const CheckOptions& options) {
+bool ParallelSpecs::CanShare(const std::vector<SpecSide>& sides, const CheckOptions& options) {
   const auto has_effects = [](const resolve::Expr& e) {
     return e.kind == resolve::ExprKind::kBuiltin && resolve::HasEffects(e.builtin);
   };
@@ -24,7 +24,8 @@ bool SideTeam::CanShare(const std::vector<SpecSide>& sides, const CheckOptions& 
          !AllowsSideEffects(options) && std::ranges::all_of(sides, is_independent);
 }
 
-SideTeam::SideTeam(std::vector<SpecSide>& sides, std::size_t thread_count, const refine::TimeLimit* time_limit)
+ParallelSpecs::ParallelSpecs(std::vector<SpecSide>& sides, std::size_t thread_count,
+                             const refine::TimeLimit* time_limit)
     : thread_count_(std::min(thread_count, sides.size())), time_limit_(time_limit) {
   for (SpecSide& side : sides) members_.push_back({&side});
   // A larger table may have counted strings already.
@@ -37,7 +38,7 @@ SideTeam::SideTeam(std::vector<SpecSide>& sides, std::size_t thread_count, const
   }
 }
 
-void SideTeam::Add(const trace::Event& event, const refine::EventReference& where) {
+void ParallelSpecs::Add(const trace::Event& event, const refine::EventReference& where) {
   constexpr std::size_t kBatchSize = 512;
   if (batch_size_ == batch_.size()) batch_.emplace_back();
   batch_[batch_size_].event = event;
@@ -45,7 +46,7 @@ void SideTeam::Add(const trace::Event& event, const refine::EventReference& wher
   if (++batch_size_ == kBatchSize) Flush();
 }
 
-void SideTeam::Flush() {
+void ParallelSpecs::Flush() {
   constexpr std::size_t kKeptStringsMax = 250'000;
   if (threads_ && eval::CountedStrings::TableSize() > kKeptStringsMax) {
     threads_.reset();
@@ -67,7 +68,7 @@ void SideTeam::Flush() {
   batch_size_ = 0;
 }
 
-void SideTeam::Feed(Member& member) const {
+void ParallelSpecs::Feed(Member& member) const {
   const auto begin = std::chrono::steady_clock::now();
   for (std::size_t i = 0; i < batch_size_ && !member.side->is_over(); ++i)
     member.side->Feed(batch_[i].event, batch_[i].where);
