@@ -91,12 +91,9 @@ class StoredRunsTest(ServersTest):
 
 @unittest.skipUnless("KELPIE_RAFT_SPEC" in os.environ, "KELPIE_RAFT_SPEC does not name raft.tla")
 class RaftSpecTest(ServersTest):
-    def check(self, exit_code, run, *options):
-        return self.kelpie(exit_code, "check", run, "--map", EXAMPLE / "etcd/RaftLog.tla",
-                           "--spec", os.environ["KELPIE_RAFT_SPEC"], *options)
-
-    def test_the_stored_run_passes(self):
-        self.check(0, EXAMPLE / "etcd/run")
+    def test_the_stored_run_passes_strictly(self):
+        self.kelpie(0, "check", EXAMPLE / "etcd/run", "--map", EXAMPLE / "etcd/RaftLog.tla",
+                    "--spec", os.environ["KELPIE_RAFT_SPEC"], "--strict")
 
 
 class NewRunsTest(ServersTest):

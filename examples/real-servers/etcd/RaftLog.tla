@@ -51,6 +51,7 @@ Mapping ==
      /\ currentTerm[Me] = Number(" term: (\\d+)") /\ EndsAt(Number("lastterm: (\\d+)"), Number("lastindex: (\\d+)"))
 
 Hidden == [ClientRequest |-> Nat, AppendEntries |-> Nat, Receive |-> Nat]
+Unlogged == {"AdvanceCommitIndex", "DuplicateMessage", "DropMessage"}
 
 OtherLines == "error"
 IgnoredLines ==
