@@ -14,7 +14,7 @@ using Phase = SearchProgress::Phase;
 
 namespace {
 
-constexpr std::uint64_t kStatesBeforeDirectedSearch = 50'000;
+constexpr std::uint64_t kStatesBeforeDirectedSearch = 10'000;
 
 // Liveness, coverage and sensitivity are about all states, and effects would be repeated.
 bool NeedsAllStates(Stepper& stepper) {
@@ -60,11 +60,11 @@ void AdaptiveSearch::Advance(observe::Observation& observation, const EventRefer
     budget_.progress->set_phase(path_ ? Phase::kBacktracking : Phase::kFrontier);
     if (!path_) budget_.progress->set_state_count(search_.frontier().size());
   }
-  if (budget_.strategy == Strategy::kFrontier || observation.kind == trace::EventKind::kInit) {
+  if (budget_.hidden.has_unbounded() && observation.kind != trace::EventKind::kInit) {
+    AdvanceWithoutBound(observation, where);
+  } else if (budget_.strategy == Strategy::kFrontier || observation.kind == trace::EventKind::kInit) {
     search_.Advance(observation, where);
     if (is_final()) DescribeFrontierLimit(observation, where);
-  } else if (budget_.hidden.has_unbounded()) {
-    AdvanceWithoutBound(observation, where);
   } else if (path_ || PrefersPath(observation, where)) {
     AdvanceByPath(observation, where);
   } else if (!is_final() && !search_.TryAdvance(observation, where)) {
@@ -225,6 +225,11 @@ void AdaptiveSearch::Conclude(PathSearch::Outcome outcome) {
   const std::vector<eval::State>& furthest = path_->furthest_states();
   const std::vector candidates(
       furthest.begin(), furthest.begin() + static_cast<std::ptrdiff_t>(std::min(furthest.size(), kExplainedMax)));
+  needs_directed_search_ = limit && !error && gives_up_early() && (limit->is(LimitKind::kMaxCuts) || is_narrowed_);
+  if (needs_directed_search_) {
+    *has_narrowed_early_ = true;
+    return search_.verdict().HitLimit(*limit, pending_.back().where);
+  }
   // The whole frontier gives the better explanation, and may decide what the limit on states has left open.
   const bool tries_frontier = outcome != PathSearch::Outcome::kRefuted || path_->FitsIn(budget_.frontier_max);
   RecordPath();
@@ -239,8 +244,6 @@ void AdaptiveSearch::Conclude(PathSearch::Outcome outcome) {
   search_.Narrow(root_);
   (void)search_.TryAdvance(event.observation, event.where);
   search_.verdict().HitLimitAfterRejection(*limit, event.where);
-  needs_directed_search_ = gives_up_early() && (limit->is(LimitKind::kMaxCuts) || is_narrowed_);
-  if (needs_directed_search_) *has_narrowed_early_ = true;
 }
 
 void AdaptiveSearch::Reject(const std::vector<eval::State>& candidates) {

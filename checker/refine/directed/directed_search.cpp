@@ -1,6 +1,7 @@
 #include "checker/refine/directed/directed_search.h"
 
 #include <algorithm>
+#include <bit>
 #include <utility>
 
 #include "checker/base/assert.h"
@@ -14,9 +15,9 @@ using eval::State;
 namespace {
 
 constexpr std::uint64_t kFirstPatience = 100;
-constexpr std::uint64_t kEffortGrowth = 4;
-constexpr std::uint64_t kEffortMax = 16;
-constexpr std::uint64_t kRoundsMax = 8;
+constexpr std::uint64_t kAttemptsInPlace = 3;  // each four times as patient; later ones begin again further back
+constexpr std::uint64_t kPatienceAtEnd = 2;    // the last gap is searched once for the many that may follow before it
+constexpr std::uint64_t kAttemptsMax = 100;
 constexpr std::size_t kSearchedItemsMax = 8;  // of those that are ready together
 constexpr std::size_t kStartsMax = 64;        // of the states that one item leads to
 
@@ -61,13 +62,9 @@ OrderAnswer DirectedSearch::Run(const std::vector<State>& initial_states) {
     if (blocked.empty()) continue;
     NoteDeadEnd(blocked);
     if (states_left() > 0 && CarryBack(std::move(blocked))) continue;
-    if (states_left() == 0 || (effort_ == kEffortMax && round_ == kRoundsMax))
+    if (states_left() == 0 || ++attempt_ == kAttemptsMax)
       return Answer(best_path_, best_end_, OrderAnswer::Kind::kSpent);
-    if (effort_ < kEffortMax) {
-      effort_ *= kEffortGrowth;
-    } else {
-      BeginAgain();
-    }
+    if (attempt_ >= kAttemptsInPlace) BeginAgain();
   }
   return Answer(path_, end_, OrderAnswer::Kind::kFound);
 }
@@ -93,44 +90,62 @@ std::vector<ItemId> DirectedSearch::ReadyItems() const {
   }
   if (is_complete) return {};
   KELPIE_ASSERT(!ready.empty(), "a partial order has a least item");
-  std::ranges::sort(ready, {}, [&](ItemId id) { return round_ == 0 ? items_[id].rank : MixHashes(round_, id); });
+  std::ranges::sort(ready, {},
+                    [&](ItemId id) { return attempt_ < kAttemptsInPlace ? items_[id].rank : MixHashes(attempt_, id); });
   return ready;
 }
 
 std::vector<DirectedSearch::Blocked> DirectedSearch::Extend(const std::vector<ItemId>& ready) {
   std::vector<Blocked> blocked;
   const auto take = [&](ItemId item, std::uint64_t patience) {
-    const Conditions carried = WithoutSubjectsOf(carried_[item], OwnConditions(item, end_.starts[0].states[0]));
-    GapSearch::Result found = Search(end_.starts, item, carried, patience);
-    if (found.distance > 0 && patience > 0 && !std::exchange(carried_[item], {}).empty())
-      found = Search(end_.starts, item, {}, patience);
+    const Conditions& own = OwnConditions(item, end_.starts[0].states[0]);
+    const Conditions carried = WithoutSubjectsOf(carried_[item], own);
+    const Conditions frozen = WithoutSubjectsOf(frozen_, own);
+    GapSearch::Result found = Search(end_.starts, item, {carried, frozen}, patience);
+    if (found.distance > 0 && patience > 0 && !(carried.empty() && frozen.empty())) {
+      carried_.erase(item);
+      found = Search(end_.starts, item, {{}, {}}, patience);
+    }
     if (found.distance == 0) {
       Place(path_.size(), item, std::move(found.path));
       return true;
     }
-    if (patience > 0) blocked.push_back({item, std::move(found), OwnConditions(item, end_.starts[0].states[0])});
+    if (patience == 0) return false;
+    // What the search has met here need not be met earlier, unless the two exclude each other.
+    Conditions wanted = own;
+    const auto is_met = [&](const Condition* one) { return one->distance(found.path.states.back()) == 0; };
+    if (attempt_ % 2 == 0) std::erase_if(wanted, is_met);
+    blocked.push_back({item, std::move(found), std::move(wanted)});
     return false;
   };
   // An item that waits for another one would waste a search, so those that need no hidden step come first.
   if (ready.size() > 1 && std::ranges::any_of(ready, [&](ItemId item) { return take(item, 0); })) return {};
   for (std::size_t i = 0; i < std::min(ready.size(), kSearchedItemsMax); ++i) {
-    if (take(ready[i], patience())) return {};
+    if (take(ready[i], attempt_ == 0 ? patience() : kPatienceAtEnd * patience())) return {};
   }
   return blocked;
 }
 
-GapSearch::Result DirectedSearch::Search(std::span<const HiddenPath> starts, ItemId item, const Conditions& carried,
+GapSearch::Result DirectedSearch::Search(std::span<const HiddenPath> starts, ItemId item, const Goal& goal,
                                          std::uint64_t patience) {
-  const Conditions& own = OwnConditions(item, starts.front().states.back());
-  GapSearch search(stepper_, steps_, slots_, {starts, items_[item], own, carried});
-  GapSearch::Result result = search.Run(patience, states_left());
-  state_count_ += search.state_count();
-  return result;
+  const Conditions own = goal.needs_event ? OwnConditions(item, starts.front().states.back()) : Conditions();
+  GapSearch::Result nearest{{}, kUnreachable + 1};
+  // A search that has come nearer without arriving is worth repeating with other costs.
+  for (std::uint64_t variant = attempt_; variant < attempt_ + GapSearch::kVariantCount; ++variant) {
+    GapSearch search(stepper_, steps_, slots_,
+                     {starts, items_[item], own, goal.carried, goal.frozen, goal.needs_event, variant});
+    GapSearch::Result result = search.Run(patience, states_left());
+    state_count_ += search.state_count();
+    const bool is_promising = result.has_fallen && result.distance > 0 && goal.needs_event && attempt_ > 0;
+    if (result.distance < nearest.distance) nearest = std::move(result);
+    if (!is_promising) break;
+  }
+  return nearest;
 }
 
 const Conditions& DirectedSearch::OwnConditions(ItemId item, const State& state) const {
   const std::vector<Conditions>& branches = branches_[item];
-  if (branches.size() == 1 || round_ % 2 == 1) return branches[MixHashes(round_, item) % branches.size()];
+  if (branches.size() == 1 || attempt_ % 2 == 1) return branches[MixHashes(attempt_, item) % branches.size()];
   return *std::ranges::min_element(branches, {}, [&](const Conditions& one) { return DistanceOf(one, state); });
 }
 
@@ -152,14 +167,14 @@ void DirectedSearch::Place(std::size_t index, ItemId item, HiddenPath path) {
   if (path_.size() <= longest_) return;
   longest_ = path_.size();
   state_count_at_longest_ = state_count_;
-  effort_ = 1;
-  round_ = 0;
+  attempt_ = 0;
+  frozen_.clear();
   if (budget_.progress != nullptr) budget_.progress->set_event(placed.where.index);
 }
 
 std::vector<HiddenPath> DirectedSearch::StartsOf(std::vector<State> states) const {
-  if (round_ > 0)
-    std::ranges::sort(states, {}, [&](const State& one) { return MixHashes(round_, HashOfSlots(one, slots_)); });
+  if (attempt_ > 0)
+    std::ranges::sort(states, {}, [&](const State& one) { return MixHashes(attempt_, HashOfSlots(one, slots_)); });
   states.resize(std::min(states.size(), kStartsMax));
   std::vector<HiddenPath> starts;
   starts.reserve(states.size());
@@ -171,12 +186,14 @@ std::vector<HiddenPath> DirectedSearch::StartsOf(std::vector<State> states) cons
 // --- backwards
 
 bool DirectedSearch::CarryBack(std::vector<Blocked> blocked) {
+  // Nothing else ends the way back past an item that has seen another value.
+  const std::uint64_t held_until = state_count_ + budget_.cuts_max / 8;
   for (std::size_t index = path_.size(); index-- > 0 && !blocked.empty() && states_left() > 0;) {
     for (auto one = blocked.begin(); one != blocked.end();) {
       const bool is_concurrent = IsReady(one->item, PointAt(index).cut);
       if (is_concurrent && MoveBefore(index, one->item)) return true;
-      const bool may_help = PassOver(index, *one);
-      if (may_help && MeetInGap(index, *one)) return true;
+      const bool may_help = PassOver(index, *one) && (one->held.empty() || state_count_ < held_until);
+      if (may_help && (one->held.empty() ? MeetInGap(index, *one) : PrepareInGap(index, *one))) return true;
       one = may_help || is_concurrent ? one + 1 : blocked.erase(one);
     }
   }
@@ -189,62 +206,83 @@ bool DirectedSearch::PassOver(std::size_t index, Blocked& blocked) {
   std::erase_if(blocked.conditions,
                 [&](const Condition* one) { return one->distance(before) != one->distance(StateAfter(index)); });
   ++state_count_;
-  // The item of the gap has seen another value.
-  const Conditions& own = OwnConditions(gap.item, before);
-  const auto is_contradicted = [&](const Condition* one) {
-    return std::ranges::any_of(own, [&](const Condition* seen) { return HaveOneSubject(one, seen); }) &&
-           one->distance(before) > 0;
-  };
-  if (DistanceOf(blocked.conditions, before) > 0 && std::ranges::none_of(blocked.conditions, is_contradicted))
-    return true;
+  const auto is_unmet = [&](const Condition* one) { return one->distance(before) > 0; };
+  for (const Condition* seen : OwnConditions(gap.item, before)) {
+    const auto is_contradicted = [&](const Condition* one) { return HaveOneSubject(one, seen) && is_unmet(one); };
+    if (std::ranges::any_of(blocked.conditions, is_contradicted)) blocked.held = JoinConditions({seen}, blocked.held);
+  }
+  if (std::ranges::any_of(blocked.conditions, is_unmet) && (blocked.held.empty() || attempt_ % 2 == 1)) return true;
   blocked.conditions.clear();
   return false;
 }
 
+// Steps that only add or remove elements seldom disable one, so the next gap was then as good as this one.
+bool DirectedSearch::MayDisableSteps(std::size_t index) const {
+  const State& later = index + 1 < path_.size() ? path_[index + 1]->path.states.back() : StateAfter(index);
+  return attempt_ + 1 >= kAttemptsInPlace || StateChange(path_[index]->path.states.back(), later, slots_).overwrites;
+}
+
 bool DirectedSearch::MeetInGap(std::size_t index, const Blocked& blocked) {
   const std::shared_ptr<const Gap> gap = path_[index];
-  const State& before = gap->path.states.back();
   // Another start, or other steps, may be needed in place of those that the gap has.
-  const bool has_choice = gap->point.starts.size() > 1 || DistanceOf(blocked.conditions, gap->path.states.front()) <
-                                                              DistanceOf(blocked.conditions, before);
-  // An item that only adds or removes elements seldom disables a step, so the next gap was as good as this one.
-  const bool may_disable = effort_ == kEffortMax || StateChange(before, StateAfter(index), slots_).overwrites;
+  const bool has_choice = gap->point.starts.size() > 1 || DistanceOf(blocked.conditions, gap->path.states.front()) !=
+                                                              DistanceOf(blocked.conditions, gap->path.states.back());
+  const bool may_disable = MayDisableSteps(index);
   if ((!has_choice && !may_disable) || !IsNew(index, blocked.item, 0)) return false;
   const Conditions carried = JoinConditions(blocked.conditions, carried_[gap->item]);
   GapSearch::Result found{{}, kUnreachable};
-  if (may_disable) found = Search({&gap->path, 1}, gap->item, carried, patience());
-  if (found.distance > 0 && has_choice) found = Search(gap->point.starts, gap->item, carried, patience());
+  if (may_disable) found = Search({&gap->path, 1}, gap->item, {carried, {}}, patience());
+  if (found.distance > 0 && has_choice) found = Search(gap->point.starts, gap->item, {carried, {}}, patience());
   if (found.distance > 0) return false;
-  carried_[gap->item] = JoinConditions(carried_[gap->item], blocked.conditions);
+  for (std::size_t later = index; later < path_.size(); ++later)
+    carried_[path_[later]->item] = JoinConditions(carried_[path_[later]->item], blocked.conditions);
   Place(index, gap->item, std::move(found.path));
+  return true;
+}
+
+bool DirectedSearch::PrepareInGap(std::size_t index, const Blocked& blocked) {
+  if (!MayDisableSteps(index) || !IsNew(index, blocked.item, 0)) return false;
+  const std::shared_ptr<const Gap> gap = path_[index];
+  const GapSearch::Result plan = Search({&gap->path, 1}, gap->item, {blocked.conditions, {}, false}, kFirstPatience);
+  if (plan.distance > 0) return false;
+  const Conditions none;
+  GapSearch replay(stepper_, steps_, slots_, {{&gap->path, 1}, items_[gap->item], none, none, blocked.held});
+  const HiddenPath path = replay.Replay(std::span(plan.path.labels).subspan(gap->path.labels.size()));
+  state_count_ += replay.state_count();
+  if (path.labels.size() == gap->path.labels.size() || Search({&path, 1}, gap->item, {{}, {}}, 0).distance > 0)
+    return false;
+  Place(index, gap->item, path);
   return true;
 }
 
 bool DirectedSearch::MoveBefore(std::size_t index, ItemId item) {
   if (!IsNew(index, item, 1)) return false;
-  GapSearch::Result found = Search(PointAt(index).starts, item, {}, patience());
+  GapSearch::Result found = Search(PointAt(index).starts, item, {{}, {}}, patience());
   if (found.distance == 0) Place(index, item, std::move(found.path));
   return found.distance == 0;
 }
 
 bool DirectedSearch::IsNew(std::size_t index, ItemId item, std::uint64_t kind) {
   std::uint64_t attempt = HashOfSlots(path_[index]->path.states.back(), slots_);
-  for (const std::uint64_t part : {std::uint64_t{path_[index]->item}, std::uint64_t{item}, kind, effort_})
+  for (const std::uint64_t part : {std::uint64_t{path_[index]->item}, std::uint64_t{item}, kind, attempt_})
     attempt = MixHashes(attempt, part);
   return tried_.insert(attempt).second;
 }
 
+// Most attempts go back a little, and every second one twice as far. They begin from the longest path.
 void DirectedSearch::BeginAgain() {
-  constexpr std::size_t kFirstStepsBack = 8;
-  ++round_;
-  const std::size_t kept = path_.size() - std::min(path_.size(), kFirstStepsBack << (2 * round_));
+  constexpr std::size_t kFewestStepsBack = 8;
+  const std::size_t back = kFewestStepsBack << std::countr_zero(attempt_ + 1 - kAttemptsInPlace);
+  path_ = best_path_;
+  end_ = best_end_;
+  const std::size_t kept = path_.size() - std::min(path_.size(), back);
   Point point = PointAt(kept);
-  std::ranges::rotate(point.starts, point.starts.end() - 1);
+  std::ranges::rotate(point.starts, point.starts.begin() + static_cast<std::ptrdiff_t>(attempt_ % point.starts.size()));
   end_ = std::move(point);
   path_.resize(kept);
-  carried_.clear();
-  tried_.clear();
-  effort_ = 1;
+  const Blocked& first = best_blocked_.front();
+  frozen_ = attempt_ % 3 == 2 ? Conditions() : OwnConditions(first.item, first.nearest.path.states.back());
+  if (attempt_ % 4 == 0) carried_.clear();
 }
 
 // --- results
@@ -284,11 +322,13 @@ const State& DirectedSearch::StateAfter(std::size_t index) const {
   return index + 1 == path_.size() ? end_.starts.front().states.front() : path_[index + 1]->path.states.front();
 }
 
-std::uint64_t DirectedSearch::patience() const { return kFirstPatience * effort_ * (1 + round_); }
+std::uint64_t DirectedSearch::patience() const {
+  return attempt_ < kAttemptsInPlace ? kFirstPatience << (2 * attempt_) : kFirstPatience + 10 * attempt_;
+}
 
 std::uint64_t DirectedSearch::states_left() const {
   if (TimeLimit::IsReached(budget_.time_limit) || eval::WorkLimit::is_reached()) return 0;
-  const std::uint64_t limit = budget_.cuts_max / 4;
+  const std::uint64_t limit = budget_.cuts_max / 2;
   return limit - std::min(limit, state_count_ - state_count_at_longest_);
 }
 

@@ -6,7 +6,7 @@
 // are carried back to the latest gap in which hidden steps can meet them, and the later gaps are filled again. When
 // that fails too, it becomes more patient, and at last begins again further back with other choices.
 // It only proposes: an OrderWalk replays what it finds, and it never answers that there is no order.
-// Limits: optional items are left out. It stops after a quarter of CutBudget::cuts_max states without getting further.
+// Limits: optional items are left out. It stops after half of CutBudget::cuts_max states without getting further.
 #pragma once
 
 #include <cstdint>
@@ -48,6 +48,7 @@ class DirectedSearch {
     ItemId item = kNoItem;
     GapSearch::Result nearest;
     Conditions conditions = {};
+    Conditions held = {};  // of items in between, which have seen other values than the conditions want
   };
 
   [[nodiscard]] bool IsReady(ItemId item, const Cut& cut) const;
@@ -58,14 +59,22 @@ class DirectedSearch {
   [[nodiscard]] bool CarryBack(std::vector<Blocked> blocked);
   // Keeps the conditions that the item of this gap leaves alone. False: earlier gaps cannot help.
   [[nodiscard]] bool PassOver(std::size_t index, Blocked& blocked);
+  [[nodiscard]] bool MayDisableSteps(std::size_t index) const;
   [[nodiscard]] bool MeetInGap(std::size_t index, const Blocked& blocked);
+  // Takes the steps that would meet the conditions, but for those that the held ones forbid so early.
+  [[nodiscard]] bool PrepareInGap(std::size_t index, const Blocked& blocked);
   [[nodiscard]] bool MoveBefore(std::size_t index, ItemId item);
   // Whether this attempt has not been made yet with the present patience.
   [[nodiscard]] bool IsNew(std::size_t index, ItemId item, std::uint64_t kind);
   void BeginAgain();
   void NoteDeadEnd(const std::vector<Blocked>& blocked);
 
-  [[nodiscard]] GapSearch::Result Search(std::span<const HiddenPath> starts, ItemId item, const Conditions& carried,
+  struct Goal {
+    const Conditions& carried;
+    const Conditions& frozen;
+    bool needs_event = true;
+  };
+  [[nodiscard]] GapSearch::Result Search(std::span<const HiddenPath> starts, ItemId item, const Goal& goal,
                                          std::uint64_t patience);
   // The preconditions of the item's branch that is nearest in this state.
   [[nodiscard]] const Conditions& OwnConditions(ItemId item, const eval::State& state) const;
@@ -90,9 +99,9 @@ class DirectedSearch {
   Point end_;                             // of the path
   std::map<ItemId, Conditions> carried_;  // what later items need of the gap before this one
   std::unordered_set<std::uint64_t> tried_;
-  std::uint64_t effort_ = 1;
-  std::uint64_t round_ = 0;  // how often the search has begun again since it last got further
-  std::size_t longest_ = 0;  // path so far
+  Conditions frozen_;          // hidden steps leave these alone where they can
+  std::uint64_t attempt_ = 0;  // how many have failed since the search last got further
+  std::size_t longest_ = 0;    // path so far
   std::uint64_t state_count_ = 0;
   std::uint64_t state_count_at_longest_ = 0;
   // The nearest miss after a longest path.

@@ -1,6 +1,7 @@
 #include "checker/refine/directed/gap_search.h"
 
 #include <algorithm>
+#include <array>
 #include <numeric>
 #include <utility>
 
@@ -10,10 +11,15 @@ namespace kelpie::refine {
 
 namespace {
 
-constexpr std::uint64_t kEnabledStepCost = 1;
-constexpr std::uint64_t kRepeatedStepCost = 3;
-constexpr std::uint64_t kUnrelatedStepCost = 20;
-constexpr std::uint64_t kKnownAtomsCost = 10;
+// A step whose effect the step before has made possible costs 1, unless it repeats that step.
+struct StepCosts {
+  std::uint64_t repeated;
+  std::uint64_t unrelated;
+  std::uint64_t without_new_atom;  // in addition
+  std::size_t restarts_max;        // how many steps of a level that lead to new distances begin again at cost 0
+};
+constexpr std::array<StepCosts, GapSearch::kVariantCount> kCostsByVariant = {
+    {{3, 20, 10, 0}, {3, 60, 2, 8}, {12, 100, 4, 4}}};
 constexpr std::uint64_t kPatienceAfterFall = 4;
 
 std::uint64_t LabelOf(std::size_t action, const eval::Successor& successor) {
@@ -41,16 +47,29 @@ GapSearch::Result GapSearch::Run(std::uint64_t patience, std::uint64_t states_ma
     if (KeepsProperties(nodes_[id])) Expand(id);
     if (nodes_[nearest_].level < least) stall = 0;
   }
-  return {PathTo(nearest_), nodes_[nearest_].level};
+  return {PathTo(nearest_), nodes_[nearest_].level, nodes_[nearest_].level < first};
 }
 
-void GapSearch::Expand(NodeId id) {
+HiddenPath GapSearch::Replay(std::span<const std::uint64_t> labels) {
+  nodes_.push_back({problem_.starts.front().states.back()});
+  for (const std::uint64_t label : labels) {
+    const GoalDistance distance = DistanceOf(problem_.frozen, nodes_.back().state);
+    for (Node& next : SuccessorsOf(static_cast<NodeId>(nodes_.size() - 1))) {
+      if (next.label != label || DistanceOf(problem_.frozen, next.state) > distance || !KeepsProperties(next)) continue;
+      nodes_.push_back(std::move(next));
+      break;
+    }
+  }
+  return PathTo(static_cast<NodeId>(nodes_.size() - 1));
+}
+
+std::vector<GapSearch::Node> GapSearch::SuccessorsOf(NodeId id) {
   const HiddenOptions& options = stepper_.budget().hidden;
   const auto is_unbounded = [](const HiddenAction& action) { return action.is_unbounded(); };
   const bool has_bounds = options.steps_max < HiddenAction::kAny || !std::ranges::all_of(options.actions, is_unbounded);
   const std::vector<std::uint32_t> taken = has_bounds ? PathTo(id, false).taken : std::vector<std::uint32_t>();
-  if (std::accumulate(taken.begin(), taken.end(), std::uint64_t{0}) >= options.steps_max) return;
-  Node& from = nodes_[id];
+  if (std::accumulate(taken.begin(), taken.end(), std::uint64_t{0}) >= options.steps_max) return {};
+  const Node& from = nodes_[id];
   std::vector<Node> successors;
   for (std::uint32_t action = 0; action < options.actions.size(); ++action) {
     if (has_bounds && taken[action] >= options.actions[action].times_max) continue;
@@ -61,6 +80,18 @@ void GapSearch::Expand(NodeId id) {
                                 });
   }
   state_count_ += 1 + successors.size();
+  return successors;
+}
+
+void GapSearch::Expand(NodeId id) {
+  Node& from = nodes_[id];
+  std::vector<Node> successors = SuccessorsOf(id);
+  if (problem_.variant > 0)
+    std::ranges::stable_sort(successors, {}, [&](const Node& one) { return MixHashes(problem_.variant, one.label); });
+  for (const Condition* condition : problem_.frozen) {
+    const GoalDistance distance = condition->distance(from.state);
+    std::erase_if(successors, [&](const Node& one) { return condition->distance(one.state) != distance; });
+  }
   for (Node& node : successors) {
     const StateChange change(from.state, node.state, slots_);
     from.effects.push_back(change.effect);
@@ -80,10 +111,14 @@ void GapSearch::Consider(Node node, const StateChange& change) {
   if (novelty > 2) return;
   const bool was_possible =
       from.parent == kNoNode || std::ranges::count(nodes_[from.parent].effects, change.effect) > 0;
-  node.cost = from.cost + (novelty > 1 ? kKnownAtomsCost : 0) +
-              (was_possible               ? kUnrelatedStepCost
-               : node.label == from.label ? kRepeatedStepCost
-                                          : kEnabledStepCost);
+  const StepCosts& costs = kCostsByVariant.at(problem_.variant % kCostsByVariant.size());
+  const std::uint64_t cost = was_possible ? costs.unrelated : node.label == from.label ? costs.repeated : 1;
+  node.cost = from.cost + cost + (novelty > 1 ? costs.without_new_atom : 0);
+  // A step that changes a distance works on the right thing, even if it leads away, as the truncation of a log does.
+  std::set<std::vector<GoalDistance>>& distances = levels_.at(node.level).distances;
+  if (node.distances != from.distances && distances.size() < costs.restarts_max &&
+      distances.insert(node.distances).second)
+    node.cost = 0;
   Push(std::move(node));
 }
 
@@ -105,7 +140,7 @@ GoalDistance GapSearch::Measure(Node& node, GoalDistance bound) {
   if (all >= bound) return bound;
   const ItemContent& event = problem_.event;
   const bool is_enabled =
-      own == 0 && (!event.observation.is_seen ||
+      own == 0 && (!problem_.needs_event || !event.observation.is_seen ||
                    !steps_.After(node.state, event.observation, event.where, HiddenSteps::Use::kNone).empty());
   return is_enabled ? all : all + 1;
 }
@@ -140,9 +175,10 @@ HiddenPath GapSearch::PathTo(NodeId id, bool has_states) const {
   std::vector<NodeId> steps;
   for (; nodes_[id].parent != kNoNode; id = nodes_[id].parent) steps.push_back(id);
   const HiddenPath& start = problem_.starts[nodes_[id].action];
-  HiddenPath path{has_states ? start.states : std::vector<eval::State>(), start.taken};
+  HiddenPath path{has_states ? start.states : std::vector<eval::State>(), start.taken, start.labels};
   for (auto step = steps.rbegin(); step != steps.rend(); ++step) {
     ++path.taken[nodes_[*step].action];
+    path.labels.push_back(nodes_[*step].label);
     if (has_states) path.states.push_back(nodes_[*step].state);
   }
   return path;

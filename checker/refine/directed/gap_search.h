@@ -13,6 +13,7 @@
 #include <deque>
 #include <map>
 #include <queue>
+#include <set>
 #include <span>
 #include <tuple>
 #include <unordered_set>
@@ -27,22 +28,29 @@ namespace kelpie::refine {
 
 // Hidden steps in a row.
 struct HiddenPath {
-  std::vector<eval::State> states;   // the first one is the state before them
-  std::vector<std::uint32_t> taken;  // by declared action
+  std::vector<eval::State> states;         // the first one is the state before them
+  std::vector<std::uint32_t> taken;        // by declared action
+  std::vector<std::uint64_t> labels = {};  // of each step: a hash of its action and arguments
 };
 
 // One object runs one search.
 class GapSearch {
  public:
+  static constexpr std::size_t kVariantCount = 3;
+
   struct Problem {
     std::span<const HiddenPath> starts;  // the search continues one of them
     const ItemContent& event;
     const Conditions& own;      // the event's preconditions
     const Conditions& carried;  // of later events
+    const Conditions& frozen;   // no step may change their distances
+    bool needs_event = true;    // false: only the conditions count
+    std::uint64_t variant = 0;  // each one weighs the steps differently, and breaks ties in another way
   };
   struct Result {
     HiddenPath path;        // to the nearest state
     GoalDistance distance;  // 0: the conditions hold there, and the event can happen
+    bool has_fallen = false;
   };
 
   // All arguments outlive the object. `slots`: the variables that tell states apart.
@@ -52,6 +60,8 @@ class GapSearch {
   // Gives up after `patience` expansions without a fall of the distance, or four times as many once it has fallen, and
   // when state_count() reaches `states_max`.
   [[nodiscard]] Result Run(std::uint64_t patience, std::uint64_t states_max);
+  // Continues the first start by those of the steps that are possible and take no frozen condition further away.
+  [[nodiscard]] HiddenPath Replay(std::span<const std::uint64_t> labels);
   // The states that were generated.
   [[nodiscard]] std::uint64_t state_count() const { return state_count_; }
 
@@ -73,9 +83,11 @@ class GapSearch {
   struct Novelty {
     NodeId first = kNoNode;
     std::unordered_set<std::uint64_t> tuples;  // atoms, and pairs of them
+    std::set<std::vector<GoalDistance>> distances = {};
   };
   using Entry = std::tuple<GoalDistance, std::uint64_t, NodeId>;  // level, cost
 
+  [[nodiscard]] std::vector<Node> SuccessorsOf(NodeId id);
   void Expand(NodeId id);
   void Consider(Node node, const StateChange& change);
   // The distance, or `bound` if it is no less.

@@ -1,0 +1,178 @@
+"""Hidden steps that are too many to list: a directed search finds them, and its failure is never a violation."""
+
+import random
+import unittest
+
+from evidence_fixture import EvidenceTest, run_verb
+from seeds import for_each_seed
+
+MODEL = "INIT Init\nNEXT Next\n"
+
+# A source writes entries and posts them to its copies. Nothing limits the entries, so no closure ends.
+MIRROR = {
+    "Mirror.tla": r"""---- MODULE Mirror ----
+EXTENDS Naturals
+Copy == {"b", "c"}
+VARIABLES top, have, wire, up
+Init == top = 0 /\ have = [c \in Copy |-> 0] /\ wire = {} /\ up = TRUE
+Write == up /\ top' = top + 1 /\ UNCHANGED <<have, wire, up>>
+Post(c, n) == up /\ <<c, n>> \notin wire /\ wire' = wire \cup {<<c, n>>} /\ UNCHANGED <<top, have, up>>
+Take(c) == <<c, have[c] + 1>> \in wire /\ have' = [have EXCEPT ![c] = @ + 1] /\ UNCHANGED <<top, wire, up>>
+Stop == up /\ up' = FALSE /\ UNCHANGED <<top, have, wire>>
+Resume == ~up /\ up' = TRUE /\ UNCHANGED <<top, have, wire>>
+Next == Write \/ Stop \/ Resume \/ \E c \in Copy : Take(c) \/ \E n \in 1..top : Post(c, n)
+Short == top <= 11
+====
+""",
+    "Mirror.cfg": MODEL,
+}
+MIRROR_RULES = r"""Mapping == \/ event.op = "stop" /\ Stop
+           \/ event.op = "resume" /\ Resume
+           \/ event.op = "holds" /\ have[event.copy] = event.entries
+           \/ event.op = "took" /\ Take(event.copy) /\ have'[event.copy] = event.entries
+"""
+ANY = "Hidden == [Write |-> Nat, Post |-> Nat, Take |-> Nat]\n"
+CATCH_UP = "op=stop\nop=holds copy=b entries=12\nop=holds copy=c entries=11\n"
+
+# Only the guards of the logged actions say what the hidden ones must do.
+BALLOT = {
+    "Ballot.tla": r"""---- MODULE Ballot ----
+EXTENDS Naturals, FiniteSets
+Voter == 1..30
+VARIABLES round, mail, counted, open
+Init == round = 0 /\ mail = {} /\ counted = {} /\ open = FALSE
+Call == round' = round + 1 /\ counted' = {} /\ open' = TRUE /\ UNCHANGED mail
+Vote(v) == open /\ mail' = mail \cup {[from |-> v, round |-> round]} /\ UNCHANGED <<round, counted, open>>
+Count(m) == m.round = round /\ counted' = counted \cup {m.from} /\ mail' = mail \ {m} /\ UNCHANGED <<round, open>>
+Close == open /\ open' = FALSE /\ UNCHANGED <<round, mail, counted>>
+Decide == 2 * Cardinality(counted) > Cardinality(Voter) /\ counted' = {} /\ UNCHANGED <<round, mail, open>>
+Next == Call \/ Close \/ Decide \/ (\E v \in Voter : Vote(v)) \/ \E m \in mail : Count(m)
+====
+""",
+    "Ballot.cfg": MODEL,
+}
+BALLOT_RULES = r"""Mapping == (event.op = "call" /\ Call) \/ (event.op = "close" /\ Close) \/ (event.op = "decide" /\ Decide)
+Hidden == [Vote |-> Nat, Count |-> Nat]
+"""
+
+
+def module(extends, body, log_fields="<<>>"):
+    return {"M.tla": f"---- MODULE M ----\nEXTENDS {extends}\nVARIABLE event\nLogFields == {log_fields}\n{body}====\n"}
+
+
+def draw_mirror_run(rng, length):
+    """The lines of a correct run, and each copy's entries at its end."""
+    lines, top, posted, have, up = [], 0, {"b": 0, "c": 0}, {"b": 0, "c": 0}, True
+    while len(lines) < length:
+        top += rng.randrange(4) if up else 0
+        for copy in have:
+            posted[copy] = rng.randint(posted[copy], top) if up else posted[copy]
+            have[copy] = rng.randint(have[copy], posted[copy])
+        copy = rng.choice("bc")
+        if rng.randrange(3) == 0:
+            lines.append("op=stop" if up else "op=resume")
+            up = not up
+        else:
+            lines.append(f"op=holds copy={copy} entries={have[copy]}")
+    return lines, have
+
+
+class DirectedSearchTest(EvidenceTest):
+    def mirror(self, exit_code, log, hidden=ANY, options=()):
+        self.write(MIRROR, module("Mirror", MIRROR_RULES + hidden), {"a.log": log})
+        return self.check_json(exit_code, "a.log", "--map", "M.tla", *options)
+
+    def test_steps_go_into_an_earlier_gap(self):
+        result = self.mirror(0, CATCH_UP, options=("--witness", "w.jsonl"))
+        before_stop = {use["action"] for use in result["hidden"] if use["before"] == 1}
+        self.assertLessEqual({"Write", "Post"}, before_stop)
+        self.assertGreaterEqual(result["hidden_steps"], 12 + 2 * 23)
+        self.run_verb(0, "recheck", "w.jsonl")
+
+    def test_the_option_takes_any(self):
+        options = ("--hidden", "Write:any", "--hidden", "Post:any", "--hidden", "Take:any")
+        self.mirror(0, CATCH_UP, "", options)
+
+    def test_a_value_after_the_step_directs_the_search(self):
+        self.mirror(0, "op=stop\nop=took copy=b entries=15\n")
+
+    def test_bounds_keep_their_meaning(self):
+        self.mirror(0, CATCH_UP, "Hidden == [Write |-> 15, Post |-> 30, Take |-> 30]\n", ("--max-hidden", "60"))
+        self.mirror(0, CATCH_UP, "Hidden == [Write |-> 12, Post |-> Nat, Take |-> Nat]\n")
+        self.mirror(2, CATCH_UP, "Hidden == [Write |-> 11, Post |-> Nat, Take |-> Nat]\n", ("--max-cuts", "40000"))
+        self.mirror(2, CATCH_UP, options=("--max-hidden", "20", "--max-cuts", "40000"))
+
+    def test_hidden_steps_obey_the_rule_and_the_invariants(self):
+        self.mirror(0, CATCH_UP, ANY + "HiddenStep == top' <= 12\n")
+        self.assertIn(self.exit_code_of(CATCH_UP, ANY + "HiddenStep == top' <= 11\n"), (1, 2))
+        self.write({"Short.cfg": MODEL + "INVARIANT Short\n"})
+        self.assertIn(self.exit_code_of(CATCH_UP, ANY, "--config", "Short.cfg"), (1, 2))
+
+    def exit_code_of(self, log, hidden=ANY, *options):
+        self.write(MIRROR, module("Mirror", MIRROR_RULES + hidden), {"a.log": log})
+        return run_verb(self.folder, "check", "a.log", "--map", "M.tla", "--max-cuts", "40000", *options).returncode
+
+    def test_a_dead_end_names_the_conjunct_and_the_nearest_value(self):
+        self.write(MIRROR, module("Mirror", MIRROR_RULES + ANY + "HiddenStep == top' <= 40 \\/ top' = top\n"),
+                   {"a.log": "op=holds copy=b entries=3\nop=holds copy=c entries=45\n"})
+        text = self.check(2, "a.log", "--map", "M.tla", "--max-cuts", "400000")
+        for words in ("a.log:2", "no hidden steps were found", "45", "40"):
+            self.assertIn(words, text)
+
+    def test_an_exhausted_search_is_a_violation(self):
+        result = self.mirror(1, "op=stop\nop=holds copy=b entries=1\n", "Hidden == [Post |-> Nat, Take |-> Nat]\n")
+        self.assertEqual(result["failed_at"], 2)
+
+    def test_guards_direct_the_search(self):
+        self.write(BALLOT, module("Ballot", BALLOT_RULES), {"a.log": "op=call\nop=close\nop=decide\n" * 5})
+        self.assertGreaterEqual(self.check_json(0, "a.log", "--map", "M.tla")["hidden_steps"], 5 * 32)
+
+    def test_lines_of_one_time_are_tried_in_both_orders(self):
+        def stamped(*lines):
+            return "".join(f"2026-03-01T10:00:0{second}Z {text}\n" for second, text in lines)
+
+        self.write(MIRROR, module("Mirror", MIRROR_RULES + ANY, "[clock_error |-> 0]"))
+        for early, late in (("a", "z"), ("z", "a")):
+            self.write({f"run/{early}.log": stamped((1, "op=stop"), (2, "op=holds copy=b entries=9")),
+                        f"run/{late}.log": stamped((1, "op=resume"), (2, "op=holds copy=b entries=14"))})
+            self.check(0, "run", "--map", "M.tla")
+
+    def test_hidden_steps_of_independent_ids_do_not_multiply(self):
+        self.write({"Ids.cfg": MODEL, "Ids.tla": r"""---- MODULE Ids ----
+EXTENDS Naturals
+VARIABLE state
+Init == state = [s \in 0..99 |-> "new"]
+Go(s, from, to) == state[s] \in from /\ state' = [state EXCEPT ![s] = to]
+Open(s) == Go(s, {"new"}, "busy")
+Doze(s) == Go(s, {"busy"}, "idle")
+Shut(s) == Go(s, {"busy", "idle"}, "gone")
+Next == \E s \in 0..99 : Open(s) \/ Doze(s) \/ Shut(s)
+====
+"""})
+        log = "".join(f"op=open id={i}\n" + (f"op=shut id={i - 40}\n" if i >= 40 else "") for i in range(100))
+        rules = 'Mapping == (event.op = "open" /\\ Open(event.id)) \\/ (event.op = "shut" /\\ Shut(event.id))\n'
+        self.write(module("Ids", rules), {"good.log": log, "bad.log": log + "op=shut id=7\n"})
+        for bound in ("Doze", "Doze:any"):
+            self.check(0, "good.log", "--map", "M.tla", "--hidden", bound)
+            self.assertEqual(self.check_json(1, "bad.log", "--map", "M.tla", "--hidden", bound)["failed_at"], 161)
+
+    def test_a_pipe_gets_no_verdict(self):
+        self.write(MIRROR, module("Mirror", MIRROR_RULES + ANY))
+        self.assertIn("a file in place of -", self.check(2, "-", "--map", "M.tla", input=CATCH_UP))
+
+    def test_the_law_of_drawn_runs(self):
+        """A correct run conforms, with a witness that holds. A copy that has lost an entry never does."""
+        def law(seed):
+            rng = random.Random(seed)
+            lines, have = draw_mirror_run(rng, 25)
+            lines.append(f"op=holds copy=b entries={have['b']}")
+            self.mirror(0, "\n".join(lines) + "\n", options=("--witness", "w.jsonl"))
+            self.run_verb(0, "recheck", "w.jsonl")
+            lines.append(f"op=holds copy=b entries={have['b'] - 1}")
+            self.assertIn(self.exit_code_of("\n".join(lines) + "\n"), (1, 2))
+
+        for_each_seed(self, 6, law)
+
+
+if __name__ == "__main__":
+    unittest.main()
