@@ -146,7 +146,7 @@ GapSearch::Result DirectedSearch::Search(std::span<const HiddenPath> starts, Ite
 const Conditions& DirectedSearch::OwnConditions(ItemId item, const State& state) const {
   const std::vector<Conditions>& branches = branches_[item];
   if (branches.size() == 1 || attempt_ % 2 == 1) return branches[MixHashes(attempt_, item) % branches.size()];
-  return *std::ranges::min_element(branches, {}, [&](const Conditions& one) { return DistanceOf(one, state); });
+  return *std::ranges::min_element(branches, {}, [&](const Conditions& one) { return TotalDistance(one, state); });
 }
 
 void DirectedSearch::Place(std::size_t index, ItemId item, HiddenPath path) {
@@ -225,8 +225,9 @@ bool DirectedSearch::MayDisableSteps(std::size_t index) const {
 bool DirectedSearch::MeetInGap(std::size_t index, const Blocked& blocked) {
   const std::shared_ptr<const Gap> gap = path_[index];
   // Another start, or other steps, may be needed in place of those that the gap has.
-  const bool has_choice = gap->point.starts.size() > 1 || DistanceOf(blocked.conditions, gap->path.states.front()) !=
-                                                              DistanceOf(blocked.conditions, gap->path.states.back());
+  const bool has_choice =
+      gap->point.starts.size() > 1 || TotalDistance(blocked.conditions, gap->path.states.front()) !=
+                                          TotalDistance(blocked.conditions, gap->path.states.back());
   const bool may_disable = MayDisableSteps(index);
   if ((!has_choice && !may_disable) || !IsNew(index, blocked.item, 0)) return false;
   const Conditions carried = JoinConditions(blocked.conditions, carried_[gap->item]);

@@ -53,9 +53,10 @@ GapSearch::Result GapSearch::Run(std::uint64_t patience, std::uint64_t states_ma
 HiddenPath GapSearch::Replay(std::span<const std::uint64_t> labels) {
   nodes_.push_back({problem_.starts.front().states.back()});
   for (const std::uint64_t label : labels) {
-    const GoalDistance distance = DistanceOf(problem_.frozen, nodes_.back().state);
+    const GoalDistance distance = TotalDistance(problem_.frozen, nodes_.back().state);
     for (Node& next : SuccessorsOf(static_cast<NodeId>(nodes_.size() - 1))) {
-      if (next.label != label || DistanceOf(problem_.frozen, next.state) > distance || !KeepsProperties(next)) continue;
+      if (next.label != label || TotalDistance(problem_.frozen, next.state) > distance || !KeepsProperties(next))
+        continue;
       nodes_.push_back(std::move(next));
       break;
     }

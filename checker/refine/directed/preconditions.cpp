@@ -82,7 +82,7 @@ void ForEachReadTerm(const ExpandedAction& action, const Visit& visit) {
 
 }  // namespace
 
-GoalDistance DistanceOf(const Conditions& conditions, const State& state) {
+GoalDistance TotalDistance(const Conditions& conditions, const State& state) {
   GoalDistance sum = 0;
   for (const Condition* condition : conditions) sum = AddDistances(sum, condition->distance(state));
   return sum;

@@ -1,7 +1,7 @@
 // What an event requires of the state before it, as conditions that each have a distance (distance.h).
 //
 //   PreconditionFinder finder(stepper);
-//   for (const Conditions& branch : finder.Of(observation)) ... DistanceOf(branch, state) ...
+//   for (const Conditions& branch : finder.Of(observation)) ... TotalDistance(branch, state) ...
 //
 // The conditions come from what the event shows, from the formulas of its rule, and from the guards and assignments of
 // its action. They are necessary and need not suffice: of several steps in one event they cover only the first.
@@ -25,7 +25,7 @@ struct Condition {
 };
 using Conditions = std::vector<const Condition*>;
 
-[[nodiscard]] GoalDistance DistanceOf(const Conditions& conditions, const eval::State& state);
+[[nodiscard]] GoalDistance TotalDistance(const Conditions& conditions, const eval::State& state);
 
 class PreconditionFinder {
  public:

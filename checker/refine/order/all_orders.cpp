@@ -182,6 +182,8 @@ class AllOrders {
     if (refutation_ && (outcome.result.verdict == Verdict::kConforms || check->is_liveness_open()))
       VerdictBuilder::Contradict(outcome.result, "the search over orders found one after all had been refuted");
     if (outcome.result.orders) outcome.result.orders->is_of_first_search = !last_;
+    // A walk that overflows shows less than the directed search did, and a refuter may still decide.
+    if (!check->unproved() && directed_ && outcome.result.verdict == Verdict::kInconclusive) return Finding::kUndecided;
     if (!check->unproved()) return Decide(std::move(outcome));
     has_calls_ = check->has_calls();
     splits_hidden_ = check->splits_hidden();
