@@ -40,15 +40,16 @@ Mapping ==
   \/ Says("sent MsgVote request") /\ RequestVote(Me, Word("request to (\\w+)")) /\ currentTerm[Me] = Term /\ AtPosition
   \/ /\ Says("with higher term")
      /\ HearOfTerm(Word("received a (\\w+)"), Word(" from (\\w+)"), Number("term: (\\d+)"), Number("(\\d+)\\]$"))
-  \/ Says("cast MsgVote") /\ LET c == Word(" for (\\w+)") IN Deliver("Vote", c, Me, Term) /\ votedFor'[Me] = c /\ AtPosition
-  \/ Says("rejected MsgVote") /\ LET c == Word(" from (\\w+)") IN Deliver("Vote", c, Me, Term) /\ votedFor'[Me] # c /\ AtPosition
+  \/ /\ Says("(cast|rejected) MsgVote") /\ AtPosition
+     /\ LET c == Word("MsgVote \\w+ (\\w+)") IN Deliver("Vote", c, Me, Term) /\ (votedFor'[Me] = c) = Says("cast")
   \/ Says("received MsgVoteResp") /\ CountVote(Word(" from (\\w+)"))
   \/ Says("became leader") /\ BecomeLeader(Me) /\ currentTerm[Me] = Term
   \/ Says("(elected|changed) leader") /\ \E e \in elections : e.eterm = Term /\ e.eleader = Word("(\\w+) at term")
-  \/ Says("stepped down") /\ Restart(Me)  \* no other action lets a leader step down within its term
   \/ Says("^newRaft .* lastindex: 0,") /\ currentTerm[Me] = 1  \* only a new member has an empty disk
-  \/ /\ Says("^newRaft .* lastindex: [1-9]") /\ Restart(Me)
-     /\ currentTerm[Me] = Number(" term: (\\d+)") /\ EndsAt(Number("lastterm: (\\d+)"), Number("lastindex: (\\d+)"))
+  \* No other action than Restart lets a leader step down within its term.
+  \/ /\ Says("stepped down|^newRaft .* lastindex: [1-9]") /\ Restart(Me)
+     /\ Says("^newRaft") => /\ currentTerm[Me] = Number(" term: (\\d+)")
+                            /\ EndsAt(Number("lastterm: (\\d+)"), Number("lastindex: (\\d+)"))
 
 Hidden == [ClientRequest |-> Nat, AppendEntries |-> Nat, Receive |-> Nat]
 Unlogged == {"AdvanceCommitIndex", "DuplicateMessage", "DropMessage"}
