@@ -576,7 +576,9 @@ std::string ResultText(const CheckCase& c, bool with_time) {
       return out;
   }
   if (c.entities && r.verdict != refine::Verdict::kViolates) out += ExampleLinesText(*c.entities->selected);
-  if (r.orders)  {
+  if (r.orders && !std::ranges::all_of(r.hidden, &refine::HiddenUse::is_lost)) {
+    out += "  the search for the order and the hidden steps visited " + Counted(r.orders->cuts, "state") + "\n";
+  } else if (r.orders) {
     out += "  several orders were possible";
     if (r.orders->cuts > 0) out += ": the search among them visited " + Counted(r.orders->cuts, "state");
     out += "\n";

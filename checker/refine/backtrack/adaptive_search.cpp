@@ -225,7 +225,9 @@ void AdaptiveSearch::Conclude(PathSearch::Outcome outcome) {
   const std::vector<eval::State>& furthest = path_->furthest_states();
   const std::vector candidates(
       furthest.begin(), furthest.begin() + static_cast<std::ptrdiff_t>(std::min(furthest.size(), kExplainedMax)));
-  needs_directed_search_ = limit && !error && gives_up_early() && (limit->is(LimitKind::kMaxCuts) || is_narrowed_);
+  // States that were dropped early come back in a second check, which explains a violation better.
+  needs_directed_search_ = limit && !error && gives_up_early() &&
+                           (limit->is(LimitKind::kMaxCuts) || (is_narrowed_ && !*has_narrowed_early_));
   if (needs_directed_search_) {
     *has_narrowed_early_ = true;
     return search_.verdict().HitLimit(*limit, pending_.back().where);

@@ -152,8 +152,14 @@ class AllOrders {
 
   Finding FindHiddenSteps() {
     was_directed_ = true;
+    std::optional<OrderOutcome> exhaustive = last_;  // the retries depend on how that search has ended
+    const bool was_whole = is_whole_;
     const Finding finding = FindOrderWith({.window = window_, .is_directed = true});
     if (last_ && !final_) directed_ = last_->result;
+    if (exhaustive) {
+      last_ = std::move(exhaustive);
+      is_whole_ = was_whole;
+    }
     return finding;
   }
 
@@ -488,7 +494,8 @@ class AllOrders {
       return std::move(*furthest_);
     }
     if (!last_->result.limit) return std::move(*last_);
-    if (directed_ && directed_->limit && IndexOf(*directed_) >= IndexOf(result) && !is_overdue())
+    if (directed_ && directed_->limit && HasTooManyStates(last_->result) && IndexOf(*directed_) >= IndexOf(result) &&
+        !is_overdue())
       last_->result.limit = directed_->limit;
     result.orders->cuts = last_->result.orders->cuts;
     VerdictBuilder::HitLimit(result, *last_->result.limit, result.failed_at);
