@@ -108,6 +108,12 @@ class DirectedSearchTest(EvidenceTest):
         self.write({"Short.cfg": MODEL + "INVARIANT Short\n"})
         self.assertIn(self.exit_code_of(CATCH_UP, ANY, "--config", "Short.cfg"), (1, 2))
 
+    def test_an_invariant_that_stops_the_hidden_steps_is_named(self):
+        self.write(MIRROR, module("Mirror", MIRROR_RULES + '           \\/ event.op = "top" /\\ top = event.entries\n' + ANY),
+                   {"Short.cfg": MODEL + "INVARIANT Short\n", "a.log": "op=top entries=14\n"})
+        text = self.check(2, "a.log", "--map", "M.tla", "--config", "Short.cfg", "--max-cuts", "40000")
+        self.assertIn("would break Short", text)
+
     def exit_code_of(self, log, hidden=ANY, *options):
         self.write(MIRROR, module("Mirror", MIRROR_RULES + hidden), {"a.log": log})
         return run_verb(self.folder, "check", "a.log", "--map", "M.tla", "--max-cuts", "40000", *options).returncode

@@ -47,7 +47,7 @@ GapSearch::Result GapSearch::Run(std::uint64_t patience, std::uint64_t states_ma
     if (KeepsProperties(nodes_[id])) Expand(id);
     if (nodes_[nearest_].level < least) stall = 0;
   }
-  return {PathTo(nearest_), nodes_[nearest_].level, nodes_[nearest_].level < first};
+  return {PathTo(nearest_), nodes_[nearest_].level, nodes_[nearest_].level < first, obstacle_};
 }
 
 HiddenPath GapSearch::Replay(std::span<const std::uint64_t> labels) {
@@ -105,8 +105,7 @@ void GapSearch::Consider(Node node, const StateChange& change) {
   const Node& from = nodes_[node.parent];
   node.level = Measure(node, from.level);
   if (node.level < from.level) {
-    if (KeepsProperties(node)) Push(std::move(node));
-    return;
+    return KeepsProperties(node) ? Push(std::move(node)) : NoteObstacle(node);
   }
   const int novelty = NoveltyOf(node, change);
   if (novelty > 2) return;
@@ -164,11 +163,22 @@ bool GapSearch::KeepsProperties(const Node& node) {
   return node.parent == kNoNode || stepper_.properties().Holds(nodes_[node.parent].state, node.state, error);
 }
 
+void GapSearch::NoteObstacle(const Node& node) {
+  if (!obstacle_.empty() || node.level >= nodes_[nearest_].level) return;
+  eval::Status error;
+  std::optional<std::string> name = stepper_.properties().BrokenInvariant(node.state, error);
+  if (!name) name = stepper_.properties().BrokenProperty(nodes_[node.parent].state, node.state, error);
+  obstacle_ = name.value_or("");
+}
+
 void GapSearch::Push(Node node) {
   const auto id = static_cast<NodeId>(nodes_.size());
   levels_.try_emplace(node.level, Novelty{id, {}});
   open_.emplace(node.level, node.cost, id);
-  if (nearest_ == kNoNode || node.level < nodes_[nearest_].level) nearest_ = id;
+  if (nearest_ == kNoNode || node.level < nodes_[nearest_].level) {
+    nearest_ = id;
+    obstacle_.clear();
+  }
   nodes_.push_back(std::move(node));
 }
 

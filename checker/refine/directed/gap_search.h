@@ -15,6 +15,7 @@
 #include <queue>
 #include <set>
 #include <span>
+#include <string>
 #include <tuple>
 #include <unordered_set>
 #include <vector>
@@ -51,6 +52,7 @@ class GapSearch {
     HiddenPath path;        // to the nearest state
     GoalDistance distance;  // 0: the conditions hold there, and the event can happen
     bool has_fallen = false;
+    std::string obstacle = {};  // an invariant or a property that a nearer step would break
   };
 
   // All arguments outlive the object. `slots`: the variables that tell states apart.
@@ -95,6 +97,7 @@ class GapSearch {
   // 1: the node has a new atom; 2: a new pair of atoms; 3: neither.
   [[nodiscard]] int NoveltyOf(const Node& node, const StateChange& change);
   [[nodiscard]] bool KeepsProperties(const Node& node);
+  void NoteObstacle(const Node& node);
   void Push(Node node);
   [[nodiscard]] HiddenPath PathTo(NodeId id, bool has_states = true) const;
 
@@ -107,6 +110,7 @@ class GapSearch {
   std::unordered_set<std::uint64_t> seen_;
   std::map<GoalDistance, Novelty> levels_;
   NodeId nearest_ = kNoNode;
+  std::string obstacle_;  // as in Result
   std::uint64_t state_count_ = 0;
 };
 

@@ -19,6 +19,7 @@
 #include <memory>
 #include <optional>
 #include <span>
+#include <string>
 #include <vector>
 
 #include "checker/refine/order/part_search.h"
@@ -40,6 +41,7 @@ struct OrderAnswer {
   std::uint64_t cuts = 0;         // configurations looked at
   bool is_at_limit = false;       // of kSpent: more cuts may decide
   std::vector<PlacedItem> blocked = {};  // of a directed search: how near it came to the items that are ready next
+  std::string obstacle = {};             // of a directed search: the property that a nearer hidden step would break
 };
 
 class OrderSearch {
