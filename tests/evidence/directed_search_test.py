@@ -3,7 +3,7 @@
 import random
 import unittest
 
-from evidence_fixture import EvidenceTest, run_verb
+from evidence_fixture import EvidenceTest, mapping, run_verb
 from seeds import for_each_seed
 
 MODEL = "INIT Init\nNEXT Next\n"
@@ -51,13 +51,14 @@ Next == Call \/ Close \/ Decide \/ (\E v \in Voter : Vote(v)) \/ \E m \in mail :
 """,
     "Ballot.cfg": MODEL,
 }
-BALLOT_RULES = r"""Mapping == (event.op = "call" /\ Call) \/ (event.op = "close" /\ Close) \/ (event.op = "decide" /\ Decide)
+BALLOT_RULES = r"""Mapping ==
+  (event.op = "call" /\ Call) \/ (event.op = "close" /\ Close) \/ (event.op = "decide" /\ Decide)
 Hidden == [Vote |-> Nat, Count |-> Nat]
 """
 
 
 def module(extends, body, log_fields="<<>>"):
-    return {"M.tla": f"---- MODULE M ----\nEXTENDS {extends}\nVARIABLE event\nLogFields == {log_fields}\n{body}====\n"}
+    return mapping(body, log_fields, extends)
 
 
 def draw_mirror_run(rng, length):
@@ -109,7 +110,7 @@ class DirectedSearchTest(EvidenceTest):
         self.assertIn(self.exit_code_of(CATCH_UP, ANY, "--config", "Short.cfg"), (1, 2))
 
     def test_an_invariant_that_stops_the_hidden_steps_is_named(self):
-        self.write(MIRROR, module("Mirror", MIRROR_RULES + '           \\/ event.op = "top" /\\ top = event.entries\n' + ANY),
+        self.write(MIRROR, module("Mirror", 'Mapping == event.op = "top" /\\ top = event.entries\n' + ANY),
                    {"Short.cfg": MODEL + "INVARIANT Short\n", "a.log": "op=top entries=14\n"})
         text = self.check(2, "a.log", "--map", "M.tla", "--config", "Short.cfg", "--max-cuts", "40000")
         self.assertIn("would break Short", text)

@@ -278,7 +278,8 @@ void DirectedSearch::BeginAgain() {
   end_ = best_end_;
   const std::size_t kept = path_.size() - std::min(path_.size(), back);
   Point point = PointAt(kept);
-  std::ranges::rotate(point.starts, point.starts.begin() + static_cast<std::ptrdiff_t>(attempt_ % point.starts.size()));
+  if (const std::size_t first = attempt_ % point.starts.size(); first > 0)
+    std::swap(point.starts.front(), point.starts[first]);
   end_ = std::move(point);
   path_.resize(kept);
   const Blocked& first = best_blocked_.front();

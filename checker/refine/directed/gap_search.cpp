@@ -187,10 +187,11 @@ HiddenPath GapSearch::PathTo(NodeId id, bool has_states) const {
   for (; nodes_[id].parent != kNoNode; id = nodes_[id].parent) steps.push_back(id);
   const HiddenPath& start = problem_.starts[nodes_[id].action];
   HiddenPath path{has_states ? start.states : std::vector<eval::State>(), start.taken, start.labels};
-  for (auto step = steps.rbegin(); step != steps.rend(); ++step) {
-    ++path.taken[nodes_[*step].action];
-    path.labels.push_back(nodes_[*step].label);
-    if (has_states) path.states.push_back(nodes_[*step].state);
+  std::ranges::reverse(steps);
+  for (const NodeId step : steps) {
+    ++path.taken[nodes_[step].action];
+    path.labels.push_back(nodes_[step].label);
+    if (has_states) path.states.push_back(nodes_[step].state);
   }
   return path;
 }
