@@ -7,6 +7,7 @@
 #endif
 
 #include <algorithm>
+#include <array>
 #include <csignal>
 #include <cstdint>
 #include <exception>
@@ -15,7 +16,6 @@
 #include <mutex>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 #include "trace/io/program.h"
 
@@ -132,8 +132,8 @@ LargeStackThread::LargeStackThread(std::function<void()> body, std::size_t threa
 LargeStackThread::~LargeStackThread() { pthread_join(thread_, nullptr); }
 
 void* LargeStackThread::Run(void* self) {
-  // The handler of an overflow needs a stack of its own.
-  std::vector<char> signal_stack(std::size_t{64} << 10U);
+  // The handler of an overflow needs a stack of its own. An allocation could fail here, where nothing catches that.
+  std::array<char, std::size_t{64} << 10U> signal_stack{};
   stack_t own{};
   own.ss_sp = signal_stack.data();
   own.ss_size = signal_stack.size();
