@@ -60,6 +60,15 @@ class StateTerms {
     return std::make_shared<const StateTerms>(states_, plan_, std::move(frame), failure_);
   }
 
+  // The same terms in a branch that joins several plans, where the plan of this step begins with step `first_step`.
+  [[nodiscard]] std::shared_ptr<const StateTerms> Joined(std::size_t first_step) const {
+    auto joined = std::make_shared<StateTerms>(*this);
+    joined->first_step_ = first_step;
+    return joined;
+  }
+
+  // The goals count their states from this step of the branch, and all steps from there on share their frame.
+  [[nodiscard]] std::size_t first_step() const { return first_step_; }
   [[nodiscard]] const PlannedStep& plan() const { return *plan_; }
   [[nodiscard]] const eval::State& frame() const { return frame_; }
   [[nodiscard]] MappedStates& states() const { return *states_; }
@@ -77,6 +86,7 @@ class StateTerms {
   std::shared_ptr<BranchComparisons> comparisons_;
   std::optional<DeferredError> deferred_;
   bool is_solved_ = false;
+  std::size_t first_step_ = 0;
   std::optional<Branches> branches_;
 };
 

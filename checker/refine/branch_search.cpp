@@ -72,8 +72,15 @@ void BranchSearch::Enter(std::size_t at, const Candidate& from) {
     if (is_stopped_) result_.AddGap({.limit = FrontierLimit(stepper_->budget()), .overrides = true});
     return;
   }
-  if ((*steps_)[at].terms->plan().repetition) return EnterRound(at, from);
-  Begin(at, from);
+  const observe::StateTerms& terms = *(*steps_)[at].terms;
+  const auto begin = [&] { terms.plan().repetition ? EnterRound(at, from) : Begin(at, from); };
+  if (terms.first_step() == plan_begin_) return begin();
+  // Each element of a line's `steps` is an event of its own for the mapping.
+  State frame = std::exchange(frame_, terms.frame());
+  const std::size_t plan_begin = std::exchange(plan_begin_, terms.first_step());
+  begin();
+  plan_begin_ = plan_begin;
+  frame_ = std::move(frame);
 }
 
 void BranchSearch::EnterRound(std::size_t at, const Candidate& from) {
@@ -100,7 +107,7 @@ void BranchSearch::EnterRound(std::size_t at, const Candidate& from) {
     states_.assign(states.begin(), states.begin() + static_cast<std::ptrdiff_t>(first) + 1);
     states_.resize(steps_->size() + 1);
     states_[round_at_] = from.state;
-    frame_ = steps_->front().terms->frame();
+    frame_ = (*steps_)[first].terms->frame();
     for (const std::uint32_t slot : repetition.outer_slots) frame_[slot] = frame[slot];
     Begin(round_at_, from);
   }
@@ -287,8 +294,9 @@ eval::Result<std::vector<Value>> BranchSearch::ArgumentsOf(const ObservedStep& s
   }
   eval::ArgumentListing listing;
   for (const observe::RuleArgument& unknown : goal.unknown) listing.positions.push_back(unknown.position);
-  const eval::Status error = stepper_->evaluator().Successors(
-      states_[goal.from], {.claim = &claim, .listing = &listing}, [](const eval::Successor&) { return true; });
+  const eval::Status error =
+      stepper_->evaluator().Successors(states_[plan_begin_ + goal.from], {.claim = &claim, .listing = &listing},
+                                       [](const eval::Successor&) { return true; });
   if (error && !eval::IsFalseAssertion(stepper_->program(), *error)) return *error;
   stepper_->NoteSampledDraw(context_.where, result_);
   const std::set<Value, eval::ValueLess> distinct(listing.tuples.begin(), listing.tuples.end());
@@ -310,7 +318,7 @@ void BranchSearch::Assign(const Goal& goal, const Value& value) {
     for (std::size_t i = 0; i < goal.unknown.size(); ++i)
       frame_[mapped_->module().expr(goal.unknown[i].value).variable.index] = value.item(i);
   } else if (mapped_->uses().KindOf(goal.slot) == observe::UseFinder::Slot::kOwn) {
-    states_[goal.to][mapped_->uses().SpecSlot(goal.slot)] = value;
+    states_[plan_begin_ + goal.to][mapped_->uses().SpecSlot(goal.slot)] = value;
   } else {
     frame_[goal.slot] = value;
   }

@@ -89,7 +89,10 @@ class BranchSearch {
   void NoteFalseGoal(const Phase& phase, std::size_t index);
   // How many steps lie before this one of the branch. The options of earlier rounds may have had other lengths.
   [[nodiscard]] std::size_t DepthOf(std::size_t at) const { return round_depth_ + at - round_at_; }
-  [[nodiscard]] eval::State ModuleState(std::size_t at) const { return mapped_->Make(states_[at], frame_); }
+  // `at`: as a goal counts the states.
+  [[nodiscard]] eval::State ModuleState(std::size_t at) const {
+    return mapped_->Make(states_[plan_begin_ + at], frame_);
+  }
 
   Stepper* stepper_;
   const observe::ObservedStep& line_;
@@ -110,8 +113,9 @@ class BranchSearch {
   observe::MappedStates* mapped_ = nullptr;
   std::vector<eval::State> states_;  // before each step, and after the last
   eval::State frame_;
-  Rounds* rounds_ = nullptr;  // of the last Repeat that has begun
-  std::size_t round_at_ = 0;  // the step with which the last round has begun
+  std::size_t plan_begin_ = 0;  // StateTerms::first_step of the present step
+  Rounds* rounds_ = nullptr;    // of the last Repeat that has begun
+  std::size_t round_at_ = 0;    // the step with which the last round has begun
   std::size_t round_depth_ = 0;
 };
 

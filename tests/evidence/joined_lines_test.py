@@ -159,6 +159,23 @@ class Steps(LogTest):
         nested = {"spec": "Detail", "steps": [{"steps": json.loads(self.event(*BAD))["steps"]}]}
         self.expect(1, json.dumps(nested) + "\n")
 
+    def test_the_formulas_of_an_element_read_its_own_fields_and_states(self):
+        self.write({"Sum.cfg": "INIT Init NEXT Next", "Sum.tla": r"""---- MODULE Sum ----
+EXTENDS Naturals
+VARIABLE n
+Init == n = 0
+Add(k) == n' = n + k
+Next == \E k \in 1..9 : Add(k)
+====
+"""})
+        for step in (r"\E k \in 1..3 : n + k = event.args.who /\ Add(k)",
+                     r"\E k \in 1..3 : Add(k) /\ n' + 0 = event.args.who",
+                     r"Repeat(Add(1) \/ Add(2), 1, 2) /\ n' + 0 = event.args.who /\ n' < n + 4"):
+            self.write(mapping(f'Mapping == event.action = "add" /\\ {step}', log_fields=None, extends="Sum, Kelpie"))
+            for exit_code, sums in ((0, (2, 5, 6)), (1, (2, 2)), (1, (2, 6)), (1, (1, 3, 2))):
+                with self.subTest(step=step, sums=sums):
+                    self.expect(exit_code, self.event(*(("add", one) for one in sums)), strict=False)
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -39,7 +39,8 @@ std::optional<observe::SaidEvent> JoinBranches(std::vector<observe::SaidEvent> p
     for (const auto& before : all) {
       for (const auto& branch : own) {
         auto& steps = longer.emplace_back(before);
-        steps.insert(steps.end(), branch.begin(), branch.end());
+        for (const observe::ObservedStep& step : branch)
+          steps.emplace_back(step).terms = step.terms->Joined(before.size());
       }
     }
     all = std::move(longer);
