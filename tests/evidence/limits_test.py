@@ -105,6 +105,17 @@ Next == \E k \in Nat : Revoke(k) \/ \E t \in Nat : Grant(k, t) \/ Renew(k, t)
             self.assertIn("Most were 12001 instead of 12000",
                           self.check(1, "t.jsonl", "--spec", "S.tla", "--max-explain", "6000000"))
 
+    def test_a_long_trace_says_that_a_constant_was_left_out(self):
+        # Step = 2 helps only through the earlier steps.
+        spec = "CONSTANT Step\nVARIABLES n, m\nInit == n = 0 /\\ m = 0\nIdle == m' = m + 1 /\\ UNCHANGED n\n" \
+               "Inc == n' = n + Step /\\ UNCHANGED m\nEnd == n = 2 /\\ UNCHANGED <<n, m>>\nNext == Idle \\/ Inc \\/ End"
+        for count, words, others in ((10, "Step were 2", "not all values"), (12000, "not all values", "Step were 2")):
+            self.write(module("S", spec), {"S.cfg": "INIT Init NEXT Next CONSTANT Step = 1",
+                                           "t.jsonl": json_lines([step("Inc"), *[step("Idle")] * count, step("End")])})
+            report = self.check(1, "t.jsonl", "--spec", "S.tla")
+            self.assertIn(words, report)
+            self.assertNotIn(others, report)
+
 
 class SecondCheck(EvidenceTest):
     """Only a second check can tell which event put the head into the queue."""

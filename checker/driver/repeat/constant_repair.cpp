@@ -174,6 +174,8 @@ class ConstantSearch {
   [[nodiscard]] bool is_too_large() const { return trials_left_ == 0 && !constants_.empty(); }
 
   [[nodiscard]] bool is_out_of_work() const { return is_out_of_work_; }
+  // Why the last round has left out values, apart from the work. Empty: it has not, or it has found one that helps.
+  [[nodiscard]] const std::string& omission() const { return omission_; }
 
   std::optional<refine::Repair> Run() {
     while (best_.verdict == refine::Verdict::kViolates && !best_.explanations.empty() && Improve()) {
@@ -218,17 +220,33 @@ class ConstantSearch {
     std::optional<StepTrial> step;
     if (best_.failed_at && refine::WorkOf(best_) > kCheapWork) step.emplace(reading_, index_, best_);
     for (auto& [rank, change] : by_rank) {
-      if (trials_left_ == 0 || refine::TimeLimit::IsReached(options_.budget.time_limit)) return false;
+      if (IsOverdue()) return false;
+      if (trials_left_ == 0) {
+        omission_ = "they would need too many further checks of the trace";
+        return false;
+      }
       // A value can only help if the check gets at least as far.
       is_out_of_work_ = eval::WorkLimit::units_left() <= refine::WorkOf(best_);
       if (is_out_of_work_) return false;
       std::swap(change.first->value, change.second);
       const bool is_useless = step && !change.first->is_initial && step->IsRejectedAlike(TrialOptions());
-      if (is_useless) eval::WorkLimit::TrySpend(load_work_ + kCheapWork / 2);
-      if (!is_useless && GetsFurther()) return true;
+      if (is_useless) {
+        eval::WorkLimit::TrySpend(load_work_ + kCheapWork / 2);
+        omission_ = "in a long trace, a value must first help the rejected step alone";
+      } else if (GetsFurther()) {
+        omission_.clear();
+        return true;
+      }
       std::swap(change.first->value, change.second);
     }
+    if (!by_rank.empty()) (void)IsOverdue();
     return false;
+  }
+
+  bool IsOverdue() {
+    if (!refine::TimeLimit::IsReached(options_.budget.time_limit)) return false;
+    omission_ = options_.budget.time_limit->Reason();
+    return true;
   }
 
   [[nodiscard]] CheckOptions TrialOptions() const {
@@ -251,7 +269,13 @@ class ConstantSearch {
     // The evaluator counts nothing for reading events, for cuts and for queries.
     const std::uint64_t counted = allowed - eval::WorkLimit::units_left();
     eval::WorkLimit::TrySpend(std::max({counted, refine::WorkOf(result), load_work_}) - counted);
-    if (result.limit) trials_left_ = 0;  // the next one would cost as much
+    if (result.limit) {
+      trials_left_ = 0;  // the next one would cost as much
+      omission_ = "the check with one of them was inconclusive";
+    } else if (result.verdict == refine::Verdict::kViolates && result.failed_at && !result.orders &&
+               result.failed_at->index <= EventToPassInCanonicalOrder(best_)) {
+      omission_ = "after a long search over orders, a value must first help the canonical order";
+    }
     const bool fails_later = result.verdict == refine::Verdict::kViolates && result.failed_at && best_.failed_at &&
                              result.failed_at->index > best_.failed_at->index;
     if (result.verdict != refine::Verdict::kConforms && !fails_later) return false;
@@ -264,6 +288,7 @@ class ConstantSearch {
   std::size_t index_;  // among the cases of the trace
   std::uint64_t trials_left_;
   bool is_out_of_work_ = false;
+  std::string omission_;
   refine::CheckResult best_;
   std::uint64_t load_work_;  // of one trial
   std::vector<Constant> constants_;
@@ -293,6 +318,7 @@ void AddConstantRepairs(const std::string& path, const CheckOptions& options, st
       result.AddDoubt({trace::DoubtKind::kIncompleteReport,
                        "other values of the model's constants were not tried, because the trace has over 32 MiB; "
                        "--constant sets one"});
+      continue;
     }
     const auto begin = std::chrono::steady_clock::now();
     std::optional<refine::Repair> repair = search.Run();
@@ -300,6 +326,9 @@ void AddConstantRepairs(const std::string& path, const CheckOptions& options, st
     if (search.is_out_of_work()) {
       result.AddDoubt({trace::DoubtKind::kIncompleteReport,
                        refine::WorkLimitWarning("not all values of the model's constants were tried", options.budget)});
+    } else if (!search.omission().empty()) {
+      result.AddDoubt({trace::DoubtKind::kIncompleteReport, "not all values of the model's constants were tried: " +
+                                                                search.omission() + "; --constant sets one"});
     }
     if (!repair) continue;
     repair->event = rejected.index;
