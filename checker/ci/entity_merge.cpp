@@ -166,8 +166,7 @@ class EntityMerger {
     whole_.seconds = std::max(whole_.seconds, check.at("seconds").get<double>());
     for (const auto& [action, count] : check.at("coverage").items())
       result_.coverage[action] += count.get<std::uint64_t>();
-    for (const Json& action : check.at("vacuity").value("unlogged", Json::array()))
-      unlogged_.insert(action.get<std::string>());
+    for (const Json& name : check.at("vacuity").value("unlogged", Json::array())) ++unlogged_[name.get<std::string>()];
     const auto trivial = check.at("vacuity").at("trivial_invariants").get<std::vector<std::string>>();
     if (shards_.empty()) result_.vacuity.trivial_invariants = trivial;
     std::erase_if(result_.vacuity.trivial_invariants,
@@ -260,6 +259,9 @@ class EntityMerger {
       if (count > 0) continue;
       (unlogged_.contains(action) ? result_.vacuity.unlogged : result_.vacuity.never_taken).push_back(action);
     }
+    for (const auto& [name, count] : unlogged_) {
+      if (count == shards_.size() && !result_.coverage.contains(name)) result_.vacuity.unlogged.push_back(name);
+    }
     for (const std::string& name : captured_fields_) result_.basis.unread_fields.erase(name);
     trace::Doubts doubts = MergeEntityDoubts(shards_, entities_, is_pass, captured_fields_);
     trace::AcceptDoubts(options.accepted_doubts, doubts);
@@ -323,7 +325,7 @@ class EntityMerger {
 
   const std::vector<ResultFile>& parts_;
   bool has_base_coverage_;
-  std::set<std::string> unlogged_;
+  std::map<std::string, std::size_t> unlogged_;  // actions and invariants, with the number of shards that list them
   std::vector<EntityShard> shards_;
   EntityReport entities_;
   std::map<std::string, const Json*> examples_;      // by title

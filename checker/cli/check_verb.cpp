@@ -254,9 +254,11 @@ int PrintStates(const std::vector<TraceResult>& results, const CheckArguments& a
       exit = 3;
       continue;
     }
-    if (!c.program || c.frontier.empty()) {
+    // The states that such a search has are those of an earlier event.
+    const bool is_stopped = c.result.verdict == Verdict::kInconclusive && c.result.failed_at && !c.frontier.empty();
+    if (!c.program || c.frontier.empty() || is_stopped) {
       (arguments.is_json ? err : out) << report::CheckText(c);
-      exit = 3;
+      exit = std::max(exit, is_stopped ? 2 : 3);
       continue;
     }
     const std::vector<std::string>& expressions = arguments.check.page.expressions;

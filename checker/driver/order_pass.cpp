@@ -1,5 +1,6 @@
 #include "checker/driver/order_pass.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "checker/base/assert.h"
@@ -50,6 +51,9 @@ bool SearchOrders(const EventStream& first_pass, const CheckOptions& options, re
   if (auto outcome = refine::CheckAllOrders(std::move(setup), read, {{std::move(canonical), side.c.frontier}})) {
     result = std::move(outcome->result);
     side.c.frontier = std::move(outcome->states);
+    const auto is_directed = [](const auto& pass) { return pass.kind == refine::PassKind::kFindHiddenSteps; };
+    side.c.has_directed_search = std::ranges::any_of(outcome->schedule.passes, is_directed);
+    if (options.at > 0 && outcome->is_directed) result.is_complete = false;
     side.add_repairs = std::move(outcome->add_repairs);
     if (side.mapping_error) side.erred_at = result.bad_input ? result.failed_at.value_or(reading.last) : reading.last;
     if (reading.is_cut_short) WithdrawViolationOfPrefix(result);

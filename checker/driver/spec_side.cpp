@@ -14,6 +14,7 @@
 #include "checker/eval/formula_costs.h"
 #include "checker/load/spec_choice.h"
 #include "checker/observe/audit/saved_audit.h"
+#include "checker/observe/mapping/mapping_declarations.h"
 #include "checker/os/shell_quote.h"
 #include "checker/refine/coverage/alteration.h"
 #include "checker/refine/verdict_builder.h"
@@ -132,6 +133,7 @@ void SpecSide::StartChecker(const trace::Header& header, const CheckOptions& opt
   std::erase_if(budget.hidden.actions,
                 [&](const refine::HiddenAction& hidden) { return program.FindClaimable(hidden.name) == nullptr; });
   if (mapping) {
+    static_assert(observe::kAnyTimes == refine::HiddenAction::kAny);
     for (const auto& [name, times] : mapping->hidden()) budget.hidden.Allow({name, times});
     budget.hidden.last_rule = mapping->last_hidden_step();
     budget.log_start = mapping->start();
@@ -223,7 +225,7 @@ bool SpecSide::CloseMapping(bool is_read_whole) {
     return true;
   }
   AddAudit(mapping->audit(), sources, r);
-  ExemptUnloggedActions(*loaded.program, *mapping, r);
+  ExemptUnloggedActions(*loaded.program, constants, *mapping, r);
   NoteLoggedActions(*loaded.program, *mapping, search.budget.hidden, r);
   if (r.verdict != refine::Verdict::kConforms) return false;  // what the rest of the trace would have met is not known
   for (const tla::Span& rule : unused) r.AddDoubt(observe::UnusedRuleWarning(sources.PlaceOf(rule), false));

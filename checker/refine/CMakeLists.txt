@@ -9,7 +9,7 @@ kelpie_room(checker/refine
     backtrack/path_search.cpp backtrack/symmetry.cpp
     coverage/action_pairs.cpp coverage/antecedents.cpp coverage/condition_counts.cpp coverage/coverage_tracker.cpp
     coverage/alteration.cpp coverage/false_guards.cpp coverage/sensitivity.cpp coverage/termination.cpp
-    coverage/vacuity.cpp
+    coverage/unlogged_invariants.cpp coverage/vacuity.cpp
     directed/directed_search.cpp directed/distance.cpp directed/gap_search.cpp directed/preconditions.cpp
     directed/state_change.cpp
     explain/branch_choice.cpp explain/field_changes.cpp explain/nearness.cpp explain/unapplied_claim.cpp
@@ -19,7 +19,7 @@ kelpie_room(checker/refine
     explain/state_edits.cpp
     explain/trial_steps.cpp explain/writers.cpp
     explain/behavior.cpp explain/blame.cpp explain/moves.cpp explain/part_values.cpp explain/questions.cpp
-    explain/waiting.cpp explain/claimed_steps.cpp explain/blocked_actions.cpp
+    explain/waiting.cpp explain/claimed_steps.cpp explain/blocked_actions.cpp explain/forced_steps.cpp
     footprint/access.cpp footprint/access_collector.cpp footprint/hidden_parts.cpp footprint/relaxed_step.cpp
     footprint/fixed_domain.cpp footprint/term_evaluator.cpp footprint/value_flow.cpp
     order/refute/access_index.cpp order/all_orders.cpp order/refute/factored_frontier.cpp order/footprint.cpp

@@ -127,7 +127,7 @@ CheckResult Checker::Finish() {
   return search_->verdict().Build();
 }
 
-void Checker::AllowEarlyNarrowing(bool& has_narrowed) { adaptive_->AllowEarlyNarrowing(has_narrowed); }
+void Checker::AllowEarlyNarrowing(bool& has_narrowed) { adaptive_->AllowShortcuts(has_narrowed); }
 void Checker::DeferRepairs() { search_->DeferRepairs(); }
 
 void Checker::AddRepairs(CheckResult& result) {

@@ -38,7 +38,7 @@ class Checker {
   bool Feed(const trace::Event& event, const EventReference& where, const observe::EventTerms& terms = {});
   // The verdict. `bad_input` of the trace itself, if it could not be read to its end.
   [[nodiscard]] CheckResult Finish();
-  // As AdaptiveSearch::AllowEarlyNarrowing.
+  // As AdaptiveSearch::AllowShortcuts.
   void AllowEarlyNarrowing(bool& has_narrowed);
   // Finish then returns a violation without repairs, so that the caller can report it first.
   void DeferRepairs();

@@ -216,8 +216,7 @@ void FrontierSearch::Take(observe::Observation& observation, const EventReferenc
   if (observation.kind == trace::EventKind::kObserve) kind = WitnessKind::kObserve;
   std::optional<Frontier> probed;
   if (probe_ && observation.variants && !symbolic_.is_active()) probed = frontier_;
-  std::optional<Frontier> closure;  // the frontier moves on with each step
-  if (observation.steps.size() > 1 && !hidden_.empty()) closure = frontier_;
+  Frontier closure;  // once the frontier has moved on with the first of several steps
   for (const ObservedStep& step : observation.steps) {
     const StepContext context{where, kind, frontier_.size() > 1};
     if (!step.is_disjunct) {
@@ -227,9 +226,13 @@ void FrontierSearch::Take(observe::Observation& observation, const EventReferenc
     } else {
       Step(step, as_reported(step), context, result);
     }
-    if (!is_stopped()) continue;
+    if (!is_stopped()) {
+      const bool is_first_of_several = &step == &observation.steps.front() && observation.steps.size() > 1;
+      if (is_first_of_several && !hidden_.empty() && !symbolic_.is_active()) closure = history_.TakeKeptFrontier();
+      continue;
+    }
     if (!hidden_.empty())
-      AddBlockedActions(stepper_, hidden_.claims(), closure ? *closure : frontier_, observation, context,
+      AddBlockedActions(stepper_, hidden_.claims(), closure.empty() ? frontier_ : closure, observation, context,
                         verdict_.report());
     return NameFailedStep(stepper_.program(), observation.steps, step, verdict_.report().failed_at);
   }

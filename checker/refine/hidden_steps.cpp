@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <optional>
-#include <set>
 #include <unordered_map>
 #include <utility>
 
@@ -81,15 +80,15 @@ bool HasUnnamedStep(const observe::ObservedStep& rule) {
 }
 
 // A branch of the rule that names no action is about the steps of `hidden`.
-std::set<State, StateLess> SuccessorsBy(Stepper& stepper, const observe::ObservedStep& rule,
+std::vector<State> SortedSuccessorsBy(Stepper& stepper, const observe::ObservedStep& rule,
                                         const eval::ClaimedAction& hidden, const State& state,
                                         const StepContext& context, StepResult& result) {
   Frontier successors;
   BranchSearch search(&stepper, rule, context, result);
   search.set_default_action(&hidden);
   search.Run({state}, successors);
-  std::set<State, StateLess> states;
-  for (Candidate& successor : successors) states.insert(std::move(successor.state));
+  std::vector<State> states = StatesOf(successors);
+  std::ranges::sort(states, StateLess());
   return states;
 }
 
@@ -208,18 +207,56 @@ Candidate HiddenSteps::Extend(const Candidate& from, const State& next, std::siz
   return to;
 }
 
+// Which steps from one state a mapping's HiddenStep allows. It evaluates the rule when a step first needs it.
+class HiddenSteps::RuleFilter {
+ public:
+  // All arguments outlive the object. Without a rule it allows every step.
+  RuleFilter(Stepper& stepper, const observe::ObservedStep* rule, const State& from, const StepContext& context,
+             StepResult& result)
+      : stepper_(stepper), rule_(rule), from_(from), context_(context), result_(result) {}
+
+  [[nodiscard]] const State& from() const { return from_; }
+  [[nodiscard]] bool Allows(const eval::ClaimedAction& action, const State& next) {
+    if (rule_ == nullptr) return true;
+    if (action_ == nullptr || (action_ != &action && HasUnnamedStep(*rule_)))
+      allowed_ = SortedSuccessorsBy(stepper_, *rule_, action, from_, context_, result_);
+    action_ = &action;
+    return std::ranges::binary_search(allowed_, next, StateLess());
+  }
+
+ private:
+  Stepper& stepper_;
+  const observe::ObservedStep* rule_;
+  const State& from_;
+  const StepContext& context_;
+  StepResult& result_;
+  const eval::ClaimedAction* action_ = nullptr;  // of the last question
+  std::vector<State> allowed_;  // sorted
+};
+
+const observe::ObservedStep* HiddenSteps::RuleBefore(const observe::Observation* event) const {
+  return event != nullptr && event->hidden ? event->hidden.get() : options_.last_rule.get();
+}
+
+eval::Status HiddenSteps::ForEachStep(const Instance& instance, RuleFilter& filter,
+                                      eval::FunctionRef<bool(const eval::Successor&)> visit) {
+  const State& from = filter.from();
+  eval::Status status = stepper_.evaluator().Successors(from, {.claim = &instance.claim}, [&](const auto& next) {
+    return eval::SameState(from, next.state) || !filter.Allows(claims_[instance.action], next.state) || visit(next);
+  });
+  eval::DropFalseAssertion(stepper_.program(), status);
+  return status;
+}
+
 void HiddenSteps::ForEachStep(const State& from, std::size_t action, const observe::Observation& next_event,
                               const EventReference& where, StepResult& result,
                               eval::FunctionRef<void(const eval::Successor&)> visit) {
-  const auto& rule = next_event.hidden ? next_event.hidden : options_.last_rule;
-  std::optional<std::set<State, StateLess>> allowed;
-  eval::Status status = stepper_.evaluator().Successors(from, {.claim = &claims_[action]}, [&](const auto& next) {
-    if (eval::SameState(from, next.state)) return true;
-    if (rule && !allowed) allowed = SuccessorsBy(stepper_, *rule, claims_[action], from, {where}, result);
-    if (!allowed || allowed->contains(next.state)) visit(next);
+  const StepContext context{where};
+  RuleFilter filter(stepper_, RuleBefore(&next_event), from, context, result);
+  const eval::Status status = ForEachStep(all_[action], filter, [&](const eval::Successor& next) {
+    visit(next);
     return true;
   });
-  eval::DropFalseAssertion(stepper_.program(), status);
   if (status) result.error = status;
 }
 
@@ -261,24 +298,21 @@ void HiddenSteps::Closure(Frontier& frontier, const EventReference& where, const
   const std::size_t told_count = reached.size();            // that need no hidden step
   bool is_any_ready = false;                                // the event can follow on one of them
   const std::size_t reached_max = 2 * budget.frontier_max;  // before equal states are merged
-  const auto& rule = next_event != nullptr && next_event->hidden ? next_event->hidden : options_.last_rule;
   for (std::size_t i = 0; i < reached.size() && reached.size() <= reached_max; ++i) {
     const Reached from = reached.at(i);
-    std::optional<std::set<State, StateLess>> allowed;  // by the rule; found when a step needs it
+    const State& state = from.candidate.state;
+    RuleFilter filter(stepper_, RuleBefore(next_event), state, context, result);
     for (const Instance& instance : restriction_ != nullptr ? *restriction_ : all_) {
       const std::size_t action = instance.action;
-      const bool is_at_bound = from.taken[action] == options_.actions[action].times_max;
-      if (is_at_bound && (restriction_ == nullptr || has_met_bound_)) continue;
-      if (allowed && HasUnnamedStep(*rule)) allowed.reset();
-      eval::SuccessorRequest request;
-      request.claim = &instance.claim;
+      if (from.taken[action] == options_.actions[action].times_max) {
+        if (restriction_ == nullptr || has_met_bound_) continue;
+        RuleFilter all(stepper_, nullptr, state, context, result);
+        const auto is_known = [&](const eval::Successor& next) { return !(has_met_bound_ = !reached.Has(next.state)); };
+        if (ForEachStep(instance, all, is_known)) has_met_bound_ = true;
+        continue;
+      }
       const auto take = [&](const State& next, const eval::ClaimedAction& claim, resolve::DefinitionId taken,
                             std::vector<std::pair<std::string, Value>> arguments) {
-        if (eval::SameState(from.candidate.state, next)) return true;
-        if (is_at_bound) return !(has_met_bound_ = !reached.Has(next));
-        const eval::State& state = from.candidate.state;
-        if (rule && !allowed) allowed = SuccessorsBy(stepper_, *rule, claims_[action], state, context, result);
-        if (allowed && !allowed->contains(next)) return true;
         if (!stepper_.properties().Holds(state, next, result.error)) return true;
         if (from.depth == options_.steps_max) {
           result.AddGap({.limit = {"max-hidden", options_.steps_max, "--max-hidden"}, .overrides = true});
@@ -294,12 +328,7 @@ void HiddenSteps::Closure(Frontier& frontier, const EventReference& where, const
       const auto visit = [&](const eval::Successor& successor) {
         return take(successor.state, claims_[action], successor.definition, successor.action().arguments);
       };
-      eval::Status status = stepper_.evaluator().Successors(from.candidate.state, request, visit);
-      eval::DropFalseAssertion(stepper_.program(), status);
-      if (is_at_bound) {
-        has_met_bound_ = has_met_bound_ || status.has_value();
-        continue;
-      }
+      const eval::Status status = ForEachStep(instance, filter, visit);
       const bool is_endless = status && status->kind == eval::ErrorKind::kNotEnumerable;
       if (!is_endless || !stepper_.may_solve()) {
         if (status) result.error = status;
@@ -313,8 +342,10 @@ void HiddenSteps::Closure(Frontier& frontier, const EventReference& where, const
       const program::ActionOperator* const named = stepper_.program().FindAction(options_.actions[action].name);
       const resolve::DefinitionId taken =
           named != nullptr && named->is_leaf ? named->definition : resolve::DefinitionId();
-      for (const symbolic::Behavior& way : StepsEnabling(from.candidate.state, instance.claim, *next_event, where))
+      for (const symbolic::Behavior& way : StepsEnabling(from.candidate.state, instance.claim, *next_event, where)) {
+        if (eval::SameState(state, way.states[1]) || !filter.Allows(claims_[action], way.states[1])) continue;
         (void)take(way.states[1], way.steps.front(), taken, ArgumentsOf(way.steps.front(), *stepper_.program().spec));
+      }
     }
   }
   const bool is_cut_off = reached.size() > reached_max;

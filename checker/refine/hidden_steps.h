@@ -64,6 +64,13 @@ class HiddenSteps {
   void Report(const Candidate& end, CheckResult& report) const;
 
  private:
+  class RuleFilter;
+
+  // The mapping's HiddenStep before the event, or after the last one. Null: there is none.
+  [[nodiscard]] const observe::ObservedStep* RuleBefore(const observe::Observation* event) const;
+  // Visits the steps that change the filter's state and pass it, until `visit` returns false.
+  [[nodiscard]] eval::Status ForEachStep(const Instance& instance, RuleFilter& filter,
+                                         eval::FunctionRef<bool(const eval::Successor&)> visit);
   [[nodiscard]] bool CanFollow(const eval::State& state, const observe::Observation& event, const StepContext& context,
                                StepResult& result);
   // The candidate after one more hidden step, which is an application of `claim` with these arguments.

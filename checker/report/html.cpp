@@ -194,7 +194,9 @@ void WriteExercised(const CheckCase& c, HtmlWriter& html) {
   }
   html.Close();
   WriteList("Never taken:", r.vacuity.never_taken, html);
-  WriteList("Never taken, and declared as not logged:", r.vacuity.unlogged, html);
+  const UnloggedNames unlogged = UnloggedNamesOf(r);
+  WriteList("Never taken, and declared as not logged:", unlogged.actions, html);
+  WriteList("Invariants that held vacuously, and that only unlogged actions exercise:", unlogged.invariants, html);
   WriteList("Invariants whose premise was never true, which say nothing here:", r.vacuity.trivial_invariants, html);
   WriteList("Fields that no check reads:", r.vacuity.unread_fields, html);
   std::vector<std::string> ignored;

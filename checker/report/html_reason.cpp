@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <tuple>
 
-#include "checker/refine/event_number.h"
 #include "checker/report/html_parts.h"
 #include "checker/report/part_name.h"
 #include "checker/report/phrases.h"
@@ -277,11 +276,12 @@ void AddCore(const refine::Explanation& explanation, const CheckCase& c, HtmlWri
   html.Close();
 }
 
-void AddOpenArguments(const refine::CheckResult& r, HtmlWriter& html) {
+void AddOpenArguments(const CheckCase& c, HtmlWriter& html) {
+  const refine::CheckResult& r = c.result;
   if (r.open_arguments.empty()) return;
   html.Put("h3", "", "What earlier events do not say was tried, and does not help").Open("ul", "plain open");
   for (const refine::OpenArgument& open : r.open_arguments) {
-    html.Open("li").Text("event " + refine::EventNumber(open.event, open.event_id) + ", " + open.action + ": " +
+    html.Open("li").Text("event " + EventNumberIn(c, open.event, open.event_id) + ", " + open.action + ": " +
                          open.name);
     for (std::size_t i = 0; i < open.values.size(); ++i) {
       html.Text(i == 0 ? " = " : i + 1 == open.values.size() ? " or " : ", ");
@@ -292,14 +292,15 @@ void AddOpenArguments(const refine::CheckResult& r, HtmlWriter& html) {
   html.Close();
 }
 
-void AddRepairs(const refine::CheckResult& r, HtmlWriter& html) {
+void AddRepairs(const CheckCase& c, HtmlWriter& html) {
+  const refine::CheckResult& r = c.result;
   if (r.repairs.empty()) return;
   const bool is_any_helpful =
       std::any_of(r.repairs.begin(), r.repairs.end(), [](const refine::Repair& repair) { return repair.helps; });
   html.Put("h3", "", is_any_helpful ? "What would make it acceptable" : "Nothing that was tried makes it acceptable");
   html.Open("ul", "plain repairs");
   for (const refine::Repair& repair : r.repairs) {
-    if (repair.helps) html.Open("li", "helps").Put("b", "", "accepted if ").Text(RepairText(repair)).Close();
+    if (repair.helps) html.Open("li", "helps").Put("b", "", "accepted if ").Text(RepairText(repair, c)).Close();
   }
   for (const refine::Repair& repair : r.repairs) {
     if (!repair.helps) html.Put("li", "soft", (is_any_helpful ? "does not help: " : "") + repair.text);
@@ -394,14 +395,14 @@ void WriteExplanations(const CheckCase& c, HtmlWriter& html) {
     for (const refine::BlockedAction& blocked : explanation.blocked) {
       html.Open("p", "blocked").Text("The hidden action ");
       html.Put("code", "", NearestActionText({.arguments = blocked.arguments, .nearest_action = blocked.action}));
-      html.Text(" changes what this reads, but could not happen").Close().Open("ol", "conjuncts");
+      html.Text(" comes nearest to explaining this, but could not happen").Close().Open("ol", "conjuncts");
       for (const auto& conjunct : blocked.conjuncts) AddConjunct(conjunct, {}, c, html);
       html.Close();
     }
     html.Close();
   }
-  AddOpenArguments(c.result, html);
-  AddRepairs(c.result, html);
+  AddOpenArguments(c, html);
+  AddRepairs(c, html);
 }
 
 }  // namespace kelpie::report

@@ -801,6 +801,7 @@ std::string StatesAtJson(const std::vector<StatesAt>& checks, int exit) {
                    {"spec", c.result.spec},
                    {"event", at.event_index()},
                    {"refused", at.is_rejected()},
+                   {"complete", c.result.is_complete},
                    {"order", c.result.orders ? Json(OrderTaken(c.result)) : Json(nullptr)},
                    {"states", at.values ? Json(nullptr) : items},
                    {"values", at.values ? items : Json(nullptr)}});

@@ -6,8 +6,12 @@
 #include <map>
 
 #include "checker/refine/event_number.h"
+#include "checker/refine/order/all_orders.h"
+#include "checker/report/results.h"
 #include "checker/value/value_order.h"
 #include "tla/source/text.h"
+#include "trace/file/log/stamp_order.h"
+#include "trace/order/merged_trace.h"
 #include "trace/value/printable.h"
 
 namespace kelpie::report {
@@ -67,11 +71,12 @@ std::string Seconds(double seconds) {
 std::string EventText(const refine::EventReference& event) {
   const std::string file = event.file.substr(event.file.rfind('/') + 1);
   // In one file without nodes the number is that of the line, not counting a header.
+  const std::string node = refine::NodeName(event.id, event.file);
   const bool is_numbered = event.id.node.empty() && (event.line == event.index || event.line == event.index + 1);
   if (event.line == 0 || file.empty() || is_numbered)
     return "event " + trace::PrintableLine(refine::EventNumber(event.index, event.id));
-  const bool names_node = event.id.node.empty() || file.starts_with(event.id.node + ".");
-  return trace::PrintableLine("event " + std::to_string(event.index) + " (" + (names_node ? "" : event.id.node + ", ") +
+  const bool names_node = node.empty() || file.starts_with(node + ".");
+  return trace::PrintableLine("event " + std::to_string(event.index) + " (" + (names_node ? "" : node + ", ") +
                               file + ":" + std::to_string(event.line) + ")");
 }
 
@@ -154,7 +159,10 @@ std::string Where(const refine::EventReference& event) {
   if (event.id.node.empty()) text = "seq " + std::to_string(event.id.seq);
   const std::size_t slash = event.file.rfind('/');
   const std::string file = slash == std::string::npos ? event.file : event.file.substr(slash + 1);
-  text += ", " + file + (event.line > 0 ? ":" + std::to_string(event.line) : " offset " + std::to_string(event.offset));
+  text += ", ";
+  if (const std::string node = refine::NodeName(event.id, event.file); node != event.id.node)
+    text = node.empty() ? "" : "node " + node + ", ";
+  text += file + (event.line > 0 ? ":" + std::to_string(event.line) : " offset " + std::to_string(event.offset));
   return trace::PrintableLine(text);
 }
 
@@ -178,12 +186,12 @@ std::string WritingHint(const observe::Mismatch& mismatch, const program::Progra
          program.spec->variables[mismatch.path.slot].name + R"(", KEY], "value": ..}])";
 }
 
-std::string RepairText(const refine::Repair& repair) {
+std::string RepairText(const refine::Repair& repair, const CheckCase& c) {
   const std::string text = trace::PrintableLine(repair.text);
   if (repair.is_partly_tried && repair.behind == 0) return text + "; tried on no later event";
   if (repair.is_partly_tried) return text + "; tried only on the next " + Counted(repair.behind, "event");
   if (repair.refused_then == 0) return text;
-  return text + "; event " + trace::PrintableLine(refine::EventNumber(repair.refused_then, repair.refused_then_id)) +
+  return text + "; event " + trace::PrintableLine(EventNumberIn(c, repair.refused_then, repair.refused_then_id)) +
          " is rejected then";
 }
 
@@ -238,10 +246,30 @@ std::string LimitText(const refine::CheckResult& result) {
   std::string out = "the limit " + limit.name;
   if (limit.value > 0) out += " (" + std::to_string(limit.value) + ")";
   out += " was reached";
+  if (limit.name == "hidden") out = "not all hidden steps could be tried";
   if (result.failed_at && result.failed_at->index > 0) out += " at " + EventText(*result.failed_at);
   const bool is_option = limit.option.starts_with("--");
   const bool is_reason = limit.is(refine::LimitKind::kUnsupported) || limit.is(refine::LimitKind::kSolver);
   return out + (is_option ? "; raise it with " : is_reason ? ": " : "; to get a verdict: ") + limit.option;
+}
+
+UnloggedNames UnloggedNamesOf(const refine::CheckResult& result) {
+  UnloggedNames names;
+  for (const std::string& name : result.vacuity.unlogged)
+    (result.coverage.contains(name) ? names.actions : names.invariants).push_back(name);
+  return names;
+}
+
+std::string EventNumberIn(const CheckCase& c, std::uint64_t index, const trace::EventId& id) {
+  const trace::file::StampOrder* const order = c.reading ? c.reading->lanes.reader.stamp_order.get() : nullptr;
+  if (order == nullptr || !order->has_decrease || !*order->has_decrease) return refine::EventNumber(index, id);
+  // Each lane of a log counts its events anew, so their numbers would mislead.
+  const std::string node(trace::WithoutLane(id.node));
+  return std::to_string(index) + (node.empty() ? "" : " (" + node + ")");
+}
+
+bool IsFirstSuspect(const refine::CheckResult& result) {
+  return std::ranges::count(result.doubts, refine::kFirstSuspectKey, &trace::Doubt::key) > 0;
 }
 
 std::string BoundText(const liveness::Obligation& owed) {

@@ -3,11 +3,14 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "checker/refine/verdict.h"
 #include "tla/source/source.h"
 
 namespace kelpie::report {
+
+struct CheckCase;  // results.h
 
 // "file.tla:12", without folders; empty for an unknown place.
 [[nodiscard]] std::string PlaceText(const tla::SourceMap& sources, const tla::Span& span);
@@ -47,7 +50,7 @@ namespace kelpie::report {
 // empty.
 [[nodiscard]] std::string WritingHint(const observe::Mismatch& mismatch, const program::Program& program);
 // What would have to be otherwise, and what is rejected then if anything of what was tried is.
-[[nodiscard]] std::string RepairText(const refine::Repair& repair);
+[[nodiscard]] std::string RepairText(const refine::Repair& repair, const CheckCase& c);
 // "event 2 (n1/1/2), Ask(m = 2)", of those that are known; "the beginning".
 [[nodiscard]] std::string SinceText(const liveness::Obligation& owed, const std::vector<refine::EventReference>& known);
 // The events that were checked. A search over orders may have read more.
@@ -60,5 +63,17 @@ namespace kelpie::report {
 [[nodiscard]] const char* Question(refine::Check check);
 // The same without the number of the check.
 [[nodiscard]] const char* FailureOf(refine::Check check);
+
+// Vacuity::unlogged, by kind.
+struct UnloggedNames {
+  std::vector<std::string> actions;
+  std::vector<std::string> invariants;
+};
+[[nodiscard]] UnloggedNames UnloggedNamesOf(const refine::CheckResult& result);
+
+// As refine::EventNumber, for an event whose file is not known.
+[[nodiscard]] std::string EventNumberIn(const CheckCase& c, std::uint64_t index, const trace::EventId& id);
+// Of a violation: the reported event may be correct, because only a later one was refuted.
+[[nodiscard]] bool IsFirstSuspect(const refine::CheckResult& result);
 
 }  // namespace kelpie::report

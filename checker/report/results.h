@@ -77,6 +77,7 @@ struct CheckCase {
   std::shared_ptr<const Basis> basis = {};            // of a pass
   std::shared_ptr<const EntityReport> entities = {};  // of a log that was checked entity by entity
   std::optional<SlowFormula> slow_formula = {};
+  bool has_directed_search = false;  // the search over orders ran for the hidden steps, so there may be only one order
 
   // "@" and the instance of the specification; empty if the trace has only one.
   [[nodiscard]] std::string instance_suffix() const {

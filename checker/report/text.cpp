@@ -8,7 +8,6 @@
 
 #include "checker/liveness/progress.h"
 #include "checker/refine/coverage/sensitivity.h"
-#include "checker/refine/event_number.h"
 #include "checker/report/basis.h"
 #include "checker/report/entity_text.h"
 #include "checker/report/named_states.h"
@@ -264,7 +263,7 @@ void WriteExplanation(const refine::Explanation& explanation, const CheckCase& c
   WriteAlike(explanation, out);
   for (const refine::BlockedAction& blocked : explanation.blocked) {
     out += "  the hidden action " + NearestActionText({.arguments = blocked.arguments, .nearest_action = blocked.action}) +
-           " changes what this reads, but could not happen\n";
+           " comes nearest to explaining this, but could not happen\n";
     for (const auto& conjunct : blocked.conjuncts) WriteConjunct(conjunct, {}, c, out);
   }
 }
@@ -282,11 +281,12 @@ void WriteEntity(const refine::EntityHistory& entity, std::string& out) {
 }
 
 // Choices that lead to the refused event, and were all tried.
-void WriteOpenArguments(const refine::CheckResult& r, std::string& out) {
+void WriteOpenArguments(const CheckCase& c, std::string& out) {
+  const refine::CheckResult& r = c.result;
   if (r.open_arguments.empty()) return;
   out += "  what earlier events do not say was tried, and none of it helps:\n";
   for (const refine::OpenArgument& open : r.open_arguments) {
-    out += "    event " + PrintableLine(refine::EventNumber(open.event, open.event_id)) + ", " + open.action + ": " +
+    out += "    event " + PrintableLine(EventNumberIn(c, open.event, open.event_id)) + ", " + open.action + ": " +
            open.name;
     for (std::size_t i = 0; i < open.values.size(); ++i)
       out += (i == 0                        ? " = "
@@ -303,7 +303,8 @@ void WriteStuck(const CheckCase& c, std::string& out) {
 }
 
 // What helps first; then what was tried in vain.
-void WriteRepairs(const refine::CheckResult& r, std::string& out) {
+void WriteRepairs(const CheckCase& c, std::string& out) {
+  const refine::CheckResult& r = c.result;
   constexpr std::size_t kShownMax = 6;
   // Any enabled action can stand in for the event, so it yields to a repair that explains more of the later events.
   std::uint64_t furthest = 0;
@@ -316,7 +317,7 @@ void WriteRepairs(const refine::CheckResult& r, std::string& out) {
     if (!repair.helps) {
       in_vain += "    " + PrintableLine(repair.text) + "\n";
     } else if (repair.kind == refine::RepairKind::kConstant || (!is_weak && ++shown <= kShownMax)) {
-      out += "  accepted if " + RepairText(repair) + "\n";
+      out += "  accepted if " + RepairText(repair, c) + "\n";
     } else {
       ++omitted;
     }
@@ -333,7 +334,8 @@ void WriteRepairs(const refine::CheckResult& r, std::string& out) {
   if (!in_vain.empty()) out += "  tried, does not help:\n" + in_vain;
 }
 
-void WriteHidden(const refine::CheckResult& r, std::string& out) {
+void WriteHidden(const CheckCase& c, std::string& out) {
+  const refine::CheckResult& r = c.result;
   constexpr std::size_t kShownMax = 20;
   for (std::size_t i = 0; i < r.hidden.size() && i < kShownMax; ++i) {
     const refine::HiddenUse& use = r.hidden[i];
@@ -342,7 +344,7 @@ void WriteHidden(const refine::CheckResult& r, std::string& out) {
     out += use.is_lost   ? "  lost at event "
            : is_one_file ? "  hidden between events " + std::to_string(use.before - 1) + " and "
                          : "  hidden before event ";
-    out += PrintableLine(refine::EventNumber(use.before, use.before_id));
+    out += PrintableLine(EventNumberIn(c, use.before, use.before_id));
     out += ": " + use.action + "(";
     for (std::size_t k = 0; k < use.arguments.size(); ++k) {
       out +=
@@ -373,7 +375,7 @@ void WriteSensitivity(const refine::CheckResult& r, std::string& out) {
         "    " + Pad(PrintableLine(c.place), 56) + " " + std::to_string(c.rejected) + " of " + std::to_string(c.tried);
     if (c.late > 0) out += ", " + std::to_string(c.late) + " of them at a later event";
     if (c.undecided > 0) out += ", " + std::to_string(c.undecided) + " undecided";
-    out += c.rejected == 0 ? "   none of these is refused\n" : "\n";
+    out += c.rejected == 0 && c.undecided == 0 ? "   none of these is refused\n" : "\n";
   }
 }
 
@@ -444,11 +446,14 @@ void WriteCoverage(const CheckCase& c, bool with_time, std::string& out) {
     out += ")";
   }
   out += "\n";
-  if (!r.vacuity.unlogged.empty() && !r.failed_at) {
-    out += "  never taken, and declared as not logged: ";
-    for (std::size_t i = 0; i < r.vacuity.unlogged.size(); ++i) out += (i > 0 ? ", " : "") + r.vacuity.unlogged[i];
+  const auto write_list = [&](const char* title, const std::vector<std::string>& names) {
+    if (names.empty() || r.failed_at) return;
+    for (std::size_t i = 0; i < names.size(); ++i) out += (i > 0 ? ", " : title) + names[i];
     out += "\n";
-  }
+  };
+  const UnloggedNames unlogged = UnloggedNamesOf(r);
+  write_list("  never taken, and declared as not logged: ", unlogged.actions);
+  write_list("  invariants that held vacuously, and that only unlogged actions exercise: ", unlogged.invariants);
   if (const std::optional<SlowFormula>& slow = c.slow_formula; slow && with_time && c.sources) {
     constexpr std::size_t kFormulaBytesMax = 100;
     const std::string formula = OneLine(WithoutLineComments(c.sources->TextOf(slow->span)));
@@ -470,7 +475,7 @@ void WriteCoverage(const CheckCase& c, bool with_time, std::string& out) {
   if (c.entities && r.hidden.empty() && r.hidden_unlisted > 0) {
     out += "  " + Counted(r.hidden_unlisted, "hidden step") + " in all entities\n";
   } else {
-    WriteHidden(r, out);
+    WriteHidden(c, out);
   }
   WriteSensitivity(r, out);
   for (const std::string& name : r.vacuity.trivial_invariants) {
@@ -517,13 +522,14 @@ void WriteViolation(const CheckCase& c, std::string& out) {
   const auto& r = c.result;
   out += r.spec + " violated at event " + std::to_string(r.failed_at ? r.failed_at->index : 0);
   if (r.failed_at && r.failed_at->id.seq > 0) out += "   (" + Where(*r.failed_at) + ")";
+  if (IsFirstSuspect(r)) out += "; this is only the first suspect, and the fault may lie later";
   out += "\n\n";
   if (c.entities && c.entities->selected) out += ExampleLinesText(*c.entities->selected) + "\n";
   if (r.assumed_start)
     out += "  if the run was in a state that satisfies " + *r.assumed_start + " when the trace begins:\n";
   WriteRejection(c, out);
   WriteStuck(c, out);
-  WriteOpenArguments(r, out);
+  WriteOpenArguments(c, out);
 }
 
 std::string ResultText(const CheckCase& c, bool with_time) {
@@ -535,7 +541,7 @@ std::string ResultText(const CheckCase& c, bool with_time) {
   switch (r.verdict) {
     case refine::Verdict::kConforms: out += "conforms to " + r.spec + "\n"; break;
     case refine::Verdict::kViolates:
-      WriteRepairs(r, out);
+      WriteRepairs(c, out);
       if (c.entities) {
         if (!c.entities->selected->hint.empty()) out += "  hint: " + c.entities->selected->hint + "\n";
       } else if (r.event_count == 1 && !r.assumed_start && r.check == refine::Check::kGuard) {
@@ -576,7 +582,7 @@ std::string ResultText(const CheckCase& c, bool with_time) {
       return out;
   }
   if (c.entities && r.verdict != refine::Verdict::kViolates) out += ExampleLinesText(*c.entities->selected);
-  if (r.orders && !std::ranges::all_of(r.hidden, &refine::HiddenUse::is_lost)) {
+  if (r.orders && (c.has_directed_search || !std::ranges::all_of(r.hidden, &refine::HiddenUse::is_lost))) {
     out += "  the search for the order and the hidden steps visited " + Counted(r.orders->cuts, "state") + "\n";
   } else if (r.orders) {
     out += "  several orders were possible";
@@ -696,8 +702,8 @@ std::string FailureText(const CheckCase& c) {
       out += "  not proved: the search rejected event " + std::to_string(r.failed_at->index) + "\n";
   }
   WriteRejection(c, out);
-  WriteOpenArguments(r, out);
-  WriteRepairs(r, out);
+  WriteOpenArguments(c, out);
+  WriteRepairs(c, out);
   if (r.error) out += ErrorText(*r.error, *c.sources);
   if (r.bad_input) WriteBadInput(c, out);
   if (r.explanations.empty() && r.verdict == refine::Verdict::kViolates) WriteLiveness(c, out);
@@ -724,7 +730,7 @@ std::string CheckSummary(const CheckCase& c) {
     case refine::Verdict::kViolates: {
       const bool has_claim = has_event && !r.explanations.empty() && !r.failed_at->action.empty();
       const std::string reason = ViolationReason(c);
-      return r.spec + " violated" + at + (has_claim ? ", " + ClaimText(*r.failed_at, c) : "") +
+      return r.spec + " violated" + at + (IsFirstSuspect(r) ? " (the first suspect)" : "") + (has_claim ? ", " + ClaimText(*r.failed_at, c) : "") +
              (reason.empty() ? "" : ": " + reason);
     }
     case refine::Verdict::kInconclusive:
@@ -788,6 +794,7 @@ std::string StatesAtText(const StatesAt& at) {
   // Later events of other nodes may come before it, and are not looked at.
   if (at.is_rejected() && c.result.orders) text += " among the first " + Counted(c.at, "event");
   text += ": " + std::to_string(c.frontier.size()) + (c.frontier.size() == 1 ? " state" : " states");
+  if (!c.result.is_complete) text += " found, and others may be possible";
   if (const auto order = OrderTaken(c.result); !std::is_sorted(order.begin(), order.end())) {
     text += ", of the events in the order";
     for (std::size_t i = 0; i < std::min(order.size(), kShownMax); ++i) text += " " + std::to_string(order[i]);

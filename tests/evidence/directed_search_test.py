@@ -113,7 +113,7 @@ class DirectedSearchTest(EvidenceTest):
         self.write(MIRROR, module("Mirror", 'Mapping == event.op = "top" /\\ top = event.entries\n' + ANY),
                    {"Short.cfg": MODEL + "INVARIANT Short\n", "a.log": "op=top entries=14\n"})
         text = self.check(2, "a.log", "--map", "M.tla", "--config", "Short.cfg", "--max-cuts", "40000")
-        self.assertIn("would break Short", text)
+        self.assertIn("because that step violates Short", text)
 
     def exit_code_of(self, log, hidden=ANY, *options):
         self.write(MIRROR, module("Mirror", MIRROR_RULES + hidden), {"a.log": log})
@@ -166,6 +166,71 @@ Next == \E s \in 0..99 : Open(s) \/ Doze(s) \/ Shut(s)
     def test_a_pipe_gets_no_verdict(self):
         self.write(MIRROR, module("Mirror", MIRROR_RULES + ANY))
         self.assertIn("a file in place of -", self.check(2, "-", "--map", "M.tla", input=CATCH_UP))
+
+    def test_a_report_claims_no_other_orders(self):
+        self.write(MIRROR, module("Mirror", MIRROR_RULES + ANY),
+                   {"a.log": CATCH_UP + "op=holds copy=b entries=3\n"})
+        text = self.check(1, "a.log", "--map", "M.tla", "--max-cuts", "20000")
+        self.assertNotIn("several orders", text)
+        self.assertNotIn("suspect", text)
+        self.assertNotIn("the hidden action", text)  # Take only leads further away
+
+    def test_the_limit_hidden_is_a_sentence(self):
+        self.write({"Time.cfg": MODEL, "a.log": "op=at t=5\nop=at t=3\n", "Time.tla": r"""---- MODULE Time ----
+EXTENDS Naturals
+VARIABLE now
+Init == now = 0
+Wait(t) == t > now /\ now' = t
+Next == \E t \in Nat : Wait(t)
+====
+"""}, module("Time", 'Mapping == event.op = "at" /\\ now = event.t\nHidden == [Wait |-> 1]'))
+        self.assertIn("not all hidden steps could be tried at event 2", self.check(2, "a.log", "--map", "M.tla"))
+
+    def test_the_time_limit_names_the_furthest_event(self):
+        log = "op=other\n" + "op=stop\nop=resume\n" * 3 + "op=holds copy=b entries=3\nop=holds copy=c entries=900000\n"
+        self.write(MIRROR, module("Mirror", MIRROR_RULES + ANY), {"a.log": log})
+        text = self.check(2, "a.log", "--map", "M.tla", "--seconds", "5", "--max-cuts", "1000000000")
+        self.assertIn("the limit seconds (5) was reached at event 9", text)
+        self.assertRegex(text, "checked [78] events")
+
+    def test_at_says_that_it_lacks_states(self):
+        self.write(MIRROR, module("Mirror", MIRROR_RULES + ANY), {"a.log": CATCH_UP})
+        text = self.check(0, "a.log", "--map", "M.tla", "--at", "2")
+        self.assertIn("1 state found, and others may be possible\n", text)
+        self.assertFalse(self.check_json(0, "a.log", "--map", "M.tla", "--at", "2")["complete"])
+        self.write(module("Mirror", MIRROR_RULES + ANY + "HiddenStep == have' = have\n"))
+        text = self.check(2, "a.log", "--map", "M.tla", "--at", "3", "--max-cuts", "4000")
+        self.assertRegex(text, "inconclusive .* at event 2")
+        self.write(module("Mirror", MIRROR_RULES + "Hidden == [Take |-> Nat]\n"))
+        self.assertIn(": 1 state\n", self.check(0, "a.log", "--map", "M.tla", "--at", "1"))
+
+    def test_sensitivity_follows_a_value_to_a_later_event(self):
+        rules = r"""Mapping == (event.op = "put" /\ Put(event.put)) \/ (event.op = "get" /\ held = event.got)
+Hidden == [Tick |-> Nat]"""
+        self.write({"Cell.cfg": MODEL, "a.log": "op=put put=4\nop=get got=4\n", "Cell.tla": r"""---- MODULE Cell ----
+EXTENDS Naturals
+VARIABLES held, now
+Init == held = 0 /\ now = 0
+Put(v) == held' = v /\ UNCHANGED now
+Tick == now' = now + 1 /\ UNCHANGED held
+Next == Tick \/ \E v \in 0..9 : Put(v)
+====
+"""}, module("Cell", rules))
+        self.assertRegex(self.check(0, "a.log", "--map", "M.tla", "--sensitivity"), r"\n +put +1 of 1\b")
+
+    def test_entities_say_that_they_cannot_search(self):
+        self.write({"Ids.cfg": MODEL + 'CONSTANT Id = {"a", "b"}\n', "Ids.tla": r"""---- MODULE Ids ----
+EXTENDS Naturals
+CONSTANT Id
+VARIABLE n
+Init == n = [i \in Id |-> 0]
+Tick(i) == n' = [n EXCEPT ![i] = @ + 1]
+Next == \E i \in Id : Tick(i)
+====
+"""}, module("Ids", "Mapping == n[event.id] = event.n\nHidden == [Tick |-> Nat]\nEntities == {event.id}\n"))
+        for last in (4, 2):
+            self.write({"a.log": f"id=a n=3\nid=b n=1\nid=a n={last}\n"})
+            self.assertIn("without Entities", self.check(2, "a.log", "--map", "M.tla"))
 
     def test_the_law_of_drawn_runs(self):
         """A correct run conforms, with a witness that holds. A copy that has lost an entry never does."""

@@ -90,6 +90,67 @@ class UnloggedTest(EvidenceTest):
         self.assertIn("--base-coverage found actions that were never taken: Shut", report)
 
 
+STORE = r"""VARIABLES role, synced, sealed, copy, lost
+Init == role = "idle" /\ synced = [i \in 1..2 |-> 0] /\ sealed = FALSE /\ copy = 0 /\ lost = FALSE
+Lead == role' = "leader" /\ UNCHANGED <<synced, sealed, copy, lost>>
+Sync(i) == synced[i] < 3 /\ synced' = [synced EXCEPT ![i] = @ + 1] /\ UNCHANGED <<role, sealed, copy, lost>>
+Boot(i) == role' = "idle" /\ synced' = [synced EXCEPT ![i] = 0] /\ UNCHANGED <<sealed, copy, lost>>
+Seal == sealed' = (synced[1] > 0) /\ copy' = synced[2] /\ UNCHANGED <<role, synced, lost>>
+Next == Lead \/ Seal \/ \E i \in 1..2 : Sync(i) \/ Boot(i)
+Synced == \A i \in 1..2 : synced[i] > 0 => synced[i] < 4
+Led == (role = "leader" /\ synced[1] > 0) => copy < 4
+Sealed == sealed => copy < 4
+Copied == copy > 0 => copy < 4
+Lost == lost => sealed
+"""
+STORE_RULES = r"""Mapping ==
+  (event.op = "lead" /\ Lead) \/ (event.op = "boot" /\ Boot(event.id)) \/ (event.op = "seal" /\ Seal)
+"""
+
+
+class UnloggedInvariantTest(EvidenceTest):
+    LOG = {"a.log": "op=lead\nop=seal\nop=boot id=1\n"}
+
+    def test_an_invariant_that_only_unlogged_actions_exercise_is_listed(self) -> None:
+        for declaration in ('Unlogged == {"Sync"}', "Hidden == [Sync |-> 1]", "Hidden == [Sync |-> Nat]"):
+            with self.subTest(declaration):
+                self.write(spec(STORE, "INVARIANTS Synced Led"), rules(STORE_RULES + declaration), self.LOG)
+                text = self.check(0, "a.log", *CHECK, "--strict")
+                self.assertIn("only unlogged actions exercise: Synced, Led\n", text)
+                vacuity = self.check_json(0, "a.log", *CHECK, "--require-coverage")["vacuity"]
+                self.assertEqual((vacuity["trivial_invariants"], vacuity["unlogged"]), ([], ["Sync", "Synced", "Led"]))
+
+    def test_an_invariant_that_a_logged_action_or_none_exercises_is_required(self) -> None:
+        for invariant in ("Sealed", "Copied", "Lost"):
+            self.write(spec(STORE, "INVARIANTS Synced " + invariant), rules(STORE_RULES + 'Unlogged == {"Sync"}'),
+                       self.LOG)
+            self.assertIn(f"held only vacuously: {invariant}\n", self.check(2, "a.log", *CHECK, "--strict"))
+
+    def test_without_a_declaration_it_is_required(self) -> None:
+        self.write(spec(STORE, "INVARIANT Synced"), rules(STORE_RULES + 'Unlogged == {"Seal"}'), self.LOG)
+        self.assertEqual(self.check_json(0, "a.log", *CHECK)["vacuity"]["trivial_invariants"], ["Synced"])
+
+
+class NodeNameTest(EvidenceTest):
+    def test_a_log_whose_stamps_go_back_keeps_one_name(self) -> None:
+        def stamped(*lines: tuple[int, str]) -> str:
+            return "".join(f"2026-03-01T10:00:{second:02}Z op={op}\n" for second, op in lines)
+
+        self.write(spec(DOOR), rules(DOOR_RULES + "Hidden == [Shut |-> 1]", "[clock_error |-> 0]"),
+                   {"run/n1.log": stamped((2, "noise"), (1, "noise"), (3, "open"), (5, "open")),
+                    "run/n2.log": stamped((4, "noise"))})
+        self.assertIn("#2", self.check(0, "run", *CHECK, "--json"))
+        texts = [self.check(0, "run", *CHECK), self.run_verb(0, "lines", "run", *CHECK)]
+        self.write(rules(DOOR_RULES, "[clock_error |-> 0]"))
+        texts.append(self.check(1, "run", *CHECK))
+        self.assertIn("(node n1, n1.log:4)", texts[-1])
+        self.assertNotIn("#2", "".join(texts))
+
+    def test_a_name_from_the_line_stays(self) -> None:
+        self.write(spec(DOOR), rules(DOOR_RULES, "[node |-> event.who]"), {"a.log": "op=shut who=pool#2\n"})
+        self.assertIn("node pool#2,", self.check(1, "a.log", *CHECK))
+
+
 TURNS = r"""CONSTANT Worker
 VARIABLE holder
 Init == holder = "none"
@@ -227,6 +288,48 @@ class BlockedTest(EvidenceTest):
 
     def test_an_action_that_only_its_bound_stops_is_not_shown(self) -> None:
         self.assertEqual(self.blocked("Raise |-> 1", "Announce(event.id - 1)", "op=backing id=7\n"), [])
+
+
+# As in Raft, the actions choose their messages themselves, and a reply carries the guard of the vote.
+VOTES = r"""VARIABLES net, term, role, voted, votes
+Node == {"a", "b", "c"}
+Init == /\ net = {} /\ term = [n \in Node |-> 0] /\ role = [n \in Node |-> "idle"]
+        /\ voted = [n \in Node |-> "none"] /\ votes = [n \in Node |-> {}]
+Message(kind, from, to, t, ok) == [kind |-> kind, from |-> from, to |-> to, term |-> t, ok |-> ok]
+Run(n) == /\ role[n] = "idle" /\ role' = [role EXCEPT ![n] = "running"] /\ term' = [term EXCEPT ![n] = @ + 1]
+          /\ net' = net \cup {Message("ask", n, to, term[n] + 1, FALSE) : to \in Node \ {n}}
+          /\ voted' = [voted EXCEPT ![n] = n] /\ UNCHANGED votes
+Yield == \E m \in net : /\ m.term > term[m.to] /\ term' = [term EXCEPT ![m.to] = m.term]
+                        /\ role' = [role EXCEPT ![m.to] = "idle"] /\ UNCHANGED <<net, voted, votes>>
+Follow == \E m \in net : /\ m.kind = "beat" /\ role' = [role EXCEPT ![m.to] = "idle"]
+                         /\ UNCHANGED <<net, term, voted, votes>>
+Answer == \E m \in net :
+  LET grant == voted[m.to] \in {"none", m.from} IN
+  /\ m.kind = "ask" /\ m.term = term[m.to]
+  /\ (grant /\ voted' = [voted EXCEPT ![m.to] = m.from]) \/ (~grant /\ UNCHANGED voted)
+  /\ net' = net \cup {Message("reply", m.to, m.from, m.term, grant)} /\ UNCHANGED <<term, role, votes>>
+Count == \E m \in net : /\ m.kind = "reply" /\ UNCHANGED <<net, term, role, voted>>
+                        /\ votes' = IF m.ok THEN [votes EXCEPT ![m.to] = @ \cup {m.from}] ELSE votes
+Next == Follow \/ Yield \/ Answer \/ Count \/ \E n \in Node : Run(n)
+"""
+
+
+class BlockedMessageTest(EvidenceTest):
+    def blocked(self, log: str) -> list[tuple[str, list[str]]]:
+        self.write(spec(VOTES), {"a.log": log}, rules(r"""Mapping ==
+  \/ event.op = "run" /\ Run(event.who)
+  \/ event.op = "count" /\ Count /\ event.from \in votes'[event.who]
+Hidden == [Follow |-> Nat, Yield |-> Nat, Answer |-> Nat]"""))
+        return [(one["action"], [part["text"] for part in one["conjuncts"] if part["value"] is False])
+                for one in self.check_json(1, "a.log", *CHECK)["explanations"][0]["blocked"]]
+
+    def test_the_guard_is_that_of_the_message_that_would_help(self) -> None:
+        self.assertEqual(self.blocked("op=run who=a\nop=run who=b\nop=count who=a from=c\nop=count who=b from=c\n"),
+                         [("Answer", ["grant"])])
+
+    def test_the_nearest_action_is_named_alone(self) -> None:
+        log = "op=run who=a\nop=count who=a from=c\nop=run who=a\n"
+        self.assertEqual(self.blocked(log), [("Yield", ["m.term > term[m.to]"])])
 
 
 class InitTest(EvidenceTest):

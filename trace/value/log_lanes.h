@@ -22,6 +22,12 @@ inline constexpr std::string_view kEndOfLanesNote = "#ends ";
   return lane == 0 ? "" : "#" + std::to_string(lane + 1);
 }
 
+// Requires for a right answer: the reader has named the node.
+[[nodiscard]] inline std::string_view WithoutLane(std::string_view node) {
+  const std::size_t mark = node.find_last_not_of("0123456789");
+  return mark != std::string_view::npos && mark + 1 < node.size() && node[mark] == '#' ? node.substr(0, mark) : node;
+}
+
 inline void NoteEndOfLanes(const std::string& first_lane, LogLine& line) {
   line.own_fields.push_back(std::string(kEndOfLanesNote) + first_lane);
 }
@@ -36,8 +42,7 @@ inline void NoteEndOfLanes(const std::string& first_lane, LogLine& line) {
   const auto has_note = [&](const std::string& first_lane) {
     return std::ranges::count(event.log->own_fields, std::string(kEndOfLanesNote) + first_lane) > 0;
   };
-  const std::size_t mark = node.find_last_not_of("0123456789");
-  return has_note(node) || (mark != std::string::npos && node[mark] == '#' && has_note(node.substr(0, mark)));
+  return has_note(node) || has_note(std::string(WithoutLane(node)));
 }
 
 }  // namespace kelpie::trace

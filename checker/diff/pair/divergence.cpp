@@ -22,7 +22,8 @@ report::CheckCase CheckSide(RunSide& side, std::uint64_t index) {
 
 States CheckUpTo(RunSide& side, std::uint64_t index) {
   report::CheckCase checked = CheckSide(side, index);
-  return checked.result.verdict == refine::Verdict::kConforms ? std::move(checked.frontier) : States();
+  const bool has_all = checked.result.verdict == refine::Verdict::kConforms && checked.result.is_complete;
+  return has_all ? std::move(checked.frontier) : States();
 }
 
 StateChange StatesAround(RunSide& side, const Slot* slot, std::string& remark) {

@@ -44,7 +44,7 @@ TraceInput::TraceInput(Reading reading, CheckOptions options, InputSource source
   if (given_.is_file_order) options_.order = LineOrder::kFile;
   options_.constants.insert(options_.constants.end(), given_.constants.begin(), given_.constants.end());
   if (source.takes_shortcuts) is_scattered_ = std::make_shared<std::atomic<bool>>(false);
-  allows_early_narrowing_ = source.takes_shortcuts && is_complete_file();
+  allows_shortcuts_ = source.takes_shortcuts && is_complete_file();
 }
 
 TraceInput::TraceInput(std::string path, CheckOptions options, Following* following)
@@ -147,13 +147,13 @@ bool TraceInput::RestOfLogNeedsSorting(const std::vector<report::CheckCase>& cas
          trace::file::HasProcessField(path(), reader, LazyStepTest());
 }
 
-// True once if states that were dropped early might decide one of the cases. Later checkers keep them.
+// True once if a search without shortcuts might decide one of the cases. Later checkers take none.
 bool TraceInput::NeedsAllStates(const std::vector<report::CheckCase>& cases) {
   const auto is_decided = [](const report::CheckCase& c) {
     return c.result.verdict == refine::Verdict::kConforms || c.result.verdict == refine::Verdict::kViolates;
   };
-  if (!std::exchange(has_narrowed_early_, false) || std::ranges::all_of(cases, is_decided)) return false;
-  allows_early_narrowing_ = false;
+  if (!std::exchange(has_taken_shortcut_, false) || std::ranges::all_of(cases, is_decided)) return false;
+  allows_shortcuts_ = false;
   return !os::Interrupt::is_met() && !refine::TimeLimit::IsReached(options_.budget.time_limit);
 }
 
@@ -164,7 +164,7 @@ SpecSide TraceInput::LoadSide(const std::string& spec_file) {
                                  options_.maps.size() == 1 ? shared_.get() : nullptr);
   side.c.sources = sources_;
   if (side.mapping) side.mapping->ReadAs(given_.line_choices);
-  if (side.checker && allows_early_narrowing_) side.checker->AllowEarlyNarrowing(has_narrowed_early_);
+  if (side.checker && allows_shortcuts_) side.checker->AllowEarlyNarrowing(has_taken_shortcut_);
   return side;
 }
 

@@ -137,8 +137,8 @@ class TraceInput {
   bool sorts_by_time_ = given_.sorts_by_time;
   bool is_corrected_;
   bool has_log_fields_ = false;
-  bool allows_early_narrowing_ = false;
-  bool has_narrowed_early_ = false;
+  bool allows_shortcuts_ = false;
+  bool has_taken_shortcut_ = false;
   trace::Header header_;
   std::vector<std::string> spec_files_;
   std::map<std::string, std::string> replaced_specs_;

@@ -10,6 +10,7 @@
 #include "checker/driver/input/trace_input.h"
 #include "checker/driver/settings.h"
 #include "checker/observe/event_value.h"
+#include "checker/refine/event_number.h"
 #include "checker/report/text.h"
 #include "trace/file/log/inner_lines.h"
 #include "trace/file/run.h"
@@ -48,10 +49,11 @@ class EventRecord {
       names_};
 };
 
-ListedFields OrderOf(const trace::Event& event) {
+ListedFields OrderOf(const trace::Event& event, const std::string& file) {
   using trace::Value;
   ListedFields order;
-  if (!event.id.node.empty()) order.emplace_back("node", Value::String(event.id.node));
+  const std::string node = refine::NodeName(event.id, file);
+  if (!node.empty()) order.emplace_back("node", Value::String(node));
   if (event.kind != trace::EventKind::kStep) order.emplace_back("kind", Value::String(std::string(NameOf(event.kind))));
   if (event.outcome) order.emplace_back("outcome", Value::String(std::string(NameOf(*event.outcome))));
   if (!event.group.empty()) order.emplace_back("group", Value::String(event.group));
@@ -129,7 +131,8 @@ Listing ListStream(EventStream& events, RuleTrial* trial, const std::function<bo
   events.AllowReadingAhead();
   while (trace::Event* event = events.Next()) {
     const refine::EventReference& where = events.where();
-    ListedLine line{.file = where.file, .line = where.line, .offset = where.offset, .order = OrderOf(*event)};
+    ListedLine line{
+        .file = where.file, .line = where.line, .offset = where.offset, .order = OrderOf(*event, where.file)};
     if (event->log) line.prefix = event->log->prefix;
     // The lines of a group are one event, which stands at the last of them.
     const bool is_member = event->claims.empty() && event->log && event->log->is_verbatim;

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "checker/program/formula_parts.h"
+#include "checker/refine/coverage/unlogged_invariants.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::driver {
@@ -29,18 +30,25 @@ std::set<std::string> CountedActions(const program::Program& program, const std:
 
 }  // namespace
 
-void ExemptUnloggedActions(const program::Program& program, const observe::Mapping& mapping,
-                           refine::CheckResult& result) {
-  std::vector<std::string> hidden_names;
-  for (const auto& [name, times] : mapping.hidden()) hidden_names.push_back(name);
-  const std::set<std::string> hidden = CountedActions(program, hidden_names);
-  const std::set<std::string> unlogged = CountedActions(program, mapping.unlogged());
+void ExemptUnloggedActions(const program::Program& program, const eval::ConstantValues& constants,
+                           const observe::Mapping& mapping, refine::CheckResult& result) {
+  std::vector<std::string> names = mapping.unlogged();
+  for (const auto& [name, times] : mapping.hidden()) names.push_back(name);
+  std::set<std::string> exempt = CountedActions(program, names);
+  refine::Vacuity& vacuity = result.vacuity;
   std::vector<std::string> required;
-  for (std::string& action : result.vacuity.never_taken) {
-    const bool is_exempt = hidden.contains(action) || unlogged.contains(action);
-    (is_exempt ? result.vacuity.unlogged : required).push_back(std::move(action));
+  for (std::string& action : vacuity.never_taken)
+    (exempt.contains(action) ? vacuity.unlogged : required).push_back(std::move(action));
+  vacuity.never_taken = std::move(required);
+
+  if (exempt.empty() || vacuity.trivial_invariants.empty() || result.verdict != refine::Verdict::kConforms) return;
+  for (const std::string& action : CountedActions(program, mapping.LoggedActions())) exempt.erase(action);
+  const std::vector<eval::State> starts = mapping.start() ? mapping.start()->states : std::vector<eval::State>();
+  for (std::string& name :
+       refine::FindUnloggedInvariants(program, constants, exempt, starts, vacuity.trivial_invariants)) {
+    std::erase(vacuity.trivial_invariants, name);
+    vacuity.unlogged.push_back(std::move(name));
   }
-  result.vacuity.never_taken = std::move(required);
 }
 
 void NoteLoggedActions(const program::Program& program, const observe::Mapping& mapping,

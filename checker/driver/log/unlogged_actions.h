@@ -1,6 +1,7 @@
-// The actions that a mapping's Unlogged and Hidden exempt from --strict and --require-coverage.
+// The actions that a mapping's Unlogged and Hidden exempt from --strict and --require-coverage, and the invariants that
+// only those actions exercise.
 //
-//   ExemptUnloggedActions(*program, *mapping, result);
+//   ExemptUnloggedActions(*program, constants, *mapping, result);
 //
 // The name of a group of actions stands for each of them.
 #pragma once
@@ -10,9 +11,9 @@
 
 namespace kelpie::driver {
 
-// Moves them from `vacuity.never_taken` to `vacuity.unlogged`.
-void ExemptUnloggedActions(const program::Program& program, const observe::Mapping& mapping,
-                           refine::CheckResult& result);
+// Moves them from `vacuity.never_taken` and `vacuity.trivial_invariants` to `vacuity.unlogged`.
+void ExemptUnloggedActions(const program::Program& program, const eval::ConstantValues& constants,
+                           const observe::Mapping& mapping, refine::CheckResult& result);
 
 // Adds a note for each action of Unlogged that a line took.
 void NoteLoggedActions(const program::Program& program, const observe::Mapping& mapping,

@@ -20,10 +20,9 @@ void SampleAlterations(std::uint64_t event_count, std::vector<Alteration>& tried
   constexpr std::uint64_t kEventsMax = 1'000'000;  // of all checks together
   const std::uint64_t checks_max =
       std::clamp(kEventsMax / std::max<std::uint64_t>(event_count, 1), kChecksMin, kChecksMax);
-  const auto rejected =
-      static_cast<std::uint64_t>(std::ranges::count(tried, Alteration::Answer::kRejected, &Alteration::answer));
+  const auto open = static_cast<std::uint64_t>(std::ranges::count_if(tried, &Alteration::needs_check));
   // Odd, because numbers are raised and lowered in turn.
-  const std::uint64_t stride = (rejected + checks_max - 1) / checks_max | 1U;
+  const std::uint64_t stride = (open + checks_max - 1) / checks_max | 1U;
   std::map<std::string, std::uint64_t> met;
   std::erase_if(tried, [&](const Alteration& one) { return met[one.place]++ % stride != 0; });
 }
@@ -64,7 +63,7 @@ void SearchOrdersOfAlterations(const EventStream& events, const CheckOptions& op
   const auto print = std::exchange(side.search.eval.print, nullptr);
   if (side.mapping) side.mapping->StopAlteringLines();
   for (Alteration& one : tried) {
-    if (one.answer != Alteration::Answer::kRejected) continue;
+    if (!one.needs_check()) continue;
     one.answer = can_check && !os::Interrupt::is_met() ? CheckAltered(one, events, options, side)
                                                        : Alteration::Answer::kUndecided;
   }

@@ -111,7 +111,7 @@ std::vector<std::pair<std::string, std::uint32_t>> ReadHidden(const Program& spe
       continue;
     }
     if (IsBuiltin(states.module().expr(e.operands[i]), resolve::Builtin::kNat)) {
-      hidden.emplace_back(e.fields[i], UINT32_MAX);  // refine::HiddenAction::kAny
+      hidden.emplace_back(e.fields[i], kAnyTimes);
       continue;
     }
     constexpr std::int64_t kTimesMax = 1000;

@@ -14,6 +14,9 @@
 
 namespace kelpie::observe {
 
+// The bound of a hidden action that is declared with Nat.
+inline constexpr std::uint32_t kAnyTimes = UINT32_MAX;
+
 // Null: the mapping module itself does not define it.
 [[nodiscard]] const resolve::Definition* OptionalDefinition(const Program& module, std::string_view name);
 

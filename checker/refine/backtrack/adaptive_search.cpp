@@ -14,6 +14,7 @@ using Phase = SearchProgress::Phase;
 
 namespace {
 
+constexpr const char* kBacktrackLimitName = "max-backtrack";
 constexpr std::uint64_t kStatesBeforeDirectedSearch = 10'000;
 
 // Liveness, coverage and sensitivity are about all states, and effects would be repeated.
@@ -30,6 +31,8 @@ bool ShowsWholeState(const observe::Observation& observation, std::size_t slot_c
 }
 
 }  // namespace
+
+bool IsBacktrackLimit(const LimitReached& limit) { return limit.name == kBacktrackLimitName; }
 
 AdaptiveSearch::AdaptiveSearch(Stepper& stepper, FrontierSearch& search)
     : stepper_(stepper),
@@ -78,7 +81,11 @@ void AdaptiveSearch::AdvanceWithoutBound(observe::Observation& observation, cons
   const bool is_wide = gives_up_early() && PrefersPath(observation, where);
   if (is_final() || (!is_wide && search_.TryAdvance(observation, where))) return;
   needs_directed_search_ = true;
-  search_.verdict().HitLimit(FrontierLimit(budget_), where);
+  LimitReached limit = FrontierLimit(budget_);
+  limit.cause =
+      "hidden steps without a bound may lead to endless states, and only the check of a whole file, without "
+      "Entities, can search among those; a bound or a HiddenStep can limit them";
+  search_.verdict().HitLimit(std::move(limit), where);
 }
 
 bool AdaptiveSearch::PrefersPath(const observe::Observation& observation, const EventReference& where) {
@@ -133,9 +140,9 @@ void AdaptiveSearch::Shrink() {
   RecordPath();
   const std::size_t kept_count = pending_.size() / 2;
   constexpr std::uint64_t kWorkPerEvent = 8;
-  const bool may_narrow_early = has_narrowed_early_ != nullptr && !needs_all_states_;
+  const bool may_narrow_early = has_taken_shortcut_ != nullptr && !needs_all_states_;
   if (!FollowFrontier(kept_count, may_narrow_early ? kWorkPerEvent * (pending_.size() - kept_count) : UINT64_MAX)) {
-    if (may_narrow_early && !is_narrowed_ && !is_overflow_known_) *has_narrowed_early_ = true;
+    if (may_narrow_early && !is_narrowed_ && !is_overflow_known_) *has_taken_shortcut_ = is_narrowed_early_ = true;
     is_narrowed_ = true;
     FollowPath(kept_count);
   }
@@ -205,7 +212,7 @@ std::optional<LimitReached> AdaptiveSearch::LimitOf(PathSearch::Outcome outcome)
   } else if (gap != nullptr) {
     return *gap;
   } else if (is_narrowed_) {
-    limit = {"max-backtrack", budget_.backtrack_max, "--max-backtrack"};
+    limit = {kBacktrackLimitName, budget_.backtrack_max, "--max-backtrack"};
   }
   if (limit) limit->cause = is_spent ? DescribeWidest() : narrowing_cause_;
   return limit;
@@ -226,10 +233,10 @@ void AdaptiveSearch::Conclude(PathSearch::Outcome outcome) {
   const std::vector candidates(
       furthest.begin(), furthest.begin() + static_cast<std::ptrdiff_t>(std::min(furthest.size(), kExplainedMax)));
   // States that were dropped early come back in a second check, which explains a violation better.
-  needs_directed_search_ = limit && !error && gives_up_early() &&
-                           (limit->is(LimitKind::kMaxCuts) || (is_narrowed_ && !*has_narrowed_early_));
+  needs_directed_search_ =
+      limit && !error && gives_up_early() && (limit->is(LimitKind::kMaxCuts) || (is_narrowed_ && !is_narrowed_early_));
   if (needs_directed_search_) {
-    *has_narrowed_early_ = true;
+    *has_taken_shortcut_ = true;
     return search_.verdict().HitLimit(*limit, pending_.back().where);
   }
   // The whole frontier gives the better explanation, and may decide what the limit on states has left open.

@@ -25,6 +25,9 @@
 
 namespace kelpie::refine {
 
+// Whether the depth-first search would have had to go back further than --max-backtrack.
+[[nodiscard]] bool IsBacktrackLimit(const LimitReached& limit);
+
 class AdaptiveSearch {
  public:
   // `stepper`: that of `search`. Both outlive the object.
@@ -35,10 +38,11 @@ class AdaptiveSearch {
   void Finish();
   // The rejected event was tried in some states only, so a repair may help in another one.
   [[nodiscard]] bool is_rejected_by_path() const { return is_rejected_by_path_; }
-  // Lets the search drop the other states of old events as soon as they cost more than the path, and not only when the
-  // frontier overflows. It then sets the flag, which outlives the object. If the verdict is neither conforms nor
-  // violates after that, a search without this permission may still decide the trace.
-  void AllowEarlyNarrowing(bool& has_narrowed) { has_narrowed_early_ = &has_narrowed; }
+  // Allows two shortcuts: to drop the other states of old events as soon as they cost more than the path, and not only
+  // when the frontier overflows; and to give up early in favor of a directed search. Each sets the flag, which outlives
+  // the object. If the verdict is neither conforms nor violates after that, a search without shortcuts may still
+  // decide.
+  void AllowShortcuts(bool& has_taken_one) { has_taken_shortcut_ = &has_taken_one; }
   // The search has stopped because hidden steps lead to too many states. A directed search may find those that matter.
   [[nodiscard]] bool needs_directed_search() const { return needs_directed_search_; }
   // The frontier lags behind the events, or has lost states to a path.
@@ -49,7 +53,7 @@ class AdaptiveSearch {
   void AdvanceWithoutBound(observe::Observation& observation, const EventReference& where);
   // Whether the depth-first search gives up early, because a directed one follows and a thorough one can.
   [[nodiscard]] bool gives_up_early() const {
-    return has_narrowed_early_ != nullptr && !needs_all_states_ && !budget_.hidden.actions.empty() &&
+    return has_taken_shortcut_ != nullptr && !needs_all_states_ && !budget_.hidden.actions.empty() &&
            budget_.strategy == Strategy::kAdaptive;
   }
   void AdvanceByPath(const observe::Observation& observation, const EventReference& where);
@@ -79,7 +83,7 @@ class AdaptiveSearch {
   const Budget& budget_;
   bool needs_all_states_;
   std::uint64_t small_frontier_max_;
-  bool* has_narrowed_early_ = nullptr;  // null: that is not allowed
+  bool* has_taken_shortcut_ = nullptr;  // null: they are not allowed
   // Its steps count neither for coverage nor for the solver's statistics. Made when it is first needed.
   std::unique_ptr<Stepper> path_stepper_;
   std::unique_ptr<EventStepper> path_steps_;  // likewise
@@ -88,6 +92,7 @@ class AdaptiveSearch {
   eval::State root_;                  // the state of the frontier in which the recorded path begins
   std::string narrowing_cause_;       // as LimitReached::cause
   bool is_narrowed_ = false;          // the frontier lacks states that nothing has refuted
+  bool is_narrowed_early_ = false;    // it has lost them by the first shortcut
   bool is_overflow_known_ = false;    // the frontier cannot take the first pending event
   bool has_followed_path_ = false;
   bool is_rejected_by_path_ = false;

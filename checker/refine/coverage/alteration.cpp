@@ -28,7 +28,8 @@ std::vector<SensitivityCount> CountAlterations(std::span<const Alteration> alter
     SensitivityCount& count = by_place[one.place];
     count.place = one.place;
     ++count.tried;
-    if (one.answer == Alteration::Answer::kUndecided) ++count.undecided;
+    if (one.answer == Alteration::Answer::kUndecided || one.answer == Alteration::Answer::kUnfollowed)
+      ++count.undecided;
     if (one.answer != Alteration::Answer::kRejected) continue;
     ++count.rejected;
     if (one.is_late) ++count.late;

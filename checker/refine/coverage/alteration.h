@@ -15,7 +15,12 @@
 namespace kelpie::refine {
 
 struct Alteration {
-  enum class Answer : std::uint8_t { kAccepted, kRejected, kUndecided };
+  enum class Answer : std::uint8_t {
+    kAccepted,
+    kRejected,
+    kUndecided,
+    kUnfollowed,  // its own event is accepted, and too many hidden steps follow; it counts as undecided
+  };
 
   std::string place;
   std::uint64_t event = 0;              // EventReference::index
@@ -25,6 +30,8 @@ struct Alteration {
   Answer answer = Answer::kAccepted;
   bool is_late = false;  // only a later event is rejected
 
+  // Whether only a check of the whole altered trace gives the answer for all orders and hidden steps.
+  [[nodiscard]] bool needs_check() const { return answer == Answer::kRejected || answer == Answer::kUnfollowed; }
   // `observation`: of the event.
   void ApplyTo(observe::Observation& observation) const;
 };

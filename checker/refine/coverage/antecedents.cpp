@@ -111,15 +111,20 @@ class Emptier {
 
 }  // namespace
 
-Antecedents::Antecedents(const program::Program& program, const eval::ConstantValues& constants, bool use_caches) {
+EmptiedInvariants EmptyInvariants(const program::Program& program) {
   Emptier emptier(program);
-  bool is_any = false;
-  for (const program::Invariant& invariant : program.invariants) {
-    emptied_.push_back(emptier.Empty(invariant.expr));
-    is_any = is_any || emptied_.back().is_valid();
-  }
+  std::vector<ExprId> formulas;
+  formulas.reserve(program.invariants.size());
+  for (const program::Invariant& invariant : program.invariants) formulas.push_back(emptier.Empty(invariant.expr));
+  return {emptier.program(), std::move(formulas)};
+}
+
+Antecedents::Antecedents(const program::Program& program, const eval::ConstantValues& constants, bool use_caches) {
+  EmptiedInvariants emptied = EmptyInvariants(program);
+  emptied_ = std::move(emptied.formulas);
   const eval::EvalOptions options = eval::AlongBehaviors({.use_caches = use_caches});
-  if (is_any) evaluator_ = std::make_unique<eval::Evaluator>(emptier.program(), constants, options);
+  if (std::ranges::any_of(emptied_, &ExprId::is_valid))
+    evaluator_ = std::make_unique<eval::Evaluator>(emptied.program, constants, options);
 }
 
 void Antecedents::FindLeft(std::vector<bool>& is_met) {

@@ -16,6 +16,13 @@
 
 namespace kelpie::refine {
 
+// The invariants with FALSE in the place of their conclusions.
+struct EmptiedInvariants {
+  std::shared_ptr<const program::Program> program;
+  std::vector<resolve::ExprId> formulas;  // by invariant; invalid: it says something in every state
+};
+[[nodiscard]] EmptiedInvariants EmptyInvariants(const program::Program& program);
+
 class Antecedents {
  public:
   Antecedents(const program::Program& program, const eval::ConstantValues& constants, bool use_caches);

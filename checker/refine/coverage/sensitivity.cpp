@@ -148,7 +148,9 @@ void SensitivityProbe::Follow(const Frontier& real, const Walk& walk) {
   };
   std::erase_if(followed_, [&](Followed& one) {
     if (++one.steps > kAheadMax || std::any_of(one.states.begin(), one.states.end(), is_real)) return true;
-    std::optional<Frontier> behind = walk(one.states);
+    bool is_cut_off = false;
+    std::optional<Frontier> behind = walk(one.states, is_cut_off);
+    if (!behind && is_cut_off) tried_[one.tried].answer = Answer::kUnfollowed;
     if (!behind) return true;
     one.states = std::move(*behind);
     return false;
@@ -209,10 +211,11 @@ void ProbeStep(Stepper& stepper, HiddenSteps& hidden, const observe::Observation
                const ObservedStep& step,
                const StepContext& context, SensitivityProbe& probe) {
   probe.BeginStep(context.where.index);
-  probe.Follow(frontier, [&](Frontier from) -> std::optional<Frontier> {
+  probe.Follow(frontier, [&](Frontier from, bool& is_cut_off) -> std::optional<Frontier> {
     StepResult result;
     if (!hidden.empty()) hidden.Closure(from, context.where, &hidden_rule, result);
-    if (result.limit) return std::nullopt;
+    is_cut_off = result.limit.has_value();
+    if (is_cut_off) return std::nullopt;
     Frontier behind = FewSuccessors(stepper, from, step, context, result);
     if (result.error || behind.size() > kBehindMax) return std::nullopt;
     return behind;

@@ -36,8 +36,9 @@ class SensitivityProbe {
   using Answer = Alteration::Answer;
   // `behind`: the states that an accepted step leads to; empty: it is not to be followed.
   using Judge = std::function<Answer(const observe::ObservedStep& altered, Frontier& behind)>;
-  // The states that the present step leads to from others; nothing: that is not decided.
-  using Walk = std::function<std::optional<Frontier>(const Frontier& from)>;
+  // The states that the present step leads to from others; nothing: that is not decided. It sets `is_cut_off` if the
+  // hidden steps before it are too many to list.
+  using Walk = std::function<std::optional<Frontier>(const Frontier& from, bool& is_cut_off)>;
 
   explicit SensitivityProbe(const program::Program& program) : program_(program) {}
 

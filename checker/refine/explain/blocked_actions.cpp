@@ -10,7 +10,7 @@
 #include "checker/refine/explain/claimed_steps.h"
 #include "checker/refine/explain/differences.h"
 #include "checker/refine/explain/explainer.h"
-#include "checker/refine/explain/nearness.h"
+#include "checker/refine/explain/forced_steps.h"
 #include "checker/refine/order/footprint.h"
 #include "checker/value/value_order.h"
 #include "trace/value/doubt_kind.h"
@@ -68,6 +68,21 @@ std::size_t FalseGuardCount(const eval::NearestMiss& miss) {
       std::ranges::count(miss.conjuncts, eval::ConjunctValue::Truth::kFalse, &eval::ConjunctValue::truth));
 }
 
+// How near a step that no hidden step has taken comes to explaining the event. The least is the nearest.
+struct BlockedRank {
+  bool is_event_impossible = true;
+  std::uint64_t distance = UINT64_MAX;  // of the places from their wanted values
+  FalseGuardCounts false_guards = {};
+
+  // NOLINTNEXTLINE(modernize-use-nullptr): clang-tidy 14 takes the comparison with 0 for one with a pointer
+  friend auto operator<=>(const BlockedRank&, const BlockedRank&) = default;
+};
+
+struct RankedAction {
+  BlockedRank rank;
+  BlockedAction blocked;
+};
+
 class BlockedActionFinder {
  public:
   BlockedActionFinder(Stepper& stepper, const Frontier& frontier, const observe::Observation& event,
@@ -78,64 +93,89 @@ class BlockedActionFinder {
         event_(event),
         context_(context),
         places_(std::move(places)),
-        footprints_(program_, stepper.evaluator()) {
+        footprints_(program_, stepper.evaluator()),
+        event_footprint_(footprints_.OfEvent(event)),
+        forced_(stepper) {
     // The last states have the most hidden steps behind them.
     for (std::size_t i = frontier.size(); i-- > 0;) {
       if (i < kStatesMax / 2 || i + kStatesMax / 2 >= frontier.size()) states_.push_back(&frontier[i].state);
     }
   }
 
-  std::optional<BlockedAction> Find(const eval::ClaimedAction& hidden) {
+  std::optional<RankedAction> Find(const eval::ClaimedAction& hidden) {
     observe::ObservedStep step;
     step.action = hidden;
-    if (!MayWrite(step)) return std::nullopt;
+    const Footprint footprint = footprints_.Of(step);
+    const bool may_write_place = MayWritePlace(footprint);
+    if (!may_write_place && !MayEnableEvent(footprint)) return std::nullopt;
     std::vector<Instance> instances;
     const eval::State* without_step = nullptr;
     for (const eval::State* state : states_) {
-      if (!AddInstances(step, *state, instances) && without_step == nullptr) without_step = state;
+      if (!AddInstances(hidden, *state, instances) && without_step == nullptr) without_step = state;
     }
     if (!instances.empty()) return Nearest(hidden, instances);
     // Without its guard, an action such as q # <<>> /\ x' = Head(q) has no value.
-    return without_step != nullptr ? Blocked(MissOf(hidden, *without_step, nullptr), hidden) : std::nullopt;
+    if (without_step == nullptr || !may_write_place) return std::nullopt;
+    eval::NearestMiss miss;
+    bool is_enabled = false;
+    (void)ForEachClaimedStep(stepper_, *without_step, {.claim = &hidden, .nearest = &miss},
+                             [&](const eval::Successor&) { return !(is_enabled = true); });
+    return is_enabled ? std::nullopt : Blocked({}, std::move(miss), hidden);
   }
+
+  [[nodiscard]] bool has_met_limit() const { return forced_.has_met_limit(); }
 
  private:
   static constexpr std::size_t kStatesMax = 64;
+  static constexpr std::size_t kStepsMax = 10'000;  // of one action in one state
   static constexpr std::size_t kInstancesMax = 1'000;
   static constexpr std::size_t kComparedMax = 100;  // instances that are equally near
 
-  // A step that changes a place, and that no hidden step has taken.
+  // A step that no hidden step has taken, and that lets the event happen or changes a place.
   struct Instance {
-    std::pair<bool, std::uint64_t> rank;  // whether the event stays impossible; the distance
+    BlockedRank rank;
     const eval::State* before = nullptr;
     eval::State after;
+    ForcedSteps::Instance forced;
     eval::ActionInstance action;
   };
 
-  bool MayWrite(const observe::ObservedStep& step) {
-    const Footprint footprint = footprints_.Of(step);
-    return footprint.is_all || std::ranges::any_of(places_, [&](const ReadPlace& place) {
-             const std::vector<eval::Value>& steps = place.path.steps;
-             const Access read{place.path.slot, steps.empty() ? std::nullopt : std::optional(steps.front())};
-             return std::ranges::any_of(footprint.accesses,
-                                        [&](const Access& one) { return one.is_write && one.Overlaps(read); });
+  static bool Writes(const Footprint& footprint, const Access& read) {
+    return footprint.is_all || std::ranges::any_of(footprint.accesses, [&](const Access& one) {
+             return one.is_write && one.Overlaps(read);
            });
   }
 
+  [[nodiscard]] bool MayWritePlace(const Footprint& footprint) const {
+    return std::ranges::any_of(places_, [&](const ReadPlace& place) {
+      const std::vector<eval::Value>& steps = place.path.steps;
+      return Writes(footprint, {place.path.slot, steps.empty() ? std::nullopt : std::optional(steps.front())});
+    });
+  }
+
+  // A false formula about the next state does not show what its step has read, such as a message.
+  [[nodiscard]] bool MayEnableEvent(const Footprint& footprint) const {
+    return event_footprint_.is_all ||
+           std::ranges::any_of(event_footprint_.accesses, [&](const Access& used) { return Writes(footprint, used); });
+  }
+
   // False: the action has no step in this state, not even without its guards.
-  bool AddInstances(const observe::ObservedStep& step, const eval::State& before, std::vector<Instance>& instances) {
-    if (!unguarded_) unguarded_.emplace(stepper_);
-    bool has_step = false;
-    NearnessMeter meter(step, before);
-    unguarded_->ForEach(step, before, meter, [&](const eval::Successor& successor, const Nearness&) {
-      has_step = true;
+  bool AddInstances(const eval::ClaimedAction& hidden, const eval::State& before, std::vector<Instance>& instances) {
+    if (instances.size() == kInstancesMax) return true;
+    std::size_t step_count = 0;
+    const std::uint64_t distance_before = DistanceIn(before);
+    forced_.ForEach(hidden, before, [&](const ForcedSteps::Instance& forced, const eval::Successor& successor) {
       const eval::State& after = successor.state;
       const auto is_it = [&](const Candidate& one) { return eval::SameState(one.state, after); };
-      if (instances.size() == kInstancesMax || !ChangesPlace(before, after) || std::ranges::any_of(frontier_, is_it))
-        return;
-      instances.push_back({{!AllowsEvent(after), DistanceIn(after)}, &before, after, successor.action()});
+      if (std::ranges::none_of(frontier_, is_it)) {
+        const bool is_possible = AllowsEvent(after);
+        const BlockedRank rank{!is_possible, is_possible ? 0 : DistanceIn(after), forced.false_guards};
+        if (is_possible || (rank.distance <= distance_before && ChangesPlace(before, after)))
+          instances.push_back({rank, &before, after, forced, successor.action()});
+      }
+      return ++step_count < kStepsMax && instances.size() < kInstancesMax;
     });
-    return has_step;
+    return step_count > 0;
   }
 
   [[nodiscard]] bool ChangesPlace(const eval::State& before, const eval::State& after) const {
@@ -170,19 +210,26 @@ class BlockedActionFinder {
     return !reached.empty();
   }
 
-  std::optional<BlockedAction> Nearest(const eval::ClaimedAction& hidden, std::vector<Instance>& instances) {
+  // Nothing: the nearest instance is enabled, so its bound or the search has kept it from happening.
+  std::optional<RankedAction> Nearest(const eval::ClaimedAction& hidden, std::vector<Instance>& instances) {
     std::ranges::stable_sort(instances, {}, &Instance::rank);
-    std::optional<eval::NearestMiss> best;
+    eval::NearestMiss best;
     for (std::size_t i = 0; i < std::min(instances.size(), kComparedMax) && instances[i].rank == instances[0].rank;
          ++i) {
       const Instance& one = instances[i];
       const Stepper::Pinned pinned(one.after.begin(), one.after.end());
-      std::optional<eval::NearestMiss> miss = MissOf(ClaimOf(one.action, hidden), *one.before, &pinned);
-      if (!miss) return std::nullopt;
-      const std::size_t count = FalseGuardCount(*miss);
-      if (count > 0 && (!best || count < FalseGuardCount(*best))) best = std::move(miss);
+      eval::ClaimedAction claim = ClaimOf(one.action, hidden);
+      claim.hints = one.forced.claim.hints;
+      eval::NearestMiss miss;
+      bool is_enabled = false;
+      (void)forced_.GuardedEvaluator(one.forced)
+          .Successors(*one.before, {.claim = &claim, .pinned = &pinned, .nearest = &miss},
+                      [&](const eval::Successor&) { return !(is_enabled = true); });
+      if (is_enabled) return std::nullopt;
+      const std::size_t count = FalseGuardCount(miss);
+      if (count > 0 && (best.conjuncts.empty() || count < FalseGuardCount(best))) best = std::move(miss);
     }
-    return Blocked(std::move(best), hidden);
+    return Blocked(instances[0].rank, std::move(best), hidden);
   }
 
   eval::ClaimedAction ClaimOf(const eval::ActionInstance& action, const eval::ClaimedAction& hidden) {
@@ -199,27 +246,17 @@ class BlockedActionFinder {
     return claim;
   }
 
-  // Nothing: the action has such a step.
-  std::optional<eval::NearestMiss> MissOf(const eval::ClaimedAction& claim, const eval::State& state,
-                                          const Stepper::Pinned* next) {
-    eval::NearestMiss miss;
-    bool is_enabled = false;
-    (void)ForEachClaimedStep(stepper_, state, {.claim = &claim, .pinned = next, .nearest = &miss},
-                             [&](const eval::Successor&) { return !(is_enabled = true); });
-    return is_enabled ? std::nullopt : std::optional(std::move(miss));
-  }
-
-  [[nodiscard]] std::optional<BlockedAction> Blocked(std::optional<eval::NearestMiss> miss,
-                                                     const eval::ClaimedAction& hidden) const {
-    if (!miss || FalseGuardCount(*miss) == 0) return std::nullopt;
+  [[nodiscard]] std::optional<RankedAction> Blocked(const BlockedRank& rank, eval::NearestMiss miss,
+                                                    const eval::ClaimedAction& hidden) const {
+    if (FalseGuardCount(miss) == 0) return std::nullopt;
     const resolve::DefinitionId named =
-        miss->action.definition.is_valid() ? miss->action.definition : hidden.paths->definition;
-    std::erase_if(miss->conjuncts, [&](const eval::ConjunctValue& conjunct) {
+        miss.action.definition.is_valid() ? miss.action.definition : hidden.paths->definition;
+    std::erase_if(miss.conjuncts, [&](const eval::ConjunctValue& conjunct) {
       return program_.expr(conjunct.expr).level >= resolve::Level::kAction &&
              conjunct.truth != eval::ConjunctValue::Truth::kFalse;
     });
-    return BlockedAction{program_.spec->definition(named).name, std::move(miss->action.arguments),
-                         std::move(miss->conjuncts)};
+    return RankedAction{
+        rank, {program_.spec->definition(named).name, std::move(miss.action.arguments), std::move(miss.conjuncts)}};
   }
 
   Stepper& stepper_;
@@ -229,8 +266,9 @@ class BlockedActionFinder {
   const StepContext& context_;
   std::vector<ReadPlace> places_;
   FootprintFinder footprints_;
+  Footprint event_footprint_;
+  ForcedSteps forced_;
   std::vector<const eval::State*> states_;
-  std::optional<UnguardedSteps> unguarded_;  // it compiles a copy of the specification
   std::map<std::uint32_t, program::ClaimPaths> paths_;
 };
 
@@ -242,19 +280,24 @@ void AddBlockedActions(Stepper& stepper, const std::vector<eval::ClaimedAction>&
   Explanation& explanation = report.explanations.front();
   if (explanation.check != Check::kGuard && explanation.check != Check::kEffect) return;
   std::vector<ReadPlace> places = ReadPlacesOf(stepper.program(), explanation);
-  if (places.empty()) return;
   if (report.truths.empty()) report.truths = stepper.evaluator().TruthCounts();  // without what is evaluated here
   const eval::WorkLimit limit(stepper.budget().explain_work_max);
   BlockedActionFinder finder(stepper, frontier, event, context, std::move(places));
+  BlockedRank nearest;
   for (const eval::ClaimedAction& action : hidden) {
-    std::optional<BlockedAction> blocked = finder.Find(action);
+    std::optional<RankedAction> found = finder.Find(action);
     if (eval::WorkLimit::is_reached()) {
       return report.AddDoubt({trace::DoubtKind::kIncompleteReport,
                               WorkLimitWarning("the guards of hidden actions are not all shown", stepper.budget())});
     }
-    const auto is_same = [&](const BlockedAction& one) { return one.action == blocked->action; };
-    if (blocked && std::ranges::none_of(explanation.blocked, is_same))
-      explanation.blocked.push_back(std::move(*blocked));
+    if (!found || nearest < found->rank) continue;
+    if (found->rank < std::exchange(nearest, found->rank)) explanation.blocked.clear();
+    if (std::ranges::count(explanation.blocked, found->blocked.action, &BlockedAction::action) == 0)
+      explanation.blocked.push_back(std::move(found->blocked));
+  }
+  if (finder.has_met_limit()) {
+    report.AddDoubt({trace::DoubtKind::kIncompleteReport,
+                     "a hidden action has too many instances to try, so a nearer one may be missing from the report"});
   }
 }
 

@@ -1,10 +1,11 @@
-// Why the hidden actions that could have changed a false formula did not happen.
+// Why the hidden action that comes nearest to explaining a rejected event did not happen.
 //
 //   AddBlockedActions(stepper, hidden.claims(), frontier, event, context, report);
 //
-// It tries single steps from the given states, without their guards, and takes no closure. The nearest instance of an
-// action is one after which the event is possible, or else the one that comes nearest to the wanted value. An action is
-// left out if that instance is enabled. Limits: 64 states, 1,000 instances of an action, and Budget::explain_work_max.
+// It tries single steps from the given states, without their guards (forced_steps.h), and takes no closure. The nearest
+// step is one after which the event is possible, or else the one that comes nearest to the wanted value; of those, the
+// one with the fewest false guards. An action is left out if its nearest step is enabled, and equally near actions are
+// all named. Limits: 64 states, 1,000 steps of an action that may help, and Budget::explain_work_max.
 #pragma once
 
 #include <vector>

@@ -87,8 +87,8 @@ std::string DescribeBranching(Stepper& stepper, const std::vector<eval::State>& 
   for (const HiddenAction& action : stepper.budget().hidden.actions) hidden.push_back(action.name);
   if (!hidden.empty()) choices.push_back("the hidden steps (" + ListInWords(hidden, ", ") + ")");
   const std::string variables = DifferingVariables(stepper.program(), StatesOf(successors));
-  std::string text = "event " + EventNumber(where.index, where.id) + " leads from one state to " +
-                     std::to_string(successors.size()) + ", which differ in " + variables + "; log ";
+  std::string text = "event " + EventNumber(where) + " leads from one state to " + std::to_string(successors.size()) +
+                     ", which differ in " + variables + "; log ";
   if (!choices.empty()) text += ListInWords(choices, " and ") + ", or ";
   return text + "the new value of " + variables;
 }
@@ -102,7 +102,7 @@ std::string DescribeOrders(const std::vector<OrderItem>& items) {
   const auto is_unknown = [](const OrderItem& item) { return item.is_effect && item.is_optional; };
   const auto first_of = [&](const auto& is_it) {
     const EventReference& where = std::ranges::find_if(items, is_it)->where;
-    return "event " + EventNumber(where.index, where.id);
+    return "event " + EventNumber(where);
   };
   std::vector<std::string> causes;
   if (const auto count = std::ranges::count_if(items, is_unknown); count > 1) {

@@ -8,6 +8,8 @@
 // Memory: RecentEvents::kCount frontiers, and what Writers holds.
 #pragma once
 
+#include <utility>
+
 #include "checker/observe/observation.h"
 #include "checker/refine/explain/repairs.h"
 #include "checker/refine/explain/writers.h"
@@ -28,6 +30,8 @@ class History {
   }
   // Keeps the frontier before the present event, and leaves in its place the oldest one, for its memory.
   void KeepFrontier(Frontier& frontier) { frontier.swap(recent_.present().frontier); }
+  // Returns what KeepFrontier got last. Requires: the event is not alone, so no repair needs it.
+  [[nodiscard]] Frontier TakeKeptFrontier() { return std::exchange(recent_.present().frontier, {}); }
   // Keeps the event's step, and leaves an earlier one in its place.
   void EndEvent(observe::Observation& observation, const EventReference& where);
   void NoteHiddenRule(const observe::Observation& observation) { recent_.present().hidden = observation.hidden; }

@@ -34,19 +34,6 @@ std::uint64_t WeightOf(const Comparison& in_step, const Comparison& still) {
   return event_changes && step_changes ? 1 : 2;
 }
 
-// The specification with conjuncts of actions left out that are about the state before alone: its guards.
-std::shared_ptr<const program::Program> WithoutGuards(const program::Program& program) {
-  auto spec = std::make_shared<resolve::ResolvedSpec>(*program.spec);
-  for (resolve::Expr& e : spec->exprs) {
-    if (e.kind != resolve::ExprKind::kAnd || e.level != resolve::Level::kAction) continue;
-    std::erase_if(e.operands,
-                  [&](resolve::ExprId operand) { return program.expr(operand).level < resolve::Level::kAction; });
-  }
-  auto open = std::make_shared<program::Program>(program);
-  open->spec = std::move(spec);
-  return open;
-}
-
 }  // namespace
 
 NearnessMeter::NearnessMeter(const observe::ObservedStep& step, const eval::State& before)
@@ -79,6 +66,18 @@ Nearness NearnessMeter::Of(const eval::State& after) {
   inspector_->SetStates(terms_->states().Make(before_, terms_->frame()), terms_->states().Make(after, terms_->frame()));
   for (const resolve::ExprId formula : terms_->plan().formulas) inspector_->ForEachComparison(formula, add);
   return nearness;
+}
+
+std::shared_ptr<const program::Program> WithoutGuards(const program::Program& program) {
+  auto spec = std::make_shared<resolve::ResolvedSpec>(*program.spec);
+  for (resolve::Expr& e : spec->exprs) {
+    if (e.kind != resolve::ExprKind::kAnd || e.level != resolve::Level::kAction) continue;
+    std::erase_if(e.operands,
+                  [&](resolve::ExprId operand) { return program.expr(operand).level < resolve::Level::kAction; });
+  }
+  auto open = std::make_shared<program::Program>(program);
+  open->spec = std::move(spec);
+  return open;
 }
 
 UnguardedSteps::UnguardedSteps(Stepper& stepper)

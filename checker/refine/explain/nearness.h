@@ -42,6 +42,9 @@ class NearnessMeter {
   std::unique_ptr<observe::FormulaInspector> inspector_;  // null: there are no formulas
 };
 
+// The specification without the conjuncts of actions that are about the state before alone.
+[[nodiscard]] std::shared_ptr<const program::Program> WithoutGuards(const program::Program& program);
+
 // The steps that the specification would take if its actions had no guards.
 class UnguardedSteps {
  public:

@@ -40,6 +40,10 @@ const char* NameOf(RepairKind kind) {
 
 namespace {
 
+std::string NumberOf(const MetEvent& event) {
+  return event.lane_number.empty() ? EventNumber(event.index, event.id) : event.lane_number;
+}
+
 constexpr std::size_t kRepairStatesMax = 100;  // in front of one event: enough to tell how far a repair goes
 
 // Where any unused string will do, the solver invents one such as "?22", which would mean nothing to the user.
@@ -308,7 +312,7 @@ std::vector<Repair> Repairs::InOrder() {
 // --- the changes
 
 std::string Repairs::NameOfEvent(std::size_t at) const {
-  return at == refused_ ? "it" : "event " + EventNumber(line_[at]->index, line_[at]->id);
+  return at == refused_ ? "it" : "event " + NumberOf(*line_[at]);
 }
 
 std::vector<Repair> Repairs::Find() {
@@ -492,7 +496,7 @@ void Repairs::TrySwap(std::size_t at) {
   const MetEvent& first = *line_[at - 1];
   const MetEvent& second = *line_[at];
   const std::string events =
-      "events " + EventNumber(first.index, first.id) + " and " + EventNumber(second.index, second.id);
+      "events " + NumberOf(first) + " and " + NumberOf(second);
   const std::uint64_t gaps_before = steps_.gap_count();
   Frontier between = Behind(steps_.WithHidden(BeforeHidden(at - 1), second), second);
   Frontier behind = Behind(steps_.WithHidden(std::move(between), first), first);

@@ -35,6 +35,7 @@ struct MetEvent {
   Frontier frontier;  // in front of it, hidden steps taken; empty for those behind the refused one
   trace::EventId id = {};
   std::shared_ptr<const observe::ObservedStep> hidden = {};  // the mapping's HiddenStep before it
+  std::string lane_number = {};  // not empty: its EventNumber, which the id alone does not give
 };
 
 // The last events that were explained. Memory: as many frontiers.

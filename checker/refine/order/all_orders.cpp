@@ -12,6 +12,7 @@
 
 #include "checker/base/assert.h"
 #include "checker/refine/abstract/abstract_refuter.h"
+#include "checker/refine/backtrack/adaptive_search.h"
 #include "checker/refine/event_number.h"
 #include "checker/refine/order/liveness/last_states.h"
 #include "checker/refine/order/order_check.h"
@@ -57,10 +58,11 @@ bool IsRejection(const CheckResult& result) {
   return result.verdict == Verdict::kViolates && !result.explanations.empty();
 }
 
+bool IsStop(const CheckResult& result) { return result.verdict == Verdict::kInconclusive && result.limit; }
+
 bool HasTooManyStates(const CheckResult& result) {
   const std::optional<LimitReached>& limit = result.limit;
-  return limit &&
-         (limit->is(LimitKind::kMaxFrontier) || limit->is(LimitKind::kMaxCuts) || limit->name == "max-backtrack");
+  return limit && (limit->is(LimitKind::kMaxFrontier) || limit->is(LimitKind::kMaxCuts) || IsBacktrackLimit(*limit));
 }
 
 class AllOrders {
@@ -81,6 +83,7 @@ class AllOrders {
 
   std::optional<OrderOutcome> Run(std::optional<OrderOutcome> canonical) {
     if (canonical) first_rejected_ = IndexOf(canonical->result);
+    if (canonical && HasTooManyStates(canonical->result)) NoteStop(*canonical);
     has_overflowed_ = canonical && !IsRejection(canonical->result)
                           ? setup_.budget.hidden.has_unbounded() || HasTooManyStates(canonical->result)
                           : !canonical && setup_.budget.hidden.has_unbounded();
@@ -97,6 +100,7 @@ class AllOrders {
     }
     if (has_failed_) return std::nullopt;
     OrderOutcome outcome = final_ ? std::move(*final_) : Conclude();
+    MoveToFurthestStop(outcome);
     outcome.schedule = std::move(schedule_);
     if (outcome.result.orders) outcome.result.orders->first_rejected = first_rejected_;
     return outcome;
@@ -115,7 +119,7 @@ class AllOrders {
         Pass{PassKind::kFindHiddenSteps, &AllOrders::MayFindHiddenSteps, &AllOrders::FindHiddenSteps},
         Pass{PassKind::kRefuteByAbstraction, &AllOrders::MayRefuteByAbstraction, &AllOrders::RefuteByAbstraction},
         Pass{PassKind::kRefuteCanonical, &AllOrders::MayRefuteCanonical, &AllOrders::RefuteCanonical},
-        Pass{PassKind::kFindOrder, nullptr, &AllOrders::FindOrder},
+        Pass{PassKind::kFindOrder, &AllOrders::MayFindOrder, &AllOrders::FindOrder},
         Pass{PassKind::kRefuteByLastStates, &AllOrders::MayRefuteByLastStates, &AllOrders::RefuteByLastStates},
         Pass{PassKind::kFindLiveOrder, &AllOrders::is_liveness_open, &AllOrders::FindLiveOrder},
         Pass{PassKind::kRefuteWithAllGuards, &AllOrders::MayRefuteWithAllGuards, &AllOrders::RefuteWithAllGuards},
@@ -125,7 +129,7 @@ class AllOrders {
         Pass{PassKind::kRefuteByAbstraction, &AllOrders::MayRefuteByAbstraction, &AllOrders::RefuteByAbstraction},
     };
     for (const Pass& pass : kPasses) {
-      if (pass.applies != nullptr && !(this->*pass.applies)()) continue;
+      if (!(this->*pass.applies)()) continue;
       schedule_.passes.push_back({pass.kind, (this->*pass.run)()});
       if (has_failed_ || is_interrupted_ || IsDecided()) return false;
     }
@@ -163,6 +167,8 @@ class AllOrders {
     return finding;
   }
 
+  [[nodiscard]] bool MayFindOrder() const { return !last_ || !is_overdue(); }
+
   Finding FindOrder() {
     const Finding finding = FindOrderWith({.window = window_, .stall_max = stall_max_});
     has_overflowed_ = has_overflowed_ || (last_ && HasTooManyStates(last_->result));
@@ -184,10 +190,12 @@ class AllOrders {
     is_interrupted_ = end == ReadEnd::kInterrupted;
     if (has_failed_) return Finding::kUndecided;
     OrderOutcome outcome{check->Finish(), check->States()};
+    outcome.is_directed = options.is_directed;
     outcome.add_repairs = [setup = shared_setup_, check](CheckResult& result) { check->AddRepairs(result); };
     if (refutation_ && (outcome.result.verdict == Verdict::kConforms || check->is_liveness_open()))
       VerdictBuilder::Contradict(outcome.result, "the search over orders found one after all had been refuted");
     if (outcome.result.orders) outcome.result.orders->is_of_first_search = !last_;
+    NoteStop(outcome);
     // A walk that overflows shows less than the directed search did, and a refuter may still decide.
     if (!check->unproved() && directed_ && outcome.result.verdict == Verdict::kInconclusive) return Finding::kUndecided;
     if (!check->unproved()) return Decide(std::move(outcome));
@@ -196,14 +204,15 @@ class AllOrders {
     is_whole_ = !check->has_moved();
     CheckResult unproved = *check->unproved();
     if (unproved.orders) unproved.orders->is_of_first_search = !last_;
-    if (setup_.budget.orders.is_first_search_enough) return Decide({std::move(unproved), std::move(outcome.states)});
+    if (setup_.budget.orders.is_first_search_enough)
+      return Decide({std::move(unproved), std::move(outcome.states), nullptr, {}, outcome.is_directed});
     if (check->is_liveness_open() && !refutation_) {
       furthest_.reset();
       liveness_violation_ = {unproved, outcome.states, outcome.add_repairs};
       is_closed_ = check->is_closed();
     }
     if (IsRejection(unproved) && (!furthest_ || IsFurther(unproved)))
-      furthest_ = {unproved, outcome.states, outcome.add_repairs};
+      furthest_ = {unproved, outcome.states, outcome.add_repairs, {}, outcome.is_directed};
     last_ = std::move(outcome);
     return Finding::kUndecided;
   }
@@ -463,6 +472,30 @@ class AllOrders {
 
   // --- the result, if no pass has a final one
 
+  [[nodiscard]] std::string DescribeLaterRefutation() const {
+    if (!refutation_->event)
+      return "another order may get past this event, but all end in a state that breaks " + suspect().name;
+    const EventReference& event = *refutation_->event;
+    if (abstraction_ != Finding::kRefuted)
+      return "another order may get past this event, but none gets past event " + EventNumber(event);
+    const std::string place = event.line == 0 ? "" : " (" + event.file + ":" + std::to_string(event.line) + ")";
+    return "other hidden steps may get past this event, but none get past event " + std::to_string(event.index) +
+           place + " in any order";
+  }
+
+  // A pass that the time has cut short may know less than an earlier one.
+  void NoteStop(const OrderOutcome& outcome) {
+    if (IsStop(outcome.result) && (!stopped_ || IndexOf(outcome.result) > IndexOf(stopped_->result)))
+      stopped_ = outcome;
+  }
+
+  void MoveToFurthestStop(OrderOutcome& outcome) {
+    if (!is_overdue() || !stopped_ || !IsStop(outcome.result) || IndexOf(outcome.result) >= IndexOf(stopped_->result))
+      return;
+    outcome = std::move(*stopped_);
+    VerdictBuilder::HitLimit(outcome.result, setup_.budget.time_limit->Describe(), outcome.result.failed_at);
+  }
+
   OrderOutcome Conclude() {
     KELPIE_ASSERT(last_ || refutation_, "the trace was searched or refuted");
     if (is_overdue() && last_ && last_->result.limit) {
@@ -475,21 +508,9 @@ class AllOrders {
     result.orders->cuts += refuter_work_;
     if (refutation_) {
       if (result.orders->is_canonical) std::tie(result.event_count, result.ignored_count) = read_counts_;
-      if (abstraction_ == Finding::kRefuted && !IsFurthestRefuted()) {
-        const EventReference& event = *refutation_->event;
-        const std::string place = event.line == 0 ? "" : " (" + event.file + ":" + std::to_string(event.line) + ")";
-        result.AddDoubt({trace::DoubtKind::kIncompleteReport,
-                         "other hidden steps may get past this event, but none get past event " +
-                             std::to_string(event.index) + place + " in any order"});
-      } else if (!IsFurthestRefuted()) {
-        const EventReference& event = *refutation_->event;
-        result.AddDoubt(
-            {trace::DoubtKind::kIncompleteReport,
-             "another order may get past this event, but none gets past event " + EventNumber(event.index, event.id)});
-      } else if (!refutation_->event) {
-        result.AddDoubt({trace::DoubtKind::kIncompleteReport,
-                         "another order may get past this event, but all end in a state that breaks " +
-                             result.explanations.front().name});
+      if (!IsFurthestRefuted() || !refutation_->event) {
+        result.AddDoubt(trace::Doubt(trace::DoubtKind::kIncompleteReport, DescribeLaterRefutation())
+                            .WithKey(std::string(kFirstSuspectKey)));
       }
       return std::move(*furthest_);
     }
@@ -520,6 +541,7 @@ class AllOrders {
   std::optional<OrderOutcome> last_;                // of the last search for an order
   bool is_whole_ = false;                           // that search had the whole trace in its window
   std::optional<OrderOutcome> furthest_;            // a violation that is not proved by itself
+  std::optional<OrderOutcome> stopped_;             // the inconclusive result that got furthest
   std::optional<OrderOutcome> liveness_violation_;  // an order of all events that violates a liveness property
   bool is_closed_ = false;                          // with `liveness_violation_`: the run has ended
 

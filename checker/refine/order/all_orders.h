@@ -18,12 +18,16 @@
 
 namespace kelpie::refine {
 
+// The key of the doubt about a violation whose proof is of a later event than the reported one.
+inline constexpr std::string_view kFirstSuspectKey = "first-suspect";
+
 struct OrderOutcome {
   CheckResult result;
   std::vector<eval::State> states = {};  // as Checker::States has them
   // Searches the repairs of a violation, which may take long. Null: the result is that of the canonical order.
   std::function<void(CheckResult&)> add_repairs = nullptr;
   Schedule schedule = {};
+  bool is_directed = false;  // a directed search has chosen the hidden steps, so `states` lacks others
 };
 
 // How a reading of the trace has ended.

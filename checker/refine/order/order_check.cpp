@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "checker/eval/work_limit.h"
 #include "checker/refine/explain/branching.h"
 #include "trace/value/doubt_kind.h"
 
@@ -47,7 +48,8 @@ bool OrderCheck::Feed(const trace::Event& event, const EventReference& where, co
                       const std::string& group) {
   if (verdict_.is_final()) return false;
   if (TimeLimit::IsReached(budget_.time_limit)) {
-    verdict_.HitLimit(*(doubt_ = budget_.time_limit->Describe()), where);
+    const ItemId open = FirstOpenStep({});
+    verdict_.HitLimit(*(doubt_ = budget_.time_limit->Describe()), open != kNoItem ? items_.all()[open].where : where);
     return false;
   }
   if (items_.all().size() - left_count_ >= options_.window && !Slide()) return false;
@@ -142,6 +144,7 @@ bool OrderCheck::Slide() {
   if (search_.is_sampled()) walk_.FollowStates();
   walk_.Follow(answer.order, answer.kind == OrderAnswer::Kind::kFound ? budget.goal : kNoItem);
   if (verdict_.is_final() || walk_.FirstOpen() < budget.goal || answer.kind != OrderAnswer::Kind::kFound) Blame(answer);
+  NoteOverdue(answer);
   if (verdict_.is_final()) return false;
   if (items_.has_groups()) return stop();  // later events may join them
   DropWalked(budget.goal);
@@ -206,9 +209,10 @@ bool OrderCheck::IsRefuted(const std::set<std::string>& nodes, std::uint64_t ind
 std::optional<LimitReached> OrderCheck::LimitOf(const OrderAnswer& answer) {
   if (is_start_sampled_) return LimitReached{"start", 0, "an event that shows the first state"};
   if (options_.is_directed && !is_refuted_) {
-    const std::string cause = "no hidden steps were found that explain this event, but not all were tried; " +
+    std::string cause = "no hidden steps were found that explain this event, but not all were tried; " +
                               (answer.obstacle.empty() ? "a HiddenStep in the mapping can narrow them"
-                                                       : "the next one towards it would break " + answer.obstacle);
+                                                       : "a hidden step that brings it nearer was left out, because that step violates " + answer.obstacle);
+    if (budget_.orders.is_still_written) cause += "; only a check without --follow tries to prove a violation";
     if (answer.is_at_limit) return LimitReached{"max-cuts", budget_.orders.cuts_max, "--max-cuts", cause};
     return LimitReached{"hidden", 0, "log one of the hidden actions, or limit them by HiddenStep", cause};
   }
@@ -238,6 +242,26 @@ void OrderCheck::Blame(const OrderAnswer& answer) {
   doubt_.reset();
 }
 
+ItemId OrderCheck::FirstOpenStep(const std::vector<PlacedItem>& order) const {
+  const std::vector<OrderItem>& items = items_.all();
+  std::vector<bool> is_placed(items.size());
+  for (const PlacedItem& placed : order) is_placed[placed.item] = true;
+  for (ItemId id = 0; id < items.size(); ++id) {
+    if (!is_placed[id] && !items[id].is_optional && items[id].observation.is_seen) return id;
+  }
+  return kNoItem;
+}
+
+// The time may end during the walk, which then gets less far than the search did.
+void OrderCheck::NoteOverdue(const OrderAnswer& answer) {
+  if (!eval::WorkLimit::is_stopped() || !TimeLimit::IsReached(budget_.time_limit) || !verdict_.is_final()) return;
+  const ItemId open = FirstOpenStep(answer.order);
+  if (open == kNoItem) return;
+  verdict_.report().explanations.clear();
+  verdict_.HitLimit(*(doubt_ = budget_.time_limit->Describe()), items_.all()[open].where);
+  walk_.CountAsReached(answer.order);
+}
+
 void OrderCheck::Decide() {
   EventReference where = reader_.where();
   if (!is_refuted_) {
@@ -257,6 +281,7 @@ void OrderCheck::Decide() {
   walk_.Follow(answer.order, kNoItem);
   if (answer.kind != OrderAnswer::Kind::kFound) {
     Blame(answer);
+    NoteOverdue(answer);
   } else if (verdict_.kind() == Verdict::kViolates) {
     verdict_.Contradict("the search over orders found one that the walk refuses at event " +
                         std::to_string(verdict_.report().failed_at->index));

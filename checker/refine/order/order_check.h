@@ -73,6 +73,9 @@ class OrderCheck : public OrderPass {
   void DropWalked(ItemId goal);
   [[nodiscard]] bool Look();
   // Searches and walks all that is held.
+  // The first required step that the order lacks, or kNoItem.
+  [[nodiscard]] ItemId FirstOpenStep(const std::vector<PlacedItem>& order) const;
+  void NoteOverdue(const OrderAnswer& answer);
   void Decide();
   // No order was found. Walks on until an item is rejected.
   void Blame(const OrderAnswer& answer);

@@ -6,6 +6,7 @@
 #include "checker/base/assert.h"
 #include "checker/refine/event_stepper.h"
 #include "checker/refine/explain/waiting.h"
+#include "checker/refine/time_limit.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::refine {
@@ -58,6 +59,13 @@ void OrderWalk::Take(ItemId id) {
   }
   WalkItem(placed);
   WalkReadyPlaces();
+}
+
+void OrderWalk::CountAsReached(const std::vector<PlacedItem>& order) {
+  for (const PlacedItem& placed : order) {
+    const OrderItem& item = items_.all()[placed.item];
+    reached_count_ += !is_done_[placed.item] && item.observation.is_seen && !item.is_lost ? 1 : 0;
+  }
 }
 
 ItemId OrderWalk::FindAwaited(ItemId id) {
@@ -209,7 +217,8 @@ void OrderWalk::Finish(std::uint64_t cuts) {
   result.hidden.insert(result.hidden.end(), lost_.begin(), lost_.end());
   result.orders = OrderReport{.cuts = cuts, .order = std::move(order_)};
   result.orders->waiting_event = waiting_event_;
-  if (!result.explanations.empty() && !has_effects_) result.orders->reached_count = reached_count_;
+  const bool is_overdue = result.limit && TimeLimit::IsReached(stepper_.budget().time_limit);
+  if ((is_overdue || !result.explanations.empty()) && !has_effects_) result.orders->reached_count = reached_count_;
 }
 
 void OrderWalk::AddRepairs(CheckResult& result) {

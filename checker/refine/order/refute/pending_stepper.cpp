@@ -31,6 +31,9 @@ std::shared_ptr<const program::Program> WithSuspectAlone(const OrderSetup& setup
   return program;
 }
 
+// No closure reaches this bound. Without any bound, one closure that overflows would end those of all other parts.
+constexpr std::uint32_t kUnreachedBound = 1'000'000'000;
+
 OrderSetup Relaxed(const OrderSetup& setup, const Relaxation& relaxation) {
   OrderSetup relaxed = setup;
   relaxed.program = WithSuspectAlone(setup, relaxation.focus ? nullptr : relaxation.suspect);
@@ -41,7 +44,7 @@ OrderSetup Relaxed(const OrderSetup& setup, const Relaxation& relaxation) {
   relaxed.budget.holds_unknown = false;
   relaxed.options.counts_truths = false;
   for (HiddenAction& action : relaxed.budget.hidden.actions) {
-    if (relaxation.splits_hidden) action.times_max = std::max(action.times_max, HiddenAction::kAny - 1);
+    if (relaxation.splits_hidden) action.times_max = std::max(action.times_max, kUnreachedBound);
   }
   return relaxed;
 }
