@@ -437,9 +437,11 @@ void WriteCoverage(const CheckCase& c, bool with_time, std::string& out) {
   const std::uint64_t reached = ReachedCount(r);
   out += "  checked " + Counted(reached, "event") +
          (reached < r.event_count ? " of " + std::to_string(r.event_count) + " read" : "") + " (" + std::to_string(r.ignored_count) + " ignored)" +
-         (with_time ? " in " + Seconds(c.seconds) : "") + "; " + std::to_string(taken) + " of " +
-         std::to_string(r.coverage.size()) + " actions seen";
-  if (!r.vacuity.never_taken.empty()) {
+         (with_time ? " in " + Seconds(c.seconds) : "");
+  // Only the walk along an order counts actions, and it may have had no time.
+  const bool is_counted = !r.orders || !r.limit || r.limit->name != "seconds" || !r.explanations.empty();
+  if (is_counted) out += "; " + std::to_string(taken) + " of " + std::to_string(r.coverage.size()) + " actions seen";
+  if (is_counted && !r.vacuity.never_taken.empty()) {
     out += " (never: ";
     for (std::size_t i = 0; i < r.vacuity.never_taken.size(); ++i)
       out += (i > 0 ? ", " : "") + r.vacuity.never_taken[i];

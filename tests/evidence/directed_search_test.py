@@ -192,6 +192,7 @@ Next == \E t \in Nat : Wait(t)
         text = self.check(2, "a.log", "--map", "M.tla", "--seconds", "5", "--max-cuts", "1000000000")
         self.assertIn("the limit seconds (5) was reached at event 9", text)
         self.assertRegex(text, "checked [78] events")
+        self.assertNotIn("never:", text)
 
     def test_at_says_that_it_lacks_states(self):
         self.write(MIRROR, module("Mirror", MIRROR_RULES + ANY), {"a.log": CATCH_UP})
