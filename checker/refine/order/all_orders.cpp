@@ -518,7 +518,7 @@ class AllOrders {
     if (directed_ && directed_->limit && HasTooManyStates(last_->result) && IndexOf(*directed_) >= IndexOf(result) &&
         !is_overdue())
       last_->result.limit = directed_->limit;
-    result.orders->cuts = last_->result.orders->cuts;
+    result.orders->cuts = std::max(last_->result.orders->cuts, directed_ ? directed_->orders->cuts : 0);
     VerdictBuilder::HitLimit(result, *last_->result.limit, result.failed_at);
     return std::move(*furthest_);
   }
