@@ -78,12 +78,7 @@ void ExpandConditional(const Term& term, ExpandedAction& action) {
 
 void ExpandExists(const Term& term, ExpandedAction& action) {
   action.kind = ActionKind::kExists;
-  std::size_t part = 1;
-  for (const resolve::Bound& bound : term.expr->bounds) {
-    const Term* const set = bound.set.is_valid() ? &term[part++] : nullptr;
-    for (std::size_t i = 0; i < bound.locals.size(); ++i)
-      action.arguments.push_back({term.names[action.arguments.size()], set, bound.is_tuple});
-  }
+  action.arguments = ArgumentsOfBinder(term);
   Adopt(ExpandAction(term[0], term.expr->operands[0]), action);
 }
 
@@ -96,6 +91,17 @@ void ExpandSquare(const Term& term, ExpandedAction& action) {
 }
 
 }  // namespace
+
+std::vector<ExpandedAction::Argument> ArgumentsOfBinder(const Term& binder) {
+  std::vector<ExpandedAction::Argument> arguments;
+  std::size_t part = 1;
+  for (const resolve::Bound& bound : binder.expr->bounds) {
+    const Term* const set = bound.set.is_valid() ? &binder[part++] : nullptr;
+    for (std::size_t i = 0; i < bound.locals.size(); ++i)
+      arguments.push_back({binder.names[arguments.size()], set, bound.is_tuple});
+  }
+  return arguments;
+}
 
 ExpandedAction ExpandAction(const Term& term, ExprId written) {
   ExpandedAction action{ActionKind::kOther, &term, written};

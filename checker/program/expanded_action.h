@@ -48,6 +48,9 @@ struct ExpandedAction {
 // The expander of the term outlives the result.
 [[nodiscard]] ExpandedAction ExpandAction(const Term& term, ExprId written = {});
 
+// The names that a quantifier or another binder introduces, with their sets.
+[[nodiscard]] std::vector<ExpandedAction::Argument> ArgumentsOfBinder(const Term& binder);
+
 // Visits the nodes that lie on every branch, parents first.
 template <typename Visit>
 void ForEachCommonNode(const ExpandedAction& action, const Visit& visit) {

@@ -70,6 +70,16 @@ std::string DrawAction(Rng& rng) {
                              "x' \\in 0..x", "\\E d \\in 0..1 : x + d < 4 /\\ x' = x + d", "[x' = 2]_x"});
 }
 
+// Seeds from here on draw an invariant too.
+constexpr std::uint64_t kFirstSeedWithInvariant = 1'000'000'000;
+constexpr std::uint64_t kCasesOfSpec = 10;
+
+std::string DrawInvariant(Rng& rng) {
+  return Choose(rng,
+                {"t.a <= t.b + 1", "x < 3", "\\A k \\in Key : r[k] = \"L\" => t[k] > 1", "r.a = r.b => r.a # \"C\"",
+                 "t.a + t.b < 5 \\/ x = 0", "\\A e \\in s : e.n <= t[e.to] + 1", "~\\E k \\in Key : t[k] = 0"});
+}
+
 SpecText TermSpec(std::uint64_t seed) {
   Rng rng(seed);
   std::string text = R"(---- MODULE Terms ----
@@ -84,8 +94,10 @@ Init == t = [k \in Key |-> 1] /\ r = [k \in Key |-> "F"] /\ s = {[to |-> "a", n 
   text += "\nNext ==\n  \\/ \\E m \\in " + Choose(rng, {"s", "{[to |-> e.to, n |-> (e.n + x) % 4] : e \\in s}"}) +
           " : A1(m)";
   text += "\n  \\/ \\E k \\in Key, v \\in 0..3 : A2(k, v) \\/ A3(k, v)\n  \\/ \\E k \\in Key : A4(k, " +
-          Choose(rng, {"t[k]", "x % 4", "2"}) + ")\nSpec == Init /\\ [][Next]_<<t, r, s, x>>\n====\n";
-  return {"Terms", text, "SPECIFICATION Spec\nCHECK_DEADLOCK FALSE\n"};
+          Choose(rng, {"t[k]", "x % 4", "2"}) + ")\nSpec == Init /\\ [][Next]_<<t, r, s, x>>\n";
+  const bool has_invariant = seed >= kFirstSeedWithInvariant / kCasesOfSpec;
+  return {"Terms", text + "Inv == " + DrawInvariant(rng) + "\n====\n",
+          std::string("SPECIFICATION Spec\nCHECK_DEADLOCK FALSE\n") + (has_invariant ? "INVARIANT Inv\n" : "")};
 }
 
 // Some values of a state. If `is_wrong`, the numbers are drawn.
@@ -104,7 +116,6 @@ Json DrawFacts(const WrittenState& state, bool is_wrong, Rng& rng) {
 
 // A behavior without most steps of its hidden actions, node after node, and perhaps with one wrong event.
 OrderCase TermCase(std::uint64_t seed) {
-  constexpr std::uint64_t kCasesOfSpec = 10;
   static std::pair<std::uint64_t, LawSpec> loaded = {UINT64_MAX, {}};
   if (loaded.first != seed / kCasesOfSpec) loaded = {seed / kCasesOfSpec, LoadLawSpec(TermSpec(seed / kCasesOfSpec))};
   OrderCase one{.spec = loaded.second, .events = {}, .hidden = {}};
@@ -131,6 +142,8 @@ OrderCase TermCase(std::uint64_t seed) {
   std::ranges::stable_sort(one.events, {}, &OrderEvent::node);
   return one;
 }
+
+OrderCase InvariantCase(std::uint64_t seed) { return TermCase(kFirstSeedWithInvariant + seed); }
 
 // The cases of the order laws, which have operations, losses, groups and properties.
 OrderCase KeyedCase(std::uint64_t seed) {
@@ -173,6 +186,15 @@ TEST(AbstractionLaws, WhatIsRefutedHasNoOrderOfTerms) {
   EXPECT_GT(tally.accepted, 250);
   EXPECT_GT(tally.refuted, 150);
   EXPECT_GT(tally.refuted, tally.rejected * 9 / 10);
+}
+
+TEST(AbstractionLaws, WhatIsRefutedHasNoOrderThatKeepsTheInvariant) {
+  test::Seeds seeds(1, 400);
+  const Tally tally = CompareWithOracle(InvariantCase, seeds);
+  if (!seeds.are_fixed()) return;
+  EXPECT_GT(tally.accepted, 100);
+  EXPECT_GT(tally.refuted, 100);
+  EXPECT_GT(tally.refuted, tally.rejected * 8 / 10);
 }
 
 TEST(AbstractionLaws, WhatIsRefutedHasNoOrderOfKeys) {

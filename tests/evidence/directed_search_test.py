@@ -56,6 +56,48 @@ BALLOT_RULES = r"""Mapping ==
 Hidden == [Vote |-> Nat, Count |-> Nat]
 """
 
+# Nothing forces a voter to answer, so each round leaves calls behind. An old call is refused in the present round.
+POLL = {
+    "Poll.tla": r"""---- MODULE Poll ----
+EXTENDS Naturals
+Node == {"a", "b", "c"}
+VARIABLES round, choice, mail
+Init == round = [n \in Node |-> 0] /\ choice = [n \in Node |-> "none"] /\ mail = {}
+Letter(kind, from, to, r) == [kind |-> kind, from |-> from, to |-> to, round |-> r]
+Call(n) == /\ round' = [round EXCEPT ![n] = @ + 1] /\ choice' = [choice EXCEPT ![n] = n]
+           /\ mail' = mail \cup {Letter("call", n, other, round[n] + 1) : other \in Node \ {n}}
+Learn == \E m \in mail : /\ m.round > round[m.to] /\ round' = [round EXCEPT ![m.to] = m.round]
+                         /\ choice' = [choice EXCEPT ![m.to] = "none"] /\ UNCHANGED mail
+Answer == \E m \in mail :
+  LET agrees == m.round = round[m.to] /\ choice[m.to] = "none" IN
+  /\ m.kind = "call" /\ m.round <= round[m.to] /\ UNCHANGED round
+  /\ choice' = IF agrees THEN [choice EXCEPT ![m.to] = m.from] ELSE choice
+  /\ mail' = (mail \ {m}) \cup {Letter(IF agrees THEN "yes" ELSE "no", m.to, m.from, round[m.to])}
+Count == \E m \in mail : /\ m.kind = "yes" /\ m.round = round[m.to] /\ UNCHANGED <<round, choice>>
+                         /\ mail' = (mail \ {m}) \cup {[m EXCEPT !.kind = "counted"]}
+Win(n, voter) == Letter("counted", voter, n, round[n]) \in mail /\ choice' = [choice EXCEPT ![n] = "won"]
+                 /\ UNCHANGED <<round, mail>>
+Next == Learn \/ Answer \/ Count \/ \E n \in Node : Call(n) \/ \E voter \in Node : Win(n, voter)
+====
+""",
+    "Poll.cfg": MODEL,
+}
+POLL_RULES = r"""Mapping == \/ event.op = "call" /\ Call(event.by) /\ round'[event.by] = event.round
+           \/ event.op = "win" /\ Win(event.by, event.voter)
+Hidden == [Learn |-> Nat, Answer |-> Nat, Count |-> Nat]
+"""
+
+
+def draw_poll_run(rng, winner_count):
+    lines, rounds = [], 0
+    for _ in range(winner_count):
+        winner, voter = rng.sample("abc", 2)
+        for _ in range(rng.randint(1, 2)):
+            rounds += 1
+            lines.append(f"op=call by={winner} round={rounds}\n")
+        lines.append(f"op=win by={winner} voter={voter}\n")
+    return "".join(lines)
+
 
 def module(extends, body, log_fields="<<>>"):
     return mapping(body, log_fields, extends)
@@ -133,6 +175,10 @@ class DirectedSearchTest(EvidenceTest):
     def test_guards_direct_the_search(self):
         self.write(BALLOT, module("Ballot", BALLOT_RULES), {"a.log": "op=call\nop=close\nop=decide\n" * 5})
         self.assertGreaterEqual(self.check_json(0, "a.log", "--map", "M.tla")["hidden_steps"], 5 * 32)
+
+    def test_old_messages_do_not_widen_each_gap(self):
+        self.write(POLL, module("Poll", POLL_RULES), {"a.log": draw_poll_run(random.Random(1), 100)})
+        self.check(0, "a.log", "--map", "M.tla", "--max-cuts", "20000")
 
     def test_lines_of_one_time_are_tried_in_both_orders(self):
         def stamped(*lines):

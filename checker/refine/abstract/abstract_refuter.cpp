@@ -11,7 +11,11 @@ namespace kelpie::refine {
 AbstractRefuter::AbstractRefuter(const OrderSetup& setup)
     : relaxed_(setup, {}),
       reader_(relaxed_.setup(), relaxed_.stepper().evaluator(), read_operation(), UINT64_MAX / 2),
-      has_given_up_(program::HasEffects(*setup.program) || setup.budget.start) {}
+      has_given_up_(program::HasEffects(*setup.program) || setup.budget.start) {
+  for (const program::Invariant& invariant : setup.program->invariants) {
+    if (setup.budget.checks_properties) invariants_.push_back(invariant.expr);
+  }
+}
 
 void AbstractRefuter::AddItems(ItemReader::Items& added) {
   for (NewItem& item : added) {
@@ -67,7 +71,8 @@ std::optional<AbstractRefuter::Level> AbstractRefuter::NextLevel(const Level& le
       const OrderItem* const item = ReadyItem(cut, chain);
       if (item == nullptr || (setup.overlooked == OverlookedDependence::kOtherOrders && item != FirstOutside(cut)))
         continue;
-      const std::optional<AbstractState> after = steps.After(before, item->observation);
+      std::optional<AbstractState> after = steps.After(before, item->observation);
+      if (after) after = steps.Satisfying(std::move(*after), invariants_);
       if (!after) continue;
       Cut larger = cut;
       ++larger[chain];

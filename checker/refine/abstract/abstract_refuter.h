@@ -6,9 +6,10 @@
 //
 // Each cut of the partial order has one abstract state, which covers all states that explain the cut. The cuts are
 // visited by size, and a size without a possible cut refutes the trace. That proves what follows from paths that hidden
-// steps never write, only raise or only lower, or in which they store one of a few values. It gives up at a lost event,
-// at an operation with an unknown outcome, with --start, if the specification has effects, and at the limits below.
-// Memory: the whole trace, up to OrderBudget::events_max items. Cost: linear in the number of cuts.
+// steps never write, only raise or only lower, or in which they store one of a few values, and from the invariants in
+// the state after each event. It gives up at a lost event, at an operation with an unknown outcome, with --start, if
+// the specification has effects, and at the limits below. Memory: the whole trace, up to OrderBudget::events_max items.
+// Cost: linear in the number of cuts.
 #pragma once
 
 #include <cstddef>
@@ -55,6 +56,7 @@ class AbstractRefuter : public OrderPass {
   // The cuts with one more event. Nothing: a limit was reached.
   [[nodiscard]] std::optional<Level> NextLevel(const Level& level, AbstractStepper& steps);
 
+  std::vector<resolve::ExprId> invariants_;  // the relaxed program has none
   PendingStepper relaxed_;
   ItemReader reader_;
   OrderItems items_;

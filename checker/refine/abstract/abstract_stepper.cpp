@@ -50,7 +50,8 @@ AbstractStepper::AbstractStepper(Stepper& stepper, std::int64_t& work_left, Over
       hidden_(stepper),
       work_left_(work_left),
       overlooked_(overlooked),
-      spec_(stepper.program(), stepper.evaluator(), work_left) {}
+      spec_(stepper.program(), stepper.evaluator(), work_left),
+      predicates_(stepper.program(), stepper.evaluator(), predicate_work_left_) {}
 
 AbstractState AbstractStepper::Cover(std::span<const eval::State> states) const {
   KELPIE_ASSERT(!states.empty(), "there is a state to cover");
@@ -96,6 +97,18 @@ std::optional<AbstractState> AbstractStepper::After(AbstractState state, const o
     }
     if (!end) return std::nullopt;
     state = std::move(*end);
+  }
+  return state;
+}
+
+std::optional<AbstractState> AbstractStepper::Satisfying(AbstractState state,
+                                                         std::span<const resolve::ExprId> predicates) {
+  for (const resolve::ExprId predicate : predicates) {
+    predicate_work_left_ = kWorkOfPredicate;
+    const TermInterpreter::Steps cases = predicates_.Assume(predicate, {state, AbstractState(state.size())});
+    if (cases.empty()) return std::nullopt;
+    state = cases.front().before;
+    for (const AbstractStep& one : cases) JoinInto(state, one.before);
   }
   return state;
 }

@@ -31,8 +31,14 @@ class AbstractStepper {
   [[nodiscard]] AbstractState WithHidden(AbstractState state);
   // Nothing: the event can happen in none of the states.
   [[nodiscard]] std::optional<AbstractState> After(AbstractState state, const observe::Observation& event);
+  // Covers those of the states in which the predicates hold. Nothing: there is none.
+  [[nodiscard]] std::optional<AbstractState> Satisfying(AbstractState state,
+                                                        std::span<const resolve::ExprId> predicates);
 
  private:
+  // Visited terms. A predicate has work of its own, so that a large one cannot end the proof.
+  static constexpr std::int64_t kWorkOfPredicate = 2'000;
+
   // One way through a branch of a mapping, or through one claim.
   struct Way {
     std::vector<AbstractState> states;  // of the specification: the first one, and one after each step so far
@@ -58,6 +64,8 @@ class AbstractStepper {
   std::int64_t& work_left_;
   OverlookedDependence overlooked_;
   TermInterpreter spec_;
+  std::int64_t predicate_work_left_ = 0;
+  TermInterpreter predicates_;
   // The last step that had formulas. It keeps the mapping's module and its evaluator alive.
   std::shared_ptr<const observe::StateTerms> line_;
   std::optional<TermInterpreter> mapping_;

@@ -81,13 +81,8 @@ bool IsSelection(const program::Term& term) { return term.Is(ExprKind::kFunction
 
 // The set of a bound name; null if it has none, or is a component of a tuple.
 const program::Term* SetOfName(const program::Term& binder, std::size_t name) {
-  std::size_t part = 1;
-  for (const resolve::Bound& bound : binder.expr->bounds) {
-    const program::Term* const set = bound.set.is_valid() ? &binder[part++] : nullptr;
-    if (name < bound.locals.size()) return bound.is_tuple ? nullptr : set;
-    name -= bound.locals.size();
-  }
-  return nullptr;
+  const std::vector<program::ExpandedAction::Argument> arguments = program::ArgumentsOfBinder(binder);
+  return name < arguments.size() && !arguments[name].is_component ? arguments[name].source : nullptr;
 }
 
 AbstractStep WithName(AbstractStep step, program::NameId name, AbstractValue value) {

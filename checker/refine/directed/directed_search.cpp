@@ -10,6 +10,7 @@
 
 namespace kelpie::refine {
 
+using eval::MixHash;
 using eval::State;
 
 namespace {
@@ -44,7 +45,11 @@ Conditions WithoutSubjectsOf(Conditions conditions, const Conditions& others) {
 }  // namespace
 
 DirectedSearch::DirectedSearch(Stepper& stepper, const std::vector<OrderItem>& items, const CutBudget& budget)
-    : stepper_(stepper), steps_(stepper), items_(items), budget_(budget), finder_(stepper), branches_(items.size()) {
+    : context_{stepper, EventStepper(stepper)},
+      items_(items),
+      budget_(budget),
+      finder_(stepper),
+      branches_(items.size()) {
   for (ItemId id = 0; id < items.size(); ++id) {
     const OrderItem& item = items[id];
     chains_.resize(std::max<std::size_t>(chains_.size(), item.chain + 1));
@@ -52,7 +57,7 @@ DirectedSearch::DirectedSearch(Stepper& stepper, const std::vector<OrderItem>& i
     chains_[item.chain].push_back(id);
     branches_[id] = item.observation.is_seen ? finder_.Of(item.observation) : std::vector<Conditions>(1);
   }
-  slots_ = finder_.RelevantSlots();
+  context_.slots = finder_.RelevantSlots();
 }
 
 OrderAnswer DirectedSearch::Run(const std::vector<State>& initial_states) {
@@ -64,6 +69,7 @@ OrderAnswer DirectedSearch::Run(const std::vector<State>& initial_states) {
     if (states_left() > 0 && CarryBack(std::move(blocked))) continue;
     if (states_left() == 0 || ++attempt_ == kAttemptsMax)
       return Answer(best_path_, best_end_, OrderAnswer::Kind::kSpent);
+    state_count_at_attempt_ = state_count_;
     if (attempt_ >= kAttemptsInPlace) BeginAgain();
   }
   return Answer(path_, end_, OrderAnswer::Kind::kFound);
@@ -91,7 +97,7 @@ std::vector<ItemId> DirectedSearch::ReadyItems() const {
   if (is_complete) return {};
   KELPIE_ASSERT(!ready.empty(), "a partial order has a least item");
   std::ranges::sort(ready, {},
-                    [&](ItemId id) { return attempt_ < kAttemptsInPlace ? items_[id].rank : MixHashes(attempt_, id); });
+                    [&](ItemId id) { return attempt_ < kAttemptsInPlace ? items_[id].rank : MixHash(attempt_, id); });
   return ready;
 }
 
@@ -100,14 +106,14 @@ std::vector<DirectedSearch::Blocked> DirectedSearch::Extend(const std::vector<It
   const auto take = [&](ItemId item, std::uint64_t patience) {
     const Conditions& own = OwnConditions(item, end_.starts[0].states[0]);
     const Conditions carried = WithoutSubjectsOf(carried_[item], own);
-    const Conditions frozen = WithoutSubjectsOf(frozen_, own);
-    GapSearch::Result found = Search(end_.starts, item, {carried, frozen}, patience);
-    if (found.distance > 0 && patience > 0 && !(carried.empty() && frozen.empty())) {
+    const Conditions preserved = WithoutSubjectsOf(preserved_, own);
+    GapSearch::Result found = Search(path_.size(), end_.starts, item, {carried, preserved}, patience);
+    if (found.distance > 0 && patience > 0 && !(carried.empty() && preserved.empty())) {
       carried_.erase(item);
-      found = Search(end_.starts, item, {{}, {}}, patience);
+      found = Search(path_.size(), end_.starts, item, {{}, {}}, patience);
     }
     if (found.distance == 0) {
-      Place(path_.size(), item, std::move(found.path));
+      Place(path_.size(), item, std::move(found));
       return true;
     }
     if (patience == 0) return false;
@@ -126,14 +132,14 @@ std::vector<DirectedSearch::Blocked> DirectedSearch::Extend(const std::vector<It
   return blocked;
 }
 
-GapSearch::Result DirectedSearch::Search(std::span<const HiddenPath> starts, ItemId item, const Goal& goal,
-                                         std::uint64_t patience) {
+GapSearch::Result DirectedSearch::Search(std::size_t index, std::span<const HiddenPath> starts, ItemId item,
+                                         const Goal& goal, std::uint64_t patience) {
   const Conditions own = goal.needs_event ? OwnConditions(item, starts.front().states.back()) : Conditions();
   GapSearch::Result nearest{{}, kUnreachable + 1};
   // A search that has come nearer without arriving is worth repeating with other costs.
   for (std::uint64_t variant = attempt_; variant < attempt_ + GapSearch::kVariantCount; ++variant) {
-    GapSearch search(stepper_, steps_, slots_,
-                     {starts, items_[item], own, goal.carried, goal.frozen, goal.needs_event, variant});
+    GapSearch search(context_,
+                     {index, starts, items_[item], own, goal.carried, goal.preserved, goal.needs_event, variant});
     GapSearch::Result result = search.Run(patience, states_left());
     state_count_ += search.state_count();
     const bool is_promising = result.has_fallen && result.distance > 0 && goal.needs_event && attempt_ > 0;
@@ -145,55 +151,47 @@ GapSearch::Result DirectedSearch::Search(std::span<const HiddenPath> starts, Ite
 
 const Conditions& DirectedSearch::OwnConditions(ItemId item, const State& state) const {
   const std::vector<Conditions>& branches = branches_[item];
-  if (branches.size() == 1 || attempt_ % 2 == 1) return branches[MixHashes(attempt_, item) % branches.size()];
+  if (branches.size() == 1 || attempt_ % 2 == 1) return branches[MixHash(attempt_, item) % branches.size()];
   return *std::ranges::min_element(branches, {}, [&](const Conditions& one) { return TotalDistance(one, state); });
 }
 
-void DirectedSearch::Place(std::size_t index, ItemId item, HiddenPath path) {
+void DirectedSearch::Place(std::size_t index, ItemId item, GapSearch::Result found) {
+  KELPIE_ASSERT(found.distance == 0 && !found.after.empty(), "the item can happen after the hidden steps");
   const OrderItem& placed = items_[item];
-  std::vector<State> after = {path.states.back()};
-  if (placed.observation.is_seen)
-    after = StatesOf(steps_.After(after.front(), placed.observation, placed.where, HiddenSteps::Use::kNone));
-  // A limit on work or a random choice can make the second answer differ from the first.
-  if (after.empty()) {
-    budget_.cuts_max = 0;
-    after = {path.states.back()};
-  }
-  auto gap = std::make_shared<const Gap>(Gap{PointAt(index), item, std::move(path)});
-  end_ = {gap->point.cut, StartsOf(std::move(after))};
+  auto gap = std::make_shared<const Gap>(Gap{PointAt(index), item, std::move(found.path)});
+  end_ = {gap->point.cut, StartsOf(std::move(found.after))};
   ++end_.cut[placed.chain];
   path_.resize(index);
   path_.push_back(std::move(gap));
   if (path_.size() <= longest_) return;
   longest_ = path_.size();
-  state_count_at_longest_ = state_count_;
+  state_count_at_longest_ = state_count_at_attempt_ = state_count_;
   attempt_ = 0;
-  frozen_.clear();
+  preserved_.clear();
   if (budget_.progress != nullptr) budget_.progress->set_event(placed.where.index);
 }
 
 std::vector<HiddenPath> DirectedSearch::StartsOf(std::vector<State> states) const {
   if (attempt_ > 0)
-    std::ranges::sort(states, {}, [&](const State& one) { return MixHashes(attempt_, HashOfSlots(one, slots_)); });
+    std::ranges::sort(states, {},
+                      [&](const State& one) { return MixHash(attempt_, HashOfSlots(one, context_.slots)); });
   states.resize(std::min(states.size(), kStartsMax));
   std::vector<HiddenPath> starts;
   starts.reserve(states.size());
   for (State& state : states)
-    starts.push_back({{std::move(state)}, std::vector<std::uint32_t>(stepper_.budget().hidden.actions.size())});
+    starts.push_back({{std::move(state)}, std::vector<std::uint32_t>(context_.stepper.budget().hidden.actions.size())});
   return starts;
 }
 
 // --- backwards
 
 bool DirectedSearch::CarryBack(std::vector<Blocked> blocked) {
-  // Nothing else ends the way back past an item that has seen another value.
-  const std::uint64_t held_until = state_count_ + budget_.cuts_max / 8;
-  for (std::size_t index = path_.size(); index-- > 0 && !blocked.empty() && states_left() > 0;) {
+  for (std::size_t index = path_.size(); index-- > 0 && !blocked.empty() && may_go_back();) {
     for (auto one = blocked.begin(); one != blocked.end();) {
       const bool is_concurrent = IsReady(one->item, PointAt(index).cut);
       if (is_concurrent && MoveBefore(index, one->item)) return true;
-      const bool may_help = PassOver(index, *one) && (one->held.empty() || state_count_ < held_until);
-      if (may_help && (one->held.empty() ? MeetInGap(index, *one) : PrepareInGap(index, *one))) return true;
+      const bool may_help = PassOver(index, *one);
+      if (may_help && (one->conflicting.empty() ? MeetInGap(index, *one) : PrepareInGap(index, *one))) return true;
       one = may_help || is_concurrent ? one + 1 : blocked.erase(one);
     }
   }
@@ -209,9 +207,11 @@ bool DirectedSearch::PassOver(std::size_t index, Blocked& blocked) {
   const auto is_unmet = [&](const Condition* one) { return one->distance(before) > 0; };
   for (const Condition* seen : OwnConditions(gap.item, before)) {
     const auto is_contradicted = [&](const Condition* one) { return HaveOneSubject(one, seen) && is_unmet(one); };
-    if (std::ranges::any_of(blocked.conditions, is_contradicted)) blocked.held = JoinConditions({seen}, blocked.held);
+    if (std::ranges::any_of(blocked.conditions, is_contradicted))
+      blocked.conflicting = JoinConditions({seen}, blocked.conflicting);
   }
-  if (std::ranges::any_of(blocked.conditions, is_unmet) && (blocked.held.empty() || attempt_ % 2 == 1)) return true;
+  if (std::ranges::any_of(blocked.conditions, is_unmet) && (blocked.conflicting.empty() || attempt_ % 2 == 1))
+    return true;
   blocked.conditions.clear();
   return false;
 }
@@ -219,7 +219,8 @@ bool DirectedSearch::PassOver(std::size_t index, Blocked& blocked) {
 // Steps that only add or remove elements seldom disable one, so the next gap was then as good as this one.
 bool DirectedSearch::MayDisableSteps(std::size_t index) const {
   const State& later = index + 1 < path_.size() ? path_[index + 1]->path.states.back() : StateAfter(index);
-  return attempt_ + 1 >= kAttemptsInPlace || StateChange(path_[index]->path.states.back(), later, slots_).overwrites;
+  return attempt_ + 1 >= kAttemptsInPlace ||
+         StateChange(path_[index]->path.states.back(), later, context_.slots).overwrites;
 }
 
 bool DirectedSearch::MeetInGap(std::size_t index, const Blocked& blocked) {
@@ -232,41 +233,44 @@ bool DirectedSearch::MeetInGap(std::size_t index, const Blocked& blocked) {
   if ((!has_choice && !may_disable) || !IsNew(index, blocked.item, 0)) return false;
   const Conditions carried = JoinConditions(blocked.conditions, carried_[gap->item]);
   GapSearch::Result found{{}, kUnreachable};
-  if (may_disable) found = Search({&gap->path, 1}, gap->item, {carried, {}}, patience());
-  if (found.distance > 0 && has_choice) found = Search(gap->point.starts, gap->item, {carried, {}}, patience());
+  if (may_disable) found = Search(index, {&gap->path, 1}, gap->item, {carried, {}}, patience());
+  if (found.distance > 0 && has_choice) found = Search(index, gap->point.starts, gap->item, {carried, {}}, patience());
   if (found.distance > 0) return false;
   for (std::size_t later = index; later < path_.size(); ++later)
     carried_[path_[later]->item] = JoinConditions(carried_[path_[later]->item], blocked.conditions);
-  Place(index, gap->item, std::move(found.path));
+  Place(index, gap->item, std::move(found));
   return true;
 }
 
 bool DirectedSearch::PrepareInGap(std::size_t index, const Blocked& blocked) {
   if (!MayDisableSteps(index) || !IsNew(index, blocked.item, 0)) return false;
   const std::shared_ptr<const Gap> gap = path_[index];
-  const GapSearch::Result plan = Search({&gap->path, 1}, gap->item, {blocked.conditions, {}, false}, kFirstPatience);
+  const GapSearch::Result plan =
+      Search(index, {&gap->path, 1}, gap->item, {blocked.conditions, {}, false}, kFirstPatience);
   if (plan.distance > 0) return false;
   const Conditions none;
-  GapSearch replay(stepper_, steps_, slots_, {{&gap->path, 1}, items_[gap->item], none, none, blocked.held});
+  GapSearch replay(context_, {index, {&gap->path, 1}, items_[gap->item], none, none, blocked.conflicting});
   const HiddenPath path = replay.Replay(std::span(plan.path.labels).subspan(gap->path.labels.size()));
   state_count_ += replay.state_count();
-  if (path.labels.size() == gap->path.labels.size() || Search({&path, 1}, gap->item, {{}, {}}, 0).distance > 0)
-    return false;
-  Place(index, gap->item, path);
+  if (path.labels.size() == gap->path.labels.size()) return false;
+  GapSearch::Result found = Search(index, {&path, 1}, gap->item, {{}, {}}, 0);
+  if (found.distance > 0) return false;
+  Place(index, gap->item, std::move(found));
   return true;
 }
 
 bool DirectedSearch::MoveBefore(std::size_t index, ItemId item) {
   if (!IsNew(index, item, 1)) return false;
-  GapSearch::Result found = Search(PointAt(index).starts, item, {{}, {}}, patience());
-  if (found.distance == 0) Place(index, item, std::move(found.path));
-  return found.distance == 0;
+  GapSearch::Result found = Search(index, PointAt(index).starts, item, {{}, {}}, patience());
+  if (found.distance > 0) return false;
+  Place(index, item, std::move(found));
+  return true;
 }
 
 bool DirectedSearch::IsNew(std::size_t index, ItemId item, std::uint64_t kind) {
-  std::uint64_t attempt = HashOfSlots(path_[index]->path.states.back(), slots_);
+  std::uint64_t attempt = HashOfSlots(path_[index]->path.states.back(), context_.slots);
   for (const std::uint64_t part : {std::uint64_t{path_[index]->item}, std::uint64_t{item}, kind, attempt_})
-    attempt = MixHashes(attempt, part);
+    attempt = MixHash(attempt, part);
   return tried_.insert(attempt).second;
 }
 
@@ -283,7 +287,7 @@ void DirectedSearch::BeginAgain() {
   end_ = std::move(point);
   path_.resize(kept);
   const Blocked& first = best_blocked_.front();
-  frozen_ = attempt_ % 3 == 2 ? Conditions() : OwnConditions(first.item, first.nearest.path.states.back());
+  preserved_ = attempt_ % 3 == 2 ? Conditions() : OwnConditions(first.item, first.nearest.path.states.back());
   if (attempt_ % 4 == 0) carried_.clear();
 }
 
@@ -333,6 +337,11 @@ std::uint64_t DirectedSearch::states_left() const {
   if (TimeLimit::IsReached(budget_.time_limit) || eval::WorkLimit::is_reached()) return 0;
   const std::uint64_t limit = budget_.cuts_max / 2;
   return limit - std::min(limit, state_count_ - state_count_at_longest_);
+}
+
+// The way back through a long run must leave states for the later attempts.
+bool DirectedSearch::may_go_back() const {
+  return states_left() > 0 && state_count_ - state_count_at_attempt_ < budget_.cuts_max / 10;
 }
 
 }  // namespace kelpie::refine

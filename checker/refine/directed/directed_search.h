@@ -48,7 +48,7 @@ class DirectedSearch {
     ItemId item = kNoItem;
     GapSearch::Result nearest;
     Conditions conditions = {};
-    Conditions held = {};  // of items in between, which have seen other values than the conditions want
+    Conditions conflicting = {};  // of items in between, which have seen other values than the conditions want
   };
 
   [[nodiscard]] bool IsReady(ItemId item, const Cut& cut) const;
@@ -61,7 +61,7 @@ class DirectedSearch {
   [[nodiscard]] bool PassOver(std::size_t index, Blocked& blocked);
   [[nodiscard]] bool MayDisableSteps(std::size_t index) const;
   [[nodiscard]] bool MeetInGap(std::size_t index, const Blocked& blocked);
-  // Takes the steps that would meet the conditions, but for those that the held ones forbid so early.
+  // Takes the steps that would meet the conditions, but for those that the conflicting ones forbid so early.
   [[nodiscard]] bool PrepareInGap(std::size_t index, const Blocked& blocked);
   [[nodiscard]] bool MoveBefore(std::size_t index, ItemId item);
   // Whether this attempt has not been made yet with the present patience.
@@ -71,39 +71,39 @@ class DirectedSearch {
 
   struct Goal {
     const Conditions& carried;
-    const Conditions& frozen;
+    const Conditions& preserved;
     bool needs_event = true;
   };
-  [[nodiscard]] GapSearch::Result Search(std::span<const HiddenPath> starts, ItemId item, const Goal& goal,
-                                         std::uint64_t patience);
+  [[nodiscard]] GapSearch::Result Search(std::size_t index, std::span<const HiddenPath> starts, ItemId item,
+                                         const Goal& goal, std::uint64_t patience);
   // The preconditions of the item's branch that is nearest in this state.
   [[nodiscard]] const Conditions& OwnConditions(ItemId item, const eval::State& state) const;
   // Replaces the gaps from `index` on by one.
-  void Place(std::size_t index, ItemId item, HiddenPath path);
+  void Place(std::size_t index, ItemId item, GapSearch::Result found);
   [[nodiscard]] std::vector<HiddenPath> StartsOf(std::vector<eval::State> states) const;
   [[nodiscard]] const Point& PointAt(std::size_t index) const;
   [[nodiscard]] const eval::State& StateAfter(std::size_t index) const;
   [[nodiscard]] std::uint64_t patience() const;
   [[nodiscard]] std::uint64_t states_left() const;
+  [[nodiscard]] bool may_go_back() const;
   [[nodiscard]] OrderAnswer Answer(const Path& path, const Point& end, OrderAnswer::Kind kind) const;
 
-  Stepper& stepper_;
-  EventStepper steps_;
+  GapSearch::Context context_;
   const std::vector<OrderItem>& items_;
   CutBudget budget_;
   PreconditionFinder finder_;
   std::vector<std::vector<Conditions>> branches_;  // by item
-  DistanceMeter::Slots slots_;
-  std::vector<std::vector<ItemId>> chains_;  // the required steps
+  std::vector<std::vector<ItemId>> chains_;        // the required steps
   Path path_;
   Point end_;                             // of the path
   std::map<ItemId, Conditions> carried_;  // what later items need of the gap before this one
   std::unordered_set<std::uint64_t> tried_;
-  Conditions frozen_;          // hidden steps leave these alone where they can
+  Conditions preserved_;       // hidden steps leave these alone where they can
   std::uint64_t attempt_ = 0;  // how many have failed since the search last got further
   std::size_t longest_ = 0;    // path so far
   std::uint64_t state_count_ = 0;
   std::uint64_t state_count_at_longest_ = 0;
+  std::uint64_t state_count_at_attempt_ = 0;
   // The nearest miss after a longest path.
   Path best_path_;
   Point best_end_;

@@ -67,17 +67,6 @@ GoalDistance DistanceTo(const observe::Fact& fact, const Value* value) {
 
 GoalDistance DistanceWithoutElement(bool body_reads_state) { return body_reads_state ? kDifferenceMax : 1; }
 
-std::vector<ExpandedAction::Argument> ArgumentsOfQuantifier(const program::Term& quantifier) {
-  std::vector<ExpandedAction::Argument> arguments;
-  std::size_t part = 1;
-  for (const resolve::Bound& bound : quantifier.expr->bounds) {
-    const program::Term* const set = bound.set.is_valid() ? &quantifier[part++] : nullptr;
-    for (std::size_t i = 0; i < bound.locals.size(); ++i)
-      arguments.push_back({quantifier.names[arguments.size()], set, bound.is_tuple});
-  }
-  return arguments;
-}
-
 const DistanceMeter::Slots& DistanceMeter::SlotsOf(const Term& term) {
   if (const auto known = slots_.find(&term); known != slots_.end()) return known->second;
   std::set<std::uint32_t> slots;
@@ -119,7 +108,7 @@ GoalDistance DistanceMeter::OfParts(const Term& formula, const State& state, boo
     const bool is_sum = formula.Is(ExprKind::kForAll) == truth;
     const bool is_plain_search = !is_sum && !ReadsState(formula[0]);
     if (is_plain_search) return 1;
-    return OverElements(ArgumentsOfQuantifier(formula), formula[0], is_sum, state, [&] { return of(0, truth); });
+    return OverElements(program::ArgumentsOfBinder(formula), formula[0], is_sum, state, [&] { return of(0, truth); });
   }
   return formula.Is(ExprKind::kBuiltin) && formula.parts.size() == 2 ? OfRelation(formula, state, truth) : 1;
 }

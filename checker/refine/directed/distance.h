@@ -67,7 +67,4 @@ class DistanceMeter {
   std::map<const Term*, Slots> slots_;
 };
 
-// The names that a \A or an \E binds, with their sets.
-[[nodiscard]] std::vector<program::ExpandedAction::Argument> ArgumentsOfQuantifier(const program::Term& quantifier);
-
 }  // namespace kelpie::refine

@@ -2,12 +2,15 @@
 
 #include <algorithm>
 #include <array>
+#include <functional>
 #include <numeric>
 #include <utility>
 
 #include "checker/value/value_order.h"
 
 namespace kelpie::refine {
+
+using eval::MixHash;
 
 namespace {
 
@@ -21,20 +24,22 @@ struct StepCosts {
 constexpr std::array<StepCosts, GapSearch::kVariantCount> kCostsByVariant = {
     {{3, 20, 10, 0}, {3, 60, 2, 8}, {12, 100, 4, 4}}};
 constexpr std::uint64_t kPatienceAfterFall = 4;
+constexpr std::uint64_t kPatienceOfFreshStep = 6;  // following one takes about so many expansions
 
 std::uint64_t LabelOf(std::size_t action, const eval::Successor& successor) {
   std::uint64_t label = action;
-  for (const auto& [name, value] : successor.action().arguments) label = MixHashes(label, value.hash());
+  for (const auto& [name, value] : successor.action().arguments) label = MixHash(label, value.hash());
   return label;
 }
 
 }  // namespace
 
 GapSearch::Result GapSearch::Run(std::uint64_t patience, std::uint64_t states_max) {
+  fresh_max_ = patience / kPatienceOfFreshStep;
   for (std::uint32_t i = 0; i < problem_.starts.size() && (i == 0 || nodes_[nearest_].level > 0); ++i) {
     Node start{.state = problem_.starts[i].states.back(), .action = i};
     seen_.insert(HashOfSlots(start.state, slots_));
-    start.level = Measure(start, kUnreachable);
+    start.level = LevelOf(start, MeasureConditions(start), kUnreachable);
     ++state_count_;
     Push(std::move(start));
   }
@@ -47,15 +52,15 @@ GapSearch::Result GapSearch::Run(std::uint64_t patience, std::uint64_t states_ma
     if (KeepsProperties(nodes_[id])) Expand(id);
     if (nodes_[nearest_].level < least) stall = 0;
   }
-  return {PathTo(nearest_), nodes_[nearest_].level, nodes_[nearest_].level < first, obstacle_};
+  return {PathTo(nearest_), nodes_[nearest_].level, nodes_[nearest_].level < first, obstacle_, std::move(after_)};
 }
 
 HiddenPath GapSearch::Replay(std::span<const std::uint64_t> labels) {
   nodes_.push_back({problem_.starts.front().states.back()});
   for (const std::uint64_t label : labels) {
-    const GoalDistance distance = TotalDistance(problem_.frozen, nodes_.back().state);
+    const GoalDistance distance = TotalDistance(problem_.preserved, nodes_.back().state);
     for (Node& next : SuccessorsOf(static_cast<NodeId>(nodes_.size() - 1))) {
-      if (next.label != label || TotalDistance(problem_.frozen, next.state) > distance || !KeepsProperties(next))
+      if (next.label != label || TotalDistance(problem_.preserved, next.state) > distance || !KeepsProperties(next))
         continue;
       nodes_.push_back(std::move(next));
       break;
@@ -84,36 +89,52 @@ std::vector<GapSearch::Node> GapSearch::SuccessorsOf(NodeId id) {
   return successors;
 }
 
-void GapSearch::Expand(NodeId id) {
+std::vector<GapSearch::Step> GapSearch::StepsFrom(NodeId id) {
   Node& from = nodes_[id];
   std::vector<Node> successors = SuccessorsOf(id);
   if (problem_.variant > 0)
-    std::ranges::stable_sort(successors, {}, [&](const Node& one) { return MixHashes(problem_.variant, one.label); });
-  for (const Condition* condition : problem_.frozen) {
+    std::ranges::stable_sort(successors, {}, [&](const Node& one) { return MixHash(problem_.variant, one.label); });
+  for (const Condition* condition : problem_.preserved) {
     const GoalDistance distance = condition->distance(from.state);
     std::erase_if(successors, [&](const Node& one) { return condition->distance(one.state) != distance; });
   }
-  for (Node& node : successors) {
-    const StateChange change(from.state, node.state, slots_);
-    from.effects.push_back(change.effect);
-    if (nodes_[nearest_].level > 0 && seen_.insert(HashOfSlots(node.state, slots_)).second)
-      Consider(std::move(node), change);
+  std::vector<StateChange> changes;
+  for (const Node& node : successors)
+    from.effects.push_back(changes.emplace_back(from.state, node.state, slots_).effect);
+  if (from.parent == kNoNode) ages_.Note(changes, problem_.gap);
+  const auto ages = changes.size() > fresh_max_ ? ages_.Of(changes) : std::vector<std::size_t>(changes.size());
+  std::vector<Step> steps;
+  for (std::size_t i = 0; i < successors.size(); ++i) {
+    const bool is_independent = ages[i] > 0 || from.parent == kNoNode ||
+                                std::ranges::binary_search(nodes_[from.parent].effects, changes[i].effect);
+    steps.push_back({std::move(successors[i]), std::move(changes[i]), is_independent, ages[i]});
+  }
+  std::ranges::sort(from.effects);
+  std::ranges::stable_sort(steps, {}, &Step::age);
+  return steps;
+}
+
+void GapSearch::Expand(NodeId id) {
+  std::vector<Step> steps = StepsFrom(id);
+  for (std::size_t i = 0; i < steps.size() && nodes_[nearest_].level > 0; ++i) {
+    const bool is_stale = i >= fresh_max_ && steps[i].age > 0;
+    if (seen_.insert(HashOfSlots(steps[i].node.state, slots_)).second) Consider(std::move(steps[i]), is_stale);
   }
 }
 
-void GapSearch::Consider(Node node, const StateChange& change) {
+void GapSearch::Consider(Step step, bool is_stale) {
+  Node& node = step.node;
   const Node& from = nodes_[node.parent];
-  node.level = Measure(node, from.level);
-  if (node.level < from.level) {
-    return KeepsProperties(node) ? Push(std::move(node)) : NoteObstacle(node);
-  }
-  const int novelty = NoveltyOf(node, change);
+  const GoalDistance sum = MeasureConditions(node);
+  // A stale step that changes no distance can as well be the first one.
+  if (is_stale && from.parent != kNoNode && node.distances == from.distances) return;
+  node.level = LevelOf(node, sum, from.level);
+  if (node.level < from.level) return KeepsProperties(node) ? Push(std::move(node)) : NoteObstacle(node);
+  const int novelty = NoveltyOf(node, step.change);
   if (novelty > 2) return;
-  const bool was_possible =
-      from.parent == kNoNode || std::ranges::count(nodes_[from.parent].effects, change.effect) > 0;
   const StepCosts& costs = kCostsByVariant.at(problem_.variant % kCostsByVariant.size());
-  const std::uint64_t cost = was_possible ? costs.unrelated : node.label == from.label ? costs.repeated : 1;
-  node.cost = from.cost + cost + (novelty > 1 ? costs.without_new_atom : 0);
+  const std::uint64_t cost = step.is_independent ? costs.unrelated : node.label == from.label ? costs.repeated : 1;
+  node.cost = from.cost + cost + (novelty > 1 ? costs.without_new_atom : 0) + (is_stale ? costs.unrelated : 0);
   // A step that changes a distance works on the right thing, even if it leads away, as the truncation of a log does.
   std::set<std::vector<GoalDistance>>& distances = levels_.at(node.level).distances;
   if (node.distances != from.distances && distances.size() < costs.restarts_max &&
@@ -122,27 +143,29 @@ void GapSearch::Consider(Node node, const StateChange& change) {
   Push(std::move(node));
 }
 
-// The event itself is tried only where its conditions hold and the result matters, because it costs the most.
-GoalDistance GapSearch::Measure(Node& node, GoalDistance bound) {
+GoalDistance GapSearch::MeasureConditions(Node& node) const {
   const Node* const from = node.parent == kNoNode ? nullptr : &nodes_[node.parent];
-  const auto sum_of = [&](const Conditions& conditions) {
-    GoalDistance sum = 0;
-    for (const Condition* condition : conditions) {
-      const auto is_kept = [&](std::uint32_t slot) { return node.state[slot].is_same_object(from->state[slot]); };
+  const auto is_kept = [&](std::uint32_t slot) { return node.state[slot].is_same_object(from->state[slot]); };
+  GoalDistance sum = 0;
+  for (const Conditions* conditions : {&problem_.own, &problem_.carried}) {
+    for (const Condition* condition : *conditions) {
       const bool is_known = from != nullptr && std::ranges::all_of(condition->slots, is_kept);
       node.distances.push_back(is_known ? from->distances[node.distances.size()] : condition->distance(node.state));
       sum = AddDistances(sum, node.distances.back());
     }
-    return sum;
-  };
-  const GoalDistance own = sum_of(problem_.own);
-  const GoalDistance all = AddDistances(own, sum_of(problem_.carried));
-  if (all >= bound) return bound;
+  }
+  return sum;
+}
+
+// The event itself is tried only where its conditions hold and the result matters, because it costs the most.
+GoalDistance GapSearch::LevelOf(const Node& node, GoalDistance sum, GoalDistance bound) {
+  if (sum >= bound) return bound;
+  if (!std::ranges::all_of(std::span(node.distances).first(problem_.own.size()), std::logical_not<>())) return sum + 1;
   const ItemContent& event = problem_.event;
-  const bool is_enabled =
-      own == 0 && (!problem_.needs_event || !event.observation.is_seen ||
-                   !steps_.After(node.state, event.observation, event.where, HiddenSteps::Use::kNone).empty());
-  return is_enabled ? all : all + 1;
+  after_ = problem_.needs_event && event.observation.is_seen
+               ? StatesOf(steps_.After(node.state, event.observation, event.where, HiddenSteps::Use::kNone))
+               : std::vector<eval::State>{node.state};
+  return after_.empty() ? sum + 1 : sum;
 }
 
 int GapSearch::NoveltyOf(const Node& node, const StateChange& change) {

@@ -1,12 +1,11 @@
 // Looks for hidden steps after which one event can happen, best first.
 //
-//   GapSearch search(steps, slots, work);
-//   const GapSearch::Result result = search.Run({.starts = states, .event = &item, .own = conditions}, 100);
+//   const GapSearch::Result result = GapSearch(context, problem).Run(100, states_max);
 //
 // It expands the cheapest state since the distance last fell, so the distance may rise in between. A step is cheap if
 // the step before made its effect possible, which follows a message to its end. States that have no new atom
 // (state_change.h) cost more, and those without a new pair of atoms are dropped, as in the width-based planners of
-// Lipovetzky and Geffner. A failure therefore proves nothing.
+// Lipovetzky and Geffner. Steps that earlier gaps did not need come last (step_ages.h). A failure proves nothing.
 #pragma once
 
 #include <cstdint>
@@ -22,6 +21,7 @@
 
 #include "checker/refine/directed/preconditions.h"
 #include "checker/refine/directed/state_change.h"
+#include "checker/refine/directed/step_ages.h"
 #include "checker/refine/event_stepper.h"
 #include "checker/refine/order/item_reader.h"
 
@@ -39,30 +39,43 @@ class GapSearch {
  public:
   static constexpr std::size_t kVariantCount = 3;
 
+  // What all searches of one trace share.
+  struct Context {
+    Stepper& stepper;
+    EventStepper steps;
+    DistanceMeter::Slots slots = {};  // the variables that tell states apart
+    StepAges ages = {};
+  };
   struct Problem {
+    std::size_t gap;                     // how many events come before
     std::span<const HiddenPath> starts;  // the search continues one of them
     const ItemContent& event;
-    const Conditions& own;      // the event's preconditions
-    const Conditions& carried;  // of later events
-    const Conditions& frozen;   // no step may change their distances
-    bool needs_event = true;    // false: only the conditions count
-    std::uint64_t variant = 0;  // each one weighs the steps differently, and breaks ties in another way
+    const Conditions& own;        // the event's preconditions
+    const Conditions& carried;    // of later events
+    const Conditions& preserved;  // no step may change their distances
+    bool needs_event = true;      // false: only the conditions count
+    std::uint64_t variant = 0;    // each one weighs the steps differently, and breaks ties in another way
   };
   struct Result {
     HiddenPath path;        // to the nearest state
     GoalDistance distance;  // 0: the conditions hold there, and the event can happen
     bool has_fallen = false;
-    std::string obstacle = {};  // an invariant or a property that a nearer step would break
+    std::string obstacle = {};            // an invariant or a property that a nearer step would break
+    std::vector<eval::State> after = {};  // the event, if it is needed and the distance is 0
   };
 
-  // All arguments outlive the object. `slots`: the variables that tell states apart.
-  GapSearch(Stepper& stepper, EventStepper& steps, std::span<const std::uint32_t> slots, const Problem& problem)
-      : stepper_(stepper), steps_(steps), slots_(slots), problem_(problem) {}
+  // The context, and all that the problem refers to, outlive the object.
+  GapSearch(Context& context, const Problem& problem)
+      : stepper_(context.stepper),
+        steps_(context.steps),
+        slots_(context.slots),
+        ages_(context.ages),
+        problem_(problem) {}
 
   // Gives up after `patience` expansions without a fall of the distance, or four times as many once it has fallen, and
   // when state_count() reaches `states_max`.
   [[nodiscard]] Result Run(std::uint64_t patience, std::uint64_t states_max);
-  // Continues the first start by those of the steps that are possible and take no frozen condition further away.
+  // Continues the first start by those of the steps that are possible and take no preserved condition further away.
   [[nodiscard]] HiddenPath Replay(std::span<const std::uint64_t> labels);
   // The states that were generated.
   [[nodiscard]] std::uint64_t state_count() const { return state_count_; }
@@ -79,7 +92,7 @@ class GapSearch {
     std::uint64_t cost = 0;                    // of the steps since the distance last fell
     GoalDistance level = 0;                    // the least distance on the way here
     std::vector<GoalDistance> distances = {};  // by condition
-    std::vector<std::uint64_t> effects = {};   // of its own steps, once it is expanded
+    std::vector<std::uint64_t> effects = {};   // of its own steps, sorted, once it is expanded
   };
   // What the states of one level have shown.
   struct Novelty {
@@ -87,13 +100,23 @@ class GapSearch {
     std::unordered_set<std::uint64_t> tuples;  // atoms, and pairs of them
     std::set<std::vector<GoalDistance>> distances = {};
   };
+  struct Step {
+    Node node;
+    StateChange change;
+    bool is_independent = false;  // it was already possible before the step to its parent
+    std::size_t age = 0;
+  };
   using Entry = std::tuple<GoalDistance, std::uint64_t, NodeId>;  // level, cost
 
   [[nodiscard]] std::vector<Node> SuccessorsOf(NodeId id);
+  // In the order in which they are tried.
+  [[nodiscard]] std::vector<Step> StepsFrom(NodeId id);
   void Expand(NodeId id);
-  void Consider(Node node, const StateChange& change);
-  // The distance, or `bound` if it is no less.
-  [[nodiscard]] GoalDistance Measure(Node& node, GoalDistance bound);
+  void Consider(Step step, bool is_stale);
+  // Sets Node::distances, and returns their sum.
+  GoalDistance MeasureConditions(Node& node) const;
+  // That sum, and one more while the event cannot happen; `bound` if that is no less.
+  [[nodiscard]] GoalDistance LevelOf(const Node& node, GoalDistance sum, GoalDistance bound);
   // 1: the node has a new atom; 2: a new pair of atoms; 3: neither.
   [[nodiscard]] int NoveltyOf(const Node& node, const StateChange& change);
   [[nodiscard]] bool KeepsProperties(const Node& node);
@@ -104,13 +127,16 @@ class GapSearch {
   Stepper& stepper_;
   EventStepper& steps_;
   std::span<const std::uint32_t> slots_;
+  StepAges& ages_;
   Problem problem_;
   std::deque<Node> nodes_;
   std::priority_queue<Entry, std::vector<Entry>, std::greater<>> open_;
   std::unordered_set<std::uint64_t> seen_;
   std::map<GoalDistance, Novelty> levels_;
+  std::size_t fresh_max_ = 0;  // of the steps from one state; the older ones are stale
   NodeId nearest_ = kNoNode;
-  std::string obstacle_;  // as in Result
+  std::string obstacle_;            // as in Result
+  std::vector<eval::State> after_;  // the event, where it was tried last
   std::uint64_t state_count_ = 0;
 };
 

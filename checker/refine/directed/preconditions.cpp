@@ -7,10 +7,10 @@
 
 #include "checker/observe/mapping/mapped_states.h"
 #include "checker/observe/state_terms.h"
-#include "checker/refine/directed/state_change.h"
 
 namespace kelpie::refine {
 
+using eval::MixHash;
 using eval::State;
 using eval::Value;
 using observe::Goal;
@@ -38,8 +38,8 @@ SpecSlots SpecSlotsOf(observe::MappedStates& states) {
 }
 
 std::uint64_t SubjectOfPath(const observe::StatePath& path) {
-  std::uint64_t subject = MixHashes(1, path.slot);
-  for (const Value& step : path.steps) subject = MixHashes(subject, step.hash());
+  std::uint64_t subject = MixHash(1, path.slot);
+  for (const Value& step : path.steps) subject = MixHash(subject, step.hash());
   return subject;
 }
 
@@ -169,12 +169,12 @@ class PreconditionFinder::Splitter {
   [[nodiscard]] std::uint64_t HashOf(const Term& term) {
     if (const Value value = FixedValueOf(term); !value.is_unset()) return value.hash();
     if (term.form != Term::Form::kPlain) return 0;
-    if (term.Is(ExprKind::kVariable) && meter_.ReadsState(term)) return MixHashes(1, meter_.SlotsOf(term).front());
-    if (term.Is(ExprKind::kFunctionApply)) return MixHashes(HashOf(term[0]), HashOf(term[1]));
-    if (term.Is(ExprKind::kField)) return MixHashes(HashOf(term[0]), Value::String(term.expr->text).hash());
+    if (term.Is(ExprKind::kVariable) && meter_.ReadsState(term)) return MixHash(1, meter_.SlotsOf(term).front());
+    if (term.Is(ExprKind::kFunctionApply)) return MixHash(HashOf(term[0]), HashOf(term[1]));
+    if (term.Is(ExprKind::kField)) return MixHash(HashOf(term[0]), Value::String(term.expr->text).hash());
     std::uint64_t hash =
-        MixHashes(static_cast<std::uint64_t>(term.expr->kind), static_cast<std::uint64_t>(term.expr->builtin));
-    for (const Term* part : term.parts) hash = MixHashes(hash, HashOf(*part));
+        MixHash(static_cast<std::uint64_t>(term.expr->kind), static_cast<std::uint64_t>(term.expr->builtin));
+    for (const Term* part : term.parts) hash = MixHash(hash, HashOf(*part));
     return hash;
   }
 

@@ -4,7 +4,7 @@
 //   const StateChange change(before, after, slots);
 //   for (const std::uint64_t atom : change.atoms) ...
 //
-// A collision of hashes can only mislead a search that proposes steps. Cost: O(size of the changed collections).
+// A collision of hashes can only mislead a search that proposes steps. Cost: as ForEachEntryChange.
 #pragma once
 
 #include <cstdint>
@@ -15,7 +15,6 @@
 
 namespace kelpie::refine {
 
-[[nodiscard]] std::uint64_t MixHashes(std::uint64_t a, std::uint64_t b);
 // Of these variables alone.
 [[nodiscard]] std::uint64_t HashOfSlots(const eval::State& state, std::span<const std::uint32_t> slots);
 
@@ -24,12 +23,12 @@ struct StateChange {
   StateChange(const eval::State& before, const eval::State& after, std::span<const std::uint32_t> slots);
 
   std::vector<std::uint64_t> atoms;  // that hold after it and not before
-  std::uint64_t effect = 0;          // equal for equal changes of different states
+  std::vector<std::uint64_t> edits;  // each of those with the atom that it replaces
+  std::uint64_t effect = 0;          // their sum, which is equal for equal changes of different states
   bool overwrites = false;           // it does more than add or remove elements and keys
 
  private:
   void Compare(std::uint64_t path, const eval::Value& before, const eval::Value& after);
-  void CompareFunctions(std::uint64_t path, const eval::Value& before, const eval::Value& after);
   void AddAtom(std::uint64_t path, std::uint64_t before, std::uint64_t after);
 };
 
