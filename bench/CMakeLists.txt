@@ -72,6 +72,11 @@ add_test(NAME scaling_smoke
   COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/scaling.py --tiny --runs 1 --bin $<TARGET_FILE_DIR:kelpie-checker>)
 set_tests_properties(scaling_smoke PROPERTIES LABELS bench_smoke TIMEOUT 120)
 kelpie_covers(scaling_smoke TARGETS kelpie-checker ONLY bench PATHS bench/scaling.py)
+add_test(NAME real_servers_smoke COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/real_servers.py)
+set_tests_properties(real_servers_smoke PROPERTIES LABELS bench_smoke TIMEOUT 120
+  ENVIRONMENT KELPIE_BIN=$<TARGET_FILE_DIR:kelpie-checker>)
+kelpie_covers(real_servers_smoke TARGETS kelpie-checker ONLY bench
+  PATHS bench/real_servers.py bench/compare.py examples/real-servers/)
 # The verdicts of runs that are longer than one window; no time is compared.
 add_test(NAME order_workloads_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/orders.py --scale 0.7)
 set_tests_properties(order_workloads_test PROPERTIES TIMEOUT 600 ENVIRONMENT KELPIE_BIN=$<TARGET_FILE_DIR:kelpie-checker>)
