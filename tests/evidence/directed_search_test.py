@@ -22,6 +22,7 @@ Stop == up /\ up' = FALSE /\ UNCHANGED <<top, have, wire>>
 Resume == ~up /\ up' = TRUE /\ UNCHANGED <<top, have, wire>>
 Next == Write \/ Stop \/ Resume \/ \E c \in Copy : Take(c) \/ \E n \in 1..top : Post(c, n)
 Short == top <= 11
+StaysShort == [][top' <= 11]_top
 ====
 """,
     "Mirror.cfg": MODEL,
@@ -154,8 +155,13 @@ class DirectedSearchTest(EvidenceTest):
     def test_an_invariant_that_stops_the_hidden_steps_is_named(self):
         self.write(MIRROR, module("Mirror", 'Mapping == event.op = "top" /\\ top = event.entries\n' + ANY),
                    {"Short.cfg": MODEL + "INVARIANT Short\n", "a.log": "op=top entries=14\n"})
-        text = self.check(2, "a.log", "--map", "M.tla", "--config", "Short.cfg", "--max-cuts", "40000")
-        self.assertIn("because that step violates Short", text)
+        options = ("a.log", "--map", "M.tla", "--max-cuts", "40000", "--config")
+        self.assertIn("a hidden Write would come nearer, but that step violates Short", self.check(1, *options, "Short.cfg"))
+        # The proof does not use action properties.
+        self.write({"Slow.cfg": MODEL + "PROPERTY StaysShort\n"})
+        self.assertIn("that step violates StaysShort", self.check(2, *options, "Slow.cfg"))
+        self.write(module("Mirror", 'Mapping == event.op = "top" /\\ top = event.entries\nHidden == [Write |-> 20]\n'))
+        self.assertIn("that step violates Short", self.check(1, *options, "Short.cfg"))
 
     def exit_code_of(self, log, hidden=ANY, *options):
         self.write(MIRROR, module("Mirror", MIRROR_RULES + hidden), {"a.log": log})

@@ -309,7 +309,6 @@ OrderAnswer DirectedSearch::Answer(const Path& path, const Point& end, OrderAnsw
   const bool is_found = kind == OrderAnswer::Kind::kFound;
   OrderAnswer answer{.kind = kind, .order = {}, .is_largest = false, .cuts = state_count_};
   answer.is_at_limit = !is_found && states_left() == 0;
-  if (!is_found) answer.obstacle = best_blocked_.front().nearest.obstacle;
   const State& last = is_found ? end.starts.front().states.front() : best_blocked_.front().nearest.path.states.front();
   for (std::size_t i = 0; i < path.size(); ++i)
     answer.order.push_back(

@@ -52,7 +52,7 @@ GapSearch::Result GapSearch::Run(std::uint64_t patience, std::uint64_t states_ma
     if (KeepsProperties(nodes_[id])) Expand(id);
     if (nodes_[nearest_].level < least) stall = 0;
   }
-  return {PathTo(nearest_), nodes_[nearest_].level, nodes_[nearest_].level < first, obstacle_, std::move(after_)};
+  return {PathTo(nearest_), nodes_[nearest_].level, nodes_[nearest_].level < first, std::move(after_)};
 }
 
 HiddenPath GapSearch::Replay(std::span<const std::uint64_t> labels) {
@@ -129,7 +129,10 @@ void GapSearch::Consider(Step step, bool is_stale) {
   // A stale step that changes no distance can as well be the first one.
   if (is_stale && from.parent != kNoNode && node.distances == from.distances) return;
   node.level = LevelOf(node, sum, from.level);
-  if (node.level < from.level) return KeepsProperties(node) ? Push(std::move(node)) : NoteObstacle(node);
+  if (node.level < from.level) {
+    if (KeepsProperties(node)) Push(std::move(node));
+    return;
+  }
   const int novelty = NoveltyOf(node, step.change);
   if (novelty > 2) return;
   const StepCosts& costs = kCostsByVariant.at(problem_.variant % kCostsByVariant.size());
@@ -186,22 +189,11 @@ bool GapSearch::KeepsProperties(const Node& node) {
   return node.parent == kNoNode || stepper_.properties().Holds(nodes_[node.parent].state, node.state, error);
 }
 
-void GapSearch::NoteObstacle(const Node& node) {
-  if (!obstacle_.empty() || node.level >= nodes_[nearest_].level) return;
-  eval::Status error;
-  std::optional<std::string> name = stepper_.properties().BrokenInvariant(node.state, error);
-  if (!name) name = stepper_.properties().BrokenProperty(nodes_[node.parent].state, node.state, error);
-  obstacle_ = name.value_or("");
-}
-
 void GapSearch::Push(Node node) {
   const auto id = static_cast<NodeId>(nodes_.size());
   levels_.try_emplace(node.level, Novelty{id, {}});
   open_.emplace(node.level, node.cost, id);
-  if (nearest_ == kNoNode || node.level < nodes_[nearest_].level) {
-    nearest_ = id;
-    obstacle_.clear();
-  }
+  if (nearest_ == kNoNode || node.level < nodes_[nearest_].level) nearest_ = id;
   nodes_.push_back(std::move(node));
 }
 

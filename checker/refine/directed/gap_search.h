@@ -14,7 +14,6 @@
 #include <queue>
 #include <set>
 #include <span>
-#include <string>
 #include <tuple>
 #include <unordered_set>
 #include <vector>
@@ -60,7 +59,6 @@ class GapSearch {
     HiddenPath path;        // to the nearest state
     GoalDistance distance;  // 0: the conditions hold there, and the event can happen
     bool has_fallen = false;
-    std::string obstacle = {};            // an invariant or a property that a nearer step would break
     std::vector<eval::State> after = {};  // the event, if it is needed and the distance is 0
   };
 
@@ -120,7 +118,6 @@ class GapSearch {
   // 1: the node has a new atom; 2: a new pair of atoms; 3: neither.
   [[nodiscard]] int NoveltyOf(const Node& node, const StateChange& change);
   [[nodiscard]] bool KeepsProperties(const Node& node);
-  void NoteObstacle(const Node& node);
   void Push(Node node);
   [[nodiscard]] HiddenPath PathTo(NodeId id, bool has_states = true) const;
 
@@ -135,7 +132,6 @@ class GapSearch {
   std::map<GoalDistance, Novelty> levels_;
   std::size_t fresh_max_ = 0;  // of the steps from one state; the older ones are stale
   NodeId nearest_ = kNoNode;
-  std::string obstacle_;            // as in Result
   std::vector<eval::State> after_;  // the event, where it was tried last
   std::uint64_t state_count_ = 0;
 };

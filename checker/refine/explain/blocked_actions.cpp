@@ -124,6 +124,8 @@ class BlockedActionFinder {
   }
 
   [[nodiscard]] bool has_met_limit() const { return forced_.has_met_limit(); }
+  // Names an invariant or a property that an enabled hidden step towards the event violates. Empty: none was found.
+  [[nodiscard]] const std::string& property_remark() const { return property_remark_; }
 
  private:
   static constexpr std::size_t kStatesMax = 64;
@@ -210,7 +212,7 @@ class BlockedActionFinder {
     return !reached.empty();
   }
 
-  // Nothing: the nearest instance is enabled, so its bound or the search has kept it from happening.
+  // Nothing: the nearest instance is enabled, so its bound, a property or the search has kept it from happening.
   std::optional<RankedAction> Nearest(const eval::ClaimedAction& hidden, std::vector<Instance>& instances) {
     std::ranges::stable_sort(instances, {}, &Instance::rank);
     eval::NearestMiss best;
@@ -225,11 +227,25 @@ class BlockedActionFinder {
       (void)forced_.GuardedEvaluator(one.forced)
           .Successors(*one.before, {.claim = &claim, .pinned = &pinned, .nearest = &miss},
                       [&](const eval::Successor&) { return !(is_enabled = true); });
-      if (is_enabled) return std::nullopt;
+      if (is_enabled) {
+        NoteBrokenProperty(one, hidden);
+        return std::nullopt;
+      }
       const std::size_t count = FalseGuardCount(miss);
       if (count > 0 && (best.conjuncts.empty() || count < FalseGuardCount(best))) best = std::move(miss);
     }
     return Blocked(instances[0].rank, std::move(best), hidden);
+  }
+
+  void NoteBrokenProperty(const Instance& step, const eval::ClaimedAction& hidden) {
+    const bool is_nearer = !step.rank.is_event_impossible || step.rank.distance < DistanceIn(*step.before);
+    if (!is_nearer || !property_remark_.empty()) return;
+    eval::Status error;
+    std::optional<std::string> name = stepper_.properties().BrokenInvariant(step.after, error);
+    if (!name) name = stepper_.properties().BrokenProperty(*step.before, step.after, error);
+    if (!name || error) return;
+    property_remark_ = "a hidden " + program_.spec->definition(hidden.paths->definition).name +
+                       " would come nearer, but that step violates " + *name;
   }
 
   eval::ClaimedAction ClaimOf(const eval::ActionInstance& action, const eval::ClaimedAction& hidden) {
@@ -270,6 +286,7 @@ class BlockedActionFinder {
   ForcedSteps forced_;
   std::vector<const eval::State*> states_;
   std::map<std::uint32_t, program::ClaimPaths> paths_;
+  std::string property_remark_;
 };
 
 }  // namespace
@@ -295,6 +312,8 @@ void AddBlockedActions(Stepper& stepper, const std::vector<eval::ClaimedAction>&
     if (std::ranges::count(explanation.blocked, found->blocked.action, &BlockedAction::action) == 0)
       explanation.blocked.push_back(std::move(found->blocked));
   }
+  if (!finder.property_remark().empty())
+    explanation.remark += (explanation.remark.empty() ? "" : "; ") + finder.property_remark();
   if (finder.has_met_limit()) {
     report.AddDoubt({trace::DoubtKind::kIncompleteReport,
                      "a hidden action has too many instances to try, so a nearer one may be missing from the report"});

@@ -4,8 +4,9 @@
 //
 // It tries single steps from the given states, without their guards (forced_steps.h), and takes no closure. The nearest
 // step is one after which the event is possible, or else the one that comes nearest to the wanted value; of those, the
-// one with the fewest false guards. An action is left out if its nearest step is enabled, and equally near actions are
-// all named. Limits: 64 states, 1,000 steps of an action that may help, and Budget::explain_work_max.
+// one with the fewest false guards. Equally near actions are all named. If the nearest step of an action is enabled,
+// the remark names the property that it violates, if any.
+// Limits: 64 states, 1,000 steps of an action that may help, and Budget::explain_work_max.
 #pragma once
 
 #include <vector>

@@ -209,9 +209,8 @@ bool OrderCheck::IsRefuted(const std::set<std::string>& nodes, std::uint64_t ind
 std::optional<LimitReached> OrderCheck::LimitOf(const OrderAnswer& answer) {
   if (is_start_sampled_) return LimitReached{"start", 0, "an event that shows the first state"};
   if (options_.is_directed && !is_refuted_) {
-    std::string cause = "no hidden steps were found that explain this event, but not all were tried; " +
-                              (answer.obstacle.empty() ? "a HiddenStep in the mapping can narrow them"
-                                                       : "a hidden step that brings it nearer was left out, because that step violates " + answer.obstacle);
+    std::string cause = "no hidden steps were found that explain this event, but not all were tried; a HiddenStep in the"
+                        " mapping can narrow them";
     if (budget_.orders.is_still_written) cause += "; only a check without --follow tries to prove a violation";
     if (answer.is_at_limit) return LimitReached{"max-cuts", budget_.orders.cuts_max, "--max-cuts", cause};
     return LimitReached{"hidden", 0, "log one of the hidden actions, or limit them by HiddenStep", cause};

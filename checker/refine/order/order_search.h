@@ -41,7 +41,6 @@ struct OrderAnswer {
   std::uint64_t cuts = 0;         // configurations looked at
   bool is_at_limit = false;       // of kSpent: more cuts may decide
   std::vector<PlacedItem> blocked = {};  // of a directed search: how near it came to the items that are ready next
-  std::string obstacle = {};             // of a directed search: the property that a nearer hidden step would break
 };
 
 class OrderSearch {
