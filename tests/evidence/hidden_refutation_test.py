@@ -67,6 +67,26 @@ class HiddenRefutationTest(EvidenceTest):
     def test_an_event_narrows_an_unknown_message(self) -> None:
         self.assertEqual(self.reign(1, ["run b 2", "run a 2", "run a 3", "yield b 3", "win b 3"])["failed_at"], 5)
 
+    def test_a_line_of_several_steps_is_not_refuted_with_the_fields_of_the_first(self) -> None:
+        self.write({"Sum.cfg": "INIT Init NEXT Next", "Sum.tla": r"""---- MODULE Sum ----
+EXTENDS Naturals
+VARIABLES n, t
+Init == n = 0 /\ t = 0
+Add(k) == n' = n + k /\ UNCHANGED t
+Tick == t' = t + 1 /\ UNCHANGED n
+Next == Tick \/ \E k \in 1..9 : Add(k)
+====
+"""})
+        rules = r"""Mapping == \/ event.action = "add" /\ \E k \in 1..3 : Add(k) /\ n' + 0 = event.args.sum
+           \/ event.action = "at" /\ t = event.args.t
+Hidden == [Tick |-> Nat]
+"""
+        log = ('{"spec":"Detail","steps":[{"action":"add","args":{"sum":2}},{"action":"add","args":{"sum":5}}]}\n'
+               '{"spec":"Detail","action":"at","args":{"t":500}}\n')
+        self.write(mapping(rules, log_fields=None, extends="Sum, Kelpie"), {"a.jsonl": log})
+        self.check(0, "a.jsonl", "--map", "M.tla")
+        self.check(2, "a.jsonl", "--map", "M.tla", "--max-cuts", "200")
+
     def test_a_hidden_step_may_lower_the_path(self) -> None:
         hidden = "Hidden == [Post |-> Nat, Learn |-> Nat, Forget |-> Nat]\n"
         self.reign(0, ["run a 2", "at a 1"], hidden)

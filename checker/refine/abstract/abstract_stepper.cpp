@@ -120,7 +120,9 @@ void AbstractStepper::AddEnds(std::span<const ObservedStep> steps, bool is_claim
     return step.guess || !step.is_disjunct ||
            (step.terms && (step.terms->failure() || step.terms->states().IsResultUnknown(step.terms->frame())));
   };
-  if (std::ranges::any_of(steps, is_doubtful)) return void(end = AbstractState(from.size()));
+  // The elements of a line's `steps` each have their own frame, and a Way has only one.
+  const bool is_joined = steps.back().terms && steps.back().terms->first_step() > 0;
+  if (is_joined || std::ranges::any_of(steps, is_doubtful)) return void(end = AbstractState(from.size()));
   Ways ways = {{.states = {from}, .frame = {}}};
   if (const auto& terms = steps.front().terms) {
     observe::MappedStates& module = terms->states();
