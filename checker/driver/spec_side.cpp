@@ -126,6 +126,7 @@ void SpecSide::StartChecker(const trace::Header& header, const CheckOptions& opt
     return mappings.Bind(spec, header, eval, sources, reported_before);
   };
   if (mapping) mapper = std::make_unique<EventMapper>(*mapping, bind, observe::ClaimedSpec(program, header));
+  if (mapper) mapper_handle = {mapper.get(), [](EventMapper*) {}};
   refine::Budget& budget = search.budget;
   budget.holds_unknown = !options.checkpoint.is_wanted();
   if (budget.is_sensitivity_wanted) budget.alterations = std::make_shared<refine::Alterations>();

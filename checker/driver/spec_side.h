@@ -38,6 +38,8 @@ struct SpecSide {
   // Of a search over orders. Null: the checker has the repairs of the result.
   std::function<void(refine::CheckResult&)> add_repairs;
   std::set<std::string> unchecked_assumptions = {};  // the places of those of instantiated modules
+  // Points to `mapper` and owns nothing. Weak pointers to it expire with the side.
+  std::shared_ptr<EventMapper> mapper_handle = {};
 
   // `target`: as in load::SpecChoice::files.
   [[nodiscard]] static SpecSide Load(const std::string& target, const std::string& trace_path,

@@ -215,7 +215,9 @@ class ResultMaker {
   void AddOrderDoubts() {
     if (setup_.order.is_guessed && pass_.result.read.now_ns != LineTimes::kNone)
       (void)driver::TakeDoubt(result_, DoubtKind::kTimeGoesBack);
-    driver::WithdrawViolationIfMisordered(result_);
+    // The reading that keeps late lines in their places is compared with the sorted one, which settles that doubt.
+    const auto& stamps = pass_.input.reading().lanes.reader.stamp_order;
+    if (!stamps || stamps->sorts_lines) driver::WithdrawViolationIfMisordered(result_);
     if (tally_.late_for_failure.count > 0) {
       AddWithdrawingDoubt(report::LateLinesDoubt(PlaceOf(tally_.late_for_failure), tally_.late_for_failure.count, true),
                           "the time stamps contradict the order of the lines");

@@ -1,10 +1,12 @@
 """A log of one key gets the same exit code and doubts with and without Entities.
 
 The inputs are those of the tests about guesses and time stamps: each of their checks is repeated in both ways.
+Others are drawn.
 """
 
 import io
 import json
+import random
 import re
 import shutil
 import tempfile
@@ -18,6 +20,8 @@ from unittest import mock
 import evidence_fixture
 import guesses_test
 import time_stamps_test
+from drawn_logs import draw_logs, files_of
+from seeds import are_fixed, for_each_seed
 
 ONE_KEY = 'Entities == IF "op" \\in DOMAIN event THEN {"key"} ELSE {}\n'
 REFUSED_OPTIONS = {"--at", "--witness", "--follow"}  # by entity, or they never end
@@ -109,6 +113,28 @@ class OneKey(unittest.TestCase):
                 self.assertTrue(rule, f"{pair.whole} as a whole, {pair.by_entity} by entity")
         self.assertEqual(set(counts), {"same", *EXCEPTIONS})
         self.assertGreater(counts["same"], 100)
+
+
+class DrawnLogs(evidence_fixture.EvidenceTest):
+    def law(self, seed: int) -> None:
+        draw = random.Random(seed)
+        log_fields = draw.choice((None, None, "<<>>", "[clock_error |-> 0]", "[time |-> event.ts, clock_error |-> 0]"))
+        files = files_of(str(seed), draw_logs(draw, draw.randint(2, 3)))
+        self.write(evidence_fixture.LOCK, evidence_fixture.mapping(log_fields=log_fields), files)
+        pair = check_both_ways(self.folder, (str(seed), "--map", "M.tla"), None)
+        whole, by_entity = pair.whole, pair.by_entity
+        # Beside a violation, copied-lines says only that another line fails first, which depends on the order of ties.
+        notes = {"guessed-nodes", "copied-lines"} if whole.exit_code == 1 else {"guessed-nodes"}
+        is_same = whole.exit_code == by_entity.exit_code and whole.doubts ^ by_entity.doubts <= notes
+        self.assertTrue(is_same or takes_the_doubted_order(pair), f"{whole}, but {by_entity}\n{log_fields}\n" +
+                        "".join(f"{file}\n{text}" for file, text in files.items()))
+        self.seen |= {by_entity.exit_code, *by_entity.doubts}
+
+    def test_law_the_engines_agree_on_folders(self) -> None:
+        self.seen: set[int | str] = set()
+        for_each_seed(self, 150, self.law)
+        if are_fixed():
+            self.assertLessEqual({0, 1, 2, "time-goes-back", "equal-times"}, self.seen)
 
 
 if __name__ == "__main__":

@@ -6,6 +6,7 @@
 
 #include "trace/file/json_write.h"
 #include "trace/file/log/log_text.h"
+#include "trace/file/log/step_lines.h"
 #include "trace/file/run.h"
 #include "trace/file/unusable_return.h"
 #include "trace/value/doubt_kind.h"
@@ -292,11 +293,12 @@ Status LineSource::FinishLogEvent(LocatedEvent& out, LeftOut& left_out) {
   // A seq of the trace format counts without gaps, which confirms the order of its node.
   const bool is_numbered = line_.has_seq && (event.id.node.empty() || !direction_.is_file_order());
   const bool is_sorted = stamps_ && options_.stamp_order->sorts_lines;
-  if (options_.is_foreign && !has_header_ && !is_numbered && !is_sorted) direction_.Note(out, input_.path(), record);
+  const bool is_ignored = options_.step_lines && options_.step_lines->IsIgnored(input_.path(), out.line);
+  if (options_.is_foreign && !has_header_ && !is_numbered && !is_sorted && !is_ignored)
+    direction_.Note(out, input_.path(), record);
   const std::string_view text = record.source.resource == 0 ? record.text : std::string_view();
   if (options_.keeps_stamps) out.stamp_ns = clock_.Read(event, text);
-  if (stamps_ && !options_.stamp_order->misplaced_noise.empty()) out.file = input_.path();
-  if (stamps_) stamps_->Apply(out, text, is_numbered, record.source.resource != 0);
+  if (stamps_) stamps_->Apply(out, text, is_numbered, is_ignored);
   if ((facts_.is_text || options_.is_verbatim || options_.wait) && event.id.node.empty()) event.id.node = options_.log.name;
   if (out.has_plain_clock && !options_.allows_plain_clocks) {
     return Error{.kind = ErrorKind::kMixedForms,
@@ -371,7 +373,7 @@ Status LineSource::CheckTime(LocatedEvent& out) {
   const std::uint64_t decrease = static_cast<std::uint64_t>(greatest) - static_cast<std::uint64_t>(*out.time);
   if (decrease > 0) options_.envelope->has_late_line = true;
   const bool is_too_late = decrease > static_cast<std::uint64_t>(*decrease_max);
-  if (!is_too_late || (options_.envelope->is_step && IsIgnoredLine(out, options_.envelope->is_step))) {
+  if (!is_too_late || (options_.is_step && IsIgnoredLine(out, options_.is_step))) {
     if (is_too_late) out.time = greatest;
     // A thread may take its stamp before another one writes. The line stays in its place on the node.
     if (out.event.hybrid_ns) out.event.hybrid_ns = greatest;

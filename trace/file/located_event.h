@@ -22,6 +22,7 @@ enum class Format : std::uint8_t { kJsonLines, kKtrace, kItf, kDelimited, kTlcJs
 struct LocatedEvent;
 class LogCache;     // log/log_cache.h
 struct StampOrder;  // log/stamp_order.h
+struct StepLines;   // log/step_lines.h
 struct TimeStamp;   // log/time_stamp.h
 
 // Whether a rule takes the line.
@@ -39,7 +40,6 @@ class Envelope {
   bool has_time = false;
   std::optional<std::int64_t> clock_error_ns;
   std::optional<std::int64_t> time_decrease_max;  // from one line of a node to the next; absent: any
-  IsStep is_step;  // the reader asks it about a line that is later than that allows; null: each line is a step
   bool has_late_line = false;            // a reader has seen a time decrease, however little
   const TimeStamp* last_stamp = nullptr;  // the time of the last line, if it is written as a stamp
 };
@@ -116,6 +116,9 @@ struct ReaderOptions {
   std::function<void(std::string_view bytes)> copy;
   std::shared_ptr<LogCache> cache = {};  // what earlier readers of the same finished logs have found; may be null
   bool is_read_again = false;            // so the parsed lines are worth keeping in `cache`
+  // It is asked about the few lines whose times raise a doubt or an error, or settle one. Null: each line is a step.
+  IsStep is_step = {};
+  std::shared_ptr<const StepLines> step_lines = {};  // not null: the stamps of ignored lines order nothing
 };
 
 struct LocatedEvent {

@@ -6,6 +6,7 @@
 #include <tuple>
 #include <utility>
 
+#include "trace/file/log/step_lines.h"
 #include "trace/file/run.h"
 #include "trace/order/happens_before.h"
 #include "trace/order/log_order.h"
@@ -97,7 +98,9 @@ class MergedTrace::Impl final : public ReadAhead::Source {
   // The order of a file that is read as written outranks its clocks and causes.
   Status Audit(const file::LocatedEvent& located) {
     if (is_as_written_) return Status();
-    if (header_.clock_error_ns) ties_.Note(located);
+    const file::IsStep& is_step = options_.lanes.reader.is_step;
+    if (header_.clock_error_ns && (ties_.has_two_times() || !is_step || !file::IsIgnoredLine(located, is_step)))
+      ties_.Note(located);
     audit_.Describe(located.event, stamp_);
     const std::optional<OrderAudit::Fault> fault = audit_.Take(stamp_);
     if (!fault) return Status();

@@ -17,6 +17,8 @@ class TimeTies {
  public:
   void Note(const file::LocatedEvent& located);
   [[nodiscard]] std::optional<Doubt> Finish() const;
+  // Until then it matters whether an event is a step: the time of an ignored line orders nothing.
+  [[nodiscard]] bool has_two_times() const { return time_count_ > 1; }
 
  private:
   std::optional<std::int64_t> time_;  // of the last event that has one; these three describe the events at that time

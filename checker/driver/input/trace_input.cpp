@@ -9,7 +9,6 @@
 #include "checker/driver/log/line_use.h"
 #include "checker/driver/log/log_fields.h"
 #include "checker/driver/log/log_lines.h"
-#include "checker/eval/scoped_value.h"
 #include "checker/load/spec_choice.h"
 #include "checker/os/interrupt.h"
 #include "checker/os/worker_pool.h"
@@ -56,6 +55,8 @@ trace::order::MergeOptions TraceInput::MergeOptionsOfReading() const {
   reader.log.later_parts = given_.later_parts;
   reader.left_out = given_.left_out;
   reader.stamp_order = given_.stamp_order;
+  reader.step_lines = given_.step_lines;
+  if (!options_.maps.empty()) reader.is_step = StepTestForReader();
   reader.reports_each_late_line = given_.is_order_guessed;
   reader.keeps_stamps = reader.keeps_stamps || given_.keeps_stamps;
   if (given_.is_plain_log) reader.is_foreign = reader.is_verbatim = true;
@@ -73,7 +74,7 @@ const EventStream* TraceInput::Peek() {
 TraceInput::Opened TraceInput::Open(Specs specs) {
   if (std::optional<Opened> peeked = std::exchange(peeked_, std::nullopt)) return std::move(*peeked);
   loaded_side_.reset();
-  step_test_.reset();
+  step_test_ = std::make_shared<trace::file::IsStep>();
   header_ = {};
   sources_ = std::make_shared<tla::SourceMap>();
   reading_ = MergeOptionsOfReading();
@@ -97,6 +98,9 @@ TraceInput::Opened TraceInput::Open(Specs specs) {
   if (!failure && !has_log_fields_) {
     header_ = events.CheckedHeader();
     failure = ChooseSpecs(specs);
+    // Several specifications may run on threads, beside which no further side may be loaded.
+    const bool has_header = std::ranges::any_of(events.merged().files(), &trace::order::FileFacts::has_header);
+    if (spec_files_.size() == 1 && !has_header) *step_test_ = LazyStepTest();
   }
   if (!failure) return events;
   AddReadWarnings(events.merged().Warnings(), failure->result);
@@ -192,8 +196,16 @@ std::optional<trace::file::StampOrder> TraceInput::FindStampOrder(const std::str
   return trace::file::FindStampOrder(path, reader, LazyStepTest());
 }
 
-std::set<trace::file::StampOrder::Line> TraceInput::FindMisplacedNoise() {
-  return trace::file::FindMisplacedNoise(path(), reading_.lanes.reader, LazyStepTest());
+trace::file::StepLines TraceInput::FindStepLines() {
+  return trace::file::FindStepLines(path(), reading_.lanes.reader, LazyStepTest());
+}
+
+// A result keeps its reading after this object is gone, to show lines. The check has accepted their times.
+trace::file::IsStep TraceInput::StepTestForReader() const {
+  return [test = std::weak_ptr(step_test_)](const trace::file::LocatedEvent& line) {
+    const auto is_taken = test.lock();
+    return is_taken && (!*is_taken || (*is_taken)(line));
+  };
 }
 
 // A trace with a header needs no side.
@@ -239,14 +251,11 @@ TraceInput::Failure TraceInput::UseLogFields() {
                     std::to_string(spec_files_.size()) + " specifications", "the one that the mapping extends",
                     "check the log against each in a call of its own"});
   }
-  // The side answers during this call, which saves loading another one.
-  step_test_ = std::make_shared<trace::file::IsStep>(LazyStepTest());
-  const eval::ScopedValue<trace::file::IsStep> by_side(
-      *step_test_, [&side](const trace::file::LocatedEvent& line) { return side.mapper->IsStep(line); });
-  // A result keeps its reading after this object is gone, to show lines. The check has accepted their times.
-  const auto is_step = [test = std::weak_ptr(step_test_)](const trace::file::LocatedEvent& line) {
-    const auto is_taken = test.lock();
-    return is_taken && (*is_taken)(line);
+  // The side answers for as long as it lives, which saves loading another one.
+  *step_test_ = [own = std::weak_ptr(side.mapper_handle),
+                 other = LazyStepTest()](const trace::file::LocatedEvent& line) {
+    const std::shared_ptr<EventMapper> mapper = own.lock();
+    return mapper ? mapper->IsStep(line) : other(line);
   };
   // A checkpoint counts on the order of the lines that it covers.
   TimeSorting sorting = TimeSorting::kIfNeeded;
@@ -254,8 +263,8 @@ TraceInput::Failure TraceInput::UseLogFields() {
   if (sorts_by_time_) sorting = TimeSorting::kAlways;
   if (options_.follow || options_.checkpoint.is_wanted()) sorting = TimeSorting::kNever;
   const auto bind = [&] {
-    return BindLogFields(side.mapping->module(), *sources_, side.search.eval, options_.order, path(), is_step, reading_,
-                         sorting);
+    return BindLogFields(side.mapping->module(), *sources_, side.search.eval, options_.order, path(),
+                         StepTestForReader(), reading_, sorting);
   };
   trace::Status bound = bind();
   // The clock error is unbounded until the first time stamp shows its unit.

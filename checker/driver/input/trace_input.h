@@ -14,7 +14,6 @@
 #include <map>
 #include <memory>
 #include <optional>
-#include <set>
 #include <string>
 #include <tl/expected.hpp>
 #include <vector>
@@ -25,6 +24,7 @@
 #include "checker/driver/reading/reading.h"
 #include "checker/driver/spec_side.h"
 #include "trace/file/log/stamp_order.h"
+#include "trace/file/log/step_lines.h"
 
 namespace kelpie::driver {
 
@@ -80,8 +80,8 @@ class TraceInput {
   [[nodiscard]] EventStream Reopen() const;
   // The order of the time stamps in the log or its copy at `path`, by the clocks of the lines that rules take.
   [[nodiscard]] std::optional<trace::file::StampOrder> FindStampOrder(const std::string& path);
-  // Requires: the stamps sort the lines of a finished log.
-  [[nodiscard]] std::set<trace::file::StampOrder::Line> FindMisplacedNoise();
+  // Requires: is_complete_file().
+  [[nodiscard]] trace::file::StepLines FindStepLines();
   [[nodiscard]] const load::MappingFiles& mappings() const;
   [[nodiscard]] bool has_log_fields() const { return has_log_fields_; }
 
@@ -111,6 +111,7 @@ class TraceInput {
 
   [[nodiscard]] trace::order::MergeOptions MergeOptionsOfReading() const;
   [[nodiscard]] trace::file::IsStep LazyStepTest();
+  [[nodiscard]] trace::file::IsStep StepTestForReader() const;
   [[nodiscard]] bool FoundScattered() const;
   [[nodiscard]] bool MustSortByTime(const std::vector<report::CheckCase>& cases);
   [[nodiscard]] bool RestOfLogNeedsSorting(const std::vector<report::CheckCase>& cases);
@@ -144,7 +145,7 @@ class TraceInput {
   std::map<std::string, std::string> replaced_specs_;
   std::vector<std::string> unseen_specs_;
   std::optional<SpecSide> loaded_side_;             // that LogFields needed; the first LoadSide of its file takes it
-  std::shared_ptr<trace::file::IsStep> step_test_;  // for the envelope
+  std::shared_ptr<trace::file::IsStep> step_test_;  // for the readers
   std::optional<Opened> peeked_;
 };
 

@@ -588,7 +588,7 @@ trace::Status PreviewTimes(const std::string& path, trace::file::ReaderOptions o
   return {};
 }
 
-// Whether the first stamps of the logs differ in their kind, or in a precision that the clock error does not cover.
+// Whether the stamps of the logs' first steps differ in their kind, or in a precision that the clock error does not cover.
 bool HaveUnlikeClocks(const std::string& path, trace::file::ReaderOptions options, const LogFields& fields) {
   constexpr int kStampsMax = 16;  // of each log; a stamp may lack its trailing zeros
   options.allows_plain_clocks = true;
@@ -604,7 +604,7 @@ bool HaveUnlikeClocks(const std::string& path, trace::file::ReaderOptions option
     for (int count = 0; reader.ok() && count < kStampsMax && finest.tick_ns > covered_ns;) {
       const trace::Result<bool> more = reader->Next(line);
       if (!more.ok() || !*more || line.line > kPreviewedLines) break;
-      if (fields.last_stamp == nullptr) continue;
+      if (fields.last_stamp == nullptr || !options.is_step(line)) continue;
       ++count;
       if (fields.last_stamp->tick_ns < finest.tick_ns) finest = *fields.last_stamp;
     }
@@ -667,7 +667,7 @@ trace::Status BindLogFields(const std::shared_ptr<const program::Program>& modul
                         .hint = "it reads the line from `event`"};
   }
   const auto fields = std::make_shared<LogFields>(module, module->Body(definition), options);
-  fields->is_step = is_step;
+  reading.lanes.reader.is_step = is_step;
   fields->reads_all_times = reading.lanes.reader.keeps_stamps;
   std::error_code ignored;
   trace::Status status = fields->Start(sources, order, std::filesystem::is_directory(path, ignored));

@@ -16,8 +16,8 @@ void DropDoubtsThatStampsSettle(const trace::file::StampOrder& order, refine::Ch
     TakeDoubt(result, trace::DoubtKind::kGuessedNodes);
     TakeDoubt(result, trace::DoubtKind::kPartsAsNodes);
   }
-  // Stamps that order nothing are no guess, where they only choose which order of concurrent logs is tried first.
-  if (!order.sorts_lines) TakeDoubt(result, trace::DoubtKind::kEqualTimes);
+  // Undeclared stamps only choose among the orders of concurrent logs, so they need not order anything.
+  if (!order.is_declared) TakeDoubt(result, trace::DoubtKind::kEqualTimes);
 }
 
 }  // namespace

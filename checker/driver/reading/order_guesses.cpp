@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "checker/driver/input/read_warnings.h"
+#include "checker/driver/reading/alternatives.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::driver {
@@ -29,6 +30,11 @@ class StampComparison {
     if (!IsDecided(result) && !is_open) return;
     std::optional<trace::Doubt> late = TakeDoubt(result, trace::DoubtKind::kTimeGoesBack);
     WithdrawViolationIfMisordered(result);
+    // A log that conforms by its stamps too does so whichever of its files are nodes.
+    for (const trace::DoubtKind kind : {trace::DoubtKind::kGuessedNodes, trace::DoubtKind::kPartsAsNodes}) {
+      if (result.verdict == Verdict::kConforms && other.verdict == Verdict::kConforms && !HasDoubt(other, kind))
+        TakeDoubt(result, kind);
+    }
     if (result.verdict == Verdict::kViolates && !refine::DependsOnOrder(result)) return;
     if (late && (!has_unordered_nodes_ || result.verdict == Verdict::kViolates)) {
       // A doubt without a line is about parts, whose true order may follow neither their names nor their stamps.
@@ -103,6 +109,39 @@ void CompareOrders(LogSurvey& survey, const SecondCheck& second, Attempt& attemp
   }
   for (report::CheckCase& c : attempt.cases) WithdrawViolationIfMisordered(c.result);
   if (attempt.has_left_file_order) CompareWithFileOrder(survey, second, attempt);
+}
+
+void CompareWithLateLinesInPlace(LogSurvey& survey, const SecondCheck& second, Attempt& attempt) {
+  const trace::file::StampOrder* const own = attempt.input->reading().lanes.reader.stamp_order.get();
+  refine::CheckResult& result = attempt.cases.front().result;
+  const bool is_pass = result.verdict == refine::Verdict::kConforms;
+  const bool has_sorted_by_guess = own != nullptr && !own->is_declared && own->has_decrease && *own->has_decrease;
+  if (!has_sorted_by_guess || !(is_pass || ViolatesByOrder(result))) return;
+  const std::int64_t lateness_ns = survey.FindStepLines(*attempt.input).lateness_ns;
+  if (lateness_ns == 0) return;
+  const auto check_in_place = [&](std::int64_t clock_error_ns) {
+    trace::file::StampOrder order = *own;
+    order.sorts_lines = false;
+    order.clock_error_ns = clock_error_ns;
+    return std::move(second.Under(InStampOrder(attempt.input->corrected_reading(), std::move(order))).front().result);
+  };
+  // A line in its place has the time of the latest one before it. The lines of other logs that it passes in this way
+  // must not spoil a pass, and the same allowance would hide a violation that has nothing to do with late lines.
+  refine::CheckResult other = check_in_place(is_pass ? lateness_ns : 0);
+  // As for a whole log, any order of the logs among each other will do. An entity then keeps all its lines.
+  constexpr std::uint64_t kUnorderedEventsMax = 10'000;
+  constexpr std::int64_t kYearNs = 365LL * 86'400'000 * trace::file::kNsPerMs;
+  if (is_pass && other.verdict == refine::Verdict::kViolates && result.event_count <= kUnorderedEventsMax)
+    other = check_in_place(kYearNs);
+  if (const std::optional<trace::Doubt> backwards = TakeDoubt(other, trace::DoubtKind::kRunsBackwards)) {
+    result.AddDoubt(*backwards);
+    WithdrawViolationIfMisordered(result);
+    if (!HasDoubt(other, trace::DoubtKind::kTimeGoesBack)) return;
+  }
+  trace::Doubt late = TakeDoubt(other, trace::DoubtKind::kTimeGoesBack)
+                          .value_or(trace::Doubt(trace::DoubtKind::kTimeGoesBack, "time stamps decrease in a log"));
+  late.message += "; with late lines left in their places";
+  CompareVerdicts(result, other, std::move(late));
 }
 
 }  // namespace kelpie::driver

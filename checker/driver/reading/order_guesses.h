@@ -11,4 +11,7 @@ namespace kelpie::driver {
 
 void CompareOrders(LogSurvey& survey, const SecondCheck& second, Attempt& attempt);
 
+// The same for a folder that was checked by entity, and so sorted by its stamps. Requires: it may be checked again.
+void CompareWithLateLinesInPlace(LogSurvey& survey, const SecondCheck& second, Attempt& attempt);
+
 }  // namespace kelpie::driver

@@ -31,6 +31,8 @@ struct Reading {
   bool keeps_stamps = false;  // each line has its stamp or its `time`, also where that orders nothing
   bool is_plain_log = false;  // the lines are a log although there is no mapping, and no field name is reserved
   observe::LineChoices line_choices = {};
+  // Not null: the stamps of the lines that no rule takes order nothing.
+  std::shared_ptr<const trace::file::StepLines> step_lines = {};
   // These two are what a restart corrects.
   bool sorts_by_time = false;  // the `time` of LogFields goes back, so the lines cannot stay in their places
   trace::file::OwnFields own_fields = {};

@@ -14,6 +14,7 @@ std::vector<report::CheckCase> SecondCheck::Under(Reading reading) const {
   KELPIE_ASSERT(!finished.empty(), "a log that gets a second check can be read again");
   const bool is_copy = finished != survey_.path();
   if (is_copy) reading.path = finished;
+  reading.step_lines = survey_.step_lines();
   CheckOptions options = ForVerdictOnly(survey_.options());
   options.requires_end = false;
   std::vector<report::CheckCase> cases = RunEngine(engine_, std::move(reading), std::move(options)).cases;

@@ -8,6 +8,7 @@
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/log/log_fields.h"
 #include "checker/driver/reading/alternatives.h"
+#include "checker/driver/reading/ignored_stamps.h"
 #include "checker/driver/reading/order_guesses.h"
 #include "checker/driver/settings.h"
 #include "trace/value/doubt_kind.h"
@@ -37,11 +38,12 @@ class Settlement {
   Attempt Run() {
     const bool is_by_entity = engine_.kind == Engine::Kind::kByEntity;
     Attempt attempt = is_by_entity ? CheckByEntityFirst() : CheckWholeLogFirst();
-    if (survey_.may_check_again()) KeepNoiseInPlace(attempt);
+    if (survey_.may_check_again()) SetIgnoredLinesAside(engine_, survey_, second_, attempt);
     if (!is_by_entity) CompareOrders(survey_, second_, attempt);
     if (!is_by_entity && !attempt.has_header) DoubtSkippedPart(attempt);
     if (!is_by_entity && options_.follow) CompareWithFinishedLog(attempt);
     if (!survey_.is_whole_check()) return attempt;
+    if (is_by_entity && survey_.may_check_again()) CompareWithLateLinesInPlace(survey_, second_, attempt);
     for (const Guess guess : AllGuesses()) {
       if (const std::optional<Alternative> alternative = guess(survey_, attempt)) Compare(*alternative, attempt);
     }
@@ -78,6 +80,7 @@ class Settlement {
     if (stamps == nullptr || stamps->clocks.size() < 2) return RunEngine(engine_, std::move(input));
     input = FirstInput(InOneOfItsOrders(input->corrected_reading(), *stamps));
     Attempt by_stamps = RunEngine(engine_, std::move(input));
+    SetIgnoredLinesAside(engine_, survey_, second_, by_stamps);
     const std::vector<refine::Verdict> verdicts = VerdictsOf(by_stamps);
     if (std::ranges::count(verdicts, refine::Verdict::kConforms) == std::ssize(verdicts)) return by_stamps;
     Reading unordered = by_stamps.input->corrected_reading();
@@ -109,23 +112,6 @@ class Settlement {
     return RunEngine(engine_, std::move(input));
   }
 
-  // Where a stamp decreases, the reader lets lines with equal stamps change places. It cannot know that a line is
-  // ignored, and so may free steps that nothing but such a line divides. That only adds orders, so only a pass can be
-  // wrong.
-  void KeepNoiseInPlace(Attempt& attempt) const {
-    const trace::file::StampOrder* const own = attempt.input->reading().lanes.reader.stamp_order.get();
-    const std::vector<refine::Verdict> verdicts = VerdictsOf(attempt);
-    if (own == nullptr || !own->sorts_lines || !own->has_decrease || !*own->has_decrease ||
-        std::ranges::count(verdicts, refine::Verdict::kConforms) == 0)
-      return;
-    trace::file::StampOrder order = *own;
-    order.misplaced_noise = attempt.input->FindMisplacedNoise();
-    if (order.misplaced_noise.empty()) return;
-    const Reading reading = InStampOrder(attempt.input->corrected_reading(), std::move(order));
-    // A pass stays that of the first reading, by which `recheck` numbers the events of its witness.
-    if (VerdictsOf({.cases = second_.Under(reading)}) != verdicts) attempt = RunEngine(engine_, reading, options_);
-  }
-
   void Compare(const Alternative& alternative, Attempt& attempt) const {
     const std::vector<report::CheckCase> others = second_.Under(alternative.reading);
     for (std::size_t i = 0; i < attempt.cases.size(); ++i) {
@@ -133,7 +119,9 @@ class Settlement {
       const refine::CheckResult& other = Counterpart(others, i);
       if (!IsDecided(result) || (alternative.counts && !alternative.counts(i, result, other))) continue;
       if (alternative.is_conclusive) {
-        attempt = RunEngine(engine_, alternative.reading, options_);
+        Reading reading = alternative.reading;
+        reading.step_lines = survey_.step_lines();
+        attempt = RunEngine(engine_, std::move(reading), options_);
         return;
       }
       CompareVerdicts(result, other, alternative.doubt);
@@ -219,9 +207,9 @@ Reading ReadingOf(const report::CheckCase& checked) {
   // LogFields finds its own order again.
   const auto is_unused = [](const auto& clock) { return !clock.second.is_used; };
   if (const trace::file::StampOrder* const order = reader.stamp_order.get();
-      order != nullptr &&
-      (!order->is_declared || !order->misplaced_noise.empty() || std::ranges::any_of(order->clocks, is_unused)))
+      order != nullptr && (!order->is_declared || std::ranges::any_of(order->clocks, is_unused)))
     reading.stamp_order = reader.stamp_order;
+  reading.step_lines = reader.step_lines;
   reading.sorts_by_time = reader.stamp_order && reader.stamp_order->stated_clock;
   if (reader.own_fields) reading.own_fields = *reader.own_fields;
   return reading;

@@ -42,6 +42,7 @@ FileTimes::FileTimes(ReaderOptions options)
   options_.envelope = nullptr;
   options_.own_fields = nullptr;
   options_.stamp_order = nullptr;
+  options_.is_step = nullptr;
   options_.buffer_bytes = std::min(options_.buffer_bytes, kBufferBytes);
 }
 

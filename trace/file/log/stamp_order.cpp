@@ -1,7 +1,6 @@
 #include "trace/file/log/stamp_order.h"
 
 #include <algorithm>
-#include <deque>
 #include <memory>
 #include <set>
 #include <utility>
@@ -127,27 +126,6 @@ std::int64_t TimeAfter(std::int64_t time_ns, std::int64_t from, const TimeStamp&
   return stands ? time_ns : sum_ns;
 }
 
-void AddMisplacedNoise(const Log& log, const IsStep& is_step, std::set<StampOrder::Line>& noise) {
-  constexpr std::size_t kRecentLinesMax = 64;
-  constexpr std::size_t kNoiseLinesMax = 1'000'000;
-  const auto take_if_noise = [&](const LocatedEvent& line) {
-    const bool is_noise = IsIgnoredLine(line, is_step);
-    if (is_noise) noise.emplace(line.file, line.line);
-    return is_noise;
-  };
-  Result<TraceReader> reader = TraceReader::Open(log.path, log.options);
-  std::deque<LocatedEvent> recent;  // that keep their stamps
-  for (LocatedEvent line; reader.ok() && noise.size() < kNoiseLinesMax;) {
-    const Result<bool> more = reader->Next(line);
-    if (!more.ok() || !*more || !line.event.hybrid_ns) return;
-    const auto is_late = [&] { return !recent.empty() && line.event.hybrid_ns < recent.back().event.hybrid_ns; };
-    if (is_late() && take_if_noise(line)) continue;
-    while (is_late() && take_if_noise(recent.back())) recent.pop_back();
-    recent.push_back(std::exchange(line, {}));
-    if (recent.size() > kRecentLinesMax) recent.pop_front();
-  }
-}
-
 }  // namespace
 
 std::optional<StampOrder> FindStampOrder(const std::string& path, const ReaderOptions& options, const IsStep& is_step) {
@@ -175,14 +153,6 @@ bool HasProcessField(const std::string& path, const ReaderOptions& options, cons
   return logs.ok() && std::ranges::any_of(logs->all, [&](const Log& log) {
            return SurveyLog(log, is_step, true).is_shared(logs->all.size());
          });
-}
-
-std::set<StampOrder::Line> FindMisplacedNoise(const std::string& path, const ReaderOptions& options,
-                                              const IsStep& is_step) {
-  std::set<StampOrder::Line> noise;
-  const Result<Logs> logs = ListLogs(path, options);
-  for (std::size_t i = 0; logs.ok() && i < logs->all.size(); ++i) AddMisplacedNoise(logs->all[i], is_step, noise);
-  return noise;
 }
 
 std::vector<std::vector<std::int64_t>> TimesOnOneScale(const std::vector<std::vector<std::optional<TimeStamp>>>& logs) {
@@ -220,11 +190,11 @@ LineStamps::LineStamps(const ReaderOptions& options, const std::string& path)
   const auto clock = order_.clocks.find(path);
   if (clock == order_.clocks.end()) return;
   last_ = clock->second.first;
-  last_ns_ = clock->second.first_ns;
+  first_ns_ = last_ns_ = clock->second.first_ns;
   is_clock_used_ = clock->second.is_used;
 }
 
-void LineStamps::Apply(LocatedEvent& line, std::string_view text, bool is_numbered, bool is_in_batch) {
+void LineStamps::Apply(LocatedEvent& line, std::string_view text, bool is_numbered, bool is_ignored) {
   Event& event = line.event;
   std::optional<TimeStamp> stamp = order_.stated_clock ? std::nullopt : finder_.Find(event, text);
   if (!stamp && line.time) {
@@ -251,10 +221,11 @@ void LineStamps::Apply(LocatedEvent& line, std::string_view text, bool is_number
   } else if (stamp) {
     ForbidAsStep(event, "its time stamp has another form than those of the first steps of its file");
   }
-  std::int64_t time_ns = RoundedDown(last_ns_, order_.tick_ns);
+  std::int64_t time_ns = RoundedDown(is_ignored ? first_ns_ : last_ns_, order_.tick_ns);
   const bool keeps_place = !order_.sorts_lines || is_numbered;
   std::int64_t& greatest_ns =
       greatest_ns_.try_emplace(keeps_place && is_file_order_ ? "" : event.id.node, time_ns).first->second;
+  if (is_ignored) time_ns = greatest_ns;
   greatest_ns = std::max(greatest_ns, time_ns);
   // An end stays behind the lines that other threads stamped a moment later but wrote before it.
   const bool is_end = event.kind == EventKind::kEnd;
@@ -263,9 +234,7 @@ void LineStamps::Apply(LocatedEvent& line, std::string_view text, bool is_number
   if (keeps_place || names_node || !may_rename_) return;
   if (event.kind == EventKind::kStep) {
     Lanes& lanes = LanesOf(event);
-    if (!order_.misplaced_noise.empty() && !lanes.ends_ns.empty() && !is_in_batch &&
-        order_.misplaced_noise.contains({line.file, line.line}))
-      event.hybrid_ns = time_ns = lanes.ends_ns[lanes.current];
+    if (is_ignored && !lanes.ends_ns.empty()) event.hybrid_ns = time_ns = lanes.ends_ns[lanes.current];
     TakeLane(lanes, time_ns);
     event.id.node += lanes.suffix + LaneSuffix(lanes.current);
   } else if (is_end && !event.id.node.empty()) {  // without a node it ends all nodes anyway

@@ -14,10 +14,8 @@
 #include <map>
 #include <memory>
 #include <optional>
-#include <set>
 #include <string>
 #include <string_view>
-#include <tuple>
 #include <vector>
 
 #include "trace/file/located_event.h"
@@ -33,8 +31,6 @@ struct StampOrder {
     bool is_used = true;        // false: nothing orders the log against the others
   };
 
-  using Line = std::tuple<std::string, std::uint64_t>;  // its file and number
-
   std::map<std::string, Clock> clocks;  // by the path of a log's oldest part; a log without stamps has none
   std::size_t log_count = 0;            // that have lines
   std::int64_t tick_ns = 1;             // of the coarsest clock; times are rounded down to it
@@ -49,16 +45,10 @@ struct StampOrder {
   std::optional<TimeStamp::Clock> stated_clock;
   // If not null, a reader sets it when a stamp decreases, which lets lines with equal stamps change places.
   std::shared_ptr<std::atomic<bool>> has_decrease;
-  std::set<Line> misplaced_noise;  // these lines stay behind the line before them, whatever their stamps
 };
 
 [[nodiscard]] inline bool HasLoggedOrder(const Event& event) {
   return !event.causes.empty() || !event.vclock.empty() || !event.versions.empty();
-}
-
-// Whether the line is neither a step nor a part of one, nor the end of a run.
-[[nodiscard]] inline bool IsIgnoredLine(const LocatedEvent& line, const IsStep& is_step) {
-  return line.event.kind == EventKind::kStep && line.event.group.empty() && !is_step(line);
 }
 
 // Reads each log up to its 64th step with a stamp, or its 1,024th step if one of those has a stamp. Nothing if no log
@@ -69,11 +59,6 @@ struct StampOrder {
 
 // Whether the first steps of the logs have a field by which StampOrder::separates_processes could tell them apart.
 [[nodiscard]] bool HasProcessField(const std::string& path, const ReaderOptions& options, const IsStep& is_step);
-
-// The lines that are no steps, and without which a stamp would not decrease. It looks back by 64 lines, and finds the
-// first 1,000,000. Requires: `options.stamp_order` sorts the lines.
-[[nodiscard]] std::set<StampOrder::Line> FindMisplacedNoise(const std::string& path, const ReaderOptions& options,
-                                                            const IsStep& is_step);
 
 // The times of the lines of several logs, given their stamps, on the scale that an order by these stamps would have. A
 // line without a stamp of its log's clock has the time of the line before it. Empty unless each log has a clock.
@@ -86,8 +71,8 @@ class LineStamps {
   // `options` must outlive this. Requires: `options.stamp_order`.
   LineStamps(const ReaderOptions& options, const std::string& path);
 
-  // `is_numbered`: the line's seq confirms its place on its node. `is_in_batch`: other records share its line.
-  void Apply(LocatedEvent& line, std::string_view text, bool is_numbered, bool is_in_batch = false);
+  // `is_numbered`: the line's seq confirms its place on its node. `is_ignored`: it stays with the line before it.
+  void Apply(LocatedEvent& line, std::string_view text, bool is_numbered, bool is_ignored);
 
  private:
   // The lines of one process. Within a lane, time does not decrease.
@@ -109,6 +94,7 @@ class LineStamps {
   bool may_rename_;
   bool is_clock_used_ = true;
   std::optional<TimeStamp> last_;  // absent: the log has no clock
+  std::int64_t first_ns_ = 0;
   std::int64_t last_ns_ = 0;
   std::map<std::string, std::int64_t> greatest_ns_;  // by node, where lines stay in their places
   Lanes lanes_;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "trace/file/log/step_lines.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::trace::file {
@@ -31,7 +32,11 @@ void TimeDirection::Note(const LocatedEvent& line, const std::string& file, cons
   if (!stamp && line.time) stamp = {TimeStamp::Clock::kStated, *line.time};
   if (!stamp || (line.event.log && !line.event.log->lack.empty())) return;
   Series& series = SeriesOf(line.event.id.node, *stamp, file);
-  const std::int64_t step = series.count++ == 0 ? 0 : TimeBetween(series.last_stamp, *stamp);
+  const std::int64_t step = series.count == 0 ? 0 : TimeBetween(series.last_stamp, *stamp);
+  // An ignored line neither is late nor ends a row of late lines.
+  if ((step < 0 || series.last < series.greatest) && IsIgnored(line, file)) [[unlikely]]
+    return;
+  ++series.count;
   const bool is_reset = step < 0 && MayEndSummerTime(series.last_stamp, *stamp);
   series.last_stamp = stamp->value;
   if (is_reset) {
@@ -54,6 +59,11 @@ void TimeDirection::Note(const LocatedEvent& line, const std::string& file, cons
   series.greatest_source = record.source;
   if (line.counter) series.greatest_node = line.event.id.node;
   series.late_count = series.far_count = 0;
+}
+
+bool TimeDirection::IsIgnored(LocatedEvent line, const std::string& file) const {
+  line.file = file;
+  return options_.is_step && IsIgnoredLine(line, options_.is_step);
 }
 
 TimeDirection::Series& TimeDirection::SeriesOf(const std::string& node, const TimeStamp& stamp,

@@ -56,6 +56,7 @@ class TimeDirection {
     Place late_begin;
   };
 
+  [[nodiscard]] bool IsIgnored(LocatedEvent line, const std::string& file) const;
   [[nodiscard]] Series& SeriesOf(const std::string& node, const TimeStamp& stamp, const std::string& file);
   void NoteLate(Series& series, const TimeStamp& stamp, const LocatedEvent& line, const RecordSource& source);
   [[nodiscard]] bool IsTooLate(const Series& series, const TimeStamp& stamp, const RecordSource& source) const;

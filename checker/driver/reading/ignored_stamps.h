@@ -1,0 +1,16 @@
+// Takes back what the time stamps of ignored lines did to a check: they must change no verdict and no doubt.
+//
+//   SetIgnoredLinesAside(engine, survey, second_check, attempt);   // before any other reading
+//
+// The first reading does not know which lines are ignored. That matters only where a stamp decreases: there the reader
+// raises a doubt, or lets lines with equal stamps change places. All later readings of such a log know these lines.
+#pragma once
+
+#include "checker/driver/reading/second_check.h"
+
+namespace kelpie::driver {
+
+// Requires: the log may be checked again.
+void SetIgnoredLinesAside(const Engine& engine, LogSurvey& survey, const SecondCheck& second, Attempt& attempt);
+
+}  // namespace kelpie::driver
