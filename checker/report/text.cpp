@@ -402,10 +402,12 @@ void WriteLiveness(const CheckCase& c, std::string& out) {
     out += "  a pending property is decided once each process has ended; in the mapping's LogFields, give its last line the kind \"end\"\n";
 }
 
-// The most frequent kinds, and among equals the earliest.
+// The most frequent kinds, and among equals the earliest. If not all fit, those that IgnoredLines describes give way.
 void WriteIgnored(std::vector<observe::IgnoredLines> kinds, std::string& out) {
   constexpr std::size_t kShownMax = 20;
   std::ranges::stable_sort(kinds, std::ranges::greater(), &observe::IgnoredLines::count);
+  if (kinds.size() > kShownMax)
+    std::ranges::stable_partition(kinds, [](const observe::IgnoredLines& one) { return one.declared_count < one.count; });
   std::uint64_t unlisted_count = 0;
   for (std::size_t i = 0; i < kinds.size(); ++i) {
     const observe::IgnoredLines& lines = kinds[i];
@@ -419,7 +421,7 @@ void WriteIgnored(std::vector<observe::IgnoredLines> kinds, std::string& out) {
       out += ", first " + PrintableLine(lines.file.substr(lines.file.rfind('/') + 1)) + ":" + std::to_string(lines.line);
     out += "\n";
   }
-  if (unlisted_count > 0) out += "  ignored " + std::to_string(unlisted_count) + " more, of rarer kinds; --json lists them\n";
+  if (unlisted_count > 0) out += "  ignored " + std::to_string(unlisted_count) + " more, of rarer kinds or declared ones; --json lists them\n";
 }
 
 void WriteCoverage(const CheckCase& c, bool with_time, std::string& out) {

@@ -99,6 +99,12 @@ class IgnoredLines(LogTest):
                 self.write({"a.log": json_lines({"op": op, "who": who} for op, who in events)})
                 self.check(exit_code, "a.log", "--map", "M.tla", "--strict", *options)
 
+    def test_declared_noise_does_not_crowd_an_undescribed_line_out_of_the_report(self) -> None:
+        self.write(mapping(LOCK_RULES + 'IgnoredLines == event.who = "cron"'))
+        noise = lines("op=OP who=WHO", [("job" + letter, "cron") for letter in "abcdefghijklmnopqrstuvwxyz"] * 2)
+        self.expect(0, noise + lines("op=OP who=WHO", GOOD) + "op=steal who=bob from=ann\n",
+                    'ignored 1 line with op = "steal"', "ignored 14 more")
+
     def test_a_line_that_differs_in_case_or_by_a_blank_is_similar(self) -> None:
         self.write(mapping('Mapping == \\/ Matches(event.text, "^ann took it$") /\\ Acquire("ann")\n'
                            '           \\/ Matches(event.text, "^ann freed it$") /\\ Release("ann")\n',
