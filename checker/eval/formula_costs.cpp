@@ -15,17 +15,34 @@ const FormulaCosts::Cost* FormulaCosts::Dominant(double seconds) const {
   return innermost;
 }
 
+CostScope::CostScope(FormulaCosts* costs, const program::Program& program, ExprId guard) {
+  if (costs == nullptr || !guard.is_valid()) return;
+  (void)Open(*costs, costs->costs_[{&program, FormulaCosts::Subject::kGuard, guard.index}], program.expr(guard).span);
+}
+
+CostScope::CostScope(FormulaCosts* costs, const program::Program& program, DefinitionId action) {
+  if (costs == nullptr || !action.is_valid()) return;
+  (void)Open(*costs, costs->costs_[{&program, FormulaCosts::Subject::kAction, action.index}],
+             program.spec->definitions[action.index].name_span);
+}
+
 void CostScope::Begin(Interpreter& in, NodeId id, std::size_t size) {
-  FormulaCosts::Cost& cost = in.options().costs->costs_[{&in.program(), in.node(id).origin.index}];
-  if (size != kUnlisted) cost.size_max = std::max<std::uint64_t>(cost.size_max, size);
-  if (std::exchange(cost.is_open, true)) return;
-  cost.span = in.SpanOf(id);
-  ++cost.evaluation_count;
-  cost_ = &cost;
+  FormulaCosts& costs = *in.options().costs;
+  FormulaCosts::Cost& cost = costs.costs_[{&in.program(), FormulaCosts::Subject::kLoop, in.node(id).origin.index}];
+  cost.size_max = std::max<std::uint64_t>(cost.size_max, size != kUnlisted ? size : 1);
+  if (!Open(costs, cost, in.SpanOf(id))) return;
   counting_ = size == kUnlisted ? &in : nullptr;
   asked_before_ = in.asked_count();
-  read_seconds_ = in.options().costs->read_seconds_;
+}
+
+bool CostScope::Open(const FormulaCosts& costs, FormulaCosts::Cost& cost, const tla::Span& span) {
+  if (std::exchange(cost.is_open, true)) return false;
+  cost.span = span;
+  ++cost.evaluation_count;
+  cost_ = &cost;
+  read_seconds_ = costs.read_seconds_;
   begin_seconds_ = read_seconds_();
+  return true;
 }
 
 void CostScope::End() {

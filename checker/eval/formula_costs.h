@@ -1,4 +1,4 @@
-// The time of the formulas that visit large collections, so that a slow check can name the one that costs most.
+// The time of the formulas that visit large collections or go to the solver, so that a slow check can name the slowest.
 //
 //   options.costs = std::make_shared<FormulaCosts>(ReadSeconds);
 //   ...
@@ -10,6 +10,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <tuple>
 #include <utility>
 
 #include "checker/eval/interpreter.h"
@@ -24,8 +25,9 @@ class FormulaCosts {
     tla::Span span;
     double seconds = 0;
     std::uint64_t evaluation_count = 0;
-    std::uint64_t size_max = 0;  // of its collection; of one that is not listed, the elements that were visited
-    bool is_open = false;        // it is being evaluated
+    // Of its collection; of one that is not listed, the elements that were visited. 0: the time is the solver's.
+    std::uint64_t size_max = 0;
+    bool is_open = false;  // it is being evaluated
   };
 
   // `read_seconds` reads a clock that does not go back.
@@ -37,7 +39,8 @@ class FormulaCosts {
  private:
   friend class CostScope;
   double (*read_seconds_)();
-  std::map<std::pair<const program::Program*, std::uint32_t>, Cost> costs_;  // by expression
+  enum class Subject : std::uint8_t { kLoop, kGuard, kAction };
+  std::map<std::tuple<const program::Program*, Subject, std::uint32_t>, Cost> costs_;  // by expression or definition
 };
 
 // Counts its own lifetime for a node.
@@ -47,6 +50,9 @@ class CostScope {
 
   CostScope() = default;
   CostScope(Interpreter& in, NodeId id, std::size_t size) { Note(in, id, size); }
+  // The solver's time for a guard or an assignment, and for a whole action. `costs` may be null.
+  CostScope(FormulaCosts* costs, const program::Program& program, ExprId guard);
+  CostScope(FormulaCosts* costs, const program::Program& program, DefinitionId action);
   CostScope(const CostScope&) = delete;
   CostScope& operator=(const CostScope&) = delete;
   ~CostScope() {
@@ -62,6 +68,8 @@ class CostScope {
 
  private:
   void Begin(Interpreter& in, NodeId id, std::size_t size);
+  // False: an outer scope counts that time already.
+  bool Open(const FormulaCosts& costs, FormulaCosts::Cost& cost, const tla::Span& span);
   void End();
 
   FormulaCosts::Cost* cost_ = nullptr;

@@ -463,9 +463,12 @@ void WriteCoverage(const CheckCase& c, bool with_time, std::string& out) {
     const std::string formula = OneLine(WithoutLineComments(c.sources->TextOf(slow->span)));
     out += "  slow: " + std::to_string(std::lround(100 * slow->share)) + " % of the time went to " +
            PrintableLine(trace::Utf8Prefix(formula, kFormulaBytesMax)) +
-           (formula.size() > kFormulaBytesMax ? "..." : "") + "   " + PlaceText(*c.sources, slow->span) +
-           "\n    it was evaluated " + Counted(slow->evaluation_count, "time") + ", over up to " +
-           Counted(slow->size_max, "element") + "; docs/long-traces.md says which loops visit every element\n";
+           (formula.size() > kFormulaBytesMax ? "..." : "") + "   " + PlaceText(*c.sources, slow->span);
+    const std::string times = Counted(slow->evaluation_count, "time");
+    out += slow->size_max == 0  // it is no loop of the evaluator
+               ? "\n    it was translated and solved for Z3 " + times + "\n"
+               : "\n    it was evaluated " + times + ", over up to " + Counted(slow->size_max, "element") +
+                     "; docs/long-traces.md says which loops visit every element\n";
   }
   if (r.solver.queries > 0) {
     const std::uint64_t answered = r.solver.queries - r.solver.unknown;

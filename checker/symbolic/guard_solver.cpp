@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "checker/eval/action/false_assertion.h"
+#include "checker/eval/formula_costs.h"
 #include "checker/symbolic/confirm.h"
 #include "checker/value/value_order.h"
 
@@ -31,6 +32,7 @@ class GuardSolver::Impl {
         confirmer_(program_, evaluator),
         limits_(limits),
         counts_(counts),
+        costs_(evaluator.options().costs),
         loops_(*program_, constants, evaluator.options()),
         symbolic_(*program_, constants, Options(eval_limits, limits, loops_), counts) {
     auto made = program::Compile(*program_, program_->next, program::Mode::kStep, {});
@@ -67,6 +69,7 @@ class GuardSolver::Impl {
   Confirmer confirmer_;
   GuardLimits limits_;
   SolverCounts& counts_;
+  std::shared_ptr<eval::FormulaCosts> costs_;  // may be null
   ConcreteLoops loops_;
   SymEvaluator symbolic_;
   std::shared_ptr<const Code> code_;
@@ -102,8 +105,11 @@ GuardAnswer GuardSolver::Impl::Solve(const GuardRequest& request) {
 }
 
 void GuardSolver::Impl::SolveAll(const GuardRequest& request, GuardAnswer& answer) {
+  const bool names_action = request.claim != nullptr && request.claim->needs_application();
+  const eval::CostScope cost = names_action ? eval::CostScope(costs_.get(), *program_, request.claim->paths->definition)
+                                            : eval::CostScope(costs_.get(), *program_, program_->next);
   symbolic_.Begin(code_, request.state);
-  StepWalker walker(symbolic_, request);
+  StepWalker walker(symbolic_, request, costs_.get());
   walker.Walk(code_->units[0].body);
   answer.incomplete = walker.incomplete();
   if (!answer.incomplete && symbolic_.was_cut()) {
@@ -143,6 +149,7 @@ void GuardSolver::Impl::SolveWay(const Way& way, const GuardRequest& request, Gu
     if (!answer.incomplete)
       answer.incomplete = Incomplete{std::move(name), value, std::move(option), std::move(reason)};
   };
+  const eval::CostScope cost(costs_.get(), *program_, way.action);
   std::vector<Term> asserted{way.condition, pool().Not(pool().Or(way.errors))};
   std::size_t witness_count = 0;
   bool is_open = !pool().is_false(asserted[1]);

@@ -1,6 +1,7 @@
 // From Next to its disjuncts.
 #include "checker/symbolic/step_walker.h"
 
+#include "checker/eval/formula_costs.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::symbolic {
@@ -63,11 +64,11 @@ Term StepWalker::Truth(NodeId id, FunctionRef<Term()> body) {
   const std::size_t before = e_.errors().size();
   Term term = pool().False();
   try {
+    const eval::CostScope cost(costs_, e_.program(), OriginOf(id));
     term = e_.BoolUnder(way_.condition, body, false);
   } catch (Failure& failure) {
     e_.errors().push_back({way_.condition, failure.error});
   }
-  (void)id;
   for (std::size_t i = before; i < e_.errors().size(); ++i) way_.errors.push_back(e_.errors()[i].when);
   return term;
 }
@@ -78,6 +79,7 @@ void StepWalker::ForEachCase(NodeId id, FunctionRef<std::vector<Case>()> body,
   const std::size_t errors_on_way = way_.errors.size();
   std::vector<Case> cases;
   try {
+    const eval::CostScope cost(costs_, e_.program(), OriginOf(id));
     const SymEvaluator::Under under(e_, way_.condition);
     cases = body();
   } catch (Failure& failure) {

@@ -39,7 +39,9 @@ struct Way {
 
 class StepWalker {
  public:
-  StepWalker(SymEvaluator& evaluator, const GuardRequest& request) : e_(evaluator), request_(request) {}
+  // `costs` gets the time of each conjunct, and may be null.
+  StepWalker(SymEvaluator& evaluator, const GuardRequest& request, eval::FormulaCosts* costs = nullptr)
+      : e_(evaluator), request_(request), costs_(costs) {}
 
   // `under`: what is known of the state already.
   void Walk(NodeId root, std::optional<Term> under = std::nullopt);
@@ -54,6 +56,7 @@ class StepWalker {
 
   TermPool& pool() { return e_.pool(); }
   const Node& node(NodeId id) const { return e_.code().node(id); }
+  eval::ExprId OriginOf(NodeId id) const { return id != program::kNoNode ? node(id).origin : eval::ExprId(); }
   void Act(NodeId id, Role role, Continuation k);
   void ActAnd(const Node& n, std::size_t index, Role role, Continuation k);
   void ActBranches(NodeId id, const Node& n, Role role, Continuation k);
@@ -90,6 +93,7 @@ class StepWalker {
 
   SymEvaluator& e_;
   const GuardRequest& request_;
+  eval::FormulaCosts* costs_;
   Way way_;
   std::vector<Way> ways_;
   std::optional<Incomplete> incomplete_;

@@ -69,6 +69,12 @@ class SlowFormulas(EvidenceTest):
         self.assertEqual((slow["line"], slow["text"]), (5, self.PAIRS))
         self.assertGreater(slow["share"], 0.5)
 
+    def test_the_report_names_the_guard_that_is_slow_for_the_solver(self) -> None:
+        self.write({"t.jsonl": puts(20000)}, specification("S", f"{self.PAIRS} /\\ x' = x \\cup {{i}}"))
+        report = self.check(2, "t.jsonl", "--spec", "S.tla", "--seconds", "6", "--guards", "both")
+        self.assertRegex(report, r"slow: \d+ % of the time went to \(\\A a, b \\in x : a \+ b < 2 \* i\) +S.tla:5\n"
+                                 r" +it was translated and solved for Z3 \d+ times")
+
     def test_a_check_of_under_five_seconds_names_nothing(self):
         self.write({"t.jsonl": puts(20000)}, specification("S", f"{self.PAIRS} /\\ x' = x \\cup {{i}}"))
         result = self.check_json(2, "t.jsonl", "--spec", "S.tla", "--seconds", "1")
