@@ -6,7 +6,7 @@ kelpie_room(checker/eval
     closure/closure.cpp closure/general.cpp closure/specialized.cpp
     expr/arithmetic.cpp expr/enumeration.cpp expr/functions.cpp expr/membership.cpp expr/quantifiers.cpp expr/rules.cpp
     expr/large_choices.cpp expr/large_collections.cpp expr/large_functions.cpp expr/loop_elements.cpp
-    expr/decided_loop.cpp expr/set_operations.cpp expr/sets.cpp
+    expr/decided_loop.cpp expr/differing_keys.cpp expr/set_operations.cpp expr/sets.cpp
     cache/expression_cache.cpp cache/expression_shape.cpp cache/loop_cache.cpp cache/operator_cache.cpp
     cache/affected_elements.cpp cache/element_index.cpp cache/input_finder.cpp cache/interval_cache.cpp
     cache/loop_reads.cpp cache/loop_table.cpp cache/result_table.cpp

@@ -7,6 +7,33 @@
 
 namespace kelpie::eval {
 
+namespace {
+
+// As search_tree::SharesAllBut, for trees of blocks.
+bool SharesAllBlocksBut(const Value& before, const Value& after, std::size_t& block_count) {
+  if (before.is_same_object(after)) return true;
+  if (block_count == 0) return false;
+  --block_count;
+  const std::span<const Value> was = before.tree_parts();
+  const std::span<const Value> is = after.tree_parts();
+  if (was.empty() || is.empty()) return std::max(before.size(), after.size()) <= Value::kBlockMax;
+  for (std::size_t i = 0; i < std::min(was.size(), is.size()); ++i) {
+    if (!SharesAllBlocksBut(was[i], is[i], block_count)) return false;
+  }
+  return true;
+}
+
+}  // namespace
+
+bool AreCheapToCompare(const Value& before, const Value& after) {
+  constexpr std::size_t kUnsharedPartsMax = 128;
+  if (std::max(before.size(), after.size()) <= Value::kBlockMax) return true;
+  std::size_t part_count = kUnsharedPartsMax;
+  return before.is_grown() && after.is_grown()
+             ? search_tree::SharesAllBut(before.search_root(), after.search_root(), part_count)
+             : SharesAllBlocksBut(before, after, part_count);
+}
+
 bool HaveOneDomain(const Value& before, const Value& after) {
   return before.is_function() && before.kind() == after.kind() && before.size() == after.size() &&
          (after.is_sequence() || Same(before.domain_ref(), after.domain_ref()));

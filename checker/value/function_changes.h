@@ -20,6 +20,10 @@ namespace kelpie::eval {
 // is longer: the items of a queue all change their keys.
 [[nodiscard]] bool AreComparedByKey(const Value& before, const Value& after);
 
+// Whether two functions are small, or share all but a few of their parts, so that their changes are found in a time
+// that does not depend on their size. Cost: O(1).
+[[nodiscard]] bool AreCheapToCompare(const Value& before, const Value& after);
+
 using EntryVisitor = FunctionRef<bool(const Value& key, const Value* was, const Value* is)>;
 
 bool ForEachEntryChange(const Value& before, const Value& after, EntryVisitor visit);

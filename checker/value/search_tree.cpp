@@ -275,4 +275,19 @@ bool ForEachChange(const Value& before, const Value& after, ChangeVisitor visit)
   return VisitChangesBelow(before, after, 0, visit);
 }
 
+bool SharesAllBut(const Value& before, const Value& after, std::size_t& node_count) {
+  if (before.is_same_object(after)) return true;
+  if (node_count == 0) return false;
+  --node_count;
+  const Node was(before);
+  const Node is(after);
+  if (was.is_leaf() || is.is_leaf()) return std::max(was.size(), is.size()) <= Value::kBlockMax;
+  for (std::size_t pair = 0; pair < is.pair_count(); ++pair) {
+    const bool is_in_place = pair < was.pair_count() && was.key(pair).is_same_object(is.key(pair));
+    const std::size_t old_pair = is_in_place ? pair : std::max<std::size_t>(was.CountUpTo(is.key(pair)), 1) - 1;
+    if (!SharesAllBut(was.below(old_pair), is.below(pair), node_count)) return false;
+  }
+  return true;
+}
+
 }  // namespace kelpie::eval::search_tree

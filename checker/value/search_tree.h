@@ -40,5 +40,7 @@ void ForEachItem(const Value& node, FunctionRef<void(const Value&)> visit);
 // and `is` are null where the key is missing; `index` counts the smaller keys of `after`. Shared nodes are skipped.
 using ChangeVisitor = FunctionRef<bool(std::size_t index, const Value& key, const Value* was, const Value* is)>;
 bool ForEachChange(const Value& before, const Value& after, ChangeVisitor visit);
+// Whether at most `node_count` nodes of `after` are not those of `before`. It subtracts them, and costs no more.
+[[nodiscard]] bool SharesAllBut(const Value& before, const Value& after, std::size_t& node_count);
 
 }  // namespace kelpie::eval::search_tree

@@ -117,6 +117,27 @@ std::string DrawnFormulas::Operation() {
        "[x \\in " + keys + " |-> IF ~(" + condition + ") THEN f[x] ELSE None]"});
 }
 
+std::string DrawnFormulas::Difference() {
+  const bool is_table = choices_.Below(2) == 0;
+  const std::string own = is_table ? "f" : "q";
+  const std::string copy = is_table ? "h[1]" : OneOf({"h[t]", "h[t]", "h[t]", "r"});
+  const std::string half = std::to_string(size_ / 2);
+  const std::string binder =
+      "x \\in " + (is_table ? OneOf({"DOMAIN f", "DOMAIN h[1]", "S \\cap DOMAIN f", "S", "(DOMAIN f) \\cup {k}"})
+                            : OneOf({"1.." + half, "1.." + half, "DOMAIN q", "DOMAIN h[2]", "2..Len(q) - 3", "1..k"}));
+  const std::string sides = OneOf({own + "[x] = " + copy + "[x]", copy + "[x] = " + own + "[x]",
+                                   "Eq(" + own + "[x], " + copy + "[x])", copy + "[x].v = " + own + "[x].v"});
+  const std::string before = OneOf({"", "", "", "k % 3 # 0 /\\ ", "6 \\div (k % 7) > 0 /\\ ", own + "[x].v < 3 /\\ "});
+  const std::string differ = before + OneOf({"~(" + sides + ")", own + "[x] # " + copy + "[x]"});
+  const std::string rest = OneOf({"x \\in T", "x # k", "x % 7 # 0", copy + "[x].v < 2"});
+  const std::string all = "\\A t \\in " + OneOf({"2..3", "{2, 2 + (k % 2)}"});
+  return OneOf({all + " : \\A " + binder + " : " + differ + " => " + rest,
+                all + ", " + binder + " : " + sides + " \\/ " + rest, all + " : \\A " + binder + " : " + sides,
+                all + " : k >= 0 /\\ ~\\E " + binder + " : " + differ + " /\\ ~(" + rest + ")",
+                "[t \\in 2..3 |-> {" + binder + " : " + differ + "}]",
+                "LET t == 2 IN CHOOSE " + binder + " : " + differ + " /\\ " + rest});
+}
+
 std::string DrawnFormulas::Formula() {
   const std::uint64_t form = choices_.Below(3);
   return form == 0 ? Quantifier() : form == 1 ? Loop() : Operation();
@@ -127,18 +148,19 @@ std::string DrawnFormulas::Action() {
   const std::string guard = Conjunction();
   bound_.clear();
   return "\\E " + bound.binder + " : " + guard + " /\\ k' = " + bound.integer +
-         " /\\ UNCHANGED <<S, T, M, f, q, r, g>>";
+         " /\\ UNCHANGED <<S, T, M, f, q, r, g, h>>";
 }
 
 namespace {
 
-enum DrawnVariable : std::uint8_t { kS, kT, kM, kF, kQ, kR, kG, kK };
+enum DrawnVariable : std::uint8_t { kS, kT, kM, kF, kQ, kR, kG, kH, kK };
 
 }  // namespace
 
-DrawnSteps::DrawnSteps(Choices& choices, std::size_t size) : choices_(choices), size_(size) {
+DrawnSteps::DrawnSteps(Choices& choices, std::size_t size) : choices_(choices), copy_choices_(choices), size_(size) {
   const Value none = Value::SetFromSorted({});
-  eval::State state = {none, none, none, Value::Sequence({}), Value::Sequence({}), Value(), Value(), Integer()};
+  eval::State state = {none,    none,    none,     Value::Sequence({}), Value::Sequence({}), Value(),
+                       Value(), Value(), Integer()};
   while (state[kS].size() < size) state[kS] = state[kS].WithElement(Integer());
   while (state[kM].size() < size) state[kM] = state[kM].WithElement(Record());
   for (const Value& key : state[kS].items()) {
@@ -148,6 +170,7 @@ DrawnSteps::DrawnSteps(Choices& choices, std::size_t size) : choices_(choices), 
   }
   state[kR] = state[kQ].Copied().Slice(0, size - 2);
   state[kG] = Value::Record({{eval::Intern("a"), state[kS]}, {eval::Intern("b"), none}});
+  state[kH] = Value::Sequence({state[kF], state[kQ], state[kQ]});
   has_odd_records_ = choices_.Below(2) == 0;
   states_.push_back(std::move(state));
 }
@@ -193,8 +216,20 @@ Value DrawnSteps::ChangedSequence(const Value& sequence, const Value& other) {
   }
 }
 
+Value DrawnSteps::ChangedCopies(const eval::State& state) {
+  const std::size_t index = choices_.Below(state[kH].size());
+  const Value& original = state[index == 0 ? kF : kQ];
+  const Value& copy = state[kH].item(index);
+  switch (choices_.Below(4)) {
+    case 0: return state[kH].WithItem(index, index == 0 ? ChangedTable(copy) : ChangedSequence(copy, original));
+    case 1: return state[kH].WithItem(index, original.Copied());
+    default: return state[kH].WithItem(index, original);
+  }
+}
+
 void DrawnSteps::Change(eval::State& state) {
-  const std::size_t slot = choices_.Below(state.size() + 1);
+  std::size_t slot = choices_.Below(state.size());
+  if (slot >= kH) ++slot;
   switch (slot) {
     case kS:
     case kT: state[slot] = ChangedSet(state[slot], Integer()); break;
@@ -220,6 +255,9 @@ eval::State DrawnSteps::Next() {
   const std::size_t back = choices_.Below(12) == 0 ? choices_.Below(std::min(kStepsBackMax, states_.size())) : 0;
   eval::State state = states_[states_.size() - 1 - back];
   for (std::uint64_t count = 1 + choices_.Below(2); count > 0; --count) Change(state);
+  std::swap(choices_, copy_choices_);
+  if (choices_.Below(3) == 0) state[kH] = ChangedCopies(state);
+  std::swap(choices_, copy_choices_);
   return states_.emplace_back(std::move(state));
 }
 

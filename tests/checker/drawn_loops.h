@@ -4,7 +4,8 @@
 //   DrawnSteps steps(choices, 300);         const eval::State state = steps.Next();
 //
 // S and T are sets of integers, M is a set of records, f maps integers to records, q and r are sequences of records,
-// g maps two names to sets, and k is an integer. A few records lack a field, or have a string in place of an integer.
+// g maps two names to sets, h maps three numbers to earlier values of f or q, and k is an integer.
+// A few records lack a field, or have a string in place of an integer.
 #pragma once
 
 #include <string>
@@ -19,10 +20,10 @@ class DrawnFormulas {
  public:
   static constexpr const char* kHead = R"(---- MODULE R ----
 EXTENDS Integers, Sequences, FiniteSets, TLC, SequencesExt, FiniteSetsExt, Functions
-VARIABLES S, T, M, f, q, r, g, k
-Init == S = {} /\ T = {} /\ M = {} /\ f = <<>> /\ q = <<>> /\ r = <<>> /\ g = <<>> /\ k = 0
+VARIABLES S, T, M, f, q, r, g, h, k
+Init == S = {} /\ T = {} /\ M = {} /\ f = <<>> /\ q = <<>> /\ r = <<>> /\ g = <<>> /\ h = <<>> /\ k = 0
 None == [type |-> "a", id |-> 0, v |-> 0]
-At(h, key) == IF key \in DOMAIN h THEN h[key] ELSE None
+At(table, key) == IF key \in DOMAIN table THEN table[key] ELSE None
 Ids == [n \in {"a", "b"} |-> {e.id : e \in {d \in M : d.type = n}}]
 Eq(left, right) == left = right
 )";
@@ -31,6 +32,8 @@ Eq(left, right) == left = right
   DrawnFormulas(Choices& choices, std::size_t size) : choices_(choices), size_(size) {}
 
   [[nodiscard]] std::string Formula();
+  // A loop that matters only where two functions differ.
+  [[nodiscard]] std::string Difference();
   // It changes only k.
   [[nodiscard]] std::string Action();
 
@@ -74,9 +77,11 @@ class DrawnSteps {
   [[nodiscard]] eval::Value ChangedSet(const eval::Value& set, const eval::Value& element);
   [[nodiscard]] eval::Value ChangedTable(const eval::Value& table);
   [[nodiscard]] eval::Value ChangedSequence(const eval::Value& sequence, const eval::Value& other);
+  [[nodiscard]] eval::Value ChangedCopies(const eval::State& state);
   void Change(eval::State& state);
 
   Choices& choices_;
+  Choices copy_choices_;  // for h, so that the other variables do not depend on it
   std::size_t size_;
   bool has_odd_records_ = false;
   std::vector<eval::State> states_;

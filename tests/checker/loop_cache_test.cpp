@@ -293,6 +293,39 @@ TEST_F(LoopCacheTest, AnExplorationOfOneLongBehaviorTakesLinearWork) {
   }
 }
 
+// `bag` is a table. Each step copies it into one row of `log`, resets the other row, and changes one key.
+TEST_F(LoopCacheTest, ALoopOverASnapshotVisitsOnlyTheKeysThatDiffer) {
+  constexpr int kKeyCount = 2000;
+  constexpr int kStepCount = 600;
+  const std::string next = R"(
+    LET Empty == [i \in 1..2000 |-> 0]
+        table == IF k = 0 THEN Empty ELSE bag
+        open == IF k % 2 = 0 THEN "a" ELSE "b"
+    IN /\ k' = k + 1 /\ msgs' = {open} /\ bag' = [table EXCEPT ![k + 1] = 1]
+       /\ log' = [n \in Node |-> IF n = open THEN table ELSE Empty])";
+  for (const char* invariant : {R"(\A n \in msgs : \A i \in 1..2000 : bag[i] # log[n][i] => bag[i] = 1)",
+                                R"(\A n \in msgs, i \in DOMAIN bag : bag[i] = log[n][i] \/ i = k)",
+                                R"(\A n \in msgs : Cardinality({i \in 1..2000 : log[n][i] # bag[i] /\ i <= k}) = 1)",
+                                R"(\A n \in msgs : ~\E i \in 1..2000 : log[n][i] # bag[i] /\ i * i # k * k)"}) {
+    Load({invariant}, next, "INVARIANT E0\n");
+    ASSERT_NE(program_, nullptr);
+    Evaluator evaluator(program_, {}, AlongBehaviors({}));
+    const ExprId body = program_->Body(program_->spec->FindDefinition("E0").value_or(DefinitionId()));
+    State state = InitialState(evaluator);
+    for (int step = 0; step < kStepCount; ++step) {
+      State after;
+      ASSERT_FALSE(evaluator.Successors(state, {}, [&](const Successor& successor) {
+        after = successor.state;
+        return true;
+      }));
+      const auto first_false = evaluator.FirstFalse({&body, 1}, after, &state);
+      ASSERT_TRUE(first_false.ok() && !first_false.value()) << invariant;
+      state = after;
+    }
+    EXPECT_LT(evaluator.asked_count(), 10U * (kKeyCount + kStepCount)) << invariant;
+  }
+}
+
 TEST_F(LoopCacheTest, AFormulaIsDominantWithOverAFifthOfTheTime) {
   Load({R"(\A i \in 1..200 : i > k)", R"(\A i \in 1..100 : i > k)"}, "UNCHANGED <<log, msgs, bag, k>>");
   ASSERT_NE(program_, nullptr);

@@ -49,9 +49,14 @@ class Comparison {
  public:
   Comparison(std::uint64_t seed, const Scale& scale, Overlooked overlooked) : choices_(seed), scale_(scale) {
     test::DrawnFormulas drawn(choices_, scale.size);
+    test::Choices other_choices(~seed);
+    test::DrawnFormulas differences(other_choices, scale.size);
+    constexpr int kDifferenceCount = 6;
     std::string text = test::DrawnFormulas::kHead;
-    for (int i = 0; i < scale.formula_count; ++i)
-      text += "E" + std::to_string(i) + " == " + formulas_.emplace_back(drawn.Formula()) + "\n";
+    for (int i = 0; i < scale.formula_count + kDifferenceCount; ++i) {
+      formulas_.push_back(i < scale.formula_count ? drawn.Formula() : differences.Difference());
+      text += "E" + std::to_string(i) + " == " + formulas_.back() + "\n";
+    }
     formulas_.push_back(drawn.Action());
     program_ = explore::LoadProgram(
         test::WriteModel(folder_, text + "Next == " + formulas_.back() + "\n====\n", "INIT Init NEXT Next\n"));

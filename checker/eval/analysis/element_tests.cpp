@@ -63,6 +63,17 @@ class ElementTestFinder {
     return read.empty() && footprint.variables().empty() ? Reach::kConstants : Reach::kContext;
   }
 
+  // The f of f[element]. kNoNode: the node has another form.
+  [[nodiscard]] NodeId AppliedFunction(NodeId id) const {
+    using program::Opcode;
+    const program::Node& node = code_.node(id);
+    if (node.op == Opcode::kInline && code_.calls[node.b].memo_slots.empty()) return AppliedFunction(node.a);
+    if (node.op != Opcode::kApply) return program::kNoNode;
+    const program::Node& key = code_.node(node.b);
+    const bool is_element = key.op == Opcode::kLocal && key.a == element_[0];
+    return is_element && Inspect(node.a) <= Reach::kContext ? node.a : program::kNoNode;
+  }
+
   bool AddTest(NodeId id, bool truth) {
     const Reach reach = Inspect(id);
     if (reach == Reach::kMore) return false;
@@ -77,6 +88,10 @@ class ElementTestFinder {
                                          : ElementTest::Kind::kComparison;
       if (Inspect(node.b) == Reach::kContext) test = {kind, id, truth, node.a, node.b, is_order};
       if (Inspect(node.a) == Reach::kContext) test = {kind, id, truth, node.b, node.a, is_order};
+    }
+    if (node.op == (truth ? Opcode::kNotEqual : Opcode::kEqual)) {
+      const std::pair functions(AppliedFunction(node.a), AppliedFunction(node.b));
+      if (functions.first != program::kNoNode && functions.second != program::kNoNode) test.differing = functions;
     }
     found_.all.push_back(test);
     return true;

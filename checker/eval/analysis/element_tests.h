@@ -8,6 +8,8 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
+#include <utility>
 #include <vector>
 
 #include "checker/program/code.h"
@@ -28,6 +30,8 @@ struct ElementTest {
   program::NodeId key = program::kNoNode;
   program::NodeId wanted = program::kNoNode;
   bool is_order = false;  // it compares integers
+  // Of a kOfElement that passes only where f[element] # g[element]: the nodes f and g, which do not read the element.
+  std::optional<std::pair<program::NodeId, program::NodeId>> differing = {};
 
   [[nodiscard]] bool has_key() const { return key != program::kNoNode; }
 };

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "checker/eval/analysis/code_footprint.h"
+#include "checker/eval/expr/differing_keys.h"
 #include "checker/eval/expr/set_operations.h"
 
 namespace kelpie::eval {
@@ -55,12 +56,21 @@ void CutTests(const Code& code, const Loop& loop, std::vector<ElementTest>& test
   while (!tests.empty() && !is_useful(tests.back())) tests.pop_back();
 }
 
+// An earlier test of the element might fail with an error, also where the two functions agree.
+std::vector<ElementTest> TestsToDifference(std::span<const ElementTest> tests) {
+  const auto first = std::ranges::find_if(
+      tests, [](const ElementTest& test) { return test.kind != TestKind::kOfContext && test.kind != TestKind::kSet; });
+  if (first == tests.end() || !first->differing) return {};
+  return {tests.begin(), first + 1};
+}
+
 // The values that the keys are compared with, up to a test that no element passes. Nothing: one of them has an error.
-std::optional<std::vector<Value>> FindWanted(Interpreter& in, const IndexPlan& plan, Value* f) {
+std::optional<std::vector<Value>> FindWanted(Interpreter& in, const IndexPlan& plan, std::span<const ElementTest> tests,
+                                             Value* f) {
   for (const SlotId slot : plan.body.memo_slots) f[slot] = Value::Unset();
   std::vector<Value> wanted;
   try {
-    for (const ElementTest& test : plan.tests) {
+    for (const ElementTest& test : tests) {
       if (test.kind == TestKind::kOfContext && in.Test(test.node, f) != test.truth) break;
       if (test.has_key() && !wanted.emplace_back(in.Finite(test.wanted, f)).is_integer() && test.is_order)
         return std::nullopt;
@@ -208,12 +218,17 @@ void SelectElements(Interpreter& in, const Loop& loop, LoopElements& elements, V
       in.loops().plans().try_emplace({in.now().compiled, loop.id, loop.binder, loop.slot, body});
   if (is_new) {
     ElementTests tests = FindElementTests(in.code(), node, loop.binder, loop.slot, body);
+    std::vector<ElementTest> tests_to_difference = TestsToDifference(tests.all);
     CutTests(in.code(), loop, tests.all);
     place->second = PlanOf(in.code(), loop, std::move(tests));
+    if (!place->second.body.is_tuple) place->second.tests_to_difference = std::move(tests_to_difference);
   }
   const IndexPlan& plan = place->second;
+  if (!plan.tests_to_difference.empty() && FindWanted(in, plan, plan.tests_to_difference, f) &&
+      SelectDifferingKeys(in, loop.id, plan.tests_to_difference.back(), elements, f))
+    return;
   if (plan.tests.empty()) return;
-  const std::optional<std::vector<Value>> wanted = FindWanted(in, plan, f);
+  const std::optional<std::vector<Value>> wanted = FindWanted(in, plan, plan.tests, f);
   const auto index = wanted ? FollowIndex(in, loop, plan, elements, f, false) : nullptr;
   if (!index) return;
   const std::optional<ElementIndex::Range> range = PassingRange(in, plan, *wanted);

@@ -8,6 +8,7 @@
 // groups that agree with its keys so far. So the loop meets the same errors as without the index.
 //
 // A group is also sorted by the key of the first test such as m.ballot > seen, which may leave only a few of it.
+// A loop that begins with f[k] # g[k] needs no index where g is a recent copy of f (expr/differing_keys.h).
 #pragma once
 
 #include <cstdint>

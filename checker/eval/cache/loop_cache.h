@@ -57,6 +57,8 @@ struct Loop {
 struct IndexPlan {
   std::vector<ElementTest> tests;  // empty: the loop has no index
   LoopBody body;
+  // The tests up to the first that reads the element, if that one passes only where two functions differ.
+  std::vector<ElementTest> tests_to_difference = {};
 };
 
 class LoopCache {

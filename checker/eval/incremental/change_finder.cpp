@@ -48,6 +48,9 @@ bool ChangeFinder::Walk(const Value& before, const Value& after, std::size_t dep
     const Value* is = after.is_function() ? after.Apply(key) : nullptr;
     return was != nullptr && is != nullptr ? Walk(*was, *is, depth + 1, part) : WalkOtherShape(depth, part);
   }
+  if (binding_.count > 0 && skips_replaced_rows_ && before.is_function() && after.is_function() &&
+      !AreCheapToCompare(before, after))
+    return Keep(part);
   const double part_below = access.is_inner ? part : part / static_cast<double>(std::max(before.size(), after.size()));
   // What is derived is gone before the bindings are used.
   const bool has_domain = after.kind() == ValueKind::kFunction && read_->derived == kNoNode;

@@ -32,6 +32,9 @@ class ChangeFinder {
     found_.Clear();
   }
 
+  // A large row that another table has replaced, as in [rows EXCEPT ![t] = table], then counts as changed as a whole.
+  void SkipReplacedRows() { skips_replaced_rows_ = true; }
+
   // False: nothing can be said, or most of it changed, and going through all of it once is less.
   bool AddChanges(const Increment::Read& read, ThroughCount& through, const Value& before, const Value& after);
 
@@ -90,6 +93,7 @@ class ChangeFinder {
   ChangedBindings& found_;
   ChangedBinding& binding_;
   const std::uint32_t variable_count_ = static_cast<std::uint32_t>(in_.spec().variables.size());
+  bool skips_replaced_rows_ = false;
   const Increment::Read* read_ = nullptr;
   ThroughCount* through_ = nullptr;
   std::pair<NodeId, SlotId> last_asked_{kNoNode, 0};  // a set, and whose element, that were looked at for all keys

@@ -84,6 +84,8 @@ class BindingWalk {
       if (set == nullptr || !set->is_set()) return false;
       const ChangedBinding::Key* const key = fixed_->Find(bound.slot);
       if (key == nullptr) {
+        if (LoopRun::IsFollowed(in_, set->size()) && IsWholeLoop(static_cast<std::size_t>(&bound - bounds_.data())))
+          return false;
         open_[open_count_++] = {bound.slot, set};
       } else if (key->domain != nullptr && set->is_same_object(*key->domain)) {
         f_[bound.slot] = key->value;
@@ -110,12 +112,15 @@ class BindingWalk {
     return true;
   }
 
-  // Does a quantifier over a computed set begin here, of which no variable is given? It knows its own new elements.
+  // Does a quantifier over a computed or a large set begin here, of which no variable is given? It follows the change
+  // by itself.
   [[nodiscard]] bool IsWholeLoop(std::size_t index) const {
-    const Opcode set = in_.node(bounds_[index].set).op;
-    return index > 0 && bounds_[index].quantifier != bounds_[index - 1].quantifier && set != Opcode::kOnce &&
-           set != Opcode::kConstant &&
-           std::none_of(bounds_.begin() + static_cast<std::ptrdiff_t>(index), bounds_.end(),
+    if (index == 0 || bounds_[index].quantifier == bounds_[index - 1].quantifier) return false;
+    if (const Node& set = in_.node(bounds_[index].set); set.op == Opcode::kOnce || set.op == Opcode::kConstant) {
+      const Value* const constant = in_.Leaf(set.op, set.a, f_);
+      if (constant == nullptr || !LoopRun::IsFollowed(in_, constant->size())) return false;
+    }
+    return std::none_of(bounds_.begin() + static_cast<std::ptrdiff_t>(index), bounds_.end(),
                         [this](const Increment::Bound& bound) { return fixed_->Find(bound.slot) != nullptr; });
   }
 
@@ -185,6 +190,11 @@ bool ContainsSince(Interpreter& in, NodeId set, Value* f, const Value& before, c
     });
   }
   if (SetOfItem(in.code(), node, 0) == kNoNode || !HaveOneDomain(before, after)) return Contains(in, set, f, after, at);
+  if (LoopRun::IsFollowed(in) && !AreCheapToCompare(before, after)) {
+    // Another table has taken its place. The loop goes on from the last such table that was edited, or that was not.
+    const bool is_edited = after.is_grown() || !after.tree_parts().empty();
+    return ContainsPart(in, set, f, after, is_edited ? 1 : 0, at);
+  }
   bool is_in = true;
   after.ForEachChange(before, [&](std::size_t place) {
     const NodeId item_set = SetOfItem(in.code(), node, place);
@@ -284,6 +294,7 @@ void IncrementalChecker::KeepMargins(Interpreter::Entry& entry, std::span<const 
 
 bool IncrementalChecker::ForAllHoldsSince(const Increment& increment, const KnownPair& known, Value* f) {
   ChangeFinder finder(in_, known, f, found_, open_);
+  if (LoopRun::IsFollowed(in_)) finder.SkipReplacedRows();
   if (increment.changed) {
     ThroughCount none;
     const std::uint32_t slot = increment.changed->slot;
