@@ -182,7 +182,8 @@ void Mapping::Compile(eval::ConstantValues constants, const eval::EvalOptions& o
   ConvertCapturedGroups(editor, uses, constants_, leaves);
   const std::uint32_t result_slot = editor.AddVariable("(result)", span_);
   states_ = std::make_shared<MappedStates>(editor.program(), std::move(uses), result_slot,
-                                           std::move(rules.existentials), std::move(constants), options);
+                                           std::move(rules.existentials), std::move(rules.unfolded),
+                                           std::move(constants), options);
   CheckOwnAssumptions(*spec_, *states_, diagnostics);
   taken_.assign(rules.rules.size(), 0);
   conversion_.emplace(*states_, constants_);

@@ -395,7 +395,8 @@ void WriteExplanations(const CheckCase& c, HtmlWriter& html) {
     for (const refine::BlockedAction& blocked : explanation.blocked) {
       html.Open("p", "blocked").Text("The hidden action ");
       html.Put("code", "", NearestActionText({.arguments = blocked.arguments, .nearest_action = blocked.action}));
-      html.Text(" comes nearest to explaining this, but could not happen").Close().Open("ol", "conjuncts");
+      html.Text(explanation.blocked.size() > 1 ? " comes near" : " comes nearest");
+      html.Text(" to explaining this, but could not happen").Close().Open("ol", "conjuncts");
       for (const auto& conjunct : blocked.conjuncts) AddConjunct(conjunct, {}, c, html);
       html.Close();
     }

@@ -22,7 +22,7 @@ std::string PartName(const eval::ConjunctValue::Part& part, const CheckCase& c) 
 }
 
 std::string PlaceName(const eval::ConjunctValue::Part& part, const CheckCase& c) {
-  if (part.variable.empty() || PartName(part, c).find('[') == std::string::npos) return "";
+  if (part.variable.empty() || PartName(part, c).find_first_of("[(") == std::string::npos) return "";
   std::string name = observe::PathText(part.variable + (part.is_primed ? "'" : ""), part.path);
   return name == PartName(part, c) ? "" : name;
 }

@@ -263,7 +263,8 @@ void WriteExplanation(const refine::Explanation& explanation, const CheckCase& c
   WriteAlike(explanation, out);
   for (const refine::BlockedAction& blocked : explanation.blocked) {
     out += "  the hidden action " + NearestActionText({.arguments = blocked.arguments, .nearest_action = blocked.action}) +
-           " comes nearest to explaining this, but could not happen\n";
+           (explanation.blocked.size() > 1 ? " comes near" : " comes nearest") +
+           " to explaining this, but could not happen\n";
     for (const auto& conjunct : blocked.conjuncts) WriteConjunct(conjunct, {}, c, out);
   }
 }

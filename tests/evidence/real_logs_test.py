@@ -2,6 +2,7 @@
 
 import json
 import random
+import re
 import unittest
 
 from evidence_fixture import EvidenceTest, mapping, run_verb
@@ -247,6 +248,72 @@ class RepeatTest(EvidenceTest):
                 states.append((done.returncode, done.returncode or sorted(
                     line for line in done.stdout.splitlines() if "state " not in line)))
             self.assertEqual(states[0], states[1], frame + choice)
+
+
+TERMS = r"""VARIABLES term, boss
+Init == term = [n \in {"a", "b"} |-> 0] /\ boss = "a"
+Tick(n) == term' = [term EXCEPT ![n] = @ + 1] /\ UNCHANGED boss
+Win(n, by) == boss # n /\ boss' = n /\ UNCHANGED term
+Next == \E n \in {"a", "b"} : Tick(n) \/ \E by \in 1..2 : Win(n, by)
+"""
+
+
+class RepeatOverlapTest(EvidenceTest):
+    def setUp(self) -> None:
+        super().setUp()
+        self.write(spec(TERMS), {"a.log": "op=len n=a len=2\nop=len n=a len=2\nop=len n=a len=3\nop=win n=b\n"})
+
+    def doubts(self, steps: str, other_rule: str = "FALSE") -> list[str]:
+        self.write(rules(rf"""Mapping == \/ event.op = "len" /\ {steps} /\ term'[event.n] = event.len
+           \/ event.op = "win" /\ Win(event.n, 1)
+           \/ {other_rule}"""))
+        return re.findall(r"\[overlapping-rules\]", self.check(0, "a.log", *CHECK))
+
+    def test_counts_and_options_are_no_rival_rules(self) -> None:
+        for steps in ("Repeat(Tick(event.n), 0, event.len)", "Repeat(Tick(event.n), event.len - 2, 3)",
+                      r'Repeat(event.n = "a" /\ Tick("a"), 0, 2)',
+                      r'Repeat((event.len > 0 /\ Tick("a")) \/ (event.len > 0 /\ event.n = "a" /\ Tick("b")), 0, 2)',
+                      r'(Repeat(Tick("a"), 0, event.len) \cdot Repeat(Tick("b"), 0, event.len))'):
+            with self.subTest(steps):
+                self.assertEqual(self.doubts(steps), [])
+
+    def test_bounds_do_not_make_a_rule_more_specific(self) -> None:
+        self.assertEqual(self.doubts("Repeat(Tick(event.n), 1, event.len)", r'event.op = "len" /\ UNCHANGED term'), [])
+
+    def test_a_rule_that_overlaps_with_a_repeat_is_doubted(self) -> None:
+        for steps in ("Repeat(Tick(event.n), 0, event.len)", "Repeat(Tick(event.n), 0, 2)"):
+            self.assertTrue(self.doubts(steps, r"""event.op = "len" /\ event.len = 2 /\ Tick("a") /\ term'.a = 9"""))
+
+
+class ReportedValueTest(EvidenceTest):
+    HELPERS = r"""Word(p) == Captures(event.text, p)[1]
+Number(p) == atoi(Word(p))
+Me == Word("node (\\w+)")
+Ahead(n) == term[n] + 1
+"""
+
+    def values(self, formula: str) -> dict[str, str]:
+        self.write(spec(TERMS), {"a.log": "node a sees b at 3 of 7\n"},
+                   mapping(f'{self.HELPERS}Mapping == Matches(event.text, "sees") /\\ ({formula})', "<<>>",
+                           "S, Kelpie, IOUtils"))
+        return dict(re.findall(r"^ {8}(\S.*?) += (\S+)", self.check(1, "a.log", *CHECK), re.MULTILINE))
+
+    def test_each_application_of_an_operator_has_its_own_value(self) -> None:
+        at, of, seen = 'Number("at (.)")', 'Number("of (.)")', 'Word("sees (.)")'
+        for formula, expected in (
+                (f"term[Me] >= {at}", {"term[Me]": "0", "Me": '"a"', at: "3"}),
+                (f"term.a >= {of} - {at}", {"term.a": "0", f"{of} - {at}": "4", of: "7", at: "3"}),
+                (f"term[Me] > term[{seen}]", {"term[Me]": "0", "Me": '"a"', f"term[{seen}]": "0", seen: '"b"'}),
+                (f"Ahead(Me) > Ahead({seen})",
+                 {"Ahead(Me)": "1", f"Ahead({seen})": "1", "Me": '"a"', seen: '"b"', "term.a": "0", "term.b": "0"})):
+            with self.subTest(formula):
+                self.assertEqual(self.values(formula), expected)
+
+    def test_a_hidden_step_has_the_arguments_that_all_its_instances_share(self) -> None:
+        self.write(spec(TERMS), {"a.log": "op=boss n=b\nop=never n=b\n"},
+                   rules(r"""Mapping == (event.op = "boss" /\ boss = event.n) \/ (event.op = "never" /\ boss \in {"c"})
+Hidden == [Win |-> 1]"""))
+        self.assertRegex(self.check(1, "a.log", *CHECK), r'hidden Win\(n = "[ab]", by = \?\)')
 
 
 GOSSIP = r"""VARIABLES best, offers, queue

@@ -14,6 +14,8 @@ namespace kelpie::observe {
 
 namespace {
 
+using RepeatPart = MappingFormula::RepeatPart;
+
 bool IsFieldOfEveryEvent(const std::string& name) {
   constexpr std::array kNames = {"action", "args", "incarnation", "kind", "node", "reads", "seq", "updates"};
   return std::ranges::find(kNames, name) != kNames.end();
@@ -59,10 +61,12 @@ eval::Status BranchSelector::Select(const eval::State& frame, const trace::LogLi
   return prefers_narrow_ && HasWideBranch() ? EmitRules() : std::nullopt;
 }
 
-// Makes each disjunct false that another true one outranks. Returns whether there was one.
+// Makes each disjunct false that another true one outranks. Returns whether there was one. The counts and options
+// of a Repeat are one choice that the user offers, so it is not taken apart.
 bool BranchSelector::DropWideParts(Index index) {
   const MappingFormula::Node& node = formula_.nodes[index];
-  if (is_result_open_ || !node.has_action || node.uses != nullptr) return false;
+  if (is_result_open_ || !node.has_action || node.uses != nullptr || node.repeat_part == RepeatPart::kWhole)
+    return false;
   const auto drops = [this](Index part) { return outcomes_[part].truth == Truth::kTrue && DropWideParts(part); };
   if (node.kind != MappingFormula::Kind::kAny) return std::ranges::count_if(node.children, drops) > 0;
   std::vector<Index> disjuncts;
@@ -86,7 +90,8 @@ bool BranchSelector::DropWideParts(Index index) {
 
 void BranchSelector::ListDisjuncts(Index index, std::vector<Index>& disjuncts) const {
   const MappingFormula::Node& node = formula_.nodes[index];
-  if (node.kind != MappingFormula::Kind::kAny || outcomes_[index].is_empty) return disjuncts.push_back(index);
+  if (node.kind != MappingFormula::Kind::kAny || outcomes_[index].is_empty || node.repeat_part == RepeatPart::kWhole)
+    return disjuncts.push_back(index);
   for (const Index child : node.children) {
     if (outcomes_[child].truth == Truth::kTrue) ListDisjuncts(child, disjuncts);
   }
@@ -94,11 +99,13 @@ void BranchSelector::ListDisjuncts(Index index, std::vector<Index>& disjuncts) c
 
 void BranchSelector::AddConditions(Index index, Specificity& specificity) const {
   const MappingFormula::Node& node = formula_.nodes[index];
+  if (node.repeat_part == RepeatPart::kBounds) return;  // they select counts, and every line has one
   if (node.kind == MappingFormula::Kind::kCondition) specificity.Add(*states_.module().spec, node);
   for (const Index child : node.children) {
     if (outcomes_[child].truth != Truth::kTrue) continue;
     AddConditions(child, specificity);
     if (node.kind == MappingFormula::Kind::kAny) return;  // an absorbing branch leaves the later ones undecided
+    if (node.repeat_part == RepeatPart::kRounds) return;  // all rounds have the same conditions
   }
 }
 

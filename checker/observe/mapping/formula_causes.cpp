@@ -56,6 +56,8 @@ class CauseFinder {
   bool Follow(Term term, bool truth, Parts bound) {
     if (--visits_left_ < 0) return false;
     const resolve::Expr e = inspector_.expr(term.id);
+    if (const std::optional<Term> body = inspector_.UnfoldedBody(term))
+      return inspector_.TruthOf(*body) == truth && AddCause(*body, truth, bound);
     if (IsBuiltin(e, resolve::Builtin::kNot)) return Follow(term.With(e.operands[0]), !truth, bound);
     if (e.kind == ExprKind::kAnd || e.kind == ExprKind::kOr) return FollowJunction(term, truth, bound);
     if (IsBuiltin(e, resolve::Builtin::kImplies) && inspector_.TruthOf(term.With(e.operands[0])) == false)

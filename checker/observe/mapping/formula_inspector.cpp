@@ -5,6 +5,8 @@
 #include <utility>
 
 #include "checker/base/assert.h"
+#include "checker/eval/scoped_value.h"
+#include "checker/value/value_order.h"
 #include "tla/resolve/expr_parts.h"
 
 namespace kelpie::observe {
@@ -29,7 +31,9 @@ bool IsSelection(const Expr& e) { return e.kind == ExprKind::kField || e.kind ==
 
 void AddOnce(std::optional<eval::ConjunctValue::Part> part, std::vector<eval::ConjunctValue::Part>& parts) {
   const auto is_same = [&](const auto& known) {
-    return known.span == part->span && known.is_primed == part->is_primed;
+    if (known.is_primed != part->is_primed) return false;
+    if (!part->is_indirect) return !known.is_indirect && known.span == part->span;
+    return known.variable == part->variable && std::ranges::equal(known.path, part->path, eval::ValueSame());
   };
   if (part && parts.size() < kPartsMax && std::ranges::none_of(parts, is_same)) parts.push_back(std::move(*part));
 }
@@ -37,12 +41,14 @@ void AddOnce(std::optional<eval::ConjunctValue::Part> part, std::vector<eval::Co
 }  // namespace
 
 FormulaInspector::FormulaInspector(const program::Program& program, eval::ConstantValues constants,
-                                   eval::EvalOptions options, std::vector<Sources> sources)
+                                   eval::EvalOptions options, std::vector<Sources> sources,
+                                   const UnfoldedOperators& unfolded)
     : editor_(program),
       constants_(std::move(constants)),
       options_(std::move(options)),
       sources_(std::move(sources)),
-      own_slots_begin_(sources_.size()) {
+      own_slots_begin_(sources_.size()),
+      unfolded_(unfolded) {
   KELPIE_ASSERT(sources_.size() == program.spec->variables.size(), "each variable has its sources");
   options_.print = nullptr;
   options_.counts_truths = false;
@@ -180,6 +186,11 @@ std::optional<FormulaInspector::Term> FormulaInspector::Enter(Term term) {
     if (!arm.guard.is_valid() || TruthOf(term.With(arm.guard)) == true) return term.With(arm.value);
   }
   return std::nullopt;
+}
+
+std::optional<FormulaInspector::Term> FormulaInspector::UnfoldedBody(Term term) const {
+  const auto found = unfolded_.bodies.find(term.id);
+  return found != unfolded_.bodies.end() ? std::optional(term.With(found->second)) : std::nullopt;
 }
 
 bool FormulaInspector::FindBinding(Term term, const Quantifier& quantifier, std::size_t index,
@@ -322,17 +333,29 @@ bool FormulaInspector::IsComputed(ExprId id) const {
   }
 }
 
+// A text that reads a parameter names no value outside its operator. A place of the state is then named by its keys.
+void FormulaInspector::AddNamed(std::optional<Part> part, std::vector<Part>& parts) const {
+  if (part && is_in_body_ && std::ranges::find(unfolded_.open_spans, part->span) != unfolded_.open_spans.end()) {
+    if (part->variable.empty()) return;
+    part->is_indirect = true;
+  }
+  AddOnce(std::move(part), parts);
+}
+
 void FormulaInspector::AddValue(Term term, std::vector<Part>& parts) {
   const Expr e = expr(term.id);
   if (e.kind == ExprKind::kPrime) return AddValue({e.operands[0], true}, parts);
   const bool is_literal = e.level == resolve::Level::kConstant && e.kind != ExprKind::kConstant &&
                           e.kind != ExprKind::kApply && (e.operands.empty() || IsBuiltin(e, Builtin::kLogWord));
-  if (!is_literal) AddOnce(PartOf(term), parts);
+  if (!is_literal) AddNamed(PartOf(term), parts);
 }
 
 // Outermost first. Names that a quantifier inside the term binds have no value here.
 void FormulaInspector::AddParts(Term term, std::vector<Part>& parts) {
   const Expr e = expr(term.id);
+  const bool is_unfolded = UnfoldedBody(term).has_value();
+  if (is_unfolded) AddNamed(PartOf(term), parts);
+  const eval::ScopedValue in_body(is_in_body_, is_in_body_ || is_unfolded);
   if (e.kind == ExprKind::kLet) return;
   if (e.kind == ExprKind::kPrime) return AddParts({e.operands[0], true}, parts);
   if (IsRelation(e) && std::ranges::any_of(e.operands, [&](ExprId side) { return IsComputed(side); })) {
@@ -344,7 +367,7 @@ void FormulaInspector::AddParts(Term term, std::vector<Part>& parts) {
   const bool is_named = e.kind == ExprKind::kConstant || (e.kind == ExprKind::kVariable && !is_line);
   std::optional<Part> part = is_named || IsSelection(e) || e.kind == ExprKind::kApply ? PartOf(term) : std::nullopt;
   const bool is_whole = part && e.kind != ExprKind::kApply;
-  AddOnce(std::move(part), parts);
+  if (!is_unfolded) AddNamed(std::move(part), parts);
   // A name for a value of the state is no help without what it is made of.
   if (e.kind == ExprKind::kApply && e.operands.empty() && (SourcesOf(term.id) & kState) != 0 &&
       !program().spec->definition(e.definition).is_recursive && parts.size() < kPartsMax)

@@ -1,6 +1,6 @@
 // Looks inside a formula: it binds the names of quantifiers, operators and LET, so that each inner part has a value.
 //
-//   FormulaInspector inspector(program, constants, options, sources);
+//   FormulaInspector inspector(program, constants, options, sources, unfolded);
 //   inspector.SetStates(before, after);
 //   if (inspector.TruthOf({formula}) == false) inspector.AddParts({formula}, parts);
 //
@@ -17,6 +17,7 @@
 #include <vector>
 
 #include "checker/eval/evaluator.h"
+#include "checker/observe/mapping/mapping_formula.h"
 #include "checker/observe/observation.h"
 #include "checker/program/expr_editor.h"
 
@@ -57,9 +58,9 @@ class FormulaInspector {
     eval::Value right;
   };
 
-  // `sources`: one for each variable of the program.
+  // `sources`: one for each variable of the program. `unfolded`: outlives the object.
   FormulaInspector(const program::Program& program, eval::ConstantValues constants, eval::EvalOptions options,
-                   std::vector<Sources> sources);
+                   std::vector<Sources> sources, const UnfoldedOperators& unfolded);
 
   void SetStates(eval::State before, eval::State after);
   // Visits the first few hundred conjuncts inside the formula, one for each element of a \A: as they are in the step,
@@ -77,6 +78,8 @@ class FormulaInspector {
   void AddParts(Term term, std::vector<Part>& parts);
   // The inside of a prime, a label, a LET or an application, or the branch that an IF or a CASE takes.
   [[nodiscard]] std::optional<Term> Enter(Term term);
+  // Nothing unless the term stands for an application that a mapping has unfolded.
+  [[nodiscard]] std::optional<Term> UnfoldedBody(Term term) const;
   // The body of a LET or an application, with the arguments in place of the parameters. It evaluates nothing.
   [[nodiscard]] ExprId Expand(ExprId id);
   // Requires: `id` binds names in its operand, as \A, \E, CHOOSE and constructors do. The reference stays valid.
@@ -106,6 +109,7 @@ class FormulaInspector {
   void VisitComparisons(Term term, std::size_t& left,
                         const std::function<void(const Comparison&, const Comparison&)>& visit);
   [[nodiscard]] std::optional<Part> PartOf(Term term);
+  void AddNamed(std::optional<Part> part, std::vector<Part>& parts) const;
   bool FindPlace(Term term, Part& part);
   [[nodiscard]] bool IsComputed(ExprId id) const;
 
@@ -114,6 +118,8 @@ class FormulaInspector {
   eval::EvalOptions options_;
   std::vector<Sources> sources_;  // by slot
   std::size_t own_slots_begin_;
+  const UnfoldedOperators& unfolded_;
+  bool is_in_body_ = false;  // AddParts has passed an unfolded application
   std::unique_ptr<eval::Evaluator> evaluator_;
   std::size_t evaluator_expr_count_ = 0;  // the evaluator knows no later expression
   eval::State before_;

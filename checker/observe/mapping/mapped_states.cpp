@@ -63,8 +63,8 @@ eval::EvalError AbsentFieldError(const FieldPath& field) {
 }
 
 MappedStates::MappedStates(std::shared_ptr<const Program> module, UseFinder uses, std::uint32_t result_slot,
-                           std::vector<MappingFormula::Existential> existentials, eval::ConstantValues constants,
-                           const eval::EvalOptions& options)
+                           std::vector<MappingFormula::Existential> existentials, UnfoldedOperators unfolded,
+                           eval::ConstantValues constants, const eval::EvalOptions& options)
     : module_(std::move(module)),
       uses_(std::move(uses)),
       constants_(std::move(constants)),
@@ -72,6 +72,7 @@ MappedStates::MappedStates(std::shared_ptr<const Program> module, UseFinder uses
       event_slot_(uses_.SlotsOf(UseFinder::Slot::kEvent).front()),
       result_slot_(result_slot),
       existentials_(std::move(existentials)),
+      unfolded_(std::move(unfolded)),
       state_slots_(uses_.SlotsOf(UseFinder::Slot::kSpec)),
       known_(module_->spec->exprs.size()) {
   for (const std::uint32_t slot : uses_.SlotsOf(UseFinder::Slot::kOwn)) state_slots_.push_back(slot);
@@ -343,7 +344,7 @@ std::unique_ptr<FormulaInspector> MappedStates::MakeInspector() const {
   std::vector<FormulaInspector::Sources> sources(module_->spec->variables.size(), FormulaInspector::kBound);
   for (const std::uint32_t slot : state_slots_) sources[slot] = FormulaInspector::kState;
   for (const std::uint32_t slot : uses_.SlotsOf(UseFinder::Slot::kEvent)) sources[slot] = FormulaInspector::kLine;
-  return std::make_unique<FormulaInspector>(*module_, constants_, evaluator_.options(), std::move(sources));
+  return std::make_unique<FormulaInspector>(*module_, constants_, evaluator_.options(), std::move(sources), unfolded_);
 }
 
 FalseFormula MappedStates::Explain(ExprId expr, const State& before, const State& after) {

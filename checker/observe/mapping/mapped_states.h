@@ -58,8 +58,8 @@ class MappedStates {
 
   // `uses`: of `module`. `result_slot`: a variable that was added to it, which no expression reads.
   MappedStates(std::shared_ptr<const Program> module, UseFinder uses, std::uint32_t result_slot,
-               std::vector<MappingFormula::Existential> existentials, eval::ConstantValues constants,
-               const eval::EvalOptions& options);
+               std::vector<MappingFormula::Existential> existentials, UnfoldedOperators unfolded,
+               eval::ConstantValues constants, const eval::EvalOptions& options);
 
   [[nodiscard]] eval::State Frame(eval::Value event) const;
   [[nodiscard]] const eval::Value& EventOf(const eval::State& frame) const { return frame[event_slot_]; }
@@ -130,6 +130,7 @@ class MappedStates {
   std::uint32_t event_slot_;
   std::uint32_t result_slot_;  // if the result is unknown: the sequence of the fields that are no part of it
   std::vector<MappingFormula::Existential> existentials_;
+  UnfoldedOperators unfolded_;
   std::vector<std::uint32_t> state_slots_;  // of the module: those that a state of the specification fills
   std::vector<Known> known_;                // by ExprId
   std::vector<Comparison> comparisons_;

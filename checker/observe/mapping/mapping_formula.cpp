@@ -52,6 +52,7 @@ class MappingExpander {
   using Index = MappingFormula::Index;
   using Kind = MappingFormula::Kind;
   using Node = MappingFormula::Node;
+  using RepeatPart = MappingFormula::RepeatPart;
   static constexpr std::size_t kAddedMax = 200'000;       // expressions and nodes
   static constexpr std::size_t kUnfoldedMax = 2'000'000;  // an argument counts wherever its parameter stands
   static constexpr std::size_t kDepthMax = 300;
@@ -285,18 +286,24 @@ class MappingExpander {
       const Index steps = count == 0   ? Leaf(UnchangedSlots(uses_.SlotsOf(UseFinder::Slot::kSpec), e.span), {})
                           : count == 1 ? Expand(e.operands[0], place.Inner())
                                        : Join(Kind::kCompose, id, factors);
-      if (count > 1) formula_.nodes[steps].has_rounds = has_rounds;
-      counts.push_back(is_fixed ? steps : Join(Kind::kAll, id, {Leaf(within(number(count), low, high), {}), steps}));
+      if (count > 1) formula_.nodes[Mark(steps, RepeatPart::kRounds)].has_rounds = has_rounds;
+      const auto allowed = [&] { return Mark(Leaf(within(number(count), low, high), {}), RepeatPart::kBounds); };
+      counts.push_back(is_fixed ? steps : Join(Kind::kAll, id, {allowed(), steps}));
     }
     const Index any = Join(Kind::kAny, id, std::move(counts));
     formula_.nodes[any].must_split = true;
-    if (is_fixed) return any;
+    if (is_fixed) return Mark(any, RepeatPart::kWhole);
     const ExprId is_valid =
         editor_.Add(ExprKind::kAnd, {within(high, number(0), number(kCountMax)), within(low, number(0), high)}, e.span);
     const ExprId rule = editor_.Add({.kind = ExprKind::kString, .text = kRule});
     const Index asserted = Leaf(editor_.Add(Builtin::kAssert, {is_valid, rule}, e.span), {});
     const Index invalid = Join(Kind::kAll, id, {Leaf(editor_.Add(Builtin::kNot, {is_valid}, e.span), {}), asserted});
-    return Join(Kind::kAny, id, {any, invalid});
+    return Mark(Join(Kind::kAny, id, {any, invalid}), RepeatPart::kWhole);
+  }
+
+  Index Mark(Index index, RepeatPart part) {
+    formula_.nodes[index].repeat_part = part;
+    return index;
   }
 
   ExprId UnchangedSlots(const std::vector<std::uint32_t>& slots, const tla::Span& span) {
@@ -352,12 +359,27 @@ class MappingExpander {
     if ((!uses.reads_event && uses.bound.empty()) || depth > kDepthMax || is_too_large()) return id;
     ++unfolded_count_;
     Expr e = editor_.expr(id);
-    if (IsInlined(e)) return Unfold(editor_.Inline(id), depth + 1);
+    if (IsInlined(e)) return UnfoldApplication(id, depth);
     if (e.kind == ExprKind::kLet) return Unfold(editor_.OpenLet(id), depth + 1);
     if (!e.bounds.empty()) return id;
     const std::vector<ExprId> operands = e.operands;
     for (ExprId& operand : e.operands) operand = Unfold(operand, depth + 1);
     return e.operands == operands ? id : editor_.Add(std::move(e));
+  }
+
+  ExprId UnfoldApplication(ExprId id, std::size_t depth) {
+    UnfoldedOperators& unfolded = formula_.unfolded;
+    const std::size_t first_copy = module_.spec->exprs.size();
+    const ExprId inlined = editor_.Inline(id);
+    for (std::size_t i = first_copy; i < module_.spec->exprs.size(); ++i)
+      unfolded.open_spans.push_back(module_.spec->exprs[i].span);
+    const ExprId body = Unfold(inlined, depth + 1);
+    if (editor_.expr(id).operands.empty() && !unfolded.bodies.contains(body)) return body;
+    Expr root = editor_.expr(body);
+    root.span = editor_.expr(id).span;
+    const ExprId named = editor_.Add(std::move(root));
+    unfolded.bodies.emplace(named, body);
+    return named;
   }
 
   Index Leaf(ExprId written, const Place& place) {

@@ -10,6 +10,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <vector>
 
@@ -18,6 +19,13 @@
 #include "tla/source/diagnostic.h"
 
 namespace kelpie::observe {
+
+// The operators with parameters whose bodies have replaced their applications inside the leaves. A report names a
+// value by its text, and the text of such a body is that of all its applications.
+struct UnfoldedOperators {
+  std::map<ExprId, ExprId> bodies;    // by the copy of a body's root that has the span of the application
+  std::vector<tla::Span> open_spans;  // of the expressions in the bodies that read a parameter
+};
 
 struct MappingFormula {
   using Index = std::uint32_t;
@@ -31,6 +39,13 @@ struct MappingFormula {
     kNext,       // any step of Next
   };
 
+  enum class RepeatPart : std::uint8_t {
+    kNone,
+    kWhole,
+    kBounds,  // the test whether the bounds allow one count
+    kRounds,  // the composition of one count
+  };
+
   struct Node {
     Kind kind = Kind::kAll;
     ExprId expr;
@@ -41,6 +56,7 @@ struct MappingFormula {
     bool is_check = false;       // of a kFormula: it applies an operator that Next lacks and that changes nothing
     // Of a kCompose: a Repeat made it, and no factor gives a value to a variable of an \E around it.
     bool has_rounds = false;
+    RepeatPart repeat_part = RepeatPart::kNone;
     std::optional<Index> expansion = {};  // of a kFormula that stands for several leaves: their tree
     tla::Span disjunct = {};              // known: it is written as an operand of \/ or an arm of CASE
     // Of the whole subtree.
@@ -67,6 +83,7 @@ struct MappingFormula {
   Index root = 0;
   std::vector<Rule> rules;  // the outermost disjuncts
   std::vector<Existential> existentials;
+  UnfoldedOperators unfolded;
 };
 
 // `uses`: of the editor's program. Adds an error for each form that is not supported.

@@ -173,11 +173,18 @@ void Behavior::NameAction(const WayStep& step, const State& before, const State&
                const eval::ActionInstance action = successor.action();
                instances.emplace(action.definition.is_valid() ? program.spec->definition(action.definition).name : "",
                                  ScalarTexts(action.arguments));
-               return instances.size() < 2;
+               return instances.size() < 2 || event.is_hidden_step;
              });
-  if (instances.size() != 1 || instances.begin()->first.empty()) return;
+  if (instances.empty() || instances.begin()->first.empty()) return;
+  if (instances.size() > 1 && (!event.is_hidden_step || instances.begin()->first != instances.rbegin()->first)) return;
   event.action = (event.is_hidden_step ? "hidden " : "") + instances.begin()->first;
   event.arguments = instances.begin()->second;
+  // Several instances make this hidden step, so it has only the arguments on which they agree.
+  for (const auto& [action, arguments] : instances) {
+    for (auto& argument : event.arguments) {
+      if (std::ranges::find(arguments, argument) == arguments.end()) argument.second = "?";
+    }
+  }
 }
 
 bool Behavior::AddEvents(EntityHistory& entity) const {

@@ -49,7 +49,7 @@ class ObstacleFinder {
       : stepper_(stepper),
         claim_(claim),
         inspector_(stepper.program(), stepper.constants(), stepper.evaluator().options(),
-                   std::vector<Inspector::Sources>(state.size(), Inspector::kState)),
+                   std::vector<Inspector::Sources>(state.size(), Inspector::kState), unfolded_),
         expander_(stepper.program()),
         writer_(inspector_.editor(), [this](program::NameId name) { return names_.at(name); }) {
     inspector_.SetStates(state, state);
@@ -239,6 +239,7 @@ class ObstacleFinder {
 
   Stepper& stepper_;
   const eval::ClaimedAction& claim_;
+  observe::UnfoldedOperators unfolded_;  // none, because no mapping is read
   Inspector inspector_;
   program::TermExpander expander_;
   program::TermWriter writer_;
