@@ -187,10 +187,13 @@ const trace::Event* CanonicalPass::NextEvent() {
 }
 
 void CanonicalPass::FeedInParallel(std::size_t thread_count) {
-  ParallelSpecs specs(sides_, thread_count, options_.budget.time_limit);
-  for (const trace::Event* event = nullptr; !IsOver() && (event = NextEvent()) != nullptr;)
-    specs.Add(*event, events_.where());
-  specs.Flush();
+  ParallelSpecs(sides_, thread_count, options_.budget.time_limit).FeedAll([&](ParallelSpecs::Placed& next) {
+    const trace::Event* const event = NextEvent();
+    if (event == nullptr) return false;
+    next.event = *event;
+    next.where = events_.where();
+    return true;
+  });
 }
 
 // `solver_count`: symbolic::StartedSolverCount before the sides were loaded.

@@ -38,15 +38,23 @@ ParallelSpecs::ParallelSpecs(std::vector<SpecSide>& sides, std::size_t thread_co
   }
 }
 
-void ParallelSpecs::Add(const trace::Event& event, const refine::EventReference& where) {
-  constexpr std::size_t kBatchSize = 512;
-  if (batch_size_ == batch_.size()) batch_.emplace_back();
-  batch_[batch_size_].event = event;
-  batch_[batch_size_].where = where;
-  if (++batch_size_ == kBatchSize) Flush();
+void ParallelSpecs::FeedAll(Reader read) {
+  ReadNextBatch(read);
+  while (next_.size > 0 && !std::ranges::all_of(members_, [](const Member& one) { return one.side->is_over(); })) {
+    std::swap(batch_, next_);
+    FeedBatch(read);
+  }
 }
 
-void ParallelSpecs::Flush() {
+void ParallelSpecs::ReadNextBatch(Reader read) {
+  constexpr std::size_t kBatchSize = 512;
+  next_.events.resize(kBatchSize);
+  next_.size = 0;
+  while (!batch_.is_last && next_.size < kBatchSize && read(next_.events[next_.size])) ++next_.size;
+  next_.is_last = next_.size < kBatchSize;
+}
+
+void ParallelSpecs::FeedBatch(Reader read) {
   constexpr std::size_t kKeptStringsMax = 250'000;
   if (threads_ && eval::CountedStrings::TableSize() > kKeptStringsMax) {
     threads_.reset();
@@ -55,7 +63,8 @@ void ParallelSpecs::Flush() {
   if (threads_) {
     std::ranges::sort(members_, std::greater(), &Member::seconds);
     std::atomic<std::size_t> next = 0;
-    threads_->Run(thread_count_, [&](std::size_t /*thread*/) {
+    threads_->Run(thread_count_, [&](std::size_t thread) {
+      if (thread == 0) ReadNextBatch(read);
       const symbolic::SolverBan ban;
       const eval::WorkLimit::Stop stop(refine::TimeLimit::StopOf(time_limit_));
       for (std::size_t i = next++; i < members_.size(); i = next++) Feed(members_[i]);
@@ -63,15 +72,15 @@ void ParallelSpecs::Flush() {
     // If the limit has stopped a thread, it now stops this one, whose state tells the caller.
     (void)eval::WorkLimit::TrySpend(0);
   } else {
+    ReadNextBatch(read);
     for (Member& member : members_) Feed(member);
   }
-  batch_size_ = 0;
 }
 
 void ParallelSpecs::Feed(Member& member) const {
   const auto begin = std::chrono::steady_clock::now();
-  for (std::size_t i = 0; i < batch_size_ && !member.side->is_over(); ++i)
-    member.side->Feed(batch_[i].event, batch_[i].where);
+  for (std::size_t i = 0; i < batch_.size && !member.side->is_over(); ++i)
+    member.side->Feed(batch_.events[i].event, batch_.events[i].where);
   member.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
 }
 

@@ -1,10 +1,9 @@
 // Feeds the events of one long trace to several specifications at once, batch by batch.
 //
-//   ParallelSpecs specs(sides, thread_count, nullptr);
-//   while (const trace::Event* event = events.Next()) specs.Add(*event, events.where());
-//   specs.Flush();
+//   ParallelSpecs(sides, thread_count, nullptr).FeedAll([&](ParallelSpecs::Placed& next) { ...; return has_next; });
 //
-// Each thread takes the slowest specification that has not yet seen the batch. The batches are the same for any number
+// The calling thread first reads the next batch. Each thread then takes the slowest specification that has not yet seen
+// the present one. The batches are the same for any number
 // of threads, and so are the results. Only a sole thread frees strings, so one thread does all the work once the
 // process has 250,000 of them.
 #pragma once
@@ -17,6 +16,7 @@
 #include "checker/driver/spec_side.h"
 #include "checker/os/worker_pool.h"
 #include "checker/refine/time_limit.h"
+#include "checker/value/function_ref.h"
 #include "checker/value/symbol.h"
 
 namespace kelpie::driver {
@@ -25,31 +25,41 @@ class ParallelSpecs {
  public:
   static constexpr std::uint64_t kEventsMin = 2'000;  // the first events go to each specification in turn
 
+  struct Placed {
+    trace::Event event;
+    refine::EventReference where;
+  };
+  // Sets the next event. False: there is none.
+  using Reader = eval::FunctionRef<bool(Placed&)>;
+
   // Whether the order in which the specifications get an event has no effect.
   [[nodiscard]] static bool CanShare(const std::vector<SpecSide>& sides, const CheckOptions& options);
 
   // Requires: CanShare; with several threads, no side has a solver. A solver belongs to the thread that starts it, so
-  // Add and Flush then throw symbolic::SolverBan::Breach if a side needs one.
+  // FeedAll then throws symbolic::SolverBan::Breach if a side needs one.
   ParallelSpecs(std::vector<SpecSide>& sides, std::size_t thread_count, const refine::TimeLimit* time_limit);
 
-  void Add(const trace::Event& event, const refine::EventReference& where);
-  void Flush();
+  // Ends with the events, or when no specification needs more. Only the calling thread calls `read`.
+  void FeedAll(Reader read);
 
  private:
   struct Member {
     SpecSide* side;
     double seconds = 0;  // for the last batch
   };
-  struct Placed {
-    trace::Event event;
-    refine::EventReference where;
+  struct Batch {
+    std::vector<Placed> events;  // its elements are reused
+    std::size_t size = 0;
+    bool is_last = false;
   };
 
+  void ReadNextBatch(Reader read);
+  void FeedBatch(Reader read);
   void Feed(Member& member) const;
 
   std::vector<Member> members_;
-  std::vector<Placed> batch_;  // its elements are reused
-  std::size_t batch_size_ = 0;
+  Batch batch_;
+  Batch next_;
   std::size_t thread_count_;
   const refine::TimeLimit* time_limit_;
   std::optional<eval::CountedStrings> keeps_strings_;
