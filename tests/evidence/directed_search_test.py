@@ -186,6 +186,30 @@ class DirectedSearchTest(EvidenceTest):
         self.write(POLL, module("Poll", POLL_RULES), {"a.log": draw_poll_run(random.Random(1), 100)})
         self.check(0, "a.log", "--map", "M.tla", "--max-cuts", "20000")
 
+    def test_a_deposed_writer_keeps_entries_that_nobody_copied(self):
+        """The last line needs writes from before the step that an earlier line needs."""
+        self.write({"Tails.cfg": MODEL, "Tails.tla": r"""---- MODULE Tails ----
+EXTENDS Naturals, Sequences
+Node == {"a", "b"}
+VARIABLES era, writers, book
+Init == era = [n \in Node |-> 1] /\ writers = {"a"} /\ book = [n \in Node |-> <<0>>]
+Last(n) == book[n][Len(book[n])]
+Write(n) == n \in writers /\ book' = [book EXCEPT ![n] = Append(@, era[n])] /\ UNCHANGED <<era, writers>>
+Copy(n, from) == /\ n \notin writers /\ Len(book[n]) < Len(book[from]) /\ book[from][Len(book[n])] = Last(n)
+                 /\ book' = [book EXCEPT ![n] = Append(@, book[from][Len(@) + 1])] /\ UNCHANGED <<era, writers>>
+Yield(n, to) == era[to] > era[n] /\ era' = [era EXCEPT ![n] = era[to]] /\ writers' = writers \ {n} /\ UNCHANGED book
+Seize(n) == era' = [era EXCEPT ![n] = @ + 1] /\ writers' = writers \cup {n} /\ UNCHANGED book
+Next == \E n, m \in Node : Write(n) \/ Copy(n, m) \/ Yield(n, m) \/ Seize(n)
+====
+"""})
+        self.write(module("Tails", r"""Holds == Len(book[event.by]) = event.size /\ Last(event.by) = event.last
+Mapping == \/ event.op = "seize" /\ Seize(event.by) /\ Holds
+           \/ event.op = "follow" /\ era[event.by] = event.era
+           \/ event.op = "show" /\ era[event.by] = event.era /\ Holds
+Hidden == [Write |-> Nat, Copy |-> Nat, Yield |-> Nat]
+"""), {"a.log": "op=seize by=b size=3 last=1\nop=follow by=a era=2\nop=show by=a era=2 size=6 last=1\n"})
+        self.check(0, "a.log", "--map", "M.tla", "--max-cuts", "40000")
+
     def test_lines_of_one_time_are_tried_in_both_orders(self):
         def stamped(*lines):
             return "".join(f"2026-03-01T10:00:0{second}Z {text}\n" for second, text in lines)

@@ -87,6 +87,32 @@ Hidden == [Tick |-> Nat]
         self.check(0, "a.jsonl", "--map", "M.tla")
         self.check(2, "a.jsonl", "--map", "M.tla", "--max-cuts", "200")
 
+    def test_a_variable_of_the_mapping(self) -> None:
+        rules = r"""VARIABLE backers
+LogInit == backers = {}
+Mapping ==
+  \/ event.op = "back" /\ backers' = backers \cup {event.who} /\ UNCHANGED <<epoch, role, crowned, mail, sent>>
+  \/ event.op = "run" /\ Run(event.who) /\ backers' = {event.who}
+  \/ event.op = "rerun" /\ (Run(event.who) \cdot Run(event.who)) /\ backers' \in {{}, {event.who}}
+  \/ event.op = "win" /\ Win(event.who) /\ backers = Node
+  \/ event.op = "sent" /\ sent = event.epoch
+"""
+        for is_correct, lines in ((True, ["run a 2", "back b 2", "win a 2"]), (False, ["run a 2", "win a 2"]),
+                                  (False, ["back b 1", "run a 2", "win a 2"]),
+                                  (True, ["rerun a 3", "back b 3", "win a 3"]),
+                                  (False, ["back b 1", "rerun a 3", "win a 3"])):
+            with self.subTest(lines=lines):
+                self.write(REIGN, mapping(rules + HIDDEN, extends="Reign"),
+                           {"a.log": log_of(lines), "longer.log": log_of([*lines, "sent a 3000"])})
+                result = self.check_json(0 if is_correct else 1, "a.log", "--map", "M.tla")
+                self.assertEqual(result["failed_at"], None if is_correct else len(lines))
+                # The search gives up at the added line, so the proof is tried on the correct runs too.
+                self.check(2 if is_correct else 1, "longer.log", "--map", "M.tla", "--max-cuts", "4000")
+
+    def test_the_proof_comes_before_most_of_the_search(self) -> None:
+        self.write(REIGN, mapping(RULES + HIDDEN, extends="Reign"), {"a.log": log_of([*START, "at b 2"])})
+        self.assertLess(self.check_json(1, "a.log", "--map", "M.tla", "--max-cuts", "100000")["cuts"], 10_000)
+
     def test_a_hidden_step_may_lower_the_path(self) -> None:
         hidden = "Hidden == [Post |-> Nat, Learn |-> Nat, Forget |-> Nat]\n"
         self.reign(0, ["run a 2", "at a 1"], hidden)

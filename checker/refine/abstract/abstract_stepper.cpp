@@ -4,7 +4,9 @@
 #include <utility>
 
 #include "checker/base/assert.h"
+#include "checker/observe/mapping/mapped_states.h"
 #include "checker/refine/repeat_options.h"
+#include "checker/value/value_order.h"
 
 namespace kelpie::refine {
 
@@ -33,6 +35,29 @@ bool NarrowState(const AbstractState& other, AbstractState& state) {
   return std::ranges::none_of(state, &AbstractValue::is_none);
 }
 
+bool IsInStates(const observe::UseFinder& uses, std::uint32_t slot) {
+  return uses.KindOf(slot) == observe::UseFinder::Slot::kSpec || uses.KindOf(slot) == observe::UseFinder::Slot::kOwn;
+}
+
+// Whether the goal gives a variable of the mapping its value.
+bool AssignsOwnVariable(const Goal& goal, const observe::UseFinder& uses) {
+  return (goal.kind == Goal::Kind::kEqual || goal.kind == Goal::Kind::kMember) &&
+         uses.KindOf(goal.slot) == observe::UseFinder::Slot::kOwn;
+}
+
+// Whether a variable of the mapping gets its value in another state than the one that a step has just reached.
+bool AssignsOutOfTurn(std::span<const ObservedStep> steps) {
+  for (std::uint32_t at = 0; at < steps.size() && steps[at].terms; ++at) {
+    const observe::StateTerms& terms = *steps[at].terms;
+    const auto assigns = [&](const Goal& goal) { return AssignsOwnVariable(goal, terms.states().uses()); };
+    const auto assigns_earlier = [&](const Goal& goal) { return assigns(goal) && goal.to != at + 1; };
+    if (std::ranges::any_of(terms.plan().goals, assigns) ||
+        std::ranges::any_of(terms.plan().late_goals, assigns_earlier))
+      return true;
+  }
+  return false;
+}
+
 // For OverlookedDependence::kLoweredPaths.
 AbstractValue NotBelow(const AbstractValue& old, const AbstractValue& value) {
   if (const auto range = old.AsRange())
@@ -57,9 +82,12 @@ AbstractState AbstractStepper::Cover(std::span<const eval::State> states) const 
   KELPIE_ASSERT(!states.empty(), "there is a state to cover");
   AbstractState all(states.front().size(), AbstractValue::None());
   for (const eval::State& state : states) {
-    for (std::uint32_t slot = 0; slot < all.size(); ++slot)
-      all[slot] =
-          Join(all[slot], stepper_.program().IsCarried(slot) ? AbstractValue() : AbstractValue::Of(state[slot]));
+    for (std::uint32_t slot = 0; slot < all.size(); ++slot) {
+      // Reading such a variable is an error, which is no violation.
+      const bool has_no_value =
+          stepper_.program().IsCarried(slot) && eval::Same(state[slot], Value::String(observe::kNoValueYet));
+      all[slot] = Join(all[slot], has_no_value ? AbstractValue() : AbstractValue::Of(state[slot]));
+    }
   }
   return all;
 }
@@ -74,7 +102,7 @@ AbstractState AbstractStepper::WithHidden(AbstractState state) {
     ++idle_count;
     for (std::size_t slot = 0; slot < state.size(); ++slot) {
       if (overlooked_ == OverlookedDependence::kLoweredPaths) next[slot] = NotBelow(state[slot], next[slot]);
-      if (state[slot].Covers(next[slot])) continue;
+      if (stepper_.program().IsCarried(slot) || state[slot].Covers(next[slot])) continue;
       state[slot] =
           turn < kJoinedRounds * claims.size() ? Join(state[slot], next[slot]) : Widen(state[slot], next[slot]);
       idle_count = 0;
@@ -122,7 +150,8 @@ void AbstractStepper::AddEnds(std::span<const ObservedStep> steps, bool is_claim
   };
   // The elements of a line's `steps` each have their own frame, and a Way has only one.
   const bool is_joined = steps.back().terms && steps.back().terms->first_step() > 0;
-  if (is_joined || std::ranges::any_of(steps, is_doubtful)) return void(end = AbstractState(from.size()));
+  if (is_joined || AssignsOutOfTurn(steps) || std::ranges::any_of(steps, is_doubtful))
+    return void(end = AbstractState(from.size()));
   Ways ways = {{.states = {from}, .frame = {}}};
   if (const auto& terms = steps.front().terms) {
     observe::MappedStates& module = terms->states();
@@ -163,9 +192,8 @@ AbstractStepper::Ways AbstractStepper::Solve(const Goal& goal, Ways ways) {
     for (const AbstractStep& step : mapping_->Assume(goal.expr, InModule(way, goal.from, goal.to))) {
       Way next = way;
       for (std::uint32_t slot = 0; slot < next.frame.size(); ++slot) {
-        const observe::UseFinder::Slot kind = module.uses().KindOf(slot);
-        if (kind == observe::UseFinder::Slot::kBound) next.frame[slot] = step.before[slot];
-        if (kind != observe::UseFinder::Slot::kSpec) continue;
+        if (module.uses().KindOf(slot) == observe::UseFinder::Slot::kBound) next.frame[slot] = step.before[slot];
+        if (!IsInStates(module.uses(), slot)) continue;
         next.states[goal.to][module.uses().SpecSlot(slot)] = step.after[slot];
         next.states[goal.from][module.uses().SpecSlot(slot)] = step.before[slot];
       }
@@ -188,10 +216,22 @@ void AbstractStepper::Take(const ObservedStep& step, bool is_observation, const 
   if (!is_observation) steps = spec_.Take(claim ? &*claim : nullptr, arguments, {before, after});
   if ((is_observation || step.may_stutter) && NarrowState(before, after)) steps.push_back({after, after});
   for (AbstractStep& taken : steps) {
+    CarryOwnVariables(step, taken);
     Way longer = way;
     longer.states.back() = std::move(taken.before);
     longer.states.push_back(std::move(taken.after));
     AddWay(std::move(longer), next);
+  }
+}
+
+void AbstractStepper::CarryOwnVariables(const ObservedStep& step, AbstractStep& taken) const {
+  for (std::size_t slot = 0; slot < taken.after.size(); ++slot) {
+    if (stepper_.program().IsCarried(slot)) taken.after[slot] = taken.before[slot];
+  }
+  if (!step.terms) return;
+  const observe::UseFinder& uses = step.terms->states().uses();
+  for (const Goal& goal : step.terms->plan().late_goals) {
+    if (AssignsOwnVariable(goal, uses)) taken.after[uses.SpecSlot(goal.slot)] = {};
   }
 }
 
@@ -218,7 +258,7 @@ AbstractStep AbstractStepper::InModule(const Way& way, std::size_t from, std::si
   const observe::UseFinder& uses = line_->states().uses();
   AbstractStep step{way.frame, way.frame};
   for (std::uint32_t slot = 0; slot < way.frame.size(); ++slot) {
-    if (uses.KindOf(slot) != observe::UseFinder::Slot::kSpec) continue;
+    if (!IsInStates(uses, slot)) continue;
     step.before[slot] = way.states[from][uses.SpecSlot(slot)];
     step.after[slot] = way.states[to][uses.SpecSlot(slot)];
   }

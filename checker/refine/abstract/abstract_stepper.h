@@ -4,8 +4,8 @@
 //   const std::optional<AbstractState> next = steps.After(steps.WithHidden(state), observation);
 //
 // Invariant: a result covers every state that a Stepper can reach from a state that the argument covers. It may cover
-// more, because it ignores the bounds of hidden actions, HiddenStep, the properties, the variables of a mapping, and
-// all facts of an event but exact values at paths.
+// more, because it ignores the bounds of hidden actions, HiddenStep, the properties, and all facts
+// of an event but exact values at paths.
 #pragma once
 
 #include <cstdint>
@@ -26,7 +26,7 @@ class AbstractStepper {
   // Both references outlive the object. `work_left`: as TermInterpreter has it.
   AbstractStepper(Stepper& stepper, std::int64_t& work_left, OverlookedDependence overlooked);
 
-  // Covers the states, and knows nothing of the variables of a mapping. Requires: there is one.
+  // Covers the states. Requires: there is one.
   [[nodiscard]] AbstractState Cover(std::span<const eval::State> states) const;
   [[nodiscard]] AbstractState WithHidden(AbstractState state);
   // Nothing: the event can happen in none of the states.
@@ -52,6 +52,8 @@ class AbstractStepper {
   [[nodiscard]] Ways Solve(const observe::Goal& goal, Ways ways);
   // Adds the ways that go on by the step.
   void Take(const observe::ObservedStep& step, bool is_observation, const Way& way, Ways& next);
+  // The variables of the mapping keep their values, but for those that the step's late goals will narrow.
+  void CarryOwnVariables(const observe::ObservedStep& step, AbstractStep& taken) const;
   // Narrows the arguments and the state after the step by what the mapping computes. False: they contradict each other.
   [[nodiscard]] bool AddComputed(const observe::PlannedStep& plan, const Way& way, AbstractState& arguments,
                                  AbstractState& after);

@@ -121,6 +121,7 @@ std::vector<DirectedSearch::Blocked> DirectedSearch::Extend(const std::vector<It
     Conditions wanted = own;
     const auto is_met = [&](const Condition* one) { return one->distance(found.path.states.back()) == 0; };
     if (attempt_ % 2 == 0) std::erase_if(wanted, is_met);
+    if (TotalDistance(wanted, found.path.states.front()) == 0) wanted = own;
     blocked.push_back({item, std::move(found), std::move(wanted)});
     return false;
   };
@@ -204,6 +205,13 @@ bool DirectedSearch::PassOver(std::size_t index, Blocked& blocked) {
   std::erase_if(blocked.conditions,
                 [&](const Condition* one) { return one->distance(before) != one->distance(StateAfter(index)); });
   ++state_count_;
+  // What the hidden steps of the next gap have met, they can meet again.
+  if (index + 1 < path_.size()) {
+    const std::vector<State>& later = path_[index + 1]->path.states;
+    std::erase_if(blocked.conditions, [&](const Condition* one) {
+      return one->distance(later.front()) > 0 && one->distance(later.back()) == 0;
+    });
+  }
   const auto is_unmet = [&](const Condition* one) { return one->distance(before) > 0; };
   for (const Condition* seen : OwnConditions(gap.item, before)) {
     const auto is_contradicted = [&](const Condition* one) { return HaveOneSubject(one, seen) && is_unmet(one); };
@@ -334,7 +342,7 @@ std::uint64_t DirectedSearch::patience() const {
 
 std::uint64_t DirectedSearch::states_left() const {
   if (TimeLimit::IsReached(budget_.time_limit) || eval::WorkLimit::is_reached()) return 0;
-  const std::uint64_t limit = budget_.cuts_max / 2;
+  const std::uint64_t limit = std::min(budget_.cuts_max / 2, budget_.stall_max);
   return limit - std::min(limit, state_count_ - state_count_at_longest_);
 }
 

@@ -6,7 +6,8 @@
 // are carried back to the latest gap in which hidden steps can meet them, and the later gaps are filled again. When
 // that fails too, it becomes more patient, and at last begins again further back with other choices.
 // It only proposes: an OrderWalk replays what it finds, and it never answers that there is no order.
-// Limits: optional items are left out. It stops after half of CutBudget::cuts_max states without getting further.
+// Limits: optional items are left out. It stops after half of CutBudget::cuts_max states without getting further, or
+// after CutBudget::stall_max.
 #pragma once
 
 #include <cstdint>

@@ -49,7 +49,7 @@ GapSearch::Result GapSearch::Run(std::uint64_t patience, std::uint64_t states_ma
     if (least == 0 || least == kUnreachable || stall >= patience * (least < first ? kPatienceAfterFall : 1)) break;
     const NodeId id = std::get<2>(open_.top());
     open_.pop();
-    if (KeepsProperties(nodes_[id])) Expand(id);
+    if (LastChecked(id).validity != Validity::kBreaksOne) Expand(id);
     if (nodes_[nearest_].level < least) stall = 0;
   }
   return {PathTo(nearest_), nodes_[nearest_].level, nodes_[nearest_].level < first, std::move(after_)};
@@ -184,9 +184,24 @@ int GapSearch::NoveltyOf(const Node& node, const StateChange& change) {
   return novelty;
 }
 
-bool GapSearch::KeepsProperties(const Node& node) {
-  eval::Status error;
-  return node.parent == kNoNode || stepper_.properties().Holds(nodes_[node.parent].state, node.state, error);
+bool GapSearch::KeepsProperties(Node& node) {
+  std::vector<Node*> unchecked;
+  for (Node* at = &node; at->parent != kNoNode && at->validity == Validity::kUnknown; at = &nodes_[at->parent])
+    unchecked.push_back(at);
+  for (; !unchecked.empty(); unchecked.pop_back()) {
+    Node& next = *unchecked.back();
+    const Node& from = nodes_[next.parent];
+    eval::Status error;
+    const bool holds =
+        from.validity != Validity::kBreaksOne && stepper_.properties().Holds(from.state, next.state, error);
+    next.validity = holds ? Validity::kKeepsProperties : Validity::kBreaksOne;
+  }
+  return node.validity != Validity::kBreaksOne;
+}
+
+const GapSearch::Node& GapSearch::LastChecked(NodeId id) const {
+  while (nodes_[id].parent != kNoNode && nodes_[id].validity == Validity::kUnknown) id = nodes_[id].parent;
+  return nodes_[id];
 }
 
 void GapSearch::Push(Node node) {

@@ -82,6 +82,7 @@ class GapSearch {
   using NodeId = std::uint32_t;
   static constexpr NodeId kNoNode = UINT32_MAX;
 
+  enum class Validity : std::uint8_t { kUnknown, kKeepsProperties, kBreaksOne };
   struct Node {
     eval::State state;
     NodeId parent = kNoNode;
@@ -91,6 +92,7 @@ class GapSearch {
     GoalDistance level = 0;                    // the least distance on the way here
     std::vector<GoalDistance> distances = {};  // by condition
     std::vector<std::uint64_t> effects = {};   // of its own steps, sorted, once it is expanded
+    Validity validity = Validity::kUnknown;    // of the steps from the start to here
   };
   // What the states of one level have shown.
   struct Novelty {
@@ -117,7 +119,10 @@ class GapSearch {
   [[nodiscard]] GoalDistance LevelOf(const Node& node, GoalDistance sum, GoalDistance bound);
   // 1: the node has a new atom; 2: a new pair of atoms; 3: neither.
   [[nodiscard]] int NoveltyOf(const Node& node, const StateChange& change);
-  [[nodiscard]] bool KeepsProperties(const Node& node);
+  // Whether all steps to the node do. Most nodes lead nowhere, so only those that come nearer are asked.
+  [[nodiscard]] bool KeepsProperties(Node& node);
+  // The nearest node at or before this one whose validity is known, or else its start.
+  [[nodiscard]] const Node& LastChecked(NodeId id) const;
   void Push(Node node);
   [[nodiscard]] HiddenPath PathTo(NodeId id, bool has_states = true) const;
 

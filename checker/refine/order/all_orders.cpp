@@ -118,6 +118,7 @@ class AllOrders {
     static constexpr std::array kPasses = {
         Pass{PassKind::kFindHiddenSteps, &AllOrders::MayFindHiddenSteps, &AllOrders::FindHiddenSteps},
         Pass{PassKind::kRefuteByAbstraction, &AllOrders::MayRefuteByAbstraction, &AllOrders::RefuteByAbstraction},
+        Pass{PassKind::kFindHiddenSteps, &AllOrders::MayFindHiddenStepsAgain, &AllOrders::FindHiddenSteps},
         Pass{PassKind::kRefuteCanonical, &AllOrders::MayRefuteCanonical, &AllOrders::RefuteCanonical},
         Pass{PassKind::kFindOrder, &AllOrders::MayFindOrder, &AllOrders::FindOrder},
         Pass{PassKind::kRefuteByLastStates, &AllOrders::MayRefuteByLastStates, &AllOrders::RefuteByLastStates},
@@ -127,6 +128,7 @@ class AllOrders {
         Pass{PassKind::kRefuteByMerging, &AllOrders::MayRefuteByMerging, &AllOrders::RefuteByMerging},
         Pass{PassKind::kFindHiddenSteps, &AllOrders::MayFindHiddenSteps, &AllOrders::FindHiddenSteps},
         Pass{PassKind::kRefuteByAbstraction, &AllOrders::MayRefuteByAbstraction, &AllOrders::RefuteByAbstraction},
+        Pass{PassKind::kFindHiddenSteps, &AllOrders::MayFindHiddenStepsAgain, &AllOrders::FindHiddenSteps},
     };
     for (const Pass& pass : kPasses) {
       if (!(this->*pass.applies)()) continue;
@@ -137,7 +139,8 @@ class AllOrders {
   }
 
   [[nodiscard]] bool IsDecided() const {
-    return final_ || abstraction_ == Finding::kRefuted || (IsFurthestRefuted() && (last_ || !ReportNeedsSearch()));
+    if (abstraction_ == Finding::kRefuted && !MayFindHiddenStepsAgain()) return true;
+    return final_ || (IsFurthestRefuted() && (last_ || !ReportNeedsSearch()));
   }
 
   // Whether a trace is still searched once for its largest cut after the canonical order's rejection was proved.
@@ -150,17 +153,25 @@ class AllOrders {
   // --- finding an order
 
   [[nodiscard]] bool MayFindHiddenSteps() const {
-    return has_overflowed_ && !was_directed_ && !refutation_ && !is_liveness_open() && !is_overdue() &&
+    return has_overflowed_ && directed_count_ == 0 && !refutation_ && !is_liveness_open() && !is_overdue() &&
            !setup_.budget.hidden.actions.empty();
   }
 
+  // The first search gives up early, because a proof often costs less than the rest of it.
+  [[nodiscard]] bool MayFindHiddenStepsAgain() const {
+    return directed_count_ == 1 && directed_ && directed_->limit && directed_->limit->is(LimitKind::kMaxCuts) &&
+           !IsFurthestRefuted() && !is_overdue() && !is_still_written();
+  }
+
   Finding FindHiddenSteps() {
-    was_directed_ = true;
+    constexpr std::uint64_t kFirstShare = 20;  // of --max-cuts
+    const bool is_brief = directed_count_++ == 0 && !is_still_written();
+    const std::uint64_t stall_max = is_brief ? setup_.budget.orders.cuts_max / kFirstShare : CutBudget::kUnlimited;
     std::optional<OrderOutcome> exhaustive = last_;  // the retries depend on how that search has ended
     const bool was_whole = is_whole_;
-    const Finding finding = FindOrderWith({.window = window_, .is_directed = true});
+    const Finding finding = FindOrderWith({.window = window_, .stall_max = stall_max, .is_directed = true});
     if (last_ && !final_) directed_ = last_->result;
-    if (exhaustive) {
+    if (exhaustive && !exhaustive->is_directed) {
       last_ = std::move(exhaustive);
       is_whole_ = was_whole;
     }
@@ -545,8 +556,8 @@ class AllOrders {
   std::optional<OrderOutcome> liveness_violation_;  // an order of all events that violates a liveness property
   bool is_closed_ = false;                          // with `liveness_violation_`: the run has ended
 
-  bool has_overflowed_ = false;  // a search has met too many states
-  bool was_directed_ = false;
+  bool has_overflowed_ = false;          // a search has met too many states
+  int directed_count_ = 0;               // of the searches so far
   std::optional<CheckResult> directed_;  // where the directed search has ended
 
   std::optional<Refuter::Refutation> refutation_;
