@@ -136,6 +136,22 @@ growing("set/union", "{}", r"h \union {id}", r"\A k \in h : k > 0", "random")
 growing("set/union_first", "{}", r"{id} \union h", r"h \subseteq STRING", "names")
 
 
+@shape("function/snapshots", 8_000)
+def snapshots(case: Case, n: int) -> None:
+    """A table is copied into a row, which an invariant compares with it."""
+    case.spec(rf"""VARIABLES store, copies, missed
+Keys == 1..{n}
+Empty == [k \in Keys |-> 0]
+Init == store = Empty /\ copies = [t \in 1..3 |-> Empty] /\ missed = [t \in {{}} |-> {{}}]
+Open(t) == copies' = [copies EXCEPT ![t] = store] /\ missed' = (t :> {{}}) @@ missed /\ UNCHANGED store
+Close(t, k) == /\ store' = [store EXCEPT ![k] = @ + 1] /\ copies' = [copies EXCEPT ![t] = Empty]
+               /\ missed' = [u \in DOMAIN missed \ {{t}} |-> missed[u] \cup {{k}}]
+Next == \E t \in 1..3 : Open(t) \/ \E k \in Keys : Close(t, k)
+Inv == \A t \in DOMAIN missed : \A k \in Keys : store[k] # copies[t][k] => k \in missed[t]""", "INVARIANT Inv")
+    case.events({"action": "Close", "args": [(i + 2) % 3 + 1, case.random.randint(1, n)]} if i % 2 else
+                {"action": "Open", "args": [i % 3 + 1]} for i in range(n))
+
+
 @shape("hidden/none_needed", 10_000)
 def hidden_steps(case: Case, n: int) -> None:
     case.spec("""VARIABLES beats, backlog

@@ -249,6 +249,19 @@ class BlameTest(EvidenceTest):
                         r"Handle(id) == [id |-> id] \notin seen /\ seen' = seen \cup {[id |-> id]}",
                         r"Next == \E id \in STRING : Handle(id)")
 
+    def test_a_step_that_replaces_a_large_row_has_set_all_of_it(self):
+        self.write_spec("VARIABLE rows", r"Init == rows = [r \in 1..2 |-> [k \in 1..500 |-> 0]]",
+                        r"Fill(r) == rows' = [rows EXCEPT ![r] = [k \in 1..500 |-> k]]",
+                        "Raise(r, k) == rows' = [rows EXCEPT ![r][k] = @ + 1]",
+                        "Use(r, k) == rows[r][k] = 0 /\\ UNCHANGED rows",
+                        r"Next == \E r \in 1..2 : Fill(r) \/ \E k \in 1..500 : Raise(r, k) \/ Use(r, k)")
+        start = [{"action": "Raise", "args": [1, 7]}, {"action": "Fill", "args": [1]},
+                 {"action": "Raise", "args": [1, 8]}, {"action": "Raise", "args": [2, 7]}]
+        for key, writer in ((7, "event 2, Fill"), (8, "event 3, Raise")):
+            text = self.report(json_lines([*start, {"action": "Use", "args": [1, key]}]), "--spec", "S.tla",
+                               "--repairs", "0")
+            self.assertIn("set by " + writer, text)
+
     def test_a_long_set_begins_with_the_element(self):
         self.write_inbox()
         text = self.report(claims("Handle z", *(f"Handle order{i}" for i in range(600)), "Handle z"),

@@ -18,6 +18,16 @@ bool HasMoved(const Value& before, const Value& after) {
   return before.is_sequence() && after.is_sequence() && after.is_slice() && after.slice_offset() > before.slice_offset();
 }
 
+// Whether another large table has taken the place of a row, as in [rows EXCEPT ![t] = table].
+bool IsReplaced(const Value& before, const Value& after) {
+  constexpr std::size_t kChangesMax = 64;  // the first edit of a table shares nothing with it either
+  if (!before.is_function() || !after.is_function() || eval::AreCheapToCompare(before, after)) return false;
+  std::size_t change_count = 0;
+  return !eval::ForEachEntryChange(before, after, [&](const Value&, const Value* was, const Value* is) {
+    return (was != nullptr && is != nullptr && eval::Same(*was, *is)) || ++change_count <= kChangesMax;
+  });
+}
+
 }  // namespace
 
 eval::Symbol Writers::SymbolOf(std::string_view text) {
@@ -83,7 +93,7 @@ void Writers::Place::ForgetGone(const Value& function) {
 void Writers::NoteItems(const Value& before, const Value& after, const std::shared_ptr<const Writing>& writing,
                         int depth, Place& place) {
   after.ForEachChange(before, [&](std::size_t i) {
-    if (eval::Same(before.item(i), after.item(i))) return true;
+    if (!IsReplaced(before.item(i), after.item(i)) && eval::Same(before.item(i), after.item(i))) return true;
     place.writing = writing;
     NoteValue(before.item(i), after.item(i), writing, depth - 1, place.Below(after.Key(i)));
     return true;
@@ -95,7 +105,8 @@ void Writers::NoteValue(const Value& before, const Value& after, const std::shar
                         int depth, Place& place) {
   place.writing = writing;
   if (depth == 0) return;
-  if (const bool has_moved = HasMoved(before, after); has_moved || !before.is_function() || !after.is_function()) {
+  const bool has_moved = HasMoved(before, after) || (depth < kDepth && IsReplaced(before, after));
+  if (has_moved || !before.is_function() || !after.is_function()) {
     // It is new as a whole, so the writers of the parts that it once had no longer count.
     place.below.clear();
     place.index.reset();

@@ -1,6 +1,7 @@
 // Who wrote each place of the state last: found by comparing the states around a step.
 //
 // Kept two levels deep (f[k], f[k].field): deeper places answer with what contains them.
+// A step that gives a large row over 64 new values counts as the writer of the whole row.
 // Cost: O(what changed) a step, memory O(places of the state, two levels deep): keys that have left a map are
 // forgotten when they are more than those that it has.
 #pragma once
