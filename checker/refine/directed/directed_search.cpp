@@ -48,6 +48,7 @@ DirectedSearch::DirectedSearch(Stepper& stepper, const std::vector<OrderItem>& i
     : context_{stepper, EventStepper(stepper)},
       items_(items),
       budget_(budget),
+      stall_max_(std::min(budget.cuts_max / 2, budget.stall_max)),
       finder_(stepper),
       branches_(items.size()) {
   for (ItemId id = 0; id < items.size(); ++id) {
@@ -141,7 +142,7 @@ GapSearch::Result DirectedSearch::Search(std::size_t index, std::span<const Hidd
   for (std::uint64_t variant = attempt_; variant < attempt_ + GapSearch::kVariantCount; ++variant) {
     GapSearch search(context_,
                      {index, starts, items_[item], own, goal.carried, goal.preserved, goal.needs_event, variant});
-    GapSearch::Result result = search.Run(patience, states_left());
+    GapSearch::Result result = search.Run(patience, states_left_in_attempt());
     state_count_ += search.state_count();
     const bool is_promising = result.has_fallen && result.distance > 0 && goal.needs_event && attempt_ > 0;
     if (result.distance < nearest.distance) nearest = std::move(result);
@@ -342,13 +343,17 @@ std::uint64_t DirectedSearch::patience() const {
 
 std::uint64_t DirectedSearch::states_left() const {
   if (TimeLimit::IsReached(budget_.time_limit) || eval::WorkLimit::is_reached()) return 0;
-  const std::uint64_t limit = std::min(budget_.cuts_max / 2, budget_.stall_max);
-  return limit - std::min(limit, state_count_ - state_count_at_longest_);
+  return stall_max_ - std::min(stall_max_, state_count_ - state_count_at_longest_);
+}
+
+// The patient attempts leave a fifth of the states to those that begin again with other choices.
+std::uint64_t DirectedSearch::states_left_in_attempt() const {
+  return states_left() - std::min(states_left(), attempt_ < kAttemptsInPlace ? stall_max_ / 5 : 0);
 }
 
 // The way back through a long run must leave states for the later attempts.
 bool DirectedSearch::may_go_back() const {
-  return states_left() > 0 && state_count_ - state_count_at_attempt_ < budget_.cuts_max / 10;
+  return states_left_in_attempt() > 0 && state_count_ - state_count_at_attempt_ < budget_.cuts_max / 10;
 }
 
 }  // namespace kelpie::refine

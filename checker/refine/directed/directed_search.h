@@ -86,12 +86,14 @@ class DirectedSearch {
   [[nodiscard]] const eval::State& StateAfter(std::size_t index) const;
   [[nodiscard]] std::uint64_t patience() const;
   [[nodiscard]] std::uint64_t states_left() const;
+  [[nodiscard]] std::uint64_t states_left_in_attempt() const;
   [[nodiscard]] bool may_go_back() const;
   [[nodiscard]] OrderAnswer Answer(const Path& path, const Point& end, OrderAnswer::Kind kind) const;
 
   GapSearch::Context context_;
   const std::vector<OrderItem>& items_;
   CutBudget budget_;
+  std::uint64_t stall_max_;  // states without getting further
   PreconditionFinder finder_;
   std::vector<std::vector<Conditions>> branches_;  // by item
   std::vector<std::vector<ItemId>> chains_;        // the required steps

@@ -280,6 +280,7 @@ std::vector<Conditions> PreconditionFinder::Of(const observe::Observation& event
     observe::UseFinder& uses = step.terms->states().uses();
     for (const resolve::ExprId formula : step.terms->plan().state_reads) {
       for (const std::uint32_t slot : uses.Of(formula).state) is_read_[uses.SpecSlot(slot)] = true;
+      for (const std::uint32_t slot : uses.Of(formula).own) is_read_[uses.SpecSlot(slot)] = true;
     }
   };
   std::vector<Conditions> branches;
