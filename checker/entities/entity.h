@@ -6,6 +6,7 @@
 #include <string>
 
 #include "checker/entities/entity_line.h"
+#include "checker/entities/hidden_counts.h"
 #include "checker/refine/frontier.h"
 #include "checker/refine/verdict.h"
 
@@ -52,11 +53,13 @@ struct Entity {
   std::uint32_t counted = 0;  // the first kept lines, which the coverage has
   bool is_exact = true;       // `frontier` has all states to which the kept lines lead from `kept.origin`
   bool has_concurrent_lines = false;
-  bool is_assumed = false;  // `other` has become the origin
-  bool is_done = false;     // EntityDone holds, and no liveness obligation is open
+  bool is_assumed = false;           // `other` has become the origin
+  bool is_done = false;              // EntityDone holds, and no liveness obligation is open
+  bool is_counted = true;            // its last line counts for the coverage
+  HiddenCounts counted_hidden = {};  // what the tally has in place of the trails of the candidates
 };
 
-// Without the frontier.
+// Without the frontier and `counted_hidden`, which state_codec.h writes.
 template <typename Io, OfType<Entity> T>
 void Transfer(Io& io, T& entity) {
   io(entity.kept, entity.other, entity.earlier, entity.dropped, entity.kept_count, entity.counted, entity.is_exact,

@@ -1,6 +1,7 @@
 #include "checker/entities/entity_checker.h"
 
 #include <algorithm>
+#include <limits>
 #include <utility>
 
 #include "checker/base/assert.h"
@@ -22,12 +23,18 @@ CheckOptions WithFewWitnesses(CheckOptions options) {
   return options;
 }
 
+// A trail that skips steps would lose their actions.
+CheckOptions WithWholeTrails(CheckOptions options) {
+  options.budget.hidden.listed_max = std::numeric_limits<decltype(options.budget.hidden.listed_max)>::max();
+  return options;
+}
+
 }  // namespace
 
 EntityChecker::EntityChecker(const Setup& setup, Tally& tally)
     : setup_(setup),
       tally_(tally),
-      side_(setup, WithFewWitnesses(setup.options)),
+      side_(setup, WithWholeTrails(WithFewWitnesses(setup.options))),
       coverage_(side_.spec().loaded.program, side_.spec().constants, side_.stepper()->evaluator()) {
   EntityStarts starts(side_);
   if (const refine::Frontier* const listed = starts.ListInit()) init_ = *listed;
@@ -35,7 +42,8 @@ EntityChecker::EntityChecker(const Setup& setup, Tally& tally)
 }
 
 Replayer& EntityChecker::replayer() {
-  if (!replayer_) replayer_ = std::make_unique<Replayer>(setup_, driver::ForVerdictOnly(setup_.options));
+  if (!replayer_)
+    replayer_ = std::make_unique<Replayer>(setup_, WithWholeTrails(driver::ForVerdictOnly(setup_.options)));
   return *replayer_;
 }
 
@@ -49,6 +57,7 @@ void EntityChecker::Take(const EntityLine& line, Entity& entity, bool is_counted
   AppendLine(line, entity.kept.lines);
   ++entity.kept_count;
   entity.is_done = false;
+  entity.is_counted = is_counted;
   if (mapped_ == Mapped::kError) return entity.frontier.clear();
   const observe::Observation& observation = side_.observation();
   for (const observe::ObservedStep& step : observation.steps) vacuity_.NoteStep(step);
@@ -61,11 +70,47 @@ void EntityChecker::Take(const EntityLine& line, Entity& entity, bool is_counted
   }
   if (entity.frontier.empty()) return;
   entity.counted = entity.kept_count;
-  if (is_counted) tally_.hidden_count += refine::LengthOf(entity.frontier.front().hidden);
   tally_.frontier_max = std::max<std::uint64_t>(tally_.frontier_max, entity.frontier.size());
-  for (refine::Candidate& candidate : entity.frontier) candidate.hidden.reset();
+  if (steps_.has_hidden_steps()) FoldHidden(entity);
   vacuity_.NoteState(entity.frontier.front().state);
   entity.is_done = IsDone(side_, entity.frontier);
+}
+
+void EntityChecker::FoldHidden(Entity& entity) {
+  const auto is_new = [](const refine::HiddenStep* step) { return step != nullptr && !step->from.empty(); };
+  // The tracker has counted those of the first candidate.
+  for (const auto* step = entity.frontier.front().hidden.get(); entity.is_counted && is_new(step);
+       step = step->earlier.get())
+    Cover(step->action, -std::uint64_t{1});
+  for (refine::Candidate& candidate : entity.frontier) {
+    if (is_new(candidate.hidden.get()))
+      candidate.hidden = TrailOf(CountsOf(candidate.hidden), candidate.hidden->before);
+  }
+  RecountHidden(entity);
+}
+
+void EntityChecker::RecountHidden(Entity& entity) {
+  if (!entity.is_counted) return;
+  const auto best = std::ranges::min_element(entity.frontier, {},
+                                             [](const refine::Candidate& one) { return refine::LengthOf(one.hidden); });
+  HiddenCounts counts = CountsOf(best->hidden);
+  if (counts == entity.counted_hidden) return;
+  for (const auto& [action, count] : entity.counted_hidden) {
+    tally_.hidden_count -= count;
+    Cover(action, -count);
+  }
+  for (const auto& [action, count] : counts) {
+    tally_.hidden_count += count;
+    Cover(action, count);
+  }
+  entity.counted_hidden = std::move(counts);
+}
+
+// A trail does not say which action of a group was taken, so there the tracker's count stands.
+void EntityChecker::Cover(const std::string& hidden_action, std::uint64_t count) {
+  const program::Program& program = stepper().program();
+  const program::ActionOperator* const action = program.FindClaimable(hidden_action);
+  if (action != nullptr && action->is_leaf) tally_.coverage[program.spec->definition(action->definition).name] += count;
 }
 
 // An entity for which EntityDone has no value stays open, which hides nothing.
@@ -110,6 +155,7 @@ void EntityChecker::Adopt(const Replayer::Outcome& outcome, Entity& entity) {
   entity.frontier = DecodeFrontier(outcome.states, stepper());
   KELPIE_ASSERT(!entity.frontier.empty(), "lines that conform lead to a state");
   entity.is_exact = outcome.is_exact;
+  RecountHidden(entity);
   for (; entity.counted < outcome.actions.size(); ++entity.counted) {
     const std::string& action = outcome.actions[entity.counted];
     if (!action.empty()) ++tally_.coverage[action];
@@ -176,6 +222,8 @@ bool EntityChecker::DropLines(const std::string& key, Entity& entity, Cost cost)
     if (!entity.is_exact && cost == Cost::kNothing) return false;
   }
   if (entity.other && !AdvanceOther(key, entity, cost)) return false;
+  // Entities in the same states then have the same bytes. The trails of `other` count from the same point.
+  if (!entity.other) DropCommonSteps(entity.frontier, entity.counted_hidden);
   const Loss lost = entity.has_concurrent_lines ? Loss::kOrders : Loss::kDroppedLines;
   const Loss loss = entity.is_exact || entity.kept.origin.loss != Loss::kNone ? entity.kept.origin.loss : lost;
   Segment next{{Origin::Kind::kStates, loss, EncodeFrontier(entity.frontier, stepper(), !entity.is_done)},

@@ -71,6 +71,12 @@ class EntityChecker {
   [[nodiscard]] std::optional<Failure> Decide(Replay replay, Entity& entity);
   [[nodiscard]] Replayer::Outcome Search(Replay replay, const Entity& entity, const Origin& origin,
                                          bool wants_all_states = false);
+  // After a line: folds the new hidden steps into the counts of each candidate.
+  void FoldHidden(Entity& entity);
+  // The tally gets the hidden steps of the candidate that has the fewest, in place of those that it had.
+  void RecountHidden(Entity& entity);
+  // `count` may be negative, modulo 2^64.
+  void Cover(const std::string& hidden_action, std::uint64_t count);
   void Adopt(const Replayer::Outcome& outcome, Entity& entity);
   // False: `entity.other` stays as it is, and so must the lines.
   [[nodiscard]] bool AdvanceOther(const std::string& key, Entity& entity, Cost cost);

@@ -98,13 +98,16 @@ class EntityOrderSearch {
   }
 
   void Add(Node node) {
-    node.candidate.hidden = nullptr;
     std::vector<std::size_t>& known = by_cut_[{node.cut, eval::HashState(node.candidate.state)}];
     const auto is_equal = [&](std::size_t other) {
       return eval::SameState(nodes_[other].candidate.state, node.candidate.state) &&
              liveness::IsSame(nodes_[other].candidate.owed, node.candidate.owed);
     };
-    if (std::ranges::any_of(known, is_equal)) return;
+    if (const auto equal = std::ranges::find_if(known, is_equal); equal != known.end()) {
+      refine::HiddenTrail& hidden = nodes_[*equal].candidate.hidden;
+      if (refine::IsBetter(node.candidate.hidden, hidden)) hidden = std::move(node.candidate.hidden);
+      return;
+    }
     known.push_back(nodes_.size());
     nodes_.push_back(std::move(node));
   }

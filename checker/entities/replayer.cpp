@@ -222,7 +222,12 @@ Replayer::Outcome Replayer::Search(Replay replay, const Request& request) {
 
 report::CheckCase Replayer::Explain(const Replay& replay) {
   const std::vector<EntityLine> lines = DecodeLines(replay.segment.lines);
-  Feed(replay, FindStart(replay, lines), lines);
+  Start start = FindStart(replay, lines);
+  if (start.states) {
+    // Hidden steps before these lines are mere counts, which a report cannot place.
+    for (refine::Candidate& candidate : *start.states) candidate.hidden.reset();
+  }
+  Feed(replay, start, lines);
   report::CheckCase c = Finish(replay, lines);
   if (c.result.verdict == refine::Verdict::kViolates && side_.spec().search.budget.repairs_max > 0)
     side_.spec().checker->AddRepairs(c.result);

@@ -27,6 +27,10 @@ namespace {
 using eval::Value;
 using eval::ValueKind;
 
+// In place of the size of a state: counts of hidden steps follow. They are those of the next state, or else the
+// entity's.
+constexpr std::uint64_t kCountsMark = UINT32_MAX;
+
 void WriteValue(const Value& value, ByteWriter& io) {
   KELPIE_ASSERT(!value.is_lazy() && !value.is_unset(), "a state has only finite values");
   io(value.kind());
@@ -70,12 +74,34 @@ Value ReadValue(ByteReader& io, const Value* key) {
   return kind == ValueKind::kSet ? set : Value::Function(set, std::move(seconds));
 }
 
+// `counts` gets those that follow the last state.
+refine::Frontier ReadFrontier(std::string_view bytes, refine::Stepper& stepper, const Value* key,
+                              HiddenCounts& counts) {
+  refine::Frontier frontier;
+  counts.clear();
+  for (ByteReader io(bytes); !io.is_at_end();) {
+    const auto size = io.Read<std::size_t>();
+    if (size == kCountsMark) {
+      io(counts);
+      continue;
+    }
+    refine::Candidate& candidate = frontier.emplace_back();
+    candidate.hidden = TrailOf(std::exchange(counts, {}));
+    candidate.state.resize(size);
+    for (Value& value : candidate.state) value = ReadValue(io, key);
+    if (const liveness::Progress* const progress = stepper.progress())
+      candidate.owed = progress->Restore(io.Read<liveness::SavedObligations>());
+  }
+  return frontier;
+}
+
 }  // namespace
 
 std::string EncodeFrontier(const refine::Frontier& frontier, refine::Stepper& stepper, bool keeps_events) {
   std::string bytes;
   ByteWriter io(bytes);
   for (const refine::Candidate& candidate : frontier) {
+    if (candidate.hidden) io(kCountsMark, CountsOf(candidate.hidden));
     io(candidate.state.size());
     for (const Value& value : candidate.state) WriteValue(value, io);
     if (stepper.progress() == nullptr) continue;
@@ -86,16 +112,20 @@ std::string EncodeFrontier(const refine::Frontier& frontier, refine::Stepper& st
   return bytes;
 }
 
+std::string EncodeStatesOf(const Entity& entity, refine::Stepper& stepper) {
+  std::string bytes = EncodeFrontier(entity.frontier, stepper);
+  ByteWriter io(bytes);
+  if (!entity.counted_hidden.empty()) io(kCountsMark, entity.counted_hidden);
+  return bytes;
+}
+
 refine::Frontier DecodeFrontier(std::string_view bytes, refine::Stepper& stepper, const Value* key) {
-  refine::Frontier frontier;
-  for (ByteReader io(bytes); !io.is_at_end();) {
-    refine::Candidate& candidate = frontier.emplace_back();
-    candidate.state.resize(io.Read<std::size_t>());
-    for (Value& value : candidate.state) value = ReadValue(io, key);
-    if (const liveness::Progress* const progress = stepper.progress())
-      candidate.owed = progress->Restore(io.Read<liveness::SavedObligations>());
-  }
-  return frontier;
+  HiddenCounts counts;
+  return ReadFrontier(bytes, stepper, key, counts);
+}
+
+void DecodeStatesOf(std::string_view bytes, refine::Stepper& stepper, Entity& entity) {
+  entity.frontier = ReadFrontier(bytes, stepper, nullptr, entity.counted_hidden);
 }
 
 }  // namespace kelpie::entities

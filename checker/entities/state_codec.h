@@ -1,4 +1,4 @@
-// A frontier as bytes: its states and their liveness obligations, without hidden steps.
+// A frontier as bytes: its states, their liveness obligations and their counts of hidden steps.
 //
 //   std::string bytes = EncodeFrontier(frontier, stepper);
 //   refine::Frontier copy = DecodeFrontier(bytes, other_stepper);       // of the same specification, on any thread
@@ -7,6 +7,7 @@
 #include <string>
 #include <string_view>
 
+#include "checker/entities/entity.h"
 #include "checker/refine/stepper.h"
 
 namespace kelpie::entities {
@@ -18,5 +19,9 @@ namespace kelpie::entities {
 // `key`: replaces the placeholder of ThisEntity; null: nothing does.
 [[nodiscard]] refine::Frontier DecodeFrontier(std::string_view bytes, refine::Stepper& stepper,
                                               const eval::Value* key = nullptr);
+
+// The frontier of an entity, and the hidden steps that are counted for it.
+[[nodiscard]] std::string EncodeStatesOf(const Entity& entity, refine::Stepper& stepper);
+void DecodeStatesOf(std::string_view bytes, refine::Stepper& stepper, Entity& entity);
 
 }  // namespace kelpie::entities

@@ -21,6 +21,7 @@ std::string ParkedBytes(const Entity& entity) {
   std::string bytes;
   ByteWriter io(bytes);
   io(entity.kept.origin, entity.other, entity.is_assumed, entity.is_done);
+  if (!entity.counted_hidden.empty()) io(entity.counted_hidden);
   return bytes;
 }
 
@@ -28,6 +29,7 @@ Entity FromParkedBytes(std::string_view bytes, refine::Stepper& stepper) {
   Entity entity;
   ByteReader io(bytes);
   io(entity.kept.origin, entity.other, entity.is_assumed, entity.is_done);
+  if (!io.is_at_end()) io(entity.counted_hidden);
   entity.frontier = DecodeFrontier(entity.kept.origin.states, stepper);
   return entity;
 }
@@ -294,7 +296,7 @@ std::string Worker::Save() {
     for (const Entry* const entry : entries) {
       const auto& [key, slot] = *entry;
       io(key, slot.times, slot.last, slot.line_count, slot.is_due, slot.live != nullptr, slot.parked != nullptr);
-      if (slot.live) io(*slot.live, EncodeFrontier(slot.live->frontier, checker_.stepper()));
+      if (slot.live) io(*slot.live, EncodeStatesOf(*slot.live, checker_.stepper()));
       if (slot.parked != nullptr) io(slot.parked->first, slot.parked->second.is_done);
     }
   }
@@ -324,7 +326,7 @@ void Worker::Restore(std::span<const std::string> saved) {
         Entry& entry = table_.Insert(HashOfKey(key), key);
         entry.second = std::move(slot);
         if (is_parked) table_.Park(entry, std::string(states), entity.is_done);
-        if (is_live) table_.MakeLive(entry, std::move(entity)).frontier = DecodeFrontier(states, checker_.stepper());
+        if (is_live) DecodeStatesOf(states, checker_.stepper(), table_.MakeLive(entry, std::move(entity)));
         if (entry.second.is_due) due_.push_back({&entry, now_ns_, index_});
       }
     }
