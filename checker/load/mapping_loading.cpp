@@ -20,7 +20,8 @@ using tla::DiagnosticKind;
 namespace {
 
 // `spec` with the definitions of a mapping module that extends it, under the ids that they have there, but with the
-// names and variables of `spec` alone. A variable of the mapping becomes a name without a value.
+// names and variables of `spec` alone. A variable of the mapping becomes a name without a value, whose `text`
+// says why.
 std::shared_ptr<const resolve::ResolvedSpec> WithDefinitionsOf(const resolve::ResolvedSpec& module,
                                                                const resolve::ResolvedSpec& spec) {
   auto merged = std::make_shared<resolve::ResolvedSpec>(module);
@@ -37,6 +38,7 @@ std::shared_ptr<const resolve::ResolvedSpec> WithDefinitionsOf(const resolve::Re
       continue;
     }
     e.kind = resolve::ExprKind::kLocal;
+    e.text = "an invariant or a property cannot read a variable of the mapping; test it in a rule of Mapping";
     e.local = {static_cast<std::uint32_t>(merged->local_names.size())};
     merged->local_names.push_back(name);
   }

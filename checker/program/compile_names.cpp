@@ -31,8 +31,10 @@ NodeId Compiler::CompileName(ExprId id, const Expr& e, const Scope* scope, Mode 
     }
     default: {
       const Scope* binding = Find(scope, e.local);
-      if (binding == nullptr)
-        return EmitError(id, "the name '" + spec_.local_names[e.local.index] + "' has no value here");
+      if (binding == nullptr) {
+        const std::string why = e.text.empty() ? "" : ": " + e.text;
+        return EmitError(id, "the name '" + spec_.local_names[e.local.index] + "' has no value here" + why);
+      }
       return CompileBinding(*binding, id, mode);
     }
   }

@@ -66,6 +66,12 @@ class TwoModelFilesTest(EvidenceTest):
         self.write(log(BAD))
         self.assertIn("NoC", self.check_mapped(1))
 
+    def test_an_invariant_cannot_read_a_variable_of_the_mapping(self):
+        self.write(pool(), mapping("VARIABLE seen\nLogInit == seen = {}\nSeen == out = seen\n" + RULES, "<<>>", "Pool"),
+                   log(GOOD), {"Pool.cfg": model(), "M.cfg": "INVARIANT Seen"})
+        self.assertRegex(self.check_mapped(3),
+                         r"M\.tla:7:\d+: .*'seen'.*cannot read a variable of the mapping; test it in a rule")
+
     def test_what_cannot_count_is_a_doubt(self):
         self.write(pool("Other == Base"), mapping(RULES, None, "Pool"), log(GOOD), {"Pool.cfg": model()})
         for text, cause in ((model(size=1), "differs in Size"), (model(behavior="Other"), "its behavior is Other"),
