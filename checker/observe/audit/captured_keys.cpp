@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <vector>
 
 #include "tla/resolve/expr_parts.h"
 
@@ -38,15 +39,27 @@ std::set<ExprId> FindTestedExprs(const resolve::ResolvedSpec& module) {
   return tested;
 }
 
+// By expression: whether it is a part of another, or a definition's body. Unfolding an operator leaves others behind.
+std::vector<bool> FindUsedExprs(const resolve::ResolvedSpec& module) {
+  std::vector<bool> is_used(module.exprs.size());
+  for (const Expr& e : module.exprs) resolve::ForEachPart(e, [&](ExprId part) { is_used[part.index] = true; });
+  for (const resolve::Definition& definition : module.definitions) {
+    if (definition.body.is_valid()) is_used[definition.body.index] = true;
+  }
+  return is_used;
+}
+
 // For each pattern, whether some call reads its groups. Several calls may share one pattern.
 std::map<ExprId, bool> FindPatterns(const resolve::ResolvedSpec& module) {
   const std::set<ExprId> tested = FindTestedExprs(module);
+  const std::vector<bool> is_used = FindUsedExprs(module);
   std::map<ExprId, bool> is_read;
   for (std::uint32_t i = 0; i < module.exprs.size(); ++i) {
     const Expr& e = module.exprs[i];
     if (!IsBuiltin(e, Builtin::kCaptures)) continue;
     const Expr& pattern = module.expr(e.operands[1]);
-    is_read[IsBuiltin(pattern, Builtin::kLogText) ? pattern.operands[0] : e.operands[1]] |= !tested.contains({i});
+    is_read[IsBuiltin(pattern, Builtin::kLogText) ? pattern.operands[0] : e.operands[1]] |=
+        is_used[i] && !tested.contains({i});
   }
   return is_read;
 }
