@@ -210,6 +210,27 @@ Hidden == [Write |-> Nat, Copy |-> Nat, Yield |-> Nat]
 """), {"a.log": "op=seize by=b size=3 last=1\nop=follow by=a era=2\nop=show by=a era=2 size=6 last=1\n"})
         self.check(0, "a.log", "--map", "M.tla", "--max-cuts", "40000")
 
+    def test_the_guard_of_the_last_hidden_step_directs_those_before_it(self):
+        self.write({"Deals.cfg": MODEL, "Deals.tla": r"""---- MODULE Deals ----
+EXTENDS Naturals
+Deal == 1..40
+Party == 1..4
+VARIABLES heard, outcome
+Init == heard = [d \in Deal |-> {}] /\ outcome = [d \in Deal |-> "open"]
+Hear(d, p) == outcome[d] = "open" /\ heard' = [heard EXCEPT ![d] = @ \cup {p}] /\ UNCHANGED outcome
+Settle(d, how) == outcome[d] = "open" /\ outcome' = [outcome EXCEPT ![d] = how] /\ UNCHANGED heard
+Sign(d) == heard[d] = Party /\ Settle(d, "signed")
+Drop(d) == Settle(d, "dropped")
+Next == \E d \in Deal : Sign(d) \/ Drop(d) \/ \E p \in Party : Hear(d, p)
+====
+"""})
+        log = "".join(f"deal={deal} outcome={'signed' if deal % 3 else 'dropped'}\n" for deal in range(40, 0, -1))
+        self.write(module("Deals", "Mapping == outcome[event.deal] = event.outcome\n"
+                                   "Hidden == [Hear |-> Nat, Sign |-> Nat, Drop |-> Nat]\n"),
+                   {"good.log": log, "bad.log": log + "deal=7 outcome=dropped\n"})
+        self.check(0, "good.log", "--map", "M.tla")
+        self.assertEqual(self.check_json(1, "bad.log", "--map", "M.tla")["failed_at"], 41)
+
     def test_lines_of_one_time_are_tried_in_both_orders(self):
         def stamped(*lines):
             return "".join(f"2026-03-01T10:00:0{second}Z {text}\n" for second, text in lines)

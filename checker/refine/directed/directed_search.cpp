@@ -19,6 +19,7 @@ constexpr std::uint64_t kFirstPatience = 100;
 constexpr std::uint64_t kAttemptsInPlace = 3;  // each four times as patient; later ones begin again further back
 constexpr std::uint64_t kPatienceAtEnd = 2;    // the last gap is searched once for the many that may follow before it
 constexpr std::uint64_t kAttemptsMax = 100;
+constexpr int kSubgoalDepthMax = 3;
 constexpr std::size_t kSearchedItemsMax = 8;  // of those that are ready together
 constexpr std::size_t kStartsMax = 64;        // of the states that one item leads to
 
@@ -50,6 +51,7 @@ DirectedSearch::DirectedSearch(Stepper& stepper, const std::vector<OrderItem>& i
       budget_(budget),
       stall_max_(std::min(budget.cuts_max / 2, budget.stall_max)),
       finder_(stepper),
+      subgoals_(stepper, context_.steps.hidden().claims(), finder_),
       branches_(items.size()) {
   for (ItemId id = 0; id < items.size(); ++id) {
     const OrderItem& item = items[id];
@@ -108,6 +110,9 @@ std::vector<DirectedSearch::Blocked> DirectedSearch::Extend(const std::vector<It
     const Conditions& own = OwnConditions(item, end_.starts[0].states[0]);
     const Conditions carried = WithoutSubjectsOf(carried_[item], own);
     const Conditions preserved = WithoutSubjectsOf(preserved_, own);
+    const bool may_use_subgoal = patience > 0 && attempt_ == 0 && carried.empty();
+    const bool is_subgoal_first = may_use_subgoal && has_subgoal_helped_;
+    if (is_subgoal_first && ExtendBySubgoal(item, own)) return true;
     GapSearch::Result found = Search(path_.size(), end_.starts, item, {carried, preserved}, patience);
     if (found.distance > 0 && patience > 0 && !(carried.empty() && preserved.empty())) {
       carried_.erase(item);
@@ -118,6 +123,7 @@ std::vector<DirectedSearch::Blocked> DirectedSearch::Extend(const std::vector<It
       return true;
     }
     if (patience == 0) return false;
+    if (may_use_subgoal && !is_subgoal_first && ExtendBySubgoal(item, own)) return true;
     // What the search has met here need not be met earlier, unless the two exclude each other.
     Conditions wanted = own;
     const auto is_met = [&](const Condition* one) { return one->distance(found.path.states.back()) == 0; };
@@ -132,6 +138,30 @@ std::vector<DirectedSearch::Blocked> DirectedSearch::Extend(const std::vector<It
     if (take(ready[i], attempt_ == 0 ? patience() : kPatienceAtEnd * patience())) return {};
   }
   return blocked;
+}
+
+bool DirectedSearch::ExtendBySubgoal(ItemId item, const Conditions& own) {
+  const std::optional<HiddenPath> path = PathToSubgoal(item, own, kSubgoalDepthMax);
+  if (!path) return false;
+  GapSearch::Result found = Search(path_.size(), {&*path, 1}, item, {{}, {}}, patience());
+  has_subgoal_helped_ = found.distance == 0;
+  if (has_subgoal_helped_) Place(path_.size(), item, std::move(found));
+  return has_subgoal_helped_;
+}
+
+std::optional<HiddenPath> DirectedSearch::PathToSubgoal(ItemId item, const Conditions& goal, int depth) {
+  const HiddenPath& start = end_.starts.front();
+  const Conditions subgoal = subgoals_.Of(goal, start.states.back());
+  state_count_ += subgoals_.TakeStateCount();
+  if (subgoal.empty()) return std::nullopt;
+  GapSearch::Result found = Search(path_.size(), {&start, 1}, item, {subgoal, {}, false}, patience());
+  if (found.distance > 0 && depth > 1) {
+    if (const std::optional<HiddenPath> path = PathToSubgoal(item, subgoal, depth - 1))
+      found = Search(path_.size(), {&*path, 1}, item, {subgoal, {}, false}, patience());
+  }
+  if (found.distance == 0) return std::move(found.path);
+  has_subgoal_helped_ = false;
+  return std::nullopt;
 }
 
 GapSearch::Result DirectedSearch::Search(std::size_t index, std::span<const HiddenPath> starts, ItemId item,

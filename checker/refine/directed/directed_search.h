@@ -18,6 +18,7 @@
 #include <vector>
 
 #include "checker/refine/directed/gap_search.h"
+#include "checker/refine/directed/subgoals.h"
 #include "checker/refine/order/order_search.h"
 
 namespace kelpie::refine {
@@ -57,6 +58,10 @@ class DirectedSearch {
   [[nodiscard]] std::vector<ItemId> ReadyItems() const;
   // Empty: the path has grown. Otherwise the items that were tried.
   [[nodiscard]] std::vector<Blocked> Extend(const std::vector<ItemId>& ready);
+  // Fills the last gap in two parts: to the guards of the last hidden step, and then to the item.
+  [[nodiscard]] bool ExtendBySubgoal(ItemId item, const Conditions& own);
+  // Hidden steps after which the one that comes nearest to the goal is enabled. Nothing: none were found.
+  [[nodiscard]] std::optional<HiddenPath> PathToSubgoal(ItemId item, const Conditions& goal, int depth);
   [[nodiscard]] bool CarryBack(std::vector<Blocked> blocked);
   // Keeps the conditions that the item of this gap leaves alone. False: earlier gaps cannot help.
   [[nodiscard]] bool PassOver(std::size_t index, Blocked& blocked);
@@ -95,6 +100,8 @@ class DirectedSearch {
   CutBudget budget_;
   std::uint64_t stall_max_;  // states without getting further
   PreconditionFinder finder_;
+  SubgoalFinder subgoals_;
+  bool has_subgoal_helped_ = false;                // the last one, so the next is tried before a plain search
   std::vector<std::vector<Conditions>> branches_;  // by item
   std::vector<std::vector<ItemId>> chains_;        // the required steps
   Path path_;
