@@ -102,11 +102,16 @@ void SpecSide::StartChecker(const trace::Header& header, const CheckOptions& opt
     const auto holds = probe.Holds(assumption.body);
     if (holds.ok() && holds.value()) continue;
     const tla::Place place = sources.PlaceOf(program.expr(assumption.body).span);
-    return Fail({"assumption-false",
-                 "the constants of this trace break an assumption of the spec" +
-                     (holds.ok() ? std::string() : ": " + holds.error().message),
-                 place.file + ":" + std::to_string(place.line), "constants for which every ASSUME holds",
-                 "see the trace's header and " + loaded.config_file});
+    const std::string where = place.file + ":" + std::to_string(place.line);
+    if (!holds.ok()) {
+      return Fail(
+          {"assumption-error", "an assumption of the spec cannot be evaluated: " + holds.error().message, where,
+           "an ASSUME that evaluates to TRUE or FALSE",
+           "correct the ASSUME or its constants; if it ranges over an infinite set such as Nat, override that set "
+           "by a finite one in the model file, or remove the ASSUME"});
+    }
+    return Fail({"assumption-false", "the constants of this trace break an assumption of the spec", where,
+                 "constants for which every ASSUME holds", "see the trace's header and " + loaded.config_file});
   }
   tla::Diagnostics diagnostics;
   mapping = mappings.Bind(loaded, header, search.eval, sources, diagnostics);

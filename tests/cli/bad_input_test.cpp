@@ -137,6 +137,15 @@ TEST_F(BadInput, AFalseAssumption) {
             "assumption-false");
 }
 
+TEST_F(BadInput, AnAssumptionThatCannotBeEvaluated) {
+  Write("Wide.tla",
+        "---- MODULE Wide ----\nEXTENDS Integers\nASSUME \\A n \\in Nat : n >= 0\nVARIABLE x\n"
+        "Init == x = 0\nNext == x' = x + 1\nSpec == Init /\\ [][Next]_x\n====\n");
+  ExpectRun(Check({Write("run.jsonl", "{\"action\":\"Next\",\"updates\":{\"x\":1}}\n"), "--spec", Path("Wide.tla"),
+                   "--json"}),
+            "assumption-error");
+}
+
 TEST_F(BadInput, AnUnknownOption) {
   EXPECT_EQ(Check({"--colour", "x"}).exit, 3);
   EXPECT_EQ(Explore({}).exit, 3);
