@@ -8,6 +8,7 @@
 
 #include "checker/eval/action/group_planner.h"
 #include "checker/eval/action/successor_generator.h"
+#include "checker/eval/formula_costs.h"
 #include "checker/eval/incremental/given_step.h"
 #include "checker/eval/incremental/incremental_checker.h"
 #include "checker/eval/interpreter.h"
@@ -116,7 +117,13 @@ Status Evaluator::InitialStates(const StateVisitor& visit, const SuccessorReques
 }
 
 Status Evaluator::Successors(const State& state, const SuccessorRequest& request, const SuccessorVisitor& visit) {
-  return machine_->successors.Successors(state, request, visit);
+  const bool names_action = request.claim != nullptr && request.claim->needs_application();
+  CostScope cost(options_.costs.get(), *program_,
+                 CostScope::StepsOf{names_action ? request.claim->paths->definition : DefinitionId()});
+  if (!cost.is_timed()) return machine_->successors.Successors(state, request, visit);
+  // The visitor checks the invariants.
+  return machine_->successors.Successors(
+      state, request, [&](const Successor& successor) { return cost.Excluding([&] { return visit(successor); }); });
 }
 
 const std::vector<StepGroup>& Evaluator::StepGroups() { return machine_->groups.StepGroups(); }

@@ -1,6 +1,7 @@
 #include "checker/eval/formula_costs.h"
 
 #include <algorithm>
+#include <optional>
 
 namespace kelpie::eval {
 
@@ -24,6 +25,41 @@ CostScope::CostScope(FormulaCosts* costs, const program::Program& program, Defin
   if (costs == nullptr || !action.is_valid()) return;
   (void)Open(*costs, costs->costs_[{&program, FormulaCosts::Subject::kAction, action.index}],
              program.spec->definitions[action.index].name_span);
+}
+
+CostScope::CostScope(FormulaCosts* costs, const program::Program& program, StepsOf steps) {
+  if (costs == nullptr || (!steps.action.is_valid() && !program.next.is_valid())) return;
+  FormulaCosts::Cost& cost = costs->costs_[{&program, FormulaCosts::Subject::kSteps, steps.action.index}];
+  if (cost.evaluation_count == 0)
+    cost.span =
+        steps.action.is_valid() ? program.spec->definition(steps.action).name_span : program.expr(program.next).span;
+  OpenWhole(*costs, cost);
+}
+
+CostScope::CostScope(FormulaCosts* costs, const program::Program& program, PropertyAt property) {
+  if (costs == nullptr) return;
+  FormulaCosts::Cost& cost =
+      costs->costs_[{&program, FormulaCosts::Subject::kProperty, static_cast<std::uint32_t>(property.index)}];
+  if (cost.evaluation_count == 0) {
+    const program::LivenessProperty& listed = program.liveness[property.index];
+    const std::optional<DefinitionId> named = program.spec->FindDefinition(listed.name);
+    cost.span = named ? program.spec->definition(*named).name_span : program.expr(listed.expr).span;
+  }
+  OpenWhole(*costs, cost);
+}
+
+// Reading the clock at each step would slow an ordinary check by some percent.
+void CostScope::OpenWhole(const FormulaCosts& costs, FormulaCosts::Cost& cost) {
+  constexpr double kQuickSeconds = 20e-6;
+  constexpr std::uint64_t kTimedEvery = 17;
+  const auto timed_count = static_cast<double>(cost.evaluation_count - cost.untimed_count);
+  if (cost.seconds < kQuickSeconds * timed_count && cost.evaluation_count % kTimedEvery != 0) {
+    ++cost.evaluation_count;
+    ++cost.untimed_count;
+    return;
+  }
+  cost.size_max = FormulaCosts::kWhole;
+  (void)Open(costs, cost, cost.span);
 }
 
 void CostScope::Begin(Interpreter& in, NodeId id, std::size_t size) {

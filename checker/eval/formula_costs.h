@@ -1,4 +1,5 @@
-// The time of the formulas that visit large collections or go to the solver, so that a slow check can name the slowest.
+// The time of actions, liveness properties, and the formulas that visit large collections or go to the solver, so that
+// a slow check can name the slowest.
 //
 //   options.costs = std::make_shared<FormulaCosts>(ReadSeconds);
 //   ...
@@ -20,6 +21,7 @@ namespace kelpie::eval {
 class FormulaCosts {
  public:
   static constexpr std::size_t kSizeMin = 128;  // a smaller collection is not worth reading the clock
+  static constexpr std::size_t kWhole = 1;      // in place of a size: the time is that of an action or a property
 
   struct Cost {
     tla::Span span;
@@ -27,7 +29,8 @@ class FormulaCosts {
     std::uint64_t evaluation_count = 0;
     // Of its collection; of one that is not listed, the elements that were visited. 0: the time is the solver's.
     std::uint64_t size_max = 0;
-    bool is_open = false;  // it is being evaluated
+    bool is_open = false;             // it is being evaluated
+    std::uint64_t untimed_count = 0;  // of the evaluations
   };
 
   // `read_seconds` reads a clock that does not go back.
@@ -39,7 +42,7 @@ class FormulaCosts {
  private:
   friend class CostScope;
   double (*read_seconds_)();
-  enum class Subject : std::uint8_t { kLoop, kGuard, kAction };
+  enum class Subject : std::uint8_t { kLoop, kGuard, kAction, kSteps, kProperty };
   std::map<std::tuple<const program::Program*, Subject, std::uint32_t>, Cost> costs_;  // by expression or definition
 };
 
@@ -53,6 +56,16 @@ class CostScope {
   // The solver's time for a guard or an assignment, and for a whole action. `costs` may be null.
   CostScope(FormulaCosts* costs, const program::Program& program, ExprId guard);
   CostScope(FormulaCosts* costs, const program::Program& program, DefinitionId action);
+  // The evaluator's time for the steps of an action, or of Next if `action` is invalid; and for one position of a
+  // liveness property. While these are quick, only a sample of them is timed, so they do not count as slow.
+  struct StepsOf {
+    DefinitionId action;
+  };
+  struct PropertyAt {
+    std::size_t index = 0;  // in Program::liveness
+  };
+  CostScope(FormulaCosts* costs, const program::Program& program, StepsOf steps);
+  CostScope(FormulaCosts* costs, const program::Program& program, PropertyAt property);
   CostScope(const CostScope&) = delete;
   CostScope& operator=(const CostScope&) = delete;
   ~CostScope() {
@@ -66,7 +79,18 @@ class CostScope {
       Begin(in, id, size);
   }
 
+  [[nodiscard]] bool is_timed() const { return cost_ != nullptr; }
+  // Returns work(), whose time does not count. Requires: is_timed().
+  template <typename Work>
+  bool Excluding(const Work& work) {
+    const double begin_seconds = read_seconds_();
+    const bool result = work();
+    begin_seconds_ += read_seconds_() - begin_seconds;
+    return result;
+  }
+
  private:
+  void OpenWhole(const FormulaCosts& costs, FormulaCosts::Cost& cost);
   void Begin(Interpreter& in, NodeId id, std::size_t size);
   // False: an outer scope counts that time already.
   bool Open(const FormulaCosts& costs, FormulaCosts::Cost& cost, const tla::Span& span);

@@ -4,6 +4,8 @@
 #include <set>
 #include <utility>
 
+#include "checker/eval/formula_costs.h"
+
 namespace kelpie::liveness {
 
 using eval::State;
@@ -325,6 +327,8 @@ Owed Progress::After(const Owed& owed, const State& before, const State& after, 
   try {
     auto entry = due.begin();
     for (std::size_t i = 0; i < properties_.size(); ++i) {
+      const eval::CostScope cost(evaluator_.options().costs.get(), evaluator_.program(),
+                                 eval::CostScope::PropertyAt{i});
       PropertyState& left = next->of_property[i];
       Changes changes;
       if (agenda) {

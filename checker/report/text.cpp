@@ -466,10 +466,14 @@ void WriteCoverage(const CheckCase& c, bool with_time, std::string& out) {
            PrintableLine(trace::Utf8Prefix(formula, kFormulaBytesMax)) +
            (formula.size() > kFormulaBytesMax ? "..." : "") + "   " + PlaceText(*c.sources, slow->span);
     const std::string times = Counted(slow->evaluation_count, "time");
-    out += slow->size_max == 0  // it is no loop of the evaluator
-               ? "\n    it was translated and solved for Z3 " + times + "\n"
-               : "\n    it was evaluated " + times + ", over up to " + Counted(slow->size_max, "element") +
-                     "; docs/long-traces.md says which loops visit every element\n";
+    if (slow->size_max == 0) {
+      out += "\n    it was translated and solved for Z3 " + times + "\n";
+    } else if (slow->size_max == 1) {  // a whole action or property
+      out += "\n    it was evaluated " + times + "; docs/limits.md says what makes a check slow\n";
+    } else {
+      out += "\n    it was evaluated " + times + ", over up to " + Counted(slow->size_max, "element") +
+             "; docs/long-traces.md says which loops visit every element\n";
+    }
   }
   if (r.solver.queries > 0) {
     const std::uint64_t answered = r.solver.queries - r.solver.unknown;

@@ -138,6 +138,51 @@ std::string DrawnFormulas::Difference() {
                 "LET t == 2 IN CHOOSE " + binder + " : " + differ + " /\\ " + rest});
 }
 
+std::string DrawnFormulas::Lookup() {
+  const std::string set = OneOf({"M", "M", "Range(q)", "Range(f)"});
+  const std::string before = OneOf({"", "", R"(e.type # "odd" /\ )", R"(e.v >= k % 2 /\ )"});
+  const std::string after = OneOf({"", "", R"( /\ e.v < 3)", R"( /\ 2 \div (2 - e.v) > 0)"});
+  const std::string choice = "CHOOSE e \\in " + set + " : " + before + "e.id = i" + after;
+  const std::string witnesses = R"({e \in )" + set + " : " + before + "TRUE" + after + "}";
+  const std::string binder = "x \\in " + OneOf({"{e.id : e \\in " + witnesses + "}", "T \\cap {e.id : e \\in M}"});
+  return "LET Row(i) == " + choice + " IN " +
+         OneOf({"\\A " + binder + " : Row(x).v < 2 \\/ x % 5 # 0", "{" + binder + " : Row(x).v = 1}",
+                "[" + binder + " |-> Row(x)]", "{<<x, Row(x).type>> : " + binder + "}"});
+}
+
+std::string DrawnFormulas::Dependencies() {
+  const std::string a = "(" + OneOf({"S", "S", "T", "g.a", IntegerSet()}) + ")";
+  const std::string b = "(" + OneOf({"S", "T", "g.a", "g.b", IntegerSet()}) + ")";
+  const std::string limit = std::to_string(size_ / 2);
+  const std::string needs = OneOf({"{x}", "{x, At(f, x).id}", "{y \\in {x, x + 1} : y < " + limit + "}"});
+  const std::string each = "(\\A s \\in " + needs + " : ";
+  const std::string test =
+      OneOf({needs + " \\subseteq " + a + OneOf({" \\cup ", " \\cup ", " \\cap ", " \\ "}) + b,
+             needs + " \\subseteq " + a, each + "s \\in " + a + " \\/ s \\in " + b + ")",
+             each + "s \\in " + a + " \\/ " + OneOf({"s + 1 \\in ", "x \\in ", "s \\notin "}) + b + ")",
+             each + "s \\in " + a + " => s \\in " + b + ")", each + "s % 3 = 0 \\/ s \\in " + a + " \\cup " + b + ")"});
+  const std::string body = OneOf({test, test, test, "x # k => (" + test + ") /\\ x >= 0", "(" + test + ") => x % 3 # 0",
+                                  "~(" + test + ")", "IF " + test + " THEN x % 4 # 0 ELSE TRUE",
+                                  "LET ok == " + test + " IN (x % 2 = 0 => ok) /\\ (ok => x % 3 # 1)"});
+  const std::string binder = "x \\in " + OneOf({"S", "T", "S \\cap T", "g.b", "DOMAIN f"});
+  return OneOf({"\\A " + binder + " : " + body, "\\A " + binder + " : " + body, "\\A " + binder + " : " + body,
+                "\\E " + binder + " : " + body, "{" + binder + " : " + body + "}"});
+}
+
+std::string DrawnFormulas::BagSum() {
+  const std::string many = OneOf({"Counts", "Counts", "[x \\in S |-> IF x = k THEN 0 ELSE 2]",
+                                  "((k :> (k % 4)) @@ Counts)", "[x \\in DOMAIN q |-> q[x].v + 1]"});
+  const auto few = [&] {
+    return OneOf({"SetToBag({k})", "SetToBag({k, k + 1, Len(q) + 1})", "(k :> 2 @@ 3 :> 1)", "EmptyBag"});
+  };
+  const auto sign = [&] { return OneOf({" (+) ", " (-) "}); };
+  const std::string first = few();
+  const std::string first_sign = sign();
+  const std::string sum = OneOf({many + first_sign + first, many + first_sign + first, first + first_sign + many});
+  const std::string second = few();
+  return "(" + sum + ")" + sign() + second;
+}
+
 std::string DrawnFormulas::Formula() {
   const std::uint64_t form = choices_.Below(3);
   return form == 0 ? Quantifier() : form == 1 ? Loop() : Operation();

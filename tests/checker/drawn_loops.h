@@ -19,13 +19,14 @@ namespace kelpie::test {
 class DrawnFormulas {
  public:
   static constexpr const char* kHead = R"(---- MODULE R ----
-EXTENDS Integers, Sequences, FiniteSets, TLC, SequencesExt, FiniteSetsExt, Functions
+EXTENDS Integers, Sequences, FiniteSets, TLC, SequencesExt, FiniteSetsExt, Functions, Bags
 VARIABLES S, T, M, f, q, r, g, h, k
 Init == S = {} /\ T = {} /\ M = {} /\ f = <<>> /\ q = <<>> /\ r = <<>> /\ g = <<>> /\ h = <<>> /\ k = 0
 None == [type |-> "a", id |-> 0, v |-> 0]
 At(table, key) == IF key \in DOMAIN table THEN table[key] ELSE None
 Ids == [n \in {"a", "b"} |-> {e.id : e \in {d \in M : d.type = n}}]
 Eq(left, right) == left = right
+Counts == [key \in DOMAIN f |-> f[key].v + 1]
 )";
 
   // `size`: as of DrawnSteps.
@@ -34,6 +35,12 @@ Eq(left, right) == left = right
   [[nodiscard]] std::string Formula();
   // A loop that matters only where two functions differ.
   [[nodiscard]] std::string Difference();
+  // A loop whose body finds a record by CHOOSE.
+  [[nodiscard]] std::string Lookup();
+  // A loop that asks sets for several values of each element.
+  [[nodiscard]] std::string Dependencies();
+  // A large function, which is mostly a bag, with a small bag added or subtracted.
+  [[nodiscard]] std::string BagSum();
   // It changes only k.
   [[nodiscard]] std::string Action();
 

@@ -7,6 +7,7 @@
 
 #include "checker/eval/evaluator.h"
 #include "checker/eval/formula_costs.h"
+#include "checker/eval/reading_order.h"
 #include "checker/explore/explorer.h"
 #include "load_program.h"
 #include "random_models.h"
@@ -213,12 +214,58 @@ TEST_F(LoopCacheTest, AnOrderOrASecondKeySelectsFewMessages) {
   for (
       const char* formula :
       {R"(CHOOSE m \in msgs : m.to = "a" /\ m.id > k)", R"(CHOOSE m \in msgs : ~(k >= m.id) /\ m.id % 2 < k + 3)",
-       R"(\A m \in msgs : m.id \in log[m.to])",
+       R"(\A m \in msgs : m.id \in log[m.to])", R"(\A i \in log.a : (CHOOSE m \in msgs : m.id = i).to = "a")",
+       R"(LET Of(i) == CHOOSE m \in msgs : m.id = i IN \A i \in log.a : Of(i).to = "a")",
+       R"(\A m \in msgs : {m.id, m.id \div 2} \subseteq log.a)",
        R"(LET ids == [n \in Node |-> {x.id : x \in {y \in msgs : y.to = n}}] IN \A m \in msgs : m.id \in ids[m.to])"}) {
     Load({formula}, "FALSE");
     ASSERT_NE(program_, nullptr);
     EXPECT_LT(work_of(2000), 3 * work_of(1000)) << formula;
   }
+}
+
+// Each step moves a number from `bag` to `msgs`, and puts the next one into `bag`.
+TEST_F(LoopCacheTest, AMemberThatMovesWithinAUnionAffectsNoElement) {
+  constexpr std::int64_t kStepCount = 1000;
+  for (const char* formula : {R"(\A n \in msgs : {n \div 2, n + 1} \subseteq msgs \cup bag)",
+                              R"(\A n \in msgs : \A s \in {n \div 2, n + 1} : s \in msgs \/ s \in bag)"}) {
+    Load({formula}, "FALSE");
+    ASSERT_NE(program_, nullptr);
+    Evaluator evaluator(program_, {}, AlongBehaviors({}));
+    const ExprId body = program_->Body(program_->spec->FindDefinition("E0").value_or(DefinitionId()));
+    State state = {Value(), Value::SetFromSorted({}), Value(), Value()};
+    for (std::int64_t step = 0; step < kStepCount; ++step) {
+      const State before = state;
+      state[kMsgs] = state[kMsgs].WithElement(Value::Int(step));
+      state[2] = Value::SetFromSorted({Value::Int(step + 1)});
+      ASSERT_FALSE(evaluator.FirstFalse({&body, 1}, state, step > 0 ? &before : nullptr).value()) << formula;
+    }
+    EXPECT_LT(evaluator.asked_count(), 30U * kStepCount) << formula;
+    const State valid = state;
+    state[kMsgs] = state[kMsgs].WithoutElement(Value::Int(7));
+    EXPECT_TRUE(evaluator.FirstFalse({&body, 1}, state, &valid).value()) << formula;
+  }
+}
+
+// "zulu" is read before "yankee", so the choice changes when the set becomes too large for that order.
+TEST_F(LoopCacheTest, AChoiceInALoopFollowsTheOrderOfItsSet) {
+  Load({R"({i \in 1..40 : (CHOOSE m \in msgs : m.id = i).to \in {"zulu"} \ {"yankee"}})"}, "FALSE");
+  ASSERT_NE(program_, nullptr);
+  const auto ordered = std::make_shared<program::Program>(*program_);
+  ordered->words_as_read = WordsAsRead(*ordered);
+  program_ = ordered;
+  Evaluator cached(program_, {}, AlongBehaviors({}));
+  Evaluator general(program_, {}, {.use_caches = false});
+  State state = {Value(), Value::SetFromSorted({}), Value(), Value()};
+  std::vector<std::vector<std::string>> values;
+  for (std::size_t i = 0; i < kOrderedAsReadMax + 4; ++i) {
+    const Value id = Value::Int(static_cast<std::int64_t>(i / 2));
+    state[kMsgs] = state[kMsgs].WithElement(
+        Value::Record({{Intern("to"), Value::String(i % 2 == 0 ? "yankee" : "zulu")}, {Intern("id"), id}}));
+    if (i + 12 < kOrderedAsReadMax) continue;
+    ASSERT_EQ(ValuesIn(cached, state), values.emplace_back(ValuesIn(general, state))) << i;
+  }
+  EXPECT_NE(values.front(), values.back());
 }
 
 TEST_F(LoopCacheTest, AnIndexTakesInAnElementWhoseKeyHadAnError) {

@@ -22,9 +22,12 @@ struct Scale {
   std::size_t cached_loop_min;  // as in EvalOptions
   int formula_count;
   int step_count;
+  int lookup_count;
+  int dependency_count;
+  int bag_count;  // only a large bag is changed key by key
 };
-constexpr Scale kSmall = {6, 1, 24, 80};
-constexpr Scale kLarge = {290, 32, 5, 36};  // for trees, slices and changed sets
+constexpr Scale kSmall = {6, 1, 24, 80, 3, 6, 0};
+constexpr Scale kLarge = {290, 32, 5, 36, 1, 1, 3};  // for trees, slices and changed sets
 
 struct Outcome {
   std::string difference;  // empty: there is none
@@ -50,13 +53,15 @@ class Comparison {
   Comparison(std::uint64_t seed, const Scale& scale, Overlooked overlooked) : choices_(seed), scale_(scale) {
     test::DrawnFormulas drawn(choices_, scale.size);
     test::Choices other_choices(~seed);
-    test::DrawnFormulas differences(other_choices, scale.size);
+    test::DrawnFormulas others(other_choices, scale.size);
     constexpr int kDifferenceCount = 6;
+    for (int i = 0; i < scale.formula_count + kDifferenceCount; ++i)
+      formulas_.push_back(i < scale.formula_count ? drawn.Formula() : others.Difference());
+    for (int i = 0; i < scale.lookup_count; ++i) formulas_.push_back(others.Lookup());
+    for (int i = 0; i < scale.dependency_count; ++i) formulas_.push_back(others.Dependencies());
+    for (int i = 0; i < scale.bag_count; ++i) formulas_.push_back(others.BagSum());
     std::string text = test::DrawnFormulas::kHead;
-    for (int i = 0; i < scale.formula_count + kDifferenceCount; ++i) {
-      formulas_.push_back(i < scale.formula_count ? drawn.Formula() : differences.Difference());
-      text += "E" + std::to_string(i) + " == " + formulas_.back() + "\n";
-    }
+    for (std::size_t i = 0; i < formulas_.size(); ++i) text += "E" + std::to_string(i) + " == " + formulas_[i] + "\n";
     formulas_.push_back(drawn.Action());
     program_ = explore::LoadProgram(
         test::WriteModel(folder_, text + "Next == " + formulas_.back() + "\n====\n", "INIT Init NEXT Next\n"));

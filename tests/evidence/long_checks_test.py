@@ -9,7 +9,8 @@ EVENT_COUNT = 6000
 
 
 def specification(name, put, initial="{}"):
-    return {f"{name}.tla": f"---- MODULE {name} ----\nEXTENDS Integers, FiniteSets\nVARIABLE x\nInit == x = {initial}\n"
+    return {f"{name}.tla": f"---- MODULE {name} ----\nEXTENDS Integers, FiniteSets, Bags, TLC\nVARIABLE x\n"
+                           f"Init == x = {initial}\n"
                            f"Put(i, key) == {put}\nNext == \\E i \\in Nat, key \\in STRING : Put(i, key)\n====\n",
             f"{name}.cfg": "INIT Init\nNEXT Next\n"}
 
@@ -74,6 +75,26 @@ class SlowFormulas(EvidenceTest):
         report = self.check(2, "t.jsonl", "--spec", "S.tla", "--seconds", "6", "--guards", "both")
         self.assertRegex(report, r"slow: \d+ % of the time went to \(\\A a, b \\in x : a \+ b < 2 \* i\) +S.tla:5\n"
                                  r" +it was translated and solved for Z3 \d+ times")
+
+    def test_the_report_names_an_action_without_a_loop(self) -> None:
+        self.write({"t.jsonl": puts(100000)}, specification("S", "ToString(x) # key /\\ x' = x \\cup {key}"))
+        report = self.check(2, "t.jsonl", "--spec", "S.tla", "--seconds", "6")
+        self.assertRegex(report, r"slow: \d+ % of the time went to Put +S.tla:5\n +it was evaluated \d+ times; ")
+
+    def test_the_report_names_a_liveness_property(self) -> None:
+        files = specification("S", "x' = i", "0")
+        files["S.tla"] = files["S.tla"].replace("====", "Quick == <>(x < 0)\n"
+                                                        "Late == \\A n \\in 1..3000 : (x > n) ~> (x + n < 0)\n====")
+        files["S.cfg"] += "PROPERTIES Quick Late\n"
+        self.write({"t.jsonl": puts(100000)}, files)
+        slow = self.check_json(2, "t.jsonl", "--spec", "S.tla", "--seconds", "6")["slow_formula"]
+        self.assertEqual((slow["line"], slow["text"], slow["elements"]), (8, "Late", 1))
+
+    def test_a_growing_bag_is_not_slow(self) -> None:
+        # A copy of the bag at each step would take minutes.
+        put = "x' = (SetToBag({key}) (+) x (+) SetToBag({key, \"spare\"})) (-) SetToBag({\"spare\"})"
+        self.write({"t.jsonl": puts(100000)}, specification("S", put, "EmptyBag"))
+        self.check(0, "t.jsonl", "--spec", "S.tla", "--seconds", "30")
 
     def test_a_check_of_under_five_seconds_names_nothing(self):
         self.write({"t.jsonl": puts(20000)}, specification("S", f"{self.PAIRS} /\\ x' = x \\cup {{i}}"))

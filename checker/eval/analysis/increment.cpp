@@ -35,7 +35,7 @@ class ReadFinder {
 
   void Run() {
     NodeId at = increment_.root;
-    for (; code_.node(at).op == Opcode::kForAll; at = code_.node(at).a) {
+    for (; code_.node(at).op == Opcode::kForAll && !IsInclusion(code_.node(at)); at = code_.node(at).a) {
       for (const Binder& binder : code_.bound(code_.node(at))) {
         if (binder.is_tuple || binder.set == kNoNode) return;
         bound_.insert(bound_.end(), binder.slots.begin(), binder.slots.end());
@@ -78,6 +78,24 @@ class ReadFinder {
   }
 
  private:
+  // Whether an inner quantifier is \A s \in needs[n] : s \in A \/ s \in B, where n ranges over a changing set. A
+  // changed s would not tell which n it concerns, so the outer loop does better to follow the change itself
+  // (loop_reads.h).
+  [[nodiscard]] bool IsInclusion(const Node& inner) const {
+    if (increment_.bounds.empty() || inner.c != 1) return false;
+    const Increment::Bound& outer = increment_.bounds.back();
+    const Binder& binder = code_.bound(inner)[0];
+    const auto asks = [&](NodeId id) {
+      const Node& test = code_.node(id);
+      return test.op == Opcode::kIn && code_.node(test.a).op == Opcode::kLocal &&
+             code_.node(test.a).a == binder.slots[0];
+    };
+    const Node& body = code_.node(inner.a);
+    return (body.op == Opcode::kOr ? std::ranges::all_of(code_.list(body), asks) : asks(inner.a)) &&
+           binder.set != kNoNode && !code_.node(outer.set).is_fixed_set() &&
+           std::ranges::count(FreeSlots(code_, binder.set), outer.slot) > 0;
+  }
+
   // \A x \in S : P is x \in S => P, of any x.
   bool VisitBounds() {
     bool is_told = true;

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "checker/eval/cache/element_index.h"
+#include "checker/eval/reading_order.h"
 #include "checker/value/function_changes.h"
 #include "checker/value/type_signature.h"
 
@@ -17,9 +18,23 @@ Value SampleOf(const Value& collection) {
   return collection.is_set() ? collection.SomeElement() : collection.Key(0);
 }
 
+// Whether a CHOOSE meets the common members of both sets in one order. That order changes with the number of members
+// from the first one with a string on (reading_order.h).
+bool HaveOneOrderOfChoice(const WordPlaces& words, const LoopElements& earlier, const LoopElements& now) {
+  const auto is_sorted = [&](const LoopElements& set) {
+    if (set.size() == 0 || set.is_range()) return true;
+    const Value& least = set.value().Least();
+    return (least.is_int() && set.value().Greatest().is_int()) ||
+           (set.size() > kOrderedAsReadMax && IsOrderedAsRead(words, least));
+  };
+  return words.empty() || std::max(earlier.size(), now.size()) <= kOrderedAsReadMax ||
+         (is_sorted(earlier) && is_sorted(now));
+}
+
 }  // namespace
 
 bool AffectedElements::AddInputs(std::span<const Value> earlier, std::span<const Value> now) {
+  inputs_ = now;
   for (std::size_t i = reads_.inputs.size(); i < now.size(); ++i) {
     const Use use{now[i].is_set() ? Use::Kind::kMember : Use::Kind::kEntry, {Key::Kind::kElement}};
     if (!Compare(use, 0, earlier[i], now[i])) return false;
@@ -75,7 +90,7 @@ bool AffectedElements::CompareMembers(const Use& use, const Value& was, const Va
   if (!is_alike && !AreComparable(use.key, sample)) return false;
   const auto add = [&](const Value& member, bool is_new) {
     if (!is_new && in_.options().overlooked == EvalOptions::Overlooked::kLostMembers) return true;
-    return (is_new && use.is_required) || AddKey(use.key, member);
+    return (is_new ? use.is_required : IsFoundElsewhere(use, member)) || AddKey(use.key, member);
   };
   const auto keys_of = [](const Value& one) { return one.is_set() ? LoopElements(one) : LoopElements::KeysOf(one); };
   const LoopElements before = keys_of(was);
@@ -89,6 +104,14 @@ bool AffectedElements::CompareMembers(const Use& use, const Value& was, const Va
   after.value().ForEachDifference(before.value(),
                                   [&](const Value& member, bool is_new) { return goes_on = add(member, is_new); });
   return goes_on;
+}
+
+bool AffectedElements::IsFoundElsewhere(const Use& use, const Value& member) const {
+  const auto may_ask = [&](std::size_t input) {
+    return inputs_[input].is_set() && MayBeAskedFor(inputs_[input], member);
+  };
+  return std::ranges::all_of(use.alternatives, may_ask) &&
+         std::ranges::any_of(use.alternatives, [&](std::size_t input) { return inputs_[input].Contains(member); });
 }
 
 bool AffectedElements::CompareLimits(const Use& use, Value was, Value is) {
@@ -119,6 +142,8 @@ bool AffectedElements::AddSelections(std::span<const LoopElements> earlier, std:
   try {
     for (std::size_t i = 0; i < now.size(); ++i) {
       if (now[i].IsSameObject(earlier[i])) continue;
+      if (reads_.selections[i].is_choice && !HaveOneOrderOfChoice(in_.program().words_as_read, earlier[i], now[i]))
+        return false;
       const std::optional<LoopElements::Change> change = now[i].ChangeSince(earlier[i]);
       const auto add = [&](const Value& member) { return AddMember(reads_.selections[i], earlier[i], member); };
       if (!change || !std::ranges::all_of(change->removed.items(), add) ||

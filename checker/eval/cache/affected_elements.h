@@ -47,6 +47,7 @@ class AffectedElements {
   bool Compare(const Use& use, std::size_t depth, const Value& was, const Value& is);
   bool CompareEntries(const Use& use, const Value& was, const Value& is);
   bool CompareMembers(const Use& use, const Value& was, const Value& is);
+  bool IsFoundElsewhere(const Use& use, const Value& member) const;
   bool CompareLimits(const Use& use, Value was, Value is);
   bool AddMember(const LoopReads::Selection& selection, const LoopElements& earlier, const Value& member);
   // Unset: the member does not pass the tests. It mixes the types of the other keys into `types`. Throws EvalFailure.
@@ -66,6 +67,7 @@ class AffectedElements {
   const LoopElements& elements_;
   Value* f_;
   std::int64_t shift_;
+  std::span<const Value> inputs_;  // their present values, during AddInputs
   std::optional<std::uint64_t> element_type_;
   std::vector<Value> keys_;
   std::size_t change_count_ = 0;

@@ -58,11 +58,12 @@ class KeyFinder {
   [[nodiscard]] std::optional<LoopReads::Selection> SelectionOf(const Node& loop, std::size_t index,
                                                                 std::size_t slot) const {
     const Binder& binder = code_.bound(loop)[index];
-    const bool may_select = loop.op == Opcode::kForAll || loop.op == Opcode::kExists || loop.op == Opcode::kSetFilter;
+    const bool may_select = loop.op == Opcode::kForAll || loop.op == Opcode::kExists || loop.op == Opcode::kSetFilter ||
+                            loop.op == Opcode::kChoose;
     if (!is_followed_ || !may_select || binder.set == kNoNode) return std::nullopt;
     const Node& set = code_.node(binder.set);
     if (set.is_described() || set.is_fixed_set() || !ReadsOnly(binder.set, {})) return std::nullopt;
-    LoopReads::Selection selection{binder.set, &binder, slot};
+    LoopReads::Selection selection{binder.set, &binder, slot, loop.op == Opcode::kChoose};
     const std::vector<SlotId> member = SlotsOfElement(binder, slot);
     for (const ElementTest& test : FindElementTests(code_, loop, index, slot).all) {
       if (test.kind == ElementTest::Kind::kOfContext || test.kind == ElementTest::Kind::kSet) continue;
@@ -85,6 +86,15 @@ class KeyFinder {
       return selection;
     }
     return std::nullopt;
+  }
+
+  // Whether both are one bound variable, or one field of it.
+  [[nodiscard]] bool AreOnePath(NodeId left, NodeId right) const {
+    const Node& a = code_.node(left);
+    const Node& b = code_.node(right);
+    if (a.op != b.op) return false;
+    if (a.op == Opcode::kLiteral) return compiled_.literals[a.a].is_same_object(compiled_.literals[b.a]);
+    return a.op == Opcode::kApply ? AreOnePath(a.a, b.a) && AreOnePath(a.b, b.b) : a.op == Opcode::kLocal && a.a == b.a;
   }
 
   // Whether the node has no effects, and reads no other variable that is bound inside the loop than these.
@@ -130,7 +140,10 @@ class LoopReadWalker {
     reads_.observes_errors = body_.catches_errors;
     for (const SlotId slot : body_.bound) finder_.Bind(top_, slot);
     for (const SlotId slot : body_.memo_slots) finder_.Bind(top_, slot);
-    if (body_.rest != kNoNode) WalkLoop(code_.node(body_.rest), body_.rest_binder, body_.rest_slot, top_);
+    if (body_.rest != kNoNode) {
+      const Node& loop = code_.node(body_.rest);
+      WalkLoop(loop, body_.rest_binder, body_.rest_slot, top_, {.is_required = loop.op == Opcode::kForAll});
+    }
     for (const NodeId part : body_.parts) Walk(part, top_);
     const Key asked{body_.asks_for_element ? Key::Kind::kElement : Key::Kind::kAny};
     if (body_.asked != kNoNode) Walk(body_.asked, top_, {Use::Kind::kMember, asked, true});
@@ -156,6 +169,8 @@ class LoopReadWalker {
       return;
     }
     for (const SlotId slot : SlotsBoundBy(code_, node)) finder_.Bind(frame, slot);
+    if (use.kind == Use::Kind::kWhole && use.is_required && use.way.empty() && HandDownRequired(node, frame, use))
+      return;
     if (HandDown(node, frame, use) || (use.kind == Use::Kind::kMember && HandDownMember(node, frame, use))) return;
     Discard(use);
     WalkParts(node, frame);
@@ -179,6 +194,7 @@ class LoopReadWalker {
         Walk(node.a, frame, use);
         return true;
       case Opcode::kMemo:
+        if (use.kind == Use::Kind::kWhole) use.is_required = false;  // one walk serves all places that read it
         if (use.kind != Use::Kind::kWhole || !use.way.empty() || frame.memos.emplace(node.b, 0).second)
           Walk(node.b, frame, use);
         return true;
@@ -243,6 +259,73 @@ class LoopReadWalker {
     return true;
   }
 
+  // The same for a formula that has to be true wherever it is evaluated.
+  bool HandDownRequired(const Node& node, Frame& frame, const Use& use) {
+    switch (node.op) {
+      case Opcode::kAnd:
+        for (const NodeId part : code_.list(node)) Walk(part, frame, use);
+        return true;
+      case Opcode::kImplies:
+        Walk(node.a, frame);
+        Walk(node.b, frame, use);
+        return true;
+      case Opcode::kForAll: WalkLoop(node, 0, 0, frame, use); return true;
+      case Opcode::kOr: WalkRequiredDisjuncts(code_.list(node), frame, use); return true;
+      case Opcode::kIn:
+        if (!IsUnkeyedMembership(node, frame)) return false;
+        [[fallthrough]];
+      case Opcode::kSubsetEq:
+        Walk(node.a, frame);
+        WalkRequiredSets({node.b}, frame);
+        return true;
+      default: return false;
+    }
+  }
+
+  // Whether the node asks a set for a value that does not follow from the element.
+  [[nodiscard]] bool IsUnkeyedMembership(const Node& node, const Frame& frame) const {
+    return node.op == Opcode::kIn &&
+           (&frame != &top_ || (keys_.KeyOf(node.a).kind == Key::Kind::kAny && !keys_.OffsetOf(node.a)));
+  }
+
+  // Only the last disjunct is required. At the end, x \in A \/ x \in B counts as x \in A \union B.
+  void WalkRequiredDisjuncts(std::span<const NodeId> parts, Frame& frame, const Use& use) {
+    if (parts.empty()) return;
+    const Node& last = code_.node(parts.back());
+    std::size_t first = parts.size() - 1;
+    std::vector<NodeId> sets;
+    for (; first > 0 && IsUnkeyedMembership(last, frame); --first) {
+      const Node& before = code_.node(parts[first - 1]);
+      if (before.op != Opcode::kIn || !keys_.AreOnePath(before.a, last.a)) break;
+      sets.push_back(before.b);
+    }
+    for (const NodeId part : parts.first(first)) Walk(part, frame);
+    if (sets.empty()) return Walk(parts.back(), frame, use);
+    sets.push_back(last.b);
+    Walk(last.a, frame);
+    WalkRequiredSets(std::move(sets), frame);
+  }
+
+  // The loop goes on only if one of the sets has each value that it asks for.
+  void WalkRequiredSets(std::vector<NodeId> sets, Frame& frame) {
+    Use use{.kind = Use::Kind::kMember, .is_required = true};
+    for (std::size_t i = 0; i < sets.size();) {
+      const Node& set = code_.node(sets[i]);
+      if (set.op == Opcode::kUnion) {
+        sets[i] = set.a;
+        sets.push_back(set.b);
+      } else {
+        ++i;
+      }
+    }
+    for (const NodeId set : sets) {
+      const auto input = code_.node(set).op == Opcode::kDomain ? std::nullopt : InputOf(set, frame, use);
+      if (input) use.alternatives.push_back(*input);
+    }
+    if (use.alternatives.size() < sets.size()) use.alternatives.clear();
+    for (const NodeId set : sets) Walk(set, frame, use);
+  }
+
   // Of a node whose value is used as a whole.
   void WalkParts(const Node& node, Frame& frame) {
     switch (node.op) {
@@ -282,11 +365,11 @@ class LoopReadWalker {
         if (node.op >= Opcode::kAssign) is_cacheable_ = false;  // steps, counts and temporal formulas
         break;
     }
-    if (program::ChildrenOf(node.op).ends_with('B')) return WalkLoop(node, 0, 0, frame);
+    if (program::ChildrenOf(node.op).ends_with('B')) return WalkLoop(node, 0, 0, frame, Use());
     program::ForEachChild(code_, node, [&](NodeId child) { Walk(child, frame); });
   }
 
-  void WalkLoop(const Node& loop, std::size_t first_binder, std::size_t first_slot, Frame& frame) {
+  void WalkLoop(const Node& loop, std::size_t first_binder, std::size_t first_slot, Frame& frame, const Use& of_body) {
     const std::span<const Binder> binders = code_.bound(loop);
     for (std::size_t index = first_binder; index < binders.size(); ++index) {
       const Binder& binder = binders[index];
@@ -302,7 +385,7 @@ class LoopReadWalker {
         }
       }
     }
-    Walk(loop.a, frame);
+    Walk(loop.a, frame, of_body);
   }
 
   // The number of the input that the node is. Nothing: it is none.

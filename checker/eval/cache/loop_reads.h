@@ -3,6 +3,7 @@
 //   \A m \in msgs : m.id \in paid                        reads `paid` at the member m.id
 //   \A j \in Jobs : \E n \in Nodes : log[n][j] = 1       reads each entry of `log` at the key j
 //   \A r \in replies : \E m \in asks : m.id = r.id       reads those members of `asks` whose id is r.id
+//   \A n \in done : needs[n] \subseteq done              reads any member of `done`, but no new one matters
 //
 // So a change of an input concerns only the elements that have the changed key (affected_elements.h). The analysis
 // covers all that the body may read, whatever its conditions are. One error may go unseen: a value that was in a union
@@ -65,7 +66,9 @@ struct LoopReads {
     };
     Kind kind = Kind::kWhole;
     Key key = {};
-    bool is_required = false;     // a new key or member changes nothing, because the loop goes on only if it finds all
+    // A new key or member changes nothing, because the loop goes on only if it finds all. Of a whole formula: the loop
+    // goes on only if that is true.
+    bool is_required = false;
     std::vector<Value> way = {};  // the input is first applied to these; unset: to any value
     std::int64_t offset = 0;      // the most that is added to the key, or subtracted from it
     bool is_equality = false;     // of a limit: the key itself is compared by = or #
@@ -73,6 +76,8 @@ struct LoopReads {
     std::size_t input = 0;
     // Of an entry with a computed key, which many elements may share: how the entry itself is used.
     std::shared_ptr<const Use> of_entry = nullptr;
+    // Of a required member: the inputs in any of which the loop may find it. Empty: they are not known.
+    std::vector<std::size_t> alternatives = {};
     // Only this use lets a loop over the positions of a sequence move along with the items.
     [[nodiscard]] bool is_item() const {
       return kind == Kind::kEntry && key.kind == Key::Kind::kElement && key.path.empty() && way.empty();
@@ -83,6 +88,7 @@ struct LoopReads {
     NodeId set = kNoNode;
     const Binder* binder = nullptr;
     std::size_t slot = 0;
+    bool is_choice = false;  // a CHOOSE, so the order of the members matters too
     std::vector<ElementTest> tests = {};
     // Keys of the member that are compared in another way, between the tests and the equality. Only their types count.
     std::vector<NodeId> compared = {};

@@ -1,12 +1,15 @@
 // The module Bags: a bag is a function from its elements to how many copies it has.
+#include <algorithm>
 #include <map>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "checker/eval/cache/loop_cache.h"
 #include "checker/eval/expr/enumeration.h"
 #include "checker/eval/expr/functions.h"
 #include "checker/eval/expr/sets.h"
+#include "checker/eval/formula_costs.h"
 #include "checker/eval/interpreter.h"
 #include "checker/eval/modules/standard.h"
 #include "tla/resolve/builtins.h"
@@ -15,11 +18,20 @@ namespace kelpie::eval {
 
 namespace {
 
-bool IsBag(const Value& value) {
-  if (!value.is_function()) return false;
-  for (const Value& count : value.items()) {
-    if (!count.is_int() || count.as_int() < 1) return false;
-  }
+bool IsCountOfCopies(const Value& count) { return count.is_int() && count.as_int() >= 1; }
+
+bool IsBag(const Value& value) { return value.is_function() && std::ranges::all_of(value.items(), IsCountOfCopies); }
+
+// The same for the value of `argument` in the operator `id`. Of a large bag it reads only the entries that changed.
+bool IsBagOperand(Interpreter& in, NodeId id, NodeId argument, const Value& value, Value* f) {
+  if (!value.is_function() || value.size() <= Value::kBlockMax || !LoopRun::IsWorthIt(in, value.size()))
+    return IsBag(value);
+  const LoopElements keys = LoopElements::KeysOf(value);
+  LoopRun run(in, {.id = id, .binder = Loop::kOperator, .slot = Loop::kNoParameter, .at = argument}, keys, f,
+              {&value, 1});
+  const auto has_copies = [&](const Value& key) { return IsCountOfCopies(*value.Apply(key)); };
+  if (!(run.goes_on() ? run.pending().ForEach(in, f, has_copies) : IsBag(value))) return false;
+  run.Keep(Value::Bool(true));
   return true;
 }
 
@@ -28,10 +40,11 @@ std::int64_t CopiesOf(const Value& bag, const Value& element) {
   return count != nullptr ? count->as_int() : 0;
 }
 
-Value BagArgument(Interpreter& in, NodeId id, Value* f) {
-  Value bag = in.Finite(id, f);
-  if (!IsBag(bag))
-    in.Fail(ErrorKind::kType, "expected a bag, found " + ToString(bag), id, "a function to positive integers");
+Value BagArgument(Interpreter& in, NodeId id, NodeId argument, Value* f, CostScope& cost) {
+  Value bag = in.Finite(argument, f);
+  if (bag.is_function()) cost.Note(in, id, bag.size());
+  if (!IsBagOperand(in, id, argument, bag, f))
+    in.Fail(ErrorKind::kType, "expected a bag, found " + ToString(bag), argument, "a function to positive integers");
   return bag;
 }
 
@@ -81,6 +94,28 @@ Value SumOfBags(const Value& left, const Value& right, std::int64_t sign) {
   return counts.TakeFunction(elements.TakeSet());
 }
 
+// Whether changing `many` key by key is faster than building the sum. `many` stays large enough to lose keys.
+bool AreFewCopies(const Value& few, const Value& many) {
+  constexpr std::size_t kEntriesPerEdit = 32;
+  return many.size() > Value::kBlockMax + few.size() && few.size() * kEntriesPerEdit <= many.size();
+}
+
+// many + sign * few. Requires: AreFewCopies. Cost: O(log n) for each element of `few`, in the mean.
+Value EditedBag(Value many, const Value& few, std::int64_t sign) {
+  for (std::size_t i = 0; i < few.size(); ++i) {
+    const Value element = few.Key(i);
+    const std::size_t place = many.IndexOf(element);
+    const bool is_new = place == Value::kNowhere;
+    const std::int64_t count = (is_new ? 0 : many.item(place).as_int()) + sign * few.item(i).as_int();
+    if (count > 0) {
+      many = is_new ? many.WithEntry(element, Value::Int(count)) : many.WithItem(place, Value::Int(count));
+    } else if (!is_new) {
+      many = many.WithoutEntry(element);
+    }
+  }
+  return many;
+}
+
 // Bags under construction: elements and copies in any order, made one value at the end.
 class BagBuilder {
  public:
@@ -103,14 +138,27 @@ class BagBuilder {
   std::map<Value, std::int64_t, ValueLess> counts_;
 };
 
+// SumOfBags, without a copy of a large bag if the other one is small.
+Value SumByChange(const Value& left, const Value& right, std::int64_t sign) {
+  if (AreFewCopies(right, left)) return EditedBag(left, right, sign);
+  if (!AreFewCopies(left, right)) return SumOfBags(left, right, sign);
+  if (sign > 0) return EditedBag(right, left, sign);
+  BagBuilder rest;
+  for (std::size_t i = 0; i < left.size(); ++i)
+    rest.Add(left.Key(i), left.item(i).as_int() - CopiesOf(right, left.Key(i)));
+  return rest.Take();
+}
+
 }  // namespace
 
 Value EvalBagOperator(Interpreter& in, NodeId id, const Node& node, Value* f) {
   const auto args = in.code().list(node);
   const Builtin builtin = in.code().builtins[node.a];
+  CostScope cost;
+  const auto bag_at = [&](std::size_t index) { return BagArgument(in, id, args[index], f, cost); };
   switch (builtin) {
-    case Builtin::kIsABag: return Value::Bool(IsBag(in.Finite(args[0], f)));
-    case Builtin::kBagToSet: return BagArgument(in, args[0], f).Domain();
+    case Builtin::kIsABag: return Value::Bool(IsBagOperand(in, id, args[0], in.Finite(args[0], f), f));
+    case Builtin::kBagToSet: return bag_at(0).Domain();
     case Builtin::kSetToBag: {
       const Value set = in.Finite(args[0], f);
       if (!set.is_set()) in.Fail(ErrorKind::kType, "expected a set, found " + ToString(set), args[0]);
@@ -124,15 +172,17 @@ Value EvalBagOperator(Interpreter& in, NodeId id, const Node& node, Value* f) {
       const Value element = in.Finite(args[0], f);
       const Value bag = in.Finite(args[1], f);
       const Value* count = bag.is_function() ? bag.Apply(element) : nullptr;
-      if (!bag.is_function() || (count != nullptr && !count->is_int())) (void)BagArgument(in, args[1], f);
+      if (!bag.is_function() || (count != nullptr && !count->is_int())) (void)bag_at(1);
       const std::int64_t copies = count != nullptr ? count->as_int() : 0;
       return builtin == Builtin::kBagIn ? Value::Bool(copies > 0) : Value::Int(copies);
     }
     case Builtin::kEmptyBag: return Value::Sequence({});
     case Builtin::kBagAdd:
     case Builtin::kBagRemove: {
-      const Value left = BagArgument(in, args[0], f);
-      return SumOfBags(left, BagArgument(in, args[1], f), builtin == Builtin::kBagAdd ? 1 : -1);
+      const Value left = bag_at(0);
+      const Value right = bag_at(1);
+      const std::int64_t sign = builtin == Builtin::kBagAdd ? 1 : -1;
+      return in.options().use_caches ? SumByChange(left, right, sign) : SumOfBags(left, right, sign);
     }
     case Builtin::kBagUnion: {
       BagBuilder builder;
@@ -145,16 +195,16 @@ Value EvalBagOperator(Interpreter& in, NodeId id, const Node& node, Value* f) {
       return builder.Take();
     }
     case Builtin::kBagSubsetEq: {
-      const Value left = BagArgument(in, args[0], f);
-      const Value right = BagArgument(in, args[1], f);
+      const Value left = bag_at(0);
+      const Value right = bag_at(1);
       for (std::size_t i = 0; i < left.size(); ++i) {
         if (left.items()[i].as_int() > CopiesOf(right, left.Key(i))) return Value::Bool(false);
       }
       return Value::Bool(true);
     }
-    case Builtin::kSubBag: return SubBags(in, BagArgument(in, args[0], f), id);
+    case Builtin::kSubBag: return SubBags(in, bag_at(0), id);
     case Builtin::kBagOfAll: {
-      const Value bag = BagArgument(in, args[1], f);
+      const Value bag = bag_at(1);
       BagBuilder builder;
       for (std::size_t i = 0; i < bag.size(); ++i) {
         const Value element = bag.Key(i);
@@ -163,7 +213,7 @@ Value EvalBagOperator(Interpreter& in, NodeId id, const Node& node, Value* f) {
       return builder.Take();
     }
     case Builtin::kBagCardinality: {
-      const Value bag = BagArgument(in, args[0], f);
+      const Value bag = bag_at(0);
       std::int64_t sum = 0;
       for (const Value& count : bag.items())
         sum = in.SmallInt(in.ArithmeticOn(Opcode::kPlus, Value::Int(sum), count, id), id);
