@@ -181,9 +181,9 @@ void Mapping::Compile(eval::ConstantValues constants, const eval::EvalOptions& o
   if (log_init != nullptr) leaves.push_back(log_init->body);
   ConvertCapturedGroups(editor, uses, constants_, leaves);
   const std::uint32_t result_slot = editor.AddVariable("(result)", span_);
-  states_ = std::make_shared<MappedStates>(editor.program(), std::move(uses), result_slot,
-                                           std::move(rules.existentials), std::move(rules.unfolded),
-                                           std::move(constants), options);
+  states_ =
+      std::make_shared<MappedStates>(editor.program(), std::move(uses), result_slot, std::move(rules.existentials),
+                                     std::move(rules.unfolded), std::move(constants), options);
   CheckOwnAssumptions(*spec_, *states_, diagnostics);
   taken_.assign(rules.rules.size(), 0);
   conversion_.emplace(*states_, constants_);

@@ -156,7 +156,8 @@ class DirectedSearchTest(EvidenceTest):
         self.write(MIRROR, module("Mirror", 'Mapping == event.op = "top" /\\ top = event.entries\n' + ANY),
                    {"Short.cfg": MODEL + "INVARIANT Short\n", "a.log": "op=top entries=14\n"})
         options = ("a.log", "--map", "M.tla", "--max-cuts", "40000", "--config")
-        self.assertIn("a hidden Write would come nearer, but that step violates Short", self.check(1, *options, "Short.cfg"))
+        text = self.check(1, *options, "Short.cfg")
+        self.assertIn("a hidden Write would come nearer, but that step violates Short", text)
         # The proof does not use action properties.
         self.write({"Slow.cfg": MODEL + "PROPERTY StaysShort\n"})
         self.assertIn("that step violates StaysShort", self.check(2, *options, "Slow.cfg"))

@@ -588,7 +588,8 @@ trace::Status PreviewTimes(const std::string& path, trace::file::ReaderOptions o
   return {};
 }
 
-// Whether the stamps of the logs' first steps differ in their kind, or in a precision that the clock error does not cover.
+// Whether the stamps of the logs' first steps differ in their kind, or in a precision that the clock error does not
+// cover.
 bool HaveUnlikeClocks(const std::string& path, trace::file::ReaderOptions options, const LogFields& fields) {
   constexpr int kStampsMax = 16;  // of each log; a stamp may lack its trailing zeros
   options.allows_plain_clocks = true;
