@@ -13,7 +13,8 @@ from pathlib import Path
 from typing import Any
 
 import scaling
-from compare import CHECKER, Run, compare_with_porcupine, compare_with_tlc, fail, print_header, print_row, run
+from compare import (CHECKER, Run, compare_trace_validation, compare_with_porcupine, compare_with_tlc, fail,
+                     print_header, print_row, run)
 
 ROOT = Path(__file__).resolve().parents[1]
 PROGRAMS = CHECKER.parent
@@ -128,6 +129,7 @@ def rounded(rate: float) -> str:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--tlc", nargs=2, metavar=("COMMAND", "FOLDER"), help="as for compare.py")
+    parser.add_argument("--traces", nargs=2, metavar=("COMMAND", "FOLDER"), help="as for compare.py")
     parser.add_argument("--porcupine", nargs=2, metavar=("COMMAND", "FOLDER"),
                         help="as for compare.py, with histories of docs/histories/KeyValue.tla")
     parser.add_argument("--tiny", action="store_true", help="tries every measurement on a small input")
@@ -142,6 +144,10 @@ def main() -> int:
         command, histories = options.porcupine
         check = ["--spec", str(ROOT / "docs/histories/KeyValue.tla"), "--repairs", "0"]
         agree = compare_with_porcupine(shlex.split(command), sorted(Path(histories).iterdir()), check, "cpu")
+        print()
+    if options.traces:
+        command, models = options.traces
+        agree = compare_trace_validation(shlex.split(command), sorted(Path(models).rglob("*.cfg")), "cpu") and agree
         print()
     if options.tlc:
         command, models = options.tlc
