@@ -19,6 +19,7 @@
 #include "checker/driver/live_check.h"
 #include "checker/driver/repeat/constant_repair.h"
 #include "checker/driver/settings.h"
+#include "checker/driver/stuck/exploration_report.h"
 #include "checker/driver/trace_check.h"
 #include "checker/driver/witness_reader.h"
 #include "checker/entities/entity_check.h"
@@ -194,8 +195,9 @@ explore::ExploreResult SimulateBehaviors(eval::Evaluator& evaluator, const Explo
 }
 
 explore::ExploreResult ExploreStates(eval::Evaluator& evaluator, const ExploreOptions& options,
-                                     explore::Monitor* monitor) {
+                                     explore::Monitor* monitor, decltype(explore::ExploreOptions::show_end) show_end) {
   explore::ExploreOptions search;
+  search.show_end = std::move(show_end);
   search.states_max = options.states_max > 0 ? options.states_max : UINT64_MAX;
   search.depth_max = options.depth_max > 0 ? options.depth_max : UINT64_MAX;
   search.memory_max = options.memory_bytes_max > 0 ? options.memory_bytes_max : os::MemoryBytesMax() / 2;
@@ -292,8 +294,15 @@ Result<TraceResults> TraceChecker::Finish() {
 
 Result<std::vector<eval::Value>> Evaluate(const TraceResult& checked, const std::string& expression,
                                           const CheckOptions& options) {
+  return EvaluateAndExplain(checked, expression, options).map([](report::StatesAt at) {
+    return std::move(at.values).value_or(std::vector<eval::Value>());
+  });
+}
+
+Result<report::StatesAt> EvaluateAndExplain(const TraceResult& checked, const std::string& expression,
+                                            const CheckOptions& options) {
   if (!checked.program || checked.frontier.empty()) return Failure("the result has no states; set CheckOptions::at");
-  return RunGuarded<std::vector<eval::Value>>(
+  return RunGuarded<report::StatesAt>(
       [&] { return WithError(driver::EvaluateInFrontier(checked, expression, options)); });
 }
 
@@ -417,11 +426,27 @@ Result<ExploreResult> Explore(const Spec& spec, const ExploreOptions& options) {
     eval_options.running->seconds = [start = Clock::now()] {
       return std::chrono::duration_cast<std::chrono::seconds>(Clock::now() - start).count();
     };
+    std::optional<driver::ExplorationReport> report;
+    if (options.stuck.is_wanted) {
+      const report::CheckCase names{.spec_file = spec.program->spec->file,
+                                    .config_file = spec.config_file,
+                                    .sources = spec.sources,
+                                    .program = spec.program};
+      if (!report.emplace(names, options.stuck, eval_options).error().empty()) return Failure(report->error());
+    }
     eval::Evaluator evaluator(spec.program, {}, eval_options);
     const Clock::time_point begin = Clock::now();
     ExploreResult explored;
-    explored.result =
-        (is_simulation ? SimulateBehaviors : ExploreStates)(evaluator, options, monitor ? &*monitor : nullptr);
+    const auto explain = [&](const explore::StateStore* store, explore::ExploreResult& result) {
+      if (report) report->Make(evaluator, store, result, explored);
+    };
+    if (is_simulation) {
+      explored.result = SimulateBehaviors(evaluator, options, monitor ? &*monitor : nullptr);
+      explain(nullptr, explored.result);
+    } else {
+      explored.result = ExploreStates(evaluator, options, monitor ? &*monitor : nullptr,
+                                      [&](const auto& store, auto& result) { explain(&store, result); });
+    }
     if (checkpoints && !checkpoints->error().empty()) return Failure(checkpoints->error());
     explored.seconds = std::chrono::duration<double>(Clock::now() - begin).count();
     explored.warnings = WarningsOf(*spec.program, options.check_liveness && !is_simulation);

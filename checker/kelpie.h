@@ -25,6 +25,7 @@
 #include "checker/drive/options.h"
 #include "checker/drive/results.h"
 #include "checker/driver/check_options.h"
+#include "checker/driver/stuck/stuck_options.h"
 #include "checker/explore/state_graph.h"
 #include "checker/init/first_mapping.h"
 #include "checker/minimize/minimize_options.h"
@@ -94,11 +95,14 @@ class TraceChecker {
   std::unique_ptr<State> state_;
 };
 
-// The next three functions take the options that the trace was checked with.
+// The next four functions take the options that the trace was checked with.
 
 // The value of a TLA+ expression in each state of `checked.frontier` (--eval).
 [[nodiscard]] Result<std::vector<eval::Value>> Evaluate(const TraceResult& checked, const std::string& expression,
                                                         const CheckOptions& options);
+// The same with the states, and with the false guards wherever the expression is a false ENABLED.
+[[nodiscard]] Result<report::StatesAt> EvaluateAndExplain(const TraceResult& checked, const std::string& expression,
+                                                          const CheckOptions& options);
 
 using MinimizeOptions = minimize::MinimizeOptions;
 using MinimizeResult = minimize::MinimizeResult;
@@ -216,6 +220,7 @@ struct ExploreOptions {
   std::optional<double> stop_seconds;
   bool is_depth_first = false;            // TLC's StateDeque: one worker, and no checkpoints
   std::size_t listed_violations_max = 0;  // with `continues`: so many violations get a behavior, also of one kind
+  driver::StuckOptions stuck = {};
 };
 
 using ExploreResult = report::Exploration;

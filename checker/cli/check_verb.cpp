@@ -268,9 +268,9 @@ int PrintStates(const std::vector<TraceResult>& results, const CheckArguments& a
     };
     if (expressions.empty()) show({&c}, "");
     for (const std::string& expression : expressions) {
-      auto values = Evaluate(c, expression, arguments.check);
+      auto values = EvaluateAndExplain(c, expression, arguments.check);
       if (!values) return ReportError(values.error(), err);
-      show({&c, std::move(*values)}, expressions.size() > 1 ? expression + " in " : "");
+      show(std::move(*values), expressions.size() > 1 ? expression + " in " : "");
     }
   }
   if (arguments.is_json) out << report::StatesAtJson(shown, exit);

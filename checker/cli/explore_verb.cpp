@@ -14,6 +14,7 @@
 #include "checker/report/graph.h"
 #include "checker/report/json.h"
 #include "checker/report/junit.h"
+#include "checker/report/stuck.h"
 #include "checker/report/text.h"
 #include "checker/tlc/trace_files.h"
 #include "trace/io/output_file.h"
@@ -32,6 +33,7 @@ struct ExploreArguments {
   std::string graph_form;
   std::string graph_file;
   std::string junit;
+  std::string html;
   tlc::TraceFileOptions traces;
   std::string dumped_trace;
   bool has_run_folder = false;  // the checkpoint goes to a folder that is made when it is needed
@@ -105,6 +107,15 @@ void AddExploreOptions(trace::options::Command& command, ExploreArguments& o) {
   command.BeginGroup("Reports");
   command.AddFlag("--difftrace", o.only_changes, "print only the changed variables in a counterexample");
   command.Add("--junit", o.junit, "also write the results as JUnit XML").ValueName("FILE");
+  command.Add("--html", o.html, "also write an HTML report").ValueName("FILE");
+  command
+      .Add("--eval", o.explore.stuck.expressions,
+           "show this expression in the stuck state, or in each state of a counterexample")
+      .ValueName("EXPR");
+  command
+      .Add("--cursor", o.explore.stuck.cursor,
+           "the position in the log, if a trace specification has several candidates")
+      .ValueName("EXPR");
   command.Add("--dump-graph", o.graph_form, "write the state graph to standard output or to --out")
       .OneOf({"dot", "json"})
       .Excludes("--simulate");
@@ -138,6 +149,9 @@ void AddExploreOptions(trace::options::Command& command, ExploreArguments& o) {
       .ExistingDirectory()
       .Needs("--max-memory");
   command.Add("--max-tableau", o.explore.liveness.tableau_max, "nodes of the tableau of one liveness property")
+      .AtLeastOne()
+      .ShowDefault();
+  command.Add("--max-explain", o.explore.stuck.work_max, "evaluation steps for explaining a deadlock or a stuck log")
       .AtLeastOne()
       .ShowDefault();
 
@@ -194,6 +208,7 @@ std::optional<int> ParseExploreArguments(trace::options::Command& command, int a
   if (!o.deadlock.empty()) o.explore.check_deadlock = o.deadlock == "on";
   o.explore.worker_count = ReadWorkerCount(o.workers).value_or(1);
   o.explore.memory_bytes_max = o.memory_mib << 20U;
+  o.explore.stuck.is_behavior_wanted = o.is_json || !o.traces.dumped.empty();
   o.explore.is_called_generate = command.IsGiven("--generate");
   return std::nullopt;
 }
@@ -206,6 +221,7 @@ int CommitFile(std::optional<trace::io::OutputFile>& file, const std::string& te
 int PrintInduction(const Spec& spec, const ExploreArguments& o, std::ostream& out, std::ostream& err) {
   err << tla::Render(*spec.sources, spec.warnings);
   if (!o.junit.empty()) err << "warning: --junit is not written with --inductive\n";
+  if (!o.html.empty()) err << "warning: --html is not written with --inductive\n";
   if (!o.graph_form.empty()) err << "warning: --dump-graph is not written with --inductive\n";
   InductionOptions options{.evaluation = o.explore.evaluation};
   for (std::size_t begin = 0; !o.inductive.empty() && begin <= o.inductive.size();) {
@@ -245,9 +261,9 @@ void PrintExploration(const ExploreResult& explored, const Spec& spec, const Exp
     return;
   }
   err << tla::Render(*spec.sources, spec.warnings);
-  for (const report::Warning& warning : explored.warnings) err << "warning: " << warning.text << "\n";
+  for (const report::Warning& warning : report::WarningsOf(explored)) err << "warning: " << warning.text << "\n";
   std::ostream& text = o.is_graph_on_out() ? err : out;
-  text << report::ExploreText(explored.result, *spec.program, *spec.sources, explored.seconds, o.only_changes);
+  text << report::ExploreText(explored, *spec.program, *spec.sources, o.only_changes);
   if (o.explore.with_coverage) text << report::CoverageText(explored.result, *spec.program, *spec.sources);
 }
 
@@ -269,6 +285,7 @@ int RunExplore(int argc, const char* const* argv, std::ostream& out, std::ostrea
   plan->AddInput(o.spec.config);
   if (spec) AddSpecInputs(*spec->program, spec->config_file, *plan);
   plan->AddOutput({"--junit", o.junit});
+  plan->AddOutput({"--html", o.html});
   plan->AddOutput({"--out", o.graph_file});
   const driver::CheckpointOptions& checkpoint = o.explore.checkpoint;
   if (checkpoint.file.empty()) plan->AddInput(checkpoint.resume);
@@ -277,8 +294,10 @@ int RunExplore(int argc, const char* const* argv, std::ostream& out, std::ostrea
     if (!Succeeded(plan->Check(), err) || !Succeeded(trace::io::OutputFile(checkpoint.file).Prepare(), err)) return 3;
   }
   std::optional<trace::io::OutputFile> junit_file;
+  std::optional<trace::io::OutputFile> html_file;
   std::optional<trace::io::OutputFile> graph_file;
   if (!Succeeded(plan->Check(), err) || (!o.junit.empty() && !Succeeded(junit_file.emplace(o.junit).Prepare(), err)) ||
+      (!o.html.empty() && !Succeeded(html_file.emplace(o.html).Prepare(), err)) ||
       (!o.graph_file.empty() && !Succeeded(graph_file.emplace(o.graph_file).Prepare(), err))) {
     return 3;
   }
@@ -323,12 +342,11 @@ int RunExplore(int argc, const char* const* argv, std::ostream& out, std::ostrea
     err << "counterexample written to " << path << "\n";
   int exit = CommitFile(graph_file, graph, report::ExitOf(explored->result.outcome), err);
   if (!traces.error().empty()) exit = report::WorstExit({exit, ReportError({.message = traces.error()}, err)});
+  if (html_file) exit = CommitFile(html_file, report::ExploreHtml(*explored, program, *spec->sources), exit, err);
   if (!junit_file) return exit;
   const bool is_deadlock_checked = o.explore.check_deadlock.value_or(program.check_deadlock());
-  return CommitFile(
-      junit_file,
-      report::ExploreJUnit(explored->result, program, *spec->sources, explored->seconds, is_deadlock_checked), exit,
-      err);
+  return CommitFile(junit_file, report::ExploreJUnit(*explored, program, *spec->sources, is_deadlock_checked), exit,
+                    err);
 }
 
 }  // namespace kelpie::cli

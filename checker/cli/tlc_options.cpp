@@ -17,7 +17,7 @@ void Translate(const tlc::Option& option, TlcOptions& options) {
       {"-maxSetSize", "--max-set"}, {"-continue", "--continue"}, {"-difftrace", "--difftrace"}, {"-help", "--help"}};
   static const std::set<std::string_view> kReadFromLine = {"-DTLA-Library", "-dumpTrace", "-loadTrace",
                                                            "-checkpoint",   "-recover",   "-simulate num",
-                                                           "-simulate file"};
+                                                           "-simulate file", "-explain"};
   const std::string& name = option.name;
   std::vector<std::string>& out = options.arguments;
   if (const auto renamed = kRenamed.find(name); renamed != kRenamed.end()) {

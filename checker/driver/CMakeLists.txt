@@ -18,5 +18,7 @@ kelpie_room(checker/driver
           repeat/exact_writers.cpp
           reading/alternatives.cpp reading/clock_guesses.cpp reading/engine.cpp reading/log_survey.cpp
           reading/logged_sets.cpp reading/mapping_guesses.cpp reading/order_guesses.cpp reading/second_check.cpp
+          expression.cpp stuck/disabled_actions.cpp stuck/exploration_report.cpp stuck/found_path.cpp
+          stuck/log_position.cpp stuck/stuck_log.cpp
           reading/settle.cpp reading/ignored_stamps.cpp
-  DEPENDS checker/load checker/os checker/report checker/recheck trace/order trace/io)
+  DEPENDS checker/explore checker/load checker/os checker/report checker/recheck trace/order trace/io)

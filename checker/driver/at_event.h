@@ -1,7 +1,4 @@
 // The value of an expression in the states that explain a trace up to an event (--at N --eval EXPR).
-//
-// The expression is TLA+ over the names of the specification: it is read as a definition of a module that extends it.
-// It may also name the model values of the model file and of the trace's header.
 #pragma once
 
 #include <functional>
@@ -21,9 +18,10 @@ using StateFunction = std::function<tl::expected<eval::Value, std::string>(const
                                                                          const std::string& option,
                                                                          const CheckOptions& options);
 
-// One value for each state of `c.frontier`, or the text of an error with its place in the expression.
-[[nodiscard]] tl::expected<std::vector<eval::Value>, std::string> EvaluateInFrontier(const report::CheckCase& c,
-                                                                                     const std::string& expression,
-                                                                                     const CheckOptions& options);
+// One value for each state of `c.frontier`, or the text of an error with its place in the expression. The first 16
+// states in which an ENABLED is false get its false guards.
+[[nodiscard]] tl::expected<report::StatesAt, std::string> EvaluateInFrontier(const report::CheckCase& c,
+                                                                             const std::string& expression,
+                                                                             const CheckOptions& options);
 
 }  // namespace kelpie::driver

@@ -110,6 +110,8 @@ struct ArgumentListing {
   std::vector<Value> tuples;             // their values, for each application that agrees with the claim
 };
 
+class BranchRanking;  // action/branch_ranking.h
+
 struct SuccessorRequest {
   const ClaimedAction* claim = nullptr;
   // Values that the next state is known to have, by slot; null entries are free. They act
@@ -124,6 +126,7 @@ struct SuccessorRequest {
   std::optional<EvalError>* passed_over = nullptr;
   // The search lists the arguments of the claimed operator in place of its steps, and visits no successor.
   ArgumentListing* listing = nullptr;
+  BranchRanking* ranking = nullptr;  // as BranchRanking::Request sets it
 };
 
 // A part of Next that can be asked by itself: a disjunct, with values for the names bound around it.

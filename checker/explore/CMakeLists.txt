@@ -9,5 +9,5 @@ kelpie_room(checker/explore
     cache/step_plans.cpp
     store/large_memory.cpp store/memory_watch.cpp store/state_key.cpp store/state_store.cpp store/value_table.cpp
     tlc/alias.cpp tlc/assumptions.cpp tlc/left_out_steps.cpp tlc/possible.cpp tlc/postcondition.cpp
-    tlc/spec_record.cpp tlc/trace_spec.cpp
+    tlc/spec_record.cpp tlc/trace_spec.cpp tlc/log_cursor.cpp
   DEPENDS checker/liveness)

@@ -75,6 +75,7 @@ class Exploration {
     if (result_.outcome != Outcome::kOk) JudgePostconditions(main_, running_, result_);
     for (Violation& violation : result_.violations) AddAliases(main_, running_, violation.trace, std::nullopt);
     if (worker_count_ > 1) CopyValues(result_);
+    if (options_.show_end) options_.show_end(store_, result_);
     return std::move(result_);
   }
 

@@ -54,6 +54,8 @@ struct ExploreOptions {
   bool is_depth_first = false;  // depth_first_order.h; one worker, and no checkpoints
   // With `continues`: so many violations get an entry and a behavior of their own, also if they are of one kind.
   std::size_t listed_violations_max = 0;
+  // Called last, with all states that were found. Their values may belong to the store, which ends after the call.
+  std::function<void(const StateStore&, ExploreResult&)> show_end;
 };
 
 // What an error of evaluation makes of an exploration, as TLC has it: an Assert that is false is found like a violated

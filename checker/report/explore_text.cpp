@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "checker/report/phrases.h"
+#include "checker/report/stuck.h"
 #include "checker/report/text.h"
 #include "checker/value/value_order.h"
 #include "trace/value/printable.h"
@@ -139,16 +140,15 @@ void WriteViolations(const explore::ExploreResult& result, const program::Progra
 
 }  // namespace
 
-std::string ExploreText(const explore::ExploreResult& result, const program::Program& program,
-                        const tla::SourceMap& sources, double seconds, bool only_changes) {
+std::string ExploreHeadline(const explore::ExploreResult& result, const program::Program& program) {
   using explore::Outcome;
   std::string out = program.spec->name + ": ";
   if (result.outcome == Outcome::kLimit && result.limit_name == "interrupted") {
-    out += "interrupted\n";
+    out += "interrupted";
   } else if (result.outcome == Outcome::kLimit && result.limit_name == "memory") {
-    out += "limit reached: the system has no more memory; lower --max-memory and use --spill, or bound the model\n";
+    out += "limit reached: the system has no more memory; lower --max-memory and use --spill, or bound the model";
   } else if (result.outcome == Outcome::kLimit) {
-    out += "limit reached: " + result.limit_name + " " + std::to_string(result.limit_value) + "\n";
+    out += "limit reached: " + result.limit_name + " " + std::to_string(result.limit_value);
   } else {
     out += result.outcome == Outcome::kPostcondition && IsPossible(program, result.violated)
                ? result.violated + " was never true, and _POSSIBLE names it"
@@ -156,8 +156,20 @@ std::string ExploreText(const explore::ExploreResult& result, const program::Pro
     if (result.outcome == Outcome::kOk && result.behavior_count > 0)
       out += " in " + std::to_string(result.behavior_count) + " random behaviors";
     if (result.is_stopped) out += ", stopped by TLCSet(\"exit\", TRUE)";
-    out += "\n";
   }
+  return out;
+}
+
+std::vector<Warning> WarningsOf(const Exploration& explored) {
+  std::vector<Warning> warnings = explored.warnings;
+  if (explored.stuck) warnings.insert(warnings.end(), explored.stuck->warnings.begin(), explored.stuck->warnings.end());
+  return warnings;
+}
+
+namespace {
+
+void WriteCounterexample(const explore::ExploreResult& result, const program::Program& program,
+                         const tla::SourceMap& sources, bool only_changes, std::string& out) {
   WriteTrace(result.trace, program, sources, only_changes, out);
   if (result.loop_to && *result.loop_to + 1 == result.trace.size()) {
     out += "\nand so for ever\n";
@@ -165,6 +177,21 @@ std::string ExploreText(const explore::ExploreResult& result, const program::Pro
     out += "\nback to state " + std::to_string(*result.loop_to + 1) + "\n";
   }
   if (!result.trace.empty()) out += "\n";
+}
+
+void WriteShownValues(const std::vector<ShownValue>& values, bool is_of_stuck_state, std::string& out) {
+  for (const ShownValue& shown : values) {
+    out += is_of_stuck_state ? "  in that state: " : "  state " + std::to_string(shown.level) + ": ";
+    out += trace::PrintableLine(shown.expression +
+                                (shown.value ? " = " + eval::ToString(*shown.value) : " has no value: " + shown.error));
+    out += "\n";
+  }
+  if (!values.empty()) out += "\n";
+}
+
+// All that follows the counterexample.
+std::string WithSummary(std::string out, const explore::ExploreResult& result, const program::Program& program,
+                        const tla::SourceMap& sources, double seconds, bool only_changes) {
   WriteViolations(result, program, sources, only_changes, out);
   if (result.seed) out += "  replay: the same call with --simulate 1 --seed " + std::to_string(*result.seed) + "\n";
   if (result.error) out += ErrorText(*result.error, sources);
@@ -196,6 +223,28 @@ std::string ExploreText(const explore::ExploreResult& result, const program::Pro
     out += result.behavior_count > 0 ? ", which random behaviors may break and cannot show to hold\n" : "\n";
   }
   return out;
+}
+
+}  // namespace
+
+std::string ExploreText(const explore::ExploreResult& result, const program::Program& program,
+                        const tla::SourceMap& sources, double seconds, bool only_changes) {
+  std::string out = ExploreHeadline(result, program) + "\n";
+  WriteCounterexample(result, program, sources, only_changes, out);
+  return WithSummary(std::move(out), result, program, sources, seconds, only_changes);
+}
+
+std::string ExploreText(const Exploration& explored, const program::Program& program, const tla::SourceMap& sources,
+                        bool only_changes) {
+  const Stuck* const stuck = explored.stuck.get();
+  const bool is_of_log = stuck != nullptr && stuck->has_position();
+  const bool replaces_states = is_of_log && !stuck->states.empty();
+  std::string out = ExploreHeadline(explored.result, program) + "\n";
+  if (is_of_log) out += StuckReportText(*stuck) + (replaces_states ? "\n" : "");
+  if (!replaces_states) WriteCounterexample(explored.result, program, sources, only_changes, out);
+  if (stuck != nullptr && stuck->kind == Stuck::Kind::kDisabled) out += StuckReportText(*stuck) + "\n";
+  WriteShownValues(explored.values, replaces_states, out);
+  return WithSummary(std::move(out), explored.result, program, sources, explored.seconds, only_changes);
 }
 
 }  // namespace kelpie::report

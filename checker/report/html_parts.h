@@ -20,6 +20,8 @@ namespace kelpie::report {
 void WriteReason(const CheckCase& c, HtmlWriter& html);
 // Each conjunct with its truth, place and values; what was observed against what the spec has; repairs.
 void WriteExplanations(const CheckCase& c, HtmlWriter& html);
+// The part of that which one explanation has alone: its remark, its conjuncts and what they forbid.
+void WriteConjuncts(const refine::Explanation& explanation, const CheckCase& c, HtmlWriter& html);
 // The events of CheckCase::around that led there, with a lane for each node. An explorer shows more.
 void WriteStory(const CheckCase& c, HtmlWriter& html);
 // What the event says of each place, before and after; the whole state.

@@ -361,6 +361,17 @@ void WriteReason(const CheckCase& c, HtmlWriter& html) {
   html.Close();
 }
 
+void WriteConjuncts(const refine::Explanation& explanation, const CheckCase& c, HtmlWriter& html) {
+  if (!explanation.remark.empty()) html.Put("p", "soft", explanation.remark);
+  if (!explanation.conjuncts.empty()) {
+    html.Open("ol", "conjuncts");
+    for (const auto& conjunct : explanation.conjuncts) AddConjunct(conjunct, explanation, c, html);
+    html.Close();
+  }
+  for (const refine::ForbiddenChange& change : explanation.changes)
+    html.Put("p", "", "But " + ChangeText(change));
+}
+
 void WriteExplanations(const CheckCase& c, HtmlWriter& html) {
   bool is_first = true;
   for (const refine::Explanation& explanation : c.result.explanations) {
@@ -377,14 +388,7 @@ void WriteExplanations(const CheckCase& c, HtmlWriter& html) {
     if (!explanation.action.empty()) html.Text(" in ").Put("code", "", explanation.action);
     if (!explanation.nearest_action.empty()) html.Text(" in ").Put("code", "", NearestActionText(explanation));
     html.Text(" ").Put("span", "place", PlaceText(*c.sources, explanation.span)).Close();
-    if (!explanation.remark.empty()) html.Put("p", "soft", explanation.remark);
-    if (!explanation.conjuncts.empty()) {
-      html.Open("ol", "conjuncts");
-      for (const auto& conjunct : explanation.conjuncts) AddConjunct(conjunct, explanation, c, html);
-      html.Close();
-    }
-    for (const refine::ForbiddenChange& change : explanation.changes)
-      html.Put("p", "", "But " + ChangeText(change));
+    WriteConjuncts(explanation, c, html);
     if (explanation.formula) AddFormula(explanation, c, html);
     AddCore(explanation, c, html);
     WriteClause(explanation, c, html);

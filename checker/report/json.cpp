@@ -13,6 +13,7 @@
 #include "checker/report/part_name.h"
 #include "checker/report/phrases.h"
 #include "checker/report/shard.h"
+#include "checker/report/stuck.h"
 #include "checker/report/text.h"
 #include "tla/resolve/expr_parts.h"
 #include "trace/file/json_builder.h"
@@ -521,6 +522,27 @@ Json ExplanationToJson(const refine::Explanation& explanation, const CheckCase& 
               {"blocked", BlockedToJson(explanation, c)}};
 }
 
+Json StuckToJson(const Stuck* stuck) {
+  if (stuck == nullptr || stuck->kind == Stuck::Kind::kUnknown) return nullptr;
+  Json states = Json::array();
+  for (const eval::State& state : stuck->states) states.push_back(StateToJson(state, *stuck->explained.program));
+  Json explanations = Json::array();
+  for (const refine::Explanation& one : stuck->explanations()) {
+    explanations.push_back(ExplanationToJson(one, stuck->explained));
+    explanations.back()["proved"] = stuck->is_proved();
+  }
+  return Json{{"kind", NameOf(stuck->kind)},
+              {"position", stuck->has_position() ? Json(stuck->position) : Json(nullptr)},
+              {"length", stuck->has_position() ? Json(stuck->length) : Json(nullptr)},
+              {"line", stuck->line ? ToItf(*stuck->line) : Json(nullptr)},
+              {"cursor", stuck->has_position() ? Json(stuck->cursor) : Json(nullptr)},
+              {"proved", stuck->is_proved()},
+              {"remark", TextOrNull(stuck->remark)},
+              {"state_count", stuck->state_count},
+              {"states", std::move(states)},
+              {"explanations", std::move(explanations)}};
+}
+
 Json BasisOfModelToJson(const CheckCase& c) {
   if (!c.program) return nullptr;
   const auto names_of = [&](const std::vector<resolve::DefinitionId>& definitions) {
@@ -797,6 +819,8 @@ std::string StatesAtJson(const std::vector<StatesAt>& checks, int exit) {
     Json items = Json::array();
     for (std::size_t i = 0; i < c.frontier.size(); ++i)
       items.push_back(at.values ? ToItf((*at.values)[i]) : StateToJson(c.frontier[i], *c.program));
+    Json disabled = at.disabled.empty() ? Json(nullptr) : Json::array();
+    for (const auto& stuck : at.disabled) disabled.push_back(stuck ? StuckToJson(stuck.get())["explanations"] : Json());
     all.push_back({{"trace", c.trace},
                    {"spec", c.result.spec},
                    {"event", at.event_index()},
@@ -804,7 +828,8 @@ std::string StatesAtJson(const std::vector<StatesAt>& checks, int exit) {
                    {"complete", c.result.is_complete},
                    {"order", c.result.orders ? Json(OrderTaken(c.result)) : Json(nullptr)},
                    {"states", at.values ? Json(nullptr) : items},
-                   {"values", at.values ? items : Json(nullptr)}});
+                   {"values", at.values ? items : Json(nullptr)},
+                   {"explanations", std::move(disabled)}});
   }
   return JsonDocument({{"format", "kelpie.at/1"}, {"exit", exit}, {"checks", std::move(all)}});
 }
@@ -836,7 +861,14 @@ std::string ExploreJson(const Exploration& explored, const program::Program& pro
   }
   Json remarks = DiagnosticsToJson(diagnostics, sources);
   if (result.error) remarks.push_back(ErrorDiagnostic(*result.error, sources));
-  for (const Warning& warning : explored.warnings) remarks.push_back(WarningDiagnostic(warning.code, warning.text));
+  for (const Warning& warning : WarningsOf(explored)) remarks.push_back(WarningDiagnostic(warning.code, warning.text));
+  Json evaluated = Json::array();
+  for (const ShownValue& shown : explored.values) {
+    evaluated.push_back({{"expression", shown.expression},
+                         {"state", shown.level},
+                         {"value", shown.value ? ToItf(*shown.value) : Json(nullptr)},
+                         {"error", TextOrNull(shown.error)}});
+  }
   Json actions = Json::array();
   for (const explore::ActionCount& action : result.actions) {
     actions.push_back(
@@ -885,6 +917,8 @@ std::string ExploreJson(const Exploration& explored, const program::Program& pro
       {"pairs", PairsToJson(result.pairs)},
       {"properties_undecided", std::move(undecided)},
       {"config_ignored", Json::array()},
+      {"stuck", StuckToJson(explored.stuck.get())},
+      {"evaluated", std::move(evaluated)},
       {"diagnostics", std::move(remarks)}};
   return JsonDocument(root);
 }

@@ -183,8 +183,15 @@ std::string CheckJUnit(const std::vector<CheckCase>& cases) {
 
 std::string ExploreJUnit(const explore::ExploreResult& result, const program::Program& program,
                          const tla::SourceMap& sources, double seconds, bool is_deadlock_checked) {
+  return ExploreJUnit(Exploration{result, seconds, {}}, program, sources, is_deadlock_checked);
+}
+
+std::string ExploreJUnit(const Exploration& explored, const program::Program& program, const tla::SourceMap& sources,
+                         bool is_deadlock_checked) {
   using explore::Outcome;
-  ExplorationCases all(result, program, ExploreText(result, program, sources, seconds));
+  const explore::ExploreResult& result = explored.result;
+  const double seconds = explored.seconds;
+  ExplorationCases all(result, program, ExploreText(explored, program, sources));
   if (!program.spec->assumptions.empty()) all.Add("ASSUME", Outcome::kAssumption, "");
   for (const auto& invariant : program.invariants)
     all.Add("INVARIANT " + invariant.name, Outcome::kInvariant, invariant.name);

@@ -36,6 +36,8 @@ struct JUnitCheck {
 [[nodiscard]] std::string CheckJUnit(const std::vector<CheckCase>& cases);
 [[nodiscard]] std::string ExploreJUnit(const explore::ExploreResult& result, const program::Program& program,
                                        const tla::SourceMap& sources, double seconds, bool is_deadlock_checked);
+[[nodiscard]] std::string ExploreJUnit(const Exploration& explored, const program::Program& program,
+                                       const tla::SourceMap& sources, bool is_deadlock_checked);
 // Of a spec that could not be read: one error. `rendered`: its diagnostics as text.
 [[nodiscard]] std::string BadSpecJUnit(const std::string& spec_file, const std::string& rendered);
 

@@ -69,6 +69,8 @@ std::string Seconds(double seconds) {
 }
 
 std::string EventText(const refine::EventReference& event) {
+  // The log of a trace specification is a sequence, whose file is not known.
+  if (event.file.empty() && event.line > 0 && event.id.node.empty()) return "line " + std::to_string(event.line);
   const std::string file = event.file.substr(event.file.rfind('/') + 1);
   // In one file without nodes the number is that of the line, not counting a header.
   const std::string node = refine::NodeName(event.id, event.file);

@@ -25,6 +25,7 @@ namespace kelpie::report {
 struct Basis;         // basis.h
 struct EntityReport;  // entity_report.h
 struct PackedRun;     // packed_run.h
+struct Stuck;         // stuck.h
 
 // The first event of a node that the search did not explain.
 struct StuckEvent {
@@ -89,6 +90,8 @@ struct CheckCase {
 struct StatesAt {
   const CheckCase* check = nullptr;
   std::optional<std::vector<eval::Value>> values;  // --eval: one for each state
+  // Of a false ENABLED: why, for each state. An entry is null if the value there is TRUE.
+  std::vector<std::shared_ptr<const Stuck>> disabled = {};
 
   [[nodiscard]] bool is_rejected() const { return check->result.verdict == refine::Verdict::kViolates; }
   // The states are those before this event if it is rejected, else those after it.
@@ -115,10 +118,20 @@ struct Warning {
   std::string text;
 };
 
+// The value of an expression of `explore --eval` in one state.
+struct ShownValue {
+  std::string expression;
+  std::uint64_t level = 0;           // of the state in its behavior, from 1 on
+  std::optional<eval::Value> value;  // nothing: `error` says why
+  std::string error;
+};
+
 struct Exploration {
   explore::ExploreResult result;
   double seconds = 0;
-  std::vector<Warning> warnings;  // about the model
+  std::vector<Warning> warnings;            // about the model
+  std::shared_ptr<const Stuck> stuck = {};  // of a deadlock, and of a log that was not accepted; else null
+  std::vector<ShownValue> values = {};
 };
 
 struct Induction {

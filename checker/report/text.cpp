@@ -13,6 +13,7 @@
 #include "checker/report/named_states.h"
 #include "checker/report/part_name.h"
 #include "checker/report/phrases.h"
+#include "checker/report/stuck.h"
 #include "checker/value/value_order.h"
 #include "trace/value/accepted_doubts.h"
 #include "trace/value/printable.h"
@@ -797,6 +798,13 @@ std::vector<std::uint64_t> OrderTaken(const refine::CheckResult& result) {
   return order;
 }
 
+std::string ConjunctText(const eval::ConjunctValue& conjunct, const refine::Explanation& explanation,
+                         const CheckCase& c) {
+  std::string text;
+  WriteConjunct(conjunct, explanation, c, text);
+  return text;
+}
+
 std::string StatesAtText(const StatesAt& at) {
   constexpr std::size_t kShownMax = 20;
   const CheckCase& c = *at.check;
@@ -816,6 +824,9 @@ std::string StatesAtText(const StatesAt& at) {
   for (std::size_t i = 0; i < c.frontier.size(); ++i) {
     if (at.values) {
       text += "  " + eval::ToString((*at.values)[i]) + "\n";
+      if (i >= at.disabled.size() || !at.disabled[i]) continue;
+      text += StuckReportText(*at.disabled[i]);
+      for (const Warning& warning : at.disabled[i]->warnings) text += "  warning: " + warning.text + "\n";
       continue;
     }
     if (i > 0) text += "\n";

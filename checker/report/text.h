@@ -35,6 +35,16 @@ namespace kelpie::report {
 // `only_changes`: states of a trace show the variables that changed (--difftrace).
 [[nodiscard]] std::string ExploreText(const explore::ExploreResult& result, const program::Program& program,
                                       const tla::SourceMap& sources, double seconds, bool only_changes = false);
+// The same with the explanation of a deadlock or a stuck log, and with the values of --eval.
+[[nodiscard]] std::string ExploreText(const Exploration& explored, const program::Program& program,
+                                      const tla::SourceMap& sources, bool only_changes = false);
+// The first line of that, without a line break.
+[[nodiscard]] std::string ExploreHeadline(const explore::ExploreResult& result, const program::Program& program);
+// Those about the model, and then those of Exploration::stuck.
+[[nodiscard]] std::vector<Warning> WarningsOf(const Exploration& explored);
+// A conjunct with its truth; a false one also has its place, its values and their writers.
+[[nodiscard]] std::string ConjunctText(const eval::ConjunctValue& conjunct, const refine::Explanation& explanation,
+                                       const CheckCase& c);
 // The error, its place with the source line, and the operators on the way.
 [[nodiscard]] std::string ErrorText(const eval::EvalError& error, const tla::SourceMap& sources);
 

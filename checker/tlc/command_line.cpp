@@ -27,6 +27,7 @@ constexpr KnownOption kKnownOptions[] = {
     {"-difftrace", 0},
     {"-dump", 1},
     {"-dumpTrace", 2},
+    {"-explain", 0},
     {"-generate", 0},
     {"-help", 0},
     {"-inv", 1},

@@ -8,6 +8,7 @@
 
 #include "checker/explore/store/state_store.h"
 #include "checker/os/stack.h"
+#include "checker/report/stuck.h"
 #include "checker/tlc/dot_graph.h"
 #include "checker/tlc/load_report.h"
 #include "checker/tlc/run_report.h"
@@ -35,6 +36,7 @@ Options of TLC:
   -depth N                    the length of a random behavior
   -seed N                     the random seed
   -dumpTrace FORMAT FILE      write the counterexample
+  -explain                    also explain a deadlock or a stuck log on standard error (not in TLC)
 )";
 
 // Only --help-all has this part.
@@ -94,6 +96,8 @@ std::optional<int> ReadCommandLine(const CommandLine& line, Settings& settings, 
       .ValueName("DIR")
       .ExistingDirectory()
       .Needs("--max-memory");
+  command.Add("--cursor", settings.explore.stuck.cursor, "for -explain: the position in the log, if there are several")
+      .ValueName("EXPR");
   command.AddFlag("--parse", settings.model.only_modules, "only print the errors of the modules, as SANY does");
   command.SetShortHelp({"--max-memory"});
 
@@ -114,6 +118,7 @@ std::optional<int> ReadCommandLine(const CommandLine& line, Settings& settings, 
   }
   if (error.empty()) error = spec.empty() ? "Missing input TLA+ module." : ApplyCommandLine(line, spec, settings);
   settings.explore.memory_bytes_max = memory_mib << 20U;
+  settings.explore.stuck.is_wanted = line.Has("-explain");
   if (error.empty()) return std::nullopt;
   messages.Error(Code::kCommandLine, error + "\nUsage: kelpie tlc [-help] [-option] inputfile");
   return kExitCommandLine;
@@ -151,7 +156,8 @@ class ModelRun {
   ModelRun(const Spec& spec, Settings& settings, Messages& messages)
       : spec_(spec), settings_(settings), messages_(messages), traces_(settings.traces, spec, *plan_) {}
 
-  ExitCode Run() {
+  // `err` gets the report of -explain.
+  ExitCode Run(std::ostream& err) {
     if (!PrepareFiles()) return kExitOther;
     RunReport report(spec_, settings_, messages_);
     ExploreOptions& options = settings_.explore;
@@ -169,6 +175,10 @@ class ModelRun {
     const ExitCode exit = report.Verdict(result);
     const bool are_written = CommitFiles(result);
     report.Summary(*explored);
+    if (const auto& stuck = explored->stuck) {
+      for (const report::Warning& warning : stuck->warnings) err << "warning: " << warning.text << "\n";
+      err << report::StuckReportText(*stuck);
+    }
     return are_written || exit != kExitSuccess ? exit : kExitOther;
   }
 
@@ -253,7 +263,7 @@ ExitCode ParseModules(const Settings& settings, Messages& messages) {
   return loaded.are_modules_valid ? kExitSuccess : kExitSpecification;
 }
 
-ExitCode LoadAndRun(Settings& settings, Messages& messages) {
+ExitCode LoadAndRun(Settings& settings, Messages& messages, std::ostream& err) {
   const std::string& config = settings.model.spec.config;
   if (std::error_code error; !std::filesystem::exists(config, error)) {
     messages.Error(Code::kGeneral, "The configuration file " + config + " does not exist; -config names another one.");
@@ -262,12 +272,12 @@ ExitCode LoadAndRun(Settings& settings, Messages& messages) {
   LoadedModel loaded;
   os::RunOnLargeStack([&] { loaded = LoadModel(settings.model); });
   const ExitCode exit = ReportLoading(loaded, messages);
-  return exit != kExitSuccess ? exit : ModelRun(loaded.spec, settings, messages).Run();
+  return exit != kExitSuccess ? exit : ModelRun(loaded.spec, settings, messages).Run(err);
 }
 
 }  // namespace
 
-int RunTlc(int argc, const char* const* argv, std::ostream& out, std::ostream& /*err*/) {
+int RunTlc(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
   os::ExitOnStackOverflow();
   const auto start = std::chrono::steady_clock::now();
   const CommandLine line = SplitCommandLine({argv + 1, argv + argc});
@@ -278,7 +288,7 @@ int RunTlc(int argc, const char* const* argv, std::ostream& out, std::ostream& /
   messages.Hide(settings.hidden_codes);
   if (settings.model.only_modules) return ParseModules(settings, messages);
   PrintBanner(settings, messages);
-  const ExitCode exit = LoadAndRun(settings, messages);
+  const ExitCode exit = LoadAndRun(settings, messages, err);
   const double seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count();
   messages.Info(Code::kFinished, "Finished in " + DurationText(seconds, messages.is_tool()) + " at (" + Now() + ")");
   return exit;

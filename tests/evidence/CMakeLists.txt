@@ -36,6 +36,8 @@ kelpie_law(one_key_law_nightly_test OF evidence_one_key_law_test
   COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/one_key_law_test.py)
 kelpie_law(ignored_lines_law_nightly_test OF evidence_ignored_lines_law_test
   COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/ignored_lines_law_test.py)
+kelpie_covers(evidence_stuck_test PATHS checker/explore/ checker/eval/action/ checker/tlc/)
+kelpie_law(stuck_law_nightly_test OF evidence_stuck_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/stuck_test.py -k _law_)
 kelpie_law(blame_law_nightly_test OF evidence_blame_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/blame_test.py -k _law_)
 kelpie_law(slicing_law_nightly_test OF evidence_slicing_laws_test
   COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/slicing_laws_test.py -k _law_)

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "checker/eval/action/branch_ranking.h"
 #include "checker/eval/action/conjunct_explainer.h"
 #include "checker/eval/interpreter.h"
 #include "checker/eval/scoped_value.h"
@@ -45,9 +46,12 @@ void AddRemaining(Interpreter& in, std::vector<ConjunctValue>& conjuncts) {
 ActionInstance CurrentAction(Interpreter& in) {
   ActionInstance action;
   const bool is_claimed = in.now().claimed != kNoNode;
-  if (!is_claimed && in.now().action == kNoNode) return action;
-  Value* const frame = is_claimed ? in.now().claimed_frame : in.now().action_frame;
-  const program::Call& call = in.code().calls[in.node(is_claimed ? in.now().claimed : in.now().action).b];
+  BranchRanking::Application named{is_claimed ? in.now().claimed : in.now().action,
+                                   is_claimed ? in.now().claimed_frame : in.now().action_frame};
+  if (in.now().request != nullptr && in.now().request->ranking != nullptr) named = in.now().request->ranking->Named(in);
+  if (named.node == kNoNode) return action;
+  Value* const frame = named.frame;
+  const program::Call& call = in.code().calls[in.node(named.node).b];
   const resolve::Definition& definition = in.spec().definition(call.effective);
   action.definition = call.definition;
   action.span = in.spec().definition(call.definition).name_span;
@@ -62,13 +66,24 @@ ActionInstance CurrentAction(Interpreter& in) {
   return action;
 }
 
-// Keeps the way that passed the most conjuncts below the claimed operator; ties keep the
+// Without a ranking, keeps the way that passed the most conjuncts below the claimed operator; ties keep the
 // first, which is the first in text order.
-bool MissRecorder::Record(NodeId id, Value* f, std::optional<std::uint32_t> slot, std::optional<Value> expected) {
-  if (in_.now().request->claim != nullptr && !in_.now().is_entered) return false;
+NearestMiss* MissRecorder::TargetOf(NodeId id, Value* f) {
+  if (ranking() != nullptr) {
+    std::vector<NodeId> passed(passed_.size());
+    std::ranges::transform(passed_, passed.begin(), &PassedLeaf::node);
+    return ranking()->Offer(in_, id, f, passed);
+  }
   NearestMiss& best = *in_.now().request->nearest;
   const bool is_first = best.conjuncts.empty() && !best.error;
-  if (!is_first && passed_.size() <= best.passed_count) return false;
+  return is_first || passed_.size() > best.passed_count ? &best : nullptr;
+}
+
+bool MissRecorder::Record(NodeId id, Value* f, std::optional<std::uint32_t> slot, std::optional<Value> expected) {
+  if (in_.now().request->claim != nullptr && !in_.now().is_entered) return false;
+  NearestMiss* const target = TargetOf(id, f);
+  if (target == nullptr) return false;
+  NearestMiss& best = *target;
   best = NearestMiss{};
   best.passed_count = passed_.size();
   // An \E is missed when its set has no element that the claim allows, whatever its body says of the next state.

@@ -45,6 +45,9 @@ class MissRecorder {
   void MissError(const EvalError& error);
 
   [[nodiscard]] bool is_wanted() const { return in_.now().request != nullptr && in_.now().request->nearest != nullptr; }
+  [[nodiscard]] BranchRanking* ranking() const {
+    return in_.now().request != nullptr ? in_.now().request->ranking : nullptr;
+  }
   void Clear() { passed_.clear(); }
   // A visitor may start another search, which sets the branch of the outer one aside.
   [[nodiscard]] Branch Suspend() { return std::move(passed_); }
@@ -58,7 +61,9 @@ class MissRecorder {
     const Choice* outer;
   };
 
-  // False: another branch came as far.
+  // Where this miss is to be described. Null: another branch came as far.
+  [[nodiscard]] NearestMiss* TargetOf(NodeId id, Value* f);
+  // False: it was not described.
   bool Record(NodeId id, Value* f, std::optional<std::uint32_t> slot, std::optional<Value> expected);
 
   Interpreter& in_;

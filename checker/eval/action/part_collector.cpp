@@ -91,7 +91,8 @@ class PartCollector {
   bool HasValue(NodeId id) {
     const Node& node = in_.node(id);
     if (is_frame_lost_) return node.op == Opcode::kLiteral;
-    if (node.has_effects()) return false;
+    // An exploration is explained after its search, when nothing is printed or written any more.
+    if (node.has_effects() && !in_.options().running) return false;
     if (unbound_.empty()) return true;
     if (--visits_left_ < 0 || (node.op == Opcode::kLocal && unbound_.contains(node.a))) return false;
     bool has_value = node.op != Opcode::kCall || in_.code().units[node.a].inherited_count == 0;

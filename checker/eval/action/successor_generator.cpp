@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "checker/eval/action/assignments.h"
+#include "checker/eval/action/branch_ranking.h"
 #include "checker/eval/action/draw_enumerator.h"
 #include "checker/eval/action/false_assertion.h"
 #include "checker/eval/action/group_planner.h"
@@ -367,6 +368,11 @@ bool SuccessorGenerator::ActPastAssertions(NodeId id, Value* f, Continuation k, 
   const bool is_counted = in_.now().request != nullptr && in_.now().request->count_ways;
   if (!node.is_step() && (!is_counted || node.is_single_way()))
     return role.has_claim ? ActUnfollowed(in_, id, f) : ActLeaf(id, f, k);
+  return ActCompound(id, node, f, k, role);
+}
+
+[[gnu::always_inline]] inline bool SuccessorGenerator::ActCompound(NodeId id, const Node& node, Value* f,
+                                                                   Continuation k, Role role) {
   switch (node.op) {
     case Opcode::kAnd:
       if (!role.has_claim) return ActAnd(id, node, 0, f, k, role);
@@ -610,6 +616,13 @@ bool SuccessorGenerator::ActApplication(NodeId id, const Node& node, Value* f, C
   const ScopedValue action_frame(in_.now().action_frame, names_step ? f : in_.now().action_frame);
   if (role.has_claim && in_.now().request->claim->paths->definition == call.effective)
     return ActClaimed(id, node, f, k, role);
+  if (misses_.ranking() != nullptr) [[unlikely]]
+    return ActRankedBody(id, node, f, k, role);
+  return ActBody(id, node, f, k, role);
+}
+
+bool SuccessorGenerator::ActRankedBody(NodeId id, const Node& node, Value* f, Continuation k, Role role) {
+  const BranchRanking::Entered entered(*misses_.ranking(), in_, id, f);
   return ActBody(id, node, f, k, role);
 }
 
@@ -673,7 +686,8 @@ bool SuccessorGenerator::Enabled(const Node& node, Value* f) {
 bool SuccessorGenerator::ActLeaf(NodeId id, Value* f, Continuation k) {
   try {
     if (!in_.Test(id, f)) {
-      misses_.Miss(id, f);
+      if (misses_.is_wanted()) [[unlikely]]
+        MissGuard(id, f);
       return true;
     }
   } catch (const EvalFailure& failure) {
@@ -687,6 +701,13 @@ bool SuccessorGenerator::ActLeaf(NodeId id, Value* f, Continuation k) {
     return misses_.Passed(id, f, [&] { return Assign(in_, *slot, std::move(value), k); });
   }
   return misses_.Passed(id, f, k);
+}
+
+// A false guard has no branch that goes on, so the search inside it only meets misses.
+void SuccessorGenerator::MissGuard(NodeId id, Value* f) {
+  if (misses_.ranking() == nullptr || !misses_.ranking()->IsSplit(in_, id)) return misses_.Miss(id, f);
+  const auto end = [] { return true; };
+  (void)ActCompound(id, in_.node(id), f, end, {});
 }
 
 bool SuccessorGenerator::ActAssign(NodeId id, const Node& node, Value* f, Continuation k) {
@@ -853,6 +874,7 @@ bool SuccessorGenerator::ActCompose(NodeId id, const Node& node, Value* f, Conti
   SuccessorRequest request = outer.request != nullptr ? *outer.request : SuccessorRequest{};
   request.claim = nullptr;
   request.nearest = nullptr;
+  request.ranking = nullptr;
   const auto slots = in_.code().list(node);
   bool is_any = false;
   const bool goes_on = ForEachBetween(node, f, [&](std::vector<Value>& known) {

@@ -49,6 +49,7 @@ class SuccessorGenerator {
   // Connectives and quantifiers.
   bool Act(NodeId id, Value* f, Continuation k, Role role);
   bool ActNode(NodeId id, Value* f, Continuation k, Role role);
+  bool ActCompound(NodeId id, const Node& node, Value* f, Continuation k, Role role);
   [[gnu::noinline, gnu::cold]] bool ActPastAssertions(NodeId id, Value* f, Continuation k, Role role);
   [[gnu::noinline]] bool ActOther(NodeId id, const Node& node, Value* f, Continuation k, Role role);
   [[gnu::noinline]] bool ActAngle(const Node& node, Value* f, Continuation k, Role role);
@@ -66,12 +67,14 @@ class SuccessorGenerator {
   // Applications of operators and of functions.
   [[gnu::noinline]] bool ActApplication(NodeId id, const Node& node, Value* f, Continuation k, Role role);
   bool ActBody(NodeId id, const Node& node, Value* f, Continuation k, Role role);
+  [[gnu::noinline, gnu::cold]] bool ActRankedBody(NodeId id, const Node& node, Value* f, Continuation k, Role role);
   [[gnu::noinline]] bool ActCall(NodeId id, const Node& node, Value* f, Continuation k, Role role);
   bool ActApply(NodeId id, const Node& node, Value* f, Continuation k, Role role);
   bool ActRule(NodeId constructor, const Value& argument, Value* f, const Span& at, Continuation k, Role role);
 
   // Guards and assignments.
   [[gnu::noinline]] bool ActLeaf(NodeId id, Value* f, Continuation k);
+  [[gnu::noinline, gnu::cold]] void MissGuard(NodeId id, Value* f);
   [[gnu::noinline]] bool ActAssign(NodeId id, const Node& node, Value* f, Continuation k);
   [[gnu::noinline]] bool ActAssignIn(NodeId id, const Node& node, Value* f, Continuation k);
   [[gnu::noinline]] bool ActUnchanged(NodeId id, const Node& node, Value* f, Continuation k);

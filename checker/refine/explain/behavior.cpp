@@ -72,10 +72,10 @@ Behavior::Behavior(Stepper& stepper, const Way& way, std::uint64_t rejected)
   std::ranges::reverse(steps_);
 }
 
-bool Behavior::Settles(const State& before, const State& after, Answer& answer) const {
+bool Behavior::Settles(const Moves& moves, const State& before, const State& after, Answer& answer) {
   Question& question = answer.asked;
   observe::StatePath former = question.path;
-  const Moves::Outcome outcome = moves_.Follow(before, after, former);
+  const Moves::Outcome outcome = moves.Follow(before, after, former);
   if (outcome == Moves::Outcome::kUnclear) return true;
   const Value* const was = outcome == Moves::Outcome::kNew ? nullptr : observe::ValueAt(before, former);
   const Value* const is = observe::ValueAt(after, question.path);
@@ -112,7 +112,7 @@ std::vector<Behavior::Answer> Behavior::Ask(const std::vector<Question>& questio
     apply(position, state);
   }
   for (Answer& answer : answers) {
-    answer.is_open = !last_step_ || !Settles(state, last_step_->first, answer);
+    answer.is_open = !last_step_ || !Settles(moves_, state, last_step_->first, answer);
     if (last_step_ && answer.origin == Origin::kEvent) answer.event = last_step_->second;
   }
   for (std::size_t run = starts.size(); run-- > 0 && std::ranges::any_of(answers, &Answer::is_open);) {
@@ -124,7 +124,7 @@ std::vector<Behavior::Answer> Behavior::Ask(const std::vector<Question>& questio
     }
     for (std::size_t i = states.size() - 1; i-- > 0;) {
       for (Answer& answer : answers) {
-        if (!answer.is_open || !Settles(states[i], states[i + 1], answer)) continue;
+        if (!answer.is_open || !Settles(moves_, states[i], states[i + 1], answer)) continue;
         answer.is_open = false;
         if (answer.origin != Origin::kEvent) continue;
         answer.event = Describe(first + i);

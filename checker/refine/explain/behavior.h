@@ -38,9 +38,10 @@ class Behavior {
   // The steps begin in an initial state.
   [[nodiscard]] bool is_whole() const;
 
- private:
   // Whether the step from `before` to `after` settles the question, which otherwise becomes one about `before`.
-  bool Settles(const eval::State& before, const eval::State& after, Answer& answer) const;
+  static bool Settles(const Moves& moves, const eval::State& before, const eval::State& after, Answer& answer);
+
+ private:
   [[nodiscard]] EventReference Describe(std::size_t position) const;
   // Where the claim leaves the action open: names the only one that takes this step.
   void NameAction(const WayStep& step, const eval::State& before, const eval::State& after, EventReference& event);

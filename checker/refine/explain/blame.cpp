@@ -1,4 +1,5 @@
-// Names the earlier events behind the values and elements that an explanation shows.
+#include "checker/refine/explain/blame.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -68,6 +69,48 @@ std::optional<Writer> LastWriter(const program::Program& program, const observe:
   return writer;
 }
 
+// `last_writer` is asked where an answer is open. `rejected`: the number of the rejected event.
+void AddAnswers(const program::Program& program, const std::vector<Question>& questions,
+                const std::vector<Behavior::Answer>& answers,
+                const std::function<std::optional<Writer>(const observe::StatePath&)>& last_writer,
+                std::uint64_t rejected, Explanation& explanation) {
+  const bool is_after = explanation.check == Check::kInvariant && explanation.after;
+  for (std::size_t i = 0; i < questions.size(); ++i) {
+    const Question& question = questions[i];
+    const Behavior::Answer& answer = answers[i];
+    if (question.kind != Question::Kind::kValue) {
+      if (auto element = ElementOf(program, question, answer, is_after ? *explanation.after : explanation.before))
+        explanation.elements.push_back(std::move(*element));
+      continue;
+    }
+    const std::string location = observe::PathText(program, question.path);
+    const auto element = std::ranges::find(explanation.elements, location, &BlamedElement::location);
+    const bool has_element = element != explanation.elements.end();
+    std::optional<Writer> writer;
+    if (has_element && element->origin != BlamedElement::Origin::kUnknown) {
+      if (element->origin == BlamedElement::Origin::kEvent)
+        writer = Writer{.location = location, .event = element->event, .is_of_element = true};
+    } else if (answer.origin == BlamedElement::Origin::kEvent) {
+      writer = Writer{location, answer.event};
+      if (std::string former = observe::PathText(program, answer.asked.path); former != location)
+        writer->former_location = std::move(former);
+    } else if (answer.is_open) {
+      writer = last_writer(question.path);
+    }
+    if (!writer) continue;
+    if (has_element && !writer->is_of_element && writer->container.empty()) writer->container = location;
+    explanation.written_by.push_back(std::move(*writer));
+  }
+  // An element behind the first value only bounds a quantifier. It stays there, unless the rejected event added it.
+  const auto values = std::ranges::find(questions, Question::Kind::kValue, &Question::kind);
+  std::stable_partition(explanation.written_by.begin(), explanation.written_by.end(), [&](const Writer& writer) {
+    const auto is_bound = [&](const Question& one) {
+      return one.kind != Question::Kind::kValue && observe::PathText(program, one.path) == writer.location;
+    };
+    return writer.is_of_element && (writer.event.index == rejected || std::none_of(values, questions.end(), is_bound));
+  });
+}
+
 }  // namespace
 
 // What a broken invariant reads may have been written by the refused event itself.
@@ -104,42 +147,34 @@ void Explainer::AddWriters(Explanation& explanation) {
     explanation.lacks_behavior = entity || !questions.empty();
     for (const Question& question : questions) answers.push_back({.asked = question});
   }
+  const auto last_writer = [&](const observe::StatePath& path) {
+    return LastWriter(program_, path, present, writers_);
+  };
+  AddAnswers(program_, questions, answers, last_writer, context_.where.index, explanation);
+}
 
-  for (std::size_t i = 0; i < questions.size(); ++i) {
-    const Question& question = questions[i];
-    const Behavior::Answer& answer = answers[i];
-    if (question.kind != Question::Kind::kValue) {
-      if (auto element = ElementOf(program_, question, answer, after != nullptr ? *after : explanation.before))
-        explanation.elements.push_back(std::move(*element));
-      continue;
+void AddWritersAlong(const program::Program& program, const GivenPath& path, Explanation& explanation) {
+  explanation.changes = FindForbiddenChanges(*program.spec, nullptr, explanation);
+  const std::vector<Question> questions = FindQuestions(*program.spec, nullptr, explanation);
+  std::vector<Behavior::Answer> answers;
+  answers.reserve(questions.size());
+  for (const Question& question : questions) answers.push_back({.asked = question});
+  const Moves moves(*program.spec);
+  eval::State after = path.state(path.state_count - 1);
+  for (std::size_t i = path.state_count - 1; i > 0 && std::ranges::any_of(answers, &Behavior::Answer::is_open); --i) {
+    eval::State before = path.state(i - 1);
+    for (Behavior::Answer& answer : answers) {
+      if (!answer.is_open || !Behavior::Settles(moves, before, after, answer)) continue;
+      answer.is_open = false;
+      if (answer.origin == BlamedElement::Origin::kEvent) answer.event = path.step(i);
     }
-    const std::string location = observe::PathText(program_, question.path);
-    const auto element = std::ranges::find(explanation.elements, location, &BlamedElement::location);
-    const bool has_element = element != explanation.elements.end();
-    std::optional<Writer> writer;
-    if (has_element && element->origin != BlamedElement::Origin::kUnknown) {
-      if (element->origin == BlamedElement::Origin::kEvent)
-        writer = Writer{.location = location, .event = element->event, .is_of_element = true};
-    } else if (answer.origin == BlamedElement::Origin::kEvent) {
-      writer = Writer{location, answer.event};
-      if (std::string former = observe::PathText(program_, answer.asked.path); former != location)
-        writer->former_location = std::move(former);
-    } else if (answer.is_open) {
-      writer = LastWriter(program_, question.path, present, writers_);
-    }
-    if (!writer) continue;
-    if (has_element && !writer->is_of_element && writer->container.empty()) writer->container = location;
-    explanation.written_by.push_back(std::move(*writer));
+    after = std::move(before);
   }
-  // An element behind the first value only bounds a quantifier. It stays there, unless the rejected event added it.
-  const auto values = std::ranges::find(questions, Question::Kind::kValue, &Question::kind);
-  std::stable_partition(explanation.written_by.begin(), explanation.written_by.end(), [&](const Writer& writer) {
-    const auto is_bound = [&](const Question& one) {
-      return one.kind != Question::Kind::kValue && observe::PathText(program_, one.path) == writer.location;
-    };
-    return writer.is_of_element &&
-           (writer.event.index == context_.where.index || std::none_of(values, questions.end(), is_bound));
-  });
+  for (Behavior::Answer& answer : answers) {
+    if (std::exchange(answer.is_open, false)) answer.origin = BlamedElement::Origin::kInitial;
+    answer.asked.element = answer.asked.element.Copied();
+  }
+  AddAnswers(program, questions, answers, {}, 0, explanation);
 }
 
 }  // namespace kelpie::refine

@@ -18,7 +18,11 @@ eval::ConjunctValue DescribeFalse(const eval::Evaluator& search, const eval::Con
                                   resolve::ExprId formula, const State& before, const State& after) {
   auto judged = std::make_shared<program::Program>(search.program());
   judged->next = formula;
-  eval::Evaluator evaluator(judged, constants, {.use_caches = search.uses_caches()});
+  eval::EvalOptions options{.use_caches = search.uses_caches()};
+  // The constants of a trace specification come from files.
+  options.running = search.options().running;
+  if (options.running) options.outside = search.options().outside;
+  eval::Evaluator evaluator(judged, constants, options);
   const std::vector<std::optional<eval::Value>> next(after.begin(), after.end());
   eval::NearestMiss nearest;
   eval::SuccessorRequest request;
@@ -74,14 +78,18 @@ void ExplainBroken(Stepper& stepper, const State& before, const State& after, Ex
   }
   if (const auto named = program.spec->FindDefinition(explanation.name))
     explanation.span = program.spec->definition(*named).name_span;
-  if (!formula.is_valid()) return;
-  for (const resolve::ExprId conjunct : program::ConjunctsOf(program, formula)) {
-    const auto holds = stepper.evaluator().Holds(conjunct, is_invariant ? &after : &before, &after);
+  if (formula.is_valid())
+    ExplainFormula(stepper.evaluator(), stepper.constants(), formula, is_invariant ? after : before, after, explanation);
+}
+
+void ExplainFormula(eval::Evaluator& evaluator, const eval::ConstantValues& constants, resolve::ExprId formula,
+                    const State& before, const State& after, Explanation& explanation) {
+  for (const resolve::ExprId conjunct : program::ConjunctsOf(evaluator.program(), formula)) {
+    const auto holds = evaluator.Holds(conjunct, &before, &after);
     if (!holds.ok() && holds.error().kind != eval::ErrorKind::kAssert) return;
     if (!holds.ok()) explanation.remark = holds.error().message;
     if (!holds.ok() || !holds.value()) {
-      explanation.conjuncts.push_back(
-          DescribeFalse(stepper.evaluator(), stepper.constants(), conjunct, is_invariant ? after : before, after));
+      explanation.conjuncts.push_back(DescribeFalse(evaluator, constants, conjunct, before, after));
       return;
     }
     eval::ConjunctValue& passed = explanation.conjuncts.emplace_back();

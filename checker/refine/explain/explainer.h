@@ -88,6 +88,9 @@ void SetMismatches(const observe::ObservedStep& said, const eval::State& before,
 
 // What of the invariant or property is false, and of which values. Requires: `explanation.check` says which it is.
 void ExplainBroken(Stepper& stepper, const eval::State& before, const eval::State& after, Explanation& explanation);
+// Adds the conjuncts of the formula, up to the first that is false of this step.
+void ExplainFormula(eval::Evaluator& evaluator, const eval::ConstantValues& constants, resolve::ExprId formula,
+                    const eval::State& before, const eval::State& after, Explanation& explanation);
 // Why a first state breaks an invariant.
 [[nodiscard]] Explanation ExplainInitialInvariant(Stepper& stepper, const eval::State& state, std::string remark);
 // The first of `conjuncts` that is false, if the facts give every variable a value.

@@ -1,0 +1,78 @@
+#include "checker/driver/stuck/disabled_actions.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "checker/eval/work_limit.h"
+#include "checker/report/phrases.h"
+
+namespace kelpie::driver {
+
+namespace {
+
+// The line contradicts a next value, and that often follows from the value before the step.
+void AddValuesBefore(const program::Program& program, const eval::State& state, eval::ConjunctValue& conjunct) {
+  for (eval::ConjunctValue::Part part : std::vector(conjunct.parts)) {
+    const auto variable = part.is_primed ? program.spec->FindVariable(part.variable) : std::nullopt;
+    const eval::Value* const before = variable ? observe::ValueAt(state, {variable->index, part.path}) : nullptr;
+    const auto is_shown = [&](const eval::ConjunctValue::Part& other) {
+      return !other.is_primed && other.variable == part.variable;
+    };
+    if (before == nullptr || std::ranges::any_of(conjunct.parts, is_shown)) continue;
+    part.value = *before;
+    part.is_primed = false;
+    part.is_indirect = true;
+    conjunct.parts.push_back(std::move(part));
+  }
+}
+
+}  // namespace
+
+refine::Explanation ExplanationOf(eval::BranchRanking::Miss miss, const eval::State& state,
+                                  const report::CheckCase& names) {
+  constexpr std::size_t kSetBytesMax = 80;
+  const program::Program& program = *names.program;
+  eval::ActionInstance& action = miss.nearest.action;
+  refine::Explanation explanation;
+  explanation.check = miss.nearest.is_guard ? refine::Check::kGuard : refine::Check::kEffect;
+  if (action.definition.is_valid()) explanation.nearest_action = program.spec->definition(action.definition).name;
+  explanation.arguments = std::move(action.arguments);
+  explanation.span = miss.branch.is_valid() && !action.span.is_known() ? program.expr(miss.branch).span : action.span;
+  explanation.conjuncts = std::move(miss.nearest.conjuncts);
+  explanation.before = state;
+  for (eval::ConjunctValue& conjunct : explanation.conjuncts) {
+    if (conjunct.truth == eval::ConjunctValue::Truth::kFalse) AddValuesBefore(program, state, conjunct);
+  }
+  if (miss.state_set.is_valid()) {
+    const std::string set = report::OneLine(names.sources->TextOf(program.expr(miss.state_set).span));
+    explanation.remark = "no element of " + report::Shorten(set, kSetBytesMax) + " fits; the nearest one is shown";
+  }
+  return explanation;
+}
+
+void ExplainDisabled(eval::Evaluator& evaluator, const eval::State& state, report::Stuck& stuck) {
+  constexpr std::size_t kListedMax = 10;
+  eval::BranchRanking ranking(std::nullopt);
+  const auto ignore = [](const eval::Successor&) { return true; };
+  if (const eval::Status error = evaluator.Successors(state, ranking.Request(), ignore)) NoteIncomplete(*error, stuck);
+  std::vector<eval::BranchRanking::Miss> misses = ranking.TakeMisses();
+  stuck.kind = report::Stuck::Kind::kDisabled;
+  stuck.states = {state};
+  stuck.state_count = 1;
+  stuck.unlisted_count = misses.size() - std::min(misses.size(), kListedMax);
+  misses.resize(misses.size() - stuck.unlisted_count);
+  for (eval::BranchRanking::Miss& miss : misses)
+    stuck.explained.result.explanations.push_back(ExplanationOf(std::move(miss), state, stuck.explained));
+}
+
+void NoteIncomplete(const std::string& reason, report::Stuck& stuck) {
+  if (std::ranges::count(stuck.warnings, "incomplete-report", &report::Warning::code) == 0)
+    stuck.warnings.push_back({"incomplete-report", "the explanation is incomplete: " + reason});
+}
+
+void NoteIncomplete(const eval::EvalError& error, report::Stuck& stuck) {
+  const bool is_limit = eval::WorkLimit::is_reached();
+  NoteIncomplete(is_limit ? "the limit max-explain was reached; raise it with --max-explain" : error.message, stuck);
+}
+
+}  // namespace kelpie::driver

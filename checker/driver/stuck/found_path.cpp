@@ -1,0 +1,112 @@
+#include "checker/driver/stuck/found_path.h"
+
+#include <algorithm>
+
+#include "checker/eval/running.h"
+#include "checker/explore/action_of_step.h"
+#include "checker/explore/store/state_store.h"
+#include "checker/refine/explain/blame.h"
+#include "checker/refine/explain/state_edits.h"
+#include "checker/value/value_order.h"
+
+namespace kelpie::driver {
+
+FoundPath::FoundPath(const explore::StateStore& store, std::uint32_t last) : store_(&store) {
+  for (std::uint32_t i = last; i != explore::kNoParent; i = store.parent(i)) indices_.push_back(i);
+  std::ranges::reverse(indices_);
+  count_ = indices_.size();
+}
+
+eval::State FoundPath::Borrowed(std::size_t index) const {
+  return store_ != nullptr ? store_->state(indices_[index]) : (*trace_)[index].state;
+}
+
+eval::State FoundPath::StateAt(std::size_t index) const {
+  eval::State state = Borrowed(index);
+  if (store_ == nullptr || !store_->is_shared()) return state;
+  for (eval::Value& value : state) value = value.Copied();
+  return state;
+}
+
+refine::EventReference StepNamer::Name(const FoundPath& path, std::size_t index) {
+  const eval::State before = path.StateAt(index - 1);
+  const eval::State after = path.StateAt(index);
+  const std::optional<std::int64_t> position = log_.Of(before, index);
+  refine::EventReference event;
+  event.index = event.line = event.id.seq = static_cast<std::uint64_t>(std::max<std::int64_t>(position.value_or(1), 1));
+  event.is_hidden_step = log_.Of(after, index + 1) == position;
+  evaluator_.options().running->LookAt(index);
+  // An error leaves the step without a name.
+  (void)evaluator_.Successors(before, ranking_.Request(), [&](const eval::Successor& successor) {
+    if (!eval::SameState(successor.state, after)) return true;
+    const eval::ActionInstance action = successor.action();
+    if (action.definition.is_valid()) event.action = evaluator_.program().spec->definition(action.definition).name;
+    for (const auto& [name, value] : action.arguments)
+      event.arguments.emplace_back(name, value.is_scalar() ? eval::ToString(value) : "...");
+    return false;
+  });
+  if (event.is_hidden_step && !event.action.empty()) event.action.insert(0, "hidden ");
+  return event;
+}
+
+namespace {
+
+refine::ForbiddenChange ChangeOfEdit(const program::Program& program, const refine::StateEdit& edit,
+                                     const eval::State& before, const eval::State& after) {
+  const observe::StatePath path{edit.slot, edit.path};
+  refine::ForbiddenChange change{.location = observe::PathText(program, path)};
+  const bool is_insertion = edit.kind == refine::EditKind::kSplice && edit.count == 0;
+  change.is_element = is_insertion || edit.kind == refine::EditKind::kAdd || edit.kind == refine::EditKind::kRemove;
+  if (change.is_element) {
+    (edit.kind == refine::EditKind::kRemove ? change.before : change.after) =
+        is_insertion && edit.value.size() == 1 ? edit.value.item(0) : edit.value;
+    return change;
+  }
+  if (const eval::Value* const was = observe::ValueAt(before, path)) change.before = *was;
+  if (const eval::Value* const is = observe::ValueAt(after, path)) change.after = *is;
+  return change;
+}
+
+}  // namespace
+
+std::vector<report::Stuck::Step> StepNamer::LastSteps(const FoundPath& path) {
+  constexpr std::size_t kStepsMax = 3;
+  constexpr std::size_t kChangesMax = 6;
+  std::vector<report::Stuck::Step> steps;
+  for (std::size_t i = path.size() - std::min(path.size() - 1, kStepsMax); i < path.size(); ++i) {
+    report::Stuck::Step& step = steps.emplace_back();
+    step.event = Name(path, i);
+    const eval::State before = path.StateAt(i - 1);
+    const eval::State after = path.StateAt(i);
+    for (const refine::StateEdit& edit : refine::DiffStates(before, after, 1)) {
+      if (edit.path.empty() && std::ranges::count(log_.access().slots, edit.slot) > 0) continue;
+      if (step.changes.size() < kChangesMax) {
+        step.changes.push_back(ChangeOfEdit(evaluator_.program(), edit, before, after));
+      } else {
+        ++step.unlisted_count;
+      }
+    }
+  }
+  return steps;
+}
+
+void StepNamer::AddWriters(const FoundPath& path, refine::Explanation& explanation) {
+  const refine::GivenPath given{path.size(), [&](std::size_t index) { return path.Borrowed(index); },
+                                [&](std::size_t index) { return Name(path, index); }};
+  refine::AddWritersAlong(evaluator_.program(), given, explanation);
+  // Each line sets the cursor.
+  const std::string cursor = log_.variable_name();
+  std::erase_if(explanation.written_by, [&](const refine::Writer& writer) { return writer.location == cursor; });
+}
+
+std::vector<explore::TraceState> StepNamer::WholeBehavior(const FoundPath& path) {
+  std::vector<explore::TraceState> trace(path.size());
+  for (std::size_t i = 0; i < path.size(); ++i) {
+    trace[i].state = path.StateAt(i);
+    evaluator_.options().running->LookAt(i);
+    if (i > 0) trace[i].action = explore::ActionOfStep(evaluator_, trace[i - 1].state, trace[i].state);
+  }
+  return trace;
+}
+
+}  // namespace kelpie::driver

@@ -1,0 +1,206 @@
+#include "checker/eval/action/branch_ranking.h"
+
+#include <algorithm>
+
+#include "checker/eval/interpreter.h"
+#include "checker/eval/scoped_value.h"
+#include "checker/value/value_order.h"
+
+namespace kelpie::eval {
+
+namespace {
+
+// Calls visit(node, frame) for the conjuncts that the present branch has not reached.
+template <typename Visit>
+void ForEachLaterConjunct(Interpreter& in, const Visit& visit) {
+  for (const AndFrame* frame = in.now().and_top; frame != nullptr; frame = frame->outer) {
+    for (const NodeId operand : in.code().list(in.node(frame->node)).subspan(frame->index + 1))
+      visit(operand, frame->frame);
+  }
+}
+
+// Tests the guards in formulas that a branch has not entered.
+class GuardProbe {
+ public:
+  GuardProbe(Interpreter& in, const BranchFacts& facts) : in_(in), facts_(facts) {}
+
+  // Whether each branch of the formula has a false selector.
+  bool IsUnselected(NodeId id, Value* f) {
+    const Node& node = in_.node(id);
+    if (IsKnownSelector(id)) return Truth(id, f) == false;
+    const auto is_unselected = [&](NodeId part) { return IsUnselected(part, f); };
+    switch (node.op) {
+      case Opcode::kAnd: return std::ranges::any_of(in_.code().list(node), is_unselected);
+      case Opcode::kOr: return std::ranges::all_of(in_.code().list(node), is_unselected);
+      case Opcode::kInline:
+        for (const SlotId slot : in_.code().calls[node.b].memo_slots) f[slot] = Value::Unset();
+        [[fallthrough]];
+      case Opcode::kCount: return IsUnselected(node.a, f);
+      case Opcode::kMemo: return IsUnselected(node.b, f);
+      case Opcode::kIf: {
+        const std::optional<bool> condition = IsKnownSelector(node.a) ? Truth(node.a, f) : std::nullopt;
+        return (condition == false || is_unselected(node.b)) && (condition == true || is_unselected(node.c));
+      }
+      case Opcode::kExists: {
+        const ScopedValue unbound(unbound_);
+        for (const Binder& binder : in_.code().bound(node))
+          unbound_.insert(unbound_.end(), binder.slots.begin(), binder.slots.end());
+        return IsUnselected(node.a, f);
+      }
+      default: return false;
+    }
+  }
+
+  // Nothing: it has no value here.
+  std::optional<bool> Truth(NodeId id, Value* f) {
+    try {
+      return in_.Test(id, f);
+    } catch (const EvalFailure&) {
+      return std::nullopt;
+    }
+  }
+
+ private:
+  [[nodiscard]] bool IsKnownSelector(NodeId id) const {
+    const auto is_unbound = [&](const BranchFacts::Choice& one) { return std::ranges::count(unbound_, one.slot) > 0; };
+    const BranchFacts::Facts& facts = facts_.Of(id);
+    return facts.is_selector() && !in_.node(id).is_step() && std::ranges::none_of(facts.choices, is_unbound);
+  }
+
+  Interpreter& in_;
+  const BranchFacts& facts_;
+  std::vector<SlotId> unbound_;
+};
+
+// All but the description and the later guards.
+BranchRanking::Miss MeasureMiss(Interpreter& in, const BranchFacts& facts, NodeId id, std::span<const NodeId> passed) {
+  BranchRanking::Miss miss;
+  miss.branch = in.node(id).origin;
+  for (const AndFrame* frame = in.now().and_top; frame != nullptr; frame = frame->outer) {
+    const Node& conjunction = in.node(frame->node);
+    miss.branch = conjunction.origin;
+    if (in.program().expr(conjunction.origin).kind == resolve::ExprKind::kUnchanged) continue;
+    for (const NodeId operand : in.code().list(conjunction).first(frame->index))
+      miss.progress += facts.Of(operand).weight;
+  }
+  for (const NodeId leaf : passed) miss.line_weight += facts.Of(leaf).reads_line ? facts.Of(leaf).weight : 0;
+  for (const BranchFacts::Choice& choice : facts.Of(id).choices) {
+    if (facts.Of(id).reads_line && choice.state_set.is_valid()) miss.state_set = choice.state_set;
+  }
+  return miss;
+}
+
+}  // namespace
+
+SuccessorRequest BranchRanking::Request() {
+  misses_.clear();
+  unselected_.reset();
+  return {.nearest = &error_, .ranking = this};
+}
+
+std::vector<BranchRanking::Miss> BranchRanking::TakeMisses() {
+  std::ranges::stable_sort(misses_, &Miss::IsNearerThan);
+  return std::exchange(misses_, {});
+}
+
+std::optional<BranchRanking::Miss> BranchRanking::TakeUnselected() {
+  if (is_unselected_tied_) unselected_.reset();
+  return std::exchange(unselected_, std::nullopt);
+}
+
+const BranchFacts* BranchRanking::FactsOf(Interpreter& in) {
+  if (!facts_) {
+    const program::Code& next = *in.CompiledFor(in.program().next, Mode::kStep).code;
+    facts_.emplace(in.program(), next, cursor_ ? &*cursor_ : nullptr);
+  }
+  return &facts_->code() == &in.code() ? &*facts_ : nullptr;
+}
+
+BranchRanking::Entered::Entered(BranchRanking& ranking, Interpreter& in, NodeId node, Value* frame)
+    : ranking_(ranking), outer_count_(ranking.applications_.size()) {
+  if (ranking.FactsOf(in) != nullptr) ranking.applications_.push_back({node, frame});
+}
+
+// `Is("drain") /\ Drain(n)` has no name for TLC, or that of the operator around it.
+BranchRanking::Application BranchRanking::Named(Interpreter& in) {
+  const Application named{in.now().action, in.now().action_frame};
+  const BranchFacts* const facts = FactsOf(in);
+  if (facts == nullptr) return {};
+  auto from = std::ranges::find(applications_, named.node, &Application::node);
+  if (from == applications_.end()) from = applications_.begin();
+  const auto found = std::find_if(from, applications_.end(), [&](const Application& one) {
+    return facts->Of(one.node).writes_state && !facts->Of(one.node).is_dispatcher;
+  });
+  return found != applications_.end() ? *found : named;
+}
+
+bool BranchRanking::IsSplit(Interpreter& in, NodeId guard) {
+  const BranchFacts* const facts = FactsOf(in);
+  if (facts == nullptr || !facts->Of(guard).reads_line || facts->Of(guard).weight < 2) return false;
+  switch (in.node(guard).op) {
+    case Opcode::kAnd:
+    case Opcode::kOr:
+    case Opcode::kExists:
+    case Opcode::kInline:
+    case Opcode::kIf:
+    case Opcode::kCase:
+    case Opcode::kImplies:
+    case Opcode::kCount: return true;
+    default: return false;
+  }
+}
+
+bool BranchRanking::MayMoveCursor(Interpreter& in, NodeId id) const {
+  if (!cursor_ || !facts_ || cursor_->slots.empty()) return true;
+  bool is_open = false;
+  for (const std::uint32_t slot : cursor_->slots) {
+    if (in.now().assigned[slot] != 0 && !Same(in.now().next[slot], in.now().state[slot])) return true;
+    is_open = is_open || in.now().assigned[slot] == 0;
+  }
+  bool may_move = facts_->Of(id).moves_cursor;
+  ForEachLaterConjunct(in, [&](NodeId later, Value*) { may_move = may_move || facts_->Of(later).moves_cursor; });
+  return is_open && may_move;
+}
+
+NearestMiss* BranchRanking::Offer(Interpreter& in, NodeId id, Value* f, std::span<const NodeId> passed) {
+  const BranchFacts* const facts = FactsOf(in);
+  if (facts == nullptr || !MayMoveCursor(in, id)) return nullptr;
+  Miss miss = MeasureMiss(in, *facts, id, passed);
+  const NodeId named = Named(in).node;
+  const DefinitionId action = named != kNoNode ? in.code().calls[in.node(named).b].definition : DefinitionId();
+  const bool is_next = action.is_valid() && in.program().Body(action) == in.program().next;
+  if (action.is_valid() && !is_next && !facts->Of(named).is_dispatcher) miss.branch = {};
+  const auto known = std::ranges::find_if(
+      misses_, [&](const Miss& one) { return one.nearest.action.definition == action && one.branch == miss.branch; });
+  if (known != misses_.end() && known->progress > miss.progress) return nullptr;
+
+  // The probe evaluates, and must not meet misses of its own.
+  const ScopedValue<const SuccessorRequest*> request(in.now().request, nullptr);
+  GuardProbe probe(in, *facts);
+  if (cursor_) {
+    bool is_unselected = facts->Of(id).is_selector() || probe.IsUnselected(id, f);
+    ForEachLaterConjunct(
+        in, [&](NodeId later, Value* frame) { is_unselected = is_unselected || probe.IsUnselected(later, frame); });
+    if (is_unselected) return OfferUnselected(id, std::move(miss));
+  }
+  ForEachLaterConjunct(in, [&](NodeId later, Value* frame) {
+    miss.false_count += !in.node(later).is_step() && probe.Truth(later, frame) != true ? 1 : 0;
+  });
+  if (known == misses_.end()) return &misses_.emplace_back(std::move(miss)).nearest;
+  if (!miss.IsNearerThan(*known)) return nullptr;
+  return &(*known = std::move(miss)).nearest;
+}
+
+NearestMiss* BranchRanking::OfferUnselected(NodeId id, Miss miss) {
+  if (!misses_.empty() || miss.line_weight == 0) return nullptr;
+  if (unselected_ && unselected_->line_weight >= miss.line_weight) {
+    is_unselected_tied_ =
+        is_unselected_tied_ || (unselected_->line_weight == miss.line_weight && id != unselected_node_);
+    return nullptr;
+  }
+  unselected_node_ = id;
+  is_unselected_tied_ = false;
+  return &unselected_.emplace(std::move(miss)).nearest;
+}
+
+}  // namespace kelpie::eval

@@ -1,0 +1,96 @@
+// The nearest miss of each action, for a state that has no step, or none that takes the next line of a log.
+//
+//   BranchRanking ranking(cursor);
+//   (void)evaluator.Successors(state, ranking.Request(), visit);
+//   for (const BranchRanking::Miss& miss : ranking.TakeMisses()) ...
+//
+// A branch is nearer the more conjuncts stand before its false one, and then the fewer of its later guards are false.
+// With a cursor there are three more rules:
+//   - A branch that cannot move the cursor is never blamed.
+//   - A selector is a conjunct that reads only the log, the cursor and constants. A branch with a false one, also after
+//     the miss, is not meant by the line.
+//   - A false guard that reads the line is searched like an action, so that both rules apply inside it.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <utility>
+#include <vector>
+
+#include "checker/eval/action/branch_facts.h"
+#include "checker/eval/evaluator.h"
+
+namespace kelpie::eval {
+
+class Interpreter;
+
+class BranchRanking {
+ public:
+  struct Miss {
+    NearestMiss nearest;
+    std::uint64_t progress = 0;     // conjuncts before the false one
+    std::uint64_t line_weight = 0;  // of those that held, the ones that read the line
+    std::uint64_t false_count = 0;  // of the guards from the false one on
+    ExprId state_set;  // the false conjunct compares the line with an element of this set; invalid: it does not
+    ExprId branch;     // tells apart the disjuncts that no operator names
+
+    [[nodiscard]] bool IsNearerThan(const Miss& other) const {
+      return progress != other.progress ? progress > other.progress : false_count < other.false_count;
+    }
+  };
+
+  explicit BranchRanking(std::optional<CursorVariables> cursor) : cursor_(std::move(cursor)) {}
+
+  // Begins a search. Its successors are named as its misses are. One ranking serves one evaluator.
+  [[nodiscard]] SuccessorRequest Request();
+  // Of the branches that the line may mean, the nearest first.
+  [[nodiscard]] std::vector<Miss> TakeMisses();
+  // Of the other branches, the one that agrees with the line further than all others, if there is one.
+  [[nodiscard]] std::optional<Miss> TakeUnselected();
+
+  // --- for the search
+
+  struct Application {
+    program::NodeId node = program::kNoNode;
+    Value* frame = nullptr;
+  };
+
+  // While it lives, the application is on the present branch.
+  class Entered {
+   public:
+    Entered(BranchRanking& ranking, Interpreter& in, program::NodeId node, Value* frame);
+    ~Entered() { ranking_.applications_.resize(outer_count_); }
+    Entered(const Entered&) = delete;
+    Entered& operator=(const Entered&) = delete;
+
+   private:
+    BranchRanking& ranking_;
+    std::size_t outer_count_;
+  };
+
+  // The first operator on the present branch that writes the state and is more than a choice among other operators.
+  [[nodiscard]] Application Named(Interpreter& in);
+  // Whether the search goes into this false guard.
+  [[nodiscard]] bool IsSplit(Interpreter& in, program::NodeId guard);
+  // Where a miss at this conjunct is to be described. Null: it is not kept.
+  [[nodiscard]] NearestMiss* Offer(Interpreter& in, program::NodeId id, Value* f,
+                                   std::span<const program::NodeId> passed);
+
+ private:
+  // Null inside a function of another compiled expression.
+  [[nodiscard]] const BranchFacts* FactsOf(Interpreter& in);
+  [[nodiscard]] bool MayMoveCursor(Interpreter& in, program::NodeId id) const;
+  [[nodiscard]] NearestMiss* OfferUnselected(program::NodeId id, Miss miss);
+
+  std::optional<CursorVariables> cursor_;
+  std::optional<BranchFacts> facts_;
+  std::vector<Application> applications_;
+  NearestMiss error_;
+  std::vector<Miss> misses_;  // one for each action
+  std::optional<Miss> unselected_;
+  program::NodeId unselected_node_ = program::kNoNode;
+  bool is_unselected_tied_ = false;
+};
+
+}  // namespace kelpie::eval
