@@ -28,6 +28,27 @@ def step(action, *arguments):
     return {"action": action, "args": arguments}
 
 
+class Bags(EvidenceTest):
+    def check_sum(self, exit_code: int, bag: str, copies: int) -> str:
+        self.write(module("S", f"""
+VARIABLE x
+Few == (1 :> {copies})
+Many == [k \\in 1..2000 |-> {2 ** 62}]
+Init == x = 0
+Add == x' = CopiesIn(1, {bag}) /\\ x' = {copies} + {2 ** 62}
+Next == Add""", "Integers, Bags, TLC"))
+        self.write({"t.jsonl": json_lines([step("Add")])})
+        return self.check(exit_code, "t.jsonl", "--spec", "S.tla")
+
+    def test_a_number_of_copies_beyond_64_bits_is_an_error(self) -> None:
+        one = "(1 :> Many[1])"
+        for bag in (f"Few (+) {one}", "Few (+) Many", "Many (+) Few", "BagUnion({Few, Many})",
+                    "BagOfAll(LAMBDA k : 1, Few @@ (2 :> Many[1]))"):
+            with self.subTest(bag):
+                self.check_sum(0, bag, 2 ** 62 - 1)
+                self.assertIn(f"the integer {2 ** 63} does not fit 64 bits", self.check_sum(3, bag, 2 ** 62))
+
+
 class Repairs(EvidenceTest):
     def check_table(self, size, *options):
         events = [step("Open", f"k{i}", i) for i in range(size)] + [step("Close", "k7", 3)]

@@ -70,8 +70,19 @@ Value SubBags(Interpreter& in, const Value& bag, NodeId at) {
   }
 }
 
+// Adds numbers of copies for the operator `at`, which fails if the sum does not fit 64 bits.
+struct CopyAdder {
+  Interpreter& in;
+  NodeId at;
+
+  std::int64_t operator()(std::int64_t a, std::int64_t b) const {
+    if (std::int64_t sum = 0; !__builtin_add_overflow(a, b, &sum)) return sum;
+    return in.SmallInt(in.ArithmeticOn(Opcode::kPlus, Value::Int(a), Value::Int(b), at), at);
+  }
+};
+
 // left + sign * right. The right one is mostly a single message, so its elements are searched for in the left one.
-Value SumOfBags(const Value& left, const Value& right, std::int64_t sign) {
+Value SumOfBags(const Value& left, const Value& right, std::int64_t sign, CopyAdder plus) {
   const Value domain = left.Domain();
   ValueBuilder elements(left.size() + right.size());
   ValueBuilder counts(left.size() + right.size());
@@ -88,7 +99,7 @@ Value SumOfBags(const Value& left, const Value& right, std::int64_t sign) {
     const Value element = right.Key(i);
     bool is_found = false;
     copy_until(domain.PlaceOf(element, &is_found));
-    add(element, (is_found ? left.item(next++).as_int() : 0) + sign * right.item(i).as_int());
+    add(element, plus(is_found ? left.item(next++).as_int() : 0, sign * right.item(i).as_int()));
   }
   copy_until(left.size());
   return counts.TakeFunction(elements.TakeSet());
@@ -101,12 +112,12 @@ bool AreFewCopies(const Value& few, const Value& many) {
 }
 
 // many + sign * few. Requires: AreFewCopies. Cost: O(log n) for each element of `few`, in the mean.
-Value EditedBag(Value many, const Value& few, std::int64_t sign) {
+Value EditedBag(Value many, const Value& few, std::int64_t sign, CopyAdder plus) {
   for (std::size_t i = 0; i < few.size(); ++i) {
     const Value element = few.Key(i);
     const std::size_t place = many.IndexOf(element);
     const bool is_new = place == Value::kNowhere;
-    const std::int64_t count = (is_new ? 0 : many.item(place).as_int()) + sign * few.item(i).as_int();
+    const std::int64_t count = plus(is_new ? 0 : many.item(place).as_int(), sign * few.item(i).as_int());
     if (count > 0) {
       many = is_new ? many.WithEntry(element, Value::Int(count)) : many.WithItem(place, Value::Int(count));
     } else if (!is_new) {
@@ -119,7 +130,12 @@ Value EditedBag(Value many, const Value& few, std::int64_t sign) {
 // Bags under construction: elements and copies in any order, made one value at the end.
 class BagBuilder {
  public:
-  void Add(const Value& element, std::int64_t count) { counts_[element] += count; }
+  explicit BagBuilder(CopyAdder plus) : plus_(plus) {}
+
+  void Add(const Value& element, std::int64_t count) {
+    std::int64_t& sum = counts_[element];
+    sum = plus_(sum, count);
+  }
   [[nodiscard]] Value Take() const {
     std::vector<Value> keys;
     std::vector<Value> values;
@@ -135,15 +151,16 @@ class BagBuilder {
   }
 
  private:
+  CopyAdder plus_;
   std::map<Value, std::int64_t, ValueLess> counts_;
 };
 
 // SumOfBags, without a copy of a large bag if the other one is small.
-Value SumByChange(const Value& left, const Value& right, std::int64_t sign) {
-  if (AreFewCopies(right, left)) return EditedBag(left, right, sign);
-  if (!AreFewCopies(left, right)) return SumOfBags(left, right, sign);
-  if (sign > 0) return EditedBag(right, left, sign);
-  BagBuilder rest;
+Value SumByChange(const Value& left, const Value& right, std::int64_t sign, CopyAdder plus) {
+  if (AreFewCopies(right, left)) return EditedBag(left, right, sign, plus);
+  if (!AreFewCopies(left, right)) return SumOfBags(left, right, sign, plus);
+  if (sign > 0) return EditedBag(right, left, sign, plus);
+  BagBuilder rest(plus);
   for (std::size_t i = 0; i < left.size(); ++i)
     rest.Add(left.Key(i), left.item(i).as_int() - CopiesOf(right, left.Key(i)));
   return rest.Take();
@@ -154,6 +171,7 @@ Value SumByChange(const Value& left, const Value& right, std::int64_t sign) {
 Value EvalBagOperator(Interpreter& in, NodeId id, const Node& node, Value* f) {
   const auto args = in.code().list(node);
   const Builtin builtin = in.code().builtins[node.a];
+  const CopyAdder plus{in, id};
   CostScope cost;
   const auto bag_at = [&](std::size_t index) { return BagArgument(in, id, args[index], f, cost); };
   switch (builtin) {
@@ -182,10 +200,10 @@ Value EvalBagOperator(Interpreter& in, NodeId id, const Node& node, Value* f) {
       const Value left = bag_at(0);
       const Value right = bag_at(1);
       const std::int64_t sign = builtin == Builtin::kBagAdd ? 1 : -1;
-      return in.options().use_caches ? SumByChange(left, right, sign) : SumOfBags(left, right, sign);
+      return in.options().use_caches ? SumByChange(left, right, sign, plus) : SumOfBags(left, right, sign, plus);
     }
     case Builtin::kBagUnion: {
-      BagBuilder builder;
+      BagBuilder builder(plus);
       ForEach(in, args[0], f, [&](const Value& bag) {
         if (!IsBag(bag))
           in.Fail(ErrorKind::kType, "BagUnion of a set that has " + ToString(bag) + " as an element", id);
@@ -205,7 +223,7 @@ Value EvalBagOperator(Interpreter& in, NodeId id, const Node& node, Value* f) {
     case Builtin::kSubBag: return SubBags(in, bag_at(0), id);
     case Builtin::kBagOfAll: {
       const Value bag = bag_at(1);
-      BagBuilder builder;
+      BagBuilder builder(plus);
       for (std::size_t i = 0; i < bag.size(); ++i) {
         const Value element = bag.Key(i);
         builder.Add(CallLambda(in, args[0], f, {&element}), bag.items()[i].as_int());
@@ -215,8 +233,7 @@ Value EvalBagOperator(Interpreter& in, NodeId id, const Node& node, Value* f) {
     case Builtin::kBagCardinality: {
       const Value bag = bag_at(0);
       std::int64_t sum = 0;
-      for (const Value& count : bag.items())
-        sum = in.SmallInt(in.ArithmeticOn(Opcode::kPlus, Value::Int(sum), count, id), id);
+      for (const Value& count : bag.items()) sum = plus(sum, count.as_int());
       return Value::Int(sum);
     }
     default:
