@@ -262,6 +262,18 @@ class BlameTest(EvidenceTest):
                                "--repairs", "0")
             self.assertIn("set by " + writer, text)
 
+    def test_an_operator_that_is_applied_twice_is_not_asked_for_the_element_of_the_other_application(self) -> None:
+        steps = claims("Add a x", "Add b y", "Add b x", "Add a z", "Stop")
+        for guard in ('Has("a") # Has("b")', '<<want.a, Has("a"), Has("b")>> = <<>>'):
+            self.write_spec("VARIABLES want, got",
+                            r'Init == want = [a |-> "x", b |-> "y"] /\ got = [a |-> {}, b |-> {}]',
+                            r"Add(k, v) == got' = [got EXCEPT ![k] = @ \cup {v}] /\ UNCHANGED want",
+                            r"Has(k) == want[k] \in got[k]", rf"Stop == {guard} /\ UNCHANGED <<want, got>>",
+                            r'Next == Stop \/ \E k \in {"a", "b"}, v \in {"x", "y", "z"} : Add(k, v)')
+            text = self.report(steps, "--spec", "S.tla", "--repairs", "0")
+            self.assertNotRegex(text, r'"x" is (not )?in got\.b|"y" is (not )?in got\.a')
+            self.assertRegex(text, r"got\.b.* by event [23]")
+
     def test_a_long_set_begins_with_the_element(self):
         self.write_inbox()
         text = self.report(claims("Handle z", *(f"Handle order{i}" for i in range(600)), "Handle z"),

@@ -4,6 +4,7 @@
 #include <iterator>
 #include <utility>
 
+#include "checker/refine/explain/clause.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::refine {
@@ -11,6 +12,7 @@ namespace kelpie::refine {
 using eval::Value;
 using resolve::Builtin;
 using resolve::ExprKind;
+using Part = eval::ConjunctValue::Part;
 
 namespace {
 
@@ -42,16 +44,33 @@ std::optional<Value> ApplyBuiltin(Builtin builtin, const std::vector<Value>& ope
   return Value::SetFromSorted(std::move(elements));
 }
 
+// Whether the formula applies the operator in which the part stands more than once. Each path is listed only once, so
+// a part may be alone at its place and still belong to just one of the applications.
+bool IsInRepeatedOperator(const Part& part, const std::vector<Part>& parts, const resolve::ResolvedSpec& spec) {
+  const auto shares_operator = [&](const Part& other) {
+    return std::ranges::any_of(spec.definitions, [&](const resolve::Definition& definition) {
+      return definition.body.is_valid() && IsWithin(part.span, spec.expr(definition.body).span) &&
+             IsWithin(other.span, spec.expr(definition.body).span);
+    });
+  };
+  return part.is_indirect && std::ranges::any_of(parts, [&](const Part& other) {
+           return std::ranges::count(parts, other.span, &Part::span) > 1 && shares_operator(other);
+         });
+}
+
 }  // namespace
 
-std::optional<Value> ValueAmong(const std::vector<eval::ConjunctValue::Part>& parts, const resolve::ResolvedSpec& spec,
-                                resolve::ExprId id) {
+std::optional<Value> ValueAmong(const std::vector<Part>& parts, const resolve::ResolvedSpec& spec, resolve::ExprId id) {
   const resolve::Expr& e = spec.expr(id);
   if (e.kind == ExprKind::kString) return Value::String(e.text);
   if (e.kind == ExprKind::kBool) return Value::Bool(e.integer != 0);
   if (e.kind == ExprKind::kInt) return e.text.empty() ? Value::Int(e.integer) : Value::BigInt(e.text);
-  const auto met = std::ranges::find(parts, e.span, &eval::ConjunctValue::Part::span);
-  if (met != parts.end()) return met->value;
+  const auto met = std::ranges::find(parts, e.span, &Part::span);
+  if (met != parts.end()) {
+    // A variable has one value in all applications, unless one of them is primed.
+    const bool is_plain_variable = e.kind == ExprKind::kVariable && std::ranges::count(parts, e.span, &Part::span) == 1;
+    return is_plain_variable || !IsInRepeatedOperator(*met, parts, spec) ? std::optional(met->value) : std::nullopt;
+  }
   std::vector<Value> operands;
   for (const resolve::ExprId operand : e.operands) {
     std::optional<Value> value = ValueAmong(parts, spec, operand);

@@ -11,6 +11,7 @@
 namespace kelpie::refine {
 
 // Nothing: it is no part, no literal, and not made of these by a constructor, a selection, +, - or an operator on sets.
+// Also nothing: it may have another value in each of several applications of its operator.
 [[nodiscard]] std::optional<eval::Value> ValueAmong(const std::vector<eval::ConjunctValue::Part>& parts,
                                                     const resolve::ResolvedSpec& spec, resolve::ExprId id);
 
