@@ -19,6 +19,7 @@ void Transfer(Io& io, T& checkpoint) {
 namespace {
 
 constexpr std::string_view kCheckpointFormat = "{\"format\":\"kelpie.entity_checkpoint/1\"}\n";
+constexpr std::string_view kFormatWithHiddenCounts = "{\"format\":\"kelpie.entity_checkpoint/1.1\"}\n";
 
 std::string DigestTextOf(std::string_view bytes) {
   trace::Digest digest;
@@ -39,7 +40,7 @@ EntityCheckpoint CheckpointOf(const Setup& setup, driver::CheckedBy by) {
 }
 
 std::string CheckpointBytes(const EntityCheckpoint& checkpoint) {
-  std::string bytes(kCheckpointFormat);
+  std::string bytes(checkpoint.has_hidden_actions ? kFormatWithHiddenCounts : kCheckpointFormat);
   ByteWriter io(bytes);
   io(checkpoint, checkpoint.tally.has_observed);
   return bytes += DigestTextOf(bytes);
@@ -55,11 +56,12 @@ tl::expected<EntityCheckpoint, observe::BadInput> ReadEntityCheckpoint(const std
   std::error_code ignored;
   std::ifstream file(path, std::ios::binary);
   if (!std::filesystem::is_regular_file(path, ignored) || !file) return fail("the checkpoint cannot be read", anew);
-  std::string format(kCheckpointFormat.size(), '\0');
-  if (!file.read(format.data(), static_cast<std::streamsize>(format.size())) || format != kCheckpointFormat)
-    return fail("this is no checkpoint of a mapping that defines Entities", anew);
+  std::string start(kFormatWithHiddenCounts.size(), '\0');
+  start.resize(static_cast<std::size_t>(file.read(start.data(), std::ssize(start)).gcount()));
+  const std::string_view format = start.starts_with(kCheckpointFormat) ? kCheckpointFormat : kFormatWithHiddenCounts;
+  if (!start.starts_with(format)) return fail("this is no checkpoint of a mapping that defines Entities", anew);
   std::ostringstream content;
-  content << format << file.rdbuf();
+  content << start << file.rdbuf();
   const std::string bytes = std::move(content).str();
   const std::string_view body = std::string_view(bytes).substr(0, bytes.size() - kDigestBytes);
   if (body.size() < format.size() || !bytes.ends_with(DigestTextOf(body)))

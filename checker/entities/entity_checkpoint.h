@@ -1,7 +1,8 @@
 // The checkpoint of a check by entity, as a file.
 //
 // Format: the line {"format":"kelpie.entity_checkpoint/1"}, the fields below as bytes.h writes them, and the FNV-1a
-// digest of both as 16 hexadecimal digits.
+// digest of both as 16 hexadecimal digits. In version 1.1 the states may have counts of hidden steps, which a reader of
+// version 1 would take for the size of a state.
 #pragma once
 
 #include <string>
@@ -24,6 +25,7 @@ struct EntityCheckpoint {
   Tally tally = {};
   FindingsState findings = {};
   std::vector<std::string> workers = {};  // as Worker::Save returns them
+  bool has_hidden_actions = false;        // it chooses the version that is written
 };
 
 // An empty checkpoint of the check.

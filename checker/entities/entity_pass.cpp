@@ -292,6 +292,7 @@ void EntityPass::WriteCheckpoint(bool has_ended) {
   checkpoint.parts = position_->Save(has_ended);
   checkpoint.router = router_.state();
   checkpoint.findings = findings_.state();
+  checkpoint.has_hidden_actions = !side_.search.budget.hidden.actions.empty();
   checkpoint.workers.resize(team_->size());
   ForAll([&](Worker& worker, std::vector<Failure>&) { checkpoint.workers[worker.number()] = worker.Save(); });
   // An evaluation that the limit has stopped may have left an entity in no state.
