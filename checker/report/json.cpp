@@ -679,13 +679,15 @@ const char* InductionName(symbolic::InductionResult::Kind kind) {
   return "?";
 }
 
+// A size of 0 stands for the solver, and 1 for a whole action or property (formula_costs.h).
 Json SlowFormulaToJson(const CheckCase& c) {
   if (!c.slow_formula || !c.sources) return {};
   const SlowFormula& slow = *c.slow_formula;
   const tla::Place place = c.sources->PlaceOf(slow.span);
   return {{"file", place.file},         {"line", place.line},
           {"text", OneLine(c.sources->TextOf(slow.span))}, {"share", slow.share},
-          {"evaluations", slow.evaluation_count}, {"elements", slow.size_max}};
+          {"evaluations", slow.evaluation_count}, {"in_solver", slow.size_max == 0},
+          {"elements", slow.size_max > 1 ? Json(slow.size_max) : Json()}};
 }
 
 }  // namespace

@@ -69,12 +69,15 @@ class SlowFormulas(EvidenceTest):
         slow = self.check_json(2, "t.jsonl", "--spec", "S.tla", "--seconds", "6")["slow_formula"]
         self.assertEqual((slow["line"], slow["text"]), (5, self.PAIRS))
         self.assertGreater(slow["share"], 0.5)
+        self.assertGreater(slow["elements"], 100)
 
     def test_the_report_names_the_guard_that_is_slow_for_the_solver(self) -> None:
         self.write({"t.jsonl": puts(20000)}, specification("S", f"{self.PAIRS} /\\ x' = x \\cup {{i}}"))
         report = self.check(2, "t.jsonl", "--spec", "S.tla", "--seconds", "6", "--guards", "both")
         self.assertRegex(report, r"slow: \d+ % of the time went to \(\\A a, b \\in x : a \+ b < 2 \* i\) +S.tla:5\n"
                                  r" +it was translated and solved for Z3 \d+ times")
+        slow = self.check_json(2, "t.jsonl", "--spec", "S.tla", "--seconds", "6", "--guards", "both")["slow_formula"]
+        self.assertEqual((slow["in_solver"], slow["elements"]), (True, None))
 
     def test_the_report_names_an_action_without_a_loop(self) -> None:
         self.write({"t.jsonl": puts(100000)}, specification("S", "ToString(x) # key /\\ x' = x \\cup {key}"))
@@ -88,7 +91,7 @@ class SlowFormulas(EvidenceTest):
         files["S.cfg"] += "PROPERTIES Quick Late\n"
         self.write({"t.jsonl": puts(100000)}, files)
         slow = self.check_json(2, "t.jsonl", "--spec", "S.tla", "--seconds", "6")["slow_formula"]
-        self.assertEqual((slow["line"], slow["text"], slow["elements"]), (8, "Late", 1))
+        self.assertEqual((slow["line"], slow["text"], slow["elements"], slow["in_solver"]), (8, "Late", None, False))
 
     def test_a_growing_bag_is_not_slow(self) -> None:
         # A copy of the bag at each step would take minutes.
