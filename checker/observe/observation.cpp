@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "checker/observe/follow_path.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::observe {
@@ -11,21 +12,6 @@ using eval::Value;
 using trace::UpdateOp;
 
 namespace {
-
-// The value at a path, null when a step is outside a DOMAIN.
-[[gnu::always_inline]] inline const Value* Follow(const Value& root, const std::vector<Value>& steps,
-                                                  bool* is_impossible) {
-  const Value* at = &root;
-  for (const Value& step : steps) {
-    if (!at->is_function()) {
-      *is_impossible = true;
-      return nullptr;
-    }
-    at = at->Apply(step);
-    if (at == nullptr) return nullptr;
-  }
-  return at;
-}
 
 // Null: the state agrees with all.
 const Fact* FirstOtherRead(const std::vector<Fact>& reads, const State& before, bool& is_impossible) {
@@ -201,10 +187,7 @@ std::string PathText(const std::string& variable, const std::vector<Value>& step
   return text;
 }
 
-const Value* ValueAt(const State& state, const StatePath& path) {
-  bool is_impossible = false;
-  return Follow(state[path.slot], path.steps, &is_impossible);
-}
+const Value* ValueAt(const State& state, const StatePath& path) { return Follow(state[path.slot], path.steps); }
 
 std::string PathText(const program::Program& program, const StatePath& path) {
   return PathText(program.spec->variables[path.slot].name, path.steps);

@@ -92,14 +92,20 @@ void ExpandSquare(const Term& term, ExpandedAction& action) {
 
 }  // namespace
 
-std::vector<ExpandedAction::Argument> ArgumentsOfBinder(const Term& binder) {
-  std::vector<ExpandedAction::Argument> arguments;
+std::optional<ExpandedAction::Argument> ArgumentOfBinder(const Term& binder, std::size_t index) {
   std::size_t part = 1;
+  std::size_t name_count = 0;
   for (const resolve::Bound& bound : binder.expr->bounds) {
     const Term* const set = bound.set.is_valid() ? &binder[part++] : nullptr;
-    for (std::size_t i = 0; i < bound.locals.size(); ++i)
-      arguments.push_back({binder.names[arguments.size()], set, bound.is_tuple});
+    name_count += bound.locals.size();
+    if (index < name_count) return ExpandedAction::Argument{binder.names[index], set, bound.is_tuple};
   }
+  return std::nullopt;
+}
+
+std::vector<ExpandedAction::Argument> ArgumentsOfBinder(const Term& binder) {
+  std::vector<ExpandedAction::Argument> arguments;
+  while (const auto argument = ArgumentOfBinder(binder, arguments.size())) arguments.push_back(*argument);
   return arguments;
 }
 

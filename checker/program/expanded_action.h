@@ -9,6 +9,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "checker/program/term.h"
@@ -50,6 +51,8 @@ struct ExpandedAction {
 
 // The names that a quantifier or another binder introduces, with their sets.
 [[nodiscard]] std::vector<ExpandedAction::Argument> ArgumentsOfBinder(const Term& binder);
+// One of them. Nothing: there are not so many.
+[[nodiscard]] std::optional<ExpandedAction::Argument> ArgumentOfBinder(const Term& binder, std::size_t index);
 
 // Visits the nodes that lie on every branch, parents first.
 template <typename Visit>

@@ -220,7 +220,7 @@ class ConstantSearch {
     std::optional<StepTrial> step;
     if (best_.failed_at && refine::WorkOf(best_) > kCheapWork) step.emplace(reading_, index_, best_);
     for (auto& [rank, change] : by_rank) {
-      if (IsOverdue()) return false;
+      if (refine::TimeLimit::IsReached(options_.budget.time_limit)) break;
       if (trials_left_ == 0) {
         omission_ = "they would need too many further checks of the trace";
         return false;
@@ -239,14 +239,9 @@ class ConstantSearch {
       }
       std::swap(change.first->value, change.second);
     }
-    if (!by_rank.empty()) (void)IsOverdue();
+    if (!by_rank.empty() && refine::TimeLimit::IsReached(options_.budget.time_limit))
+      omission_ = options_.budget.time_limit->Reason();
     return false;
-  }
-
-  bool IsOverdue() {
-    if (!refine::TimeLimit::IsReached(options_.budget.time_limit)) return false;
-    omission_ = options_.budget.time_limit->Reason();
-    return true;
   }
 
   [[nodiscard]] CheckOptions TrialOptions() const {

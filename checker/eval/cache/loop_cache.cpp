@@ -225,9 +225,9 @@ bool LoopRun::FindChange(const Loop& loop, const LoopCache::Entry& earlier, Valu
   pending_ = LoopElements(change->added);
   removed_ = change->removed;
   if (affected.empty()) return true;
-  const Value stale = Value::SetFromSorted(std::move(affected));
-  pending_ = LoopElements(CombineComparable(Opcode::kUnion, change->added, stale));
-  removed_ = CombineComparable(Opcode::kUnion, change->removed, stale);
+  const Value changed = Value::SetFromSorted(std::move(affected));
+  pending_ = LoopElements(CombineComparable(Opcode::kUnion, change->added, changed));
+  removed_ = CombineComparable(Opcode::kUnion, change->removed, changed);
   return true;
 }
 
@@ -239,16 +239,16 @@ std::shared_ptr<LoopTable> LoopRun::TakeTable() {
     shift_ = 0;
     return nullptr;
   }
-  site_.patience -= (site_.patience + 7) / 8;
+  site_.back_off -= (site_.back_off + 7) / 8;
   return is_unchanged_ ? earlier_->table : std::move(earlier_->table);
 }
 
 bool LoopRun::MayBuildTable() {
-  constexpr std::size_t kPatienceFactor = 8;
+  constexpr std::size_t kBackOffFactor = 8;
   Forget();
-  if (!is_cacheable_ || site_.runs_without_table++ < site_.patience) return false;
+  if (!is_cacheable_ || site_.runs_without_table++ < site_.back_off) return false;
   site_.runs_without_table = 0;
-  site_.patience = std::min(2 * site_.patience + 4, kPatienceFactor * in_.options().cached_loop_min);
+  site_.back_off = std::min(2 * site_.back_off + 4, kBackOffFactor * in_.options().cached_loop_min);
   return true;
 }
 

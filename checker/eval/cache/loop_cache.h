@@ -90,7 +90,7 @@ class LoopCache {
     std::unordered_map<std::uint64_t, std::shared_ptr<Entry>> entries;  // by a hash of their values
     std::weak_ptr<Entry> newest;
     std::size_t held_count = 0;
-    std::size_t patience = 1;  // the runs that go without a table before another one is built
+    std::size_t back_off = 1;  // the runs that go without a table before another one is built
     std::size_t runs_without_table = 0;
   };
 

@@ -133,10 +133,9 @@ std::optional<AbstractState> AbstractStepper::Satisfying(AbstractState state,
                                                          std::span<const resolve::ExprId> predicates) {
   for (const resolve::ExprId predicate : predicates) {
     predicate_work_left_ = kWorkOfPredicate;
-    const TermInterpreter::Steps cases = predicates_.Assume(predicate, {state, AbstractState(state.size())});
-    if (cases.empty()) return std::nullopt;
-    state = cases.front().before;
-    for (const AbstractStep& one : cases) JoinInto(state, one.before);
+    std::optional<AbstractState> narrowed = predicates_.Satisfying(state, predicate);
+    if (!narrowed) return std::nullopt;
+    state = std::move(*narrowed);
   }
   return state;
 }

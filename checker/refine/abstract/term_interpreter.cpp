@@ -81,8 +81,8 @@ bool IsSelection(const program::Term& term) { return term.Is(ExprKind::kFunction
 
 // The set of a bound name; null if it has none, or is a component of a tuple.
 const program::Term* SetOfName(const program::Term& binder, std::size_t name) {
-  const std::vector<program::ExpandedAction::Argument> arguments = program::ArgumentsOfBinder(binder);
-  return name < arguments.size() && !arguments[name].is_component ? arguments[name].source : nullptr;
+  const std::optional<program::ExpandedAction::Argument> argument = program::ArgumentOfBinder(binder, name);
+  return argument && !argument->is_component ? argument->source : nullptr;
 }
 
 AbstractStep WithName(AbstractStep step, program::NameId name, AbstractValue value) {
@@ -108,6 +108,14 @@ AbstractState TermInterpreter::WithSuccessors(const eval::ClaimedAction& claim, 
 
 TermInterpreter::Steps TermInterpreter::Assume(resolve::ExprId formula, const AbstractStep& step) {
   return Assume(terms_.Expand(formula), true, step);
+}
+
+std::optional<AbstractState> TermInterpreter::Satisfying(const AbstractState& state, resolve::ExprId predicate) {
+  const Steps cases = Assume(predicate, {state, AbstractState(state.size())});
+  if (cases.empty()) return std::nullopt;
+  AbstractState joined = cases.front().before;
+  for (const AbstractStep& one : cases) JoinInto(joined, one.before);
+  return joined;
 }
 
 AbstractValue TermInterpreter::ValueOf(resolve::ExprId expr, const AbstractStep& step) {

@@ -50,6 +50,8 @@ class TermInterpreter {
   // Covers the state and its successors by the claim. It skips the assignments of variables that may have any value.
   [[nodiscard]] AbstractState WithSuccessors(const eval::ClaimedAction& claim, AbstractState state);
   [[nodiscard]] Steps Assume(resolve::ExprId formula, const AbstractStep& step);
+  // Covers those of the states in which the predicate holds. Nothing: there is none.
+  [[nodiscard]] std::optional<AbstractState> Satisfying(const AbstractState& state, resolve::ExprId predicate);
   [[nodiscard]] AbstractValue ValueOf(resolve::ExprId expr, const AbstractStep& step);
 
  private:

@@ -62,11 +62,8 @@ class VariableRanges {
 
   void AssumeInit() {
     first_ = any_;
-    for (const resolve::ExprId conjunct : program_.init) {
-      const TermInterpreter::Steps steps = interpreter_.Assume(conjunct, {first_, any_});
-      if (!steps.empty()) first_ = steps.front().before;
-      for (const AbstractStep& step : steps) JoinInto(first_, step.before);
-    }
+    for (const resolve::ExprId conjunct : program_.init)
+      first_ = interpreter_.Satisfying(first_, conjunct).value_or(first_);
   }
 
   const AbstractValue& RangeOf(std::uint32_t slot) {

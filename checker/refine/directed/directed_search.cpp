@@ -15,9 +15,10 @@ using eval::State;
 
 namespace {
 
-constexpr std::uint64_t kFirstPatience = 100;
-constexpr std::uint64_t kAttemptsInPlace = 3;  // each four times as patient; later ones begin again further back
-constexpr std::uint64_t kPatienceAtEnd = 2;    // the last gap is searched once for the many that may follow before it
+constexpr std::uint64_t kFirstPlateauMax = 100;
+constexpr std::uint64_t kAttemptsInPlace = 3;  // each quadruples the plateau; later ones begin again further back
+// The last gap is searched once for the many that may follow before it.
+constexpr std::uint64_t kPlateauFactorAtEnd = 2;
 constexpr std::uint64_t kAttemptsMax = 100;
 constexpr int kSubgoalDepthMax = 3;
 constexpr std::size_t kSearchedItemsMax = 8;  // of those that are ready together
@@ -106,23 +107,23 @@ std::vector<ItemId> DirectedSearch::ReadyItems() const {
 
 std::vector<DirectedSearch::Blocked> DirectedSearch::Extend(const std::vector<ItemId>& ready) {
   std::vector<Blocked> blocked;
-  const auto take = [&](ItemId item, std::uint64_t patience) {
+  const auto take = [&](ItemId item, std::uint64_t plateau_max) {
     const Conditions& own = OwnConditions(item, end_.starts[0].states[0]);
     const Conditions carried = WithoutSubjectsOf(carried_[item], own);
     const Conditions preserved = WithoutSubjectsOf(preserved_, own);
-    const bool may_use_subgoal = patience > 0 && attempt_ == 0 && carried.empty();
+    const bool may_use_subgoal = plateau_max > 0 && attempt_ == 0 && carried.empty();
     const bool is_subgoal_first = may_use_subgoal && has_subgoal_helped_;
     if (is_subgoal_first && ExtendBySubgoal(item, own)) return true;
-    GapSearch::Result found = Search(path_.size(), end_.starts, item, {carried, preserved}, patience);
-    if (found.distance > 0 && patience > 0 && !(carried.empty() && preserved.empty())) {
+    GapSearch::Result found = Search(path_.size(), end_.starts, item, {carried, preserved}, plateau_max);
+    if (found.distance > 0 && plateau_max > 0 && !(carried.empty() && preserved.empty())) {
       carried_.erase(item);
-      found = Search(path_.size(), end_.starts, item, {{}, {}}, patience);
+      found = Search(path_.size(), end_.starts, item, {{}, {}}, plateau_max);
     }
     if (found.distance == 0) {
       Place(path_.size(), item, std::move(found));
       return true;
     }
-    if (patience == 0) return false;
+    if (plateau_max == 0) return false;
     if (may_use_subgoal && !is_subgoal_first && ExtendBySubgoal(item, own)) return true;
     // What the search has met here need not be met earlier, unless the two exclude each other.
     Conditions wanted = own;
@@ -135,7 +136,8 @@ std::vector<DirectedSearch::Blocked> DirectedSearch::Extend(const std::vector<It
   // An item that waits for another one would waste a search, so those that need no hidden step come first.
   if (ready.size() > 1 && std::ranges::any_of(ready, [&](ItemId item) { return take(item, 0); })) return {};
   for (std::size_t i = 0; i < std::min(ready.size(), kSearchedItemsMax); ++i) {
-    if (take(ready[i], attempt_ == 0 ? patience() : kPatienceAtEnd * patience())) return {};
+    if (take(ready[i], attempt_ == 0 ? plateau_max_of_attempt() : kPlateauFactorAtEnd * plateau_max_of_attempt()))
+      return {};
   }
   return blocked;
 }
@@ -143,7 +145,7 @@ std::vector<DirectedSearch::Blocked> DirectedSearch::Extend(const std::vector<It
 bool DirectedSearch::ExtendBySubgoal(ItemId item, const Conditions& own) {
   const std::optional<HiddenPath> path = PathToSubgoal(item, own, kSubgoalDepthMax);
   if (!path) return false;
-  GapSearch::Result found = Search(path_.size(), {&*path, 1}, item, {{}, {}}, patience());
+  GapSearch::Result found = Search(path_.size(), {&*path, 1}, item, {{}, {}}, plateau_max_of_attempt());
   has_subgoal_helped_ = found.distance == 0;
   if (has_subgoal_helped_) Place(path_.size(), item, std::move(found));
   return has_subgoal_helped_;
@@ -154,10 +156,10 @@ std::optional<HiddenPath> DirectedSearch::PathToSubgoal(ItemId item, const Condi
   const Conditions subgoal = subgoals_.Of(goal, start.states.back());
   state_count_ += subgoals_.TakeStateCount();
   if (subgoal.empty()) return std::nullopt;
-  GapSearch::Result found = Search(path_.size(), {&start, 1}, item, {subgoal, {}, false}, patience());
+  GapSearch::Result found = Search(path_.size(), {&start, 1}, item, {subgoal, {}, false}, plateau_max_of_attempt());
   if (found.distance > 0 && depth > 1) {
     if (const std::optional<HiddenPath> path = PathToSubgoal(item, subgoal, depth - 1))
-      found = Search(path_.size(), {&*path, 1}, item, {subgoal, {}, false}, patience());
+      found = Search(path_.size(), {&*path, 1}, item, {subgoal, {}, false}, plateau_max_of_attempt());
   }
   if (found.distance == 0) return std::move(found.path);
   has_subgoal_helped_ = false;
@@ -165,14 +167,14 @@ std::optional<HiddenPath> DirectedSearch::PathToSubgoal(ItemId item, const Condi
 }
 
 GapSearch::Result DirectedSearch::Search(std::size_t index, std::span<const HiddenPath> starts, ItemId item,
-                                         const Goal& goal, std::uint64_t patience) {
+                                         const Goal& goal, std::uint64_t plateau_max) {
   const Conditions own = goal.needs_event ? OwnConditions(item, starts.front().states.back()) : Conditions();
   GapSearch::Result nearest{{}, kUnreachable + 1};
   // A search that has come nearer without arriving is worth repeating with other costs.
   for (std::uint64_t variant = attempt_; variant < attempt_ + GapSearch::kVariantCount; ++variant) {
     GapSearch search(context_,
                      {index, starts, items_[item], own, goal.carried, goal.preserved, goal.needs_event, variant});
-    GapSearch::Result result = search.Run(patience, states_left_in_attempt());
+    GapSearch::Result result = search.Run(plateau_max, states_left_in_attempt());
     state_count_ += search.state_count();
     const bool is_promising = result.has_fallen && result.distance > 0 && goal.needs_event && attempt_ > 0;
     if (result.distance < nearest.distance) nearest = std::move(result);
@@ -272,8 +274,9 @@ bool DirectedSearch::MeetInGap(std::size_t index, const Blocked& blocked) {
   if ((!has_choice && !may_disable) || !IsNew(index, blocked.item, 0)) return false;
   const Conditions carried = JoinConditions(blocked.conditions, carried_[gap->item]);
   GapSearch::Result found{{}, kUnreachable};
-  if (may_disable) found = Search(index, {&gap->path, 1}, gap->item, {carried, {}}, patience());
-  if (found.distance > 0 && has_choice) found = Search(index, gap->point.starts, gap->item, {carried, {}}, patience());
+  if (may_disable) found = Search(index, {&gap->path, 1}, gap->item, {carried, {}}, plateau_max_of_attempt());
+  if (found.distance > 0 && has_choice)
+    found = Search(index, gap->point.starts, gap->item, {carried, {}}, plateau_max_of_attempt());
   if (found.distance > 0) return false;
   for (std::size_t later = index; later < path_.size(); ++later)
     carried_[path_[later]->item] = JoinConditions(carried_[path_[later]->item], blocked.conditions);
@@ -285,7 +288,7 @@ bool DirectedSearch::PrepareInGap(std::size_t index, const Blocked& blocked) {
   if (!MayDisableSteps(index) || !IsNew(index, blocked.item, 0)) return false;
   const std::shared_ptr<const Gap> gap = path_[index];
   const GapSearch::Result plan =
-      Search(index, {&gap->path, 1}, gap->item, {blocked.conditions, {}, false}, kFirstPatience);
+      Search(index, {&gap->path, 1}, gap->item, {blocked.conditions, {}, false}, kFirstPlateauMax);
   if (plan.distance > 0) return false;
   const Conditions none;
   GapSearch replay(context_, {index, {&gap->path, 1}, items_[gap->item], none, none, blocked.conflicting});
@@ -300,7 +303,7 @@ bool DirectedSearch::PrepareInGap(std::size_t index, const Blocked& blocked) {
 
 bool DirectedSearch::MoveBefore(std::size_t index, ItemId item) {
   if (!IsNew(index, item, 1)) return false;
-  GapSearch::Result found = Search(index, PointAt(index).starts, item, {{}, {}}, patience());
+  GapSearch::Result found = Search(index, PointAt(index).starts, item, {{}, {}}, plateau_max_of_attempt());
   if (found.distance > 0) return false;
   Place(index, item, std::move(found));
   return true;
@@ -367,8 +370,8 @@ const State& DirectedSearch::StateAfter(std::size_t index) const {
   return index + 1 == path_.size() ? end_.starts.front().states.front() : path_[index + 1]->path.states.front();
 }
 
-std::uint64_t DirectedSearch::patience() const {
-  return attempt_ < kAttemptsInPlace ? kFirstPatience << (2 * attempt_) : kFirstPatience + 10 * attempt_;
+std::uint64_t DirectedSearch::plateau_max_of_attempt() const {
+  return attempt_ < kAttemptsInPlace ? kFirstPlateauMax << (2 * attempt_) : kFirstPlateauMax + 10 * attempt_;
 }
 
 std::uint64_t DirectedSearch::states_left() const {
@@ -376,7 +379,7 @@ std::uint64_t DirectedSearch::states_left() const {
   return stall_max_ - std::min(stall_max_, state_count_ - state_count_at_longest_);
 }
 
-// The patient attempts leave a fifth of the states to those that begin again with other choices.
+// The attempts in place leave a fifth of the states to those that begin again with other choices.
 std::uint64_t DirectedSearch::states_left_in_attempt() const {
   return states_left() - std::min(states_left(), attempt_ < kAttemptsInPlace ? stall_max_ / 5 : 0);
 }

@@ -4,7 +4,7 @@
 //
 // It extends one path item by item, and a GapSearch fills each gap. If no ready item can happen, their preconditions
 // are carried back to the latest gap in which hidden steps can meet them, and the later gaps are filled again. When
-// that fails too, it becomes more patient, and at last begins again further back with other choices.
+// that fails too, it searches longer plateaus, and at last begins again further back with other choices.
 // It only proposes: an OrderWalk replays what it finds, and it never answers that there is no order.
 // Limits: optional items are left out. It stops after half of CutBudget::cuts_max states without getting further, or
 // after CutBudget::stall_max.
@@ -70,7 +70,7 @@ class DirectedSearch {
   // Takes the steps that would meet the conditions, but for those that the conflicting ones forbid so early.
   [[nodiscard]] bool PrepareInGap(std::size_t index, const Blocked& blocked);
   [[nodiscard]] bool MoveBefore(std::size_t index, ItemId item);
-  // Whether this attempt has not been made yet with the present patience.
+  // Whether this attempt has not been made yet with the present value of `attempt_`.
   [[nodiscard]] bool IsNew(std::size_t index, ItemId item, std::uint64_t kind);
   void BeginAgain();
   void NoteDeadEnd(const std::vector<Blocked>& blocked);
@@ -81,7 +81,7 @@ class DirectedSearch {
     bool needs_event = true;
   };
   [[nodiscard]] GapSearch::Result Search(std::size_t index, std::span<const HiddenPath> starts, ItemId item,
-                                         const Goal& goal, std::uint64_t patience);
+                                         const Goal& goal, std::uint64_t plateau_max);
   // The preconditions of the item's branch that is nearest in this state.
   [[nodiscard]] const Conditions& OwnConditions(ItemId item, const eval::State& state) const;
   // Replaces the gaps from `index` on by one.
@@ -89,7 +89,8 @@ class DirectedSearch {
   [[nodiscard]] std::vector<HiddenPath> StartsOf(std::vector<eval::State> states) const;
   [[nodiscard]] const Point& PointAt(std::size_t index) const;
   [[nodiscard]] const eval::State& StateAfter(std::size_t index) const;
-  [[nodiscard]] std::uint64_t patience() const;
+  // For GapSearch::Run. It depends on how many attempts have failed.
+  [[nodiscard]] std::uint64_t plateau_max_of_attempt() const;
   [[nodiscard]] std::uint64_t states_left() const;
   [[nodiscard]] std::uint64_t states_left_in_attempt() const;
   [[nodiscard]] bool may_go_back() const;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "checker/observe/follow_path.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::refine {
@@ -38,12 +39,6 @@ GoalDistance FunctionDistance(const Value& a, const Value& b) {
 }
 
 bool IsMeasuredSet(const Value& value) { return value.is_set() && value.size() <= kMeasuredElementsMax; }
-
-const Value* ValueBelow(const Value& whole, const std::vector<Value>& steps) {
-  const Value* value = &whole;
-  for (const Value& step : steps) value = value != nullptr && value->is_function() ? value->Apply(step) : nullptr;
-  return value;
-}
 
 }  // namespace
 
@@ -169,7 +164,7 @@ GoalDistance DistanceMeter::OfAssignment(const ExpandedAction& assignment, std::
     const bool is_unchanged = assignment.kind == ExpandedAction::Kind::kUnchanged;
     if (!is_unchanged && !terms_.IsBound(assignment.value())) continue;
     const Value whole = is_unchanged ? state[fact.path.slot] : terms_.In(assignment.value(), state);
-    if (!whole.is_unset()) sum = AddDistances(sum, DistanceTo(fact, ValueBelow(whole, fact.path.steps)));
+    if (!whole.is_unset()) sum = AddDistances(sum, DistanceTo(fact, observe::Follow(whole, fact.path.steps)));
   }
   return sum;
 }

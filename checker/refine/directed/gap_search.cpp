@@ -18,13 +18,13 @@ namespace {
 struct StepCosts {
   std::uint64_t repeated;
   std::uint64_t unrelated;
-  std::uint64_t without_new_atom;  // in addition
-  std::size_t restarts_max;        // how many steps of a level that lead to new distances begin again at cost 0
+  std::uint64_t without_new_feature;  // in addition
+  std::size_t restarts_max;           // how many steps of a level that lead to new distances begin again at cost 0
 };
 constexpr std::array<StepCosts, GapSearch::kVariantCount> kCostsByVariant = {
     {{3, 20, 10, 0}, {3, 60, 2, 8}, {12, 100, 4, 4}}};
-constexpr std::uint64_t kPatienceAfterFall = 4;
-constexpr std::uint64_t kPatienceOfFreshStep = 6;  // following one takes about so many expansions
+constexpr std::uint64_t kPlateauFactorAfterFall = 4;
+constexpr std::uint64_t kExpansionsPerFreshStep = 6;  // following one takes about so many
 
 std::uint64_t LabelOf(std::size_t action, const eval::Successor& successor) {
   std::uint64_t label = action;
@@ -34,8 +34,8 @@ std::uint64_t LabelOf(std::size_t action, const eval::Successor& successor) {
 
 }  // namespace
 
-GapSearch::Result GapSearch::Run(std::uint64_t patience, std::uint64_t states_max) {
-  fresh_max_ = patience / kPatienceOfFreshStep;
+GapSearch::Result GapSearch::Run(std::uint64_t plateau_max, std::uint64_t states_max) {
+  fresh_max_ = plateau_max / kExpansionsPerFreshStep;
   for (std::uint32_t i = 0; i < problem_.starts.size() && (i == 0 || nodes_[nearest_].level > 0); ++i) {
     Node start{.state = problem_.starts[i].states.back(), .action = i};
     seen_.insert(HashOfSlots(start.state, slots_));
@@ -46,7 +46,8 @@ GapSearch::Result GapSearch::Run(std::uint64_t patience, std::uint64_t states_ma
   const GoalDistance first = nodes_[nearest_].level;
   for (std::uint64_t stall = 0; !open_.empty() && state_count_ < states_max; ++stall) {
     const GoalDistance least = nodes_[nearest_].level;
-    if (least == 0 || least == kUnreachable || stall >= patience * (least < first ? kPatienceAfterFall : 1)) break;
+    if (least == 0 || least == kUnreachable || stall >= plateau_max * (least < first ? kPlateauFactorAfterFall : 1))
+      break;
     const NodeId id = std::get<2>(open_.top());
     open_.pop();
     if (LastChecked(id).validity != Validity::kBreaksOne) Expand(id);
@@ -117,17 +118,17 @@ std::vector<GapSearch::Step> GapSearch::StepsFrom(NodeId id) {
 void GapSearch::Expand(NodeId id) {
   std::vector<Step> steps = StepsFrom(id);
   for (std::size_t i = 0; i < steps.size() && nodes_[nearest_].level > 0; ++i) {
-    const bool is_stale = i >= fresh_max_ && steps[i].age > 0;
-    if (seen_.insert(HashOfSlots(steps[i].node.state, slots_)).second) Consider(std::move(steps[i]), is_stale);
+    const bool is_deferred = i >= fresh_max_ && steps[i].age > 0;
+    if (seen_.insert(HashOfSlots(steps[i].node.state, slots_)).second) Consider(std::move(steps[i]), is_deferred);
   }
 }
 
-void GapSearch::Consider(Step step, bool is_stale) {
+void GapSearch::Consider(Step step, bool is_deferred) {
   Node& node = step.node;
   const Node& from = nodes_[node.parent];
   const GoalDistance sum = MeasureConditions(node);
-  // A stale step that changes no distance can as well be the first one.
-  if (is_stale && from.parent != kNoNode && node.distances == from.distances) return;
+  // A deferred step that changes no distance can as well be the first one.
+  if (is_deferred && from.parent != kNoNode && node.distances == from.distances) return;
   node.level = LevelOf(node, sum, from.level);
   if (node.level < from.level) {
     if (KeepsProperties(node)) Push(std::move(node));
@@ -137,7 +138,7 @@ void GapSearch::Consider(Step step, bool is_stale) {
   if (novelty > 2) return;
   const StepCosts& costs = kCostsByVariant.at(problem_.variant % kCostsByVariant.size());
   const std::uint64_t cost = step.is_independent ? costs.unrelated : node.label == from.label ? costs.repeated : 1;
-  node.cost = from.cost + cost + (novelty > 1 ? costs.without_new_atom : 0) + (is_stale ? costs.unrelated : 0);
+  node.cost = from.cost + cost + (novelty > 1 ? costs.without_new_feature : 0) + (is_deferred ? costs.unrelated : 0);
   // A step that changes a distance works on the right thing, even if it leads away, as the truncation of a log does.
   std::set<std::vector<GoalDistance>>& distances = levels_.at(node.level).distances;
   if (node.distances != from.distances && distances.size() < costs.restarts_max &&
@@ -173,12 +174,12 @@ GoalDistance GapSearch::LevelOf(const Node& node, GoalDistance sum, GoalDistance
 
 int GapSearch::NoveltyOf(const Node& node, const StateChange& change) {
   Novelty& known = levels_.at(node.level);
-  const std::vector<std::uint64_t> changed = StateChange(nodes_[known.first].state, node.state, slots_).atoms;
+  const std::vector<std::uint64_t> changed = StateChange(nodes_[known.first].state, node.state, slots_).features;
   int novelty = 3;
-  for (const std::uint64_t atom : change.atoms) {
-    if (std::ranges::count(changed, atom) > 0 && known.tuples.insert(atom).second) novelty = 1;
+  for (const std::uint64_t feature : change.features) {
+    if (std::ranges::count(changed, feature) > 0 && known.tuples.insert(feature).second) novelty = 1;
     for (const std::uint64_t other : changed) {
-      if (other != atom && known.tuples.insert(atom + other).second) novelty = std::min(novelty, 2);
+      if (other != feature && known.tuples.insert(feature + other).second) novelty = std::min(novelty, 2);
     }
   }
   return novelty;

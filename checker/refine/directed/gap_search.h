@@ -3,8 +3,8 @@
 //   const GapSearch::Result result = GapSearch(context, problem).Run(100, states_max);
 //
 // It expands the cheapest state since the distance last fell, so the distance may rise in between. A step is cheap if
-// the step before made its effect possible, which follows a message to its end. States that have no new atom
-// (state_change.h) cost more, and those without a new pair of atoms are dropped, as in the width-based planners of
+// the step before made its effect possible, which follows a message to its end. States that have no new feature
+// (state_change.h) cost more, and those without a new pair of features are dropped, as in the width-based planners of
 // Lipovetzky and Geffner. Steps that earlier gaps did not need come last (step_ages.h). A failure proves nothing.
 #pragma once
 
@@ -70,9 +70,9 @@ class GapSearch {
         ages_(context.ages),
         problem_(problem) {}
 
-  // Gives up after `patience` expansions without a fall of the distance, or four times as many once it has fallen, and
-  // when state_count() reaches `states_max`.
-  [[nodiscard]] Result Run(std::uint64_t patience, std::uint64_t states_max);
+  // Gives up after `plateau_max` expansions without a fall of the distance, or four times as many once it has fallen,
+  // and when state_count() reaches `states_max`.
+  [[nodiscard]] Result Run(std::uint64_t plateau_max, std::uint64_t states_max);
   // Continues the first start by those of the steps that are possible and take no preserved condition further away.
   [[nodiscard]] HiddenPath Replay(std::span<const std::uint64_t> labels);
   // The states that were generated.
@@ -97,7 +97,7 @@ class GapSearch {
   // What the states of one level have shown.
   struct Novelty {
     NodeId first = kNoNode;
-    std::unordered_set<std::uint64_t> tuples;  // atoms, and pairs of them
+    std::unordered_set<std::uint64_t> tuples;  // features, and pairs of them
     std::set<std::vector<GoalDistance>> distances = {};
   };
   struct Step {
@@ -112,12 +112,12 @@ class GapSearch {
   // In the order in which they are tried.
   [[nodiscard]] std::vector<Step> StepsFrom(NodeId id);
   void Expand(NodeId id);
-  void Consider(Step step, bool is_stale);
+  void Consider(Step step, bool is_deferred);
   // Sets Node::distances, and returns their sum.
   GoalDistance MeasureConditions(Node& node) const;
   // That sum, and one more while the event cannot happen; `bound` if that is no less.
   [[nodiscard]] GoalDistance LevelOf(const Node& node, GoalDistance sum, GoalDistance bound);
-  // 1: the node has a new atom; 2: a new pair of atoms; 3: neither.
+  // 1: the node has a new feature; 2: a new pair of features; 3: neither.
   [[nodiscard]] int NoveltyOf(const Node& node, const StateChange& change);
   // Whether all steps to the node do. Most nodes lead nowhere, so only those that come nearer are asked.
   [[nodiscard]] bool KeepsProperties(Node& node);
@@ -135,7 +135,7 @@ class GapSearch {
   std::priority_queue<Entry, std::vector<Entry>, std::greater<>> open_;
   std::unordered_set<std::uint64_t> seen_;
   std::map<GoalDistance, Novelty> levels_;
-  std::size_t fresh_max_ = 0;  // of the steps from one state; the older ones are stale
+  std::size_t fresh_max_ = 0;  // of the steps from one state; the older ones are deferred
   NodeId nearest_ = kNoNode;
   std::vector<eval::State> after_;  // the event, where it was tried last
   std::uint64_t state_count_ = 0;

@@ -10,8 +10,8 @@ using eval::Value;
 
 namespace {
 
-constexpr std::uint64_t kAbsentAtom = 1;
-constexpr std::uint64_t kPresentAtom = 2;
+constexpr std::uint64_t kAbsentFeature = 1;
+constexpr std::uint64_t kPresentFeature = 2;
 
 }  // namespace
 
@@ -25,9 +25,9 @@ StateChange::StateChange(const eval::State& before, const eval::State& after, st
   for (const std::uint32_t slot : slots) Compare(slot, before[slot], after[slot]);
 }
 
-void StateChange::AddAtom(std::uint64_t path, std::uint64_t before, std::uint64_t after) {
-  atoms.push_back(MixHash(path, after));
-  effect += edits.emplace_back(atoms.back() - MixHash(path, before));
+void StateChange::AddFeature(std::uint64_t path, std::uint64_t before, std::uint64_t after) {
+  features.push_back(MixHash(path, after));
+  effect += edits.emplace_back(features.back() - MixHash(path, before));
 }
 
 void StateChange::Compare(std::uint64_t path, const Value& before, const Value& after) {
@@ -38,8 +38,8 @@ void StateChange::Compare(std::uint64_t path, const Value& before, const Value& 
       if (old_value != nullptr && new_value != nullptr) {
         Compare(inner, *old_value, *new_value);
       } else {
-        AddAtom(inner, old_value != nullptr ? old_value->hash() : kAbsentAtom,
-                new_value != nullptr ? new_value->hash() : kAbsentAtom);
+        AddFeature(inner, old_value != nullptr ? old_value->hash() : kAbsentFeature,
+                   new_value != nullptr ? new_value->hash() : kAbsentFeature);
       }
       return true;
     });
@@ -47,13 +47,14 @@ void StateChange::Compare(std::uint64_t path, const Value& before, const Value& 
   }
   if (before.is_set() && after.is_set()) {
     return after.ForEachDifference(before, [&](const Value& element, bool is_in) {
-      AddAtom(MixHash(path, element.hash()), is_in ? kAbsentAtom : kPresentAtom, is_in ? kPresentAtom : kAbsentAtom);
+      AddFeature(MixHash(path, element.hash()), is_in ? kAbsentFeature : kPresentFeature,
+                 is_in ? kPresentFeature : kAbsentFeature);
       return true;
     });
   }
   if (eval::Same(before, after)) return;
   overwrites = true;
-  AddAtom(path, before.hash(), after.hash());
+  AddFeature(path, before.hash(), after.hash());
 }
 
 }  // namespace kelpie::refine

@@ -1,27 +1,9 @@
 #include "checker/refine/directed/subgoals.h"
 
-#include <algorithm>
 #include <optional>
 #include <utility>
 
 namespace kelpie::refine {
-
-namespace {
-
-// The arguments of a group of actions stay open.
-eval::ClaimedAction WithArguments(const program::Program& program, eval::ClaimedAction claim,
-                                  const eval::ActionInstance& step) {
-  if (step.definition != claim.paths->definition) return claim;
-  const auto& parameters = program.spec->definition(step.definition).parameters;
-  claim.parameters.resize(parameters.size());
-  for (const auto& [name, value] : step.arguments) {
-    const auto parameter = std::ranges::find(parameters, name, &resolve::Parameter::name);
-    if (parameter != parameters.end()) claim.parameters[parameter - parameters.begin()] = value;
-  }
-  return claim;
-}
-
-}  // namespace
 
 Conditions SubgoalFinder::Of(const Conditions& goal, const eval::State& state) {
   std::pair<GoalDistance, std::uint32_t> least = {TotalDistance(goal, state), 0};  // and the false guards
@@ -34,7 +16,9 @@ Conditions SubgoalFinder::Of(const Conditions& goal, const eval::State& state) {
       const std::pair rank = {TotalDistance(goal, next.state), instance.false_guards.of_state};
       if (rank < least) {
         least = rank;
-        nearest = WithArguments(program_, instance.claim, next.action());
+        // The arguments of a group of actions stay open.
+        const eval::ActionInstance& step = next.action();
+        nearest = step.definition == action.paths->definition ? forced_.ClaimOf(instance, step) : instance.claim;
       }
       return true;
     });

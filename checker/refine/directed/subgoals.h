@@ -20,7 +20,7 @@ class SubgoalFinder {
  public:
   // All arguments outlive the object.
   SubgoalFinder(Stepper& stepper, const std::vector<eval::ClaimedAction>& hidden, PreconditionFinder& finder)
-      : program_(stepper.program()), forced_(stepper), hidden_(hidden), finder_(finder) {}
+      : forced_(stepper), hidden_(hidden), finder_(finder) {}
 
   // The preconditions of the hidden step that, without its guards, comes nearest to the goal. Empty: no step comes
   // nearer, or that one is enabled. They are valid while this object exists.
@@ -29,7 +29,6 @@ class SubgoalFinder {
   [[nodiscard]] std::uint64_t TakeStateCount();
 
  private:
-  const program::Program& program_;
   ForcedSteps forced_;
   const std::vector<eval::ClaimedAction>& hidden_;
   PreconditionFinder& finder_;

@@ -1,7 +1,6 @@
 #include "checker/refine/explain/blocked_actions.h"
 
 #include <algorithm>
-#include <map>
 #include <optional>
 #include <tuple>
 #include <utility>
@@ -220,8 +219,7 @@ class BlockedActionFinder {
          ++i) {
       const Instance& one = instances[i];
       const Stepper::Pinned pinned(one.after.begin(), one.after.end());
-      eval::ClaimedAction claim = ClaimOf(one.action, hidden);
-      claim.hints = one.forced.claim.hints;
+      const eval::ClaimedAction claim = forced_.ClaimOf(one.forced, one.action);
       eval::NearestMiss miss;
       bool is_enabled = false;
       (void)forced_.GuardedEvaluator(one.forced)
@@ -248,20 +246,6 @@ class BlockedActionFinder {
                        " would come nearer, but that step violates " + *name;
   }
 
-  eval::ClaimedAction ClaimOf(const eval::ActionInstance& action, const eval::ClaimedAction& hidden) {
-    if (!action.definition.is_valid()) return hidden;
-    auto paths = paths_.find(action.definition.index);
-    if (paths == paths_.end())
-      paths = paths_.emplace(action.definition.index, program::FindClaimPaths(program_, action.definition)).first;
-    eval::ClaimedAction claim{&paths->second, {}, {}};
-    for (const resolve::Parameter& parameter : program_.spec->definition(paths->second.definition).parameters) {
-      const auto given =
-          std::ranges::find(action.arguments, parameter.name, &std::pair<std::string, eval::Value>::first);
-      claim.parameters.push_back(given != action.arguments.end() ? std::optional(given->second) : std::nullopt);
-    }
-    return claim;
-  }
-
   [[nodiscard]] std::optional<RankedAction> Blocked(const BlockedRank& rank, eval::NearestMiss miss,
                                                     const eval::ClaimedAction& hidden) const {
     if (FalseGuardCount(miss) == 0) return std::nullopt;
@@ -285,7 +269,6 @@ class BlockedActionFinder {
   Footprint event_footprint_;
   ForcedSteps forced_;
   std::vector<const eval::State*> states_;
-  std::map<std::uint32_t, program::ClaimPaths> paths_;
   std::string property_remark_;
 };
 

@@ -1,6 +1,8 @@
 #include "checker/refine/explain/forced_steps.h"
 
 #include <algorithm>
+#include <optional>
+#include <string>
 #include <utility>
 
 #include "checker/eval/work_limit.h"
@@ -147,6 +149,22 @@ void ForcedSteps::BindFrom(const Instance& instance, std::size_t index, std::siz
     longer.claim.hints.emplace_back(terms_.expander().LocalOf(bound.name), terms_.value_of(bound.name) = set.item(i));
     BindFrom(longer, index, argument + 1, state, instances);
   }
+}
+
+eval::ClaimedAction ForcedSteps::ClaimOf(const Instance& instance, const eval::ActionInstance& step) {
+  if (!step.definition.is_valid()) return instance.claim;
+  const program::Program& program = stepper_.program();
+  eval::ClaimedAction claim{instance.claim.paths, {}, {}, instance.claim.hints};
+  if (step.definition != claim.paths->definition) {
+    const auto [member, is_new] = member_paths_.try_emplace(step.definition);
+    if (is_new) member->second = program::FindClaimPaths(program, step.definition);
+    claim.paths = &member->second;
+  }
+  for (const resolve::Parameter& parameter : program.spec->definition(step.definition).parameters) {
+    const auto given = std::ranges::find(step.arguments, parameter.name, &std::pair<std::string, eval::Value>::first);
+    claim.parameters.push_back(given != step.arguments.end() ? std::optional(given->second) : std::nullopt);
+  }
+  return claim;
 }
 
 eval::Evaluator& ForcedSteps::GuardedEvaluator(const Instance& instance) {

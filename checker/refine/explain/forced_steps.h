@@ -48,6 +48,9 @@ class ForcedSteps {
 
   // The instances with the fewest false guards come first.
   void ForEach(const eval::ClaimedAction& action, const eval::State& before, Visitor visit);
+  // The instance with the arguments of one of its steps. Of a group of actions it claims the member that took the step.
+  // The claim is valid while this object exists.
+  [[nodiscard]] eval::ClaimedAction ClaimOf(const Instance& instance, const eval::ActionInstance& step);
   // Of the specification with its guards, and without the other branches.
   [[nodiscard]] eval::Evaluator& GuardedEvaluator(const Instance& instance);
   [[nodiscard]] bool has_met_limit() const { return has_met_limit_; }
@@ -64,6 +67,7 @@ class ForcedSteps {
   Stepper& stepper_;
   TermEvaluator terms_;
   std::map<resolve::DefinitionId, std::vector<Branch>> branches_;  // by action
+  std::map<resolve::DefinitionId, program::ClaimPaths> member_paths_;
   bool has_met_limit_ = false;
 };
 
