@@ -49,10 +49,14 @@ std::string ExplanationTitle(const Stuck& stuck, std::size_t index) {
   const refine::Explanation& explanation = stuck.explanations()[index];
   if (!explanation.name.empty()) {
     const bool is_invariant = explanation.check == refine::Check::kInvariant;
-    return (is_invariant ? "the next state breaks the invariant " : "the step breaks the property ") + explanation.name;
+    return (is_invariant ? "the next state breaks the invariant " : "the step breaks the property ") +
+           explanation.name +
+           (explanation.nearest_action.empty() ? "" : ", whose nearest action is " + NearestActionText(explanation));
   }
   if (stuck.kind == Stuck::Kind::kNoInitialState) return "the initial predicate is false";
-  const std::string action = explanation.nearest_action.empty() ? "an unnamed action" : NearestActionText(explanation);
+  const std::string action = NearestActionText(explanation);
+  if (stuck.kind == Stuck::Kind::kDisabled && explanation.nearest_action.empty()) return "this branch is not enabled";
+  if (explanation.nearest_action.empty()) return index == 0 ? "the nearest branch" : "another candidate";
   if (stuck.kind == Stuck::Kind::kDisabled) return action + " is not enabled";
   return (index == 0 ? "the nearest action is " : "another candidate is ") + action;
 }
@@ -88,6 +92,8 @@ std::string StuckReportText(const Stuck& stuck) {
   for (const std::string& sentence : {StuckHeadline(stuck), NotProvedText(stuck)}) {
     if (!sentence.empty()) out += "  " + sentence + "\n";
   }
+  if (stuck.kind == Stuck::Kind::kNoStep && stuck.is_proved() && stuck.state_count > 1 && !stuck.explanations().empty())
+    out += "  " + std::to_string(stuck.state_count) + " states reach this line, and the nearest one is shown\n";
   if (stuck.line) out += "\n  the line   " + Shorten(eval::ToString(*stuck.line), kLineBytesMax) + "\n";
   if (!stuck.remark.empty()) out += "  " + trace::PrintableLine(stuck.remark) + "\n";
   for (std::size_t i = 0; i < stuck.explanations().size(); ++i) WriteStuckExplanation(stuck, i, out);

@@ -171,14 +171,85 @@ Step == (Is("put") /\ Put(E.item, E.n)) \/ (Is("take") /\ \E m \in Offers : Fits
         self.assertRegex(report, r"no element of Offers fits.*\n  > m.n = E.n +FALSE")
         self.assertRegex(report, r"m.n += 4\n +m += .*\n +E.n += 3\n\n")
 
+    def test_a_composition_is_explained_inside(self):
+        logged = PLAIN.replace("Step", "Logged") + "\nQuiet == Flicker /\\ l' = l\n"
+        for step in (r"Step == IF ENABLED Logged THEN Logged ELSE Quiet \cdot Logged", r"Step == Logged \cdot Quiet",
+                     r'Step == (Is("put") /\ Put(E.item, E.n)) \/ (Is("take") /\ (Quiet \cdot Take(E.item, E.n)))'):
+            with self.subTest(step):
+                self.write(SHELF, trace_spec(logged + step), log(*BAD))
+                self.assertEqual(self.assert_blames_take()["explanations"][0]["nearest_action"], "Take")
+                self.write(log(*GOOD[:2], ("sell", "pen", 1)))
+                self.assertIn("no action takes the line", self.explore(1))
+        self.write(trace_spec(logged + r"""Step == (Put("pen", 1) /\ l' = l) \cdot Logged"""), log(("take", "pen", 2)))
+        self.assertRegex(self.explore(1), r"stock\[i\] += 1 +set by line 1, a step \[step 1 of 2\]")
+
     def test_a_constraint_or_a_view_that_drops_the_step_is_named(self):
         more = "\nInside == l <= Len(Log)\nSeen == lamp"
         self.write(SHELF, trace_spec(PLAIN + more, UNASKED + "CONSTRAINT Inside\n"), log(*GOOD))
         self.assertEqual(self.codes(0), [])
         self.write(trace_spec(PLAIN + more, BY_DIAMETER + "CONSTRAINT Small\n"), log(*GOOD[:2], ("put", "pen", 4)))
-        self.assertIn("the CONSTRAINT Small excludes it", self.explore(1))
+        self.assertRegex(self.explore(1), r"the CONSTRAINT Small excludes(.|\n)*stock\[i\] += 8")
         self.write(trace_spec(PLAIN + more, BY_DIAMETER + "VIEW Seen\n"))
         self.assertIn("the VIEW", self.explore(1))
+
+    def test_a_log_may_be_read_by_a_constraint(self):
+        module = r"""Step == Next /\ UNCHANGED l
+Seen == <<stock, lamp, TLCGet("level")>>
+Follows == /\ TLCGet("level") <= Len(Log)
+           /\ (E.op = "put" /\ Put(E.item, E.n)) \/ (E.op = "take" /\ Take(E.item, E.n))
+Shows == TLCGet("level") <= Len(Log) /\ stock.pen = E.n"""
+        level = {"entry": 'Log[TLCGet("level")]', "is_rule": ""}
+        self.write(SHELF, trace_spec(module, BY_DIAMETER + "VIEW Seen\nACTION_CONSTRAINT Follows\n", **level))
+        self.write(log(*BAD))
+        self.assert_blames_take()
+        self.write(trace_spec(module, UNASKED + "VIEW Seen\nACTION_CONSTRAINT Follows\n", **level))
+        for lines, codes in ((BAD, ["unread-log"]), (BAD[:4], ["unread-log"]), (GOOD[:1] + [("sell", "pen", 1)],
+                                                                                ["unread-log"]), (GOOD, [])):
+            self.write(log(*lines))
+            self.assertEqual(self.codes(0), codes)
+        self.write(trace_spec(module, UNASKED + "VIEW Seen\nCONSTRAINT Shows\n", **level))
+        for last, codes in ((9, []), (10, ["unread-log"])):
+            self.write(log(("is", "pen", 0), ("is", "pen", 4), ("is", "pen", last)))
+            self.assertEqual(self.codes(0), codes)
+
+    def test_the_state_with_the_closest_value_is_shown(self):
+        step = r"""Step == \/ Is("put") /\ \E n \in 1..7 : Put(E.item, n)
+        \/ Is("take") /\ Len([k \in 1..stock.pen |-> k]) = E.n /\ Flicker"""
+        self.write(SHELF, trace_spec(step), log(("put", "pen", 0), ("take", "pen", 8)))
+        self.assertRegex(self.explore(1), r"7 states reach this line(.|\n)* +Len\(.*\) += 7\n")
+
+    def test_a_broken_refinement_blames_the_action_with_the_fewest_false_conjuncts(self):
+        step = r"""Step == Is("take") /\ stock' = [stock EXCEPT ![E.item] = @ - E.n] /\ UNCHANGED lamp
+Refines == [][Next]_<<stock, lamp>>"""
+        self.write(SHELF, trace_spec(step, BY_DIAMETER + "PROPERTY Refines\n"), log(("take", "ink", 2)))
+        self.assertRegex(self.explore(1), r'nearest action is Take\(i = "ink", n = 2\).*\n  > n <= stock\[i\] +FALSE')
+
+    def test_a_log_in_a_variable_is_not_passed_in_silence(self):
+        step = r"Step == l # <<>> /\ Put(Head(l).item, Head(l).n) /\ l' = Tail(l)"
+        self.write(SHELF, trace_spec(step, UNASKED, first="Log", entry="0", is_rule=""), log(*GOOD, *GOOD))
+        self.assertEqual(self.codes(0), ["unknown-cursor"])
+
+    def test_a_search_that_the_model_ends_blames_no_guard(self):
+        step = PLAIN + r""" \/ (Put("pen", 1) /\ l' = l)
+Stop == l = Len(Log) => TLCSet("exit", TRUE)"""
+        self.write(SHELF, trace_spec(step, "CONSTRAINT Stop\n"), log(("put", "ink", 1), ("take", "pen", 5)))
+        self.assertEqual((self.result(0)["stuck"]["kind"], self.codes(0)), ("unfinished", ["unread-log"]))
+
+    def test_each_blocked_process_is_listed(self):
+        self.write({"T.cfg": "INIT Init\nNEXT Next\n", "T.tla": r"""---- MODULE T ----
+VARIABLE pc
+Init == pc = <<"wait", "wait">>
+Enter(self) == pc[self] = "wait" /\ pc[1] = "done" /\ pc' = pc
+Next == \E self \in {1, 2} : Enter(self)
+====
+"""})
+        self.assertRegex(self.explore(1), r"Enter\(self = 1\) is not enabled(.|\n)*Enter\(self = 2\) is not enabled")
+
+    def test_a_csv_file_is_read_once(self):
+        module = trace_spec(model=UNASKED)["T.tla"].replace("Json", "CSV", 1).replace("E.n", "1")
+        module = module.replace('ndJsonDeserialize("log.ndjson")', 'CSVRead(<<"op", "item">>, ",", "/dev/stdin")')
+        self.write(SHELF, trace_spec(model=UNASKED), {"T.tla": module})
+        self.assertIn("only 2 of 3 lines", self.run_verb(0, "explore", "T.tla", input="put,pen\ntake,pen\ntake,pen\n"))
 
     def test_a_failed_step_is_told_at_its_line(self):
         self.write(SHELF, trace_spec(model=BY_DIAMETER + "INVARIANT Small\n"), log(*GOOD[:2], ("put", "pen", 4), *GOOD))

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "checker/eval/work_limit.h"
+#include "checker/refine/explain/differences.h"
 #include "checker/report/phrases.h"
 
 namespace kelpie::driver {
@@ -39,9 +40,16 @@ refine::Explanation ExplanationOf(eval::BranchRanking::Miss miss, const eval::St
   explanation.arguments = std::move(action.arguments);
   explanation.span = miss.branch.is_valid() && !action.span.is_known() ? program.expr(miss.branch).span : action.span;
   explanation.conjuncts = std::move(miss.nearest.conjuncts);
-  explanation.before = state;
+  explanation.before = miss.between.empty() ? state : std::move(miss.between);
   for (eval::ConjunctValue& conjunct : explanation.conjuncts) {
-    if (conjunct.truth == eval::ConjunctValue::Truth::kFalse) AddValuesBefore(program, state, conjunct);
+    if (conjunct.truth != eval::ConjunctValue::Truth::kFalse) continue;
+    const resolve::Expr& e = program.expr(conjunct.expr);
+    // An action under \E is missed as a whole only if the set is empty, so nothing in it is a cause.
+    if (e.kind == resolve::ExprKind::kExists && e.level == resolve::Level::kAction && miss.nearest.is_guard) {
+      conjunct.causes.clear();
+    } else {
+      AddValuesBefore(program, explanation.before, conjunct);
+    }
   }
   if (miss.state_set.is_valid()) {
     const std::string set = report::OneLine(names.sources->TextOf(program.expr(miss.state_set).span));
@@ -52,7 +60,7 @@ refine::Explanation ExplanationOf(eval::BranchRanking::Miss miss, const eval::St
 
 void ExplainDisabled(eval::Evaluator& evaluator, const eval::State& state, report::Stuck& stuck) {
   constexpr std::size_t kListedMax = 10;
-  eval::BranchRanking ranking(std::nullopt);
+  eval::BranchRanking ranking(std::nullopt, &refine::Distance);
   const auto ignore = [](const eval::Successor&) { return true; };
   if (const eval::Status error = evaluator.Successors(state, ranking.Request(), ignore)) NoteIncomplete(*error, stuck);
   std::vector<eval::BranchRanking::Miss> misses = ranking.TakeMisses();

@@ -140,8 +140,8 @@ void ExplorationReport::WarnOfUnknownCursor(const std::vector<LogPosition>& cand
     reason += "; name the position in the log with --cursor";
   } else if (cursor_) {
     reason = "--cursor " + options_.cursor + " is no integer, or what Next reads with it is no sequence";
-  } else if (accesses_.has_other_index || follows_log) {
-    reason = "Next does not read it at one position; a position for each thread is not supported";
+  } else if (accesses_.has_other_index || accesses_.reads_lines || follows_log) {
+    reason = "neither Next nor a constraint reads it at one index, such as Log[l]";
   }
   if (reason.empty()) return;
   stuck.warnings.push_back({"unknown-cursor", "it is not known how far the log was read: " + reason});

@@ -28,12 +28,21 @@ eval::State FoundPath::StateAt(std::size_t index) const {
   return state;
 }
 
+namespace {
+
+refine::EventReference EventAt(std::optional<std::int64_t> position) {
+  refine::EventReference event;
+  event.index = event.line = event.id.seq = static_cast<std::uint64_t>(std::max<std::int64_t>(position.value_or(1), 1));
+  return event;
+}
+
+}  // namespace
+
 refine::EventReference StepNamer::Name(const FoundPath& path, std::size_t index) {
   const eval::State before = path.StateAt(index - 1);
   const eval::State after = path.StateAt(index);
   const std::optional<std::int64_t> position = log_.Of(before, index);
-  refine::EventReference event;
-  event.index = event.line = event.id.seq = static_cast<std::uint64_t>(std::max<std::int64_t>(position.value_or(1), 1));
+  refine::EventReference event = EventAt(position);
   event.is_hidden_step = log_.Of(after, index + 1) == position;
   evaluator_.options().running->LookAt(index);
   // An error leaves the step without a name.
@@ -91,8 +100,18 @@ std::vector<report::Stuck::Step> StepNamer::LastSteps(const FoundPath& path) {
 }
 
 void StepNamer::AddWriters(const FoundPath& path, refine::Explanation& explanation) {
-  const refine::GivenPath given{path.size(), [&](std::size_t index) { return path.Borrowed(index); },
-                                [&](std::size_t index) { return Name(path, index); }};
+  // The second action of a composition sees one more state.
+  const bool is_between =
+      explanation.name.empty() && !eval::SameState(explanation.before, path.Borrowed(path.size() - 1));
+  const auto state = [&](std::size_t index) { return index < path.size() ? path.Borrowed(index) : explanation.before; };
+  const auto step = [&](std::size_t index) {
+    if (index < path.size()) return Name(path, index);
+    refine::EventReference event = EventAt(log_.Of(path.Last(), path.size()));
+    event.part = 1;
+    event.part_count = 2;
+    return event;
+  };
+  const refine::GivenPath given{path.size() + (is_between ? 1 : 0), state, step};
   refine::AddWritersAlong(evaluator_.program(), given, explanation);
   // Each line sets the cursor.
   const std::string cursor = log_.variable_name();

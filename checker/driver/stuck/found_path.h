@@ -40,7 +40,7 @@ class StepNamer {
  public:
   // Both outlive the object.
   StepNamer(eval::Evaluator& evaluator, const LogPosition& log)
-      : evaluator_(evaluator), log_(log), ranking_(log.variables()) {}
+      : evaluator_(evaluator), log_(log), ranking_(log.variables(), nullptr) {}
 
   // The step that leads to the state with this index. One that leaves the cursor alone is a hidden step at its line.
   [[nodiscard]] refine::EventReference Name(const FoundPath& path, std::size_t index);

@@ -118,31 +118,40 @@ void StuckLog::ExplainFailedStep(const explore::ExploreResult& result) {
   if (!result.violated.empty()) ExplainBrokenFormula(result);
 }
 
+// A name of the model file may stand for several formulas.
+std::optional<refine::Explanation> StuckLog::ExplainProperty(const std::string& name, const eval::State& before,
+                                                             const eval::State& after) {
+  for (const program::ActionProperty& property : evaluator_.program().action_properties) {
+    const auto broken = evaluator_.FirstBroken({&property, 1}, before, after);
+    if (property.name != name || !broken.ok() || !broken.value()) continue;
+    FormulaRanking ranked(evaluator_, property.action, std::nullopt);
+    if (const eval::Status error = ranked.Rank(before, after)) NoteIncomplete(*error, stuck_);
+    std::vector<eval::BranchRanking::Miss> misses = ranked.ranking().TakeMisses();
+    if (!misses.empty()) return ExplanationOf(std::move(misses.front()), before, stuck_.explained);
+  }
+  return std::nullopt;
+}
+
 void StuckLog::ExplainBrokenFormula(const explore::ExploreResult& result) {
   const program::Program& program = evaluator_.program();
   const bool is_invariant = result.outcome == explore::Outcome::kInvariant;
   const FoundPath path(result.trace, result.trace.size() - (is_invariant ? 0 : 1));
+  const eval::State& before = result.trace[result.trace.size() - 2].state;
+  const eval::State& after = result.trace.back().state;
+  evaluator_.options().running->LookAt(path.size());
   refine::Explanation explanation;
+  if (!is_invariant) explanation = ExplainProperty(result.violated, before, after).value_or(explanation);
+  for (const program::Invariant& one : program.invariants) {
+    if (!is_invariant || one.name != result.violated) continue;
+    const auto holds = evaluator_.Holds(one.expr, &after);
+    if (holds.ok() && !holds.value()) refine::ExplainFormula(evaluator_, {}, one.expr, after, after, explanation);
+  }
   explanation.check = is_invariant ? refine::Check::kInvariant : refine::Check::kActionProperty;
   explanation.name = result.violated;
-  explanation.before = result.trace[result.trace.size() - 2].state;
-  const eval::State& after = explanation.after.emplace(result.trace.back().state);
+  explanation.before = before;
+  explanation.after = after;
   if (const auto named = program.spec->FindDefinition(result.violated))
     explanation.span = program.spec->definition(*named).name_span;
-  // A name of the model file may stand for several formulas.
-  std::vector<resolve::ExprId> formulas;
-  for (const program::Invariant& one : program.invariants) {
-    if (is_invariant && one.name == result.violated) formulas.push_back(one.expr);
-  }
-  for (const program::ActionProperty& one : program.action_properties) {
-    if (!is_invariant && one.name == result.violated) formulas.push_back(one.action);
-  }
-  for (const resolve::ExprId formula : formulas) {
-    evaluator_.options().running->LookAt(path.size());
-    refine::ExplainFormula(evaluator_, {}, formula, path.Last(), after, explanation);
-    const std::vector<eval::ConjunctValue>& conjuncts = explanation.conjuncts;
-    if (!conjuncts.empty() && conjuncts.back().truth == eval::ConjunctValue::Truth::kFalse) break;
-  }
   namer_.AddWriters(path, explanation);
   stuck_.explained.result.explanations.push_back(std::move(explanation));
 }
@@ -159,6 +168,7 @@ void StuckLog::ExplainFurthest(const explore::StateStore& store, const explore::
   stuck_.is_search_complete =
       position == furthest.position && (result.is_complete || result.queue_count <= unexpanded_count);
   stuck_.state_count = furthest.count;
+  is_cut_short_ = !stuck_.is_search_complete && (result.is_stopped || result.outcome == explore::Outcome::kLimit);
   std::vector<FoundPath> paths;
   if (has_failed_state && (position != furthest.position || position > log_.length())) {
     paths.emplace_back(result.trace, result.trace.size());
@@ -171,12 +181,13 @@ void StuckLog::ExplainFurthest(const explore::StateStore& store, const explore::
 }
 
 void StuckLog::ExplainStates(const std::vector<FoundPath>& paths, std::int64_t position) {
-  Survey survey;
-  for (std::size_t i = 0; i < paths.size() && position <= log_.length(); ++i)
-    SurveyState(paths[i], i, position, survey);
+  StepSurvey survey(evaluator_, log_, position);
+  for (std::size_t i = 0; i < paths.size() && position <= log_.length(); ++i) survey.Add(paths[i], i);
   if (survey.goes_back) return;  // the sequence is a table, and no log
+  if (survey.error) NoteIncomplete(*survey.error, stuck_);
+  StepSurvey::Misses& misses = survey.misses();
   const bool is_last_line_read_ahead =
-      log_.reads_ahead() && position == log_.length() && survey.selected.empty() && !survey.unselected;
+      log_.reads_ahead() && position == log_.length() && misses.selected.empty() && !misses.unselected;
   if (std::max(position, survey.furthest) > log_.length() || is_last_line_read_ahead) {
     SetPosition(StuckKind::kWholeLog, log_.length() + 1);
     if (paths.empty()) return;
@@ -185,70 +196,36 @@ void StuckLog::ExplainStates(const std::vector<FoundPath>& paths, std::int64_t p
     return;
   }
   const bool is_taken = survey.furthest > position;
-  if (is_taken && survey.exclusion.empty() && !stuck_.is_search_complete)
+  if ((is_taken && !stuck_.is_search_complete) || (survey.has_step && is_cut_short_))
     return SetPosition(StuckKind::kUnfinished, position);
   SetPosition(StuckKind::kNoStep, position);
   for (const FoundPath& path : paths) stuck_.states.push_back(path.Last());
   path_ = paths.front();
   if (is_taken) {
-    stuck_.remark = "Next allows a step that takes the line, but " +
-                    (survey.exclusion.empty() ? "the VIEW or the SYMMETRY makes its state equal to an earlier one"
-                                              : survey.exclusion + " excludes it");
-  } else if (!survey.selected.empty()) {
-    AddExplanations(paths, std::move(survey.selected));
-  } else if (stuck_.warnings.empty()) {
-    stuck_.remark = "no action takes the line: each one has a condition that the line does not meet";
-    if (survey.unselected) AddExplanations(paths, {std::move(*survey.unselected)});
+    const resolve::Model& model = *evaluator_.program().model;
+    stuck_.remark = "a step takes the line, but its state counts as one that was found before; ";
+    stuck_.remark += model.symmetry ? "remove the SYMMETRY, and keep the position in any VIEW"
+                     : model.view   ? "add the position to the VIEW"
+                                    : "add a VIEW of all variables and the position";
+    return;
   }
+  if (!survey.constraint.empty()) stuck_.remark = survey.constraint + " excludes each step that Next allows";
+  if (!misses.selected.empty()) return AddExplanations(paths, std::move(misses.selected));
+  if (survey.error) return;
+  stuck_.remark = "no action takes the line: each one has a condition that the line does not meet";
+  if (misses.unselected) AddExplanations(paths, {std::move(*misses.unselected)});
 }
 
-void StuckLog::SurveyState(const FoundPath& path, std::size_t index, std::int64_t position, Survey& survey) {
-  constexpr std::size_t kSuccessorsMax = 1'000;
-  const eval::State state = path.Last();
-  std::vector<eval::State> successors;
-  evaluator_.options().running->LookAt(path.size());
-  const eval::Status error = evaluator_.Successors(state, ranking_.Request(), [&](const eval::Successor& successor) {
-    if (successors.size() < kSuccessorsMax) successors.push_back(successor.state);
-    return true;
-  });
-  if (error) NoteIncomplete(*error, stuck_);
-  for (eval::BranchRanking::Miss& miss : ranking_.TakeMisses()) survey.selected.push_back({std::move(miss), index});
-  if (auto miss = ranking_.TakeUnselected(); miss && !survey.unselected) survey.unselected = {std::move(*miss), index};
-  for (const eval::State& next : successors) {
-    const std::int64_t after = log_.Of(next, path.size() + 1).value_or(position);
-    survey.goes_back = survey.goes_back || after < position;
-    if (after <= std::max(position, survey.furthest)) continue;
-    survey.furthest = after;
-    survey.exclusion = ExclusionOf(state, next, path.size());
-  }
-}
-
-std::string StuckLog::ExclusionOf(const eval::State& before, const eval::State& after, std::uint64_t level) {
-  const program::Program& program = evaluator_.program();
-  const auto is_false = [&](resolve::DefinitionId constraint, const eval::State& state, std::uint64_t at) {
-    evaluator_.options().running->LookAt(at);
-    const auto holds = evaluator_.Holds(program.Body(constraint), &state, &after);
-    return holds.ok() && !holds.value();
-  };
-  for (const resolve::DefinitionId id : program.constraints) {
-    if (is_false(id, after, level + 1)) return "the CONSTRAINT " + program.spec->definition(id).name;
-  }
-  for (const resolve::DefinitionId id : program.action_constraints) {
-    if (is_false(id, before, level)) return "the ACTION_CONSTRAINT " + program.spec->definition(id).name;
-  }
-  return "";
-}
-
-void StuckLog::AddExplanations(const std::vector<FoundPath>& paths, std::vector<Candidate> candidates) {
+void StuckLog::AddExplanations(const std::vector<FoundPath>& paths, std::vector<StepSurvey::Candidate> candidates) {
   constexpr std::size_t kReportedMax = 3;
-  std::ranges::stable_sort(candidates, &eval::BranchRanking::Miss::IsNearerThan, &Candidate::miss);
+  std::ranges::stable_sort(candidates, &eval::BranchRanking::Miss::IsNearerThan, &StepSurvey::Candidate::miss);
   const std::size_t nearest = candidates.front().path;
   const std::uint64_t progress = candidates.front().miss.progress;
   path_ = paths[nearest];
   std::swap(stuck_.states.front(), stuck_.states[nearest]);
   std::vector<refine::Explanation>& explanations = stuck_.explained.result.explanations;
   std::vector<resolve::DefinitionId> actions;
-  for (Candidate& candidate : candidates) {
+  for (StepSurvey::Candidate& candidate : candidates) {
     // An action is listed once, and only if the line names it or if it comes as near as the first.
     const resolve::DefinitionId action = candidate.miss.nearest.action.definition;
     const bool is_meant = candidate.miss.line_weight > 0 || candidate.miss.progress == progress;
@@ -256,8 +233,10 @@ void StuckLog::AddExplanations(const std::vector<FoundPath>& paths, std::vector<
     actions.push_back(action);
     const FoundPath& path = paths[candidate.path];
     if (ReadsVariable(log_.variable_name(), candidate.miss.nearest.conjuncts)) candidate.miss.state_set = {};
-    explanations.push_back(ExplanationOf(std::move(candidate.miss), path.Last(), stuck_.explained));
-    namer_.AddWriters(path, explanations.back());
+    const eval::State state = candidate.is_about_after ? candidate.after.value_or(path.Last()) : path.Last();
+    explanations.push_back(ExplanationOf(std::move(candidate.miss), state, stuck_.explained));
+    explanations.back().after = std::move(candidate.after);
+    if (!candidate.is_about_after) namer_.AddWriters(path, explanations.back());
     ShortenExplanation(log_.variable_name(), explanations.back());
   }
 }

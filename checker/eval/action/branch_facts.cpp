@@ -133,12 +133,19 @@ void BranchFacts::AddShape(const Node& node, Facts& facts) const {
       facts.is_dispatcher =
           std::ranges::count_if(code_.list(node), [&](NodeId operand) { return Of(operand).has_application; }) > 1;
       break;
+    case Opcode::kCompose:
+      facts.weight = std::min(Of(node.a).weight + Of(node.b).weight, kWeightMax);
+      facts.is_dispatcher = Of(node.b).is_dispatcher;
+      break;
     case Opcode::kCase:
       take_longest(node.a);
       for (std::size_t i = 1; i < node.list_size; i += 2) take_longest(code_.list(node)[i]);
       facts.is_dispatcher = facts.has_application;
       break;
-    case Opcode::kIf: take_longest(node.c); [[fallthrough]];
+    case Opcode::kIf:
+      take_longest(node.c);
+      facts.is_dispatcher = Of(node.b).is_dispatcher || Of(node.c).is_dispatcher;
+      [[fallthrough]];
     case Opcode::kImplies:
     case Opcode::kMemo: take_longest(node.b); break;
     case Opcode::kInline:

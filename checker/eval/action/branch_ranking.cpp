@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "checker/eval/action/miss.h"
 #include "checker/eval/interpreter.h"
 #include "checker/eval/scoped_value.h"
 #include "checker/value/value_order.h"
@@ -22,7 +23,8 @@ void ForEachLaterConjunct(Interpreter& in, const Visit& visit) {
 // Tests the guards in formulas that a branch has not entered.
 class GuardProbe {
  public:
-  GuardProbe(Interpreter& in, const BranchFacts& facts) : in_(in), facts_(facts) {}
+  // While it lives, evaluations meet no misses.
+  GuardProbe(Interpreter& in, const BranchFacts& facts) : in_(in), facts_(facts), request_(in.now().request, nullptr) {}
 
   // Whether each branch of the formula has a false selector.
   bool IsUnselected(NodeId id, Value* f) {
@@ -36,6 +38,7 @@ class GuardProbe {
         for (const SlotId slot : in_.code().calls[node.b].memo_slots) f[slot] = Value::Unset();
         [[fallthrough]];
       case Opcode::kCount: return IsUnselected(node.a, f);
+      case Opcode::kCompose: return is_unselected(node.a) || (!facts_.Of(node.a).moves_cursor && is_unselected(node.b));
       case Opcode::kMemo: return IsUnselected(node.b, f);
       case Opcode::kIf: {
         const std::optional<bool> condition = IsKnownSelector(node.a) ? Truth(node.a, f) : std::nullopt;
@@ -69,6 +72,7 @@ class GuardProbe {
 
   Interpreter& in_;
   const BranchFacts& facts_;
+  ScopedValue<const SuccessorRequest*> request_;
   std::vector<SlotId> unbound_;
 };
 
@@ -88,6 +92,32 @@ BranchRanking::Miss MeasureMiss(Interpreter& in, const BranchFacts& facts, NodeI
     if (facts.Of(id).reads_line && choice.state_set.is_valid()) miss.state_set = choice.state_set;
   }
   return miss;
+}
+
+// 0 unless the false conjunct compares two values.
+std::uint64_t DistanceOfSides(Interpreter& in, NodeId id, Value* f, BranchRanking::Metric distance) {
+  const Node& node = in.node(id);
+  try {
+    switch (node.op) {
+      case Opcode::kAssign: return distance(in.now().next[node.a], in.Finite(node.b, f));
+      case Opcode::kEqual:
+      case Opcode::kLess:
+      case Opcode::kLessEqual:
+      case Opcode::kGreater:
+      case Opcode::kGreaterEqual: return distance(in.Finite(node.a, f), in.Finite(node.b, f));
+      default: return 0;
+    }
+  } catch (const EvalFailure&) {
+    return 0;
+  }
+}
+
+Value ProcessOf(Interpreter& in) {
+  const ActionInstance action = CurrentAction(in);
+  for (const auto& [name, value] : action.arguments) {
+    if (name == "self") return value;
+  }
+  return {};
 }
 
 }  // namespace
@@ -150,42 +180,87 @@ bool BranchRanking::IsSplit(Interpreter& in, NodeId guard) {
   }
 }
 
-bool BranchRanking::MayMoveCursor(Interpreter& in, NodeId id) const {
-  if (!cursor_ || !facts_ || cursor_->slots.empty()) return true;
+bool BranchRanking::MayMoveCursor(Interpreter& in, bool is_moved_here) const {
+  if (!cursor_ || !facts_ || cursor_->slots.empty() || surroundings_.moves_cursor) return true;
   bool is_open = false;
   for (const std::uint32_t slot : cursor_->slots) {
     if (in.now().assigned[slot] != 0 && !Same(in.now().next[slot], in.now().state[slot])) return true;
     is_open = is_open || in.now().assigned[slot] == 0;
   }
-  bool may_move = facts_->Of(id).moves_cursor;
+  bool may_move = is_moved_here;
   ForEachLaterConjunct(in, [&](NodeId later, Value*) { may_move = may_move || facts_->Of(later).moves_cursor; });
   return is_open && may_move;
 }
 
+bool BranchRanking::IsUnselected(Interpreter& in, NodeId id, Value* f, const BranchFacts& facts) const {
+  if (!cursor_) return false;
+  GuardProbe probe(in, facts);
+  bool is_unselected = surroundings_.is_unselected || probe.IsUnselected(id, f);
+  ForEachLaterConjunct(
+      in, [&](NodeId later, Value* frame) { is_unselected = is_unselected || probe.IsUnselected(later, frame); });
+  return is_unselected;
+}
+
+BranchRanking::Surroundings BranchRanking::AroundComposition(Interpreter& in, NodeId id, Value* f,
+                                                             std::span<const NodeId> passed) {
+  const BranchFacts* const facts = FactsOf(in);
+  if (facts == nullptr) return surroundings_;
+  const Miss here = MeasureMiss(in, *facts, id, passed);
+  return {.progress = surroundings_.progress + here.progress,
+          .line_weight = surroundings_.line_weight + here.line_weight,
+          .moves_cursor = MayMoveCursor(in, false),
+          .is_unselected = IsUnselected(in, id, f, *facts),
+          .is_between = surroundings_.is_between};
+}
+
+BranchRanking::Surroundings BranchRanking::AroundFirst(Interpreter& in, const Node& composition, Surroundings around) {
+  const BranchFacts* const facts = FactsOf(in);
+  around.moves_cursor = around.moves_cursor || (facts != nullptr && facts->Of(composition.b).moves_cursor);
+  return around;
+}
+
+BranchRanking::Surroundings BranchRanking::AroundSecond(Interpreter& in, const Node& composition, const Value* before,
+                                                        Surroundings around) {
+  if (const BranchFacts* const facts = FactsOf(in)) around.progress += facts->Of(composition.a).weight;
+  const auto is_moved = [&](std::uint32_t slot) { return !Same(before[slot], in.now().state[slot]); };
+  around.moves_cursor = around.moves_cursor || (cursor_ && std::ranges::any_of(cursor_->slots, is_moved));
+  around.is_between = true;
+  return around;
+}
+
 NearestMiss* BranchRanking::Offer(Interpreter& in, NodeId id, Value* f, std::span<const NodeId> passed) {
   const BranchFacts* const facts = FactsOf(in);
-  if (facts == nullptr || !MayMoveCursor(in, id)) return nullptr;
+  if (facts == nullptr || !MayMoveCursor(in, facts->Of(id).moves_cursor)) return nullptr;
   Miss miss = MeasureMiss(in, *facts, id, passed);
+  miss.progress += surroundings_.progress;
+  miss.line_weight += surroundings_.line_weight;
   const NodeId named = Named(in).node;
   const DefinitionId action = named != kNoNode ? in.code().calls[in.node(named).b].definition : DefinitionId();
   const bool is_next = action.is_valid() && in.program().Body(action) == in.program().next;
   if (action.is_valid() && !is_next && !facts->Of(named).is_dispatcher) miss.branch = {};
-  const auto known = std::ranges::find_if(
-      misses_, [&](const Miss& one) { return one.nearest.action.definition == action && one.branch == miss.branch; });
-  if (known != misses_.end() && known->progress > miss.progress) return nullptr;
-
-  // The probe evaluates, and must not meet misses of its own.
-  const ScopedValue<const SuccessorRequest*> request(in.now().request, nullptr);
-  GuardProbe probe(in, *facts);
-  if (cursor_) {
-    bool is_unselected = facts->Of(id).is_selector() || probe.IsUnselected(id, f);
-    ForEachLaterConjunct(
-        in, [&](NodeId later, Value* frame) { is_unselected = is_unselected || probe.IsUnselected(later, frame); });
-    if (is_unselected) return OfferUnselected(id, std::move(miss));
-  }
-  ForEachLaterConjunct(in, [&](NodeId later, Value* frame) {
-    miss.false_count += !in.node(later).is_step() && probe.Truth(later, frame) != true ? 1 : 0;
+  miss.is_step_given = in.now().request->pinned != nullptr;
+  if (!cursor_ && !miss.is_step_given && miss.progress > 0) miss.process = ProcessOf(in);
+  // Each blocked process of PlusCal has an entry of its own.
+  const auto known = std::ranges::find_if(misses_, [&](const Miss& one) {
+    return one.nearest.action.definition == action && one.branch == miss.branch &&
+           (one.progress == 0 || miss.progress == 0 || Same(one.process, miss.process));
   });
+  if (known != misses_.end() && known->progress > miss.progress && !miss.is_step_given) return nullptr;
+
+  if (surroundings_.is_between) miss.between.assign(in.now().state, in.now().state + in.spec().variables.size());
+  if ((cursor_ && facts->Of(id).is_selector()) || IsUnselected(in, id, f, *facts))
+    return OfferUnselected(id, std::move(miss));
+  GuardProbe probe(in, *facts);
+  // The action that a given step has taken without its guard is the one whose effects hold.
+  const auto cost = [&](NodeId conjunct) -> std::uint64_t {
+    constexpr std::uint64_t kEffectCost = 1'000;
+    return !in.node(conjunct).is_step() ? 1 : miss.is_step_given ? kEffectCost : 0;
+  };
+  if (miss.is_step_given) miss.false_count = cost(id);
+  ForEachLaterConjunct(in, [&](NodeId later, Value* frame) {
+    if (cost(later) > 0 && probe.Truth(later, frame) != true) miss.false_count += cost(later);
+  });
+  if (distance_ != nullptr) miss.distance = DistanceOfSides(in, id, f, distance_);
   if (known == misses_.end()) return &misses_.emplace_back(std::move(miss)).nearest;
   if (!miss.IsNearerThan(*known)) return nullptr;
   return &(*known = std::move(miss)).nearest;

@@ -4,7 +4,8 @@
 //   (void)evaluator.Successors(state, ranking.Request(), visit);
 //   for (const BranchRanking::Miss& miss : ranking.TakeMisses()) ...
 //
-// A branch is nearer the more conjuncts stand before its false one, and then the fewer of its later guards are false.
+// A branch is nearer the more conjuncts stand before its false one, then the fewer of its later guards are false, and
+// then the closer the values that it compares. Of a given step, the branch with the fewest false conjuncts is nearest.
 // With a cursor there are three more rules:
 //   - A branch that cannot move the cursor is never blamed.
 //   - A selector is a conjunct that reads only the log, the cursor and constants. A branch with a false one, also after
@@ -15,6 +16,7 @@
 #include <cstdint>
 #include <optional>
 #include <span>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -33,14 +35,24 @@ class BranchRanking {
     std::uint64_t line_weight = 0;  // of those that held, the ones that read the line
     std::uint64_t false_count = 0;  // of the guards from the false one on
     ExprId state_set;  // the false conjunct compares the line with an element of this set; invalid: it does not
+    State between;     // the miss is in B of A \cdot B, and this is the state after A; else empty
     ExprId branch;     // tells apart the disjuncts that no operator names
 
+    std::uint64_t distance = 0;  // between the two sides of the false conjunct, if it is a comparison
+    bool is_step_given = false;  // the request has pinned the next state, so `false_count` includes the effects
+    Value process;               // the argument `self` of an action that has passed its first conjunct
+
     [[nodiscard]] bool IsNearerThan(const Miss& other) const {
-      return progress != other.progress ? progress > other.progress : false_count < other.false_count;
+      if (is_step_given && false_count != other.false_count) return false_count < other.false_count;
+      return std::tie(other.progress, false_count, distance) < std::tie(progress, other.false_count, other.distance);
     }
   };
 
-  explicit BranchRanking(std::optional<CursorVariables> cursor) : cursor_(std::move(cursor)) {}
+  using Metric = std::uint64_t (*)(const Value&, const Value&);
+
+  // `distance` may be null.
+  BranchRanking(std::optional<CursorVariables> cursor, Metric distance)
+      : cursor_(std::move(cursor)), distance_(distance) {}
 
   // Begins a search. Its successors are named as its misses are. One ranking serves one evaluator.
   [[nodiscard]] SuccessorRequest Request();
@@ -69,6 +81,24 @@ class BranchRanking {
     std::size_t outer_count_;
   };
 
+  // What lies around the part of A \cdot B that is being searched, which its own conjunctions do not show.
+  struct Surroundings {
+    std::uint64_t progress = 0;
+    std::uint64_t line_weight = 0;
+    bool moves_cursor = false;
+    bool is_unselected = false;
+    bool is_between = false;  // the present state is one after A
+  };
+  [[nodiscard]] Surroundings& surroundings() { return surroundings_; }
+  [[nodiscard]] std::vector<Application>& applications() { return applications_; }
+  // Those of the composition, which the present branch has reached.
+  [[nodiscard]] Surroundings AroundComposition(Interpreter& in, program::NodeId id, Value* f,
+                                               std::span<const program::NodeId> passed);
+  // From those: the ones of A, and the ones of B in the state after A. `before` is the state before A.
+  [[nodiscard]] Surroundings AroundFirst(Interpreter& in, const program::Node& composition, Surroundings around);
+  [[nodiscard]] Surroundings AroundSecond(Interpreter& in, const program::Node& composition, const Value* before,
+                                          Surroundings around);
+
   // The first operator on the present branch that writes the state and is more than a choice among other operators.
   [[nodiscard]] Application Named(Interpreter& in);
   // Whether the search goes into this false guard.
@@ -80,12 +110,16 @@ class BranchRanking {
  private:
   // Null inside a function of another compiled expression.
   [[nodiscard]] const BranchFacts* FactsOf(Interpreter& in);
-  [[nodiscard]] bool MayMoveCursor(Interpreter& in, program::NodeId id) const;
+  // `is_moved_here`: by the present conjunct.
+  [[nodiscard]] bool MayMoveCursor(Interpreter& in, bool is_moved_here) const;
+  [[nodiscard]] bool IsUnselected(Interpreter& in, program::NodeId id, Value* f, const BranchFacts& facts) const;
   [[nodiscard]] NearestMiss* OfferUnselected(program::NodeId id, Miss miss);
 
   std::optional<CursorVariables> cursor_;
+  Metric distance_;
   std::optional<BranchFacts> facts_;
   std::vector<Application> applications_;
+  Surroundings surroundings_;
   NearestMiss error_;
   std::vector<Miss> misses_;  // one for each action
   std::optional<Miss> unselected_;

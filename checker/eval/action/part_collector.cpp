@@ -129,6 +129,14 @@ class PartCollector {
     return true;
   }
 
+  // A reader counts a few items, but a report cuts a long value off.
+  void AddSize(NodeId id, ExprId written) {
+    constexpr std::int64_t kCountedMax = 5;
+    if (!HasValue(id)) return;
+    Part part = PartOf(id, written);
+    if (part.value.is_int() && part.value.as_int() > kCountedMax) Add(std::move(part));
+  }
+
   // `written`: the text of the node; invalid: the compiler has made it up.
   void Visit(NodeId id, ExprId written) {
     constexpr int kDepthMax = 40;
@@ -145,6 +153,8 @@ class PartCollector {
       if (written.is_valid() && AddPath(id, written)) return;
       const bool is_shown = is_local || (node.op == Opcode::kApply && written.is_valid()) ||
                             (is_applied && !node.is_step() && node.op != Opcode::kLiteral);
+      if (written.is_valid() && !is_inside_ && (node.op == Opcode::kLen || node.op == Opcode::kCardinality))
+        AddSize(id, written);
       if (is_shown && !is_inside_ && HasValue(id) && (!node.is_described() || IsListed(in_.code(), id)))
         Add(PartOf(id, written));
       const ScopedValue inside(is_inside_, is_inside_ || is_local || (is_applied && is_primed_));

@@ -196,6 +196,32 @@ void RequireSubscriptAssigned(Interpreter& in, NodeId unchanged) {
   }
 }
 
+// While it lives, a ranking of misses sees one part of A \cdot B, or what follows the composition.
+class RankedPart {
+ public:
+  RankedPart(MissRecorder& misses, BranchRanking& ranking, BranchRanking::Surroundings surroundings,
+             MissRecorder::Branch passed, std::size_t application_count)
+      : misses_(misses),
+        outer_passed_(misses.Suspend()),
+        surroundings_(ranking.surroundings(), surroundings),
+        applications_(ranking.applications()) {
+    misses.Resume(std::move(passed));
+    ranking.applications().resize(std::min(application_count, ranking.applications().size()));
+  }
+  ~RankedPart() { misses_.Resume(std::move(outer_passed_)); }
+  RankedPart(const RankedPart&) = delete;
+  RankedPart& operator=(const RankedPart&) = delete;
+
+  [[nodiscard]] const MissRecorder::Branch& outer_passed() const { return outer_passed_; }
+  [[nodiscard]] const BranchRanking::Surroundings& outer_surroundings() const { return surroundings_.saved(); }
+
+ private:
+  MissRecorder& misses_;
+  MissRecorder::Branch outer_passed_;
+  ScopedValue<BranchRanking::Surroundings> surroundings_;
+  ScopedValue<std::vector<BranchRanking::Application>> applications_;
+};
+
 }  // namespace
 
 // A buffer that no search further out is using.
@@ -828,6 +854,8 @@ bool SuccessorGenerator::ForEachBetween(const Node& node, Value* f, FunctionRef<
   const Context& outer = restore.saved();
   SuccessorRequest request;
   request.count_ways = outer.request != nullptr && outer.request->count_ways;
+  request.ranking = misses_.ranking();
+  if (request.ranking != nullptr) request.nearest = outer.request->nearest;
   Buffer& between = TakeBuffer(in_.program().slot_count());
   in_.now().next = between.next.data();
   in_.now().assigned = between.assigned.data();
@@ -870,20 +898,38 @@ bool SuccessorGenerator::ForEachBetween(const Node& node, Value* f, FunctionRef<
 
 bool SuccessorGenerator::ActCompose(NodeId id, const Node& node, Value* f, Continuation k) {
   const Context outer = in_.now();
-  // What is claimed, and where the nearest miss lies, is about the step as a whole.
+  // What is claimed is about the step as a whole, and so is the nearest miss unless misses are ranked.
   SuccessorRequest request = outer.request != nullptr ? *outer.request : SuccessorRequest{};
   request.claim = nullptr;
-  request.nearest = nullptr;
-  request.ranking = nullptr;
+  BranchRanking* const ranking = request.ranking;
+  if (ranking == nullptr) request.nearest = nullptr;
+  std::optional<RankedPart> first;
+  BranchRanking::Surroundings around;
+  const std::size_t application_count = ranking != nullptr ? ranking->applications().size() : 0;
+  if (ranking != nullptr) {
+    first.emplace(misses_, *ranking, ranking->surroundings(), MissRecorder::Branch(), SIZE_MAX);
+    std::vector<NodeId> passed;
+    for (const MissRecorder::PassedLeaf& leaf : first->outer_passed()) passed.push_back(leaf.node);
+    around = ranking->AroundComposition(in_, id, f, passed);
+    ranking->surroundings() = ranking->AroundFirst(in_, node, around);
+  }
   const auto slots = in_.code().list(node);
   bool is_any = false;
   const bool goes_on = ForEachBetween(node, f, [&](std::vector<Value>& known) {
     if (request.count_ways && !outer.is_composed) ++between_count_;
     if (outer.request != nullptr) in_.now().request = &request;
     in_.now().and_top = nullptr;
+    std::optional<RankedPart> second;
+    if (ranking != nullptr) {
+      second.emplace(misses_, *ranking, ranking->AroundSecond(in_, node, outer.state, around), MissRecorder::Branch(),
+                     application_count);
+    }
     return Act(node.b, f,
                [&] {
                  is_any = true;
+                 std::optional<RankedPart> rest;
+                 if (first)
+                   rest.emplace(misses_, *ranking, first->outer_surroundings(), first->outer_passed(), SIZE_MAX);
                  // The rest of the formula is about s again.
                  const Context inside = in_.now();
                  in_.now().state = outer.state;
@@ -899,11 +945,12 @@ bool SuccessorGenerator::ActCompose(NodeId id, const Node& node, Value* f, Conti
                },
                {});
   });
-  if (!is_any) misses_.Miss(id, f);
+  if (!is_any && ranking == nullptr) misses_.Miss(id, f);
   return goes_on;
 }
 
 bool SuccessorGenerator::TestCompose(const Node& node, Value* f) {
+  const ScopedValue request(in_.now().request, misses_.ranking() != nullptr ? nullptr : in_.now().request);
   bool holds = false;
   (void)ForEachBetween(node, f, [&](std::vector<Value>&) {
     holds = in_.Test(node.b, f);

@@ -327,8 +327,12 @@ Value CsvRead(Operands& o) {
   const std::vector<std::string> names = TextsAt(o, 0);
   const std::string separator = o.Text(1);
   if (separator.empty()) o.Expected(1, "what stands between two cells", Value::String(separator));
+  const std::pair file(Builtin::kCsvRead, o.Text(2));
+  const Value format = Value::Sequence({o.Sequence(0), Value::String(separator)});
+  if (const auto known = o.files().find(file); known != o.files().end() && Same(known->second.item(0), format))
+    return known->second.item(1);
   std::vector<Value> records;
-  for (const std::string& line : LinesOf(o, o.Text(2))) {
+  for (const std::string& line : LinesOf(o, file.second)) {
     std::vector<std::pair<Symbol, Value>> fields;
     std::size_t begin = 0;
     for (bool is_last = false; !is_last;) {
@@ -343,7 +347,7 @@ Value CsvRead(Operands& o) {
       o.Fail(ErrorKind::kOutsideDomain, "a line has fewer cells than there are names: " + line);
     records.push_back(Value::Record(std::move(fields)));
   }
-  return Value::Sequence(std::move(records));
+  return (o.files()[file] = Value::Sequence({format, Value::Sequence(std::move(records))})).item(1);
 }
 
 // --- programs
@@ -358,6 +362,7 @@ Value Execute(Operands& o, const std::vector<std::string>& command, const Value*
   }
   Refusal refusal;
   const ProgramResult result = OutsideOf(o).Run(command, added, refusal);
+  std::erase_if(o.files(), [](const auto& known) { return known.first.first == Builtin::kCsvRead; });  // it may write
   CheckRefusal(o, refusal);
   return TextOutcome(result.exit_code, result.out, result.err);
 }

@@ -28,8 +28,9 @@ class LogAccessFinder {
  public:
   explicit LogAccessFinder(const program::Program& program) : program_(program), facts_(program) {}
 
-  LogAccesses Run() {
-    Collect(program_.next);
+  // Each formula comes with whether it is primed.
+  LogAccesses Run(const std::vector<std::pair<ExprId, bool>>& formulas) {
+    Collect({formulas.rbegin(), formulas.rend()});
     for (const auto& [id, is_primed] : applications_) AddAccesses(program_.expr(id), is_primed);
     return std::move(found_);
   }
@@ -53,9 +54,8 @@ class LogAccessFinder {
   }
 
   // Fills `applications_` and `arguments_`.
-  void Collect(ExprId root) {
+  void Collect(std::vector<std::pair<ExprId, bool>> open) {
     std::vector<std::uint8_t> seen(program_.spec->exprs.size());
-    std::vector<std::pair<ExprId, bool>> open{{root, false}};
     while (!open.empty()) {
       const auto [id, is_primed] = open.back();
       open.pop_back();
@@ -64,6 +64,7 @@ class LogAccessFinder {
       seen[id.index] |= mark;
       const Expr& e = program_.expr(id);
       if (e.kind == ExprKind::kFunctionApply) applications_.emplace_back(id, is_primed);
+      found_.reads_lines = found_.reads_lines || resolve::IsBuiltin(e, Builtin::kNdJsonDeserialize);
       const std::size_t first = open.size();
       const bool is_inner_primed = is_primed || e.kind == ExprKind::kPrime;
       resolve::ForEachPart(e, [&](ExprId part) { open.emplace_back(part, is_inner_primed); });
@@ -188,7 +189,20 @@ class LogAccessFinder {
 bool ReadsFiles(const program::Program& program) { return std::ranges::any_of(program.spec->exprs, IsFileReader); }
 
 LogAccesses FindLogAccesses(const program::Program& program) {
-  return program.next.is_valid() ? LogAccessFinder(program).Run() : LogAccesses();
+  if (!program.next.is_valid()) return {};
+  std::vector<std::pair<ExprId, bool>> formulas{{program.next, false}};
+  for (const resolve::DefinitionId id : program.action_constraints) formulas.emplace_back(program.Body(id), false);
+  for (const resolve::DefinitionId id : program.constraints) formulas.emplace_back(program.Body(id), true);
+  LogAccesses found = LogAccessFinder(program).Run(formulas);
+  if (found.reads_lines || !found.all.empty()) return found;
+  formulas.clear();
+  for (const ExprId init : program.init) formulas.emplace_back(init, false);
+  found.reads_lines = LogAccessFinder(program).Run(formulas).reads_lines;
+  return found;
+}
+
+bool HasLogAccess(const program::Program& program, ExprId formula) {
+  return !LogAccessFinder(program).Run({{formula, false}}).all.empty();
 }
 
 }  // namespace kelpie::explore

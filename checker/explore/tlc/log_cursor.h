@@ -26,11 +26,14 @@ struct LogAccess {
 struct LogAccesses {
   std::vector<LogAccess> all;    // in the order of the text
   bool has_other_index = false;  // Next reads a file's values at another kind of position, such as one for each thread
+  bool reads_lines = false;      // Init or Next depends on a file of JSON lines
 };
 
 // Whether any expression of the specification reads values from a file.
 [[nodiscard]] bool ReadsFiles(const program::Program& program);
 
+// Those of Next and of the constraints. A CONSTRAINT is about the next state, so it counts as primed.
 [[nodiscard]] LogAccesses FindLogAccesses(const program::Program& program);
+[[nodiscard]] bool HasLogAccess(const program::Program& program, resolve::ExprId formula);
 
 }  // namespace kelpie::explore
