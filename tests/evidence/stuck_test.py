@@ -171,6 +171,34 @@ Step == (Is("put") /\ Put(E.item, E.n)) \/ (Is("take") /\ \E m \in Offers : Fits
         self.assertRegex(report, r"no element of Offers fits.*\n  > m.n = E.n +FALSE")
         self.assertRegex(report, r"m.n += 4\n +m += .*\n +E.n += 3\n\n")
 
+    def test_two_next_values_are_both_shown(self):
+        logged = r"stock' = [pen |-> E.n, ink |-> 0]"
+        for step, sentence in ((f'Is("put") /\\ Put("pen", 4) /\\ {logged}', "is 8, but this conjunct needs 9"),
+                               (f'Is("put") /\\ {logged} /\\ Put("pen", 4)', "is 9, but this conjunct needs 8")):
+            self.write(SHELF, trace_spec("Step == " + step), log(("put", "pen", 4), ("put", "pen", 9)))
+            report = self.explore(1)
+            self.assertIn("stock'.pen " + sentence, report)
+            self.assertRegex(report, r"stock.pen += 4 +set by line 1, Put")
+            self.assertNotIn("the spec says", report)
+
+    def test_a_line_that_gives_the_next_state_selects_the_action_with_those_changes(self):
+        step = r"""Given(op) == Is(op) /\ stock' = [stock EXCEPT ![E.item] = E.n]
+IsPut == Given("put") /\ \E i \in Item, n \in 1..4 : Put(i, n)
+IsTake == Given("take") /\ \E i \in Item, n \in 1..4 : Take(i, n)
+Step == IsPut \/ IsTake"""
+        self.write(SHELF, trace_spec(step), log(("put", "ink", 4), ("put", "pen", 1), ("take", "pen", -2)))
+        report = self.explore(1)
+        self.assertRegex(report, r'nearest action is Take\(i = "pen", n = 3\).*\n  > n <= stock\[i\]')
+        self.assertIn('set by line 2, Put(i = "pen", n = 1)', report)
+
+    def test_a_log_whose_definition_may_print_shows_its_values_and_no_choice(self):
+        self.write(SHELF, trace_spec(), log(*BAD))
+        module = trace_spec()["T.tla"].replace("Log == ", 'Log == IF Item = {} THEN Print("none", <<>>) ELSE ')
+        self.write({"T.tla": module})
+        report = self.explore(1)
+        self.assertRegex(report, r"\n +n += 2\n")
+        self.assertNotIn("IF takes", report)
+
     def test_a_composition_is_explained_inside(self):
         logged = PLAIN.replace("Step", "Logged") + "\nQuiet == Flicker /\\ l' = l\n"
         for step in (r"Step == IF ENABLED Logged THEN Logged ELSE Quiet \cdot Logged", r"Step == Logged \cdot Quiet",

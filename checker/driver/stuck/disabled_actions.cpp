@@ -1,11 +1,14 @@
 #include "checker/driver/stuck/disabled_actions.h"
 
 #include <algorithm>
+#include <span>
 #include <utility>
 
 #include "checker/eval/work_limit.h"
 #include "checker/refine/explain/differences.h"
+#include "checker/refine/explain/state_edits.h"
 #include "checker/report/phrases.h"
+#include "checker/value/value_order.h"
 
 namespace kelpie::driver {
 
@@ -27,6 +30,40 @@ void AddValuesBefore(const program::Program& program, const eval::State& state, 
   }
 }
 
+// Two conjuncts give a variable different next values. Returns a sentence about the first few places that differ, and
+// shows those places among the parts, in the stead of the whole variable.
+std::string DescribeConflict(const program::Program& program, const eval::State& state, std::uint32_t slot,
+                             const eval::Value& given, const eval::Value& needed, eval::ConjunctValue& conjunct) {
+  constexpr std::size_t kPlacesShownMax = 3;
+  constexpr std::size_t kValueBytesMax = 160;
+  const auto text = [&](const eval::Value* value) {
+    return value != nullptr ? report::Shorten(eval::ToString(*value), kValueBytesMax) : "absent";
+  };
+  const std::string& name = program.spec->variables[slot].name;
+  std::erase_if(conjunct.parts, [&](const auto& part) { return part.variable == name && part.path.empty(); });
+  std::vector<refine::StateEdit> edits = refine::DiffStates({needed}, {given}, 1);
+  std::string sentence;
+  for (refine::StateEdit& edit : std::span(edits).first(std::min(edits.size(), kPlacesShownMax))) {
+    if (edit.kind == refine::EditKind::kSplice)
+      edit.path.push_back(eval::Value::Int(static_cast<std::int64_t>(edit.at)));
+    sentence +=
+        (sentence.empty() ? "" : "; ") + report::Shorten(observe::PathText(name + "'", edit.path), kValueBytesMax);
+    if (edit.kind == refine::EditKind::kAdd || edit.kind == refine::EditKind::kRemove) {
+      const bool has_it = edit.kind == refine::EditKind::kAdd;
+      sentence += (has_it ? " has " : " lacks ") + text(&edit.value) + ", but this conjunct " +
+                  (has_it ? "excludes it" : "needs it");
+    } else {
+      sentence += " is " + text(observe::ValueAt(eval::State{given}, {0, edit.path})) + ", but this conjunct needs " +
+                  text(observe::ValueAt(eval::State{needed}, {0, edit.path}));
+    }
+    if (const eval::Value* const before = observe::ValueAt(state, {slot, edit.path})) {
+      conjunct.parts.push_back(
+          {.span = {}, .value = *before, .variable = name, .path = edit.path, .is_indirect = true});
+    }
+  }
+  return sentence;
+}
+
 }  // namespace
 
 refine::Explanation ExplanationOf(eval::BranchRanking::Miss miss, const eval::State& state,
@@ -40,18 +77,22 @@ refine::Explanation ExplanationOf(eval::BranchRanking::Miss miss, const eval::St
   explanation.arguments = std::move(action.arguments);
   explanation.span = miss.branch.is_valid() && !action.span.is_known() ? program.expr(miss.branch).span : action.span;
   explanation.conjuncts = std::move(miss.nearest.conjuncts);
-  explanation.before = miss.between.empty() ? state : std::move(miss.between);
+  explanation.before = miss.between.empty() ? state : miss.between;
   for (eval::ConjunctValue& conjunct : explanation.conjuncts) {
     if (conjunct.truth != eval::ConjunctValue::Truth::kFalse) continue;
     const resolve::Expr& e = program.expr(conjunct.expr);
     // An action under \E is missed as a whole only if the set is empty, so nothing in it is a cause.
     if (e.kind == resolve::ExprKind::kExists && e.level == resolve::Level::kAction && miss.nearest.is_guard) {
       conjunct.causes.clear();
+    } else if (conjunct.slot && conjunct.expected && *conjunct.slot < explanation.before.size()) {
+      explanation.remark =
+          DescribeConflict(program, explanation.before, *conjunct.slot, miss.given, *conjunct.expected, conjunct);
+      conjunct.expected.reset();
     } else {
       AddValuesBefore(program, explanation.before, conjunct);
     }
   }
-  if (miss.state_set.is_valid()) {
+  if (miss.state_set.is_valid() && explanation.remark.empty()) {
     const std::string set = report::OneLine(names.sources->TextOf(program.expr(miss.state_set).span));
     explanation.remark = "no element of " + report::Shorten(set, kSetBytesMax) + " fits; the nearest one is shown";
   }

@@ -9,6 +9,7 @@
 #include "checker/program/expr_facts.h"
 #include "checker/refine/explain/clause.h"
 #include "checker/refine/explain/explainer.h"
+#include "checker/report/phrases.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::driver {
@@ -209,6 +210,11 @@ void StuckLog::ExplainStates(const std::vector<FoundPath>& paths, std::int64_t p
                                     : "add a VIEW of all variables and the position";
     return;
   }
+  if (const std::optional<eval::Value> next = log_.LineAt(position + 1); next && log_.reads_ahead()) {
+    constexpr std::size_t kNextLineBytesMax = 400;
+    stuck_.remark = "the step may also read line " + std::to_string(position + 1) + ", " +
+                    report::Shorten(eval::ToString(*next), kNextLineBytesMax);
+  }
   if (!survey.constraint.empty()) stuck_.remark = survey.constraint + " excludes each step that Next allows";
   if (!misses.selected.empty()) return AddExplanations(paths, std::move(misses.selected));
   if (survey.error) return;
@@ -226,9 +232,10 @@ void StuckLog::AddExplanations(const std::vector<FoundPath>& paths, std::vector<
   std::vector<refine::Explanation>& explanations = stuck_.explained.result.explanations;
   std::vector<resolve::DefinitionId> actions;
   for (StepSurvey::Candidate& candidate : candidates) {
-    // An action is listed once, and only if the line names it or if it comes as near as the first.
+    // Another action is listed if it comes as near as the first, or if the line names it and no other element is meant.
     const resolve::DefinitionId action = candidate.miss.nearest.action.definition;
-    const bool is_meant = candidate.miss.line_weight > 0 || candidate.miss.progress == progress;
+    const bool is_meant =
+        (candidate.miss.line_weight > 0 && !candidate.miss.is_of_element) || candidate.miss.progress >= progress;
     if (!is_meant || explanations.size() == kReportedMax || std::ranges::count(actions, action) > 0) continue;
     actions.push_back(action);
     const FoundPath& path = paths[candidate.path];

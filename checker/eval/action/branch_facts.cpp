@@ -18,6 +18,7 @@ void AddFactsOfPart(const BranchFacts::Facts& part, BranchFacts::Facts& whole) {
   whole.moves_cursor = whole.moves_cursor || part.moves_cursor;
   whole.writes_state = whole.writes_state || part.writes_state;
   whole.has_application = whole.has_application || part.has_application;
+  whole.assigns = whole.assigns || (part.assigns && !part.is_application);
   for (const BranchFacts::Choice& choice : part.choices) {
     if (std::ranges::count(whole.choices, choice) == 0) whole.choices.push_back(choice);
   }
@@ -59,7 +60,18 @@ const BranchFacts::Facts& BranchFacts::Visit(NodeId id, Locals& locals) {
   }
   AddOwn(node, facts);
   AddShape(node, facts);
+  const auto is_literal = [&](NodeId one) { return one != program::kNoNode && code_.node(one).op == Opcode::kLiteral; };
+  facts.is_line_reader =
+      facts.is_application && facts.moves_cursor && std::ranges::any_of(code_.calls[node.b].parameters, is_literal);
+  if (facts.is_line_reader) MarkLineReader(node);
   return facts_[id] = std::move(facts);
+}
+
+void BranchFacts::MarkLineReader(const Node& node) {
+  program::ForEachChild(code_, node, [&](NodeId child) {
+    Facts& facts = facts_[child];
+    if (facts.writes_state && !std::exchange(facts.is_line_reader, true)) MarkLineReader(code_.node(child));
+  });
 }
 
 void BranchFacts::Bind(const Node& binding, Locals& locals) {
@@ -96,6 +108,7 @@ void BranchFacts::AddOwn(const Node& node, Facts& facts) const {
       const Node& value = code_.node(node.b);
       if (value.op != Opcode::kVariable || value.a != node.a)
         (IsCursor(node.a) ? facts.moves_cursor : facts.writes_state) = true;
+      facts.assigns = facts.writes_state;
       [[fallthrough]];
     }
     case Opcode::kVariable:
@@ -109,9 +122,21 @@ void BranchFacts::AddOwn(const Node& node, Facts& facts) const {
       break;
     default: break;
   }
+  facts.assigns = facts.assigns || (node.op == Opcode::kUnchanged && !IsCursor(node.a));
   if (!IsBindingNode(node)) return;
   for (const program::Binder& binder : code_.bound(node))
     std::erase_if(facts.choices, [&](const Choice& one) { return std::ranges::count(binder.slots, one.slot) > 0; });
+}
+
+// The alternatives of one action assign variables themselves, and use operators only as helpers.
+bool BranchFacts::ChoosesAmongActions(const Node& disjunction) const {
+  std::size_t action_count = 0;
+  for (const NodeId operand : code_.list(disjunction)) {
+    const Facts& its = Of(operand);
+    if (its.is_dispatcher) return true;
+    action_count += its.moves_cursor || (its.has_application && (its.is_application || !its.assigns)) ? 1 : 0;
+  }
+  return action_count > 1;
 }
 
 void BranchFacts::AddShape(const Node& node, Facts& facts) const {
@@ -124,14 +149,16 @@ void BranchFacts::AddShape(const Node& node, Facts& facts) const {
       if (program_.expr(node.origin).kind == resolve::ExprKind::kUnchanged) break;
       facts.weight = 0;
       for (const NodeId operand : code_.list(node)) {
+        const auto is_other_action = [&](NodeId other) { return other != operand && Of(other).writes_state; };
+        const bool is_whole_action =
+            !Of(operand).is_application || std::ranges::none_of(code_.list(node), is_other_action);
         facts.weight = std::min(facts.weight + Of(operand).weight, kWeightMax);
-        facts.is_dispatcher = facts.is_dispatcher || (Of(operand).is_dispatcher && !Of(operand).is_application);
+        facts.is_dispatcher = facts.is_dispatcher || (Of(operand).is_dispatcher && is_whole_action);
       }
       break;
     case Opcode::kOr:
       std::ranges::for_each(code_.list(node), take_longest);
-      facts.is_dispatcher =
-          std::ranges::count_if(code_.list(node), [&](NodeId operand) { return Of(operand).has_application; }) > 1;
+      facts.is_dispatcher = ChoosesAmongActions(node);
       break;
     case Opcode::kCompose:
       facts.weight = std::min(Of(node.a).weight + Of(node.b).weight, kWeightMax);

@@ -35,7 +35,9 @@ class BranchFacts {
     bool reads_line = false;  // it applies a function to the cursor
     bool moves_cursor = false;
     bool writes_state = false;
+    bool assigns = false;  // it gives the state a next value outside of any operator that it applies
     bool is_application = false;
+    bool is_line_reader = false;   // an application such as IsEvent("vote"), or one inside it
     bool has_application = false;  // of an operator that writes the state
     bool is_dispatcher = false;    // it chooses among such applications, and does little else
     std::uint32_t weight = 1;      // the conjuncts on its longest branch
@@ -60,6 +62,8 @@ class BranchFacts {
   [[nodiscard]] Facts OfCall(const program::Node& call, Locals& locals);
   void AddOwn(const program::Node& node, Facts& facts) const;
   void AddShape(const program::Node& node, Facts& facts) const;
+  [[nodiscard]] bool ChoosesAmongActions(const program::Node& disjunction) const;
+  void MarkLineReader(const program::Node& node);
   [[nodiscard]] bool IsCursor(std::uint32_t slot) const;
 
   const program::Program& program_;

@@ -20,6 +20,24 @@ void ForEachLaterConjunct(Interpreter& in, const Visit& visit) {
   }
 }
 
+bool IsChanged(Interpreter& in, std::uint32_t slot) {
+  return slot < in.spec().variables.size() && in.now().assigned[slot] != 0 &&
+         !Same(in.now().next[slot], in.now().state[slot]);
+}
+
+// As GuardProbe::Agreement, of the conjuncts that have held.
+std::uint64_t AgreementOfPassed(Interpreter& in, std::span<const NodeId> passed) {
+  std::vector<std::uint32_t> given;
+  std::uint64_t score = 0;
+  for (const NodeId leaf : passed) {
+    const Node& node = in.node(leaf);
+    if (node.op != Opcode::kAssign || !IsChanged(in, node.a)) continue;
+    score += std::ranges::count(given, node.a) == 1 ? 2 : 0;
+    given.push_back(node.a);
+  }
+  return score;
+}
+
 // Tests the guards in formulas that a branch has not entered.
 class GuardProbe {
  public:
@@ -51,6 +69,28 @@ class GuardProbe {
         return IsUnselected(node.a, f);
       }
       default: return false;
+    }
+  }
+
+  // How well the formula agrees with the changes that earlier conjuncts have given to the next state: two for each
+  // variable that it gives the same value, and one for each that it changes otherwise.
+  std::uint64_t Agreement(NodeId id, Value* f) {
+    const Node& node = in_.node(id);
+    std::uint64_t score = 0;
+    if (!facts_.Of(id).writes_state) return 0;
+    switch (node.op) {
+      case Opcode::kAssign: return !IsChanged(in_, node.a) ? 0 : Truth(id, f) == true ? 2 : 1;
+      case Opcode::kAnd:
+      case Opcode::kOr:
+        for (const NodeId part : in_.code().list(node))
+          score = node.op == Opcode::kAnd ? score + Agreement(part, f) : std::max(score, Agreement(part, f));
+        return score;
+      case Opcode::kInline:
+        for (const SlotId slot : in_.code().calls[node.b].memo_slots) f[slot] = Value::Unset();
+        [[fallthrough]];
+      case Opcode::kCount: return Agreement(node.a, f);
+      case Opcode::kIf: return Agreement(Truth(node.a, f) == true ? node.b : node.c, f);
+      default: return 0;
     }
   }
 
@@ -89,6 +129,7 @@ BranchRanking::Miss MeasureMiss(Interpreter& in, const BranchFacts& facts, NodeI
   }
   for (const NodeId leaf : passed) miss.line_weight += facts.Of(leaf).reads_line ? facts.Of(leaf).weight : 0;
   for (const BranchFacts::Choice& choice : facts.Of(id).choices) {
+    miss.is_of_element = miss.is_of_element || choice.state_set.is_valid();
     if (facts.Of(id).reads_line && choice.state_set.is_valid()) miss.state_set = choice.state_set;
   }
   return miss;
@@ -156,12 +197,18 @@ BranchRanking::Application BranchRanking::Named(Interpreter& in) {
   const Application named{in.now().action, in.now().action_frame};
   const BranchFacts* const facts = FactsOf(in);
   if (facts == nullptr) return {};
-  auto from = std::ranges::find(applications_, named.node, &Application::node);
-  if (from == applications_.end()) from = applications_.begin();
-  const auto found = std::find_if(from, applications_.end(), [&](const Application& one) {
-    return facts->Of(one.node).writes_state && !facts->Of(one.node).is_dispatcher;
-  });
-  return found != applications_.end() ? *found : named;
+  std::optional<Application> wrapper;
+  for (const Application& one : applications_) {
+    const BranchFacts::Facts& its = facts->Of(one.node);
+    if (!its.writes_state || its.is_dispatcher || its.is_line_reader) continue;
+    // Next, and IsVote == IsEvent("vote") /\ Vote(..), say less than the operator that they apply.
+    const bool is_wrapper =
+        one.node == in.code().units[0].body ||
+        (its.moves_cursor && !its.assigns && in.code().calls[in.node(one.node).b].parameters.empty());
+    if (!is_wrapper) return one;
+    wrapper = one;
+  }
+  return wrapper.value_or(named);
 }
 
 bool BranchRanking::IsSplit(Interpreter& in, NodeId guard) {
@@ -184,7 +231,7 @@ bool BranchRanking::MayMoveCursor(Interpreter& in, bool is_moved_here) const {
   if (!cursor_ || !facts_ || cursor_->slots.empty() || surroundings_.moves_cursor) return true;
   bool is_open = false;
   for (const std::uint32_t slot : cursor_->slots) {
-    if (in.now().assigned[slot] != 0 && !Same(in.now().next[slot], in.now().state[slot])) return true;
+    if (IsChanged(in, slot)) return true;
     is_open = is_open || in.now().assigned[slot] == 0;
   }
   bool may_move = is_moved_here;
@@ -236,7 +283,7 @@ NearestMiss* BranchRanking::Offer(Interpreter& in, NodeId id, Value* f, std::spa
   miss.line_weight += surroundings_.line_weight;
   const NodeId named = Named(in).node;
   const DefinitionId action = named != kNoNode ? in.code().calls[in.node(named).b].definition : DefinitionId();
-  const bool is_next = action.is_valid() && in.program().Body(action) == in.program().next;
+  const bool is_next = named == in.code().units[0].body;
   if (action.is_valid() && !is_next && !facts->Of(named).is_dispatcher) miss.branch = {};
   miss.is_step_given = in.now().request->pinned != nullptr;
   if (!cursor_ && !miss.is_step_given && miss.progress > 0) miss.process = ProcessOf(in);
@@ -245,7 +292,7 @@ NearestMiss* BranchRanking::Offer(Interpreter& in, NodeId id, Value* f, std::spa
     return one.nearest.action.definition == action && one.branch == miss.branch &&
            (one.progress == 0 || miss.progress == 0 || Same(one.process, miss.process));
   });
-  if (known != misses_.end() && known->progress > miss.progress && !miss.is_step_given) return nullptr;
+  if (known != misses_.end() && known->progress > miss.progress && !miss.is_step_given && !cursor_) return nullptr;
 
   if (surroundings_.is_between) miss.between.assign(in.now().state, in.now().state + in.spec().variables.size());
   if ((cursor_ && facts->Of(id).is_selector()) || IsUnselected(in, id, f, *facts))
@@ -260,6 +307,12 @@ NearestMiss* BranchRanking::Offer(Interpreter& in, NodeId id, Value* f, std::spa
   ForEachLaterConjunct(in, [&](NodeId later, Value* frame) {
     if (cost(later) > 0 && probe.Truth(later, frame) != true) miss.false_count += cost(later);
   });
+  if (cursor_ && !miss.is_step_given) {
+    miss.agreement = AgreementOfPassed(in, passed) + probe.Agreement(id, f);
+    ForEachLaterConjunct(in, [&](NodeId later, Value* frame) { miss.agreement += probe.Agreement(later, frame); });
+  }
+  const Node& node = in.node(id);
+  if (node.op == Opcode::kAssign || node.op == Opcode::kUnchanged) miss.given = in.now().next[node.a];
   if (distance_ != nullptr) miss.distance = DistanceOfSides(in, id, f, distance_);
   if (known == misses_.end()) return &misses_.emplace_back(std::move(miss)).nearest;
   if (!miss.IsNearerThan(*known)) return nullptr;

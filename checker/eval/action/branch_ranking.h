@@ -6,11 +6,12 @@
 //
 // A branch is nearer the more conjuncts stand before its false one, then the fewer of its later guards are false, and
 // then the closer the values that it compares. Of a given step, the branch with the fewest false conjuncts is nearest.
-// With a cursor there are three more rules:
+// With a cursor there are four more rules:
+//   - If the line gives the next state its values, the branch that makes the same changes comes first.
 //   - A branch that cannot move the cursor is never blamed.
 //   - A selector is a conjunct that reads only the log, the cursor and constants. A branch with a false one, also after
 //     the miss, is not meant by the line.
-//   - A false guard that reads the line is searched like an action, so that both rules apply inside it.
+//   - A false guard that reads the line is searched like an action, so that these rules apply inside it.
 #pragma once
 
 #include <cstdint>
@@ -38,12 +39,16 @@ class BranchRanking {
     State between;     // the miss is in B of A \cdot B, and this is the state after A; else empty
     ExprId branch;     // tells apart the disjuncts that no operator names
 
-    std::uint64_t distance = 0;  // between the two sides of the false conjunct, if it is a comparison
-    bool is_step_given = false;  // the request has pinned the next state, so `false_count` includes the effects
-    Value process;               // the argument `self` of an action that has passed its first conjunct
+    std::uint64_t distance = 0;   // between the two sides of the false conjunct, if it is a comparison
+    std::uint64_t agreement = 0;  // of its assignments with the values that the line has given to the next state
+    Value given;                  // the false conjunct is x' = e or UNCHANGED x, and x' has this value already
+    bool is_of_element = false;   // the false conjunct reads an element that an \E has taken from the state
+    bool is_step_given = false;   // the request has pinned the next state, so `false_count` includes the effects
+    Value process;                // the argument `self` of an action that has passed its first conjunct
 
     [[nodiscard]] bool IsNearerThan(const Miss& other) const {
       if (is_step_given && false_count != other.false_count) return false_count < other.false_count;
+      if (agreement != other.agreement) return agreement > other.agreement;
       return std::tie(other.progress, false_count, distance) < std::tie(progress, other.false_count, other.distance);
     }
   };

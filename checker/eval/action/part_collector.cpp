@@ -199,6 +199,10 @@ class PartCollector {
 
   void VisitApplication(const Node& node, ExprId written) {
     const program::Call& call = in_.code().calls[node.b];
+    // A constant has no choice to show. It is remembered, and so not entered, unless it has an effect.
+    if (node.has_effects() && call.parameters.empty() && call.definition.is_valid() &&
+        in_.spec().definition(call.effective).level == resolve::Level::kConstant)
+      return;
     // The operator was not entered if its result was cached.
     for (const SlotId slot : is_frame_lost_ ? std::vector<SlotId>() : call.memo_slots) f_[slot] = Value::Unset();
     const resolve::Expr& e = in_.program().expr(written.is_valid() ? written : node.origin);
