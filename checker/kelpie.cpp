@@ -35,6 +35,7 @@
 #include "checker/program/formula_parts.h"
 #include "checker/refine/verdict_builder.h"
 #include "checker/report/entity_report.h"
+#include "checker/report/phrases.h"
 #include "checker/report/required_coverage.h"
 #include "checker/slice/proof.h"
 #include "checker/symbolic/induction.h"
@@ -109,6 +110,8 @@ void WeighDoubts(const CheckOptions& options, TraceResult& checked) {
 
 void NoteIndependentIds(TraceResult& checked) {
   if (checked.result.verdict != Verdict::kInconclusive || !checked.program) return;
+  // Checking id by id only makes a search smaller.
+  if (!checked.result.limit || !report::IsLimitOfSize(*checked.result.limit)) return;
   const std::string ids = slice::FindIndependentIds(*checked.program);
   if (ids.empty()) return;
   checked.result.AddDoubt(

@@ -67,7 +67,9 @@ Json AddTrail(const HiddenTrail& trail, Numbers<HiddenStep>& steps) {
               std::move(arguments),
               steps.Of(one.earlier.get(), [](const auto&) { return 0; }),
               {id.node, id.incarnation, id.seq},
-              one.count};
+              one.count,
+              one.before_file,
+              one.before_line};
     });
   }
   return steps.Of(trail.get(), [](const auto&) { return 0; });
@@ -186,6 +188,10 @@ class CheckpointReader {
     step->before_id = {id.at(0).get<std::string>(), id.at(1).get<std::uint64_t>(), id.at(2).get<std::uint64_t>()};
     // Without a count the chain has all steps.
     step->count = json.size() > 5 ? json.at(5).get<std::uint64_t>() : refine::LengthOf(step->earlier) + 1;
+    if (json.size() > 6) {
+      json.at(6).get_to(step->before_file);
+      json.at(7).get_to(step->before_line);
+    }
     return step;
   }
   std::shared_ptr<const Writing> ReadWriting(const Json& json) const {

@@ -14,7 +14,7 @@ std::vector<report::PlacedEvent> EventsAround(const std::string& trace, std::uin
   if (trace::file::IsReadOnce(trace) || index == 0) return events;
   EventStream stream(trace, reading);
   for (std::uint64_t at = 1; at <= index + kBehind && stream.NextAsWritten() != nullptr; ++at) {
-    if (at + before >= index) events.push_back({at, stream.written().event});
+    if (at + before >= index) events.push_back({at, stream.written().event, stream.where().file, stream.where().line});
   }
   return events;
 }
@@ -23,6 +23,7 @@ std::vector<refine::EventReference> OwedEvents(const SpecSide& side, const Event
   std::set<std::uint64_t> wanted;
   for (const liveness::PropertyProgress& property : side.c.result.liveness) {
     for (const liveness::Obligation& owed : property.owed) wanted.insert(owed.since);
+    if (property.status == liveness::LivenessStatus::kViolated) wanted.insert(property.at);
   }
   wanted.erase(0);  // the beginning
   std::vector<refine::EventReference> events;
@@ -30,7 +31,7 @@ std::vector<refine::EventReference> OwedEvents(const SpecSide& side, const Event
   EventStream stream = trace.Rewind();
   for (std::uint64_t at = 1; at <= *wanted.rbegin() && stream.NextAsWritten() != nullptr; ++at) {
     if (!wanted.contains(at)) continue;
-    events.push_back({.id = stream.where().id, .index = at});
+    events.push_back(stream.where());
     side.checker->DescribeClaim(stream.written().event, events.back());
   }
   return events;

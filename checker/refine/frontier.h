@@ -17,6 +17,8 @@ namespace kelpie::refine {
 struct HiddenStep {
   std::uint64_t before = 0;  // the event that it came before, 1-based
   trace::EventId before_id;
+  std::string before_file;
+  std::uint64_t before_line = 0;
   std::string action;
   std::vector<std::pair<std::string, eval::Value>> arguments;
   std::uint64_t count = 1;   // its position among the hidden steps of the behavior; the chain may skip some

@@ -52,6 +52,8 @@ struct HiddenUse {
   std::vector<std::pair<std::string, eval::Value>> arguments;
   std::uint64_t count = 0;
   bool is_lost = false;  // in the place of the lost event `before`
+  std::string before_file = {};
+  std::uint64_t before_line = 0;
 };
 
 }  // namespace kelpie::refine

@@ -197,6 +197,8 @@ Candidate HiddenSteps::Extend(const Candidate& from, const State& next, std::siz
   auto step = std::make_shared<HiddenStep>();
   step->before = where.index;
   step->before_id = where.id;
+  if (LengthOf(from.hidden) < options_.listed_max) step->before_file = where.file;
+  step->before_line = where.line;
   step->action = options_.actions[action].name;
   step->arguments = std::move(arguments);
   step->from = from.state;
@@ -370,7 +372,10 @@ void HiddenSteps::Report(const Candidate& end, CheckResult& report) const {
     if (step->count > options_.listed_max) continue;
     --report.hidden_unlisted;
     const bool is_same = !report.hidden.empty() && IsSameStep(report.hidden.back(), *step);
-    if (!is_same) report.hidden.push_back({step->before, step->before_id, step->action, step->arguments, 0});
+    if (!is_same) {
+      report.hidden.push_back({step->before, step->before_id, step->action, step->arguments, 0, false,
+                               step->before_file, step->before_line});
+    }
     ++report.hidden.back().count;
   }
   std::reverse(report.hidden.begin(), report.hidden.end());

@@ -38,6 +38,7 @@ void LivenessMonitor::Finish(const Frontier& frontier, const std::function<void(
   if (progress_ == nullptr) return;
   std::vector<PropertyProgress>& best = verdict.report().liveness;
   const bool is_closed = !end_.FindOpenNode();
+  verdict.report().unended = end_.Describe();
   const auto tell_best = [&] {
     for (const Candidate& candidate : frontier) {
       std::vector<PropertyProgress> told = progress_->Tell(candidate.owed, candidate.state, is_closed);

@@ -22,6 +22,8 @@ class RunEnd {
     std::string name;
     std::string file;  // of its last event; empty: it has none
     std::uint64_t line = 0;
+    std::string end_file = {};  // of an end before its last event; empty: there is none
+    std::uint64_t end_line = 0;
   };
 
   // Before the first event. A node that the header lists is open until its end, unless the trace is that of one node.
@@ -29,9 +31,12 @@ class RunEnd {
   void Note(const trace::Event& event, const std::string& file, std::uint64_t line);
   // Nothing if the run has ended. A run without events has not.
   [[nodiscard]] std::optional<OpenNode> FindOpenNode() const;
+  // Why the run has not ended, with the lines in question. Empty if it has.
+  [[nodiscard]] std::string Describe() const;
 
  private:
   std::map<std::string, OpenNode> open_;
+  std::map<std::string, OpenNode> last_ends_;  // by node
   std::optional<OpenNode> last_common_end_;
   bool has_event_ = false;
   bool has_named_log_node_ = false;

@@ -10,6 +10,7 @@
 #include "checker/liveness/progress.h"
 #include "checker/observe/state_terms.h"
 #include "checker/refine/branch_search.h"
+#include "checker/refine/event_number.h"
 #include "checker/refine/pinned_search.h"
 #include "checker/refine/solver/logged_constants.h"
 #include "checker/symbolic/solver.h"
@@ -22,7 +23,7 @@ using observe::ObservedStep;
 namespace {
 
 std::string GapWarning(const EventReference& where, const std::string& reason) {
-  return "event " + std::to_string(where.index) + ": not all steps were found: " + reason;
+  return "event " + EventNumber(where) + ": not all steps were found: " + reason;
 }
 
 bool FormulasHold(const ObservedStep& step, const State& before, const State& after, StepResult& result) {

@@ -1,6 +1,7 @@
 #include "checker/refine/verdict.h"
 
 #include <algorithm>
+#include <span>
 
 #include "trace/value/printable.h"
 
@@ -37,12 +38,11 @@ std::string ArgumentText(const trace::Value& value) {
   return text.empty() ? "..." : text;
 }
 
-std::string ParameterName(const program::Program& program, const std::string& name, std::size_t index) {
+std::span<const resolve::Parameter> ParametersOfClaim(const program::Program& program, const std::string& name) {
   const program::ActionOperator* const action = program.FindClaimable(name);
   const auto definition = action != nullptr ? std::optional(action->definition) : program.spec->FindDefinition(name);
-  if (definition && index < program.spec->definition(*definition).parameters.size())
-    return program.spec->definition(*definition).parameters[index].name;
-  return "argument " + std::to_string(index + 1);
+  if (!definition) return {};
+  return program.spec->definition(*definition).parameters;
 }
 
 }  // namespace
@@ -56,8 +56,15 @@ void DescribeClaim(const program::Program& program, const std::string& claimed_s
     where.action = claim.action;
     where.arguments.clear();
     for (const auto& [name, value] : claim.args.named) where.arguments.emplace_back(name, ArgumentText(value));
+    if (where.arguments.size() < 2 && claim.args.positional.empty()) continue;
+    const std::span<const resolve::Parameter> parameters = ParametersOfClaim(program, claim.action);
+    const auto position = [&](const auto& argument) {
+      return std::ranges::find(parameters, argument.first, &resolve::Parameter::name) - parameters.begin();
+    };
+    if (!std::ranges::is_sorted(where.arguments, {}, position)) std::ranges::stable_sort(where.arguments, {}, position);
     for (std::size_t i = 0; i < claim.args.positional.size(); ++i) {
-      where.arguments.emplace_back(ParameterName(program, claim.action, i), ArgumentText(claim.args.positional[i]));
+      where.arguments.emplace_back(i < parameters.size() ? parameters[i].name : "argument " + std::to_string(i + 1),
+                                   ArgumentText(claim.args.positional[i]));
     }
   }
 }

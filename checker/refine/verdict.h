@@ -151,6 +151,7 @@ struct OpenArgument {
   std::string action;
   std::string name;
   std::vector<eval::Value> values;
+  EventReference where = {};  // of `event`
 };
 
 // The limits that code treats differently from the others.
@@ -201,6 +202,9 @@ struct Repair {
   trace::EventId event_id = {};
   trace::EventId refused_then_id = {};
   bool is_partly_tried = false;  // the trace may go on after the `behind` events
+  EventReference refused_then_where = {};
+  bool is_of_other_entity = false;  // it puts a step about another id in place of the refused one
+  bool changes_model = false;       // its constants, or what it allows to be hidden
 };
 
 struct SensitivityCount {
@@ -288,6 +292,7 @@ struct CheckResult {
   trace::Doubts doubts;
   std::vector<std::string> warnings;  // the text of each doubt
   Way way;                            // with Budget::kept_steps_min: one behavior, as far as the search came
+  std::string unended = {};           // with liveness properties: why the run has not ended; empty: it has
 
   // Keeps `warnings` and `vacuity.unread_fields` in step with `doubts`. A doubt that the result has is not repeated.
   void AddDoubt(trace::Doubt doubt);

@@ -4,6 +4,7 @@
 
 #include "checker/eval/work_limit.h"
 #include "checker/refine/checkpoint.h"
+#include "checker/refine/event_number.h"
 #include "checker/refine/solver/guards.h"
 #include "trace/value/doubt_kind.h"
 
@@ -117,7 +118,7 @@ void VerdictBuilder::AddGap(std::optional<Gap>& gap) {
 }
 
 void VerdictBuilder::AddError(eval::Status& error, const EventReference* where) {
-  const std::string when = where != nullptr ? "event " + std::to_string(where->index) : "the start";
+  const std::string when = where != nullptr ? "event " + EventNumber(*where) : "the start";
   if (warned_errors_.insert(error->message).second)
     Warn(trace::DoubtKind::kBranchError, when + ": a way that was not needed ends in an error: " + error->message);
   if (!earlier_error_) {
@@ -133,7 +134,7 @@ void VerdictBuilder::WarnOfBreak(const EventReference& where) {
   const std::size_t count = report_.doubts.size();
   if (count > kWarningsMax) return;
   Warn(trace::DoubtKind::kSpecBreaksProperty,
-       "event " + std::to_string(where.index) +
+       "event " + EventNumber(where) +
            ": the spec itself reaches a state or step here that breaks an invariant or property" +
            (count == kWarningsMax ? "; later events of this kind are not listed" : ""));
 }

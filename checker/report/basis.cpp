@@ -37,6 +37,19 @@ std::string OrderText(const Basis& basis) {
   return text.str();
 }
 
+// A result that was merged from shards has no specification, and keeps the order of the alphabet.
+std::vector<std::string> InParameterOrder(const CheckCase& c, const std::string& action,
+                                          const std::set<std::string>& names) {
+  std::vector<std::string> ordered(names.begin(), names.end());
+  const auto definition = c.program ? c.program->spec->FindDefinition(action) : std::nullopt;
+  if (!definition) return ordered;
+  const auto& parameters = c.program->spec->definition(*definition).parameters;
+  std::ranges::stable_sort(ordered, {}, [&](const std::string& name) {
+    return std::ranges::find(parameters, name, &resolve::Parameter::name) - parameters.begin();
+  });
+  return ordered;
+}
+
 }  // namespace
 
 const char* NameOf(Basis::Order order) {
@@ -69,7 +82,7 @@ std::vector<std::string> BasisLines(const CheckCase& c) {
   std::vector<std::string> calls;
   calls.reserve(basis.arguments.size());
   for (const auto& [action, names] : basis.arguments)
-    calls.push_back(action + "(" + FirstNames(names, kNamesMax) + ")");
+    calls.push_back(action + "(" + FirstNames(InParameterOrder(c, action, names), kNamesMax) + ")");
   std::vector<std::string> lines = {
       "compared with the log: " +
       (basis.variables.empty() ? "no state (" + share : share + " (" + FirstNames(basis.variables, kNamesMax)) + "); " +

@@ -103,16 +103,13 @@ std::string ExampleLinesText(const EntityExample& example) {
                     (example.is_assumed ? ", assumed to have begun before the log" : "") + "\n";
   if (!example.lines.empty() && example.lines.front().event > 1)
     out += "    " + Counted(example.lines.front().event - 1, "earlier line") + " not shown\n";
-  std::size_t event_width = 0;
-  std::size_t place_width = 0;
-  for (const QuotedLine& line : example.lines) {
-    event_width = std::max(event_width, std::to_string(line.event).size());
-    place_width = std::max(place_width, LinePlaceText(line.file, line.line).size());
-  }
-  for (const QuotedLine& line : example.lines) {
-    out += "    event " + Pad(std::to_string(line.event), event_width + 2) +
-           Pad(LinePlaceText(line.file, line.line), place_width + 2) + WithoutMiddle(line.text) + "\n";
-  }
+  const auto name = [](const QuotedLine& one) {
+    return EventText({.index = one.event, .file = one.file, .line = one.line});
+  };
+  std::size_t width = 0;
+  for (const QuotedLine& line : example.lines) width = std::max(width, name(line).size());
+  for (const QuotedLine& line : example.lines)
+    out += "    " + Pad(name(line), width + 2) + WithoutMiddle(line.text) + "\n";
   return out;
 }
 

@@ -23,8 +23,7 @@ std::string Headline(const CheckCase& c) {
   if (IsByEntity(c)) return EntitiesHeadline(c);
   switch (r.verdict) {
     case Verdict::kConforms: return c.trace + " conforms to " + r.spec;
-    case Verdict::kViolates:
-      return r.spec + " violated at event " + std::to_string(r.failed_at ? r.failed_at->index : 0);
+    case Verdict::kViolates: return r.spec + " violated at " + FailedEventText(c);
     case Verdict::kInconclusive: return "Inconclusive about " + r.spec;
     case Verdict::kEvaluation: return r.spec + " cannot be evaluated";
     case Verdict::kBadInput: return c.trace + " cannot be checked" + (r.spec.empty() ? "" : " against " + r.spec);
@@ -92,7 +91,7 @@ void WriteSummary(const CheckCase& c, HtmlWriter& html) {
     WriteReason(c, html);
     html.Open("p", "soft");
     if (r.failed_at && r.failed_at->id.seq > 0) {
-      html.Put("code", "event", EventName(*r.failed_at)).Text(" \u00b7 " + Where(*r.failed_at) + " \u00b7 ");
+      html.Put("code", "event", EventName(*r.failed_at)).Text(" \u00b7 ");
     }
     html.Text(c.trace + name).Close();
   } else {

@@ -5,6 +5,7 @@
 #include "checker/report/html_parts.h"
 #include "checker/report/part_name.h"
 #include "checker/report/phrases.h"
+#include "checker/report/shown_repairs.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::report {
@@ -281,8 +282,7 @@ void AddOpenArguments(const CheckCase& c, HtmlWriter& html) {
   if (r.open_arguments.empty()) return;
   html.Put("h3", "", "What earlier events do not say was tried, and does not help").Open("ul", "plain open");
   for (const refine::OpenArgument& open : r.open_arguments) {
-    html.Open("li").Text("event " + EventNumberIn(c, open.event, open.event_id) + ", " + open.action + ": " +
-                         open.name);
+    html.Open("li").Text(EventText(open.where) + ", " + open.action + ": " + open.name);
     for (std::size_t i = 0; i < open.values.size(); ++i) {
       html.Text(i == 0 ? " = " : i + 1 == open.values.size() ? " or " : ", ");
       html.Put("code", "", Shorten(eval::ToString(open.values[i]), 40));
@@ -294,14 +294,13 @@ void AddOpenArguments(const CheckCase& c, HtmlWriter& html) {
 
 void AddRepairs(const CheckCase& c, HtmlWriter& html) {
   const refine::CheckResult& r = c.result;
-  if (r.repairs.empty()) return;
-  const bool is_any_helpful =
-      std::any_of(r.repairs.begin(), r.repairs.end(), [](const refine::Repair& repair) { return repair.helps; });
-  html.Put("h3", "", is_any_helpful ? "What would make it acceptable" : "Nothing that was tried makes it acceptable");
+  const std::vector<const refine::Repair*> shown = ChooseRepairs(r.repairs);
+  const bool is_any_helpful = !shown.empty();
+  if (!is_any_helpful && std::ranges::all_of(r.repairs, &refine::Repair::helps)) return;
+  html.Put("h3", "", is_any_helpful ? "What would make it acceptable" : "What does not make it acceptable");
   html.Open("ul", "plain repairs");
-  for (const refine::Repair& repair : r.repairs) {
-    if (repair.helps) html.Open("li", "helps").Put("b", "", "accepted if ").Text(RepairText(repair, c)).Close();
-  }
+  for (const refine::Repair* repair : shown)
+    html.Open("li", "helps").Put("b", "", "accepted if ").Text(RepairText(*repair)).Close();
   for (const refine::Repair& repair : r.repairs) {
     if (!repair.helps) html.Put("li", "soft", (is_any_helpful ? "does not help: " : "") + repair.text);
   }
@@ -356,7 +355,7 @@ void WriteReason(const CheckCase& c, HtmlWriter& html) {
     WriteBroken(who, explanation, html);
     html.Text(".");
   } else {
-    html.Text(explanation.remark.empty() ? Question(explanation.check) : explanation.remark).Text(".");
+    html.Text(explanation.remark.empty() ? FailureOf(explanation.check) : explanation.remark).Text(".");
   }
   html.Close();
 }
@@ -383,7 +382,7 @@ void WriteExplanations(const CheckCase& c, HtmlWriter& html) {
       html.Text(" ").Put("span", "place", PlaceText(*c.sources, explanation.rule)).Close();
     }
     is_first = false;
-    html.Open("p", "question").Text(Question(explanation.check));
+    html.Open("p", "question").Text(FailureOf(explanation.check));
     if (!explanation.name.empty()) html.Text(": ").Put("code", "", explanation.name);
     if (!explanation.action.empty()) html.Text(" in ").Put("code", "", explanation.action);
     if (!explanation.nearest_action.empty()) html.Text(" in ").Put("code", "", NearestActionText(explanation));

@@ -4,10 +4,10 @@
 #include <cstdio>
 #include <map>
 
+#include "checker/refine/event_number.h"
 #include "checker/report/html_parts.h"
 #include "checker/report/phrases.h"
 #include "checker/report/story.h"
-#include "trace/value/event_names.h"
 
 namespace kelpie::report {
 
@@ -159,7 +159,7 @@ void WriteStoryEvent(const StoryEvent& event, HtmlWriter& html) {
   html.Open("span", "line").Put("span", "number", std::to_string(event.index)).Text(" ");
   html.Put(event.is_part ? "b" : "span", "", name).Close();
   html.Open("small", "line");
-  if (!event.id.node.empty()) html.Put("code", "", trace::ToText(event.id)).Text(" ");
+  if (const std::string place = refine::EventPlace(event.where); !place.empty()) html.Put("code", "", place).Text(" ");
   if (!roles.empty()) html.Put("i", "", roles).Text(event.arguments.empty() ? "" : " \u00b7 ");
   html.Text(event.arguments).Close().Close();
 }

@@ -3,15 +3,13 @@
 #include <algorithm>
 #include <cstdio>
 #include <functional>
-#include <map>
 
 #include "checker/refine/event_number.h"
 #include "checker/refine/order/all_orders.h"
 #include "checker/report/results.h"
 #include "checker/value/value_order.h"
 #include "tla/source/text.h"
-#include "trace/file/log/stamp_order.h"
-#include "trace/order/merged_trace.h"
+#include "trace/value/doubt_kind.h"
 #include "trace/value/printable.h"
 
 namespace kelpie::report {
@@ -71,15 +69,18 @@ std::string Seconds(double seconds) {
 std::string EventText(const refine::EventReference& event) {
   // The log of a trace specification is a sequence, whose file is not known.
   if (event.file.empty() && event.line > 0 && event.id.node.empty()) return "line " + std::to_string(event.line);
-  const std::string file = event.file.substr(event.file.rfind('/') + 1);
-  // In one file without nodes the number is that of the line, not counting a header.
-  const std::string node = refine::NodeName(event.id, event.file);
-  const bool is_numbered = event.id.node.empty() && (event.line == event.index || event.line == event.index + 1);
-  if (event.line == 0 || file.empty() || is_numbered)
-    return "event " + trace::PrintableLine(refine::EventNumber(event.index, event.id));
-  const bool names_node = node.empty() || file.starts_with(node + ".");
-  return trace::PrintableLine("event " + std::to_string(event.index) + " (" + (names_node ? "" : node + ", ") +
-                              file + ":" + std::to_string(event.line) + ")");
+  return "event " + trace::PrintableLine(refine::EventNumber(event));
+}
+
+std::string KnownEventText(std::uint64_t index, const std::vector<refine::EventReference>& known) {
+  const auto event = std::ranges::find(known, index, &refine::EventReference::index);
+  return EventText(event != known.end() ? *event : refine::EventReference{.index = index});
+}
+
+std::string FailedEventText(const CheckCase& c) {
+  const refine::EventReference event = c.result.failed_at.value_or(refine::EventReference());
+  if (event.index == 0) return EventText({});
+  return refine::EventPlace(event).empty() ? KnownEventText(event.index, c.owed_since) : EventText(event);
 }
 
 std::string EventName(const refine::EventReference& event) {
@@ -155,19 +156,6 @@ std::string DifferenceText(const observe::Candidates::Difference& difference, co
          Shorten(eval::ToString(difference.wanted), 80);
 }
 
-std::string Where(const refine::EventReference& event) {
-  std::string text = "node " + event.id.node + ", incarnation " + std::to_string(event.id.incarnation) + ", seq " +
-                     std::to_string(event.id.seq);
-  if (event.id.node.empty()) text = "seq " + std::to_string(event.id.seq);
-  const std::size_t slash = event.file.rfind('/');
-  const std::string file = slash == std::string::npos ? event.file : event.file.substr(slash + 1);
-  text += ", ";
-  if (const std::string node = refine::NodeName(event.id, event.file); node != event.id.node)
-    text = node.empty() ? "" : "node " + node + ", ";
-  text += file + (event.line > 0 ? ":" + std::to_string(event.line) : " offset " + std::to_string(event.offset));
-  return trace::PrintableLine(text);
-}
-
 std::string WritingHint(const observe::Mismatch& mismatch, const program::Program& program) {
   if (!mismatch.found_value || !mismatch.expected) return "";
   const eval::Value& found = *mismatch.found_value;
@@ -188,13 +176,12 @@ std::string WritingHint(const observe::Mismatch& mismatch, const program::Progra
          program.spec->variables[mismatch.path.slot].name + R"(", KEY], "value": ..}])";
 }
 
-std::string RepairText(const refine::Repair& repair, const CheckCase& c) {
+std::string RepairText(const refine::Repair& repair) {
   const std::string text = trace::PrintableLine(repair.text);
   if (repair.is_partly_tried && repair.behind == 0) return text + "; tried on no later event";
   if (repair.is_partly_tried) return text + "; tried only on the next " + Counted(repair.behind, "event");
   if (repair.refused_then == 0) return text;
-  return text + "; event " + trace::PrintableLine(EventNumberIn(c, repair.refused_then, repair.refused_then_id)) +
-         " is rejected then";
+  return text + "; " + EventText(repair.refused_then_where) + " is rejected then";
 }
 
 std::uint64_t ReachedCount(const refine::CheckResult& result) {
@@ -214,7 +201,8 @@ std::string SinceText(const liveness::Obligation& owed, const std::vector<refine
 
 namespace {
 
-std::string VacuityText(const char* option, const refine::Vacuity& vacuity, std::size_t shown_max = 3) {
+std::string VacuityText(const char* option, const refine::Vacuity& vacuity, const trace::Doubts& all,
+                        std::size_t shown_max = 3) {
   std::string found;
   const auto add = [&](const std::vector<std::string>& names, const char* what) {
     if (names.empty()) return;
@@ -223,7 +211,17 @@ std::string VacuityText(const char* option, const refine::Vacuity& vacuity, std:
       found.append(i > 0 ? ", " : "").append(names[i]);
     if (names.size() > shown_max) found += " and " + std::to_string(names.size() - shown_max) + " more";
   };
-  add(vacuity.unread_fields, "input that was not checked");
+  std::vector<std::string> doubts;
+  std::vector<std::string> rules;
+  for (const std::string& subject : vacuity.unread_fields) {
+    const auto is_rule = [&](const trace::Doubt& one) {
+      return one.is(trace::DoubtKind::kUnusedRule) && one.subject == subject;
+    };
+    // A result about several traces has no doubts of its own, and lists only rules.
+    (all.empty() || std::ranges::any_of(all, is_rule) ? rules : doubts).push_back(subject);
+  }
+  add(doubts, "doubts about the check");
+  add(rules, "rules that no line used");
   add(vacuity.never_taken, "actions that were never taken");
   add(vacuity.trivial_invariants, "invariants that held only vacuously");
   // The base has shown that the log can have these actions.
@@ -237,10 +235,11 @@ std::string VacuityText(const char* option, const refine::Vacuity& vacuity, std:
 std::string LimitText(const refine::CheckResult& result) {
   if (!result.limit) return "the search did not end";
   const refine::LimitReached& limit = *result.limit;
-  if (limit.is(refine::LimitKind::kStrict)) return VacuityText("--strict", result.vacuity);
+  if (limit.is(refine::LimitKind::kStrict)) return VacuityText("--strict", result.vacuity, result.doubts);
   if (limit.is(refine::LimitKind::kStrictDoubts))
-    return VacuityText("--strict", {.unread_fields = result.vacuity.unread_fields});
-  if (limit.is(refine::LimitKind::kCoverage)) return VacuityText(limit.required_by.c_str(), result.vacuity, 50);
+    return VacuityText("--strict", {.unread_fields = result.vacuity.unread_fields}, result.doubts);
+  if (limit.is(refine::LimitKind::kCoverage))
+    return VacuityText(limit.required_by.c_str(), result.vacuity, {}, 50);
   if (limit.is(refine::LimitKind::kEnd)) return "no violation, but --require-end found that the run has not ended";
   // The search followed one order, which is no limit that the user could raise.
   if (limit.name == "orders" && limit.value == 1)
@@ -248,9 +247,14 @@ std::string LimitText(const refine::CheckResult& result) {
   std::string out = "the limit " + limit.name;
   if (limit.value > 0) out += " (" + std::to_string(limit.value) + ")";
   out += " was reached";
+  // These have no size that was exceeded.
   if (limit.name == "hidden") out = "not all hidden steps could be tried";
+  if (limit.name == "orders") out = "another order of the events may avoid the rejection";
+  if (limit.name == "readings") out = "another reading of the log may avoid the rejection";
+  if (limit.name == "start") out = "not all first states could be tried";
+  if (limit.name == "refused") out = "not all states could be tried for the refusal";
   if (result.failed_at && result.failed_at->index > 0) out += " at " + EventText(*result.failed_at);
-  const bool is_option = limit.option.starts_with("--");
+  const bool is_option = limit.option.starts_with("--") && limit.name != "orders" && limit.name != "readings";
   const bool is_reason = limit.is(refine::LimitKind::kUnsupported) || limit.is(refine::LimitKind::kSolver);
   return out + (is_option ? "; raise it with " : is_reason ? ": " : "; to get a verdict: ") + limit.option;
 }
@@ -262,12 +266,11 @@ UnloggedNames UnloggedNamesOf(const refine::CheckResult& result) {
   return names;
 }
 
-std::string EventNumberIn(const CheckCase& c, std::uint64_t index, const trace::EventId& id) {
-  const trace::file::StampOrder* const order = c.reading ? c.reading->lanes.reader.stamp_order.get() : nullptr;
-  if (order == nullptr || !order->has_decrease || !*order->has_decrease) return refine::EventNumber(index, id);
-  // Each lane of a log counts its events anew, so their numbers would mislead.
-  const std::string node(trace::WithoutLane(id.node));
-  return std::to_string(index) + (node.empty() ? "" : " (" + node + ")");
+bool IsLimitOfSize(const refine::LimitReached& limit) {
+  using Kind = refine::LimitKind;
+  const auto kinds = {Kind::kStrict, Kind::kStrictDoubts, Kind::kCoverage, Kind::kInterrupted, Kind::kEnd};
+  return std::ranges::none_of(kinds, [&](Kind kind) { return limit.is(kind); }) && limit.name != "orders" &&
+         limit.name != "readings";
 }
 
 bool IsFirstSuspect(const refine::CheckResult& result) {
@@ -293,18 +296,6 @@ const char* FailureOf(refine::Check check) {
     case refine::Check::kInput: return "the system did not accept an input, or take a fair step";
   }
   return "";
-}
-
-const char* Question(refine::Check check) {
-  static const auto texts = [] {
-    std::map<refine::Check, std::string> all;
-    for (int number = 1; number <= static_cast<int>(refine::Check::kInput); ++number) {
-      const auto one = static_cast<refine::Check>(number);
-      all[one] = "check " + std::to_string(number) + ": " + FailureOf(one);
-    }
-    return all;
-  }();
-  return texts.at(check).c_str();
 }
 
 }  // namespace kelpie::report

@@ -25,8 +25,12 @@ struct CheckCase;  // results.h
 [[nodiscard]] std::string Counted(std::uint64_t count, std::string_view noun);
 // "12 ms", "3.4 s".
 [[nodiscard]] std::string Seconds(double seconds);
-// "event 1335 (store/1/83)": its place in the canonical order, and its id, or its file and line.
+// "event 74 (payments.log:28)", as refine/event_number.h describes it.
 [[nodiscard]] std::string EventText(const refine::EventReference& event);
+// The same for the event at which a check ended.
+[[nodiscard]] std::string FailedEventText(const CheckCase& c);
+// The same for an event that is known by its number, and whose place may be among `known`.
+[[nodiscard]] std::string KnownEventText(std::uint64_t index, const std::vector<refine::EventReference>& known);
 // "Sell(item = apple, n = 2)"; "a step" where no action is claimed.
 [[nodiscard]] std::string EventName(const refine::EventReference& event);
 // "\"a\" is in seen: added by event 1, Handle(id = \"a\")". `rejected`: that event, if the result has one.
@@ -44,14 +48,12 @@ struct CheckCase;  // results.h
 // "m.n is 1, the line says 2".
 [[nodiscard]] std::string DifferenceText(const observe::Candidates::Difference& difference,
                                          const tla::SourceMap& sources);
-// "node n1, incarnation 1, seq 41, n1.jsonl:42".
-[[nodiscard]] std::string Where(const refine::EventReference& event);
 // How to write what was meant, where an event shows a sequence for a set, or one entry for the whole function; else
 // empty.
 [[nodiscard]] std::string WritingHint(const observe::Mismatch& mismatch, const program::Program& program);
 // What would have to be otherwise, and what is rejected then if anything of what was tried is.
-[[nodiscard]] std::string RepairText(const refine::Repair& repair, const CheckCase& c);
-// "event 2 (n1/1/2), Ask(m = 2)", of those that are known; "the beginning".
+[[nodiscard]] std::string RepairText(const refine::Repair& repair);
+// "event 2 (n1.log:2), Ask(m = 2)", of those that are known; "the beginning".
 [[nodiscard]] std::string SinceText(const liveness::Obligation& owed, const std::vector<refine::EventReference>& known);
 // The events that were checked. A search over orders may have read more.
 [[nodiscard]] std::uint64_t ReachedCount(const refine::CheckResult& result);
@@ -59,9 +61,7 @@ struct CheckCase;  // results.h
 [[nodiscard]] std::string LimitText(const refine::CheckResult& result);
 // " for p = "ann"": whom a liveness property still owes something; empty where nobody is named.
 [[nodiscard]] std::string BoundText(const liveness::Obligation& owed);
-// The numbered check, and what its failure means.
-[[nodiscard]] const char* Question(refine::Check check);
-// The same without the number of the check.
+// What it means that an event fails this check.
 [[nodiscard]] const char* FailureOf(refine::Check check);
 
 // Vacuity::unlogged, by kind.
@@ -71,8 +71,8 @@ struct UnloggedNames {
 };
 [[nodiscard]] UnloggedNames UnloggedNamesOf(const refine::CheckResult& result);
 
-// As refine::EventNumber, for an event whose file is not known.
-[[nodiscard]] std::string EventNumberIn(const CheckCase& c, std::uint64_t index, const trace::EventId& id);
+// Whether the search was too large or too slow, as opposed to a doubt about the input or a gap in coverage.
+[[nodiscard]] bool IsLimitOfSize(const refine::LimitReached& limit);
 // Of a violation: the reported event may be correct, because only a later one was refuted.
 [[nodiscard]] bool IsFirstSuspect(const refine::CheckResult& result);
 

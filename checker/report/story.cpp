@@ -4,7 +4,6 @@
 #include <map>
 #include <set>
 
-#include "checker/refine/event_number.h"
 #include "checker/report/cause_finder.h"
 #include "checker/report/phrases.h"
 
@@ -70,6 +69,7 @@ class Teller {
     if (event.index != 0) return event;
     event.index = where.index;
     event.id = where.id;
+    event.where = where;
     event.action = where.action;
     for (const auto& [name, value] : where.arguments) {
       if (value == "..." || value == "?") continue;
@@ -83,6 +83,7 @@ class Teller {
     if (event.index != 0) return event;
     event.index = placed.index;
     event.id = placed.event.id;
+    event.where = {.id = event.id, .index = event.index, .file = placed.file, .line = placed.line};
     if (const trace::Claim* claim = ClaimOf(placed.event)) {
       const bool is_observation = placed.event.kind == trace::EventKind::kObserve;
       event.action = claim->action.empty() && is_observation ? "an observation" : claim->action;
@@ -124,7 +125,7 @@ class Teller {
         if (is_new && todo.size() > kHeardMax) continue;
         StoryEvent& event = Add(*placed);
         event.is_part = true;
-        event.roles.push_back("heard by event " + refine::EventNumber(todo[i], events_[todo[i]].id));
+        event.roles.push_back("heard by " + EventText(events_[todo[i]].where));
         story_.links.push_back({from, todo[i], false});
         if (is_new) todo.push_back(from);
       }

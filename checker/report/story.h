@@ -22,6 +22,8 @@ namespace kelpie::report {
 struct PlacedEvent {
   std::uint64_t index = 0;
   trace::Event event;
+  std::string file = {};
+  std::uint64_t line = 0;
 };
 
 struct StoryEvent {
@@ -32,6 +34,7 @@ struct StoryEvent {
   std::vector<std::string> roles;  // "wrote stock[apple]", "heard by event 41"
   bool is_refused = false;
   bool is_part = false;  // false: a neighbour, shown for orientation
+  refine::EventReference where = {};
 };
 
 struct StoryLink {

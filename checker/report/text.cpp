@@ -13,6 +13,7 @@
 #include "checker/report/named_states.h"
 #include "checker/report/part_name.h"
 #include "checker/report/phrases.h"
+#include "checker/report/shown_repairs.h"
 #include "checker/report/stuck.h"
 #include "checker/value/value_order.h"
 #include "trace/value/accepted_doubts.h"
@@ -242,7 +243,7 @@ void WriteAlike(const refine::Explanation& explanation, std::string& out) {
 void WriteExplanation(const refine::Explanation& explanation, const CheckCase& c, std::string& out) {
   const bool is_initial = explanation.check == refine::Check::kActionProperty && explanation.before.empty();
   out += std::string("  ") +
-         (is_initial ? "check 7: the initial condition of a property does not hold" : Question(explanation.check));
+         (is_initial ? "the initial condition of a property does not hold" : FailureOf(explanation.check));
   if (!explanation.name.empty()) out += ": " + explanation.name;
   const std::string place = PlaceText(*c.sources, explanation.span);
   if (!place.empty()) out += "   " + place;
@@ -288,8 +289,7 @@ void WriteOpenArguments(const CheckCase& c, std::string& out) {
   if (r.open_arguments.empty()) return;
   out += "  what earlier events do not say was tried, and none of it helps:\n";
   for (const refine::OpenArgument& open : r.open_arguments) {
-    out += "    event " + PrintableLine(EventNumberIn(c, open.event, open.event_id)) + ", " + open.action + ": " +
-           open.name;
+    out += "    " + EventText(open.where) + ", " + open.action + ": " + open.name;
     for (std::size_t i = 0; i < open.values.size(); ++i)
       out += (i == 0                        ? " = "
               : i + 1 == open.values.size() ? " or "
@@ -307,29 +307,18 @@ void WriteStuck(const CheckCase& c, std::string& out) {
 // What helps first; then what was tried in vain.
 void WriteRepairs(const CheckCase& c, std::string& out) {
   const refine::CheckResult& r = c.result;
-  constexpr std::size_t kShownMax = 6;
-  // Any enabled action can stand in for the event, so it yields to a repair that explains more of the later events.
-  std::uint64_t furthest = 0;
-  for (const refine::Repair& repair : r.repairs) furthest = std::max(furthest, repair.behind);
-  std::size_t shown = 0;
-  std::size_t omitted = 0;
+  const std::vector<const refine::Repair*> shown = ChooseRepairs(r.repairs);
+  for (const refine::Repair* repair : shown) out += "  accepted if " + RepairText(*repair) + "\n";
+  const std::size_t omitted = std::ranges::count_if(r.repairs, &refine::Repair::helps) - shown.size();
+  if (omitted > 0 && !shown.empty()) out += "  and " + std::to_string(omitted) + " more; --json lists all\n";
   std::string in_vain;
   for (const refine::Repair& repair : r.repairs) {
-    const bool is_weak = repair.kind == refine::RepairKind::kOtherAction && repair.behind < furthest;
-    if (!repair.helps) {
-      in_vain += "    " + PrintableLine(repair.text) + "\n";
-    } else if (repair.kind == refine::RepairKind::kConstant || (!is_weak && ++shown <= kShownMax)) {
-      out += "  accepted if " + RepairText(repair, c) + "\n";
-    } else {
-      ++omitted;
-    }
+    if (!repair.helps) in_vain += "    " + PrintableLine(repair.text) + "\n";
   }
-  if (omitted > 0) out += "  and " + std::to_string(omitted) + " more; --json lists all\n";
-  const auto may_be_late = [](const refine::Repair& repair) {
-    return repair.helps && repair.kind == refine::RepairKind::kHidden &&
-           (repair.is_partly_tried || repair.refused_then > 0);
+  const auto may_be_late = [](const refine::Repair* repair) {
+    return repair->kind == refine::RepairKind::kHidden && (repair->is_partly_tried || repair->refused_then > 0);
   };
-  if (r.failed_at && !r.failed_at->id.node.empty() && std::ranges::any_of(r.repairs, may_be_late)) {
+  if (r.failed_at && !r.failed_at->id.node.empty() && std::ranges::any_of(shown, may_be_late)) {
     out += "  hint: search the later lines for the unreported step; if it is there, it happened or was logged "
            "too late\n";
   }
@@ -341,12 +330,8 @@ void WriteHidden(const CheckCase& c, std::string& out) {
   constexpr std::size_t kShownMax = 20;
   for (std::size_t i = 0; i < r.hidden.size() && i < kShownMax; ++i) {
     const refine::HiddenUse& use = r.hidden[i];
-    // Of several nodes the event before it may be any: the order that was found is not that of the numbers.
-    const bool is_one_file = use.before_id.node.empty();
-    out += use.is_lost   ? "  lost at event "
-           : is_one_file ? "  hidden between events " + std::to_string(use.before - 1) + " and "
-                         : "  hidden before event ";
-    out += PrintableLine(EventNumberIn(c, use.before, use.before_id));
+    out += use.is_lost ? "  lost at " : "  hidden before ";
+    out += EventText({.id = use.before_id, .index = use.before, .file = use.before_file, .line = use.before_line});
     out += ": " + use.action + "(";
     for (std::size_t k = 0; k < use.arguments.size(); ++k) {
       out +=
@@ -387,7 +372,7 @@ void WriteLiveness(const CheckCase& c, std::string& out) {
     out += "  property " + property.name + ": " + liveness::NameOf(property.status);
     const bool is_violated = property.status == liveness::LivenessStatus::kViolated;
     if (is_violated && c.result.verdict == refine::Verdict::kInconclusive) out += " in the behavior that was found";
-    if (is_violated && property.at > 0) out += " by event " + std::to_string(property.at) + ", whatever comes";
+    if (is_violated && property.at > 0) out += " by " + KnownEventText(property.at, c.owed_since) + ", whatever comes";
     if (is_violated && property.at == 0) out += ", for the run is over";
     if (!property.reason.empty()) out += ", " + property.reason;
     out += "\n";
@@ -401,7 +386,8 @@ void WriteLiveness(const CheckCase& c, std::string& out) {
     return property.status == liveness::LivenessStatus::kPending && !property.owed.empty();
   };
   if (c.result.verdict == refine::Verdict::kConforms && std::ranges::any_of(c.result.liveness, is_open))
-    out += "  a pending property is decided once each process has ended; in the mapping's LogFields, give its last line the kind \"end\"\n";
+    out += "  a pending property is decided once each process has ended" +
+           (c.result.unended.empty() ? "" : ": " + PrintableLine(c.result.unended)) + "\n";
 }
 
 // The most frequent kinds, and among equals the earliest. If not all fit, those that IgnoredLines describes give way.
@@ -423,7 +409,10 @@ void WriteIgnored(std::vector<observe::IgnoredLines> kinds, std::string& out) {
       out += ", first " + PrintableLine(lines.file.substr(lines.file.rfind('/') + 1)) + ":" + std::to_string(lines.line);
     out += "\n";
   }
-  if (unlisted_count > 0) out += "  ignored " + std::to_string(unlisted_count) + " more, of rarer kinds or declared ones; --json lists them\n";
+  if (unlisted_count > 0) {
+    out += "  ignored " + Counted(unlisted_count, "more line") + " of " + Counted(kinds.size() - kShownMax, "other kind") +
+           "; --json lists them\n";
+  }
 }
 
 void WriteCoverage(const CheckCase& c, bool with_time, std::string& out) {
@@ -439,8 +428,12 @@ void WriteCoverage(const CheckCase& c, bool with_time, std::string& out) {
   }
   if (!unchecked.empty()) out += "  not checked: " + unchecked + "\n";
   const std::uint64_t reached = ReachedCount(r);
+  // The numbers of events count the ignored ones too, so the total does the same.
+  const bool is_short = reached < r.event_count;
   out += "  checked " + Counted(reached, "event") +
-         (reached < r.event_count ? " of " + std::to_string(r.event_count) + " read" : "") + " (" + std::to_string(r.ignored_count) + " ignored)" +
+         (is_short ? " of " + std::to_string(r.event_count + r.ignored_count) + " read" : "") + " (" +
+         std::to_string(r.ignored_count) + " ignored" +
+         (is_short ? ", " + std::to_string(r.event_count - reached) + " not reached)" : ")") +
          (with_time ? " in " + Seconds(c.seconds) : "");
   // Only the walk along an order counts actions, and it may have had no time.
   const bool is_counted = !r.orders || !r.limit || r.limit->name != "seconds" || !r.explanations.empty();
@@ -468,7 +461,7 @@ void WriteCoverage(const CheckCase& c, bool with_time, std::string& out) {
            (formula.size() > kFormulaBytesMax ? "..." : "") + "   " + PlaceText(*c.sources, slow->span);
     const std::string times = Counted(slow->evaluation_count, "time");
     if (slow->size_max == 0) {
-      out += "\n    it was translated and solved for Z3 " + times + "\n";
+      out += "\n    the solver Z3 was asked about it " + times + "\n";
     } else if (slow->size_max == 1) {  // a whole action or property
       out += "\n    it was evaluated " + times + "; docs/limits.md says what makes a check slow\n";
     } else {
@@ -533,8 +526,7 @@ std::string Heading(const CheckCase& c) { return PrintableLine(c.trace + c.insta
 
 void WriteViolation(const CheckCase& c, std::string& out) {
   const auto& r = c.result;
-  out += r.spec + " violated at event " + std::to_string(r.failed_at ? r.failed_at->index : 0);
-  if (r.failed_at && r.failed_at->id.seq > 0) out += "   (" + Where(*r.failed_at) + ")";
+  out += r.spec + " violated at " + FailedEventText(c);
   if (IsFirstSuspect(r)) out += "; this is only the first suspect, and the fault may lie later";
   out += "\n\n";
   if (c.entities && c.entities->selected) out += ExampleLinesText(*c.entities->selected) + "\n";
@@ -572,9 +564,7 @@ std::string ResultText(const CheckCase& c, bool with_time) {
       if (r.limit && r.limit->is(refine::LimitKind::kCoverage))
         return out;  // it is about several traces, and has no counts
       if (!r.explanations.empty() && r.failed_at) {
-        out += "\n  not proved: the search got furthest to event " + std::to_string(r.failed_at->index);
-        if (r.failed_at->id.seq > 0) out += " (" + Where(*r.failed_at) + ")";
-        out += ", and rejected it there\n";
+        out += "\n  not proved: the search got furthest to " + FailedEventText(c) + ", and rejected it there\n";
         WriteRejection(c, out);
         out += "\n";
       }
@@ -582,8 +572,7 @@ std::string ResultText(const CheckCase& c, bool with_time) {
       break;
     case refine::Verdict::kEvaluation:
       out += r.spec + " cannot be evaluated";
-      if (r.failed_at && r.failed_at->index > 0)
-        out += " at event " + std::to_string(r.failed_at->index) + "   (" + Where(*r.failed_at) + ")";
+      if (r.failed_at && r.failed_at->index > 0) out += " at " + FailedEventText(c);
       out += "\n";
       WriteLine(c, out);
       if (r.error) out += ErrorText(*r.error, *c.sources);
@@ -678,7 +667,7 @@ std::string VerdictsText(const std::vector<CheckCase>& cases) {
         const refine::CheckResult& r = c->result;
         out += "  " + Pad(refine::NameOf(r.verdict), 13) + (r.spec.empty() ? c->spec_file : r.spec) +
                PrintableLine(c->instance_suffix());
-        if (!conforms(*c) && r.failed_at && r.failed_at->index > 0) out += ", at " + EventText(*r.failed_at);
+        if (!conforms(*c) && r.failed_at && r.failed_at->index > 0) out += ", at " + FailedEventText(*c);
         out += "\n";
       }
     }
@@ -712,7 +701,7 @@ std::string FailureText(const CheckCase& c) {
     out += "  " + LimitText(r) + "\n";
     if (r.limit && !r.limit->cause.empty()) out += "  cause: " + r.limit->cause + "\n";
     if (!r.explanations.empty() && r.failed_at)
-      out += "  not proved: the search rejected event " + std::to_string(r.failed_at->index) + "\n";
+      out += "  not proved: the search rejected " + FailedEventText(c) + "\n";
   }
   WriteRejection(c, out);
   WriteOpenArguments(c, out);
@@ -737,7 +726,7 @@ std::string CheckSummary(const CheckCase& c) {
   if (IsByEntity(c)) return EntitiesSummary(c);
   const refine::CheckResult& r = c.result;
   const bool has_event = r.failed_at && r.failed_at->index > 0;
-  const std::string at = has_event ? " at event " + std::to_string(r.failed_at->index) : "";
+  const std::string at = has_event ? " at " + FailedEventText(c) : "";
   switch (r.verdict) {
     case refine::Verdict::kConforms: return "conforms to " + r.spec;
     case refine::Verdict::kViolates: {
@@ -774,7 +763,7 @@ std::string CauseTitle(const CheckCase& c) {
 }
 
 std::string StuckText(const StuckEvent& next) {
-  return "event " + std::to_string(next.event.index) + " (" + Where(next.event) + ")   " +
+  return EventText(next.event) + "   " +
          (next.line_text.empty() ? EventName(next.event) : Shorten(next.line_text, 600));
 }
 

@@ -15,7 +15,7 @@ namespace kelpie::report {
 [[nodiscard]] std::string StoredCheckText(const CheckCase& c);
 // The verdict and its reason in one line, without the name of the trace and without a line break.
 [[nodiscard]] std::string CheckSummary(const CheckCase& c);
-// "event 5 (node b, incarnation 1, seq 2, b.jsonl:2)   Pay(n = 1)", or its line in place of the action.
+// "event 5 (b.jsonl:2)   Pay(n = 1)", or its line in place of the action.
 [[nodiscard]] std::string StuckText(const StuckEvent& next);
 // In one line, why a check neither conforms nor violates.
 [[nodiscard]] std::string NoVerdictReason(const CheckCase& c);

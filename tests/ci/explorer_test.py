@@ -128,7 +128,7 @@ class ExplorerTest(RepositoryTest):
         self.explore(1, "run", *SHOP)
         short = f'"{order[:8]}~"'
         self.assertIn(f"but charged has {short} (added by event 8 ", self.visible(".reason"))
-        self.assertIn("Added to charged by event 8 Charge, 440 ms earlier", self.visible(".why"))
+        self.assertIn("Added to charged by event 8 (payments.log:3) Charge, 440 ms earlier", self.visible(".why"))
         self.assertEqual(self.visible(".pins .what"), f"Charge(order = {short}, amount = 1250)added to charged")
         self.assertEqual(self.visible(".named .in-question"), f"charged has {short}")
         self.assertEqual(self.text(".conjunct.false mark"), f'"{order}"')
@@ -148,7 +148,7 @@ class ExplorerTest(RepositoryTest):
                  {"msg": "joined", "g": 2}, {"msg": "admitted", "g": 2}]
         self.write("app.jsonl", "".join(json.dumps({"level": "INFO", **line}) + "\n" for line in lines))
         self.explore(1, "app.jsonl", *spec, "--map", "M.tla")
-        self.assertIn("item 1 of q was written by event 1 Join", self.text(".why"))
+        self.assertIn("item 1 of q was written by event 1 (app.jsonl:1) Join", self.text(".why"))
         self.assertIn(f'"request" path="/join" trace={2**60 + 1}', self.text(".screen .rest"))
 
     def test_a_large_state_begins_with_what_the_step_names(self):
@@ -256,7 +256,7 @@ class ExplorerTest(RepositoryTest):
         self.explore(1, trace, *SHELF)
         self.assertEqual([len(self.page.texts(f".lanes .{part}")) for part in ("lane", "cause", "blame", "fault")],
                          [2, 3, 1, 1])
-        self.assertIn("east.db.example-b/1/2 · t.jsonl:4", self.text(".where"))
+        self.assertIn("Event 4 (t.jsonl:4) · east.db.example-b", self.text(".where"))
         for menu, value, numbers in [("node", "east.db.example-b", "2|4"), ("action", "Label", "2|3"),
                                      ("kind", "Faults", "3"), ("kind", "What led here", "1|2|3")]:
             self.choose(menu, value)

@@ -155,7 +155,7 @@ class AnnotationTest(FormatTest):
         error, notice, _ = workflow_commands(run.stdout)
         self.assertEqual(error[:2], ("error", {
             "file": "specs/Shelf.tla", "line": "10", "col": "6", "endColumn": "15",
-            "title": "Shelf violated at event 3, Take(n = 3): n <= stock is false"}))
+            "title": "Shelf violated at event 3 (bad.jsonl:3), Take(n = 3): n <= stock is false"}))
         self.assertRegex(error[2], "(?s)set by event 1.*\n  replay: kelpie check runs/bad.jsonl.*in 1 other trace")
         self.assertEqual((notice[0], notice[1]["file"], notice[1]["line"]), ("notice", "runs/bad.jsonl", "3"))
 

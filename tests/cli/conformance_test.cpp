@@ -222,7 +222,7 @@ TEST_F(Conformance, TheTextNamesTheConjunctAndItsValues) {
        "--spec", Path("Stock.tla")});
   EXPECT_EQ(run.exit, 1);
   for (const char* part :
-       {"stock[i] >= q", "FALSE", "Stock.tla:13", "set by event 1", "check 3", "replay: kelpie check"}) {
+       {"stock[i] >= q", "FALSE", "Stock.tla:13", "set by event 1", "the guard does not hold", "replay: kelpie check"}) {
     EXPECT_NE(run.out.find(part), std::string::npos) << part << "\n" << run.out;
   }
 }

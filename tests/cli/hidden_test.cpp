@@ -49,7 +49,7 @@ TEST_F(HiddenTest, StepsBetweenEventsAreFoundAndNamed) {
   EXPECT_EQ(without.exit, 1) << without.out;
   const VerbRun text = Run(lines, {"--hidden", "Raise", "--hidden", "Switch:2"});
   EXPECT_EQ(text.exit, 0) << text.out;
-  EXPECT_NE(text.out.find("  hidden between events 1 and 2: Raise(by = 1)\n"), std::string::npos) << text.out;
+  EXPECT_NE(text.out.find("  hidden before event 2 (run.jsonl:2): Raise(by = 1)\n"), std::string::npos) << text.out;
   EXPECT_NE(text.out.find("Switch(r = \"hall\")\n"), std::string::npos) << text.out;
   const json result = Run(lines, {"--hidden", "Raise", "--hidden", "Switch:2", "--json"}).json();
   EXPECT_EQ(result["hidden_steps"], 2);

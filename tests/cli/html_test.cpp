@@ -75,7 +75,7 @@ class Html : public StockTest {
   static void Compare(const XmlElement& shown, const json& check) {
     const std::string summary = AllText(*shown.Find("summary"));
     EXPECT_NE(summary.find("event " + check["failed_at"].dump()), std::string::npos) << summary;
-    EXPECT_NE(summary.find("seq " + check["event"]["seq"].dump()), std::string::npos) << summary;
+    EXPECT_NE(summary.find(".jsonl:" + check["event"]["line"].dump() + ")"), std::string::npos) << summary;
     const std::vector<XmlElement> explanations = OfClass(shown, "explanation");
     ASSERT_EQ(explanations.size(), check["explanations"].size());
     for (std::size_t i = 0; i < explanations.size(); ++i) CompareOne(explanations[i], check["explanations"][i]);
@@ -150,7 +150,7 @@ TEST_F(Html, ShowsWhyAnInvariantIsBroken) {
   ASSERT_FALSE(check["explanations"][0]["conjuncts"][0]["causes"].empty());
   Compare(OfClass(Page(), "check").at(0), check);
   const std::string reason = AllText(OfClass(Page(), "reason").at(0));
-  for (const char* part : {"leads to a state that breaks the invariant", "Left", "stock[i] > 1", "(by event 1, Sell)"})
+  for (const char* part : {"leads to a state that breaks the invariant", "Left", "stock[i] > 1", "(by event 1 (empty.jsonl:1), Sell)"})
     EXPECT_NE(reason.find(part), std::string::npos) << reason;
 }
 
@@ -162,7 +162,7 @@ TEST_F(Html, TheReasonIsOneSentenceWithTheValuesThatDecide) {
   std::string code;
   for (const XmlElement& part : reasons[0].children) code += part.text + "|";
   EXPECT_EQ(code, "stock[i] >= q|stock[i]|0|q|2|");
-  EXPECT_EQ(reasons[0].text, "Sell needs , but  is  (by event 1, Sell) and  is .");
+  EXPECT_EQ(reasons[0].text, "Sell needs , but  is  (by event 1 (guard.jsonl:2), Sell) and  is .");
 }
 
 // The number of an event is its place among those of all nodes, which no file shows: its name stands beside it.
@@ -174,9 +174,9 @@ TEST_F(Html, EventsOfNodesAreNamedBesideTheirNumbers) {
   const std::string trace = Trace("shop.jsonl", sell("b", "") + sell("a", R"(,"causes":[["b",1,1]])"));
   const VerbRun run = Check({trace, "--html", Path("report.html")});
   EXPECT_EQ(run.exit, 1) << run.err;
-  for (const char* part : {"set by event 1 (b, shop.jsonl:2), Sell(i = apple, q = 2)", "swapping events 1 (b/1/1) and 2 (a/1/1)"})
+  for (const char* part : {"set by event 1 (shop.jsonl:2), Sell(i = apple, q = 2)", "swapping events 1 (shop.jsonl:2) and 2 (shop.jsonl:3)"})
     EXPECT_NE(run.out.find(part), std::string::npos) << run.out;
-  EXPECT_NE(AllText(OfClass(Page(), "reason").at(0)).find("(by event 1 (b, shop.jsonl:2), Sell)"), std::string::npos);
+  EXPECT_NE(AllText(OfClass(Page(), "reason").at(0)).find("(by event 1 (shop.jsonl:2), Sell)"), std::string::npos);
   const json repairs = Check({trace, "--json"}).json()["explanations"][0]["repairs"];
   ASSERT_FALSE(repairs.empty());
   for (const json& repair : repairs) EXPECT_EQ(repair["event_id"], repair["event"] == 1 ? "b/1/1" : "a/1/1");

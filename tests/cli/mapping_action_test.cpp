@@ -90,7 +90,8 @@ TEST_F(MappingActionTest, AFormulaBesideACompositionIsAboutItsEnds) {
   const VerbRun run = Run(Send(1) + Send(2) + Recv(3), rule, one, {"--json"});
   Expect(run, 0);
   EXPECT_EQ(run.json()["coverage"], nlohmann::json::parse(R"({"Keep": 2, "Send": 2})"));
-  Expect(Run(Send(1) + Send(2) + Recv(4), rule, one), 1, {"violated at event 3", "check 4"});
+  Expect(Run(Send(1) + Send(2) + Recv(4), rule, one), 1,
+         {"violated at event 3", "the effect is not what was observed"});
 }
 
 TEST_F(MappingActionTest, AnInvariantHoldsBetweenTheFactors) {
@@ -98,7 +99,7 @@ TEST_F(MappingActionTest, AnInvariantHoldsBetweenTheFactors) {
   const std::string lone = "Lone == Cardinality(wire) < 2";
   const std::string rule = R"(\E n \in {event.n} : Send("b", n) \cdot Take([to |-> "b", n |-> n]))";
   Expect(Run(Recv(2), rule, lone), 0);
-  Expect(Run(Send(1) + Recv(2), rule, lone), 1, {"check 6", "Lone"});
+  Expect(Run(Send(1) + Recv(2), rule, lone), 1, {"an invariant does not hold", "Lone"});
 }
 
 TEST_F(MappingActionTest, OperatorsMayBeArgumentsOfDefinitions) {
@@ -204,7 +205,8 @@ TEST_F(MappingActionTest, IgnoredLinesAreListedByKind) {
   EXPECT_EQ(kinds[0]["line"], 2);
   std::string banner;
   for (int i = 0; i < 30; ++i) banner += "{\"op\": " + std::to_string(i) + "}\n";
-  Expect(Run(banner + log, kPartly), 0, {"ignored 2 lines with op = \"tick\"", "ignored 12 more, of rarer kinds"});
+  Expect(Run(banner + log, kPartly), 0,
+         {"ignored 2 lines with op = \"tick\"", "ignored 12 more lines of 12 other kinds"});
 }
 
 TEST_F(MappingActionTest, ALineThatAnInnerConditionExcludesIsAWarning) {

@@ -104,7 +104,7 @@ TEST_F(MappingTest, TheDocumentedExampleWithAWrongSeatViolates) {
   const VerbRun run = Check({Write("log.jsonl", log), "--map", Documented("mapping/BoxOffice.tla"), "--spec",
                              Documented("ten-minutes/Tickets.tla")});
   ExpectText(run, 1,
-             {"Tickets violated at event 2", "the event claims   Reserve(b = \"bob\", n = 1)", "check 4",
+             {"Tickets violated at event 2", "the event claims   Reserve(b = \"bob\", n = 1)", "the effect is not what was observed",
               "the event says  1", "the spec has    2"});
 }
 
@@ -137,13 +137,13 @@ TEST_F(MappingTest, RulesOfEveryKind) {
 }
 
 TEST_F(MappingTest, EachKindOfRuleCanRefuse) {
-  ExpectText(Run({Line("want", R"("who":"c1","waiting":2)")}, kRules), 1, {"check 4", "queue[2]"});
-  ExpectText(Run({kAsk1, Line("got", R"("who":"c2","times":1)")}, kRules), 1, {"check 4", "owner"});
-  ExpectText(Run({kAsk1, Line("got", R"("who":"c1","times":2)")}, kRules), 1, {"check 4", "grants[c1]"});
-  ExpectText(Run({kAsk1, kGot1, Line("swap", R"("from":"c1","to":"c2")")}, kRules), 1, {"check 3"});
+  ExpectText(Run({Line("want", R"("who":"c1","waiting":2)")}, kRules), 1, {"the effect is not what was observed", "queue[2]"});
+  ExpectText(Run({kAsk1, Line("got", R"("who":"c2","times":1)")}, kRules), 1, {"the effect is not what was observed", "owner"});
+  ExpectText(Run({kAsk1, Line("got", R"("who":"c1","times":2)")}, kRules), 1, {"the effect is not what was observed", "grants[c1]"});
+  ExpectText(Run({kAsk1, kGot1, Line("swap", R"("from":"c1","to":"c2")")}, kRules), 1, {"the guard does not hold"});
   ExpectText(Run({Line("seen", R"("owner":"c1")")}, kRules), 1, {"owner"});
   ExpectText(Run({kAsk1, Line("some", R"("owner":"c2")")}, kRules), 1, {"owner"});
-  ExpectText(Run({kAsk1, Line("done", "")}, kRules), 1, {"check 3"});
+  ExpectText(Run({kAsk1, Line("done", "")}, kRules), 1, {"the guard does not hold"});
 }
 
 TEST_F(MappingTest, ClaimsForTheSpecByNameStandBesideTheMapping) {
@@ -205,20 +205,20 @@ TEST_F(MappingTest, ALogThatSaysChanges) {
 
 TEST_F(MappingTest, AWrongChangeIsRefusedWithWhatTheStateHas) {
   ExpectText(Run({kMore1, Line("got", R"("who":"c1","more":2)")}, kChanges), 1,
-             {"Lock violated at event 2", "check 4", "grants[c1]", "the event says  2", "the spec has    1"});
+             {"Lock violated at event 2", "the effect is not what was observed", "grants[c1]", "the event says  2", "the spec has    1"});
   ExpectText(Run({kMore1, Line("want", R"("who":"c2","more":2)")}, kChanges), 1,
-             {"Lock violated at event 2", "check 4", "> Len(queue') = Len(queue) + event.more", "FALSE  LockLog.tla:8",
+             {"Lock violated at event 2", "the effect is not what was observed", "> Len(queue') = Len(queue) + event.more", "FALSE  LockLog.tla:8",
               "event.more", "= 2"});
-  ExpectText(Run({kTook1}, kChanges), 1, {"check 3", "> queue # <<>>", "FALSE  LockLog.tla:9", "= <<>>"});
+  ExpectText(Run({kTook1}, kChanges), 1, {"the guard does not hold", "> queue # <<>>", "FALSE  LockLog.tla:9", "= <<>>"});
   ExpectText(Run({kMore1, kTook1, Line("total", R"("who":"c1","sum":2)")}, kChanges), 1,
              {"violated at event 3", "> grants[event.who] + Len(queue) = event.sum", "grants[event.who]",
-              "set by event 2, Grant"});
+              "set by event 2 (run.jsonl:2), Grant"});
   // Nobody waits, and the mapping asks who is first: the guard is false, so that needs no value.
   ExpectText(Run({kMore1, kTook1, Line("next", R"("who":"c2")")}, kChanges), 1,
-             {"violated at event 3", "check 3", "because queue # <<>>"});
-  ExpectText(Run({Line("done", "")}, kChanges), 1, {"check 3"});
-  ExpectText(Run({Line("either", R"("who":"c3")")}, kChanges), 1, {"check 3", "Ask(c = \"c3\")"});
-  ExpectText(Run({Line("one of", R"("who":"c3","or":"c4")")}, kChanges), 1, {"check 3", "Ask(c = \"c3\")"});
+             {"violated at event 3", "the guard does not hold", "because queue # <<>>"});
+  ExpectText(Run({Line("done", "")}, kChanges), 1, {"the guard does not hold"});
+  ExpectText(Run({Line("either", R"("who":"c3")")}, kChanges), 1, {"the guard does not hold", "Ask(c = \"c3\")"});
+  ExpectText(Run({Line("one of", R"("who":"c3","or":"c4")")}, kChanges), 1, {"the guard does not hold", "Ask(c = \"c3\")"});
 }
 
 // What is computed from the state is computed anew in each order that is tried.
@@ -364,7 +364,7 @@ TEST_F(MappingTest, AStartThatCannotBeListedNamesTheVariable) {
       Write("open.jsonl", R"({"action":"Free","args":{"c":"c1"},"reads":{"owner":"c1","grants":{"c1":5,"c2":2}}})"
                           "\n");
   const VerbRun run = Check({open, "--spec", spec, "--start", "--guards", "concrete"});
-  ExpectText(run, 2, {"the limit start", "queue"});
+  ExpectText(run, 2, {"not all first states could be tried", "queue"});
   ExpectText(Check({open, "--spec", spec, "--start"}), 2, {"queue"});  // nor held: its length is not known
   ExpectText(Check({open, "--spec", spec, "--start", "Grant"}), 3, {"Grant is no predicate about states"});
   ExpectText(Check({open, "--spec", spec, "--start", "Nowhere"}), 3, {"Nowhere"});

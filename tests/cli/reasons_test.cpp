@@ -146,7 +146,7 @@ TEST_F(Reasons, WhatEarlierEventsLeaveOpenIsToldOnce) {
   EXPECT_EQ(result["explanations"][0]["alike"], 4);
   EXPECT_EQ(result["explanations"][0]["expected"]["weight.low"], 6) << "the nearest of them";
   EXPECT_EQ(result["open_arguments"], json::parse(R"([{"event":1,"event_id":null,"action":"Put","name":"n","values":[1,2,3,6,47]}])"));
-  EXPECT_NE(Run(lines).out.find("event 1, Put: n = 1, 2, 3, 6 or 47"), std::string::npos);
+  EXPECT_NE(Run(lines).out.find("event 1 (run.jsonl:1), Put: n = 1, 2, 3, 6 or 47"), std::string::npos);
 }
 
 // An invariant that never came to a conclusion says nothing, whatever form its antecedent has.

@@ -79,8 +79,8 @@ TEST_F(RepairsTest, TheEventBeforeItLaterOrNotAtAll) {
   const std::string first = R"("spec":"Door","action":"Insert","args":{"n":2})";
   const std::string second = R"("spec":"Door","action":"Insert","args":{"n":1},"reads":[{"path":["coins"],"value":0}])";
   const VerbRun run = Run({first, second});
-  EXPECT_EQ(Of(run, "swap", true), Texts{"events 1 and 2 were swapped"});
-  EXPECT_EQ(Of(run, "without", true), Texts{"event 1, Insert, had not happened"});
+  EXPECT_EQ(Of(run, "swap", true), Texts{"events 1 (run.jsonl:1) and 2 (run.jsonl:2) were swapped"});
+  EXPECT_EQ(Of(run, "without", true), Texts{"event 1 (run.jsonl:1), Insert, had not happened"});
   EXPECT_EQ(Of(run, "value", true), Texts{"it had read coins = 2 instead of 0"});
   EXPECT_EQ(Of(run, "argument", false), Texts{"another value of n"});
   EXPECT_EQ(Of(run, "hidden", true), Texts{"Open had happened before it, unreported"});
@@ -122,7 +122,7 @@ TEST_F(RepairsTest, WhatExplainsTheRestComesFirst) {
   // The refused event is right, and one before it was not.
   const std::string silent = R"("spec":"Door","action":"Insert","args":{"n":3})";
   const Texts earlier = Of(Run({silent, insert(1, 2), insert(1, 3)}), "argument", true);
-  EXPECT_EQ(earlier, Texts{"the argument n of event 1 were 1 instead of 3"});
+  EXPECT_EQ(earlier, Texts{"the argument n of event 1 (run.jsonl:1) were 1 instead of 3"});
 }
 
 // A repair that breaks an invariant is none: with five coins no other number of them will do.

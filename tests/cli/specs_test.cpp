@@ -94,7 +94,7 @@ TEST_F(SpecsTest, AllSpecificationsThatCanBeFound) {
   const VerbRun all = Check({Path("run.jsonl"), "--all-specs"});
   EXPECT_EQ(all.exit, 1) << all.out;
   const std::string verdicts = all.out.substr(all.out.find("judged by"));
-  EXPECT_EQ(verdicts, "judged by 2 specifications:\n  conforms     Count\n  violates     CountSlow, at event 2\n");
+  EXPECT_EQ(verdicts, "judged by 2 specifications:\n  conforms     Count\n  violates     CountSlow, at event 2 (run.jsonl:3)\n");
   EXPECT_NE(all.out.find("no event for CountBounded, Other"), std::string::npos) << all.out;
   EXPECT_NE(all.out.find("--all-specs\n"), std::string::npos) << "the command that repeats it";
 }

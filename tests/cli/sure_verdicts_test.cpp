@@ -54,7 +54,7 @@ TEST_F(SureVerdicts, AWayThatErredAtAnEarlierEventMayHaveExplainedTheTrace) {
   const VerbRun run = Run("{\"action\":\"A\"}\n{\"action\":\"Is\",\"args\":[2]}");
   EXPECT_EQ(run.exit, 3);
   EXPECT_THAT(run.out, HasSubstr("division by zero"));
-  EXPECT_THAT(run.out, HasSubstr("met at event 1, on a way that may explain the trace"));
+  EXPECT_THAT(run.out, HasSubstr("met at event 1 (t.jsonl:1), on a way that may explain the trace"));
 }
 
 TEST_F(SureVerdicts, AWayThatErredBeforeACheckpointIsNotForgotten) {
@@ -160,7 +160,7 @@ TEST_F(SureVerdicts, WhatAHiddenStepWroteIsSaidOfThatStep) {
   const VerbRun run =
       Run("{\"action\":\"A\",\"updates\":{\"x\":1}}\n{\"action\":\"Never\"}", {"--hidden", "X", "--hidden", "Y"});
   EXPECT_EQ(run.exit, 1);
-  EXPECT_THAT(run.out, ::testing::ContainsRegex("x += 11 +set by event 2, hidden X"));
+  EXPECT_THAT(run.out, ::testing::ContainsRegex("x += 11 +set by event 2 \\(t.jsonl:2\\), hidden X"));
 }
 
 TEST_F(SureVerdicts, ATraceWithHiddenStepsIsMadeSmallerAlsoBehindACheckpoint) {

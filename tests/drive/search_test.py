@@ -194,7 +194,8 @@ class ReplayTest(DriveTest):
     def test_reports_are_those_of_check(self):
         self.counter("if action == 'Reset': return REFUSED")
         self.text(1, "--html", "r.html", "--sarif", "r.sarif", "--markdown", "r.md", "--lcov", "r.info")
-        for name, part in ("r.html", "check 8"), ("r.sarif", '"ruleId":"violation/input"'), ("r.md", "refused Reset"):
+        for name, part in (("r.html", "did not accept an input"), ("r.sarif", '"ruleId":"violation/input"'),
+                           ("r.md", "refused Reset")):
             text = (self.root / name).read_text()
             self.assertIn(part, text.replace('": "', '":"'))
             self.assertNotIn(str(self.root / "tmp"), text)

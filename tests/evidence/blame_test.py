@@ -257,7 +257,7 @@ class BlameTest(EvidenceTest):
                         r"Next == \E r \in 1..2 : Fill(r) \/ \E k \in 1..500 : Raise(r, k) \/ Use(r, k)")
         start = [{"action": "Raise", "args": [1, 7]}, {"action": "Fill", "args": [1]},
                  {"action": "Raise", "args": [1, 8]}, {"action": "Raise", "args": [2, 7]}]
-        for key, writer in ((7, "event 2, Fill"), (8, "event 3, Raise")):
+        for key, writer in ((7, "event 2 (run.jsonl:2), Fill"), (8, "event 3 (run.jsonl:3), Raise")):
             text = self.report(json_lines([*start, {"action": "Use", "args": [1, key]}]), "--spec", "S.tla",
                                "--repairs", "0")
             self.assertIn("set by " + writer, text)
@@ -278,7 +278,7 @@ class BlameTest(EvidenceTest):
         self.write_inbox()
         text = self.report(claims("Handle z", *(f"Handle order{i}" for i in range(600)), "Handle z"),
                            "--spec", "S.tla", "--repairs", "0")
-        self.assertIn('[id |-> "z"] is in seen: added by event 1, Handle(id = "z")\n id = "z"\n'
+        self.assertIn('[id |-> "z"] is in seen: added by event 1 (run.jsonl:1), Handle(id = "z")\n id = "z"\n'
                       ' seen = {[id |-> "z"], ', text)
 
     def test_without_the_steps_the_report_blames_no_event_for_the_element(self):
@@ -306,14 +306,14 @@ class BlameTest(EvidenceTest):
         self.write_inbox()
         lines = operations("Handle z", "Handle y", "Handle z", *(f"Handle order{i}" for i in range(500)))
         text = self.report(lines, "--spec", "S.tla", "--max-explain", "10000", "--repairs", "0")
-        self.assertIn('[id |-> "z"] is in seen: added by event 2, Handle(id = "z")', text)
+        self.assertIn('[id |-> "z"] is in seen: added by event 2 (run.jsonl:2), Handle(id = "z")', text)
         self.assertRegex(text, r"several orders were possible: the search among them visited \d+ states\n")
 
     def test_a_history_names_a_writer_before_its_last_window(self):
         self.write_inbox()
         lines = operations("Handle z", *(f"Handle order{i}" for i in range(3000)), "Handle z")
         text = self.report(lines, "--spec", "S.tla", "--repairs", "0")
-        self.assertIn('[id |-> "z"] is in seen: added by event 2, Handle(id = "z")', text)
+        self.assertIn('[id |-> "z"] is in seen: added by event 2 (run.jsonl:2), Handle(id = "z")', text)
 
     def test_a_long_history_knows_without_a_second_check_that_an_id_has_no_older_steps(self):
         self.write_spec("VARIABLE last", 'Init == last = ""', r"Handle(id) == id # last /\ last' = id",
@@ -336,7 +336,7 @@ class BlameTest(EvidenceTest):
         self.write_spec("VARIABLES x, y", r"Init == x = 0 /\ y = 0", r"Flip == x' \in {0, 1} /\ y' = 1 - x'",
                         r"Look == y = 0 /\ UNCHANGED <<x, y>>", r"Stop == x = 0 /\ UNCHANGED <<x, y>>",
                         r"Next == Flip \/ Look \/ Stop")
-        self.assertIn("x = 1 set by event 1, Flip()", self.report(claims("Flip", "Look", "Stop")))
+        self.assertIn("x = 1 set by event 1 (run.jsonl:1), Flip()", self.report(claims("Flip", "Look", "Stop")))
 
     def test_equal_items_of_a_sequence_that_is_no_queue_have_no_writer(self):
         self.write_spec("VARIABLE q", "Init == q = <<>>", "Push == q' = Append(q, 0)",
@@ -352,8 +352,10 @@ class BlameTest(EvidenceTest):
                         r"Set == x' = 1 /\ UNCHANGED <<y, focus, parked>>",
                         r"Stop == x = 2 /\ UNCHANGED <<x, y, focus, parked>>",
                         r'Next == Set \/ Stop \/ \E n \in {"a", "b"} : Switch(n)')
-        self.assertIn("x = 1 set by event 1, Set()", self.report(claims("Set", "Switch b", "Switch a", "Stop")))
-        self.assertIn("x = 1 set by event 1, Set()", self.report(claims("Set", "Switch b", "Set", "Switch a", "Stop")))
+        self.assertIn("x = 1 set by event 1 (run.jsonl:1), Set()",
+                      self.report(claims("Set", "Switch b", "Switch a", "Stop")))
+        self.assertIn("x = 1 set by event 1 (run.jsonl:1), Set()",
+                      self.report(claims("Set", "Switch b", "Set", "Switch a", "Stop")))
         self.assertNotIn("set by", self.report(claims("Set", "Switch b", "Stop")))
 
     def blamed(self, lines, *arguments):
@@ -441,8 +443,8 @@ class BlameTest(EvidenceTest):
     def test_an_optional_step_of_repeat_is_explained_only_if_the_line_speaks_for_it(self):
         self.write_spec("VARIABLE got", "Init == got = 0", r"Deliver == got < 2 /\ got' = got + 2", "Next == Deliver")
         self.write(mapping(r"Mapping == Repeat(Deliver, 1, 2) /\ got' = event.total", extends="S, Kelpie"))
-        self.assertRegex(self.report(json.dumps({"total": 1}), "--map", "M.tla"), r"claims Deliver\(\)\n check 4")
-        self.assertRegex(self.report(json.dumps({"total": 4}), "--map", "M.tla"), r"\[step 2 of 2\]\n check 3")
+        self.assertRegex(self.report(json.dumps({"total": 1}), "--map", "M.tla"), r"claims Deliver\(\)\n the effect")
+        self.assertRegex(self.report(json.dumps({"total": 4}), "--map", "M.tla"), r"\[step 2 of 2\]\n the guard")
 
     def test_a_repair_says_that_it_was_tried_only_on_the_next_events(self):
         self.write(LOCK)

@@ -94,7 +94,7 @@ class TextTest(EntityTest):
             f"      2  a.log:6  a.log:9  {TOO_LARGE}",
             f"      1  a.log:7  a.log:7  {NOT_OPEN}",
         ])
-        self.assertIn(f"{TOO_LARGE} (2 entities)\n  entity d\n    event 1  a.log:8  ", text)
+        self.assertIn(f"{TOO_LARGE} (2 entities)\n  entity d\n    event 1 (a.log:8)  ", text)
         self.assertEqual(text.count("checked 10 events"), 1)
         self.assertEqual(text.count("actions seen"), 1)
         self.assertEqual(text.count("define EntityStart"), 1)
@@ -128,9 +128,10 @@ class TextTest(EntityTest):
         done = subprocess.run(["sh", "-c", f'"$0" {command}', BIN / "kelpie-checker"], cwd=self.folder,
                               capture_output=True, text=True, timeout=60)
         self.assertEqual(done.returncode, 1, done.stderr)
-        self.assertRegex(done.stdout, r"^a.log: Job violated at event 1 .*\n\n  entity it's.*\n    event 1  a.log:5 ")
+        self.assertRegex(done.stdout,
+                         r"^a.log: Job violated at event 1 .*\n\n  entity it's.*\n    event 1 \(a.log:5\) ")
         self.assertNotIn("--start", done.stdout)
-        self.assertIn("event 3  a.log:4", self.check(0, "a.log", *MAP, "--entity", "a"))
+        self.assertIn("event 3 (a.log:4)", self.check(0, "a.log", *MAP, "--entity", "a"))
 
     def test_each_cause_can_be_the_expected_violation(self):
         self.check(0, "a.log", *MAP, "--expect-violation=" + NOT_OPEN)
@@ -305,7 +306,7 @@ class ShardTest(EntityTest):
         rules = RULES + '  \\/ event.op = "any" /\\ \\E n \\in 0..20 : Open(n)\n'
         self.write(mapping(ENTITIES + rules, extends="Job"),
                    {"a.log": json_lines([*GOOD, line("c", "any"), line("c", "open", 1)])})
-        beside = r"(?s)entity c\n.*warning: event 1: .*\[spec-breaks-property\]\n.*the whole log"
+        beside = r"(?s)entity c\n.*warning: event 1 \(a.log:5\): .*\[spec-breaks-property\]\n.*the whole log"
         self.assertRegex(self.check(1, "a.log", *MAP, "--html", "p.html"), beside)
         self.assertIn("[spec-breaks-property]", self.read("p.html"))
         self.run_shards(2, "a.log", *MAP)

@@ -78,12 +78,14 @@ class RunsTest(GateTest):
             self.check(0, "good.log", "--map", "M.tla", "--require-end", "--strict")
             self.assertIn("EndsFree", self.check(1, "held.log", "--map", "M.tla"))
             self.check(0, "again.log", "--map", "M.tla")
-            self.assertIn("again.log:4) is no end", self.check(2, "again.log", "--map", "M.tla", "--require-end"))
+            self.assertRegex(self.check(2, "again.log", "--map", "M.tla", "--require-end"),
+                             "again.log:4 comes after the end of (the run|bob) at again.log:3")
 
     def test_the_end_of_one_process_is_not_that_of_another(self):
         self.write(LOCK, mapping(log_fields=ENDING.replace("[", "[node |-> event.who, ")),
                    {"t.log": lines(*["acquire ann", "release ann"] * 6000, "acquire bob", "release bob", "exit bob")})
-        self.assertIn("the last event of ann (t.log:12000)", self.check(2, "t.log", "--map", "M.tla", "--require-end"))
+        self.assertIn("ann has no end, and stops at t.log:12000",
+                      self.check(2, "t.log", "--map", "M.tla", "--require-end"))
 
     def test_law_no_presentation_of_a_crashed_run_passes(self):
         def law(seed):

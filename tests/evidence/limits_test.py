@@ -55,6 +55,10 @@ class Repairs(EvidenceTest):
         self.write(TABLE, {"t.jsonl": json_lines(events)})
         return self.check(1, "t.jsonl", "--spec", "Table.tla", *options)
 
+    def repair_texts(self):
+        repairs = self.check_json(1, "t.jsonl", "--spec", "Table.tla")["explanations"][0]["repairs"]
+        return "\n".join(repair["text"] for repair in repairs)
+
     def test_an_unknown_key_of_a_large_table_does_not_hide_a_cheap_repair(self):
         report = self.check_table(1000)
         self.assertIn("the argument n were 7 instead of 3", report)
@@ -76,12 +80,12 @@ Next == \E k \in Nat : Revoke(k) \/ \E t \in Nat : Grant(k, t) \/ Renew(k, t)
 
     def test_a_small_table_gets_all_repairs(self):
         report = self.check_table(10)
-        self.assertIn('the argument k were "k3" instead of "k7"', report)
+        self.assertIn('the argument k were "k3" instead of "k7"', self.repair_texts())
         self.assertNotIn("max-explain", report)
 
     def test_a_value_that_the_solver_invents_is_not_printed(self):
         self.write(TABLE, {"t.jsonl": json_lines([step("Open", "k", 1)] * 2)})
-        report = self.check(1, "t.jsonl", "--spec", "Table.tla")
+        report = self.repair_texts()
         self.assertIn('the argument k were a new value instead of "k"', report)
         self.assertNotIn('"?', report)
 

@@ -75,7 +75,7 @@ class SlowFormulas(EvidenceTest):
         self.write({"t.jsonl": puts(20000)}, specification("S", f"{self.PAIRS} /\\ x' = x \\cup {{i}}"))
         report = self.check(2, "t.jsonl", "--spec", "S.tla", "--seconds", "6", "--guards", "both")
         self.assertRegex(report, r"slow: \d+ % of the time went to \(\\A a, b \\in x : a \+ b < 2 \* i\) +S.tla:5\n"
-                                 r" +it was translated and solved for Z3 \d+ times")
+                                 r" +the solver Z3 was asked about it \d+ times")
         slow = self.check_json(2, "t.jsonl", "--spec", "S.tla", "--seconds", "6", "--guards", "both")["slow_formula"]
         self.assertEqual((slow["in_solver"], slow["elements"]), (True, None))
 

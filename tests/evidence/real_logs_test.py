@@ -144,12 +144,12 @@ class NodeNameTest(EvidenceTest):
         texts = [self.check(0, "run", *CHECK), self.run_verb(0, "lines", "run", *CHECK)]
         self.write(rules(DOOR_RULES, "[clock_error |-> 0]"))
         texts.append(self.check(1, "run", *CHECK))
-        self.assertIn("(node n1, n1.log:4)", texts[-1])
+        self.assertIn("event 5 (n1.log:4)", texts[-1])
         self.assertNotIn("#2", "".join(texts))
 
     def test_a_name_from_the_line_stays(self) -> None:
         self.write(spec(DOOR), rules(DOOR_RULES, "[node |-> event.who]"), {"a.log": "op=shut who=pool#2\n"})
-        self.assertIn("node pool#2,", self.check(1, "a.log", *CHECK))
+        self.assertIn('node: "pool#2"', self.run_verb(0, "lines", "a.log", *CHECK))
 
 
 TURNS = r"""CONSTANT Worker

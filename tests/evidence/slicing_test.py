@@ -193,6 +193,9 @@ class Slicing(EvidenceTest):
             self.write_sessions(seen, "INIT Init NEXT Next CONSTANT Id <- Seen " + invariant)
             text = self.check(2, "a.log", "--map", "M.tla", "--hidden", "Doze", "--max-frontier", "20")
             self.assertEqual("CONSTANT Id <- ThisEntity in its model file [independent-ids]" in text, is_noted, text)
+        self.write_sessions(seen, "INIT Init NEXT Next CONSTANT Id <- Seen")
+        self.write({"a.log": (self.folder / "a.log").read_text().splitlines(keepends=True)[0]})
+        self.assertNotIn("independent-ids", self.check(2, "a.log", "--map", "M.tla", "--require-end"))
 
     def test_the_usual_forms_of_a_specification_pass_the_proof(self):
         words = "take a,take b,tick 4,tick 5,free a,take a,take c,free c,tick 10,take a,take b"

@@ -54,7 +54,7 @@ class StoredRunsTest(ServersTest):
                 with self.subTest(system=system, fault=fault.__name__):
                     folder, line = self.plant(system, fault)
                     report = self.kelpie(1, "check", folder, "--map", mapping, "--repairs", "0")
-                    self.assertRegex(report.partition("\n")[0], rf"violated at .* {re.escape(line)}\)")
+                    self.assertRegex(report.partition("\n")[0], rf"violated at event \d+ \({re.escape(line)}\)")
 
     def start_recorder(self, third_member):
         """Runs the recorder on stand-ins for etcd. Returns it, and the ids of the first two members."""

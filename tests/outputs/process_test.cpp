@@ -16,7 +16,10 @@ TEST_F(Process, AFailedWriteToStandardOutputIsAnError) {
     for (const std::string& command : {"ulimit -f 0; kelpie " + verb + " >full", "kelpie " + verb + " >&-",
                                        "rm -f pipe; mkfifo pipe; exec 3<>pipe 4>pipe 3<&-; kelpie " + verb + " >&4"}) {
       const ShellRun run = Shell("(" + command + "; echo \"exit $?\") 2>&1 | cat");
-      EXPECT_THAT(run.out, HasSubstr("standard output: error[cannot-write]")) << command;
+      // Whoever closes a pipe has seen enough. Only a trace that -o names is still reported as cut short.
+      const bool has_message = run.out.find("standard output: error[cannot-write]") != std::string::npos;
+      EXPECT_EQ(has_message, !command.starts_with("rm -f pipe") || verb.ends_with("-o -")) << command << "\n"
+                                                                                           << run.out;
       EXPECT_THAT(run.out, HasSubstr("exit 3")) << command;
     }
   }

@@ -206,8 +206,8 @@ Sum(n) == IF n = 0 THEN 0 ELSE f[n] + Sum(n - 1))";
         "k = (IF Low(k) THEN 1 ELSE 2)", "Holds(Low, k)", "Holds(LAMBDA j : ~High(j), k)",
         "(\\E j \\in 1..3 : At(j) = 0)", "Cardinality({j \\in 1..3 : Low(j)}) = 3", "Sum(k) = 0",
         "(Low(k) <=> TRUE)"}) {
-    EXPECT_THAT(ReportOf(operators, guard), HasSubstr("set by event 1, Set")) << guard;
-    EXPECT_THAT(ReportOf(operators, "TRUE", guard), HasSubstr("set by event 1, Set")) << guard;
+    EXPECT_THAT(ReportOf(operators, guard), HasSubstr("set by event 1 (t.jsonl:1), Set")) << guard;
+    EXPECT_THAT(ReportOf(operators, "TRUE", guard), HasSubstr("set by event 1 (t.jsonl:1), Set")) << guard;
   }
 }
 

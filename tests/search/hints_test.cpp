@@ -44,7 +44,7 @@ Prop == [][\A n \in N : \E m \in N : n = 12 => x'[n] = x[n]]_x)",
        "PROPERTY Prop");
   const VerbRun run = Text(R"({"action":"Put","args":{"n":12}})", {"--max-explain", "10000"});
   EXPECT_EQ(run.exit, 1);
-  EXPECT_THAT(run.out, HasSubstr("check 7"));
+  EXPECT_THAT(run.out, HasSubstr("property does not hold"));
   EXPECT_THAT(run.out, HasSubstr("> x'[n] = x[n]"));
   EXPECT_THAT(run.out, Not(HasSubstr("max-explain")));
 }

@@ -66,7 +66,7 @@ TEST_F(StrategyTest, AnExplodingFrontierGoesOnDepthFirst) {
   EXPECT_EQ(result["coverage"]["Leave"], 12);
   const VerbRun limited = Text(trace, {"--max-frontier", "100"});
   EXPECT_EQ(limited.exit, 2);
-  EXPECT_THAT(limited.out, HasSubstr("event 3 leads from one state to 24, which differ in out; "
+  EXPECT_THAT(limited.out, HasSubstr("event 3 (t.jsonl:3) leads from one state to 24, which differ in out; "
                                      "log the argument w of Leave, or the new value of out"));
 }
 

@@ -80,7 +80,7 @@ TEST_F(GivenConstants, AreProposedForAViolation) {
   EXPECT_THAT(run.out, HasSubstr(repair));
   EXPECT_THAT(CheckLog({"--repairs", "0"}).out, Not(HasSubstr(repair)));
   Write("run.log", "who=ann left=49\nwho=bob left=48\nwho=bob left=48\n");
-  EXPECT_THAT(CheckLog().out, HasSubstr("bob}'); event 3 is rejected then"));
+  EXPECT_THAT(CheckLog().out, HasSubstr("bob}'); event 3 (run.log:3) is rejected then"));
   Write("run.log", "who=ann left=1\nwho=ann left=1\n");
   EXPECT_THAT(CheckLog().out, Not(HasSubstr("constant ")));
 }

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <atomic>
+#include <cerrno>
 #include <csignal>
 #include <mutex>
 #include <ostream>
@@ -178,7 +179,8 @@ int RunProgram(int argc, const char* const* argv,
       output_kind == OutputKind::kLines || (output_kind == OutputKind::kResult && !out_buffer.has_text());
   if (is_json && exit != 0 && lacks_result) out << ErrorJson(exit, err_buffer.Tail());
   if (const int reason = out_buffer.Finish(); reason != 0) {
-    err << CannotWrite("standard output", reason).Render();
+    // A reader such as `head` has closed the pipe because it has seen enough.
+    if (reason != EPIPE) err << CannotWrite("standard output", reason).Render();
     if (exit != kExitInternalError) exit = kExitBadInput;
   }
   err_buffer.Finish();

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "checker/refine/event_number.h"
 #include "trace/file/unusable_return.h"
 #include "trace/value/doubt_kind.h"
 #include "trace/value/event_names.h"
@@ -32,8 +33,9 @@ void ReturnAudit::Note(const trace::Event& event, const refine::EventReference& 
     const trace::Claim* const claim = OperationClaimOf(event, spec_);
     if (!timed_out_.empty()) timed_out_.erase(event.operation);
     const auto early = early_.empty() ? decltype(early_)::node_type() : early_.extract(event.operation);
-    open_[event.operation] = {where.index, early ? early.mapped() : unpaired_count_, claim != nullptr,
-                              claim != nullptr && (!is_mapped_ || !claim->spec.empty())};
+    open_[event.operation] = {where.index,      early ? early.mapped() : unpaired_count_,
+                              claim != nullptr, claim != nullptr && (!is_mapped_ || !claim->spec.empty()),
+                              where.file,       where.line};
   } else if (event.kind != trace::EventKind::kReturn) {
     if (trace::file::IsUnusableAnswer(event)) NoteUnpaired(event, where, "this line was ignored: " + event.log->lack);
   } else if (const auto call = open_.extract(event.operation)) {
@@ -83,7 +85,8 @@ trace::Doubts ReturnAudit::Doubts() const {
   if (first == nullptr) return doubts;
   const Unpaired& unpaired = unpaired_[std::min(first->first_unpaired, unpaired_.size() - 1)];
   doubts.emplace_back(trace::DoubtKind::kUnpairedReturn, unpaired.place,
-                      unpaired.cause + "; the call at event " + std::to_string(first->index) +
+                      unpaired.cause + "; the call at event " +
+                          refine::EventNumber({.index = first->index, .file = first->file, .line = first->line}) +
                           " has no return, so it need not take effect");
   return doubts;
 }

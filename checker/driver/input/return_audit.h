@@ -37,6 +37,8 @@ class ReturnAudit {
     std::size_t first_unpaired = 0;  // of those that might be its return
     bool has_claim = false;
     bool is_checked = false;
+    std::string file = {};
+    std::uint64_t line = 0;
   };
   struct Unpaired {
     trace::Place place;

@@ -29,13 +29,7 @@ void RequireEnd(const refine::RunEnd& end, refine::CheckResult& result) {
       std::ranges::find(result.liveness, liveness::LivenessStatus::kPending, &liveness::PropertyProgress::status);
   if (!open && pending == result.liveness.end()) return;
   const std::string cause =
-      !open ? "the property " + pending->name + " is pending in the order that explains the trace"
-      : open->file.empty() && !open->name.empty()
-          ? "a header lists the node " + open->name + ", which has no event"
-          : "the last event" + (open->name.empty() ? "" : " of " + open->name) + " (" + open->file +
-                (open->line > 0 ? ":" + std::to_string(open->line) : "") +
-                R"() is no end; in a log, kind |-> "end" of LogFields marks the end of the line's node, )"
-                "or of all nodes if the line has none";
+      open ? end.Describe() : "the property " + pending->name + " is pending in the order that explains the trace";
   refine::VerdictBuilder::LeaveUndecided(
       result,
       refine::LimitReached{NameOf(refine::LimitKind::kEnd), 0, "without --require-end", trace::PrintableLine(cause)});

@@ -180,7 +180,7 @@ class ConstantSearch {
   std::optional<refine::Repair> Run() {
     while (best_.verdict == refine::Verdict::kViolates && !best_.explanations.empty() && Improve()) {
     }
-    refine::Repair repair{.kind = refine::RepairKind::kConstant, .helps = true};
+    refine::Repair repair{.kind = refine::RepairKind::kConstant, .helps = true, .changes_model = true};
     std::string flags;
     for (const Constant& constant : constants_) {
       const std::string value = DumpModelTerm(constant.value);
@@ -194,6 +194,7 @@ class ConstantSearch {
     if (best_.verdict == refine::Verdict::kViolates && best_.failed_at) {
       repair.refused_then = best_.failed_at->index;
       repair.refused_then_id = best_.failed_at->id;
+      repair.refused_then_where = *best_.failed_at;
     }
     return repair;
   }
@@ -232,7 +233,7 @@ class ConstantSearch {
       const bool is_useless = step && !change.first->is_initial && step->IsRejectedAlike(TrialOptions());
       if (is_useless) {
         eval::WorkLimit::TrySpend(load_work_ + kCheapWork / 2);
-        omission_ = "in a long trace, a value must first help the rejected step alone";
+        omission_ = "the trace is long, so it was checked again only with values that change the rejected step";
       } else if (GetsFurther()) {
         omission_.clear();
         return true;
@@ -269,7 +270,7 @@ class ConstantSearch {
       omission_ = "the check with one of them was inconclusive";
     } else if (result.verdict == refine::Verdict::kViolates && result.failed_at && !result.orders &&
                result.failed_at->index <= EventToPassInCanonicalOrder(best_)) {
-      omission_ = "after a long search over orders, a value must first help the canonical order";
+      omission_ = "the search for an order of the events is slow, so some values were tried in one order only";
     }
     const bool fails_later = result.verdict == refine::Verdict::kViolates && result.failed_at && best_.failed_at &&
                              result.failed_at->index > best_.failed_at->index;

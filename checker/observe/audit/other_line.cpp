@@ -47,7 +47,7 @@ OtherLine DescribeOtherLine(const trace::Event& event, const trace::Claim& claim
   if (text.size() > kTextBytesMax) text = std::string(trace::Utf8Prefix(text, kTextBytesMax)) + " ...";
   const std::string cure = kind.empty() ? "its `kind` is \"" + std::string(trace::NameOf(event.kind)) +
                                               "\", which keeps it from the rules; define LogFields"
-                                        : "give lines with " + trace::PrintableLine(kind) + " a rule";
+                                        : "add a rule for the lines with " + trace::PrintableLine(kind);
   return {{"other-line", std::string(kOtherLineMessage), std::move(text),
            R"(no such line, since the mapping has OtherLines == "error")",
            cure + ", or describe such lines in IgnoredLines if they are no steps"},

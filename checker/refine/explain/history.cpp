@@ -4,7 +4,6 @@
 #include <vector>
 
 #include "checker/observe/state_terms.h"
-#include "checker/refine/event_number.h"
 
 namespace kelpie::refine {
 
@@ -38,9 +37,10 @@ void NoteHiddenWriting(const Candidate& candidate, const EventReference& where, 
 
 namespace {
 
-void NoteLane(const EventReference& where, MetEvent& met) {
-  met.lane_number.clear();
-  if (where.id.node.find('#') != std::string::npos) met.lane_number = EventNumber(where);
+void NotePlace(const EventReference& where, MetEvent& met) {
+  met.file = where.file;
+  met.offset = where.offset;
+  met.line = where.line;
 }
 
 }  // namespace
@@ -50,7 +50,7 @@ void History::EndEvent(observe::Observation& observation, const EventReference& 
   MetEvent& met = recent_.present();
   met.index = where.index;
   met.id = where.id;
-  NoteLane(where, met);
+  NotePlace(where, met);
   met.is_observation = observation.kind == trace::EventKind::kObserve;
   swap(met.step, observation.steps.front());
   recent_.Keep();
@@ -72,7 +72,7 @@ void History::NoteHiddenSteps(const Candidate& first, const Frontier& frontier, 
 
 void History::Reject(const observe::ObservedStep& step, const EventReference& where, bool is_observation) {
   refused_.event = MetEvent{where.index, is_observation, step, {}, where.id, recent_.present().hidden};
-  NoteLane(where, refused_.event);
+  NotePlace(where, refused_.event);
 }
 
 bool History::wants_look_ahead() const {
@@ -89,7 +89,7 @@ void History::LookAhead(observe::Observation observation, const EventReference& 
                        observe::BranchesOf(observation.steps.front()) != nullptr;
   if (refused_.is_closed) return;
   refused_.ahead.push_back({where.index, is_observation, std::move(observation.steps.front()), {}, where.id, observation.hidden});
-  NoteLane(where, refused_.ahead.back());
+  NotePlace(where, refused_.ahead.back());
 }
 
 }  // namespace kelpie::refine

@@ -49,7 +49,7 @@ std::vector<OpenArgument> FindOpenArguments(eval::Evaluator& evaluator, const Fr
     for (auto& [name, found] : values) {
       if (found.size() < 2 || !step.action) continue;  // said, or the only one that will do
       std::sort(found.begin(), found.end(), [](const Value& a, const Value& b) { return eval::Compare(a, b) < 0; });
-      open.push_back({(**event).index, (**event).id, step.action_name, name, std::move(found)});
+      open.push_back({(**event).index, (**event).id, step.action_name, name, std::move(found), (**event).where()});
     }
     behind = std::move(before);  // none: hidden steps lie between, which are not followed back
   }

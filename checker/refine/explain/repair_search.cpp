@@ -15,6 +15,7 @@
 #include "checker/refine/explain/differences.h"
 #include "checker/refine/explain/explainer.h"
 #include "checker/refine/explain/field_changes.h"
+#include "checker/refine/explain/questions.h"
 #include "checker/refine/explain/trial_steps.h"
 #include "checker/refine/time_limit.h"
 #include "checker/value/value_order.h"
@@ -40,9 +41,7 @@ const char* NameOf(RepairKind kind) {
 
 namespace {
 
-std::string NumberOf(const MetEvent& event) {
-  return event.lane_number.empty() ? EventNumber(event.index, event.id) : event.lane_number;
-}
+std::string NumberOf(const MetEvent& event) { return EventNumber(event.where()); }
 
 constexpr std::size_t kRepairStatesMax = 100;  // in front of one event: enough to tell how far a repair goes
 
@@ -103,9 +102,45 @@ std::vector<eval::Value> ClaimedValuesOf(const ObservedStep& step) {
   return values;
 }
 
+// The id that the refused event is about.
+struct RefusedEntity {
+  eval::Value id;
+  bool is_key = false;  // the false formula looks it up; else it only compares it, and another id is a mere correction
+};
+
+bool LooksUp(const Explanation& explanation, const eval::Value& id) {
+  const auto is_id = [&](const eval::Value& key) { return Mentions(key, id); };
+  const auto has_key = [&](const auto& formula) {
+    const auto in_parts = [&](const auto& one) {
+      return std::ranges::any_of(one.parts, [&](const auto& part) { return std::ranges::any_of(part.path, is_id); });
+    };
+    return in_parts(formula) || std::ranges::any_of(formula.causes, in_parts);
+  };
+  const auto is_element = [&](const BlamedElement& one) {
+    return one.kind != BlamedElement::Kind::kItem && is_id(one.value);
+  };
+  return std::ranges::any_of(explanation.elements, is_element) ||
+         std::ranges::any_of(explanation.conjuncts, has_key) || (explanation.formula && has_key(*explanation.formula));
+}
+
+// A number is an id only if the report lists earlier steps with it.
+std::optional<RefusedEntity> EntityOfRefused(const ObservedStep& step, const CheckResult& report) {
+  if (report.explanations.empty()) return std::nullopt;
+  const Explanation& nearest = report.explanations.front();
+  if (nearest.entity) return RefusedEntity{nearest.entity->value, LooksUp(nearest, nearest.entity->value)};
+  std::optional<RefusedEntity> first;
+  for (const eval::Value& value : ClaimedValuesOf(step)) {
+    if (value.kind() != eval::ValueKind::kString && value.kind() != eval::ValueKind::kModelValue) continue;
+    if (LooksUp(nearest, value)) return RefusedEntity{value, true};
+    if (!first) first = RefusedEntity{value};
+  }
+  return first;
+}
+
 class Repairs {
  public:
-  Repairs(Stepper& stepper, HiddenSteps& hidden, const Frontier& frontier, const History& history);
+  Repairs(Stepper& stepper, HiddenSteps& hidden, const Frontier& frontier, const History& history,
+          std::optional<RefusedEntity> entity);
 
   // First those that help, the best first.
   std::vector<Repair> Find();
@@ -167,6 +202,8 @@ class Repairs {
 
   [[nodiscard]] std::string NameOfEvent(std::size_t at) const;
   [[nodiscard]] bool Helped(RepairKind kind) const;
+  // Whether a step with these arguments is not about the entity of the refused event.
+  [[nodiscard]] bool LacksEntity(const std::vector<std::pair<std::string, eval::Value>>& arguments) const;
 
   Stepper& stepper_;
   const program::Program& program_;
@@ -177,6 +214,7 @@ class Repairs {
   const Frontier& frontier_;           // in front of the refused event
   std::vector<const MetEvent*> line_;  // explained ones, the refused one, those behind it
   std::size_t refused_ = 0;            // in the line
+  std::optional<RefusedEntity> entity_;
   std::vector<Unreported> unreported_;
   std::map<std::string, Found> found_;  // by what is changed
   std::vector<Repair> in_vain_;
@@ -185,7 +223,8 @@ class Repairs {
 
 // --- how far the line is explained when one event is changed, and which changes come first
 
-Repairs::Repairs(Stepper& stepper, HiddenSteps& hidden, const Frontier& frontier, const History& history)
+Repairs::Repairs(Stepper& stepper, HiddenSteps& hidden, const Frontier& frontier, const History& history,
+                 std::optional<RefusedEntity> entity)
     : stepper_(stepper),
       program_(stepper.program()),
       hidden_(hidden),
@@ -194,7 +233,8 @@ Repairs::Repairs(Stepper& stepper, HiddenSteps& hidden, const Frontier& frontier
       steps_(stepper, hidden),
       frontier_(frontier),
       line_(history.recent().all()),
-      refused_(line_.size()) {
+      refused_(line_.size()),
+      entity_(std::move(entity)) {
   line_.push_back(&history.refused().event);
   for (const MetEvent& event : history.refused().ahead) line_.push_back(&event);
   for (const auto& action : program_.actions) {
@@ -253,6 +293,7 @@ void Repairs::Note(Repair repair, WalkEnd end, const std::vector<eval::Value>& a
   if (end.at < line_.size() && end.is_certain) {
     repair.refused_then = line_[end.at]->index;
     repair.refused_then_id = line_[end.at]->id;
+    repair.refused_then_where = line_[end.at]->where();
   }
   repair.is_partly_tried = repair.refused_then == 0 && (end.at < line_.size() || !has_last_event_);
   const auto changed =
@@ -280,6 +321,10 @@ void Repairs::NoteInVain(RepairKind kind, std::string text, std::uint64_t gaps_b
 
 bool Repairs::Helped(RepairKind kind) const {
   return std::any_of(found_.begin(), found_.end(), [&](const auto& one) { return one.second.repair.kind == kind; });
+}
+
+bool Repairs::LacksEntity(const std::vector<std::pair<std::string, eval::Value>>& arguments) const {
+  return entity_ && std::ranges::none_of(arguments, [&](const auto& one) { return Mentions(one.second, entity_->id); });
 }
 
 // What explains the most; then what is about the arguments of the refused event; then what is near to it; then the
@@ -450,9 +495,12 @@ void Repairs::TryArgument(std::size_t at, const Argument& argument) {
     const bool is_renamed =
         proposed && (proposed->kind() == eval::ValueKind::kString || proposed->kind() == eval::ValueKind::kModelValue);
     const std::string of = at == refused_ ? "" : " of " + NameOfEvent(at);
-    Note({RepairKind::kArgument, true, "the argument " + argument.name + of + " were " + value, event.index,
-          argument.name},
-         Walk(std::move(behind), at + 1), ClaimedValuesOf(is_renamed ? argument.step_with(proposed) : event.step));
+    Repair repair{RepairKind::kArgument, true, "the argument " + argument.name + of + " were " + value, event.index,
+                  argument.name};
+    repair.is_of_other_entity =
+        at == refused_ && entity_ && entity_->is_key && eval::Same(argument.claimed, entity_->id);
+    Note(std::move(repair), Walk(std::move(behind), at + 1),
+         ClaimedValuesOf(is_renamed ? argument.step_with(proposed) : event.step));
   };
   const std::string claimed = ShortText(argument.claimed);
   for (auto* const one : ByDistance(reached, argument.claimed, [](const auto& entry) { return &entry.second; }))
@@ -632,15 +680,9 @@ void Repairs::NoteBounds(const std::vector<std::uint64_t>& taken, WalkEnd end) {
   if (!text.empty()) text.insert(0, "there might be unreported, between two events, ");
   if (hidden_.has_rule()) text += (text.empty() ? "" : ", and ") + ("HiddenStep allowed " + ListOf(names)) + " before it";
   if (text.empty()) return;
-  Note({RepairKind::kHidden,
-        true,
-        text,
-        line_[refused_]->index,
-        "bounds",
-        {},
-        0,
-        0},
-       end, ClaimedValuesOf(line_[refused_]->step));
+  Repair repair{RepairKind::kHidden, true, text, line_[refused_]->index, "bounds"};
+  repair.changes_model = true;
+  Note(std::move(repair), end, ClaimedValuesOf(line_[refused_]->step));
 }
 
 // The claimed action, and another one behind it that nobody claimed: what is shown is so behind both.
@@ -692,9 +734,10 @@ void Repairs::TryOtherAction(std::size_t at) {
     });
   }
   for (const InstanceStates::Instance& one : reached.all) {
-    Note({RepairKind::kOtherAction, true, "it were " + ActionText(one.name, one.arguments), event.index, one.name,
-          one.arguments, 0, 0},
-         Walk(one.states, at + 1));
+    Repair repair{RepairKind::kOtherAction, true, "it were " + ActionText(one.name, one.arguments), event.index,
+                  one.name, one.arguments};
+    repair.is_of_other_entity = LacksEntity(one.arguments);
+    Note(std::move(repair), Walk(one.states, at + 1));
   }
   NoteInVain(RepairKind::kOtherAction, "reading it as another action", gaps_before);
 }
@@ -709,7 +752,7 @@ void FindRepairs(Stepper& stepper, HiddenSteps& hidden, const Frontier& frontier
       stepper.evaluator().asked_count() + WorkOf(history.refused().event.index, stepper.solver_counts().queries), budget);
   const eval::WorkLimit limit(work_max);
   const eval::WorkLimit::Stop stop(TimeLimit::StopOf(budget.time_limit));
-  Repairs search(stepper, hidden, frontier, history);
+  Repairs search(stepper, hidden, frontier, history, EntityOfRefused(history.refused().event.step, report));
   report.repairs = search.Find();
   if (TimeLimit::IsReached(budget.time_limit)) {
     report.AddDoubt({trace::DoubtKind::kIncompleteReport, "not all repairs were tried: " + budget.time_limit->Reason()});

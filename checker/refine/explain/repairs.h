@@ -35,7 +35,11 @@ struct MetEvent {
   Frontier frontier;  // in front of it, hidden steps taken; empty for those behind the refused one
   trace::EventId id = {};
   std::shared_ptr<const observe::ObservedStep> hidden = {};  // the mapping's HiddenStep before it
-  std::string lane_number = {};  // not empty: its EventNumber, which the id alone does not give
+  std::string file = {};
+  std::uint64_t offset = 0;
+  std::uint64_t line = 0;
+
+  [[nodiscard]] EventReference where() const { return {id, index, file, offset, line, "", {}}; }
 };
 
 // The last events that were explained. Memory: as many frontiers.

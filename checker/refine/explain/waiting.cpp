@@ -8,6 +8,7 @@
 #include "checker/base/assert.h"
 #include "checker/eval/work_limit.h"
 #include "checker/observe/state_terms.h"
+#include "checker/refine/event_stepper.h"
 #include "checker/refine/explain/nearness.h"
 
 namespace kelpie::refine {
@@ -70,8 +71,15 @@ std::size_t FindAwaitedEvent(Stepper& stepper, const eval::State& state,
   const eval::WorkLimit limit(stepper.budget().explain_work_max);
   UnguardedSteps unguarded(stepper);
   std::map<const observe::Observation*, std::vector<eval::State>> states_after;
+  EventStepper steps(stepper);
   const auto needs = [&](std::size_t waiting, const observe::Observation* event) {
-    const auto enables = [&](const eval::State& after) { return IsEnabledIn(stepper, after, *events[waiting]); };
+    const observe::Observation& stuck = *events[waiting];
+    // If no guard is false, the event is stuck because of the values that it shows.
+    const bool is_disabled = ClaimIn(state, stuck) && !IsEnabledIn(stepper, state, stuck);
+    const auto enables = [&](const eval::State& after) {
+      return is_disabled ? IsEnabledIn(stepper, after, stuck)
+                         : !steps.After(after, stuck, {}, HiddenSteps::Use::kNone).empty();
+    };
     if (enables(state)) return false;
     const auto [after, is_new] = states_after.try_emplace(event);
     if (is_new) after->second = StatesAfter(unguarded, state, *event);

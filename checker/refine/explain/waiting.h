@@ -3,6 +3,7 @@
 //   const std::size_t blamed = FindAwaitedEvent(stepper, state, stuck, held_up);
 //
 // An event waits for another if it is not enabled, but would be after the other's action, taken without its guards.
+// An event without a false guard, such as an observation, waits if the values that it shows would be right then.
 // It also does if that holds for an event that the other one holds up, such as a later line of the same log.
 #pragma once
 

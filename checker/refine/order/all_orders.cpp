@@ -146,7 +146,9 @@ class AllOrders {
   // Whether a trace is still searched once for its largest cut after the canonical order's rejection was proved.
   [[nodiscard]] bool ReportNeedsSearch() const {
     // Only the search shows whether the event just waits for another one of the same time.
-    const bool may_wait = setup_.header.clock_error_ns && suspect().check == Check::kGuard;
+    const std::optional<EventReference>& rejected = furthest_->result.failed_at;
+    const bool is_observation = rejected && rejected->kind == trace::EventKind::kObserve;
+    const bool may_wait = setup_.header.clock_error_ns && (suspect().check == Check::kGuard || is_observation);
     return may_wait || read_item_count_ <= thresholds_.short_trace_max || setup_.budget.orders.keeps_order;
   }
 
@@ -489,9 +491,8 @@ class AllOrders {
     const EventReference& event = *refutation_->event;
     if (abstraction_ != Finding::kRefuted)
       return "another order may get past this event, but none gets past event " + EventNumber(event);
-    const std::string place = event.line == 0 ? "" : " (" + event.file + ":" + std::to_string(event.line) + ")";
-    return "other hidden steps may get past this event, but none get past event " + std::to_string(event.index) +
-           place + " in any order";
+    return "other hidden steps may get past this event, but none get past event " + EventNumber(event) +
+           " in any order";
   }
 
   // A pass that the time has cut short may know less than an earlier one.

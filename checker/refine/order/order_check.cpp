@@ -233,8 +233,9 @@ void OrderCheck::Blame(const OrderAnswer& answer) {
   const std::vector<OrderItem>& items = items_.all();
   for (ItemId open = 0; !verdict_.is_final() && (open = walk_.FirstOpen(open)) < items.size();) {
     if (!doubt_ && search_.steps().error()) return verdict_.Fail(*search_.steps().error(), items[open].where);
-    // Without clocks the report lists all stuck events.
-    walk_.Take(setup_.header.clock_error_ns ? walk_.FindAwaited(open) : open);
+    // Without clocks the report lists all stuck events, and only an observation gives way to another one.
+    const bool may_wait = setup_.header.clock_error_ns || items[open].observation.kind == trace::EventKind::kObserve;
+    walk_.Take(may_wait ? walk_.FindAwaited(open) : open);
   }
   if (verdict_.is_final()) return;
   if (!doubt_) verdict_.Contradict("the search found no order of the events, and a walk finds one");

@@ -200,7 +200,7 @@ void OrderWalk::NoteLost(const OrderItem& item) {
   if (!lost_.empty() && lost_.back().before == item.where.index && lost_.back().action == action) {
     ++lost_.back().count;
   } else {
-    lost_.push_back({item.where.index, item.where.id, action, {}, 1, true});
+    lost_.push_back({item.where.index, item.where.id, action, {}, 1, true, item.where.file, item.where.line});
   }
 }
 

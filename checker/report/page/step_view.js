@@ -15,6 +15,16 @@ const KIND_NOTES = {
   skipped: "The specification takes no step for this event.",
 };
 
+/**
+ * What follows the number of an event, as checker/refine/event_number.h writes it.
+ * @param {number} number @param {Row["event"]} event
+ */
+function placeAfter(number, event) {
+  if (!event || event.number !== number) return "";
+  if (event.line > 0) return ` (${event.log}:${event.line})`;
+  return event.node ? ` (${event.node}/${event.incarnation}/${event.seq})` : "";
+}
+
 export class StepView {
   /** @param {import("./explorer.js").Explorer} explorer @param {number} side */
   constructor(explorer, side) {
@@ -53,8 +63,8 @@ export class StepView {
     const facts = !event
       ? []
       : [
-          event.node ? `${event.node}/${event.incarnation}/${event.seq}` : ownerOf(event),
-          event.line > 0 ? `${event.log}:${event.line}` : event.log,
+          // The lanes of a log are no nodes of it.
+          event.line > 0 ? ownerOf(event).replace(/#\d+$/, "") : event.log,
           run.clock.textWithUnit(run.timeOf(row)),
           duration >= 0 && "takes " + durationText(duration),
         ];
@@ -67,6 +77,7 @@ export class StepView {
         "where soft",
         tag && element("i", row === run.stop ? "tag " + run.stopColor : "tag", tag),
         link,
+        placeAfter(row.number, event),
         ...facts.map(fact => fact && " · " + fact),
       ),
       (row.action || operation) && element("p", "action", actionName(row), ...drawArguments(explorer, side, row, true)),
@@ -121,7 +132,7 @@ export class StepView {
   /** @private @param {number} number @param {Row | undefined} target */
   drawLink(number, target) {
     if (!target) return `event ${number}, whose step is not shown`;
-    const text = `event ${number} ${actionName(target)}`.trim();
+    const text = `event ${number}${placeAfter(number, target.event)} ${actionName(target)}`.trim();
     return button("link", text, target.action, () => this.explorer.selectRow(target));
   }
 
