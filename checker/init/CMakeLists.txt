@@ -6,6 +6,7 @@ kelpie_room(checker/init
           trial/check_call.cpp trial/draft.cpp trial/module_text.cpp trial/trials.cpp
           search/confirmation.cpp search/draft_search.cpp search/drafting.cpp search/failure.cpp search/repairs.cpp
           search/file_arguments.cpp search/review.cpp search/value_repairs.cpp
-          result/ignored_lines.cpp result/outline.cpp result/seeded_edits.cpp result/summary.cpp
+          result/ignored_lines.cpp result/mixed_constants.cpp result/outline.cpp
+          result/seeded_edits.cpp result/summary.cpp
           first_mapping.cpp
   DEPENDS checker/driver checker/load trace/file trace/io)

@@ -5,6 +5,7 @@
 
 #include "checker/init/proposal/names.h"
 #include "checker/init/result/ignored_lines.h"
+#include "checker/init/result/mixed_constants.h"
 #include "checker/init/result/outline.h"
 #include "checker/init/result/seeded_edits.h"
 #include "checker/init/search/drafting.h"
@@ -146,6 +147,8 @@ tl::expected<FirstMapping, std::string> ProposeMapping(const InitOptions& option
     mapping.notes.emplace_back("init used up its trials, so some bindings were not tried");
   mapping.refuted = refuted;
   mapping.replay = SummaryOf(outcome, inputs.sample);
+  if (outcome.is_error())
+    std::ranges::move(DescribeMixedConstant(draft.rules, constants), std::back_inserter(mapping.notes));
   StopAtPossibleStep(inputs, written, outcome, mapping.replay);
   if (FirstMapping::Replay& replay = mapping.replay; replay.verdict != FirstMapping::Verdict::kConforms) {
     // The check may have read ahead, and only the explained lines count.

@@ -21,9 +21,9 @@ TEST_F(RevisionsDiffTest, NamesTheConjunctThatChangesAVerdict) {
   EXPECT_EQ(run.exit, 1);
   EXPECT_EQ(Replaced(run.out, Path(""), ""), R"(the verdict changes on 2 of 4 traces
   newly rejected: in the head, the guard `n <= 10` is false (Bank.tla:7)
-    b.jsonl: event 2, Deposit(a = "a1", n = 50)
+    b.jsonl: event 2 (b.jsonl:2), Deposit(a = "a1", n = 50)
   rejected differently: in the base, the guard `n <= 100` is false (Bank.tla:7); in the head, the guard `n <= 10` is false (Bank.tla:7)
-    c.jsonl: base: event 2, Deposit(a = "a1", n = 150); head: event 1, Deposit(a = "a1", n = 50)
+    c.jsonl: base: event 2 (c.jsonl:2), Deposit(a = "a1", n = 150); head: event 1 (c.jsonl:1), Deposit(a = "a1", n = 50)
   accepted by both: 1 trace
   rejected by both, for the same reason: 1 trace
 )");

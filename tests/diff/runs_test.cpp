@@ -43,9 +43,9 @@ TEST_F(RunsDiffTest, ShowsBothStepsAndBothStates) {
   they take the same action with different values
 
   left   Deposit(a = a1, n = 3)
-         event 2, left.jsonl:2
+         event 2 (left.jsonl:2)
   right  Deposit(a = a1, n = 4)
-         event 2, right.jsonl:2
+         event 2 (right.jsonl:2)
 
   n is 3 on the left and 4 on the right
 

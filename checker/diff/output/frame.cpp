@@ -65,11 +65,21 @@ void BeginComparison(const std::string& headline, bool is_bad, const std::string
   html.BeginBody();
 }
 
+report::HtmlWriter& WriteQuoting(std::string_view text, report::HtmlWriter& html) {
+  while (true) {
+    const std::size_t open = text.find('`');
+    const std::size_t close = open == std::string_view::npos ? open : text.find('`', open + 1);
+    if (close == std::string_view::npos) return html.Text(text);
+    html.Text(text.substr(0, open)).Put("code", "", text.substr(open + 1, close - open - 1));
+    text.remove_prefix(close + 1);
+  }
+}
+
 void WriteNotes(const Notes& notes, const trace::file::ReadWarnings& warnings, report::HtmlWriter& html) {
   if (!notes.empty() || !warnings.empty()) {
     html.Put("h3", "", "Notes").Open("ul", "plain");
-    for (const std::string& note : notes) html.Put("li", "", note);
-    for (const trace::file::ReadWarning& warning : warnings) html.Put("li", "", warning.Text());
+    for (const std::string& note : notes) WriteQuoting(note, html.Open("li")).Close();
+    for (const trace::file::ReadWarning& warning : warnings) WriteQuoting(warning.Text(), html.Open("li")).Close();
     html.Close();
   }
 }

@@ -24,6 +24,8 @@ void WriteTextOrNull(const std::string& text, trace::file::JsonBuilder& json);
 inline constexpr const char* kPageTitle = "Kelpie diff";
 // Begins the body of an open box.
 void BeginComparison(const std::string& headline, bool is_bad, const std::string& subtitle, report::HtmlPage& html);
+// Writes what the text has between two backticks as code, without them.
+report::HtmlWriter& WriteQuoting(std::string_view text, report::HtmlWriter& html);
 void WriteNotes(const Notes& notes, const trace::file::ReadWarnings& warnings, report::HtmlWriter& html);
 // Opens an svg element that scales to its container. `label` is for screen readers.
 void BeginPlot(int width, int height, const std::string& label, report::HtmlWriter& html);

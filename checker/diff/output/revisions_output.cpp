@@ -62,7 +62,7 @@ std::string StopsText(const TraceVerdicts& one) {
     if (!side.rejection) {
       text += side.limit;
     } else if (side.event && side.event->index > 0) {
-      text += "event " + std::to_string(side.event->index) + ", " + report::Shorten(report::EventName(*side.event), 80);
+      text += report::EventText(*side.event) + ", " + report::Shorten(report::EventName(*side.event), 80);
     } else {
       text += "rejected without an event";
     }
@@ -148,7 +148,7 @@ std::string RevisionsHtml(const RevisionComparison& comparison) {
                   comparison.CountOf(TraceVerdicts::Change::kNone) < comparison.traces.size(),
                   "base: " + comparison.spec_files[0] + ", head: " + comparison.spec_files[1], html);
   for (const auto& [cause, traces] : GroupByCause(comparison)) {
-    html.Put("h3", "", cause);
+    WriteQuoting(cause, html.Open("h3")).Close();
     for (const TraceVerdicts* const one : traces) {
       html.Open("section", "finding").Open("div").Put("p", "", one->trace).Put("p", "soft", StopsText(*one)).Close();
       PlotProgress(*one, html);

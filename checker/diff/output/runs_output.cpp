@@ -55,7 +55,7 @@ std::string DivergenceSentence(const Divergence& divergence) {
 }
 
 std::string WhereText(const ShownStep& step) {
-  return "event " + std::to_string(step.where.index) + ", " + PlaceText(step.where);
+  return "event " + std::to_string(step.where.index) + " (" + PlaceText(step.where) + ")";
 }
 
 std::string GivenText(const std::string& value) { return value.empty() ? "not given" : value; }
@@ -235,9 +235,9 @@ void WriteDivergingSteps(const Divergence& divergence, report::HtmlWriter& html)
   for (std::size_t i = 0; i < 2; ++i) {
     const Divergence::Side& side = divergence.sides[i];
     if (!side.step) continue;
-    html.Open("tr").Put("th", "", kRunSides[i]).Open("td").Put("code", "", side.step->text);
+    WriteQuoting(side.step->text, html.Open("tr").Put("th", "", kRunSides[i]).Open("td").Open("code")).Close();
     html.Put("span", "soft", " \u00b7 " + WhereText(*side.step));
-    if (!side.remark.empty()) html.Put("div", "open", side.remark);
+    if (!side.remark.empty()) WriteQuoting(side.remark, html.Open("div", "open")).Close();
     html.Close().Close();
   }
   html.Close();

@@ -51,7 +51,7 @@ std::string AmountsText(const Finding& finding) {
 
 std::string ExampleText(const Example& example) {
   if (example.event == 0) return example.place;
-  return example.place + ", event " + std::to_string(example.event) + ": " + example.text;
+  return "event " + std::to_string(example.event) + " (" + example.place + "): " + example.text;
 }
 
 // The significant changes that are no findings, apart from those of a machine.
@@ -78,8 +78,7 @@ std::string SetsHeadline(const SetComparison& comparison) {
 
 std::string SetsScope(const SetComparison& comparison) {
   return CountText(comparison.run_counts[0], "base run") + ", " + CountText(comparison.run_counts[1], "head run") +
-         "; " + CountText(comparison.feature_count, "feature") + " tested; " +
-         CountText(comparison.noise_count, "field") + " taken for ids or counters";
+         "; " + CountText(comparison.feature_count, "feature") + " tested";
 }
 
 std::string FalseAlarmText(const SetComparison& comparison) {
@@ -142,9 +141,10 @@ void WriteFinding(const Finding& finding, const SetComparison& comparison, bool 
                   report::HtmlWriter& html) {
   html.Open("section", "finding").Open("div").Open("p");
   if (is_significant) html.Put("b", "bad", ChangeWord(finding)).Text(" ");
-  html.Text(FindingTitle(finding, comparison)).Close();
+  WriteQuoting(FindingTitle(finding, comparison), html).Close();
   html.Put("p", "soft", AmountsText(finding) + "; p = " + NumberText(finding.p_value));
-  if (is_significant && finding.example) html.Open("p", "soft").Put("code", "", ExampleText(*finding.example)).Close();
+  if (is_significant && finding.example)
+    WriteQuoting(ExampleText(*finding.example), html.Open("p", "soft").Open("code")).Close().Close();
   html.Close();
   PlotRuns(finding, html);
   html.Close();
@@ -262,7 +262,7 @@ std::string SetsHtml(const SetComparison& comparison) {
     for (const Finding* const finding : ChooseFindings(other.findings, kFirstCount))
       WriteFinding(*finding, comparison, false, html);
   }
-  html.Put("h3", "", "The share of each action");
+  if (!comparison.actions.empty()) html.Put("h3", "", "The share of each action");
   for (const Finding& action : comparison.actions) WriteFinding(action, comparison, false, html);
   WriteNotes(comparison.notes, comparison.warnings, html);
   return html.EndBox().Finish();

@@ -98,8 +98,10 @@ void DropLineFeatures(const LineChanges& lines, std::vector<Feature>& features, 
     return true;
   });
   if (renamed.empty()) return;
-  notes.push_back("fields whose names all changed were taken for those of the machine or the build: " +
-                  ListText(renamed));
+  notes.push_back(
+      "no value of these fields is on both sides, so they were taken for random ids, or for names of the machine or "
+      "the build: " +
+      ListText(renamed));
 }
 
 // The lines that no rule is asked about may be missing from a whole side, which then has none in each run.
