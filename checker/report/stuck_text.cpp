@@ -49,8 +49,7 @@ std::string ExplanationTitle(const Stuck& stuck, std::size_t index) {
   const refine::Explanation& explanation = stuck.explanations()[index];
   if (!explanation.name.empty()) {
     const bool is_invariant = explanation.check == refine::Check::kInvariant;
-    return (is_invariant ? "the next state breaks the invariant " : "the step breaks the property ") +
-           explanation.name +
+    return (is_invariant ? "the state breaks the invariant " : "the step breaks the property ") + explanation.name +
            (explanation.nearest_action.empty() ? "" : ", whose nearest action is " + NearestActionText(explanation));
   }
   if (stuck.kind == Stuck::Kind::kNoInitialState) return "the initial predicate is false";

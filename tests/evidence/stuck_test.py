@@ -199,6 +199,40 @@ Step == IsPut \/ IsTake"""
         self.assertRegex(report, r"\n +n += 2\n")
         self.assertNotIn("IF takes", report)
 
+    def test_a_log_that_is_written_out_needs_the_name_of_one(self):
+        lines = ", ".join(f'[op |-> "{op}", item |-> "{item}", n |-> {n}]' for op, item, n in BAD)
+        module = trace_spec()["T.tla"].replace('ndJsonDeserialize("log.ndjson")', f"<<{lines}>>")
+        self.write(SHELF, trace_spec(model=UNASKED), {"T.tla": module})
+        self.assert_blames_take(0)
+        self.write({"T.tla": module.replace("Log", "Catalog")})
+        self.assertEqual(self.codes(0), [])
+        self.assert_blames_take(0, "--cursor", "l")
+
+    def test_a_look_at_the_next_line_hides_no_last_line(self):
+        self.write(SHELF, trace_spec(is_rule=IS + r" /\ (l < Len(Log) => Log[l + 1].n > 0)", model=UNASKED))
+        self.write(log(*GOOD, ("sell", "pen", 1)))
+        self.assertEqual(self.codes(0), ["unread-log"])
+        pairs = r"Is(op) == l < Len(Log) /\ Log[l].n >= 0 /\ E.op = op /\ l' = l + 1"
+        self.write(trace_spec(entry="Log[l + 1]", is_rule=pairs, model=UNASKED), log(("start", "", 0), *GOOD))
+        self.assertEqual(self.codes(0), [])
+        self.write(log(("start", "", 0), *BAD))
+        self.assertEqual(self.result(0)["stuck"]["position"], 5)
+
+    def test_late_silent_steps_are_examined_too(self):
+        step = r"""Step == \/ Put("pen", 1) /\ l' = l
+        \/ Put("ink", 1) /\ l' = l
+        \/ Is("take") /\ Take("pen", 9) /\ stock.ink = E.n"""
+        self.write(SHELF, trace_spec(step), log(("take", "pen", 10)))
+        self.assertRegex(self.explore(1), r"16 of the 100 states(.|\n)*> stock.ink = E.n +FALSE")
+
+    def test_a_variable_that_no_step_changes_is_no_cursor(self):
+        self.write(SHELF, trace_spec(r"Step == E.n > 0 /\ Flicker /\ UNCHANGED l", UNASKED), log(*GOOD))
+        self.assertEqual(self.codes(0), ["unknown-cursor"])
+
+    def test_an_invariant_about_the_coming_line_names_it(self):
+        self.write(SHELF, trace_spec(PLAIN + "\nFew == l <= Len(Log) => E.n # 3", "INVARIANT Few\n"), log(*GOOD))
+        self.assertIn("the step at line 3 fails", self.explore(1))
+
     def test_a_composition_is_explained_inside(self):
         logged = PLAIN.replace("Step", "Logged") + "\nQuiet == Flicker /\\ l' = l\n"
         for step in (r"Step == IF ENABLED Logged THEN Logged ELSE Quiet \cdot Logged", r"Step == Logged \cdot Quiet",

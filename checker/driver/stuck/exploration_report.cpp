@@ -19,7 +19,7 @@ namespace kelpie::driver {
 ExplorationReport::ExplorationReport(report::CheckCase names, StuckOptions options, eval::EvalOptions& evaluation)
     : names_(std::move(names)), options_(std::move(options)), effects_(QuietEffects::Install(evaluation)) {
   const program::Program& program = *names_.program;
-  if (!options_.cursor.empty() || explore::ReadsFiles(program)) accesses_ = explore::FindLogAccesses(program);
+  if (!options_.cursor.empty() || explore::MayHaveLog(program)) accesses_ = explore::FindLogAccesses(program);
   for (const std::string& text : options_.expressions) expressions_.push_back(Compile(text, "--eval", evaluation));
   if (options_.cursor.empty()) return;
   cursor_ = Compile(options_.cursor, "--cursor", evaluation);
@@ -134,7 +134,7 @@ void ExplorationReport::WarnOfUnknownCursor(const std::vector<LogPosition>& cand
   if (result.outcome == explore::Outcome::kOk && follows_log) return;
   std::string reason;
   if (candidates.size() > 1) {
-    reason = "Next reads sequences from files at";
+    reason = "Next reads sequences at";
     for (const LogPosition& one : candidates)
       reason += (&one == &candidates.front() ? " `" : ", and at `") + CursorText(one) + "`";
     reason += "; name the position in the log with --cursor";

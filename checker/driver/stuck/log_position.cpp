@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <tuple>
 
+#include "checker/eval/action/branch_ranking.h"
 #include "checker/eval/running.h"
 #include "checker/explore/store/state_store.h"
+#include "checker/program/expr_facts.h"
 
 namespace kelpie::driver {
 
@@ -15,7 +17,7 @@ std::vector<LogPosition> LogPosition::Candidates(eval::Evaluator& evaluator, con
   const program::Program& program = evaluator.program();
   std::vector<LogPosition> all;
   for (const LogAccess& access : accesses) {
-    if (given != nullptr ? access.slots != given->SlotsIn(program) : !access.is_from_file) continue;
+    if (given != nullptr ? access.slots != given->SlotsIn(program) : !access.is_log) continue;
     const auto log = evaluator.Evaluate(access.log);
     if (!log.ok() || !log.value().is_sequence()) continue;
     const LogPosition one(evaluator, access, log.value(), given);
@@ -33,8 +35,7 @@ std::vector<LogPosition> LogPosition::Candidates(eval::Evaluator& evaluator, con
   const auto rank = [&](const LogPosition& one) {
     const bool begins_inside = first == nullptr || one.Of(*first, 1) >= 1;
     const std::int64_t offset = one.access_.offset;
-    return std::tuple(!one.access_.is_from_file, !is_plain(one), !begins_inside, offset < 0, std::abs(offset),
-                      one.length());
+    return std::tuple(!one.access_.is_log, !is_plain(one), !begins_inside, offset < 0, std::abs(offset), one.length());
   };
   std::ranges::stable_sort(all, {}, rank);
   std::vector<LogPosition> candidates;
@@ -46,7 +47,27 @@ std::vector<LogPosition> LogPosition::Candidates(eval::Evaluator& evaluator, con
       known->reads_ahead_ = true;
     }
   }
+  if (given == nullptr && first != nullptr && candidates.size() == 1 && is_plain(candidates.front()))
+    candidates.front().SkipLineOfState(*first);
   return candidates;
+}
+
+// A Next that stops at l = Len(Log) reads Log[l] as the line of its present state, and takes Log[l + 1].
+void LogPosition::SkipLineOfState(const eval::State& first) {
+  if (!reads_ahead_) return;
+  eval::State last;
+  for (const eval::Value& value : first) last.push_back(value.Copied());
+  last[access_.slots.front()] = eval::Value::Int(length() - access_.offset);
+  eval::BranchRanking ranking(variables(), nullptr);
+  bool moves = false;
+  evaluator_->options().running->LookAt(1);
+  const eval::Status error = evaluator_->Successors(last, ranking.Request(), [&](const eval::Successor& next) {
+    moves = Of(next.state, 2) > length();
+    return !moves;
+  });
+  if (error || moves || !ranking.is_past_bound()) return;
+  ++access_.offset;
+  reads_ahead_ = false;
 }
 
 std::optional<std::int64_t> LogPosition::Of(const eval::State& state, std::uint64_t level) const {
@@ -76,6 +97,11 @@ std::optional<eval::Value> LogPosition::LineAt(std::int64_t position) const {
   return log_.item(static_cast<std::size_t>(position - 1));
 }
 
+bool IsAboutCursorAlone(const program::Program& program, const LogPosition& log, resolve::ExprId formula) {
+  return program::ExprFacts(program).Of(formula).variables == log.access().slots &&
+         explore::LogAccessesOf(program, formula).empty();
+}
+
 Furthest FindFurthest(const explore::StateStore& store, const LogPosition& log, std::size_t kept_max) {
   Furthest furthest;
   eval::State state;
@@ -84,9 +110,15 @@ Furthest FindFurthest(const explore::StateStore& store, const LogPosition& log, 
     const std::int64_t position = log.Of(state, store.level(i)).value_or(0);
     if (position < std::max<std::int64_t>(furthest.position, 1)) continue;
     if (position > furthest.position) furthest = {.position = position};
-    ++furthest.count;
-    if (furthest.states.size() == kept_max) furthest.states.pop_back();
-    furthest.states.insert(furthest.states.begin(), i);
+    furthest.states.push_back(i);
+  }
+  std::vector<std::uint32_t> all(furthest.states.rbegin(), furthest.states.rend());
+  furthest.count = all.size();
+  furthest.states.clear();
+  const std::size_t half = kept_max / 2;
+  for (std::size_t i = 0; i < std::min(all.size(), kept_max); ++i) {
+    const bool is_spread = all.size() > kept_max && i >= half;
+    furthest.states.push_back(all[is_spread ? half - 1 + (i - half + 1) * (all.size() - half) / (kept_max - half) : i]);
   }
   return furthest;
 }

@@ -22,7 +22,7 @@ namespace kelpie::driver {
 
 class LogPosition {
  public:
-  // One for each expression with which Next reads a sequence from a file. With `given` (--cursor) there is at most
+  // One for each expression with which Next reads a log. With `given` (--cursor) there is at most
   // one, and its sequence may be any constant. `first` is an initial state, or null. The evaluator and `given` outlive
   // the results.
   [[nodiscard]] static std::vector<LogPosition> Candidates(eval::Evaluator& evaluator,
@@ -47,6 +47,8 @@ class LogPosition {
   LogPosition(eval::Evaluator& evaluator, explore::LogAccess access, eval::Value log, Expression* given)
       : evaluator_(&evaluator), access_(std::move(access)), log_(std::move(log)), given_(given) {}
 
+  void SkipLineOfState(const eval::State& first);
+
   eval::Evaluator* evaluator_;
   explore::LogAccess access_;
   eval::Value log_;
@@ -54,10 +56,13 @@ class LogPosition {
   bool reads_ahead_ = false;
 };
 
+// Whether a formula reads no line and no variable but the cursor, as `l <= Len(Log)` does.
+[[nodiscard]] bool IsAboutCursorAlone(const program::Program& program, const LogPosition& log, resolve::ExprId formula);
+
 // The states with the greatest position.
 struct Furthest {
   std::int64_t position = 0;
-  std::vector<std::uint32_t> states = {};  // the first that were found
+  std::vector<std::uint32_t> states = {};  // the first that were found, and as many that are spread over the others
   std::uint64_t count = 0;
 };
 

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "checker/eval/running.h"
-#include "checker/program/expr_facts.h"
 
 namespace kelpie::driver {
 
@@ -33,18 +32,13 @@ void StepSurvey::Add(const FoundPath& path, std::size_t index) {
   });
   if (!error) error = std::move(status);
   TakeRankedMisses(ranking_, {.path = index}, of_next_);
+  is_past_bound = is_past_bound && ranking_.is_past_bound();
   has_step = has_step || !successors.empty();
   for (const eval::State& next : successors) {
     const std::int64_t after = log_.Of(next, path.size() + 1).value_or(position_);
     goes_back = goes_back || after < position_;
     if (after > std::max(position_, furthest) && IsAllowed(path, index, next, after > log_.length())) furthest = after;
   }
-}
-
-bool StepSurvey::IsAboutCursorAlone(resolve::ExprId formula) const {
-  const program::Program& program = evaluator_.program();
-  return program::ExprFacts(program).Of(formula).variables == log_.access().slots &&
-         !explore::HasLogAccess(program, formula);
 }
 
 bool StepSurvey::IsAllowed(const FoundPath& path, std::size_t index, const eval::State& after, bool is_past_end) {
@@ -55,12 +49,12 @@ bool StepSurvey::IsAllowed(const FoundPath& path, std::size_t index, const eval:
     const eval::State& state = is_of_state ? after : before;
     evaluator_.options().running->LookAt(path.size() + (is_of_state ? 1 : 0));
     const auto holds = evaluator_.Holds(formula, &state, &after);
-    if (!holds.ok() || holds.value() || (is_past_end && IsAboutCursorAlone(formula))) return false;
+    if (!holds.ok() || holds.value() || (is_past_end && IsAboutCursorAlone(program, log_, formula))) return false;
     if (constraint.empty())
       constraint = (is_of_state ? "the CONSTRAINT " : "the ACTION_CONSTRAINT ") + program.spec->definition(id).name;
     // Only a constraint that reads the line has selectors.
     if (!constraints_.contains(id)) {
-      const bool selects = !is_of_state && explore::HasLogAccess(program, formula);
+      const bool selects = !is_of_state && !explore::LogAccessesOf(program, formula).empty();
       constraints_.try_emplace(id, evaluator_, formula, selects ? std::optional(log_.variables()) : std::nullopt);
     }
     FormulaRanking& ranked = constraints_.at(id);

@@ -42,12 +42,12 @@ class StepSurvey {
   std::string constraint;     // the first that rejects a step which takes the line: "the CONSTRAINT Small"
   bool has_step = false;      // also one that leaves the cursor alone
   bool goes_back = false;     // a step lowers the position
+  bool is_past_bound = true;  // as in BranchRanking, of all states
   eval::Status error;
 
  private:
   // Whether the constraints allow a step that takes the line. One that only ends the search after the log allows it.
   bool IsAllowed(const FoundPath& path, std::size_t index, const eval::State& after, bool is_past_end);
-  [[nodiscard]] bool IsAboutCursorAlone(resolve::ExprId formula) const;
 
   eval::Evaluator& evaluator_;
   const LogPosition& log_;

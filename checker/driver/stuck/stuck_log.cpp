@@ -63,7 +63,7 @@ void StuckLog::SetPosition(StuckKind kind, std::int64_t position) {
   stuck_.kind = kind;
   stuck_.length = static_cast<std::uint64_t>(log_.length());
   stuck_.position = static_cast<std::uint64_t>(std::clamp<std::int64_t>(position, 1, log_.length() + 1));
-  if (kind != StuckKind::kWholeLog && kind != StuckKind::kUnfinished) stuck_.line = log_.LineAt(position);
+  if (kind == StuckKind::kNoStep || kind == StuckKind::kFailedStep) stuck_.line = log_.LineAt(position);
 }
 
 void StuckLog::Explain(const explore::StateStore* store, const explore::ExploreResult& result) {
@@ -71,7 +71,8 @@ void StuckLog::Explain(const explore::StateStore* store, const explore::ExploreR
   const program::Facts facts =
       invariant != nullptr ? program::ExprFacts(evaluator_.program()).Of(invariant->expr) : program::Facts();
   // An invariant such as `l <= Len(Log)` is meant to be violated, so that the behavior is printed.
-  if (invariant != nullptr && !facts.has_enabled && facts.variables == log_.access().slots) return;
+  if (invariant != nullptr && !facts.has_enabled && IsAboutCursorAlone(evaluator_.program(), log_, invariant->expr))
+    return;
   const bool asks_for_step = result.outcome == explore::Outcome::kDeadlock || facts.has_enabled;
   const bool asks_for_end = result.loop_to || result.trace.empty();
   if (store != nullptr && store->size() == 0 && result.trace.empty()) {
@@ -107,7 +108,15 @@ void StuckLog::ExplainFailedStep(const explore::ExploreResult& result) {
   const auto ignore = [](const eval::Successor&) { return true; };
   const bool is_in_next =
       result.error && result.violated.empty() && evaluator_.Successors(trace.back().state, {}, ignore);
-  const std::size_t level = trace.size() - (is_in_next ? 0 : 1);
+  // An invariant that reads the line at the cursor is about that line, and not about the one before.
+  const program::Invariant* const invariant = BrokenInvariantOf(evaluator_.program(), result);
+  const auto is_at_cursor = [&](const explore::LogAccess& one) {
+    return one.is_log && one.offset >= log_.access().offset;
+  };
+  const bool is_about_next_line =
+      invariant != nullptr && trace.size() > 1 && log_.Of(trace.back().state, trace.size()) <= log_.length() &&
+      std::ranges::any_of(explore::LogAccessesOf(evaluator_.program(), invariant->expr), is_at_cursor);
+  const std::size_t level = trace.size() - (is_in_next || is_about_next_line ? 0 : 1);
   const std::optional<std::int64_t> position = level > 0 ? log_.Of(trace[level - 1].state, level) : std::nullopt;
   stuck_ = {.explained = std::move(stuck_.explained)};
   path_.reset();
@@ -188,7 +197,7 @@ void StuckLog::ExplainStates(const std::vector<FoundPath>& paths, std::int64_t p
   if (survey.error) NoteIncomplete(*survey.error, stuck_);
   StepSurvey::Misses& misses = survey.misses();
   const bool is_last_line_read_ahead =
-      log_.reads_ahead() && position == log_.length() && misses.selected.empty() && !misses.unselected;
+      log_.reads_ahead() && position == log_.length() && survey.is_past_bound && survey.constraint.empty();
   if (std::max(position, survey.furthest) > log_.length() || is_last_line_read_ahead) {
     SetPosition(StuckKind::kWholeLog, log_.length() + 1);
     if (paths.empty()) return;

@@ -3,7 +3,7 @@
 //   StuckLog(evaluator, log, stuck).Explain(store, result);
 //
 // A failed invariant, action property or evaluation is told at the line of its step. In all other cases the report is
-// about the first 16 states with the greatest position.
+// about 16 of the states with the greatest position.
 #pragma once
 
 #include <cstdint>

@@ -166,6 +166,7 @@ Value ProcessOf(Interpreter& in) {
 SuccessorRequest BranchRanking::Request() {
   misses_.clear();
   unselected_.reset();
+  is_past_bound_ = true;
   return {.nearest = &error_, .ranking = this};
 }
 
@@ -278,6 +279,8 @@ BranchRanking::Surroundings BranchRanking::AroundSecond(Interpreter& in, const N
 NearestMiss* BranchRanking::Offer(Interpreter& in, NodeId id, Value* f, std::span<const NodeId> passed) {
   const BranchFacts* const facts = FactsOf(in);
   if (facts == nullptr || !MayMoveCursor(in, facts->Of(id).moves_cursor)) return nullptr;
+  const BranchFacts::Facts& missed = facts->Of(id);
+  is_past_bound_ = is_past_bound_ && missed.is_selector() && missed.reads_cursor && !missed.reads_line;
   Miss miss = MeasureMiss(in, *facts, id, passed);
   miss.progress += surroundings_.progress;
   miss.line_weight += surroundings_.line_weight;

@@ -65,6 +65,8 @@ class BranchRanking {
   [[nodiscard]] std::vector<Miss> TakeMisses();
   // Of the other branches, the one that agrees with the line further than all others, if there is one.
   [[nodiscard]] std::optional<Miss> TakeUnselected();
+  // Each branch has ended at a conjunct about the cursor alone, such as l < Len(Log).
+  [[nodiscard]] bool is_past_bound() const { return is_past_bound_; }
 
   // --- for the search
 
@@ -129,6 +131,7 @@ class BranchRanking {
   std::vector<Miss> misses_;  // one for each action
   std::optional<Miss> unselected_;
   program::NodeId unselected_node_ = program::kNoNode;
+  bool is_past_bound_ = true;
   bool is_unselected_tied_ = false;
 };
 

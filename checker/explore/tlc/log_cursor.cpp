@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <string_view>
 #include <tuple>
 #include <utility>
 
@@ -24,6 +25,12 @@ bool IsFileReader(const Expr& e) {
          e.builtin == Builtin::kIoDeserialize || e.builtin == Builtin::kCsvRead || e.builtin == Builtin::kDeserialize;
 }
 
+// "TraceLog" and "the_trace", but not "Catalog".
+bool IsNameOfLog(std::string_view name) {
+  const std::string_view word = name.substr(name.find_last_of("_!") + 1);
+  return word.ends_with("Log") || word.ends_with("Trace") || word == "log" || word == "trace";
+}
+
 class LogAccessFinder {
  public:
   explicit LogAccessFinder(const program::Program& program) : program_(program), facts_(program) {}
@@ -34,6 +41,9 @@ class LogAccessFinder {
     for (const auto& [id, is_primed] : applications_) AddAccesses(program_.expr(id), is_primed);
     return std::move(found_);
   }
+
+  // After Run: a step may change the variable.
+  [[nodiscard]] bool IsPrimed(std::uint32_t slot) const { return primed_.contains(slot); }
 
  private:
   struct Index {
@@ -53,6 +63,12 @@ class LogAccessFinder {
     return program_.Effective(id);
   }
 
+  [[nodiscard]] bool IsNamedAsLog(const Expr& e) const {
+    if (e.kind == ExprKind::kConstant) return IsNameOfLog(program_.spec->constants[e.constant.index].name);
+    return e.kind == ExprKind::kApply && e.operands.empty() &&
+           IsNameOfLog(program_.spec->definition(e.definition).name);
+  }
+
   // Fills `applications_` and `arguments_`.
   void Collect(std::vector<std::pair<ExprId, bool>> open) {
     std::vector<std::uint8_t> seen(program_.spec->exprs.size());
@@ -64,7 +80,9 @@ class LogAccessFinder {
       seen[id.index] |= mark;
       const Expr& e = program_.expr(id);
       if (e.kind == ExprKind::kFunctionApply) applications_.emplace_back(id, is_primed);
-      found_.reads_lines = found_.reads_lines || resolve::IsBuiltin(e, Builtin::kNdJsonDeserialize);
+      if (resolve::IsBuiltin(e, Builtin::kNdJsonDeserialize) || (IsNamedAsLog(e) && ReachesFile(id)))
+        found_.reads_lines = true;
+      if (is_primed && e.kind == ExprKind::kVariable) primed_.insert(e.variable.index);
       const std::size_t first = open.size();
       const bool is_inner_primed = is_primed || e.kind == ExprKind::kPrime;
       resolve::ForEachPart(e, [&](ExprId part) { open.emplace_back(part, is_inner_primed); });
@@ -162,7 +180,8 @@ class LogAccessFinder {
       index.base = known.base;
       if (known.offset == index.offset && AreEqual(known.log, log)) return;
     }
-    found_.all.push_back({log, index.base, index.offset, of_base.variables, ReachesFile(log)});
+    found_.all.push_back(
+        {log, index.base, index.offset, of_base.variables, ReachesFile(log) || IsNamedAsLog(program_.expr(log))});
   }
 
   void AddAccesses(const Expr& application, bool is_primed) {
@@ -181,19 +200,29 @@ class LogAccessFinder {
   std::map<resolve::LocalId, std::set<ExprId>> arguments_;
   std::map<ExprId, bool> reaches_file_;
   std::set<std::pair<ExprId, std::int64_t>> split_;  // of the present index
+  std::set<std::uint32_t> primed_;
   LogAccesses found_;
 };
 
 }  // namespace
 
-bool ReadsFiles(const program::Program& program) { return std::ranges::any_of(program.spec->exprs, IsFileReader); }
+bool MayHaveLog(const program::Program& program) {
+  const resolve::ResolvedSpec& spec = *program.spec;
+  const auto is_log = [](const resolve::Definition& one) {
+    return one.level == resolve::Level::kConstant && one.parameters.empty() && IsNameOfLog(one.name);
+  };
+  return std::ranges::any_of(spec.exprs, IsFileReader) || std::ranges::any_of(spec.definitions, is_log) ||
+         std::ranges::any_of(spec.constants, IsNameOfLog, &resolve::Constant::name);
+}
 
 LogAccesses FindLogAccesses(const program::Program& program) {
   if (!program.next.is_valid()) return {};
   std::vector<std::pair<ExprId, bool>> formulas{{program.next, false}};
   for (const resolve::DefinitionId id : program.action_constraints) formulas.emplace_back(program.Body(id), false);
   for (const resolve::DefinitionId id : program.constraints) formulas.emplace_back(program.Body(id), true);
-  LogAccesses found = LogAccessFinder(program).Run(formulas);
+  LogAccessFinder finder(program);
+  LogAccesses found = finder.Run(formulas);
+  std::erase_if(found.all, [&](const LogAccess& one) { return !one.slots.empty() && !finder.IsPrimed(one.slots[0]); });
   if (found.reads_lines || !found.all.empty()) return found;
   formulas.clear();
   for (const ExprId init : program.init) formulas.emplace_back(init, false);
@@ -201,8 +230,8 @@ LogAccesses FindLogAccesses(const program::Program& program) {
   return found;
 }
 
-bool HasLogAccess(const program::Program& program, ExprId formula) {
-  return !LogAccessFinder(program).Run({{formula, false}}).all.empty();
+std::vector<LogAccess> LogAccessesOf(const program::Program& program, ExprId formula) {
+  return LogAccessFinder(program).Run({{formula, false}}).all;
 }
 
 }  // namespace kelpie::explore
