@@ -1,17 +1,18 @@
 """Ignored lines, wherever they stand and whatever their stamps say, change neither the exit code nor a doubt.
 
-Only the guesses about files use all their lines: whether one copies another, and whether they are parts of one log.
+Only the joining of files with names such as app-1.log and app-2.log uses all their lines, so no such names are drawn.
 """
 
+import gzip
 import random
 import unittest
 
-from drawn_logs import Line, Logs, draw_logs, files_of, outcome_of_check
+from drawn_logs import Line, Logs, Outcome, draw_logs, files_of, outcome_of_check
 from evidence_fixture import LOCK, LOCK_RULES, EvidenceTest, mapping
 from seeds import are_fixed, for_each_seed
 
 RULES = LOCK_RULES + 'IgnoredLines == event.op = "tick"\n'
-ONE_KEY = 'Entities == {"key"}\n'
+ONE_KEY = 'Entities == IF "op" \\in DOMAIN event THEN {"key"} ELSE {}\n'
 # LogFields, and the options.
 ORDERS: tuple[tuple[str | None, tuple[str, ...]], ...] = (
     (None, ()),
@@ -23,12 +24,20 @@ ORDERS: tuple[tuple[str | None, tuple[str, ...]], ...] = (
 )
 
 
+def with_copy(draw: random.Random, logs: Logs) -> Logs:
+    lines = draw.choice(list(logs.values()))
+    kept = sorted(draw.sample(range(len(lines)), draw.randint(1, len(lines))))
+    return {**logs, draw.choice(("all.log", "error.log")): [lines[i] for i in kept]}
+
+
 def with_noise(draw: random.Random, logs: Logs) -> Logs:
     noisy = {name: list(lines) for name, lines in logs.items()}
     for _ in range(draw.choice((1, 2, 6))):
         lines = draw.choice(list(noisy.values()))
         offset = draw.choice((0, 0, 1, -1, 2000, -2000, 9000, -9000))
         lines.insert(draw.randint(0, len(lines)), Line(draw.choice(lines).ms + offset, "tick", "nobody"))
+    if len(logs) > 1 and draw.random() < 0.3:
+        noisy["start.log"] = [Line(draw.choice((-9000, 0, 90000)), "tick", "nobody")]
     return noisy
 
 
@@ -37,24 +46,44 @@ class IgnoredLines(EvidenceTest):
         draw = random.Random(seed)
         log_fields, options = draw.choice(ORDERS)
         logs = draw_logs(draw, draw.randint(1, 3))
+        has_copy = draw.random() < 0.3
+        if has_copy:
+            logs = with_copy(draw, logs)
         rules = RULES + draw.choice(("", "", ONE_KEY))
         noisy = files_of(f"{seed}/noisy", with_noise(draw, logs))
         self.write(LOCK, mapping(rules, log_fields), files_of(f"{seed}/plain", logs), noisy)
         name = "/api.log" if len(logs) == 1 else ""
         plain = outcome_of_check(self.folder, f"{seed}/plain{name}", options)
-        if "copied-lines" in plain.doubts:
-            return
         other = outcome_of_check(self.folder, f"{seed}/noisy{name}", options)
-        self.assertTrue(other.exit_code == plain.exit_code and other.doubts ^ plain.doubts <= {"parts-as-nodes"},
-                        f"{plain}, but {other}\n{log_fields} {options} {rules.endswith(ONE_KEY)}\n" +
-                        "".join(f"{file}\n{text}" for file, text in noisy.items()))
+        if has_copy and plain.exit_code != 0 and "event.ts" in (log_fields or ""):
+            # The doubt needs the last line, and a check that rejects an earlier one reads on only if it sorts.
+            other = Outcome(other.exit_code, other.doubts - ({"equal-times"} - plain.doubts))
+        self.assertEqual(plain, other, f"\n{log_fields} {options} {rules.endswith(ONE_KEY)}\n" +
+                         "".join(f"{file}\n{text}" for file, text in noisy.items()))
         self.seen |= {plain.exit_code, *plain.doubts}
 
     def test_law_ignored_lines_change_nothing(self) -> None:
         self.seen: set[int | str] = set()
         for_each_seed(self, 250, self.law)
         if are_fixed():
-            self.assertLessEqual({0, 1, 2, "equal-times", "time-goes-back", "runs-backwards", "stamp-order"}, self.seen)
+            self.assertLessEqual({0, 1, 2, "equal-times", "time-goes-back", "runs-backwards", "stamp-order",
+                                  "copied-lines", "parts-as-nodes"}, self.seen)
+
+    def test_a_copy_with_noise_of_its_own_is_found_in_any_notation(self) -> None:
+        steps = [Line(0, "acquire", "ann"), Line(10, "release", "ann")]
+        copy = [Line(-5, "tick", "nobody"), steps[1], Line(20, "tick", "nobody")]
+        text = "".join(line.text() for line in copy)
+        self.write(LOCK, mapping(RULES, None))
+        for i, (name, content) in enumerate((("error.log", text.encode()), ("error.log", text.encode("utf-16")),
+                                             ("error.log.gz", gzip.compress(text.encode())))):
+            self.write(files_of(str(i), {"api.log": steps}), {f"{i}/{name}": content})
+            self.assertIn("without this file the log conforms [copied-lines]", self.check(2, str(i), "--map", "M.tla"))
+
+    def test_equal_steps_without_stamps_are_no_copies_although_their_noise_has_stamps(self) -> None:
+        steps = "op=acquire who=ann\n"
+        self.write(LOCK, mapping(RULES, None), {"logs/api.log": Line(0, "tick", "api").text() + steps,
+                                                "logs/db.log": Line(5, "tick", "db").text() + steps})
+        self.assertNotIn("copied-lines", self.check(1, "logs", "--map", "M.tla"))
 
 
 if __name__ == "__main__":

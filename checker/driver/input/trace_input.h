@@ -82,6 +82,8 @@ class TraceInput {
   [[nodiscard]] std::optional<trace::file::StampOrder> FindStampOrder(const std::string& path);
   // Requires: is_complete_file().
   [[nodiscard]] trace::file::StepLines FindStepLines();
+  // Valid until the next Open.
+  [[nodiscard]] trace::file::IsStep StepTest() { return *step_test_ ? *step_test_ : LazyStepTest(); }
   [[nodiscard]] const load::MappingFiles& mappings() const;
   [[nodiscard]] bool has_log_fields() const { return has_log_fields_; }
 

@@ -63,11 +63,17 @@ std::optional<Alternative> WithoutCopies(LogSurvey& survey, const Attempt& attem
   const trace::file::ReaderOptions& reader = attempt.input->reading().lanes.reader;
   const std::optional<trace::file::StampOrder>& guessed = survey.Stamps(*attempt.input);
   const trace::file::StampOrder* const order = guessed ? &*guessed : reader.stamp_order.get();
-  if (order == nullptr || (reader.envelope && reader.envelope->names_node)) return std::nullopt;
+  const bool has_time = reader.envelope && reader.envelope->has_time;
+  if ((order == nullptr && !has_time) || (reader.envelope && reader.envelope->names_node)) return std::nullopt;
   std::vector<trace::file::Log> logs = survey.Logs(*attempt.input);
-  std::erase_if(logs, [&](const trace::file::Log& log) { return !order->clocks.contains(log.path); });
-  const std::vector<trace::file::CopiedLog> copies = trace::file::FindCopiedLogs(logs);
+  std::erase_if(logs, [&](const trace::file::Log& log) {
+    if (order == nullptr) return false;
+    const auto clock = order->clocks.find(log.path);
+    return clock == order->clocks.end() || !clock->second.has_stamped_steps;
+  });
+  const std::vector<trace::file::CopiedLog> copies = trace::file::FindCopiedLogs(logs, attempt.input->StepTest());
   if (copies.empty()) return std::nullopt;
+  (void)survey.FindStepLines(*attempt.input);  // the other reading gets further, where ignored lines may matter
   Reading reading = attempt.input->corrected_reading();
   for (const trace::file::CopiedLog& copy : copies) reading.left_out.push_back(copy.path);
   // A violation of concurrent logs holds in all their orders, and must do so without the copies too.
@@ -76,7 +82,7 @@ std::optional<Alternative> WithoutCopies(LogSurvey& survey, const Attempt& attem
   return Alternative{std::move(reading),
                      {trace::DoubtKind::kCopiedLines,
                       {.file = copies[0].path},
-                      "each line of this file is also in " + FileNameOf(copies[0].original) +
+                      "each step of this file is also in " + FileNameOf(copies[0].original) +
                           ", with the same time stamp, and was checked twice; without this file"}};
 }
 

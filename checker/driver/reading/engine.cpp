@@ -10,9 +10,9 @@ namespace kelpie::driver {
 
 namespace {
 
-// Where time stamps order all files, it does not matter which of them are nodes.
+// Where time stamps order all steps, it does not matter which files are nodes.
 void DropDoubtsThatStampsSettle(const trace::file::StampOrder& order, refine::CheckResult& result) {
-  if (order.clocks.size() >= order.log_count && !HasDoubt(result, trace::DoubtKind::kEqualTimes)) {
+  if (order.orders_all_steps && !HasDoubt(result, trace::DoubtKind::kEqualTimes)) {
     TakeDoubt(result, trace::DoubtKind::kGuessedNodes);
     TakeDoubt(result, trace::DoubtKind::kPartsAsNodes);
   }

@@ -46,9 +46,10 @@ void KeepStepsInOrder(const Engine& engine, LogSurvey& survey, const SecondCheck
 void DoubtOnlyLateSteps(const Engine& engine, LogSurvey& survey, Attempt& attempt) {
   // A doubt with a key is that of an entity, and so about steps.
   const auto has_doubt_of_reader = [](const report::CheckCase& c) {
-    return !c.result.bad_input && std::ranges::any_of(c.result.doubts, [](const trace::Doubt& doubt) {
-      return IsAboutLateLines(doubt) && doubt.key.empty();
-    });
+    const bool was_read = !c.result.bad_input || c.result.bad_input->code == "entities";
+    return was_read && std::ranges::any_of(c.result.doubts, [](const trace::Doubt& doubt) {
+             return IsAboutLateLines(doubt) && doubt.key.empty();
+           });
   };
   if (std::ranges::none_of(attempt.cases, has_doubt_of_reader) || survey.FindStepLines(*attempt.input).ignored.empty())
     return;
@@ -78,6 +79,26 @@ void SetIgnoredLinesAside(const Engine& engine, LogSurvey& survey, const SecondC
     DoubtOnlyLateSteps(engine, survey, attempt);
   } else if (order->has_decrease && *order->has_decrease) {
     KeepStepsInOrder(engine, survey, second, attempt);
+  }
+}
+
+void SuspectOnlyPartsWithSteps(const LogSurvey& survey, Attempt& attempt) {
+  // Where stamps settle which files are nodes, both doubts are gone.
+  const auto has_guessed = [](const report::CheckCase& c) {
+    return HasDoubt(c.result, trace::DoubtKind::kGuessedNodes);
+  };
+  if (survey.options().maps.empty() || std::ranges::none_of(attempt.cases, has_guessed)) return;
+  TraceInput& input = *attempt.input;
+  const std::optional<trace::Doubt> doubt =
+      trace::file::SuspectPartsBySteps(survey.path(), input.reading().lanes.reader, input.StepTest());
+  for (report::CheckCase& c : attempt.cases) {
+    if (!has_guessed(c)) continue;
+    trace::Doubts doubts;
+    for (const trace::Doubt& one : c.result.doubts) {
+      if (!one.is(trace::DoubtKind::kPartsAsNodes)) doubts.push_back(one);
+      if (one.is(trace::DoubtKind::kGuessedNodes) && doubt) doubts.push_back(*doubt);
+    }
+    c.result.SetDoubts(std::move(doubts));
   }
 }
 

@@ -13,4 +13,7 @@ namespace kelpie::driver {
 // Requires: the log may be checked again.
 void SetIgnoredLinesAside(const Engine& engine, LogSurvey& survey, const SecondCheck& second, Attempt& attempt);
 
+// Gives or takes the doubt parts-as-nodes by the times of the steps. Requires: the doubts about order are final.
+void SuspectOnlyPartsWithSteps(const LogSurvey& survey, Attempt& attempt);
+
 }  // namespace kelpie::driver

@@ -6,6 +6,7 @@
 #include "checker/base/assert.h"
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/settings.h"
+#include "trace/value/doubt_kind.h"
 
 namespace kelpie::driver {
 
@@ -40,7 +41,9 @@ void CompareVerdicts(refine::CheckResult& result, const refine::CheckResult& oth
   using refine::Verdict;
   const std::string place = FailedPlaceOf(other);
   const bool is_same = result.verdict == other.verdict;
-  if (is_same && (result.verdict == Verdict::kConforms || place == FailedPlaceOf(result))) return;
+  // A copy has the stamps of its original, so which line fails first depends on the order of ties.
+  const bool fails_alike = place == FailedPlaceOf(result) && !doubt.is(trace::DoubtKind::kCopiedLines);
+  if (is_same && (result.verdict == Verdict::kConforms || fails_alike)) return;
   if (other.verdict == Verdict::kConforms) {
     doubt.message += " the log conforms";
   } else if (other.verdict == Verdict::kViolates) {

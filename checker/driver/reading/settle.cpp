@@ -42,12 +42,16 @@ class Settlement {
     if (!is_by_entity) CompareOrders(survey_, second_, attempt);
     if (!is_by_entity && !attempt.has_header) DoubtSkippedPart(attempt);
     if (!is_by_entity && options_.follow) CompareWithFinishedLog(attempt);
-    if (!survey_.is_whole_check()) return attempt;
+    if (!survey_.is_whole_check()) {
+      SuspectOnlyPartsWithSteps(survey_, attempt);
+      return attempt;
+    }
     if (is_by_entity && survey_.may_check_again()) CompareWithLateLinesInPlace(survey_, second_, attempt);
     for (const Guess guess : AllGuesses()) {
       if (const std::optional<Alternative> alternative = guess(survey_, attempt)) Compare(*alternative, attempt);
     }
     if (!survey_.may_check_again()) return attempt;
+    SuspectOnlyPartsWithSteps(survey_, attempt);
     if (!is_by_entity) NoteRotatedStart(attempt);
     for (std::size_t i = 0; i < attempt.cases.size(); ++i) CompareSets(i, attempt);
     return attempt;

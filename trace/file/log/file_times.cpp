@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "trace/file/log/ignored_lines.h"
 #include "trace/file/run.h"
 #include "trace/file/trace_reader.h"
 
@@ -34,8 +35,8 @@ std::vector<SpanJoint> JointsOf(const std::vector<TimeSpan>& spans) {
   return joints;
 }
 
-FileTimes::FileTimes(ReaderOptions options)
-    : options_(std::move(options)), lines_max_(options_.log_limits.origin_lines_max) {
+FileTimes::FileTimes(ReaderOptions options, IgnoredLines* ignored)
+    : options_(std::move(options)), ignored_(ignored), lines_max_(options_.log_limits.origin_lines_max) {
   constexpr std::size_t kBufferBytes = 16U << 10U;
   options_.is_verbatim = options_.allows_plain_clocks = true;
   options_.cache = nullptr;
@@ -55,7 +56,9 @@ void FileTimes::Scan(const std::string& path, const std::function<bool(const std
     const Result<bool> more = reader->Next(line);
     if (!more.ok() || !*more) return;
     const std::optional<TimeStamp> stamp = stamps.Find(line.event, TextOfLine(line.event));
-    if (!visit(stamp && stamp->has_unit() ? stamp : std::nullopt)) return;
+    const bool counts = stamp && stamp->has_unit();
+    if (counts && ignored_ != nullptr && ignored_->Contains(path, line.line)) continue;
+    if (!visit(counts ? stamp : std::nullopt)) return;
   }
 }
 

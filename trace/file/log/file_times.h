@@ -19,6 +19,8 @@
 
 namespace kelpie::trace::file {
 
+class IgnoredLines;
+
 // Times count from the beginning of the first log that was given.
 struct TimeSpan {
   std::size_t index = 0;  // of the log
@@ -40,7 +42,8 @@ class FileTimes {
  public:
   using Parts = std::vector<std::string>;  // the paths of one log, oldest first
 
-  explicit FileTimes(ReaderOptions options);
+  // The lines in `ignored`, which may be null and outlives the object, are skipped.
+  explicit FileTimes(ReaderOptions options, IgnoredLines* ignored = nullptr);
 
   // Nothing if the first origin_lines_max lines have no stamp with a known unit.
   [[nodiscard]] std::optional<TimeStamp> FirstOf(const Parts& parts);
@@ -55,6 +58,7 @@ class FileTimes {
   void Scan(const std::string& path, const std::function<bool(const std::optional<TimeStamp>&)>& visit) const;
 
   ReaderOptions options_;
+  IgnoredLines* ignored_;
   std::uint64_t lines_max_;  // lowered once a file has had no stamp in so many lines
   std::map<std::string, std::optional<TimeStamp>> firsts_;
 };

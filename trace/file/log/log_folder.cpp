@@ -11,6 +11,7 @@
 #include "trace/file/follower.h"
 #include "trace/file/log/field_use.h"
 #include "trace/file/log/file_times.h"
+#include "trace/file/log/ignored_lines.h"
 #include "trace/file/log/log_cache.h"
 #include "trace/file/log/log_family.h"
 #include "trace/file/log/log_parts.h"
@@ -85,7 +86,9 @@ FileTimes::Parts PathsOf(const Log& log) {
 
 class LogLister {
  public:
-  LogLister(std::string folder, const ReaderOptions& options) : folder_(std::move(folder)), options_(options) {}
+  // `ignored` may be null.
+  LogLister(std::string folder, const ReaderOptions& options, IgnoredLines* ignored = nullptr)
+      : folder_(std::move(folder)), options_(options), step_times_(options, ignored) {}
 
   Result<Logs> List() {
     PartsByLog chosen = Choose(LogPartsIn(folder_));
@@ -139,18 +142,40 @@ class LogLister {
 
   static bool IsDated(const LogPart& part) { return !part.date.empty() && part.count < 0; }
 
-  [[nodiscard]] std::vector<TimeSpan> SpansOf(const std::vector<Guess>& guessed) {
+  [[nodiscard]] std::vector<TimeSpan> SpansOf(const std::vector<Guess>& guessed, FileTimes& times) const {
     std::vector<FileTimes::Parts> paths;
     paths.reserve(guessed.size());
     for (const Guess& guess : guessed) paths.push_back(PathsOf(logs_.all[guess.index]));
-    return times_.SpansOf(paths);
+    return times.SpansOf(paths);
   }
 
-  void JoinFamilies(const std::vector<Guess>& guessed) {
+  // Those with several members.
+  static std::map<std::string, std::vector<Guess>> FamiliesOf(const std::vector<Guess>& guessed) {
     std::map<std::string, std::vector<Guess>> families;
     for (const Guess& guess : guessed) families[guess.family.family].push_back(guess);
-    for (const auto& [family, members] : families) {
-      if (members.size() > 1) ReviseFamily(members);
+    std::erase_if(families, [](const auto& family) { return family.second.size() < 2; });
+    return families;
+  }
+
+  static bool HasPlainName(const std::vector<Guess>& members) {
+    return std::ranges::any_of(members, [](const Guess& guess) { return guess.family.is_plain; });
+  }
+
+  static bool AreNamedLikeParts(const std::vector<Guess>& members) {
+    const auto suggests_part = [](const Guess& guess) { return guess.family.suggests_part; };
+    return HasPlainName(members) || std::ranges::count_if(members, suggests_part) > 1;
+  }
+
+  // Logging libraries disagree on whether app-1.log is older than app.log, so only times can join such names. Every
+  // line counts: processes that ran side by side are no parts of one log, even if they took their steps in turn.
+  void JoinFamilies(const std::vector<Guess>& guessed) {
+    for (const auto& [family, members] : FamiliesOf(guessed)) {
+      const std::vector<TimeSpan> spans = SpansOf(members, times_);
+      const std::vector<SpanJoint> joints = JointsOf(spans);
+      const auto has = [&](SpanJoint joint) { return std::ranges::count(joints, joint) > 0; };
+      if (spans.size() == members.size() && !has(SpanJoint::kOverlap) &&
+          (AreNamedLikeParts(members) || !has(SpanJoint::kTouch)))
+        Join(members, spans);
     }
   }
 
@@ -159,11 +184,8 @@ class LogLister {
     JoinFamilies(guessed);
     std::erase_if(guessed, [this](const Guess& guess) { return logs_.all[guess.index].path.empty(); });
     if (guessed.size() > 1) {
-      const std::vector<TimeSpan> spans = SpansOf(guessed);
-      const std::vector<SpanJoint> joints = JointsOf(spans);
-      const auto gap = static_cast<std::size_t>(std::ranges::find(joints, SpanJoint::kGap) - joints.begin());
-      if (gap < joints.size()) SuspectParts(guessed[spans[gap].index], guessed[spans[gap + 1].index], kNoOverlap);
       WarnOfGuess(guessed);
+      if (std::optional<ReadWarning> suspicion = SuspectParts(guessed)) logs_.warnings.push_back(std::move(*suspicion));
     }
     DropJoinedLogs();
   }
@@ -175,34 +197,14 @@ class LogLister {
     logs_.all[0].options.log.name.clear();
   }
 
-  // Logging libraries disagree on whether app-1.log is older than app.log, so only times can join such names.
-  void ReviseFamily(const std::vector<Guess>& members) {
-    const std::vector<TimeSpan> spans = SpansOf(members);
-    const std::vector<SpanJoint> joints = JointsOf(spans);
-    const auto count = [&](SpanJoint joint) { return static_cast<std::size_t>(std::ranges::count(joints, joint)); };
-    const auto is_plain = [](const Guess& guess) { return guess.family.is_plain; };
-    const auto suggests_part = [](const Guess& guess) { return guess.family.suggests_part; };
-    const bool has_plain = std::ranges::any_of(members, is_plain);
-    const bool are_named_parts = has_plain || std::ranges::count_if(members, suggests_part) > 1;
-    const bool are_in_a_row = !spans.empty() && count(SpanJoint::kOverlap) == 0;
-    const bool is_certain =
-        are_in_a_row && spans.size() == members.size() && (are_named_parts || count(SpanJoint::kTouch) == 0);
-    if (is_certain && Join(members, spans)) return;
-    if (are_in_a_row) return SuspectParts(members[spans[0].index], members[spans[1].index], kNoOverlap);
-    // Files with a date in their names that overlap in time are processes that began then.
-    const bool do_overlap = spans.size() == members.size() && count(SpanJoint::kOverlap) == joints.size();
-    if (has_plain || (are_named_parts && !do_overlap))
-      SuspectParts(members[0], members[1], " are named like parts of one log");
-  }
-
   // `spans` are those of all members. The oldest log gets the files of the others, whose paths become empty.
-  bool Join(const std::vector<Guess>& members, const std::vector<TimeSpan>& spans) {
+  void Join(const std::vector<Guess>& members, const std::vector<TimeSpan>& spans) {
     Log& oldest = logs_.all[members[spans[0].index].index];
     const bool is_in_name_order = std::ranges::is_sorted(spans, {}, &TimeSpan::index);
     const std::optional<TimeStamp> first = times_.FirstOf(PathsOf(oldest));
     // A time of day alone does not say which file is older.
-    if (!first || (first->clock == TimeStamp::Clock::kTimeOfDay && !is_in_name_order)) return false;
-    if ((!options_.is_verbatim && NamesField(options_, "node")) || HasOwnOrder(oldest)) return false;
+    if (!first || (first->clock == TimeStamp::Clock::kTimeOfDay && !is_in_name_order)) return;
+    if ((!options_.is_verbatim && NamesField(options_, "node")) || HasOwnOrder(oldest)) return;
     for (std::size_t i = 1; i < spans.size(); ++i) {
       const Guess& older = members[spans[i - 1].index];
       const Guess& newer = members[spans[i].index];
@@ -221,12 +223,26 @@ class LogLister {
                               {.file = folder_},
                               members[spans[0].index].name + " to " + members[spans.back().index].name +
                                   " follow each other in time, and were read as one log"});
-    return true;
   }
 
-  void SuspectParts(const Guess& one, const Guess& other, const char* reason) {
-    if (!suspicion_)
-      suspicion_ = {DoubtKind::kPartsAsNodes, {.file = folder_}, one.name + " and " + other.name + reason};
+  // The first sign that logs which stay nodes are parts.
+  std::optional<ReadWarning> SuspectParts(const std::vector<Guess>& guessed) {
+    const auto suspect = [this](const Guess& one, const Guess& other, const char* reason) {
+      return ReadWarning{DoubtKind::kPartsAsNodes, {.file = folder_}, one.name + " and " + other.name + reason};
+    };
+    for (const auto& [family, members] : FamiliesOf(guessed)) {
+      const std::vector<TimeSpan> spans = SpansOf(members, step_times_);
+      const auto overlaps = static_cast<std::size_t>(std::ranges::count(JointsOf(spans), SpanJoint::kOverlap));
+      if (!spans.empty() && overlaps == 0) return suspect(members[spans[0].index], members[spans[1].index], kNoOverlap);
+      // Files with a date in their names that overlap in time are processes that began then.
+      if (HasPlainName(members) || (AreNamedLikeParts(members) && overlaps + 1 < members.size()))
+        return suspect(members[0], members[1], " are named like parts of one log");
+    }
+    const std::vector<TimeSpan> spans = SpansOf(guessed, step_times_);
+    const std::vector<SpanJoint> joints = JointsOf(spans);
+    const auto gap = static_cast<std::size_t>(std::ranges::find(joints, SpanJoint::kGap) - joints.begin());
+    if (gap == joints.size()) return std::nullopt;
+    return suspect(guessed[spans[gap].index], guessed[spans[gap + 1].index], kNoOverlap);
   }
 
   void WarnOfGuess(const std::vector<Guess>& guessed) {
@@ -239,7 +255,6 @@ class LogLister {
         " were taken as concurrent nodes; confirm that with node |-> LineFile in LogFields, or name the parts of "
         "one log app.log.2, app.log.1, app.log";
     logs_.warnings.push_back({DoubtKind::kGuessedNodes, {.file = folder_}, message});
-    if (suspicion_) logs_.warnings.push_back(*suspicion_);
   }
 
   // Reverses numbered parts that their times show to be numbered upwards, as Log4j does by default. Names and times
@@ -345,8 +360,8 @@ class LogLister {
   std::string folder_;
   const ReaderOptions& options_;
   FileTimes times_{options_};
+  FileTimes step_times_;
   Logs logs_;
-  std::optional<ReadWarning> suspicion_;  // the first sign that logs which stay nodes are parts
 };
 
 // The options on which a listing depends, of those that differ between the users of a cache.
@@ -398,6 +413,18 @@ Result<Logs> ListLogs(const std::string& path, const ReaderOptions& options) {
     log.options.log.is_node = options.is_verbatim && !OriginOf(log.path, options).names_node;
   }
   return logs;
+}
+
+std::optional<ReadWarning> SuspectPartsBySteps(const std::string& folder, const ReaderOptions& options,
+                                               const IsStep& is_step) {
+  const Result<Logs> logs = ListLogs(folder, options);
+  if (!logs.ok()) return std::nullopt;
+  IgnoredLines ignored(logs->all, is_step);
+  const Result<Logs> again = LogLister(folder, options, &ignored).List();
+  for (const ReadWarning& warning : again.ok() ? again->warnings : logs->warnings) {
+    if (warning.is(DoubtKind::kPartsAsNodes)) return warning;
+  }
+  return std::nullopt;
 }
 
 ReadWarnings UnreadEntriesOnce(const std::vector<std::string>& paths, const std::set<std::string>& read,

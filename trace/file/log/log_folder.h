@@ -6,6 +6,7 @@
 // docs/logs.md has the rules. A run folder of Kelpie's own events gives the files of OpenRun.
 #pragma once
 
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -27,6 +28,10 @@ struct Logs {
 
 // A file and "-" stand for themselves. Reads the beginning of each file in a folder.
 [[nodiscard]] Result<Logs> ListLogs(const std::string& path, const ReaderOptions& options);
+
+// The doubt parts-as-nodes of ListLogs, from the times of the steps alone. A listing precedes the rules.
+[[nodiscard]] std::optional<ReadWarning> SuspectPartsBySteps(const std::string& folder, const ReaderOptions& options,
+                                                             const IsStep& is_step);
 
 // UnreadEntries of run.h, from `options.cache` if that has them.
 [[nodiscard]] ReadWarnings UnreadEntriesOnce(const std::vector<std::string>& paths, const std::set<std::string>& read,

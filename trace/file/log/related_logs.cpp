@@ -1,90 +1,103 @@
 #include "trace/file/log/related_logs.h"
 
 #include <algorithm>
-#include <array>
 #include <filesystem>
-#include <fstream>
+#include <optional>
 #include <string_view>
 #include <utility>
 
+#include "trace/file/input.h"
+#include "trace/file/log/ignored_lines.h"
 #include "trace/file/log/log_parts.h"
+#include "trace/file/sniff.h"
 
 namespace kelpie::trace::file {
 
 namespace {
 
-// The lines of a log's parts as they are written. A very long line comes in pieces.
+// The lines of a log's parts as they are written, without empty ones. A part ends at its first error.
 class RawLines {
  public:
-  explicit RawLines(const Log& log) : parts_(log.options.log.later_parts), file_(log.path, std::ios::binary) {
-    Advance();
-  }
+  // Skips the lines in `ignored`, unless that is null. Both outlive the object.
+  RawLines(const Log& log, IgnoredLines* ignored) : log_(log), ignored_(ignored) { Advance(); }
 
   // Empty at the end.
-  [[nodiscard]] const std::string& line() const { return line_; }
+  [[nodiscard]] std::string_view line() const { return line_; }
 
   void Advance() {
-    constexpr std::size_t kPieceBytes = 4096;
-    std::array<char, kPieceBytes> piece;  // NOLINT(cppcoreguidelines-pro-type-member-init): getline fills it
-    for (line_.clear(); line_.empty();) {
-      file_.getline(piece.data(), piece.size());
-      if (file_.gcount() > 0) {
-        // A whole line counts its end, which is not stored. Compressed files have zero bytes.
-        line_.assign(piece.data(), static_cast<std::size_t>(file_.gcount()) - (file_.good() ? 1 : 0));
-        file_.clear();
-      } else if (next_part_ < parts_.size()) {
-        file_ = std::ifstream(parts_[next_part_++], std::ios::binary);
-      } else {
-        return;
+    for (line_ = {}; line_.empty();) {
+      if (!input_ || !ReadLine(*input_)) {
+        if (next_part_ > log_.options.log.later_parts.size()) return;
+        OpenNextPart();
+      } else if (ignored_ != nullptr && ignored_->Contains(input_->path(), number_)) {
+        line_ = {};
       }
     }
   }
 
  private:
-  std::vector<std::string> parts_;
+  void OpenNextPart() {
+    constexpr std::size_t kBufferBytes = 16U << 10U;
+    const std::size_t part = next_part_++;
+    Result<Input> input = Input::Open(part == 0 ? log_.path : log_.options.log.later_parts[part - 1], kBufferBytes);
+    input_.reset();
+    number_ = 0;
+    if (!input.ok() || !input->DetectCompression(log_.options.unpacked_bytes_max).ok()) return;
+    SelectEncoding(input_.emplace(std::move(*input)));
+  }
+
+  bool ReadLine(Input& input) {
+    std::size_t feed = input.data().find('\n');
+    while (feed == std::string_view::npos && !input.at_end()) {
+      const std::size_t searched = input.data().size();
+      if (searched > log_.options.line_bytes_max || !input.Ensure(searched + 1).ok()) return false;
+      feed = input.data().find('\n', searched);
+    }
+    if (input.data().empty()) return false;
+    line_ = input.data().substr(0, feed);
+    input.Consume(std::min(line_.size() + 1, input.data().size()));
+    ++number_;
+    return true;
+  }
+
+  const Log& log_;
+  IgnoredLines* ignored_;
   std::size_t next_part_ = 0;
-  std::ifstream file_;
-  std::string line_;
+  std::optional<Input> input_;
+  std::uint64_t number_ = 0;
+  std::string_view line_;
 };
 
-std::uintmax_t BytesOfLog(const Log& log) {
-  std::uintmax_t bytes = 0;
-  const auto add = [&bytes](const std::string& part) {
-    std::error_code error;
-    const std::uintmax_t size = std::filesystem::file_size(part, error);
-    bytes += error ? 0 : size;
-  };
-  add(log.path);
-  std::ranges::for_each(log.options.log.later_parts, add);
-  return bytes;
+bool AreAllStepsIn(const Log& copy, const Log& original, IgnoredLines& ignored) {
+  RawLines wanted(copy, &ignored);
+  for (RawLines steps(original, &ignored); !steps.line().empty() && !wanted.line().empty(); steps.Advance()) {
+    if (steps.line() == wanted.line()) wanted.Advance();
+  }
+  return wanted.line().empty();
 }
 
 }  // namespace
 
-std::vector<CopiedLog> FindCopiedLogs(const std::vector<Log>& logs) {
+std::vector<CopiedLog> FindCopiedLogs(const std::vector<Log>& logs, const IsStep& is_step) {
   constexpr std::size_t kLogsMax = 64;
   std::vector<CopiedLog> copies;
-  std::vector<std::pair<std::uintmax_t, const Log*>> by_size;  // the largest first
-  for (const Log& log : logs) {
-    if (const std::uintmax_t bytes = BytesOfLog(log); bytes > 0) by_size.emplace_back(bytes, &log);
-  }
-  if (by_size.size() > kLogsMax) return copies;
-  std::ranges::stable_sort(by_size, std::greater(), [](const auto& one) { return one.first; });
-  while (by_size.size() > 1) {
-    const Log& original = *by_size.front().second;
-    by_size.erase(by_size.begin());
-    std::vector<RawLines> others;
-    others.reserve(by_size.size());
-    for (const auto& [bytes, log] : by_size) others.emplace_back(*log);
-    for (RawLines lines(original); !lines.line().empty(); lines.Advance()) {
-      for (RawLines& other : others) {
-        if (other.line() == lines.line()) other.Advance();
+  if (logs.size() < 2 || logs.size() > kLogsMax) return copies;
+  IgnoredLines ignored(logs, is_step);
+  std::vector<std::string> first_steps;  // empty: the log has none, or is a copy
+  first_steps.reserve(logs.size());
+  for (const Log& log : logs) first_steps.emplace_back(RawLines(log, &ignored).line());
+  for (std::size_t original = 0; original < logs.size(); ++original) {
+    if (first_steps[original].empty()) continue;
+    std::vector<bool> begins_in_original(logs.size());
+    for (RawLines lines(logs[original], nullptr); !lines.line().empty(); lines.Advance()) {
+      for (std::size_t i = 0; i < logs.size(); ++i) {
+        if (first_steps[i] == lines.line()) begins_in_original[i] = true;
       }
     }
-    for (std::size_t i = others.size(); i-- > 0;) {
-      if (!others[i].line().empty()) continue;
-      copies.push_back({by_size[i].second->path, original.path});
-      by_size.erase(by_size.begin() + static_cast<std::ptrdiff_t>(i));
+    for (std::size_t i = 0; i < logs.size(); ++i) {
+      if (i == original || !begins_in_original[i] || !AreAllStepsIn(logs[i], logs[original], ignored)) continue;
+      copies.push_back({logs[i].path, logs[original].path});
+      first_steps[i].clear();
     }
   }
   return copies;

@@ -1,6 +1,6 @@
 // Files that may belong to a log in another way than their names suggest: copies of its lines, and its older parts.
 //
-//   for (const CopiedLog& copy : FindCopiedLogs(logs)) options.left_out.push_back(copy.path);
+//   for (const CopiedLog& copy : FindCopiedLogs(logs, is_step)) options.left_out.push_back(copy.path);
 #pragma once
 
 #include <string>
@@ -10,14 +10,15 @@
 
 namespace kelpie::trace::file {
 
-// A log all of whose lines are also lines of another one, in the same order, as those of an error.log often are.
+// A log all of whose steps are also steps of another one, in the same order, as those of an error.log often are.
 struct CopiedLog {
   std::string path;
   std::string original;
 };
 
-// Compares the bytes of uncompressed files, and gives up on a folder of more than 64 logs. Memory: a line of each.
-[[nodiscard]] std::vector<CopiedLog> FindCopiedLogs(const std::vector<Log>& logs);
+// Compares the text of lines, and gives up on a folder of more than 64 logs. Of two logs with the same steps, the later
+// one is the copy. `is_step` is asked about more than a log's first step only if another log has that line too.
+[[nodiscard]] std::vector<CopiedLog> FindCopiedLogs(const std::vector<Log>& logs, const IsStep& is_step);
 
 // The rotated parts that lie beside the file at `path`, oldest first. Empty unless that file is the newest part.
 [[nodiscard]] std::vector<std::string> FindOlderParts(const std::string& path);

@@ -133,18 +133,23 @@ std::optional<StampOrder> FindStampOrder(const std::string& path, const ReaderOp
   if (!logs.ok()) return std::nullopt;
   StampOrder order{.has_decrease = std::make_shared<std::atomic<bool>>(false)};
   if (options.stamp_order) order.stated_clock = options.stamp_order->stated_clock;
+  std::ptrdiff_t step_log_count = 0;
   for (const Log& log : logs->all) {
     if (IsReadOnce(log.path)) return std::nullopt;
     const LogSurvey survey = SurveyLog(log, is_step);
     if (survey.has_own_order) return std::nullopt;
     order.log_count += survey.has_lines ? 1 : 0;
+    step_log_count += survey.step_count > 0 ? 1 : 0;
     if (survey.is_shared(logs->all.size())) order.process_field = survey.process_field;
     const std::vector<TimeStamp>& stamps = survey.step_stamps.empty() ? survey.other_stamps : survey.step_stamps;
     if (stamps.empty()) continue;
     const TimeStamp first = FirstOfMainClock(stamps);
-    order.clocks.emplace(log.path, StampOrder::Clock{first, first.value, survey.step_count > 0});
+    order.clocks.emplace(
+        log.path, StampOrder::Clock{first, first.value, survey.step_count > 0, true, !survey.step_stamps.empty()});
   }
   if (order.log_count > 1) ShareScale(order);
+  order.orders_all_steps =
+      std::ranges::count_if(order.clocks, [](const auto& one) { return one.second.has_steps; }) == step_log_count;
   return order.clocks.empty() ? std::nullopt : std::optional(std::move(order));
 }
 

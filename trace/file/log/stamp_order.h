@@ -29,10 +29,12 @@ struct StampOrder {
     std::int64_t first_ns = 0;  // the same on the scale that all logs share
     bool has_steps = true;      // false: the log is noise, so its clock sets neither the scale nor the tick
     bool is_used = true;        // false: nothing orders the log against the others
+    bool has_stamped_steps = true;
   };
 
   std::map<std::string, Clock> clocks;  // by the path of a log's oldest part; a log without stamps has none
   std::size_t log_count = 0;            // that have lines
+  bool orders_all_steps = true;         // each log with steps has a clock
   std::int64_t tick_ns = 1;             // of the coarsest clock; times are rounded down to it
   std::int64_t clock_error_ns = 0;
   // False: a late line stays in its place, so each order of this reading is also one of the reading without stamps.
