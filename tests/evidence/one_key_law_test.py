@@ -30,9 +30,10 @@ run_verb = evidence_fixture.run_verb
 
 @dataclass(frozen=True)
 class Outcome:
-    exit_code: int
+    exit_code: int  # with --strict
     doubts: frozenset[str]
     error: str
+    lenient_exit_code: int  # without it
 
 
 @dataclass(frozen=True)
@@ -52,12 +53,26 @@ def takes_the_doubted_order(pair: Pair) -> bool:
     return is_doubted and pair.by_entity.exit_code != 0
 
 
-# docs/logs/entities.md has the first three, under "Order".
+def is_same(pair: Pair, *notes: str) -> bool:
+    whole, by_entity = pair.whole, pair.by_entity
+    return (whole.exit_code == by_entity.exit_code and whole.lenient_exit_code == by_entity.lenient_exit_code
+            and whole.doubts ^ by_entity.doubts <= set(notes))
+
+
+def begins_with_the_other_order(pair: Pair) -> bool:
+    """Both doubt a late line and fail --strict. Without it, the one whose first reading conforms exits with 0."""
+    both = (pair.whole, pair.by_entity)
+    return ({one.lenient_exit_code for one in both} == {0, 2} and all(one.exit_code == 2 for one in both)
+            and not (pair.whole.doubts & pair.by_entity.doubts).isdisjoint({"time-goes-back", "runs-backwards"}))
+
+
+# docs/logs.md has the first four, under "By entity".
 EXCEPTIONS: dict[str, Callable[[Pair], bool]] = {
     "a file is taken in its order, and a folder by its stamps": takes_the_doubted_order,
     "late lines of a key may have either order":
         lambda pair: differs_by(pair, "time-goes-back") and "time-goes-back" in pair.by_entity.doubts
         and pair.by_entity.exit_code == 2,
+    "late lines are sorted first, so only --strict gives the same exit code": begins_with_the_other_order,
     "lines of a key that nothing orders are bad input": lambda pair: "nothing orders this line" in pair.by_entity.error,
     "there is no --start to advise":
         lambda pair: differs_by(pair, "late-start") and pair.whole.exit_code == pair.by_entity.exit_code,
@@ -67,8 +82,9 @@ EXCEPTIONS: dict[str, Callable[[Pair], bool]] = {
 def outcome_of(folder: Path, arguments: Sequence[str], text: str | None) -> Outcome:
     done = run_verb(folder, "check", *arguments, "--strict", "--json", input=text)
     result = json.loads(done.stdout)["checks"][0]
+    lenient = run_verb(folder, "check", *arguments, input=text) if done.returncode == 2 else done
     return Outcome(done.returncode, frozenset(doubt["code"] for doubt in result["doubts"]),
-                   result["summary"] if done.returncode == 3 else "")
+                   result["summary"] if done.returncode == 3 else "", lenient.returncode)
 
 
 def check_both_ways(folder: Path, arguments: Sequence[str], text: str | None) -> Pair:
@@ -106,8 +122,7 @@ class OneKey(unittest.TestCase):
                 self.assertEqual(result.errors + result.failures, [])
         counts: Counter[str] = Counter()
         for name, pair in pairs:
-            is_same = (pair.whole.exit_code, pair.whole.doubts) == (pair.by_entity.exit_code, pair.by_entity.doubts)
-            rule = "same" if is_same else next((rule for rule, holds in EXCEPTIONS.items() if holds(pair)), "")
+            rule = "same" if is_same(pair) else next((rule for rule, holds in EXCEPTIONS.items() if holds(pair)), "")
             counts[rule] += 1
             with self.subTest(name):
                 self.assertTrue(rule, f"{pair.whole} as a whole, {pair.by_entity} by entity")
@@ -123,18 +138,18 @@ class DrawnLogs(evidence_fixture.EvidenceTest):
         self.write(evidence_fixture.LOCK, evidence_fixture.mapping(log_fields=log_fields), files)
         pair = check_both_ways(self.folder, (str(seed), "--map", "M.tla"), None)
         whole, by_entity = pair.whole, pair.by_entity
-        # Beside a violation, copied-lines says only that another line fails first, which depends on the order of ties.
-        notes = {"guessed-nodes", "copied-lines"} if whole.exit_code == 1 else {"guessed-nodes"}
-        is_same = whole.exit_code == by_entity.exit_code and whole.doubts ^ by_entity.doubts <= notes
-        self.assertTrue(is_same or takes_the_doubted_order(pair), f"{whole}, but {by_entity}\n{log_fields}\n" +
+        notes = {"guessed-nodes"}
+        is_excepted = begins_with_the_other_order(pair) and whole.doubts ^ by_entity.doubts <= notes
+        self.assertTrue(is_same(pair, *notes) or is_excepted or takes_the_doubted_order(pair),
+                        f"{whole}, but {by_entity}\n{log_fields}\n" +
                         "".join(f"{file}\n{text}" for file, text in files.items()))
-        self.seen |= {by_entity.exit_code, *by_entity.doubts}
+        self.seen |= {by_entity.exit_code, *by_entity.doubts, "excepted" if is_excepted else "same"}
 
     def test_law_the_engines_agree_on_folders(self) -> None:
         self.seen: set[int | str] = set()
         for_each_seed(self, 150, self.law)
         if are_fixed():
-            self.assertLessEqual({0, 1, 2, "time-goes-back", "equal-times"}, self.seen)
+            self.assertLessEqual({0, 1, 2, "time-goes-back", "equal-times", "excepted"}, self.seen)
 
 
 if __name__ == "__main__":
