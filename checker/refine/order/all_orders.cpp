@@ -338,8 +338,25 @@ class AllOrders {
   }
 
   // Reads the trace only as far as the rejected event needs.
+  // Most races are between near items. A narrow window then finds the same, reads less beyond the rejected event, and
+  // stays in the processor's cache. False: the whole window may find more.
+  bool TryNarrowWindow() {
+    constexpr std::uint64_t kNarrowWindow = 256;
+    if (window_ <= kNarrowWindow || splits_hidden_) return false;
+    Refuter::Options options = RefuterOptions(first_rejected_);
+    options.window = kNarrowWindow;
+    options.is_trial = true;
+    Refuter refuter(setup_, options);
+    const std::uint64_t earlier_work = refuter_work_;
+    const bool was_spent = is_refuter_spent_;
+    if (!RunRefuter(refuter) || refutation_ || !(refuter.has_late_race() || refuter.has_abandoned())) return true;
+    refuter_work_ = earlier_work;
+    is_refuter_spent_ = was_spent;
+    return false;
+  }
+
   Finding RefuteCanonical() {
-    RefuteUpTo(first_rejected_);
+    if (!TryNarrowWindow()) RefuteUpTo(first_rejected_);
     if (MayRefuteLocally()) RefuteLocally();
     has_failed_ = false;  // the search meets the error again, unless it decides before
     return RefuterFinding();

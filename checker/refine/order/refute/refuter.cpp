@@ -29,6 +29,7 @@ bool Refuter::Feed(const trace::Event& event, const EventReference& where, const
              TimeLimit::IsReached(setup_.budget.time_limit);
   for (NewItem& added : added_) Add(std::move(added));
   while (!is_over_ && !refuted_ && !is_at_focus_ && pending_.size() > options_.window) TakeDue();
+  is_over_ = is_over_ || (options_.is_trial && (has_late_race_ || has_abandoned_));
   is_over_ = is_over_ || pending_.size() > options_.window + std::min(setup_.budget.orders.events_max, UINT64_MAX / 2) +
                                                kItemsPerShare;
   if (!is_over_ && has_stopped() && where.index >= next_look_) {
