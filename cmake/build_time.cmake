@@ -48,7 +48,7 @@ set(kelpie_hot_state_sources
   "checker/eval/action/(assignments|claimed_action|reads|successor_generator)"
   "checker/eval/modules/(folds|library|std_.*|text_pattern|tlc_runtime)"
   "checker/eval/modules/lib_(functions|kelpie|orders|relations|sequences|sets|subsequences)"
-  "checker/refine/([^/]*|(backtrack|directed|footprint|order)/.*|coverage/(antecedents|coverage_tracker)|explain/(history|writers))")
+  "checker/refine/([^/]*|(backtrack|directed|footprint|order)/.*|coverage/(antecedents|coverage_tracker)|explain/(blame_window|history|writers))")
 # -O2, with the inlining of the above: what reads, orders or maps every event.
 set(kelpie_hot_event_sources
   "trace/(file|order)/.*" "checker/entities/(entity_checker|entity_line|entity_table|line_router|state_codec|worker)"

@@ -161,17 +161,24 @@ void SpecSide::StartChecker(const trace::Header& header, const CheckOptions& opt
 }
 
 void SpecSide::Feed(const trace::Event& event, const refine::EventReference& where) {
-  if (!mapping) return (void)checker->Feed(event, where);
-  eval::Result<observe::SaidEvent> said = mapper->MapLine(event, where);
-  if (said.ok() && !checker->is_final()) mapping->NoteIgnored(said.value(), where.file, where.line);
   const bool was_final = checker->is_final();  // then the event only serves to say more of a refused one
+  const auto keep_event = [&] {
+    c.rejected = std::make_shared<const report::RejectedEvent>(report::RejectedEvent{event, where});
+  };
+  if (!mapping) {
+    (void)checker->Feed(event, where);
+    if (!was_final && checker->is_final()) keep_event();
+    return;
+  }
+  eval::Result<observe::SaidEvent> said = mapper->MapLine(event, where);
+  if (said.ok() && !was_final) mapping->NoteIgnored(said.value(), where.file, where.line);
   if (said.ok()) {
     (void)checker->Feed(said.value().event, where, said.value().terms);
     mapping->Recycle(std::move(said.value()));
   }
   if (was_final || (said.ok() && !checker->is_final())) return;
   c.line_text = FieldsText(event);
-  if (said.ok()) return;
+  if (said.ok()) return keep_event();
   mapping_error = said.error();
   erred_at = where;
 }

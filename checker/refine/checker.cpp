@@ -47,6 +47,7 @@ bool Checker::Feed(const trace::Event& event, const EventReference& where, const
   } else {
     FeedEvent(event, where, terms);
     std::optional<EventReference>& failed_at = search_->verdict().report().failed_at;
+    if (failed_at) last_where_ = where;
     // Of a line with branches the search has named the action.
     if (failed_at && failed_at->index == where.index && !HasBranches(terms)) DescribeClaim(event, *failed_at);
   }
@@ -133,6 +134,16 @@ void Checker::DeferRepairs() { search_->DeferRepairs(); }
 void Checker::AddRepairs(CheckResult& result) {
   search_->AddRepairs(result);
   if (adaptive_->is_rejected_by_path()) std::erase_if(result.repairs, [](const Repair& one) { return !one.helps; });
+}
+
+void Checker::KeepBlameWindow() { search_->history().KeepBlameWindow(); }
+
+std::optional<CheckResult> Checker::ExplainWithSteps(std::uint64_t step_count_max) {
+  const History& history = search_->history();
+  const std::optional<EventReference>& failed_at = search_->verdict().report().failed_at;
+  if (!history.blame_window() || adaptive_->has_left_frontier() || !failed_at || failed_at->index != last_where_.index)
+    return std::nullopt;
+  return history.blame_window()->Replay(*stepper_, history.recent(), observation_, last_where_, step_count_max);
 }
 
 bool Checker::is_final() const { return search_->verdict().is_final(); }

@@ -10,6 +10,7 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <vector>
 
 #include "checker/eval/evaluator.h"
@@ -44,6 +45,11 @@ class Checker {
   void DeferRepairs();
   // Requires: `result` is the violation that Finish has returned.
   void AddRepairs(CheckResult& result);
+  // Before the first event: allows ExplainWithSteps.
+  void KeepBlameWindow();
+  // After a violation: its explanations with exact writers, as far as the last few hundred events show them.
+  // explain/blame_window.h says when there are none.
+  [[nodiscard]] std::optional<CheckResult> ExplainWithSteps(std::uint64_t step_count_max);
   // The next two check many runs with one compiled specification. They require Strategy::kFrontier.
   // Decides the liveness of the present run. False: the run does not conform, and Finish says why.
   [[nodiscard]] bool EndRun();
@@ -80,6 +86,7 @@ class Checker {
   std::unique_ptr<FrontierSearch> search_;
   std::unique_ptr<AdaptiveSearch> adaptive_;  // decides when `search_` takes each event
   observe::Observation observation_;  // reused, so that a fully observed event allocates nothing but values
+  EventReference last_where_;  // of `observation_`, once the verdict is final
   bool needs_orders_ = false;
 };
 

@@ -203,6 +203,7 @@ void FrontierSearch::Take(observe::Observation& observation, const EventReferenc
   vacuity_.NoteState(frontier_.front().state);
   const bool has_branches = observe::BranchesOf(observation.steps.front()) != nullptr;
   history_.BeginEvent(observation.steps.size() == 1 && !has_branches);
+  if (!is_sample()) history_.NoteFrontier(frontier_);
   StepResult result;
   if (!hidden_.empty()) {
     history_.NoteHiddenRule(observation);

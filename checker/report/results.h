@@ -47,6 +47,11 @@ struct SlowFormula {
   std::uint64_t size_max = 0;  // of the collection that it visits
 };
 
+struct RejectedEvent {
+  trace::Event event;
+  refine::EventReference where;
+};
+
 // One checked pair of trace and spec, with what is needed to show places and names.
 struct CheckCase {
   std::string trace;
@@ -79,6 +84,7 @@ struct CheckCase {
   std::shared_ptr<const EntityReport> entities = {};  // of a log that was checked entity by entity
   std::optional<SlowFormula> slow_formula = {};
   bool has_directed_search = false;  // the search over orders ran for the hidden steps, so there may be only one order
+  std::shared_ptr<const RejectedEvent> rejected = {};  // at which the canonical order ended; null: it is not known
 
   // "@" and the instance of the specification; empty if the trace has only one.
   [[nodiscard]] std::string instance_suffix() const {

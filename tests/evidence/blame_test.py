@@ -225,6 +225,29 @@ class BlameLawTest(EvidenceTest):
             self.assertEqual(self.seen, set(REJECTED))
 
 
+class BlameWindowLawTest(EvidenceTest):
+    """A check that writes a checkpoint keeps no window, so its writers come from a second check of the whole trace."""
+
+    def explanations(self, *options):
+        return self.check_json(1, "run.jsonl", "--spec", "Store.tla", "--repairs", "0", *options)["explanations"]
+
+    def law(self, seed):
+        rng = random.Random(seed)
+        events, _ = make_run(rng, "claims", REJECTED[seed % len(REJECTED)])
+        # The steps of another key push some of the run out of the window, or move the window's beginning into it.
+        for position in (0, rng.randrange(len(events))):
+            count = rng.choice((0, 256, 512, 768, 1024)) - rng.randrange(len(events) // 2 + 1)
+            events[position:position] = [[("Add", "other", 0)], [("Del", "other", 0)]] * (count // 2)
+        self.write({"run.jsonl": json_lines({"action": action, "args": {"k": key, "n": n}}
+                                            for (action, key, n), in events)})
+        whole = self.explanations("--checkpoint", f"{seed}.checkpoint")
+        self.assertEqual(self.explanations(), whole)
+
+    def test_law_the_window_names_the_same_events_as_a_second_check(self):
+        self.write(STORE, {"Store.tla": STORE["Store.tla"].replace('"c"}', '"c", "other"}')})
+        for_each_seed(self, 48, self.law)
+
+
 def claims(*steps):
     return json_lines({"action": step.split()[0], "args": step.split()[1:]} for step in steps)
 
@@ -301,6 +324,23 @@ class BlameTest(EvidenceTest):
         lines = claims("Handle z", *(f"Handle order{i}" for i in range(100)), "Handle z")
         text = self.report(lines, "--spec", "S.tla", "--max-explain", "3000", "--repairs", "0")
         self.assertIn('[id |-> "z"] is in seen\n', text)
+
+    def test_a_long_trace_names_a_recent_writer_without_a_second_check(self):
+        self.write_inbox()
+        others = [f"Handle order{i}" for i in range(20000)]
+        no_second_check = ("--spec", "S.tla", "--repairs", "0", "--max-explain", "300000")
+        text = self.report(claims(*others[:-500], "Handle z", *others[-500:], "Handle z"), *no_second_check)
+        self.assertIn('[id |-> "z"] is in seen: added by event 19501, Handle(id = "z")', text)
+        self.assertIn('earlier steps with id = "z":', text)
+        text = self.report(claims("Handle z", *others, "Handle z"), *no_second_check)
+        self.assertIn('[id |-> "z"] is in seen\n', text)
+
+    def test_an_entity_with_a_step_before_the_window_has_all_its_steps(self):
+        self.write_spec("VARIABLE last", 'Init == last = ""', r"Handle(id) == id # last /\ last' = id",
+                        r"Next == \E id \in STRING : Handle(id)")
+        for count in (1100, 3000):
+            lines = claims("Handle z", *(f"Handle order{i}" for i in range(count)), "Handle z", "Handle z")
+            self.assertRegex(self.report(lines), r'\n earlier steps with id = "z":\n( event .*\n){2}(?! event)')
 
     def test_a_history_names_the_writer_without_a_second_check(self):
         self.write_inbox()

@@ -69,6 +69,13 @@ std::optional<observe::BadInput> FindStrayHidden(const refine::HiddenOptions& hi
   return std::nullopt;
 }
 
+// A page keeps all steps anyway, and a resumed check lacks the arguments of earlier ones.
+bool WantsBlameWindow(const TraceInput& input, const SpecSide& side) {
+  const refine::Budget& budget = side.search.budget;
+  return budget.finds_writers && budget.kept_steps_min == 0 && input.is_complete_file() &&
+         !input.options().checkpoint.is_wanted();
+}
+
 }  // namespace
 
 std::optional<observe::BadInput> FindStrayNames(const TraceInput& input, const std::vector<SpecSide>& sides) {
@@ -105,6 +112,9 @@ std::vector<report::CheckCase> CanonicalPass::Run(std::chrono::steady_clock::tim
   if (!bad) bad = BeginCheckpoints();
   if (bad) return {input_.BadCase(std::move(*bad))};
   has_run_ = true;
+  for (SpecSide& side : sides_) {
+    if (side.checker && WantsBlameWindow(input_, side)) side.checker->KeepBlameWindow();
+  }
   if (options_.requires_end) events_.TrackEnd(StepTestOf(sides_));
   FeedSides(solver_count);
   std::vector<report::CheckCase> cases;

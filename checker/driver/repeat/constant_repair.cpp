@@ -159,6 +159,7 @@ class ConstantSearch {
         index_(index),
         trials_left_(TrialsAllowedFor(path)),
         best_(c.result),
+        rejected_(c.rejected),
         load_work_(WorkOfLoading(c)) {
     const std::set<std::uint32_t> initial = ConstantsOfInitialValues(*c.program);
     options_.budget.progress = nullptr;
@@ -219,7 +220,7 @@ class ConstantSearch {
     // A long check is repeated only for a value that helps the rejected step, or that changes the first state.
     constexpr std::uint64_t kCheapWork = 200'000;
     std::optional<StepTrial> step;
-    if (best_.failed_at && refine::WorkOf(best_) > kCheapWork) step.emplace(reading_, index_, best_);
+    if (best_.failed_at && refine::WorkOf(best_) > kCheapWork) step.emplace(reading_, index_, best_, rejected_);
     for (auto& [rank, change] : by_rank) {
       if (refine::TimeLimit::IsReached(options_.budget.time_limit)) break;
       if (trials_left_ == 0) {
@@ -276,6 +277,7 @@ class ConstantSearch {
                              result.failed_at->index > best_.failed_at->index;
     if (result.verdict != refine::Verdict::kConforms && !fails_later) return false;
     best_ = std::move(result);
+    rejected_ = cases[index_].rejected;
     return true;
   }
 
@@ -286,7 +288,8 @@ class ConstantSearch {
   bool is_out_of_work_ = false;
   std::string omission_;
   refine::CheckResult best_;
-  std::uint64_t load_work_;  // of one trial
+  std::shared_ptr<const report::RejectedEvent> rejected_;  // of `best_`
+  std::uint64_t load_work_;                                // of one trial
   std::vector<Constant> constants_;
 };
 

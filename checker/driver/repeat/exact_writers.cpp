@@ -30,6 +30,12 @@ bool NeedsOnlyFirstSearch(const report::CheckCase& c) {
   return !LacksBehavior(c) || (c.result.orders && c.result.orders->is_of_first_search);
 }
 
+std::uint64_t KeptStepsFor(const refine::CheckResult& result, const refine::Budget& budget) {
+  constexpr std::uint64_t kWorkPerKeptStep = 200;
+  constexpr std::uint64_t kSharingStates = 10;  // more states than these mostly have steps of their own
+  return budget.explain_work_max / kWorkPerKeptStep / std::max<std::uint64_t>(result.frontier_max / kSharingStates, 1);
+}
+
 void TakeWriters(refine::CheckResult& again, refine::CheckResult& result) {
   if (!again.failed_at || !result.failed_at || again.spec != result.spec ||
       again.failed_at->index != result.failed_at->index || again.failed_at->id != result.failed_at->id)
@@ -37,12 +43,13 @@ void TakeWriters(refine::CheckResult& again, refine::CheckResult& result) {
   for (std::size_t i = 0; i < std::min(again.explanations.size(), result.explanations.size()); ++i) {
     refine::Explanation& from = again.explanations[i];
     refine::Explanation& to = result.explanations[i];
-    if (from.check != to.check || from.before.size() != to.before.size() || !eval::SameState(from.before, to.before))
+    if (from.lacks_behavior || from.check != to.check || from.before.size() != to.before.size() ||
+        !eval::SameState(from.before, to.before))
       continue;
     to.written_by = std::move(from.written_by);
     to.elements = std::move(from.elements);
     to.entity = std::move(from.entity);
-    to.lacks_behavior = from.lacks_behavior;
+    to.lacks_behavior = false;
   }
 }
 
@@ -51,22 +58,27 @@ void TakeWriters(refine::CheckResult& again, refine::CheckResult& result) {
 void AddExactWriters(const Engine& engine, Attempt& attempt) {
   const TraceInput& input = *attempt.input;
   std::vector<report::CheckCase>& cases = attempt.cases;
-  constexpr std::uint64_t kWorkPerKeptStep = 200;
-  constexpr std::uint64_t kSharingStates = 10;  // more states than these mostly have steps of their own
   const refine::Budget& budget = input.options().budget;
   if (!budget.finds_writers || std::ranges::none_of(cases, LacksBehavior) || trace::file::IsReadOnce(input.path()) ||
       AllowsSideEffects(input.options()) || os::Interrupt::is_met() || refine::TimeLimit::IsReached(budget.time_limit))
     return;
-  std::uint64_t width = 1;
+  for (std::size_t i = 0; i < attempt.sides.size(); ++i) {
+    refine::CheckResult& result = cases[i].result;
+    if (!LacksBehavior(cases[i]) || (result.orders && !result.orders->is_canonical)) continue;
+    if (auto again = attempt.sides[i].checker->ExplainWithSteps(KeptStepsFor(result, budget)))
+      TakeWriters(*again, result);
+  }
+  if (std::ranges::none_of(cases, LacksBehavior)) return;
+  std::uint64_t kept_count = UINT64_MAX;
   for (const report::CheckCase& c : cases) {
     if (refine::WorkOf(c.result) > budget.explain_work_max) return;
-    width = std::max(width, c.result.frontier_max / kSharingStates);
+    kept_count = std::min(kept_count, KeptStepsFor(c.result, budget));
   }
   CheckOptions options = ForVerdictOnly(input.options());
   options.requires_end = false;
   options.assume_order |= std::ranges::all_of(cases, NeedsNoOtherOrder);
   options.budget.orders.is_first_search_enough = std::ranges::all_of(cases, NeedsOnlyFirstSearch);
-  options.budget.kept_steps_min = std::max<std::uint64_t>(budget.explain_work_max / kWorkPerKeptStep / width, 1);
+  options.budget.kept_steps_min = std::max<std::uint64_t>(kept_count, 1);
   std::vector<report::CheckCase> others = RunEngine(engine, input.corrected_reading(), std::move(options)).cases;
   for (std::size_t i = 0; i < std::min(cases.size(), others.size()); ++i) {
     if (LacksBehavior(cases[i])) TakeWriters(others[i].result, cases[i].result);

@@ -1,8 +1,9 @@
-// Checks a violating trace once more and keeps its steps, so that the report can name the event behind each element.
+// Repeats the last steps before a violation and keeps them, so that the report can name the event behind each element.
+// Only if such an event may be older than those steps is the whole trace checked again.
 //
 //   AddExactWriters(engine, settled);
 //
-// A check that passes keeps no steps, and so pays nothing for this. The verdicts stay as they are.
+// The verdicts stay as they are.
 #pragma once
 
 #include "checker/driver/reading/engine.h"

@@ -20,16 +20,19 @@ bool IsOneStep(const refine::CheckResult& result) {
 
 }  // namespace
 
-StepTrial::StepTrial(const Reading& reading, std::size_t case_index, const refine::CheckResult& result)
-    : reading_(reading), case_index_(case_index), result_(result), can_tell_(IsOneStep(result)) {}
+StepTrial::StepTrial(const Reading& reading, std::size_t case_index, const refine::CheckResult& result,
+                     std::shared_ptr<const report::RejectedEvent> rejected)
+    : reading_(reading), case_index_(case_index), result_(result), can_tell_(IsOneStep(result)) {
+  if (rejected && rejected->where.index == result.failed_at->index && rejected->where.id == result.failed_at->id)
+    rejected_ = std::move(rejected);
+}
 
 void StepTrial::FindEvent(EventStream& events) {
   const trace::Event* event = events.Next();
   while (event != nullptr && events.where().index < result_.failed_at->index) event = events.Next();
   can_tell_ = event != nullptr && events.where().id == result_.failed_at->id;
-  if (!can_tell_) return;
-  event_ = *event;
-  where_ = events.where();
+  if (can_tell_)
+    rejected_ = std::make_shared<const report::RejectedEvent>(report::RejectedEvent{*event, events.where()});
 }
 
 bool StepTrial::IsRejectedAlike(CheckOptions options) {
@@ -41,13 +44,13 @@ bool StepTrial::IsRejectedAlike(CheckOptions options) {
   if (!events || case_index_ >= input.spec_files().size()) return false;
   SpecSide side = input.LoadSide(input.spec_files()[case_index_]);
   if (!side.checker) return false;
-  if (!event_) FindEvent(*events);
-  if (!event_) return false;
+  if (!rejected_) FindEvent(*events);
+  if (!rejected_) return false;
   refine::Checkpoint start = side.checker->Remember();
   start.is_started = start.has_observed = true;
   for (const refine::Explanation& one : result_.explanations) start.frontier.push_back({one.before});
   side.checker->GoOnFrom(std::move(start));
-  side.Feed(*event_, where_);
+  side.Feed(rejected_->event, rejected_->where);
   if (side.mapping_error || !side.checker->is_final() || side.checker->needs_orders()) return false;
   // The old states may break an invariant of the new constants, which the whole check would not.
   const refine::CheckResult again = side.checker->Finish();

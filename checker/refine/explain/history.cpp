@@ -46,7 +46,9 @@ void NotePlace(const EventReference& where, MetEvent& met) {
 }  // namespace
 
 void History::EndEvent(observe::Observation& observation, const EventReference& where) {
+  has_ended_event_ = true;
   if (!refused_.is_alone) return;
+  if (window_) window_->NoteEvent(where, recent_);
   MetEvent& met = recent_.present();
   met.index = where.index;
   met.id = where.id;

@@ -5,12 +5,14 @@
 //   history.NoteStep(before, after, step, where);
 //   history.EndEvent(observation, where);
 //
-// Memory: RecentEvents::kCount frontiers, and what Writers holds.
+// Memory: RecentEvents::kCount frontiers, and what Writers and the BlameWindow hold.
 #pragma once
 
+#include <optional>
 #include <utility>
 
 #include "checker/observe/observation.h"
+#include "checker/refine/explain/blame_window.h"
 #include "checker/refine/explain/repairs.h"
 #include "checker/refine/explain/writers.h"
 #include "checker/refine/frontier.h"
@@ -22,11 +24,20 @@ class History {
   // The program outlives the object.
   explicit History(const program::Program& program) : program_(program), writers_(program.spec->variables.size()) {}
 
+  // Before the first event.
+  void KeepBlameWindow() {
+    recent_.Lengthen(BlameWindow::kLength);
+    window_.emplace();
+  }
   // `is_alone`: the event is one step, taken from a complete frontier. Repairs look no further back than to one that
   // is not.
   void BeginEvent(bool is_alone) {
     refused_.is_alone = is_alone;
     if (!is_alone) recent_.Forget();
+  }
+  // After BeginEvent, and before the hidden steps. `frontier` has all states.
+  void NoteFrontier(const Frontier& frontier) {
+    if (window_ && refused_.is_alone) window_->NoteFrontier(frontier, recent_, !has_ended_event_);
   }
   // Keeps the frontier before the present event, and leaves in its place the oldest one, for its memory.
   void KeepFrontier(Frontier& frontier) { frontier.swap(recent_.present().frontier); }
@@ -52,6 +63,7 @@ class History {
   void StopLookAhead() { refused_.is_closed = true; }
 
   [[nodiscard]] const RecentEvents& recent() const { return recent_; }
+  [[nodiscard]] const std::optional<BlameWindow>& blame_window() const { return window_; }
   [[nodiscard]] const RefusedEvent& refused() const { return refused_; }
   [[nodiscard]] const Writers& writers() const { return writers_; }
   void RestoreWriter(const WrittenPlace& place) { writers_.Put(place); }
@@ -61,6 +73,8 @@ class History {
   Writers writers_;
   RecentEvents recent_;
   RefusedEvent refused_;
+  std::optional<BlameWindow> window_;
+  bool has_ended_event_ = false;
 };
 
 [[nodiscard]] std::shared_ptr<const Writing> WritingOf(const program::Program& program,

@@ -11,7 +11,7 @@
 // A kind of repair is said not to help only where its search was complete.
 #pragma once
 
-#include <array>
+#include <algorithm>
 #include <cstdint>
 #include <string>
 #include <utility>
@@ -42,25 +42,38 @@ struct MetEvent {
   [[nodiscard]] EventReference where() const { return {id, index, file, offset, line, "", {}}; }
 };
 
-// The last events that were explained. Memory: as many frontiers.
+// The last events that were explained. Memory: kCount frontiers.
 class RecentEvents {
  public:
   static constexpr std::size_t kCount = 8;
 
+  // Before the first event: keeps the steps of more events than kCount, for blame_window.h. Requires: a power of two.
+  void Lengthen(std::size_t count) { mask_ = count - 1; }
   // The one that is being met; a frontier that it needs may be moved there.
-  MetEvent& present() { return events_[end_ % kCount]; }
-  void Keep() { ++end_, known_ += known_ < kCount - 1 ? 1 : 0; }
+  MetEvent& present() { return at(end_); }
+  void Keep() {
+    ++end_, ++known_;
+    if (events_.size() == end_ && end_ <= mask_) events_.emplace_back();
+    if (end_ >= kCount) present().frontier.swap(at(end_ - kCount).frontier);
+  }
   // An event that is neither one step nor an observation: nothing before it is looked at again.
   void Forget() { known_ = 0; }
-  // First the oldest.
+  // Those with a frontier, first the oldest.
   [[nodiscard]] std::vector<const MetEvent*> all() const {
     std::vector<const MetEvent*> events;
-    for (std::size_t i = end_ - known_; i < end_; ++i) events.push_back(&events_[i % kCount]);
+    for (std::size_t i = end_ - std::min(known_, kCount - 1); i < end_; ++i) events.push_back(&at(i));
     return events;
   }
 
+  // Positions count the kept events. Those from begin() on follow each other, but only the last ones are still there.
+  [[nodiscard]] std::size_t begin() const { return end_ - known_; }
+  [[nodiscard]] std::size_t end() const { return end_; }
+  [[nodiscard]] MetEvent& at(std::size_t position) { return events_[position & mask_]; }
+  [[nodiscard]] const MetEvent& at(std::size_t position) const { return events_[position & mask_]; }
+
  private:
-  std::array<MetEvent, kCount> events_;
+  std::vector<MetEvent> events_ = std::vector<MetEvent>(kCount);
+  std::size_t mask_ = kCount - 1;
   std::size_t end_ = 0;
   std::size_t known_ = 0;
 };

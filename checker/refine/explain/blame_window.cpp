@@ -1,0 +1,91 @@
+#include "checker/refine/explain/blame_window.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "checker/refine/frontier_search.h"
+
+namespace kelpie::refine {
+
+void BlameWindow::KeepFrontier(const Frontier& frontier, std::size_t position, bool is_first) {
+  if (position == 0) knows_all_arguments_ = is_first;
+  if (starts_[1].position != position) std::swap(starts_[0], starts_[1]);
+  starts_[1] = {.position = position, .is_initial = is_first};
+  for (const Candidate& candidate : frontier) starts_[1].frontier.push_back({candidate.state, candidate.hidden});
+}
+
+void BlameWindow::NoteEvent(const EventReference& where, RecentEvents& recent) {
+  constexpr std::size_t kMeasuredCount = 64;
+  constexpr std::size_t kStride = 7;  // some of the measured events are of the same file
+  const std::size_t position = recent.end();
+  if (is_given_up_) {
+    recent.at(position - RecentEvents::kCount).step = {};
+    return;
+  }
+  if (position < kLength) {
+    places_.emplace_back();
+  } else if (const observe::ObservedStep& dropped = recent.present().step; dropped.terms) {
+    knows_all_arguments_ = false;
+  } else if (dropped.action) {
+    (dropped_arguments_ ? *dropped_arguments_ : dropped_arguments_.emplace()).Add(*dropped.action);
+  }
+  Place& place = places_[position % kLength];
+  place.file = where.file;
+  place.offset = where.offset;
+  place.line = where.line;
+  if (position % kMeasuredCount != 0 || position == 0) return;
+  for (std::size_t earlier = position - kMeasuredCount; earlier < position; earlier += kStride) {
+    const Place& other = places_[earlier % kLength];
+    if (place.offset > other.offset + kMeasuredCount * kEventBytesMax && other.file == place.file) is_given_up_ = true;
+  }
+}
+
+std::optional<ArgumentFilter> BlameWindow::ArgumentsBefore(const Start& start, const RecentEvents& recent) const {
+  if (start.is_initial || !knows_all_arguments_ || recent.begin() > 0) return std::nullopt;
+  ArgumentFilter filter = dropped_arguments_.value_or(ArgumentFilter());
+  for (std::size_t i = std::max(recent.end(), kLength) - kLength; i < start.position; ++i) {
+    const observe::ObservedStep& step = recent.at(i).step;
+    if (step.terms) return std::nullopt;
+    if (step.action) filter.Add(*step.action);
+  }
+  return filter;
+}
+
+std::optional<CheckResult> BlameWindow::Replay(Stepper& stepper, const RecentEvents& recent,
+                                               observe::Observation rejected, const EventReference& where,
+                                               std::uint64_t step_count_max) const {
+  const auto is_usable = [&](const Start& start) {
+    return !start.frontier.empty() && start.position >= recent.begin() && recent.end() - start.position < kLength &&
+           recent.end() - start.position < step_count_max;
+  };
+  const auto* const start = std::ranges::find_if(starts_, is_usable);
+  if (is_given_up_ || start == starts_.end() || program::HasEffects(stepper.program())) return std::nullopt;
+  Budget budget = stepper.budget();
+  budget.repairs_max = 0;
+  budget.is_sensitivity_wanted = budget.is_witness_wanted = false;
+  budget.progress = nullptr;
+  eval::EvalOptions options = stepper.evaluator().options();
+  options.print = nullptr;
+  options.counts_truths = false;
+  Stepper own(stepper.shared_program(), stepper.constants(), std::move(budget), std::move(options),
+              stepper.guard_options());
+  own.unkept_arguments() = ArgumentsBefore(*start, recent);
+  FrontierSearch search(own, "");
+  Checkpoint checkpoint = search.Save();
+  checkpoint.is_started = true;
+  checkpoint.frontier = start->frontier;
+  search.Restore(std::move(checkpoint));
+  search.KeepSteps(start->is_initial ? 0 : std::max<std::uint64_t>(start->position, 1));
+  for (std::size_t i = start->position; i < recent.end(); ++i) {
+    const MetEvent& met = recent.at(i);
+    const Place& place = places_[i % kLength];
+    observe::Observation observation{
+        met.is_observation ? trace::EventKind::kObserve : trace::EventKind::kStep, {met.step}, true, met.hidden};
+    search.Advance(observation, {met.id, met.index, place.file, place.offset, place.line});
+    if (search.verdict().is_final()) return std::nullopt;
+  }
+  search.Advance(rejected, where);
+  return std::move(search.verdict().report());
+}
+
+}  // namespace kelpie::refine
