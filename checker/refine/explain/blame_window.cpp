@@ -22,21 +22,16 @@ void BlameWindow::NoteEvent(const EventReference& where, RecentEvents& recent) {
     recent.at(position - RecentEvents::kCount).step = {};
     return;
   }
-  if (position < kLength) {
-    places_.emplace_back();
-  } else if (const observe::ObservedStep& dropped = recent.present().step; dropped.terms) {
+  // Until the window is full, this step is empty.
+  if (const observe::ObservedStep& dropped = recent.present().step; dropped.terms) {
     knows_all_arguments_ = false;
   } else if (dropped.action) {
     (dropped_arguments_ ? *dropped_arguments_ : dropped_arguments_.emplace()).Add(*dropped.action);
   }
-  Place& place = places_[position % kLength];
-  place.file = where.file;
-  place.offset = where.offset;
-  place.line = where.line;
   if (position % kMeasuredCount != 0 || position == 0) return;
   for (std::size_t earlier = position - kMeasuredCount; earlier < position; earlier += kStride) {
-    const Place& other = places_[earlier % kLength];
-    if (place.offset > other.offset + kMeasuredCount * kEventBytesMax && other.file == place.file) is_given_up_ = true;
+    const MetEvent& other = recent.at(earlier);
+    if (where.offset > other.offset + kMeasuredCount * kEventBytesMax && other.file == where.file) is_given_up_ = true;
   }
 }
 
@@ -78,10 +73,9 @@ std::optional<CheckResult> BlameWindow::Replay(Stepper& stepper, const RecentEve
   search.KeepSteps(start->is_initial ? 0 : std::max<std::uint64_t>(start->position, 1));
   for (std::size_t i = start->position; i < recent.end(); ++i) {
     const MetEvent& met = recent.at(i);
-    const Place& place = places_[i % kLength];
     observe::Observation observation{
         met.is_observation ? trace::EventKind::kObserve : trace::EventKind::kStep, {met.step}, true, met.hidden};
-    search.Advance(observation, {met.id, met.index, place.file, place.offset, place.line});
+    search.Advance(observation, met.where());
     if (search.verdict().is_final()) return std::nullopt;
   }
   search.Advance(rejected, where);

@@ -12,8 +12,6 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
-#include <string>
-#include <vector>
 
 #include "checker/refine/explain/argument_filter.h"
 #include "checker/refine/explain/repairs.h"
@@ -47,18 +45,12 @@ class BlameWindow {
     std::size_t position = 0;
     bool is_initial = false;
   };
-  struct Place {
-    std::string file;
-    std::uint64_t offset = 0;
-    std::uint64_t line = 0;
-  };
 
   void KeepFrontier(const Frontier& frontier, std::size_t position, bool is_first);
   // Of the steps before `start`. Nothing if some of their arguments are not known.
   [[nodiscard]] std::optional<ArgumentFilter> ArgumentsBefore(const Start& start, const RecentEvents& recent) const;
 
   std::array<Start, 2> starts_;  // the older one first
-  std::vector<Place> places_;    // by position, modulo kLength
   std::optional<ArgumentFilter> dropped_arguments_;
   bool knows_all_arguments_ = true;
   bool is_given_up_ = false;
