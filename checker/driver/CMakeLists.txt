@@ -19,6 +19,6 @@ kelpie_room(checker/driver
           reading/alternatives.cpp reading/clock_guesses.cpp reading/engine.cpp reading/log_survey.cpp
           reading/logged_sets.cpp reading/mapping_guesses.cpp reading/order_guesses.cpp reading/second_check.cpp
           expression.cpp stuck/disabled_actions.cpp stuck/exploration_report.cpp stuck/found_path.cpp
-          stuck/log_position.cpp stuck/step_survey.cpp stuck/stuck_log.cpp
+          stuck/log_position.cpp stuck/step_survey.cpp stuck/stuck_log.cpp stuck/value_changes.cpp
           reading/settle.cpp reading/ignored_stamps.cpp
   DEPENDS checker/explore checker/load checker/os checker/report checker/recheck trace/order trace/io)

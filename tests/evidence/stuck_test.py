@@ -233,6 +233,16 @@ Step == IsPut \/ IsTake"""
         self.write(SHELF, trace_spec(PLAIN + "\nFew == l <= Len(Log) => E.n # 3", "INVARIANT Few\n"), log(*GOOD))
         self.assertIn("the step at line 3 fails", self.explore(1))
 
+    def test_the_last_steps_are_the_same_with_several_workers(self):
+        step = r"""Step == Is("put") /\ UNCHANGED lamp /\ E.n <= stock.pen[1]
+        /\ stock' = [stock EXCEPT !.ink = Append(@, {E.n})]
+Wide == l = 1 /\ lamp = FALSE /\ stock = [pen |-> [k \in 1..80 |-> 4], ink |-> [k \in 1..80 |-> {}]]"""
+        self.write(SHELF, trace_spec(step), {"T.cfg": "INIT Wide\nNEXT Step\n" + BY_DIAMETER})
+        self.write(log(("put", "ink", 1), ("put", "ink", 2), ("put", "ink", 5)))
+        one, four = (self.explore(1, "--workers", count).partition("states generated")[0] for count in "14")
+        self.assertEqual(one, four)
+        self.assertRegex(one, r"line 2, .*\n +stock.ink\[82\] is new, with \{2\}\n\n")
+
     def test_a_composition_is_explained_inside(self):
         logged = PLAIN.replace("Step", "Logged") + "\nQuiet == Flicker /\\ l' = l\n"
         for step in (r"Step == IF ENABLED Logged THEN Logged ELSE Quiet \cdot Logged", r"Step == Logged \cdot Quiet",

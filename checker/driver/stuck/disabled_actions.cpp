@@ -1,12 +1,11 @@
 #include "checker/driver/stuck/disabled_actions.h"
 
 #include <algorithm>
-#include <span>
 #include <utility>
 
+#include "checker/driver/stuck/value_changes.h"
 #include "checker/eval/work_limit.h"
 #include "checker/refine/explain/differences.h"
-#include "checker/refine/explain/state_edits.h"
 #include "checker/report/phrases.h"
 #include "checker/value/value_order.h"
 
@@ -36,30 +35,28 @@ std::string DescribeConflict(const program::Program& program, const eval::State&
                              const eval::Value& given, const eval::Value& needed, eval::ConjunctValue& conjunct) {
   constexpr std::size_t kPlacesShownMax = 3;
   constexpr std::size_t kValueBytesMax = 160;
-  const auto text = [&](const eval::Value* value) {
-    return value != nullptr ? report::Shorten(eval::ToString(*value), kValueBytesMax) : "absent";
+  const auto text = [&](const std::optional<eval::Value>& value) {
+    return value ? report::Shorten(eval::ToString(*value), kValueBytesMax) : "absent";
   };
   const std::string& name = program.spec->variables[slot].name;
   std::erase_if(conjunct.parts, [&](const auto& part) { return part.variable == name && part.path.empty(); });
-  std::vector<refine::StateEdit> edits = refine::DiffStates({needed}, {given}, 1);
+  std::vector<ValueChange> changes = ChangesBetween(needed, given);
+  changes.resize(std::min(changes.size(), kPlacesShownMax));
   std::string sentence;
-  for (refine::StateEdit& edit : std::span(edits).first(std::min(edits.size(), kPlacesShownMax))) {
-    if (edit.kind == refine::EditKind::kSplice)
-      edit.path.push_back(eval::Value::Int(static_cast<std::int64_t>(edit.at)));
-    sentence +=
-        (sentence.empty() ? "" : "; ") + report::Shorten(observe::PathText(name + "'", edit.path), kValueBytesMax);
-    if (edit.kind == refine::EditKind::kAdd || edit.kind == refine::EditKind::kRemove) {
-      const bool has_it = edit.kind == refine::EditKind::kAdd;
-      sentence += (has_it ? " has " : " lacks ") + text(&edit.value) + ", but this conjunct " +
-                  (has_it ? "excludes it" : "needs it");
+  for (const ValueChange& change : changes) {
+    sentence += sentence.empty() ? "" : "; ";
+    sentence += report::Shorten(observe::PathText(name + "'", change.path), kValueBytesMax);
+    if (!change.is_element) {
+      sentence += " is " + text(change.after) + ", but this conjunct " +
+                  (change.before ? "needs " + text(change.before) : "has no such entry");
+    } else if (change.after) {
+      sentence += " has " + text(change.after) + ", but this conjunct excludes it";
     } else {
-      sentence += " is " + text(observe::ValueAt(eval::State{given}, {0, edit.path})) + ", but this conjunct needs " +
-                  text(observe::ValueAt(eval::State{needed}, {0, edit.path}));
+      sentence += " lacks " + text(change.before) + ", but this conjunct needs it";
     }
-    if (const eval::Value* const before = observe::ValueAt(state, {slot, edit.path})) {
+    if (const eval::Value* const before = observe::ValueAt(state, {slot, change.path}))
       conjunct.parts.push_back(
-          {.span = {}, .value = *before, .variable = name, .path = edit.path, .is_indirect = true});
-    }
+          {.span = {}, .value = *before, .variable = name, .path = change.path, .is_indirect = true});
   }
   return sentence;
 }

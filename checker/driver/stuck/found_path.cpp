@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
+#include "checker/driver/stuck/value_changes.h"
 #include "checker/eval/running.h"
 #include "checker/explore/action_of_step.h"
 #include "checker/explore/store/state_store.h"
 #include "checker/refine/explain/blame.h"
-#include "checker/refine/explain/state_edits.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::driver {
@@ -58,26 +58,6 @@ refine::EventReference StepNamer::Name(const FoundPath& path, std::size_t index)
   return event;
 }
 
-namespace {
-
-refine::ForbiddenChange ChangeOfEdit(const program::Program& program, const refine::StateEdit& edit,
-                                     const eval::State& before, const eval::State& after) {
-  const observe::StatePath path{edit.slot, edit.path};
-  refine::ForbiddenChange change{.location = observe::PathText(program, path)};
-  const bool is_insertion = edit.kind == refine::EditKind::kSplice && edit.count == 0;
-  change.is_element = is_insertion || edit.kind == refine::EditKind::kAdd || edit.kind == refine::EditKind::kRemove;
-  if (change.is_element) {
-    (edit.kind == refine::EditKind::kRemove ? change.before : change.after) =
-        is_insertion && edit.value.size() == 1 ? edit.value.item(0) : edit.value;
-    return change;
-  }
-  if (const eval::Value* const was = observe::ValueAt(before, path)) change.before = *was;
-  if (const eval::Value* const is = observe::ValueAt(after, path)) change.after = *is;
-  return change;
-}
-
-}  // namespace
-
 std::vector<report::Stuck::Step> StepNamer::LastSteps(const FoundPath& path) {
   constexpr std::size_t kStepsMax = 3;
   constexpr std::size_t kChangesMax = 6;
@@ -87,12 +67,15 @@ std::vector<report::Stuck::Step> StepNamer::LastSteps(const FoundPath& path) {
     step.event = Name(path, i);
     const eval::State before = path.StateAt(i - 1);
     const eval::State after = path.StateAt(i);
-    for (const refine::StateEdit& edit : refine::DiffStates(before, after, 1)) {
-      if (edit.path.empty() && std::ranges::count(log_.access().slots, edit.slot) > 0) continue;
-      if (step.changes.size() < kChangesMax) {
-        step.changes.push_back(ChangeOfEdit(evaluator_.program(), edit, before, after));
-      } else {
-        ++step.unlisted_count;
+    for (std::uint32_t slot = 0; slot < before.size(); ++slot) {
+      if (before[slot].is_int() && std::ranges::count(log_.access().slots, slot) > 0) continue;
+      for (const ValueChange& change : ChangesBetween(before[slot], after[slot])) {
+        if (step.changes.size() == kChangesMax) {
+          ++step.unlisted_count;
+          continue;
+        }
+        step.changes.push_back({observe::PathText(evaluator_.program(), {slot, change.path}), change.before,
+                                change.after, change.is_element});
       }
     }
   }

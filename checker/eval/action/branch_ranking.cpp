@@ -20,7 +20,7 @@ void ForEachLaterConjunct(Interpreter& in, const Visit& visit) {
   }
 }
 
-bool IsChanged(Interpreter& in, std::uint32_t slot) {
+bool HasNewValue(Interpreter& in, std::uint32_t slot) {
   return slot < in.spec().variables.size() && in.now().assigned[slot] != 0 &&
          !Same(in.now().next[slot], in.now().state[slot]);
 }
@@ -31,7 +31,7 @@ std::uint64_t AgreementOfPassed(Interpreter& in, std::span<const NodeId> passed)
   std::uint64_t score = 0;
   for (const NodeId leaf : passed) {
     const Node& node = in.node(leaf);
-    if (node.op != Opcode::kAssign || !IsChanged(in, node.a)) continue;
+    if (node.op != Opcode::kAssign || !HasNewValue(in, node.a)) continue;
     score += std::ranges::count(given, node.a) == 1 ? 2 : 0;
     given.push_back(node.a);
   }
@@ -79,7 +79,7 @@ class GuardProbe {
     std::uint64_t score = 0;
     if (!facts_.Of(id).writes_state) return 0;
     switch (node.op) {
-      case Opcode::kAssign: return !IsChanged(in_, node.a) ? 0 : Truth(id, f) == true ? 2 : 1;
+      case Opcode::kAssign: return !HasNewValue(in_, node.a) ? 0 : Truth(id, f) == true ? 2 : 1;
       case Opcode::kAnd:
       case Opcode::kOr:
         for (const NodeId part : in_.code().list(node))
@@ -232,7 +232,7 @@ bool BranchRanking::MayMoveCursor(Interpreter& in, bool is_moved_here) const {
   if (!cursor_ || !facts_ || cursor_->slots.empty() || surroundings_.moves_cursor) return true;
   bool is_open = false;
   for (const std::uint32_t slot : cursor_->slots) {
-    if (IsChanged(in, slot)) return true;
+    if (HasNewValue(in, slot)) return true;
     is_open = is_open || in.now().assigned[slot] == 0;
   }
   bool may_move = is_moved_here;

@@ -260,7 +260,7 @@ void SuccessorGenerator::BeginSearch(Buffer& buffer, const SuccessorRequest& req
 // A false assertion is rare, so only a second search pays for going on after it.
 Status SuccessorGenerator::Successors(const State& state, const SuccessorRequest& request,
                                       const Evaluator::SuccessorVisitor& visit) {
-  const ScopedValue outer(passes_assertions_, false);
+  const ScopedValue outer(passes_assertions_, request.ranking != nullptr);
   Status status = Search(state, request, visit);
   if (status && IsFalseAssertion(in_.program(), *status)) [[unlikely]] {
     passes_assertions_ = true;
@@ -378,6 +378,12 @@ bool SuccessorGenerator::Act(NodeId id, Value* f, Continuation k, Role role) {
 
 // Each conjunct that follows has a call of its own, so what is caught here was thrown by this formula.
 bool SuccessorGenerator::ActPastAssertions(NodeId id, Value* f, Continuation k, Role role) {
+  // A ranked search always comes through here, so the others pay nothing for it.
+  const Node& node = in_.node(id);
+  std::optional<BranchRanking::Entered> entered;
+  if (misses_.ranking() != nullptr && (node.op == Opcode::kInline || node.op == Opcode::kCall) &&
+      in_.code().calls[node.b].definition.is_valid())
+    entered.emplace(*misses_.ranking(), in_, id, f);
   try {
     return ActNode(id, f, k, role);
   } catch (const EvalFailure& failure) {
@@ -642,13 +648,6 @@ bool SuccessorGenerator::ActApplication(NodeId id, const Node& node, Value* f, C
   const ScopedValue action_frame(in_.now().action_frame, names_step ? f : in_.now().action_frame);
   if (role.has_claim && in_.now().request->claim->paths->definition == call.effective)
     return ActClaimed(id, node, f, k, role);
-  if (misses_.ranking() != nullptr) [[unlikely]]
-    return ActRankedBody(id, node, f, k, role);
-  return ActBody(id, node, f, k, role);
-}
-
-bool SuccessorGenerator::ActRankedBody(NodeId id, const Node& node, Value* f, Continuation k, Role role) {
-  const BranchRanking::Entered entered(*misses_.ranking(), in_, id, f);
   return ActBody(id, node, f, k, role);
 }
 

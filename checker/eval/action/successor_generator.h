@@ -67,7 +67,6 @@ class SuccessorGenerator {
   // Applications of operators and of functions.
   [[gnu::noinline]] bool ActApplication(NodeId id, const Node& node, Value* f, Continuation k, Role role);
   bool ActBody(NodeId id, const Node& node, Value* f, Continuation k, Role role);
-  [[gnu::noinline, gnu::cold]] bool ActRankedBody(NodeId id, const Node& node, Value* f, Continuation k, Role role);
   [[gnu::noinline]] bool ActCall(NodeId id, const Node& node, Value* f, Continuation k, Role role);
   bool ActApply(NodeId id, const Node& node, Value* f, Continuation k, Role role);
   bool ActRule(NodeId constructor, const Value& argument, Value* f, const Span& at, Continuation k, Role role);
