@@ -330,7 +330,7 @@ class BlameTest(EvidenceTest):
         others = [f"Handle order{i}" for i in range(20000)]
         no_second_check = ("--spec", "S.tla", "--repairs", "0", "--max-explain", "300000")
         text = self.report(claims(*others[:-500], "Handle z", *others[-500:], "Handle z"), *no_second_check)
-        self.assertIn('[id |-> "z"] is in seen: added by event 19501, Handle(id = "z")', text)
+        self.assertIn('[id |-> "z"] is in seen: added by event 19501 (run.jsonl:19501), Handle(id = "z")', text)
         self.assertIn('earlier steps with id = "z":', text)
         text = self.report(claims("Handle z", *others, "Handle z"), *no_second_check)
         self.assertIn('[id |-> "z"] is in seen\n', text)
