@@ -1,4 +1,5 @@
 """The adapters of examples/drive/ring, and saved runs, which every later release has to read."""
+import json
 import os
 import shutil
 import subprocess
@@ -32,15 +33,19 @@ class RingTest(DriveTest):
     def test_cpp(self):
         self.assert_finds("adapter.cpp", [os.environ["KELPIE_BIN"] + "/ring_adapter"], ["Put"] * 4)
 
+    def failed_check(self, run):
+        result = json.loads(self.kelpie(1, "check", run, "--spec", RING / "Ring.tla", "--json"))
+        return result["checks"][0]["explanations"][0]["check"]
+
     def test_saved_runs_stay_readable(self):
         self.command = [sys.executable, RING / "adapter.py"]
         for name, check in ("wrong-answer", 3), ("refused", 8), ("died", 8):
             saved = SOURCE / f"tests/drive/saved/{name}.jsonl"
-            self.assertIn(f"check {check}:", self.kelpie(1, "check", saved, "--spec", RING / "Ring.tla"))
+            self.assertEqual(self.failed_check(saved), check)
             self.assertNotIn("skipped", self.text(0, "--replay", saved))
             subprocess.run([os.environ["KELPIE_BIN"] + "/kelpie-trace", "trace", "convert", saved,
                             self.root / "run.ktrace"], check=True, capture_output=True)
-            self.assertIn(f"check {check}:", self.kelpie(1, "check", "run.ktrace", "--spec", RING / "Ring.tla"))
+            self.assertEqual(self.failed_check("run.ktrace"), check)
         self.command.append("--bug")
         self.text(1, "--replay", SOURCE / "tests/drive/saved/wrong-answer.jsonl")
 

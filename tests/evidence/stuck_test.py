@@ -112,7 +112,7 @@ class StuckTest(EvidenceTest):
         for name, files in styles.items():
             with self.subTest(name):
                 self.write(SHELF, files, log(*BAD))
-                self.assert_blames_take()
+                self.assertEqual(self.assert_blames_take(), self.assert_blames_take(1, "--coverage"))
                 self.assertRegex(self.explore(1), r"\n +n += 2\n")
                 self.write(log(*GOOD))
                 self.assertEqual((self.result(0)["stuck"], self.codes(0)), (None, []))

@@ -47,6 +47,7 @@ const BranchFacts::Facts& BranchFacts::Visit(NodeId id, Locals& locals) {
   // A recursive operator meets its own entry, which is still empty.
   if (const auto [known, is_new] = facts_.try_emplace(id); !is_new) return known->second;
   const Node& node = code_.node(id);
+  if (node.op == Opcode::kCount) return facts_[id] = Facts(Visit(node.a, locals));
   Facts facts;
   if (node.op == Opcode::kLocal) facts = locals[node.a];
   if (node.op == Opcode::kCall) facts = OfCall(node, locals);
@@ -177,7 +178,6 @@ void BranchFacts::AddShape(const Node& node, Facts& facts) const {
     case Opcode::kMemo: take_longest(node.b); break;
     case Opcode::kInline:
     case Opcode::kExists:
-    case Opcode::kCount:
     case Opcode::kSquare:
     case Opcode::kAngle:
       take_longest(node.a);

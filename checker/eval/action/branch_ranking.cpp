@@ -20,6 +20,12 @@ void ForEachLaterConjunct(Interpreter& in, const Visit& visit) {
   }
 }
 
+// --coverage puts a counter around formulas.
+NodeId Uncounted(Interpreter& in, NodeId id) {
+  while (in.node(id).op == Opcode::kCount) id = in.node(id).a;
+  return id;
+}
+
 bool HasNewValue(Interpreter& in, std::uint32_t slot) {
   return slot < in.spec().variables.size() && in.now().assigned[slot] != 0 &&
          !Same(in.now().next[slot], in.now().state[slot]);
@@ -137,7 +143,7 @@ BranchRanking::Miss MeasureMiss(Interpreter& in, const BranchFacts& facts, NodeI
 
 // 0 unless the false conjunct compares two values.
 std::uint64_t DistanceOfSides(Interpreter& in, NodeId id, Value* f, BranchRanking::Metric distance) {
-  const Node& node = in.node(id);
+  const Node& node = in.node(Uncounted(in, id));
   try {
     switch (node.op) {
       case Opcode::kAssign: return distance(in.now().next[node.a], in.Finite(node.b, f));
@@ -204,7 +210,7 @@ BranchRanking::Application BranchRanking::Named(Interpreter& in) {
     if (!its.writes_state || its.is_dispatcher || its.is_line_reader) continue;
     // Next, and IsVote == IsEvent("vote") /\ Vote(..), say less than the operator that they apply.
     const bool is_wrapper =
-        one.node == in.code().units[0].body ||
+        one.node == Uncounted(in, in.code().units[0].body) ||
         (its.moves_cursor && !its.assigns && in.code().calls[in.node(one.node).b].parameters.empty());
     if (!is_wrapper) return one;
     wrapper = one;
@@ -286,7 +292,7 @@ NearestMiss* BranchRanking::Offer(Interpreter& in, NodeId id, Value* f, std::spa
   miss.line_weight += surroundings_.line_weight;
   const NodeId named = Named(in).node;
   const DefinitionId action = named != kNoNode ? in.code().calls[in.node(named).b].definition : DefinitionId();
-  const bool is_next = named == in.code().units[0].body;
+  const bool is_next = named == Uncounted(in, in.code().units[0].body);
   if (action.is_valid() && !is_next && !facts->Of(named).is_dispatcher) miss.branch = {};
   miss.is_step_given = in.now().request->pinned != nullptr;
   if (!cursor_ && !miss.is_step_given && miss.progress > 0) miss.process = ProcessOf(in);
