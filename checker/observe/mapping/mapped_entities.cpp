@@ -8,6 +8,7 @@
 #include "checker/observe/mapping/mapping_declarations.h"
 #include "checker/observe/mapping/predicate_import.h"
 #include "checker/program/formula_parts.h"
+#include "checker/value/value_order.h"
 
 namespace kelpie::observe {
 
@@ -16,6 +17,22 @@ namespace {
 bool IsAllEntities(const eval::Value& key) {
   return key.is_sequence() && key.size() == 2 && KeyText(key.item(0)) == "Kelpie" &&
          KeyText(key.item(1)) == "AllEntities";
+}
+
+// Keys keep the spelling of the line. Only where that has no value is an array read as a set, as in a rule.
+eval::Result<eval::Value> EvaluateKeySet(MappedStates& states, EventConversion& conversion, ExprId keys,
+                                         const eval::State& frame) {
+  eval::Result<eval::Value> set = states.Evaluate(keys, frame, frame);
+  if (set.ok() && set.value().is_set()) return set;
+  if (set.ok() && set.value().is_sequence() && states.uses().Of(keys).path) {
+    const std::span<const eval::Value> items = set.value().items();
+    std::vector<eval::Value> sorted(items.begin(), items.end());
+    std::ranges::sort(sorted, eval::ValueLess());
+    sorted.erase(std::unique(sorted.begin(), sorted.end(), eval::ValueSame()), sorted.end());
+    return eval::Value::SetFromSorted(std::move(sorted));
+  }
+  const eval::State& converted = conversion.FrameFor(keys, frame);
+  return states.Evaluate(keys, converted, converted);
 }
 
 }  // namespace
@@ -67,6 +84,7 @@ MappedEntities::MappedEntities(MappedStates& states, EventConversion& conversion
   }
   keys_ = keys.body;
   FindPlainFields();
+  if (plain_fields_.empty()) conversion.AddCondition(keys_);
   SetThisEntity();
   done_ = predicate("EntityDone");
   does_done_read_line_ = has_done() && states.uses().Of(done_).reads_event;
@@ -118,7 +136,7 @@ eval::Status MappedEntities::EvaluateKeys(LineKeys& keys) {
     keys.Clear();
     return UnsupportedForm(std::move(message), states_.module().expr(keys_).span, std::move(hint));
   };
-  const eval::Result<eval::Value> set = states_.Evaluate(keys_, frame_, frame_);
+  const eval::Result<eval::Value> set = EvaluateKeySet(states_, conversion_, keys_, frame_);
   if (!set.ok()) return set.error();
   if (!set.value().is_set()) return fail("Entities is no finite set", "write one key as a set too: {event.order}");
   if (set.value().size() == 0) {
@@ -155,7 +173,7 @@ eval::Value MappedEntities::FindSelected() {
       const eval::Result<eval::Value> key = states_.Evaluate(element, frame_, frame_);
       if (key.ok() && is_selected(key.value())) return eval::Value::SetFromSorted({key.value()});
     }
-  } else if (const auto set = states_.Evaluate(keys_, frame_, frame_); set.ok() && set.value().is_set()) {
+  } else if (const auto set = EvaluateKeySet(states_, conversion_, keys_, frame_); set.ok() && set.value().is_set()) {
     for (const eval::Value& key : set.value().items()) {
       if (is_selected(key)) return eval::Value::SetFromSorted({key});
     }
@@ -173,7 +191,7 @@ eval::Status MappedEntities::CheckSeveralBranches(const tla::Span& rule) const {
       std::ranges::none_of(module.model->definitions, is_sliced))
     return std::nullopt;
   if (!selected_.empty()) {
-    const eval::Result<eval::Value> keys = states_.Evaluate(keys_, frame_, frame_);
+    const eval::Result<eval::Value> keys = EvaluateKeySet(states_, conversion_, keys_, frame_);
     if (keys.ok() && keys.value().size() == 1) return std::nullopt;
   }
   return UnsupportedForm("several branches of the mapping take a line that is not about one id", rule,
