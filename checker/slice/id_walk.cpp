@@ -196,7 +196,8 @@ Sort IdWalk::AsFormula(Sort sort, ExprId at) {
   Branch& branch = formula.branches.emplace_back(Branch{.key = std::exchange(formula.key, std::nullopt)});
   for (const std::uint32_t slot : formula.primed) {
     if (IsOfSpec(slot)) branch.prime = at;
-    if (IsShared(slot)) branch.changes.emplace(slot, at);
+    const bool relates_ids = kinds_[slot] == Kind::kData && remembered_.contains(slot);
+    if (IsShared(slot) || relates_ids) branch.changes.emplace(slot, at);
   }
   return formula;
 }
@@ -378,6 +379,13 @@ Sort IdWalk::VisitVariable(std::uint32_t slot) const {
   Sort sort{.kind = kinds_[slot], .reads = {slot}, .rest = slot, .variable = slot};
   // A variable of the mapping exists once for each id.
   if (!IsOfSpec(slot) && IsDataSort(sort)) sort.choices.insert(Sort::kFreeChoice);
+  return sort;
+}
+
+Sort IdWalk::VisitUnderPrime(ExprId id) {
+  const bool was_primed = std::exchange(is_primed_, true);
+  Sort sort = Visit(id);
+  is_primed_ = was_primed;
   return sort;
 }
 
@@ -870,7 +878,11 @@ Sort IdWalk::NoteOwn(ExprId id, Sort sort) {
 Sort IdWalk::Dispatch(ExprId id, const Expr& e) {
   const auto operand = [&](std::size_t i) { return Visit(e.operands[i]); };
   switch (e.kind) {
-    case ExprKind::kVariable: return VisitVariable(e.variable.index);
+    case ExprKind::kVariable:
+      // In a check of the whole log, what a rule reads there may come from the line of another id.
+      if (role_ == Role::kRule && !is_primed_ && uses_ && !IsOfSpec(e.variable.index))
+        has_learned_ = remembered_.insert(e.variable.index).second || has_learned_;
+      return VisitVariable(e.variable.index);
     case ExprKind::kLocal:
     case ExprKind::kAt: return locals_[e.local];
     case ExprKind::kConstant: {
@@ -917,9 +929,9 @@ Sort IdWalk::Dispatch(ExprId id, const Expr& e) {
       return Index(parts[0], parts[1], id);
     }
     case ExprKind::kExcept: return VisitExcept(id, e);
-    case ExprKind::kPrime: return Prime(operand(0), id);
+    case ExprKind::kPrime: return Prime(VisitUnderPrime(e.operands[0]), id);
     case ExprKind::kUnchanged: {
-      const Sort subject = operand(0);
+      const Sort subject = VisitUnderPrime(e.operands[0]);
       return Equal(Prime(subject, id), subject, id);
     }
     case ExprKind::kEnabled: return VisitEnabled(id, e);

@@ -61,6 +61,7 @@ class IdWalk {
   Sort Dispatch(ExprId id, const Expr& e);
   std::vector<Sort> VisitAll(const std::vector<ExprId>& ids);
   Sort VisitVariable(std::uint32_t slot) const;
+  Sort VisitUnderPrime(ExprId id);
   Sort VisitOpaque(ExprId id, const Expr& e);
   Sort VisitList(ExprId id, const Expr& e);
   Sort VisitBuiltin(ExprId id, const Expr& e);
@@ -112,6 +113,8 @@ class IdWalk {
   const SpecProof* proof_ = nullptr;
   std::optional<observe::UseFinder> uses_;
   std::vector<Kind> kinds_;  // by slot
+  Slots remembered_;         // variables of the mapping whose present value a rule reads
+  bool is_primed_ = false;
   MappingProof found_;
   bool has_learned_ = false;
   std::optional<Refusal> refusal_;

@@ -4,7 +4,7 @@ import json
 import random
 import unittest
 
-from evidence_fixture import EvidenceTest, json_lines, mapping
+from evidence_fixture import LOCK, LOCK_RULES, EvidenceTest, json_lines, mapping
 
 ORDERS = r"""---- MODULE Orders ----
 EXTENDS Naturals
@@ -176,6 +176,44 @@ class Slicing(EvidenceTest):
         text, failed = self.failures("--config", "M.cfg")
         self.assertEqual(len(failed), 3)
         self.assertIn("not checked: NoLoss of Orders.cfg", text)
+
+    def write_carts(self, first, rule, more=""):
+        self.write({"Carts.tla": r"""---- MODULE Carts ----
+EXTENDS Naturals
+CONSTANT Id
+VARIABLE count
+Init == count = [c \in Id |-> 0]
+Buy(c) == count' = [count EXCEPT ![c] = @ + 1]
+Next == \E c \in Id : Buy(c)
+====
+""", "M.cfg": SLICED, "a.log": "cart=a n=17\ncart=b n=17\ncart=a n=17\n"},
+                   mapping(f"VARIABLE kept\nLogInit == kept = {first}\nEntities == {{event.cart}}\n{more}\n"
+                           f"Mapping == Buy(event.cart) /\\ {rule}", extends="Carts, Kelpie"))
+
+    def test_a_variable_of_the_mapping_that_relates_ids_is_refused(self):
+        for first, rule in (("{}", r"event.n \notin kept /\ kept' = kept \cup {event.n}"),
+                            ("0", r"kept' = event.n /\ kept' > kept"),
+                            ("0", r"kept' = kept + 17 /\ kept' = event.n"),
+                            ("0", r"(IF kept = 0 THEN TRUE ELSE event.n = 0) /\ kept' = 1")):
+            with self.subTest(rule):
+                self.write_carts(first, rule)
+                self.assertIn("changes a variable that all ids share", self.check(3, "a.log", "--map", "M.tla"))
+
+    def test_a_variable_of_the_mapping_may_belong_to_each_id(self):
+        own = r"event.n > kept[event.cart] /\ kept' = [kept EXCEPT ![event.cart] = event.n]"
+        self.write_carts(r"[c \in Id |-> 0]", own)
+        self.assertEqual([(one["entity"], one["line"]) for one in self.failures()[1]], [("a", 3)])
+        self.write_carts("0", "kept' = event.n", "EntityDone == kept = 99")
+        self.check(0, "a.log", "--map", "M.tla")
+
+    def test_entities_reads_an_array_as_a_set(self):
+        lines = [{"op": "acquire", "who": who, "hall": "h", "locks": locks}
+                 for who, locks in (("ann", [1, 2, 2]), ("bob", [3]), ("cy", [4, 2]))]
+        for keys in ("event.locks", r"{<<event.hall, k>> : k \in event.locks}", r"event.locks \ {4}",
+                     r"{k \in event.locks : k # 4}"):
+            with self.subTest(keys):
+                self.write(LOCK, {"a.log": json_lines(lines)}, mapping(f"Entities == {keys}\n" + LOCK_RULES))
+                self.assertEqual([one["line"] for one in self.failures()[1]], [3])
 
     def test_a_hidden_step_of_all_ids_is_refused(self):
         self.write_sessions("Entities == {event.id}", SLICED)
