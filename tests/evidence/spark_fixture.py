@@ -32,6 +32,14 @@ Mapping ==
 """,
 }
 
+STACK_TRACES = (
+    "java.lang.IllegalStateException: no\n\tat a.B.c(B.java:3)\nCaused by: java.io.IOException: gone\n"
+    "\tat a.B.d(B.java:9)\n\t... 3 more\n",
+    'Traceback (most recent call last):\n  File "a.py", line 3, in f\n    pay()\nKeyError: 7\n',
+    "Error: no\n    at pay (/app/a.js:3:9)\n    at /app/b.js:7:1\n",
+    "panic: no\n\ngoroutine 1 [running]:\nmain.pay()\n\t/app/a.go:3 +0x1d\n",
+)
+
 
 def account_lines(count, fault_share=0.02, fee_share=0.01):
     """The lines as dictionaries, and the numbers of those at which an account fails."""
@@ -68,6 +76,11 @@ def account_lines(count, fault_share=0.02, fee_share=0.01):
 def compact_json(lines):
     """As a report quotes a line that came through a pipe."""
     return "".join(json.dumps(line, separators=(",", ":"), sort_keys=True) + "\n" for line in lines)
+
+
+def text_line(second: int, line: dict[str, object], level: str = "INFO") -> str:
+    pairs = " ".join(f"{name}={value}" for name, value in line.items())
+    return f"2024-01-01T{second // 3600:02}:{second // 60 % 60:02}:{second % 60:02}Z {level} {pairs}\n"
 
 
 def findings_of(result):

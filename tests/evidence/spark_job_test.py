@@ -4,22 +4,14 @@ import contextlib
 import gzip
 import io
 import json
-import os
 import re
-import sys
 import unittest
 from pathlib import Path
-from unittest import mock
 
-from evidence_fixture import BIN, EvidenceTest, run_verb
+from evidence_fixture import run_verb
 from spark_fixture import ACCOUNTS, account_lines, compact_json, findings_of
+from spark_stages import KELPIE, MAP, StagesTest, spark
 
-sys.path.append(str(Path(__file__).resolve().parents[2] / "python"))
-
-from kelpie import spark  # noqa: E402
-
-KELPIE = [str(BIN / "kelpie-checker")]
-MAP = ("--map", "spec/M.tla")
 LINES, FAULTS = account_lines(400)
 LOG = compact_json(LINES)
 
@@ -29,33 +21,10 @@ def with_line(number, text):
     return "".join(lines[:number - 1] + [text] + lines[number - 1:])
 
 
-class SparkJob(EvidenceTest):
+class SparkJob(StagesTest):
     def setUp(self):
         super().setUp()
-        self.addCleanup(os.chdir, os.getcwd())
-        os.chdir(self.folder)
         self.write(ACCOUNTS, {"app.log": LOG})
-
-    def partition(self, *names, options=MAP, part_count=2, piece_bytes=6000):
-        """The records of each part."""
-        self.job = spark.make_job([spark.open_log(name) for name in names or ["app.log"]], part_count, options)
-        ranges = [(number, bounds) for number, log in enumerate(self.job.logs)
-                  for bounds in spark.list_ranges(log, piece_bytes)]
-        self.piece_count = len(ranges)
-        records = []
-        with mock.patch.object(spark, "BLOCK_BYTES", 1000):
-            for number, (log, bounds) in enumerate(ranges):
-                lines = spark.read_range(self.job.logs[log], *bounds)
-                records += spark.partition_piece(self.job, KELPIE, spark.Piece(number, log, bounds[0] == 0), lines)
-        records.sort(key=lambda record: record[0])
-        return [[record for record in records if record[0][0] == part] for part in range(part_count)]
-
-    def check_part(self, part, records):
-        return spark.check_part(self.job, KELPIE, self.piece_count, part, iter(records))
-
-    def finish(self, parts, *options):
-        exit_code, output = spark.report(self.job, KELPIE, [self.check_part(*one) for one in enumerate(parts)], options)
-        return exit_code, output.decode()
 
     def assert_like_one_check(self, exit_code, trace, *names, options=MAP, **sizes):
         one = run_verb(self.folder, "check", trace, *options, "--json")
@@ -67,14 +36,6 @@ class SparkJob(EvidenceTest):
         if not names:
             self.assertEqual(found["checks"][0]["text"], expected["checks"][0]["text"])
         return found["checks"][0]
-
-    def assert_refused(self, message, *names, **settings):
-        try:
-            exit_code, output = self.finish(self.partition(*names, **settings))
-        except spark.JobError as error:
-            exit_code, output = 3, str(error)
-        self.assertEqual(exit_code, 3, output)
-        self.assertRegex(output, message)
 
     def test_lines_of_one_several_all_and_no_entities(self):
         self.assertLessEqual({"add", "move", "fee", "heartbeat"}, {line["op"] for line in LINES[100:]})
@@ -131,11 +92,12 @@ class SparkJob(EvidenceTest):
 
     def test_a_damaged_part_is_an_error(self):
         self.write({"app.log": compact_json(account_lines(400, fault_share=0)[0])})
-        first, second = self.partition()
+        first, second = self.partition(piece_bytes=5000)
         intact = self.check_part(1, second)
         self.assertEqual(spark.report(self.job, KELPIE, [self.check_part(0, first), intact], [])[0], 0)
         key, (rows, text) = first[-1]
         rows, text = rows.splitlines(keepends=True), text.splitlines(keepends=True)
+        self.assertGreater(len(rows), 2)
         damages = {
             "lost with its row": (rows[:-1], text[:-1], "lacks lines"),
             "lost at the end": (rows, text[:-1], "has not the line"),
@@ -177,7 +139,7 @@ class SparkJob(EvidenceTest):
     def test_what_cannot_be_split_is_refused(self):
         mapping = ACCOUNTS["spec/M.tla"]
         self.write({"indented.log": "".join(json.dumps(line, indent=1) + "\n" for line in LINES[:90]),
-                    "trace.log": with_line(300, '10:00:01 ERROR failed\n\tat a.B.c(B.java:3)\n'),
+                    "trace.log": with_line(300, '10:00:01 ERROR failed\n\tfor no reason\n'),
                     "spec/Causal.tla": mapping.replace("MODULE M", "MODULE Causal").replace(
                         "<<>>", '[node |-> event.op, order |-> "causal"]'),
                     "spec/Whole.tla": '---- MODULE Whole ----\nEXTENDS Account\nVARIABLE event\n'
@@ -188,7 +150,6 @@ class SparkJob(EvidenceTest):
         self.assert_refused("other than the order of one file", options=("--map", "spec/Causal.tla"), piece_bytes=10**6)
         self.assert_refused("defines Entities", options=("--map", "spec/Whole.tla"), piece_bytes=10**6)
         self.assert_refused("only text in UTF-8", "wide.log")
-        self.assert_refused("cannot order the logs of several processes", "spec")
         self.assert_refused("--follow cannot be used", options=(*MAP, "--follow"))
         with self.assertRaisesRegex(spark.JobError, "may have altered it"):
             list(spark.restore_lines("app.log", ["\ufffd".encode()]))

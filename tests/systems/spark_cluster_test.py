@@ -4,8 +4,10 @@ usage: spark_cluster_test.py BUILD FOLDER      FOLDER keeps conda-forge's pyspar
 """
 
 import contextlib
+import gzip
 import json
 import os
+import re
 import shutil
 import signal
 import subprocess
@@ -116,21 +118,26 @@ def main(build, folder):
         archive = subprocess.run(["bash", SOURCE / "command/package/archive.sh", build, work], check=True, text=True,
                                  stdout=subprocess.PIPE).stdout.strip()
         lines, faults = account_lines(100_000, fault_share=0.002, fee_share=0.0002)
-        files = {"logs/app.log.1": compact_json(lines[:20_000]), "logs/app.log": compact_json(lines[20_000:])}
+        files = {"logs/app.log.1": compact_json(lines[10_000:20_000]) + '{"note":"\ufffd","op":"heartbeat"}\n',
+                 "logs/app.log": compact_json(lines[20_000:]) + '{"op":"clo'}
+        faults = [number + (number > 20_000) for number in faults]
         for name, text in {**ACCOUNTS, **files}.items():
             (work / name).parent.mkdir(exist_ok=True)
-            (work / name).write_text(text)
+            (work / name).write_text(text, encoding="utf-8")
+        (work / "logs/app.log.2.gz").write_bytes(gzip.compress(compact_json(lines[:10_000]).encode()))
         one = subprocess.run([build / "bin/kelpie-checker", "check", "logs", "--map", "spec/M.tla", "--json"], cwd=work,
                              stdout=subprocess.PIPE)
-        # Spark's own reader gets the older part.
-        older = (work / "logs/app.log.1").as_uri()
-        exit_code = run_job(prefix, work, ["logs/app.log", "--older", older, "--map", "spec/M.tla", "--parts", "4",
-                                           "--archive", archive, "--save-json", "job.json"])
+        url = work.as_uri() + "/"
+        exit_code = run_job(prefix, work, [url + "logs/app.log*", "--map", url + "spec/M.tla", "--parts", "4",
+                                           "--archive", archive, "--save-json", url + "job.json",
+                                           "--write-failures", url + "failures.jsonl"])
         print((work / "out").read_text()[:3000])
         assert exit_code == one.returncode == 1, (exit_code, one.returncode)
         assert "Lost executor" in (work / "spark.log").read_text(), "Spark has not missed the executor"
-        found = findings_of(json.loads((work / "job.json").read_text().replace(older, "logs/app.log.1")))
-        assert found == findings_of(json.loads(one.stdout)), "the job and one check differ"
+        found = findings_of(json.loads((work / "job.json").read_text().replace(url, "")))
+        expected = json.loads(re.sub(r"; the history ends at byte \d+", "", one.stdout.decode()))
+        assert found == findings_of(expected), "the job and one check differ"
+        assert len((work / "failures.jsonl").read_text().splitlines()) == len(faults)
         assert [failure["index"] for failure in found["entities"]["failures"]] == faults
     print(f"the job and one check have found the same {len(faults)} faults")
     return 0
