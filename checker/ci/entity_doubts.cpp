@@ -1,10 +1,12 @@
 #include "checker/ci/entity_doubts.h"
 
 #include <algorithm>
+#include <map>
 #include <tuple>
 
 #include "checker/observe/audit/saved_audit.h"
 #include "checker/report/doubt_merge.h"
+#include "checker/report/entity_causes.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::ci {
@@ -25,6 +27,32 @@ bool IsUnmetInEveryShard(const std::vector<EntityShard>& shards, const std::stri
 }
 
 }  // namespace
+
+trace::Doubts MergeAcceptances(std::vector<EntityShard>& shards, std::vector<report::EntityCause>& causes) {
+  std::map<std::string, trace::Doubt> listed;  // by the place in the file of --accept
+  trace::Doubts unchecked;
+  for (EntityShard& shard : shards) {
+    // The note of an earlier release has no key, and stays as it is.
+    std::erase_if(shard.doubts, [&](const trace::Doubt& doubt) {
+      if (!doubt.is(DoubtKind::kAcceptedCause) || (doubt.is_note && doubt.key.empty())) return false;
+      (doubt.is_note ? listed[doubt.PlaceText()] : unchecked.emplace_back()) = doubt;
+      return true;
+    });
+  }
+  for (report::EntityCause& cause : causes) {
+    for (const auto& [place, note] : listed) {
+      if (report::CoversTitle(note.key, cause.title)) cause.is_accepted = false;
+    }
+  }
+  trace::Doubts doubts;
+  for (const auto& [place, note] : listed) doubts.push_back(report::AcceptCauses(note.key, note.place, causes));
+  if (unchecked.empty()) return doubts;
+  report::SortDoubts(unchecked);
+  std::uint64_t count = 0;
+  for (const trace::Doubt& doubt : unchecked) count += doubt.count;
+  doubts.push_back(report::UncheckedLinesDoubt(unchecked.front().place, count));
+  return doubts;
+}
 
 trace::Doubts MergeEntityDoubts(const std::vector<EntityShard>& shards, const report::EntityReport& whole, bool is_pass,
                                 const std::vector<std::string>& captured_fields) {

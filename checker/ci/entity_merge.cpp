@@ -101,6 +101,7 @@ class EntityMerger {
 
   [[nodiscard]] Json Finish() {
     SortEntities();
+    acceptance_doubts_ = MergeAcceptances(shards_, entities_.causes);
     const EntityCause* const cause = entities_.FindDecidingCause();
     const bool is_pass = cause == nullptr && FindShard(&EntityShard::limit) == nullptr;
     const auto lacks_lines = [](const ResultFile& part) { return !ShardField(part.json, "unused_mapping").is_null(); };
@@ -216,12 +217,24 @@ class EntityMerger {
     entities_.pending.resize(std::min(entities_.pending.size(), EntityReport::kPendingMax));
   }
 
+  static bool WasAccepted(const Json& check, const std::string& title) {
+    return std::ranges::any_of(check.at("entities").at("causes"), [&](const Json& cause) {
+      return TextField(cause, "title") == title && cause.at("accepted").get<bool>();
+    });
+  }
+
   // This and the next return the check whose other fields are kept.
   Json DecideByCause(const EntityCause& cause) {
     Json json = *first_checks_.at(cause.title);
     const Json& example = examples_.at(cause.title)->at("check");
     result_.verdict = VerdictOfCheck(json);
     result_.limit = report::ReadLimit((cause.verdict == Verdict::kInconclusive ? example : json).at("limit"));
+    // The shard has accepted the cause by a title that covers another one elsewhere.
+    if (cause.verdict == Verdict::kViolates && WasAccepted(json, cause.title)) {
+      result_.verdict = Verdict::kViolates;
+      result_.limit.reset();
+    }
+    if (cause.verdict >= Verdict::kEvaluation) json["diagnostics"] = example.at("diagnostics");
     CopyFields(example,
                {"complete", "start", "start_predicate", "failed_at", "event", "line_text", "cut", "check",
                 "explanations", "open_arguments", "liveness", "stuck", "failed_step"},
@@ -264,6 +277,8 @@ class EntityMerger {
     }
     for (const std::string& name : captured_fields_) result_.basis.unread_fields.erase(name);
     trace::Doubts doubts = MergeEntityDoubts(shards_, entities_, is_pass, captured_fields_);
+    std::ranges::copy(acceptance_doubts_, std::back_inserter(doubts));
+    report::SortDoubts(doubts);
     trace::AcceptDoubts(options.accepted_doubts, doubts);
     result_.SetDoubts(std::move(doubts));
     if (!options.is_strict) return;
@@ -328,6 +343,7 @@ class EntityMerger {
   std::map<std::string, std::size_t> unlogged_;  // actions and invariants, with the number of shards that list them
   std::vector<EntityShard> shards_;
   EntityReport entities_;
+  trace::Doubts acceptance_doubts_;
   std::map<std::string, const Json*> examples_;      // by title
   std::map<std::string, const Json*> first_checks_;  // by title: of the shard with the first failure
   std::map<std::pair<std::string, bool>, Json> ignored_;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "checker/base/assert.h"
+#include "checker/entities/failed_entities.h"
 #include "checker/entities/state_codec.h"
 #include "checker/liveness/progress.h"
 #include "trace/value/doubt_kind.h"
@@ -135,11 +136,32 @@ void EntityChecker::AllowEntityStart(const std::string& key, const EntityLine& l
   // The replay reports an error.
   if (const eval::Result<bool> is_allowed = declarations.AllowsStartAtLine(); is_allowed.ok() && !is_allowed.value())
     return;
+  if (MayHaveBegun(key, line)) entity.other = Origin{.kind = Origin::Kind::kEntityStart};
+}
+
+bool EntityChecker::MayHaveBegun(const std::string& key, const EntityLine& line) {
   const std::string& action = ClaimedAction(side_.observation());
   auto known = may_have_begun_.find(action);
   if (known == may_have_begun_.end())
     known = may_have_begun_.emplace(action, replayer().MayHaveBegun(key, line, action)).first;
-  if (known->second) entity.other = Origin{.kind = Origin::Kind::kEntityStart};
+  return known->second;
+}
+
+bool EntityChecker::IsBeginning(const std::string& key, const EntityLine& line) {
+  if (mapped_ != Mapped::kTaken) return false;
+  const std::string& action = ClaimedAction(side_.observation());
+  if (action.empty()) return false;
+  auto known = sets_all_.find(action);
+  if (known == sets_all_.end()) known = sets_all_.emplace(action, SetsAllVariables(stepper().program(), action)).first;
+  return known->second || (side_.declarations().has_start() && !MayHaveBegun(key, line));
+}
+
+observe::LineKeys EntityChecker::KeysOf(const EntityLine& line) {
+  const refine::EventReference& where = side_.Where(line, 0);
+  observe::LineKeys keys;
+  if (side_.mapping().ReadKeys(line.event, {where.file, where.line}, keys)) keys.Clear();
+  mapped_ = Mapped::kIgnored;
+  return keys;
 }
 
 Replayer::Outcome EntityChecker::Search(Replay replay, const Entity& entity, const Origin& origin,

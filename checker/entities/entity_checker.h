@@ -38,11 +38,15 @@ class EntityChecker {
   [[nodiscard]] Mapped Map(const EntityLine& line, std::string_view key, bool is_counted) {
     return mapped_ = side_.Map(line, key, is_counted);
   }
-  // The next two are about the line that was mapped last.
+  // The next three are about the line that was mapped last.
   // `is_counted`: its steps count for the coverage.
   void Take(const EntityLine& line, Entity& entity, bool is_counted);
   // After the first line of its own.
   void AllowEntityStart(const std::string& key, const EntityLine& line, Entity& entity);
+  // Whether nothing that the entity did before this line can matter after it.
+  [[nodiscard]] bool IsBeginning(const std::string& key, const EntityLine& line);
+  // Of a line that was taken before. It leaves no line mapped.
+  [[nodiscard]] observe::LineKeys KeysOf(const EntityLine& line);
 
   // Replays the kept lines. Nothing: they conform, and the entity has its states.
   [[nodiscard]] std::optional<Failure> Resolve(const std::string& key, Entity& entity) {
@@ -68,6 +72,7 @@ class EntityChecker {
 
  private:
   [[nodiscard]] Replayer& replayer();
+  [[nodiscard]] bool MayHaveBegun(const std::string& key, const EntityLine& line);
   [[nodiscard]] std::optional<Failure> Decide(Replay replay, Entity& entity);
   [[nodiscard]] Replayer::Outcome Search(Replay replay, const Entity& entity, const Origin& origin,
                                          bool wants_all_states = false);
@@ -92,6 +97,7 @@ class EntityChecker {
   std::optional<refine::Frontier> init_;
   std::unique_ptr<Replayer> replayer_;                       // made when it is first needed
   std::map<std::string, bool, std::less<>> may_have_begun_;  // by the action of the first line
+  std::map<std::string, bool, std::less<>> sets_all_;        // by action: SetsAllVariables
   Mapped mapped_ = Mapped::kIgnored;
 };
 

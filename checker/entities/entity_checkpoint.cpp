@@ -42,7 +42,7 @@ EntityCheckpoint CheckpointOf(const Setup& setup, driver::CheckedBy by) {
 std::string CheckpointBytes(const EntityCheckpoint& checkpoint) {
   std::string bytes(checkpoint.has_hidden_actions ? kFormatWithHiddenCounts : kCheckpointFormat);
   ByteWriter io(bytes);
-  io(checkpoint, checkpoint.tally.has_observed);
+  io(checkpoint, checkpoint.tally.has_observed, checkpoint.tally.unchecked, checkpoint.failed);
   return bytes += DigestTextOf(bytes);
 }
 
@@ -68,7 +68,8 @@ tl::expected<EntityCheckpoint, observe::BadInput> ReadEntityCheckpoint(const std
     return fail("the checkpoint is damaged", anew);
   ByteReader io(body.substr(format.size()));
   auto checkpoint = io.Read<EntityCheckpoint>();
-  checkpoint.tally.has_observed = io.is_at_end() || io.Read<bool>();  // the last field is optional
+  checkpoint.tally.has_observed = io.is_at_end() || io.Read<bool>();  // the last fields are optional
+  if (!io.is_at_end()) io(checkpoint.tally.unchecked, checkpoint.failed);
   const driver::CheckedBy& by = checkpoint.by;
   if (by.spec != own.by.spec || by.modules != own.by.modules)
     return fail("the specification has changed since the checkpoint", anew);

@@ -25,6 +25,7 @@ struct EntityCheckpoint {
   Tally tally = {};
   FindingsState findings = {};
   std::vector<std::string> workers = {};  // as Worker::Save returns them
+  std::vector<std::string> failed = {};   // as Worker::SaveFailed returns them
   bool has_hidden_actions = false;        // it chooses the version that is written
 };
 

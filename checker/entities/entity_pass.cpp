@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <iterator>
+#include <system_error>
 #include <utility>
 
 #include "checker/os/free_memory.h"
@@ -78,7 +79,11 @@ std::optional<observe::BadInput> EntityPass::Begin() {
   if (!options.is_wanted()) return findings_.OpenFile();
   EntityCheckpoint& resumed =
       resumed_.emplace(CheckpointOf(setup_, side_.JudgedBy(input_.header(), input_.mappings())));
-  if (!options.resume.empty()) {
+  // A service gives both options at each start, also at its first.
+  std::error_code error;
+  const bool is_first_start =
+      options.resume == options.file && !std::filesystem::exists(options.resume, error) && !error;
+  if (!options.resume.empty() && !is_first_start) {
     auto read = ReadEntityCheckpoint(options.resume, resumed);
     if (!read) return std::move(read.error());
     resumed = std::move(*read);
@@ -102,8 +107,12 @@ std::optional<observe::BadInput> EntityPass::Begin() {
 
 void EntityPass::Check() {
   if (resumed_) {
-    ForAll([this](Worker& worker, std::vector<Failure>&) { worker.Restore(resumed_->workers); });
+    ForAll([this](Worker& worker, std::vector<Failure>&) {
+      worker.Restore(resumed_->workers);
+      worker.RestoreFailed(resumed_->failed);
+    });
     resumed_->workers.clear();
+    resumed_->failed.clear();
   }
   if (following_ != nullptr) following_->set_idle([this] { Idle(); });
   if (result_.is_resumed) CatchUp();
@@ -201,7 +210,7 @@ bool EntityPass::Take(trace::Event& event, const driver::EventStream& events) {
   return true;
 }
 
-// A followed log goes on after an error of one line or entity, because its later lines are worth checking.
+// An error of one line or entity is no reason, because the later lines are worth checking.
 bool EntityPass::MustStop() {
   if (!result_.error && findings_.write_error()) result_.error = {*findings_.write_error(), {}};
   if (!result_.error && position_ && position_->changed_file()) {
@@ -215,7 +224,7 @@ bool EntityPass::MustStop() {
     result_.limit = {NameOf(refine::LimitKind::kInterrupted), router_.state().index,
                      "--resume " + os::QuotePathForShell(options_.checkpoint.file)};
   }
-  return result_.error || result_.limit || has_overflow_ || (findings_.first_error() && following_ == nullptr);
+  return result_.error || result_.limit || has_overflow_;
 }
 
 // In a file that one process writes, a line that has not come after half a second is not late.
@@ -246,7 +255,7 @@ void EntityPass::Submit() {
 void EntityPass::Collect(std::size_t slot) {
   if (tickets_[slot] == 0) return;
   team_->Wait(std::exchange(tickets_[slot], 0));
-  const bool is_stopped = has_overflow_ || (findings_.first_error() && following_ == nullptr);
+  const bool is_stopped = has_overflow_;
   Batch& batch = batches_[slot];
   std::vector<Failure> failures;
   for (Batch::Share& share : batch.shares) {
@@ -287,14 +296,18 @@ void EntityPass::WriteCheckpoint(bool has_ended) {
   const Clock::time_point begin = Clock::now();
   EntityCheckpoint checkpoint{resumed_->by, resumed_->options};
   checkpoint.tally = Counts();
-  if (has_overflow_ || (findings_.first_error() && following_ == nullptr) || findings_.write_error()) return;
+  if (has_overflow_ || findings_.write_error()) return;
   checkpoint.files = setup_.files->All();
   checkpoint.parts = position_->Save(has_ended);
   checkpoint.router = router_.state();
   checkpoint.findings = findings_.state();
   checkpoint.has_hidden_actions = !side_.search.budget.hidden.actions.empty();
   checkpoint.workers.resize(team_->size());
-  ForAll([&](Worker& worker, std::vector<Failure>&) { checkpoint.workers[worker.number()] = worker.Save(); });
+  checkpoint.failed.resize(team_->size());
+  ForAll([&](Worker& worker, std::vector<Failure>&) {
+    checkpoint.workers[worker.number()] = worker.Save();
+    checkpoint.failed[worker.number()] = worker.SaveFailed();
+  });
   // An evaluation that the limit has stopped may have left an entity in no state.
   if (refine::TimeLimit::IsReached(options_.budget.time_limit)) return;
   const trace::Status status = checkpoint_file_->Write(CheckpointBytes(checkpoint));

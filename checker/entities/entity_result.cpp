@@ -8,8 +8,10 @@
 #include "checker/driver/pass/audits.h"
 #include "checker/driver/pass/pass_basis.h"
 #include "checker/entities/examples.h"
+#include "checker/entities/failed_entities.h"
 #include "checker/refine/coverage/vacuity.h"
 #include "checker/refine/verdict_builder.h"
+#include "checker/report/entity_causes.h"
 #include "trace/file/log/related_logs.h"
 #include "trace/file/run.h"
 #include "trace/value/digest.h"
@@ -69,7 +71,8 @@ class ResultMaker {
                      "define EntityDone, so that entities are retired; or use --shard, or raise --max-entities"});
     }
     const std::optional<Failure>& error = pass_.findings.first_error();
-    if (error && !setup_.options.follow) return std::move(Explain(*error).check);
+    if (error && !setup_.options.follow && (pass_.result.error || setup_.entities.key))
+      return std::move(Explain(*error).check);
     if (pass_.result.error) return pass_.input.UnreadableCase(*pass_.result.error);
     if (tally_.unordered.count > 0) {
       return reject(
@@ -94,12 +97,18 @@ class ResultMaker {
                .are_rules_used = {tally_.rules_taken.begin(), tally_.rules_taken.end()}};
     if (const std::optional<Failure>& selected = pass_.findings.selected()) report_.selected = Explain(*selected);
     for (const auto& [title, cause] : pass_.findings.state().causes) {
-      report_.causes.push_back({title, cause.first.verdict, pass_.findings.IsAccepted(cause.first), cause.count,
-                                cause.first, cause.last,
+      report_.causes.push_back({title, cause.first.verdict, false, cause.count, cause.first, cause.last,
                                 report_.selected ? *report_.selected : Explain(cause.example)});
     }
     std::ranges::sort(report_.causes, &report::EntityFailure::Precedes, &report::EntityCause::first);
     const driver::EntityOptions& options = setup_.entities;
+    for (const driver::EntityOptions::Acceptance& acceptance : options.accepted)
+      acceptance_notes_.push_back(report::AcceptCauses(acceptance.cause, acceptance.place, report_.causes));
+    for (const auto& [title, lines] : tally_.unchecked) {
+      const auto cause = std::ranges::find(report_.causes, title, &report::EntityCause::title);
+      const bool is_violation = cause != report_.causes.end() && cause->verdict == Verdict::kViolates;
+      if (title.empty() ? report_.CountAccepted() > 0 : is_violation && IsListed(options, title)) unchecked_ += lines;
+    }
     const RouterState& read = pass_.result.read;
     trace::Digest digest;
     digest.Add(std::to_string(read.digest));
@@ -108,7 +117,7 @@ class ResultMaker {
   }
 
   void Decide() {
-    const report::EntityCause* const cause = report_.FindDecidingCause();
+    const report::EntityCause* const cause = report_.FindDecidingCause(setup_.options.follow);
     const report::EntityExample* const deciding = report_.selected   ? &*report_.selected
                                                   : cause != nullptr ? &cause->example
                                                                      : nullptr;
@@ -138,7 +147,7 @@ class ResultMaker {
 
   void AddCounts() {
     if (report_.selected) return;
-    result_.event_count = tally_.taken_count;
+    result_.event_count = tally_.taken_count - unchecked_.taken_count;
     result_.ignored_count = tally_.ignored_count;
     result_.frontier_max = tally_.frontier_max;
     result_.hidden.clear();
@@ -166,6 +175,11 @@ class ResultMaker {
     }
   }
 
+  // It explains better than anything else why no line was taken.
+  [[nodiscard]] bool HasError() const {
+    return report_.CountOf(Verdict::kEvaluation) + report_.CountOf(Verdict::kBadInput) > 0;
+  }
+
   void DescribeShard(report::EntityShard& shard) {
     shard.is_strict = setup_.options.is_strict;
     shard.is_coverage_joint = setup_.options.is_coverage_joint;
@@ -174,7 +188,8 @@ class ResultMaker {
     shard.audit = side_.mapping->audit().Save();
     for (const tla::Span& rule : side_.mapping->UnusedRules())
       shard.unused_rules.push_back(side_.c.sources->PlaceOf(rule));
-    if (shard.limit || (tally_.has_observed && shard.unused_rules.size() < side_.mapping->rule_count())) return;
+    if (shard.limit || HasError() || (tally_.has_observed && shard.unused_rules.size() < side_.mapping->rule_count()))
+      return;
     report::CheckCase own = side_.c;
     if (side_.CloseMapping(true) || RejectIfNothingObserved())
       shard.unused_mapping = std::make_shared<const report::CheckCase>(side_.c);
@@ -197,7 +212,7 @@ class ResultMaker {
     mapping.ignored() = tally_.ignored;
     mapping.audit().Restore(tally_.audit);
     if (report_.shard) DescribeShard(*report_.shard);
-    const bool is_whole = setup_.entities.shard_count == 1 && !pass_.result.limit;
+    const bool is_whole = setup_.entities.shard_count == 1 && !pass_.result.limit && !HasError();
     return side_.CloseMapping(is_whole) || (is_whole && RejectIfNothingObserved());
   }
 
@@ -233,17 +248,11 @@ class ResultMaker {
                         "from this line on, a forgotten key that is used again may pass for a new one, because the "
                         "hashes of the oldest forgotten keys were dropped"});
     }
-    for (const driver::EntityOptions::Acceptance& acceptance : setup_.entities.accepted) {
-      const auto cause = std::ranges::find(report_.causes, acceptance.cause, &report::EntityCause::title);
-      if (cause != report_.causes.end() && cause->is_accepted) {
-        result_.AddDoubt({DoubtKind::kAcceptedCause, acceptance.place,
-                          "this cause is accepted, and the later lines of its entities were not checked"});
-      } else if (!setup_.entities.key) {
-        trace::Doubt doubt(DoubtKind::kUnusedAcceptance, acceptance.place, "no entity violates for this cause");
-        doubt.key = doubt.PlaceText();
-        result_.AddDoubt(doubt);
-      }
+    for (const trace::Doubt& note : acceptance_notes_) {
+      if (note.is(DoubtKind::kAcceptedCause) || !setup_.entities.key) result_.AddDoubt(note);
     }
+    if (unchecked_.lines.count > 0)
+      result_.AddDoubt(report::UncheckedLinesDoubt(PlaceOf(unchecked_.lines), unchecked_.lines.count));
   }
 
   void AddDoubts() {
@@ -294,6 +303,8 @@ class ResultMaker {
   driver::SpecSide& side_;
   refine::CheckResult& result_;
   report::EntityReport report_;
+  trace::Doubts acceptance_notes_;  // by line of --accept
+  UncheckedLines unchecked_;        // after the causes that it names
 };
 
 }  // namespace

@@ -63,10 +63,12 @@ class EntityTable {
   struct Slot {
     std::unique_ptr<Entity> live;
     ParkedStates::value_type* parked = nullptr;
-    LineTimes times;               // of its lines; after a failure, of that line
-    LinePosition last;             // its last own line
-    std::uint64_t line_count = 0;  // of a parked entity
+    LineTimes times;                               // of its lines; after a failure, of that line
+    LinePosition last;                             // its last own line
+    std::uint64_t line_count = 0;                  // of a parked entity
+    std::int64_t unchecked_ns = LineTimes::kNone;  // of a failed entity: the latest of its lines
     std::uint32_t live_index = 0;
+    std::uint16_t cause = 0;  // of a failed entity, as FailedEntities numbers it
     std::uint8_t partition = 0;
     bool is_due = false;  // the caller holds a pointer to the entry, so it is not forgotten
 

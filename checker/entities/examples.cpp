@@ -9,6 +9,7 @@
 #include "checker/driver/page/pack_run.h"
 #include "checker/entities/replayer.h"
 #include "checker/entities/state_codec.h"
+#include "checker/report/entity_causes.h"
 #include "checker/slice/proof.h"
 
 namespace kelpie::entities {
@@ -40,9 +41,10 @@ Replay WithEarlierLines(Replay replay) {
   return replay;
 }
 
+// A checkpoint may have a broader title.
 bool Repeats(const report::CheckCase& c, const Failure& failure) {
-  return c.result.verdict == failure.verdict &&
-         (failure.verdict == refine::Verdict::kConforms || report::CauseTitle(c) == failure.cause);
+  return c.result.verdict == failure.verdict && (failure.verdict == refine::Verdict::kConforms ||
+                                                 report::CoversTitle(failure.cause, report::NarrowCauseTitle(c)));
 }
 
 // Sets `replay` to the one that is shown. `key`: as for DecodeFrontier.

@@ -7,6 +7,9 @@
 #include <tuple>
 #include <utility>
 
+#include "checker/entities/failed_entities.h"
+#include "checker/report/entity_causes.h"
+
 namespace kelpie::entities {
 
 namespace {
@@ -38,8 +41,14 @@ std::optional<observe::BadInput> Findings::OpenFile() {
 }
 
 bool Findings::IsAccepted(const report::EntityFailure& failure) const {
-  return failure.verdict == refine::Verdict::kViolates &&
-         std::ranges::count(setup_.entities.accepted, failure.cause, &driver::EntityOptions::Acceptance::cause) > 0;
+  if (failure.verdict != refine::Verdict::kViolates || !IsListed(setup_.entities, failure.cause)) return false;
+  std::vector<std::string> violated;
+  for (const auto& [title, cause] : state_.causes) {
+    if (cause.first.verdict == refine::Verdict::kViolates) violated.push_back(title);
+  }
+  return std::ranges::any_of(setup_.entities.accepted, [&](const driver::EntityOptions::Acceptance& acceptance) {
+    return report::FindCoveredTitles(acceptance.cause, violated).Accepts(acceptance.cause, failure.cause);
+  });
 }
 
 void Findings::Group(const report::EntityFailure& found, Failure failure) {
@@ -60,20 +69,24 @@ void Findings::Group(const report::EntityFailure& found, Failure failure) {
 
 void Findings::Add(std::vector<Failure> failures) {
   std::ranges::sort(failures, {}, [](const Failure& one) { return std::tie(one.position.index, one.replay.key); });
-  std::string lines;
-  std::vector<report::EntityFailure> reported;
+  std::vector<report::EntityFailure> added;
   for (Failure& failure : failures) {
     if (setup_.entities.key && !selected_) selected_ = failure;
     if (failure.verdict == refine::Verdict::kConforms) continue;
+    if (selected_ && IsListed(setup_.entities, selected_->cause) && !IsListed(setup_.entities, failure.cause))
+      selected_ = failure;
     const bool is_error = failure.verdict >= refine::Verdict::kEvaluation;
     if (is_error && (!first_error_ || failure.position.index < first_error_->position.index)) first_error_ = failure;
     const LinePosition& position = failure.position;
-    const report::EntityFailure found{failure.replay.key, failure.verdict,
-                                      failure.cause,      setup_.files->NameOf(position.file),
-                                      position.line,      position.index};
+    added.push_back({failure.replay.key, failure.verdict, failure.cause, setup_.files->NameOf(position.file),
+                     position.line, position.index});
+    Group(added.back(), std::move(failure));
+  }
+  std::string lines;
+  std::vector<report::EntityFailure> reported;
+  for (const report::EntityFailure& found : added) {
     if (file_.is_open()) lines.append(report::EntityFailureJson(found, IsAccepted(found))).append("\n");
     if (setup_.entities.on_failure && !IsAccepted(found)) reported.push_back(found);
-    Group(found, std::move(failure));
   }
   if (!lines.empty() && !write_error_) {
     state_.file_bytes += lines.size();

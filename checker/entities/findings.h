@@ -59,17 +59,18 @@ class Findings {
   // The file of --write-failures keeps the old name.
   void RenameFile(const std::string& from, const std::string& to);
 
-  [[nodiscard]] bool IsAccepted(const report::EntityFailure& failure) const;
   [[nodiscard]] const FindingsState& state() const { return state_; }
   [[nodiscard]] std::vector<report::EntityFailure> FirstFailures() const;
   // The first that is no verdict about the system: bad input, or an error of the specification or mapping.
   [[nodiscard]] const std::optional<Failure>& first_error() const { return first_error_; }
-  // Of --entity.
+  // Of --entity. If the entity has begun anew: its first failure that --accept does not name, if there is one.
   [[nodiscard]] const std::optional<Failure>& selected() const { return selected_; }
   [[nodiscard]] const std::optional<observe::BadInput>& write_error() const { return write_error_; }
 
  private:
   void Group(const report::EntityFailure& found, Failure failure);
+  // By the causes that are known so far.
+  [[nodiscard]] bool IsAccepted(const report::EntityFailure& failure) const;
   [[nodiscard]] observe::BadInput WriteError() const;
 
   const Setup& setup_;

@@ -10,6 +10,7 @@
 #include "checker/liveness/progress.h"
 #include "checker/observe/mapping/predicate_import.h"
 #include "checker/refine/verdict_builder.h"
+#include "checker/report/entity_causes.h"
 #include "checker/symbolic/solver_reuse.h"
 
 namespace kelpie::entities {
@@ -206,7 +207,7 @@ Replayer::Outcome Replayer::Search(Replay replay, const Request& request) {
     if (side_.spec().is_judged() || failure.replay.is_at_end || is_forgotten) {
       const report::CheckCase c = Finish(failure.replay, lines);
       failure.verdict = c.result.verdict;
-      if (!outcome.conforms()) failure.cause = report::CauseTitle(c);
+      if (!outcome.conforms()) failure.cause = report::NarrowCauseTitle(c);
       failure.line_count = c.result.failed_at ? c.result.failed_at->index : 0;
     }
   }

@@ -86,6 +86,7 @@ void Tally::operator+=(const Tally& other) {
   doubts = report::MergeDoubts({doubts, other.doubts});
   may_check_error_text = may_check_error_text || other.may_check_error_text;
   has_observed = has_observed || other.has_observed;
+  for (const auto& [title, lines] : other.unchecked) unchecked[title] += lines;
   for (const auto& [property, status] : other.liveness) NoteLiveness(property, status);
   for (const report::PendingEntity& entity : other.pending) AddPending(entity);
 }

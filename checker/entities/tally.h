@@ -25,6 +25,22 @@ struct Occurrences {
   }
 };
 
+// Lines of entities that had failed before them.
+struct UncheckedLines {
+  Occurrences lines;              // a line counts once for each such entity
+  std::uint64_t taken_count = 0;  // those that Tally::taken_count has
+
+  void operator+=(const UncheckedLines& other) {
+    lines += other.lines;
+    taken_count += other.taken_count;
+  }
+};
+
+template <typename Io, OfType<UncheckedLines> T>
+void Transfer(Io& io, T& unchecked) {
+  io(unchecked.lines.count, unchecked.lines.first, unchecked.taken_count);
+}
+
 struct Tally {
   report::EntityCounts counts;
   std::uint64_t taken_count = 0;  // lines
@@ -46,6 +62,7 @@ struct Tally {
   bool may_check_error_text = false;  // as driver::LineDoubts has it
   // Whether a line has shown a variable, an action or an argument. A checkpoint stores it apart from the tally.
   bool has_observed = false;
+  std::map<std::string, UncheckedLines> unchecked;  // by the title of the cause; a checkpoint stores it apart too
 
   // These are only known at the end of the log, and no checkpoint has them.
   std::map<std::string, liveness::LivenessStatus> liveness;

@@ -1,6 +1,7 @@
 #include "checker/entities/worker.h"
 
 #include <algorithm>
+#include <limits>
 #include <utility>
 
 #include "checker/entities/state_codec.h"
@@ -53,6 +54,7 @@ void Worker::Check(Batch& batch) {
     index_ = line.line.position.index;
     SettleDue(false);
     Run(task, line);
+    if (!leftovers_.empty()) TakeLeftovers();
   }
   now_ns_ = batch.now_ns;
   index_ = batch.index;
@@ -67,7 +69,7 @@ void Worker::Run(const Batch::Task& task, const Batch::Line& line) {
   const Mapped mapped = checker_.Map(line.line, key, task.is_counted);
   if (task.is_counted) ++(mapped == Mapped::kIgnored ? tally_.ignored_count : tally_.taken_count);
   if (mapped == Mapped::kIgnored) return;
-  if (has_key) return TakeForOne(line.line, line.keys.keys()[task.key], task.hash);
+  if (has_key) return TakeForOne(line.line, line.keys.keys()[task.key], task.hash, task.is_counted);
   if (task.kind == Kind::kAll && mapped == Mapped::kTaken) return TakeForAll(line.line);
   if (task.is_counted && !eval::WorkLimit::is_stopped()) failures_->push_back(checker_.RejectKeyless(line.line));
 }
@@ -117,7 +119,7 @@ bool Worker::MayBeForgotten(std::uint64_t hash, const EntityLine& line, const En
   return entity.frontier.empty() && entity.is_exact;
 }
 
-void Worker::TakeForOne(const EntityLine& line, const std::string& key, std::uint64_t hash) {
+void Worker::TakeForOne(const EntityLine& line, const std::string& key, std::uint64_t hash, bool is_counted) {
   const std::size_t partition = PartitionOf(hash);
   Entry* entry = table_.Find(hash, key);
   const bool is_new = entry == nullptr;
@@ -129,7 +131,8 @@ void Worker::TakeForOne(const EntityLine& line, const std::string& key, std::uin
   }
   entry->second.last = line.position;
   Entity* const entity = Prepare(line, *entry);
-  if (entity == nullptr) return;
+  if (entity == nullptr && !leftovers_.empty()) return leftovers_.push_back({entry, line});
+  if (entity == nullptr) return BeginAnewOrSkip(line, *entry, is_counted);
   checker_.Take(line, *entity, true);
   if (is_new && MayBeForgotten(hash, line, *entity)) {
     entity->kept.origin.loss = Loss::kForgotten;
@@ -141,6 +144,49 @@ void Worker::TakeForOne(const EntityLine& line, const std::string& key, std::uin
   for (Entry* const silent : table_.Surplus(partition)) {
     Settle(*silent, true);
     if (silent->second.live && DropLines(*silent, Cost::kStates)) Park(*silent);
+  }
+}
+
+void Worker::BeginAnewOrSkip(const EntityLine& line, Entry& entry, bool is_counted) {
+  EntityTable::Slot& slot = entry.second;
+  // A line that was skipped may belong after this one.
+  const bool is_late = order_.IsConcurrent({slot.unchecked_ns, slot.unchecked_ns}, line);
+  if (failed_.is_listed(slot.cause) && !is_late && line.position.index > shared_index_ && !unborn_.frontier.empty() &&
+      checker_.IsBeginning(entry.first, line)) {
+    Entity entity = unborn_;
+    checker_.Take(line, entity, true);
+    if (!entity.frontier.empty()) {
+      ++tally_.counts.all;
+      order_.Note(line, slot.times);
+      entity.dropped = slot.times;  // a line that is concurrent with this one may belong to the earlier life
+      if (table_.MakeLive(entry, std::move(entity)).is_done) Schedule(entry);
+      return;
+    }
+  }
+  slot.unchecked_ns = std::max(slot.unchecked_ns, line.time_ns.value_or(LineTimes::kNone));
+  failed_.NoteUnchecked(slot.cause, line.position, is_counted);
+}
+
+void Worker::TakeLeftovers() {
+  while (!leftovers_.empty()) {
+    Leftover next = std::move(leftovers_.front());
+    leftovers_.pop_front();
+    const std::size_t later_count = leftovers_.size();
+    Entry& entry = *next.entry;
+    const observe::LineKeys keys = checker_.KeysOf(next.line);
+    if (keys.keys().empty()) continue;  // it is about all entities, and precedes any new beginning
+    const bool is_counted = setup_.entities.key || keys.keys().front() == entry.first;
+    const bool has_failed = entry.second.has_failed();
+    if (!has_failed || failed_.is_listed(entry.second.cause)) (void)checker_.Map(next.line, entry.first, false);
+    if (has_failed) {
+      BeginAnewOrSkip(next.line, entry, is_counted);
+    } else if (Entity* const entity = Prepare(next.line, entry)) {
+      checker_.Take(next.line, *entity, true);
+      if (entity->frontier.empty() || entity->is_done) Schedule(entry);
+    } else {
+      // Prepare has found a failure, and has put the lines between that and this one in front.
+      leftovers_.insert(leftovers_.end() - static_cast<std::ptrdiff_t>(later_count), std::move(next));
+    }
   }
 }
 
@@ -186,6 +232,7 @@ void Worker::TakeForAll(const EntityLine& line) {
   }
   AdvanceUnborn(line);
   order_.Note(line, shared_times_);
+  shared_index_ = line.position.index;
 }
 
 void Worker::Schedule(Entry& entry) {
@@ -204,6 +251,7 @@ void Worker::SettleDue(bool is_forced) {
     due_.pop_front();
     due.entry->second.is_due = false;
     Settle(*due.entry, is_overdue);
+    TakeLeftovers();
   }
 }
 
@@ -245,7 +293,16 @@ void Worker::Fail(Entry& entry, Failure failure) {
   LineTimes& times = entry.second.times;
   times = {.latest_ns = failure.time_ns, .node = failure.time_ns == LineTimes::kNone ? times.node : 0};
   table_.Clear(entry);
-  if (!eval::WorkLimit::is_stopped()) failures_->push_back(std::move(failure));
+  if (eval::WorkLimit::is_stopped()) return;
+  entry.second.cause = failed_.NumberOf(failure.cause);
+  entry.second.unchecked_ns = failure.time_ns;
+  if (!failure.replay.is_at_end) {
+    const Segment& segment = failure.replay.segment;
+    std::vector<EntityLine> lines = DecodeLines(segment.lines);
+    for (; !lines.empty() && segment.earlier_count + lines.size() > failure.line_count; lines.pop_back())
+      leftovers_.push_front({&entry, std::move(lines.back())});
+  }
+  failures_->push_back(std::move(failure));
 }
 
 void Worker::Flush(std::vector<Failure>& failures) {
@@ -258,6 +315,7 @@ void Worker::Finish(bool is_read_whole, bool is_closed, std::vector<Failure>& fa
     const std::unique_ptr<Entity>& entity = due.entry->second.live;
     if (!is_read_whole && order_.are_nodes_concurrent && entity) entity->kept.origin.loss = Loss::kLateLine;
   }
+  if (!is_read_whole && order_.are_nodes_concurrent) shared_index_ = std::numeric_limits<std::uint64_t>::max();
   Flush(failures);
   const bool has_liveness = checker_.stepper().progress() != nullptr;
   for (std::size_t partition = 0; partition < kPartitionCount; ++partition) {
@@ -281,6 +339,7 @@ void Worker::Finish(bool is_read_whole, bool is_closed, std::vector<Failure>& fa
 Tally Worker::Counts() {
   Tally tally = tally_;
   checker_.AddCounts(tally);
+  failed_.AddCounts(tally);
   for (std::size_t partition = 0; partition < kPartitionCount; ++partition)
     tally.counts.forgotten += table_.forgotten(partition).count;
   return tally;
@@ -329,6 +388,37 @@ void Worker::Restore(std::span<const std::string> saved) {
         if (is_live) DecodeStatesOf(states, checker_.stepper(), table_.MakeLive(entry, std::move(entity)));
         if (entry.second.is_due) due_.push_back({&entry, now_ns_, index_});
       }
+    }
+  }
+}
+
+std::string Worker::SaveFailed() {
+  std::string bytes;
+  ByteWriter io(bytes);
+  io(shared_index_);
+  for (std::size_t partition = number_; partition < kPartitionCount; partition += count_) {
+    for (const Entry* const entry : table_.EntriesOf(partition)) {
+      const auto& [key, slot] = *entry;
+      if (slot.has_failed()) io(key, failed_.TitleOf(slot.cause), slot.unchecked_ns);
+    }
+  }
+  return bytes;
+}
+
+void Worker::RestoreFailed(std::span<const std::string> saved) {
+  if (saved.empty()) shared_index_ = index_;
+  for (const std::string& bytes : saved) {
+    ByteReader io(bytes);
+    io(shared_index_);
+    while (!io.is_at_end()) {
+      std::string key;
+      std::string title;
+      std::int64_t unchecked_ns = 0;
+      io(key, title, unchecked_ns);
+      Entry* const entry = table_.Find(HashOfKey(key), key);
+      if (entry == nullptr) continue;
+      entry->second.cause = failed_.NumberOf(title);
+      entry->second.unchecked_ns = unchecked_ns;
     }
   }
 }

@@ -4,7 +4,7 @@
 //   worker.Finish(true, is_closed, failures);
 //
 // A rejected entity waits until no line that is concurrent with the rejected one can come. So does one that is done,
-// before it is retired.
+// before it is retired. An entity that has failed for a cause of --accept may begin anew.
 #pragma once
 
 #include <cstddef>
@@ -17,6 +17,7 @@
 #include "checker/entities/batch.h"
 #include "checker/entities/entity_checker.h"
 #include "checker/entities/entity_table.h"
+#include "checker/entities/failed_entities.h"
 
 namespace kelpie::entities {
 
@@ -36,6 +37,9 @@ class Worker {
   [[nodiscard]] std::string Save();
   // `saved`: by all workers of the earlier check, however many they were.
   void Restore(std::span<const std::string> saved);
+  // The same for the causes of its failed entities, which a checkpoint may lack. Restore comes first.
+  [[nodiscard]] std::string SaveFailed();
+  void RestoreFailed(std::span<const std::string> saved);
 
   [[nodiscard]] std::size_t number() const { return number_; }
   [[nodiscard]] EntityChecker& checker() { return checker_; }
@@ -47,9 +51,18 @@ class Worker {
     std::int64_t since_ns = 0;
     std::uint64_t since_index = 0;
   };
+  // A line that its entity had read when an earlier one was found to fail.
+  struct Leftover {
+    Entry* entry = nullptr;
+    EntityLine line;
+  };
 
   void Run(const Batch::Task& task, const Batch::Line& line);
-  void TakeForOne(const EntityLine& line, const std::string& key, std::uint64_t hash);
+  void TakeForOne(const EntityLine& line, const std::string& key, std::uint64_t hash, bool is_counted);
+  // Of an entity that has failed. The line was mapped last.
+  void BeginAnewOrSkip(const EntityLine& line, Entry& entry, bool is_counted);
+  // It maps other lines, and must come before the table forgets an entry.
+  void TakeLeftovers();
   // Of a new entity that has taken its first line. Once hashes were dropped, a line that Init rejects is sign enough.
   [[nodiscard]] bool MayBeForgotten(std::uint64_t hash, const EntityLine& line, const Entity& entity);
   void TakeForAll(const EntityLine& line);
@@ -75,8 +88,11 @@ class Worker {
   EntityTable table_{setup_.entities};
   Entity unborn_ = checker_.Unborn();  // after the lines about all entities
   bool has_unborn_failed_ = false;
-  LineTimes shared_times_;  // of those lines
+  LineTimes shared_times_;          // of those lines
+  std::uint64_t shared_index_ = 0;  // of the last of them; `unborn_` is no start for an earlier line
   std::deque<Due> due_;
+  FailedEntities failed_{setup_.entities};
+  std::deque<Leftover> leftovers_;
   std::int64_t now_ns_ = LineTimes::kNone;
   std::uint64_t index_ = 0;
   std::vector<Failure>* failures_ = nullptr;  // of the present call

@@ -1,6 +1,7 @@
 #include "checker/report/entity_report.h"
 
 #include <algorithm>
+#include <array>
 #include <string_view>
 #include <tuple>
 
@@ -27,9 +28,11 @@ void EntityCounts::operator+=(const EntityCounts& other) {
   forgotten += other.forgotten;
 }
 
-const EntityCause* EntityReport::FindDecidingCause() const {
+const EntityCause* EntityReport::FindDecidingCause(bool is_followed) const {
   using enum refine::Verdict;
-  for (const refine::Verdict verdict : {kViolates, kEvaluation, kBadInput, kInconclusive}) {
+  const std::array ranked = is_followed ? std::array{kViolates, kEvaluation, kBadInput, kInconclusive}
+                                        : std::array{kEvaluation, kBadInput, kViolates, kInconclusive};
+  for (const refine::Verdict verdict : ranked) {
     const auto cause = std::ranges::find_if(
         causes, [&](const EntityCause& one) { return one.verdict == verdict && !one.is_accepted; });
     if (cause != causes.end()) return &*cause;

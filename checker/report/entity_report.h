@@ -121,8 +121,9 @@ struct EntityReport {
   // The entities that have failed with that verdict, without those of accepted causes.
   [[nodiscard]] std::uint64_t CountOf(refine::Verdict verdict) const;
   [[nodiscard]] std::uint64_t CountAccepted() const;
-  // A violation outranks an error, and that a limit, as in the exit code of several traces. Null if none fails.
-  [[nodiscard]] const EntityCause* FindDecidingCause() const;
+  // An error outranks a violation, because an entity may have missed the line that has the error. In a followed log,
+  // where a single odd line is usual, the violation comes first. Null if no entity fails.
+  [[nodiscard]] const EntityCause* FindDecidingCause(bool is_followed = false) const;
 };
 
 // EntityCause::title of a result that does not conform.

@@ -164,6 +164,7 @@ std::string LogReason(const CheckCase& c) {
   refine::CheckResult of_log;
   of_log.limit = r.limit;
   of_log.vacuity = r.vacuity;
+  of_log.doubts = r.doubts;
   return LimitText(of_log);
 }
 

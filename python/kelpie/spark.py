@@ -762,7 +762,8 @@ def check_part(job: Job, kelpie: Sequence[str], piece_count: int, part: int, rec
         failures = list(read_json_lines(folder / FAILURES)) if (folder / FAILURES).exists() else []
     if job.unread:
         result = move_places(result, INPUT_FOLDER, os.path.join(os.path.dirname(job.logs[-1].name), ""), 0)
-    if result["exit"] < 3:
+    # An entity's error is one cause among the others, which `kelpie report` merges.
+    if result["exit"] < 3 or result["checks"][0]["entities"]:
         if refusal is None and (doubts := [*job.doubts, *stack_trace_doubts(blanked)]):
             shard = (result["checks"][0]["entities"] or {}).get("shard")
             if shard is None:

@@ -228,8 +228,9 @@ class ShardTest(EntityTest):
         self.assertEqual(self.assert_shards_equal_one_run(2, "c.log", *MAP), (3, [0] * 2))
 
     def test_an_error_in_one_shard_is_that_of_the_log(self):
-        self.write({"a.log": json_lines([*FAULTY, line("f", "open"), line("g", "open")])})
-        self.assertEqual(self.assert_shards_equal_one_run(3, "a.log", *MAP)[0], 3)
+        for lines in (GOOD, FAULTY):
+            self.write({"a.log": json_lines([*lines, line("f", "open"), line("g", "open")])})
+            self.assertEqual(self.assert_shards_equal_one_run(3, "a.log", *MAP)[0], 3)
 
     def test_an_inconclusive_entity_keeps_the_merged_log_from_passing(self):
         rules = RULES + '  \\/ event.op = "any" /\\ \\E n \\in 0..5 : Open(n)\n'

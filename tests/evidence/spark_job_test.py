@@ -83,7 +83,7 @@ class SparkJob(StagesTest):
         self.write({"app.log": with_line(300, '{"op":"open",,}\n') + "{,}\n"})
         self.assertIn("app.log:300", self.assert_like_one_check(3, "app.log")["text"])
         self.write({"app.log": with_line(200, '{"op":"open"}\n') + "{,}\n"})
-        self.assertIn("app.log:200", self.assert_like_one_check(3, "app.log")["text"])
+        self.assertIn("app.log:200  cannot be evaluated", self.assert_like_one_check(3, "app.log")["text"])
 
     def test_repeated_tasks_change_nothing(self):
         before = sorted(self.folder.rglob("*"))

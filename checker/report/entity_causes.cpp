@@ -1,0 +1,174 @@
+#include "checker/report/entity_causes.h"
+
+#include <algorithm>
+#include <optional>
+#include <set>
+#include <tuple>
+#include <utility>
+
+#include "checker/refine/explain/differences.h"
+#include "checker/report/phrases.h"
+#include "trace/value/doubt_kind.h"
+#include "trace/value/printable.h"
+
+namespace kelpie::report {
+
+namespace {
+
+constexpr std::string_view kNarrowingLead = ", at ";
+constexpr std::size_t kTitlePartLengthMax = 120;
+
+std::string TitlePartOf(const tla::Span& span, const CheckCase& c) {
+  return Shorten(OneLine(c.sources->TextOf(span)), kTitlePartLengthMax);
+}
+
+bool EnclosesSpan(const tla::Span& outer, const tla::Span& inner) {
+  return outer.file == inner.file && std::tie(outer.line, outer.column) <= std::tie(inner.line, inner.column) &&
+         std::tie(inner.end_line, inner.end_column) <= std::tie(outer.end_line, outer.end_column);
+}
+
+// "v >= 0 in Valid(y)": the innermost false formula, and the applications that lead to it from `whole`.
+std::string InnermostFalseText(const tla::Span& whole, bool is_whole_named,
+                               const std::vector<eval::ConjunctValue::Cause>& causes, const CheckCase& c) {
+  std::vector<tla::Span> chain = {whole};
+  for (const eval::ConjunctValue::Cause& cause : causes) {
+    if (cause.role != eval::ConjunctValue::Cause::Role::kReason || cause.depth > 0 || cause.is_true) continue;
+    if (EnclosesSpan(chain.back(), cause.span)) chain.pop_back();
+    chain.push_back(cause.span);
+  }
+  std::ranges::reverse(chain);
+  std::string text;
+  for (const tla::Span& span : chain) {
+    if (!is_whole_named || span != whole) text += (text.empty() ? "" : " in ") + TitlePartOf(span, c);
+  }
+  return text;
+}
+
+// ".owner[...].name". A key that is no field of a record in the specification or in `formula` may be an id.
+std::string FieldPathText(const std::vector<eval::Value>& steps, const std::string& formula, const CheckCase& c) {
+  const auto is_field = [&](const std::string& name) {
+    return formula.find(name + " |->") != std::string::npos ||
+           std::ranges::any_of(c.program->spec->exprs,
+                               [&](const resolve::Expr& expr) { return std::ranges::count(expr.fields, name) > 0; });
+  };
+  std::string text;
+  std::size_t named_size = 0;
+  for (const eval::Value& step : steps) {
+    const bool is_named = step.kind() == eval::ValueKind::kString && is_field(step.symbol().text());
+    const bool is_position = text.empty() && step.is_int() && formula.starts_with("<<");
+    text += is_named ? "." + step.symbol().text() : is_position ? "[" + eval::ToString(step) + "]" : "[...]";
+    if (is_named || is_position) named_size = text.size();
+  }
+  return text.substr(0, named_size);
+}
+
+std::vector<observe::Mismatch> DifferingPlaces(const observe::Mismatch& whole) {
+  constexpr std::size_t kPlacesMax = 64;
+  std::vector<observe::Mismatch> places = refine::PlacesOf(whole, kPlacesMax);
+  if (places.empty()) places.push_back(whole);
+  return places;
+}
+
+void AddObservedFields(const refine::Explanation& explanation, const CheckCase& c, std::set<std::string>& parts) {
+  if (!explanation.mismatch) return;
+  std::vector<observe::Mismatch> mismatches = explanation.also;
+  mismatches.push_back(*explanation.mismatch);
+  const auto name_of = [&](const observe::Mismatch& one) { return c.program->spec->variables[one.path.slot].name; };
+  std::set<std::string> places;
+  for (const observe::Mismatch& mismatch : mismatches) {
+    for (const observe::Mismatch& place : DifferingPlaces(mismatch))
+      places.insert(name_of(mismatch) + FieldPathText(place.path.steps, "", c));
+  }
+  // One UNCHANGED decides several variables.
+  const bool is_shared =
+      explanation.clause.is_known() && c.sources->TextOf(explanation.clause).starts_with("UNCHANGED");
+  if (is_shared || places != std::set{name_of(*explanation.mismatch)}) parts.merge(places);
+}
+
+void AddComparedFields(const observe::FalseFormula& formula, const CheckCase& c, std::set<std::string>& parts) {
+  if (!formula.sides) return;
+  const auto& [computed, logged] = *formula.sides;
+  observe::Mismatch whole;
+  whole.found_value = logged.value;
+  whole.expected = computed.value;
+  const std::string sides = OneLine(c.sources->TextOf(computed.span)) + OneLine(c.sources->TextOf(logged.span));
+  for (const observe::Mismatch& place : DifferingPlaces(whole)) {
+    if (const std::string path = FieldPathText(place.path.steps, sides, c); !path.empty())
+      parts.insert(TitlePartOf(computed.span, c) + path);
+  }
+}
+
+}  // namespace
+
+std::string NarrowCauseTitle(const CheckCase& c) {
+  std::string title = CauseTitle(c);
+  if (c.result.verdict != refine::Verdict::kViolates || c.result.explanations.empty()) return title;
+  const refine::Explanation& first = c.result.explanations.front();
+  std::set<std::string> parts;
+  // The broad title names the first false conjunct of an action, and an invariant or a property as a whole.
+  const std::optional<resolve::DefinitionId> named = c.program->spec->FindDefinition(first.name);
+  const tla::Span body = named ? c.program->expr(c.program->spec->definition(*named).body).span : tla::Span();
+  for (const eval::ConjunctValue& conjunct : first.conjuncts) {
+    if (conjunct.truth != eval::ConjunctValue::Truth::kFalse) continue;
+    const tla::Span& span = c.program->expr(conjunct.expr).span;
+    parts.insert(InnermostFalseText(span, first.name.empty() || span == body, conjunct.causes, c));
+  }
+  if (first.formula) {
+    parts.insert(InnermostFalseText(first.formula->span, true, first.formula->causes, c));
+    AddComparedFields(*first.formula, c, parts);
+  }
+  AddObservedFields(first, c, parts);
+  parts.erase("");
+  std::string_view lead = kNarrowingLead;
+  for (const std::string& part : parts) title.append(std::exchange(lead, " and ")).append(part);
+  return title;
+}
+
+bool CoversTitle(std::string_view listed, std::string_view title) {
+  return title == listed || (title.starts_with(listed) && title.substr(listed.size()).starts_with(kNarrowingLead));
+}
+
+CoveredTitles FindCoveredTitles(std::string_view listed, std::span<const std::string> violated) {
+  CoveredTitles covered;
+  for (const std::string& title : violated) {
+    covered.has_own = covered.has_own || title == listed;
+    if (title != listed && CoversTitle(listed, title)) covered.narrower.push_back(title);
+  }
+  std::ranges::sort(covered.narrower);
+  return covered;
+}
+
+trace::Doubt AcceptCauses(const std::string& listed, const trace::Place& place, std::vector<EntityCause>& causes) {
+  std::vector<std::string> violated;
+  for (const EntityCause& cause : causes) {
+    if (cause.verdict == refine::Verdict::kViolates) violated.push_back(cause.title);
+  }
+  const CoveredTitles covered = FindCoveredTitles(listed, violated);
+  if (!covered.has_own && covered.narrower.empty()) {
+    trace::Doubt unused(trace::DoubtKind::kUnusedAcceptance, place, "no entity violates for this cause");
+    unused.key = unused.PlaceText();
+    return unused;
+  }
+  for (EntityCause& cause : causes) {
+    if (cause.verdict == refine::Verdict::kViolates && covered.Accepts(listed, cause.title)) cause.is_accepted = true;
+  }
+  std::string message = "this cause is accepted";
+  if (covered.narrower.size() == 1) {
+    message = "this title is accepted, but can cover several causes; replace it with `" +
+              trace::PrintableLine(covered.narrower.front()) + "`";
+  } else if (covered.narrower.size() > 1) {
+    message = "this title covers " + std::to_string(covered.narrower.size()) +
+              " causes, so it accepts none of them; replace it with the titles of those that are known";
+  }
+  return trace::Doubt(trace::DoubtKind::kAcceptedCause, place, std::move(message)).WithKey(listed);
+}
+
+trace::Doubt UncheckedLinesDoubt(trace::Place first, std::uint64_t count) {
+  trace::Doubt doubt(trace::DoubtKind::kAcceptedCause, std::move(first),
+                     "this line was not checked, because its entity has failed for a cause that --accept names");
+  doubt.is_note = false;
+  doubt.count = count;
+  return doubt;
+}
+
+}  // namespace kelpie::report
