@@ -14,8 +14,8 @@ foreach(file IN LISTS files)
   kelpie_covers(${name} TARGETS kelpie-checker kelpie-trace PATHS tests/evidence/${file}
     ONLY trace checker/observe checker/refine checker/driver checker/report checker/ci checker/init checker/cli ${more_folders})
 endforeach()
-kelpie_covers(evidence_spark_job_test PATHS python/kelpie/spark.py checker/entities/)
-kelpie_covers(evidence_spark_store_test PATHS python/kelpie/spark.py checker/entities/)
+kelpie_covers(evidence_spark_job_test PATHS python/kelpie/spark.py python/kelpie/spark_job/ checker/entities/)
+kelpie_covers(evidence_spark_store_test PATHS python/kelpie/spark.py python/kelpie/spark_job/ checker/entities/)
 kelpie_law(spark_law_nightly_test OF evidence_spark_store_test
   COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/spark_store_test.py -k _law_)
 kelpie_covers(evidence_troubleshooting_test PATHS docs/troubleshooting.md docs/tutorial.md command/bench/)

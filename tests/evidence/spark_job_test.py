@@ -4,13 +4,20 @@ import contextlib
 import gzip
 import io
 import json
+import os
 import re
+import shutil
+import subprocess
+import sys
 import unittest
 from pathlib import Path
+from unittest import mock
 
 from evidence_fixture import run_verb
 from spark_fixture import ACCOUNTS, account_lines, compact_json, findings_of
 from spark_stages import KELPIE, MAP, StagesTest, spark
+
+from kelpie.spark_job import cluster
 
 LINES, FAULTS = account_lines(400)
 LOG = compact_json(LINES)
@@ -163,6 +170,25 @@ class SparkJob(StagesTest):
         job = spark.make_job([spark.open_log("app.log")], 2, [f"--map={Path.cwd()}/spec/M.tla"])
         self.assertEqual(job.options[0], "--map=spec/M.tla")
         self.assertEqual({Path(name).name for name in job.files}, {"M.tla", "Account.tla", "Account.cfg"})
+
+    def test_the_script_alone_finds_its_modules_in_the_installation(self):
+        def run():
+            return subprocess.run([sys.executable, "-IB", "spark.py", "--help"], capture_output=True, text=True,
+                                  env={**os.environ, "PATH": str(self.folder / "prefix/bin")})
+
+        shutil.copy(spark.__file__, "spark.py")
+        self.write({"prefix/bin/kelpie": ""})
+        Path("prefix/bin/kelpie").chmod(0o755)
+        self.assertEqual((run().returncode, "with --archive" in run().stderr), (3, True))
+        shutil.copytree(Path(spark.__file__).parent, "prefix/share/kelpie/python/kelpie")
+        self.assertEqual((run().returncode, "--older" in run().stdout), (0, True))
+
+    def test_an_executor_needs_only_the_modules_that_it_is_sent(self):
+        context = mock.Mock()
+        cluster.send_modules(context, str(self.folder))
+        path = context.addPyFile.call_args.args[0].removeprefix("file://")
+        task = f"import sys; sys.path.append({path!r}); import kelpie.spark_job.cluster"
+        subprocess.run([sys.executable, "-ISB", "-c", task], check=True)
 
     def test_an_unknown_option_is_the_checkers_message(self):
         with self.assertRaisesRegex(spark.JobError, "exited with 3: .*--typo"):

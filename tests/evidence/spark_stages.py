@@ -12,12 +12,13 @@ from evidence_fixture import BIN, EvidenceTest
 sys.path.append(str(Path(__file__).resolve().parents[2] / "python"))
 
 from kelpie import spark  # noqa: E402
+from kelpie.spark_job import folders, merge, partition, pieces, plan, stores  # noqa: E402
 
 KELPIE = [str(BIN / "kelpie-checker")]
 MAP = ("--map", "spec/M.tla")
 
 
-class FileUrls(spark.Store):
+class FileUrls(stores.Store):
     """In place of Hadoop, for file: URLs."""
 
     def size(self, name: str) -> int | None:
@@ -39,18 +40,18 @@ class FileUrls(spark.Store):
         super().put(file, name.removeprefix("file://"))
 
 
-def store_of(name: str) -> spark.Store:
-    return FileUrls() if spark.is_url(name) else spark.Store()
+def store_of(name: str) -> stores.Store:
+    return FileUrls() if spark.is_url(name) else stores.Store()
 
 
 def pieces_of(log: spark.LogFile, piece_bytes: int) -> list[Iterable[bytes]]:
     if spark.is_url(log.name):
-        return [spark.read_object(log, [FileUrls().content(log.name)])]
+        return [pieces.read_object(log, [FileUrls().content(log.name)])]
     return [spark.read_range(log, *bounds) for bounds in spark.list_ranges(log, piece_bytes)]
 
 
-def sample_packed(logs: list[spark.LogFile]) -> list[spark.Sample]:
-    return [spark.sample_lines(pieces_of(log, 1)[0]) for log in logs]
+def sample_packed(logs: list[spark.LogFile]) -> list[folders.Sample]:
+    return [folders.sample_lines(pieces_of(log, 1)[0]) for log in logs]
 
 
 class StagesTest(EvidenceTest):
@@ -62,14 +63,14 @@ class StagesTest(EvidenceTest):
     def partition(self, *names: str, options: Sequence[str] = MAP, part_count: int = 2,
                   piece_bytes: int = 6000) -> list[list[spark.Record]]:
         """The records of each part."""
-        job = spark.plan_job(KELPIE, names or ["app.log"], options, store_of, sample_packed)
+        job = plan.plan_job(KELPIE, names or ["app.log"], options, store_of, sample_packed)
         self.job = job._replace(part_count=part_count)
-        pieces = [(number, index == 0, lines) for number, log in enumerate(job.logs)
-                  for index, lines in enumerate(pieces_of(log, piece_bytes))]
-        self.piece_count = len(pieces)
+        found = [(number, index == 0, lines) for number, log in enumerate(job.logs)
+                 for index, lines in enumerate(pieces_of(log, piece_bytes))]
+        self.piece_count = len(found)
         records: list[spark.Record] = []
-        with mock.patch.object(spark, "BLOCK_BYTES", 1000):
-            for number, (log, is_first, lines) in enumerate(pieces):
+        with mock.patch.object(partition, "BLOCK_BYTES", 1000):
+            for number, (log, is_first, lines) in enumerate(found):
                 records += spark.partition_piece(self.job, KELPIE, spark.Piece(number, log, is_first), lines)
         records.sort(key=lambda record: record[0])
         return [[record for record in records if record[0][0] == part] for part in range(part_count)]
@@ -78,7 +79,7 @@ class StagesTest(EvidenceTest):
         return spark.check_part(self.job, KELPIE, self.piece_count, part, iter(records))
 
     def finish(self, parts: Sequence[Iterable[spark.Record]], *options: str) -> tuple[int, str]:
-        spark.check_outputs(self.job, options)
+        merge.check_outputs(self.job, options)
         outcomes = [self.check_part(*one) for one in enumerate(parts)]
         exit_code, output = spark.report(self.job, KELPIE, outcomes, options, store_of)
         return exit_code, output.decode()

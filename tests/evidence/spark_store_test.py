@@ -13,7 +13,7 @@ from unittest import mock
 from evidence_fixture import run_verb
 from seeds import for_each_seed
 from spark_fixture import ACCOUNTS, STACK_TRACES, account_lines, compact_json, text_line
-from spark_stages import MAP, StagesTest, spark, store_of
+from spark_stages import MAP, StagesTest, pieces, plan, spark, store_of
 
 NAMES = {  # of part n of `count`, oldest first
     "numbered": lambda n, count: "app.log" + (f".{count - 1 - n}" if n < count - 1 else ""),
@@ -130,9 +130,9 @@ class SparkStore(StagesTest):
     def test_the_parts_grow_with_the_log(self) -> None:
         self.write({"app.log": "x" * 1000, "app.log.1.gz": gzip.compress(b"")})
         logs = [spark.open_log("app.log.1.gz"), spark.open_log("app.log")]
-        for part_bytes, count in ((10**6, 2), (100, 12), (1, spark.PARTS_MAX)):
-            with mock.patch.object(spark, "PART_BYTES", part_bytes):
-                self.assertEqual(spark.count_parts(logs, store_of, 2), count)
+        for part_bytes, count in ((10**6, 2), (100, 12), (1, plan.PARTS_MAX)):
+            with mock.patch.object(plan, "PART_BYTES", part_bytes):
+                self.assertEqual(plan.count_parts(logs, store_of, 2), count)
 
     def test_a_compressed_part_that_is_replaced_is_an_error(self) -> None:
         self.write({"app.log.1.gz": gzip.compress(b"a=1\n")})
@@ -141,7 +141,7 @@ class SparkStore(StagesTest):
         with self.assertRaisesRegex(spark.JobError, "was replaced"):
             list(spark.read_range(log, 0, None))
         with self.assertRaisesRegex(spark.JobError, "was replaced"):
-            spark.read_object(log, [other])
+            pieces.read_object(log, [other])
 
     def test_sparks_lines_keep_a_cut_off_end(self) -> None:
         self.assertEqual(list(spark.restore_lines("app.log", [b"a", b"b"], True)), [b"a\n", b"b"])

@@ -80,8 +80,9 @@ def run_job(prefix, work, arguments):
         "SPARK_LOCAL_IP": "127.0.0.1", "SPARK_LOCAL_HOSTNAME": "127.0.0.1", "PYSPARK_PYTHON": f"{prefix}/bin/python",
         # The optimizing compiler would cost more than so short a job.
         "JAVA_TOOL_OPTIONS": f"-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djava.io.tmpdir={work}"}
+    script = shutil.copy(SOURCE / "python/kelpie/spark.py", work)  # alone, as in cluster mode
     command = [home / "bin/spark-submit", "--master", "local-cluster[2,1,512]",
-               *(f"--conf={name}={value}" for name, value in SETTINGS.items()), SOURCE / "python/kelpie/spark.py"]
+               *(f"--conf={name}={value}" for name, value in SETTINGS.items()), script]
     with open(work / "out", "w") as out, open(work / "spark.log", "w") as log:
         submit = subprocess.Popen([*command, *arguments], cwd=work, env=environment, stdin=subprocess.DEVNULL,
                                   stdout=out, stderr=log, start_new_session=True)
