@@ -6,13 +6,13 @@
 #include "checker/observe/mapping/mapping_declarations.h"
 #include "checker/program/formula_parts.h"
 #include "checker/slice/id_walk.h"
+#include "checker/slice/unread_variables.h"
 
 namespace kelpie::slice {
 
 namespace {
 
 using program::Program;
-using Role = IdWalk::Role;
 
 std::vector<tla::Span> SlicedNames(const Program& program) {
   const auto is_sliced = [&](const resolve::Replacement& replacement) {
@@ -33,10 +33,10 @@ Sort CheckPointwise(IdWalk& walk, ExprId predicate, Role role) {
   Sort formula = walk.FormulaOf(predicate, role);
   for (const Branch& branch : formula.branches) {
     if (branch.some.is_valid())
-      walk.Refuse(branch.some, "asks for some id, and not something of each", "check it on the whole log");
+      walk.state().Refuse(branch.some, "asks for some id, and not something of each", "check it on the whole log");
     if (branch.choice.is_valid() && (branch.pointwise().is_valid() || !branch.pinned.empty())) {
-      walk.Refuse(branch.choice, "depends on a choice that all ids have in common",
-                  "let each id choose for itself, below \\A or in [Id -> S], or check it on the whole log");
+      walk.state().Refuse(branch.choice, "depends on a choice that all ids have in common",
+                          "let each id choose for itself, below \\A or in [Id -> S], or check it on the whole log");
     }
   }
   return formula;
@@ -57,11 +57,12 @@ void CheckStart(IdWalk& walk, const Program& program, const std::vector<ExprId>&
   }
   for (const std::uint32_t slot : conjuncts.empty() ? Slots() : needed) open.emplace(slot, conjuncts.front());
   for (const auto& [slot, conjunct] : open) {
-    if (!walk.IsShared(slot) || pinned.contains(slot)) continue;
+    if (!walk.state().IsShared(slot) || pinned.contains(slot)) continue;
     const std::string& name = program.spec->variables[slot].name;
-    walk.Refuse(conjunct, "does not give one known value to " + name + ", which all ids share",
-                role == Role::kInit ? "write " + name + " = e, where e does not read the line"
-                                    : "add " + name + " = event.FIELD, its value before the entity's first line");
+    walk.state().Refuse(conjunct, "does not give one known value to " + name + ", which all ids share",
+                        role == Role::kInit
+                            ? "write " + name + " = e, where e does not read the line"
+                            : "add " + name + " = event.FIELD, its value before the entity's first line");
   }
 }
 
@@ -91,15 +92,35 @@ std::vector<ExprId> PropertiesOf(const Program& spec) {
 
 void CheckNext(IdWalk& walk, const Program& spec, SpecProof& proof) {
   for (const Branch& branch : walk.FormulaOf(spec.next, Role::kNext).branches) {
-    walk.CheckStep(branch);
+    walk.formulas().CheckStep(branch);
     proof.widened.insert(branch.widened.begin(), branch.widened.end());
     for (const auto& [slot, place] : branch.changes) proof.changed.insert(slot);
     proof.has_two_ids = proof.has_two_ids || branch.second;
-    const ExprId place = branch.second ? branch.some : branch.global();
+    const ExprId place = branch.second ? branch.some : branch.batch.is_valid() ? branch.batch : branch.global();
     if (!place.is_valid()) continue;
     proof.global.emplace(DefinitionId(), place);  // for Next itself
     for (const DefinitionId action : branch.actions) proof.global.emplace(action, place);
   }
+}
+
+SpecProof ProveWithout(const Slots& unread, const Program& spec, std::optional<resolve::ConstantId> ids,
+                       const std::vector<ExprId>& init, const std::vector<ExprId>& properties) {
+  SpecProof proof;
+  ProofState state(spec, unread);
+  IdWalk walk(state, ids);
+  do {
+    walk.Restart();
+    proof = {};
+    CheckNext(walk, spec, proof);
+    for (const ExprId property : properties) CheckPointwise(walk, property, Role::kProperty);
+    CheckStart(walk, spec, init, Role::kInit, {});
+  } while (state.has_learned());
+  proof.refusal = state.found.refusal;
+  proof.projection = state.found.projection;
+  proof.id_parameters = walk.id_parameters();
+  proof.shapes = state.shapes();
+  proof.unread = unread;
+  return proof;
 }
 
 }  // namespace
@@ -137,18 +158,18 @@ SpecProof ProveSpecification(const Program& spec, std::optional<resolve::Constan
   if (!spec.next.is_valid()) return proof;
   const auto own_end = spec.init.end() - static_cast<std::ptrdiff_t>(spec.carried_count);
   const std::vector<ExprId> init = AllConjuncts(spec, {spec.init.begin(), own_end});
-  IdWalk walk(spec, ids);
-  do {
-    walk.Restart();
-    proof = {};
-    CheckNext(walk, spec, proof);
-    for (const ExprId property : PropertiesOf(spec)) CheckPointwise(walk, property, Role::kProperty);
-    CheckStart(walk, spec, init, Role::kInit, {});
-  } while (walk.has_learned());
-  proof.refusal = walk.refusal();
-  proof.projection = walk.found().projection;
-  proof.id_parameters = walk.id_parameters();
-  for (std::uint32_t slot = 0; slot < spec.spec->variables.size(); ++slot) proof.kinds.push_back(walk.KindOf(slot));
+  const std::vector<ExprId> properties = PropertiesOf(spec);
+  proof = ProveWithout({}, spec, ids, init, properties);
+  // The mapping may read any variable that the proof covers, so it leaves out only those that it refuses.
+  Slots unread = proof.refusal ? FindUnreadVariables(spec, init, properties) : Slots();
+  std::optional<Refusal> about_ids;  // it is the likelier cause, if leaving out does not help
+  while (proof.refusal && proof.refusal->variable && unread.erase(*proof.refusal->variable) > 0) {
+    if (!about_ids && proof.shapes[*proof.refusal->variable].has_id()) about_ids = proof.refusal;
+    Slots left_out = proof.unread;
+    left_out.insert(*proof.refusal->variable);
+    proof = ProveWithout(left_out, spec, ids, init, properties);
+  }
+  if (proof.refusal && about_ids) proof.refusal = about_ids;
   return proof;
 }
 
@@ -163,23 +184,22 @@ MappingProof ProveMapping(const Program& module, const Program& spec, const Spec
       changed.insert(variable->index);
   }
   const std::optional<DefinitionId> rules = module.spec->FindDefinition("Mapping");
-  IdWalk walk(module, spec, proof);
+  ProofState state(module, spec, proof);
+  IdWalk walk(state, spec, proof);
   do {
     walk.Restart();
-    if (rules) walk.CheckRule(walk.FormulaOf(module.Body(*rules), Role::kRule));
+    if (rules) walk.formulas().CheckRule(walk.FormulaOf(module.Body(*rules), Role::kRule));
     for (const ExprId step : own("HiddenStep")) {
       for (const Branch& branch : walk.FormulaOf(step, Role::kNext).branches) {
-        if (branch.global().is_valid() || branch.second)
-          walk.Refuse(step, "concerns several ids, in a hidden step", "a hidden step belongs to one id");
+        if (branch.global().is_valid() || branch.second || branch.batch.is_valid())
+          walk.state().Refuse(step, "concerns several ids, in a hidden step", "a hidden step belongs to one id");
       }
     }
     CheckStart(walk, module, AllConjuncts(module, own("LogInit")), Role::kInit, {});
     CheckStart(walk, module, AllConjuncts(module, own("EntityStart")), Role::kEntityStart, changed);
     for (const ExprId done : own("EntityDone")) CheckPointwise(walk, done, Role::kProperty);
-  } while (walk.has_learned());
-  MappingProof found = walk.found();
-  found.refusal = walk.refusal();
-  return found;
+  } while (state.has_learned());
+  return state.found;
 }
 
 std::optional<Refusal> ProveHidden(const Program& spec, const SpecProof& proof, const std::string& action) {
@@ -196,8 +216,7 @@ std::string FindIndependentIds(const Program& spec) {
   for (std::uint32_t i = 0; i < spec.spec->constants.size(); ++i) {
     if (spec.spec->constants[i].arity > 0) continue;
     const SpecProof proof = ProveSpecification(spec, resolve::ConstantId{i});
-    const auto has_ids = [](Sort::Kind kind) { return kind != Sort::Kind::kData; };
-    if (!proof.refusal && std::ranges::any_of(proof.kinds, has_ids)) return spec.spec->constants[i].name;
+    if (!proof.refusal && std::ranges::any_of(proof.shapes, &Shape::has_id)) return spec.spec->constants[i].name;
   }
   return "";
 }

@@ -24,6 +24,7 @@ struct Refusal {
   tla::Span span;
   std::string reason;  // a predicate of the expression there
   std::string cure;
+  std::optional<std::uint32_t> variable = {};  // whose next value it is about
 
   void Report(const tla::SourceMap& sources, tla::Diagnostics& diagnostics) const;
 };
@@ -41,13 +42,20 @@ struct Projection {
   std::set<ExprId> sets;  // of an \E that has to offer the other id too
 };
 
+// A parameter for which the specification passes a value with an id.
+struct IdParameter {
+  Shape shape = Shape::None();
+  bool is_batch = false;
+};
+
 struct SpecProof {
   std::optional<Refusal> refusal;
-  std::vector<Sort::Kind> kinds;          // by slot
+  std::vector<Shape> shapes;              // by slot
+  Slots unread;                           // variables that nothing reads, and that the proof leaves out
   Slots changed;                          // shared variables that some step changes
   std::set<DefinitionId> widened;         // actions that are only a part of what their step does to ids
-  std::map<DefinitionId, ExprId> global;  // actions of a step about two or all ids, and where it is so
-  std::set<std::pair<DefinitionId, std::size_t>> id_parameters;
+  std::map<DefinitionId, ExprId> global;  // actions of a step about several ids, and where it is so
+  std::map<std::pair<DefinitionId, std::size_t>, IdParameter> id_parameters;
   Projection projection;
   bool has_two_ids = false;  // in some step
 };
@@ -55,6 +63,7 @@ struct SpecProof {
 struct MappingProof {
   std::optional<Refusal> refusal;
   std::map<ExprId, bool> line_ids;   // values of the line that serve as ids. True: it may also be an id already
+  std::set<ExprId> line_batches;     // values of the line that serve as the set of its keys
   std::set<ExprId> global_formulas;  // parts of rules that only a line about all ids may use
   std::set<ExprId> paired_ids;       // those of `line_ids` that may be the line's other key
   Projection projection;

@@ -13,9 +13,10 @@ void AddAll(const Set& more, Set& set) {
   set.insert(more.begin(), more.end());
 }
 
-auto ShapeOf(const Branch& one) {
-  return std::tuple(one.key, one.second, one.each.is_valid(), one.frame.is_valid(), one.some.is_valid(),
-                    one.choice.is_valid(), one.prime.is_valid(), one.has_claim, one.changes.empty());
+auto FactsOf(const Branch& one) {
+  return std::tuple(one.key, one.second, one.each.is_valid(), one.batch.is_valid(), one.frame.is_valid(),
+                    one.some.is_valid(), one.choice.is_valid(), one.prime.is_valid(), one.has_claim,
+                    one.changes.empty());
 }
 
 }  // namespace
@@ -27,7 +28,8 @@ Branch Conjoin(const Branch& a, const Branch& b) {
   }
   both.is_frame_mixed = a.is_frame_mixed || b.is_frame_mixed;
   AddAll(b.framed, both.framed);
-  for (ExprId Branch::*const fact : {&Branch::each, &Branch::frame, &Branch::some, &Branch::choice, &Branch::prime}) {
+  for (ExprId Branch::*const fact :
+       {&Branch::each, &Branch::batch, &Branch::frame, &Branch::some, &Branch::choice, &Branch::prime}) {
     if (!(both.*fact).is_valid()) both.*fact = b.*fact;
   }
   both.has_claim = a.has_claim || b.has_claim;
@@ -38,14 +40,15 @@ Branch Conjoin(const Branch& a, const Branch& b) {
   AddAll(b.widened, both.widened);
   for (const std::uint32_t slot : both.kept) both.changes.erase(slot);
   for (const auto& [one, other] : {std::pair(&a, &b), std::pair(&b, &a)}) {
-    if (!one->Has(both.key) || !one->Has(both.second) || (other->global().is_valid() && both.global().is_valid()))
-      AddAll(one->actions, both.widened);
+    const bool lacks_ids =
+        !one->Has(both.key) || !one->Has(both.second) || one->batch.is_valid() != both.batch.is_valid();
+    if (lacks_ids || (other->global().is_valid() && both.global().is_valid())) AddAll(one->actions, both.widened);
   }
   return both;
 }
 
 void AddBranch(Branch branch, std::vector<Branch>& branches) {
-  const auto like = std::ranges::find(branches, ShapeOf(branch), ShapeOf);
+  const auto like = std::ranges::find(branches, FactsOf(branch), FactsOf);
   if (like == branches.end()) return branches.push_back(std::move(branch));
   std::erase_if(like->kept, [&](std::uint32_t slot) { return !branch.kept.contains(slot); });
   std::erase_if(like->pinned, [&](std::uint32_t slot) { return !branch.pinned.contains(slot); });
@@ -57,6 +60,11 @@ void AddBranch(Branch branch, std::vector<Branch>& branches) {
 
 bool Sort::has_two_ids() const {
   return std::ranges::any_of(branches, [](const Branch& branch) { return branch.second.has_value(); });
+}
+
+Term Sort::rest() const {
+  if (is_spread || !shape.has_id()) return term;
+  return shape.is_collection() ? Term::kEmpty : Term::kUnknown;
 }
 
 void Sort::DependOn(const Sort& other) {

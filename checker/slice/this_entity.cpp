@@ -116,10 +116,13 @@ void ProjectNames(const Projection& projection, ExprId ids, ModuleEditor& editor
   }
 }
 
+ExprId KeysOf(const program::Program& module) {
+  return module.Body(module.spec->FindDefinition("Entities").value_or(DefinitionId()));
+}
+
 // True, or an error.
 ExprId AssertOtherKey(const program::Program& module, ExprId value, const tla::Span& span, ModuleEditor& editor) {
-  const DefinitionId entities = module.spec->FindDefinition("Entities").value_or(DefinitionId());
-  const ExprId keys = module.Body(entities);
+  const ExprId keys = KeysOf(module);
   const ExprId has_two = editor.Add(
       Builtin::kEqual, {editor.Add(Builtin::kCardinality, {keys}), editor.Add({.kind = ExprKind::kInt, .integer = 2})});
   return editor.Assert(editor.Add(ExprKind::kAnd, {has_two, editor.Add(Builtin::kIn, {value, keys})}),
@@ -172,6 +175,15 @@ std::shared_ptr<const resolve::ResolvedSpec> WithLineIds(const program::Program&
     const ExprId test = editor.Assert(
         is_key, "the rule uses this id, so it must be the one key that Entities gives for the line", e.span);
     editor.Replace(id, {.kind = ExprKind::kIf, .span = e.span, .operands = {test, element, element}});
+  }
+  for (const ExprId id : proof.line_batches) {
+    const Expr& e = module.expr(id);
+    const ExprId value = editor.Add(e);
+    const ExprId is_keys = editor.Add(ExprKind::kAnd, {editor.Add(Builtin::kSubsetEq, {value, KeysOf(module)}),
+                                                       editor.Add(Builtin::kSubsetEq, {KeysOf(module), value})});
+    const ExprId test = editor.Assert(
+        is_keys, "the rule passes this batch of ids, so it must be the set that Entities gives for the line", e.span);
+    editor.Replace(id, {.kind = ExprKind::kIf, .span = e.span, .operands = {test, ids, ids}});
   }
   for (const auto& [id, part] : proof.projection.parts) {
     if (!part.field.is_valid()) continue;

@@ -8,7 +8,7 @@ foreach(file IN LISTS files)
   if(name MATCHES "diff|gates|baseline")
     set(more_folders checker/diff)
   endif()
-  if(name MATCHES "slicing|entit")
+  if(name MATCHES "slicing|ownership|entit")
     set(more_folders checker/slice checker/load checker/entities checker/diff)
   endif()
   kelpie_covers(${name} TARGETS kelpie-checker kelpie-trace PATHS tests/evidence/${file}
@@ -44,6 +44,10 @@ kelpie_law(stuck_law_nightly_test OF evidence_stuck_test COMMAND python3 -B ${CM
 kelpie_law(blame_law_nightly_test OF evidence_blame_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/blame_test.py -k _law_)
 kelpie_law(slicing_law_nightly_test OF evidence_slicing_laws_test
   COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/slicing_laws_test.py -k _law_)
+kelpie_law(ownership_law_nightly_test OF evidence_ownership_laws_test
+  COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/ownership_laws_test.py -k _law_)
+kelpie_law(ownership_formulas_law_nightly_test OF evidence_ownership_formulas_test
+  COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/ownership_formulas_test.py -k _law_)
 
 kelpie_test(presentation_laws_test SOURCES presentation_laws_test.cpp presentation.cpp log_style.cpp lock_run.cpp
   DEPENDS checker/cli LINKS ${ISAL_LIBRARY} ${ZSTD_LIBRARY} LABELS evidence)

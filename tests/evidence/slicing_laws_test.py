@@ -1,10 +1,10 @@
 """A check with `Id <- ThisEntity` has the verdict of the whole log, or is refused."""
 
-import json
 import random
 import unittest
 
-from evidence_fixture import EvidenceTest, json_lines, run_verb
+from evidence_fixture import json_lines
+from slicing_fixture import SlicingLawTest
 
 import seeds
 
@@ -173,22 +173,9 @@ def random_log(draw, keys):
     return lines + [{"op": "see", "id": key, "n": 0} for key in keys]
 
 
-class SlicingLaws(EvidenceTest):
+class SlicingLaws(SlicingLawTest):
     def write_model(self, forms):
-        forms = {part: choices[0] for part, choices in ACCEPTED.items()} | forms
-        model = "INIT Init NEXT Next INVARIANT Inv PROPERTY Prop CONSTANT Id <- "
-        whole = 'Seen == {LogLines[i].id : i \\in DOMAIN LogLines} \\ {""}\nThisOne == {event.id}'
-        sliced = f"Entities == {forms['keys']}\nThisOne == ThisEntity"
-        self.write({"S.tla": SPEC.format(**forms), "Whole.cfg": model + "Seen", "Sliced.cfg": model + "ThisEntity",
-                    "Whole.tla": MAPPING.format(name="Whole", declarations=whole, **forms),
-                    "Sliced.tla": MAPPING.format(name="Sliced", declarations=sliced, **forms)})
-
-    def results(self, mapping, logs):
-        self.write({f"{i}.log": json_lines(log) for i, log in enumerate(logs)})
-        names = [f"{i}.log" for i in range(len(logs))]
-        done = run_verb(self.folder, "check", *names, "--map", mapping + ".tla", "--json")
-        self.assertIn(done.returncode, (0, 1, 3), done.stdout + done.stderr)
-        return json.loads(done.stdout)["checks"]
+        self.write_checks(SPEC, MAPPING, {part: choices[0] for part, choices in ACCEPTED.items()} | forms)
 
     def test_each_condition_has_a_log_that_slicing_would_get_wrong(self):
         for condition, (forms, text, quoted) in WITNESSES.items():
@@ -196,10 +183,7 @@ class SlicingLaws(EvidenceTest):
                 self.write_model(forms)
                 log = parse_log(text)
                 slices = [[line for line in log if line["id"] in (key, "")] for key in "ab"]
-                whole, *parts = (result["verdict"] for result in self.results("Whole", [log, *slices]))
-                self.assertIn(whole, ("conforms", "violates"))
-                self.assertNotEqual(whole == "conforms", parts == ["conforms", "conforms"])
-                self.assertIn(quoted, self.check(3, "0.log", "--map", "Sliced.tla"))
+                self.assert_refusal_is_needed(log, slices, quoted)
 
     def test_a_step_that_relates_its_two_ids_is_refused(self):
         for forms, quoted in REFUSED_MOVES:
@@ -209,21 +193,6 @@ class SlicingLaws(EvidenceTest):
                 self.assertIn(quoted, self.check(3, "0.log", "--map", "Sliced.tla"))
 
     def test_law_sliced_and_whole_checks_agree(self):
-        def outcome(result):
-            return result["verdict"], result["event"]["line"] if result["verdict"] == "violates" else None
-
-        # The result shows the shortest example of a cause, which need not be the first.
-        def sliced_outcome(index):
-            failures = self.folder / "failed.jsonl"
-            failures.unlink(missing_ok=True)
-            done = run_verb(self.folder, "check", f"{index}.log", "--map", "Sliced.tla", "--json",
-                            "--write-failures", failures.name)
-            verdict = json.loads(done.stdout)["checks"][0]["verdict"]
-            if verdict != "violates":
-                return verdict, None
-            failed = map(json.loads, failures.read_text().splitlines())
-            return verdict, min(one["line"] for one in failed if one["verdict"] == verdict)
-
         verdicts = set()
 
         def law(seed):
@@ -234,11 +203,7 @@ class SlicingLaws(EvidenceTest):
                 forms |= draw.choice([*WITNESSES.values(), *REFUSED_MOVES])[0]
             self.write_model(forms)
             logs = [random_log(draw, ["a", "b", "c"]) for _ in range(3)]
-            for index, whole in enumerate(self.results("Whole", logs)):
-                sliced = sliced_outcome(index)
-                verdicts.add(sliced[0])
-                if not is_offending or sliced[0] == "conforms":
-                    self.assertEqual(outcome(whole), sliced, (forms, logs[index]))
+            verdicts.update(self.compare(logs, forms, is_offending))
 
         law(202612300000102)  # no line of one log shows anything
         seeds.for_each_seed(self, 12, law)

@@ -226,7 +226,8 @@ Next == \E c \in Id : Buy(c)
         self.assertIn("does not give one known value to now", self.check(3, "a.log", "--map", "M.tla"))
 
     def test_an_inconclusive_check_says_whether_it_could_be_sliced(self):
-        seen = "Seen == {LogLines[i].id : i \\in DOMAIN LogLines}\nOne == \\A i, j \\in Id : i = j \\/ TRUE"
+        seen = ("Seen == {LogLines[i].id : i \\in DOMAIN LogLines}\n"
+                "One == \\A i, j \\in Id : state[i] # state[j] \\/ now >= 0")
         for invariant, is_noted in [("", True), ("INVARIANT One", False)]:
             self.write_sessions(seen, "INIT Init NEXT Next CONSTANT Id <- Seen " + invariant)
             text = self.check(2, "a.log", "--map", "M.tla", "--hidden", "Doze", "--max-frontier", "20")
