@@ -221,7 +221,7 @@ void FormulaRules::Draw(const Sort& value, const Sort& set, const Shape& shape, 
 
 Sort FormulaRules::Included(const Sort& a, const Sort& b, ExprId at) {
   Draw(a, b, parts_.Unify(a, b, at), at);
-  const Sort both = parts_.Joined(parts_.AsValue(a, at), parts_.AsValue(b, at), at);
+  Sort both = parts_.Joined(parts_.AsValue(a, at), parts_.AsValue(b, at), at);
   if (!a.is_spread) return both;
   return a.term == Term::kEmpty ? EachOfBatch(both, at) : Each(both, at);
 }

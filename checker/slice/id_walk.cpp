@@ -477,7 +477,7 @@ Sort IdWalk::Dispatch(ExprId id, const Expr& e) {
   const auto literal = [&](std::string text) {
     return Sort{.shape = Shape::Blank(), .term = state_.terms.Literal(std::move(text))};
   };
-  const Sort as_operator{.kind = Sort::Kind::kOperator, .origin = id};
+  Sort as_operator{.kind = Sort::Kind::kOperator, .origin = id};
   switch (e.kind) {
     case ExprKind::kBool: return {.shape = Shape::Blank(), .term = e.integer != 0 ? Term::kTrue : Term::kFalse};
     case ExprKind::kInt: return literal(e.text.empty() ? std::to_string(e.integer) : e.text);
