@@ -49,7 +49,7 @@ void BinderRules::BindTuple(ExprId id, const std::vector<resolve::LocalId>& loca
 }
 
 Sort BinderRules::ExistsBatch(ExprId id, const Sort& sets, const Body& body) {
-  // In a rule the line has not named the subset, so each id decides for itself whether it is in it.
+  // Only in Next can a line name the subset. Elsewhere each id decides for itself whether it is in it.
   const bool is_batch = state_.role == Role::kNext;
   if (!is_batch && sets.use == Sort::Use::kNonemptySubsets) state_.RefuseAllIds(id);
   Sort batch = Collection({}, sets.shape.Element(), is_batch ? Term::kEmpty : Term::kUnknown, is_batch);
@@ -91,7 +91,7 @@ Sort BinderRules::Quantifier(ExprId id, const Expr& e, std::size_t bound, std::s
     return formula;
   };
   const bool has_subsets = set.use == Sort::Use::kSubsets || set.use == Sort::Use::kNonemptySubsets;
-  if (is_exists && has_subsets && state_.is_step()) return ExistsBatch(id, set, body);
+  if (is_exists && has_subsets) return ExistsBatch(id, set, body);
   const Term neutral = is_exists ? Term::kFalse : Term::kTrue;
   Cases cases = Split(id, set, body, [&](Term, Term truth) { return truth == neutral ? neutral : Term::kUnknown; });
   Sort whole;
@@ -171,18 +171,27 @@ Sort BinderRules::Choose(ExprId id, const Expr& e) {
   return element;
 }
 
-Sort BinderRules::Image(ExprId id, const Expr& e, bool is_union) {
+Sort BinderRules::Image(ExprId id, const Expr& e, bool is_union, bool is_subset) {
   const Sort set = SetOfBounds(id, e);
+  if (is_union && set.use == Sort::Use::kSubsets && !set.key && !e.bounds[0].is_tuple) {
+    // As in the type of a table, UNION {[S -> T] : S \in SUBSET Id}.
+    state_.locals[e.bounds[0].locals[0]] = Collection(set.Plain(), set.shape.Element(), Term::kUnknown, false);
+    Sort sets = parts_.AsValue(visit_(e.operands[0]), id);
+    if (sets.key || sets.shape.Element().kind != Shape::Kind::kTable) state_.RefuseAllIds(id);
+    return sets;
+  }
   const Cases cases = Split(id, e, set, [&](Term element, Term image) {
     return !is_union && AreSame(element, image) ? set.term : Term::kUnknown;
   });
   const Sort& body = cases.body;
   const Shape shape = is_union ? body.shape : Shape::SetOf(body.shape);
-  if ((set.is_spread || body.is_spread) && !shape.Element().has_owner) state_.RefuseAllIds(id);
   if (body.is_spread && (!is_union || body.use != Sort::Use::kAny)) state_.RefuseAllIds(id);
   Term rest = set.is_spread && set.term != Term::kEmpty ? cases.rest : Term::kEmpty;
   if (body.is_spread && body.term != Term::kEmpty) rest = Term::kUnknown;
-  return Collection(Dependencies(id, set, cases), shape, rest, cases.is_batched || body.is_batched);
+  Sort image = Dependencies(id, set, cases);
+  image.is_spread = set.is_spread || body.is_spread;
+  image.is_batched = cases.is_batched || body.is_batched;
+  return parts_.Image(image, shape, rest, is_subset, id);
 }
 
 std::string BinderRules::NameOfDomain(ExprId id, const Sort& set) const {

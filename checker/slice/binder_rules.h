@@ -25,8 +25,8 @@ class BinderRules {
   [[nodiscard]] Sort Quantifier(ExprId id, const Expr& e, std::size_t bound = 0, std::size_t local = 0);
   [[nodiscard]] Sort Filter(ExprId id, const Expr& e);
   [[nodiscard]] Sort Choose(ExprId id, const Expr& e);
-  // `is_union`: UNION {e : x \in S}.
-  [[nodiscard]] Sort Image(ExprId id, const Expr& e, bool is_union);
+  // `is_union`: UNION {e : x \in S}. `is_subset`: as for PartRules::Image.
+  [[nodiscard]] Sort Image(ExprId id, const Expr& e, bool is_union, bool is_subset);
   [[nodiscard]] Sort Function(ExprId id, const Expr& e);
   [[nodiscard]] Sort Except(ExprId id, const Expr& e);
   // As Shape::domain.

@@ -59,10 +59,8 @@ Sort IdWalk::VisitVariable(ExprId id, std::uint32_t slot) {
     return {.term = state_.terms.Named(program_.spec->variables[slot].name), .reads_line = true};
   // In a check of the whole log, what a rule reads there may come from the line of another id.
   if (state_.role == Role::kRule && !is_primed_ && !state_.IsOfSpec(slot)) state_.LearnRead(slot);
-  if (state_.IsUnread(slot) && !is_frame_ && state_.role != Role::kInit && state_.role != Role::kEntityStart) {
-    state_.Refuse(id, "reads a variable that the steps of all ids change",
-                  "a slice has only its own share of it; check it on the whole log");
-  }
+  if (state_.IsUnread(slot) && !is_frame_ && state_.role != Role::kInit && state_.role != Role::kEntityStart)
+    state_.RefuseUnread(id);
   const Shape& shape = state_.shapes()[slot];
   Sort sort{.shape = shape, .term = state_.terms.Variable(slot), .is_spread = shape.has_id(), .reads = {slot}};
   sort.variable = slot;
@@ -110,18 +108,33 @@ std::optional<Sort> IdWalk::VisitCollectionOperator(ExprId id, const Expr& e) {
     case Builtin::kIntersect:
     case Builtin::kSetMinus:
     case Builtin::kMergeFunctions:
+    case Builtin::kBagAdd:
+    case Builtin::kBagRemove:
       return binary([&](const Sort& a, const Sort& b) { return parts_.Combine(e.builtin, a, b, id); });
     case Builtin::kMakeFunction:
       return binary([&](const Sort& a, const Sort& b) { return parts_.Singleton(a, b, id); });
     case Builtin::kRestrict: return binary([&](const Sort& a, const Sort& b) { return parts_.Restrict(a, b, id); });
     case Builtin::kPowerSet: return parts_.PowerSet(value(0));
-    case Builtin::kDomain: return parts_.Domain(value(0));
-    case Builtin::kRange: return parts_.Range(value(0), id);
+    case Builtin::kDomain:
+    case Builtin::kBagToSet: return parts_.Domain(value(0));
+    case Builtin::kEmptyBag: return parts_.ListedSet({}, id);
+    case Builtin::kSetToBag: return parts_.BagOf(value(0), id);
+    case Builtin::kBagIn:
+      return binary(
+          [&](const Sort& element, const Sort& bag) { return formulas_.In(element, parts_.Domain(bag), id); });
+    case Builtin::kCopiesIn:
+      return binary([&](const Sort& element, const Sort& bag) { return parts_.Index(bag, element, id).Plain(); });
+    case Builtin::kIsABag: {
+      const Sort bag = value(0);
+      return bag.is_spread ? formulas_.Each(bag, id) : bag.Plain();
+    }
+    case Builtin::kRange: return parts_.Range(value(0), position_ == Position::kSubset, id);
+    case Builtin::kBagCardinality:
     case Builtin::kCardinality: return parts_.AsLocal(value(0), id).Plain();
     case Builtin::kIsFiniteSet: return value(0).Plain();
     case Builtin::kBigUnion:
       if (program_.expr(e.operands[0]).kind != ExprKind::kSetMap) return std::nullopt;
-      return binders_.Image(id, program_.expr(e.operands[0]), true);
+      return binders_.Image(id, program_.expr(e.operands[0]), true, position_ == Position::kSubset);
     default: return std::nullopt;
   }
 }
@@ -129,7 +142,7 @@ std::optional<Sort> IdWalk::VisitCollectionOperator(ExprId id, const Expr& e) {
 Sort IdWalk::VisitBuiltin(ExprId id, const Expr& e) {
   if (const resolve::Replacement* const replacement = program_.Replaces(e.builtin, e.is_instanced))
     return Replaced(id, *replacement, VisitAll(e.operands));
-  if (IsLeftOut(id, e)) return {};
+  if (std::optional<Sort> formula = VisitUnread(id, e)) return std::move(*formula);
   if (std::optional<Sort> value = VisitCollectionOperator(id, e)) return std::move(*value);
   const auto operand = [&](std::size_t i) { return Visit(e.operands[i]); };
   const auto relate = [&](Sort (FormulaRules::*relation)(const Sort&, const Sort&, ExprId)) {
@@ -150,7 +163,10 @@ Sort IdWalk::VisitBuiltin(ExprId id, const Expr& e) {
     case Builtin::kNotEqual: return relate(&FormulaRules::Unequal);
     case Builtin::kIn: return relate(&FormulaRules::In);
     case Builtin::kNotIn: return formulas_.Not(relate(&FormulaRules::In), id);
-    case Builtin::kSubsetEq: return relate(&FormulaRules::Included);
+    case Builtin::kSubsetEq: {
+      const Sort subset = Visit(e.operands[0], Position::kSubset);
+      return formulas_.Included(subset, operand(1), id);
+    }
     case Builtin::kRepeat: {
       const Sort least = parts_.AsData(operand(1), id);
       const Sort counts = parts_.Joined(least, parts_.AsData(operand(2), id), id);
@@ -169,9 +185,13 @@ Sort IdWalk::VisitBuiltin(ExprId id, const Expr& e) {
   return data;
 }
 
-bool IdWalk::IsLeftOut(ExprId id, const Expr& e) const {
+std::optional<Sort> IdWalk::VisitUnread(ExprId id, const Expr& e) {
   const auto slot = state_.is_step() ? AssignedVariable(program_, e) : TypedVariable(program_, e);
-  return slot && state_.IsUnread(*slot) && !state_.IsOwn(id);
+  if (!slot || !state_.IsUnread(*slot) || state_.IsOwn(id)) return std::nullopt;
+  if (!state_.is_step()) return Sort();
+  // A slice has to compute the same inputs, so that it meets the same errors and breaks the same type.
+  for (const ExprId input : InputsOf(program_, e)) (void)parts_.AsLocal(Visit(input), input);
+  return Sort{.assigned = {*slot}};
 }
 
 Sort IdWalk::VisitChoice(ExprId id, const std::vector<resolve::CaseArm>& arms) {
@@ -249,6 +269,13 @@ Sort IdWalk::VisitConjunction(ExprId id, const Expr& e) {
     if (e.kind == ExprKind::kCompose && is_rule) formulas_.CheckRule(formulas_.AsFormula(part, one));
     if (e.kind == ExprKind::kCompose && !is_rule) state_.Refuse(id, "is several steps in one", kCheckWhole);
     has_choice = has_choice || (!part.choices.empty() && !part.has_two_ids() && !part.reads.empty());
+    const auto is_compared = [&](std::uint32_t slot) {
+      return all.primed.contains(slot) || all.assigned.contains(slot);
+    };
+    const bool compares_unread =
+        std::ranges::any_of(part.assigned, is_compared) ||
+        std::ranges::any_of(part.primed, [&](std::uint32_t slot) { return all.assigned.contains(slot); });
+    if (e.kind == ExprKind::kAnd && compares_unread) state_.RefuseUnread(id);
     all = formulas_.And(all, part, id);
   }
   if (!all.has_two_ids()) return all;
@@ -265,11 +292,12 @@ Sort IdWalk::VisitConjunction(ExprId id, const Expr& e) {
 
 // --- operators
 
-Sort IdWalk::WithLocals(const std::vector<resolve::LocalId>& locals, std::vector<Sort> values, ExprId body) {
+Sort IdWalk::WithLocals(const std::vector<resolve::LocalId>& locals, std::vector<Sort> values, ExprId body,
+                        Position position) {
   values.resize(locals.size());
   for (std::size_t i = 0; i < locals.size(); ++i) std::swap(state_.locals[locals[i]], values[i]);
   const std::vector<resolve::LocalId> outer = std::exchange(state_.scope, locals);
-  Sort result = Visit(body);
+  Sort result = Visit(body, position);
   state_.scope = outer;
   for (std::size_t i = 0; i < locals.size(); ++i) std::swap(state_.locals[locals[i]], values[i]);
   return result;
@@ -386,7 +414,8 @@ Sort IdWalk::Apply(ExprId id, DefinitionId named, std::vector<Sort> arguments) {
   const resolve::Definition& definition = program_.spec->definition(meant);
   if (!NoteIdArguments(id, named, arguments)) return {};
   if (definition.is_recursive) return ApplyRecursive(id, meant, std::move(arguments));
-  Sort result = WithLocals(ParametersOf(definition), arguments, definition.body);
+  Sort result = WithLocals(ParametersOf(definition), arguments, definition.body,
+                           program_.expr(id).kind == ExprKind::kApply ? position_ : Position::kAny);
   std::erase_if(arguments, [](const Sort& argument) { return !argument.shape.has_id(); });
   for (const Sort& one : arguments) {
     if (!result.has_two_ids() || one.is_spread) continue;
@@ -424,7 +453,7 @@ std::vector<Sort> IdWalk::VisitAll(const std::vector<ExprId>& ids) {
   return sorts;
 }
 
-Sort IdWalk::Visit(ExprId id) {
+Sort IdWalk::Visit(ExprId id, Position position) {
   constexpr std::size_t kVisitsMax = 2'000'000;
   constexpr std::size_t kDepthMax = 500;
   if (++visit_count_ > kVisitsMax || depth_ > kDepthMax) {
@@ -437,9 +466,11 @@ Sort IdWalk::Visit(ExprId id) {
     return Visit(e.operands[e.operands.size() - 2]);
   const bool was_split = std::exchange(state_.is_split, state_.is_split && IsSplit(e));
   const auto outer = std::exchange(state_.assigned, state_.assigned ? state_.assigned : AssignedVariable(program_, e));
+  const Position outer_position = std::exchange(position_, position);
   ++depth_;
   Sort sort = Dispatch(id, e);
   --depth_;
+  position_ = outer_position;
   state_.assigned = outer;
   state_.is_split = was_split;
   return state_.IsOwn(id) ? NoteOwn(id, std::move(sort)) : sort;
@@ -513,7 +544,7 @@ Sort IdWalk::Dispatch(ExprId id, const Expr& e) {
     case ExprKind::kExists: return binders_.Quantifier(id, e);
     case ExprKind::kChoose: return binders_.Choose(id, e);
     case ExprKind::kSetFilter: return binders_.Filter(id, e);
-    case ExprKind::kSetMap: return binders_.Image(id, e, false);
+    case ExprKind::kSetMap: return binders_.Image(id, e, false, position_ == Position::kSubset);
     case ExprKind::kFunction: return binders_.Function(id, e);
     case ExprKind::kExcept: return binders_.Except(id, e);
     case ExprKind::kSetEnumeration: return parts_.ListedSet(VisitAll(e.operands), id);

@@ -37,12 +37,11 @@ class IdWalk {
 
  private:
   using Expr = resolve::Expr;
+  enum class Position : std::uint8_t { kAny, kSubset };  // kSubset: on the left of \subseteq
 
   [[nodiscard]] bool IsSplit(const Expr& e) const;
-  // Whether the formula only assigns an unread variable, or gives its type.
-  [[nodiscard]] bool IsLeftOut(ExprId id, const Expr& e) const;
 
-  Sort Visit(ExprId id);
+  Sort Visit(ExprId id, Position position = Position::kAny);
   Sort NoteOwn(ExprId id, Sort sort);
   Sort Dispatch(ExprId id, const Expr& e);
   std::vector<Sort> VisitAll(const std::vector<ExprId>& ids);
@@ -52,6 +51,8 @@ class IdWalk {
   Sort VisitConjunction(ExprId id, const Expr& e);
   Sort VisitOpaque(ExprId id, const Expr& e);
   Sort VisitBuiltin(ExprId id, const Expr& e);
+  // Nothing: the formula neither assigns an unread variable nor gives its type.
+  std::optional<Sort> VisitUnread(ExprId id, const Expr& e);
   // Nothing: the operator has no rule for values with ids.
   std::optional<Sort> VisitCollectionOperator(ExprId id, const Expr& e);
   Sort VisitChoice(ExprId id, const std::vector<resolve::CaseArm>& arms);
@@ -63,7 +64,8 @@ class IdWalk {
   Sort Apply(ExprId id, DefinitionId named, std::vector<Sort> arguments);
   Sort ApplyOperator(ExprId id, const Sort& op, std::vector<Sort> arguments);
   Sort ApplyRecursive(ExprId id, DefinitionId meant, std::vector<Sort> arguments);
-  Sort WithLocals(const std::vector<resolve::LocalId>& locals, std::vector<Sort> values, ExprId body);
+  Sort WithLocals(const std::vector<resolve::LocalId>& locals, std::vector<Sort> values, ExprId body,
+                  Position position = Position::kAny);
   // Null: `id` is no application of an action in a rule.
   [[nodiscard]] const program::ActionOperator* FindClaimed(ExprId id, DefinitionId named) const;
   // False: it has learned that an argument is a batch, so the body waits for the next round.
@@ -83,6 +85,7 @@ class IdWalk {
   std::set<DefinitionId> entered_;  // recursive ones
   std::size_t visit_count_ = 0;
   std::size_t depth_ = 0;
+  Position position_ = Position::kAny;
   bool is_primed_ = false;
   bool is_frame_ = false;  // in UNCHANGED or in a subscript
 };

@@ -10,7 +10,7 @@ namespace {
 using resolve::Builtin;
 
 Term RestOfCombination(Builtin builtin, Term a, Term b) {
-  if (builtin == Builtin::kSetMinus) {
+  if (builtin == Builtin::kSetMinus || builtin == Builtin::kBagRemove) {
     if (a == Term::kEmpty || b == Term::kAllIds || AreSame(a, b)) return Term::kEmpty;
     return b == Term::kEmpty ? a : Term::kUnknown;
   }
@@ -18,7 +18,7 @@ Term RestOfCombination(Builtin builtin, Term a, Term b) {
   const Term absorbing = builtin == Builtin::kIntersect ? Term::kEmpty : Term::kAllIds;
   if (a == absorbing || b == absorbing) return absorbing;
   if (a == neutral) return b;
-  return b == neutral || a == b ? a : Term::kUnknown;
+  return b == neutral || (a == b && builtin != Builtin::kBagAdd) ? a : Term::kUnknown;
 }
 
 // Whether a value has an id outside all its collections.
@@ -210,6 +210,7 @@ Sort PartRules::Combine(Builtin builtin, const Sort& a, const Sort& b, ExprId at
     }
   }
   Shape shape = Unify(a, b, at);
+  if (builtin == Builtin::kBagAdd || builtin == Builtin::kBagRemove) shape.domain.clear();
   Sort both = Joined(a, b, at);
   if (a.use == Sort::Use::kTest || b.use == Sort::Use::kTest) both.use = Sort::Use::kTest;
   if (!a.is_spread && !b.is_spread) {
@@ -243,13 +244,28 @@ Sort PartRules::Domain(const Sort& function) {
                     state_.terms.Domain(function.rest()), function.is_batched);
 }
 
-Sort PartRules::Range(const Sort& function, ExprId at) {
+Sort PartRules::BagOf(const Sort& set, ExprId at) {
+  if (set.is_spread && (set.use != Sort::Use::kAny || !set.shape.Element().has_owner)) state_.RefuseAllIds(at);
+  const bool has_others = set.is_spread && set.term != Term::kEmpty;
+  return Collection(set.Plain(), set.shape.is_blank() ? set.shape : Shape::Function(set.shape.Element(), {}),
+                    has_others ? Term::kUnknown : Term::kEmpty, set.is_batched);
+}
+
+Sort PartRules::Image(const Sort& source, const Shape& shape, Term rest, bool is_subset, ExprId at) {
+  Sort image = Collection(source.Plain(), shape, rest, source.is_batched);
+  if (!source.is_spread || shape.Element().has_owner) return image;
+  if (!is_subset || shape.has_id()) state_.RefuseAllIds(at);
+  image.is_spread = true;
+  image.term = rest;
+  return image;
+}
+
+Sort PartRules::Range(const Sort& function, bool is_subset, ExprId at) {
   const Shape entry = function.shape.Entry();
-  if (function.is_spread && (function.shape.kind != Shape::Kind::kTable || !entry.has_owner)) state_.RefuseAllIds(at);
+  if (function.is_spread && function.shape.kind != Shape::Kind::kTable) state_.RefuseAllIds(at);
   if (entry.Contains(Shape::Kind::kMixed)) return AsData(function, at);
   const bool has_others = function.is_spread && function.term != Term::kEmpty;
-  return Collection(function.Plain(), Shape::SetOf(entry), has_others ? Term::kUnknown : Term::kEmpty,
-                    function.is_batched);
+  return Image(function, Shape::SetOf(entry), has_others ? Term::kUnknown : Term::kEmpty, is_subset, at);
 }
 
 Term PartRules::RestOfTable(Term domain, Term table) {

@@ -40,12 +40,16 @@ class PartRules {
   [[nodiscard]] Sort Index(const Sort& function, const Sort& index, ExprId at);
   // [function EXCEPT ![index] = entry]; `old` is function[index].
   [[nodiscard]] Sort Replace(const Sort& function, const Sort& index, const Sort& old, const Sort& entry, ExprId at);
-  // \cup, \cap, \ and @@.
+  // \cup, \cap, \, @@, (+) and (-).
   [[nodiscard]] Sort Combine(resolve::Builtin builtin, const Sort& a, const Sort& b, ExprId at);
   // One of the values, as `guards` decides.
   [[nodiscard]] Sort OneOf(const Sort& guards, const std::vector<Sort>& values, ExprId at);
   [[nodiscard]] Sort Domain(const Sort& function);
-  [[nodiscard]] Sort Range(const Sort& function, ExprId at);
+  [[nodiscard]] Sort BagOf(const Sort& set, ExprId at);
+  // A set whose elements are computed from the parts of `source`. They must keep their owners, unless the set stands on
+  // the left of \subseteq, which tests each element alone.
+  [[nodiscard]] Sort Image(const Sort& source, const Shape& shape, Term rest, bool is_subset, ExprId at);
+  [[nodiscard]] Sort Range(const Sort& function, bool is_subset, ExprId at);
   [[nodiscard]] Sort Restrict(const Sort& function, const Sort& set, ExprId at);
   // What a table has for the other ids, if its domain has `domain` for them and its entries are those of `table`.
   [[nodiscard]] Term RestOfTable(Term domain, Term table);

@@ -103,6 +103,20 @@ void CheckNext(IdWalk& walk, const Program& spec, SpecProof& proof) {
   }
 }
 
+std::string Quoted(const tla::SourceMap& sources, const tla::Span& span) {
+  constexpr std::size_t kQuotedMax = 160;
+  std::string text;
+  for (const char c : span.is_known() ? sources.TextOf(span) : "") {
+    const bool is_space = c == ' ' || c == '\n' || c == '\r' || c == '\t';
+    if (text.size() >= kQuotedMax && is_space) {
+      text += " ...";
+      break;
+    }
+    if (!is_space || !text.ends_with(' ')) text += is_space ? ' ' : c;
+  }
+  return "`" + text + "`";
+}
+
 SpecProof ProveWithout(const Slots& unread, const Program& spec, std::optional<resolve::ConstantId> ids,
                        const std::vector<ExprId>& init, const std::vector<ExprId>& properties) {
   SpecProof proof;
@@ -126,18 +140,9 @@ SpecProof ProveWithout(const Slots& unread, const Program& spec, std::optional<r
 }  // namespace
 
 void Refusal::Report(const tla::SourceMap& sources, tla::Diagnostics& diagnostics) const {
-  constexpr std::size_t kQuotedMax = 160;
-  std::string text;
-  for (const char c : span.is_known() ? sources.TextOf(span) : "") {
-    const bool is_space = c == ' ' || c == '\n' || c == '\r' || c == '\t';
-    if (text.size() >= kQuotedMax && is_space) {
-      text += " ...";
-      break;
-    }
-    if (!is_space || !text.ends_with(' ')) text += is_space ? ' ' : c;
-  }
-  diagnostics.Add(tla::DiagnosticKind::kModelConflict, span,
-                  {.found = "the log cannot be checked id by id, because `" + text + "` " + reason, .expected = cure});
+  std::string found = "the log cannot be checked id by id, because " + Quoted(sources, span) + " " + reason;
+  if (reader.is_known()) found += ", and " + Quoted(sources, reader) + " reads the variable";
+  diagnostics.Add(tla::DiagnosticKind::kModelConflict, span, {.found = std::move(found), .expected = cure});
 }
 
 bool IsSliced(const Program& program) { return !SlicedNames(program).empty(); }
@@ -160,13 +165,19 @@ SpecProof ProveSpecification(const Program& spec, std::optional<resolve::Constan
   const std::vector<ExprId> init = AllConjuncts(spec, {spec.init.begin(), own_end});
   const std::vector<ExprId> properties = PropertiesOf(spec);
   proof = ProveWithout({}, spec, ids, init, properties);
+  if (!proof.refusal) return proof;
   // The mapping may read any variable that the proof covers, so it leaves out only those that it refuses.
-  Slots unread = proof.refusal ? FindUnreadVariables(spec, init, properties) : Slots();
+  const std::map<std::uint32_t, ExprId> readers = FindReaders(spec, init, properties);
   std::optional<Refusal> about_ids;  // it is the likelier cause, if leaving out does not help
-  while (proof.refusal && proof.refusal->variable && unread.erase(*proof.refusal->variable) > 0) {
-    if (!about_ids && proof.shapes[*proof.refusal->variable].has_id()) about_ids = proof.refusal;
+  while (proof.refusal && proof.refusal->variable && !proof.unread.contains(*proof.refusal->variable)) {
+    const std::uint32_t slot = *proof.refusal->variable;
+    if (const auto reader = readers.find(slot); reader != readers.end()) {
+      if (!proof.shapes[slot].has_id()) proof.refusal->reader = spec.expr(reader->second).span;
+      break;
+    }
+    if (!about_ids && proof.shapes[slot].has_id()) about_ids = proof.refusal;
     Slots left_out = proof.unread;
-    left_out.insert(*proof.refusal->variable);
+    left_out.insert(slot);
     proof = ProveWithout(left_out, spec, ids, init, properties);
   }
   if (proof.refusal && about_ids) proof.refusal = about_ids;

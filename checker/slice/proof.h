@@ -25,6 +25,7 @@ struct Refusal {
   std::string reason;  // a predicate of the expression there
   std::string cure;
   std::optional<std::uint32_t> variable = {};  // whose next value it is about
+  tla::Span reader = {};                       // of that variable, which the proof would otherwise leave out
 
   void Report(const tla::SourceMap& sources, tla::Diagnostics& diagnostics) const;
 };

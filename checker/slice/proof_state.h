@@ -46,6 +46,10 @@ class ProofState {
   // Only the first one is kept.
   void Refuse(ExprId id, std::string reason, std::string cure);
   void RefuseTwoIds(ExprId id) { Refuse(id, "relates two ids", kTwoIdsCure); }
+  void RefuseUnread(ExprId id) {
+    Refuse(id, "reads a variable that the steps of all ids change",
+           "a slice has only its own share of it; check it on the whole log");
+  }
   void RefuseAllIds(ExprId id) { Refuse(id, "depends on all ids together", kCheckWhole); }
 
   [[nodiscard]] const program::Program& program() const { return program_; }

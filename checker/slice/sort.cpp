@@ -70,6 +70,7 @@ Term Sort::rest() const {
 void Sort::DependOn(const Sort& other) {
   AddAll(other.reads, reads);
   AddAll(other.primed, primed);
+  AddAll(other.assigned, assigned);
   AddAll(other.choices, choices);
   reads_line = reads_line || other.reads_line;
 }

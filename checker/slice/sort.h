@@ -81,6 +81,7 @@ struct Sort {
   Use use = Use::kAny;
   Slots reads = {};
   Slots primed = {};
+  Slots assigned = {};                   // variables that the proof leaves out
   std::set<std::uint32_t> choices = {};  // by LocalId: the variables of \E on which it depends
   bool reads_line = false;
   std::optional<std::uint32_t> variable = {};  // it is just that variable, primed or not

@@ -1,6 +1,6 @@
 #include "checker/slice/unread_variables.h"
 
-#include <map>
+#include <algorithm>
 #include <utility>
 
 #include "checker/program/formula_parts.h"
@@ -18,6 +18,86 @@ std::optional<std::uint32_t> SlotOfVariable(const Expr& e) {
   return e.kind == ExprKind::kVariable ? std::optional(e.variable.index) : std::nullopt;
 }
 
+// What the steps do to one variable.
+struct Updates {
+  bool adds = false;
+  bool subtracts = false;  // or adds what may be negative
+  bool appends = false;
+  bool joins = false;
+  bool is_nested = false;
+  std::vector<ExprId> inputs;
+  std::vector<ExprId> counted;  // sets whose size is added, which no slice needs to know
+
+  // `update`: the innermost one around `id`, or null.
+  void Add(const program::Program& program, std::uint32_t slot, ExprId id, const resolve::ExceptUpdate* update) {
+    const auto is_old = [&](ExprId one) {
+      const Expr& e = program.expr(one);
+      if (update == nullptr) return SlotOfVariable(e) == slot;
+      if (e.kind == ExprKind::kAt) return true;
+      return e.kind == ExprKind::kField && SlotOfVariable(program.expr(e.operands[0])) == slot &&
+             update->path.size() == 1 && program.expr(update->path[0]).text == e.text;
+    };
+    const Expr& e = program.expr(id);
+    if (is_old(id)) return;
+    if (e.kind == ExprKind::kIf) {
+      inputs.push_back(e.operands[0]);
+      for (const ExprId arm : {e.operands[1], e.operands[2]}) Add(program, slot, arm, update);
+    } else if (e.kind == ExprKind::kCase) {
+      for (const resolve::CaseArm& arm : e.arms) {
+        if (arm.guard.is_valid()) inputs.push_back(arm.guard);
+        Add(program, slot, arm.value, update);
+      }
+    } else if (e.kind == ExprKind::kExcept && is_old(e.operands[0])) {
+      is_nested = true;
+      for (const resolve::ExceptUpdate& inner : e.updates) {
+        inputs.insert(inputs.end(), inner.path.begin(), inner.path.end());
+        Add(program, slot, inner.value, &inner);
+      }
+    } else if (e.kind != ExprKind::kBuiltin || e.operands.size() != 2 || !is_old(e.operands[0]) ||
+               !AddOperation(program, e)) {
+      inputs.push_back(id);
+    }
+  }
+
+  bool AddOperation(const program::Program& program, const Expr& e) {
+    const Expr& amount = program.expr(e.operands[1]);
+    const bool is_count = IsBuiltin(amount, Builtin::kCardinality);
+    switch (e.builtin) {
+      case Builtin::kPlus:
+      case Builtin::kMinus:
+        adds = true;
+        subtracts = subtracts || e.builtin == Builtin::kMinus || (!is_count && amount.kind != ExprKind::kInt);
+        break;
+      case Builtin::kAppend:
+      case Builtin::kConcat: appends = true; break;
+      case Builtin::kUnion2: joins = true; break;
+      default: return false;
+    }
+    (is_count && e.builtin == Builtin::kPlus ? counted : inputs).push_back(e.operands[1]);
+    return true;
+  }
+
+  // Whether the whole value is in the set exactly if each share is.
+  [[nodiscard]] bool Keep(const program::Program& program, ExprId type) const {
+    const Expr& e = program.expr(type);
+    if (e.kind == ExprKind::kApply && e.operands.empty() && !program.IsReplacedByValue(e.definition) &&
+        !program.spec->definition(program.Effective(e.definition)).is_recursive)
+      return Keep(program, program.Body(e.definition));
+    if (is_nested && e.kind == ExprKind::kFunctionSet) return Keep(program, e.operands[1]);
+    if (is_nested && e.kind == ExprKind::kRecordSet)
+      return std::ranges::all_of(e.operands, [&](ExprId field) { return Keep(program, field); });
+    if (e.kind != ExprKind::kBuiltin || program.Replaces(e.builtin, e.is_instanced) != nullptr)
+      return !adds && !appends && !joins && !is_nested;
+    switch (e.builtin) {
+      case Builtin::kNat: return !subtracts;
+      case Builtin::kIntSet:
+      case Builtin::kPowerSet: return true;
+      case Builtin::kSeq: return !adds && !is_nested;
+      default: return !adds && !appends && !joins && !is_nested;
+    }
+  }
+};
+
 class ReadScan {
  public:
   explicit ReadScan(const program::Program& spec) : spec_(spec) {}
@@ -33,47 +113,41 @@ class ReadScan {
   Slots ScanAction(ExprId id) {
     const Expr& e = spec_.expr(id);
     if (const auto slot = AssignedVariable(spec_, e)) {
-      sources_[*slot].merge(VariablesOf(e.operands[1]));
-      if (!IsGrowth(*slot, spec_.expr(e.operands[1]))) shrinking_.insert(*slot);
+      Updates& updates = updates_[*slot];
+      updates.Add(spec_, *slot, e.operands[1], nullptr);
+      for (const ExprId input : std::exchange(updates.inputs, {})) {
+        Read(input);
+        if (HasAt(input)) readers_.emplace(*slot, input);
+      }
+      for (const ExprId set : std::exchange(updates.counted, {})) Read(set);
       return {*slot};
     }
     if (e.kind == ExprKind::kUnchanged && program::IsVariables(spec_, e.operands[0])) return VariablesOf(id);
     Slots written;
     for (const ExprId action : ActionsIn(id, e)) {
       for (const std::uint32_t slot : ScanOnce(action)) {
-        if (!written.insert(slot).second && e.kind == ExprKind::kAnd) read_.insert(slot);
+        if (!written.insert(slot).second && e.kind == ExprKind::kAnd) readers_.emplace(slot, action);
       }
     }
     return written;
   }
 
   // After the actions.
-  void ScanProperty(ExprId formula) {
+  void ScanProperty(ExprId formula, bool is_bound = false) {
     for (const ExprId id : program::ConjunctsOf(spec_, formula)) {
       const Expr& e = spec_.expr(id);
       if (const auto slot = TypedVariable(spec_, e)) {
-        if (IsBuiltin(spec_.expr(e.operands[1]), Builtin::kNat) && shrinking_.contains(*slot)) read_.insert(*slot);
-      } else if (e.kind == ExprKind::kAlways || e.kind == ExprKind::kForAll) {
+        if (is_bound || (e.builtin == Builtin::kIn && !updates_[*slot].Keep(spec_, e.operands[1]))) Read(id);
+      } else if (e.kind == ExprKind::kAlways || (e.kind == ExprKind::kForAll && e.level == resolve::Level::kTemporal)) {
         for (const resolve::Bound& bound : e.bounds) Read(bound.set);
-        ScanProperty(e.operands[0]);
+        ScanProperty(e.operands[0], is_bound || e.kind == ExprKind::kForAll);
       } else {
         Read(e.kind == ExprKind::kSquareAction && program::IsVariables(spec_, e.operands[1]) ? e.operands[0] : id);
       }
     }
   }
 
-  Slots Unread() {
-    for (std::size_t count = 0; std::exchange(count, read_.size()) != read_.size();) {
-      for (const auto& [slot, sources] : sources_) {
-        if (read_.contains(slot)) read_.insert(sources.begin(), sources.end());
-      }
-    }
-    Slots unread;
-    for (const std::uint32_t slot : started_) {
-      if (!read_.contains(slot)) unread.insert(slot);
-    }
-    return unread;
-  }
+  [[nodiscard]] const std::map<std::uint32_t, ExprId>& readers() const { return readers_; }
 
  private:
   [[nodiscard]] Slots VariablesOf(ExprId id) const {
@@ -86,14 +160,13 @@ class ReadScan {
   }
 
   void Read(ExprId id) {
-    if (id.is_valid()) read_.merge(VariablesOf(id));
+    for (const std::uint32_t slot : id.is_valid() ? VariablesOf(id) : Slots()) readers_.emplace(slot, id);
   }
 
-  // v, or v + 1 with any natural number.
-  [[nodiscard]] bool IsGrowth(std::uint32_t slot, const Expr& value) const {
-    if (!IsBuiltin(value, Builtin::kPlus)) return SlotOfVariable(value) == slot;
-    return SlotOfVariable(spec_.expr(value.operands[0])) == slot &&
-           spec_.expr(value.operands[1]).kind == ExprKind::kInt && spec_.expr(value.operands[1]).integer >= 0;
+  [[nodiscard]] bool HasAt(ExprId id) const {
+    bool has_at = spec_.expr(id).kind == ExprKind::kAt;
+    resolve::ForEachPart(spec_.expr(id), [&](ExprId part) { has_at = has_at || HasAt(part); });
+    return has_at;
   }
 
   const Slots& ScanOnce(ExprId id) {
@@ -131,10 +204,9 @@ class ReadScan {
   }
 
   const program::Program& spec_;
-  Slots read_;
+  std::map<std::uint32_t, ExprId> readers_;
   Slots started_;
-  Slots shrinking_;
-  std::map<std::uint32_t, Slots> sources_;  // by variable: those from which it is computed
+  std::map<std::uint32_t, Updates> updates_;
   std::map<ExprId, Slots> scanned_;
 };
 
@@ -146,20 +218,25 @@ std::optional<std::uint32_t> AssignedVariable(const program::Program& program, c
 }
 
 std::optional<std::uint32_t> TypedVariable(const program::Program& program, const Expr& e) {
-  if (!IsBuiltin(e, Builtin::kIn)) return std::nullopt;
-  const Expr& set = program.expr(e.operands[1]);
-  const bool is_type = (IsBuiltin(set, Builtin::kNat) || IsBuiltin(set, Builtin::kIntSet)) &&
-                       program.Replaces(set.builtin, set.is_instanced) == nullptr;
-  return is_type ? SlotOfVariable(program.expr(e.operands[0])) : std::nullopt;
+  if (!IsBuiltin(e, Builtin::kIn) && !IsBuiltin(e, Builtin::kSubsetEq)) return std::nullopt;
+  const auto slot = SlotOfVariable(program.expr(e.operands[0]));
+  return slot && std::ranges::count(program::VariablesRead(program, e.operands[1]), true) == 0 ? slot : std::nullopt;
 }
 
-Slots FindUnreadVariables(const program::Program& spec, const std::vector<ExprId>& init,
-                          const std::vector<ExprId>& properties) {
+std::vector<ExprId> InputsOf(const program::Program& program, const Expr& assignment) {
+  Updates updates;
+  if (const auto slot = AssignedVariable(program, assignment))
+    updates.Add(program, *slot, assignment.operands[1], nullptr);
+  return std::move(updates.inputs);
+}
+
+std::map<std::uint32_t, ExprId> FindReaders(const program::Program& spec, const std::vector<ExprId>& init,
+                                            const std::vector<ExprId>& properties) {
   ReadScan scan(spec);
   for (const ExprId conjunct : init) scan.ScanInit(conjunct);
   (void)scan.ScanAction(spec.next);
   for (const ExprId property : properties) scan.ScanProperty(property);
-  return scan.Unread();
+  return scan.readers();
 }
 
 }  // namespace kelpie::slice

@@ -1,5 +1,6 @@
 """Slicing takes any collection whose parts each have one owner, and has the verdict of the whole log."""
 
+import itertools
 import random
 import unittest
 
@@ -10,7 +11,7 @@ import seeds
 
 # Each id has at most one number in `p`. Put stores it, Bump changes it, Take removes it, and Purge removes a batch.
 SPEC = r"""---- MODULE S ----
-EXTENDS Integers, FiniteSets, Sequences, TLC, Functions
+EXTENDS Integers, FiniteSets, Sequences, TLC, Functions, Bags
 CONSTANT Id
 VARIABLES p, c
 vars == <<p, c>>
@@ -53,7 +54,9 @@ TABLE = {
     "take": [r"p' = [j \in DOMAIN p \ {k} |-> p[j]]", r"p' = Restrict(p, DOMAIN p \ {k})",
              r"p' = [j \in {i \in DOMAIN p : i # k} |-> p[j]]"],
     "purge": [r"p' = [j \in DOMAIN p \ S |-> p[j]]", r"p' = [j \in DOMAIN p |-> IF j \in S THEN 0 ELSE p[j]]"],
-    "types": [r"DOMAIN p \subseteq Id", r"p \in [DOMAIN p -> 0..3]", r"\A k \in DOMAIN p : p[k] \in Nat"],
+    "types": [r"DOMAIN p \subseteq Id", r"p \in [DOMAIN p -> 0..3]", r"\A k \in DOMAIN p : p[k] \in Nat",
+              r"\E D \in SUBSET Id : p \in [D -> 0..3]", r"p \in UNION {[D -> 0..3] : D \in SUBSET Id}",
+              r"Range(p) \subseteq 0..3", r"{p[k] : k \in DOMAIN p} \subseteq 0..3"],
 }
 ROWS = {
     "init": ["p = {}"], "has": [r"\E r \in p : r.id = k", r"k \in {r.id : r \in p}", r"{r \in p : r.id = k} # {}",
@@ -109,7 +112,13 @@ BY_WORKER = {
     "bump": [r"p' = [w \in N |-> p[w] \cup {k}]"], "take": [r"\E w \in N : p' = [p EXCEPT ![w] = p[w] \ {k}]"],
     "purge": [r"p' = [w \in N |-> p[w] \ S]"], "types": [r"p \in [N -> SUBSET Id]", r"p[0] \cap p[1] = {}"],
 }
-FAMILIES = [TABLE, ROWS, PAIRS, KEYED_ROWS, RECORD, SECOND_INDEX, TUPLE_INDEX, BY_WORKER]
+BAG = {
+    "init": ["p = EmptyBag"], "has": ["BagIn([to |-> k], p)", r"\E m \in BagToSet(p) : m.to = k"],
+    "of": ["CopiesIn([to |-> k], p)"], "put": ["p' = p (+) SetToBag({[to |-> k]})"],
+    "bump": ["p' = p (+) ([to |-> k] :> 1)"], "take": ["p' = p (-) SetToBag({[to |-> k]})"],
+    "purge": ["p' = p (-) SetToBag([to : S])"], "types": ["IsABag(p)", r"BagToSet(p) \subseteq [to : Id]"],
+}
+FAMILIES = [BAG, TABLE, ROWS, PAIRS, KEYED_ROWS, RECORD, SECOND_INDEX, TUPLE_INDEX, BY_WORKER]
 COMMON = {
     "guard": ["TRUE"],
     "batch_guard": ["TRUE", r"\A k \in S : Has(k)", r"S # {} /\ \A k \in Id : k \in S => Has(k)",
@@ -123,7 +132,12 @@ COMMON = {
 COUNTERS = [{"start": "0", "count": "c' = c", "counted": "TRUE"},
             {"start": "0", "count": "c' = c + 1", "counted": r"c \in Nat"},
             {"start": "5", "count": "c' = c - n", "counted": r"c \in Int"},
-            {"start": "<<>>", "count": "c' = Append(c, k)", "counted": "TRUE"}]
+            {"start": "<<>>", "count": "c' = Append(c, [id |-> k, n |-> n])", "counted": r"c \in Seq(Row)"},
+            {"start": "[ok |-> 0, no |-> 0]", "counted": r"c \in [ok : Nat, no : Nat]",
+             "count": "c' = IF n = 0 THEN [c EXCEPT !.no = @ + 1] ELSE [c EXCEPT !.ok = c.ok + 1]"},
+            {"start": "0", "count": "c' = n", "counted": r"c \in N"},
+            {"start": "{}", "count": r"c' = c \cup {n}", "counted": r"c \subseteq N"},
+            {"start": "0", "count": r"c' = c + Cardinality({j \in Id : Has(j)})", "counted": r"c \in Nat"}]
 
 # For each condition of the proof: a family, forms that break it, a log whose verdict slicing would change, and the
 # text that the error quotes. A line is OP:ID:N, and `purge` has both ids.
@@ -145,6 +159,8 @@ WITNESSES = {
     "a row gets another owner": (
         ROWS, {"bump": r"p' = {[r EXCEPT !.id = k] : r \in p}"}, "put:a put:b bump:a take:b", "!.id = k"),
     "an image forgets the owner": (ROWS, {"guard": r"n \notin {r.n : r \in p}"}, "put:a put:b", "{r.n : r"),
+    "an image is a superset": (
+        ROWS, {"guard": r"{n} \subseteq {0} \cup {r.n + 1 : r \in p}"}, "put:a put:b:1", "{r.n + 1"),
     "a row has no owner": (
         ROWS, {"has": "k = k /\\ [n |-> 0] \\in p", "put": r"p' = p \cup {IF n = 1 THEN [id |-> k, n |-> n] ELSE "
                "[n |-> n]}", "take": "p' = p", "bump": "p' = p", "purge": "p' = p", "of": "0", "types": "TRUE"},
@@ -172,6 +188,17 @@ WITNESSES = {
         TABLE, {"count": "c' = c + 1", "put": "p' = p @@ (k :> c)"}, "put:a put:b see:b:1", "c' = c + 1"),
     "a rule reads the counter": (
         TABLE, {"count": "c' = c + 1", "see": r"Has(event.id) /\ c = event.n"}, "put:a put:b see:b:1", "`c` reads"),
+    "a rule demands that the counter stays": (
+        TABLE, {"count": "c' = 1", "see": r"Put(event.id, 0) /\ UNCHANGED c"}, "put:a see:b", "UNCHANGED c` reads"),
+    "an update asserts something of the counter": (
+        TABLE, {"count": "c' = IF Assert(c < 1, 1) THEN c + 1 ELSE c"}, "put:a put:b", "`Assert(c < 1, 1)` reads"),
+    "a counter has a bounded type": (
+        TABLE, {"count": "c' = c + 1", "counted": r"c \in 0..1"}, "put:a put:b", r"`c \in 0..1` reads"),
+    "the fields of a counter have one type together": (
+        TABLE, {"start": "<<0, 0>>", "count": "c' = [c EXCEPT ![n + 1] = 1]",
+                "counted": r"c \in {<<0, 0>>, <<0, 1>>, <<1, 0>>}"}, "put:a put:b:1", r"`c \in {<<0, 0>>"),
+    "a typed variable is computed from all ids": (
+        TABLE, {"count": "c' = Cardinality(DOMAIN p)", "counted": r"c \in {0}"}, "put:a put:b", "(DOMAIN p)"),
     "a batch is counted": (TABLE, {"batch_guard": "Cardinality(S) < 2"}, "purge", "Cardinality(S)"),
     "a batch needs one member": (TABLE, {"batch_guard": r"\E k \in S : Has(k)"}, "put:a purge", r"\E k \in S"),
     "a batch relates its members": (
@@ -222,10 +249,11 @@ def first_forms(family):
 class OwnershipLaws(SlicingLawTest):
     def test_each_form_is_accepted_and_agrees_with_the_whole_check(self):
         log = parse_log("put:a put:b:1 bump:a see:b take:b put:b purge put:a put:c take:c see:c see:b:1 put:a put:a")
+        counters = itertools.cycle(COUNTERS)
         for family in FAMILIES:
             choices = COMMON | family
             for turn in range(max(map(len, choices.values()))):
-                forms = {part: ones[turn % len(ones)] for part, ones in choices.items()} | COUNTERS[turn % 4]
+                forms = {part: ones[turn % len(ones)] for part, ones in choices.items()} | next(counters)
                 with self.subTest(forms):
                     self.write_checks(SPEC, MAPPING, forms)
                     self.assertEqual(self.compare([log], forms), {"violates"})
