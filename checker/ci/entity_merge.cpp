@@ -137,6 +137,7 @@ class EntityMerger {
 
   void AddEntities(EntityReport& part, const Json& check) {
     entities_.counts += part.counts;
+    entities_.extent.Include(part.extent);
     entities_.has_start = part.has_start;
     entities_.has_done = part.has_done;
     std::ranges::move(part.failures, std::back_inserter(entities_.failures));
@@ -153,6 +154,7 @@ class EntityMerger {
         continue;
       }
       known->count += added.count;
+      known->timeline += added.timeline;
       if (added.first.Precedes(known->first)) known->first = added.first;
       if (known->last.Precedes(added.last)) known->last = added.last;
       if (added.example.Precedes(known->example)) known->example = added.example;

@@ -43,6 +43,7 @@ std::string CheckpointBytes(const EntityCheckpoint& checkpoint) {
   std::string bytes(checkpoint.has_hidden_actions ? kFormatWithHiddenCounts : kCheckpointFormat);
   ByteWriter io(bytes);
   io(checkpoint, checkpoint.tally.has_observed, checkpoint.tally.unchecked, checkpoint.failed);
+  io(EncodeTimelines(checkpoint.findings));
   return bytes += DigestTextOf(bytes);
 }
 
@@ -70,6 +71,7 @@ tl::expected<EntityCheckpoint, observe::BadInput> ReadEntityCheckpoint(const std
   auto checkpoint = io.Read<EntityCheckpoint>();
   checkpoint.tally.has_observed = io.is_at_end() || io.Read<bool>();  // the last fields are optional
   if (!io.is_at_end()) io(checkpoint.tally.unchecked, checkpoint.failed);
+  DecodeTimelines(io.is_at_end() ? "" : io.Read<std::string_view>(), checkpoint.findings);
   const driver::CheckedBy& by = checkpoint.by;
   if (by.spec != own.by.spec || by.modules != own.by.modules)
     return fail("the specification has changed since the checkpoint", anew);

@@ -13,6 +13,7 @@
 #include "checker/refine/verdict_builder.h"
 #include "checker/report/entity_causes.h"
 #include "trace/file/log/related_logs.h"
+#include "trace/file/log/stamp_order.h"
 #include "trace/file/run.h"
 #include "trace/value/digest.h"
 #include "trace/value/doubt_kind.h"
@@ -87,6 +88,26 @@ class ResultMaker {
                                 "if the log was rotated, name the folder of its parts"});
   }
 
+  // The `time` of LogFields may be a number of any unit. It is in nanoseconds only if it is a date.
+  [[nodiscard]] bool HasTimeUnit() const {
+    constexpr std::int64_t kYear2001Ns = 1'000'000'000'000'000'000;
+    const auto& stamps = pass_.input.reading().lanes.reader.stamp_order;
+    if (!setup_.order.are_nodes_concurrent || pass_.result.read.now_ns >= kYear2001Ns) return true;
+    return stamps && !stamps->clocks.empty() && stamps->clocks.begin()->second.first.has_unit();
+  }
+
+  void AddTimelines() {
+    const bool has_unit = HasTimeUnit();
+    report_.extent = {pass_.result.read.index, has_unit ? MillisecondsOf(pass_.result.read.now_ns) : std::nullopt};
+    const auto& timelines = pass_.findings.state().timelines;
+    for (report::EntityCause& cause : report_.causes) {
+      const auto known = timelines.find(cause.title);
+      if (known == timelines.end()) continue;
+      cause.timeline.by_index = known->second.by_index;
+      if (has_unit) cause.timeline.by_time = known->second.by_time;
+    }
+  }
+
   void Summarize() {
     const observe::MappedEntities& declarations = *side_.mapping->entities();
     report_ = {.counts = tally_.counts,
@@ -101,6 +122,7 @@ class ResultMaker {
                                 report_.selected ? *report_.selected : Explain(cause.example)});
     }
     std::ranges::sort(report_.causes, &report::EntityFailure::Precedes, &report::EntityCause::first);
+    AddTimelines();
     const driver::EntityOptions& options = setup_.entities;
     for (const driver::EntityOptions::Acceptance& acceptance : options.accepted)
       acceptance_notes_.push_back(report::AcceptCauses(acceptance.cause, acceptance.place, report_.causes));

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cerrno>
 #include <filesystem>
+#include <stdexcept>
 #include <system_error>
 #include <tuple>
 #include <utility>
@@ -19,7 +20,41 @@ void KeepFirstFailures(std::vector<report::EntityFailure>& failures) {
   failures.resize(std::min(failures.size(), report::EntityReport::kFailuresMax));
 }
 
+report::Histogram DecodeHistogram(report::Histogram::Unit unit, ByteReader& io) {
+  const auto width = io.Read<std::int64_t>();
+  std::optional<report::Histogram> histogram =
+      report::Histogram::Restore(unit, width, io.Read<report::Histogram::Bins>());
+  if (!histogram) throw std::out_of_range("the stored form of a timeline has bins that no check writes");
+  return std::move(*histogram);
+}
+
 }  // namespace
+
+std::string EncodeTimelines(const FindingsState& state) {
+  std::string bytes;
+  ByteWriter io(bytes);
+  for (const auto& [title, one] : state.timelines)
+    io(title, one.by_index.width(), one.by_index.bins(), one.by_time.width(), one.by_time.bins());
+  return bytes;
+}
+
+void DecodeTimelines(std::string_view bytes, FindingsState& state) {
+  if (bytes.empty()) {
+    for (const report::EntityFailure& failure : state.failures)
+      state.timelines[failure.cause].Add(failure.index, std::nullopt);
+  }
+  for (ByteReader io(bytes); !io.is_at_end();) {
+    report::FailureTimeline& timeline = state.timelines[io.Read<std::string>()];
+    timeline.by_index = DecodeHistogram(report::Histogram::Unit::kEvents, io);
+    timeline.by_time = DecodeHistogram(report::Histogram::Unit::kMilliseconds, io);
+  }
+}
+
+std::optional<std::int64_t> MillisecondsOf(std::int64_t time_ns) {
+  constexpr std::int64_t kMillisecondNs = 1'000'000;
+  if (time_ns == LineTimes::kNone) return std::nullopt;
+  return time_ns / kMillisecondNs - (time_ns % kMillisecondNs < 0 ? 1 : 0);
+}
 
 observe::BadInput Findings::WriteError() const {
   return {"not-written", "--write-failures: " + std::generic_category().message(errno), setup_.entities.failures_file,
@@ -58,6 +93,7 @@ void Findings::Group(const report::EntityFailure& found, Failure failure) {
     return std::tuple(first.earlier_count > 0, one.replay.is_assumed, one.line_count, one.position.index,
                       std::string_view(one.replay.key));
   };
+  state_.timelines[found.cause].Add(found.index, MillisecondsOf(failure.time_ns));
   Cause& cause = state_.causes[found.cause];
   const bool is_first = cause.count++ == 0;
   if (is_first || found.Precedes(cause.first)) cause.first = found;

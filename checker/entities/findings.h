@@ -3,7 +3,7 @@
 //   if (auto bad = findings.OpenFile()) ...
 //   findings.Add(std::move(failures));
 //
-// Memory: an example for each cause, and the first report::EntityReport::kFailuresMax failures.
+// Memory: an example and a timeline for each cause, and the first report::EntityReport::kFailuresMax failures.
 #pragma once
 
 #include <cstdint>
@@ -11,6 +11,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "checker/entities/entity.h"
@@ -29,6 +30,7 @@ struct FindingsState {
   std::map<std::string, Cause> causes;  // by title
   std::vector<report::EntityFailure> failures;
   std::uint64_t file_bytes = 0;
+  std::map<std::string, report::FailureTimeline> timelines = {};  // by title
 };
 
 template <typename Io, OfType<report::EntityFailure> T>
@@ -41,10 +43,18 @@ void Transfer(Io& io, T& cause) {
   io(cause.count, cause.first, cause.last, cause.example);
 }
 
+// Without the timelines, which the checkpoints of earlier releases lack.
 template <typename Io, OfType<FindingsState> T>
 void Transfer(Io& io, T& state) {
   io(state.causes, state.failures, state.file_bytes);
 }
+
+[[nodiscard]] std::string EncodeTimelines(const FindingsState& state);
+// Without bytes, it takes them from the list of failures.
+void DecodeTimelines(std::string_view bytes, FindingsState& state);
+
+// Nothing for LineTimes::kNone.
+[[nodiscard]] std::optional<std::int64_t> MillisecondsOf(std::int64_t time_ns);
 
 class Findings {
  public:

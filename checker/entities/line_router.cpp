@@ -31,9 +31,9 @@ bool LineRouter::ReadKeys(const trace::Event& event, const trace::file::LocatedE
 std::optional<std::int64_t> LineRouter::TimeOf(const trace::Event& event, const trace::file::LocatedEvent& located) {
   constexpr std::int64_t kYear1973Ns = 100'000'000'000'000'000;
   if (setup_.order.are_nodes_concurrent) return setup_.order.has_clock ? event.hybrid_ns : std::nullopt;
-  if (!setup_.order.is_guessed || !located.stamp_ns) return std::nullopt;
+  if (!located.stamp_ns) return std::nullopt;
   const std::int64_t time_ns = *located.stamp_ns;
-  if (std::exchange(is_resumed_, false) && state_.now_ns < kYear1973Ns &&
+  if (std::exchange(is_resumed_, false) && state_.now_ns < kYear1973Ns && time_ns < state_.now_ns &&
       setup_.order.HasPassed(time_ns, state_.now_ns))
     shift_ns_ = state_.now_ns - time_ns;
   return time_ns + shift_ns_;

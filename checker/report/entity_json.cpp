@@ -84,6 +84,53 @@ EntityExample ReadExample(const Json& json) {
   return example;
 }
 
+Json HistogramToJson(const Histogram& histogram) {
+  Json bins = Json::array();
+  for (const auto& [begin, count] : histogram.bins()) bins.push_back(Json::array({begin, count}));
+  return {{"width", histogram.width()}, {"bins", std::move(bins)}};
+}
+
+[[noreturn]] void RejectTimeline(const Json& json) {
+  constexpr int kOtherError = 501;
+  throw Json::other_error::create(kOtherError, "`timeline` or `extent` has a number that no check writes", &json);
+}
+
+Histogram ReadHistogram(Histogram::Unit unit, const Json& json) {
+  Histogram::Bins bins;
+  for (const Json& bin : json.at("bins").get_ref<const Json::array_t&>())
+    bins[bin.at(0).get<std::int64_t>()] += bin.at(1).get_ref<const Json::number_unsigned_t&>();
+  std::optional<Histogram> histogram = Histogram::Restore(unit, json.at("width").get<std::int64_t>(), bins);
+  if (!histogram) RejectTimeline(json);
+  return std::move(*histogram);
+}
+
+Json TimelineToJson(const FailureTimeline& timeline) {
+  return {{"by_index", HistogramToJson(timeline.by_index)}, {"by_time_ms", HistogramToJson(timeline.by_time)}};
+}
+
+// The result of an earlier release has only its list of failures.
+void ReadTimelines(const Json& json, EntityReport& report) {
+  if (!json.contains("extent")) {
+    for (const EntityFailure& failure : report.failures) {
+      const auto cause = std::ranges::find(report.causes, failure.cause, &EntityCause::title);
+      if (cause != report.causes.end()) cause->timeline.Add(failure.index, std::nullopt);
+    }
+    return;
+  }
+  for (std::size_t i = 0; i < report.causes.size(); ++i) {
+    const Json& timeline = json.at("causes").at(i).at("timeline");
+    report.causes[i].timeline = {ReadHistogram(Histogram::Unit::kEvents, timeline.at("by_index")),
+                                 ReadHistogram(Histogram::Unit::kMilliseconds, timeline.at("by_time_ms"))};
+  }
+  const Json& extent = json.at("extent");
+  report.extent.index = NumberAt(extent, "index");
+  if (!extent.at("time_ms").is_null()) report.extent.time_ms = extent.at("time_ms").get<std::int64_t>();
+  const std::int64_t time_ms = report.extent.time_ms.value_or(0);
+  if (std::cmp_greater(report.extent.index, Histogram::kPositionMax) || time_ms > Histogram::kPositionMax ||
+      time_ms < -Histogram::kPositionMax)
+    RejectTimeline(extent);
+}
+
 Json CauseToJson(const EntityCause& cause) {
   return {{"title", cause.title},
           {"verdict", refine::NameOf(cause.verdict)},
@@ -91,6 +138,7 @@ Json CauseToJson(const EntityCause& cause) {
           {"count", cause.count},
           {"first", FailureToJson(cause.first)},
           {"last", FailureToJson(cause.last)},
+          {"timeline", TimelineToJson(cause.timeline)},
           {"example", ExampleToJson(cause.example)}};
 }
 
@@ -216,11 +264,14 @@ Json EntitiesToJson(const CheckCase& c) {
                        {"open", report.counts.open},
                        {"pending", report.counts.pending},
                        {"forgotten", report.counts.forgotten}};
+  const std::optional<std::int64_t>& time_ms = report.extent.time_ms;
+  const Json extent = {{"index", report.extent.index}, {"time_ms", time_ms ? Json(*time_ms) : Json()}};
   return {{"counts", counts},
           {"has_start", report.has_start},
           {"has_done", report.has_done},
           {"causes", ListOf(report.causes, CauseToJson)},
           {"failures", ListOf(report.failures, FailureToJson)},
+          {"extent", extent},
           {"pending", ListOf(report.pending, PendingToJson)},
           {"selected", report.selected ? ExampleToJson(*report.selected) : Json()},
           {"shard", report.shard ? EntityShardToJson(*report.shard, c) : Json()}};
@@ -235,6 +286,7 @@ EntityReport ReadEntities(const Json& json) {
                       .causes = ReadEach(json.at("causes"), ReadCause),
                       .failures = ReadEach(json.at("failures"), ReadFailure),
                       .pending = ReadEach(json.at("pending"), ReadPending)};
+  ReadTimelines(json, report);
   if (!json.at("selected").is_null()) report.selected = ReadExample(json.at("selected"));
   if (!json.at("shard").is_null()) report.shard = ReadEntityShard(json.at("shard"));
   return report;

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "checker/report/entity_timeline.h"
 #include "checker/report/results.h"
 
 namespace kelpie::report {
@@ -59,6 +60,7 @@ struct EntityCause {
   EntityFailure first;
   EntityFailure last;
   EntityExample example;  // the entity with the fewest lines, and of those the first
+  FailureTimeline timeline = {};
 };
 
 // An entity that has not yet fulfilled a liveness property, at its last line.
@@ -117,6 +119,8 @@ struct EntityReport {
   // Of merged shards, which have no program: what the basis would take from it.
   std::vector<std::string> merged_uncompared = {};
   std::vector<std::string> merged_switches = {};
+
+  LogExtent extent = {};
 
   // The entities that have failed with that verdict, without those of accepted causes.
   [[nodiscard]] std::uint64_t CountOf(refine::Verdict verdict) const;

@@ -197,7 +197,7 @@ void WriteExercised(const CheckCase& c, HtmlWriter& html) {
   WriteList("Never taken, and declared as not logged:", unlogged.actions, html);
   WriteList("Invariants that held vacuously, and that only unlogged actions exercise:", unlogged.invariants, html);
   WriteList("Invariants whose premise was never true, which say nothing here:", r.vacuity.trivial_invariants, html);
-  WriteList("Fields that no check reads:", r.vacuity.unread_fields, html);
+  WriteList("Fields that no check reads:", {r.basis.unread_fields.begin(), r.basis.unread_fields.end()}, html);
   std::vector<std::string> ignored;
   for (const observe::IgnoredLines& lines : c.ignored)
     ignored.push_back(lines.kind + " (" + std::to_string(lines.count) + ")");

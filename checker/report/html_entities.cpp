@@ -1,7 +1,14 @@
 #include "checker/report/html_entities.h"
 
+#include <algorithm>
+#include <map>
+#include <string_view>
+#include <vector>
+
 #include "checker/report/entity_text.h"
+#include "checker/report/html_entities_chart.h"
 #include "checker/report/html_parts.h"
+#include "checker/report/phrases.h"
 #include "trace/value/printable.h"
 
 namespace kelpie::report {
@@ -26,6 +33,71 @@ void WriteExampleBox(const EntityCause& cause, refine::Verdict of_log, bool is_o
   html.EndBox();
 }
 
+using ListedFailures = std::vector<const EntityFailure*>;
+
+// By title, in the order of the log. Each cause knows its first and last failure, also beyond the report's list.
+std::map<std::string_view, ListedFailures> ListFailuresByCause(const EntityReport& report) {
+  std::map<std::string_view, ListedFailures> listed;
+  for (const EntityFailure& failure : report.failures) listed[failure.cause].push_back(&failure);
+  for (const EntityCause& cause : report.causes) {
+    ListedFailures& own = listed[cause.title];
+    for (const EntityFailure* const known : {&cause.first, &cause.last}) {
+      if (own.empty() || own.back()->Precedes(*known)) own.push_back(known);
+    }
+  }
+  return listed;
+}
+
+std::string FailingKeyText(const EntityFailure& failure) {
+  if (!failure.key.empty()) return trace::PrintableLine(failure.key);
+  return failure.verdict >= refine::Verdict::kEvaluation ? "(no key)" : "(empty key)";
+}
+
+void WriteKeysOfCause(const EntityCause& cause, const ListedFailures& listed, HtmlWriter& html) {
+  constexpr std::size_t kOpenKeysMax = 24;
+  if (listed.size() <= kOpenKeysMax) {
+    html.Open("details", "failing-keys", {{"open", ""}});
+  } else {
+    html.Open("details", "failing-keys");
+  }
+  const bool is_whole = listed.size() >= cause.count;
+  html.Open("summary").Put("code", "", trace::PrintableLine(cause.title)).Text(" ");
+  html.Put("span", is_whole ? "soft" : "open",
+           (is_whole ? "" : std::to_string(listed.size()) + " of ") + Counted(cause.count, "failure") +
+               (is_whole ? "" : " listed") + (cause.is_accepted ? ", accepted" : ""));
+  html.Close().Open("ul");
+  for (const EntityFailure* const failure : listed) {
+    if (!is_whole && failure == listed.back())
+      html.Put("li", "open", std::to_string(cause.count - listed.size()) + " not listed");
+    html.Open("li").Put("code", "", FailingKeyText(*failure)).Text(" ");
+    html.Put("span", "", FailurePlaceText(*failure)).Close();
+  }
+  html.Close().Close();
+}
+
+void WriteFailingKeys(const EntityReport& report, HtmlWriter& html) {
+  if (report.causes.empty()) return;
+  std::map<std::string_view, ListedFailures> listed = ListFailuresByCause(report);
+  std::uint64_t count = 0;
+  std::uint64_t listed_count = 0;
+  for (const EntityCause& cause : report.causes) {
+    count += cause.count;
+    listed_count += listed[cause.title].size();
+  }
+  html.Put("h3", "", "Failing keys");
+  if (listed_count < count) {
+    html.Open("p", "open unlisted");
+    html.Text("Only " + std::to_string(listed_count) + " of the " + std::to_string(count) +
+              " failures are listed: the first " + std::to_string(report.failures.size()) +
+              " of the log, and the first and the last of each cause. A key that is not here may have failed too. ");
+    html.Put("code", "", "kelpie check --write-failures FILE").Text(" writes them all.").Close();
+  }
+  html.Open("p", "soft").Text(listed_count < count ? "" : "Every failure is listed, with its line. ");
+  html.Text("Use the browser's search to find a key, and ").Put("code", "", "kelpie check --entity=KEY");
+  html.Text(" to explain it.").Close();
+  for (const EntityCause& cause : report.causes) WriteKeysOfCause(cause, listed[cause.title], html);
+}
+
 }  // namespace
 
 void WriteCauseTable(const EntityReport& report, HtmlWriter& html) {
@@ -44,6 +116,8 @@ void WriteCauseTable(const EntityReport& report, HtmlWriter& html) {
 }
 
 void WriteCauseBoxes(const EntityReport& report, refine::Verdict of_log, HtmlPage& html) {
+  WriteFailureChart(report, html);
+  WriteFailingKeys(report, html);
   const std::vector<const EntityCause*> causes = CausesToExplain(report);
   if (!causes.empty()) html.Put("h3", "", "An example of each cause");
   for (const EntityCause* cause : causes) WriteExampleBox(*cause, of_log, causes.size() == 1, html);

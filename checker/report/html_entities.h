@@ -8,7 +8,8 @@ namespace kelpie::report {
 
 // Nothing if no entity has failed.
 void WriteCauseTable(const EntityReport& report, HtmlWriter& html);
-// A box for each cause with its example, and the pending obligations. An example that was read from JSON is text.
+// The chart, the failing keys, a box for each cause with its example, and the pending obligations. An example that was
+// read from JSON is text.
 void WriteCauseBoxes(const EntityReport& report, refine::Verdict of_log, HtmlPage& html);
 
 }  // namespace kelpie::report

@@ -24,6 +24,7 @@ function describe(frame) {
     overflow: page.documentElement.scrollWidth - page.documentElement.clientWidth,
   };
   for (const summary of page.querySelectorAll("details:not([open]) > summary")) summary.click();
+  found.unfolded_overflow = page.documentElement.scrollWidth - page.documentElement.clientWidth;
   return {...found, unfolded: page.body.innerText, folded: page.querySelectorAll("details:not([open])").length};
 }
 onload = () => {
@@ -73,6 +74,26 @@ class BrowserTest(RepositoryTest):
             self.assertFalse([link for link in hostile["links"] if not link.startswith("#")])
             for text in HOSTILE_TEXTS[:3] + ["all | `a` <b>", "::error::<b>`a`|[x](y)"]:
                 self.assertIn(text, hostile["unfolded"])
+
+    def test_the_failing_keys_of_a_log(self):
+        self.write("Door.tla", "---- MODULE Door ----\nVARIABLE up\nInit == up = FALSE\nShut == up /\\ up' = FALSE\n"
+                               "Next == Shut\n====\n")
+        self.write("Door.cfg", "INIT Init\nNEXT Next\n")
+        self.write("Doors.tla", "---- MODULE Doors ----\nEXTENDS Door\nVARIABLE event\nEntities == {event.door}\n"
+                                'Mapping == event.op = "shut" /\\ Shut\n====\n')
+        keys = [*HOSTILE_TEXTS[:3], "k" * 1000, *(f"door-{number}" for number in range(40))]
+        self.write_trace("<b>.log", *({"op": "shut", "door": key, "ts": f"2026-03-01T10:{minute:02}:00Z"}
+                                      for minute, key in enumerate(keys)))
+        self.kelpie(1, "check", "<b>.log", "--map", "Doors.tla", "--html", "check.html", "--save-json", "saved.json")
+        self.kelpie(1, "report", "saved.json", "--html", "report.html")
+        for page in self.load(("check.html", 1280), ("check.html", 400), ("report.html", 400)):
+            self.assertIn("Failures over time", page["visible"])
+            self.assertIn("10:30", page["visible"])
+            self.assertNotIn("door-20", page["visible"])
+            for number, key in enumerate(keys, 1):
+                self.assertIn(f"{key} <b>.log:{number}", page["unfolded"])
+            self.assertEqual((page["ran"], page["overflow"], page["unfolded_overflow"]), (False, 0, 0))
+            self.assertFalse({"script", "img", "iframe", "link", "object"} & set(page["tags"]))
 
 
 if __name__ == "__main__":
