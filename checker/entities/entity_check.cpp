@@ -51,6 +51,8 @@ std::optional<report::CheckCase> FindUnusableOption(const std::string& trace, co
 
 LineOrder OrderOf(const driver::TraceInput& input, const trace::order::MergedTrace& trace) {
   if (input.options().assume_order) return {};
+  if (const std::optional<std::int64_t> error_ns = ClockErrorOfPart(input.options()))
+    return {.are_nodes_concurrent = true, .has_clock = true, .clock_error_ns = *error_ns};
   const bool is_one_log = trace.files().size() == 1 && !trace.header().clock_error_ns;
   if (trace.is_as_written() || (is_one_log && input.is_order_guessed()))
     return {.is_guessed = input.is_order_guessed()};
@@ -156,6 +158,11 @@ bool IsDeclared(const std::string& trace, const CheckOptions& options) {
 }
 
 std::optional<report::CheckCase> CheckIfDeclared(const std::string& trace, const CheckOptions& options) {
+  if (options.order != driver::LineOrder::kFile && ClockErrorOfPart(options)) {
+    CheckOptions of_part = options;
+    of_part.order = driver::LineOrder::kFile;
+    return CheckIfDeclared(trace, of_part);
+  }
   const auto begin = std::chrono::steady_clock::now();
   tla::SourceMap sources;
   const load::MappingFiles mappings = LoadMappings(trace, options, sources);

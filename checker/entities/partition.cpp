@@ -5,10 +5,14 @@
 #include <utility>
 #include <vector>
 
+#include "checker/driver/log/log_fields.h"
 #include "checker/entities/entity_pass.h"
 #include "checker/refine/verdict_builder.h"
 #include "trace/file/log/inner_lines.h"
+#include "trace/file/log/stamp_order.h"
+#include "trace/file/log/step_lines.h"
 #include "trace/value/doubt_kind.h"
+#include "trace/value/log_lanes.h"
 
 namespace kelpie::entities {
 
@@ -17,6 +21,7 @@ namespace {
 // The first lines of a file decide its notation, so each part has them. No part is empty then.
 constexpr std::uint64_t kHeadEvents = trace::file::LogLimits().sample_lines_max;
 constexpr const char* kUnsplitHint = "check this log with `kelpie check`, whole or with --shard";
+constexpr std::string_view kClockRow = "clock ";
 constexpr const char* kRepartitionHint = "partition the log again";
 
 // The number and the adjusted time of an event depend on the lines before it, and are left out.
@@ -107,17 +112,65 @@ class RouteWriter {
   std::string row_;
 };
 
+report::CheckCase RefuseToPartition(const driver::TraceInput& input, const std::string& why,
+                                    refine::EventReference where) {
+  return input.BadCase({"entities", "the log cannot be partitioned: " + why, "", "", kUnsplitHint}, std::move(where));
+}
+
+report::CheckCase PartitionResult(const Setup& setup, const driver::TraceInput& input, bool is_written) {
+  if (!is_written) {
+    return input.BadCase(
+        {"not-written", "--partition cannot write its file", setup.entities.partition_file, "a writable file", ""});
+  }
+  report::CheckCase c;
+  c.trace = setup.path;
+  c.sources = std::make_shared<tla::SourceMap>();
+  refine::VerdictBuilder::HitLimit(c.result, {"partition", setup.entities.shard_count, "--part for each shard"},
+                                   std::nullopt);
+  return c;
+}
+
+bool IsOrderedByClock(const driver::TraceInput& input) {
+  const trace::file::ReaderOptions& reader = input.reading().lanes.reader;
+  return input.options().order == driver::LineOrder::kDefault && !input.options().assume_order && reader.envelope &&
+         (driver::MaySortByTime(reader) || (reader.stamp_order && reader.stamp_order->is_declared));
+}
+
+report::CheckCase WriteStepTimes(const Setup& setup, const driver::TraceInput& input, driver::EventStream& events) {
+  const trace::file::ReaderOptions& reader = input.reading().lanes.reader;
+  const trace::file::Envelope& fields = *reader.envelope;
+  std::ofstream out(setup.entities.partition_file, std::ios::binary);
+  out << "times\n";
+  while (events.Next() != nullptr) {
+    const trace::file::LocatedEvent& located = events.written();
+    const trace::Event& event = located.event;
+    if (located.line <= setup.entities.partition_after || trace::file::IsIgnoredLine(located, reader.is_step)) continue;
+    if (event.log && !event.log->lack.empty()) return RefuseToPartition(input, event.log->lack, events.where());
+    if (const std::optional<std::int64_t> time_ns = reader.stamp_order ? event.hybrid_ns : located.time) {
+      out << located.line - setup.entities.partition_after << ' ' << *time_ns << ' '
+          << (fields.names_node ? StableHash(event.id.node) : 0) << '\n';
+    }
+  }
+  if (events.error()) return input.UnreadableCase(*events.error());
+  const bool is_concurrent = setup.order.are_nodes_concurrent;
+  out << "end " << (is_concurrent ? setup.order.clock_error_ns : fields.time_decrease_max.value_or(0)) << ' '
+      << (is_concurrent || !fields.names_node) << ' ' << fields.names_node << '\n';
+  return PartitionResult(setup, input, static_cast<bool>(out.flush()));
+}
+
 }  // namespace
 
 report::CheckCase WriteRoutes(const Setup& setup, const driver::TraceInput& input, driver::EventStream& events,
                               observe::Mapping& mapping) {
   const auto refuse = [&](const std::string& why, refine::EventReference where) {
-    return input.BadCase({"entities", "the log cannot be partitioned: " + why, "", "", kUnsplitHint}, std::move(where));
+    return RefuseToPartition(input, why, std::move(where));
   };
   const auto& files = events.merged().files();
-  if (files.size() != 1 || setup.order.are_nodes_concurrent)
+  const bool has_clock = IsOrderedByClock(input);
+  if (files.size() != 1 || (setup.order.are_nodes_concurrent && !has_clock))
     return refuse("something other than the order of one file orders its lines", {.file = setup.path, .line = 1});
   if (files.front().has_header) return refuse("it is a trace with a header", {.file = setup.path, .line = 1});
+  if (has_clock) return WriteStepTimes(setup, input, events);
   RouteWriter writer(setup, mapping);
   std::uint64_t last_line = 0;
   while (trace::Event* const event = events.Next()) {
@@ -130,16 +183,18 @@ report::CheckCase WriteRoutes(const Setup& setup, const driver::TraceInput& inpu
     if (located.line > setup.entities.partition_after) writer.Add(*event, located);
   }
   if (events.error()) return input.UnreadableCase(*events.error());
-  if (!writer.End()) {
-    return input.BadCase(
-        {"not-written", "--partition cannot write its file", setup.entities.partition_file, "a writable file", ""});
-  }
-  report::CheckCase c;
-  c.trace = setup.path;
-  c.sources = std::make_shared<tla::SourceMap>();
-  refine::VerdictBuilder::HitLimit(c.result, {"partition", setup.entities.shard_count, "--part for each shard"},
-                                   std::nullopt);
-  return c;
+  return PartitionResult(setup, input, writer.End());
+}
+
+std::optional<std::int64_t> ClockErrorOfPart(const CheckOptions& options) {
+  if (!options.entities || options.entities->part_file.empty()) return std::nullopt;
+  std::ifstream in(options.entities->part_file, std::ios::binary);
+  std::string row;
+  if (!std::getline(in, row) || !row.starts_with(kClockRow)) return std::nullopt;
+  std::string_view text = std::string_view(row).substr(kClockRow.size());
+  std::uint64_t error_ns = 0;
+  if (!TakeNumbers(text, error_ns) || error_ns > INT64_MAX) return std::nullopt;
+  return static_cast<std::int64_t>(error_ns);
 }
 
 bool PartRows::Fail(std::string fault) {
@@ -153,7 +208,7 @@ bool PartRows::BeginPiece(std::string_view text) {
   std::uint64_t digest = 0;
   std::uint64_t pair_count = 0;
   if (!TakeNumbers(text, piece_.lines_before, piece_.bytes_before, piece_.event_count, digest, pair_count,
-                   piece_.rows_left))
+                   piece_.rows_left, piece_.runs_before))
     return false;
   piece_.file = text;
   log_digest_ = StableHash(std::to_string(piece_.lines_before) + " " + std::to_string(digest), log_digest_ + 1);
@@ -166,6 +221,7 @@ bool PartRows::Next() {
   constexpr const char* kDamaged = "the file of --part is damaged";
   while (std::getline(in_, text_)) {
     std::string_view text = text_;
+    if (text.starts_with(kClockRow) && piece_.file.empty()) continue;
     if (text == "end" || text.starts_with(kPiece)) {
       if (piece_.rows_left > 0) return Fail("the part lacks lines that the partitioner has counted");
       if (text == "end") return false;
@@ -173,7 +229,13 @@ bool PartRows::Next() {
       continue;
     }
     const std::uint64_t last_line = row_.line;
-    if (!TakeNumbers(text, row_.line, row_.index, row_.offset, row_.digest) || !text.empty()) return Fail(kDamaged);
+    if (!TakeNumbers(text, row_.line, row_.index, row_.offset, row_.digest)) return Fail(kDamaged);
+    row_.time_ns.reset();
+    if (!text.empty()) {
+      std::uint64_t time_bits = 0;
+      if (!TakeNumbers(text, time_bits, row_.run) || !text.empty()) return Fail(kDamaged);
+      row_.time_ns = static_cast<std::int64_t>(time_bits);
+    }
     if (row_.line <= last_line) return Fail("the part repeats this line, or has it out of order");
     if (row_.index > 0 && piece_.rows_left-- == 0) return Fail("the part has more lines than the partitioner counted");
     ++count_;
@@ -208,10 +270,17 @@ std::optional<driver::StreamError> PartReader::Route(trace::Event& event, const 
   placed_.offset = piece.bytes_before + row.offset;
   placed_.stamp_ns = located.stamp_ns;
   event.id.seq = piece.events_before + row.index;
+  if (row.time_ns) {
+    event.hybrid_ns = row.time_ns;
+    event.id.node += trace::LaneSuffix(piece.runs_before + row.run);
+  }
   router.SkipTo(piece.events_before, row.index);
   const std::size_t size = batch.size;
   router.ReadKeys(event, placed_, batch);
   router.Route(event, placed_, batch);
+  // The lines are not sorted, so the time that no later line precedes is earlier by the clock error.
+  if (__builtin_sub_overflow(batch.now_ns, setup_.order.clock_error_ns, &batch.now_ns)) batch.now_ns = LineTimes::kNone;
+  if (batch.size > size) batch.lines[size].now_ns = batch.now_ns;
   if (batch.size > size || (piece.lines_before == 0 && row.index <= kHeadEvents)) return std::nullopt;
   return Error("this line belongs to another part", kRepartitionHint);
 }

@@ -12,12 +12,23 @@
 //   LINE INDEX OFFSET DIGEST SHARDS    the first three count within the piece; SHARDS: `*`, or such as `0,3`
 //   end EVENTS DIGEST PAIRS COUNT...   COUNT: the rows of each shard
 //
+// If LogFields has `clock_error`, and no --order is given, the file has the times of the piece's steps instead:
+//
+//   times
+//   LINE TIME NODE                     in any order; NODE is a hash, or 0 if the log names no nodes
+//   end ERROR IS_CONCURRENT NAMES_NODES
+//
+// The routes are then those of `--order file`, in which the parts are read too.
+//
 // A part is the lines of one shard, in a pipe. A file gives their places; a row is in it before its line is in the
 // pipe:
 //
-//   piece LINES BYTES EVENTS DIGEST PAIRS COUNT FILE   for each piece; LINES and BYTES make its numbers those of FILE
-//   LINE INDEX OFFSET DIGEST                           for each line; `LINE 0 0 0` if it is no event, such as a header
+//   clock ERROR                                            if times order the lines; no line is more than ERROR late
+//   piece LINES BYTES EVENTS DIGEST PAIRS COUNT RUNS FILE  for each piece; LINES, BYTES and RUNS precede it in FILE
+//   LINE INDEX OFFSET DIGEST [TIME RUN]                    for each line; `LINE 0 0 0` if it is no event
 //   end
+//
+// A run is consecutive steps whose times do not decrease. It is a node, as the reader of the whole log has it.
 //
 // The digest of a row covers its numbers and the event as it was read, so a line that has changed, or that reads
 // differently beside other lines, is an error. Only programs of one version exchange these files.
@@ -39,6 +50,9 @@ struct PassResult;
 [[nodiscard]] report::CheckCase WriteRoutes(const Setup& setup, const driver::TraceInput& input,
                                             driver::EventStream& events, observe::Mapping& mapping);
 
+// ERROR of the row `clock`, which is in the file of --part before the check begins.
+[[nodiscard]] std::optional<std::int64_t> ClockErrorOfPart(const CheckOptions& options);
+
 // The rows of the file of --part, one at a time.
 class PartRows {
  public:
@@ -49,12 +63,15 @@ class PartRows {
     std::uint64_t events_before = 0;  // in all files
     std::uint64_t event_count = 0;
     std::uint64_t rows_left = 0;  // of events
+    std::uint64_t runs_before = 0;
   };
   struct Row {
     std::uint64_t line = 0;
     std::uint64_t index = 0;
     std::uint64_t offset = 0;
     std::uint64_t digest = 0;
+    std::optional<std::int64_t> time_ns = {};
+    std::uint64_t run = 0;
   };
 
   explicit PartRows(const std::string& path) : in_(path, std::ios::binary) {}

@@ -19,10 +19,10 @@ if __name__ != "__main__":
     from .spark_job.cluster import find_kelpie, main, pyspark, run_on_spark, scratch, shifted
     from .spark_job.commands import error_line, move_places, run_check, stand_in, task_folder, write_routes
     from .spark_job.job import (INPUT_FOLDER, LINE_BYTES_MAX, UNSPLIT_HINT, Job, JobError, LogFile, Outcome, Piece,
-                                PieceError, Record, is_url, pack)
+                                PieceError, Record, RoutedLine, is_url, pack)
     from .spark_job.merge import report
     from .spark_job.options import FILE_OPTIONS, REFUSED_OPTIONS, REPORT_FLAGS, REPORT_OPTIONS, parse_arguments
-    from .spark_job.partition import BLOCK_BYTES, RoutedLine, UnsplitLine, make_blocks, partition_piece, route_lines
+    from .spark_job.partition import BLOCK_BYTES, UnsplitLine, make_blocks, partition_piece, route_lines
     from .spark_job.parts import check_part, feed_part
     from .spark_job.pieces import (HEAD_LINES, PIECE_BYTES_MAX, PIECE_BYTES_MIN, check_head, list_ranges, open_log,
                                    read_lines, read_range, restore_lines)

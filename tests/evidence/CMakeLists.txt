@@ -16,6 +16,14 @@ foreach(file IN LISTS files)
 endforeach()
 kelpie_covers(evidence_spark_job_test PATHS python/kelpie/spark.py python/kelpie/spark_job/ checker/entities/)
 kelpie_covers(evidence_spark_store_test PATHS python/kelpie/spark.py python/kelpie/spark_job/ checker/entities/)
+kelpie_covers(evidence_spark_clock_test evidence_spark_readers_test PATHS python/kelpie/spark_job/ checker/entities/)
+kelpie_law(spark_clock_law_nightly_test OF evidence_spark_clock_test
+  COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/spark_clock_test.py -k _law_)
+kelpie_law(spark_readers_law_nightly_test OF evidence_spark_readers_test
+  COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/spark_readers_test.py)
+kelpie_covers(evidence_entity_page_test PATHS tests/evidence/testdata/released_orders/ tests/evidence/entity_reports_test.py)
+kelpie_law(entity_page_law_nightly_test OF evidence_entity_page_test
+  COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/entity_page_test.py -k _law_)
 kelpie_law(spark_law_nightly_test OF evidence_spark_store_test
   COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/spark_store_test.py -k _law_)
 kelpie_covers(evidence_troubleshooting_test PATHS docs/troubleshooting.md docs/tutorial.md command/bench/)

@@ -3,6 +3,7 @@
 import gzip
 import json
 import random
+import re
 import shutil
 import subprocess
 import unittest
@@ -97,6 +98,37 @@ class SparkStore(StagesTest):
         start = 'EntityStart == stage = "open" /\\ LineNumber <= 9\nEntityDone'
         self.write({"spec/M.tla": ACCOUNTS["spec/M.tla"].replace("EntityDone", start).replace("Entities\n", "\n", 1)})
         self.assert_refused("may count them")
+
+    def test_a_line_of_a_stack_trace_that_a_rule_takes_is_never_left_out(self) -> None:
+        failure = text_line(30, {"op": "heartbeat"}, "ERROR")
+        taken_count = 0
+        for trace in STACK_TRACES:
+            self.write({"app.log": "".join([*TEXT[:30], failure, trace, *TEXT[30:]])})
+            for number, text in enumerate(trace.splitlines(), 32):
+                if not text:
+                    continue
+                is_it = f"Matches(event.text, {json.dumps(re.escape(text.strip()) + '$')})"
+                module = ACCOUNTS["spec/M.tla"].replace("KelpieEntities", "Kelpie")
+                module = module.replace("Entities == ", f'Entities == IF {is_it} THEN {{"never opened"}} ELSE ')
+                self.write({"spec/M.tla": module.replace("Mapping ==", f"Mapping ==\n  \\/ {is_it} /\\ Close")})
+                one = run_verb(self.folder, "check", "app.log", *MAP)
+                taken_count += one.returncode == 1 and f"app.log:{number} " in one.stdout
+                try:
+                    exit_code, output = self.finish(self.partition())
+                except spark.JobError as error:
+                    exit_code, output = 3, str(error)
+                with self.subTest(text):
+                    self.assertLess(one.returncode, 3, one.stdout)
+                    if exit_code != one.returncode:
+                        self.assertRegex(f"{exit_code} {output}", "(?s)^3 .*whole or with --shard")
+        self.assertGreaterEqual(taken_count, 4)
+
+    def test_an_error_beside_a_stack_trace_ends_the_job(self) -> None:
+        other_lines = 'OtherLines == "error"\nIgnoredLines == event.op = "heartbeat"\nMapping =='
+        self.write({"spec/M.tla": ACCOUNTS["spec/M.tla"].replace("Mapping ==", other_lines),
+                    "app.log": "".join([*TEXT[:30], STACK_TRACES[1], *TEXT[30:], text_line(99, {"op": "odd"})])})
+        self.assertIn("app.log:65", self.check(3, "app.log", *MAP))
+        self.assert_refused("app.log:(65|3[1-4])")
 
     def test_files_without_one_sure_order_are_refused(self) -> None:
         old, new = compact_json(LINES[:30]), compact_json(LINES[30:])

@@ -10,6 +10,7 @@ import re
 from collections.abc import Iterable, Sequence
 from typing import Any, NamedTuple
 
+from .clocks import has_times, in_file_order
 from .commands import error_line, read_json_lines, run_check, run_lines, task_folder, write_routes
 from .job import INPUT_FOLDER, ORDER_HINT, PARTS_MAX, UNSPLIT_HINT, Job, JobError, LogFile, make_doubt
 from .pieces import SAMPLE_BYTES
@@ -91,7 +92,8 @@ def order_files(job: Job, kelpie: Sequence[str], name: str, samples: dict[str, S
             raise JobError(f"{name}: one check takes these files for the logs of several processes, or orders their "
                            f"lines by time, and the job cannot; if they follow each other, {ORDER_HINT}; else "
                            f"{UNSPLIT_HINT}")
-        lines, message = run_lines(job, kelpie, folder, shown)
+        is_sorted = has_times(folder / "kelpie-routes")
+        lines, message = run_lines(in_file_order(job) if is_sorted else job, kelpie, folder, shown)
         if message is not None:
             raise JobError(f"{name}: in the first and last {SAMPLE_LINES} lines of each file, which are numbered as if "
                            f"nothing lay between them: {restore(message)}")

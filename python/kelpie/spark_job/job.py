@@ -4,6 +4,7 @@ from __future__ import annotations
 import json
 import re
 import zlib
+from collections.abc import Iterable
 from typing import Any, NamedTuple, Optional
 
 LINE_BYTES_MAX = 16 << 20
@@ -16,6 +17,7 @@ UNSPLIT_HINT = "check this log with `kelpie check`, whole or with --shard"
 
 # The key is (part, piece, block). Block 0 describes the piece, and each other one has rows and their lines.
 Record = tuple[tuple[int, int, int], Any]
+RoutedLine = tuple[Iterable[int], bytes, bytes]  # its parts, its row and its text
 PieceError = tuple[int, Any]  # the line in the piece, and the JSON result or a message
 # The part, the file's number and the line of an error or None, and the compressed JSON result or a message.
 Outcome = tuple[int, Optional[tuple[int, int]], bytes]

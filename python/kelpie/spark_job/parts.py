@@ -2,17 +2,32 @@
 from __future__ import annotations
 
 import collections
+import itertools
 import json
 import os
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from typing import IO, Optional
 
+from .clocks import Clock, LateStep, LogTimes
 from .commands import error_line, move_places, read_json_lines, run_check, stand_in, task_folder
 from .job import FAILURES, INPUT_FOLDER, UNSPLIT_HINT, Job, JobError, Outcome, Record, pack
+from .partition import PieceFacts, first_error
 from .stack_traces import stack_trace_doubts
 
 
-def feed_part(job: Job, piece_count: int, part: int, records: Iterable[Record], rows: IO[bytes],
+def find_clock(records: Iterator[Record]) -> tuple[Optional[Clock], Iterator[Record]]:
+    """That of the first piece with lines, and all records."""
+    seen, clock = [], None
+    for record in records:
+        seen.append(record)
+        facts = record[1]
+        if not isinstance(facts, PieceFacts) or facts.line_count > 0:
+            clock = facts.times.clock if isinstance(facts, PieceFacts) and facts.times else None
+            break
+    return clock, itertools.chain(seen, records)
+
+
+def feed_part(job: Job, piece_count: int, part: int, records: Iterable[Record], times: LogTimes, rows: IO[bytes],
               text: IO[bytes], blanked: collections.Counter[str]) -> Optional[Outcome]:
     """Returns the first error of the first stage, and writes nothing of its piece. Adds to `blanked` by file."""
     next_piece, last_log, lines_before, bytes_before = 0, 0, 0, 0
@@ -25,7 +40,13 @@ def feed_part(job: Job, piece_count: int, part: int, records: Iterable[Record], 
             rows.flush()
             text.write(value[1])
             continue
-        log, line_count, byte_count, head_count, head_bytes, counts, error, blanked_count = value
+        log, line_count, byte_count, head_count, head_bytes, counts, error, blanked_count, piece_times = value
+        first_run = 0
+        try:
+            if piece_times is not None and (error is None or piece_times.clock == times.clock):
+                first_run = times.add(piece_times)
+        except LateStep as late:
+            error = first_error((late.args[0], late.args[1]), error)
         if log != last_log:
             last_log, lines_before, bytes_before = log, 0, 0
         name = job.logs[log].name
@@ -35,8 +56,8 @@ def feed_part(job: Job, piece_count: int, part: int, records: Iterable[Record], 
                 return part, (log, line), pack(f"{name}:{line}: {result}")
             return part, (log, line), pack(move_places(result, stand_in(name), name, lines_before - head_count))
         blanked[name] += blanked_count
-        numbers = (lines_before, (bytes_before - head_bytes) % 2**64, *counts)
-        rows.write(b"piece %d %d %d %d %d %d " % numbers + os.fsencode(name) + b"\n")
+        numbers = (lines_before, (bytes_before - head_bytes) % 2**64, *counts, first_run)
+        rows.write(b"piece %d %d %d %d %d %d %d " % numbers + os.fsencode(name) + b"\n")
         next_piece, lines_before, bytes_before = piece + 1, lines_before + line_count, bytes_before + byte_count
     if next_piece != piece_count:
         raise JobError(f"part {part + 1} lacks piece {next_piece} of the log")
@@ -55,8 +76,10 @@ def check_part(job: Job, kelpie: Sequence[str], piece_count: int, part: int, rec
             (folder / unread).touch()
         command = [*kelpie, "check", name, *job.options, "--shard", f"{part + 1}/{job.part_count}", "--part",
                    "kelpie-rows", *(["--write-failures", FAILURES] if job.failures_file else [])]
-        with open(folder / "kelpie-rows", "wb") as rows, run_check(command, folder) as text:
-            refusal = feed_part(job, piece_count, part, records, rows, text, blanked)
+        clock, records = find_clock(iter(records))
+        (folder / "kelpie-rows").write_bytes(b"clock %d\n" % clock.error if clock and clock.is_concurrent else b"")
+        with open(folder / "kelpie-rows", "ab") as rows, run_check(command, folder) as text:
+            refusal = feed_part(job, piece_count, part, records, LogTimes(clock), rows, text, blanked)
             rows.write(b"end\n")
             rows.flush()
         result = move_places(json.loads((folder / "kelpie-result").read_bytes()), name, job.logs[-1].name, 0)

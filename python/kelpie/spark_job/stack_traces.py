@@ -53,7 +53,7 @@ def blank_stack_traces(job: Job, kelpie: Sequence[str], folder: Path, name: str,
     if not found:
         return None
     numbers = {number for number, _, _ in found}
-    kept = (line for line in read_json_lines(before) if line["line"] not in numbers)
+    kept = (line for line in read_json_lines(before) if line.get("line") not in numbers)
     after = read_json_lines(run_lines(job, kelpie, folder, name)[0])
     if any(one != other for one, other in itertools.zip_longest(kept, after)):
         return None
