@@ -36,7 +36,7 @@ unpack() {
   attempt 'the archive cannot be unpacked; give the file kelpie-VERSION-linux-CPU.tar.gz' \
     tar --extract --gzip --force-local --file "$1" --directory "$folder" --strip-components 1 --no-same-owner
   [ -f "$folder/bin/kelpie" ] || refuse 'the archive has no bin/kelpie; give the file kelpie-VERSION-linux-CPU.tar.gz'
-  attempt "Kelpie does not start on this runner; it needs Linux with glibc 2.35 or newer, and the archive for $(uname -m)" \
+  attempt "Kelpie does not start on this runner; it needs Linux with glibc 2.34 or newer, and the archive for $(uname -m)" \
     "$folder/bin/kelpie" check --help
   echo "$folder/bin" >>"$GITHUB_PATH"
 }

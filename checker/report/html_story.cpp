@@ -108,7 +108,7 @@ class Diagram {
     const double bend = x1 == x2 ? lane_width_ * 0.42 : 0;
     const double dx = x2 - (x1 + x2) / 2 - bend;
     const double dy = (y2 - y1) / 2;
-    const double length = std::hypot(dx, dy);
+    const double length = std::sqrt(dx * dx + dy * dy);
     const double ux = length > 0 ? dx / length : 0;
     const double uy = length > 0 ? dy / length : 1;
     const double tip_x = x2 - ux * (kRadius + 2);

@@ -21,19 +21,41 @@ programs=$prefix/libexec/kelpie
 # Libraries that consist of headers or are linked statically. A test compares this list with what the compiler read.
 compiled_in=(libantlr4-runtime-dev libcli11-dev libexpected-dev libprotobuf-dev libprotozero-dev nlohmann-json3-dev)
 
+# write_versions LIBRARY: a version script that exports what the library does, and nothing else.
+write_versions() {
+  "$(cached CMAKE_NM)" --dynamic --defined-only "$1" | awk '
+    split($3, parts, "@@") == 2 { symbols[parts[2]] = symbols[parts[2]] parts[1] "; " }
+    END { for (name in symbols) print name " { global: " symbols[name] "};"; print "PRIVATE { local: *; };" }' |
+    sort -V >"$work/versions.map"
+}
+
 # Debian 12's libstdc++.so.6 needs glibc 2.36 for one function. This links the same code again, from libstdc++.a, with
 # the symbol versions of the original and with a private copy of that function.
 link_libstdcxx() {
   local static
   static=$("$compiler" -print-file-name=libstdc++.a)
   [ -z "$sysroot" ] || static=$sysroot/usr/lib/gcc/$machine-linux-gnu/$("$compiler" -dumpversion)/libstdc++.a
-  "$(cached CMAKE_NM)" --dynamic --defined-only "$programs/libstdc++.so.6" | awk '
-    split($3, parts, "@@") == 2 { symbols[parts[2]] = symbols[parts[2]] parts[1] "; " }
-    END { for (name in symbols) print name " { global: " symbols[name] "};"; print "PRIVATE { local: *; };" }' |
-    sort -V >"$work/versions.map"
+  write_versions "$programs/libstdc++.so.6"
   "$compiler" -shared -fPIC -O2 -s -nodefaultlibs -o "$programs/libstdc++.so.6" -x c "$here/arc4random.c" -x none \
     -Wl,-soname,libstdc++.so.6,--no-undefined,--version-script="$work/versions.map" \
     -Wl,--whole-archive "$static" -Wl,--no-whole-archive -lm -lc -lgcc_s -lgcc
+}
+
+# The same for libgcc_s.so.1, which needs glibc 2.35 for one function. The static libraries hide their symbols, so those
+# get other names, and each exported function jumps to its original. A call would add a frame to what is unwound.
+link_libgcc() {
+  local jump=jmp name
+  [ "$machine" != aarch64 ] || jump=b
+  write_versions "$programs/libgcc_s.so.1"
+  "$(cached CMAKE_NM)" --dynamic --defined-only "$programs/libgcc_s.so.1" |
+    awk 'split($3, parts, "@@") == 2 { print parts[1], "static_" parts[1] }' >"$work/names"
+  awk -v jump=$jump '{ print ".globl " $1 "; .type " $1 ", %function; " $1 ": " jump " " $2 }' "$work/names" >"$work/jumps.s"
+  for name in libgcc_eh.a libgcc.a; do
+    "$(cached CMAKE_OBJCOPY)" --redefine-syms="$work/names" "$("$compiler" -print-file-name=$name)" "$work/$name"
+  done
+  "$compiler" -shared -fPIC -O2 -s -nodefaultlibs -o "$programs/libgcc_s.so.1" -x c "$here/find_object.c" -x none \
+    "$work/jumps.s" -Wl,-soname,libgcc_s.so.1,--no-undefined,-z,noexecstack,--version-script="$work/versions.map" \
+    -Wl,--start-group "$work/libgcc_eh.a" "$work/libgcc.a" -Wl,--end-group -lc
 }
 
 # pip installs a wheel without a network. Debian's Python is the one that has Debian's setuptools.
@@ -67,11 +89,12 @@ loaded=$(libraries_of "$machine" "$programs"/kelpie-{checker,trace,z3.so})
 mapfile -t libraries < <(grep -vE '/lib(c|m|dl|rt|pthread)\.so' <<<"$loaded")
 cp --dereference --no-preserve=mode "${libraries[@]/#/"$sysroot"}" "$programs"
 link_libstdcxx
+link_libgcc
 owners=$(owners_of "${libraries[@]}")
 # shellcheck disable=SC2086  # names of packages
 write_notices "$prefix/share/kelpie/notices" $owners "${compiled_in[@]}" <<'TEXT'
-The shared libraries in libexec/kelpie can be replaced. They are Debian's files, except that libstdc++.so.6 is linked
-from Debian's libstdc++.a so that it runs on glibc 2.35.
+The shared libraries in libexec/kelpie can be replaced. They are Debian's files, except that libstdc++.so.6 and
+libgcc_s.so.1 are linked from Debian's static libraries so that they run on glibc 2.34.
 TEXT
 write_wheel
 write_npm_manifest

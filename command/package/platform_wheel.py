@@ -16,7 +16,7 @@ import zipfile
 from pathlib import Path
 from typing import NamedTuple
 
-PROMISED_GLIBC = 35
+PROMISED_GLIBC = 34
 
 
 class File(NamedTuple):

@@ -258,7 +258,7 @@ class InstallTest(JobTest):
                 ({"archive": "tools"}, "neither a URL nor a file"),
                 ({"archive": "kelpie.toml"}, "cannot be unpacked"),
                 ({"archive": str(self.pack("source.tar.gz", "program", "kelpie"))}, "has no bin/kelpie"),
-                ({"archive": str(self.pack("new.tar.gz", "too-new"))}, "glibc 2.35"),
+                ({"archive": str(self.pack("new.tar.gz", "too-new"))}, "glibc 2.34"),
                 ({"sha256": self.sha256}, "needs the input archive")]:
             self.assert_stops(inputs, message)
 

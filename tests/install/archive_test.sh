@@ -47,11 +47,11 @@ test_pack() {
   grep -qF '[  PASSED  ] 1 test' page.log
 }
 
-# check_program FILE: it needs nothing but glibc 2.35 and files of the archive.
+# check_program FILE: it needs nothing but glibc 2.34 and files of the archive.
 check_program() {
   local name
   for name in $(readelf --version-info --wide "$1" | sed -n 's/.*Name: \(GLIBC_[^ ]*\) *Flags.*/\1/p'); do
-    [[ $name =~ ^GLIBC_2\.([0-9]+) && ${BASH_REMATCH[1]} -le 35 ]] || fail "$1 needs $name"
+    [[ $name =~ ^GLIBC_2\.([0-9]+) && ${BASH_REMATCH[1]} -le 34 ]] || fail "$1 needs $name"
   done
   for name in $(readelf --dynamic "$1" | sed -n 's/.*(NEEDED).*\[\(.*\)\]/\1/p'); do
     [[ $name =~ ^(lib(c|m|dl|rt|pthread)\.so|ld-linux) || -f $prefix/libexec/kelpie/$name ]] || fail "$1 needs $name"
@@ -73,7 +73,7 @@ test_files() {
     count=$((count + 1))
   done < <(grep -rlaPZ '\A\x7fELF' "$prefix")
   [ $count -ge 5 ] || fail "only $count programs and libraries were found"
-  echo "$size bytes; $count programs and libraries need at most glibc 2.35"
+  echo "$size bytes; $count programs and libraries need at most glibc 2.34"
   for file in libz3-4 libgmp10 libstdc++6 common-licenses/LGPL-3; do
     [ -s "$prefix/share/kelpie/notices/$file.txt" ] || fail "the notice $file is missing"
   done

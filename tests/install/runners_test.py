@@ -277,7 +277,7 @@ class WheelTest(ArchiveTest):
         cls.wheel = Path(subprocess.check_output([sys.executable, script, cls.top / ARCHIVE.name], text=True).strip())
 
     def test_a_new_environment(self):
-        self.assertRegex(self.wheel.name, rf"^kelpie_checker-[0-9.]+-py3-none-manylinux_2_35_{platform.machine()}.whl$")
+        self.assertRegex(self.wheel.name, rf"^kelpie_checker-[0-9.]+-py3-none-manylinux_2_34_{platform.machine()}.whl$")
         self.expect(True, ["python3", "-m", "wheel", "unpack", self.wheel, "--dest", self.top])  # verifies each digest
         # The system's packages provide pip and pytest.
         self.expect(True, ["python3", "-m", "venv", "--system-site-packages", "--without-pip", "new env"])

@@ -33,9 +33,9 @@ check_image() {
   done < <(grep -rlaPZ '\A\x7fELF' image)
 }
 
-# pip accepts the wheel only if its tag asks for glibc 2.35 at most.
+# pip accepts the wheel only if its tag asks for glibc 2.34 at most.
 check_wheel() {
-  python3 -m pip install --quiet --no-index --no-compile --platform manylinux_2_35_aarch64 --only-binary :all: \
+  python3 -m pip install --quiet --no-index --no-compile --platform manylinux_2_34_aarch64 --only-binary :all: \
     --target wheel out/*_aarch64.whl
   diff -r wheel/libexec image/kelpie-*/libexec
 }

@@ -142,7 +142,10 @@ std::optional<ShiftFit> FitShift(const LatencyChange& changed, const std::vector
 
 LatencyChange LatencyChange::Of(const Finding& latency, LatencySpan span) {
   const auto& [base, head] = latency.sides;
-  return {std::move(span), base.center, head.center, std::hypot(ErrorOfMedian(base), ErrorOfMedian(head))};
+  const double base_error = ErrorOfMedian(base);
+  const double head_error = ErrorOfMedian(head);
+  // std::hypot would need glibc 2.35.
+  return {std::move(span), base.center, head.center, std::sqrt(base_error * base_error + head_error * head_error)};
 }
 
 // The latencies that end in one other action may all be waits for the changed step.

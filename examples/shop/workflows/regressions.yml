@@ -12,7 +12,7 @@ jobs:
         with: {fetch-depth: 0}
       - uses: actions/setup-python@v6
         with: {python-version: "3.11"}
-      - run: pip install tools/kelpie_checker-0.1.0-py3-none-manylinux_2_35_x86_64.whl
+      - run: pip install tools/kelpie_checker-0.1.0-py3-none-manylinux_2_34_x86_64.whl
       - run: |
           git worktree add --detach ../base-tree "$BASE"
           for tree in ../base-tree .; do

@@ -9,7 +9,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-python@v6
         with: {python-version: "3.11"}
-      - run: pip install tools/kelpie_checker-0.1.0-py3-none-manylinux_2_35_x86_64.whl
+      - run: pip install tools/kelpie_checker-0.1.0-py3-none-manylinux_2_34_x86_64.whl
       - run: |
           python3 -m venv .venv
           .venv/bin/pip install -r requirements.txt
