@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 #include <cstdio>
-#include <ctime>
 #include <string>
 #include <utility>
 #include <vector>
@@ -49,13 +48,14 @@ class FailureAxis {
   [[nodiscard]] std::string TickText(std::int64_t position) const {
     if (!is_time_) return std::to_string(position);
     if (!is_dated() || end_ - begin_ <= kDayMs) return ClockText(position, tick_);
-    return tick_ >= kDayMs ? Format(position, "%Y-%m-%d") : Format(position, "%m-%d %H:%M");
+    const std::string date = DateText(position);
+    return tick_ >= kDayMs ? date : date.substr(date.find('-') + 1) + " " + ClockText(position, tick_);
   }
 
   // "2026-03-01 10:05" or "event 500"
   [[nodiscard]] std::string PositionText(std::int64_t position) const {
     if (!is_time_) return "event " + std::to_string(std::max<std::int64_t>(position, 1));
-    if (is_dated()) return Format(position, "%Y-%m-%d ") + ClockText(position, width_);
+    if (is_dated()) return DateText(position) + " " + ClockText(position, width_);
     const std::int64_t day = (position - BeginOfBin(begin_, kDayMs)) / kDayMs;
     return ClockText(position, width_) + (day == 0 ? "" : " on day " + std::to_string(day + 1));
   }
@@ -78,17 +78,34 @@ class FailureAxis {
  private:
   static constexpr std::int64_t kDayMs = 86'400'000;
 
-  static std::string Format(std::int64_t time_ms, const char* pattern) {
-    const std::time_t seconds = BeginOfBin(time_ms, 1'000) / 1'000;
-    std::tm parts{};
-    std::array<char, 64> text{};
-    if (gmtime_r(&seconds, &parts) == nullptr) return "";
-    return {text.data(), std::strftime(text.data(), text.size(), pattern, &parts)};
+  static std::string Digits(std::int64_t number, std::size_t count) {
+    const std::string text = std::to_string(number);
+    return std::string(count - std::min(count, text.size()), '0') + text;
+  }
+
+  // "2026-03-01"
+  static std::string DateText(std::int64_t time_ms) {
+    constexpr std::int64_t kCycleDays = 146'097;  // of 400 years, after which the calendar repeats
+    std::int64_t day = BeginOfBin(time_ms, kDayMs) / kDayMs;
+    std::int64_t year = 1970 + BeginOfBin(day, kCycleDays) / kCycleDays * 400;
+    day -= BeginOfBin(day, kCycleDays);
+    for (;; ++year) {
+      const bool is_leap = year % 4 == 0 && (year % 100 != 0 || year % 400 == 0);
+      std::int64_t month = 0;
+      for (const int length : {31, is_leap ? 29 : 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31}) {
+        ++month;
+        if (day < length) return std::to_string(year) + "-" + Digits(month, 2) + "-" + Digits(day + 1, 2);
+        day -= length;
+      }
+    }
   }
 
   static std::string ClockText(std::int64_t time_ms, std::int64_t precision_ms) {
-    if (precision_ms >= 1'000) return Format(time_ms, precision_ms >= 60'000 ? "%H:%M" : "%H:%M:%S");
-    return Format(time_ms, "%H:%M:%S.") + std::to_string(1'000 + time_ms - BeginOfBin(time_ms, 1'000)).substr(1);
+    const std::int64_t ms = time_ms - BeginOfBin(time_ms, kDayMs);
+    std::string text = Digits(ms / 3'600'000, 2) + ":" + Digits(ms / 60'000 % 60, 2);
+    if (precision_ms < 60'000) text += ":" + Digits(ms / 1'000 % 60, 2);
+    if (precision_ms < 1'000) text += "." + Digits(ms % 1'000, 3);
+    return text;
   }
 
   bool is_time_;

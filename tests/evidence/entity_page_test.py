@@ -69,6 +69,12 @@ class PageTest(EntityTest):
                 self.assertEqual(self.bars(), ["2 failures from 2026-03-01 10:01", "1 failure from 2026-03-01 11:01"])
                 self.assertIn("the last line read, at 2026-03-01 12:00.", self.read("p.html"))
 
+    def test_dates_follow_the_calendar(self):
+        for date in ("2000-02-29", "2024-12-31", "2100-03-01"):
+            self.write({"a.log": json_lines([{**line("a", "close"), "ts": date + "T23:59:58.250Z"}])})
+            self.check(1, "a.log", *MAP, *PAGE)
+            self.assertEqual(self.bars(), [f"1 failure from {date} 23:59:58.250"])
+
     def test_stamps_without_a_date_pass_midnight(self):
         self.write({"a.log": json_lines(stamped(hour * 3600, line(f"j{hour}", "close"), "%H:%M:%S")
                                         for hour in (13, 15))})
