@@ -2,10 +2,12 @@
 
 #include <algorithm>
 #include <set>
+#include <tuple>
 
 #include "checker/observe/mapping/log_init.h"
 #include "checker/observe/mapping/mapped_entities.h"
 #include "checker/observe/mapping/mapping_declarations.h"
+#include "checker/observe/mapping/selection_cache.h"
 #include "checker/observe/types/captured_groups.h"
 #include "trace/value/printable.h"
 #include "trace/value/reserved_names.h"
@@ -20,10 +22,12 @@ using tla::DiagnosticKind;
 // `Mapping` or `HiddenStep`.
 struct Mapping::Action {
   Action(MappingFormula expanded, MappedStates& states, EventConversion& conversion)
-      : formula(std::move(expanded)), selector(formula, states, conversion) {}
+      : formula(std::move(expanded)), selector(formula, states, conversion), cache(formula, states) {}
 
   MappingFormula formula;
   BranchSelector selector;
+  SelectionCache cache;
+  const SelectionCache::Branches* branches = &selector.branches();  // of the last line
   struct Planned {
     std::shared_ptr<const BranchPlan> plan;
     std::optional<bool> is_data_read = {};  // as MappingAudit::ReadsData says; nothing: it has taken no line yet
@@ -68,12 +72,22 @@ bool MayStutter(const trace::Event& event) {
                              [](const auto& own) { return trace::WithoutStutter(own.action).has_value(); });
 }
 
-// The claims are the line's own fields, and most of the cost of a copy.
-trace::Event WithoutClaims(const trace::Event& event) {
+// The claims are the line's own fields, and most of the cost of a copy. Requires: `copy` is new.
+void CopyWithoutClaims(const trace::Event& event, trace::Event& copy) {
   const auto& [id, kind, claims, operation, outcome, lost_count, causes, vclock, versions, hybrid_ns, wall_ns, true_ns,
                group, log, input] = event;
-  return {id,       kind,      {},      operation, outcome, lost_count, causes, vclock,
-          versions, hybrid_ns, wall_ns, true_ns,   group,   log,        input};
+  std::tie(copy.id, copy.kind, copy.outcome, copy.lost_count) = std::tie(id, kind, outcome, lost_count);
+  std::tie(copy.hybrid_ns, copy.wall_ns, copy.true_ns, copy.log) = std::tie(hybrid_ns, wall_ns, true_ns, log);
+  if (operation.empty() && causes.empty() && vclock.empty() && versions.empty() && group.empty() && !event.has_input())
+    return;
+  std::tie(copy.operation, copy.causes, copy.vclock) = std::tie(operation, causes, vclock);
+  std::tie(copy.versions, copy.group, copy.input) = std::tie(versions, group, input);
+}
+
+trace::Event WithoutClaims(const trace::Event& event) {
+  trace::Event copy;
+  CopyWithoutClaims(event, copy);
+  return copy;
 }
 
 // `out = ToTrace(value)`, in the memory that `out` has.
@@ -245,6 +259,7 @@ eval::Status Mapping::ReadLine(const trace::Event& event, LinePlace place) {
 
 void Mapping::ReadAs(const LineChoices& choices) {
   if (choices.prefers_narrow_rules) rules_->selector.PreferNarrowBranches();
+  rules_->cache.Clear();
   respelled_ = choices.respelled;
 }
 
@@ -264,9 +279,16 @@ eval::Status Mapping::Select(Action& action, const trace::LogLine* log) {
   constexpr std::size_t kPlansMax = 2 * BranchSelector::kBranchesMax;  // memory stays flat whatever lines come
   plans_.clear();
   action.selected.clear();
-  if (eval::Status error = action.selector.Select(frame_, log)) return error;
+  // The comparisons of an altered line are not noted, so it must not stand for a later one.
+  const bool is_cached = !alterer_ && action.cache.Applies(frame_, *states_, *conversion_);
+  action.branches = is_cached ? action.cache.Find(states_->EventOf(frame_), log) : nullptr;
+  if (action.branches == nullptr) {
+    action.branches = &action.selector.branches();
+    if (eval::Status error = action.selector.Select(frame_, log)) return error;
+    if (is_cached) action.cache.Add(states_->EventOf(frame_), log, *action.branches);
+  }
   if (action.plans.size() > kPlansMax) action.plans.clear();
-  for (const BranchSelector::Selected& selected : action.selector.branches()) {
+  for (const BranchSelector::Selected& selected : *action.branches) {
     const Branch& branch = selected.branch;
     auto known = action.plans.find(branch);
     if (known == action.plans.end()) {
@@ -370,7 +392,7 @@ eval::Result<std::shared_ptr<const StateTerms>> Mapping::SayBranches(const Actio
       ObservedStep& step = steps.emplace_back();
       if (const std::optional<BadInput> bad = observer_.ObserveMapped(claim, step))
         return UnsupportedForm(bad->message, span_, bad->hint);
-      step.rule = action.selector.branches()[branches.size() - 1].span;
+      step.rule = (*action.branches)[branches.size() - 1].span;
       step.may_stutter = may_stutter && plan->steps.size() == 1;
       const bool counts = is_counted && &planned == &plan->steps.back();
       step.terms = std::make_shared<const StateTerms>(
@@ -407,8 +429,7 @@ eval::Result<SaidEvent> Mapping::Translate(const trace::Event& event, LinePlace 
   eval::Status error;
   if (is_read || (start_ && start_->states.empty())) error = ReadLine(event, place);
   if (is_read && !error) error = Select(*rules_, event.log.get());
-  if (entities_ && !error && plans_.size() > 1)
-    error = entities_->CheckSeveralBranches(rules_->selector.branches().back().span);
+  if (entities_ && !error && plans_.size() > 1) error = entities_->CheckSeveralBranches(rules_->branches->back().span);
   if (error) return WithFieldsOf(event, std::move(*error));
   const bool is_taken = !plans_.empty();
   if (is_taken) {
@@ -481,7 +502,7 @@ eval::Status Mapping::CheckOtherLine(const trace::Event& event, LinePlace place,
 }
 
 void Mapping::NoteTaken(const trace::Event& event, LinePlace place) {
-  const std::vector<BranchSelector::Selected>& selected = rules_->selector.branches();
+  const std::vector<BranchSelector::Selected>& selected = *rules_->branches;
   bool is_data_read = false;
   for (std::size_t i = 0; i < selected.size(); ++i) {
     if (i == 0 || selected[i].rule != selected[i - 1].rule) ++taken_[selected[i].rule];
@@ -504,8 +525,8 @@ void Mapping::NoteTaken(const trace::Event& event, LinePlace place) {
 }
 
 eval::Status Mapping::SayTaken(const trace::Event& event, SaidEvent& said) {
-  said.event = WithoutClaims(event);
-  said.terms.rule = rules_->selector.branches().front().span;
+  CopyWithoutClaims(event, said.event);
+  said.terms.rule = rules_->branches->front().span;
   if (event.kind == trace::EventKind::kInit) {
     const auto is_shown = [](const auto& plan) {
       return plan->steps.size() == 1 && plan->steps.front().is_observation && !plan->assigns;
