@@ -22,7 +22,7 @@ struct Origin {
 
   Kind kind = Kind::kInit;
   Loss loss = Loss::kNone;
-  std::string states = {};  // of kStates, as state_codec.h writes them
+  std::string states = {};  // of kStates, as state_codec.h writes them; they may have regions
 };
 
 template <typename Io, OfType<Origin> T>

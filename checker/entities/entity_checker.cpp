@@ -30,6 +30,14 @@ CheckOptions WithWholeTrails(CheckOptions options) {
   return options;
 }
 
+Replay ReplayFrom(const Origin& origin, const Entity& entity, Replay replay) {
+  replay.segment = {origin, entity.kept.earlier_count, entity.kept.lines};
+  const bool is_other = &origin != &entity.kept.origin;
+  replay.is_assumed = entity.is_assumed || is_other;
+  if (!is_other) replay.earlier = entity.earlier;
+  return replay;
+}
+
 }  // namespace
 
 EntityChecker::EntityChecker(const Setup& setup, Tally& tally)
@@ -59,6 +67,7 @@ void EntityChecker::Take(const EntityLine& line, Entity& entity, bool is_counted
   ++entity.kept_count;
   entity.is_done = false;
   entity.is_counted = is_counted;
+  if (HasRegions(entity.kept.origin.states)) entity.is_exact = false;
   if (mapped_ == Mapped::kError) return entity.frontier.clear();
   const observe::Observation& observation = side_.observation();
   for (const observe::ObservedStep& step : observation.steps) vacuity_.NoteStep(step);
@@ -120,7 +129,9 @@ bool EntityChecker::IsDone(EntitySide& side, const refine::Frontier& frontier) {
   liveness::Progress* const progress = stepper().progress();
   const auto is_met = [](const PropertyProgress& one) { return one.status == LivenessStatus::kSatisfied; };
   return declarations.has_done() && std::ranges::all_of(frontier, [&](const refine::Candidate& candidate) {
-           const eval::Result<bool> holds = declarations.IsDone(candidate.state);
+           const std::optional<bool> known = done_.Find(candidate.state);
+           const eval::Result<bool> holds = known ? eval::Result<bool>(*known) : declarations.IsDone(candidate.state);
+           if (!known && holds.ok()) done_.Add(candidate.state, holds.value());
            if (!holds.ok() && tally_.doubts.empty())
              tally_.doubts.emplace_back(trace::DoubtKind::kBranchError, "EntityDone: " + holds.error().message);
            return holds.ok() && holds.value() &&
@@ -164,19 +175,24 @@ observe::LineKeys EntityChecker::KeysOf(const EntityLine& line) {
   return keys;
 }
 
-Replayer::Outcome EntityChecker::Search(Replay replay, const Entity& entity, const Origin& origin,
-                                        bool wants_all_states) {
-  replay.segment = {origin, entity.kept.earlier_count, entity.kept.lines};
-  const bool is_other = &origin != &entity.kept.origin;
-  replay.is_assumed = entity.is_assumed || is_other;
-  if (!is_other) replay.earlier = entity.earlier;
-  return replayer().Search(std::move(replay), {entity.has_concurrent_lines, wants_all_states});
+Replayer::Outcome EntityChecker::Search(Replay replay, const Entity& entity, const Origin& origin) {
+  return replayer().Search(ReplayFrom(origin, entity, std::move(replay)), {entity.has_concurrent_lines});
+}
+
+std::optional<Replayer::Outcome> EntityChecker::FindAllStates(const std::string& key, const Entity& entity,
+                                                              const Origin& origin, Cost cost) {
+  if (cost == Cost::kNothing && !replayer().IsListed(origin)) return std::nullopt;
+  const bool may_solve = cost == Cost::kSolver;
+  const Replayer::Request request{entity.has_concurrent_lines, may_solve || &origin != &entity.kept.origin, may_solve};
+  Replay replay = ReplayFrom(origin, entity, {.key = key});
+  if (cost == Cost::kNothing) return replayer().Search(std::move(replay), request);
+  return replayer().FindAllStates(std::move(replay), request);
 }
 
 void EntityChecker::Adopt(const Replayer::Outcome& outcome, Entity& entity) {
   entity.frontier = DecodeFrontier(outcome.states, stepper());
   KELPIE_ASSERT(!entity.frontier.empty(), "lines that conform lead to a state");
-  entity.is_exact = outcome.is_exact;
+  entity.is_exact = outcome.is_exact && !HasRegions(outcome.states);
   RecountHidden(entity);
   for (; entity.counted < outcome.actions.size(); ++entity.counted) {
     const std::string& action = outcome.actions[entity.counted];
@@ -187,9 +203,14 @@ void EntityChecker::Adopt(const Replayer::Outcome& outcome, Entity& entity) {
 }
 
 std::optional<Failure> EntityChecker::Decide(Replay replay, Entity& entity) {
-  Replayer::Outcome first = Search(replay, entity, entity.kept.origin);
+  // If the fast path has lost no state, a replay from the first origin could only explain its rejection.
+  const bool is_refuted = entity.frontier.empty() && entity.is_exact && entity.kept.origin.loss == Loss::kNone;
+  std::optional<Replayer::Outcome> early;
+  if (is_refuted && entity.other) early = Search(replay, entity, *entity.other);
+  Replayer::Outcome first =
+      early && early->conforms() ? Replayer::Outcome() : Search(replay, entity, entity.kept.origin);
   if (!first.conforms() && entity.other) {
-    Replayer::Outcome second = Search(std::move(replay), entity, *entity.other);
+    Replayer::Outcome second = early ? std::move(*early) : Search(std::move(replay), entity, *entity.other);
     const bool is_weaker =
         second.failure.verdict != Verdict::kViolates || second.failure.line_count > first.failure.line_count;
     // A line that Init rejects at once says more about the states of EntityStart.
@@ -214,10 +235,7 @@ std::optional<Failure> EntityChecker::Decide(Replay replay, Entity& entity) {
 }
 
 bool EntityChecker::AdvanceOther(const std::string& key, Entity& entity, Cost cost) {
-  const bool needs_solver = entity.other->kind == Origin::Kind::kEntityStart && replayer().is_start_unlisted();
-  if (needs_solver && cost == Cost::kNothing) return false;
-  std::optional<Replayer::Outcome> outcome;
-  if (!needs_solver || cost == Cost::kSolver) outcome = Search({.key = key}, entity, *entity.other, true);
+  const std::optional<Replayer::Outcome> outcome = FindAllStates(key, entity, *entity.other, cost);
   const bool is_refuted = outcome && outcome->failure.verdict == Verdict::kViolates;
   const bool is_exact = is_refuted || (outcome && outcome->conforms() && outcome->is_exact);
   if (!is_exact && cost == Cost::kNothing) return false;
@@ -227,7 +245,8 @@ bool EntityChecker::AdvanceOther(const std::string& key, Entity& entity, Cost co
     refine::Frontier both = entity.frontier;
     for (refine::Candidate& one : DecodeFrontier(outcome->states, stepper())) both.push_back(std::move(one));
     refine::MergeEqual(both);
-    if (both.size() > entity.frontier.size()) entity.other = {Origin::Kind::kStates, loss, outcome->states};
+    if (both.size() > entity.frontier.size() || HasRegions(outcome->states))
+      entity.other = {Origin::Kind::kStates, loss, outcome->states};
   }
   if (!entity.other && !is_refuted && loss != Loss::kNone) entity.kept.origin.loss = loss;
   return true;
@@ -235,25 +254,28 @@ bool EntityChecker::AdvanceOther(const std::string& key, Entity& entity, Cost co
 
 bool EntityChecker::DropLines(const std::string& key, Entity& entity, Cost cost) {
   if (entity.kept_count == 0) return true;
-  if (!entity.is_exact) {
-    const bool needs_solver = entity.kept.origin.kind == Origin::Kind::kEntityStart && replayer().is_start_unlisted();
-    if (!needs_solver || cost == Cost::kSolver) {
-      const Replayer::Outcome outcome = Search({.key = key}, entity, entity.kept.origin, cost == Cost::kSolver);
-      if (outcome.conforms()) Adopt(outcome, entity);
+  std::string regions;
+  bool is_exact = entity.is_exact;
+  if (!is_exact) {
+    const std::optional<Replayer::Outcome> outcome = FindAllStates(key, entity, entity.kept.origin, cost);
+    if (outcome && outcome->conforms()) {
+      Adopt(*outcome, entity);
+      is_exact = outcome->is_exact;
+      regions = RegionBytesOf(outcome->states);
     }
-    if (!entity.is_exact && cost == Cost::kNothing) return false;
+    if (!is_exact && cost == Cost::kNothing) return false;
   }
   if (entity.other && !AdvanceOther(key, entity, cost)) return false;
   // Entities in the same states then have the same bytes. The trails of `other` count from the same point.
   if (!entity.other) DropCommonSteps(entity.frontier, entity.counted_hidden);
   const Loss lost = entity.has_concurrent_lines ? Loss::kOrders : Loss::kDroppedLines;
-  const Loss loss = entity.is_exact || entity.kept.origin.loss != Loss::kNone ? entity.kept.origin.loss : lost;
-  Segment next{{Origin::Kind::kStates, loss, EncodeFrontier(entity.frontier, stepper(), !entity.is_done)},
+  const Loss loss = is_exact || entity.kept.origin.loss != Loss::kNone ? entity.kept.origin.loss : lost;
+  Segment next{{Origin::Kind::kStates, loss, regions + EncodeFrontier(entity.frontier, stepper(), !entity.is_done)},
                entity.kept.earlier_count + entity.kept_count};
   entity.earlier = std::exchange(entity.kept, std::move(next));
   if (entity.has_concurrent_lines) entity.earlier.reset();
   entity.kept_count = entity.counted = 0;
-  entity.is_exact = true;
+  entity.is_exact = regions.empty();
   entity.has_concurrent_lines = false;
   return true;
 }

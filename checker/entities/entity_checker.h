@@ -12,6 +12,7 @@
 #include <optional>
 #include <string>
 
+#include "checker/entities/done_cache.h"
 #include "checker/entities/replayer.h"
 #include "checker/entities/tally.h"
 #include "checker/refine/coverage/coverage_tracker.h"
@@ -25,7 +26,7 @@ class EntityChecker {
   using Mapped = EntitySide::Mapped;
   // What dropping the kept lines of an entity may cost.
   enum class Cost : std::uint8_t {
-    kNothing,  // they stay, if that would need the solver or lose a state
+    kNothing,  // they stay, if that would need regions or the solver, or lose a state
     kStates,   // it may lose states, but asks no solver
     kSolver,   // it asks the solver, and loses states if that does not help
   };
@@ -74,8 +75,10 @@ class EntityChecker {
   [[nodiscard]] Replayer& replayer();
   [[nodiscard]] bool MayHaveBegun(const std::string& key, const EntityLine& line);
   [[nodiscard]] std::optional<Failure> Decide(Replay replay, Entity& entity);
-  [[nodiscard]] Replayer::Outcome Search(Replay replay, const Entity& entity, const Origin& origin,
-                                         bool wants_all_states = false);
+  [[nodiscard]] Replayer::Outcome Search(Replay replay, const Entity& entity, const Origin& origin);
+  // Nothing: that would cost more.
+  [[nodiscard]] std::optional<Replayer::Outcome> FindAllStates(const std::string& key, const Entity& entity,
+                                                               const Origin& origin, Cost cost);
   // After a line: folds the new hidden steps into the counts of each candidate.
   void FoldHidden(Entity& entity);
   // The tally gets the hidden steps of the candidate that has the fewest, in place of those that it had.
@@ -94,6 +97,7 @@ class EntityChecker {
   refine::EventStepper steps_{*side_.stepper()};
   refine::CoverageTracker coverage_;
   refine::VacuityTracker vacuity_{*side_.stepper()};
+  DoneCache done_{*side_.mapping().module(), side_.stepper()->program()};
   std::optional<refine::Frontier> init_;
   std::unique_ptr<Replayer> replayer_;                       // made when it is first needed
   std::map<std::string, bool, std::less<>> may_have_begun_;  // by the action of the first line

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "checker/entities/region_search.h"
 #include "checker/liveness/progress.h"
 #include "checker/program/expr_editor.h"
 #include "checker/refine/checker.h"
@@ -85,6 +86,32 @@ const EntityStarts::Assumed& EntityStarts::FindAssumed() {
   return assumed;
 }
 
+std::optional<std::size_t> EntityStarts::CountStates(std::size_t count_max) const {
+  refine::Stepper& stepper = *side_.stepper();
+  eval::Evaluator evaluator(described_->program, stepper.constants(), stepper.evaluator().options());
+  std::size_t count = 0;
+  if (evaluator.InitialStates([&](const eval::State&) { return ++count <= count_max; })) return std::nullopt;
+  return count;
+}
+
+void EntityStarts::Describe() {
+  const bool varies = side_.declarations().do_starts_vary();
+  if (described_ && !varies) return;
+  Described& described = described_.emplace(Described());
+  refine::Stepper& stepper = *side_.stepper();
+  if (stepper.may_solve()) described.program = side_.declarations().WithStart(stepper.program());
+  if (!described.program) return;
+  described.is_few = CountStates(RegionGraph::kRegionsMax).value_or(SIZE_MAX) <= RegionGraph::kRegionsMax;
+  if (!described.is_few || !varies) described.regions = FindInitialRegions(described.program, stepper);
+}
+
+const Regions* EntityStarts::FindRegions() {
+  Describe();
+  return described_->regions && !described_->is_few ? &*described_->regions : nullptr;
+}
+
+bool EntityStarts::HasMoreStatesThan(std::size_t count) { return CountStates(count).value_or(0) > count; }
+
 bool EntityStarts::MayFollowAStep(const std::string& action) {
   // Otherwise the answer would depend on which line asks first.
   if (side_.declarations().do_starts_vary()) return true;
@@ -96,6 +123,12 @@ bool EntityStarts::MayFollowAStep(const std::string& action) {
 }
 
 bool EntityStarts::AllowsSteps(const std::vector<std::string>& actions, bool change_state) {
+  Describe();
+  if (described_->regions) {
+    const std::optional<bool> allows = AllowsActions(WithStepsThat(change_state, side_.stepper()->program()),
+                                                     *side_.stepper(), *described_->regions, actions);
+    if (allows) return *allows;
+  }
   const Assumed& assumed = FindAssumed();
   if (assumed.error) return true;
   std::shared_ptr<program::Program> program =

@@ -6,12 +6,14 @@
 // The methods about EntityStart require that the side has read the entity's first line last, with ReadAsStart.
 #pragma once
 
+#include <cstddef>
 #include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "checker/entities/entity_side.h"
+#include "checker/entities/state_codec.h"
 
 namespace kelpie::entities {
 
@@ -31,11 +33,26 @@ class EntityStarts {
   };
   [[nodiscard]] const Assumed& FindAssumed();
 
+  // EntityStart as regions. Null: its states are so few that a list is faster, or regions cannot hold them.
+  [[nodiscard]] const Regions* FindRegions();
+  // Whether it is known to be finite, with more states than that. Requires: FindRegions has just succeeded.
+  [[nodiscard]] bool HasMoreStatesThan(std::size_t count);
+
   // Whether a change of state from EntityStart may precede the action. If none can, an entity whose first line is that
   // action has not begun before the log. The answer is true where it cannot be decided.
   [[nodiscard]] bool MayFollowAStep(const std::string& action);
 
  private:
+  struct Described {
+    std::shared_ptr<const program::Program> program =
+        nullptr;  // with EntityStart in place of Init; null: there is none
+    std::optional<Regions> regions = std::nullopt;
+    bool is_few = false;
+  };
+
+  void Describe();
+  // Up to `count_max` + 1. Nothing: they cannot be listed.
+  [[nodiscard]] std::optional<std::size_t> CountStates(std::size_t count_max) const;
   // Without those that break an invariant. Nothing: they are more than the frontier may hold.
   [[nodiscard]] std::optional<refine::Frontier> ToFrontier(std::vector<eval::State> states) const;
   // From some state of EntityStart. An empty name is any action.
@@ -45,6 +62,7 @@ class EntityStarts {
   bool has_listed_init_ = false;
   std::optional<refine::Frontier> init_;
   std::optional<Assumed> assumed_;
+  std::optional<Described> described_;
 };
 
 }  // namespace kelpie::entities

@@ -1,6 +1,7 @@
 #include "checker/entities/replayer.h"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "checker/base/assert.h"
@@ -57,6 +58,21 @@ bool IsLeftToSolver(EntitySide& side, refine::Stepper& stepper, const std::strin
   });
 }
 
+// The title of a cause names the first false guard of the first explanation. That must be the one whose hidden steps
+// have made the most guards true.
+void PreferFurthestGuard(std::vector<refine::Explanation>& explanations) {
+  if (explanations.empty() || explanations.front().check != refine::Check::kGuard) return;
+  const auto progress = [](const refine::Explanation& one) -> std::ptrdiff_t {
+    const auto first =
+        std::ranges::find(one.conjuncts, eval::ConjunctValue::Truth::kFalse, &eval::ConjunctValue::truth);
+    return one.check != refine::Check::kGuard || first == one.conjuncts.end() ? -1 : first - one.conjuncts.begin();
+  };
+  const auto furthest = std::ranges::max_element(explanations, {}, progress);
+  if (furthest == explanations.begin()) return;
+  std::swap(furthest->blocked, explanations.front().blocked);
+  std::rotate(explanations.begin(), furthest, std::next(furthest));
+}
+
 }  // namespace
 
 bool ViolatesLiveness(const refine::Frontier& frontier, refine::Stepper& stepper, bool is_closed) {
@@ -77,9 +93,140 @@ const std::string& ClaimedAction(const observe::Observation& observation) {
 bool Replayer::MayHaveBegun(const std::string& key, const EntityLine& first, const std::string& action) {
   (void)side_.Map(first, key);
   side_.ReadAsStart(first);
-  const bool may_have_begun = action.empty() || starts_.MayFollowAStep(action);
-  is_start_unlisted_ = side_.declarations().do_starts_vary() || !starts_.FindAssumed().listed;
-  return may_have_begun;
+  return action.empty() || starts_.MayFollowAStep(action);
+}
+
+bool Replayer::IsListed(const Origin& origin) {
+  if (origin.kind != Origin::Kind::kEntityStart) return !HasRegions(origin.states);
+  return !side_.declarations().do_starts_vary() && starts_.FindRegions() == nullptr && starts_.FindAssumed().listed;
+}
+
+eval::Status Replayer::ReadStartLine(const Replay& replay, const std::vector<EntityLine>& lines) {
+  KELPIE_ASSERT(!lines.empty(), "an entity is assumed to start at a line");
+  const auto first = std::ranges::min_element(lines, {}, [](const EntityLine& one) { return one.position.index; });
+  (void)side_.Map(*first, replay.key);
+  side_.ReadAsStart(*first);
+  const eval::Result<bool> is_allowed = side_.declarations().AllowsStartAtLine();
+  return is_allowed.ok() ? std::nullopt : eval::Status(is_allowed.error());
+}
+
+bool Replayer::FollowRegions(const Replay& replay, const std::vector<EntityLine>& lines, bool from_any) {
+  const Origin& origin = replay.segment.origin;
+  bool has_begun = false;
+  if (origin.kind == Origin::Kind::kEntityStart) {
+    const Regions* const start = ReadStartLine(replay, lines) ? nullptr : starts_.FindRegions();
+    has_begun = start != nullptr && regions_.BeginIn(*start);
+  } else if (origin.kind == Origin::Kind::kStates) {
+    has_begun = (from_any || HasRegions(origin.states)) && regions_.BeginAt(origin.states);
+  } else if (from_any && starts_.ListInit() != nullptr) {
+    has_begun = regions_.BeginAt(EncodeFrontier(*starts_.ListInit(), *side_.stepper()));
+  } else if (from_any && !side_.mapping().start()) {
+    const std::optional<Regions> start = FindInitialRegions(side_.stepper()->shared_program(), *side_.stepper());
+    has_begun = start && regions_.BeginIn(*start);
+  }
+  if (has_begun) regions_.Follow(replay.key, lines, replay.segment.earlier_count);
+  return has_begun;
+}
+
+std::optional<Replayer::Outcome> Replayer::Confirm(const std::vector<EntityLine>& lines, const Request& request) {
+  if (regions_.explained() < lines.size()) return std::nullopt;
+  std::optional<RegionSearch::Confirmed> confirmed = regions_.Confirm(request.wants_all_states);
+  if (!confirmed) return std::nullopt;
+  return Outcome{.failure = {.verdict = refine::Verdict::kConforms},
+                 .states = std::move(confirmed->states),
+                 .is_exact = confirmed->is_exact && !request.has_concurrent_lines,
+                 .actions = std::move(confirmed->actions)};
+}
+
+std::optional<Replayer::Outcome> Replayer::Summarize(const Replay& replay, const std::vector<EntityLine>& lines,
+                                                     bool has_concurrent_lines, bool from_any) {
+  if (!FollowRegions(replay, lines, from_any)) return std::nullopt;
+  if (regions_.explained() == lines.size()) return Confirm(lines, {has_concurrent_lines, true});
+  if (!regions_.is_exact() || has_concurrent_lines || replay.segment.origin.loss != Loss::kNone) return std::nullopt;
+  return Outcome{.failure = {.verdict = refine::Verdict::kViolates}, .is_exact = true};
+}
+
+std::optional<Replayer::Outcome> Replayer::FindAllStates(Replay replay, const Request& request) {
+  const std::vector<EntityLine> lines = DecodeLines(replay.segment.lines);
+  const Origin& origin = replay.segment.origin;
+  std::optional<Outcome> summary = Summarize(replay, lines, request.has_concurrent_lines, false);
+  if (summary && summary->is_exact) return summary;
+  if (HasRegions(origin.states)) return summary ? std::move(summary) : Search(std::move(replay), request);
+  const bool is_start = origin.kind == Origin::Kind::kEntityStart;
+  if (is_start && !request.may_solve && (side_.declarations().do_starts_vary() || !starts_.FindAssumed().listed))
+    return summary;
+  Outcome listed = SearchStates(replay, lines, request);
+  if (listed.is_exact || listed.failure.verdict == refine::Verdict::kViolates) return listed;
+  if (summary) return summary;
+  // A step may have left too many states, such as one whose argument is not logged.
+  if (!request.has_concurrent_lines && origin.loss == Loss::kNone) summary = Summarize(replay, lines, false, true);
+  return summary && summary->is_exact && summary->conforms() ? std::move(summary) : std::move(listed);
+}
+
+Replayer::Outcome Replayer::SearchProposed(Replay replay, const std::vector<EntityLine>& lines,
+                                           const Request& request) {
+  refine::Stepper& stepper = *side_.stepper();
+  const bool is_explained = regions_.explained() == lines.size();
+  // Hidden steps after the last line may fulfil an obligation from some states only.
+  const bool is_refuted = !is_explained || (replay.is_at_end && stepper.budget().hidden.actions.empty() &&
+                                            ViolatesLiveness(regions_.Ends(), stepper, replay.is_closed));
+  const std::uint64_t refuted_count = replay.segment.earlier_count + regions_.explained() + 1;
+  refine::Frontier starts = regions_.Starts();
+  Origin& origin = replay.segment.origin;
+  if (!regions_.is_exact()) std::ranges::move(DecodeFrontier(origin.states, stepper), std::back_inserter(starts));
+  if (starts.empty()) return SearchStates(std::move(replay), lines, request);
+  refine::MergeEqual(starts);
+  origin = {Origin::Kind::kStates, origin.loss, EncodeFrontier(starts, stepper)};
+  if (is_refuted && regions_.is_exact() && !request.has_concurrent_lines) {
+    Outcome outcome = SearchStates(replay, lines, request);
+    if (!outcome.conforms() && (is_explained || outcome.failure.line_count == refuted_count)) return outcome;
+  }
+  Lose(request.has_concurrent_lines ? Loss::kOrders : Loss::kDroppedLines, origin);
+  Outcome outcome = SearchStates(std::move(replay), lines, request);
+  outcome.is_exact = false;
+  return outcome;
+}
+
+void Replayer::ListEarlierStates(Failure& failure) {
+  std::optional<Segment>& earlier = failure.replay.earlier;
+  if (!earlier || !HasRegions(earlier->origin.states)) return;
+  const std::vector<EntityLine> lines = DecodeLines(earlier->lines + failure.replay.segment.lines);
+  refine::Frontier starts;
+  if (FollowRegions({.key = failure.replay.key, .segment = {earlier->origin, earlier->earlier_count}}, lines) &&
+      earlier->earlier_count + regions_.explained() + 1 == failure.line_count)
+    starts = regions_.Starts();
+  if (starts.empty()) return earlier.reset();
+  earlier->origin = {Origin::Kind::kStates, failure.replay.segment.origin.loss,
+                     EncodeFrontier(starts, *side_.stepper())};
+}
+
+Replayer::Outcome Replayer::Search(Replay replay, const Request& request) {
+  constexpr std::size_t kExplainedStartsMax = 1'024;  // more cost more than the solver does for infinitely many
+  constexpr std::size_t kSolvedLinesMax = 20;         // the solver may go back over all of them for each one
+  const std::vector<EntityLine> lines = DecodeLines(replay.segment.lines);
+  const Origin& origin = replay.segment.origin;
+  const bool is_followed = origin.loss != Loss::kForgotten && FollowRegions(replay, lines);
+  if (is_followed && !replay.is_at_end) {
+    if (std::optional<Outcome> outcome = Confirm(lines, {request.has_concurrent_lines})) return std::move(*outcome);
+  }
+  Outcome outcome;
+  if (!is_followed) {
+    if (HasRegions(origin.states)) Lose(Loss::kDroppedLines, replay.segment.origin);
+    outcome = SearchStates(std::move(replay), lines, request);
+    outcome.is_exact = outcome.is_exact && !HasRegions(outcome.failure.replay.segment.origin.states);
+  } else if (origin.kind != Origin::Kind::kEntityStart) {
+    outcome = SearchProposed(std::move(replay), lines, request);
+  } else {
+    // The title of a cause depends on the state that is explained, so the checker's own search comes first.
+    const bool is_decided = regions_.is_exact() && !request.has_concurrent_lines;
+    const bool is_skipped =
+        is_decided && (regions_.explained() > kSolvedLinesMax || starts_.HasMoreStatesThan(kExplainedStartsMax));
+    if (!is_skipped) outcome = SearchStates(replay, lines, request);
+    if (is_skipped || (is_decided && outcome.failure.verdict == refine::Verdict::kInconclusive))
+      outcome = SearchProposed(std::move(replay), lines, request);
+  }
+  if (!outcome.conforms() || outcome.failure.replay.is_at_end) ListEarlierStates(outcome.failure);
+  return outcome;
 }
 
 Replayer::Start Replayer::FindStart(const Replay& replay, const std::vector<EntityLine>& lines) {
@@ -91,12 +238,7 @@ Replayer::Start Replayer::FindStart(const Replay& replay, const std::vector<Enti
     if (!start.states) side_.mapping().BeginRun();
   }
   if (origin.kind != Origin::Kind::kEntityStart) return start;
-  KELPIE_ASSERT(!lines.empty(), "an entity is assumed to start at a line");
-  const auto first = std::ranges::min_element(lines, {}, [](const EntityLine& one) { return one.position.index; });
-  (void)side_.Map(*first, replay.key);
-  side_.ReadAsStart(*first);
-  const eval::Result<bool> is_allowed = side_.declarations().AllowsStartAtLine();
-  if (!is_allowed.ok()) return {.stepper = start.stepper, .error = is_allowed.error()};
+  if (eval::Status error = ReadStartLine(replay, lines)) return {.stepper = start.stepper, .error = std::move(error)};
   const EntityStarts::Assumed& assumed = starts_.FindAssumed();
   return {assumed.stepper ? assumed.stepper : start.stepper, assumed.listed, assumed.error};
 }
@@ -151,6 +293,7 @@ void Replayer::Feed(const Replay& replay, const Start& start, const std::vector<
 report::CheckCase Replayer::Finish(const Replay& replay, const std::vector<EntityLine>& lines) {
   driver::SpecSide& spec = side_.spec();
   spec.c.result = spec.checker->Finish();
+  if (!side_.stepper()->budget().hidden.actions.empty()) PreferFurthestGuard(spec.c.result.explanations);
   if (spec.mapping_error) (void)spec.CloseMapping(false);
   report::CheckCase c = spec.c;
   if (replay.segment.origin.loss == Loss::kForgotten && c.result.verdict == refine::Verdict::kConforms)
@@ -176,10 +319,10 @@ std::vector<std::string> Replayer::ActionsOf(const std::string& key, const std::
   return actions;
 }
 
-Replayer::Outcome Replayer::Search(Replay replay, const Request& request) {
+Replayer::Outcome Replayer::SearchStates(Replay replay, const std::vector<EntityLine>& as_read,
+                                         const Request& request) {
   Outcome outcome{.failure = {.verdict = refine::Verdict::kConforms, .replay = std::move(replay)}};
   Failure& failure = outcome.failure;
-  const std::vector<EntityLine> as_read = DecodeLines(failure.replay.segment.lines);
   const Start start = FindStart(failure.replay, as_read);
   if (start.states && start.states->empty()) {
     outcome.has_start = false;

@@ -8,11 +8,13 @@
 
 #include <cstddef>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "checker/entities/entity.h"
 #include "checker/entities/entity_starts.h"
+#include "checker/entities/region_search.h"
 #include "checker/refine/checker.h"
 
 namespace kelpie::entities {
@@ -22,6 +24,7 @@ class Replayer {
   struct Request {
     bool has_concurrent_lines = false;
     bool wants_all_states = false;  // even if that needs the solver
+    bool may_solve = true;          // false: FindAllStates does not ask the solver for first states
   };
   struct Outcome {
     Failure failure;                        // its verdict may be kConforms
@@ -37,13 +40,15 @@ class Replayer {
   Replayer(const Setup& setup, const CheckOptions& options) : side_(setup, options) {}
 
   [[nodiscard]] Outcome Search(Replay replay, const Request& request);
+  // For lines that are about to be dropped: the states of the outcome may have regions. Nothing: that needs the solver.
+  [[nodiscard]] std::optional<Outcome> FindAllStates(Replay replay, const Request& request);
   // The whole result, with repairs if the options ask for them. Its events are numbered among the entity's lines.
   [[nodiscard]] report::CheckCase Explain(const Replay& replay);
 
   // For an entity whose first line is that one. Requires: the mapping has EntityStart.
   [[nodiscard]] bool MayHaveBegun(const std::string& key, const EntityLine& first, const std::string& action);
-  // Whether EntityStart is known to need the solver.
-  [[nodiscard]] bool is_start_unlisted() const { return is_start_unlisted_; }
+  // Whether the states of the origin are known to be a list that is worth following one by one.
+  [[nodiscard]] bool IsListed(const Origin& origin);
   [[nodiscard]] EntitySide& side() { return side_; }
 
  private:
@@ -53,6 +58,21 @@ class Replayer {
     eval::Status error = {};
   };
 
+  // Reads the first line for EntityStart. The error is that of its conditions.
+  [[nodiscard]] eval::Status ReadStartLine(const Replay& replay, const std::vector<EntityLine>& lines);
+  // False: regions cannot begin there. `from_any`: also from Init and from listed states.
+  [[nodiscard]] bool FollowRegions(const Replay& replay, const std::vector<EntityLine>& lines, bool from_any = false);
+  // After FollowRegions. Nothing: no behavior through the lines was found.
+  [[nodiscard]] std::optional<Outcome> Confirm(const std::vector<EntityLine>& lines, const Request& request);
+  // The same, or the verdict alone if the regions prove that there is none.
+  [[nodiscard]] std::optional<Outcome> Summarize(const Replay& replay, const std::vector<EntityLine>& lines,
+                                                 bool has_concurrent_lines, bool from_any);
+  // After FollowRegions: checks the lines from the first states that it proposes.
+  [[nodiscard]] Outcome SearchProposed(Replay replay, const std::vector<EntityLine>& lines, const Request& request);
+  // Of an origin with regions it takes only the sample.
+  [[nodiscard]] Outcome SearchStates(Replay replay, const std::vector<EntityLine>& as_read, const Request& request);
+  // Explain cannot begin in regions, so the earlier lines get first states that lead to the failure.
+  void ListEarlierStates(Failure& failure);
   [[nodiscard]] Start FindStart(const Replay& replay, const std::vector<EntityLine>& lines);
   // Reorders the lines. True: the outcome is complete, because an order explains them.
   [[nodiscard]] bool SearchOrders(const Start& start, std::vector<EntityLine>& lines, Outcome& outcome);
@@ -63,7 +83,7 @@ class Replayer {
 
   EntitySide side_;
   EntityStarts starts_{side_};
-  bool is_start_unlisted_ = false;
+  RegionSearch regions_{side_};
 };
 
 // Whether the behavior of each candidate violates a liveness property.

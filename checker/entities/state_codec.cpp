@@ -30,6 +30,8 @@ using eval::ValueKind;
 // In place of the size of a state: counts of hidden steps follow. They are those of the next state, or else the
 // entity's.
 constexpr std::uint64_t kCountsMark = UINT32_MAX;
+// In place of the size of the first state: a text with regions follows. No size of a state begins with these bytes.
+constexpr std::string_view kRegionsMark = "\xFE\xFF\xFF\xFF\x0F";
 
 void WriteValue(const Value& value, ByteWriter& io) {
   KELPIE_ASSERT(!value.is_lazy() && !value.is_unset(), "a state has only finite values");
@@ -74,12 +76,30 @@ Value ReadValue(ByteReader& io, const Value* key) {
   return kind == ValueKind::kSet ? set : Value::Function(set, std::move(seconds));
 }
 
+void WriteShape(const symbolic::Shape& shape, ByteWriter& io) {
+  io(shape.kind, shape.unknown, shape.parts.size());
+  WriteValue(shape.value, io);
+  for (const symbolic::Shape& part : shape.parts) WriteShape(part, io);
+}
+
+void ReadShape(ByteReader& io, symbolic::Shape& shape) {
+  io(shape.kind, shape.unknown);
+  shape.parts.resize(io.Read<std::size_t>());
+  shape.value = ReadValue(io, nullptr);
+  for (symbolic::Shape& part : shape.parts) ReadShape(io, part);
+}
+
+// Requires: HasRegions.
+std::string_view RegionsTextOf(std::string_view bytes) {
+  return ByteReader(bytes.substr(kRegionsMark.size())).Read<std::string_view>();
+}
+
 // `counts` gets those that follow the last state.
 refine::Frontier ReadFrontier(std::string_view bytes, refine::Stepper& stepper, const Value* key,
                               HiddenCounts& counts) {
   refine::Frontier frontier;
   counts.clear();
-  for (ByteReader io(bytes); !io.is_at_end();) {
+  for (ByteReader io(bytes.substr(RegionBytesOf(bytes).size())); !io.is_at_end();) {
     const auto size = io.Read<std::size_t>();
     if (size == kCountsMark) {
       io(counts);
@@ -110,6 +130,49 @@ std::string EncodeFrontier(const refine::Frontier& frontier, refine::Stepper& st
     io(saved);
   }
   return bytes;
+}
+
+std::string EncodeRegions(const Regions& regions, refine::Stepper& stepper) {
+  std::string text;
+  ByteWriter io(text);
+  io(regions.strings.all().size());
+  for (const Value& string : regions.strings.all()) WriteValue(string, io);
+  for (const auto& [region, owed] : regions.parts) {
+    for (const symbolic::Shape& shape : region.state) WriteShape(shape, io);
+    io(region.leaf_count, region.unknown_count, region.constraints.rows().size());
+    for (const auto& [factors, range] : region.constraints.rows()) io(factors, range.low, range.high);
+    if (stepper.progress() != nullptr) io(liveness::Progress::Save(owed));
+  }
+  return std::string(kRegionsMark) + ToBytes(text);
+}
+
+bool HasRegions(std::string_view bytes) { return bytes.starts_with(kRegionsMark); }
+
+std::string_view RegionBytesOf(std::string_view bytes) {
+  if (!HasRegions(bytes)) return {};
+  const std::string_view text = RegionsTextOf(bytes);
+  return bytes.substr(0, static_cast<std::size_t>(text.data() - bytes.data()) + text.size());
+}
+
+Regions DecodeRegions(std::string_view bytes, refine::Stepper& stepper) {
+  Regions regions;
+  ByteReader io(RegionsTextOf(bytes));
+  for (auto left = io.Read<std::size_t>(); left > 0; --left) (void)regions.strings.NumberOf(ReadValue(io, nullptr));
+  while (!io.is_at_end()) {
+    auto& [region, owed] = regions.parts.emplace_back();
+    region.state.resize(stepper.program().spec->variables.size());
+    for (symbolic::Shape& shape : region.state) ReadShape(io, shape);
+    io(region.leaf_count, region.unknown_count);
+    for (auto left = io.Read<std::size_t>(); left > 0; --left) {
+      symbolic::Linear sum;
+      symbolic::Interval range;
+      io(sum.factors, range.low, range.high);
+      region.constraints.Add(std::move(sum), range);
+    }
+    if (const liveness::Progress* const progress = stepper.progress())
+      owed = progress->Restore(io.Read<liveness::SavedObligations>());
+  }
+  return regions;
 }
 
 std::string EncodeStatesOf(const Entity& entity, refine::Stepper& stepper) {

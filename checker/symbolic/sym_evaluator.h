@@ -75,6 +75,11 @@ class SymEvaluator {
   [[nodiscard]] const Code& code() const { return *code_; }
   [[nodiscard]] const program::Program& program() const { return program_; }
   [[nodiscard]] std::vector<ErrorCase>& errors() { return errors_; }
+  [[nodiscard]] const std::shared_ptr<const SymParts>& strings() const { return strings_; }
+  // That solver decides which paths exist, in place of Z3.
+  void UsePruner(std::unique_ptr<Solver> pruner) { pruner_ = std::move(pruner); }
+  // The solver forgets the earlier queries, each of which slows down the later ones.
+  void RestartPruner() { is_pruner_ready_ = false; }
 
   // Variables with unknown parts, in place of the state's.
   void SetVariable(std::uint32_t slot, SymValue value);

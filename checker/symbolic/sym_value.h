@@ -50,6 +50,8 @@ class StringNumbers {
  public:
   [[nodiscard]] std::int64_t NumberOf(const Value& string);
   [[nodiscard]] Value StringOf(std::int64_t number) const;
+  // By number.
+  [[nodiscard]] const std::vector<Value>& all() const { return strings_; }
 
  private:
   std::map<Value, std::int64_t, eval::ValueLess> numbers_;

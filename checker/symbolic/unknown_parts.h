@@ -26,6 +26,14 @@ struct UnknownBranch {
   std::shared_ptr<const UnknownLink> past;  // null: no step yet
 };
 
+// What RegionStepper reads and sets.
+struct UnknownParts {
+  SymEvaluator& evaluator;
+  std::vector<UnknownBranch>& branches;
+  bool has_skipped_formula = false;  // since Begin; the branches may then have states that the formula rules out
+};
+UnknownParts PartsOf(UnknownStates& states);
+
 class UnknownStates::Impl {
  public:
   Impl(std::shared_ptr<const program::Program> program, const eval::ConstantValues& constants,
@@ -46,6 +54,7 @@ class UnknownStates::Impl {
     error_.reset();
     disagreement_.reset();
     is_solver_ready_ = false;
+    has_skipped_formula_ = false;
   }
 
   void BeginAt(const std::vector<State>& states) {
@@ -68,11 +77,16 @@ class UnknownStates::Impl {
   void Take(const GuardRequest& request);
   FoundBehaviors Find(std::size_t count_max, const std::vector<ExprId>& broken);
 
+  friend UnknownParts PartsOf(UnknownStates& states) { return Expose(states); }
+
   std::optional<Incomplete> incomplete_;
   std::optional<eval::EvalError> error_;
   std::optional<Disagreement> disagreement_;
 
  private:
+  static UnknownParts Expose(UnknownStates& states) {
+    return {states.impl_->e_, states.impl_->branches_, states.impl_->has_skipped_formula_};
+  }
   static SymOptions OptionsOf(eval::EvalLimits eval_limits, const GuardLimits& limits) {
     SymOptions options;
     options.limits = eval_limits;
@@ -114,6 +128,7 @@ class UnknownStates::Impl {
   std::map<std::pair<std::uint32_t, Mode>, std::shared_ptr<const Code>> codes_;
   std::unique_ptr<Solver> solver_;
   bool is_solver_ready_ = false;  // for the present pool
+  bool has_skipped_formula_ = false;
 };
 
 }  // namespace kelpie::symbolic

@@ -18,6 +18,7 @@ std::shared_ptr<const Code> UnknownStates::Impl::CodeOf(ExprId expr, Mode mode) 
 }
 
 bool UnknownStates::Impl::Use(const std::shared_ptr<const Code>& code, const std::vector<SymValue>& state) {
+  has_skipped_formula_ = has_skipped_formula_ || !code;
   if (!code) return false;
   e_.GoOn(code);
   for (std::uint32_t slot = 0; slot < state.size(); ++slot) e_.SetVariable(slot, state[slot]);
@@ -36,6 +37,7 @@ Term UnknownStates::Impl::Guarded(const UnknownBranch& branch, const std::functi
     e_.errors().push_back({branch.condition, failure.error});
   } catch (const Unsupported& gap) {
     Stop("unsupported", 0, "", gap.what);
+    has_skipped_formula_ = true;
     term = pool().True();  // behaviors that it would rule out are found by their evaluation
   }
   for (std::size_t i = before; i < e_.errors().size(); ++i) term = pool().And(term, pool().Not(e_.errors()[i].when));
@@ -122,12 +124,14 @@ void UnknownStates::Impl::NoteErrors() {
 // --- steps
 
 void UnknownStates::Impl::Take(const GuardRequest& request) {
+  constexpr std::ptrdiff_t kBranchesPerPruner = 16;
   const std::shared_ptr<const Code> code = CodeOf(program_->next, Mode::kStep);
   std::vector<UnknownBranch> next;
   GuardRequest one = request;
   one.state = &blank_;
   for (const UnknownBranch& branch : branches_) {
     if (!Use(code, branch.state)) break;
+    if ((&branch - branches_.data()) % kBranchesPerPruner == kBranchesPerPruner - 1) e_.RestartPruner();
     StepWalker walker(e_, one);
     try {
       walker.Walk(code->units[0].body, branch.condition);
