@@ -17,9 +17,10 @@ struct Batch {
     EntityLine line;
     observe::LineKeys keys;
     std::int64_t now_ns = LineTimes::kNone;  // the latest time in the log up to this line
+    std::int64_t tick_time = 0;              // for tasks of kTick
   };
   struct Task {
-    enum class Kind : std::uint8_t { kOne, kAll, kKeyless };
+    enum class Kind : std::uint8_t { kOne, kAll, kKeyless, kTick };
 
     std::uint16_t line = 0;
     std::uint16_t key = 0;  // of kOne, like the next

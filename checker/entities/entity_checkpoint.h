@@ -2,7 +2,8 @@
 //
 // Format: the line {"format":"kelpie.entity_checkpoint/1"}, the fields below as bytes.h writes them, and the FNV-1a
 // digest of both as 16 hexadecimal digits. In version 1.1 the states may have counts of hidden steps, which a reader of
-// version 1 would take for the size of a state.
+// version 1 would take for the size of a state. In version 1.2 entities may sleep through ticks, which
+// those readers would not make up for.
 #pragma once
 
 #include <string>
@@ -26,7 +27,8 @@ struct EntityCheckpoint {
   FindingsState findings = {};
   std::vector<std::string> workers = {};  // as Worker::Save returns them
   std::vector<std::string> failed = {};   // as Worker::SaveFailed returns them
-  bool has_hidden_actions = false;        // it chooses the version that is written
+  std::vector<std::string> timers = {};   // as Timekeeper::Save returns them; empty: there was no tick
+  bool has_hidden_actions = false;        // with `timers`, it chooses the version that is written
 };
 
 // An empty checkpoint of the check.

@@ -110,9 +110,11 @@ void EntityPass::Check() {
     ForAll([this](Worker& worker, std::vector<Failure>&) {
       worker.Restore(resumed_->workers);
       worker.RestoreFailed(resumed_->failed);
+      worker.time().Restore(resumed_->timers);
     });
     resumed_->workers.clear();
     resumed_->failed.clear();
+    resumed_->timers.clear();
   }
   if (following_ != nullptr) following_->set_idle([this] { Idle(); });
   if (result_.is_resumed) CatchUp();
@@ -304,10 +306,13 @@ void EntityPass::WriteCheckpoint(bool has_ended) {
   checkpoint.has_hidden_actions = !side_.search.budget.hidden.actions.empty();
   checkpoint.workers.resize(team_->size());
   checkpoint.failed.resize(team_->size());
+  checkpoint.timers.resize(team_->size());
   ForAll([&](Worker& worker, std::vector<Failure>&) {
     checkpoint.workers[worker.number()] = worker.Save();
     checkpoint.failed[worker.number()] = worker.SaveFailed();
+    checkpoint.timers[worker.number()] = worker.time().Save();
   });
+  std::erase(checkpoint.timers, "");
   // An evaluation that the limit has stopped may have left an entity in no state.
   if (refine::TimeLimit::IsReached(options_.budget.time_limit)) return;
   const trace::Status status = checkpoint_file_->Write(CheckpointBytes(checkpoint));

@@ -109,6 +109,7 @@ bool EntityTable::Forget(std::size_t number) {
     if (!cell.entry) continue;
     if (std::ranges::binary_search(ended, cell.entry.get())) {
       Clear(*cell.entry);
+      DropTimer(*cell.entry);
       hashes.push_back(cell.hash);
     } else {
       Place(std::move(cell), partition);
@@ -134,8 +135,11 @@ Entity& EntityTable::MakeLive(Entry& entry, Entity entity) {
 
 void EntityTable::Park(Entry& entry, std::string bytes, bool is_done) {
   Clear(entry);
-  auto shared = parked_.find(bytes);
-  if (shared == parked_.end()) shared = parked_.emplace(std::move(bytes), ParkedUse{.is_done = is_done});
+  const bool has_timer = entry.second.timer != nullptr;
+  ParkedStates& parked = has_timer ? parked_with_timers_ : parked_;
+  auto shared = parked.find(bytes);
+  if (shared == parked.end())
+    shared = parked.emplace(std::move(bytes), ParkedUse{.is_done = is_done, .has_timers = has_timer});
   ++shared->second.count;
   entry.second.parked = &*shared;
 }
@@ -150,12 +154,13 @@ void EntityTable::Clear(Entry& entry) {
     live.pop_back();
     slot.live.reset();
   }
-  if (slot.parked != nullptr && --slot.parked->second.count == 0) parked_.erase(PlaceOf(*slot.parked));
+  if (slot.parked != nullptr && --slot.parked->second.count == 0)
+    (slot.parked->second.has_timers ? parked_with_timers_ : parked_).erase(PlaceOf(*slot.parked));
   slot.parked = nullptr;
 }
 
 EntityTable::ParkedStates::iterator EntityTable::PlaceOf(const ParkedStates::value_type& parked) {
-  auto place = parked_.equal_range(parked.first).first;
+  auto place = (parked.second.has_timers ? parked_with_timers_ : parked_).equal_range(parked.first).first;
   while (&*place != &parked) ++place;
   return place;
 }
@@ -187,6 +192,33 @@ void EntityTable::ReplaceParked(ParkedStates::value_type& parked, std::string by
   ParkedStates::node_type node = parked_.extract(PlaceOf(parked));
   node.key() = std::move(bytes);
   parked_.insert(std::move(node));
+}
+
+EntityTable::Timer& EntityTable::SetTimer(Entry& entry, std::int64_t low, std::int64_t high) {
+  std::unique_ptr<Timer>& timer = entry.second.timer;
+  if (!timer) timer = std::make_unique<Timer>(Timer{.low = lows_.end(), .high = highs_.emplace(high, &entry)});
+  if (timer->low != lows_.end()) lows_.erase(timer->low);
+  timer->low = low == INT64_MIN ? lows_.end() : lows_.emplace(low, &entry);
+  if (timer->high->first == high) return *timer;
+  TimerQueue::node_type node = highs_.extract(timer->high);
+  node.key() = high;
+  timer->high = highs_.insert(std::move(node));
+  return *timer;
+}
+
+void EntityTable::DropTimer(Entry& entry) {
+  const std::unique_ptr<Timer> timer = std::move(entry.second.timer);
+  if (timer && timer->low != lows_.end()) lows_.erase(timer->low);
+  if (timer) highs_.erase(timer->high);
+}
+
+std::vector<EntityTable::Entry*> EntityTable::DueEntries(std::int64_t time, bool goes_back) const {
+  std::vector<Entry*> due;
+  for (auto high = highs_.begin(); high != highs_.end() && high->first <= time; ++high) due.push_back(high->second);
+  for (auto low = lows_.upper_bound(time); low != lows_.end() && (goes_back || low->first != Timer::kWhenBack); ++low) {
+    if (low->second->second.timer->high->first > time) due.push_back(low->second);
+  }
+  return due;
 }
 
 }  // namespace kelpie::entities

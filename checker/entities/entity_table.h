@@ -12,7 +12,9 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -57,12 +59,28 @@ class EntityTable {
     std::size_t count = 0;
     bool is_done = false;
     bool is_marked = false;  // for the caller
+    bool has_timers = false;
   };
   using ParkedStates = std::unordered_multimap<std::string, ParkedUse>;
+
+  struct Slot;
+  using Entry = std::pair<const std::string, Slot>;
+  using TimerQueue = std::multimap<std::int64_t, Entry*>;
+  // The entity is due at a time below `low`, or from `high` on. The other fields are for timekeeper.h.
+  struct Timer {
+    static constexpr std::int64_t kWhenBack = INT64_MAX;  // as `low`: at any time that goes back
+
+    TimerQueue::iterator low;
+    TimerQueue::iterator high;
+    std::uint64_t seen = 0;             // the index of the last line that the entity has taken
+    std::optional<std::int64_t> clock;  // of a parked entity, whose states have 0 in its place
+    bool has_ticked = false;            // that line was a tick
+  };
 
   struct Slot {
     std::unique_ptr<Entity> live;
     ParkedStates::value_type* parked = nullptr;
+    std::unique_ptr<Timer> timer;
     LineTimes times;                               // of its lines; after a failure, of that line
     LinePosition last;                             // its last own line
     std::uint64_t line_count = 0;                  // of a parked entity
@@ -74,7 +92,6 @@ class EntityTable {
 
     [[nodiscard]] bool has_failed() const { return !live && parked == nullptr; }
   };
-  using Entry = std::pair<const std::string, Slot>;
 
   explicit EntityTable(const driver::EntityOptions& options);
 
@@ -96,11 +113,21 @@ class EntityTable {
   [[nodiscard]] std::vector<Entry*> Surplus(std::size_t partition) const;
 
   [[nodiscard]] std::vector<Entry*> LiveEntries() const;
+  // Of the entities without a timer.
   [[nodiscard]] std::vector<ParkedStates::value_type*> AllParked();
   // For all entities that share it.
   void ReplaceParked(ParkedStates::value_type& parked, std::string bytes);
   [[nodiscard]] std::vector<Entry*> EntriesOf(std::size_t partition) const;
   [[nodiscard]] ForgottenKeys& forgotten(std::size_t partition) { return partitions_[partition].forgotten; }
+
+  // An entity gets or loses its timer only while it is not parked, or just before it is parked again.
+  Timer& SetTimer(Entry& entry, std::int64_t low, std::int64_t high);
+  void DropTimer(Entry& entry);
+  [[nodiscard]] std::int64_t LowOf(const Timer& timer) const {
+    return timer.low == lows_.end() ? INT64_MIN : timer.low->first;
+  }
+  [[nodiscard]] std::vector<Entry*> DueEntries(std::int64_t time, bool goes_back) const;
+  [[nodiscard]] std::vector<Entry*> EntriesWithTimers() const { return DueEntries(INT64_MAX, false); }
 
  private:
   struct Cell {
@@ -122,6 +149,9 @@ class EntityTable {
   std::size_t keys_max_;  // of a partition, like the next
   std::size_t live_max_;
   ParkedStates parked_;
+  ParkedStates parked_with_timers_;
+  TimerQueue lows_;  // without those that are INT64_MIN
+  TimerQueue highs_;
   std::array<Partition, kPartitionCount> partitions_;
 };
 

@@ -113,7 +113,7 @@ void AddExplorer(Replayer& replayer, const std::vector<EntityLine>& lines, std::
 std::string FindHint(Replayer& replayer, const report::EntityExample& example, const EntityLine& line) {
   observe::MappedEntities& declarations = replayer.side().declarations();
   const std::vector<refine::Explanation>& explanations = example.check.result.explanations;
-  if (explanations.empty()) return "";
+  if (explanations.empty() || observe::TimeOfTick(line.event)) return "";
   if (example.line_count == 1 && !declarations.has_start()) {
     return "this is the entity's first line; if entities may have begun before the log, define EntityStart in the "
            "mapping";
@@ -157,8 +157,12 @@ report::EntityExample ExplainEntity(const Setup& setup, const Failure& failure,
   const std::size_t end = has_failed_line ? failure.line_count - earlier_count : lines.size();
   for (std::size_t i = end - std::min(end, quoted_max); i < std::min(end, lines.size()); ++i) {
     const refine::EventReference& where = replayer.side().Where(lines[i], earlier_count + i + 1);
-    example.lines.push_back({where.index, where.file, where.line, TextOfLine(lines[i], where, reader)});
     c.owed_since.push_back(where);
+    const bool is_tick = observe::TimeOfTick(lines[i].event).has_value();
+    if (is_tick && i + 1 < std::min(end, lines.size()) && lines[i + 1].position.index == lines[i].position.index)
+      continue;  // the next event quotes the same line
+    const std::string prefix = is_tick ? "the time of " : "";
+    example.lines.push_back({where.index, where.file, where.line, prefix + TextOfLine(lines[i], where, reader)});
     if (c.result.failed_at && c.result.failed_at->index == where.index) c.line_text = example.lines.back().text;
   }
   if (c.result.liveness.empty()) c.owed_since.clear();

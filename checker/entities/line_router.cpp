@@ -39,6 +39,25 @@ std::optional<std::int64_t> LineRouter::TimeOf(const trace::Event& event, const 
   return time_ns + shift_ns_;
 }
 
+std::optional<std::int64_t> LineRouter::TakeTick(const trace::Event& event, const trace::file::LocatedEvent& located,
+                                                 const Batch& batch) {
+  using Kind = observe::EntityTick::Kind;
+  const observe::EntityTick* const tick = mapping_.entities()->tick();
+  if (tick == nullptr || event.claims.empty() || !trace::file::ContinuationOf(event).is_record()) return std::nullopt;
+  if (tick->kind != Kind::kDeclared) {
+    const observe::LineKeys& keys = batch.lines[batch.size].keys;
+    if (keys.is_all()) state_.tick_time.reset();  // its rule may set the clock of each entity
+    if (keys.keys().empty() || (event.kind != trace::EventKind::kStep && event.kind != trace::EventKind::kObserve))
+      return std::nullopt;
+    mapping_.entities()->Select(keys.keys().front());
+  }
+  // A worker reports the error if a rule takes the line.
+  const std::optional<std::int64_t> time = mapping_.ReadTime(event, {located.file, located.line});
+  const bool is_new =
+      tick->kind == Kind::kDeclared ? time > state_.tick_time : time != state_.tick_time || tick->kind == Kind::kOfLine;
+  return time && is_new ? state_.tick_time = time : std::nullopt;
+}
+
 // A single log goes on under any name, as when --resume is given the next file.
 std::uint64_t LineRouter::CountInLog(const std::string& file) {
   const auto [name, is_new] = log_names_.try_emplace(file);
@@ -99,8 +118,18 @@ void LineRouter::Route(trace::Event& event, const trace::file::LocatedEvent& loc
     state_.digest = StableHash(content_, state_.digest + 1);
   }
   const std::uint64_t number_in_log = setup_.does_start_count_lines ? CountInLog(located.file) : 0;
-  if (!AddTasks(event, batch)) return;
+  if (shift_ns_ != 0 && event.wall_ns && event.wall_ns == located.stamp_ns) *event.wall_ns += shift_ns_;
+  const std::optional<std::int64_t> tick_time = TakeTick(event, located, batch);
+  const auto add_ticks = [&batch] {
+    for (Batch::Share& share : batch.shares)
+      share.tasks.push_back({.line = static_cast<std::uint16_t>(batch.size), .kind = Batch::Task::Kind::kTick});
+  };
+  const bool is_tick_first = tick_time && mapping_.entities()->tick()->kind == observe::EntityTick::Kind::kDeclared;
+  if (is_tick_first) add_ticks();
+  if (!AddTasks(event, batch) && !tick_time) return;
+  if (tick_time && !is_tick_first) add_ticks();
   Batch::Line& routed = batch.lines[batch.size++];
+  routed.tick_time = tick_time.value_or(0);
   routed.now_ns = state_.now_ns;
   routed.line.position = {state_.index, located.line, *file_};
   routed.line.offset = located.offset;

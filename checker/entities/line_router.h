@@ -24,6 +24,7 @@ struct RouterState {
   std::uint64_t own_pairs = 0;
   std::uint64_t foreign_pairs = 0;
   std::map<std::string, std::uint64_t> counts_by_log;  // of events, if EntityStart reads LineNumber
+  std::optional<std::int64_t> tick_time;               // of the last tick; Transfer leaves it out
 };
 
 template <typename Io, OfType<RouterState> T>
@@ -42,6 +43,9 @@ class LineRouter {
 
   // Into the next line of the batch, which is not full. False: the line has none, or Entities has no value for it.
   bool ReadKeys(const trace::Event& event, const trace::file::LocatedEvent& located, Batch& batch);
+  // Of a line whose keys were read: the time of the tick that it makes for all shards, if any. Call it once a line.
+  [[nodiscard]] std::optional<std::int64_t> TakeTick(const trace::Event& event,
+                                                     const trace::file::LocatedEvent& located, const Batch& batch);
   // Adds that line, if it concerns this shard. It leaves an earlier event in the place of `event`.
   void Route(trace::Event& event, const trace::file::LocatedEvent& located, Batch& batch);
   // For a part of the log: the next line is the event `index` of a piece, and other pieces have `before` before it.
@@ -51,6 +55,7 @@ class LineRouter {
   }
 
   [[nodiscard]] const RouterState& state() const { return state_; }
+  [[nodiscard]] bool has_ticks() const { return mapping_.entities()->tick() != nullptr; }
   void ForgetFileNumber() { file_.reset(); }
   void Restore(const RouterState& state) {
     state_ = state;

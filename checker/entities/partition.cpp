@@ -24,8 +24,9 @@ constexpr const char* kUnsplitHint = "check this log with `kelpie check`, whole 
 constexpr std::string_view kClockRow = "clock ";
 constexpr const char* kRepartitionHint = "partition the log again";
 
-// The number and the adjusted time of an event depend on the lines before it, and are left out.
+// The number and the adjusted times of an event depend on the lines before it, and are left out.
 std::uint64_t DigestOfRow(trace::Event& event, const PartRows::Row& row, std::string& bytes) {
+  const auto wall_ns = std::exchange(event.wall_ns, std::nullopt);
   EntityLine read{.event = std::move(event), .position = {row.index, row.line}, .offset = row.offset};
   read.event.id.seq = 0;
   const auto hybrid_ns = std::exchange(read.event.hybrid_ns, std::nullopt);
@@ -33,6 +34,7 @@ std::uint64_t DigestOfRow(trace::Event& event, const PartRows::Row& row, std::st
   AppendLine(read, bytes);
   event = std::move(read.event);
   event.hybrid_ns = hybrid_ns;
+  event.wall_ns = wall_ns;
   return StableHash(bytes);
 }
 
@@ -73,7 +75,9 @@ class RouteWriter {
     row_.clear();
     for (const std::uint64_t number : {line, index_, located.offset, digest})
       row_.append(std::to_string(number)).push_back(' ');
-    if (index_ > kHeadEvents || options_.partition_after > 0) {
+    // A line that makes a tick in the whole log makes one in its piece too.
+    const bool is_tick = router_.TakeTick(event, located, batch_).has_value();
+    if (!is_tick && (index_ > kHeadEvents || options_.partition_after > 0)) {
       ListShards(event, keys, index_, counts_.size(), shards_);
     } else {
       shards_.clear();
@@ -136,17 +140,23 @@ bool IsOrderedByClock(const driver::TraceInput& input) {
          (driver::MaySortByTime(reader) || (reader.stamp_order && reader.stamp_order->is_declared));
 }
 
-report::CheckCase WriteStepTimes(const Setup& setup, const driver::TraceInput& input, driver::EventStream& events) {
+report::CheckCase WriteStepTimes(const Setup& setup, const driver::TraceInput& input, driver::EventStream& events,
+                                 bool has_ticks) {
   const trace::file::ReaderOptions& reader = input.reading().lanes.reader;
   const trace::file::Envelope& fields = *reader.envelope;
   std::ofstream out(setup.entities.partition_file, std::ios::binary);
   out << "times\n";
+  std::pair<std::uint64_t, std::int64_t> last;  // the greatest line so far, and its time
   while (events.Next() != nullptr) {
     const trace::file::LocatedEvent& located = events.written();
     const trace::Event& event = located.event;
     if (located.line <= setup.entities.partition_after || trace::file::IsIgnoredLine(located, reader.is_step)) continue;
     if (event.log && !event.log->lack.empty()) return RefuseToPartition(input, event.log->lack, events.where());
     if (const std::optional<std::int64_t> time_ns = reader.stamp_order ? event.hybrid_ns : located.time) {
+      if (has_ticks && located.line < last.first && *time_ns != last.second)
+        return RefuseToPartition(input, "a later line has an earlier time, and the ticks need them sorted",
+                                 events.where());
+      last = std::max(last, {located.line, *time_ns});
       out << located.line - setup.entities.partition_after << ' ' << *time_ns << ' '
           << (fields.names_node ? StableHash(event.id.node) : 0) << '\n';
     }
@@ -170,7 +180,7 @@ report::CheckCase WriteRoutes(const Setup& setup, const driver::TraceInput& inpu
   if (files.size() != 1 || (setup.order.are_nodes_concurrent && !has_clock))
     return refuse("something other than the order of one file orders its lines", {.file = setup.path, .line = 1});
   if (files.front().has_header) return refuse("it is a trace with a header", {.file = setup.path, .line = 1});
-  if (has_clock) return WriteStepTimes(setup, input, events);
+  if (has_clock) return WriteStepTimes(setup, input, events, mapping.entities()->tick() != nullptr);
   RouteWriter writer(setup, mapping);
   std::uint64_t last_line = 0;
   while (trace::Event* const event = events.Next()) {
@@ -281,7 +291,8 @@ std::optional<driver::StreamError> PartReader::Route(trace::Event& event, const 
   // The lines are not sorted, so the time that no later line precedes is earlier by the clock error.
   if (__builtin_sub_overflow(batch.now_ns, setup_.order.clock_error_ns, &batch.now_ns)) batch.now_ns = LineTimes::kNone;
   if (batch.size > size) batch.lines[size].now_ns = batch.now_ns;
-  if (batch.size > size || (piece.lines_before == 0 && row.index <= kHeadEvents)) return std::nullopt;
+  if (batch.size > size || router.has_ticks() || (piece.lines_before == 0 && row.index <= kHeadEvents))
+    return std::nullopt;
   return Error("this line belongs to another part", kRepartitionHint);
 }
 

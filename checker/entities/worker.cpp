@@ -64,11 +64,14 @@ void Worker::Check(Batch& batch) {
 
 void Worker::Run(const Batch::Task& task, const Batch::Line& line) {
   using Kind = Batch::Task::Kind;
+  if (task.kind == Kind::kTick) return TakeTick(line);
   const bool has_key = task.kind == Kind::kOne;
+  Entry* const known = has_key && time_.is_running() ? table_.Find(task.hash, line.keys.keys()[task.key]) : nullptr;
+  const bool has_woken = known != nullptr && CatchUp(line.line, *known);
   const std::string_view key = has_key ? std::string_view(line.keys.keys()[task.key]) : std::string_view();
   const Mapped mapped = checker_.Map(line.line, key, task.is_counted);
   if (task.is_counted) ++(mapped == Mapped::kIgnored ? tally_.ignored_count : tally_.taken_count);
-  if (mapped == Mapped::kIgnored) return;
+  if (mapped == Mapped::kIgnored) return has_woken ? Schedule(*known) : void();
   if (has_key) return TakeForOne(line.line, line.keys.keys()[task.key], task.hash, task.is_counted);
   if (task.kind == Kind::kAll && mapped == Mapped::kTaken) return TakeForAll(line.line);
   if (task.is_counted && !eval::WorkLimit::is_stopped()) failures_->push_back(checker_.RejectKeyless(line.line));
@@ -133,7 +136,7 @@ void Worker::TakeForOne(const EntityLine& line, const std::string& key, std::uin
   Entity* const entity = Prepare(line, *entry);
   if (entity == nullptr && !leftovers_.empty()) return leftovers_.push_back({entry, line});
   if (entity == nullptr) return BeginAnewOrSkip(line, *entry, is_counted);
-  checker_.Take(line, *entity, true);
+  Take(line, *entry);
   if (is_new && MayBeForgotten(hash, line, *entity)) {
     entity->kept.origin.loss = Loss::kForgotten;
     entity->frontier.clear();
@@ -159,6 +162,7 @@ void Worker::BeginAnewOrSkip(const EntityLine& line, Entry& entry, bool is_count
       ++tally_.counts.all;
       order_.Note(line, slot.times);
       entity.dropped = slot.times;  // a line that is concurrent with this one may belong to the earlier life
+      time_.NoteTaken(entry, line.position.index, false);
       if (table_.MakeLive(entry, std::move(entity)).is_done) Schedule(entry);
       return;
     }
@@ -173,6 +177,7 @@ void Worker::TakeLeftovers() {
     leftovers_.pop_front();
     const std::size_t later_count = leftovers_.size();
     Entry& entry = *next.entry;
+    if (observe::TimeOfTick(next.line.event)) continue;
     const observe::LineKeys keys = checker_.KeysOf(next.line);
     if (keys.keys().empty()) continue;  // it is about all entities, and precedes any new beginning
     const bool is_counted = setup_.entities.key || keys.keys().front() == entry.first;
@@ -181,13 +186,39 @@ void Worker::TakeLeftovers() {
     if (has_failed) {
       BeginAnewOrSkip(next.line, entry, is_counted);
     } else if (Entity* const entity = Prepare(next.line, entry)) {
-      checker_.Take(next.line, *entity, true);
+      Take(next.line, entry);
       if (entity->frontier.empty() || entity->is_done) Schedule(entry);
     } else {
       // Prepare has found a failure, and has put the lines between that and this one in front.
       leftovers_.insert(leftovers_.end() - static_cast<std::ptrdiff_t>(later_count), std::move(next));
     }
   }
+}
+
+void Worker::Take(const EntityLine& line, Entry& entry, bool is_tick) {
+  Advance(line, *entry.second.live, true);
+  time_.NoteTaken(entry, line.position.index, is_tick);
+}
+
+// A tick has no fields that EntityDone could read.
+void Worker::Advance(const EntityLine& line, Entity& entity, bool is_counted) {
+  const bool stays_done =
+      entity.is_done && observe::TimeOfTick(line.event) && checker_.side().declarations().does_done_read_line();
+  checker_.Take(line, entity, is_counted);
+  if (stays_done && !entity.frontier.empty()) entity.is_done = true;
+}
+
+bool Worker::CatchUp(const EntityLine& line, Entry& entry, std::optional<std::int64_t> time) {
+  const std::span<const EntityLine* const> missed = time_.FindMissed(entry, line, time);
+  if (!missed.empty() && entry.second.parked != nullptr) Revive(entry);  // these ticks are not late for it
+  for (const EntityLine* const tick : missed) {
+    Entity* const entity = Prepare(*tick, entry);
+    if (entity == nullptr) break;
+    if (time_.has_lost_ticks()) entity->kept.origin.loss = Loss::kLateLine;
+    (void)checker_.Map(*tick, "", false);
+    Take(*tick, entry, true);
+  }
+  return !missed.empty();
 }
 
 void Worker::AdvanceUnborn(const EntityLine& line) {
@@ -204,7 +235,7 @@ void Worker::AdvanceUnborn(const EntityLine& line) {
 bool Worker::AdvanceParked(const EntityLine& line, EntityTable::ParkedStates::value_type& parked) {
   Entity entity = FromParkedBytes(parked.first, checker_.stepper());
   if (entity.other) return false;
-  checker_.Take(line, entity, false);
+  Advance(line, entity, false);
   if (entity.frontier.empty() || !entity.is_exact) return false;
   checker_.DropLines("", entity, Cost::kNothing);
   parked.second.is_done = entity.is_done;
@@ -212,8 +243,7 @@ bool Worker::AdvanceParked(const EntityLine& line, EntityTable::ParkedStates::va
   return true;
 }
 
-void Worker::TakeForAll(const EntityLine& line) {
-  std::vector<Entry*> takers = table_.LiveEntries();
+void Worker::AdvanceGroups(const EntityLine& line, std::vector<Entry*>& takers) {
   bool is_any_marked = false;
   for (EntityTable::ParkedStates::value_type* const parked : table_.AllParked()) {
     parked->second.is_marked = !AdvanceParked(line, *parked);
@@ -224,15 +254,39 @@ void Worker::TakeForAll(const EntityLine& line) {
       if (entry->second.parked != nullptr && entry->second.parked->second.is_marked) takers.push_back(entry);
     }
   }
+}
+
+void Worker::TakeTick(const Batch::Line& line) {
+  EntityLine tick = line.line;
+  observe::MarkAsTick(line.tick_time, tick.event);
+  (void)checker_.Map(tick, "", false);
+  TakeForAll(tick);
+}
+
+void Worker::TakeForAll(const EntityLine& line) {
+  const std::optional<std::int64_t> time = time_.TimeOf(line);
+  std::vector<Entry*> takers = time_.FindTakers(line, time);
+  bool has_mapped = false;
+  for (Entry* const entry : takers) has_mapped = CatchUp(line, *entry, time) || has_mapped;
+  if (has_mapped) (void)checker_.Map(line, "", false);
+  if (!time || time_.is_running()) AdvanceGroups(line, takers);  // all take the first tick one by one
+  if (time) time_.NoteTick(line, *time);
   for (Entry* const entry : takers) {
+    const bool was_parked = entry->second.parked != nullptr && time_.is_running();
     Entity* const entity = Prepare(line, *entry);
     if (entity == nullptr) continue;
-    checker_.Take(line, *entity, true);
-    if (entity->frontier.empty() || entity->is_done) Schedule(*entry);
+    Take(line, *entry, time.has_value());
+    if (was_parked && !entity->frontier.empty() && DropLines(*entry, Cost::kNothing)) {
+      Park(*entry);
+    } else if (entity->frontier.empty() || entity->is_done) {
+      Schedule(*entry);
+    }
   }
   AdvanceUnborn(line);
-  order_.Note(line, shared_times_);
-  shared_index_ = line.position.index;
+  // The line of a declared tick comes after it, and the time of any other line does not depend on a tick.
+  const observe::EntityTick* const made = time ? checker_.side().declarations().tick() : nullptr;
+  if (made == nullptr) order_.Note(line, shared_times_);
+  shared_index_ = line.position.index - (made != nullptr && made->kind == observe::EntityTick::Kind::kDeclared ? 1 : 0);
 }
 
 void Worker::Schedule(Entry& entry) {
@@ -272,12 +326,14 @@ bool Worker::DropLines(Entry& entry, Cost cost) {
   Entity& entity = *entry.second.live;
   if (!checker_.DropLines(entry.first, entity, cost)) return false;
   entity.dropped = entry.second.times;
+  time_.Reconsider(entry);
   return true;
 }
 
 void Worker::Park(Entry& entry) {
   const Entity& entity = *entry.second.live;
   entry.second.line_count = entity.kept.earlier_count;
+  time_.PutToSleep(entry);
   table_.Park(entry, ParkedBytes(entity), entity.is_done);
 }
 
@@ -285,7 +341,9 @@ Entity& Worker::Revive(Entry& entry) {
   Entity entity = FromParkedBytes(entry.second.parked->first, checker_.stepper());
   entity.kept.earlier_count = entry.second.line_count;
   entity.dropped = entry.second.times;
-  return table_.MakeLive(entry, std::move(entity));
+  Entity& revived = table_.MakeLive(entry, std::move(entity));
+  time_.Revive(entry);
+  return revived;
 }
 
 // After a stop, an evaluation fails whatever the entity did.
@@ -293,6 +351,7 @@ void Worker::Fail(Entry& entry, Failure failure) {
   LineTimes& times = entry.second.times;
   times = {.latest_ns = failure.time_ns, .node = failure.time_ns == LineTimes::kNone ? times.node : 0};
   table_.Clear(entry);
+  table_.DropTimer(entry);
   if (eval::WorkLimit::is_stopped()) return;
   entry.second.cause = failed_.NumberOf(failure.cause);
   entry.second.unchecked_ns = failure.time_ns;
@@ -340,6 +399,7 @@ Tally Worker::Counts() {
   Tally tally = tally_;
   checker_.AddCounts(tally);
   failed_.AddCounts(tally);
+  time_.AddNote(tally);
   for (std::size_t partition = 0; partition < kPartitionCount; ++partition)
     tally.counts.forgotten += table_.forgotten(partition).count;
   return tally;

@@ -10,6 +10,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -18,6 +19,7 @@
 #include "checker/entities/entity_checker.h"
 #include "checker/entities/entity_table.h"
 #include "checker/entities/failed_entities.h"
+#include "checker/entities/timekeeper.h"
 
 namespace kelpie::entities {
 
@@ -43,6 +45,7 @@ class Worker {
 
   [[nodiscard]] std::size_t number() const { return number_; }
   [[nodiscard]] EntityChecker& checker() { return checker_; }
+  [[nodiscard]] Timekeeper& time() { return time_; }
 
  private:
   using Entry = EntityTable::Entry;
@@ -65,7 +68,15 @@ class Worker {
   void TakeLeftovers();
   // Of a new entity that has taken its first line. Once hashes were dropped, a line that Init rejects is sign enough.
   [[nodiscard]] bool MayBeForgotten(std::uint64_t hash, const EntityLine& line, const Entity& entity);
+  void TakeTick(const Batch::Line& line);
   void TakeForAll(const EntityLine& line);
+  // Adds to `takers` the parked entities that cannot take the line in their groups.
+  void AdvanceGroups(const EntityLine& line, std::vector<Entry*>& takers);
+  // Gives the entity the ticks that it has slept through. True: it has mapped one.
+  bool CatchUp(const EntityLine& line, Entry& entry, std::optional<std::int64_t> time = std::nullopt);
+  // These two are about the line that was mapped last.
+  void Take(const EntityLine& line, Entry& entry, bool is_tick = false);
+  void Advance(const EntityLine& line, Entity& entity, bool is_counted);
   void AdvanceUnborn(const EntityLine& line);
   // False: the entities that share these states must take the line one by one.
   [[nodiscard]] bool AdvanceParked(const EntityLine& line, EntityTable::ParkedStates::value_type& parked);
@@ -86,6 +97,7 @@ class Worker {
   Tally tally_;
   EntityChecker checker_{setup_, tally_};
   EntityTable table_{setup_.entities};
+  Timekeeper time_{checker_.side(), table_};
   Entity unborn_ = checker_.Unborn();  // after the lines about all entities
   bool has_unborn_failed_ = false;
   LineTimes shared_times_;          // of those lines

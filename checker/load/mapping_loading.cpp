@@ -10,6 +10,7 @@
 #include "checker/observe/mapping/mapped_entities.h"
 #include "checker/observe/mapping/word_rewriting.h"
 #include "checker/program/expr_editor.h"
+#include "checker/slice/clock.h"
 #include "checker/slice/this_entity.h"
 
 namespace kelpie::load {
@@ -70,8 +71,10 @@ std::shared_ptr<const program::Program> Carrying(std::shared_ptr<const program::
 std::shared_ptr<const program::Program> Projected(std::shared_ptr<const program::Program> spec,
                                                   tla::Diagnostics& diagnostics) {
   const slice::SpecProof proof = slice::ProveSpecification(*spec);
-  if (proof.refusal || !proof.has_two_ids) return spec;
-  return MakeProgram(slice::WithProjection(*spec, proof.projection), spec->model, true, diagnostics);
+  if (proof.refusal) return spec;
+  if (proof.has_two_ids)
+    spec = MakeProgram(slice::WithProjection(*spec, proof.projection), spec->model, true, diagnostics);
+  return spec && proof.clock ? slice::WithAddedTick(*spec, *proof.clock) : spec;
 }
 
 // For `Id <- ThisEntity`. False: it has added an error.
@@ -85,6 +88,7 @@ bool Slice(const program::Program& spec, program::Program& module, const tla::So
     return false;
   }
   const std::size_t variable_count = module.spec->variables.size();
+  module.spec = slice::WithTickOfRules(module, spec, proof, rules);
   module.spec = slice::WithLineIds(module, rules);
   for (auto& [definition, slot] : module.abstract_slots)
     slot += static_cast<std::uint32_t>(module.spec->variables.size() - variable_count);

@@ -218,6 +218,7 @@ void Mapping::Compile(eval::ConstantValues constants, const eval::EvalOptions& o
   }
   frame_ = states_->Frame(Value::Sequence({}));
   line_variables_.Set({}, {}, frame_);
+  line_stamp_.Set({}, frame_);
   if (DeclaresEntities(*module_->spec))
     entities_ = std::make_unique<MappedEntities>(*states_, *conversion_, constants_, frame_, diagnostics);
   if (!hidden) return;
@@ -251,6 +252,7 @@ eval::Status Mapping::ReadLine(const trace::Event& event, LinePlace place) {
   if (events_->has_seen_null()) states_->ExpectNulls();
   states_->SetEvent(frame_, std::move(value.value()), event.log.get());
   line_variables_.Set(event, place, frame_);
+  line_stamp_.Set(event, frame_);
   if (entities_) entities_->SetThisEntity();
   if (!start_ || !start_->states.empty()) return std::nullopt;
   conversion_->SetEventFor({log_init_}, frame_);
@@ -273,6 +275,26 @@ eval::Status Mapping::ReadKeys(const trace::Event& event, LinePlace place, LineK
   eval::Status error = ReadLine(event, place);
   if (!error) error = entities_->EvaluateKeys(keys);
   return error ? eval::Status(WithFieldsOf(event, std::move(*error))) : std::nullopt;
+}
+
+std::optional<std::int64_t> Mapping::ReadTime(const trace::Event& event, LinePlace place) {
+  if (!respelled_.empty()) [[unlikely]] {
+    if (const std::optional<trace::Event> other = Respell(event, respelled_)) return ReadTime(*other, place);
+  }
+  if (ReadLine(event, place)) return std::nullopt;
+  if (entities_->tick()->kind != EntityTick::Kind::kDeclared && Select(*rules_, event.log.get())) return std::nullopt;
+  const MappedEntities::Time time = entities_->EvaluateTime(plans_);
+  return time.ok() ? time.value() : std::nullopt;
+}
+
+SaidEvent Mapping::SayTick(const trace::Event& event, std::int64_t time) const {
+  const EntityTick& tick = *entities_->tick();
+  SaidEvent said{.event = {.id = event.id}};
+  said.event.claims.push_back({.spec = observer_.claimed_spec(),
+                               .action = tick.action,
+                               .args = {.named = {{tick.parameter, trace::Value::Int(time)}}}});
+  said.terms = {.is_mapped = true, .hidden = last_hidden_step_, .rule = module_->expr(tick.body).span};
+  return said;
 }
 
 eval::Status Mapping::Select(Action& action, const trace::LogLine* log) {
@@ -418,6 +440,14 @@ eval::Result<std::shared_ptr<const ObservedStep>> Mapping::SayHiddenStep(const t
 
 eval::Result<SaidEvent> Mapping::Translate(const trace::Event& event, LinePlace place) {
   using Kind = trace::EventKind;
+  const bool has_ticks = entities_ && entities_->tick() != nullptr;
+  if (has_ticks) [[unlikely]] {
+    const std::optional<std::int64_t> time = TimeOfTick(event);
+    entities_->set_is_at_tick(time.has_value());
+    eval::Status error = time && start_ && start_->states.empty() ? ReadLine(event, place) : std::nullopt;
+    if (error) return WithFieldsOf(event, std::move(*error));
+    if (time) return SayTick(event, *time);
+  }
   if (!respelled_.empty()) [[unlikely]] {
     if (const std::optional<trace::Event> other = Respell(event, respelled_)) return Translate(*other, place);
   }
@@ -432,6 +462,10 @@ eval::Result<SaidEvent> Mapping::Translate(const trace::Event& event, LinePlace 
   if (entities_ && !error && plans_.size() > 1) error = entities_->CheckSeveralBranches(rules_->branches->back().span);
   if (error) return WithFieldsOf(event, std::move(*error));
   const bool is_taken = !plans_.empty();
+  if (is_taken && has_ticks) [[unlikely]] {
+    const MappedEntities::Time time = entities_->EvaluateTime(plans_);
+    if (!time.ok()) return WithFieldsOf(event, time.error());
+  }
   if (is_taken) {
     NoteTaken(event, place);
     error = SayTaken(event, said);

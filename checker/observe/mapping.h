@@ -65,6 +65,8 @@ class Mapping {
   [[nodiscard]] MappedEntities* entities() const { return entities_.get(); }
   // Evaluates Entities for the line. Requires: entities().
   [[nodiscard]] eval::Status ReadKeys(const trace::Event& event, LinePlace place, LineKeys& keys);
+  // The argument of the entities' tick for the line. Nothing: it has none. Requires: entities()->tick().
+  [[nodiscard]] std::optional<std::int64_t> ReadTime(const trace::Event& event, LinePlace place);
   [[nodiscard]] bool does_start_read_line() const {
     return log_init_.is_valid() && states_->uses().Of(log_init_).reads_event;
   }
@@ -131,6 +133,7 @@ class Mapping {
   eval::Result<std::shared_ptr<const ObservedStep>> SayHiddenStep(const trace::LogLine* log);
   void NoteGuess(SaidEvent& said) const;
   eval::Result<SaidEvent> SayRequest(const trace::Event& event, LinePlace place);
+  [[nodiscard]] SaidEvent SayTick(const trace::Event& event, std::int64_t time) const;
   eval::Status SayIgnored(const trace::Event& event, LinePlace place, SaidEvent& said);
   eval::Status CheckWithheld(const trace::Event& event, LinePlace place);
   eval::Status CheckOtherLine(const trace::Event& event, LinePlace place, const std::string& kind);
@@ -168,6 +171,7 @@ class Mapping {
   std::vector<trace::Claim> spare_claims_;  // none, or one of a single step
   std::set<Spelling> respelled_;
   bool keeps_branches_ = false;
+  LineStamp line_stamp_{*module_->spec};
 };
 
 }  // namespace kelpie::observe

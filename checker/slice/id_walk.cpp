@@ -258,6 +258,23 @@ Sort IdWalk::VisitEnabled(ExprId id, const Expr& e) {
   return parts_.AsData(action, id).Plain();
 }
 
+bool IdWalk::NoteIfTick(ExprId id, const Sort& factor, const std::vector<Sort>& factors) {
+  const auto has_ids = [](const Sort& one) {
+    return one.key || std::ranges::any_of(one.branches, [](const Branch& b) { return b.key || b.batch.is_valid(); });
+  };
+  const Expr& e = program_.expr(id);
+  if (e.kind == ExprKind::kApply && e.operands.empty() && state_.uses()->IsOwn(e.definition) &&
+      !program_.spec->definition(e.definition).is_recursive)
+    return NoteIfTick(program_.Body(e.definition), factor, factors);
+  ExprId& tick = state_.found.tick;
+  if (e.kind != ExprKind::kApply || e.operands.size() != 1 || proof_->clock || has_ids(factor) ||
+      std::ranges::none_of(factors, has_ids) || (tick.is_valid() && program_.expr(tick).definition != e.definition) ||
+      FindClaimed(id, e.definition) == nullptr || state_.found.global_formulas.erase(id) == 0)
+    return false;
+  if (!tick.is_valid()) tick = id;
+  return true;
+}
+
 Sort IdWalk::VisitConjunction(ExprId id, const Expr& e) {
   const std::vector<Sort> parts = VisitAll(e.operands);
   const bool is_rule = state_.role == Role::kRule;
@@ -268,6 +285,7 @@ Sort IdWalk::VisitConjunction(ExprId id, const Expr& e) {
     const Sort part = parts[i].is_data() && !parts[i].primed.empty() ? formulas_.AsFormula(parts[i], one) : parts[i];
     if (e.kind == ExprKind::kCompose && is_rule) formulas_.CheckRule(formulas_.AsFormula(part, one));
     if (e.kind == ExprKind::kCompose && !is_rule) state_.Refuse(id, "is several steps in one", kCheckWhole);
+    if (e.kind == ExprKind::kCompose && is_rule && NoteIfTick(one, part, parts)) continue;
     has_choice = has_choice || (!part.choices.empty() && !part.has_two_ids() && !part.reads.empty());
     const auto is_compared = [&](std::uint32_t slot) {
       return all.primed.contains(slot) || all.assigned.contains(slot);

@@ -48,6 +48,8 @@ class IdWalk {
   // Sets the flag while it visits.
   Sort VisitWith(bool& flag, ExprId id);
   Sort VisitVariable(ExprId id, std::uint32_t slot);
+  // True: the factor of a composition is a step of all ids, which the other ids take as a tick (clock.h).
+  bool NoteIfTick(ExprId id, const Sort& factor, const std::vector<Sort>& factors);
   Sort VisitConjunction(ExprId id, const Expr& e);
   Sort VisitOpaque(ExprId id, const Expr& e);
   Sort VisitBuiltin(ExprId id, const Expr& e);

@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "checker/observe/mapping/mapped_entities.h"
 #include "checker/observe/mapping/mapping_declarations.h"
 #include "checker/program/formula_parts.h"
+#include "checker/slice/clock.h"
 #include "checker/slice/id_walk.h"
 #include "checker/slice/unread_variables.h"
 
@@ -137,6 +139,30 @@ SpecProof ProveWithout(const Slots& unread, const Program& spec, std::optional<r
   return proof;
 }
 
+SpecProof ProveWithoutUnread(const Program& spec, std::optional<resolve::ConstantId> ids) {
+  const auto own_end = spec.init.end() - static_cast<std::ptrdiff_t>(spec.carried_count);
+  const std::vector<ExprId> init = AllConjuncts(spec, {spec.init.begin(), own_end});
+  const std::vector<ExprId> properties = PropertiesOf(spec);
+  SpecProof proof = ProveWithout({}, spec, ids, init, properties);
+  if (!proof.refusal) return proof;
+  // The mapping may read any variable that the proof covers, so it leaves out only those that it refuses.
+  const std::map<std::uint32_t, ExprId> readers = FindReaders(spec, init, properties);
+  std::optional<Refusal> about_ids;  // it is the likelier cause, if leaving out does not help
+  while (proof.refusal && proof.refusal->variable && !proof.unread.contains(*proof.refusal->variable)) {
+    const std::uint32_t slot = *proof.refusal->variable;
+    if (const auto reader = readers.find(slot); reader != readers.end()) {
+      if (!proof.shapes[slot].has_id()) proof.refusal->reader = spec.expr(reader->second).span;
+      break;
+    }
+    if (!about_ids && proof.shapes[slot].has_id()) about_ids = proof.refusal;
+    Slots left_out = proof.unread;
+    left_out.insert(slot);
+    proof = ProveWithout(left_out, spec, ids, init, properties);
+  }
+  if (proof.refusal && about_ids) proof.refusal = about_ids;
+  return proof;
+}
+
 }  // namespace
 
 void Refusal::Report(const tla::SourceMap& sources, tla::Diagnostics& diagnostics) const {
@@ -161,30 +187,21 @@ SpecProof ProveSpecification(const Program& spec, std::optional<resolve::Constan
     return proof;
   }
   if (!spec.next.is_valid()) return proof;
-  const auto own_end = spec.init.end() - static_cast<std::ptrdiff_t>(spec.carried_count);
-  const std::vector<ExprId> init = AllConjuncts(spec, {spec.init.begin(), own_end});
-  const std::vector<ExprId> properties = PropertiesOf(spec);
-  proof = ProveWithout({}, spec, ids, init, properties);
-  if (!proof.refusal) return proof;
-  // The mapping may read any variable that the proof covers, so it leaves out only those that it refuses.
-  const std::map<std::uint32_t, ExprId> readers = FindReaders(spec, init, properties);
-  std::optional<Refusal> about_ids;  // it is the likelier cause, if leaving out does not help
-  while (proof.refusal && proof.refusal->variable && !proof.unread.contains(*proof.refusal->variable)) {
-    const std::uint32_t slot = *proof.refusal->variable;
-    if (const auto reader = readers.find(slot); reader != readers.end()) {
-      if (!proof.shapes[slot].has_id()) proof.refusal->reader = spec.expr(reader->second).span;
-      break;
-    }
-    if (!about_ids && proof.shapes[slot].has_id()) about_ids = proof.refusal;
-    Slots left_out = proof.unread;
-    left_out.insert(slot);
-    proof = ProveWithout(left_out, spec, ids, init, properties);
+  proof = ProveWithoutUnread(spec, ids);
+  for (const std::uint32_t clock : proof.refusal ? FindClockCandidates(spec) : Slots()) {
+    if (proof.shapes[clock].has_id()) continue;
+    SpecProof kept = ProveWithoutUnread(*WithClockKept(spec, spec, clock), ids);
+    if (kept.refusal && proof.refusal && proof.refusal->variable == clock) proof.refusal = kept.refusal;
+    if (kept.refusal) continue;
+    NoteClock(spec, clock, kept);
+    return kept;
   }
-  if (proof.refusal && about_ids) proof.refusal = about_ids;
   return proof;
 }
 
-MappingProof ProveMapping(const Program& module, const Program& spec, const SpecProof& proof) {
+MappingProof ProveMapping(const Program& written, const Program& spec, const SpecProof& proof) {
+  const std::shared_ptr<const Program> kept = proof.clock ? WithClockKept(written, spec, *proof.clock) : nullptr;
+  const Program& module = kept ? *kept : written;
   const auto own = [&](std::string_view name) {
     const resolve::Definition* const definition = observe::OptionalDefinition(module, name);
     return definition != nullptr ? std::vector{definition->body} : std::vector<ExprId>();
@@ -200,6 +217,10 @@ MappingProof ProveMapping(const Program& module, const Program& spec, const Spec
   do {
     walk.Restart();
     if (rules) walk.formulas().CheckRule(walk.FormulaOf(module.Body(*rules), Role::kRule));
+    if (const resolve::Definition* const tick = observe::FindDeclaredTick(module)) {
+      walk.formulas().CheckRule(walk.FormulaOf(tick->body, Role::kRule));
+      state.found.global_formulas.erase(tick->body);
+    }
     for (const ExprId step : own("HiddenStep")) {
       for (const Branch& branch : walk.FormulaOf(step, Role::kNext).branches) {
         if (branch.global().is_valid() || branch.second || branch.batch.is_valid())
@@ -210,6 +231,15 @@ MappingProof ProveMapping(const Program& module, const Program& spec, const Spec
     CheckStart(walk, module, AllConjuncts(module, own("EntityStart")), Role::kEntityStart, changed);
     for (const ExprId done : own("EntityDone")) CheckPointwise(walk, done, Role::kProperty);
   } while (state.has_learned());
+  if (!rules || (!proof.clock && !state.found.tick.is_valid())) return state.found;
+  // The time of a line must be the same for all its keys.
+  const auto key = module.spec->FindVariable(observe::kThisEntityVariable);
+  const auto is_of_field = [](const auto& part) { return part.second.field.is_valid(); };
+  if ((key && program::VariablesRead(module, module.Body(*rules))[key->index]) ||
+      std::ranges::any_of(state.found.projection.parts, is_of_field)) {
+    state.Refuse(module.Body(*rules), "sets a clock, in a mapping whose rules differ between the keys of a line",
+                 "claim one action with all ids of the line, without ThisEntity");
+  }
   return state.found;
 }
 

@@ -58,7 +58,8 @@ struct SpecProof {
   std::map<DefinitionId, ExprId> global;  // actions of a step about several ids, and where it is so
   std::map<std::pair<DefinitionId, std::size_t>, IdParameter> id_parameters;
   Projection projection;
-  bool has_two_ids = false;  // in some step
+  bool has_two_ids = false;            // in some step
+  std::optional<std::uint32_t> clock;  // a shared variable that steps of one id set (clock.h)
 };
 
 struct MappingProof {
@@ -68,6 +69,7 @@ struct MappingProof {
   std::set<ExprId> global_formulas;  // parts of rules that only a line about all ids may use
   std::set<ExprId> paired_ids;       // those of `line_ids` that may be the line's other key
   Projection projection;
+  ExprId tick = {};  // a step of all ids that a rule composes with one of the line's ids (clock.h)
 };
 
 // Whether the model puts ThisEntity in place of something.
@@ -78,8 +80,8 @@ struct MappingProof {
 // Init, Next, the invariants and the properties. `ids`: the set of ids, if it is not ThisEntity.
 [[nodiscard]] SpecProof ProveSpecification(const program::Program& spec,
                                            std::optional<resolve::ConstantId> ids = std::nullopt);
-// The rules, HiddenStep, LogInit, EntityStart and EntityDone. `module`: a result of WithThisEntity.
-[[nodiscard]] MappingProof ProveMapping(const program::Program& module, const program::Program& spec,
+// The rules, HiddenStep, LogInit, EntityStart, EntityTick and EntityDone. `written`: a result of WithThisEntity.
+[[nodiscard]] MappingProof ProveMapping(const program::Program& written, const program::Program& spec,
                                         const SpecProof& proof);
 // Nothing: the action concerns one id, so it may be hidden.
 [[nodiscard]] std::optional<Refusal> ProveHidden(const program::Program& spec, const SpecProof& proof,

@@ -46,6 +46,8 @@ def main() -> None:
     parser.add_argument("--live", type=int, default=1000, help="orders that are open at one time")
     parser.add_argument("--bugs", type=float, default=0, help="share of the orders that have one of six bugs")
     parser.add_argument("--midlife", action="store_true", help="the first orders began before the log, and are correct")
+    parser.add_argument("--unpaid", type=float, default=0, help="share of the orders that have only their first line")
+    parser.add_argument("--rate", type=int, default=1000, help="lines a second")
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--truth", type=Path)
     options = parser.parse_args()
@@ -54,17 +56,20 @@ def main() -> None:
     def draw_order(is_old: bool) -> tuple[str, list[Line]]:
         lines = draw_life(draw, draw.choice(BUGS) if not is_old and draw.random() < options.bugs else None)
         key = str(uuid.UUID(int=draw.getrandbits(128), version=4))
+        if options.unpaid and not is_old and draw.random() < options.unpaid:
+            return key, lines[:1]
         return key, lines[draw.randrange(1, len(lines)) if is_old else 0:]
 
     live = [draw_order(options.midlife) for _ in range(options.live)]
     truth = []
     second = ""
     for number in range(options.lines):
-        if number % 1000 == 0:
-            second = (datetime.datetime(2025, 3, 1) + datetime.timedelta(seconds=number // 1000)).isoformat()
+        if number % options.rate == 0:
+            second = (datetime.datetime(2025, 3, 1) + datetime.timedelta(seconds=number // options.rate)).isoformat()
+        millisecond = number % options.rate * 1000 // options.rate
         at = draw.randrange(options.live)
         key, lines = live[at]
-        line: dict[str, str | int] = {"ts": f"{second}.{number % 1000:03}Z", "order": key, **lines.pop(0)}
+        line: dict[str, str | int] = {"ts": f"{second}.{millisecond:03}Z", "order": key, **lines.pop(0)}
         if bug := line.pop("bug", None):
             truth.append(f"{number + 1}\t{key}\t{bug}\n")
         sys.stdout.write(json.dumps(line, separators=(",", ":")) + "\n")

@@ -159,6 +159,79 @@ REFUSED_MOVES = [
 ]
 
 
+# Specifications with a clock that each line sets. The first form of each part is the default.
+CLOCK_SPEC = r"""---- MODULE S ----
+EXTENDS Integers
+CONSTANT Id
+VARIABLES x, at, now
+vars == <<x, at, now>>
+Init == x = [k \in Id |-> 0] /\ at = [k \in Id |-> 0] /\ now = 0
+Set(t) == {set}
+Tick(t) == Set(t) /\ {tick}
+Open(k, t) == x[k] # 1 /\ x' = [x EXCEPT ![k] = 1] /\ at' = [at EXCEPT ![k] = t]
+Issue(k) == Open(k, now) /\ UNCHANGED now
+Pay(k) == x[k] < 2 /\ x' = [x EXCEPT ![k] = 0] /\ UNCHANGED <<at, now>>
+IssueAt(k, t) == {issue}
+PayAt(k, t) == x[k] < 2 /\ x' = [x EXCEPT ![k] = 0] /\ at' = at /\ Set(t)
+Next == \/ \E t \in Nat : Tick(t)
+        \/ \E k \in Id : Issue(k) \/ Pay(k) {next}
+Inv == {inv}
+Prop == {prop}
+====
+"""
+CLOCK_MAPPING = r"""---- MODULE {name} ----
+EXTENDS S, Kelpie
+VARIABLE event
+LogFields == <<>>
+{declarations}
+At == Tick(event.n)
+{hidden}
+Mapping ==
+  \/ event.op = "inc" /\ {issue_rule}
+  \/ event.op = "drop" /\ {pay_rule}
+  \/ event.op = "see" /\ now + x[event.id] >= {see}
+  \/ event.op = "tick" /\ Tick(event.n)
+====
+"""
+CLOCKS = {
+    "set": [r"t >= now /\ now' = t", "now' = t"],
+    "tick": ["UNCHANGED <<x, at>>", r"(\A k \in Id : x[k] = 1 => t <= at[k] + 6) /\ UNCHANGED <<x, at>>",
+             r"x' = [k \in Id |-> IF x[k] = 1 /\ t > at[k] + 4 THEN 2 ELSE x[k]] /\ at' = at",
+             r"at' = [k \in Id |-> IF x[k] = 1 THEN at[k] - 1 ELSE at[k]] /\ x' = x"],
+    "issue": [r"Set(t) /\ Open(k, t)", r"Open(k, now) /\ Set(t)"],
+    "inv": [r"\A k \in Id : x[k] = 1 => now <= at[k] + 5", "TRUE", r"\A k \in Id : x[k] = 1 => now - at[k] # 3",
+            r"\A k \in Id : x[k] = 1 => now \in at[k]..(at[k] + 8)",
+            r"\A k \in Id : x[k] = 1 => (now - at[k]) % 7 < 6"],
+    "prop": ["[]TRUE", "[][now' >= now]_now", r"\A k \in Id : [][x[k] = 1 /\ now' # now => now' < at[k] + 7]_vars"],
+    "see": ["0", "event.n - 2"],
+    "hidden": [""],
+    "keys": ['IF event.op = "tick" THEN AllEntities ELSE {event.id}'],
+}
+COMPOSED = {"next": [""], "issue_rule": [r"Tick(event.n) \cdot Issue(event.id)", r"Issue(event.id) \cdot At"],
+            "pay_rule": [r"At \cdot Pay(event.id)", "Pay(event.id)"]}
+SET_BY_ACTIONS = {"next": [r"\/ \E t \in Nat : IssueAt(k, t) \/ PayAt(k, t)"],
+                  "issue_rule": ["IssueAt(event.id, event.n)"],
+                  "pay_rule": ["PayAt(event.id, event.n)", "Pay(event.id)"]}
+# Forms in which the line does not give the clock one known value, with a log and the text of the error.
+CLOCK_WITNESSES = {
+    "the rule computes the time": ({"issue_rule": "IssueAt(event.id, now + 4)"}, "inc:a inc:b inc:c", "does not show"),
+    "the rule leaves the time open": (
+        {"issue_rule": r"\E t \in {now + 4} : IssueAt(event.id, t)"}, "inc:a inc:b inc:c", "does not show"),
+    "only one branch sets the clock": (
+        {"issue": r"Open(k, t) /\ IF x[k] = 0 THEN Set(t) ELSE UNCHANGED now"}, "inc:a inc:b:9", "does not show"),
+    "two branches set different times": (
+        {"issue_rule": r"(IssueAt(event.id, event.n) \/ IssueAt(event.id, event.n + 1))"}, "inc:a inc:b:9",
+        "different times"),
+    "a line sets two times": (
+        {"set": "now' = t", "issue_rule": r"IssueAt(event.id, event.n) \cdot PayAt(event.id, 0) \cdot Issue(event.id)"},
+        "inc:a inc:b:9", "twice"),
+    "a hidden step sets the clock": (
+        {"hidden": "Hidden == [PayAt |-> 1]", "next": r"\/ \E t \in {0, 9} : IssueAt(k, t) \/ PayAt(k, t)",
+         "see": "event.n", "inv": r"\A k \in Id : x[k] = 1 => now < 9", "issue_rule": "Issue(event.id)",
+         "set": r"t >= now /\ now' = t"}, "see:b:9 inc:a", "hidden"),
+}
+
+
 def parse_log(text):
     lines = [(word + "::").split(":") for word in text.split()]
     return [{"op": op, "id": key, "to": "a" if key == "b" else "b", "n": int(n or 0)} for op, key, n, *_ in lines]
@@ -209,6 +282,41 @@ class SlicingLaws(SlicingLawTest):
         seeds.for_each_seed(self, 12, law)
         if seeds.are_fixed():
             self.assertLessEqual({"conforms", "violates"}, verdicts)
+
+
+class ClockLaws(SlicingLawTest):
+    def test_a_time_that_the_line_does_not_show_is_refused(self):
+        for condition, (forms, text, quoted) in CLOCK_WITNESSES.items():
+            with self.subTest(condition):
+                defaults = {part: choices[0] for part, choices in (CLOCKS | SET_BY_ACTIONS).items()}
+                self.write_checks(CLOCK_SPEC, CLOCK_MAPPING, defaults | forms)
+                log = parse_log(text)
+                slices = [[line for line in log if line["id"] == key] for key in sorted({line["id"] for line in log})]
+                self.assert_refusal_is_needed(log, slices, quoted)
+
+    def test_law_a_clock_that_each_line_sets_has_the_verdict_and_line_of_the_whole_log(self):
+        verdicts = set()
+
+        def draw_log(draw):
+            lines, time, due = parse_log("see:a see:b see:c"), 0, set()
+            for _ in range(draw.randint(3, 16)):
+                time = max(time + draw.choice([0, 0, 1, 1, 1, 2, 3] * 3 + [-2]), 0)
+                key = draw.choice("abc")
+                op = draw.choice(["see", "tick", "other", *(["drop"] * 8 if key in due else ["inc"] * 4)])
+                due ^= {key} if op in ("inc", "drop") else set()
+                lines.append({"op": op, "id": "" if op == "tick" else key, "n": time})
+            return lines
+
+        def law(seed):
+            draw = random.Random(seed)
+            parts = CLOCKS | draw.choice([COMPOSED, SET_BY_ACTIONS])
+            forms = {part: draw.choice(choices) for part, choices in parts.items()}
+            self.write_checks(CLOCK_SPEC, CLOCK_MAPPING, forms)
+            verdicts.update(self.compare([draw_log(draw) for _ in range(4)], forms))
+
+        seeds.for_each_seed(self, 12, law)
+        if seeds.are_fixed():
+            self.assertEqual({"conforms", "violates"}, verdicts)
 
 
 if __name__ == "__main__":

@@ -152,18 +152,28 @@ void Resolver::WalkExtends(NodeId extends) {
   const auto is_entities = [&](NodeId unit) {
     return node(unit).kind == NodeKind::kOperatorDefinition && text(unit) == "Entities";
   };
-  for (const NodeId name : children(extends)) {
-    ExtendBy(text(name), node(name).span);
-    if (text(name) != "Kelpie" || std::ranges::none_of(children(syntax().root()), is_entities)) continue;
-    // Like the other names of Kelpie, these give way to a user's own.
+  const auto names_time = [&] {
+    for (std::uint32_t i = 0; i < syntax().node_count(); ++i) {
+      if (text({i}) == "LineTime" || text({i}) == "LineTimeMs") return true;
+    }
+    return false;
+  };
+  // Like the other names of Kelpie, these give way to a user's own.
+  const auto offer = [&](std::string_view module, const Span& span) {
     bool was_found = false;
-    const LoadedModule* const file = library_.Find("KelpieEntities", frame().file->directory, node(name).span, was_found);
-    if (file == nullptr) continue;
+    const LoadedModule* const file = library_.Find(module, frame().file->directory, span, was_found);
+    if (file == nullptr) return;
     const std::shared_ptr<Scope> scope = WalkFile(*file, Frame(frame()));
     for (auto [offered, symbol] : scope->symbols()) {
       symbol.is_weak = true;
-      frame().scope->Insert(offered, symbol);
+      if (!symbol.is_local) frame().scope->Insert(offered, symbol);
     }
+  };
+  for (const NodeId name : children(extends)) {
+    ExtendBy(text(name), node(name).span);
+    if (text(name) != "Kelpie") continue;
+    if (std::ranges::any_of(children(syntax().root()), is_entities)) offer("KelpieEntities", node(name).span);
+    if (names_time()) offer("KelpieTime", node(name).span);
   }
 }
 

@@ -43,6 +43,18 @@ AllEntities == {<<"Kelpie", "AllEntities">>}
 ThisEntity == {"<this entity>"}
 ====
 )"},
+    // Kelpie offers these to a module that names one of them. checker/observe/mapping/line_variables.h sets Stamp,
+    // whose ENABLED gives it the level of a variable.
+    {"KelpieTime", R"(---- MODULE KelpieTime ----
+LOCAL INSTANCE Integers
+LOCAL INSTANCE TLC
+LOCAL Stamp == IF ENABLED TRUE THEN -1 ELSE -1
+LineTimeMs ==
+  IF Stamp >= 0 THEN Stamp
+  ELSE Assert(FALSE, "this line has no time stamp for LineTime; name its field by `time` in LogFields, or read a number from `event`")
+LineTime == LineTimeMs \div 1000
+====
+)"},
     {"Variants", R"(---- MODULE Variants ----
 UNIT == "U_OF_UNIT"
 

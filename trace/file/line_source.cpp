@@ -7,6 +7,7 @@
 #include "trace/file/json_write.h"
 #include "trace/file/log/log_text.h"
 #include "trace/file/log/step_lines.h"
+#include "trace/file/log/line_time.h"
 #include "trace/file/run.h"
 #include "trace/file/unusable_return.h"
 #include "trace/value/doubt_kind.h"
@@ -23,6 +24,7 @@ LineSource::LineSource(Input& input, ReaderOptions options) : input_(input), opt
     if (order->sorts_lines) header_.node.clear();
   }
   if (options_.is_verbatim) log_ = std::make_shared<const LogLine>(LogLine{.is_verbatim = true});
+  sets_wall_time_ = options_.keeps_stamps && options_.reads_field && options_.reads_field(std::string(kLineTimeField));
   records_.set_reads_text(options_.is_foreign || options_.skip_text);
   if (!options_.own_fields) return;
   for (const auto& [field, place] : options_.own_fields->Of(path_)) AddOwnField(field, place);
@@ -99,6 +101,7 @@ Result<bool> LineSource::Next(LocatedEvent& out, LeftOut& left_out) {
     replayed_ = options_.cache->FindLog(cache_key_);
     if (Status begun = BeginReplay(); !begun.ok()) return begun.TakeError();
   }
+  if (sets_wall_time_) out.event.wall_ns.reset();
   Result<bool> found = replay_ ? ReplayLine(out) : ParseLine(out);
   if (found.ok() && !*found) direction_.End();
   if (!found.ok() || !*found) return found;
@@ -298,6 +301,10 @@ Status LineSource::FinishLogEvent(LocatedEvent& out, LeftOut& left_out) {
     direction_.Note(out, input_.path(), record);
   const std::string_view text = record.source.resource == 0 ? record.text : std::string_view();
   if (options_.keeps_stamps) out.stamp_ns = clock_.Read(event, text);
+  if (sets_wall_time_ && !event.wall_ns) {
+    const TimeStamp* const stated = options_.envelope && out.time ? options_.envelope->last_stamp : nullptr;
+    event.wall_ns = stated != nullptr && stated->has_year() ? stated->value : out.stamp_ns;
+  }
   if (stamps_) stamps_->Apply(out, text, is_numbered, is_ignored);
   if ((facts_.is_text || options_.is_verbatim || options_.wait) && event.id.node.empty()) event.id.node = options_.log.name;
   if (out.has_plain_clock && !options_.allows_plain_clocks) {

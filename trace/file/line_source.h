@@ -110,6 +110,7 @@ class LineSource final : public EventSource {
   std::map<std::string, std::pair<std::int64_t, std::uint64_t>> times_;  // the greatest of each node, and its line
   TimeDirection direction_{options_};
   StampScale clock_{options_};
+  bool sets_wall_time_ = false;       // log/line_time.h
   std::optional<LineStamps> stamps_;  // with ReaderOptions::stamp_order
   std::set<std::string> calling_;                 // processes of a Jepsen history
   std::uint64_t skipped_count_ = 0;

@@ -14,6 +14,7 @@
 #include "checker/os/worker_pool.h"
 #include "checker/refine/time_limit.h"
 #include "checker/refine/verdict_builder.h"
+#include "trace/file/log/line_time.h"
 #include "trace/file/run.h"
 
 namespace kelpie::driver {
@@ -23,7 +24,10 @@ namespace {
 auto FieldsReadBy(const load::MappingFiles& mappings) {
   std::vector<LineUse> uses;
   for (const resolve::ResolvedSpec* module : mappings.All()) uses.emplace_back(*module);
-  return [uses = std::move(uses)](const std::string& field) {
+  const bool reads_time =
+      std::ranges::any_of(mappings.All(), [](const auto* module) { return observe::ReadsLineTime(*module); });
+  return [uses = std::move(uses), reads_time](const std::string& field) {
+    if (field == trace::file::kLineTimeField) return reads_time;
     return std::ranges::any_of(uses, [&](const LineUse& use) { return use.MayRead(field); });
   };
 }
@@ -86,7 +90,11 @@ TraceInput::Opened TraceInput::Open(Specs specs) {
   // If it fails, the error says what is missing.
   if (following_ != nullptr) (void)following_->WaitForStart(path(), !options_.maps.empty());
   Failure failure = LoadMappings();
-  if (!failure) reading_.lanes.reader.reads_field = FieldsReadBy(mappings());
+  if (!failure) {
+    trace::file::ReaderOptions& reader = reading_.lanes.reader;
+    reader.reads_field = FieldsReadBy(mappings());
+    reader.keeps_stamps = reader.keeps_stamps || reader.reads_field(std::string(trace::file::kLineTimeField));
+  }
   // LogFields says how to read the trace, which then has no header that the specifications could depend on.
   if (!failure && has_log_fields_) failure = ChooseSpecs(specs);
   if (!failure && has_log_fields_) failure = UseLogFields();

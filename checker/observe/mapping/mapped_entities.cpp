@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "checker/observe/event_value.h"
+#include "checker/observe/mapping/branch_plan.h"
 #include "checker/observe/mapping/log_init.h"
 #include "checker/observe/mapping/mapping_declarations.h"
 #include "checker/observe/mapping/predicate_import.h"
@@ -86,6 +87,8 @@ MappedEntities::MappedEntities(MappedStates& states, EventConversion& conversion
   FindPlainFields();
   if (plain_fields_.empty()) conversion.AddCondition(keys_);
   SetThisEntity();
+  tick_ = FindEntityTick(states, diagnostics);
+  if (tick_ && tick_->time.is_valid()) conversion.AddFormula(tick_->body);
   done_ = predicate("EntityDone");
   does_done_read_line_ = has_done() && states.uses().Of(done_).reads_event;
   if (does_done_read_line_) conversion.AddFormula(done_);
@@ -206,8 +209,57 @@ const eval::State& MappedEntities::FrameFor(const std::vector<ExprId>& formulas)
 }
 
 eval::Result<bool> MappedEntities::IsDone(const eval::State& state) {
+  if (is_at_tick_ && does_done_read_line_) return false;
   const eval::State whole = states_.Make(state, does_done_read_line_ ? FrameFor({done_}) : frame_);
   return states_.Holds(done_, whole, whole);
+}
+
+MappedEntities::Time MappedEntities::EvaluateTime(ExprId time, const eval::State& frame) {
+  const eval::Result<eval::Value> value = states_.Evaluate(time, frame, frame);
+  if (!value.ok()) return value.error();
+  if (value.value().is_int()) return std::optional(value.value().as_int());
+  return UnsupportedForm(
+      "this line sets a variable that all entities share to " + eval::ToString(value.value()) + ", which is no integer",
+      states_.module().expr(time).span, "a clock is an integer of 64 bits; LineTime gives a time stamp in seconds");
+}
+
+MappedEntities::Time MappedEntities::EvaluateTime(const BranchPlan& plan, const EntityTick& tick) {
+  std::optional<std::int64_t> known;
+  for (const PlannedStep& step : plan.steps) {
+    const auto setter = tick.setters.find(step.action);
+    if (step.is_observation || setter == tick.setters.end()) continue;
+    const auto fail = [&](const char* fault) {
+      const ExprId rule = plan.actions.empty() ? plan.leaves.back() : plan.actions.back();
+      return UnsupportedForm(std::string("the rule of this line ") + fault, states_.module().expr(rule).span,
+                             "all ids share the clock; pass one time from the line to an action that has now' = t in "
+                             "each branch, or check the whole log");
+    };
+    const auto argument = std::ranges::find(step.arguments, setter->second, &std::pair<std::string, ExprId>::first);
+    if (argument == step.arguments.end()) return fail("may set the clock to a time that the line does not show");
+    conversion_.SetEventFor(plan.leaves, frame_);
+    const Time time = EvaluateTime(argument->second, frame_);
+    if (!time.ok()) return time.error();
+    if (known && (known != time.value() || tick.kind == EntityTick::Kind::kOfLine)) return fail("sets the clock twice");
+    known = time.value();
+  }
+  return known;
+}
+
+MappedEntities::Time MappedEntities::EvaluateTime(const std::vector<std::shared_ptr<const BranchPlan>>& plans) {
+  std::optional<std::int64_t> known;
+  if (!tick_) return known;
+  if (tick_->time.is_valid()) return EvaluateTime(tick_->time, conversion_.FrameFor(tick_->body, frame_));
+  for (const std::shared_ptr<const BranchPlan>& plan : plans) {
+    const Time time = EvaluateTime(*plan, *tick_);
+    if (!time.ok()) return time.error();
+    if (plan != plans.front() && time.value() != known) {
+      return UnsupportedForm("several branches of the mapping take this line, and give the clock different times",
+                             states_.module().expr(plan->leaves.back()).span,
+                             "all ids share the clock; let the fields of the line select one branch");
+    }
+    known = time.value();
+  }
+  return known;
 }
 
 eval::Result<bool> MappedEntities::AllowsStartAtLine() {

@@ -14,12 +14,15 @@
 #include <string_view>
 #include <vector>
 
+#include "checker/observe/mapping/entity_tick.h"
 #include "checker/observe/mapping/line_keys.h"
 #include "checker/observe/mapping/mapped_states.h"
 #include "checker/observe/types/event_conversion.h"
 #include "tla/source/diagnostic.h"
 
 namespace kelpie::observe {
+
+struct BranchPlan;  // branch_plan.h
 
 // The one element of ThisEntity in a model file, which stands for each key.
 inline constexpr std::string_view kEntityPlaceholder = "<this entity>";
@@ -63,6 +66,21 @@ class MappedEntities {
 
   [[nodiscard]] bool has_done() const { return done_.is_valid(); }
   [[nodiscard]] eval::Result<bool> IsDone(const eval::State& state);
+  // After a tick, an EntityDone that reads the line is false.
+  [[nodiscard]] bool does_done_read_line() const { return does_done_read_line_; }
+  void set_is_at_tick(bool is_at_tick) { is_at_tick_ = is_at_tick; }
+  // For an analysis of EntityDone, which is an expression of the module.
+  [[nodiscard]] ExprId done() const { return done_; }
+  [[nodiscard]] const Program& module() const { return states_.module(); }
+  [[nodiscard]] const eval::ConstantValues& constants() const { return constants_; }
+  [[nodiscard]] eval::State InModule(const eval::State& state) const { return states_.Make(state, frame_); }
+
+  // Null: time passes only by lines of AllEntities.
+  [[nodiscard]] const EntityTick* tick() const { return tick_ ? &*tick_ : nullptr; }
+  // The argument of the tick for the line. `plans`: the branches that take it; a declared tick needs none. Nothing:
+  // they set no clock.
+  using Time = eval::Result<std::optional<std::int64_t>>;
+  [[nodiscard]] Time EvaluateTime(const std::vector<std::shared_ptr<const BranchPlan>>& plans);
 
   [[nodiscard]] bool has_start() const { return !start_conjuncts_.empty(); }
   // The conjuncts of EntityStart that read only `event`.
@@ -76,6 +94,8 @@ class MappedEntities {
 
  private:
   void FindPlainFields();
+  [[nodiscard]] Time EvaluateTime(ExprId time, const eval::State& frame);
+  [[nodiscard]] Time EvaluateTime(const BranchPlan& plan, const EntityTick& tick);
   [[nodiscard]] const eval::State& FrameFor(const std::vector<ExprId>& formulas);
 
   MappedStates& states_;
@@ -88,6 +108,8 @@ class MappedEntities {
   std::string selected_;
   ExprId done_;
   bool does_done_read_line_ = false;
+  std::optional<EntityTick> tick_;
+  bool is_at_tick_ = false;
   std::vector<ExprId> start_conditions_;
   std::vector<ExprId> start_conjuncts_;
   bool do_starts_vary_ = false;

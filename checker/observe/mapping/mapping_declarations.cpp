@@ -155,7 +155,7 @@ MappingAudit::Declarations ReadDeclarations(MappedStates& states, tla::Diagnosti
   };
   declarations.rule_reads = fields_of({"Mapping", "HiddenStep", "LogInit"});
   declarations.order_reads = DeclaresEntities(*module.spec)
-                                 ? fields_of({"LogFields", "Entities", "EntityStart", "EntityDone"})
+                                 ? fields_of({"LogFields", "Entities", "EntityStart", "EntityDone", "EntityTick"})
                                  : fields_of({"LogFields"});
   const resolve::Definition* const unread = UnusedDefinition(module, "UnreadFields");
   if (unread != nullptr && !ReadFieldNames(states, *unread, declarations.unread)) {
