@@ -24,6 +24,8 @@ namespace {
 constexpr int kDialogWaitMsMax = 50;
 // Reads that empty the pipes of a program that has ended, although a descendant may go on writing.
 constexpr int kDrainReadsMax = 32;
+// A line of standard output may stand inside a longer line of standard error.
+constexpr std::size_t kErrorLineBytesMax = 1U << 16U;
 
 class Deadline {
  public:
@@ -89,6 +91,16 @@ void Dialog::Read(int& descriptor, std::string& text) {
   const ssize_t size = ::read(descriptor, buffer_.data(), buffer_.size());
   if (size > 0) text.append(buffer_.data(), static_cast<std::size_t>(size));
   if (size == 0 || (size < 0 && errno != EINTR)) CloseDescriptor(descriptor);
+}
+
+void Dialog::ReadErrors() {
+  const std::size_t known = error_line_.size();
+  Read(errors_, error_line_);
+  const std::size_t last_break = std::string_view(error_line_).substr(known).rfind('\n');
+  std::size_t size = last_break == std::string::npos ? 0 : known + last_break + 1;
+  if (error_line_.size() > std::min(kErrorLineBytesMax + size, options_.log_bytes_max)) size = error_line_.size();
+  log_.append(error_line_, 0, size);
+  error_line_.erase(0, size);
   TrimLog();
 }
 
@@ -99,13 +111,14 @@ void Dialog::TrimLog() {
 }
 
 std::string Dialog::log() const {
-  const std::size_t excess = log_.size() - std::min(log_.size(), options_.log_bytes_max);
-  if (dropped_bytes_ + excess == 0) return log_;
-  return "[" + std::to_string(dropped_bytes_ + excess) + " earlier bytes are not kept]\n" + log_.substr(excess);
+  std::string text = log_ + error_line_;
+  const std::size_t excess = text.size() - std::min(text.size(), options_.log_bytes_max);
+  if (dropped_bytes_ + excess == 0) return text;
+  return "[" + std::to_string(dropped_bytes_ + excess) + " earlier bytes are not kept]\n" + text.substr(excess);
 }
 
 std::string Dialog::latest_log() const {
-  return log_.substr(earlier_bytes_ - std::min(earlier_bytes_, dropped_bytes_));
+  return log_.substr(earlier_bytes_ - std::min(earlier_bytes_, dropped_bytes_)) + error_line_;
 }
 
 bool Dialog::Poll(int wait_ms) {
@@ -114,7 +127,7 @@ bool Dialog::Poll(int wait_ms) {
                                     {exit_.empty() ? guard_.exit_descriptor() : -1, POLLIN, 0},
                                     {unsent_.empty() ? -1 : input_, POLLOUT, 0}}};
   if (::poll(watched.data(), watched.size(), wait_ms) <= 0) return false;
-  if (watched[0].revents != 0) Read(errors_, log_);
+  if (watched[0].revents != 0) ReadErrors();
   if (watched[1].revents != 0) Read(output_, received_);
   if (watched[2].revents != 0) exit_ = guard_.ReadExit();
   if (watched[3].revents != 0) Flush();
@@ -179,7 +192,7 @@ void Dialog::Stop(double seconds) {
   // The log gets all but the first reply that nobody has taken.
   std::string first;
   const bool has_reply = TakeLine(first);
-  log_ += received_;
+  log_ += std::exchange(error_line_, {}) + received_;
   TrimLog();
   received_ = has_reply ? first + "\n" : "";
   line_number_ -= has_reply ? 1 : 0;

@@ -65,6 +65,7 @@ class Dialog {
   bool Poll(int wait_ms);
   void Flush();
   void Read(int& descriptor, std::string& text);
+  void ReadErrors();
   void TrimLog();
 
   DialogOptions options_;
@@ -79,6 +80,7 @@ class Dialog {
   std::uint64_t line_number_ = 0;
   std::string exit_;
   std::string log_;
+  std::string error_line_;  // the unfinished line of standard error, which follows the log
   std::uint64_t dropped_bytes_ = 0;
   std::uint64_t earlier_bytes_ = 0;  // of the log before Start, dropped or not
   std::vector<char> buffer_ = std::vector<char>(std::size_t{1} << 16U);

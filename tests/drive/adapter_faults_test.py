@@ -77,6 +77,13 @@ class FaultsTest(DriveTest):
         lines = (self.root / "out/adapter.log").read_text().splitlines()
         self.assertEqual(set(lines), {"[library] chatter", "warning"})
 
+    def test_a_line_of_standard_error_stays_whole_in_the_log(self):
+        self.script(f"""printf 'first half, ' >&2; echo '{HELLO}'; read init; echo chatter; echo {{}}; read first
+                        echo 'second half' >&2""")
+        self.drive(1, "--runs", 1, "--out", "out")
+        lines = (self.root / "out/adapter.log").read_text().splitlines()
+        self.assertEqual(set(lines), {"chatter", "first half, second half"})
+
     def test_a_death_is_shrunk_and_check_repeats_it(self):
         self.counter("if action == 'Reset' and s.n == 3: sys.exit('the counter broke')")
         result = self.violation("--depth", 8)
