@@ -221,6 +221,7 @@ LoadedSpec MappingFiles::LoadProgram(const std::string& spec_file, const std::st
   }
   // The mapping's own file is there to differ from the specification's.
   if (second && loaded.program && !is_own_used) second->CompareSettings(*loaded.program->model, overlaid);
+  if (second && loaded.program && is_own_used) second->ListReplacements(*loaded.program->model, module);
   if (second) loaded.other_model = second->report();
   if (loaded.program && slice::IsSliced(*loaded.program)) loaded.program = Projected(loaded.program, diagnostics);
   if (!loaded.program) return loaded;

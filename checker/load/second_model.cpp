@@ -135,6 +135,15 @@ std::vector<std::string> SecondModel::ExtraChecks() const {
   return extra;
 }
 
+void SecondModel::ListReplacements(const resolve::Model& model, const resolve::ResolvedSpec& spec) {
+  if (!BehaviorOf(first_).empty()) return;
+  const auto first = AssignmentsOf(first_);
+  for (const auto& [name, texts] : AssignmentsOf(own_)) {
+    if (!first.contains(name) && !model.given.contains(name) && !spec.FindConstant(name))
+      report_.left_out.push_back("the replacement of " + name);
+  }
+}
+
 std::shared_ptr<const resolve::Model> SecondModel::AddChecks(const resolve::Model& model,
                                                              const resolve::ResolvedSpec& spec) {
   auto both = std::make_shared<resolve::Model>(model);

@@ -43,6 +43,8 @@ class SecondModel {
 
   // The names of its invariants and properties that the first file lacks.
   [[nodiscard]] std::vector<std::string> ExtraChecks() const;
+  // Lists each definition that it replaces, and that a first file without a behavior of its own leaves as it is.
+  void ListReplacements(const resolve::Model& model, const resolve::ResolvedSpec& spec);
   // `model`: the first file, bound to `spec`.
   [[nodiscard]] std::shared_ptr<const resolve::Model> AddChecks(const resolve::Model& model,
                                                                 const resolve::ResolvedSpec& spec);

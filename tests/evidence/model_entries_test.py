@@ -89,6 +89,15 @@ class TwoModelFilesTest(EvidenceTest):
                    {"Pool.cfg": model("INVARIANT Bounded"), "M.cfg": model(size=3)})
         self.check_mapped(0)
 
+    def test_a_replacement_that_the_file_of_a_mapping_does_not_inherit_is_listed(self):
+        self.write(pool("One == 1"), mapping(RULES, "<<>>", "Pool"), log(GOOD), {"M.cfg": "CONSTANT Size = 3"})
+        for entry, name in (("Spare <- One", "Spare"), ("Spare = 1", "Spare"), ("Int <- Client", "Int")):
+            with self.subTest(entry=entry):
+                self.write({"Pool.cfg": model("CONSTANT " + entry)})
+                self.assertIn(f"the replacement of {name} of Pool.cfg", self.check_mapped(0))
+        self.write({"Pool.cfg": model("CONSTANT Spare = 1"), "M.cfg": "CONSTANT Spare = 2"})
+        self.assertNotIn("replacement", self.check_mapped(0))
+
     def test_the_file_of_a_mapping_inherits_the_behavior(self):
         self.write(pool(GROWING), mapping(RULES, "<<>>", "Pool"), log(GOOD),
                    {"M.cfg": "CONSTANT Size = 3"})
