@@ -19,6 +19,8 @@
 #include "checker/report/json_value.h"
 #include "tla/pluscal/stale_translation.h"
 #include "tla/pluscal/words.h"
+#include "trace/file/log/log_text.h"
+#include "trace/file/log/record.h"
 #include "trace/value/doubt_kind.h"
 
 // The linters read the source tree, where these wrappers are not part of the released headers.
@@ -27,6 +29,7 @@
 #include "checker/compat/diff_frame.h"
 #include "checker/compat/drives_json.h"
 #include "checker/compat/load_program.h"
+#include "checker/compat/log_string.h"
 #include "checker/compat/mapping_warning.h"
 #include "checker/compat/plain_title.h"
 #endif
@@ -74,6 +77,8 @@ void CallPages() {
 }
 
 void CallJson() {
+  EXPECT(trace::file::LogString("a\n") == R"("a\n")");
+  EXPECT(trace::file::Translation().inner_json.empty());
   DriveResult result;
   result.cases = CheckTraces({"ride.jsonl"}, {.specs = {"Lift.tla"}}).value();
   const std::string of_check = report::CheckJson(result.cases);

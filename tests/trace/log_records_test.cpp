@@ -2,12 +2,14 @@
 #include <gmock/gmock.h>
 
 #include <algorithm>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "support.h"
 #include "trace/file/json_write.h"
+#include "trace/file/log/inner_lines.h"
 #include "trace/file/log/log_folder.h"
 #include "trace/file/trace_reader.h"
 
@@ -139,6 +141,67 @@ TEST(LooseJson, WhatLoggersWriteIsRead) {
   EXPECT_THAT(Read("{\"c\":{\"a\":1,\"a\":2}}\n").events.at(0).event.log->differing, ElementsAre("a"));
   EXPECT_THAT(Read("{\"a\":NaN,,}\n").lines, ElementsAre("json-syntax@1"));
   EXPECT_THAT(Read("{\"a\":1}\n{\"a\":NaN,\"b").lines, ElementsAre("a=1", "cut-off@2"));
+}
+
+TEST(LogFields, RepeatedKeysAreComparedByTheirValues) {
+  for (const auto& [line, fields] : std::vector<std::pair<std::string, std::string>>{
+           {R"(a="\u0078" a=x)", "a='x'"},
+           {R"({"a":{"b":1,"c":2},"a":{"c":2,"b":1}})", "a={'b':1,'c':2}"},
+           {R"(a=1.5 a="1.5")", "a#1='1.5' a#2='1.5'"},
+           {R"({"a":1,"a":2,"a#1":3})", "a#1#1=1 a#1#2=3 a#2=2"},
+       }) {
+    EXPECT_THAT(Read(line + "\n").lines, ElementsAre(fields)) << line;
+  }
+}
+
+TEST(LogFields, AnInnerLineStandsForAMessageWithEscapes) {
+  const Log log = Read(R"({"line":"op=a who=\u00e9\nop=b","timestamp":1})"
+                       "\n");
+  const std::optional<file::InnerLines> inner = file::InnerLinesOf(log.events.at(0).event);
+  ASSERT_TRUE(inner);
+  EXPECT_THAT(Plain(inner.value_or(file::InnerLines()).lines.back()), HasSubstr("'line':'op=b'"));
+}
+
+TEST(LogFields, AnEventOfASpanKeepsAWholeFloat) {
+  const Log log = Read(R"({"resourceSpans":[{"scopeSpans":[{"spans":[{"events":[{"attributes":[)"
+                       R"({"key":"n","value":{"doubleValue":3.0}}]}]}]}]}]})"
+                       "\n");
+  EXPECT_THAT(log.Part(0, "#lines"), HasSubstr("{'n':3.0}"));
+}
+
+TEST(LogFields, AnUnreadablePartOfAnAttributeIsRefused) {
+  const auto list = [](const std::string& element) { return R"({"arrayValue":{"values":[)" + element + "]}}"; };
+  const auto object = [](const std::string& key, const std::string& value) {
+    return R"({"kvlistValue":{"values":[{"key":")" + key + R"(","value":)" + value + "}]}}";
+  };
+  const std::string no_set = object("#set", R"({"intValue":"5"})");
+  const std::vector<std::string> refused = Read(std::string(R"({"n":{"#set":5}})") + "\n").lines;
+  for (const std::string& value : {no_set, list(no_set), object("a", no_set), object("a", list(no_set))}) {
+    const std::string record = R"({"attributes":[{"key":"n","value":)" + value + "}]}";
+    EXPECT_EQ(Read(R"({"resourceLogs":[{"scopeLogs":[{"logRecords":[)" + record + "]}]}]}\n").lines, refused) << value;
+  }
+}
+
+TEST(LogFields, AValueHasTheSameLimitsInEveryNotation) {
+  const auto nested = [](int depth, const std::string& open, const std::string& inner, const std::string& close) {
+    std::string text = inner;
+    for (int level = 1; level < depth; ++level) text.insert(0, open).append(close);
+    return text;
+  };
+  const int depth_max = file::ReaderOptions().depth_max;
+  for (const int depth : {depth_max, depth_max + 1}) {
+    const std::string list = nested(depth, "[", "1", "]");
+    const std::string wrapped = nested(depth, R"({"arrayValue":{"values":[)", R"({"intValue":"1"})", "]}}");
+    for (const std::string& line : {
+             R"(INFO t=1 {"n":)" + list + "}",
+             R"({"log":"{\"n\":)" + list + R"(}\n","stream":"stdout"})",
+             R"({"resourceLogs":[{"scopeLogs":[{"logRecords":[{"attributes":[{"key":"n","value":)" + wrapped +
+                 "}]}]}]}]}",
+         }) {
+      EXPECT_THAT(Read(line + "\n").lines, ElementsAre(HasSubstr(depth > depth_max ? "too-deep@1" : "n=" + list)))
+          << line.substr(0, 40);
+    }
+  }
 }
 
 std::string Replaced(const std::string& text, char from, const std::string& to) {

@@ -53,14 +53,21 @@ bool ClaimReader::ReadClaimField(std::size_t field, Claim& claim, int depth) {
   }
 }
 
+namespace {
+
+// A call of Bit in a condition would compare texts for each line.
+consteval Seen ClaimBit(std::string_view name) { return Bit(kClaimFields, name); }
+
+}  // namespace
+
 void ClaimReader::ResetUnseen(Seen seen, Claim& claim) {
-  if ((seen & Bit(kClaimFields, "spec")) == 0) claim.spec.clear();
-  if ((seen & Bit(kClaimFields, "action")) == 0) claim.action.clear();
-  if ((seen & Bit(kClaimFields, "args")) == 0) claim.args = {};
-  if ((seen & Bit(kClaimFields, "reads")) == 0) claim.reads.clear();
-  if ((seen & Bit(kClaimFields, "updates")) == 0) claim.updates.clear();
-  if ((seen & Bit(kClaimFields, "frame")) == 0) claim.frame_closed.clear();
-  if ((seen & Bit(kClaimFields, "steps")) == 0) claim.steps.clear();
+  if ((seen & ClaimBit("spec")) == 0) claim.spec.clear();
+  if ((seen & ClaimBit("action")) == 0) claim.action.clear();
+  if ((seen & ClaimBit("args")) == 0) claim.args = {};
+  if ((seen & ClaimBit("reads")) == 0) claim.reads.clear();
+  if ((seen & ClaimBit("updates")) == 0) claim.updates.clear();
+  if ((seen & ClaimBit("frame")) == 0) claim.frame_closed.clear();
+  if ((seen & ClaimBit("steps")) == 0) claim.steps.clear();
 }
 
 template <typename Fact>

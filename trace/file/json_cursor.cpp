@@ -1,6 +1,7 @@
 #include "trace/file/json_cursor.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 #include "trace/value/event_names.h"
@@ -12,21 +13,27 @@ namespace {
 
 bool IsDigit(char c) { return c >= '0' && c <= '9'; }
 
+constexpr auto kJsonKindByInitial = [] {
+  using Kind = JsonCursor::Kind;
+  std::array<Kind, 256> kinds{};
+  kinds.fill(Kind::kOther);
+  for (const char c : std::string_view("-0123456789")) kinds[static_cast<unsigned char>(c)] = Kind::kNumber;
+  kinds['{'] = Kind::kObject;
+  kinds['['] = Kind::kArray;
+  kinds['"'] = Kind::kString;
+  kinds['t'] = Kind::kTrue;
+  kinds['f'] = Kind::kFalse;
+  kinds['n'] = Kind::kNull;
+  return kinds;
+}();
+
 }  // namespace
 
 JsonCursor::Kind JsonCursor::Peek() {
   SkipSpace();
   token_ = at_;
   if (failed_ || at_ >= text_.size()) return Kind::kOther;
-  switch (text_[at_]) {
-    case '{': return Kind::kObject;
-    case '[': return Kind::kArray;
-    case '"': return Kind::kString;
-    case 't': return Kind::kTrue;
-    case 'f': return Kind::kFalse;
-    case 'n': return Kind::kNull;
-    default: return IsDigit(text_[at_]) || text_[at_] == '-' ? Kind::kNumber : Kind::kOther;
-  }
+  return kJsonKindByInitial[static_cast<unsigned char>(text_[at_])];
 }
 
 bool JsonCursor::Fail(JsonFailure failure) {

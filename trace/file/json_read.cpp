@@ -9,6 +9,7 @@
 
 #include "trace/file/event_source.h"
 #include "trace/file/json_claim.h"
+#include "trace/file/json_read_fields.h"
 #include "trace/file/json_value.h"
 #include "trace/value/event_names.h"
 #include "trace/value/refill.h"
@@ -41,7 +42,7 @@ constexpr auto kEventFieldsByInitial = [] {
 }();
 
 // IndexOf(kEventFields, key).
-std::size_t FindEventField(std::string_view key) {
+[[gnu::always_inline]] inline std::size_t FindEventField(std::string_view key) {
   Seen candidates = key.empty() ? 0 : kEventFieldsByInitial[static_cast<unsigned char>(key[0])];
   for (; candidates != 0; candidates &= candidates - 1) {
     const auto field = static_cast<std::size_t>(std::countr_zero(candidates));
@@ -54,7 +55,8 @@ class LineReader : public ClaimReader {
  public:
   using ClaimReader::ClaimReader;
 
-  bool ReadFields(ParsedLine& out) {
+  // Makes the line a step without reserved fields. Returns its arguments, for the caller to overwrite.
+  static std::vector<Value::Field>& BeginStep(ParsedLine& out) {
     Reset(out);
     out.has_node = out.has_incarnation = out.has_seq = false;
     out.event.causes.clear();
@@ -62,19 +64,35 @@ class LineReader : public ClaimReader {
     out.event.versions.clear();
     out.event.claims.resize(1);
     Claim& claim = out.event.claims[0];
-    ResetUnseen(Bit(kClaimFields, "args"), claim);
+    ResetUnseen(EventBit("args"), claim);
     claim.args.positional.clear();
+    return claim.args.named;
+  }
+
+  bool ReadFields(ParsedLine& out) {
     values_.set_foreign(true);
-    return values_.ReadNamed(claim.args.named, 1) && cursor_.ExpectEnd();
+    return values_.ReadNamed(BeginStep(out), 1) && cursor_.ExpectEnd();
   }
 
   bool ReadLine(ParsedLine& out) {
     Reset(out);
     if (!cursor_.EnterObject()) return false;
-    Event& event = out.event;
     Seen seen = options_.is_answer ? EventBit("input") : 0;
     std::vector<Value::Field> foreign;
-    if (!ReadMembers(out, seen, foreign) || !cursor_.ExpectEnd()) return false;
+    return ReadMembers(out, seen, foreign) && cursor_.ExpectEnd() && Complete(out, seen, foreign);
+  }
+
+  // The cursor moves to the JSON of each field with a reserved meaning, which `json` holds.
+  bool ReadLine(const FieldList& fields, std::string& json, ParsedLine& out) {
+    Reset(out);
+    Seen seen = 0;
+    std::vector<Value::Field> foreign;
+    return ReadMembers(fields, json, out, seen, foreign) && Complete(out, seen, foreign);
+  }
+
+ private:
+  [[gnu::always_inline]] bool Complete(ParsedLine& out, Seen seen, std::vector<Value::Field>& foreign) {
+    Event& event = out.event;
     if (out.is_header)
       return foreign.empty() || FailBeside("header", "a header shares its line with other fields", out);
     if (out.has_numeric_node) {
@@ -109,7 +127,29 @@ class LineReader : public ClaimReader {
     return true;
   }
 
- private:
+  bool ReadMembers(const FieldList& fields, std::string& json, ParsedLine& out, Seen& seen,
+                   std::vector<Value::Field>& foreign) {
+    if (!out.event.claims.empty()) foreign.swap(out.event.claims[0].args.named);  // an earlier line's, for their memory
+    Refill<Value::Field> arguments(foreign);
+    JsonFailure failure;
+    for (const LogField& member : fields) {
+      const std::size_t field = FindEventField(member.key);
+      if (IsOwnField(field) || member.json == "null") {
+        auto& [name, value] = arguments.Add();
+        RefillText(name, member.key);
+        if (!ReadFieldValue(member, options_.depth_max, value, failure)) return cursor_.Fail(std::move(failure));
+      } else {
+        json = JsonOfField(member);
+        cursor_ = JsonCursor(json, JsonBracketsMax(options_.depth_max));
+        seen |= 1U << field;
+        if (!ReadEventField(field, out)) return BlameField(kEventFields[field], out);
+      }
+      if (out.is_header && seen != EventBit("header"))
+        return FailBeside("header", "a header shares its line with other fields", out);
+    }
+    return true;
+  }
+
   bool ReadMembers(ParsedLine& out, Seen& seen, std::vector<Value::Field>& foreign) {
     Refill<Value::Field> arguments(foreign);
     for (std::string_view key; cursor_.NextKey(key);) {
@@ -132,12 +172,13 @@ class LineReader : public ClaimReader {
     return !cursor_.failed();
   }
 
-  // In a foreign line, null in a reserved field is an absent value like any other.
-  bool IsArgument(std::size_t field) {
+  [[nodiscard]] bool IsOwnField(std::size_t field) const {
     if (1U << field == EventBit("input") && !options_.is_driven) return true;
-    return field == kEventFields.size() || (options_.own_fields >> field & 1U) != 0 ||
-           cursor_.Peek() == JsonCursor::Kind::kNull;
+    return field == kEventFields.size() || (options_.own_fields >> field & 1U) != 0;
   }
+
+  // In a foreign line, null in a reserved field is an absent value like any other.
+  bool IsArgument(std::size_t field) { return IsOwnField(field) || cursor_.Peek() == JsonCursor::Kind::kNull; }
 
   [[gnu::cold]] bool BlameField(std::string_view field, ParsedLine& out) {
     const ErrorKind kind = cursor_.failure().kind;
@@ -199,7 +240,7 @@ class LineReader : public ClaimReader {
     if (event.has_input()) event.input.AssignUnknown();
   }
 
-  bool ReadEventField(std::size_t field, ParsedLine& out) {
+  [[gnu::always_inline]] bool ReadEventField(std::size_t field, ParsedLine& out) {
     Event& event = out.event;
     if (field < kClaimFields.size()) {
       if (event.claims.empty()) event.claims.emplace_back();
@@ -451,22 +492,38 @@ class LineReader : public ClaimReader {
   bool has_known_header_field_ = false;
 };
 
-// Brackets around the deepest value: those of the line, and three for a level of a map.
-int BracketsMax(int depth_max) { return 5 * depth_max + 16; }
+bool TakeLineFailure(const JsonCursor& cursor, const ParsedLine& line, JsonFailure& failure) {
+  failure = cursor.failure();
+  if (failure.kind == ErrorKind::kWrongType && !line.misfit.empty())
+    failure.message.append(", in `").append(line.misfit).append("`");
+  return false;
+}
 
 }  // namespace
 
 bool ReadJsonLine(std::string_view text, const LineOptions& options, ParsedLine& out, JsonFailure& failure) {
-  JsonCursor cursor(text, BracketsMax(options.depth_max));
-  if (LineReader(cursor, options).ReadLine(out)) return true;
-  failure = cursor.failure();
-  if (failure.kind == ErrorKind::kWrongType && !out.misfit.empty())
-    failure.message.append(", in `").append(out.misfit).append("`");
-  return false;
+  JsonCursor cursor(text, JsonBracketsMax(options.depth_max));
+  return LineReader(cursor, options).ReadLine(out) || TakeLineFailure(cursor, out, failure);
+}
+
+bool ReadLogLine(const FieldList& fields, const LineOptions& options, ParsedLine& out, JsonFailure& failure) {
+  std::string json;
+  JsonCursor cursor(json, 1);
+  return LineReader(cursor, options).ReadLine(fields, json, out) || TakeLineFailure(cursor, out, failure);
+}
+
+bool ReadLogFields(const FieldList& fields, int depth_max, ParsedLine& out, JsonFailure& failure) {
+  Refill<Value::Field> arguments(LineReader::BeginStep(out));
+  for (const LogField& field : fields) {
+    auto& [name, value] = arguments.Add();
+    RefillText(name, field.key);
+    if (!ReadFieldValue(field, depth_max, value, failure)) return false;
+  }
+  return true;
 }
 
 bool ReadJsonFields(std::string_view text, int depth_max, ParsedLine& out, JsonFailure& failure) {
-  JsonCursor cursor(text, BracketsMax(depth_max));
+  JsonCursor cursor(text, JsonBracketsMax(depth_max));
   if (LineReader(cursor, {.depth_max = depth_max}).ReadFields(out)) return true;
   failure = cursor.failure();
   return false;
@@ -495,7 +552,7 @@ std::vector<std::string> NamesOfFields(Seen fields) {
 }
 
 bool ReadJsonValue(std::string_view text, int depth_max, Value& out, JsonFailure& failure) {
-  JsonCursor cursor(text, BracketsMax(depth_max));
+  JsonCursor cursor(text, JsonBracketsMax(depth_max));
   JsonValueReader reader(cursor, depth_max);
   if (reader.Read(out) && cursor.ExpectEnd()) return true;
   failure = cursor.failure();

@@ -31,7 +31,10 @@ void AppendUtf8(std::uint32_t code, std::string& out) {
 }  // namespace
 
 bool JsonCursor::ReadString(std::string_view& out) {
-  if (Peek() != Kind::kString) return FailType("a string");
+  // Most callers have seen the quote already.
+  const bool is_at_quote = !failed_ && at_ < text_.size() && text_[at_] == '"';
+  if (!is_at_quote && Peek() != Kind::kString) return FailType("a string");
+  token_ = at_;
   const std::size_t start = at_ + 1;
   at_ = start;
   bool is_ascii = true;

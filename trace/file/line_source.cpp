@@ -4,6 +4,7 @@
 #include <bit>
 #include <utility>
 
+#include "trace/file/json_read_fields.h"
 #include "trace/file/json_write.h"
 #include "trace/file/log/log_text.h"
 #include "trace/file/log/step_lines.h"
@@ -225,17 +226,15 @@ bool LineSource::Parse(JsonFailure& failure) {
   if (!options_.is_foreign) return ReadJsonLine(record.json, line_options_, line_, failure);
   const bool reserves_names =
       !options_.is_verbatim && record.form != Record::Form::kText && record.form != Record::Form::kNamed;
-  if (record.has_values) {
-    if (!ReadJsonFields("{}", options_.depth_max, line_, failure)) return false;
-    line_.fields = 0;
-    if (reserves_names && !NoteReservedFields()) return false;
-    records_.TakeValues(line_.event.claims[0].args.named);
-    return true;
+  if (!reserves_names) {
+    return record.has_values ? ReadLogFields(record.translation->values(), options_.depth_max, line_, failure)
+                             : ReadJsonFields(record.json, options_.depth_max, line_, failure);
   }
-  if (!reserves_names) return ReadJsonFields(record.json, options_.depth_max, line_, failure);
   LineOptions options = line_options_;
   if (record.translation != nullptr) options.own_fields |= FieldsNamed(record.translation->own_names);
-  return ReadJsonLine(record.json, options, line_, failure) && NoteReservedFields();
+  const bool is_read = record.has_values ? ReadLogLine(record.translation->values(), options, line_, failure)
+                                         : ReadJsonLine(record.json, options, line_, failure);
+  return is_read && NoteReservedFields();
 }
 
 // False if only some lines of the log name a node.
@@ -341,14 +340,10 @@ LogLine LineSource::DescribeLine(const Event& event) const {
     for (std::string& name : NamesOfFields(FieldsNamed(record.translation->own_names)))
       log.own_fields.push_back(std::move(name));
   }
-  ParsedLine originals;
-  JsonFailure failure;
-  std::vector<std::string> unused;
-  if (record.translation->originals.empty() ||
-      !ReadJsonFields(JoinFields(record.translation->originals, unused), options_.depth_max, originals, failure))
-    return log;
-  for (Value::Field& field : originals.event.claims[0].args.named) {
-    if (is_free(field.first)) log.parts.push_back(std::move(field));
+  for (const LogField& field : record.translation->originals) {
+    Value value;
+    if (JsonFailure failure; is_free(field.key) && ReadFieldValue(field, options_.depth_max, value, failure))
+      log.parts.emplace_back(field.key, std::move(value));
   }
   return log;
 }
@@ -358,14 +353,8 @@ void LineSource::AddInnerLines(const Translation& translation, LogLine& log) con
   if (translation.continuation.role != Continuation::Role::kRecord) AddReaderNote(translation.continuation, log);
   if (translation.has_carriage_return || translation.doubt == DoubtKind::kDamagedLine)
     AddReaderNote(translation.has_carriage_return ? DoubtKind::kCarriageReturn : DoubtKind::kDamagedLine, log);
-  InnerLines inner{translation.inner_cause};
-  for (const std::string& json : translation.inner_json) {
-    ParsedLine line;
-    JsonFailure failure;
-    if (ReadJsonFields(json, options_.depth_max, line, failure))
-      inner.lines.push_back(Value::Record(std::move(line.event.claims[0].args.named)));
-  }
-  if (!inner.lines.empty()) AddReaderNote(std::move(inner), log);
+  if (!translation.inner_lines.empty())
+    AddReaderNote(InnerLines{translation.inner_cause, translation.inner_lines}, log);
 }
 
 Status LineSource::CheckTime(LocatedEvent& out) {

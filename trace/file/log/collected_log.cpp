@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <utility>
 
 #include "trace/file/log/field_use.h"
@@ -17,15 +16,13 @@ namespace kelpie::trace::file {
 namespace {
 
 // journald writes a value that is not printable UTF-8 as an array of its bytes.
-std::optional<std::string> TextOfBytes(std::string_view json) {
-  if (!json.starts_with('[')) return std::nullopt;
+std::optional<std::string> TextOfBytes(const LogField& field) {
+  if (!field.value || field.value->kind() != ValueKind::kSequence || field.value->elements().empty())
+    return std::nullopt;
   std::string text;
-  for (const char* at = json.data(); *at != ']';) {
-    unsigned char byte = 0;
-    const auto [stop, error] = std::from_chars(at + 1, json.data() + json.size(), byte);
-    if (error != std::errc() || (*stop != ',' && *stop != ']')) return std::nullopt;
-    text += static_cast<char>(byte);
-    at = stop;
+  for (const Value& byte : field.value->elements()) {
+    if (byte.kind() != ValueKind::kInt || !std::in_range<unsigned char>(byte.as_int())) return std::nullopt;
+    text += static_cast<char>(byte.as_int());
   }
   text.resize(text.find_last_not_of("\r\n") + 1);
   return text;
@@ -58,7 +55,14 @@ std::string_view ExportedMessageKey(std::size_t field_count, const Has& has) {
 // Without quotes; empty if there is no such field.
 std::string WrapperText(const FieldList& fields, std::string_view key) {
   const LogField* const field = FindField(fields, key);
-  return field == nullptr ? "" : StringOfJson(field->json).value_or(field->json);
+  if (field == nullptr) return "";
+  const std::string* const text = TextOfField(*field);
+  return text != nullptr ? *text : JsonOfField(*field);
+}
+
+bool IsListOfObjects(const LogField& field) {
+  return field.value && field.value->kind() == ValueKind::kSequence && !field.value->elements().empty() &&
+         field.value->elements().front().kind() == ValueKind::kRecord;
 }
 
 // Whether the line goes on in a later record, if a forwarder has noted that beside Docker's fields.
@@ -127,14 +131,15 @@ std::optional<std::size_t> ReadExportedEntry(std::string_view text, FieldList& f
     }
     LogField& field = fields.emplace_back(LogField{.rank = LogField::Rank::kWrapper});
     AppendAsUtf8(line.substr(0, equals), field.key);
-    field.json = IsJsonNumber(value) ? std::string(value) : LogString(value);
+    DropColourCodes(field.key);
+    IsJsonNumber(value) ? AssignLogLiteral(value, field) : AssignLogText(value, field);
   }
 }
 
 CollectedLog::Outcome CollectedLog::UnwrapJson(std::string_view json, LinePlace place, Record& record, Translation& out,
                                                JsonFailure& failure) {
   FieldList fields;
-  LooseJson loose(json, brackets_max_, out.ambiguous);
+  LooseJson loose(json, options_.depth_max, out.ambiguous);
   if (!loose.Members(fields) || !loose.IsAtEnd()) return Outcome::kOther;
   const auto has = [&](std::string_view key) { return FindField(fields, key) != nullptr; };
   const std::string_view exported = ExportedMessageKey(fields.size(), has);
@@ -143,7 +148,7 @@ CollectedLog::Outcome CollectedLog::UnwrapJson(std::string_view json, LinePlace 
     for (const LogField& field : fields) lines_.counts().first_keys.insert(field.key);
   }
   const auto batch = std::ranges::find_if(fields, IsOtlpKey, &LogField::key);
-  if (batch != fields.end() && batch->json.starts_with("[{") && !NamesField(options_, batch->key)) {
+  if (batch != fields.end() && IsListOfObjects(*batch) && !NamesField(options_, batch->key)) {
     out.Warn(DoubtKind::kUnreadPart, "the records in `" + batch->key +
                                          "` were not read as lines: a batch of OTLP must have keys in lowerCamelCase, "
                                          "and begin with resourceLogs or resourceSpans");
@@ -153,10 +158,10 @@ CollectedLog::Outcome CollectedLog::UnwrapJson(std::string_view json, LinePlace 
   out.fields = std::move(fields);
   if (!is_journal) return ReadMessageIn(exported, record, out, failure);
   for (LogField& field : out.fields) {
-    if (const std::optional<std::string> text = TextOfBytes(field.json)) field.json = LogString(*text);
+    if (const std::optional<std::string> text = TextOfBytes(field)) AssignLogText(*text, field);
     // The journal's own counters and times are numbers, as in the export format.
-    const std::string digits = field.key.starts_with("__") ? StringOfJson(field.json).value_or("") : "";
-    if (IsJsonNumber(digits)) field.json = digits;
+    const std::string* const digits = field.key.starts_with("__") ? TextOfField(field) : nullptr;
+    if (digits != nullptr && IsJsonNumber(*digits)) AssignLogLiteral(std::string(*digits), field);
   }
   return UnwrapJournal(place, record, out, failure);
 }
@@ -189,8 +194,8 @@ CollectedLog::Outcome CollectedLog::UnwrapJournal(LinePlace place, Record& recor
 CollectedLog::Outcome CollectedLog::ReadMessageIn(std::string_view key, Record& record, Translation& out,
                                                   JsonFailure& failure) {
   const LogField* const field = FindField(out.fields, key);
-  if (std::optional<std::string> message = field != nullptr ? StringOfJson(field->json) : std::nullopt) {
-    message_ = std::move(*message);
+  if (const std::string* const message = field != nullptr ? TextOfField(*field) : nullptr) {
+    message_ = *message;
     return lines_.ReadMessage(message_, false, record, out, failure) ? Outcome::kRecord : Outcome::kFailed;
   }
   record = {.form = Record::Form::kNamed};
@@ -203,20 +208,24 @@ CollectedLog::Outcome CollectedLog::UnwrapDocker(FieldList fields, LinePlace pla
   const auto log = std::ranges::find(fields, "log", &LogField::key);
   const LogField* const stream = FindField(fields, "stream");
   if (log == fields.end() || stream == nullptr) return Outcome::kOther;
-  const std::optional<std::string> text = StringOfJson(log->json);
-  if (!text || (stream->json != "\"stdout\"" && stream->json != "\"stderr\"")) return Outcome::kOther;
+  const std::string* const text = TextOfField(*log);
+  const std::string* const name = TextOfField(*stream);
+  if (text == nullptr || name == nullptr || (*name != "stdout" && *name != "stderr")) return Outcome::kOther;
   const std::optional<bool> stated = StatedContinuation(fields);
-  const auto [entry, is_new] = streams_.try_emplace(stream->json + WrapperText(fields, "container_id"));
+  const auto [entry, is_new] = streams_.try_emplace(*name + " " + WrapperText(fields, "container_id"));
   Pieces& pieces = entry->second;
   if (!is_new && !stated && WasWholeLine(pieces, *text)) {
     has_bare_lines_ = true;
     const Outcome outcome = Finish(entry, false, record, out, failure);
     return outcome == Outcome::kRecord ? Outcome::kEarlierRecord : outcome;
   }
-  fields.erase(log);
-  if (is_new) pieces.fields = std::move(fields);
   Append(pieces, *text, place);
-  if (!(stated ? *stated : IsPieceOfDocker(*text))) return Finish(entry, false, record, out, failure);
+  const bool goes_on = stated ? *stated : IsPieceOfDocker(*text);
+  if (is_new) {
+    fields.erase(log);
+    pieces.fields = std::move(fields);
+  }
+  if (!goes_on) return Finish(entry, false, record, out, failure);
   if (!stated) pieces.guessed_cuts.push_back(pieces.text.size());
   return Keep(failure);
 }
@@ -230,7 +239,7 @@ bool CollectedLog::IsPieceOfDocker(std::string_view text) {
 }
 
 bool CollectedLog::IsCutJson(std::string_view text) const {
-  JsonCursor cursor(text, brackets_max_);
+  JsonCursor cursor(text, JsonBracketsMax(options_.depth_max));
   return text.starts_with("{\"") && !cursor.SkipAny() && cursor.failure().at_end;
 }
 
@@ -264,8 +273,10 @@ CollectedLog::Outcome CollectedLog::UnwrapCri(std::string_view line, LinePlace p
   Pieces& pieces = stream->second;
   Append(pieces, is_new ? line : rest.substr(std::min(kTagEnd + 1, rest.size())), place);
   if (is_new) {
-    pieces.fields = {{"time", LogString(line.substr(0, blank)), LogField::Rank::kCopy},
-                     {"stream", LogString(stream->first), LogField::Rank::kCopy}};
+    constexpr std::size_t kUsualFields = 7;
+    pieces.fields.reserve(kUsualFields);
+    pieces.fields.push_back(TextField("time", line.substr(0, blank), LogField::Rank::kCopy));
+    pieces.fields.push_back(TextField("stream", stream->first, LogField::Rank::kCopy));
     pieces.text[blank + kTagEnd - 1] = 'F';
   }
   return tag == 'P' ? Keep(failure) : Finish(stream, false, record, out, failure);
@@ -289,10 +300,10 @@ CollectedLog::Outcome CollectedLog::Finish(Streams::iterator stream, bool may_be
   joined_place_ = whole.place;
   message_ = std::move(whole.text);
   out.fields = std::move(whole.fields);
-  if (whole.collector == Collector::kDocker) out.originals.push_back({"log", LogString(message_)});
+  if (whole.collector == Collector::kDocker) out.originals.push_back(TextField("log", message_));
   if (whole.collector == Collector::kJournal) {
     std::erase_if(out.fields, [](const LogField& field) { return field.key == "MESSAGE"; });
-    out.fields.push_back({"MESSAGE", LogString(message_), LogField::Rank::kWrapper});
+    out.fields.push_back(TextField("MESSAGE", message_, LogField::Rank::kWrapper));
     if (whole.has_gap || may_be_cut)
       out.Warn(DoubtKind::kLostLines, "a piece of this line is missing from the journal");
   }
@@ -307,7 +318,7 @@ CollectedLog::Outcome CollectedLog::Finish(Streams::iterator stream, bool may_be
     return Outcome::kFailed;
   LineSplit split{InnerLines::Cause::kPieces};
   whole.guessed_cuts.resize(std::min<std::size_t>(whole.guessed_cuts.size(), whole.count - 1));
-  if (whole.guessed_cuts.empty() || !out.inner_json.empty() || message_.starts_with('{')) return Outcome::kRecord;
+  if (whole.guessed_cuts.empty() || !out.inner_lines.empty() || message_.starts_with('{')) return Outcome::kRecord;
   whole.guessed_cuts.push_back(message_.size());
   std::size_t begin = 0;
   for (const std::size_t end : whole.guessed_cuts) {

@@ -83,7 +83,6 @@ class CollectedLog {
                                JsonFailure& failure);
 
   const ReaderOptions& options_;
-  int brackets_max_ = 5 * options_.depth_max + 16;
   TextLineReader& lines_;
   Streams streams_;  // that have an unfinished line
   std::size_t kept_bytes_ = 0;

@@ -5,7 +5,6 @@
 #include <span>
 #include <utility>
 
-#include "trace/file/json_value.h"
 #include "trace/file/log/log_text.h"
 #include "trace/file/log/loose_json.h"
 
@@ -66,24 +65,27 @@ bool IsJsonLiteral(std::string_view value) {
 
 bool IsSingleQuoted(std::string_view value) { return !value.empty() && SingleQuotedSize(value) == value.size(); }
 
-bool ReadPlainValue(std::string_view text, Value& value) {
-  if (IsJsonLiteral(text)) return ReadJsonLiteral(text, value);
-  const bool has_quotes = text.size() > 1 && text.starts_with('"') && text.ends_with('"');
-  if (has_quotes || IsSingleQuoted(text)) text = text.substr(1, text.size() - 2);
-  value.AssignText(ValueKind::kString, text);
-  return !has_quotes || text.find('\\') == std::string_view::npos;
-}
-
-std::string PairValue(const LinePairs::Word& word, int depth_max, std::vector<std::string>& ambiguous) {
+void ReadPairValue(const LinePairs::Word& word, int depth_max, std::vector<std::string>& ambiguous, LogField& field) {
   const std::string_view value = word.value;
-  if (IsJsonLiteral(value)) return std::string(value);
-  if (IsSingleQuoted(value)) return LogString(value.substr(1, value.size() - 2));
+  if (IsJsonLiteral(value)) return AssignLogLiteral(value, field);
+  if (IsSingleQuoted(value)) return AssignLogText(value.substr(1, value.size() - 2), field);
   const bool has_quotes = value.size() > 1 && value.starts_with('"') && value.ends_with('"');
   if (has_quotes || word.has_object) {
     LooseJson loose(value, depth_max, ambiguous);
-    if (std::string json; loose.Any(json) && loose.IsAtEnd()) return json;
+    if (loose.Read(field) && loose.IsAtEnd()) return;
   }
-  return LogString(has_quotes ? value.substr(1, value.size() - 2) : value);
+  AssignLogText(has_quotes ? value.substr(1, value.size() - 2) : value, field);
+}
+
+// Of the pairs that end a line of text, the last one with each key outranks the others.
+void RankLastPairs(std::span<LogField> pairs) {
+  const bool has_repeated_key = HasRepeatedKey(pairs);
+  std::set<std::string_view> keys;
+  for (std::size_t i = pairs.size(); i-- > 0;) {
+    LogField& pair = pairs[i];
+    const bool is_last = !has_repeated_key || keys.insert(pair.key).second;
+    if (is_last && pair.rank == LogField::Rank::kInText) pair.rank = LogField::Rank::kPlain;
+  }
 }
 
 }  // namespace
@@ -175,34 +177,21 @@ const LinePairs::Word* LinePairs::PairAt(std::size_t position) const {
   return word != words_.end() && word->begin <= position && !word->key.empty() ? &*word : nullptr;
 }
 
-bool LinePairs::AddValuesTo(std::vector<Value::Field>& fields) const {
-  return std::ranges::all_of(words_, [&](const Word& word) {
-    const bool is_pair = !word.key.empty();
-    if (!is_pair && !(is_logfmt_ && LogKeySize(word.value) == word.value.size())) return true;
-    const std::string_view key = is_pair ? word.key : word.value;
-    if (!word.is_closed || fields.size() > JsonValueReader::kComparedMax ||
-        std::ranges::count(fields, key, &Value::Field::first) > 0)
-      return false;
-    return ReadPlainValue(is_pair ? word.value : "true", fields.emplace_back(key, Value()).second);
-  });
-}
-
 void LinePairs::AddTo(FieldList& fields, int depth_max, std::vector<std::string>& ambiguous) const {
   using Rank = LogField::Rank;
-  std::vector<Rank> ranks(words_.size(), Rank::kInText);
-  std::set<std::string_view> last_keys;
-  for (std::size_t i = words_.size(); !is_logfmt_ && objects_.empty() && i-- > 0 && !words_[i].key.empty();) {
-    if (last_keys.insert(words_[i].key).second) ranks[i] = Rank::kPlain;
-  }
-  for (std::size_t i = 0; i < words_.size(); ++i) {
-    const Word& word = words_[i];
+  std::size_t last_count = 0;  // of the pairs after the last other word
+  for (const Word& word : words_) {
+    last_count = word.key.empty() ? 0 : last_count + 1;
     if (!word.key.empty()) {
-      fields.push_back(
-          {std::string(word.key), PairValue(word, depth_max, ambiguous), word.is_closed ? ranks[i] : Rank::kDamaged});
+      LogField& field = fields.emplace_back();
+      field.key.append(word.key);
+      field.rank = word.is_closed ? Rank::kInText : Rank::kDamaged;
+      ReadPairValue(word, depth_max, ambiguous, field);
     } else if (is_logfmt_ && LogKeySize(word.value) == word.value.size()) {
-      fields.push_back({std::string(word.value), "true", Rank::kCopy});
+      fields.push_back(LiteralField(word.value, "true", Rank::kCopy));
     }
   }
+  if (!is_logfmt_ && objects_.empty()) RankLastPairs(std::span(fields).last(last_count));
 }
 
 }  // namespace kelpie::trace::file

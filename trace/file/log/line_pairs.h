@@ -12,7 +12,6 @@
 #include <vector>
 
 #include "trace/file/log/field_list.h"
-#include "trace/value/value.h"
 
 namespace kelpie::trace::file {
 
@@ -48,9 +47,6 @@ class LinePairs {
   }
   // In logfmt a key without a value is true. In text the last of the pairs that end the line outranks the others.
   void AddTo(FieldList& fields, int depth_max, std::vector<std::string>& ambiguous) const;
-  // The same as values, without a detour through JSON text. False, and `fields` has no meaning, if ranks are needed or
-  // a value has escapes. Requires: the line is UTF-8, and has no objects.
-  [[nodiscard]] bool AddValuesTo(std::vector<Value::Field>& fields) const;
 
  private:
   Word ReadWord();

@@ -4,7 +4,6 @@
 
 #include "trace/file/json_cursor.h"
 #include "trace/file/json_value.h"
-#include "trace/file/json_write.h"
 #include "trace/file/log/utf16.h"
 #include "trace/value/event_names.h"
 
@@ -44,13 +43,6 @@ void AppendAsUtf8(std::string_view text, std::string& out) {
     AppendCodePoint(byte < 0xA0U ? kFrom0x80[byte - 0x80U] : byte, out);
     text.remove_prefix(size + 1);
   }
-}
-
-std::string LogString(std::string_view text) {
-  if (ValidUtf8Prefix(text) == text.size()) return JsonString(text);
-  std::string valid;
-  AppendAsUtf8(text, valid);
-  return JsonString(valid);
 }
 
 bool IsJsonNumber(std::string_view text) {

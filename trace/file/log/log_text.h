@@ -18,9 +18,6 @@ void DropColourCodes(std::string& text);
 // A byte that is not part of UTF-8 is read as Windows-1252, which includes the letters of Latin-1.
 void AppendAsUtf8(std::string_view text, std::string& out);
 
-// The text as a JSON string in UTF-8.
-[[nodiscard]] std::string LogString(std::string_view text);
-
 [[nodiscard]] bool IsJsonNumber(std::string_view text);
 // Requires: the text is a number, true, false or null. False if no value can hold the number.
 [[nodiscard]] bool ReadJsonLiteral(std::string_view text, Value& value);

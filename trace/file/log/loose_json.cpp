@@ -6,6 +6,8 @@
 #include <utility>
 
 #include "trace/file/json_cursor.h"
+#include "trace/file/json_read.h"
+#include "trace/file/json_value.h"
 #include "trace/file/json_write.h"
 #include "trace/file/log/log_text.h"
 
@@ -26,9 +28,22 @@ bool IsTaggedValue(const FieldList& members) {
   return members.size() == 1 && std::ranges::count(kTags, members[0].key) > 0;
 }
 
+bool ReadStrictly(JsonCursor& cursor, int depth_max, Value& value) {
+  if (cursor.Peek() != JsonCursor::Kind::kString) {
+    JsonValueReader reader(cursor, depth_max);
+    reader.set_foreign(true);
+    return reader.Read(value);
+  }
+  std::string_view text;
+  if (!cursor.ReadString(text)) return false;
+  value.AssignText(ValueKind::kString, text);
+  return true;
+}
+
 }  // namespace
 
 bool LooseJson::IsAtEnd() {
+  if (at_ < text_.size() && text_[at_] > ' ') return false;
   at_ = std::min(text_.find_first_not_of(" \t\r\n", at_), text_.size());
   return at_ == text_.size();
 }
@@ -49,21 +64,60 @@ bool LooseJson::Any(std::string& out) {
   return is_read;
 }
 
-bool LooseJson::Members(FieldList& out) {
+bool LooseJson::Read(LogField& field) {
+  if (IsAtEnd()) return false;
+  // Scalar knows whether a literal is complete.
+  if (text_[at_] == '"' || text_[at_] == '{' || text_[at_] == '[') {
+    JsonCursor cursor(text_, depth_left_, at_);
+    if (ReadStrictly(cursor, depth_max_, field.value.emplace())) {
+      if (IsEventField(field.key)) field.json = text_.substr(at_, cursor.position() - at_);
+      at_ = cursor.position();
+      return true;
+    }
+  }
+  if (!Any(field.json)) return false;
+  JsonCursor cursor(field.json, depth_left_);
+  if (!ReadStrictly(cursor, depth_max_, field.value.emplace())) field.value.reset();
+  return true;
+}
+
+bool LooseJson::Key(std::string& key) {
+  JsonCursor cursor(text_, 1, at_);
+  if (std::string_view text; cursor.Peek() == JsonCursor::Kind::kString && cursor.ReadString(text)) {
+    key.append(text);
+    at_ = cursor.position();
+  } else if (std::string json; String(json)) {
+    key = StringOfJson(json).value_or("");
+  } else {
+    return false;
+  }
+  DropColourCodes(key);
+  return true;
+}
+
+template <typename ReadValue>
+bool LooseJson::ReadMembers(FieldList& out, const ReadValue& read_value) {
   if (!Take('{')) return false;
   if (Take('}')) return true;
   do {
-    std::string key;
-    std::string json;
-    if (!String(key) || !Take(':') || !Any(json)) return false;
-    out.push_back({StringOfJson(key).value_or(""), std::move(json)});
+    LogField& member = out.emplace_back();
+    if (!Key(member.key) || !Take(':') || !read_value(member)) {
+      out.pop_back();
+      return false;
+    }
   } while (Take(','));
   return Take('}');
 }
 
+bool LooseJson::Members(FieldList& out) {
+  constexpr std::size_t kUsualMembers = 7;
+  out.reserve(kUsualMembers);
+  return ReadMembers(out, [this](LogField& member) { return Read(member); });
+}
+
 bool LooseJson::Object(std::string& out) {
   FieldList members;
-  if (!Members(members)) return false;
+  if (!ReadMembers(members, [this](LogField& member) { return Any(member.json); })) return false;
   // The strict parser takes an object whose first key begins with `#` for a tagged value.
   const auto is_plain = [](const LogField& member) { return !member.key.starts_with('#'); };
   if (const auto plain = std::ranges::find_if(members, is_plain); plain != members.end())

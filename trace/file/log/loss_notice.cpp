@@ -34,7 +34,7 @@ std::optional<std::string> FindJournalLoss(const FieldList& fields, const Reader
     if (field.key == "N_DROPPED") return "journald reports that it has dropped entries here";
     if (field.json == "null" && (field.key == "MESSAGE" || NamesField(options, field.key)))
       return "journalctl has left out the value of " + field.key + " because it is long; export with --all";
-    if (field.key == "MESSAGE" && field.json.starts_with('['))
+    if (field.key == "MESSAGE" && field.value && field.value->kind() == ValueKind::kSequence)
       return "this entry has several values of MESSAGE, which were not read as lines";
   }
   return std::nullopt;

@@ -8,8 +8,8 @@
 #include <string>
 #include <utility>
 
-#include "trace/file/log/log_text.h"
 #include "trace/file/log/loose_json.h"
+#include "trace/file/log/otlp_values.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::trace::file {
@@ -20,109 +20,10 @@ namespace {
 constexpr std::array<std::array<std::string_view, 3>, 2> kOtlpLists = {
     {{"resourceLogs", "scopeLogs", "logRecords"}, {"resourceSpans", "scopeSpans", "spans"}}};
 
-// Removes the wrappers that the encoding of protobuf puts around values. Its input is valid JSON of a limited depth.
-class OtlpConverter {
- public:
-  OtlpConverter(int depth_max, std::vector<std::string>& ambiguous) : depth_max_(depth_max), ambiguous_(ambiguous) {}
-
-  // The attributes become fields beside the message's own.
-  FieldList Message(std::string_view json) {
-    FieldList fields;
-    for (LogField& member : MembersOf(json)) {
-      if (member.key == "attributes") {
-        AddKeyValues(member.json, fields);
-        continue;
-      }
-      if (member.key == "body") {
-        member.json = AnyValue(member.json);
-      } else if (member.key.ends_with("UnixNano")) {
-        member.json = Integer(member.json);
-      } else if (member.key == "events" || member.key == "links") {
-        member.json = List(member.json, &OtlpConverter::Object);
-      }
-      fields.push_back({std::move(member.key), std::move(member.json), LogField::Rank::kWrapper});
-    }
-    return fields;
-  }
-
-  // Each event of a span, with the fields of the span that it does not have itself.
-  std::vector<std::string> EventsOf(const FieldList& span) {
-    std::vector<std::string> events;
-    const LogField* const list = FindField(span, "events");
-    if (list == nullptr) return events;
-    for (const std::string_view element : ElementsOf(list->json)) {
-      FieldList fields = MembersOf(element);
-      for (const LogField& field : span) {
-        if (&field != list) fields.push_back({field.key, field.json, LogField::Rank::kCopy});
-      }
-      events.push_back(JoinFields(fields, ambiguous_));
-    }
-    return events;
-  }
-
-  std::string Object(std::string_view json) { return JoinFields(Message(json), ambiguous_); }
-
- private:
-  FieldList MembersOf(std::string_view json) {
-    FieldList members;
-    (void)LooseJson(json, depth_max_, ambiguous_).Members(members);
-    return members;
-  }
-
-  [[nodiscard]] std::vector<std::string_view> ElementsOf(std::string_view json) const {
-    std::vector<std::string_view> elements;
-    JsonCursor cursor(json, depth_max_);
-    for (cursor.EnterArray(); cursor.NextElement();) {
-      const std::size_t begin = cursor.position();
-      if (cursor.SkipAny()) elements.push_back(json.substr(begin, cursor.position() - begin));
-    }
-    return elements;
-  }
-
-  static std::string JsonOf(const FieldList& members, std::string_view key) {
-    const LogField* const member = FindField(members, key);
-    return member != nullptr ? member->json : "null";
-  }
-
-  // Integers of 64 bits are written as strings.
-  static std::string Integer(const std::string& json) {
-    const std::string digits = StringOfJson(json).value_or("");
-    return IsJsonNumber(digits) ? digits : json;
-  }
-
-  std::string List(std::string_view json, std::string (OtlpConverter::*convert)(std::string_view)) {
-    std::string list = "[";
-    for (const std::string_view element : ElementsOf(json))
-      list.append(list.size() > 1 ? "," : "").append((this->*convert)(element));
-    return list + "]";
-  }
-
-  void AddKeyValues(std::string_view json, FieldList& fields) {
-    for (const std::string_view element : ElementsOf(json)) {
-      const FieldList pair = MembersOf(element);
-      fields.push_back(
-          {StringOfJson(JsonOf(pair, "key")).value_or(""), AnyValue(JsonOf(pair, "value")), LogField::Rank::kFirm});
-    }
-  }
-
-  std::string AnyValue(std::string_view json) {
-    const FieldList members = MembersOf(json);
-    if (members.size() != 1) return json == "{}" ? "null" : std::string(json);
-    const LogField& value = members[0];
-    if (value.key == "intValue") return Integer(value.json);
-    if (value.key == "arrayValue") return List(JsonOf(MembersOf(value.json), "values"), &OtlpConverter::AnyValue);
-    if (value.key != "kvlistValue") return value.key.ends_with("Value") ? value.json : std::string(json);
-    FieldList fields;
-    AddKeyValues(JsonOf(MembersOf(value.json), "values"), fields);
-    return JoinFields(fields, ambiguous_);
-  }
-
-  int depth_max_;
-  std::vector<std::string>& ambiguous_;
-};
-
-std::string OtlpMember(std::string_view key, std::string_view json) {
-  return json.empty() ? "" : "\"" + std::string(key) + "\":" + std::string(json) + ",";
+Value ListOfOne(std::vector<Value::Field> members) {
+  std::vector<Value> list;
+  list.push_back(Value::Record(std::move(members)));
+  return Value::Sequence(std::move(list));
 }
 
 // Before version 0.15 of the protocol a scope was an instrumentation library, and its list of records was `logs`.
@@ -203,7 +104,7 @@ void OtlpBatch::MergeByTime() {
     const auto end = std::find_if(list, entries_.end(), [&](const Entry& entry) { return entry.list != list->list; });
     std::int64_t time = 0;
     for (Entry& entry : std::span(list, end))
-      entry.time = time = std::max(time, TimeOfOtlpRecord(entry.record, depth_max_));
+      entry.time = time = std::max(time, TimeOfOtlpRecord(entry.record, JsonBracketsMax(depth_max_)));
     const auto timed = std::find_if(list, end, [](const Entry& entry) { return entry.time > 0; });
     for (auto untimed = list; timed != end && untimed != timed; ++untimed) untimed->time = timed->time;
     if (timed != end) timed_count += static_cast<std::size_t>(end - list);
@@ -226,7 +127,7 @@ bool OtlpBatch::Split(std::string_view json, JsonFailure& failure) {
   contexts_.clear();
   unread_key_.clear();
   next_ = list_count_ = unread_bytes_ = 0;
-  JsonCursor cursor(json, depth_max_);
+  JsonCursor cursor(json, JsonBracketsMax(depth_max_));
   std::string_view key;
   for (cursor.EnterObject(); cursor.NextKey(key);) {
     if (key == kOtlpLists[0][0] || key == kOtlpLists[1][0]) {
@@ -288,34 +189,51 @@ const OtlpBatch::Context& OtlpBatch::ContextOf(std::string_view json) {
   const auto [entry, is_new] = contexts_.try_emplace(json.data());
   Context& context = entry->second;
   if (is_new) {
-    context.json = OtlpConverter(depth_max_, context.ambiguous).Object(json);
-    context.hash = std::hash<std::string>()(context.json);
+    const FieldList fields = OtlpConverter(depth_max_, context.ambiguous).Message(json, context.written);
+    std::vector<std::string> unused;
+    context.field = {.json = JoinFields(fields, context.ambiguous),
+                     .value = RecordOfFields(fields, depth_max_, unused)};
+    if (context.field.value && IsDeeperThan(*context.field.value, depth_max_)) context.field.value.reset();
+    context.hash = std::hash<std::string>()(context.field.json);
   }
   return context;
 }
 
+void OtlpBatch::AddOriginal(const Entry& entry, Value record, Translation& out) {
+  const auto& [resources, scopes, records] = kOtlpLists[entry.signal];
+  const auto wrap = [this](std::string_view list_key, Value list, std::string_view key, std::string_view context) {
+    std::vector<Value::Field> members;
+    members.emplace_back(list_key, std::move(list));
+    const std::optional<Value>& written = ContextOf(context).written;
+    if (repeats_context_ && written) members.emplace_back(key, *written);
+    return ListOfOne(std::move(members));
+  };
+  std::vector<Value> alone;
+  alone.push_back(std::move(record));
+  Value batch =
+      wrap(scopes, wrap(records, Value::Sequence(std::move(alone)), "scope", entry.scope), "resource", entry.resource);
+  if (!IsDeeperThan(batch, depth_max_))
+    out.originals.push_back({.key = std::string(resources), .value = std::move(batch)});
+}
+
 OtlpBatch::Taken OtlpBatch::Take(Translation& out) {
   Entry& entry = entries_[next_++];
-  out.fields = OtlpConverter(depth_max_, out.ambiguous).Message(entry.record);
+  std::optional<Value> written;
+  out.fields = OtlpConverter(depth_max_, out.ambiguous).Message(entry.record, written);
   if (const LogField* const dropped = FindField(out.fields, "droppedAttributesCount");
       dropped != nullptr && dropped->json != "0")
-    out.Warn(DoubtKind::kLostLines, "this record says that " + dropped->json + " of its attributes were dropped");
-  if (std::vector<std::string> unused; entry.signal != 0) {
-    out.inner_cause = InnerLines::Cause::kSpanEvents;
-    out.inner_json = OtlpConverter(depth_max_, unused).EventsOf(out.fields);
-  }
+    out.Warn(DoubtKind::kLostLines,
+             "this record says that " + JsonOfField(*dropped) + " of its attributes were dropped");
+  if (entry.signal != 0) AddSpanEvents(depth_max_, out);
   const Context& resource = ContextOf(entry.resource);
   const Context& scope = ContextOf(entry.scope);
   for (const auto& [key, context] : {std::pair("resource", &resource), std::pair("scope", &scope)}) {
-    if (context->json != "{}") out.fields.push_back({key, context->json, LogField::Rank::kPlain});
+    const LogField& field = context->field;
+    if (field.json != "{}") out.fields.push_back({key, field.value ? "" : field.json, field.rank, field.value});
     out.ambiguous.insert(out.ambiguous.end(), context->ambiguous.begin(), context->ambiguous.end());
   }
   if (entry.is_tied) out.tie = {entry.time, static_cast<std::int64_t>(resource.hash * 31 + scope.hash)};
-  const auto& [resources, scopes, records] = kOtlpLists[entry.signal];
-  std::string alone = "[{" + OtlpMember("resource", repeats_context_ ? entry.resource : "");
-  alone.append("\"").append(scopes).append("\":[{").append(OtlpMember("scope", repeats_context_ ? entry.scope : ""));
-  alone.append("\"").append(records).append("\":[").append(entry.record).append("]}]}]");
-  out.originals.push_back({std::string(resources), std::move(alone)});
+  if (written) AddOriginal(entry, std::move(*written), out);
   entry.place.source = {resource.hash, scope.hash};
   return entry.place;
 }

@@ -65,7 +65,8 @@ class OtlpBatch {
   };
   // A resource or a scope, which is converted once for all its records.
   struct Context {
-    std::string json;
+    LogField field;                // without a key
+    std::optional<Value> written;  // before the conversion
     std::vector<std::string> ambiguous;
     std::size_t hash = 0;
   };
@@ -78,11 +79,13 @@ class OtlpBatch {
   void Locate(std::size_t size_bytes);
   void MergeByTime();
   [[nodiscard]] const Context& ContextOf(std::string_view json);
+  // The batch's own key, with only this record in it.
+  void AddOriginal(const Entry& entry, Value record, Translation& out);
 
   bool repeats_context_;
   std::string_view json_;
   std::string repaired_;
-  int depth_max_ = 0;
+  int depth_max_ = 0;  // of values
   std::vector<Entry> entries_;
   std::map<const char*, Context> contexts_;
   std::size_t next_ = 0;

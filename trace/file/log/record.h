@@ -1,8 +1,8 @@
-// One entry of a text file as a JSON object, whatever its notation. Private to this library.
+// One entry of a text file as JSON or as a list of fields, whatever its notation. Private to this library.
 //
 //   Translation translation;
-//   translation.fields.push_back({"who", "\"a\""});
-//   translation.Finish(record);        // record.json is {"who":"a"}
+//   translation.fields.push_back(TextField("who", "a"));
+//   translation.Finish(record);        // translation.values() has who: "a"
 #pragma once
 
 #include <cstdint>
@@ -38,32 +38,33 @@ struct Record {
   Form form = Form::kJson;
   bool has_pairs = false;  // of kText
   bool is_repaired = false;
-  bool has_values = false;  // Translation::values has the fields, and there is no `json`
   std::string_view json;
   std::string_view prefix;
   std::string_view text;                     // the line; empty if `json` has all of it
   const Translation* translation = nullptr;  // null if the record is read as it is written
   RecordSource source;
+  bool has_values = false;  // Translation::values() has the fields, and there is no `json`
 };
 
 // The storage of a record that is not JSON as it is written.
 struct Translation {
   FieldList fields;
-  std::vector<Value::Field> values;    // in place of `fields`, of a line whose keys all differ
   FieldList originals;                 // the unconverted form of what `fields` has, which a mapping can read too
   std::vector<std::string> ambiguous;  // keys that have no single value
   std::vector<std::string> own_names;  // keys that never have a reserved meaning
   std::optional<DoubtKind> doubt;      // empty: all of the record was read
   std::string warning;
   InnerLines::Cause inner_cause = InnerLines::Cause::kLineEnds;
-  std::vector<std::string> inner_json;  // the fields of each inner line
+  std::vector<std::string> inner_json;  // a released member; the readers fill `inner_lines`
   std::optional<TimeTie> tie;
   Continuation continuation;
   bool is_continued = false;  // an indented line follows, so a quote may stay open
   bool has_carriage_return = false;
   std::string line;
   std::string line_without_trace;
-  std::string json;
+  std::string json;                 // of an EDN map
+  std::optional<FieldList> chosen;  // after Finish: ChooseValues(fields)
+  std::vector<Value> inner_lines;   // the record of each inner line
 
   void Clear() {
     fields.clear();
@@ -72,6 +73,7 @@ struct Translation {
     own_names.clear();
     doubt.reset();
     inner_json.clear();
+    inner_lines.clear();
     tie.reset();
     continuation = {};
     is_continued = has_carriage_return = false;
@@ -80,15 +82,20 @@ struct Translation {
     doubt = kind;
     warning = std::move(message);
   }
-  void FinishWithValues(Record& record) const {
-    record.has_values = true;
-    record.translation = this;
+  // Leaves out a line whose values cannot be read.
+  void AddInnerLine(const FieldList& line_fields, int depth_max) {
+    std::vector<std::string> unused;
+    if (std::optional<Value> inner = RecordOfFields(line_fields, depth_max, unused))
+      inner_lines.push_back(std::move(*inner));
   }
   void Finish(Record& record) {
-    json = JoinFields(fields, ambiguous);
-    record.json = json;
+    chosen = ChooseValues(fields, ambiguous);
+    record.has_values = true;
+    record.json = {};
     record.translation = this;
   }
+  // After Finish: the fields, each key once.
+  [[nodiscard]] const FieldList& values() const { return chosen ? *chosen : fields; }
 };
 
 }  // namespace kelpie::trace::file

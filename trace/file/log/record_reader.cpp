@@ -159,7 +159,7 @@ CollectedLog::Outcome RecordReader::Unwrap(JsonFailure& failure) {
   Outcome outcome = Outcome::kFailed;
   if (!BeginsOtlpBatch(record_.json)) {
     outcome = collected_.UnwrapJson(record_.json, written_place_, record_, translation_, failure);
-  } else if (batch_.Open(record_.json, 5 * options_.depth_max + 16, failure)) {
+  } else if (batch_.Open(record_.json, options_.depth_max, failure)) {
     NoteBatch();
     outcome = batch_.has_more() ? TakeFromBatch(failure) : Outcome::kPiece;
   }
@@ -190,7 +190,8 @@ CollectedLog::Outcome RecordReader::TakeFromBatch(JsonFailure& failure) {
   const OtlpBatch::Taken taken = batch_.Take(translation_);
   if (const LogField* const dropped = FindField(translation_.fields, "droppedEventsCount");
       dropped != nullptr && dropped->json != "0" && NamesField(options_, "events"))
-    translation_.Warn(DoubtKind::kLostLines, "this span says that " + dropped->json + " of its events were dropped");
+    translation_.Warn(DoubtKind::kLostLines,
+                      "this span says that " + JsonOfField(*dropped) + " of its events were dropped");
   own_bytes_ = taken.size_bytes;
   record_line_ = written_place_.line + taken.line_count;
   record_offset_ = written_place_.offset + std::min(taken.position, written_.size());
@@ -330,12 +331,8 @@ Result<bool> RecordReader::NextRow() {
     }
     if (role == Table::Role::kData) {
       record_ = {.form = Record::Form::kNamed, .text = written_};
-      if (lines_.reads_pairs() && table_->ReadValues(row, translation_.values)) {
-        translation_.FinishWithValues(record_);
-      } else {
-        table_->Translate(row, translation_);
-        translation_.Finish(record_);
-      }
+      table_->Translate(row, translation_);
+      translation_.Finish(record_);
       table_->CheckBooleans(row, translation_);
       if (row.line_count > 1) table_->AddInnerRows(written_, translation_);
       return true;
@@ -489,7 +486,7 @@ Result<bool> RecordReader::NoteIndentedObject() {
   if (!more.ok()) return more;
   written_ = input_.data().substr(begin, written_.size());
   const std::string_view rest = input_.data().substr(begin);
-  if (JsonCursor cursor(rest, 5 * options_.depth_max + 16); cursor.SkipAny())
+  if (JsonCursor cursor(rest, JsonBracketsMax(options_.depth_max)); cursor.SkipAny())
     lines_.AddInnerLines({InnerLines::Cause::kIndentedObject, {rest.substr(0, cursor.position())}}, 0, "",
                          translation_);
   return true;
@@ -644,10 +641,10 @@ Result<bool> RecordReader::FindElementEnd(std::size_t& size) {
 }
 
 bool RecordReader::Repair(JsonFailure& failure) {
-  if (!lines_.reads_pairs() || std::exchange(record_.is_repaired, true)) return false;
+  if (!lines_.reads_pairs() || record_.has_values || std::exchange(record_.is_repaired, true)) return false;
   if (record_.translation == nullptr) translation_.Clear();
   translation_.fields.clear();
-  LooseJson json(record_.json, 5 * options_.depth_max + 16, translation_.ambiguous);
+  LooseJson json(record_.json, options_.depth_max, translation_.ambiguous);
   const bool is_read = json.Members(translation_.fields);
   if (!is_read && json.IsAtEnd() && !failure.at_end) {
     failure = {.position = record_.json.size(), .at_end = true, .message = "the line ends inside its JSON text"};

@@ -2,7 +2,7 @@
 // records of a log collector. Private to this library.
 //
 //   RecordReader records(input, options, warn);
-//   while (*records.Next()) { use(records.record().json); records.Consume(); }
+//   while (*records.Next()) { use(records.record()); records.Consume(); }
 //
 // The rotated parts of a log are read one after another; each may have another notation, encoding and compression.
 // Memory: one record, or one batch of OpenTelemetry.
@@ -46,8 +46,6 @@ class RecordReader {
   [[nodiscard]] Result<bool> Next();
   void Consume(ByteClass byte_class = &InputCounts::record_bytes);
   [[nodiscard]] const Record& record() const { return record_; }
-  // Requires: record().has_values.
-  void TakeValues(std::vector<Value::Field>& fields) { fields.swap(translation_.values); }
   [[nodiscard]] std::uint64_t line() const { return record_line_; }
   [[nodiscard]] std::uint64_t offset() const { return record_offset_; }
 
@@ -61,7 +59,7 @@ class RecordReader {
     is_held_ = true;
   }
 
-  // Rewrites record().json if it is JSON as LooseJson accepts it. Otherwise it may find that `failure` is a cut.
+  // Gives the record values if its JSON is as LooseJson accepts it. Otherwise it may find that `failure` is a cut.
   [[nodiscard]] bool Repair(JsonFailure& failure);
   // Takes a failure to parse record().json. Returns false if the record is merely cut off by the end of the log.
   [[nodiscard]] Result<bool> RefuseJson(JsonFailure failure);

@@ -31,7 +31,7 @@ struct LogSurvey {
 };
 
 // Nothing if the line has no such field.
-std::optional<std::string> TextOfField(const Event& event, std::string_view name) {
+std::optional<std::string> TextOfArgument(const Event& event, std::string_view name) {
   if (event.claims.size() != 1) return std::nullopt;
   const std::vector<Value::Field>& fields = event.claims[0].args.named;
   const auto field = std::ranges::find(fields, name, &Value::Field::first);
@@ -41,7 +41,7 @@ std::optional<std::string> TextOfField(const Event& event, std::string_view name
 
 void NoteProcess(const Event& event, LogSurvey& survey) {
   for (const char* name : {"pid", "process", "process_id"}) {
-    const std::optional<std::string> process = TextOfField(event, name);
+    const std::optional<std::string> process = TextOfArgument(event, name);
     if (!process || (!survey.process_field.empty() && survey.process_field != name)) continue;
     survey.process_field = name;
     survey.processes.insert(*process);
@@ -261,7 +261,7 @@ void LineStamps::Advance(const TimeStamp& stamp) {
 LineStamps::Lanes& LineStamps::LanesOf(const Event& event) {
   constexpr std::size_t kProcessesMax = 64;
   const std::optional<std::string> process =
-      order_.separates_processes ? TextOfField(event, order_.process_field) : std::nullopt;
+      order_.separates_processes ? TextOfArgument(event, order_.process_field) : std::nullopt;
   if (!process || (process_lanes_.size() == kProcessesMax && !process_lanes_.contains(*process))) return lanes_;
   return process_lanes_.try_emplace(*process, Lanes{.suffix = "@" + *process}).first->second;
 }

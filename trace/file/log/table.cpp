@@ -1,7 +1,6 @@
 #include "trace/file/log/table.h"
 
 #include <algorithm>
-#include <set>
 #include <span>
 #include <utility>
 
@@ -53,20 +52,13 @@ std::string_view LiteralOfCell(const std::string& cell) {
   return {};
 }
 
-// False if the cell may have fields of its own.
-bool ReadPlainCell(const std::string& cell, Value& value) {
-  if (const std::string_view literal = LiteralOfCell(cell); !literal.empty()) return ReadJsonLiteral(literal, value);
-  value.AssignText(ValueKind::kString, cell);
-  return cell[0] != '{' && cell[0] != '[' && cell.find('=') == std::string::npos;
-}
-
-std::string CellValue(const std::string& cell, int depth_max, std::vector<std::string>& ambiguous) {
-  if (const std::string_view literal = LiteralOfCell(cell); !literal.empty()) return std::string(literal);
+void ReadCellValue(const std::string& cell, int depth_max, std::vector<std::string>& ambiguous, LogField& field) {
+  if (const std::string_view literal = LiteralOfCell(cell); !literal.empty()) return AssignLogLiteral(literal, field);
   if (cell[0] == '{' || cell[0] == '[') {
     LooseJson loose(cell, depth_max, ambiguous);
-    if (std::string json; cell != "{}" && loose.Any(json) && loose.IsAtEnd()) return json;
+    if (cell != "{}" && loose.Read(field) && loose.IsAtEnd()) return;
   }
-  return LogString(cell);
+  AssignLogText(cell, field);
 }
 
 }  // namespace
@@ -77,13 +69,14 @@ std::size_t Row::width() const {
 }
 
 Row ReadRow(std::string_view text, char separator, bool is_all) {
-  const std::string ends = {separator, '\n', '\r'};
+  const auto is_end = [separator](char c) { return c == separator || IsRowEnd(c); };
   Row row;
   std::size_t at = 0;
   for (std::string cell;; ++at, cell.clear()) {
     const std::size_t begin = std::min(text.find_first_not_of(' ', at), text.size());
     const std::size_t closed = text.substr(begin).starts_with('"') ? ReadQuotedCell(text, begin, cell) : begin;
-    at = std::min(text.find_first_of(ends, closed), text.size());
+    const std::string_view rest = text.substr(std::min(closed, text.size()));
+    at = text.size() - static_cast<std::size_t>(rest.end() - std::ranges::find_if(rest, is_end));
     if (at == text.size() && !is_all) return {.state = Row::State::kNeedsMore};
     const bool is_quoted = closed > begin && closed <= at && TrimBlanks(text.substr(closed, at - closed)).empty();
     if (!is_quoted) cell = text.substr(begin, at - begin);
@@ -125,7 +118,7 @@ std::optional<Table> Table::Find(std::string_view lines, bool is_named, const Re
   if (!header) return std::nullopt;
   Table table;
   table.reads_field_ = options.reads_field;
-  table.depth_max_ = 5 * options.depth_max + 16;
+  table.depth_max_ = options.depth_max;
   table.is_named_ = is_named;
   table.has_directives_ = header->is_directive;
   table.header_index_ = header->index;
@@ -143,8 +136,6 @@ void Table::SetHeader(Row row, char separator) {
     if (!name.empty() && name != "text" && reads_field_(name)) read_columns_.push_back(column);
   }
   is_header_confirmed_ = !read_columns_.empty();
-  const std::set<std::string_view> names(header_.cells.begin(), header_.cells.end());
-  has_distinct_names_ = names.size() == header_.cells.size() && !names.contains("");
 }
 
 // Requires: the header is confirmed, and the row stands above it or is a directive.
@@ -194,16 +185,6 @@ Table::Role Table::NextRole(const Row& row, std::string_view text) {
   return is_header_confirmed_ && IsTitle(row) ? Role::kLayout : Role::kText;
 }
 
-bool Table::ReadValues(const Row& row, std::vector<Value::Field>& values) const {
-  if (!has_distinct_names_ || row.cells.size() != header_.cells.size()) return false;
-  values.resize(row.cells.size());
-  for (std::size_t column = 0; column < row.cells.size(); ++column) {
-    values[column].first = header_.cells[column];
-    if (!ReadPlainCell(row.cells[column], values[column].second)) return false;
-  }
-  return true;
-}
-
 void Table::Translate(const Row& row, Translation& out) const {
   using Rank = LogField::Rank;
   // A separator in an unquoted cell shifts the cells after it into other columns.
@@ -216,9 +197,15 @@ void Table::Translate(const Row& row, Translation& out) const {
   for (std::size_t column = 0; column < row.cells.size(); ++column) {
     const std::string& cell = row.cells[column];
     if (cell.empty() && !header_.HasCell(column)) continue;
-    out.fields.push_back({header_.HasCell(column) ? header_.cells[column] : "column" + std::to_string(column + 1),
-                          CellValue(cell, depth_max_, out.ambiguous), is_shifted ? Rank::kDamaged : Rank::kPlain});
-    if (cell.find('=') == std::string::npos || !out.fields.back().json.starts_with('"')) continue;
+    LogField& field = out.fields.emplace_back();
+    if (header_.HasCell(column)) {
+      field.key = header_.cells[column];
+    } else {
+      field.key = "column" + std::to_string(column + 1);
+    }
+    field.rank = is_shifted ? Rank::kDamaged : Rank::kPlain;
+    ReadCellValue(cell, depth_max_, out.ambiguous, field);
+    if (TextOfField(field) == nullptr || cell.find('=') == std::string::npos) continue;
     const std::size_t count = out.fields.size();
     LinePairs(ContinuedLines::WithoutTraces(cell), {}).AddTo(out.fields, depth_max_, out.ambiguous);
     for (LogField& pair : std::span(out.fields).subspan(count)) pair.rank = Rank::kCopy;
@@ -250,11 +237,11 @@ void Table::AddInnerRows(std::string_view text, Translation& out) const {
     row.cells.resize(std::min(row.cells.size(), header_.cells.size()));
     Translation inner;
     Translate(row, inner);
-    inner.fields.push_back({"text", LogString(line), LogField::Rank::kCopy});
-    out.inner_json.push_back(JoinFields(inner.fields, inner.ambiguous));
+    inner.fields.push_back(TextField("text", line, LogField::Rank::kCopy));
+    out.AddInnerLine(inner.fields, depth_max_);
   }
   out.inner_cause = InnerLines::Cause::kLineEnds;
-  if (!has_later_row) out.inner_json.clear();
+  if (!has_later_row) out.inner_lines.clear();
 }
 
 }  // namespace kelpie::trace::file

@@ -60,8 +60,6 @@ class Table {
   [[nodiscard]] char separator() const { return separator_; }
   // Requires: it is called for each row of the file, in order.
   [[nodiscard]] Role NextRole(const Row& row, std::string_view text);
-  // False if the row needs Translate: it does not fit the header, or a cell may have fields of its own.
-  [[nodiscard]] bool ReadValues(const Row& row, std::vector<Value::Field>& values) const;
   void Translate(const Row& row, Translation& out) const;
   // Warns if columns that the caller reads spell one Boolean in two ways, which a place of strings would not equate.
   void CheckBooleans(const Row& row, Translation& out);
@@ -81,7 +79,6 @@ class Table {
   bool is_named_ = false;
   bool has_directives_ = false;
   bool is_header_confirmed_ = false;
-  bool has_distinct_names_ = false;
   std::vector<std::size_t> read_columns_;
   std::size_t header_index_ = 0;
   std::size_t row_index_ = 0;

@@ -6,14 +6,12 @@
 #include <utility>
 #include <vector>
 
-#include "trace/file/json_read.h"
 #include "trace/file/log/edn.h"
 #include "trace/file/log/line_pairs.h"
 #include "trace/file/log/log_text.h"
 #include "trace/file/log/loose_json.h"
 #include "trace/file/log/loss_notice.h"
 #include "trace/value/doubt_kind.h"
-#include "trace/value/event_names.h"
 #include "trace/value/printable.h"
 
 namespace kelpie::trace::file {
@@ -62,9 +60,8 @@ class LineParser {
     bool reads_pairs = true;
     bool reserves_names = false;
     bool may_be_cut = false;
-    std::string_view text;         // the field `text`, if it is more than the line
-    bool begins_object = false;    // it is the first brace of an object over several lines
-    bool may_give_values = false;  // Record::has_values
+    std::string_view text;       // the field `text`, if it is more than the line
+    bool begins_object = false;  // it is the first brace of an object over several lines
   };
 
   LineParser(std::string_view line, const Options& options, LineCounts& counts, Translation& out)
@@ -112,7 +109,6 @@ class LineParser {
     bool is_logfmt = false;
   };
 
-  [[nodiscard]] int brackets_max() const { return 5 * options_.depth_max + 16; }
   [[nodiscard]] bool is_json_log() const { return !options_.reads_pairs || counts_.IsHalf(counts_.with_object); }
 
   void FindObjects() {
@@ -136,13 +132,13 @@ class LineParser {
   [[nodiscard]] bool IsFirst(std::size_t position) const { return position == first_; }
 
   [[nodiscard]] JsonFailure JsonDamage(std::size_t brace) const {
-    JsonCursor cursor(line_, brackets_max(), brace);
+    JsonCursor cursor(line_, JsonBracketsMax(options_.depth_max), brace);
     return cursor.SkipAny() ? LineDamage(brace, line_, "the JSON of the line is damaged") : cursor.failure();
   }
 
   // Both return where to look for the next object.
   std::size_t ReadJson(std::size_t brace) {
-    LooseJson json(line_.substr(brace), brackets_max(), out_.ambiguous);
+    LooseJson json(line_.substr(brace), options_.depth_max, out_.ambiguous);
     FieldList fields;
     if (!json.Members(fields)) {
       damage_ = {JsonDamage(brace), brace, std::move(fields)};
@@ -159,7 +155,7 @@ class LineParser {
     JsonFailure failure;
     Object object{.is_edn = true};
     if (TranslateEdn(line_.substr(brace), options_.depth_max, json, size, failure) &&
-        LooseJson(json, brackets_max(), out_.ambiguous).Members(object.fields)) {
+        LooseJson(json, options_.depth_max, out_.ambiguous).Members(object.fields)) {
       object.span = {brace, brace + size};
       objects_.push_back(std::move(object));
       return brace + size;
@@ -235,34 +231,16 @@ class LineParser {
       if (TrimBlanks(line_).size() == object.span.end - object.span.begin) record.text = {};
       if (IsOwnEvent(object)) return AssembleOwnEvent(object, record);
     }
-    if (AssembleValues(pairs, record)) return;
     if (record.form == Record::Form::kText)
-      out_.fields.push_back({"text", LogString(options_.text.empty() ? line_ : options_.text), Rank::kFirm});
+      out_.fields.push_back(TextField("text", options_.text.empty() ? line_ : options_.text, Rank::kFirm));
     const std::size_t count = out_.fields.size();
-    pairs.AddTo(out_.fields, brackets_max(), out_.ambiguous);
+    pairs.AddTo(out_.fields, options_.depth_max, out_.ambiguous);
     record.has_pairs = out_.fields.size() > count;
     if (record.has_pairs && record.form == Record::Form::kText) ++counts_.text_with_pairs;
     if (record.form == Record::Form::kEdn || record.form == Record::Form::kMixed) NoteOwnNames();
     for (Object& object : objects_) Add(std::move(object.fields), object.is_value ? Rank::kCopy : Rank::kPlain);
     if (damage_) Add(std::move(damage_->fields), Rank::kDamaged);
     out_.Finish(record);
-  }
-
-  // The usual line of text has no key twice. Only JSON text can give a name of logfmt its reserved meaning.
-  bool AssembleValues(const LinePairs& pairs, Record& record) {
-    if (!options_.may_give_values || !objects_.empty() || damage_ || !out_.fields.empty() ||
-        ValidUtf8Prefix(line_) < line_.size() || line_.find('\x1B') != kNowhere)
-      return false;
-    out_.values.clear();
-    if (!is_logfmt_) out_.values.emplace_back("text", Value()).second.AssignText(ValueKind::kString, line_);
-    const std::size_t count = out_.values.size();
-    if (!pairs.AddValuesTo(out_.values)) return false;
-    if (is_logfmt_ && options_.reserves_names && std::ranges::any_of(out_.values, IsEventField, &Value::Field::first))
-      return false;
-    record.has_pairs = out_.values.size() > count;
-    if (record.has_pairs && !is_logfmt_) ++counts_.text_with_pairs;
-    out_.FinishWithValues(record);
-    return true;
   }
 
   void AssembleOwnEvent(const Object& object, Record& record) {
@@ -292,7 +270,7 @@ class LineParser {
   }
 
   void Add(FieldList fields, Rank rank) {
-    for (LogField& field : fields) out_.fields.push_back({std::move(field.key), std::move(field.json), rank});
+    for (LogField& field : fields) out_.fields.emplace_back(std::move(field)).rank = rank;
   }
 
   std::string_view line_;
@@ -339,7 +317,8 @@ bool TextLineReader::ReadPrefixedObject(std::string_view line, Record& record) {
   const std::size_t key = line.find('"', brace) + 1;
   const bool is_usual = counts_.IsHalf(counts_.with_object) && line.find('{', brace + 1) == kNowhere &&
                         counts_.first_keys.contains(line.substr(key, line.find('"', key) - key));
-  if (JsonCursor cursor(line, 5 * depth_max_ + 16, brace); !is_usual && !(cursor.SkipAny() && cursor.ExpectEnd()))
+  if (JsonCursor cursor(line, JsonBracketsMax(depth_max_), brace);
+      !is_usual && !(cursor.SkipAny() && cursor.ExpectEnd()))
     return false;
   counts_.Add(counts_.with_object);
   record.prefix = line.substr(0, brace);
@@ -361,10 +340,8 @@ bool TextLineReader::Read(std::string_view line, bool may_be_cut, Record& record
   if (!has_note && out.fields.empty() && ReadPrefixedObject(line, record)) return true;
   const std::size_t wrapper_count = out.fields.size();
   const bool begins_object =
-      !out.inner_json.empty() || (reads_pairs_ && line.starts_with(' ') && TrimBlanks(line) == "{");
-  const bool gives_values = reads_pairs_ && margin == 0;
-  LineParser parser(line, {depth_max_, reads_pairs_, !is_verbatim_, may_be_cut, {}, begins_object, gives_values},
-                    counts_, out);
+      !out.inner_lines.empty() || (reads_pairs_ && line.starts_with(' ') && TrimBlanks(line) == "{");
+  LineParser parser(line, {depth_max_, reads_pairs_, !is_verbatim_, may_be_cut, {}, begins_object}, counts_, out);
   if (!parser.Read(record, failure)) return false;
   AddInnerLines(parser.split(), wrapper_count, line, out);
   return true;
@@ -379,7 +356,7 @@ bool TextLineReader::ReadContinuation(std::string_view line, std::size_t margin,
     AddInnerLines({InnerLines::Cause::kContinuation, {line}}, out.fields.size(), line, out);
   counts_.Add(counts_.text);
   record = {.form = Record::Form::kText, .text = line};
-  out.fields.push_back({"text", LogString(line), LogField::Rank::kFirm});
+  out.fields.push_back(TextField("text", line, LogField::Rank::kFirm));
   out.Finish(record);
   return true;
 }
@@ -389,19 +366,22 @@ void TextLineReader::AddInnerLines(const LineSplit& split, std::size_t wrapper_c
   if (split.texts.empty()) return;
   FieldList wrapper(out.fields.begin(), out.fields.begin() + static_cast<std::ptrdiff_t>(wrapper_count));
   if (const LogField* const log = FindField(out.originals, "log")) wrapper.push_back(*log);
-  const std::string whole = LogString(message);
+  std::string whole;
+  AppendAsUtf8(message, whole);
   out.inner_cause = split.cause;
   for (const std::string_view text : split.texts) {
     Translation inner{.fields = wrapper};
     for (LogField& field : inner.fields) {
-      if (field.json == whole) field.json = LogString(text);
+      if (const std::string* const own = TextOfField(field); own != nullptr && *own == whole)
+        AssignLogText(text, field);
     }
-    inner.fields.push_back({"text", LogString(text), LogField::Rank::kCopy});
+    inner.fields.push_back(TextField("text", text, LogField::Rank::kCopy));
     LineCounts counts;
     Record record;
     JsonFailure failure;
-    if (!LineParser(text, {.depth_max = depth_max_}, counts, inner).Read(record, failure)) inner.Finish(record);
-    out.inner_json.push_back(std::move(inner.json));
+    // A text that is damaged keeps the fields that it has so far.
+    (void)LineParser(text, {.depth_max = depth_max_}, counts, inner).Read(record, failure);
+    out.AddInnerLine(inner.fields, depth_max_);
   }
 }
 
