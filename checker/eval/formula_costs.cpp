@@ -5,6 +5,12 @@
 
 namespace kelpie::eval {
 
+namespace {
+
+std::size_t StepIndexOf(DefinitionId action) { return action.is_valid() ? std::size_t{action.index} + 1 : 0; }
+
+}  // namespace
+
 const FormulaCosts::Cost* FormulaCosts::Dominant(double seconds) const {
   double most = 0;
   for (const auto& [expression, cost] : costs_) most = std::max(most, cost.seconds);
@@ -29,11 +35,21 @@ CostScope::CostScope(FormulaCosts* costs, const program::Program& program, Defin
 
 CostScope::CostScope(FormulaCosts* costs, const program::Program& program, StepsOf steps) {
   if (costs == nullptr || (!steps.action.is_valid() && !program.next.is_valid())) return;
-  FormulaCosts::Cost& cost = costs->costs_[{&program, FormulaCosts::Subject::kSteps, steps.action.index}];
-  if (cost.evaluation_count == 0)
-    cost.span =
-        steps.action.is_valid() ? program.spec->definition(steps.action).name_span : program.expr(program.next).span;
-  OpenWhole(*costs, cost);
+  const std::size_t index = StepIndexOf(steps.action);
+  const std::vector<FormulaCosts::Cost*>& known = costs->step_costs_;
+  const bool is_known = costs->stepping_program_ == &program && index < known.size() && known[index] != nullptr;
+  OpenWhole(*costs, is_known ? *known[index] : FindSteps(*costs, program, steps.action));
+}
+
+FormulaCosts::Cost& CostScope::FindSteps(FormulaCosts& costs, const program::Program& program, DefinitionId action) {
+  FormulaCosts::Cost& cost = costs.costs_[{&program, FormulaCosts::Subject::kSteps, action.index}];
+  cost.span = action.is_valid() ? program.spec->definition(action).name_span : program.expr(program.next).span;
+  if (costs.stepping_program_ == nullptr) costs.stepping_program_ = &program;
+  if (costs.stepping_program_ != &program) return cost;
+  const std::size_t index = StepIndexOf(action);
+  if (index >= costs.step_costs_.size()) costs.step_costs_.resize(index + 1);
+  costs.step_costs_[index] = &cost;
+  return cost;
 }
 
 CostScope::CostScope(FormulaCosts* costs, const program::Program& program, PropertyAt property) {

@@ -13,6 +13,7 @@
 #include <map>
 #include <tuple>
 #include <utility>
+#include <vector>
 
 #include "checker/eval/interpreter.h"
 
@@ -35,6 +36,8 @@ class FormulaCosts {
 
   // `read_seconds` reads a clock that does not go back.
   explicit FormulaCosts(double (*read_seconds)()) : read_seconds_(read_seconds) {}
+  FormulaCosts(const FormulaCosts&) = delete;
+  FormulaCosts& operator=(const FormulaCosts&) = delete;
 
   // The innermost formula with over a fifth of so many seconds, and over half the time of the slowest. Null: none.
   [[nodiscard]] const Cost* Dominant(double seconds) const;
@@ -44,6 +47,9 @@ class FormulaCosts {
   double (*read_seconds_)();
   enum class Subject : std::uint8_t { kLoop, kGuard, kAction, kSteps, kProperty };
   std::map<std::tuple<const program::Program*, Subject, std::uint32_t>, Cost> costs_;  // by expression or definition
+  // The entries of kSteps, which each step needs, for the first program: that of Next, and then by action.
+  const program::Program* stepping_program_ = nullptr;
+  std::vector<Cost*> step_costs_;
 };
 
 // Counts its own lifetime for a node.
@@ -95,6 +101,8 @@ class CostScope {
   // False: an outer scope counts that time already.
   bool Open(const FormulaCosts& costs, FormulaCosts::Cost& cost, const tla::Span& span);
   void End();
+  [[gnu::noinline]] static FormulaCosts::Cost& FindSteps(FormulaCosts& costs, const program::Program& program,
+                                                         DefinitionId action);
 
   FormulaCosts::Cost* cost_ = nullptr;
   const Interpreter* counting_ = nullptr;  // the collection is not listed, so its count gives the size

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "checker/observe/state_terms.h"
+#include "trace/value/refill.h"
 
 namespace kelpie::refine {
 
@@ -38,7 +39,7 @@ void NoteHiddenWriting(const Candidate& candidate, const EventReference& where, 
 namespace {
 
 void NotePlace(const EventReference& where, MetEvent& met) {
-  met.file = where.file;
+  trace::RefillText(met.file, where.file);
   met.offset = where.offset;
   met.line = where.line;
 }
@@ -51,7 +52,9 @@ void History::EndEvent(observe::Observation& observation, const EventReference& 
   if (window_) window_->NoteEvent(where, recent_);
   MetEvent& met = recent_.present();
   met.index = where.index;
-  met.id = where.id;
+  trace::RefillText(met.id.node, where.id.node);
+  met.id.incarnation = where.id.incarnation;
+  met.id.seq = where.id.seq;
   NotePlace(where, met);
   met.is_observation = observation.kind == trace::EventKind::kObserve;
   swap(met.step, observation.steps.front());

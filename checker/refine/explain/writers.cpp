@@ -30,9 +30,8 @@ bool IsReplaced(const Value& before, const Value& after) {
 
 }  // namespace
 
-eval::Symbol Writers::SymbolOf(std::string_view text) {
+eval::Symbol Writers::AddSymbol(std::string_view text) {
   constexpr std::size_t kKnownMax = 100'000;
-  if (const eval::Symbol* known = texts_.Find(text)) return *known;
   const eval::Symbol symbol = eval::Intern(text);
   if (texts_.size() < kKnownMax) texts_.Add(text, symbol);
   return symbol;

@@ -50,7 +50,10 @@ class Writers {
   explicit Writers(std::size_t slot_count) : places_(slot_count) {}
 
   // The same text gives the same symbol, at the cost of a look at it.
-  [[nodiscard]] eval::Symbol SymbolOf(std::string_view text);
+  [[nodiscard, gnu::always_inline]] eval::Symbol SymbolOf(std::string_view text) {
+    const eval::Symbol* const known = texts_.Find(text);
+    return known != nullptr ? *known : AddSymbol(text);
+  }
   // To be noted; its arguments are still to be said.
   [[nodiscard]] std::shared_ptr<Writing> Write(const EventReference& event, std::string_view action);
   // Cost: what differs, two levels deep. Memory: one writing for each place.
@@ -82,6 +85,7 @@ class Writers {
     Place& Below(const eval::Value& wanted);                             // made when it is new
     void ForgetGone(const eval::Value& function);
   };
+  [[gnu::noinline]] eval::Symbol AddSymbol(std::string_view text);
   static void NoteItems(const eval::Value& before, const eval::Value& after,
                         const std::shared_ptr<const Writing>& writing, int depth, Place& place);
   static void NoteValue(const eval::Value& before, const eval::Value& after,
