@@ -4,6 +4,7 @@ import gzip
 import json
 import random
 import re
+import shlex
 import shutil
 import subprocess
 import unittest
@@ -86,6 +87,21 @@ class SparkStore(StagesTest):
 
         self.maxDiff = None
         for_each_seed(self, 6, law)
+
+    def test_the_report_names_the_whole_log_and_a_command_that_reads_it(self) -> None:
+        text = [text_line(*one) for one in enumerate(account_lines(200, fault_share=0.05)[0])]
+        self.write({"my logs/part-0.log": "".join(text[:150]), "my logs/part-1.log": "".join(text[150:]),
+                    "my logs/_SUCCESS": ""})
+        for name in "my logs", "my logs/part-*", self.url + "/my logs/part-*", self.url + "/my logs/part-0.log":
+            with self.subTest(name=name):
+                _, output = self.finish(self.partition(name))
+                self.assertTrue(output.startswith(f"{name}: Account violated"), output)
+                commands = re.findall("replay: kelpie (check .*)", output)
+                self.assertGreater(len(commands), 1)
+                for command in commands:
+                    self.run_verb(1, *shlex.split(command))
+        self.write({"my logs/other.log": text[0]})
+        self.assertIn("replay: kelpie check LOG --map", self.finish(self.partition("my logs/part-*"))[1])
 
     def test_a_stack_trace_is_reported_and_is_no_step(self) -> None:
         trace = text_line(30, {"op": "heartbeat"}, "ERROR") + STACK_TRACES[1].replace("pay()", 'log(op="open", id=a0)')

@@ -12,6 +12,7 @@ PARTS_MAX = 1000  # by default
 INPUT_FOLDER = "kelpie-spark-input/"
 URL_FOLDER = "kelpie-spark-url/"
 FAILURES = "kelpie-failures"  # a part's file of --write-failures, and its key in the part's result
+NO_REPLAY_NAME = "LOG"  # in a command, for a folder with copies of the files
 ORDER_HINT = "name the newest file, and the others with --older, oldest first"
 UNSPLIT_HINT = "check this log with `kelpie check`, whole or with --shard"
 
@@ -43,6 +44,8 @@ class Job(NamedTuple):
     unread: tuple[str, ...]  # names beside the log; the checker says whether they are older parts of it
     doubts: tuple[Any, ...] = ()  # about the folder
     failures_file: Optional[str] = None  # of --write-failures
+    name: Optional[str] = None  # of the whole log; None: that of the newest file
+    replay_name: str = NO_REPLAY_NAME  # by which `kelpie check` reads the same log
 
 
 class Piece(NamedTuple):

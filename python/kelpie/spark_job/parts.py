@@ -5,8 +5,9 @@ import collections
 import itertools
 import json
 import os
+import shlex
 from collections.abc import Iterable, Iterator, Sequence
-from typing import IO, Optional
+from typing import IO, Any, Optional
 
 from .clocks import Clock, LateStep, LogTimes
 from .commands import error_line, move_places, read_json_lines, run_check, stand_in, task_folder
@@ -64,6 +65,14 @@ def feed_part(job: Job, piece_count: int, part: int, records: Iterable[Record], 
     return None
 
 
+def name_log(job: Job, result: Any, name: str) -> Any:
+    """The result of a check of the pipe `name`, as one about the job's log."""
+    for check in result["checks"]:
+        check["trace"] = job.name or check["trace"]
+    result = move_places(result, f"kelpie check {name}", f"kelpie check {shlex.quote(job.replay_name)}", 0)
+    return move_places(result, name, job.logs[-1].name, 0)
+
+
 def check_part(job: Job, kelpie: Sequence[str], piece_count: int, part: int, records: Iterable[Record],
                scratch: Optional[str] = None) -> Outcome:
     """The second stage. `records`: those of the part, sorted by their keys. Memory: one of them."""
@@ -82,7 +91,7 @@ def check_part(job: Job, kelpie: Sequence[str], piece_count: int, part: int, rec
             refusal = feed_part(job, piece_count, part, records, LogTimes(clock), rows, text, blanked)
             rows.write(b"end\n")
             rows.flush()
-        result = move_places(json.loads((folder / "kelpie-result").read_bytes()), name, job.logs[-1].name, 0)
+        result = name_log(job, json.loads((folder / "kelpie-result").read_bytes()), name)
         failures = list(read_json_lines(folder / FAILURES)) if (folder / FAILURES).exists() else []
     if job.unread:
         result = move_places(result, INPUT_FOLDER, os.path.join(os.path.dirname(job.logs[-1].name), ""), 0)

@@ -7,7 +7,7 @@ from collections.abc import Callable, Sequence
 from pathlib import Path
 
 from .folders import Sample, list_files, order_files, sample_plain
-from .job import PARTS_MAX, URL_FOLDER, Job, JobError, LogFile, is_url
+from .job import NO_REPLAY_NAME, PARTS_MAX, URL_FOLDER, Job, JobError, LogFile, is_url
 from .options import FILE_OPTIONS, REFUSED_OPTIONS, split_options
 from .pieces import open_log
 from .stores import Store, StoreOf, local_store
@@ -55,7 +55,23 @@ def make_job(logs: Sequence[LogFile], part_count: int, options: Sequence[str], s
     if not any(word.partition("=")[0] == "--jobs" for word in words):
         words += ["--jobs", "1"]  # Spark gives a task one core
     job = Job(tuple(logs), part_count, tuple(words), files, os.getcwd(), (), (), failures_file)
-    return job._replace(unread=find_unread(logs, store_of)) if logs else job
+    if not logs:
+        return job
+    return job._replace(unread=find_unread(logs, store_of), replay_name=find_replay_name(logs, store_of))
+
+
+def local_path(name: str) -> str:
+    path = re.sub("^file:/+", "/", name)
+    return NO_REPLAY_NAME if is_url(path) else path
+
+
+def find_replay_name(logs: Sequence[LogFile], store_of: StoreOf) -> str:
+    """The only file, or a folder in which nothing else could be taken for a part of the log."""
+    if len(logs) == 1:
+        return local_path(logs[0].name)
+    folder = os.path.dirname(logs[-1].name)
+    entries = {one for one in store_of(logs[-1].name).entries(folder) if os.path.basename(one)[0] not in "._"}
+    return local_path(folder or ".") if entries == {log.name for log in logs} else NO_REPLAY_NAME
 
 
 def find_unread(logs: Sequence[LogFile], store_of: StoreOf) -> tuple[str, ...]:
@@ -88,4 +104,6 @@ def plan_job(kelpie: Sequence[str], names: Sequence[str], options: Sequence[str]
     samples.update(zip((log.name for log in packed), sample_packed(packed) if packed else []))
     order, doubts = order_files(job, kelpie, name, samples, folders)
     chosen = tuple(logs[one] for one in order)
-    return job._replace(logs=chosen, unread=find_unread(chosen, store_of), doubts=tuple(doubts))
+    replay_name = local_path(name) if store.is_folder(name) else find_replay_name(chosen, store_of)
+    return job._replace(logs=chosen, unread=find_unread(chosen, store_of), doubts=tuple(doubts), name=name,
+                        replay_name=replay_name)
