@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "checker/entities/entity.h"
@@ -18,6 +19,8 @@ struct Batch {
     observe::LineKeys keys;
     std::int64_t now_ns = LineTimes::kNone;  // the latest time in the log up to this line
     std::int64_t tick_time = 0;              // for tasks of kTick
+    // If the line is too far behind the time of the log: the line that set that time. It is empty after a checkpoint.
+    std::optional<LinePosition> ahead;
   };
   struct Task {
     enum class Kind : std::uint8_t { kOne, kAll, kKeyless, kTick };

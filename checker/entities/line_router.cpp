@@ -43,6 +43,7 @@ std::optional<std::int64_t> LineRouter::TakeTick(const trace::Event& event, cons
                                                  const Batch& batch) {
   using Kind = observe::EntityTick::Kind;
   const observe::EntityTick* const tick = mapping_.entities()->tick();
+  is_behind_ = false;
   if (tick == nullptr || event.claims.empty() || !trace::file::ContinuationOf(event).is_record()) return std::nullopt;
   if (tick->kind != Kind::kDeclared) {
     const observe::LineKeys& keys = batch.lines[batch.size].keys;
@@ -53,9 +54,16 @@ std::optional<std::int64_t> LineRouter::TakeTick(const trace::Event& event, cons
   }
   // A worker reports the error if a rule takes the line.
   const std::optional<std::int64_t> time = mapping_.ReadTime(event, {located.file, located.line});
+  is_behind_ = tick->kind == Kind::kDeclared && time && time < state_.tick_time;
   const bool is_new =
       tick->kind == Kind::kDeclared ? time > state_.tick_time : time != state_.tick_time || tick->kind == Kind::kOfLine;
   return time && is_new ? state_.tick_time = time : std::nullopt;
+}
+
+bool LineRouter::IsSlightlyLate(std::optional<std::int64_t> time_ns) const {
+  if (!time_ns || *time_ns == state_.now_ns) return false;
+  const LineOrder of_one_file{.is_guessed = true};
+  return !of_one_file.HasPassed(*time_ns, state_.now_ns) || !setup_.order.HasPassed(*time_ns, state_.now_ns);
 }
 
 // A single log goes on under any name, as when --resume is given the next file.
@@ -125,11 +133,15 @@ void LineRouter::Route(trace::Event& event, const trace::file::LocatedEvent& loc
       share.tasks.push_back({.line = static_cast<std::uint16_t>(batch.size), .kind = Batch::Task::Kind::kTick});
   };
   const bool is_tick_first = tick_time && mapping_.entities()->tick()->kind == observe::EntityTick::Kind::kDeclared;
-  if (is_tick_first) add_ticks();
+  if (is_tick_first) {
+    add_ticks();
+    last_tick_ = {state_.index, located.line, *file_};
+  }
   if (!AddTasks(event, batch) && !tick_time) return;
   if (tick_time && !is_tick_first) add_ticks();
   Batch::Line& routed = batch.lines[batch.size++];
   routed.tick_time = tick_time.value_or(0);
+  routed.ahead = is_behind_ && !IsSlightlyLate(time_ns) ? std::optional(last_tick_) : std::nullopt;
   routed.now_ns = state_.now_ns;
   routed.line.position = {state_.index, located.line, *file_};
   routed.line.offset = located.offset;

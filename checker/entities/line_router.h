@@ -64,6 +64,8 @@ class LineRouter {
 
  private:
   [[nodiscard]] std::optional<std::int64_t> TimeOf(const trace::Event& event, const trace::file::LocatedEvent& located);
+  // Whether the stamp is late by no more than the writers of a log may be.
+  [[nodiscard]] bool IsSlightlyLate(std::optional<std::int64_t> time_ns) const;
   [[nodiscard]] std::uint64_t CountInLog(const std::string& file);
   // False: it has added none.
   [[nodiscard]] bool AddTasks(const trace::Event& event, Batch& batch);
@@ -78,6 +80,8 @@ class LineRouter {
   std::string content_;                           // kept for its memory
   bool is_resumed_ = false;                       // and no line with a time was read since
   std::int64_t shift_ns_ = 0;                     // of stamps without a date
+  LinePosition last_tick_;                        // of EntityTick
+  bool is_behind_ = false;                        // the line of the last TakeTick has a smaller time than that tick
 };
 
 }  // namespace kelpie::entities

@@ -6,6 +6,7 @@
 
 #include "checker/entities/state_codec.h"
 #include "checker/eval/work_limit.h"
+#include "trace/value/doubt_kind.h"
 
 namespace kelpie::entities {
 
@@ -72,9 +73,20 @@ void Worker::Run(const Batch::Task& task, const Batch::Line& line) {
   const Mapped mapped = checker_.Map(line.line, key, task.is_counted);
   if (task.is_counted) ++(mapped == Mapped::kIgnored ? tally_.ignored_count : tally_.taken_count);
   if (mapped == Mapped::kIgnored) return has_woken ? Schedule(*known) : void();
+  if (line.ahead && task.is_counted) DoubtLateLine(line.line.position, *line.ahead);
   if (has_key) return TakeForOne(line.line, line.keys.keys()[task.key], task.hash, task.is_counted);
   if (task.kind == Kind::kAll && mapped == Mapped::kTaken) return TakeForAll(line.line);
   if (task.is_counted && !eval::WorkLimit::is_stopped()) failures_->push_back(checker_.RejectKeyless(line.line));
+}
+
+void Worker::DoubtLateLine(const LinePosition& late, const LinePosition& ahead) {
+  if (!tally_.doubts.empty() && tally_.doubts.back().is(trace::DoubtKind::kBehindClock)) return;
+  const std::string earlier =
+      ahead.index == 0 ? "an earlier line" : setup_.files->NameOf(ahead.file) + ":" + std::to_string(ahead.line);
+  tally_.doubts.push_back({trace::DoubtKind::kBehindClock,
+                           {.file = setup_.files->NameOf(late.file), .line = late.line},
+                           "the time of this line is before that of " + earlier +
+                               ", so its step was taken at that later time, which may hide a missed deadline"});
 }
 
 Entity* Worker::Prepare(const EntityLine& line, Entry& entry) {

@@ -68,6 +68,8 @@ class Worker {
   void TakeLeftovers();
   // Of a new entity that has taken its first line. Once hashes were dropped, a line that Init rejects is sign enough.
   [[nodiscard]] bool MayBeForgotten(std::uint64_t hash, const EntityLine& line, const Entity& entity);
+  // Only the first such line gets a doubt.
+  void DoubtLateLine(const LinePosition& late, const LinePosition& ahead);
   void TakeTick(const Batch::Line& line);
   void TakeForAll(const EntityLine& line);
   // Adds to `takers` the parked entities that cannot take the line in their groups.

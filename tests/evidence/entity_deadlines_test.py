@@ -122,6 +122,29 @@ class LineTime(EvidenceTest):
         self.assert_times("a.log", lines, [1740787207, 1740787209],
                           log_fields="[time |-> event.paid, clock_error |-> 0]")
 
+    def test_a_choice_between_two_stamps_is_a_doubt(self) -> None:
+        def write(*names: str, declarations: str = BY_STAMP + RULES) -> None:
+            rows = [(stamp(0), "a", "begin", stamp(0)), (stamp(0), "a", "settle", stamp(900))]
+            self.write(files(declarations), {"t.csv": "".join(
+                ",".join(row) + "\n" for row in [(names[0], "id", "op", names[1]), *rows])})
+
+        for own, other in ("created_at", "event_time"), ("case:startdate", "time:timestamp"), ("date", "timestamp"):
+            with self.subTest(own=own):
+                write(own, other)
+                self.assertRegex(self.check(0, "t.csv", *CHECK[1:]),
+                                 f"t.csv:3: LineTime is the field `{own}`, but `{other}` .*guessed-time")
+        lines = [{"created_at": stamp(0), "id": "a", "op": "begin", "event_time": stamp(9)}]
+        self.write({"t.log": json_lines(lines)})
+        self.assertRegex(self.check(2, *CHECK, "--strict"), "--strict .*guessed-time")
+        write("timestamp", "expires")
+        self.assertNotIn("guessed-time", self.check(0, "t.csv", *CHECK[1:]))
+        reads_due = '  \\/ event.op = "x" /\\ event.due # "" /\\ Renew\n'
+        write("created_at", "due", declarations=BY_STAMP + RULES + reads_due)
+        self.assertNotIn("guessed-time", self.check(0, "t.csv", *CHECK[1:]))
+        write("created_at", "event_time")
+        self.write(mapping(BY_STAMP + RULES, "[time |-> event.event_time]", "Hold, Kelpie"))
+        self.assertNotIn("guessed-time", self.check(1, "t.csv", *CHECK[1:]))
+
     def test_a_line_without_a_stamp_is_an_error_if_a_rule_takes_it(self) -> None:
         self.write(files(), {"t.log": stamped((0, "begin", "a")) + json_lines([{"op": "noise"}])})
         self.check(0, *CHECK)
@@ -181,6 +204,29 @@ class Deadlines(EvidenceTest):
             self.write(files())
             self.check(exit_code, "/dev/stdin", *CHECK[1:], "--checkpoint", "c", input=lines)
 
+    def test_a_line_far_behind_the_time_of_the_log_is_a_doubt(self) -> None:
+        by_case = (9000, "begin", "a"), (9001, "settle", "a"), (0, "begin", "b"), (900, "settle", "b")
+        stamp_ahead = (0, "ping", ""), (9e8, "ping", ""), (1, "begin", "b"), (900, "settle", "b")
+        by_number = json_lines([{"t": t, "op": op, "id": key} for t, op, key in by_case])
+        for text, time in (stamped(*by_case), "LineTime"), (stamped(*stamp_ahead), "LineTime"), (by_number, "event.t"):
+            self.write(files(BY_STAMP.replace("LineTime", time) + RULES), {"t.log": text})
+            for options in (), ("--jobs", "2"), ("--checkpoint", "c"):
+                with self.subTest(text=text, options=options):
+                    self.assertRegex(self.check(0, *CHECK, *options),
+                                     "t.log:3: the time of this line is before that of t.log:2, .*behind-clock")
+            self.assertRegex(self.check(2, *CHECK, "--strict"), "--strict .*behind-clock")
+        self.write(files(), mapping(BY_STAMP + RULES, "[clock_error |-> 0]", "Hold, Kelpie"),
+                   {"t.log": stamped(*by_case)})
+        self.assertEqual(failures_of(self.check_json(1, *CHECK)), {"b": 4})
+
+    def test_a_line_that_is_a_little_late_or_ignored_is_no_doubt(self) -> None:
+        self.write(files(), {"t.log": stamped((10, "begin", "a"), (6, "begin", "b"), (0, "ping", "a"))})
+        self.assertNotIn("behind-clock", self.check(0, *CHECK))
+
+    def test_a_stamp_that_is_ahead_causes_no_violation(self) -> None:
+        self.write(files(), {"t.log": stamped((0, "begin", "a"), (9e8, "ping", ""), (1, "settle", "a"))})
+        self.assertIn("behind-clock", self.check(0, *CHECK))
+
     def test_an_entity_from_before_the_log(self) -> None:
         start = ('EntityStart == event.op # "begin" /\\ phase = "held" /\\ now = LineTime '
                  '/\\ began \\in {now - 5, now}\n')
@@ -236,6 +282,11 @@ class SparkJob(StagesTest):
         exit_code, output = self.finish(self.partition("t.log", options=CHECK[1:], part_count=3), "--json")
         self.assertEqual((exit_code, len(expected)), (1, 5), output)
         self.assertEqual(failures_of(json.loads(output)["checks"][0]), expected)
+
+    def test_a_line_far_behind_the_time_of_the_log_has_the_doubt_of_one_check(self) -> None:
+        self.write(files(), {"t.log": stamped(*holds(200, range(0)), (7, "begin", "late"))})
+        (warning,) = [row for row in self.check(0, *CHECK).splitlines() if "behind-clock" in row]
+        self.assertIn(warning, self.finish(self.partition("t.log", options=CHECK[1:], part_count=3))[1])
 
     def test_with_a_clock_error_the_lines_must_be_sorted(self) -> None:
         lines = holds(400, range(30, 31))

@@ -6,9 +6,9 @@
 
 #include "trace/file/json_read_fields.h"
 #include "trace/file/json_write.h"
+#include "trace/file/log/line_time.h"
 #include "trace/file/log/log_text.h"
 #include "trace/file/log/step_lines.h"
-#include "trace/file/log/line_time.h"
 #include "trace/file/run.h"
 #include "trace/file/unusable_return.h"
 #include "trace/value/doubt_kind.h"
@@ -302,7 +302,9 @@ Status LineSource::FinishLogEvent(LocatedEvent& out, LeftOut& left_out) {
   if (options_.keeps_stamps) out.stamp_ns = clock_.Read(event, text);
   if (sets_wall_time_ && !event.wall_ns) {
     const TimeStamp* const stated = options_.envelope && out.time ? options_.envelope->last_stamp : nullptr;
-    event.wall_ns = stated != nullptr && stated->has_year() ? stated->value : out.stamp_ns;
+    const bool is_stated = stated != nullptr && stated->has_year();
+    event.wall_ns = is_stated ? stated->value : out.stamp_ns;
+    if (!is_stated && !is_time_doubted_) DoubtTimeOf(out);
   }
   if (stamps_) stamps_->Apply(out, text, is_numbered, is_ignored);
   if ((facts_.is_text || options_.is_verbatim || options_.wait) && event.id.node.empty()) event.id.node = options_.log.name;
@@ -450,6 +452,14 @@ void LineSource::AddOwnField(std::string_view field, const Place& place) {
         "the field `" + std::string(field) +
             "` does not fit its reserved meaning here, so it is an ordinary field in " +
             "the whole file; LogFields in the mapping says which fields give nodes and order"});
+}
+
+void LineSource::DoubtTimeOf(const LocatedEvent& line) {
+  const auto names = clock_.finder().FindRival(line.event);
+  if (!names) return;
+  is_time_doubted_ = true;
+  Warn({DoubtKind::kGuessedTime, PlaceOf(line),
+        "LineTime is the field `" + names->first + "`, but `" + names->second + "` has another time stamp"});
 }
 
 ReadWarnings LineSource::Warnings() const {

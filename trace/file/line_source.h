@@ -61,6 +61,8 @@ class LineSource final : public EventSource {
   [[nodiscard]] Result<bool> ReplayLine(LocatedEvent& out);
   void RecordLine(const LocatedEvent* line);
   void WarnOfRecord(ReadWarning warning);
+  // Warns if the field that gives LineTime is one of several.
+  void DoubtTimeOf(const LocatedEvent& line);
   // Parses the next record that is not skipped into line_. False at the end of the log.
   [[nodiscard]] Result<bool> ReadRecord();
   [[nodiscard]] bool Parse(JsonFailure& failure);
@@ -111,6 +113,7 @@ class LineSource final : public EventSource {
   TimeDirection direction_{options_};
   StampScale clock_{options_};
   bool sets_wall_time_ = false;       // log/line_time.h
+  bool is_time_doubted_ = false;
   std::optional<LineStamps> stamps_;  // with ReaderOptions::stamp_order
   std::set<std::string> calling_;                 // processes of a Jepsen history
   std::uint64_t skipped_count_ = 0;

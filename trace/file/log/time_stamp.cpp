@@ -277,6 +277,22 @@ std::optional<std::size_t> RankOfStampName(std::string_view name) {
   return std::nullopt;
 }
 
+bool MayBeDate(const Value& value) {
+  return value.text().size() > kMinuteTextBytes && value.text()[kMinuteTextBytes - 1] == ':';
+}
+
+bool MayBeEpoch(const Value& value) { return value.kind() == ValueKind::kInt && value.as_int() >= kEpochSecondsMin; }
+
+// The field of a table's row that has the stamp with which the row begins.
+std::optional<std::size_t> FindFirstCell(const Event& event, std::string_view stamp) {
+  if (event.claims.size() != 1 || (event.log && event.log->is_text)) return std::nullopt;
+  const std::vector<Value::Field>& fields = event.claims[0].args.named;
+  for (std::size_t i = 0; i < fields.size(); ++i) {
+    if (fields[i].second.text() == stamp) return i;
+  }
+  return std::nullopt;
+}
+
 // A field of another name may be the time of its line too, if the name says no more than that.
 bool MayNameTimeOfLine(std::string_view name) {
   std::string plain;
@@ -371,16 +387,24 @@ std::optional<LeadingStamp> FindLeadingStamp(std::string_view line) {
 
 std::optional<TimeStamp> StampFinder::Find(const Event& event, std::string_view text) {
   const std::optional<LeadingStamp> leading = text.empty() ? std::nullopt : FindLeadingStamp(text);
-  if (leading && leading->stamp.has_year()) return leading->stamp;
+  source_.reset();
+  if (leading && leading->stamp.has_year()) {
+    source_ = FindFirstCell(event, text.substr(leading->begin, leading->end - leading->begin));
+    return leading->stamp;
+  }
   std::optional<TimeStamp> stamp;
   if (event.claims.size() == 1) {
     const Fields& fields = event.claims[0].args.named;
     if (index_ < fields.size() && fields[index_].first == name_) stamp = OfField(fields[index_], fields);
+    if (stamp) source_ = index_;
     if (!stamp) stamp = Search(fields);
   }
   // A pair in the text may be any time. A collector's stamp has the date that the text lacks.
   const bool is_text = event.log && event.log->is_text;
-  if (leading && (is_text || !stamp || !stamp->has_year())) return leading->stamp;
+  if (leading && (is_text || !stamp || !stamp->has_year())) {
+    source_.reset();
+    return leading->stamp;
+  }
   if (stamp || !is_text) return stamp;
   const std::optional<StampNumber> number = ReadStampNumber(text.substr(text.starts_with('[') ? 1 : 0));
   if (!number || EpochUnitOf(number->whole) == 0) return std::nullopt;
@@ -391,27 +415,37 @@ std::optional<TimeStamp> StampFinder::Search(const Fields& fields) {
   std::optional<TimeStamp> best;
   std::size_t best_rank = SIZE_MAX;
   for (std::size_t i = 0; i < fields.size(); ++i) {
-    const std::string& text = fields[i].second.text();
     // Whatever its name, a date in the first field is that of the line, unless the mapping takes it for data.
-    const bool is_first_date = i == 0 && text.size() > kMinuteTextBytes && text[kMinuteTextBytes - 1] == ':' &&
-                               fields[i].first != "text" && !NamesField(options_, fields[i].first);
+    const bool is_first_date =
+        i == 0 && MayBeDate(fields[i].second) && fields[i].first != "text" && !NamesField(options_, fields[i].first);
     const std::size_t rank = RankOfStampName(fields[i].first).value_or(is_first_date ? SIZE_MAX - 1 : SIZE_MAX);
     const std::optional<TimeStamp> stamp = rank < best_rank ? OfField(fields[i], fields) : std::nullopt;
     if (!stamp) continue;
     best = stamp;
     best_rank = rank;
     name_ = fields[i].first;
-    index_ = i;
+    source_ = index_ = i;
   }
   for (std::size_t i = 0; name_.empty() && !best && i < fields.size(); ++i) {
     const auto& [name, value] = fields[i];
-    const std::string& text = value.text();
-    const bool is_date = text.size() > kMinuteTextBytes && text[kMinuteTextBytes - 1] == ':';
-    const bool is_count = value.kind() == ValueKind::kInt && value.as_int() >= kEpochSecondsMin;
-    if ((is_date || is_count) && MayNameTimeOfLine(name) && !MayReadField(options_, name))
+    if ((MayBeDate(value) || MayBeEpoch(value)) && MayNameTimeOfLine(name) && !MayReadField(options_, name))
       best = OfField(fields[i], fields);
+    if (best) source_ = i;
   }
   return best;
+}
+
+std::optional<std::pair<std::string, std::string>> StampFinder::FindRival(const Event& event) const {
+  if (!source_) return std::nullopt;
+  const Fields& fields = event.claims[0].args.named;
+  const auto& [own_name, own_value] = fields[*source_];
+  if (RankOfStampName(own_name).value_or(SIZE_MAX) < RankOfStampName("t")) return std::nullopt;
+  for (const auto& [name, value] : fields) {
+    const bool is_stamp =
+        MayBeDate(value) ? ParseStamp(value.text()).has_value() : MayBeEpoch(value) && MayNameTimeOfLine(name);
+    if (is_stamp && value != own_value && !MayReadField(options_, name)) return std::pair(own_name, name);
+  }
+  return std::nullopt;
 }
 
 std::optional<TimeStamp> StampFinder::OfField(const Value::Field& field, const Fields& fields) {

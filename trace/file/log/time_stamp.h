@@ -12,6 +12,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "trace/file/located_event.h"
@@ -65,6 +66,9 @@ class StampFinder {
 
   // `text` is the line, or empty if its fields have all of it.
   [[nodiscard]] std::optional<TimeStamp> Find(const Event& event, std::string_view text);
+  // The name of the field that had the stamp of the last Find, and that of another field which may be the time of the
+  // line as well. Nothing if there is none, or if the first has a usual name such as `ts`.
+  [[nodiscard]] std::optional<std::pair<std::string, std::string>> FindRival(const Event& event) const;
 
  private:
   using Fields = std::vector<Value::Field>;
@@ -86,6 +90,7 @@ class StampFinder {
   const ReaderOptions& options_;
   std::string name_;  // of the field that had the last stamp
   std::size_t index_ = 0;
+  std::optional<std::size_t> source_;  // the field whose stamp the last Find has returned
   Minute minute_;
   std::optional<std::int64_t> unit_ns_;  // of numbers, by the first one; 0: they do not count from 1970
   std::optional<bool> is_number_time_;   // such numbers are times all the same
@@ -98,6 +103,7 @@ class StampScale {
 
   // Nothing if the line has no stamp with a unit, or one of another clock than the first.
   [[nodiscard]] std::optional<std::int64_t> Read(const Event& event, std::string_view text);
+  [[nodiscard]] const StampFinder& finder() const { return stamps_; }
 
  private:
   StampFinder stamps_;
