@@ -28,6 +28,7 @@ constexpr std::string_view kStampWords = " ts timestamp date datetime asctime at
 constexpr std::string_view kElapsedWords = " took elapsed duration dur latency rt time t delay wait lag uptime ";
 constexpr std::string_view kAgingWords = " cache entry message msg queue oldest lock lease conn connection ";
 constexpr std::string_view kCountWords = " count size length len slots position limit ";
+constexpr std::string_view kBacklogWords = " depth backlog ";
 constexpr std::string_view kMeasuredWords = " took elapsed duration dur latency rt in after ";
 constexpr std::string_view kSettingWords = " ttl timeout interval period deadline expiry expires limit max every ";
 constexpr std::string_view kRouteWords = " path route url uri endpoint method rpc handler ";
@@ -289,6 +290,8 @@ class LineDescriber {
       value.role = LineValue::Role::kStatus;
     } else if (IsListed(kRouteWords, words.back()) || text.starts_with('/')) {
       value.role = LineValue::Role::kRoute;
+    } else if (IsListed(kBacklogWords, words.back()) || (has_word(" queue ") && IsListed(kCountWords, words.back()))) {
+      value.role = LineValue::Role::kBacklog;
     }
     Keep(std::move(value));
   }

@@ -38,6 +38,7 @@ struct LineValue {
     kRoute,    // the path or the method of a request
     kStatus,   // its result
     kSetting,  // a time that is configured and not measured, if it never varies
+    kBacklog,  // the length of a queue, which is an amount even while it keeps growing
   };
   Role role = Role::kNone;
 };

@@ -170,10 +170,16 @@ struct LatencySpan {
   std::uint64_t node_step_count = 1;  // of the node of the last step; at least step_count
 };
 
+// The actions of the steps that a latency spans, from its first step to its last. One action: from a call to its
+// return.
+using StepPath = std::vector<std::string>;
+
 struct Measure {
   std::vector<bool> is_present;  // by run
   std::map<std::string, Series> outcomes;
   LatencySpan span = {};  // the longest of all runs
+  // Of a latency: the number of runs in which each path is the most frequent. A baseline does not store them.
+  std::map<StepPath, std::size_t> paths = {};
 };
 
 // The measures of several runs as one table, which is what a baseline stores.
@@ -215,6 +221,9 @@ struct Finding {
   double p_value = 1;      // adjusted for all features
   ExamplePointer example;  // of the base if it was lost, else of the head; may be null
   LatencySpan span = {};   // of a latency in the head
+  // The index, in the same list, of the slower step that this time contains and that explains it. That one has no
+  // cause.
+  std::optional<std::size_t> cause = {};
 };
 
 struct SetComparison {

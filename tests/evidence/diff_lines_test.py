@@ -47,7 +47,7 @@ class LinesTest(TillTest):
     def test_a_logged_duration_is_a_latency(self):
         self.batch("base")
         self.batch("head", "fast")
-        self.assertRegex(self.diff(0, *MAP), r"faster  median of took_ms in the line of Pay\n +base [\d.]+ ms")
+        self.assertRegex(self.diff(0, *MAP), r"shorter median of took_ms in the line of Pay\n +base [\d.]+ ms")
         self.batch("head", "slow")
         self.diff(0, *MAP, "--ignore", "time")
         self.diff(0, *MAP, "--ignore", "args.took_ms")

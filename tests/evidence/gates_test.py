@@ -268,7 +268,7 @@ class RegressionsTest(GateTest):
 
     def test_faster_fails_only_on_request(self):
         base, head = self.batch("base"), self.batch("head", "fast")
-        self.assertIn("faster  median time from Acquire to Release", self.diff(0, base, head, "--strict"))
+        self.assertIn("shorter median time from Acquire to Release", self.diff(0, base, head, "--strict"))
         self.diff(1, base, head, "--fail-faster")
 
     def held_for(self, side, duration):

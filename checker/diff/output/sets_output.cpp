@@ -10,6 +10,7 @@
 #include "checker/diff/output/open_json.h"
 #include "checker/diff/output/output.h"
 #include "checker/diff/sets/finding_text.h"
+#include "checker/diff/sets/grouping.h"
 #include "checker/report/phrases.h"
 #include "trace/value/printable.h"
 
@@ -62,18 +63,31 @@ struct OtherChanges {
 };
 
 std::array<OtherChanges, 3> OtherChangesOf(const SetComparison& comparison) {
-  return {{{"faster", "Faster, which fails only with --fail-faster", comparison.faster},
+  return {{{"faster", "Shorter, which fails only with --fail-faster", comparison.faster},
            {"accepted", "Accepted by --accept", comparison.accepted},
            {"noisy", "Within the difference between the base and --noise", comparison.noisy}}};
 }
 
+std::size_t CountFindingGroups(const std::vector<Finding>& findings) {
+  return static_cast<std::size_t>(std::ranges::count_if(findings, [](const Finding& one) { return !one.cause; }));
+}
+
+// "3 findings", or "27 findings in 2 groups"
+std::string GroupsText(const std::vector<Finding>& findings, const std::string& noun) {
+  const std::size_t count = CountFindingGroups(findings);
+  return CountText(findings.size(), noun) + (count < findings.size() ? " in " + CountText(count, "group") : "");
+}
+
 std::string SetsHeadline(const SetComparison& comparison) {
-  if (comparison.findings.empty() &&
-      std::ranges::any_of(OtherChangesOf(comparison), [](const OtherChanges& one) { return !one.findings.empty(); }))
-    return "no regression was found";
-  return comparison.findings.empty()
+  if (!comparison.findings.empty())
+    return "the head differs from the base: " + GroupsText(comparison.findings, "finding");
+  // A shorter time may be a lease that ends too early, which only the user can tell from a faster step.
+  if (const std::size_t count = comparison.faster.size(); count > 0)
+    return "there is no finding, but " + CountText(count, "time") + (count == 1 ? " is" : " are") +
+           " shorter in the head";
+  return comparison.accepted.empty() && comparison.noisy.empty()
              ? "no difference between the head and the base was found"
-             : "the head differs from the base: " + CountText(comparison.findings.size(), "finding");
+             : "no regression was found";
 }
 
 std::string SetsScope(const SetComparison& comparison) {
@@ -87,6 +101,7 @@ std::string FalseAlarmText(const SetComparison& comparison) {
 }
 
 // One change shows in many measures of one kind, so the best of each kind are chosen first. They keep their order.
+// A finding that has a cause is shown with it, and is not chosen.
 std::vector<const Finding*> ChooseFindings(const std::vector<Finding>& findings, std::size_t count_max) {
   std::vector<const Finding*> chosen;
   std::vector<bool> is_chosen(findings.size());
@@ -95,6 +110,7 @@ std::vector<const Finding*> ChooseFindings(const std::vector<Finding>& findings,
     std::set<std::tuple<std::string, std::vector<double>, std::vector<double>>> seen;
     for (std::size_t i = 0; i < findings.size() && chosen.size() < count_max; ++i) {
       const Finding& finding = findings[i];
+      if (finding.cause) continue;
       // An event that logs one value in two fields gives two findings with the same numbers.
       const bool is_new = seen.emplace(finding.measure.action, finding.sides[0].values, finding.sides[1].values).second;
       if (!is_new && kind_max != SIZE_MAX) continue;
@@ -106,6 +122,30 @@ std::vector<const Finding*> ChooseFindings(const std::vector<Finding>& findings,
   }
   std::sort(chosen.begin(), chosen.end());
   return chosen;
+}
+
+std::string NameText(const Finding& finding, const SetComparison& comparison) {
+  return report::Pad(ChangeWord(finding), 8) + trace::PrintableLine(FindingTitle(finding, comparison));
+}
+
+std::string EffectsTitle(std::size_t count) {
+  return "it explains " + CountText(count, "time") + (count == 1 ? " that contains it" : " that contain it");
+}
+
+// `shown_max`: of the findings that `cause` explains.
+std::string EffectsText(const std::vector<Finding>& findings, const Finding& cause, const SetComparison& comparison,
+                        std::size_t shown_max) {
+  const std::vector<std::size_t> effects = EffectsOf(findings, cause);
+  if (effects.empty()) return "";
+  std::string text = "          " + EffectsTitle(effects.size()) + (shown_max > 0 ? ":\n" : "\n");
+  for (std::size_t i = 0; i < std::min(effects.size(), shown_max); ++i) {
+    const Finding& effect = findings[effects[i]];
+    text += "            " + NameText(effect, comparison) + "\n                    " + AmountsText(effect) + "\n";
+  }
+  if (shown_max > 0 && effects.size() > shown_max)
+    text += "            and " + std::to_string(effects.size() - shown_max) +
+            " more; --top N, --json and --html have them\n";
+  return text;
 }
 
 // A dot for each run, and a bar at each side's center.
@@ -150,7 +190,19 @@ void WriteFinding(const Finding& finding, const SetComparison& comparison, bool 
   html.Close();
 }
 
-void WriteFindingJson(const Finding& finding, trace::file::JsonBuilder& json) {
+// A finding of `findings`, and below it those that it explains.
+void WriteGroup(const std::vector<Finding>& findings, const Finding& cause, const SetComparison& comparison,
+                bool is_significant, report::HtmlWriter& html) {
+  WriteFinding(cause, comparison, is_significant, html);
+  const std::vector<std::size_t> effects = EffectsOf(findings, cause);
+  if (effects.empty()) return;
+  html.Open("details", "effects").Put("summary", "soft", EffectsTitle(effects.size()));
+  for (const std::size_t effect : effects) WriteFinding(findings[effect], comparison, is_significant, html);
+  html.Close();
+}
+
+// Requires: `finding` is an element of `findings`.
+void WriteFindingJson(const std::vector<Finding>& findings, const Finding& finding, trace::file::JsonBuilder& json) {
   json.Object().Key("kind").Text(NameOf(finding.measure.kind));
   json.Key("change").Text(kFindingChanges[static_cast<std::size_t>(finding.change)]);
   WriteTextOrNull(finding.measure.spec, json.Key("spec"));
@@ -176,34 +228,36 @@ void WriteFindingJson(const Finding& finding, trace::file::JsonBuilder& json) {
   } else {
     json.Null();
   }
-  json.End();
+  json.Key("cause").Raw(finding.cause ? std::to_string(*finding.cause) : "null").Key("effects").Array();
+  for (const std::size_t effect : EffectsOf(findings, finding)) json.Number(effect);
+  json.End().End();
 }
 
 }  // namespace
 
 std::string SetsText(const SetComparison& comparison, std::size_t shown_max) {
+  const std::size_t effects_max = std::max<std::size_t>(shown_max / 3, 1);  // of one finding
   std::string text =
       SetsHeadline(comparison) + "\n  " + SetsScope(comparison) + "\n  " + FalseAlarmText(comparison) + "\n";
   const std::vector<const Finding*> shown = ChooseFindings(comparison.findings, shown_max);
   if (!shown.empty()) text += "\n";
   for (const Finding* const finding : shown) {
-    text +=
-        "  " + report::Pad(ChangeWord(*finding), 8) + trace::PrintableLine(FindingTitle(*finding, comparison)) + "\n";
+    text += "  " + NameText(*finding, comparison) + "\n";
     text += "          " + AmountsText(*finding) + "; p = " + NumberText(finding->p_value) + "\n";
     if (finding->example)
       text +=
           "          " + report::Shorten(ExampleText(*finding->example), 80 + finding->example->place.size()) + "\n";
+    text += EffectsText(comparison.findings, *finding, comparison, effects_max);
   }
-  if (shown.size() < comparison.findings.size())
-    text += "  and " + std::to_string(comparison.findings.size() - shown.size()) +
-            " more; --top N, --json and --html have them\n";
+  if (const std::size_t count = CountFindingGroups(comparison.findings); shown.size() < count)
+    text += "  and " + std::to_string(count - shown.size()) + " more; --top N, --json and --html have them\n";
   for (const OtherChanges& other : OtherChangesOf(comparison)) {
     constexpr std::size_t kOthersMax = 3;
     if (!other.findings.empty())
-      text += "\n" + std::string(other.title) + ": " + CountText(other.findings.size(), "change") + "\n";
+      text += "\n" + std::string(other.title) + ": " + GroupsText(other.findings, "change") + "\n";
     for (const Finding* const finding : ChooseFindings(other.findings, kOthersMax)) {
-      text += "  " + report::Pad(ChangeWord(*finding), 8) + trace::PrintableLine(FindingTitle(*finding, comparison)) +
-              "\n          " + AmountsText(*finding) + "\n";
+      text += "  " + NameText(*finding, comparison) + "\n          " + AmountsText(*finding) + "\n" +
+              EffectsText(other.findings, *finding, comparison, 0);
     }
   }
   return text + NotesText(comparison.notes, comparison.warnings);
@@ -217,12 +271,12 @@ trace::file::JsonBuilder OpenSetsJson(const SetComparison& comparison, int exit)
   json.Key("id_fields").Array();
   for (const std::string& field : comparison.id_fields) json.Text(field);
   json.End().Key("findings").Array();
-  for (const Finding& finding : comparison.findings) WriteFindingJson(finding, json);
+  for (const Finding& finding : comparison.findings) WriteFindingJson(comparison.findings, finding, json);
   json.End().Key("shifted").Array();
-  for (const Finding& finding : comparison.shifted) WriteFindingJson(finding, json);
+  for (const Finding& finding : comparison.shifted) WriteFindingJson(comparison.shifted, finding, json);
   for (const OtherChanges& other : OtherChangesOf(comparison)) {
     json.End().Key(other.key).Array();
-    for (const Finding& finding : other.findings) WriteFindingJson(finding, json);
+    for (const Finding& finding : other.findings) WriteFindingJson(other.findings, finding, json);
   }
   WriteNoteFields(comparison.notes, comparison.warnings, json.End());
   return json;
@@ -245,13 +299,14 @@ std::string SetsHtml(const SetComparison& comparison) {
   BeginComparison(SetsHeadline(comparison), !comparison.findings.empty(),
                   SetsScope(comparison) + "; " + FalseAlarmText(comparison) + ". Each dot is a run.", html);
   const std::vector<const Finding*> first = ChooseFindings(comparison.findings, kFirstCount);
-  for (const Finding* const finding : first) WriteFinding(*finding, comparison, true, html);
-  if (first.size() < comparison.findings.size()) {
-    html.Open("details").Put("summary", "", CountText(comparison.findings.size() - first.size(), "more finding"));
+  for (const Finding* const finding : first) WriteGroup(comparison.findings, *finding, comparison, true, html);
+  if (const std::size_t count = CountFindingGroups(comparison.findings); first.size() < count) {
+    html.Open("details").Put("summary", "", CountText(count - first.size(), "more finding"));
     for (const Finding* const finding : ChooseFindings(comparison.findings, kPlotsMax)) {
-      if (!std::binary_search(first.begin(), first.end(), finding)) WriteFinding(*finding, comparison, true, html);
+      if (!std::binary_search(first.begin(), first.end(), finding))
+        WriteGroup(comparison.findings, *finding, comparison, true, html);
     }
-    if (comparison.findings.size() > kPlotsMax) html.Put("p", "soft", "--json has the rest.");
+    if (count > kPlotsMax) html.Put("p", "soft", "--json has the rest.");
     html.Close();
   }
   if (!comparison.shifted.empty()) html.Put("h3", "", "Latencies that changed only as the others did");
@@ -260,7 +315,7 @@ std::string SetsHtml(const SetComparison& comparison) {
   for (const OtherChanges& other : OtherChangesOf(comparison)) {
     if (!other.findings.empty()) html.Put("h3", "", other.title);
     for (const Finding* const finding : ChooseFindings(other.findings, kFirstCount))
-      WriteFinding(*finding, comparison, false, html);
+      WriteGroup(other.findings, *finding, comparison, false, html);
   }
   if (!comparison.actions.empty()) html.Put("h3", "", "The share of each action");
   for (const Finding& action : comparison.actions) WriteFinding(action, comparison, false, html);

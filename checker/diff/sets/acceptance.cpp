@@ -41,8 +41,8 @@ Result<std::vector<Acceptance>> ReadAcceptedLines(const std::string& path) {
 }
 
 Result<std::vector<Acceptance>> ReadAcceptances(const std::string& path) {
-  constexpr std::array<std::string_view, 8> kWords = {"lost",   "gained", "higher", "lower",
-                                                      "slower", "faster", "more",   "fewer"};
+  constexpr std::array<std::string_view, 9> kWords = {"lost",    "gained", "higher", "lower", "slower",
+                                                      "shorter", "faster", "more",   "fewer"};
   Result<std::vector<Acceptance>> acceptances = ReadAcceptedLines(path);
   if (!acceptances) return acceptances;
   for (const auto& [line, place] : *acceptances) {
@@ -56,7 +56,8 @@ Result<std::vector<Acceptance>> ReadAcceptances(const std::string& path) {
 
 bool Accepts(const Acceptance& acceptance, const Finding& finding, const SetComparison& comparison) {
   std::string text = acceptance.text;
-  // Earlier releases printed this title.
+  // Earlier releases printed this word and this title.
+  if (constexpr std::string_view kWord = "faster "; text.starts_with(kWord)) text.replace(0, kWord.size(), "shorter ");
   if (const std::size_t at = text.rfind(kThousandthsTitle);
       at != std::string::npos && finding.measure.aspect == MeasureAspect::kThousandths)
     text.erase(at, kThousandthsTitle.size());

@@ -7,9 +7,9 @@ namespace kelpie::diff {
 const char* ChangeWord(const Finding& finding) {
   const bool is_higher = finding.change == Finding::Change::kHigher;
   if (finding.change <= Finding::Change::kGained) return finding.change == Finding::Change::kLost ? "lost" : "gained";
-  if (finding.measure.source == MeasureSource::kLoggedDuration) return is_higher ? "slower" : "faster";
+  if (finding.measure.source == MeasureSource::kLoggedDuration) return is_higher ? "slower" : "shorter";
   if (finding.measure.kind == MeasureKind::kNumber) return is_higher ? "higher" : "lower";
-  if (finding.measure.kind == MeasureKind::kLatency) return is_higher ? "slower" : "faster";
+  if (finding.measure.kind == MeasureKind::kLatency) return is_higher ? "slower" : "shorter";
   return is_higher ? "more" : "fewer";
 }
 

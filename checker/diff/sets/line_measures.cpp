@@ -76,6 +76,7 @@ void LineMeasures::Values::Add(const LineValue& value, LazyExample& example) {
   ++count;
   has_key = value.has_key;
   may_be_setting = may_be_setting || value.role == LineValue::Role::kSetting;
+  is_backlog = value.role == LineValue::Role::kBacklog;
   if (value.form == Form::kMissing) return missing[value.text.empty() ? "\"\"" : value.text].Add(example);
   const bool is_number = value.form == Form::kNumber || value.form == Form::kElapsed;
   is_volatile = is_volatile || value.form == Form::kVolatile || (is_number && std::abs(value.number) >= kLineStampMin);
@@ -94,6 +95,7 @@ void LineMeasures::Values::Add(const LineValue& value, LazyExample& example) {
 
 // Threads log a counter slightly out of order, which only a longer sample shows to be no chance.
 bool LineMeasures::Values::IsGrowing(const Sample& sample) const {
+  if (is_backlog) return false;
   return (fall_count == 0 && rise_count >= 3) || (sample.size() >= 16 && sample.is_growing());
 }
 

@@ -53,6 +53,7 @@ class LineMeasures {
     bool has_fraction = false;
     bool is_volatile = false;
     bool may_be_setting = false;
+    bool is_backlog = false;
     std::map<std::string, std::map<std::string, Tally>> by_route;  // the texts of a status
 
     void Add(const LineValue& value, LazyExample& example);

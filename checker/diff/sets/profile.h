@@ -123,6 +123,7 @@ struct Profile {
   std::set<MeasureKey> overflowed;  // fields with too many values to be a measure
   std::set<MeasureKey> amounts;     // as in RunSet; also the times that may be settings
   std::map<MeasureKey, LatencySpan> spans;
+  std::map<MeasureKey, StepPath> paths = {};  // the most frequent one of a latency
 
   // Each outcome gets its share of the total. Adds nothing if the total is 0.
   void AddShares(const MeasureKey& key, const std::map<std::string, Tally>& tallies);

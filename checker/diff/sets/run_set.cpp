@@ -52,6 +52,7 @@ void KeepMeasuresOfPlainLog(bool has_several_logs, Profile& profile) {
   };
   std::erase_if(profile.measures, is_dropped);
   std::erase_if(profile.spans, is_dropped);
+  std::erase_if(profile.paths, is_dropped);
   for (auto& [key, outcomes] : std::exchange(profile.measures, {})) {
     MeasureKey of_lines = key;
     of_lines.source = MeasureSource::kLines;
@@ -147,6 +148,9 @@ void AddRun(ProfiledRun run, std::size_t index, RunSet& set) {
     LatencySpan& longest = set.measures.at(key).span;
     longest = {std::move(span.last_action), std::max(longest.step_count, span.step_count),
                std::max(longest.node_step_count, span.node_step_count)};
+  }
+  for (const auto& [key, path] : run.profile.paths) {
+    if (run.profile.measures.contains(key)) ++set.measures.at(key).paths[path];
   }
   set.overflowed.merge(run.profile.overflowed);
   set.amounts.merge(run.profile.amounts);

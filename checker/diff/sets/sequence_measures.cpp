@@ -10,6 +10,10 @@ namespace {
 constexpr std::size_t kActionsMax = 1'000;      // further ones are counted together
 constexpr std::size_t kNodeTimesMax = 1'000;    // a latency counts as spanning at most so many steps of a node
 constexpr std::uint64_t kConstantCountMin = 6;  // fewer lines may have one id by chance
+constexpr std::size_t kPathStepsMax = 32;       // a latency that spans more has no path
+constexpr std::size_t kPathsMax = 16;           // of one latency; further ones are not counted
+constexpr std::size_t kPathTimesMax = 256;      // the paths of later times are not counted
+static_assert(kPathTimesMax <= Sample::kSizeMax / 2, "a sample that was thinned out does not count paths again");
 
 void AddTimeBetween(std::optional<std::int64_t> from_ns, std::optional<std::int64_t> to_ns, LazyExample& example,
                     Sample& sample) {
@@ -44,6 +48,14 @@ void AddExtremes(const MeasureKey& median, const Sample& times, const LatencySpa
   if (span.node_step_count <= 2 * usual_step_count && times.has_usual_minimum())
     AddPercentile(key(MeasureAspect::kShortest, kShortestTitle), times, 0, {span.last_action, 1, span.node_step_count},
                   profile);
+}
+
+MeasureKey CallKeyOf(const std::string& spec, const std::string& action) {
+  return {spec, MeasureKind::kLatency, action, "time from call to return of " + action};
+}
+
+MeasureKey NamedKeyOf(const std::string& spec, const NamedLatency& named) {
+  return {spec, MeasureKind::kLatency, "", named.Title()};
 }
 
 // A step of several actions has the name of each. The kind of a line is named by any part.
@@ -118,6 +130,8 @@ void SequenceMeasures::AddMention(const Step& step, const NamedArgument& mention
   // This is the first step in its role after each of the mentions since the last one in its role.
   const bool is_node = roles_[mention.role].argument.empty();
   const std::deque<std::int64_t>& times = times_by_node_[TextHash(step.where.id.node)];
+  if (subject.roles.size() > kPathStepsMax) subject.roles.erase(subject.roles.begin());
+  subject.roles.push_back(mention.role);
   const std::uint64_t position = mentions.empty() ? 0 : mentions.back().position + 1;
   for (auto earlier = mentions.rbegin(); step.time_ns && earlier != mentions.rend(); ++earlier) {
     Latency& latency = latencies_[earlier->role * kRolesMax + mention.role];
@@ -125,6 +139,12 @@ void SequenceMeasures::AddMention(const Step& step, const NamedArgument& mention
     const auto step_count = static_cast<std::int64_t>(position - earlier->position);
     const auto later = earlier->time_ns ? std::ranges::upper_bound(times, *earlier->time_ns) : times.end();
     if (step_count == 1) AddTimeBetween(earlier->time_ns, step.time_ns, example, latency.single_step_times);
+    if (latency.step_counts.size() < kPathTimesMax) {
+      std::vector<std::uint32_t> path;
+      if (step_count < std::ssize(subject.roles))
+        path.assign(subject.roles.end() - step_count - 1, subject.roles.end());
+      if (latency.paths.size() < kPathsMax || latency.paths.contains(path)) ++latency.paths[path];
+    }
     latency.step_counts.Add(step_count, example);
     latency.node_step_counts.Add(std::max<std::int64_t>(step_count, times.end() - later), example);
     if (earlier->role == mention.role || is_node) break;
@@ -180,6 +200,26 @@ LatencySpan SequenceMeasures::SpanOf(const NamedLatency& named) const {
   return span;
 }
 
+StepPath SequenceMeasures::UsualPathOf(const Latency& latency) const {
+  StepPath path;
+  const auto usual = std::ranges::max_element(latency.paths, {}, [](const auto& one) { return one.second; });
+  for (const std::uint32_t role : usual->first) path.push_back(roles_[role].action);
+  return path;
+}
+
+// That of the same two actions, if the same argument connects them.
+StepPath SequenceMeasures::UsualPathOf(const NamedLatency& named) const {
+  std::map<std::pair<std::size_t, std::size_t>, const Latency*> by_count;
+  for (const auto& [roles, latency] : latencies_) {
+    const Role& first = roles_[roles / kRolesMax];
+    const Role& second = roles_[roles % kRolesMax];
+    if (IsNamedBy(first, named.from) && IsNamedBy(second, named.to) &&
+        (named.argument.empty() || first.argument == named.argument || second.argument == named.argument))
+      by_count[{latency.times.size(), roles}] = &latency;
+  }
+  return by_count.empty() ? StepPath() : UsualPathOf(*by_count.rbegin()->second);
+}
+
 std::uint64_t SequenceMeasures::UsualNodeStepCount() const {
   std::vector<std::uint64_t> counts;
   for (const auto& [roles, latency] : latencies_) {
@@ -231,14 +271,15 @@ void SequenceMeasures::AddTo(const std::string& spec, Profile& profile) const {
                          title, MeasureAspect::kPlain, first.argument.empty()};
     AddPercentile(key, latency.times, 50, latency.SpanTo(second.action), profile);
     AddExtremes(key, latency.single_step_times, latency.SpanTo(second.action), usual_step_count, profile);
+    profile.paths[key] = UsualPathOf(latency);
   }
+  for (const auto& [action, sample] : durations_) profile.paths[CallKeyOf(spec, action)] = {action};
+  for (const NamedLatency& named : named_) profile.paths[NamedKeyOf(spec, named)] = UsualPathOf(named);
   for (const int percent : {50, 95}) {
     for (const auto& [action, sample] : durations_)
-      AddPercentile({spec, MeasureKind::kLatency, action, "time from call to return of " + action}, sample, percent,
-                    {action}, profile);
+      AddPercentile(CallKeyOf(spec, action), sample, percent, {action}, profile);
     for (std::size_t i = 0; i < named_.size(); ++i)
-      AddPercentile({spec, MeasureKind::kLatency, "", named_[i].Title()}, named_samples_[i], percent, SpanOf(named_[i]),
-                    profile);
+      AddPercentile(NamedKeyOf(spec, named_[i]), named_samples_[i], percent, SpanOf(named_[i]), profile);
   }
 }
 

@@ -52,6 +52,7 @@ class SequenceMeasures {
     Sample single_step_times;  // those without a step of the subject in between
     Sample step_counts;
     Sample node_step_counts;
+    std::map<std::vector<std::uint32_t>, std::uint32_t> paths;  // as roles, with their counts among the first times
 
     [[nodiscard]] LatencySpan SpanTo(const std::string& action) const;
   };
@@ -66,6 +67,7 @@ class SequenceMeasures {
   struct Subject {
     std::vector<Mention> mentions;         // the latest of each role, oldest first
     std::vector<NamedArgument> arguments;  // of the latest step
+    std::vector<std::uint32_t> roles;      // of its latest steps, oldest first
   };
 
   [[nodiscard]] std::optional<std::uint32_t> RoleOf(const Step& step, const std::string& argument);
@@ -75,6 +77,9 @@ class SequenceMeasures {
   // By role, whether it is a constant in a line without a mapping, as `v1` in a path is. A constant links nothing.
   [[nodiscard]] std::vector<bool> FindConstantRoles() const;
   [[nodiscard]] LatencySpan SpanOf(const NamedLatency& named) const;
+  // Empty if it has too many steps, or if the latency has no path.
+  [[nodiscard]] StepPath UsualPathOf(const Latency& latency) const;
+  [[nodiscard]] StepPath UsualPathOf(const NamedLatency& named) const;
   // The median, over the frequent single steps of an argument, of the steps that their node takes meanwhile.
   [[nodiscard]] std::uint64_t UsualNodeStepCount() const;
   [[nodiscard]] static std::string SubjectText(const Role& first, const Role& second);

@@ -10,6 +10,7 @@
 #include "checker/diff/sets/acceptance.h"
 #include "checker/diff/sets/dilution.h"
 #include "checker/diff/sets/finding_text.h"
+#include "checker/diff/sets/grouping.h"
 #include "checker/diff/sets/interleaving.h"
 #include "checker/diff/sets/line_changes.h"
 #include "checker/diff/sets/machine_shift.h"
@@ -210,8 +211,20 @@ void SeparateNoise(const RunSet& noise, SetComparison& comparison) {
   });
 }
 
+// A time has a reason of its own if the rest of its rise would be a finding alone. Medians do not add up exactly, so
+// that rest must also exceed the scatter of the runs, and --min-change of what is explained.
+void NestExplainedTimes(const RunSet& head, SetComparison& comparison) {
+  FindCauses(head, comparison.findings, [&](Finding finding, double explained_ns) {
+    const double error_ns = LatencyChange::Of(finding, {}).error_ns;
+    finding.sides[1].center -= explained_ns;
+    const double rest_ns = finding.sides[1].center - finding.sides[0].center;
+    return rest_ns > std::max(2 * error_ns, explained_ns * comparison.options.change_min_percent / 100) &&
+           IsLargeEnough(finding, RoundingOf(finding, &head.measures.at(finding.measure)), comparison.options);
+  });
+}
+
 void SeparateAccepted(const std::vector<Acceptance>& acceptances, SetComparison& comparison) {
-  Separate(comparison, comparison.accepted, [&](const Finding& finding) {
+  comparison.accepted = TakeWithEffects(comparison.findings, [&](const Finding& finding) {
     return std::ranges::any_of(acceptances, [&](const Acceptance& one) { return Accepts(one, finding, comparison); });
   });
   for (const Acceptance& one : acceptances) {
@@ -507,21 +520,21 @@ Result<SetComparison> CompareWithBase(const RunSet& base, const std::vector<std:
   const auto accepted =
       options.accepted_file.empty() ? std::vector<Acceptance>() : ReadAcceptances(options.accepted_file);
   if (!accepted) return tl::unexpected<Failure>(accepted.error());
-  Result<SetComparison> comparison = ListRuns(paths).and_then([&](const std::vector<std::string>& runs) {
-    return CheckRunCounts(base.run_count, runs.size(), options.sets.false_alarm_rate)
-        .and_then([&] { return ReadRunSet(runs, options, base.has_lines); })
-        .and_then([&](RunSet&& head) {
-          RunSet matched = base;
-          if (base.has_older_kinds) MatchOlderKinds(matched, head);
-          AddAbsentLines(head, matched);
-          AddAbsentLines(matched, head);
-          return CompareSets(matched, head, options.sets).and_then([&](SetComparison&& found) {
-            // A head that lost the action has a finding, which says more than this error.
-            return (found.findings.empty() ? CheckNamedLatencies(head, "head", options) : Result<void>()).map([&] {
-              return std::move(found);
-            });
-          });
-        });
+  Result<RunSet> head = ListRuns(paths).and_then([&](const std::vector<std::string>& runs) {
+    return CheckRunCounts(base.run_count, runs.size(), options.sets.false_alarm_rate).and_then([&] {
+      return ReadRunSet(runs, options, base.has_lines);
+    });
+  });
+  if (!head) return tl::unexpected<Failure>(head.error());
+  RunSet matched = base;
+  if (base.has_older_kinds) MatchOlderKinds(matched, *head);
+  AddAbsentLines(*head, matched);
+  AddAbsentLines(matched, *head);
+  Result<SetComparison> comparison = CompareSets(matched, *head, options.sets).and_then([&](SetComparison&& found) {
+    // A head that lost the action has a finding, which says more than this error.
+    return (found.findings.empty() ? CheckNamedLatencies(*head, "head", options) : Result<void>()).map([&] {
+      return std::move(found);
+    });
   });
   if (!comparison) return comparison;
   if (!base.has_lines && !options.check.maps.empty())
@@ -535,6 +548,7 @@ Result<SetComparison> CompareWithBase(const RunSet& base, const std::vector<std:
     SeparateNoise(*noise, *comparison);
     comparison->warnings.insert(comparison->warnings.end(), noise->warnings.begin(), noise->warnings.end());
   }
+  NestExplainedTimes(*head, *comparison);
   SeparateAccepted(*accepted, *comparison);
   return comparison;
 }
