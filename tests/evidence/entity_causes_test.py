@@ -160,7 +160,7 @@ class ErrorTest(CauseTest):
     def test_an_error_hides_no_later_failure(self) -> None:
         good = [change(f"t{number}", 1) for number in range(1500)]
         for odd in ({"op": "change", "tank": "odd"}, change("odd", None), {"op": "count", "tank": "odd"},
-                    {"op": "change", "by": 1}):
+                    {"op": "change", "by": 1}, {"op": "change", "by": 1.0}, {"op": "change", "by": "1", "at": [2.0]}):
             result = self.outcome(3, [odd, *good, change("t7", 50)])
             self.assertEqual((failed_lines(result), result["entities"]["counts"]["errors"]), ([1, 1502], 1))
 

@@ -21,7 +21,8 @@ bool IsAllEntities(const eval::Value& key) {
 }
 
 // Keys keep the spelling of the line. Only where that has no value is an array read as a set, as in a rule.
-eval::Result<eval::Value> EvaluateKeySet(MappedStates& states, EventConversion& conversion, ExprId keys,
+// `conversion` is null if the keys are plain fields, which no conversion could give a value.
+eval::Result<eval::Value> EvaluateKeySet(MappedStates& states, EventConversion* conversion, ExprId keys,
                                          const eval::State& frame) {
   eval::Result<eval::Value> set = states.Evaluate(keys, frame, frame);
   if (set.ok() && set.value().is_set()) return set;
@@ -32,7 +33,8 @@ eval::Result<eval::Value> EvaluateKeySet(MappedStates& states, EventConversion& 
     sorted.erase(std::unique(sorted.begin(), sorted.end(), eval::ValueSame()), sorted.end());
     return eval::Value::SetFromSorted(std::move(sorted));
   }
-  const eval::State& converted = conversion.FrameFor(keys, frame);
+  if (conversion == nullptr) return set;
+  const eval::State& converted = conversion->FrameFor(keys, frame);
   return states.Evaluate(keys, converted, converted);
 }
 
@@ -139,7 +141,8 @@ eval::Status MappedEntities::EvaluateKeys(LineKeys& keys) {
     keys.Clear();
     return UnsupportedForm(std::move(message), states_.module().expr(keys_).span, std::move(hint));
   };
-  const eval::Result<eval::Value> set = EvaluateKeySet(states_, conversion_, keys_, frame_);
+  const eval::Result<eval::Value> set =
+      EvaluateKeySet(states_, plain_fields_.empty() ? &conversion_ : nullptr, keys_, frame_);
   if (!set.ok()) return set.error();
   if (!set.value().is_set()) return fail("Entities is no finite set", "write one key as a set too: {event.order}");
   if (set.value().size() == 0) {
@@ -176,7 +179,8 @@ eval::Value MappedEntities::FindSelected() {
       const eval::Result<eval::Value> key = states_.Evaluate(element, frame_, frame_);
       if (key.ok() && is_selected(key.value())) return eval::Value::SetFromSorted({key.value()});
     }
-  } else if (const auto set = EvaluateKeySet(states_, conversion_, keys_, frame_); set.ok() && set.value().is_set()) {
+  } else if (const auto set = EvaluateKeySet(states_, plain_fields_.empty() ? &conversion_ : nullptr, keys_, frame_);
+             set.ok() && set.value().is_set()) {
     for (const eval::Value& key : set.value().items()) {
       if (is_selected(key)) return eval::Value::SetFromSorted({key});
     }
@@ -194,7 +198,8 @@ eval::Status MappedEntities::CheckSeveralBranches(const tla::Span& rule) const {
       std::ranges::none_of(module.model->definitions, is_sliced))
     return std::nullopt;
   if (!selected_.empty()) {
-    const eval::Result<eval::Value> keys = EvaluateKeySet(states_, conversion_, keys_, frame_);
+    const eval::Result<eval::Value> keys =
+        EvaluateKeySet(states_, plain_fields_.empty() ? &conversion_ : nullptr, keys_, frame_);
     if (keys.ok() && keys.value().size() == 1) return std::nullopt;
   }
   return UnsupportedForm("several branches of the mapping take a line that is not about one id", rule,
