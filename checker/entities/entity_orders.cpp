@@ -7,6 +7,7 @@
 #include <optional>
 #include <utility>
 
+#include "checker/observe/mapping/clock_actions.h"
 #include "checker/refine/event_stepper.h"
 #include "checker/value/value_order.h"
 
@@ -15,6 +16,36 @@ namespace kelpie::entities {
 namespace {
 
 constexpr std::size_t kWindow = 64;  // lines
+
+const observe::EntityTick* DeclaredTickOf(EntitySide& side) {
+  const observe::EntityTick* const tick = side.declarations().tick();
+  return tick != nullptr && tick->kind == observe::EntityTick::Kind::kDeclared ? tick : nullptr;
+}
+
+// What EntityTick reads from the line, which was mapped last.
+std::optional<std::int64_t> OwnTimeOf(EntitySide& side, const EntityLine& line) {
+  if (DeclaredTickOf(side) == nullptr) return std::nullopt;
+  if (const std::optional<std::int64_t> time = observe::TimeOfTick(line.event)) return time;
+  const observe::MappedEntities::Time time = side.declarations().EvaluateTime({});
+  return time.ok() ? time.value() : std::nullopt;
+}
+
+// The latest time that the clock has in the states.
+std::optional<std::int64_t> ClockOf(EntitySide& side, const observe::EntityTick& tick, const refine::Frontier& states) {
+  const program::Program& spec = side.stepper()->program();
+  const std::optional<std::uint32_t> clock = observe::FindClockOf(spec, spec.FindClaimable(tick.action)->definition);
+  std::optional<std::int64_t> latest;
+  for (const refine::Candidate& one : states) {
+    if (clock && one.state[*clock].is_int()) latest = std::max(latest, std::optional(one.state[*clock].as_int()));
+  }
+  return latest;
+}
+
+bool AreConcurrent(const LineOrder& order, const EntityLine& earlier, const EntityLine& later) {
+  LineTimes times;
+  order.Note(earlier, times);
+  return order.IsConcurrent(times, later);
+}
 
 class EntityOrderSearch {
  public:
@@ -25,6 +56,7 @@ class EntityOrderSearch {
     for (std::size_t i = 0; i < lines.size(); ++i) {
       const bool is_taken = side.Map(lines[i], key) == EntitySide::Mapped::kTaken;
       observations_.push_back(is_taken ? std::optional(side.observation()) : std::nullopt);
+      times_.push_back(is_taken ? OwnTimeOf(side, lines[i]) : std::nullopt);
       if (i >= kWindow) order.Note(lines[i - kWindow], distant);
       is_complete_ = is_complete_ && is_taken && !order.IsConcurrent(distant, lines[i]);
     }
@@ -79,9 +111,11 @@ class EntityOrderSearch {
   [[nodiscard]] bool IsReady(const Cut& cut, std::size_t line) const {
     const LineOrder& order = side_.setup().order;
     for (std::size_t before = cut.first; before < line; ++before) {
-      LineTimes times;
-      order.Note(lines_[before], times);
-      if (!cut.Has(before) && !order.IsConcurrent(times, lines_[line])) return false;
+      if (cut.Has(before)) continue;
+      // No line happens before its own time, whichever line has shown that time first.
+      const bool is_reached =
+          times_[line] && times_[before] <= times_[line] && observe::TimeOfTick(lines_[before].event);
+      if (is_reached || !AreConcurrent(order, lines_[before], lines_[line])) return false;
     }
     return !cut.Has(line);
   }
@@ -129,12 +163,34 @@ class EntityOrderSearch {
   refine::EventStepper steps_;
   const std::vector<EntityLine>& lines_;
   std::vector<std::optional<observe::Observation>> observations_;             // absent: the mapping fails on the line
+  std::vector<std::optional<std::int64_t>> times_;                            // as EntityTick reads them
   std::vector<Node> nodes_;                                                   // layer after layer
   std::map<std::pair<Cut, std::uint64_t>, std::vector<std::size_t>> by_cut_;  // and by the hash of the state
   bool is_complete_ = true;
 };
 
 }  // namespace
+
+void AddTicksOfLateLines(EntitySide& side, const std::string& key, const refine::Frontier& start,
+                         std::vector<EntityLine>& lines) {
+  const observe::EntityTick* const declared = DeclaredTickOf(side);
+  if (declared == nullptr) return;
+  const std::optional<std::int64_t> first_time = ClockOf(side, *declared, start);
+  for (std::size_t i = 0; i < lines.size(); ++i) {
+    if (observe::TimeOfTick(lines[i].event) || side.Map(lines[i], key) != EntitySide::Mapped::kTaken) continue;
+    const std::optional<std::int64_t> time = OwnTimeOf(side, lines[i]);
+    if (!time || time <= first_time) continue;
+    const auto line = lines.begin() + static_cast<std::ptrdiff_t>(i);
+    const auto next =
+        std::find_if(lines.begin(), line, [&](const auto& one) { return observe::TimeOfTick(one.event) >= time; });
+    if (next == line || observe::TimeOfTick(next->event) == time || !AreConcurrent(side.setup().order, *next, *line))
+      continue;
+    EntityLine tick = *line;
+    observe::MarkAsTick(*time, tick.event);
+    lines.insert(next, std::move(tick));
+    ++i;
+  }
+}
 
 Orders SearchEntityOrders(EntitySide& side, const std::string& key, const std::vector<EntityLine>& lines,
                           const refine::Frontier& start, std::uint64_t earlier_count) {

@@ -22,6 +22,10 @@ struct Orders {
   bool is_complete = true;
 };
 
+// A late line may precede a tick of EntityTick, and then happens at its own time. This adds the tick of that time.
+void AddTicksOfLateLines(EntitySide& side, const std::string& key, const refine::Frontier& start,
+                         std::vector<EntityLine>& lines);
+
 // `earlier_count`: the entity's lines before these.
 [[nodiscard]] Orders SearchEntityOrders(EntitySide& side, const std::string& key, const std::vector<EntityLine>& lines,
                                         const refine::Frontier& start, std::uint64_t earlier_count);

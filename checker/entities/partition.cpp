@@ -154,7 +154,7 @@ report::CheckCase WriteStepTimes(const Setup& setup, const driver::TraceInput& i
     if (event.log && !event.log->lack.empty()) return RefuseToPartition(input, event.log->lack, events.where());
     if (const std::optional<std::int64_t> time_ns = reader.stamp_order ? event.hybrid_ns : located.time) {
       if (has_ticks && located.line < last.first && *time_ns != last.second)
-        return RefuseToPartition(input, "a later line has an earlier time, and the ticks need them sorted",
+        return RefuseToPartition(input, "a later line has an earlier time, and the ticks need them sorted by time",
                                  events.where());
       last = std::max(last, {located.line, *time_ns});
       out << located.line - setup.entities.partition_after << ' ' << *time_ns << ' '

@@ -249,6 +249,7 @@ bool Replayer::SearchOrders(const Start& start, std::vector<EntityLine>& lines, 
     Lose(Loss::kOrders, replay.segment.origin);
     return false;
   }
+  AddTicksOfLateLines(side_, replay.key, *start.states, lines);
   const Orders found = SearchEntityOrders(side_, replay.key, lines, *start.states, replay.segment.earlier_count);
   std::vector<EntityLine> ordered;
   replay.segment.lines.clear();

@@ -136,8 +136,9 @@ class LineTime(EvidenceTest):
         lines = [{"created_at": stamp(0), "id": "a", "op": "begin", "event_time": stamp(9)}]
         self.write({"t.log": json_lines(lines)})
         self.assertRegex(self.check(2, *CHECK, "--strict"), "--strict .*guessed-time")
-        write("timestamp", "expires")
-        self.assertNotIn("guessed-time", self.check(0, "t.csv", *CHECK[1:]))
+        for own in "timestamp", "time:timestamp", "event_time":
+            write(own, "expires")
+            self.assertNotIn("guessed-time", self.check(0, "t.csv", *CHECK[1:]))
         reads_due = '  \\/ event.op = "x" /\\ event.due # "" /\\ Renew\n'
         write("created_at", "due", declarations=BY_STAMP + RULES + reads_due)
         self.assertNotIn("guessed-time", self.check(0, "t.csv", *CHECK[1:]))
@@ -203,6 +204,37 @@ class Deadlines(EvidenceTest):
             lines = stamped((0, "begin", "a"), (301.2, "begin", "b"), (302, "ping", ""), (second, "settle", "a"))
             self.write(files())
             self.check(exit_code, "/dev/stdin", *CHECK[1:], "--checkpoint", "c", input=lines)
+
+    def test_no_line_happens_before_its_own_time(self) -> None:
+        by_case = stamped((9000, "begin", "b"), (9001, "settle", "b"), (0, "begin", "a"), (9000, "settle", "a"))
+        late = stamped((0, "begin", "a"), (9002, "begin", "b"), (9000, "settle", "a"))
+        same_second = stamped((0, "begin", "a"), (301.8, "begin", "b"), (301.2, "settle", "a"))
+        self.write({"late.log": late, "second.log": same_second, "case.log": by_case,
+                    "two/1.log": stamped((0.5, "begin", "b"), (1, "settle", "b"), (900, "begin", "b")),
+                    "two/2.log": stamped((0, "begin", "a"), (900, "settle", "a"))})
+        expiring = {"tick": EXPIRING.format(n=300), "invariant": "TRUE"}
+        for forms in {}, {"tick": "t > now /\\ now' = t /\\ Keep"}, expiring:
+            self.write(files(**forms))
+            for log, fields in (("late.log", "<<>>"), ("second.log", "<<>>"), ("two", "<<>>"),
+                                ("case.log", "[clock_error |-> 0]"), ("late.log", "[clock_error |-> 3]")):
+                with self.subTest(forms=forms, log=log, fields=fields):
+                    self.write(mapping(BY_STAMP + RULES, fields, "Hold, Kelpie"))
+                    self.assertEqual(list(failures_of(self.check_json(1, log, *CHECK[1:]))), ["a"])
+
+    def test_law_lines_that_are_a_little_late_miss_the_deadlines_of_the_sorted_log(self) -> None:
+        def law(seed: int) -> None:
+            draw = random.Random(seed)
+            lines, expected = [], set()
+            for number in range(12):
+                begin, wait = 1000 * number, draw.choice([20, 298, 300, 301, 302, 700])
+                lines += [(begin, "begin", f"h{number}"), (begin + wait + draw.choice([0, 0.5, 1, 4]), "ping", ""),
+                          (begin + wait, "settle", f"h{number}")]
+                expected |= {f"h{number}"} if wait > 300 else set()
+            self.write(files(), mapping(BY_STAMP + RULES, draw.choice(["<<>>", "[clock_error |-> 4]"]), "Hold, Kelpie"),
+                       {"t.log": stamped(*lines)})
+            self.assertEqual(set(failures_of(self.check_json(1 if expected else 0, *CHECK))), expected)
+
+        for_each_seed(self, 10, law)
 
     def test_a_line_far_behind_the_time_of_the_log_is_a_doubt(self) -> None:
         by_case = (9000, "begin", "a"), (9001, "settle", "a"), (0, "begin", "b"), (900, "settle", "b")

@@ -439,7 +439,10 @@ std::optional<std::pair<std::string, std::string>> StampFinder::FindRival(const 
   if (!source_) return std::nullopt;
   const Fields& fields = event.claims[0].args.named;
   const auto& [own_name, own_value] = fields[*source_];
-  if (RankOfStampName(own_name).value_or(SIZE_MAX) < RankOfStampName("t")) return std::nullopt;
+  // What was created at a time may be the case of the line.
+  const bool is_usual = RankOfStampName(own_name).value_or(SIZE_MAX) < RankOfStampName("t") ||
+                        (own_name.find("reated") == std::string::npos && MayNameTimeOfLine(own_name));
+  if (is_usual) return std::nullopt;
   for (const auto& [name, value] : fields) {
     const bool is_stamp =
         MayBeDate(value) ? ParseStamp(value.text()).has_value() : MayBeEpoch(value) && MayNameTimeOfLine(name);
