@@ -31,11 +31,15 @@ TEXT
 for argument in "$@"; do
   case $argument in --help | --help-all | -h) usage; exit 0 ;; esac
 done
-if ! python3 -c 'import tomllib' 2>/dev/null; then
-  # shellcheck source=/dev/null
-  source "${BASH_SOURCE[0]%/*}/dispatch.sh"
-  fail_in_json "$@"
-  say "bench needs Python 3.11 or later; install the package python3"
-  exit 3
-fi
-exec python3 -B "${BASH_SOURCE[0]%/*}/bench" "$@"
+folder=${BASH_SOURCE[0]%/*}
+interpreters=(python3)
+# The environment that the wheel was installed in has its own Python, and need not be on the PATH.
+if [[ $folder == */libexec/kelpie ]]; then interpreters=("$folder/../../bin/python3" python3); fi
+for python in "${interpreters[@]}"; do
+  if "$python" -c 'import tomllib' 2>/dev/null; then exec "$python" -B "$folder/bench" "$@"; fi
+done
+# shellcheck source=/dev/null
+source "$folder/dispatch.sh"
+fail_in_json "$@"
+say "bench needs Python 3.11 or later; install the package python3"
+exit 3

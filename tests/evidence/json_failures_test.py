@@ -142,6 +142,16 @@ class JsonFailuresTest(EvidenceTest):
         for verb in "drive", "typo":
             self.assertEqual(self.kelpie(verb, "--typo", "--", "true", "--json").stdout, b"")
 
+    def test_bench_runs_in_the_python_that_the_wheel_was_installed_for(self):
+        self.write({"fake/python3": '#!/bin/sh\n[ "$1" = -c ] || echo "$0"\n', "old": "#!/bin/sh\nexit 1\n"})
+        on_path, own = self.folder / "fake/python3", self.command.with_name("python3")
+        for file in on_path, self.folder / "old":
+            file.chmod(0o755)
+        for program, expected in (on_path, own), (self.folder / "old", on_path):
+            shutil.copy(program, own)
+            done = self.kelpie("bench", PATH=f"{on_path.parent}:{os.environ['PATH']}")
+            self.assertEqual(os.path.normpath(done.stdout.decode().strip()), str(expected))
+
     def test_a_broken_installation(self):
         self.write({"fake/python3": "#!/bin/sh\nexit 1\n"})
         (self.folder / "fake/python3").chmod(0o755)
