@@ -42,7 +42,7 @@ Selections across the tiers:
   all       release, then fuzz, and beside them lint on the files that differ from the last release
   nightly long        the tests that are labelled nightly; \`test nightly\` with ctest options alone means this
   nightly sanitized   sanitized-1 to sanitized-$sanitized_part_count in one run
-A run fails on a compiler warning, on a filter that selects nothing, and on a skip that tests/skips.tsv does not list.
+A run fails on a compiler warning, on a skip that tests/skips.tsv does not list, and if a tier or slice runs no test.
 It ends with the time of its stages, and with each skipped test and the reason.
 TEXT
 }

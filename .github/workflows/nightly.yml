@@ -34,4 +34,8 @@ jobs:
           restore-keys: |
             nightly-${{ matrix.slice }}-
             ccache-
+      - if: contains(fromJSON('["extended", "compilers", "spark"]'), matrix.slice)  # they use conda-forge's programs
+        uses: mamba-org/setup-micromamba@v3
+        with:
+          init-shell: none
       - run: ./kelpie test nightly ${{ matrix.slice }}

@@ -79,6 +79,9 @@ def main(table: str, folder: str, mode: str, *arguments: str) -> None:
     tests = read_table(Path(table))
     if mode == "--tier":
         selected = [test for test in tests if test.tier == arguments[0] and test.name in arguments[1:]]
+        if all(test.tier != arguments[0] for test in tests):
+            sys.exit(f"kelpie: this build has no test of '{arguments[0]}'; tests/tiers.cmake lists them, and CMake "
+                     "leaves a test out if a library or program that it needs is missing")
         if not selected:
             sys.exit(f"kelpie: the options select no test of '{arguments[0]}'; tests/tiers.cmake lists the tiers")
     else:

@@ -3,7 +3,7 @@
 usage: summarize_run.py FOLDER SECONDS SKIPS
 
 FOLDER has the file `stages` and ctest's JUnit files, as command/test.sh writes them. The exit code is 1 if a skip
-is not listed in the table SKIPS.
+is not listed in the table SKIPS, or if a stage skipped all its tests.
 """
 
 import re
@@ -17,6 +17,8 @@ from xml.etree import ElementTree
 GTEST_SKIP = re.compile(r": Skipped\n(?P<reason>(?:(?!\[ ).*\n)*)\[  SKIPPED \] (?P<case>[^\s,]+)")
 SCRIPT_SKIP = re.compile(r"^skipped: (.*)$", re.MULTILINE)
 UNITTEST_SKIP = re.compile(r"^OK \(.*skipped=", re.MULTILINE)
+# Both frameworks exit with 0 when they have skipped every case.
+NO_CASE_RAN = re.compile(r"^\[  PASSED  \] 0 tests|^Ran (\d+) tests? in .*\n\nOK \(skipped=\1\)", re.MULTILINE)
 NO_REASON = "it gives no reason"
 
 
@@ -24,14 +26,15 @@ def duration(seconds: int) -> str:
     return f"{seconds // 60}:{seconds % 60:02}"
 
 
-def stage_lines(stages: str, total_seconds: int) -> Iterator[str]:
+def stage_lines(stages: str, total_seconds: int, idle: list[str]) -> Iterator[str]:
     yield f"{'stage':<24}{'result':<8}{'elapsed':>8}{'CPU':>8}"
     total_cpu = 0
     for line in stages.splitlines():
         name, code, times = line.split("\t")
         elapsed, user, system = map(int, times.split())
         total_cpu += user + system
-        yield f"{name:<24}{'passed' if code == '0' else 'FAILED':<8}{duration(elapsed):>8}{duration(user + system):>8}"
+        result = "passed" if code == "0" and name not in [f"{stage} tests" for stage in idle] else "FAILED"
+        yield f"{name:<24}{result:<8}{duration(elapsed):>8}{duration(user + system):>8}"
     yield f"{'in all':<32}{duration(total_seconds):>8}{duration(total_cpu):>8}"
 
 
@@ -65,14 +68,20 @@ def skips_in(results: Path) -> Iterator[Skip]:
             yield Skip(results.stem, name, reason)
 
 
+def has_run_a_test(results: Path) -> bool:
+    return any(test.find("skipped") is None and not NO_CASE_RAN.search(test.findtext("system-out", ""))
+               for test in ElementTree.parse(results).iter("testcase"))
+
+
 def is_listed(skip: Skip, table: Path) -> bool:
     rows = (line.split("\t") for line in table.read_text().splitlines() if line and not line.startswith("#"))
     return any(re.fullmatch(tests, skip.test) and reason in skip.reason for tests, reason in rows)
 
 
 def main(folder: str, seconds: str, table: str) -> None:
-    print("", *stage_lines(Path(folder, "stages").read_text(), int(seconds)), sep="\n")
     results = sorted(Path(folder).glob("*.xml"))
+    idle = [one.stem for one in results if not has_run_a_test(one)]
+    print("", *stage_lines(Path(folder, "stages").read_text(), int(seconds), idle), sep="\n")
     skips = [skip for one in results for skip in skips_in(one)]
     listed = [skip for skip in skips if is_listed(skip, Path(table))]
     unlisted = [skip for skip in skips if skip not in listed]
@@ -82,6 +91,10 @@ def main(folder: str, seconds: str, table: str) -> None:
         print("Skipped:", *listed, sep="\n  ")
     if unlisted:
         print(f"FAILED: these skips are not listed in {table}. Provide what is missing:", *unlisted, sep="\n  ")
+    for stage in idle:
+        reasons = sorted({skip.reason for skip in skips if skip.stage == stage}) or ["no test was selected"]
+        print(f"FAILED: {stage} ran no test: {'; '.join(reasons)}")
+    if unlisted or idle:
         sys.exit(1)
 
 

@@ -50,6 +50,21 @@ class TiersTest(unittest.TestCase):
         self.assertEqual(select("quick", "law_test", "docs_test", mode="--tier"), ({"law_test"}, ["checker_tests"]))
         self.assertRaises(subprocess.CalledProcessError, select, "quick", "docs_test", mode="--tier")
 
+    def test_a_slice_whose_tests_are_not_in_the_build_fails(self):
+        with tempfile.TemporaryDirectory() as folder:
+            Path(folder, "table").write_text("a_test\tci\t\t\t\n")
+            done = run_script("select_tests.py", Path(folder, "table"), folder, "--tier", "spark", "a_test")
+        self.assertEqual(done.returncode, 1)
+        self.assertIn("this build has no test of 'spark'", done.stderr)
+
+    def test_the_jobs_whose_tests_need_micromamba_install_it(self):
+        rows = [line.split("\t") for line in (ROOT / "tests/skips.tsv").read_text().splitlines()]
+        patterns = [row[0] for row in rows if re.search("micromamba|python3.13", row[-1])]
+        needing = {tier for test, tier in TIERS.items() if any(re.fullmatch(pattern, test) for pattern in patterns)}
+        workflow = (ROOT / ".github/workflows/nightly.yml").read_text()
+        step = re.search(r"fromJSON\('(.*)'\), matrix.slice.*\n +uses: mamba-org/setup-micromamba@", workflow)
+        self.assertLessEqual(needing, set(json.loads(step[1])))
+
     def test_each_law_runs_from_new_seeds_at_night(self):
         rows = [line.split("\t") for line in TABLE.read_text().splitlines()]
         covered = {path for _, tier, _, paths, _ in rows if tier == "laws" for path in paths.split()}
@@ -298,6 +313,20 @@ class StagesTest(FolderTest):
             self.write("results.xml", f'<testcase name="{name}"><system-out>{output}</system-out></testcase>')
             self.calls(code=code)
             self.assertEqual("FAILED: these skips are not listed" in self.output, code == 1)
+
+    def test_a_slice_that_runs_no_test_fails_and_says_what_is_missing(self):
+        output = "<system-out>skipped: needs root\n{}</system-out>"
+        for skipped in ("<skipped/>" + output.format(""), output.format("[  PASSED  ] 0 tests."),
+                        output.format("Ran 2 tests in 0.1s\n\nOK (skipped=2)")):
+            self.write("results.xml", f'<testsuite><testcase name="a">{skipped}</testcase></testsuite>')
+            self.calls("nightly", "spark", code=1)
+            self.assertIn("FAILED: spark ran no test: needs root", self.output)
+            self.assertRegex(self.output, "spark tests +FAILED")
+            self.write("results.xml", f'<testsuite><testcase name="a">{skipped}</testcase><testcase/></testsuite>')
+            self.calls("nightly", "spark")
+        self.write("results.xml", "<testsuite/>")
+        self.calls("nightly", "spark", code=1)
+        self.assertIn("FAILED: spark ran no test: no test was selected", self.output)
 
 
 class WithoutDpkgTest(FolderTest):
