@@ -94,6 +94,15 @@ Json SarifRule(const Rule& rule) {
           {"defaultConfiguration", {{"level", LevelOf(rule)}}}};
 }
 
+// GitHub can refuse the upload of an unsuccessful run. That keeps the earlier alerts open, which is right if a verdict
+// is missing, but it must not lose the alert of a violation.
+bool IsSuccessfulExecution(const Model& model) {
+  const auto count = [&model](refine::Verdict verdict) {
+    return std::ranges::count(model.checks, verdict, &Check::verdict);
+  };
+  return count(refine::Verdict::kViolates) > 0 || count(refine::Verdict::kConforms) == std::ssize(model.checks);
+}
+
 }  // namespace
 
 std::string Sarif(const Model& model) {
@@ -110,10 +119,7 @@ std::string Sarif(const Model& model) {
       }
     }
   }
-  const bool has_verdicts = std::ranges::all_of(model.checks, [](const Check& check) {
-    return check.verdict == refine::Verdict::kConforms || check.verdict == refine::Verdict::kViolates;
-  });
-  Json invocation{{"executionSuccessful", has_verdicts}, {"exitCode", model.exit()}};
+  Json invocation{{"executionSuccessful", IsSuccessfulExecution(model)}, {"exitCode", model.exit()}};
   if (finding_count > kResultsMax) {
     const std::string text = std::to_string(finding_count - kResultsMax) + " further results are left out.";
     invocation["toolExecutionNotifications"].push_back({{"level", "warning"}, {"message", {{"text", text}}}});

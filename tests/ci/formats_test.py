@@ -61,6 +61,14 @@ class SarifTest(FormatTest):
         self.check(0, "runs/good.jsonl", "--sarif", "out.sarif")
         self.assertEqual(self.results(), [])
 
+    def test_a_run_is_unsuccessful_only_if_a_verdict_is_missing_and_nothing_violates(self):
+        self.write("runs/damaged.jsonl", "{damaged\n{}\n")
+        for exit_code, names, is_successful in ((0, "good", True), (1, "good bad", True), (1, "bad damaged", True),
+                                                (3, "good damaged", False), (3, "damaged", False)):
+            self.check(exit_code, *(f"runs/{name}.jsonl" for name in names.split()), "--sarif", "out.sarif")
+            [invocation] = json.loads(self.read("out.sarif"))["runs"][0]["invocations"]
+            self.assertEqual(invocation["executionSuccessful"], is_successful, names)
+
     def test_every_verdict_has_the_fields_that_github_requires(self):
         self.write_every_kind_of_result()
         self.kelpie(1, "check", "--sarif", "out.sarif")
@@ -69,7 +77,6 @@ class SarifTest(FormatTest):
         self.assertIn("sarif-2.1.0", log["$schema"])
         [run] = log["runs"]
         self.assertEqual(run["tool"]["driver"]["name"], "Kelpie")
-        self.assertFalse(run["invocations"][0]["executionSuccessful"])
         rules = run["tool"]["driver"]["rules"]
         for rule in rules:
             self.assertTrue(all(rule[part]["text"] for part in ("shortDescription", "fullDescription", "help")))
