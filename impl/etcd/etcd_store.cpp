@@ -1,5 +1,6 @@
 #include "impl/etcd/etcd_store.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "etcd.pb.h"
@@ -13,6 +14,7 @@ using store::Refusal;
 constexpr std::uint32_t kCompareValue = 3;
 constexpr int kRevisionsPerRequest = 32;
 constexpr std::size_t kPrefixBytesMax = 128;
+constexpr std::size_t kPageBytesMax = std::size_t{32} << 20U;  // half of the largest reply that UnaryClient takes
 
 // etcd gives these errors status codes that others have too, so only the text identifies them.
 bool IsNoSpace(const std::string& error) { return error.ends_with("database space exceeded"); }
@@ -213,18 +215,36 @@ store::RangeReply EtcdStore::ReadRange(const store::RangeRequest& request) {
     return store::RangeReply{request.operation, Outcome::kFailed, refusal, {}, 0};
   };
   if (!ranges_.Has(request.prefix)) return refuse(Refusal::kUndeclared);
-  proto::TxnRequest reads = NewRequest();
-  AddPrefixRange(reads, row_prefix_ + request.prefix).set_limit(options_.limits.range_rows_max + 1);
-  reads.add_success()->mutable_range()->set_key(row_prefix_ + store::WitnessOf(request.prefix));
-  proto::TxnResponse response;
-  if (!RunReads(reads, response)) return refuse(Refusal::kUnavailable);
+  // etcd limits a reply only in rows, so a page has as many as would fit if each were as large as a transaction.
+  const std::size_t page_rows = std::clamp<std::size_t>(
+      kPageBytesMax / std::max<std::size_t>(options_.limits.size_bytes_max, 1), 1, options_.limits.range_rows_max + 1);
   store::RangeRows rows(options_.limits);
-  for (const proto::KeyValue& entry : response.responses(0).range().kvs()) {
-    std::optional<store::Row> row = RowOf(entry);
-    if (!row || !entry.key().starts_with(row_prefix_)) return refuse(Refusal::kUnavailable);
-    if (!rows.Add(entry.key().substr(row_prefix_.size()), std::move(*row))) break;
+  std::int64_t revision = 0;  // of the first page; 0: the newest
+  for (std::string from = row_prefix_ + request.prefix;;) {
+    proto::TxnRequest reads = NewRequest();
+    proto::Range& range = AddPrefixRange(reads, row_prefix_ + request.prefix);
+    range.set_key(from);
+    range.set_limit(page_rows);
+    range.set_revision(revision);
+    proto::Range& witness = *reads.add_success()->mutable_range();
+    witness.set_key(row_prefix_ + store::WitnessOf(request.prefix));
+    witness.set_revision(revision);
+    proto::TxnResponse response;
+    if (!RunReads(reads, response)) return refuse(Refusal::kUnavailable);
+    const proto::RangeResult& page = response.responses(0).range();
+    if (revision == 0) revision = page.header().revision();
+    bool is_last = std::cmp_less(page.kvs_size(), page_rows);
+    for (const proto::KeyValue& entry : page.kvs()) {
+      std::optional<store::Row> row = RowOf(entry);
+      if (!row || !entry.key().starts_with(row_prefix_) || entry.key() < from) return refuse(Refusal::kUnavailable);
+      from = entry.key() + '\0';
+      if (!rows.Add(entry.key().substr(row_prefix_.size()), std::move(*row))) {
+        is_last = true;
+        break;
+      }
+    }
+    if (is_last) return std::move(rows).Reply(request, EntryOf(response.responses(1)).version());
   }
-  return std::move(rows).Reply(request, EntryOf(response.responses(1)).version());
 }
 
 std::string EtcdStore::ReadHistory(const std::function<void(store::Transaction, store::CommitRecord)>& visit) {

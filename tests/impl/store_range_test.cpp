@@ -2,7 +2,9 @@
 // witness has read all of it.
 #include <gtest/gtest.h>
 
+#include <atomic>
 #include <string>
+#include <thread>
 
 #include "impl/rocks/rocks_store.h"
 #include "tests/impl/store_forms.h"
@@ -122,7 +124,45 @@ TEST_P(StoreRangeTest, BeyondALimitThereIsNoAnswerAndItsReason) {
   EXPECT_EQ(Range("b/").refusal, Refusal::kTooLarge);
 }
 
+// Under the default limits, these rows are more than one reply of etcd can hold.
+TEST_P(StoreRangeTest, ARangeOfSeventyMegabytesIsTooLarge) {
+  store_ = GetParam().make({}, {"a/"});
+  for (int row = 0; row < 70; ++row)
+    ASSERT_EQ(Commit({}, {{"a/" + std::to_string(row), std::string(1'000'000, 'v')}}).outcome, Outcome::kOk);
+  EXPECT_EQ(Range("a/").refusal, Refusal::kTooLarge);
+}
+
+// A page of etcd has 32 rows.
+TEST_P(StoreRangeTest, EveryNumberOfRowsUpToTheLimitIsReadWhole) {
+  store_ = GetParam().make({.range_rows_max = 70}, {"a/"});
+  for (std::size_t count = 1; count <= 70; ++count) {
+    ASSERT_EQ(Commit({}, {{"a/" + std::to_string(count), "v"}}).outcome, Outcome::kOk);
+    EXPECT_EQ(Range("a/").rows.size(), count);
+  }
+  ASSERT_EQ(Commit({}, {{"a/71", "v"}}).outcome, Outcome::kOk);
+  EXPECT_EQ(Range("a/").refusal, Refusal::kTooMany);
+}
+
 INSTANTIATE_TEST_SUITE_P(Forms, StoreRangeTest, testing::ValuesIn(Forms()), NameOf);
+
+// Each commit writes all rows, so they have the version of the witness at every point.
+TEST(EtcdRangeTest, ThePagesOfARangeAreReadAtOnePoint) {
+  const auto etcd = InEtcd({}, {"a/"});
+  std::vector<store::Write> writes(90);
+  for (std::size_t row = 0; row < writes.size(); ++row) writes[row] = {"a/" + std::to_string(row), "v"};
+  std::atomic<bool> is_done = false;
+  const std::jthread writer([&] {
+    for (std::uint64_t number = 1; number <= 40; ++number)
+      EXPECT_EQ(etcd->Commit({{"w", 1, number}, "test", {}, writes}).outcome, Outcome::kOk);
+    is_done = true;
+  });
+  for (std::uint64_t number = 1; !is_done; ++number) {
+    const RangeReply reply = etcd->ReadRange({{"r", 1, number}, "a/"});
+    ASSERT_EQ(reply.outcome, Outcome::kOk);
+    ASSERT_EQ(reply.rows.size(), reply.version == 0 ? 0 : writes.size());
+    for (const auto& [key, row] : reply.rows) ASSERT_EQ(row.version, reply.version) << key;
+  }
+}
 
 TEST(RangesTest, SomePrefixesCannotBeDeclared) {
   EXPECT_EQ(store::Ranges::Problem({"a/", "a/b"}), "");
