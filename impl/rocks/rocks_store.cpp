@@ -6,7 +6,6 @@
 #include <rocksdb/file_system.h>
 #include <rocksdb/filter_policy.h>
 #include <rocksdb/options.h>
-#include <rocksdb/slice_transform.h>
 #include <rocksdb/table.h>
 #include <rocksdb/utilities/checkpoint.h>
 #include <rocksdb/write_batch.h>
@@ -18,6 +17,7 @@
 
 #include "impl/rocks/cache_sizer.h"
 #include "impl/rocks/entries.h"
+#include "impl/rocks/insert_hints.h"
 #include "impl/rocks/row_bytes.h"
 
 namespace kelpie::store {
@@ -140,9 +140,8 @@ OpenedStore RocksStore::Open(const RocksOptions& options) {
   db_options.memtable_whole_key_filtering = true;
   db_options.write_buffer_size = kMemtableBytes;
   db_options.memtable_prefix_bloom_size_ratio = 0.1;
-  // A row's next version goes right before its last one, so RocksDB need not search for the place of a busy row.
-  db_options.allow_concurrent_memtable_write = false;
-  db_options.memtable_insert_with_hint_prefix_extractor.reset(rocksdb::NewNoopTransform());
+  db_options.allow_concurrent_memtable_write = false;  // concurrent writes ignore the hints
+  db_options.memtable_insert_with_hint_prefix_extractor = std::make_shared<InsertHints>();
   if (options.files) {
     env = rocksdb::NewCompositeEnv(options.files);
     db_options.env = env.get();

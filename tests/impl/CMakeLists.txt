@@ -13,7 +13,7 @@ kelpie_test(impl_store_test SOURCES store_test.cpp store_range_test.cpp
   DEPENDS impl/torture impl/etcd impl/rocks impl/store impl/sim impl/env)
 kelpie_test(impl_rocks_store_test
   SOURCES rocks_store_test.cpp rocks_opening_test.cpp rocks_torn_log_test.cpp rocks_witness_test.cpp known_versions_test.cpp row_bytes_test.cpp
-          lossy_files.cpp lossy_names.cpp
+          insert_hints_test.cpp lossy_files.cpp lossy_names.cpp
   DEPENDS impl/rocks impl/store
   LINKS ${ROCKSDB_LIBRARY})
 kelpie_nightly(power_failures_nightly_test OF impl_rocks_store_test FILTER *NoPowerFailureLosesACommit
