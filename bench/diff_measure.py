@@ -2,7 +2,7 @@
 """Measures `kelpie diff` on the reference system. Exits with 1 if a target is missed.
 
 alarms       clean runs against other clean runs; at most 1 alarm in 20 trials
-regressions  the three changes that conform; each must be found
+regressions  the four changes that conform; each must be found, rare_retry_storm with --fail-faster
 bugs         the share of planted bugs that raise an alarm; at least 80 %
 cost         two long runs, against checking both; at most 3 times, under 500 MB
 
@@ -22,7 +22,8 @@ from typing import Any
 HEAD_SEED = 1_000_001
 # The kind of finding that each regression must have, and a part of its name.
 REGRESSIONS = {
-    "retry_storm": ("latency", "lower", "RequestSession to RequestSession"),
+    "retry_storm": ("action", "higher", "RequestSession"),
+    "rare_retry_storm": ("latency", "lower", "RequestSession to RequestSession"),
     "slow_takeover": ("latency", "higher", "holder"),
     "no_release": ("action", "lost", "ReleaseLease"),
 }
@@ -58,9 +59,10 @@ class Bench:
             shutil.rmtree(self.scratch / "base")
         return str(path)
 
-    def against_baseline(self, *more: str) -> Any:
+    def against_baseline(self, *more: str, fails_faster: bool = False) -> Any:
         folder, system = self.simulate("head", HEAD_SEED, *more)
-        return self.diff("--baseline", self.baseline(system), "--head", folder)
+        options = ["--fail-faster"] if fails_faster else []
+        return self.diff("--baseline", self.baseline(system), "--head", folder, *options)
 
     def alarms(self) -> bool:
         count = 0
@@ -76,14 +78,12 @@ class Bench:
     def regressions(self) -> bool:
         found = 0
         for name, (kind, change, word) in REGRESSIONS.items():
-            result = self.against_baseline("--regression", name)
-            findings = result["findings"]
+            fails_faster = (kind, change) == ("latency", "lower")
+            findings = self.against_baseline("--regression", name, fails_faster=fails_faster)["findings"]
             is_found = any(f["kind"] == kind and f["change"] == change and word in f["measure"] + f["outcome"]
                            for f in findings)
             found += is_found
             print(f"{name}: {'found' if is_found else 'MISSED'}; {describe(findings)}")
-            if not is_found and result["faster"]:
-                print(f"  {len(result['faster'])} shorter latencies were reported; they fail only with --fail-faster")
         return found == len(REGRESSIONS)
 
     def bugs(self) -> bool:

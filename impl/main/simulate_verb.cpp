@@ -62,7 +62,7 @@ void Declare(trace::options::Command& command, SimulateOptions& o) {
       .Add("--regression", o.regression,
            "turn on a change for the worse that conforms, for `kelpie diff` to find; eager_renewal is of the system "
            "node, the others of lease")
-      .OneOf({"retry_storm", "slow_takeover", "no_release", "eager_renewal"});
+      .OneOf({"retry_storm", "rare_retry_storm", "slow_takeover", "no_release", "eager_renewal"});
   command.AddFlag("--list-bugs", o.list_bugs, "list the planted bugs and exit");
   command.AddFlag("--json", o.json, "print the result as one JSON object");
 
@@ -391,6 +391,7 @@ int Simulate(const trace::options::Command& command, SimulateOptions& o, std::os
     return kExitBadInput;
   }
   if (o.regression == "retry_storm") o.run.lease.regression = machines::LeaseRegression::kRetryStorm;
+  if (o.regression == "rare_retry_storm") o.run.lease.regression = machines::LeaseRegression::kRareRetryStorm;
   if (o.regression == "slow_takeover") o.run.lease.regression = machines::LeaseRegression::kSlowTakeover;
   if (o.regression == "no_release") o.run.lease.regression = machines::LeaseRegression::kNoRelease;
   if (!ReportUnusedOptions(command, o.run.system, err)) return kExitBadInput;

@@ -27,7 +27,8 @@ TEST_F(ReferenceDiffTest, FindsRegressionsThatConformAndNothingInCleanRuns) {
   ASSERT_TRUE(Ends(WithLease(RunDiff, {"--base", Simulate("base", 1), "--save-baseline", Path("baseline")}), 0));
   EXPECT_TRUE(Ends(AgainstBase(Simulate("clean", 101)), 0));
   for (const auto& [regression, finding] :
-       {std::pair("retry_storm", "shorter median time from RequestSession to RequestSession"),
+       {std::pair("retry_storm", "more    action RequestSession"),
+        std::pair("rare_retry_storm", "shorter median time from RequestSession to RequestSession"),
         std::pair("slow_takeover", "to RequestLease whose holder is that"),
         std::pair("no_release", "lost    action ReleaseLease")}) {
     const std::string head = Simulate(regression, 101, {"--regression", regression});

@@ -7,6 +7,18 @@
 #include "impl/machines/lease/lease_rules.h"
 
 namespace kelpie::machines {
+namespace {
+
+// How long a request for the session waits for its reply.
+std::int64_t SessionTimeoutMs(const LeaseOptions& options, bool is_retry) {
+  switch (options.regression) {
+    case LeaseRegression::kRetryStorm: return is_retry ? options.reply_timeout_ms : 0;
+    case LeaseRegression::kRareRetryStorm: return options.reply_timeout_ms / 8;
+    default: return options.reply_timeout_ms;
+  }
+}
+
+}  // namespace
 
 void LeaseMachine::PursueSession(Context& c) {
   const std::int64_t reading_ms = c.now.reading_ms;
@@ -70,8 +82,8 @@ void LeaseMachine::SendSession(Context& c) {
   }
   session_.phase = SessionPhase::kSending;
   session_.operation = ++operations_;
-  const bool is_impatient = options_.regression == LeaseRegression::kRetryStorm;
-  session_.due_ms = reading_ms + options_.reply_timeout_ms / (is_impatient ? 8 : 1) + 1;
+  const bool is_retry = belief_.session <= session_.request.version;  // the last request was not confirmed
+  session_.due_ms = reading_ms + SessionTimeoutMs(options_, is_retry) + 1;
   session_.request = request;
   session_.row_incarnation = written;
   AddRequest(c, session_.operation, request, std::move(transaction));

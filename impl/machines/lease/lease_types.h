@@ -19,9 +19,10 @@ namespace kelpie::machines {
 // A change for the worse that the specification allows, so that only `kelpie diff` finds it.
 enum class LeaseRegression : std::uint8_t {
   kNone,
-  kRetryStorm,    // a renewal is given up and sent again after an eighth of the usual time
-  kSlowTakeover,  // a claimer waits one TTL longer than it has to
-  kNoRelease,     // a lease is never given back
+  kRetryStorm,      // the first attempt at each renewal is given up at once, and sent again
+  kRareRetryStorm,  // a renewal is given up and sent again after an eighth of the usual time
+  kSlowTakeover,    // a claimer waits one TTL longer than it has to
+  kNoRelease,       // a lease is never given back
 };
 
 struct LeaseOptions {
