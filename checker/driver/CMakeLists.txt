@@ -18,7 +18,12 @@ kelpie_room(checker/driver
           repeat/exact_writers.cpp
           reading/alternatives.cpp reading/clock_guesses.cpp reading/engine.cpp reading/log_survey.cpp
           reading/logged_sets.cpp reading/mapping_guesses.cpp reading/order_guesses.cpp reading/second_check.cpp
-          expression.cpp stuck/disabled_actions.cpp stuck/exploration_report.cpp stuck/found_path.cpp
-          stuck/log_position.cpp stuck/step_survey.cpp stuck/stuck_log.cpp stuck/value_changes.cpp
+          expression.cpp stuck/disabled_actions.cpp stuck/value_changes.cpp
           reading/settle.cpp reading/ignored_stamps.cpp
-  DEPENDS checker/explore checker/load checker/os checker/report checker/recheck trace/order trace/io)
+  DEPENDS checker/load checker/os checker/report checker/recheck trace/order trace/io)
+
+# What explains an exploration is compiled into kelpie_checker, so that the demo builds without checker/explore.
+set(sources stuck/exploration_report.cpp stuck/found_path.cpp stuck/log_position.cpp stuck/step_survey.cpp
+  stuck/stuck_log.cpp)
+list(TRANSFORM sources PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/)
+set(kelpie_exploration_report_sources ${sources} PARENT_SCOPE)
