@@ -26,6 +26,10 @@ foreach(program checker simulate)
   kelpie_covers(${program}_libraries TARGETS kelpie-${program})
 endforeach()
 
+add_test(NAME collect_less_test
+  COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/collect_less_test.sh ${PROJECT_SOURCE_DIR}/cmake/collect_less.sh)
+kelpie_covers(collect_less_test PATHS cmake/collect_less.sh tests/tidy/collect_less_test.sh)
+
 add_test(NAME test_verb_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_verb_test.py ${PROJECT_BINARY_DIR}/tests.tsv)
 kelpie_covers(test_verb_test PATHS command/testing/ command/test.sh .ci/ .clang-tidy .github/workflows/nightly.yml
   bench/released/ kelpie tests/tiers.cmake tests/skips.tsv)
