@@ -462,7 +462,8 @@ eval::Result<SaidEvent> Mapping::Translate(const trace::Event& event, LinePlace 
   if (entities_ && !error && plans_.size() > 1) error = entities_->CheckSeveralBranches(rules_->branches->back().span);
   if (error) return WithFieldsOf(event, std::move(*error));
   const bool is_taken = !plans_.empty();
-  if (is_taken && has_ticks) [[unlikely]] {
+  // What LogFields lacks in a line is the better message.
+  if (is_taken && has_ticks && (!event.log || event.log->lack.empty())) [[unlikely]] {
     const MappedEntities::Time time = entities_->EvaluateTime(plans_);
     if (!time.ok()) return WithFieldsOf(event, time.error());
   }

@@ -118,8 +118,11 @@ class StampParser {
     int hour = 0;
     int minute = 0;
     int second = 0;
-    if (!Number(1, 2, hour) || !Take(":") || !Number(2, 2, minute) || !Take(":") || !Number(2, 2, second)) return false;
-    time_ns_ = minute * kNsPerMinute + second * kNsPerSecond + Fraction();
+    if (!Number(1, 2, hour) || !Take(":") || !Number(2, 2, minute)) return false;
+    const bool has_seconds = Take(":");
+    if (has_seconds ? !Number(2, 2, second) : !is_alone_ || year_ == 0) return false;
+    tick_ns_ = kNsPerMinute;
+    time_ns_ = minute * kNsPerMinute + second * kNsPerSecond + (has_seconds ? Fraction() : 0);
     if (TakeWord(" AM")) hour %= 12;
     if (TakeWord(" PM")) hour = hour % 12 + 12;
     time_ns_ += hour * kNsPerHour;
