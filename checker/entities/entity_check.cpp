@@ -114,7 +114,7 @@ bool RejectHiddenStepsOfAll(driver::SpecSide& side) {
 }
 
 report::CheckCase CheckEntities(driver::TraceInput& input, driver::EventStream& events, driver::Following* following,
-                                observe::OpenChoices& choices) {
+                                driver::Attempt& attempt) {
   std::vector<driver::SpecSide> sides;
   for (const std::string& file : input.spec_files()) sides.push_back(input.LoadSide(file));
   driver::SpecSide& side = sides.front();
@@ -136,15 +136,15 @@ report::CheckCase CheckEntities(driver::TraceInput& input, driver::EventStream& 
   const PassResult result = pass.Run();
   input.KeepRotatedParts();
   report::CheckCase c = MakeResult({setup, input, events, pass.findings(), result}, side);
-  choices = side.mapping->audit().open_choices();
+  attempt.open_choices = side.mapping->audit().open_choices();
+  attempt.has_late_times = result.read.has_late_times;
   return c;
 }
 
 driver::Attempt CheckOnce(driver::TraceInput& input, driver::Following* following) {
   driver::TraceInput::Opened events = input.Open();
   driver::Attempt attempt;
-  attempt.cases.push_back(events ? CheckEntities(input, *events, following, attempt.open_choices)
-                                 : std::move(events.error()));
+  attempt.cases.push_back(events ? CheckEntities(input, *events, following, attempt) : std::move(events.error()));
   attempt.has_header = events && std::ranges::any_of(events->merged().files(), &trace::order::FileFacts::has_header);
   attempt.is_start_assumed = attempt.cases[0].entities && attempt.cases[0].entities->has_start;
   return attempt;

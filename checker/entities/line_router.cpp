@@ -55,6 +55,7 @@ std::optional<std::int64_t> LineRouter::TakeTick(const trace::Event& event, cons
   // A worker reports the error if a rule takes the line.
   const std::optional<std::int64_t> time = mapping_.ReadTime(event, {located.file, located.line});
   is_behind_ = tick->kind == Kind::kDeclared && time && time < state_.tick_time;
+  state_.has_late_times = state_.has_late_times || is_behind_;
   const bool is_new =
       tick->kind == Kind::kDeclared ? time > state_.tick_time : time != state_.tick_time || tick->kind == Kind::kOfLine;
   return time && is_new ? state_.tick_time = time : std::nullopt;

@@ -25,6 +25,7 @@ struct RouterState {
   std::uint64_t foreign_pairs = 0;
   std::map<std::string, std::uint64_t> counts_by_log;  // of events, if EntityStart reads LineNumber
   std::optional<std::int64_t> tick_time;               // of the last tick; Transfer leaves it out
+  bool has_late_times = false;                         // for EntityTick; Transfer leaves it out too
 };
 
 template <typename Io, OfType<RouterState> T>

@@ -117,8 +117,9 @@ class RouteWriter {
 };
 
 report::CheckCase RefuseToPartition(const driver::TraceInput& input, const std::string& why,
-                                    refine::EventReference where) {
-  return input.BadCase({"entities", "the log cannot be partitioned: " + why, "", "", kUnsplitHint}, std::move(where));
+                                    refine::EventReference where, const std::string& remedy = "") {
+  return input.BadCase({"entities", "the log cannot be partitioned: " + why, "", "", remedy + kUnsplitHint},
+                       std::move(where));
 }
 
 report::CheckCase PartitionResult(const Setup& setup, const driver::TraceInput& input, bool is_written) {
@@ -154,8 +155,8 @@ report::CheckCase WriteStepTimes(const Setup& setup, const driver::TraceInput& i
     if (event.log && !event.log->lack.empty()) return RefuseToPartition(input, event.log->lack, events.where());
     if (const std::optional<std::int64_t> time_ns = reader.stamp_order ? event.hybrid_ns : located.time) {
       if (has_ticks && located.line < last.first && *time_ns != last.second)
-        return RefuseToPartition(input, "a later line has an earlier time, and the ticks need them sorted by time",
-                                 events.where());
+        return RefuseToPartition(input, "a later line has an earlier time, and the ticks need them sorted",
+                                 events.where(), "sort the log by time first, or ");
       last = std::max(last, {located.line, *time_ns});
       out << located.line - setup.entities.partition_after << ' ' << *time_ns << ' '
           << (fields.names_node ? StableHash(event.id.node) : 0) << '\n';

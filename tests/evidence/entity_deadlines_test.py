@@ -122,6 +122,16 @@ class LineTime(EvidenceTest):
         self.assert_times("a.log", lines, [1740787207, 1740787209],
                           log_fields="[time |-> event.paid, clock_error |-> 0]")
 
+    def test_a_declared_stamp_may_lack_seconds(self) -> None:
+        fields = "[time |-> event.on, clock_error |-> 0]"
+        for first, second in (("2025-03-01 00:01", "2025-03-01 00:03"), ("2025-03-01T01:01+01:00", "2025-03-01T00:03Z"),
+                              ("01.03.2025 00:01", "01.03.2025 00:03:00")):
+            self.assert_times("a.log", json_lines([{"on": first}, {"on": second}]), [1740787260, 1740787380],
+                              log_fields=fields)
+        self.write(files(), mapping(BY_STAMP + RULES, fields, "Hold, Kelpie"),
+                   {"t.log": json_lines([{"on": "01-03-2025 00:01", "op": "begin", "id": "a"}])})
+        self.assertIn('its `time` of LogFields, "01-03-2025 00:01", is not', self.check(3, *CHECK))
+
     def test_a_choice_between_two_stamps_is_a_doubt(self) -> None:
         def write(*names: str, declarations: str = BY_STAMP + RULES) -> None:
             rows = [(stamp(0), "a", "begin", stamp(0)), (stamp(0), "a", "settle", stamp(900))]
@@ -250,6 +260,23 @@ class Deadlines(EvidenceTest):
         self.write(files(), mapping(BY_STAMP + RULES, "[clock_error |-> 0]", "Hold, Kelpie"),
                    {"t.log": stamped(*by_case)})
         self.assertEqual(failures_of(self.check_json(1, *CHECK)), {"b": 4})
+
+    def test_ignored_lines_are_sorted_too(self) -> None:
+        lines = (0, "begin", "a"), (60, "settle", "a"), (1800, "ping", "a"), (30, "begin", "b"), (120, "settle", "b")
+        self.write(files(), mapping(BY_STAMP + RULES, "[clock_error |-> 0]", "Hold, Kelpie"),
+                   {"t.log": stamped(*lines), "late.log": stamped(*lines[:4]), "logs/a.log": stamped(*lines),
+                    "logs/b.log": stamped((900, "ping", "c"), (5, "begin", "c"), (6, "settle", "c"))})
+        for log, exit_code in ("t.log", 0), ("logs", 0), ("late.log", 1):
+            self.check(exit_code, log, *CHECK[1:])
+
+    def test_a_verdict_that_rests_on_a_late_beginning_is_doubted(self) -> None:
+        begins = (4, "begin", "b"), (0, "begin", "a"), (70, "settle", "b")
+        self.write(files(), {"t.log": stamped(*begins, (303, "settle", "a"))})
+        self.assertRegex(self.check(0, *CHECK), "order of the time stamps the log violates at t.log:4 .time-goes-back")
+        self.write({"t.log": stamped(*begins, (300, "settle", "a"))})
+        self.assertNotIn("time-goes-back", self.check(0, *CHECK))
+        self.write(files(settle="Age >= 66"), {"t.log": stamped(*begins[:2], (66, "settle", "a"), begins[2])})
+        self.assertIn("order of the time stamps the log conforms", self.check(2, *CHECK))
 
     def test_a_line_that_is_a_little_late_or_ignored_is_no_doubt(self) -> None:
         self.write(files(), {"t.log": stamped((10, "begin", "a"), (6, "begin", "b"), (0, "ping", "a"))})

@@ -205,7 +205,10 @@ std::optional<trace::file::StampOrder> TraceInput::FindStampOrder(const std::str
 }
 
 trace::file::StepLines TraceInput::FindStepLines() {
-  return trace::file::FindStepLines(path(), reading_.lanes.reader, LazyStepTest());
+  // The stamp of an ignored line lets time pass too.
+  const trace::file::IsStep counts_all = [](const trace::file::LocatedEvent&) { return true; };
+  return trace::file::FindStepLines(path(), reading_.lanes.reader,
+                                    mappings().Defines("EntityTick") ? counts_all : LazyStepTest());
 }
 
 // A result keeps its reading after this object is gone, to show lines. The check has accepted their times.

@@ -57,6 +57,20 @@ std::optional<Alternative> WithProcessesApart(LogSurvey& survey, const Attempt& 
                      }};
 }
 
+// A late line happens at the time of the log, which moves the deadlines that it begins.
+std::optional<Alternative> WithDeadlinesByStamps(LogSurvey& survey, const Attempt& attempt) {
+  if (!attempt.has_late_times || !survey.is_order_open() || !survey.may_check_again()) return std::nullopt;
+  const std::optional<trace::file::StampOrder>& stamps = survey.Stamps(*attempt.input);
+  if (!stamps) return std::nullopt;
+  const auto differs = [](std::size_t, const refine::CheckResult& own, const refine::CheckResult& other) {
+    return IsDecided(other) && own.verdict != other.verdict;
+  };
+  return Alternative{InStampOrder(attempt.input->corrected_reading(), *stamps),
+                     {trace::DoubtKind::kTimeGoesBack,
+                      "late lines were taken at the time of the lines above them; in the order of the time stamps"},
+                     differs};
+}
+
 // Without stamps, two processes may well write the same lines.
 std::optional<Alternative> WithoutCopies(LogSurvey& survey, const Attempt& attempt) {
   if (!survey.is_folder() || !MayChooseOtherFiles(survey, attempt)) return std::nullopt;
@@ -105,8 +119,9 @@ std::optional<Alternative> WithOlderParts(LogSurvey& survey, const Attempt& atte
 }  // namespace
 
 std::span<const Guess> AllGuesses() {
-  static constexpr std::array<Guess, 7> kGuesses = {WithProcessesApart,  WithoutCopies,   WithOlderParts,    InOneZone,
-                                                    WithoutCoarseClocks, WithNarrowRules, WithPlainSpellings};
+  static constexpr std::array<Guess, 8> kGuesses = {WithDeadlinesByStamps, WithProcessesApart, WithoutCopies,
+                                                    WithOlderParts,        InOneZone,          WithoutCoarseClocks,
+                                                    WithNarrowRules,       WithPlainSpellings};
   return kGuesses;
 }
 
