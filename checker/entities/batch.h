@@ -14,13 +14,18 @@ namespace kelpie::entities {
 struct Batch {
   static constexpr std::size_t kLinesMax = 256;
 
+  // Of a line that is behind the time of the log, as EntityTick reads it.
+  struct Lateness {
+    std::int64_t own_time = 0;
+    LinePosition ahead;      // the line that set the time of the log; it is empty after a checkpoint
+    bool is_slight = false;  // by its stamp, the line may precede that one
+  };
   struct Line {
     EntityLine line;
     observe::LineKeys keys;
     std::int64_t now_ns = LineTimes::kNone;  // the latest time in the log up to this line
     std::int64_t tick_time = 0;              // for tasks of kTick
-    // If the line is too far behind the time of the log: the line that set that time. It is empty after a checkpoint.
-    std::optional<LinePosition> ahead;
+    std::optional<Lateness> late;
   };
   struct Task {
     enum class Kind : std::uint8_t { kOne, kAll, kKeyless, kTick };

@@ -137,7 +137,6 @@ report::CheckCase CheckEntities(driver::TraceInput& input, driver::EventStream& 
   input.KeepRotatedParts();
   report::CheckCase c = MakeResult({setup, input, events, pass.findings(), result}, side);
   attempt.open_choices = side.mapping->audit().open_choices();
-  attempt.has_late_times = result.read.has_late_times;
   return c;
 }
 

@@ -46,7 +46,7 @@ std::string CheckpointBytes(const EntityCheckpoint& checkpoint) {
   ByteWriter io(bytes);
   io(checkpoint, checkpoint.tally.has_observed, checkpoint.tally.unchecked, checkpoint.failed);
   io(EncodeTimelines(checkpoint.findings));
-  if (!checkpoint.timers.empty()) io(checkpoint.router.tick_time, checkpoint.timers);
+  if (!checkpoint.timers.empty()) io(checkpoint.router.tick_time, checkpoint.timers, checkpoint.recent_ticks);
   return bytes += DigestTextOf(bytes);
 }
 
@@ -77,6 +77,7 @@ tl::expected<EntityCheckpoint, observe::BadInput> ReadEntityCheckpoint(const std
   if (!io.is_at_end()) io(checkpoint.tally.unchecked, checkpoint.failed);
   DecodeTimelines(io.is_at_end() ? "" : io.Read<std::string_view>(), checkpoint.findings);
   if (format == kFormatWithTimers) io(checkpoint.router.tick_time, checkpoint.timers);
+  if (format == kFormatWithTimers && !io.is_at_end()) io(checkpoint.recent_ticks);
   const driver::CheckedBy& by = checkpoint.by;
   if (by.spec != own.by.spec || by.modules != own.by.modules)
     return fail("the specification has changed since the checkpoint", anew);

@@ -28,6 +28,7 @@ struct EntityCheckpoint {
   std::vector<std::string> workers = {};  // as Worker::Save returns them
   std::vector<std::string> failed = {};   // as Worker::SaveFailed returns them
   std::vector<std::string> timers = {};   // as Timekeeper::Save returns them; empty: there was no tick
+  std::string recent_ticks = {};          // as RecentTicks::Save returns them
   bool has_hidden_actions = false;        // with `timers`, it chooses the version that is written
 };
 

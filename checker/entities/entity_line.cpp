@@ -161,6 +161,12 @@ bool LineOrder::IsConcurrent(const LineTimes& earlier, const EntityLine& line) c
   return !HasPassed(NodeHashOf(line) == earlier.node ? earlier.other_node_ns : earlier.latest_ns, *line.time_ns);
 }
 
+bool LineOrder::AreConcurrent(const EntityLine& earlier, const EntityLine& later) const {
+  LineTimes times;
+  Note(earlier, times);
+  return IsConcurrent(times, later);
+}
+
 bool LineOrder::IsUnordered(const LineTimes& earlier, const EntityLine& line) const {
   return are_nodes_concurrent && (!line.time_ns || earlier.latest_ns == LineTimes::kNone) && earlier.node != 0 &&
          earlier.node != NodeHashOf(line);

@@ -85,6 +85,7 @@ struct LineOrder {
   [[nodiscard]] bool HasPassed(std::int64_t time_ns, std::int64_t now_ns) const;
   // `line` was read after those of `earlier`.
   [[nodiscard]] bool IsConcurrent(const LineTimes& earlier, const EntityLine& line) const;
+  [[nodiscard]] bool AreConcurrent(const EntityLine& earlier, const EntityLine& later) const;
   // The line is of another node than the last one, and one of the two has no time.
   [[nodiscard]] bool IsUnordered(const LineTimes& earlier, const EntityLine& line) const;
   void Note(const EntityLine& line, LineTimes& times) const;

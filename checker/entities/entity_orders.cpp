@@ -7,6 +7,7 @@
 #include <optional>
 #include <utility>
 
+#include "checker/entities/tick_action.h"
 #include "checker/observe/mapping/clock_actions.h"
 #include "checker/refine/event_stepper.h"
 #include "checker/value/value_order.h"
@@ -28,23 +29,6 @@ std::optional<std::int64_t> OwnTimeOf(EntitySide& side, const EntityLine& line) 
   if (const std::optional<std::int64_t> time = observe::TimeOfTick(line.event)) return time;
   const observe::MappedEntities::Time time = side.declarations().EvaluateTime({});
   return time.ok() ? time.value() : std::nullopt;
-}
-
-// The latest time that the clock has in the states.
-std::optional<std::int64_t> ClockOf(EntitySide& side, const observe::EntityTick& tick, const refine::Frontier& states) {
-  const program::Program& spec = side.stepper()->program();
-  const std::optional<std::uint32_t> clock = observe::FindClockOf(spec, spec.FindClaimable(tick.action)->definition);
-  std::optional<std::int64_t> latest;
-  for (const refine::Candidate& one : states) {
-    if (clock && one.state[*clock].is_int()) latest = std::max(latest, std::optional(one.state[*clock].as_int()));
-  }
-  return latest;
-}
-
-bool AreConcurrent(const LineOrder& order, const EntityLine& earlier, const EntityLine& later) {
-  LineTimes times;
-  order.Note(earlier, times);
-  return order.IsConcurrent(times, later);
 }
 
 class EntityOrderSearch {
@@ -115,7 +99,7 @@ class EntityOrderSearch {
       // No line happens before its own time, whichever line has shown that time first.
       const bool is_reached =
           times_[line] && times_[before] <= times_[line] && observe::TimeOfTick(lines_[before].event);
-      if (is_reached || !AreConcurrent(order, lines_[before], lines_[line])) return false;
+      if (is_reached || !order.AreConcurrent(lines_[before], lines_[line])) return false;
     }
     return !cut.Has(line);
   }
@@ -175,7 +159,9 @@ void AddTicksOfLateLines(EntitySide& side, const std::string& key, const refine:
                          std::vector<EntityLine>& lines) {
   const observe::EntityTick* const declared = DeclaredTickOf(side);
   if (declared == nullptr) return;
-  const std::optional<std::int64_t> first_time = ClockOf(side, *declared, start);
+  const program::Program& spec = side.stepper()->program();
+  const std::optional<std::int64_t> first_time =
+      LatestTimeOf(observe::FindClockOf(spec, spec.FindClaimable(declared->action)->definition), start);
   for (std::size_t i = 0; i < lines.size(); ++i) {
     if (observe::TimeOfTick(lines[i].event) || side.Map(lines[i], key) != EntitySide::Mapped::kTaken) continue;
     const std::optional<std::int64_t> time = OwnTimeOf(side, lines[i]);
@@ -183,7 +169,7 @@ void AddTicksOfLateLines(EntitySide& side, const std::string& key, const refine:
     const auto line = lines.begin() + static_cast<std::ptrdiff_t>(i);
     const auto next =
         std::find_if(lines.begin(), line, [&](const auto& one) { return observe::TimeOfTick(one.event) >= time; });
-    if (next == line || observe::TimeOfTick(next->event) == time || !AreConcurrent(side.setup().order, *next, *line))
+    if (next == line || observe::TimeOfTick(next->event) == time || !side.setup().order.AreConcurrent(*next, *line))
       continue;
     EntityLine tick = *line;
     observe::MarkAsTick(*time, tick.event);

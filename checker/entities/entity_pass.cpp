@@ -111,6 +111,8 @@ void EntityPass::Check() {
       worker.Restore(resumed_->workers);
       worker.RestoreFailed(resumed_->failed);
       worker.time().Restore(resumed_->timers);
+      worker.recent_ticks().Restore(resumed_->recent_ticks, resumed_->router.tick_time.value_or(INT64_MIN),
+                                    worker.checker().stepper());
     });
     resumed_->workers.clear();
     resumed_->failed.clear();
@@ -311,6 +313,7 @@ void EntityPass::WriteCheckpoint(bool has_ended) {
     checkpoint.workers[worker.number()] = worker.Save();
     checkpoint.failed[worker.number()] = worker.SaveFailed();
     checkpoint.timers[worker.number()] = worker.time().Save();
+    if (worker.number() == 0) checkpoint.recent_ticks = worker.recent_ticks().Save(worker.checker().stepper());
   });
   std::erase(checkpoint.timers, "");
   // An evaluation that the limit has stopped may have left an entity in no state.

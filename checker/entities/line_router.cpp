@@ -43,7 +43,7 @@ std::optional<std::int64_t> LineRouter::TakeTick(const trace::Event& event, cons
                                                  const Batch& batch) {
   using Kind = observe::EntityTick::Kind;
   const observe::EntityTick* const tick = mapping_.entities()->tick();
-  is_behind_ = false;
+  late_time_.reset();
   if (tick == nullptr || event.claims.empty() || !trace::file::ContinuationOf(event).is_record()) return std::nullopt;
   if (tick->kind != Kind::kDeclared) {
     const observe::LineKeys& keys = batch.lines[batch.size].keys;
@@ -54,17 +54,10 @@ std::optional<std::int64_t> LineRouter::TakeTick(const trace::Event& event, cons
   }
   // A worker reports the error if a rule takes the line.
   const std::optional<std::int64_t> time = mapping_.ReadTime(event, {located.file, located.line});
-  is_behind_ = tick->kind == Kind::kDeclared && time && time < state_.tick_time;
-  state_.has_late_times = state_.has_late_times || is_behind_;
+  if (tick->kind == Kind::kDeclared && time < state_.tick_time) late_time_ = time;
   const bool is_new =
       tick->kind == Kind::kDeclared ? time > state_.tick_time : time != state_.tick_time || tick->kind == Kind::kOfLine;
   return time && is_new ? state_.tick_time = time : std::nullopt;
-}
-
-bool LineRouter::IsSlightlyLate(std::optional<std::int64_t> time_ns) const {
-  if (!time_ns || *time_ns == state_.now_ns) return false;
-  const LineOrder of_one_file{.is_guessed = true};
-  return !of_one_file.HasPassed(*time_ns, state_.now_ns) || !setup_.order.HasPassed(*time_ns, state_.now_ns);
 }
 
 // A single log goes on under any name, as when --resume is given the next file.
@@ -142,7 +135,11 @@ void LineRouter::Route(trace::Event& event, const trace::file::LocatedEvent& loc
   if (tick_time && !is_tick_first) add_ticks();
   Batch::Line& routed = batch.lines[batch.size++];
   routed.tick_time = tick_time.value_or(0);
-  routed.ahead = is_behind_ && !IsSlightlyLate(time_ns) ? std::optional(last_tick_) : std::nullopt;
+  routed.late.reset();
+  if (late_time_) {
+    const bool is_slight = time_ns && *time_ns < state_.now_ns && !setup_.order.HasPassed(*time_ns, state_.now_ns);
+    routed.late = {*late_time_, last_tick_, is_slight};
+  }
   routed.now_ns = state_.now_ns;
   routed.line.position = {state_.index, located.line, *file_};
   routed.line.offset = located.offset;

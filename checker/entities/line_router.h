@@ -25,7 +25,6 @@ struct RouterState {
   std::uint64_t foreign_pairs = 0;
   std::map<std::string, std::uint64_t> counts_by_log;  // of events, if EntityStart reads LineNumber
   std::optional<std::int64_t> tick_time;               // of the last tick; Transfer leaves it out
-  bool has_late_times = false;                         // for EntityTick; Transfer leaves it out too
 };
 
 template <typename Io, OfType<RouterState> T>
@@ -65,8 +64,6 @@ class LineRouter {
 
  private:
   [[nodiscard]] std::optional<std::int64_t> TimeOf(const trace::Event& event, const trace::file::LocatedEvent& located);
-  // Whether the stamp is late by no more than the writers of a log may be.
-  [[nodiscard]] bool IsSlightlyLate(std::optional<std::int64_t> time_ns) const;
   [[nodiscard]] std::uint64_t CountInLog(const std::string& file);
   // False: it has added none.
   [[nodiscard]] bool AddTasks(const trace::Event& event, Batch& batch);
@@ -82,7 +79,7 @@ class LineRouter {
   bool is_resumed_ = false;                       // and no line with a time was read since
   std::int64_t shift_ns_ = 0;                     // of stamps without a date
   LinePosition last_tick_;                        // of EntityTick
-  bool is_behind_ = false;                        // the line of the last TakeTick has a smaller time than that tick
+  std::optional<std::int64_t> late_time_;         // of the line of the last TakeTick, if it is before that tick
 };
 
 }  // namespace kelpie::entities

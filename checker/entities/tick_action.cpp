@@ -1,5 +1,6 @@
 #include "checker/entities/tick_action.h"
 
+#include <algorithm>
 #include <tuple>
 #include <utility>
 
@@ -9,6 +10,14 @@
 #include "checker/value/value_order.h"
 
 namespace kelpie::entities {
+
+std::optional<std::int64_t> LatestTimeOf(std::optional<std::uint32_t> clock, const refine::Frontier& states) {
+  std::optional<std::int64_t> latest;
+  for (const refine::Candidate& one : states) {
+    if (clock && one.state[*clock].is_int()) latest = std::max(latest, std::optional(one.state[*clock].as_int()));
+  }
+  return latest;
+}
 
 TickAction::TickAction(EntitySide& side, std::string name) : side_(side), name_(std::move(name)) {
   refine::Stepper& stepper = *side.stepper();

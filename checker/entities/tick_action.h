@@ -17,6 +17,10 @@
 
 namespace kelpie::entities {
 
+// The greatest integer that the variable has in the states.
+[[nodiscard]] std::optional<std::int64_t> LatestTimeOf(std::optional<std::uint32_t> clock,
+                                                       const refine::Frontier& states);
+
 class TickAction {
  public:
   // `side` outlives the object. Requires: the specification has the action.

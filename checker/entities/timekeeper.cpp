@@ -124,16 +124,11 @@ std::span<const EntityLine* const> Timekeeper::FindMissed(const Entry& entry, co
   has_lost_ticks_ = false;
   const Timer* const timer = entry.second.timer.get();
   if (timer == nullptr || !is_running() || !action_) return {};
-  const auto are_concurrent = [this](const EntityLine& earlier, const EntityLine& later) {
-    LineTimes times;
-    order_.Note(earlier, times);
-    return order_.IsConcurrent(times, later);
-  };
   const bool is_made = side_.declarations().tick() != nullptr;
   for (auto tick = ticks_.rbegin(); tick != ticks_.rend() && tick->line.position.index > timer->seen; ++tick) {
     // Then the tick before it may be the last one before the line.
-    const bool may_move =
-        are_concurrent(tick->line, line) || (tick + 1 != ticks_.rend() && are_concurrent(tick[1].line, tick->line));
+    const bool may_move = order_.AreConcurrent(tick->line, line) ||
+                          (tick + 1 != ticks_.rend() && order_.AreConcurrent(tick[1].line, tick->line));
     if (missed_.empty() && time > tick->time && action_->do_ticks_compose() && (is_made || !may_move)) break;
     missed_.push_back(&tick->line);
     has_lost_ticks_ = may_move && missed_.size() == kKeptTicksMax;
@@ -155,6 +150,18 @@ void Timekeeper::NoteTaken(Entry& entry, std::uint64_t index, bool is_tick) {
   Timer& timer = table_.SetTimer(entry, INT64_MIN, INT64_MIN);
   timer.seen = index;
   timer.has_ticked = is_tick;
+}
+
+std::optional<std::int64_t> Timekeeper::ClockOf(const Entry& entry) const {
+  return action_ ? LatestTimeOf(action_->clock(), entry.second.live->frontier) : std::nullopt;
+}
+
+bool Timekeeper::SleepFrom(const EntityLine& tick, std::int64_t time, Entry& entry) {
+  const std::optional<TimeInterval> quiet = QuietTimesOf(entry);
+  if (!quiet || !quiet->Has(time) || !quiet->Has(ticks_.back().time)) return false;
+  Sleep(entry, *quiet, ticks_.back().time);
+  entry.second.timer->seen = tick.position.index - 1;
+  return true;
 }
 
 void Timekeeper::Reconsider(Entry& entry) {

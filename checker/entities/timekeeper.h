@@ -46,6 +46,10 @@ class Timekeeper {
   [[nodiscard]] bool has_lost_ticks() const { return has_lost_ticks_; }
   // Of a live entity.
   void NoteTaken(Entry& entry, std::uint64_t index, bool is_tick);
+  // The time that a live entity has reached, if its states show it.
+  [[nodiscard]] std::optional<std::int64_t> ClockOf(const Entry& entry) const;
+  // Of a live entity that has taken a late line, and no tick from `tick` on. False: it must take that one.
+  [[nodiscard]] bool SleepFrom(const EntityLine& tick, std::int64_t time, Entry& entry);
   // The states of a live entity may have changed without a line.
   void Reconsider(Entry& entry);
 

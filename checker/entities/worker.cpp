@@ -68,15 +68,56 @@ void Worker::Run(const Batch::Task& task, const Batch::Line& line) {
   if (task.kind == Kind::kTick) return TakeTick(line);
   const bool has_key = task.kind == Kind::kOne;
   Entry* const known = has_key && time_.is_running() ? table_.Find(task.hash, line.keys.keys()[task.key]) : nullptr;
-  const bool has_woken = known != nullptr && CatchUp(line.line, *known);
+  const bool may_precede_ticks = has_key && line.late && line.late->is_slight;
+  const bool has_woken = known != nullptr && !may_precede_ticks && CatchUp(line.line, *known);
   const std::string_view key = has_key ? std::string_view(line.keys.keys()[task.key]) : std::string_view();
   const Mapped mapped = checker_.Map(line.line, key, task.is_counted);
   if (task.is_counted) ++(mapped == Mapped::kIgnored ? tally_.ignored_count : tally_.taken_count);
   if (mapped == Mapped::kIgnored) return has_woken ? Schedule(*known) : void();
-  if (line.ahead && task.is_counted) DoubtLateLine(line.line.position, *line.ahead);
-  if (has_key) return TakeForOne(line.line, line.keys.keys()[task.key], task.hash, task.is_counted);
+  if (line.late && !may_precede_ticks && task.is_counted) DoubtLateLine(line.line.position, line.late->ahead);
+  if (may_precede_ticks) {
+    const std::optional<Earlier> earlier = GoToOwnTime(line, *line.late, line.keys.keys()[task.key], known);
+    return TakeForOne(line.line, line.keys.keys()[task.key], task.hash, task.is_counted, earlier ? &*earlier : nullptr);
+  }
+  if (has_key) return TakeForOne(line.line, line.keys.keys()[task.key], task.hash, task.is_counted, nullptr);
   if (task.kind == Kind::kAll && mapped == Mapped::kTaken) return TakeForAll(line.line);
   if (task.is_counted && !eval::WorkLimit::is_stopped()) failures_->push_back(checker_.RejectKeyless(line.line));
+}
+
+std::optional<Worker::Earlier> Worker::GoToOwnTime(const Batch::Line& line, const Batch::Lateness& late,
+                                                   const std::string& key, Entry* known) {
+  std::optional<Earlier> earlier = Earlier{recent_.After(late.own_time), {}};
+  if (known != nullptr && known->second.parked != nullptr) Revive(*known);
+  const bool is_live = known != nullptr && known->second.live;
+  std::optional<std::int64_t> clock;
+  if (!earlier->later_ticks.empty()) clock = is_live ? time_.ClockOf(*known) : earlier->later_ticks.first->earlier_time;
+  if (!clock || *clock > late.own_time) {
+    earlier.reset();
+    // The order of concurrent lines has a doubt of its own.
+    if (!order_.IsConcurrent(known != nullptr ? known->second.times : shared_times_, line.line) ||
+        (!is_live && known != nullptr && failed_.is_listed(known->second.cause)))
+      DoubtLateLine(line.line.position, late.ahead);
+    if (known != nullptr) CatchUp(line.line, *known);
+  } else {
+    if (!is_live) earlier->unborn = earlier->later_ticks.first->unborn;
+    if (*clock == late.own_time) return earlier;
+    EntityLine tick = line.line;
+    observe::MarkAsTick(late.own_time, tick.event);
+    if (is_live) {
+      TakeMissed(tick, *known);
+    } else {
+      (void)checker_.Map(tick, "", false);
+      AdvanceUnborn(tick, *earlier->unborn);
+    }
+  }
+  (void)checker_.Map(line.line, key, false);
+  return earlier;
+}
+
+void Worker::TakeLaterTicks(RecentTicks::Range ticks, Entry& entry) {
+  for (auto tick = ticks.first; tick != ticks.end; ++tick) {
+    if (time_.SleepFrom(tick->line, tick->time, entry) || TakeMissed(tick->line, entry) == nullptr) return;
+  }
 }
 
 void Worker::DoubtLateLine(const LinePosition& late, const LinePosition& ahead) {
@@ -134,7 +175,8 @@ bool Worker::MayBeForgotten(std::uint64_t hash, const EntityLine& line, const En
   return entity.frontier.empty() && entity.is_exact;
 }
 
-void Worker::TakeForOne(const EntityLine& line, const std::string& key, std::uint64_t hash, bool is_counted) {
+void Worker::TakeForOne(const EntityLine& line, const std::string& key, std::uint64_t hash, bool is_counted,
+                        const Earlier* earlier) {
   const std::size_t partition = PartitionOf(hash);
   Entry* entry = table_.Find(hash, key);
   const bool is_new = entry == nullptr;
@@ -142,12 +184,12 @@ void Worker::TakeForOne(const EntityLine& line, const std::string& key, std::uin
     entry = table_.Add(hash, key);
     if (entry == nullptr) return tally_.overflow.Note(line.position);
     ++tally_.counts.all;
-    table_.MakeLive(*entry, unborn_).dropped = entry->second.times = shared_times_;
+    table_.MakeLive(*entry, UnbornAt(earlier)).dropped = entry->second.times = shared_times_;
   }
   entry->second.last = line.position;
   Entity* const entity = Prepare(line, *entry);
   if (entity == nullptr && !leftovers_.empty()) return leftovers_.push_back({entry, line});
-  if (entity == nullptr) return BeginAnewOrSkip(line, *entry, is_counted);
+  if (entity == nullptr) return BeginAnewOrSkip(line, *entry, is_counted, earlier);
   Take(line, *entry);
   if (is_new && MayBeForgotten(hash, line, *entity)) {
     entity->kept.origin.loss = Loss::kForgotten;
@@ -155,28 +197,34 @@ void Worker::TakeForOne(const EntityLine& line, const std::string& key, std::uin
   } else if (is_new) {
     checker_.AllowEntityStart(key, line, *entity);
   }
-  if (entity->frontier.empty() || entity->is_done) Schedule(*entry);
+  ScheduleAfterLine(*entry, earlier);
   for (Entry* const silent : table_.Surplus(partition)) {
     Settle(*silent, true);
     if (silent->second.live && DropLines(*silent, Cost::kStates)) Park(*silent);
   }
 }
 
-void Worker::BeginAnewOrSkip(const EntityLine& line, Entry& entry, bool is_counted) {
+void Worker::ScheduleAfterLine(Entry& entry, const Earlier* earlier) {
+  if (earlier != nullptr) TakeLaterTicks(earlier->later_ticks, entry);
+  const Entity* const entity = entry.second.live.get();
+  if (entity != nullptr && (entity->frontier.empty() || entity->is_done)) Schedule(entry);
+}
+
+void Worker::BeginAnewOrSkip(const EntityLine& line, Entry& entry, bool is_counted, const Earlier* earlier) {
   EntityTable::Slot& slot = entry.second;
   // A line that was skipped may belong after this one.
   const bool is_late = order_.IsConcurrent({slot.unchecked_ns, slot.unchecked_ns}, line);
-  if (failed_.is_listed(slot.cause) && !is_late && line.position.index > shared_index_ && !unborn_.frontier.empty() &&
-      checker_.IsBeginning(entry.first, line)) {
-    Entity entity = unborn_;
+  if (failed_.is_listed(slot.cause) && !is_late && line.position.index > shared_index_ &&
+      !UnbornAt(earlier).frontier.empty() && checker_.IsBeginning(entry.first, line)) {
+    Entity entity = UnbornAt(earlier);
     checker_.Take(line, entity, true);
     if (!entity.frontier.empty()) {
       ++tally_.counts.all;
       order_.Note(line, slot.times);
       entity.dropped = slot.times;  // a line that is concurrent with this one may belong to the earlier life
       time_.NoteTaken(entry, line.position.index, false);
-      if (table_.MakeLive(entry, std::move(entity)).is_done) Schedule(entry);
-      return;
+      table_.MakeLive(entry, std::move(entity));
+      return ScheduleAfterLine(entry, earlier);
     }
   }
   slot.unchecked_ns = std::max(slot.unchecked_ns, line.time_ns.value_or(LineTimes::kNone));
@@ -224,24 +272,30 @@ bool Worker::CatchUp(const EntityLine& line, Entry& entry, std::optional<std::in
   const std::span<const EntityLine* const> missed = time_.FindMissed(entry, line, time);
   if (!missed.empty() && entry.second.parked != nullptr) Revive(entry);  // these ticks are not late for it
   for (const EntityLine* const tick : missed) {
-    Entity* const entity = Prepare(*tick, entry);
+    Entity* const entity = TakeMissed(*tick, entry);
     if (entity == nullptr) break;
     if (time_.has_lost_ticks()) entity->kept.origin.loss = Loss::kLateLine;
-    (void)checker_.Map(*tick, "", false);
-    Take(*tick, entry, true);
   }
   return !missed.empty();
 }
 
-void Worker::AdvanceUnborn(const EntityLine& line) {
-  if (has_unborn_failed_) return;
-  checker_.Take(line, unborn_, false);
-  if (unborn_.frontier.empty() && unborn_.kept_count >= setup_.entities.kept_lines)
-    has_unborn_failed_ = checker_.Resolve("", unborn_).has_value();
-  if (unborn_.frontier.empty()) return;
-  checker_.DropLines("", unborn_, Cost::kSolver);
-  unborn_.earlier.reset();
-  unborn_.kept.earlier_count = 0;
+Entity* Worker::TakeMissed(const EntityLine& tick, Entry& entry) {
+  Entity* const entity = Prepare(tick, entry);
+  if (entity == nullptr) return nullptr;
+  (void)checker_.Map(tick, "", false);
+  Take(tick, entry, true);
+  return entity;
+}
+
+bool Worker::AdvanceUnborn(const EntityLine& line, Entity& unborn) {
+  checker_.Take(line, unborn, false);
+  if (unborn.frontier.empty() && unborn.kept_count >= setup_.entities.kept_lines && checker_.Resolve("", unborn))
+    return false;
+  if (unborn.frontier.empty()) return true;
+  checker_.DropLines("", unborn, Cost::kSolver);
+  unborn.earlier.reset();
+  unborn.kept.earlier_count = 0;
+  return true;
 }
 
 bool Worker::AdvanceParked(const EntityLine& line, EntityTable::ParkedStates::value_type& parked) {
@@ -294,11 +348,17 @@ void Worker::TakeForAll(const EntityLine& line) {
       Schedule(*entry);
     }
   }
-  AdvanceUnborn(line);
   // The line of a declared tick comes after it, and the time of any other line does not depend on a tick.
   const observe::EntityTick* const made = time ? checker_.side().declarations().tick() : nullptr;
+  const bool is_declared = made != nullptr && made->kind == observe::EntityTick::Kind::kDeclared;
+  if (is_declared) {
+    recent_.Add(line, *time, unborn_);
+  } else {
+    recent_.Clear();
+  }
+  has_unborn_failed_ = has_unborn_failed_ || !AdvanceUnborn(line, unborn_);
   if (made == nullptr) order_.Note(line, shared_times_);
-  shared_index_ = line.position.index - (made != nullptr && made->kind == observe::EntityTick::Kind::kDeclared ? 1 : 0);
+  shared_index_ = line.position.index - (is_declared ? 1 : 0);
 }
 
 void Worker::Schedule(Entry& entry) {

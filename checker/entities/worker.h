@@ -19,6 +19,7 @@
 #include "checker/entities/entity_checker.h"
 #include "checker/entities/entity_table.h"
 #include "checker/entities/failed_entities.h"
+#include "checker/entities/recent_ticks.h"
 #include "checker/entities/timekeeper.h"
 
 namespace kelpie::entities {
@@ -46,6 +47,7 @@ class Worker {
   [[nodiscard]] std::size_t number() const { return number_; }
   [[nodiscard]] EntityChecker& checker() { return checker_; }
   [[nodiscard]] Timekeeper& time() { return time_; }
+  [[nodiscard]] RecentTicks& recent_ticks() { return recent_; }
 
  private:
   using Entry = EntityTable::Entry;
@@ -60,10 +62,28 @@ class Worker {
     EntityLine line;
   };
 
+  // Where a late line stands among the ticks that have passed.
+  struct Earlier {
+    RecentTicks::Range later_ticks;
+    std::optional<Entity> unborn;  // at the time of the line, unless its entity is live
+  };
+
   void Run(const Batch::Task& task, const Batch::Line& line);
-  void TakeForOne(const EntityLine& line, const std::string& key, std::uint64_t hash, bool is_counted);
+  // Brings the entity to the time of a late line, which was mapped last, and maps that again. Nothing: the entity is
+  // past that time, and has the time of the log.
+  [[nodiscard]] std::optional<Earlier> GoToOwnTime(const Batch::Line& line, const Batch::Lateness& late,
+                                                   const std::string& key, Entry* known);
+  // The ticks that follow a late line, until the entity can sleep through the rest.
+  void TakeLaterTicks(RecentTicks::Range ticks, Entry& entry);
+  void TakeForOne(const EntityLine& line, const std::string& key, std::uint64_t hash, bool is_counted,
+                  const Earlier* earlier);
+  [[nodiscard]] const Entity& UnbornAt(const Earlier* earlier) const {
+    return earlier != nullptr && earlier->unborn ? *earlier->unborn : unborn_;
+  }
+  // Of a live entity that has taken a line of its own.
+  void ScheduleAfterLine(Entry& entry, const Earlier* earlier);
   // Of an entity that has failed. The line was mapped last.
-  void BeginAnewOrSkip(const EntityLine& line, Entry& entry, bool is_counted);
+  void BeginAnewOrSkip(const EntityLine& line, Entry& entry, bool is_counted, const Earlier* earlier = nullptr);
   // It maps other lines, and must come before the table forgets an entry.
   void TakeLeftovers();
   // Of a new entity that has taken its first line. Once hashes were dropped, a line that Init rejects is sign enough.
@@ -76,10 +96,13 @@ class Worker {
   void AdvanceGroups(const EntityLine& line, std::vector<Entry*>& takers);
   // Gives the entity the ticks that it has slept through. True: it has mapped one.
   bool CatchUp(const EntityLine& line, Entry& entry, std::optional<std::int64_t> time = std::nullopt);
+  // Null: the entity has failed at an earlier line.
+  Entity* TakeMissed(const EntityLine& tick, Entry& entry);
   // These two are about the line that was mapped last.
   void Take(const EntityLine& line, Entry& entry, bool is_tick = false);
   void Advance(const EntityLine& line, Entity& entity, bool is_counted);
-  void AdvanceUnborn(const EntityLine& line);
+  // False: it has failed.
+  bool AdvanceUnborn(const EntityLine& line, Entity& unborn);
   // False: the entities that share these states must take the line one by one.
   [[nodiscard]] bool AdvanceParked(const EntityLine& line, EntityTable::ParkedStates::value_type& parked);
   // Null: the entity has failed at an earlier line.
@@ -100,6 +123,7 @@ class Worker {
   EntityChecker checker_{setup_, tally_};
   EntityTable table_{setup_.entities};
   Timekeeper time_{checker_.side(), table_};
+  RecentTicks recent_{order_};
   Entity unborn_ = checker_.Unborn();  // after the lines about all entities
   bool has_unborn_failed_ = false;
   LineTimes shared_times_;          // of those lines

@@ -73,7 +73,7 @@ trace::Doubt AssumedEntitiesDoubt(std::uint64_t count) {
 trace::Doubt LateLinesDoubt(trace::Place first, std::uint64_t count, bool is_at_failure) {
   return trace::Doubt(trace::DoubtKind::kTimeGoesBack, std::move(first),
                       is_at_failure ? "by its time stamp this line may precede the one at which its entity has failed"
-                                    : "the time stamp of this line is before that of an earlier line of its entity, so "
+                                    : "the time stamp of this line is before that of an earlier step of its entity, so "
                                       "either order of them was accepted")
       .WithKey(is_at_failure ? "failure" : "entity", count);
 }

@@ -269,14 +269,78 @@ class Deadlines(EvidenceTest):
         for log, exit_code in ("t.log", 0), ("logs", 0), ("late.log", 1):
             self.check(exit_code, log, *CHECK[1:])
 
-    def test_a_verdict_that_rests_on_a_late_beginning_is_doubted(self) -> None:
-        begins = (4, "begin", "b"), (0, "begin", "a"), (70, "settle", "b")
-        self.write(files(), {"t.log": stamped(*begins, (303, "settle", "a"))})
-        self.assertRegex(self.check(0, *CHECK), "order of the time stamps the log violates at t.log:4 .time-goes-back")
-        self.write({"t.log": stamped(*begins, (300, "settle", "a"))})
-        self.assertNotIn("time-goes-back", self.check(0, *CHECK))
-        self.write(files(settle="Age >= 66"), {"t.log": stamped(*begins[:2], (66, "settle", "a"), begins[2])})
-        self.assertIn("order of the time stamps the log conforms", self.check(2, *CHECK))
+    def failures_in_one_pass(self, exit_code: int, *lines: tuple[float, str, str]) -> set[str]:
+        """A pipe with a checkpoint gets no second check."""
+        result = self.check_json(exit_code, "/dev/stdin", *CHECK[1:], "--checkpoint", "c", input=stamped(*lines))
+        self.assertEqual({doubt["code"] for doubt in result["doubts"]} & {"behind-clock", "time-goes-back"}, set())
+        return set(failures_of(result))
+
+    def test_a_deadline_begins_at_the_time_of_a_late_line(self) -> None:
+        first_line = (4, "ping", ""), (0, "begin", "a")
+        new_entity = (-9, "ping", ""), (2, "ping", ""), *first_line
+        sleeper = (-50, "begin", "a"), (4, "ping", ""), (0, "renew", "a")
+        retired = (-50, "begin", "a"), (-40, "settle", "a"), (-9, "ping", ""), *first_line
+        two_late_lines = (-9, "ping", ""), (3, "ping", ""), (-1, "begin", "a"), (0, "renew", "a")
+        for lines in first_line, new_entity, sleeper, retired, two_late_lines:
+            with self.subTest(lines=lines):
+                self.write(files())
+                self.assertEqual(self.failures_in_one_pass(1, *lines, (301, "settle", "a")), {"a"})
+                self.failures_in_one_pass(0, *lines, (300, "settle", "a"))
+                self.write(files(settle="Age >= 9"))
+                self.failures_in_one_pass(0, *lines, (9, "settle", "a"))
+                self.failures_in_one_pass(1, *lines, (8, "settle", "a"))
+
+    def test_a_late_line_may_begin_a_deadline_that_has_passed(self) -> None:
+        self.write(files(invariant='phase = "held" => Age <= 2'),
+                   {"t.log": stamped(*((t, "ping", "") for t in range(1, 5)), (0, "begin", "a"))})
+        self.assertEqual(failures_of(self.check_json(1, *CHECK)), {"a": 3})
+
+    def test_an_entity_begins_anew_at_the_time_of_a_late_line(self) -> None:
+        start = 'EntityStart == event.op # "begin" /\\ phase = "done" /\\ now = LineTime /\\ began = now\n'
+        self.write(files(BY_STAMP + start + RULES), {"t.log": stamped((-90, "begin", "a"), (-80, "sweep", "a"))})
+        (cause,) = self.check_json(1, *CHECK)["entities"]["causes"]
+        lines = (-90, "begin", "a"), (-80, "sweep", "a"), (-9, "ping", ""), (4, "ping", ""), (0, "begin", "a")
+        for end, exit_code in (300, 0), (301, 1):
+            self.write({"accepted": cause["title"] + "\n"})
+            self.check(exit_code, "/dev/stdin", *CHECK[1:], "--accept", "accepted", "--checkpoint", "c",
+                       input=stamped(*lines, (end, "settle", "a")))
+
+    def test_a_late_line_that_cannot_have_its_own_time_is_a_doubt(self) -> None:
+        for lines in (((-9, "begin", "a"), (4, "ping", ""), (0, "skip", "")),
+                      ((-9, "ping", ""), (4, "ping", ""), (4, "skip", ""), (0, "begin", "a")),
+                      ((-9, "begin", "a"), (4, "renew", "a"), (0, "renew", "a"))):
+            with self.subTest(lines=lines):
+                self.write(files(ALL + "EntityTick == Tick(LineTime)\n" + TICK_RULES))
+                output = self.check(0, "/dev/stdin", *CHECK[1:], "--checkpoint", "c", input=stamped(*lines))
+                self.assertRegex(output, f":{len(lines)}: the time .*(behind-clock|time-goes-back)")
+        self.write(files(), mapping(BY_STAMP + RULES, "[seq |-> LineNumber]", "Hold, Kelpie"),
+                   {"t.log": stamped((4, "ping", ""), (0, "begin", "a"))})
+        self.assertIn("behind-clock", self.check(0, *CHECK))
+
+    def test_law_a_log_with_late_writers_fails_like_the_sorted_log(self) -> None:
+        def law(seed: int) -> None:
+            draw = random.Random(seed)
+            arrivals = [(t / 2, (t / 2, "ping", "")) for t in range(160) if draw.random() < 0.5]
+            for number in range(12):
+                time, delay = draw.randrange(80) / 2, draw.choice([0, 0.5, 2, 4.5])
+                for op in "begin", *["renew"] * draw.randrange(3), "settle":
+                    arrivals.append((time + delay, (time, op, f"h{number}")))
+                    time += draw.choice([1, 3, 4, 9.5, 10, 11])
+            lines = [line for _, line in sorted(arrivals)]
+            forms = draw.choice([{"invariant": 'phase = "held" => Age <= 10'}, {"settle": "Age >= 3"},
+                                 {"tick": EXPIRING.format(n=10)}, {"invariant": 'phase = "held" => Age < 4'},
+                                 {"tick": "t > now /\\ now' = t /\\ Keep", "settle": "Age \\in 3..10"}])
+            self.write(files(**forms), {"t.log": stamped(*sorted(lines))})
+            expected = run_verb(self.folder, "check", *CHECK, "--json")
+            (self.folder / "c").unlink(missing_ok=True)
+            for end in draw.randrange(1, len(lines)), len(lines):
+                self.write({"t.log": stamped(*lines[:end])})
+                resumed = run_verb(self.folder, "check", *CHECK, "--checkpoint", "c", "--resume", "c", "--json",
+                                   "--jobs", draw.choice("12"))
+            failures = [set(failures_of(json.loads(one.stdout)["checks"][0])) for one in (resumed, expected)]
+            self.assertEqual(failures[0], failures[1], forms)
+
+        for_each_seed(self, 20, law)
 
     def test_a_line_that_is_a_little_late_or_ignored_is_no_doubt(self) -> None:
         self.write(files(), {"t.log": stamped((10, "begin", "a"), (6, "begin", "b"), (0, "ping", "a"))})
@@ -346,6 +410,12 @@ class SparkJob(StagesTest):
         self.write(files(), {"t.log": stamped(*holds(200, range(0)), (7, "begin", "late"))})
         (warning,) = [row for row in self.check(0, *CHECK).splitlines() if "behind-clock" in row]
         self.assertIn(warning, self.finish(self.partition("t.log", options=CHECK[1:], part_count=3))[1])
+
+    def test_a_deadline_begins_at_the_time_of_a_late_line(self) -> None:
+        self.write(files(), {"t.log": stamped(*holds(11, range(0)), (7, "begin", "late"),
+                                              *((50, "settle", f"h{t}") for t in range(11)), (308, "settle", "late"))})
+        exit_code, output = self.finish(self.partition("t.log", options=CHECK[1:], part_count=3), "--json")
+        self.assertEqual((exit_code, list(failures_of(json.loads(output)["checks"][0]))), (1, ["late"]), output)
 
     def test_with_a_clock_error_the_lines_must_be_sorted(self) -> None:
         lines = holds(400, range(30, 31))

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "checker/driver/input/read_warnings.h"
 #include "checker/driver/reading/clock_guesses.h"
 #include "checker/driver/reading/mapping_guesses.h"
 #include "checker/driver/reading/second_check.h"
@@ -57,9 +58,12 @@ std::optional<Alternative> WithProcessesApart(LogSurvey& survey, const Attempt& 
                      }};
 }
 
-// A late line happens at the time of the log, which moves the deadlines that it begins.
+// A line that happens at the time of the log, and not at its own, moves the deadlines that it begins.
 std::optional<Alternative> WithDeadlinesByStamps(LogSurvey& survey, const Attempt& attempt) {
-  if (!attempt.has_late_times || !survey.is_order_open() || !survey.may_check_again()) return std::nullopt;
+  const auto is_behind = [](const refine::CheckResult& result) {
+    return HasDoubt(result, trace::DoubtKind::kBehindClock);
+  };
+  if (!HasResult(attempt, is_behind) || !survey.is_order_open() || !survey.may_check_again()) return std::nullopt;
   const std::optional<trace::file::StampOrder>& stamps = survey.Stamps(*attempt.input);
   if (!stamps) return std::nullopt;
   const auto differs = [](std::size_t, const refine::CheckResult& own, const refine::CheckResult& other) {

@@ -23,7 +23,6 @@ struct Attempt {
   bool is_start_assumed = false;           // the log need not begin with its run
   bool has_unordered_nodes = false;        // nothing that the user stated orders the lines of different nodes
   bool has_left_file_order = false;        // and they were taken out of the order of their one file
-  bool has_late_times = false;             // a line had an earlier time than EntityTick had reached
   observe::OpenChoices open_choices = {};  // of all its mappings
 };
 
