@@ -71,8 +71,8 @@ class EvidenceTest(unittest.TestCase):
     def check(self, exit_code, *arguments, **options):
         return self.run_verb(exit_code, "check", *arguments, **options)
 
-    def check_json(self, exit_code, *arguments):
+    def check_json(self, exit_code, *arguments, **options):
         """Returns the result of the first trace."""
-        done = run_verb(self.folder, "check", *arguments, "--json")
+        done = run_verb(self.folder, "check", *arguments, "--json", **options)
         self.assertEqual(done.returncode, exit_code, done.stdout + done.stderr)
         return json.loads(done.stdout)["checks"][0]
