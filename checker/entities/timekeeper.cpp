@@ -133,7 +133,8 @@ std::span<const EntityLine* const> Timekeeper::FindMissed(const Entry& entry, co
     missed_.push_back(&tick->line);
     has_lost_ticks_ = may_move && missed_.size() == kKeptTicksMax;
     if (!may_move) break;
-    if (!is_made) continue;
+    // The line may precede an earlier step of its entity only if it may precede this tick too.
+    if (!is_made || order_.IsConcurrent(entry.second.times, line)) continue;
     // The entity had no part in the line of this tick, so their order is no question.
     moved_ = tick->line;
     moved_.time_ns = line.time_ns;

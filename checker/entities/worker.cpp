@@ -86,29 +86,28 @@ void Worker::Run(const Batch::Task& task, const Batch::Line& line) {
 
 std::optional<Worker::Earlier> Worker::GoToOwnTime(const Batch::Line& line, const Batch::Lateness& late,
                                                    const std::string& key, Entry* known) {
-  std::optional<Earlier> earlier = Earlier{recent_.After(late.own_time), {}};
+  if (known != nullptr && known->second.has_failed()) return std::nullopt;
   if (known != nullptr && known->second.parked != nullptr) Revive(*known);
-  const bool is_live = known != nullptr && known->second.live;
+  Earlier earlier{recent_.After(late.own_time), {}};
   std::optional<std::int64_t> clock;
-  if (!earlier->later_ticks.empty()) clock = is_live ? time_.ClockOf(*known) : earlier->later_ticks.first->earlier_time;
+  if (!earlier.later_ticks.empty())
+    clock = known != nullptr ? time_.ClockOf(*known) : earlier.later_ticks.first->earlier_time;
   if (!clock || *clock > late.own_time) {
-    earlier.reset();
     // The order of concurrent lines has a doubt of its own.
-    if (!order_.IsConcurrent(known != nullptr ? known->second.times : shared_times_, line.line) ||
-        (!is_live && known != nullptr && failed_.is_listed(known->second.cause)))
+    if (!order_.IsConcurrent(known != nullptr ? known->second.times : shared_times_, line.line))
       DoubtLateLine(line.line.position, late.ahead);
-    if (known != nullptr) CatchUp(line.line, *known);
+    if (known != nullptr && CatchUp(line.line, *known)) (void)checker_.Map(line.line, key, false);
+    return std::nullopt;
+  }
+  if (known == nullptr) earlier.unborn = earlier.later_ticks.first->unborn;
+  if (*clock == late.own_time) return earlier;
+  EntityLine tick = line.line;
+  observe::MarkAsTick(late.own_time, tick.event);
+  if (known != nullptr) {
+    TakeMissed(tick, *known);
   } else {
-    if (!is_live) earlier->unborn = earlier->later_ticks.first->unborn;
-    if (*clock == late.own_time) return earlier;
-    EntityLine tick = line.line;
-    observe::MarkAsTick(late.own_time, tick.event);
-    if (is_live) {
-      TakeMissed(tick, *known);
-    } else {
-      (void)checker_.Map(tick, "", false);
-      AdvanceUnborn(tick, *earlier->unborn);
-    }
+    (void)checker_.Map(tick, "", false);
+    AdvanceUnborn(tick, earlier.unborn);
   }
   (void)checker_.Map(line.line, key, false);
   return earlier;
@@ -184,12 +183,13 @@ void Worker::TakeForOne(const EntityLine& line, const std::string& key, std::uin
     entry = table_.Add(hash, key);
     if (entry == nullptr) return tally_.overflow.Note(line.position);
     ++tally_.counts.all;
-    table_.MakeLive(*entry, UnbornAt(earlier)).dropped = entry->second.times = shared_times_;
+    table_.MakeLive(*entry, earlier != nullptr ? earlier->unborn : unborn_).dropped = entry->second.times =
+        shared_times_;
   }
   entry->second.last = line.position;
   Entity* const entity = Prepare(line, *entry);
   if (entity == nullptr && !leftovers_.empty()) return leftovers_.push_back({entry, line});
-  if (entity == nullptr) return BeginAnewOrSkip(line, *entry, is_counted, earlier);
+  if (entity == nullptr) return BeginAnewOrSkip(line, *entry, is_counted);
   Take(line, *entry);
   if (is_new && MayBeForgotten(hash, line, *entity)) {
     entity->kept.origin.loss = Loss::kForgotten;
@@ -197,34 +197,30 @@ void Worker::TakeForOne(const EntityLine& line, const std::string& key, std::uin
   } else if (is_new) {
     checker_.AllowEntityStart(key, line, *entity);
   }
-  ScheduleAfterLine(*entry, earlier);
+  if (earlier != nullptr) TakeLaterTicks(earlier->later_ticks, *entry);
+  if (const Entity* const live = entry->second.live.get(); live != nullptr && (live->frontier.empty() || live->is_done))
+    Schedule(*entry);
   for (Entry* const silent : table_.Surplus(partition)) {
     Settle(*silent, true);
     if (silent->second.live && DropLines(*silent, Cost::kStates)) Park(*silent);
   }
 }
 
-void Worker::ScheduleAfterLine(Entry& entry, const Earlier* earlier) {
-  if (earlier != nullptr) TakeLaterTicks(earlier->later_ticks, entry);
-  const Entity* const entity = entry.second.live.get();
-  if (entity != nullptr && (entity->frontier.empty() || entity->is_done)) Schedule(entry);
-}
-
-void Worker::BeginAnewOrSkip(const EntityLine& line, Entry& entry, bool is_counted, const Earlier* earlier) {
+void Worker::BeginAnewOrSkip(const EntityLine& line, Entry& entry, bool is_counted) {
   EntityTable::Slot& slot = entry.second;
   // A line that was skipped may belong after this one.
   const bool is_late = order_.IsConcurrent({slot.unchecked_ns, slot.unchecked_ns}, line);
-  if (failed_.is_listed(slot.cause) && !is_late && line.position.index > shared_index_ &&
-      !UnbornAt(earlier).frontier.empty() && checker_.IsBeginning(entry.first, line)) {
-    Entity entity = UnbornAt(earlier);
+  if (failed_.is_listed(slot.cause) && !is_late && line.position.index > shared_index_ && !unborn_.frontier.empty() &&
+      checker_.IsBeginning(entry.first, line)) {
+    Entity entity = unborn_;
     checker_.Take(line, entity, true);
     if (!entity.frontier.empty()) {
       ++tally_.counts.all;
       order_.Note(line, slot.times);
       entity.dropped = slot.times;  // a line that is concurrent with this one may belong to the earlier life
       time_.NoteTaken(entry, line.position.index, false);
-      table_.MakeLive(entry, std::move(entity));
-      return ScheduleAfterLine(entry, earlier);
+      if (table_.MakeLive(entry, std::move(entity)).is_done) Schedule(entry);
+      return;
     }
   }
   slot.unchecked_ns = std::max(slot.unchecked_ns, line.time_ns.value_or(LineTimes::kNone));

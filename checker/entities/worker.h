@@ -65,25 +65,20 @@ class Worker {
   // Where a late line stands among the ticks that have passed.
   struct Earlier {
     RecentTicks::Range later_ticks;
-    std::optional<Entity> unborn;  // at the time of the line, unless its entity is live
+    Entity unborn;  // at the time of the line, if its entity is new
   };
 
   void Run(const Batch::Task& task, const Batch::Line& line);
   // Brings the entity to the time of a late line, which was mapped last, and maps that again. Nothing: the entity is
-  // past that time, and has the time of the log.
+  // past that time, or has failed.
   [[nodiscard]] std::optional<Earlier> GoToOwnTime(const Batch::Line& line, const Batch::Lateness& late,
                                                    const std::string& key, Entry* known);
   // The ticks that follow a late line, until the entity can sleep through the rest.
   void TakeLaterTicks(RecentTicks::Range ticks, Entry& entry);
   void TakeForOne(const EntityLine& line, const std::string& key, std::uint64_t hash, bool is_counted,
                   const Earlier* earlier);
-  [[nodiscard]] const Entity& UnbornAt(const Earlier* earlier) const {
-    return earlier != nullptr && earlier->unborn ? *earlier->unborn : unborn_;
-  }
-  // Of a live entity that has taken a line of its own.
-  void ScheduleAfterLine(Entry& entry, const Earlier* earlier);
   // Of an entity that has failed. The line was mapped last.
-  void BeginAnewOrSkip(const EntityLine& line, Entry& entry, bool is_counted, const Earlier* earlier = nullptr);
+  void BeginAnewOrSkip(const EntityLine& line, Entry& entry, bool is_counted);
   // It maps other lines, and must come before the table forgets an entry.
   void TakeLeftovers();
   // Of a new entity that has taken its first line. Once hashes were dropped, a line that Init rejects is sign enough.

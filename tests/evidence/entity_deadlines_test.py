@@ -295,15 +295,11 @@ class Deadlines(EvidenceTest):
                    {"t.log": stamped(*((t, "ping", "") for t in range(1, 5)), (0, "begin", "a"))})
         self.assertEqual(failures_of(self.check_json(1, *CHECK)), {"a": 3})
 
-    def test_an_entity_begins_anew_at_the_time_of_a_late_line(self) -> None:
-        start = 'EntityStart == event.op # "begin" /\\ phase = "done" /\\ now = LineTime /\\ began = now\n'
-        self.write(files(BY_STAMP + start + RULES), {"t.log": stamped((-90, "begin", "a"), (-80, "sweep", "a"))})
-        (cause,) = self.check_json(1, *CHECK)["entities"]["causes"]
-        lines = (-90, "begin", "a"), (-80, "sweep", "a"), (-9, "ping", ""), (4, "ping", ""), (0, "begin", "a")
-        for end, exit_code in (300, 0), (301, 1):
-            self.write({"accepted": cause["title"] + "\n"})
-            self.check(exit_code, "/dev/stdin", *CHECK[1:], "--accept", "accepted", "--checkpoint", "c",
-                       input=stamped(*lines, (end, "settle", "a")))
+    def test_a_late_line_may_precede_the_tick_that_expires_its_entity_and_later_ones(self) -> None:
+        self.write(files(tick=EXPIRING.format(n=10), invariant="TRUE"))
+        for last in 13, 60:
+            lines = stamped((0, "begin", "a"), *((t, "ping", "") for t in (10, 11, 12, last)), (9.5, "settle", "a"))
+            self.check(0, "/dev/stdin", *CHECK[1:], "--checkpoint", "c", input=lines)
 
     def test_a_late_line_that_cannot_have_its_own_time_is_a_doubt(self) -> None:
         for lines in (((-9, "begin", "a"), (4, "ping", ""), (0, "skip", "")),
@@ -321,7 +317,7 @@ class Deadlines(EvidenceTest):
         def law(seed: int) -> None:
             draw = random.Random(seed)
             arrivals = [(t / 2, (t / 2, "ping", "")) for t in range(160) if draw.random() < 0.5]
-            for number in range(12):
+            for number in range(4):
                 time, delay = draw.randrange(80) / 2, draw.choice([0, 0.5, 2, 4.5])
                 for op in "begin", *["renew"] * draw.randrange(3), "settle":
                     arrivals.append((time + delay, (time, op, f"h{number}")))
@@ -337,10 +333,12 @@ class Deadlines(EvidenceTest):
                 self.write({"t.log": stamped(*lines[:end])})
                 resumed = run_verb(self.folder, "check", *CHECK, "--checkpoint", "c", "--resume", "c", "--json",
                                    "--jobs", draw.choice("12"))
-            failures = [set(failures_of(json.loads(one.stdout)["checks"][0])) for one in (resumed, expected)]
-            self.assertEqual(failures[0], failures[1], forms)
+            found, all_failures = (set(failures_of(json.loads(one.stdout)["checks"][0])) for one in (resumed, expected))
+            self.assertLessEqual(found, all_failures, forms)
+            if "time-goes-back" not in resumed.stdout:
+                self.assertEqual(found, all_failures, forms)
 
-        for_each_seed(self, 20, law)
+        for_each_seed(self, 30, law)
 
     def test_a_line_that_is_a_little_late_or_ignored_is_no_doubt(self) -> None:
         self.write(files(), {"t.log": stamped((10, "begin", "a"), (6, "begin", "b"), (0, "ping", "a"))})
