@@ -13,6 +13,13 @@ using eval::State;
 namespace {
 // Values without a number are nobody's, and their parts are not known by their objects.
 bool IsNumbered(Row row) { return std::find(row.begin(), row.end(), kNoNumber) == row.end(); }
+
+bool DiffersIn(std::span<const std::uint32_t> slots, const State& state, const State& other) {
+  for (const std::uint32_t slot : slots) {
+    if (!state[slot].is_same_object(other[slot])) return true;
+  }
+  return false;
+}
 }  // namespace
 
 PredicateJudge::PredicateJudge(eval::Evaluator& evaluator, std::vector<program::PredicatePart> parts)
@@ -33,9 +40,7 @@ Result<std::optional<std::size_t>> PredicateJudge::FirstFalse(const State& state
   if (!uses_caches) known = nullptr;
   for (std::size_t i = 0; i < parts_.size() && !first_false; ++i) {
     const program::PredicatePart& part = parts_[i];
-    bool must_look = known == nullptr || !part.is_pure;
-    for (const std::uint32_t slot : part.slots) must_look = must_look || !state[slot].is_same_object((*known)[slot]);
-    if (!must_look) continue;
+    if (known != nullptr && part.is_pure && !DiffersIn(part.slots, state, *known)) continue;
     const std::optional<bool> truth = uses_caches ? Known(i, state, row) : std::nullopt;
     if (!truth) {
       asked_.push_back(part.expr);

@@ -17,6 +17,15 @@ std::uint8_t ShiftFor(std::size_t count, std::size_t branches) {
   return shift;
 }
 
+[[gnu::always_inline]] inline bool VisitChangedItems(const Value* before, const Value* after, std::size_t begin,
+                                                     std::size_t end, std::size_t offset,
+                                                     FunctionRef<bool(std::size_t)> visit) {
+  for (std::size_t i = begin; (i = FirstOtherObject(before, after, i, end)) < end; ++i) {
+    if (!visit(offset + i)) return false;
+  }
+  return true;
+}
+
 }  // namespace
 
 // A part of a tree, or a tree that nothing is known of yet.
@@ -158,12 +167,8 @@ std::span<const Value> Value::Rep::ItemsOfTree() const {
 bool Value::Rep::VisitChanges(const Rep& before, const Rep& after, std::size_t begin, std::size_t end,
                               std::size_t offset, FunctionRef<bool(std::size_t)> visit) {
   if (&before == &after) return true;
-  if (before.tree_shift == 0 && after.tree_shift == 0) {
-    for (std::size_t i = begin; (i = FirstOtherObject(before.items(), after.items(), i, end)) < end; ++i) {
-      if (!visit(offset + i)) return false;
-    }
-    return true;
-  }
+  if (before.tree_shift == 0 && after.tree_shift == 0)
+    return VisitChangedItems(before.items(), after.items(), begin, end, offset, visit);
   const std::uint8_t shift = std::max(before.tree_shift, after.tree_shift);
   const std::size_t part_size = std::size_t{1} << shift;
   if (before.tree_shift != after.tree_shift && end > part_size) {
@@ -174,14 +179,20 @@ bool Value::Rep::VisitChanges(const Rep& before, const Rep& after, std::size_t b
     return true;
   }
   // A tree that is lower than the other one is compared with the first part of that.
-  const auto part_of = [shift](const Rep& all, std::size_t index) -> const Rep& {
-    return all.tree_shift == shift ? all.items()[1 + index].rep() : all;
-  };
-  for (std::size_t index = begin >> shift, first = index << shift; first < end; ++index, first += part_size) {
-    const Rep& was = part_of(before, index);
-    const Rep& is = part_of(after, index);
-    if (&was != &is &&
-        !VisitChanges(was, is, std::max(begin, first) - first, std::min(end - first, part_size), offset + first, visit))
+  if (before.tree_shift < shift) return VisitChanges(before, after.items()[1].rep(), begin, end, offset, visit);
+  if (after.tree_shift < shift) return VisitChanges(before.items()[1].rep(), after, begin, end, offset, visit);
+  const Value* const old_parts = before.items() + 1;
+  const Value* const new_parts = after.items() + 1;
+  const std::size_t part_count = (end + part_size - 1) >> shift;
+  for (std::size_t i = begin >> shift; (i = FirstOtherObject(old_parts, new_parts, i, part_count)) < part_count; ++i) {
+    const std::size_t first = i << shift;
+    const Rep& was = old_parts[i].rep();
+    const Rep& is = new_parts[i].rep();
+    const std::size_t from = std::max(begin, first) - first;
+    const std::size_t to = std::min(end - first, part_size);
+    const bool are_blocks = was.tree_shift == 0 && is.tree_shift == 0;
+    if (!(are_blocks ? VisitChangedItems(was.items(), is.items(), from, to, offset + first, visit)
+                     : VisitChanges(was, is, from, to, offset + first, visit)))
       return false;
   }
   return true;
@@ -189,7 +200,9 @@ bool Value::Rep::VisitChanges(const Rep& before, const Rep& after, std::size_t b
 
 void Value::ForEachChange(const Value& before, FunctionRef<bool(std::size_t)> visit) const {
   if (is_same_object(before)) return;
-  if (rep().tree_shift < Rep::kSlice && before.rep().tree_shift < Rep::kSlice) [[likely]] {
+  if (rep().tree_shift == 0 && before.rep().tree_shift == 0) {
+    (void)VisitChangedItems(before.rep().items(), rep().items(), 0, rep().count, 0, visit);
+  } else if (rep().tree_shift < Rep::kSlice && before.rep().tree_shift < Rep::kSlice) {
     (void)Rep::VisitChanges(before.rep(), rep(), 0, size(), 0, visit);
   } else if (is_grown() && before.is_grown()) {
     const auto at = [&](std::size_t index, const Value&, const Value*, const Value*) { return visit(index); };

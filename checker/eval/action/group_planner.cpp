@@ -1,5 +1,6 @@
 #include "checker/eval/action/group_planner.h"
 
+#include <map>
 #include <optional>
 #include <set>
 #include <utility>
@@ -16,9 +17,10 @@ namespace {
 constexpr std::size_t kGroupsMax = 4096;
 
 // Does what stands there depend on the state and the group's bindings alone, without effects?
-bool IsOfStateAlone(const Interpreter& in, const GroupPlace& place) {
-  CodeFootprint footprint(in.code());
-  footprint.Add(place.node);
+bool IsOfStateAlone(const Interpreter& in, const GroupPlace& place, std::map<NodeId, CodeFootprint>& footprints) {
+  const auto [known, is_new] = footprints.try_emplace(place.node, in.code());  // groups differ mostly in their bindings
+  CodeFootprint& footprint = known->second;
+  if (is_new) footprint.Add(place.node);
   std::set<SlotId> bound(place.cleared.begin(), place.cleared.end());
   for (const auto& binding : place.bindings) bound.insert(binding.first);
   return footprint.is_clean() && !footprint.ReadsOtherLocals(bound);
@@ -111,9 +113,10 @@ const std::vector<StepGroup>& GroupPlanner::StepGroups() {
     group_places_.assign(1, {});
     group_places_[0].node = root;
   }
+  std::map<NodeId, CodeFootprint> footprints;
   for (const GroupPlace& place : group_places_) {
     StepGroup& group = groups_.emplace_back();
-    group.is_cachable = IsOfStateAlone(in_, place) && !in_.options().counts_truths;
+    group.is_cachable = IsOfStateAlone(in_, place, footprints) && !in_.options().counts_truths;
     const Node& node = in_.node(place.node);
     if (node.op != Opcode::kExists || !node.is_step()) continue;
     const Binder& first = in_.code().binders[node.b];
@@ -174,8 +177,9 @@ std::optional<std::size_t> GroupPlanner::PredicateGroups(ExprId predicate) {
       places.assign(1, {});
       places[0].node = root;
     }
+    std::map<NodeId, CodeFootprint> footprints;
     for (const GroupPlace& made : places) {
-      if (!IsOfStateAlone(in_, made)) return std::nullopt;
+      if (!IsOfStateAlone(in_, made, footprints)) return std::nullopt;
     }
     groups = std::move(places);
   } catch (const EvalFailure&) {

@@ -303,6 +303,15 @@ bool ContainsValue(Interpreter& in, const Value& set, const Value& value, NodeId
   return set.Contains(value);
 }
 
+// The parts of a type are mostly sets that are there already, which need no call.
+[[gnu::always_inline]] static inline void TouchPart(Interpreter& in, NodeId id, Value* f) {
+  const Node& node = in.node(id);
+  if (node.op == Opcode::kNatSet || node.op == Opcode::kIntSet) return;
+  const bool is_fixed = node.op == Opcode::kOnce || node.op == Opcode::kConstant || node.op == Opcode::kLiteral;
+  const Value* const fixed = is_fixed ? in.Leaf(node.op, node.a, f) : nullptr;
+  if (fixed == nullptr || !fixed->is_set()) Touch(in, id, f);
+}
+
 // Evaluates what making the set would evaluate, so that its errors are met as TLC meets them.
 void Touch(Interpreter& in, NodeId id, Value* f) {
   const Node& node = in.node(id);
@@ -317,12 +326,12 @@ void Touch(Interpreter& in, NodeId id, Value* f) {
     case Opcode::kUnion:
     case Opcode::kIntersect:
     case Opcode::kSetMinus:
-      Touch(in, node.a, f);
-      Touch(in, node.b, f);
+      TouchPart(in, node.a, f);
+      TouchPart(in, node.b, f);
       return;
     case Opcode::kRecordSet:
     case Opcode::kCross:
-      for (const NodeId part : in.code().list(node)) Touch(in, part, f);
+      for (const NodeId part : in.code().list(node)) TouchPart(in, part, f);
       return;
     case Opcode::kSetEnumeration:  // which may be no set, and is not made to be asked
       for (const NodeId item : in.code().list(node)) (void)in.Eval(item, f);
