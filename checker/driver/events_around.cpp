@@ -1,6 +1,9 @@
 #include "checker/driver/events_around.h"
 
+#include <algorithm>
+#include <optional>
 #include <set>
+#include <utility>
 
 #include "checker/driver/log/mapped_lines.h"
 #include "trace/file/run.h"
@@ -42,10 +45,12 @@ std::vector<report::StuckEvent> StuckEvents(const SpecSide& side, const EventStr
   constexpr std::size_t kShownMax = 8;
   const refine::CheckResult& r = side.c.result;
   const bool is_stuck = r.verdict == refine::Verdict::kViolates && r.orders && r.failed_at && !r.explanations.empty();
-  if (!is_stuck || r.orders->is_canonical || trace.merged().header().clock_error_ns) return {};
+  if (!is_stuck || r.orders->is_canonical) return {};
   EventStream stream = trace.Rewind();
   std::vector<report::StuckEvent> stuck;
-  std::set<std::string> nodes = {r.failed_at->id.node};
+  std::set<std::string> nodes;
+  const auto& clock_error_ns = trace.merged().header().clock_error_ns;
+  std::optional<std::int64_t> earliest_ns;  // of the events that are not explained; the stream is sorted by time
   while (stream.where().index < r.event_count + r.ignored_count && stuck.size() < kShownMax) {
     if (stream.NextAsWritten() == nullptr) break;
     const trace::Event& e = stream.written().event;
@@ -53,6 +58,11 @@ std::vector<report::StuckEvent> StuckEvents(const SpecSide& side, const EventStr
     const auto last = r.cut.find(e.id.node);
     const bool is_explained = last != r.cut.end() && !(last->second < std::pair(e.id.incarnation, e.id.seq));
     if (is_explained || !nodes.insert(e.id.node).second) continue;
+    if (clock_error_ns && e.hybrid_ns) {
+      earliest_ns = std::min(earliest_ns.value_or(*e.hybrid_ns), *e.hybrid_ns);
+      if (std::cmp_greater(*e.hybrid_ns - *earliest_ns, *clock_error_ns)) continue;
+    }
+    if (e.id.node == r.failed_at->id.node) continue;
     report::StuckEvent& next = stuck.emplace_back();
     next.event = stream.where();
     if (side.mapping) {

@@ -20,8 +20,9 @@ namespace kelpie::driver {
 [[nodiscard]] std::vector<refine::EventReference> OwedEvents(const SpecSide& side, const EventStream& trace);
 
 // After a violation that no order avoids: the next event of each other node, up to 8. Where events name no causes, the
-// fault may as well be in one of these as in the one that is reported. None if causes or clocks order the events, or
-// if they are operations. Requires: `trace` can rewind. Cost: reads the events that the search read.
+// fault may as well be in one of these as in the one that is reported. It leaves out an event that the clocks put
+// after another of them, and all if causes order the events or they are operations.
+// Requires: `trace` can rewind. Cost: reads the events that the search read.
 [[nodiscard]] std::vector<report::StuckEvent> StuckEvents(const SpecSide& side, const EventStream& trace,
                                                           const trace::file::ReaderOptions& reader);
 

@@ -18,7 +18,7 @@ struct Batch {
   struct Lateness {
     std::int64_t own_time = 0;
     LinePosition ahead;      // the line that set the time of the log; it is empty after a checkpoint
-    bool is_slight = false;  // by its stamp, the line may precede that one
+    bool is_slight = false;  // its stamp is late by no more than LineOrder::MayBeLate allows
   };
   struct Line {
     EntityLine line;

@@ -77,6 +77,13 @@ bool HasRareFields(const trace::Event& event) {
 
 std::uint64_t NodeHashOf(const EntityLine& line) { return StableHash(line.event.id.node) | 1U; }
 
+constexpr std::int64_t kLatenessNsMax = 5'000'000'000;
+
+bool IsOlderThan(std::int64_t age_ns, std::int64_t time_ns, std::int64_t now_ns) {
+  return now_ns > time_ns &&
+         static_cast<std::uint64_t>(now_ns) - static_cast<std::uint64_t>(time_ns) > static_cast<std::uint64_t>(age_ns);
+}
+
 }  // namespace
 
 std::uint32_t FileNames::NumberOf(const std::string& name) {
@@ -149,10 +156,12 @@ void AppendContent(const trace::Event& event, std::string& bytes) {
 }
 
 bool LineOrder::HasPassed(std::int64_t time_ns, std::int64_t now_ns) const {
-  constexpr std::int64_t kLatenessNsMax = 5'000'000'000;
   if (!is_open() || time_ns == LineTimes::kNone) return true;
-  const auto wait_ns = static_cast<std::uint64_t>(are_nodes_concurrent ? clock_error_ns : kLatenessNsMax);
-  return now_ns > time_ns && static_cast<std::uint64_t>(now_ns) - static_cast<std::uint64_t>(time_ns) > wait_ns;
+  return IsOlderThan(are_nodes_concurrent ? clock_error_ns : kLatenessNsMax, time_ns, now_ns);
+}
+
+bool LineOrder::MayBeLate(std::int64_t time_ns, std::int64_t now_ns) const {
+  return !IsOlderThan(std::max(clock_error_ns, kLatenessNsMax), time_ns, now_ns);
 }
 
 bool LineOrder::IsConcurrent(const LineTimes& earlier, const EntityLine& line) const {

@@ -23,6 +23,12 @@ const observe::EntityTick* DeclaredTickOf(EntitySide& side) {
   return tick != nullptr && tick->kind == observe::EntityTick::Kind::kDeclared ? tick : nullptr;
 }
 
+std::optional<std::uint32_t> DeclaredClockOf(EntitySide& side) {
+  const observe::EntityTick* const tick = DeclaredTickOf(side);
+  const program::Program& spec = side.stepper()->program();
+  return tick != nullptr ? observe::FindClockOf(spec, spec.FindClaimable(tick->action)->definition) : std::nullopt;
+}
+
 // What EntityTick reads from the line, which was mapped last.
 std::optional<std::int64_t> OwnTimeOf(EntitySide& side, const EntityLine& line) {
   if (DeclaredTickOf(side) == nullptr) return std::nullopt;
@@ -155,13 +161,28 @@ class EntityOrderSearch {
 
 }  // namespace
 
+bool BeginBeforeLateLines(EntitySide& side, const std::string& key, refine::Frontier& start,
+                          std::vector<EntityLine>& lines) {
+  const std::optional<std::uint32_t> clock = DeclaredClockOf(side);
+  const std::optional<std::int64_t> first_time = LatestTimeOf(clock, start);
+  if (!clock || !first_time) return false;
+  std::int64_t earliest = *first_time;
+  for (const EntityLine& line : lines) {
+    if (side.setup().order.AreConcurrent(lines.front(), line) && side.Map(line, key) == EntitySide::Mapped::kTaken)
+      earliest = std::min(earliest, OwnTimeOf(side, line).value_or(earliest));
+  }
+  if (earliest == *first_time) return false;
+  for (refine::Candidate& one : start) one.state[*clock] = eval::Value::Int(earliest);
+  EntityLine tick = lines.front();
+  observe::MarkAsTick(*first_time, tick.event);
+  lines.insert(lines.begin(), std::move(tick));
+  return true;
+}
+
 void AddTicksOfLateLines(EntitySide& side, const std::string& key, const refine::Frontier& start,
                          std::vector<EntityLine>& lines) {
-  const observe::EntityTick* const declared = DeclaredTickOf(side);
-  if (declared == nullptr) return;
-  const program::Program& spec = side.stepper()->program();
-  const std::optional<std::int64_t> first_time =
-      LatestTimeOf(observe::FindClockOf(spec, spec.FindClaimable(declared->action)->definition), start);
+  if (DeclaredTickOf(side) == nullptr) return;
+  const std::optional<std::int64_t> first_time = LatestTimeOf(DeclaredClockOf(side), start);
   for (std::size_t i = 0; i < lines.size(); ++i) {
     if (observe::TimeOfTick(lines[i].event) || side.Map(lines[i], key) != EntitySide::Mapped::kTaken) continue;
     const std::optional<std::int64_t> time = OwnTimeOf(side, lines[i]);

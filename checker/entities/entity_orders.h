@@ -22,6 +22,11 @@ struct Orders {
   bool is_complete = true;
 };
 
+// An entity begins at the time of its first line. If a late line may precede that one, this sets the clock of `start`
+// back to the time of the late line, and adds the tick of the first line. False: it has changed nothing.
+[[nodiscard]] bool BeginBeforeLateLines(EntitySide& side, const std::string& key, refine::Frontier& start,
+                                        std::vector<EntityLine>& lines);
+
 // A late line may precede a tick of EntityTick, and then happens at its own time. This adds the tick of that time.
 void AddTicksOfLateLines(EntitySide& side, const std::string& key, const refine::Frontier& start,
                          std::vector<EntityLine>& lines);

@@ -137,7 +137,7 @@ void LineRouter::Route(trace::Event& event, const trace::file::LocatedEvent& loc
   routed.tick_time = tick_time.value_or(0);
   routed.late.reset();
   if (late_time_) {
-    const bool is_slight = time_ns && *time_ns < state_.now_ns && !setup_.order.HasPassed(*time_ns, state_.now_ns);
+    const bool is_slight = time_ns && *time_ns < state_.now_ns && setup_.order.MayBeLate(*time_ns, state_.now_ns);
     routed.late = {*late_time_, last_tick_, is_slight};
   }
   routed.now_ns = state_.now_ns;

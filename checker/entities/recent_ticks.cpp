@@ -10,9 +10,9 @@ namespace kelpie::entities {
 void RecentTicks::Add(const EntityLine& line, std::int64_t time, const Entity& unborn) {
   constexpr std::size_t kTicksMax = 10'000;
   const std::int64_t earlier_time = std::exchange(last_time_, time);
-  if (!line.time_ns || !order_.is_open()) return Clear();
+  if (!line.time_ns) return Clear();
   const auto has_passed = [&](const Tick& tick) {
-    return order_.HasPassed(tick.line.time_ns.value_or(LineTimes::kNone), *line.time_ns);
+    return !order_.MayBeLate(tick.line.time_ns.value_or(LineTimes::kNone), *line.time_ns);
   };
   while (!ticks_.empty() && (ticks_.size() == kTicksMax || has_passed(ticks_.front()))) ticks_.pop_front();
   ticks_.push_back({line, time, earlier_time, unborn});

@@ -24,7 +24,7 @@ std::optional<refine::LimitReached> LimitOf(Loss loss) {
     case Loss::kDroppedLines:
       return {{"entity-lines", 0, "--entity KEY, which keeps all its lines",
                "earlier lines of the entity were dropped while only some of its states were known; give the variables "
-               "finite sets in EntityStart, or let it read `event`"}};
+               "small sets in EntityStart, or let it read `event`"}};
     case Loss::kOrders:
       return {{"entity-orders", 0, "finer time stamps or a smaller clock_error",
                "not all orders of the entity's concurrent lines were tried"}};
@@ -103,7 +103,9 @@ bool Replayer::IsListed(const Origin& origin) {
 
 eval::Status Replayer::ReadStartLine(const Replay& replay, const std::vector<EntityLine>& lines) {
   KELPIE_ASSERT(!lines.empty(), "an entity is assumed to start at a line");
-  const auto first = std::ranges::min_element(lines, {}, [](const EntityLine& one) { return one.position.index; });
+  const auto first = std::ranges::min_element(lines, {}, [](const EntityLine& one) {
+    return std::pair(observe::TimeOfTick(one.event).has_value(), one.position.index);  // a late line follows its ticks
+  });
   (void)side_.Map(*first, replay.key);
   side_.ReadAsStart(*first);
   const eval::Result<bool> is_allowed = side_.declarations().AllowsStartAtLine();
@@ -243,12 +245,17 @@ Replayer::Start Replayer::FindStart(const Replay& replay, const std::vector<Enti
   return {assumed.stepper ? assumed.stepper : start.stepper, assumed.listed, assumed.error};
 }
 
-bool Replayer::SearchOrders(const Start& start, std::vector<EntityLine>& lines, Outcome& outcome) {
+bool Replayer::SearchOrders(Start& start, std::vector<EntityLine>& lines, Outcome& outcome) {
   Replay& replay = outcome.failure.replay;
   if (!start.states) {
     Lose(Loss::kOrders, replay.segment.origin);
     return false;
   }
+  Origin& origin = replay.segment.origin;
+  const bool is_unborn =
+      origin.kind == Origin::Kind::kStates && replay.segment.earlier_count == 0 && !replay.is_assumed;
+  if (is_unborn && !HasRegions(origin.states) && BeginBeforeLateLines(side_, replay.key, *start.states, lines))
+    origin.states = EncodeFrontier(*start.states, *start.stepper);
   AddTicksOfLateLines(side_, replay.key, *start.states, lines);
   const Orders found = SearchEntityOrders(side_, replay.key, lines, *start.states, replay.segment.earlier_count);
   std::vector<EntityLine> ordered;
@@ -324,7 +331,7 @@ Replayer::Outcome Replayer::SearchStates(Replay replay, const std::vector<Entity
                                          const Request& request) {
   Outcome outcome{.failure = {.verdict = refine::Verdict::kConforms, .replay = std::move(replay)}};
   Failure& failure = outcome.failure;
-  const Start start = FindStart(failure.replay, as_read);
+  Start start = FindStart(failure.replay, as_read);
   if (start.states && start.states->empty()) {
     outcome.has_start = false;
     failure.verdict = refine::Verdict::kViolates;

@@ -75,7 +75,7 @@ class Replayer {
   void ListEarlierStates(Failure& failure);
   [[nodiscard]] Start FindStart(const Replay& replay, const std::vector<EntityLine>& lines);
   // Reorders the lines. True: the outcome is complete, because an order explains them.
-  [[nodiscard]] bool SearchOrders(const Start& start, std::vector<EntityLine>& lines, Outcome& outcome);
+  [[nodiscard]] bool SearchOrders(Start& start, std::vector<EntityLine>& lines, Outcome& outcome);
   // The checker is the side's then.
   void Feed(const Replay& replay, const Start& start, const std::vector<EntityLine>& lines);
   [[nodiscard]] report::CheckCase Finish(const Replay& replay, const std::vector<EntityLine>& lines);

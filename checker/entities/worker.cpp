@@ -88,7 +88,7 @@ std::optional<Worker::Earlier> Worker::GoToOwnTime(const Batch::Line& line, cons
                                                    const std::string& key, Entry* known) {
   if (known != nullptr && known->second.has_failed()) return std::nullopt;
   if (known != nullptr && known->second.parked != nullptr) Revive(*known);
-  Earlier earlier{recent_.After(late.own_time), {}};
+  Earlier earlier{recent_.After(late.own_time), late.ahead, {}};
   std::optional<std::int64_t> clock;
   if (!earlier.later_ticks.empty())
     clock = known != nullptr ? time_.ClockOf(*known) : earlier.later_ticks.first->earlier_time;
@@ -113,9 +113,12 @@ std::optional<Worker::Earlier> Worker::GoToOwnTime(const Batch::Line& line, cons
   return earlier;
 }
 
-void Worker::TakeLaterTicks(RecentTicks::Range ticks, Entry& entry) {
-  for (auto tick = ticks.first; tick != ticks.end; ++tick) {
+void Worker::TakeLaterTicks(const EntityLine& line, const Earlier& earlier, Entry& entry) {
+  for (auto tick = earlier.later_ticks.first; tick != earlier.later_ticks.end; ++tick) {
     if (time_.SleepFrom(tick->line, tick->time, entry) || TakeMissed(tick->line, entry) == nullptr) return;
+    // The next late line of the entity could not come before this tick to explain its failure.
+    if (entry.second.live->frontier.empty() && !order_.AreConcurrent(tick->line, line))
+      DoubtLateLine(line.position, earlier.ahead);
   }
 }
 
@@ -126,7 +129,7 @@ void Worker::DoubtLateLine(const LinePosition& late, const LinePosition& ahead) 
   tally_.doubts.push_back({trace::DoubtKind::kBehindClock,
                            {.file = setup_.files->NameOf(late.file), .line = late.line},
                            "the time of this line is before that of " + earlier +
-                               ", so its step was taken at that later time, which may hide a missed deadline"});
+                               ", so its deadlines may be measured from that later time"});
 }
 
 Entity* Worker::Prepare(const EntityLine& line, Entry& entry) {
@@ -197,7 +200,7 @@ void Worker::TakeForOne(const EntityLine& line, const std::string& key, std::uin
   } else if (is_new) {
     checker_.AllowEntityStart(key, line, *entity);
   }
-  if (earlier != nullptr) TakeLaterTicks(earlier->later_ticks, *entry);
+  if (earlier != nullptr) TakeLaterTicks(line, *earlier, *entry);
   if (const Entity* const live = entry->second.live.get(); live != nullptr && (live->frontier.empty() || live->is_done))
     Schedule(*entry);
   for (Entry* const silent : table_.Surplus(partition)) {
@@ -285,8 +288,10 @@ Entity* Worker::TakeMissed(const EntityLine& tick, Entry& entry) {
 
 bool Worker::AdvanceUnborn(const EntityLine& line, Entity& unborn) {
   checker_.Take(line, unborn, false);
-  if (unborn.frontier.empty() && unborn.kept_count >= setup_.entities.kept_lines && checker_.Resolve("", unborn))
-    return false;
+  // EntityStart describes an entity at its first line, so a new entity must keep no tick before that.
+  const bool must_drop = unborn.kept_count >= setup_.entities.kept_lines ||
+                         (observe::TimeOfTick(line.event) && checker_.side().declarations().has_start());
+  if (unborn.frontier.empty() && must_drop && checker_.Resolve("", unborn)) return false;
   if (unborn.frontier.empty()) return true;
   checker_.DropLines("", unborn, Cost::kSolver);
   unborn.earlier.reset();

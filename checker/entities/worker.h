@@ -65,7 +65,8 @@ class Worker {
   // Where a late line stands among the ticks that have passed.
   struct Earlier {
     RecentTicks::Range later_ticks;
-    Entity unborn;  // at the time of the line, if its entity is new
+    LinePosition ahead;  // as in Batch::Lateness
+    Entity unborn;       // at the time of the line, if its entity is new
   };
 
   void Run(const Batch::Task& task, const Batch::Line& line);
@@ -74,7 +75,7 @@ class Worker {
   [[nodiscard]] std::optional<Earlier> GoToOwnTime(const Batch::Line& line, const Batch::Lateness& late,
                                                    const std::string& key, Entry* known);
   // The ticks that follow a late line, until the entity can sleep through the rest.
-  void TakeLaterTicks(RecentTicks::Range ticks, Entry& entry);
+  void TakeLaterTicks(const EntityLine& line, const Earlier& earlier, Entry& entry);
   void TakeForOne(const EntityLine& line, const std::string& key, std::uint64_t hash, bool is_counted,
                   const Earlier* earlier);
   // Of an entity that has failed. The line was mapped last.

@@ -526,6 +526,8 @@ eval::Status Mapping::SayIgnored(const trace::Event& event, LinePlace place, Sai
 // A mark, an end or a loss of the trace format has no fields of its own. One that has some is a line of a log.
 eval::Status Mapping::CheckWithheld(const trace::Event& event, LinePlace place) {
   if (!refuses_other_lines() || event.claims.empty()) return std::nullopt;
+  // Only the mapping can make a line an end then, so it has described the line.
+  if (event.kind == trace::EventKind::kEnd && OptionalDefinition(*module_, "LogFields") != nullptr) return std::nullopt;
   if (eval::Status error = ReadLine(event, place)) return error;
   return audit_->IsDeclaredIgnored(frame_) ? std::nullopt : CheckOtherLine(event, place, "");
 }

@@ -309,9 +309,32 @@ class Deadlines(EvidenceTest):
                 self.write(files(ALL + "EntityTick == Tick(LineTime)\n" + TICK_RULES))
                 output = self.check(0, "/dev/stdin", *CHECK[1:], "--checkpoint", "c", input=stamped(*lines))
                 self.assertRegex(output, f":{len(lines)}: the time .*(behind-clock|time-goes-back)")
-        self.write(files(), mapping(BY_STAMP + RULES, "[seq |-> LineNumber]", "Hold, Kelpie"),
-                   {"t.log": stamped((4, "ping", ""), (0, "begin", "a"))})
-        self.assertIn("behind-clock", self.check(0, *CHECK))
+
+    def test_a_late_line_has_its_own_time_in_a_declared_order(self) -> None:
+        for fields in "[seq |-> LineNumber]", "[time |-> event.ts, clock_error |-> 5]":
+            declared = mapping(BY_STAMP + RULES, fields, "Hold, Kelpie")
+            self.write(files(), declared)
+            self.failures_in_one_pass(0, (4, "ping", ""), (0, "begin", "a"), (300, "settle", "a"))
+            self.failures_in_one_pass(1, (4, "ping", ""), (0, "begin", "a"), (301, "settle", "a"))
+            self.write(files(invariant='phase = "held" => Age <= 2'), declared,
+                       {"t.log": stamped((4, "ping", ""), (0, "begin", "a"), (1, "settle", "a"))})
+            self.assertIn("behind-clock", run_verb(self.folder, "check", *CHECK, "--checkpoint", "c").stdout)
+
+    def test_a_late_line_may_precede_the_first_line_of_its_entity(self) -> None:
+        for tick in PLAIN["tick"], "t > now /\\ now' = t /\\ Keep":
+            self.write(files(tick=tick, settle="Age >= 2"))
+            for begin, exit_code in (10, 0), (11, 0), (12, 1):
+                lines = stamped((13, "settle", "a"), (begin, "begin", "a"))
+                self.check(exit_code, "/dev/stdin", *CHECK[1:], "--checkpoint", "c", input=lines)
+
+    def test_an_entity_from_before_the_log_begins_at_its_first_line(self) -> None:
+        start = 'EntityStart == event.op # "begin" /\\ phase = "held" /\\ now = LineTime /\\ began = now\n'
+        for init in "", 'LogInit == phase = "none" /\\ began = 0 /\\ now = LineTime\n':
+            self.write(files(BY_STAMP + start + init + RULES))
+            for first in 9, 12:
+                lines = (10, "ping", ""), (11, "ping", ""), (first, "renew", "b")
+                self.assertEqual(self.failures_in_one_pass(0, *lines, (first + 300, "settle", "b")), set())
+                self.assertEqual(self.failures_in_one_pass(1, *lines, (first + 301, "settle", "b")), {"b"})
 
     def test_law_a_log_with_late_writers_fails_like_the_sorted_log(self) -> None:
         def law(seed: int) -> None:

@@ -91,6 +91,15 @@ class OtherLinesTest(EvidenceTest):
         self.assertIn("log:4: error[other-line]", self.check(3, *CHECK))
         self.check(0, *CHECK, "--skip-text")
 
+    def test_an_end_of_log_fields_is_no_other_line(self):
+        fields = '[kind |-> IF event.op = "stop" THEN "end" ELSE "step"]'
+        self.use([*GOOD, {"op": "stop"}], log_fields=fields)
+        self.check(0, *CHECK, "--require-end")
+        self.use([*GOOD, {"op": "stop", "kind": "end"}], log_fields=None)
+        self.assertIn("define LogFields", self.check(3, *CHECK))
+        self.use([GOOD[0], {"op": "release", "who": "bob"}], log_fields=fields.replace("stop", "release"))
+        self.assertIn("[withheld-line]", self.check(2, *CHECK, "--strict"))
+
     def test_lines(self):
         self.use(operation("acquire", "ann") + operation("steal", "bob", False), log_fields=OPERATIONS)
         self.assertIn("log:3: error[other-line]", self.run_verb(3, "lines", *CHECK))

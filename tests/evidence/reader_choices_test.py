@@ -63,6 +63,20 @@ class Clocks(LogTest):
             self.expect(exit_code, {**logs, "bob.log": stamped([1.2, 1.8], GOOD[2:], MILLIS)}, words)
             self.expect(0, {**logs, "bob.log": stamped([1.5, 1.8], GOOD[2:], MILLIS)})
 
+    def test_a_run_within_one_tick_of_the_coarser_clock(self) -> None:
+        self.write(mapping(log_fields=BY_STAMPS))
+        ann = stamped([1, 1])
+        self.expect(0, {"ann.log": ann, "bob.log": stamped([1.2, 1.8], GOOD[2:], MILLIS)})
+        self.expect(2, {"ann.log": ann, "bob.log": stamped([1, 1], GOOD[2:])}, "shorter than a tick [equal-times]")
+
+    def test_a_violation_lists_the_next_line_of_each_log_that_the_clocks_leave_open(self) -> None:
+        ann, bob = [("release", "ann")], [("acquire", "bob"), ("release", "bob"), ("release", "bob")]
+        for error, late, count in (0, 1, 1), (0, 2, 0), (2, 3, 1), (2, 9, 0):
+            self.write(mapping(log_fields=f"[clock_error |-> {error}]"),
+                       {"run/ann.log": stamped([1], ann), "run/bob.log": stamped([1, 1, late], bob)})
+            result = self.check_json(1, "run", "--map", "M.tla")
+            self.assertEqual(len(result["stuck"]), count, result["text"])
+
     def test_a_stamp_under_another_name(self) -> None:
         iso = '"%Y-%m-%dT%H:%M:%SZ"'
         for name, value in (("created_at", iso), ("eventTime", iso), ("timestamp_ms", "EPOCHMS"), ("ts_utc", iso)):

@@ -30,7 +30,8 @@ void TimeTies::Note(const file::LocatedEvent& located) {
 std::optional<Doubt> TimeTies::Finish() const {
   if (!first_tie_ || has_other_order_) return std::nullopt;
   if (time_count_ == 1 && instant_count_ == operation_count_)
-    return Doubt(DoubtKind::kEqualTimes, *first_tie_, "all times are equal, so they order nothing");
+    return Doubt(DoubtKind::kEqualTimes, *first_tie_,
+                 "all times are equal, so they order nothing; they were rounded, or the run is shorter than a tick");
   const std::uint64_t tied_count = tied_count_ + (has_tie_ && instant_count_ > 1 ? instant_count_ : 0);
   if (2 * tied_count <= operation_count_) return std::nullopt;
   return Doubt(DoubtKind::kEqualTimes, *first_tie_,

@@ -295,10 +295,11 @@ void EventMapper::NoteIfWithheld(const trace::Event& event, const refine::EventR
   trace::Event step = event;
   step.kind = trace::EventKind::kStep;
   if (!WouldTake(step, PlaceOfLine(event, {where.file, where.line}))) return;
-  withheld_ = {trace::DoubtKind::kWithheldLine,
-               {.file = where.file, .line = where.line},
-               "a rule would take this line, but its `kind` is \"" + std::string(trace::NameOf(event.kind)) +
-                   "\", so it was not checked; if the field is the log's own, define LogFields in the mapping"};
+  withheld_ = {
+      trace::DoubtKind::kWithheldLine,
+      {.file = where.file, .line = where.line},
+      "a rule would take this line, but its `kind` is \"" + std::string(trace::NameOf(event.kind)) +
+          "\", so it was not checked; give that kind to another line, or define LogFields if it is the log's own"};
 }
 
 std::optional<EventMapper::Mapped> EventMapper::TranslateOnTrial(const trace::Event& event, observe::LinePlace place) {
