@@ -380,6 +380,13 @@ class Deadlines(EvidenceTest):
         result = self.check_json(1, *CHECK)
         self.assertEqual(failures_of(result), {"new": 284, "old": 294})
 
+    def test_entity_start_must_take_the_clock_from_the_line(self) -> None:
+        log = {"t.log": stamped((0, "begin", "a"), (900, "settle", "a"))}
+        for clock, exit_code in ("now \\in Nat", 3), ("now = 0", 3), ("TRUE", 3), ("now = LineTime", 1):
+            start = f'EntityStart == phase \\in {{"none", "held"}} /\\ began \\in Nat /\\ {clock}\n'
+            self.write(files(BY_STAMP + start + RULES), log)
+            self.assertEqual("now = LineTime, or" in self.check(exit_code, *CHECK), exit_code == 3)
+
     def test_an_unknown_beginning_fails_when_its_latest_deadline_passes(self) -> None:
         start = 'EntityStart == event.op = "seen" /\\ phase = "held" /\\ now = LineTime /\\ began \\in 0..LineTime\n'
         seen = '  \\/ event.op = "seen" /\\ phase = "held"\n'

@@ -5,6 +5,7 @@
 
 #include "checker/observe/event_value.h"
 #include "checker/observe/mapping/branch_plan.h"
+#include "checker/observe/mapping/clock_actions.h"
 #include "checker/observe/mapping/log_init.h"
 #include "checker/observe/mapping/mapping_declarations.h"
 #include "checker/observe/mapping/predicate_import.h"
@@ -36,6 +37,11 @@ eval::Result<eval::Value> EvaluateKeySet(MappedStates& states, EventConversion* 
   if (conversion == nullptr) return set;
   const eval::State& converted = conversion->FrameFor(keys, frame);
   return states.Evaluate(keys, converted, converted);
+}
+
+std::optional<std::uint32_t> FindDeclaredClock(const Program& module, const std::optional<EntityTick>& tick) {
+  if (!tick || tick->kind != EntityTick::Kind::kDeclared) return std::nullopt;
+  return FindClockOf(module, module.FindClaimable(tick->action)->definition);
 }
 
 }  // namespace
@@ -105,6 +111,16 @@ MappedEntities::MappedEntities(MappedStates& states, EventConversion& conversion
   if (!has_start()) {
     fail(*OptionalDefinition(module, "EntityStart"), "mentions no variable",
          "it describes the states of an entity that began before the log, as a type invariant does");
+  } else if (const std::optional<std::uint32_t> clock = FindDeclaredClock(module, tick_)) {
+    // A clock that may have any value could begin in the future, and no deadline would pass.
+    const auto sets_clock = [&](ExprId conjunct) {
+      return states.uses().Of(conjunct).reads_event && program::VariablesRead(module, conjunct)[*clock];
+    };
+    if (std::ranges::none_of(start_conjuncts_, sets_clock)) {
+      fail(*OptionalDefinition(module, "EntityStart"), "does not take the clock of EntityTick from the line",
+           "give it the conjunct " + module.spec->variables[*clock].name +
+               " = LineTime, or the time that EntityTick reads");
+    }
   }
 }
 
