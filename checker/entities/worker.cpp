@@ -80,7 +80,7 @@ void Worker::Run(const Batch::Task& task, const Batch::Line& line) {
     return TakeForOne(line.line, line.keys.keys()[task.key], task.hash, task.is_counted, earlier ? &*earlier : nullptr);
   }
   if (has_key) return TakeForOne(line.line, line.keys.keys()[task.key], task.hash, task.is_counted, nullptr);
-  if (task.kind == Kind::kAll && mapped == Mapped::kTaken) return TakeForAll(line.line);
+  if (task.kind == Kind::kAll && mapped == Mapped::kTaken) return TakeForAll(line.line, task.is_counted);
   if (task.is_counted && !eval::WorkLimit::is_stopped()) failures_->push_back(checker_.RejectKeyless(line.line));
 }
 
@@ -327,10 +327,10 @@ void Worker::TakeTick(const Batch::Line& line) {
   EntityLine tick = line.line;
   observe::MarkAsTick(line.tick_time, tick.event);
   (void)checker_.Map(tick, "", false);
-  TakeForAll(tick);
+  TakeForAll(tick, number_ == 0 && setup_.entities.shard == 0 && !time_.is_running());
 }
 
-void Worker::TakeForAll(const EntityLine& line) {
+void Worker::TakeForAll(const EntityLine& line, bool is_counted) {
   const std::optional<std::int64_t> time = time_.TimeOf(line);
   std::vector<Entry*> takers = time_.FindTakers(line, time);
   bool has_mapped = false;
@@ -357,7 +357,9 @@ void Worker::TakeForAll(const EntityLine& line) {
   } else {
     recent_.Clear();
   }
+  const std::string action = is_counted ? ClaimedAction(checker_.side().observation()) : "";
   has_unborn_failed_ = has_unborn_failed_ || !AdvanceUnborn(line, unborn_);
+  if (!action.empty() && !unborn_.frontier.empty()) ++tally_.coverage[action];
   if (made == nullptr) order_.Note(line, shared_times_);
   shared_index_ = line.position.index - (is_declared ? 1 : 0);
 }

@@ -87,7 +87,9 @@ class Worker {
   // Only the first such line gets a doubt.
   void DoubtLateLine(const LinePosition& late, const LinePosition& ahead);
   void TakeTick(const Batch::Line& line);
-  void TakeForAll(const EntityLine& line);
+  // `is_counted`: the step of the entities that have not begun counts for the coverage, so that an action is seen even
+  // if no other entity takes it alone.
+  void TakeForAll(const EntityLine& line, bool is_counted);
   // Adds to `takers` the parked entities that cannot take the line in their groups.
   void AdvanceGroups(const EntityLine& line, std::vector<Entry*>& takers);
   // Gives the entity the ticks that it has slept through. True: it has mapped one.

@@ -395,7 +395,8 @@ void WriteIgnored(std::vector<observe::IgnoredLines> kinds, std::string& out) {
   constexpr std::size_t kShownMax = 20;
   std::ranges::stable_sort(kinds, std::ranges::greater(), &observe::IgnoredLines::count);
   if (kinds.size() > kShownMax)
-    std::ranges::stable_partition(kinds, [](const observe::IgnoredLines& one) { return one.declared_count < one.count; });
+    std::stable_partition(kinds.begin(), kinds.end(),
+                          [](const observe::IgnoredLines& one) { return one.declared_count < one.count; });
   std::uint64_t unlisted_count = 0;
   for (std::size_t i = 0; i < kinds.size(); ++i) {
     const observe::IgnoredLines& lines = kinds[i];

@@ -189,6 +189,13 @@ class Deadlines(EvidenceTest):
             self.assertEqual(failures_of(result), {"a": line})
             self.assertNotIn("every-tick", str(result["doubts"]))
 
+    def test_an_action_of_all_entities_is_seen_even_if_none_has_begun(self) -> None:
+        self.write(files(ALL + "EntityTick == Tick(LineTime)\n" + TICK_RULES),
+                   {"t.log": stamped((0, "skip", ""), (0.1, "begin", "a"), (0.2, "settle", "a"))})
+        for jobs in "13":
+            coverage = self.check_json(0, *CHECK, "--jobs", jobs)["coverage"]
+            self.assertEqual((coverage["Skip"], coverage["Tick"]), (1, 1))
+
     def test_a_tick_of_another_form_is_refused(self) -> None:
         for tick in "Tick(now + 1)", "Tick(LineTime) /\\ Keep", "Begin":
             self.write(files(f"Entities == {{event.id}}\nEntityTick == {tick}\n" + RULES),
