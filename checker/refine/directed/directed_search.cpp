@@ -19,7 +19,7 @@ constexpr std::uint64_t kFirstPlateauMax = 100;
 constexpr std::uint64_t kAttemptsInPlace = 3;  // each quadruples the plateau; later ones begin again further back
 // The last gap is searched once for the many that may follow before it.
 constexpr std::uint64_t kPlateauFactorAtEnd = 2;
-constexpr std::uint64_t kAttemptsMax = 100;
+constexpr std::uint64_t kDirectedAttemptsMax = 100;
 constexpr int kSubgoalDepthMax = 3;
 constexpr std::size_t kSearchedItemsMax = 8;  // of those that are ready together
 constexpr std::size_t kStartsMax = 64;        // of the states that one item leads to
@@ -71,7 +71,7 @@ OrderAnswer DirectedSearch::Run(const std::vector<State>& initial_states) {
     if (blocked.empty()) continue;
     NoteDeadEnd(blocked);
     if (states_left() > 0 && CarryBack(std::move(blocked))) continue;
-    if (states_left() == 0 || ++attempt_ == kAttemptsMax)
+    if (states_left() == 0 || ++attempt_ == kDirectedAttemptsMax)
       return Answer(best_path_, best_end_, OrderAnswer::Kind::kSpent);
     state_count_at_attempt_ = state_count_;
     if (attempt_ >= kAttemptsInPlace) BeginAgain();

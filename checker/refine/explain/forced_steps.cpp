@@ -24,7 +24,7 @@ struct ActionBranch {
 
 namespace {
 
-constexpr std::size_t kBranchesMax = 256;
+constexpr std::size_t kForcedBranchesMax = 256;
 constexpr std::size_t kInstancesMax = 10'000;
 
 // Extends each branch by the action. False: some branches were dropped.
@@ -46,8 +46,8 @@ bool ExtendBranches(const ExpandedAction& action, std::vector<ActionBranch>& bra
     for (ActionBranch& branch : own) {
       if (action.term->Is(ExprKind::kOr)) branch.choices.emplace_back(action.term->id, child.written);
     }
-    is_whole = ExtendBranches(child, own) && is_whole && branches.size() + own.size() <= kBranchesMax;
-    own.resize(std::min(own.size(), kBranchesMax - branches.size()));
+    is_whole = ExtendBranches(child, own) && is_whole && branches.size() + own.size() <= kForcedBranchesMax;
+    own.resize(std::min(own.size(), kForcedBranchesMax - branches.size()));
     branches.insert(branches.end(), own.begin(), own.end());
   }
   return is_whole;
