@@ -263,7 +263,8 @@ class MappingExpander {
   // their factors. Bounds that are no literals are asserted to be valid, so that they never cause a line to be ignored.
   Index Repetition(ExprId id, const Expr& e, const Place& place) {
     constexpr std::int64_t kCountMax = 64;
-    constexpr const char* kRule = "Repeat(A, low, high) needs 0 <= low <= high <= 64; for more steps, compose several with \\cdot";
+    constexpr const char* kRule =
+        "Repeat(A, low, high) needs 0 <= low <= high <= 64; for more steps, compose several with \\cdot";
     const auto number = [&](std::int64_t value) { return editor_.Add({.kind = ExprKind::kInt, .integer = value}); };
     const auto within = [&](ExprId value, ExprId from, ExprId to) {
       return editor_.Add(Builtin::kIn, {value, editor_.Add(Builtin::kInterval, {from, to}, e.span)}, e.span);
