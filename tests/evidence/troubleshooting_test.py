@@ -5,12 +5,16 @@ import unittest
 from pathlib import Path
 
 from evidence_fixture import EvidenceTest, json_lines, run_verb
+from real_logs_test import TURNS, spec
 
 SOURCE = Path(__file__).resolve().parents[2]
 TUTORIAL = dict(re.findall(r" as `([\w.]+)`:\n\n```\w*\n(.*?)```", (SOURCE / "docs/tutorial.md").read_text(), re.S))
 CHECK = "check office.log --map OfficeLog.tla"
 INIT = "init office.log --spec Tickets.tla"
 RACE = [{"node": node, "action": action, "args": ["ann", 1]} for node, action in (("z", "Reserve"), ("a", "Pay"))]
+UNDRAFTABLE = {**spec("CONSTANT Limit\n" + TURNS + "Low == 0 < Limit\n"),
+               "turns.log": "".join(f"worker-{i} took a ticket at desk {i + 4}\nshift over holder=none\n"
+                                    f"bell rang holder=none\nworker-{i} went home\n" for i in range(1, 5))}
 
 # A command, and the changes of the tutorial's files that provoke its message: file, old text, new text.
 CASES = [
@@ -37,6 +41,8 @@ CASES = [
     (INIT + " --out Draft.tla", ("office.log", "buyer=fay", "buyer=fay till=3")),
     (INIT + " --out Other.tla", ("office.log", "left=66", "left=67")),
     (INIT + " --out OfficeLog.tla",),
+    ("init turns.log --spec S.tla",),
+    ("check tied --map OfficeLog.tla", ("OfficeLog.tla", "LogFields == <<>>", "LogFields == [clock_error |-> 0]")),
     ("diff --base office.log --head run",),
 ]
 # Other tests provoke these, at a greater cost. Here they must only be in the sources.
@@ -49,9 +55,12 @@ class Troubleshooting(EvidenceTest):
         for name, old, new in changes:
             self.assertIn(old, files[name])
             files[name] = files[name].replace(old, new)
-        self.write(files, {"run/a.log": "seats reserved buyer=ann seats=1 left=98\n",
-                           "run/b.log": "payment taken buyer=ann seats=1\n",
-                           "missing.toml": '[[check]]\nname = "runs"\ntraces = "head/*/"\n'})
+        self.write(files, UNDRAFTABLE, {
+            "run/a.log": "seats reserved buyer=ann seats=1 left=98\n",
+            "run/b.log": "payment taken buyer=ann seats=1\n",
+            "tied/a.log": "2025-03-01 09:00:00 seats reserved buyer=ann seats=1 left=99\n",
+            "tied/b.log": "2025-03-01 09:00:00 payment taken buyer=ann seats=1\n",
+            "missing.toml": '[[check]]\nname = "runs"\ntraces = "head/*/"\n'})
         done = run_verb(self.folder, *command.split(), input=json_lines(RACE))
         return done.stdout + done.stderr
 
