@@ -70,6 +70,9 @@ void FeedPass(refine::OrderPass& pass, const OrderCase& one) {
 
 Judgement JudgementOf(const refine::CheckResult& result) {
   Judgement judgement{result.verdict, result.failed_at ? result.failed_at->index : 0, ""};
+  // The oracle knows the first stuck event, but not which of the stuck events the report prefers.
+  if (result.failed_at && result.orders && result.orders->waiting_event != 0)
+    judgement.failed_at = result.orders->waiting_event;
   if (result.bad_input) judgement.remark = result.bad_input->message;
   if (result.error) judgement.remark = result.error->message;
   if (result.limit) judgement.remark = result.limit->name;

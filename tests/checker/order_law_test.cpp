@@ -50,6 +50,14 @@ TEST(OrderLaws, TheCheckerSaysWhatAllOrdersSay) {
   for (const char* kind : {"step", "observe", "call", "return", "lost"}) EXPECT_GT(kinds[kind], 20) << kind;
 }
 
+// Few seeds begin with an observation that only waits for a wrong step of another node, which the report then blames.
+TEST(OrderLaws, TheFirstStuckEventIsKnownIfAnotherIsBlamed) {
+  const OrderCase one = RandomOrderCase(202'612'310'000'111);
+  ASSERT_EQ(one.events.front().json["kind"], "observe");
+  EXPECT_EQ(JudgeAllOrders(one).failed_at, 1U);
+  EXPECT_EQ(JudgeByOrderCheck(one).failed_at, 1U);
+}
+
 // Some events of two nodes are one step.
 TEST(OrderLaws, AStepOfSeveralNodesStandsWhereAllOrdersHaveIt) {
   test::Seeds seeds(1, 400);
