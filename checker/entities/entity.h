@@ -18,11 +18,14 @@ enum class Loss : std::uint8_t { kNone, kDroppedLines, kOrders, kLateLine, kForg
 
 // The states before the first kept line of an entity.
 struct Origin {
-  enum class Kind : std::uint8_t { kInit, kEntityStart, kStates };
+  // kEntityStart holds at the first line that was read, or at the line of FindLateStart. kLateStart holds only there.
+  enum class Kind : std::uint8_t { kInit, kEntityStart, kStates, kLateStart };
 
   Kind kind = Kind::kInit;
   Loss loss = Loss::kNone;
   std::string states = {};  // of kStates, as state_codec.h writes them; they may have regions
+
+  [[nodiscard]] bool is_entity_start() const { return kind == Kind::kEntityStart || kind == Kind::kLateStart; }
 };
 
 template <typename Io, OfType<Origin> T>

@@ -141,13 +141,21 @@ bool EntityChecker::IsDone(EntitySide& side, const refine::Frontier& frontier) {
 }
 
 void EntityChecker::AllowEntityStart(const std::string& key, const EntityLine& line, Entity& entity) {
-  observe::MappedEntities& declarations = side_.declarations();
-  if (!declarations.has_start() || mapped_ == Mapped::kError) return;
-  side_.ReadAsStart(line);
-  // The replay reports an error.
-  if (const eval::Result<bool> is_allowed = declarations.AllowsStartAtLine(); is_allowed.ok() && !is_allowed.value())
-    return;
-  if (MayHaveBegun(key, line)) entity.other = Origin{.kind = Origin::Kind::kEntityStart};
+  if (!side_.declarations().has_start() || mapped_ == Mapped::kError) return;
+  if (AllowsStartAt(side_, line) && MayHaveBegun(key, line)) entity.other = Origin{.kind = Origin::Kind::kEntityStart};
+}
+
+void EntityChecker::AllowLateStart(const std::string& key, const EntityLine& line, Entity& entity) {
+  const bool is_at_start =
+      entity.kept.earlier_count == 0 && entity.kept.origin.loss == Loss::kNone && !entity.is_assumed;
+  const bool has_other_start = entity.other && entity.other->kind != Origin::Kind::kLateStart;
+  if (!side_.declarations().has_start() || !is_at_start || has_other_start) return;
+  const std::vector<EntityLine> lines = DecodeLines(entity.kept.lines);
+  const EntityLine* const first = FindLateStart(setup_.order, lines);
+  if (first == nullptr || first->position.index != line.position.index) return;
+  entity.other.reset();
+  AllowEntityStart(key, line, entity);
+  if (entity.other) entity.other->kind = Origin::Kind::kLateStart;
 }
 
 bool EntityChecker::MayHaveBegun(const std::string& key, const EntityLine& line) {
@@ -196,7 +204,7 @@ void EntityChecker::Adopt(const Replayer::Outcome& outcome, Entity& entity) {
   RecountHidden(entity);
   for (; entity.counted < outcome.actions.size(); ++entity.counted) {
     const std::string& action = outcome.actions[entity.counted];
-    if (!action.empty()) ++tally_.coverage[action];
+    if (entity.is_counted && !action.empty()) ++tally_.coverage[action];
   }
   vacuity_.NoteState(entity.frontier.front().state);
   if (!outcome.actions.empty()) entity.is_done = IsDone(replayer().side(), entity.frontier);
@@ -214,7 +222,7 @@ std::optional<Failure> EntityChecker::Decide(Replay replay, Entity& entity) {
     const bool is_weaker =
         second.failure.verdict != Verdict::kViolates || second.failure.line_count > first.failure.line_count;
     // A line that Init rejects at once says more about the states of EntityStart.
-    const bool is_first_line = first.failure.line_count == 1 && entity.other->kind == Origin::Kind::kEntityStart;
+    const bool is_first_line = first.failure.line_count == 1 && entity.other->is_entity_start();
     if (second.conforms()) {
       // The first origin stays in reserve unless it is refuted for good. A concurrent line may yet help it.
       const bool is_open = first.failure.verdict == Verdict::kViolates

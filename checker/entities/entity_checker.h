@@ -44,6 +44,8 @@ class EntityChecker {
   void Take(const EntityLine& line, Entity& entity, bool is_counted);
   // After the first line of its own.
   void AllowEntityStart(const std::string& key, const EntityLine& line, Entity& entity);
+  // After a line whose stamp is before that of an earlier one, so that it may have been the first.
+  void AllowLateStart(const std::string& key, const EntityLine& line, Entity& entity);
   // Whether nothing that the entity did before this line can matter after it.
   [[nodiscard]] bool IsBeginning(const std::string& key, const EntityLine& line);
   // Of a line that was taken before. It leaves no line mapped.

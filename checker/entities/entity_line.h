@@ -83,7 +83,7 @@ struct LineOrder {
   [[nodiscard]] bool is_open() const { return are_nodes_concurrent || is_guessed; }
   // Whether no line that is read at the time `now_ns` should be concurrent with one at `time_ns`.
   [[nodiscard]] bool HasPassed(std::int64_t time_ns, std::int64_t now_ns) const;
-  // Whether a line with that time may still come then, as from a buffered writer, whatever orders the lines.
+  // Whether a buffered writer may still add a line with the stamp `time_ns` when the log has reached `now_ns`.
   [[nodiscard]] bool MayBeLate(std::int64_t time_ns, std::int64_t now_ns) const;
   // `line` was read after those of `earlier`.
   [[nodiscard]] bool IsConcurrent(const LineTimes& earlier, const EntityLine& line) const;

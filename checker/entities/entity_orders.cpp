@@ -162,7 +162,7 @@ class EntityOrderSearch {
 }  // namespace
 
 bool BeginBeforeLateLines(EntitySide& side, const std::string& key, refine::Frontier& start,
-                          std::vector<EntityLine>& lines) {
+                          const std::vector<EntityLine>& lines) {
   const std::optional<std::uint32_t> clock = DeclaredClockOf(side);
   const std::optional<std::int64_t> first_time = LatestTimeOf(clock, start);
   if (!clock || !first_time) return false;
@@ -173,9 +173,6 @@ bool BeginBeforeLateLines(EntitySide& side, const std::string& key, refine::Fron
   }
   if (earliest == *first_time) return false;
   for (refine::Candidate& one : start) one.state[*clock] = eval::Value::Int(earliest);
-  EntityLine tick = lines.front();
-  observe::MarkAsTick(*first_time, tick.event);
-  lines.insert(lines.begin(), std::move(tick));
   return true;
 }
 
@@ -190,8 +187,10 @@ void AddTicksOfLateLines(EntitySide& side, const std::string& key, const refine:
     const auto line = lines.begin() + static_cast<std::ptrdiff_t>(i);
     const auto next =
         std::find_if(lines.begin(), line, [&](const auto& one) { return observe::TimeOfTick(one.event) >= time; });
-    if (next == line || observe::TimeOfTick(next->event) == time || !side.setup().order.AreConcurrent(*next, *line))
-      continue;
+    const bool lacks_tick =
+        next == line ? first_time.has_value()
+                     : observe::TimeOfTick(next->event) != time && side.setup().order.AreConcurrent(*next, *line);
+    if (!lacks_tick) continue;
     EntityLine tick = *line;
     observe::MarkAsTick(*time, tick.event);
     lines.insert(next, std::move(tick));

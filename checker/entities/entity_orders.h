@@ -23,11 +23,12 @@ struct Orders {
 };
 
 // An entity begins at the time of its first line. If a late line may precede that one, this sets the clock of `start`
-// back to the time of the late line, and adds the tick of the first line. False: it has changed nothing.
+// back to the time of the late line. False: it has changed nothing.
 [[nodiscard]] bool BeginBeforeLateLines(EntitySide& side, const std::string& key, refine::Frontier& start,
-                                        std::vector<EntityLine>& lines);
+                                        const std::vector<EntityLine>& lines);
 
-// A late line may precede a tick of EntityTick, and then happens at its own time. This adds the tick of that time.
+// A late line may precede a tick of EntityTick, and then happens at its own time. This adds the tick of that time, and
+// that of a line which was read first but is later than `start`.
 void AddTicksOfLateLines(EntitySide& side, const std::string& key, const refine::Frontier& start,
                          std::vector<EntityLine>& lines);
 

@@ -1,5 +1,6 @@
 #include "checker/entities/entity_starts.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "checker/entities/region_search.h"
@@ -28,6 +29,31 @@ std::shared_ptr<program::Program> WithStepsThat(bool change_state, const program
 }
 
 }  // namespace
+
+const EntityLine* FindFirstRead(const std::vector<EntityLine>& lines) {
+  const auto first = std::ranges::min_element(lines, {}, [](const EntityLine& one) {
+    return std::pair(observe::TimeOfTick(one.event).has_value(), one.position.index);  // a late line follows its ticks
+  });
+  return first != lines.end() ? &*first : nullptr;
+}
+
+const EntityLine* FindLateStart(const LineOrder& order, const std::vector<EntityLine>& lines) {
+  const EntityLine* const first = FindFirstRead(lines);
+  const EntityLine* earliest = first;
+  for (const EntityLine& line : lines) {
+    if (observe::TimeOfTick(line.event) || line.time_ns >= first->time_ns || !order.AreConcurrent(*first, line))
+      continue;
+    if (std::pair(line.time_ns, line.position.index) < std::pair(earliest->time_ns, earliest->position.index))
+      earliest = &line;
+  }
+  return earliest != first ? earliest : nullptr;
+}
+
+bool AllowsStartAt(EntitySide& side, const EntityLine& line) {
+  side.ReadAsStart(line);
+  const eval::Result<bool> is_allowed = side.declarations().AllowsStartAtLine();
+  return !is_allowed.ok() || is_allowed.value();
+}
 
 std::optional<refine::Frontier> EntityStarts::ToFrontier(std::vector<eval::State> states) const {
   refine::Stepper& stepper = *side_.stepper();

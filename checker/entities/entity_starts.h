@@ -17,6 +17,14 @@
 
 namespace kelpie::entities {
 
+// Of an entity's lines, the one that was read first. Null: there are none.
+[[nodiscard]] const EntityLine* FindFirstRead(const std::vector<EntityLine>& lines);
+// The line with the earliest stamp, if it was read later than that one but may have happened before it. Otherwise null.
+[[nodiscard]] const EntityLine* FindLateStart(const LineOrder& order, const std::vector<EntityLine>& lines);
+// Whether the line, which was mapped last, meets the conditions of EntityStart. True after an error, which a replay
+// reports.
+[[nodiscard]] bool AllowsStartAt(EntitySide& side, const EntityLine& line);
+
 class EntityStarts {
  public:
   // `side` outlives the object.

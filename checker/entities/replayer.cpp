@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <tuple>
 #include <utility>
 
 #include "checker/base/assert.h"
@@ -97,15 +98,14 @@ bool Replayer::MayHaveBegun(const std::string& key, const EntityLine& first, con
 }
 
 bool Replayer::IsListed(const Origin& origin) {
-  if (origin.kind != Origin::Kind::kEntityStart) return !HasRegions(origin.states);
+  if (!origin.is_entity_start()) return !HasRegions(origin.states);
   return !side_.declarations().do_starts_vary() && starts_.FindRegions() == nullptr && starts_.FindAssumed().listed;
 }
 
 eval::Status Replayer::ReadStartLine(const Replay& replay, const std::vector<EntityLine>& lines) {
-  KELPIE_ASSERT(!lines.empty(), "an entity is assumed to start at a line");
-  const auto first = std::ranges::min_element(lines, {}, [](const EntityLine& one) {
-    return std::pair(observe::TimeOfTick(one.event).has_value(), one.position.index);  // a late line follows its ticks
-  });
+  const bool is_late = replay.segment.origin.kind == Origin::Kind::kLateStart;
+  const EntityLine* const first = is_late ? FindLateStart(side_.setup().order, lines) : FindFirstRead(lines);
+  KELPIE_ASSERT(first != nullptr, "an entity is assumed to start at a line");
   (void)side_.Map(*first, replay.key);
   side_.ReadAsStart(*first);
   const eval::Result<bool> is_allowed = side_.declarations().AllowsStartAtLine();
@@ -115,7 +115,7 @@ eval::Status Replayer::ReadStartLine(const Replay& replay, const std::vector<Ent
 bool Replayer::FollowRegions(const Replay& replay, const std::vector<EntityLine>& lines, bool from_any) {
   const Origin& origin = replay.segment.origin;
   bool has_begun = false;
-  if (origin.kind == Origin::Kind::kEntityStart) {
+  if (origin.is_entity_start()) {
     const Regions* const start = ReadStartLine(replay, lines) ? nullptr : starts_.FindRegions();
     has_begun = start != nullptr && regions_.BeginIn(*start);
   } else if (origin.kind == Origin::Kind::kStates) {
@@ -148,14 +148,60 @@ std::optional<Replayer::Outcome> Replayer::Summarize(const Replay& replay, const
   return Outcome{.failure = {.verdict = refine::Verdict::kViolates}, .is_exact = true};
 }
 
+std::optional<Replay> Replayer::WithLateStart(const Replay& replay, const Request& request) {
+  if (!request.has_concurrent_lines || replay.segment.origin.kind != Origin::Kind::kEntityStart) return std::nullopt;
+  const std::vector<EntityLine> lines = DecodeLines(replay.segment.lines);
+  const EntityLine* const first = FindLateStart(side_.setup().order, lines);
+  if (first == nullptr || side_.Map(*first, replay.key) != EntitySide::Mapped::kTaken) return std::nullopt;
+  const std::string action = ClaimedAction(side_.observation());
+  if (!AllowsStartAt(side_, *first) || !MayHaveBegun(replay.key, *first, action)) return std::nullopt;
+  Replay late = replay;
+  late.segment.origin.kind = Origin::Kind::kLateStart;
+  return late;
+}
+
+Replayer::Outcome Replayer::Join(Outcome one, Outcome other, const Replay& replay) {
+  // The caller evaluates EntityDone, which may read the line that was mapped last.
+  (void)side_.Map(DecodeLines(replay.segment.lines).back(), replay.key);
+  const auto rank = [](const Outcome& outcome) {
+    const Failure& failure = outcome.failure;
+    return std::tuple(outcome.conforms(), failure.verdict != refine::Verdict::kViolates, failure.line_count);
+  };
+  if (rank(other) > rank(one)) std::swap(one, other);
+  if (!one.conforms() || other.failure.verdict == refine::Verdict::kViolates) return one;
+  const bool are_listed = other.conforms() && !HasRegions(one.states) && !HasRegions(other.states);
+  one.is_exact = one.is_exact && other.is_exact && are_listed;
+  if (!are_listed) return one;
+  refine::Stepper& stepper = *side_.stepper();
+  refine::Frontier both = DecodeFrontier(one.states, stepper);
+  std::ranges::move(DecodeFrontier(other.states, stepper), std::back_inserter(both));
+  refine::MergeEqual(both);
+  one.states = EncodeFrontier(both, stepper);
+  return one;
+}
+
+Replayer::Outcome Replayer::Search(Replay replay, const Request& request) {
+  const std::optional<Replay> late = WithLateStart(replay, request);
+  Outcome outcome = SearchOneStart(std::move(replay), request);
+  return late ? Join(std::move(outcome), SearchOneStart(*late, request), *late) : std::move(outcome);
+}
+
 std::optional<Replayer::Outcome> Replayer::FindAllStates(Replay replay, const Request& request) {
+  const std::optional<Replay> late = WithLateStart(replay, request);
+  std::optional<Outcome> outcome = FindAllStatesOfOneStart(std::move(replay), request);
+  if (!late || !outcome) return outcome;
+  std::optional<Outcome> other = FindAllStatesOfOneStart(*late, request);
+  return other ? std::optional(Join(std::move(*outcome), std::move(*other), *late)) : std::nullopt;
+}
+
+std::optional<Replayer::Outcome> Replayer::FindAllStatesOfOneStart(Replay replay, const Request& request) {
   const std::vector<EntityLine> lines = DecodeLines(replay.segment.lines);
   const Origin& origin = replay.segment.origin;
   std::optional<Outcome> summary = Summarize(replay, lines, request.has_concurrent_lines, false);
   if (summary && summary->is_exact) return summary;
   if (HasRegions(origin.states)) return summary ? std::move(summary) : Search(std::move(replay), request);
-  const bool is_start = origin.kind == Origin::Kind::kEntityStart;
-  if (is_start && !request.may_solve && (side_.declarations().do_starts_vary() || !starts_.FindAssumed().listed))
+  if (origin.is_entity_start() && !request.may_solve &&
+      (side_.declarations().do_starts_vary() || !starts_.FindAssumed().listed))
     return summary;
   Outcome listed = SearchStates(replay, lines, request);
   if (listed.is_exact || listed.failure.verdict == refine::Verdict::kViolates) return listed;
@@ -202,7 +248,7 @@ void Replayer::ListEarlierStates(Failure& failure) {
                      EncodeFrontier(starts, *side_.stepper())};
 }
 
-Replayer::Outcome Replayer::Search(Replay replay, const Request& request) {
+Replayer::Outcome Replayer::SearchOneStart(Replay replay, const Request& request) {
   constexpr std::size_t kExplainedStartsMax = 1'024;  // more cost more than the solver does for infinitely many
   constexpr std::size_t kSolvedLinesMax = 20;         // the solver may go back over all of them for each one
   const std::vector<EntityLine> lines = DecodeLines(replay.segment.lines);
@@ -216,7 +262,7 @@ Replayer::Outcome Replayer::Search(Replay replay, const Request& request) {
     if (HasRegions(origin.states)) Lose(Loss::kDroppedLines, replay.segment.origin);
     outcome = SearchStates(std::move(replay), lines, request);
     outcome.is_exact = outcome.is_exact && !HasRegions(outcome.failure.replay.segment.origin.states);
-  } else if (origin.kind != Origin::Kind::kEntityStart) {
+  } else if (!origin.is_entity_start()) {
     outcome = SearchProposed(std::move(replay), lines, request);
   } else {
     // The title of a cause depends on the state that is explained, so the checker's own search comes first.
@@ -239,7 +285,7 @@ Replayer::Start Replayer::FindStart(const Replay& replay, const std::vector<Enti
     if (const refine::Frontier* const listed = starts_.ListInit()) start.states = *listed;
     if (!start.states) side_.mapping().BeginRun();
   }
-  if (origin.kind != Origin::Kind::kEntityStart) return start;
+  if (!origin.is_entity_start()) return start;
   if (eval::Status error = ReadStartLine(replay, lines)) return {.stepper = start.stepper, .error = std::move(error)};
   const EntityStarts::Assumed& assumed = starts_.FindAssumed();
   return {assumed.stepper ? assumed.stepper : start.stepper, assumed.listed, assumed.error};
@@ -342,7 +388,7 @@ Replayer::Outcome Replayer::SearchStates(Replay replay, const std::vector<Entity
   if (is_forgotten || !request.has_concurrent_lines || !SearchOrders(start, lines, outcome)) {
     // A reused solver is much faster, but its sample depends on earlier entities. So it is trusted only with a pass
     // that any sample leads to; an explanation, or a sample that outlives the lines, comes from new solvers.
-    const bool may_reuse = !start.states && failure.replay.segment.origin.kind == Origin::Kind::kEntityStart &&
+    const bool may_reuse = !start.states && failure.replay.segment.origin.is_entity_start() &&
                            !request.wants_all_states &&
                            IsLeftToSolver(side_, *start.stepper, failure.replay.key, lines);
     if (may_reuse) {

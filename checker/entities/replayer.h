@@ -58,6 +58,13 @@ class Replayer {
     eval::Status error = {};
   };
 
+  // The same lines with the origin kLateStart. Nothing: EntityStart can hold only at the first line that was read.
+  [[nodiscard]] std::optional<Replay> WithLateStart(const Replay& replay, const Request& request);
+  // The outcome for an entity that may have begun in either way.
+  [[nodiscard]] Outcome Join(Outcome one, Outcome other, const Replay& replay);
+  // These two read EntityStart at one line, as ReadStartLine does.
+  [[nodiscard]] Outcome SearchOneStart(Replay replay, const Request& request);
+  [[nodiscard]] std::optional<Outcome> FindAllStatesOfOneStart(Replay replay, const Request& request);
   // Reads the first line for EntityStart. The error is that of its conditions.
   [[nodiscard]] eval::Status ReadStartLine(const Replay& replay, const std::vector<EntityLine>& lines);
   // False: regions cannot begin there. `from_any`: also from Init and from listed states.

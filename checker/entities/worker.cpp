@@ -116,7 +116,7 @@ std::optional<Worker::Earlier> Worker::GoToOwnTime(const Batch::Line& line, cons
 void Worker::TakeLaterTicks(const EntityLine& line, const Earlier& earlier, Entry& entry) {
   for (auto tick = earlier.later_ticks.first; tick != earlier.later_ticks.end; ++tick) {
     if (time_.SleepFrom(tick->line, tick->time, entry) || TakeMissed(tick->line, entry) == nullptr) return;
-    // The next late line of the entity could not come before this tick to explain its failure.
+    // The entity fails at this tick, and the order is fixed, so no line that is still late can prevent that.
     if (entry.second.live->frontier.empty() && !order_.AreConcurrent(tick->line, line))
       DoubtLateLine(line.position, earlier.ahead);
   }
@@ -199,6 +199,8 @@ void Worker::TakeForOne(const EntityLine& line, const std::string& key, std::uin
     entity->frontier.clear();
   } else if (is_new) {
     checker_.AllowEntityStart(key, line, *entity);
+  } else if (line.time_ns && *line.time_ns < entry->second.times.latest_ns) {
+    checker_.AllowLateStart(key, line, *entity);
   }
   if (earlier != nullptr) TakeLaterTicks(line, *earlier, *entry);
   if (const Entity* const live = entry->second.live.get(); live != nullptr && (live->frontier.empty() || live->is_done))
@@ -359,7 +361,8 @@ void Worker::TakeForAll(const EntityLine& line, bool is_counted) {
   }
   const std::string action = is_counted ? ClaimedAction(checker_.side().observation()) : "";
   has_unborn_failed_ = has_unborn_failed_ || !AdvanceUnborn(line, unborn_);
-  if (!action.empty() && !unborn_.frontier.empty()) ++tally_.coverage[action];
+  const bool is_rejected = has_unborn_failed_ || (unborn_.frontier.empty() && unborn_.is_exact);
+  if (!action.empty() && !is_rejected) ++tally_.coverage[action];
   if (made == nullptr) order_.Note(line, shared_times_);
   shared_index_ = line.position.index - (is_declared ? 1 : 0);
 }

@@ -196,6 +196,14 @@ class Deadlines(EvidenceTest):
             coverage = self.check_json(0, *CHECK, "--jobs", jobs)["coverage"]
             self.assertEqual((coverage["Skip"], coverage["Tick"]), (1, 1))
 
+    def test_the_coverage_is_the_same_on_any_number_of_threads_if_init_is_infinite(self) -> None:
+        spec = files(ALL + "EntityTick == Tick(LineTime)\n" + TICK_RULES)
+        spec["Hold.tla"] = spec["Hold.tla"].replace("began = 0", "began \\in Nat")
+        pings = [(t, "ping", "") for t in range(1, 40)]
+        self.write(spec, {"t.log": stamped((0, "skip", ""), *pings, (40, "begin", "a"))})
+        one, three = (self.check_json(0, *CHECK, "--jobs", jobs)["coverage"] for jobs in "13")
+        self.assertEqual((one, one["Skip"]), (three, 1))
+
     def test_a_tick_of_another_form_is_refused(self) -> None:
         for tick in "Tick(now + 1)", "Tick(LineTime) /\\ Keep", "Begin":
             self.write(files(f"Entities == {{event.id}}\nEntityTick == {tick}\n" + RULES),
@@ -342,6 +350,57 @@ class Deadlines(EvidenceTest):
                 lines = (10, "ping", ""), (11, "ping", ""), (first, "renew", "b")
                 self.assertEqual(self.failures_in_one_pass(0, *lines, (first + 300, "settle", "b")), set())
                 self.assertEqual(self.failures_in_one_pass(1, *lines, (first + 301, "settle", "b")), {"b"})
+
+    def test_an_entity_from_before_the_log_may_begin_at_a_late_line(self) -> None:
+        start = 'EntityStart == event.op # "begin" /\\ phase = "held" /\\ now = LineTime /\\ began = now\n'
+        self.write(files(BY_STAMP + start + RULES, settle="Age >= 2"))
+        long_life = [(t, op, "b") for t in range(20, 120, 5) for t, op in ((t, "begin"), (t + 2, "settle"))]
+        for exit_code, lines in (
+                (0, [(13, "settle", "b"), (10, "renew", "b")]),
+                (1, [(13, "settle", "b"), (12, "renew", "b")]),
+                (0, [(13, "settle", "b"), (11, "renew", "b"), (10, "renew", "b")]),
+                (0, [(13, "settle", "b"), (10, "renew", "b"), *long_life]),
+                (1, [(13, "settle", "b"), (10, "renew", "b"), *long_life, (130, "renew", "b")]),
+                # EntityStart does not allow the line that was read first.
+                (0, [(13, "begin", "b"), (12, "settle", "b"), (10, "renew", "b"), (20, "settle", "b")]),
+                (1, [(13, "begin", "b"), (12, "settle", "b"), (10, "renew", "b"), (320, "settle", "b")]),
+                (1, [(13, "begin", "b"), (10, "renew", "b"), (9, "begin", "b"), (20, "settle", "b")])):
+            for before in [], [(8, "ping", "")]:
+                with self.subTest(lines=lines, before=before):
+                    self.write({"t.log": stamped(*before, *lines)})
+                    self.check(exit_code, *CHECK)
+                    self.check(exit_code, *CHECK, "--entity", "b")
+
+    def test_entity_start_may_read_its_state_from_a_late_line(self) -> None:
+        start = 'EntityStart == phase = IF event.op = "sweep" THEN "expired" ELSE "none"\n'
+        self.write(files("Entities == {event.id}\n" + start + RULES))
+        for sweep, exit_code in (10, 0), (14, 1):
+            self.write({"t.log": stamped((13, "begin", "b"), (sweep, "sweep", "b"))})
+            self.check(exit_code, *CHECK)
+
+    def test_law_entities_from_before_the_log_violate_only_if_the_sorted_log_does(self) -> None:
+        def law(seed: int) -> None:
+            draw = random.Random(seed)
+            lines = [(t, "ping", "") for t in range(60) if draw.random() < 0.3]
+            for number in range(6):
+                time = draw.randrange(10)
+                for op in (["renew", "renew", "settle", "begin"] * 6)[draw.randrange(4):draw.choice([5, 7, 24])]:
+                    lines.append((time, op, f"h{number}"))
+                    time += draw.choice([1, 2, 2, 3, 3, 3, 4])
+            start = 'EntityStart == event.op # "begin" /\\ phase = "held" /\\ now = LineTime /\\ began = now - 3\n'
+            forms = draw.choice([{"settle": "Age >= 2"}, {"invariant": 'phase = "held" => Age <= 3'},
+                                 {"tick": "t > now /\\ now' = t /\\ Keep", "settle": "Age \\in 2..3"}])
+            self.write(files(BY_STAMP + start + RULES, **forms))
+            late = sorted(lines, key=lambda line: line[0] + (draw.choice([0, 0, 4]) if line[0] < 12 else 0))
+            violating = []
+            for order in sorted(lines), late:
+                self.write({"t.log": stamped(*order)})
+                result = run_verb(self.folder, "check", *CHECK, "--json", "--jobs", draw.choice("12"))
+                failures = json.loads(result.stdout)["checks"][0]["entities"]["failures"]
+                violating.append({one["entity"] for one in failures if one["verdict"] == "violates"})
+            self.assertLessEqual(violating[1], violating[0], forms)
+
+        for_each_seed(self, 30, law)
 
     def test_law_a_log_with_late_writers_fails_like_the_sorted_log(self) -> None:
         def law(seed: int) -> None:
