@@ -84,15 +84,14 @@ Value Value::InOneBlock() const {
   return rep().is_changed_set() ? rep().items()[0] : *this;
 }
 
+// This is the least element, as in any other set. Whether a value of another type is refused depends on that sample.
 const Value& Value::SomeUnchangedElement() const {
-  return rep().items()[1].item(static_cast<std::size_t>(rep().items()[4].as_int()));
+  const Value& unchanged = rep().items()[1].item(static_cast<std::size_t>(rep().items()[4].as_int()));
+  const Value* const added = Rep::ChangesOf(*this).added;
+  return added == nullptr || added->size() == 0 ? unchanged : std::min(unchanged, added->Least(), ValueLess());
 }
 
-const Value& Value::Least() const {
-  const Value* const added = Rep::ChangesOf(*this).added;
-  if (added == nullptr || added->size() == 0) return SomeElement();
-  return std::min(SomeElement(), added->Least(), ValueLess());
-}
+const Value& Value::Least() const { return SomeElement(); }
 
 const Value& Value::Greatest() const {
   const Rep::Changes changes = Rep::ChangesOf(*this);

@@ -139,6 +139,11 @@ TEST(LoopLaws, CachesChangeNothingOnSmallCollections) { ExpectLaw(kSmall, 120); 
 
 TEST(LoopLaws, CachesChangeNothingOnLargeCollections) { ExpectLaw(kLarge, 12); }
 
+// In this run a set gains a new least record, and is then asked for a record with a field of another type.
+TEST(LoopLawsOfSamples, AChangedSetRefusesWhatItsCopyRefuses) {
+  EXPECT_EQ(Comparison(202'612'310'000'025, kLarge, Overlooked::kNothing).Run().difference, "");
+}
+
 TEST(LoopLawsOfFaults, AnUnsoundLoopBreaksTheLaw) {
   constexpr std::uint64_t kSeedsMax = 400;
   for (const Overlooked overlooked : {Overlooked::kLostMembers, Overlooked::kShift, Overlooked::kKeyErrors}) {
