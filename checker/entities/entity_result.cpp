@@ -250,8 +250,11 @@ class ResultMaker {
 
   // The order of lines matters only within an entity, so the reader's doubt about late lines gives way to one of those.
   void AddOrderDoubts() {
-    if (setup_.order.is_guessed && pass_.result.read.now_ns != LineTimes::kNone)
+    // A part of the Spark job is read in the order of the file, but no line of it is later than the clock error allows.
+    const bool is_clocked_part = !setup_.entities.part_file.empty() && setup_.order.are_nodes_concurrent;
+    if (is_clocked_part || (setup_.order.is_guessed && pass_.result.read.now_ns != LineTimes::kNone))
       (void)driver::TakeDoubt(result_, DoubtKind::kTimeGoesBack);
+    if (is_clocked_part) (void)driver::TakeDoubt(result_, DoubtKind::kRunsBackwards);
     // The reading that keeps late lines in their places is compared with the sorted one, which settles that doubt.
     const auto& stamps = pass_.input.reading().lanes.reader.stamp_order;
     if (!stamps || stamps->sorts_lines) driver::WithdrawViolationIfMisordered(result_);

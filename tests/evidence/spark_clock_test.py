@@ -68,6 +68,12 @@ class SparkClock(StagesTest):
                 self.assertEqual(self.assert_like_one_check(self.use(fields, old + new)), exit_code)
                 self.assert_like_one_check(self.use(fields, old, new))
 
+    def test_late_lines_within_the_clock_error_withdraw_no_violation(self) -> None:
+        late = [at(98.2 + number / 10, {"op": "open", "id": f"b{number}"}, "b") for number in range(8)]
+        lines = [*others(0, 90), at(100, OPEN), *late, *others(110, 90), at(300, OPEN)]
+        for fields in NODES_BY_STAMPS, CAUSAL_NODES:
+            self.assertEqual(self.assert_like_one_check(self.use(fields, lines), part_count=2), 1)
+
     def test_a_step_that_would_have_to_be_sorted_is_refused(self) -> None:
         old = [*others(0, 90), at(100, CLOSE)]
         for fields, late, message in ((BY_STAMPS, at(97, OPEN), "more than `clock_error` late"),
