@@ -136,9 +136,10 @@ Operand Evaluator::Impl::SetOperation(Builtin builtin, const std::vector<ExprId>
                                                                 : LazySetKind::kMinus;
       Operand a = EvalSet(args[0], env);
       Operand b = EvalSet(args[1], env);
-      const bool is_asked = kind == LazySetKind::kMinus && !IsFinite(b);  // S \ Nat is asked, as TLC asks it
+      // S \ Nat and S \cap Nat are asked, as TLC asks them.
+      const bool is_asked = !IsFinite(a) || !IsFinite(b);
       Operand set = lazy(kind, {std::move(a), std::move(b)});
-      if (is_asked || !IsFinite(set)) return set;
+      if (is_asked) return set;
       return Force(std::move(set), e.span);
     }
     case Builtin::kSubsetEq: {
@@ -147,6 +148,17 @@ Operand Evaluator::Impl::SetOperation(Builtin builtin, const std::vector<ExprId>
       return Value::Bool(ForEach(a, e.span, [&](const Value& element) { return Contains(b, element, e.span); }));
     }
     case Builtin::kBigUnion: {
+      // UNION {S, T} is asked like S \cup T if one of the sets is only described.
+      if (const Expr& list = program_.expr(args[0]); list.kind == ExprKind::kSetEnumeration) {
+        Operand all = Value::SetFromSorted({});
+        bool is_asked = false;
+        for (const ExprId operand : list.operands) {
+          Operand part = EvalSet(operand, env);
+          is_asked = is_asked || std::holds_alternative<LazySetPtr>(part);
+          all = lazy(LazySetKind::kUnion, {std::move(all), std::move(part)});
+        }
+        return is_asked ? all : Force(std::move(all), e.span);
+      }
       std::vector<Value> elements;
       ForEach(EvalSet(args[0], env), e.span, [&](const Value& inner) {
         if (!inner.is_set())

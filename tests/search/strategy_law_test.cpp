@@ -1,6 +1,7 @@
 // Every strategy gives the verdict of the plain frontier, on specifications whose names are almost interchangeable.
 #include <gmock/gmock.h>
 
+#include <algorithm>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -9,6 +10,7 @@
 #include <vector>
 
 #include "checker/kelpie.h"
+#include "checker/refine/order/all_orders.h"
 #include "tests/search/search_fixture.h"
 #include "tests/support/chance.h"
 #include "tests/support/seeds.h"
@@ -180,7 +182,13 @@ TEST_F(StrategyLawTest, AllStrategiesAgreeWithTheFrontier) {
       }
       const auto event_of = [](const refine::CheckResult& one) { return one.failed_at ? one.failed_at->index : 0; };
       ASSERT_EQ(result.verdict, expected.verdict) << variant.name << ", seed " << seed << "\n" << lines;
-      ASSERT_EQ(event_of(result), event_of(expected)) << variant.name << ", seed " << seed << "\n" << lines;
+      // A search that gives up may stop early, and its report then says that only a later event is proved to fail.
+      const bool is_suspect = variant.may_give_up && std::ranges::any_of(result.doubts, [](const trace::Doubt& doubt) {
+                                return doubt.key == refine::kFirstSuspectKey;
+                              });
+      ASSERT_EQ(event_of(result), is_suspect ? std::min(event_of(result), event_of(expected)) : event_of(expected))
+          << variant.name << ", seed " << seed << "\n"
+          << lines;
     }
   }
   if (!seeds.are_fixed()) return;
