@@ -125,6 +125,12 @@ TEST_F(RandomRunsTest, AWrongPairingDoesNotReplaceAChangedValue) {
   EXPECT_THAT(FindChangedValue(202612290000132, at), testing::ContainsRegex("^(changed|only)"));
 }
 
+// The left deposit has a partner in another account, whose later steps are alike.
+TEST_F(RandomRunsTest, ARenamedAccountDoesNotReplaceAChangedValue) {
+  std::size_t at = 0;
+  EXPECT_EQ(FindChangedValue(202612310000056, at), "changed 2 2");
+}
+
 TEST_F(RandomRunsTest, ADepositThatPassesADoublingIsADifference) {
   for (const std::uint64_t seed : test::Seeds(0, 100)) {
     Reseed(seed);

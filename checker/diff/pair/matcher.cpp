@@ -259,6 +259,13 @@ std::vector<Renaming::NewPair> Matcher::ProposePairs(const MatchPoint& stop) {
   return {};
 }
 
+std::optional<Renaming::NewPair> Matcher::ProposeOwnName(const MatchPoint& cause) const {
+  for (const Renaming::LoneRename& rename : renaming_.FindLoneRenames()) {
+    if (rename.at.matched_count == cause.matched_count) return Renaming::NewPair{rename.ids.left, rename.ids.left};
+  }
+  return std::nullopt;
+}
+
 Slot* Matcher::FindTwin(const Slot& slot, bool is_left) {
   for (Slot* const candidate : side(!is_left).window().WithShape(slot.shape.hash)) {
     if (Try(slot, is_left, *candidate).is_equal) return candidate;

@@ -45,6 +45,8 @@ class Matcher {
   // After Run: other partners for the renamed ids of the step at `stop`, under which the next similar step of the other
   // run would be its partner. Empty if there are none.
   [[nodiscard]] std::vector<Renaming::NewPair> ProposePairs(const MatchPoint& stop);
+  // After Run: if the cause is a renaming, the pair under which its left id would keep its name.
+  [[nodiscard]] std::optional<Renaming::NewPair> ProposeOwnName(const MatchPoint& cause) const;
   // Whether the next steps of the node agree, apart from their ids, after the two steps of the point.
   [[nodiscard]] bool IsIsolated(const MatchPoint& point);
   // Whether a step of the point would lack a partner under every pairing of the ids.

@@ -29,6 +29,7 @@ struct Pass {
   bool is_isolated = false;
   bool is_unavoidable = false;
   std::vector<Renaming::NewPair> proposed_pairs;
+  std::optional<Renaming::NewPair> own_name;  // in place of the renaming that is the earlier cause
   ConstantsByName constants;
   std::set<std::string> clock_names;
   trace::file::ReadWarnings warnings;
@@ -86,6 +87,14 @@ class PairComparer {
       match = std::move(corrected);
     }
     if (!pass || !pass->earlier_cause) return pass;
+    // The renaming may only have hidden a step that has no partner under any pairing.
+    if (pass->own_name) {
+      MatchOptions unrenamed = match;
+      unrenamed.required_pairs.push_back(*pass->own_name);
+      Result<Pass> other = RunPass(unrenamed);
+      if (!other || (other->is_unavoidable && !other->earlier_cause && other->equal_count() == pass->equal_count()))
+        return other;
+    }
     match.stop_at = pass->earlier_cause;
     return RunPass(match);
   }
@@ -121,6 +130,7 @@ class PairComparer {
                    sides[0]->reader().side()->c.spec_file};
     pass.has_chosen = matcher.has_chosen();
     if (!match.stop_at) pass.earlier_cause = matcher.FindEarlierCause(*stop);
+    if (pass.earlier_cause) pass.own_name = matcher.ProposeOwnName(*pass.earlier_cause);
     pass.constants = CompareConstants(*sides[0], *sides[1], matcher.renaming());
     if (*stop) {
       pass.proposed_pairs = matcher.ProposePairs(**stop);
