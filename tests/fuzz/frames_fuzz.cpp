@@ -34,9 +34,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   const std::string_view rest(reinterpret_cast<const char*>(data) + 1, size - 1);
   const std::string bytes = data[0] % 2 == 0 ? std::string(rest) : FileOf(rest, data[0] % 4 == 1);
   memory.Write(bytes);
-  // Offsets in a UTF-16 file count its UTF-8 form; json_fuzz.cpp covers those files.
-  const std::string head = bytes.substr(0, 2);
-  if (head == "\xFF\xFE" || head == "\xFE\xFF" || head.find('\0') != std::string::npos) return 0;
+  if (fuzz::ContentBytesMax(bytes) != bytes.size()) return 0;  // json_fuzz.cpp covers such files
   const file::ReaderOptions options{
       .depth_max = 50, .line_bytes_max = 1U << 16U, .frame_bytes_max = 1U << 16U, .buffer_bytes = 4096};
   auto reader = file::TraceReader::Open(memory.path(), options);

@@ -14,6 +14,14 @@ void Require(bool claim, const char* what) {
   std::abort();
 }
 
+std::size_t ContentBytesMax(std::string_view file) {
+  const std::string_view head = file.substr(0, 2);
+  // The reader may unpack one more buffer before it notices the limit.
+  if (head == "\x1F\x8B" || head == "\x28\xB5" || head.ends_with('\x2A')) return 3 * kUnpackedBytesMax;
+  const bool is_utf16 = head == "\xFF\xFE" || head == "\xFE\xFF" || head.find('\0') != std::string_view::npos;
+  return file.size() + (is_utf16 ? file.size() / 2 : 0);
+}
+
 MemoryFile::MemoryFile() : descriptor_(memfd_create("kelpie-fuzz", MFD_CLOEXEC)) {
   Require(descriptor_ >= 0, "a file in memory");
 }

@@ -17,6 +17,11 @@ namespace kelpie::fuzz {
 // Ends the process with a message when the claim is false, as a crash does.
 void Require(bool claim, const char* what);
 
+inline constexpr std::size_t kUnpackedBytesMax = 1U << 16U;  // for the option of the readers
+
+// Offsets count the unpacked content of a file, and the UTF-8 form of UTF-16. This is a bound on their size.
+[[nodiscard]] std::size_t ContentBytesMax(std::string_view file);
+
 // A file in memory that is opened by its path; a new text replaces the old one.
 class MemoryFile {
  public:

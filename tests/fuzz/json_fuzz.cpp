@@ -40,11 +40,12 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   }
 
   memory.Write(text);
-  // Offsets in a UTF-16 file count its UTF-8 form, which has at most three bytes for two.
-  const std::string_view head = text.substr(0, 2);
-  if (head == "\xFF\xFE" || head == "\xFE\xFF" || head.find('\0') != std::string_view::npos) size += size / 2;
-  const file::ReaderOptions options{
-      .depth_max = kDepth, .line_bytes_max = 1U << 16U, .frame_bytes_max = 1U << 16U, .buffer_bytes = 4096};
+  size = fuzz::ContentBytesMax(text);
+  const file::ReaderOptions options{.depth_max = kDepth,
+                                    .line_bytes_max = 1U << 16U,
+                                    .frame_bytes_max = 1U << 16U,
+                                    .buffer_bytes = 4096,
+                                    .unpacked_bytes_max = fuzz::kUnpackedBytesMax};
   auto reader = file::TraceReader::Open(memory.path(), options);
   if (!reader.ok()) {
     fuzz::Require(reader.error().place.offset <= size, "an error lies in the file");

@@ -11,7 +11,7 @@ namespace {
 using namespace kelpie;
 using namespace kelpie::trace;
 
-constexpr std::size_t kUnpackedBytesMax = 1U << 16U;
+using fuzz::kUnpackedBytesMax;
 
 void ReadLog(const std::string& path, const order::MergeOptions& options, std::size_t size) {
   auto trace = order::MergedTrace::Open({path}, options);
