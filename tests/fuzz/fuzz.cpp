@@ -16,8 +16,8 @@ void Require(bool claim, const char* what) {
 
 std::size_t ContentBytesMax(std::string_view file) {
   const std::string_view head = file.substr(0, 2);
-  // The reader may unpack one more buffer before it notices the limit.
-  if (head == "\x1F\x8B" || head == "\x28\xB5" || head.ends_with('\x2A')) return 3 * kUnpackedBytesMax;
+  const bool is_packed = head == "\x1F\x8B" || file.find("\x28\xB5\x2F\xFD") != std::string_view::npos;
+  if (is_packed) return 3 * kUnpackedBytesMax;  // it may be UTF-16, and one more buffer may pass the limit
   const bool is_utf16 = head == "\xFF\xFE" || head == "\xFE\xFF" || head.find('\0') != std::string_view::npos;
   return file.size() + (is_utf16 ? file.size() / 2 : 0);
 }
