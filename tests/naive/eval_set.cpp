@@ -191,6 +191,14 @@ bool Evaluator::Impl::ForEach(const Operand& operand, const Span& span, ElementV
       });
     }
     case LazySetKind::kUnion:
+      if (IsFinite(operand)) {  // CHOOSE meets its elements in the order of values
+        std::vector<Value> elements;
+        for (const Operand& part : set->parts) {
+          const Value listed = Force(part, span);
+          elements.insert(elements.end(), listed.items().begin(), listed.items().end());
+        }
+        return ForEach(SetOf(std::move(elements), span), span, visit);
+      }
       return ForEach(set->parts[0], span, visit) && ForEach(set->parts[1], span, [&](const Value& element) {
                return Contains(set->parts[0], element, span) || visit(element);
              });
