@@ -145,7 +145,13 @@ bool EntityStarts::MayFollowAStep(const std::string& action) {
   const std::lock_guard lock(answers.mutex);
   const auto known = answers.may_follow_a_step.find(action);
   if (known != answers.may_follow_a_step.end()) return known->second;
-  return answers.may_follow_a_step[action] = AllowsSteps({"", action}, true) || AllowsSteps({action}, false);
+  // EntityStart may lack the state from which a step leads to the action, so Init is asked too.
+  const auto init_allows = [&](const std::vector<std::string>& actions) {
+    return AllowsStepsFrom(nullptr, WithStepsThat(true, side_.stepper()->program()), actions);
+  };
+  return answers.may_follow_a_step[action] =
+             AllowsSteps({"", action}, true) || AllowsSteps({action}, false) ||
+             (AllowsSteps({action}, true) && (!init_allows({action}) || init_allows({"", action})));
 }
 
 bool EntityStarts::AllowsSteps(const std::vector<std::string>& actions, bool change_state) {
@@ -157,17 +163,21 @@ bool EntityStarts::AllowsSteps(const std::vector<std::string>& actions, bool cha
   }
   const Assumed& assumed = FindAssumed();
   if (assumed.error) return true;
-  std::shared_ptr<program::Program> program =
-      WithStepsThat(change_state, (assumed.stepper ? assumed.stepper : side_.stepper())->program());
+  const program::Program& spec = (assumed.stepper ? assumed.stepper : side_.stepper())->program();
+  return AllowsStepsFrom(assumed.listed ? &*assumed.listed : nullptr, WithStepsThat(change_state, spec), actions);
+}
+
+bool EntityStarts::AllowsStepsFrom(const refine::Frontier* states, std::shared_ptr<program::Program> program,
+                                   const std::vector<std::string>& actions) {
   program->liveness.clear();
   const trace::Header& header = side_.setup().header;
   const std::string spec = observe::ClaimedSpec(*program, header);
   refine::Checker checker(side_.MakeStepper(std::move(program), false), header);
   checker.DeferRepairs();
-  if (assumed.listed) {
-    if (assumed.listed->empty()) return false;
+  if (states != nullptr) {
+    if (states->empty()) return false;
     refine::Checkpoint start{.is_started = true};
-    for (const refine::Candidate& candidate : *assumed.listed) start.frontier.push_back({.state = candidate.state});
+    for (const refine::Candidate& candidate : *states) start.frontier.push_back({.state = candidate.state});
     checker.GoOnFrom(std::move(start));
   }
   refine::EventReference where;

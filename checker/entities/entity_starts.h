@@ -46,8 +46,8 @@ class EntityStarts {
   // Whether it is known to be finite, with more states than that. Requires: FindRegions has just succeeded.
   [[nodiscard]] bool HasMoreStatesThan(std::size_t count);
 
-  // Whether a change of state from EntityStart may precede the action. If none can, an entity whose first line is that
-  // action has not begun before the log. The answer is true where it cannot be decided.
+  // Whether a change of state may precede the action in a state of EntityStart. If none can, an entity whose first line
+  // is that action has not begun before the log. The answer is true where it cannot be decided.
   [[nodiscard]] bool MayFollowAStep(const std::string& action);
 
  private:
@@ -65,6 +65,9 @@ class EntityStarts {
   [[nodiscard]] std::optional<refine::Frontier> ToFrontier(std::vector<eval::State> states) const;
   // From some state of EntityStart. An empty name is any action.
   [[nodiscard]] bool AllowsSteps(const std::vector<std::string>& actions, bool change_state);
+  // Without `states`, from the initial states of the program.
+  [[nodiscard]] bool AllowsStepsFrom(const refine::Frontier* states, std::shared_ptr<program::Program> program,
+                                     const std::vector<std::string>& actions);
 
   EntitySide& side_;
   bool has_listed_init_ = false;

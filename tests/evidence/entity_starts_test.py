@@ -198,6 +198,21 @@ class EntityStartsTest(EvidenceTest):
         self.assert_last_line_decides(steps, ("Low", 8))
         self.assert_last_line_decides([("Ride", 250)] * 400, ("Ride", 1), start=r"credit \in 0..100000")
 
+    def test_entity_start_may_lack_the_state_that_precedes_its_own(self):
+        lines = {"close": {"op": "close", "id": "a"}, "ship": {"op": "ship", "id": "a"},
+                 "create": {"op": "create", "id": "a", "amount": 0}}
+        for amounts in "0..3", "Nat":
+            for start, ops, exit_code in (('stage = "shipped"', ["close"], 0),
+                                          ('stage \\in {"shipped", "closed"}', ["close"], 0),
+                                          ('stage = "open" /\\ total = 0', ["ship", "close"], 0),
+                                          ('stage = "open" /\\ total \\in Amount /\\ paid = total', ["ship"], 0),
+                                          ('stage = "shipped"', ["close", "close"], 1),
+                                          ('stage = "shipped"', ["ship"], 1),
+                                          ('stage = "open"', ["create", "close"], 1)):
+                with self.subTest(amounts=amounts, start=start, ops=ops):
+                    declarations = f"Entities == {{event.id}}\nEntityStart == {start}\n"
+                    self.check(exit_code, *self.orders([lines[op] for op in ops], amounts, declarations))
+
     def test_a_threshold_that_is_only_compared(self):
         steps = [step for i in range(100) for step in (("Under", 7 * i), ("Over", 2000 - 9 * i))]
         self.assert_last_line_decides(steps, ("Over", 693))
