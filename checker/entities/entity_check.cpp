@@ -88,6 +88,7 @@ Setup SetupOf(const driver::TraceInput& input, const trace::order::MergedTrace& 
               options.entities ? *options.entities : driver::EntityOptions(),
               OrderOf(input, trace)};
   setup.line_choices = input.corrected_reading().line_choices;
+  setup.step_lines = input.reading().lanes.reader.step_lines;
   setup.does_start_count_lines = DoesStartCountLines(mapping);
   if (setup.does_start_count_lines && trace.files().size() > 1) setup.oldest_parts = OldestPartsOf(input);
   driver::EntityOptions& entities = setup.entities;

@@ -32,6 +32,10 @@ std::optional<std::int64_t> LineRouter::TimeOf(const trace::Event& event, const 
   constexpr std::int64_t kYear1973Ns = 100'000'000'000'000'000;
   if (setup_.order.are_nodes_concurrent) return setup_.order.has_clock ? event.hybrid_ns : std::nullopt;
   if (!located.stamp_ns) return std::nullopt;
+  // The stamp of an ignored line would end the wait for late lines. With a tick, it is the time of the log.
+  if (setup_.step_lines && mapping_.entities()->tick() == nullptr &&
+      setup_.step_lines->IsIgnored(located.file, located.line))
+    return std::nullopt;
   const std::int64_t time_ns = *located.stamp_ns;
   if (std::exchange(is_resumed_, false) && state_.now_ns < kYear1973Ns && time_ns < state_.now_ns &&
       setup_.order.HasPassed(time_ns, state_.now_ns))

@@ -58,6 +58,8 @@ class IgnoredLines(EvidenceTest):
         if has_copy and plain.exit_code != 0 and "event.ts" in (log_fields or ""):
             # The doubt needs the last line, and a check that rejects an earlier one reads on only if it sorts.
             other = Outcome(other.exit_code, other.doubts - ({"equal-times"} - plain.doubts))
+        if plain.exit_code == 3:  # whether a late line was read before the error depends on the lines between them
+            plain, other = (Outcome(one.exit_code, one.doubts - {"time-goes-back"}) for one in (plain, other))
         self.assertEqual(plain, other, f"\n{log_fields} {options} {rules.endswith(ONE_KEY)}\n" +
                          "".join(f"{file}\n{text}" for file, text in noisy.items()))
         self.seen |= {plain.exit_code, *plain.doubts}
@@ -68,6 +70,20 @@ class IgnoredLines(EvidenceTest):
         if are_fixed():
             self.assertLessEqual({0, 1, 2, "equal-times", "time-goes-back", "runs-backwards", "stamp-order",
                                   "copied-lines", "parts-as-nodes"}, self.seen)
+
+    def test_an_ignored_first_line_does_not_hide_that_a_log_runs_backwards(self) -> None:
+        lines = [Line(15502, "tick", "nobody"), Line(15503, "release", "ann"), Line(15500, "acquire", "ann"),
+                 Line(8500, "release", "ann"), Line(7000, "acquire", "ann")]
+        self.write(LOCK, mapping(RULES + ONE_KEY, "<<>>"), files_of("logs", {"api.log": lines}))
+        self.assertIn("runs-backwards", outcome_of_check(self.folder, "logs/api.log", ()).doubts)
+
+    def test_an_ignored_line_that_is_ahead_does_not_end_the_wait_for_a_late_step(self) -> None:
+        steps = [Line(10 * i + shift, op, "ann") for i in range(50) for shift, op in ((0, "acquire"), (5, "release"))]
+        for place in 1, 99:
+            ahead = Line(60_000, "tick", "nobody")
+            lines = [*steps[:place - 1], ahead, steps[place], steps[place - 1], *steps[place + 1:]]
+            self.write(LOCK, mapping(RULES + ONE_KEY, None), files_of("logs", {"api.log": lines}))
+            self.assertIn("time-goes-back", self.check(0, "logs/api.log", "--map", "M.tla"))
 
     def test_a_copy_with_noise_of_its_own_is_found_in_any_notation(self) -> None:
         steps = [Line(0, "acquire", "ann"), Line(10, "release", "ann")]

@@ -44,11 +44,13 @@ void KeepStepsInOrder(const Engine& engine, LogSurvey& survey, const SecondCheck
 
 // The lines were checked in their places.
 void DoubtOnlyLateSteps(const Engine& engine, LogSurvey& survey, Attempt& attempt) {
-  // A doubt with a key is that of an entity, and so about steps.
+  // A doubt with a key is that of an entity, and so about steps. But an ignored line may have ended its wait for a late
+  // one.
   const auto has_doubt_of_reader = [](const report::CheckCase& c) {
     const bool was_read = !c.result.bad_input || c.result.bad_input->code == "entities";
-    return was_read && std::ranges::any_of(c.result.doubts, [](const trace::Doubt& doubt) {
-             return IsAboutLateLines(doubt) && doubt.key.empty();
+    return was_read && std::ranges::any_of(c.result.doubts, [&](const trace::Doubt& doubt) {
+             return IsAboutLateLines(doubt) &&
+                    (doubt.key.empty() || c.result.verdict == refine::Verdict::kInconclusive);
            });
   };
   if (std::ranges::none_of(attempt.cases, has_doubt_of_reader) || survey.FindStepLines(*attempt.input).ignored.empty())

@@ -45,6 +45,12 @@ void TimeDirection::Note(const LocatedEvent& line, const std::string& file, cons
     series.last = series.greatest = 0;
   }
   series.rise_count += step > 0 ? 1 : 0;
+  constexpr std::uint64_t kFirstLinesMax = 16;
+  if (step < 0 && series.first_lines.size() + 1 == series.count) {
+    RecountFirstRises(series);
+  } else if (line.line <= kFirstLinesMax && series.fall_count == 0 && options_.is_step) {
+    series.first_lines.emplace_back(line, series.last).first.file = file;
+  }
   if (series.last < series.greatest) [[unlikely]] {
     // A counter that increases confirms the order of its node.
     if (!line.counter || line.event.id.node != series.greatest_node) {
@@ -59,6 +65,16 @@ void TimeDirection::Note(const LocatedEvent& line, const std::string& file, cons
   series.greatest_source = record.source;
   if (line.counter) series.greatest_node = line.event.id.node;
   series.late_count = series.far_count = 0;
+}
+
+void TimeDirection::RecountFirstRises(Series& series) const {
+  series.rise_count = 0;
+  std::optional<std::int64_t> last;
+  for (const auto& [line, time] : std::exchange(series.first_lines, {})) {
+    if (IsIgnored(line, line.file)) continue;
+    series.rise_count += last && time > *last ? 1 : 0;
+    last = time;
+  }
 }
 
 bool TimeDirection::IsIgnored(LocatedEvent line, const std::string& file) const {

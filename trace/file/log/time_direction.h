@@ -15,6 +15,7 @@
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "trace/file/located_event.h"
 #include "trace/file/log/record.h"
@@ -48,6 +49,7 @@ class TimeDirection {
     std::uint64_t rise_count = 0;
     std::uint64_t fall_count = 0;
     Place first_fall;
+    std::vector<std::pair<LocatedEvent, std::int64_t>> first_lines;  // with their times, if the file has just begun
     // The late lines in a row up to the last one:
     std::uint64_t late_count = 0;
     std::uint64_t far_count = 0;   // the last of them that are late by more than late_run_ms_max
@@ -58,6 +60,8 @@ class TimeDirection {
 
   [[nodiscard]] bool IsIgnored(LocatedEvent line, const std::string& file) const;
   [[nodiscard]] Series& SeriesOf(const std::string& node, const TimeStamp& stamp, const std::string& file);
+  // In a short log, one rise from an ignored line would hide that the steps run backwards.
+  void RecountFirstRises(Series& series) const;
   void NoteLate(Series& series, const TimeStamp& stamp, const LocatedEvent& line, const RecordSource& source);
   [[nodiscard]] bool IsTooLate(const Series& series, const TimeStamp& stamp, const RecordSource& source) const;
   void Report(const Series& series);
