@@ -138,7 +138,8 @@ class DrawnLogs(evidence_fixture.EvidenceTest):
         self.write(evidence_fixture.LOCK, evidence_fixture.mapping(log_fields=log_fields), files)
         pair = check_both_ways(self.folder, (str(seed), "--map", "M.tla"), None)
         whole, by_entity = pair.whole, pair.by_entity
-        notes = {"guessed-nodes"}
+        # Beside a violation, the doubt says that the other order fails elsewhere, and the engines blame other lines.
+        notes = {"guessed-nodes", "time-goes-back"} if whole.exit_code == 1 else {"guessed-nodes"}
         is_excepted = begins_with_the_other_order(pair) and whole.doubts ^ by_entity.doubts <= notes
         self.assertTrue(is_same(pair, *notes) or is_excepted or takes_the_doubted_order(pair),
                         f"{whole}, but {by_entity}\n{log_fields}\n" +

@@ -147,7 +147,7 @@ class Presenter {
     }
     const std::string clock = choices_.Pick({"", "", "", "", "buffered", "ahead"});
     if (clock.empty() || carrier == "time") return;  // `time` must not decrease on a node, even in noise
-    is_merge_misled_ = clock == "ahead" && style_.collector == "otlp";
+    noise_clock_ = clock;
     saved_.description += clock + " noise; ";
     StampNoise(clock, run);
   }
@@ -178,8 +178,12 @@ class Presenter {
     if (!has_early_stamp_) schemes.insert(schemes.end(), {"swapped", "reversed"});
     const std::string scheme = choices_.Pick(schemes);
     saved_.description += scheme;
-    saved_.must_violate = scheme == "whole" || scheme == "logrotate" || scheme == "dated";
-    saved_.must_pass = saved_.must_violate && !has_early_stamp_ && !is_merge_misled_;
+    const bool is_ordered = scheme == "whole" || scheme == "logrotate" || scheme == "dated";
+    // The stamps of noise order the records of a batch, and can contradict the names of parts.
+    const bool is_merge_misled = noise_clock_ == "ahead" && style_.collector == "otlp";
+    const bool are_parts_doubted = !noise_clock_.empty() && scheme != "whole";
+    saved_.must_violate = is_ordered && !(are_parts_doubted && has_early_stamp_);
+    saved_.must_pass = is_ordered && !has_early_stamp_ && !is_merge_misled;
     const auto at = [&](std::size_t index) { return records.begin() + static_cast<std::ptrdiff_t>(index); };
     if (scheme == "reversed") std::ranges::reverse(records);
     if (scheme == "swapped") std::rotate(at(0), at(records.size() / 2), records.end());
@@ -231,7 +235,7 @@ class Presenter {
   std::string extension_;
   LogRecords header_;
   bool has_early_stamp_ = false;  // a pong is stamped before its ping
-  bool is_merge_misled_ = false;  // in a batch, a record with a later stamp holds back the steps of its logger
+  std::string noise_clock_;       // as StampNoise takes it; empty: that of the steps
   Presentation saved_;
 };
 
