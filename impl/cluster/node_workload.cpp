@@ -69,7 +69,13 @@ void NodeClients::CallAgainAndAgain(const std::string& client) {
   world_.Schedule(world_.now_ms() + random_.Between(1, options_.ttl_ms / 2), [this, client] {
     if (is_finished_) return;
     if (random_.Chance(25)) CallInBurst();
-    random_.Chance(30) ? OvertakeOwnCall(client) : Send(NextCall(client), random_.Chance(200) ? 1 : kAttemptsMax);
+    if (random_.Chance(30)) {
+      OvertakeOwnCall(client);
+    } else {
+      // NextCall draws too, and compilers evaluate arguments in different orders.
+      const auto attempts = random_.Chance(200) ? 1 : kAttemptsMax;
+      Send(NextCall(client), attempts);
+    }
     CallAgainAndAgain(client);
   });
 }

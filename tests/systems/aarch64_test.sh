@@ -72,6 +72,8 @@ run_manual aarch64 "$source/build/aarch64" "${emulator[@]}"
 diff x86_64.files aarch64.files || fail "the archives have different files"
 # The scratch folder and the clock of `tlc` differ from run to run.
 sed -Ei 's/kelpie-test-\w+/SCRATCH/g; /^(Starting|Finished|Progress)/s/[0-9-]{10} [0-9:]{8}|[0-9]+s at/TIME/g' {x86_64,aarch64}.txt
+# One page runs a real logger.
+sed -Ei 's/[0-9-]{10}T[0-9:]{8}[.][0-9]{6}[+-][0-9:]{5}/TIME/g' {x86_64,aarch64}.txt
 diff -u x86_64.txt aarch64.txt || fail "the results differ"
 count=$(grep -c '^exit code' aarch64.txt)
 [ "$count" -ge 50 ] || fail "only $count commands were compared"
