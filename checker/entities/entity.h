@@ -18,8 +18,12 @@ enum class Loss : std::uint8_t { kNone, kDroppedLines, kOrders, kLateLine, kForg
 
 // The states before the first kept line of an entity.
 struct Origin {
-  // kEntityStart holds at the first line that was read, or at the line of FindLateStart. kLateStart holds only there.
-  enum class Kind : std::uint8_t { kInit, kEntityStart, kStates, kLateStart };
+  enum class Kind : std::uint8_t {
+    kInit,
+    kEntityStart,  // at the line that was read first; Replayer also tries kLateStart for it
+    kStates,
+    kLateStart,  // EntityStart at the line of FindLateStart
+  };
 
   Kind kind = Kind::kInit;
   Loss loss = Loss::kNone;

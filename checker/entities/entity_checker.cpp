@@ -6,6 +6,7 @@
 
 #include "checker/base/assert.h"
 #include "checker/entities/failed_entities.h"
+#include "checker/entities/late_lines.h"
 #include "checker/entities/state_codec.h"
 #include "checker/liveness/progress.h"
 #include "trace/value/doubt_kind.h"
@@ -258,6 +259,10 @@ bool EntityChecker::AdvanceOther(const std::string& key, Entity& entity, Cost co
   }
   if (!entity.other && !is_refuted && loss != Loss::kNone) entity.kept.origin.loss = loss;
   return true;
+}
+
+std::optional<std::int64_t> EntityChecker::TakeBackTicks(const std::string& key, std::int64_t time, Entity& entity) {
+  return entities::TakeBackTicks(replayer().side(), key, time, entity);
 }
 
 bool EntityChecker::DropLines(const std::string& key, Entity& entity, Cost cost) {

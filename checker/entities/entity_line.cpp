@@ -134,6 +134,12 @@ void AppendLine(const EntityLine& line, std::string& bytes) {
   if (HasRareFields(event)) TransferRareFields(io, event);
 }
 
+std::string EncodeLines(const std::vector<EntityLine>& lines) {
+  std::string bytes;
+  for (const EntityLine& line : lines) AppendLine(line, bytes);
+  return bytes;
+}
+
 std::vector<EntityLine> DecodeLines(std::string_view bytes) {
   std::vector<EntityLine> lines;
   for (ByteReader io(bytes); !io.is_at_end();) {

@@ -54,6 +54,7 @@ struct EntityLine {
 // Moves what a mapping can read of `event` into the line, and leaves the memory of its earlier event behind.
 void TakeEvent(trace::Event& event, EntityLine& line);
 void AppendLine(const EntityLine& line, std::string& bytes);
+[[nodiscard]] std::string EncodeLines(const std::vector<EntityLine>& lines);
 [[nodiscard]] std::vector<EntityLine> DecodeLines(std::string_view bytes);
 // What the line says, without its place and its number in the log.
 void AppendContent(const trace::Event& event, std::string& bytes);

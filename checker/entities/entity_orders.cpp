@@ -7,8 +7,8 @@
 #include <optional>
 #include <utility>
 
-#include "checker/entities/tick_action.h"
-#include "checker/observe/mapping/clock_actions.h"
+#include "checker/entities/entity_starts.h"
+#include "checker/entities/late_lines.h"
 #include "checker/refine/event_stepper.h"
 #include "checker/value/value_order.h"
 
@@ -17,25 +17,6 @@ namespace kelpie::entities {
 namespace {
 
 constexpr std::size_t kWindow = 64;  // lines
-
-const observe::EntityTick* DeclaredTickOf(EntitySide& side) {
-  const observe::EntityTick* const tick = side.declarations().tick();
-  return tick != nullptr && tick->kind == observe::EntityTick::Kind::kDeclared ? tick : nullptr;
-}
-
-std::optional<std::uint32_t> DeclaredClockOf(EntitySide& side) {
-  const observe::EntityTick* const tick = DeclaredTickOf(side);
-  const program::Program& spec = side.stepper()->program();
-  return tick != nullptr ? observe::FindClockOf(spec, spec.FindClaimable(tick->action)->definition) : std::nullopt;
-}
-
-// What EntityTick reads from the line, which was mapped last.
-std::optional<std::int64_t> OwnTimeOf(EntitySide& side, const EntityLine& line) {
-  if (DeclaredTickOf(side) == nullptr) return std::nullopt;
-  if (const std::optional<std::int64_t> time = observe::TimeOfTick(line.event)) return time;
-  const observe::MappedEntities::Time time = side.declarations().EvaluateTime({});
-  return time.ok() ? time.value() : std::nullopt;
-}
 
 class EntityOrderSearch {
  public:
@@ -52,9 +33,11 @@ class EntityOrderSearch {
     }
   }
 
-  Orders Run(const refine::Frontier& start, std::uint64_t earlier_count) {
+  Orders Run(const refine::Frontier& start, const Segment& segment) {
     const std::size_t nodes_max = 20'000 + 16 * lines_.size();
-    for (const refine::Candidate& candidate : start) nodes_.push_back({.candidate = candidate});
+    const std::uint64_t earlier_count = segment.earlier_count;
+    const EntityLine* const first = segment.origin.kind == Origin::Kind::kEntityStart ? FindFirstRead(lines_) : nullptr;
+    for (const refine::Candidate& candidate : start) nodes_.push_back({.candidate = candidate, .clock_line = first});
     std::size_t layer = 0;
     std::size_t depth = 0;
     for (; depth < lines_.size(); ++depth) {
@@ -96,6 +79,8 @@ class EntityOrderSearch {
     refine::Candidate candidate;
     std::size_t parent = SIZE_MAX;
     std::size_t line = 0;  // that led here
+    // The tick or the line of EntityStart that has set the clock. Null: a step of the entity has followed it.
+    const EntityLine* clock_line = nullptr;
   };
 
   [[nodiscard]] bool IsReady(const Cut& cut, std::size_t line) const {
@@ -110,21 +95,35 @@ class EntityOrderSearch {
     return !cut.Has(line);
   }
 
+  // A line that is a little late happens at its own time, unless it follows a later step of its entity. With a clock
+  // error, no line has a time of its own.
+  [[nodiscard]] bool IsPastOwnTime(const Node& node, std::size_t line) const {
+    const LineOrder& order = side_.setup().order;
+    const EntityLine& late = lines_[line];
+    const EntityLine* const ahead = node.clock_line;
+    if (ahead == nullptr || order.are_nodes_concurrent || !times_[line] || !order.AreConcurrent(*ahead, late))
+      return false;
+    return times_[line] < times_[static_cast<std::size_t>(ahead - lines_.data())] &&
+           order.MayBeLate(late.time_ns.value_or(LineTimes::kNone), ahead->time_ns.value_or(LineTimes::kNone));
+  }
+
   void Expand(std::size_t node, std::uint64_t number) {
     const Cut cut = nodes_[node].cut;
     for (std::size_t line = cut.first; line < std::min(lines_.size(), cut.first + kWindow); ++line) {
       const std::optional<observe::Observation>& observation = observations_[line];
-      if (!observation || !IsReady(cut, line)) continue;
+      if (!observation || !IsReady(cut, line) || IsPastOwnTime(nodes_[node], line)) continue;
+      const EntityLine* const tick = observe::TimeOfTick(lines_[line].event) ? &lines_[line] : nullptr;
       refine::Frontier next = {nodes_[node].candidate};
       steps_.Advance(next, *observation, side_.Where(lines_[line], number));
-      for (refine::Candidate& candidate : next) Add({cut.With(line), std::move(candidate), node, line});
+      for (refine::Candidate& candidate : next) Add({cut.With(line), std::move(candidate), node, line, tick});
     }
   }
 
   void Add(Node node) {
     std::vector<std::size_t>& known = by_cut_[{node.cut, eval::HashState(node.candidate.state)}];
     const auto is_equal = [&](std::size_t other) {
-      return eval::SameState(nodes_[other].candidate.state, node.candidate.state) &&
+      return nodes_[other].clock_line == node.clock_line &&
+             eval::SameState(nodes_[other].candidate.state, node.candidate.state) &&
              liveness::IsSame(nodes_[other].candidate.owed, node.candidate.owed);
     };
     if (const auto equal = std::ranges::find_if(known, is_equal); equal != known.end()) {
@@ -161,46 +160,9 @@ class EntityOrderSearch {
 
 }  // namespace
 
-bool BeginBeforeLateLines(EntitySide& side, const std::string& key, refine::Frontier& start,
-                          const std::vector<EntityLine>& lines) {
-  const std::optional<std::uint32_t> clock = DeclaredClockOf(side);
-  const std::optional<std::int64_t> first_time = LatestTimeOf(clock, start);
-  if (!clock || !first_time) return false;
-  std::int64_t earliest = *first_time;
-  for (const EntityLine& line : lines) {
-    if (side.setup().order.AreConcurrent(lines.front(), line) && side.Map(line, key) == EntitySide::Mapped::kTaken)
-      earliest = std::min(earliest, OwnTimeOf(side, line).value_or(earliest));
-  }
-  if (earliest == *first_time) return false;
-  for (refine::Candidate& one : start) one.state[*clock] = eval::Value::Int(earliest);
-  return true;
-}
-
-void AddTicksOfLateLines(EntitySide& side, const std::string& key, const refine::Frontier& start,
-                         std::vector<EntityLine>& lines) {
-  if (DeclaredTickOf(side) == nullptr) return;
-  const std::optional<std::int64_t> first_time = LatestTimeOf(DeclaredClockOf(side), start);
-  for (std::size_t i = 0; i < lines.size(); ++i) {
-    if (observe::TimeOfTick(lines[i].event) || side.Map(lines[i], key) != EntitySide::Mapped::kTaken) continue;
-    const std::optional<std::int64_t> time = OwnTimeOf(side, lines[i]);
-    if (!time || time <= first_time) continue;
-    const auto line = lines.begin() + static_cast<std::ptrdiff_t>(i);
-    const auto next =
-        std::find_if(lines.begin(), line, [&](const auto& one) { return observe::TimeOfTick(one.event) >= time; });
-    const bool lacks_tick =
-        next == line ? first_time.has_value()
-                     : observe::TimeOfTick(next->event) != time && side.setup().order.AreConcurrent(*next, *line);
-    if (!lacks_tick) continue;
-    EntityLine tick = *line;
-    observe::MarkAsTick(*time, tick.event);
-    lines.insert(next, std::move(tick));
-    ++i;
-  }
-}
-
 Orders SearchEntityOrders(EntitySide& side, const std::string& key, const std::vector<EntityLine>& lines,
-                          const refine::Frontier& start, std::uint64_t earlier_count) {
-  return EntityOrderSearch(side, key, lines).Run(start, earlier_count);
+                          const refine::Frontier& start, const Segment& segment) {
+  return EntityOrderSearch(side, key, lines).Run(start, segment);
 }
 
 }  // namespace kelpie::entities

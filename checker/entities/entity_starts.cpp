@@ -112,11 +112,12 @@ const EntityStarts::Assumed& EntityStarts::FindAssumed() {
   return assumed;
 }
 
-std::optional<std::size_t> EntityStarts::CountStates(std::size_t count_max) const {
+eval::Result<std::size_t> EntityStarts::CountStates(std::size_t count_max) const {
   refine::Stepper& stepper = *side_.stepper();
   eval::Evaluator evaluator(described_->program, stepper.constants(), stepper.evaluator().options());
   std::size_t count = 0;
-  if (evaluator.InitialStates([&](const eval::State&) { return ++count <= count_max; })) return std::nullopt;
+  if (eval::Status error = evaluator.InitialStates([&](const eval::State&) { return ++count <= count_max; }))
+    return std::move(*error);
   return count;
 }
 
@@ -127,7 +128,9 @@ void EntityStarts::Describe() {
   refine::Stepper& stepper = *side_.stepper();
   if (stepper.may_solve()) described.program = side_.declarations().WithStart(stepper.program());
   if (!described.program) return;
-  described.is_few = CountStates(RegionGraph::kRegionsMax).value_or(SIZE_MAX) <= RegionGraph::kRegionsMax;
+  const eval::Result<std::size_t> count = CountStates(RegionGraph::kRegionsMax);
+  described.is_few = count.ok() && count.value() <= RegionGraph::kRegionsMax;
+  described.has_too_large_set = !count.ok() && count.error().kind == eval::ErrorKind::kSize;
   if (!described.is_few || !varies) described.regions = FindInitialRegions(described.program, stepper);
 }
 
@@ -136,7 +139,10 @@ const Regions* EntityStarts::FindRegions() {
   return described_->regions && !described_->is_few ? &*described_->regions : nullptr;
 }
 
-bool EntityStarts::HasMoreStatesThan(std::size_t count) { return CountStates(count).value_or(0) > count; }
+bool EntityStarts::HasMoreStatesThan(std::size_t count) {
+  const eval::Result<std::size_t> found = CountStates(count);
+  return found.ok() && found.value() > count;
+}
 
 bool EntityStarts::MayFollowAStep(const std::string& action) {
   // Otherwise the answer would depend on which line asks first.
@@ -149,9 +155,9 @@ bool EntityStarts::MayFollowAStep(const std::string& action) {
   const auto init_allows = [&](const std::vector<std::string>& actions) {
     return AllowsStepsFrom(nullptr, WithStepsThat(true, side_.stepper()->program()), actions);
   };
-  return answers.may_follow_a_step[action] =
-             AllowsSteps({"", action}, true) || AllowsSteps({action}, false) ||
-             (AllowsSteps({action}, true) && (!init_allows({action}) || init_allows({"", action})));
+  const auto begins_a_life = [&] { return init_allows({action}) && !init_allows({"", action}); };
+  const bool follows_in_start = AllowsSteps({"", action}, true) || AllowsSteps({action}, false);
+  return answers.may_follow_a_step[action] = follows_in_start || (AllowsSteps({action}, true) && !begins_a_life());
 }
 
 bool EntityStarts::AllowsSteps(const std::vector<std::string>& actions, bool change_state) {

@@ -43,8 +43,11 @@ class EntityStarts {
 
   // EntityStart as regions. Null: its states are so few that a list is faster, or regions cannot hold them.
   [[nodiscard]] const Regions* FindRegions();
-  // Whether it is known to be finite, with more states than that. Requires: FindRegions has just succeeded.
+  // The next two require that FindRegions has just succeeded.
+  // Whether it is known to be finite, with more states than that.
   [[nodiscard]] bool HasMoreStatesThan(std::size_t count);
+  // Whether it has a set beyond --max-set, such as 0..LineTime. The ordinary checker cannot begin there.
+  [[nodiscard]] bool has_too_large_set() const { return described_ && described_->has_too_large_set; }
 
   // Whether a change of state may precede the action in a state of EntityStart. If none can, an entity whose first line
   // is that action has not begun before the log. The answer is true where it cannot be decided.
@@ -56,11 +59,12 @@ class EntityStarts {
         nullptr;  // with EntityStart in place of Init; null: there is none
     std::optional<Regions> regions = std::nullopt;
     bool is_few = false;
+    bool has_too_large_set = false;
   };
 
   void Describe();
-  // Up to `count_max` + 1. Nothing: they cannot be listed.
-  [[nodiscard]] std::optional<std::size_t> CountStates(std::size_t count_max) const;
+  // Up to `count_max` + 1.
+  [[nodiscard]] eval::Result<std::size_t> CountStates(std::size_t count_max) const;
   // Without those that break an invariant. Nothing: they are more than the frontier may hold.
   [[nodiscard]] std::optional<refine::Frontier> ToFrontier(std::vector<eval::State> states) const;
   // From some state of EntityStart. An empty name is any action.

@@ -19,8 +19,7 @@ void RecentTicks::Add(const EntityLine& line, std::int64_t time, const Entity& u
 }
 
 RecentTicks::Range RecentTicks::After(std::int64_t time) const {
-  const auto first = std::ranges::upper_bound(ticks_, time, {}, &Tick::time);
-  return {first != ticks_.end() && first->earlier_time <= time ? first : ticks_.end(), ticks_.end()};
+  return {std::ranges::upper_bound(ticks_, time, {}, &Tick::time), ticks_.end()};
 }
 
 std::string RecentTicks::Save(refine::Stepper& stepper) const {

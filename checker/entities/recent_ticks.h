@@ -1,7 +1,7 @@
 // The ticks of EntityTick that a late line may still precede.
 //
 //   recent.Add(tick, unborn);                                     // before the entities take it
-//   if (const auto later = recent.After(time); !later.empty()) ... the line can happen at its own time ...
+//   if (const auto later = recent.After(time); !later.empty()) ... the line can happen before these ...
 //
 // Limit: 10,000 ticks.
 #pragma once
@@ -37,7 +37,7 @@ class RecentTicks {
   void Add(const EntityLine& line, std::int64_t time, const Entity& unborn);
   // No line can precede the ticks so far, because all entities have taken another line after them.
   void Clear() { ticks_.clear(); }
-  // All ticks with a greater time, or none if some of them are no longer kept.
+  // The kept ticks with a greater time. No line can go back beyond the `earlier_time` of the first.
   [[nodiscard]] Range After(std::int64_t time) const;
 
   [[nodiscard]] std::string Save(refine::Stepper& stepper) const;

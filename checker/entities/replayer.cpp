@@ -8,6 +8,7 @@
 #include "checker/base/assert.h"
 #include "checker/driver/log/mapped_lines.h"
 #include "checker/entities/entity_orders.h"
+#include "checker/entities/late_lines.h"
 #include "checker/entities/state_codec.h"
 #include "checker/liveness/progress.h"
 #include "checker/observe/mapping/predicate_import.h"
@@ -27,7 +28,7 @@ std::optional<refine::LimitReached> LimitOf(Loss loss) {
                "earlier lines of the entity were dropped while only some of its states were known; give the variables "
                "small sets in EntityStart, or let it read `event`"}};
     case Loss::kOrders:
-      return {{"entity-orders", 0, "finer time stamps or a smaller clock_error",
+      return {{"entity-orders", 0, "finer time stamps, a smaller clock_error, or small sets in EntityStart",
                "not all orders of the entity's concurrent lines were tried"}};
     case Loss::kLateLine:
       return {{"entity-late-line", 0, "--entity KEY, which keeps all its lines",
@@ -41,6 +42,13 @@ std::optional<refine::LimitReached> LimitOf(Loss loss) {
 
 void Lose(Loss loss, Origin& origin) {
   if (origin.loss == Loss::kNone) origin.loss = loss;
+}
+
+const EntityLine& StartLineOf(const LineOrder& order, const Origin& origin, const std::vector<EntityLine>& lines) {
+  const bool is_late = origin.kind == Origin::Kind::kLateStart;
+  const EntityLine* const first = is_late ? FindLateStart(order, lines) : FindFirstRead(lines);
+  KELPIE_ASSERT(first != nullptr, "an entity is assumed to start at a line");
+  return *first;
 }
 
 // Whether the solver finds a behavior for the lines if there is one, whichever sample it begins with.
@@ -103,11 +111,9 @@ bool Replayer::IsListed(const Origin& origin) {
 }
 
 eval::Status Replayer::ReadStartLine(const Replay& replay, const std::vector<EntityLine>& lines) {
-  const bool is_late = replay.segment.origin.kind == Origin::Kind::kLateStart;
-  const EntityLine* const first = is_late ? FindLateStart(side_.setup().order, lines) : FindFirstRead(lines);
-  KELPIE_ASSERT(first != nullptr, "an entity is assumed to start at a line");
-  (void)side_.Map(*first, replay.key);
-  side_.ReadAsStart(*first);
+  const EntityLine& first = StartLineOf(side_.setup().order, replay.segment.origin, lines);
+  (void)side_.Map(first, replay.key);
+  side_.ReadAsStart(first);
   const eval::Result<bool> is_allowed = side_.declarations().AllowsStartAtLine();
   return is_allowed.ok() ? std::nullopt : eval::Status(is_allowed.error());
 }
@@ -116,7 +122,10 @@ bool Replayer::FollowRegions(const Replay& replay, const std::vector<EntityLine>
   const Origin& origin = replay.segment.origin;
   bool has_begun = false;
   if (origin.is_entity_start()) {
-    const Regions* const start = ReadStartLine(replay, lines) ? nullptr : starts_.FindRegions();
+    if (ReadStartLine(replay, lines)) return false;
+    // From a list of states, all orders of the lines can be searched.
+    if (origin.kind == Origin::Kind::kLateStart && starts_.FindAssumed().listed) return false;
+    const Regions* const start = starts_.FindRegions();
     has_begun = start != nullptr && regions_.BeginIn(*start);
   } else if (origin.kind == Origin::Kind::kStates) {
     has_begun = (from_any || HasRegions(origin.states)) && regions_.BeginAt(origin.states);
@@ -148,8 +157,8 @@ std::optional<Replayer::Outcome> Replayer::Summarize(const Replay& replay, const
   return Outcome{.failure = {.verdict = refine::Verdict::kViolates}, .is_exact = true};
 }
 
-std::optional<Replay> Replayer::WithLateStart(const Replay& replay, const Request& request) {
-  if (!request.has_concurrent_lines || replay.segment.origin.kind != Origin::Kind::kEntityStart) return std::nullopt;
+std::optional<Replay> Replayer::WithLateStart(const Replay& replay) {
+  if (replay.segment.origin.kind != Origin::Kind::kEntityStart) return std::nullopt;
   const std::vector<EntityLine> lines = DecodeLines(replay.segment.lines);
   const EntityLine* const first = FindLateStart(side_.setup().order, lines);
   if (first == nullptr || side_.Map(*first, replay.key) != EntitySide::Mapped::kTaken) return std::nullopt;
@@ -160,9 +169,26 @@ std::optional<Replay> Replayer::WithLateStart(const Replay& replay, const Reques
   return late;
 }
 
-Replayer::Outcome Replayer::Join(Outcome one, Outcome other, const Replay& replay) {
-  // The caller evaluates EntityDone, which may read the line that was mapped last.
-  (void)side_.Map(DecodeLines(replay.segment.lines).back(), replay.key);
+std::optional<Replay> Replayer::InStampOrder(Replay replay) {
+  const Origin& origin = replay.segment.origin;
+  std::vector<EntityLine> lines = DecodeLines(replay.segment.lines);
+  std::optional<std::int64_t> first_time;
+  if (origin.is_entity_start()) {
+    const bool begins_at_other_line =
+        origin.kind == Origin::Kind::kEntityStart && FindLateStart(side_.setup().order, lines) != nullptr;
+    if (begins_at_other_line || ReadStartLine(replay, lines) || starts_.FindAssumed().listed) return std::nullopt;
+    first_time = OwnTimeOf(side_, StartLineOf(side_.setup().order, origin, lines));
+  } else {
+    if (!HasRegions(origin.states)) return std::nullopt;
+    first_time = ClockOf(side_, DecodeFrontier(origin.states, *side_.stepper()));
+  }
+  SortConcurrentLines(side_.setup().order, lines);
+  AddTicksOfLateLines(side_, replay.key, first_time, lines);
+  replay.segment.lines = EncodeLines(lines);
+  return replay;
+}
+
+Replayer::Outcome Replayer::Join(Outcome one, Outcome other) {
   const auto rank = [](const Outcome& outcome) {
     const Failure& failure = outcome.failure;
     return std::tuple(outcome.conforms(), failure.verdict != refine::Verdict::kViolates, failure.line_count);
@@ -180,18 +206,38 @@ Replayer::Outcome Replayer::Join(Outcome one, Outcome other, const Replay& repla
   return one;
 }
 
+std::optional<Replayer::Outcome> Replayer::TryStarts(Replay replay, bool has_concurrent_lines, const Check& check) {
+  if (!has_concurrent_lines) return check(std::move(replay));
+  if (replay.segment.origin.kind == Origin::Kind::kLateStart) return check(InStampOrder(replay).value_or(replay));
+  const std::optional<Replay> late = WithLateStart(replay);
+  std::optional<Outcome> first = check(replay);
+  std::optional<Outcome> second;
+  if (late) {
+    second = TryStarts(*late, true, check);
+  } else if (const std::optional<Replay> sorted = first && first->conforms() ? std::nullopt : InStampOrder(replay)) {
+    second = check(*sorted);
+  } else {
+    return first;
+  }
+  // The caller evaluates EntityDone, which may read the line that was mapped last.
+  (void)side_.Map(DecodeLines(replay.segment.lines).back(), replay.key);
+  if (first && second) return Join(std::move(*first), std::move(*second));
+  std::optional<Outcome>& known = first ? first : second;
+  if (!known || !known->conforms()) return std::nullopt;
+  known->is_exact = false;
+  return std::move(known);
+}
+
 Replayer::Outcome Replayer::Search(Replay replay, const Request& request) {
-  const std::optional<Replay> late = WithLateStart(replay, request);
-  Outcome outcome = SearchOneStart(std::move(replay), request);
-  return late ? Join(std::move(outcome), SearchOneStart(*late, request), *late) : std::move(outcome);
+  const auto check = [&](Replay one) { return SearchOneStart(std::move(one), request); };
+  std::optional<Outcome> outcome = TryStarts(std::move(replay), request.has_concurrent_lines, check);
+  KELPIE_ASSERT(outcome.has_value(), "a search that may use the solver has an outcome");
+  return std::move(*outcome);
 }
 
 std::optional<Replayer::Outcome> Replayer::FindAllStates(Replay replay, const Request& request) {
-  const std::optional<Replay> late = WithLateStart(replay, request);
-  std::optional<Outcome> outcome = FindAllStatesOfOneStart(std::move(replay), request);
-  if (!late || !outcome) return outcome;
-  std::optional<Outcome> other = FindAllStatesOfOneStart(*late, request);
-  return other ? std::optional(Join(std::move(*outcome), std::move(*other), *late)) : std::nullopt;
+  const auto check = [&](Replay one) { return FindAllStatesOfOneStart(std::move(one), request); };
+  return TryStarts(std::move(replay), request.has_concurrent_lines, check);
 }
 
 std::optional<Replayer::Outcome> Replayer::FindAllStatesOfOneStart(Replay replay, const Request& request) {
@@ -199,7 +245,7 @@ std::optional<Replayer::Outcome> Replayer::FindAllStatesOfOneStart(Replay replay
   const Origin& origin = replay.segment.origin;
   std::optional<Outcome> summary = Summarize(replay, lines, request.has_concurrent_lines, false);
   if (summary && summary->is_exact) return summary;
-  if (HasRegions(origin.states)) return summary ? std::move(summary) : Search(std::move(replay), request);
+  if (HasRegions(origin.states)) return summary ? std::move(summary) : SearchOneStart(std::move(replay), request);
   if (origin.is_entity_start() && !request.may_solve &&
       (side_.declarations().do_starts_vary() || !starts_.FindAssumed().listed))
     return summary;
@@ -268,7 +314,8 @@ Replayer::Outcome Replayer::SearchOneStart(Replay replay, const Request& request
     // The title of a cause depends on the state that is explained, so the checker's own search comes first.
     const bool is_decided = regions_.is_exact() && !request.has_concurrent_lines;
     const bool is_skipped =
-        is_decided && (regions_.explained() > kSolvedLinesMax || starts_.HasMoreStatesThan(kExplainedStartsMax));
+        starts_.has_too_large_set() ||
+        (is_decided && (regions_.explained() > kSolvedLinesMax || starts_.HasMoreStatesThan(kExplainedStartsMax)));
     if (!is_skipped) outcome = SearchStates(replay, lines, request);
     if (is_skipped || (is_decided && outcome.failure.verdict == refine::Verdict::kInconclusive))
       outcome = SearchProposed(std::move(replay), lines, request);
@@ -302,12 +349,13 @@ bool Replayer::SearchOrders(Start& start, std::vector<EntityLine>& lines, Outcom
       origin.kind == Origin::Kind::kStates && replay.segment.earlier_count == 0 && !replay.is_assumed;
   if (is_unborn && !HasRegions(origin.states) && BeginBeforeLateLines(side_, replay.key, *start.states, lines))
     origin.states = EncodeFrontier(*start.states, *start.stepper);
-  AddTicksOfLateLines(side_, replay.key, *start.states, lines);
-  const Orders found = SearchEntityOrders(side_, replay.key, lines, *start.states, replay.segment.earlier_count);
+  AddTicksOfLateLines(side_, replay.key, ClockOf(side_, *start.states), lines);
+  const Orders found = SearchEntityOrders(side_, replay.key, lines, *start.states, replay.segment);
   std::vector<EntityLine> ordered;
-  replay.segment.lines.clear();
-  for (const std::size_t line : found.order) AppendLine(ordered.emplace_back(lines[line]), replay.segment.lines);
+  ordered.reserve(lines.size());
+  for (const std::size_t line : found.order) ordered.push_back(std::move(lines[line]));
   lines = std::move(ordered);
+  replay.segment.lines = EncodeLines(lines);
   if (found.frontier.empty() ||
       (replay.is_at_end && ViolatesLiveness(found.frontier, *start.stepper, replay.is_closed))) {
     if (!found.is_complete) Lose(Loss::kOrders, replay.segment.origin);

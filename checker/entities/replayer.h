@@ -7,6 +7,7 @@
 #pragma once
 
 #include <cstddef>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -58,10 +59,17 @@ class Replayer {
     eval::Status error = {};
   };
 
+  using Check = std::function<std::optional<Outcome>(Replay)>;
+
+  // Checks the lines from each line at which the entity may have begun, and in each order that must be tried apart.
+  [[nodiscard]] std::optional<Outcome> TryStarts(Replay replay, bool has_concurrent_lines, const Check& check);
   // The same lines with the origin kLateStart. Nothing: EntityStart can hold only at the first line that was read.
-  [[nodiscard]] std::optional<Replay> WithLateStart(const Replay& replay, const Request& request);
-  // The outcome for an entity that may have begun in either way.
-  [[nodiscard]] Outcome Join(Outcome one, Outcome other, const Replay& replay);
+  [[nodiscard]] std::optional<Replay> WithLateStart(const Replay& replay);
+  // For regions and the solver, which follow only one order. Nothing: the first states can be listed, so all orders
+  // are searched, or the origin does not hold at the earliest line.
+  [[nodiscard]] std::optional<Replay> InStampOrder(Replay replay);
+  // The outcome for an entity that may have behaved in either way.
+  [[nodiscard]] Outcome Join(Outcome one, Outcome other);
   // These two read EntityStart at one line, as ReadStartLine does.
   [[nodiscard]] Outcome SearchOneStart(Replay replay, const Request& request);
   [[nodiscard]] std::optional<Outcome> FindAllStatesOfOneStart(Replay replay, const Request& request);

@@ -89,20 +89,29 @@ std::optional<Worker::Earlier> Worker::GoToOwnTime(const Batch::Line& line, cons
   if (known != nullptr && known->second.has_failed()) return std::nullopt;
   if (known != nullptr && known->second.parked != nullptr) Revive(*known);
   Earlier earlier{recent_.After(late.own_time), late.ahead, {}};
+  std::int64_t time = late.own_time;  // at which the line happens
   std::optional<std::int64_t> clock;
-  if (!earlier.later_ticks.empty())
-    clock = known != nullptr ? time_.ClockOf(*known) : earlier.later_ticks.first->earlier_time;
-  if (!clock || *clock > late.own_time) {
-    // The order of concurrent lines has a doubt of its own.
-    if (!order_.IsConcurrent(known != nullptr ? known->second.times : shared_times_, line.line))
-      DoubtLateLine(line.line.position, late.ahead);
+  if (!earlier.later_ticks.empty()) {
+    time = std::max(time, earlier.later_ticks.first->earlier_time);
+    clock = known != nullptr ? GoBack(time, *known) : earlier.later_ticks.first->earlier_time;
+    time = std::max(time, clock.value_or(time));
+  }
+  if (!clock || time > late.own_time) {
+    // The order of concurrent lines has a doubt of its own. Dropped lines may have been mere ticks.
+    const bool is_concurrent = order_.IsConcurrent(known != nullptr ? known->second.times : shared_times_, line.line);
+    const bool follows_dropped_line =
+        known != nullptr && order_.is_guessed && order_.IsConcurrent(known->second.live->dropped, line.line);
+    if (!is_concurrent || follows_dropped_line) DoubtLateLine(line.line.position, late.ahead);
+  }
+  if (!clock) {
     if (known != nullptr && CatchUp(line.line, *known)) (void)checker_.Map(line.line, key, false);
     return std::nullopt;
   }
+  earlier.later_ticks = recent_.After(time);
   if (known == nullptr) earlier.unborn = earlier.later_ticks.first->unborn;
-  if (*clock == late.own_time) return earlier;
+  if (*clock == time) return earlier;
   EntityLine tick = line.line;
-  observe::MarkAsTick(late.own_time, tick.event);
+  observe::MarkAsTick(time, tick.event);
   if (known != nullptr) {
     TakeMissed(tick, *known);
   } else {
@@ -111,6 +120,15 @@ std::optional<Worker::Earlier> Worker::GoToOwnTime(const Batch::Line& line, cons
   }
   (void)checker_.Map(line.line, key, false);
   return earlier;
+}
+
+std::optional<std::int64_t> Worker::GoBack(std::int64_t time, Entry& entry) {
+  if (const std::optional<std::int64_t> clock = time_.ClockOf(entry); clock && *clock <= time) return clock;
+  Entity& entity = *entry.second.live;
+  const std::optional<std::int64_t> clock = checker_.TakeBackTicks(entry.first, time, entity);
+  entry.second.times = entity.dropped;
+  for (const EntityLine& line : DecodeLines(entity.kept.lines)) order_.Note(line, entry.second.times);
+  return clock;
 }
 
 void Worker::TakeLaterTicks(const EntityLine& line, const Earlier& earlier, Entry& entry) {

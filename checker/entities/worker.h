@@ -70,10 +70,12 @@ class Worker {
   };
 
   void Run(const Batch::Task& task, const Batch::Line& line);
-  // Brings the entity to the time of a late line, which was mapped last, and maps that again. Nothing: the entity is
-  // past that time, or has failed.
+  // Brings the entity to the time of a late line, or to that of its last step if that is later. The line was mapped
+  // last, and stays so. Nothing: the line happens at the time of the log, or the entity has failed.
   [[nodiscard]] std::optional<Earlier> GoToOwnTime(const Batch::Line& line, const Batch::Lateness& late,
                                                    const std::string& key, Entry* known);
+  // A live entity gives up its last ticks after `time`. The result is its clock then, if it has one.
+  [[nodiscard]] std::optional<std::int64_t> GoBack(std::int64_t time, Entry& entry);
   // The ticks that follow a late line, until the entity can sleep through the rest.
   void TakeLaterTicks(const EntityLine& line, const Earlier& earlier, Entry& entry);
   void TakeForOne(const EntityLine& line, const std::string& key, std::uint64_t hash, bool is_counted,

@@ -424,7 +424,7 @@ class Deadlines(EvidenceTest):
                                    "--jobs", draw.choice("12"))
             found, all_failures = (set(failures_of(json.loads(one.stdout)["checks"][0])) for one in (resumed, expected))
             self.assertLessEqual(found, all_failures, forms)
-            if "time-goes-back" not in resumed.stdout:
+            if "behind-clock" not in resumed.stdout:
                 self.assertEqual(found, all_failures, forms)
 
         for_each_seed(self, 30, law)

@@ -46,14 +46,15 @@ void KeepStepsInOrder(const Engine& engine, LogSurvey& survey, const SecondCheck
 void DoubtOnlyLateSteps(const Engine& engine, LogSurvey& survey, Attempt& attempt) {
   // A doubt with a key is that of an entity, and so about steps. But an ignored line may have ended its wait for a late
   // one.
-  const auto has_doubt_of_reader = [](const report::CheckCase& c) {
+  const auto may_depend_on_ignored_lines = [](const report::CheckCase& c) {
     const bool was_read = !c.result.bad_input || c.result.bad_input->code == "entities";
     return was_read && std::ranges::any_of(c.result.doubts, [&](const trace::Doubt& doubt) {
              return IsAboutLateLines(doubt) &&
                     (doubt.key.empty() || c.result.verdict == refine::Verdict::kInconclusive);
            });
   };
-  if (std::ranges::none_of(attempt.cases, has_doubt_of_reader) || survey.FindStepLines(*attempt.input).ignored.empty())
+  if (std::ranges::none_of(attempt.cases, may_depend_on_ignored_lines) ||
+      survey.FindStepLines(*attempt.input).ignored.empty())
     return;
   // A check by entity has withdrawn its violation already, and an ignored line may have held back a log of a folder.
   if (engine.kind == Engine::Kind::kByEntity || attempt.input->reading().lanes.reader.stamp_order)
@@ -66,7 +67,7 @@ void DoubtOnlyLateSteps(const Engine& engine, LogSurvey& survey, Attempt& attemp
   trace::Doubts of_steps = events.merged().Warnings();
   std::erase_if(of_steps, [](const trace::Doubt& doubt) { return !IsAboutLateLines(doubt); });
   for (report::CheckCase& c : attempt.cases) {
-    if (!has_doubt_of_reader(c)) continue;
+    if (!may_depend_on_ignored_lines(c)) continue;
     for (const trace::DoubtKind kind : kLateLineDoubts) TakeDoubt(c.result, kind);
     for (const trace::Doubt& doubt : of_steps) c.result.AddDoubt(doubt);
   }

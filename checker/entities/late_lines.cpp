@@ -1,0 +1,102 @@
+#include "checker/entities/late_lines.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "checker/entities/state_codec.h"
+#include "checker/entities/tick_action.h"
+#include "checker/observe/mapping/clock_actions.h"
+
+namespace kelpie::entities {
+
+namespace {
+
+const observe::EntityTick* DeclaredTickOf(EntitySide& side) {
+  const observe::EntityTick* const tick = side.declarations().tick();
+  return tick != nullptr && tick->kind == observe::EntityTick::Kind::kDeclared ? tick : nullptr;
+}
+
+std::optional<std::uint32_t> DeclaredClockOf(EntitySide& side) {
+  const observe::EntityTick* const tick = DeclaredTickOf(side);
+  const program::Program& spec = side.stepper()->program();
+  return tick != nullptr ? observe::FindClockOf(spec, spec.FindClaimable(tick->action)->definition) : std::nullopt;
+}
+
+}  // namespace
+
+std::optional<std::int64_t> OwnTimeOf(EntitySide& side, const EntityLine& line) {
+  if (DeclaredTickOf(side) == nullptr) return std::nullopt;
+  if (const std::optional<std::int64_t> time = observe::TimeOfTick(line.event)) return time;
+  const observe::MappedEntities::Time time = side.declarations().EvaluateTime({});
+  return time.ok() ? time.value() : std::nullopt;
+}
+
+std::optional<std::int64_t> ClockOf(EntitySide& side, const refine::Frontier& states) {
+  return LatestTimeOf(DeclaredClockOf(side), states);
+}
+
+std::optional<std::int64_t> TakeBackTicks(EntitySide& side, const std::string& key, std::int64_t time, Entity& entity) {
+  if (!DeclaredClockOf(side)) return std::nullopt;
+  std::vector<EntityLine> lines = DecodeLines(entity.kept.lines);
+  while (!lines.empty() && observe::TimeOfTick(lines.back().event) > time) lines.pop_back();
+  if (lines.size() < entity.kept_count) {
+    entity.kept.lines = EncodeLines(lines);
+    entity.kept_count = static_cast<std::uint32_t>(lines.size());
+    entity.counted = std::min(entity.counted, entity.kept_count);
+    entity.frontier.clear();
+    entity.is_exact = false;
+  }
+  if (!entity.frontier.empty()) return ClockOf(side, entity.frontier);
+  std::optional<std::int64_t> reached = ClockOf(side, DecodeFrontier(entity.kept.origin.states, *side.stepper()));
+  for (const EntityLine& line : lines) {
+    if (side.Map(line, key) == EntitySide::Mapped::kTaken) reached = std::max(reached, OwnTimeOf(side, line));
+  }
+  return reached.value_or(INT64_MIN);
+}
+
+bool BeginBeforeLateLines(EntitySide& side, const std::string& key, refine::Frontier& start,
+                          const std::vector<EntityLine>& lines) {
+  const std::optional<std::uint32_t> clock = DeclaredClockOf(side);
+  const std::optional<std::int64_t> first_time = LatestTimeOf(clock, start);
+  if (!clock || !first_time) return false;
+  std::int64_t earliest = *first_time;
+  for (const EntityLine& line : lines) {
+    if (side.setup().order.AreConcurrent(lines.front(), line) && side.Map(line, key) == EntitySide::Mapped::kTaken)
+      earliest = std::min(earliest, OwnTimeOf(side, line).value_or(earliest));
+  }
+  if (earliest == *first_time) return false;
+  for (refine::Candidate& one : start) one.state[*clock] = eval::Value::Int(earliest);
+  return true;
+}
+
+void AddTicksOfLateLines(EntitySide& side, const std::string& key, std::optional<std::int64_t> first_time,
+                         std::vector<EntityLine>& lines) {
+  if (DeclaredTickOf(side) == nullptr) return;
+  for (std::size_t i = 0; i < lines.size(); ++i) {
+    if (observe::TimeOfTick(lines[i].event) || side.Map(lines[i], key) != EntitySide::Mapped::kTaken) continue;
+    const std::optional<std::int64_t> time = OwnTimeOf(side, lines[i]);
+    if (!time || time <= first_time) continue;
+    const auto line = lines.begin() + static_cast<std::ptrdiff_t>(i);
+    const auto next =
+        std::find_if(lines.begin(), line, [&](const auto& one) { return observe::TimeOfTick(one.event) >= time; });
+    const bool lacks_tick =
+        next == line ? first_time.has_value()
+                     : observe::TimeOfTick(next->event) != time && side.setup().order.AreConcurrent(*next, *line);
+    if (!lacks_tick) continue;
+    EntityLine tick = *line;
+    observe::MarkAsTick(*time, tick.event);
+    lines.insert(next, std::move(tick));
+    ++i;
+  }
+}
+
+void SortConcurrentLines(const LineOrder& order, std::vector<EntityLine>& lines) {
+  const auto may_precede = [&](const EntityLine& later, const EntityLine& earlier) {
+    return later.time_ns < earlier.time_ns && order.AreConcurrent(earlier, later);
+  };
+  for (std::size_t i = 1; i < lines.size(); ++i) {
+    for (std::size_t j = i; j > 0 && may_precede(lines[j], lines[j - 1]); --j) std::swap(lines[j], lines[j - 1]);
+  }
+}
+
+}  // namespace kelpie::entities

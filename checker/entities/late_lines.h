@@ -1,0 +1,42 @@
+// Gives a late line its place among the ticks of EntityTick that an entity has kept.
+//
+//   if (const auto clock = TakeBackTicks(side, key, own_time, entity)) ... the line happens at the later of the two ...
+//
+// A tick is no step of the program. So only a line of the entity can make a late line happen after its own time.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "checker/entities/entity.h"
+#include "checker/entities/entity_side.h"
+
+namespace kelpie::entities {
+
+// What EntityTick reads from the line, which was mapped last.
+[[nodiscard]] std::optional<std::int64_t> OwnTimeOf(EntitySide& side, const EntityLine& line);
+
+// The latest time that the clock of EntityTick has in the states.
+[[nodiscard]] std::optional<std::int64_t> ClockOf(EntitySide& side, const refine::Frontier& states);
+
+// Removes the ticks after `time` from the end of the kept lines. If there are any, the entity awaits a replay. The
+// result is the time that the other lines reach. Nothing: the tick sets no clock, and the entity is unchanged.
+[[nodiscard]] std::optional<std::int64_t> TakeBackTicks(EntitySide& side, const std::string& key, std::int64_t time,
+                                                        Entity& entity);
+
+// An entity begins at the time of its first line. If a late line may precede that one, this sets the clock of `start`
+// back to the time of the late line. False: it has changed nothing.
+[[nodiscard]] bool BeginBeforeLateLines(EntitySide& side, const std::string& key, refine::Frontier& start,
+                                        const std::vector<EntityLine>& lines);
+
+// A late line may precede a tick, and then happens at its own time. This adds the tick of that time, and that of a line
+// which was read first but is later than `first_time`, at which the entity begins.
+void AddTicksOfLateLines(EntitySide& side, const std::string& key, std::optional<std::int64_t> first_time,
+                         std::vector<EntityLine>& lines);
+
+// Puts the lines in the order of their stamps, as far as they are concurrent.
+void SortConcurrentLines(const LineOrder& order, std::vector<EntityLine>& lines);
+
+}  // namespace kelpie::entities
