@@ -5,6 +5,7 @@
 #include <memory>
 #include <utility>
 
+#include "checker/driver/log/log_fields.h"
 #include "checker/driver/pass/canonical_pass.h"
 #include "checker/driver/reading/settle.h"
 #include "checker/driver/repeat/repeated_check.h"
@@ -54,10 +55,18 @@ LineOrder OrderOf(const driver::TraceInput& input, const trace::order::MergedTra
   if (const std::optional<std::int64_t> error_ns = ClockErrorOfPart(input.options()))
     return {.are_nodes_concurrent = true, .has_clock = true, .clock_error_ns = *error_ns};
   const bool is_one_log = trace.files().size() == 1 && !trace.header().clock_error_ns;
-  if (trace.is_as_written() || (is_one_log && input.is_order_guessed()))
-    return {.is_guessed = input.is_order_guessed()};
+  const trace::file::ReaderOptions& reader = input.reading().lanes.reader;
+  const bool is_unsorted = !input.can_sort() && driver::MaySortByTime(reader);
+  if (trace.is_as_written() || (is_one_log && input.is_order_guessed())) {
+    return {.is_guessed = input.is_order_guessed(),
+            .is_unsorted = is_unsorted,
+            .clock_error_ns = is_unsorted ? reader.envelope->time_decrease_max.value_or(0) : 0};
+  }
   const std::optional<std::int64_t>& error_ns = trace.header().clock_error_ns;
-  return {.are_nodes_concurrent = true, .has_clock = error_ns.has_value(), .clock_error_ns = error_ns.value_or(0)};
+  return {.are_nodes_concurrent = true,
+          .is_unsorted = is_unsorted,
+          .has_clock = error_ns.has_value(),
+          .clock_error_ns = error_ns.value_or(0)};
 }
 
 bool DoesStartCountLines(const observe::Mapping& mapping) {

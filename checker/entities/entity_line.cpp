@@ -163,7 +163,7 @@ void AppendContent(const trace::Event& event, std::string& bytes) {
 
 bool LineOrder::HasPassed(std::int64_t time_ns, std::int64_t now_ns) const {
   if (!is_open() || time_ns == LineTimes::kNone) return true;
-  return IsOlderThan(are_nodes_concurrent ? clock_error_ns : kLatenessNsMax, time_ns, now_ns);
+  return are_nodes_concurrent ? IsOlderThan(clock_error_ns, time_ns, now_ns) : !MayBeLate(time_ns, now_ns);
 }
 
 bool LineOrder::MayBeLate(std::int64_t time_ns, std::int64_t now_ns) const {
@@ -172,7 +172,8 @@ bool LineOrder::MayBeLate(std::int64_t time_ns, std::int64_t now_ns) const {
 
 bool LineOrder::IsConcurrent(const LineTimes& earlier, const EntityLine& line) const {
   if (!line.time_ns) return false;
-  if (!are_nodes_concurrent) return is_guessed && *line.time_ns < earlier.latest_ns;
+  if ((is_guessed || is_unsorted) && *line.time_ns < earlier.latest_ns) return true;
+  if (!are_nodes_concurrent) return false;
   return !HasPassed(NodeHashOf(line) == earlier.node ? earlier.other_node_ns : earlier.latest_ns, *line.time_ns);
 }
 

@@ -59,6 +59,12 @@ void AppendLine(const EntityLine& line, std::string& bytes);
 // What the line says, without its place and its number in the log.
 void AppendContent(const trace::Event& event, std::string& bytes);
 
+// The `time` of LogFields may be a number of any unit. It is in nanoseconds only if it is a date.
+[[nodiscard]] inline bool IsDate(std::int64_t time) {
+  constexpr std::int64_t kYear2001Ns = 1'000'000'000'000'000'000;
+  return time >= kYear2001Ns;
+}
+
 // Enough of some lines to decide whether a later one is concurrent with one of them.
 struct LineTimes {
   static constexpr std::int64_t kNone = INT64_MIN;
@@ -78,10 +84,13 @@ struct LineOrder {
   bool are_nodes_concurrent = false;
   // Nothing but the file orders the lines, so two whose stamps decrease may have happened in either order.
   bool is_guessed = false;
+  // The log declares its times, but cannot be sorted by them. Two lines whose times decrease have either order.
+  bool is_unsorted = false;
   bool has_clock = false;  // for the lines of different nodes
   std::int64_t clock_error_ns = 0;
 
-  [[nodiscard]] bool is_open() const { return are_nodes_concurrent || is_guessed; }
+  [[nodiscard]] bool is_open() const { return has_clock_error() || is_guessed; }
+  [[nodiscard]] bool has_clock_error() const { return are_nodes_concurrent || is_unsorted; }
   // Whether no line that is read at the time `now_ns` should be concurrent with one at `time_ns`.
   [[nodiscard]] bool HasPassed(std::int64_t time_ns, std::int64_t now_ns) const;
   // Whether a buffered writer may still add a line with the stamp `time_ns` when the log has reached `now_ns`.

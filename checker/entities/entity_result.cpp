@@ -88,11 +88,9 @@ class ResultMaker {
                                 "if the log was rotated, name the folder of its parts"});
   }
 
-  // The `time` of LogFields may be a number of any unit. It is in nanoseconds only if it is a date.
   [[nodiscard]] bool HasTimeUnit() const {
-    constexpr std::int64_t kYear2001Ns = 1'000'000'000'000'000'000;
     const auto& stamps = pass_.input.reading().lanes.reader.stamp_order;
-    if (!setup_.order.are_nodes_concurrent || pass_.result.read.now_ns >= kYear2001Ns) return true;
+    if (!setup_.order.has_clock_error() || IsDate(pass_.result.read.now_ns)) return true;
     return stamps && !stamps->clocks.empty() && stamps->clocks.begin()->second.first.has_unit();
   }
 

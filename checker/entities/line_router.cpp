@@ -27,10 +27,23 @@ bool LineRouter::ReadKeys(const trace::Event& event, const trace::file::LocatedE
   return keys.is_all() || !keys.keys().empty();
 }
 
+// A declared number has an unknown unit, so the stamp of the line measures the time if there is one. The number still
+// decides which lines are late.
+std::int64_t LineRouter::DeclaredTimeOf(std::int64_t time, std::optional<std::int64_t> stamp_ns) {
+  if (!stamp_ns || IsDate(time)) return time;
+  const bool is_in_order = latest_number_ && time >= *latest_number_;
+  latest_number_ = std::max(latest_number_.value_or(time), time);
+  return is_in_order ? std::max(*stamp_ns, state_.now_ns) : *stamp_ns;
+}
+
 // A log without dates counts its days from its own beginning, so the next file may seem to begin before the last one.
 std::optional<std::int64_t> LineRouter::TimeOf(const trace::Event& event, const trace::file::LocatedEvent& located) {
   constexpr std::int64_t kYear1973Ns = 100'000'000'000'000'000;
-  if (setup_.order.are_nodes_concurrent) return setup_.order.has_clock ? event.hybrid_ns : std::nullopt;
+  const LineOrder& order = setup_.order;
+  if (order.are_nodes_concurrent && !order.has_clock) return std::nullopt;
+  // The reader has raised the `hybrid_ns` of a late line to that of the line above it.
+  if (order.are_nodes_concurrent) return order.is_unsorted && located.time ? located.time : event.hybrid_ns;
+  if (order.is_unsorted && located.time) return DeclaredTimeOf(*located.time, located.stamp_ns);
   if (!located.stamp_ns) return std::nullopt;
   // The stamp of an ignored line would end the wait for late lines. With a tick, it is the time of the log.
   if (setup_.step_lines && mapping_.entities()->tick() == nullptr &&

@@ -64,6 +64,7 @@ class LineRouter {
 
  private:
   [[nodiscard]] std::optional<std::int64_t> TimeOf(const trace::Event& event, const trace::file::LocatedEvent& located);
+  [[nodiscard]] std::int64_t DeclaredTimeOf(std::int64_t time, std::optional<std::int64_t> stamp_ns);
   [[nodiscard]] std::uint64_t CountInLog(const std::string& file);
   // False: it has added none.
   [[nodiscard]] bool AddTasks(const trace::Event& event, Batch& batch);
@@ -78,6 +79,7 @@ class LineRouter {
   std::string content_;                           // kept for its memory
   bool is_resumed_ = false;                       // and no line with a time was read since
   std::int64_t shift_ns_ = 0;                     // of stamps without a date
+  std::optional<std::int64_t> latest_number_;     // of the declared times
   LinePosition last_tick_;                        // of EntityTick
   std::optional<std::int64_t> late_time_;         // of the line of the last TakeTick, if it is before that tick
 };

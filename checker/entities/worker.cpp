@@ -170,9 +170,9 @@ Entity* Worker::Prepare(const EntityLine& line, Entry& entry) {
     return nullptr;
   }
   Entity& entity = *slot.live;
-  // Until then, the next line of another node may be concurrent with the earlier ones, even if this line is not.
+  // Until then, the next line may be concurrent with the earlier ones, even if this line is not.
   const bool is_past_clock_error =
-      !order_.are_nodes_concurrent || !line.time_ns || order_.HasPassed(slot.times.latest_ns, *line.time_ns);
+      !order_.has_clock_error() || !line.time_ns || order_.HasPassed(slot.times.latest_ns, *line.time_ns);
   if (is_concurrent) {
     entity.has_concurrent_lines = true;
     entity.is_exact = false;

@@ -5,8 +5,8 @@ import json
 import random
 import unittest
 
-from entity_deadlines_test import BY_STAMP, CHECK, RULES, failures_of, files, stamped
-from evidence_fixture import EvidenceTest, run_verb
+from entity_deadlines_test import BY_STAMP, CHECK, RULES, failures_of, files, stamp, stamped
+from evidence_fixture import LOCK, LOCK_RULES, EvidenceTest, json_lines, mapping, run_verb
 from seeds import for_each_seed
 
 Step = tuple[int, str]
@@ -129,9 +129,62 @@ class LateLines(EvidenceTest):
         done = run_verb(self.folder, "check", *CHECK, "--json", "--checkpoint", "c", "--jobs", draw.choice("12"))
         if "behind-clock" not in done.stdout:
             self.assertEqual(set(failures_of(json.loads(done.stdout)["checks"][0])), expected, lines)
+        self.write(mapping(BY_STAMP + RULES, "[time |-> event.ts, clock_error |-> 4]", "Hold, Kelpie"))
+        result = self.check_json(int(bool(expected)), "-", *CHECK[1:], input=stamped(*lines))
+        if "behind-clock" not in str(result["doubts"]):
+            self.assertEqual(set(failures_of(result)), expected, lines)
 
     def test_law_a_key_conforms_if_its_lines_do_in_an_order_that_the_file_or_the_stamps_give(self) -> None:
         for_each_seed(self, 40, self.law)
+
+
+class DeclaredTimes(EvidenceTest):
+    """A step that is at most `clock_error` late causes no violation, whether or not the log can be sorted."""
+
+    FIELDS = "[time |-> event.ts, clock_error |-> 5]", "[time |-> event.ts, clock_error |-> 5, node |-> event.w]"
+    MODES = ("t.log",), ("-",), ("t.log", "--checkpoint", "c")
+
+    def write_lock(self, rules: str, fields: str, *steps: tuple[object, str]) -> str:
+        text = json_lines({"ts": time, "op": op, "who": "ann", "w": i % 2} for i, (time, op) in enumerate(steps))
+        self.write(LOCK, mapping(rules, fields), {"t.log": text, "logs/a.log": text, "logs/b.log": ""})
+        return text
+
+    def test_two_swapped_steps_of_a_key_conform_without_a_doubt_about_their_order(self) -> None:
+        rules = "Entities == {event.who}\n" + LOCK_RULES
+        for fields, mode, time in itertools.product(self.FIELDS, self.MODES, (stamp, int, lambda t: 1740787200 + t)):
+            with self.subTest(fields=fields, mode=mode, time=time(0)):
+                text = self.write_lock(rules, fields, (time(8), "release"), (time(6), "acquire"))
+                self.assertNotIn("time-goes-back", self.check(0, *mode, "--map", "M.tla", input=text))
+                text = self.write_lock(rules, fields, (time(8), "acquire"), (time(6), "acquire"))
+                self.check(1, *mode, "--map", "M.tla", input=text)
+
+    def test_a_log_of_a_folder_may_have_swapped_steps_under_a_checkpoint(self) -> None:
+        self.write_lock("Entities == {event.who}\n" + LOCK_RULES, self.FIELDS[0],
+                        (stamp(8), "release"), (stamp(6), "acquire"))
+        self.write({"logs/b.log": json_lines([{"ts": stamp(7), "op": "acquire", "who": "bob"}])})
+        self.check(0, "logs", "--map", "M.tla", "--checkpoint", "c")
+
+    def test_a_stamp_that_goes_back_does_not_overrule_a_declared_number(self) -> None:
+        lines = [{"ts": stamp(t), "n": n, "op": op, "who": "ann"} for n, t, op in ((1, 8, "release"), (2, 6, "acquire"))]
+        self.write(LOCK, mapping("Entities == {event.who}\n" + LOCK_RULES, "[time |-> event.n, clock_error |-> 5]"))
+        self.check(1, "-", "--map", "M.tla", input=json_lines(lines))
+
+    def test_a_whole_log_that_cannot_be_sorted_is_inconclusive_if_the_sorted_one_conforms(self) -> None:
+        for fields, mode in itertools.product(self.FIELDS, self.MODES):
+            with self.subTest(fields=fields, mode=mode):
+                text = self.write_lock(LOCK_RULES, fields, (stamp(8), "release"), (stamp(6), "acquire"))
+                output = self.check(0 if mode == ("t.log",) else 2, *mode, "--map", "M.tla", input=text)
+                self.assertEqual("as a plain file the log conforms [stamp-order]" in output, mode != ("t.log",))
+                text = self.write_lock(LOCK_RULES, fields, (stamp(8), "acquire"), (stamp(6), "acquire"))
+                self.check(1, *mode, "--map", "M.tla", input=text)
+
+    def test_a_late_line_meets_its_deadline(self) -> None:
+        text = json_lines({"ts": stamp(t), "op": op, "id": "a", "w": w}
+                          for t, op, w in ((0, "begin", 1), (302, "ping", 1), (299, "settle", 2)))
+        for fields, mode in itertools.product(self.FIELDS, self.MODES):
+            with self.subTest(fields=fields, mode=mode):
+                self.write(files(), mapping(BY_STAMP + RULES, fields, "Hold, Kelpie"), {"t.log": text})
+                self.check(0, *mode, *CHECK[1:], input=text)
 
 
 if __name__ == "__main__":

@@ -369,9 +369,13 @@ Status LineSource::CheckTime(LocatedEvent& out) {
     line = out.line;
   }
   const std::uint64_t decrease = static_cast<std::uint64_t>(greatest) - static_cast<std::uint64_t>(*out.time);
-  if (decrease > 0) options_.envelope->has_late_line = true;
+  const auto is_ignored = [&] { return options_.is_step && IsIgnoredLine(out, options_.is_step); };
+  latest_time_ = std::max(latest_time_, *out.time);
+  // In file order, a line also follows those of other nodes.
+  const bool is_late = *out.time < (options_.envelope->is_causal ? greatest : latest_time_);
+  if (is_late && !options_.envelope->has_late_line && !is_ignored()) options_.envelope->has_late_line = true;
   const bool is_too_late = decrease > static_cast<std::uint64_t>(*decrease_max);
-  if (!is_too_late || (options_.is_step && IsIgnoredLine(out, options_.is_step))) {
+  if (!is_too_late || is_ignored()) {
     if (is_too_late) out.time = greatest;
     // A thread may take its stamp before another one writes. The line stays in its place on the node.
     if (out.event.hybrid_ns) out.event.hybrid_ns = greatest;

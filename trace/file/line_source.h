@@ -110,6 +110,7 @@ class LineSource final : public EventSource {
   bool names_events_ = false;
   std::map<std::string, std::int64_t> counters_;  // the last of each node
   std::map<std::string, std::pair<std::int64_t, std::uint64_t>> times_;  // the greatest of each node, and its line
+  std::int64_t latest_time_ = INT64_MIN;                                 // of all nodes
   TimeDirection direction_{options_};
   StampScale clock_{options_};
   bool sets_wall_time_ = false;       // log/line_time.h

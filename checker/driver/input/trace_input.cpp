@@ -137,7 +137,7 @@ bool TraceInput::FoundScattered() const {
 }
 
 bool TraceInput::MustSortByTime(const std::vector<report::CheckCase>& cases) {
-  if (!has_log_fields_ || !is_complete_file() || options_.checkpoint.is_wanted() || sorts_by_time_) return false;
+  if (!has_log_fields_ || !can_sort() || sorts_by_time_) return false;
   const auto has_met_late_line = [](const report::CheckCase& c) {
     return c.result.bad_input && c.result.bad_input->code == trace::CodeOf(trace::ErrorKind::kTimeOrder);
   };

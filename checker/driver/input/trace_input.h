@@ -70,6 +70,8 @@ class TraceInput {
   [[nodiscard]] bool HasNewFiles(const std::vector<trace::order::FileFacts>& known) const {
     return following_ != nullptr && Following::HasNewFiles(path(), known, follower_);
   }
+  // Whether late steps can be moved to the places that the `time` of LogFields gives them.
+  [[nodiscard]] bool can_sort() const { return is_complete_file() && !options_.checkpoint.is_wanted(); }
   // After Open: the log may be read in the order of its time stamps too.
   [[nodiscard]] bool is_order_guessed() const { return reading_.lanes.reader.reports_each_late_line; }
 

@@ -650,9 +650,11 @@ bool MaySortByTime(const trace::file::ReaderOptions& options) {
 bool GoesBackInTime(const std::string& path, const trace::file::ReaderOptions& options) {
   auto* const fields = dynamic_cast<LogFields*>(options.envelope.get());
   if (!MaySortByTime(options) || !fields->time_decrease_max) return false;
+  if (fields->has_late_line) return true;
+  // The reading then ends at the first step that is late for its node.
   const eval::ScopedValue<std::optional<std::int64_t>> without_tolerance(fields->time_decrease_max, 0);
-  const trace::Status status = PreviewTimes(path, options, *fields, UINT64_MAX);
-  return !status.ok() && status.error().kind == trace::ErrorKind::kTimeOrder;
+  (void)PreviewTimes(path, options, *fields, UINT64_MAX);
+  return fields->has_late_line;
 }
 
 trace::Status BindLogFields(const std::shared_ptr<const program::Program>& module, const tla::SourceMap& sources,

@@ -39,7 +39,7 @@ enum class TimeSorting : std::uint8_t {
 // Whether the `time` of LogFields could sort the lines, and does not.
 [[nodiscard]] bool MaySortByTime(const trace::file::ReaderOptions& options);
 
-// Whether the `time` of a step of the finished log goes back, however little. It reads all lines.
+// Whether the `time` of a step of the finished log goes back, however little. It may read all lines.
 [[nodiscard]] bool GoesBackInTime(const std::string& path, const trace::file::ReaderOptions& options);
 
 }  // namespace kelpie::driver

@@ -41,7 +41,7 @@ class Settlement {
     if (survey_.may_check_again()) SetIgnoredLinesAside(engine_, survey_, second_, attempt);
     if (!is_by_entity) CompareOrders(survey_, second_, attempt);
     if (!is_by_entity && !attempt.has_header) DoubtSkippedPart(attempt);
-    if (!is_by_entity && options_.follow) CompareWithFinishedLog(attempt);
+    if (!is_by_entity) CompareWithFinishedLog(attempt);
     if (!survey_.is_whole_check()) {
       SuspectOnlyPartsWithSteps(survey_, attempt);
       return attempt;
@@ -141,18 +141,25 @@ class Settlement {
       Compare(WithWholeSets(sets, index, attempt), attempt);
   }
 
-  // --follow takes each declared time as it comes. It cannot sort a late step, or allow for the tick of a coarse clock.
+  // With --follow, a pipe or a checkpoint, each declared time is taken as it comes, so no late step is sorted.
   void CompareWithFinishedLog(Attempt& attempt) const {
     const auto is_open = [](const report::CheckCase& c) { return ViolatesByOrder(c.result); };
-    if (std::ranges::none_of(attempt.cases, is_open) || !MaySortByTime(attempt.input->reading().lanes.reader) ||
-        trace::file::IsReadOnce(survey_.path()) || options_.checkpoint.is_wanted())
-      return;
+    trace::file::ReaderOptions reader = attempt.input->reading().lanes.reader;
+    reader.copy = nullptr;
+    if (attempt.input->can_sort() || std::ranges::none_of(attempt.cases, is_open) || !MaySortByTime(reader)) return;
+    const std::string path =
+        options_.follow && !trace::file::IsReadOnce(survey_.path()) ? survey_.path() : survey_.finished_path();
+    if (path.empty() || (!options_.follow && !GoesBackInTime(path, reader))) return;
     CheckOptions finished = ForVerdictOnly(options_);
     finished.requires_end = false;
-    const Attempt whole = Settlement(engine_, survey_.path(), finished, nullptr).Run();
+    const Attempt whole = Settlement(engine_, path, finished, nullptr).Run();
     trace::Doubt doubt(trace::DoubtKind::kStampOrder, {.file = survey_.path()},
-                       "--follow neither sorts late steps nor allows for the tick of a coarse clock; without it");
-    doubt.cure = "check the finished log without --follow";
+                       "late steps are not sorted in a pipe or with a checkpoint; as a plain file");
+    doubt.cure = "check the log as a file, without a checkpoint";
+    if (options_.follow) {
+      doubt.message = "--follow neither sorts late steps nor allows for the tick of a coarse clock; without it";
+      doubt.cure = "check the finished log without --follow";
+    }
     for (std::size_t i = 0; i < attempt.cases.size(); ++i) {
       refine::CheckResult& result = attempt.cases[i].result;
       const refine::CheckResult& other = Counterpart(whole.cases, i);
