@@ -55,12 +55,11 @@ LineOrder OrderOf(const driver::TraceInput& input, const trace::order::MergedTra
   if (const std::optional<std::int64_t> error_ns = ClockErrorOfPart(input.options()))
     return {.are_nodes_concurrent = true, .has_clock = true, .clock_error_ns = *error_ns};
   const bool is_one_log = trace.files().size() == 1 && !trace.header().clock_error_ns;
-  const trace::file::ReaderOptions& reader = input.reading().lanes.reader;
-  const bool is_unsorted = !input.can_sort() && driver::MaySortByTime(reader);
+  const bool is_unsorted = !input.can_sort() && driver::MaySortByTime(input.reading().lanes.reader);
   if (trace.is_as_written() || (is_one_log && input.is_order_guessed())) {
     return {.is_guessed = input.is_order_guessed(),
             .is_unsorted = is_unsorted,
-            .clock_error_ns = is_unsorted ? reader.envelope->time_decrease_max.value_or(0) : 0};
+            .clock_error_ns = is_unsorted ? kLatenessNsMax : 0};
   }
   const std::optional<std::int64_t>& error_ns = trace.header().clock_error_ns;
   return {.are_nodes_concurrent = true,
@@ -140,7 +139,7 @@ report::CheckCase CheckEntities(driver::TraceInput& input, driver::EventStream& 
   side.mapping->SkipLogInit();
   if (input.options().requires_end || !side.loaded.program->liveness.empty())
     events.TrackEnd(driver::StepTestOf(sides));
-  const Setup setup = SetupOf(input, events.merged(), *side.mapping);
+  Setup setup = SetupOf(input, events.merged(), *side.mapping);
   if (!setup.entities.partition_file.empty()) return WriteRoutes(setup, input, events, *side.mapping);
   EntityPass pass(setup, input, events, side, following);
   const PassResult result = pass.Run();

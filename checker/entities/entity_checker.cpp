@@ -293,6 +293,29 @@ bool EntityChecker::DropLines(const std::string& key, Entity& entity, Cost cost)
   return true;
 }
 
+bool EntityChecker::DropPassedLines(const std::string& key, std::int64_t now_ns, Entity& entity) {
+  const std::optional<SplitLines> split = SplitAtTime(setup_.order, DecodeLines(entity.kept.lines), now_ns);
+  if (!split || split->passed.size() < setup_.entities.kept_lines) return false;
+  Entity rest = entity;
+  const auto await_replay = [&](const std::vector<EntityLine>& lines, std::uint32_t counted) {
+    rest.kept.lines = EncodeLines(lines);
+    rest.kept_count = static_cast<std::uint32_t>(lines.size());
+    rest.counted = std::min(counted, rest.kept_count);
+    rest.frontier.clear();
+    rest.is_exact = rest.is_done = false;
+    rest.has_concurrent_lines = true;
+  };
+  await_replay(split->passed, entity.counted);
+  const std::uint32_t later_counted = entity.counted - rest.counted;
+  if (Resolve(key, rest)) return false;
+  DropLines(key, rest, Cost::kSolver);
+  for (const EntityLine& line : split->passed) setup_.order.Note(line, rest.dropped);
+  if (split->are_concurrent && rest.kept.origin.loss == Loss::kNone) rest.kept.origin.loss = Loss::kOrders;
+  if (!split->recent.empty()) await_replay(split->recent, later_counted);
+  entity = std::move(rest);
+  return true;
+}
+
 std::optional<Failure> EntityChecker::Finish(const std::string& key, Entity& entity, const LinePosition& last,
                                              bool is_closed) {
   liveness::Progress* const progress = stepper().progress();

@@ -59,6 +59,9 @@ class EntityChecker {
   [[nodiscard]] std::optional<std::int64_t> TakeBackTicks(const std::string& key, std::int64_t time, Entity& entity);
   // False: the lines stay. Requires: the frontier is not empty.
   bool DropLines(const std::string& key, Entity& entity, Cost cost);
+  // Drops only the lines that no line at the time `now_ns` can precede, and the entity awaits a replay of the others.
+  // False: they are too few or do not conform, and the entity is unchanged.
+  [[nodiscard]] bool DropPassedLines(const std::string& key, std::int64_t now_ns, Entity& entity);
   // At the end of the log: decides the entity's liveness, and counts it. `last`: its last line.
   [[nodiscard]] std::optional<Failure> Finish(const std::string& key, Entity& entity, const LinePosition& last,
                                               bool is_closed);

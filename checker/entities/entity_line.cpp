@@ -77,8 +77,6 @@ bool HasRareFields(const trace::Event& event) {
 
 std::uint64_t NodeHashOf(const EntityLine& line) { return StableHash(line.event.id.node) | 1U; }
 
-constexpr std::int64_t kLatenessNsMax = 5'000'000'000;
-
 bool IsOlderThan(std::int64_t age_ns, std::int64_t time_ns, std::int64_t now_ns) {
   return now_ns > time_ns &&
          static_cast<std::uint64_t>(now_ns) - static_cast<std::uint64_t>(time_ns) > static_cast<std::uint64_t>(age_ns);
@@ -163,7 +161,7 @@ void AppendContent(const trace::Event& event, std::string& bytes) {
 
 bool LineOrder::HasPassed(std::int64_t time_ns, std::int64_t now_ns) const {
   if (!is_open() || time_ns == LineTimes::kNone) return true;
-  return are_nodes_concurrent ? IsOlderThan(clock_error_ns, time_ns, now_ns) : !MayBeLate(time_ns, now_ns);
+  return IsOlderThan(has_clock_error() ? clock_error_ns : kLatenessNsMax, time_ns, now_ns);
 }
 
 bool LineOrder::MayBeLate(std::int64_t time_ns, std::int64_t now_ns) const {

@@ -79,6 +79,8 @@ void Transfer(Io& io, T& times) {
   io(times.latest_ns, times.other_node_ns, times.node);
 }
 
+inline constexpr std::int64_t kLatenessNsMax = 5'000'000'000;
+
 struct LineOrder {
   // Times order the lines of different nodes, unless they differ by at most the clock error.
   bool are_nodes_concurrent = false;

@@ -48,8 +48,8 @@ std::string FindUnreadPart(const Setup& setup) {
 
 }  // namespace
 
-EntityPass::EntityPass(const Setup& setup, driver::TraceInput& input, driver::EventStream& events,
-                       driver::SpecSide& side, driver::Following* following)
+EntityPass::EntityPass(Setup& setup, driver::TraceInput& input, driver::EventStream& events, driver::SpecSide& side,
+                       driver::Following* following)
     : setup_(setup), input_(input), events_(events), side_(side), following_(following) {}
 
 PassResult EntityPass::Run() {
@@ -183,6 +183,13 @@ bool EntityPass::Read(driver::EventStream& events) {
   return !result_.error;
 }
 
+void EntityPass::LearnClockError(const trace::file::LocatedEvent& first) {
+  Drain();  // no worker reads the order now
+  lacks_clock_error_ = false;
+  const std::int64_t error = input_.reading().lanes.reader.envelope->time_decrease_max.value_or(0);
+  setup_.order.clock_error_ns = LineRouter::DeclaredDurationOf(error, first);
+}
+
 bool EntityPass::Take(trace::Event& event, const driver::EventStream& events) {
   const trace::file::LocatedEvent& located = events.written();
   if (!IsSupported(event)) [[unlikely]] {
@@ -192,6 +199,8 @@ bool EntityPass::Take(trace::Event& event, const driver::EventStream& events) {
         events.where()};
     return false;
   }
+  if (lacks_clock_error_ && located.time) [[unlikely]]
+    LearnClockError(located);
   const bool is_after_pause = std::exchange(idle_count_, 0) > 0;
   const bool has_keys = !part_ && router_.ReadKeys(event, located, batches_[filled_]);
   if (position_) {

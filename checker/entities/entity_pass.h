@@ -35,7 +35,7 @@ struct PassResult {
 class EntityPass {
  public:
   // All outlive the object. `following`: null without --follow.
-  EntityPass(const Setup& setup, driver::TraceInput& input, driver::EventStream& events, driver::SpecSide& side,
+  EntityPass(Setup& setup, driver::TraceInput& input, driver::EventStream& events, driver::SpecSide& side,
              driver::Following* following);
 
   // Call it once.
@@ -61,13 +61,15 @@ class EntityPass {
   void Submit();
   void Collect(std::size_t slot);
   void Drain();
+  // Of a log that is not sorted. The first line with a time shows the unit, and a pipe gives it only now.
+  void LearnClockError(const trace::file::LocatedEvent& first);
   // Runs a job on all workers, and adds the failures that it finds.
   void ForAll(const std::function<void(Worker&, std::vector<Failure>&)>& job);
   [[nodiscard]] Tally Counts();
   void WriteCheckpoint(bool has_ended);
   void Conclude();
 
-  const Setup& setup_;
+  Setup& setup_;  // LearnClockError changes it
   const CheckOptions& options_ = setup_.options;
   driver::TraceInput& input_;
   driver::EventStream& events_;
@@ -90,6 +92,7 @@ class EntityPass {
   std::optional<LogPosition> position_;
   std::optional<trace::io::OutputFile> checkpoint_file_;
   Clock::time_point next_checkpoint_;
+  bool lacks_clock_error_ = setup_.order.is_unsorted && !setup_.order.are_nodes_concurrent;
   bool is_saved_ = false;  // nothing has happened since the last checkpoint
   std::string checkpoint_error_;
 };

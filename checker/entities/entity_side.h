@@ -27,7 +27,7 @@ struct SharedAnswers {
   std::map<std::string, bool> may_follow_a_step;
 };
 
-// What all threads of a check read. It does not change while they run.
+// What all threads of a check read. It does not change while they work.
 struct Setup {
   std::string path;
   std::string spec_file;

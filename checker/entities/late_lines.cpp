@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "checker/entities/entity_starts.h"
 #include "checker/entities/state_codec.h"
 #include "checker/entities/tick_action.h"
 #include "checker/observe/mapping/clock_actions.h"
@@ -97,6 +98,28 @@ void SortConcurrentLines(const LineOrder& order, std::vector<EntityLine>& lines)
   for (std::size_t i = 1; i < lines.size(); ++i) {
     for (std::size_t j = i; j > 0 && may_precede(lines[j], lines[j - 1]); --j) std::swap(lines[j], lines[j - 1]);
   }
+}
+
+std::optional<SplitLines> SplitAtTime(const LineOrder& order, std::vector<EntityLine> lines, std::int64_t now_ns) {
+  const auto has_passed = [&](const EntityLine& line) {
+    return line.time_ns && order.HasPassed(*line.time_ns, now_ns);
+  };
+  const EntityLine* const first = FindFirstRead(lines);
+  if (first == nullptr || !has_passed(*first)) return std::nullopt;
+  SplitLines split;
+  LineTimes passed_times;
+  for (EntityLine& line : lines) {
+    if (!line.time_ns) return std::nullopt;
+    if (has_passed(line)) {
+      split.are_concurrent = split.are_concurrent || !split.recent.empty();
+      order.Note(line, passed_times);
+      split.passed.push_back(std::move(line));
+    } else {
+      split.are_concurrent = split.are_concurrent || order.IsConcurrent(passed_times, line);
+      split.recent.push_back(std::move(line));
+    }
+  }
+  return split;
 }
 
 }  // namespace kelpie::entities

@@ -1,4 +1,4 @@
-// Gives a late line its place among the ticks of EntityTick that an entity has kept.
+// Gives a late line its place among the lines and the ticks of EntityTick that its entity has kept.
 //
 //   if (const auto clock = TakeBackTicks(side, key, own_time, entity)) ... the line happens at the later of the two ...
 //
@@ -38,5 +38,14 @@ void AddTicksOfLateLines(EntitySide& side, const std::string& key, std::optional
 
 // Puts the lines in the order of their stamps, as far as they are concurrent.
 void SortConcurrentLines(const LineOrder& order, std::vector<EntityLine>& lines);
+
+struct SplitLines {
+  std::vector<EntityLine> passed;
+  std::vector<EntityLine> recent;  // a line that is still to come may precede these
+  bool are_concurrent = false;     // a recent line may also precede one that has passed
+};
+// Nothing: a line has no time, or the first line, at which EntityStart may hold, is recent.
+[[nodiscard]] std::optional<SplitLines> SplitAtTime(const LineOrder& order, std::vector<EntityLine> lines,
+                                                    std::int64_t now_ns);
 
 }  // namespace kelpie::entities

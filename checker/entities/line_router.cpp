@@ -32,8 +32,16 @@ bool LineRouter::ReadKeys(const trace::Event& event, const trace::file::LocatedE
 std::int64_t LineRouter::DeclaredTimeOf(std::int64_t time, std::optional<std::int64_t> stamp_ns) {
   if (!stamp_ns || IsDate(time)) return time;
   const bool is_in_order = latest_number_ && time >= *latest_number_;
-  latest_number_ = std::max(latest_number_.value_or(time), time);
+  // A checkpoint does not have the latest number. After it, the stamps decide until one of them is not late.
+  if (latest_number_ || *stamp_ns >= state_.now_ns) latest_number_ = std::max(latest_number_.value_or(time), time);
   return is_in_order ? std::max(*stamp_ns, state_.now_ns) : *stamp_ns;
+}
+
+// Beside a stamp, the number is taken for seconds, which gives the longest wait. It is stored with six decimals.
+std::int64_t LineRouter::DeclaredDurationOf(std::int64_t duration, const trace::file::LocatedEvent& line) {
+  constexpr std::int64_t kNsPerMillionth = 1'000;
+  if (!line.stamp_ns || IsDate(line.time.value_or(0))) return duration;
+  return std::min(duration, INT64_MAX / kNsPerMillionth) * kNsPerMillionth;
 }
 
 // A log without dates counts its days from its own beginning, so the next file may seem to begin before the last one.

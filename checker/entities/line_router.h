@@ -54,6 +54,9 @@ class LineRouter {
     state_.index = before + index - 1;
   }
 
+  // A difference of declared times, in the unit of the times that the lines get. `line` has a declared time.
+  [[nodiscard]] static std::int64_t DeclaredDurationOf(std::int64_t duration, const trace::file::LocatedEvent& line);
+
   [[nodiscard]] const RouterState& state() const { return state_; }
   [[nodiscard]] bool has_ticks() const { return mapping_.entities()->tick() != nullptr; }
   void ForgetFileNumber() { file_.reset(); }

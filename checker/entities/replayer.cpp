@@ -28,7 +28,8 @@ std::optional<refine::LimitReached> LimitOf(Loss loss) {
                "earlier lines of the entity were dropped while only some of its states were known; give the variables "
                "small sets in EntityStart, or let it read `event`"}};
     case Loss::kOrders:
-      return {{"entity-orders", 0, "finer time stamps, clock_error |-> 0 in LogFields, or small sets in EntityStart",
+      return {{"entity-orders", 0,
+               "finer time stamps, a finished file under clock_error |-> 0, or small sets in EntityStart",
                "not all orders of the entity's concurrent lines were tried"}};
     case Loss::kLateLine:
       return {{"entity-late-line", 0, "--entity KEY, which keeps all its lines",

@@ -157,7 +157,8 @@ Entity* Worker::Prepare(const EntityLine& line, Entry& entry) {
     Entity& revived = Revive(entry);
     if (order_.IsConcurrent(shared_times_, line)) revived.kept.origin.loss = Loss::kLateLine;
   }
-  if (slot.live && slot.live->kept_count >= kKeptLinesFactor * setup_.entities.kept_lines) {
+  const bool is_full = slot.live && slot.live->kept_count >= kKeptLinesFactor * setup_.entities.kept_lines;
+  if (is_full && !(slot.live->has_concurrent_lines && checker_.DropPassedLines(entry.first, now_ns_, *slot.live))) {
     Settle(entry, true);
     if (slot.parked != nullptr) Revive(entry);
     if (slot.live) DropLines(entry, Cost::kSolver);

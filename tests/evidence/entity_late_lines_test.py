@@ -158,6 +158,33 @@ class DeclaredTimes(EvidenceTest):
                 text = self.write_lock(rules, fields, (time(8), "acquire"), (time(6), "acquire"))
                 self.check(1, *mode, "--map", "M.tla", input=text)
 
+    def test_a_step_may_be_as_late_as_clock_error_allows_also_just_after_a_checkpoint(self) -> None:
+        rules = "Entities == {event.who}\n" + LOCK_RULES
+        steps = (20, "release"), (13, "acquire"), (14, "release"), (15, "acquire")
+        for time, error in (stamp, 8), (lambda t: 1740787200.5 + t, 8), (lambda t: 1740787200000 + 1000 * t, 8000):
+            with self.subTest(time=time(0)):
+                fields = f"[time |-> event.ts, clock_error |-> {error}]"
+                text = self.write_lock(rules, fields, *((time(t), op) for t, op in steps))
+                self.check(0, "-", "--map", "M.tla", input=text)
+                self.write({"t.log": text.splitlines(keepends=True)[0]})
+                run_verb(self.folder, "check", "t.log", "--map", "M.tla", "--checkpoint", "c")
+                self.write({"t.log": text})
+                self.check(0, "t.log", "--map", "M.tla", "--resume", "c")
+
+    def test_a_busy_key_conforms_wherever_its_kept_lines_end(self) -> None:
+        rules = "Entities == {event.who}\n" + LOCK_RULES
+        for plain_count, swapped in itertools.product((0, 1), (2, 4)):
+            with self.subTest(plain_count=plain_count, swapped=swapped):
+                times = list(range(plain_count))
+                while len(times) < 1500:
+                    times += reversed(range(len(times), len(times) + swapped))
+                steps = [(stamp(t), ("acquire", "release")[t % 2]) for t in times]
+                self.check(0, "-", "--map", "M.tla", input=self.write_lock(rules, self.FIELDS[0], *steps))
+                steps[1200] = steps[1200][0], {"acquire": "release", "release": "acquire"}[steps[1200][1]]
+                done = run_verb(self.folder, "check", "-", "--map", "M.tla",
+                                input=self.write_lock(rules, self.FIELDS[0], *steps))
+                self.assertIn(done.returncode, (1, 2))
+
     def test_a_log_of_a_folder_may_have_swapped_steps_under_a_checkpoint(self) -> None:
         self.write_lock("Entities == {event.who}\n" + LOCK_RULES, self.FIELDS[0],
                         (stamp(8), "release"), (stamp(6), "acquire"))

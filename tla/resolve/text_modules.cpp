@@ -51,7 +51,7 @@ LOCAL INSTANCE TLC
 LOCAL Stamp == IF ENABLED TRUE THEN -1 ELSE -1
 LineTimeMs ==
   IF Stamp >= 0 THEN Stamp
-  ELSE Assert(FALSE, "this line has no time stamp for LineTime; name its field by `time` in LogFields, or read a number from `event`")
+  ELSE Assert(FALSE, "this line has no time stamp for LineTime; name a field with a date by `time` in LogFields; if the time is a number, use it in place of LineTime, as in event.t")
 LineTime == LineTimeMs \div 1000
 ====
 )"},
