@@ -333,7 +333,11 @@ class Deadlines(EvidenceTest):
             self.failures_in_one_pass(1, (4, "ping", ""), (0, "begin", "a"), (301, "settle", "a"))
             self.write(files(invariant='phase = "held" => Age <= 2'), declared,
                        {"t.log": stamped((4, "ping", ""), (0, "begin", "a"), (1, "settle", "a"))})
-            self.assertIn("behind-clock", run_verb(self.folder, "check", *CHECK, "--checkpoint", "c").stdout)
+            # Under `seq`, the entity fails at the tick of the first line before its `settle` is read.
+            if "seq" in fields:
+                self.assertIn("behind-clock", run_verb(self.folder, "check", *CHECK, "--checkpoint", "c").stdout)
+            else:
+                self.assertNotIn("behind-clock", self.check(0, *CHECK, "--checkpoint", "c"))
 
     def test_a_late_line_may_precede_the_first_line_of_its_entity(self) -> None:
         for tick in PLAIN["tick"], "t > now /\\ now' = t /\\ Keep":

@@ -192,7 +192,8 @@ class DeclaredTimes(EvidenceTest):
         self.check(0, "logs", "--map", "M.tla", "--checkpoint", "c")
 
     def test_a_stamp_that_goes_back_does_not_overrule_a_declared_number(self) -> None:
-        lines = [{"ts": stamp(t), "n": n, "op": op, "who": "ann"} for n, t, op in ((1, 8, "release"), (2, 6, "acquire"))]
+        lines = [{"ts": stamp(8), "n": 1, "op": "release", "who": "ann"},
+                 {"ts": stamp(6), "n": 2, "op": "acquire", "who": "ann"}]
         self.write(LOCK, mapping("Entities == {event.who}\n" + LOCK_RULES, "[time |-> event.n, clock_error |-> 5]"))
         self.check(1, "-", "--map", "M.tla", input=json_lines(lines))
 
