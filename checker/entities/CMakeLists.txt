@@ -3,5 +3,5 @@ kelpie_room(checker/entities
           entity_side.cpp entity_orders.cpp entity_starts.cpp replayer.cpp tally.cpp findings.cpp worker_team.cpp
           log_position.cpp entity_checkpoint.cpp examples.cpp entity_pass.cpp entity_result.cpp entity_check.cpp
           partition.cpp hidden_counts.cpp failed_entities.cpp region_graph.cpp region_search.cpp
-          clock_cuts.cpp tick_action.cpp timekeeper.cpp recent_ticks.cpp late_lines.cpp
+          clock_cuts.cpp tick_action.cpp timekeeper.cpp pending_ticks.cpp late_lines.cpp
   DEPENDS checker/driver)

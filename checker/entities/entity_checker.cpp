@@ -261,10 +261,6 @@ bool EntityChecker::AdvanceOther(const std::string& key, Entity& entity, Cost co
   return true;
 }
 
-std::optional<std::int64_t> EntityChecker::TakeBackTicks(const std::string& key, std::int64_t time, Entity& entity) {
-  return entities::TakeBackTicks(replayer().side(), key, time, entity);
-}
-
 bool EntityChecker::DropLines(const std::string& key, Entity& entity, Cost cost) {
   if (entity.kept_count == 0) return true;
   std::string regions;

@@ -55,8 +55,6 @@ class EntityChecker {
   [[nodiscard]] std::optional<Failure> Resolve(const std::string& key, Entity& entity) {
     return Decide({.key = key}, entity);
   }
-  // As in late_lines.h. The line that was mapped last stays so.
-  [[nodiscard]] std::optional<std::int64_t> TakeBackTicks(const std::string& key, std::int64_t time, Entity& entity);
   // False: the lines stay. Requires: the frontier is not empty.
   bool DropLines(const std::string& key, Entity& entity, Cost cost);
   // Drops only the lines that no line at the time `now_ns` can precede, and the entity awaits a replay of the others.

@@ -21,6 +21,7 @@ namespace {
 constexpr std::string_view kCheckpointFormat = "{\"format\":\"kelpie.entity_checkpoint/1\"}\n";
 constexpr std::string_view kFormatWithHiddenCounts = "{\"format\":\"kelpie.entity_checkpoint/1.1\"}\n";
 constexpr std::string_view kFormatWithTimers = "{\"format\":\"kelpie.entity_checkpoint/1.2\"}\n";
+constexpr std::string_view kFormatWithPendingTicks = "{\"format\":\"kelpie.entity_checkpoint/1.3\"}\n";
 
 std::string DigestTextOf(std::string_view bytes) {
   trace::Digest digest;
@@ -42,11 +43,11 @@ EntityCheckpoint CheckpointOf(const Setup& setup, driver::CheckedBy by) {
 
 std::string CheckpointBytes(const EntityCheckpoint& checkpoint) {
   std::string bytes(checkpoint.has_hidden_actions ? kFormatWithHiddenCounts : kCheckpointFormat);
-  if (!checkpoint.timers.empty()) bytes = kFormatWithTimers;
+  if (!checkpoint.timers.empty()) bytes = kFormatWithPendingTicks;
   ByteWriter io(bytes);
   io(checkpoint, checkpoint.tally.has_observed, checkpoint.tally.unchecked, checkpoint.failed);
   io(EncodeTimelines(checkpoint.findings));
-  if (!checkpoint.timers.empty()) io(checkpoint.router.tick_time, checkpoint.timers, checkpoint.recent_ticks);
+  if (!checkpoint.timers.empty()) io(checkpoint.router.tick_time, checkpoint.timers);
   return bytes += DigestTextOf(bytes);
 }
 
@@ -62,8 +63,10 @@ tl::expected<EntityCheckpoint, observe::BadInput> ReadEntityCheckpoint(const std
   if (!std::filesystem::is_regular_file(path, ignored) || !file) return fail("the checkpoint cannot be read", anew);
   std::string start(kFormatWithHiddenCounts.size(), '\0');
   start.resize(static_cast<std::size_t>(file.read(start.data(), std::ssize(start)).gcount()));
-  std::string_view format = start.starts_with(kCheckpointFormat) ? kCheckpointFormat : kFormatWithHiddenCounts;
-  if (start.starts_with(kFormatWithTimers)) format = kFormatWithTimers;
+  std::string_view format = kCheckpointFormat;
+  for (const std::string_view later : {kFormatWithHiddenCounts, kFormatWithTimers, kFormatWithPendingTicks}) {
+    if (start.starts_with(later)) format = later;
+  }
   if (!start.starts_with(format)) return fail("this is no checkpoint of a mapping that defines Entities", anew);
   std::ostringstream content;
   content << start << file.rdbuf();
@@ -76,8 +79,8 @@ tl::expected<EntityCheckpoint, observe::BadInput> ReadEntityCheckpoint(const std
   checkpoint.tally.has_observed = io.is_at_end() || io.Read<bool>();  // the last fields are optional
   if (!io.is_at_end()) io(checkpoint.tally.unchecked, checkpoint.failed);
   DecodeTimelines(io.is_at_end() ? "" : io.Read<std::string_view>(), checkpoint.findings);
-  if (format == kFormatWithTimers) io(checkpoint.router.tick_time, checkpoint.timers);
-  if (format == kFormatWithTimers && !io.is_at_end()) io(checkpoint.recent_ticks);
+  checkpoint.has_timer_times = format == kFormatWithPendingTicks;
+  if (format == kFormatWithTimers || checkpoint.has_timer_times) io(checkpoint.router.tick_time, checkpoint.timers);
   const driver::CheckedBy& by = checkpoint.by;
   if (by.spec != own.by.spec || by.modules != own.by.modules)
     return fail("the specification has changed since the checkpoint", anew);

@@ -110,9 +110,7 @@ void EntityPass::Check() {
     ForAll([this](Worker& worker, std::vector<Failure>&) {
       worker.Restore(resumed_->workers);
       worker.RestoreFailed(resumed_->failed);
-      worker.time().Restore(resumed_->timers);
-      worker.recent_ticks().Restore(resumed_->recent_ticks, resumed_->router.tick_time.value_or(INT64_MIN),
-                                    worker.checker().stepper());
+      worker.time().Restore(resumed_->timers, resumed_->has_timer_times);
     });
     resumed_->workers.clear();
     resumed_->failed.clear();
@@ -240,12 +238,15 @@ bool EntityPass::MustStop() {
   return result_.error || result_.limit || has_overflow_;
 }
 
-// In a file that one process writes, a line that has not come after half a second is not late.
+// In a file that one process writes, a line that has not come after half a second is not late. One that comes after
+// five seconds is too late to precede a tick.
 void EntityPass::Idle() {
   constexpr std::uint64_t kPausesBeforeFlush = 25;
+  constexpr std::uint64_t kPausesBeforeTicks = 250;
   if (++idle_count_ == 1) Drain();
-  if (idle_count_ == kPausesBeforeFlush && !setup_.order.are_nodes_concurrent) {
-    ForAll([](Worker& worker, std::vector<Failure>& failures) { worker.Flush(failures); });
+  if ((idle_count_ == kPausesBeforeFlush || idle_count_ == kPausesBeforeTicks) && !setup_.order.are_nodes_concurrent) {
+    const bool takes_ticks = idle_count_ == kPausesBeforeTicks;
+    ForAll([=](Worker& worker, std::vector<Failure>& failures) { worker.Flush(takes_ticks, failures); });
     is_saved_ = false;
   }
   if (checkpoint_file_ && !is_saved_ && Clock::now() >= next_checkpoint_ && !MustStop()) WriteCheckpoint(false);
@@ -322,7 +323,6 @@ void EntityPass::WriteCheckpoint(bool has_ended) {
     checkpoint.workers[worker.number()] = worker.Save();
     checkpoint.failed[worker.number()] = worker.SaveFailed();
     checkpoint.timers[worker.number()] = worker.time().Save();
-    if (worker.number() == 0) checkpoint.recent_ticks = worker.recent_ticks().Save(worker.checker().stepper());
   });
   std::erase(checkpoint.timers, "");
   // An evaluation that the limit has stopped may have left an entity in no state.

@@ -73,8 +73,9 @@ class EntityTable {
     TimerQueue::iterator low;
     TimerQueue::iterator high;
     std::uint64_t seen = 0;             // the index of the last line that the entity has taken
+    std::int64_t time = INT64_MIN;      // with EntityTick: of the last tick that it has taken, or at which it began
     std::optional<std::int64_t> clock;  // of a parked entity, whose states have 0 in its place
-    bool has_ticked = false;            // that line was a tick
+    bool has_ticked = false;            // its last line was a tick
   };
 
   struct Slot {

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "checker/entities/entity_starts.h"
-#include "checker/entities/state_codec.h"
 #include "checker/entities/tick_action.h"
 #include "checker/observe/mapping/clock_actions.h"
 
@@ -12,21 +11,26 @@ namespace kelpie::entities {
 
 namespace {
 
-const observe::EntityTick* DeclaredTickOf(EntitySide& side) {
-  const observe::EntityTick* const tick = side.declarations().tick();
-  return tick != nullptr && tick->kind == observe::EntityTick::Kind::kDeclared ? tick : nullptr;
-}
-
 std::optional<std::uint32_t> DeclaredClockOf(EntitySide& side) {
-  const observe::EntityTick* const tick = DeclaredTickOf(side);
+  if (!HasDeclaredTick(side)) return std::nullopt;
   const program::Program& spec = side.stepper()->program();
-  return tick != nullptr ? observe::FindClockOf(spec, spec.FindClaimable(tick->action)->definition) : std::nullopt;
+  return observe::FindClockOf(spec, spec.FindClaimable(side.declarations().tick()->action)->definition);
 }
 
 }  // namespace
 
+bool HasDeclaredTick(const EntitySide& side) {
+  const observe::EntityTick* const tick = side.declarations().tick();
+  return tick != nullptr && tick->kind == observe::EntityTick::Kind::kDeclared;
+}
+
+EntityLine TickOf(EntityLine line, std::int64_t time) {
+  observe::MarkAsTick(time, line.event);
+  return line;
+}
+
 std::optional<std::int64_t> OwnTimeOf(EntitySide& side, const EntityLine& line) {
-  if (DeclaredTickOf(side) == nullptr) return std::nullopt;
+  if (!HasDeclaredTick(side)) return std::nullopt;
   if (const std::optional<std::int64_t> time = observe::TimeOfTick(line.event)) return time;
   const observe::MappedEntities::Time time = side.declarations().EvaluateTime({});
   return time.ok() ? time.value() : std::nullopt;
@@ -34,25 +38,6 @@ std::optional<std::int64_t> OwnTimeOf(EntitySide& side, const EntityLine& line) 
 
 std::optional<std::int64_t> ClockOf(EntitySide& side, const refine::Frontier& states) {
   return LatestTimeOf(DeclaredClockOf(side), states);
-}
-
-std::optional<std::int64_t> TakeBackTicks(EntitySide& side, const std::string& key, std::int64_t time, Entity& entity) {
-  if (!DeclaredClockOf(side)) return std::nullopt;
-  std::vector<EntityLine> lines = DecodeLines(entity.kept.lines);
-  while (!lines.empty() && observe::TimeOfTick(lines.back().event) > time) lines.pop_back();
-  if (lines.size() < entity.kept_count) {
-    entity.kept.lines = EncodeLines(lines);
-    entity.kept_count = static_cast<std::uint32_t>(lines.size());
-    entity.counted = std::min(entity.counted, entity.kept_count);
-    entity.frontier.clear();
-    entity.is_exact = false;
-  }
-  if (!entity.frontier.empty()) return ClockOf(side, entity.frontier);
-  std::optional<std::int64_t> reached = ClockOf(side, DecodeFrontier(entity.kept.origin.states, *side.stepper()));
-  for (const EntityLine& line : lines) {
-    if (side.Map(line, key) == EntitySide::Mapped::kTaken) reached = std::max(reached, OwnTimeOf(side, line));
-  }
-  return reached.value_or(INT64_MIN);
 }
 
 bool BeginBeforeLateLines(EntitySide& side, const std::string& key, refine::Frontier& start,
@@ -72,7 +57,7 @@ bool BeginBeforeLateLines(EntitySide& side, const std::string& key, refine::Fron
 
 void AddTicksOfLateLines(EntitySide& side, const std::string& key, std::optional<std::int64_t> first_time,
                          std::vector<EntityLine>& lines) {
-  if (DeclaredTickOf(side) == nullptr) return;
+  if (!HasDeclaredTick(side)) return;
   for (std::size_t i = 0; i < lines.size(); ++i) {
     if (observe::TimeOfTick(lines[i].event) || side.Map(lines[i], key) != EntitySide::Mapped::kTaken) continue;
     const std::optional<std::int64_t> time = OwnTimeOf(side, lines[i]);
@@ -84,9 +69,7 @@ void AddTicksOfLateLines(EntitySide& side, const std::string& key, std::optional
         next == line ? first_time.has_value()
                      : observe::TimeOfTick(next->event) != time && side.setup().order.AreConcurrent(*next, *line);
     if (!lacks_tick) continue;
-    EntityLine tick = *line;
-    observe::MarkAsTick(*time, tick.event);
-    lines.insert(next, std::move(tick));
+    lines.insert(next, TickOf(*line, *time));
     ++i;
   }
 }

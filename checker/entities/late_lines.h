@@ -1,6 +1,6 @@
 // Gives a late line its place among the lines and the ticks of EntityTick that its entity has kept.
 //
-//   if (const auto clock = TakeBackTicks(side, key, own_time, entity)) ... the line happens at the later of the two ...
+//   AddTicksOfLateLines(side, key, ClockOf(side, start), lines);   // before their orders are searched
 //
 // A tick is no step of the program. So only a line of the entity can make a late line happen after its own time.
 #pragma once
@@ -15,16 +15,17 @@
 
 namespace kelpie::entities {
 
+// Whether the mapping has EntityTick.
+[[nodiscard]] bool HasDeclaredTick(const EntitySide& side);
+
+// The tick of that time, at the place of the line.
+[[nodiscard]] EntityLine TickOf(EntityLine line, std::int64_t time);
+
 // What EntityTick reads from the line, which was mapped last.
 [[nodiscard]] std::optional<std::int64_t> OwnTimeOf(EntitySide& side, const EntityLine& line);
 
 // The latest time that the clock of EntityTick has in the states.
 [[nodiscard]] std::optional<std::int64_t> ClockOf(EntitySide& side, const refine::Frontier& states);
-
-// Removes the ticks after `time` from the end of the kept lines. If there are any, the entity awaits a replay. The
-// result is the time that the other lines reach. Nothing: the tick sets no clock, and the entity is unchanged.
-[[nodiscard]] std::optional<std::int64_t> TakeBackTicks(EntitySide& side, const std::string& key, std::int64_t time,
-                                                        Entity& entity);
 
 // An entity begins at the time of its first line. If a late line may precede that one, this sets the clock of `start`
 // back to the time of the late line. False: it has changed nothing.

@@ -33,12 +33,13 @@ const observe::ObservedStep* FindBareClaim(const observe::Observation& observati
 
 }  // namespace
 
+Timekeeper::Timekeeper(EntitySide& side, EntityTable& table) : side_(side), table_(table) {
+  if (const observe::EntityTick* const tick = side.declarations().tick()) action_.emplace(side, tick->action);
+}
+
 std::optional<std::int64_t> Timekeeper::TimeOf(const EntityLine& line) {
   const observe::MappedEntities& declarations = side_.declarations();
-  if (const observe::EntityTick* const tick = declarations.tick()) {
-    if (!action_) action_.emplace(side_, tick->action);
-    return observe::TimeOfTick(line.event);
-  }
+  if (declarations.tick() != nullptr) return observe::TimeOfTick(line.event);
   const observe::ObservedStep* const step = FindBareClaim(side_.observation());
   if (step == nullptr || declarations.does_done_read_line()) return std::nullopt;
   if (!action_ && std::ranges::count(other_actions_, step->action_name) == 0 &&
@@ -54,11 +55,15 @@ bool Timekeeper::GoesBack(std::int64_t time) const {
   return time < ticks_.back().time || (time == ticks_.back().time && action_ && action_->is_strict());
 }
 
+bool Timekeeper::HasTaken(const Timer& timer, const EntityLine& tick, std::int64_t time) const {
+  return is_declared_ ? timer.time >= time : timer.seen >= tick.position.index;
+}
+
 std::vector<Timekeeper::Entry*> Timekeeper::FindTakers(const EntityLine& line, std::optional<std::int64_t> time) {
   if (!time && !is_running()) return table_.LiveEntries();
   std::vector<Entry*> takers;
   const auto is_own = [&](const Entry* entry) {
-    return time && entry->second.timer && entry->second.timer->seen >= line.position.index;
+    return time && entry->second.timer && HasTaken(*entry->second.timer, line, *time);
   };
   if (!is_running()) {
     for (std::size_t partition = 0; partition < kPartitionCount; ++partition)
@@ -110,7 +115,7 @@ void Timekeeper::Sleep(Entry& entry, TimeInterval quiet, std::int64_t last_time)
   const bool is_ordered = action_ && action_->is_ordered();
   if (quiet.low <= 0 || (is_ordered && quiet.low - (action_->is_strict() ? 1 : 0) <= last_time)) quiet.low = INT64_MIN;
   if (!is_ordered && HasUnknownStates(*entry.second.live) && quiet.low <= last_time) quiet.low = Timer::kWhenBack;
-  table_.SetTimer(entry, quiet.low, quiet.high);
+  table_.SetTimer(entry, is_declared_ ? INT64_MIN : quiet.low, quiet.high);  // the time of the log never goes back
 }
 
 void Timekeeper::NoteTick(const EntityLine& line, std::int64_t time) {
@@ -125,48 +130,102 @@ std::span<const EntityLine* const> Timekeeper::FindMissed(const Entry& entry, co
   const Timer* const timer = entry.second.timer.get();
   if (timer == nullptr || !is_running() || !action_) return {};
   const bool is_made = side_.declarations().tick() != nullptr;
-  for (auto tick = ticks_.rbegin(); tick != ticks_.rend() && tick->line.position.index > timer->seen; ++tick) {
+  for (auto tick = ticks_.rbegin(); tick != ticks_.rend() && !HasTaken(*timer, tick->line, tick->time); ++tick) {
     // Then the tick before it may be the last one before the line.
     const bool may_move = order_.AreConcurrent(tick->line, line) ||
                           (tick + 1 != ticks_.rend() && order_.AreConcurrent(tick[1].line, tick->line));
     if (missed_.empty() && time > tick->time && action_->do_ticks_compose() && (is_made || !may_move)) break;
-    missed_.push_back(&tick->line);
+    missed_.push_back(is_made ? PlaceBefore(tick->line, line, entry) : &tick->line);
     has_lost_ticks_ = may_move && missed_.size() == kKeptTicksMax;
     if (!may_move) break;
-    // The line may precede an earlier step of its entity only if it may precede this tick too.
-    if (!is_made || order_.IsConcurrent(entry.second.times, line)) continue;
-    // The entity had no part in the line of this tick, so their order is no question.
-    moved_ = tick->line;
-    moved_.time_ns = line.time_ns;
-    moved_.event.id.node = line.event.id.node;
-    missed_.back() = &moved_;
   }
   std::ranges::reverse(missed_);
   return missed_;
 }
 
-void Timekeeper::NoteTaken(Entry& entry, std::uint64_t index, bool is_tick) {
-  latest_ns_ = std::max(latest_ns_, entry.second.times.latest_ns);
-  if (!is_running() && side_.declarations().tick() == nullptr) return;
-  Timer& timer = table_.SetTimer(entry, INT64_MIN, INT64_MIN);
-  timer.seen = index;
-  timer.has_ticked = is_tick;
+const EntityLine* Timekeeper::PlaceBefore(const EntityLine& tick, const EntityLine& line, const Entry& entry) {
+  // The line may precede an earlier step of its entity only if it may precede this tick too.
+  if (!order_.AreConcurrent(tick, line) || order_.IsConcurrent(entry.second.times, line)) return &tick;
+  // The entity had no part in the line of this tick, so their order is no question.
+  moved_ = tick;
+  moved_.time_ns = line.time_ns;
+  moved_.event.id.node = line.event.id.node;
+  return &moved_;
 }
 
-std::optional<std::int64_t> Timekeeper::ClockOf(const Entry& entry) const {
-  return action_ ? LatestTimeOf(action_->clock(), entry.second.live->frontier) : std::nullopt;
-}
-
-bool Timekeeper::SleepFrom(const EntityLine& tick, std::int64_t time, Entry& entry) {
-  const std::optional<TimeInterval> quiet = QuietTimesOf(entry);
-  if (!quiet || !quiet->Has(time) || !quiet->Has(ticks_.back().time)) return false;
-  Sleep(entry, *quiet, ticks_.back().time);
-  entry.second.timer->seen = tick.position.index - 1;
+bool Timekeeper::SleepsThrough(Entry& entry, std::int64_t time) {
+  if (time < 0) return false;  // as in FindTakers
+  if (time < entry.second.timer->high->first) return true;
+  const std::optional<TimeInterval> quiet = entry.second.live ? QuietTimesOf(entry) : std::nullopt;
+  if (!quiet || !quiet->Has(time)) return false;
+  Sleep(entry, *quiet, time);
   return true;
 }
 
+const EntityLine* Timekeeper::LastTickUntil(std::int64_t time) const {
+  if (const PendingTicks::Tick* const tick = pending_.LastUntil(time)) return &tick->line;
+  return is_running() && ticks_.back().time <= time ? &ticks_.back().line : nullptr;
+}
+
+Moment Timekeeper::MomentOf(const std::optional<Batch::Lateness>& late) const {
+  if (!late || !late->is_slight) return {log_time(), !late};
+  return {std::max(late->own_time, passed_time()), late->own_time >= passed_time()};
+}
+
+bool Timekeeper::HasTickAt(std::int64_t time) const {
+  const EntityLine* const last = LastTickUntil(time);
+  return last != nullptr && observe::TimeOfTick(last->event) == time;
+}
+
+const EntityLine* Timekeeper::FindMissedBefore(const Entry& entry, std::int64_t time) const {
+  const EntityLine* const tick = action_ && action_->do_ticks_compose() ? nullptr : LastTickUntil(time - 1);
+  return tick != nullptr && observe::TimeOfTick(tick->event) > entry.second.timer->time ? tick : nullptr;
+}
+
+const EntityLine* Timekeeper::NextWakingTick(Entry& entry, std::int64_t last_time) {
+  const Timer& timer = *entry.second.timer;
+  for (const PendingTicks::Tick* tick = pending_.FirstAfter(timer.time); tick != nullptr && tick->time <= last_time;
+       tick = pending_.FirstAfter(timer.high->first - 1)) {
+    if (SleepsThrough(entry, tick->time)) continue;
+    const EntityLine* const missed = FindMissedBefore(entry, tick->time);
+    return missed != nullptr ? missed : &tick->line;
+  }
+  return nullptr;
+}
+
+const EntityLine* Timekeeper::NextTick(Entry& entry, const EntityLine& line, Moment moment) {
+  const std::int64_t time = moment.time;
+  if (entry.second.timer->time >= time) return nullptr;
+  // A line that is too late stays concurrent with a tick that wakes its entity.
+  if (const EntityLine* const waking = NextWakingTick(entry, moment.is_own ? time - 1 : time)) return waking;
+  const EntityLine* const missed = FindMissedBefore(entry, time);
+  if (missed != nullptr && !SleepsThrough(entry, time)) return missed;
+  if (HasTickAt(time)) return PlaceBefore(*LastTickUntil(time), line, entry);
+  moved_ = TickOf(line, time);
+  return &moved_;
+}
+
+Timer& Timekeeper::MakeDue(Entry& entry, std::int64_t time) {
+  Timer& timer = table_.SetTimer(entry, INT64_MIN, time == INT64_MAX ? time : time + 1);
+  timer.time = time;
+  return timer;
+}
+
+void Timekeeper::Begin(Entry& entry, std::int64_t time) {
+  if (is_declared_) MakeDue(entry, time);
+}
+
+void Timekeeper::NoteTaken(Entry& entry, const EntityLine& line, bool is_tick) {
+  latest_ns_ = std::max(latest_ns_, entry.second.times.latest_ns);
+  if (!is_running() && side_.declarations().tick() == nullptr) return;
+  const std::int64_t time = entry.second.timer ? entry.second.timer->time : passed_time();
+  Timer& timer = MakeDue(entry, is_declared_ ? observe::TimeOfTick(line.event).value_or(time) : time);
+  timer.seen = line.position.index;
+  timer.has_ticked = is_tick;
+}
+
 void Timekeeper::Reconsider(Entry& entry) {
-  if (entry.second.timer) table_.SetTimer(entry, INT64_MIN, INT64_MIN);
+  if (entry.second.timer) MakeDue(entry, entry.second.timer->time);
 }
 
 void Timekeeper::SetClock(std::int64_t time, Entity& entity) {
@@ -181,7 +240,8 @@ void Timekeeper::PutToSleep(Entry& entry) {
   const std::optional<TimeInterval> quiet = is_running() ? QuietTimesOf(entry) : std::nullopt;
   if (!quiet || !action_) {
     // It joins a group only right after a tick. Until then its timer is due.
-    const bool is_in_step = is_running() && timer->has_ticked && timer->seen >= ticks_.back().line.position.index;
+    const bool is_in_step = is_running() && timer->has_ticked && timer->time <= passed_time() &&
+                            HasTaken(*timer, ticks_.back().line, ticks_.back().time);
     return is_in_step ? table_.DropTimer(entry) : Reconsider(entry);
   }
   Entity& entity = *entry.second.live;
@@ -193,7 +253,7 @@ void Timekeeper::PutToSleep(Entry& entry) {
 
 void Timekeeper::Revive(Entry& entry) {
   if (!entry.second.timer) {
-    if (is_running()) NoteTaken(entry, ticks_.back().line.position.index, false);
+    if (is_running()) NoteTaken(entry, ticks_.back().line, false);
     return;
   }
   if (const auto clock = std::exchange(entry.second.timer->clock, std::nullopt)) SetClock(*clock, *entry.second.live);
@@ -214,7 +274,7 @@ void Timekeeper::AddNote(Tally& tally) const {
 
 std::string Timekeeper::Save() const {
   std::string bytes;
-  if (!is_running() || !action_) return bytes;
+  if ((!is_running() && pending_.empty()) || !action_) return bytes;
   std::string lines;
   std::vector<std::int64_t> times;
   for (const Tick& tick : ticks_) {
@@ -222,15 +282,15 @@ std::string Timekeeper::Save() const {
     times.push_back(tick.time);
   }
   ByteWriter io(bytes);
-  io(action_->name(), lines, times, latest_ns_);
+  io(action_->name(), lines, times, latest_ns_, pending_.Save(*side_.stepper()));
   for (const Entry* const entry : table_.EntriesWithTimers()) {
     const Timer& timer = *entry->second.timer;
-    io(entry->first, table_.LowOf(timer), timer.high->first, timer.seen, timer.clock, timer.has_ticked);
+    io(entry->first, table_.LowOf(timer), timer.high->first, timer.seen, timer.clock, timer.has_ticked, timer.time);
   }
   return bytes;
 }
 
-void Timekeeper::Restore(std::span<const std::string> saved) {
+void Timekeeper::Restore(std::span<const std::string> saved, bool has_times) {
   for (const std::string& bytes : saved) {
     if (bytes.empty()) continue;
     ByteReader io(bytes);
@@ -241,15 +301,19 @@ void Timekeeper::Restore(std::span<const std::string> saved) {
     ticks_.clear();
     for (std::size_t i = 0; i < lines.size(); ++i) ticks_.push_back({std::move(lines[i]), times.at(i)});
     latest_ns_ = std::max(latest_ns_, io.Read<std::int64_t>());
+    if (has_times) pending_.Restore(io.Read<std::string_view>(), *side_.stepper());
     while (!io.is_at_end()) {
       std::string key;
       TimeInterval quiet;
       Timer read;
       io(key, quiet.low, quiet.high, read.seen, read.clock, read.has_ticked);
+      if (has_times) io(read.time);
+      if (!has_times && is_declared_ && read.seen >= ticks_.back().line.position.index) read.time = passed_time();
       Entry* const entry = table_.Find(HashOfKey(key), key);
       if (entry == nullptr) continue;
       Timer& timer = table_.SetTimer(*entry, quiet.low, quiet.high);
       std::tie(timer.seen, timer.clock, timer.has_ticked) = std::tie(read.seen, read.clock, read.has_ticked);
+      timer.time = read.time;
       if (const auto* const parked = entry->second.parked) table_.Park(*entry, parked->first, parked->second.is_done);
     }
   }

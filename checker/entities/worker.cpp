@@ -66,78 +66,47 @@ void Worker::Check(Batch& batch) {
 void Worker::Run(const Batch::Task& task, const Batch::Line& line) {
   using Kind = Batch::Task::Kind;
   if (task.kind == Kind::kTick) return TakeTick(line);
-  const bool has_key = task.kind == Kind::kOne;
-  Entry* const known = has_key && time_.is_running() ? table_.Find(task.hash, line.keys.keys()[task.key]) : nullptr;
-  const bool may_precede_ticks = has_key && line.late && line.late->is_slight;
-  const bool has_woken = known != nullptr && !may_precede_ticks && CatchUp(line.line, *known);
-  const std::string_view key = has_key ? std::string_view(line.keys.keys()[task.key]) : std::string_view();
+  const std::string_view key =
+      task.kind == Kind::kOne ? std::string_view(line.keys.keys()[task.key]) : std::string_view();
   const Mapped mapped = checker_.Map(line.line, key, task.is_counted);
   if (task.is_counted) ++(mapped == Mapped::kIgnored ? tally_.ignored_count : tally_.taken_count);
-  if (mapped == Mapped::kIgnored) return has_woken ? Schedule(*known) : void();
-  if (line.late && !may_precede_ticks && task.is_counted) DoubtLateLine(line.line.position, line.late->ahead);
-  if (may_precede_ticks) {
-    const std::optional<Earlier> earlier = GoToOwnTime(line, *line.late, line.keys.keys()[task.key], known);
-    return TakeForOne(line.line, line.keys.keys()[task.key], task.hash, task.is_counted, earlier ? &*earlier : nullptr);
-  }
-  if (has_key) return TakeForOne(line.line, line.keys.keys()[task.key], task.hash, task.is_counted, nullptr);
-  if (task.kind == Kind::kAll && mapped == Mapped::kTaken) return TakeForAll(line.line, task.is_counted);
+  if (mapped == Mapped::kIgnored) return;
+  const Moment moment = time_.MomentOf(line.late);
+  if (line.late && !line.late->is_slight && task.is_counted) DoubtLateLine(line.line.position, line.late->ahead);
+  if (task.kind == Kind::kOne) return TakeForOne(task, line, moment);
+  if (task.kind == Kind::kAll && mapped == Mapped::kTaken) return TakeForAll(line, moment, task.is_counted);
   if (task.is_counted && !eval::WorkLimit::is_stopped()) failures_->push_back(checker_.RejectKeyless(line.line));
 }
 
-std::optional<Worker::Earlier> Worker::GoToOwnTime(const Batch::Line& line, const Batch::Lateness& late,
-                                                   const std::string& key, Entry* known) {
-  if (known != nullptr && known->second.has_failed()) return std::nullopt;
-  if (known != nullptr && known->second.parked != nullptr) Revive(*known);
-  Earlier earlier{recent_.After(late.own_time), late.ahead, {}};
-  std::int64_t time = late.own_time;  // at which the line happens
-  std::optional<std::int64_t> clock;
-  if (!earlier.later_ticks.empty()) {
-    time = std::max(time, earlier.later_ticks.first->earlier_time);
-    clock = known != nullptr ? GoBack(time, *known) : earlier.later_ticks.first->earlier_time;
-    time = std::max(time, clock.value_or(time));
+void Worker::GoToLine(const EntityLine& line, Moment moment, Entry& entry) {
+  if (entry.second.has_failed()) return;
+  bool has_mapped = !time_.is_declared() && CatchUp(line, entry);
+  if (time_.is_declared() && !entry.second.timer) ReviveFor(line, entry);
+  while (time_.is_declared() && entry.second.timer) {
+    const EntityLine* const tick = time_.NextTick(entry, line, moment);
+    if (tick == nullptr) break;
+    has_mapped = TakeMissed(*tick, entry) != nullptr || has_mapped;
   }
-  if (!clock || time > late.own_time) {
-    // The order of concurrent lines has a doubt of its own. Dropped lines may have been mere ticks.
-    const bool is_concurrent = order_.IsConcurrent(known != nullptr ? known->second.times : shared_times_, line.line);
-    const bool follows_dropped_line =
-        known != nullptr && order_.is_guessed && order_.IsConcurrent(known->second.live->dropped, line.line);
-    if (!is_concurrent || follows_dropped_line) DoubtLateLine(line.line.position, late.ahead);
-  }
-  if (!clock) {
-    if (known != nullptr && CatchUp(line.line, *known)) (void)checker_.Map(line.line, key, false);
-    return std::nullopt;
-  }
-  earlier.later_ticks = recent_.After(time);
-  if (known == nullptr) earlier.unborn = earlier.later_ticks.first->unborn;
-  if (*clock == time) return earlier;
-  EntityLine tick = line.line;
-  observe::MarkAsTick(time, tick.event);
-  if (known != nullptr) {
-    TakeMissed(tick, *known);
-  } else {
-    (void)checker_.Map(tick, "", false);
-    AdvanceUnborn(tick, earlier.unborn);
-  }
-  (void)checker_.Map(line.line, key, false);
-  return earlier;
+  if (has_mapped) (void)checker_.Map(line, entry.first, false);
 }
 
-std::optional<std::int64_t> Worker::GoBack(std::int64_t time, Entry& entry) {
-  if (const std::optional<std::int64_t> clock = time_.ClockOf(entry); clock && *clock <= time) return clock;
-  Entity& entity = *entry.second.live;
-  const std::optional<std::int64_t> clock = checker_.TakeBackTicks(entry.first, time, entity);
-  entry.second.times = entity.dropped;
-  for (const EntityLine& line : DecodeLines(entity.kept.lines)) order_.Note(line, entry.second.times);
-  return clock;
+Entity Worker::UnbornAt(const EntityLine& line, const std::string& key, std::int64_t time) {
+  const PendingTicks::Tick* const later = time_.pending().FirstAfter(time);
+  if (later == nullptr) return unborn_;
+  Entity unborn = later->unborn;
+  if (time_.HasTickAt(time)) return unborn;
+  const EntityLine tick = TickOf(line, time);
+  (void)checker_.Map(tick, "", false);
+  AdvanceUnborn(tick, unborn);
+  (void)checker_.Map(line, key, false);
+  return unborn;
 }
 
-void Worker::TakeLaterTicks(const EntityLine& line, const Earlier& earlier, Entry& entry) {
-  for (auto tick = earlier.later_ticks.first; tick != earlier.later_ticks.end; ++tick) {
-    if (time_.SleepFrom(tick->line, tick->time, entry) || TakeMissed(tick->line, entry) == nullptr) return;
-    // The entity fails at this tick, and the order is fixed, so no line that is still late can prevent that.
-    if (entry.second.live->frontier.empty() && !order_.AreConcurrent(tick->line, line))
-      DoubtLateLine(line.position, earlier.ahead);
-  }
+void Worker::DoubtIfDelayed(const EntityLine& line, const Batch::Lateness& late, const Entry& entry) {
+  const EntityTable::Timer* const timer = entry.second.timer.get();
+  if (timer == nullptr || !late.is_slight || timer->time <= late.own_time) return;
+  // The order of concurrent steps has a doubt of its own.
+  if (timer->has_ticked || !order_.IsConcurrent(entry.second.times, line)) DoubtLateLine(line.position, late.ahead);
 }
 
 void Worker::DoubtLateLine(const LinePosition& late, const LinePosition& ahead) {
@@ -153,10 +122,7 @@ void Worker::DoubtLateLine(const LinePosition& late, const LinePosition& ahead) 
 Entity* Worker::Prepare(const EntityLine& line, Entry& entry) {
   constexpr std::size_t kBytesPerLineMax = 1'024;  // in the mean
   EntityTable::Slot& slot = entry.second;
-  if (slot.parked != nullptr) {
-    Entity& revived = Revive(entry);
-    if (order_.IsConcurrent(shared_times_, line)) revived.kept.origin.loss = Loss::kLateLine;
-  }
+  if (slot.parked != nullptr) ReviveFor(line, entry);
   const bool is_full = slot.live && slot.live->kept_count >= kKeptLinesFactor * setup_.entities.kept_lines;
   if (is_full && !(slot.live->has_concurrent_lines && checker_.DropPassedLines(entry.first, now_ns_, *slot.live))) {
     Settle(entry, true);
@@ -196,8 +162,10 @@ bool Worker::MayBeForgotten(std::uint64_t hash, const EntityLine& line, const En
   return entity.frontier.empty() && entity.is_exact;
 }
 
-void Worker::TakeForOne(const EntityLine& line, const std::string& key, std::uint64_t hash, bool is_counted,
-                        const Earlier* earlier) {
+void Worker::TakeForOne(const Batch::Task& task, const Batch::Line& routed, Moment moment) {
+  const EntityLine& line = routed.line;
+  const std::string& key = routed.keys.keys()[task.key];
+  const std::uint64_t hash = task.hash;
   const std::size_t partition = PartitionOf(hash);
   Entry* entry = table_.Find(hash, key);
   const bool is_new = entry == nullptr;
@@ -205,13 +173,16 @@ void Worker::TakeForOne(const EntityLine& line, const std::string& key, std::uin
     entry = table_.Add(hash, key);
     if (entry == nullptr) return tally_.overflow.Note(line.position);
     ++tally_.counts.all;
-    table_.MakeLive(*entry, earlier != nullptr ? earlier->unborn : unborn_).dropped = entry->second.times =
-        shared_times_;
+    table_.MakeLive(*entry, UnbornAt(line, key, moment.time)).dropped = entry->second.times = shared_times_;
+    time_.Begin(*entry, moment.time);
+  } else {
+    GoToLine(line, moment, *entry);
   }
+  if (routed.late) DoubtIfDelayed(line, *routed.late, *entry);
   entry->second.last = line.position;
   Entity* const entity = Prepare(line, *entry);
   if (entity == nullptr && !leftovers_.empty()) return leftovers_.push_back({entry, line});
-  if (entity == nullptr) return BeginAnewOrSkip(line, *entry, is_counted);
+  if (entity == nullptr) return BeginAnewOrSkip(line, moment.time, *entry, task.is_counted);
   Take(line, *entry);
   if (is_new && MayBeForgotten(hash, line, *entity)) {
     entity->kept.origin.loss = Loss::kForgotten;
@@ -221,28 +192,27 @@ void Worker::TakeForOne(const EntityLine& line, const std::string& key, std::uin
   } else if (line.time_ns && *line.time_ns < entry->second.times.latest_ns) {
     checker_.AllowLateStart(key, line, *entity);
   }
-  if (earlier != nullptr) TakeLaterTicks(line, *earlier, *entry);
-  if (const Entity* const live = entry->second.live.get(); live != nullptr && (live->frontier.empty() || live->is_done))
-    Schedule(*entry);
+  if (entity->frontier.empty() || entity->is_done) Schedule(*entry);
   for (Entry* const silent : table_.Surplus(partition)) {
     Settle(*silent, true);
     if (silent->second.live && DropLines(*silent, Cost::kStates)) Park(*silent);
   }
 }
 
-void Worker::BeginAnewOrSkip(const EntityLine& line, Entry& entry, bool is_counted) {
+void Worker::BeginAnewOrSkip(const EntityLine& line, std::int64_t time, Entry& entry, bool is_counted) {
   EntityTable::Slot& slot = entry.second;
   // A line that was skipped may belong after this one.
   const bool is_late = order_.IsConcurrent({slot.unchecked_ns, slot.unchecked_ns}, line);
-  if (failed_.is_listed(slot.cause) && !is_late && line.position.index > shared_index_ && !unborn_.frontier.empty() &&
+  if (failed_.is_listed(slot.cause) && !is_late && line.position.index > shared_index_ && time >= time_.passed_time() &&
       checker_.IsBeginning(entry.first, line)) {
-    Entity entity = unborn_;
+    Entity entity = UnbornAt(line, entry.first, time);
     checker_.Take(line, entity, true);
     if (!entity.frontier.empty()) {
       ++tally_.counts.all;
       order_.Note(line, slot.times);
       entity.dropped = slot.times;  // a line that is concurrent with this one may belong to the earlier life
-      time_.NoteTaken(entry, line.position.index, false);
+      time_.Begin(entry, time);
+      time_.NoteTaken(entry, line, false);
       if (table_.MakeLive(entry, std::move(entity)).is_done) Schedule(entry);
       return;
     }
@@ -262,9 +232,12 @@ void Worker::TakeLeftovers() {
     if (keys.keys().empty()) continue;  // it is about all entities, and precedes any new beginning
     const bool is_counted = setup_.entities.key || keys.keys().front() == entry.first;
     const bool has_failed = entry.second.has_failed();
-    if (!has_failed || failed_.is_listed(entry.second.cause)) (void)checker_.Map(next.line, entry.first, false);
+    const bool is_mapped = !has_failed || failed_.is_listed(entry.second.cause);
+    if (is_mapped) (void)checker_.Map(next.line, entry.first, false);
+    const std::int64_t time = is_mapped ? OwnTimeOf(checker_.side(), next.line).value_or(INT64_MIN) : INT64_MIN;
+    GoToLine(next.line, {time}, entry);
     if (has_failed) {
-      BeginAnewOrSkip(next.line, entry, is_counted);
+      BeginAnewOrSkip(next.line, time, entry, is_counted);
     } else if (Entity* const entity = Prepare(next.line, entry)) {
       Take(next.line, entry);
       if (entity->frontier.empty() || entity->is_done) Schedule(entry);
@@ -277,7 +250,7 @@ void Worker::TakeLeftovers() {
 
 void Worker::Take(const EntityLine& line, Entry& entry, bool is_tick) {
   Advance(line, *entry.second.live, true);
-  time_.NoteTaken(entry, line.position.index, is_tick);
+  time_.NoteTaken(entry, line, is_tick);
 }
 
 // A tick has no fields that EntityDone could read.
@@ -345,13 +318,51 @@ void Worker::AdvanceGroups(const EntityLine& line, std::vector<Entry*>& takers) 
 }
 
 void Worker::TakeTick(const Batch::Line& line) {
-  EntityLine tick = line.line;
-  observe::MarkAsTick(line.tick_time, tick.event);
+  const EntityLine tick = TickOf(line.line, line.tick_time);
+  const bool is_counted = number_ == 0 && setup_.entities.shard == 0 && !time_.is_running() && time_.pending().empty();
+  if (time_.is_declared()) {
+    AddPendingTick(tick, line.tick_time, is_counted);
+    while (time_.pending().HasFirstPassed(now_ns_)) PassFirstTick();
+    return;
+  }
   (void)checker_.Map(tick, "", false);
-  TakeForAll(tick, number_ == 0 && setup_.entities.shard == 0 && !time_.is_running());
+  TakeForKnown(tick);
+  TakeForUnborn(tick, is_counted);
 }
 
-void Worker::TakeForAll(const EntityLine& line, bool is_counted) {
+void Worker::AddPendingTick(const EntityLine& tick, std::int64_t time, bool is_counted) {
+  time_.pending().Add(tick, time, unborn_);
+  (void)checker_.Map(tick, "", false);
+  TakeForUnborn(tick, is_counted);
+}
+
+void Worker::PassFirstTick() {
+  const EntityLine tick = time_.pending().TakeFirst();
+  (void)checker_.Map(tick, "", false);
+  TakeForKnown(tick);
+  TakeLeftovers();
+}
+
+void Worker::TakeForAll(const Batch::Line& routed, Moment moment, bool is_counted) {
+  const EntityLine& line = routed.line;
+  const std::int64_t time = moment.time;
+  std::deque<PendingTicks::Tick> later = time_.pending().TakeAfter(time);
+  if (!later.empty()) unborn_ = std::move(later.front().unborn);
+  if (time_.log_time() < time) AddPendingTick(TickOf(line, time), time, false);
+  if (!time_.pending().empty()) {
+    while (!time_.pending().empty()) PassFirstTick();
+    (void)checker_.Map(line, "", false);
+  }
+  if (routed.late) {
+    if (!moment.is_own && is_counted) DoubtLateLine(line.position, routed.late->ahead);
+    for (const Entry* const entry : table_.EntriesWithTimers()) DoubtIfDelayed(line, *routed.late, *entry);
+  }
+  TakeForKnown(line);
+  TakeForUnborn(line, is_counted);
+  for (const PendingTicks::Tick& tick : later) AddPendingTick(tick.line, tick.time, false);
+}
+
+void Worker::TakeForKnown(const EntityLine& line) {
   const std::optional<std::int64_t> time = time_.TimeOf(line);
   std::vector<Entry*> takers = time_.FindTakers(line, time);
   bool has_mapped = false;
@@ -371,19 +382,15 @@ void Worker::TakeForAll(const EntityLine& line, bool is_counted) {
     }
   }
   // The line of a declared tick comes after it, and the time of any other line does not depend on a tick.
-  const observe::EntityTick* const made = time ? checker_.side().declarations().tick() : nullptr;
-  const bool is_declared = made != nullptr && made->kind == observe::EntityTick::Kind::kDeclared;
-  if (is_declared) {
-    recent_.Add(line, *time, unborn_);
-  } else {
-    recent_.Clear();
-  }
+  if (!time || checker_.side().declarations().tick() == nullptr) order_.Note(line, shared_times_);
+  shared_index_ = std::max(shared_index_, line.position.index - (time && time_.is_declared() ? 1 : 0));
+}
+
+void Worker::TakeForUnborn(const EntityLine& line, bool is_counted) {
   const std::string action = is_counted ? ClaimedAction(checker_.side().observation()) : "";
   has_unborn_failed_ = has_unborn_failed_ || !AdvanceUnborn(line, unborn_);
   const bool is_rejected = has_unborn_failed_ || (unborn_.frontier.empty() && unborn_.is_exact);
   if (!action.empty() && !is_rejected) ++tally_.coverage[action];
-  if (made == nullptr) order_.Note(line, shared_times_);
-  shared_index_ = line.position.index - (is_declared ? 1 : 0);
 }
 
 void Worker::Schedule(Entry& entry) {
@@ -443,6 +450,11 @@ Entity& Worker::Revive(Entry& entry) {
   return revived;
 }
 
+void Worker::ReviveFor(const EntityLine& line, Entry& entry) {
+  Entity& revived = Revive(entry);
+  if (order_.IsConcurrent(shared_times_, line)) revived.kept.origin.loss = Loss::kLateLine;
+}
+
 // After a stop, an evaluation fails whatever the entity did.
 void Worker::Fail(Entry& entry, Failure failure) {
   LineTimes& times = entry.second.times;
@@ -461,18 +473,30 @@ void Worker::Fail(Entry& entry, Failure failure) {
   failures_->push_back(std::move(failure));
 }
 
-void Worker::Flush(std::vector<Failure>& failures) {
+void Worker::Flush(bool takes_ticks, std::vector<Failure>& failures) {
   failures_ = &failures;
+  const bool has_ticks = takes_ticks && !time_.pending().empty();
+  for (Entry* const entry : has_ticks ? table_.DueEntries(time_.log_time(), false) : std::vector<Entry*>()) {
+    while (entry->second.timer) {
+      const EntityLine* const tick = time_.NextWakingTick(*entry, INT64_MAX);
+      if (tick == nullptr) break;
+      const Entity* const entity = TakeMissed(*tick, *entry);
+      if (entity != nullptr && (entity->frontier.empty() || entity->is_done)) Schedule(*entry);
+    }
+    TakeLeftovers();
+  }
   SettleDue(true);
 }
 
 void Worker::Finish(bool is_read_whole, bool is_closed, std::vector<Failure>& failures) {
+  failures_ = &failures;
+  while (!time_.pending().empty()) PassFirstTick();
   for (const Due& due : due_) {
     const std::unique_ptr<Entity>& entity = due.entry->second.live;
     if (!is_read_whole && order_.are_nodes_concurrent && entity) entity->kept.origin.loss = Loss::kLateLine;
   }
   if (!is_read_whole && order_.are_nodes_concurrent) shared_index_ = std::numeric_limits<std::uint64_t>::max();
-  Flush(failures);
+  SettleDue(true);
   const bool has_liveness = checker_.stepper().progress() != nullptr;
   for (std::size_t partition = 0; partition < kPartitionCount; ++partition) {
     for (Entry* const known : table_.EntriesOf(partition)) {

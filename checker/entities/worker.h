@@ -19,7 +19,6 @@
 #include "checker/entities/entity_checker.h"
 #include "checker/entities/entity_table.h"
 #include "checker/entities/failed_entities.h"
-#include "checker/entities/recent_ticks.h"
 #include "checker/entities/timekeeper.h"
 
 namespace kelpie::entities {
@@ -30,8 +29,8 @@ class Worker {
   Worker(const Setup& setup, std::size_t number, std::size_t count);
 
   void Check(Batch& batch);
-  // Ends all waiting.
-  void Flush(std::vector<Failure>& failures);
+  // Ends all waiting. `takes_ticks`: first the entities take the pending ticks that wake them.
+  void Flush(bool takes_ticks, std::vector<Failure>& failures);
   // At the end of the log. With --entity, that entity is among the failures even if it conforms.
   void Finish(bool is_read_whole, bool is_closed, std::vector<Failure>& failures);
   [[nodiscard]] Tally Counts();
@@ -47,7 +46,6 @@ class Worker {
   [[nodiscard]] std::size_t number() const { return number_; }
   [[nodiscard]] EntityChecker& checker() { return checker_; }
   [[nodiscard]] Timekeeper& time() { return time_; }
-  [[nodiscard]] RecentTicks& recent_ticks() { return recent_; }
 
  private:
   using Entry = EntityTable::Entry;
@@ -62,36 +60,31 @@ class Worker {
     EntityLine line;
   };
 
-  // Where a late line stands among the ticks that have passed.
-  struct Earlier {
-    RecentTicks::Range later_ticks;
-    LinePosition ahead;  // as in Batch::Lateness
-    Entity unborn;       // at the time of the line, if its entity is new
-  };
-
   void Run(const Batch::Task& task, const Batch::Line& line);
-  // Brings the entity to the time of a late line, or to that of its last step if that is later. The line was mapped
-  // last, and stays so. Nothing: the line happens at the time of the log, or the entity has failed.
-  [[nodiscard]] std::optional<Earlier> GoToOwnTime(const Batch::Line& line, const Batch::Lateness& late,
-                                                   const std::string& key, Entry* known);
-  // A live entity gives up its last ticks after `time`. The result is its clock then, if it has one.
-  [[nodiscard]] std::optional<std::int64_t> GoBack(std::int64_t time, Entry& entry);
-  // The ticks that follow a late line, until the entity can sleep through the rest.
-  void TakeLaterTicks(const EntityLine& line, const Earlier& earlier, Entry& entry);
-  void TakeForOne(const EntityLine& line, const std::string& key, std::uint64_t hash, bool is_counted,
-                  const Earlier* earlier);
+  void TakeForOne(const Batch::Task& task, const Batch::Line& routed, Moment moment);
+  // Gives the entity the ticks before its line, which was mapped last and stays so.
+  void GoToLine(const EntityLine& line, Moment moment, Entry& entry);
+  // An entity that begins with the line, which was mapped last and stays so.
+  [[nodiscard]] Entity UnbornAt(const EntityLine& line, const std::string& key, std::int64_t time);
   // Of an entity that has failed. The line was mapped last.
-  void BeginAnewOrSkip(const EntityLine& line, Entry& entry, bool is_counted);
+  void BeginAnewOrSkip(const EntityLine& line, std::int64_t time, Entry& entry, bool is_counted);
   // It maps other lines, and must come before the table forgets an entry.
   void TakeLeftovers();
   // Of a new entity that has taken its first line. Once hashes were dropped, a line that Init rejects is sign enough.
   [[nodiscard]] bool MayBeForgotten(std::uint64_t hash, const EntityLine& line, const Entity& entity);
   // Only the first such line gets a doubt.
   void DoubtLateLine(const LinePosition& late, const LinePosition& ahead);
+  // Before an entity with a timer takes a late line: only a later step of its own may delay that line without a doubt.
+  void DoubtIfDelayed(const EntityLine& line, const Batch::Lateness& late, const Entry& entry);
   void TakeTick(const Batch::Line& line);
-  // `is_counted`: the step of the entities that have not begun counts for the coverage, so that an action is seen even
-  // if no other entity takes it alone.
-  void TakeForAll(const EntityLine& line, bool is_counted);
+  void AddPendingTick(const EntityLine& tick, std::int64_t time, bool is_counted);
+  void PassFirstTick();
+  // A line of AllEntities, which was mapped last.
+  void TakeForAll(const Batch::Line& routed, Moment moment, bool is_counted);
+  // The next two are about a tick or a line of AllEntities, which was mapped last.
+  void TakeForKnown(const EntityLine& line);
+  // `is_counted`: the step counts for the coverage, so that an action is seen even if no other entity takes it alone.
+  void TakeForUnborn(const EntityLine& line, bool is_counted);
   // Adds to `takers` the parked entities that cannot take the line in their groups.
   void AdvanceGroups(const EntityLine& line, std::vector<Entry*>& takers);
   // Gives the entity the ticks that it has slept through. True: it has mapped one.
@@ -113,6 +106,8 @@ class Worker {
   bool DropLines(Entry& entry, EntityChecker::Cost cost);
   void Park(Entry& entry);
   Entity& Revive(Entry& entry);
+  // The same, for a line that may be concurrent with one which the entity has taken in its group.
+  void ReviveFor(const EntityLine& line, Entry& entry);
   void Fail(Entry& entry, Failure failure);
 
   const Setup& setup_;
@@ -123,8 +118,7 @@ class Worker {
   EntityChecker checker_{setup_, tally_};
   EntityTable table_{setup_.entities};
   Timekeeper time_{checker_.side(), table_};
-  RecentTicks recent_{order_};
-  Entity unborn_ = checker_.Unborn();  // after the lines about all entities
+  Entity unborn_ = checker_.Unborn();  // after the lines about all entities, and the pending ticks
   bool has_unborn_failed_ = false;
   LineTimes shared_times_;          // of those lines
   std::uint64_t shared_index_ = 0;  // of the last of them; `unborn_` is no start for an earlier line

@@ -317,7 +317,8 @@ class Deadlines(EvidenceTest):
             self.check(0, "/dev/stdin", *CHECK[1:], "--checkpoint", "c", input=lines)
 
     def test_a_late_line_that_cannot_have_its_own_time_is_a_doubt(self) -> None:
-        for lines in (((-9, "begin", "a"), (4, "ping", ""), (0, "skip", "")),
+        for lines in (((-9, "begin", "a"), (4, "skip", ""), (0, "skip", "")),
+                      ((-9, "begin", "a"), (4, "renew", "a"), (0, "skip", "")),
                       ((-9, "ping", ""), (4, "ping", ""), (4, "skip", ""), (0, "begin", "a")),
                       ((-9, "begin", "a"), (4, "renew", "a"), (0, "renew", "a"))):
             with self.subTest(lines=lines):
@@ -333,11 +334,7 @@ class Deadlines(EvidenceTest):
             self.failures_in_one_pass(1, (4, "ping", ""), (0, "begin", "a"), (301, "settle", "a"))
             self.write(files(invariant='phase = "held" => Age <= 2'), declared,
                        {"t.log": stamped((4, "ping", ""), (0, "begin", "a"), (1, "settle", "a"))})
-            # Under `seq`, the entity fails at the tick of the first line before its `settle` is read.
-            if "seq" in fields:
-                self.assertIn("behind-clock", run_verb(self.folder, "check", *CHECK, "--checkpoint", "c").stdout)
-            else:
-                self.assertNotIn("behind-clock", self.check(0, *CHECK, "--checkpoint", "c"))
+            self.assertNotIn("behind-clock", self.check(0, *CHECK, "--checkpoint", "c"))
 
     def test_a_late_line_may_precede_the_first_line_of_its_entity(self) -> None:
         for tick in PLAIN["tick"], "t > now /\\ now' = t /\\ Keep":
@@ -403,33 +400,6 @@ class Deadlines(EvidenceTest):
                 failures = json.loads(result.stdout)["checks"][0]["entities"]["failures"]
                 violating.append({one["entity"] for one in failures if one["verdict"] == "violates"})
             self.assertLessEqual(violating[1], violating[0], forms)
-
-        for_each_seed(self, 30, law)
-
-    def test_law_a_log_with_late_writers_fails_like_the_sorted_log(self) -> None:
-        def law(seed: int) -> None:
-            draw = random.Random(seed)
-            arrivals = [(t / 2, (t / 2, "ping", "")) for t in range(160) if draw.random() < 0.5]
-            for number in range(4):
-                time, delay = draw.randrange(80) / 2, draw.choice([0, 0.5, 2, 4.5])
-                for op in "begin", *["renew"] * draw.randrange(3), "settle":
-                    arrivals.append((time + delay, (time, op, f"h{number}")))
-                    time += draw.choice([1, 3, 4, 9.5, 10, 11])
-            lines = [line for _, line in sorted(arrivals)]
-            forms = draw.choice([{"invariant": 'phase = "held" => Age <= 10'}, {"settle": "Age >= 3"},
-                                 {"tick": EXPIRING.format(n=10)}, {"invariant": 'phase = "held" => Age < 4'},
-                                 {"tick": "t > now /\\ now' = t /\\ Keep", "settle": "Age \\in 3..10"}])
-            self.write(files(**forms), {"t.log": stamped(*sorted(lines))})
-            expected = run_verb(self.folder, "check", *CHECK, "--json")
-            (self.folder / "c").unlink(missing_ok=True)
-            for end in draw.randrange(1, len(lines)), len(lines):
-                self.write({"t.log": stamped(*lines[:end])})
-                resumed = run_verb(self.folder, "check", *CHECK, "--checkpoint", "c", "--resume", "c", "--json",
-                                   "--jobs", draw.choice("12"))
-            found, all_failures = (set(failures_of(json.loads(one.stdout)["checks"][0])) for one in (resumed, expected))
-            self.assertLessEqual(found, all_failures, forms)
-            if "behind-clock" not in resumed.stdout:
-                self.assertEqual(found, all_failures, forms)
 
         for_each_seed(self, 30, law)
 

@@ -5,7 +5,8 @@ import json
 import random
 import unittest
 
-from entity_deadlines_test import BY_STAMP, CHECK, RULES, failures_of, files, stamp, stamped
+from entity_deadlines_test import (ALL, BY_STAMP, CHECK, EXPIRING, NEIGHBORS, RULES, TICK_RULES, failures_of, files,
+                                   stamp, stamped)
 from evidence_fixture import LOCK, LOCK_RULES, EvidenceTest, json_lines, mapping, run_verb
 from seeds import for_each_seed
 
@@ -68,16 +69,32 @@ class LateLines(EvidenceTest):
         self.write(files(invariant=IN_TIME))
         self.assert_deadline(18, (0, "begin", "a"), (6, "renew", "a"), (9, "ping", ""), (5, "renew", "a"))
 
-    def test_a_tick_that_is_no_longer_kept_is_a_doubt_and_gets_a_second_check(self) -> None:
-        for count in range(12, 18):
-            self.write(files(invariant='phase = "held" => Age \\div 1 <= 20'), {"t.log": stamped(
-                (0, "begin", "a"), *((t, "ping", "") for t in range(1, count + 1)), (count - 4, "renew", "a"),
-                (count + 17, "settle", "a"))})
-            done = run_verb(self.folder, "check", *CHECK)
-            if done.returncode == 0:
-                self.assertRegex(done.stdout, r"(?s)behind-clock.*in the order of the time stamps the log violates")
-            else:
-                self.assertEqual(done.returncode, 1, done.stdout)
+    def test_no_number_of_ticks_delays_a_late_line(self) -> None:
+        rules = (BY_STAMP + OPEN_START + RULES).replace("LineTime", "LineTimeMs")
+        for age, per_second in itertools.product(("Age", "Age \\div 1"), (3, 4, 5, 200)):
+            with self.subTest(age=age, per_second=per_second):
+                self.write(files(rules, invariant=f'phase = "held" => {age} <= 12000'))
+                pings = [(i / per_second, "ping", "") for i in range(1, 7 * per_second)]
+                self.assert_deadline(15, (0, "renew", "a"), *pings, (3, "renew", "a"))
+
+    def test_an_ignored_line_of_the_key_does_not_delay_a_late_line(self) -> None:
+        self.write(files(invariant=IN_TIME))
+        self.assert_deadline(17, (0, "begin", "a"), (8, "ping", "a"), (5, "renew", "a"))
+
+    def test_a_late_line_has_its_own_time_if_its_retired_entity_takes_each_tick(self) -> None:
+        self.write(files(invariant=f"Age \\div 1 >= 0 /\\ ({IN_TIME})"))
+        pings = [(t, "ping", "") for t in range(2, 44)]
+        self.assert_deadline(52, (0, "begin", "a"), (1, "settle", "a"), *pings, (40, "begin", "a"))
+
+    def test_a_late_line_about_all_entities_has_its_own_time(self) -> None:
+        spec = files(ALL + "EntityTick == Tick(LineTime)\n" + TICK_RULES, invariant=IN_TIME)
+        spec["Hold.tla"] = spec["Hold.tla"].replace("now' = now + t /\\ Keep", "began' = now /\\ UNCHANGED <<phase, now>>")
+        self.write(spec)
+        for pings in (8,), (5, 8), (4, 6, 7, 8):
+            with self.subTest(pings=pings):
+                lines = [(t, "ping", "") for t in pings] + [(5, "skip", "")]
+                self.assert_deadline(17, (0, "begin", "a"), *lines)
+                self.assert_deadline(19, *lines, (7, "begin", "a"))
 
     def test_a_start_with_a_set_that_cannot_be_listed_gets_a_verdict(self) -> None:
         self.write(files(BY_STAMP + OPEN_START + RULES, invariant=IN_TIME))
@@ -127,15 +144,54 @@ class LateLines(EvidenceTest):
                     if not has_behavior([(time, op) for time, op, name in lines if name == one], end, least_age)}
         self.assertEqual(done.returncode, int(key in expected), done.stdout)
         done = run_verb(self.folder, "check", *CHECK, "--json", "--checkpoint", "c", "--jobs", draw.choice("12"))
-        if "behind-clock" not in done.stdout:
-            self.assertEqual(set(failures_of(json.loads(done.stdout)["checks"][0])), expected, lines)
+        self.assertEqual(set(failures_of(json.loads(done.stdout)["checks"][0])), expected, lines)
         self.write(mapping(BY_STAMP + RULES, "[time |-> event.ts, clock_error |-> 4]", "Hold, Kelpie"))
         result = self.check_json(int(bool(expected)), "-", *CHECK[1:], input=stamped(*lines))
-        if "behind-clock" not in str(result["doubts"]):
-            self.assertEqual(set(failures_of(result)), expected, lines)
+        self.assertEqual(set(failures_of(result)), expected, lines)
+        self.assertNotIn("behind-clock", done.stdout + str(result["doubts"]))
 
     def test_law_a_key_conforms_if_its_lines_do_in_an_order_that_the_file_or_the_stamps_give(self) -> None:
         for_each_seed(self, 40, self.law)
+
+    def late_writers_law(self, seed: int) -> None:
+        draw = random.Random(seed)
+        pings_per_second = draw.choice([1, 2, 10])
+        arrivals = [(t, (t, "ping", "")) for i in range(80 * pings_per_second)
+                    if (t := i / pings_per_second) and draw.random() < 0.5]
+        start = draw.choice(["", "", START, OPEN_START])
+        for key in *NEIGHBORS, "h":
+            time, delay = draw.randrange(80) / 2, draw.choice([0, 0.5, 2, 4.5])
+            life = ["begin", *["renew"] * draw.randrange(3), "settle"]
+            for op in (life * draw.choice([1, 1, 2, 6]))[draw.randrange(2) if start else 0:]:
+                arrivals.append((time + delay, (time, op, key)))
+                time += draw.choice([1, 3, 4, 9.5, 10, 11] if draw.random() < 0.5 else [3, 3.5])
+        lines = [line for _, line in sorted(arrivals)]
+        unit, s = draw.choice([("LineTime", 1), ("LineTimeMs", 1000)])
+        forms = draw.choice([{"invariant": f'phase = "held" => Age <= {10 * s}'},
+                             {"invariant": f'phase = "held" => Age < {4 * s}'},
+                             {"invariant": f'phase = "held" => Age \\div {s} <= 10'},
+                             {"invariant": f'Age \\div {s} <= 10 \\/ phase # "held"'},
+                             {"invariant": "TRUE", "settle": f"Age >= {3 * s}"},
+                             {"invariant": "TRUE", "tick": EXPIRING.format(n=10 * s)},
+                             {"invariant": "TRUE", "tick": "t > now /\\ now' = t /\\ Keep",
+                              "settle": f"Age \\in {3 * s}..{10 * s}"}])
+        self.write(files((BY_STAMP + start + RULES).replace("LineTime", unit), **forms),
+                   {"t.log": stamped(*sorted(lines))})
+        options = *CHECK, "--json", *draw.choice([(), ("--max-entities", "4096")])
+        expected = run_verb(self.folder, "check", *options)
+        (self.folder / "c").unlink(missing_ok=True)
+        for end in draw.randrange(1, len(lines)), len(lines):
+            self.write({"t.log": stamped(*lines[:end])})
+            resumed = run_verb(self.folder, "check", *options, "--checkpoint", "c", "--resume", "c",
+                               "--jobs", draw.choice("12"))
+        found, of_sorted = ({one["entity"]: one["verdict"] for one in
+                             json.loads(done.stdout)["checks"][0]["entities"]["failures"]}
+                            for done in (resumed, expected))
+        self.assertEqual(found, of_sorted, (start, unit, forms))
+        self.assertNotRegex(resumed.stdout, "behind-clock|time-goes-back")
+
+    def test_law_a_log_with_late_writers_fails_like_the_sorted_log(self) -> None:
+        for_each_seed(self, 30, self.late_writers_law)
 
 
 class DeclaredTimes(EvidenceTest):
