@@ -30,6 +30,10 @@ struct Origin {
   std::string states = {};  // of kStates, as state_codec.h writes them; they may have regions
 
   [[nodiscard]] bool is_entity_start() const { return kind == Kind::kEntityStart || kind == Kind::kLateStart; }
+  // The first loss is the one that a report names.
+  void Lose(Loss other) {
+    if (loss == Loss::kNone) loss = other;
+  }
 };
 
 template <typename Io, OfType<Origin> T>

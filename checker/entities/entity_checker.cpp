@@ -290,8 +290,9 @@ bool EntityChecker::DropLines(const std::string& key, Entity& entity, Cost cost)
 }
 
 bool EntityChecker::DropPassedLines(const std::string& key, std::int64_t now_ns, Entity& entity) {
-  const std::optional<SplitLines> split = SplitAtTime(setup_.order, DecodeLines(entity.kept.lines), now_ns);
-  if (!split || split->passed.size() < setup_.entities.kept_lines) return false;
+  const std::optional<SplitLines> split =
+      SplitAtTime(setup_.order, DecodeLines(entity.kept.lines), now_ns, setup_.entities.kept_lines);
+  if (!split) return false;
   Entity rest = entity;
   const auto await_replay = [&](const std::vector<EntityLine>& lines, std::uint32_t counted) {
     rest.kept.lines = EncodeLines(lines);
@@ -306,7 +307,7 @@ bool EntityChecker::DropPassedLines(const std::string& key, std::int64_t now_ns,
   if (Resolve(key, rest)) return false;
   DropLines(key, rest, Cost::kSolver);
   for (const EntityLine& line : split->passed) setup_.order.Note(line, rest.dropped);
-  if (split->are_concurrent && rest.kept.origin.loss == Loss::kNone) rest.kept.origin.loss = Loss::kOrders;
+  if (split->are_concurrent) rest.kept.origin.Lose(Loss::kOrders);
   if (!split->recent.empty()) await_replay(split->recent, later_counted);
   entity = std::move(rest);
   return true;

@@ -43,7 +43,7 @@ std::optional<std::int64_t> ClockOf(EntitySide& side, const refine::Frontier& st
 bool BeginBeforeLateLines(EntitySide& side, const std::string& key, refine::Frontier& start,
                           const std::vector<EntityLine>& lines) {
   const std::optional<std::uint32_t> clock = DeclaredClockOf(side);
-  const std::optional<std::int64_t> first_time = LatestTimeOf(clock, start);
+  const std::optional<std::int64_t> first_time = ClockOf(side, start);
   if (!clock || !first_time) return false;
   std::int64_t earliest = *first_time;
   for (const EntityLine& line : lines) {
@@ -83,12 +83,22 @@ void SortConcurrentLines(const LineOrder& order, std::vector<EntityLine>& lines)
   }
 }
 
-std::optional<SplitLines> SplitAtTime(const LineOrder& order, std::vector<EntityLine> lines, std::int64_t now_ns) {
+std::optional<SplitLines> SplitAtTime(const LineOrder& order, std::vector<EntityLine> lines, std::int64_t now_ns,
+                                      std::size_t passed_min) {
   const auto has_passed = [&](const EntityLine& line) {
     return line.time_ns && order.HasPassed(*line.time_ns, now_ns);
   };
   const EntityLine* const first = FindFirstRead(lines);
   if (first == nullptr || !has_passed(*first)) return std::nullopt;
+  std::vector<LineTimes> times(1);  // of the first lines, by their number
+  for (auto line = lines.begin(); line != lines.end() && has_passed(*line); ++line)
+    order.Note(*line, times.emplace_back(LineTimes(times.back())));
+  for (std::size_t count = times.size() - 1; count >= passed_min; --count) {
+    const auto cut = lines.begin() + static_cast<std::ptrdiff_t>(count);
+    if (first < lines.data() + count &&
+        std::none_of(cut, lines.end(), [&](const EntityLine& line) { return order.IsConcurrent(times[count], line); }))
+      return SplitLines{{lines.begin(), cut}, {cut, lines.end()}};
+  }
   SplitLines split;
   LineTimes passed_times;
   for (EntityLine& line : lines) {
@@ -102,7 +112,7 @@ std::optional<SplitLines> SplitAtTime(const LineOrder& order, std::vector<Entity
       split.recent.push_back(std::move(line));
     }
   }
-  return split;
+  return split.passed.size() < passed_min ? std::nullopt : std::optional(std::move(split));
 }
 
 }  // namespace kelpie::entities

@@ -45,8 +45,9 @@ struct SplitLines {
   std::vector<EntityLine> recent;  // a line that is still to come may precede these
   bool are_concurrent = false;     // a recent line may also precede one that has passed
 };
-// Nothing: a line has no time, or the first line, at which EntityStart may hold, is recent.
+// It prefers a split that no two concurrent lines cross. Nothing: fewer than `passed_min` lines have passed, a line has
+// no time, or the first line, at which EntityStart may hold, is recent. Requires: `passed_min` is positive.
 [[nodiscard]] std::optional<SplitLines> SplitAtTime(const LineOrder& order, std::vector<EntityLine> lines,
-                                                    std::int64_t now_ns);
+                                                    std::int64_t now_ns, std::size_t passed_min);
 
 }  // namespace kelpie::entities

@@ -29,20 +29,17 @@ std::optional<refine::LimitReached> LimitOf(Loss loss) {
                "small sets in EntityStart, or let it read `event`"}};
     case Loss::kOrders:
       return {{"entity-orders", 0,
-               "finer time stamps, a finished file under clock_error |-> 0, or small sets in EntityStart",
+               "clock_error |-> 0 in LogFields, which sorts a file, finer time stamps, or small sets in EntityStart",
                "not all orders of the entity's concurrent lines were tried"}};
     case Loss::kLateLine:
-      return {{"entity-late-line", 0, "--entity KEY, which keeps all its lines",
+      return {{"entity-late-line", 0,
+               "clock_error |-> 0 in LogFields, which sorts a file, or --entity KEY, which keeps all its lines",
                "a line may be concurrent with one that was not read, or no longer kept"}};
     case Loss::kForgotten:
       return {
           {"max-entities", 0, "--max-entities", "this key may have been used before, and its states were forgotten"}};
   }
   return std::nullopt;
-}
-
-void Lose(Loss loss, Origin& origin) {
-  if (origin.loss == Loss::kNone) origin.loss = loss;
 }
 
 const EntityLine& StartLineOf(const LineOrder& order, const Origin& origin, const std::vector<EntityLine>& lines) {
@@ -276,7 +273,7 @@ Replayer::Outcome Replayer::SearchProposed(Replay replay, const std::vector<Enti
     Outcome outcome = SearchStates(replay, lines, request);
     if (!outcome.conforms() && (is_explained || outcome.failure.line_count == refuted_count)) return outcome;
   }
-  Lose(request.has_concurrent_lines ? Loss::kOrders : Loss::kDroppedLines, origin);
+  origin.Lose(request.has_concurrent_lines ? Loss::kOrders : Loss::kDroppedLines);
   Outcome outcome = SearchStates(std::move(replay), lines, request);
   outcome.is_exact = false;
   return outcome;
@@ -306,7 +303,7 @@ Replayer::Outcome Replayer::SearchOneStart(Replay replay, const Request& request
   }
   Outcome outcome;
   if (!is_followed) {
-    if (HasRegions(origin.states)) Lose(Loss::kDroppedLines, replay.segment.origin);
+    if (HasRegions(origin.states)) replay.segment.origin.Lose(Loss::kDroppedLines);
     outcome = SearchStates(std::move(replay), lines, request);
     outcome.is_exact = outcome.is_exact && !HasRegions(outcome.failure.replay.segment.origin.states);
   } else if (!origin.is_entity_start()) {
@@ -342,7 +339,7 @@ Replayer::Start Replayer::FindStart(const Replay& replay, const std::vector<Enti
 bool Replayer::SearchOrders(Start& start, std::vector<EntityLine>& lines, Outcome& outcome) {
   Replay& replay = outcome.failure.replay;
   if (!start.states) {
-    Lose(Loss::kOrders, replay.segment.origin);
+    replay.segment.origin.Lose(Loss::kOrders);
     return false;
   }
   Origin& origin = replay.segment.origin;
@@ -359,7 +356,7 @@ bool Replayer::SearchOrders(Start& start, std::vector<EntityLine>& lines, Outcom
   replay.segment.lines = EncodeLines(lines);
   if (found.frontier.empty() ||
       (replay.is_at_end && ViolatesLiveness(found.frontier, *start.stepper, replay.is_closed))) {
-    if (!found.is_complete) Lose(Loss::kOrders, replay.segment.origin);
+    if (!found.is_complete) replay.segment.origin.Lose(Loss::kOrders);
     return false;
   }
   outcome.states = EncodeFrontier(found.frontier, *start.stepper);

@@ -137,9 +137,9 @@ Entity* Worker::Prepare(const EntityLine& line, Entry& entry) {
     return nullptr;
   }
   Entity& entity = *slot.live;
-  // Until then, the next line may be concurrent with the earlier ones, even if this line is not.
-  const bool is_past_clock_error =
-      !order_.has_clock_error() || !line.time_ns || order_.HasPassed(slot.times.latest_ns, *line.time_ns);
+  // Until they have passed, the next line may be concurrent with the kept ones, even if this line is not.
+  const bool expects_late_lines = order_.has_clock_error() || entity.has_concurrent_lines;
+  const bool may_drop = !expects_late_lines || !line.time_ns || order_.HasPassed(slot.times.latest_ns, *line.time_ns);
   if (is_concurrent) {
     entity.has_concurrent_lines = true;
     entity.is_exact = false;
@@ -147,7 +147,7 @@ Entity* Worker::Prepare(const EntityLine& line, Entry& entry) {
     if (order_.is_guessed) tally_.inverted.Note(line.position);
   } else if (const std::size_t count_max = setup_.entities.kept_lines;
              (entity.kept_count >= count_max || entity.kept.lines.size() > count_max * kBytesPerLineMax) &&
-             !entity.frontier.empty() && is_past_clock_error) {
+             !entity.frontier.empty() && may_drop) {
     DropLines(entry, Cost::kSolver);
   }
   order_.Note(line, slot.times);

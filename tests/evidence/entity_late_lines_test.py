@@ -126,6 +126,18 @@ class LateLines(EvidenceTest):
             self.write({"t.log": stamped(*uses, (32, "use", "a"), (30, "sweep", "a"))})
             self.assertIn("entity-orders", self.check(2, *CHECK))
 
+    def test_a_busy_key_gets_a_verdict_wherever_its_further_late_lines_are(self) -> None:
+        for declarations, period in itertools.product((BY_STAMP, "Entities == {event.id}\n"), (97, 131, 173)):
+            with self.subTest(declarations=declarations, period=period):
+                arrivals = [(i + (5.5 if i % period == 3 else 0), (i / 20, ("begin", "renew", "settle")[i % 3], "a"))
+                            for i in range(6000)]
+                lines = [line for _, line in sorted(arrivals)]
+                self.write(files(declarations + RULES), {"t.log": stamped(*lines)})
+                self.check(0, *CHECK)
+                lines[5900] = lines[5900][0], "sweep", "a"
+                self.write({"t.log": stamped(*lines)})
+                self.check(1, *CHECK)
+
     def law(self, seed: int) -> None:
         draw = random.Random(seed)
         arrivals = [(t, (t, "ping", "")) for t in range(0, 40, 3) if draw.random() < 0.4]
