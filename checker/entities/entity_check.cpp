@@ -55,15 +55,15 @@ LineOrder OrderOf(const driver::TraceInput& input, const trace::order::MergedTra
   if (const std::optional<std::int64_t> error_ns = ClockErrorOfPart(input.options()))
     return {.are_nodes_concurrent = true, .has_clock = true, .clock_error_ns = *error_ns};
   const bool is_one_log = trace.files().size() == 1 && !trace.header().clock_error_ns;
-  const bool is_unsorted = !input.can_sort() && driver::MaySortByTime(input.reading().lanes.reader);
+  const bool has_unsorted_times = !input.can_sort() && driver::MaySortByTime(input.reading().lanes.reader);
   if (trace.is_as_written() || (is_one_log && input.is_order_guessed())) {
     return {.is_guessed = input.is_order_guessed(),
-            .is_unsorted = is_unsorted,
-            .clock_error_ns = is_unsorted ? kLatenessNsMax : 0};
+            .has_unsorted_times = has_unsorted_times,
+            .clock_error_ns = has_unsorted_times ? kLatenessNsMax : 0};
   }
   const std::optional<std::int64_t>& error_ns = trace.header().clock_error_ns;
   return {.are_nodes_concurrent = true,
-          .is_unsorted = is_unsorted,
+          .has_unsorted_times = has_unsorted_times,
           .has_clock = error_ns.has_value(),
           .clock_error_ns = error_ns.value_or(0)};
 }

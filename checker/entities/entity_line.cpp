@@ -170,7 +170,7 @@ bool LineOrder::MayBeLate(std::int64_t time_ns, std::int64_t now_ns) const {
 
 bool LineOrder::IsConcurrent(const LineTimes& earlier, const EntityLine& line) const {
   if (!line.time_ns) return false;
-  if ((is_guessed || is_unsorted) && *line.time_ns < earlier.latest_ns) return true;
+  if ((is_guessed || has_unsorted_times) && *line.time_ns < earlier.latest_ns) return true;
   if (!are_nodes_concurrent) return false;
   return !HasPassed(NodeHashOf(line) == earlier.node ? earlier.other_node_ns : earlier.latest_ns, *line.time_ns);
 }

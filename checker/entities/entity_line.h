@@ -87,12 +87,12 @@ struct LineOrder {
   // Nothing but the file orders the lines, so two whose stamps decrease may have happened in either order.
   bool is_guessed = false;
   // The log declares its times, but cannot be sorted by them. Two lines whose times decrease have either order.
-  bool is_unsorted = false;
+  bool has_unsorted_times = false;
   bool has_clock = false;  // for the lines of different nodes
   std::int64_t clock_error_ns = 0;
 
   [[nodiscard]] bool is_open() const { return has_clock_error() || is_guessed; }
-  [[nodiscard]] bool has_clock_error() const { return are_nodes_concurrent || is_unsorted; }
+  [[nodiscard]] bool has_clock_error() const { return are_nodes_concurrent || has_unsorted_times; }
   // Whether no line that is read at the time `now_ns` should be concurrent with one at `time_ns`.
   [[nodiscard]] bool HasPassed(std::int64_t time_ns, std::int64_t now_ns) const;
   // Whether a buffered writer may still add a line with the stamp `time_ns` when the log has reached `now_ns`.

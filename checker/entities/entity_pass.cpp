@@ -244,9 +244,12 @@ void EntityPass::Idle() {
   constexpr std::uint64_t kPausesBeforeFlush = 25;
   constexpr std::uint64_t kPausesBeforeTicks = 250;
   if (++idle_count_ == 1) Drain();
+  if (idle_count_ == kPausesBeforeTicks) {
+    ForAll([](Worker& worker, std::vector<Failure>& failures) { worker.TakeWakingTicks(failures); });
+    is_saved_ = false;
+  }
   if ((idle_count_ == kPausesBeforeFlush || idle_count_ == kPausesBeforeTicks) && !setup_.order.are_nodes_concurrent) {
-    const bool takes_ticks = idle_count_ == kPausesBeforeTicks;
-    ForAll([=](Worker& worker, std::vector<Failure>& failures) { worker.Flush(takes_ticks, failures); });
+    ForAll([](Worker& worker, std::vector<Failure>& failures) { worker.Flush(failures); });
     is_saved_ = false;
   }
   if (checkpoint_file_ && !is_saved_ && Clock::now() >= next_checkpoint_ && !MustStop()) WriteCheckpoint(false);

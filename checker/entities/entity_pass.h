@@ -61,7 +61,8 @@ class EntityPass {
   void Submit();
   void Collect(std::size_t slot);
   void Drain();
-  // Of a log that is not sorted. The first line with a time shows the unit, and a pipe gives it only now.
+  // Sets the clock error of a log whose late lines stay in place. Its unit depends on the first line that has a time,
+  // which a pipe cannot show before the check begins.
   void LearnClockError(const trace::file::LocatedEvent& first);
   // Runs a job on all workers, and adds the failures that it finds.
   void ForAll(const std::function<void(Worker&, std::vector<Failure>&)>& job);
@@ -92,7 +93,7 @@ class EntityPass {
   std::optional<LogPosition> position_;
   std::optional<trace::io::OutputFile> checkpoint_file_;
   Clock::time_point next_checkpoint_;
-  bool lacks_clock_error_ = setup_.order.is_unsorted && !setup_.order.are_nodes_concurrent;
+  bool lacks_clock_error_ = setup_.order.has_unsorted_times && !setup_.order.are_nodes_concurrent;
   bool is_saved_ = false;  // nothing has happened since the last checkpoint
   std::string checkpoint_error_;
 };

@@ -50,8 +50,8 @@ std::optional<std::int64_t> LineRouter::TimeOf(const trace::Event& event, const 
   const LineOrder& order = setup_.order;
   if (order.are_nodes_concurrent && !order.has_clock) return std::nullopt;
   // The reader has raised the `hybrid_ns` of a late line to that of the line above it.
-  if (order.are_nodes_concurrent) return order.is_unsorted && located.time ? located.time : event.hybrid_ns;
-  if (order.is_unsorted && located.time) return DeclaredTimeOf(*located.time, located.stamp_ns);
+  if (order.are_nodes_concurrent) return order.has_unsorted_times && located.time ? located.time : event.hybrid_ns;
+  if (order.has_unsorted_times && located.time) return DeclaredTimeOf(*located.time, located.stamp_ns);
   if (!located.stamp_ns) return std::nullopt;
   // The stamp of an ignored line would end the wait for late lines. With a tick, it is the time of the log.
   if (setup_.step_lines && mapping_.entities()->tick() == nullptr &&

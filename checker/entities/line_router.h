@@ -67,6 +67,7 @@ class LineRouter {
 
  private:
   [[nodiscard]] std::optional<std::int64_t> TimeOf(const trace::Event& event, const trace::file::LocatedEvent& located);
+  // The time in nanoseconds by which a line with this `time` of LogFields is ordered.
   [[nodiscard]] std::int64_t DeclaredTimeOf(std::int64_t time, std::optional<std::int64_t> stamp_ns);
   [[nodiscard]] std::uint64_t CountInLog(const std::string& file);
   // False: it has added none.

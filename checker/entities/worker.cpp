@@ -4,6 +4,8 @@
 #include <limits>
 #include <utility>
 
+#include "checker/entities/late_lines.h"
+#include "checker/entities/partition_codec.h"
 #include "checker/entities/state_codec.h"
 #include "checker/eval/work_limit.h"
 #include "trace/value/doubt_kind.h"
@@ -80,26 +82,18 @@ void Worker::Run(const Batch::Task& task, const Batch::Line& line) {
 
 void Worker::GoToLine(const EntityLine& line, Moment moment, Entry& entry) {
   if (entry.second.has_failed()) return;
-  bool has_mapped = !time_.is_declared() && CatchUp(line, entry);
-  if (time_.is_declared() && !entry.second.timer) ReviveFor(line, entry);
-  while (time_.is_declared() && entry.second.timer) {
-    const EntityLine* const tick = time_.NextTick(entry, line, moment);
-    if (tick == nullptr) break;
-    has_mapped = TakeMissed(*tick, entry) != nullptr || has_mapped;
-  }
+  const bool has_mapped = time_.is_declared() ? TakePendingTicks(line, moment, entry) : CatchUp(line, entry);
   if (has_mapped) (void)checker_.Map(line, entry.first, false);
 }
 
-Entity Worker::UnbornAt(const EntityLine& line, const std::string& key, std::int64_t time) {
-  const PendingTicks::Tick* const later = time_.pending().FirstAfter(time);
-  if (later == nullptr) return unborn_;
-  Entity unborn = later->unborn;
-  if (time_.HasTickAt(time)) return unborn;
-  const EntityLine tick = TickOf(line, time);
-  (void)checker_.Map(tick, "", false);
-  AdvanceUnborn(tick, unborn);
-  (void)checker_.Map(line, key, false);
-  return unborn;
+bool Worker::TakePendingTicks(const EntityLine& line, Moment moment, Entry& entry) {
+  if (!entry.second.timer) ReviveFor(line, entry);  // it leaves its group
+  bool has_mapped = false;
+  while (const EntityLine* const tick = time_.NextTick(entry, line, moment)) {
+    if (TakeMissed(*tick, entry) == nullptr) break;
+    has_mapped = true;
+  }
+  return has_mapped;
 }
 
 void Worker::DoubtIfDelayed(const EntityLine& line, const Batch::Lateness& late, const Entry& entry) {
@@ -173,7 +167,7 @@ void Worker::TakeForOne(const Batch::Task& task, const Batch::Line& routed, Mome
     entry = table_.Add(hash, key);
     if (entry == nullptr) return tally_.overflow.Note(line.position);
     ++tally_.counts.all;
-    table_.MakeLive(*entry, UnbornAt(line, key, moment.time)).dropped = entry->second.times = shared_times_;
+    table_.MakeLive(*entry, unborn_.At(line, key, moment.time)).dropped = entry->second.times = shared_times_;
     time_.Begin(*entry, moment.time);
   } else {
     GoToLine(line, moment, *entry);
@@ -205,7 +199,7 @@ void Worker::BeginAnewOrSkip(const EntityLine& line, std::int64_t time, Entry& e
   const bool is_late = order_.IsConcurrent({slot.unchecked_ns, slot.unchecked_ns}, line);
   if (failed_.is_listed(slot.cause) && !is_late && line.position.index > shared_index_ && time >= time_.passed_time() &&
       checker_.IsBeginning(entry.first, line)) {
-    Entity entity = UnbornAt(line, entry.first, time);
+    Entity entity = unborn_.At(line, entry.first, time);
     checker_.Take(line, entity, true);
     if (!entity.frontier.empty()) {
       ++tally_.counts.all;
@@ -280,19 +274,6 @@ Entity* Worker::TakeMissed(const EntityLine& tick, Entry& entry) {
   return entity;
 }
 
-bool Worker::AdvanceUnborn(const EntityLine& line, Entity& unborn) {
-  checker_.Take(line, unborn, false);
-  // EntityStart describes an entity at its first line, so a new entity must keep no tick before that.
-  const bool must_drop = unborn.kept_count >= setup_.entities.kept_lines ||
-                         (observe::TimeOfTick(line.event) && checker_.side().declarations().has_start());
-  if (unborn.frontier.empty() && must_drop && checker_.Resolve("", unborn)) return false;
-  if (unborn.frontier.empty()) return true;
-  checker_.DropLines("", unborn, Cost::kSolver);
-  unborn.earlier.reset();
-  unborn.kept.earlier_count = 0;
-  return true;
-}
-
 bool Worker::AdvanceParked(const EntityLine& line, EntityTable::ParkedStates::value_type& parked) {
   Entity entity = FromParkedBytes(parked.first, checker_.stepper());
   if (entity.other) return false;
@@ -321,19 +302,13 @@ void Worker::TakeTick(const Batch::Line& line) {
   const EntityLine tick = TickOf(line.line, line.tick_time);
   const bool is_counted = number_ == 0 && setup_.entities.shard == 0 && !time_.is_running() && time_.pending().empty();
   if (time_.is_declared()) {
-    AddPendingTick(tick, line.tick_time, is_counted);
+    unborn_.AddPendingTick(tick, line.tick_time, is_counted);
     while (time_.pending().HasFirstPassed(now_ns_)) PassFirstTick();
     return;
   }
   (void)checker_.Map(tick, "", false);
   TakeForKnown(tick);
-  TakeForUnborn(tick, is_counted);
-}
-
-void Worker::AddPendingTick(const EntityLine& tick, std::int64_t time, bool is_counted) {
-  time_.pending().Add(tick, time, unborn_);
-  (void)checker_.Map(tick, "", false);
-  TakeForUnborn(tick, is_counted);
+  unborn_.Take(tick, is_counted);
 }
 
 void Worker::PassFirstTick() {
@@ -346,9 +321,8 @@ void Worker::PassFirstTick() {
 void Worker::TakeForAll(const Batch::Line& routed, Moment moment, bool is_counted) {
   const EntityLine& line = routed.line;
   const std::int64_t time = moment.time;
-  std::deque<PendingTicks::Tick> later = time_.pending().TakeAfter(time);
-  if (!later.empty()) unborn_ = std::move(later.front().unborn);
-  if (time_.log_time() < time) AddPendingTick(TickOf(line, time), time, false);
+  const std::deque<PendingTicks::Tick> later = unborn_.TakeBackTicks(time);
+  if (time_.log_time() < time) unborn_.AddPendingTick(TickOf(line, time), time, false);
   if (!time_.pending().empty()) {
     while (!time_.pending().empty()) PassFirstTick();
     (void)checker_.Map(line, "", false);
@@ -358,8 +332,8 @@ void Worker::TakeForAll(const Batch::Line& routed, Moment moment, bool is_counte
     for (const Entry* const entry : table_.EntriesWithTimers()) DoubtIfDelayed(line, *routed.late, *entry);
   }
   TakeForKnown(line);
-  TakeForUnborn(line, is_counted);
-  for (const PendingTicks::Tick& tick : later) AddPendingTick(tick.line, tick.time, false);
+  unborn_.Take(line, is_counted);
+  for (const PendingTicks::Tick& tick : later) unborn_.AddPendingTick(tick.line, tick.time, false);
 }
 
 void Worker::TakeForKnown(const EntityLine& line) {
@@ -384,13 +358,6 @@ void Worker::TakeForKnown(const EntityLine& line) {
   // The line of a declared tick comes after it, and the time of any other line does not depend on a tick.
   if (!time || checker_.side().declarations().tick() == nullptr) order_.Note(line, shared_times_);
   shared_index_ = std::max(shared_index_, line.position.index - (time && time_.is_declared() ? 1 : 0));
-}
-
-void Worker::TakeForUnborn(const EntityLine& line, bool is_counted) {
-  const std::string action = is_counted ? ClaimedAction(checker_.side().observation()) : "";
-  has_unborn_failed_ = has_unborn_failed_ || !AdvanceUnborn(line, unborn_);
-  const bool is_rejected = has_unborn_failed_ || (unborn_.frontier.empty() && unborn_.is_exact);
-  if (!action.empty() && !is_rejected) ++tally_.coverage[action];
 }
 
 void Worker::Schedule(Entry& entry) {
@@ -473,18 +440,23 @@ void Worker::Fail(Entry& entry, Failure failure) {
   failures_->push_back(std::move(failure));
 }
 
-void Worker::Flush(bool takes_ticks, std::vector<Failure>& failures) {
+void Worker::TakeWakingTicks(std::vector<Failure>& failures) {
   failures_ = &failures;
-  const bool has_ticks = takes_ticks && !time_.pending().empty();
-  for (Entry* const entry : has_ticks ? table_.DueEntries(time_.log_time(), false) : std::vector<Entry*>()) {
+  if (time_.pending().empty()) return;
+  for (Entry* const entry : table_.DueEntries(time_.log_time(), false)) {
+    // An entity loses its timer if it fails or joins a group.
     while (entry->second.timer) {
-      const EntityLine* const tick = time_.NextWakingTick(*entry, INT64_MAX);
+      const EntityLine* const tick = time_.NextWakingTick(*entry, time_.log_time());
       if (tick == nullptr) break;
       const Entity* const entity = TakeMissed(*tick, *entry);
       if (entity != nullptr && (entity->frontier.empty() || entity->is_done)) Schedule(*entry);
     }
     TakeLeftovers();
   }
+}
+
+void Worker::Flush(std::vector<Failure>& failures) {
+  failures_ = &failures;
   SettleDue(true);
 }
 
@@ -529,45 +501,22 @@ Tally Worker::Counts() {
 std::string Worker::Save() {
   std::string bytes;
   ByteWriter io(bytes);
-  io(unborn_, EncodeFrontier(unborn_.frontier, checker_.stepper()), has_unborn_failed_, shared_times_, now_ns_, index_);
-  for (std::size_t partition = number_; partition < kPartitionCount; partition += count_) {
-    const std::vector<Entry*> entries = table_.EntriesOf(partition);
-    io(partition, table_.forgotten(partition), entries.size());
-    for (const Entry* const entry : entries) {
-      const auto& [key, slot] = *entry;
-      io(key, slot.times, slot.last, slot.line_count, slot.is_due, slot.live != nullptr, slot.parked != nullptr);
-      if (slot.live) io(*slot.live, EncodeStatesOf(*slot.live, checker_.stepper()));
-      if (slot.parked != nullptr) io(slot.parked->first, slot.parked->second.is_done);
-    }
-  }
+  unborn_.Save(io);
+  io(shared_times_, now_ns_, index_);
+  for (std::size_t partition = number_; partition < kPartitionCount; partition += count_)
+    SavePartition(table_, partition, checker_.stepper(), io);
   return bytes;
 }
 
 void Worker::Restore(std::span<const std::string> saved) {
+  const auto is_own = [this](std::size_t partition) { return partition % count_ == number_; };
   for (const std::string& bytes : saved) {
     ByteReader io(bytes);
-    std::string_view states;
-    io(unborn_, states, has_unborn_failed_, shared_times_, now_ns_, index_);
-    unborn_.frontier = DecodeFrontier(states, checker_.stepper());
+    unborn_.Restore(io);
+    io(shared_times_, now_ns_, index_);
     while (!io.is_at_end()) {
-      const std::size_t partition = io.Read<std::size_t>() % kPartitionCount;
-      const bool is_own = partition % count_ == number_;
-      if (auto forgotten = io.Read<ForgottenKeys>(); is_own) table_.forgotten(partition) = std::move(forgotten);
-      for (auto left = io.Read<std::size_t>(); left > 0; --left) {
-        std::string key;
-        EntityTable::Slot slot{.partition = static_cast<std::uint8_t>(partition)};
-        bool is_live = false;
-        bool is_parked = false;
-        Entity entity;
-        io(key, slot.times, slot.last, slot.line_count, slot.is_due, is_live, is_parked);
-        if (is_live) io(entity, states);
-        if (is_parked) io(states, entity.is_done);
-        if (!is_own) continue;
-        Entry& entry = table_.Insert(HashOfKey(key), key);
-        entry.second = std::move(slot);
-        if (is_parked) table_.Park(entry, std::string(states), entity.is_done);
-        if (is_live) DecodeStatesOf(states, checker_.stepper(), table_.MakeLive(entry, std::move(entity)));
-        if (entry.second.is_due) due_.push_back({&entry, now_ns_, index_});
+      for (Entry* const entry : RestorePartition(io, is_own, checker_.stepper(), table_)) {
+        if (entry->second.is_due) due_.push_back({entry, now_ns_, index_});
       }
     }
   }

@@ -20,6 +20,7 @@
 #include "checker/entities/entity_table.h"
 #include "checker/entities/failed_entities.h"
 #include "checker/entities/timekeeper.h"
+#include "checker/entities/unborn_entity.h"
 
 namespace kelpie::entities {
 
@@ -29,8 +30,10 @@ class Worker {
   Worker(const Setup& setup, std::size_t number, std::size_t count);
 
   void Check(Batch& batch);
-  // Ends all waiting. `takes_ticks`: first the entities take the pending ticks that wake them.
-  void Flush(bool takes_ticks, std::vector<Failure>& failures);
+  // For a log that has fallen silent: each entity with a timer takes the pending ticks that it cannot sleep through.
+  void TakeWakingTicks(std::vector<Failure>& failures);
+  // Ends all waiting of rejected entities and of those that are done.
+  void Flush(std::vector<Failure>& failures);
   // At the end of the log. With --entity, that entity is among the failures even if it conforms.
   void Finish(bool is_read_whole, bool is_closed, std::vector<Failure>& failures);
   [[nodiscard]] Tally Counts();
@@ -64,8 +67,8 @@ class Worker {
   void TakeForOne(const Batch::Task& task, const Batch::Line& routed, Moment moment);
   // Gives the entity the ticks before its line, which was mapped last and stays so.
   void GoToLine(const EntityLine& line, Moment moment, Entry& entry);
-  // An entity that begins with the line, which was mapped last and stays so.
-  [[nodiscard]] Entity UnbornAt(const EntityLine& line, const std::string& key, std::int64_t time);
+  // The same under EntityTick. True: it has mapped one.
+  bool TakePendingTicks(const EntityLine& line, Moment moment, Entry& entry);
   // Of an entity that has failed. The line was mapped last.
   void BeginAnewOrSkip(const EntityLine& line, std::int64_t time, Entry& entry, bool is_counted);
   // It maps other lines, and must come before the table forgets an entry.
@@ -77,14 +80,12 @@ class Worker {
   // Before an entity with a timer takes a late line: only a later step of its own may delay that line without a doubt.
   void DoubtIfDelayed(const EntityLine& line, const Batch::Lateness& late, const Entry& entry);
   void TakeTick(const Batch::Line& line);
-  void AddPendingTick(const EntityLine& tick, std::int64_t time, bool is_counted);
+  // The first pending tick goes to the entities that have not taken it.
   void PassFirstTick();
   // A line of AllEntities, which was mapped last.
   void TakeForAll(const Batch::Line& routed, Moment moment, bool is_counted);
-  // The next two are about a tick or a line of AllEntities, which was mapped last.
+  // A tick or a line of AllEntities, which was mapped last, for the entities in the table.
   void TakeForKnown(const EntityLine& line);
-  // `is_counted`: the step counts for the coverage, so that an action is seen even if no other entity takes it alone.
-  void TakeForUnborn(const EntityLine& line, bool is_counted);
   // Adds to `takers` the parked entities that cannot take the line in their groups.
   void AdvanceGroups(const EntityLine& line, std::vector<Entry*>& takers);
   // Gives the entity the ticks that it has slept through. True: it has mapped one.
@@ -94,8 +95,6 @@ class Worker {
   // These two are about the line that was mapped last.
   void Take(const EntityLine& line, Entry& entry, bool is_tick = false);
   void Advance(const EntityLine& line, Entity& entity, bool is_counted);
-  // False: it has failed.
-  bool AdvanceUnborn(const EntityLine& line, Entity& unborn);
   // False: the entities that share these states must take the line one by one.
   [[nodiscard]] bool AdvanceParked(const EntityLine& line, EntityTable::ParkedStates::value_type& parked);
   // Null: the entity has failed at an earlier line.
@@ -118,9 +117,8 @@ class Worker {
   EntityChecker checker_{setup_, tally_};
   EntityTable table_{setup_.entities};
   Timekeeper time_{checker_.side(), table_};
-  Entity unborn_ = checker_.Unborn();  // after the lines about all entities, and the pending ticks
-  bool has_unborn_failed_ = false;
-  LineTimes shared_times_;          // of those lines
+  UnbornEntity unborn_{checker_, time_, tally_};
+  LineTimes shared_times_;          // of the lines about all entities
   std::uint64_t shared_index_ = 0;  // of the last of them; `unborn_` is no start for an earlier line
   std::deque<Due> due_;
   FailedEntities failed_{setup_.entities};

@@ -3,11 +3,14 @@
 import itertools
 import json
 import random
+import signal
+import subprocess
 import unittest
+from pathlib import Path
 
 from entity_deadlines_test import (ALL, BY_STAMP, CHECK, EXPIRING, NEIGHBORS, RULES, TICK_RULES, failures_of, files,
                                    stamp, stamped)
-from evidence_fixture import LOCK, LOCK_RULES, EvidenceTest, json_lines, mapping, run_verb
+from evidence_fixture import BIN, LOCK, LOCK_RULES, EvidenceTest, json_lines, mapping, run_verb
 from seeds import for_each_seed
 
 Step = tuple[int, str]
@@ -88,13 +91,36 @@ class LateLines(EvidenceTest):
 
     def test_a_late_line_about_all_entities_has_its_own_time(self) -> None:
         spec = files(ALL + "EntityTick == Tick(LineTime)\n" + TICK_RULES, invariant=IN_TIME)
-        spec["Hold.tla"] = spec["Hold.tla"].replace("now' = now + t /\\ Keep", "began' = now /\\ UNCHANGED <<phase, now>>")
+        renews_all = "began' = now /\\ UNCHANGED <<phase, now>>"
+        spec["Hold.tla"] = spec["Hold.tla"].replace("now' = now + t /\\ Keep", renews_all)
         self.write(spec)
         for pings in (8,), (5, 8), (4, 6, 7, 8):
             with self.subTest(pings=pings):
                 lines = [(t, "ping", "") for t in pings] + [(5, "skip", "")]
                 self.assert_deadline(17, (0, "begin", "a"), *lines)
                 self.assert_deadline(19, *lines, (7, "begin", "a"))
+
+    def test_a_short_pause_of_a_followed_log_does_not_delay_a_late_line(self) -> None:
+        self.write(files(invariant=IN_TIME_AWAKE),
+                   {"t.log": stamped((0, "begin", "a"), *((t, "ping", "") for t in range(1, 9)), (8, "sweep", "b"))})
+        with subprocess.Popen([BIN / "kelpie-checker", "check", *CHECK, "--follow"], cwd=self.folder, text=True,
+                              stdout=subprocess.PIPE, stderr=subprocess.PIPE) as process:
+            self.addCleanup(process.kill)
+            assert process.stderr is not None
+            next(line for line in process.stderr if "entity b: " in line)  # it is printed after the pause
+            with open(self.folder / "t.log", "a") as log:
+                log.write(stamped((5, "renew", "a"), (18, "settle", "a"), (18, "sweep", "c")))
+            next(line for line in process.stderr if "entity c: " in line)
+            process.send_signal(signal.SIGTERM)
+            self.assertIn("3 entities, 3 violating", process.communicate()[0])
+
+    def test_a_checkpoint_without_pending_ticks_still_opens(self) -> None:
+        stored = Path(__file__).with_name("ticks.checkpoint")
+        self.assertIn(b"kelpie.entity_checkpoint/1.2", stored.read_bytes())
+        lines = (0, "begin", "a"), (1, "begin", "b"), (2, "settle", "b"), (9, "begin", "c"), (9, "renew", "a")
+        for second, late in (21, set()), (22, {"a", "c"}):
+            self.write(files(invariant=IN_TIME), {"t.log": stamped(*lines, (15, "begin", "b"), (second, "ping", ""))})
+            self.assertEqual(set(failures_of(self.check_json(int(bool(late)), *CHECK, "--resume", str(stored)))), late)
 
     def test_a_start_with_a_set_that_cannot_be_listed_gets_a_verdict(self) -> None:
         self.write(files(BY_STAMP + OPEN_START + RULES, invariant=IN_TIME))

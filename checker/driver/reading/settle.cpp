@@ -144,9 +144,10 @@ class Settlement {
   // With --follow, a pipe or a checkpoint, each declared time is taken as it comes, so no late step is sorted.
   void CompareWithFinishedLog(Attempt& attempt) const {
     const auto is_open = [](const report::CheckCase& c) { return ViolatesByOrder(c.result); };
+    if (attempt.input->can_sort() || std::ranges::none_of(attempt.cases, is_open)) return;
     trace::file::ReaderOptions reader = attempt.input->reading().lanes.reader;
     reader.copy = nullptr;
-    if (attempt.input->can_sort() || std::ranges::none_of(attempt.cases, is_open) || !MaySortByTime(reader)) return;
+    if (!MaySortByTime(reader)) return;
     const std::string path =
         options_.follow && !trace::file::IsReadOnce(survey_.path()) ? survey_.path() : survey_.finished_path();
     if (path.empty() || (!options_.follow && !GoesBackInTime(path, reader))) return;
