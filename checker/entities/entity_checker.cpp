@@ -199,7 +199,12 @@ std::optional<Replayer::Outcome> EntityChecker::FindAllStates(const std::string&
 }
 
 void EntityChecker::Adopt(const Replayer::Outcome& outcome, Entity& entity) {
-  entity.frontier = DecodeFrontier(outcome.states, stepper());
+  const std::size_t followed_count = std::exchange(entity.frontier, DecodeFrontier(outcome.states, stepper())).size();
+  // Equal stamps do not contradict the order of the file, so they are a doubt only if another order adds a state.
+  if (setup_.order.is_guessed && entity.has_concurrent_lines && entity.frontier.size() > followed_count) {
+    const std::vector<EntityLine> lines = DecodeLines(entity.kept.lines);
+    if (const EntityLine* const tie = FindOnlyTie(setup_.order, lines)) tally_.ties.Note(tie->position);
+  }
   KELPIE_ASSERT(!entity.frontier.empty(), "lines that conform lead to a state");
   entity.is_exact = outcome.is_exact && !HasRegions(outcome.states);
   RecountHidden(entity);

@@ -43,11 +43,14 @@ EntityCheckpoint CheckpointOf(const Setup& setup, driver::CheckedBy by) {
 
 std::string CheckpointBytes(const EntityCheckpoint& checkpoint) {
   std::string bytes(checkpoint.has_hidden_actions ? kFormatWithHiddenCounts : kCheckpointFormat);
-  if (!checkpoint.timers.empty()) bytes = kFormatWithPendingTicks;
+  const RouterState& router = checkpoint.router;
+  const Occurrences& ties = checkpoint.tally.ties;
+  const bool has_times = !checkpoint.timers.empty() || router.run > 0;
+  if (has_times) bytes = kFormatWithPendingTicks;
   ByteWriter io(bytes);
   io(checkpoint, checkpoint.tally.has_observed, checkpoint.tally.unchecked, checkpoint.failed);
   io(EncodeTimelines(checkpoint.findings));
-  if (!checkpoint.timers.empty()) io(checkpoint.router.tick_time, checkpoint.timers);
+  if (has_times) io(router.tick_time, checkpoint.timers, router.run, router.last_ns, ties.count, ties.first);
   return bytes += DigestTextOf(bytes);
 }
 
@@ -81,6 +84,8 @@ tl::expected<EntityCheckpoint, observe::BadInput> ReadEntityCheckpoint(const std
   DecodeTimelines(io.is_at_end() ? "" : io.Read<std::string_view>(), checkpoint.findings);
   checkpoint.has_timer_times = format == kFormatWithPendingTicks;
   if (format == kFormatWithTimers || checkpoint.has_timer_times) io(checkpoint.router.tick_time, checkpoint.timers);
+  Occurrences& ties = checkpoint.tally.ties;
+  if (checkpoint.has_timer_times) io(checkpoint.router.run, checkpoint.router.last_ns, ties.count, ties.first);
   const driver::CheckedBy& by = checkpoint.by;
   if (by.spec != own.by.spec || by.modules != own.by.modules)
     return fail("the specification has changed since the checkpoint", anew);

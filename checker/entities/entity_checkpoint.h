@@ -3,7 +3,8 @@
 // Format: the line {"format":"kelpie.entity_checkpoint/1"}, the fields below as bytes.h writes them, and the FNV-1a
 // digest of both as 16 hexadecimal digits. In version 1.1 the states may have counts of hidden steps, which a reader of
 // version 1 would take for the size of a state. In version 1.2 entities may sleep through ticks, which
-// those readers would not make up for. In version 1.3 ticks may be pending, and each entity has its own time.
+// those readers would not make up for. In version 1.3 ticks may be pending, each entity has its own time, and a line
+// may have a run.
 #pragma once
 
 #include <string>

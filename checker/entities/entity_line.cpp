@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <memory>
 
+#include "checker/observe/mapping/entity_tick.h"
+
 namespace kelpie::entities {
 
 void Transfer(ByteWriter& io, const trace::Value& value) {
@@ -127,7 +129,8 @@ void AppendLine(const EntityLine& line, std::string& bytes) {
   const trace::Event& event = line.event;
   ByteWriter io(bytes);
   io(line.position, line.offset, line.number_in_log, line.time_ns, event.id.node, event.id.incarnation, event.id.seq,
-     event.kind, event.hybrid_ns, event.claims, event.log != nullptr, HasRareFields(event));
+     event.kind, event.hybrid_ns, event.claims, event.log != nullptr,
+     line.run << 1U | (HasRareFields(event) ? 1U : 0U));
   if (event.log) io(*event.log);
   if (HasRareFields(event)) TransferRareFields(io, event);
 }
@@ -144,11 +147,12 @@ std::vector<EntityLine> DecodeLines(std::string_view bytes) {
     EntityLine& line = lines.emplace_back();
     trace::Event& event = line.event;
     bool has_log = false;
-    bool has_rare_fields = false;
+    std::uint64_t run_and_flag = 0;  // the lowest bit: the event has rare fields
     io(line.position, line.offset, line.number_in_log, line.time_ns, event.id.node, event.id.incarnation, event.id.seq,
-       event.kind, event.hybrid_ns, event.claims, has_log, has_rare_fields);
+       event.kind, event.hybrid_ns, event.claims, has_log, run_and_flag);
+    line.run = run_and_flag >> 1U;
     if (has_log) event.log = std::make_shared<const trace::LogLine>(io.Read<trace::LogLine>());
-    if (has_rare_fields) TransferRareFields(io, event);
+    if ((run_and_flag & 1U) != 0) TransferRareFields(io, event);
   }
   return lines;
 }
@@ -171,8 +175,13 @@ bool LineOrder::MayBeLate(std::int64_t time_ns, std::int64_t now_ns) const {
 bool LineOrder::IsConcurrent(const LineTimes& earlier, const EntityLine& line) const {
   if (!line.time_ns) return false;
   if ((is_guessed || has_unsorted_times) && *line.time_ns < earlier.latest_ns) return true;
-  if (!are_nodes_concurrent) return false;
-  return !HasPassed(NodeHashOf(line) == earlier.node ? earlier.other_node_ns : earlier.latest_ns, *line.time_ns);
+  if (!are_nodes_concurrent) return IsTie(earlier, line);
+  return !HasPassed(NodeHashOf(line) == earlier.writer ? earlier.other_node_ns : earlier.latest_ns, *line.time_ns);
+}
+
+bool LineOrder::IsTie(const LineTimes& earlier, const EntityLine& line) const {
+  return line.run > 0 && earlier.writer != 0 && earlier.writer <= line.run && line.time_ns == earlier.latest_ns &&
+         !observe::TimeOfTick(line.event);
 }
 
 bool LineOrder::AreConcurrent(const EntityLine& earlier, const EntityLine& later) const {
@@ -182,14 +191,16 @@ bool LineOrder::AreConcurrent(const EntityLine& earlier, const EntityLine& later
 }
 
 bool LineOrder::IsUnordered(const LineTimes& earlier, const EntityLine& line) const {
-  return are_nodes_concurrent && (!line.time_ns || earlier.latest_ns == LineTimes::kNone) && earlier.node != 0 &&
-         earlier.node != NodeHashOf(line);
+  return are_nodes_concurrent && (!line.time_ns || earlier.latest_ns == LineTimes::kNone) && earlier.writer != 0 &&
+         earlier.writer != NodeHashOf(line);
 }
 
 void LineOrder::Note(const EntityLine& line, LineTimes& times) const {
   if (are_nodes_concurrent) {
     const std::uint64_t node = NodeHashOf(line);
-    if (std::exchange(times.node, node) != node) times.other_node_ns = times.latest_ns;
+    if (std::exchange(times.writer, node) != node) times.other_node_ns = times.latest_ns;
+  } else if (line.time_ns > times.latest_ns || (line.time_ns == times.latest_ns && times.writer == 0)) {
+    times.writer = observe::TimeOfTick(line.event) ? 0 : line.run + 1;
   }
   times.latest_ns = std::max(times.latest_ns, line.time_ns.value_or(LineTimes::kNone));
 }

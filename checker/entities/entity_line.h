@@ -49,6 +49,7 @@ struct EntityLine {
   std::uint64_t offset = 0;
   std::uint64_t number_in_log = 0;      // among the events of all parts of its log; 0: EntityStart does not read it
   std::optional<std::int64_t> time_ns;  // absent: it has no time that could order it
+  std::uint64_t run = 0;  // how often the times of the log have decreased, if its nodes are not concurrent
 };
 
 // Moves what a mapping can read of `event` into the line, and leaves the memory of its earlier event behind.
@@ -71,12 +72,14 @@ struct LineTimes {
 
   std::int64_t latest_ns = kNone;
   std::int64_t other_node_ns = kNone;  // the latest of the nodes other than that of the last line
-  std::uint64_t node = 0;              // of the last line, as a hash; 0: there is no line
+  // Of concurrent nodes: that of the last line, as a hash. Otherwise: 1 + the run of the first step at `latest_ns`.
+  // 0: there is no such line.
+  std::uint64_t writer = 0;
 };
 
 template <typename Io, OfType<LineTimes> T>
 void Transfer(Io& io, T& times) {
-  io(times.latest_ns, times.other_node_ns, times.node);
+  io(times.latest_ns, times.other_node_ns, times.writer);
 }
 
 inline constexpr std::int64_t kLatenessNsMax = 5'000'000'000;
@@ -99,6 +102,9 @@ struct LineOrder {
   [[nodiscard]] bool MayBeLate(std::int64_t time_ns, std::int64_t now_ns) const;
   // `line` was read after those of `earlier`.
   [[nodiscard]] bool IsConcurrent(const LineTimes& earlier, const EntityLine& line) const;
+  // The line has the latest time of `earlier`, but a time has decreased between them, so another writer may have
+  // written it. It is then concurrent.
+  [[nodiscard]] bool IsTie(const LineTimes& earlier, const EntityLine& line) const;
   [[nodiscard]] bool AreConcurrent(const EntityLine& earlier, const EntityLine& later) const;
   // The line is of another node than the last one, and one of the two has no time.
   [[nodiscard]] bool IsUnordered(const LineTimes& earlier, const EntityLine& line) const;

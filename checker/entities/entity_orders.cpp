@@ -28,8 +28,14 @@ class EntityOrderSearch {
       const bool is_taken = side.Map(lines[i], key) == EntitySide::Mapped::kTaken;
       observations_.push_back(is_taken ? std::optional(side.observation()) : std::nullopt);
       times_.push_back(is_taken ? OwnTimeOf(side, lines[i]) : std::nullopt);
-      if (i >= kWindow) order.Note(lines[i - kWindow], distant);
-      is_complete_ = is_complete_ && is_taken && !order.IsConcurrent(distant, lines[i]);
+      if (i >= kWindow && !IsNodelessTick(i - kWindow)) order.Note(lines[i - kWindow], distant);
+      is_complete_ = is_complete_ && is_taken && (IsNodelessTick(i) || !order.IsConcurrent(distant, lines[i]));
+    }
+    for (std::size_t i = 0; order.are_nodes_concurrent && i < lines.size(); ++i) {
+      std::optional<std::int64_t>& latest = latest_times_.emplace_back();
+      for (std::size_t j = i + 1; times_[i] && !IsNodelessTick(i) && j < std::min(lines.size(), i + kWindow); ++j) {
+        if (!IsNodelessTick(j) && order.AreConcurrent(lines[i], lines[j])) latest = std::max(latest, times_[j]);
+      }
     }
   }
 
@@ -83,27 +89,37 @@ class EntityOrderSearch {
     const EntityLine* clock_line = nullptr;
   };
 
-  [[nodiscard]] bool IsReady(const Cut& cut, std::size_t line) const {
+  // A tick of EntityTick where the nodes are concurrent. The node of its line has no bearing on its order.
+  [[nodiscard]] bool IsNodelessTick(std::size_t line) const {
+    return side_.setup().order.are_nodes_concurrent && times_[line] && observe::TimeOfTick(lines_[line].event);
+  }
+
+  // Requires: `before` stands before `line`.
+  [[nodiscard]] bool MayPrecede(std::size_t line, std::size_t before) const {
     const LineOrder& order = side_.setup().order;
+    // No line happens before its own time, whichever line has shown that time first.
+    if (times_[line] && observe::TimeOfTick(lines_[before].event))
+      return times_[line] < times_[before] && MayPrecedeTick(order, lines_[before], lines_[line]);
+    if (IsNodelessTick(line)) return times_[line] <= latest_times_[before];
+    return order.AreConcurrent(lines_[before], lines_[line]);
+  }
+
+  [[nodiscard]] bool IsReady(const Cut& cut, std::size_t line) const {
     for (std::size_t before = cut.first; before < line; ++before) {
-      if (cut.Has(before)) continue;
-      // No line happens before its own time, whichever line has shown that time first.
-      const bool is_reached =
-          times_[line] && times_[before] <= times_[line] && observe::TimeOfTick(lines_[before].event);
-      if (is_reached || !order.AreConcurrent(lines_[before], lines_[line])) return false;
+      if (!cut.Has(before) && !MayPrecede(line, before)) return false;
     }
     return !cut.Has(line);
   }
 
-  // A line that is a little late happens at its own time, unless it follows a later step of its entity. With a clock
-  // error, no line has a time of its own.
+  // A line that is at most a little late happens at its own time, unless it follows a later step of its entity.
   [[nodiscard]] bool IsPastOwnTime(const Node& node, std::size_t line) const {
     const LineOrder& order = side_.setup().order;
     const EntityLine& late = lines_[line];
     const EntityLine* const ahead = node.clock_line;
-    if (ahead == nullptr || order.are_nodes_concurrent || !times_[line] || !order.AreConcurrent(*ahead, late))
+    if (ahead == nullptr || !times_[line] || times_[line] >= times_[static_cast<std::size_t>(ahead - lines_.data())])
       return false;
-    return times_[line] < times_[static_cast<std::size_t>(ahead - lines_.data())] &&
+    if (order.are_nodes_concurrent && &late < ahead) return true;
+    return MayPrecedeTick(order, *ahead, late) &&
            order.MayBeLate(late.time_ns.value_or(LineTimes::kNone), ahead->time_ns.value_or(LineTimes::kNone));
   }
 
@@ -137,6 +153,10 @@ class EntityOrderSearch {
 
   // The lines that lead to the node, and then the others as they were read.
   [[nodiscard]] std::vector<std::size_t> OrderTo(std::size_t node) const {
+    // A step must not seem to happen at the time of a tick that has overtaken it.
+    while (node < nodes_.size() && nodes_[node].parent != SIZE_MAX && IsNodelessTick(nodes_[node].line) &&
+           nodes_[node].cut.first < nodes_[node].line)
+      node = nodes_[node].parent;
     std::vector<std::size_t> order;
     const Cut cut = node < nodes_.size() ? nodes_[node].cut : Cut();
     for (; node < nodes_.size() && nodes_[node].parent != SIZE_MAX; node = nodes_[node].parent)
@@ -151,8 +171,10 @@ class EntityOrderSearch {
   EntitySide& side_;
   refine::EventStepper steps_;
   const std::vector<EntityLine>& lines_;
-  std::vector<std::optional<observe::Observation>> observations_;             // absent: the mapping fails on the line
-  std::vector<std::optional<std::int64_t>> times_;                            // as EntityTick reads them
+  std::vector<std::optional<observe::Observation>> observations_;  // absent: the mapping fails on the line
+  std::vector<std::optional<std::int64_t>> times_;                 // as EntityTick reads them
+  // Where the nodes are concurrent, for each step: the latest time of the later steps that may precede it.
+  std::vector<std::optional<std::int64_t>> latest_times_;
   std::vector<Node> nodes_;                                                   // layer after layer
   std::map<std::pair<Cut, std::uint64_t>, std::vector<std::size_t>> by_cut_;  // and by the hash of the state
   bool is_complete_ = true;

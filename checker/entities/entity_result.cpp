@@ -7,6 +7,7 @@
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/pass/audits.h"
 #include "checker/driver/pass/pass_basis.h"
+#include "checker/driver/reading/ignored_stamps.h"
 #include "checker/entities/examples.h"
 #include "checker/entities/failed_entities.h"
 #include "checker/refine/coverage/vacuity.h"
@@ -261,6 +262,12 @@ class ResultMaker {
                           "the time stamps contradict the order of the lines");
     } else if (tally_.inverted.count > 0) {
       result_.AddDoubt(report::LateLinesDoubt(PlaceOf(tally_.inverted), tally_.inverted.count, false));
+    }
+    if (tally_.ties.count > 0) {
+      result_.AddDoubt(trace::Doubt(DoubtKind::kTimeGoesBack, PlaceOf(tally_.ties),
+                                    "this line and an earlier step of its entity have equal time stamps, and a stamp "
+                                    "decreases between them, so either order of them was accepted")
+                           .WithKey(std::string(driver::kTieKey), tally_.ties.count));
     }
   }
 

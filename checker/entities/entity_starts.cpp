@@ -41,9 +41,11 @@ const EntityLine* FindLateStart(const LineOrder& order, const std::vector<Entity
   const EntityLine* const first = FindFirstRead(lines);
   const EntityLine* earliest = first;
   for (const EntityLine& line : lines) {
-    if (observe::TimeOfTick(line.event) || line.time_ns >= first->time_ns || !order.AreConcurrent(*first, line))
-      continue;
-    if (std::pair(line.time_ns, line.position.index) < std::pair(earliest->time_ns, earliest->position.index))
+    const bool may_be_earlier =
+        line.time_ns < first->time_ns || (line.time_ns == first->time_ns && line.run > first->run);
+    if (observe::TimeOfTick(line.event) || !may_be_earlier || !order.AreConcurrent(*first, line)) continue;
+    if (earliest == first ||
+        std::pair(line.time_ns, line.position.index) < std::pair(earliest->time_ns, earliest->position.index))
       earliest = &line;
   }
   return earliest != first ? earliest : nullptr;

@@ -159,7 +159,9 @@ report::EntityExample ExplainEntity(const Setup& setup, const Failure& failure,
     const refine::EventReference& where = replayer.side().Where(lines[i], earlier_count + i + 1);
     c.owed_since.push_back(where);
     const bool is_tick = observe::TimeOfTick(lines[i].event).has_value();
-    if (is_tick && i + 1 < std::min(end, lines.size()) && lines[i + 1].position.index == lines[i].position.index)
+    // Without the first event, the report would speak of an earlier line.
+    if (is_tick && where.index > 1 && i + 1 < std::min(end, lines.size()) &&
+        lines[i + 1].position.index == lines[i].position.index)
       continue;  // the next event quotes the same line
     const std::string prefix = is_tick ? "the time of " : "";
     example.lines.push_back({where.index, where.file, where.line, prefix + TextOfLine(lines[i], where, reader)});

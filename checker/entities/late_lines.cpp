@@ -40,6 +40,11 @@ std::optional<std::int64_t> ClockOf(EntitySide& side, const refine::Frontier& st
   return LatestTimeOf(DeclaredClockOf(side), states);
 }
 
+bool MayPrecedeTick(const LineOrder& order, const EntityLine& tick, const EntityLine& step) {
+  if (!order.are_nodes_concurrent) return order.AreConcurrent(tick, step);
+  return step.time_ns && tick.time_ns && order.MayBeLate(*step.time_ns, *tick.time_ns);
+}
+
 bool BeginBeforeLateLines(EntitySide& side, const std::string& key, refine::Frontier& start,
                           const std::vector<EntityLine>& lines) {
   const std::optional<std::uint32_t> clock = DeclaredClockOf(side);
@@ -67,7 +72,7 @@ void AddTicksOfLateLines(EntitySide& side, const std::string& key, std::optional
         std::find_if(lines.begin(), line, [&](const auto& one) { return observe::TimeOfTick(one.event) >= time; });
     const bool lacks_tick =
         next == line ? first_time.has_value()
-                     : observe::TimeOfTick(next->event) != time && side.setup().order.AreConcurrent(*next, *line);
+                     : observe::TimeOfTick(next->event) != time && MayPrecedeTick(side.setup().order, *next, *line);
     if (!lacks_tick) continue;
     lines.insert(next, TickOf(*line, *time));
     ++i;
@@ -81,6 +86,17 @@ void SortConcurrentLines(const LineOrder& order, std::vector<EntityLine>& lines)
   for (std::size_t i = 1; i < lines.size(); ++i) {
     for (std::size_t j = i; j > 0 && may_precede(lines[j], lines[j - 1]); --j) std::swap(lines[j], lines[j - 1]);
   }
+}
+
+const EntityLine* FindOnlyTie(const LineOrder& order, const std::vector<EntityLine>& lines) {
+  const EntityLine* tie = nullptr;
+  LineTimes times;
+  for (const EntityLine& line : lines) {
+    if (order.IsConcurrent(times, line) && !order.IsTie(times, line)) return nullptr;
+    if (tie == nullptr && order.IsTie(times, line)) tie = &line;
+    order.Note(line, times);
+  }
+  return tie;
 }
 
 std::optional<SplitLines> SplitAtTime(const LineOrder& order, std::vector<EntityLine> lines, std::int64_t now_ns,

@@ -27,6 +27,9 @@ namespace kelpie::entities {
 // The latest time that the clock of EntityTick has in the states.
 [[nodiscard]] std::optional<std::int64_t> ClockOf(EntitySide& side, const refine::Frontier& states);
 
+// Whether a step may precede a tick of EntityTick that has a later time but was read first.
+[[nodiscard]] bool MayPrecedeTick(const LineOrder& order, const EntityLine& tick, const EntityLine& step);
+
 // An entity begins at the time of its first line. If a late line may precede that one, this sets the clock of `start`
 // back to the time of the late line. False: it has changed nothing.
 [[nodiscard]] bool BeginBeforeLateLines(EntitySide& side, const std::string& key, refine::Frontier& start,
@@ -39,6 +42,9 @@ void AddTicksOfLateLines(EntitySide& side, const std::string& key, std::optional
 
 // Puts the lines in the order of their stamps, as far as they are concurrent.
 void SortConcurrentLines(const LineOrder& order, std::vector<EntityLine>& lines);
+
+// The first line that is a tie with an earlier one. Null: there is none, or the stamps of the lines decrease.
+[[nodiscard]] const EntityLine* FindOnlyTie(const LineOrder& order, const std::vector<EntityLine>& lines);
 
 struct SplitLines {
   std::vector<EntityLine> passed;

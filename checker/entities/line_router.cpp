@@ -139,6 +139,9 @@ void LineRouter::Route(trace::Event& event, const trace::file::LocatedEvent& loc
   const std::optional<std::int64_t> time_ns = TimeOf(event, located);
   batch.index = ++state_.index;
   batch.now_ns = state_.now_ns = std::max(state_.now_ns, time_ns.value_or(LineTimes::kNone));
+  if (time_ns && *time_ns < std::exchange(state_.last_ns, *time_ns) && !setup_.order.are_nodes_concurrent &&
+      setup_.order.is_open())
+    ++state_.run;
   if (setup_.entities.shard_count > 1 && setup_.entities.part_file.empty()) {
     content_.clear();
     AppendContent(event, content_);
@@ -162,7 +165,10 @@ void LineRouter::Route(trace::Event& event, const trace::file::LocatedEvent& loc
   routed.tick_time = tick_time.value_or(0);
   routed.late.reset();
   if (late_time_) {
-    const bool is_slight = time_ns && *time_ns < state_.now_ns && setup_.order.MayBeLate(*time_ns, state_.now_ns);
+    // The coarse clock of another log may have rounded the time, which then does not show that the line is late.
+    const bool is_rounded = setup_.order.are_nodes_concurrent && located.stamp_ns && located.stamp_ns != time_ns;
+    const bool is_slight =
+        time_ns && (*time_ns < state_.now_ns || is_rounded) && setup_.order.MayBeLate(*time_ns, state_.now_ns);
     routed.late = {*late_time_, last_tick_, is_slight};
   }
   routed.now_ns = state_.now_ns;
@@ -170,6 +176,7 @@ void LineRouter::Route(trace::Event& event, const trace::file::LocatedEvent& loc
   routed.line.offset = located.offset;
   routed.line.number_in_log = number_in_log;
   routed.line.time_ns = time_ns;
+  routed.line.run = state_.run;
   TakeEvent(event, routed.line);
 }
 

@@ -24,7 +24,10 @@ struct RouterState {
   std::uint64_t own_pairs = 0;
   std::uint64_t foreign_pairs = 0;
   std::map<std::string, std::uint64_t> counts_by_log;  // of events, if EntityStart reads LineNumber
-  std::optional<std::int64_t> tick_time;               // of the last tick; Transfer leaves it out
+  // Transfer leaves out the next three.
+  std::optional<std::int64_t> tick_time;    // of the last tick
+  std::uint64_t run = 0;                    // as in EntityLine
+  std::int64_t last_ns = LineTimes::kNone;  // of the last line that has a time
 };
 
 template <typename Io, OfType<RouterState> T>
@@ -62,6 +65,7 @@ class LineRouter {
   void ForgetFileNumber() { file_.reset(); }
   void Restore(const RouterState& state) {
     state_ = state;
+    if (state.run == 0) state_.last_ns = state.now_ns;
     is_resumed_ = true;
   }
 

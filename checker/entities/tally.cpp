@@ -69,6 +69,7 @@ void Tally::operator+=(const Tally& other) {
   hidden_count += other.hidden_count;
   frontier_max = std::max(frontier_max, other.frontier_max);
   inverted += other.inverted;
+  ties += other.ties;
   late_for_failure += other.late_for_failure;
   unordered += other.unordered;
   untested_for_reuse += other.untested_for_reuse;

@@ -48,6 +48,7 @@ struct Tally {
   std::uint64_t hidden_count = 0;  // steps
   std::uint64_t frontier_max = 0;
   Occurrences inverted;            // lines whose stamps are before that of an earlier line of their entity
+  Occurrences ties;                // as in LineOrder::IsTie, if their order matters; a checkpoint stores them apart
   Occurrences late_for_failure;    // lines that are concurrent with a failure which was reported already
   Occurrences unordered;           // lines that nothing orders against those of another node
   Occurrences untested_for_reuse;  // first lines of keys that may be forgotten ones whose hashes were dropped

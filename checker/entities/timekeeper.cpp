@@ -114,8 +114,13 @@ std::optional<TimeInterval> Timekeeper::QuietTimesOf(const Entry& entry) {
 void Timekeeper::Sleep(Entry& entry, TimeInterval quiet, std::int64_t last_time) {
   const bool is_ordered = action_ && action_->is_ordered();
   if (quiet.low <= 0 || (is_ordered && quiet.low - (action_->is_strict() ? 1 : 0) <= last_time)) quiet.low = INT64_MIN;
-  if (!is_ordered && HasUnknownStates(*entry.second.live) && quiet.low <= last_time) quiet.low = Timer::kWhenBack;
-  table_.SetTimer(entry, is_declared_ ? INT64_MIN : quiet.low, quiet.high);  // the time of the log never goes back
+  if (is_declared_) {
+    // The time of the log never goes back, but a step may have set the clock ahead of it.
+    if (quiet.low == INT64_MIN || quiet.low - 1 <= std::max(last_time, entry.second.timer->time)) quiet.low = INT64_MIN;
+  } else if (!is_ordered && HasUnknownStates(*entry.second.live) && quiet.low <= last_time) {
+    quiet.low = Timer::kWhenBack;
+  }
+  table_.SetTimer(entry, quiet.low, quiet.high);
 }
 
 void Timekeeper::NoteTick(const EntityLine& line, std::int64_t time) {
@@ -155,7 +160,8 @@ const EntityLine* Timekeeper::PlaceBefore(const EntityLine& tick, const EntityLi
 
 bool Timekeeper::SleepsThrough(Entry& entry, std::int64_t time) {
   if (time < 0) return false;  // as in FindTakers
-  if (time < entry.second.timer->high->first) return true;
+  const Timer& timer = *entry.second.timer;
+  if (table_.LowOf(timer) <= time && time < timer.high->first) return true;
   const std::optional<TimeInterval> quiet = entry.second.live ? QuietTimesOf(entry) : std::nullopt;
   if (!quiet || !quiet->Has(time)) return false;
   Sleep(entry, *quiet, time);

@@ -123,9 +123,11 @@ Entity* Worker::Prepare(const EntityLine& line, Entry& entry) {
     if (slot.parked != nullptr) Revive(entry);
     if (slot.live) DropLines(entry, Cost::kSolver);
   }
-  const bool is_concurrent = order_.IsConcurrent(slot.times, line);
+  // A tick of EntityTick is no step of the node whose line shows its time, so no clock error applies to it.
+  const bool is_ordered = order_.are_nodes_concurrent && time_.is_declared() && observe::TimeOfTick(line.event);
+  const bool is_concurrent = !is_ordered && order_.IsConcurrent(slot.times, line);
   // Such a line may also precede the one at which its entity has failed.
-  if (order_.IsUnordered(slot.times, line)) tally_.unordered.Note(line.position);
+  if (!is_ordered && order_.IsUnordered(slot.times, line)) tally_.unordered.Note(line.position);
   if (!slot.live) {
     if (is_concurrent) tally_.late_for_failure.Note(line.position);
     return nullptr;
@@ -138,13 +140,13 @@ Entity* Worker::Prepare(const EntityLine& line, Entry& entry) {
     entity.has_concurrent_lines = true;
     entity.is_exact = false;
     if (order_.IsConcurrent(entity.dropped, line)) entity.kept.origin.loss = Loss::kLateLine;
-    if (order_.is_guessed) tally_.inverted.Note(line.position);
+    if (order_.is_guessed && !order_.IsTie(slot.times, line)) tally_.inverted.Note(line.position);
   } else if (const std::size_t count_max = setup_.entities.kept_lines;
              (entity.kept_count >= count_max || entity.kept.lines.size() > count_max * kBytesPerLineMax) &&
              !entity.frontier.empty() && may_drop) {
     DropLines(entry, Cost::kSolver);
   }
-  order_.Note(line, slot.times);
+  if (!is_ordered) order_.Note(line, slot.times);
   return &entity;
 }
 
@@ -183,7 +185,8 @@ void Worker::TakeForOne(const Batch::Task& task, const Batch::Line& routed, Mome
     entity->frontier.clear();
   } else if (is_new) {
     checker_.AllowEntityStart(key, line, *entity);
-  } else if (line.time_ns && *line.time_ns < entry->second.times.latest_ns) {
+  } else if (line.time_ns &&
+             (*line.time_ns < entry->second.times.latest_ns || order_.IsTie(entry->second.times, line))) {
     checker_.AllowLateStart(key, line, *entity);
   }
   if (entity->frontier.empty() || entity->is_done) Schedule(*entry);
@@ -362,7 +365,10 @@ void Worker::TakeForKnown(const EntityLine& line) {
 
 void Worker::Schedule(Entry& entry) {
   if (entry.second.is_due) return;
-  if (order_.HasPassed(entry.second.times.latest_ns, now_ns_)) return Settle(entry, true);
+  order_.HasPassed(entry.second.times.latest_ns, now_ns_) ? Settle(entry, false) : Wait(entry);
+}
+
+void Worker::Wait(Entry& entry) {
   entry.second.is_due = true;
   due_.push_back({&entry, now_ns_, index_});
 }
@@ -385,11 +391,11 @@ void Worker::Settle(Entry& entry, bool is_forced) {
   Entity& entity = *entry.second.live;
   if (entity.frontier.empty()) {
     std::optional<Failure> failure = checker_.Resolve(entry.first, entity);
-    if (failure && !is_forced && !order_.HasPassed(failure->time_ns, now_ns_)) return Schedule(entry);
+    if (failure && !is_forced && !order_.HasPassed(failure->time_ns, now_ns_)) return Wait(entry);
     if (failure) return Fail(entry, std::move(*failure));
   }
   if (!entity.is_done || setup_.entities.key) return;
-  if (!is_forced && !order_.HasPassed(entry.second.times.latest_ns, now_ns_)) return Schedule(entry);
+  if (!is_forced && !order_.HasPassed(entry.second.times.latest_ns, now_ns_)) return Wait(entry);
   if (DropLines(entry, Cost::kNothing) && entity.is_done) Park(entry);
 }
 
@@ -419,13 +425,15 @@ Entity& Worker::Revive(Entry& entry) {
 
 void Worker::ReviveFor(const EntityLine& line, Entry& entry) {
   Entity& revived = Revive(entry);
-  if (order_.IsConcurrent(shared_times_, line)) revived.kept.origin.loss = Loss::kLateLine;
+  const bool is_step = !time_.is_declared() || !observe::TimeOfTick(line.event);
+  if (is_step && order_.IsConcurrent(shared_times_, line)) revived.kept.origin.loss = Loss::kLateLine;
 }
 
 // After a stop, an evaluation fails whatever the entity did.
 void Worker::Fail(Entry& entry, Failure failure) {
   LineTimes& times = entry.second.times;
-  times = {.latest_ns = failure.time_ns, .node = failure.time_ns == LineTimes::kNone ? times.node : 0};
+  const bool keeps_writer = failure.time_ns == (order_.are_nodes_concurrent ? LineTimes::kNone : times.latest_ns);
+  times = {.latest_ns = failure.time_ns, .writer = keeps_writer ? times.writer : 0};
   table_.Clear(entry);
   table_.DropTimer(entry);
   if (eval::WorkLimit::is_stopped()) return;

@@ -99,7 +99,9 @@ class Worker {
   [[nodiscard]] bool AdvanceParked(const EntityLine& line, EntityTable::ParkedStates::value_type& parked);
   // Null: the entity has failed at an earlier line.
   [[nodiscard]] Entity* Prepare(const EntityLine& line, Entry& entry);
+  // Settles an entity that is rejected or done, now or when its lines have passed.
   void Schedule(Entry& entry);
+  void Wait(Entry& entry);
   void SettleDue(bool is_forced);
   void Settle(Entry& entry, bool is_forced);
   bool DropLines(Entry& entry, EntityChecker::Cost cost);

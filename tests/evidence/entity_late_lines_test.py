@@ -17,6 +17,7 @@ Step = tuple[int, str]
 
 START = 'EntityStart == event.op # "begin" /\\ phase = "held" /\\ now = LineTime /\\ began = now\n'
 OPEN_START = 'EntityStart == event.op # "begin" /\\ phase = "held" /\\ now = LineTime /\\ began \\in 0..LineTime\n'
+WITHOUT_TICK = "Entities == {event.id}\n"
 IN_TIME = 'phase = "held" => Age <= 12'
 # No entity can sleep with this one.
 IN_TIME_AWAKE = 'phase = "held" => Age \\div 1 <= 12'
@@ -153,7 +154,7 @@ class LateLines(EvidenceTest):
             self.assertIn("entity-orders", self.check(2, *CHECK))
 
     def test_a_busy_key_gets_a_verdict_wherever_its_further_late_lines_are(self) -> None:
-        for declarations, period in itertools.product((BY_STAMP, "Entities == {event.id}\n"), (97, 131, 173)):
+        for declarations, period in itertools.product((BY_STAMP, WITHOUT_TICK), (97, 131, 173)):
             with self.subTest(declarations=declarations, period=period):
                 arrivals = [(i + (5.5 if i % period == 3 else 0), (i / 20, ("begin", "renew", "settle")[i % 3], "a"))
                             for i in range(6000)]
@@ -163,6 +164,59 @@ class LateLines(EvidenceTest):
                 lines[5900] = lines[5900][0], "sweep", "a"
                 self.write({"t.log": stamped(*lines)})
                 self.check(1, *CHECK)
+
+    def test_equal_stamps_have_either_order_if_a_stamp_decreases_between_them(self) -> None:
+        late = (5, "renew", "a"), (6, "begin", "b"), (5, "begin", "a")
+        on_time = (5, "renew", "a"), (4, "begin", "b"), (5, "begin", "a")
+        both_late = (9, "begin", "b"), (5, "renew", "a"), (8, "begin", "c"), (5, "begin", "a")
+        for declarations, lines in itertools.product((BY_STAMP, WITHOUT_TICK), (late, on_time, both_late)):
+            with self.subTest(declarations=declarations, lines=lines):
+                self.write(files(declarations + RULES), {"t.log": stamped(*lines)})
+                self.assertRegex(self.check(0, *CHECK), f"t.log:{len(lines)}: this line .* equal .*time-goes-back")
+                (self.folder / "c").unlink(missing_ok=True)
+                for count, exit_code in (len(lines) - 1, 1), (len(lines), 0):
+                    self.write({"t.log": stamped(*lines[:count])})
+                    self.check(exit_code, *CHECK, "--checkpoint", "c", "--resume", "c")
+                self.write(mapping(declarations + RULES, "[time |-> event.ts, clock_error |-> 5]", "Hold, Kelpie"))
+                self.check(0, "-", *CHECK[1:], input=stamped(*lines))
+
+    def test_equal_stamps_are_no_doubt_if_only_their_order_in_the_file_conforms(self) -> None:
+        self.write(files(), {"t.log": stamped((5, "begin", "a"), (6, "ping", ""), (5, "settle", "a"))})
+        self.assertNotIn("time-goes-back", self.check(0, *CHECK))
+
+    def test_an_ignored_line_does_not_let_equal_stamps_change_places_without_a_tick(self) -> None:
+        self.write(files(WITHOUT_TICK + RULES),
+                   {"t.log": stamped((5, "renew", "a"), (6, "ping", ""), (5, "begin", "a"))})
+        self.check(1, *CHECK)
+
+    def test_a_retired_entity_whose_clock_is_ahead_wakes_at_the_next_tick(self) -> None:
+        self.write(files(ALL + BY_STAMP.split("\n", 1)[1] + TICK_RULES, tick="t > now /\\ now' = t /\\ Keep"))
+        for last in [], [(22, "begin", "a")]:
+            for second, exit_code in (21, 1), (22, 0):
+                self.write({"t.log": stamped((0, "begin", "a"), (1, "settle", "a"), (20, "skip", ""),
+                                             (second, "ping", ""), *last)})
+                self.check(exit_code, *CHECK)
+
+    def test_equal_stamps_of_one_writer_keep_their_order(self) -> None:
+        self.write(files(), {"t.log": stamped((6, "ping", ""), (5, "renew", "a"), (5, "begin", "a"))})
+        self.check(1, *CHECK)
+
+    def test_a_log_with_whole_seconds_does_not_hide_the_late_lines_of_another(self) -> None:
+        self.write({"logs/a.log": stamped((1.614, "settle", "a"), (1.6, "begin", "a"), (2.9, "begin", "c"),
+                                          (2.1, "begin", "d"), (3.5, "settle", "c"), (3.6, "settle", "d")),
+                    "logs/b.log": stamped((30, "begin", "b")).replace(".000Z", "Z")})
+        declarations = BY_STAMP.replace("LineTime", "LineTimeMs") + RULES
+        for fields, (age, exit_code) in itertools.product(("<<>>", "[clock_error |-> 0]"), ((1500, 0), (1499, 1))):
+            with self.subTest(fields=fields, age=age):
+                self.write(files(invariant=f'phase = "held" => Age <= {age}'),
+                           mapping(declarations, fields, "Hold, Kelpie"))
+                self.assertNotIn("behind-clock", self.check(exit_code, "logs", *CHECK[1:]))
+        self.write(LOCK, mapping(LOCK_RULES, "[clock_error |-> 0]"))
+        for second, exit_code in (1.6, 0), (1.7, 1):
+            self.write({"logs/a.log": json_lines({"ts": stamp(t), "op": op, "who": "ann"}
+                                                 for t, op in ((1.614, "release"), (second, "acquire"))),
+                        "logs/b.log": json_lines([{"ts": "2025-03-01T00:00:30Z", "op": "acquire", "who": "bob"}])})
+            self.check(exit_code, "logs", "--map", "M.tla")
 
     def law(self, seed: int) -> None:
         draw = random.Random(seed)
@@ -299,6 +353,52 @@ class DeclaredTimes(EvidenceTest):
                 self.assertEqual("as a plain file the log conforms [stamp-order]" in output, mode != ("t.log",))
                 text = self.write_lock(LOCK_RULES, fields, (stamp(8), "acquire"), (stamp(6), "acquire"))
                 self.check(1, *mode, "--map", "M.tla", input=text)
+
+    def test_clock_error_does_not_move_a_deadline(self) -> None:
+        for fields, mode, age in itertools.product(self.FIELDS, self.MODES, ("Age", "Age \\div 1")):
+            with self.subTest(fields=fields, mode=mode, age=age):
+                self.write(files(invariant=f'phase = "held" => {age} <= 3'),
+                           mapping(BY_STAMP + RULES, fields, "Hold, Kelpie"))
+                for end, exit_code in (3.5, 0), (4.5, 1):
+                    lines = (0, "begin", "a", 1), (2, "begin", "b", 2), (1, "begin", "c", 3), (end - 0.5, "ping", "", 2)
+                    text = json_lines({"ts": stamp(t), "op": op, "id": key, "w": w}
+                                      for t, op, key, w in (*lines, (end, "settle", "a", 1)))
+                    self.write({"t.log": text})
+                    self.check(exit_code, *mode, *CHECK[1:], input=text)
+
+    def law(self, seed: int) -> None:
+        draw = random.Random(seed)
+        lines = [(t, "ping", "", draw.randrange(3)) for t in range(45) if draw.random() < 0.4]
+        for key in "abcdef":
+            time = draw.randrange(6)
+            ops = ["begin", "renew", "renew", "settle", "begin", "settle"][:draw.choice([4, 4, 6])]
+            if draw.random() < 0.4:
+                i = draw.randrange(len(ops) - 1)
+                ops[i:i + 2] = ops[i + 1], ops[i]
+            for op in ops:
+                lines.append((time, op, key, draw.randrange(3)))
+                time += draw.choice([1, 2, 3, 4, 11, 12, 13, 14] if draw.random() < 0.5 else [1, 2])
+        lines.sort()
+        least_age = draw.choice([0, 2])
+
+        def conforms(key: str) -> bool:
+            """Two steps of different nodes may change places if their stamps differ by at most 3 s."""
+            own = [line for line in lines if line[2] == key]
+            return any(all(a[0] < b[0] or (a[3] != b[3] and a[0] - b[0] <= 3)
+                           for a, b in itertools.combinations(order, 2)) and
+                       is_behavior(tuple(line[:2] for line in order), lines[-1][0], least_age)
+                       for order in itertools.permutations(own))
+
+        self.write(files(invariant=draw.choice([IN_TIME, IN_TIME_AWAKE]), settle=f"Age >= {least_age}"),
+                   mapping(BY_STAMP + RULES, "[clock_error |-> 3, node |-> event.w]", "Hold, Kelpie"),
+                   {"t.log": json_lines({"ts": stamp(t), "op": op, "id": key, "w": w} for t, op, key, w in lines)})
+        expected = {key for key in "abcdef" if not conforms(key)}
+        result = self.check_json(int(bool(expected)), *CHECK, "--jobs", draw.choice("12"))
+        self.assertEqual({one["entity"]: one["verdict"] for one in result["entities"]["failures"]},
+                         dict.fromkeys(expected, "violates"), lines)
+
+    def test_law_a_step_of_a_node_happens_at_its_own_time_or_at_that_of_a_step_which_it_follows(self) -> None:
+        for_each_seed(self, 30, self.law)
 
     def test_a_late_line_meets_its_deadline(self) -> None:
         text = json_lines({"ts": stamp(t), "op": op, "id": "a", "w": w}

@@ -50,7 +50,7 @@ void DoubtOnlyLateSteps(const Engine& engine, LogSurvey& survey, Attempt& attemp
     const bool was_read = !c.result.bad_input || c.result.bad_input->code == "entities";
     return was_read && std::ranges::any_of(c.result.doubts, [&](const trace::Doubt& doubt) {
              return IsAboutLateLines(doubt) &&
-                    (doubt.key.empty() || c.result.verdict == refine::Verdict::kInconclusive);
+                    (doubt.key.empty() || doubt.key == kTieKey || c.result.verdict == refine::Verdict::kInconclusive);
            });
   };
   if (std::ranges::none_of(attempt.cases, may_depend_on_ignored_lines) ||

@@ -6,9 +6,14 @@
 // raises a doubt, or lets lines with equal stamps change places. All later readings of such a log know these lines.
 #pragma once
 
+#include <string_view>
+
 #include "checker/driver/reading/second_check.h"
 
 namespace kelpie::driver {
+
+// The key of the doubt time-goes-back for lines of an entity with equal stamps. An ignored line can be its cause.
+inline constexpr std::string_view kTieKey = "tie";
 
 // Requires: the log may be checked again.
 void SetIgnoredLinesAside(const Engine& engine, LogSurvey& survey, const SecondCheck& second, Attempt& attempt);

@@ -240,7 +240,7 @@ void LineStamps::Apply(LocatedEvent& line, std::string_view text, bool is_number
   if (event.kind == EventKind::kStep) {
     Lanes& lanes = LanesOf(event);
     if (is_ignored && !lanes.ends_ns.empty()) event.hybrid_ns = time_ns = lanes.ends_ns[lanes.current];
-    TakeLane(lanes, time_ns);
+    TakeLane(lanes, time_ns, !is_ignored && last_ns_ < std::exchange(lanes.last_ns, last_ns_));
     event.id.node += lanes.suffix + LaneSuffix(lanes.current);
   } else if (is_end && !event.id.node.empty()) {  // without a node it ends all nodes anyway
     LogLine log = event.log ? *event.log : LogLine();
@@ -267,10 +267,10 @@ LineStamps::Lanes& LineStamps::LanesOf(const Event& event) {
 }
 
 // Where time decreases, another thread or the next of several joined logs begins.
-void LineStamps::TakeLane(Lanes& lanes, std::int64_t time_ns) const {
+void LineStamps::TakeLane(Lanes& lanes, std::int64_t time_ns, bool is_late) const {
   constexpr std::size_t kLanesMax = 64;
   std::vector<std::int64_t>& ends_ns = lanes.ends_ns;
-  if (ends_ns.empty() || time_ns < ends_ns[lanes.current]) {
+  if (ends_ns.empty() || is_late || time_ns < ends_ns[lanes.current]) {
     if (!ends_ns.empty() && order_.has_decrease) *order_.has_decrease = true;
     const auto has_ended = [&](std::int64_t end_ns) {
       return TimeBetween(end_ns, {TimeStamp::Clock::kNumber, time_ns}) > order_.clock_error_ns;

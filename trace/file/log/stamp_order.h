@@ -82,12 +82,13 @@ class LineStamps {
     std::string suffix;  // of the node
     std::vector<std::int64_t> ends_ns;
     std::size_t current = 0;
+    std::int64_t last_ns = INT64_MIN;  // of the last step, before it was rounded
   };
 
   void Advance(const TimeStamp& stamp);
   [[nodiscard]] Lanes& LanesOf(const Event& event);
-  // Chooses the lane for the present line.
-  void TakeLane(Lanes& lanes, std::int64_t time_ns) const;
+  // Chooses the lane for the present line. `is_late`: its stamp decreases, although rounding may hide that.
+  void TakeLane(Lanes& lanes, std::int64_t time_ns, bool is_late) const;
 
   const ReaderOptions& options_;
   const StampOrder& order_;
