@@ -203,7 +203,7 @@ void EntityChecker::Adopt(const Replayer::Outcome& outcome, Entity& entity) {
   // Equal stamps do not contradict the order of the file, so they are a doubt only if another order adds a state.
   if (setup_.order.is_guessed && entity.has_concurrent_lines && entity.frontier.size() > followed_count) {
     const std::vector<EntityLine> lines = DecodeLines(entity.kept.lines);
-    if (const EntityLine* const tie = FindOnlyTie(setup_.order, lines)) tally_.ties.Note(tie->position);
+    if (const EntityLine* const tie = FindFirstTie(setup_.order, lines)) tally_.ties.Note(tie->position);
   }
   KELPIE_ASSERT(!entity.frontier.empty(), "lines that conform lead to a state");
   entity.is_exact = outcome.is_exact && !HasRegions(outcome.states);

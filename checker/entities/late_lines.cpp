@@ -88,15 +88,14 @@ void SortConcurrentLines(const LineOrder& order, std::vector<EntityLine>& lines)
   }
 }
 
-const EntityLine* FindOnlyTie(const LineOrder& order, const std::vector<EntityLine>& lines) {
-  const EntityLine* tie = nullptr;
-  LineTimes times;
-  for (const EntityLine& line : lines) {
-    if (order.IsConcurrent(times, line) && !order.IsTie(times, line)) return nullptr;
-    if (tie == nullptr && order.IsTie(times, line)) tie = &line;
-    order.Note(line, times);
+const EntityLine* FindFirstTie(const LineOrder& order, const std::vector<EntityLine>& lines) {
+  for (auto later = lines.begin(); later != lines.end(); ++later) {
+    const auto is_tie = [&](const EntityLine& line) {
+      return line.time_ns == later->time_ns && order.AreConcurrent(line, *later);
+    };
+    if (later->run > 0 && std::any_of(lines.begin(), later, is_tie)) return &*later;
   }
-  return tie;
+  return nullptr;
 }
 
 std::optional<SplitLines> SplitAtTime(const LineOrder& order, std::vector<EntityLine> lines, std::int64_t now_ns,

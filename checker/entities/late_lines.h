@@ -43,8 +43,8 @@ void AddTicksOfLateLines(EntitySide& side, const std::string& key, std::optional
 // Puts the lines in the order of their stamps, as far as they are concurrent.
 void SortConcurrentLines(const LineOrder& order, std::vector<EntityLine>& lines);
 
-// The first line that is a tie with an earlier one. Null: there is none, or the stamps of the lines decrease.
-[[nodiscard]] const EntityLine* FindOnlyTie(const LineOrder& order, const std::vector<EntityLine>& lines);
+// The first line that is a tie with an earlier one. Null: there is none.
+[[nodiscard]] const EntityLine* FindFirstTie(const LineOrder& order, const std::vector<EntityLine>& lines);
 
 struct SplitLines {
   std::vector<EntityLine> passed;

@@ -444,6 +444,9 @@ void Worker::Fail(Entry& entry, Failure failure) {
     std::vector<EntityLine> lines = DecodeLines(segment.lines);
     for (; !lines.empty() && segment.earlier_count + lines.size() > failure.line_count; lines.pop_back())
       leftovers_.push_front({&entry, std::move(lines.back())});
+    // A line that may precede any of these may explain the failure.
+    for (const EntityLine& line : lines)
+      times.latest_ns = std::max(times.latest_ns, line.time_ns.value_or(LineTimes::kNone));
   }
   failures_->push_back(std::move(failure));
 }

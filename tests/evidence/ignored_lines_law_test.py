@@ -79,6 +79,11 @@ class IgnoredLines(EvidenceTest):
         self.write(LOCK, mapping(RULES + ONE_KEY, "<<>>"), files_of("logs", {"api.log": lines}))
         self.assertIn("runs-backwards", outcome_of_check(self.folder, "logs/api.log", ()).doubts)
 
+    def test_an_ignored_first_line_does_not_hide_that_an_older_part_ends_the_log(self) -> None:
+        lines = [Line(0, "tick", "nobody"), Line(6000, "acquire", "ann"), Line(4000, "release", "ann")]
+        self.write(LOCK, mapping(RULES, None), files_of("logs", {"api.log": lines}))
+        self.assertIn("time-goes-back", outcome_of_check(self.folder, "logs/api.log", ("--order", "file")).doubts)
+
     def test_an_ignored_line_that_is_ahead_does_not_end_the_wait_for_a_late_step(self) -> None:
         steps = [Line(10 * i + shift, op, "ann") for i in range(50) for shift, op in ((0, "acquire"), (5, "release"))]
         for place in 1, 99:
@@ -86,6 +91,19 @@ class IgnoredLines(EvidenceTest):
             lines = [*steps[:place - 1], ahead, steps[place], steps[place - 1], *steps[place + 1:]]
             self.write(LOCK, mapping(RULES + ONE_KEY, None), files_of("logs", {"api.log": lines}))
             self.assertIn("time-goes-back", self.check(0, "logs/api.log", "--map", "M.tla"))
+
+    def test_a_late_step_may_explain_a_failure_by_preceding_an_earlier_step_than_the_failed_one(self) -> None:
+        steps = [Line(20, "acquire", "ann"), Line(69, "release", "ann"), Line(40, "release", "ann"),
+                 Line(43, "acquire", "ann")]
+        self.write(LOCK, mapping(RULES + ONE_KEY, None),
+                   files_of("logs", {"api.log": [Line(9000, "tick", "nobody"), *steps]}))
+        self.check(0, "logs/api.log", "--map", "M.tla")
+        self.check(2, "logs/api.log", "--map", "M.tla", "--checkpoint", "c")
+
+    def test_seeds_with_twin_lines_and_with_equal_stamps(self) -> None:
+        self.seen = set()
+        for seed in 8001070, 8003040:
+            self.law(seed)
 
     def test_a_copy_with_noise_of_its_own_is_found_in_any_notation(self) -> None:
         steps = [Line(0, "acquire", "ann"), Line(10, "release", "ann")]

@@ -10,6 +10,17 @@
 
 namespace kelpie::driver {
 
+namespace {
+
+// If two files have the same step, the order of ties decides which of the two lines is rejected.
+bool RejectSameStepOfTwoFiles(const refine::CheckResult& one, const refine::CheckResult& other) {
+  return one.failed_at && other.failed_at && one.failed_at->file != other.failed_at->file &&
+         !one.failed_at->action.empty() && one.failed_at->action == other.failed_at->action &&
+         one.failed_at->arguments == other.failed_at->arguments;
+}
+
+}  // namespace
+
 std::vector<report::CheckCase> SecondCheck::Under(Reading reading) const {
   const std::string finished = survey_.finished_path();
   KELPIE_ASSERT(!finished.empty(), "a log that gets a second check can be read again");
@@ -42,7 +53,8 @@ void CompareVerdicts(refine::CheckResult& result, const refine::CheckResult& oth
   const std::string place = FailedPlaceOf(other);
   const bool is_same = result.verdict == other.verdict;
   // A copy has the stamps of its original, so which line fails first depends on the order of ties.
-  const bool fails_alike = place == FailedPlaceOf(result) && !doubt.is(trace::DoubtKind::kCopiedLines);
+  const bool fails_alike = (place == FailedPlaceOf(result) || RejectSameStepOfTwoFiles(result, other)) &&
+                           !doubt.is(trace::DoubtKind::kCopiedLines);
   if (is_same && (result.verdict == Verdict::kConforms || fails_alike)) return;
   if (other.verdict == Verdict::kConforms) {
     doubt.message += " the log conforms";

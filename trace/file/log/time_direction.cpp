@@ -72,6 +72,7 @@ void TimeDirection::RecountFirstRises(Series& series) const {
   std::optional<std::int64_t> last;
   for (const auto& [line, time] : std::exchange(series.first_lines, {})) {
     if (IsIgnored(line, line.file)) continue;
+    if (!last) series.first = time;
     series.rise_count += last && time > *last ? 1 : 0;
     last = time;
   }
@@ -109,7 +110,7 @@ void TimeDirection::NoteLate(Series& series, const TimeStamp& stamp, const Locat
     series.lateness_ns = stamp.has_unit() ? lateness : 0;
     series.is_before_first = true;
   }
-  series.is_before_first = series.is_before_first && series.last < 0;
+  series.is_before_first = series.is_before_first && series.last < series.first;
   const bool is_far = stamp.has_unit() && lateness / kNsPerMs > options_.log_limits.late_run_ms_max;
   series.far_count = is_far ? series.far_count + 1 : 0;
   if (clock_error || options_.reports_each_late_line || IsTooLate(series, stamp, source)) Report(series);

@@ -40,6 +40,7 @@ class TimeDirection {
   // The stamps of one clock, in lines whose order is that of the file. Times count from the first of them.
   struct Series {
     std::int64_t last_stamp = 0;
+    std::int64_t first = 0;  // of the first line; in a short log, of the first step
     std::int64_t last = 0;
     std::int64_t greatest = 0;
     std::uint64_t greatest_line = 0;
@@ -60,7 +61,8 @@ class TimeDirection {
 
   [[nodiscard]] bool IsIgnored(LocatedEvent line, const std::string& file) const;
   [[nodiscard]] Series& SeriesOf(const std::string& node, const TimeStamp& stamp, const std::string& file);
-  // In a short log, one rise from an ignored line would hide that the steps run backwards.
+  // In a short log, one rise from an ignored line would hide that the steps run backwards, and an ignored first line
+  // that a step is earlier than all others.
   void RecountFirstRises(Series& series) const;
   void NoteLate(Series& series, const TimeStamp& stamp, const LocatedEvent& line, const RecordSource& source);
   [[nodiscard]] bool IsTooLate(const Series& series, const TimeStamp& stamp, const RecordSource& source) const;
