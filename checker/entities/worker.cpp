@@ -38,6 +38,16 @@ Entity FromParkedBytes(std::string_view bytes, refine::Stepper& stepper) {
   return entity;
 }
 
+// Of the kept lines up to the failed one. A line that may precede any of them may explain the failure.
+std::int64_t LatestTimeUntil(const Failure& failure) {
+  std::int64_t latest_ns = failure.time_ns;
+  std::uint64_t count = failure.replay.segment.earlier_count;
+  for (const EntityLine& line : DecodeLines(failure.replay.segment.lines)) {
+    if (++count <= failure.line_count) latest_ns = std::max(latest_ns, line.time_ns.value_or(LineTimes::kNone));
+  }
+  return latest_ns;
+}
+
 }  // namespace
 
 Worker::Worker(const Setup& setup, std::size_t number, std::size_t count)
@@ -391,7 +401,7 @@ void Worker::Settle(Entry& entry, bool is_forced) {
   Entity& entity = *entry.second.live;
   if (entity.frontier.empty()) {
     std::optional<Failure> failure = checker_.Resolve(entry.first, entity);
-    if (failure && !is_forced && !order_.HasPassed(failure->time_ns, now_ns_)) return Wait(entry);
+    if (failure && !is_forced && !order_.HasPassed(LatestTimeUntil(*failure), now_ns_)) return Wait(entry);
     if (failure) return Fail(entry, std::move(*failure));
   }
   if (!entity.is_done || setup_.entities.key) return;
@@ -432,8 +442,9 @@ void Worker::ReviveFor(const EntityLine& line, Entry& entry) {
 // After a stop, an evaluation fails whatever the entity did.
 void Worker::Fail(Entry& entry, Failure failure) {
   LineTimes& times = entry.second.times;
-  const bool keeps_writer = failure.time_ns == (order_.are_nodes_concurrent ? LineTimes::kNone : times.latest_ns);
-  times = {.latest_ns = failure.time_ns, .writer = keeps_writer ? times.writer : 0};
+  const std::int64_t latest_ns = LatestTimeUntil(failure);
+  const bool keeps_writer = latest_ns == (order_.are_nodes_concurrent ? LineTimes::kNone : times.latest_ns);
+  times = {.latest_ns = latest_ns, .writer = keeps_writer ? times.writer : 0};
   table_.Clear(entry);
   table_.DropTimer(entry);
   if (eval::WorkLimit::is_stopped()) return;
@@ -444,9 +455,6 @@ void Worker::Fail(Entry& entry, Failure failure) {
     std::vector<EntityLine> lines = DecodeLines(segment.lines);
     for (; !lines.empty() && segment.earlier_count + lines.size() > failure.line_count; lines.pop_back())
       leftovers_.push_front({&entry, std::move(lines.back())});
-    // A line that may precede any of these may explain the failure.
-    for (const EntityLine& line : lines)
-      times.latest_ns = std::max(times.latest_ns, line.time_ns.value_or(LineTimes::kNone));
   }
   failures_->push_back(std::move(failure));
 }

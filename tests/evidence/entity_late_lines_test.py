@@ -201,6 +201,21 @@ class LateLines(EvidenceTest):
         self.write(files(), {"t.log": stamped((6, "ping", ""), (5, "renew", "a"), (5, "begin", "a"))})
         self.check(1, *CHECK)
 
+    def test_processes_may_share_a_log_of_a_folder_whose_first_lines_come_from_one_buffer(self) -> None:
+        steps = [(1, op, f"k{i}", 11) for i in range(50) for op in ("begin", "settle")]
+        logs = {"a": [*steps, (5, "settle", "a", 11), (5, "begin", "a", 12)], "b": [(2, "begin", "b", 13)]}
+        self.write(files(WITHOUT_TICK + RULES), {
+            f"logs/{name}.log": json_lines({"ts": stamp(t), "op": op, "id": key, "pid": pid} for t, op, key, pid in log)
+            for name, log in logs.items()})
+        self.assertIn("shared-log", self.check(2, "logs", *CHECK[1:]))
+
+    def test_a_log_with_whole_seconds_does_not_widen_the_clock_error_of_two_others(self) -> None:
+        self.write(files(), mapping(WITHOUT_TICK + RULES, "[clock_error |-> 1]", "Hold, Kelpie"))
+        for second, exit_code in (8, 0), (8.999, 1):
+            self.write({"logs/a.log": stamped((1, "begin", "b")).replace(".000Z", "Z"),
+                        "logs/b.log": stamped((7.001, "settle", "a")), "logs/c.log": stamped((second, "begin", "a"))})
+            self.check(exit_code, "logs", *CHECK[1:])
+
     def test_a_log_with_whole_seconds_does_not_hide_the_late_lines_of_another(self) -> None:
         self.write({"logs/a.log": stamped((1.614, "settle", "a"), (1.6, "begin", "a"), (2.9, "begin", "c"),
                                           (2.1, "begin", "d"), (3.5, "settle", "c"), (3.6, "settle", "d")),

@@ -133,8 +133,7 @@ std::optional<Alternative> InOneZone(LogSurvey& survey, const Attempt& attempt) 
 
 std::optional<Alternative> WithoutCoarseClocks(LogSurvey& survey, const Attempt& attempt) {
   const trace::file::StampOrder* const own = OrderOfSeveralLogs(survey, attempt);
-  if (own == nullptr || own->tick_ns < kSecondNs || own->clock_error_ns >= kSecondNs || !HasPass(attempt))
-    return std::nullopt;
+  if (own == nullptr || own->tick_ns < kSecondNs || !HasPass(attempt)) return std::nullopt;
   trace::file::StampOrder order = *own;
   order.tick_ns = 1;
   std::size_t fine_count = 0;

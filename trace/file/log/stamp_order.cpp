@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <memory>
-#include <set>
 #include <utility>
 
 #include "trace/file/log/field_use.h"
@@ -24,10 +23,8 @@ struct LogSurvey {
   std::size_t step_count = 0;
   std::vector<TimeStamp> step_stamps;
   std::vector<TimeStamp> other_stamps;
+  // One value among the first steps says nothing, because they may all come from the buffer of one process.
   std::string process_field;
-  std::set<std::string> processes;
-
-  [[nodiscard]] bool is_shared(std::size_t log_count) const { return processes.size() > (log_count == 1 ? 0 : 1); }
 };
 
 // Nothing if the line has no such field.
@@ -41,10 +38,7 @@ std::optional<std::string> TextOfArgument(const Event& event, std::string_view n
 
 void NoteProcess(const Event& event, LogSurvey& survey) {
   for (const char* name : {"pid", "process", "process_id"}) {
-    const std::optional<std::string> process = TextOfArgument(event, name);
-    if (!process || (!survey.process_field.empty() && survey.process_field != name)) continue;
-    survey.process_field = name;
-    survey.processes.insert(*process);
+    if (survey.process_field.empty() && TextOfArgument(event, name)) survey.process_field = name;
   }
 }
 
@@ -140,7 +134,7 @@ std::optional<StampOrder> FindStampOrder(const std::string& path, const ReaderOp
     if (survey.has_own_order) return std::nullopt;
     order.log_count += survey.has_lines ? 1 : 0;
     step_log_count += survey.step_count > 0 ? 1 : 0;
-    if (survey.is_shared(logs->all.size())) order.process_field = survey.process_field;
+    if (!survey.process_field.empty()) order.process_field = survey.process_field;
     const std::vector<TimeStamp>& stamps = survey.step_stamps.empty() ? survey.other_stamps : survey.step_stamps;
     if (stamps.empty()) continue;
     const TimeStamp first = FirstOfMainClock(stamps);
@@ -156,7 +150,7 @@ std::optional<StampOrder> FindStampOrder(const std::string& path, const ReaderOp
 bool HasProcessField(const std::string& path, const ReaderOptions& options, const IsStep& is_step) {
   const Result<Logs> logs = ListLogs(path, options);
   return logs.ok() && std::ranges::any_of(logs->all, [&](const Log& log) {
-           return SurveyLog(log, is_step, true).is_shared(logs->all.size());
+           return !SurveyLog(log, is_step, true).process_field.empty();
          });
 }
 
