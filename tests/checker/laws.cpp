@@ -170,6 +170,7 @@ Judgement JudgeInMemory(const LawSpec& spec, const Events& events) { return Judg
 refine::CheckResult CheckInMemory(const LawSpec& spec, const Events& events, const refine::HiddenOptions& hidden) {
   refine::Budget budget;
   budget.hidden = hidden;
+  budget.frontier_max *= 10;  // unlike the command, this checker cannot go on depth first
   refine::Checker checker(spec.program, {}, {}, budget, {});
   for (std::size_t i = 0; i < events.size(); ++i) {
     trace::file::ParsedLine line;
