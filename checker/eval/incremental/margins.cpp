@@ -29,8 +29,9 @@ std::uint64_t Below(std::int64_t value) { return Distance(INT64_MIN, value); }
 std::uint64_t Above(std::int64_t value) { return Distance(value, INT64_MAX); }
 
 void Narrow(Margin& margin, std::int64_t value, const Room& room) {
-  if (room.down < Below(value)) margin.low = std::max(margin.low, value - static_cast<std::int64_t>(room.down));
-  if (room.up < Above(value)) margin.high = std::min(margin.high, value + static_cast<std::int64_t>(room.up));
+  const auto bits = static_cast<std::uint64_t>(value);  // a distance may exceed INT64_MAX
+  if (room.down < Below(value)) margin.low = std::max(margin.low, static_cast<std::int64_t>(bits - room.down));
+  if (room.up < Above(value)) margin.high = std::min(margin.high, static_cast<std::int64_t>(bits + room.up));
 }
 
 // Functions that are one block, all of integers.
