@@ -89,10 +89,7 @@ class EntityOrderSearch {
     const EntityLine* clock_line = nullptr;
   };
 
-  // A tick of EntityTick where the nodes are concurrent. The node of its line has no bearing on its order.
-  [[nodiscard]] bool IsNodelessTick(std::size_t line) const {
-    return side_.setup().order.are_nodes_concurrent && times_[line] && observe::TimeOfTick(lines_[line].event);
-  }
+  [[nodiscard]] bool IsNodelessTick(std::size_t line) const { return entities::IsNodelessTick(side_, lines_[line]); }
 
   // Requires: `before` stands before `line`.
   [[nodiscard]] bool MayPrecede(std::size_t line, std::size_t before) const {

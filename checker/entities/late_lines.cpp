@@ -1,6 +1,7 @@
 #include "checker/entities/late_lines.h"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "checker/entities/entity_starts.h"
@@ -22,6 +23,14 @@ std::optional<std::uint32_t> DeclaredClockOf(EntitySide& side) {
 bool HasDeclaredTick(const EntitySide& side) {
   const observe::EntityTick* const tick = side.declarations().tick();
   return tick != nullptr && tick->kind == observe::EntityTick::Kind::kDeclared;
+}
+
+bool IsDeclaredTick(const EntitySide& side, const EntityLine& line) {
+  return HasDeclaredTick(side) && observe::TimeOfTick(line.event);
+}
+
+bool IsNodelessTick(const EntitySide& side, const EntityLine& line) {
+  return side.setup().order.are_nodes_concurrent && IsDeclaredTick(side, line);
 }
 
 EntityLine TickOf(EntityLine line, std::int64_t time) {
@@ -89,11 +98,12 @@ void SortConcurrentLines(const LineOrder& order, std::vector<EntityLine>& lines)
 }
 
 const EntityLine* FindFirstTie(const LineOrder& order, const std::vector<EntityLine>& lines) {
-  for (auto later = lines.begin(); later != lines.end(); ++later) {
-    const auto is_tie = [&](const EntityLine& line) {
-      return line.time_ns == later->time_ns && order.AreConcurrent(line, *later);
-    };
-    if (later->run > 0 && std::any_of(lines.begin(), later, is_tie)) return &*later;
+  std::map<std::int64_t, LineTimes> by_time;
+  for (const EntityLine& line : lines) {
+    if (!line.time_ns) continue;
+    LineTimes& earlier = by_time[*line.time_ns];
+    if (order.IsTie(earlier, line)) return &line;
+    order.Note(line, earlier);
   }
   return nullptr;
 }

@@ -18,6 +18,12 @@ namespace kelpie::entities {
 // Whether the mapping has EntityTick.
 [[nodiscard]] bool HasDeclaredTick(const EntitySide& side);
 
+[[nodiscard]] bool IsDeclaredTick(const EntitySide& side, const EntityLine& line);
+
+// A tick of EntityTick where the nodes are concurrent. It is no step of the node whose line shows its time, so no clock
+// error applies to it.
+[[nodiscard]] bool IsNodelessTick(const EntitySide& side, const EntityLine& line);
+
 // The tick of that time, at the place of the line.
 [[nodiscard]] EntityLine TickOf(EntityLine line, std::int64_t time);
 

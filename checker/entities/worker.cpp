@@ -133,13 +133,14 @@ Entity* Worker::Prepare(const EntityLine& line, Entry& entry) {
     if (slot.parked != nullptr) Revive(entry);
     if (slot.live) DropLines(entry, Cost::kSolver);
   }
-  // A tick of EntityTick is no step of the node whose line shows its time, so no clock error applies to it.
-  const bool is_ordered = order_.are_nodes_concurrent && time_.is_declared() && observe::TimeOfTick(line.event);
-  const bool is_concurrent = !is_ordered && order_.IsConcurrent(slot.times, line);
+  const bool is_of_node = !IsNodelessTick(checker_.side(), line);
+  const bool is_concurrent = is_of_node && order_.IsConcurrent(slot.times, line);
   // Such a line may also precede the one at which its entity has failed.
-  if (!is_ordered && order_.IsUnordered(slot.times, line)) tally_.unordered.Note(line.position);
+  if (is_of_node && order_.IsUnordered(slot.times, line)) tally_.unordered.Note(line.position);
   if (!slot.live) {
     if (is_concurrent) tally_.late_for_failure.Note(line.position);
+    // The doubt must not depend on whether the entity was still waiting when this line came.
+    if (order_.is_guessed && line.time_ns && *line.time_ns < slot.unchecked_ns) tally_.inverted.Note(line.position);
     return nullptr;
   }
   Entity& entity = *slot.live;
@@ -156,7 +157,7 @@ Entity* Worker::Prepare(const EntityLine& line, Entry& entry) {
              !entity.frontier.empty() && may_drop) {
     DropLines(entry, Cost::kSolver);
   }
-  if (!is_ordered) order_.Note(line, slot.times);
+  if (is_of_node) order_.Note(line, slot.times);
   return &entity;
 }
 
@@ -435,8 +436,8 @@ Entity& Worker::Revive(Entry& entry) {
 
 void Worker::ReviveFor(const EntityLine& line, Entry& entry) {
   Entity& revived = Revive(entry);
-  const bool is_step = !time_.is_declared() || !observe::TimeOfTick(line.event);
-  if (is_step && order_.IsConcurrent(shared_times_, line)) revived.kept.origin.loss = Loss::kLateLine;
+  if (!IsDeclaredTick(checker_.side(), line) && order_.IsConcurrent(shared_times_, line))
+    revived.kept.origin.loss = Loss::kLateLine;
 }
 
 // After a stop, an evaluation fails whatever the entity did.

@@ -216,6 +216,57 @@ class LateLines(EvidenceTest):
                         "logs/b.log": stamped((7.001, "settle", "a")), "logs/c.log": stamped((second, "begin", "a"))})
             self.check(exit_code, "logs", *CHECK[1:])
 
+    def test_a_log_with_whole_seconds_does_not_cancel_the_clock_error(self) -> None:
+        """Each case has the times of a release and of its acquisition. A whole number is in a log of whole seconds."""
+        cases = (("0.05", 7.99, 8.01, 2), ("0.05", 7.99, 8, 2), ("0.05", 7, 8.04, 2), ("1.5", 7.9, 9.3, 2),
+                 ("0.05", 7.9, 8.1, 1), ("0.05", 7.9, 8, 1), ("0.05", 7, 8.1, 1), ("0", 7.99, 8.01, 1))
+        for entities, (error, *seconds, exit_code) in itertools.product(("", 'Entities == {event.who}\n'), cases):
+            with self.subTest(entities=entities, error=error, seconds=seconds):
+                steps = (1, "acquire", "cy"), (2, "release", "cy")
+                logs = {"a": steps, "b": [(seconds[0], "release", "ann")], "c": [(seconds[1], "acquire", "ann")]}
+                self.write(LOCK, mapping(entities + LOCK_RULES, f'[clock_error |-> "{error}"]'), {
+                    f"logs/{name}.log": json_lines({"ts": stamp(t).replace(".000Z", "Z"), "op": op, "who": who}
+                                                   for t, op, who in log) for name, log in logs.items()})
+                self.assertEqual("[equal-times]" in self.check(exit_code, "logs", *CHECK[1:]), exit_code == 2)
+
+    def test_nodes_with_declared_times_may_share_a_file_in_another_order_than_that_of_their_steps(self) -> None:
+        fields = "[time |-> event.ts, clock_error |-> 1, node |-> event.pid{}]"
+        for entities, second in itertools.product(("", 'Entities == {event.who}\n'), (5, 5.5, 7)):
+            text = json_lines({"ts": stamp(t), "op": op, "who": "ann", "pid": pid}
+                              for t, op, pid in ((5, "release", 11), (second, "acquire", 12)))
+            is_concurrent = second < 7
+            with self.subTest(entities=entities, second=second):
+                self.write(LOCK, mapping(entities + LOCK_RULES, fields.format("")), {"t.log": text})
+                for trace in "t.log", "-":
+                    report = self.check(2 if is_concurrent else 1, trace, *CHECK[1:], input=text)
+                    self.assertEqual("[shared-log]" in report, is_concurrent)
+                self.check(1, *CHECK, "--order", "file")
+                for order, exit_code in ("file", 1), ("causal", 0 if is_concurrent else 1):
+                    self.write(mapping(entities + LOCK_RULES, fields.format(f', order |-> "{order}"')))
+                    self.check(exit_code, *CHECK)
+
+    def test_a_fault_is_found_in_a_long_log_whose_stamps_are_equal_and_decrease(self) -> None:
+        """Two buffered writers take turns with ten lines each. With 7 keys, the lines of a key have too many orders."""
+        for declarations, (key_count, exit_code) in itertools.product((BY_STAMP, WITHOUT_TICK), ((25, 1), (7, 2))):
+            with self.subTest(declarations=declarations, key_count=key_count):
+                lines = [(i // 200 - writer, ("begin", "settle")[i % 2], f"w{writer}k{i // 2 % key_count}")
+                         for at in range(0, 3000, 10) for writer in (0, 1) for i in range(at, at + 10)]
+                self.write(files(declarations + RULES), {"t.log": stamped(*lines)})
+                self.check(0, *CHECK)
+                self.write({"t.log": stamped(*lines[:5000], (lines[5000][0], "sweep", "w0k3"), *lines[5000:])})
+                self.assertEqual(failures_of(self.check_json(exit_code, *CHECK)), {"w0k3": 5001})
+
+    def test_equal_stamps_that_must_change_places_are_no_plain_pass_if_values_are_unknown(self) -> None:
+        rules = RULES + '  \\/ event.op = "use" /\\ phase = "held"\n'
+        start = 'EntityStart == event.op = "use" /\\ phase = "held" /\\ now = LineTime /\\ began \\in {}\n'
+        later_lines = [], [(t, "begin", f"k{t}") for t in range(7, 30)]
+        for later, (first, second) in itertools.product(later_lines, (("begin", "settle"), ("settle", "use"))):
+            self.write({"t.log": stamped((1, "use", "a"), (5, first, "a"), (6, "begin", "b"), (5, second, "a"), *later)})
+            for values, exit_code, reason in ("0..1", 0, "time-goes-back"), ("Nat", 2, "entity-orders"):
+                with self.subTest(first=first, later=len(later), values=values):
+                    self.write(files(BY_STAMP + start.format(values) + rules, invariant="TRUE"))
+                    self.assertIn(reason, self.check(exit_code, *CHECK))
+
     def test_a_log_with_whole_seconds_does_not_hide_the_late_lines_of_another(self) -> None:
         self.write({"logs/a.log": stamped((1.614, "settle", "a"), (1.6, "begin", "a"), (2.9, "begin", "c"),
                                           (2.1, "begin", "d"), (3.5, "settle", "c"), (3.6, "settle", "d")),

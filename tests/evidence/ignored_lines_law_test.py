@@ -102,8 +102,16 @@ class IgnoredLines(EvidenceTest):
 
     def test_seeds_with_twin_lines_and_with_equal_stamps(self) -> None:
         self.seen = set()
-        for seed in 8001070, 8003040:
+        for seed in 8001070, 8003040, 8007525:
             self.law(seed)
+
+    def test_a_late_step_after_a_failure_is_a_doubt_however_long_its_entity_has_waited(self) -> None:
+        steps = [Line(20, "release", "bob"), Line(26, "acquire", "ann"), Line(23, "acquire", "bob")]
+        self.write(LOCK, mapping(RULES + ONE_KEY, None))
+        for place in range(4):
+            lines = [*steps[:place], Line(9000, "tick", "nobody"), *steps[place:]]
+            self.write(files_of("logs", {"api.log": lines}))
+            self.assertEqual(outcome_of_check(self.folder, "logs/api.log"), Outcome(1, frozenset({"time-goes-back"})))
 
     def test_a_copy_with_noise_of_its_own_is_found_in_any_notation(self) -> None:
         steps = [Line(0, "acquire", "ann"), Line(10, "release", "ann")]

@@ -20,7 +20,7 @@ from unittest import mock
 import evidence_fixture
 import guesses_test
 import time_stamps_test
-from drawn_logs import draw_logs, files_of
+from drawn_logs import Logs, draw_logs, files_of
 from seeds import are_fixed, for_each_seed
 
 ONE_KEY = 'Entities == IF "op" \\in DOMAIN event THEN {"key"} ELSE {}\n'
@@ -131,16 +131,26 @@ class OneKey(unittest.TestCase):
 
 
 class DrawnLogs(evidence_fixture.EvidenceTest):
+    def doubts_only_of_other_order(self, seed: int, logs: Logs, pair: Pair) -> frozenset[str]:
+        """A withdrawn violation gets no further guess, so the whole check shows those once the logs are sorted."""
+        changed = pair.whole.doubts ^ pair.by_entity.doubts
+        if pair.whole.lenient_exit_code == 0:
+            return changed
+        self.write(files_of(f"{seed}-sorted", {name: sorted(log, key=lambda line: line.ms) for name, log in logs.items()}))
+        later = outcome_of(self.folder, (f"{seed}-sorted", "--map", "M.tla"), None).doubts
+        return changed - (pair.by_entity.doubts & later)
+
     def law(self, seed: int) -> None:
         draw = random.Random(seed)
         log_fields = draw.choice((None, None, "<<>>", "[clock_error |-> 0]", "[time |-> event.ts, clock_error |-> 0]"))
-        files = files_of(str(seed), draw_logs(draw, draw.randint(2, 3)))
+        logs = draw_logs(draw, draw.randint(2, 3))
+        files = files_of(str(seed), logs)
         self.write(evidence_fixture.LOCK, evidence_fixture.mapping(log_fields=log_fields), files)
         pair = check_both_ways(self.folder, (str(seed), "--map", "M.tla"), None)
         whole, by_entity = pair.whole, pair.by_entity
         # Beside a violation, the doubt says that the other order fails elsewhere, and the engines blame other lines.
         notes = {"guessed-nodes", "time-goes-back"} if whole.exit_code == 1 else {"guessed-nodes"}
-        is_excepted = begins_with_the_other_order(pair) and whole.doubts ^ by_entity.doubts <= notes
+        is_excepted = begins_with_the_other_order(pair) and self.doubts_only_of_other_order(seed, logs, pair) <= notes
         self.assertTrue(is_same(pair, *notes) or is_excepted or takes_the_doubted_order(pair),
                         f"{whole}, but {by_entity}\n{log_fields}\n" +
                         "".join(f"{file}\n{text}" for file, text in files.items()))
@@ -151,6 +161,11 @@ class DrawnLogs(evidence_fixture.EvidenceTest):
         for_each_seed(self, 150, self.law)
         if are_fixed():
             self.assertLessEqual({0, 1, 2, "time-goes-back", "equal-times", "excepted"}, self.seen)
+
+    def test_a_copy_that_matters_only_in_the_order_of_the_stamps(self) -> None:
+        self.seen = set()
+        self.law(9000101)
+        self.assertLessEqual({"copied-lines", "excepted"}, self.seen)
 
 
 if __name__ == "__main__":

@@ -559,10 +559,11 @@ trace::Status PreviewTimes(const std::string& path, trace::file::ReaderOptions o
       fields.checks_time() && !trace::file::IsReadOnce(path) && std::filesystem::exists(path, ignored);
   if (!fields.needs_time_unit() && !checks_time) return {};
   if (trace::file::IsReadOnce(path)) {
-    return trace::Error{.kind = trace::ErrorKind::kLogFields,
-                        .place = {.file = path},
-                        .message = "a log with `clock_error` is read twice, and a pipe cannot be",
-                        .hint = "write it to a file first"};
+    return trace::Error{
+        .kind = trace::ErrorKind::kLogFields,
+        .place = {.file = path},
+        .message = "a log with `clock_error` is read twice, and a pipe cannot be",
+        .hint = "write it to a file first; a pipe can have `time` and `clock_error` only in file order"};
   }
   options.allows_plain_clocks = true;
   options.stamp_order = nullptr;

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "checker/driver/input/read_warnings.h"
+#include "checker/driver/log/log_fields.h"
 #include "checker/driver/reading/clock_guesses.h"
 #include "checker/driver/reading/mapping_guesses.h"
 #include "checker/driver/reading/second_check.h"
@@ -52,10 +53,22 @@ std::optional<Alternative> WithProcessesApart(LogSurvey& survey, const Attempt& 
                       "processes may share a log, and their lines of one instant may have any order; by the time "
                       "stamps and with node |-> event." +
                           order->process_field + " in LogFields"},
-                     [](std::size_t, const refine::CheckResult& result, const refine::CheckResult& other) {
-                       return ViolatesByOrder(result) && other.verdict != refine::Verdict::kViolates &&
-                              !other.bad_input;
-                     }};
+                     IsViolationAvoided};
+}
+
+// The same holds for the nodes of LogFields. With `time`, they keep the order of their file until a step is late.
+std::optional<Alternative> WithNodesApart(LogSurvey& survey, const Attempt& attempt) {
+  const trace::file::ReaderOptions& reader = attempt.input->reading().lanes.reader;
+  if (!HasResult(attempt, ViolatesByOrder) || !survey.is_order_open() || !MaySortByTime(reader) ||
+      !reader.envelope->names_node || reader.envelope->is_causal || survey.finished_path().empty())
+    return std::nullopt;
+  Reading reading = attempt.input->corrected_reading();
+  reading.sorts_by_time = true;
+  trace::Doubt doubt(trace::DoubtKind::kSharedLog, {.file = survey.path()},
+                     "the nodes that share a file were taken in the order of their lines; by their times and the clock "
+                     "error");
+  doubt.cure = R"(give LogFields order |-> "causal" and check the log as a file; order |-> "file" confirms its order)";
+  return Alternative{std::move(reading), std::move(doubt), IsViolationAvoided};
 }
 
 // A line that happens at the time of the log, and not at its own, moves the deadlines that it begins.
@@ -123,9 +136,9 @@ std::optional<Alternative> WithOlderParts(LogSurvey& survey, const Attempt& atte
 }  // namespace
 
 std::span<const Guess> AllGuesses() {
-  static constexpr std::array<Guess, 8> kGuesses = {WithDeadlinesByStamps, WithProcessesApart, WithoutCopies,
-                                                    WithOlderParts,        InOneZone,          WithoutCoarseClocks,
-                                                    WithNarrowRules,       WithPlainSpellings};
+  static constexpr std::array<Guess, 10> kGuesses = {
+      WithDeadlinesByStamps, WithProcessesApart, WithNodesApart,  WithoutCopies,     WithOlderParts, InOneZone,
+      WithoutCoarseClocks,   WithoutRounding,    WithNarrowRules, WithPlainSpellings};
   return kGuesses;
 }
 
@@ -145,6 +158,10 @@ Alternative WithWholeSets(const std::vector<LoggedSet>& sets, std::size_t index,
 
 bool ViolatesByOrder(const refine::CheckResult& result) {
   return result.verdict == refine::Verdict::kViolates && refine::DependsOnOrder(result);
+}
+
+bool IsViolationAvoided(std::size_t /*index*/, const refine::CheckResult& own, const refine::CheckResult& other) {
+  return ViolatesByOrder(own) && other.verdict != refine::Verdict::kViolates && !other.bad_input;
 }
 
 }  // namespace kelpie::driver

@@ -25,6 +25,8 @@ struct Alternative {
   std::function<bool(std::size_t index, const refine::CheckResult& own, const refine::CheckResult& other)> counts = {};
   // Each order that the user's declaration allows is one of this reading, so a violation that counts is the result.
   bool is_conclusive = false;
+  // A further reading with all orders that the declaration allows. A violation that it has too needs no doubt.
+  std::optional<Reading> confirmation = {};
 };
 
 // Nothing if the log leaves no such choice, or if it cannot change a verdict of the attempt.
@@ -37,5 +39,8 @@ using Guess = std::optional<Alternative> (*)(LogSurvey& survey, const Attempt& a
 [[nodiscard]] Alternative WithWholeSets(const std::vector<LoggedSet>& sets, std::size_t index, const Attempt& attempt);
 
 [[nodiscard]] bool ViolatesByOrder(const refine::CheckResult& result);
+// An Alternative::counts for a reading that has more orders than the first.
+[[nodiscard]] bool IsViolationAvoided(std::size_t index, const refine::CheckResult& own,
+                                      const refine::CheckResult& other);
 
 }  // namespace kelpie::driver

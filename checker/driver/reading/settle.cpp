@@ -128,6 +128,9 @@ class Settlement {
         attempt = RunEngine(engine_, std::move(reading), options_);
         return;
       }
+      if (alternative.confirmation &&
+          Counterpart(second_.Under(*alternative.confirmation), i).verdict == refine::Verdict::kViolates)
+        continue;
       CompareVerdicts(result, other, alternative.doubt);
     }
   }
