@@ -225,8 +225,15 @@ bool EntityPass::Take(trace::Event& event, const driver::EventStream& events) {
 bool EntityPass::MustStop() {
   if (!result_.error && findings_.write_error()) result_.error = {*findings_.write_error(), {}};
   if (!result_.error && position_ && position_->changed_file()) {
+    const auto& stamps = input_.reading().lanes.reader.stamp_order;
+    std::string hint = "check the log from its beginning, without --resume";
+    if (stamps && stamps->sorts_lines) {
+      hint +=
+          "; a new line that is late has this effect too, because the lines are sorted; to allow for such lines, "
+          "give LogFields `time`, and their greatest delay as `clock_error`";
+    }
     result_.error = {{"other-trace", "this file begins as one that the checkpoint covers, but has other lines or fewer",
-                      "", "a file that has only grown", "check the log from its beginning, without --resume"},
+                      "", "a file that has only grown", std::move(hint)},
                      {.file = *position_->changed_file()}};
   }
   const refine::TimeLimit* const time_limit = options_.budget.time_limit;

@@ -261,11 +261,22 @@ class LateLines(EvidenceTest):
         start = 'EntityStart == event.op = "use" /\\ phase = "held" /\\ now = LineTime /\\ began \\in {}\n'
         later_lines = [], [(t, "begin", f"k{t}") for t in range(7, 30)]
         for later, (first, second) in itertools.product(later_lines, (("begin", "settle"), ("settle", "use"))):
-            self.write({"t.log": stamped((1, "use", "a"), (5, first, "a"), (6, "begin", "b"), (5, second, "a"), *later)})
+            lines = (1, "use", "a"), (5, first, "a"), (6, "begin", "b"), (5, second, "a"), *later
+            self.write({"t.log": stamped(*lines)})
             for values, exit_code, reason in ("0..1", 0, "time-goes-back"), ("Nat", 2, "entity-orders"):
                 with self.subTest(first=first, later=len(later), values=values):
                     self.write(files(BY_STAMP + start.format(values) + rules, invariant="TRUE"))
                     self.assertIn(reason, self.check(exit_code, *CHECK))
+
+    def test_a_sorted_log_that_has_grown_by_a_late_line_is_refused_with_advice_that_works(self) -> None:
+        lines = (1, "begin", "a"), (6, "settle", "a"), (5, "begin", "b")
+        for fields, exit_code in ("[clock_error |-> 0]", 3), ("[time |-> event.ts, clock_error |-> 1]", 0):
+            resume = ("logs", *CHECK[1:], "--checkpoint", f"c{exit_code}", "--resume", f"c{exit_code}")
+            self.write(files(), mapping(WITHOUT_TICK + RULES, fields, "Hold, Kelpie"),
+                       {"logs/a.log": stamped(*lines[:2]), "logs/b.log": stamped((2, "begin", "z"))})
+            self.check(0, *resume)
+            self.write({"logs/a.log": stamped(*lines)})
+            self.assertIn("greatest delay" if exit_code == 3 else "3 entities", self.check(exit_code, *resume))
 
     def test_a_log_with_whole_seconds_does_not_hide_the_late_lines_of_another(self) -> None:
         self.write({"logs/a.log": stamped((1.614, "settle", "a"), (1.6, "begin", "a"), (2.9, "begin", "c"),

@@ -131,12 +131,13 @@ class OneKey(unittest.TestCase):
 
 
 class DrawnLogs(evidence_fixture.EvidenceTest):
-    def doubts_only_of_other_order(self, seed: int, logs: Logs, pair: Pair) -> frozenset[str]:
+    def unexplained_doubts(self, seed: int, logs: Logs, pair: Pair) -> frozenset[str]:
         """A withdrawn violation gets no further guess, so the whole check shows those once the logs are sorted."""
         changed = pair.whole.doubts ^ pair.by_entity.doubts
         if pair.whole.lenient_exit_code == 0:
             return changed
-        self.write(files_of(f"{seed}-sorted", {name: sorted(log, key=lambda line: line.ms) for name, log in logs.items()}))
+        in_order = {name: sorted(log, key=lambda line: line.ms) for name, log in logs.items()}
+        self.write(files_of(f"{seed}-sorted", in_order))
         later = outcome_of(self.folder, (f"{seed}-sorted", "--map", "M.tla"), None).doubts
         return changed - (pair.by_entity.doubts & later)
 
@@ -150,7 +151,7 @@ class DrawnLogs(evidence_fixture.EvidenceTest):
         whole, by_entity = pair.whole, pair.by_entity
         # Beside a violation, the doubt says that the other order fails elsewhere, and the engines blame other lines.
         notes = {"guessed-nodes", "time-goes-back"} if whole.exit_code == 1 else {"guessed-nodes"}
-        is_excepted = begins_with_the_other_order(pair) and self.doubts_only_of_other_order(seed, logs, pair) <= notes
+        is_excepted = begins_with_the_other_order(pair) and self.unexplained_doubts(seed, logs, pair) <= notes
         self.assertTrue(is_same(pair, *notes) or is_excepted or takes_the_doubted_order(pair),
                         f"{whole}, but {by_entity}\n{log_fields}\n" +
                         "".join(f"{file}\n{text}" for file, text in files.items()))

@@ -86,7 +86,7 @@ void FindEnd(const std::vector<trace::file::Log>& logs, const trace::file::Stamp
   }
 }
 
-// Nothing orders the logs with whole seconds in it. Nothing unless there is one, and two logs have finer clocks.
+// The same order without the clocks of whole seconds. Nothing unless one log has such a clock and two have finer ones.
 std::optional<trace::file::StampOrder> OrderOfFineClocks(trace::file::StampOrder order) {
   if (order.tick_ns < kSecondNs) return std::nullopt;
   order.tick_ns = 1;

@@ -17,8 +17,7 @@ namespace kelpie::driver {
 [[nodiscard]] std::optional<Alternative> WithoutCoarseClocks(LogSurvey& survey, const Attempt& attempt);
 
 // Rounding to the coarsest tick has ordered lines on both sides of a tick's end, although they are within the clock
-// error. The other reading puts each stamp into the middle of its own tick, and adds half the coarsest one to the
-// error.
+// error. The other reading puts each stamp into the middle of its own tick, and widens the error by half a tick.
 [[nodiscard]] std::optional<Alternative> WithoutRounding(LogSurvey& survey, const Attempt& attempt);
 
 }  // namespace kelpie::driver
