@@ -4,6 +4,7 @@ Only the joining of files with names such as app-1.log and app-2.log uses all th
 """
 
 import gzip
+import itertools
 import random
 import unittest
 
@@ -102,7 +103,7 @@ class IgnoredLines(EvidenceTest):
 
     def test_seeds_with_twin_lines_and_with_equal_stamps(self) -> None:
         self.seen = set()
-        for seed in 8001070, 8003040, 8007525:
+        for seed in 8001070, 8003040, 8007525, 32005380, 32008550, 32010331:
             self.law(seed)
 
     def test_a_late_step_after_a_failure_is_a_doubt_however_long_its_entity_has_waited(self) -> None:
@@ -112,6 +113,14 @@ class IgnoredLines(EvidenceTest):
             lines = [*steps[:place], Line(9000, "tick", "nobody"), *steps[place:]]
             self.write(files_of("logs", {"api.log": lines}))
             self.assertEqual(outcome_of_check(self.folder, "logs/api.log"), Outcome(1, frozenset({"time-goes-back"})))
+
+    def test_an_ignored_line_does_not_let_equal_stamps_change_places_in_a_second_check(self) -> None:
+        others = {"api.log": [Line(20, "acquire", "bob")], "db.log": [Line(30, "release", "bob")]}
+        for log_fields, noise in itertools.product((None, "<<>>"), (-9000, 9, 11, 9000)):
+            with self.subTest(log_fields=log_fields, noise=noise):
+                swapped = [Line(10, "release", "bob"), Line(noise, "tick", "nobody"), Line(10, "acquire", "bob")]
+                self.write(LOCK, mapping(RULES, log_fields), files_of("logs", {"web.log": swapped, **others}))
+                self.assertIn("stamp-order", outcome_of_check(self.folder, "logs").doubts)
 
     def test_a_copy_with_noise_of_its_own_is_found_in_any_notation(self) -> None:
         steps = [Line(0, "acquire", "ann"), Line(10, "release", "ann")]

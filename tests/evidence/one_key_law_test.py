@@ -131,31 +131,33 @@ class OneKey(unittest.TestCase):
 
 
 class DrawnLogs(evidence_fixture.EvidenceTest):
-    def unexplained_doubts(self, seed: int, logs: Logs, pair: Pair) -> frozenset[str]:
-        """A withdrawn violation gets no further guess, so the whole check shows those once the logs are sorted."""
-        changed = pair.whole.doubts ^ pair.by_entity.doubts
-        if pair.whole.lenient_exit_code == 0:
-            return changed
-        in_order = {name: sorted(log, key=lambda line: line.ms) for name, log in logs.items()}
-        self.write(files_of(f"{seed}-sorted", in_order))
-        later = outcome_of(self.folder, (f"{seed}-sorted", "--map", "M.tla"), None).doubts
-        return changed - (pair.by_entity.doubts & later)
+    def compare(self, name: str, logs: Logs, has_file_field: bool = False) -> None:
+        files = files_of(name, logs)
+        if has_file_field:
+            files = {path: text.replace("\n", f" file={Path(path).stem}\n") for path, text in files.items()}
+        self.write(files)
+        pair = check_both_ways(self.folder, (name, "--map", "M.tla"), None)
+        whole, by_entity = pair.whole, pair.by_entity
+        # Beside a violation, the doubt says that the other order fails elsewhere, and the engines blame other lines.
+        notes = {"guessed-nodes", "time-goes-back"} if whole.exit_code == 1 else {"guessed-nodes"}
+        is_excepted = begins_with_the_other_order(pair) and whole.doubts ^ by_entity.doubts <= notes
+        in_order = {file: sorted(lines, key=lambda line: line.ms) for file, lines in logs.items()}
+        # Each engine leaves out a copy under its own reading of late lines, so they must agree on each guess alone.
+        if "copied-lines" in whole.doubts ^ by_entity.doubts and logs != in_order and not has_file_field:
+            self.seen.add("two guesses")
+            self.compare(f"{name}-sorted", in_order)
+            self.compare(f"{name}-unlike", logs, has_file_field=True)
+            return
+        self.assertTrue(is_same(pair, *notes) or is_excepted or takes_the_doubted_order(pair),
+                        f"{whole}, but {by_entity}\n{(self.folder / 'M.tla').read_text()}" +
+                        "".join(f"{file}\n{text}" for file, text in files.items()))
+        self.seen |= {by_entity.exit_code, *by_entity.doubts, "excepted" if is_excepted else "same"}
 
     def law(self, seed: int) -> None:
         draw = random.Random(seed)
         log_fields = draw.choice((None, None, "<<>>", "[clock_error |-> 0]", "[time |-> event.ts, clock_error |-> 0]"))
-        logs = draw_logs(draw, draw.randint(2, 3))
-        files = files_of(str(seed), logs)
-        self.write(evidence_fixture.LOCK, evidence_fixture.mapping(log_fields=log_fields), files)
-        pair = check_both_ways(self.folder, (str(seed), "--map", "M.tla"), None)
-        whole, by_entity = pair.whole, pair.by_entity
-        # Beside a violation, the doubt says that the other order fails elsewhere, and the engines blame other lines.
-        notes = {"guessed-nodes", "time-goes-back"} if whole.exit_code == 1 else {"guessed-nodes"}
-        is_excepted = begins_with_the_other_order(pair) and self.unexplained_doubts(seed, logs, pair) <= notes
-        self.assertTrue(is_same(pair, *notes) or is_excepted or takes_the_doubted_order(pair),
-                        f"{whole}, but {by_entity}\n{log_fields}\n" +
-                        "".join(f"{file}\n{text}" for file, text in files.items()))
-        self.seen |= {by_entity.exit_code, *by_entity.doubts, "excepted" if is_excepted else "same"}
+        self.write(evidence_fixture.LOCK, evidence_fixture.mapping(log_fields=log_fields))
+        self.compare(str(seed), draw_logs(draw, draw.randint(2, 3)))
 
     def test_law_the_engines_agree_on_folders(self) -> None:
         self.seen: set[int | str] = set()
@@ -163,10 +165,11 @@ class DrawnLogs(evidence_fixture.EvidenceTest):
         if are_fixed():
             self.assertLessEqual({0, 1, 2, "time-goes-back", "equal-times", "excepted"}, self.seen)
 
-    def test_a_copy_that_matters_only_in_the_order_of_the_stamps(self) -> None:
-        self.seen = set()
-        self.law(9000101)
-        self.assertLessEqual({"copied-lines", "excepted"}, self.seen)
+    def test_seeds_with_a_copy_that_matters_under_one_reading_of_late_lines(self) -> None:
+        for seed in 9000101, 31000250:
+            self.seen = set()
+            self.law(seed)
+            self.assertIn("two guesses", self.seen)
 
 
 if __name__ == "__main__":

@@ -1,11 +1,13 @@
 #include "checker/driver/reading/second_check.h"
 
 #include <algorithm>
+#include <memory>
 #include <utility>
 
 #include "checker/base/assert.h"
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/settings.h"
+#include "trace/file/log/step_lines.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::driver {
@@ -19,6 +21,15 @@ bool RejectSameStepOfTwoFiles(const refine::CheckResult& one, const refine::Chec
          one.failed_at->arguments == other.failed_at->arguments;
 }
 
+// Where stamps sort a log, an ignored line whose stamp decreases lets the equal stamps around it change places.
+bool MayPassByIgnoredLines(const Attempt& attempt) {
+  const auto conforms = [](const report::CheckCase& c) { return c.result.verdict == refine::Verdict::kConforms; };
+  if (std::ranges::none_of(attempt.cases, conforms)) return false;
+  const trace::file::ReaderOptions& reader = attempt.input->reading().lanes.reader;
+  const trace::file::StampOrder* const order = reader.stamp_order.get();
+  return !reader.step_lines && order != nullptr && order->sorts_lines && order->has_decrease && *order->has_decrease;
+}
+
 }  // namespace
 
 std::vector<report::CheckCase> SecondCheck::Under(Reading reading) const {
@@ -29,7 +40,13 @@ std::vector<report::CheckCase> SecondCheck::Under(Reading reading) const {
   reading.step_lines = survey_.step_lines();
   CheckOptions options = ForVerdictOnly(survey_.options());
   options.requires_end = false;
-  std::vector<report::CheckCase> cases = RunEngine(engine_, std::move(reading), std::move(options)).cases;
+  Attempt attempt = RunEngine(engine_, std::move(reading), options);
+  if (MayPassByIgnoredLines(attempt)) {
+    reading = attempt.input->corrected_reading();
+    reading.step_lines = std::make_shared<const trace::file::StepLines>(attempt.input->FindStepLines());
+    if (reading.step_lines->has_misplaced_noise) attempt = RunEngine(engine_, std::move(reading), std::move(options));
+  }
+  std::vector<report::CheckCase> cases = std::move(attempt.cases);
   for (report::CheckCase& c : cases) {
     if (is_copy && c.result.failed_at) c.result.failed_at->file = survey_.path() == "-" ? "<stdin>" : survey_.path();
   }
@@ -65,6 +82,9 @@ void CompareVerdicts(refine::CheckResult& result, const refine::CheckResult& oth
   }
   if (doubt.place.file.empty() && other.failed_at && !place.empty() && other.verdict == Verdict::kViolates)
     doubt.place = {.file = other.failed_at->file, .line = other.failed_at->line};
+  // Beside a violation, time-goes-back only says which line fails in another order of the doubled steps.
+  if (!is_same && result.verdict == Verdict::kViolates && doubt.is(trace::DoubtKind::kCopiedLines))
+    TakeDoubt(result, trace::DoubtKind::kTimeGoesBack);
   if (!is_same) Withdraw(result, doubt, "the verdict depends on how the log is read");
   result.AddDoubt(std::move(doubt));
 }
