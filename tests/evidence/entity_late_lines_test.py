@@ -229,19 +229,18 @@ class LateLines(EvidenceTest):
                                                    for t, op, who in log) for name, log in logs.items()})
                 self.assertEqual("[equal-times]" in self.check(exit_code, "logs", *CHECK[1:]), exit_code == 2)
 
-    def test_nodes_with_declared_times_may_share_a_file_in_another_order_than_that_of_their_steps(self) -> None:
+    def test_nodes_with_declared_times_may_write_the_lines_of_one_instant_in_any_order(self) -> None:
         fields = "[time |-> event.ts, clock_error |-> 1, node |-> event.pid{}]"
         for entities, second in itertools.product(("", 'Entities == {event.who}\n'), (5, 5.5, 7)):
             text = json_lines({"ts": stamp(t), "op": op, "who": "ann", "pid": pid}
                               for t, op, pid in ((5, "release", 11), (second, "acquire", 12)))
-            is_concurrent = second < 7
             with self.subTest(entities=entities, second=second):
                 self.write(LOCK, mapping(entities + LOCK_RULES, fields.format("")), {"t.log": text})
                 for trace in "t.log", "-":
-                    report = self.check(2 if is_concurrent else 1, trace, *CHECK[1:], input=text)
-                    self.assertEqual("[shared-log]" in report, is_concurrent)
+                    report = self.check(2 if second == 5 else 1, trace, *CHECK[1:], input=text)
+                    self.assertEqual("[shared-log]" in report, second == 5)
                 self.check(1, *CHECK, "--order", "file")
-                for order, exit_code in ("file", 1), ("causal", 0 if is_concurrent else 1):
+                for order, exit_code in ("file", 1), ("causal", 0 if second < 7 else 1):
                     self.write(mapping(entities + LOCK_RULES, fields.format(f', order |-> "{order}"')))
                     self.check(exit_code, *CHECK)
 

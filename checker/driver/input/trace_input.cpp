@@ -272,6 +272,7 @@ TraceInput::Failure TraceInput::UseLogFields() {
   TimeSorting sorting = TimeSorting::kIfNeeded;
   if (is_corrected_) sorting = is_scattered_ ? TimeSorting::kIfFound : TimeSorting::kIfNeededEarly;
   if (sorts_by_time_) sorting = TimeSorting::kAlways;
+  if (given_.has_exact_times) sorting = TimeSorting::kExactly;
   if (options_.follow || options_.checkpoint.is_wanted()) sorting = TimeSorting::kNever;
   const auto bind = [&] {
     return BindLogFields(side.mapping->module(), *sources_, side.search.eval, options_.order, path(),

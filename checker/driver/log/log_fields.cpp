@@ -689,10 +689,12 @@ trace::Status BindLogFields(const std::shared_ptr<const program::Program>& modul
                                                             : kPreviewedLines);
   const bool goes_back = !status.ok() && status.error().kind == trace::ErrorKind::kTimeOrder;
   const bool can_sort = sorting != TimeSorting::kNever && fields->may_sort() && !trace::file::IsReadOnce(path);
-  if (can_sort && (sorting == TimeSorting::kAlways || goes_back || fields->clock().has_only_cyclic_times() ||
-                   (status.ok() && !fields->clock().has_numbers() && HaveUnlikeClocks(path, reader, *fields)))) {
+  const bool is_exact = sorting == TimeSorting::kExactly;
+  if (can_sort &&
+      (sorting == TimeSorting::kAlways || is_exact || goes_back || fields->clock().has_only_cyclic_times() ||
+       (status.ok() && !fields->clock().has_numbers() && HaveUnlikeClocks(path, reader, *fields)))) {
     const std::int64_t clock_error = fields->SortByTime();
-    status = OrderByStamps(path, clock_error, is_step, reader, fields->clock().kind());
+    status = OrderByStamps(path, is_exact ? 0 : clock_error, is_step, reader, fields->clock().kind());
   }
   reading.lanes.is_file_order = !fields->is_causal && !(reader.stamp_order && reader.stamp_order->sorts_lines);
   fields->ScaleClockError();

@@ -25,6 +25,7 @@ enum class TimeSorting : std::uint8_t {
   kIfNeededEarly,  // the same for its first lines; the caller starts over with kAlways if a later one goes back
   kIfFound,        // the caller also starts over if GoesBackInTime says so, and no line is read for it
   kAlways,         // unless LogFields or the options state another order
+  kExactly,        // always, and as if the clock error were 0
   kNever,
 };
 

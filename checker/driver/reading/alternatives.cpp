@@ -56,17 +56,18 @@ std::optional<Alternative> WithProcessesApart(LogSurvey& survey, const Attempt& 
                      IsViolationAvoided};
 }
 
-// The same holds for the nodes of LogFields. With `time`, they keep the order of their file until a step is late.
+// The same holds for the nodes of LogFields, which keep the order of their file under `time` until a step is late.
+// Where the times differ, they confirm that order.
 std::optional<Alternative> WithNodesApart(LogSurvey& survey, const Attempt& attempt) {
   const trace::file::ReaderOptions& reader = attempt.input->reading().lanes.reader;
   if (!HasResult(attempt, ViolatesByOrder) || !survey.is_order_open() || !MaySortByTime(reader) ||
       !reader.envelope->names_node || reader.envelope->is_causal || survey.finished_path().empty())
     return std::nullopt;
   Reading reading = attempt.input->corrected_reading();
-  reading.sorts_by_time = true;
-  trace::Doubt doubt(trace::DoubtKind::kSharedLog, {.file = survey.path()},
-                     "the nodes that share a file were taken in the order of their lines; by their times and the clock "
-                     "error");
+  reading.sorts_by_time = reading.has_exact_times = true;
+  trace::Doubt doubt(
+      trace::DoubtKind::kSharedLog, {.file = survey.path()},
+      "nodes that share a file may have written their lines of one instant in any order; by their times");
   doubt.cure = R"(give LogFields order |-> "causal" and check the log as a file; order |-> "file" confirms its order)";
   return Alternative{std::move(reading), std::move(doubt), IsViolationAvoided};
 }

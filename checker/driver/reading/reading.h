@@ -28,8 +28,9 @@ struct Reading {
   bool is_file_order = false;  // as under --order file
   // Every late line is a doubt unless LogFields states an order, and whoever chose the reading resolves that doubt.
   bool is_order_guessed = false;
-  bool keeps_stamps = false;  // each line has its stamp or its `time`, also where that orders nothing
-  bool is_plain_log = false;  // the lines are a log although there is no mapping, and no field name is reserved
+  bool keeps_stamps = false;     // each line has its stamp or its `time`, also where that orders nothing
+  bool is_plain_log = false;     // the lines are a log although there is no mapping, and no field name is reserved
+  bool has_exact_times = false;  // the `time` of LogFields sorts the lines, and no clock error applies
   observe::LineChoices line_choices = {};
   // Not null: the stamps of the lines that no rule takes order nothing.
   std::shared_ptr<const trace::file::StepLines> step_lines = {};
