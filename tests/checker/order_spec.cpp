@@ -18,22 +18,30 @@ class KeyedWriter {
     const std::uint64_t count = 2 + rng_.Below(3);
     for (std::uint64_t i = 1; i <= count; ++i) {
       const std::string name = "A" + std::to_string(i);
-      actions += name + "(k, v) ==\n  /\\ " + Guard() + "\n  /\\ " + EffectOnF() + "\n  /\\ " + EffectOnG() +
-                 "\n  /\\ " + EffectOnS() + "\n  /\\ " + EffectOnX() + "\n";
+      actions += name + "(k, v) ==" + Conjunction({EffectOnX(), EffectOnS(), EffectOnG(), EffectOnF(), Guard()});
       next += "  \\/ " + Choice() + name + "(k, v)\n";
     }
-    const std::string invariant = rng_.OneIn(4) ? Invariant() + "\n  /\\ " + Invariant() : Invariant();
+    const std::string invariant = rng_.OneIn(4) ? Conjunction({Invariant(), Invariant()}) : Conjunction({Invariant()});
+    const std::string subscript = Choose({"<<f, g, s, x>>", "<<f, g, s, x>>", "f", "<<s, x>>"});
+    const std::string property = Property();
     return {"Keyed",
             "---- MODULE Keyed ----\nEXTENDS Integers, FiniteSets\nVARIABLES f, g, s, x\nKey == " + keys +
                 "\nOther(k) == IF k = \"a\" THEN \"b\" ELSE \"a\"\nUp(h, k) == [h EXCEPT ![k] = (@ + 1) % 3]\n" +
                 "Init == f = [k \\in Key |-> 0] /\\ g = [k \\in Key |-> 0] /\\ s = {} /\\ x \\in " +
-                Choose({"{0}", "{0}", "0..1"}) + "\n" + actions + "Next ==\n" + next + "Inv ==\n  /\\ " + invariant +
-                "\nProp == [][" + Property() + "]_" + Choose({"<<f, g, s, x>>", "<<f, g, s, x>>", "f", "<<s, x>>"}) +
+                Choose({"{0}", "{0}", "0..1"}) + "\n" + actions + "Next ==\n" + next + "Inv ==" + invariant +
+                "Prop == [][" + property + "]_" + subscript +
                 "\nSpec == Init /\\ [][Next]_<<f, g, s, x>>\n====\n",
             "SPECIFICATION Spec\nINVARIANT Inv\nPROPERTY Prop\nCHECK_DEADLOCK FALSE\n"};
   }
 
  private:
+  // The last one comes first. Every compiler draws the elements of a list in their order, unlike the operands of `+`.
+  static std::string Conjunction(const std::vector<std::string>& conjuncts) {
+    std::string text = "\n";
+    for (const std::string& one : conjuncts) text.insert(0, "\n  /\\ " + one);
+    return text;
+  }
+
   std::string Choose(const std::vector<std::string>& texts) { return texts[rng_.Below(texts.size())]; }
 
   std::string Guard() {
