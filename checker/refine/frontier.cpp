@@ -3,15 +3,12 @@
 #include <algorithm>
 #include <unordered_map>
 
+#include "checker/base/chain.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::refine {
 
-HiddenStep::~HiddenStep() {
-  // What only this chain holds is let go of one by one.
-  HiddenTrail next = std::move(earlier);
-  while (next && next.use_count() == 1) next = std::exchange(next->earlier, nullptr);
-}
+HiddenStep::~HiddenStep() { base::ReleaseChain(earlier); }
 
 bool IsBetter(const HiddenTrail& a, const HiddenTrail& b) {
   if (LengthOf(a) != LengthOf(b)) return LengthOf(a) < LengthOf(b);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "checker/base/chain.h"
 #include "checker/refine/replay.h"
 #include "checker/refine/verdict.h"
 
@@ -30,10 +31,7 @@ std::vector<StateEdit> WholeStateEdits(const eval::State& state) {
 
 }  // namespace
 
-WayStep::~WayStep() {
-  Way next = std::move(earlier);
-  while (next && next.use_count() == 1) next = std::exchange(next->earlier, nullptr);
-}
+WayStep::~WayStep() { base::ReleaseChain(earlier); }
 
 Way StartWay(const eval::State& state, std::uint64_t event_count) {
   auto start = std::make_shared<WayStep>();

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "checker/base/chain.h"
 #include "checker/refine/coverage/action_pairs.h"
 #include "checker/refine/coverage/condition_counts.h"
 #include "checker/refine/coverage/false_guards.h"
@@ -36,6 +37,13 @@ struct PendingStep {
   std::shared_ptr<const StepDetail> detail;  // null: without --coverage, or the step is counted already
   std::shared_ptr<PendingStep> earlier;
   std::unique_ptr<CoverageCounts> folded;  // of this step and all before it; `earlier` is null then
+
+  PendingStep() = default;
+  PendingStep(resolve::DefinitionId taken, std::shared_ptr<PendingStep> before)
+      : action(taken), earlier(std::move(before)) {}
+  PendingStep(PendingStep&&) = default;
+  PendingStep& operator=(PendingStep&&) = default;
+  ~PendingStep() { base::ReleaseChain(earlier); }
 };
 
 // Adds steps to counts, and holds those of the steps that are certain.
@@ -57,7 +65,7 @@ class CoverageTracker::Counter {
 
   [[nodiscard]] PendingStep MakeStep(const Candidate& from, const observe::ObservedStep& step,
                                      const Candidate& to) const {
-    PendingStep pending{to.action, nullptr, from.pending, nullptr};
+    PendingStep pending(to.action, from.pending);
     if (!pairs_) return pending;
     StepDetail detail{to.action, step, {}, from.state, to.state, conditions_.has_value()};
     for (const HiddenStep* one = from.hidden.get(); one != nullptr && !one->from.empty(); one = one->earlier.get()) {
@@ -99,7 +107,8 @@ class CoverageTracker::Counter {
     } else {
       count_all();
     }
-    last = {{}, nullptr, nullptr, std::move(counts)};
+    last = {};
+    last.folded = std::move(counts);
   }
 
   [[nodiscard]] ActionCounts CountsOf(const PendingStep* last) const {
@@ -245,18 +254,19 @@ void CoverageTracker::Extend(const Candidate& from, const observe::ObservedStep&
 }
 
 void CoverageTracker::AddHiddenStep(resolve::DefinitionId action, Candidate& to) {
-  to.pending = std::make_shared<PendingStep>(PendingStep{action, nullptr, std::move(to.pending), nullptr});
+  to.pending = std::make_shared<PendingStep>(action, std::move(to.pending));
 }
 
 // The latest steps stay pending: most candidates that are apart now have one ancestor some steps back.
 void CoverageTracker::Fold(const Frontier& frontier, bool is_complete) {
-  std::vector<PendingStep*> ancestors;
+  // Hidden steps give chains different lengths, so one ancestor may precede another, whose folding releases it.
+  std::vector<std::shared_ptr<PendingStep>> ancestors;
   for (const Candidate& candidate : frontier) {
-    PendingStep* ancestor = candidate.pending.get();
-    for (std::size_t i = 0; i < kFoldInterval && ancestor != nullptr; ++i) ancestor = ancestor->earlier.get();
-    if (ancestors.empty() || ancestors.back() != ancestor) ancestors.push_back(ancestor);
+    const std::shared_ptr<PendingStep>* ancestor = &candidate.pending;
+    for (std::size_t i = 0; i < kFoldInterval && *ancestor != nullptr; ++i) ancestor = &(*ancestor)->earlier;
+    if (ancestors.empty() || ancestors.back() != *ancestor) ancestors.push_back(*ancestor);
   }
-  for (PendingStep* ancestor : ancestors) {
+  for (const std::shared_ptr<PendingStep>& ancestor : ancestors) {
     if (ancestor == nullptr) continue;
     if (is_complete && ancestors.size() == 1) {
       counter_->Commit(*ancestor);

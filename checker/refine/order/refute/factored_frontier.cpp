@@ -4,6 +4,7 @@
 #include <bit>
 #include <utility>
 
+#include "checker/base/chain.h"
 #include "checker/value/id_table.h"
 
 namespace kelpie::refine {
@@ -336,9 +337,7 @@ void FactoredFrontier::Store(Factor&& product) {
 
 // --- trails
 
-FactoredFrontier::TrailNode::~TrailNode() {
-  while (earlier && earlier.use_count() == 1) earlier = std::exchange(earlier->earlier, nullptr);
-}
+FactoredFrontier::TrailNode::~TrailNode() { base::ReleaseChain(earlier); }
 
 void FactoredFrontier::Append(const Trail& trail, std::vector<Overtaking>& overtakings) {
   for (const TrailNode* node = trail.get(); node != nullptr; node = node->earlier.get())
