@@ -9,6 +9,7 @@
 #include <thread>
 #include <utility>
 
+#include "checker/base/allocation_failure.h"
 #include "checker/diff/pair/run_comparison.h"
 #include "checker/diff/revisions.h"
 #include "checker/diff/sets/baseline.h"
@@ -64,9 +65,8 @@ Result<T> RunGuarded(const Body& body) {
     return std::move(*result);
   } catch (const os::ThreadStartError& error) {
     return Failure(error.what(), Error::Kind::kNoThread);
-  } catch (const std::bad_alloc&) {
-    return Failure("out of memory", Error::Kind::kNoMemory);
   } catch (const std::exception& error) {
+    if (base::IsOutOfMemory(error)) return Failure("out of memory", Error::Kind::kNoMemory);
     return Failure(error.what(), Error::Kind::kInternal);
   }
 }

@@ -2,10 +2,10 @@
 // recurse as deep as --max-depth allows.
 #include <csignal>
 #include <exception>
-#include <new>
 #include <ostream>
 #include <string_view>
 
+#include "checker/base/allocation_failure.h"
 #include "checker/cli/verbs.h"
 #include "checker/os/stack.h"
 #include "checker/tlc/tlc_verb.h"
@@ -37,10 +37,11 @@ int ExitCodeOf(std::ostream& err, const Body& body) {
   } catch (const kelpie::os::ThreadStartError& error) {
     err << "kelpie: " << error.what() << "\n  hint: lower --workers or --jobs, or raise `ulimit -v` or `ulimit -u`\n";
     return 3;
-  } catch (const std::bad_alloc&) {
-    err << "kelpie: limit reached: out of memory\n";
-    return 2;
   } catch (const std::exception& error) {
+    if (kelpie::base::IsOutOfMemory(error)) {
+      err << "kelpie: limit reached: out of memory\n";
+      return 2;
+    }
     err << "kelpie: internal error: " << error.what() << "\n";
     return 70;
   }

@@ -5,6 +5,7 @@
 #include <stdexcept>
 #include <utility>
 
+#include "checker/base/allocation_failure.h"
 #include "checker/base/assert.h"
 #include "checker/driver/following.h"
 #include "checker/driver/settings.h"
@@ -61,8 +62,9 @@ void LiveCheck::Watch(const CheckOptions& options) {
     });
   } catch (const refine::Disagreement&) {
     disagreement_ = std::current_exception();
-  } catch (const std::exception&) {
-    // The caller has called Close, or the check failed. The check of the complete file reports such a failure.
+  } catch (const std::exception& error) {
+    // The caller has called Close, or the check failed. The check of the complete file reports other failures.
+    if (base::IsImpossibleSize(error)) disagreement_ = std::current_exception();
   }
   const std::lock_guard lock(mutex_);
   is_violated_ = is_violated;

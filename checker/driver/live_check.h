@@ -32,7 +32,7 @@ class LiveCheck {
   bool Append(const trace::Event& event);
   // Ends the watching and completes the file. Returns the first error of storing.
   [[nodiscard]] const trace::Status& Close();
-  // The refine::Disagreement that ended the watching, or null. Requires: Close was called.
+  // The refine::Disagreement or impossible allocation that ended the watching, or null. Requires: Close was called.
   [[nodiscard]] const std::exception_ptr& disagreement() const { return disagreement_; }
   [[nodiscard]] const std::string& path() const { return path_; }
 

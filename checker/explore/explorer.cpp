@@ -1,9 +1,9 @@
 #include "checker/explore/explorer.h"
 
 #include <algorithm>
-#include <new>
 #include <utility>
 
+#include "checker/base/allocation_failure.h"
 #include "checker/explore/checkpoint/search_snapshot.h"
 #include "checker/explore/depth_first_order.h"
 #include "checker/explore/found_behaviors.h"
@@ -504,7 +504,8 @@ ExploreResult Explore(eval::Evaluator& evaluator, const ExploreOptions& options)
   Exploration exploration(evaluator, options);
   try {
     return exploration.Run();
-  } catch (const std::bad_alloc&) {
+  } catch (const std::exception& error) {
+    if (!base::IsOutOfMemory(error)) throw;
     return exploration.OutOfMemory();
   }
 }

@@ -184,6 +184,34 @@ TEST_F(Facade, AnExceptionBecomesAnError) {
   EXPECT_EQ(explored.error().message, "from the callback");
 }
 
+TEST_F(Facade, AnImpossibleSizeIsAnInternalErrorAndNoLackOfMemory) {
+  Write("Say.cfg", "INIT Init NEXT Next\n");
+  const std::string spec = Write("Say.tla", R"(---- MODULE Say ----
+EXTENDS TLC
+VARIABLE x
+Init == x = 0
+Next == PrintT(x) /\ x' = x
+====
+)");
+  options_.specs = {spec};
+  ExploreOptions explore;
+  const auto results_with = [&](auto failure) {
+    options_.evaluation.print = explore.evaluation.print = [failure](const std::string&) { throw failure; };
+    return std::pair(CheckTraces({Write("t.jsonl", "{\"updates\":{\"x\":0}}\n")}, options_),
+                     Explore(ValueOf(LoadSpec({spec})), explore));
+  };
+  for (const auto& [checked, explored] :
+       {results_with(std::bad_array_new_length()), results_with(std::length_error("too long"))}) {
+    ASSERT_FALSE(checked || explored);
+    EXPECT_EQ(checked.error().kind, Error::Kind::kInternal);
+    EXPECT_EQ(explored.error().kind, Error::Kind::kInternal);
+  }
+  const auto [checked, explored] = results_with(std::bad_alloc());
+  ASSERT_FALSE(checked);
+  EXPECT_EQ(checked.error().kind, Error::Kind::kNoMemory);
+  EXPECT_TRUE(explored);  // with a limit
+}
+
 TEST_F(Facade, CallsMayRunAtTheSameTime) {
   const std::string trace = Write("bad.jsonl", std::string(kTake) + kGive + kGive);
   std::vector<std::jthread> threads;

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <new>
 #include <utility>
 
+#include "checker/base/allocation_failure.h"
 #include "checker/driver/stuck/disabled_actions.h"
 #include "checker/driver/stuck/stuck_log.h"
 #include "checker/eval/running.h"
@@ -53,7 +53,8 @@ void ExplorationReport::Make(eval::Evaluator& evaluator, const explore::StateSto
   std::uint64_t level = 0;
   try {
     level = Explain(evaluator, store, result, *stuck);
-  } catch (const std::bad_alloc&) {
+  } catch (const std::exception& error) {
+    if (!base::IsOutOfMemory(error)) throw;
     *stuck = {.explained = names_};
     NoteIncomplete("there is not enough memory for it", *stuck);
   }
