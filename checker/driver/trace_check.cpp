@@ -2,9 +2,9 @@
 
 #include <algorithm>
 #include <chrono>
-#include <new>
 #include <utility>
 
+#include "checker/base/allocation_failure.h"
 #include "checker/base/assert.h"
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/input/trace_input.h"
@@ -112,7 +112,8 @@ void AddRepairs(const CheckOptions& options, Attempt& attempt) {
       } else {
         side.checker->AddRepairs(result);
       }
-    } catch (const std::bad_alloc&) {
+    } catch (const std::exception& error) {
+      if (!base::IsOutOfMemory(error)) throw;
       result.AddDoubt({trace::DoubtKind::kIncompleteReport, "no repairs are shown: the system has no more memory"});
     }
   }

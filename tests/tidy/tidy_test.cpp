@@ -63,6 +63,14 @@ TEST(TidyTest, OnlyTheVerdictBuilderAssignsAVerdict) {
   EXPECT_EQ(assigning, std::set<std::string>{"checker/refine/verdict_builder.cpp"});
 }
 
+TEST(TidyTest, NoHandlerTakesAnImpossibleSizeForALackOfMemory) {
+  for (const SourceFile& file : Repository().files()) {
+    if (!file.path.starts_with("checker/")) continue;
+    EXPECT_EQ(file.Text().find("catch (const std::bad_alloc"), std::string::npos)
+        << file.path << " must use base::IsOutOfMemory";
+  }
+}
+
 TEST(TidyTest, TheFacadeIncludesNoEngine) {
   std::set<std::string> included;
   for (std::vector<std::string> open = {"checker/kelpie.h"}; !open.empty();) {
