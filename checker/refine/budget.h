@@ -63,6 +63,7 @@ struct Budget {
   const TimeLimit* time_limit = nullptr;               // --seconds; reached: inconclusive
   std::uint64_t kept_steps_min = 0;                    // --html: the last steps that CheckResult::way keeps; 0: none
   bool finds_writers = true;  // a violating trace may be checked again with kept_steps_min, for exact writers
+  bool assumes_end = false;   // --assume-end: the run is over after the last event, which decides liveness
 };
 
 }  // namespace kelpie::refine
