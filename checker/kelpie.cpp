@@ -257,6 +257,8 @@ Result<TraceResults> CheckTraces(const std::vector<std::string>& traces, const C
   if (traces.empty()) return Failure("there is no trace to check");
   if (traces.size() > 1 && (options.follow || options.checkpoint.is_wanted()))
     return Failure("following and checkpoints take one trace at a time");
+  if (options.follow && options.budget.assumes_end)
+    return Failure("--assume-end cannot be used with --follow; check the finished log without --follow");
   return RunGuarded<TraceResults>([&] {
     TraceResults results = CheckInParallel(traces, options);
     for (TraceResult& checked : results) WeighDoubts(options, checked);
@@ -330,6 +332,7 @@ Result<DriveResult> Drive(const DriveOptions& options) {
   const CheckOptions& check = options.check;
   if (check.follow || check.checkpoint.is_wanted() || check.at > 0 || check.budget.start)
     return Failure("a drive can neither follow a file, use checkpoints, stop at an event nor assume a start");
+  if (check.budget.assumes_end) return Failure("a drive cannot assume the end of a run; let the adapter answer `end`");
   return RunGuarded<DriveResult>([&] {
     Result<DriveResult> result = WithError(is_export ? drive::ExportRuns(options) : drive::DriveSystem(options));
     for (std::size_t i = 0; result && i < result->cases.size(); ++i) {

@@ -32,6 +32,7 @@ inline constexpr ProjectKey kCheckKeys[] = {
     {"max-entities", KeyType::kNumber},
     {"require-coverage", KeyType::kFlag},
     {"require-end", KeyType::kFlag},
+    {"assume-end", KeyType::kFlag},
     {"expect-violation", KeyType::kTextOrFlag},
     {"all-specs", KeyType::kFlag},
     {"salvage", KeyType::kFlag},

@@ -131,6 +131,8 @@ void CheckArguments::AddInputOptions() {
   command_.Add("--seconds", seconds_max, "stop after this time; a trace that is not decided by then is inconclusive");
   command_.AddFlag("--require-end", check.requires_end,
                    "report inconclusive unless the run has ended; its liveness properties are then decided");
+  command_.AddFlag("--assume-end", check.budget.assumes_end,
+                   "treat the run as over after its last event, so that pending work violates a liveness property");
   command_
       .Add("--base-coverage", base_coverage,
            "report inconclusive if no trace takes an action that those of this JSON result took")
@@ -415,6 +417,7 @@ std::string CheckArguments::VerdictOptions() const {
   if (check.is_strict) text += " --strict";
   for (const std::string& code : check.accepted_doubts) text += " --accept-doubt " + code;
   if (check.requires_end) text += " --require-end";
+  if (check.budget.assumes_end) text += " --assume-end";
   if (check.salvage) text += " --salvage";
   if (check.assume_order) text += " --assume-order";
   if (check.skip_text) text += " --skip-text";

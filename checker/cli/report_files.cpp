@@ -66,8 +66,9 @@ bool ReportFiles::Write(const std::vector<TraceResult>& cases, const CheckOption
     const char* const order = options.order == driver::LineOrder::kFile     ? "file"
                               : options.order == driver::LineOrder::kCausal ? "causal"
                                                                             : "";
-    const std::string lines = report::WitnessLines(
-        cases, {options.config, options.budget.hidden.actions, options.salvage, options.skip_text, options.maps, order});
+    const std::string lines =
+        report::WitnessLines(cases, {options.config, options.budget.hidden.actions, options.salvage, options.skip_text,
+                                     options.maps, order, options.budget.assumes_end});
     if (lines.empty()) {
       err << "--witness: no trace conforms, so there is no behavior to write\n";
     } else {

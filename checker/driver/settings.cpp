@@ -16,6 +16,8 @@ SearchSettings SearchSettingsOf(const CheckOptions& options) {
   settings.budget.strategy = options.is_depth_first ? refine::Strategy::kDepthFirst
                              : needs_frontier       ? refine::Strategy::kFrontier
                                                     : refine::Strategy::kAdaptive;
+  // These two read only a part of the run.
+  if (options.at > 0 || options.follow) settings.budget.assumes_end = false;
   // An operation has three steps for its two events, and hidden steps have no event.
   if (options.page.is_wanted) settings.budget.kept_steps_min = 2 * PageOptions::kEventsMax;
   auto& is_interrupted = settings.guards.limits.solver.is_interrupted;

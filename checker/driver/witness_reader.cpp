@@ -7,6 +7,7 @@
 #include "checker/driver/input/trace_input.h"
 #include "checker/driver/itf_value.h"
 #include "checker/driver/witness_trace.h"
+#include "checker/liveness/progress.h"
 #include "checker/refine/explain/state_edits.h"
 #include "checker/value/value_order.h"
 
@@ -27,6 +28,15 @@ std::string TextField(const Json& object, const char* name) {
   const auto found = object.find(name);
   return found != object.end() && found->is_string() ? found->get<std::string>() : std::string();
 }
+
+// The liveness obligations along a behavior whose end was assumed.
+struct WitnessLiveness {
+  explicit WitnessLiveness(const SpecSide& side) : evaluator(side.loaded.program, side.constants, side.search.eval) {}
+
+  eval::Evaluator evaluator;
+  liveness::Progress progress{evaluator};
+  liveness::Owed obligations = progress.Begin();
+};
 
 // Judges a file of witnesses line by line.
 class Reader {
@@ -70,6 +80,12 @@ class Reader {
     recheck_.reset();
     if (state_.empty()) return Refuse("the behavior has no state");
     if (auto refusal = trace_->Finish()) return Refuse(*refusal);
+    if (!liveness_) return std::nullopt;
+    for (const liveness::PropertyProgress& property : liveness_->progress.Tell(liveness_->obligations, state_, true)) {
+      if (property.status == liveness::LivenessStatus::kViolated)
+        return Refuse("the behavior violates the property " + property.name + ", because the run is over");
+      if (property.status == liveness::LivenessStatus::kUndecided) ++unjudged_;
+    }
     return std::nullopt;
   }
 
@@ -78,6 +94,7 @@ class Reader {
     const std::string format = TextField(header, "format");
     if (format != "kelpie.witness/1" && format != "kelpie.witness/2")
       return Bad("the witness is of a format that is not known");
+    liveness_.reset();
     trace_.reset();
     mapping_.reset();
     side_.reset();
@@ -96,6 +113,7 @@ class Reader {
     }
     hidden_.clear();
     recheck_ = std::make_unique<recheck::Recheck>(program_, side_->constants, side_->search.eval);
+    if (header.value("assume_end", false) && !program_->liveness.empty()) liveness_.emplace(*side_);
     state_.clear();
     return std::nullopt;
   }
@@ -238,6 +256,7 @@ class Reader {
     ++steps_;
     auto refusal = recheck_->Step(before, state_, shown);
     if (!refusal && !claimed.action.empty()) refusal = Agree(claimed, shown, before);
+    if (liveness_) liveness_->obligations = liveness_->progress.After(liveness_->obligations, before, state_, steps_);
     return refusal ? std::optional(Refuse(*refusal)) : std::nullopt;
   }
 
@@ -269,6 +288,7 @@ class Reader {
   std::map<std::string, std::uint64_t> hidden_max_;  // by action
   std::map<std::string, std::uint64_t> hidden_;      // since the last event
   std::unique_ptr<recheck::Recheck> recheck_;
+  std::optional<WitnessLiveness> liveness_;
   eval::State state_;  // empty: none yet
 };
 

@@ -6,6 +6,7 @@
 #include <system_error>
 #include <utility>
 
+#include "checker/driver/pass/pass_end.h"
 #include "checker/os/free_memory.h"
 #include "checker/os/interrupt.h"
 #include "checker/os/shell_quote.h"
@@ -348,7 +349,8 @@ void EntityPass::WriteCheckpoint(bool has_ended) {
 // The checkpoint comes first, because the end of this file need not be the end of the log.
 void EntityPass::Conclude() {
   if (checkpoint_file_ && !result_.error) WriteCheckpoint(result_.is_read_whole && following_ == nullptr);
-  const bool is_closed = result_.is_read_whole && events_.end() && !events_.end()->FindOpenNode();
+  const bool assumes_end = options_.budget.assumes_end && !driver::HasCutOffLine(events_.merged().Warnings(), options_);
+  const bool is_closed = result_.is_read_whole && events_.end() && (assumes_end || !events_.end()->FindOpenNode());
   const bool may_finish = !has_overflow_ && !refine::TimeLimit::IsReached(options_.budget.time_limit);
   if (may_finish)
     ForAll([&](Worker& worker, std::vector<Failure>& failures) {

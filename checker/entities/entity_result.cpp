@@ -290,6 +290,7 @@ class ResultMaker {
     if (!pass_.result.is_read_whole) audited.unfinished_count = pass_.result.read.index;
     audited.has_seen_all = pass_.result.is_read_whole && !pass_.result.is_resumed;
     audited.of_reader = pass_.result.doubts;
+    audited.has_pending_entity = tally_.counts.pending > 0;
     audited.of_lines = tally_.doubts;
     audited.may_check_error_text = tally_.may_check_error_text;
     for (const driver::AuditStage stage : {driver::AuditStage::kModel, driver::AuditStage::kInput})

@@ -26,6 +26,7 @@ EntitySide::EntitySide(const Setup& setup, const CheckOptions& options)
   budget.strategy = refine::Strategy::kFrontier;
   budget.holds_unknown = true;
   budget.progress = nullptr;
+  budget.assumes_end = false;  // only the replays at the end of the log are closed
   stepper_ = std::make_shared<refine::Stepper>(spec_.loaded.program, spec_.constants, budget, spec_.search.eval,
                                                spec_.search.guards);
   observer_.emplace(spec_.loaded.program, setup.header, &stepper_->evaluator());

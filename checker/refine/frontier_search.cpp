@@ -74,7 +74,7 @@ FrontierSearch::FrontierSearch(Stepper& stepper, const std::string& claimed_spec
       hidden_(stepper),
       totals_(earlier ? std::move(earlier) : std::make_unique<Totals>(stepper)),
       history_(stepper.program()),
-      liveness_(stepper.progress()),
+      liveness_(stepper.progress(), stepper.budget().assumes_end),
       symbolic_(stepper, coverage_, vacuity_, history_) {
   verdict_.report().spec = stepper.program().spec->name;
   verdict_.report().claimed_spec = claimed_spec;
@@ -529,16 +529,17 @@ void FrontierSearch::FinishConforming() {
   if (probe_) probe_->Settle();
   if (frontier_.empty()) return;
   vacuity_.NoteState(frontier_.front().state);
-  const Candidate& best = *BestCandidate(frontier_);
-  if (stepper_.budget().is_witness_wanted)
-    verdict_.report().witness = WitnessOf(best.way, best.state, stepper_.evaluator(), stepper_.inversion());
-  hidden_.Report(best, verdict_.report());
+  hidden_.Report(*BestCandidate(frontier_), verdict_.report());
   const std::function take_hidden = [this](const EventReference& where) {
     StepResult result;
     TakeHidden(where, nullptr, result);
     if (!verdict_.is_final()) verdict_.NoteError(result.error, &where);
   };
-  liveness_.Finish(frontier_, hidden_.empty() ? nullptr : take_hidden, verdict_);
+  const Candidate* const live = liveness_.Finish(frontier_, hidden_.empty() ? nullptr : take_hidden, verdict_);
+  if (stepper_.budget().is_witness_wanted && !verdict_.is_final()) {
+    const Candidate& end = live != nullptr ? *live : *BestCandidate(frontier_);
+    verdict_.report().witness = WitnessOf(end.way, end.state, stepper_.evaluator(), stepper_.inversion());
+  }
   if (!is_sample() || verdict_.kind() != Verdict::kViolates) return;
   verdict_.Warn(trace::DoubtKind::kIncompleteSearch,
                 "a liveness property is violated by the behaviors that were found, but the first states are too many "

@@ -33,16 +33,22 @@ std::vector<int> Debts(const std::vector<PropertyProgress>& told) {
 
 }  // namespace
 
-void LivenessMonitor::Finish(const Frontier& frontier, const std::function<void(const EventReference&)>& take_hidden,
-                             VerdictBuilder& verdict) {
-  if (progress_ == nullptr) return;
+const Candidate* LivenessMonitor::Finish(const Frontier& frontier,
+                                         const std::function<void(const EventReference&)>& take_hidden,
+                                         VerdictBuilder& verdict) {
+  if (progress_ == nullptr) return nullptr;
   std::vector<PropertyProgress>& best = verdict.report().liveness;
-  const bool is_closed = !end_.FindOpenNode();
-  verdict.report().unended = end_.Describe();
+  const bool is_closed = assumes_end_ || !end_.FindOpenNode();
+  if (!is_closed) verdict.report().unended = end_.Describe();
+  const Candidate* chosen = nullptr;
   const auto tell_best = [&] {
     for (const Candidate& candidate : frontier) {
       std::vector<PropertyProgress> told = progress_->Tell(candidate.owed, candidate.state, is_closed);
-      if (best.empty() || Debts(told) < Debts(best)) best = std::move(told);
+      const bool is_better = best.empty() || Debts(told) < Debts(best);
+      if (is_better || (chosen != nullptr && Debts(told) == Debts(best) &&
+                        LengthOf(candidate.hidden) < LengthOf(chosen->hidden)))
+        chosen = &candidate;
+      if (is_better) best = std::move(told);
     }
     return std::ranges::find(best, LivenessStatus::kViolated, &PropertyProgress::status);
   };
@@ -50,8 +56,9 @@ void LivenessMonitor::Finish(const Frontier& frontier, const std::function<void(
   if (violated != best.end() && is_closed && take_hidden) {
     // `end` is an event, too: steps that nobody reported may come before it.
     const std::string name = violated->name;
+    chosen = nullptr;  // the frontier moves
     take_hidden(last_);
-    if (verdict.is_final()) return;
+    if (verdict.is_final()) return nullptr;
     violated = tell_best();
     if (violated == best.end())
       verdict.Warn(trace::DoubtKind::kHiddenAtEnd,
@@ -62,17 +69,18 @@ void LivenessMonitor::Finish(const Frontier& frontier, const std::function<void(
       verdict.Warn(trace::DoubtKind::kUndecidedProperty,
                    "the property " + one.name + " was not decided: " + one.reason);
   }
-  if (violated == best.end()) return;
+  if (violated == best.end()) return is_closed ? chosen : nullptr;
   // With an incomplete search another behavior may have kept it.
   if (verdict.incomplete()) {
     verdict.Warn(trace::DoubtKind::kIncompleteSearch,
                  "the property " + violated->name +
                      " is violated by the behaviors that were found, but not all were looked for");
-    return verdict.LeaveUndecided(verdict.incomplete());
+    verdict.LeaveUndecided(verdict.incomplete());
+  } else if (!verdict.FailWithEarlierError(last_)) {
+    const bool is_earlier = violated->at > 0 && violated->at != last_.index;
+    verdict.Violate(std::nullopt, is_earlier ? EventReference{.index = violated->at} : last_);
   }
-  if (verdict.FailWithEarlierError(last_)) return;
-  const bool is_earlier = violated->at > 0 && violated->at != last_.index;
-  verdict.Violate(std::nullopt, is_earlier ? EventReference{.index = violated->at} : last_);
+  return nullptr;
 }
 
 }  // namespace kelpie::refine

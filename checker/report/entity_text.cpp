@@ -130,7 +130,7 @@ std::string PendingText(const EntityReport& report) {
     out += "    " + trace::PrintableLine(entity.property) + " of entity " + Shorten(entity.key, kKeyLengthMax) +
            ", whose last line is " + LinePlaceText(entity.file, entity.line) + "\n";
   }
-  return out;
+  return out + "  if the run is over, --assume-end makes pending work a violation\n";
 }
 
 std::string EntitiesHeadline(const CheckCase& c) {

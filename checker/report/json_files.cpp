@@ -78,6 +78,7 @@ std::string WitnessLines(const std::vector<CheckCase>& cases, const WitnessSetti
     if (!settings.maps.empty()) header["maps"] = settings.maps;
     if (!settings.order.empty()) header["order"] = settings.order;
     if (settings.skips_text) header["skip_text"] = true;
+    if (settings.assumes_end) header["assume_end"] = true;
     for (const auto& given : c.program->model->given) header["constants"].push_back(given.second);
     text += Line({{"witness", std::move(header)}});
     for (const refine::WitnessStep& step : c.result.witness) text += Line(StepToJson(step, *c.program));

@@ -240,6 +240,8 @@ std::string LimitText(const refine::CheckResult& result) {
     return VacuityText("--strict", {.unread_fields = result.vacuity.unread_fields}, result.doubts);
   if (limit.is(refine::LimitKind::kCoverage))
     return VacuityText(limit.required_by.c_str(), result.vacuity, {}, 50);
+  if (limit.is(refine::LimitKind::kEnd) && limit.option.starts_with("--"))
+    return "a last line is cut off, and may have done the pending work; remove it, or use " + limit.option;
   if (limit.is(refine::LimitKind::kEnd)) return "no violation, but --require-end found that the run has not ended";
   // The search followed one order, which is no limit that the user could raise.
   if (limit.name == "orders" && limit.value == 1)

@@ -1,7 +1,7 @@
 // The behavior that explains a trace, as JSON lines that `kelpie recheck` judges without the search.
 //
 // The first line is {"witness":{"format":"kelpie.witness/1","trace","spec","spec_file","config","hidden":{action:n},
-// "salvage"}}, with "maps", "order", "constants" and "skip_text" if the check had them;
+// "salvage"}}, with "maps", "order", "constants", "skip_text" and "assume_end" if the check had them;
 // then a line for each state: {"kind":"initial","state":{var:value}}, and {"kind","index","event",
 // "action","args","changed":{var:value}} for each step, hidden step and observation, `changed` with the variables that
 // differ from the state before. Where events may have happened in several orders, those that are no step have a line,
@@ -25,6 +25,7 @@ struct WitnessSettings {
   bool skips_text = false;
   std::vector<std::string> maps;
   std::string order;  // "file", "causal" or empty
+  bool assumes_end = false;
 };
 
 // Of every check that conforms; empty when none does.

@@ -125,6 +125,12 @@ void AuditSums(Audited& a) {
 void AuditEnd(Audited& a) {
   if (const auto& end = a.events.end(); end && a.input.options().requires_end && IsWholePass(a))
     RequireEnd(*end, a.c.result);
+  if (!a.input.options().budget.assumes_end || a.input.options().at > 0) return;
+  if (!HasCutOffLine(a.of_reader, a.input.options())) return;
+  // A check by entity has not assumed the end then, so its violations have other causes.
+  const bool is_by_entity = a.side.mapping && a.side.mapping->entities() != nullptr;
+  if (is_by_entity ? IsWholePass(a) && a.has_pending_entity : IsViolatedOnlyByEnd(a.c.result))
+    DoubtAssumedEnd(a.c.result);
 }
 
 struct AuditRow {

@@ -36,6 +36,7 @@ struct Audited {
   bool may_check_error_text = false;  // as in LineDoubts
   // An audit sets it, whatever the verdict: the limit that leaves any violation of this log unproved.
   std::optional<refine::LimitReached> withdrawal = {};
+  bool has_pending_entity = false;  // for kInput
 };
 
 void RunAudits(Engine::Kind engine, AuditStage stage, Audited& audited);

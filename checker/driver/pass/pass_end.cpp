@@ -6,6 +6,7 @@
 
 #include "checker/base/assert.h"
 #include "checker/refine/verdict_builder.h"
+#include "trace/value/doubt_kind.h"
 #include "trace/value/printable.h"
 
 namespace kelpie::driver {
@@ -33,6 +34,23 @@ void RequireEnd(const refine::RunEnd& end, refine::CheckResult& result) {
   refine::VerdictBuilder::LeaveUndecided(
       result,
       refine::LimitReached{NameOf(refine::LimitKind::kEnd), 0, "without --require-end", trace::PrintableLine(cause)});
+}
+
+bool HasCutOffLine(const trace::Doubts& of_reader, const CheckOptions& options) {
+  return std::ranges::any_of(of_reader, [&](const trace::Doubt& doubt) {
+    return doubt.is(trace::DoubtKind::kCutOff) && std::ranges::count(options.accepted_doubts, doubt.code) == 0;
+  });
+}
+
+bool IsViolatedOnlyByEnd(const refine::CheckResult& result) {
+  return result.verdict == refine::Verdict::kViolates && result.explanations.empty() &&
+         std::ranges::none_of(result.liveness, [](const liveness::PropertyProgress& one) { return one.at > 0; });
+}
+
+void DoubtAssumedEnd(refine::CheckResult& result) {
+  result.failed_at.reset();
+  refine::VerdictBuilder::LeaveUndecided(
+      result, refine::LimitReached{NameOf(refine::LimitKind::kEnd), 0, "--accept-doubt cut-off"});
 }
 
 }  // namespace kelpie::driver
