@@ -254,11 +254,12 @@ int PrintStates(const std::vector<TraceResult>& results, const CheckArguments& a
       exit = 3;
       continue;
     }
-    // The states that such a search has are those of an earlier event.
-    const bool is_stopped = c.result.verdict == Verdict::kInconclusive && c.result.failed_at && !c.frontier.empty();
+    // After a limit or an error, the search has the states of an earlier event.
+    const bool is_decided = c.result.verdict == Verdict::kConforms || c.result.verdict == Verdict::kViolates;
+    const bool is_stopped = !is_decided && c.result.failed_at;
     if (!c.program || c.frontier.empty() || is_stopped) {
       (arguments.is_json ? err : out) << report::CheckText(c);
-      exit = std::max(exit, is_stopped ? 2 : 3);
+      exit = std::max(exit, c.result.verdict == Verdict::kInconclusive ? 2 : 3);
       continue;
     }
     const std::vector<std::string>& expressions = arguments.check.page.expressions;

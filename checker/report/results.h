@@ -99,7 +99,10 @@ struct StatesAt {
   // Of a false ENABLED: why, for each state. An entry is null if the value there is TRUE.
   std::vector<std::shared_ptr<const Stuck>> disabled = {};
 
-  [[nodiscard]] bool is_rejected() const { return check->result.verdict == refine::Verdict::kViolates; }
+  // A violated liveness property rejects no event.
+  [[nodiscard]] bool is_rejected() const {
+    return check->result.verdict == refine::Verdict::kViolates && !check->result.explanations.empty();
+  }
   // The states are those before this event if it is rejected, else those after it.
   [[nodiscard]] std::uint64_t event_index() const {
     return is_rejected() && check->result.failed_at ? check->result.failed_at->index : check->at;
