@@ -486,6 +486,16 @@ class BlameTest(EvidenceTest):
         self.assertRegex(self.report(json.dumps({"total": 1}), "--map", "M.tla"), r"claims Deliver\(\)\n the effect")
         self.assertRegex(self.report(json.dumps({"total": 4}), "--map", "M.tla"), r"\[step 2 of 2\]\n the guard")
 
+    def test_the_alternative_that_fits_the_state_is_explained(self):
+        self.write_spec("VARIABLE van", "Most == 2", 'Init == van = <<0, "out">>',
+                        r"""Rebook(v) == v < Most /\ van = <<v, "out">> /\ van' = <<v, "rebooked">>""",
+                        r"""Card(v) == van = <<v, "rebooked">> /\ van' = <<v + 1, "out">>""",
+                        r"Next == \E v \in 0..Most : Rebook(v) \/ Card(v)")
+        for rule in r"Card(v) \/ (Rebook(v) \cdot Card(v))", r"(Rebook(v) \cdot Card(v)) \/ Card(v)":
+            self.write(mapping(r'Mapping == event.op = "card" /\ \E v \in 0..Most : ' + rule, extends="S"))
+            report = self.report('{"op": "card"}\n' * 3, "--map", "M.tla")
+            self.assertRegex(report, r"(?s)claims Rebook\(v = 2\).*> v < Most FALSE")
+
     def test_a_repair_says_that_it_was_tried_only_on_the_next_events(self):
         self.write(LOCK)
         for rounds, end in ((1, "\n"), (6, "; tried only on the next 8 events\n")):

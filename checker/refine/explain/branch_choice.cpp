@@ -64,17 +64,25 @@ auto RankOf(const BranchMiss& one, Stepper& stepper, UnguardedSteps& steps) {
   const std::optional<eval::ClaimedAction>& action = miss.step.action;
   const std::optional<Obstacle> obstacle = action ? FindObstacle(stepper, *action, miss.from.state) : std::nullopt;
   bool is_enabled = !action;
+  eval::NearestMiss nearest;
   if (action && !obstacle) {
-    (void)stepper.evaluator().Successors(miss.from.state, {.claim = &*action}, [&](const eval::Successor&) {
+    const eval::SuccessorRequest request{.claim = &*action, .nearest = &nearest};
+    (void)stepper.evaluator().Successors(miss.from.state, request, [&](const eval::Successor&) {
       is_enabled = true;
       return false;
     });
   }
+  // A true guard about the state shows that the alternative fits it. One about constants alone holds in every state.
+  const auto fitting_count = std::ranges::count_if(nearest.conjuncts, [&](const eval::ConjunctValue& guard) {
+    return !is_enabled && guard.truth == eval::ConjunctValue::Truth::kTrue && guard.expr.is_valid() &&
+           stepper.program().expr(guard.expr).level == resolve::Level::kState;
+  });
   const bool is_possible = !obstacle || !obstacle->is_in_every_state;
   const bool conditions_hold = phase > 0;
   const Nearness nearness = NearnessOf(miss, steps);
   return std::tuple(one.needed, is_possible, conditions_hold, conditions_hold ? 0 : solved,
-                    UINT64_MAX - nearness.weight, phase, !obstacle, is_enabled, UINT64_MAX - nearness.distance, solved);
+                    UINT64_MAX - nearness.weight, phase, !obstacle, is_enabled, UINT64_MAX - nearness.distance, solved,
+                    fitting_count);
 }
 
 }  // namespace
