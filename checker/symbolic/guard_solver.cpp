@@ -161,7 +161,7 @@ void GuardSolver::Impl::SolveWay(const Way& way, const GuardRequest& request, Gu
     Assignment model;
     // A query that is settled without the solver is none.
     if (std::any_of(asserted.begin(), asserted.end(), [&](Term t) { return !pool().is_constant(t); })) {
-      if (!symbolic_.MayQuery()) {
+      if (!symbolic_.MayQuery(asserted)) {
         stop("work", 0, "", "more evaluation work");
         break;
       }
@@ -230,7 +230,7 @@ void GuardSolver::Impl::CheckErrors(const GuardRequest& request, GuardAnswer& an
   for (const ErrorCase& possible : symbolic_.errors()) all.push_back(possible.when);
   const Term any = pool().Or(std::move(all));
   if (pool().is_false(any)) return;
-  if (!pool().is_constant(any) && !symbolic_.MayQuery()) symbolic_.GiveUp("a query beyond the limit on work", {});
+  if (!pool().is_constant(any) && !symbolic_.MayQuery({any})) symbolic_.GiveUp("a query beyond the limit on work", {});
   const Answer result = pool().is_constant(any) ? Answer::kSat : solver_->Check(request.name + ": error", {&any, 1});
   if (result == Answer::kUnsat) return;
   const std::optional<Assignment> model =

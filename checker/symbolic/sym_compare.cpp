@@ -118,6 +118,7 @@ Term SymEvaluator::EqualElements(const SymValue& a, const SymValue& b, const Spa
     for (const Member& member : members) {
       std::vector<Term> equal;
       for (const Member& other : others) {
+        SpendWork(span);
         const Term both = pool_->And(member.when, other.when);
         equal.push_back(pool_->And(
             other.when, BoolUnder(

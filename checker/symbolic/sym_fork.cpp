@@ -11,7 +11,7 @@ namespace {
 // A query with thousands of terms, as for an unknown key of a large table, takes quadratic time.
 std::uint64_t WorkOfLargeQuery(const TermPool& pool, std::vector<Term> pending) {
   constexpr std::uint64_t kCheapTerms = 1'000;
-  constexpr std::uint64_t kPairsPerUnit = 48;
+  constexpr std::uint64_t kPairsPerUnit = 32;
   if (pool.size() <= kCheapTerms) return 0;
   std::vector<bool> is_seen(pool.size());
   std::uint64_t count = 0;
@@ -23,7 +23,7 @@ std::uint64_t WorkOfLargeQuery(const TermPool& pool, std::vector<Term> pending) 
     ++count;
     pending.insert(pending.end(), pool.node(term).parts.begin(), pool.node(term).parts.end());
   }
-  return count <= kCheapTerms ? 0 : count * (count - kCheapTerms) / kPairsPerUnit;
+  return count <= kCheapTerms ? 0 : count * count / kPairsPerUnit;
 }
 
 }  // namespace

@@ -186,11 +186,11 @@ bool UnknownStates::Impl::IsConfirmed(const UnknownBranch& branch, const Behavio
 
 // Of what is asserted a model whose unknown sets have few elements that nothing needs. Those that need an element are
 // found one by one.
-Answer UnknownStates::Impl::CheckSparingly() {
+Answer UnknownStates::Impl::CheckSparingly(Term condition) {
   std::vector<Term> without;
   for (const Term has : e_.has_element()) without.push_back(pool().Not(has));
   while (true) {
-    if (!e_.MayQuery()) return Answer::kUnknown;
+    if (!e_.MayQuery({condition})) return Answer::kUnknown;
     const Answer answer = solver_->Check("unknown state", without);
     if (answer != Answer::kUnsat) return answer;
     const std::vector<std::size_t> core = solver_->Core();
@@ -219,7 +219,7 @@ FoundBehaviors UnknownStates::Impl::Find(std::size_t count_max, const std::vecto
       Assignment model;
       if (!pool().is_constant(wanted)) {
         solver_->Assert(wanted);
-        const Answer answer = CheckSparingly();
+        const Answer answer = CheckSparingly(branch.condition);
         if (answer == Answer::kUnsat) break;
         const std::optional<Assignment> values = answer == Answer::kSat ? solver_->Model() : std::nullopt;
         if (!values) {

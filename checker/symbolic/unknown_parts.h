@@ -112,7 +112,7 @@ class UnknownStates::Impl {
   void NoteErrors();
   void StopAtShape(std::uint32_t slot);
   bool StartSolving();
-  Answer CheckSparingly();
+  Answer CheckSparingly(Term condition);
   std::optional<Behavior> Read(const UnknownBranch& branch, const Valuation& valuation);
   bool IsConfirmed(const UnknownBranch& branch, const Behavior& behavior);
 

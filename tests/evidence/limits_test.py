@@ -78,6 +78,20 @@ Next == \E k \in Nat : Revoke(k) \/ \E t \in Nat : Grant(k, t) \/ Renew(k, t)
         self.assertIn("the limit max-explain", report)
         self.assertNotIn("the solver is asked at most", report)
 
+    def test_a_query_about_a_large_set_of_numbers_counts_as_work(self):
+        self.write(module("S", r"""
+VARIABLE used
+Init == used = {}
+Use(n) == n \notin used /\ used' = used \cup {n}
+Next == \E n \in Nat : Use(n)
+"""))
+        # With 800 numbers the queries are cheap, but comparing two sets of them is not.
+        for count, is_cut_off in (50, False), (800, True), (20000, True):
+            self.write({"t.jsonl": json_lines([step("Use", 7 * i) for i in range(count)] + [step("Use", 70)])})
+            report = self.check(1, "t.jsonl", "--spec", "S.tla")
+            self.assertEqual("the limit max-explain" in report, is_cut_off, report)
+            self.assertIn("earlier steps with n = 70", report)
+
     def test_a_small_table_gets_all_repairs(self):
         report = self.check_table(10)
         self.assertIn('the argument k were "k3" instead of "k7"', self.repair_texts())
