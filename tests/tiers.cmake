@@ -10,7 +10,7 @@ kelpie_tier(quick
   "(name_|reduction_|loop_)?law_test" "(state_store|large_table|step_cache|expression_cache|predicate_memo)_test"
   program_golden_test symbolic_.*_test register_history_test
   # the verbs
-  "(inputs|outputs|search|strategy_law|report_law|meaning_diff|diff_law|pluscal|constants)_test"
+  "(inputs|outputs|search|strategy_law|length_law|report_law|meaning_diff|diff_law|pluscal|constants)_test"
   "tlc_(verb|language|long_runs|java)_test" evidence_.*_test
   # the simulated node
   node_named_specs_test clients_spec_test)

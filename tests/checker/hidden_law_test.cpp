@@ -2,6 +2,7 @@
 // events were taken away.
 #include <gtest/gtest.h>
 
+#include "checker/refine/coverage/coverage_tracker.h"
 #include "tests/checker/laws.h"
 #include "tests/support/seeds.h"
 
@@ -48,7 +49,8 @@ TEST(HiddenLaws, TheCheckerSaysWhatTheOracleSays) {
     ASSERT_TRUE(spec.program) << spec.diagnostics;
     Rng rng(seed);
     std::string error;
-    const std::optional<Behavior> behavior = RandomBehavior(spec, rng, 2 + rng.Below(6), error);
+    const std::size_t length = 2 + rng.Below(6) + (seed % 60 == 0 ? 3 * refine::CoverageTracker::kFoldInterval : 0);
+    const std::optional<Behavior> behavior = RandomBehavior(spec, rng, length, error);
     ASSERT_TRUE(behavior) << error;
     if (behavior->steps.empty()) continue;  // a dead end at once says nothing
     const HiddenOptions hidden = RandomHidden(spec, rng);

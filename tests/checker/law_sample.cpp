@@ -5,6 +5,7 @@
 #include <map>
 #include <vector>
 
+#include "checker/refine/coverage/coverage_tracker.h"
 #include "tests/support/seeds.h"
 
 namespace kelpie::laws {
@@ -37,7 +38,8 @@ Sample SampleOf(std::uint64_t seed) {
     return sample;
   }
   Rng rng(seed);
-  sample.behavior = RandomBehavior(sample.spec, rng, 1 + rng.Below(8), sample.error);
+  const std::size_t length = 1 + rng.Below(8) + (seed % 29 == 0 ? 2 * refine::CoverageTracker::kFoldInterval : 0);
+  sample.behavior = RandomBehavior(sample.spec, rng, length, sample.error);
   return sample;
 }
 

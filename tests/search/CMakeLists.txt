@@ -4,7 +4,9 @@ kelpie_test(search_test SANITIZED
   SOURCES solver_limits_test.cpp hints_test.cpp long_orders_test.cpp long_trace_test.cpp strategy_test.cpp
           work_limit_test.cpp
   DEPENDS checker/cli)
-kelpie_test(strategy_law_test SOURCES strategy_law_test.cpp DEPENDS checker/cli LABELS laws)
+kelpie_test(strategy_law_test SANITIZED SOURCES strategy_law_test.cpp DEPENDS checker/cli LABELS laws)
 kelpie_law(strategy_law_nightly_test OF strategy_law_test)
+kelpie_test(length_law_test SANITIZED SOURCES length_law_test.cpp DEPENDS checker/cli LABELS laws)
+kelpie_law(length_law_nightly_test OF length_law_test)
 kelpie_test(report_law_test SANITIZED SOURCES explanation_law_test.cpp repair_law_test.cpp DEPENDS checker/cli LABELS laws)
 kelpie_law(report_law_nightly_test OF report_law_test FILTER *.EachPrintedValue*:*.TheEditedLog*)
