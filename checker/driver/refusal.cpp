@@ -1,5 +1,6 @@
 #include "checker/driver/refusal.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "checker/refine/checker.h"
@@ -9,7 +10,13 @@ namespace kelpie::driver {
 
 Refusal RefusalOf(const report::CheckCase& c, const refine::CheckResult& result) {
   Refusal refusal;
-  if (result.verdict != refine::Verdict::kViolates || result.explanations.empty()) return refusal;
+  if (result.verdict != refine::Verdict::kViolates) return refusal;
+  if (result.explanations.empty()) {
+    const auto violated =
+        std::ranges::find(result.liveness, liveness::LivenessStatus::kViolated, &liveness::PropertyProgress::status);
+    if (violated != result.liveness.end()) refusal.name = violated->name;
+    return refusal;
+  }
   const refine::Explanation& explanation = result.explanations.front();
   refusal.check = static_cast<int>(explanation.check);
   refusal.action = explanation.action;

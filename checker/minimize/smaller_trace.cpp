@@ -142,7 +142,7 @@ void SmallerTrace::Run() {
 }
 
 bool SmallerTrace::TellAgain() {
-  if (is_any_order_ || is_over()) return false;
+  if (is_any_order_ || is_over() || case_.result.explanations.empty()) return false;
   Retelling retelling(judge_, case_, check_, header_, original_);
   if (!retelling.Begin(reason_)) return false;
   const std::uint64_t frontier_max = std::exchange(check_.budget.frontier_max, 64);  // less is shown
@@ -171,7 +171,7 @@ void SmallerTrace::LeaveOutPairs() {
 }
 
 void SmallerTrace::Grow() {
-  if (is_any_order_ || is_over()) return;
+  if (is_any_order_ || is_over() || case_.result.explanations.empty()) return;
   NeededEvents needed(judge_, case_, events_, is_kept_);
   // Half of the tries are left for what is smaller still.
   auto few = needed.Find(reason_, (options_.tries_max - tries_) / 2);

@@ -124,6 +124,16 @@ class AssumedEndTest(EvidenceTest):
         self.use_trace(step("HandIn", 1), {"kind": "lost", "lost_count": 1})
         self.check(0, *SPEC, "--assume-end")
 
+    def test_a_minimized_trace_still_violates_the_property(self):
+        events = [step("HandIn", 1), step("HandIn", 2), step("Wash", 2), step("HandIn", 3)]
+        for name, ends, options in ("assumed", [], ["--assume-end"]), ("logged", [{"kind": "end"}], []):
+            self.use_trace(*events, *ends)
+            self.assertRegex(self.check(1, *SPEC, *options, "--minimize", name), "minimized: [12] of")
+            self.assertIn("AllWashed: violated", self.check(1, name, *SPEC[1:], *options))
+        self.use_log("in 1, in 2, in 3, wash 2")
+        self.assertIn("minimized: 3 of 4", self.check(1, *MAPPED, "--assume-end", "--minimize", "small"))
+        self.assertIn("AllWashed: violated", self.check(1, "small", *MAPPED[1:], "--assume-end"))
+
     def test_a_checkpoint_does_not_keep_the_end(self):
         self.use_log("in 1", "Entities == {event.bag}")
         self.check(1, *MAPPED, "--assume-end", "--checkpoint", "at")
