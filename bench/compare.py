@@ -20,7 +20,7 @@ import tempfile
 import time
 from dataclasses import dataclass
 from pathlib import Path
-from typing import NoReturn
+from typing import Any, NoReturn
 
 PROGRAMS = Path(os.environ.get("KELPIE_BIN", Path(__file__).parents[1] / "build/release/bin"))
 CHECKER = PROGRAMS.resolve() / "kelpie-checker"
@@ -35,6 +35,10 @@ class Run:
     output: str
     seconds: float
     peak_megabytes: int
+
+    def report(self) -> Any:
+        """Returns what --json has printed, without the lines of standard error around it."""
+        return json.JSONDecoder().raw_decode(self.output, self.output.index('{\n  "'))[0]
 
 
 def fail(message: str) -> NoReturn:
@@ -87,7 +91,7 @@ def compare_with_tlc(tlc: list[str], models: list[Path], clock: str) -> bool:
         for name, result in (("TLC", theirs), ("Kelpie", ours)):
             if result.exit_code != 0:
                 fail(f"{model}: {name} exited with {result.exit_code}\n{result.output[-2000:]}")
-        report, _ = json.JSONDecoder().raw_decode(ours.output, ours.output.index('{\n  "'))
+        report = ours.report()
         generated, distinct = report["states_generated"], report["states_distinct"]
         if not re.search(rf"^{generated} states generated, {distinct} distinct", theirs.output, re.MULTILINE):
             print(f"compare.py: {model}: TLC does not count {generated} and {distinct} states", file=sys.stderr)

@@ -39,7 +39,7 @@ class Figures:
         """The fastest of several runs, and its JSON report."""
         runs = [self.once(CHECKER.name, verb, "--json", *arguments) for _ in range(self.runs)]
         best = min(runs, key=lambda one: one.seconds)
-        return best, json.JSONDecoder().raw_decode(best.output, best.output.index('{\n  "'))[0]
+        return best, best.report()
 
     def rate(self, program: str, name: str) -> float:
         """The most items a second that a repetition of the benchmark reaches."""

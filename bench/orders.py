@@ -51,7 +51,7 @@ def check(name: str, recording: Recording, folder: Path, options: list[str]) -> 
     recording.lines.clear()  # the peak memory of a child counts that of its parent
     done = run([str(CHECKER), "check", "log.jsonl", "--spec", "S.tla", "--json", *recording.options, *options], folder,
                "cpu")
-    result = json.loads(done.output)["checks"][0] if done.exit_code < 3 else {"verdict": done.output, "cuts": 0}
+    result = done.report()["checks"][0] if done.exit_code < 3 else {"verdict": done.output, "cuts": 0}
     verdict = result["verdict"]
     is_right = verdict == ("violates" if recording.has_fault else "conforms")
     if verdict == "violates" and result["event"]["line"] < recording.faulty_line:

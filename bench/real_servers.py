@@ -4,7 +4,6 @@
 Exit 1 if a correct run does not conform. A fault may conform, because a hidden step can explain it.
 """
 import argparse
-import json
 import subprocess
 import sys
 import tempfile
@@ -25,7 +24,7 @@ def check(name: str, folder: Path, options: list[str], planted_line: str = "") -
     done = run([str(CHECKER), "check", str(folder), "--json", *options], EXAMPLE, "cpu")
     if done.exit_code >= 3:
         sys.exit(f"real_servers.py: {folder} cannot be checked: {done.output}")
-    result = json.loads(done.output)["checks"][0]
+    result = done.report()["checks"][0]
     event = result.get("event")
     line = f"{Path(event['file']).name}:{event['line']}" if event else ""
     print_row(name, result["verdict"], planted_line, line, f"{done.seconds:.1f}", done.peak_megabytes)

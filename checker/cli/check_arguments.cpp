@@ -5,6 +5,7 @@
 #include <ostream>
 #include <utility>
 
+#include "checker/cli/deadline.h"
 #include "checker/cli/list_words.h"
 #include "checker/cli/verb_support.h"
 #include "checker/diff/sets/acceptance.h"
@@ -346,10 +347,10 @@ bool CheckArguments::Finish(std::ostream& err) {
   if (check.budget.is_witness_wanted && check.budget.start)
     return fail("--witness: a behavior begins in an initial state, and with --start nobody knows one");
   if (!order_.empty()) check.order = order_ == "file" ? driver::LineOrder::kFile : driver::LineOrder::kCausal;
-  constexpr double kSecondsMax = 1e9;
-  if (IsGiven("--seconds") && (check.follow || !(seconds_max > 0 && seconds_max <= kSecondsMax))) {
-    err << (check.follow ? "--seconds cannot end --follow; send it SIGTERM, as `timeout` does\n"
-                         : "--seconds: expected a number above 0\n");
+  if (IsGiven("--seconds") && (check.follow || !CheckSeconds(seconds_max).empty())) {
+    err << (check.follow ? "--seconds cannot end --follow; send it SIGTERM, as `timeout` does"
+                         : CheckSeconds(seconds_max))
+        << "\n";
     return false;
   }
   if (!IsGiven("--max-cuts")) check.budget.orders.memory_max = std::uint64_t{1} << 30U;

@@ -1,5 +1,4 @@
 #include <algorithm>
-#include <atomic>
 #include <filesystem>
 #include <iterator>
 #include <ostream>
@@ -9,23 +8,20 @@
 #include "checker/ci/formats.h"
 #include "checker/ci/project_results.h"
 #include "checker/cli/check_plan.h"
+#include "checker/cli/deadline.h"
 #include "checker/cli/older_reports.h"
 #include "checker/cli/progress_display.h"
 #include "checker/cli/verb_support.h"
 #include "checker/cli/verbs.h"
-#include "checker/eval/work_limit.h"
 #include "checker/load/spec_loading.h"
 #include "checker/os/interrupt.h"
-#include "checker/os/memory_guard.h"
 #include "checker/os/result_folder.h"
 #include "checker/os/stack.h"
-#include "checker/refine/time_limit.h"
 #include "checker/report/expected_violation.h"
 #include "checker/report/json.h"
 #include "checker/report/merged_coverage.h"
 #include "checker/report/required_coverage.h"
 #include "checker/report/text.h"
-#include "checker/value/large_blocks.h"
 #include "trace/file/log/related_logs.h"
 
 namespace kelpie::cli {
@@ -89,34 +85,12 @@ struct Findings {
 Result<std::vector<TraceResult>> CheckWithProgress(const std::vector<std::string>& traces,
                                                    const CheckArguments& arguments, Findings& findings) {
   CheckOptions options = arguments.check;
-  refine::TimeLimit time_limit(arguments.seconds_max);
-  std::optional<os::Ticker> alarm;
-  std::optional<os::Ticker> last_alarm;
-  options.budget.time_limit = &time_limit;
-  // The solver takes a plain function. Jobs run one after another.
-  static std::atomic<bool> must_stop;
-  must_stop = false;
-  options.guards.limits.solver.is_interrupted = [] { return must_stop || os::Interrupt::is_met(); };
-  eval::on_large_block = [] { eval::WorkLimit::TrySpend(0); };
-  const os::MemoryGuard memory([&](std::uint64_t limit_mib) {
-    time_limit.MarkOutOfMemory(limit_mib);
-    must_stop = true;
-  });
-  if (arguments.seconds_max > 0) {
-    constexpr std::uint64_t kGraceMs = 250;
-    const std::uint64_t ms = static_cast<std::uint64_t>(arguments.seconds_max * 1'000) + 1;
-    alarm.emplace(ms, [&] { time_limit.MarkReached(); });
-    last_alarm.emplace(ms + kGraceMs, [&] {
-      time_limit.MarkReached();
-      time_limit.MarkOverdue();
-      must_stop = true;
-    });
-  }
-  std::optional<ProgressDisplay> display;
-  if (!options.follow) options.progress = display.emplace(traces).progress();
+  const Deadline deadline(arguments.seconds_max, options);
+  ProgressDisplay display(traces, options.follow ? ProgressDisplay::Mode::kNotices : ProgressDisplay::Mode::kAll);
+  options.progress = display.progress();
   if (findings.early_out != nullptr && traces.size() == 1) {
     options.before_repairs = [&](std::span<const TraceResult> results) {
-      if (display) display->Erase();
+      display.Erase();
       findings.printed = report::TextBeforeRepairs(results.front());
       *findings.early_out << findings.printed << std::flush;
     };

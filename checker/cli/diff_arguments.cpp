@@ -4,6 +4,7 @@
 #include <ostream>
 
 #include "checker/ci/project.h"
+#include "checker/cli/deadline.h"
 #include "checker/cli/verb_support.h"
 #include "checker/diff/sets/baseline.h"
 
@@ -127,6 +128,7 @@ void DiffArguments::AddSpecOptions() {
       .ValueName("file|causal");
   command_.AddFlag("--skip-text", options.check.skip_text,
                    "skip lines of text, and the text around the JSON of a line");
+  command_.Add("--seconds", seconds_max, "stop after this time; a comparison that has not ended is inconclusive");
   command_.Add("--jobs", options.check.jobs, "runs to read in parallel; the results are the same")
       .Range(1, 1024)
       .ShowDefault();
@@ -138,6 +140,7 @@ std::optional<int> DiffArguments::Parse(int argc, const char* const* argv, std::
   if (mode != Mode::kProject && !is_of_project && (IsGiven("--project") || IsGiven("--only")))
     problem = "--project and --only exclude runs on the command line: the project file names them";
   if (problem.empty()) problem = FindUnusedOption();
+  if (problem.empty() && IsGiven("--seconds")) problem = CheckSeconds(seconds_max);
   if (problem.empty()) problem = FillReadOptions();
   if (problem.empty()) return std::nullopt;
   err << problem << "\nRun with --help for more information.\n";
@@ -181,7 +184,8 @@ std::string DiffArguments::FindUnusedOption() const {
       {"-y--", {"--by-meaning", "--no-ids", "--max-reorder", "--eval"}},
       {"-yy-", {"--spec", "--id"}},
       {"-yyy",
-       {"--html", "--save-json", "--map", "--config", "--constant", "--library", "--hidden", "--order", "--skip-text"}},
+       {"--html", "--save-json", "--map", "--config", "--constant", "--library", "--hidden", "--order", "--skip-text",
+        "--seconds"}},
       {"--yy", {"--jobs"}},
       {"--y-",
        {"--base", "--head", "--baseline", "--save-baseline", "--false-alarm-rate", "--min-change", "--latency",

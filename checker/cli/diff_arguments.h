@@ -44,6 +44,7 @@ class DiffArguments {
   std::string project_file;
   std::vector<std::string> only;
   std::size_t top = 10;
+  double seconds_max = 0;  // 0: no limit
   const std::shared_ptr<trace::io::OutputPlan> plan = std::make_shared<trace::io::OutputPlan>();
 
  private:

@@ -1,9 +1,12 @@
+#include <algorithm>
 #include <optional>
 #include <ostream>
 
+#include "checker/cli/deadline.h"
 #include "checker/cli/diff_arguments.h"
 #include "checker/cli/diff_project.h"
 #include "checker/cli/older_reports.h"
+#include "checker/cli/progress_display.h"
 #include "checker/cli/report_files.h"
 #include "checker/cli/verb_support.h"
 #include "checker/cli/verbs.h"
@@ -141,6 +144,28 @@ diff::Result<void> PlanDiffFiles(DiffArguments& arguments) {
   return {};
 }
 
+// Two revisions list each trace that the time left undecided. The other comparisons need all runs whole.
+Result<DiffOutput> CompareWithProgress(DiffArguments& arguments) {
+  std::vector<std::string> runs = arguments.traces;
+  for (const std::vector<std::string>* const set : {&arguments.base, &arguments.head, &arguments.options.noise})
+    runs.insert(runs.end(), set->begin(), set->end());
+  const Deadline deadline(arguments.seconds_max, arguments.options.check);
+  ProgressDisplay display(runs);
+  arguments.options.progress_of = [&](const std::string& run) -> refine::SearchProgress* {
+    const auto index = static_cast<std::size_t>(std::ranges::find(runs, run) - runs.begin());
+    return index < runs.size() ? &display.progress()[index] : nullptr;
+  };
+  if (arguments.mode == DiffArguments::Mode::kRevisions) {
+    arguments.options.check.progress = display.progress();
+    return OutputOfRevisions(arguments);
+  }
+  Result<DiffOutput> output =
+      arguments.mode == DiffArguments::Mode::kRuns ? OutputOfRuns(arguments) : OutputOfSets(arguments);
+  if (!refine::TimeLimit::IsReached(&deadline.limit())) return output;
+  return ErrorOf(
+      {diff::DiffOptions::kOutOfTime, "inconclusive: " + deadline.limit().Reason() + "; " + display.Describe() + "\n"});
+}
+
 Result<DiffOutput> DiffAndWrite(DiffArguments& arguments) {
   if (diff::Result<void> planned = PlanDiffFiles(arguments); !planned) return ErrorOf(planned.error());
   trace::io::OutputFile html(arguments.html);
@@ -149,9 +174,7 @@ Result<DiffOutput> DiffAndWrite(DiffArguments& arguments) {
     const trace::Status prepared = file->path().empty() ? trace::Status() : file->Prepare();
     if (!prepared.ok()) return ErrorOf(diff::Fail(prepared.error()).value());
   }
-  Result<DiffOutput> output = arguments.mode == DiffArguments::Mode::kRuns   ? OutputOfRuns(arguments)
-                              : arguments.mode == DiffArguments::Mode::kSets ? OutputOfSets(arguments)
-                                                                             : OutputOfRevisions(arguments);
+  Result<DiffOutput> output = CompareWithProgress(arguments);
   if (!output) return output;
   trace::Status written = arguments.plan->Check();
   if (written.ok() && !html.path().empty()) written = html.Write(output->html);
@@ -216,7 +239,9 @@ int DiffAndPrint(DiffArguments& arguments, const std::vector<std::string>& words
                              : arguments.mode == Mode::kRevisions ? diff::kRevisionsFormat
                                                                   : diff::kSetsFormat;
   if (arguments.literal.is_json()) out << diff::FailureJson(format, {error.code, error.message + "\n"});
-  return 3;
+  if (error.code != diff::DiffOptions::kOutOfTime) return 3;
+  RemoveOlderReports(words, "", err);
+  return 2;
 }
 
 }  // namespace

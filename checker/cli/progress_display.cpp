@@ -1,6 +1,7 @@
 #include "checker/cli/progress_display.h"
 
 #include <sys/ioctl.h>
+#include <sys/resource.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -10,8 +11,10 @@
 #include <csignal>
 #include <cstdint>
 #include <string_view>
+#include <utility>
 
 #include "trace/io/temporary_path.h"
+#include "trace/value/printable.h"
 
 namespace kelpie::cli {
 
@@ -20,11 +23,17 @@ using Phase = refine::SearchProgress::Phase;
 namespace {
 
 constexpr std::string_view kEraseLine = "\r\x1b[K";
+constexpr std::int64_t kFirstLineSeconds = 8;
 
 std::atomic<const ProgressDisplay*> active_display = nullptr;
 
 void WriteToError(std::string_view text) {
   [[maybe_unused]] const ssize_t written = write(STDERR_FILENO, text.data(), text.size());
+}
+
+std::int64_t CpuSeconds() {
+  rusage usage{};
+  return getrusage(RUSAGE_SELF, &usage) == 0 ? usage.ru_utime.tv_sec + usage.ru_stime.tv_sec : 0;
 }
 
 }  // namespace
@@ -63,9 +72,58 @@ class ProgressDisplay::Line {
   std::size_t size_ = 0;
 };
 
-ProgressDisplay::ProgressDisplay(const std::vector<std::string>& traces) : traces_(traces), progress_(traces.size()) {
+// Where the searches of one trace are stuck. Any thread may write it, and a signal handler may read it.
+class ProgressDisplay::Stall {
+ public:
+  Stall() = default;
+  ~Stall() {
+    for (const Text* text = newest_; text != nullptr;) delete std::exchange(text, text->older);
+  }
+  Stall(const Stall&) = delete;
+  Stall& operator=(const Stall&) = delete;
+
+  // Returns whether the text is to be printed: it is due, new, and one of the first three that are.
+  bool Set(const std::string& words, bool is_due) {
+    constexpr int kNoticesMax = 3;
+    const Text* text = words.empty() ? nullptr : newest_.load();
+    while (text != nullptr && text->words != words) text = text->older;
+    if (text == nullptr && !words.empty()) {
+      auto* const added = new Text{words, newest_};
+      while (!newest_.compare_exchange_weak(added->older, added)) {
+      }
+      text = added;
+    }
+    current_ = text;
+    return is_due && text != nullptr && !text->is_printed.exchange(true) && ++notice_count_ <= kNoticesMax;
+  }
+  [[nodiscard]] std::string_view text() const {
+    const Text* const text = current_;
+    return text != nullptr ? std::string_view(text->words) : std::string_view();
+  }
+
+ private:
+  // None is freed while a reader may have it. There is one for each pass that ends in a rejection.
+  struct Text {
+    std::string words;
+    const Text* older = nullptr;
+    mutable std::atomic<bool> is_printed = false;
+  };
+
+  std::atomic<const Text*> newest_ = nullptr;
+  std::atomic<const Text*> current_ = nullptr;
+  std::atomic<int> notice_count_ = 0;
+};
+
+ProgressDisplay::ProgressDisplay(const std::vector<std::string>& traces, Mode mode)
+    : traces_(traces),
+      progress_(traces.size()),
+      stalls_(traces.size()),
+      next_line_seconds_(CpuSeconds() + kFirstLineSeconds) {
+  for (std::size_t i = 0; i < traces.size(); ++i)
+    progress_[i].on_stuck = [this, i](const std::string& text, bool is_due) { NoteStall(i, text, is_due); };
+  if (mode == Mode::kNotices) return;
   constexpr std::uint64_t kIntervalMs = 1'000;
-  if (status_.is_terminal()) ticker_ = std::make_unique<os::Ticker>(kIntervalMs, [this] { Draw(); });
+  ticker_ = std::make_unique<os::Ticker>(kIntervalMs, [this] { Draw(); });
   active_display = this;
   earlier_handler_ = std::signal(SIGINT, ReportAndEnd);
   // The signal is ignored, or the embedding program handles it.
@@ -73,6 +131,7 @@ ProgressDisplay::ProgressDisplay(const std::vector<std::string>& traces) : trace
 }
 
 ProgressDisplay::~ProgressDisplay() {
+  if (!ticker_) return;
   (void)std::signal(SIGINT, earlier_handler_);
   active_display = nullptr;
   ticker_.reset();
@@ -90,7 +149,12 @@ void ProgressDisplay::Describe(Line& line) const {
          << " traces checked" << (first != progress_.end() ? "; " : "");
   }
   if (first == progress_.end()) return;
-  line << traces_[static_cast<std::size_t>(first - progress_.begin())] << ": ";
+  const auto index = static_cast<std::size_t>(first - progress_.begin());
+  line << traces_[index] << ": " << (first->is_second_reading() ? "second reading, " : "");
+  if (const std::string_view stall = stalls_[index].text(); !stall.empty()) {
+    line << stall << "; this is not proved";
+    return;
+  }
   const std::uint64_t count = first->state_count();
   switch (first->phase()) {
     case Phase::kFrontier:
@@ -108,10 +172,32 @@ void ProgressDisplay::Describe(Line& line) const {
   }
 }
 
-void ProgressDisplay::Draw() {
+std::string ProgressDisplay::Describe() const {
   Line line;
   Describe(line);
-  status_.Show(line.text());
+  return trace::PrintableLine(line.text());
+}
+
+void ProgressDisplay::Draw() {
+  const bool is_line_due = !has_notice_ && CpuSeconds() >= next_line_seconds_;
+  if (status_.is_terminal()) {
+    status_.Show(Describe());
+  } else if (is_line_due) {
+    next_line_seconds_ = 2 * CpuSeconds();
+    WriteToError("still working: " + Describe() + "\n");
+  }
+}
+
+void ProgressDisplay::NoteStall(std::size_t index, const std::string& text, bool is_due) {
+  if (!stalls_[index].Set(text, is_due)) return;
+  has_notice_ = true;
+  std::string notice = std::string(status_.is_terminal() ? kEraseLine : "") + "no verdict yet";
+  if (traces_.size() > 1) {
+    notice += " for " + trace::PrintableLine(traces_[index]) + " (run " + std::to_string(index + 1) + " of " +
+              std::to_string(traces_.size()) + ")";
+  }
+  notice += progress_[index].is_second_reading() ? ": a second reading of the log is " : ": ";
+  WriteToError(notice + text + "; this is not proved" + (ticker_ ? "; --seconds ends the search\n" : "\n"));
 }
 
 void ProgressDisplay::ReportAndEnd(int signal) {

@@ -1,12 +1,17 @@
-// Shows how far `check` has come: in one line of a terminal once it has run for a second, and when SIGINT ends it.
+// Shows how far `check` or `diff` has come: in one line of a terminal once it has run for a second, and when SIGINT
+// ends it. With or without a terminal, it prints a notice when a search is stuck, and a line now and then while none
+// is.
 //
 //   ProgressDisplay display(traces);
 //   options.progress = display.progress();
 //   CheckTraces(traces, options);
 //
-// Both go to the standard error descriptor. Threads: one object at a time.
+// All of this goes to the standard error descriptor. Threads: one object at a time.
 #pragma once
 
+#include <atomic>
+#include <cstddef>
+#include <cstdint>
 #include <memory>
 #include <span>
 #include <string>
@@ -37,8 +42,10 @@ class StatusLine {
 
 class ProgressDisplay {
  public:
+  enum class Mode : std::uint8_t { kAll, kNotices };
+
   // The traces outlive the object.
-  explicit ProgressDisplay(const std::vector<std::string>& traces);
+  explicit ProgressDisplay(const std::vector<std::string>& traces, Mode mode = Mode::kAll);
   ~ProgressDisplay();  // erases the line
   ProgressDisplay(const ProgressDisplay&) = delete;
   ProgressDisplay& operator=(const ProgressDisplay&) = delete;
@@ -47,18 +54,25 @@ class ProgressDisplay {
   [[nodiscard]] std::span<refine::SearchProgress> progress() { return progress_; }
   // Clears the line, so that other output can begin there.
   void Erase() const;
+  // The text of the status line.
+  [[nodiscard]] std::string Describe() const;
 
  private:
   class Line;
+  class Stall;
 
   static void ReportAndEnd(int signal);
   void Describe(Line& line) const;
   void Draw();
+  void NoteStall(std::size_t index, const std::string& text, bool is_due);
 
   const std::vector<std::string>& traces_;
   std::vector<refine::SearchProgress> progress_;
+  std::vector<Stall> stalls_;  // by trace
   StatusLine status_;
-  std::unique_ptr<os::Ticker> ticker_;  // null: there is no terminal
+  std::atomic<bool> has_notice_ = false;
+  std::int64_t next_line_seconds_;  // of CPU time: without a terminal, the status is printed then
+  std::unique_ptr<os::Ticker> ticker_;
   void (*earlier_handler_)(int) = nullptr;
 };
 

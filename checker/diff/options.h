@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <functional>
 #include <set>
 #include <string>
 #include <vector>
@@ -42,6 +43,18 @@ struct DiffOptions {
   SetOptions sets;
   std::vector<std::string> noise = {};  // --noise: a second batch of the base
   std::string accepted_file = {};       // --accept
+
+  // Where the comparison reports how far it has come with a run; it may return null. With check.budget.time_limit, a
+  // comparison of runs or sets fails with the code kOutOfTime when that is reached.
+  std::function<refine::SearchProgress*(const std::string& run)> progress_of = {};
+  static constexpr const char* kOutOfTime = "out-of-time";
+
+  // `check`, with the progress of the run.
+  [[nodiscard]] CheckOptions CheckOptionsOf(const std::string& run) const {
+    CheckOptions own = check;
+    if (progress_of) own.budget.progress = progress_of(run);
+    return own;
+  }
 };
 
 }  // namespace kelpie::diff

@@ -42,7 +42,8 @@ struct CheckedTrace {
   std::vector<std::string> warnings;
 };
 
-Result<CheckedTrace> CheckWithBoth(const std::string& trace, const std::array<CheckOptions, 2>& options) {
+Result<CheckedTrace> CheckWithBoth(const std::string& trace, std::array<CheckOptions, 2> options,
+                                   refine::SearchProgress* progress) {
   using Change = TraceVerdicts::Change;
   using refine::Verdict;
   if (trace::file::IsReadOnce(trace))
@@ -50,6 +51,7 @@ Result<CheckedTrace> CheckWithBoth(const std::string& trace, const std::array<Ch
   CheckedTrace checked{.verdicts = {.trace = trace}};
   std::array<RevisionVerdict, 2>& sides = checked.verdicts.sides;
   for (std::size_t i = 0; i < 2; ++i) {
+    options[i].budget.progress = progress;
     const report::CheckCase c = std::move(driver::CheckTrace(trace, options[i]).front());
     const refine::CheckResult& result = c.result;
     if (result.verdict == Verdict::kBadInput || result.verdict == Verdict::kEvaluation) {
@@ -70,6 +72,7 @@ Result<CheckedTrace> CheckWithBoth(const std::string& trace, const std::array<Ch
     for (const std::string& warning : result.warnings)
       checked.warnings.emplace_back(trace).append(": ").append(warning);
   }
+  if (progress != nullptr) progress->set_phase(refine::SearchProgress::Phase::kDone);
   const auto reason = [](const RevisionVerdict& side) {
     return std::tuple(side.event ? side.event->index : 0, side.rejection->kind, side.rejection->conjunct);
   };
@@ -110,7 +113,8 @@ Result<RevisionComparison> CompareRevisions(const std::array<std::string, 2>& sp
   std::atomic<std::size_t> next = 0;
   const std::size_t jobs = std::clamp<std::size_t>(options.jobs, 1, traces.size());
   os::WorkerPool(jobs).Run(jobs, [&](std::size_t) {
-    for (std::size_t i = next++; i < traces.size(); i = next++) results[i] = CheckWithBoth(traces[i], revisions);
+    for (std::size_t i = next++; i < traces.size(); i = next++)
+      results[i] = CheckWithBoth(traces[i], revisions, i < options.progress.size() ? &options.progress[i] : nullptr);
   });
   std::set<std::string> warned;
   for (Result<CheckedTrace>& checked : results) {

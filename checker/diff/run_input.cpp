@@ -6,6 +6,7 @@
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/reading/settle.h"
 #include "checker/driver/trace_check.h"
+#include "checker/refine/time_limit.h"
 #include "checker/report/text.h"
 #include "trace/value/doubt_kind.h"
 
@@ -43,7 +44,7 @@ tl::unexpected<Failure> Fail(const report::CheckCase& failed) {
 }
 
 RunInput::RunInput(std::string path, const DiffOptions& options) : path_(std::move(path)), options_(options) {
-  trace_.emplace(path_, FollowerOptions(options.check));
+  trace_.emplace(path_, FollowerOptions(options.CheckOptionsOf(path_)));
 }
 
 driver::TraceInput::Opened RunInput::OpenEvents() {
@@ -51,6 +52,16 @@ driver::TraceInput::Opened RunInput::OpenEvents() {
     driver::TraceInput::Opened events = trace_->Open(driver::TraceInput::Specs::kOptional);
     if (events || !MustRestart()) return events;
   }
+}
+
+Result<void> RunInput::NoteEvent(std::uint64_t index) const {
+  const refine::Budget& budget = trace_->options().budget;
+  if (refine::TimeLimit::IsReached(budget.time_limit))
+    return Fail(DiffOptions::kOutOfTime, path_, budget.time_limit->Reason(), "");
+  if (budget.progress == nullptr) return {};
+  budget.progress->set_phase(refine::SearchProgress::Phase::kFrontier);
+  budget.progress->set_event(index);
+  return {};
 }
 
 Result<void> RunInput::Open(Use use) {
@@ -72,13 +83,13 @@ Result<void> RunInput::Open(Use use) {
 }
 
 Result<bool> RunInput::OpenPlainLog() {
-  driver::TraceInput log(driver::PlainLogReading(path_), FollowerOptions(options_.check));
+  driver::TraceInput log(driver::PlainLogReading(path_), FollowerOptions(options_.CheckOptionsOf(path_)));
   driver::TraceInput::Opened events = log.Open(driver::TraceInput::Specs::kOptional);
   if (!events) return Fail(events.error());
   if (HasAnyHeader(*events)) return false;
   if (events->NextAsWritten() == nullptr && events->error()) return Fail(log.UnreadableCase(*events->error()));
   trace_.emplace(events->merged().files().size() > 1 ? driver::OrderPlainLogs(log) : log.corrected_reading(),
-                 FollowerOptions(options_.check));
+                 FollowerOptions(options_.CheckOptionsOf(path_)));
   // No verdict depends on the order of these lines.
   using Kind = trace::DoubtKind;
   settled_ = {Kind::kGuessedNodes, Kind::kPartsAsNodes, Kind::kEqualTimes, Kind::kTimeGoesBack};
@@ -89,7 +100,7 @@ Result<bool> RunInput::OpenPlainLog() {
 }
 
 Result<void> RunInput::ReadAsCheck() {
-  CheckOptions options = driver::ForVerdictOnly(options_.check);
+  CheckOptions options = driver::ForVerdictOnly(options_.CheckOptionsOf(path_));
   options.budget.is_vacuity_wanted = false;
   options.budget.orders.keeps_order = true;
   const report::CheckCase checked = std::move(driver::CheckTrace(path_, options).front());
@@ -107,7 +118,7 @@ Result<void> RunInput::ReadAsCheck() {
   for (const Kind kind : {Kind::kGuessedNodes, Kind::kPartsAsNodes, Kind::kEqualTimes}) {
     if (!driver::HasDoubt(checked.result, kind)) settled_.push_back(kind);
   }
-  trace_.emplace(std::move(reading), FollowerOptions(options_.check));
+  trace_.emplace(std::move(reading), FollowerOptions(options_.CheckOptionsOf(path_)));
   const driver::TraceInput::Opened events = OpenEvents();
   return events ? Result<void>() : Fail(events.error());
 }

@@ -36,6 +36,8 @@ class RunInput {
   // True once after a reader failed because a reserved field turned out to be the log's own. The run must then be
   // read again, and that field no longer fails.
   [[nodiscard]] bool MustRestart() { return trace_->LearnedOwnField(); }
+  // Reports the progress of a reader. Fails when the time is over.
+  [[nodiscard]] Result<void> NoteEvent(std::uint64_t index) const;
 
   [[nodiscard]] driver::TraceInput& trace() { return *trace_; }
   // Empty if neither the options nor the run name a specification.

@@ -61,6 +61,7 @@ std::span<const observe::IgnoredLines> StepReader::ignored_lines() const {
 
 Result<bool> StepReader::Next(Step& step) {
   while (trace::Event* const next = events_.Next()) {
+    if (Result<void> noted = input_.NoteEvent(events_.where().index); !noted) return tl::unexpected(noted.error());
     trace::Event& event = *next;
     if (causality_ && side_ && !side_->mapping) clocks_.Learn(event);
     Causality::Past past = causality_ ? causality_->PastOf(event) : Causality::Past();

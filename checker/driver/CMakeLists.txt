@@ -14,7 +14,7 @@ kelpie_room(checker/driver
           pass/parallel_specs.cpp pass/pass_feeder.cpp
           driven/driven_run.cpp driven/fair_steps.cpp driven/possible_states.cpp
           page/event_table.cpp page/operation_text.cpp page/pack_run.cpp page/result_fields.cpp page/step_table.cpp
-          input/mapped_tape.cpp input/pipe_copy.cpp input/return_audit.cpp constants/instance_assumptions.cpp
+          input/search_history.cpp input/mapped_tape.cpp input/pipe_copy.cpp input/return_audit.cpp constants/instance_assumptions.cpp
           repeat/exact_writers.cpp
           reading/alternatives.cpp reading/clock_guesses.cpp reading/engine.cpp reading/log_survey.cpp
           reading/logged_sets.cpp reading/mapping_guesses.cpp reading/order_guesses.cpp reading/second_check.cpp

@@ -8,6 +8,7 @@
 
 #include "checker/driver/constants/instance_assumptions.h"
 #include "checker/driver/constants/misspelt_names.h"
+#include "checker/driver/input/search_history.h"
 #include "checker/driver/log/log_lines.h"
 #include "checker/driver/log/mapped_lines.h"
 #include "checker/driver/log/unlogged_actions.h"
@@ -53,9 +54,10 @@ void ReportOtherModel(const load::OtherModel& other, const std::string& config_f
 
 SpecSide SpecSide::Load(const std::string& target, const std::string& trace_path, const trace::Header& header,
                         const CheckOptions& options, const load::MappingFiles& mappings, tla::SourceMap& sources,
-                        bool is_one_of_several, SharedLog* shared) {
+                        bool is_one_of_several, SharedLog* shared, SearchHistory* history) {
   SpecSide side;
   side.search = SearchSettingsOf(options);
+  if (history != nullptr) history->Attach(target, side.search.budget);
   side.search.eval.costs = std::make_shared<eval::FormulaCosts>(
       [] { return std::chrono::duration<double>(std::chrono::steady_clock::now().time_since_epoch()).count(); });
   tla::Diagnostics diagnostics;

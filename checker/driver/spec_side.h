@@ -23,7 +23,8 @@
 
 namespace kelpie::driver {
 
-class SharedLog;  // log/log_lines.h
+class SearchHistory;  // input/search_history.h
+class SharedLog;      // log/log_lines.h
 
 struct SpecSide {
   load::LoadedSpec loaded;
@@ -45,7 +46,8 @@ struct SpecSide {
   [[nodiscard]] static SpecSide Load(const std::string& target, const std::string& trace_path,
                                      const trace::Header& header, const CheckOptions& options,
                                      const load::MappingFiles& mappings, tla::SourceMap& sources,
-                                     bool is_one_of_several, SharedLog* shared = nullptr);
+                                     bool is_one_of_several, SharedLog* shared = nullptr,
+                                     SearchHistory* history = nullptr);
 
   [[nodiscard]] bool is_judged() const { return !checker || checker->is_final() || mapping_error; }
   [[nodiscard]] bool is_over() const { return !checker || !checker->wants_more() || mapping_error; }

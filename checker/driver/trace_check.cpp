@@ -7,7 +7,9 @@
 #include "checker/base/allocation_failure.h"
 #include "checker/base/assert.h"
 #include "checker/driver/input/read_warnings.h"
+#include "checker/driver/input/search_history.h"
 #include "checker/driver/input/trace_input.h"
+#include "checker/driver/log/mapped_lines.h"
 #include "checker/driver/page/pack_run.h"
 #include "checker/driver/pass/canonical_pass.h"
 #include "checker/driver/pass/pass_basis.h"
@@ -69,6 +71,13 @@ Attempt CheckOnce(TraceInput& input, std::size_t thread_count) {
   if (!is_out_of_time && (may_disown || is_whole || (may_be_late && !os::Interrupt::is_met()))) pass.SkipToEnd();
   pass.AuditInput(attempt.cases);
   if (pass.has_run()) attempt.sides = pass.TakeSides();
+  for (std::size_t i = 0; i < attempt.sides.size(); ++i) {
+    CheckCase& c = attempt.cases[i];
+    if (!input.history()->Conclude(options, attempt.sides[i], c)) continue;
+    c.stuck.clear();
+    c.rejected = nullptr;
+    if (attempt.sides[i].mapping) QuoteFailedLine(c, input.reading().lanes.reader);
+  }
   const bool is_unordered = options.order == LineOrder::kDefault && !trace.is_total() &&
                             !pass.order().has_logged_order() && !trace.header().clock_error_ns;
   attempt.has_unordered_nodes = is_unordered || (input.has_log_fields() && trace.files().size() > 1 && !trace.header().clock_error_ns);

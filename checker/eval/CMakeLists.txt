@@ -2,7 +2,7 @@ find_path(RE2_INCLUDE_DIR re2/re2.h REQUIRED)
 find_library(RE2_LIBRARY re2 REQUIRED)
 kelpie_room(checker/eval
   SOURCES
-    constraints.cpp evaluator.cpp interpreter.cpp reading_order.cpp temporal_expander.cpp truth_counts.cpp
+    constraints.cpp evaluator.cpp work_meter.cpp interpreter.cpp reading_order.cpp temporal_expander.cpp truth_counts.cpp
     closure/closure.cpp closure/general.cpp closure/specialized.cpp
     expr/arithmetic.cpp expr/enumeration.cpp expr/functions.cpp expr/membership.cpp expr/quantifiers.cpp expr/rules.cpp
     expr/large_choices.cpp expr/large_collections.cpp expr/large_functions.cpp expr/loop_elements.cpp

@@ -13,6 +13,7 @@
 #include "checker/eval/incremental/incremental_checker.h"
 #include "checker/eval/interpreter.h"
 #include "checker/eval/temporal_expander.h"
+#include "checker/eval/work_meter.h"
 
 namespace kelpie::eval {
 
@@ -26,11 +27,18 @@ class Machine {
         groups(interpreter),
         temporal(interpreter) {}
 
+  // Passes on the work since the last call, also that of the parts which never call this.
+  void CountCall() {
+    WorkMeter::Count(Work::kCall);
+    WorkMeter::Count(Work::kEvaluation, interpreter.work_count() - std::exchange(counted, interpreter.work_count()));
+  }
+
   Interpreter interpreter;
   SuccessorGenerator successors;
   IncrementalChecker incremental;
   GroupPlanner groups;
   TemporalExpander temporal;
+  std::uint64_t counted = 0;  // the interpreter's work that the meter has
 };
 
 Evaluator::Evaluator(std::shared_ptr<const program::Program> program, ConstantValues constants, EvalOptions options)
@@ -69,10 +77,12 @@ std::vector<std::pair<Value, Value>> Evaluator::Registers() const {
 std::vector<TruthCount> Evaluator::TruthCounts() const { return machine_->interpreter.truths().TruthCounts(*program_); }
 
 Result<Value> Evaluator::Evaluate(ExprId expr, const State* state, const State* next) {
+  machine_->CountCall();
   return machine_->interpreter.Evaluate(expr, state, next);
 }
 
 Result<bool> Evaluator::Holds(ExprId expr, const State* state, const State* next) {
+  machine_->CountCall();
   return machine_->interpreter.Holds(expr, state, next);
 }
 
@@ -117,6 +127,7 @@ Status Evaluator::InitialStates(const StateVisitor& visit, const SuccessorReques
 }
 
 Status Evaluator::Successors(const State& state, const SuccessorRequest& request, const SuccessorVisitor& visit) {
+  machine_->CountCall();
   const bool names_action = request.claim != nullptr && request.claim->needs_application();
   CostScope cost(options_.costs.get(), *program_,
                  CostScope::StepsOf{names_action ? request.claim->paths->definition : DefinitionId()});

@@ -2,7 +2,7 @@ kelpie_room(checker/refine
   SOURCES
     branch_search.cpp repeat_options.cpp checker.cpp event_stepper.cpp frontier.cpp frontier_search.cpp hidden_steps.cpp inversion.cpp
     event_number.cpp liveness_monitor.cpp run_end.cpp property_checker.cpp rejected_input.cpp replay.cpp start.cpp stepper.cpp
-    verdict.cpp
+    verdict.cpp furthest_line.cpp
     verdict_builder.cpp way.cpp
     abstract/abstract_refuter.cpp abstract/abstract_stepper.cpp abstract/abstract_value.cpp abstract/term_interpreter.cpp
     backtrack/adaptive_search.cpp backtrack/name_classes.cpp backtrack/name_uses.cpp backtrack/orbit_frontier.cpp
@@ -11,7 +11,7 @@ kelpie_room(checker/refine
     coverage/alteration.cpp coverage/false_guards.cpp coverage/sensitivity.cpp coverage/termination.cpp
     coverage/unlogged_invariants.cpp coverage/vacuity.cpp
     directed/directed_search.cpp directed/distance.cpp directed/gap_search.cpp directed/preconditions.cpp
-    directed/state_change.cpp directed/step_ages.cpp directed/subgoals.cpp
+    directed/state_change.cpp directed/step_ages.cpp directed/subgoals.cpp directed/gap_refill.cpp
     explain/branch_choice.cpp explain/field_changes.cpp explain/nearness.cpp explain/unapplied_claim.cpp
     explain/branching.cpp explain/clause.cpp explain/differences.cpp explain/explain_broken.cpp
     explain/explainer.cpp explain/history.cpp

@@ -8,6 +8,7 @@
 
 #include "checker/eval/action/false_assertion.h"
 #include "checker/eval/work_limit.h"
+#include "checker/eval/work_meter.h"
 #include "checker/observe/mapping/candidate_ranking.h"
 #include "checker/value/value_order.h"
 
@@ -140,6 +141,7 @@ void BranchSearch::Begin(std::size_t at, const Candidate& from) {
 }
 
 void BranchSearch::Take(std::size_t at, const Candidate& from, const observe::StateTerms::DeferredError* deferred) {
+  eval::WorkMeter::Count(eval::Work::kBranch);
   ObservedStep solved = (*steps_)[at];
   solved.terms = solved.terms->Solved(frame_, deferred);
   if (default_action_ != nullptr && !solved.action) solved.action = *default_action_;

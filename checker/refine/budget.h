@@ -36,6 +36,8 @@ enum class Strategy : std::uint8_t {
 };
 
 struct Alterations;  // coverage/alteration.h
+struct FirstTurn;    // first_turn.h
+class FurthestLine;  // furthest_line.h
 class TimeLimit;     // time_limit.h
 
 struct Budget {
@@ -62,8 +64,10 @@ struct Budget {
   std::shared_ptr<Alterations> alterations = nullptr;  // of --sensitivity; null: only their counts are wanted
   const TimeLimit* time_limit = nullptr;               // --seconds; reached: inconclusive
   std::uint64_t kept_steps_min = 0;                    // --html: the last steps that CheckResult::way keeps; 0: none
-  bool finds_writers = true;  // a violating trace may be checked again with kept_steps_min, for exact writers
-  bool assumes_end = false;   // --assume-end: the run is over after the last event, which decides liveness
+  bool finds_writers = true;         // a violating trace may be checked again with kept_steps_min, for exact writers
+  bool assumes_end = false;          // --assume-end: the run is over after the last event, which decides liveness
+  FurthestLine* furthest = nullptr;  // null: nobody asks where the searches are stuck
+  FirstTurn* first_turn = nullptr;   // null: the check cannot be repeated, so there is none
 };
 
 }  // namespace kelpie::refine

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "checker/base/assert.h"
+#include "checker/eval/work_meter.h"
 #include "checker/observe/exchange.h"
 #include "checker/observe/state_terms.h"
 #include "checker/refine/backtrack/adaptive_search.h"
@@ -59,6 +60,7 @@ void Checker::FeedEvent(const trace::Event& event, const EventReference& where, 
   VerdictBuilder& verdict = search.verdict();
   if (const TimeLimit* const limit = stepper_->budget().time_limit; TimeLimit::IsReached(limit))
     return verdict.HitLimit(limit->Describe(), where);
+  eval::WorkMeter::Count(eval::Work::kEvent);
   search.NoteEvent(event, where, event.has_input());
   needs_orders_ = IsBeyondOneOrder(event, observer_.claimed_spec());
   if (needs_orders_) return verdict.HitLimit({"orders", 0, "a file in place of -"}, where);

@@ -68,6 +68,8 @@ class FrontierSearch {
   // The same, unless the frontier would outgrow its limit: then it returns false, and the frontier stays as it was.
   [[nodiscard]] bool TryAdvance(observe::Observation& observation, const EventReference& where,
                                 WitnessKind kind = WitnessKind::kStep);
+  // As HiddenSteps has it.
+  void set_closure_max(std::uint64_t count) { hidden_.set_closure_max(count); }
   // Advances to one state that another search has found after the event.
   void AdvanceTo(const eval::State& after, const observe::Observation& observation, const EventReference& where,
                  WitnessKind kind = WitnessKind::kStep, HiddenSteps::Use hidden = HiddenSteps::Use::kAny);

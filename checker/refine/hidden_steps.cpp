@@ -8,6 +8,7 @@
 #include "checker/eval/action/false_assertion.h"
 #include "checker/refine/branch_search.h"
 #include "checker/refine/coverage/coverage_tracker.h"
+#include "checker/refine/furthest_line.h"
 #include "checker/refine/solver/known_places.h"
 #include "checker/value/value_order.h"
 
@@ -244,6 +245,7 @@ eval::Status HiddenSteps::ForEachStep(const Instance& instance, RuleFilter& filt
                                       eval::FunctionRef<bool(const eval::Successor&)> visit) {
   const State& from = filter.from();
   eval::Status status = stepper_.evaluator().Successors(from, {.claim = &instance.claim}, [&](const auto& next) {
+    eval::WorkMeter::Count(eval::Work::kState);
     return eval::SameState(from, next.state) || !filter.Allows(claims_[instance.action], next.state) || visit(next);
   });
   eval::DropFalseAssertion(stepper_.program(), status);
@@ -299,8 +301,10 @@ void HiddenSteps::Closure(Frontier& frontier, const EventReference& where, const
   }
   const std::size_t told_count = reached.size();            // that need no hidden step
   bool is_any_ready = false;                                // the event can follow on one of them
-  const std::size_t reached_max = 2 * budget.frontier_max;  // before equal states are merged
+  const std::uint64_t states_max = std::min(budget.frontier_max, closure_max_);
+  const std::size_t reached_max = 2 * states_max;  // before equal states are merged
   for (std::size_t i = 0; i < reached.size() && reached.size() <= reached_max; ++i) {
+    if (budget.furthest != nullptr) budget.furthest->Tick(&where);
     const Reached from = reached.at(i);
     const State& state = from.candidate.state;
     RuleFilter filter(stepper_, RuleBefore(next_event), state, context, result);
@@ -352,7 +356,7 @@ void HiddenSteps::Closure(Frontier& frontier, const EventReference& where, const
   }
   const bool is_cut_off = reached.size() > reached_max;
   frontier = std::move(reached).Candidates();
-  if (is_cut_off || frontier.size() > budget.frontier_max) result.limit = FrontierLimit(budget);
+  if (is_cut_off || frontier.size() > states_max) result.limit = FrontierLimit(budget);
   is_endless_ = is_cut_off && options_.has_unbounded();
 }
 

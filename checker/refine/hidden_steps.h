@@ -38,6 +38,8 @@ class HiddenSteps {
   [[nodiscard]] bool has_rule() const { return options_.last_rule != nullptr; }
   // From now on only these instances are taken; null: all. They stay valid until the next call.
   void Restrict(const Instances* instances) { restriction_ = instances; }
+  // A closure of more states reaches the limit max-frontier, however large that is.
+  void set_closure_max(std::uint64_t count) { closure_max_ = count; }
   // Whether the bound of an action has kept a restricted closure from a state, since the last call.
   [[nodiscard]] bool TakeHasMetBound() { return std::exchange(has_met_bound_, false); }
 
@@ -85,6 +87,7 @@ class HiddenSteps {
   std::vector<eval::ClaimedAction> claims_;
   Instances all_;  // the claims
   const Instances* restriction_ = nullptr;
+  std::uint64_t closure_max_ = UINT64_MAX;
   bool has_met_bound_ = false;
   bool is_endless_ = false;  // a closure under an action without a bound has overflowed, so no other is tried
   std::optional<observe::BadInput> bad_input_;

@@ -3,6 +3,8 @@
 
 #include <atomic>
 #include <cstdint>
+#include <functional>
+#include <string>
 
 namespace kelpie::refine {
 
@@ -19,11 +21,19 @@ class SearchProgress {
   [[nodiscard]] std::uint64_t event() const { return event_.load(std::memory_order_relaxed); }
   // The size of the frontier, the states that the depth-first search holds, or the cuts that were visited.
   [[nodiscard]] std::uint64_t state_count() const { return state_count_.load(std::memory_order_relaxed); }
+  // The log is being checked again, to see whether the verdict depends on a guess about how to read it.
+  void set_second_reading(bool is_second) { is_second_reading_.store(is_second, std::memory_order_relaxed); }
+  [[nodiscard]] bool is_second_reading() const { return is_second_reading_.load(std::memory_order_relaxed); }
+
+  // Set before the check, and called on its threads. `text` says where the searches are stuck, and is empty when they
+  // have got further. `is_due`: they have been stuck for about two seconds of counted work.
+  std::function<void(const std::string& text, bool is_due)> on_stuck;
 
  private:
   std::atomic<Phase> phase_ = Phase::kWaiting;
   std::atomic<std::uint64_t> event_ = 0;
   std::atomic<std::uint64_t> state_count_ = 0;
+  std::atomic<bool> is_second_reading_ = false;
 };
 
 }  // namespace kelpie::refine

@@ -11,6 +11,7 @@
 #include "checker/observe/state_terms.h"
 #include "checker/refine/branch_search.h"
 #include "checker/refine/event_number.h"
+#include "checker/refine/furthest_line.h"
 #include "checker/refine/pinned_search.h"
 #include "checker/refine/solver/logged_constants.h"
 #include "checker/symbolic/solver.h"
@@ -128,6 +129,7 @@ void Stepper::Link(const Candidate& from, WitnessKind kind, const std::optional<
 
 void Stepper::Expand(const State& state, const ObservedStep& step, const Pinned& pinned, const StepContext& context,
                      StepResult& result, Frontier& next) {
+  if (budget_.furthest != nullptr) budget_.furthest->Tick(&context.where);
   if (observe::BranchesOf(step) != nullptr) return BranchSearch(this, step, context, result).Run({state}, next);
   std::optional<ObservedStep> computed;
   if (Bind(state, step, computed, result) == nullptr) return;
@@ -147,6 +149,7 @@ void Stepper::Expand(const State& state, const ObservedStep& step, const Pinned&
   if (is_any_pinned) request.pinned = &pinned;
   const std::size_t found_before = next.size();
   const auto visit = [&](const eval::Successor& successor) {
+    eval::WorkMeter::Count(eval::Work::kState);
     if (!next.empty()) ShareEqual(next.back().state, successor.shared_state());
     const auto failed = CheckSuccessor(state, step, successor.state, result);
     if (failed) {

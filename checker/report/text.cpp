@@ -8,6 +8,7 @@
 
 #include "checker/liveness/progress.h"
 #include "checker/refine/coverage/sensitivity.h"
+#include "checker/refine/event_number.h"
 #include "checker/report/basis.h"
 #include "checker/report/entity_text.h"
 #include "checker/report/named_states.h"
@@ -767,6 +768,20 @@ std::string CauseTitle(const CheckCase& c) {
 std::string StuckText(const StuckEvent& next) {
   return EventText(next.event) + "   " +
          (next.line_text.empty() ? EventName(next.event) : Shorten(next.line_text, 600));
+}
+
+std::string FurthestLineText(const CheckCase& c) {
+  const refine::CheckResult& r = c.result;
+  const std::string reason = ViolationReason(c);
+  if (r.explanations.empty() && !reason.empty())
+    return PrintableLine("stuck at the end of the log, where " + reason + " in the behavior that was found");
+  const refine::EventReference event = r.failed_at.value_or(refine::EventReference());
+  std::string text = "stuck at " + (event.line > 0 ? refine::EventPlace(event) : EventText(event));
+  if (r.explanations.empty()) return PrintableLine(text + ", where many states are possible");
+  const refine::Explanation& first = r.explanations.front();
+  const tla::Span part = FalsePart(first, c);
+  const std::string place = PlaceText(*c.sources, part.is_known() ? part : first.span);
+  return PrintableLine(text + ", where " + reason + (place.empty() ? "" : " (" + place + ")"));
 }
 
 std::string NoVerdictReason(const CheckCase& c) {

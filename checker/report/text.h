@@ -17,6 +17,8 @@ namespace kelpie::report {
 [[nodiscard]] std::string CheckSummary(const CheckCase& c);
 // "event 5 (b.jsonl:2)   Pay(n = 1)", or its line in place of the action.
 [[nodiscard]] std::string StuckText(const StuckEvent& next);
+// "stuck at a.log:41, where x > 0 is false (A.tla:11)", for the result that a refine::FurthestLine gives its listener.
+[[nodiscard]] std::string FurthestLineText(const CheckCase& c);
 // In one line, why a check neither conforms nor violates.
 [[nodiscard]] std::string NoVerdictReason(const CheckCase& c);
 // Which specifications of a folder see no event of the case's trace; empty: none was asked, or all do.

@@ -4,6 +4,7 @@
 
 #include "checker/eval/action/false_assertion.h"
 #include "checker/eval/formula_costs.h"
+#include "checker/eval/work_meter.h"
 #include "checker/symbolic/confirm.h"
 #include "checker/value/value_order.h"
 
@@ -165,6 +166,7 @@ void GuardSolver::Impl::SolveWay(const Way& way, const GuardRequest& request, Gu
         stop("work", 0, "", "more evaluation work");
         break;
       }
+      eval::WorkMeter::Count(eval::Work::kQuery);
       const Answer result = solver_->Check(request.name, {});
       if (result == Answer::kUnsat) break;
       const std::optional<Assignment> found = result == Answer::kSat ? solver_->Model() : std::nullopt;

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "checker/eval/work_limit.h"
+#include "checker/eval/work_meter.h"
 #include "checker/symbolic/sym_evaluator.h"
 #include "checker/symbolic/term_work.h"
 
@@ -79,6 +80,7 @@ void SymEvaluator::SpendWork(const Span& span) const {
   constexpr std::uint64_t kBatch = 256;
   constexpr std::uint64_t kUnitsPerOperation = 4;
   if (++term_work < kBatch) return;
+  eval::WorkMeter::Count(eval::Work::kSolverTerm, term_work);
   const bool is_optional = counts_.queries_max.has_value();
   if (!eval::WorkLimit::TrySpend(is_optional ? kUnitsPerOperation * term_work : 0) &&
       (is_optional || eval::WorkLimit::is_stopped()))

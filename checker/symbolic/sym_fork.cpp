@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "checker/eval/work_limit.h"
+#include "checker/eval/work_meter.h"
 #include "checker/symbolic/sym_evaluator.h"
 
 namespace kelpie::symbolic {
@@ -82,6 +83,7 @@ bool SymEvaluator::IsFeasible(const std::vector<Term>& all) {
   }
   is_pruner_ready_ = true;
   if (is_out_of_queries() || !MayQuery(terms)) return true;
+  eval::WorkMeter::Count(eval::Work::kQuery);
   const Answer answer = pruner_->Check("path", terms);
   if (counts_.queries_max && answer == Answer::kUnknown) counts_.queries_max = counts_.queries;
   return answer != Answer::kUnsat;

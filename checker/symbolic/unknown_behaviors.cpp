@@ -1,6 +1,7 @@
 // Where states that nobody can list begin, and behaviors through them.
 #include <algorithm>
 
+#include "checker/eval/work_meter.h"
 #include "checker/program/formula_parts.h"
 #include "checker/symbolic/unknown_parts.h"
 #include "checker/value/value_order.h"
@@ -191,6 +192,7 @@ Answer UnknownStates::Impl::CheckSparingly(Term condition) {
   for (const Term has : e_.has_element()) without.push_back(pool().Not(has));
   while (true) {
     if (!e_.MayQuery({condition})) return Answer::kUnknown;
+    eval::WorkMeter::Count(eval::Work::kQuery);
     const Answer answer = solver_->Check("unknown state", without);
     if (answer != Answer::kUnsat) return answer;
     const std::vector<std::size_t> core = solver_->Core();

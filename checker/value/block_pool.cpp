@@ -8,6 +8,7 @@
 #include <new>
 
 #include "checker/value/large_blocks.h"
+#include "checker/value/value_work.h"
 
 namespace kelpie::eval {
 
@@ -103,6 +104,7 @@ std::uint8_t BlockPool::ClassOf(std::size_t bytes) {
 }
 
 void* BlockPool::Take(std::size_t bytes, std::uint8_t& size_class) {
+  block_bytes += bytes;
   const std::size_t wanted = size_class = ClassOf(bytes);
   if (wanted == 0) {
     if (bytes >= kLargeBlockBytes) {

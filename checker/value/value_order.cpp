@@ -4,6 +4,7 @@
 
 #include "checker/value/integer.h"
 #include "checker/value/model_value.h"
+#include "checker/value/value_work.h"
 
 namespace kelpie::eval {
 namespace {
@@ -113,6 +114,7 @@ int CompareFunctions(const Value& a, const Value& b, bool* refused) {
 // Small records and tuples that differ in a scalar first, without a call: sets of messages are most of what is
 // searched.
 int CompareOther(const Value& a, const Value& b, bool* refused) {
+  ++comparison_count;
   if (a.kind() != b.kind() || !a.is_function()) return CompareAny(a, b, refused);
   const Value::Rep& left = a.rep();
   const Value::Rep& right = b.rep();

@@ -5,7 +5,7 @@ foreach(file IN LISTS files)
   add_test(NAME ${name} COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/${file})
   set_tests_properties(${name} PROPERTIES LABELS evidence TIMEOUT 600 ENVIRONMENT KELPIE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
   set(more_folders "")
-  if(name MATCHES "diff|gates|baseline")
+  if(name MATCHES "diff|gates|baseline|notice")
     set(more_folders checker/diff)
   endif()
   if(name MATCHES "slicing|ownership|entit")
@@ -49,6 +49,8 @@ kelpie_law(entity_late_lines_law_nightly_test OF evidence_entity_late_lines_test
   COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/entity_late_lines_test.py -k _law_)
 kelpie_law(directed_law_nightly_test OF evidence_directed_search_test
   COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/directed_search_test.py -k _law_)
+kelpie_law(first_turn_law_nightly_test OF evidence_first_turn_test
+  COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/first_turn_test.py -k _law_)
 kelpie_law(one_key_law_nightly_test OF evidence_one_key_law_test
   COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/one_key_law_test.py)
 kelpie_law(ignored_lines_law_nightly_test OF evidence_ignored_lines_law_test

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "checker/diff/number_text.h"
+#include "checker/diff/options.h"
 #include "checker/diff/output/output.h"
 #include "trace/value/printable.h"
 
@@ -40,7 +41,9 @@ void WriteNoteFields(const Notes& notes, const trace::file::ReadWarnings& warnin
 }
 
 std::string FailureJson(const char* format, const Failure& failure) {
-  trace::file::JsonBuilder json = BeginJson(format, "bad_input", 3);
+  const bool is_out_of_time = failure.code == DiffOptions::kOutOfTime;
+  trace::file::JsonBuilder json =
+      BeginJson(format, is_out_of_time ? "inconclusive" : "bad_input", is_out_of_time ? 2 : 3);
   json.Key("error").Object().Key("code").Text(failure.code).Key("message").Text(failure.text).End();
   return json.End().text() + "\n";
 }

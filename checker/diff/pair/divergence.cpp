@@ -14,7 +14,7 @@ namespace {
 // Checks the run up to an event, or with 0 all of it. That search also tries other orders, and operations.
 report::CheckCase CheckSide(RunSide& side, std::uint64_t index) {
   const RunInput& input = side.reader().input();
-  CheckOptions options = driver::ForVerdictOnly(input.options().check);
+  CheckOptions options = driver::ForVerdictOnly(input.options().CheckOptionsOf(input.path()));
   options.specs = {side.reader().side()->c.spec_file};
   options.at = index;
   return std::move(driver::CheckTrace(input.path(), options).front());

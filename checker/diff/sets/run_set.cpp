@@ -127,6 +127,8 @@ Result<ProfiledRun> ProfileRun(const std::string& path, const DiffOptions& optio
     while (!added && input.MustRestart()) added = AddSpecProfile(input, file, has_lines, run);
     if (!added) return tl::unexpected<Failure>(added.error());
   }
+  if (refine::SearchProgress* const progress = input.trace().options().budget.progress)
+    progress->set_phase(refine::SearchProgress::Phase::kDone);
   if (run.step_count > 0) return run;
   return Fail("no-steps", path, "the run has no event that could be compared",
               "compare the events with the specification or the mapping: kelpie lines TRACE");

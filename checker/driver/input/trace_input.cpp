@@ -6,6 +6,7 @@
 
 #include "checker/base/assert.h"
 #include "checker/driver/input/read_warnings.h"
+#include "checker/driver/input/search_history.h"
 #include "checker/driver/log/line_use.h"
 #include "checker/driver/log/log_fields.h"
 #include "checker/driver/log/log_lines.h"
@@ -48,6 +49,7 @@ TraceInput::TraceInput(Reading reading, CheckOptions options, InputSource source
   options_.constants.insert(options_.constants.end(), given_.constants.begin(), given_.constants.end());
   if (source.takes_shortcuts) is_scattered_ = std::make_shared<std::atomic<bool>>(false);
   allows_shortcuts_ = source.takes_shortcuts && is_complete_file();
+  if (source.takes_shortcuts) history_ = std::make_shared<SearchHistory>(allows_shortcuts_);
 }
 
 TraceInput::TraceInput(std::string path, CheckOptions options, Following* following)
@@ -120,7 +122,9 @@ bool TraceInput::LearnedOwnField() {
 }
 
 bool TraceInput::Correct(const std::vector<report::CheckCase>& cases) {
-  return LearnedOwnField() || FoundScattered() || MustSortByTime(cases) || NeedsAllStates(cases);
+  const bool is_misread = LearnedOwnField() || FoundScattered() || MustSortByTime(cases);
+  if (is_misread && history_) history_->Forget();
+  return is_misread || (history_ && history_->NeedsRetry()) || NeedsAllStates(cases);
 }
 
 Reading TraceInput::corrected_reading() const {
@@ -173,7 +177,7 @@ SpecSide TraceInput::LoadSide(const std::string& spec_file) {
   if (loaded_side_ && loaded_side_->c.spec_file == spec_file) return *std::exchange(loaded_side_, std::nullopt);
   // With several mappings, LogLines may find another header in a table than the check does.
   SpecSide side = SpecSide::Load(spec_file, path(), header_, options_, mappings(), *sources_, spec_files_.size() > 1,
-                                 options_.maps.size() == 1 ? shared_.get() : nullptr);
+                                 options_.maps.size() == 1 ? shared_.get() : nullptr, history());
   side.c.sources = sources_;
   if (side.mapping) side.mapping->ReadAs(given_.line_choices);
   if (side.checker && allows_shortcuts_) side.checker->AllowEarlyNarrowing(has_taken_shortcut_);

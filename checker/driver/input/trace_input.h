@@ -109,6 +109,8 @@ class TraceInput {
   // The specifications of a given folder that see no event of the trace.
   [[nodiscard]] const std::vector<std::string>& unseen_specs() const { return unseen_specs_; }
   [[nodiscard]] const std::shared_ptr<tla::SourceMap>& sources() const { return sources_; }
+  // Null unless the input takes shortcuts, as that of the check of a whole log does.
+  [[nodiscard]] SearchHistory* history() { return history_.get(); }
 
  private:
   using Failure = std::optional<report::CheckCase>;
@@ -144,6 +146,7 @@ class TraceInput {
   bool has_log_fields_ = false;
   bool allows_shortcuts_ = false;
   bool has_taken_shortcut_ = false;
+  std::shared_ptr<SearchHistory> history_;
   trace::Header header_;
   std::vector<std::string> spec_files_;
   std::map<std::string, std::string> replaced_specs_;

@@ -7,6 +7,7 @@
 #include "checker/driver/driven/driven_run.h"
 #include "checker/driver/events_around.h"
 #include "checker/driver/input/read_warnings.h"
+#include "checker/driver/input/search_history.h"
 #include "checker/driver/log/mapped_lines.h"
 #include "checker/driver/order_pass.h"
 #include "checker/driver/pass/audits.h"
@@ -114,6 +115,7 @@ std::vector<report::CheckCase> CanonicalPass::Run(std::chrono::steady_clock::tim
   has_run_ = true;
   for (SpecSide& side : sides_) {
     if (side.checker && WantsBlameWindow(input_, side)) side.checker->KeepBlameWindow();
+    if (input_.history() != nullptr) input_.history()->Watch(side);
   }
   if (options_.requires_end) events_.TrackEnd(StepTestOf(sides_));
   FeedSides(solver_count);

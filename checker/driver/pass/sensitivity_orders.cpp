@@ -57,6 +57,7 @@ void SearchOrdersOfAlterations(const EventStream& events, const CheckOptions& op
   refine::Budget& budget = side.search.budget;
   budget.is_sensitivity_wanted = budget.is_witness_wanted = budget.finds_writers = budget.orders.keeps_order = false;
   budget.kept_steps_min = 0;
+  budget.furthest = nullptr;
   const std::uint64_t cuts = real.result.orders ? real.result.orders->cuts : real.result.event_count;
   budget.orders.cuts_max = std::min(budget.orders.cuts_max, std::max(kCutsMin, kCutsFactor * cuts));
   budget.orders.memory_max = 0;

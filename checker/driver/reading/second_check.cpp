@@ -40,12 +40,15 @@ std::vector<report::CheckCase> SecondCheck::Under(Reading reading) const {
   reading.step_lines = survey_.step_lines();
   CheckOptions options = ForVerdictOnly(survey_.options());
   options.requires_end = false;
+  refine::SearchProgress* const progress = options.budget.progress;
+  if (progress != nullptr) progress->set_second_reading(true);
   Attempt attempt = RunEngine(engine_, std::move(reading), options);
   if (MayPassByIgnoredLines(attempt)) {
     reading = attempt.input->corrected_reading();
     reading.step_lines = std::make_shared<const trace::file::StepLines>(attempt.input->FindStepLines());
     if (reading.step_lines->has_misplaced_noise) attempt = RunEngine(engine_, std::move(reading), std::move(options));
   }
+  if (progress != nullptr) progress->set_second_reading(false);
   std::vector<report::CheckCase> cases = std::move(attempt.cases);
   for (report::CheckCase& c : cases) {
     if (is_copy && c.result.failed_at) c.result.failed_at->file = survey_.path() == "-" ? "<stdin>" : survey_.path();

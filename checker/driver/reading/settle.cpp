@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "checker/driver/input/read_warnings.h"
+#include "checker/driver/input/search_history.h"
 #include "checker/driver/log/log_fields.h"
 #include "checker/driver/reading/alternatives.h"
 #include "checker/driver/reading/ignored_stamps.h"
@@ -89,7 +90,9 @@ class Settlement {
     if (std::ranges::count(verdicts, refine::Verdict::kConforms) == std::ssize(verdicts)) return by_stamps;
     Reading unordered = by_stamps.input->corrected_reading();
     unordered.stamp_order = nullptr;
-    Attempt concurrent = RunEngine(engine_, std::move(unordered), options_);
+    input = InputFor(engine_, std::move(unordered), options_);
+    input->history()->ContinueFrom(*by_stamps.input->history());
+    Attempt concurrent = RunEngine(engine_, std::move(input));
     const bool has_violation = std::ranges::count(verdicts, refine::Verdict::kViolates) > 0;
     return std::move(has_violation && verdicts == VerdictsOf(concurrent) ? by_stamps : concurrent);
   }

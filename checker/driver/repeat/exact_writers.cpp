@@ -76,6 +76,7 @@ void AddExactWriters(const Engine& engine, Attempt& attempt) {
   }
   CheckOptions options = ForVerdictOnly(input.options());
   options.requires_end = false;
+  options.budget.progress = nullptr;
   options.assume_order |= std::ranges::all_of(cases, NeedsNoOtherOrder);
   options.budget.orders.is_first_search_enough = std::ranges::all_of(cases, NeedsOnlyFirstSearch);
   options.budget.kept_steps_min = std::max<std::uint64_t>(kept_count, 1);

@@ -4,7 +4,18 @@
 
 #include <unordered_map>
 
+#include "checker/eval/work_meter.h"
+
 namespace kelpie::eval {
+
+namespace {
+
+void CountSearch(std::string_view text) {
+  WorkMeter::Count(Work::kPattern);
+  WorkMeter::Count(Work::kPatternByte, text.size());
+}
+
+}  // namespace
 
 const TextPattern& TextPattern::Of(const std::string& pattern) {
   constexpr std::size_t kPatternsMax = 256;  // a mapping may compute a new pattern from each line
@@ -24,10 +35,12 @@ const std::string& TextPattern::error() const { return compiled_->error(); }
 
 bool TextPattern::OccursIn(std::string_view text) const {
   if (is_literal_) return text.find(compiled_->pattern()) != std::string_view::npos;
+  CountSearch(text);
   return compiled_->Match({text.data(), text.size()}, 0, text.size(), re2::RE2::UNANCHORED, nullptr, 0);
 }
 
 std::vector<std::string_view> TextPattern::Captures(std::string_view text) const {
+  CountSearch(text);
   const int count = compiled_->NumberOfCapturingGroups() + 1;  // the first is the whole match
   std::vector<re2::StringPiece> match(static_cast<std::size_t>(count));
   std::vector<std::string_view> groups;

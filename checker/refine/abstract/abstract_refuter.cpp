@@ -4,13 +4,15 @@
 #include <utility>
 
 #include "checker/refine/abstract/abstract_stepper.h"
+#include "checker/refine/furthest_line.h"
 #include "checker/refine/time_limit.h"
 
 namespace kelpie::refine {
 
-AbstractRefuter::AbstractRefuter(const OrderSetup& setup)
+AbstractRefuter::AbstractRefuter(const OrderSetup& setup, std::uint64_t ns_max)
     : relaxed_(setup, {}),
       reader_(relaxed_.setup(), relaxed_.stepper().evaluator(), read_operation(), UINT64_MAX / 2),
+      end_ns_(eval::WorkMeter::ns() + ns_max),
       has_given_up_(program::HasEffects(*setup.program) || setup.budget.start) {
   for (const program::Invariant& invariant : setup.program->invariants) {
     if (setup.budget.checks_properties) invariants_.push_back(invariant.expr);
@@ -62,10 +64,13 @@ std::optional<EventReference> AbstractRefuter::Finish() {
 
 std::optional<AbstractRefuter::Level> AbstractRefuter::NextLevel(const Level& level, AbstractStepper& steps) {
   const OrderSetup& setup = relaxed_.setup();
-  work_left_ = std::min(work_left_ + kWorkOfEvent, kWorkMax);
+  if (eval::WorkMeter::ns() >= end_ns_) return std::nullopt;
+  const std::uint64_t terms_left = (end_ns_ - eval::WorkMeter::ns()) / eval::WorkMeter::WeightNs(eval::Work::kTerm);
+  work_left_ = std::min({work_left_ + kWorkOfEvent, kWorkMax, static_cast<std::int64_t>(terms_left)});
   Level next;
   for (const auto& [cut, state] : level) {
     ++cut_count_;
+    if (setup.budget.furthest != nullptr) setup.budget.furthest->Tick();
     const AbstractState before = steps.WithHidden(state);
     for (std::size_t chain = 0; chain < chains_.size(); ++chain) {
       const OrderItem* const item = ReadyItem(cut, chain);

@@ -33,7 +33,8 @@ class AbstractRefuter : public OrderPass {
   static constexpr std::int64_t kWorkMax = 20'000'000;   // visited terms that the search may have in reserve
   static constexpr std::int64_t kWorkOfEvent = 100'000;  // what each event adds to the reserve
 
-  explicit AbstractRefuter(const OrderSetup& setup);
+  // It gives up after about `ns_max` of the eval::WorkMeter.
+  explicit AbstractRefuter(const OrderSetup& setup, std::uint64_t ns_max = UINT64_MAX / 2);
 
   bool Feed(const trace::Event& event, const EventReference& where, const observe::EventTerms& terms,
             const std::string& group) override;
@@ -61,6 +62,7 @@ class AbstractRefuter : public OrderPass {
   ItemReader reader_;
   OrderItems items_;
   std::vector<std::vector<ItemId>> chains_;
+  std::uint64_t end_ns_;
   std::int64_t work_left_ = kWorkMax;
   std::uint64_t cut_count_ = 0;
   bool has_given_up_;

@@ -4,6 +4,8 @@
 #include <iterator>
 #include <utility>
 
+#include "checker/eval/work_meter.h"
+
 namespace kelpie::refine {
 
 using eval::Value;
@@ -144,6 +146,7 @@ void TermInterpreter::ForEachArm(const Term& term, const AbstractStep& step, con
 // --- formulas
 
 TermInterpreter::Steps TermInterpreter::Assume(const Term& term, bool truth, AbstractStep step) {
+  eval::WorkMeter::Count(eval::Work::kTerm);
   if (--work_left_ < 0) return {std::move(step)};
   if (term.form == Term::Form::kExcluded) return StepIf(!truth, std::move(step));
   if (const std::optional<Value> value = Evaluate(term, step))
@@ -364,6 +367,7 @@ bool TermInterpreter::Narrow(const Term& term, const AbstractValue& value, Abstr
 // --- values
 
 AbstractValue TermInterpreter::ValueOf(const Term& term, const AbstractStep& step) {
+  eval::WorkMeter::Count(eval::Work::kTerm);
   if (--work_left_ < 0) return {};
   if (term.Is(ExprKind::kVariable)) return (is_primed_ ? step.after : step.before)[term.expr->variable.index];
   if (term.form == Term::Form::kName) {

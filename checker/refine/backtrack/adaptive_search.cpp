@@ -5,6 +5,8 @@
 #include <utility>
 
 #include "checker/refine/explain/branching.h"
+#include "checker/refine/first_turn.h"
+#include "checker/refine/furthest_line.h"
 #include "checker/refine/time_limit.h"
 #include "trace/value/doubt_kind.h"
 
@@ -17,12 +19,11 @@ namespace {
 constexpr const char* kBacktrackLimitName = "max-backtrack";
 constexpr std::uint64_t kStatesBeforeDirectedSearch = 10'000;
 
-// Liveness, coverage and sensitivity are about all states, and effects would be repeated.
-bool NeedsAllStates(Stepper& stepper) {
-  const program::Program& program = stepper.program();
+// Coverage and sensitivity are about all states, and effects would be repeated.
+bool MeasuresAllStates(Stepper& stepper) {
   if (stepper.budget().strategy == Strategy::kFrontier) return true;  // `drive` asks once for each of its many runs
-  return !program.liveness.empty() || stepper.budget().is_sensitivity_wanted || stepper.evaluator().counts_truths() ||
-         program::HasEffects(program);
+  return stepper.budget().is_sensitivity_wanted || stepper.evaluator().counts_truths() ||
+         program::HasEffects(stepper.program());
 }
 
 bool ShowsWholeState(const observe::Observation& observation, std::size_t slot_count) {
@@ -38,7 +39,8 @@ AdaptiveSearch::AdaptiveSearch(Stepper& stepper, FrontierSearch& search)
     : stepper_(stepper),
       search_(search),
       budget_(stepper.budget()),
-      needs_all_states_(NeedsAllStates(stepper)),
+      measures_all_states_(MeasuresAllStates(stepper)),
+      needs_all_states_(measures_all_states_ || !stepper.program().liveness.empty()),
       small_frontier_max_(budget_.strategy == Strategy::kDepthFirst ? 0
                           : needs_all_states_                       ? budget_.frontier_max
                                                                     : budget_.small_frontier_max) {}
@@ -63,8 +65,9 @@ void AdaptiveSearch::Advance(observe::Observation& observation, const EventRefer
     budget_.progress->set_phase(path_ ? Phase::kBacktracking : Phase::kFrontier);
     if (!path_) budget_.progress->set_state_count(search_.frontier().size());
   }
-  if (budget_.hidden.has_unbounded() && observation.kind != trace::EventKind::kInit) {
-    AdvanceWithoutBound(observation, where);
+  if (budget_.furthest != nullptr) budget_.furthest->Reach(where.index);
+  if ((budget_.hidden.has_unbounded() || has_first_turn()) && observation.kind != trace::EventKind::kInit) {
+    AdvanceOrHandOver(observation, where);
   } else if (budget_.strategy == Strategy::kFrontier || observation.kind == trace::EventKind::kInit) {
     search_.Advance(observation, where);
     if (is_final()) DescribeFrontierLimit(observation, where);
@@ -76,15 +79,32 @@ void AdaptiveSearch::Advance(observe::Observation& observation, const EventRefer
   }
 }
 
-// A depth-first search would never leave the first gap.
-void AdaptiveSearch::AdvanceWithoutBound(observe::Observation& observation, const EventReference& where) {
-  const bool is_wide = gives_up_early() && PrefersPath(observation, where);
-  if (is_final() || (!is_wide && search_.TryAdvance(observation, where))) return;
+// Without bounds and liveness properties, the directed search follows the small frontier in every check of a file.
+bool AdaptiveSearch::has_first_turn() const {
+  return budget_.first_turn != nullptr && !budget_.hidden.actions.empty() &&
+         budget_.first_turn->stage == FirstTurn::Stage::kWaiting && budget_.strategy == Strategy::kAdaptive &&
+         !measures_all_states_ && (needs_all_states_ || !budget_.hidden.has_unbounded());
+}
+
+// Without a bound, a depth-first search would never leave the first gap.
+void AdaptiveSearch::AdvanceOrHandOver(observe::Observation& observation, const EventReference& where) {
+  if (!search_.is_started()) search_.Start(observation, where);
+  if (is_final()) return;
+  const bool stays_small = (has_first_turn() || gives_up_early()) && !search_.is_sample();
+  if (!stays_small || search_.width() <= budget_.small_frontier_max) {
+    search_.set_closure_max(stays_small ? 2 * budget_.small_frontier_max : UINT64_MAX);
+    const bool fits = search_.TryAdvance(observation, where);
+    search_.set_closure_max(UINT64_MAX);
+    if (fits) return;
+  }
+  if (has_first_turn()) budget_.first_turn->stage = FirstTurn::Stage::kRunning;
   needs_directed_search_ = true;
   LimitReached limit = FrontierLimit(budget_);
-  limit.cause =
-      "hidden steps without a bound may lead to endless states, and only the check of a whole file, without "
-      "Entities, can search among those; a bound or a HiddenStep can limit them";
+  if (budget_.hidden.has_unbounded()) {
+    limit.cause =
+        "hidden steps without a bound may lead to endless states, and only the check of a whole file, without "
+        "Entities, can search among those; a bound or a HiddenStep can limit them";
+  }
   search_.verdict().HitLimit(std::move(limit), where);
 }
 
@@ -237,6 +257,9 @@ void AdaptiveSearch::Conclude(PathSearch::Outcome outcome) {
       limit && !error && gives_up_early() && (limit->is(LimitKind::kMaxCuts) || (is_narrowed_ && !is_narrowed_early_));
   if (needs_directed_search_) {
     *has_taken_shortcut_ = true;
+    if (const PendingEvent& last = pending_.back();
+        budget_.furthest != nullptr && path_->Path().size() == pending_.size())
+      budget_.furthest->OfferRejection(stepper_, candidates.front(), last.observation, last.where);
     return search_.verdict().HitLimit(*limit, pending_.back().where);
   }
   // The whole frontier gives the better explanation, and may decide what the limit on states has left open.
@@ -278,6 +301,7 @@ void AdaptiveSearch::DescribeFrontierLimit(const observe::Observation& observati
 }
 
 void AdaptiveSearch::Finish() {
+  if (budget_.furthest != nullptr) budget_.furthest->Reach(0);
   if (!is_final()) {
     RecordPath();
     // Only the frontier finds the fewest hidden steps, which is worth a little time.

@@ -50,7 +50,9 @@ class AdaptiveSearch {
 
  private:
   [[nodiscard]] bool PrefersPath(const observe::Observation& observation, const EventReference& where);
-  void AdvanceWithoutBound(observe::Observation& observation, const EventReference& where);
+  // By the frontier, or else the directed search takes over.
+  void AdvanceOrHandOver(observe::Observation& observation, const EventReference& where);
+  [[nodiscard]] bool has_first_turn() const;
   // Whether the depth-first search gives up early, because a directed one follows and a thorough one can.
   [[nodiscard]] bool gives_up_early() const {
     return has_taken_shortcut_ != nullptr && !needs_all_states_ && !budget_.hidden.actions.empty() &&
@@ -81,6 +83,7 @@ class AdaptiveSearch {
   Stepper& stepper_;
   FrontierSearch& search_;
   const Budget& budget_;
+  bool measures_all_states_;
   bool needs_all_states_;
   std::uint64_t small_frontier_max_;
   bool* has_taken_shortcut_ = nullptr;  // null: they are not allowed

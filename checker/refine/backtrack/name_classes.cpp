@@ -4,6 +4,7 @@
 #include <numeric>
 #include <utility>
 
+#include "checker/eval/work_meter.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::refine {
@@ -97,6 +98,7 @@ void NameClasses::AddNames(const Value& value) {
 }
 
 std::optional<NameId> NameClasses::Find(const Value& value) const {
+  eval::WorkMeter::Count(eval::Work::kRenamed);
   if (!IsNameValue(value)) return std::nullopt;
   return table_.Find(MixHash(0, value.ScalarBits()), [&](NameId known) { return eval::Same(names_[known], value); });
 }

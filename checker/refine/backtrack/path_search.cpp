@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "checker/refine/backtrack/orbit_frontier.h"
+#include "checker/refine/furthest_line.h"
 #include "checker/refine/time_limit.h"
 
 namespace kelpie::refine {
@@ -44,6 +45,10 @@ PathSearch::Outcome PathSearch::ReachNextLevel(bool stops_at_gap) {
     if (answer == SearchAnswer::kFound) return Outcome::kFound;
     if (answer == SearchAnswer::kFailed) return gap() != nullptr || error() ? Outcome::kIncomplete : Outcome::kRefuted;
     if (!is_stuck()) continue;
+    const PendingEvent& event = events_[reached_];
+    if (FurthestLine* const furthest = stepper_.budget().furthest;
+        furthest != nullptr && furthest->WantsRejection(event.where.index))
+      furthest->OfferRejection(stepper_, furthest_states().front(), event.observation, event.where);
     if (is_at_gap()) return Outcome::kIncomplete;
     if (is_spent()) return Outcome::kSpent;
     if (!are_orbits_due()) continue;

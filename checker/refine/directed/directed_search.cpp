@@ -6,6 +6,9 @@
 
 #include "checker/base/assert.h"
 #include "checker/eval/work_limit.h"
+#include "checker/refine/directed/gap_refill.h"
+#include "checker/refine/first_turn.h"
+#include "checker/refine/furthest_line.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::refine {
@@ -20,6 +23,11 @@ constexpr std::uint64_t kAttemptsInPlace = 3;  // each quadruples the plateau; l
 // The last gap is searched once for the many that may follow before it.
 constexpr std::uint64_t kPlateauFactorAtEnd = 2;
 constexpr std::uint64_t kDirectedAttemptsMax = 100;
+// A first refill is brief. Each of the attempts in place goes back twice as far as the one before.
+constexpr std::size_t kFirstRefillGaps = 4;
+constexpr std::uint64_t kFirstRefillStatesMax = 1'000;
+constexpr std::size_t kRefillGaps = 16;
+constexpr std::uint64_t kRefillStatesMax = 20'000;
 constexpr int kSubgoalDepthMax = 3;
 constexpr std::size_t kSearchedItemsMax = 8;  // of those that are ready together
 constexpr std::size_t kStartsMax = 64;        // of the states that one item leads to
@@ -53,7 +61,8 @@ DirectedSearch::DirectedSearch(Stepper& stepper, const std::vector<OrderItem>& i
       stall_max_(std::min(budget.cuts_max / 2, budget.stall_max)),
       finder_(stepper),
       subgoals_(stepper, context_.steps.hidden().claims(), finder_),
-      branches_(items.size()) {
+      branches_(items.size()),
+      ns_at_longest_(eval::WorkMeter::ns()) {
   for (ItemId id = 0; id < items.size(); ++id) {
     const OrderItem& item = items[id];
     chains_.resize(std::max<std::size_t>(chains_.size(), item.chain + 1));
@@ -62,18 +71,27 @@ DirectedSearch::DirectedSearch(Stepper& stepper, const std::vector<OrderItem>& i
     branches_[id] = item.observation.is_seen ? finder_.Of(item.observation) : std::vector<Conditions>(1);
   }
   context_.slots = finder_.RelevantSlots();
+  context_.must_stop = [this] {
+    ReportStall();
+    return is_out_of_time();
+  };
 }
 
 OrderAnswer DirectedSearch::Run(const std::vector<State>& initial_states) {
   end_ = {Cut(chains_.size()), StartsOf(initial_states)};
   for (std::vector<ItemId> ready; !(ready = ReadyItems()).empty();) {
+    if (FurthestLine* const furthest = context_.stepper.budget().furthest)
+      furthest->Reach(items_[std::ranges::min(ready)].where.index);
     std::vector<Blocked> blocked = Extend(ready);
     if (blocked.empty()) continue;
+    const bool is_new = best_blocked_.empty() || path_.size() > best_path_.size();
     NoteDeadEnd(blocked);
+    if (is_new && Refill(kFirstRefillGaps, kFirstRefillStatesMax)) continue;
     if (states_left() > 0 && CarryBack(std::move(blocked))) continue;
     if (states_left() == 0 || ++attempt_ == kDirectedAttemptsMax)
       return Answer(best_path_, best_end_, OrderAnswer::Kind::kSpent);
     state_count_at_attempt_ = state_count_;
+    if (attempt_ <= kAttemptsInPlace && Refill(kRefillGaps << (attempt_ - 1), kRefillStatesMax)) continue;
     if (attempt_ >= kAttemptsInPlace) BeginAgain();
   }
   return Answer(path_, end_, OrderAnswer::Kind::kFound);
@@ -200,6 +218,7 @@ void DirectedSearch::Place(std::size_t index, ItemId item, GapSearch::Result fou
   if (path_.size() <= longest_) return;
   longest_ = path_.size();
   state_count_at_longest_ = state_count_at_attempt_ = state_count_;
+  ns_at_longest_ = eval::WorkMeter::ns();
   attempt_ = 0;
   preserved_.clear();
   if (budget_.progress != nullptr) budget_.progress->set_event(placed.where.index);
@@ -316,6 +335,28 @@ bool DirectedSearch::IsNew(std::size_t index, ItemId item, std::uint64_t kind) {
   return tried_.insert(attempt).second;
 }
 
+bool DirectedSearch::Refill(std::size_t gap_count, std::uint64_t states_max) {
+  const std::size_t first = best_path_.size() - std::min(best_path_.size(), gap_count);
+  std::vector<ItemId> order;
+  std::vector<GapRefill::Event> events;
+  for (const std::shared_ptr<const Gap>& gap : std::span(best_path_).subspan(first)) {
+    order.push_back(gap->item);
+    events.push_back({&items_[gap->item], !gap->path.labels.empty()});
+  }
+  order.push_back(best_blocked_.front().item);
+  events.push_back({&items_[order.back()], true});
+  GapRefill refill(context_, std::move(events));
+  const Point& start = first < best_path_.size() ? best_path_[first]->point : best_end_;
+  std::vector<GapSearch::Result> gaps = refill.Run(start.starts, std::min(states_left_in_attempt(), states_max));
+  state_count_ += refill.state_count();
+  if (gaps.empty()) return false;
+  path_ = best_path_;
+  end_ = best_end_;
+  carried_.clear();
+  for (std::size_t i = 0; i < gaps.size(); ++i) Place(first + i, order[i], std::move(gaps[i]));
+  return true;
+}
+
 // Most attempts go back a little, and every second one twice as far. They begin from the longest path.
 void DirectedSearch::BeginAgain() {
   constexpr std::size_t kFewestStepsBack = 8;
@@ -347,6 +388,19 @@ void DirectedSearch::NoteDeadEnd(const std::vector<Blocked>& blocked) {
   best_blocked_ = blocked;
 }
 
+void DirectedSearch::ReportStall() {
+  FurthestLine* const furthest = context_.stepper.budget().furthest;
+  if (furthest == nullptr) return;
+  furthest->Tick();
+  const bool is_at_dead_end = !best_blocked_.empty() && best_path_.size() == longest_;
+  if (!is_at_dead_end && path_.size() < longest_) return;
+  const Blocked* const first = is_at_dead_end ? &*std::ranges::min_element(best_blocked_, {}, &Blocked::item) : nullptr;
+  const OrderItem& item = items_[first != nullptr ? first->item : std::ranges::min(ReadyItems())];
+  if (!furthest->WantsRejection(item.where.index)) return;
+  const HiddenPath& nearest = first != nullptr ? first->nearest.path : end_.starts.front();
+  furthest->OfferRejection(context_.stepper, nearest.states.back(), item.observation, item.where);
+}
+
 OrderAnswer DirectedSearch::Answer(const Path& path, const Point& end, OrderAnswer::Kind kind) const {
   const bool is_found = kind == OrderAnswer::Kind::kFound;
   OrderAnswer answer{.kind = kind, .order = {}, .is_largest = false, .cuts = state_count_};
@@ -374,8 +428,14 @@ std::uint64_t DirectedSearch::plateau_max_of_attempt() const {
   return attempt_ < kAttemptsInPlace ? kFirstPlateauMax << (2 * attempt_) : kFirstPlateauMax + 10 * attempt_;
 }
 
+bool DirectedSearch::is_out_of_time() const {
+  if (TimeLimit::IsReached(budget_.time_limit) || eval::WorkLimit::is_reached()) return true;
+  return budget_.turn_begin_ns && eval::WorkMeter::ns() - ns_at_longest_ >
+                                      std::max(FirstTurn::kPatienceNs, ns_at_longest_ - *budget_.turn_begin_ns);
+}
+
 std::uint64_t DirectedSearch::states_left() const {
-  if (TimeLimit::IsReached(budget_.time_limit) || eval::WorkLimit::is_reached()) return 0;
+  if (is_out_of_time()) return 0;
   return stall_max_ - std::min(stall_max_, state_count_ - state_count_at_longest_);
 }
 

@@ -4,7 +4,8 @@
 //
 // It extends one path item by item, and a GapSearch fills each gap. If no ready item can happen, their preconditions
 // are carried back to the latest gap in which hidden steps can meet them, and the later gaps are filled again. When
-// that fails too, it searches longer plateaus, and at last begins again further back with other choices.
+// that fails too, it searches longer plateaus, and at last begins again further back with other choices. Before each of
+// these, a GapRefill tries to fill ever more of the last gaps together.
 // It only proposes: an OrderWalk replays what it finds, and it never answers that there is no order.
 // Limits: optional items are left out. It stops after half of CutBudget::cuts_max states without getting further, or
 // after CutBudget::stall_max.
@@ -72,8 +73,12 @@ class DirectedSearch {
   [[nodiscard]] bool MoveBefore(std::size_t index, ItemId item);
   // Whether this attempt has not been made yet with the present value of `attempt_`.
   [[nodiscard]] bool IsNew(std::size_t index, ItemId item, std::uint64_t kind);
+  // Fills so many of the last gaps of the longest path again, and the one after them. True: the path has grown.
+  [[nodiscard]] bool Refill(std::size_t gap_count, std::uint64_t states_max);
   void BeginAgain();
   void NoteDeadEnd(const std::vector<Blocked>& blocked);
+  // Explains the furthest rejection to Budget::furthest, when that is due.
+  void ReportStall();
 
   struct Goal {
     const Conditions& carried;
@@ -91,6 +96,7 @@ class DirectedSearch {
   [[nodiscard]] const eval::State& StateAfter(std::size_t index) const;
   // For GapSearch::Run. It depends on how many attempts have failed.
   [[nodiscard]] std::uint64_t plateau_max_of_attempt() const;
+  [[nodiscard]] bool is_out_of_time() const;
   [[nodiscard]] std::uint64_t states_left() const;
   [[nodiscard]] std::uint64_t states_left_in_attempt() const;
   [[nodiscard]] bool may_go_back() const;
@@ -115,6 +121,7 @@ class DirectedSearch {
   std::uint64_t state_count_ = 0;
   std::uint64_t state_count_at_longest_ = 0;
   std::uint64_t state_count_at_attempt_ = 0;
+  std::uint64_t ns_at_longest_;  // of the eval::WorkMeter
   // The nearest miss after a longest path.
   Path best_path_;
   Point best_end_;

@@ -6,6 +6,7 @@
 #include <numeric>
 #include <utility>
 
+#include "checker/eval/work_meter.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::refine {
@@ -34,6 +35,24 @@ std::uint64_t LabelOf(std::size_t action, const eval::Successor& successor) {
 
 }  // namespace
 
+void GapSearch::Context::ForEachHiddenStep(
+    const eval::State& from, const std::vector<std::uint32_t>& taken, const ItemContent& event,
+    eval::FunctionRef<void(const eval::State&, std::uint32_t, std::uint64_t)> visit) {
+  const HiddenOptions& options = stepper.budget().hidden;
+  if (std::accumulate(taken.begin(), taken.end(), std::uint64_t{0}) >= options.steps_max) return;
+  for (std::uint32_t action = 0; action < options.actions.size(); ++action) {
+    if (!taken.empty() && taken[action] >= options.actions[action].times_max) continue;
+    StepResult ignored;
+    steps.hidden().ForEachStep(from, action, event.observation, event.where, ignored,
+                               [&](const eval::Successor& next) { visit(next.state, action, LabelOf(action, next)); });
+  }
+}
+
+std::vector<eval::State> GapSearch::Context::StatesAfter(const eval::State& from, const ItemContent& event) {
+  if (!event.observation.is_seen) return {from};
+  return StatesOf(steps.After(from, event.observation, event.where, HiddenSteps::Use::kNone));
+}
+
 GapSearch::Result GapSearch::Run(std::uint64_t plateau_max, std::uint64_t states_max) {
   fresh_max_ = plateau_max / kExpansionsPerFreshStep;
   for (std::uint32_t i = 0; i < problem_.starts.size() && (i == 0 || nodes_[nearest_].level > 0); ++i) {
@@ -48,6 +67,7 @@ GapSearch::Result GapSearch::Run(std::uint64_t plateau_max, std::uint64_t states
     const GoalDistance least = nodes_[nearest_].level;
     if (least == 0 || least == kUnreachable || stall >= plateau_max * (least < first ? kPlateauFactorAfterFall : 1))
       break;
+    if (context_.must_stop()) break;
     const NodeId id = std::get<2>(open_.top());
     open_.pop();
     if (LastChecked(id).validity != Validity::kBreaksOne) Expand(id);
@@ -75,17 +95,11 @@ std::vector<GapSearch::Node> GapSearch::SuccessorsOf(NodeId id) {
   const auto is_unbounded = [](const HiddenAction& action) { return action.is_unbounded(); };
   const bool has_bounds = options.steps_max < HiddenAction::kAny || !std::ranges::all_of(options.actions, is_unbounded);
   const std::vector<std::uint32_t> taken = has_bounds ? PathTo(id, false).taken : std::vector<std::uint32_t>();
-  if (std::accumulate(taken.begin(), taken.end(), std::uint64_t{0}) >= options.steps_max) return {};
-  const Node& from = nodes_[id];
   std::vector<Node> successors;
-  for (std::uint32_t action = 0; action < options.actions.size(); ++action) {
-    if (has_bounds && taken[action] >= options.actions[action].times_max) continue;
-    StepResult ignored;
-    steps_.hidden().ForEachStep(from.state, action, problem_.event.observation, problem_.event.where, ignored,
-                                [&](const eval::Successor& next) {
-                                  successors.push_back({next.state, id, action, LabelOf(action, next)});
-                                });
-  }
+  context_.ForEachHiddenStep(nodes_[id].state, taken, problem_.event,
+                             [&](const eval::State& next, std::uint32_t action, std::uint64_t label) {
+                               successors.push_back({next, id, action, label});
+                             });
   state_count_ += 1 + successors.size();
   return successors;
 }
@@ -165,16 +179,15 @@ GoalDistance GapSearch::MeasureConditions(Node& node) const {
 GoalDistance GapSearch::LevelOf(const Node& node, GoalDistance sum, GoalDistance bound) {
   if (sum >= bound) return bound;
   if (!std::ranges::all_of(std::span(node.distances).first(problem_.own.size()), std::logical_not<>())) return sum + 1;
-  const ItemContent& event = problem_.event;
-  after_ = problem_.needs_event && event.observation.is_seen
-               ? StatesOf(steps_.After(node.state, event.observation, event.where, HiddenSteps::Use::kNone))
-               : std::vector<eval::State>{node.state};
+  after_ =
+      problem_.needs_event ? context_.StatesAfter(node.state, problem_.event) : std::vector<eval::State>{node.state};
   return after_.empty() ? sum + 1 : sum;
 }
 
 int GapSearch::NoveltyOf(const Node& node, const StateChange& change) {
   Novelty& known = levels_.at(node.level);
   const std::vector<std::uint64_t> changed = StateChange(nodes_[known.first].state, node.state, slots_).features;
+  eval::WorkMeter::Count(eval::Work::kFeature, (1 + change.features.size()) * changed.size());
   int novelty = 3;
   for (const std::uint64_t feature : change.features) {
     if (std::ranges::count(changed, feature) > 0 && known.tuples.insert(feature).second) novelty = 1;

@@ -10,6 +10,7 @@
 
 #include <cstdint>
 #include <deque>
+#include <functional>
 #include <map>
 #include <queue>
 #include <set>
@@ -44,6 +45,14 @@ class GapSearch {
     EventStepper steps;
     DistanceMeter::Slots slots = {};  // the variables that tell states apart
     StepAges ages = {};
+    std::function<bool()> must_stop = nullptr;  // asked before each expansion
+
+    // Visits the hidden steps that the bounds allow after those of `taken`, with their actions and labels.
+    // `taken` may be empty if there are no bounds.
+    void ForEachHiddenStep(const eval::State& from, const std::vector<std::uint32_t>& taken, const ItemContent& event,
+                           eval::FunctionRef<void(const eval::State&, std::uint32_t, std::uint64_t)> visit);
+    // Without hidden steps.
+    [[nodiscard]] std::vector<eval::State> StatesAfter(const eval::State& from, const ItemContent& event);
   };
   struct Problem {
     std::size_t gap;                     // how many events come before
@@ -64,11 +73,7 @@ class GapSearch {
 
   // The context, and all that the problem refers to, outlive the object.
   GapSearch(Context& context, const Problem& problem)
-      : stepper_(context.stepper),
-        steps_(context.steps),
-        slots_(context.slots),
-        ages_(context.ages),
-        problem_(problem) {}
+      : context_(context), stepper_(context.stepper), slots_(context.slots), ages_(context.ages), problem_(problem) {}
 
   // Gives up after `plateau_max` expansions without a fall of the distance, or four times as many once it has fallen,
   // and when state_count() reaches `states_max`.
@@ -126,8 +131,8 @@ class GapSearch {
   void Push(Node node);
   [[nodiscard]] HiddenPath PathTo(NodeId id, bool has_states = true) const;
 
+  Context& context_;
   Stepper& stepper_;
-  EventStepper& steps_;
   std::span<const std::uint32_t> slots_;
   StepAges& ages_;
   Problem problem_;

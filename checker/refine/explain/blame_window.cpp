@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "checker/refine/frontier_search.h"
+#include "checker/refine/explain/replayed_search.h"
 
 namespace kelpie::refine {
 
@@ -55,21 +55,9 @@ std::optional<CheckResult> BlameWindow::Replay(Stepper& stepper, const RecentEve
   };
   const auto* const start = std::ranges::find_if(starts_, is_usable);
   if (is_given_up_ || start == starts_.end() || program::HasEffects(stepper.program())) return std::nullopt;
-  Budget budget = stepper.budget();
-  budget.repairs_max = 0;
-  budget.is_sensitivity_wanted = budget.is_witness_wanted = false;
-  budget.progress = nullptr;
-  eval::EvalOptions options = stepper.evaluator().options();
-  options.print = nullptr;
-  options.counts_truths = false;
-  Stepper own(stepper.shared_program(), stepper.constants(), std::move(budget), std::move(options),
-              stepper.guard_options());
-  own.unkept_arguments() = ArgumentsBefore(*start, recent);
-  FrontierSearch search(own, "");
-  Checkpoint checkpoint = search.Save();
-  checkpoint.is_started = true;
-  checkpoint.frontier = start->frontier;
-  search.Restore(std::move(checkpoint));
+  ReplayedSearch replay(stepper, start->frontier);
+  replay.stepper().unkept_arguments() = ArgumentsBefore(*start, recent);
+  FrontierSearch& search = replay.search();
   search.KeepSteps(start->is_initial ? 0 : std::max<std::uint64_t>(start->position, 1));
   for (std::size_t i = start->position; i < recent.end(); ++i) {
     const MetEvent& met = recent.at(i);

@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "checker/eval/work_meter.h"
 #include "checker/refine/footprint/term_evaluator.h"
+#include "checker/refine/time_limit.h"
 
 namespace kelpie::refine {
 
@@ -40,11 +42,16 @@ std::vector<eval::ClaimedAction> ListInstances(TermEvaluator& terms, const eval:
 
 }  // namespace
 
-HiddenParts::HiddenParts(FootprintFinder& finder, const HiddenSteps& steps, std::vector<Footprint> properties)
+HiddenParts::HiddenParts(FootprintFinder& finder, const HiddenSteps& steps, std::vector<Footprint> properties,
+                         const TimeLimit* time_limit)
     : properties_(std::move(properties)) {
   // A mapping's HiddenStep may allow a step in one gap and not in the next.
   for (std::size_t action = 0; action < steps.claims().size() && !steps.has_rule() && !finder.is_opaque(); ++action) {
     for (eval::ClaimedAction& claim : ListInstances(finder.terms(), steps.claims()[action])) {
+      if (TimeLimit::IsReached(time_limit)) {
+        parts_.clear();
+        return;
+      }
       Footprint footprint = finder.Of({.action = claim});
       footprint.AddReadsOf(properties_);
       if (footprint.has_write()) Add({std::move(footprint), {{action, std::move(claim)}}});
@@ -53,6 +60,7 @@ HiddenParts::HiddenParts(FootprintFinder& finder, const HiddenSteps& steps, std:
 }
 
 void HiddenParts::Add(Part added) {
+  eval::WorkMeter::Count(eval::Work::kFootprint, parts_.size());
   const auto is_apart = [&](const Part& part) { return !part.footprint.ConflictsWith(added.footprint); };
   const auto first =
       static_cast<std::size_t>(std::stable_partition(parts_.begin(), parts_.end(), is_apart) - parts_.begin());

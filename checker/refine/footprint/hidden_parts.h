@@ -23,7 +23,9 @@ class HiddenParts {
   static constexpr std::size_t kInstancesMax = 1'024;  // of one action; further arguments stay open
 
   // `steps` outlives the object. `properties`: what the invariants and action properties read.
-  HiddenParts(FootprintFinder& finder, const HiddenSteps& steps, std::vector<Footprint> properties);
+  // Cost: the square of the instances. Once the time is over, there are no parts.
+  HiddenParts(FootprintFinder& finder, const HiddenSteps& steps, std::vector<Footprint> properties,
+              const TimeLimit* time_limit = nullptr);
 
   // False: there are no hidden steps, or they may matter to every event alike.
   [[nodiscard]] bool is_split() const { return parts_.size() > 1; }

@@ -14,6 +14,8 @@
 #include "checker/refine/abstract/abstract_refuter.h"
 #include "checker/refine/backtrack/adaptive_search.h"
 #include "checker/refine/event_number.h"
+#include "checker/refine/first_turn.h"
+#include "checker/refine/furthest_line.h"
 #include "checker/refine/order/liveness/last_states.h"
 #include "checker/refine/order/order_check.h"
 #include "checker/refine/order/refute/merged_refuter.h"
@@ -48,21 +50,8 @@ class CallSurvey : public OrderPass {
   std::set<std::uint64_t> unanswered_;
 };
 
-// The first event that the result's order does not get past.
-std::uint64_t IndexOf(const CheckResult& result) {
-  if (result.orders && result.orders->waiting_event != 0) return result.orders->waiting_event;
-  return result.failed_at ? result.failed_at->index : 0;
-}
-
 bool IsRejection(const CheckResult& result) {
   return result.verdict == Verdict::kViolates && !result.explanations.empty();
-}
-
-bool IsStop(const CheckResult& result) { return result.verdict == Verdict::kInconclusive && result.limit; }
-
-bool HasTooManyStates(const CheckResult& result) {
-  const std::optional<LimitReached>& limit = result.limit;
-  return limit && (limit->is(LimitKind::kMaxFrontier) || limit->is(LimitKind::kMaxCuts) || IsBacktrackLimit(*limit));
 }
 
 class AllOrders {
@@ -82,8 +71,9 @@ class AllOrders {
   }
 
   std::optional<OrderOutcome> Run(std::optional<OrderOutcome> canonical) {
-    if (canonical) first_rejected_ = IndexOf(canonical->result);
-    if (canonical && HasTooManyStates(canonical->result)) NoteStop(*canonical);
+    if (canonical) first_rejected_ = FirstUnexplained(canonical->result);
+    if (setup_.budget.furthest != nullptr) setup_.budget.furthest->Reach(0);
+    if (canonical) Record(canonical->result);
     has_overflowed_ = canonical && !IsRejection(canonical->result)
                           ? setup_.budget.hidden.has_unbounded() || HasTooManyStates(canonical->result)
                           : !canonical && setup_.budget.hidden.has_unbounded();
@@ -93,14 +83,14 @@ class AllOrders {
       canonical->result.orders->reached_count = canonical->result.event_count;
       furthest_ = std::move(canonical);
     }
-    while (RunRound()) {
+    if (is_first_turn()) TakeFirstTurn();
+    while (!is_first_turn() && RunRound()) {
       const std::optional<Retry> retry = PrepareRetry();
       if (!retry) break;
       schedule_.retries.push_back(*retry);
     }
     if (has_failed_) return std::nullopt;
     OrderOutcome outcome = final_ ? std::move(*final_) : Conclude();
-    MoveToFurthestStop(outcome);
     outcome.schedule = std::move(schedule_);
     if (outcome.result.orders) outcome.result.orders->first_rejected = first_rejected_;
     return outcome;
@@ -112,6 +102,20 @@ class AllOrders {
     bool (AllOrders::*applies)() const;
     Finding (AllOrders::*run)();
   };
+
+  [[nodiscard]] bool is_first_turn() const {
+    return setup_.budget.first_turn != nullptr && setup_.budget.first_turn->stage == FirstTurn::Stage::kRunning;
+  }
+
+  // The walk replays the behavior against the bounds and all properties. The proof holds for any bounds.
+  void TakeFirstTurn() {
+    if (!setup_.budget.hidden.has_unbounded()) turn_begin_ns_ = eval::WorkMeter::ns();
+    schedule_.passes.push_back({PassKind::kFindHiddenSteps, FindHiddenSteps()});
+    if (!final_ && MayRefuteByAbstraction())
+      schedule_.passes.push_back({PassKind::kRefuteByAbstraction, RefuteByAbstraction()});
+    // The next check may prove an earlier event.
+    if (!is_overdue() && !IsFurthestRefuted()) refutation_.reset();
+  }
 
   // Returns whether another round may change the result.
   bool RunRound() {
@@ -171,7 +175,8 @@ class AllOrders {
     const std::uint64_t stall_max = is_brief ? setup_.budget.orders.cuts_max / kFirstShare : CutBudget::kUnlimited;
     std::optional<OrderOutcome> exhaustive = last_;  // the retries depend on how that search has ended
     const bool was_whole = is_whole_;
-    const Finding finding = FindOrderWith({.window = window_, .stall_max = stall_max, .is_directed = true});
+    const Finding finding = FindOrderWith(
+        {.window = window_, .stall_max = stall_max, .is_directed = true, .turn_begin_ns = turn_begin_ns_});
     if (last_ && !final_) directed_ = last_->result;
     if (exhaustive && !exhaustive->is_directed) {
       last_ = std::move(exhaustive);
@@ -208,12 +213,12 @@ class AllOrders {
     if (refutation_ && (outcome.result.verdict == Verdict::kConforms || check->is_liveness_open()))
       VerdictBuilder::Contradict(outcome.result, "the search over orders found one after all had been refuted");
     if (outcome.result.orders) outcome.result.orders->is_of_first_search = !last_;
-    NoteStop(outcome);
+    Record(check->unproved() ? *check->unproved() : outcome.result);
     // A walk that overflows shows less than the directed search did, and a refuter may still decide.
     if (!check->unproved() && directed_ && outcome.result.verdict == Verdict::kInconclusive) return Finding::kUndecided;
     if (!check->unproved()) return Decide(std::move(outcome));
     has_calls_ = check->has_calls();
-    splits_hidden_ = check->splits_hidden();
+    if (!options.is_directed) splits_hidden_ = check->splits_hidden();
     is_whole_ = !check->has_moved();
     CheckResult unproved = *check->unproved();
     if (unproved.orders) unproved.orders->is_of_first_search = !last_;
@@ -239,8 +244,8 @@ class AllOrders {
   }
 
   [[nodiscard]] bool IsFurther(const CheckResult& result) const {
-    const bool is_refuted = refutation_ && refutation_->event && refutation_->event->index == IndexOf(result);
-    return is_refuted || (!IsFurthestRefuted() && IndexOf(result) >= IndexOf(furthest_->result));
+    const bool is_refuted = refutation_ && refutation_->event && refutation_->event->index == FirstUnexplained(result);
+    return is_refuted || (!IsFurthestRefuted() && FirstUnexplained(result) >= FirstUnexplained(furthest_->result));
   }
 
   // --- liveness
@@ -314,7 +319,7 @@ class AllOrders {
 
   [[nodiscard]] bool IsFurthestRefuted() const {
     KELPIE_ASSERT(!refutation_ || furthest_, "a refutation has a rejection that explains it");
-    return refutation_ && (!refutation_->event || refutation_->event->index == IndexOf(furthest_->result));
+    return refutation_ && (!refutation_->event || refutation_->event->index == FirstUnexplained(furthest_->result));
   }
 
   [[nodiscard]] bool is_refuting_over() const { return refutation_ || has_failed_ || is_overdue(); }
@@ -397,7 +402,7 @@ class AllOrders {
   // All that the result of a local refutation depends on.
   using LocalAttempt = std::tuple<std::uint64_t, std::uint64_t, std::uint64_t, bool>;
   [[nodiscard]] LocalAttempt NextLocalAttempt() const {
-    return {IndexOf(furthest_->result), stall_max_, window_, is_surveyed_};
+    return {FirstUnexplained(furthest_->result), stall_max_, window_, is_surveyed_};
   }
 
   [[nodiscard]] bool MayRefuteLocally() const {
@@ -407,7 +412,7 @@ class AllOrders {
 
   Finding RefuteLocally() {
     local_attempt_ = NextLocalAttempt();
-    const std::uint64_t focus = IndexOf(furthest_->result);
+    const std::uint64_t focus = FirstUnexplained(furthest_->result);
     Refuter::Options options = RefuterOptions(focus);
     options.relaxation.focus = focus;
     options.cuts_max = thresholds_.local_share * stall_max_;
@@ -421,11 +426,11 @@ class AllOrders {
 
   [[nodiscard]] bool MayRefuteByMerging() const {
     return furthest_ && !is_refuting_over() && is_search_spent() && !is_still_written() &&
-           suspect().check <= Check::kEffect && merged_focus_ != IndexOf(furthest_->result);
+           suspect().check <= Check::kEffect && merged_focus_ != FirstUnexplained(furthest_->result);
   }
 
   Finding RefuteByMerging() {
-    merged_focus_ = IndexOf(furthest_->result);
+    merged_focus_ = FirstUnexplained(furthest_->result);
     MergedRefuter refuter(setup_, merged_focus_);
     const ReadEnd end = read_(refuter);
     has_failed_ = end == ReadEnd::kFailed;
@@ -442,7 +447,9 @@ class AllOrders {
   }
 
   Finding RefuteByAbstraction() {
-    AbstractRefuter refuter(setup_);
+    AbstractRefuter refuter(setup_, turn_begin_ns_
+                                        ? std::max(FirstTurn::kPatienceNs, eval::WorkMeter::ns() - *turn_begin_ns_)
+                                        : UINT64_MAX / 2);
     const ReadEnd end = read_(refuter);
     has_failed_ = end == ReadEnd::kFailed;
     const std::optional<EventReference> event = end == ReadEnd::kComplete ? refuter.Finish() : std::nullopt;
@@ -512,17 +519,11 @@ class AllOrders {
            " in any order";
   }
 
-  // A pass that the time has cut short may know less than an earlier one.
-  void NoteStop(const OrderOutcome& outcome) {
-    if (IsStop(outcome.result) && (!stopped_ || IndexOf(outcome.result) > IndexOf(stopped_->result)))
-      stopped_ = outcome;
-  }
-
-  void MoveToFurthestStop(OrderOutcome& outcome) {
-    if (!is_overdue() || !stopped_ || !IsStop(outcome.result) || IndexOf(outcome.result) >= IndexOf(stopped_->result))
-      return;
-    outcome = std::move(*stopped_);
-    VerdictBuilder::HitLimit(outcome.result, setup_.budget.time_limit->Describe(), outcome.result.failed_at);
+  // Other limits, such as that of the window, name an event that the search need not have come to.
+  void Record(const CheckResult& result) const {
+    const bool is_reached = result.verdict == Verdict::kViolates || !result.explanations.empty() ||
+                            (result.limit && (HasTooManyStates(result) || is_overdue()));
+    if (setup_.budget.furthest != nullptr && is_reached) setup_.budget.furthest->Offer(result);
   }
 
   OrderOutcome Conclude() {
@@ -544,8 +545,8 @@ class AllOrders {
       return std::move(*furthest_);
     }
     if (!last_->result.limit) return std::move(*last_);
-    if (directed_ && directed_->limit && HasTooManyStates(last_->result) && IndexOf(*directed_) >= IndexOf(result) &&
-        !is_overdue())
+    if (directed_ && directed_->limit && HasTooManyStates(last_->result) &&
+        FirstUnexplained(*directed_) >= FirstUnexplained(result) && !is_overdue())
       last_->result.limit = directed_->limit;
     result.orders->cuts = std::max(last_->result.orders->cuts, directed_ ? directed_->orders->cuts : 0);
     VerdictBuilder::HitLimit(result, *last_->result.limit, result.failed_at);
@@ -570,13 +571,13 @@ class AllOrders {
   std::optional<OrderOutcome> last_;                // of the last search for an order
   bool is_whole_ = false;                           // that search had the whole trace in its window
   std::optional<OrderOutcome> furthest_;            // a violation that is not proved by itself
-  std::optional<OrderOutcome> stopped_;             // the inconclusive result that got furthest
   std::optional<OrderOutcome> liveness_violation_;  // an order of all events that violates a liveness property
   bool is_closed_ = false;                          // with `liveness_violation_`: the run has ended
 
-  bool has_overflowed_ = false;          // a search has met too many states
-  int directed_count_ = 0;               // of the searches so far
-  std::optional<CheckResult> directed_;  // where the directed search has ended
+  bool has_overflowed_ = false;                 // a search has met too many states
+  std::optional<std::uint64_t> turn_begin_ns_;  // of a first turn with bounds
+  int directed_count_ = 0;                      // of the searches so far
+  std::optional<CheckResult> directed_;         // where the directed search has ended
 
   std::optional<Refuter::Refutation> refutation_;
   bool may_refute_ = true;  // another pass of the Refuter may have another result

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "checker/eval/work_meter.h"
 #include "checker/observe/operation_join.h"
 #include "checker/refine/coverage/alteration.h"
 
@@ -45,6 +46,7 @@ ItemReader::ItemReader(const OrderSetup& setup, eval::Evaluator& evaluator,
 
 ItemReader::Failure ItemReader::Add(const Event& event, const EventReference& where, const observe::EventTerms& terms,
                                     const std::string& group, Items& items) {
+  eval::WorkMeter::Count(eval::Work::kEvent);
   ++event_count_;
   where_ = where;
   DescribeClaim(*setup_.program, claimed_spec(), event, where_);

@@ -4,8 +4,10 @@
 #include <set>
 #include <utility>
 
-#include "checker/eval/work_limit.h"
+#include "checker/observe/state_terms.h"
 #include "checker/refine/explain/branching.h"
+#include "checker/refine/first_turn.h"
+#include "checker/refine/furthest_line.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::refine {
@@ -26,6 +28,20 @@ std::uint64_t NextLook(std::uint64_t index, std::uint64_t rejected, bool is_stil
 std::uint64_t EventsWithEdges(const OrderSetup& setup, std::uint64_t window) {
   if (setup.overlooked == OverlookedDependence::kOldEdges) return 1;
   return 2 * std::min({window, setup.budget.orders.events_max, UINT64_MAX / 4}) + 2;
+}
+
+// Whether the event may count for the coverage of several actions.
+bool LeavesActionOpen(const program::Program& program, const Observation& event) {
+  const auto is_open = [&](const observe::ObservedStep& step) {
+    const program::ActionOperator* const action = program.FindAction(step.action_name);
+    return action == nullptr || !action->is_leaf;
+  };
+  if (!event.is_seen || event.kind == trace::EventKind::kObserve) return false;
+  return std::ranges::any_of(event.steps, [&](const observe::ObservedStep& step) {
+    const auto* const branches = observe::BranchesOf(step);
+    return branches != nullptr ? branches->size() != 1 || std::ranges::any_of(branches->front(), is_open)
+                               : is_open(step);
+  });
 }
 
 }  // namespace
@@ -63,6 +79,10 @@ bool OrderCheck::Feed(const trace::Event& event, const EventReference& where, co
     verdict_.RejectInput(std::move(*bad), reader_.where());
     return false;
   }
+  if (FirstTurn* const turn = options_.is_directed ? budget_.first_turn : nullptr) {
+    for (const NewItem& item : added_)
+      turn->has_chosen_actions |= item.is_lost || LeavesActionOpen(*setup_.program, item.observation);
+  }
   for (NewItem& item : added_) items_.Add(std::move(item));
   if (where.index < next_look_) return true;
   next_look_ = NextLook(where.index, *options_.looks_from, budget_.orders.is_still_written);
@@ -99,17 +119,18 @@ void OrderCheck::Begin() {
 }
 
 CutBudget OrderCheck::NewBudget() const {
-  if (budget_.progress != nullptr) {
-    budget_.progress->set_phase(SearchProgress::Phase::kOrders);
-    if (!has_moved_) budget_.progress->set_event(0);
-  }
-  return {.cuts_max = budget_.orders.cuts_max, .memory_max = budget_.orders.memory_max, .stall_max = options_.stall_max, .progress = budget_.progress, .time_limit = budget_.time_limit};
+  if (budget_.progress != nullptr) budget_.progress->set_phase(SearchProgress::Phase::kOrders);
+  return {.cuts_max = budget_.orders.cuts_max, .memory_max = budget_.orders.memory_max, .stall_max = options_.stall_max, .progress = budget_.progress, .time_limit = budget_.time_limit, .turn_begin_ns = options_.turn_begin_ns};
 }
 
 OrderAnswer OrderCheck::Search(const CutBudget& budget) {
-  if (!options_.is_directed) return search_.Run(items_.all(), States(), budget);
-  OrderAnswer answer = search_.RunDirected(items_.all(), States(), budget);
-  walk_.FollowHiddenPaths(std::move(answer.blocked));
+  OrderAnswer answer = options_.is_directed ? search_.RunDirected(items_.all(), States(), budget)
+                                            : search_.Run(items_.all(), States(), budget);
+  if (options_.is_directed) walk_.FollowHiddenPaths(std::move(answer.blocked));
+  // The time may end during the walk, which then gets less far than the search did.
+  const ItemId open = budget_.furthest != nullptr ? FirstOpenStep(answer.order) : kNoItem;
+  if (open != kNoItem && answer.kind != OrderAnswer::Kind::kFound)
+    budget_.furthest->Offer({.event_count = reader_.seen_count(), .failed_at = items_.all()[open].where});
   return answer;
 }
 
@@ -144,7 +165,6 @@ bool OrderCheck::Slide() {
   if (search_.is_sampled()) walk_.FollowStates();
   walk_.Follow(answer.order, answer.kind == OrderAnswer::Kind::kFound ? budget.goal : kNoItem);
   if (verdict_.is_final() || walk_.FirstOpen() < budget.goal || answer.kind != OrderAnswer::Kind::kFound) Blame(answer);
-  NoteOverdue(answer);
   if (verdict_.is_final()) return false;
   if (items_.has_groups()) return stop();  // later events may join them
   DropWalked(budget.goal);
@@ -252,16 +272,6 @@ ItemId OrderCheck::FirstOpenStep(const std::vector<PlacedItem>& order) const {
   return kNoItem;
 }
 
-// The time may end during the walk, which then gets less far than the search did.
-void OrderCheck::NoteOverdue(const OrderAnswer& answer) {
-  if (!eval::WorkLimit::is_stopped() || !TimeLimit::IsReached(budget_.time_limit) || !verdict_.is_final()) return;
-  const ItemId open = FirstOpenStep(answer.order);
-  if (open == kNoItem) return;
-  verdict_.report().explanations.clear();
-  verdict_.HitLimit(*(doubt_ = budget_.time_limit->Describe()), items_.all()[open].where);
-  walk_.CountAsReached(answer.order);
-}
-
 void OrderCheck::Decide() {
   EventReference where = reader_.where();
   if (!is_refuted_) {
@@ -281,7 +291,6 @@ void OrderCheck::Decide() {
   walk_.Follow(answer.order, kNoItem);
   if (answer.kind != OrderAnswer::Kind::kFound) {
     Blame(answer);
-    NoteOverdue(answer);
   } else if (verdict_.kind() == Verdict::kViolates) {
     verdict_.Contradict("the search over orders found one that the walk refuses at event " +
                         std::to_string(verdict_.report().failed_at->index));

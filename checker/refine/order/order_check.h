@@ -36,6 +36,7 @@ class OrderCheck : public OrderPass {
     bool meets_liveness = false;
     // A directed search proposes the order and the hidden steps. Its dead end is never a violation.
     bool is_directed = false;
+    std::optional<std::uint64_t> turn_begin_ns = std::nullopt;  // as CutBudget has it
   };
 
   // `setup` outlives the object.
@@ -75,7 +76,6 @@ class OrderCheck : public OrderPass {
   // Searches and walks all that is held.
   // The first required step that the order lacks, or kNoItem.
   [[nodiscard]] ItemId FirstOpenStep(const std::vector<PlacedItem>& order) const;
-  void NoteOverdue(const OrderAnswer& answer);
   void Decide();
   // No order was found. Walks on until an item is rejected.
   void Blame(const OrderAnswer& answer);

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "checker/base/assert.h"
+#include "checker/refine/furthest_line.h"
 
 namespace kelpie::refine {
 
@@ -126,6 +127,8 @@ class PartSearch::Graph {
 
   [[nodiscard]] bool Advance(Descent& descent) {
     if (part_.budget_.progress != nullptr) part_.budget_.progress->set_state_count(work());
+    eval::WorkMeter::Count(eval::Work::kCut);
+    if (FurthestLine* const furthest = part_.problem_.setup.budget.furthest) furthest->Tick();
     if (!part_.has_reductions_ && part_.is_hard()) part_.StartReductions();
     Frame& top = descent.frames.back();
     KELPIE_ASSERT(top.choices <= descent.choices.size() && top.nexts <= descent.nexts.size(),

@@ -7,6 +7,7 @@
 #include "checker/base/assert.h"
 #include "checker/refine/directed/directed_search.h"
 #include "checker/refine/explain/branching.h"
+#include "checker/refine/furthest_line.h"
 #include "checker/refine/order/order_split.h"
 
 namespace kelpie::refine {
@@ -61,8 +62,7 @@ WindowSearch::WindowSearch(const OrderSetup& setup)
       steps_(stepper_),
       probe_steps_(stepper_),
       finder_(*setup.program, stepper_.evaluator(), setup.starts_in_init()),
-      properties_(finder_.Judged()),
-      hidden_parts_(finder_, steps_.hidden(), properties_) {}
+      properties_(finder_.Judged()) {}
 
 // An argument of a set without end that nobody reported: of all that it may be, what other events show will do mostly.
 bool WindowSearch::Suppose(const std::vector<OrderItem>& items) {
@@ -110,6 +110,23 @@ Frontier WindowSearch::Step(const eval::State& state, const OrderItem& item) {
   return successors;
 }
 
+void WindowSearch::NoteStep(const eval::State& state, const std::vector<OrderItem>& items, ItemId id,
+                            bool is_accepted) {
+  FurthestLine* const furthest = setup_.budget.furthest;
+  if (furthest == nullptr) return;
+  if (is_accepted) is_accepted_[id] = true;
+  const auto is_passed = [&](ItemId one) {
+    return is_accepted_[one] || items[one].is_optional || !items[one].is_chosen() || !items[one].observation.is_seen;
+  };
+  const ItemId before = first_rejected_;
+  while (first_rejected_ < items.size() && is_passed(first_rejected_)) ++first_rejected_;
+  if (first_rejected_ == items.size()) return;
+  const OrderItem& item = items[first_rejected_];
+  if (first_rejected_ != before) furthest->Reach(item.where.index);
+  if (id == first_rejected_ && furthest->WantsRejection(item.where.index))
+    furthest->OfferRejection(stepper_, state, item.observation, item.where);
+}
+
 OrderProblem WindowSearch::Pose(const std::vector<OrderItem>& items, bool splits_hidden) {
   OrderProblem problem{.setup = setup_, .items = items, .properties = properties_};
   problem.footprints.resize(items.size());
@@ -121,12 +138,14 @@ OrderProblem WindowSearch::Pose(const std::vector<OrderItem>& items, bool splits
     Footprint& footprint = problem.footprints[id];
     footprint.is_all = item.is_lost || item.is_closing || (steps_.has_hidden_steps() && !splits_hidden);
     if (!footprint.is_all) footprint = finder_.OfEvent(item.observation);
-    if (splits_hidden) hidden_[id] = &hidden_parts_.Join(footprint);
+    if (splits_hidden) hidden_[id] = &hidden_parts_->Join(footprint);
     problem.is_quiet[id] = !item.is_optional && !footprint.has_write();
   }
   problem.find_steps = [this, &items](const eval::State& state, ItemId item) {
     steps_.hidden().Restrict(hidden_[item]);
-    return Step(state, items[item]);
+    Frontier successors = Step(state, items[item]);
+    NoteStep(state, items, item, !successors.empty());
+    return successors;
   };
   if (finder_.is_opaque()) return problem;
   problem.probe_state = &*initial_state_;
@@ -149,6 +168,9 @@ OrderAnswer WindowSearch::Run(const std::vector<OrderItem>& items, const std::ve
                               CutBudget budget, bool only_refutes) {
   KELPIE_ASSERT(!states.empty(), "a search begins in some state");
   if (!initial_state_) initial_state_ = states.front();
+  if (!hidden_parts_) hidden_parts_.emplace(finder_, steps_.hidden(), properties_, setup_.budget.time_limit);
+  is_accepted_.assign(items.size(), false);
+  first_rejected_ = 0;
   const bool has_likely_values = Suppose(items);
   budget.use_caches = evaluator().uses_caches() && !finder_.is_opaque();
   budget.has_choices = steps_.has_hidden_steps();
@@ -199,10 +221,10 @@ OrderAnswer WindowSearch::Search(const std::vector<OrderItem>& items, const std:
     cuts_ += answer.cuts;
     return answer;
   };
-  OrderAnswer by_parts = search(hidden_parts_.is_split());
+  OrderAnswer by_parts = search(splits_hidden());
   const bool has_met_bound =
       steps_.hidden().TakeHasMetBound() && setup_.overlooked != OverlookedDependence::kHiddenBounds;
-  if (!hidden_parts_.is_split() || by_parts.kind == OrderAnswer::Kind::kFound ||
+  if (!splits_hidden() || by_parts.kind == OrderAnswer::Kind::kFound ||
       (!has_met_bound && steps_.incomplete() == nullptr))
     return by_parts;
   OrderAnswer answer = search(false);

@@ -39,7 +39,7 @@ class WindowSearch {
   [[nodiscard]] eval::Evaluator& evaluator() { return stepper_.evaluator(); }
   // Has the limits and errors of the last search.
   [[nodiscard]] const EventStepper& steps() const { return steps_; }
-  [[nodiscard]] bool splits_hidden() const { return hidden_parts_.is_split(); }
+  [[nodiscard]] bool splits_hidden() const { return hidden_parts_ && hidden_parts_->is_split(); }
   // The last answer may have a step whose successors are too many to list.
   [[nodiscard]] bool is_sampled() const { return is_sampled_; }
   [[nodiscard]] std::uint64_t cuts() const { return cuts_; }
@@ -68,6 +68,8 @@ class WindowSearch {
   [[nodiscard]] std::optional<Frontier> Sample(const eval::State& state, const OrderItem& item);
   [[nodiscard]] OrderProblem Pose(const std::vector<OrderItem>& items, bool splits_hidden);
   [[nodiscard]] Frontier Step(const eval::State& state, const OrderItem& item);
+  // Tells Budget::furthest about the first item that no state has accepted so far.
+  void NoteStep(const eval::State& state, const std::vector<OrderItem>& items, ItemId id, bool is_accepted);
 
   const OrderSetup& setup_;
   Stepper stepper_;
@@ -75,11 +77,13 @@ class WindowSearch {
   EventStepper probe_steps_;
   FootprintFinder finder_;
   std::vector<Footprint> properties_;
-  HiddenParts hidden_parts_;
+  std::optional<HiddenParts> hidden_parts_;            // made by the first Run; a directed search needs none
   std::vector<const HiddenSteps::Instances*> hidden_;  // by item of the present search
   std::optional<eval::State> initial_state_;
   std::uint64_t cuts_ = 0;
   Widest widest_;
+  std::vector<bool> is_accepted_;     // by item of the present search: in some state
+  ItemId first_rejected_ = 0;         // the first required item for which that is false
   std::unique_ptr<Sampler> sampler_;  // made for the first operation with an unknown outcome
   bool may_sample_ = false;
   bool is_sampled_ = false;

@@ -1,0 +1,36 @@
+// Ends the checks of a verb when the time of --seconds is over, or when memory runs short.
+//
+//   const Deadline deadline(seconds_max, options);
+//   CheckTraces(traces, options);
+//
+// Threads: one object at a time.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "checker/driver/check_options.h"
+#include "checker/os/memory_guard.h"
+#include "checker/os/ticker.h"
+#include "checker/refine/time_limit.h"
+
+namespace kelpie::cli {
+
+// What is wrong with the value of --seconds; empty: nothing.
+[[nodiscard]] std::string CheckSeconds(double seconds);
+
+class Deadline {
+ public:
+  // `seconds_max`: 0 for no limit. `options` refers to this object afterwards.
+  Deadline(double seconds_max, CheckOptions& options);
+
+  [[nodiscard]] const refine::TimeLimit& limit() const { return limit_; }
+
+ private:
+  refine::TimeLimit limit_;
+  os::MemoryGuard memory_;
+  std::optional<os::Ticker> alarm_;
+  std::optional<os::Ticker> last_alarm_;
+};
+
+}  // namespace kelpie::cli
