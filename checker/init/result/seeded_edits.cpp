@@ -137,9 +137,10 @@ FirstMapping::Edits TrySeededEdits(const Inputs& inputs, const Draft& draft, con
   auto random = [state = std::uint64_t{1}]() mutable { return state = state * 48'271 % 2'147'483'647; };
   std::map<std::string, bool> is_noticed;
   std::uint64_t points = 0;
+  const std::uint64_t points_max = trials.is_search_over() ? kEditPointsMax / 3 : kEditPointsMax;
   for (std::size_t tried = 0; !spots.empty() && tried < kEditsMax;) {
     for (auto& [field, left] : spots) {
-      if (tried++ >= kEditsMax || points >= kEditPointsMax) break;
+      if (tried++ >= kEditsMax || points >= points_max) break;
       std::swap(left[random() % left.size()], left.back());
       const Spot spot = std::move(left.back());
       left.pop_back();

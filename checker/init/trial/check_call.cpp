@@ -6,6 +6,7 @@
 #include "checker/driver/log/line_listing.h"
 #include "checker/driver/trace_check.h"
 #include "checker/eval/work_limit.h"
+#include "checker/eval/work_meter.h"
 #include "checker/symbolic/solver_reuse.h"
 
 namespace kelpie::init {
@@ -77,7 +78,10 @@ FirstMapping::Verdict VerdictOf(const refine::CheckResult& result) {
 }  // namespace
 
 CheckAnswer CallCheck(const CheckCall& call) {
+  const std::uint64_t begin_ns = eval::WorkMeter::ns();
+  const auto work_us = [begin_ns] { return (eval::WorkMeter::ns() - begin_ns) / 1'000; };
   const eval::WorkLimit limit(call.work_max);
+  const eval::WorkLimit::Stop stop([&] { return work_us() > call.work_us_max; });
   // Starting solvers would be half of the cost. The last check starts its own, so that it finds what `check` will.
   std::optional<symbolic::SolverReuse> reuse;
   if (!call.tries_other_readings) reuse.emplace();
@@ -86,7 +90,7 @@ CheckAnswer CallCheck(const CheckCall& call) {
                                                    : driver::CheckTraceAsDeclared(call.log, OptionsOf(call));
   ++ended_check_count;
   CheckAnswer answer;
-  answer.work = call.work_max - eval::WorkLimit::units_left();
+  answer.work_us = work_us();
   if (!cases.empty()) {
     const refine::CheckResult& result = cases.front().result;
     answer.verdict = VerdictOf(result);
@@ -94,7 +98,6 @@ CheckAnswer CallCheck(const CheckCall& call) {
     answer.excess = ExcessOf(result);
     answer.hidden_count = result.hidden.size();
     answer.ignored_count = result.ignored_count;
-    answer.queries = result.solver.queries;
     if (result.failed_at && result.failed_at->line > 0) {
       answer.failed = PlaceOfEvent(*result.failed_at);
       answer.lines_before = std::max<std::uint64_t>(result.failed_at->index, 1) - 1;
@@ -103,7 +106,6 @@ CheckAnswer CallCheck(const CheckCall& call) {
       if (count > 0) answer.taken.insert(action);
     }
     if (result.orders && !result.orders->is_canonical) {
-      answer.cuts = result.orders->cuts;
       answer.explained.emplace();
       for (const refine::OrderedEvent& one : result.orders->order) {
         if (one.kind == refine::OrderedEvent::Kind::kEvent) answer.explained->push_back(PlaceOfEvent(one.event));

@@ -19,8 +19,9 @@ struct CheckCall {
   std::string map;
   std::string config;
   std::vector<std::string> library;
-  std::uint64_t work_max = 0;  // in the units of eval::WorkLimit; reaching it is inconclusive
-  std::uint64_t cuts_max = 0;  // --max-cuts
+  std::uint64_t work_max = 0;     // in the units of eval::WorkLimit; reaching it is inconclusive
+  std::uint64_t work_us_max = 0;  // the same by the eval::WorkMeter, which also counts what the evaluator does not do
+  std::uint64_t cuts_max = 0;     // --max-cuts
   bool checks_properties = true;
   bool tries_other_readings = false;  // as `kelpie check` does; each costs another check
   bool is_in_file_order = false;      // --order file
@@ -41,9 +42,7 @@ struct CheckAnswer {
   std::size_t hidden_count = 0;                     // places with hidden steps
   std::uint64_t ignored_count = 0;
   std::optional<std::int64_t> excess;  // of the logged integer over that of the specification, where they differ
-  std::uint64_t work = 0;
-  std::uint64_t cuts = 0;
-  std::uint64_t queries = 0;
+  std::uint64_t work_us = 0;           // by the eval::WorkMeter
 };
 
 [[nodiscard]] CheckAnswer CallCheck(const CheckCall& call);

@@ -17,25 +17,23 @@ namespace {
 constexpr std::uint64_t kPointsMax = 2'000;
 constexpr std::uint64_t kExpressionsPerPoint = 700;
 constexpr std::uint64_t kLinesPerPoint = 700;
-constexpr std::uint64_t kWorkPerPoint = 7'000;
-constexpr std::uint64_t kCutsPerPoint = 150;
-constexpr std::uint64_t kQueriesPerPoint = 10;
+constexpr std::uint64_t kUsPerPoint = 4'000;
 constexpr std::uint64_t kBindingsPerPoint = 10;
 constexpr std::uint64_t kExpensivePoints = 80;
 
-// The CPU time of a search, from counts. The factors are fitted to the logs of etcd and Apache, on one x86 core.
-constexpr std::uint64_t kSearchEffortUsMax = 5'000'000;
+// The CPU time of a trial beside the check's eval::WorkMeter. The factors are fitted to the logs of etcd and Apache, on
+// one x86 core.
+constexpr std::uint64_t kSearchEffortUsMax = 3'500'000;  // the checks of the chosen draft take the rest of 5 s
 constexpr std::uint64_t kUsPerTrial = 500;
 constexpr std::uint64_t kDraftBytesPerUs = 10;
 constexpr std::uint64_t kUsPerModuleByte = 1;
 constexpr std::uint64_t kUsPerExpression = 14;
 constexpr std::uint64_t kUsPerLine = 10;
-constexpr std::uint64_t kWorkPerUs = 5;
-constexpr std::uint64_t kUsPerCut = 20;
-constexpr std::uint64_t kUsPerQuery = 500;
 
 constexpr std::uint64_t kWorkOfTrial = 600'000;
 constexpr std::uint64_t kWorkPerLine = 100;
+constexpr std::uint64_t kUsOfTrial = 400'000;
+constexpr std::uint64_t kUsOfTrialPerLine = 200;
 constexpr std::uint64_t kCutsOfTrial = 10'000;
 constexpr std::uint64_t kCutsPerLine = 3;
 constexpr std::uint64_t kFinalWorkFactor = 3;
@@ -180,6 +178,7 @@ Outcome Trials::Check(const Draft& draft, const std::string& log, const LineInde
   call->checks_properties = purpose != Purpose::kChoice;
   call->tries_other_readings = purpose == Purpose::kResult;
   call->work_max = work_factor * (kWorkOfTrial + kWorkPerLine * index.size());
+  call->work_us_max = work_factor * (kUsOfTrial + kUsOfTrialPerLine * index.size());
   call->cuts_max = work_factor * (kCutsOfTrial + kCutsPerLine * index.size());
   const CheckAnswer answer = CallCheck(*call);
 
@@ -209,11 +208,10 @@ Outcome Trials::Check(const Draft& draft, const std::string& log, const LineInde
   for (const Rule& rule : draft.rules)
     binding_count += FirstLineOf(inputs_, *rule.kind) < index.size() ? rule.bindings.size() : 0;
   outcome.points = 1 + binding_count / kBindingsPerPoint + inputs_.spec().exprs.size() / kExpressionsPerPoint +
-                   answer.work / kWorkPerPoint + answer.cuts / kCutsPerPoint + answer.queries / kQueriesPerPoint +
+                   answer.work_us / kUsPerPoint +
                    (inputs_.envelope.is_file_order ? outcome.progress : index.size()) / kLinesPerPoint;
-  effort_us_ += kUsPerTrial + kUsPerExpression * inputs_.spec().exprs.size() + answer.work / kWorkPerUs +
-                kUsPerLine * (inputs_.envelope.is_file_order ? outcome.progress : index.size()) +
-                kUsPerCut * answer.cuts + kUsPerQuery * answer.queries;
+  effort_us_ += kUsPerTrial + kUsPerExpression * inputs_.spec().exprs.size() + answer.work_us +
+                kUsPerLine * (inputs_.envelope.is_file_order ? outcome.progress : index.size());
   return outcome;
 }
 
