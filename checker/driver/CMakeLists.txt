@@ -19,8 +19,12 @@ kelpie_room(checker/driver
           reading/alternatives.cpp reading/clock_guesses.cpp reading/engine.cpp reading/log_survey.cpp
           reading/logged_sets.cpp reading/mapping_guesses.cpp reading/order_guesses.cpp reading/second_check.cpp
           expression.cpp stuck/disabled_actions.cpp stuck/value_changes.cpp
-          reading/settle.cpp reading/ignored_stamps.cpp
+          reading/settle.cpp reading/ignored_stamps.cpp reading/stamp_guesses.cpp reading/capped_guesses.cpp
+          log/time_format.cpp
   DEPENDS checker/load checker/os checker/report checker/recheck trace/order trace/io)
+# Howard Hinnant's date: one header, which no installed header includes.
+find_path(DATE_INCLUDE_DIR date/date.h REQUIRED)
+target_include_directories(kelpie_checker_driver SYSTEM PRIVATE ${DATE_INCLUDE_DIR})
 
 # What explains an exploration is compiled into kelpie_checker, so that the demo builds without checker/explore.
 set(sources stuck/exploration_report.cpp stuck/found_path.cpp stuck/log_position.cpp stuck/step_survey.cpp

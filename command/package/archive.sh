@@ -19,7 +19,8 @@ trap 'rm -rf "$work"' EXIT
 prefix=$work/prefix
 programs=$prefix/libexec/kelpie
 # Libraries that consist of headers or are linked statically. A test compares this list with what the compiler read.
-compiled_in=(libantlr4-runtime-dev libcli11-dev libexpected-dev libprotobuf-dev libprotozero-dev nlohmann-json3-dev)
+compiled_in=(libantlr4-runtime-dev libcli11-dev libexpected-dev libhowardhinnant-date-dev libprotobuf-dev
+  libprotozero-dev nlohmann-json3-dev)
 
 # write_versions LIBRARY: a version script that exports what the library does, and nothing else.
 write_versions() {

@@ -109,7 +109,7 @@ class Declared(LogTest):
         self.expect(3, timed(STAMPS[0], [20, 30, 0, 10]), "a.log:3", "runs backwards")
 
     def test_a_time_that_cannot_be_read_is_refused(self) -> None:
-        for form in ("%m/%d/%Y %H:%M", "%m/%d/%Y %H:%M:%S", "%Y-%m-%d", "soon"):
+        for form in ("%d%b%Y %H:%M", "%m/%d/%Y %H.%M.%S", "%Y-%m-%d", "soon"):
             self.expect(3, timed(form, [0, 1, 2, 3]), "a.log:1", "ISO 8601")
         self.expect(0, json.dumps({"op": "tick", "done": "soon"}) + "\n" + timed(STAMPS[0], [0, 1, 2, 3]))
 

@@ -129,8 +129,8 @@ class LineTime(EvidenceTest):
             self.assert_times("a.log", json_lines([{"on": first}, {"on": second}]), [1740787260, 1740787380],
                               log_fields=fields)
         self.write(files(), mapping(BY_STAMP + RULES, fields, "Hold, Kelpie"),
-                   {"t.log": json_lines([{"on": "01-03-2025 00:01", "op": "begin", "id": "a"}])})
-        self.assertIn('its `time` of LogFields, "01-03-2025 00:01", is not', self.check(3, *CHECK))
+                   {"t.log": json_lines([{"on": "01.03.25 00:01", "op": "begin", "id": "a"}])})
+        self.assertIn('its `time` of LogFields, "01.03.25 00:01", is not', self.check(3, *CHECK))
 
     def test_a_choice_between_two_stamps_is_a_doubt(self) -> None:
         def write(*names: str, declarations: str = BY_STAMP + RULES) -> None:

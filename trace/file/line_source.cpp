@@ -8,6 +8,8 @@
 #include "trace/file/json_write.h"
 #include "trace/file/log/line_time.h"
 #include "trace/file/log/log_text.h"
+#include "trace/file/log/resent_lines.h"
+#include "trace/file/log/stamp_meanings.h"
 #include "trace/file/log/step_lines.h"
 #include "trace/file/run.h"
 #include "trace/file/unusable_return.h"
@@ -17,6 +19,8 @@
 namespace kelpie::trace::file {
 
 LineSource::LineSource(Input& input, ReaderOptions options) : input_(input), options_(std::move(options)) {
+  if (options_.is_foreign && !options_.stamp_meanings)
+    options_.stamp_meanings = std::make_shared<StampMeanings>(path_, options_);
   if (options_.log.is_node) header_.node = options_.log.name;
   if (options_.envelope) header_.clock_error_ns = options_.envelope->clock_error_ns;
   if (const StampOrder* const order = options_.stamp_order.get()) {
@@ -104,6 +108,8 @@ Result<bool> LineSource::Next(LocatedEvent& out, LeftOut& left_out) {
   }
   if (sets_wall_time_) out.event.wall_ns.reset();
   Result<bool> found = replay_ ? ReplayLine(out) : ParseLine(out);
+  if (options_.resent_lines) [[unlikely]]
+    found = SkipResentLines(std::move(found), out);
   if (found.ok() && !*found) direction_.End();
   if (!found.ok() || !*found) return found;
   out.has_plain_clock = line_.has_plain_clock;
@@ -114,6 +120,14 @@ Result<bool> LineSource::Next(LocatedEvent& out, LeftOut& left_out) {
   }
   if (!replay_) records_.Consume(&InputCounts::record_bytes);
   return true;
+}
+
+Result<bool> LineSource::SkipResentLines(Result<bool> found, LocatedEvent& out) {
+  while (found.ok() && *found && options_.resent_lines->places.contains({input_.path(), out.offset})) {
+    if (!replay_) records_.Consume(&InputCounts::record_bytes);
+    found = replay_ ? ReplayLine(out) : ParseLine(out);
+  }
+  return found;
 }
 
 Result<bool> LineSource::ParseLine(LocatedEvent& out) {
@@ -138,8 +152,12 @@ Result<bool> LineSource::ParseLine(LocatedEvent& out) {
             record.translation != nullptr ? record.translation->continuation : Continuation(),
             record.form == Record::Form::kText};
   out.event.log = log_;
-  if (options_.is_foreign && (record.translation != nullptr || !record.prefix.empty() || line_.has_numeric_node))
-    out.event.log = std::make_shared<const LogLine>(DescribeLine(out.event));
+  if (options_.is_foreign && (record.translation != nullptr || !record.prefix.empty() || line_.has_numeric_node)) {
+    LogLine log = DescribeLine(out.event);
+    if (margins_.Note(record.text, facts_.continuation, input_.data())) [[unlikely]]
+      log.parts.emplace(log.parts.begin(), TraceMargins::kNote, Value::Sequence({}));
+    out.event.log = std::make_shared<const LogLine>(std::move(log));
+  }
   if (record.form == Record::Form::kEdn && may_disown()) ReadJepsenKind(out.event);
   if (recording_) RecordLine(&out);
   ++line_count_;
@@ -299,14 +317,14 @@ Status LineSource::FinishLogEvent(LocatedEvent& out, LeftOut& left_out) {
   if (options_.is_foreign && !has_header_ && !is_numbered && !is_sorted && !is_ignored)
     direction_.Note(out, input_.path(), record);
   const std::string_view text = record.source.resource == 0 ? record.text : std::string_view();
-  if (options_.keeps_stamps) out.stamp_ns = clock_.Read(event, text);
-  if (sets_wall_time_ && !event.wall_ns) {
-    const TimeStamp* const stated = options_.envelope && out.time ? options_.envelope->last_stamp : nullptr;
-    const bool is_stated = stated != nullptr && stated->has_year();
-    event.wall_ns = is_stated ? stated->value : out.stamp_ns;
-    if (!is_stated && !is_time_doubted_) DoubtTimeOf(out);
+  if (options_.keeps_stamps) ReadStamp(out, text);
+  if (stamps_) {
+    stamps_->Apply(out, text, is_numbered, is_ignored);
+    if (const std::optional<TimeStamp>& last = stamps_->last()) stamp_doubts_.Note(*last, false, out, input_.path());
+  } else if (const Envelope* const fields = options_.envelope.get(); out.time && fields != nullptr) {
+    if (fields->last_stamp != nullptr && (fields->clock_error_ns || fields->time_decrease_max))
+      stamp_doubts_.Note(*fields->last_stamp, false, out, input_.path());
   }
-  if (stamps_) stamps_->Apply(out, text, is_numbered, is_ignored);
   if ((facts_.is_text || options_.is_verbatim || options_.wait) && event.id.node.empty()) event.id.node = options_.log.name;
   if (out.has_plain_clock && !options_.allows_plain_clocks) {
     return Error{.kind = ErrorKind::kMixedForms,
@@ -315,6 +333,17 @@ Status LineSource::FinishLogEvent(LocatedEvent& out, LeftOut& left_out) {
                  .hint = "`kelpie trace merge` orders such a run and writes it as one file"};
   }
   return !options_.envelope || options_.envelope->is_causal ? Status() : CheckCounter(out);
+}
+
+void LineSource::ReadStamp(LocatedEvent& out, std::string_view text) {
+  const TimeStamp* const stated = options_.envelope ? options_.envelope->last_stamp : nullptr;
+  out.stamp_ns = clock_.ReadIn(input_.path(), out.event, text, stated);
+  if (!sets_wall_time_ || out.event.wall_ns) return;
+  const bool is_stated = stated != nullptr && out.time && stated->has_year();
+  out.event.wall_ns = is_stated ? stated->value : out.stamp_ns;
+  if (!is_stated && !is_time_doubted_) DoubtTimeOf(out);
+  if (!out.event.wall_ns) return stamp_doubts_.NoteUnread(out, input_.path());
+  stamp_doubts_.Note(is_stated ? *stated : *clock_.last(), true, out, input_.path());
 }
 
 LogLine LineSource::DescribeLine(const Event& event) const {
@@ -469,6 +498,8 @@ void LineSource::DoubtTimeOf(const LocatedEvent& line) {
 ReadWarnings LineSource::Warnings() const {
   ReadWarnings warnings = EventSource::Warnings();
   if (std::optional<ReadWarning> of_time = direction_.warning()) warnings.push_back(std::move(*of_time));
+  for (ReadWarning& of_stamps : stamp_doubts_.found()) warnings.push_back(std::move(of_stamps));
+  for (Doubt& cap : stamps_ ? stamps_->ReachedCaps() : Doubts()) warnings.push_back(std::move(cap));
   if (skipped_count_ == 0) return warnings;
   warnings.push_back({DoubtKind::kSkippedText, first_skipped_,
                       skipped_count_ == 1

@@ -19,8 +19,10 @@
 #include "trace/file/event_source.h"
 #include "trace/file/input.h"
 #include "trace/file/json_read.h"
+#include "trace/file/log/continued_lines.h"
 #include "trace/file/log/log_cache.h"
 #include "trace/file/log/record_reader.h"
+#include "trace/file/log/stamp_doubts.h"
 #include "trace/file/log/stamp_order.h"
 #include "trace/file/log/time_direction.h"
 
@@ -61,6 +63,9 @@ class LineSource final : public EventSource {
   [[nodiscard]] Result<bool> ReplayLine(LocatedEvent& out);
   void RecordLine(const LocatedEvent* line);
   void WarnOfRecord(ReadWarning warning);
+  [[nodiscard]] Result<bool> SkipResentLines(Result<bool> found, LocatedEvent& out);
+  // Gives the line its `stamp_ns`, and the time that LineTime reads.
+  void ReadStamp(LocatedEvent& out, std::string_view text);
   // Warns if the field that gives LineTime is one of several.
   void DoubtTimeOf(const LocatedEvent& line);
   // Parses the next record that is not skipped into line_. False at the end of the log.
@@ -115,6 +120,8 @@ class LineSource final : public EventSource {
   StampScale clock_{options_};
   bool sets_wall_time_ = false;       // log/line_time.h
   bool is_time_doubted_ = false;
+  StampDoubts stamp_doubts_;
+  TraceMargins margins_;
   std::optional<LineStamps> stamps_;  // with ReaderOptions::stamp_order
   std::set<std::string> calling_;                 // processes of a Jepsen history
   std::uint64_t skipped_count_ = 0;

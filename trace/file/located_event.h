@@ -20,10 +20,12 @@ namespace kelpie::trace::file {
 enum class Format : std::uint8_t { kJsonLines, kKtrace, kItf, kDelimited, kTlcJson };  // the last two are only read
 
 struct LocatedEvent;
-class LogCache;     // log/log_cache.h
-struct StampOrder;  // log/stamp_order.h
-struct StepLines;   // log/step_lines.h
-struct TimeStamp;   // log/time_stamp.h
+class LogCache;       // log/log_cache.h
+struct ResentLines;   // log/resent_lines.h
+class StampMeanings;  // log/stamp_meanings.h
+struct StampOrder;    // log/stamp_order.h
+struct StepLines;     // log/step_lines.h
+struct TimeStamp;     // log/time_stamp.h
 
 // Whether a rule takes the line.
 using IsStep = std::function<bool(const LocatedEvent& line)>;
@@ -119,6 +121,8 @@ struct ReaderOptions {
   // It is asked about the few lines whose times raise a doubt or an error, or settle one. Null: each line is a step.
   IsStep is_step = {};
   std::shared_ptr<const StepLines> step_lines = {};  // not null: the stamps of ignored lines order nothing
+  std::shared_ptr<StampMeanings> stamp_meanings = {};    // null: each reader of a log settles its own
+  std::shared_ptr<const ResentLines> resent_lines = {};  // not null: these lines are left out
 };
 
 struct LocatedEvent {

@@ -9,6 +9,7 @@
 #include "checker/driver/log/ambiguous_fields.h"
 #include "checker/driver/log/line_steps.h"
 #include "checker/driver/log/other_readings.h"
+#include "trace/file/log/continued_lines.h"
 #include "trace/file/log/table.h"
 #include "trace/value/doubt_kind.h"
 #include "trace/value/event_names.h"
@@ -121,6 +122,9 @@ EventMapper::Mapped EventMapper::MapNoted(const trace::Event& event, observe::Li
   using Cause = trace::file::InnerLines::Cause;
   const trace::file::Continuation continuation = trace::file::ContinuationOf(event);
   const trace::Event line = trace::file::WithoutReaderNotes(event);
+  if (mapping_->refuses_other_lines() && FieldNamed(event.log->parts, trace::file::TraceMargins::kNote) != nullptr &&
+      !IsPartOfOperation(line) && !WouldTake(line, place))
+    return mapping_->TranslateContinuation(line, place);
   Mapped mapped = continuation.is_record() ? Map(line, place) : MapContinuation(event, place);
   if (!mapped.ok()) return mapped;
   const auto doubt = trace::file::ReaderDoubtOf(event);

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "checker/base/assert.h"
+#include "checker/driver/input/read_warnings.h"
 #include "trace/file/run.h"
 
 namespace kelpie::driver {
@@ -128,10 +129,9 @@ void EventStream::NoteForEnd(const trace::file::LocatedEvent& located) {
 }
 
 void EventStream::NoteSpec(const std::string& spec, const trace::file::LocatedEvent& located) {
-  constexpr std::size_t kUnlistedSpecsMax = 100;
   const std::vector<trace::SpecReference>& listed = merged().header().specs;
   if (std::ranges::find(listed, spec, &trace::SpecReference::name) != listed.end()) return;
-  if (unlisted_specs_.size() < kUnlistedSpecsMax && !unlisted_specs_.contains(spec))
+  if (!kUnlistedSpecsCap.IsReached(unlisted_specs_.size()) && !unlisted_specs_.contains(spec))
     unlisted_specs_.emplace(spec, trace::order::PlaceOf(located));
 }
 

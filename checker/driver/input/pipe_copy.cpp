@@ -26,11 +26,9 @@ std::function<void(std::string_view)> PipeCopy::Writer(const std::shared_ptr<Pip
 }
 
 void PipeCopy::Append(std::string_view bytes) {
-  constexpr std::uint64_t kBytesMax = 1ULL << 30U;
   if (!file_.is_open()) return;
   byte_count_ += bytes.size();
-  const bool is_written =
-      byte_count_ <= kBytesMax && file_.write(bytes.data(), static_cast<std::streamsize>(bytes.size()));
+  const bool is_written = !is_capped() && file_.write(bytes.data(), static_cast<std::streamsize>(bytes.size()));
   if (is_written && !bytes.empty()) return;
   file_.close();
   is_whole_ = is_written && file_.good();

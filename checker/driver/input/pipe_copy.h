@@ -5,7 +5,7 @@
 //   ... read the pipe ...
 //   if (copy->is_whole()) check(copy->path());
 //
-// A pipe of more than 1 GiB has no whole copy. Threads: one may write, and another may ask once the reader is gone.
+// A pipe of 1 GiB or more has no whole copy. Threads: one may write, and another may ask once the reader is gone.
 #pragma once
 
 #include <cstdint>
@@ -16,11 +16,14 @@
 #include <string_view>
 
 #include "trace/io/temporary_path.h"
+#include "trace/value/audit_cap.h"
 
 namespace kelpie::driver {
 
 class PipeCopy {
  public:
+  static constexpr trace::AuditCap kBytesCap{1ULL << 30U, "bytes from a pipe", "the log got no other reading"};
+
   PipeCopy(trace::io::TemporaryPath folder, const std::string& pipe);
 
   // Null if no temporary file can be made.
@@ -29,6 +32,7 @@ class PipeCopy {
   [[nodiscard]] static std::function<void(std::string_view)> Writer(const std::shared_ptr<PipeCopy>& copy);
 
   [[nodiscard]] bool is_whole() const { return is_whole_; }
+  [[nodiscard]] bool is_capped() const { return kBytesCap.IsReached(byte_count_); }
   [[nodiscard]] const std::string& path() const { return path_; }
 
  private:

@@ -83,6 +83,7 @@ void WarnOfUncheckedClaims(const EventStream& events, const std::vector<std::str
                            refine::CheckResult& result) {
   const auto lower = [](unsigned char c) { return std::tolower(c); };
   const bool has_list = !events.merged().header().specs.empty();
+  if (kUnlistedSpecsCap.IsReached(events.unlisted_specs().size())) result.AddDoubt(kUnlistedSpecsCap.DoubtAt({}));
   for (const auto& [spec, place] : events.unlisted_specs()) {
     const auto is_alike = [&, &name = spec](const std::string& checked) {
       return std::ranges::equal(name, checked, {}, lower, lower);

@@ -9,6 +9,7 @@
 #include "checker/driver/input/event_stream.h"
 #include "checker/refine/verdict.h"
 #include "trace/file/read_warning.h"
+#include "trace/value/audit_cap.h"
 
 namespace kelpie::driver {
 
@@ -30,6 +31,9 @@ void WarnOfUnrecordedEvents(const EventStream& events, bool is_start_assumed, re
 
 // Nodes that a header lists, and that have no event. It is a note unless other nodes have logged their ends.
 void WarnOfSilentNodes(const EventStream& events, refine::CheckResult& result);
+
+inline constexpr trace::AuditCap kUnlistedSpecsCap{100, "specifications that no header lists",
+                                                   "the claims for further ones were not reported"};
 
 // Claims for a specification that is none of `checked_specs`, and that the user cannot have left out on purpose: the
 // header lists others, or its name differs from a checked one only in case.

@@ -4,7 +4,7 @@
 
 #include "checker/refine/event_number.h"
 #include "trace/file/unusable_return.h"
-#include "trace/value/doubt_kind.h"
+#include "trace/value/audit_cap.h"
 #include "trace/value/event_names.h"
 #include "trace/value/printable.h"
 
@@ -12,7 +12,8 @@ namespace kelpie::driver {
 
 namespace {
 
-constexpr std::size_t kUnpairedMax = 1'000;
+constexpr trace::AuditCap kUnpairedCap{1'000, "returns without a call",
+                                       "further ones were not paired with later calls"};
 
 // The claim that belongs to the operation. A claim with `steps` is taken at its own event.
 const trace::Claim* OperationClaimOf(const trace::Event& event, const std::string& spec) {
@@ -56,8 +57,9 @@ void ReturnAudit::NoteTaken(const std::string& operation) {
 }
 
 void ReturnAudit::NoteUnpaired(const trace::Event& event, const refine::EventReference& where, std::string cause) {
-  if (early_.size() < kUnpairedMax && !event.operation.empty()) early_.try_emplace(event.operation, unpaired_count_);
-  if (unpaired_count_++ >= kUnpairedMax) unpaired_.pop_back();
+  if (!kUnpairedCap.IsReached(early_.size()) && !event.operation.empty())
+    early_.try_emplace(event.operation, unpaired_count_);
+  if (kUnpairedCap.IsReached(unpaired_count_++)) unpaired_.pop_back();
   unpaired_.push_back({PlaceOfEvent(where), std::move(cause)});
 }
 
@@ -82,6 +84,9 @@ trace::Doubts ReturnAudit::Doubts() const {
     const bool may_have_returned = call.is_checked && call.first_unpaired < unpaired_count_;
     if (may_have_returned && (first == nullptr || call.index < first->index)) first = &call;
   }
+  const auto is_checked = [](const auto& call) { return call.second.is_checked; };
+  if (first == nullptr && kUnpairedCap.IsReached(unpaired_count_) && std::ranges::any_of(open_, is_checked))
+    doubts.push_back(kUnpairedCap.DoubtAt(unpaired_.back().place));
   if (first == nullptr) return doubts;
   const Unpaired& unpaired = unpaired_[std::min(first->first_unpaired, unpaired_.size() - 1)];
   doubts.emplace_back(trace::DoubtKind::kUnpairedReturn, unpaired.place,

@@ -16,6 +16,7 @@
 #include "checker/refine/time_limit.h"
 #include "checker/refine/verdict_builder.h"
 #include "trace/file/log/line_time.h"
+#include "trace/file/log/stamp_meanings.h"
 #include "trace/file/run.h"
 
 namespace kelpie::driver {
@@ -62,6 +63,7 @@ trace::order::MergeOptions TraceInput::MergeOptionsOfReading() const {
   reader.left_out = given_.left_out;
   reader.stamp_order = given_.stamp_order;
   reader.step_lines = given_.step_lines;
+  reader.resent_lines = given_.resent_lines;
   if (!options_.maps.empty()) reader.is_step = StepTestForReader();
   reader.reports_each_late_line = given_.is_order_guessed;
   reader.keeps_stamps = reader.keeps_stamps || given_.keeps_stamps;
@@ -96,6 +98,8 @@ TraceInput::Opened TraceInput::Open(Specs specs) {
     trace::file::ReaderOptions& reader = reading_.lanes.reader;
     reader.reads_field = FieldsReadBy(mappings());
     reader.keeps_stamps = reader.keeps_stamps || reader.reads_field(std::string(trace::file::kLineTimeField));
+    if (reader.is_foreign)
+      reader.stamp_meanings = std::make_shared<trace::file::StampMeanings>(path(), reader, given_.stamp_choice);
   }
   // LogFields says how to read the trace, which then has no header that the specifications could depend on.
   if (!failure && has_log_fields_) failure = ChooseSpecs(specs);

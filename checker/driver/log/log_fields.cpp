@@ -12,16 +12,20 @@
 
 #include "checker/driver/log/line_use.h"
 #include "checker/driver/log/log_time.h"
+#include "checker/driver/log/time_format.h"
 #include "checker/eval/scoped_value.h"
 #include "checker/observe/event_value.h"
 #include "checker/observe/mapping/line_variables.h"
 #include "checker/observe/observer.h"
 #include "checker/value/value_order.h"
 #include "trace/file/log/log_folder.h"
+#include "trace/file/log/stamp_doubts.h"
+#include "trace/file/log/stamp_meanings.h"
 #include "trace/file/log/stamp_order.h"
 #include "trace/file/run.h"
 #include "trace/file/unusable_return.h"
 #include "trace/value/event_names.h"
+#include "trace/value/printable.h"
 
 namespace kelpie::driver {
 
@@ -30,13 +34,13 @@ namespace {
 using resolve::ExprId;
 using resolve::ExprKind;
 
-constexpr std::array<std::string_view, 12> kLogKeys = {"node",        "seq",  "vclock",    "time",    "start", "end",
-                                                       "clock_error", "kind", "operation", "outcome", "group", "order"};
+constexpr std::array<std::string_view, 13> kLogKeys = {"node",    "seq",   "vclock",      "time", "time_format",
+                                                       "start",   "end",   "clock_error", "kind", "operation",
+                                                       "outcome", "group", "order"};
 constexpr const char* kLogKeysText =
-    "node, seq, vclock, time, start, end, clock_error, kind, operation, outcome, group or order";
+    "node, seq, vclock, time, time_format, start, end, clock_error, kind, operation, outcome, group or order";
 constexpr const char* kTimeText =
-    "like the first time of the log: a time stamp with seconds and an unambiguous date, such as ISO 8601, or a number "
-    "in the same unit";
+    "like the first time of the log: a time stamp such as ISO 8601, or a number in the same unit";
 // The first lines of each log, in which a time that runs backwards is found before any verdict.
 constexpr std::uint64_t kPreviewedLines = 1'000;
 
@@ -279,6 +283,9 @@ class LogFields final : public trace::file::Envelope {
                     R"("file" or "causal", for all lines)");
     has_intervals_ = form_.Has("start") || form_.Has("end");
     has_time = has_intervals_ || form_.Has("time");
+    has_time_format_ = form_.Has("time_format");
+    if (has_time_format_ && !has_time)
+      return refuse(form_.body(), "`time_format` of LogFields has nothing to describe", "`time` beside it");
     if (const auto at = MisusedInterval(); at || (has_intervals_ && (stated == "file" || order == LineOrder::kFile))) {
       return refuse(at.value_or(form_.body()), "`start` and `end` of LogFields cannot be used in this way",
                     "both keys, without `time` in their record, and without seq, vclock, kind, operation, group or "
@@ -361,6 +368,7 @@ class LogFields final : public trace::file::Envelope {
     return {};
   }
 
+  std::shared_ptr<trace::file::StampMeanings> stamp_meanings;
   bool reads_all_times = false;  // also where they order nothing
   bool states_order = false;
   std::optional<std::int64_t> stamp_error_ns;  // `clock_error` without `time`: the stamps of the lines order them
@@ -429,7 +437,7 @@ class LogFields final : public trace::file::Envelope {
     return std::nullopt;
   }
 
-  void Refuse(const std::string& key, const eval::Value& value, const char* expected) {
+  void Refuse(const std::string& key, const eval::Value& value, const std::string& expected) {
     if (problem_) return;
     problem_ = {.kind = trace::ErrorKind::kLogFields,
                 .message = "`" + key + "` of LogFields has a value for this line that cannot be used",
@@ -453,34 +461,59 @@ class LogFields final : public trace::file::Envelope {
     }
     if (has_concurrent_lines_) {
       if (const auto clock = Get("vclock", true)) ReadClock(*clock, line);
-      line.time = GetTime("time", !clock_error_.empty() || has_intervals_);
+      line.time = GetTime(line.file, "time", !clock_error_.empty() || has_intervals_);
       if (!is_sorted_) event.hybrid_ns = line.time;
     } else if (has_time && !problem_ && (checks_time() || reads_all_times || line.line <= kPreviewedLines)) {
       // In the order of the file a time only shows whether the log runs backwards, so a line may lack it.
-      line.time = GetTime("time", false);
+      line.time = GetTime(line.file, "time", false);
       problem_.reset();
     }
     if (line.time && checks_time() && !is_sorted_ && !time_decrease_max)
       time_decrease_max = clock_.Duration(clock_error_).value_or(INT64_MAX);
   }
 
-  std::optional<std::int64_t> GetTime(const std::string& key, bool is_needed) {
+  // `format` is empty if LogFields has none.
+  std::optional<trace::file::TimeStamp> ParseTime(const std::string& file, const std::string& text,
+                                                  const std::string& format) {
+    const auto parse = [&] {
+      return format.empty() ? trace::file::ParseStamp(text, meaning_) : ParseStampAs(text, format, meaning_);
+    };
+    const std::optional<trace::file::TimeStamp> stamp = parse();
+    return stamp && stamp->has_meanings() ? stamp_meanings->Choose(file, *stamp, meaning_, parse) : stamp;
+  }
+
+  static std::string ExpectedTime(const std::string& text, const std::string& format) {
+    const std::string proposed =
+        trace::file::ParseStamp(text) && format.empty() ? "" : trace::file::ProposeTimeFormat(text);
+    return (format.empty() ? kTimeText : "a stamp that has the `time_format` " + trace::QuotedString(format)) +
+           (proposed.empty() || proposed == format
+                ? ""
+                : "; time_format |-> " + trace::QuotedString(proposed) + " in LogFields may read it");
+  }
+
+  std::optional<std::int64_t> GetTime(const std::string& file, const std::string& key, bool is_needed) {
     const std::optional<eval::Value> value = Get(key, is_needed);
     if (!value) return std::nullopt;
-    const std::optional<std::int64_t> time = clock_.Read(LogTextOf(*value));
+    const std::optional<eval::Value> declared = has_time_format_ ? Get("time_format", is_needed) : std::nullopt;
+    const std::string format = declared ? LogTextOf(*declared) : "";
+    const std::string text = LogTextOf(*value);
+    const std::optional<trace::file::TimeStamp> stamp =
+        clock_.has_numbers() ? std::nullopt : ParseTime(file, text, format);
+    // Digits that do not fit a format are no number either.
+    const std::optional<std::int64_t> time = clock_.Read(format.empty() ? std::string_view(text) : "", stamp);
     last_stamp = clock_.last_stamp();
     // Noise and the lines of a stack trace have other words where a step has its time.
     if (!time && !has_intervals_) {
       // A stamp without a year in a file that is not sorted is still read as the stamp of its line.
       const bool is_needed_here =
-          has_concurrent_lines_ || (checks_time() && !trace::file::ParseStamp(LogTextOf(*value)));
+          has_concurrent_lines_ || (declared ? !stamp : checks_time() && !trace::file::ParseStamp(text));
       if (is_needed_here && lack_.empty())
         lack_ = "its `time` of LogFields, " + eval::ToString(*value) +
                 (last_stamp != nullptr && last_stamp->is_cyclic()
                      ? ", has no year, so it can only order a finished log that has no other order"
-                     : ", is not " + std::string(kTimeText));
+                     : ", is not " + ExpectedTime(text, format));
     } else if (!time) {
-      Refuse(key, *value, kTimeText);
+      Refuse(key, *value, ExpectedTime(text, format));
     }
     return time;
   }
@@ -488,8 +521,8 @@ class LogFields final : public trace::file::Envelope {
   // An operation without an end never returned.
   void ReadInterval(trace::file::LocatedEvent& line) {
     line.event.kind = trace::EventKind::kCall;
-    line.event.hybrid_ns = line.time = GetTime("start", true);
-    line.end_time = GetTime("end", false);
+    line.event.hybrid_ns = line.time = GetTime(line.file, "start", true);
+    line.end_time = GetTime(line.file, "end", false);
     if (line.end_time) ReadOutcome(line.event);
     if (!line.time || !line.end_time || *line.time <= *line.end_time) return;
     if (const auto end = Get("end", false)) Refuse("end", *end, "a time that is not before `start`");
@@ -540,10 +573,12 @@ class LogFields final : public trace::file::Envelope {
   LogKeyEvaluator keys_;
   bool has_concurrent_lines_ = false;
   bool has_intervals_ = false;  // a line may be a whole operation
+  bool has_time_format_ = false;
   bool may_sort_ = false;
   bool is_sorted_ = false;
   std::string clock_error_;  // in the unit of the log; empty: times order nothing
   LogClock clock_;
+  trace::file::StampMeaning meaning_;  // of the last stamp
   // Of the line that is being read:
   ExprId record_;
   std::string lack_;
@@ -615,6 +650,30 @@ bool HaveUnlikeClocks(const std::string& path, trace::file::ReaderOptions option
   return forms.size() > 1;
 }
 
+// The first error of LogFields in the logs, or else advice on a stamp that is not read.
+trace::Error ExplainMissingStamps(const std::string& path, trace::file::ReaderOptions options) {
+  trace::Error error{.kind = trace::ErrorKind::kLogFields,
+                     .place = {.file = path},
+                     .message = "LogFields has `clock_error`, but no time stamp was found in the log"};
+  options.allows_plain_clocks = true;
+  options.own_fields = nullptr;
+  options.stamp_order = nullptr;
+  const trace::Result<trace::file::Logs> logs = trace::file::ListLogs(path, options);
+  for (std::size_t i = 0; logs.ok() && i < logs->all.size(); ++i) {
+    auto reader = trace::file::TraceReader::Open(logs->all[i].path, logs->all[i].options);
+    for (trace::file::LocatedEvent line; reader.ok() && line.line < kPreviewedLines;) {
+      trace::Result<bool> more = reader->Next(line);
+      if (!more.ok()) return more.TakeError();
+      if (!*more) break;
+      if (!error.hint.empty()) continue;
+      error.hint = trace::file::ProposeTimeFields(line.event);
+      if (!error.hint.empty()) error.place = trace::order::PlaceOf(line);
+    }
+  }
+  if (error.hint.empty()) error.hint = "name the time of a line by `time` in LogFields";
+  return error;
+}
+
 trace::Status OrderByStamps(const std::string& path, std::int64_t clock_error_ns, const trace::file::IsStep& is_step,
                             trace::file::ReaderOptions& options,
                             std::optional<trace::file::TimeStamp::Clock> stated_clock = {}) {
@@ -627,13 +686,11 @@ trace::Status OrderByStamps(const std::string& path, std::int64_t clock_error_ns
       trace::file::StampOrder{.is_declared = true, .stated_clock = stated_clock});
   std::optional<trace::file::StampOrder> order = trace::file::FindStampOrder(path, surveyed, is_step);
   if (!order || !order->clocks.begin()->second.first.has_unit()) {
-    const bool is_pipe = trace::file::IsReadOnce(path);
-    return trace::Error{
-        .kind = trace::ErrorKind::kLogFields,
-        .place = {.file = path},
-        .message = is_pipe ? "a log with `clock_error` is read twice, and a pipe cannot be"
-                           : "LogFields has `clock_error`, but no time stamp was found in the log",
-        .hint = is_pipe ? "write it to a file first" : "name the time of a line by `time` in LogFields"};
+    if (!trace::file::IsReadOnce(path)) return ExplainMissingStamps(path, surveyed);
+    return trace::Error{.kind = trace::ErrorKind::kLogFields,
+                        .place = {.file = path},
+                        .message = "a log with `clock_error` is read twice, and a pipe cannot be",
+                        .hint = "write it to a file first"};
   }
   order->clock_error_ns = clock_error_ns;
   order->is_declared = true;
@@ -672,6 +729,9 @@ trace::Status BindLogFields(const std::shared_ptr<const program::Program>& modul
   }
   const auto fields = std::make_shared<LogFields>(module, module->Body(definition), options);
   reading.lanes.reader.is_step = is_step;
+  fields->stamp_meanings = reading.lanes.reader.stamp_meanings;
+  if (!fields->stamp_meanings)
+    fields->stamp_meanings = std::make_shared<trace::file::StampMeanings>(path, reading.lanes.reader);
   fields->reads_all_times = reading.lanes.reader.keeps_stamps;
   std::error_code ignored;
   trace::Status status = fields->Start(sources, order, std::filesystem::is_directory(path, ignored));

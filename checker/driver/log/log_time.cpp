@@ -53,9 +53,13 @@ std::optional<std::int64_t> ScaleDecimal(std::string_view text, int decimals) {
 }  // namespace
 
 std::optional<std::int64_t> LogClock::Read(std::string_view text) {
+  return Read(text, has_numbers() ? std::nullopt : trace::file::ParseStamp(text));
+}
+
+std::optional<std::int64_t> LogClock::Read(std::string_view text, const std::optional<trace::file::TimeStamp>& stamp) {
   using trace::file::TimeStamp;
   if (has_numbers()) return ReadNumber(text);
-  const std::optional<TimeStamp>& stamp = last_stamp_ = trace::file::ParseStamp(text);
+  last_stamp_ = stamp;
   if (decimals_) {
     // Dates with and without a zone share a scale, on which the latter count as UTC.
     const bool is_alike = stamp && (stamp->has_year() || accepts_all_stamps_);

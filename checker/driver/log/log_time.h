@@ -20,6 +20,9 @@ class LogClock {
  public:
   // Nothing if the text is no time, is out of range, or is not of the first one's kind.
   [[nodiscard]] std::optional<std::int64_t> Read(std::string_view text);
+  // The same for a text that the caller has parsed. `stamp` is empty if it is none.
+  [[nodiscard]] std::optional<std::int64_t> Read(std::string_view text,
+                                                 const std::optional<trace::file::TimeStamp>& stamp);
   // Takes a number in the log's unit, which is seconds unless its times are numbers.
   [[nodiscard]] std::optional<std::int64_t> Duration(std::string_view text) const;
   // A number of seconds, in nanoseconds.

@@ -13,6 +13,7 @@
 #include "checker/driver/reading/mapping_guesses.h"
 #include "checker/driver/reading/second_check.h"
 #include "trace/file/log/related_logs.h"
+#include "trace/file/log/resent_lines.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::driver {
@@ -47,13 +48,12 @@ std::optional<Alternative> WithProcessesApart(LogSurvey& survey, const Attempt& 
   std::optional<trace::file::StampOrder> order = is_declared ? *own : survey.Stamps(*attempt.input);
   if (!order || order->process_field.empty()) return std::nullopt;
   order->separates_processes = true;
-  return Alternative{InStampOrder(attempt.input->corrected_reading(), *order),
-                     {trace::DoubtKind::kSharedLog,
-                      {.file = survey.path()},
-                      "processes may share a log, and their lines of one instant may have any order; by the time "
-                      "stamps and with node |-> event." +
-                          order->process_field + " in LogFields"},
-                     IsViolationAvoided};
+  return WithMoreOrders(InStampOrder(attempt.input->corrected_reading(), *order),
+                        {trace::DoubtKind::kSharedLog,
+                         {.file = survey.path()},
+                         "processes may share a log, and their lines of one instant may have any order; by the time "
+                         "stamps and with node |-> event." +
+                             order->process_field + " in LogFields"});
 }
 
 // The same holds for the nodes of LogFields, which keep the order of their file under `time` until a step is late.
@@ -69,7 +69,7 @@ std::optional<Alternative> WithNodesApart(LogSurvey& survey, const Attempt& atte
       trace::DoubtKind::kSharedLog, {.file = survey.path()},
       "nodes that share a file may have written their lines of one instant in any order; by their times");
   doubt.cure = R"(give LogFields order |-> "causal" and check the log as a file; order |-> "file" confirms its order)";
-  return Alternative{std::move(reading), std::move(doubt), IsViolationAvoided};
+  return WithMoreOrders(std::move(reading), std::move(doubt));
 }
 
 // A line that happens at the time of the log, and not at its own, moves the deadlines that it begins.
@@ -89,20 +89,9 @@ std::optional<Alternative> WithDeadlinesByStamps(LogSurvey& survey, const Attemp
                      differs};
 }
 
-// Without stamps, two processes may well write the same lines.
 std::optional<Alternative> WithoutCopies(LogSurvey& survey, const Attempt& attempt) {
-  if (!survey.is_folder() || !MayChooseOtherFiles(survey, attempt)) return std::nullopt;
-  const trace::file::ReaderOptions& reader = attempt.input->reading().lanes.reader;
-  const std::optional<trace::file::StampOrder>& guessed = survey.Stamps(*attempt.input);
-  const trace::file::StampOrder* const order = guessed ? &*guessed : reader.stamp_order.get();
-  const bool has_time = reader.envelope && reader.envelope->has_time;
-  if ((order == nullptr && !has_time) || (reader.envelope && reader.envelope->names_node)) return std::nullopt;
-  std::vector<trace::file::Log> logs = survey.Logs(*attempt.input);
-  std::erase_if(logs, [&](const trace::file::Log& log) {
-    if (order == nullptr) return false;
-    const auto clock = order->clocks.find(log.path);
-    return clock == order->clocks.end() || !clock->second.has_stamped_steps;
-  });
+  const std::vector<trace::file::Log> logs = LogsThatMayBeCopies(survey, attempt);
+  if (logs.empty()) return std::nullopt;
   const std::vector<trace::file::CopiedLog> copies = trace::file::FindCopiedLogs(logs, attempt.input->StepTest());
   if (copies.empty()) return std::nullopt;
   (void)survey.FindStepLines(*attempt.input);  // the other reading gets further, where ignored lines may matter
@@ -116,6 +105,37 @@ std::optional<Alternative> WithoutCopies(LogSurvey& survey, const Attempt& attem
                       {.file = copies[0].path},
                       "each step of this file is also in " + FileNameOf(copies[0].original) +
                           ", with the same time stamp, and was checked twice; without this file"}};
+}
+
+// The search reads the log again, so only a violation gets it.
+std::optional<Alternative> WithoutResentLines(LogSurvey& survey, const Attempt& attempt) {
+  const auto violates = [](const refine::CheckResult& result) { return result.verdict == refine::Verdict::kViolates; };
+  const std::string path = survey.finished_path();
+  if (!HasResult(attempt, violates) || survey.options().maps.empty() || attempt.has_header || path.empty())
+    return std::nullopt;
+  const trace::file::ReaderOptions& reader = attempt.input->reading().lanes.reader;
+  // In the order of one file, the lines behind the rejected one have no part in the violation.
+  const std::optional<refine::EventReference>& failed = attempt.cases.front().result.failed_at;
+  const bool is_as_written = attempt.cases.size() == 1 && failed && !survey.is_folder() && !reader.stamp_order &&
+                             attempt.input->reading().lanes.is_file_order;
+  std::vector<trace::file::Log> logs = {{path, reader}};
+  if (survey.is_folder()) logs = survey.Logs(*attempt.input);
+  for (trace::file::Log& log : logs) log.options.is_step = attempt.input->StepTest();
+  auto resent = std::make_shared<const trace::file::ResentLines>(
+      trace::file::FindResentLines(std::move(logs), is_as_written ? failed->line : UINT64_MAX));
+  if (resent->places.empty()) return std::nullopt;
+  trace::Doubt doubt(trace::DoubtKind::kCopiedLines, resent->first,
+                     "this line is a copy of line " + std::to_string(resent->original_line) +
+                         ", with the same time stamp, as if it had been sent again; without such copies (" +
+                         std::to_string(resent->places.size()) + " in all)");
+  if (path != survey.path()) doubt.place.file = survey.path() == "-" ? "<stdin>" : survey.path();
+  doubt.cure = "remove the copies, for example with `awk '!seen[$0]++'`";
+  Reading reading = attempt.input->corrected_reading();
+  reading.resent_lines = std::move(resent);
+  return Alternative{std::move(reading), std::move(doubt),
+                     [=](std::size_t, const refine::CheckResult& own, const refine::CheckResult& other) {
+                       return violates(own) && (!violates(other) || FailedPlaceOf(other) != FailedPlaceOf(own));
+                     }};
 }
 
 std::optional<Alternative> WithOlderParts(LogSurvey& survey, const Attempt& attempt) {
@@ -137,10 +157,28 @@ std::optional<Alternative> WithOlderParts(LogSurvey& survey, const Attempt& atte
 }  // namespace
 
 std::span<const Guess> AllGuesses() {
-  static constexpr std::array<Guess, 10> kGuesses = {
-      WithDeadlinesByStamps, WithProcessesApart, WithNodesApart,  WithoutCopies,     WithOlderParts, InOneZone,
-      WithoutCoarseClocks,   WithoutRounding,    WithNarrowRules, WithPlainSpellings};
+  static constexpr std::array<Guess, 11> kGuesses = {
+      WithDeadlinesByStamps, WithProcessesApart, WithNodesApart,    WithoutCopies,
+      WithoutResentLines,    WithOlderParts,     InOneZone,         WithoutCoarseClocks,
+      WithoutRounding,       WithNarrowRules,    WithPlainSpellings};
   return kGuesses;
+}
+
+// Without stamps, two processes may well write the same lines.
+std::vector<trace::file::Log> LogsThatMayBeCopies(LogSurvey& survey, const Attempt& attempt) {
+  if (!survey.is_folder() || !MayChooseOtherFiles(survey, attempt)) return {};
+  const trace::file::ReaderOptions& reader = attempt.input->reading().lanes.reader;
+  const std::optional<trace::file::StampOrder>& guessed = survey.Stamps(*attempt.input);
+  const trace::file::StampOrder* const order = guessed ? &*guessed : reader.stamp_order.get();
+  const bool has_time = reader.envelope && reader.envelope->has_time;
+  if ((order == nullptr && !has_time) || (reader.envelope && reader.envelope->names_node)) return {};
+  std::vector<trace::file::Log> logs = survey.Logs(*attempt.input);
+  std::erase_if(logs, [&](const trace::file::Log& log) {
+    if (order == nullptr) return false;
+    const auto clock = order->clocks.find(log.path);
+    return clock == order->clocks.end() || !clock->second.has_stamped_steps;
+  });
+  return logs;
 }
 
 Alternative WithWholeSets(const std::vector<LoggedSet>& sets, std::size_t index, const Attempt& attempt) {
@@ -161,8 +199,12 @@ bool ViolatesByOrder(const refine::CheckResult& result) {
   return result.verdict == refine::Verdict::kViolates && refine::DependsOnOrder(result);
 }
 
-bool IsViolationAvoided(std::size_t /*index*/, const refine::CheckResult& own, const refine::CheckResult& other) {
-  return ViolatesByOrder(own) && other.verdict != refine::Verdict::kViolates && !other.bad_input;
+Alternative WithMoreOrders(Reading reading, trace::Doubt doubt) {
+  const auto avoids_violation = [](std::size_t, const refine::CheckResult& own, const refine::CheckResult& other) {
+    return ViolatesByOrder(own) && other.verdict != refine::Verdict::kViolates && !other.bad_input;
+  };
+  return {
+      .reading = std::move(reading), .doubt = std::move(doubt), .counts = avoids_violation, .has_more_orders = true};
 }
 
 }  // namespace kelpie::driver

@@ -27,6 +27,8 @@ struct Alternative {
   bool is_conclusive = false;
   // A further reading with all orders that the declaration allows. A violation that it has too needs no doubt.
   std::optional<Reading> confirmation = {};
+  // If both readings violate, the line that the first one rejects may be innocent, so a report follows this one.
+  bool has_more_orders = false;
 };
 
 // Nothing if the log leaves no such choice, or if it cannot change a verdict of the attempt.
@@ -35,12 +37,14 @@ using Guess = std::optional<Alternative> (*)(LogSurvey& survey, const Attempt& a
 // Requires, for each of them: the check is a whole one.
 [[nodiscard]] std::span<const Guess> AllGuesses();
 
+// The logs of a folder among which a guess looks for copies.
+[[nodiscard]] std::vector<trace::file::Log> LogsThatMayBeCopies(LogSurvey& survey, const Attempt& attempt);
+
 // For the case with that index, whose specification has these sets. Requires: one of them is smaller than in its model.
 [[nodiscard]] Alternative WithWholeSets(const std::vector<LoggedSet>& sets, std::size_t index, const Attempt& attempt);
 
 [[nodiscard]] bool ViolatesByOrder(const refine::CheckResult& result);
-// An Alternative::counts for a reading that has more orders than the first.
-[[nodiscard]] bool IsViolationAvoided(std::size_t index, const refine::CheckResult& own,
-                                      const refine::CheckResult& other);
+// A reading that has more orders than the first counts only if it avoids a violation.
+[[nodiscard]] Alternative WithMoreOrders(Reading reading, trace::Doubt doubt);
 
 }  // namespace kelpie::driver

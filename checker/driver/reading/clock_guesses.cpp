@@ -9,6 +9,7 @@
 
 #include "checker/driver/reading/second_check.h"
 #include "trace/file/log/file_times.h"
+#include "trace/file/log/stamp_doubts.h"
 #include "trace/file/trace_reader.h"
 #include "trace/value/doubt_kind.h"
 
@@ -133,10 +134,12 @@ std::optional<Alternative> InOneZone(LogSurvey& survey, const Attempt& attempt) 
   if (!may_mend && !overlaps_more) return std::nullopt;
   trace::file::StampOrder order = *own;
   for (auto& [path, clock] : order.clocks) clock.first_ns += clock.first.clock == ClockKind::kLocal ? shift_ns : 0;
-  const std::string zone =
-      std::string(lead_ns < 0 ? "UTC-" : "UTC+") + std::to_string(half_hours / 2) + (half_hours % 2 == 0 ? "" : ":30");
+  const trace::file::StampOrder::Clock& first = own->clocks.at(local.first_log);
+  const std::int64_t taken_ns = first.first.value - first.first_ns;
   trace::Doubt doubt(trace::DoubtKind::kStampOrder, {.file = local.first_log},
-                     "the stamps of this log have no zone, unlike those of others, and were taken as UTC; as " + zone);
+                     "the stamps of this log have no zone, unlike those of others, and were taken as " +
+                         trace::file::ZoneText(taken_ns / kMinuteNs) + "; as " +
+                         trace::file::ZoneText((taken_ns - shift_ns) / kMinuteNs));
   doubt.cure = R"(log the zone, or append it to the `time` of LogFields, as in event.ts \o " +01:00")";
   return Alternative{InStampOrder(attempt.input->corrected_reading(), std::move(order)), std::move(doubt),
                      [=](std::size_t, const refine::CheckResult& result, const refine::CheckResult& other) {
@@ -188,8 +191,8 @@ std::optional<Alternative> WithoutRounding(LogSurvey& survey, const Attempt& att
                      "the stamps of all logs were rounded down to the tick of this one, which may order lines that are "
                      "within the clock error; without rounding");
   doubt.cure = "give this log finer stamps, or raise clock_error to a multiple of its tick";
-  Alternative alternative{InStampOrder(attempt.input->corrected_reading(), std::move(order)), std::move(doubt),
-                          IsViolationAvoided};
+  Alternative alternative =
+      WithMoreOrders(InStampOrder(attempt.input->corrected_reading(), std::move(order)), std::move(doubt));
   if (std::optional<trace::file::StampOrder> fine = OrderOfFineClocks(*own))
     alternative.confirmation = InStampOrder(attempt.input->corrected_reading(), std::move(*fine));
   return alternative;

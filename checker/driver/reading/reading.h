@@ -39,6 +39,8 @@ struct Reading {
   trace::file::OwnFields own_fields = {};
   // What checks under other readings have parsed, which changes no result. Null: this is the first.
   std::shared_ptr<SharedLog> shared = {};
+  std::size_t stamp_choice = 0;  // among the meanings of stamps such as 03/04/2026; 0 is the most plausible
+  std::shared_ptr<const trace::file::ResentLines> resent_lines = {};  // not null: they are left out
 };
 
 }  // namespace kelpie::driver

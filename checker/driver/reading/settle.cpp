@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <memory>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -9,8 +10,10 @@
 #include "checker/driver/input/search_history.h"
 #include "checker/driver/log/log_fields.h"
 #include "checker/driver/reading/alternatives.h"
+#include "checker/driver/reading/capped_guesses.h"
 #include "checker/driver/reading/ignored_stamps.h"
 #include "checker/driver/reading/order_guesses.h"
+#include "checker/driver/reading/stamp_guesses.h"
 #include "checker/driver/settings.h"
 #include "trace/value/doubt_kind.h"
 
@@ -40,6 +43,8 @@ class Settlement {
     const bool is_by_entity = engine_.kind == Engine::Kind::kByEntity;
     Attempt attempt = is_by_entity ? CheckByEntityFirst() : CheckWholeLogFirst();
     if (survey_.may_check_again()) SetIgnoredLinesAside(engine_, survey_, second_, attempt);
+    CompareStampMeanings(survey_, second_, attempt);
+    DropCapsThatOnlyOrder(attempt);
     if (!is_by_entity) CompareOrders(survey_, second_, attempt);
     if (!is_by_entity && !attempt.has_header) DoubtSkippedPart(attempt);
     if (!is_by_entity) CompareWithFinishedLog(attempt);
@@ -48,11 +53,13 @@ class Settlement {
       return attempt;
     }
     if (is_by_entity && survey_.may_check_again()) CompareWithLateLinesInPlace(survey_, second_, attempt);
+    DoubtCappedGuesses(survey_, attempt);
     for (const Guess guess : AllGuesses()) {
       if (const std::optional<Alternative> alternative = guess(survey_, attempt)) Compare(*alternative, attempt);
     }
     if (!survey_.may_check_again()) return attempt;
     SuspectOnlyPartsWithSteps(survey_, attempt);
+    BlameAsWidestReading(attempt);
     if (!is_by_entity) NoteRotatedStart(attempt);
     for (std::size_t i = 0; i < attempt.cases.size(); ++i) CompareSets(i, attempt);
     return attempt;
@@ -78,7 +85,7 @@ class Settlement {
   // The logs of a folder are concurrent unless the user says otherwise. An order that follows their time stamps is one
   // of those orders and far cheaper to find. If no order conforms, it is the one in which the guilty line fails first.
   Attempt CheckWholeLogFirst() {
-    if (options_.at > 0) return RunEngine(engine_, FirstInput(ReadingUpToEvent()));
+    if (options_.at > 0) return CheckUpToEvent();
     std::unique_ptr<TraceInput> input =
         FirstInput({.path = survey_.path(), .is_order_guessed = survey_.is_order_open() && survey_.is_whole_check()});
     const trace::file::StampOrder* const stamps = survey_.may_check_again() ? StampsOfFolder(*input) : nullptr;
@@ -98,11 +105,20 @@ class Settlement {
   }
 
   // --at counts events as the report of the whole check does.
-  [[nodiscard]] Reading ReadingUpToEvent() const {
-    if (!survey_.is_folder() || !survey_.is_order_open() || options_.follow) return {survey_.path()};
-    CheckOptions whole = ForVerdictOnly(options_);
-    whole.at = 0;
-    return ReadingOf(Settlement(engine_, survey_.path(), whole, nullptr).CheckWholeLogFirst().cases.front());
+  Attempt CheckUpToEvent() {
+    if (!survey_.is_order_open() || options_.follow) return RunEngine(engine_, FirstInput({survey_.path()}));
+    CheckOptions options = ForVerdictOnly(options_);
+    options.at = 0;
+    const auto first_reading = [&] {
+      return ReadingOf(Settlement(engine_, survey_.path(), options, nullptr).CheckWholeLogFirst().cases.front());
+    };
+    Attempt attempt = RunEngine(engine_, FirstInput(survey_.is_folder() ? first_reading() : Reading{survey_.path()}));
+    if (trace::file::IsReadOnce(survey_.path()) ||
+        std::ranges::none_of(attempt.cases, ViolatesByOrder, &report::CheckCase::result))
+      return attempt;
+    Settlement whole(engine_, survey_.path(), options, nullptr);
+    (void)whole.Run();
+    return whole.widest_ ? RunEngine(engine_, FirstInput(*whole.widest_)) : std::move(attempt);
   }
 
   // One pass cannot search the orders of concurrent logs, so one file is taken as it is written, and several are taken
@@ -119,16 +135,21 @@ class Settlement {
     return RunEngine(engine_, std::move(input));
   }
 
-  void Compare(const Alternative& alternative, Attempt& attempt) const {
+  void Compare(const Alternative& alternative, Attempt& attempt) {
     const std::vector<report::CheckCase> others = second_.Under(alternative.reading);
     for (std::size_t i = 0; i < attempt.cases.size(); ++i) {
       refine::CheckResult& result = attempt.cases[i].result;
       const refine::CheckResult& other = Counterpart(others, i);
+      DoubtCappedReading(other, result);
+      if (alternative.has_more_orders && engine_.kind == Engine::Kind::kWholeLog)
+        NoteLaterRejection(alternative, other, result);
       if (!IsDecided(result) || (alternative.counts && !alternative.counts(i, result, other))) continue;
       if (alternative.is_conclusive) {
         Reading reading = alternative.reading;
         reading.step_lines = survey_.step_lines();
         attempt = RunEngine(engine_, std::move(reading), options_);
+        CompareStampMeanings(survey_, second_, attempt);
+        DropCapsThatOnlyOrder(attempt);
         return;
       }
       if (alternative.confirmation &&
@@ -138,7 +159,30 @@ class Settlement {
     }
   }
 
-  void CompareSets(std::size_t index, Attempt& attempt) const {
+  // The line that a reading with more orders accepts is no proof of a fault.
+  void NoteLaterRejection(const Alternative& alternative, const refine::CheckResult& other,
+                          refine::CheckResult& result) {
+    if (!ViolatesByOrder(result) || other.verdict != refine::Verdict::kViolates || !result.failed_at ||
+        !other.failed_at || FailedPlaceOf(other) == FailedPlaceOf(result) ||
+        other.failed_at->index <= std::max(result.failed_at->index, widest_index_))
+      return;
+    if (!survey_.may_check_again()) return CompareVerdicts(result, other, alternative.doubt);
+    widest_ = alternative.reading;
+    widest_->step_lines = survey_.step_lines();
+    widest_index_ = other.failed_at->index;
+  }
+
+  // It comes after all guesses, which decide the verdict by the first reading.
+  void BlameAsWidestReading(Attempt& attempt) {
+    const std::vector<refine::Verdict> verdicts = VerdictsOf(attempt);
+    if (!widest_ || std::ranges::count(verdicts, refine::Verdict::kViolates) == 0) return widest_.reset();
+    Attempt wider = RunEngine(engine_, *widest_, options_);
+    if (VerdictsOf(wider) != verdicts) return widest_.reset();
+    for (std::size_t i = 0; i < verdicts.size(); ++i) wider.cases[i].result.SetDoubts(attempt.cases[i].result.doubts);
+    attempt = std::move(wider);
+  }
+
+  void CompareSets(std::size_t index, Attempt& attempt) {
     report::CheckCase& c = attempt.cases[index];
     if (c.result.verdict != refine::Verdict::kConforms) return;
     const std::vector<LoggedSet> sets = FindLoggedSets(c, options_);
@@ -210,6 +254,8 @@ class Settlement {
   Following* following_;
   LogSurvey survey_;
   SecondCheck second_;
+  std::optional<Reading> widest_;  // of the readings with more orders, the one that rejects the latest event
+  std::uint64_t widest_index_ = 0;
 };
 
 }  // namespace
@@ -222,11 +268,7 @@ Reading ReadingOf(const report::CheckCase& checked) {
   Reading reading{checked.trace};
   if (!checked.reading) return reading;
   const trace::file::ReaderOptions& reader = checked.reading->lanes.reader;
-  // LogFields finds its own order again.
-  const auto is_unused = [](const auto& clock) { return !clock.second.is_used; };
-  if (const trace::file::StampOrder* const order = reader.stamp_order.get();
-      order != nullptr && (!order->is_declared || std::ranges::any_of(order->clocks, is_unused)))
-    reading.stamp_order = reader.stamp_order;
+  reading.stamp_order = reader.stamp_order;
   reading.step_lines = reader.step_lines;
   reading.sorts_by_time = reader.stamp_order && reader.stamp_order->stated_clock;
   if (reader.own_fields) reading.own_fields = *reader.own_fields;

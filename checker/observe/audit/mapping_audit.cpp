@@ -150,9 +150,11 @@ void MappingAudit::NoteSpellings(const trace::Event& event, LinePlace place) {
   if (event.claims.size() != 1) return;
   const bool is_of_text = event.log && event.log->is_text;
   for (const auto& [name, value] : event.claims[0].args.named) {
-    if ((!is_of_text && !value.is_whole_float()) || !HasPlainSpelling(value, is_of_text)) continue;
+    if (!is_of_text && !value.is_whole_float() && !HasOuterBlank(value.text())) continue;
+    // The whole line is no value.
+    if (!HasPlainSpelling(value, is_of_text) || (name == "text" && HasOuterBlank(value.text()))) continue;
     if (!module_reads_) module_reads_ = ReadsOfDefinitions(states_.module(), {"Mapping", "Entities"});
-    if (open_choices_.spellings.size() < OpenChoices::kSpellingsMax && module_reads_->Selects(name))
+    if (!OpenChoices::kSpellingsCap.IsReached(open_choices_.spellings.size()) && module_reads_->Selects(name))
       open_choices_.spellings.try_emplace({name, value.text()}, OpenChoices::Line{std::string(place.path), place.line});
   }
 }
@@ -240,6 +242,14 @@ trace::Doubts MappingAudit::InputWarnings() {
     warnings.back().key = name;
   }
   for (trace::Doubt& warning : SimilarLineWarnings()) warnings.push_back(std::move(warning));
+  constexpr trace::AuditCap kShapesCap{SimilarLines::kEntriesMax, "sets of fields",
+                                       "ignored lines with further ones were not compared with checked lines"};
+  const auto& tables = similar_.tables();
+  if (!tables.taken.empty() && !tables.ignored.empty() &&
+      kShapesCap.IsReached(std::max(tables.taken.size(), tables.ignored.size()))) {
+    warnings.push_back(kShapesCap.DoubtAt({}));
+    warnings.back().cure = "describe the ignored lines in IgnoredLines";
+  }
   return warnings;
 }
 

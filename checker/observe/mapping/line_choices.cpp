@@ -1,5 +1,6 @@
 #include "checker/observe/mapping/line_choices.h"
 
+#include <algorithm>
 #include <charconv>
 #include <string_view>
 
@@ -9,8 +10,12 @@ namespace {
 
 constexpr std::string_view kPunctuation = ".,:;!?";
 
-// Without the punctuation at its end, and without a fraction of zeros.
+// Without the blanks at its ends; or else without the punctuation at its end, and without a fraction of zeros.
 std::string_view StemOf(std::string_view text) {
+  if (text.starts_with(' ') || text.ends_with(' ')) {
+    text = text.substr(0, text.find_last_not_of(' ') + 1);
+    return text.substr(std::min(text.find_first_not_of(' '), text.size()));
+  }
   text = text.substr(0, text.find_last_not_of(kPunctuation) + 1);
   const std::size_t point = text.find_first_not_of("-0123456789");
   const bool is_whole = point > 0 && point < text.size() && text[point] == '.' && text.find_last_not_of('0') == point;
@@ -22,6 +27,7 @@ std::string_view StemOf(std::string_view text) {
 bool HasPlainSpelling(const trace::Value& value, bool is_of_text) {
   if (value.kind() != trace::ValueKind::kString) return false;
   const std::string& text = value.text();
+  if (HasOuterBlank(text)) return !StemOf(text).empty();
   const bool may_have = value.is_whole_float() ||
                         (is_of_text && !text.empty() && kPunctuation.find(text.back()) != std::string_view::npos);
   return may_have && text.find(' ') == std::string::npos && !StemOf(text).empty() && StemOf(text) != text;

@@ -13,6 +13,7 @@
 #include <string>
 #include <utility>
 
+#include "trace/value/audit_cap.h"
 #include "trace/value/event.h"
 
 namespace kelpie::observe {
@@ -25,7 +26,8 @@ struct LineChoices {
 };
 
 struct OpenChoices {
-  static constexpr std::size_t kSpellingsMax = 1'000;
+  static constexpr trace::AuditCap kSpellingsCap{100'000, "values that are spelled like `ann.` or `41.0`",
+                                                 "further ones were not compared with their plain spelling"};
   struct Line {
     std::string file;
     std::uint64_t line = 0;
@@ -35,9 +37,13 @@ struct OpenChoices {
   std::map<Spelling, Line> spellings;  // that have a plain one, each with its first line
 };
 
-// Whether the value is a number such as 41.0, or a word in a line of text that ends in punctuation.
+[[nodiscard]] inline bool HasOuterBlank(const std::string& text) {
+  return !text.empty() && (text.front() == ' ' || text.back() == ' ');
+}
+// Whether the value is a number such as 41.0, has a blank at an end, or is a word in a line of text that ends in
+// punctuation.
 [[nodiscard]] bool HasPlainSpelling(const trace::Value& value, bool is_of_text);
-// "ann" for "ann.", and 41 for "41.0". Requires: it is the text of such a value.
+// "ann" for "ann." and for "ann ", and 41 for "41.0". Requires: it is the text of such a value.
 [[nodiscard]] trace::Value PlainSpelling(const std::string& text);
 // Nothing if the line has none of the spellings.
 [[nodiscard]] std::optional<trace::Event> Respell(const trace::Event& line, const std::set<Spelling>& spellings);

@@ -109,7 +109,48 @@ std::pair<std::string_view, std::string_view> SplitAtIndentation(std::string_vie
   return {line.substr(0, end), line.substr(end)};
 }
 
+bool MaySurroundTrace(std::string_view line) {
+  constexpr std::array<std::string_view, 10> kHeadings = {
+      "Exception in thread ", "Exception ignored in", "Caused by: ", "panic: ",   "fatal error: ",
+      "[signal SIG",          "exit status ",         "node:",       "Node.js v", "Emitted 'error' event"};
+  // Node.js prints the statement that has thrown, and the properties of the error.
+  constexpr std::array<std::string_view, 11> kIndented = {"Suppressed: ", "at node:", "throw ",    "^",
+                                                          "code: ",       "errno: ",  "syscall: ", "address: ",
+                                                          "port: ",       "path: ",   "dest: "};
+  const std::string_view text = TrimBlanks(line);
+  const auto begins = [text](std::string_view beginning) { return text.starts_with(beginning); };
+  if (IsIndented(line) && (std::ranges::any_of(kIndented, begins) || (begins("at ") && text.ends_with(" {"))))
+    return true;
+  const bool is_name = text.find(' ') == kAbsent && (text.ends_with("Exception") || text.ends_with("Error"));
+  const bool is_ellipsis = begins("... ") && (text.ends_with(" more") || text.ends_with(" frames omitted"));
+  return is_name || is_ellipsis || text == "}" || text.ends_with("Traceback (most recent call last):") ||
+         std::ranges::any_of(kHeadings, begins);
+}
+
+// The lines may be inside the records of a collector.
+bool HasFrameAhead(std::string_view ahead) {
+  constexpr int kLineCount = 8;
+  constexpr std::array<std::string_view, 5> kFrames = {"goroutine ", "  File ", "\tat ", "\\tat ", "    at "};
+  std::size_t end = 0;
+  for (int i = 0; i < kLineCount && end != kAbsent; ++i) end = ahead.find('\n', end + 1);
+  const auto is_ahead = [&](std::string_view frame) { return ahead.substr(0, end).find(frame) != kAbsent; };
+  return std::ranges::any_of(kFrames, is_ahead);
+}
+
 }  // namespace
+
+bool TraceMargins::LooksAhead(std::string_view line) {
+  return !line.empty() && !IsCodeDigit(line[0]) && MaySurroundTrace(line);
+}
+
+bool TraceMargins::Note(std::string_view line, Continuation continuation, std::string_view ahead) {
+  if (!continuation.is_record()) {
+    is_in_trace_ = is_in_trace_ || continuation.role == LineRole::kFrame;
+    return false;
+  }
+  is_in_trace_ = LooksAhead(line) && (is_in_trace_ || HasFrameAhead(ahead));
+  return is_in_trace_;
+}
 
 bool ContinuedLines::IsQuotedSource(std::string_view line) const {
   if (!margin_ || !quotes_source_) return false;

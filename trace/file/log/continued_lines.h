@@ -17,6 +17,22 @@
 
 namespace kelpie::trace::file {
 
+// Finds what a runtime prints above or below a stack trace, as Python does "Traceback (most recent call last):". Such a
+// line stays a record, because a rule may take it for a crash. Without a frame nearby it is a line like any other.
+class TraceMargins {
+ public:
+  // The reader note of such a line.
+  static constexpr std::string_view kNote = "#margin";
+
+  // Takes each line of text. `ahead` has the bytes of the file from this line on, as far as they have been read.
+  [[nodiscard]] bool Note(std::string_view line, Continuation continuation, std::string_view ahead);
+  // Whether Note would look at the bytes behind the line.
+  [[nodiscard]] static bool LooksAhead(std::string_view line);
+
+ private:
+  bool is_in_trace_ = false;
+};
+
 class ContinuedLines {
  public:
   // Takes the next line of text.

@@ -13,14 +13,14 @@ namespace {
 
 constexpr std::int64_t kTouchDivisor = 100;
 
+}  // namespace
+
 std::string_view TextOfLine(const Event& event) {
   if (!event.log || event.claims.size() != 1) return {};
   const std::vector<Value::Field>& fields = event.log->is_text ? event.claims[0].args.named : event.log->parts;
   const auto text = std::ranges::find(fields, "text", &Value::Field::first);
   return text == fields.end() ? std::string_view() : text->second.text();
 }
-
-}  // namespace
 
 std::vector<SpanJoint> JointsOf(const std::vector<TimeSpan>& spans) {
   std::vector<SpanJoint> joints;
@@ -55,7 +55,11 @@ void FileTimes::Scan(const std::string& path, const std::function<bool(const std
   for (LocatedEvent line;;) {
     const Result<bool> more = reader->Next(line);
     if (!more.ok() || !*more) return;
-    const std::optional<TimeStamp> stamp = stamps.Find(line.event, TextOfLine(line.event));
+    std::optional<TimeStamp> stamp = stamps.FindIn(path, line.event, TextOfLine(line.event));
+    // A listing gets no other reading, so it must not rest on a guess.
+    constexpr std::int64_t kDayNs = 86'400'000 * kNsPerMs;
+    if (stamp && stamp->guess == TimeStamp::Guess::kDateOrder)
+      stamp = TimeStamp{TimeStamp::Clock::kTimeOfDay, stamp->value % kDayNs, stamp->tick_ns};
     const bool counts = stamp && stamp->has_unit();
     if (counts && ignored_ != nullptr && ignored_->Contains(path, line.line)) continue;
     if (!visit(counts ? stamp : std::nullopt)) return;

@@ -12,6 +12,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "trace/file/located_event.h"
@@ -20,6 +21,9 @@
 namespace kelpie::trace::file {
 
 class IgnoredLines;
+
+// The whole line, or empty if its fields have all of it.
+[[nodiscard]] std::string_view TextOfLine(const Event& event);
 
 // Times count from the beginning of the first log that was given.
 struct TimeSpan {

@@ -10,6 +10,7 @@
 #include "trace/file/log/field_use.h"
 #include "trace/file/log/log_text.h"
 #include "trace/file/log/loose_json.h"
+#include "trace/file/log/wrapped_list.h"
 #include "trace/file/sniff.h"
 #include "trace/value/doubt_kind.h"
 #include "trace/value/printable.h"
@@ -238,8 +239,34 @@ Status RecordReader::BeginFile() {
     closer_ = input_.data()[beginning->bracket] == '[' ? ']' : ')';
     AdvanceAs(&InputCounts::framing_bytes, beginning->bracket + 1);
   }
+  wrapper_end_bytes_ = 0;
+  if ((layout_ == Layout::kLines || layout_ == Layout::kJsonObjects) && options_.is_foreign && !options_.wait &&
+      input_.data().starts_with('{')) {
+    if (Status entered = EnterWrapper(); !entered.ok()) return entered;
+  }
   const bool is_text = layout_ == Layout::kLines && !input_.data().substr(beginning->bracket).starts_with("{\"");
   return is_text && reads_text_ && lines_.reads_pairs() ? BeginLines() : Status();
+}
+
+// Whatever is wrong with the first object is reported when it is read as a record.
+Status RecordReader::EnterWrapper() {
+  std::size_t size = 0;
+  if (layout_ == Layout::kLines && (!FindLineEnd(size).ok() || input_.data().substr(0, size).find('[') > size))
+    return {};
+  if (!FindElementEnd(size).ok()) return {};
+  const std::optional<WrappedList> list = FindWrappedList(input_.data().substr(0, size), options_);
+  if (!list) return {};
+  std::size_t end = size;
+  Result<char> next = PeekPastSpace(input_, end, options_.line_bytes_max);
+  if (!next.ok()) return next.TakeError();
+  if (end < input_.data().size() || !input_.at_end()) return {};
+  if (list->has_next_page)
+    warn_({DoubtKind::kLostLines, {.file = input_.path()}, "this export has a token for a further page of records"});
+  layout_ = Layout::kJsonArray;
+  closer_ = ']';
+  wrapper_end_bytes_ = size - list->end;
+  AdvanceAs(&InputCounts::framing_bytes, list->begin + 1);
+  return {};
 }
 
 Status RecordReader::BeginLines() {
@@ -446,6 +473,12 @@ Result<bool> RecordReader::FindLineEnd(std::size_t& size) {
 
 Result<bool> RecordReader::ReadOtherLine() {
   using Outcome = CollectedLog::Outcome;
+  constexpr std::size_t kTraceBytes = 2'048;
+  if (input_.data().size() < kTraceBytes && !options_.wait && TraceMargins::LooksAhead(written_)) {
+    const auto begin = static_cast<std::size_t>(written_.data() - input_.data().data());
+    if (Result<bool> more = input_.Ensure(kTraceBytes); !more.ok()) return more;
+    record_.json = written_ = input_.data().substr(begin, written_.size());
+  }
   const std::string_view text = TrimBlanks(written_);
   const bool is_json =
       text.starts_with("{\"") || (text.starts_with('{') && !text.starts_with("{:") && !lines_.reads_pairs());
@@ -566,7 +599,7 @@ Result<bool> RecordReader::NextElement() {
   }
   const bool is_list = layout_ == Layout::kJsonArray || layout_ == Layout::kEdnList;
   if (more.ok() && *more && is_list && input_.data()[0] == closer_) {
-    AdvanceAs(&InputCounts::framing_bytes, 1);
+    AdvanceAs(&InputCounts::framing_bytes, 1 + wrapper_end_bytes_);
     layout_ = Layout::kAfterList;
     needs_comma_ = false;
     more = SkipSeparators();

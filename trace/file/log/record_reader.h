@@ -91,6 +91,7 @@ class RecordReader {
   [[nodiscard]] Result<bool> NextInFile();
   [[nodiscard]] Status BeginFile();
   [[nodiscard]] Status BeginLines();
+  [[nodiscard]] Status EnterWrapper();
   [[nodiscard]] Result<bool> NextRow();
   [[nodiscard]] Result<bool> NextExportedEntry();
   [[nodiscard]] Result<bool> ReadMoreOf(const char* what);
@@ -142,6 +143,7 @@ class RecordReader {
   bool reads_text_ = false;
   Layout layout_ = Layout::kUnknown;
   char closer_ = ']';
+  std::size_t wrapper_end_bytes_ = 0;  // of the object around the list, behind it
   bool needs_comma_ = false;
   std::size_t next_part_ = 0;
   std::uint64_t line_ = 1;  // of the input's position

@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <optional>
 #include <string_view>
+#include <unordered_map>
 #include <utility>
 
 #include "trace/file/input.h"
@@ -79,20 +80,21 @@ bool AreAllStepsIn(const Log& copy, const Log& original, IgnoredLines& ignored) 
 }  // namespace
 
 std::vector<CopiedLog> FindCopiedLogs(const std::vector<Log>& logs, const IsStep& is_step) {
-  constexpr std::size_t kLogsMax = 64;
   std::vector<CopiedLog> copies;
-  if (logs.size() < 2 || logs.size() > kLogsMax) return copies;
+  if (logs.size() < 2 || kComparedLogsCap.IsReached(logs.size())) return copies;
   IgnoredLines ignored(logs, is_step);
   std::vector<std::string> first_steps;  // empty: the log has none, or is a copy
   first_steps.reserve(logs.size());
   for (const Log& log : logs) first_steps.emplace_back(RawLines(log, &ignored).line());
+  std::unordered_multimap<std::string_view, std::size_t> by_first_step;
+  const std::vector<std::string> keys = first_steps;
+  for (std::size_t i = 0; i < logs.size(); ++i) by_first_step.emplace(keys[i], i);
   for (std::size_t original = 0; original < logs.size(); ++original) {
     if (first_steps[original].empty()) continue;
     std::vector<bool> begins_in_original(logs.size());
     for (RawLines lines(logs[original], nullptr); !lines.line().empty(); lines.Advance()) {
-      for (std::size_t i = 0; i < logs.size(); ++i) {
-        if (first_steps[i] == lines.line()) begins_in_original[i] = true;
-      }
+      for (auto [log, end] = by_first_step.equal_range(lines.line()); log != end; ++log)
+        begins_in_original[log->second] = !first_steps[log->second].empty();
     }
     for (std::size_t i = 0; i < logs.size(); ++i) {
       if (i == original || !begins_in_original[i] || !AreAllStepsIn(logs[i], logs[original], ignored)) continue;

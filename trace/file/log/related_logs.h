@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "trace/file/log/log_folder.h"
+#include "trace/value/audit_cap.h"
 
 namespace kelpie::trace::file {
 
@@ -16,7 +17,10 @@ struct CopiedLog {
   std::string original;
 };
 
-// Compares the text of lines, and gives up on a folder of more than 64 logs. Of two logs with the same steps, the later
+inline constexpr AuditCap kComparedLogsCap{500, "logs in one folder",
+                                           "no log was compared with the others to find copies"};
+
+// Compares the text of lines, unless kComparedLogsCap is reached. Of two logs with the same steps, the later
 // one is the copy. `is_step` is asked about more than a log's first step only if another log has that line too.
 [[nodiscard]] std::vector<CopiedLog> FindCopiedLogs(const std::vector<Log>& logs, const IsStep& is_step);
 

@@ -1,13 +1,16 @@
 #include "trace/file/log/stamp_order.h"
 
 #include <algorithm>
+#include <chrono>
 #include <memory>
+#include <ranges>
 #include <utility>
 
 #include "trace/file/log/field_use.h"
 #include "trace/file/log/log_folder.h"
 #include "trace/file/run.h"
 #include "trace/file/trace_reader.h"
+#include "trace/value/audit_cap.h"
 #include "trace/value/log_lanes.h"
 
 namespace kelpie::trace::file {
@@ -16,6 +19,9 @@ namespace {
 
 constexpr std::size_t kSurveyedStampsMax = 64;
 constexpr std::size_t kSurveyedStepsMax = 1'024;
+constexpr AuditCap kProcessesCap{64, "processes in one log", "the lines of further ones kept the order of the file"};
+constexpr AuditCap kLanesCap{64, "overlapping runs of late lines",
+                             "some lines within the clock error kept the order of their stamps"};
 
 struct LogSurvey {
   bool has_lines = false;
@@ -91,7 +97,22 @@ TimeStamp FirstOfMainClock(const std::vector<TimeStamp>& stamps) {
   return first;
 }
 
-// A date without a zone counts as UTC. A log without a year is taken to begin within 12 hours of the others.
+// The date of a stamp without a year, in the year that brings it nearest to `origin_ns`.
+std::int64_t InNearestYear(std::int64_t yearless_ns, std::int64_t origin_ns) {
+  using Time = std::chrono::sys_time<std::chrono::nanoseconds>;
+  const auto day_of = [](std::int64_t ns) { return std::chrono::floor<std::chrono::days>(Time(Time::duration(ns))); };
+  const std::chrono::year_month_day date(day_of(yearless_ns));
+  const auto in_year = [&](int later) {
+    const std::chrono::year year = std::chrono::year_month_day(day_of(origin_ns)).year() + std::chrono::years(later);
+    return yearless_ns +
+           Time::duration(std::chrono::sys_days(year / date.month() / date.day()) - day_of(yearless_ns)).count();
+  };
+  return std::ranges::min({in_year(-1), in_year(0), in_year(1)}, {},
+                          [&](std::int64_t ns) { return std::abs(ns - origin_ns); });
+}
+
+// A stamp without a zone has the zone that another log names, or else UTC. A log without dates is taken to begin within
+// 12 hours of the others.
 void ShareScale(StampOrder& order) {
   constexpr std::int64_t kDayNs = 86'400'000 * kNsPerMs;
   std::erase_if(order.clocks, [](const auto& one) { return !one.second.first.has_unit(); });
@@ -99,12 +120,25 @@ void ShareScale(StampOrder& order) {
   const StampOrder::Clock origin = std::ranges::min_element(order.clocks, {}, [](const auto& one) {
                                      return std::pair(!one.second.has_steps, one.second.first.clock);
                                    })->second;
-  const std::int64_t origin_ns = origin.first_ns;
+  std::int64_t zone_ns = 0;
+  for (const auto& [path, clock] : order.clocks) {
+    if (zone_ns == 0 && clock.has_steps) zone_ns = 60'000 * kNsPerMs * clock.first.named_zone_minutes;
+  }
+  const std::int64_t origin_ns = origin.first_ns - (origin.first.clock == TimeStamp::Clock::kLocal ? zone_ns : 0);
   for (auto& [path, clock] : order.clocks) {
     if (clock.has_steps || !origin.has_steps) order.tick_ns = std::max(order.tick_ns, clock.first.tick_ns);
+    if (clock.first.clock == TimeStamp::Clock::kLocal) clock.first_ns -= zone_ns;
     if (clock.first.has_year()) continue;
-    const std::int64_t lead_ns = (clock.first.value % kDayNs - origin_ns % kDayNs + kDayNs) % kDayNs;
+    const std::int64_t lead_ns = ((clock.first.value - zone_ns - origin_ns) % kDayNs + kDayNs) % kDayNs;
     clock.first_ns = origin_ns + lead_ns - (lead_ns > kDayNs / 2 ? kDayNs : 0);
+    if (clock.first.clock != TimeStamp::Clock::kYearless || origin.first.clock == TimeStamp::Clock::kTimeOfDay)
+      continue;
+    clock.first_ns = InNearestYear(clock.first.value, origin_ns) - zone_ns;
+    // Two such logs may begin on both sides of a leap day that their year does not have.
+    const bool is_later = clock.first_ns > origin_ns;
+    if (!origin.first.has_year() && !clock.first.has_leap_day &&
+        (is_later ? SpansLeapDay(origin.first.value, clock.first) : SpansLeapDay(clock.first.value, origin.first)))
+      clock.first_ns += is_later ? -kDayNs : kDayNs;
   }
 }
 
@@ -184,6 +218,7 @@ std::vector<std::vector<std::int64_t>> TimesOnOneScale(const std::vector<std::ve
 LineStamps::LineStamps(const ReaderOptions& options, const std::string& path)
     : options_(options),
       order_(*options.stamp_order),
+      path_(path),
       is_file_order_(options.envelope && !options.envelope->is_causal),
       may_rename_(options.is_verbatim || !NamesField(options, "node")) {
   const auto clock = order_.clocks.find(path);
@@ -195,7 +230,7 @@ LineStamps::LineStamps(const ReaderOptions& options, const std::string& path)
 
 void LineStamps::Apply(LocatedEvent& line, std::string_view text, bool is_numbered, bool is_ignored) {
   Event& event = line.event;
-  std::optional<TimeStamp> stamp = order_.stated_clock ? std::nullopt : finder_.Find(event, text);
+  std::optional<TimeStamp> stamp = order_.stated_clock ? std::nullopt : finder_.FindIn(path_, event, text);
   if (!stamp && line.time) {
     const TimeStamp* const written = order_.stated_clock ? options_.envelope->last_stamp : nullptr;
     stamp =
@@ -217,6 +252,7 @@ void LineStamps::Apply(LocatedEvent& line, std::string_view text, bool is_number
   // The declared times of one log share a scale, on which a date without a zone counts as UTC.
   if (stamp && (stamp->clock == last_->clock || (order_.stated_clock && stamp->has_year() && last_->has_year()))) {
     Advance(*stamp);
+    used_ = stamp;
   } else if (stamp) {
     ForbidAsStep(event, "its time stamp has another form than those of the first steps of its file");
   }
@@ -251,18 +287,26 @@ void LineStamps::Advance(const TimeStamp& stamp) {
   last_ns_ = TimeAfter(last_ns_, std::exchange(last_, stamp).value_or(stamp).value, stamp);
 }
 
+Doubts LineStamps::ReachedCaps() const {
+  Doubts caps;
+  if (kProcessesCap.IsReached(process_lanes_.size())) caps.push_back(kProcessesCap.DoubtAt({.file = path_}));
+  const auto is_full = [](const Lanes& lanes) { return kLanesCap.IsReached(lanes.ends_ns.size()); };
+  if (is_full(lanes_) || std::ranges::any_of(std::views::values(process_lanes_), is_full))
+    caps.push_back(kLanesCap.DoubtAt({.file = path_}));
+  for (Doubt& cap : caps) cap.is_note = true;
+  return caps;
+}
+
 // Further processes keep the order of the file among themselves.
 LineStamps::Lanes& LineStamps::LanesOf(const Event& event) {
-  constexpr std::size_t kProcessesMax = 64;
   const std::optional<std::string> process =
       order_.separates_processes ? TextOfArgument(event, order_.process_field) : std::nullopt;
-  if (!process || (process_lanes_.size() == kProcessesMax && !process_lanes_.contains(*process))) return lanes_;
+  if (!process || (kProcessesCap.IsReached(process_lanes_.size()) && !process_lanes_.contains(*process))) return lanes_;
   return process_lanes_.try_emplace(*process, Lanes{.suffix = "@" + *process}).first->second;
 }
 
 // Where time decreases, another thread or the next of several joined logs begins.
 void LineStamps::TakeLane(Lanes& lanes, std::int64_t time_ns, bool is_late) const {
-  constexpr std::size_t kLanesMax = 64;
   std::vector<std::int64_t>& ends_ns = lanes.ends_ns;
   if (ends_ns.empty() || is_late || time_ns < ends_ns[lanes.current]) {
     if (!ends_ns.empty() && order_.has_decrease) *order_.has_decrease = true;
@@ -270,7 +314,7 @@ void LineStamps::TakeLane(Lanes& lanes, std::int64_t time_ns, bool is_late) cons
       return TimeBetween(end_ns, {TimeStamp::Clock::kNumber, time_ns}) > order_.clock_error_ns;
     };
     const auto free = static_cast<std::size_t>(std::ranges::find_if(ends_ns, has_ended) - ends_ns.begin());
-    lanes.current = free < kLanesMax ? free : (lanes.current + 1) % kLanesMax;
+    lanes.current = kLanesCap.IsReached(free) ? (lanes.current + 1) % kLanesCap.max : free;
     ends_ns.resize(std::max(ends_ns.size(), lanes.current + 1));
   }
   ends_ns[lanes.current] = time_ns;

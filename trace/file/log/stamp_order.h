@@ -20,6 +20,7 @@
 
 #include "trace/file/located_event.h"
 #include "trace/file/log/time_stamp.h"
+#include "trace/value/doubt.h"
 
 namespace kelpie::trace::file {
 
@@ -75,6 +76,10 @@ class LineStamps {
 
   // `is_numbered`: the line's seq confirms its place on its node. `is_ignored`: it stays with the line before it.
   void Apply(LocatedEvent& line, std::string_view text, bool is_numbered, bool is_ignored);
+  // The last stamp that has ordered a line.
+  [[nodiscard]] const std::optional<TimeStamp>& last() const { return used_; }
+  // Notes about the caps that have ordered lines which might be concurrent. They can only cause a violation.
+  [[nodiscard]] Doubts ReachedCaps() const;
 
  private:
   // The lines of one process. Within a lane, time does not decrease.
@@ -92,7 +97,9 @@ class LineStamps {
 
   const ReaderOptions& options_;
   const StampOrder& order_;
+  std::string path_;
   StampFinder finder_{options_};
+  std::optional<TimeStamp> used_;
   bool is_file_order_;
   bool may_rename_;
   bool is_clock_used_ = true;

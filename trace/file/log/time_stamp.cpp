@@ -1,14 +1,17 @@
 #include "trace/file/log/time_stamp.h"
 
 #include <algorithm>
+#include <bit>
 #include <cctype>
 #include <charconv>
 #include <chrono>
 #include <cstring>
 #include <initializer_list>
+#include <tuple>
 #include <utility>
 
 #include "trace/file/log/field_use.h"
+#include "trace/file/log/stamp_meanings.h"
 
 namespace kelpie::trace::file {
 
@@ -25,13 +28,50 @@ constexpr std::size_t kMinuteTextBytes = std::string_view("2026-03-01T10:00:").s
 constexpr std::int64_t kEpochSecondsMin = 1'400'000'000;
 constexpr std::int64_t kEpochSecondsMax = 2'200'000'000;
 
+constexpr int kLeapYear = 1972;  // of stamps without a year
+
 bool IsStampDigit(char c) { return c >= '0' && c <= '9'; }
+
+// `wanted` if `allowed` has that bit, or else its first one.
+std::size_t ChoiceAmong(std::uint8_t allowed, std::uint8_t wanted) {
+  return (allowed >> wanted & 1U) != 0 ? wanted : static_cast<std::size_t>(std::countr_zero(allowed));
+}
+
+struct NamedZone {
+  static constexpr std::int16_t kNone = INT16_MIN;
+  std::string_view name;
+  std::array<std::int16_t, StampMeaning::kChoiceCount> minutes;  // by StampMeaning::zone
+};
+
+constexpr NamedZone ZoneAt(std::string_view name, std::int16_t minutes) { return {name, {minutes, minutes, minutes}}; }
+
+// A summer name such as PDT has only one of the meanings of its winter name, and so settles that.
+const NamedZone* FindNamedZone(std::string_view name) {
+  constexpr std::int16_t kNone = NamedZone::kNone;
+  // clang-format off
+  static constexpr std::array<NamedZone, 48> kZones = {{
+      ZoneAt("ACDT", 630), ZoneAt("ACST", 570), {"ADT", {-180, kNone, kNone}}, ZoneAt("AEDT", 660), ZoneAt("AEST", 600),
+      ZoneAt("AKDT", -480), ZoneAt("AKST", -540), {"AST", {-240, 180, kNone}}, ZoneAt("AWST", 480), ZoneAt("BST", 60),
+      ZoneAt("CAT", 120), {"CDT", {-300, kNone, -240}}, ZoneAt("CEST", 120), ZoneAt("CET", 60),
+      {"CST", {-360, 480, -300}}, ZoneAt("ChST", 600), ZoneAt("EAT", 180), ZoneAt("EDT", -240), ZoneAt("EEST", 180),
+      ZoneAt("EET", 120), ZoneAt("EST", -300), ZoneAt("HDT", -540), ZoneAt("HKT", 480), ZoneAt("HST", -600),
+      {"IDT", {kNone, kNone, 180}}, {"IST", {330, 60, 120}}, ZoneAt("JST", 540), ZoneAt("KST", 540),
+      ZoneAt("MDT", -360), ZoneAt("MEST", 120), ZoneAt("MET", 60), ZoneAt("MSK", 180), ZoneAt("MST", -420),
+      ZoneAt("NDT", -150), ZoneAt("NST", -210), ZoneAt("NZDT", 780), ZoneAt("NZST", 720), {"PDT", {-420, kNone, kNone}},
+      ZoneAt("PKT", 300), {"PST", {-480, 480, kNone}}, ZoneAt("SAST", 120), ZoneAt("SST", -660), ZoneAt("WAT", 60),
+      ZoneAt("WEST", 60), ZoneAt("WET", 0), ZoneAt("WIB", 420), ZoneAt("WIT", 540), ZoneAt("WITA", 480)}};
+  // clang-format on
+  static_assert(std::ranges::is_sorted(kZones, {}, &NamedZone::name));
+  const auto* const zone = std::ranges::lower_bound(kZones, name, {}, &NamedZone::name);
+  return zone != kZones.end() && zone->name == name ? zone : nullptr;
+}
 
 // Reads the date and time with which a text begins.
 class StampParser {
  public:
   // `is_alone`: no other text follows the stamp, so some forms are safe that could be misread in a line.
-  explicit StampParser(std::string_view text, bool is_alone = false) : text_(text), is_alone_(is_alone) {}
+  explicit StampParser(std::string_view text, StampMeaning meaning = {}, bool is_alone = false)
+      : text_(text), meaning_(meaning), is_alone_(is_alone) {}
 
   std::optional<TimeStamp> Read() {
     for (const auto date : {&StampParser::YearFirst, &StampParser::DayFirst, &StampParser::MonthFirst,
@@ -39,9 +79,12 @@ class StampParser {
       at_ = 0;
       year_ = month_ = day_ = 0;
       has_weekday_ = false;
+      date_orders_ = 0;
       if (!(this->*date)() || !TimeOfDay()) continue;
       std::optional<TimeStamp> stamp = Finish();
-      if (stamp) stamp->tick_ns = tick_ns_;
+      if (!stamp) break;
+      stamp->tick_ns = tick_ns_;
+      stamp->date_orders = date_orders_;
       return stamp;
     }
     return std::nullopt;
@@ -81,25 +124,28 @@ class StampParser {
   bool YearFirst() {
     if (!Number(4, 4, year_)) return false;
     const bool is_parted = Take("-/.");
-    return Number(2, 2, month_) && (!is_parted || Take("-/.")) && Number(2, 2, day_) && BeforeTime();
+    const std::size_t digits_min = is_parted ? 1 : 2;
+    return Number(digits_min, 2, month_) && (!is_parted || Take("-/.")) && Number(digits_min, 2, day_) && BeforeTime();
   }
   // 01/Mar/2026, 01 Mar 2026, 01.03.2026
   bool DayFirst() {
     return Number(1, 2, day_) && (Take(".") ? Number(1, 2, month_) : Take("/- ") && MonthName()) && Take("./- ") &&
            Number(4, 4, year_) && BeforeTime();
   }
-  // Mar  1, Sun Mar 01, Sun 01 Mar, Mar 1, 2026
+  // `Mar  1`, `Sun Mar 01`, `Sun 01 Mar`, `Sun, 01 Mar 2026`, `Mar 1, 2026 @`
   bool MonthFirst() {
     if (!MonthName()) {
       at_ = std::min<std::size_t>(3, text_.size());
+      const bool has_comma = Take(",");
       if (!Take(" ")) return false;
       has_weekday_ = true;
-      if (Number(1, 2, day_)) return Take(" ") && MonthName() && Take(" ");
+      if (Number(1, 2, day_))
+        return Take(" ") && MonthName() && Take(" ") && (!has_comma || (Number(4, 4, year_) && Take(" ")));
       if (!MonthName()) return false;
     }
     if (!Take(" ")) return false;
     Take(" ");
-    return Number(1, 2, day_) && (!TakeWord(", ") || Number(4, 4, year_)) && Take(" ");
+    return Number(1, 2, day_) && (!TakeWord(", ") || Number(4, 4, year_)) && (TakeWord(" @ ") || Take(" "));
   }
   // I0301, as glog writes it
   bool LevelFirst() {
@@ -107,10 +153,31 @@ class StampParser {
     const bool has_year = text_.size() > 5 && IsStampDigit(text_[5]);
     return (!has_year || Number(4, 4, year_)) && Number(2, 2, month_) && Number(2, 2, day_) && Take(" ");
   }
+  // 03/01/2026, 1-3-26, 26/03/01, 03-01
   bool AmbiguousDate() {
-    int part = 0;
-    return !is_alone_ && Number(1, 2, part) && Take("/-") && Number(1, 2, part) &&
-           (!Take("/-") || Number(2, 4, part)) && BeforeTime();
+    constexpr int kLastYearOfCentury = 68;  // as strptime has it
+    int first = 0;
+    int second = 0;
+    int third = 0;
+    if (!Number(1, 2, first) || !Take("/-") || !Number(1, 2, second)) return false;
+    const std::size_t size = at_;
+    if (Take("/-") && !Number(2, 4, third)) return false;
+    const std::size_t year_digits = at_ == size ? 0 : at_ - size - 1;
+    const bool is_padded = size == std::string_view("03/01").size();
+    if (year_digits == 3 || (year_digits == 0 && !is_padded) || !BeforeTime()) return false;
+    const auto full = [](int year) { return year + (year <= kLastYearOfCentury ? 2000 : 1900); };
+    const int year = year_digits == 2 ? full(third) : third;
+    const std::array<std::array<int, 3>, StampMeaning::kChoiceCount> dates = {
+        {{year, first, second},
+         {year, second, first},
+         {full(first), year_digits == 2 && is_padded ? second : 0, third}}};
+    for (std::size_t i = 0; i < dates.size(); ++i) {
+      const auto [y, m, d] = dates[i];
+      if (m != 0 && (std::chrono::year(y == 0 ? kLeapYear : y) / m / d).ok()) date_orders_ |= 1U << i;
+    }
+    if (date_orders_ == 0) return false;
+    std::tie(year_, month_, day_) = std::tuple_cat(dates[ChoiceAmong(date_orders_, meaning_.date_order)]);
+    return true;
   }
   bool NoDate() { return at_ < text_.size(); }
 
@@ -123,17 +190,28 @@ class StampParser {
     if (has_seconds ? !Number(2, 2, second) : !is_alone_ || year_ == 0) return false;
     tick_ns_ = kNsPerMinute;
     time_ns_ = minute * kNsPerMinute + second * kNsPerSecond + (has_seconds ? Fraction() : 0);
-    if (TakeWord(" AM")) hour %= 12;
-    if (TakeWord(" PM")) hour = hour % 12 + 12;
+    TakeHalfOfDay(hour);
     time_ns_ += hour * kNsPerHour;
     return hour <= 24 && minute < 60 && second <= 60;
   }
 
-  // After a comma, digits may also be the next cell of a table.
+  // Java and browsers put a narrow no-break space before AM and PM.
+  void TakeHalfOfDay(int& hour) {
+    const std::size_t begin = at_;
+    if (!Take(" ")) TakeWord("\xE2\x80\xAF");
+    const bool is_pm = Take("Pp");
+    const bool is_half =
+        (is_pm || Take("Aa")) && Take("Mm") &&
+        (at_ == text_.size() || (std::isalnum(static_cast<unsigned char>(text_[at_])) == 0 && text_[at_] != '='));
+    if (is_half) hour = hour % 12 + (is_pm ? 12 : 0);
+    at_ = is_half ? at_ : begin;
+  }
+
+  // After a comma or a colon, digits may also be the next cell of a table.
   std::int64_t Fraction() {
     const std::size_t begin = at_;
     tick_ns_ = kNsPerSecond;
-    const bool is_comma = Take(",");
+    const bool is_comma = Take(",:");
     if (!is_comma && !Take(".")) return 0;
     std::int64_t fraction = 0;
     std::int64_t unit = kNsPerSecond;
@@ -150,14 +228,15 @@ class StampParser {
   }
 
   std::optional<std::int64_t> Zone() {
-    if (Take("Z") || TakeWord(" UTC") || TakeWord(" GMT")) return 0;
+    if (Take("Z")) return 0;
+    const bool is_from_utc = TakeWord(" UTC") || TakeWord(" GMT");
     const std::size_t begin = at_;
-    const bool is_apart = Take(" ");
+    const bool is_apart = !is_from_utc && Take(" ");
     if (is_alone_ && Take("Zz")) return 0;
     const bool is_west = Take("-");
     int hours = 0;
     int minutes = 0;
-    if ((is_west || Take("+")) && Number(2, 2, hours) && hours <= (is_alone_ ? 23 : 14)) {
+    if ((is_west || Take("+")) && Number(is_from_utc ? 1 : 2, 2, hours) && hours <= (is_alone_ ? 23 : 14)) {
       const std::size_t hours_end = at_;
       Take(":");
       const bool has_minutes = Number(2, 2, minutes);
@@ -165,36 +244,36 @@ class StampParser {
         return (is_west ? -1 : 1) * (hours * kNsPerHour + minutes * kNsPerMinute);
     }
     at_ = begin;
-    return std::nullopt;
+    return is_from_utc ? std::optional<std::int64_t>(0) : std::nullopt;
   }
 
-  // A name such as CST stands for several offsets, so the stamp stays a local time.
-  void SkipZoneName() {
-    constexpr std::array<std::string_view, 48> kNames = {
-        "ACDT", "ACST", "ADT", "AEDT", "AEST", "AKDT", "AKST", "AST",  "AWST", "BST", "CAT", "CDT",
-        "CEST", "CET",  "CST", "ChST", "EAT",  "EDT",  "EEST", "EET",  "EST",  "HDT", "HKT", "HST",
-        "IDT",  "IST",  "JST", "KST",  "MDT",  "MEST", "MET",  "MSK",  "MST",  "NDT", "NST", "NZDT",
-        "NZST", "PDT",  "PKT", "PST",  "SAST", "SST",  "WAT",  "WEST", "WET",  "WIB", "WIT", "WITA"};
-    if (!text_.substr(at_).starts_with(' ')) return;
-    const std::string_view name = text_.substr(at_ + 1, text_.find(' ', at_ + 1) - at_ - 1);
-    if (std::ranges::count(kNames, name) > 0) at_ += 1 + name.size();
+  bool TakeZoneName() {
+    constexpr std::size_t kLettersMax = 4;
+    if (text_.size() < at_ + kLettersMax || text_[at_] != ' ' || text_[at_ + 1] < 'A' || text_[at_ + 1] > 'Z')
+      return false;
+    const std::string_view word = text_.substr(at_ + 1, kLettersMax + 1);
+    const std::string_view name = word.substr(0, word.find_first_of(" \t],:;|\"["));
+    if (FindNamedZone(name) == nullptr) return false;
+    zone_name_ = name;
+    at_ += 1 + name.size();
+    return true;
   }
 
   // ctime writes the year behind the time, and `date` writes a zone between them. Returns that zone.
   std::optional<std::int64_t> LateYear(int year_min, int year_max) {
     const std::size_t begin = at_;
     const std::optional<std::int64_t> zone = Zone();
-    if (!zone) SkipZoneName();
+    if (!zone) TakeZoneName();
     if (Take(" ") && Number(4, 5, year_) && year_ >= year_min && year_ <= year_max &&
         (at_ == text_.size() || std::isalpha(static_cast<unsigned char>(text_[at_])) == 0))
       return zone;
     at_ = begin;
     year_ = 0;
+    zone_name_ = {};
     return std::nullopt;
   }
 
   std::optional<TimeStamp> Finish() {
-    constexpr int kLeapYear = 1972;
     const auto [year_min, year_max] = is_alone_ ? std::pair(1700, 2250) : std::pair(1970, 2200);  // 64 bits hold both
     if (month_ == 0) return TimeStamp{StampClock::kTimeOfDay, time_ns_};
     std::optional<std::int64_t> zone;
@@ -202,13 +281,20 @@ class StampParser {
     const std::chrono::year_month_day date = std::chrono::year(year_ == 0 ? kLeapYear : year_) / month_ / day_;
     if (!date.ok() || (year_ != 0 && (year_ < year_min || year_ > year_max))) return std::nullopt;
     const std::int64_t ns = std::chrono::sys_days(date).time_since_epoch().count() * kNsPerDay + time_ns_;
-    if (year_ == 0) return TimeStamp{StampClock::kYearless, ns};
+    if (year_ == 0)
+      return TimeStamp{.clock = StampClock::kYearless, .value = ns, .has_leap_day = meaning_.has_leap_day};
     if (!zone) zone = Zone();
+    // An offset that a mapping has appended says what the name means.
+    if (!zone && TakeZoneName() && is_alone_) zone = Zone();
+    if (!zone && !zone_name_.empty()) return InNamedZone({StampClock::kLocal, ns}, zone_name_, meaning_);
     return TimeStamp{zone ? StampClock::kUtc : StampClock::kLocal, ns - zone.value_or(0)};
   }
 
   std::string_view text_;
+  StampMeaning meaning_;
   bool is_alone_;
+  std::uint8_t date_orders_ = 0;
+  std::string_view zone_name_;
   std::size_t at_ = 0;
   bool has_weekday_ = false;
   int year_ = 0;
@@ -339,16 +425,61 @@ std::size_t SkipGrepPrefix(std::string_view line) {
   return (is_numbered ? number_end : end) + 1;
 }
 
+// Such as 16MAR2026 or 10.30, but no process id and no address.
+bool MayBeUnreadDate(std::string_view word) {
+  const auto digit_count = static_cast<std::size_t>(std::ranges::count_if(word, IsStampDigit));
+  return digit_count >= 4 && digit_count < word.size() && IsStampDigit(word.front()) && IsStampDigit(word.back()) &&
+         word.find_first_of(":,") == std::string_view::npos && std::ranges::count(word, '.') < 3;
+}
+
+std::optional<LeadingStamp> FindLeadingStampAs(std::string_view line, StampMeaning meaning) {
+  constexpr int kWordsMax = 4;
+  constexpr std::size_t kBytesMax = 128;
+  line = line.substr(0, kBytesMax);
+  if (line.find(':') == std::string_view::npos) return std::nullopt;
+  std::size_t at = line.starts_with('<') ? line.find('>') + 1 : SkipGrepPrefix(line);
+  std::string_view word;
+  for (int i = 0; i < kWordsMax; ++i) {
+    at = line.find_first_not_of(" \t[(\"", at);
+    if (at == std::string_view::npos) break;
+    StampParser parser(line.substr(at), meaning);
+    if (std::optional<TimeStamp> stamp = parser.Read()) {
+      if (stamp->clock == StampClock::kTimeOfDay && MayBeUnreadDate(word)) stamp->guess = TimeStamp::Guess::kUnreadDate;
+      return LeadingStamp{*stamp, at, at + parser.size()};
+    }
+    word = line.substr(at, line.find_first_of(" \t[", at) - at);
+    at += word.size();
+    if (!MayPrecedeStamp(word, line.substr(at))) break;
+  }
+  return std::nullopt;
+}
+
+std::int64_t TimeInCycle(std::int64_t difference, std::int64_t period) {
+  if (difference < -period / 2) return difference + period;
+  // A long pause is more usual than a step back.
+  return difference > period - period / 24 ? difference - period : difference;
+}
+
 }  // namespace
+
+bool SpansLeapDay(std::int64_t from, const TimeStamp& to) {
+  constexpr std::int64_t kYearNs = 366 * kNsPerDay;
+  constexpr std::int64_t kLeapDayNs =
+      std::chrono::sys_days(std::chrono::year(kLeapYear) / 2 / 29).time_since_epoch().count() * kNsPerDay;
+  if (to.clock != StampClock::kYearless) return false;
+  const std::int64_t step_ns = TimeInCycle(to.value - from, kYearNs);
+  const std::int64_t begin_ns = std::min(from, from + step_ns);
+  const std::int64_t next_leap_day_ns = begin_ns < kLeapDayNs ? kLeapDayNs : kLeapDayNs + kYearNs;
+  return begin_ns + std::abs(step_ns) >= next_leap_day_ns + kNsPerDay;
+}
 
 std::int64_t TimeBetween(std::int64_t from, const TimeStamp& to) {
   std::int64_t difference = 0;
   if (__builtin_sub_overflow(to.value, from, &difference)) return to.value < from ? -INT64_MAX : INT64_MAX;
   if (!to.is_cyclic()) return difference;
-  const std::int64_t period = to.clock == StampClock::kTimeOfDay ? kNsPerDay : 366 * kNsPerDay;
-  if (difference < -period / 2) return difference + period;
-  // A long pause is more usual than a step back.
-  return difference > period - period / 24 ? difference - period : difference;
+  difference = TimeInCycle(difference, to.clock == StampClock::kTimeOfDay ? kNsPerDay : 366 * kNsPerDay);
+  if (to.has_leap_day || !SpansLeapDay(from, to)) return difference;
+  return difference + (difference < 0 ? kNsPerDay : -kNsPerDay);
 }
 
 bool MayEndSummerTime(std::int64_t from, const TimeStamp& to) {
@@ -362,34 +493,33 @@ bool MayEndSummerTime(std::int64_t from, const TimeStamp& to) {
          (to.clock == StampClock::kYearless || std::chrono::weekday(day) == std::chrono::Sunday);
 }
 
-std::optional<TimeStamp> ParseStamp(std::string_view text) {
+std::optional<TimeStamp> InNamedZone(TimeStamp local, std::string_view name, StampMeaning meaning) {
+  const NamedZone* const zone = FindNamedZone(name == "UTC" || name == "GMT" || name == "Z" ? "WET" : name);
+  if (zone == nullptr) return std::nullopt;
+  for (std::size_t i = 0; zone->minutes[0] != zone->minutes[2] && i < zone->minutes.size(); ++i)
+    local.zones |= static_cast<std::uint8_t>(zone->minutes[i] == NamedZone::kNone ? 0U : 1U << i);
+  local.named_zone_minutes = zone->minutes[local.zones == 0 ? 0 : ChoiceAmong(local.zones, meaning.zone)];
+  local.clock = StampClock::kUtc;
+  local.value -= local.named_zone_minutes * kNsPerMinute;
+  return local;
+}
+
+bool MayNameStamp(std::string_view name) { return RankOfStampName(name) || MayNameTimeOfLine(name); }
+
+std::optional<TimeStamp> ParseStamp(std::string_view text) { return ParseStamp(text, {}); }
+
+std::optional<TimeStamp> ParseStamp(std::string_view text, StampMeaning meaning) {
   if (text.ends_with(' ')) text.remove_suffix(1);
   if (text.starts_with('[') && text.ends_with(']')) text = text.substr(1, text.size() - 2);
-  StampParser parser(text, true);
+  StampParser parser(text, meaning, true);
   const std::optional<TimeStamp> stamp = parser.Read();
   return parser.size() == text.size() ? stamp : std::nullopt;
 }
 
-std::optional<LeadingStamp> FindLeadingStamp(std::string_view line) {
-  constexpr int kWordsMax = 4;
-  constexpr std::size_t kBytesMax = 128;
-  line = line.substr(0, kBytesMax);
-  if (line.find(':') == std::string_view::npos) return std::nullopt;
-  std::size_t at = line.starts_with('<') ? line.find('>') + 1 : SkipGrepPrefix(line);
-  for (int i = 0; i < kWordsMax; ++i) {
-    at = line.find_first_not_of(" \t[(\"", at);
-    if (at == std::string_view::npos) break;
-    StampParser parser(line.substr(at));
-    if (const std::optional<TimeStamp> stamp = parser.Read()) return LeadingStamp{*stamp, at, at + parser.size()};
-    const std::size_t end = std::min(line.find_first_of(" \t[", at), line.size());
-    if (!MayPrecedeStamp(line.substr(at, end - at), line.substr(end))) break;
-    at = end;
-  }
-  return std::nullopt;
-}
+std::optional<LeadingStamp> FindLeadingStamp(std::string_view line) { return FindLeadingStampAs(line, {}); }
 
 std::optional<TimeStamp> StampFinder::Find(const Event& event, std::string_view text) {
-  const std::optional<LeadingStamp> leading = text.empty() ? std::nullopt : FindLeadingStamp(text);
+  const std::optional<LeadingStamp> leading = text.empty() ? std::nullopt : FindLeadingStampAs(text, meaning_);
   source_.reset();
   if (leading && leading->stamp.has_year()) {
     source_ = FindFirstCell(event, text.substr(leading->begin, leading->end - leading->begin));
@@ -412,6 +542,15 @@ std::optional<TimeStamp> StampFinder::Find(const Event& event, std::string_view 
   const std::optional<StampNumber> number = ReadStampNumber(text.substr(text.starts_with('[') ? 1 : 0));
   if (!number || EpochUnitOf(number->whole) == 0) return std::nullopt;
   return OfNumber("", number->whole, number->billionths);
+}
+
+void StampFinder::ChooseMeaning(const std::string& file, const Event& event, std::string_view text,
+                                std::optional<TimeStamp>& stamp) {
+  if (!options_.stamp_meanings) return;
+  stamp = options_.stamp_meanings->Choose(file, *stamp, meaning_, [&] {
+    minute_ = {};
+    return Find(event, text);
+  });
 }
 
 std::optional<TimeStamp> StampFinder::Search(const Fields& fields) {
@@ -469,13 +608,15 @@ std::optional<TimeStamp> StampFinder::OfText(const Value::Field& field, const Fi
   const std::string& text = field.second.text();
   if (const std::optional<StampNumber> number = ReadStampNumber(text); number && number->size == text.size())
     return OfNumber(field.first, number->whole, number->billionths);
-  const std::optional<TimeStamp> stamp = StampParser(text).Read();
-  if (!stamp) return stamp;
+  std::optional<TimeStamp> stamp = StampParser(text, meaning_).Read();
+  if (!stamp) return ParseStamp(text, meaning_);
   if (stamp->has_year()) RememberMinute(text, *stamp);
   for (std::size_t i = 0; stamp->clock == StampClock::kTimeOfDay && i < fields.size(); ++i) {
-    if (fields[i].first != "date" && fields[i].first != "Date") continue;
+    constexpr std::array<std::string_view, 6> kDateNames = {"date", "Date", "DATE", "day", "Day", "DAY"};
+    if (std::ranges::count(kDateNames, fields[i].first) == 0) continue;
     const std::string both = fields[i].second.text() + " " + text;
-    if (const std::optional<TimeStamp> dated = StampParser(both).Read()) return dated;
+    if (const std::optional<TimeStamp> dated = StampParser(both, meaning_).Read()) return dated;
+    if (MayBeUnreadDate(fields[i].second.text())) stamp->guess = TimeStamp::Guess::kUnreadDate;
   }
   return stamp;
 }
@@ -515,7 +656,10 @@ std::optional<TimeStamp> StampFinder::InSameMinute(std::string_view text) const 
       return std::nullopt;
     }
   }
-  return TimeStamp{minute_.begin.clock, minute_.begin.value + digits * minute_.unit_ns, minute_.unit_ns};
+  TimeStamp stamp = minute_.begin;
+  stamp.value += digits * minute_.unit_ns;
+  stamp.tick_ns = minute_.unit_ns;
+  return stamp;
 }
 
 void StampFinder::RememberMinute(std::string_view text, TimeStamp stamp) {
@@ -527,12 +671,23 @@ void StampFinder::RememberMinute(std::string_view text, TimeStamp stamp) {
                               ? std::min(text.find_first_not_of("0123456789", kPoint + 1), text.size())
                               : kPoint;
   if (end > kPoint + 1 + kDecimalsMax || text.substr(kPoint).starts_with(',')) return;
-  minute_ = {std::string(text), end, kNsPerSecond, {stamp.clock, stamp.value - stamp.value % kNsPerMinute}};
+  stamp.value -= stamp.value % kNsPerMinute;
+  minute_ = {std::string(text), end, kNsPerSecond, stamp};
   for (std::size_t at = kPoint + 1; at < end; ++at) minute_.unit_ns /= 10;
 }
 
 std::optional<std::int64_t> StampScale::Read(const Event& event, std::string_view text) {
-  const std::optional<TimeStamp> stamp = stamps_.Find(event, text);
+  return Advance(stamps_.Find(event, text));
+}
+
+std::optional<std::int64_t> StampScale::ReadIn(const std::string& file, const Event& event, std::string_view text,
+                                               const TimeStamp* stated) {
+  std::optional<TimeStamp> stamp = stamps_.FindIn(file, event, text);
+  if (stated != nullptr && stated->is_cyclic() && (!stamp || stamp->clock >= stated->clock)) stamp = *stated;
+  return Advance(stamp);
+}
+
+std::optional<std::int64_t> StampScale::Advance(const std::optional<TimeStamp>& stamp) {
   if (!stamp || !stamp->has_unit() || (last_ && last_->clock != stamp->clock)) return std::nullopt;
   std::int64_t time_ns = stamp->value;
   const std::int64_t step_ns = last_ && !MayEndSummerTime(last_->value, *stamp) ? TimeBetween(last_->value, *stamp) : 0;

@@ -1,0 +1,54 @@
+#include "checker/driver/reading/capped_guesses.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "checker/driver/input/read_warnings.h"
+#include "checker/driver/reading/alternatives.h"
+#include "checker/driver/reading/second_check.h"
+#include "trace/file/log/related_logs.h"
+
+namespace kelpie::driver {
+
+namespace {
+
+bool IsOrderingCap(const trace::Doubt& doubt) { return doubt.is(trace::DoubtKind::kAuditCap) && doubt.is_note; }
+
+}  // namespace
+
+void DoubtCappedGuesses(LogSurvey& survey, Attempt& attempt) {
+  const auto raise = [&](const trace::AuditCap& cap, const char* cure) {
+    trace::Doubt doubt = cap.DoubtAt({.file = survey.path()});
+    doubt.cure = cure;
+    for (report::CheckCase& c : attempt.cases) {
+      if (!IsDecided(c.result)) continue;
+      Withdraw(c.result, doubt, "another reading of the log was not checked");
+      c.result.AddDoubt(doubt);
+    }
+  };
+  const observe::OpenChoices& choices = attempt.open_choices;
+  if (observe::OpenChoices::kSpellingsCap.IsReached(choices.spellings.size()))
+    raise(observe::OpenChoices::kSpellingsCap, "write each value in one way, or read the field with Captures");
+  if (survey.pipe_copy() && survey.pipe_copy()->is_capped() && (choices.has_overlap || !choices.spellings.empty()))
+    raise(PipeCopy::kBytesCap, "check the log as a file");
+  if (trace::file::kComparedLogsCap.IsReached(LogsThatMayBeCopies(survey, attempt).size()))
+    raise(trace::file::kComparedLogsCap, "confirm the nodes with node |-> LineFile in LogFields");
+}
+
+void DoubtCappedReading(const refine::CheckResult& other, refine::CheckResult& result) {
+  if (!ViolatesByOrder(result) || !ViolatesByOrder(other)) return;
+  for (const trace::Doubt& doubt : other.doubts) {
+    if (IsOrderingCap(doubt) && std::ranges::count(result.doubts, doubt) == 0) result.AddDoubt(doubt);
+  }
+}
+
+void DropCapsThatOnlyOrder(Attempt& attempt) {
+  for (report::CheckCase& c : attempt.cases) {
+    if (ViolatesByOrder(c.result) || std::ranges::none_of(c.result.doubts, IsOrderingCap)) continue;
+    trace::Doubts doubts = c.result.doubts;
+    std::erase_if(doubts, IsOrderingCap);
+    c.result.SetDoubts(std::move(doubts));
+  }
+}
+
+}  // namespace kelpie::driver

@@ -1,0 +1,54 @@
+// Reports what was guessed or not read in the time stamps that a check uses.
+//
+//   doubts.Note(stamp, place);
+//   for (const ReadWarning& warning : doubts.found()) ...
+//   ProposeTimeFormat("16MAR2026 09:00");   // %d%b%Y %H:%M
+//
+// A proposal is only text for a message, so it may be wrong.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "trace/file/log/time_stamp.h"
+#include "trace/file/read_warning.h"
+
+namespace kelpie::trace::file {
+
+// In the notation of strptime. Empty if the text does not look like a stamp.
+[[nodiscard]] std::string ProposeTimeFormat(std::string_view text);
+// A sentence with the keys of LogFields that would read the stamp of the line. Empty if nothing looks like one.
+[[nodiscard]] std::string ProposeTimeFields(const Event& line);
+
+// Such as UTC+5:30.
+[[nodiscard]] std::string ZoneText(std::int64_t minutes);
+
+// Of one log. It keeps the first doubt of each kind.
+class StampDoubts {
+ public:
+  // The key of the doubt missing-date, if the line has a date that was not read.
+  static constexpr const char* kUnreadKey = "unread";
+
+  // `is_line_time`: the stamp measures time, and does not only order the lines.
+  void Note(const TimeStamp& stamp, bool is_line_time, const LocatedEvent& line, const std::string& file) {
+    has_stamp_ = true;
+    if (stamp.guess != TimeStamp::Guess::kNone || stamp.is_cyclic()) [[unlikely]]
+      NoteIncomplete(stamp, is_line_time, line, file);
+  }
+  // LineTime has no value for the line.
+  void NoteUnread(const LocatedEvent& line, const std::string& file);
+  [[nodiscard]] ReadWarnings found() const;
+
+ private:
+  void NoteIncomplete(const TimeStamp& stamp, bool is_line_time, const LocatedEvent& line, const std::string& file);
+
+  bool has_stamp_ = false;
+  std::optional<std::int64_t> last_yearless_;
+  std::optional<ReadWarning> guessed_;
+  std::optional<ReadWarning> missing_;
+  std::optional<ReadWarning> unread_;  // it counts only if the log has no stamp at all
+};
+
+}  // namespace kelpie::trace::file
