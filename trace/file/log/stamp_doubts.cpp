@@ -73,7 +73,7 @@ std::string ProposeTimeFormat(std::string_view text) {
     const std::size_t hour = open.find_first_of("HI");
     if (IsDigitRun(run) && run.size() <= 2 && hour != std::string::npos &&
         text.substr(run.end() - text.begin()).starts_with(':'))
-      std::ranges::rotate(open, open.begin() + static_cast<std::ptrdiff_t>(hour));
+      open = open.substr(hour) + open.substr(0, hour);
     while (IsDigitRun(run)) {
       if (open.starts_with('f') && runs[i - 1] == " ") open.erase(0, 1);
       if (open.empty()) return "";

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <chrono>
 #include <memory>
-#include <ranges>
 #include <utility>
 
 #include "trace/file/log/field_use.h"
@@ -107,8 +106,10 @@ std::int64_t InNearestYear(std::int64_t yearless_ns, std::int64_t origin_ns) {
     return yearless_ns +
            Time::duration(std::chrono::sys_days(year / date.month() / date.day()) - day_of(yearless_ns)).count();
   };
-  return std::ranges::min({in_year(-1), in_year(0), in_year(1)}, {},
-                          [&](std::int64_t ns) { return std::abs(ns - origin_ns); });
+  const auto is_nearer = [&](std::int64_t one, std::int64_t other) {
+    return std::abs(one - origin_ns) < std::abs(other - origin_ns);
+  };
+  return std::min({in_year(-1), in_year(0), in_year(1)}, is_nearer);
 }
 
 // A stamp without a zone has the zone that another log names, or else UTC. A log without dates is taken to begin within
@@ -291,7 +292,7 @@ Doubts LineStamps::ReachedCaps() const {
   Doubts caps;
   if (kProcessesCap.IsReached(process_lanes_.size())) caps.push_back(kProcessesCap.DoubtAt({.file = path_}));
   const auto is_full = [](const Lanes& lanes) { return kLanesCap.IsReached(lanes.ends_ns.size()); };
-  if (is_full(lanes_) || std::ranges::any_of(std::views::values(process_lanes_), is_full))
+  if (is_full(lanes_) || std::ranges::any_of(process_lanes_, [&](const auto& one) { return is_full(one.second); }))
     caps.push_back(kLanesCap.DoubtAt({.file = path_}));
   for (Doubt& cap : caps) cap.is_note = true;
   return caps;
