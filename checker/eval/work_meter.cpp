@@ -14,11 +14,14 @@ constexpr std::uint64_t kBlockByteNs = 2;
 constexpr std::uint64_t NsOf(Work kind) {
   switch (kind) {
     case Work::kEvaluation: return 30;
+    case Work::kBinding: return 120;
     case Work::kCall: return 800;
     case Work::kPattern: return 2'000;
     case Work::kPatternByte: return 6;
     case Work::kEvent: return 8'000;
     case Work::kState: return 400;
+    case Work::kHiddenStep: return 4'000;
+    case Work::kObligations: return 5'000;
     case Work::kBranch: return 1'500;
     case Work::kRenamed: return 40;
     case Work::kFeature: return 30;
@@ -35,7 +38,7 @@ constexpr std::uint64_t NsOf(Work kind) {
 
 std::uint64_t WorkMeter::ns() {
   std::uint64_t sum = kComparisonNs * comparison_count + kBlockByteNs * block_bytes;
-#pragma GCC unroll 16
+#pragma GCC unroll 32
   for (std::size_t i = 0; i < kKindCount; ++i) sum += NsOf(static_cast<Work>(i)) * counts[i];
   return sum;
 }

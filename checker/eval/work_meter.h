@@ -15,11 +15,14 @@ namespace kelpie::eval {
 
 enum class Work : std::uint8_t {
   kEvaluation,   // a unit of Interpreter::work_count
+  kBinding,      // a value of a variable of Next that is tried for a claimed action
   kCall,         // of the evaluator
   kPattern,      // a search with a regular expression
   kPatternByte,  // of the text that it reads
   kEvent,        // read and mapped
   kState,        // a successor, with its copy, hash and comparison
+  kHiddenStep,   // a candidate of a closure, with its chain of steps
+  kObligations,  // one step of the liveness properties
   kBranch,       // a step of a mapping's rule, with values for its bound variables
   kRenamed,      // a value that the search for interchangeable names visits
   kFeature,      // a feature, or a pair of them, that the directed search looks up

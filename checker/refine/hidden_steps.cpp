@@ -195,6 +195,7 @@ std::vector<symbolic::Behavior> HiddenSteps::StepsEnabling(const State& from, co
 Candidate HiddenSteps::Extend(const Candidate& from, const State& next, std::size_t action,
                               const eval::ClaimedAction& claim, std::vector<std::pair<std::string, Value>> arguments,
                               const EventReference& where) {
+  eval::WorkMeter::Count(eval::Work::kHiddenStep);
   auto step = std::make_shared<HiddenStep>();
   step->before = where.index;
   step->before_id = where.id;

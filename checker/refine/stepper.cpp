@@ -115,8 +115,10 @@ void Stepper::Link(const Candidate& from, WitnessKind kind, const std::optional<
                    const EventReference& where, Candidate& to) {
   if (kind != WitnessKind::kHidden) to.hidden = from.hidden;
   to.pending = from.pending;
-  if (from.owed && kind != WitnessKind::kObserve && kind != WitnessKind::kPlace)
+  if (from.owed && kind != WitnessKind::kObserve && kind != WitnessKind::kPlace) {
+    eval::WorkMeter::Count(eval::Work::kObligations);
     to.owed = progress_->After(from.owed, from.state, to.state, where.index);
+  }
   if (budget_.is_witness_wanted || from.way) [[unlikely]] {
     to.way = ExtendWay(from.way, from.state, to.state, kind, claim, where, to.action,
                        budget_.is_witness_wanted ? 0 : budget_.kept_steps_min);

@@ -26,6 +26,7 @@
 #include "checker/eval/interpreter.h"
 #include "checker/eval/scoped_value.h"
 #include "checker/eval/work_limit.h"
+#include "checker/eval/work_meter.h"
 
 namespace kelpie::eval {
 
@@ -807,6 +808,7 @@ bool SuccessorGenerator::BindClaimed(NodeId id, const Binder& binder, std::size_
   const ClaimedAction& claim = *in_.now().request->claim;
   bool is_any = false;
   const auto take = [&](const Value& element) {
+    WorkMeter::Count(Work::kBinding);
     in_.Bind(binder, slot, element, f);
     std::uint64_t unbound = in_.now().unbound;
     for (std::size_t i = slot; !claim.bound.empty() && i < (binder.is_tuple ? binder.slots.size() : slot + 1); ++i) {
