@@ -22,8 +22,6 @@ void CopyRejection(const CheckResult& from, CheckResult& to) {
     to.coverage[action] = std::max(to.coverage[action], count);
     if (count > 0) std::erase(to.vacuity.never_taken, action);
   }
-  to.event_count = std::max(to.event_count, from.event_count);
-  to.ignored_count = std::max(to.ignored_count, from.ignored_count);
 }
 
 }  // namespace
@@ -81,6 +79,7 @@ void FurthestLine::Offer(const CheckResult& result) {
     is_told_ = is_told_ && position == position_;
     position_ = position;
     CopyRejection(result, furthest_ = {});
+    furthest_.event_count = result.orders ? result.orders->reached_count : result.event_count;
   }
   is_current_ = true;
   if (listener_) listener_(&furthest_, false);
@@ -90,10 +89,16 @@ bool FurthestLine::MoveResult(CheckResult& result) const {
   if (position_ <= PositionOf(result) || !result.limit) return false;
   CopyRejection(furthest_, result);
   VerdictBuilder::HitLimit(result, *result.limit, furthest_.failed_at);
-  const std::uint64_t index = result.failed_at->index;
-  result.event_count = std::max(result.event_count, index - std::min(index, result.ignored_count));
   result.way = nullptr;
-  if (result.orders) result.orders = OrderReport{.cuts = result.orders->cuts, .order = {}};
+  // A search that gave no count has ignored about as many events as this one.
+  const std::uint64_t index = result.failed_at->index;
+  const std::uint64_t seen_count = furthest_.event_count > 0 ? std::min(furthest_.event_count, index)
+                                                             : index - std::min(index, result.ignored_count);
+  if (result.orders) result.orders = OrderReport{.cuts = result.orders->cuts, .order = {}, .reached_count = seen_count};
+  if (result.event_count + result.ignored_count < index) {
+    result.event_count = seen_count;
+    result.ignored_count = index - seen_count;
+  }
   return true;
 }
 

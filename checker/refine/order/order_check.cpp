@@ -130,7 +130,7 @@ OrderAnswer OrderCheck::Search(const CutBudget& budget) {
   // The time may end during the walk, which then gets less far than the search did.
   const ItemId open = budget_.furthest != nullptr ? FirstOpenStep(answer.order) : kNoItem;
   if (open != kNoItem && answer.kind != OrderAnswer::Kind::kFound)
-    budget_.furthest->Offer({.event_count = reader_.seen_count(), .failed_at = items_.all()[open].where});
+    budget_.furthest->Offer({.failed_at = items_.all()[open].where});
   return answer;
 }
 
