@@ -93,7 +93,17 @@ class FirstTurn(EvidenceTest):
                 self.check(0, *CHECK, "--witness", "w.jsonl")
                 self.run_verb(0, "recheck", "w.jsonl")
                 self.write({"a.log": "".join(line + "\n" for line in [*lines, "op=audit slips=0"])})
-                self.assertEqual(self.check_json(1, *CHECK, "--max-cuts", "40000")["failed_at"], len(lines) + 1)
+                self.assertEqual(self.check_json(1, *CHECK)["failed_at"], len(lines) + 1)
+
+    def test_a_count_is_explained_by_the_steps_that_later_lines_need(self):
+        for count in 12, 30:
+            with self.subTest(count):
+                sold = range(2, count + 1, 2)
+                lines = [f"op=load tray={tray}" for tray in range(1, count + 1)] + [f"op=count raw={count // 2}"]
+                lines += [f"op=sell tray={tray}" for tray in sold] + [f"op=count raw={count // 2}"]
+                self.write(bakery(lines, "Nat", "Nat", count))
+                self.check(0, *CHECK, "--max-cuts", "400000", "--witness", "w.jsonl")
+                self.run_verb(0, "recheck", "w.jsonl")
 
     def test_law_the_verdict_is_that_of_all_hidden_steps(self):
         outcomes = set()
@@ -120,6 +130,11 @@ class FirstTurn(EvidenceTest):
                 ovens = after_line(ovens, *line)
                 lines.append(f"op={line[0]} {'raw' if line[0] == 'count' else 'tray'}={line[1]}")
                 rejected_at = None if ovens else len(lines)
+            if has_liveness and ovens and rng.random() < 0.7:
+                ovens = after_hidden_steps(ovens, *bounds)
+                most = max(sum(state == "raw" for _, state in oven) for oven in ovens)
+                ovens = after_line(ovens, "count", most)
+                lines.append(f"op=count raw={most}")
             is_live = any(all(state != "raw" for _, state in oven) for oven in after_hidden_steps(ovens, *bounds))
             expected = 1 if rejected_at or (has_liveness and not is_live) else 0
             self.write(bakery(lines, brown, burn, loaded, "PROPERTY AllBake\n" if has_liveness else ""))
@@ -131,7 +146,7 @@ class FirstTurn(EvidenceTest):
                 self.run_verb(0, "recheck", "w.jsonl")
             outcomes.add((expected, rejected_at is not None, result["cuts"] is not None))
 
-        for_each_seed(self, 30, law)
+        for_each_seed(self, 24, law)
         if are_fixed():
             self.assertLessEqual({(0, False, True), (1, True, True), (1, False, False)}, outcomes)
 

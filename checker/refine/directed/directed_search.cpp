@@ -87,7 +87,10 @@ OrderAnswer DirectedSearch::Run(const std::vector<State>& initial_states) {
     const bool is_new = best_blocked_.empty() || path_.size() > best_path_.size();
     NoteDeadEnd(blocked);
     if (is_new && Refill(kFirstRefillGaps, kFirstRefillStatesMax)) continue;
-    if (states_left() > 0 && CarryBack(std::move(blocked))) continue;
+    if (states_left() > 0 &&
+        ((attempt_ == 0 && !is_avoiding_ && TakeLaterStepsEarlier()) || CarryBack(std::move(blocked))))
+      continue;
+    if (states_left() > 0 && attempt_ == 0 && AvoidHarmfulSteps()) continue;
     if (states_left() == 0 || ++attempt_ == kDirectedAttemptsMax)
       return Answer(best_path_, best_end_, OrderAnswer::Kind::kSpent);
     state_count_at_attempt_ = state_count_;
@@ -129,13 +132,13 @@ std::vector<DirectedSearch::Blocked> DirectedSearch::Extend(const std::vector<It
     const Conditions& own = OwnConditions(item, end_.starts[0].states[0]);
     const Conditions carried = WithoutSubjectsOf(carried_[item], own);
     const Conditions preserved = WithoutSubjectsOf(preserved_, own);
-    const bool may_use_subgoal = plateau_max > 0 && attempt_ == 0 && carried.empty();
+    const bool may_use_subgoal = plateau_max > 0 && attempt_ == 0 && carried.empty() && !is_avoiding_;
     const bool is_subgoal_first = may_use_subgoal && has_subgoal_helped_;
     if (is_subgoal_first && ExtendBySubgoal(item, own)) return true;
     GapSearch::Result found = Search(path_.size(), end_.starts, item, {carried, preserved}, plateau_max);
     if (found.distance > 0 && plateau_max > 0 && !(carried.empty() && preserved.empty())) {
       carried_.erase(item);
-      found = Search(path_.size(), end_.starts, item, {{}, {}}, plateau_max);
+      found = Search(path_.size(), end_.starts, item, {{}, is_avoiding_ ? preserved : Conditions()}, plateau_max);
     }
     if (found.distance == 0) {
       Place(path_.size(), item, std::move(found));
@@ -220,6 +223,7 @@ void DirectedSearch::Place(std::size_t index, ItemId item, GapSearch::Result fou
   state_count_at_longest_ = state_count_at_attempt_ = state_count_;
   ns_at_longest_ = eval::WorkMeter::ns();
   attempt_ = 0;
+  is_avoiding_ = false;
   preserved_.clear();
   if (budget_.progress != nullptr) budget_.progress->set_event(placed.where.index);
 }
@@ -293,9 +297,10 @@ bool DirectedSearch::MeetInGap(std::size_t index, const Blocked& blocked) {
   if ((!has_choice && !may_disable) || !IsNew(index, blocked.item, 0)) return false;
   const Conditions carried = JoinConditions(blocked.conditions, carried_[gap->item]);
   GapSearch::Result found{{}, kUnreachable};
-  if (may_disable) found = Search(index, {&gap->path, 1}, gap->item, {carried, {}}, plateau_max_of_attempt());
+  const Conditions preserved = is_avoiding_ ? WithoutSubjectsOf(preserved_, carried) : Conditions();
+  if (may_disable) found = Search(index, {&gap->path, 1}, gap->item, {carried, preserved}, plateau_max_of_attempt());
   if (found.distance > 0 && has_choice)
-    found = Search(index, gap->point.starts, gap->item, {carried, {}}, plateau_max_of_attempt());
+    found = Search(index, gap->point.starts, gap->item, {carried, preserved}, plateau_max_of_attempt());
   if (found.distance > 0) return false;
   for (std::size_t later = index; later < path_.size(); ++later)
     carried_[path_[later]->item] = JoinConditions(carried_[path_[later]->item], blocked.conditions);
@@ -318,6 +323,58 @@ bool DirectedSearch::PrepareInGap(std::size_t index, const Blocked& blocked) {
   if (found.distance > 0) return false;
   Place(index, gap->item, std::move(found));
   return true;
+}
+
+bool DirectedSearch::TakeLaterStepsEarlier() {
+  constexpr std::size_t kGapsMax = 32;  // of those that have steps
+  std::vector<std::uint64_t> later;
+  for (std::size_t index = path_.size(), count = 0; index-- > 0 && count < kGapsMax && states_left_in_attempt() > 0;) {
+    const std::shared_ptr<const Gap> gap = path_[index];
+    if (gap->path.labels.empty()) continue;
+    ++count;
+    std::vector<std::uint64_t> labels = moved_[gap->item];
+    labels.insert(labels.end(), later.begin(), later.end());
+    later.insert(later.begin(), gap->path.labels.begin(), gap->path.labels.end());
+    const HiddenPath start = StartsOf({gap->path.states.front()}).front();
+    const Conditions none;
+    GapSearch replay(
+        context_, {index, {&start, 1}, items_[gap->item], none, none, OwnConditions(gap->item, start.states.front())});
+    const HiddenPath path = replay.Replay(labels, true);
+    state_count_ += replay.state_count();
+    const auto is_own = [&](std::uint64_t label) { return std::ranges::count(gap->path.labels, label) > 0; };
+    if (std::ranges::all_of(path.labels, is_own) ||
+        !tried_.insert(MixHash(gap->item, HashOfSlots(path.states.back(), context_.slots))).second)
+      continue;
+    GapSearch::Result found = Search(index, {&path, 1}, gap->item, {{}, {}}, plateau_max_of_attempt());
+    if (found.distance > 0) continue;
+    moved_[gap->item] = path.labels;
+    Place(index, gap->item, std::move(found));
+    return true;
+  }
+  return false;
+}
+
+bool DirectedSearch::AvoidHarmfulSteps() {
+  constexpr std::size_t kGapsMax = 64;
+  if (std::exchange(is_avoiding_, false)) {
+    path_ = best_path_;
+    end_ = best_end_;
+    preserved_.clear();
+    return false;
+  }
+  const Blocked& blocked = best_blocked_.front();
+  const Conditions& own = OwnConditions(blocked.item, blocked.nearest.path.states.back());
+  for (std::size_t index = best_path_.size() - std::min(best_path_.size(), kGapsMax); index < best_path_.size();
+       ++index) {
+    const Gap& gap = *best_path_[index];
+    if (TotalDistance(own, gap.path.states.back()) <= TotalDistance(own, gap.path.states.front())) continue;
+    end_ = gap.point;
+    path_.assign(best_path_.begin(), best_path_.begin() + static_cast<std::ptrdiff_t>(index));
+    preserved_ = own;
+    is_avoiding_ = true;
+    return true;
+  }
+  return false;
 }
 
 bool DirectedSearch::MoveBefore(std::size_t index, ItemId item) {
@@ -345,9 +402,10 @@ bool DirectedSearch::Refill(std::size_t gap_count, std::uint64_t states_max) {
   }
   order.push_back(best_blocked_.front().item);
   events.push_back({&items_[order.back()], true});
+  const std::uint64_t reserve = std::min(states_left(), stall_max_ / 5);  // for the attempts that begin again
   GapRefill refill(context_, std::move(events));
   const Point& start = first < best_path_.size() ? best_path_[first]->point : best_end_;
-  std::vector<GapSearch::Result> gaps = refill.Run(start.starts, std::min(states_left_in_attempt(), states_max));
+  std::vector<GapSearch::Result> gaps = refill.Run(start.starts, std::min(states_left() - reserve, states_max));
   state_count_ += refill.state_count();
   if (gaps.empty()) return false;
   path_ = best_path_;

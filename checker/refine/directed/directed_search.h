@@ -70,6 +70,12 @@ class DirectedSearch {
   [[nodiscard]] bool MeetInGap(std::size_t index, const Blocked& blocked);
   // Takes the steps that would meet the conditions, but for those that the conflicting ones forbid so early.
   [[nodiscard]] bool PrepareInGap(std::size_t index, const Blocked& blocked);
+  // Many sets of steps can explain an event that only counts, and the steps that later events have needed are the
+  // likely ones. Fills the latest gap again in which such steps bring its own event nearer.
+  [[nodiscard]] bool TakeLaterStepsEarlier();
+  // Goes back to the first recent gap whose steps have led away from the blocked item, and forbids such steps until the
+  // path has grown. False: there is none, or that has failed and the longest path is restored.
+  [[nodiscard]] bool AvoidHarmfulSteps();
   [[nodiscard]] bool MoveBefore(std::size_t index, ItemId item);
   // Whether this attempt has not been made yet with the present value of `attempt_`.
   [[nodiscard]] bool IsNew(std::size_t index, ItemId item, std::uint64_t kind);
@@ -112,10 +118,12 @@ class DirectedSearch {
   std::vector<std::vector<Conditions>> branches_;  // by item
   std::vector<std::vector<ItemId>> chains_;        // the required steps
   Path path_;
-  Point end_;                             // of the path
-  std::map<ItemId, Conditions> carried_;  // what later items need of the gap before this one
+  Point end_;                                           // of the path
+  std::map<ItemId, Conditions> carried_;                // what later items need of the gap before this one
+  std::map<ItemId, std::vector<std::uint64_t>> moved_;  // the labels of the later steps that its gap has taken
   std::unordered_set<std::uint64_t> tried_;
   Conditions preserved_;       // hidden steps leave these alone where they can
+  bool is_avoiding_ = false;   // they must, even if an earlier gap then has to help
   std::uint64_t attempt_ = 0;  // how many have failed since the search last got further
   std::size_t longest_ = 0;    // path so far
   std::uint64_t state_count_ = 0;

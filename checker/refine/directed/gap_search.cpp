@@ -76,14 +76,17 @@ GapSearch::Result GapSearch::Run(std::uint64_t plateau_max, std::uint64_t states
   return {PathTo(nearest_), nodes_[nearest_].level, nodes_[nearest_].level < first, std::move(after_)};
 }
 
-HiddenPath GapSearch::Replay(std::span<const std::uint64_t> labels) {
+HiddenPath GapSearch::Replay(std::span<const std::uint64_t> labels, bool must_approach) {
   nodes_.push_back({problem_.starts.front().states.back()});
+  std::vector<Node> successors = SuccessorsOf(0);
   for (const std::uint64_t label : labels) {
-    const GoalDistance distance = TotalDistance(problem_.preserved, nodes_.back().state);
-    for (Node& next : SuccessorsOf(static_cast<NodeId>(nodes_.size() - 1))) {
-      if (next.label != label || TotalDistance(problem_.preserved, next.state) > distance || !KeepsProperties(next))
-        continue;
+    for (Node& next : successors) {
+      if (next.label != label) continue;
+      const GoalDistance before = TotalDistance(problem_.preserved, nodes_.back().state);
+      const GoalDistance after = TotalDistance(problem_.preserved, next.state);
+      if (after > before || (must_approach && after == before) || !KeepsProperties(next)) continue;
       nodes_.push_back(std::move(next));
+      successors = SuccessorsOf(static_cast<NodeId>(nodes_.size() - 1));
       break;
     }
   }

@@ -79,7 +79,8 @@ class GapSearch {
   // and when state_count() reaches `states_max`.
   [[nodiscard]] Result Run(std::uint64_t plateau_max, std::uint64_t states_max);
   // Continues the first start by those of the steps that are possible and take no preserved condition further away.
-  [[nodiscard]] HiddenPath Replay(std::span<const std::uint64_t> labels);
+  // `must_approach`: each has to bring them nearer.
+  [[nodiscard]] HiddenPath Replay(std::span<const std::uint64_t> labels, bool must_approach = false);
   // The states that were generated.
   [[nodiscard]] std::uint64_t state_count() const { return state_count_; }
 
