@@ -79,6 +79,9 @@ DirectedSearch::DirectedSearch(Stepper& stepper, const std::vector<OrderItem>& i
 
 OrderAnswer DirectedSearch::Run(const std::vector<State>& initial_states) {
   end_ = {Cut(chains_.size()), StartsOf(initial_states)};
+  // A revision can lead into a dead end that the plain search avoids, so the thorough search after a brief one has
+  // none.
+  const bool revises = budget_.stall_max != CutBudget::kUnlimited;
   for (std::vector<ItemId> ready; !(ready = ReadyItems()).empty();) {
     if (FurthestLine* const furthest = context_.stepper.budget().furthest)
       furthest->Reach(items_[std::ranges::min(ready)].where.index);
@@ -86,15 +89,14 @@ OrderAnswer DirectedSearch::Run(const std::vector<State>& initial_states) {
     if (blocked.empty()) continue;
     const bool is_new = best_blocked_.empty() || path_.size() > best_path_.size();
     NoteDeadEnd(blocked);
-    if (is_new && Refill(kFirstRefillGaps, kFirstRefillStatesMax)) continue;
-    if (states_left() > 0 &&
-        ((attempt_ == 0 && !is_avoiding_ && TakeLaterStepsEarlier()) || CarryBack(std::move(blocked))))
-      continue;
-    if (states_left() > 0 && attempt_ == 0 && AvoidHarmfulSteps()) continue;
+    if (revises && is_new && Refill(kFirstRefillGaps, kFirstRefillStatesMax)) continue;
+    if (revises && attempt_ == 0 && !is_avoiding_ && TakeLaterStepsEarlier()) continue;
+    if (states_left() > 0 && CarryBack(std::move(blocked))) continue;
+    if (revises && attempt_ == 0 && states_left() > 0 && AvoidHarmfulSteps()) continue;
     if (states_left() == 0 || ++attempt_ == kDirectedAttemptsMax)
       return Answer(best_path_, best_end_, OrderAnswer::Kind::kSpent);
     state_count_at_attempt_ = state_count_;
-    if (attempt_ <= kAttemptsInPlace && Refill(kRefillGaps << (attempt_ - 1), kRefillStatesMax)) continue;
+    if (revises && attempt_ <= kAttemptsInPlace && Refill(kRefillGaps << (attempt_ - 1), kRefillStatesMax)) continue;
     if (attempt_ >= kAttemptsInPlace) BeginAgain();
   }
   return Answer(path_, end_, OrderAnswer::Kind::kFound);
