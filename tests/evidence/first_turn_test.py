@@ -30,6 +30,31 @@ Next == \E v \in Van : Load(v) \/ Borrow(v) \/ Leave(v) \/ Deliver(v)
 Hidden == [Load |-> Nat, Borrow |-> Nat]""", extends="Depot")}
 
 
+# A restart is explained as well by a job that was finished as by one that was requeued.
+RESTARTS = {"Jobs.cfg": MODEL, "Jobs.tla": r"""---- MODULE Jobs ----
+EXTENDS Naturals, Sequences, TLC
+Job == {"j" \o ToString(i) : i \in 1..99}
+Worker == 1..12
+VARIABLES ready, running, done, up
+Init == ready = {} /\ running = {} /\ done = {} /\ up = Worker
+Submit(j) == ready' = ready \cup {[id |-> j]} /\ UNCHANGED <<running, done, up>>
+Take(w, j) == /\ w \in up /\ \A r \in running : r.by # w
+              /\ \E m \in ready : m.id = j /\ ready' = ready \ {m}
+              /\ running' = running \cup {[id |-> j, by |-> w]} /\ UNCHANGED <<done, up>>
+Finish == \E r \in running : /\ r.by \in up /\ running' = running \ {r} /\ done' = done \cup {r.id}
+                             /\ UNCHANGED <<ready, up>>
+Requeue == \E r \in running : /\ r.by \notin up /\ running' = running \ {r} /\ ready' = ready \cup {[id |-> r.id]}
+                              /\ UNCHANGED <<done, up>>
+Crash(w) == w \in up /\ up' = up \ {w} /\ UNCHANGED <<ready, running, done>>
+Start(w) == w \notin up /\ (\A r \in running : r.by # w) /\ up' = up \cup {w} /\ UNCHANGED <<ready, running, done>>
+Next == Finish \/ Requeue \/ \E j \in Job : Submit(j) \/ \E w \in Worker : Take(w, j) \/ Crash(w) \/ Start(w)
+====
+""", **mapping(r"""Mapping == \/ event.op = "submit" /\ Submit(event.job)
+           \/ event.op = "take" /\ Take(event.by, event.job)
+           \/ event.op = "start" /\ Start(event.by)
+Hidden == [Finish |-> Nat, Requeue |-> Nat, Crash |-> Nat]""", extends="Jobs")}
+
+
 def after_hidden_steps(ovens, brown_max, burn_max):
     """An oven is a sorted tuple of trays with their states."""
     reached = set()
@@ -103,6 +128,16 @@ class FirstTurn(EvidenceTest):
                 lines += [f"op=sell tray={tray}" for tray in sold] + [f"op=count raw={count // 2}"]
                 self.write(bakery(lines, "Nat", "Nat", count))
                 self.check(0, *CHECK, "--max-cuts", "400000", "--witness", "w.jsonl")
+                self.run_verb(0, "recheck", "w.jsonl")
+
+    def test_the_steps_before_a_restart_are_replaced_by_those_that_a_later_line_needs(self):
+        for lines_between in 3, 6:
+            with self.subTest(lines_between):
+                lines = [f"op=submit job=j{job}" for job in range(1, 61)]
+                lines += [f"op=take by={job % 12 + 1} job=j{job}" for job in range(1, 31)] + ["op=start by=7"]
+                lines += [f"op=take by={8 + job % 5} job=j{31 + job}" for job in range(lines_between)]
+                self.write(RESTARTS, {"a.log": "".join(line + "\n" for line in [*lines, "op=take by=7 job=j30"])})
+                self.check(0, *CHECK, "--seconds", "60", "--witness", "w.jsonl")
                 self.run_verb(0, "recheck", "w.jsonl")
 
     def test_law_the_verdict_is_that_of_all_hidden_steps(self):

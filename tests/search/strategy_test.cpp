@@ -162,11 +162,24 @@ TEST_F(HiddenStrategyTest, HiddenStepsAreFoundAtADeadEnd) {
 
 TEST_F(HiddenStrategyTest, AViolationIsProvedAlthoughStatesWereDroppedEarly) {
   Beats(5);
-  const std::string trace = Steps("Beat", 60) + R"({"action":"Beat","updates":{"beats":7}})";
+  // Only the bound rules this out, so the proof of the first turn does not.
+  const std::string trace = Steps("Beat", 59) + R"({"action":"Beat","updates":{"backlog":[0,0,0]}})" + "\n" +
+                            R"({"action":"Beat","updates":{"backlog":[2,0,0]}})";
   const nlohmann::json result = Result(trace, {"--hidden", "Queue", "--max-backtrack", "3"});
   EXPECT_EQ(result["verdict"], "violates");
   EXPECT_EQ(result["event"]["seq"], 61);
   EXPECT_EQ(result["explanations"], Result(trace, {"--hidden", "Queue", "--max-frontier", "999"})["explanations"]);
+}
+
+TEST_F(HiddenStrategyTest, TheFirstTurnProvesAViolationAsTheFrontierDoes) {
+  Beats(5);
+  const std::string trace = Steps("Beat", 60) + R"({"action":"Beat","updates":{"beats":7}})";
+  const nlohmann::json result = Result(trace, {"--hidden", "Queue", "--max-backtrack", "3"});
+  EXPECT_EQ(result["verdict"], "violates");
+  EXPECT_EQ(result["event"]["seq"], 61);
+  const nlohmann::json by_frontier = Result(trace, {"--hidden", "Queue", "--max-frontier", "999"});
+  for (const char* field : {"conjuncts", "expected", "found"})
+    EXPECT_EQ(result["explanations"][0][field], by_frontier["explanations"][0][field]) << field;
 }
 
 TEST_F(StrategyTest, ManyInitialStatesAreSearchedDepthFirst) {

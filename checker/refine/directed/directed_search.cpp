@@ -28,6 +28,7 @@ constexpr std::size_t kFirstRefillGaps = 4;
 constexpr std::uint64_t kFirstRefillStatesMax = 1'000;
 constexpr std::size_t kRefillGaps = 16;
 constexpr std::uint64_t kRefillStatesMax = 20'000;
+constexpr std::size_t kRevisedGapsMax = 32;  // of those that have steps
 constexpr int kSubgoalDepthMax = 3;
 constexpr std::size_t kSearchedItemsMax = 8;  // of those that are ready together
 constexpr std::size_t kStartsMax = 64;        // of the states that one item leads to
@@ -89,7 +90,10 @@ OrderAnswer DirectedSearch::Run(const std::vector<State>& initial_states) {
     if (blocked.empty()) continue;
     const bool is_new = best_blocked_.empty() || path_.size() > best_path_.size();
     NoteDeadEnd(blocked);
-    if (revises && is_new && Refill(kFirstRefillGaps, kFirstRefillStatesMax)) continue;
+    // The search of the last gap alone may have used up the states, and the revisions need only a few.
+    if (revises && is_new && states_left_in_attempt() == 0)
+      state_count_at_longest_ = state_count_ - std::min(state_count_, stall_max_ / 2);
+    if (revises && is_new && (Refill(kFirstRefillGaps, kFirstRefillStatesMax) || ChooseOtherSteps())) continue;
     if (revises && attempt_ == 0 && !is_avoiding_ && TakeLaterStepsEarlier()) continue;
     if (states_left() > 0 && CarryBack(std::move(blocked))) continue;
     if (revises && attempt_ == 0 && states_left() > 0 && AvoidHarmfulSteps()) continue;
@@ -328,9 +332,9 @@ bool DirectedSearch::PrepareInGap(std::size_t index, const Blocked& blocked) {
 }
 
 bool DirectedSearch::TakeLaterStepsEarlier() {
-  constexpr std::size_t kGapsMax = 32;  // of those that have steps
   std::vector<std::uint64_t> later;
-  for (std::size_t index = path_.size(), count = 0; index-- > 0 && count < kGapsMax && states_left_in_attempt() > 0;) {
+  for (std::size_t index = path_.size(), count = 0;
+       index-- > 0 && count < kRevisedGapsMax && states_left_in_attempt() > 0;) {
     const std::shared_ptr<const Gap> gap = path_[index];
     if (gap->path.labels.empty()) continue;
     ++count;
@@ -375,6 +379,35 @@ bool DirectedSearch::AvoidHarmfulSteps() {
     preserved_ = own;
     is_avoiding_ = true;
     return true;
+  }
+  return false;
+}
+
+bool DirectedSearch::ChooseOtherSteps() {
+  constexpr std::size_t kStepsMax = 4;      // of one gap, each of which is left out in turn
+  constexpr std::uint64_t kPlateauMax = 5;  // the other steps have brought the search close
+  const Conditions none;
+  for (std::size_t index = path_.size(), count = 0; index-- > 0 && count < kRevisedGapsMax && may_go_back();) {
+    const std::shared_ptr<const Gap> gap = path_[index];
+    const std::vector<std::uint64_t>& labels = gap->path.labels;
+    // A gap of one step has no other steps to begin with, and a refill tries the alternatives to that step.
+    if (labels.size() < 2) continue;
+    ++count;
+    const std::vector<HiddenPath> start = StartsOf({gap->path.states.front()});
+    for (std::size_t left_out = 0; left_out < std::min(labels.size(), kStepsMax); ++left_out) {
+      std::vector<std::uint64_t> others = labels;
+      others.erase(others.begin() + static_cast<std::ptrdiff_t>(left_out));
+      GapSearch replay(context_, {index, start, items_[gap->item], none, none, none});
+      const HiddenPath path = replay.Replay(others);
+      state_count_ += replay.state_count();
+      GapSearch::Result found =
+          Search(index, {&path, 1}, gap->item, {best_blocked_.front().conditions, {}}, kPlateauMax);
+      // If the old steps remain, CarryBack adds the new ones in a better place.
+      const auto remains = [&](std::uint64_t label) { return std::ranges::count(found.path.labels, label) > 0; };
+      if (found.distance > 0 || std::ranges::all_of(labels, remains)) continue;
+      Place(index, gap->item, std::move(found));
+      return true;
+    }
   }
   return false;
 }

@@ -76,6 +76,9 @@ class DirectedSearch {
   // Goes back to the first recent gap whose steps have led away from the blocked item, and forbids such steps until the
   // path has grown. False: there is none, or that has failed and the longest path is restored.
   [[nodiscard]] bool AvoidHarmfulSteps();
+  // The steps of a gap may have ruled out the blocked item without changing its distance, as finishing a job rules out
+  // its redelivery. Fills the latest gap anew in which other steps meet the item's conditions too.
+  [[nodiscard]] bool ChooseOtherSteps();
   [[nodiscard]] bool MoveBefore(std::size_t index, ItemId item);
   // Whether this attempt has not been made yet with the present value of `attempt_`.
   [[nodiscard]] bool IsNew(std::size_t index, ItemId item, std::uint64_t kind);
