@@ -32,7 +32,7 @@ constexpr std::string_view kNoConjunctRemark = "no step agrees with the event; n
 }  // namespace
 
 std::string WorkLimitWarning(const std::string& consequence, const Budget& budget) {
-  if (eval::WorkLimit::is_stopped() && budget.time_limit != nullptr)
+  if (eval::WorkLimit::is_stopped() && TimeLimit::IsReached(budget.time_limit))
     return consequence + ": " + budget.time_limit->Reason();
   return consequence + ": the limit max-explain (" + std::to_string(budget.explain_work_max) +
          ") was reached; raise it with --max-explain";
