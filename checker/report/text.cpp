@@ -773,8 +773,13 @@ std::string StuckText(const StuckEvent& next) {
 std::string FurthestLineText(const CheckCase& c) {
   const refine::CheckResult& r = c.result;
   const std::string reason = ViolationReason(c);
-  if (r.explanations.empty() && !reason.empty())
-    return PrintableLine("stuck at the end of the log, where " + reason + " in the behavior that was found");
+  const auto broken =
+      std::ranges::find(r.liveness, liveness::LivenessStatus::kViolated, &liveness::PropertyProgress::status);
+  if (r.explanations.empty() && broken != r.liveness.end()) {
+    const std::string whom =
+        broken->owed.empty() ? "" : BoundText(broken->owed.front()) + " since " + SinceText(broken->owed.front(), {});
+    return PrintableLine("stuck at the end of the log, where " + reason + whom + " in the behavior that was found");
+  }
   const refine::EventReference event = r.failed_at.value_or(refine::EventReference());
   std::string text = "stuck at " + (event.line > 0 ? refine::EventPlace(event) : EventText(event));
   if (r.explanations.empty()) return PrintableLine(text + ", where many states are possible");

@@ -66,7 +66,8 @@ class Notice(EvidenceTest):
     def test_an_unproved_violation_of_liveness_is_named(self):
         self.write(bakery(baking_day(30)[:-1], "Nat", "Nat", model="PROPERTY AllLeave\n"))
         notice, _ = self.interrupt_after_notice("check", *CHECK, "--assume-end")
-        self.assertIn("stuck at the end of the log, where the property AllLeave does not hold", notice)
+        self.assertRegex(notice, r"stuck at the end of the log, where the property AllLeave does not hold for t = \d+ "
+                                 r"since event \d+ ")
 
     def test_a_check_that_advances_prints_nothing(self):
         self.write(bakery(baking_day(800)))
