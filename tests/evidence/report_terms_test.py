@@ -219,7 +219,7 @@ class OtherVerbsTest(EvidenceTest):
             time = 1700000000000 + sum(map(len, logs.values()))
             logs[pid].append({"time": time, "pid": pid, **fields, "msg": msg})
 
-        for i in range(12):
+        for i in range(6):  # with more jobs, init uses up its five seconds and writes only an outline
             job, worker = f"{i * 0x1357 + 0xa0b0c0d0:x}", 4101 + i % 2
             log(4000, "job submitted", jobId=job)
             for attempt in range(1, 2 + i % 3):

@@ -23,12 +23,11 @@ constexpr std::uint64_t kExpensivePoints = 80;
 
 // The CPU time of a trial beside the check's eval::WorkMeter. The factors are fitted to the logs of etcd and Apache, on
 // one x86 core.
-constexpr std::uint64_t kSearchEffortUsMax = 3'500'000;  // the checks of the chosen draft take the rest of 5 s
+constexpr std::uint64_t kSearchEffortUsMax = 5'000'000;
 constexpr std::uint64_t kUsPerTrial = 500;
 constexpr std::uint64_t kDraftBytesPerUs = 10;
 constexpr std::uint64_t kUsPerModuleByte = 1;
 constexpr std::uint64_t kUsPerExpression = 14;
-constexpr std::uint64_t kUsPerLine = 10;
 
 constexpr std::uint64_t kWorkOfTrial = 600'000;
 constexpr std::uint64_t kWorkPerLine = 100;
@@ -210,8 +209,7 @@ Outcome Trials::Check(const Draft& draft, const std::string& log, const LineInde
   outcome.points = 1 + binding_count / kBindingsPerPoint + inputs_.spec().exprs.size() / kExpressionsPerPoint +
                    answer.work_us / kUsPerPoint +
                    (inputs_.envelope.is_file_order ? outcome.progress : index.size()) / kLinesPerPoint;
-  effort_us_ += kUsPerTrial + kUsPerExpression * inputs_.spec().exprs.size() + answer.work_us +
-                kUsPerLine * (inputs_.envelope.is_file_order ? outcome.progress : index.size());
+  effort_us_ += kUsPerTrial + kUsPerExpression * inputs_.spec().exprs.size() + answer.work_us;
   return outcome;
 }
 

@@ -64,7 +64,7 @@ class Trials {
   [[nodiscard]] std::uint64_t points_left() const { return points_left_; }
   // Counts the work of writing and comparing a draft with a text of that size.
   void CountDraft(std::size_t text_bytes);
-  // Whether the counted work amounts to the search's share of five CPU seconds.
+  // Whether the counted work amounts to about five CPU seconds.
   [[nodiscard]] bool is_search_over() const;
 
  private:
