@@ -86,7 +86,9 @@ Result<std::vector<TraceResult>> CheckWithProgress(const std::vector<std::string
                                                    const CheckArguments& arguments, Findings& findings) {
   CheckOptions options = arguments.check;
   const Deadline deadline(arguments.seconds_max, options);
-  ProgressDisplay display(traces, options.follow ? ProgressDisplay::Mode::kNotices : ProgressDisplay::Mode::kAll);
+  using Mode = ProgressDisplay::Mode;
+  const Mode mode = arguments.is_json ? Mode::kWithoutLines : Mode::kAll;
+  ProgressDisplay display(traces, options.follow ? Mode::kNotices : mode);
   options.progress = display.progress();
   if (findings.early_out != nullptr && traces.size() == 1) {
     options.before_repairs = [&](std::span<const TraceResult> results) {

@@ -150,7 +150,8 @@ Result<DiffOutput> CompareWithProgress(DiffArguments& arguments) {
   for (const std::vector<std::string>* const set : {&arguments.base, &arguments.head, &arguments.options.noise})
     runs.insert(runs.end(), set->begin(), set->end());
   const Deadline deadline(arguments.seconds_max, arguments.options.check);
-  ProgressDisplay display(runs);
+  using Mode = ProgressDisplay::Mode;
+  ProgressDisplay display(runs, arguments.literal.is_json() ? Mode::kWithoutLines : Mode::kAll);
   arguments.options.progress_of = [&](const std::string& run) -> refine::SearchProgress* {
     const auto index = static_cast<std::size_t>(std::ranges::find(runs, run) - runs.begin());
     return index < runs.size() ? &display.progress()[index] : nullptr;

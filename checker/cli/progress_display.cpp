@@ -118,7 +118,7 @@ ProgressDisplay::ProgressDisplay(const std::vector<std::string>& traces, Mode mo
     : traces_(traces),
       progress_(traces.size()),
       stalls_(traces.size()),
-      next_line_seconds_(CpuSeconds() + kFirstLineSeconds) {
+      next_line_seconds_(mode == Mode::kAll ? CpuSeconds() + kFirstLineSeconds : INT64_MAX) {
   for (std::size_t i = 0; i < traces.size(); ++i)
     progress_[i].on_stuck = [this, i](const std::string& text, bool is_due) { NoteStall(i, text, is_due); };
   if (mode == Mode::kNotices) return;

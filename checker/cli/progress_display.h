@@ -42,7 +42,11 @@ class StatusLine {
 
 class ProgressDisplay {
  public:
-  enum class Mode : std::uint8_t { kAll, kNotices };
+  enum class Mode : std::uint8_t {
+    kAll,
+    kWithoutLines,  // no line is printed while a search advances, because a script may read both streams as JSON
+    kNotices,
+  };
 
   // The traces outlive the object.
   explicit ProgressDisplay(const std::vector<std::string>& traces, Mode mode = Mode::kAll);

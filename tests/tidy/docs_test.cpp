@@ -181,7 +181,10 @@ std::vector<CommandResult> RunInShell(const Lines& commands, const std::vector<B
   const Lines parts = SplitAt(ReadFile(scratch.File("output")), '\036');
   std::vector<CommandResult> results;
   for (std::size_t i = 0; i + 1 < parts.size(); i += 2) {
-    results.push_back({std::stoi(parts[i + 1]), SplitAt(parts[i], '\n')});
+    Lines printed = SplitAt(parts[i], '\n');
+    // Like a duration, a line of progress depends on the speed of the machine.
+    std::erase_if(printed, [](const std::string& line) { return line.starts_with("still working:"); });
+    results.push_back({std::stoi(parts[i + 1]), std::move(printed)});
   }
   return results;
 }
