@@ -48,8 +48,8 @@ and common-licenses has the texts to which those files refer. `apt-get source SO
 
 TEXT
     cat
-    printf "\nThese notices do not cover Kelpie's own code.\n\n%-24s%-20s%s\n" PACKAGE SOURCE VERSION
+    printf "\nThese notices do not cover Kelpie's own code.\n\n%-28s%-20s%s\n" PACKAGE SOURCE VERSION
     # shellcheck disable=SC2016  # fields of dpkg
-    dpkg_query --show --showformat '${Package;-24}${source:Package;-20}${source:Version}\n' "$@" | sort -u
+    dpkg_query --show --showformat '${Package;-28}${source:Package;-20}${source:Version}\n' "$@" | sort -u
   } >"$folder/README.txt"
 }

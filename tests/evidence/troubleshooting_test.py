@@ -46,7 +46,8 @@ CASES = [
     ("diff --base office.log --head run",),
 ]
 # Other tests provoke these, at a greater cost. Here they must only be in the sources.
-COSTLY = ("command/bench/*.py", "trace/value/doubt_kinds.def", "checker/refine/order/all_orders.cpp")
+COSTLY = ("command/bench/*.py", "trace/value/doubt_kinds.def", "checker/refine/order/all_orders.cpp",
+          "checker/cli/progress_display.cpp")
 
 
 class Troubleshooting(EvidenceTest):
