@@ -1,4 +1,4 @@
-"""Inputs with many hidden steps, and inputs on which each kind of search gets stuck. bench/hidden_steps.py times them."""
+"""Inputs with many hidden steps, and inputs on which each search gets stuck. bench/hidden_steps.py times them."""
 
 import json
 import random
