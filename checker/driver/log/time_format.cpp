@@ -73,13 +73,11 @@ std::optional<trace::file::TimeStamp> ParseStampAs(std::string text, std::string
   // As the other stamps have it: 64 bits hold these years, and a stamp without one is in 1972.
   const date::year_month_day full = (day.year().ok() ? day.year() : date::year(1972)) / day.month() / day.day();
   if (!full.ok() || full.year() < date::year(1700) || full.year() > date::year(2250)) return std::nullopt;
-  const bool has_offset = day.year().ok() && read.offset != std::chrono::minutes::min();
   stamp.value += nanoseconds(date::sys_days(full).time_since_epoch()).count();
-  stamp.value -= has_offset ? nanoseconds(read.offset).count() : 0;
-  stamp.clock = has_offset ? Clock::kUtc : day.year().ok() ? Clock::kLocal : Clock::kYearless;
+  stamp.clock = day.year().ok() ? Clock::kLocal : Clock::kYearless;
   stamp.has_leap_day = meaning.has_leap_day;
-  if (stamp.clock != Clock::kLocal || read.zone_name.empty()) return stamp;
-  return trace::file::InNamedZone(stamp, read.zone_name, meaning);
+  if (read.offset != std::chrono::minutes::min()) return trace::file::InZone(stamp, read.offset.count());
+  return read.zone_name.empty() ? stamp : trace::file::InNamedZone(stamp, read.zone_name, meaning);
 }
 
 }  // namespace kelpie::driver

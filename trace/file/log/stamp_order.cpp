@@ -134,7 +134,8 @@ void ShareScale(StampOrder& order) {
     clock.first_ns = origin_ns + lead_ns - (lead_ns > kDayNs / 2 ? kDayNs : 0);
     if (clock.first.clock != TimeStamp::Clock::kYearless || origin.first.clock == TimeStamp::Clock::kTimeOfDay)
       continue;
-    clock.first_ns = InNearestYear(clock.first.value, origin_ns) - zone_ns;
+    clock.first_ns = InNearestYear(clock.first.local_value(), origin_ns) -
+                     (clock.first.zone_minutes ? clock.first.local_value() - clock.first.value : zone_ns);
     // Two such logs may begin on both sides of a leap day that their year does not have.
     const bool is_later = clock.first_ns > origin_ns;
     if (!origin.first.has_year() && !clock.first.has_leap_day &&

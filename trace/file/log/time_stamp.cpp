@@ -247,13 +247,20 @@ class StampParser {
     return is_from_utc ? std::optional<std::int64_t>(0) : std::nullopt;
   }
 
+  // The word before such a tag as ` sshd[7]:` names a host, which may be called WEST.
+  [[nodiscard]] bool IsSyslogTag(std::size_t at) const {
+    const std::string_view tag = text_.substr(at, text_.find(' ', at + 1) - at);
+    return tag.starts_with(' ') && (tag.ends_with("]:") || (tag.ends_with(':') && tag[1] >= 'a' && tag[1] <= 'z'));
+  }
+
   bool TakeZoneName() {
     constexpr std::size_t kLettersMax = 4;
     if (text_.size() < at_ + kLettersMax || text_[at_] != ' ' || text_[at_ + 1] < 'A' || text_[at_ + 1] > 'Z')
       return false;
     const std::string_view word = text_.substr(at_ + 1, kLettersMax + 1);
     const std::string_view name = word.substr(0, word.find_first_of(" \t],:;|\"["));
-    if (FindNamedZone(name) == nullptr) return false;
+    if (FindNamedZone(name) == nullptr || (year_ == 0 && !has_weekday_ && IsSyslogTag(at_ + 1 + name.size())))
+      return false;
     zone_name_ = name;
     at_ += 1 + name.size();
     return true;
@@ -281,13 +288,14 @@ class StampParser {
     const std::chrono::year_month_day date = std::chrono::year(year_ == 0 ? kLeapYear : year_) / month_ / day_;
     if (!date.ok() || (year_ != 0 && (year_ < year_min || year_ > year_max))) return std::nullopt;
     const std::int64_t ns = std::chrono::sys_days(date).time_since_epoch().count() * kNsPerDay + time_ns_;
-    if (year_ == 0)
-      return TimeStamp{.clock = StampClock::kYearless, .value = ns, .has_leap_day = meaning_.has_leap_day};
+    const TimeStamp local{.clock = year_ == 0 ? StampClock::kYearless : StampClock::kLocal,
+                          .value = ns,
+                          .has_leap_day = year_ == 0 && meaning_.has_leap_day};
     if (!zone) zone = Zone();
     // An offset that a mapping has appended says what the name means.
     if (!zone && TakeZoneName() && is_alone_) zone = Zone();
-    if (!zone && !zone_name_.empty()) return InNamedZone({StampClock::kLocal, ns}, zone_name_, meaning_);
-    return TimeStamp{zone ? StampClock::kUtc : StampClock::kLocal, ns - zone.value_or(0)};
+    if (!zone && !zone_name_.empty()) return InNamedZone(local, zone_name_, meaning_);
+    return zone ? InZone(local, *zone / kNsPerMinute) : local;
   }
 
   std::string_view text_;
@@ -468,7 +476,7 @@ bool SpansLeapDay(std::int64_t from, const TimeStamp& to) {
       std::chrono::sys_days(std::chrono::year(kLeapYear) / 2 / 29).time_since_epoch().count() * kNsPerDay;
   if (to.clock != StampClock::kYearless) return false;
   const std::int64_t step_ns = TimeInCycle(to.value - from, kYearNs);
-  const std::int64_t begin_ns = std::min(from, from + step_ns);
+  const std::int64_t begin_ns = std::min(from, from + step_ns) + to.local_value() - to.value;
   const std::int64_t next_leap_day_ns = begin_ns < kLeapDayNs ? kLeapDayNs : kLeapDayNs + kYearNs;
   return begin_ns + std::abs(step_ns) >= next_leap_day_ns + kNsPerDay;
 }
@@ -486,11 +494,19 @@ bool MayEndSummerTime(std::int64_t from, const TimeStamp& to) {
   constexpr std::int64_t kLatestHour = 3;
   const bool is_repeated_hour = from / kNsPerHour == to.value / kNsPerHour && from - to.value > kNsPerHour / 2 &&
                                 from % kNsPerDay / kNsPerHour <= kLatestHour && from % kNsPerDay >= kNsPerHour;
-  if (!is_repeated_hour || (to.clock != StampClock::kLocal && to.clock != StampClock::kYearless)) return false;
+  if (!is_repeated_hour || to.zone_minutes || (to.clock != StampClock::kLocal && to.clock != StampClock::kYearless))
+    return false;
   const std::chrono::sys_days day{std::chrono::days(from / kNsPerDay)};
   const std::chrono::month month = std::chrono::year_month_day(day).month();
   return (month == std::chrono::October || month == std::chrono::November || month == std::chrono::April) &&
          (to.clock == StampClock::kYearless || std::chrono::weekday(day) == std::chrono::Sunday);
+}
+
+TimeStamp InZone(TimeStamp local, std::int64_t minutes) {
+  if (local.has_year()) local.clock = StampClock::kUtc;
+  local.zone_minutes = static_cast<std::int16_t>(minutes);
+  local.value -= minutes * kNsPerMinute;
+  return local;
 }
 
 std::optional<TimeStamp> InNamedZone(TimeStamp local, std::string_view name, StampMeaning meaning) {
@@ -499,9 +515,7 @@ std::optional<TimeStamp> InNamedZone(TimeStamp local, std::string_view name, Sta
   for (std::size_t i = 0; zone->minutes[0] != zone->minutes[2] && i < zone->minutes.size(); ++i)
     local.zones |= static_cast<std::uint8_t>(zone->minutes[i] == NamedZone::kNone ? 0U : 1U << i);
   local.named_zone_minutes = zone->minutes[local.zones == 0 ? 0 : ChoiceAmong(local.zones, meaning.zone)];
-  local.clock = StampClock::kUtc;
-  local.value -= local.named_zone_minutes * kNsPerMinute;
-  return local;
+  return InZone(local, local.named_zone_minutes);
 }
 
 bool MayNameStamp(std::string_view name) { return RankOfStampName(name) || MayNameTimeOfLine(name); }

@@ -49,9 +49,13 @@ struct TimeStamp {
   // What might be otherwise, although the whole log was considered.
   enum class Guess : std::uint8_t { kNone, kDateOrder, kZone, kUnreadDate };
   Guess guess = Guess::kNone;
-  std::int16_t named_zone_minutes = 0;  // east of UTC, if a name such as CET gives the zone
+  std::int16_t named_zone_minutes = 0;            // east of UTC, if a name such as CET gives the zone
+  std::optional<std::int16_t> zone_minutes = {};  // if the text gives a zone in any way; `value` is then in UTC
 
-  [[nodiscard]] bool has_meanings() const { return date_orders != 0 || zones != 0 || clock == Clock::kYearless; }
+  [[nodiscard]] std::int64_t local_value() const { return value + zone_minutes.value_or(0) * 60'000'000'000; }
+  [[nodiscard]] bool has_meanings() const {
+    return date_orders != 0 || named_zone_minutes != 0 || clock == Clock::kYearless;
+  }
   [[nodiscard]] bool has_unit() const { return clock < Clock::kNumber; }
   [[nodiscard]] bool has_year() const { return clock < Clock::kYearless; }
   [[nodiscard]] bool is_cyclic() const { return has_unit() && !has_year(); }
@@ -72,7 +76,9 @@ inline constexpr std::int64_t kNsPerMs = 1'000'000;
 [[nodiscard]] std::optional<TimeStamp> ParseStamp(std::string_view text);
 [[nodiscard]] std::optional<TimeStamp> ParseStamp(std::string_view text, StampMeaning meaning);
 
-// A local time with a date as UTC. Nothing if no zone has that name.
+// A local time with a date, which may lack its year, as UTC.
+[[nodiscard]] TimeStamp InZone(TimeStamp local, std::int64_t minutes);
+// Nothing if no zone has that name.
 [[nodiscard]] std::optional<TimeStamp> InNamedZone(TimeStamp local, std::string_view name, StampMeaning meaning);
 
 // Whether a field of this name may be the time of its line.
