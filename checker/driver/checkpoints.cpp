@@ -14,6 +14,7 @@ using observe::BadInput;
 namespace {
 
 constexpr const char* kFromTheBeginning = "check the trace from its beginning, without --resume";
+constexpr const char* kOfWholeStamps = "+";  // ends a digest, but not that of an earlier release
 
 BadInput Differs(const std::string& what, std::string found, std::string expected) {
   return {"checkpoint-differs", "the checkpoint is of another run: " + what, std::move(found), std::move(expected),
@@ -86,8 +87,10 @@ bool Checkpoints::Knows(const trace::Event& event) {
   trace::file::AppendJson(event, line_);
   digest_.Add(line_);
   if (++events_ > known_events_) return false;
-  if (events_ == known_events_ && digest_.Text() != known_digest_)
-    refused_ = Differs("the part of the trace that was read before has changed", "", "");
+  has_log_times_ = has_log_times_ || (event.log && (event.wall_ns || event.hybrid_ns));
+  if (events_ < known_events_ || known_digest_.starts_with(digest_.Text())) return true;
+  refused_ = Differs("the part of the trace that was read before has changed", "", "");
+  if (has_log_times_ && !known_digest_.ends_with(kOfWholeStamps)) refused_->message = kOtherTimes;
   return true;
 }
 
@@ -109,7 +112,7 @@ bool Checkpoints::IsDue() {
 void Checkpoints::Take() {
   taken_.emplace();
   taken_->events = events_;
-  taken_->trace = digest_.Text();
+  taken_->trace = digest_.Text() + kOfWholeStamps;
   taken_->options = search_;
   for (const Part& part : parts_) {
     SideCheckpoint& side = taken_->sides.emplace_back();

@@ -27,6 +27,11 @@ namespace kelpie::driver {
 
 class Checkpoints {
  public:
+  // The message if an earlier release has got other times from the log, so that it has to be checked anew.
+  static constexpr const char* kOtherTimes =
+      "the checkpoint is of an earlier release, and holds other times than this log has: a part of each stamp, such as "
+      "its date or zone, was not read, or the log has changed";
+
   // One specification's part in the check. The pointers outlive this object; `mapping` may be null.
   struct Part {
     CheckedBy by;
@@ -74,6 +79,7 @@ class Checkpoints {
   std::optional<observe::BadInput> refused_;
   std::string write_error_;
   bool is_stopped_ = false;
+  bool has_log_times_ = false;
 };
 
 }  // namespace kelpie::driver

@@ -6,6 +6,7 @@
 
 #include "checker/base/allocation_failure.h"
 #include "checker/base/assert.h"
+#include "checker/driver/checkpoints.h"
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/input/search_history.h"
 #include "checker/driver/input/trace_input.h"
@@ -20,6 +21,7 @@
 #include "checker/refine/time_limit.h"
 #include "checker/refine/verdict_builder.h"
 #include "checker/symbolic/solver.h"
+#include "trace/file/run.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::driver {
@@ -141,6 +143,12 @@ std::vector<CheckCase> CheckInput(const std::string& path, const CheckOptions& o
   const auto begin = std::chrono::steady_clock::now();
   const Engine engine = WholeLogEngine();
   Attempt attempt = Settle(engine, path, options, following);
+  if (const auto& bad = attempt.cases.front().result.bad_input;
+      bad && bad->message == Checkpoints::kOtherTimes && !trace::file::IsReadOnce(path)) {
+    CheckOptions anew = options;
+    anew.checkpoint.resume.clear();
+    attempt = Settle(engine, path, anew, following);
+  }
   NoteSlowFormulas(attempt);
   AddExactWriters(engine, attempt);
   AddRepairs(options, attempt);

@@ -10,6 +10,8 @@
 #include "checker/liveness/progress.h"
 #include "checker/refine/explain/state_edits.h"
 #include "checker/value/value_order.h"
+#include "trace/file/log/stamp_meanings.h"
+#include "trace/value/doubt_kind.h"
 
 namespace kelpie::driver {
 
@@ -41,7 +43,8 @@ struct WitnessLiveness {
 // Judges a file of witnesses line by line.
 class Reader {
  public:
-  explicit Reader(const RecheckOptions& options) : options_(options) {}
+  // `is_shifted`: LineTime begins where it does in the witnesses of earlier releases.
+  Reader(const RecheckOptions& options, bool is_shifted) : options_(options), is_shifted_(is_shifted) {}
 
   std::optional<Doubt> Run(std::istream& in) {
     try {
@@ -54,6 +57,7 @@ class Reader {
   [[nodiscard]] std::uint64_t steps() const { return steps_; }
   [[nodiscard]] const trace::file::ReadWarnings& warnings() const { return warnings_; }
   [[nodiscard]] const std::string& diagnostics() const { return diagnostics_; }
+  [[nodiscard]] bool may_be_shifted() const { return may_be_shifted_; }
   // Steps that no formula could decide.
   [[nodiscard]] std::uint64_t unjudged() const { return unjudged_ + (recheck_ ? recheck_->unjudged_count() : 0); }
 
@@ -101,6 +105,10 @@ class Reader {
     input_.emplace(options_.trace.empty() ? TextField(header, "trace") : options_.trace, OptionsOfCheck(header));
     if (auto doubt = Load(*input_)) return doubt;
     warnings_.insert(warnings_.end(), trace_->warnings().begin(), trace_->warnings().end());
+    const trace::file::ReaderOptions& reader = input_->reading().lanes.reader;
+    const std::int64_t added_ns = reader.keeps_stamps && reader.stamp_meanings ? reader.stamp_meanings->added_ns() : 0;
+    may_be_shifted_ = may_be_shifted_ || added_ns != 0;
+    if (is_shifted_) trace_->ShiftLineTimes(-added_ns);
     trace_->Use(program_);
     hidden_max_.clear();
     const Json hidden = header.value("hidden", Json::object());
@@ -274,6 +282,8 @@ class Reader {
   }
 
   const RecheckOptions& options_;
+  bool is_shifted_;
+  bool may_be_shifted_ = false;
   std::string diagnostics_;
   ItfReader values_;
   trace::file::ReadWarnings warnings_;
@@ -292,12 +302,9 @@ class Reader {
   eval::State state_;  // empty: none yet
 };
 
-}  // namespace
-
-report::WitnessVerdict RecheckWitness(const std::string& file, const RecheckOptions& options) {
+report::WitnessVerdict Recheck(const std::string& file, Reader& reader) {
   using Outcome = report::WitnessVerdict::Outcome;
   std::ifstream in(file, std::ios::binary);
-  Reader reader(options);
   const std::optional<Doubt> doubt =
       in ? reader.Run(in) : Doubt{false, 0, "there is no such file, or it cannot be read"};
   report::WitnessVerdict verdict{.outcome = reader.unjudged() > 0 ? Outcome::kInconclusive : Outcome::kHolds,
@@ -310,6 +317,23 @@ report::WitnessVerdict RecheckWitness(const std::string& file, const RecheckOpti
   verdict.line = doubt->line;
   verdict.message = doubt->text;
   return verdict;
+}
+
+}  // namespace
+
+report::WitnessVerdict RecheckWitness(const std::string& file, const RecheckOptions& options) {
+  using Outcome = report::WitnessVerdict::Outcome;
+  Reader reader(options, false);
+  report::WitnessVerdict verdict = Recheck(file, reader);
+  if (verdict.outcome != Outcome::kRejected || !reader.may_be_shifted()) return verdict;
+  Reader earlier(options, true);
+  report::WitnessVerdict shifted = Recheck(file, earlier);
+  if (shifted.outcome == Outcome::kBadInput || (shifted.line != 0 && shifted.line <= verdict.line)) return verdict;
+  shifted.warnings.push_back(trace::Doubt(
+      trace::DoubtKind::kCheckpoint, {.file = file},
+      "the times of this witness lack the dates or zones of the log, so only their differences were compared; check "
+      "the log again with --witness"));
+  return shifted;
 }
 
 }  // namespace kelpie::driver

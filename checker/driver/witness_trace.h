@@ -32,6 +32,11 @@ class WitnessTrace {
   [[nodiscard]] static std::unique_ptr<WitnessTrace> Read(EventStream& events);
   [[nodiscard]] const trace::Header& header() const { return header_; }
   [[nodiscard]] const trace::file::ReadWarnings& warnings() const { return warnings_; }
+  void ShiftLineTimes(std::int64_t ns) {
+    for (auto& [id, entry] : events_) {
+      if (entry.event.wall_ns) *entry.event.wall_ns += ns;
+    }
+  }
   // Requires, before what follows: a program loaded with the header's constants.
   void Use(std::shared_ptr<const program::Program> program);
   // After Use. Translates all events, and returns an error or nothing. `mapping` outlives the object.

@@ -51,6 +51,7 @@ std::string CheckpointBytes(const EntityCheckpoint& checkpoint) {
   io(checkpoint, checkpoint.tally.has_observed, checkpoint.tally.unchecked, checkpoint.failed);
   io(EncodeTimelines(checkpoint.findings));
   if (has_times) io(router.tick_time, checkpoint.timers, router.run, router.last_ns, ties.count, ties.first);
+  if (router.scale_ns) io(*router.scale_ns);
   return bytes += DigestTextOf(bytes);
 }
 
@@ -86,6 +87,7 @@ tl::expected<EntityCheckpoint, observe::BadInput> ReadEntityCheckpoint(const std
   if (format == kFormatWithTimers || checkpoint.has_timer_times) io(checkpoint.router.tick_time, checkpoint.timers);
   Occurrences& ties = checkpoint.tally.ties;
   if (checkpoint.has_timer_times) io(checkpoint.router.run, checkpoint.router.last_ns, ties.count, ties.first);
+  checkpoint.router.scale_ns = io.is_at_end() ? std::nullopt : std::optional(io.Read<std::int64_t>());
   const driver::CheckedBy& by = checkpoint.by;
   if (by.spec != own.by.spec || by.modules != own.by.modules)
     return fail("the specification has changed since the checkpoint", anew);

@@ -12,8 +12,10 @@
 #include "checker/os/shell_quote.h"
 #include "checker/refine/time_limit.h"
 #include "checker/value/thread_strings.h"
+#include "trace/file/log/line_time.h"
 #include "trace/file/log/log_parts.h"
 #include "trace/file/log/related_logs.h"
+#include "trace/file/log/stamp_meanings.h"
 #include "trace/file/run.h"
 #include "trace/value/doubt_kind.h"
 #include "trace/value/event_names.h"
@@ -87,11 +89,13 @@ std::optional<observe::BadInput> EntityPass::Begin() {
   if (!options.resume.empty() && !is_first_start) {
     auto read = ReadEntityCheckpoint(options.resume, resumed);
     if (!read) return std::move(read.error());
-    resumed = std::move(*read);
+    result_.is_resumed = !IsSuperseded(*read);
+    if (result_.is_resumed) resumed = std::move(*read);
+  }
+  if (result_.is_resumed) {
     setup_.files->Restore(resumed.files);
-    router_.Restore(resumed.router);
+    router_.Restore(resumed.router, input_.reading().lanes.reader.stamp_meanings);
     findings_.Restore(std::move(resumed.findings));
-    result_.is_resumed = true;
   }
   position_.emplace(std::move(resumed.parts), options_.follow, [this](const std::string& from, const std::string& to) {
     setup_.files->Rename(from, to);
@@ -104,6 +108,17 @@ std::optional<observe::BadInput> EntityPass::Begin() {
     next_checkpoint_ = Clock::now();
   }
   return findings_.OpenFile();
+}
+
+bool EntityPass::IsSuperseded(const EntityCheckpoint& checkpoint) {
+  const auto& meanings = input_.reading().lanes.reader.stamp_meanings;
+  const auto& files = events_.merged().files();
+  if (checkpoint.router.scale_ns || !meanings || files.size() != checkpoint.parts.size()) return false;
+  position_.emplace(checkpoint.parts, false, nullptr);
+  const auto is_known = [this](const trace::order::FileFacts& file) {
+    return !trace::file::IsReadOnce(file.path) && MatchPart(file.path) == LogPosition::Match::kSure;
+  };
+  return !trace::file::IsReadOnce(setup_.path) && std::ranges::all_of(files, is_known) && meanings->added_ns() != 0;
 }
 
 void EntityPass::Check() {
@@ -368,6 +383,17 @@ void EntityPass::Conclude() {
     result_.doubts.emplace_back(trace::DoubtKind::kCheckpoint,
                                 "the checkpoint could not be written: " + checkpoint_error_);
   if (!result_.is_resumed) return;
+  if (router_.has_skipped_pause() &&
+      input_.reading().lanes.reader.reads_field(std::string(trace::file::kLineTimeField)))
+    result_.doubts.emplace_back(trace::DoubtKind::kMissingDate,
+                                "LineTime did not count the pause after the checkpoint");
+  if (router_.state().scale_ns.value_or(0) != 0) {
+    result_.doubts.emplace_back(
+        trace::DoubtKind::kCheckpoint,
+        "the times of this checkpoint lack the dates or zones of the log, so LineTime is shifted to "
+        "continue them, and a pause of days or a change of zone before it was not counted; to "
+        "count those, check the whole log without --resume");
+  }
   for (const std::string& file : position_->MissingFiles()) {
     result_.doubts.push_back(
         {trace::DoubtKind::kMissingPart,

@@ -46,6 +46,8 @@ class EntityPass {
   using Clock = std::chrono::steady_clock;
 
   [[nodiscard]] std::optional<observe::BadInput> Begin();
+  // Whether the checkpoint holds times without their dates or zones, and all its lines can be checked again.
+  [[nodiscard]] bool IsSuperseded(const EntityCheckpoint& checkpoint);
   void Check();
   // Reads the parts that rotation has moved away since the checkpoint.
   void CatchUp();

@@ -6,6 +6,7 @@
 #include "checker/entities/entity_table.h"
 #include "trace/file/log/inner_lines.h"
 #include "trace/file/log/related_logs.h"
+#include "trace/file/log/stamp_meanings.h"
 
 namespace kelpie::entities {
 
@@ -131,7 +132,30 @@ bool LineRouter::AddTasks(const trace::Event& event, Batch& batch) {
   return is_routed;
 }
 
-void LineRouter::Route(trace::Event& event, const trace::file::LocatedEvent& located, Batch& batch) {
+// Earlier releases counted the days of a date such as 03/16/2026 from the first line, and read no name of a zone.
+const trace::file::LocatedEvent& LineRouter::OnStoredScale(trace::Event& event, const trace::file::LocatedEvent& line) {
+  constexpr std::int64_t kDayNs = 86'400'000 * trace::file::kNsPerMs;
+  const bool has_date = IsDate(line.time.value_or(0));
+  const std::optional<std::int64_t> time_ns = has_date ? line.time : line.stamp_ns ? line.stamp_ns : event.hybrid_ns;
+  if (!time_ns) return line;
+  if (!state_.scale_ns) {
+    const std::int64_t added_ns = meanings_ && time_ns == line.stamp_ns.value_or(*time_ns) ? meanings_->added_ns() : 0;
+    state_.scale_ns = -added_ns;
+    // The checkpoint may have begun in an older file. A line is at most an hour late.
+    if (const std::int64_t latest_ns = *time_ns - added_ns + kDayNs / 24;
+        added_ns > kDayNs && latest_ns < state_.now_ns)
+      *state_.scale_ns += ((state_.now_ns - latest_ns) / kDayNs + 1) * kDayNs;
+  }
+  scaled_ = line;
+  for (auto* const time : {&scaled_.stamp_ns, &event.wall_ns, &event.hybrid_ns}) {
+    if (*time) **time += *state_.scale_ns;
+  }
+  if (has_date) *scaled_.time += *state_.scale_ns;
+  return scaled_;
+}
+
+void LineRouter::Route(trace::Event& event, const trace::file::LocatedEvent& written, Batch& batch) {
+  const trace::file::LocatedEvent& located = state_.scale_ns == 0 ? written : OnStoredScale(event, written);
   if (!file_ || located.file != file_name_) {
     file_name_ = located.file;
     file_ = setup_.files->NumberOf(file_name_);

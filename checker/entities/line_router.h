@@ -6,8 +6,10 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "checker/entities/batch.h"
@@ -24,10 +26,11 @@ struct RouterState {
   std::uint64_t own_pairs = 0;
   std::uint64_t foreign_pairs = 0;
   std::map<std::string, std::uint64_t> counts_by_log;  // of events, if EntityStart reads LineNumber
-  // Transfer leaves out the next three.
-  std::optional<std::int64_t> tick_time;    // of the last tick
-  std::uint64_t run = 0;                    // as in EntityLine
-  std::int64_t last_ns = LineTimes::kNone;  // of the last line that has a time
+  // Transfer leaves out the rest.
+  std::optional<std::int64_t> tick_time;     // of the last tick
+  std::uint64_t run = 0;                     // as in EntityLine
+  std::int64_t last_ns = LineTimes::kNone;   // of the last line that has a time
+  std::optional<std::int64_t> scale_ns = 0;  // is added to each time; a checkpoint of an earlier release has none
 };
 
 template <typename Io, OfType<RouterState> T>
@@ -50,7 +53,7 @@ class LineRouter {
   [[nodiscard]] std::optional<std::int64_t> TakeTick(const trace::Event& event,
                                                      const trace::file::LocatedEvent& located, const Batch& batch);
   // Adds that line, if it concerns this shard. It leaves an earlier event in the place of `event`.
-  void Route(trace::Event& event, const trace::file::LocatedEvent& located, Batch& batch);
+  void Route(trace::Event& event, const trace::file::LocatedEvent& written, Batch& batch);
   // For a part of the log: the next line is the event `index` of a piece, and other pieces have `before` before it.
   void SkipTo(std::uint64_t before, std::uint64_t index) {
     piece_begin_ = before;
@@ -62,14 +65,21 @@ class LineRouter {
 
   [[nodiscard]] const RouterState& state() const { return state_; }
   [[nodiscard]] bool has_ticks() const { return mapping_.entities()->tick() != nullptr; }
+  // The first line after the checkpoint was given its time, because the stamps have no dates.
+  [[nodiscard]] bool has_skipped_pause() const { return shift_ns_ != 0; }
   void ForgetFileNumber() { file_.reset(); }
-  void Restore(const RouterState& state) {
+  // `meanings` is of the log, and may be null.
+  void Restore(const RouterState& state, std::shared_ptr<const trace::file::StampMeanings> meanings = nullptr) {
+    meanings_ = std::move(meanings);
     state_ = state;
     if (state.run == 0) state_.last_ns = state.now_ns;
     is_resumed_ = true;
   }
 
  private:
+  // The line with the times that continue those of the checkpoint. It also changes those of `event`.
+  [[nodiscard]] const trace::file::LocatedEvent& OnStoredScale(trace::Event& event,
+                                                               const trace::file::LocatedEvent& line);
   [[nodiscard]] std::optional<std::int64_t> TimeOf(const trace::Event& event, const trace::file::LocatedEvent& located);
   // The time in nanoseconds by which a line with this `time` of LogFields is ordered.
   [[nodiscard]] std::int64_t DeclaredTimeOf(std::int64_t time, std::optional<std::int64_t> stamp_ns);
@@ -80,6 +90,8 @@ class LineRouter {
   const Setup& setup_;
   observe::Mapping& mapping_;
   RouterState state_;
+  std::shared_ptr<const trace::file::StampMeanings> meanings_;
+  trace::file::LocatedEvent scaled_;
   std::uint64_t piece_begin_ = 0;
   std::optional<std::uint32_t> file_;
   std::string file_name_;

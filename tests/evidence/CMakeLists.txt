@@ -34,6 +34,7 @@ kelpie_law(obligations_law_nightly_test OF evidence_many_obligations_test
   COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/many_obligations_test.py -k _law_)
 kelpie_covers(evidence_entities_test PATHS tests/evidence/entities.checkpoint)
 kelpie_covers(evidence_released_entities_test PATHS tests/evidence/testdata/released_orders/)
+kelpie_covers(evidence_released_stamps_test PATHS tests/evidence/testdata/released_stamps/ checker/entities/)
 kelpie_covers(evidence_merged_doubts_test PATHS tests/evidence/testdata/released_doubts/ checker/entities/)
 kelpie_law(entities_law_nightly_test OF evidence_entities_test
   COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/entities_test.py -k _law_)

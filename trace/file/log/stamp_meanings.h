@@ -9,6 +9,7 @@
 #pragma once
 
 #include <array>
+#include <atomic>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -31,6 +32,9 @@ class StampMeanings {
   // calls `read_again`. Returns the stamp with its `guess`.
   [[nodiscard]] std::optional<TimeStamp> Choose(const std::string& file, const TimeStamp& stamp, StampMeaning& meaning,
                                                 const std::function<std::optional<TimeStamp>()>& read_again);
+  // What a date with slashes or the zone adds to the first stamp that Choose has got. The times in the checkpoints and
+  // witnesses of earlier releases lack it.
+  [[nodiscard]] std::int64_t added_ns() const { return added_ns_ == kNoStamp ? 0 : added_ns_.load(); }
 
  private:
   // The meanings that all stamps so far allow, as in TimeStamp.
@@ -40,6 +44,7 @@ class StampMeanings {
 
     void Narrow(const TimeStamp& stamp);
   };
+  static constexpr std::int64_t kNoStamp = INT64_MIN;
   using Ranking = std::array<std::uint8_t, StampMeaning::kChoiceCount>;
 
   void Scan(const std::string& path);
@@ -48,6 +53,7 @@ class StampMeanings {
   std::string path_;
   ReaderOptions options_;
   std::size_t choice_;
+  std::atomic<std::int64_t> added_ns_ = kNoStamp;
   std::mutex mutex_;
   std::map<std::string, Allowed> allowed_;  // by file
   // By date order: the logs that rule it out, and the seconds by which their stamps move. Less is more plausible.
