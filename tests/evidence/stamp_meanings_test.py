@@ -106,6 +106,20 @@ class Deadlines(LogTest):
             self.assertEqual(GUESSED in self.check(exit_code, "t.log", "--map", "M.tla", "--checkpoint", name),
                              exit_code == 2)
 
+    def test_one_name_of_a_zone_is_a_note_beside_a_checkpoint(self) -> None:
+        self.allow(300)
+        for end, exit_code in ("10:01:00 PST", 0), ("10:06:00 PST", 1), ("18:01:00 UTC", 2):
+            self.write({"t.log": text("2026-03-01 10:00:00 PST", f"2026-03-01 {end}")})
+            self.assertIn(GUESSED, self.check(exit_code, "t.log", "--map", "M.tla", "--checkpoint", "c", "--strict"))
+        self.allow(300, rules=BY_ENTITY.replace('"finish"', f'"finish" /\\ clock > {EPOCH}'))
+        self.expect(2, text("2026-03-01 10:00:00 PST", "2026-03-01 10:01:00 PST"), GUESSED)
+
+    def test_a_time_of_day_in_the_next_file(self) -> None:
+        self.allow(300)
+        self.write({"1.log": text("23:58:00", "23:59:00", "00:01:00"), "2.log": "00:09:00 op=finish job=a\n"})
+        self.check(0, "1.log", "--map", "M.tla", "--checkpoint", "c", "--strict")
+        self.assertIn("[missing-date]", self.check(2, "2.log", "--map", "M.tla", "--resume", "c", "--strict"))
+
     def test_a_leap_day(self) -> None:
         self.allow(600)
         self.expect(2, text("Feb 28 23:58:00", "Mar  1 00:02:30"), GUESSED, "28 days", "a.log:2")
@@ -120,6 +134,17 @@ class Deadlines(LogTest):
             self.expect(0, text(f"2026-03-29 01:59:30 {winter}", f"2026-03-29 03:00:20 {summer}"))
             self.expect(1, text(f"2026-10-25 01:59:30 {summer}", f"2026-10-25 01:59:50 {winter}"), "InTime")
 
+    def test_the_zone_of_a_stamp_without_a_year_counts(self) -> None:
+        self.allow(300)
+        for winter, summer in ("CET", "CEST"), ("+0100", "+0200"), ("PST", "PDT"), ("GMT", "BST"):
+            for march, october in ("Mar 29", "Oct 25"), ("03-29", "10-25"):
+                self.expect(0, text(f"{march} 01:59:30 {winter}", f"{march} 03:00:20 {summer}"))
+                self.expect(1, text(f"{october} 01:59:30 {summer}", f"{october} 01:59:50 {winter}"), "InTime")
+        self.expect(0, text("Dec 31 23:59:00 CET", "Jan  1 00:01:00 CET", "Jan  1 00:59:00 CET", "Jan  1 01:01:00 CET"))
+        self.expect(2, text("Feb 28 23:58:00 CET", "Mar  1 00:02:00 CET"), GUESSED, "28 days")
+        self.expect(2, text("Mar 16 10:00:00 CET", "Mar 16 10:01:00"), GUESSED, strict=False)
+        self.expect(0, text("Mar 16 10:00:00 WEST jobs[7]:", "Mar 16 10:01:00 EAST jobs:"))
+
     def test_a_name_with_several_meanings(self) -> None:
         self.allow(300)
         self.expect(0, text("2026-03-01 10:00:00 CST", "2026-03-01 10:01:00 CST"))
@@ -129,7 +154,15 @@ class Deadlines(LogTest):
 
     def test_a_time_of_day_is_no_date(self) -> None:
         self.allow(300)
-        self.expect(2, text("09:00:00", "09:01:00"), "[missing-date]")
+        self.expect(0, text("09:00:00", "09:01:00", "15:00:00", "15:01:00", "23:59:00", "00:01:00"))
+        self.expect(2, text("21:00:00", "21:01:00", "07:00:00", "07:01:00"), "[missing-date]", "a.log:3")
+        self.expect(2, text("17:00:00", "09:00:00"), "[missing-date]")
+        for form in "09:0%d:00 2026-03-%d", "09:0%d:00 on=03/%d/2026":
+            self.expect(0, text(form % (0, 16), form % (1, 16)))
+            self.expect(2, text(form % (0, 16), form % (1, 17)), "[missing-date]", "a.log:2")
+        self.expect(2, "job,op,on,time\na,begin,16.03.2026,09:00:00\na,finish,17.03.2026,09:01:00\n", "[missing-date]",
+                    name="a.csv")
+        self.expect(0, "".join(text("09:00:00", "09:00:00").replace("=a", f"=2026-03-{day}") for day in (16, 17)))
         self.expect(1, text("09:00:00", "09:06:00"))
         for date in "16MAR2026", "16.03.26", "[03.16":
             self.expect(2, text(f"{date} 09:00:00", f"{date} 09:06:00"), "[missing-date]", strict=False)
@@ -161,6 +194,8 @@ class Deadlines(LogTest):
                 ("%F %I:%M %p", "2026-03-16 11:58 AM", "2026-03-16 12:03 PM", "2026-03-16 11:59 PM"),
                 ("%F %T %z", "2026-03-16 10:00:00 +0100", "2026-03-16 09:05:00 Z", "2026-03-16 10:00:00 -01:00"),
                 ("%F %T %Z", "2026-03-16 10:00:00 CET", "2026-03-16 11:05:00 EET", "2026-03-16 10:00:00 UTC"),
+                ("%m.%d %T %z", "10.30 10:00:00 +0100", "10.30 11:05:00 +0200", "10.30 10:00:00 -0100"),
+                ("%m.%d %T %Z", "10.30 10:00:00 CET", "10.30 11:05:00 EET", "10.30 10:00:00 UTC"),
                 ("%m.%d %T", "10.30 23:58:00", "10.31 00:03:00", "11.01 00:03:00")):
             self.allow(300, f'[time |-> event.done, time_format |-> "{form}"]')
             self.expect(0, table(begin, in_time, column="done"), name="a.csv")
@@ -199,8 +234,15 @@ class Orders(LogTest):
     def test_a_named_zone_beside_utc(self) -> None:
         bob = stamped([2, 3], GOOD[2:], "%Y-%m-%dT%H:%M:%SZ op=OP who=WHO")
         for name, hours, exit_code in ("JST", 9, 1), ("EST", -5, 1), ("CST", -6, 2), ("CST", 8, 2):
-            ann = stamped([hours * 3600, hours * 3600 + 9], form=f"%Y-%m-%d %H:%M:%S {name} op=OP who=WHO")
-            self.expect(exit_code, {"ann.log": ann, "bob.log": bob}, *([GUESSED] if exit_code == 2 else []))
+            for date in "%Y-%m-%d", "%b %e":
+                ann = stamped([hours * 3600, hours * 3600 + 9], form=f"{date} %H:%M:%S {name} op=OP who=WHO")
+                self.expect(exit_code, {"ann.log": ann, "bob.log": bob}, *([GUESSED] if exit_code == 2 else []))
+
+    def test_logs_without_a_year_in_two_zones(self) -> None:
+        for first, exit_code in (2, 1), (10, 0):
+            self.expect(exit_code, {
+                "ann.log": stamped([9 * 3600, 9 * 3600 + 9], form="%b %e %H:%M:%S JST op=OP who=WHO"),
+                "bob.log": stamped([first - 18000, first - 17999], GOOD[2:], "%b %e %H:%M:%S -0500 op=OP who=WHO")})
 
     def test_an_error_of_log_fields_is_no_missing_stamp(self) -> None:
         for key, value in ("node", "<<LineFile, <<1>>>>"), ("kind", '"begin"'), ("node", "1 + event.who"):

@@ -120,7 +120,7 @@ class LineSource final : public EventSource {
   StampScale clock_{options_};
   bool sets_wall_time_ = false;       // log/line_time.h
   bool is_time_doubted_ = false;
-  StampDoubts stamp_doubts_;
+  StampDoubts stamp_doubts_{options_};
   TraceMargins margins_;
   std::optional<LineStamps> stamps_;  // with ReaderOptions::stamp_order
   std::set<std::string> calling_;                 // processes of a Jepsen history

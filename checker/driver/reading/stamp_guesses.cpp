@@ -63,9 +63,10 @@ void CompareStampMeanings(const LogSurvey& survey, const SecondCheck& second, At
     const auto differs = [&](const auto& cases) { return Counterpart(cases, i).verdict != result.verdict; };
     if (const auto other = std::ranges::find_if(others, differs); guessed && other != others.end()) {
       guessed->message += "; in another meaning of the stamps";
+      guessed->is_note = false;
       CompareVerdicts(result, Counterpart(*other, i), std::move(*guessed));
     } else if (guessed && is_open) {
-      Withdraw(result, *guessed, "the time stamps have several meanings");
+      if (!guessed->is_note) Withdraw(result, *guessed, "the time stamps have several meanings");
       result.AddDoubt(std::move(*guessed));
     }
     const auto unread = std::ranges::find_if(result.doubts, [](const trace::Doubt& one) {

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "trace/file/log/field_use.h"
 #include "trace/file/log/file_times.h"
 #include "trace/file/log/lower_case.h"
 #include "trace/value/doubt_kind.h"
@@ -40,11 +41,22 @@ std::string FormatOfWord(std::string_view word) {
 }
 
 std::string DateTextOf(const TimeStamp& stamp) {
-  const std::chrono::sys_time<std::chrono::nanoseconds> utc{std::chrono::nanoseconds(stamp.value)};
-  const std::chrono::year_month_day date(
-      std::chrono::floor<std::chrono::days>(utc + std::chrono::minutes(stamp.named_zone_minutes)));
+  const std::chrono::sys_time<std::chrono::nanoseconds> local{std::chrono::nanoseconds(stamp.local_value())};
+  const std::chrono::year_month_day date(std::chrono::floor<std::chrono::days>(local));
   return "day " + std::to_string(static_cast<unsigned>(date.day())) + " of month " +
          std::to_string(static_cast<unsigned>(date.month()));
+}
+
+// The first word that is a date with its year, and not the value of a pair.
+std::optional<std::int64_t> FindDate(std::string_view text) {
+  constexpr std::string_view kBreaks = " \t,;|[]()\"";
+  for (std::size_t at = 0, end = 0; at < text.size(); at = end + 1) {
+    end = std::min(text.find_first_of(kBreaks, at), text.size());
+    const std::string_view word = text.substr(at, end - at);
+    if (word.size() < std::string_view("1/2/2026").size() || !IsDigitRun(word)) continue;
+    if (const auto date = ParseStamp(std::string(word) + " 00:00"); date && date->has_year()) return date->value;
+  }
+  return std::nullopt;
 }
 
 }  // namespace
@@ -112,22 +124,40 @@ std::string ProposeTimeFields(const Event& line) {
   return "";
 }
 
+bool StampDoubts::HasOtherDate(const Event& line) {
+  if (line.claims.size() != 1) return false;
+  std::optional<std::int64_t> date;
+  for (const auto& [name, value] : line.claims[0].args.named) {
+    const std::optional<std::int64_t> own = date ? std::nullopt : FindDate(value.text());
+    if (own && (name == "text" || !NamesField(options_, name))) date = own;
+  }
+  if (!date_) date_ = date;
+  return date && date != date_;
+}
+
 void StampDoubts::NoteIncomplete(const TimeStamp& stamp, bool is_line_time, const LocatedEvent& line,
                                  const std::string& file) {
   using Guess = TimeStamp::Guess;
   const auto doubt = [&](DoubtKind kind, std::string cause) {
     return Doubt(kind, {.file = file, .line = line.line, .offset = line.offset}, std::move(cause));
   };
-  if (stamp.guess == Guess::kUnreadDate && (!missing_ || missing_->key.empty())) {
+  std::optional<TimeStamp> last = stamp.is_cyclic() ? std::exchange(last_, stamp) : std::nullopt;
+  if (last && last->clock != stamp.clock) last.reset();
+  const bool counts_days = is_line_time && stamp.clock == TimeStamp::Clock::kTimeOfDay;
+  constexpr std::int64_t kHourNs = 3'600'000 * kNsPerMs;
+  if ((!missing_ || missing_->key.empty()) &&
+      (stamp.guess == Guess::kUnreadDate || (counts_days && HasOtherDate(line.event)))) {
     const std::string advice = ProposeTimeFields(line.event);
     missing_ = doubt(DoubtKind::kMissingDate,
                      "only the time of day was read of this line's stamp" + (advice.empty() ? "" : ": " + advice))
                    .WithKey(kUnreadKey);
-  } else if (stamp.clock == TimeStamp::Clock::kTimeOfDay && is_line_time && !missing_) {
-    missing_ = doubt(DoubtKind::kMissingDate, "this stamp has no date, so LineTime does not count a pause of days");
+  } else if (!missing_ && counts_days && last && stamp.value < last->value &&
+             std::abs(TimeBetween(last->value, stamp)) > kHourNs) {
+    missing_ = doubt(DoubtKind::kMissingDate, "this stamp has no date, and follows a pause of one night or more")
+                   .WithKey(TimeBetween(last->value, stamp) < 0 ? kUnreadKey : "");
   }
-  const std::optional<std::int64_t> last =
-      stamp.clock == TimeStamp::Clock::kYearless ? std::exchange(last_yearless_, stamp.value) : std::nullopt;
+  if (stamp_count_ == 1) first_zone_ = stamp.zone_minutes;
+  if (stamp.guess == Guess::kZone && stamp.zone_minutes == first_zone_) ++one_zone_count_;
   if (guessed_) return;
   if (stamp.guess == Guess::kDateOrder) {
     guessed_ =
@@ -136,22 +166,26 @@ void StampDoubts::NoteIncomplete(const TimeStamp& stamp, bool is_line_time, cons
   } else if (stamp.guess == Guess::kZone) {
     guessed_ = doubt(DoubtKind::kGuessedDate, "the name of this stamp's zone has several meanings, and was read as " +
                                                   ZoneText(stamp.named_zone_minutes));
-  } else if (last && !stamp.has_leap_day && SpansLeapDay(*last, stamp)) {
+  } else if (last && last->zone_minutes.has_value() != stamp.zone_minutes.has_value()) {
+    guessed_ = doubt(DoubtKind::kGuessedDate, "only some stamps of this log have a zone; the others were read as UTC");
+  } else if (last && !stamp.has_leap_day && SpansLeapDay(last->value, stamp)) {
     guessed_ = doubt(DoubtKind::kGuessedDate, "this stamp has no year, and February was taken to have 28 days");
   }
 }
 
 void StampDoubts::NoteUnread(const LocatedEvent& line, const std::string& file) {
-  if (has_stamp_ || unread_) return;
+  if (stamp_count_ > 0 || unread_) return;
   if (std::string advice = ProposeTimeFields(line.event); !advice.empty())
     unread_ = {DoubtKind::kMissingDate, {.file = file, .line = line.line, .offset = line.offset}, std::move(advice)};
 }
 
 ReadWarnings StampDoubts::found() const {
   ReadWarnings all;
-  for (const std::optional<ReadWarning>& one : {guessed_, missing_, has_stamp_ ? std::nullopt : unread_}) {
+  for (const std::optional<ReadWarning>& one : {guessed_, missing_, stamp_count_ > 0 ? std::nullopt : unread_}) {
     if (one) all.push_back(*one);
   }
+  // Another meaning would move all times of the check alike.
+  if (guessed_ && one_zone_count_ == stamp_count_ && !options_.log.is_node) all.front().is_note = true;
   return all;
 }
 

@@ -31,9 +31,12 @@ class StampDoubts {
   // The key of the doubt missing-date, if the line has a date that was not read.
   static constexpr const char* kUnreadKey = "unread";
 
+  // `options` must outlive this.
+  explicit StampDoubts(const ReaderOptions& options) : options_(options) {}
+
   // `is_line_time`: the stamp measures time, and does not only order the lines.
   void Note(const TimeStamp& stamp, bool is_line_time, const LocatedEvent& line, const std::string& file) {
-    has_stamp_ = true;
+    ++stamp_count_;
     if (stamp.guess != TimeStamp::Guess::kNone || stamp.is_cyclic()) [[unlikely]]
       NoteIncomplete(stamp, is_line_time, line, file);
   }
@@ -43,9 +46,15 @@ class StampDoubts {
 
  private:
   void NoteIncomplete(const TimeStamp& stamp, bool is_line_time, const LocatedEvent& line, const std::string& file);
+  // Whether the line has another date than an earlier one, outside the fields that the mapping takes for data.
+  [[nodiscard]] bool HasOtherDate(const Event& line);
 
-  bool has_stamp_ = false;
-  std::optional<std::int64_t> last_yearless_;
+  const ReaderOptions& options_;
+  std::uint64_t stamp_count_ = 0;
+  std::uint64_t one_zone_count_ = 0;  // of stamps whose zone is guessed as that of the first
+  std::optional<std::int16_t> first_zone_;
+  std::optional<TimeStamp> last_;     // of those without a year
+  std::optional<std::int64_t> date_;  // the first that a line has apart from its time of day
   std::optional<ReadWarning> guessed_;
   std::optional<ReadWarning> missing_;
   std::optional<ReadWarning> unread_;  // it counts only if the log has no stamp at all
