@@ -183,6 +183,55 @@ class Caps(LogTest):
             self.expect(exit_code, json_lines([*({f"k{i}": 1} for i in range(count)), *records(GOOD)]),
                         *([CAP] if exit_code else []))
 
+    def test_many_kinds_of_ignored_lines(self) -> None:
+        rules = 'Mapping == \\/ Matches(event.msg, "^ann locks") /\\ Acquire("ann")\n' \
+                '           \\/ Matches(event.msg, "^ann unlocks") /\\ Release("ann")'
+        self.write(mapping(rules, extends="Lock, Kelpie"))
+        steps = [{"msg": "ann locks it"}, {"msg": "ann unlocks it"}]
+        noise = [{"msg": "saw " + "".join("abcdefghij"[int(digit)] for digit in str(i))} for i in range(10_000)]
+        self.expect(0, json_lines([*steps, *noise, *steps]))
+        self.expect(0, json_lines([*noise[1:], *steps]))
+        self.expect(2, json_lines([*noise, *steps]), CAP, "10000 kinds")
+
+    def test_many_names_of_fields(self) -> None:
+        def log(last: dict[str, object]) -> str:
+            return json_lines([{**one, "seen": {f"u{i}": 1 for i in range(1_000)} | last} for one in records(GOOD)])
+
+        self.expect(0, log({"z": {"size": 1}}))
+        self.expect(2, log({"z": {"holder": "cy"}}), CAP, "1000 names")
+        self.write(mapping(LOCK_RULES + 'UnreadFields == {"seen"}'))
+        self.expect(0, log({"z": {"holder": "cy"}}))
+
+    def test_many_values_of_a_field(self) -> None:
+        def log(key: str, count: int, before: str = "") -> str:
+            pairs = "".join(f'"{key}": "v{i}", ' for i in range(count - 1))
+            return json_lines(records(GOOD)) + "{" + before + pairs + f'"{key}": "release", "who": "cy"}}\n'
+
+        self.write(mapping(LOCK_RULES.replace("event.op", '"op" \\in DOMAIN event /\\ event.op')))
+        self.expect(3, log("op", 8), "no single value")
+        self.expect(2, log("op", 9), CAP, "8 values", "a.log:5")
+        self.expect(0, log("tag", 9).replace('"release", "who": "cy"', '"v"'))
+        repeated = "".join(f'"k{i}": 1, "k{i}": 2, ' for i in range(64))
+        self.expect(2, log("op", 2, repeated).replace('"release", "who": "cy"', '"v"'), CAP, "64 repeated")
+
+    def test_many_returns_without_a_call(self) -> None:
+        call = {"kind": "call", "operation": "open", "action": "Acquire", "args": ["ann"]}
+        for count in 999, 1_000:
+            returns = [{"kind": "return", "operation": f"o{i}"} for i in range(count)]
+            self.write({"t.jsonl": json_lines([{"action": "Acquire", "args": ["bob"]}, *returns, call])})
+            self.assertEqual(CAP in self.check(0, "t.jsonl", "--spec", "Lock.tla"), count == 1_000)
+
+    def test_many_specifications_that_no_header_lists(self) -> None:
+        step = {"action": "Acquire", "args": ["ann"]}
+        for count in 99, 100:
+            self.write({"t.jsonl": json_lines([step, *({"spec": f"S{i}", **step} for i in range(count))])})
+            self.assertEqual(CAP in self.check(0, "t.jsonl", "--spec", "Lock.tla"), count == 100)
+
+    def test_many_runs_of_late_lines_are_a_note_beside_a_violation(self) -> None:
+        self.write(mapping(log_fields="[clock_error |-> 0.1]"))
+        log = "".join(stamped([(70 - i) / 1000] * 2, form=MILLIS) for i in range(70))
+        self.expect(1, stamped([-9], [("release", "cy")], MILLIS) + log, CAP, "64 overlapping")
+
     def test_many_processes_are_a_note_beside_a_violation(self) -> None:
         log = "".join(stamped([i, i], form=f"%Y-%m-%d %H:%M:%S pid={i} op=OP who=WHO") for i in range(70))
         self.expect(0, log)

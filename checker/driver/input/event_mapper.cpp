@@ -111,6 +111,12 @@ void EventMapper::RejectIfMisread(const trace::Event& event, observe::LinePlace 
                     "correct the line, or let a rule read event[" + trace::QuotedString(*key + "#1") +
                         "]; `kelpie lines` shows the fields");
     }
+    const bool is_open = !withheld_ && mapped.ok() && !mapped.value().is_declared;
+    if (const trace::AuditCap* const cap = is_open ? FindCapOfAmbiguity(event, use_) : nullptr) {
+      trace::Doubt doubt = cap->DoubtAt(DoubtPlaceOf(place));
+      doubt.message += "; describe such lines in IgnoredLines";
+      withheld_ = std::move(doubt);
+    }
   }
   if (const auto field = is_taken ? std::nullopt : FindReadDifference(event, place)) {
     return reject("a rule reads the field `" + *field + "`, on which the call and the return of this operation differ",

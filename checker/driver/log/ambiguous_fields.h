@@ -9,6 +9,8 @@
 #include <optional>
 #include <string>
 
+#include "checker/driver/log/line_use.h"
+#include "trace/value/audit_cap.h"
 #include "trace/value/event.h"
 
 namespace kelpie::driver {
@@ -17,5 +19,7 @@ namespace kelpie::driver {
 // with their first 8 values, and at most 64 keys alone.
 [[nodiscard]] std::optional<std::string> FindNeededAmbiguity(const trace::Event& line,
                                                              const std::function<bool(const trace::Event&)>& is_taken);
+// The cap that has kept FindNeededAmbiguity from a value that the mapping may read, or null.
+[[nodiscard]] const trace::AuditCap* FindCapOfAmbiguity(const trace::Event& line, const LineUse& use);
 
 }  // namespace kelpie::driver

@@ -18,6 +18,20 @@ using resolve::ExprKind;
 namespace {
 
 constexpr std::size_t kWarningsOfCodeMax = 10;
+// UnreadFields lists the further fields of a record as one, whose namesake is `*`.
+constexpr trace::AuditCap kUnreadCap{UnreadFields::kFieldsMax, "names of fields",
+                                     "a further one that is named like a variable or a parameter was not reported"};
+constexpr trace::AuditCap kShapesCap{SimilarLines::kEntriesMax, "sets of fields",
+                                     "ignored lines with further ones were not compared with checked lines"};
+
+// Whether a template of checked lines may have come after the table of ignored ones was full.
+bool HasUncomparedTemplate(const SimilarLines::Tables& tables) {
+  if (!kTemplatesCap.IsReached(tables.ignored_templates.size())) return false;
+  const auto line_of = [](const auto& entry) { return entry.second.line; };
+  const SimilarLines::Line& last = std::ranges::max_element(tables.ignored_templates, {}, line_of)->second;
+  return std::ranges::any_of(tables.taken_templates,
+                             [&](const auto& one) { return one.second.file != last.file || line_of(one) > last.line; });
+}
 
 std::map<std::string, std::string> FindNamesakes(const Program& spec) {
   std::map<std::string, std::string> namesakes;
@@ -235,6 +249,11 @@ trace::Doubts MappingAudit::InputWarnings() {
     if (field.namesake.empty() || CoversField(declarations_.unread, name) || warnings.size() == kWarningsOfCodeMax ||
         MayBeCaptured(name, field))
       continue;
+    if (field.namesake == "*") {
+      warnings.push_back(kUnreadCap.DoubtAt({.file = field.file, .line = field.line}));
+      warnings.back().cure = "list the record that has these fields in UnreadFields";
+      continue;
+    }
     warnings.push_back({trace::DoubtKind::kUnreadField,
                         {.file = field.file, .line = field.line},
                         "no rule reads the field `" + name + "`, which is named like " + field.namesake +
@@ -242,12 +261,11 @@ trace::Doubts MappingAudit::InputWarnings() {
     warnings.back().key = name;
   }
   for (trace::Doubt& warning : SimilarLineWarnings()) warnings.push_back(std::move(warning));
-  constexpr trace::AuditCap kShapesCap{SimilarLines::kEntriesMax, "sets of fields",
-                                       "ignored lines with further ones were not compared with checked lines"};
   const auto& tables = similar_.tables();
-  if (!tables.taken.empty() && !tables.ignored.empty() &&
-      kShapesCap.IsReached(std::max(tables.taken.size(), tables.ignored.size()))) {
-    warnings.push_back(kShapesCap.DoubtAt({}));
+  const bool has_all_shapes = tables.taken.empty() || tables.ignored.empty() ||
+                              !kShapesCap.IsReached(std::max(tables.taken.size(), tables.ignored.size()));
+  if (!has_all_shapes || HasUncomparedTemplate(tables)) {
+    warnings.push_back((has_all_shapes ? kTemplatesCap : kShapesCap).DoubtAt({}));
     warnings.back().cure = "describe the ignored lines in IgnoredLines";
   }
   return warnings;

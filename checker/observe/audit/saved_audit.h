@@ -6,9 +6,13 @@
 
 #include "checker/observe/audit/similar_lines.h"
 #include "tla/source/source.h"
+#include "trace/value/audit_cap.h"
 #include "trace/value/doubt.h"
 
 namespace kelpie::observe {
+
+inline constexpr trace::AuditCap kTemplatesCap{10'000, "kinds of ignored lines",
+                                               "further ones were not compared with the checked lines after them"};
 
 // As SimilarLines::Found.
 [[nodiscard]] std::vector<SimilarLines::Line> FindSimilarLines(const SimilarLines::Tables& tables);

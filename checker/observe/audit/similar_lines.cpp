@@ -130,8 +130,7 @@ std::string SimilarLines::TemplateOfLine(const Value& event) const {
 }
 
 void SimilarLines::NoteTemplate(const Value& event, LinePlace place) {
-  if (has_tests_ && tables_.taken_templates.size() < kEntriesMax)
-    tables_.taken_templates.try_emplace(TemplateOfLine(event), Line{std::string(place.path), place.line});
+  if (has_tests_) tables_.taken_templates.try_emplace(TemplateOfLine(event), Line{std::string(place.path), place.line});
 }
 
 bool SimilarLines::IsOfKnownKind(const Value& event) const {
@@ -195,7 +194,7 @@ std::string SimilarLines::FindMisspelling(const Ignored& ignored) const {
 void SimilarLines::NoteIgnored(const Ignored& ignored) {
   if (has_tests_) {
     std::string key = TemplateOfLine(ignored.event);
-    if (tables_.ignored_templates.size() < kEntriesMax || tables_.taken_templates.contains(key)) {
+    if (!kTemplatesCap.IsReached(tables_.ignored_templates.size()) || tables_.taken_templates.contains(key)) {
       tables_.ignored_templates.try_emplace(std::move(key),
                                             Line{std::string(ignored.place.path), ignored.place.line, ignored.kind});
     }

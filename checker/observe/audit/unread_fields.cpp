@@ -19,6 +19,12 @@ bool IsFieldReadAtAll(const FieldNames& read, const std::string& name) {
   return CoversField(read, name) || IsFieldPartlyRead(read, name);
 }
 
+template <typename IsNamesake>
+bool HoldsNamesake(const trace::Value::Field& field, const IsNamesake& is_namesake) {
+  const auto holds = [&](const trace::Value::Field& inner) { return HoldsNamesake(inner, is_namesake); };
+  return is_namesake(field.first) || std::ranges::any_of(field.second.fields(), holds);
+}
+
 }  // namespace
 
 std::uint64_t HashOfFieldName(const std::string& name) {
@@ -74,6 +80,12 @@ std::uint64_t UnreadFields::NoteFields(Node& parent, std::span<const trace::Valu
   for (const trace::Value::Field& field : fields) {
     Node* const child = Child(parent, field.first);
     shape += child != nullptr ? child->hash : HashOfFieldName(field.first);
+    if (child == nullptr &&
+        HoldsNamesake(field, [this](const std::string& key) { return NamesakeOf(key) != nullptr; })) {
+      const std::string path = parent.name.empty() ? "" : parent.name + ".";
+      if (!IsFieldReadAtAll(read_, path + field.first))
+        found_.try_emplace(path + "*", Field{"*", std::string(place_.path), place_.line});
+    }
     if (child == nullptr || child->is_settled) continue;
     if (depth == 0) {
       note_in_line(*child, field);
