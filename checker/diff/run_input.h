@@ -40,6 +40,7 @@ class RunInput {
   [[nodiscard]] Result<void> NoteEvent(std::uint64_t index) const;
 
   [[nodiscard]] driver::TraceInput& trace() { return *trace_; }
+  [[nodiscard]] driver::Reading reading() const { return trace_->corrected_reading(); }
   // Empty if neither the options nor the run name a specification.
   [[nodiscard]] const std::vector<std::string>& spec_files() const { return trace_->spec_files(); }
   [[nodiscard]] const std::string& path() const { return path_; }

@@ -14,7 +14,9 @@ namespace {
 refine::Stepper MakeStepper(const driver::SpecSide* side, StepRunner::Use use) {
   KELPIE_ASSERT(side != nullptr, "the reader has a specification");
   driver::SearchSettings search = side->search;
-  search.budget.frontier_max = StepRunner::kStatesMax;
+  // Hidden steps may lead to as many states as the reader's checker allows.
+  if (use == StepRunner::Use::kTruthCounts || search.budget.hidden.actions.empty())
+    search.budget.frontier_max = StepRunner::kStatesMax;
   search.budget.checks_properties = false;
   if (use == StepRunner::Use::kTruthCounts) {
     search.budget.hidden = {};
@@ -39,9 +41,16 @@ std::optional<States> StepRunner::After(const States& states, const Step& step) 
   if (!step.is_checkable) return std::nullopt;
   if (use_ == Use::kTruthCounts && std::ranges::any_of(step.observation.steps, HasBranches)) return std::nullopt;
   events_.Reset();
+  refine::Frontier closure;
+  for (const eval::State& state : states) closure.emplace_back().state = state;
+  // Hidden steps lead from each state to most of the others, so they are taken for all together.
+  refine::StepResult result;
+  if (events_.has_hidden_steps()) events_.hidden().Closure(closure, step.where, &step.observation, result);
+  if (result.limit || result.gap || result.error) return std::nullopt;
   States after;
-  for (const eval::State& before : states) {
-    for (refine::Candidate& next : events_.After(before, step.observation, step.where)) {
+  for (const refine::Candidate& before : closure) {
+    for (refine::Candidate& next :
+         events_.After(before.state, step.observation, step.where, refine::HiddenSteps::Use::kNone)) {
       if (!Contains(after, next.state)) after.push_back(std::move(next.state));
     }
     if (events_.incomplete() != nullptr || events_.error() || after.size() > kStatesMax) return std::nullopt;

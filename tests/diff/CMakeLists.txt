@@ -1,7 +1,7 @@
 # `kelpie diff` by meaning. The comparison of runs as they are written is tested in tests/trace.
 kelpie_test_program(meaning_diff_test IN verb_tests)
 kelpie_test(meaning_diff_test SANITIZED
-  SOURCES runs_test.cpp sets_test.cpp revisions_test.cpp
+  SOURCES runs_test.cpp sets_test.cpp hidden_work_test.cpp revisions_test.cpp
   DEPENDS checker/cli)
 kelpie_test(diff_law_test SOURCES random_runs_test.cpp statistics_test.cpp DEPENDS checker/cli LABELS laws)
 kelpie_law(diff_law_nightly_test OF diff_law_test FILTER RandomRunsTest.*)

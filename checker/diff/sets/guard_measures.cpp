@@ -3,18 +3,53 @@
 #include <algorithm>
 #include <vector>
 
+#include "checker/driver/trace_check.h"
 #include "checker/report/phrases.h"
 
 namespace kelpie::diff {
+
+namespace {
+
+// A violation is not proved, because that may never end.
+std::map<std::uint64_t, eval::State> FindBehavior(StepReader& reader) {
+  const RunInput& input = reader.input();
+  CheckOptions options = driver::ForVerdictOnly(input.options().CheckOptionsOf(input.path()));
+  options.specs = {reader.side()->c.spec_file};
+  options.budget.is_vacuity_wanted = false;
+  options.budget.is_witness_wanted = true;
+  options.budget.orders.is_first_search_enough = true;
+  const report::CheckCase checked = std::move(driver::CheckTraceAs(input.reading(), options).front());
+  std::map<std::uint64_t, eval::State> before;
+  if (checked.result.verdict != refine::Verdict::kConforms) return before;
+  eval::State state(checked.program->spec->variables.size());
+  for (const refine::WitnessStep& step : checked.result.witness) {
+    if (step.kind != refine::WitnessKind::kInitial) before.try_emplace(step.index, state);
+    for (const refine::StateEdit& edit : step.edits) refine::ApplyEdit(edit, state);
+  }
+  return before;
+}
+
+}  // namespace
+
+States GuardMeasures::StateBefore(const Step& step) {
+  if (!behavior_ || behavior_->empty()) {
+    States states = reader_.side()->checker->States();
+    const refine::Budget& budget = reader_.side()->search.budget;
+    if (!behavior_ && !budget.hidden.actions.empty() && states.size() > budget.small_frontier_max)
+      behavior_ = FindBehavior(reader_);
+    states.resize(std::min<std::size_t>(states.size(), 1));
+    return states;
+  }
+  auto found = behavior_->extract(step.where.index);
+  return found ? States{std::move(found.mapped())} : States();
+}
 
 void GuardMeasures::Add(std::span<const Step> steps) {
   std::vector<States> before;
   for (const Step& step : steps) {
     if (!is_followed_) return;
-    States& states = before.emplace_back(reader_.side()->checker->States());
-    if (states.size() > 1) states.resize(1);
-    (void)counter_.After(states, step);
-    is_followed_ = Follow(reader_, step);
+    (void)counter_.After(before.emplace_back(StateBefore(step)), step);
+    is_followed_ = behavior_ && !behavior_->empty() ? step.is_checkable : Follow(reader_, step);
   }
   if (!FindNewOutcomes(counter_, nullptr)) return;
   for (std::size_t i = 0; i < steps.size(); ++i) {

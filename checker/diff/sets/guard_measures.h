@@ -3,9 +3,13 @@
 // A checker follows the run in canonical order, and each step is evaluated once more from the first of its states. If
 // the checker cannot follow the whole run, the run has none of these measures. So a violation never shows as a
 // finding, and neither does the early end of a check.
+//
+// Once hidden steps have made those states many, the states of one behavior that `check` finds take their place. Memory
+// then grows with the run.
 #pragma once
 
 #include <map>
+#include <optional>
 #include <span>
 #include <string>
 
@@ -30,6 +34,8 @@ class GuardMeasures {
  private:
   using Examples = std::map<std::pair<std::uint32_t, bool>, ExamplePointer>;  // by expression and truth
 
+  // At most one. Requires: the steps before it were followed.
+  [[nodiscard]] States StateBefore(const Step& step);
   // Returns whether an outcome had no example yet. With `step` it gets one.
   bool FindNewOutcomes(StepRunner& runner, LazyExample* step);
 
@@ -37,6 +43,8 @@ class GuardMeasures {
   StepRunner counter_;
   StepRunner locator_;  // evaluates a batch again if it has a new outcome, to find the step
   Examples examples_;
+  // By the number of an event: the state before it and its hidden steps. Empty: no behavior was found.
+  std::optional<std::map<std::uint64_t, eval::State>> behavior_;
   bool is_followed_ = true;
 };
 
