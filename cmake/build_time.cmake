@@ -60,7 +60,7 @@ set(kelpie_hot_step_sources
 # Files in the folders above that run once per specification, or only for a violation.
 set(kelpie_cold_sources
   "checker/eval/cache/(expression_shape|input_finder|loop_reads)" "checker/explore/tlc/log_cursor"
-  "checker/refine/(furthest_line|start|backtrack/name_uses|directed/(directed_search|gap_refill|preconditions)|footprint/(fixed_domain|hidden_parts|relaxed_step|value_flow))"
+  "checker/refine/(furthest_line|start|backtrack/name_uses|directed/(directed_search|gap_refill|gap_reviser|preconditions)|footprint/(fixed_domain|hidden_parts|relaxed_step|value_flow))"
   "checker/refine/order/(.*/)?(all_orders|focus_search|last_states|liveness_search|merged_refuter|order_check|pending_stepper)"
   "checker/observe/(.*/)?(candidate_ranking|formula_inspector|predicate_import|word_rewriting)"
   "checker/observe/(.*/)?(signatures|type_graph|type_inference)"

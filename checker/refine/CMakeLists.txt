@@ -11,7 +11,7 @@ kelpie_room(checker/refine
     coverage/alteration.cpp coverage/false_guards.cpp coverage/sensitivity.cpp coverage/termination.cpp
     coverage/unlogged_invariants.cpp coverage/vacuity.cpp
     directed/directed_search.cpp directed/distance.cpp directed/gap_search.cpp directed/preconditions.cpp
-    directed/state_change.cpp directed/step_ages.cpp directed/subgoals.cpp directed/gap_refill.cpp
+    directed/state_change.cpp directed/step_ages.cpp directed/subgoals.cpp directed/gap_refill.cpp directed/gap_reviser.cpp
     explain/branch_choice.cpp explain/field_changes.cpp explain/nearness.cpp explain/unapplied_claim.cpp
     explain/branching.cpp explain/clause.cpp explain/differences.cpp explain/explain_broken.cpp
     explain/explainer.cpp explain/history.cpp

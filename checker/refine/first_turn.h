@@ -9,14 +9,18 @@
 // that follows an inconclusive one tries the larger frontier and the depth-first search, which cost far more an event.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 
 namespace kelpie::refine {
 
 struct FirstTurn {
   // With bounds, the search may be stuck for as much counted work as it has advanced, and the proof gets as much as the
-  // search took. Each gets at least this much.
-  static constexpr std::uint64_t kPatienceNs = 100'000'000;
+  // search took. The arguments are readings of the eval::WorkMeter.
+  [[nodiscard]] static std::uint64_t PatienceNs(std::uint64_t begin_ns, std::uint64_t end_ns) {
+    constexpr std::uint64_t kPatienceNsMin = 100'000'000;
+    return std::max(kPatienceNsMin, end_ns - begin_ns);
+  }
 
   enum class Stage : std::uint8_t {
     kWaiting,  // the frontier is still small

@@ -109,7 +109,7 @@ class FirstTurn(EvidenceTest):
         self.assertIsNone(self.check_json(2, *CHECK, "--strict")["cuts"])
 
     def test_a_step_belongs_to_an_earlier_gap(self):
-        for vans, idle_count in (2, 0), (3, 2), (2, 20):
+        for vans, idle_count in (2, 0), (3, 2), (2, 20), (7, 20):
             with self.subTest(vans=vans, idle_count=idle_count):
                 lines = [f"op={op} van={van}" for op in ("leave", "deliver") for van in range(1, vans + 1)]
                 lines += ["op=idle"] * idle_count + ["op=audit slips=0", "op=leave van=8", "op=deliver van=8",
@@ -131,13 +131,13 @@ class FirstTurn(EvidenceTest):
                 self.run_verb(0, "recheck", "w.jsonl")
 
     def test_the_steps_before_a_restart_are_replaced_by_those_that_a_later_line_needs(self):
-        for lines_between in 3, 6:
-            with self.subTest(lines_between):
+        for lines_between, cuts in itertools.product((3, 6, 12, 25), ("400000", "1000000")):
+            with self.subTest(lines_between=lines_between, cuts=cuts):
                 lines = [f"op=submit job=j{job}" for job in range(1, 61)]
                 lines += [f"op=take by={job % 12 + 1} job=j{job}" for job in range(1, 31)] + ["op=start by=7"]
                 lines += [f"op=take by={8 + job % 5} job=j{31 + job}" for job in range(lines_between)]
                 self.write(RESTARTS, {"a.log": "".join(line + "\n" for line in [*lines, "op=take by=7 job=j30"])})
-                self.check(0, *CHECK, "--seconds", "60", "--witness", "w.jsonl")
+                self.check(0, *CHECK, "--max-cuts", cuts, "--seconds", "60", "--witness", "w.jsonl")
                 self.run_verb(0, "recheck", "w.jsonl")
 
     def test_law_the_verdict_is_that_of_all_hidden_steps(self):

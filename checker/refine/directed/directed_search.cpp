@@ -6,7 +6,6 @@
 
 #include "checker/base/assert.h"
 #include "checker/eval/work_limit.h"
-#include "checker/refine/directed/gap_refill.h"
 #include "checker/refine/first_turn.h"
 #include "checker/refine/furthest_line.h"
 #include "checker/value/value_order.h"
@@ -23,15 +22,8 @@ constexpr std::uint64_t kAttemptsInPlace = 3;  // each quadruples the plateau; l
 // The last gap is searched once for the many that may follow before it.
 constexpr std::uint64_t kPlateauFactorAtEnd = 2;
 constexpr std::uint64_t kDirectedAttemptsMax = 100;
-// A first refill is brief. Each of the attempts in place goes back twice as far as the one before.
-constexpr std::size_t kFirstRefillGaps = 4;
-constexpr std::uint64_t kFirstRefillStatesMax = 1'000;
-constexpr std::size_t kRefillGaps = 16;
-constexpr std::uint64_t kRefillStatesMax = 20'000;
-constexpr std::size_t kRevisedGapsMax = 32;  // of those that have steps
 constexpr int kSubgoalDepthMax = 3;
 constexpr std::size_t kSearchedItemsMax = 8;  // of those that are ready together
-constexpr std::size_t kStartsMax = 64;        // of the states that one item leads to
 
 bool HaveOneSubject(const Condition* a, const Condition* b) {
   return a == b || (a->subject != 0 && a->subject == b->subject);
@@ -63,7 +55,8 @@ DirectedSearch::DirectedSearch(Stepper& stepper, const std::vector<OrderItem>& i
       finder_(stepper),
       subgoals_(stepper, context_.steps.hidden().claims(), finder_),
       branches_(items.size()),
-      ns_at_longest_(eval::WorkMeter::ns()) {
+      ns_at_longest_(eval::WorkMeter::ns()),
+      reviser_(context_, items, branches_, best_, budget.stall_max == CutBudget::kUnlimited ? 0 : stall_max_ / 5 * 4) {
   for (ItemId id = 0; id < items.size(); ++id) {
     const OrderItem& item = items[id];
     chains_.resize(std::max<std::size_t>(chains_.size(), item.chain + 1));
@@ -80,27 +73,19 @@ DirectedSearch::DirectedSearch(Stepper& stepper, const std::vector<OrderItem>& i
 
 OrderAnswer DirectedSearch::Run(const std::vector<State>& initial_states) {
   end_ = {Cut(chains_.size()), StartsOf(initial_states)};
-  // A revision can lead into a dead end that the plain search avoids, so the thorough search after a brief one has
-  // none.
-  const bool revises = budget_.stall_max != CutBudget::kUnlimited;
   for (std::vector<ItemId> ready; !(ready = ReadyItems()).empty();) {
     if (FurthestLine* const furthest = context_.stepper.budget().furthest)
       furthest->Reach(items_[std::ranges::min(ready)].where.index);
     std::vector<Blocked> blocked = Extend(ready);
     if (blocked.empty()) continue;
-    const bool is_new = best_blocked_.empty() || path_.size() > best_path_.size();
+    const bool is_new = best_.blocked.empty() || path_.size() > best_.path.size();
     NoteDeadEnd(blocked);
-    // The search of the last gap alone may have used up the states, and the revisions need only a few.
-    if (revises && is_new && states_left_in_attempt() == 0)
-      state_count_at_longest_ = state_count_ - std::min(state_count_, stall_max_ / 2);
-    if (revises && is_new && (Refill(kFirstRefillGaps, kFirstRefillStatesMax) || ChooseOtherSteps())) continue;
-    if (revises && attempt_ == 0 && !is_avoiding_ && TakeLaterStepsEarlier()) continue;
+    if (is_new && Revise(0)) continue;
     if (states_left() > 0 && CarryBack(std::move(blocked))) continue;
-    if (revises && attempt_ == 0 && states_left() > 0 && AvoidHarmfulSteps()) continue;
+    if (Revise(attempt_ + 1)) continue;
     if (states_left() == 0 || ++attempt_ == kDirectedAttemptsMax)
-      return Answer(best_path_, best_end_, OrderAnswer::Kind::kSpent);
+      return Answer(best_.path, best_.end, OrderAnswer::Kind::kSpent);
     state_count_at_attempt_ = state_count_;
-    if (revises && attempt_ <= kAttemptsInPlace && Refill(kRefillGaps << (attempt_ - 1), kRefillStatesMax)) continue;
     if (attempt_ >= kAttemptsInPlace) BeginAgain();
   }
   return Answer(path_, end_, OrderAnswer::Kind::kFound);
@@ -138,13 +123,13 @@ std::vector<DirectedSearch::Blocked> DirectedSearch::Extend(const std::vector<It
     const Conditions& own = OwnConditions(item, end_.starts[0].states[0]);
     const Conditions carried = WithoutSubjectsOf(carried_[item], own);
     const Conditions preserved = WithoutSubjectsOf(preserved_, own);
-    const bool may_use_subgoal = plateau_max > 0 && attempt_ == 0 && carried.empty() && !is_avoiding_;
+    const bool may_use_subgoal = plateau_max > 0 && attempt_ == 0 && carried.empty();
     const bool is_subgoal_first = may_use_subgoal && has_subgoal_helped_;
     if (is_subgoal_first && ExtendBySubgoal(item, own)) return true;
     GapSearch::Result found = Search(path_.size(), end_.starts, item, {carried, preserved}, plateau_max);
     if (found.distance > 0 && plateau_max > 0 && !(carried.empty() && preserved.empty())) {
       carried_.erase(item);
-      found = Search(path_.size(), end_.starts, item, {{}, is_avoiding_ ? preserved : Conditions()}, plateau_max);
+      found = Search(path_.size(), end_.starts, item, {{}, {}}, plateau_max);
     }
     if (found.distance == 0) {
       Place(path_.size(), item, std::move(found));
@@ -212,8 +197,7 @@ GapSearch::Result DirectedSearch::Search(std::size_t index, std::span<const Hidd
 
 const Conditions& DirectedSearch::OwnConditions(ItemId item, const State& state) const {
   const std::vector<Conditions>& branches = branches_[item];
-  if (branches.size() == 1 || attempt_ % 2 == 1) return branches[MixHash(attempt_, item) % branches.size()];
-  return *std::ranges::min_element(branches, {}, [&](const Conditions& one) { return TotalDistance(one, state); });
+  return attempt_ % 2 == 1 ? branches[MixHash(attempt_, item) % branches.size()] : NearestBranch(branches, state);
 }
 
 void DirectedSearch::Place(std::size_t index, ItemId item, GapSearch::Result found) {
@@ -229,7 +213,6 @@ void DirectedSearch::Place(std::size_t index, ItemId item, GapSearch::Result fou
   state_count_at_longest_ = state_count_at_attempt_ = state_count_;
   ns_at_longest_ = eval::WorkMeter::ns();
   attempt_ = 0;
-  is_avoiding_ = false;
   preserved_.clear();
   if (budget_.progress != nullptr) budget_.progress->set_event(placed.where.index);
 }
@@ -238,12 +221,7 @@ std::vector<HiddenPath> DirectedSearch::StartsOf(std::vector<State> states) cons
   if (attempt_ > 0)
     std::ranges::sort(states, {},
                       [&](const State& one) { return MixHash(attempt_, HashOfSlots(one, context_.slots)); });
-  states.resize(std::min(states.size(), kStartsMax));
-  std::vector<HiddenPath> starts;
-  starts.reserve(states.size());
-  for (State& state : states)
-    starts.push_back({{std::move(state)}, std::vector<std::uint32_t>(context_.stepper.budget().hidden.actions.size())});
-  return starts;
+  return context_.StartsOf(std::move(states));
 }
 
 // --- backwards
@@ -303,10 +281,9 @@ bool DirectedSearch::MeetInGap(std::size_t index, const Blocked& blocked) {
   if ((!has_choice && !may_disable) || !IsNew(index, blocked.item, 0)) return false;
   const Conditions carried = JoinConditions(blocked.conditions, carried_[gap->item]);
   GapSearch::Result found{{}, kUnreachable};
-  const Conditions preserved = is_avoiding_ ? WithoutSubjectsOf(preserved_, carried) : Conditions();
-  if (may_disable) found = Search(index, {&gap->path, 1}, gap->item, {carried, preserved}, plateau_max_of_attempt());
+  if (may_disable) found = Search(index, {&gap->path, 1}, gap->item, {carried, {}}, plateau_max_of_attempt());
   if (found.distance > 0 && has_choice)
-    found = Search(index, gap->point.starts, gap->item, {carried, preserved}, plateau_max_of_attempt());
+    found = Search(index, gap->point.starts, gap->item, {carried, {}}, plateau_max_of_attempt());
   if (found.distance > 0) return false;
   for (std::size_t later = index; later < path_.size(); ++later)
     carried_[path_[later]->item] = JoinConditions(carried_[path_[later]->item], blocked.conditions);
@@ -322,94 +299,16 @@ bool DirectedSearch::PrepareInGap(std::size_t index, const Blocked& blocked) {
   if (plan.distance > 0) return false;
   const Conditions none;
   GapSearch replay(context_, {index, {&gap->path, 1}, items_[gap->item], none, none, blocked.conflicting});
-  const HiddenPath path = replay.Replay(std::span(plan.path.labels).subspan(gap->path.labels.size()));
+  std::vector<GapSearch::Planned> added;
+  for (const std::uint64_t label : std::span(plan.path.labels).subspan(gap->path.labels.size()))
+    added.push_back({label});
+  const HiddenPath path = replay.Replay(added);
   state_count_ += replay.state_count();
   if (path.labels.size() == gap->path.labels.size()) return false;
   GapSearch::Result found = Search(index, {&path, 1}, gap->item, {{}, {}}, 0);
   if (found.distance > 0) return false;
   Place(index, gap->item, std::move(found));
   return true;
-}
-
-bool DirectedSearch::TakeLaterStepsEarlier() {
-  std::vector<std::uint64_t> later;
-  for (std::size_t index = path_.size(), count = 0;
-       index-- > 0 && count < kRevisedGapsMax && states_left_in_attempt() > 0;) {
-    const std::shared_ptr<const Gap> gap = path_[index];
-    if (gap->path.labels.empty()) continue;
-    ++count;
-    std::vector<std::uint64_t> labels = moved_[gap->item];
-    labels.insert(labels.end(), later.begin(), later.end());
-    later.insert(later.begin(), gap->path.labels.begin(), gap->path.labels.end());
-    const HiddenPath start = StartsOf({gap->path.states.front()}).front();
-    const Conditions none;
-    GapSearch replay(
-        context_, {index, {&start, 1}, items_[gap->item], none, none, OwnConditions(gap->item, start.states.front())});
-    const HiddenPath path = replay.Replay(labels, true);
-    state_count_ += replay.state_count();
-    const auto is_own = [&](std::uint64_t label) { return std::ranges::count(gap->path.labels, label) > 0; };
-    if (std::ranges::all_of(path.labels, is_own) ||
-        !tried_.insert(MixHash(gap->item, HashOfSlots(path.states.back(), context_.slots))).second)
-      continue;
-    GapSearch::Result found = Search(index, {&path, 1}, gap->item, {{}, {}}, plateau_max_of_attempt());
-    if (found.distance > 0) continue;
-    moved_[gap->item] = path.labels;
-    Place(index, gap->item, std::move(found));
-    return true;
-  }
-  return false;
-}
-
-bool DirectedSearch::AvoidHarmfulSteps() {
-  constexpr std::size_t kGapsMax = 64;
-  if (std::exchange(is_avoiding_, false)) {
-    path_ = best_path_;
-    end_ = best_end_;
-    preserved_.clear();
-    return false;
-  }
-  const Blocked& blocked = best_blocked_.front();
-  const Conditions& own = OwnConditions(blocked.item, blocked.nearest.path.states.back());
-  for (std::size_t index = best_path_.size() - std::min(best_path_.size(), kGapsMax); index < best_path_.size();
-       ++index) {
-    const Gap& gap = *best_path_[index];
-    if (TotalDistance(own, gap.path.states.back()) <= TotalDistance(own, gap.path.states.front())) continue;
-    end_ = gap.point;
-    path_.assign(best_path_.begin(), best_path_.begin() + static_cast<std::ptrdiff_t>(index));
-    preserved_ = own;
-    is_avoiding_ = true;
-    return true;
-  }
-  return false;
-}
-
-bool DirectedSearch::ChooseOtherSteps() {
-  constexpr std::size_t kStepsMax = 4;      // of one gap, each of which is left out in turn
-  constexpr std::uint64_t kPlateauMax = 5;  // the other steps have brought the search close
-  const Conditions none;
-  for (std::size_t index = path_.size(), count = 0; index-- > 0 && count < kRevisedGapsMax && may_go_back();) {
-    const std::shared_ptr<const Gap> gap = path_[index];
-    const std::vector<std::uint64_t>& labels = gap->path.labels;
-    // A gap of one step has no other steps to begin with, and a refill tries the alternatives to that step.
-    if (labels.size() < 2) continue;
-    ++count;
-    const std::vector<HiddenPath> start = StartsOf({gap->path.states.front()});
-    for (std::size_t left_out = 0; left_out < std::min(labels.size(), kStepsMax); ++left_out) {
-      std::vector<std::uint64_t> others = labels;
-      others.erase(others.begin() + static_cast<std::ptrdiff_t>(left_out));
-      GapSearch replay(context_, {index, start, items_[gap->item], none, none, none});
-      const HiddenPath path = replay.Replay(others);
-      state_count_ += replay.state_count();
-      GapSearch::Result found =
-          Search(index, {&path, 1}, gap->item, {best_blocked_.front().conditions, {}}, kPlateauMax);
-      // If the old steps remain, CarryBack adds the new ones in a better place.
-      const auto remains = [&](std::uint64_t label) { return std::ranges::count(found.path.labels, label) > 0; };
-      if (found.distance > 0 || std::ranges::all_of(labels, remains)) continue;
-      Place(index, gap->item, std::move(found));
-      return true;
-    }
-  }
-  return false;
 }
 
 bool DirectedSearch::MoveBefore(std::size_t index, ItemId item) {
@@ -427,26 +326,14 @@ bool DirectedSearch::IsNew(std::size_t index, ItemId item, std::uint64_t kind) {
   return tried_.insert(attempt).second;
 }
 
-bool DirectedSearch::Refill(std::size_t gap_count, std::uint64_t states_max) {
-  const std::size_t first = best_path_.size() - std::min(best_path_.size(), gap_count);
-  std::vector<ItemId> order;
-  std::vector<GapRefill::Event> events;
-  for (const std::shared_ptr<const Gap>& gap : std::span(best_path_).subspan(first)) {
-    order.push_back(gap->item);
-    events.push_back({&items_[gap->item], !gap->path.labels.empty()});
-  }
-  order.push_back(best_blocked_.front().item);
-  events.push_back({&items_[order.back()], true});
-  const std::uint64_t reserve = std::min(states_left(), stall_max_ / 5);  // for the attempts that begin again
-  GapRefill refill(context_, std::move(events));
-  const Point& start = first < best_path_.size() ? best_path_[first]->point : best_end_;
-  std::vector<GapSearch::Result> gaps = refill.Run(start.starts, std::min(states_left() - reserve, states_max));
-  state_count_ += refill.state_count();
-  if (gaps.empty()) return false;
-  path_ = best_path_;
-  end_ = best_end_;
+bool DirectedSearch::Revise(std::uint64_t failure_count) {
+  std::optional<GapReviser::Revision> revision = reviser_.Run(failure_count);
+  if (!revision) return false;
+  path_ = best_.path;
+  end_ = best_.end;
   carried_.clear();
-  for (std::size_t i = 0; i < gaps.size(); ++i) Place(first + i, order[i], std::move(gaps[i]));
+  for (std::size_t index = revision->first; index < revision->end(); ++index)
+    Place(index, best_.ItemAt(index), std::move(revision->gaps[index - revision->first]));
   return true;
 }
 
@@ -454,15 +341,15 @@ bool DirectedSearch::Refill(std::size_t gap_count, std::uint64_t states_max) {
 void DirectedSearch::BeginAgain() {
   constexpr std::size_t kFewestStepsBack = 8;
   const std::size_t back = kFewestStepsBack << std::countr_zero(attempt_ + 1 - kAttemptsInPlace);
-  path_ = best_path_;
-  end_ = best_end_;
+  path_ = best_.path;
+  end_ = best_.end;
   const std::size_t kept = path_.size() - std::min(path_.size(), back);
   Point point = PointAt(kept);
   if (const std::size_t first = attempt_ % point.starts.size(); first > 0)
     std::swap(point.starts.front(), point.starts[first]);
   end_ = std::move(point);
   path_.resize(kept);
-  const Blocked& first = best_blocked_.front();
+  const Blocked& first = best_.blocked.front();
   preserved_ = attempt_ % 3 == 2 ? Conditions() : OwnConditions(first.item, first.nearest.path.states.back());
   if (attempt_ % 4 == 0) carried_.clear();
 }
@@ -473,21 +360,19 @@ void DirectedSearch::NoteDeadEnd(const std::vector<Blocked>& blocked) {
   const auto least = [](const std::vector<Blocked>& all) {
     return std::ranges::min(all, {}, [](const Blocked& one) { return one.nearest.distance; }).nearest.distance;
   };
-  if (!best_blocked_.empty() && (path_.size() < best_path_.size() ||
-                                 (path_.size() == best_path_.size() && least(blocked) >= least(best_blocked_))))
+  if (!best_.blocked.empty() && (path_.size() < best_.path.size() ||
+                                 (path_.size() == best_.path.size() && least(blocked) >= least(best_.blocked))))
     return;
-  best_path_ = path_;
-  best_end_ = end_;
-  best_blocked_ = blocked;
+  best_ = {path_, end_, blocked};
 }
 
 void DirectedSearch::ReportStall() {
   FurthestLine* const furthest = context_.stepper.budget().furthest;
   if (furthest == nullptr) return;
   furthest->Tick();
-  const bool is_at_dead_end = !best_blocked_.empty() && best_path_.size() == longest_;
+  const bool is_at_dead_end = !best_.blocked.empty() && best_.path.size() == longest_;
   if (!is_at_dead_end && path_.size() < longest_) return;
-  const Blocked* const first = is_at_dead_end ? &*std::ranges::min_element(best_blocked_, {}, &Blocked::item) : nullptr;
+  const Blocked* const first = is_at_dead_end ? &*std::ranges::min_element(best_.blocked, {}, &Blocked::item) : nullptr;
   const OrderItem& item = items_[first != nullptr ? first->item : std::ranges::min(ReadyItems())];
   if (!furthest->WantsRejection(item.where.index)) return;
   const HiddenPath& nearest = first != nullptr ? first->nearest.path : end_.starts.front();
@@ -496,15 +381,15 @@ void DirectedSearch::ReportStall() {
 
 OrderAnswer DirectedSearch::Answer(const Path& path, const Point& end, OrderAnswer::Kind kind) const {
   const bool is_found = kind == OrderAnswer::Kind::kFound;
-  OrderAnswer answer{.kind = kind, .order = {}, .is_largest = false, .cuts = state_count_};
+  OrderAnswer answer{.kind = kind, .order = {}, .is_largest = false, .cuts = state_count_ + reviser_.state_count()};
   answer.is_at_limit = !is_found && states_left() == 0;
-  const State& last = is_found ? end.starts.front().states.front() : best_blocked_.front().nearest.path.states.front();
+  const State& last = is_found ? end.starts.front().states.front() : best_.blocked.front().nearest.path.states.front();
   for (std::size_t i = 0; i < path.size(); ++i)
     answer.order.push_back(
         {path[i]->item, i + 1 < path.size() ? path[i + 1]->path.states.front() : last, path[i]->path.states});
-  for (std::size_t i = 0; !is_found && i < best_blocked_.size(); ++i) {
-    const std::vector<State>& states = best_blocked_[i].nearest.path.states;
-    if (eval::SameState(states.front(), last)) answer.blocked.push_back({best_blocked_[i].item, std::nullopt, states});
+  for (std::size_t i = 0; !is_found && i < best_.blocked.size(); ++i) {
+    const std::vector<State>& states = best_.blocked[i].nearest.path.states;
+    if (eval::SameState(states.front(), last)) answer.blocked.push_back({best_.blocked[i].item, std::nullopt, states});
   }
   return answer;
 }
@@ -523,8 +408,8 @@ std::uint64_t DirectedSearch::plateau_max_of_attempt() const {
 
 bool DirectedSearch::is_out_of_time() const {
   if (TimeLimit::IsReached(budget_.time_limit) || eval::WorkLimit::is_reached()) return true;
-  return budget_.turn_begin_ns && eval::WorkMeter::ns() - ns_at_longest_ >
-                                      std::max(FirstTurn::kPatienceNs, ns_at_longest_ - *budget_.turn_begin_ns);
+  return budget_.turn_begin_ns &&
+         eval::WorkMeter::ns() - ns_at_longest_ > FirstTurn::PatienceNs(*budget_.turn_begin_ns, ns_at_longest_);
 }
 
 std::uint64_t DirectedSearch::states_left() const {

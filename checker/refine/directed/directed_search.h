@@ -4,8 +4,9 @@
 //
 // It extends one path item by item, and a GapSearch fills each gap. If no ready item can happen, their preconditions
 // are carried back to the latest gap in which hidden steps can meet them, and the later gaps are filled again. When
-// that fails too, it searches longer plateaus, and at last begins again further back with other choices. Before each of
-// these, a GapRefill tries to fill ever more of the last gaps together.
+// that fails too, it searches longer plateaus, and at last begins again further back with other choices.
+// A brief search, which has a CutBudget::stall_max, also asks a GapReviser at each new dead end and after each failed
+// attempt. A revision changes all later choices, so the thorough search that follows a brief one has none.
 // It only proposes: an OrderWalk replays what it finds, and it never answers that there is no order.
 // Limits: optional items are left out. It stops after half of CutBudget::cuts_max states without getting further, or
 // after CutBudget::stall_max.
@@ -13,12 +14,11 @@
 
 #include <cstdint>
 #include <map>
-#include <memory>
 #include <optional>
 #include <unordered_set>
 #include <vector>
 
-#include "checker/refine/directed/gap_search.h"
+#include "checker/refine/directed/gap_reviser.h"
 #include "checker/refine/directed/subgoals.h"
 #include "checker/refine/order/order_search.h"
 
@@ -33,26 +33,11 @@ class DirectedSearch {
   [[nodiscard]] OrderAnswer Run(const std::vector<eval::State>& initial_states);
 
  private:
-  using Cut = std::vector<std::uint32_t>;  // by chain: how many of its steps have happened
-
-  // The situation before an item.
-  struct Point {
-    Cut cut;
-    std::vector<HiddenPath> starts;  // the possible states, without steps
-  };
-  struct Gap {
-    Point point;
-    ItemId item = kNoItem;
-    HiddenPath path;
-  };
-  using Path = std::vector<std::shared_ptr<const Gap>>;
-  // An item that cannot happen, with the conditions that earlier hidden steps might meet.
-  struct Blocked {
-    ItemId item = kNoItem;
-    GapSearch::Result nearest;
-    Conditions conditions = {};
-    Conditions conflicting = {};  // of items in between, which have seen other values than the conditions want
-  };
+  using Cut = DeadEnd::Cut;
+  using Point = DeadEnd::Point;
+  using Gap = DeadEnd::Gap;
+  using Path = DeadEnd::Path;
+  using Blocked = DeadEnd::Blocked;
 
   [[nodiscard]] bool IsReady(ItemId item, const Cut& cut) const;
   // The preferred ones first. Empty: the path is complete.
@@ -70,20 +55,11 @@ class DirectedSearch {
   [[nodiscard]] bool MeetInGap(std::size_t index, const Blocked& blocked);
   // Takes the steps that would meet the conditions, but for those that the conflicting ones forbid so early.
   [[nodiscard]] bool PrepareInGap(std::size_t index, const Blocked& blocked);
-  // Many sets of steps can explain an event that only counts, and the steps that later events have needed are the
-  // likely ones. Fills the latest gap again in which such steps bring its own event nearer.
-  [[nodiscard]] bool TakeLaterStepsEarlier();
-  // Goes back to the first recent gap whose steps have led away from the blocked item, and forbids such steps until the
-  // path has grown. False: there is none, or that has failed and the longest path is restored.
-  [[nodiscard]] bool AvoidHarmfulSteps();
-  // The steps of a gap may have ruled out the blocked item without changing its distance, as finishing a job rules out
-  // its redelivery. Fills the latest gap anew in which other steps meet the item's conditions too.
-  [[nodiscard]] bool ChooseOtherSteps();
   [[nodiscard]] bool MoveBefore(std::size_t index, ItemId item);
   // Whether this attempt has not been made yet with the present value of `attempt_`.
   [[nodiscard]] bool IsNew(std::size_t index, ItemId item, std::uint64_t kind);
-  // Fills so many of the last gaps of the longest path again, and the one after them. True: the path has grown.
-  [[nodiscard]] bool Refill(std::size_t gap_count, std::uint64_t states_max);
+  // True: the longest path has grown.
+  [[nodiscard]] bool Revise(std::uint64_t failure_count);
   void BeginAgain();
   void NoteDeadEnd(const std::vector<Blocked>& blocked);
   // Explains the furthest rejection to Budget::furthest, when that is due.
@@ -121,22 +97,18 @@ class DirectedSearch {
   std::vector<std::vector<Conditions>> branches_;  // by item
   std::vector<std::vector<ItemId>> chains_;        // the required steps
   Path path_;
-  Point end_;                                           // of the path
-  std::map<ItemId, Conditions> carried_;                // what later items need of the gap before this one
-  std::map<ItemId, std::vector<std::uint64_t>> moved_;  // the labels of the later steps that its gap has taken
+  Point end_;                             // of the path
+  std::map<ItemId, Conditions> carried_;  // what later items need of the gap before this one
   std::unordered_set<std::uint64_t> tried_;
   Conditions preserved_;       // hidden steps leave these alone where they can
-  bool is_avoiding_ = false;   // they must, even if an earlier gap then has to help
   std::uint64_t attempt_ = 0;  // how many have failed since the search last got further
   std::size_t longest_ = 0;    // path so far
   std::uint64_t state_count_ = 0;
   std::uint64_t state_count_at_longest_ = 0;
   std::uint64_t state_count_at_attempt_ = 0;
   std::uint64_t ns_at_longest_;  // of the eval::WorkMeter
-  // The nearest miss after a longest path.
-  Path best_path_;
-  Point best_end_;
-  std::vector<Blocked> best_blocked_;
+  DeadEnd best_;                 // the nearest miss after a longest path
+  GapReviser reviser_;
 };
 
 }  // namespace kelpie::refine

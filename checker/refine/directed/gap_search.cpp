@@ -4,6 +4,7 @@
 #include <array>
 #include <functional>
 #include <numeric>
+#include <optional>
 #include <utility>
 
 #include "checker/eval/work_meter.h"
@@ -53,11 +54,21 @@ std::vector<eval::State> GapSearch::Context::StatesAfter(const eval::State& from
   return StatesOf(steps.After(from, event.observation, event.where, HiddenSteps::Use::kNone));
 }
 
+std::vector<HiddenPath> GapSearch::Context::StartsOf(std::vector<eval::State> states) const {
+  constexpr std::size_t kStartsMax = 64;
+  states.resize(std::min(states.size(), kStartsMax));
+  std::vector<HiddenPath> starts;
+  starts.reserve(states.size());
+  for (eval::State& state : states)
+    starts.push_back({{std::move(state)}, std::vector<std::uint32_t>(stepper.budget().hidden.actions.size())});
+  return starts;
+}
+
 GapSearch::Result GapSearch::Run(std::uint64_t plateau_max, std::uint64_t states_max) {
   fresh_max_ = plateau_max / kExpansionsPerFreshStep;
   for (std::uint32_t i = 0; i < problem_.starts.size() && (i == 0 || nodes_[nearest_].level > 0); ++i) {
     Node start{.state = problem_.starts[i].states.back(), .action = i};
-    seen_.insert(HashOfSlots(start.state, slots_));
+    seen_.insert(HashOfSlots(start.state, context_.slots));
     start.level = LevelOf(start, MeasureConditions(start), kUnreachable);
     ++state_count_;
     Push(std::move(start));
@@ -76,17 +87,20 @@ GapSearch::Result GapSearch::Run(std::uint64_t plateau_max, std::uint64_t states
   return {PathTo(nearest_), nodes_[nearest_].level, nodes_[nearest_].level < first, std::move(after_)};
 }
 
-HiddenPath GapSearch::Replay(std::span<const std::uint64_t> labels, bool must_approach) {
+HiddenPath GapSearch::Replay(std::span<const Planned> plan, bool must_approach) {
   nodes_.push_back({problem_.starts.front().states.back()});
-  std::vector<Node> successors = SuccessorsOf(0);
-  for (const std::uint64_t label : labels) {
-    for (Node& next : successors) {
+  std::optional<std::vector<Node>> successors;  // of the last node
+  for (const auto& [label, effect] : plan) {
+    if (!successors) successors = SuccessorsOf(static_cast<NodeId>(nodes_.size() - 1));
+    const bool has_choice = effect != 0 && std::ranges::count(*successors, label, &Node::label) > 1;
+    for (Node& next : *successors) {
       if (next.label != label) continue;
+      if (has_choice && StateChange(nodes_.back().state, next.state, context_.slots).effect != effect) continue;
       const GoalDistance before = TotalDistance(problem_.preserved, nodes_.back().state);
       const GoalDistance after = TotalDistance(problem_.preserved, next.state);
       if (after > before || (must_approach && after == before) || !KeepsProperties(next)) continue;
       nodes_.push_back(std::move(next));
-      successors = SuccessorsOf(static_cast<NodeId>(nodes_.size() - 1));
+      successors.reset();
       break;
     }
   }
@@ -94,7 +108,7 @@ HiddenPath GapSearch::Replay(std::span<const std::uint64_t> labels, bool must_ap
 }
 
 std::vector<GapSearch::Node> GapSearch::SuccessorsOf(NodeId id) {
-  const HiddenOptions& options = stepper_.budget().hidden;
+  const HiddenOptions& options = context_.stepper.budget().hidden;
   const auto is_unbounded = [](const HiddenAction& action) { return action.is_unbounded(); };
   const bool has_bounds = options.steps_max < HiddenAction::kAny || !std::ranges::all_of(options.actions, is_unbounded);
   const std::vector<std::uint32_t> taken = has_bounds ? PathTo(id, false).taken : std::vector<std::uint32_t>();
@@ -118,9 +132,9 @@ std::vector<GapSearch::Step> GapSearch::StepsFrom(NodeId id) {
   }
   std::vector<StateChange> changes;
   for (const Node& node : successors)
-    from.effects.push_back(changes.emplace_back(from.state, node.state, slots_).effect);
-  if (from.parent == kNoNode) ages_.Note(changes, problem_.gap);
-  const auto ages = changes.size() > fresh_max_ ? ages_.Of(changes) : std::vector<std::size_t>(changes.size());
+    from.effects.push_back(changes.emplace_back(from.state, node.state, context_.slots).effect);
+  if (from.parent == kNoNode) context_.ages.Note(changes, problem_.gap);
+  const auto ages = changes.size() > fresh_max_ ? context_.ages.Of(changes) : std::vector<std::size_t>(changes.size());
   std::vector<Step> steps;
   for (std::size_t i = 0; i < successors.size(); ++i) {
     const bool is_independent = ages[i] > 0 || from.parent == kNoNode ||
@@ -136,7 +150,8 @@ void GapSearch::Expand(NodeId id) {
   std::vector<Step> steps = StepsFrom(id);
   for (std::size_t i = 0; i < steps.size() && nodes_[nearest_].level > 0; ++i) {
     const bool is_deferred = i >= fresh_max_ && steps[i].age > 0;
-    if (seen_.insert(HashOfSlots(steps[i].node.state, slots_)).second) Consider(std::move(steps[i]), is_deferred);
+    if (seen_.insert(HashOfSlots(steps[i].node.state, context_.slots)).second)
+      Consider(std::move(steps[i]), is_deferred);
   }
 }
 
@@ -189,7 +204,8 @@ GoalDistance GapSearch::LevelOf(const Node& node, GoalDistance sum, GoalDistance
 
 int GapSearch::NoveltyOf(const Node& node, const StateChange& change) {
   Novelty& known = levels_.at(node.level);
-  const std::vector<std::uint64_t> changed = StateChange(nodes_[known.first].state, node.state, slots_).features;
+  const std::vector<std::uint64_t> changed =
+      StateChange(nodes_[known.first].state, node.state, context_.slots).features;
   eval::WorkMeter::Count(eval::Work::kFeature, (1 + change.features.size()) * changed.size());
   int novelty = 3;
   for (const std::uint64_t feature : change.features) {
@@ -210,7 +226,7 @@ bool GapSearch::KeepsProperties(Node& node) {
     const Node& from = nodes_[next.parent];
     eval::Status error;
     const bool holds =
-        from.validity != Validity::kBreaksOne && stepper_.properties().Holds(from.state, next.state, error);
+        from.validity != Validity::kBreaksOne && context_.stepper.properties().Holds(from.state, next.state, error);
     next.validity = holds ? Validity::kKeepsProperties : Validity::kBreaksOne;
   }
   return node.validity != Validity::kBreaksOne;

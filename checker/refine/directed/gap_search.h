@@ -53,6 +53,8 @@ class GapSearch {
                            eval::FunctionRef<void(const eval::State&, std::uint32_t, std::uint64_t)> visit);
     // Without hidden steps.
     [[nodiscard]] std::vector<eval::State> StatesAfter(const eval::State& from, const ItemContent& event);
+    // Paths without steps, from the first 64 of the states.
+    [[nodiscard]] std::vector<HiddenPath> StartsOf(std::vector<eval::State> states) const;
   };
   struct Problem {
     std::size_t gap;                     // how many events come before
@@ -64,6 +66,13 @@ class GapSearch {
     bool needs_event = true;      // false: only the conditions count
     std::uint64_t variant = 0;    // each one weighs the steps differently, and breaks ties in another way
   };
+  // A step of one path, to be taken again in another.
+  struct Planned {
+    std::uint64_t label = 0;
+    std::uint64_t effect = 0;  // as StateChange has it; it chooses among several steps with the label. 0: any of them
+
+    bool operator==(const Planned&) const = default;
+  };
   struct Result {
     HiddenPath path;        // to the nearest state
     GoalDistance distance;  // 0: the conditions hold there, and the event can happen
@@ -72,15 +81,14 @@ class GapSearch {
   };
 
   // The context, and all that the problem refers to, outlive the object.
-  GapSearch(Context& context, const Problem& problem)
-      : context_(context), stepper_(context.stepper), slots_(context.slots), ages_(context.ages), problem_(problem) {}
+  GapSearch(Context& context, const Problem& problem) : context_(context), problem_(problem) {}
 
   // Gives up after `plateau_max` expansions without a fall of the distance, or four times as many once it has fallen,
   // and when state_count() reaches `states_max`.
   [[nodiscard]] Result Run(std::uint64_t plateau_max, std::uint64_t states_max);
   // Continues the first start by those of the steps that are possible and take no preserved condition further away.
   // `must_approach`: each has to bring them nearer.
-  [[nodiscard]] HiddenPath Replay(std::span<const std::uint64_t> labels, bool must_approach = false);
+  [[nodiscard]] HiddenPath Replay(std::span<const Planned> plan, bool must_approach = false);
   // The states that were generated.
   [[nodiscard]] std::uint64_t state_count() const { return state_count_; }
 
@@ -133,9 +141,6 @@ class GapSearch {
   [[nodiscard]] HiddenPath PathTo(NodeId id, bool has_states = true) const;
 
   Context& context_;
-  Stepper& stepper_;
-  std::span<const std::uint32_t> slots_;
-  StepAges& ages_;
   Problem problem_;
   std::deque<Node> nodes_;
   std::priority_queue<Entry, std::vector<Entry>, std::greater<>> open_;

@@ -88,6 +88,10 @@ GoalDistance TotalDistance(const Conditions& conditions, const State& state) {
   return sum;
 }
 
+const Conditions& NearestBranch(const std::vector<Conditions>& branches, const State& state) {
+  return *std::ranges::min_element(branches, {}, [&](const Conditions& one) { return TotalDistance(one, state); });
+}
+
 // The formulas of the specification, or of the mapping's module.
 struct PreconditionFinder::Formulas {
   Formulas(const program::Program& program, eval::Evaluator& evaluator, SpecSlots slots)

@@ -26,6 +26,8 @@ struct Condition {
 using Conditions = std::vector<const Condition*>;
 
 [[nodiscard]] GoalDistance TotalDistance(const Conditions& conditions, const eval::State& state);
+// Requires: there is a branch.
+[[nodiscard]] const Conditions& NearestBranch(const std::vector<Conditions>& branches, const eval::State& state);
 
 class PreconditionFinder {
  public:

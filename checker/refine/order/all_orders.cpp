@@ -448,9 +448,8 @@ class AllOrders {
   }
 
   Finding RefuteByAbstraction() {
-    AbstractRefuter refuter(setup_, turn_begin_ns_
-                                        ? std::max(FirstTurn::kPatienceNs, eval::WorkMeter::ns() - *turn_begin_ns_)
-                                        : UINT64_MAX / 2);
+    AbstractRefuter refuter(
+        setup_, turn_begin_ns_ ? FirstTurn::PatienceNs(*turn_begin_ns_, eval::WorkMeter::ns()) : UINT64_MAX / 2);
     const ReadEnd end = read_(refuter);
     has_failed_ = end == ReadEnd::kFailed;
     const std::optional<EventReference> event = end == ReadEnd::kComplete ? refuter.Finish() : std::nullopt;
