@@ -87,7 +87,8 @@ tl::expected<EntityCheckpoint, observe::BadInput> ReadEntityCheckpoint(const std
   if (format == kFormatWithTimers || checkpoint.has_timer_times) io(checkpoint.router.tick_time, checkpoint.timers);
   Occurrences& ties = checkpoint.tally.ties;
   if (checkpoint.has_timer_times) io(checkpoint.router.run, checkpoint.router.last_ns, ties.count, ties.first);
-  checkpoint.router.scale_ns = io.is_at_end() ? std::nullopt : std::optional(io.Read<std::int64_t>());
+  checkpoint.router.scale_ns.reset();
+  if (format != kFormatWithTimers && !io.is_at_end()) io(checkpoint.router.scale_ns.emplace());  // 1.2 ends otherwise
   const driver::CheckedBy& by = checkpoint.by;
   if (by.spec != own.by.spec || by.modules != own.by.modules)
     return fail("the specification has changed since the checkpoint", anew);
