@@ -7,10 +7,15 @@
 #include "checker/driver/reading/alternatives.h"
 #include "checker/driver/reading/second_check.h"
 #include "trace/file/log/related_logs.h"
+#include "trace/value/audit_cap.h"
 
 namespace kelpie::driver {
 
 namespace {
+
+constexpr trace::AuditCap kSpellingsCap{observe::OpenChoices::kSpellingsMax,
+                                        "values that are spelled like `ann.` or `41.0`",
+                                        "further ones were not compared with their plain spelling"};
 
 bool IsOrderingCap(const trace::Doubt& doubt) { return doubt.is(trace::DoubtKind::kAuditCap) && doubt.is_note; }
 
@@ -27,8 +32,8 @@ void DoubtCappedGuesses(LogSurvey& survey, Attempt& attempt) {
     }
   };
   const observe::OpenChoices& choices = attempt.open_choices;
-  if (observe::OpenChoices::kSpellingsCap.IsReached(choices.spellings.size()))
-    raise(observe::OpenChoices::kSpellingsCap, "write each value in one way, or read the field with Captures");
+  if (kSpellingsCap.IsReached(choices.spellings.size()))
+    raise(kSpellingsCap, "write each value in one way, or read the field with Captures");
   if (survey.pipe_copy() && survey.pipe_copy()->is_capped() && (choices.has_overlap || !choices.spellings.empty()))
     raise(PipeCopy::kBytesCap, "check the log as a file");
   if (trace::file::kComparedLogsCap.IsReached(LogsThatMayBeCopies(survey, attempt).size()))

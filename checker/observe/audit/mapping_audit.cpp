@@ -168,7 +168,7 @@ void MappingAudit::NoteSpellings(const trace::Event& event, LinePlace place) {
     // The whole line is no value.
     if (!HasPlainSpelling(value, is_of_text) || (name == "text" && HasOuterBlank(value.text()))) continue;
     if (!module_reads_) module_reads_ = ReadsOfDefinitions(states_.module(), {"Mapping", "Entities"});
-    if (!OpenChoices::kSpellingsCap.IsReached(open_choices_.spellings.size()) && module_reads_->Selects(name))
+    if (open_choices_.spellings.size() < OpenChoices::kSpellingsMax && module_reads_->Selects(name))
       open_choices_.spellings.try_emplace({name, value.text()}, OpenChoices::Line{std::string(place.path), place.line});
   }
 }

@@ -22,8 +22,7 @@ namespace kelpie::observe {
 
 class SimilarLines {
  public:
-  static constexpr std::size_t kEntriesMax =
-      1'000;  // of each table; lines of further shapes and kinds are not compared
+  static constexpr std::size_t kEntriesMax = 1'000;        // of the tables of shapes and of kinds
   static constexpr std::uint64_t kLinesOfRuleMax = 1'000;  // the later lines of a rule give no templates
 
   struct Line {

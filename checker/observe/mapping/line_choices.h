@@ -13,7 +13,6 @@
 #include <string>
 #include <utility>
 
-#include "trace/value/audit_cap.h"
 #include "trace/value/event.h"
 
 namespace kelpie::observe {
@@ -26,8 +25,7 @@ struct LineChoices {
 };
 
 struct OpenChoices {
-  static constexpr trace::AuditCap kSpellingsCap{100'000, "values that are spelled like `ann.` or `41.0`",
-                                                 "further ones were not compared with their plain spelling"};
+  static constexpr std::size_t kSpellingsMax = 100'000;  // reaching it is the doubt audit-cap
   struct Line {
     std::string file;
     std::uint64_t line = 0;
