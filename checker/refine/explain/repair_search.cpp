@@ -10,7 +10,6 @@
 #include <vector>
 
 #include "checker/eval/work_limit.h"
-#include "checker/eval/work_meter.h"
 #include "checker/refine/event_number.h"
 #include "checker/refine/explain/check_work.h"
 #include "checker/refine/explain/differences.h"
@@ -752,12 +751,7 @@ void FindRepairs(Stepper& stepper, HiddenSteps& hidden, const Frontier& frontier
   const std::uint64_t work_max = AllowanceAfter(
       stepper.evaluator().asked_count() + WorkOf(history.refused().event.index, stepper.solver_counts().queries), budget);
   const eval::WorkLimit limit(work_max);
-  // The units of that limit miss much of what hidden steps cost.
-  constexpr std::uint64_t kNsPerUnit = 200;
-  const eval::WorkLimit::Stop stop([work_max, begin_ns = eval::WorkMeter::ns(),
-                                    is_overdue = TimeLimit::StopOf(budget.time_limit)] {
-    return (eval::WorkMeter::ns() - begin_ns) / kNsPerUnit > work_max || (is_overdue && is_overdue());
-  });
+  const eval::WorkLimit::Stop stop(TimeLimit::StopOf(budget.time_limit));
   Repairs search(stepper, hidden, frontier, history, EntityOfRefused(history.refused().event.step, report));
   report.repairs = search.Find();
   if (TimeLimit::IsReached(budget.time_limit)) {

@@ -1,5 +1,6 @@
 #include "checker/refine/explain/trial_steps.h"
 
+#include <algorithm>
 #include <functional>
 #include <optional>
 #include <set>
@@ -7,6 +8,7 @@
 
 #include "checker/eval/action/false_assertion.h"
 #include "checker/eval/work_limit.h"
+#include "checker/eval/work_meter.h"
 #include "checker/refine/replay.h"
 #include "checker/refine/time_limit.h"
 #include "checker/value/value_order.h"
@@ -150,7 +152,13 @@ Frontier TrialSteps::WithHidden(Frontier from, const MetEvent& event) {
   (void)MaySolve();  // hidden steps may ask the solver, whose work must count
   StepResult result;
   const observe::Observation rule{.hidden = event.hidden};
+  const std::uint64_t units_before = eval::WorkLimit::units_left();
+  const std::uint64_t begin_ns = eval::WorkMeter::ns();
   hidden_.Closure(from, {.index = event.index}, &rule, result);
+  // The evaluator's units miss much of what hidden steps cost.
+  constexpr std::uint64_t kNsPerUnit = 200;
+  const std::uint64_t counted = units_before - eval::WorkLimit::units_left();
+  eval::WorkLimit::TrySpend(std::max(counted, (eval::WorkMeter::ns() - begin_ns) / kNsPerUnit) - counted);
   if (result.limit || result.gap || result.error) NoteGap();
   return from;
 }
