@@ -12,6 +12,11 @@ namespace kelpie::refine {
 
 namespace {
 
+// The first refill is brief. Each later one goes back twice as far as the one before.
+constexpr std::size_t kFirstRefillGaps = 4;
+constexpr std::uint64_t kFirstRefillStatesMax = 1'000;
+constexpr std::size_t kRefillGaps = 16;
+constexpr std::uint64_t kLaterRefillsMax = 3;
 constexpr std::size_t kRevisedGapsMax = 32;  // of those that have steps
 constexpr std::uint64_t kRevisionPlateauMax = 20;
 constexpr std::uint64_t kNearPlateauMax = 5;  // where the old steps have brought the search close
@@ -19,7 +24,6 @@ constexpr std::uint64_t kNearPlateauMax = 5;  // where the old steps have brough
 }  // namespace
 
 std::optional<GapReviser::Revision> GapReviser::Run(std::uint64_t failure_count) {
-  constexpr std::uint64_t kFirstRefillStatesMax = 1'000;
   if (failure_count == 0) dead_end_limit_ = state_count_ + states_max_;
   Revision draft;
   const auto succeeds = [&](auto method, auto... arguments) {
@@ -28,12 +32,13 @@ std::optional<GapReviser::Revision> GapReviser::Run(std::uint64_t failure_count)
     if (states_left() > 0) draft = (this->*method)(arguments...);
     return is_complete(draft);
   };
-  const bool is_found =
-      failure_count == 0 ? succeeds(&GapReviser::Refill, 4U, kFirstRefillStatesMax) ||
-                               succeeds(&GapReviser::ChooseOtherSteps) || succeeds(&GapReviser::TakeLaterStepsEarlier)
-                         : (failure_count == 1 && succeeds(&GapReviser::AvoidHarmfulSteps)) ||
-                               (failure_count <= 3 && succeeds(&GapReviser::Refill, 8U << failure_count, states_max_));
-  return is_found ? std::optional(std::move(draft)) : std::nullopt;
+  if (failure_count == 0 && (succeeds(&GapReviser::Refill, kFirstRefillGaps, kFirstRefillStatesMax) ||
+                             succeeds(&GapReviser::ChooseOtherSteps) || succeeds(&GapReviser::TakeLaterStepsEarlier)))
+    return draft;
+  if (failure_count == 1 && succeeds(&GapReviser::AvoidHarmfulSteps)) return draft;
+  const bool may_refill = failure_count > 0 && failure_count <= kLaterRefillsMax;
+  if (may_refill && succeeds(&GapReviser::Refill, kRefillGaps << (failure_count - 1), states_max_)) return draft;
+  return std::nullopt;
 }
 
 GapReviser::Revision GapReviser::Refill(std::size_t gap_count, std::uint64_t states_max) {
