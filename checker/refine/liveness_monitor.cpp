@@ -38,7 +38,7 @@ const Candidate* LivenessMonitor::Finish(const Frontier& frontier,
                                          VerdictBuilder& verdict) {
   if (progress_ == nullptr) return nullptr;
   std::vector<PropertyProgress>& best = verdict.report().liveness;
-  const bool is_closed = assumes_end_ || !end_.FindOpenNode();
+  const bool is_closed = end_.HasEnded(assumes_end_);
   if (!is_closed) verdict.report().unended = end_.Describe();
   const Candidate* chosen = nullptr;
   const auto tell_best = [&] {

@@ -31,6 +31,8 @@ class RunEnd {
   void Note(const trace::Event& event, const std::string& file, std::uint64_t line);
   // Nothing if the run has ended. A run without events has not.
   [[nodiscard]] std::optional<OpenNode> FindOpenNode() const;
+  // `is_assumed`: as Budget::assumes_end.
+  [[nodiscard]] bool HasEnded(bool is_assumed) const { return is_assumed || !FindOpenNode(); }
   // Why the run has not ended, with the lines in question. Empty if it has.
   [[nodiscard]] std::string Describe() const;
 

@@ -80,6 +80,8 @@ const char* NameOf(LimitKind kind) {
     case LimitKind::kUnsupported: return "unsupported";
     case LimitKind::kSolver: return "solver";
     case LimitKind::kEnd: return "end";
+    case LimitKind::kHidden: return "hidden";
+    case LimitKind::kReadings: return "readings";
   }
   return "";
 }

@@ -164,7 +164,9 @@ enum class LimitKind : std::uint8_t {
   kMaxFrontier,
   kUnsupported,
   kSolver,
-  kEnd,  // --require-end; `cause` says what has not ended
+  kEnd,       // --require-end; `cause` says what has not ended
+  kHidden,    // not all hidden steps could be tried
+  kReadings,  // another reading of the log may avoid the rejection
 };
 
 // The name in reports.

@@ -250,13 +250,14 @@ std::string LimitText(const refine::CheckResult& result) {
   if (limit.value > 0) out += " (" + std::to_string(limit.value) + ")";
   out += " was reached";
   // These have no size that was exceeded.
-  if (limit.name == "hidden") out = "not all hidden steps could be tried";
+  if (limit.is(refine::LimitKind::kHidden)) out = "not all hidden steps could be tried";
   if (limit.name == "orders") out = "another order of the events may avoid the rejection";
-  if (limit.name == "readings") out = "another reading of the log may avoid the rejection";
+  if (limit.is(refine::LimitKind::kReadings)) out = "another reading of the log may avoid the rejection";
   if (limit.name == "start") out = "not all first states could be tried";
   if (limit.name == "refused") out = "not all states could be tried for the refusal";
   if (result.failed_at && result.failed_at->index > 0) out += " at " + EventText(*result.failed_at);
-  const bool is_option = limit.option.starts_with("--") && limit.name != "orders" && limit.name != "readings";
+  const bool is_option =
+      limit.option.starts_with("--") && limit.name != "orders" && !limit.is(refine::LimitKind::kReadings);
   const bool is_reason = limit.is(refine::LimitKind::kUnsupported) || limit.is(refine::LimitKind::kSolver);
   return out + (is_option ? "; raise it with " : is_reason ? ": " : "; to get a verdict: ") + limit.option;
 }
@@ -272,7 +273,7 @@ bool IsLimitOfSize(const refine::LimitReached& limit) {
   using Kind = refine::LimitKind;
   const auto kinds = {Kind::kStrict, Kind::kStrictDoubts, Kind::kCoverage, Kind::kInterrupted, Kind::kEnd};
   return std::ranges::none_of(kinds, [&](Kind kind) { return limit.is(kind); }) && limit.name != "orders" &&
-         limit.name != "readings";
+         !limit.is(Kind::kReadings);
 }
 
 bool IsFirstSuspect(const refine::CheckResult& result) {

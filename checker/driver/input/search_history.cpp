@@ -31,7 +31,7 @@ bool MayPassWithOtherBehavior(const CheckOptions& options, const refine::FirstTu
 // Whether a limit has ended the search for a behavior. Other inconclusive results have a place of their own.
 bool IsSearchStopped(const refine::CheckResult& result) {
   return result.verdict == refine::Verdict::kInconclusive && !result.is_complete && result.limit &&
-         !result.limit->is(refine::LimitKind::kInterrupted) && result.limit->name != "readings";
+         !result.limit->is(refine::LimitKind::kInterrupted) && !result.limit->is(refine::LimitKind::kReadings);
 }
 
 }  // namespace

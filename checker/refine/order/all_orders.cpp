@@ -166,8 +166,8 @@ class AllOrders {
   // The first search gives up early, because a proof often costs less than the rest of it.
   [[nodiscard]] bool MayFindHiddenStepsAgain() const {
     return directed_count_ == 1 && directed_ && directed_->limit &&
-           (directed_->limit->is(LimitKind::kMaxCuts) || directed_->limit->name == "hidden") && !IsFurthestRefuted() &&
-           !is_overdue() && !is_still_written();
+           (directed_->limit->is(LimitKind::kMaxCuts) || directed_->limit->is(LimitKind::kHidden)) &&
+           !IsFurthestRefuted() && !is_overdue() && !is_still_written();
   }
 
   Finding FindHiddenSteps() {

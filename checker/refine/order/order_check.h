@@ -59,7 +59,7 @@ class OrderCheck : public OrderPass {
   // The order explains all events and violates a liveness property, as unproved() says. Another one may satisfy it.
   [[nodiscard]] bool is_liveness_open() const { return is_liveness_open_; }
   [[nodiscard]] const LivenessAnswer& liveness() const { return liveness_; }
-  [[nodiscard]] bool is_closed() const { return budget_.assumes_end || !run_end_.FindOpenNode(); }
+  [[nodiscard]] bool is_closed() const { return run_end_.HasEnded(budget_.assumes_end); }
   [[nodiscard]] bool has_calls() const { return reader_.has_calls(); }
   [[nodiscard]] bool splits_hidden() const { return search_.splits_hidden(); }
   [[nodiscard]] bool has_moved() const { return has_moved_; }
