@@ -51,7 +51,8 @@ set(kelpie_hot_state_sources
   "checker/refine/([^/]*|(backtrack|directed|footprint|order)/.*|coverage/(antecedents|coverage_tracker)|explain/(blame_window|history|writers))")
 # -O2, with the inlining of the above: what reads, orders or maps every event.
 set(kelpie_hot_event_sources
-  "trace/(file|order)/.*" "checker/entities/(entity_checker|entity_line|entity_table|line_router|state_codec|tick_action|timekeeper|worker)"
+  "trace/(file|order)/.*"
+  "checker/entities/(entity_checker|entity_line|entity_table|line_router|storage/state_codec|time/(tick_action|timekeeper)|worker)"
   "checker/symbolic/(confirm|guard_solver|step_walker.*|sym_.*|term)"
   "checker/observe/([^/]*|(mapping|types)/.*|audit/(mapping_audit|similar_lines|unread_fields))")
 # -O2: the search for cycles, and what runs for every step of the reference system.

@@ -10,7 +10,7 @@
 #include "checker/driver/reading/settle.h"
 #include "checker/driver/repeat/repeated_check.h"
 #include "checker/entities/entity_pass.h"
-#include "checker/entities/entity_result.h"
+#include "checker/entities/result/entity_result.h"
 #include "checker/observe/mapping/mapping_declarations.h"
 #include "checker/program/formula_parts.h"
 #include "checker/refine/verdict_builder.h"

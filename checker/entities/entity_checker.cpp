@@ -6,8 +6,8 @@
 
 #include "checker/base/assert.h"
 #include "checker/entities/failed_entities.h"
-#include "checker/entities/late_lines.h"
-#include "checker/entities/state_codec.h"
+#include "checker/entities/storage/state_codec.h"
+#include "checker/entities/time/late_lines.h"
 #include "checker/liveness/progress.h"
 #include "trace/value/doubt_kind.h"
 

@@ -14,7 +14,7 @@
 
 #include "checker/entities/done_cache.h"
 #include "checker/entities/replayer.h"
-#include "checker/entities/tally.h"
+#include "checker/entities/result/tally.h"
 #include "checker/refine/coverage/coverage_tracker.h"
 #include "checker/refine/coverage/vacuity.h"
 #include "checker/refine/event_stepper.h"

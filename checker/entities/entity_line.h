@@ -11,7 +11,7 @@
 #include <string_view>
 #include <vector>
 
-#include "checker/entities/bytes.h"
+#include "checker/entities/storage/bytes.h"
 #include "trace/value/event.h"
 
 namespace kelpie::entities {

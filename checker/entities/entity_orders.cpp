@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "checker/entities/entity_starts.h"
-#include "checker/entities/late_lines.h"
+#include "checker/entities/time/late_lines.h"
 #include "checker/refine/event_stepper.h"
 #include "checker/value/value_order.h"
 

@@ -13,8 +13,8 @@
 #include <vector>
 
 #include "checker/driver/input/trace_input.h"
-#include "checker/entities/entity_checkpoint.h"
 #include "checker/entities/partition.h"
+#include "checker/entities/storage/entity_checkpoint.h"
 #include "checker/entities/worker_team.h"
 #include "trace/io/output_file.h"
 

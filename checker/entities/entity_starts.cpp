@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "checker/entities/region_search.h"
+#include "checker/entities/regions/region_search.h"
 #include "checker/liveness/progress.h"
 #include "checker/program/expr_editor.h"
 #include "checker/refine/checker.h"

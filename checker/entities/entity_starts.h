@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "checker/entities/entity_side.h"
-#include "checker/entities/state_codec.h"
+#include "checker/entities/storage/state_codec.h"
 
 namespace kelpie::entities {
 

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "checker/driver/entity_options.h"
-#include "checker/entities/tally.h"
+#include "checker/entities/result/tally.h"
 #include "checker/program/program.h"
 
 namespace kelpie::entities {

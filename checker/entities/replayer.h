@@ -15,7 +15,7 @@
 
 #include "checker/entities/entity.h"
 #include "checker/entities/entity_starts.h"
-#include "checker/entities/region_search.h"
+#include "checker/entities/regions/region_search.h"
 #include "checker/refine/checker.h"
 
 namespace kelpie::entities {

@@ -3,8 +3,8 @@
 #include <string_view>
 #include <utility>
 
-#include "checker/entities/late_lines.h"
-#include "checker/entities/state_codec.h"
+#include "checker/entities/storage/state_codec.h"
+#include "checker/entities/time/late_lines.h"
 
 namespace kelpie::entities {
 

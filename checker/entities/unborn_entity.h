@@ -11,7 +11,7 @@
 #include <string>
 
 #include "checker/entities/entity_checker.h"
-#include "checker/entities/timekeeper.h"
+#include "checker/entities/time/timekeeper.h"
 
 namespace kelpie::entities {
 

@@ -4,9 +4,9 @@
 #include <limits>
 #include <utility>
 
-#include "checker/entities/late_lines.h"
-#include "checker/entities/partition_codec.h"
-#include "checker/entities/state_codec.h"
+#include "checker/entities/storage/partition_codec.h"
+#include "checker/entities/storage/state_codec.h"
+#include "checker/entities/time/late_lines.h"
 #include "checker/eval/work_limit.h"
 #include "trace/value/doubt_kind.h"
 

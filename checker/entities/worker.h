@@ -19,7 +19,7 @@
 #include "checker/entities/entity_checker.h"
 #include "checker/entities/entity_table.h"
 #include "checker/entities/failed_entities.h"
-#include "checker/entities/timekeeper.h"
+#include "checker/entities/time/timekeeper.h"
 #include "checker/entities/unborn_entity.h"
 
 namespace kelpie::entities {

@@ -1,4 +1,4 @@
-#include "checker/entities/log_position.h"
+#include "checker/entities/storage/log_position.h"
 
 #include <algorithm>
 

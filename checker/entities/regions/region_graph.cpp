@@ -1,4 +1,4 @@
-#include "checker/entities/region_graph.h"
+#include "checker/entities/regions/region_graph.h"
 
 #include <algorithm>
 #include <cstdlib>

@@ -1,4 +1,4 @@
-#include "checker/entities/findings.h"
+#include "checker/entities/result/findings.h"
 
 #include <algorithm>
 #include <cerrno>

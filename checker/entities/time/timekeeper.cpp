@@ -1,11 +1,11 @@
-#include "checker/entities/timekeeper.h"
+#include "checker/entities/time/timekeeper.h"
 
 #include <algorithm>
 #include <iterator>
 #include <tuple>
 #include <utility>
 
-#include "checker/entities/state_codec.h"
+#include "checker/entities/storage/state_codec.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::entities {

@@ -1,4 +1,4 @@
-#include "checker/entities/tally.h"
+#include "checker/entities/result/tally.h"
 
 #include <algorithm>
 #include <tuple>

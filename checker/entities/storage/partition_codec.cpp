@@ -1,11 +1,11 @@
-#include "checker/entities/partition_codec.h"
+#include "checker/entities/storage/partition_codec.h"
 
 #include <cstdint>
 #include <string>
 #include <string_view>
 #include <utility>
 
-#include "checker/entities/state_codec.h"
+#include "checker/entities/storage/state_codec.h"
 
 namespace kelpie::entities {
 

@@ -1,4 +1,4 @@
-#include "checker/entities/tick_action.h"
+#include "checker/entities/time/tick_action.h"
 
 #include <algorithm>
 #include <tuple>

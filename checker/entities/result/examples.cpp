@@ -1,4 +1,4 @@
-#include "checker/entities/examples.h"
+#include "checker/entities/result/examples.h"
 
 #include <algorithm>
 #include <stdexcept>
@@ -8,7 +8,7 @@
 #include "checker/driver/page/event_table.h"
 #include "checker/driver/page/pack_run.h"
 #include "checker/entities/replayer.h"
-#include "checker/entities/state_codec.h"
+#include "checker/entities/storage/state_codec.h"
 #include "checker/report/entity_causes.h"
 #include "checker/slice/proof.h"
 

@@ -1,11 +1,11 @@
-#include "checker/entities/pending_ticks.h"
+#include "checker/entities/time/pending_ticks.h"
 
 #include <algorithm>
 #include <iterator>
 #include <utility>
 
 #include "checker/base/assert.h"
-#include "checker/entities/state_codec.h"
+#include "checker/entities/storage/state_codec.h"
 
 namespace kelpie::entities {
 

@@ -25,10 +25,10 @@
 
 #include "checker/entities/batch.h"
 #include "checker/entities/entity_table.h"
-#include "checker/entities/late_lines.h"
-#include "checker/entities/pending_ticks.h"
-#include "checker/entities/tally.h"
-#include "checker/entities/tick_action.h"
+#include "checker/entities/result/tally.h"
+#include "checker/entities/time/late_lines.h"
+#include "checker/entities/time/pending_ticks.h"
+#include "checker/entities/time/tick_action.h"
 
 namespace kelpie::entities {
 

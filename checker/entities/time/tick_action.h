@@ -12,8 +12,8 @@
 #include <string>
 #include <vector>
 
-#include "checker/entities/clock_cuts.h"
 #include "checker/entities/entity_side.h"
+#include "checker/entities/time/clock_cuts.h"
 
 namespace kelpie::entities {
 

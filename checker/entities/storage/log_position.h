@@ -17,7 +17,7 @@
 #include <utility>
 #include <vector>
 
-#include "checker/entities/bytes.h"
+#include "checker/entities/storage/bytes.h"
 #include "trace/file/located_event.h"
 
 namespace kelpie::entities {

@@ -1,4 +1,4 @@
-#include "checker/entities/region_search.h"
+#include "checker/entities/regions/region_search.h"
 
 #include <algorithm>
 #include <functional>

@@ -11,10 +11,10 @@
 #include <tl/expected.hpp>
 #include <vector>
 
-#include "checker/entities/findings.h"
 #include "checker/entities/line_router.h"
-#include "checker/entities/log_position.h"
-#include "checker/entities/tally.h"
+#include "checker/entities/result/findings.h"
+#include "checker/entities/result/tally.h"
+#include "checker/entities/storage/log_position.h"
 
 namespace kelpie::entities {
 

@@ -1,11 +1,11 @@
-#include "checker/entities/state_codec.h"
+#include "checker/entities/storage/state_codec.h"
 
 #include <algorithm>
 #include <utility>
 #include <vector>
 
 #include "checker/base/assert.h"
-#include "checker/entities/bytes.h"
+#include "checker/entities/storage/bytes.h"
 #include "checker/liveness/progress.h"
 #include "checker/observe/mapping/mapped_entities.h"
 #include "checker/value/value_order.h"

@@ -1,4 +1,4 @@
-#include "checker/entities/entity_checkpoint.h"
+#include "checker/entities/storage/entity_checkpoint.h"
 
 #include <filesystem>
 #include <fstream>

@@ -1,4 +1,4 @@
-#include "checker/entities/entity_result.h"
+#include "checker/entities/result/entity_result.h"
 
 #include <algorithm>
 #include <memory>
@@ -8,8 +8,8 @@
 #include "checker/driver/pass/audits.h"
 #include "checker/driver/pass/pass_basis.h"
 #include "checker/driver/reading/ignored_stamps.h"
-#include "checker/entities/examples.h"
 #include "checker/entities/failed_entities.h"
+#include "checker/entities/result/examples.h"
 #include "checker/refine/coverage/vacuity.h"
 #include "checker/refine/verdict_builder.h"
 #include "checker/report/entity_causes.h"

@@ -1,4 +1,4 @@
-#include "checker/entities/clock_cuts.h"
+#include "checker/entities/time/clock_cuts.h"
 
 #include <algorithm>
 #include <cstdlib>

@@ -1,11 +1,11 @@
-#include "checker/entities/late_lines.h"
+#include "checker/entities/time/late_lines.h"
 
 #include <algorithm>
 #include <map>
 #include <utility>
 
 #include "checker/entities/entity_starts.h"
-#include "checker/entities/tick_action.h"
+#include "checker/entities/time/tick_action.h"
 #include "checker/observe/mapping/clock_actions.h"
 
 namespace kelpie::entities {

@@ -17,8 +17,8 @@
 #include <vector>
 
 #include "checker/entities/entity_side.h"
-#include "checker/entities/region_graph.h"
-#include "checker/entities/state_codec.h"
+#include "checker/entities/regions/region_graph.h"
+#include "checker/entities/storage/state_codec.h"
 #include "checker/program/expr_editor.h"
 #include "checker/refine/event_stepper.h"
 
