@@ -54,7 +54,7 @@ kelpie_room(trace/options SOURCES command.cpp)
 
 kelpie_room(trace/order
   SOURCES lanes.cpp happens_before.cpp log_order.cpp merged_trace.cpp plain_clocks.cpp run_header.cpp
-          node_cursor.cpp order_audit.cpp read_ahead.cpp time_sort.cpp time_ties.cpp
+          node_cursor.cpp order_audit.cpp read_ahead.cpp time_sort.cpp time_ties.cpp time_window.cpp
   DEPENDS trace/file trace/value
   LINKS Threads::Threads)
 

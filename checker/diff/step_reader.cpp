@@ -244,6 +244,7 @@ void StepReader::Number(const trace::Event& first, const trace::Event& last, con
   has_simulated_time_ = has_simulated_time_ || (last.true_ns && !input_.options().ignored.Has("true_ns"));
   step.duration_ns.reset();
   step.hybrid_ns = last.hybrid_ns;
+  if (step.hybrid_ns) *step.hybrid_ns += last.uncertainty_ns;
   step.after_ns.reset();
   const std::optional<std::int64_t>& error_ns = events_.merged().header().clock_error_ns;
   std::int64_t after_ns = 0;

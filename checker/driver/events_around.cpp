@@ -59,7 +59,7 @@ std::vector<report::StuckEvent> StuckEvents(const SpecSide& side, const EventStr
     const bool is_explained = last != r.cut.end() && !(last->second < std::pair(e.id.incarnation, e.id.seq));
     if (is_explained || !nodes.insert(e.id.node).second) continue;
     if (clock_error_ns && e.hybrid_ns) {
-      earliest_ns = std::min(earliest_ns.value_or(*e.hybrid_ns), *e.hybrid_ns);
+      earliest_ns = std::min(earliest_ns.value_or(INT64_MAX), *e.hybrid_ns + e.uncertainty_ns);
       if (std::cmp_greater(*e.hybrid_ns - *earliest_ns, *clock_error_ns)) continue;
     }
     if (e.id.node == r.failed_at->id.node) continue;

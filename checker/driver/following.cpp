@@ -117,7 +117,7 @@ bool Following::Wait(const std::string& file) {
   return true;
 }
 
-Watermark::Watermark(const trace::order::MergedTrace& trace) {
+Watermark::Watermark(const trace::order::MergedTrace& trace) : settled_(trace) {
   for (const std::string& node : trace.header().nodes) is_open_.emplace(node, true);
   for (const trace::order::FileFacts& file : trace.files()) {
     if (file.header.node.empty()) {
@@ -136,9 +136,11 @@ void Watermark::Note(const trace::file::LocatedEvent& located) {
   is_open_[event.id.node] = event.kind != trace::EventKind::kEnd || event.id.incarnation < incarnation_[event.id.node];
   awaited_.erase(event.id.node);
   last_ = event.id.node;
+  settled_.Note(located);
 }
 
 void Watermark::Begin() {
+  begin_ = settled_;
   for (const auto& [node, is_open] : is_open_) {
     if (is_open && node != last_) awaited_.insert(node);
   }

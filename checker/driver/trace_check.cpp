@@ -68,7 +68,8 @@ Attempt CheckOnce(TraceInput& input, std::size_t thread_count) {
       pass.has_run() && !options.maps.empty() && is_plain_log && input.is_complete_file() && !os::Interrupt::is_met();
   const bool is_whole = !options.follow && options.at == 0 && std::ranges::any_of(attempt.cases, Conforms);
   // Any verdict may rest on an order that an event near the end of a file overturns.
-  const bool may_be_late = pass.has_run() && trace.may_have_late_events() && input.is_complete_file();
+  const bool may_be_late = pass.has_run() && trace.may_have_late_events() &&
+                           (input.is_complete_file() || (!options.follow && input.reading().lanes.reader.stamp_order));
   const bool is_out_of_time = refine::TimeLimit::IsReached(options.budget.time_limit) && std::ranges::all_of(attempt.cases, [](const CheckCase& c) { return c.result.verdict == refine::Verdict::kInconclusive; });
   if (!is_out_of_time && (may_disown || is_whole || (may_be_late && !os::Interrupt::is_met()))) pass.SkipToEnd();
   pass.AuditInput(attempt.cases);

@@ -11,6 +11,7 @@
 #include "checker/refine/explain/state_edits.h"
 #include "checker/value/value_order.h"
 #include "trace/file/log/stamp_meanings.h"
+#include "trace/file/run.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::driver {
@@ -44,7 +45,8 @@ struct WitnessLiveness {
 class Reader {
  public:
   // `is_shifted`: LineTime begins where it does in the witnesses of earlier releases.
-  Reader(const RecheckOptions& options, bool is_shifted) : options_(options), is_shifted_(is_shifted) {}
+  Reader(const RecheckOptions& options, Placement placement, bool is_shifted)
+      : options_(options), placement_(placement), is_shifted_(is_shifted) {}
 
   std::optional<Doubt> Run(std::istream& in) {
     try {
@@ -54,6 +56,7 @@ class Reader {
     }
   }
 
+  [[nodiscard]] bool is_sorted() const { return input_ && input_->reading().lanes.reader.stamp_order; }
   [[nodiscard]] std::uint64_t steps() const { return steps_; }
   [[nodiscard]] const trace::file::ReadWarnings& warnings() const { return warnings_; }
   [[nodiscard]] const std::string& diagnostics() const { return diagnostics_; }
@@ -102,7 +105,8 @@ class Reader {
     trace_.reset();
     mapping_.reset();
     side_.reset();
-    input_.emplace(options_.trace.empty() ? TextField(header, "trace") : options_.trace, OptionsOfCheck(header));
+    const std::string path = options_.trace.empty() ? TextField(header, "trace") : options_.trace;
+    input_.emplace(Reading{.path = path, .placement = placement_}, OptionsOfCheck(header));
     if (auto doubt = Load(*input_)) return doubt;
     warnings_.insert(warnings_.end(), trace_->warnings().begin(), trace_->warnings().end());
     const trace::file::ReaderOptions& reader = input_->reading().lanes.reader;
@@ -282,6 +286,7 @@ class Reader {
   }
 
   const RecheckOptions& options_;
+  Placement placement_;
   bool is_shifted_;
   bool may_be_shifted_ = false;
   std::string diagnostics_;
@@ -319,14 +324,14 @@ report::WitnessVerdict Recheck(const std::string& file, Reader& reader) {
   return verdict;
 }
 
-}  // namespace
-
-report::WitnessVerdict RecheckWitness(const std::string& file, const RecheckOptions& options) {
+report::WitnessVerdict RecheckAs(Placement placement, const std::string& file, const RecheckOptions& options,
+                                 bool& is_sorted) {
   using Outcome = report::WitnessVerdict::Outcome;
-  Reader reader(options, false);
+  Reader reader(options, placement, false);
   report::WitnessVerdict verdict = Recheck(file, reader);
+  is_sorted = reader.is_sorted();
   if (verdict.outcome != Outcome::kRejected || !reader.may_be_shifted()) return verdict;
-  Reader earlier(options, true);
+  Reader earlier(options, placement, true);
   report::WitnessVerdict shifted = Recheck(file, earlier);
   if (shifted.outcome == Outcome::kBadInput || (shifted.line != 0 && shifted.line <= verdict.line)) return verdict;
   shifted.warnings.push_back(trace::Doubt(
@@ -334,6 +339,21 @@ report::WitnessVerdict RecheckWitness(const std::string& file, const RecheckOpti
       "the times of this witness lack the dates or zones of the log, so only their differences were compared; check "
       "the log again with --witness"));
   return shifted;
+}
+
+}  // namespace
+
+// A witness names its events by their lanes, and does not say which placement has made those.
+report::WitnessVerdict RecheckWitness(const std::string& file, const RecheckOptions& options) {
+  using Outcome = report::WitnessVerdict::Outcome;
+  bool is_sorted = false;
+  report::WitnessVerdict verdict = RecheckAs(Placement::kSorted, file, options, is_sorted);
+  if (verdict.outcome != Outcome::kRejected || !is_sorted || trace::file::IsReadOnce(options.trace)) return verdict;
+  for (const Placement placement : {Placement::kAsReleased, Placement::kInPlace}) {
+    report::WitnessVerdict other = RecheckAs(placement, file, options, is_sorted);
+    if (other.outcome == Outcome::kHolds || other.outcome == Outcome::kInconclusive) return other;
+  }
+  return verdict;
 }
 
 }  // namespace kelpie::driver

@@ -177,7 +177,7 @@ std::optional<std::string> WitnessTrace::KeepOrder(const trace::Event& event) {
   if (clock_error_ns_ >= 0 && event.hybrid_ns) {
     latest_ns_ = std::max(latest_ns_, *event.hybrid_ns);
     const std::uint64_t lag_ns = static_cast<std::uint64_t>(latest_ns_) - static_cast<std::uint64_t>(*event.hybrid_ns);
-    if (lag_ns > static_cast<std::uint64_t>(clock_error_ns_.value_or(0)))
+    if (lag_ns > static_cast<std::uint64_t>(clock_error_ns_.value_or(0)) + static_cast<std::uint64_t>(event.uncertainty_ns))
       return name + " comes after an event that is later by more than the clock error";
   }
   last_[event.id.node] = here;

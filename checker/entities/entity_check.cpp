@@ -55,17 +55,25 @@ LineOrder OrderOf(const driver::TraceInput& input, const trace::order::MergedTra
   if (const std::optional<std::int64_t> error_ns = ClockErrorOfPart(input.options()))
     return {.are_nodes_concurrent = true, .has_clock = true, .clock_error_ns = *error_ns};
   const bool is_one_log = trace.files().size() == 1 && !trace.header().clock_error_ns;
-  const bool has_unsorted_times = !input.can_sort() && driver::MaySortByTime(input.reading().lanes.reader);
+  const bool has_unsorted_times = driver::MaySortByTime(input.reading().lanes.reader);
   if (trace.is_as_written() || (is_one_log && input.is_order_guessed())) {
-    return {.is_guessed = input.is_order_guessed(),
+    const bool has_nodes = has_unsorted_times && input.reading().lanes.reader.envelope->names_node;
+    return {.are_nodes_concurrent = has_nodes,
+            .is_guessed = input.is_order_guessed(),
             .has_unsorted_times = has_unsorted_times,
+            .has_clock = has_nodes,
             .clock_error_ns = has_unsorted_times ? kLatenessNsMax : 0};
   }
   const std::optional<std::int64_t>& error_ns = trace.header().clock_error_ns;
+  const trace::file::ReaderOptions& reader = input.reading().lanes.reader;
+  const trace::file::StampOrder* const stamps =
+      reader.late_lines->has_released_lanes ? nullptr : reader.stamp_order.get();
   return {.are_nodes_concurrent = true,
           .has_unsorted_times = has_unsorted_times,
           .has_clock = error_ns.has_value(),
-          .clock_error_ns = error_ns.value_or(0)};
+          .clock_error_ns = error_ns.value_or(0),
+          .uncertainty_ns_max =
+              stamps == nullptr ? 0 : std::max<std::int64_t>(stamps->tick_ns - stamps->finest_tick_ns, 0)};
 }
 
 bool DoesStartCountLines(const observe::Mapping& mapping) {
@@ -96,7 +104,6 @@ Setup SetupOf(const driver::TraceInput& input, const trace::order::MergedTrace& 
               options.entities ? *options.entities : driver::EntityOptions(),
               OrderOf(input, trace)};
   setup.line_choices = input.corrected_reading().line_choices;
-  setup.step_lines = input.reading().lanes.reader.step_lines;
   setup.does_start_count_lines = DoesStartCountLines(mapping);
   if (setup.does_start_count_lines && trace.files().size() > 1) setup.oldest_parts = OldestPartsOf(input);
   driver::EntityOptions& entities = setup.entities;

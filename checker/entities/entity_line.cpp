@@ -66,6 +66,9 @@ void Transfer(Io& io, T& log) {
 
 namespace {
 
+constexpr unsigned kHasLog = 1U;
+constexpr unsigned kIsUncertain = 2U;
+
 // What a mapping can read of an event. Most lines of a log have none of it.
 template <typename Io, typename Event>
 void TransferRareFields(Io& io, Event& event) {
@@ -123,16 +126,19 @@ void TakeEvent(trace::Event& event, EntityLine& line) {
   own.id.seq = event.id.seq;
   own.kind = event.kind;
   own.hybrid_ns = event.hybrid_ns;
+  own.uncertainty_ns = event.uncertainty_ns;
 }
 
 void AppendLine(const EntityLine& line, std::string& bytes) {
   const trace::Event& event = line.event;
   ByteWriter io(bytes);
   io(line.position, line.offset, line.number_in_log, line.time_ns, event.id.node, event.id.incarnation, event.id.seq,
-     event.kind, event.hybrid_ns, event.claims, event.log != nullptr,
+     event.kind, event.hybrid_ns, event.claims,
+     (event.log ? kHasLog : 0U) | (event.uncertainty_ns > 0 ? kIsUncertain : 0U),
      line.run << 1U | (HasRareFields(event) ? 1U : 0U));
   if (event.log) io(*event.log);
   if (HasRareFields(event)) TransferRareFields(io, event);
+  if (event.uncertainty_ns > 0) io(event.uncertainty_ns);
 }
 
 std::string EncodeLines(const std::vector<EntityLine>& lines) {
@@ -146,13 +152,14 @@ std::vector<EntityLine> DecodeLines(std::string_view bytes) {
   for (ByteReader io(bytes); !io.is_at_end();) {
     EntityLine& line = lines.emplace_back();
     trace::Event& event = line.event;
-    bool has_log = false;
+    unsigned parts = 0;
     std::uint64_t run_and_flag = 0;  // the lowest bit: the event has rare fields
     io(line.position, line.offset, line.number_in_log, line.time_ns, event.id.node, event.id.incarnation, event.id.seq,
-       event.kind, event.hybrid_ns, event.claims, has_log, run_and_flag);
+       event.kind, event.hybrid_ns, event.claims, parts, run_and_flag);
     line.run = run_and_flag >> 1U;
-    if (has_log) event.log = std::make_shared<const trace::LogLine>(io.Read<trace::LogLine>());
+    if ((parts & kHasLog) != 0) event.log = std::make_shared<const trace::LogLine>(io.Read<trace::LogLine>());
     if ((run_and_flag & 1U) != 0) TransferRareFields(io, event);
+    if ((parts & kIsUncertain) != 0) io(event.uncertainty_ns);
   }
   return lines;
 }
@@ -165,7 +172,7 @@ void AppendContent(const trace::Event& event, std::string& bytes) {
 
 bool LineOrder::HasPassed(std::int64_t time_ns, std::int64_t now_ns) const {
   if (!is_open() || time_ns == LineTimes::kNone) return true;
-  return IsOlderThan(has_clock_error() ? clock_error_ns : kLatenessNsMax, time_ns, now_ns);
+  return IsOlderThan(has_clock_error() ? clock_error_ns : kLatenessNsMax, time_ns + uncertainty_ns_max, now_ns);
 }
 
 bool LineOrder::MayBeLate(std::int64_t time_ns, std::int64_t now_ns) const {
@@ -187,7 +194,9 @@ bool LineOrder::IsTie(const LineTimes& earlier, const EntityLine& line) const {
 bool LineOrder::AreConcurrent(const EntityLine& earlier, const EntityLine& later) const {
   LineTimes times;
   Note(earlier, times);
-  return IsConcurrent(times, later);
+  LineOrder of_line = *this;
+  of_line.uncertainty_ns_max = earlier.event.uncertainty_ns;
+  return of_line.IsConcurrent(times, later);
 }
 
 bool LineOrder::IsUnordered(const LineTimes& earlier, const EntityLine& line) const {

@@ -93,6 +93,7 @@ struct LineOrder {
   bool has_unsorted_times = false;
   bool has_clock = false;  // for the lines of different nodes
   std::int64_t clock_error_ns = 0;
+  std::int64_t uncertainty_ns_max = 0;  // of the lines' events; only AreConcurrent uses that of each
 
   [[nodiscard]] bool is_open() const { return has_clock_error() || is_guessed; }
   [[nodiscard]] bool has_clock_error() const { return are_nodes_concurrent || has_unsorted_times; }

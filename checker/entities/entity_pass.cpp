@@ -201,7 +201,21 @@ void EntityPass::LearnClockError(const trace::file::LocatedEvent& first) {
   Drain();  // no worker reads the order now
   lacks_clock_error_ = false;
   const std::int64_t error = input_.reading().lanes.reader.envelope->time_decrease_max.value_or(0);
-  setup_.order.clock_error_ns = LineRouter::DeclaredDurationOf(error, first);
+  setup_.order.clock_error_ns =
+      setup_.order.are_nodes_concurrent ? error : LineRouter::DeclaredDurationOf(error, first);
+}
+
+// The checkpoint has passed the place that the stamp of such a step gives it.
+void EntityPass::DoubtIfBeforeCheckpoint(const trace::file::LocatedEvent& step) {
+  const std::int64_t time_ns = step.event.hybrid_ns.value_or(0);
+  const auto is_known = [](const trace::Doubt& one) { return one.is(trace::DoubtKind::kTimeGoesBack); };
+  if (!IsDate(time_ns) || !setup_.order.HasPassed(time_ns, resumed_->router.now_ns) ||
+      std::ranges::any_of(result_.doubts, is_known))
+    return;
+  result_.doubts
+      .emplace_back(trace::DoubtKind::kTimeGoesBack, trace::order::PlaceOf(step),
+                    "the time stamp of this step is before that of a line which the checkpoint covers")
+      .cure = "check the log from its beginning, without --resume";
 }
 
 bool EntityPass::Take(trace::Event& event, const driver::EventStream& events) {
@@ -222,6 +236,8 @@ bool EntityPass::Take(trace::Event& event, const driver::EventStream& events) {
     if (RouteReleased()) router_.ReadKeys(event, located, batches_[filled_]);
     if (is_covered) return !position_->changed_file() && (following_ != nullptr || !os::Interrupt::is_met());
   }
+  if (result_.is_resumed && located.is_sorted_by_time && !located.is_ignored) [[unlikely]]
+    DoubtIfBeforeCheckpoint(located);
   Batch& batch = batches_[filled_];
   is_saved_ = false;
   if (part_) {
@@ -271,7 +287,8 @@ void EntityPass::Idle() {
     ForAll([](Worker& worker, std::vector<Failure>& failures) { worker.TakeWakingTicks(failures); });
     is_saved_ = false;
   }
-  if ((idle_count_ == kPausesBeforeFlush || idle_count_ == kPausesBeforeTicks) && !setup_.order.are_nodes_concurrent) {
+  const bool is_one_file = !setup_.order.are_nodes_concurrent || events_.merged().is_as_written();
+  if ((idle_count_ == kPausesBeforeFlush || idle_count_ == kPausesBeforeTicks) && is_one_file) {
     ForAll([](Worker& worker, std::vector<Failure>& failures) { worker.Flush(failures); });
     is_saved_ = false;
   }
@@ -342,6 +359,7 @@ void EntityPass::WriteCheckpoint(bool has_ended) {
   checkpoint.router = router_.state();
   checkpoint.findings = findings_.state();
   checkpoint.has_hidden_actions = !side_.search.budget.hidden.actions.empty();
+  checkpoint.has_coarse_times = setup_.order.uncertainty_ns_max > 0;
   checkpoint.workers.resize(team_->size());
   checkpoint.failed.resize(team_->size());
   checkpoint.timers.resize(team_->size());

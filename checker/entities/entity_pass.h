@@ -49,6 +49,7 @@ class EntityPass {
   // Whether the checkpoint holds times without their dates or zones, and all its lines can be checked again.
   [[nodiscard]] bool IsSuperseded(const EntityCheckpoint& checkpoint);
   void Check();
+  void DoubtIfBeforeCheckpoint(const trace::file::LocatedEvent& step);
   // Reads the parts that rotation has moved away since the checkpoint.
   void CatchUp();
   [[nodiscard]] LogPosition::Match MatchPart(const std::string& path);
@@ -95,7 +96,7 @@ class EntityPass {
   std::optional<LogPosition> position_;
   std::optional<trace::io::OutputFile> checkpoint_file_;
   Clock::time_point next_checkpoint_;
-  bool lacks_clock_error_ = setup_.order.has_unsorted_times && !setup_.order.are_nodes_concurrent;
+  bool lacks_clock_error_ = setup_.order.has_unsorted_times && events_.merged().is_as_written();
   bool is_saved_ = false;  // nothing has happened since the last checkpoint
   std::string checkpoint_error_;
 };

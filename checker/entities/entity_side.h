@@ -17,7 +17,6 @@
 #include "checker/entities/entity_line.h"
 #include "checker/observe/mapping/mapped_entities.h"
 #include "checker/refine/stepper.h"
-#include "trace/file/log/step_lines.h"
 
 namespace kelpie::entities {
 
@@ -38,7 +37,6 @@ struct Setup {
   bool does_start_count_lines = false;                   // EntityStart reads LineNumber
   std::map<std::string, std::string> oldest_parts = {};  // then, for a folder of several logs: of each of their files
   observe::LineChoices line_choices = {};
-  std::shared_ptr<const trace::file::StepLines> step_lines = nullptr;  // only a second reading knows them
   std::shared_ptr<FileNames> files = std::make_shared<FileNames>();
   std::shared_ptr<SharedAnswers> answers = std::make_shared<SharedAnswers>();
 };

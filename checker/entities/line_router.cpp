@@ -50,14 +50,12 @@ std::optional<std::int64_t> LineRouter::TimeOf(const trace::Event& event, const 
   constexpr std::int64_t kYear1973Ns = 100'000'000'000'000'000;
   const LineOrder& order = setup_.order;
   if (order.are_nodes_concurrent && !order.has_clock) return std::nullopt;
+  // The stamp of an ignored line would end the wait for late lines, which only a followed log needs.
+  if (located.is_ignored && !event.hybrid_ns && !setup_.options.follow) return std::nullopt;
   // The reader has raised the `hybrid_ns` of a late line to that of the line above it.
   if (order.are_nodes_concurrent) return order.has_unsorted_times && located.time ? located.time : event.hybrid_ns;
   if (order.has_unsorted_times && located.time) return DeclaredTimeOf(*located.time, located.stamp_ns);
   if (!located.stamp_ns) return std::nullopt;
-  // The stamp of an ignored line would end the wait for late lines. With a tick, it is the time of the log.
-  if (setup_.step_lines && mapping_.entities()->tick() == nullptr &&
-      setup_.step_lines->IsIgnored(located.file, located.line))
-    return std::nullopt;
   const std::int64_t time_ns = *located.stamp_ns;
   if (std::exchange(is_resumed_, false) && state_.now_ns < kYear1973Ns && time_ns < state_.now_ns &&
       setup_.order.HasPassed(time_ns, state_.now_ns))
@@ -163,8 +161,8 @@ void LineRouter::Route(trace::Event& event, const trace::file::LocatedEvent& wri
   const std::optional<std::int64_t> time_ns = TimeOf(event, located);
   batch.index = ++state_.index;
   batch.now_ns = state_.now_ns = std::max(state_.now_ns, time_ns.value_or(LineTimes::kNone));
-  if (time_ns && *time_ns < std::exchange(state_.last_ns, *time_ns) && !setup_.order.are_nodes_concurrent &&
-      setup_.order.is_open())
+  if (time_ns && !located.is_ignored && *time_ns < std::exchange(state_.last_ns, *time_ns) &&
+      !setup_.order.are_nodes_concurrent && setup_.order.is_open())
     ++state_.run;
   if (setup_.entities.shard_count > 1 && setup_.entities.part_file.empty()) {
     content_.clear();
@@ -189,7 +187,7 @@ void LineRouter::Route(trace::Event& event, const trace::file::LocatedEvent& wri
   routed.tick_time = tick_time.value_or(0);
   routed.late.reset();
   if (late_time_) {
-    // The coarse clock of another log may have rounded the time, which then does not show that the line is late.
+    // The reader may have raised the time, which then does not show that the line is late.
     const bool is_rounded = setup_.order.are_nodes_concurrent && located.stamp_ns && located.stamp_ns != time_ns;
     const bool is_slight =
         time_ns && (*time_ns < state_.now_ns || is_rounded) && setup_.order.MayBeLate(*time_ns, state_.now_ns);

@@ -159,7 +159,7 @@ report::CheckCase WriteStepTimes(const Setup& setup, const driver::TraceInput& i
                                  events.where(), "sort the log by time first, or ");
       last = std::max(last, {located.line, *time_ns});
       out << located.line - setup.entities.partition_after << ' ' << *time_ns << ' '
-          << (fields.names_node ? StableHash(event.id.node) : 0) << '\n';
+          << (fields.names_node ? StableHash(trace::NamedNodeOf(event.id.node)) : 0) << '\n';
     }
   }
   if (events.error()) return input.UnreadableCase(*events.error());

@@ -75,9 +75,10 @@ bool MayStutter(const trace::Event& event) {
 // The claims are the line's own fields, and most of the cost of a copy. Requires: `copy` is new.
 void CopyWithoutClaims(const trace::Event& event, trace::Event& copy) {
   const auto& [id, kind, claims, operation, outcome, lost_count, causes, vclock, versions, hybrid_ns, wall_ns, true_ns,
-               group, log, input] = event;
+               group, log, input, uncertainty_ns] = event;
   std::tie(copy.id, copy.kind, copy.outcome, copy.lost_count) = std::tie(id, kind, outcome, lost_count);
   std::tie(copy.hybrid_ns, copy.wall_ns, copy.true_ns, copy.log) = std::tie(hybrid_ns, wall_ns, true_ns, log);
+  copy.uncertainty_ns = uncertainty_ns;
   if (operation.empty() && causes.empty() && vclock.empty() && versions.empty() && group.empty() && !event.has_input())
     return;
   std::tie(copy.operation, copy.causes, copy.vclock) = std::tie(operation, causes, vclock);

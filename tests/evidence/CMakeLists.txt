@@ -35,6 +35,8 @@ kelpie_law(obligations_law_nightly_test OF evidence_many_obligations_test
 kelpie_covers(evidence_entities_test PATHS tests/evidence/entities.checkpoint)
 kelpie_covers(evidence_released_entities_test PATHS tests/evidence/testdata/released_orders/)
 kelpie_covers(evidence_released_stamps_test PATHS tests/evidence/testdata/released_stamps/ checker/entities/)
+kelpie_covers(evidence_sorted_inputs_test PATHS tests/evidence/testdata/released_lanes/ tests/evidence/following_test.py
+  checker/entities/)
 kelpie_covers(evidence_merged_doubts_test PATHS tests/evidence/testdata/released_doubts/ checker/entities/)
 kelpie_law(entities_law_nightly_test OF evidence_entities_test
   COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/entities_test.py -k _law_)
@@ -52,10 +54,13 @@ kelpie_law(directed_law_nightly_test OF evidence_directed_search_test
   COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/directed_search_test.py -k _law_)
 kelpie_law(first_turn_law_nightly_test OF evidence_first_turn_test
   COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/first_turn_test.py -k _law_)
-kelpie_law(one_key_law_nightly_test OF evidence_one_key_law_test
-  COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/one_key_law_test.py)
 kelpie_law(ignored_lines_law_nightly_test OF evidence_ignored_lines_law_test
   COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/ignored_lines_law_test.py)
+kelpie_covers(evidence_order_law_test PATHS python/kelpie/spark_job/ checker/entities/ tests/evidence/drawn_orders.py
+  tests/evidence/order_oracle.py tests/evidence/order_modes.py tests/evidence/order_limits.py
+  tests/evidence/order_differences.py)
+kelpie_law(order_oracle_law_nightly_test OF evidence_order_law_test SECONDS 90
+  COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/order_law_test.py -k _law_each_)
 kelpie_covers(evidence_stuck_test PATHS checker/explore/ checker/eval/action/ checker/tlc/)
 kelpie_law(stuck_law_nightly_test OF evidence_stuck_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/stuck_test.py -k _law_)
 kelpie_law(blame_law_nightly_test OF evidence_blame_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/blame_test.py -k _law_)

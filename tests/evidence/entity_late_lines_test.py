@@ -218,7 +218,7 @@ class LateLines(EvidenceTest):
 
     def test_a_log_with_whole_seconds_does_not_cancel_the_clock_error(self) -> None:
         """Each case has the times of a release and of its acquisition. A whole number is in a log of whole seconds."""
-        cases = (("0.05", 7.99, 8.01, 2), ("0.05", 7.99, 8, 2), ("0.05", 7, 8.04, 2), ("1.5", 7.9, 9.3, 2),
+        cases = (("0.05", 7.99, 8.01, 0), ("0.05", 7.99, 8, 0), ("0.05", 7, 8.04, 0), ("1.5", 7.9, 9.3, 0),
                  ("0.05", 7.9, 8.1, 1), ("0.05", 7.9, 8, 1), ("0.05", 7, 8.1, 1), ("0", 7.99, 8.01, 1))
         for entities, (error, *seconds, exit_code) in itertools.product(("", 'Entities == {event.who}\n'), cases):
             with self.subTest(entities=entities, error=error, seconds=seconds):
@@ -227,7 +227,7 @@ class LateLines(EvidenceTest):
                 self.write(LOCK, mapping(entities + LOCK_RULES, f'[clock_error |-> "{error}"]'), {
                     f"logs/{name}.log": json_lines({"ts": stamp(t).replace(".000Z", "Z"), "op": op, "who": who}
                                                    for t, op, who in log) for name, log in logs.items()})
-                self.assertEqual("[equal-times]" in self.check(exit_code, "logs", *CHECK[1:]), exit_code == 2)
+                self.assertNotIn("[equal-times]", self.check(exit_code, "logs", *CHECK[1:]))
 
     def test_nodes_with_declared_times_may_write_the_lines_of_one_instant_in_any_order(self) -> None:
         fields = "[time |-> event.ts, clock_error |-> 1, node |-> event.pid{}]"
@@ -237,8 +237,7 @@ class LateLines(EvidenceTest):
             with self.subTest(entities=entities, second=second):
                 self.write(LOCK, mapping(entities + LOCK_RULES, fields.format("")), {"t.log": text})
                 for trace in "t.log", "-":
-                    report = self.check(2 if second == 5 else 1, trace, *CHECK[1:], input=text)
-                    self.assertEqual("[shared-log]" in report, second == 5)
+                    self.assertNotIn("[shared-log]", self.check(0 if second < 7 else 1, trace, *CHECK[1:], input=text))
                 self.check(1, *CHECK, "--order", "file")
                 for order, exit_code in ("file", 1), ("causal", 0 if second < 7 else 1):
                     self.write(mapping(entities + LOCK_RULES, fields.format(f', order |-> "{order}"')))
@@ -314,7 +313,7 @@ class LateLines(EvidenceTest):
         done = run_verb(self.folder, "check", *CHECK, "--json", "--checkpoint", "c", "--jobs", draw.choice("12"))
         self.assertEqual(set(failures_of(json.loads(done.stdout)["checks"][0])), expected, lines)
         self.write(mapping(BY_STAMP + RULES, "[time |-> event.ts, clock_error |-> 4]", "Hold, Kelpie"))
-        result = self.check_json(int(bool(expected)), "-", *CHECK[1:], input=stamped(*lines))
+        result = self.check_json(int(bool(expected)), "-", *CHECK[1:], "--checkpoint", "d", input=stamped(*lines))
         self.assertEqual(set(failures_of(result)), expected, lines)
         self.assertNotIn("behind-clock", done.stdout + str(result["doubts"]))
 
@@ -421,12 +420,11 @@ class DeclaredTimes(EvidenceTest):
         self.write(LOCK, mapping("Entities == {event.who}\n" + LOCK_RULES, "[time |-> event.n, clock_error |-> 5]"))
         self.check(1, "-", "--map", "M.tla", input=json_lines(lines))
 
-    def test_a_whole_log_that_cannot_be_sorted_is_inconclusive_if_the_sorted_one_conforms(self) -> None:
+    def test_a_whole_log_is_sorted_in_each_mode(self) -> None:
         for fields, mode in itertools.product(self.FIELDS, self.MODES):
             with self.subTest(fields=fields, mode=mode):
                 text = self.write_lock(LOCK_RULES, fields, (stamp(8), "release"), (stamp(6), "acquire"))
-                output = self.check(0 if mode == ("t.log",) else 2, *mode, "--map", "M.tla", input=text)
-                self.assertEqual("as a plain file the log conforms [stamp-order]" in output, mode != ("t.log",))
+                self.assertNotIn("[stamp-order]", self.check(0, *mode, "--map", "M.tla", input=text))
                 text = self.write_lock(LOCK_RULES, fields, (stamp(8), "acquire"), (stamp(6), "acquire"))
                 self.check(1, *mode, "--map", "M.tla", input=text)
 

@@ -243,17 +243,17 @@ class LogsOfFolder(FollowingTest):
                 # With `node`, a file may yet name another node, so only the signal ends the check.
                 self.stop(1) if "node" in fields else self.result(1)
 
-    def test_a_violation_that_the_finished_log_lacks_is_withdrawn(self):
-        later = self.log(*((300 + 20 * i, 4 + i) for i in range(20)))
-        coarse = "2030-01-01T10:00:00Z INFO op=up n=%d\n2030-01-01T10:00:01Z INFO op=up n=24\n"
-        for logs, exit_code in (({"a.log": self.log((100, 1), (201, 3), (200, 2)) + later}, 2),
+    def test_late_steps_and_coarse_clocks_count_as_in_a_finished_log(self):
+        later = self.log(*((300 + 20 * i, 4 + i) for i in range(20))) + "2030-01-01T10:00:02.000Z INFO op=up n=24\n"
+        coarse = "2030-01-01T10:00:00Z INFO op=up n=%d\n2030-01-01T10:00:03Z INFO op=up n=25\n"
+        for logs, exit_code in (({"a.log": self.log((100, 1), (201, 3), (200, 2)) + later}, 0),
                                 ({"a.log": self.log((100, 1), (200, 3), (201, 2)) + later}, 1),
-                                ({"a.log": self.log((100, 1), (200, 2)) + later, "b.log": coarse % 3}, 2),
+                                ({"a.log": self.log((100, 1), (200, 2)) + later, "b.log": coarse % 3}, 0),
                                 ({"a.log": self.log((100, 1), (200, 2)) + later, "b.log": coarse % 2}, 1)):
             with self.subTest(logs=logs):
                 self.follow(logs, self.FIELDS[0])
-                doubts = [doubt["code"] for doubt in self.result(exit_code)["doubts"]]
-                self.assertEqual("stamp-order" in doubts, exit_code == 2)
+                self.checker.terminate()
+                self.assertNotIn("stamp-order", [doubt["code"] for doubt in self.result(exit_code)["doubts"]])
 
     def test_a_log_may_begin_late_and_be_rotated(self):
         self.follow({"a.log": self.log((100, 1))}, self.FIELDS[1])

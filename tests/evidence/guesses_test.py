@@ -269,8 +269,8 @@ class Files(GuessTest):
 
     def test_follow_names_what_it_cannot_read(self):
         self.use({"logs/app.log": holds("ann", (0,)) + holds("bob", (1,))}, "[clock_error |-> 0]")
-        self.assertIn("without --follow", self.check(3, "logs", *CHECK, "--follow"))
-        self.assertIn("--order file", self.check(3, "logs/app.log", *CHECK, "--follow"))
+        self.assertIn("without --follow", self.check(3, "logs", *CHECK, "--follow", "--checkpoint", "state"))
+        self.assertIn("--order file", self.check(3, "logs/app.log", *CHECK, "--follow", "--checkpoint", "state"))
         self.check(1, "logs/app.log", *CHECK, "--follow", "--order", "file")
 
     def test_the_files_of_one_run_as_separate_traces_get_a_hint(self):

@@ -56,13 +56,6 @@ class IgnoredLines(EvidenceTest):
         name = "/api.log" if len(logs) == 1 else ""
         plain = outcome_of_check(self.folder, f"{seed}/plain{name}", options)
         other = outcome_of_check(self.folder, f"{seed}/noisy{name}", options)
-        if has_copy and plain.exit_code != 0 and "event.ts" in (log_fields or ""):
-            # The doubt needs the last line, and a check that rejects an earlier one reads on only if it sorts.
-            other = Outcome(other.exit_code, other.doubts - ({"equal-times"} - plain.doubts))
-        # Whether a late line was read before an error depends on the lines between them. Beside a violation, the doubt
-        # says that the sorted log fails at another line, and a copy has two lines that fail alike.
-        if plain.exit_code == 3 or (has_copy and plain.exit_code == 1):
-            plain, other = (Outcome(one.exit_code, one.doubts - {"time-goes-back"}) for one in (plain, other))
         self.assertEqual(plain, other, f"\n{log_fields} {options} {rules.endswith(ONE_KEY)}\n" +
                          "".join(f"{file}\n{text}" for file, text in noisy.items()))
         self.seen |= {plain.exit_code, *plain.doubts}

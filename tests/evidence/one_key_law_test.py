@@ -1,7 +1,7 @@
 """A log of one key gets the same exit code and doubts with and without Entities.
 
 The inputs are those of the tests about guesses and time stamps: each of their checks is repeated in both ways.
-Others are drawn.
+order_law_test.py holds both engines to an oracle on drawn logs, which have no copies.
 """
 
 import io
@@ -21,7 +21,6 @@ import evidence_fixture
 import guesses_test
 import time_stamps_test
 from drawn_logs import Logs, draw_logs, files_of
-from seeds import are_fixed, for_each_seed
 
 ONE_KEY = 'Entities == IF "op" \\in DOMAIN event THEN {"key"} ELSE {}\n'
 REFUSED_OPTIONS = {"--at", "--witness", "--follow"}  # by entity, or they never end
@@ -139,7 +138,7 @@ class DrawnLogs(evidence_fixture.EvidenceTest):
         pair = check_both_ways(self.folder, (name, "--map", "M.tla"), None)
         whole, by_entity = pair.whole, pair.by_entity
         # Beside a violation, the doubt says that the other order fails elsewhere, and the engines blame other lines.
-        notes = {"guessed-nodes", "time-goes-back"} if whole.exit_code == 1 else {"guessed-nodes"}
+        notes = {"guessed-nodes", "time-goes-back", "stamp-order"} if whole.exit_code == 1 else {"guessed-nodes"}
         is_excepted = begins_with_the_other_order(pair) and whole.doubts ^ by_entity.doubts <= notes
         in_order = {file: sorted(lines, key=lambda line: line.ms) for file, lines in logs.items()}
         # Each engine leaves out a copy under its own reading of late lines, so they must agree on each guess alone.
@@ -158,12 +157,6 @@ class DrawnLogs(evidence_fixture.EvidenceTest):
         log_fields = draw.choice((None, None, "<<>>", "[clock_error |-> 0]", "[time |-> event.ts, clock_error |-> 0]"))
         self.write(evidence_fixture.LOCK, evidence_fixture.mapping(log_fields=log_fields))
         self.compare(str(seed), draw_logs(draw, draw.randint(2, 3)))
-
-    def test_law_the_engines_agree_on_folders(self) -> None:
-        self.seen: set[int | str] = set()
-        for_each_seed(self, 150, self.law)
-        if are_fixed():
-            self.assertLessEqual({0, 1, 2, "time-goes-back", "equal-times", "excepted"}, self.seen)
 
     def test_seeds_with_a_copy_that_matters_under_one_reading_of_late_lines(self) -> None:
         for seed in 9000101, 31000250:

@@ -244,13 +244,12 @@ class Blame(LogTest):
                  (4, "acquire", "ann"), (5, "release", "cy")]
         log = [{"ts": f"2026-03-01T10:00:0{second}.000Z", "op": op, "who": who, "pid": who}
                for second, op, who in steps]
-        for fields in "<<>>", "[clock_error |-> 0]", "[time |-> event.ts, clock_error |-> 1, node |-> event.pid]":
+        for fields in "<<>>", "[clock_error |-> 0]", "[time |-> event.ts, clock_error |-> 0]":
             with self.subTest(fields=fields):
                 self.write(mapping(log_fields=fields), {"t.log": json_lines(log), "good.log": json_lines(log[:-1])})
                 self.assertIn("[shared-log]", self.check(2, "good.log", "--map", "M.tla"))
                 self.assertRegex(self.check(1, "t.log", "--map", "M.tla"), r"violated at event 6 \(t.log:6\)")
-                if not fields.startswith("[clock_error"):
-                    self.assertIn("violates at <stdin>:6", self.check(1, "-", "--map", "M.tla", input=json_lines(log)))
+                self.assertIn("violates at <stdin>:6", self.check(1, "-", "--map", "M.tla", input=json_lines(log)))
                 self.check(0, "t.log", "--map", "M.tla", "--at", "5")
 
 

@@ -138,13 +138,13 @@ class NodeNameTest(EvidenceTest):
             return "".join(f"2026-03-01T10:00:{second:02}Z op={op}\n" for second, op in lines)
 
         self.write(spec(DOOR), rules(DOOR_RULES + "Hidden == [Shut |-> 1]", "[clock_error |-> 0]"),
-                   {"run/n1.log": stamped((2, "noise"), (1, "noise"), (3, "open"), (5, "open")),
+                   {"run/n1.log": stamped((2, "noise"), (1, "noise"), (5, "open"), (3, "open")),
                     "run/n2.log": stamped((4, "noise"))})
         self.assertIn("#2", self.check(0, "run", *CHECK, "--json"))
         texts = [self.check(0, "run", *CHECK), self.run_verb(0, "lines", "run", *CHECK)]
         self.write(rules(DOOR_RULES, "[clock_error |-> 0]"))
         texts.append(self.check(1, "run", *CHECK))
-        self.assertIn("event 5 (n1.log:4)", texts[-1])
+        self.assertIn("event 5 (n1.log:3)", texts[-1])
         self.assertNotIn("#2", "".join(texts))
 
     def test_a_name_from_the_line_stays(self) -> None:

@@ -14,9 +14,9 @@ from spark_stages import MAP, StagesTest
 BY_STAMPS = "[clock_error |-> 2]"
 BY_TIME = "[time |-> event.ts, clock_error |-> 2]"
 NODES_BY_STAMPS = "[node |-> event.host, clock_error |-> 2]"
-NODES_IN_FILE_ORDER = "[node |-> event.host, time |-> event.ts, clock_error |-> 2]"
+NODES_BY_TIME = "[node |-> event.host, time |-> event.ts, clock_error |-> 2]"
 CAUSAL_NODES = '[node |-> event.host, time |-> event.ts, clock_error |-> 2, order |-> "causal"]'
-FIELDS = (BY_STAMPS, BY_TIME, NODES_BY_STAMPS, NODES_IN_FILE_ORDER, CAUSAL_NODES)
+FIELDS = (BY_STAMPS, BY_TIME, NODES_BY_STAMPS, NODES_BY_TIME, CAUSAL_NODES)
 OPEN, CLOSE = {"op": "open", "id": "x"}, {"op": "close", "id": "x"}
 
 
@@ -63,7 +63,7 @@ class SparkClock(StagesTest):
 
     def test_nodes_are_concurrent_as_in_one_check(self) -> None:
         old, new = [*others(0, 90), at(100, CLOSE)], [at(101, OPEN, "b"), *others(110, 90)]
-        for fields, exit_code in ((NODES_BY_STAMPS, 0), (CAUSAL_NODES, 0), (NODES_IN_FILE_ORDER, 1)):
+        for fields, exit_code in ((NODES_BY_STAMPS, 0), (CAUSAL_NODES, 0), (NODES_BY_TIME, 0)):
             with self.subTest(fields):
                 self.assertEqual(self.assert_like_one_check(self.use(fields, old + new)), exit_code)
                 self.assert_like_one_check(self.use(fields, old, new))
@@ -80,7 +80,7 @@ class SparkClock(StagesTest):
                                       (BY_TIME, at(97, OPEN), "more than `clock_error` late"),
                                       (NODES_BY_STAMPS, at(97, OPEN, "b"), "more than `clock_error` late"),
                                       (NODES_BY_STAMPS, at(99, OPEN), "before the last one of its node"),
-                                      (NODES_IN_FILE_ORDER, at(99, OPEN), "before the last one of its node")):
+                                      (NODES_BY_TIME, at(99, OPEN), "before the last one of its node")):
             with self.subTest(fields=fields, late=late):
                 self.assert_refused("app.log:92: .*" + message, self.use(fields, [*old, late, *others(110, 90)]))
                 self.use(fields, old, [late, *others(110, 90)])

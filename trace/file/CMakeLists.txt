@@ -12,7 +12,7 @@ kelpie_room(trace/file
           decompressor.cpp log/edn.cpp log/log_folder.cpp log/record_reader.cpp log/text_line.cpp
           log/collected_log.cpp log/field_list.cpp log/line_pairs.cpp log/log_text.cpp log/loose_json.cpp log/otlp.cpp
           log/otlp_values.cpp log/table.cpp
-          log/stamp_order.cpp log/step_lines.cpp log/ignored_lines.cpp log/related_logs.cpp
+          log/stamp_order.cpp log/ignored_lines.cpp log/related_logs.cpp
           log/time_direction.cpp log/time_stamp.cpp log/file_times.cpp log/log_family.cpp log/inner_lines.cpp
           log/line_split.cpp log/continued_lines.cpp log/loss_notice.cpp log/log_parts.cpp log/table_header.cpp spool.cpp
           log/resent_lines.cpp log/stamp_doubts.cpp log/stamp_meanings.cpp log/wrapped_list.cpp

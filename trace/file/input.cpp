@@ -150,6 +150,16 @@ Result<std::size_t> Input::ReadFollowed(char* out, std::size_t size) {
   return got;
 }
 
+bool Input::AwaitLine() {
+  if (ended_ || data().find('\n', data().find_first_not_of(" \t\r\n")) != std::string_view::npos) return true;
+  if (const Follower* const follower = Follower::Of(pipe_wait_))
+    return follower->is_stopped() || follower->IsPipeReady(descriptor_);
+  char next = 0;
+  const Result<std::size_t> got = followed_ ? followed_->file->Read(file_offset_, &next, 1)
+                                            : Result<std::size_t>(FileBytes() == file_offset_ ? 0 : 1);
+  return !got.ok() || *got > 0 || !wait_ || !wait_(path_);
+}
+
 std::uint64_t Input::LinesBeforePartOf(std::uint64_t offset) const {
   if (!followed_) return 0;
   const auto& parts = followed_->parts;

@@ -55,6 +55,8 @@ class Input {
   [[nodiscard]] bool ends_inside_character() const { return ended_ && utf16_ && utf16_->is_inside_character(); }
   // See ReaderOptions::copy. Requires: nothing was read.
   void CopyTo(std::function<void(std::string_view)> copy) { copy_ = std::move(copy); }
+  // Of a followed file or pipe: waits for a moment if no further line is there. False: none has come.
+  [[nodiscard]] bool AwaitLine();
   // Nothing will be written behind what is there.
   void StopWaiting() { wait_ = nullptr; }
   // The line ends in the parts of a followed log before the one that holds this offset.

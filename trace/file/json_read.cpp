@@ -236,6 +236,7 @@ class LineReader : public ClaimReader {
     event.hybrid_ns.reset();
     event.wall_ns.reset();
     event.true_ns.reset();
+    event.uncertainty_ns = 0;
     event.group.clear();
     if (event.has_input()) event.input.AssignUnknown();
   }

@@ -25,7 +25,7 @@ LineSource::LineSource(Input& input, ReaderOptions options) : input_(input), opt
   if (options_.envelope) header_.clock_error_ns = options_.envelope->clock_error_ns;
   if (const StampOrder* const order = options_.stamp_order.get()) {
     stamps_.emplace(options_, path_);
-    header_.clock_error_ns = order->clock_error_ns;
+    header_.clock_error_ns = stamps_->clock_error_ns();
     if (order->sorts_lines) header_.node.clear();
   }
   if (options_.is_verbatim) log_ = std::make_shared<const LogLine>(LogLine{.is_verbatim = true});
@@ -308,18 +308,20 @@ Status LineSource::FinishLogEvent(LocatedEvent& out, LeftOut& left_out) {
       event.operation = event.group = "";
       event.outcome.reset();
     }
-    if (Status checked = CheckTime(out); !checked.ok()) return checked;
   }
+  out.is_ignored = options_.late_lines && IsIgnored(out);
+  if (Status checked = options_.envelope ? CheckTime(out) : Status(); !checked.ok()) return checked;
   // A seq of the trace format counts without gaps, which confirms the order of its node.
   const bool is_numbered = line_.has_seq && (event.id.node.empty() || !direction_.is_file_order());
   const bool is_sorted = stamps_ && options_.stamp_order->sorts_lines;
-  const bool is_ignored = options_.step_lines && options_.step_lines->IsIgnored(input_.path(), out.line);
-  if (options_.is_foreign && !has_header_ && !is_numbered && !is_sorted && !is_ignored)
+  if (options_.is_foreign && !has_header_ && !is_numbered && !is_sorted && !out.is_ignored)
     direction_.Note(out, input_.path(), record);
   const std::string_view text = record.source.resource == 0 ? record.text : std::string_view();
   if (options_.keeps_stamps) ReadStamp(out, text);
   if (stamps_) {
-    stamps_->Apply(out, text, is_numbered, is_ignored);
+    const bool is_learning = stamps_->is_learning();
+    stamps_->Apply(out, text, is_numbered, out.is_ignored);
+    if (is_learning) header_.clock_error_ns = stamps_->clock_error_ns();
     if (const std::optional<TimeStamp>& last = stamps_->last()) stamp_doubts_.Note(*last, false, out, input_.path());
   } else if (const Envelope* const fields = options_.envelope.get(); out.time && fields != nullptr) {
     if (fields->last_stamp != nullptr && (fields->clock_error_ns || fields->time_decrease_max))
@@ -333,6 +335,18 @@ Status LineSource::FinishLogEvent(LocatedEvent& out, LeftOut& left_out) {
                  .hint = "`kelpie trace merge` orders such a run and writes it as one file"};
   }
   return !options_.envelope || options_.envelope->is_causal ? Status() : CheckCounter(out);
+}
+
+bool LineSource::IsIgnored(LocatedEvent& line) {
+  LateLines& late = *options_.late_lines;
+  const bool is_sorted = stamps_ && options_.stamp_order->sorts_lines;
+  const bool asks = is_sorted ? late.reach != LateLines::Reach::kNone : late.finds_ignored_lines;
+  if (!asks || late.are_all_steps || late.has_released_lanes || !options_.is_step) return false;
+  line.file = input_.path();
+  if (!stamps_) return IsIgnoredLine(line, options_.is_step);
+  std::vector<bool>& known = late.is_ignored[path_];
+  if (asked_count_ >= known.size()) known.push_back(IsIgnoredLine(line, options_.is_step));
+  return asked_count_ < known.size() && known[asked_count_++];
 }
 
 void LineSource::ReadStamp(LocatedEvent& out, std::string_view text) {
@@ -392,13 +406,15 @@ Status LineSource::CheckTime(LocatedEvent& out) {
   const std::optional<std::int64_t>& decrease_max = options_.envelope->time_decrease_max;
   const bool is_sorted = out.is_sorted_by_time || (options_.envelope->is_causal && (out.counter || out.has_plain_clock));
   if (!decrease_max || is_sorted || !out.time) return Status();
-  auto& [greatest, line] = times_.try_emplace(out.event.id.node, *out.time, out.line).first->second;
+  const auto is_ignored = [&] { return options_.is_step && IsIgnoredLine(out, options_.is_step); };
+  auto& [greatest, line] = times_.try_emplace(out.event.id.node, INT64_MIN, 0).first->second;
+  // In a folder the time of an ignored line lets the other logs go on.
+  if (out.is_ignored && !out.event.hybrid_ns) return Status();
   if (*out.time >= greatest) {
     greatest = *out.time;
     line = out.line;
   }
   const std::uint64_t decrease = static_cast<std::uint64_t>(greatest) - static_cast<std::uint64_t>(*out.time);
-  const auto is_ignored = [&] { return options_.is_step && IsIgnoredLine(out, options_.is_step); };
   latest_time_ = std::max(latest_time_, *out.time);
   // In file order, a line also follows those of other nodes.
   const bool is_late = *out.time < (options_.envelope->is_causal ? greatest : latest_time_);
@@ -415,7 +431,7 @@ Status LineSource::CheckTime(LocatedEvent& out) {
                .message = "the log runs backwards: the time of this line is before that of line " +
                           std::to_string(line) + " of its node, by more than `clock_error`",
                .hint = "put the oldest line first, for example with `tac`; if only the time stamps are out of order, "
-                       "raise `clock_error`. Lines are sorted only in a finished file, without `seq` or file order"};
+                       "raise `clock_error`. `seq`, file order, and a check by entity that follows or has a checkpoint, do not sort the lines"};
 }
 
 void LineSource::ReadJepsenKind(Event& event) {

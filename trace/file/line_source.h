@@ -38,6 +38,8 @@ class LineSource final : public EventSource {
   [[nodiscard]] Result<Resumed> Resume() override;
   [[nodiscard]] ReadWarnings Warnings() const override;
 
+  // The header's clock error is final only once the first stamps were read.
+  [[nodiscard]] bool is_learning_clock() const { return stamps_ && stamps_->is_learning(); }
   // The last event's seq does not follow the one before. In a log this shows that the field is the log's own.
   void NoteIrregularSeq(Error& error);
 
@@ -82,6 +84,8 @@ class LineSource final : public EventSource {
   void ReadJepsenKind(Event& event);
   [[nodiscard]] Status CheckCounter(const LocatedEvent& out);
   [[nodiscard]] Status CheckTime(LocatedEvent& out);
+  // False unless ReaderOptions::late_lines has the rules asked about each line.
+  [[nodiscard]] bool IsIgnored(LocatedEvent& line);
 
   // Makes a reserved field the log's own. Fails if an earlier line has used it with its reserved meaning.
   [[nodiscard]] Status Disown(std::string_view field);
@@ -123,6 +127,7 @@ class LineSource final : public EventSource {
   StampDoubts stamp_doubts_{options_};
   TraceMargins margins_;
   std::optional<LineStamps> stamps_;  // with ReaderOptions::stamp_order
+  std::size_t asked_count_ = 0;
   std::set<std::string> calling_;                 // processes of a Jepsen history
   std::uint64_t skipped_count_ = 0;
   Place first_skipped_;

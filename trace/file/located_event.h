@@ -20,11 +20,12 @@ namespace kelpie::trace::file {
 enum class Format : std::uint8_t { kJsonLines, kKtrace, kItf, kDelimited, kTlcJson };  // the last two are only read
 
 struct LocatedEvent;
+struct LateLines;     // log/step_lines.h
 class LogCache;       // log/log_cache.h
 struct ResentLines;   // log/resent_lines.h
 class StampMeanings;  // log/stamp_meanings.h
 struct StampOrder;    // log/stamp_order.h
-struct StepLines;     // log/step_lines.h
+struct StepLines;
 struct TimeStamp;     // log/time_stamp.h
 
 // Whether a rule takes the line.
@@ -44,6 +45,7 @@ class Envelope {
   std::optional<std::int64_t> time_decrease_max;  // from one line of a node to the next; absent: any
   bool has_late_line = false;            // a reader has seen a time decrease, however little
   const TimeStamp* last_stamp = nullptr;  // the time of the last line, if it is written as a stamp
+  std::int64_t time_scale = 1'000'000'000;  // of LocatedEvent::time: one second, or 1 of a time that is a number
 };
 
 // Reserved fields that turned out to be a log's own after earlier lines had used them. The reader that finds one fails;
@@ -120,9 +122,13 @@ struct ReaderOptions {
   bool is_read_again = false;            // so the parsed lines are worth keeping in `cache`
   // It is asked about the few lines whose times raise a doubt or an error, or settle one. Null: each line is a step.
   IsStep is_step = {};
-  std::shared_ptr<const StepLines> step_lines = {};  // not null: the stamps of ignored lines order nothing
+  std::shared_ptr<const StepLines> step_lines = {};  // a released member, which `late_lines` replaces
   std::shared_ptr<StampMeanings> stamp_meanings = {};    // null: each reader of a log settles its own
   std::shared_ptr<const ResentLines> resent_lines = {};  // not null: these lines are left out
+  std::shared_ptr<LateLines> late_lines = {};            // null: the stamps of ignored lines count like any others
+  // Where the copy of a pipe is read: the name that its lines get, and the path of the copy.
+  std::string pipe_name = {};
+  std::string pipe_copy_path = {};
 };
 
 struct LocatedEvent {
@@ -137,6 +143,8 @@ struct LocatedEvent {
   std::optional<std::int64_t> end_time;  // the event is a call, and its line stands for the return too
   bool is_sorted_by_time = false;        // its place in the file means nothing
   std::optional<std::int64_t> stamp_ns;  // a time in the line that nothing else reads; only differences have a meaning
+  bool is_ignored = false;  // no rule takes it; readers ask that only if ReaderOptions::late_lines says so
+  std::optional<std::int64_t> settled_ns = {};  // of followed logs that are sorted: no later line has an earlier time
 };
 
 // Where reading shall begin: at the n-th event of the file, counted from 1; at the event with

@@ -8,7 +8,8 @@
 namespace kelpie::trace::file {
 
 Result<RawTextReader> RawTextReader::Open(const std::string& path, const ReaderOptions& options) {
-  Result<Input> input = Input::Open(path, options.buffer_bytes, Follower::WithoutWaiting(options.wait));
+  const std::string& file = path == options.pipe_name ? options.pipe_copy_path : path;
+  Result<Input> input = Input::Open(file, options.buffer_bytes, Follower::WithoutWaiting(options.wait));
   if (!input.ok()) return input.TakeError();
   if (Status detected = input->DetectCompression(options.unpacked_bytes_max); !detected.ok()) return detected.error();
   if (Result<bool> head = input->Ensure(4); !head.ok()) return head.TakeError();

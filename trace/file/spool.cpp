@@ -19,8 +19,8 @@ template <typename T>
 auto TiedMembers(T& x) {
   using Plain = std::remove_const_t<T>;
   if constexpr (std::same_as<Plain, Event>) {
-    auto& [a, b, c, d, e, f, g, h, i, j, k, l, m, n, o] = x;
-    return std::tie(a, b, c, d, e, f, g, h, i, j, k, l, m, n, o);
+    auto& [a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p] = x;
+    return std::tie(a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p);
   } else if constexpr (std::same_as<Plain, LogLine>) {
     auto& [a, b, c, d, e, f, g, h, i, j, k] = x;
     return std::tie(a, b, c, d, e, f, g, h, i, j, k);

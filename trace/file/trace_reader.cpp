@@ -1,6 +1,7 @@
 #include "trace/file/trace_reader.h"
 
 #include <algorithm>
+#include <deque>
 #include <map>
 #include <string_view>
 #include <utility>
@@ -16,6 +17,7 @@
 #include "trace/file/states/tlc_source.h"
 #include "trace/value/doubt_kind.h"
 #include "trace/value/event_names.h"
+#include "trace/value/log_lanes.h"
 
 namespace kelpie::trace::file {
 
@@ -78,18 +80,42 @@ class TraceReader::Impl {
                             : position.kind == Position::Kind::kId   ? event.event.id == position.id
                                                                      : event.offset >= position.number;
       if (!is_there) continue;
-      sought_ = std::move(event);
+      ahead_.push_back(std::move(event));
       return true;
     }
   }
 
-  // Next, behind a Seek.
+  // The header of a pipe or a followed log has its clock error once the first stamps have shown their unit and tick.
+  Status LearnClock() {
+    constexpr std::size_t kLinesMax = 200'000;
+    if (lines_ == nullptr || !lines_->is_learning_clock()) return Status();
+    std::optional<std::int64_t> first_ns;
+    while (lines_->is_learning_clock() && ahead_.size() < kLinesMax) {
+      LocatedEvent line;
+      const Result<bool> more = Next(line);
+      if (!more.ok() || !*more) break;  // the caller meets that after these lines
+      if (!first_ns) first_ns = line.event.hybrid_ns;
+      ahead_.push_back(std::move(line));
+    }
+    for (LocatedEvent& line : ahead_) line.event.hybrid_ns = line.event.hybrid_ns ? line.event.hybrid_ns : first_ns;
+    const bool may_lack_times = options_.stamp_order->stated_clock || !options_.log.name.empty();
+    if (first_ns || failure_ || ahead_.empty() || (may_lack_times && ended_)) return Status();
+    return Error{.kind = ErrorKind::kLogFields,
+                 .place = PlaceOf(ahead_.front()),
+                 .message = "LogFields has `clock_error`, but no time stamp was found in the steps of the first " +
+                            std::to_string(ahead_.size()) + " lines",
+                 .hint = "name the time of a line by `time` in LogFields"};
+  }
+
+  // Next, behind a Seek or LearnClock.
   Result<bool> NextSought(LocatedEvent& out) {
-    if (!sought_) return Next(out);
-    out = std::move(*sought_);
-    sought_.reset();
+    if (ahead_.empty()) return Next(out);
+    out = std::move(ahead_.front());
+    ahead_.pop_front();
     return true;
   }
+
+  bool AwaitLine() { return !ahead_.empty() || ended_ || failure_ || input_.AwaitLine(); }
 
   Input input_;
   ReaderOptions options_;
@@ -130,7 +156,9 @@ class TraceReader::Impl {
       for (const std::string& node : header.node.empty() ? header.nodes : std::vector<std::string>())
         is_node_closed_.emplace(node, false);
     }
-    is_node_closed_[event.id.node] = event.kind == EventKind::kEnd;
+    const bool is_lane_of_log = options_.stamp_order && options_.log.is_node;
+    is_node_closed_[is_lane_of_log ? options_.log.name : std::string(NamedNodeOf(event.id.node))] =
+        event.kind == EventKind::kEnd;
     const bool is_closed =
         std::all_of(is_node_closed_.begin(), is_node_closed_.end(), [](const auto& node) { return node.second; });
     if (is_closed) input_.StopWaiting();
@@ -303,7 +331,7 @@ class TraceReader::Impl {
   LeftOut left_out_;
   std::unique_ptr<LocatedEvent> held_;  // an event that comes behind a loss
   LeftOut held_left_out_;
-  std::optional<LocatedEvent> sought_;
+  std::deque<LocatedEvent> ahead_;
   std::map<std::string, bool> is_node_closed_;  // of a file that is still written
   bool ended_ = false;
   std::unique_ptr<Error> failure_;
@@ -321,13 +349,15 @@ Result<TraceReader> TraceReader::Open(const std::string& path, const ReaderOptio
   input->CopyTo(options.copy);
   auto impl = std::make_unique<Impl>(std::move(*input), options);
   Status started = impl->Start();
+  if (started.ok()) started = impl->LearnClock();
   if (!started.ok()) return started.TakeError();
   return TraceReader(std::move(impl));
 }
 
 Result<bool> TraceReader::Next(LocatedEvent& out) {
   Result<bool> more = impl_->NextSought(out);
-  if (more.ok() && *more) out.file = impl_->input_.path();
+  const std::string& pipe_name = impl_->options_.pipe_name;
+  if (more.ok() && *more) out.file = pipe_name.empty() ? impl_->input_.path() : pipe_name;
   if (impl_->format_ != Format::kJsonLines) out.event.log.reset();  // its memory may come from a log
   return more;
 }
@@ -341,6 +371,7 @@ Result<std::optional<LocatedEvent>> TraceReader::Next() {
 }
 
 Result<bool> TraceReader::Seek(const Position& position) { return impl_->Seek(position); }
+bool TraceReader::AwaitLine() { return impl_->AwaitLine(); }
 Format TraceReader::format() const { return impl_->format_; }
 
 const Header& TraceReader::header() const {

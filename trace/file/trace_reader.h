@@ -55,6 +55,9 @@ class TraceReader {
   // Requires: Next was not called.
   [[nodiscard]] Result<bool> Seek(const Position& position);
 
+  // With ReaderOptions::wait: waits for a moment if Next would have to. False: it still would.
+  [[nodiscard]] bool AwaitLine();
+
   [[nodiscard]] Format format() const;
   // The header as written; defaults where there is none.
   [[nodiscard]] const Header& header() const;

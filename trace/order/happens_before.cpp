@@ -327,6 +327,7 @@ Status HappensBefore::Emit(std::size_t lane, const file::LocatedEvent& located) 
   previous_lane_ = lane;
   previous_position_ = PositionOf(event.id);
   previous_hybrid_ = event.hybrid_ns;
+  if (previous_hybrid_) *previous_hybrid_ += event.uncertainty_ns;
   return Status();
 }
 

@@ -9,6 +9,7 @@
 #include "trace/file/log/log_folder.h"
 #include "trace/file/run.h"
 #include "trace/order/log_order.h"
+#include "trace/order/time_window.h"
 #include "trace/value/event_names.h"
 
 namespace kelpie::trace::order {
@@ -42,6 +43,7 @@ file::ReadWarnings Lanes::Warnings() const {
     const file::ReadWarnings own = sources_[i].reader ? sources_[i].reader->Warnings() : facts_[i].warnings;
     all.insert(all.end(), own.begin(), own.end());
   }
+  if (window_ && window_->doubt()) all.push_back(*window_->doubt());
   return all;
 }
 
@@ -212,7 +214,7 @@ Result<bool> Lanes::NextOf(std::size_t file, file::LocatedEvent& out) {
     if (out.has_plain_clock || out.counter || out.is_sorted_by_time) [[unlikely]] {
       const bool is_as_written = options_.is_file_order && (sources_.size() == 1 || !out.has_plain_clock);
       if (is_as_written) out.event.vclock.clear();
-      if (!is_as_written && !unsorted_ && !clocks_) unsorted_ = PlaceOf(out);
+      if (!is_as_written && !unsorted_ && !clocks_ && !window_) unsorted_ = PlaceOf(out);
     }
     return next;
   }
@@ -258,7 +260,7 @@ Status Lanes::FillHeads() {
 }
 
 Status Lanes::ReadShared(std::size_t file) {
-  if (by_time_) return ReadByTime();
+  if (is_sorted_by_time()) return ReadByTime();
   auto event = TakeSpare();
   Result<bool> next = NextOf(file, *event);
   if (!next.ok()) return next.TakeError();
@@ -289,7 +291,7 @@ Status Lanes::SplitByNode() {
   options_.buffered_events_max = std::max(options_.buffered_events_max, options_.sorted_events_max);
   is_splitting_ = true;
   Status status;
-  while (status.ok() && !unread_shared_.empty() && !unsorted_ && !by_time_ && !clocks_)
+  while (status.ok() && !unread_shared_.empty() && !unsorted_ && !is_sorted_by_time() && !clocks_)
     status = ReadShared(unread_shared_.front());
   is_splitting_ = false;
   return status;
@@ -429,7 +431,8 @@ Status Lanes::Sort(bool is_ordered_by_time) {
                  .message = "the lines have to be sorted by their vclock, seq or start, but " + why,
                  .hint = "--order file reads the lines of a file as they are written"};
   };
-  if (options_.reader.wait) return refuse(ErrorKind::kMixedForms, "the trace is still being written");
+  if (options_.reader.wait && !options_.reader.stamp_order)
+    return refuse(ErrorKind::kMixedForms, "the trace is still being written");
   std::vector<Held> all;
   for (Lane& lane : lanes_) {
     if (!lane.popped.empty() || lane.cursor) return refuse(ErrorKind::kMixedForms, "the earlier lines have neither");
@@ -467,7 +470,31 @@ Status Lanes::Sort(bool is_ordered_by_time) {
   return status;
 }
 
+Status Lanes::OpenWindow(std::vector<Held> first_lines, bool can_read_again) {
+  const auto read = [this](std::size_t file) -> Result<TimeWindow::Line> {
+    TimeWindow::Line line = TakeSpare();
+    Result<bool> next = NextOf(file, *line);
+    if (!next.ok()) return next.TakeError();
+    return *next ? std::move(line) : nullptr;
+  };
+  const auto await = [this](std::size_t file) { return !sources_[file].reader || sources_[file].reader->AwaitLine(); };
+  window_ = std::make_shared<TimeWindow>(sources_.size(), options_.reader,
+                                         facts_.front().header.clock_error_ns.value_or(0),
+                                         can_read_again ? options_.reader.late_lines.get() : nullptr, read, await);
+  unsorted_.reset();
+  unread_shared_ = {0};
+  Status status;
+  for (std::size_t i = 0; i < first_lines.size() && status.ok(); ++i)
+    status = window_->Admit(first_lines[i].file, std::move(first_lines[i].located));
+  return status;
+}
+
 Status Lanes::SortByTime(std::vector<Held> first_lines) {
+  const file::ReaderOptions& reader = options_.reader;
+  const bool can_read_again = !reader.wait && !file::IsReadOnce(facts_.front().path);
+  const bool trusts_window = reader.late_lines && reader.late_lines->reach != file::LateLines::Reach::kAny;
+  if (reader.stamp_order && (trusts_window || !can_read_again))
+    return OpenWindow(std::move(first_lines), can_read_again);
   std::vector<TimeSort::Opener> openers(sources_.size());
   for (std::size_t file = 0; file < sources_.size(); ++file) {
     if (file::IsReadOnce(facts_[file].path)) continue;
@@ -497,13 +524,22 @@ Status Lanes::SortByTime(std::vector<Held> first_lines) {
 }
 
 Status Lanes::ReadByTime() {
-  Result<TimeSort::Line> event = by_time_->Next();
+  Result<TimeSort::Line> event = window_ ? window_->Next() : by_time_->Next();
   if (!event.ok()) return event.TakeError();
   if (!*event) {
     unread_shared_.clear();
     return Status();
   }
-  last_lane_ = LaneOf((*event)->event.id.node);
+  Event& line = (*event)->event;
+  last_lane_ = LaneOf(line.id.node);
+  if (options_.reader.stamp_order) {
+    // Stamps of different precision do not give one order to the lines that a node has in two logs.
+    if (const Lane& lane = lanes_[last_lane_]; lane.sorted_count > 0 && lane.uncertainty_ns != line.uncertainty_ns)
+      last_lane_ = LaneOf(line.id.node += line.uncertainty_ns > lane.uncertainty_ns ? "@coarse" : "@fine");
+    Lane& lane = lanes_[last_lane_];
+    if (lane.sorted_count == 0) lane.uncertainty_ns = line.uncertainty_ns;
+    line.id.seq = ++lane.sorted_count;
+  }
   return Buffer(last_lane_, 0, std::move(*event));
 }
 

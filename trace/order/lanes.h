@@ -32,6 +32,8 @@
 
 namespace kelpie::trace::order {
 
+class TimeWindow;
+
 struct LaneOptions {
   file::ReaderOptions reader;
   // Events read ahead and not yet taken, of all lanes; more is kTooManyBuffered.
@@ -140,7 +142,9 @@ class Lanes {
   // Lines with a start come from a TimeSort instead, as if file 0 were shared and had them all.
   // Every buffered event is buffered anew. Fails if an event was popped. Requires: needs_sorting().
   [[nodiscard]] Status Sort(bool is_ordered_by_time);
-  [[nodiscard]] bool is_sorted_by_time() const { return by_time_ != nullptr; }
+  [[nodiscard]] bool is_sorted_by_time() const { return by_time_ != nullptr || window_ != nullptr; }
+  // ReaderOptions::stamp_order sorts the lines, so nothing but their times orders them.
+  [[nodiscard]] bool is_sorted_by_stamps() const { return is_sorted_by_time() && options_.reader.stamp_order; }
   // Whether the head's vector clock still holds plain counters. Requires: Head(lane) != nullptr.
   [[nodiscard]] bool HasPlainClock(std::size_t lane) const { return lanes_[lane].buffer.front().has_plain_clock; }
   // PlainClocks::Translate for that head.
@@ -162,6 +166,9 @@ class Lanes {
     std::deque<Held> buffer;
     Position done = {0, 0};
     std::map<std::uint64_t, std::pair<std::uint64_t, std::uint64_t>> popped;  // incarnation -> first, last seq
+    // Of lines that their stamps have sorted:
+    std::uint64_t sorted_count = 0;
+    std::int64_t uncertainty_ns = 0;  // of the first
   };
   struct Source {
     std::optional<file::TraceReader> reader;  // closed until needed
@@ -186,6 +193,7 @@ class Lanes {
   [[nodiscard]] Result<file::TraceReader> OpenReader(const std::string& path, const file::LogOptions& log) const;
   [[nodiscard]] Status SortOwnFiles();
   [[nodiscard]] Status SortByTime(std::vector<Held> first_lines);
+  [[nodiscard]] Status OpenWindow(std::vector<Held> first_lines, bool can_read_again);
   [[nodiscard]] Status ReadByTime();
   // While splitting: whether the lane's cursor will read this event of a shared file again.
   [[nodiscard]] Result<bool> LeaveToCursor(std::size_t lane, std::size_t file, const EventId& id);
@@ -221,6 +229,7 @@ class Lanes {
   bool is_splitting_ = false;
   std::optional<Place> unsorted_;  // the event that needs sorting
   std::unique_ptr<TimeSort> by_time_;
+  std::shared_ptr<TimeWindow> window_;  // in its place; it refers to this object, which is not moved afterwards
   std::optional<PlainClocks> clocks_;  // of a run that turned out to need no sorting
   std::function<void(std::size_t, const Event&)> on_read_;
 };

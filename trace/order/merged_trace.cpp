@@ -6,6 +6,7 @@
 #include <tuple>
 #include <utility>
 
+#include "trace/file/log/stamp_order.h"
 #include "trace/file/log/step_lines.h"
 #include "trace/file/run.h"
 #include "trace/order/happens_before.h"
@@ -141,6 +142,7 @@ class MergedTrace::Impl final : public ReadAhead::Source {
 
   Result<file::LocatedEvent*> FindNext() {
     while (true) {
+      if (lanes_.is_sorted_by_stamps()) return NextSorted();
       Status filled = is_by_node_ && !lanes_.unread_shared().empty() ? lanes_.SplitByNode() : Status();
       if (filled.ok()) filled = lanes_.FillHeads();
       if (filled.ok() && lanes_.needs_sorting()) {
@@ -148,7 +150,7 @@ class MergedTrace::Impl final : public ReadAhead::Source {
         buffered_ = 0;
         order_.ForgetBuffered();
         filled = lanes_.Sort(header_.clock_error_ns.has_value());
-        if (filled.ok()) filled = lanes_.FillHeads();
+        if (filled.ok()) continue;
       }
       if (!filled.ok()) return filled.TakeError();
       heads_.resize(lanes_.size());
@@ -174,6 +176,33 @@ class MergedTrace::Impl final : public ReadAhead::Source {
       }
       return Take(*lane);
     }
+  }
+
+  // The lines come in the order of their times, so only those of one time are held, to break their ties.
+  Result<file::LocatedEvent*> NextSorted() {
+    const auto comes_later = [this](std::size_t a, std::size_t b) { return ComesFirst(b, a); };
+    const auto add_head = [&](std::size_t lane) {
+      sorted_heads_.push_back(lane);
+      std::ranges::push_heap(sorted_heads_, comes_later);
+    };
+    const auto may_tie = [&] {
+      return buffered_ < options_.shared_window && lanes_.Head(sorted_heads_.front())->event.hybrid_ns == newest_ns_;
+    };
+    while (!sorted_failure_ && !lanes_.unread_shared().empty() && (sorted_heads_.empty() || may_tie())) {
+      if (Status read = lanes_.ReadShared(0); !read.ok()) sorted_failure_ = read.TakeError();
+      if (sorted_failure_ || lanes_.unread_shared().empty()) break;
+      const auto& lines = lanes_.Buffered(lanes_.last_lane());
+      newest_ns_ = lines.back().located->event.hybrid_ns;
+      if (lines.size() == 1) add_head(lanes_.last_lane());
+    }
+    if (sorted_heads_.empty()) return sorted_failure_ ? Result<file::LocatedEvent*>(*sorted_failure_) : nullptr;
+    std::ranges::pop_heap(sorted_heads_, comes_later);
+    const std::size_t lane = sorted_heads_.back();
+    sorted_heads_.pop_back();
+    heads_.resize(lanes_.size());
+    Result<file::LocatedEvent*> next = Take(lane);
+    if (lanes_.Head(lane) != nullptr) add_head(lane);
+    return next;
   }
 
   // A shared file may bring an event of any node, also of one that was not known.
@@ -297,6 +326,9 @@ class MergedTrace::Impl final : public ReadAhead::Source {
   }
 
   std::vector<HeadState> heads_;
+  std::vector<std::size_t> sorted_heads_;  // a heap of the lanes that NextSorted has lines of
+  std::optional<std::int64_t> newest_ns_;
+  std::optional<Error> sorted_failure_;
   OperationPairs operations_;
   std::unique_ptr<Error> failure_;
   OrderAudit audit_{header_.clock_error_ns};
@@ -357,7 +389,9 @@ Result<MergedTrace> MergedTrace::Open(const std::vector<std::string>& paths, con
   }
   trace.impl_->is_as_written_ =
       options.lanes.is_file_order && trace.files().size() == 1 && trace.impl_->lanes_.size() == 0;
-  trace.impl_->needs_trial_ = !options.is_scattered && trace.may_have_late_events();
+  const file::StampOrder* const stamps = options.lanes.reader.stamp_order.get();
+  const bool is_sorted = stamps != nullptr && stamps->sorts_lines;
+  trace.impl_->needs_trial_ = !options.is_scattered && !is_sorted && trace.may_have_late_events();
   return trace;
 }
 

@@ -29,6 +29,7 @@ void OrderAudit::Describe(const Event& event, Stamp& stamp) {
   stamp.node = NodeNamed(event.id.node);
   stamp.position = {event.id.incarnation, event.id.seq};
   stamp.time_ns = event.hybrid_ns;
+  stamp.uncertainty_ns = event.uncertainty_ns;
 }
 
 std::optional<OrderAudit::Fault> OrderAudit::Take(const Stamp& stamp) {
@@ -47,7 +48,7 @@ std::optional<OrderAudit::Fault> OrderAudit::Take(const Stamp& stamp) {
   time_max_ns_ = std::max(time_max_ns_, *stamp.time_ns);
   // The difference of two times fits only an unsigned number.
   const std::uint64_t lag_ns = static_cast<std::uint64_t>(time_max_ns_) - static_cast<std::uint64_t>(*stamp.time_ns);
-  return lag_ns > *clock_error_ns_ ? Fault::kTime : fault;
+  return lag_ns > *clock_error_ns_ + static_cast<std::uint64_t>(stamp.uncertainty_ns) ? Fault::kTime : fault;
 }
 
 const char* OrderAudit::RivalText(Fault fault) {

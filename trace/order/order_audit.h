@@ -34,6 +34,7 @@ class OrderAudit {
     std::optional<std::int64_t> time_ns;
     std::vector<std::pair<Node*, Position>> causes;
     std::vector<std::pair<std::uint64_t*, std::uint64_t>> versions;  // the object's last version, and the event's
+    std::int64_t uncertainty_ns = 0;
   };
   // Why an event should have come before an earlier one.
   enum class Fault : std::uint8_t { kNodeOrder, kCause, kVersion, kTime };

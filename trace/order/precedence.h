@@ -46,7 +46,10 @@ class BasicPrecedence {
     }
     if (clock_error_ns_ && *clock_error_ns_ >= 0 && event.hybrid_ns) {
       AddEarlier(lane, *event.hybrid_ns, direct);
-      lane.timed.push_back({*event.hybrid_ns, count_, own});
+      // What follows this event follows the earlier ones of its node too, so those that end later are of no use.
+      const std::int64_t end_ns = *event.hybrid_ns + event.uncertainty_ns;
+      while (!lane.timed.empty() && lane.timed.back().key > end_ns) lane.timed.pop_back();
+      lane.timed.push_back({end_ns, count_, own});
     }
     if (!lane.events.empty()) {
       const Position& last = lane.events.back().key;

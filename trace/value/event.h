@@ -114,6 +114,9 @@ struct Event {
   std::string group;
   std::shared_ptr<const LogLine> log;  // null for Kelpie's own events
   Value input = {};                    // the request that the event answers, as a record; unknown: there is none
+  // Of a line whose log has a coarser clock than another: it happened at most this much after `hybrid_ns`. It is never
+  // written.
+  std::int64_t uncertainty_ns = 0;
   [[nodiscard]] bool has_input() const { return !input.is_unknown(); }
   friend bool operator==(const Event&, const Event&) = default;
 };

@@ -28,6 +28,15 @@ inline constexpr std::string_view kEndOfLanesNote = "#ends ";
   return mark != std::string_view::npos && mark + 1 < node.size() && node[mark] == '#' ? node.substr(0, mark) : node;
 }
 
+// Between a node that the lines name and the suffix of its further lanes, because another node may be named `gate#2`.
+inline constexpr std::string_view kLateLanes = "@late";
+
+// The node that the lines of a lane name, or the lane if they name none.
+[[nodiscard]] inline std::string_view NamedNodeOf(std::string_view lane) {
+  const std::string_view first = WithoutLane(lane);
+  return first.ends_with(kLateLanes) ? first.substr(0, first.size() - kLateLanes.size()) : lane;
+}
+
 inline void NoteEndOfLanes(const std::string& first_lane, LogLine& line) {
   line.own_fields.push_back(std::string(kEndOfLanesNote) + first_lane);
 }

@@ -9,6 +9,7 @@ namespace kelpie::driver {
 PipeCopy::PipeCopy(trace::io::TemporaryPath folder, const std::string& pipe)
     : folder_(std::move(folder)),
       path_((folder_.path() / std::filesystem::path(pipe).filename()).string()),
+      name_(pipe == "-" ? "<stdin>" : pipe),
       file_(path_, std::ios::binary) {}
 
 std::shared_ptr<PipeCopy> PipeCopy::Create(const std::string& pipe) {

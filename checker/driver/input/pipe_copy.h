@@ -34,12 +34,15 @@ class PipeCopy {
   [[nodiscard]] bool is_whole() const { return is_whole_; }
   [[nodiscard]] bool is_capped() const { return kBytesCap.IsReached(byte_count_); }
   [[nodiscard]] const std::string& path() const { return path_; }
+  // As reports name the pipe.
+  [[nodiscard]] const std::string& name() const { return name_; }
 
  private:
   void Append(std::string_view bytes);
 
   trace::io::TemporaryPath folder_;
   std::string path_;
+  std::string name_;
   std::ofstream file_;
   std::uint64_t byte_count_ = 0;
   bool is_whole_ = false;

@@ -41,8 +41,9 @@ TraceInput::TraceInput(Reading reading, CheckOptions options, InputSource source
       options_(std::move(options)),
       following_(source.following),
       own_fields_(std::make_shared<trace::file::OwnFields>(given_.own_fields)),
-      pipe_copy_(std::move(source.copy)),
-      is_corrected_(source.is_corrected) {
+      pipe_copy_(std::move(source.copy)) {
+  const bool can_start_over = source.is_corrected && is_complete_file() && !options_.checkpoint.is_wanted();
+  if (!can_start_over) reach_ = trace::file::LateLines::Reach::kAny;
   KELPIE_ASSERT(options_.follow == (following_ != nullptr), "exactly a followed trace has something to wait with");
   if (following_ != nullptr) follower_ = following_->NewFollower(path(), !options_.maps.empty());
   if (!shared_ && is_complete_file()) shared_ = std::make_shared<SharedLog>(options_);
@@ -62,7 +63,15 @@ trace::order::MergeOptions TraceInput::MergeOptionsOfReading() const {
   reader.log.later_parts = given_.later_parts;
   reader.left_out = given_.left_out;
   reader.stamp_order = given_.stamp_order;
-  reader.step_lines = given_.step_lines;
+  reader.late_lines = std::make_shared<trace::file::LateLines>(
+      trace::file::LateLines{.reach = reach_,
+                             .finds_ignored_lines = given_.finds_ignored_lines,
+                             .is_followed = options_.follow,
+                             .has_released_lanes = given_.placement == Placement::kAsReleased});
+  if (given_.copy_of_pipe) {
+    reader.pipe_name = given_.copy_of_pipe->name();
+    reader.pipe_copy_path = path();
+  }
   reader.resent_lines = given_.resent_lines;
   if (!options_.maps.empty()) reader.is_step = StepTestForReader();
   reader.reports_each_late_line = given_.is_order_guessed;
@@ -97,6 +106,7 @@ TraceInput::Opened TraceInput::Open(Specs specs) {
   if (!failure) {
     trace::file::ReaderOptions& reader = reading_.lanes.reader;
     reader.reads_field = FieldsReadBy(mappings());
+    reader.late_lines->are_all_steps = mappings().Defines("EntityTick");
     reader.keeps_stamps = reader.keeps_stamps || reader.reads_field(std::string(trace::file::kLineTimeField));
     if (reader.is_foreign)
       reader.stamp_meanings = std::make_shared<trace::file::StampMeanings>(path(), reader, given_.stamp_choice);
@@ -114,7 +124,11 @@ TraceInput::Opened TraceInput::Open(Specs specs) {
     failure = ChooseSpecs(specs);
     // Several specifications may run on threads, beside which no further side may be loaded.
     const bool has_header = std::ranges::any_of(events.merged().files(), &trace::order::FileFacts::has_header);
-    if (spec_files_.size() == 1 && !has_header) *step_test_ = LazyStepTest();
+    // A reader that asks about each line has loaded them by then.
+    const bool asks_each_line = given_.finds_ignored_lines || (given_.stamp_order && given_.stamp_order->sorts_lines &&
+                                                               reach_ != trace::file::LateLines::Reach::kNone);
+    if ((spec_files_.size() == 1 || asks_each_line) && !has_header) *step_test_ = LazyStepTest();
+    reading_.lanes.reader.late_lines->is_ignored.clear();
   }
   if (!failure) return events;
   AddReadWarnings(events.merged().Warnings(), failure->result);
@@ -126,14 +140,14 @@ bool TraceInput::LearnedOwnField() {
 }
 
 bool TraceInput::Correct(const std::vector<report::CheckCase>& cases) {
-  const bool is_misread = LearnedOwnField() || FoundScattered() || MustSortByTime(cases);
+  const bool is_misread = LearnedOwnField() || FoundScattered() || FoundLateLines();
   if (is_misread && history_) history_->Forget();
   return is_misread || (history_ && history_->NeedsRetry()) || NeedsAllStates(cases);
 }
 
 Reading TraceInput::corrected_reading() const {
   Reading reading = given_;
-  reading.sorts_by_time = sorts_by_time_;
+  reading.reach = reach_;
   reading.own_fields = *own_fields_;
   reading.shared = shared_;
   return reading;
@@ -144,27 +158,9 @@ bool TraceInput::FoundScattered() const {
   return is_scattered_ && *is_scattered_ && !was_scattered_ && !trace::file::IsReadOnce(path());
 }
 
-bool TraceInput::MustSortByTime(const std::vector<report::CheckCase>& cases) {
-  if (!has_log_fields_ || !can_sort() || sorts_by_time_) return false;
-  const auto has_met_late_line = [](const report::CheckCase& c) {
-    return c.result.bad_input && c.result.bad_input->code == trace::CodeOf(trace::ErrorKind::kTimeOrder);
-  };
-  sorts_by_time_ = std::ranges::any_of(cases, has_met_late_line) || RestOfLogNeedsSorting(cases);
-  return sorts_by_time_;
-}
-
-// A check that has not passed may have stopped before the line that shows the need.
-bool TraceInput::RestOfLogNeedsSorting(const std::vector<report::CheckCase>& cases) {
-  const auto has = [&](refine::Verdict verdict) {
-    return std::ranges::any_of(cases, [&](const report::CheckCase& c) { return c.result.verdict == verdict; });
-  };
-  const trace::file::ReaderOptions& reader = reading_.lanes.reader;
-  if (!MaySortByTime(reader) || has(refine::Verdict::kConforms) || !(is_scattered_ || is_corrected_)) return false;
-  if (os::Interrupt::is_met() || refine::TimeLimit::IsReached(options_.budget.time_limit)) return false;
-  if ((is_scattered_ || reader.envelope->has_late_line) && GoesBackInTime(path(), reader)) return true;
-  // Only sorted lines can be assigned to the processes that share a log.
-  return !reader.envelope->names_node && has(refine::Verdict::kViolates) &&
-         trace::file::HasProcessField(path(), reader, LazyStepTest());
+bool TraceInput::FoundLateLines() {
+  const std::shared_ptr<trace::file::LateLines>& late = reading_.lanes.reader.late_lines;
+  return late && std::exchange(reach_, late->reach) < late->reach;
 }
 
 // True once if a search without shortcuts might decide one of the cases. Later checkers take none.
@@ -209,14 +205,11 @@ report::CheckCase TraceInput::BadCase(observe::BadInput bad, std::optional<refin
 std::optional<trace::file::StampOrder> TraceInput::FindStampOrder(const std::string& path) {
   trace::file::ReaderOptions reader = reading_.lanes.reader;
   reader.copy = nullptr;
+  if (!reader.stamp_order && reader.envelope && reader.envelope->has_time) {
+    reader.stamp_order = std::make_shared<const trace::file::StampOrder>(
+        trace::file::StampOrder{.stated_clock = trace::file::TimeStamp::Clock::kUtc});
+  }
   return trace::file::FindStampOrder(path, reader, LazyStepTest());
-}
-
-trace::file::StepLines TraceInput::FindStepLines() {
-  // The stamp of an ignored line lets time pass too.
-  const trace::file::IsStep counts_all = [](const trace::file::LocatedEvent&) { return true; };
-  return trace::file::FindStepLines(path(), reading_.lanes.reader,
-                                    mappings().Defines("EntityTick") ? counts_all : LazyStepTest());
 }
 
 // A result keeps its reading after this object is gone, to show lines. The check has accepted their times.
@@ -276,24 +269,22 @@ TraceInput::Failure TraceInput::UseLogFields() {
     const std::shared_ptr<EventMapper> mapper = own.lock();
     return mapper ? mapper->IsStep(line) : other(line);
   };
-  // A checkpoint counts on the order of the lines that it covers.
-  TimeSorting sorting = TimeSorting::kIfNeeded;
-  if (is_corrected_) sorting = is_scattered_ ? TimeSorting::kIfFound : TimeSorting::kIfNeededEarly;
-  if (sorts_by_time_) sorting = TimeSorting::kAlways;
-  if (given_.has_exact_times) sorting = TimeSorting::kExactly;
-  if (options_.follow || options_.checkpoint.is_wanted()) sorting = TimeSorting::kNever;
+  const bool keeps_places = given_.placement == Placement::kInPlace || options_.checkpoint.is_wanted();
   const auto bind = [&] {
     return BindLogFields(side.mapping->module(), *sources_, side.search.eval, options_.order, path(),
-                         StepTestForReader(), reading_, sorting);
+                         StepTestForReader(), reading_, keeps_places);
   };
   trace::Status bound = bind();
   // The clock error is unbounded until the first time stamp shows its unit.
-  while (following_ != nullptr && bound.ok() && reading_.lanes.reader.envelope->clock_error_ns == INT64_MAX &&
+  const trace::file::ReaderOptions& reader = reading_.lanes.reader;
+  while (following_ != nullptr && bound.ok() && reader.envelope->clock_error_ns == INT64_MAX && !reader.stamp_order &&
          following_->Wait(path()))
     bound = bind();
   if (!bound.ok()) return UnreadableCase(ToStreamError(bound.error()));
-  if (following_ != nullptr && reading_.lanes.reader.stamp_order) {
-    return BadCase({"cannot-follow", "`clock_error` of LogFields sorts the lines, which needs the whole log",
+  if (following_ != nullptr && keeps_places && reader.stamp_order && reader.stamp_order->sorts_lines) {
+    return BadCase({"cannot-follow",
+                    "`clock_error` of LogFields sorts the lines, and a check by entity or with a checkpoint cannot do "
+                    "that while it follows a log",
                     "--follow", "a finished log",
                     "name the time of a line by `time` in LogFields, or check it without --follow; with --order file, "
                     "one file is followed as it is written"});

@@ -37,7 +37,7 @@ struct InputSource {
   // The merge trusts its window, and the checkers of a finished file drop states early
   // (refine/backtrack/adaptive_search.h). The caller has to check again whenever TraceInput::Correct says so.
   bool takes_shortcuts = false;
-  // The caller reads to the end and asks TraceInput::Correct, so a time that goes back need not be sought in advance.
+  // The caller reads to the end and asks TraceInput::Correct, so late lines need not be sought in advance.
   bool is_corrected = false;
 };
 
@@ -70,8 +70,6 @@ class TraceInput {
   [[nodiscard]] bool HasNewFiles(const std::vector<trace::order::FileFacts>& known) const {
     return following_ != nullptr && Following::HasNewFiles(path(), known, follower_);
   }
-  // Whether late steps can be moved to the places that the `time` of LogFields gives them.
-  [[nodiscard]] bool can_sort() const { return is_complete_file() && !options_.checkpoint.is_wanted(); }
   // After Open: the log may be read in the order of its time stamps too.
   [[nodiscard]] bool is_order_guessed() const { return reading_.lanes.reader.reports_each_late_line; }
 
@@ -82,8 +80,6 @@ class TraceInput {
   [[nodiscard]] EventStream Reopen() const;
   // The order of the time stamps in the log or its copy at `path`, by the clocks of the lines that rules take.
   [[nodiscard]] std::optional<trace::file::StampOrder> FindStampOrder(const std::string& path);
-  // Requires: is_complete_file().
-  [[nodiscard]] trace::file::StepLines FindStepLines();
   // Valid until the next Open.
   [[nodiscard]] trace::file::IsStep StepTest() { return *step_test_ ? *step_test_ : LazyStepTest(); }
   [[nodiscard]] const load::MappingFiles& mappings() const;
@@ -119,8 +115,7 @@ class TraceInput {
   [[nodiscard]] trace::file::IsStep LazyStepTest();
   [[nodiscard]] trace::file::IsStep StepTestForReader() const;
   [[nodiscard]] bool FoundScattered() const;
-  [[nodiscard]] bool MustSortByTime(const std::vector<report::CheckCase>& cases);
-  [[nodiscard]] bool RestOfLogNeedsSorting(const std::vector<report::CheckCase>& cases);
+  [[nodiscard]] bool FoundLateLines();
   [[nodiscard]] bool NeedsAllStates(const std::vector<report::CheckCase>& cases);
   [[nodiscard]] Failure LoadMappings();
   [[nodiscard]] Failure ChooseSpecs(Specs specs);
@@ -141,8 +136,7 @@ class TraceInput {
   std::shared_ptr<tla::SourceMap> sources_;
   std::optional<load::MappingFiles> mappings_;
   std::shared_ptr<PipeCopy> pipe_copy_;
-  bool sorts_by_time_ = given_.sorts_by_time;
-  bool is_corrected_;
+  trace::file::LateLines::Reach reach_ = given_.reach;  // when the trace was opened
   bool has_log_fields_ = false;
   bool allows_shortcuts_ = false;
   bool has_taken_shortcut_ = false;

@@ -5,7 +5,6 @@
 #include <charconv>
 #include <filesystem>
 #include <optional>
-#include <set>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -13,7 +12,6 @@
 #include "checker/driver/log/line_use.h"
 #include "checker/driver/log/log_time.h"
 #include "checker/driver/log/time_format.h"
-#include "checker/eval/scoped_value.h"
 #include "checker/observe/event_value.h"
 #include "checker/observe/mapping/line_variables.h"
 #include "checker/observe/observer.h"
@@ -297,17 +295,18 @@ class LogFields final : public trace::file::Envelope {
       return refuse(at.value_or(form_.body()), "`clock_error` of LogFields cannot be used",
                     R"(one number for all lines, such as 5 or "0.05", in the unit of `time`, or else in seconds)");
     }
-    if (uses_stamps && (form_.Has("seq") || form_.Has("vclock") || stated == "file")) {
+    if (uses_stamps && (form_.Has("seq") || form_.Has("vclock"))) {
       return refuse(form_.body(), "`clock_error` of LogFields cannot be used",
-                    "`time` beside it, if LogFields has seq, vclock or file order");
+                    "`time` beside it, if LogFields has seq or vclock");
     }
     if (uses_stamps) {
-      if (order != LineOrder::kFile) stamp_error_ns = LogClock::Seconds(clock_error_);
+      if (stated.empty() || order == LineOrder::kCausal) stated = "causal";
+      if (order != LineOrder::kFile && (is_folder || stated != "file"))
+        stamp_error_ns = LogClock::Seconds(clock_error_);
       clock_error_.clear();
-      stated = "causal";
     }
-    states_order = !stated.empty() || !clock_error_.empty() || has_intervals_ || form_.Has("vclock") ||
-                   form_.Has("seq") || (has_time && is_folder);
+    states_order =
+        !stated.empty() || !clock_error_.empty() || has_intervals_ || form_.Has("vclock") || form_.Has("seq");
     names_node = form_.Has("node");
     is_causal = order == LineOrder::kDefault ? stated == "causal" || (stated.empty() && form_.Has("vclock"))
                                              : order == LineOrder::kCausal;
@@ -320,22 +319,20 @@ class LogFields final : public trace::file::Envelope {
   }
 
   [[nodiscard]] bool may_sort() const { return may_sort_; }
-  [[nodiscard]] std::int64_t clock_error() const { return clock_.Duration(clock_error_).value_or(INT64_MAX); }
   [[nodiscard]] const LogClock& clock() const { return clock_; }
-  // From now on `time` is the stamp of a line, and the reader orders the lines by it. Returns the clock error.
-  std::int64_t SortByTime() {
-    if (!clock_.has_numbers()) clock_.AcceptAllStamps();
-    is_causal = has_concurrent_lines_ = is_sorted_ = true;
-    time_decrease_max.reset();
-    return clock_error();
+  // From now on `time` is the stamp of a line, and the reader orders the lines by it.
+  void SortByTime() {
+    clock_.AcceptAllStamps();
+    is_causal = is_sorted_ = true;
   }
 
   [[nodiscard]] bool needs_time_unit() const {
-    return has_concurrent_lines_ && !clock_error_.empty() && !clock_.has_unit();
+    return (has_concurrent_lines_ || is_sorted_) && !clock_error_.empty() && !clock_.has_unit();
   }
   [[nodiscard]] bool checks_time() const { return !clock_error_.empty() && !has_intervals_; }
   void ScaleClockError() {
-    if (has_concurrent_lines_ && !clock_error_.empty())
+    if (clock_.has_unit()) time_scale = clock_.Duration("1").value_or(1);
+    if ((has_concurrent_lines_ || is_sorted_) && !clock_error_.empty())
       clock_error_ns = needs_time_unit() ? INT64_MAX : clock_.Duration(clock_error_).value_or(INT64_MAX);
   }
 
@@ -369,7 +366,6 @@ class LogFields final : public trace::file::Envelope {
   }
 
   std::shared_ptr<trace::file::StampMeanings> stamp_meanings;
-  bool reads_all_times = false;  // also where they order nothing
   bool states_order = false;
   std::optional<std::int64_t> stamp_error_ns;  // `clock_error` without `time`: the stamps of the lines order them
 
@@ -463,11 +459,12 @@ class LogFields final : public trace::file::Envelope {
       if (const auto clock = Get("vclock", true)) ReadClock(*clock, line);
       line.time = GetTime(line.file, "time", !clock_error_.empty() || has_intervals_);
       if (!is_sorted_) event.hybrid_ns = line.time;
-    } else if (has_time && !problem_ && (checks_time() || reads_all_times || line.line <= kPreviewedLines)) {
-      // In the order of the file a time only shows whether the log runs backwards, so a line may lack it.
+    } else if (has_time && !problem_) {
+      // A line of a single file stays behind the one above it if it lacks its time.
       line.time = GetTime(line.file, "time", false);
       problem_.reset();
     }
+    if (line.time && !std::exchange(has_read_time_, true)) ScaleClockError();
     if (line.time && checks_time() && !is_sorted_ && !time_decrease_max)
       time_decrease_max = clock_.Duration(clock_error_).value_or(INT64_MAX);
   }
@@ -576,6 +573,7 @@ class LogFields final : public trace::file::Envelope {
   bool has_time_format_ = false;
   bool may_sort_ = false;
   bool is_sorted_ = false;
+  bool has_read_time_ = false;
   std::string clock_error_;  // in the unit of the log; empty: times order nothing
   LogClock clock_;
   trace::file::StampMeaning meaning_;  // of the last stamp
@@ -594,11 +592,10 @@ trace::Status PreviewTimes(const std::string& path, trace::file::ReaderOptions o
       fields.checks_time() && !trace::file::IsReadOnce(path) && std::filesystem::exists(path, ignored);
   if (!fields.needs_time_unit() && !checks_time) return {};
   if (trace::file::IsReadOnce(path)) {
-    return trace::Error{
-        .kind = trace::ErrorKind::kLogFields,
-        .place = {.file = path},
-        .message = "a log with `clock_error` is read twice, and a pipe cannot be",
-        .hint = "write it to a file first; a pipe can have `time` and `clock_error` only in file order"};
+    return trace::Error{.kind = trace::ErrorKind::kLogFields,
+                        .place = {.file = path},
+                        .message = "this log is read twice to find the unit of `clock_error`, and a pipe cannot be",
+                        .hint = "write it to a file first"};
   }
   options.allows_plain_clocks = true;
   options.stamp_order = nullptr;
@@ -622,32 +619,6 @@ trace::Status PreviewTimes(const std::string& path, trace::file::ReaderOptions o
     }
   }
   return {};
-}
-
-// Whether the stamps of the logs' first steps differ in their kind, or in a precision that the clock error does not
-// cover.
-bool HaveUnlikeClocks(const std::string& path, trace::file::ReaderOptions options, const LogFields& fields) {
-  constexpr int kStampsMax = 16;  // of each log; a stamp may lack its trailing zeros
-  options.allows_plain_clocks = true;
-  options.stamp_order = nullptr;
-  const trace::Result<trace::file::Logs> logs = trace::file::ListLogs(path, options);
-  if (!logs.ok() || logs->all.size() < 2) return false;
-  const std::int64_t covered_ns = fields.clock_error();
-  std::set<std::pair<trace::file::TimeStamp::Clock, std::int64_t>> forms;
-  trace::file::LocatedEvent line;
-  for (const trace::file::Log& log : logs->all) {
-    auto reader = trace::file::TraceReader::Open(log.path, log.options);
-    trace::file::TimeStamp finest{.tick_ns = INT64_MAX};
-    for (int count = 0; reader.ok() && count < kStampsMax && finest.tick_ns > covered_ns;) {
-      const trace::Result<bool> more = reader->Next(line);
-      if (!more.ok() || !*more || line.line > kPreviewedLines) break;
-      if (fields.last_stamp == nullptr || !options.is_step(line)) continue;
-      ++count;
-      if (fields.last_stamp->tick_ns < finest.tick_ns) finest = *fields.last_stamp;
-    }
-    if (finest.tick_ns != INT64_MAX) forms.emplace(finest.clock, std::max(finest.tick_ns, covered_ns));
-  }
-  return forms.size() > 1;
 }
 
 // The first error of LogFields in the logs, or else advice on a stamp that is not read.
@@ -674,27 +645,27 @@ trace::Error ExplainMissingStamps(const std::string& path, trace::file::ReaderOp
   return error;
 }
 
-trace::Status OrderByStamps(const std::string& path, std::int64_t clock_error_ns, const trace::file::IsStep& is_step,
-                            trace::file::ReaderOptions& options,
-                            std::optional<trace::file::TimeStamp::Clock> stated_clock = {}) {
+// `clock_error_ns`: as in StampOrder.
+trace::Status OrderByStamps(const std::string& path, std::int64_t clock_error_ns, bool is_followed,
+                            trace::file::ReaderOptions& options) {
   if (options.stamp_order && options.stamp_order->is_declared) return {};  // another reading has brought it
   std::error_code ignored;
   if (path != "-" && !std::filesystem::exists(path, ignored)) return {};  // the reader reports that
   // The survey has to list the logs as the readers will.
+  trace::file::StampOrder declared{.is_declared = true};
+  if (options.envelope->has_time) declared.stated_clock = trace::file::TimeStamp::Clock::kUtc;
   trace::file::ReaderOptions surveyed = options;
-  surveyed.stamp_order = std::make_shared<const trace::file::StampOrder>(
-      trace::file::StampOrder{.is_declared = true, .stated_clock = stated_clock});
-  std::optional<trace::file::StampOrder> order = trace::file::FindStampOrder(path, surveyed, is_step);
-  if (!order || !order->clocks.begin()->second.first.has_unit()) {
-    if (!trace::file::IsReadOnce(path)) return ExplainMissingStamps(path, surveyed);
-    return trace::Error{.kind = trace::ErrorKind::kLogFields,
-                        .place = {.file = path},
-                        .message = "a log with `clock_error` is read twice, and a pipe cannot be",
-                        .hint = "write it to a file first"};
-  }
-  order->clock_error_ns = clock_error_ns;
-  order->is_declared = true;
-  options.stamp_order = std::make_shared<const trace::file::StampOrder>(std::move(*order));
+  surveyed.stamp_order = std::make_shared<const trace::file::StampOrder>(declared);
+  std::optional<trace::file::StampOrder> found = trace::file::FindStampOrder(path, surveyed, options.is_step);
+  const bool has_clock = found && found->clocks.begin()->second.first.has_unit();
+  if (!has_clock && !declared.stated_clock && !is_followed && !trace::file::IsReadOnce(path))
+    return ExplainMissingStamps(path, surveyed);
+  trace::file::StampOrder order = has_clock ? std::move(*found) : std::move(declared);
+  order.clock_error_ns = clock_error_ns;
+  order.is_declared = true;
+  order.sorts_lines = options.envelope->is_causal;
+  order.learns_clocks = is_followed || !has_clock;
+  options.stamp_order = std::make_shared<const trace::file::StampOrder>(std::move(order));
   return {};
 }
 
@@ -705,20 +676,10 @@ bool MaySortByTime(const trace::file::ReaderOptions& options) {
   return fields != nullptr && fields->may_sort() && !options.stamp_order;
 }
 
-bool GoesBackInTime(const std::string& path, const trace::file::ReaderOptions& options) {
-  auto* const fields = dynamic_cast<LogFields*>(options.envelope.get());
-  if (!MaySortByTime(options) || !fields->time_decrease_max) return false;
-  if (fields->has_late_line) return true;
-  // The reading then ends at the first step that is late for its node.
-  const eval::ScopedValue<std::optional<std::int64_t>> without_tolerance(fields->time_decrease_max, 0);
-  (void)PreviewTimes(path, options, *fields, UINT64_MAX);
-  return fields->has_late_line;
-}
-
 trace::Status BindLogFields(const std::shared_ptr<const program::Program>& module, const tla::SourceMap& sources,
                             const eval::EvalOptions& options, LineOrder order, const std::string& path,
                             const trace::file::IsStep& is_step, trace::order::MergeOptions& reading,
-                            TimeSorting sorting) {
+                            bool keeps_places) {
   const resolve::DefinitionId definition = module->spec->FindDefinition("LogFields").value_or(resolve::DefinitionId());
   if (!module->spec->definition(definition).parameters.empty()) {
     const tla::Place place = sources.PlaceOf(module->spec->definition(definition).name_span);
@@ -732,7 +693,6 @@ trace::Status BindLogFields(const std::shared_ptr<const program::Program>& modul
   fields->stamp_meanings = reading.lanes.reader.stamp_meanings;
   if (!fields->stamp_meanings)
     fields->stamp_meanings = std::make_shared<trace::file::StampMeanings>(path, reading.lanes.reader);
-  fields->reads_all_times = reading.lanes.reader.keeps_stamps;
   std::error_code ignored;
   trace::Status status = fields->Start(sources, order, std::filesystem::is_directory(path, ignored));
   if (!status.ok()) return status;
@@ -740,21 +700,14 @@ trace::Status BindLogFields(const std::shared_ptr<const program::Program>& modul
   reading.lanes.reader.envelope = fields;
   trace::file::ReaderOptions& reader = reading.lanes.reader;
   if (fields->states_order) reader.reports_each_late_line = false;
-  if (fields->stamp_error_ns) status = OrderByStamps(path, *fields->stamp_error_ns, is_step, reader);
-  if (!status.ok()) return status;
-  status = PreviewTimes(path, reader, *fields,
-                        !fields->may_sort()                 ? kPreviewedLines
-                        : sorting == TimeSorting::kIfNeeded ? UINT64_MAX
-                        : sorting == TimeSorting::kIfFound  ? 0
-                                                            : kPreviewedLines);
-  const bool goes_back = !status.ok() && status.error().kind == trace::ErrorKind::kTimeOrder;
-  const bool can_sort = sorting != TimeSorting::kNever && fields->may_sort() && !trace::file::IsReadOnce(path);
-  const bool is_exact = sorting == TimeSorting::kExactly;
-  if (can_sort &&
-      (sorting == TimeSorting::kAlways || is_exact || goes_back || fields->clock().has_only_cyclic_times() ||
-       (status.ok() && !fields->clock().has_numbers() && HaveUnlikeClocks(path, reader, *fields)))) {
-    const std::int64_t clock_error = fields->SortByTime();
-    status = OrderByStamps(path, is_exact ? 0 : clock_error, is_step, reader, fields->clock().kind());
+  const bool sorts_by_time = fields->may_sort() && !keeps_places;
+  if (sorts_by_time) fields->SortByTime();
+  if (fields->may_sort() && keeps_places && reader.late_lines) reader.late_lines->finds_ignored_lines = true;
+  if (!sorts_by_time || !trace::file::IsReadOnce(path))
+    status = PreviewTimes(path, reader, *fields, sorts_by_time ? 0 : kPreviewedLines);
+  if (status.ok() && (sorts_by_time || fields->stamp_error_ns)) {
+    const bool is_followed = reader.late_lines && reader.late_lines->is_followed;
+    status = OrderByStamps(path, fields->stamp_error_ns.value_or(INT64_MAX), is_followed, reader);
   }
   reading.lanes.is_file_order = !fields->is_causal && !(reader.stamp_order && reader.stamp_order->sorts_lines);
   fields->ScaleClockError();

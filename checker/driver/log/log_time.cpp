@@ -67,7 +67,7 @@ std::optional<std::int64_t> LogClock::Read(std::string_view text, const std::opt
   }
   if (stamp) {
     if (stamp->has_year() || !has_only_cyclic_times()) kind_ = stamp->clock;
-    if (!stamp->has_year()) return std::nullopt;
+    if (!stamp->has_year() && !accepts_all_stamps_) return std::nullopt;
     is_stamp_ = true;
     decimals_ = kNanosecondDecimals;
     return stamp->value;
@@ -98,11 +98,6 @@ std::optional<std::int64_t> LogClock::ReadNumber(std::string_view text) {
   least_ = std::min(least_, number);
   greatest_ = std::max(greatest_, number);
   return time;
-}
-
-void LogClock::AcceptAllStamps() {
-  is_stamp_ = accepts_all_stamps_ = true;
-  decimals_ = kNanosecondDecimals;
 }
 
 std::int64_t LogClock::Seconds(std::string_view text) {

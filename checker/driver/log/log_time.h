@@ -31,9 +31,8 @@ class LogClock {
   // Of the times that Read gives. Without a unit: of the first stamp that it refused for lacking a year, if any.
   [[nodiscard]] trace::file::TimeStamp::Clock kind() const { return kind_; }
   [[nodiscard]] bool has_only_cyclic_times() const { return !has_unit() && trace::file::TimeStamp{kind_}.is_cyclic(); }
-  // From now on Read takes stamps of every kind, and the caller has to put them on one scale. Requires: the times so
-  // far are no numbers.
-  void AcceptAllStamps();
+  // From now on Read takes stamps of every kind, and the caller has to put them on one scale.
+  void AcceptAllStamps() { accepts_all_stamps_ = true; }
   // Of the last text that Read was given, also if it refused that. Null: it is no stamp.
   [[nodiscard]] const trace::file::TimeStamp* last_stamp() const { return last_stamp_ ? &*last_stamp_ : nullptr; }
   [[nodiscard]] bool has_numbers() const { return has_unit() && !is_stamp_; }

@@ -14,6 +14,7 @@
 #include <utility>
 
 #include "checker/driver/check_options.h"
+#include "checker/driver/following.h"
 #include "checker/driver/input/event_stream.h"
 
 namespace kelpie::driver {
@@ -51,12 +52,26 @@ class OpenNodes {
     event.is_over = kind == trace::EventKind::kEnd;
   }
 
+  // Also for each line of followed logs.
+  void NoteTime(const trace::file::LocatedEvent& line) {
+    settled_.Note(line);
+    if (line.event.id.node != newest_) other_ = std::exchange(newest_, line.event.id.node);
+    is_in_time_ = line.settled_ns >= line.event.hybrid_ns;
+  }
+
   // No further event will be read. From now on the nodes are those that are known, and each is over behind its `end`.
   void Stop() { is_stopped_ = true; }
 
   // Nothing: a file of several nodes does not tell which. A node is over behind its last process's `end`; one that
   // only stops may have lost events, which others may still name.
   [[nodiscard]] std::optional<std::set<std::string>> Get() const {
+    // Any lane of sorted lines may go on. But what precedes the last lines of two lanes precedes one by its time, and
+    // so all later lines.
+    if (settled_.is_sorted() && newest_) {
+      if (settled_.Covers(settled_)) return is_stopped_ ? std::set<std::string>() : std::set{*newest_};
+      if (is_in_time_ && other_) return std::set{*newest_, *other_};
+      if (!is_stopped_) return std::nullopt;
+    }
     std::set<std::string> nodes(trace_.header().nodes.begin(), trace_.header().nodes.end());
     std::map<std::string, std::uint64_t> last;  // incarnation, by node
     bool is_any_mixed = false;
@@ -89,6 +104,10 @@ class OpenNodes {
   NodeSurvey& survey_;
   std::map<std::string, LastEvent> last_events_;
   bool is_stopped_ = false;
+  SettledTime settled_{trace_};
+  std::optional<std::string> newest_;  // the last two nodes that had a line
+  std::optional<std::string> other_;
+  bool is_in_time_ = false;  // no later line precedes the last one
 };
 
 }  // namespace kelpie::driver

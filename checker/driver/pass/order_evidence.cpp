@@ -52,7 +52,7 @@ std::optional<StreamError> OrderEvidence::ReadOnWhileTotal() {
   if (watermark_) watermark_->Begin();
   while ((trace.is_total() || IsOneOrder()) && !(watermark_ && watermark_->is_passed())) {
     if (events_.NextAsWritten() == nullptr) {
-      is_cut_short_ = watermark_ && os::Interrupt::is_met();
+      is_cut_short_ = watermark_ && os::Interrupt::is_met() && !watermark_->has_all_nodes();
       const std::optional<StreamError>& error = events_.error();
       // The unread lines of a file of several nodes may be of another node, and concurrent with the rejected event.
       const auto is_shared = [](const trace::order::FileFacts& file) { return file.header.node.empty(); };

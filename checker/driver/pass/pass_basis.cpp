@@ -10,10 +10,10 @@ std::shared_ptr<const report::Basis> BasisOfPass(const TraceInput& input, const 
   auto basis = std::make_shared<report::Basis>();
   basis->file_count = trace.files().size();
   const auto& stamps = input.reading().lanes.reader.stamp_order;
-  if (stamps && !stamps->stated_clock) {
+  if (stamps && (!stamps->stated_clock || !stamps->is_declared)) {
     basis->order = Order::kStamps;
-    basis->file_count = stamps->log_count;
-    basis->stamped_file_count = stamps->clocks.size();
+    if (!stamps->learns_clocks) basis->file_count = stamps->log_count;
+    basis->stamped_file_count = stamps->learns_clocks ? basis->file_count : stamps->clocks.size();
     basis->clock_error_ns = stamps->clock_error_ns;
   } else if (trace.is_total() || trace.is_as_written()) {
     basis->order = Order::kOne;

@@ -114,6 +114,7 @@ bool PassFeeder::ReadOn(EventStream& events, OpenNodes& open, refine::OrderPass&
   while ((event = events.Next()) != nullptr) {
     const trace::Event& written = events.written().event;
     open.Note(written.id, written.kind);
+    if (options_.follow) open.NoteTime(events.written());
     if (!is_driven_) facts_.returns.Note(*event, events.where());
     const EventContext context{events.where(), written.group, is_driven_};
     if (!FeedMapped(*event, context, side_, pass, keep) || events.where().index == options_.at) break;

@@ -8,7 +8,6 @@
 #include <vector>
 
 #include "checker/driver/input/read_warnings.h"
-#include "checker/driver/log/log_fields.h"
 #include "checker/driver/reading/clock_guesses.h"
 #include "checker/driver/reading/mapping_guesses.h"
 #include "checker/driver/reading/second_check.h"
@@ -44,8 +43,12 @@ std::optional<Alternative> WithProcessesApart(LogSurvey& survey, const Attempt& 
   // Only lines without a node can be assigned to processes.
   if (own == nullptr && reader.envelope && reader.envelope->names_node && !HasResult(attempt, HasNodelessEvent))
     return std::nullopt;
-  const bool is_declared = own != nullptr && own->is_declared && survey.may_check_again();
+  const bool is_declared = own != nullptr && own->is_declared;
   std::optional<trace::file::StampOrder> order = is_declared ? *own : survey.Stamps(*attempt.input);
+  if (is_declared && survey.pipe_copy() && survey.pipe_copy()->is_whole()) {
+    const std::optional<trace::file::StampOrder> of_copy = attempt.input->FindStampOrder(survey.finished_path());
+    if (of_copy) order->process_field = of_copy->process_field;
+  }
   if (!order || order->process_field.empty()) return std::nullopt;
   order->separates_processes = true;
   return WithMoreOrders(InStampOrder(attempt.input->corrected_reading(), *order),
@@ -56,46 +59,13 @@ std::optional<Alternative> WithProcessesApart(LogSurvey& survey, const Attempt& 
                              order->process_field + " in LogFields"});
 }
 
-// The same holds for the nodes of LogFields, which keep the order of their file under `time` until a step is late.
-// Where the times differ, they confirm that order.
-std::optional<Alternative> WithNodesApart(LogSurvey& survey, const Attempt& attempt) {
-  const trace::file::ReaderOptions& reader = attempt.input->reading().lanes.reader;
-  if (!HasResult(attempt, ViolatesByOrder) || !survey.is_order_open() || !MaySortByTime(reader) ||
-      !reader.envelope->names_node || reader.envelope->is_causal || survey.finished_path().empty())
-    return std::nullopt;
-  Reading reading = attempt.input->corrected_reading();
-  reading.sorts_by_time = reading.has_exact_times = true;
-  trace::Doubt doubt(
-      trace::DoubtKind::kSharedLog, {.file = survey.path()},
-      "nodes that share a file may have written their lines of one instant in any order; by their times");
-  doubt.cure = R"(give LogFields order |-> "causal" and check the log as a file; order |-> "file" confirms its order)";
-  return WithMoreOrders(std::move(reading), std::move(doubt));
-}
-
-// A line that happens at the time of the log, and not at its own, moves the deadlines that it begins.
-std::optional<Alternative> WithDeadlinesByStamps(LogSurvey& survey, const Attempt& attempt) {
-  const auto is_behind = [](const refine::CheckResult& result) {
-    return HasDoubt(result, trace::DoubtKind::kBehindClock);
-  };
-  if (!HasResult(attempt, is_behind) || !survey.is_order_open() || !survey.may_check_again()) return std::nullopt;
-  const std::optional<trace::file::StampOrder>& stamps = survey.Stamps(*attempt.input);
-  if (!stamps) return std::nullopt;
-  const auto differs = [](std::size_t, const refine::CheckResult& own, const refine::CheckResult& other) {
-    return IsDecided(other) && own.verdict != other.verdict;
-  };
-  return Alternative{InStampOrder(attempt.input->corrected_reading(), *stamps),
-                     {trace::DoubtKind::kTimeGoesBack,
-                      "late lines were taken at the time of the lines above them; in the order of the time stamps"},
-                     differs};
-}
-
 std::optional<Alternative> WithoutCopies(LogSurvey& survey, const Attempt& attempt) {
   const std::vector<trace::file::Log> logs = LogsThatMayBeCopies(survey, attempt);
   if (logs.empty()) return std::nullopt;
   const std::vector<trace::file::CopiedLog> copies = trace::file::FindCopiedLogs(logs, attempt.input->StepTest());
   if (copies.empty()) return std::nullopt;
-  (void)survey.FindStepLines(*attempt.input);  // the other reading gets further, where ignored lines may matter
   Reading reading = attempt.input->corrected_reading();
+  reading.finds_ignored_lines = true;  // the other reading gets further, where they may matter
   for (const trace::file::CopiedLog& copy : copies) reading.left_out.push_back(copy.path);
   // A violation of concurrent logs holds in all their orders, and must do so without the copies too.
   if (reading.stamp_order && !reading.stamp_order->sorts_lines && HasResult(attempt, ViolatesByOrder))
@@ -120,7 +90,10 @@ std::optional<Alternative> WithoutResentLines(LogSurvey& survey, const Attempt& 
                              attempt.input->reading().lanes.is_file_order;
   std::vector<trace::file::Log> logs = {{path, reader}};
   if (survey.is_folder()) logs = survey.Logs(*attempt.input);
-  for (trace::file::Log& log : logs) log.options.is_step = attempt.input->StepTest();
+  for (trace::file::Log& log : logs) {
+    log.options.is_step = attempt.input->StepTest();
+    log.options.pipe_name.clear();
+  }
   auto resent = std::make_shared<const trace::file::ResentLines>(
       trace::file::FindResentLines(std::move(logs), is_as_written ? failed->line : UINT64_MAX));
   if (resent->places.empty()) return std::nullopt;
@@ -157,10 +130,9 @@ std::optional<Alternative> WithOlderParts(LogSurvey& survey, const Attempt& atte
 }  // namespace
 
 std::span<const Guess> AllGuesses() {
-  static constexpr std::array<Guess, 11> kGuesses = {
-      WithDeadlinesByStamps, WithProcessesApart, WithNodesApart,    WithoutCopies,
-      WithoutResentLines,    WithOlderParts,     InOneZone,         WithoutCoarseClocks,
-      WithoutRounding,       WithNarrowRules,    WithPlainSpellings};
+  static constexpr std::array<Guess, 7> kGuesses = {WithProcessesApart, WithoutCopies, WithoutResentLines,
+                                                    WithOlderParts,     InOneZone,     WithNarrowRules,
+                                                    WithPlainSpellings};
   return kGuesses;
 }
 

@@ -23,10 +23,6 @@ struct Alternative {
   trace::Doubt doubt;  // as CompareVerdicts takes it
   // Whether the verdict under `reading` says something about the case with that index. Null: it does.
   std::function<bool(std::size_t index, const refine::CheckResult& own, const refine::CheckResult& other)> counts = {};
-  // Each order that the user's declaration allows is one of this reading, so a violation that counts is the result.
-  bool is_conclusive = false;
-  // A further reading with all orders that the declaration allows. A violation that it has too needs no doubt.
-  std::optional<Reading> confirmation = {};
   // If both readings violate, the line that the first one rejects may be innocent, so a report follows this one.
   bool has_more_orders = false;
 };

@@ -87,20 +87,6 @@ void FindEnd(const std::vector<trace::file::Log>& logs, const trace::file::Stamp
   }
 }
 
-// The same order without the clocks of whole seconds. Nothing unless one log has such a clock and two have finer ones.
-std::optional<trace::file::StampOrder> OrderOfFineClocks(trace::file::StampOrder order) {
-  if (order.tick_ns < kSecondNs) return std::nullopt;
-  order.tick_ns = 1;
-  std::size_t fine_count = 0;
-  for (auto& [path, clock] : order.clocks) {
-    if (!clock.has_steps) continue;
-    clock.is_used = clock.first.tick_ns < kSecondNs;
-    if (clock.is_used) order.tick_ns = std::max(order.tick_ns, clock.first.tick_ns);
-    fine_count += clock.is_used ? 1 : 0;
-  }
-  return fine_count < 2 ? std::nullopt : std::optional(std::move(order));
-}
-
 }  // namespace
 
 std::optional<Alternative> InOneZone(LogSurvey& survey, const Attempt& attempt) {
@@ -146,56 +132,6 @@ std::optional<Alternative> InOneZone(LogSurvey& survey, const Attempt& attempt) 
                        return ViolatesByOrder(result) ? may_mend && other.verdict == refine::Verdict::kConforms
                                                       : overlaps_more && result.verdict == refine::Verdict::kConforms;
                      }};
-}
-
-std::optional<Alternative> WithoutCoarseClocks(LogSurvey& survey, const Attempt& attempt) {
-  const trace::file::StampOrder* const own = OrderOfSeveralLogs(survey, attempt);
-  if (own == nullptr || !HasPass(attempt)) return std::nullopt;
-  std::optional<trace::file::StampOrder> order = OrderOfFineClocks(*own);
-  if (!order) return std::nullopt;
-  const auto coarse = std::ranges::find_if(order->clocks, [](const auto& one) { return !one.second.is_used; });
-  const std::string coarse_log = coarse == order->clocks.end() ? "" : coarse->first;
-  return Alternative{InStampOrder(attempt.input->corrected_reading(), std::move(*order)),
-                     {trace::DoubtKind::kEqualTimes,
-                      {.file = coarse_log},
-                      "this log has whole seconds, so all logs could take any order within a second; if the others "
-                      "keep the order of their finer stamps"},
-                     [](std::size_t, const refine::CheckResult& result, const refine::CheckResult& other) {
-                       return result.verdict == refine::Verdict::kConforms &&
-                              other.verdict == refine::Verdict::kViolates;
-                     },
-                     own->is_declared};
-}
-
-std::optional<Alternative> WithoutRounding(LogSurvey& survey, const Attempt& attempt) {
-  const trace::file::StampOrder* const own = OrderOfSeveralLogs(survey, attempt);
-  if (own == nullptr || own->clock_error_ns % own->tick_ns == 0 || own->clock_error_ns > INT64_MAX - own->tick_ns ||
-      std::ranges::none_of(attempt.cases, ViolatesByOrder, &report::CheckCase::result))
-    return std::nullopt;
-  trace::file::StampOrder order = *own;
-  order.tick_ns = 1;
-  std::int64_t finer_tick_ns = 0;  // the greatest one below the coarsest
-  std::string coarse_log;
-  for (auto& [path, clock] : order.clocks) {
-    if (!clock.has_steps) continue;
-    clock.first_ns += clock.first.tick_ns / 2;
-    if (clock.first.tick_ns < own->tick_ns) {
-      finer_tick_ns = std::max(finer_tick_ns, clock.first.tick_ns);
-    } else if (coarse_log.empty()) {
-      coarse_log = path;
-    }
-  }
-  if (finer_tick_ns == 0) return std::nullopt;
-  order.clock_error_ns += (own->tick_ns + finer_tick_ns) / 2;
-  trace::Doubt doubt(trace::DoubtKind::kEqualTimes, {.file = coarse_log},
-                     "the stamps of all logs were rounded down to the tick of this one, which may order lines that are "
-                     "within the clock error; without rounding");
-  doubt.cure = "give this log finer stamps, or raise clock_error to a multiple of its tick";
-  Alternative alternative =
-      WithMoreOrders(InStampOrder(attempt.input->corrected_reading(), std::move(order)), std::move(doubt));
-  if (std::optional<trace::file::StampOrder> fine = OrderOfFineClocks(*own))
-    alternative.confirmation = InStampOrder(attempt.input->corrected_reading(), std::move(*fine));
-  return alternative;
 }
 
 }  // namespace kelpie::driver

@@ -1,6 +1,5 @@
 #include "checker/driver/reading/engine.h"
 
-#include <algorithm>
 #include <utility>
 
 #include "checker/base/assert.h"
@@ -18,12 +17,7 @@ void DropDoubtsThatStampsSettle(const trace::file::StampOrder& order, refine::Ch
     TakeDoubt(result, trace::DoubtKind::kPartsAsNodes);
   }
   // Undeclared stamps only choose among the orders of concurrent logs, so they need not order anything.
-  // Finer stamps are equal only because they were rounded to the tick of a coarser log, which has a guess of its own.
-  const auto is_rounded = [&](const auto& one) {
-    return one.second.has_steps && one.second.first.tick_ns < order.tick_ns;
-  };
-  if (!order.is_declared || std::ranges::any_of(order.clocks, is_rounded))
-    TakeDoubt(result, trace::DoubtKind::kEqualTimes);
+  if (!order.is_declared) TakeDoubt(result, trace::DoubtKind::kEqualTimes);
 }
 
 }  // namespace

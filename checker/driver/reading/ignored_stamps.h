@@ -1,9 +1,9 @@
 // Takes back what the time stamps of ignored lines did to a check: they must change no verdict and no doubt.
 //
-//   SetIgnoredLinesAside(engine, survey, second_check, attempt);   // before any other reading
+//   SetIgnoredLinesAside(engine, survey, attempt);   // before any other reading
 //
-// The first reading does not know which lines are ignored. That matters only where a stamp decreases: there the reader
-// raises a doubt, or lets lines with equal stamps change places. All later readings of such a log know these lines.
+// A reading that leaves the lines in their places does not know which of them are ignored. That matters only where a
+// stamp decreases, and there the reader raises a doubt.
 #pragma once
 
 #include <string_view>
@@ -16,7 +16,7 @@ namespace kelpie::driver {
 inline constexpr std::string_view kTieKey = "tie";
 
 // Requires: the log may be checked again.
-void SetIgnoredLinesAside(const Engine& engine, LogSurvey& survey, const SecondCheck& second, Attempt& attempt);
+void SetIgnoredLinesAside(const Engine& engine, const LogSurvey& survey, Attempt& attempt);
 
 // Gives or takes the doubt parts-as-nodes by the times of the steps. Requires: the doubts about order are final.
 void SuspectOnlyPartsWithSteps(const LogSurvey& survey, Attempt& attempt);

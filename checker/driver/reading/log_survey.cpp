@@ -60,9 +60,4 @@ const std::vector<trace::file::Log>& LogSurvey::Logs(const TraceInput& input) {
   return logs_.emplace(logs.ok() ? std::move(logs->all) : std::vector<trace::file::Log>());
 }
 
-const trace::file::StepLines& LogSurvey::FindStepLines(TraceInput& input) {
-  if (!step_lines_) step_lines_ = std::make_shared<const trace::file::StepLines>(input.FindStepLines());
-  return *step_lines_;
-}
-
 }  // namespace kelpie::driver

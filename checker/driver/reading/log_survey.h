@@ -38,16 +38,11 @@ class LogSurvey {
   // Of a followed log: a part that was rotated before the check began, or empty.
   [[nodiscard]] const std::string& skipped_part() const { return skipped_part_; }
 
-  // Null until FindStepLines was called.
-  [[nodiscard]] const std::shared_ptr<const trace::file::StepLines>& step_lines() const { return step_lines_; }
-
   // The following require that `input` is one of this log, and was opened.
   // The order of the time stamps, if the user has not said what orders the lines.
   [[nodiscard]] const std::optional<trace::file::StampOrder>& Stamps(TraceInput& input);
   // Empty if the folder cannot be read.
   [[nodiscard]] const std::vector<trace::file::Log>& Logs(const TraceInput& input);
-  // Requires: may_check_again().
-  const trace::file::StepLines& FindStepLines(TraceInput& input);
 
  private:
   std::string path_;
@@ -58,7 +53,6 @@ class LogSurvey {
   bool has_sought_stamps_ = false;
   std::optional<trace::file::StampOrder> stamps_;
   std::optional<std::vector<trace::file::Log>> logs_;
-  std::shared_ptr<const trace::file::StepLines> step_lines_;
 };
 
 }  // namespace kelpie::driver

@@ -21,6 +21,7 @@ class StampComparison {
         reading_(attempt.input->corrected_reading()),
         stamps_(stamps),
         has_unordered_nodes_(attempt.has_unordered_nodes),
+        scale_(stamps.stated_clock ? attempt.input->reading().lanes.reader.envelope->time_scale : kStampScale),
         others_(CheckWithError(0)) {}
 
   void Compare(std::size_t index, refine::CheckResult& result) const {
@@ -29,6 +30,7 @@ class StampComparison {
     const bool is_open = result.verdict == Verdict::kInconclusive && other.verdict == Verdict::kViolates;
     if (!IsDecided(result) && !is_open) return;
     std::optional<trace::Doubt> late = TakeDoubt(result, trace::DoubtKind::kTimeGoesBack);
+    if (stamps_.stated_clock) TakeDoubt(result, trace::DoubtKind::kUnusedClock);
     WithdrawViolationIfMisordered(result);
     // A log that conforms by its stamps too does so whichever of its files are nodes.
     for (const trace::DoubtKind kind : {trace::DoubtKind::kGuessedNodes, trace::DoubtKind::kPartsAsNodes}) {
@@ -51,6 +53,8 @@ class StampComparison {
   }
 
  private:
+  static constexpr std::int64_t kStampScale = 1'000 * trace::file::kNsPerMs;
+
   [[nodiscard]] std::vector<report::CheckCase> CheckWithError(std::int64_t clock_error_ns) const {
     trace::file::StampOrder order = stamps_;
     order.clock_error_ns = clock_error_ns;
@@ -58,15 +62,15 @@ class StampComparison {
   }
 
   [[nodiscard]] std::string ClockErrorAdvice(std::size_t index) const {
-    std::int64_t error_ns = trace::file::kNsPerMs;
+    std::int64_t divisor = 1'000;
     std::string too_small;
     for (const std::string seconds : {"0.001", "0.01", "0.1", "1"}) {
-      const refine::Verdict verdict = Counterpart(CheckWithError(error_ns), index).verdict;
+      const refine::Verdict verdict = Counterpart(CheckWithError(scale_ / divisor), index).verdict;
       if (verdict == refine::Verdict::kConforms)
         return " (the log conforms with clock_error |-> \"" + seconds + "\" in LogFields)";
       if (verdict != refine::Verdict::kViolates) break;
-      too_small = ", but only if the clocks differ by more than " + seconds + " s";
-      error_ns *= 10;
+      too_small = ", but only if the clocks differ by more than " + seconds + (scale_ == kStampScale ? " s" : "");
+      divisor /= 10;
     }
     return too_small;
   }
@@ -75,6 +79,7 @@ class StampComparison {
   Reading reading_;
   const trace::file::StampOrder& stamps_;
   bool has_unordered_nodes_;
+  std::int64_t scale_;  // of `clock_error`
   std::vector<report::CheckCase> others_;
 };
 
@@ -92,9 +97,7 @@ void CompareWithFileOrder(const LogSurvey& survey, const SecondCheck& second, At
   }
 }
 
-}  // namespace
-
-void CompareOrders(LogSurvey& survey, const SecondCheck& second, Attempt& attempt) {
+void CompareWholeLog(LogSurvey& survey, const SecondCheck& second, Attempt& attempt) {
   const auto needs_stamps = [&](const report::CheckCase& c) {
     const refine::Verdict verdict = c.result.verdict;
     const bool is_unproved = verdict == refine::Verdict::kConforms || verdict == refine::Verdict::kInconclusive;
@@ -111,19 +114,35 @@ void CompareOrders(LogSurvey& survey, const SecondCheck& second, Attempt& attemp
   if (attempt.has_left_file_order) CompareWithFileOrder(survey, second, attempt);
 }
 
-void CompareWithLateLinesInPlace(LogSurvey& survey, const SecondCheck& second, Attempt& attempt) {
+// A line that happens at the time of the log, and not at its own, moves the deadlines that it begins.
+void CompareDeadlines(LogSurvey& survey, const SecondCheck& second, Attempt& attempt) {
+  refine::CheckResult& result = attempt.cases.front().result;
+  if (!IsDecided(result) || !HasDoubt(result, trace::DoubtKind::kBehindClock) || !survey.is_order_open()) return;
+  const std::optional<trace::file::StampOrder>& stamps = survey.Stamps(*attempt.input);
+  if (!stamps) return;
+  const refine::CheckResult other =
+      std::move(second.Under(InStampOrder(attempt.input->corrected_reading(), *stamps)).front().result);
+  if (!IsDecided(other) || other.verdict == result.verdict) return;
+  CompareVerdicts(result, other,
+                  {trace::DoubtKind::kTimeGoesBack,
+                   "late lines were taken at the time of the lines above them; in the order of the time stamps"});
+}
+
+// A folder that was checked by entity, and so sorted by its stamps.
+void CompareWithLateLinesInPlace(const SecondCheck& second, Attempt& attempt) {
   const trace::file::StampOrder* const own = attempt.input->reading().lanes.reader.stamp_order.get();
   refine::CheckResult& result = attempt.cases.front().result;
   const bool is_pass = result.verdict == refine::Verdict::kConforms;
-  const bool has_sorted_by_guess = own != nullptr && !own->is_declared && own->has_decrease && *own->has_decrease;
-  if (!has_sorted_by_guess || !(is_pass || ViolatesByOrder(result))) return;
-  const std::int64_t lateness_ns = survey.FindStepLines(*attempt.input).lateness_ns;
+  if (own->is_declared || !(is_pass || ViolatesByOrder(result))) return;
+  const std::int64_t lateness_ns = attempt.input->reading().lanes.reader.late_lines->lateness_ns;
   if (lateness_ns == 0) return;
+  Reading reading = attempt.input->corrected_reading();
+  reading.finds_ignored_lines = true;
   const auto check_in_place = [&](std::int64_t clock_error_ns) {
     trace::file::StampOrder order = *own;
     order.sorts_lines = false;
     order.clock_error_ns = clock_error_ns;
-    return std::move(second.Under(InStampOrder(attempt.input->corrected_reading(), std::move(order))).front().result);
+    return std::move(second.Under(InStampOrder(reading, std::move(order))).front().result);
   };
   // A line in its place has the time of the latest one before it. The lines of other logs that it passes in this way
   // must not spoil a pass, and the same allowance would hide a violation that has nothing to do with late lines.
@@ -142,6 +161,15 @@ void CompareWithLateLinesInPlace(LogSurvey& survey, const SecondCheck& second, A
                           .value_or(trace::Doubt(trace::DoubtKind::kTimeGoesBack, "time stamps decrease in a log"));
   late.message += "; with late lines left in their places";
   CompareVerdicts(result, other, std::move(late));
+}
+
+}  // namespace
+
+void CompareReadings(Engine::Kind kind, LogSurvey& survey, const SecondCheck& second, Attempt& attempt) {
+  if (kind == Engine::Kind::kWholeLog) return CompareWholeLog(survey, second, attempt);
+  if (!survey.may_check_again()) return;
+  if (attempt.input->reading().lanes.reader.stamp_order) return CompareWithLateLinesInPlace(second, attempt);
+  CompareDeadlines(survey, second, attempt);
 }
 
 }  // namespace kelpie::driver

@@ -1,17 +1,15 @@
-// Tests the two guesses about the order of a whole log: that its nodes are concurrent, and that a late line was late.
+// Compares the two readings of a log whose order is not declared: by its files, and by its time stamps.
 //
-//   CompareOrders(survey, second_check, attempt);
+//   CompareReadings(engine.kind, survey, second_check, attempt);
 //
-// Unlike those of alternatives.h, their other reading also settles a doubt that the reader has raised.
+// Unlike the guesses of alternatives.h, the other reading also settles a doubt that the reader has raised.
 #pragma once
 
 #include "checker/driver/reading/second_check.h"
 
 namespace kelpie::driver {
 
-void CompareOrders(LogSurvey& survey, const SecondCheck& second, Attempt& attempt);
-
-// The same for a folder that was checked by entity, and so sorted by its stamps. Requires: it may be checked again.
-void CompareWithLateLinesInPlace(LogSurvey& survey, const SecondCheck& second, Attempt& attempt);
+// `attempt` has one of the readings. The other is checked only if it may have other orders.
+void CompareReadings(Engine::Kind kind, LogSurvey& survey, const SecondCheck& second, Attempt& attempt);
 
 }  // namespace kelpie::driver

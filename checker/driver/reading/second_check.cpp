@@ -7,7 +7,6 @@
 #include "checker/base/assert.h"
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/settings.h"
-#include "trace/file/log/step_lines.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::driver {
@@ -21,38 +20,22 @@ bool RejectSameStepOfTwoFiles(const refine::CheckResult& one, const refine::Chec
          one.failed_at->arguments == other.failed_at->arguments;
 }
 
-// Where stamps sort a log, an ignored line whose stamp decreases lets the equal stamps around it change places.
-bool MayPassByIgnoredLines(const Attempt& attempt) {
-  const auto conforms = [](const report::CheckCase& c) { return c.result.verdict == refine::Verdict::kConforms; };
-  if (std::ranges::none_of(attempt.cases, conforms)) return false;
-  const trace::file::ReaderOptions& reader = attempt.input->reading().lanes.reader;
-  const trace::file::StampOrder* const order = reader.stamp_order.get();
-  return !reader.step_lines && order != nullptr && order->sorts_lines && order->has_decrease && *order->has_decrease;
-}
-
 }  // namespace
 
 std::vector<report::CheckCase> SecondCheck::Under(Reading reading) const {
   const std::string finished = survey_.finished_path();
   KELPIE_ASSERT(!finished.empty(), "a log that gets a second check can be read again");
   const bool is_copy = finished != survey_.path();
-  if (is_copy) reading.path = finished;
-  reading.step_lines = survey_.step_lines();
+  if (is_copy) {
+    reading.path = finished;
+    reading.copy_of_pipe = survey_.pipe_copy();
+  }
   CheckOptions options = ForVerdictOnly(survey_.options());
   options.requires_end = false;
   refine::SearchProgress* const progress = options.budget.progress;
   if (progress != nullptr) progress->set_second_reading(true);
-  Attempt attempt = RunEngine(engine_, std::move(reading), options);
-  if (MayPassByIgnoredLines(attempt)) {
-    reading = attempt.input->corrected_reading();
-    reading.step_lines = std::make_shared<const trace::file::StepLines>(attempt.input->FindStepLines());
-    if (reading.step_lines->has_misplaced_noise) attempt = RunEngine(engine_, std::move(reading), std::move(options));
-  }
+  std::vector<report::CheckCase> cases = RunEngine(engine_, std::move(reading), std::move(options)).cases;
   if (progress != nullptr) progress->set_second_reading(false);
-  std::vector<report::CheckCase> cases = std::move(attempt.cases);
-  for (report::CheckCase& c : cases) {
-    if (is_copy && c.result.failed_at) c.result.failed_at->file = survey_.path() == "-" ? "<stdin>" : survey_.path();
-  }
   return cases;
 }
 

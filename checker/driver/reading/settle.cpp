@@ -15,6 +15,8 @@
 #include "checker/driver/reading/order_guesses.h"
 #include "checker/driver/reading/stamp_guesses.h"
 #include "checker/driver/settings.h"
+#include "checker/os/interrupt.h"
+#include "trace/file/run.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::driver {
@@ -34,25 +36,49 @@ std::vector<refine::Verdict> VerdictsOf(const Attempt& attempt) {
   return verdicts;
 }
 
+bool ExplainsRejectedLine(const refine::CheckResult& result, const refine::CheckResult& other) {
+  const auto last = other.failed_at ? result.cut.find(other.failed_at->id.node) : result.cut.end();
+  return last != result.cut.end() &&
+         last->second >= std::pair(other.failed_at->id.incarnation, other.failed_at->id.seq);
+}
+
+// The reader has given the lines the name of the pipe, but not its doubts and errors.
+void NameAsPipe(const PipeCopy& copy, const std::string& pipe, report::CheckCase& c) {
+  c.trace = pipe;
+  if (c.result.failed_at && c.result.failed_at->file == copy.path()) c.result.failed_at->file = copy.name();
+  trace::Doubts doubts = c.result.doubts;
+  for (trace::Doubt& doubt : doubts) {
+    if (doubt.place.file == copy.path()) doubt.place.file = copy.name();
+  }
+  c.result.SetDoubts(std::move(doubts));
+}
+
 class Settlement {
  public:
-  Settlement(const Engine& engine, const std::string& path, const CheckOptions& options, Following* following)
-      : engine_(engine), options_(options), following_(following), survey_(path, options), second_(engine, survey_) {}
+  // `copy`: of a pipe, if `path` is that copy.
+  Settlement(const Engine& engine, const std::string& path, const CheckOptions& options, Following* following,
+             std::shared_ptr<const PipeCopy> copy = nullptr)
+      : engine_(engine),
+        options_(options),
+        following_(following),
+        copy_(std::move(copy)),
+        survey_(path, options),
+        second_(engine, survey_) {}
 
   Attempt Run() {
     const bool is_by_entity = engine_.kind == Engine::Kind::kByEntity;
     Attempt attempt = is_by_entity ? CheckByEntityFirst() : CheckWholeLogFirst();
-    if (survey_.may_check_again()) SetIgnoredLinesAside(engine_, survey_, second_, attempt);
+    if (!options_.checkpoint.resume.empty()) ResumeAsReleased(attempt);
+    if (NeedsFinishedLog(attempt) && CheckAsFinishedLog(attempt)) return attempt;
+    if (survey_.may_check_again()) SetIgnoredLinesAside(engine_, survey_, attempt);
     CompareStampMeanings(survey_, second_, attempt);
     DropCapsThatOnlyOrder(attempt);
-    if (!is_by_entity) CompareOrders(survey_, second_, attempt);
+    CompareReadings(engine_.kind, survey_, second_, attempt);
     if (!is_by_entity && !attempt.has_header) DoubtSkippedPart(attempt);
-    if (!is_by_entity) CompareWithFinishedLog(attempt);
     if (!survey_.is_whole_check()) {
       SuspectOnlyPartsWithSteps(survey_, attempt);
       return attempt;
     }
-    if (is_by_entity && survey_.may_check_again()) CompareWithLateLinesInPlace(survey_, second_, attempt);
     DoubtCappedGuesses(survey_, attempt);
     for (const Guess guess : AllGuesses()) {
       if (const std::optional<Alternative> alternative = guess(survey_, attempt)) Compare(*alternative, attempt);
@@ -67,6 +93,7 @@ class Settlement {
 
  private:
   [[nodiscard]] std::unique_ptr<TraceInput> FirstInput(Reading reading) const {
+    reading.copy_of_pipe = copy_;
     return InputFor(engine_, std::move(reading), options_, {following_, survey_.pipe_copy()});
   }
 
@@ -83,16 +110,19 @@ class Settlement {
   }
 
   // The logs of a folder are concurrent unless the user says otherwise. An order that follows their time stamps is one
-  // of those orders and far cheaper to find. If no order conforms, it is the one in which the guilty line fails first.
+  // of those orders and far cheaper to find. If no order conforms, it gives the plainest report, unless another
+  // order explains the line that it rejects.
   Attempt CheckWholeLogFirst() {
     if (options_.at > 0) return CheckUpToEvent();
-    std::unique_ptr<TraceInput> input =
-        FirstInput({.path = survey_.path(), .is_order_guessed = survey_.is_order_open() && survey_.is_whole_check()});
+    const bool has_other_reading = survey_.is_whole_check() || !(options_.follow || survey_.finished_path().empty());
+    std::unique_ptr<TraceInput> input = FirstInput({.path = survey_.path(),
+                                                    .is_order_guessed = survey_.is_order_open() && has_other_reading,
+                                                    .finds_ignored_lines = options_.follow && !options_.maps.empty()});
     const trace::file::StampOrder* const stamps = survey_.may_check_again() ? StampsOfFolder(*input) : nullptr;
     if (stamps == nullptr || stamps->clocks.size() < 2) return RunEngine(engine_, std::move(input));
     input = FirstInput(InOneOfItsOrders(input->corrected_reading(), *stamps));
     Attempt by_stamps = RunEngine(engine_, std::move(input));
-    SetIgnoredLinesAside(engine_, survey_, second_, by_stamps);
+    SetIgnoredLinesAside(engine_, survey_, by_stamps);
     const std::vector<refine::Verdict> verdicts = VerdictsOf(by_stamps);
     if (std::ranges::count(verdicts, refine::Verdict::kConforms) == std::ssize(verdicts)) return by_stamps;
     Reading unordered = by_stamps.input->corrected_reading();
@@ -101,7 +131,17 @@ class Settlement {
     input->history()->ContinueFrom(*by_stamps.input->history());
     Attempt concurrent = RunEngine(engine_, std::move(input));
     const bool has_violation = std::ranges::count(verdicts, refine::Verdict::kViolates) > 0;
-    return std::move(has_violation && verdicts == VerdictsOf(concurrent) ? by_stamps : concurrent);
+    if (!has_violation || verdicts != VerdictsOf(concurrent)) return concurrent;
+    bool is_any_explained = false;
+    for (std::size_t i = 0; i < verdicts.size(); ++i) {
+      const refine::CheckResult& in_time = by_stamps.cases[i].result;
+      refine::CheckResult& in_any_order = concurrent.cases[i].result;
+      if (in_time.verdict != refine::Verdict::kViolates || !ExplainsRejectedLine(in_any_order, in_time)) continue;
+      is_any_explained = true;
+      CompareVerdicts(in_any_order, in_time,
+                      {trace::DoubtKind::kStampOrder, "no order of the logs conforms; in that of the time stamps"});
+    }
+    return std::move(is_any_explained ? concurrent : by_stamps);
   }
 
   // --at counts events as the report of the whole check does.
@@ -129,7 +169,8 @@ class Settlement {
         FirstInput({.path = survey_.path(),
                     .is_file_order = is_open && !survey_.is_folder() && !engine_.has_log_fields,
                     .is_order_guessed = is_open,
-                    .keeps_stamps = is_open});
+                    .keeps_stamps = is_open,
+                    .placement = options_.follow ? Placement::kInPlace : Placement::kSorted});
     if (const trace::file::StampOrder* const stamps = StampsOfFolder(*input))
       input = FirstInput(InStampOrder(input->corrected_reading(), *stamps));
     return RunEngine(engine_, std::move(input));
@@ -144,17 +185,6 @@ class Settlement {
       if (alternative.has_more_orders && engine_.kind == Engine::Kind::kWholeLog)
         NoteLaterRejection(alternative, other, result);
       if (!IsDecided(result) || (alternative.counts && !alternative.counts(i, result, other))) continue;
-      if (alternative.is_conclusive) {
-        Reading reading = alternative.reading;
-        reading.step_lines = survey_.step_lines();
-        attempt = RunEngine(engine_, std::move(reading), options_);
-        CompareStampMeanings(survey_, second_, attempt);
-        DropCapsThatOnlyOrder(attempt);
-        return;
-      }
-      if (alternative.confirmation &&
-          Counterpart(second_.Under(*alternative.confirmation), i).verdict == refine::Verdict::kViolates)
-        continue;
       CompareVerdicts(result, other, alternative.doubt);
     }
   }
@@ -168,7 +198,6 @@ class Settlement {
       return;
     if (!survey_.may_check_again()) return CompareVerdicts(result, other, alternative.doubt);
     widest_ = alternative.reading;
-    widest_->step_lines = survey_.step_lines();
     widest_index_ = other.failed_at->index;
   }
 
@@ -191,34 +220,66 @@ class Settlement {
       Compare(WithWholeSets(sets, index, attempt), attempt);
   }
 
-  // With --follow, a pipe or a checkpoint, each declared time is taken as it comes, so no late step is sorted.
-  void CompareWithFinishedLog(Attempt& attempt) const {
-    const auto is_open = [](const report::CheckCase& c) { return ViolatesByOrder(c.result); };
-    if (attempt.input->can_sort() || std::ranges::none_of(attempt.cases, is_open)) return;
-    trace::file::ReaderOptions reader = attempt.input->reading().lanes.reader;
-    reader.copy = nullptr;
-    if (!MaySortByTime(reader)) return;
-    const std::string path =
-        options_.follow && !trace::file::IsReadOnce(survey_.path()) ? survey_.path() : survey_.finished_path();
-    if (path.empty() || (!options_.follow && !GoesBackInTime(path, reader))) return;
-    CheckOptions finished = ForVerdictOnly(options_);
-    finished.requires_end = false;
-    const Attempt whole = Settlement(engine_, path, finished, nullptr).Run();
-    trace::Doubt doubt(trace::DoubtKind::kStampOrder, {.file = survey_.path()},
-                       "late steps are not sorted in a pipe or with a checkpoint; as a plain file");
-    doubt.cure = "check the log as a file, without a checkpoint";
+  // A checkpoint has a digest of the events that it covers, and so of their lanes.
+  void ResumeAsReleased(Attempt& attempt) const {
+    const auto is_refused = [](const Attempt& one) {
+      const std::optional<observe::BadInput>& bad = one.cases.front().result.bad_input;
+      return bad && (bad->code == "checkpoint-differs" || bad->code == "other-trace");
+    };
+    if (!is_refused(attempt) || !attempt.input->reading().lanes.reader.stamp_order ||
+        !attempt.input->is_complete_file())
+      return;
+    Reading reading = attempt.input->corrected_reading();
+    reading.placement = Placement::kAsReleased;
+    if (Attempt released = RunEngine(engine_, std::move(reading), options_); !is_refused(released))
+      attempt = std::move(released);
+  }
+
+  // A pipe is sorted only within the window, and its orders cannot be searched. A checkpoint leaves the lines in their
+  // places, which is only one of their orders.
+  [[nodiscard]] bool NeedsFinishedLog(const Attempt& attempt) const {
+    const trace::file::ReaderOptions& reader = attempt.input->reading().lanes.reader;
+    const bool is_in_place = engine_.kind == Engine::Kind::kWholeLog && MaySortByTime(reader);
+    if (!is_in_place && !(reader.stamp_order && survey_.pipe_copy())) return false;
+    if (options_.at > 0 || (os::Interrupt::is_met() && !options_.follow)) return false;
+    return std::ranges::any_of(attempt.cases, [&](const report::CheckCase& c) {
+      const refine::CheckResult& result = c.result;
+      if (HasDoubt(result, trace::DoubtKind::kTimeGoesBack) || HasDoubt(result, trace::DoubtKind::kRunsBackwards))
+        return true;
+      if (result.bad_input) return result.bad_input->code == trace::CodeOf(trace::ErrorKind::kTimeOrder);
+      if (!is_in_place) return result.limit && result.limit->name == "orders";
+      return ViolatesByOrder(result) || (survey_.is_folder() && reader.envelope->has_late_line);
+    });
+  }
+
+  // False: the attempt stays, because the log cannot be read again or goes on.
+  bool CheckAsFinishedLog(Attempt& attempt) const {
+    const bool is_pipe = trace::file::IsReadOnce(survey_.path());
+    const std::string path = is_pipe ? survey_.finished_path() : survey_.path();
+    if (path.empty()) return false;
+    CheckOptions options = options_.follow ? ForVerdictOnly(options_) : options_;
+    options.checkpoint = {};
+    options.requires_end = options.requires_end && !options_.follow;
+    Attempt whole = Settlement(engine_, path, options, nullptr, survey_.pipe_copy()).Run();
     if (options_.follow) {
-      doubt.message = "--follow neither sorts late steps nor allows for the tick of a coarse clock; without it";
+      trace::Doubt doubt(trace::DoubtKind::kStampOrder, {.file = survey_.path()},
+                         "--follow does not sort the lines of a checkpoint; without both");
       doubt.cure = "check the finished log without --follow";
+      for (std::size_t i = 0; i < attempt.cases.size(); ++i) {
+        refine::CheckResult& result = attempt.cases[i].result;
+        const refine::CheckResult& other = Counterpart(whole.cases, i);
+        // A file that rotation has replaced no longer has the rejected line.
+        if (ViolatesByOrder(result) && other.verdict != refine::Verdict::kViolates && !other.bad_input &&
+            other.event_count >= result.event_count)
+          CompareVerdicts(result, other, doubt);
+      }
+      return false;
     }
-    for (std::size_t i = 0; i < attempt.cases.size(); ++i) {
-      refine::CheckResult& result = attempt.cases[i].result;
-      const refine::CheckResult& other = Counterpart(whole.cases, i);
-      // A file that rotation has replaced no longer has the rejected line.
-      if (ViolatesByOrder(result) && other.verdict != refine::Verdict::kViolates && !other.bad_input &&
-          other.event_count >= result.event_count)
-        CompareVerdicts(result, other, doubt);
+    attempt = std::move(whole);
+    for (report::CheckCase& c : attempt.cases) {
+      if (is_pipe) NameAsPipe(*survey_.pipe_copy(), survey_.path(), c);
     }
+    return true;
   }
 
   // Only the whole log could show whether the skipped part matters.
@@ -252,6 +313,7 @@ class Settlement {
   const Engine& engine_;
   const CheckOptions& options_;
   Following* following_;
+  std::shared_ptr<const PipeCopy> copy_;
   LogSurvey survey_;
   SecondCheck second_;
   std::optional<Reading> widest_;  // of the readings with more orders, the one that rejects the latest event
@@ -269,8 +331,10 @@ Reading ReadingOf(const report::CheckCase& checked) {
   if (!checked.reading) return reading;
   const trace::file::ReaderOptions& reader = checked.reading->lanes.reader;
   reading.stamp_order = reader.stamp_order;
-  reading.step_lines = reader.step_lines;
-  reading.sorts_by_time = reader.stamp_order && reader.stamp_order->stated_clock;
+  if (reader.late_lines) {
+    reading.reach = reader.late_lines->reach;
+    reading.finds_ignored_lines = reader.late_lines->finds_ignored_lines;
+  }
   if (reader.own_fields) reading.own_fields = *reader.own_fields;
   return reading;
 }

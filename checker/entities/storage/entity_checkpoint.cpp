@@ -22,6 +22,7 @@ constexpr std::string_view kCheckpointFormat = "{\"format\":\"kelpie.entity_chec
 constexpr std::string_view kFormatWithHiddenCounts = "{\"format\":\"kelpie.entity_checkpoint/1.1\"}\n";
 constexpr std::string_view kFormatWithTimers = "{\"format\":\"kelpie.entity_checkpoint/1.2\"}\n";
 constexpr std::string_view kFormatWithPendingTicks = "{\"format\":\"kelpie.entity_checkpoint/1.3\"}\n";
+constexpr std::string_view kFormatWithCoarseTimes = "{\"format\":\"kelpie.entity_checkpoint/1.4\"}\n";
 
 std::string DigestTextOf(std::string_view bytes) {
   trace::Digest digest;
@@ -45,8 +46,8 @@ std::string CheckpointBytes(const EntityCheckpoint& checkpoint) {
   std::string bytes(checkpoint.has_hidden_actions ? kFormatWithHiddenCounts : kCheckpointFormat);
   const RouterState& router = checkpoint.router;
   const Occurrences& ties = checkpoint.tally.ties;
-  const bool has_times = !checkpoint.timers.empty() || router.run > 0;
-  if (has_times) bytes = kFormatWithPendingTicks;
+  const bool has_times = !checkpoint.timers.empty() || router.run > 0 || checkpoint.has_coarse_times;
+  if (has_times) bytes = checkpoint.has_coarse_times ? kFormatWithCoarseTimes : kFormatWithPendingTicks;
   ByteWriter io(bytes);
   io(checkpoint, checkpoint.tally.has_observed, checkpoint.tally.unchecked, checkpoint.failed);
   io(EncodeTimelines(checkpoint.findings));
@@ -68,7 +69,8 @@ tl::expected<EntityCheckpoint, observe::BadInput> ReadEntityCheckpoint(const std
   std::string start(kFormatWithHiddenCounts.size(), '\0');
   start.resize(static_cast<std::size_t>(file.read(start.data(), std::ssize(start)).gcount()));
   std::string_view format = kCheckpointFormat;
-  for (const std::string_view later : {kFormatWithHiddenCounts, kFormatWithTimers, kFormatWithPendingTicks}) {
+  for (const std::string_view later :
+       {kFormatWithHiddenCounts, kFormatWithTimers, kFormatWithPendingTicks, kFormatWithCoarseTimes}) {
     if (start.starts_with(later)) format = later;
   }
   if (!start.starts_with(format)) return fail("this is no checkpoint of a mapping that defines Entities", anew);
@@ -83,7 +85,7 @@ tl::expected<EntityCheckpoint, observe::BadInput> ReadEntityCheckpoint(const std
   checkpoint.tally.has_observed = io.is_at_end() || io.Read<bool>();  // the last fields are optional
   if (!io.is_at_end()) io(checkpoint.tally.unchecked, checkpoint.failed);
   DecodeTimelines(io.is_at_end() ? "" : io.Read<std::string_view>(), checkpoint.findings);
-  checkpoint.has_timer_times = format == kFormatWithPendingTicks;
+  checkpoint.has_timer_times = format == kFormatWithPendingTicks || format == kFormatWithCoarseTimes;
   if (format == kFormatWithTimers || checkpoint.has_timer_times) io(checkpoint.router.tick_time, checkpoint.timers);
   Occurrences& ties = checkpoint.tally.ties;
   if (checkpoint.has_timer_times) io(checkpoint.router.run, checkpoint.router.last_ns, ties.count, ties.first);

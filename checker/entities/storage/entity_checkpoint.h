@@ -30,6 +30,7 @@ struct EntityCheckpoint {
   std::vector<std::string> failed = {};   // as Worker::SaveFailed returns them
   std::vector<std::string> timers = {};   // as Timekeeper::Save returns them; empty: there was no tick
   bool has_timer_times = true;            // false: `timers` are of version 1.2
+  bool has_coarse_times = false;          // a line may have Event::uncertainty_ns
   bool has_hidden_actions = false;        // with `timers`, it chooses the version that is written
 };
 

@@ -3,7 +3,7 @@
 //   IgnoredLines ignored(logs, is_step);
 //   if (!ignored.Contains("logs/app.log", 7)) ...
 //
-// The guesses about whole files mostly need the first steps of each, so they do not pay for FindStepLines.
+// The guesses about whole files mostly need the first steps of each, so they do not ask about every line.
 // Memory: a reader for each log that was asked about, and one bit for each line that it has read.
 #pragma once
 

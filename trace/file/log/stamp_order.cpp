@@ -7,6 +7,7 @@
 
 #include "trace/file/log/field_use.h"
 #include "trace/file/log/log_folder.h"
+#include "trace/file/log/step_lines.h"
 #include "trace/file/run.h"
 #include "trace/file/trace_reader.h"
 #include "trace/value/audit_cap.h"
@@ -54,11 +55,12 @@ void ForbidAsStep(Event& event, std::string reason) {
 }
 
 // A file that cannot be read has no stamps; the check reports why.
-LogSurvey SurveyLog(const Log& log, const IsStep& is_step, bool accepts_times = false) {
+LogSurvey SurveyLog(const Log& log, const IsStep& is_step) {
   LogSurvey survey;
   std::optional<TimeStamp> stamp;
   ReaderOptions options = log.options;
   options.own_fields = nullptr;
+  options.late_lines = nullptr;
   options.allows_plain_clocks = options.keeps_stamps = true;
   options.stamp_order = std::make_shared<const StampOrder>(
       StampOrder{.survey = [&stamp](const TimeStamp& found) { stamp = found; },
@@ -74,8 +76,8 @@ LogSurvey SurveyLog(const Log& log, const IsStep& is_step, bool accepts_times = 
     if (!more.ok() || !*more) break;
     const Event& event = line.event;
     survey.has_lines = true;
-    survey.has_own_order = HasLoggedOrder(event) || (event.hybrid_ns && !accepts_times) || event.id.incarnation != 0 ||
-                           line.counter || line.is_sorted_by_time;
+    survey.has_own_order = HasLoggedOrder(event) || (event.hybrid_ns && !options.stamp_order->stated_clock) ||
+                           event.id.incarnation != 0 || line.counter || line.is_sorted_by_time;
     if (survey.step_count >= kSurveyedStepsMax && !stamp) continue;
     const bool is_taken = is_step(line);
     std::vector<TimeStamp>& stamps = is_taken ? survey.step_stamps : survey.other_stamps;
@@ -126,8 +128,12 @@ void ShareScale(StampOrder& order) {
     if (zone_ns == 0 && clock.has_steps) zone_ns = 60'000 * kNsPerMs * clock.first.named_zone_minutes;
   }
   const std::int64_t origin_ns = origin.first_ns - (origin.first.clock == TimeStamp::Clock::kLocal ? zone_ns : 0);
+  order.finest_tick_ns = origin.first.tick_ns;
   for (auto& [path, clock] : order.clocks) {
-    if (clock.has_steps || !origin.has_steps) order.tick_ns = std::max(order.tick_ns, clock.first.tick_ns);
+    if (clock.has_steps || !origin.has_steps) {
+      order.tick_ns = std::max(order.tick_ns, clock.first.tick_ns);
+      order.finest_tick_ns = std::min(order.finest_tick_ns, clock.first.tick_ns);
+    }
     if (clock.first.clock == TimeStamp::Clock::kLocal) clock.first_ns -= zone_ns;
     if (clock.first.has_year()) continue;
     const std::int64_t lead_ns = ((clock.first.value - zone_ns - origin_ns) % kDayNs + kDayNs) % kDayNs;
@@ -148,6 +154,10 @@ std::int64_t RoundedDown(std::int64_t time_ns, std::int64_t tick_ns) {
   return time_ns - (time_ns % tick_ns + tick_ns) % tick_ns;
 }
 
+std::int64_t DistanceOf(std::int64_t from_ns, std::int64_t to_ns) {
+  return TimeBetween(from_ns, {TimeStamp::Clock::kNumber, to_ns});
+}
+
 // A clock that is set back at the end of summer time stands still.
 std::int64_t TimeAfter(std::int64_t time_ns, std::int64_t from, const TimeStamp& to) {
   const std::int64_t step_ns = TimeBetween(from, to);
@@ -161,7 +171,7 @@ std::int64_t TimeAfter(std::int64_t time_ns, std::int64_t from, const TimeStamp&
 std::optional<StampOrder> FindStampOrder(const std::string& path, const ReaderOptions& options, const IsStep& is_step) {
   Result<Logs> logs = ListLogs(path, options);
   if (!logs.ok()) return std::nullopt;
-  StampOrder order{.has_decrease = std::make_shared<std::atomic<bool>>(false)};
+  StampOrder order;
   if (options.stamp_order) order.stated_clock = options.stamp_order->stated_clock;
   std::ptrdiff_t step_log_count = 0;
   for (const Log& log : logs->all) {
@@ -174,20 +184,14 @@ std::optional<StampOrder> FindStampOrder(const std::string& path, const ReaderOp
     const std::vector<TimeStamp>& stamps = survey.step_stamps.empty() ? survey.other_stamps : survey.step_stamps;
     if (stamps.empty()) continue;
     const TimeStamp first = FirstOfMainClock(stamps);
-    order.clocks.emplace(
-        log.path, StampOrder::Clock{first, first.value, survey.step_count > 0, true, !survey.step_stamps.empty()});
+    order.clocks.emplace(log.path,
+                         StampOrder::Clock{first, first.value, survey.step_count > 0, !survey.step_stamps.empty()});
   }
   if (order.log_count > 1) ShareScale(order);
+  if (order.log_count == 1 && !order.clocks.empty()) order.finest_tick_ns = order.clocks.begin()->second.first.tick_ns;
   order.orders_all_steps =
       std::ranges::count_if(order.clocks, [](const auto& one) { return one.second.has_steps; }) == step_log_count;
   return order.clocks.empty() ? std::nullopt : std::optional(std::move(order));
-}
-
-bool HasProcessField(const std::string& path, const ReaderOptions& options, const IsStep& is_step) {
-  const Result<Logs> logs = ListLogs(path, options);
-  return logs.ok() && std::ranges::any_of(logs->all, [&](const Log& log) {
-           return !SurveyLog(log, is_step, true).process_field.empty();
-         });
 }
 
 std::vector<std::vector<std::int64_t>> TimesOnOneScale(const std::vector<std::vector<std::optional<TimeStamp>>>& logs) {
@@ -222,98 +226,153 @@ LineStamps::LineStamps(const ReaderOptions& options, const std::string& path)
       order_(*options.stamp_order),
       path_(path),
       is_file_order_(options.envelope && !options.envelope->is_causal),
-      may_rename_(options.is_verbatim || !NamesField(options, "node")) {
+      may_rename_(options.is_verbatim || !NamesField(options, "node")),
+      has_released_lanes_(options.late_lines && options.late_lines->has_released_lanes) {
+  constexpr int kLearnedStampsMax = 16;  // a stamp may lack its trailing zeros
   const auto clock = order_.clocks.find(path);
-  if (clock == order_.clocks.end()) return;
-  last_ = clock->second.first;
-  first_ns_ = last_ns_ = clock->second.first_ns;
-  is_clock_used_ = clock->second.is_used;
+  if (clock != order_.clocks.end()) {
+    last_ = clock->second.first;
+    last_ns_ = clock->second.first_ns;
+    tick_ns_ = clock->second.has_steps ? last_->tick_ns : 1;
+  } else if (order_.learns_clocks) {
+    learned_count_max_ = options.wait ? 1 : kLearnedStampsMax;
+  }
+}
+
+std::optional<TimeStamp> LineStamps::Find(const LocatedEvent& line, std::string_view text) {
+  if (order_.stated_clock && options_.envelope->last_stamp != nullptr) return *options_.envelope->last_stamp;
+  const std::optional<TimeStamp> stamp = order_.stated_clock ? std::nullopt : finder_.FindIn(path_, line.event, text);
+  if (stamp || !line.time) return stamp;
+  return TimeStamp{order_.stated_clock.value_or(TimeStamp::Clock::kStated), *line.time};
+}
+
+// Only a survey of all logs can put a stamp without a year on their common scale.
+void LineStamps::Learn(const TimeStamp& stamp) {
+  if (!stamp.has_unit() || (stamp.is_cyclic() && !options_.log.name.empty())) return;
+  tick_ns_ = last_ ? std::min(tick_ns_, stamp.tick_ns) : stamp.tick_ns;
+  if (!last_) last_ns_ = last_.emplace(stamp).value;
+  --learned_count_max_;
+}
+
+std::int64_t LineStamps::finest_tick_ns() const { return options_.log.name.empty() ? tick_ns_ : order_.finest_tick_ns; }
+
+std::int64_t LineStamps::clock_error_ns() const {
+  const bool is_stated = order_.clock_error_ns == INT64_MAX && order_.stated_clock;
+  const std::int64_t error_ns = is_stated ? options_.envelope->clock_error_ns.value_or(0) : order_.clock_error_ns;
+  if (has_released_lanes_ || error_ns > INT64_MAX - finest_tick_ns()) return error_ns;
+  return -RoundedDown(-error_ns, finest_tick_ns());
 }
 
 void LineStamps::Apply(LocatedEvent& line, std::string_view text, bool is_numbered, bool is_ignored) {
   Event& event = line.event;
-  std::optional<TimeStamp> stamp = order_.stated_clock ? std::nullopt : finder_.FindIn(path_, event, text);
-  if (!stamp && line.time) {
-    const TimeStamp* const written = order_.stated_clock ? options_.envelope->last_stamp : nullptr;
-    stamp =
-        written != nullptr ? *written : TimeStamp{order_.stated_clock.value_or(TimeStamp::Clock::kStated), *line.time};
-  }
+  const std::optional<TimeStamp> stamp = Find(line, text);
   if (order_.survey) return stamp ? order_.survey(*stamp) : void();
   line.is_sorted_by_time = order_.sorts_lines;
   const bool names_node = !event.id.node.empty();
   if (!names_node) event.id.node = options_.log.name;
+  if (is_learning() && stamp && !is_ignored) Learn(*stamp);
   if (!last_) {
-    if (order_.is_declared || (stamp && stamp->has_unit()))
+    if (stamp ? order_.is_declared || stamp->has_unit() : order_.is_declared && !is_learning())
       ForbidAsStep(event, "the first steps of its file have no time stamps by which they could be ordered");
-    return;
-  }
-  if (!is_clock_used_) {
-    line.is_sorted_by_time = false;
     return;
   }
   // The declared times of one log share a scale, on which a date without a zone counts as UTC.
   if (stamp && (stamp->clock == last_->clock || (order_.stated_clock && stamp->has_year() && last_->has_year()))) {
-    Advance(*stamp);
-    used_ = stamp;
+    last_ns_ = TimeAfter(last_ns_, last_->value, *stamp);
+    last_ = used_ = stamp;
   } else if (stamp) {
     ForbidAsStep(event, "its time stamp has another form than those of the first steps of its file");
   }
-  std::int64_t time_ns = RoundedDown(is_ignored ? first_ns_ : last_ns_, order_.tick_ns);
+  std::int64_t time_ns = has_released_lanes_ ? RoundedDown(last_ns_, order_.tick_ns) : last_ns_;
+  if (!has_released_lanes_) event.uncertainty_ns = std::max<std::int64_t>(tick_ns_ - finest_tick_ns(), 0);
   const bool keeps_place = !order_.sorts_lines || is_numbered;
   std::int64_t& greatest_ns =
-      greatest_ns_.try_emplace(keeps_place && is_file_order_ ? "" : event.id.node, time_ns).first->second;
-  if (is_ignored) time_ns = greatest_ns;
-  greatest_ns = std::max(greatest_ns, time_ns);
-  // An end stays behind the lines that other threads stamped a moment later but wrote before it.
-  const bool is_end = event.kind == EventKind::kEnd;
-  const std::int64_t lag_ms = TimeBetween(time_ns, {TimeStamp::Clock::kNumber, greatest_ns}) / kNsPerMs;
-  event.hybrid_ns = keeps_place || (is_end && lag_ms <= options_.log_limits.late_ms_max) ? greatest_ns : time_ns;
-  if (keeps_place || names_node || !may_rename_) return;
-  if (event.kind == EventKind::kStep) {
-    Lanes& lanes = LanesOf(event);
-    if (is_ignored && !lanes.ends_ns.empty()) event.hybrid_ns = time_ns = lanes.ends_ns[lanes.current];
-    TakeLane(lanes, time_ns, !is_ignored && last_ns_ < std::exchange(lanes.last_ns, last_ns_));
-    event.id.node += lanes.suffix + LaneSuffix(lanes.current);
-  } else if (is_end && !event.id.node.empty()) {  // without a node it ends all nodes anyway
-    LogLine log = event.log ? *event.log : LogLine();
-    NoteEndOfLanes(event.id.node, log);
-    for (const auto& [process, lanes] : process_lanes_) NoteEndOfLanes(event.id.node + lanes.suffix, log);
-    event.log = std::make_shared<const LogLine>(std::move(log));
-    // The next line continues this lane, so it follows the end even if their stamps are equal.
-    if (!lanes_.ends_ns.empty() && lanes_.ends_ns[lanes_.current] <= *event.hybrid_ns)
-      event.id.node += LaneSuffix(lanes_.current);
+      greatest_ns_.try_emplace(keeps_place && is_file_order_ ? "" : event.id.node, INT64_MIN).first->second;
+  Lanes& lanes = LanesOf(event, names_node);
+  const bool has_lanes = !keeps_place && may_rename_ && !(names_node && has_released_lanes_);
+  const auto add_lane = [&] {
+    if (lanes.current > 0 || (!names_node && !lanes.suffix.empty()))
+      event.id.node += lanes.suffix + LaneSuffix(lanes.current);
+  };
+  if (is_ignored) {
+    // In a followed folder its time shows the other logs how far this one has come.
+    const bool may_lead = !keeps_place && !(options_.late_lines->is_followed && options_.log.name.empty());
+    const std::int64_t above_ns = keeps_place ? greatest_ns : std::max(last_step_ns_, lanes.last_ns);
+    event.hybrid_ns = may_lead ? std::max(time_ns, above_ns) : above_ns;
+    if (event.hybrid_ns == INT64_MIN) event.hybrid_ns.reset();
+    if (has_lanes) add_lane();
+    return;
   }
+  if (!stamp) time_ns = std::max(time_ns, last_step_ns_);
+  last_step_ns_ = time_ns;
+  greatest_ns = std::max(greatest_ns, time_ns);
+  greatest_step_ns_ = std::max(greatest_step_ns_, time_ns);
+  if (LateLines* const late = options_.late_lines.get())
+    late->lateness_ns = std::max(late->lateness_ns, DistanceOf(time_ns, greatest_step_ns_));
+  // An end stays behind the lines that other threads stamped a moment later but wrote before it. A return stays behind
+  // its call, and a named node has one operation at a time.
+  const bool is_end = event.kind == EventKind::kEnd;
+  const bool is_operation = event.kind == EventKind::kCall || event.kind == EventKind::kReturn;
+  if (is_operation && names_node) lanes = {.suffix = lanes.suffix, .has_operations = true};
+  const bool follows_call = !has_released_lanes_ && (lanes.has_operations || event.kind == EventKind::kReturn);
+  const std::int64_t lag_ns = DistanceOf(time_ns, greatest_ns);
+  const bool stays = keeps_place || (is_end && lag_ns / kNsPerMs <= options_.log_limits.late_ms_max) ||
+                     (follows_call && lag_ns <= clock_error_ns());
+  event.hybrid_ns = stays ? greatest_ns : time_ns;
+  if (!has_lanes || lanes.has_operations) return;
+  if (is_end) EndLanes(lanes, names_node, event);
+  if (event.kind != EventKind::kStep) return;
+  const std::int64_t own_ns = stamp ? last_ns_ : std::max(last_ns_, time_ns);
+  TakeLane(lanes, event, own_ns < std::exchange(lanes.last_ns, own_ns));
+  add_lane();
 }
 
-void LineStamps::Advance(const TimeStamp& stamp) {
-  last_ns_ = TimeAfter(last_ns_, std::exchange(last_, stamp).value_or(stamp).value, stamp);
+void LineStamps::EndLanes(const Lanes& lanes, bool names_node, Event& end) const {
+  if (end.id.node.empty()) return;  // it ends all nodes anyway
+  LogLine log = end.log ? *end.log : LogLine();
+  NoteEndOfLanes(end.id.node + lanes.suffix, log);
+  for (const auto& [process, of_process] : process_lanes_) {
+    if (!names_node) NoteEndOfLanes(end.id.node + of_process.suffix, log);
+  }
+  end.log = std::make_shared<const LogLine>(std::move(log));
+  // The next line continues this lane, so it follows the end even if their stamps are equal.
+  if (!names_node && !lanes.ends_ns.empty() && lanes.ends_ns[lanes.current] <= end.hybrid_ns)
+    end.id.node += LaneSuffix(lanes.current);
 }
 
 Doubts LineStamps::ReachedCaps() const {
   Doubts caps;
   if (kProcessesCap.IsReached(process_lanes_.size())) caps.push_back(kProcessesCap.DoubtAt({.file = path_}));
   const auto is_full = [](const Lanes& lanes) { return kLanesCap.IsReached(lanes.ends_ns.size()); };
-  if (is_full(lanes_) || std::ranges::any_of(process_lanes_, [&](const auto& one) { return is_full(one.second); }))
+  const auto has_full = [&](const auto& all) {
+    return std::ranges::any_of(all, [&](const auto& one) { return is_full(one.second); });
+  };
+  if (is_full(lanes_) || has_full(process_lanes_) || has_full(node_lanes_))
     caps.push_back(kLanesCap.DoubtAt({.file = path_}));
   for (Doubt& cap : caps) cap.is_note = true;
   return caps;
 }
 
 // Further processes keep the order of the file among themselves.
-LineStamps::Lanes& LineStamps::LanesOf(const Event& event) {
-  const std::optional<std::string> process =
-      order_.separates_processes ? TextOfArgument(event, order_.process_field) : std::nullopt;
+LineStamps::Lanes& LineStamps::LanesOf(const Event& event, bool names_node) {
+  if (names_node) {
+    const auto [lanes, is_new] = node_lanes_.try_emplace(event.id.node);
+    if (is_new) lanes->second.suffix = kLateLanes;
+    return lanes->second;
+  }
+  const bool separates = order_.separates_processes && event.kind == EventKind::kStep;
+  const std::optional<std::string> process = separates ? TextOfArgument(event, order_.process_field) : std::nullopt;
   if (!process || (kProcessesCap.IsReached(process_lanes_.size()) && !process_lanes_.contains(*process))) return lanes_;
   return process_lanes_.try_emplace(*process, Lanes{.suffix = "@" + *process}).first->second;
 }
 
 // Where time decreases, another thread or the next of several joined logs begins.
-void LineStamps::TakeLane(Lanes& lanes, std::int64_t time_ns, bool is_late) const {
+void LineStamps::TakeLane(Lanes& lanes, const Event& step, bool is_late) const {
   std::vector<std::int64_t>& ends_ns = lanes.ends_ns;
+  const std::int64_t time_ns = step.hybrid_ns.value_or(0);
   if (ends_ns.empty() || is_late || time_ns < ends_ns[lanes.current]) {
-    if (!ends_ns.empty() && order_.has_decrease) *order_.has_decrease = true;
     const auto has_ended = [&](std::int64_t end_ns) {
-      return TimeBetween(end_ns, {TimeStamp::Clock::kNumber, time_ns}) > order_.clock_error_ns;
+      return DistanceOf(end_ns, time_ns - step.uncertainty_ns) > clock_error_ns();
     };
     const auto free = static_cast<std::size_t>(std::ranges::find_if(ends_ns, has_ended) - ends_ns.begin());
     lanes.current = kLanesCap.IsReached(free) ? (lanes.current + 1) % kLanesCap.max : free;

@@ -5,10 +5,9 @@
 //
 // Each log has one clock, the most frequent among its first steps. A line without a stamp has the time of the line
 // before it, and so has one with a stamp of another clock, which no rule may take. Lines with equal times keep the
-// order of their file, unless a stamp decreases between them.
+// order of their file, unless a stamp decreases between them: a late step continues in another lane.
 #pragma once
 
-#include <atomic>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -29,15 +28,14 @@ struct StampOrder {
     TimeStamp first;
     std::int64_t first_ns = 0;  // the same on the scale that all logs share
     bool has_steps = true;      // false: the log is noise, so its clock sets neither the scale nor the tick
-    bool is_used = true;        // false: nothing orders the log against the others
     bool has_stamped_steps = true;
   };
 
   std::map<std::string, Clock> clocks;  // by the path of a log's oldest part; a log without stamps has none
   std::size_t log_count = 0;            // that have lines
   bool orders_all_steps = true;         // each log with steps has a clock
-  std::int64_t tick_ns = 1;             // of the coarsest clock; times are rounded down to it
-  std::int64_t clock_error_ns = 0;
+  std::int64_t tick_ns = 1;             // of the coarsest clock, if there are several logs
+  std::int64_t clock_error_ns = 0;      // INT64_MAX: that of the envelope, once a time has shown its unit
   // False: a late line stays in its place, so each order of this reading is also one of the reading without stamps.
   bool sorts_lines = true;
   bool is_declared = false;                      // by LogFields, so no rule may take a line of a log without stamps
@@ -46,8 +44,8 @@ struct StampOrder {
   bool separates_processes = false;              // each value of that field is a node
   // If set, the stamp of a line is the `time` of LogFields. A number is on a clock of this kind.
   std::optional<TimeStamp::Clock> stated_clock;
-  // If not null, a reader sets it when a stamp decreases, which lets lines with equal stamps change places.
-  std::shared_ptr<std::atomic<bool>> has_decrease;
+  std::int64_t finest_tick_ns = 1;  // of the logs with steps
+  bool learns_clocks = false;       // a log without a clock gets that of its first steps
 };
 
 [[nodiscard]] inline bool HasLoggedOrder(const Event& event) {
@@ -60,9 +58,6 @@ struct StampOrder {
 [[nodiscard]] std::optional<StampOrder> FindStampOrder(const std::string& path, const ReaderOptions& options,
                                                        const IsStep& is_step);
 
-// Whether the first steps of the logs have a field by which StampOrder::separates_processes could tell them apart.
-[[nodiscard]] bool HasProcessField(const std::string& path, const ReaderOptions& options, const IsStep& is_step);
-
 // The times of the lines of several logs, given their stamps, on the scale that an order by these stamps would have. A
 // line without a stamp of its log's clock has the time of the line before it. Empty unless each log has a clock.
 [[nodiscard]] std::vector<std::vector<std::int64_t>> TimesOnOneScale(
@@ -74,8 +69,12 @@ class LineStamps {
   // `options` must outlive this. Requires: `options.stamp_order`.
   LineStamps(const ReaderOptions& options, const std::string& path);
 
-  // `is_numbered`: the line's seq confirms its place on its node. `is_ignored`: it stays with the line before it.
+  // `is_numbered`: the line's seq confirms its place on its node. `is_ignored`: it is never late, and makes no line so.
   void Apply(LocatedEvent& line, std::string_view text, bool is_numbered, bool is_ignored);
+  // The log has no clock yet, or its next stamps may still show a finer tick.
+  [[nodiscard]] bool is_learning() const { return learned_count_max_ > 0; }
+  // Rounded up to the finest tick: no two stamps differ by less, so this gives each line the whole of that tick.
+  [[nodiscard]] std::int64_t clock_error_ns() const;
   // The last stamp that has ordered a line.
   [[nodiscard]] const std::optional<TimeStamp>& last() const { return used_; }
   // Notes about the caps that have ordered lines which might be concurrent. They can only cause a violation.
@@ -88,12 +87,16 @@ class LineStamps {
     std::vector<std::int64_t> ends_ns;
     std::size_t current = 0;
     std::int64_t last_ns = INT64_MIN;  // of the last step, before it was rounded
+    bool has_operations = false;       // of a named node; its calls and returns pair by that name, so it has one lane
   };
 
-  void Advance(const TimeStamp& stamp);
-  [[nodiscard]] Lanes& LanesOf(const Event& event);
-  // Chooses the lane for the present line. `is_late`: its stamp decreases, although rounding may hide that.
-  void TakeLane(Lanes& lanes, std::int64_t time_ns, bool is_late) const;
+  [[nodiscard]] std::optional<TimeStamp> Find(const LocatedEvent& line, std::string_view text);
+  void Learn(const TimeStamp& stamp);
+  [[nodiscard]] std::int64_t finest_tick_ns() const;
+  [[nodiscard]] Lanes& LanesOf(const Event& event, bool names_node);
+  // Chooses the lane for a step. `is_late`: its stamp decreases, although rounding may hide that.
+  void TakeLane(Lanes& lanes, const Event& step, bool is_late) const;
+  void EndLanes(const Lanes& lanes, bool names_node, Event& end) const;
 
   const ReaderOptions& options_;
   const StampOrder& order_;
@@ -102,13 +105,17 @@ class LineStamps {
   std::optional<TimeStamp> used_;
   bool is_file_order_;
   bool may_rename_;
-  bool is_clock_used_ = true;
+  bool has_released_lanes_;
+  int learned_count_max_ = 0;      // of further stamps
   std::optional<TimeStamp> last_;  // absent: the log has no clock
-  std::int64_t first_ns_ = 0;
+  std::int64_t tick_ns_ = 1;
   std::int64_t last_ns_ = 0;
-  std::map<std::string, std::int64_t> greatest_ns_;  // by node, where lines stay in their places
+  std::int64_t last_step_ns_ = INT64_MIN;
+  std::int64_t greatest_step_ns_ = INT64_MIN;
+  std::map<std::string, std::int64_t> greatest_ns_;  // of the steps, by node
   Lanes lanes_;
   std::map<std::string, Lanes> process_lanes_;  // by the value of the process field
+  std::map<std::string, Lanes> node_lanes_;     // by the node that the lines name
 };
 
 }  // namespace kelpie::trace::file

@@ -1,9 +1,10 @@
-// Which lines of a log no rule takes, so that their time stamps have no effect on the steps around them.
+// What the readers of a log know of its late lines, and of the lines that no rule takes.
 //
-//   options.step_lines = std::make_shared<const StepLines>(FindStepLines("logs", options, is_step));
+//   options.late_lines = std::make_shared<LateLines>(LateLines{.reach = LateLines::Reach::kNone});
+//   ... if a reader fails and `reach` has grown, read again ...
 //
-// A reader that has them keeps an ignored line with the line before it. Asking the rules about each line costs nearly
-// as much as a check, so a caller does that only after a stamp has decreased. Memory: one bit for each line.
+// The stamp of an ignored line must not make a step late. Asking the rules about each line costs nearly as much as a
+// check, so readers do that only once a stamp has decreased. Threads: one at a time.
 #pragma once
 
 #include <cstdint>
@@ -15,22 +16,29 @@
 
 namespace kelpie::trace::file {
 
-struct StepLines {
-  // By file and line number. A line that holds several records is ignored only if all of them are.
-  std::map<std::string, std::vector<bool>> ignored;
-  // These two are known only if the stamps sort the lines.
-  bool has_misplaced_noise = false;  // a stamp decreases at an ignored line, or right after one
-  std::int64_t lateness_ns = 0;      // the most by which a step is earlier than one before it in its log
+struct LateLines {
+  // How late the lines of a sorted log may be.
+  enum class Reach : std::uint8_t {
+    kNone,    // no stamp decreases, so the rules are not asked
+    kWindow,  // trace/order/time_window.h sorts the lines
+    kAny,     // trace/order/time_sort.h does, unless the log can be read only once or still grows
+  };
 
-  [[nodiscard]] bool IsIgnored(const std::string& file, std::uint64_t line) const;
+  Reach reach = Reach::kAny;
+  bool finds_ignored_lines = false;  // also where the lines stay in their places
+  bool are_all_steps = false;        // as under EntityTick, where each stamp lets time pass
+  bool is_followed = false;
+  // For stored witnesses and checkpoints: stamps are rounded to the coarsest tick, ignored lines count, and named nodes
+  // have no lanes.
+  bool has_released_lanes = false;
+  std::int64_t lateness_ns = 0;  // the most by which a step was earlier than one above it in its log
+  // By log, for each record so far. Later readers then need no rules, and give the lines the same places.
+  std::map<std::string, std::vector<bool>> is_ignored = {};
 };
 
 // Whether the line is neither a step nor a part of one, nor the end of a run.
 [[nodiscard]] inline bool IsIgnoredLine(const LocatedEvent& line, const IsStep& is_step) {
   return line.event.kind == EventKind::kStep && line.event.group.empty() && !is_step(line);
 }
-
-// Reads each log to its end or its first error. Requires: it can be read again.
-[[nodiscard]] StepLines FindStepLines(const std::string& path, const ReaderOptions& options, const IsStep& is_step);
 
 }  // namespace kelpie::trace::file

@@ -28,7 +28,10 @@ void TimeDirection::Note(const LocatedEvent& line, const std::string& file, cons
   const bool has_clock_error = line.time && options_.envelope && options_.envelope->time_decrease_max;
   // The records of a batch were merged by their own times, not by those in their text.
   const std::string_view text = record.source.resource == 0 ? record.text : std::string_view();
-  std::optional<TimeStamp> stamp = has_clock_error ? std::nullopt : stamps_.FindIn(file, line.event, text);
+  const TimeStamp* const stated = options_.envelope && !has_clock_error ? options_.envelope->last_stamp : nullptr;
+  std::optional<TimeStamp> stamp = stated != nullptr ? std::optional(*stated)
+                                   : line.time       ? std::nullopt
+                                                     : stamps_.FindIn(file, line.event, text);
   if (!stamp && line.time) stamp = {TimeStamp::Clock::kStated, *line.time};
   if (!stamp || (line.event.log && !line.event.log->lack.empty())) return;
   Series& series = SeriesOf(line.event.id.node, *stamp, file);

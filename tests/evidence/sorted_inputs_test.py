@@ -1,0 +1,162 @@
+"""`clock_error` orders a file, a pipe, a followed log and a checkpoint alike, and stored files keep their lanes."""
+
+import shutil
+import subprocess
+import unittest
+from pathlib import Path
+
+from evidence_fixture import LOCK, LOCK_RULES, EvidenceTest, mapping
+from following_test import FollowingTest
+
+STAMPS = '[clock_error |-> "0.002"]'
+TIMES = '[time |-> event.ts, clock_error |-> "0.002"]'
+NODES = '[node |-> event.who, time |-> event.ts, clock_error |-> "0.002"]'
+RULES = LOCK_RULES + 'IgnoredLines == event.op = "ping"'
+ONE_KEY = '\nEntities == IF "op" \\in DOMAIN event THEN {"lock"} ELSE {}'
+OPERATIONS = {"+": "acquire", "-": "release", "?": "ping"}
+
+
+def log(steps: str, is_coarse: bool = False) -> str:
+    """`20+ann` is an acquire at 20 ms, `20-ann` a release, and `20?ann` a line that is ignored."""
+    lines = []
+    for word in steps.split():
+        ms, sign, who = word.partition(next(sign for sign in OPERATIONS if sign in word))
+        seconds, fraction = divmod(int(ms), 1000)
+        stamp = f"10:{seconds // 60:02}:{seconds % 60:02}" + ("" if is_coarse else f".{fraction:03}")
+        lines.append(f"ts=2026-03-02T{stamp}Z op={OPERATIONS[sign]} who={who}\n")
+    return "".join(lines)
+
+
+def turns(first_ms: int, count: int, pause_ms: int = 10) -> str:
+    return " ".join(f"{first_ms + pause_ms * i}{'+-'[i % 2]}cy" for i in range(2 * count))
+
+
+class Finished(EvidenceTest):
+    def expect(self, exit_code: int, steps: str, line: int = 0) -> None:
+        """In a file, from a pipe and with a checkpoint."""
+        self.write({"a.log": log(steps)})
+        for arguments, text in ((["a.log"], ""), (["-"], log(steps)), (["a.log", "--checkpoint", "state"], "")):
+            with self.subTest(steps=steps[:60], arguments=arguments):
+                result = self.check_json(exit_code, *arguments, "--map", "M.tla", "--strict", input=text)
+                if line:
+                    self.assertEqual((result["event"]["file"], result["event"]["line"]),
+                                     ("<stdin>" if text else "a.log", line))
+
+    def test_a_step_is_sorted_however_late_it_is(self) -> None:
+        for fields in STAMPS, TIMES, NODES:
+            self.write(LOCK, mapping(RULES, fields))
+            for count in 1, 100, 1000:  # within the window, and beyond it
+                self.expect(0, f"0+ann {turns(20, count)} 10-ann")
+                self.expect(1, f"0+ann {turns(20, count)} 25-ann", 2)
+
+    def test_steps_within_the_error_may_need_another_order(self) -> None:
+        for fields in STAMPS, TIMES, NODES:
+            self.write(LOCK, mapping(RULES, fields))
+            self.expect(0, "0+ann 12-ann 10+bob 30-bob")
+            self.expect(1, "0+ann 13-ann 10+bob 30-bob", 3)
+
+    def test_an_ignored_line_makes_no_step_late(self) -> None:
+        for fields in STAMPS, TIMES:
+            self.write(LOCK, mapping(RULES, fields))
+            for noise_ms in 0, 11, 3_000_000:
+                self.expect(1, f"10-ann {noise_ms}?cy 10+ann 20+bob 30-bob", 1)
+
+    def test_a_pipe_without_stamps_is_refused(self) -> None:
+        self.write(LOCK, mapping(RULES, STAMPS))
+        self.assertIn("no time stamp", self.check(3, "-", "--map", "M.tla", input="op=acquire who=ann\n"))
+
+    def test_each_log_has_its_own_tick(self) -> None:
+        for rules in RULES, RULES + ONE_KEY:
+            for fields in STAMPS, NODES:
+                self.write(LOCK, mapping(rules, fields))
+                for fine, coarse, other, exit_code in (
+                        ("1100+ann 2001-ann", "1000+bob 5000-bob", "", 0),
+                        ("1100+ann 2002-ann", "1000+bob 5000-bob", "", 1),
+                        ("1100+ann 1900-ann", "1000+bob 1000-bob", "1200+cy 1300-cy", 1),
+                        ("1100+ann", "1000-ann", "", 0)):
+                    with self.subTest(rules=rules, fields=fields, fine=fine, other=other):
+                        self.write({"run/a.log": log(fine), "run/b.log": log(coarse, is_coarse=True),
+                                    "run/c.log": log(other or "9000?cy")})
+                        self.check(exit_code, "run", "--map", "M.tla", "--strict")
+
+    def test_a_checkpoint_by_entity_keeps_the_tick_of_a_line(self) -> None:
+        self.write(LOCK, mapping(RULES + ONE_KEY, STAMPS))
+        for release_ms, exit_code in (2001, 0), (2002, 1):
+            self.write({"run/a.log": log("100+ann"), "run/b.log": log("1000+bob", is_coarse=True)})
+            self.check(1, "run", "--map", "M.tla", "--checkpoint", "state")
+            self.assertIn(b"entity_checkpoint/1.4", (self.folder / "state").read_bytes()[:50])
+            self.write({"run/a.log": log(f"100+ann {release_ms}-ann")})
+            self.check(exit_code, "run", "--map", "M.tla", "--resume", "state")
+
+    def test_a_step_before_a_checkpoint_by_entity_is_a_doubt(self) -> None:
+        self.write(LOCK, mapping(RULES + ONE_KEY, STAMPS), {"run/a.log": log("0+ann 50-ann"), "run/b.log": log("0?cy")})
+        self.check(0, "run", "--map", "M.tla", "--checkpoint", "state")
+        for steps, exit_code in ("60+bob 70-bob", 0), ("20+bob 30-bob", 2):
+            self.write({"run/b.log": log(f"0?cy {steps}")})
+            self.check(exit_code, "run", "--map", "M.tla", "--resume", "state", "--strict")
+
+    def test_a_folder_blames_no_line_that_another_order_explains(self) -> None:
+        self.write(LOCK, mapping(RULES), {"run/a.log": log("0+ann 11-ann"),
+                                          "run/b.log": log(f"10+bob 20-bob {turns(30, 5)} 200-bob")})
+        result = self.check_json(1, "run", "--map", "M.tla")
+        self.assertEqual((result["event"]["file"], result["event"]["line"]), ("run/b.log", 13))
+        self.assertIn("violates at run/b.log:1", str(result["doubts"]))
+
+
+class Followed(FollowingTest):
+    def follow(self, steps: str, fields: str = STAMPS) -> None:
+        self.start({**LOCK, **mapping(RULES, fields), "a.log": log(steps)}, "a.log", ("--map", "M.tla", "--strict"))
+
+    def test_a_late_step_is_waited_for(self) -> None:
+        for fields in STAMPS, TIMES, NODES:
+            self.follow(f"0+ann {turns(20, 5)}", fields)
+            self.append("a.log", log("10-ann"))
+            self.assertEqual(self.stop(0)["events"], 12)
+
+    def test_a_violation_is_final_when_the_window_has_passed_it(self) -> None:
+        for steps, line in ("0+ann 10+bob", 2), ("0+ann 11-ann 10+bob 20+ann", 4):
+            self.follow(f"{steps} {turns(100, 50, 100)}")
+            self.assertEqual(self.result(1)["event"]["line"], line)
+
+    def test_a_violation_is_final_when_the_log_is_idle(self) -> None:
+        self.follow("0+ann 10+bob 20?cy")
+        self.assertEqual(self.result(1)["event"]["line"], 2)
+
+    def test_a_step_beyond_the_window_is_a_doubt(self) -> None:
+        self.follow(f"{turns(100, 50, 100)} 0+ann 1-ann")
+        self.assertIn("time-goes-back", [doubt["code"] for doubt in self.stop(2)["doubts"]])
+
+    def test_a_pipe(self) -> None:
+        self.start({**LOCK, **mapping(RULES, STAMPS)}, "-", ("--map", "M.tla"), stdin=subprocess.PIPE)
+        self.checker.stdin.write(log(f"0+ann 20+bob 10-ann 30-bob 40-bob {turns(100, 50, 100)}"))
+        self.checker.stdin.flush()
+        self.assertEqual(self.result(1)["event"]["line"], 5)
+
+
+class Released(EvidenceTest):
+    """The release 1847df02 has stored these files. It rounded stamps, and gave other lanes to the lines."""
+
+    def setUp(self) -> None:
+        super().setUp()
+        shutil.copytree(Path(__file__).parent / "testdata/released_lanes", self.folder, dirs_exist_ok=True)
+
+    def test_a_witness_holds(self) -> None:
+        for name in "coarse.Stamps", "node.Nodes", "noise.Stamps", "time.Times":
+            with self.subTest(name=name):
+                self.run_verb(0, "recheck", f"{name}.witness")
+
+    def test_a_checkpoint_resumes(self) -> None:
+        for trace, rules in (("coarse", "Stamps"), ("coarse", "ByKey"), ("node.log", "Nodes"), ("noise.log", "Stamps"),
+                             ("time.log", "Times")):
+            with self.subTest(trace=trace, rules=rules):
+                options = (trace, "--map", f"{rules}.tla", "--resume", f"{trace.removesuffix('.log')}.{rules}.state")
+                self.check(0, *options)
+                file = self.folder / ("coarse/a.log" if trace == "coarse" else trace)
+                text = file.read_text()
+                file.write_text(text + log("50000-ann").replace("\n", " host=h\n"))
+                self.check(1, *options)
+                file.write_text(text)
+
+
+if __name__ == "__main__":
+    unittest.main()
