@@ -51,7 +51,7 @@ CheckArguments::CheckArguments()
   AddNoCachesOption(command_, check.evaluation);
   command_.BeginGroup("Help");
   command_.SetShortHelp({"--spec", "--config", "--constant", "--map", "--hidden", "--strict", "--coverage", "--html",
-                         "--minimize", "--json"});
+                         "--minimize", "--seconds", "--assume-end", "--json"});
   command_.SetExamples({
       {"kelpie check", "Run the checks that the nearest kelpie.toml names."},
       {"kelpie check run-7", "Check a folder of trace files against the specifications that they name."},

@@ -7,6 +7,7 @@
 
 #include "trace/file/run.h"
 #include "trace/file/trace_reader.h"
+#include "trace/value/log_lanes.h"
 
 namespace kelpie::driver {
 
@@ -137,6 +138,8 @@ void Watermark::Note(const trace::file::LocatedEvent& located) {
   awaited_.erase(event.id.node);
   last_ = event.id.node;
   settled_.Note(located);
+  // A sorted log that has opened a further lane may open another, as a silent file may name another node.
+  if (located.settled_ns && trace::WithoutLane(event.id.node) != event.id.node) silent_files_.insert("");
 }
 
 void Watermark::Begin() {

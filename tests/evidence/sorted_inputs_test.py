@@ -95,6 +95,25 @@ class Finished(EvidenceTest):
             self.write({"run/b.log": log(f"0?cy {steps}")})
             self.check(exit_code, "run", "--map", "M.tla", "--resume", "state", "--strict")
 
+    def test_a_checkpoint_by_entity_sorts_a_step_that_is_later_than_the_error(self) -> None:
+        for fields in STAMPS, TIMES, NODES:
+            (self.folder / "state").unlink(missing_ok=True)
+            self.write(LOCK, mapping(RULES + ONE_KEY, fields))
+            for steps, exit_code in ("", 0), ("50+ann 60-ann", 0), ("50+ann 60-ann 70-ann", 1):
+                with self.subTest(fields=fields, steps=steps):
+                    self.write({"a.log": log(f"0+ann 20+bob 30-bob 10-ann {steps}")})
+                    self.check(exit_code, "a.log", "--map", "M.tla", "--resume", "state", "--checkpoint", "state",
+                               "--strict")
+
+    def test_a_whole_log_may_grow_by_a_step_that_precedes_its_checkpoint(self) -> None:
+        self.write(LOCK, mapping(RULES, STAMPS), {"a.log": log(turns(100, 20))})
+        self.check(0, "a.log", "--map", "M.tla", "--checkpoint", "state", "--checkpoint-every", "0")
+        for steps, exit_code in ("0+ann 10-ann", 0), ("0+ann 105-ann", 1):
+            self.write({"a.log": log(f"{turns(100, 20)} {steps}")})
+            self.assertIn("checked again", self.check(exit_code, "a.log", "--map", "M.tla", "--resume", "state"))
+        self.write({"a.log": log(turns(101, 20))})
+        self.check(3, "a.log", "--map", "M.tla", "--resume", "state")
+
     def test_a_folder_blames_no_line_that_another_order_explains(self) -> None:
         self.write(LOCK, mapping(RULES), {"run/a.log": log("0+ann 11-ann"),
                                           "run/b.log": log(f"10+bob 20-bob {turns(30, 5)} 200-bob")})
@@ -125,6 +144,13 @@ class Followed(FollowingTest):
     def test_a_step_beyond_the_window_is_a_doubt(self) -> None:
         self.follow(f"{turns(100, 50, 100)} 0+ann 1-ann")
         self.assertIn("time-goes-back", [doubt["code"] for doubt in self.stop(2)["doubts"]])
+
+    def test_a_signal_does_not_end_the_wait_for_a_buffered_writer(self) -> None:
+        late, in_order = "0+ann 20+bob 10-ann 40+cy", "0+ann 10-ann 20+bob 40+cy"
+        for fields, steps, exit_code in (STAMPS, late, 2), (NODES, late, 2), (STAMPS, in_order, 1):
+            with self.subTest(fields=fields, steps=steps):
+                self.follow(steps, fields)
+                self.stop(exit_code)
 
     def test_a_pipe(self) -> None:
         self.start({**LOCK, **mapping(RULES, STAMPS)}, "-", ("--map", "M.tla"), stdin=subprocess.PIPE)

@@ -431,7 +431,7 @@ Status LineSource::CheckTime(LocatedEvent& out) {
                .message = "the log runs backwards: the time of this line is before that of line " +
                           std::to_string(line) + " of its node, by more than `clock_error`",
                .hint = "put the oldest line first, for example with `tac`; if only the time stamps are out of order, "
-                       "raise `clock_error`. `seq`, file order, and a check by entity that follows or has a checkpoint, do not sort the lines"};
+                       "raise `clock_error`. Lines are not sorted under `seq` or file order, nor by entity while a log is followed"};
 }
 
 void LineSource::ReadJepsenKind(Event& event) {

@@ -61,6 +61,7 @@ Status TimeWindow::Admit(std::size_t log, Line line) {
     doubt_->cure = "check the finished log as a file, or raise `clock_error` to the greatest delay of a line";
     time_ns = released_ns_;
   }
+  own.has_late_line = own.has_late_line || (time_ns && *time_ns < own.latest_ns);
   if (time_ns > own.latest_ns) {
     own.latest_ns = *time_ns;
     if (options_.wait) own.advanced_at = Clock::now();
@@ -87,7 +88,10 @@ Status TimeWindow::ReadLine(std::size_t log) {
   if (*line) return Admit(log, std::move(*line));
   unread_.erase({own.floor_ns, log});
   const file::Follower* const follower = file::Follower::Of(options_.wait);
-  if (follower != nullptr && follower->is_stopped() && logs_.size() > 1) cut_ns_ = std::min(cut_ns_, own.latest_ns);
+  if (follower == nullptr || !follower->is_stopped()) return {};
+  // A writer of a log with late lines may still have some in its buffer.
+  if (own.has_late_line && own.floor_ns <= own.latest_ns) cut_ns_ = std::min(cut_ns_, own.floor_ns);
+  if (logs_.size() > 1) cut_ns_ = std::min(cut_ns_, own.latest_ns);
   return {};
 }
 

@@ -49,6 +49,7 @@ class TimeWindow {
     std::int64_t latest_ns = INT64_MIN;
     std::int64_t floor_ns = INT64_MIN;  // it holds back no earlier line
     Clock::time_point advanced_at = Clock::now();
+    bool has_late_line = false;
   };
   struct Held {
     std::tuple<std::int64_t, std::size_t, std::uint64_t> key;  // time, log, number
@@ -72,7 +73,7 @@ class TimeWindow {
   std::vector<Held> held_;                                 // a heap
   std::uint64_t count_ = 0;
   std::int64_t released_ns_ = INT64_MIN;
-  std::int64_t cut_ns_ = INT64_MAX;  // the least time at which a signal has ended one of several logs
+  std::int64_t cut_ns_ = INT64_MAX;  // after a signal: the earliest time that a further line might have had
   std::optional<Error> error_;
   std::optional<Doubt> doubt_;
 };

@@ -269,7 +269,7 @@ TraceInput::Failure TraceInput::UseLogFields() {
     const std::shared_ptr<EventMapper> mapper = own.lock();
     return mapper ? mapper->IsStep(line) : other(line);
   };
-  const bool keeps_places = given_.placement == Placement::kInPlace || options_.checkpoint.is_wanted();
+  const bool keeps_places = given_.placement == Placement::kInPlace;
   const auto bind = [&] {
     return BindLogFields(side.mapping->module(), *sources_, side.search.eval, options_.order, path(),
                          StepTestForReader(), reading_, keeps_places);

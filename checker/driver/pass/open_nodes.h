@@ -16,6 +16,7 @@
 #include "checker/driver/check_options.h"
 #include "checker/driver/following.h"
 #include "checker/driver/input/event_stream.h"
+#include "trace/value/log_lanes.h"
 
 namespace kelpie::driver {
 
@@ -56,6 +57,7 @@ class OpenNodes {
   void NoteTime(const trace::file::LocatedEvent& line) {
     settled_.Note(line);
     if (line.event.id.node != newest_) other_ = std::exchange(newest_, line.event.id.node);
+    has_lanes_ = has_lanes_ || trace::WithoutLane(line.event.id.node) != line.event.id.node;
     is_in_time_ = line.settled_ns >= line.event.hybrid_ns;
   }
 
@@ -70,7 +72,7 @@ class OpenNodes {
     if (settled_.is_sorted() && newest_) {
       if (settled_.Covers(settled_)) return is_stopped_ ? std::set<std::string>() : std::set{*newest_};
       if (is_in_time_ && other_) return std::set{*newest_, *other_};
-      if (!is_stopped_) return std::nullopt;
+      if (!is_stopped_ || has_lanes_) return std::nullopt;
     }
     std::set<std::string> nodes(trace_.header().nodes.begin(), trace_.header().nodes.end());
     std::map<std::string, std::uint64_t> last;  // incarnation, by node
@@ -107,6 +109,7 @@ class OpenNodes {
   SettledTime settled_{trace_};
   std::optional<std::string> newest_;  // the last two nodes that had a line
   std::optional<std::string> other_;
+  bool has_lanes_ = false;
   bool is_in_time_ = false;  // no later line precedes the last one
 };
 

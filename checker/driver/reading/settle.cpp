@@ -42,6 +42,17 @@ bool ExplainsRejectedLine(const refine::CheckResult& result, const refine::Check
          last->second >= std::pair(other.failed_at->id.incarnation, other.failed_at->id.seq);
 }
 
+bool RefusesCheckpoint(const Attempt& attempt) {
+  const std::optional<observe::BadInput>& bad = attempt.cases.front().result.bad_input;
+  return bad && (bad->code == "checkpoint-differs" || bad->code == "other-trace");
+}
+
+// One that the reading could not put in its place.
+bool HasLateStep(const refine::CheckResult& result) {
+  return HasDoubt(result, trace::DoubtKind::kTimeGoesBack) || HasDoubt(result, trace::DoubtKind::kRunsBackwards) ||
+         (result.bad_input && result.bad_input->code == trace::CodeOf(trace::ErrorKind::kTimeOrder));
+}
+
 // The reader has given the lines the name of the pipe, but not its doubts and errors.
 void NameAsPipe(const PipeCopy& copy, const std::string& pipe, report::CheckCase& c) {
   c.trace = pipe;
@@ -68,7 +79,7 @@ class Settlement {
   Attempt Run() {
     const bool is_by_entity = engine_.kind == Engine::Kind::kByEntity;
     Attempt attempt = is_by_entity ? CheckByEntityFirst() : CheckWholeLogFirst();
-    if (!options_.checkpoint.resume.empty()) ResumeAsReleased(attempt);
+    if (options_.checkpoint.is_wanted() && attempt.input->is_complete_file()) TryOtherPlacement(attempt);
     if (NeedsFinishedLog(attempt) && CheckAsFinishedLog(attempt)) return attempt;
     if (survey_.may_check_again()) SetIgnoredLinesAside(engine_, survey_, attempt);
     CompareStampMeanings(survey_, second_, attempt);
@@ -94,6 +105,8 @@ class Settlement {
  private:
   [[nodiscard]] std::unique_ptr<TraceInput> FirstInput(Reading reading) const {
     reading.copy_of_pipe = copy_;
+    if (options_.checkpoint.is_wanted() || (options_.follow && engine_.kind == Engine::Kind::kByEntity))
+      reading.placement = Placement::kInPlace;
     return InputFor(engine_, std::move(reading), options_, {following_, survey_.pipe_copy()});
   }
 
@@ -169,8 +182,7 @@ class Settlement {
         FirstInput({.path = survey_.path(),
                     .is_file_order = is_open && !survey_.is_folder() && !engine_.has_log_fields,
                     .is_order_guessed = is_open,
-                    .keeps_stamps = is_open,
-                    .placement = options_.follow ? Placement::kInPlace : Placement::kSorted});
+                    .keeps_stamps = is_open});
     if (const trace::file::StampOrder* const stamps = StampsOfFolder(*input))
       input = FirstInput(InStampOrder(input->corrected_reading(), *stamps));
     return RunEngine(engine_, std::move(input));
@@ -220,19 +232,28 @@ class Settlement {
       Compare(WithWholeSets(sets, index, attempt), attempt);
   }
 
-  // A checkpoint has a digest of the events that it covers, and so of their lanes.
-  void ResumeAsReleased(Attempt& attempt) const {
-    const auto is_refused = [](const Attempt& one) {
-      const std::optional<observe::BadInput>& bad = one.cases.front().result.bad_input;
-      return bad && (bad->code == "checkpoint-differs" || bad->code == "other-trace");
-    };
-    if (!is_refused(attempt) || !attempt.input->reading().lanes.reader.stamp_order ||
-        !attempt.input->is_complete_file())
-      return;
+  // A checkpoint has a digest of the events that it covers, so only the placement that wrote it can resume it.
+  void TryOtherPlacement(Attempt& attempt) const {
+    const trace::file::ReaderOptions& reader = attempt.input->reading().lanes.reader;
+    const bool is_by_entity = engine_.kind == Engine::Kind::kByEntity;
+    const bool is_refused = RefusesCheckpoint(attempt);
+    const bool must_sort = is_by_entity && MaySortByTime(reader) && !os::Interrupt::is_met() &&
+                           (is_refused || HasLateStep(attempt.cases.front().result));
+    if (!must_sort && !(is_refused && reader.stamp_order)) return;
     Reading reading = attempt.input->corrected_reading();
-    reading.placement = Placement::kAsReleased;
-    if (Attempt released = RunEngine(engine_, std::move(reading), options_); !is_refused(released))
-      attempt = std::move(released);
+    reading.placement = must_sort ? Placement::kSorted : Placement::kAsReleased;
+    if (Attempt other = RunEngine(engine_, std::move(reading), options_); !RefusesCheckpoint(other)) {
+      attempt = std::move(other);
+    } else if (!is_by_entity && !attempt.sides.empty() && reader.late_lines->lateness_ns > 0) {
+      // The log may have grown by a step that belongs among the covered ones, and it still has all its lines.
+      CheckOptions anew = options_;
+      anew.checkpoint.resume.clear();
+      attempt = RunEngine(engine_, attempt.input->corrected_reading(), std::move(anew));
+      for (report::CheckCase& c : attempt.cases) {
+        c.result.AddDoubt({trace::DoubtKind::kCheckpoint,
+                           "the sorted log begins otherwise than at the checkpoint, so all of it was checked again"});
+      }
+    }
   }
 
   // A pipe is sorted only within the window, and its orders cannot be searched. A checkpoint leaves the lines in their
@@ -244,9 +265,7 @@ class Settlement {
     if (options_.at > 0 || (os::Interrupt::is_met() && !options_.follow)) return false;
     return std::ranges::any_of(attempt.cases, [&](const report::CheckCase& c) {
       const refine::CheckResult& result = c.result;
-      if (HasDoubt(result, trace::DoubtKind::kTimeGoesBack) || HasDoubt(result, trace::DoubtKind::kRunsBackwards))
-        return true;
-      if (result.bad_input) return result.bad_input->code == trace::CodeOf(trace::ErrorKind::kTimeOrder);
+      if (HasLateStep(result) || result.bad_input) return HasLateStep(result);
       if (!is_in_place) return result.limit && result.limit->name == "orders";
       return ViolatesByOrder(result) || (survey_.is_folder() && reader.envelope->has_late_line);
     });
