@@ -1,6 +1,7 @@
 """With --assume-end, pending work is a violation unless another order, a hidden step or an open call can do it."""
 
 import json
+import re
 import unittest
 
 from evidence_fixture import EvidenceTest, json_lines, mapping
@@ -25,6 +26,55 @@ RULES = r"""Mapping == \/ event.op = "in" /\ HandIn(event.bag)
 SPEC = ("t.jsonl", "--spec", "Laundry.tla")
 MAPPED = ("t.log", "--map", "M.tla")
 HINT = "if the run is over, --assume-end makes pending work a violation"
+
+# A worker that is killed between End and Ack leaves its job unsettled, unless another worker runs it again.
+QUEUE = {
+    "Queue.tla": r"""---- MODULE Queue ----
+EXTENDS Naturals
+Job == 1..60
+Worker == {"w1", "w2", "w3"}
+VARIABLES stage, owner, pc
+Init == stage = [j \in Job |-> "new"] /\ owner = [j \in Job |-> "none"] /\ pc = [w \in Worker |-> "down"]
+Go(w, from, to) == pc[w] = from /\ pc' = [pc EXCEPT ![w] = to]
+Move(j, from, to, w) == stage[j] = from /\ stage' = [stage EXCEPT ![j] = to] /\ owner' = [owner EXCEPT ![j] = w]
+Accept(j) == Move(j, "new", "queued", "none") /\ UNCHANGED pc
+Grab(w, j) == Go(w, "idle", "got") /\ Move(j, "queued", "out", w)
+Begin(w, j) == owner[j] = w /\ Go(w, "got", "run") /\ UNCHANGED <<stage, owner>>
+End(w, j) == owner[j] = w /\ Go(w, "run", "worked") /\ UNCHANGED <<stage, owner>>
+Ack(w, j) == owner[j] = w /\ Go(w, "worked", "idle") /\ Move(j, "out", "done", "none")
+Crash(w) == /\ pc[w] # "down" /\ pc' = [pc EXCEPT ![w] = "down"]
+            /\ owner' = [j \in Job |-> IF owner[j] = w THEN "none" ELSE owner[j]] /\ UNCHANGED stage
+Start(w) == Go(w, "down", "idle") /\ UNCHANGED <<stage, owner>>
+Requeue(j) == owner[j] = "none" /\ Move(j, "out", "queued", "none") /\ UNCHANGED pc
+Ping(w) == pc[w] # "down" /\ UNCHANGED <<stage, owner, pc>>
+Next == \/ \E j \in Job : Accept(j) \/ Requeue(j)
+        \/ \E w \in Worker : \/ Crash(w) \/ Start(w) \/ Ping(w)
+                             \/ \E j \in Job : Grab(w, j) \/ Begin(w, j) \/ End(w, j) \/ Ack(w, j)
+Settled == \A j \in Job : stage[j] = "queued" ~> stage[j] = "done"
+====
+""",
+    "Queue.cfg": "INIT Init\nNEXT Next\nPROPERTY Settled\n",
+    **mapping(r"""Mapping == \/ event.op = "accept" /\ Accept(event.job)
+           \/ event.op = "start" /\ Start(event.by)
+           \/ event.op = "ping" /\ Ping(event.by)
+           \/ event.op = "begin" /\ Begin(event.by, event.job)
+           \/ event.op = "end" /\ End(event.by, event.job)
+Hidden == [Grab |-> Nat, Ack |-> Nat, Crash |-> 1, Requeue |-> Nat]""", extends="Queue"),
+}
+
+
+def queue_log(job_count, killed_after, repeated=(), lost=(), ping_count=0):
+    """Three workers take turns. A job that is `repeated` first runs on a worker that dies before its Ack."""
+    lines = [f"start by=w{worker}" for worker in (1, 2, 3)]
+    for job in range(1, job_count + 1):
+        worker = (job - 1) % 3 + 1
+        run = [f"begin by=w{worker} job={job}", f"end by=w{worker} job={job}"]
+        restart = [f"start by=w{worker}"]
+        lines += [f"accept job={job}"]
+        lines += run + restart if job in repeated else []
+        lines += run[:1] + restart if job in lost else run
+        lines += restart if job in killed_after else []
+    return "".join(f"op={line}\n" for line in lines + ["ping by=w1"] * ping_count)
 
 
 def step(action, *arguments, **fields):
@@ -146,6 +196,37 @@ class AssumedEndTest(EvidenceTest):
         self.assertIn("check the finished log", self.check(3, *MAPPED, "--assume-end", "--follow"))
         self.write(LAUNDRY, {"t.jsonl": json_lines([step("HandIn", 1)]) + "{]\n" + json_lines([step("Wash", 1)])})
         self.assertNotIn("violated", self.check(3, *SPEC, "--assume-end"))
+
+
+class KilledWhileIdleTest(EvidenceTest):
+    """The fewest hidden steps before a restart are a Crash without the Ack, and only the end shows the difference."""
+
+    def check_queue(self, exit_code, text):
+        self.write(QUEUE, {"t.log": text})
+        # The limits are too small for any search but the directed one.
+        return self.check(exit_code, *MAPPED, "--assume-end", "--max-cuts", "4000", "--max-frontier", "30",
+                          "--witness", "w.jsonl")
+
+    def assert_settled(self, text):
+        self.assertIn("Settled: satisfied", self.check_queue(0, text))
+        self.assertIn("holds", self.run_verb(0, "recheck", "w.jsonl"))
+
+    def test_one_kill(self):
+        self.assert_settled(queue_log(20, killed_after={1}))
+
+    def test_more_lines_after_the_kill_than_the_first_window_holds(self):
+        self.assert_settled(queue_log(60, killed_after={1}, ping_count=8200))
+
+    def test_several_kills(self):
+        self.assert_settled(queue_log(40, killed_after={1, 2, 3, 17, 30, 40}))
+
+    def test_only_the_last_run_of_a_job_is_acknowledged(self):
+        self.assert_settled(queue_log(20, killed_after={2, 9}, repeated={2, 5}))
+
+    def test_a_lost_job_does_not_pass_and_is_named_first(self):
+        report = self.check_queue(2, queue_log(20, killed_after={1, 15}, lost={8}))
+        # The Ack of job 20 can come only after the last line, and the report of a failure leaves such steps out.
+        self.assertIn(re.findall(r"owed since .* for j = (\d+)", report), (["8"], ["8", "20"]))
 
 
 if __name__ == "__main__":

@@ -2,10 +2,12 @@
 
 #include <algorithm>
 #include <bit>
+#include <set>
 #include <utility>
 
 #include "checker/base/assert.h"
 #include "checker/eval/work_limit.h"
+#include "checker/liveness/progress.h"
 #include "checker/refine/first_turn.h"
 #include "checker/refine/furthest_line.h"
 #include "checker/value/value_order.h"
@@ -24,6 +26,7 @@ constexpr std::uint64_t kPlateauFactorAtEnd = 2;
 constexpr std::uint64_t kDirectedAttemptsMax = 100;
 constexpr int kSubgoalDepthMax = 3;
 constexpr std::size_t kSearchedItemsMax = 8;  // of those that are ready together
+constexpr std::uint64_t kObligationPlateauMax = 20;
 
 bool HaveOneSubject(const Condition* a, const Condition* b) {
   return a == b || (a->subject != 0 && a->subject == b->subject);
@@ -43,6 +46,18 @@ Conditions WithoutSubjectsOf(Conditions conditions, const Conditions& others) {
     return std::ranges::any_of(others, [&](const Condition* other) { return HaveOneSubject(one, other); });
   });
   return conditions;
+}
+
+// Its distance is 0 in the states in which a behavior that owes only this conjunct may end.
+Condition ConditionOfEnd(liveness::Progress& progress, std::uint32_t number, const liveness::Obligations& conjunct,
+                         const State& sample) {
+  std::set<std::uint32_t> slots;
+  for (const eval::StatePath& path : progress.PathsOf(conjunct, sample)) slots.insert(path.variable);
+  const auto distance = [&progress, owed = progress.Only({{number, conjunct}})](const State& state) {
+    return static_cast<GoalDistance>(std::ranges::count(
+        progress.Tell(owed, state, true), liveness::LivenessStatus::kViolated, &liveness::PropertyProgress::status));
+  };
+  return {distance, {slots.begin(), slots.end()}};
 }
 
 }  // namespace
@@ -71,7 +86,7 @@ DirectedSearch::DirectedSearch(Stepper& stepper, const std::vector<OrderItem>& i
   };
 }
 
-OrderAnswer DirectedSearch::Run(const std::vector<State>& initial_states) {
+OrderAnswer DirectedSearch::Run(const std::vector<State>& initial_states, bool is_whole_run) {
   end_ = {Cut(chains_.size()), StartsOf(initial_states)};
   for (std::vector<ItemId> ready; !(ready = ReadyItems()).empty();) {
     if (FurthestLine* const furthest = context_.stepper.budget().furthest)
@@ -88,6 +103,7 @@ OrderAnswer DirectedSearch::Run(const std::vector<State>& initial_states) {
     state_count_at_attempt_ = state_count_;
     if (attempt_ >= kAttemptsInPlace) BeginAgain();
   }
+  if (is_whole_run && context_.stepper.progress() != nullptr && !path_.empty()) MeetObligations();
   return Answer(path_, end_, OrderAnswer::Kind::kFound);
 }
 
@@ -210,11 +226,15 @@ void DirectedSearch::Place(std::size_t index, ItemId item, GapSearch::Result fou
   path_.push_back(std::move(gap));
   if (path_.size() <= longest_) return;
   longest_ = path_.size();
-  state_count_at_longest_ = state_count_at_attempt_ = state_count_;
-  ns_at_longest_ = eval::WorkMeter::ns();
+  RenewBudget();
   attempt_ = 0;
   preserved_.clear();
   if (budget_.progress != nullptr) budget_.progress->set_event(placed.where.index);
+}
+
+void DirectedSearch::RenewBudget() {
+  state_count_at_longest_ = state_count_at_attempt_ = state_count_;
+  ns_at_longest_ = eval::WorkMeter::ns();
 }
 
 std::vector<HiddenPath> DirectedSearch::StartsOf(std::vector<State> states) const {
@@ -354,6 +374,105 @@ void DirectedSearch::BeginAgain() {
   if (attempt_ % 4 == 0) carried_.clear();
 }
 
+// --- liveness
+
+void DirectedSearch::MeetObligations() {
+  std::optional<std::vector<Obligation>> unmet = UnmetObligations();
+  for (const bool is_quick : {true, false}) {
+    if (!unmet || unmet->empty()) return;
+    Conditions all;
+    std::set<std::uint32_t> slots(context_.slots.begin(), context_.slots.end());
+    for (const Obligation& one : *unmet) {
+      all.push_back(&one.condition);
+      slots.insert(one.condition.slots.begin(), one.condition.slots.end());
+    }
+    context_.slots.assign(slots.begin(), slots.end());
+    // The walk itself takes the hidden steps after the last item.
+    const GapSearch::Result after_last =
+        Search(path_.size(), {end_.starts.data(), 1}, path_.back()->item, {all, {}, false}, kObligationPlateauMax);
+    if (after_last.distance == 0) return;
+    Path old = path_;
+    Point old_end = end_;
+    RenewBudget();
+    const Plans added = PlanObligations(old, *unmet, is_quick);
+    RenewBudget();
+    auto left = !added.empty() && FollowWith(old, added, old.size()) ? UnmetObligations() : std::nullopt;
+    if (left && left->size() < unmet->size()) {
+      unmet = std::move(left);
+    } else {
+      path_ = std::move(old);
+      end_ = std::move(old_end);
+    }
+  }
+}
+
+std::optional<std::vector<DirectedSearch::Obligation>> DirectedSearch::UnmetObligations() {
+  liveness::Progress& progress = *context_.stepper.progress();
+  liveness::Owed owed = progress.Begin();
+  for (std::size_t index = 0; index < path_.size(); ++index) {
+    const std::vector<State>& states = path_[index]->path.states;
+    for (std::size_t i = 0; i < states.size(); ++i)
+      owed = progress.After(owed, states[i], i + 1 < states.size() ? states[i + 1] : StateAfter(index), index);
+  }
+  const State& last = StateAfter(path_.size() - 1);
+  owed = progress.After(owed, last, last, path_.size());  // the last state may raise obligations too
+  std::vector<Obligation> unmet;
+  for (const liveness::PropertyState& property : owed->of_property) {
+    if (owed->error || property.violated_at) return std::nullopt;
+    property.conjuncts.ForEach([&](std::uint64_t number, const liveness::Obligations& conjunct) {
+      Obligation one{ConditionOfEnd(progress, static_cast<std::uint32_t>(number), conjunct, last)};
+      for (const liveness::FormulaId id : conjunct.front()) {
+        if (const auto* const since = property.since.Find(id))
+          one.since = std::max<std::size_t>(one.since, since->event);
+      }
+      if (one.condition.distance(last) > 0) unmet.push_back(std::move(one));
+    });
+  }
+  return unmet;
+}
+
+DirectedSearch::Plans DirectedSearch::PlanObligations(const Path& old, std::vector<Obligation> unmet, bool is_quick) {
+  constexpr std::size_t kQuickItemsMax = 16;
+  Plans added;
+  for (std::size_t index = old.size(); index-- > 0 && !unmet.empty() && states_left_in_attempt() > 0;) {
+    const std::vector<HiddenPath> start = context_.StartsOf({old[index]->path.states.front()});
+    Conditions wanted;
+    for (const Obligation& one : unmet) wanted.push_back(&one.condition);
+    const GapSearch::Result found =
+        Search(index, start, old[index]->item, {wanted, {}, false}, is_quick ? 1 : kObligationPlateauMax);
+    const Plans own = {{index, reviser_.PlanOf(found.path)}};
+    const std::size_t last = is_quick ? std::min(old.size(), index + kQuickItemsMax) : old.size();
+    const bool fits = found.has_fallen && FollowWith(old, own, last);
+    if (fits) added.insert(*own.begin());
+    const State& reached = fits ? found.path.states.back() : found.path.states.front();
+    std::erase_if(unmet,
+                  [&](const Obligation& one) { return one.since >= index || one.condition.distance(reached) == 0; });
+    if (is_quick || fits) RenewBudget();
+  }
+  return added;
+}
+
+bool DirectedSearch::FollowWith(const Path& old, const Plans& added, std::size_t last) {
+  const std::size_t first = added.begin()->first;
+  path_.assign(old.begin(), old.begin() + static_cast<std::ptrdiff_t>(first));
+  end_ = {old[first]->point.cut, context_.StartsOf({old[first]->path.states.front()})};
+  const Conditions none;
+  for (std::size_t index = first; index < last && !is_out_of_time(); ++index) {
+    const ItemId item = old[index]->item;
+    GapReviser::Plan plan = reviser_.PlanOf(old[index]->path);
+    if (const auto more = added.find(index); more != added.end())
+      plan.insert(plan.begin(), more->second.begin(), more->second.end());
+    GapSearch replay(context_, {index, end_.starts, items_[item], none, none, none});
+    const HiddenPath path = replay.Replay(plan);
+    GapSearch::Result found = Search(index, {&path, 1}, item, {{}, {}}, kObligationPlateauMax);
+    if (found.distance > 0 && end_.starts.size() > 1)
+      found = Search(index, end_.starts, item, {{}, {}}, kObligationPlateauMax);
+    if (found.distance > 0) break;
+    Place(index, item, std::move(found));
+  }
+  return path_.size() == last;
+}
+
 // --- results
 
 void DirectedSearch::NoteDeadEnd(const std::vector<Blocked>& blocked) {
@@ -373,7 +492,9 @@ void DirectedSearch::ReportStall() {
   const bool is_at_dead_end = !best_.blocked.empty() && best_.path.size() == longest_;
   if (!is_at_dead_end && path_.size() < longest_) return;
   const Blocked* const first = is_at_dead_end ? &*std::ranges::min_element(best_.blocked, {}, &Blocked::item) : nullptr;
-  const OrderItem& item = items_[first != nullptr ? first->item : std::ranges::min(ReadyItems())];
+  const std::vector<ItemId> ready = first != nullptr ? std::vector{first->item} : ReadyItems();
+  if (ready.empty()) return;
+  const OrderItem& item = items_[std::ranges::min(ready)];
   if (!furthest->WantsRejection(item.where.index)) return;
   const HiddenPath& nearest = first != nullptr ? first->nearest.path : end_.starts.front();
   furthest->OfferRejection(context_.stepper, nearest.states.back(), item.observation, item.where);

@@ -7,6 +7,8 @@
 // that fails too, it searches longer plateaus, and at last begins again further back with other choices.
 // A brief search, which has a CutBudget::stall_max, also asks a GapReviser at each new dead end and after each failed
 // attempt. A revision changes all later choices, so the thorough search that follows a brief one has none.
+// If the run is over and the path leaves liveness obligations unmet, it adds hidden steps to the latest gap in which
+// they meet one, and keeps the other steps.
 // It only proposes: an OrderWalk replays what it finds, and it never answers that there is no order.
 // Limits: optional items are left out. It stops after half of CutBudget::cuts_max states without getting further, or
 // after CutBudget::stall_max.
@@ -30,7 +32,8 @@ class DirectedSearch {
   DirectedSearch(Stepper& stepper, const std::vector<OrderItem>& items, const CutBudget& budget);
 
   // kFound, or kSpent with the longest path and the nearest miss of each item that is ready after it.
-  [[nodiscard]] OrderAnswer Run(const std::vector<eval::State>& initial_states);
+  // `is_whole_run`: the items are all that has happened, and the run is over.
+  [[nodiscard]] OrderAnswer Run(const std::vector<eval::State>& initial_states, bool is_whole_run = false);
 
  private:
   using Cut = DeadEnd::Cut;
@@ -38,6 +41,13 @@ class DirectedSearch {
   using Gap = DeadEnd::Gap;
   using Path = DeadEnd::Path;
   using Blocked = DeadEnd::Blocked;
+  using Plans = std::map<std::size_t, GapReviser::Plan>;  // by gap
+
+  // What a liveness property still requires after the path.
+  struct Obligation {
+    Condition condition;    // a behavior that ends in the state meets it
+    std::size_t since = 0;  // gap
+  };
 
   [[nodiscard]] bool IsReady(ItemId item, const Cut& cut) const;
   // The preferred ones first. Empty: the path is complete.
@@ -61,6 +71,15 @@ class DirectedSearch {
   // True: the longest path has grown.
   [[nodiscard]] bool Revise(std::uint64_t failure_count);
   void BeginAgain();
+  void MeetObligations();
+  // Those that the last state does not meet. Nothing: a property is violated or undecided whatever follows.
+  [[nodiscard]] std::optional<std::vector<Obligation>> UnmetObligations();
+  // Hidden steps for the beginnings of gaps that meet obligations. A quick search takes only steps that meet one at
+  // once, and tries only the next few items after them. Overwrites the path.
+  [[nodiscard]] Plans PlanObligations(const Path& old, std::vector<Obligation> unmet, bool is_quick);
+  // Makes the path `old` up to `last`, with more steps. False: some item no longer follows. Requires: there is a plan.
+  [[nodiscard]] bool FollowWith(const Path& old, const Plans& added, std::size_t last);
+  void RenewBudget();
   void NoteDeadEnd(const std::vector<Blocked>& blocked);
   // Explains the furthest rejection to Budget::furthest, when that is due.
   void ReportStall();

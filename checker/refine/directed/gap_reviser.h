@@ -20,6 +20,8 @@ namespace kelpie::refine {
 
 class GapReviser {
  public:
+  using Plan = std::vector<GapSearch::Planned>;
+
   struct Revision {
     std::size_t first = 0;  // the gaps before it stay as they are
     std::vector<GapSearch::Result> gaps = {};
@@ -35,12 +37,11 @@ class GapReviser {
   // `failure_count`: how often the search has failed at this dead end. 0 renews the budget, and later ones go further
   // back.
   [[nodiscard]] std::optional<Revision> Run(std::uint64_t failure_count);
+  [[nodiscard]] Plan PlanOf(const HiddenPath& path) const;
   // The states that were generated.
   [[nodiscard]] std::uint64_t state_count() const { return state_count_; }
 
  private:
-  using Plan = std::vector<GapSearch::Planned>;
-
   // Each method returns its last draft, which is a revision if it includes the blocked item.
   [[nodiscard]] Revision Refill(std::size_t gap_count, std::uint64_t states_max);
   // The steps of a gap may have ruled out the blocked item without changing its distance, as finishing a job rules out
@@ -61,7 +62,6 @@ class GapReviser {
   // As GapSearch::Replay.
   [[nodiscard]] HiddenPath Replay(std::size_t index, const eval::State& from, const Plan& plan,
                                   const Conditions& preserved = {}, bool must_approach = false);
-  [[nodiscard]] Plan PlanOf(const HiddenPath& path) const;
   [[nodiscard]] bool HasAllSteps(const HiddenPath& path, const HiddenPath& of) const;
   // Those of the dead end, where the draft has none. Requires: the index is not that of the blocked item.
   [[nodiscard]] const HiddenPath& StepsAt(const Revision& draft, std::size_t index) const;

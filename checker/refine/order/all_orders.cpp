@@ -195,6 +195,7 @@ class AllOrders {
   }
 
   Finding FindOrderWith(OrderCheck::Options options) {
+    const std::uint64_t window_max = setup_.budget.orders.events_max;
     if (is_still_written()) options.looks_from = first_rejected_;
     auto check = std::make_shared<OrderCheck>(setup_, options);
     ReadEnd end = read_(*check);
@@ -215,6 +216,10 @@ class AllOrders {
       VerdictBuilder::Contradict(outcome.result, "the search over orders found one after all had been refuted");
     if (outcome.result.orders) outcome.result.orders->is_of_first_search = !last_;
     Record(check->unproved() ? *check->unproved() : outcome.result);
+    if (options.is_directed && NeedsWholeRun(*check, outcome.result) && options.window < window_max) {
+      options.window = window_max;
+      return FindOrderWith(options);
+    }
     // A walk that overflows shows less than the directed search did, and a refuter may still decide.
     if (!check->unproved() && directed_ && outcome.result.verdict == Verdict::kInconclusive) return Finding::kUndecided;
     if (!check->unproved()) return Decide(std::move(outcome));
@@ -234,6 +239,14 @@ class AllOrders {
       furthest_ = {unproved, outcome.states, outcome.add_repairs, {}, outcome.is_directed};
     last_ = std::move(outcome);
     return Finding::kUndecided;
+  }
+
+  // Only a directed search that holds the whole run can go back to the gap in which an obligation was missed.
+  [[nodiscard]] bool NeedsWholeRun(const OrderCheck& check, const CheckResult& result) const {
+    const auto violated =
+        std::ranges::find(result.liveness, liveness::LivenessStatus::kViolated, &liveness::PropertyProgress::status);
+    return violated != result.liveness.end() && check.has_moved() && check.is_closed() && !is_interrupted_ &&
+           !is_overdue();
   }
 
   // Takes a result that no further pass would change.

@@ -124,7 +124,8 @@ CutBudget OrderCheck::NewBudget() const {
 }
 
 OrderAnswer OrderCheck::Search(const CutBudget& budget) {
-  OrderAnswer answer = options_.is_directed ? search_.RunDirected(items_.all(), States(), budget)
+  const bool is_whole_run = !has_moved_ && budget.horizon == kNoItem && is_closed();
+  OrderAnswer answer = options_.is_directed ? search_.RunDirected(items_.all(), States(), budget, is_whole_run)
                                             : search_.Run(items_.all(), States(), budget);
   if (options_.is_directed) walk_.FollowHiddenPaths(std::move(answer.blocked));
   // The time may end during the walk, which then gets less far than the search did.

@@ -197,8 +197,8 @@ OrderAnswer WindowSearch::Run(const std::vector<OrderItem>& items, const std::ve
 }
 
 OrderAnswer WindowSearch::RunDirected(const std::vector<OrderItem>& items, const std::vector<eval::State>& states,
-                                      const CutBudget& budget) {
-  OrderAnswer answer = DirectedSearch(stepper_, items, budget).Run(states);
+                                      const CutBudget& budget, bool is_whole_run) {
+  OrderAnswer answer = DirectedSearch(stepper_, items, budget).Run(states, is_whole_run);
   cuts_ += answer.cuts;
   return answer;
 }

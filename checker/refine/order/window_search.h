@@ -32,7 +32,7 @@ class WindowSearch {
                                 CutBudget budget, bool only_refutes = false);
   // Proposes the hidden steps too, and never refutes (directed/directed_search.h).
   [[nodiscard]] OrderAnswer RunDirected(const std::vector<OrderItem>& items, const std::vector<eval::State>& states,
-                                        const CutBudget& budget);
+                                        const CutBudget& budget, bool is_whole_run = false);
   // What made the search large, as LimitReached::cause.
   [[nodiscard]] std::string DescribeCuts(const std::vector<OrderItem>& items);
 
