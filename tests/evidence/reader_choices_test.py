@@ -56,7 +56,7 @@ class Clocks(LogTest):
 
     def test_a_coarse_clock_does_not_blur_two_fine_ones(self) -> None:
         # A declared clock error says how far the two fine clocks can differ, so the overlap is proved.
-        for fields, exit_code, words in ((None, 2, "bob.log:1 [equal-times]"), (BY_STAMPS, 1, "bob.log:1)")):
+        for fields, exit_code, words in ((None, 2, "bob.log:1 [stamp-order]"), (BY_STAMPS, 1, "bob.log:1)")):
             self.write(mapping(log_fields=fields))
             logs = {"ann.log": stamped([1.1, 1.4], form=MILLIS),
                     "cy.log": stamped([1, 1, 5, 6], [("acquire", "cy"), ("release", "cy")])}

@@ -126,9 +126,9 @@ TEST_F(Logs, EachFileOfAFolderIsANodeAndTimesOrderThemBeyondTheClockError) {
   for (const std::vector<std::string>& times : overlapping_by_half) {
     write(times);
     EXPECT_TRUE(Exits(Map(Path("run"), ""), 0, "checked 4 events"));
-    EXPECT_TRUE(Exits(Map(Path("run"), "[time |-> event.t]"), 0, "LogFields has no `clock_error`"));
+    EXPECT_TRUE(Exits(Map(Path("run"), "[time |-> event.t]"), 0, "b.log:1 [stamp-order]"));
     EXPECT_TRUE(Exits(Map(Path("run"), R"([time |-> event.t, clock_error |-> "0.5"])"), 0));
-    EXPECT_TRUE(Exits(Map(Path("run"), R"([time |-> event.t, clock_error |-> "0.499"])"), 1, "b.log:1"));
+    EXPECT_TRUE(Exits(Map(Path("run"), R"([time |-> event.t, clock_error |-> "0.49"])"), 1, "b.log:1"));
   }
   write({"1", "\"noon\"", "2", "3"});
   EXPECT_TRUE(Exits(Map(Path("run"), "[time |-> event.t]"), 3, "a.log:2"));

@@ -12,6 +12,7 @@ namespace kelpie::trace::order {
 namespace {
 
 constexpr std::int64_t kWindowSeconds = 5;
+constexpr std::uint64_t kIdlePauses = 250;  // a follower pauses for 20 ms
 constexpr std::size_t kWindowLinesMax = 200'000;
 
 std::int64_t EarlierBy(std::int64_t time_ns, std::int64_t duration_ns) {
@@ -64,7 +65,7 @@ Status TimeWindow::Admit(std::size_t log, Line line) {
   own.has_late_line = own.has_late_line || (time_ns && *time_ns < own.latest_ns);
   if (time_ns > own.latest_ns) {
     own.latest_ns = *time_ns;
-    if (options_.wait) own.advanced_at = Clock::now();
+    own.advanced_at = pause_count_;
     RaiseFloor(log, is_empty_ ? *time_ns : EarlierBy(*time_ns, WidthAt(*time_ns)));
   }
   held_.push_back({{time_ns.value_or(INT64_MIN), log, count_++}, std::move(line)});
@@ -75,7 +76,7 @@ Status TimeWindow::Admit(std::size_t log, Line line) {
 Status TimeWindow::ReadLine(std::size_t log) {
   Log& own = logs_[log];
   if (options_.wait && !held_.empty() && own.floor_ns <= own.latest_ns && !await_(log)) {
-    const bool is_idle = Clock::now() - own.advanced_at >= std::chrono::seconds(kWindowSeconds);
+    const bool is_idle = ++pause_count_ - own.advanced_at >= kIdlePauses;
     if (is_idle) RaiseFloor(log, std::min(own.latest_ns, INT64_MAX - 1) + 1);
     return {};
   }

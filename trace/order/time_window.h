@@ -9,7 +9,6 @@
 // the reading. If the log cannot be read again, that line is taken at once, with a doubt.
 #pragma once
 
-#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -44,11 +43,10 @@ class TimeWindow {
   [[nodiscard]] const std::optional<Doubt>& doubt() const { return doubt_; }
 
  private:
-  using Clock = std::chrono::steady_clock;
   struct Log {
     std::int64_t latest_ns = INT64_MIN;
     std::int64_t floor_ns = INT64_MIN;  // it holds back no earlier line
-    Clock::time_point advanced_at = Clock::now();
+    std::uint64_t advanced_at = 0;      // the `pause_count_` when `latest_ns` last grew
     bool has_late_line = false;
   };
   struct Held {
@@ -72,6 +70,7 @@ class TimeWindow {
   std::set<std::pair<std::int64_t, std::size_t>> unread_;  // the logs that have not ended, by their floors
   std::vector<Held> held_;                                 // a heap
   std::uint64_t count_ = 0;
+  std::uint64_t pause_count_ = 0;
   std::int64_t released_ns_ = INT64_MIN;
   std::int64_t cut_ns_ = INT64_MAX;  // after a signal: the earliest time that a further line might have had
   std::optional<Error> error_;

@@ -90,9 +90,11 @@ class ResultMaker {
   }
 
   [[nodiscard]] bool HasTimeUnit() const {
-    const auto& stamps = pass_.input.reading().lanes.reader.stamp_order;
+    const trace::file::ReaderOptions& reader = pass_.input.reading().lanes.reader;
+    const auto& stamps = reader.stamp_order;
     if (!setup_.order.has_clock_error() || IsDate(pass_.result.read.now_ns)) return true;
-    return stamps && !stamps->clocks.empty() && stamps->clocks.begin()->second.first.has_unit();
+    if (stamps && stamps->stated_clock) return reader.envelope->time_scale == 1'000 * trace::file::kNsPerMs;
+    return stamps && (stamps->clocks.empty() || stamps->clocks.begin()->second.first.has_unit());
   }
 
   void AddTimelines() {
