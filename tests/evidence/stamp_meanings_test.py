@@ -64,6 +64,55 @@ class Deadlines(LogTest):
             self.expect(1, text("3/16/2026 11:58:00" + am, "3/16/2026 11:59:00" + pm))
         self.expect(0, text("3/16/2026 12:00:00 INFO", "3/16/2026 12:01:00 AMQP"))
 
+    def test_each_spelling_of_the_half_of_the_day(self) -> None:
+        for fields in "<<>>", "[time |-> event.timestamp]":
+            self.allow(300, fields)
+            for half in " %s.m.", " %s. m.", "\u00a0%s.\u00a0m.", "  %sM", "\u00a0%sm":
+                for log, name in (table, "a.csv"), (text, "a.log"):
+                    begin = "3/16/2026 11:58:00" + half % "a"
+                    if log is table or fields == "<<>>":
+                        self.expect(0, log(begin, "3/16/2026 12:01:00" + half % "p"), name=name)
+                        self.expect(1, log(begin, "3/16/2026 11:59:00" + half % "p"), "InTime", name=name)
+        self.allow(300)
+        self.expect(0, text("3/16/2026 11:58:00 a.m.Jobs", "3/16/2026 11:59:00 p.m.Jobs"))
+
+    def test_an_offset_of_whole_hours_counts_in_a_field(self) -> None:
+        self.allow(300)
+        for end, exit_code in ("01:01:00 +01", 0), ("02:01:00 +01", 1):
+            begin, finish = "2026-10-25 02:00:00 +02", f"2026-10-25 {end}"
+            self.expect(exit_code, table(begin, finish), name="a.csv")
+            self.expect(exit_code, f"Zeit,job,op\n{begin},a,begin\n{finish},a,finish\n", name="a.csv")
+            self.expect(exit_code, "job,op,date,time\n" + f"a,begin,{begin}\na,finish,{finish}\n".replace("25 ", "25,"),
+                        name="a.csv")
+
+    def test_an_unread_end_of_a_stamp_matters_if_it_changes(self) -> None:
+        begin, in_time, late = (f"25.10.2026 02:0{minute}:00" for minute in (0, 1, 6))
+        for fields, rules in ("<<>>", BY_ENTITY), ("<<>>", WHOLE_LOG), ("[time |-> event.timestamp]", BY_ENTITY):
+            self.allow(300, fields, rules)
+            for one, other in ((" MESZ", " MEZ"), (" (UTC+02:00)", " (UTC+01:00)"), (" Europe/Berlin", " Asia/Tokyo"),
+                               (" GMT Daylight Time", " GMT Standard Time"), ("", " BRT"), (" vorm.", "")):
+                for end, exit_code in (in_time, 0), (late, 1):
+                    self.expect(exit_code, table(begin + one, end + one), name="a.csv")
+                    self.expect(2, table(begin + one, end + other), "[missing-date]", "a.csv:3", "time_format",
+                                name="a.csv")
+
+    def test_an_unread_end_is_found_wherever_the_stamp_is(self) -> None:
+        begin, finish = "2026-10-25 02:00:00 MESZ", "2026-10-25 02:01:00 MEZ"
+        self.allow(300)
+        self.expect(2, f"Zeit,job,op\n{begin},a,begin\n{finish},a,finish\n", "`MEZ`", "`MESZ`", name="a.csv")
+        self.expect(2, text(f'ts="{begin}"', f'ts="{finish}"'), "[missing-date]")
+        self.expect(2, {"a.log.1": text(f'ts="{begin}"'), "a.log": f'ts="{finish}" op=finish job=a\n'}, "`MEZ`")
+        self.allow(300, '[time |-> Captures(event.text, "^(.*) op=")[1]]')
+        self.expect(2, text(begin, finish), "[missing-date]")
+
+    def test_a_message_and_what_follows_an_offset_are_no_end_of_a_stamp(self) -> None:
+        self.allow(300)
+        stamps = "2026-03-16 10:00:00 INFO alpha", "2026-03-16 10:01:00 WARN beta"
+        self.expect(0, text(*stamps))
+        self.expect(0, f"message,job,op\n{stamps[0]},a,begin\n{stamps[1]},a,finish\n", name="a.csv")
+        for one, other in (" +0100 CET m=+0.1", " +0100 CET m=+60.1"), ("+01:00[Europe/Paris]", "+01:00[Europe/Rome]"):
+            self.expect(0, table("2026-03-16 10:00:00" + one, "2026-03-16 10:01:00" + other), name="a.csv")
+
     def test_a_later_stamp_settles_day_and_month(self) -> None:
         for rules in BY_ENTITY, WHOLE_LOG:
             self.allow(2 * DAY, rules=rules)
@@ -169,7 +218,9 @@ class Deadlines(LogTest):
 
     def test_a_format_reads_a_stamp_and_the_message_proposes_it(self) -> None:
         for form in ("%d%b%Y %H:%M:%S", "%Y%m%d%H%M%SZ", "%Y%m%d-%H.%M.%S.%f", "%y%m%d %H%M%S", "%d.%m.%y %H:%M",
-                     "%A, %B %d, %Y %I:%M:%S.%f %p", "%Y-%m-%d", "%Y-%m-%d %H.%M.%S +0100", "%d %B %Y at %H:%M CET"):
+                     "%A, %B %d, %Y %I:%M:%S.%f %p", "%Y-%m-%d", "%Y-%m-%d %H.%M.%S +0100", "%d %B %Y at %H:%M CET",
+                     "%I:%M %p %m/%d/%Y", "%H:%M %d.%m.%Y", "%H:%M %Y-%m-%d", "%H:%M, %d-%b-%Y +0100",
+                     "%d%b%Y %H:%M +01"):
             with self.subTest(form=form):
                 late, in_time = (table(*written(form, [15 * DAY, days * DAY])) for days in (18, 17))
                 for fields in "<<>>", "[clock_error |-> 0]":
@@ -180,6 +231,19 @@ class Deadlines(LogTest):
                 self.allow(2 * DAY, f"[{proposal}]")
                 self.expect(1, late, "InTime", name="a.csv")
                 self.expect(0, in_time, name="a.csv")
+
+    def test_no_format_is_proposed_that_misreads_the_stamp(self) -> None:
+        self.allow(2 * DAY)
+        for stamp in "08.10 17.03.2026", "20h15 17/03/2026", "08:00 p.m. 03/17/2026", "17032026 2000":
+            self.write({"t.csv": table(stamp)})
+            self.assertNotIn('time_format |-> "', self.check(3, "t.csv", "--map", "M.tla"), stamp)
+
+    def test_a_proposal_names_the_other_fields_with_a_stamp(self) -> None:
+        for fields in "<<>>", "[clock_error |-> 0]":
+            self.allow(2 * DAY, fields)
+            for count, words in (2, "be `on1`"), (4, "be `on1`, `on2`, `on3`"), (8, "`on5` or 2 more"):
+                header = "job,op" + "".join(f",on{i}" for i in range(count))
+                self.expect(3, f"{header}\na,begin{',16MAR2026 09:00' * count}\n", 'event["on0"]', words, name="a.csv")
 
     def test_a_format_is_proposed_for_a_line_of_text(self) -> None:
         self.allow(2 * DAY)

@@ -250,7 +250,7 @@ class LogKeyEvaluator {
   eval::State state_;
 };
 
-class LogFields final : public trace::file::Envelope {
+class LogFields final : public trace::file::TimedEnvelope {
  public:
   LogFields(const std::shared_ptr<const program::Program>& module, ExprId body, const eval::EvalOptions& options)
       : module_(module), form_(*module, body), keys_(module, form_, options) {}
@@ -490,6 +490,7 @@ class LogFields final : public trace::file::Envelope {
 
   std::optional<std::int64_t> GetTime(const std::string& file, const std::string& key, bool is_needed) {
     const std::optional<eval::Value> value = Get(key, is_needed);
+    unread_time.clear();
     if (!value) return std::nullopt;
     const std::optional<eval::Value> declared = has_time_format_ ? Get("time_format", is_needed) : std::nullopt;
     const std::string format = declared ? LogTextOf(*declared) : "";
@@ -499,6 +500,7 @@ class LogFields final : public trace::file::Envelope {
     // Digits that do not fit a format are no number either.
     const std::optional<std::int64_t> time = clock_.Read(format.empty() ? std::string_view(text) : "", stamp);
     last_stamp = clock_.last_stamp();
+    if (!time && !stamp && !declared) unread_time = text;
     // Noise and the lines of a stack trace have other words where a step has its time.
     if (!time && !has_intervals_) {
       // A stamp without a year in a file that is not sorted is still read as the stamp of its line.

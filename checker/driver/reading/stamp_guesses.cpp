@@ -72,7 +72,7 @@ void CompareStampMeanings(const LogSurvey& survey, const SecondCheck& second, At
     const auto unread = std::ranges::find_if(result.doubts, [](const trace::Doubt& one) {
       return one.is(trace::DoubtKind::kMissingDate) && one.key == trace::file::StampDoubts::kUnreadKey;
     });
-    if (unread != result.doubts.end()) Withdraw(result, trace::Doubt(*unread), "the dates of the stamps were not read");
+    if (unread != result.doubts.end()) Withdraw(result, trace::Doubt(*unread), "a part of the stamps was not read");
   }
 }
 

@@ -1,6 +1,7 @@
 #include "trace/file/log/stamp_doubts.h"
 
 #include <algorithm>
+#include <array>
 #include <cctype>
 #include <chrono>
 #include <utility>
@@ -59,6 +60,40 @@ std::optional<std::int64_t> FindDate(std::string_view text) {
   return std::nullopt;
 }
 
+// What follows the stamp with which `value` begins, and is not read. Nothing if it does not begin with the time of day
+// of `stamp`.
+std::optional<std::string_view> UnreadRest(std::string_view value, const TimeStamp& stamp) {
+  const auto is_same = [&](const TimeStamp& own) {
+    return (own.local_value() - stamp.local_value()) % (86'400'000 * kNsPerMs) == 0 &&
+           own.zone_minutes.has_value() == stamp.zone_minutes.has_value();
+  };
+  if (const std::optional<TimeStamp> whole = ParseStamp(value); whole && is_same(*whole)) return "";
+  const std::optional<LeadingStamp> leading = FindLeadingStamp(value);
+  if (!leading || leading->begin > 1 || !is_same(leading->stamp)) return std::nullopt;
+  // Nothing changes the meaning of an offset, but GMT may go on as `GMT Daylight Time`.
+  const std::string_view last = value.substr(leading->end - 1, 1);
+  if (stamp.zone_minutes && (last == "Z" || IsDigitRun(last))) return "";
+  // Digits right after the time are a fraction of a second.
+  value.remove_prefix(std::min(value.find_first_not_of(",:0123456789", leading->end), value.size()));
+  return value.substr(std::min(value.find_first_not_of(' '), value.size()));
+}
+
+// Whether the words after a stamp in this field may be a message, and no part of the stamp.
+bool MayBeMessage(const ReaderOptions& options, const std::string& name, std::string_view rest) {
+  constexpr std::array<std::string_view, 7> kNames = {"message", "@message", "msg", "log", "line", "body", "_raw"};
+  constexpr std::size_t kRestBytesMax = 32;
+  return !MayNameStamp(name) &&
+         (rest.size() > kRestBytesMax || NamesField(options, name) || std::ranges::count(kNames, LowerCase(name)) > 0);
+}
+
+// Whether the digits can be the value of this conversion of strptime.
+bool FitsConversion(char letter, std::string_view digits) {
+  constexpr std::string_view kLetters = "mdHIMS";
+  constexpr std::array<std::string_view, 6> kGreatest = {"12", "31", "24", "12", "59", "60"};
+  const std::size_t index = kLetters.find(letter);
+  return index == std::string_view::npos || digits.size() < 2 || digits <= kGreatest[index];
+}
+
 }  // namespace
 
 std::string ProposeTimeFormat(std::string_view text) {
@@ -66,8 +101,13 @@ std::string ProposeTimeFormat(std::string_view text) {
   const auto has = [&](std::string_view part) {
     return std::ranges::any_of(runs, [&](std::string_view run) { return FormatOfWord(run) == part; });
   };
-  const auto first = std::ranges::find_if(runs, IsDigitRun);
-  if (first == runs.end() || runs.size() == 1) return "";
+  auto first = std::ranges::find_if(runs, IsDigitRun);  // of the date, which may follow the time
+  if (runs.end() - first > 1 && first->size() <= 2 && first[1] == ":") {
+    while (first != runs.end() && (IsDigitRun(*first) || *first == ":" || *first == ".")) ++first;
+    first = std::find_if(first, runs.end(), IsDigitRun);
+  }
+  // %p does not read `p.m.`.
+  if (first == runs.end() || runs.size() == 1 || (has(".") && (has("m") || has("M")))) return "";
   const bool is_year_first = first->size() >= 4;
   const auto is_day = [](std::string_view run) { return run.size() == 2 && run > "12"; };
   const bool is_day_first = is_day(*first) || (runs.end() - first > 2 && first[1] == "." && !is_day(first[2]));
@@ -79,16 +119,26 @@ std::string ProposeTimeFormat(std::string_view text) {
   for (std::size_t i = 0; i < runs.size(); ++i) {
     std::string_view run = runs[i];
     const bool is_after_time = open.find('M') == std::string::npos;
-    if (is_after_time && (run == "+" || run == "-") && text.end() - run.end() >= 4) return format + "%z";
+    const bool is_in_date = open.find_first_of("dmY") != std::string::npos && format.size() > 1 &&
+                            std::string_view("dmbY").find(format.back()) != std::string_view::npos;
+    if (is_after_time && !is_in_date && (run == "+" || run == "-") &&
+        text.end() - run.end() >= (format.ends_with(' ') ? 2 : 4)) {
+      while (i + 1 < runs.size() && (IsDigitRun(runs[i + 1]) || runs[i + 1] == ":")) ++i;
+      format += "%z";
+      continue;
+    }
     if (!IsDigitRun(run)) format += FormatOfWord(run);
     // A time may come before the year, or without one.
     const std::size_t hour = open.find_first_of("HI");
     if (IsDigitRun(run) && run.size() <= 2 && hour != std::string::npos &&
         text.substr(run.end() - text.begin()).starts_with(':'))
       open = open.substr(hour) + open.substr(0, hour);
+    if (IsDigitRun(run) && open.starts_with("Sf") && open.size() > 2 && runs[i - 1] != ":") open.erase(0, 2);
+    // Such a number is a year, so the numbers before it were misread.
+    if (IsDigitRun(run) && run.size() > 2 && open.find_first_of("MS") == 0) return "";
     while (IsDigitRun(run)) {
       if (open.starts_with('f') && runs[i - 1] == " ") open.erase(0, 1);
-      if (open.empty()) return "";
+      if (open.empty() || !FitsConversion(open[0], run.substr(0, 2))) return "";
       const bool is_short_year = open[0] == 'Y' && (run.size() < 4 || run.size() == 6);
       format += {'%', is_short_year ? 'y' : open[0]};
       run.remove_prefix(std::min(run.size(), open[0] == 'f' ? run.size() : format.back() == 'Y' ? 4 : 2));
@@ -108,12 +158,21 @@ std::string ProposeTimeFields(const Event& line) {
   const auto has_time = [](std::string_view stamp) { return ProposeTimeFormat(stamp).find("%M") != std::string::npos; };
   constexpr std::size_t kBytesMax = 48;
   if (line.claims.size() != 1) return "";
+  constexpr std::size_t kOthersMax = 5;
+  std::string proposal;
+  std::size_t count = 0;
   for (const auto& [name, value] : line.claims[0].args.named) {
     const std::string& text = value.text();
-    if (name != "text" && text.size() <= kBytesMax &&
-        (MayNameStamp(name) ? !ProposeTimeFormat(text).empty() : has_time(text)))
-      return advice(text, "event[" + QuotedString(name) + "]");
+    if (name == "text" || text.size() > kBytesMax ||
+        !(MayNameStamp(name) ? !ProposeTimeFormat(text).empty() : has_time(text)))
+      continue;
+    if (count == 0) proposal = advice(text, "event[" + QuotedString(name) + "]");
+    if (count == 1) proposal += "; choose the field that says when the line happened, which may instead be";
+    if (count >= 1 && count <= kOthersMax) proposal += (count == 1 ? " `" : ", `") + PrintableLine(name) + "`";
+    ++count;
   }
+  if (count > kOthersMax + 1) proposal += " or " + std::to_string(count - kOthersMax - 1) + " more";
+  if (count > 0) return proposal;
   const std::string_view text = TextOfLine(line).substr(0, kBytesMax);
   std::string pattern = R"(\\S+)";
   for (std::size_t end = text.find(' '); end != std::string_view::npos; pattern += R"( +\\S+)") {
@@ -133,6 +192,45 @@ bool StampDoubts::HasOtherDate(const Event& line) {
   }
   if (!date_) date_ = date;
   return date && date != date_;
+}
+
+void StampDoubts::NoteRests(const TimeStamp& stamp, const LocatedEvent& line, const std::string& file) {
+  if (envelope_ != nullptr && !envelope_->unread_time.empty()) {
+    if (const auto rest = UnreadRest(envelope_->unread_time, stamp)) return NoteRest("", *rest, line, file);
+  } else if (envelope_ != nullptr && envelope_->last_stamp != nullptr) {
+    return NoteRest("", "", line, file);
+  }
+  const bool is_count = !stamp.has_unit() || (stamp.clock == TimeStamp::Clock::kUtc && !stamp.zone_minutes);
+  if (is_count || line.event.claims.size() != 1) return;
+  const std::vector<Value::Field>& fields = line.event.claims[0].args.named;
+  const auto shape_of = [&stamp](std::string_view value) {
+    const char last = value.empty() || IsDigitRun(value.substr(value.size() - 1)) ? '0' : value.back();
+    return Shape(value.size(), last, stamp.tick_ns, stamp.zone_minutes.has_value());
+  };
+  // A stamp of the same shape has no rest either, so an ordinary log is not parsed twice.
+  if (!rest_ && whole_index_ < fields.size() && shape_of(fields[whole_index_].second.text()) == whole_shape_) return;
+  for (std::size_t i = 0; i < fields.size(); ++i) {
+    const auto& [name, value] = fields[i];
+    if (name == "text" || value.text().find(':') == std::string::npos) continue;
+    const std::optional<std::string_view> rest = UnreadRest(value.text(), stamp);
+    if (!rest || MayBeMessage(options_, name, *rest)) continue;
+    NoteRest(name, *rest, line, file);
+    if (rest->empty()) std::tie(whole_index_, whole_shape_) = std::pair(i, shape_of(value.text()));
+  }
+}
+
+void StampDoubts::NoteRest(const std::string& field, std::string_view rest, const LocatedEvent& line,
+                           const std::string& file) {
+  const std::string& first = first_rests_.try_emplace(field, rest).first->second;
+  const bool is_same = rest == first;
+  if (rest_ ? is_same || !rest_->is_note : is_same && rest.empty()) return;
+  const auto quoted = [](std::string_view one) { return one.empty() ? "nothing" : "`" + PrintableLine(one) + "`"; };
+  const std::string cause = "the end of a stamp was not read: " + quoted(rest) + " in this line" +
+                            (is_same ? "" : ", but " + quoted(first) + " in an earlier one") +
+                            "; for `time_format`, let `time` replace an unknown zone by its offset";
+  rest_ = Doubt(DoubtKind::kMissingDate, {.file = file, .line = line.line, .offset = line.offset}, cause)
+              .WithKey(is_same ? "" : kUnreadKey);
+  rest_->is_note = is_same;
 }
 
 void StampDoubts::NoteIncomplete(const TimeStamp& stamp, bool is_line_time, const LocatedEvent& line,
@@ -181,7 +279,7 @@ void StampDoubts::NoteUnread(const LocatedEvent& line, const std::string& file) 
 
 ReadWarnings StampDoubts::found() const {
   ReadWarnings all;
-  for (const std::optional<ReadWarning>& one : {guessed_, missing_, stamp_count_ > 0 ? std::nullopt : unread_}) {
+  for (const std::optional<ReadWarning>& one : {guessed_, missing_, rest_, stamp_count_ > 0 ? std::nullopt : unread_}) {
     if (one) all.push_back(*one);
   }
   // Another meaning would move all times of the check alike.

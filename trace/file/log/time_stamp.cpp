@@ -195,13 +195,22 @@ class StampParser {
     return hour <= 24 && minute < 60 && second <= 60;
   }
 
-  // Java and browsers put a narrow no-break space before AM and PM.
+  // Java and browsers write a no-break space, which may be narrow, around AM and PM.
+  bool TakeBlank() { return Take(" ") || TakeWord("\xE2\x80\xAF") || TakeWord("\xC2\xA0"); }
+
+  // PM, pm, p.m., p. m.
   void TakeHalfOfDay(int& hour) {
     const std::size_t begin = at_;
-    if (!Take(" ")) TakeWord("\xE2\x80\xAF");
+    while (TakeBlank()) {
+    }
     const bool is_pm = Take("Pp");
+    const bool has_letter = is_pm || Take("Aa");
+    const bool has_dots = has_letter && Take(".");
+    if (has_dots) TakeBlank();
+    const bool has_letters = has_letter && Take("Mm");
+    if (has_dots) Take(".");
     const bool is_half =
-        (is_pm || Take("Aa")) && Take("Mm") &&
+        has_letters && (is_pm || hour <= 12) &&
         (at_ == text_.size() || (std::isalnum(static_cast<unsigned char>(text_[at_])) == 0 && text_[at_] != '='));
     if (is_half) hour = hour % 12 + (is_pm ? 12 : 0);
     at_ = is_half ? at_ : begin;
@@ -390,6 +399,15 @@ std::optional<std::size_t> FindFirstCell(const Event& event, std::string_view st
   return std::nullopt;
 }
 
+// A cell that begins with `stamp` may have more of it, such as the offset +02, which a line does not show safely.
+std::optional<TimeStamp> ParseWholeCell(const Event& event, std::string_view stamp, StampMeaning meaning) {
+  if (event.claims.size() != 1 || (event.log && event.log->is_text)) return std::nullopt;
+  for (const auto& [name, value] : event.claims[0].args.named) {
+    if (value.text().starts_with(stamp)) return ParseStamp(value.text(), meaning);
+  }
+  return std::nullopt;
+}
+
 // A field of another name may be the time of its line too, if the name says no more than that.
 bool MayNameTimeOfLine(std::string_view name) {
   std::string plain;
@@ -536,8 +554,9 @@ std::optional<TimeStamp> StampFinder::Find(const Event& event, std::string_view 
   const std::optional<LeadingStamp> leading = text.empty() ? std::nullopt : FindLeadingStampAs(text, meaning_);
   source_.reset();
   if (leading && leading->stamp.has_year()) {
-    source_ = FindFirstCell(event, text.substr(leading->begin, leading->end - leading->begin));
-    return leading->stamp;
+    const std::string_view written = text.substr(leading->begin, leading->end - leading->begin);
+    source_ = FindFirstCell(event, written);
+    return source_ ? leading->stamp : ParseWholeCell(event, written, meaning_).value_or(leading->stamp);
   }
   std::optional<TimeStamp> stamp;
   if (event.claims.size() == 1) {
@@ -622,14 +641,18 @@ std::optional<TimeStamp> StampFinder::OfText(const Value::Field& field, const Fi
   const std::string& text = field.second.text();
   if (const std::optional<StampNumber> number = ReadStampNumber(text); number && number->size == text.size())
     return OfNumber(field.first, number->whole, number->billionths);
-  std::optional<TimeStamp> stamp = StampParser(text, meaning_).Read();
-  if (!stamp) return ParseStamp(text, meaning_);
+  StampParser parser(text, meaning_);
+  std::optional<TimeStamp> stamp = parser.Read();
+  if (!stamp || (parser.size() < text.size() && stamp->clock != StampClock::kTimeOfDay)) {
+    if (const std::optional<TimeStamp> whole = ParseStamp(text, meaning_); whole || !stamp) return whole;
+  }
   if (stamp->has_year()) RememberMinute(text, *stamp);
   for (std::size_t i = 0; stamp->clock == StampClock::kTimeOfDay && i < fields.size(); ++i) {
     constexpr std::array<std::string_view, 6> kDateNames = {"date", "Date", "DATE", "day", "Day", "DAY"};
     if (std::ranges::count(kDateNames, fields[i].first) == 0) continue;
     const std::string both = fields[i].second.text() + " " + text;
-    if (const std::optional<TimeStamp> dated = StampParser(both, meaning_).Read()) return dated;
+    if (const std::optional<TimeStamp> dated = StampParser(both, meaning_).Read())
+      return ParseStamp(both, meaning_).value_or(*dated);
     if (MayBeUnreadDate(fields[i].second.text())) stamp->guess = TimeStamp::Guess::kUnreadDate;
   }
   return stamp;
