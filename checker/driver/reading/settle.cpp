@@ -1,6 +1,7 @@
 #include "checker/driver/reading/settle.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <memory>
 #include <optional>
 #include <utility>
@@ -78,8 +79,10 @@ class Settlement {
 
   Attempt Run() {
     const bool is_by_entity = engine_.kind == Engine::Kind::kByEntity;
+    std::error_code ignored;
+    const bool resumes = std::filesystem::exists(options_.checkpoint.resume, ignored);
     Attempt attempt = is_by_entity ? CheckByEntityFirst() : CheckWholeLogFirst();
-    if (options_.checkpoint.is_wanted() && attempt.input->is_complete_file()) TryOtherPlacement(attempt);
+    if (options_.checkpoint.is_wanted() && attempt.input->is_complete_file()) TryOtherPlacement(resumes, attempt);
     if (NeedsFinishedLog(attempt) && CheckAsFinishedLog(attempt)) return attempt;
     if (survey_.may_check_again()) SetIgnoredLinesAside(engine_, survey_, attempt);
     CompareStampMeanings(survey_, second_, attempt);
@@ -233,7 +236,8 @@ class Settlement {
   }
 
   // A checkpoint has a digest of the events that it covers, so only the placement that wrote it can resume it.
-  void TryOtherPlacement(Attempt& attempt) const {
+  // `resumes`: there was one before the attempt, which may have written its own.
+  void TryOtherPlacement(bool resumes, Attempt& attempt) const {
     const trace::file::ReaderOptions& reader = attempt.input->reading().lanes.reader;
     const bool is_by_entity = engine_.kind == Engine::Kind::kByEntity;
     const bool is_refused = RefusesCheckpoint(attempt);
@@ -242,12 +246,12 @@ class Settlement {
     if (!must_sort && !(is_refused && reader.stamp_order)) return;
     Reading reading = attempt.input->corrected_reading();
     reading.placement = must_sort ? Placement::kSorted : Placement::kAsReleased;
-    if (Attempt other = RunEngine(engine_, std::move(reading), options_); !RefusesCheckpoint(other)) {
+    CheckOptions anew = options_;
+    anew.checkpoint.resume.clear();
+    if (Attempt other = RunEngine(engine_, std::move(reading), resumes ? options_ : anew); !RefusesCheckpoint(other)) {
       attempt = std::move(other);
     } else if (!is_by_entity && !attempt.sides.empty() && reader.late_lines->lateness_ns > 0) {
       // The log may have grown by a step that belongs among the covered ones, and it still has all its lines.
-      CheckOptions anew = options_;
-      anew.checkpoint.resume.clear();
       attempt = RunEngine(engine_, attempt.input->corrected_reading(), std::move(anew));
       for (report::CheckCase& c : attempt.cases) {
         c.result.AddDoubt({trace::DoubtKind::kCheckpoint,
