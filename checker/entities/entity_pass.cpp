@@ -236,8 +236,14 @@ bool EntityPass::Take(trace::Event& event, const driver::EventStream& events) {
     if (RouteReleased()) router_.ReadKeys(event, located, batches_[filled_]);
     if (is_covered) return !position_->changed_file() && (following_ != nullptr || !os::Interrupt::is_met());
   }
-  if (result_.is_resumed && located.is_sorted_by_time && !located.is_ignored) [[unlikely]]
-    DoubtIfBeforeCheckpoint(located);
+  if (setup_.order.has_clock && !part_) {
+    const bool is_by_stamps = located.is_sorted_by_time || setup_.order.has_unsorted_times;
+    if (result_.is_resumed && is_by_stamps && !located.is_ignored) DoubtIfBeforeCheckpoint(located);
+    // The order of a file holds between its nodes too, and LineOrder knows only that of a node.
+    const trace::order::LaneOptions& lanes = input_.reading().lanes;
+    if (!is_by_stamps && lanes.is_file_order && lanes.reader.envelope && lanes.reader.envelope->names_node)
+      event.id.node = located.file;
+  }
   Batch& batch = batches_[filled_];
   is_saved_ = false;
   if (part_) {

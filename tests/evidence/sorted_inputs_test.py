@@ -61,6 +61,18 @@ class Finished(EvidenceTest):
             for noise_ms in 0, 11, 3_000_000:
                 self.expect(1, f"10-ann {noise_ms}?cy 10+ann 20+bob 30-bob", 1)
 
+    def test_an_ignored_line_that_is_ahead_is_no_error_in_file_order(self) -> None:
+        self.write(LOCK, mapping(RULES, TIMES.replace("]", ', order |-> "file"]')))
+        for steps, exit_code in ("9000?cy 0+ann 10-ann", 0), ("9000?cy 0+ann 10+bob", 1), ("9000+ann 0-ann", 3):
+            self.write({"a.log": log(steps)})
+            self.check(exit_code, "a.log", "--map", "M.tla", "--strict")
+
+    def test_file_order_holds_between_the_nodes_of_an_entity(self) -> None:
+        self.write(LOCK, {"run/a.log": log("0+ann 0+bob 1-ann 1-bob"), "run/b.log": log("100+cy 110-cy")})
+        for order, exit_code in ("file", 1), ("causal", 0):
+            self.write(mapping(RULES + ONE_KEY, NODES.replace("]", f', order |-> "{order}"]')))
+            self.check(exit_code, "run", "--map", "M.tla")
+
     def test_a_pipe_without_stamps_is_refused(self) -> None:
         self.write(LOCK, mapping(RULES, STAMPS))
         self.assertIn("no time stamp", self.check(3, "-", "--map", "M.tla", input="op=acquire who=ann\n"))
@@ -151,6 +163,21 @@ class Followed(FollowingTest):
             with self.subTest(fields=fields, steps=steps):
                 self.follow(steps, fields)
                 self.stop(exit_code)
+
+    def test_an_ignored_line_that_is_ahead_hides_no_step_of_a_folder(self) -> None:
+        self.start({**LOCK, **mapping(RULES, STAMPS), "run/a.log": log(f"600000?cy 0+ann {turns(100, 50, 100)}"),
+                    "run/b.log": log("10-ann 20000?cy")}, "run", ("--map", "M.tla", "--strict"))
+        self.stop(0)
+
+    def test_heartbeats_let_the_other_logs_go_on(self) -> None:
+        self.start({**LOCK, **mapping(RULES, STAMPS), "run/a.log": log(f"100-ann {turns(200, 50, 100)}"),
+                    "run/b.log": log("0+bob 10-bob 20000?cy")}, "run", ("--map", "M.tla"))
+        self.assertEqual(self.result(1)["event"]["line"], 1)
+
+    def test_an_undeclared_late_step_is_no_violation(self) -> None:
+        for steps, exit_code in ("10-ann 0+ann", 2), ("0-ann 10+ann", 1):
+            self.follow(steps, "<<>>")
+            self.result(exit_code)
 
     def test_a_pipe(self) -> None:
         self.start({**LOCK, **mapping(RULES, STAMPS)}, "-", ("--map", "M.tla"), stdin=subprocess.PIPE)

@@ -51,6 +51,10 @@ Status TimeWindow::Admit(std::size_t log, Line line) {
   using Reach = file::LateLines::Reach;
   std::optional<std::int64_t>& time_ns = line->event.hybrid_ns;
   Log& own = logs_[log];
+  if (line->is_ignored && options_.wait) {
+    own.ignored_ns = line->settled_ns.value_or(INT64_MIN);
+    if (time_ns) time_ns = std::max(*time_ns, released_ns_);
+  }
   if (time_ns && *time_ns < (is_empty_ ? own.latest_ns : released_ns_)) [[unlikely]] {
     const std::string message = "the time stamp of this line is before that of a line which was checked already";
     if (late_ != nullptr) {
@@ -63,7 +67,7 @@ Status TimeWindow::Admit(std::size_t log, Line line) {
     time_ns = released_ns_;
   }
   own.has_late_line = own.has_late_line || (time_ns && *time_ns < own.latest_ns);
-  if (time_ns > own.latest_ns) {
+  if (time_ns > own.latest_ns && !(line->is_ignored && options_.wait)) {
     own.latest_ns = *time_ns;
     own.advanced_at = pause_count_;
     RaiseFloor(log, is_empty_ ? *time_ns : EarlierBy(*time_ns, WidthAt(*time_ns)));
@@ -75,10 +79,14 @@ Status TimeWindow::Admit(std::size_t log, Line line) {
 
 Status TimeWindow::ReadLine(std::size_t log) {
   Log& own = logs_[log];
-  if (options_.wait && !held_.empty() && own.floor_ns <= own.latest_ns && !await_(log)) {
-    const bool is_idle = ++pause_count_ - own.advanced_at >= kIdlePauses;
-    if (is_idle) RaiseFloor(log, std::min(own.latest_ns, INT64_MAX - 1) + 1);
-    return {};
+  if (options_.wait && !held_.empty()) {
+    // The heartbeats of a log without further steps let the other logs go on.
+    const std::int64_t heartbeat_ns = logs_.size() > 1 ? EarlierBy(own.ignored_ns, WidthAt(own.ignored_ns)) : INT64_MIN;
+    const std::int64_t idle_floor_ns = std::max(std::min(own.latest_ns, INT64_MAX - 1) + 1, heartbeat_ns);
+    if (own.floor_ns < idle_floor_ns && !await_(log)) {
+      if (++pause_count_ - own.advanced_at >= kIdlePauses) RaiseFloor(log, idle_floor_ns);
+      return {};
+    }
   }
   Result<Line> line = read_(log);
   if (!line.ok()) {

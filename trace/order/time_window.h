@@ -45,8 +45,9 @@ class TimeWindow {
  private:
   struct Log {
     std::int64_t latest_ns = INT64_MIN;
-    std::int64_t floor_ns = INT64_MIN;  // it holds back no earlier line
-    std::uint64_t advanced_at = 0;      // the `pause_count_` when `latest_ns` last grew
+    std::int64_t floor_ns = INT64_MIN;    // it holds back no earlier line
+    std::uint64_t advanced_at = 0;        // the `pause_count_` when `latest_ns` last grew
+    std::int64_t ignored_ns = INT64_MIN;  // of its last ignored line, if it is followed
     bool has_late_line = false;
   };
   struct Held {

@@ -25,6 +25,8 @@ void SetIgnoredLinesAside(const Engine& engine, const LogSurvey& survey, Attempt
   Reading reading = attempt.input->corrected_reading();
   const trace::file::StampOrder* const order = attempt.input->reading().lanes.reader.stamp_order.get();
   if (survey.options().maps.empty() || reading.finds_ignored_lines || (order != nullptr && order->sorts_lines)) return;
+  const std::optional<observe::BadInput>& bad = attempt.cases.front().result.bad_input;
+  const bool has_failed = bad && bad->code == trace::CodeOf(trace::ErrorKind::kTimeOrder);
   // A doubt with a key is that of an entity, and so about steps. But an ignored line may have ended its wait for a late
   // one.
   const auto may_depend_on_ignored_lines = [](const report::CheckCase& c) {
@@ -37,12 +39,12 @@ void SetIgnoredLinesAside(const Engine& engine, const LogSurvey& survey, Attempt
   const auto has_ignored_lines = [&](const report::CheckCase& c) {
     return c.result.verdict != refine::Verdict::kConforms || c.result.ignored_count > 0;
   };
-  if (std::ranges::none_of(attempt.cases, may_depend_on_ignored_lines) ||
-      std::ranges::none_of(attempt.cases, has_ignored_lines))
+  if (!has_failed && (std::ranges::none_of(attempt.cases, may_depend_on_ignored_lines) ||
+                      std::ranges::none_of(attempt.cases, has_ignored_lines)))
     return;
   reading.finds_ignored_lines = true;
   // A check by entity has withdrawn its violation already, and an ignored line may have held back a log of a folder.
-  if (engine.kind == Engine::Kind::kByEntity || order != nullptr) {
+  if (has_failed || engine.kind == Engine::Kind::kByEntity || order != nullptr) {
     attempt = RunEngine(engine, std::move(reading), survey.options());
     return;
   }

@@ -15,7 +15,7 @@ namespace kelpie::driver {
 // The key of the doubt time-goes-back for lines of an entity with equal stamps. An ignored line can be its cause.
 inline constexpr std::string_view kTieKey = "tie";
 
-// Requires: the log may be checked again.
+// Requires: the log can be read again.
 void SetIgnoredLinesAside(const Engine& engine, const LogSurvey& survey, Attempt& attempt);
 
 // Gives or takes the doubt parts-as-nodes by the times of the steps. Requires: the doubts about order are final.

@@ -41,6 +41,7 @@ class StampComparison {
     if (late && (!has_unordered_nodes_ || result.verdict == Verdict::kViolates)) {
       // A doubt without a line is about parts, whose true order may follow neither their names nor their stamps.
       const bool depends_on_parts = late->place.line == 0 && FailedPlaceOf(other) != FailedPlaceOf(result);
+      TakeDoubt(result, trace::DoubtKind::kStampOrder);
       late->message += "; in the order of the time stamps";
       CompareVerdicts(result, other, *late);
       if (depends_on_parts) Withdraw(result, *late, "the order of the log's parts is unknown");

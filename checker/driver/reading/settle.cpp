@@ -51,7 +51,8 @@ bool RefusesCheckpoint(const Attempt& attempt) {
 // One that the reading could not put in its place.
 bool HasLateStep(const refine::CheckResult& result) {
   return HasDoubt(result, trace::DoubtKind::kTimeGoesBack) || HasDoubt(result, trace::DoubtKind::kRunsBackwards) ||
-         (result.bad_input && result.bad_input->code == trace::CodeOf(trace::ErrorKind::kTimeOrder));
+         (result.bad_input && (result.bad_input->code == trace::CodeOf(trace::ErrorKind::kTimeOrder) ||
+                               result.bad_input->code == trace::CodeOf(trace::ErrorKind::kOrderCycle)));
 }
 
 // The reader has given the lines the name of the pipe, but not its doubts and errors.
@@ -84,7 +85,9 @@ class Settlement {
     Attempt attempt = is_by_entity ? CheckByEntityFirst() : CheckWholeLogFirst();
     if (options_.checkpoint.is_wanted() && attempt.input->is_complete_file()) TryOtherPlacement(resumes, attempt);
     if (NeedsFinishedLog(attempt) && CheckAsFinishedLog(attempt)) return attempt;
-    if (survey_.may_check_again()) SetIgnoredLinesAside(engine_, survey_, attempt);
+    const bool has_checkpoint = options_.checkpoint.is_wanted() && attempt.input->is_complete_file();
+    if (survey_.may_check_again() || (has_checkpoint && !is_by_entity && !os::Interrupt::is_met()))
+      SetIgnoredLinesAside(engine_, survey_, attempt);
     CompareStampMeanings(survey_, second_, attempt);
     DropCapsThatOnlyOrder(attempt);
     CompareReadings(engine_.kind, survey_, second_, attempt);
@@ -154,6 +157,7 @@ class Settlement {
       refine::CheckResult& in_any_order = concurrent.cases[i].result;
       if (in_time.verdict != refine::Verdict::kViolates || !ExplainsRejectedLine(in_any_order, in_time)) continue;
       is_any_explained = true;
+      TakeDoubt(in_any_order, trace::DoubtKind::kUnusedClock);
       CompareVerdicts(in_any_order, in_time,
                       {trace::DoubtKind::kStampOrder, "no order of the logs conforms; in that of the time stamps"});
     }
@@ -265,6 +269,10 @@ class Settlement {
   [[nodiscard]] bool NeedsFinishedLog(const Attempt& attempt) const {
     const trace::file::ReaderOptions& reader = attempt.input->reading().lanes.reader;
     const bool is_in_place = engine_.kind == Engine::Kind::kWholeLog && MaySortByTime(reader);
+    // A followed log that declares no order has its other reading only where that could refute a violation.
+    if (options_.follow && engine_.kind == Engine::Kind::kWholeLog && !attempt.has_header && !reader.stamp_order &&
+        survey_.is_order_open() && survey_.skipped_part().empty())
+      return std::ranges::any_of(attempt.cases, ViolatesByOrder, &report::CheckCase::result);
     if (!is_in_place && !(reader.stamp_order && survey_.pipe_copy())) return false;
     if (options_.at > 0 || (os::Interrupt::is_met() && !options_.follow)) return false;
     return std::ranges::any_of(attempt.cases, [&](const report::CheckCase& c) {
@@ -286,15 +294,17 @@ class Settlement {
     Attempt whole = Settlement(engine_, path, options, nullptr, survey_.pipe_copy()).Run();
     if (options_.follow) {
       trace::Doubt doubt(trace::DoubtKind::kStampOrder, {.file = survey_.path()},
-                         "--follow does not sort the lines of a checkpoint; without both");
+                         "--follow has left the lines in their places; without it");
       doubt.cure = "check the finished log without --follow";
       for (std::size_t i = 0; i < attempt.cases.size(); ++i) {
         refine::CheckResult& result = attempt.cases[i].result;
         const refine::CheckResult& other = Counterpart(whole.cases, i);
         // A file that rotation has replaced no longer has the rejected line.
-        if (ViolatesByOrder(result) && other.verdict != refine::Verdict::kViolates && !other.bad_input &&
-            other.event_count >= result.event_count)
-          CompareVerdicts(result, other, doubt);
+        if (!ViolatesByOrder(result) || other.verdict == refine::Verdict::kViolates || other.bad_input ||
+            other.event_count < result.event_count)
+          continue;
+        TakeDoubt(result, trace::DoubtKind::kTimeGoesBack);  // the finished log has settled the late lines
+        CompareVerdicts(result, other, doubt);
       }
       return false;
     }

@@ -295,8 +295,9 @@ void LineStamps::Apply(LocatedEvent& line, std::string_view text, bool is_number
       event.id.node += lanes.suffix + LaneSuffix(lanes.current);
   };
   if (is_ignored) {
-    // In a followed folder its time shows the other logs how far this one has come.
-    const bool may_lead = !keeps_place && !(options_.late_lines->is_followed && options_.log.name.empty());
+    // It would move the window of a followed log, which takes its time only once the log has no more steps.
+    const bool may_lead = !keeps_place && !options_.late_lines->is_followed;
+    if (options_.wait && !keeps_place) line.settled_ns = time_ns;
     const std::int64_t above_ns = keeps_place ? greatest_ns : std::max(last_step_ns_, lanes.last_ns);
     event.hybrid_ns = may_lead ? std::max(time_ns, above_ns) : above_ns;
     if (event.hybrid_ns == INT64_MIN) event.hybrid_ns.reset();
