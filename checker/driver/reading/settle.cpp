@@ -293,9 +293,6 @@ class Settlement {
     options.requires_end = options.requires_end && !options_.follow;
     Attempt whole = Settlement(engine_, path, options, nullptr, survey_.pipe_copy()).Run();
     if (options_.follow) {
-      trace::Doubt doubt(trace::DoubtKind::kStampOrder, {.file = survey_.path()},
-                         "--follow has left the lines in their places; without it");
-      doubt.cure = "check the finished log without --follow";
       for (std::size_t i = 0; i < attempt.cases.size(); ++i) {
         refine::CheckResult& result = attempt.cases[i].result;
         const refine::CheckResult& other = Counterpart(whole.cases, i);
@@ -303,8 +300,14 @@ class Settlement {
         if (!ViolatesByOrder(result) || other.verdict == refine::Verdict::kViolates || other.bad_input ||
             other.event_count < result.event_count)
           continue;
-        TakeDoubt(result, trace::DoubtKind::kTimeGoesBack);  // the finished log has settled the late lines
-        CompareVerdicts(result, other, doubt);
+        // The finished log has settled the late lines and used the clock.
+        TakeDoubt(result, trace::DoubtKind::kTimeGoesBack);
+        TakeDoubt(result, trace::DoubtKind::kUnusedClock);
+        const bool is_late = HasDoubt(other, trace::DoubtKind::kTimeGoesBack);
+        trace::Doubt doubt(is_late ? trace::DoubtKind::kTimeGoesBack : trace::DoubtKind::kStampOrder,
+                           {.file = survey_.path()}, "--follow has left the lines in their places; without it");
+        doubt.cure = "check the finished log without --follow";
+        CompareVerdicts(result, other, std::move(doubt));
       }
       return false;
     }
