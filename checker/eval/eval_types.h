@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <unordered_map>
@@ -36,6 +37,8 @@ struct ActionInstance {
   tla::Span span;  // of the operator's name, or the disjunct
 };
 
+class FormulaInstance;  // action/formula_instance.h
+
 // A conjunct met on the way, as failure reports show it.
 struct ConjunctValue {
   enum class Truth : std::uint8_t { kTrue, kFalse, kError, kUnknown };
@@ -58,6 +61,7 @@ struct ConjunctValue {
       kIf,
       kCase,
       kPremise,  // of an implication
+      kBinding,  // an \E around the conjunct, of which no binding passes the guards
     };
     ExprId expr;  // invalid in a formula of a mapping
     std::vector<Part> parts;
@@ -65,6 +69,7 @@ struct ConjunctValue {
     bool is_true = false;
     Role role = Role::kReason;
     std::uint8_t depth = 0;  // the causes of any role but kReason have their own causes after them, one level deeper
+    std::shared_ptr<FormulaInstance> instance = {};  // as in ConjunctValue
   };
   static constexpr std::size_t kCausesMax = 16;
 
@@ -75,6 +80,9 @@ struct ConjunctValue {
   // A false `x' = e` or `UNCHANGED x` about a pinned variable: its slot, what the spec says.
   std::optional<std::uint32_t> slot;
   std::optional<Value> expected;
+  // These two serve the search for the offending elements, which clears them.
+  std::shared_ptr<FormulaInstance> instance = {};  // of a false conjunct; may be null
+  std::vector<Cause> enclosing = {};               // each \E around it, innermost first; their truth is not known yet
 };
 
 // The innermost false formula that alone makes the whole one false. Null: that is the whole one.

@@ -161,6 +161,7 @@ struct FalseFormula {
   Candidates candidates = {};
   std::vector<Cause> causes = {};   // outermost first
   std::optional<Sides> sides = {};  // of the innermost false part
+  std::shared_ptr<eval::FormulaInstance> instance = {};  // as in ConjunctValue
 };
 
 // A fact that a state or step does not agree with.

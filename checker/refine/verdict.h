@@ -53,11 +53,15 @@ struct EventReference {
   // If the event is several steps: the one that `action` and `arguments` describe, from 1 on, and their number.
   std::uint16_t part = 0;
   std::uint16_t part_count = 0;
+  bool is_model_step = false;  // it is no event, but the step to the state `index` of a counterexample
 };
 
 // Into `where`: the kind of the event, and the action and arguments that it claims for `claimed_spec`.
 void DescribeClaim(const program::Program& program, const std::string& claimed_spec, const trace::Event& event,
                    EventReference& where);
+// The same for every event of a search. It saves time by writing "..." for an argument that is no scalar.
+void OutlineClaim(const program::Program& program, const std::string& claimed_spec, const trace::Event& event,
+                  EventReference& where);
 
 // Who wrote a place in the state last.
 struct Writer {
@@ -86,6 +90,9 @@ struct BlamedElement {
   bool is_present = false;
   Origin origin = Origin::kUnknown;
   EventReference event = {};
+  std::optional<eval::Value> entry = {};  // the value at a key that makes the formula false
+  bool is_changed = false;                // the key was there before `event`, with a harmless value
+  bool is_one_of_many = false;            // more elements than those listed make the formula false
 };
 
 // The last steps before the rejected one that have one of its arguments, such as the id of an order.
@@ -102,6 +109,20 @@ struct ForbiddenChange {
   std::optional<eval::Value> before;  // nothing: the key or element is new
   std::optional<eval::Value> after;   // nothing: it is gone
   bool is_element = false;            // of the set at `location`
+};
+
+// When a formula last had the truth that the rejected step needs.
+struct LastHeld {
+  enum class Kind : std::uint8_t {
+    kUntilEvent,  // it had that truth before `event`, and not after it
+    kNever,
+    kUnknown,  // it lacks that truth in the states that were tried, which are not all
+  };
+  Kind kind = Kind::kUnknown;
+  tla::Span formula = {};
+  bool needed_truth = true;
+  EventReference event = {};
+  std::vector<ForbiddenChange> changes = {};  // those of the event that matter to the formula
 };
 
 // A hidden action that writes what a false formula reads, and that could not happen.
@@ -142,6 +163,10 @@ struct Explanation {
   std::vector<ForbiddenChange> changes = {};
   bool lacks_behavior = false;  // a search with Budget::kept_steps_min could name the writers more exactly
   std::vector<BlockedAction> blocked = {};
+  std::optional<LastHeld> last_held = {};
+  bool is_blame_cut_short = false;  // the search for offending elements has reached its share of --max-explain
+  std::shared_ptr<eval::FormulaInstance> clause_instance = {};  // of the conjunct around `clause`
+  std::vector<std::pair<std::string, eval::Value>> claimed_arguments = {};
 };
 
 // What an event before the refused one left open, and every value of it that explains the events up to there.

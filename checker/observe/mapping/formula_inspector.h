@@ -73,6 +73,8 @@ class FormulaInspector {
   [[nodiscard]] Sources SourcesOf(ExprId id);
   [[nodiscard]] std::optional<eval::Value> ValueOf(Term term);
   [[nodiscard]] std::optional<bool> TruthOf(Term term);
+  // The term with the present values of its bound names. It may outlive the inspector.
+  [[nodiscard]] std::shared_ptr<eval::FormulaInstance> InstanceOf(Term term) const;
   // The value of the term itself, then those of the places and names in it.
   void AddValue(Term term, std::vector<Part>& parts);
   void AddParts(Term term, std::vector<Part>& parts);
