@@ -90,9 +90,11 @@ bool Checkpoints::Knows(const trace::Event& event) {
   has_log_times_ = has_log_times_ || (event.log && (event.wall_ns || event.hybrid_ns));
   if (events_ < known_events_ || known_digest_.starts_with(digest_.Text())) return true;
   refused_ = Differs("the part of the trace that was read before has changed", "", "");
-  if (has_log_times_ && !known_digest_.ends_with(kOfWholeStamps)) refused_->message = kOtherTimes;
+  if (is_outdated()) refused_->message = "the checkpoint is of an earlier release, which read other times from this log";
   return true;
 }
+
+bool Checkpoints::is_outdated() const { return refused_ && has_log_times_ && !known_digest_.ends_with(kOfWholeStamps); }
 
 void Checkpoints::After() {
   if (options_.file.empty()) return;

@@ -27,11 +27,6 @@ namespace kelpie::driver {
 
 class Checkpoints {
  public:
-  // The message if an earlier release has got other times from the log, so that it has to be checked anew.
-  static constexpr const char* kOtherTimes =
-      "the checkpoint is of an earlier release, and holds other times than this log has: a part of each stamp, such as "
-      "its date or zone, was not read, or the log has changed";
-
   // One specification's part in the check. The pointers outlive this object; `mapping` may be null.
   struct Part {
     CheckedBy by;
@@ -52,6 +47,8 @@ class Checkpoints {
   [[nodiscard]] bool is_stopped() const { return is_stopped_; }
   // Behind the last event that was read. Why the trace is not the one of the checkpoint.
   [[nodiscard]] std::optional<observe::BadInput> End() const;
+  // The checkpoint is refused, but an earlier release has written it, which may have read other times from this log.
+  [[nodiscard]] bool is_outdated() const;
   // Empty: every checkpoint could be written.
   [[nodiscard]] const std::string& write_error() const { return write_error_; }
 

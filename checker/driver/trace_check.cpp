@@ -6,7 +6,6 @@
 
 #include "checker/base/allocation_failure.h"
 #include "checker/base/assert.h"
-#include "checker/driver/checkpoints.h"
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/input/search_history.h"
 #include "checker/driver/input/trace_input.h"
@@ -60,6 +59,7 @@ Attempt CheckOnce(TraceInput& input, std::size_t thread_count) {
   ApplyTimeLimit(options.budget.time_limit, attempt.cases);
   const trace::order::MergedTrace& trace = events->merged();
   attempt.has_new_files = pass.has_run() && input.HasNewFiles(trace.files());
+  attempt.has_outdated_checkpoint = pass.has_outdated_checkpoint();
   attempt.has_header = std::ranges::any_of(trace.files(), &trace::order::FileFacts::has_header);
   const bool is_plain_log = !input.has_log_fields() && !attempt.has_header;
   // The pass may have stopped anywhere. The rest of the trace may have warnings, and a later line of a log may show
@@ -144,12 +144,6 @@ std::vector<CheckCase> CheckInput(const std::string& path, const CheckOptions& o
   const auto begin = std::chrono::steady_clock::now();
   const Engine engine = WholeLogEngine();
   Attempt attempt = Settle(engine, path, options, following);
-  if (const auto& bad = attempt.cases.front().result.bad_input;
-      bad && bad->message == Checkpoints::kOtherTimes && !trace::file::IsReadOnce(path)) {
-    CheckOptions anew = options;
-    anew.checkpoint.resume.clear();
-    attempt = Settle(engine, path, anew, following);
-  }
   NoteSlowFormulas(attempt);
   AddExactWriters(engine, attempt);
   AddRepairs(options, attempt);

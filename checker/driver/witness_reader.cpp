@@ -351,6 +351,9 @@ report::WitnessVerdict RecheckWitness(const std::string& file, const RecheckOpti
   if (verdict.outcome != Outcome::kRejected || !is_sorted || trace::file::IsReadOnce(options.trace)) return verdict;
   for (const Placement placement : {Placement::kAsReleased, Placement::kInPlace}) {
     report::WitnessVerdict other = RecheckAs(placement, file, options, is_sorted);
+    other.warnings.push_back(trace::Doubt(trace::DoubtKind::kCheckpoint, {.file = file},
+                                          "this witness fits only the order that an earlier release gave to the lines; "
+                                          "check the log again with --witness"));
     if (other.outcome == Outcome::kHolds || other.outcome == Outcome::kInconclusive) return other;
   }
   return verdict;

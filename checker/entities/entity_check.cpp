@@ -65,15 +65,11 @@ LineOrder OrderOf(const driver::TraceInput& input, const trace::order::MergedTra
             .clock_error_ns = has_unsorted_times ? kLatenessNsMax : 0};
   }
   const std::optional<std::int64_t>& error_ns = trace.header().clock_error_ns;
-  const trace::file::ReaderOptions& reader = input.reading().lanes.reader;
-  const trace::file::StampOrder* const stamps =
-      reader.late_lines->has_released_lanes ? nullptr : reader.stamp_order.get();
   return {.are_nodes_concurrent = true,
           .has_unsorted_times = has_unsorted_times,
           .has_clock = error_ns.has_value(),
           .clock_error_ns = error_ns.value_or(0),
-          .uncertainty_ns_max =
-              stamps == nullptr ? 0 : std::max<std::int64_t>(stamps->tick_ns - stamps->finest_tick_ns, 0)};
+          .uncertainty_ns_max = driver::UncertaintyMaxOf(input.reading().lanes.reader)};
 }
 
 bool DoesStartCountLines(const observe::Mapping& mapping) {

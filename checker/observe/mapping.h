@@ -98,6 +98,7 @@ class Mapping {
   // From now on each line that is taken gets EventTerms::variants.
   void AlterLines() { alterer_.emplace(order_fields_); }
   void StopAlteringLines() { alterer_.reset(); }
+  [[nodiscard]] const trace::AuditCap* altering_cap() const { return alterer_ ? alterer_->reached_cap() : nullptr; }
   // Of the lines so far.
   [[nodiscard]] MappingAudit& audit() { return *audit_; }
   // Places of rules that took no event so far.

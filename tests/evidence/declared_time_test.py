@@ -106,7 +106,7 @@ class Declared(LogTest):
 
     def test_a_stated_order_is_not_sorted(self) -> None:
         self.write(mapping(log_fields='[time |-> event.done, clock_error |-> 0, order |-> "file"]'))
-        self.expect(3, timed(STAMPS[0], [20, 30, 0, 10]), "a.log:3", "runs backwards")
+        self.expect(2, timed(STAMPS[0], [20, 30, 0, 10]), "a.log:3", "[time-goes-back]")
 
     def test_a_time_that_cannot_be_read_is_refused(self) -> None:
         for form in ("%d%b%Y %H:%M", "%m/%d/%Y %H.%M.%S", "%Y-%m-%d", "soon"):

@@ -214,6 +214,19 @@ class Caps(LogTest):
         repeated = "".join(f'"k{i}": 1, "k{i}": 2, ' for i in range(64))
         self.expect(2, log("op", 2, repeated).replace('"release", "who": "cy"', '"v"'), CAP, "64 repeated")
 
+    def test_many_or_deep_fields_under_sensitivity(self) -> None:
+        for extra, cap in (({"a": [[1]]}, ""), ({"a": [[[[[[[1]]]]]]]}, "7 levels"),
+                           ({f"u{i}": 1 for i in range(1_000)}, "1000 altered")):
+            self.write({"a.log": json_lines([records(GOOD)[0] | extra, *records(GOOD[1:])])})
+            out = self.check(0, "a.log", "--map", "M.tla", "--sensitivity")
+            self.assertEqual((CAP in out, cap in out), (bool(cap), True), out)
+
+    def test_a_joined_line_is_found_behind_many_keys(self) -> None:
+        for count in 1, 40:
+            keys = " ".join(f"k{i}=1" for i in range(count))
+            joined = f"INFO {keys} op=acquire who=cy WARN op=acquire who=cy\n"
+            self.expect(2, lines("INFO op=OP who=WHO", GOOD) + joined, "a.log:5")
+
     def test_many_returns_without_a_call(self) -> None:
         call = {"kind": "call", "operation": "open", "action": "Acquire", "args": ["ann"]}
         for count in 999, 1_000:

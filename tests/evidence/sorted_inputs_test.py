@@ -63,7 +63,7 @@ class Finished(EvidenceTest):
 
     def test_an_ignored_line_that_is_ahead_is_no_error_in_file_order(self) -> None:
         self.write(LOCK, mapping(RULES, TIMES.replace("]", ', order |-> "file"]')))
-        for steps, exit_code in ("9000?cy 0+ann 10-ann", 0), ("9000?cy 0+ann 10+bob", 1), ("9000+ann 0-ann", 3):
+        for steps, exit_code in ("9000?cy 0+ann 10-ann", 0), ("9000?cy 0+ann 10+bob", 1), ("9000+ann 0-ann", 2):
             self.write({"a.log": log(steps)})
             self.check(exit_code, "a.log", "--map", "M.tla", "--strict")
 
@@ -134,6 +134,72 @@ class Finished(EvidenceTest):
         self.assertIn("violates at run/b.log:1", str(result["doubts"]))
 
 
+class InPlace(EvidenceTest):
+    """File order, `seq` and a checkpoint leave the lines where they are."""
+
+    FILE_ORDERS = tuple(fields.replace("]", ', order |-> "file"]') for fields in (STAMPS, TIMES, NODES))
+
+    def expect(self, exit_code: int, fields: str, one: str, other: str, *options: str, rules: str = RULES) -> str:
+        self.write(LOCK, mapping(rules, fields, "Lock, Kelpie"), {"run/a.log": one, "run/b.log": other})
+        return self.check(exit_code, "run", "--map", "M.tla", "--strict", *options)
+
+    def test_a_time_has_the_tick_of_its_log(self) -> None:
+        coarse = log("1000+bob 5000-bob", is_coarse=True)
+        for rules in RULES, RULES + ONE_KEY:
+            for fields, *options in (*zip(self.FILE_ORDERS), [TIMES.replace("]", ", seq |-> LineNumber]")],
+                                     [TIMES, "--order", "file"], [TIMES, "--checkpoint", "state"]):
+                for other, exit_code in ((log("1100+ann 2001-ann"), 0), (log("1100+ann 2002-ann"), 1),
+                                         (log("0+ann 2000-ann", True), 0), (log("0+ann 3000-ann", True), 1)):
+                    with self.subTest(rules=rules, fields=fields, options=options, other=other):
+                        self.expect(exit_code, fields, other, coarse, *options, rules=rules)
+
+    def test_an_ignored_line_that_is_ahead_moves_no_step(self) -> None:
+        for fields in *self.FILE_ORDERS, TIMES.replace("]", ", seq |-> LineNumber]"):
+            for noise_ms in 40, 3_000_000:
+                self.expect(0, fields, log(f"0+ann {noise_ms}?ann 10-ann"), log("20+bob 30-bob"))
+                self.expect(1, fields, log(f"{noise_ms}?ann 10+ann 25-ann"), log("20+bob 30-bob"))
+
+    def test_a_late_step_ends_with_its_own_tick(self) -> None:
+        for fields in self.FILE_ORDERS:
+            self.expect(0, fields, log("10+ann 8-ann"), log("0+bob 10-bob"))
+            self.expect(1, fields, log("10+ann 8-ann"), log("0+bob 11-bob"))
+            self.assertIn("a.log:2", self.expect(2, fields, log("10+ann 7-ann"), log("0+bob 1-bob")))
+
+    def test_the_stamps_of_a_single_file_order_nothing(self) -> None:
+        for fields in self.FILE_ORDERS:
+            for steps, exit_code in ("0+ann 20-ann 10+ann 30-ann", 0), ("0+ann 20+ann 10-ann 30-ann", 1):
+                self.write(LOCK, mapping(RULES, fields), {"a.log": log(steps)})
+                self.check(exit_code, "a.log", "--map", "M.tla", "--strict")
+
+
+class Exports(EvidenceTest):
+    def expect(self, exit_code: int, text: str, doubt: str = "") -> None:
+        for rules, fields, *arguments in ((RULES, STAMPS, "a.log"), (RULES, TIMES, "-"),
+                                          (RULES + ONE_KEY, TIMES, "a.log"), (RULES + ONE_KEY, STAMPS, "-"),
+                                          (RULES, STAMPS, "a.log", "--checkpoint", "state")):
+            with self.subTest(text=text[:300], rules=rules, fields=fields, arguments=arguments):
+                self.write(LOCK, mapping(rules, fields), {"a.log": text})
+                self.assertIn(doubt, self.check(exit_code, *arguments, "--map", "M.tla", input=text))
+
+    def test_equal_stamps_in_a_log_with_the_newest_line_first(self) -> None:
+        for steps, exit_code in (("0+ann 10-ann 10+bob 20-bob", 2), (f"{turns(0, 100)} 5000+ann 5000-ann", 2),
+                                 ("0+ann 10-ann 20+bob 30-bob", 0), ("0+ann 10-ann 10+bob 20-ann", 1)):
+            self.expect(exit_code, log(" ".join(reversed(steps.split()))), "[runs-backwards]" * (exit_code == 2))
+
+    def test_a_table_by_case_on_the_day_when_summer_time_ends(self) -> None:
+        def table(day: str, steps: str) -> str:
+            return "ts,op,who\n" + "".join(f"2026-{day} {word[:5]}:00,{OPERATIONS[word[5]]},{word[6:]}\n"
+                                           for word in steps.split())
+
+        repeated = "08:00+bob 09:00-bob 02:40+ann 02:20-ann"
+        self.expect(2, table("10-25", repeated), "[guessed-date]")
+        self.expect(1, table("10-26", repeated))
+        self.expect(1, table("10-25", repeated + " 08:30+cy 08:40-cy"))
+        self.expect(2, table("11-01", "00:30+ann 01:50-ann 09:00+cy 09:10-cy 01:10+bob 04:00-bob"), "[guessed-date]")
+        self.expect(2, table("10-25", "05:30+cy 05:55-cy 02:45+ann 02:50-ann 02:05+bob 02:10-bob 05:00+bob 05:20-bob"),
+                    "[guessed-date]")
+
+
 class Followed(FollowingTest):
     def follow(self, steps: str, fields: str = STAMPS) -> None:
         self.start({**LOCK, **mapping(RULES, fields), "a.log": log(steps)}, "a.log", ("--map", "M.tla", "--strict"))
@@ -197,6 +263,15 @@ class Released(EvidenceTest):
         for name in "coarse.Stamps", "node.Nodes", "noise.Stamps", "time.Times":
             with self.subTest(name=name):
                 self.run_verb(0, "recheck", f"{name}.witness")
+
+    def test_a_forged_order_fails(self) -> None:
+        """The lock allows the turns of ann and bob in either order, so only the order of the lines refutes this."""
+        for name in "coarse.Stamps", "node.Nodes", "noise.Stamps", "time.Times":
+            with self.subTest(name=name):
+                lines = (self.folder / f"{name}.witness").read_text().splitlines(keepends=True)
+                self.write({"forged.witness": "".join(lines[:2] + lines[4:6] + lines[2:4] + lines[6:])})
+                self.run_verb(1, "recheck", "forged.witness")
+        self.assertIn("earlier release", self.run_verb(0, "recheck", "coarse.Stamps.witness", "--strict"))
 
     def test_a_checkpoint_resumes(self) -> None:
         for trace, rules in (("coarse", "Stamps"), ("coarse", "ByKey"), ("node.log", "Nodes"), ("noise.log", "Stamps"),

@@ -111,6 +111,7 @@ Result<bool> LineSource::Next(LocatedEvent& out, LeftOut& left_out) {
   if (options_.resent_lines) [[unlikely]]
     found = SkipResentLines(std::move(found), out);
   if (found.ok() && !*found) direction_.End();
+  if (found.ok() && !*found && stamps_) stamps_->End();
   if (!found.ok() || !*found) return found;
   out.has_plain_clock = line_.has_plain_clock;
   left_out = {.node = !line_.has_node, .incarnation = !line_.has_incarnation, .seq = !line_.has_seq};
@@ -313,8 +314,8 @@ Status LineSource::FinishLogEvent(LocatedEvent& out, LeftOut& left_out) {
   if (Status checked = options_.envelope ? CheckTime(out) : Status(); !checked.ok()) return checked;
   // A seq of the trace format counts without gaps, which confirms the order of its node.
   const bool is_numbered = line_.has_seq && (event.id.node.empty() || !direction_.is_file_order());
-  const bool is_sorted = stamps_ && options_.stamp_order->sorts_lines;
-  if (options_.is_foreign && !has_header_ && !is_numbered && !is_sorted && !out.is_ignored)
+  const bool has_clock = stamps_ && (options_.stamp_order->sorts_lines || options_.stamp_order->is_declared);
+  if (options_.is_foreign && !has_header_ && !is_numbered && !has_clock && !out.is_ignored)
     direction_.Note(out, input_.path(), record);
   const std::string_view text = record.source.resource == 0 ? record.text : std::string_view();
   if (options_.keeps_stamps) ReadStamp(out, text);
@@ -408,8 +409,11 @@ Status LineSource::CheckTime(LocatedEvent& out) {
   if (!decrease_max || is_sorted || !out.time) return Status();
   const auto is_ignored = [&] { return options_.is_step && IsIgnoredLine(out, options_.is_step); };
   auto& [greatest, line] = times_.try_emplace(out.event.id.node, INT64_MIN, 0).first->second;
-  // In a folder the time of an ignored line lets the other logs go on.
-  if (out.is_ignored && !out.event.hybrid_ns) return Status();
+  // Only in a followed folder does the time of an ignored line count, because it lets the other logs go on.
+  if (out.is_ignored && !(out.event.hybrid_ns && options_.late_lines->is_followed)) {
+    if (out.event.hybrid_ns) out.event.hybrid_ns = line == 0 ? std::nullopt : std::optional(greatest);
+    return Status();
+  }
   if (*out.time >= greatest) {
     greatest = *out.time;
     line = out.line;
@@ -431,7 +435,7 @@ Status LineSource::CheckTime(LocatedEvent& out) {
                .message = "the log runs backwards: the time of this line is before that of line " +
                           std::to_string(line) + " of its node, by more than `clock_error`",
                .hint = "put the oldest line first, for example with `tac`; if only the time stamps are out of order, "
-                       "raise `clock_error`. Lines are not sorted under `seq` or file order, nor by entity while a log is followed"};
+                       "raise `clock_error`. Lines are not sorted under `seq` or --order file, nor by entity while a log is followed"};
 }
 
 void LineSource::ReadJepsenKind(Event& event) {
@@ -515,7 +519,7 @@ ReadWarnings LineSource::Warnings() const {
   ReadWarnings warnings = EventSource::Warnings();
   if (std::optional<ReadWarning> of_time = direction_.warning()) warnings.push_back(std::move(*of_time));
   for (ReadWarning& of_stamps : stamp_doubts_.found()) warnings.push_back(std::move(of_stamps));
-  for (Doubt& cap : stamps_ ? stamps_->ReachedCaps() : Doubts()) warnings.push_back(std::move(cap));
+  for (Doubt& of_order : stamps_ ? stamps_->Warnings() : Doubts()) warnings.push_back(std::move(of_order));
   if (skipped_count_ == 0) return warnings;
   warnings.push_back({DoubtKind::kSkippedText, first_skipped_,
                       skipped_count_ == 1

@@ -1,6 +1,6 @@
 // Sorts the lines of several logs by their times in one reading, as far as they are only a little late.
 //
-//   TimeWindow window(log_count, options, read, await);
+//   TimeWindow window(log_count, options, clock_error_ns, late_lines, read, await);
 //   window.Admit(log, std::move(line));                  // those that were read already
 //   Result<TimeWindow::Line> line = window.Next();       // null at the end
 //

@@ -4,7 +4,9 @@
 #include <array>
 #include <charconv>
 #include <filesystem>
+#include <map>
 #include <optional>
+#include <ranges>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -20,6 +22,7 @@
 #include "trace/file/log/stamp_doubts.h"
 #include "trace/file/log/stamp_meanings.h"
 #include "trace/file/log/stamp_order.h"
+#include "trace/file/log/step_lines.h"
 #include "trace/file/run.h"
 #include "trace/file/unusable_return.h"
 #include "trace/value/event_names.h"
@@ -313,27 +316,40 @@ class LogFields final : public trace::file::TimedEnvelope {
     is_causal = is_causal || has_intervals_;
     if (has_intervals_) clock_error_ns = 0;
     has_concurrent_lines_ = is_causal || is_folder;
-    may_sort_ =
-        checks_time() && !form_.Has("seq") && !form_.Has("vclock") && stated != "file" && order != LineOrder::kFile;
+    const bool has_only_time = checks_time() && !form_.Has("seq") && !form_.Has("vclock");
+    may_sort_ = has_only_time && stated != "file" && order != LineOrder::kFile;
+    if (has_only_time && stated == "file" && !is_causal) is_folder ? UseTimeAsStamp() : clock_error_.clear();
     return {};
   }
 
   [[nodiscard]] bool may_sort() const { return may_sort_; }
   [[nodiscard]] const LogClock& clock() const { return clock_; }
   // From now on `time` is the stamp of a line, and the reader orders the lines by it.
-  void SortByTime() {
+  void UseTimeAsStamp() {
     clock_.AcceptAllStamps();
-    is_causal = is_sorted_ = true;
+    is_time_stamp_ = true;
+    is_causal = is_causal || may_sort_;
   }
+  [[nodiscard]] bool is_time_stamp() const { return is_time_stamp_; }
+  // Only for a `time` that is not used as the stamp. Without this, a file has the tick of its first time.
+  void SetTick(const std::string& file, std::int64_t tick_ns) { ticks_ns_[file] = tick_ns; }
+  [[nodiscard]] std::int64_t uncertainty_ns_max() const { return coarsest_tick_ns_ - finest_tick_ns_; }
 
   [[nodiscard]] bool needs_time_unit() const {
-    return (has_concurrent_lines_ || is_sorted_) && !clock_error_.empty() && !clock_.has_unit();
+    return (has_concurrent_lines_ || is_time_stamp_) && !clock_error_.empty() && !clock_.has_unit();
   }
   [[nodiscard]] bool checks_time() const { return !clock_error_.empty() && !has_intervals_; }
   void ScaleClockError() {
     if (clock_.has_unit()) time_scale = clock_.Duration("1").value_or(1);
-    if ((has_concurrent_lines_ || is_sorted_) && !clock_error_.empty())
-      clock_error_ns = needs_time_unit() ? INT64_MAX : clock_.Duration(clock_error_).value_or(INT64_MAX);
+    if (clock_error_.empty()) return;
+    if (!ticks_ns_.empty()) {
+      finest_tick_ns_ = std::ranges::min(std::views::values(ticks_ns_));
+      coarsest_tick_ns_ = std::ranges::max(std::views::values(ticks_ns_));
+    }
+    const std::int64_t error =
+        trace::file::InWholeTicks(clock_.Duration(clock_error_).value_or(INT64_MAX), finest_tick_ns_);
+    if (has_concurrent_lines_ || is_time_stamp_) clock_error_ns = needs_time_unit() ? INT64_MAX : error;
+    if (clock_.has_unit() && checks_time() && !is_time_stamp_) time_decrease_max = error;
   }
 
   trace::Status Read(trace::file::LocatedEvent& line) override {
@@ -458,15 +474,18 @@ class LogFields final : public trace::file::TimedEnvelope {
     if (has_concurrent_lines_) {
       if (const auto clock = Get("vclock", true)) ReadClock(*clock, line);
       line.time = GetTime(line.file, "time", !clock_error_.empty() || has_intervals_);
-      if (!is_sorted_) event.hybrid_ns = line.time;
+      if (!is_time_stamp_) event.hybrid_ns = line.time;
     } else if (has_time && !problem_) {
       // A line of a single file stays behind the one above it if it lacks its time.
       line.time = GetTime(line.file, "time", false);
       problem_.reset();
     }
+    if (line.time && last_stamp != nullptr && checks_time() && !is_time_stamp_) {
+      const std::int64_t tick_ns = ticks_ns_.try_emplace(line.file, last_stamp->tick_ns).first->second;
+      if (!has_read_time_) finest_tick_ns_ = tick_ns;
+      event.uncertainty_ns = std::max<std::int64_t>(tick_ns - finest_tick_ns_, 0);
+    }
     if (line.time && !std::exchange(has_read_time_, true)) ScaleClockError();
-    if (line.time && checks_time() && !is_sorted_ && !time_decrease_max)
-      time_decrease_max = clock_.Duration(clock_error_).value_or(INT64_MAX);
   }
 
   // `format` is empty if LogFields has none.
@@ -574,10 +593,13 @@ class LogFields final : public trace::file::TimedEnvelope {
   bool has_intervals_ = false;  // a line may be a whole operation
   bool has_time_format_ = false;
   bool may_sort_ = false;
-  bool is_sorted_ = false;
+  bool is_time_stamp_ = false;
   bool has_read_time_ = false;
   std::string clock_error_;  // in the unit of the log; empty: times order nothing
   LogClock clock_;
+  std::map<std::string, std::int64_t> ticks_ns_;  // by file
+  std::int64_t finest_tick_ns_ = 1;
+  std::int64_t coarsest_tick_ns_ = 1;
   trace::file::StampMeaning meaning_;  // of the last stamp
   // Of the line that is being read:
   ExprId record_;
@@ -587,8 +609,8 @@ class LogFields final : public trace::file::TimedEnvelope {
 
 // The clock error belongs to the header of the trace, and its unit shows in the first time stamp. A log that runs
 // backwards must be refused before its first line is found to violate.
-trace::Status PreviewTimes(const std::string& path, trace::file::ReaderOptions options, const LogFields& fields,
-                           std::uint64_t lines_max) {
+trace::Status PreviewTimes(const std::string& path, trace::file::ReaderOptions options, LogFields& fields) {
+  const std::uint64_t lines_max = fields.is_time_stamp() ? 0 : kPreviewedLines;
   std::error_code ignored;
   const bool checks_time =
       fields.checks_time() && !trace::file::IsReadOnce(path) && std::filesystem::exists(path, ignored);
@@ -612,12 +634,17 @@ trace::Status PreviewTimes(const std::string& path, trace::file::ReaderOptions o
     const auto is_wanted = [&](std::uint64_t count) {
       return checks_time && (count < lines_max || (count < kPreviewedLines && !fields.clock().has_unit()));
     };
+    std::int64_t tick_ns = INT64_MAX;
     for (std::uint64_t count = 0; fields.needs_time_unit() || is_wanted(count); ++count) {
       trace::Result<bool> more = reader->Next(line);
       // Other errors are reported when the check reaches them, because an earlier violation outranks them.
       if (!more.ok() && (fields.needs_time_unit() || more.error().kind == trace::ErrorKind::kTimeOrder))
         return more.TakeError();
       if (!more.ok() || !*more) break;
+      const std::int64_t own_ns = fields.last_stamp == nullptr ? INT64_MAX : fields.last_stamp->tick_ns;
+      if (!checks_time || lines_max == 0 || own_ns >= tick_ns || IsIgnoredLine(line, options.is_step)) continue;
+      fields.SetTick(log.path, tick_ns = own_ns);
+      for (const std::string& part : log.options.log.later_parts) fields.SetTick(part, tick_ns);
     }
   }
   return {};
@@ -678,6 +705,14 @@ bool MaySortByTime(const trace::file::ReaderOptions& options) {
   return fields != nullptr && fields->may_sort() && !options.stamp_order;
 }
 
+std::int64_t UncertaintyMaxOf(const trace::file::ReaderOptions& options) {
+  if (const trace::file::StampOrder* const order = options.stamp_order.get())
+    return options.late_lines->has_released_lanes ? 0
+                                                  : std::max<std::int64_t>(order->tick_ns - order->finest_tick_ns, 0);
+  const auto* const fields = dynamic_cast<const LogFields*>(options.envelope.get());
+  return fields == nullptr ? 0 : fields->uncertainty_ns_max();
+}
+
 trace::Status BindLogFields(const std::shared_ptr<const program::Program>& module, const tla::SourceMap& sources,
                             const eval::EvalOptions& options, LineOrder order, const std::string& path,
                             const trace::file::IsStep& is_step, trace::order::MergeOptions& reading,
@@ -702,12 +737,12 @@ trace::Status BindLogFields(const std::shared_ptr<const program::Program>& modul
   reading.lanes.reader.envelope = fields;
   trace::file::ReaderOptions& reader = reading.lanes.reader;
   if (fields->states_order) reader.reports_each_late_line = false;
-  const bool sorts_by_time = fields->may_sort() && !keeps_places;
-  if (sorts_by_time) fields->SortByTime();
-  if (fields->may_sort() && keeps_places && reader.late_lines) reader.late_lines->finds_ignored_lines = true;
-  if (!sorts_by_time || !trace::file::IsReadOnce(path))
-    status = PreviewTimes(path, reader, *fields, sorts_by_time ? 0 : kPreviewedLines);
-  if (status.ok() && (sorts_by_time || fields->stamp_error_ns)) {
+  if (fields->may_sort() && !keeps_places) fields->UseTimeAsStamp();
+  const bool has_stamps = fields->is_time_stamp() || fields->stamp_error_ns;
+  if (reader.late_lines && (has_stamps ? !fields->is_causal : fields->may_sort()))
+    reader.late_lines->finds_ignored_lines = true;
+  if (!fields->is_time_stamp() || !trace::file::IsReadOnce(path)) status = PreviewTimes(path, reader, *fields);
+  if (status.ok() && has_stamps) {
     const bool is_followed = reader.late_lines && reader.late_lines->is_followed;
     status = OrderByStamps(path, fields->stamp_error_ns.value_or(INT64_MAX), is_followed, reader);
   }

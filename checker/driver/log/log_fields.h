@@ -27,5 +27,7 @@ namespace kelpie::driver {
 
 // Whether the `time` of LogFields could sort the lines, and does not.
 [[nodiscard]] bool MaySortByTime(const trace::file::ReaderOptions& options);
+// The greatest Event::uncertainty_ns of the lines. Requires: `options.late_lines`.
+[[nodiscard]] std::int64_t UncertaintyMaxOf(const trace::file::ReaderOptions& options);
 
 }  // namespace kelpie::driver

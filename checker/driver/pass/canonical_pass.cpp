@@ -252,6 +252,8 @@ void CanonicalPass::Conclude(SpecSide& side) {
   } else if (order_.is_cut_short()) {
     WithdrawViolationOfPrefix(result);
   }
+  if (const trace::AuditCap* const cap = side.mapping ? side.mapping->altering_cap() : nullptr)
+    result.AddDoubt(cap->DoubtAt({.file = input_.path()}));
   if (result.orders || !order_.IsOneOrder()) SearchOrdersOfAlterations(events_, options_, side);
   AddRemarks(side);
   if (IsExtendedRun(input_.header())) CheckExtendedRun(events_, side);

@@ -41,6 +41,7 @@ class CanonicalPass {
   [[nodiscard]] std::vector<SpecSide> TakeSides() { return std::move(sides_); }
   // After Run: whether it came to read events.
   [[nodiscard]] bool has_run() const { return has_run_; }
+  [[nodiscard]] bool has_outdated_checkpoint() const { return checkpoints_ && checkpoints_->is_outdated(); }
   [[nodiscard]] const OrderEvidence& order() const { return order_; }
   // After Run: whether it took lines out of the order of their file, though no logged cause demands that.
   [[nodiscard]] bool has_left_file_order() const {

@@ -130,9 +130,9 @@ std::optional<Alternative> WithOlderParts(LogSurvey& survey, const Attempt& atte
 }  // namespace
 
 std::span<const Guess> AllGuesses() {
-  static constexpr std::array<Guess, 7> kGuesses = {WithProcessesApart, WithoutCopies, WithoutResentLines,
-                                                    WithOlderParts,     InOneZone,     WithNarrowRules,
-                                                    WithPlainSpellings};
+  static constexpr std::array<Guess, 8> kGuesses = {WithProcessesApart, WithoutCopies,     WithoutResentLines,
+                                                    WithOlderParts,     InOneZone,         WithLooserStamps,
+                                                    WithNarrowRules,    WithPlainSpellings};
   return kGuesses;
 }
 

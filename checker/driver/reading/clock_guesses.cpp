@@ -18,10 +18,9 @@ namespace kelpie::driver {
 namespace {
 
 using ClockKind = trace::file::TimeStamp::Clock;
+using trace::file::kNsPerMinute;
 
-constexpr std::int64_t kSecondNs = 1'000 * trace::file::kNsPerMs;
-constexpr std::int64_t kMinuteNs = 60 * kSecondNs;
-constexpr std::int64_t kHalfHourNs = 30 * kMinuteNs;
+constexpr std::int64_t kHalfHourNs = 30 * kNsPerMinute;
 
 std::int64_t DistanceToHalfHour(std::int64_t duration_ns) {
   const std::int64_t rest_ns = std::abs(duration_ns) % kHalfHourNs;
@@ -103,9 +102,9 @@ std::optional<Alternative> InOneZone(LogSurvey& survey, const Attempt& attempt) 
   };
   std::int64_t lead_ns = local.begin_ns - zoned.begin_ns;
   // A server may idle before one of its logs begins, and then the ends of the logs show the zone better.
-  if (DistanceToHalfHour(lead_ns) > kMinuteNs) {
+  if (DistanceToHalfHour(lead_ns) > kNsPerMinute) {
     find_ends();
-    if (DistanceToHalfHour(local.end_ns - zoned.end_ns) <= kMinuteNs) lead_ns = local.end_ns - zoned.end_ns;
+    if (DistanceToHalfHour(local.end_ns - zoned.end_ns) <= kNsPerMinute) lead_ns = local.end_ns - zoned.end_ns;
   }
   const std::int64_t half_hours = (std::abs(lead_ns) + kHalfHourNs / 2) / kHalfHourNs;
   if (half_hours == 0 || half_hours > kHalfHoursMax) return std::nullopt;
@@ -124,14 +123,34 @@ std::optional<Alternative> InOneZone(LogSurvey& survey, const Attempt& attempt) 
   const std::int64_t taken_ns = first.first.value - first.first_ns;
   trace::Doubt doubt(trace::DoubtKind::kStampOrder, {.file = local.first_log},
                      "the stamps of this log have no zone, unlike those of others, and were taken as " +
-                         trace::file::ZoneText(taken_ns / kMinuteNs) + "; as " +
-                         trace::file::ZoneText((taken_ns - shift_ns) / kMinuteNs));
+                         trace::file::ZoneText(taken_ns / kNsPerMinute) + "; as " +
+                         trace::file::ZoneText((taken_ns - shift_ns) / kNsPerMinute));
   doubt.cure = R"(log the zone, or append it to the `time` of LogFields, as in event.ts \o " +01:00")";
   return Alternative{InStampOrder(attempt.input->corrected_reading(), std::move(order)), std::move(doubt),
                      [=](std::size_t, const refine::CheckResult& result, const refine::CheckResult& other) {
                        return ViolatesByOrder(result) ? may_mend && other.verdict == refine::Verdict::kConforms
                                                       : overlaps_more && result.verdict == refine::Verdict::kConforms;
                      }};
+}
+
+std::optional<Alternative> WithLooserStamps(LogSurvey& survey, const Attempt& attempt) {
+  const trace::file::ReaderOptions& reader = attempt.input->reading().lanes.reader;
+  if (!reader.stamp_order || !reader.stamp_order->sorts_lines || !survey.may_check_again() ||
+      std::ranges::none_of(attempt.cases, ViolatesByOrder, &report::CheckCase::result))
+    return std::nullopt;
+  const trace::file::LateLines& late = *reader.late_lines;
+  trace::file::StampOrder order = *reader.stamp_order;
+  order.unordered_ties = late.newest_first;
+  order.blurs_repeated_hours = late.in_repeated_hour && late.lateness_ns >= kNsPerMinute;
+  if (order.unordered_ties.empty() && !order.blurs_repeated_hours) return std::nullopt;
+  trace::Doubt doubt =
+      order.unordered_ties.empty()
+          ? trace::Doubt(trace::DoubtKind::kGuessedDate, late.in_repeated_hour.value_or(trace::Place()),
+                         "this stamp has no zone, and its hour happens twice where summer time ends on that day; if "
+                         "the stamps of such an hour order nothing,")
+          : trace::Doubt(trace::DoubtKind::kRunsBackwards, {.file = *late.newest_first.begin()},
+                         "this log has its newest lines first; in another order of its lines with equal stamps");
+  return WithMoreOrders(InStampOrder(attempt.input->corrected_reading(), std::move(order)), std::move(doubt));
 }
 
 }  // namespace kelpie::driver

@@ -54,7 +54,7 @@ class StampComparison {
   }
 
  private:
-  static constexpr std::int64_t kStampScale = 1'000 * trace::file::kNsPerMs;
+  static constexpr std::int64_t kStampScale = trace::file::kNsPerSecond;
 
   [[nodiscard]] std::vector<report::CheckCase> CheckWithError(std::int64_t clock_error_ns) const {
     trace::file::StampOrder order = stamps_;
@@ -150,9 +150,8 @@ void CompareWithLateLinesInPlace(const SecondCheck& second, Attempt& attempt) {
   refine::CheckResult other = check_in_place(is_pass ? lateness_ns : 0);
   // As for a whole log, any order of the logs among each other will do. An entity then keeps all its lines.
   constexpr std::uint64_t kUnorderedEventsMax = 10'000;
-  constexpr std::int64_t kYearNs = 365LL * 86'400'000 * trace::file::kNsPerMs;
   if (is_pass && other.verdict == refine::Verdict::kViolates && result.event_count <= kUnorderedEventsMax)
-    other = check_in_place(kYearNs);
+    other = check_in_place(365 * trace::file::kNsPerDay);
   if (const std::optional<trace::Doubt> backwards = TakeDoubt(other, trace::DoubtKind::kRunsBackwards)) {
     result.AddDoubt(*backwards);
     WithdrawViolationIfMisordered(result);

@@ -12,6 +12,7 @@
 #include "checker/driver/log/log_fields.h"
 #include "checker/driver/reading/alternatives.h"
 #include "checker/driver/reading/capped_guesses.h"
+#include "checker/driver/reading/finished_log.h"
 #include "checker/driver/reading/ignored_stamps.h"
 #include "checker/driver/reading/order_guesses.h"
 #include "checker/driver/reading/stamp_guesses.h"
@@ -48,24 +49,6 @@ bool RefusesCheckpoint(const Attempt& attempt) {
   return bad && (bad->code == "checkpoint-differs" || bad->code == "other-trace");
 }
 
-// One that the reading could not put in its place.
-bool HasLateStep(const refine::CheckResult& result) {
-  return HasDoubt(result, trace::DoubtKind::kTimeGoesBack) || HasDoubt(result, trace::DoubtKind::kRunsBackwards) ||
-         (result.bad_input && (result.bad_input->code == trace::CodeOf(trace::ErrorKind::kTimeOrder) ||
-                               result.bad_input->code == trace::CodeOf(trace::ErrorKind::kOrderCycle)));
-}
-
-// The reader has given the lines the name of the pipe, but not its doubts and errors.
-void NameAsPipe(const PipeCopy& copy, const std::string& pipe, report::CheckCase& c) {
-  c.trace = pipe;
-  if (c.result.failed_at && c.result.failed_at->file == copy.path()) c.result.failed_at->file = copy.name();
-  trace::Doubts doubts = c.result.doubts;
-  for (trace::Doubt& doubt : doubts) {
-    if (doubt.place.file == copy.path()) doubt.place.file = copy.name();
-  }
-  c.result.SetDoubts(std::move(doubts));
-}
-
 class Settlement {
  public:
   // `copy`: of a pipe, if `path` is that copy.
@@ -83,9 +66,12 @@ class Settlement {
     std::error_code ignored;
     const bool resumes = std::filesystem::exists(options_.checkpoint.resume, ignored);
     Attempt attempt = is_by_entity ? CheckByEntityFirst() : CheckWholeLogFirst();
-    if (options_.checkpoint.is_wanted() && attempt.input->is_complete_file()) TryOtherPlacement(resumes, attempt);
-    if (NeedsFinishedLog(attempt) && CheckAsFinishedLog(attempt)) return attempt;
     const bool has_checkpoint = options_.checkpoint.is_wanted() && attempt.input->is_complete_file();
+    if (has_checkpoint) TryOtherPlacement(resumes, attempt);
+    const auto settle = [this](const std::string& path, const CheckOptions& options) {
+      return Settlement(engine_, path, options, nullptr, survey_.pipe_copy()).Run();
+    };
+    if (CheckFinishedLog(engine_.kind, survey_, settle, attempt)) return attempt;
     if (survey_.may_check_again() || (has_checkpoint && !is_by_entity && !os::Interrupt::is_met()))
       SetIgnoredLinesAside(engine_, survey_, attempt);
     CompareStampMeanings(survey_, second_, attempt);
@@ -252,70 +238,8 @@ class Settlement {
     reading.placement = must_sort ? Placement::kSorted : Placement::kAsReleased;
     CheckOptions anew = options_;
     anew.checkpoint.resume.clear();
-    if (Attempt other = RunEngine(engine_, std::move(reading), resumes ? options_ : anew); !RefusesCheckpoint(other)) {
-      attempt = std::move(other);
-    } else if (!is_by_entity && !attempt.sides.empty() && reader.late_lines->lateness_ns > 0) {
-      // The log may have grown by a step that belongs among the covered ones, and it still has all its lines.
-      attempt = RunEngine(engine_, attempt.input->corrected_reading(), std::move(anew));
-      for (report::CheckCase& c : attempt.cases) {
-        c.result.AddDoubt({trace::DoubtKind::kCheckpoint,
-                           "the sorted log begins otherwise than at the checkpoint, so all of it was checked again"});
-      }
-    }
-  }
-
-  // A pipe is sorted only within the window, and its orders cannot be searched. A checkpoint leaves the lines in their
-  // places, which is only one of their orders.
-  [[nodiscard]] bool NeedsFinishedLog(const Attempt& attempt) const {
-    const trace::file::ReaderOptions& reader = attempt.input->reading().lanes.reader;
-    const bool is_in_place = engine_.kind == Engine::Kind::kWholeLog && MaySortByTime(reader);
-    // A followed log that declares no order has its other reading only where that could refute a violation.
-    if (options_.follow && engine_.kind == Engine::Kind::kWholeLog && !attempt.has_header && !reader.stamp_order &&
-        survey_.is_order_open() && survey_.skipped_part().empty())
-      return std::ranges::any_of(attempt.cases, ViolatesByOrder, &report::CheckCase::result);
-    if (!is_in_place && !(reader.stamp_order && survey_.pipe_copy())) return false;
-    if (options_.at > 0 || (os::Interrupt::is_met() && !options_.follow)) return false;
-    return std::ranges::any_of(attempt.cases, [&](const report::CheckCase& c) {
-      const refine::CheckResult& result = c.result;
-      if (HasLateStep(result) || result.bad_input) return HasLateStep(result);
-      if (!is_in_place) return result.limit && result.limit->name == "orders";
-      return ViolatesByOrder(result) || (survey_.is_folder() && reader.envelope->has_late_line);
-    });
-  }
-
-  // False: the attempt stays, because the log cannot be read again or goes on.
-  bool CheckAsFinishedLog(Attempt& attempt) const {
-    const bool is_pipe = trace::file::IsReadOnce(survey_.path());
-    const std::string path = is_pipe ? survey_.finished_path() : survey_.path();
-    if (path.empty()) return false;
-    CheckOptions options = options_.follow ? ForVerdictOnly(options_) : options_;
-    options.checkpoint = {};
-    options.requires_end = options.requires_end && !options_.follow;
-    Attempt whole = Settlement(engine_, path, options, nullptr, survey_.pipe_copy()).Run();
-    if (options_.follow) {
-      for (std::size_t i = 0; i < attempt.cases.size(); ++i) {
-        refine::CheckResult& result = attempt.cases[i].result;
-        const refine::CheckResult& other = Counterpart(whole.cases, i);
-        // A file that rotation has replaced no longer has the rejected line.
-        if (!ViolatesByOrder(result) || other.verdict == refine::Verdict::kViolates || other.bad_input ||
-            other.event_count < result.event_count)
-          continue;
-        // The finished log has settled the late lines and used the clock.
-        TakeDoubt(result, trace::DoubtKind::kTimeGoesBack);
-        TakeDoubt(result, trace::DoubtKind::kUnusedClock);
-        const bool is_late = HasDoubt(other, trace::DoubtKind::kTimeGoesBack);
-        trace::Doubt doubt(is_late ? trace::DoubtKind::kTimeGoesBack : trace::DoubtKind::kStampOrder,
-                           {.file = survey_.path()}, "--follow has left the lines in their places; without it");
-        doubt.cure = "check the finished log without --follow";
-        CompareVerdicts(result, other, std::move(doubt));
-      }
-      return false;
-    }
-    attempt = std::move(whole);
-    for (report::CheckCase& c : attempt.cases) {
-      if (is_pipe) NameAsPipe(*survey_.pipe_copy(), survey_.path(), c);
-    }
-    return true;
+    Attempt other = RunEngine(engine_, std::move(reading), resumes ? options_ : anew);
+    if (!RefusesCheckpoint(other)) attempt = std::move(other);
   }
 
   // Only the whole log could show whether the skipped part matters.
@@ -359,7 +283,20 @@ class Settlement {
 }  // namespace
 
 Attempt Settle(const Engine& engine, const std::string& path, const CheckOptions& options, Following* following) {
-  return Settlement(engine, path, options, following).Run();
+  Attempt attempt = Settlement(engine, path, options, following).Run();
+  // A sorted log may have grown by a step that belongs among those of the checkpoint.
+  const bool has_moved = RefusesCheckpoint(attempt) && !attempt.sides.empty() &&
+                         attempt.input->reading().lanes.reader.late_lines->lateness_ns > 0;
+  if (!(has_moved || attempt.has_outdated_checkpoint) || trace::file::IsReadOnce(path)) return attempt;
+  CheckOptions anew = options;
+  anew.checkpoint.resume.clear();
+  attempt = Settlement(engine, path, anew, following).Run();
+  for (report::CheckCase& c : attempt.cases) {
+    c.result.AddDoubt({trace::DoubtKind::kCheckpoint,
+                       "the lines that the checkpoint covers now have other times or another order, so the whole log "
+                       "was checked again"});
+  }
+  return attempt;
 }
 
 Reading ReadingOf(const report::CheckCase& checked) {

@@ -7,6 +7,7 @@
 #include "checker/observe/audit/other_value.h"
 #include "checker/observe/event_value.h"
 #include "checker/observe/types/value_text.h"
+#include "trace/value/audit_cap.h"
 
 namespace kelpie::observe {
 
@@ -67,10 +68,15 @@ void LineAlterer::AlterText(const trace::Value& value, const std::string& name, 
 }
 
 void LineAlterer::Alter(const trace::Value& value, const std::string& name, std::size_t depth, const Use& use) {
-  constexpr std::size_t kDepthMax = 6;
+  static constexpr trace::AuditCap kDepthCap{7, "levels in a field", "--sensitivity did not alter deeper values"};
+  static constexpr trace::AuditCap kFieldsCap{kFieldsMax, "altered fields", "--sensitivity did not alter further ones"};
   constexpr std::size_t kNamesMax = 16;
   constexpr std::uint64_t kSpread = 16;
-  if (depth > kDepthMax || skipped_.contains(name) || (fields_.size() >= kFieldsMax && !fields_.contains(name))) return;
+  if (skipped_.contains(name)) return;
+  if (kDepthCap.IsReached(depth) || (kFieldsCap.IsReached(fields_.size()) && !fields_.contains(name))) {
+    reached_cap_ = kDepthCap.IsReached(depth) ? &kDepthCap : &kFieldsCap;
+    return;
+  }
   if (value.is_whole_float()) return Alter(trace::WholeNumber(value.text()), name, depth + 1, use);
   if (const auto parsed = IsNameValue(value) ? ParseValueText(value.text()) : std::nullopt)
     return AlterText(*parsed, name, depth, use);

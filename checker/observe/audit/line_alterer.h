@@ -15,6 +15,10 @@
 #include "checker/observe/audit/field_reads.h"
 #include "trace/value/event.h"
 
+namespace kelpie::trace {
+struct AuditCap;
+}
+
 namespace kelpie::observe {
 
 class LineAlterer {
@@ -26,6 +30,8 @@ class LineAlterer {
   explicit LineAlterer(FieldNames skipped) : skipped_(std::move(skipped)) {}
 
   void ForEachAltered(const trace::Event& event, std::size_t claim_index, const Visitor& visit);
+  // Null unless a cap has kept a field from being altered.
+  [[nodiscard]] const trace::AuditCap* reached_cap() const { return reached_cap_; }
 
  private:
   struct Field {
@@ -44,6 +50,7 @@ class LineAlterer {
 
   FieldNames skipped_;
   std::map<std::string, Field> fields_;
+  const trace::AuditCap* reached_cap_ = nullptr;
 };
 
 }  // namespace kelpie::observe

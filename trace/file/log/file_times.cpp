@@ -57,9 +57,8 @@ void FileTimes::Scan(const std::string& path, const std::function<bool(const std
     if (!more.ok() || !*more) return;
     std::optional<TimeStamp> stamp = stamps.FindIn(path, line.event, TextOfLine(line.event));
     // A listing gets no other reading, so it must not rest on a guess.
-    constexpr std::int64_t kDayNs = 86'400'000 * kNsPerMs;
     if (stamp && stamp->guess == TimeStamp::Guess::kDateOrder)
-      stamp = TimeStamp{TimeStamp::Clock::kTimeOfDay, stamp->value % kDayNs, stamp->tick_ns};
+      stamp = TimeStamp{TimeStamp::Clock::kTimeOfDay, stamp->value % kNsPerDay, stamp->tick_ns};
     const bool counts = stamp && stamp->has_unit();
     if (counts && ignored_ != nullptr && ignored_->Contains(path, line.line)) continue;
     if (!visit(counts ? stamp : std::nullopt)) return;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
 
 #include "trace/file/log/log_text.h"
 #include "trace/file/log/time_stamp.h"
@@ -53,8 +54,12 @@ std::vector<std::size_t> FindSecondStamps(std::string_view line) {
 // Cuts before the text that leads up to a key which the pairs since the last cut have too. One key that is repeated
 // among other pairs is no such place, because a logger may append a field that the message has mentioned.
 LineSplit SplitAtRepeatedKeys(std::string_view line, const LinePairs& pairs) {
-  constexpr std::size_t kKeysMax = 16;
+  constexpr std::size_t kKeysMax = 16;  // so many are faster without a set, and count as near to a repeated one
   std::vector<std::string_view> keys;
+  std::set<std::string_view> further_keys;
+  const auto is_known = [&](std::string_view key) {
+    return std::ranges::count(keys, key) > 0 || further_keys.contains(key);
+  };
   std::vector<std::size_t> cuts;
   std::size_t pair_end = 0;
   bool is_after_text = false;
@@ -64,16 +69,18 @@ LineSplit SplitAtRepeatedKeys(std::string_view line, const LinePairs& pairs) {
       is_after_text = true;
       continue;
     }
-    if (std::ranges::count(keys, word->key) > 0) {
+    if (is_known(word->key)) {
       const auto is_other_known = [&](const LinePairs::Word& later) {
-        return later.key != word->key && std::ranges::count(keys, later.key) > 0;
+        return later.key != word->key && is_known(later.key);
       };
       const auto last = word + std::min<std::ptrdiff_t>(words.end() - word, kKeysMax);
       if (is_after_text || word->key == words[0].key || std::any_of(word, last, is_other_known)) {
         cuts.push_back(pair_end);
         keys.clear();
+        further_keys.clear();
       }
     }
+    if (keys.size() == kKeysMax) further_keys.insert(word->key);
     if (keys.size() < kKeysMax) keys.push_back(word->key);
     pair_end = word->end;
     is_after_text = false;

@@ -64,7 +64,7 @@ std::optional<std::int64_t> FindDate(std::string_view text) {
 // of `stamp`.
 std::optional<std::string_view> UnreadRest(std::string_view value, const TimeStamp& stamp) {
   const auto is_same = [&](const TimeStamp& own) {
-    return (own.local_value() - stamp.local_value()) % (86'400'000 * kNsPerMs) == 0 &&
+    return (own.local_value() - stamp.local_value()) % kNsPerDay == 0 &&
            own.zone_minutes.has_value() == stamp.zone_minutes.has_value();
   };
   if (const std::optional<TimeStamp> whole = ParseStamp(value); whole && is_same(*whole)) return "";
@@ -242,7 +242,6 @@ void StampDoubts::NoteIncomplete(const TimeStamp& stamp, bool is_line_time, cons
   std::optional<TimeStamp> last = stamp.is_cyclic() ? std::exchange(last_, stamp) : std::nullopt;
   if (last && last->clock != stamp.clock) last.reset();
   const bool counts_days = is_line_time && stamp.clock == TimeStamp::Clock::kTimeOfDay;
-  constexpr std::int64_t kHourNs = 3'600'000 * kNsPerMs;
   if ((!missing_ || missing_->key.empty()) &&
       (stamp.guess == Guess::kUnreadDate || (counts_days && HasOtherDate(line.event)))) {
     const std::string advice = ProposeTimeFields(line.event);
@@ -250,7 +249,7 @@ void StampDoubts::NoteIncomplete(const TimeStamp& stamp, bool is_line_time, cons
                      "only the time of day was read of this line's stamp" + (advice.empty() ? "" : ": " + advice))
                    .WithKey(kUnreadKey);
   } else if (!missing_ && counts_days && last && stamp.value < last->value &&
-             std::abs(TimeBetween(last->value, stamp)) > kHourNs) {
+             std::abs(TimeBetween(last->value, stamp)) > kNsPerHour) {
     missing_ = doubt(DoubtKind::kMissingDate, "this stamp has no date, and follows a pause of one night or more")
                    .WithKey(TimeBetween(last->value, stamp) < 0 ? kUnreadKey : "");
   }

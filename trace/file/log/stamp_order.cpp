@@ -117,7 +117,6 @@ std::int64_t InNearestYear(std::int64_t yearless_ns, std::int64_t origin_ns) {
 // A stamp without a zone has the zone that another log names, or else UTC. A log without dates is taken to begin within
 // 12 hours of the others.
 void ShareScale(StampOrder& order) {
-  constexpr std::int64_t kDayNs = 86'400'000 * kNsPerMs;
   std::erase_if(order.clocks, [](const auto& one) { return !one.second.first.has_unit(); });
   if (order.clocks.empty()) return;
   const StampOrder::Clock origin = std::ranges::min_element(order.clocks, {}, [](const auto& one) {
@@ -125,7 +124,7 @@ void ShareScale(StampOrder& order) {
                                    })->second;
   std::int64_t zone_ns = 0;
   for (const auto& [path, clock] : order.clocks) {
-    if (zone_ns == 0 && clock.has_steps) zone_ns = 60'000 * kNsPerMs * clock.first.named_zone_minutes;
+    if (zone_ns == 0 && clock.has_steps) zone_ns = kNsPerMinute * clock.first.named_zone_minutes;
   }
   const std::int64_t origin_ns = origin.first_ns - (origin.first.clock == TimeStamp::Clock::kLocal ? zone_ns : 0);
   order.finest_tick_ns = origin.first.tick_ns;
@@ -136,8 +135,8 @@ void ShareScale(StampOrder& order) {
     }
     if (clock.first.clock == TimeStamp::Clock::kLocal) clock.first_ns -= zone_ns;
     if (clock.first.has_year()) continue;
-    const std::int64_t lead_ns = ((clock.first.value - zone_ns - origin_ns) % kDayNs + kDayNs) % kDayNs;
-    clock.first_ns = origin_ns + lead_ns - (lead_ns > kDayNs / 2 ? kDayNs : 0);
+    const std::int64_t lead_ns = ((clock.first.value - zone_ns - origin_ns) % kNsPerDay + kNsPerDay) % kNsPerDay;
+    clock.first_ns = origin_ns + lead_ns - (lead_ns > kNsPerDay / 2 ? kNsPerDay : 0);
     if (clock.first.clock != TimeStamp::Clock::kYearless || origin.first.clock == TimeStamp::Clock::kTimeOfDay)
       continue;
     clock.first_ns = InNearestYear(clock.first.local_value(), origin_ns) -
@@ -146,7 +145,7 @@ void ShareScale(StampOrder& order) {
     const bool is_later = clock.first_ns > origin_ns;
     if (!origin.first.has_year() && !clock.first.has_leap_day &&
         (is_later ? SpansLeapDay(origin.first.value, clock.first) : SpansLeapDay(clock.first.value, origin.first)))
-      clock.first_ns += is_later ? -kDayNs : kDayNs;
+      clock.first_ns += is_later ? -kNsPerDay : kNsPerDay;
   }
 }
 
@@ -164,6 +163,12 @@ std::int64_t TimeAfter(std::int64_t time_ns, std::int64_t from, const TimeStamp&
   std::int64_t sum_ns = 0;
   const bool stands = (step_ns < 0 && MayEndSummerTime(from, to)) || __builtin_add_overflow(time_ns, step_ns, &sum_ns);
   return stands ? time_ns : sum_ns;
+}
+
+bool MayBeInRepeatedHour(const TimeStamp& stamp) {
+  if (stamp.zone_minutes || !stamp.has_unit()) return false;
+  const std::int64_t hour_ns = RoundedDown(stamp.value, kNsPerHour);
+  return MayEndSummerTime(hour_ns + kNsPerHour - 1, {stamp.clock, hour_ns});
 }
 
 }  // namespace
@@ -259,73 +264,105 @@ std::int64_t LineStamps::finest_tick_ns() const { return options_.log.name.empty
 std::int64_t LineStamps::clock_error_ns() const {
   const bool is_stated = order_.clock_error_ns == INT64_MAX && order_.stated_clock;
   const std::int64_t error_ns = is_stated ? options_.envelope->clock_error_ns.value_or(0) : order_.clock_error_ns;
-  if (has_released_lanes_ || error_ns > INT64_MAX - finest_tick_ns()) return error_ns;
-  return -RoundedDown(-error_ns, finest_tick_ns());
+  return has_released_lanes_ ? error_ns : InWholeTicks(error_ns, finest_tick_ns());
+}
+
+std::int64_t LineStamps::Advance(const std::optional<TimeStamp>& stamp, LocatedEvent& line) {
+  // The declared times of one log share a scale, on which a date without a zone counts as UTC.
+  if (stamp && (stamp->clock == last_->clock || (order_.stated_clock && stamp->has_year() && last_->has_year()))) {
+    const bool goes_back = order_.blurs_repeated_hours && MayEndSummerTime(last_->value, *stamp);
+    last_ns_ = goes_back ? last_ns_ + TimeBetween(last_->value, *stamp) : TimeAfter(last_ns_, last_->value, *stamp);
+    last_ = used_ = stamp;
+  } else if (stamp) {
+    ForbidAsStep(line.event, "its time stamp has another form than those of the first steps of its file");
+  }
+  if (has_released_lanes_) return RoundedDown(last_ns_, order_.tick_ns);
+  line.event.uncertainty_ns = std::max<std::int64_t>(tick_ns_ - finest_tick_ns(), 0);
+  if (!options_.late_lines || !MayBeInRepeatedHour(*last_)) return last_ns_;
+  if (std::optional<Place>& first = options_.late_lines->in_repeated_hour; !first)
+    first = {.file = line.file.empty() ? path_ : line.file, .line = line.line};
+  return last_ns_ - (order_.blurs_repeated_hours ? last_->value % kNsPerHour : 0);
 }
 
 void LineStamps::Apply(LocatedEvent& line, std::string_view text, bool is_numbered, bool is_ignored) {
+  line.is_ignored = is_ignored;
   Event& event = line.event;
   const std::optional<TimeStamp> stamp = Find(line, text);
   if (order_.survey) return stamp ? order_.survey(*stamp) : void();
   line.is_sorted_by_time = order_.sorts_lines;
   const bool names_node = !event.id.node.empty();
   if (!names_node) event.id.node = options_.log.name;
-  if (is_learning() && stamp && !is_ignored) Learn(*stamp);
+  if (is_learning() && stamp && !line.is_ignored) Learn(*stamp);
   if (!last_) {
     if (stamp ? order_.is_declared || stamp->has_unit() : order_.is_declared && !is_learning())
       ForbidAsStep(event, "the first steps of its file have no time stamps by which they could be ordered");
     return;
   }
-  // The declared times of one log share a scale, on which a date without a zone counts as UTC.
-  if (stamp && (stamp->clock == last_->clock || (order_.stated_clock && stamp->has_year() && last_->has_year()))) {
-    last_ns_ = TimeAfter(last_ns_, last_->value, *stamp);
-    last_ = used_ = stamp;
-  } else if (stamp) {
-    ForbidAsStep(event, "its time stamp has another form than those of the first steps of its file");
+  std::int64_t time_ns = Advance(stamp, line);
+  if (!line.is_ignored) {
+    if (!stamp) time_ns = std::max(time_ns, last_step_ns_);
+    if (last_step_ns_ != INT64_MIN && time_ns != last_step_ns_) ++(time_ns < last_step_ns_ ? fall_count_ : rise_count_);
+    last_step_ns_ = time_ns;
+    greatest_step_ns_ = std::max(greatest_step_ns_, time_ns);
+    if (LateLines* const late = options_.late_lines.get())
+      late->lateness_ns = std::max(late->lateness_ns, DistanceOf(time_ns, greatest_step_ns_));
   }
-  std::int64_t time_ns = has_released_lanes_ ? RoundedDown(last_ns_, order_.tick_ns) : last_ns_;
-  if (!has_released_lanes_) event.uncertainty_ns = std::max<std::int64_t>(tick_ns_ - finest_tick_ns(), 0);
-  const bool keeps_place = !order_.sorts_lines || is_numbered;
-  std::int64_t& greatest_ns =
-      greatest_ns_.try_emplace(keeps_place && is_file_order_ ? "" : event.id.node, INT64_MIN).first->second;
+  order_.sorts_lines && !is_numbered ? Sort(line, time_ns, names_node) : KeepPlace(line, time_ns);
+  if (event.hybrid_ns == INT64_MIN) event.hybrid_ns.reset();
+}
+
+// A late step begins when the latest one above it does. Under a declared clock it still ends with its own tick.
+void LineStamps::KeepPlace(LocatedEvent& line, std::int64_t time_ns) {
+  Event& event = line.event;
+  std::int64_t& greatest_ns = greatest_ns_.try_emplace(is_file_order_ ? "" : event.id.node, INT64_MIN).first->second;
+  if (!line.is_ignored) greatest_ns = std::max(greatest_ns, time_ns);
+  event.hybrid_ns = greatest_ns;
+  if (line.is_ignored || !order_.is_declared || order_.sorts_lines || has_released_lanes_) return;
+  const std::int64_t end_ns = event.uncertainty_ns - DistanceOf(time_ns, greatest_ns);
+  event.uncertainty_ns = std::max(end_ns, -clock_error_ns());
+  if (event.uncertainty_ns == end_ns || !contradictions_.empty()) return;
+  contradictions_.emplace_back(DoubtKind::kTimeGoesBack, Place{.file = line.file, .line = line.line},
+                               "the time stamp of this step is more than `clock_error` before that of a step above it");
+  contradictions_.back().cure = "raise `clock_error`, or remove `order` from LogFields so that the lines are sorted";
+}
+
+void LineStamps::Sort(LocatedEvent& line, std::int64_t time_ns, bool names_node) {
+  Event& event = line.event;
   Lanes& lanes = LanesOf(event, names_node);
-  const bool has_lanes = !keeps_place && may_rename_ && !(names_node && has_released_lanes_);
-  const auto add_lane = [&] {
-    if (lanes.current > 0 || (!names_node && !lanes.suffix.empty()))
-      event.id.node += lanes.suffix + LaneSuffix(lanes.current);
-  };
-  if (is_ignored) {
+  const bool has_lanes = may_rename_ && !(names_node && has_released_lanes_);
+  if (line.is_ignored) {
     // It would move the window of a followed log, which takes its time only once the log has no more steps.
-    const bool may_lead = !keeps_place && !options_.late_lines->is_followed;
-    if (options_.wait && !keeps_place) line.settled_ns = time_ns;
-    const std::int64_t above_ns = keeps_place ? greatest_ns : std::max(last_step_ns_, lanes.last_ns);
-    event.hybrid_ns = may_lead ? std::max(time_ns, above_ns) : above_ns;
-    if (event.hybrid_ns == INT64_MIN) event.hybrid_ns.reset();
-    if (has_lanes) add_lane();
-    return;
+    if (options_.wait) line.settled_ns = time_ns;
+    event.hybrid_ns = std::max({last_step_ns_, lanes.last_ns, options_.late_lines->is_followed ? INT64_MIN : time_ns});
+  } else {
+    if (names_node && (event.kind == EventKind::kCall || event.kind == EventKind::kReturn))
+      lanes = {.suffix = lanes.suffix, .has_operations = true};
+    event.hybrid_ns = SortedTimeOf(event, lanes, time_ns);
+    if (!has_lanes || lanes.has_operations) return;
+    if (event.kind == EventKind::kEnd) EndLanes(lanes, names_node, event);
+    if (event.kind != EventKind::kStep) return;
+    const std::int64_t above_ns = std::exchange(lanes.last_ns, std::max(last_ns_, time_ns));
+    TakeLane(lanes, event, lanes.last_ns < above_ns || order_.unordered_ties.contains(path_));
   }
-  if (!stamp) time_ns = std::max(time_ns, last_step_ns_);
-  last_step_ns_ = time_ns;
+  if (has_lanes && (lanes.current > 0 || (!names_node && !lanes.suffix.empty())))
+    event.id.node += lanes.suffix + LaneSuffix(lanes.current);
+}
+
+// An end stays behind the lines that other threads stamped a moment later but wrote before it. A return stays behind
+// its call, and a named node has one operation at a time.
+std::int64_t LineStamps::SortedTimeOf(const Event& event, const Lanes& lanes, std::int64_t time_ns) {
+  std::int64_t& greatest_ns = greatest_ns_.try_emplace(event.id.node, INT64_MIN).first->second;
   greatest_ns = std::max(greatest_ns, time_ns);
-  greatest_step_ns_ = std::max(greatest_step_ns_, time_ns);
-  if (LateLines* const late = options_.late_lines.get())
-    late->lateness_ns = std::max(late->lateness_ns, DistanceOf(time_ns, greatest_step_ns_));
-  // An end stays behind the lines that other threads stamped a moment later but wrote before it. A return stays behind
-  // its call, and a named node has one operation at a time.
-  const bool is_end = event.kind == EventKind::kEnd;
-  const bool is_operation = event.kind == EventKind::kCall || event.kind == EventKind::kReturn;
-  if (is_operation && names_node) lanes = {.suffix = lanes.suffix, .has_operations = true};
-  const bool follows_call = !has_released_lanes_ && (lanes.has_operations || event.kind == EventKind::kReturn);
   const std::int64_t lag_ns = DistanceOf(time_ns, greatest_ns);
-  const bool stays = keeps_place || (is_end && lag_ns / kNsPerMs <= options_.log_limits.late_ms_max) ||
-                     (follows_call && lag_ns <= clock_error_ns());
-  event.hybrid_ns = stays ? greatest_ns : time_ns;
-  if (!has_lanes || lanes.has_operations) return;
-  if (is_end) EndLanes(lanes, names_node, event);
-  if (event.kind != EventKind::kStep) return;
-  const std::int64_t own_ns = stamp ? last_ns_ : std::max(last_ns_, time_ns);
-  TakeLane(lanes, event, own_ns < std::exchange(lanes.last_ns, own_ns));
-  add_lane();
+  if (event.kind == EventKind::kEnd && lag_ns / kNsPerMs <= options_.log_limits.late_ms_max) return greatest_ns;
+  const bool follows_call = !has_released_lanes_ && (lanes.has_operations || event.kind == EventKind::kReturn);
+  return follows_call && lag_ns <= clock_error_ns() ? greatest_ns : time_ns;
+}
+
+void LineStamps::End() const {
+  constexpr std::uint64_t kChanceFallsMax = 3;  // late lines may outnumber the others in a short log
+  if (options_.late_lines && fall_count_ > (rise_count_ == 0 ? 0 : rise_count_ + kChanceFallsMax))
+    options_.late_lines->newest_first.insert(path_);
 }
 
 void LineStamps::EndLanes(const Lanes& lanes, bool names_node, Event& end) const {
@@ -341,7 +378,7 @@ void LineStamps::EndLanes(const Lanes& lanes, bool names_node, Event& end) const
     end.id.node += LaneSuffix(lanes.current);
 }
 
-Doubts LineStamps::ReachedCaps() const {
+Doubts LineStamps::Warnings() const {
   Doubts caps;
   if (kProcessesCap.IsReached(process_lanes_.size())) caps.push_back(kProcessesCap.DoubtAt({.file = path_}));
   const auto is_full = [](const Lanes& lanes) { return kLanesCap.IsReached(lanes.ends_ns.size()); };
@@ -351,6 +388,7 @@ Doubts LineStamps::ReachedCaps() const {
   if (is_full(lanes_) || has_full(process_lanes_) || has_full(node_lanes_))
     caps.push_back(kLanesCap.DoubtAt({.file = path_}));
   for (Doubt& cap : caps) cap.is_note = true;
+  caps.insert(caps.end(), contradictions_.begin(), contradictions_.end());
   return caps;
 }
 

@@ -13,6 +13,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -44,12 +45,19 @@ struct StampOrder {
   bool separates_processes = false;              // each value of that field is a node
   // If set, the stamp of a line is the `time` of LogFields. A number is on a clock of this kind.
   std::optional<TimeStamp::Clock> stated_clock;
-  std::int64_t finest_tick_ns = 1;  // of the logs with steps
-  bool learns_clocks = false;       // a log without a clock gets that of its first steps
+  std::int64_t finest_tick_ns = 1;            // of the logs with steps
+  bool learns_clocks = false;                 // a log without a clock gets that of its first steps
+  std::set<std::string> unordered_ties = {};  // logs whose steps with equal stamps may have any order
+  bool blurs_repeated_hours = false;  // the stamps of an hour that the end of summer time may repeat count as equal
 };
 
 [[nodiscard]] inline bool HasLoggedOrder(const Event& event) {
   return !event.causes.empty() || !event.vclock.empty() || !event.versions.empty();
+}
+
+// A clock error, rounded up. No two stamps differ by less than the finest tick, so each line gets the whole of it.
+[[nodiscard]] inline std::int64_t InWholeTicks(std::int64_t error_ns, std::int64_t tick_ns) {
+  return error_ns > INT64_MAX - tick_ns ? error_ns : (error_ns + tick_ns - 1) / tick_ns * tick_ns;
 }
 
 // Reads each log up to its 64th step with a stamp, or its 1,024th step if one of those has a stamp. Nothing if no log
@@ -73,12 +81,13 @@ class LineStamps {
   void Apply(LocatedEvent& line, std::string_view text, bool is_numbered, bool is_ignored);
   // The log has no clock yet, or its next stamps may still show a finer tick.
   [[nodiscard]] bool is_learning() const { return learned_count_max_ > 0; }
-  // Rounded up to the finest tick: no two stamps differ by less, so this gives each line the whole of that tick.
   [[nodiscard]] std::int64_t clock_error_ns() const;
   // The last stamp that has ordered a line.
   [[nodiscard]] const std::optional<TimeStamp>& last() const { return used_; }
-  // Notes about the caps that have ordered lines which might be concurrent. They can only cause a violation.
-  [[nodiscard]] Doubts ReachedCaps() const;
+  // About a step that contradicts the declared order, and about the caps that have ordered concurrent lines.
+  [[nodiscard]] Doubts Warnings() const;
+  // After the last line.
+  void End() const;
 
  private:
   // The lines of one process. Within a lane, time does not decrease.
@@ -92,6 +101,11 @@ class LineStamps {
 
   [[nodiscard]] std::optional<TimeStamp> Find(const LocatedEvent& line, std::string_view text);
   void Learn(const TimeStamp& stamp);
+  // Moves the log's clock to the line, and returns its time. Requires: the log has a clock.
+  [[nodiscard]] std::int64_t Advance(const std::optional<TimeStamp>& stamp, LocatedEvent& line);
+  void KeepPlace(LocatedEvent& line, std::int64_t time_ns);
+  void Sort(LocatedEvent& line, std::int64_t time_ns, bool names_node);
+  [[nodiscard]] std::int64_t SortedTimeOf(const Event& event, const Lanes& lanes, std::int64_t time_ns);
   [[nodiscard]] std::int64_t finest_tick_ns() const;
   [[nodiscard]] Lanes& LanesOf(const Event& event, bool names_node);
   // Chooses the lane for a step. `is_late`: its stamp decreases, although rounding may hide that.
@@ -112,6 +126,9 @@ class LineStamps {
   std::int64_t last_ns_ = 0;
   std::int64_t last_step_ns_ = INT64_MIN;
   std::int64_t greatest_step_ns_ = INT64_MIN;
+  std::uint64_t rise_count_ = 0;  // from one step to the next
+  std::uint64_t fall_count_ = 0;
+  Doubts contradictions_;                            // only the first
   std::map<std::string, std::int64_t> greatest_ns_;  // of the steps, by node
   Lanes lanes_;
   std::map<std::string, Lanes> process_lanes_;  // by the value of the process field

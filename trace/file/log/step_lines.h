@@ -9,6 +9,8 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -34,6 +36,9 @@ struct LateLines {
   std::int64_t lateness_ns = 0;  // the most by which a step was earlier than one above it in its log
   // By log, for each record so far. Later readers then need no rules, and give the lines the same places.
   std::map<std::string, std::vector<bool>> is_ignored = {};
+  // Of sorted logs: those whose stamps mostly decrease, and a step in an hour that the end of summer time may repeat.
+  std::set<std::string> newest_first = {};
+  std::optional<Place> in_repeated_hour = {};
 };
 
 // Whether the line is neither a step nor a part of one, nor the end of a run.

@@ -19,10 +19,6 @@ namespace {
 
 using StampClock = TimeStamp::Clock;
 
-constexpr std::int64_t kNsPerSecond = 1'000'000'000;
-constexpr std::int64_t kNsPerMinute = 60 * kNsPerSecond;
-constexpr std::int64_t kNsPerHour = 60 * kNsPerMinute;
-constexpr std::int64_t kNsPerDay = 24 * kNsPerHour;
 constexpr std::size_t kMinuteTextBytes = std::string_view("2026-03-01T10:00:").size();
 // Seconds since 1970, from 2014 to 2039. A wider range would take more counters and identifiers for times.
 constexpr std::int64_t kEpochSecondsMin = 1'400'000'000;

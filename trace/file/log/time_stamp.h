@@ -62,6 +62,10 @@ struct TimeStamp {
 };
 
 inline constexpr std::int64_t kNsPerMs = 1'000'000;
+inline constexpr std::int64_t kNsPerSecond = 1'000 * kNsPerMs;
+inline constexpr std::int64_t kNsPerMinute = 60 * kNsPerSecond;
+inline constexpr std::int64_t kNsPerHour = 60 * kNsPerMinute;
+inline constexpr std::int64_t kNsPerDay = 24 * kNsPerHour;
 
 // How much later `to` is than `from` on the clock of `to`. A clock without a date or a year starts again at its end.
 [[nodiscard]] std::int64_t TimeBetween(std::int64_t from, const TimeStamp& to);
