@@ -224,8 +224,8 @@ class Caps(LogTest):
     def test_a_joined_line_is_found_behind_many_keys(self) -> None:
         for count in 1, 40:
             keys = " ".join(f"k{i}=1" for i in range(count))
-            joined = f"INFO {keys} op=acquire who=cy WARN op=acquire who=cy\n"
-            self.expect(2, lines("INFO op=OP who=WHO", GOOD) + joined, "a.log:5")
+            joined = f"INFO {keys} op=acquire who=cy WARN op=release who=cy\n"
+            self.expect(3, lines("INFO op=OP who=WHO", GOOD) + joined, "a.log:5", "two sets of the same fields")
 
     def test_many_returns_without_a_call(self) -> None:
         call = {"kind": "call", "operation": "open", "action": "Acquire", "args": ["ann"]}
