@@ -45,6 +45,12 @@ class Modes(unittest.TestCase):
             self.assertGreater(self.counts[name, AGREES], self.counts[name, REFUSED] // 3, name)
             self.assertEqual(self.counts[name, "resumed"] > 5, MODES[name].input == "checkpoint", name)
 
+    def test_rare_logs_under_file_order_and_checkpoints(self) -> None:
+        seeds = 1155, 1238, 1597, 1774, 1858, 3042, 3126
+        for seed, name in itertools.product(seeds, ("file", "checkpoint", "follow")):
+            comparison = compare(draw_run(seed), MODES[name])
+            self.assertNotIn(comparison.kind, KINDS, f"{seed}, {name}: {describe(comparison)}")
+
 
 def log_of(name: str, steps: str, tick: int = MILLISECOND) -> Log:
     """A step is written as `20+ann` if ann acquires the lock at 20 ms, and as `20-ann` if she releases it."""

@@ -131,11 +131,12 @@ def is_weaker_answer(run: Run, mode: Mode, result: Result, allowed: list[Expecta
     if declaration.has_time and declaration.clock_error is None and (declaration.order or is_followed_folder):
         explained.add("unused-clock")
     # Without another reading, a step that is far from its place may be a log that was joined in the wrong order.
-    reads_once = mode.input in ("follow", "spark") or (mode.by_entity and mode.input == "checkpoint")
-    if run.has_late_step and (declaration.order == "file" or reads_once):
+    reads_once = mode.by_entity and mode.input in ("follow", "spark", "checkpoint")
+    is_followed_in_place = mode.input == "follow" and declaration.leaves_order_open
+    if run.has_late_step and (declaration.order == "file" or reads_once or is_followed_in_place):
         explained |= {"time-goes-back", "runs-backwards"}
-    # In a followed folder, and by entity if nothing is read again, the stamp of an ignored line is the time of its log.
-    if has_stray_ignored_line(run) and reads_once and (mode.by_entity or is_followed_folder):
+    # By entity, if nothing is read again, the stamp of an ignored line is the time of its log.
+    if has_stray_ignored_line(run) and reads_once:
         explained |= {"time-goes-back", "runs-backwards"}
     if result.exit_code > 2 or not result.doubts <= explained:
         return False

@@ -165,6 +165,10 @@ class InPlace(EvidenceTest):
             self.expect(1, fields, log("10+ann 8-ann"), log("0+bob 11-bob"))
             self.assertIn("a.log:2", self.expect(2, fields, log("10+ann 7-ann"), log("0+bob 1-bob")))
 
+    def test_a_violation_with_a_checkpoint_has_the_doubts_of_the_finished_log(self) -> None:
+        out = self.expect(1, "[time |-> event.ts]", log("0+ann 10-cy"), log("20+bob"), "--checkpoint", "state")
+        self.assertNotIn("unused-clock", out)
+
     def test_the_stamps_of_a_single_file_order_nothing(self) -> None:
         for fields in self.FILE_ORDERS:
             for steps, exit_code in ("0+ann 20-ann 10+ann 30-ann", 0), ("0+ann 20+ann 10-ann 30-ann", 1):

@@ -34,11 +34,13 @@ bool MayDifferWhenFinished(Engine::Kind kind, const LogSurvey& survey, const Att
   }
   if (kind != Engine::Kind::kWholeLog || attempt.has_header || survey.options().maps.empty()) return false;
   if (survey.options().follow)
-    return survey.is_order_open() && !reader.stamp_order && survey.skipped_part().empty() && ViolatesByOrder(result);
+    return survey.is_order_open() && !(reader.stamp_order && reader.stamp_order->sorts_lines) &&
+           survey.skipped_part().empty() && ViolatesByOrder(result);
   if (!survey.options().checkpoint.is_wanted()) return false;
   if (result.bad_input) return MaySortByTime(reader) && HasLateStep(result);
   if (!MaySortByTime(reader))
-    return ViolatesByOrder(result) && (reader.late_lines->lateness_ns > 0 || HasLateStep(result));
+    return ViolatesByOrder(result) && (reader.late_lines->lateness_ns > 0 || HasLateStep(result) ||
+                                       HasDoubt(result, trace::DoubtKind::kUnusedClock));
   // With a checkpoint, `time` leaves the lines in their places, which is only one of their orders.
   return HasLateStep(result) || ViolatesByOrder(result) || (survey.is_folder() && reader.envelope->has_late_line);
 }
