@@ -126,7 +126,7 @@ void EntityPass::Check() {
     ForAll([this](Worker& worker, std::vector<Failure>&) {
       worker.Restore(resumed_->workers);
       worker.RestoreFailed(resumed_->failed);
-      worker.time().Restore(resumed_->timers, resumed_->has_timer_times);
+      worker.time().Restore(resumed_->timers);
     });
     resumed_->workers.clear();
     resumed_->failed.clear();

@@ -46,8 +46,7 @@ kelpie_law(entity_starts_law_nightly_test OF evidence_entity_starts_test
   COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/entity_starts_test.py -k _law_)
 kelpie_law(entity_deadlines_law_nightly_test OF evidence_entity_deadlines_test
   COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/entity_deadlines_test.py -k _law_)
-kelpie_covers(evidence_entity_late_lines_test PATHS tests/evidence/entity_deadlines_test.py
-  tests/evidence/ticks.checkpoint)
+kelpie_covers(evidence_entity_late_lines_test PATHS tests/evidence/entity_deadlines_test.py)
 kelpie_law(entity_late_lines_law_nightly_test OF evidence_entity_late_lines_test
   COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/entity_late_lines_test.py -k _law_)
 kelpie_law(directed_law_nightly_test OF evidence_directed_search_test

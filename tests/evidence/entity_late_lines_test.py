@@ -6,7 +6,6 @@ import random
 import signal
 import subprocess
 import unittest
-from pathlib import Path
 
 from entity_deadlines_test import (ALL, BY_STAMP, CHECK, EXPIRING, NEIGHBORS, RULES, TICK_RULES, failures_of, files,
                                    stamp, stamped)
@@ -114,14 +113,6 @@ class LateLines(EvidenceTest):
             next(line for line in process.stderr if "entity c: " in line)
             process.send_signal(signal.SIGTERM)
             self.assertIn("3 entities, 3 violating", process.communicate()[0])
-
-    def test_a_checkpoint_without_pending_ticks_still_opens(self) -> None:
-        stored = Path(__file__).with_name("ticks.checkpoint")
-        self.assertIn(b"kelpie.entity_checkpoint/1.2", stored.read_bytes())
-        lines = (0, "begin", "a"), (1, "begin", "b"), (2, "settle", "b"), (9, "begin", "c"), (9, "renew", "a")
-        for second, late in (21, set()), (22, {"a", "c"}):
-            self.write(files(invariant=IN_TIME), {"t.log": stamped(*lines, (15, "begin", "b"), (second, "ping", ""))})
-            self.assertEqual(set(failures_of(self.check_json(int(bool(late)), *CHECK, "--resume", str(stored)))), late)
 
     def test_a_start_with_a_set_that_cannot_be_listed_gets_a_verdict(self) -> None:
         self.write(files(BY_STAMP + OPEN_START + RULES, invariant=IN_TIME))

@@ -20,7 +20,6 @@ namespace {
 
 constexpr std::string_view kCheckpointFormat = "{\"format\":\"kelpie.entity_checkpoint/1\"}\n";
 constexpr std::string_view kFormatWithHiddenCounts = "{\"format\":\"kelpie.entity_checkpoint/1.1\"}\n";
-constexpr std::string_view kFormatWithTimers = "{\"format\":\"kelpie.entity_checkpoint/1.2\"}\n";
 constexpr std::string_view kFormatWithPendingTicks = "{\"format\":\"kelpie.entity_checkpoint/1.3\"}\n";
 constexpr std::string_view kFormatWithCoarseTimes = "{\"format\":\"kelpie.entity_checkpoint/1.4\"}\n";
 
@@ -69,8 +68,7 @@ tl::expected<EntityCheckpoint, observe::BadInput> ReadEntityCheckpoint(const std
   std::string start(kFormatWithHiddenCounts.size(), '\0');
   start.resize(static_cast<std::size_t>(file.read(start.data(), std::ssize(start)).gcount()));
   std::string_view format = kCheckpointFormat;
-  for (const std::string_view later :
-       {kFormatWithHiddenCounts, kFormatWithTimers, kFormatWithPendingTicks, kFormatWithCoarseTimes}) {
+  for (const std::string_view later : {kFormatWithHiddenCounts, kFormatWithPendingTicks, kFormatWithCoarseTimes}) {
     if (start.starts_with(later)) format = later;
   }
   if (!start.starts_with(format)) return fail("this is no checkpoint of a mapping that defines Entities", anew);
@@ -85,12 +83,11 @@ tl::expected<EntityCheckpoint, observe::BadInput> ReadEntityCheckpoint(const std
   checkpoint.tally.has_observed = io.is_at_end() || io.Read<bool>();  // the last fields are optional
   if (!io.is_at_end()) io(checkpoint.tally.unchecked, checkpoint.failed);
   DecodeTimelines(io.is_at_end() ? "" : io.Read<std::string_view>(), checkpoint.findings);
-  checkpoint.has_timer_times = format == kFormatWithPendingTicks || format == kFormatWithCoarseTimes;
-  if (format == kFormatWithTimers || checkpoint.has_timer_times) io(checkpoint.router.tick_time, checkpoint.timers);
+  RouterState& router = checkpoint.router;
   Occurrences& ties = checkpoint.tally.ties;
-  if (checkpoint.has_timer_times) io(checkpoint.router.run, checkpoint.router.last_ns, ties.count, ties.first);
-  checkpoint.router.scale_ns.reset();
-  if (format != kFormatWithTimers && !io.is_at_end()) io(checkpoint.router.scale_ns.emplace());  // 1.2 ends otherwise
+  if (format == kFormatWithPendingTicks || format == kFormatWithCoarseTimes)
+    io(router.tick_time, checkpoint.timers, router.run, router.last_ns, ties.count, ties.first);
+  router.scale_ns = io.is_at_end() ? std::nullopt : std::optional(io.Read<std::int64_t>());
   const driver::CheckedBy& by = checkpoint.by;
   if (by.spec != own.by.spec || by.modules != own.by.modules)
     return fail("the specification has changed since the checkpoint", anew);

@@ -2,9 +2,8 @@
 //
 // Format: the line {"format":"kelpie.entity_checkpoint/1"}, the fields below as bytes.h writes them, and the FNV-1a
 // digest of both as 16 hexadecimal digits. In version 1.1 the states may have counts of hidden steps, which a reader of
-// version 1 would take for the size of a state. In version 1.2 entities may sleep through ticks, which
-// those readers would not make up for. In version 1.3 ticks may be pending, each entity has its own time, and a line
-// may have a run.
+// version 1 would take for the size of a state. In version 1.3 entities may sleep through ticks, which those readers
+// would not make up for, and a line may have a run. In version 1.4 the time of a line may be uncertain.
 #pragma once
 
 #include <string>
@@ -29,7 +28,6 @@ struct EntityCheckpoint {
   std::vector<std::string> workers = {};  // as Worker::Save returns them
   std::vector<std::string> failed = {};   // as Worker::SaveFailed returns them
   std::vector<std::string> timers = {};   // as Timekeeper::Save returns them; empty: there was no tick
-  bool has_timer_times = true;            // false: `timers` are of version 1.2
   bool has_coarse_times = false;          // a line may have Event::uncertainty_ns
   bool has_hidden_actions = false;        // with `timers`, it chooses the version that is written
 };

@@ -296,7 +296,7 @@ std::string Timekeeper::Save() const {
   return bytes;
 }
 
-void Timekeeper::Restore(std::span<const std::string> saved, bool has_times) {
+void Timekeeper::Restore(std::span<const std::string> saved) {
   for (const std::string& bytes : saved) {
     if (bytes.empty()) continue;
     ByteReader io(bytes);
@@ -307,14 +307,12 @@ void Timekeeper::Restore(std::span<const std::string> saved, bool has_times) {
     ticks_.clear();
     for (std::size_t i = 0; i < lines.size(); ++i) ticks_.push_back({std::move(lines[i]), times.at(i)});
     latest_ns_ = std::max(latest_ns_, io.Read<std::int64_t>());
-    if (has_times) pending_.Restore(io.Read<std::string_view>(), *side_.stepper());
+    pending_.Restore(io.Read<std::string_view>(), *side_.stepper());
     while (!io.is_at_end()) {
       std::string key;
       TimeInterval quiet;
       Timer read;
-      io(key, quiet.low, quiet.high, read.seen, read.clock, read.has_ticked);
-      if (has_times) io(read.time);
-      if (!has_times && is_declared_ && read.seen >= ticks_.back().line.position.index) read.time = passed_time();
+      io(key, quiet.low, quiet.high, read.seen, read.clock, read.has_ticked, read.time);
       Entry* const entry = table_.Find(HashOfKey(key), key);
       if (entry == nullptr) continue;
       Timer& timer = table_.SetTimer(*entry, quiet.low, quiet.high);

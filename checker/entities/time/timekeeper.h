@@ -94,8 +94,8 @@ class Timekeeper {
   void AddNote(Tally& tally) const;
   // Empty before the first tick.
   [[nodiscard]] std::string Save() const;
-  // After the entities were restored. `has_times`: false for the format 1.2, in which no tick is pending.
-  void Restore(std::span<const std::string> saved, bool has_times);
+  // After the entities were restored.
+  void Restore(std::span<const std::string> saved);
 
  private:
   struct Tick {
