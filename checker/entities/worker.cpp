@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "checker/entities/storage/partition_codec.h"
-#include "checker/entities/storage/state_codec.h"
 #include "checker/entities/time/late_lines.h"
 #include "checker/eval/work_limit.h"
 #include "trace/value/doubt_kind.h"
@@ -17,37 +16,6 @@ namespace {
 using Cost = EntityChecker::Cost;
 using Mapped = EntityChecker::Mapped;
 
-// Lines that cannot be dropped without a loss are kept up to this multiple of EntityOptions::kept_lines.
-constexpr std::size_t kKeptLinesFactor = 32;
-
-// Requires: it keeps no lines.
-std::string ParkedBytes(const Entity& entity) {
-  std::string bytes;
-  ByteWriter io(bytes);
-  io(entity.kept.origin, entity.other, entity.is_assumed, entity.is_done);
-  if (!entity.counted_hidden.empty()) io(entity.counted_hidden);
-  return bytes;
-}
-
-Entity FromParkedBytes(std::string_view bytes, refine::Stepper& stepper) {
-  Entity entity;
-  ByteReader io(bytes);
-  io(entity.kept.origin, entity.other, entity.is_assumed, entity.is_done);
-  if (!io.is_at_end()) io(entity.counted_hidden);
-  entity.frontier = DecodeFrontier(entity.kept.origin.states, stepper);
-  return entity;
-}
-
-// Of the kept lines up to the failed one. A line that may precede any of them may explain the failure.
-std::int64_t LatestTimeUntil(const Failure& failure) {
-  std::int64_t latest_ns = failure.time_ns;
-  std::uint64_t count = failure.replay.segment.earlier_count;
-  for (const EntityLine& line : DecodeLines(failure.replay.segment.lines)) {
-    if (++count <= failure.line_count) latest_ns = std::max(latest_ns, line.time_ns.value_or(LineTimes::kNone));
-  }
-  return latest_ns;
-}
-
 }  // namespace
 
 Worker::Worker(const Setup& setup, std::size_t number, std::size_t count)
@@ -55,7 +23,7 @@ Worker::Worker(const Setup& setup, std::size_t number, std::size_t count)
 
 void Worker::Check(Batch& batch) {
   Batch::Share& share = batch.shares[number_];
-  failures_ = &share.failures;
+  progress_.failures = &share.failures;
   for (std::size_t i = 0; i < share.tasks.size(); ++i) {
     for (std::size_t step = 0; step < EntityTable::kPrefetchSteps; ++step) {
       const std::size_t ahead = i + EntityTable::kPrefetchSteps - step;
@@ -63,14 +31,14 @@ void Worker::Check(Batch& batch) {
     }
     const Batch::Task& task = share.tasks[i];
     const Batch::Line& line = batch.lines[task.line];
-    now_ns_ = line.now_ns;
-    index_ = line.line.position.index;
+    progress_.now_ns = line.now_ns;
+    progress_.index = line.line.position.index;
     SettleDue(false);
     Run(task, line);
-    if (!leftovers_.empty()) TakeLeftovers();
+    if (!life_.leftovers().empty()) TakeLeftovers();
   }
-  now_ns_ = batch.now_ns;
-  index_ = batch.index;
+  progress_.now_ns = batch.now_ns;
+  progress_.index = batch.index;
   SettleDue(false);
   share.has_overflow = tally_.overflow.count > 0;
 }
@@ -87,7 +55,8 @@ void Worker::Run(const Batch::Task& task, const Batch::Line& line) {
   if (line.late && !line.late->is_slight && task.is_counted) DoubtLateLine(line.line.position, line.late->ahead);
   if (task.kind == Kind::kOne) return TakeForOne(task, line, moment);
   if (task.kind == Kind::kAll && mapped == Mapped::kTaken) return TakeForAll(line, moment, task.is_counted);
-  if (task.is_counted && !eval::WorkLimit::is_stopped()) failures_->push_back(checker_.RejectKeyless(line.line));
+  if (task.is_counted && !eval::WorkLimit::is_stopped())
+    progress_.failures->push_back(checker_.RejectKeyless(line.line));
 }
 
 void Worker::GoToLine(const EntityLine& line, Moment moment, Entry& entry) {
@@ -97,7 +66,7 @@ void Worker::GoToLine(const EntityLine& line, Moment moment, Entry& entry) {
 }
 
 bool Worker::TakePendingTicks(const EntityLine& line, Moment moment, Entry& entry) {
-  if (!entry.second.timer) ReviveFor(line, entry);  // it leaves its group
+  if (!entry.second.timer) life_.ReviveFor(line, entry);  // it leaves its group
   bool has_mapped = false;
   while (const EntityLine* const tick = time_.NextTick(entry, line, moment)) {
     if (TakeMissed(*tick, entry) == nullptr) break;
@@ -123,44 +92,6 @@ void Worker::DoubtLateLine(const LinePosition& late, const LinePosition& ahead) 
                                ", so its deadlines may be measured from that later time"});
 }
 
-Entity* Worker::Prepare(const EntityLine& line, Entry& entry) {
-  constexpr std::size_t kBytesPerLineMax = 1'024;  // in the mean
-  EntityTable::Slot& slot = entry.second;
-  if (slot.parked != nullptr) ReviveFor(line, entry);
-  const bool is_full = slot.live && slot.live->kept_count >= kKeptLinesFactor * setup_.entities.kept_lines;
-  if (is_full && !(slot.live->has_concurrent_lines && checker_.DropPassedLines(entry.first, now_ns_, *slot.live))) {
-    Settle(entry, true);
-    if (slot.parked != nullptr) Revive(entry);
-    if (slot.live) DropLines(entry, Cost::kSolver);
-  }
-  const bool is_of_node = !IsNodelessTick(checker_.side(), line);
-  const bool is_concurrent = is_of_node && order_.IsConcurrent(slot.times, line);
-  // Such a line may also precede the one at which its entity has failed.
-  if (is_of_node && order_.IsUnordered(slot.times, line)) tally_.unordered.Note(line.position);
-  if (!slot.live) {
-    if (is_concurrent) tally_.late_for_failure.Note(line.position);
-    // The doubt must not depend on whether the entity was still waiting when this line came.
-    if (order_.is_guessed && line.time_ns && *line.time_ns < slot.unchecked_ns) tally_.inverted.Note(line.position);
-    return nullptr;
-  }
-  Entity& entity = *slot.live;
-  // Until they have passed, the next line may be concurrent with the kept ones, even if this line is not.
-  const bool expects_late_lines = order_.has_clock_error() || entity.has_concurrent_lines;
-  const bool may_drop = !expects_late_lines || !line.time_ns || order_.HasPassed(slot.times.latest_ns, *line.time_ns);
-  if (is_concurrent) {
-    entity.has_concurrent_lines = true;
-    entity.is_exact = false;
-    if (order_.IsConcurrent(entity.dropped, line)) entity.kept.origin.loss = Loss::kLateLine;
-    if (order_.is_guessed && !order_.IsTie(slot.times, line)) tally_.inverted.Note(line.position);
-  } else if (const std::size_t count_max = setup_.entities.kept_lines;
-             (entity.kept_count >= count_max || entity.kept.lines.size() > count_max * kBytesPerLineMax) &&
-             !entity.frontier.empty() && may_drop) {
-    DropLines(entry, Cost::kSolver);
-  }
-  if (is_of_node) order_.Note(line, slot.times);
-  return &entity;
-}
-
 bool Worker::MayBeForgotten(std::uint64_t hash, const EntityLine& line, const Entity& entity) {
   const ForgottenKeys& forgotten = table_.forgotten(PartitionOf(hash));
   if (forgotten.Contains(hash)) return true;
@@ -180,17 +111,17 @@ void Worker::TakeForOne(const Batch::Task& task, const Batch::Line& routed, Mome
     entry = table_.Add(hash, key);
     if (entry == nullptr) return tally_.overflow.Note(line.position);
     ++tally_.counts.all;
-    table_.MakeLive(*entry, unborn_.At(line, key, moment.time)).dropped = entry->second.times = shared_times_;
+    table_.MakeLive(*entry, unborn_.At(line, key, moment.time)).dropped = entry->second.times = progress_.shared_times;
     time_.Begin(*entry, moment.time);
   } else {
     GoToLine(line, moment, *entry);
   }
   if (routed.late) DoubtIfDelayed(line, *routed.late, *entry);
   entry->second.last = line.position;
-  Entity* const entity = Prepare(line, *entry);
-  if (entity == nullptr && !leftovers_.empty()) return leftovers_.push_back({entry, line});
+  Entity* const entity = life_.Prepare(line, *entry);
+  if (entity == nullptr && !life_.leftovers().empty()) return life_.leftovers().push_back({entry, line});
   if (entity == nullptr) return BeginAnewOrSkip(line, moment.time, *entry, task.is_counted);
-  Take(line, *entry);
+  life_.Take(line, *entry);
   if (is_new && MayBeForgotten(hash, line, *entity)) {
     entity->kept.origin.loss = Loss::kForgotten;
     entity->frontier.clear();
@@ -200,10 +131,10 @@ void Worker::TakeForOne(const Batch::Task& task, const Batch::Line& routed, Mome
              (*line.time_ns < entry->second.times.latest_ns || order_.IsTie(entry->second.times, line))) {
     checker_.AllowLateStart(key, line, *entity);
   }
-  if (entity->frontier.empty() || entity->is_done) Schedule(*entry);
+  if (entity->frontier.empty() || entity->is_done) life_.Schedule(*entry);
   for (Entry* const silent : table_.Surplus(partition)) {
-    Settle(*silent, true);
-    if (silent->second.live && DropLines(*silent, Cost::kStates)) Park(*silent);
+    life_.Settle(*silent, true);
+    if (silent->second.live && life_.DropLines(*silent, Cost::kStates)) life_.Park(*silent);
   }
 }
 
@@ -211,8 +142,8 @@ void Worker::BeginAnewOrSkip(const EntityLine& line, std::int64_t time, Entry& e
   EntityTable::Slot& slot = entry.second;
   // A line that was skipped may belong after this one.
   const bool is_late = order_.IsConcurrent({slot.unchecked_ns, slot.unchecked_ns}, line);
-  if (failed_.is_listed(slot.cause) && !is_late && line.position.index > shared_index_ && time >= time_.passed_time() &&
-      checker_.IsBeginning(entry.first, line)) {
+  if (life_.failed().is_listed(slot.cause) && !is_late && line.position.index > shared_index_ &&
+      time >= time_.passed_time() && checker_.IsBeginning(entry.first, line)) {
     Entity entity = unborn_.At(line, entry.first, time);
     checker_.Take(line, entity, true);
     if (!entity.frontier.empty()) {
@@ -221,57 +152,44 @@ void Worker::BeginAnewOrSkip(const EntityLine& line, std::int64_t time, Entry& e
       entity.dropped = slot.times;  // a line that is concurrent with this one may belong to the earlier life
       time_.Begin(entry, time);
       time_.NoteTaken(entry, line, false);
-      if (table_.MakeLive(entry, std::move(entity)).is_done) Schedule(entry);
+      if (table_.MakeLive(entry, std::move(entity)).is_done) life_.Schedule(entry);
       return;
     }
   }
   slot.unchecked_ns = std::max(slot.unchecked_ns, line.time_ns.value_or(LineTimes::kNone));
-  failed_.NoteUnchecked(slot.cause, line.position, is_counted);
+  life_.failed().NoteUnchecked(slot.cause, line.position, is_counted);
 }
 
 void Worker::TakeLeftovers() {
-  while (!leftovers_.empty()) {
-    Leftover next = std::move(leftovers_.front());
-    leftovers_.pop_front();
-    const std::size_t later_count = leftovers_.size();
+  while (!life_.leftovers().empty()) {
+    Lifecycle::Leftover next = std::move(life_.leftovers().front());
+    life_.leftovers().pop_front();
+    const std::size_t later_count = life_.leftovers().size();
     Entry& entry = *next.entry;
     if (observe::TimeOfTick(next.line.event)) continue;
     const observe::LineKeys keys = checker_.KeysOf(next.line);
     if (keys.keys().empty()) continue;  // it is about all entities, and precedes any new beginning
     const bool is_counted = setup_.entities.key || keys.keys().front() == entry.first;
     const bool has_failed = entry.second.has_failed();
-    const bool is_mapped = !has_failed || failed_.is_listed(entry.second.cause);
+    const bool is_mapped = !has_failed || life_.failed().is_listed(entry.second.cause);
     if (is_mapped) (void)checker_.Map(next.line, entry.first, false);
     const std::int64_t time = is_mapped ? OwnTimeOf(checker_.side(), next.line).value_or(INT64_MIN) : INT64_MIN;
     GoToLine(next.line, {time}, entry);
     if (has_failed) {
       BeginAnewOrSkip(next.line, time, entry, is_counted);
-    } else if (Entity* const entity = Prepare(next.line, entry)) {
-      Take(next.line, entry);
-      if (entity->frontier.empty() || entity->is_done) Schedule(entry);
+    } else if (Entity* const entity = life_.Prepare(next.line, entry)) {
+      life_.Take(next.line, entry);
+      if (entity->frontier.empty() || entity->is_done) life_.Schedule(entry);
     } else {
       // Prepare has found a failure, and has put the lines between that and this one in front.
-      leftovers_.insert(leftovers_.end() - static_cast<std::ptrdiff_t>(later_count), std::move(next));
+      life_.leftovers().insert(life_.leftovers().end() - static_cast<std::ptrdiff_t>(later_count), std::move(next));
     }
   }
 }
 
-void Worker::Take(const EntityLine& line, Entry& entry, bool is_tick) {
-  Advance(line, *entry.second.live, true);
-  time_.NoteTaken(entry, line, is_tick);
-}
-
-// A tick has no fields that EntityDone could read.
-void Worker::Advance(const EntityLine& line, Entity& entity, bool is_counted) {
-  const bool stays_done =
-      entity.is_done && observe::TimeOfTick(line.event) && checker_.side().declarations().does_done_read_line();
-  checker_.Take(line, entity, is_counted);
-  if (stays_done && !entity.frontier.empty()) entity.is_done = true;
-}
-
 bool Worker::CatchUp(const EntityLine& line, Entry& entry, std::optional<std::int64_t> time) {
   const std::span<const EntityLine* const> missed = time_.FindMissed(entry, line, time);
-  if (!missed.empty() && entry.second.parked != nullptr) Revive(entry);  // these ticks are not late for it
+  if (!missed.empty() && entry.second.parked != nullptr) life_.Revive(entry);  // these ticks are not late for it
   for (const EntityLine* const tick : missed) {
     Entity* const entity = TakeMissed(*tick, entry);
     if (entity == nullptr) break;
@@ -281,35 +199,11 @@ bool Worker::CatchUp(const EntityLine& line, Entry& entry, std::optional<std::in
 }
 
 Entity* Worker::TakeMissed(const EntityLine& tick, Entry& entry) {
-  Entity* const entity = Prepare(tick, entry);
+  Entity* const entity = life_.Prepare(tick, entry);
   if (entity == nullptr) return nullptr;
   (void)checker_.Map(tick, "", false);
-  Take(tick, entry, true);
+  life_.Take(tick, entry, true);
   return entity;
-}
-
-bool Worker::AdvanceParked(const EntityLine& line, EntityTable::ParkedStates::value_type& parked) {
-  Entity entity = FromParkedBytes(parked.first, checker_.stepper());
-  if (entity.other) return false;
-  Advance(line, entity, false);
-  if (entity.frontier.empty() || !entity.is_exact) return false;
-  checker_.DropLines("", entity, Cost::kNothing);
-  parked.second.is_done = entity.is_done;
-  table_.ReplaceParked(parked, ParkedBytes(entity));
-  return true;
-}
-
-void Worker::AdvanceGroups(const EntityLine& line, std::vector<Entry*>& takers) {
-  bool is_any_marked = false;
-  for (EntityTable::ParkedStates::value_type* const parked : table_.AllParked()) {
-    parked->second.is_marked = !AdvanceParked(line, *parked);
-    is_any_marked = is_any_marked || parked->second.is_marked;
-  }
-  for (std::size_t partition = 0; is_any_marked && partition < kPartitionCount; ++partition) {
-    for (Entry* const entry : table_.EntriesOf(partition)) {
-      if (entry->second.parked != nullptr && entry->second.parked->second.is_marked) takers.push_back(entry);
-    }
-  }
 }
 
 void Worker::TakeTick(const Batch::Line& line) {
@@ -317,7 +211,7 @@ void Worker::TakeTick(const Batch::Line& line) {
   const bool is_counted = number_ == 0 && setup_.entities.shard == 0 && !time_.is_running() && time_.pending().empty();
   if (time_.is_declared()) {
     unborn_.AddPendingTick(tick, line.tick_time, is_counted);
-    while (time_.pending().HasFirstPassed(now_ns_)) PassFirstTick();
+    while (time_.pending().HasFirstPassed(progress_.now_ns)) PassFirstTick();
     return;
   }
   (void)checker_.Map(tick, "", false);
@@ -356,112 +250,30 @@ void Worker::TakeForKnown(const EntityLine& line) {
   bool has_mapped = false;
   for (Entry* const entry : takers) has_mapped = CatchUp(line, *entry, time) || has_mapped;
   if (has_mapped) (void)checker_.Map(line, "", false);
-  if (!time || time_.is_running()) AdvanceGroups(line, takers);  // all take the first tick one by one
+  if (!time || time_.is_running()) life_.AdvanceGroups(line, takers);  // all take the first tick one by one
   if (time) time_.NoteTick(line, *time);
   for (Entry* const entry : takers) {
     const bool was_parked = entry->second.parked != nullptr && time_.is_running();
-    Entity* const entity = Prepare(line, *entry);
+    Entity* const entity = life_.Prepare(line, *entry);
     if (entity == nullptr) continue;
-    Take(line, *entry, time.has_value());
-    if (was_parked && !entity->frontier.empty() && DropLines(*entry, Cost::kNothing)) {
-      Park(*entry);
+    life_.Take(line, *entry, time.has_value());
+    if (was_parked && !entity->frontier.empty() && life_.DropLines(*entry, Cost::kNothing)) {
+      life_.Park(*entry);
     } else if (entity->frontier.empty() || entity->is_done) {
-      Schedule(*entry);
+      life_.Schedule(*entry);
     }
   }
   // The line of a declared tick comes after it, and the time of any other line does not depend on a tick.
-  if (!time || checker_.side().declarations().tick() == nullptr) order_.Note(line, shared_times_);
+  if (!time || checker_.side().declarations().tick() == nullptr) order_.Note(line, progress_.shared_times);
   shared_index_ = std::max(shared_index_, line.position.index - (time && time_.is_declared() ? 1 : 0));
 }
 
-void Worker::Schedule(Entry& entry) {
-  if (entry.second.is_due) return;
-  order_.HasPassed(entry.second.times.latest_ns, now_ns_) ? Settle(entry, false) : Wait(entry);
-}
-
-void Worker::Wait(Entry& entry) {
-  entry.second.is_due = true;
-  due_.push_back({&entry, now_ns_, index_});
-}
-
 void Worker::SettleDue(bool is_forced) {
-  constexpr std::uint64_t kWaitedLinesMax = 200'000;  // for a log whose time stands still
-  while (!due_.empty()) {
-    const Due due = due_.front();
-    const bool is_overdue = is_forced || index_ - due.since_index > kWaitedLinesMax;
-    if (!is_overdue && !order_.HasPassed(due.since_ns, now_ns_)) return;
-    due_.pop_front();
-    due.entry->second.is_due = false;
-    Settle(*due.entry, is_overdue);
-    TakeLeftovers();
-  }
-}
-
-void Worker::Settle(Entry& entry, bool is_forced) {
-  if (!entry.second.live) return;
-  Entity& entity = *entry.second.live;
-  if (entity.frontier.empty()) {
-    std::optional<Failure> failure = checker_.Resolve(entry.first, entity);
-    if (failure && !is_forced && !order_.HasPassed(LatestTimeUntil(*failure), now_ns_)) return Wait(entry);
-    if (failure) return Fail(entry, std::move(*failure));
-  }
-  if (!entity.is_done || setup_.entities.key) return;
-  if (!is_forced && !order_.HasPassed(entry.second.times.latest_ns, now_ns_)) return Wait(entry);
-  if (DropLines(entry, Cost::kNothing) && entity.is_done) Park(entry);
-}
-
-bool Worker::DropLines(Entry& entry, Cost cost) {
-  Entity& entity = *entry.second.live;
-  if (!checker_.DropLines(entry.first, entity, cost)) return false;
-  entity.dropped = entry.second.times;
-  time_.Reconsider(entry);
-  return true;
-}
-
-void Worker::Park(Entry& entry) {
-  const Entity& entity = *entry.second.live;
-  entry.second.line_count = entity.kept.earlier_count;
-  time_.PutToSleep(entry);
-  table_.Park(entry, ParkedBytes(entity), entity.is_done);
-}
-
-Entity& Worker::Revive(Entry& entry) {
-  Entity entity = FromParkedBytes(entry.second.parked->first, checker_.stepper());
-  entity.kept.earlier_count = entry.second.line_count;
-  entity.dropped = entry.second.times;
-  Entity& revived = table_.MakeLive(entry, std::move(entity));
-  time_.Revive(entry);
-  return revived;
-}
-
-void Worker::ReviveFor(const EntityLine& line, Entry& entry) {
-  Entity& revived = Revive(entry);
-  if (!IsDeclaredTick(checker_.side(), line) && order_.IsConcurrent(shared_times_, line))
-    revived.kept.origin.loss = Loss::kLateLine;
-}
-
-// After a stop, an evaluation fails whatever the entity did.
-void Worker::Fail(Entry& entry, Failure failure) {
-  LineTimes& times = entry.second.times;
-  const std::int64_t latest_ns = LatestTimeUntil(failure);
-  const bool keeps_writer = latest_ns == (order_.are_nodes_concurrent ? LineTimes::kNone : times.latest_ns);
-  times = {.latest_ns = latest_ns, .writer = keeps_writer ? times.writer : 0};
-  table_.Clear(entry);
-  table_.DropTimer(entry);
-  if (eval::WorkLimit::is_stopped()) return;
-  entry.second.cause = failed_.NumberOf(failure.cause);
-  entry.second.unchecked_ns = failure.time_ns;
-  if (!failure.replay.is_at_end) {
-    const Segment& segment = failure.replay.segment;
-    std::vector<EntityLine> lines = DecodeLines(segment.lines);
-    for (; !lines.empty() && segment.earlier_count + lines.size() > failure.line_count; lines.pop_back())
-      leftovers_.push_front({&entry, std::move(lines.back())});
-  }
-  failures_->push_back(std::move(failure));
+  while (life_.SettleNext(is_forced)) TakeLeftovers();
 }
 
 void Worker::TakeWakingTicks(std::vector<Failure>& failures) {
-  failures_ = &failures;
+  progress_.failures = &failures;
   if (time_.pending().empty()) return;
   for (Entry* const entry : table_.DueEntries(time_.log_time(), false)) {
     // An entity loses its timer if it fails or joins a group.
@@ -469,25 +281,24 @@ void Worker::TakeWakingTicks(std::vector<Failure>& failures) {
       const EntityLine* const tick = time_.NextWakingTick(*entry, time_.log_time());
       if (tick == nullptr) break;
       const Entity* const entity = TakeMissed(*tick, *entry);
-      if (entity != nullptr && (entity->frontier.empty() || entity->is_done)) Schedule(*entry);
+      if (entity != nullptr && (entity->frontier.empty() || entity->is_done)) life_.Schedule(*entry);
     }
     TakeLeftovers();
   }
 }
 
 void Worker::Flush(std::vector<Failure>& failures) {
-  failures_ = &failures;
+  progress_.failures = &failures;
   SettleDue(true);
 }
 
 void Worker::Finish(bool is_read_whole, bool is_closed, std::vector<Failure>& failures) {
-  failures_ = &failures;
+  progress_.failures = &failures;
   while (!time_.pending().empty()) PassFirstTick();
-  for (const Due& due : due_) {
-    const std::unique_ptr<Entity>& entity = due.entry->second.live;
-    if (!is_read_whole && order_.are_nodes_concurrent && entity) entity->kept.origin.loss = Loss::kLateLine;
+  if (!is_read_whole && order_.are_nodes_concurrent) {
+    life_.AbandonWaiting();
+    shared_index_ = std::numeric_limits<std::uint64_t>::max();
   }
-  if (!is_read_whole && order_.are_nodes_concurrent) shared_index_ = std::numeric_limits<std::uint64_t>::max();
   SettleDue(true);
   const bool has_liveness = checker_.stepper().progress() != nullptr;
   for (std::size_t partition = 0; partition < kPartitionCount; ++partition) {
@@ -499,10 +310,10 @@ void Worker::Finish(bool is_read_whole, bool is_closed, std::vector<Failure>& fa
         ++tally_.counts.open;
         continue;
       }
-      Entity& entity = slot.live ? *slot.live : Revive(entry);
+      Entity& entity = slot.live ? *slot.live : life_.Revive(entry);
       std::optional<Failure> failure = checker_.Finish(entry.first, entity, slot.last, is_closed);
       if (!failure && setup_.entities.key) failure = checker_.Describe(entry.first, entity, is_closed);
-      if (failure) Fail(entry, std::move(*failure));
+      if (failure) life_.Fail(entry, std::move(*failure));
       table_.Clear(entry);
     }
   }
@@ -511,7 +322,7 @@ void Worker::Finish(bool is_read_whole, bool is_closed, std::vector<Failure>& fa
 Tally Worker::Counts() {
   Tally tally = tally_;
   checker_.AddCounts(tally);
-  failed_.AddCounts(tally);
+  life_.failed().AddCounts(tally);
   time_.AddNote(tally);
   for (std::size_t partition = 0; partition < kPartitionCount; ++partition)
     tally.counts.forgotten += table_.forgotten(partition).count;
@@ -522,7 +333,7 @@ std::string Worker::Save() {
   std::string bytes;
   ByteWriter io(bytes);
   unborn_.Save(io);
-  io(shared_times_, now_ns_, index_);
+  io(progress_.shared_times, progress_.now_ns, progress_.index);
   for (std::size_t partition = number_; partition < kPartitionCount; partition += count_)
     SavePartition(table_, partition, checker_.stepper(), io);
   return bytes;
@@ -533,10 +344,10 @@ void Worker::Restore(std::span<const std::string> saved) {
   for (const std::string& bytes : saved) {
     ByteReader io(bytes);
     unborn_.Restore(io);
-    io(shared_times_, now_ns_, index_);
+    io(progress_.shared_times, progress_.now_ns, progress_.index);
     while (!io.is_at_end()) {
       for (Entry* const entry : RestorePartition(io, is_own, checker_.stepper(), table_)) {
-        if (entry->second.is_due) due_.push_back({entry, now_ns_, index_});
+        if (entry->second.is_due) life_.Wait(*entry);
       }
     }
   }
@@ -549,14 +360,14 @@ std::string Worker::SaveFailed() {
   for (std::size_t partition = number_; partition < kPartitionCount; partition += count_) {
     for (const Entry* const entry : table_.EntriesOf(partition)) {
       const auto& [key, slot] = *entry;
-      if (slot.has_failed()) io(key, failed_.TitleOf(slot.cause), slot.unchecked_ns);
+      if (slot.has_failed()) io(key, life_.failed().TitleOf(slot.cause), slot.unchecked_ns);
     }
   }
   return bytes;
 }
 
 void Worker::RestoreFailed(std::span<const std::string> saved) {
-  if (saved.empty()) shared_index_ = index_;
+  if (saved.empty()) shared_index_ = progress_.index;
   for (const std::string& bytes : saved) {
     ByteReader io(bytes);
     io(shared_index_);
@@ -567,7 +378,7 @@ void Worker::RestoreFailed(std::span<const std::string> saved) {
       io(key, title, unchecked_ns);
       Entry* const entry = table_.Find(HashOfKey(key), key);
       if (entry == nullptr) continue;
-      entry->second.cause = failed_.NumberOf(title);
+      entry->second.cause = life_.failed().NumberOf(title);
       entry->second.unchecked_ns = unchecked_ns;
     }
   }

@@ -3,23 +3,18 @@
 //   worker.Check(batch);                       // for each batch, in order
 //   worker.Finish(true, is_closed, failures);
 //
-// A rejected entity waits until no line that is concurrent with the rejected one can come. So does one that is done,
-// before it is retired. An entity that has failed for a cause of --accept may begin anew.
+// It decides which entity takes which line or tick. An entity that has failed for a cause of --accept may begin anew.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
-#include <deque>
 #include <optional>
 #include <span>
 #include <string>
 #include <vector>
 
 #include "checker/entities/batch.h"
-#include "checker/entities/entity_checker.h"
-#include "checker/entities/entity_table.h"
-#include "checker/entities/failed_entities.h"
-#include "checker/entities/time/timekeeper.h"
+#include "checker/entities/lifecycle.h"
 #include "checker/entities/unborn_entity.h"
 
 namespace kelpie::entities {
@@ -52,16 +47,6 @@ class Worker {
 
  private:
   using Entry = EntityTable::Entry;
-  struct Due {
-    Entry* entry = nullptr;
-    std::int64_t since_ns = 0;
-    std::uint64_t since_index = 0;
-  };
-  // A line that its entity had read when an earlier one was found to fail.
-  struct Leftover {
-    Entry* entry = nullptr;
-    EntityLine line;
-  };
 
   void Run(const Batch::Task& task, const Batch::Line& line);
   void TakeForOne(const Batch::Task& task, const Batch::Line& routed, Moment moment);
@@ -86,30 +71,11 @@ class Worker {
   void TakeForAll(const Batch::Line& routed, Moment moment, bool is_counted);
   // A tick or a line of AllEntities, which was mapped last, for the entities in the table.
   void TakeForKnown(const EntityLine& line);
-  // Adds to `takers` the parked entities that cannot take the line in their groups.
-  void AdvanceGroups(const EntityLine& line, std::vector<Entry*>& takers);
   // Gives the entity the ticks that it has slept through. True: it has mapped one.
   bool CatchUp(const EntityLine& line, Entry& entry, std::optional<std::int64_t> time = std::nullopt);
   // Null: the entity has failed at an earlier line.
   Entity* TakeMissed(const EntityLine& tick, Entry& entry);
-  // These two are about the line that was mapped last.
-  void Take(const EntityLine& line, Entry& entry, bool is_tick = false);
-  void Advance(const EntityLine& line, Entity& entity, bool is_counted);
-  // False: the entities that share these states must take the line one by one.
-  [[nodiscard]] bool AdvanceParked(const EntityLine& line, EntityTable::ParkedStates::value_type& parked);
-  // Null: the entity has failed at an earlier line.
-  [[nodiscard]] Entity* Prepare(const EntityLine& line, Entry& entry);
-  // Settles an entity that is rejected or done, now or when its lines have passed.
-  void Schedule(Entry& entry);
-  void Wait(Entry& entry);
   void SettleDue(bool is_forced);
-  void Settle(Entry& entry, bool is_forced);
-  bool DropLines(Entry& entry, EntityChecker::Cost cost);
-  void Park(Entry& entry);
-  Entity& Revive(Entry& entry);
-  // The same, for a line that may be concurrent with one which the entity has taken in its group.
-  void ReviveFor(const EntityLine& line, Entry& entry);
-  void Fail(Entry& entry, Failure failure);
 
   const Setup& setup_;
   const LineOrder& order_ = setup_.order;
@@ -120,14 +86,9 @@ class Worker {
   EntityTable table_{setup_.entities};
   Timekeeper time_{checker_.side(), table_};
   UnbornEntity unborn_{checker_, time_, tally_};
-  LineTimes shared_times_;          // of the lines about all entities
-  std::uint64_t shared_index_ = 0;  // of the last of them; `unborn_` is no start for an earlier line
-  std::deque<Due> due_;
-  FailedEntities failed_{setup_.entities};
-  std::deque<Leftover> leftovers_;
-  std::int64_t now_ns_ = LineTimes::kNone;
-  std::uint64_t index_ = 0;
-  std::vector<Failure>* failures_ = nullptr;  // of the present call
+  LogProgress progress_;
+  Lifecycle life_{checker_, table_, time_, tally_, progress_};
+  std::uint64_t shared_index_ = 0;  // of the last line about all entities; `unborn_` is no start for an earlier line
 };
 
 }  // namespace kelpie::entities
