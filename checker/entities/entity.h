@@ -61,8 +61,9 @@ struct Entity {
   std::optional<Segment> earlier;  // leads to `kept.origin`; it serves only the explanation
   LineTimes dropped;               // of the lines before `kept`
   std::uint32_t kept_count = 0;
-  std::uint32_t counted = 0;  // the first kept lines, which the coverage has
-  bool is_exact = true;       // `frontier` has all states to which the kept lines lead from `kept.origin`
+  std::uint32_t counted = 0;     // the first kept lines, which the coverage has
+  std::uint32_t tick_count = 0;  // since its last step; a checkpoint does not have it
+  bool is_exact = true;          // `frontier` has all states to which the kept lines lead from `kept.origin`
   bool has_concurrent_lines = false;
   bool is_assumed = false;           // `other` has become the origin
   bool is_done = false;              // EntityDone holds, and no liveness obligation is open

@@ -7,6 +7,8 @@
 
 #include "checker/driver/log/log_fields.h"
 #include "checker/driver/pass/canonical_pass.h"
+#include "checker/driver/reading/ignored_stamps.h"
+#include "checker/driver/reading/order_guesses.h"
 #include "checker/driver/reading/settle.h"
 #include "checker/driver/repeat/repeated_check.h"
 #include "checker/entities/entity_pass.h"
@@ -53,23 +55,20 @@ std::optional<report::CheckCase> FindUnusableOption(const std::string& trace, co
 LineOrder OrderOf(const driver::TraceInput& input, const trace::order::MergedTrace& trace) {
   if (input.options().assume_order) return {};
   if (const std::optional<std::int64_t> error_ns = ClockErrorOfPart(input.options()))
-    return {.are_nodes_concurrent = true, .has_clock = true, .clock_error_ns = *error_ns};
+    return {.are_nodes_concurrent = true, .has_clock = true, .clock_error_ns = *error_ns, .lateness_ns = *error_ns};
   const bool is_one_log = trace.files().size() == 1 && !trace.header().clock_error_ns;
-  const bool has_unsorted_times = driver::MaySortByTime(input.reading().lanes.reader);
-  if (trace.is_as_written() || (is_one_log && input.is_order_guessed())) {
-    const bool has_nodes = has_unsorted_times && input.reading().lanes.reader.envelope->names_node;
-    return {.are_nodes_concurrent = has_nodes,
-            .is_guessed = input.is_order_guessed(),
-            .has_unsorted_times = has_unsorted_times,
-            .has_clock = has_nodes,
-            .clock_error_ns = has_unsorted_times ? kLatenessNsMax : 0};
-  }
+  const trace::order::LaneOptions& lanes = input.reading().lanes;
+  const bool has_unsorted_times = driver::MaySortByTime(lanes.reader);
+  if (!has_unsorted_times && (trace.is_as_written() || (is_one_log && input.is_order_guessed())))
+    return {.is_guessed = input.is_order_guessed(), .lateness_ns = kLatenessNsMax};
   const std::optional<std::int64_t>& error_ns = trace.header().clock_error_ns;
+  const bool names_node = lanes.reader.envelope && lanes.reader.envelope->names_node;
   return {.are_nodes_concurrent = true,
           .has_unsorted_times = has_unsorted_times,
-          .has_clock = error_ns.has_value(),
+          .has_file_order = error_ns && names_node && lanes.is_file_order && !has_unsorted_times,
+          .has_clock = error_ns || has_unsorted_times,
           .clock_error_ns = error_ns.value_or(0),
-          .uncertainty_ns_max = driver::UncertaintyMaxOf(input.reading().lanes.reader)};
+          .uncertainty_ns_max = driver::UncertaintyMaxOf(lanes.reader)};
 }
 
 bool DoesStartCountLines(const observe::Mapping& mapping) {
@@ -161,6 +160,16 @@ driver::Attempt CheckOnce(driver::TraceInput& input, driver::Following* followin
   return attempt;
 }
 
+// Settle gives neither a checkpoint nor a stage of the Spark job another reading, although their files are finished.
+void ReadAgain(const driver::Engine& engine, const std::string& trace, CheckOptions options, driver::Attempt& attempt) {
+  const bool has_checkpoint = std::exchange(options.checkpoint, {}).is_wanted();
+  driver::LogSurvey survey(trace, options);
+  if (has_checkpoint && attempt.input->reading().lanes.reader.stamp_order)
+    driver::CompareReadings(engine.kind, survey, driver::SecondCheck(engine, survey), attempt);
+  if (options.entities && !options.entities->partition_file.empty() && attempt.cases.front().result.bad_input)
+    driver::SetIgnoredLinesAside(engine, survey, attempt);
+}
+
 }  // namespace
 
 bool IsDeclared(const std::string& trace, const CheckOptions& options) {
@@ -192,7 +201,9 @@ std::optional<report::CheckCase> CheckIfDeclared(const std::string& trace, const
     return CheckOnce(input, input.options().follow ? waiting : nullptr);
   };
   const driver::Engine engine{driver::Engine::Kind::kByEntity, check, mappings.Defines("LogFields")};
-  report::CheckCase c = std::move(driver::Settle(engine, trace, options, waiting).cases.front());
+  driver::Attempt attempt = driver::Settle(engine, trace, options, waiting);
+  if (attempt.input->is_complete_file()) ReadAgain(engine, trace, options, attempt);
+  report::CheckCase c = std::move(attempt.cases.front());
   if (c.entities) ListDoubts(c);
   c.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
   return c;

@@ -80,11 +80,12 @@ bool HasRareFields(const trace::Event& event) {
          !event.group.empty();
 }
 
-std::uint64_t NodeHashOf(const EntityLine& line) { return StableHash(line.event.id.node) | 1U; }
+std::uint64_t WriterOf(const LineOrder& order, const EntityLine& line) {
+  return order.has_file_order ? line.position.file + 1 : (StableHash(line.event.id.node) + 2 * line.run) | 1U;
+}
 
-bool IsOlderThan(std::int64_t age_ns, std::int64_t time_ns, std::int64_t now_ns) {
-  return now_ns > time_ns &&
-         static_cast<std::uint64_t>(now_ns) - static_cast<std::uint64_t>(time_ns) > static_cast<std::uint64_t>(age_ns);
+bool IsOlderThan(std::uint64_t age_ns, std::int64_t time_ns, std::int64_t now_ns) {
+  return now_ns > time_ns && static_cast<std::uint64_t>(now_ns) - static_cast<std::uint64_t>(time_ns) > age_ns;
 }
 
 }  // namespace
@@ -172,7 +173,11 @@ void AppendContent(const trace::Event& event, std::string& bytes) {
 
 bool LineOrder::HasPassed(std::int64_t time_ns, std::int64_t now_ns) const {
   if (!is_open() || time_ns == LineTimes::kNone) return true;
-  return IsOlderThan(has_clock_error() ? clock_error_ns : kLatenessNsMax, time_ns + uncertainty_ns_max, now_ns);
+  return IsOlderThan(static_cast<std::uint64_t>(clock_error_ns) + lateness_ns, time_ns + uncertainty_ns_max, now_ns);
+}
+
+bool LineOrder::EndsBefore(const EntityLine& line, std::int64_t time_ns) const {
+  return has_clock && line.time_ns && IsOlderThan(clock_error_ns, *line.time_ns + line.event.uncertainty_ns, time_ns);
 }
 
 bool LineOrder::MayBeLate(std::int64_t time_ns, std::int64_t now_ns) const {
@@ -181,14 +186,16 @@ bool LineOrder::MayBeLate(std::int64_t time_ns, std::int64_t now_ns) const {
 
 bool LineOrder::IsConcurrent(const LineTimes& earlier, const EntityLine& line) const {
   if (!line.time_ns) return false;
-  if ((is_guessed || has_unsorted_times) && *line.time_ns < earlier.latest_ns) return true;
-  if (!are_nodes_concurrent) return IsTie(earlier, line);
-  return !HasPassed(NodeHashOf(line) == earlier.writer ? earlier.other_node_ns : earlier.latest_ns, *line.time_ns);
+  if (!are_nodes_concurrent) return (is_guessed && *line.time_ns < earlier.latest_ns) || IsTie(earlier, line);
+  // The file after a checkpoint may number its runs anew.
+  if (*line.time_ns < earlier.latest_ns && !has_file_order) return true;
+  const std::int64_t other_ns = WriterOf(*this, line) == earlier.writer ? earlier.other_node_ns : earlier.latest_ns;
+  return other_ns != LineTimes::kNone && !IsOlderThan(clock_error_ns, other_ns + uncertainty_ns_max, *line.time_ns);
 }
 
 bool LineOrder::IsTie(const LineTimes& earlier, const EntityLine& line) const {
-  return line.run > 0 && earlier.writer != 0 && earlier.writer <= line.run && line.time_ns == earlier.latest_ns &&
-         !observe::TimeOfTick(line.event);
+  return line.run > 0 && is_guessed && earlier.writer != 0 && earlier.writer <= line.run &&
+         line.time_ns == earlier.latest_ns && !observe::TimeOfTick(line.event);
 }
 
 bool LineOrder::AreConcurrent(const EntityLine& earlier, const EntityLine& later) const {
@@ -201,12 +208,12 @@ bool LineOrder::AreConcurrent(const EntityLine& earlier, const EntityLine& later
 
 bool LineOrder::IsUnordered(const LineTimes& earlier, const EntityLine& line) const {
   return are_nodes_concurrent && (!line.time_ns || earlier.latest_ns == LineTimes::kNone) && earlier.writer != 0 &&
-         earlier.writer != NodeHashOf(line);
+         earlier.writer != WriterOf(*this, line);
 }
 
 void LineOrder::Note(const EntityLine& line, LineTimes& times) const {
   if (are_nodes_concurrent) {
-    const std::uint64_t node = NodeHashOf(line);
+    const std::uint64_t node = WriterOf(*this, line);
     if (std::exchange(times.writer, node) != node) times.other_node_ns = times.latest_ns;
   } else if (line.time_ns > times.latest_ns || (line.time_ns == times.latest_ns && times.writer == 0)) {
     times.writer = observe::TimeOfTick(line.event) ? 0 : line.run + 1;

@@ -49,7 +49,7 @@ struct EntityLine {
   std::uint64_t offset = 0;
   std::uint64_t number_in_log = 0;      // among the events of all parts of its log; 0: EntityStart does not read it
   std::optional<std::int64_t> time_ns;  // absent: it has no time that could order it
-  std::uint64_t run = 0;  // how often the times of the log have decreased, if its nodes are not concurrent
+  std::uint64_t run = 0;  // how often the times of the steps have decreased: of its node, if nodes are concurrent
 };
 
 // Moves what a mapping can read of `event` into the line, and leaves the memory of its earlier event behind.
@@ -89,19 +89,22 @@ struct LineOrder {
   bool are_nodes_concurrent = false;
   // Nothing but the file orders the lines, so two whose stamps decrease may have happened in either order.
   bool is_guessed = false;
-  // The log declares its times, but cannot be sorted by them. Two lines whose times decrease have either order.
+  // The log declares its times, but is not sorted by them. Each run of a node then counts as a node.
   bool has_unsorted_times = false;
-  bool has_clock = false;  // for the lines of different nodes
+  bool has_file_order = false;  // each file counts as one node, whichever nodes its lines name
+  bool has_clock = false;       // for the lines of different nodes
   std::int64_t clock_error_ns = 0;
   std::int64_t uncertainty_ns_max = 0;  // of the lines' events; only AreConcurrent uses that of each
+  std::int64_t lateness_ns = 0;         // by which a line may be behind the time of the log when it is read
 
-  [[nodiscard]] bool is_open() const { return has_clock_error() || is_guessed; }
-  [[nodiscard]] bool has_clock_error() const { return are_nodes_concurrent || has_unsorted_times; }
+  [[nodiscard]] bool is_open() const { return are_nodes_concurrent || is_guessed; }
   // Whether no line that is read at the time `now_ns` should be concurrent with one at `time_ns`.
   [[nodiscard]] bool HasPassed(std::int64_t time_ns, std::int64_t now_ns) const;
+  // Whether the clocks prove that the line has happened before one at `time_ns`.
+  [[nodiscard]] bool EndsBefore(const EntityLine& line, std::int64_t time_ns) const;
   // Whether a buffered writer may still add a line with the stamp `time_ns` when the log has reached `now_ns`.
   [[nodiscard]] bool MayBeLate(std::int64_t time_ns, std::int64_t now_ns) const;
-  // `line` was read after those of `earlier`.
+  // Whether `line` may precede one of `earlier`, which were read before it.
   [[nodiscard]] bool IsConcurrent(const LineTimes& earlier, const EntityLine& line) const;
   // The line has the latest time of `earlier`, but a time has decreased between them, so another writer may have
   // written it. It is then concurrent.

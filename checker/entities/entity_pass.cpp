@@ -200,22 +200,23 @@ bool EntityPass::Read(driver::EventStream& events) {
 void EntityPass::LearnClockError(const trace::file::LocatedEvent& first) {
   Drain();  // no worker reads the order now
   lacks_clock_error_ = false;
-  const std::int64_t error = input_.reading().lanes.reader.envelope->time_decrease_max.value_or(0);
-  setup_.order.clock_error_ns =
-      setup_.order.are_nodes_concurrent ? error : LineRouter::DeclaredDurationOf(error, first);
-}
-
-// The checkpoint has passed the place that the stamp of such a step gives it.
-void EntityPass::DoubtIfBeforeCheckpoint(const trace::file::LocatedEvent& step) {
-  const std::int64_t time_ns = step.event.hybrid_ns.value_or(0);
-  const auto is_known = [](const trace::Doubt& one) { return one.is(trace::DoubtKind::kTimeGoesBack); };
-  if (!IsDate(time_ns) || !setup_.order.HasPassed(time_ns, resumed_->router.now_ns) ||
-      std::ranges::any_of(result_.doubts, is_known))
-    return;
-  result_.doubts
-      .emplace_back(trace::DoubtKind::kTimeGoesBack, trace::order::PlaceOf(step),
-                    "the time stamp of this step is before that of a line which the checkpoint covers")
-      .cure = "check the log from its beginning, without --resume";
+  LineOrder& order = setup_.order;
+  trace::file::Envelope* const fields = input_.reading().lanes.reader.envelope.get();
+  // The job has compared the times of the steps, and the reader of a part would count ignored lines too.
+  if (part_ && fields != nullptr) return fields->time_decrease_max.reset();
+  const bool is_number = fields != nullptr && first.time && !IsDate(*first.time);
+  const bool is_in_place = fields != nullptr && order.has_unsorted_times;
+  const bool has_nodes = is_in_place && fields->names_node;  // the reader compares only the times of one node
+  const bool is_one_writer = is_in_place && !has_nodes && events_.merged().is_as_written();
+  const std::int64_t unit =
+      is_one_writer || (resumed_ && IsDate(resumed_->router.now_ns)) ? router_.LearnUnit(first) : 1;
+  const std::int64_t error = is_in_place ? fields->time_decrease_max.value_or(0) : order.clock_error_ns;
+  order.clock_error_ns = std::min(error, INT64_MAX / unit) * unit;
+  if (is_in_place) order.lateness_ns = order.clock_error_ns;
+  const bool may_grow = options_.checkpoint.is_wanted() && !options_.follow;
+  if (!has_nodes && !may_grow) return;
+  const std::int64_t second = is_number ? fields->time_scale * unit : trace::file::kNsPerSecond;
+  order.lateness_ns = std::max(order.clock_error_ns, kLatenessNsMax / trace::file::kNsPerSecond * second);
 }
 
 bool EntityPass::Take(trace::Event& event, const driver::EventStream& events) {
@@ -227,7 +228,7 @@ bool EntityPass::Take(trace::Event& event, const driver::EventStream& events) {
         events.where()};
     return false;
   }
-  if (lacks_clock_error_ && located.time) [[unlikely]]
+  if (lacks_clock_error_ && (located.time || event.hybrid_ns) && !located.is_ignored) [[unlikely]]
     LearnClockError(located);
   const bool is_after_pause = std::exchange(idle_count_, 0) > 0;
   const bool has_keys = !part_ && router_.ReadKeys(event, located, batches_[filled_]);
@@ -235,14 +236,6 @@ bool EntityPass::Take(trace::Event& event, const driver::EventStream& events) {
     const bool is_covered = position_->IsCovered(event, located, has_keys);
     if (RouteReleased()) router_.ReadKeys(event, located, batches_[filled_]);
     if (is_covered) return !position_->changed_file() && (following_ != nullptr || !os::Interrupt::is_met());
-  }
-  if (setup_.order.has_clock && !part_) {
-    const bool is_by_stamps = located.is_sorted_by_time || setup_.order.has_unsorted_times;
-    if (result_.is_resumed && is_by_stamps && !located.is_ignored) DoubtIfBeforeCheckpoint(located);
-    // The order of a file holds between its nodes too, and LineOrder knows only that of a node.
-    const trace::order::LaneOptions& lanes = input_.reading().lanes;
-    if (!is_by_stamps && lanes.is_file_order && lanes.reader.envelope && lanes.reader.envelope->names_node)
-      event.id.node = located.file;
   }
   Batch& batch = batches_[filled_];
   is_saved_ = false;
@@ -263,15 +256,8 @@ bool EntityPass::Take(trace::Event& event, const driver::EventStream& events) {
 bool EntityPass::MustStop() {
   if (!result_.error && findings_.write_error()) result_.error = {*findings_.write_error(), {}};
   if (!result_.error && position_ && position_->changed_file()) {
-    const auto& stamps = input_.reading().lanes.reader.stamp_order;
-    std::string hint = "check the log from its beginning, without --resume";
-    if (stamps && stamps->sorts_lines) {
-      hint +=
-          "; a new line that is late has this effect too, because the lines are sorted; to allow for such lines, "
-          "give LogFields `time`, and their greatest delay as `clock_error`";
-    }
     result_.error = {{"other-trace", "this file begins as one that the checkpoint covers, but has other lines or fewer",
-                      "", "a file that has only grown", std::move(hint)},
+                      "", "a file that has only grown", "check the log from its beginning, without --resume"},
                      {.file = *position_->changed_file()}};
   }
   const refine::TimeLimit* const time_limit = options_.budget.time_limit;
@@ -304,6 +290,7 @@ void EntityPass::Idle() {
 void EntityPass::Submit() {
   if (std::exchange(unsubmitted_count_, 0) == 0) return;
   Batch& batch = batches_[filled_];
+  router_.EndBatch(batch);
   tickets_[filled_] = team_->Submit([&batch](Worker& worker) { worker.Check(batch); });
   filled_ = (filled_ + 1) % batches_.size();
   Collect(filled_);
@@ -359,7 +346,7 @@ void EntityPass::WriteCheckpoint(bool has_ended) {
   const Clock::time_point begin = Clock::now();
   EntityCheckpoint checkpoint{resumed_->by, resumed_->options};
   checkpoint.tally = Counts();
-  if (has_overflow_ || findings_.write_error()) return;
+  if (has_overflow_ || findings_.write_error() || !position_->CanSave()) return;
   checkpoint.files = setup_.files->All();
   checkpoint.parts = position_->Save(has_ended);
   checkpoint.router = router_.state();

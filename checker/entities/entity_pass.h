@@ -49,7 +49,6 @@ class EntityPass {
   // Whether the checkpoint holds times without their dates or zones, and all its lines can be checked again.
   [[nodiscard]] bool IsSuperseded(const EntityCheckpoint& checkpoint);
   void Check();
-  void DoubtIfBeforeCheckpoint(const trace::file::LocatedEvent& step);
   // Reads the parts that rotation has moved away since the checkpoint.
   void CatchUp();
   [[nodiscard]] LogPosition::Match MatchPart(const std::string& path);
@@ -64,8 +63,8 @@ class EntityPass {
   void Submit();
   void Collect(std::size_t slot);
   void Drain();
-  // Sets the clock error of a log whose late lines stay in place. Its unit depends on the first line that has a time,
-  // which a pipe cannot show before the check begins.
+  // Sets the clock error and the lateness of the order. Their unit depends on the first step that has a time, which a
+  // pipe cannot show before the check begins.
   void LearnClockError(const trace::file::LocatedEvent& first);
   // Runs a job on all workers, and adds the failures that it finds.
   void ForAll(const std::function<void(Worker&, std::vector<Failure>&)>& job);
@@ -79,7 +78,7 @@ class EntityPass {
   driver::EventStream& events_;
   driver::SpecSide& side_;
   driver::Following* following_;
-  LineRouter router_{setup_, *side_.mapping};
+  LineRouter router_{setup_, *side_.mapping, side_.mapper.get()};
   std::optional<PartReader> part_;  // of --part
   Findings findings_{setup_};
   PassResult result_;
@@ -96,7 +95,7 @@ class EntityPass {
   std::optional<LogPosition> position_;
   std::optional<trace::io::OutputFile> checkpoint_file_;
   Clock::time_point next_checkpoint_;
-  bool lacks_clock_error_ = setup_.order.has_unsorted_times && events_.merged().is_as_written();
+  bool lacks_clock_error_ = setup_.order.has_clock;
   bool is_saved_ = false;  // nothing has happened since the last checkpoint
   std::string checkpoint_error_;
 };

@@ -13,6 +13,11 @@ namespace {
 // Lines that cannot be dropped without a loss are kept up to this multiple of EntityOptions::kept_lines.
 constexpr std::size_t kKeptLinesFactor = 32;
 
+// Only from such an origin does a replay try all orders of the kept lines, and no others.
+bool HasListedOrigin(const Entity& entity) {
+  return !entity.other && !entity.kept.origin.is_entity_start() && !HasRegions(entity.kept.origin.states);
+}
+
 // Requires: it keeps no lines.
 std::string ParkedBytes(const Entity& entity) {
   std::string bytes;
@@ -66,13 +71,18 @@ Entity* Lifecycle::Prepare(const EntityLine& line, Entry& entry) {
   }
   Entity& entity = *slot.live;
   // Until they have passed, the next line may be concurrent with the kept ones, even if this line is not.
-  const bool expects_late_lines = order_.has_clock_error() || entity.has_concurrent_lines;
+  const bool expects_late_lines = order_.are_nodes_concurrent || entity.has_concurrent_lines;
   const bool may_drop = !expects_late_lines || !line.time_ns || order_.HasPassed(slot.times.latest_ns, *line.time_ns);
   if (is_concurrent) {
     entity.has_concurrent_lines = true;
     entity.is_exact = false;
     if (order_.IsConcurrent(entity.dropped, line)) entity.kept.origin.loss = Loss::kLateLine;
-    if (order_.is_guessed && !order_.IsTie(slot.times, line)) tally_.inverted.Note(line.position);
+    const bool is_misplaced = order_.EndsBefore(line, slot.times.latest_ns);
+    if (is_misplaced && HasListedOrigin(entity) && !order_.EndsBefore(line, entity.dropped.latest_ns)) {
+      entity.frontier.clear();  // the replay sorts the lines
+    } else if (is_misplaced || (order_.is_guessed && !order_.IsTie(slot.times, line))) {
+      tally_.inverted.Note(line.position);
+    }
   } else if (const std::size_t count_max = setup_.entities.kept_lines;
              (entity.kept_count >= count_max || entity.kept.lines.size() > count_max * kBytesPerLineMax) &&
              !entity.frontier.empty() && may_drop) {
@@ -83,7 +93,14 @@ Entity* Lifecycle::Prepare(const EntityLine& line, Entry& entry) {
 }
 
 void Lifecycle::Take(const EntityLine& line, Entry& entry, bool is_tick) {
-  Advance(line, *entry.second.live, true);
+  constexpr std::uint32_t kTicksBeforeReplay = 3;
+  Entity& entity = *entry.second.live;
+  Advance(line, entity, true);
+  // Concurrent lines may keep an entity awake until a replay has found the states of all their orders.
+  entity.tick_count = is_tick ? entity.tick_count + 1 : 0;
+  if (entity.tick_count == kTicksBeforeReplay && entity.has_concurrent_lines && !entity.is_exact &&
+      IsNodelessTick(checker_.side(), line) && HasListedOrigin(entity))
+    (void)checker_.Resolve(entry.first, entity);
   time_.NoteTaken(entry, line, is_tick);
 }
 
@@ -186,8 +203,9 @@ Entity& Lifecycle::Revive(Entry& entry) {
 
 void Lifecycle::ReviveFor(const EntityLine& line, Entry& entry) {
   Entity& revived = Revive(entry);
-  if (!IsDeclaredTick(checker_.side(), line) && order_.IsConcurrent(progress_.shared_times, line))
-    revived.kept.origin.loss = Loss::kLateLine;
+  if (IsDeclaredTick(checker_.side(), line) || !order_.IsConcurrent(progress_.shared_times, line)) return;
+  revived.kept.origin.loss = Loss::kLateLine;
+  if (order_.EndsBefore(line, progress_.shared_times.latest_ns)) tally_.inverted.Note(line.position);
 }
 
 // After a stop, an evaluation fails whatever the entity did.

@@ -28,21 +28,57 @@ bool LineRouter::ReadKeys(const trace::Event& event, const trace::file::LocatedE
   return keys.is_all() || !keys.keys().empty();
 }
 
-// A declared number has an unknown unit, so the stamp of the line measures the time if there is one. The number still
-// decides which lines are late.
-std::int64_t LineRouter::DeclaredTimeOf(std::int64_t time, std::optional<std::int64_t> stamp_ns) {
-  if (!stamp_ns || IsDate(time)) return time;
-  const bool is_in_order = latest_number_ && time >= *latest_number_;
-  // A checkpoint does not have the latest number. After it, the stamps decide until one of them is not late.
-  if (latest_number_ || *stamp_ns >= state_.now_ns) latest_number_ = std::max(latest_number_.value_or(time), time);
-  return is_in_order ? std::max(*stamp_ns, state_.now_ns) : *stamp_ns;
+// A number is stored with six decimals. It counts seconds if it equals the stamp of its line.
+std::int64_t LineRouter::LearnUnit(const trace::file::LocatedEvent& first) {
+  constexpr std::int64_t kNsPerMillionth = 1'000;
+  const bool counts_seconds =
+      first.stamp_ns && first.time && *first.stamp_ns / trace::file::kNsPerSecond == *first.time / 1'000'000;
+  return unit_ = counts_seconds && IsDate(*first.stamp_ns) ? kNsPerMillionth : 1;
 }
 
-// Beside a stamp, the number is taken for seconds, which gives the longest wait. It is stored with six decimals.
-std::int64_t LineRouter::DeclaredDurationOf(std::int64_t duration, const trace::file::LocatedEvent& line) {
-  constexpr std::int64_t kNsPerMillionth = 1'000;
-  if (!line.stamp_ns || IsDate(line.time.value_or(0))) return duration;
-  return std::min(duration, INT64_MAX / kNsPerMillionth) * kNsPerMillionth;
+// The file after a checkpoint counts its days anew if it has no dates. A released checkpoint may hold the stamps of
+// lines that declare a number.
+std::int64_t LineRouter::OnClockOfCheckpoint(std::int64_t time, bool is_step) {
+  using trace::file::kNsPerDay;
+  const auto time_ns = static_cast<std::int64_t>(static_cast<std::uint64_t>(time) * unit_);
+  if (is_step && std::exchange(is_resumed_, false) && !IsDate(time_ns) && time_ns >= 0 &&
+      time_ns + state_.clock_shift_ns + kNsPerDay / 2 < state_.now_ns) {
+    const std::int64_t gap_ns = state_.now_ns - time_ns;
+    state_.clock_shift_ns = IsDate(state_.now_ns) ? gap_ns : (gap_ns + kNsPerDay / 2) / kNsPerDay * kNsPerDay;
+  }
+  return IsDate(time_ns) ? time_ns : time_ns + state_.clock_shift_ns;
+}
+
+bool LineRouter::IsStep(const trace::Event& event, const LinePosition& position) {
+  if (has_ticks() && mapping_.entities()->tick()->kind == observe::EntityTick::Kind::kDeclared) return true;
+  return event.kind != trace::EventKind::kStep ||
+         rules_->IsStep({.event = event, .file = setup_.files->NameOf(position.file), .line = position.line});
+}
+
+void LineRouter::FindLastStep(const Batch& batch) {
+  for (std::size_t i = batch.size; setup_.order.is_guessed && i > searched_count_; --i) {
+    const EntityLine& line = batch.lines[i - 1].line;
+    if (!line.time_ns || !IsStep(line.event, line.position)) continue;
+    state_.run.last_ns = *line.time_ns;
+    break;
+  }
+  searched_count_ = batch.size;
+}
+
+// Asking the rules costs nearly as much as checking the line, so only a stamp that is out of place is a reason. One
+// that leaps ahead would end the wait for late lines, which a second check of a finished log corrects.
+bool LineRouter::TakeStamp(const trace::Event& event, const LinePosition& position, std::int64_t time_ns,
+                           const Batch& batch) {
+  if (const std::int64_t above_ns = std::exchange(previous_ns_, time_ns); time_ns >= above_ns) {
+    const bool is_only_check =
+        setup_.options.follow || setup_.options.checkpoint.is_wanted() || !setup_.entities.part_file.empty();
+    return !is_only_check || setup_.order.MayBeLate(above_ns, time_ns) || IsStep(event, position);
+  }
+  FindLastStep(batch);
+  const bool is_step = IsStep(event, position);
+  if (is_step) state_.run.Add(time_ns);
+  previous_ns_ = state_.run.last_ns;
+  return is_step;
 }
 
 // A log without dates counts its days from its own beginning, so the next file may seem to begin before the last one.
@@ -51,11 +87,13 @@ std::optional<std::int64_t> LineRouter::TimeOf(const trace::Event& event, const 
   const LineOrder& order = setup_.order;
   if (order.are_nodes_concurrent && !order.has_clock) return std::nullopt;
   // The stamp of an ignored line would end the wait for late lines, which only a followed log needs.
-  if (located.is_ignored && !event.hybrid_ns && !setup_.options.follow) return std::nullopt;
-  // The reader has raised the `hybrid_ns` of a late line to that of the line above it.
-  if (order.are_nodes_concurrent) return order.has_unsorted_times && located.time ? located.time : event.hybrid_ns;
-  if (order.has_unsorted_times && located.time) return DeclaredTimeOf(*located.time, located.stamp_ns);
-  if (!located.stamp_ns) return std::nullopt;
+  const bool has_time = !located.is_ignored || setup_.options.follow;
+  if (order.are_nodes_concurrent) {
+    // The reader has raised the `hybrid_ns` of a late line to that of the line above it.
+    const auto& time = order.has_unsorted_times && has_time && located.time ? located.time : event.hybrid_ns;
+    return time ? std::optional(OnClockOfCheckpoint(*time, !located.is_ignored)) : std::nullopt;
+  }
+  if (!has_time || !located.stamp_ns) return std::nullopt;
   const std::int64_t time_ns = *located.stamp_ns;
   if (std::exchange(is_resumed_, false) && state_.now_ns < kYear1973Ns && time_ns < state_.now_ns &&
       setup_.order.HasPassed(time_ns, state_.now_ns))
@@ -132,7 +170,7 @@ bool LineRouter::AddTasks(const trace::Event& event, Batch& batch) {
 
 // Earlier releases counted the days of a date such as 03/16/2026 from the first line, and read no name of a zone.
 const trace::file::LocatedEvent& LineRouter::OnStoredScale(trace::Event& event, const trace::file::LocatedEvent& line) {
-  constexpr std::int64_t kDayNs = 86'400'000 * trace::file::kNsPerMs;
+  using trace::file::kNsPerDay;
   const bool has_date = IsDate(line.time.value_or(0));
   const std::optional<std::int64_t> time_ns = has_date ? line.time : line.stamp_ns ? line.stamp_ns : event.hybrid_ns;
   if (!time_ns) return line;
@@ -140,9 +178,9 @@ const trace::file::LocatedEvent& LineRouter::OnStoredScale(trace::Event& event, 
     const std::int64_t added_ns = meanings_ && time_ns == line.stamp_ns.value_or(*time_ns) ? meanings_->added_ns() : 0;
     state_.scale_ns = -added_ns;
     // The checkpoint may have begun in an older file. A line is at most an hour late.
-    if (const std::int64_t latest_ns = *time_ns - added_ns + kDayNs / 24;
-        added_ns > kDayNs && latest_ns < state_.now_ns)
-      *state_.scale_ns += ((state_.now_ns - latest_ns) / kDayNs + 1) * kDayNs;
+    if (const std::int64_t latest_ns = *time_ns - added_ns + trace::file::kNsPerHour;
+        added_ns > kNsPerDay && latest_ns < state_.now_ns)
+      *state_.scale_ns += ((state_.now_ns - latest_ns) / kNsPerDay + 1) * kNsPerDay;
   }
   scaled_ = line;
   for (auto* const time : {&scaled_.stamp_ns, &event.wall_ns, &event.hybrid_ns}) {
@@ -152,18 +190,23 @@ const trace::file::LocatedEvent& LineRouter::OnStoredScale(trace::Event& event, 
   return scaled_;
 }
 
-void LineRouter::Route(trace::Event& event, const trace::file::LocatedEvent& written, Batch& batch) {
+bool LineRouter::Route(trace::Event& event, const trace::file::LocatedEvent& written, Batch& batch) {
   const trace::file::LocatedEvent& located = state_.scale_ns == 0 ? written : OnStoredScale(event, written);
   if (!file_ || located.file != file_name_) {
     file_name_ = located.file;
     file_ = setup_.files->NumberOf(file_name_);
   }
-  const std::optional<std::int64_t> time_ns = TimeOf(event, located);
+  std::optional<std::int64_t> time_ns = TimeOf(event, located);
   batch.index = ++state_.index;
+  const LinePosition position{state_.index, located.line, *file_};
+  if (time_ns && setup_.order.is_guessed && !TakeStamp(event, position, *time_ns, batch)) time_ns.reset();
+  std::uint64_t run = state_.run.number;
+  if (setup_.order.has_unsorted_times && !located.is_ignored) {
+    Run& own = state_.runs_by_node.try_emplace(event.id.node, Run{run}).first->second;
+    if (!time_ns && own.last_ns != LineTimes::kNone) time_ns = own.last_ns;
+    run = own.Add(time_ns.value_or(LineTimes::kNone));
+  }
   batch.now_ns = state_.now_ns = std::max(state_.now_ns, time_ns.value_or(LineTimes::kNone));
-  if (time_ns && !located.is_ignored && *time_ns < std::exchange(state_.last_ns, *time_ns) &&
-      !setup_.order.are_nodes_concurrent && setup_.order.is_open())
-    ++state_.run;
   if (setup_.entities.shard_count > 1 && setup_.entities.part_file.empty()) {
     content_.clear();
     AppendContent(event, content_);
@@ -179,9 +222,9 @@ void LineRouter::Route(trace::Event& event, const trace::file::LocatedEvent& wri
   const bool is_tick_first = tick_time && mapping_.entities()->tick()->kind == observe::EntityTick::Kind::kDeclared;
   if (is_tick_first) {
     add_ticks();
-    last_tick_ = {state_.index, located.line, *file_};
+    last_tick_ = position;
   }
-  if (!AddTasks(event, batch) && !tick_time) return;
+  const bool is_own = AddTasks(event, batch) || tick_time;  // FindLastStep needs the other lines too
   if (tick_time && !is_tick_first) add_ticks();
   Batch::Line& routed = batch.lines[batch.size++];
   routed.tick_time = tick_time.value_or(0);
@@ -194,12 +237,13 @@ void LineRouter::Route(trace::Event& event, const trace::file::LocatedEvent& wri
     routed.late = {*late_time_, last_tick_, is_slight};
   }
   routed.now_ns = state_.now_ns;
-  routed.line.position = {state_.index, located.line, *file_};
+  routed.line.position = position;
   routed.line.offset = located.offset;
   routed.line.number_in_log = number_in_log;
   routed.line.time_ns = time_ns;
-  routed.line.run = state_.run;
+  routed.line.run = run;
   TakeEvent(event, routed.line);
+  return is_own;
 }
 
 }  // namespace kelpie::entities

@@ -286,13 +286,9 @@ std::optional<driver::StreamError> PartReader::Route(trace::Event& event, const 
     event.id.node += trace::LaneSuffix(piece.runs_before + row.run);
   }
   router.SkipTo(piece.events_before, row.index);
-  const std::size_t size = batch.size;
   router.ReadKeys(event, placed_, batch);
-  router.Route(event, placed_, batch);
-  // The lines are not sorted, so the time that no later line precedes is earlier by the clock error.
-  if (__builtin_sub_overflow(batch.now_ns, setup_.order.clock_error_ns, &batch.now_ns)) batch.now_ns = LineTimes::kNone;
-  if (batch.size > size) batch.lines[size].now_ns = batch.now_ns;
-  if (batch.size > size || router.has_ticks() || (piece.lines_before == 0 && row.index <= kHeadEvents))
+  if (router.Route(event, placed_, batch) || router.has_ticks() ||
+      (piece.lines_before == 0 && row.index <= kHeadEvents))
     return std::nullopt;
   return Error("this line belongs to another part", kRepartitionHint);
 }

@@ -338,15 +338,17 @@ Replayer::Start Replayer::FindStart(const Replay& replay, const std::vector<Enti
 
 bool Replayer::SearchOrders(Start& start, std::vector<EntityLine>& lines, Outcome& outcome) {
   Replay& replay = outcome.failure.replay;
-  if (!start.states) {
-    replay.segment.origin.Lose(Loss::kOrders);
-    return false;
-  }
   Origin& origin = replay.segment.origin;
   const bool is_unborn =
-      origin.kind == Origin::Kind::kStates && replay.segment.earlier_count == 0 && !replay.is_assumed;
+      start.states && origin.kind == Origin::Kind::kStates && replay.segment.earlier_count == 0 && !replay.is_assumed;
   if (is_unborn && !HasRegions(origin.states) && BeginBeforeLateLines(side_, replay.key, *start.states, lines))
     origin.states = EncodeFrontier(*start.states, *start.stepper);
+  if (side_.setup().order.has_clock) SortConcurrentLines(side_.setup().order, lines);
+  if (!start.states) {
+    replay.segment.lines = EncodeLines(lines);
+    origin.Lose(Loss::kOrders);
+    return false;
+  }
   AddTicksOfLateLines(side_, replay.key, ClockOf(side_, *start.states), lines);
   const Orders found = SearchEntityOrders(side_, replay.key, lines, *start.states, replay.segment);
   std::vector<EntityLine> ordered;

@@ -46,6 +46,8 @@ kelpie_law(entity_starts_law_nightly_test OF evidence_entity_starts_test
   COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/entity_starts_test.py -k _law_)
 kelpie_law(entity_deadlines_law_nightly_test OF evidence_entity_deadlines_test
   COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/entity_deadlines_test.py -k _law_)
+kelpie_covers(evidence_entity_order_test PATHS tests/evidence/entity_deadlines_test.py tests/evidence/sorted_inputs_test.py
+  tests/evidence/drawn_orders.py tests/evidence/order_differences.py python/kelpie/spark_job/)
 kelpie_covers(evidence_entity_late_lines_test PATHS tests/evidence/entity_deadlines_test.py)
 kelpie_law(entity_late_lines_law_nightly_test OF evidence_entity_late_lines_test
   COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/entity_late_lines_test.py -k _law_)

@@ -257,15 +257,15 @@ class LateLines(EvidenceTest):
                     self.write(files(BY_STAMP + start.format(values) + rules, invariant="TRUE"))
                     self.assertIn(reason, self.check(exit_code, *CHECK))
 
-    def test_a_sorted_log_that_has_grown_by_a_late_line_is_refused_with_advice_that_works(self) -> None:
+    def test_a_log_of_a_folder_may_grow_by_a_late_line(self) -> None:
         lines = (1, "begin", "a"), (6, "settle", "a"), (5, "begin", "b")
-        for fields, exit_code in ("[clock_error |-> 0]", 3), ("[time |-> event.ts, clock_error |-> 1]", 0):
-            resume = ("logs", *CHECK[1:], "--checkpoint", f"c{exit_code}", "--resume", f"c{exit_code}")
+        for fields, state in ("[clock_error |-> 0]", "c"), ("[time |-> event.ts, clock_error |-> 1]", "d"):
+            resume = ("logs", *CHECK[1:], "--checkpoint", state, "--resume", state)
             self.write(files(), mapping(WITHOUT_TICK + RULES, fields, "Hold, Kelpie"),
                        {"logs/a.log": stamped(*lines[:2]), "logs/b.log": stamped((2, "begin", "z"))})
             self.check(0, *resume)
             self.write({"logs/a.log": stamped(*lines)})
-            self.assertIn("greatest delay" if exit_code == 3 else "3 entities", self.check(exit_code, *resume))
+            self.assertIn("3 entities", self.check(0, *resume))
 
     def test_a_log_with_whole_seconds_does_not_hide_the_late_lines_of_another(self) -> None:
         self.write({"logs/a.log": stamped((1.614, "settle", "a"), (1.6, "begin", "a"), (2.9, "begin", "c"),
@@ -304,8 +304,10 @@ class LateLines(EvidenceTest):
         done = run_verb(self.folder, "check", *CHECK, "--json", "--checkpoint", "c", "--jobs", draw.choice("12"))
         self.assertEqual(set(failures_of(json.loads(done.stdout)["checks"][0])), expected, lines)
         self.write(mapping(BY_STAMP + RULES, "[time |-> event.ts, clock_error |-> 4]", "Hold, Kelpie"))
-        result = self.check_json(int(bool(expected)), "-", *CHECK[1:], "--checkpoint", "d", input=stamped(*lines))
-        self.assertEqual(set(failures_of(result)), expected, lines)
+        of_file = set(failures_of(json.loads(run_verb(self.folder, "check", *CHECK, "--json").stdout)["checks"][0]))
+        self.assertLessEqual(of_file, expected, lines)  # the clock error allows further orders
+        result = self.check_json(int(bool(of_file)), "-", *CHECK[1:], "--checkpoint", "d", input=stamped(*lines))
+        self.assertEqual(set(failures_of(result)), of_file, lines)
         self.assertNotIn("behind-clock", done.stdout + str(result["doubts"]))
 
     def test_law_a_key_conforms_if_its_lines_do_in_an_order_that_the_file_or_the_stamps_give(self) -> None:

@@ -100,10 +100,10 @@ class Finished(EvidenceTest):
             self.write({"run/a.log": log(f"100+ann {release_ms}-ann")})
             self.check(exit_code, "run", "--map", "M.tla", "--resume", "state")
 
-    def test_a_step_before_a_checkpoint_by_entity_is_a_doubt(self) -> None:
+    def test_a_step_before_a_checkpoint_by_entity_takes_its_place(self) -> None:
         self.write(LOCK, mapping(RULES + ONE_KEY, STAMPS), {"run/a.log": log("0+ann 50-ann"), "run/b.log": log("0?cy")})
         self.check(0, "run", "--map", "M.tla", "--checkpoint", "state")
-        for steps, exit_code in ("60+bob 70-bob", 0), ("20+bob 30-bob", 2):
+        for steps, exit_code in ("60+bob 70-bob", 0), ("20+bob 30-bob", 1):
             self.write({"run/b.log": log(f"0?cy {steps}")})
             self.check(exit_code, "run", "--map", "M.tla", "--resume", "state", "--strict")
 

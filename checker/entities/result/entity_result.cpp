@@ -92,7 +92,7 @@ class ResultMaker {
   [[nodiscard]] bool HasTimeUnit() const {
     const trace::file::ReaderOptions& reader = pass_.input.reading().lanes.reader;
     const auto& stamps = reader.stamp_order;
-    if (!setup_.order.has_clock_error() || IsDate(pass_.result.read.now_ns)) return true;
+    if (!setup_.order.are_nodes_concurrent || IsDate(pass_.result.read.now_ns)) return true;
     if (stamps && stamps->stated_clock) return reader.envelope->time_scale == 1'000 * trace::file::kNsPerMs;
     return stamps && (stamps->clocks.empty() || stamps->clocks.begin()->second.first.has_unit());
   }
@@ -251,14 +251,17 @@ class ResultMaker {
 
   // The order of lines matters only within an entity, so the reader's doubt about late lines gives way to one of those.
   void AddOrderDoubts() {
-    // A part of the Spark job is read in the order of the file, but no line of it is later than the clock error allows.
+    // The lines of a declared clock got their places, or a doubt of their own, although the reader did not sort them.
     const bool is_clocked_part = !setup_.entities.part_file.empty() && setup_.order.are_nodes_concurrent;
-    if (is_clocked_part || (setup_.order.is_guessed && pass_.result.read.now_ns != LineTimes::kNone))
+    const bool is_placed =
+        is_clocked_part || (setup_.order.has_unsorted_times && result_.verdict != Verdict::kInconclusive &&
+                            !driver::HasDoubt(result_, DoubtKind::kBehindClock));
+    if (is_placed || (setup_.order.is_guessed && pass_.result.read.now_ns != LineTimes::kNone))
       (void)driver::TakeDoubt(result_, DoubtKind::kTimeGoesBack);
-    if (is_clocked_part) (void)driver::TakeDoubt(result_, DoubtKind::kRunsBackwards);
+    if (is_placed) (void)driver::TakeDoubt(result_, DoubtKind::kRunsBackwards);
     // The reading that keeps late lines in their places is compared with the sorted one, which settles that doubt.
     const auto& stamps = pass_.input.reading().lanes.reader.stamp_order;
-    if (!stamps || stamps->sorts_lines) driver::WithdrawViolationIfMisordered(result_);
+    if (!stamps || stamps->sorts_lines || stamps->is_declared) driver::WithdrawViolationIfMisordered(result_);
     if (tally_.late_for_failure.count > 0) {
       AddWithdrawingDoubt(report::LateLinesDoubt(PlaceOf(tally_.late_for_failure), tally_.late_for_failure.count, true),
                           "the time stamps contradict the order of the lines");

@@ -45,13 +45,16 @@ std::string CheckpointBytes(const EntityCheckpoint& checkpoint) {
   std::string bytes(checkpoint.has_hidden_actions ? kFormatWithHiddenCounts : kCheckpointFormat);
   const RouterState& router = checkpoint.router;
   const Occurrences& ties = checkpoint.tally.ties;
-  const bool has_times = !checkpoint.timers.empty() || router.run > 0 || checkpoint.has_coarse_times;
+  const bool has_times = !checkpoint.timers.empty() || router.run.number > 0 || checkpoint.has_coarse_times;
   if (has_times) bytes = checkpoint.has_coarse_times ? kFormatWithCoarseTimes : kFormatWithPendingTicks;
   ByteWriter io(bytes);
   io(checkpoint, checkpoint.tally.has_observed, checkpoint.tally.unchecked, checkpoint.failed);
   io(EncodeTimelines(checkpoint.findings));
-  if (has_times) io(router.tick_time, checkpoint.timers, router.run, router.last_ns, ties.count, ties.first);
-  if (router.scale_ns) io(*router.scale_ns);
+  if (has_times) io(router.tick_time, checkpoint.timers, router.run, ties.count, ties.first);
+  if (router.scale_ns) {
+    io(*router.scale_ns, router.run, router.runs_by_node, router.clock_shift_ns);
+    for (const LogPart& part : checkpoint.parts) io(part.last_line, part.sample_offset, part.sample_digest);
+  }
   return bytes += DigestTextOf(bytes);
 }
 
@@ -86,8 +89,12 @@ tl::expected<EntityCheckpoint, observe::BadInput> ReadEntityCheckpoint(const std
   RouterState& router = checkpoint.router;
   Occurrences& ties = checkpoint.tally.ties;
   if (format == kFormatWithPendingTicks || format == kFormatWithCoarseTimes)
-    io(router.tick_time, checkpoint.timers, router.run, router.last_ns, ties.count, ties.first);
+    io(router.tick_time, checkpoint.timers, router.run, ties.count, ties.first);
   router.scale_ns = io.is_at_end() ? std::nullopt : std::optional(io.Read<std::int64_t>());
+  if (!io.is_at_end()) {
+    io(router.run, router.runs_by_node, router.clock_shift_ns);
+    for (LogPart& part : checkpoint.parts) io(part.last_line, part.sample_offset, part.sample_digest);
+  }
   const driver::CheckedBy& by = checkpoint.by;
   if (by.spec != own.by.spec || by.modules != own.by.modules)
     return fail("the specification has changed since the checkpoint", anew);

@@ -32,6 +32,11 @@ struct LogPart {
   std::uint64_t digest = 0;
   std::uint64_t line_count = 0;  // with or without keys
   bool is_open = true;           // more lines may have been written to it
+  // Transfer leaves out the rest, which is 0 in a released checkpoint.
+  std::uint64_t last_line = 0;  // the greatest that was read; sorting may put a further one before it
+  // Of its first line with a key, as it is written. That identifies a file whose head sorting has changed.
+  std::uint64_t sample_offset = 0;
+  std::uint64_t sample_digest = 0;
 };
 
 template <typename Io, OfType<LogPart> T>
@@ -69,14 +74,18 @@ class LogPosition {
   // The parts that were open at the checkpoint, and have not been read since.
   [[nodiscard]] std::vector<std::string> MissingFiles() const;
   [[nodiscard]] bool has_met_known_part() const { return has_met_known_part_; }
+  // False while a new line has come before covered ones that were not read again yet.
+  [[nodiscard]] bool CanSave() const;
   // For a checkpoint. `has_ended`: the files were finished, and were read to their ends.
   [[nodiscard]] std::vector<LogPart> Save(bool has_ended) const;
 
  private:
   struct Cursor {
     std::optional<std::size_t> part = {};  // absent while the lines are held
-    LogHead head = {};                     // of those lines
     std::vector<trace::file::LocatedEvent> held = {};
+    LogPart read = {};  // all lines so far; they replace the part if one is new
+    bool has_new_line = false;
+    // Of the lines that the part may cover:
     std::uint64_t line_count = 0;
     std::uint64_t count = 0;
     std::uint64_t digest = 0;
@@ -89,6 +98,7 @@ class LogPosition {
   [[nodiscard]] bool MayBecomeKnown(const LogHead& head) const;
   // Gives the cursor the known part with the longest head that begins its own, or a new one.
   void Identify(const std::string& file, Cursor& cursor);
+  static void Update(const Cursor& cursor, LogPart& part);
   void End(const std::string& file, Cursor& cursor);
   // It has no effect if a part has been read under the name `from` since the checkpoint.
   void Rename(const std::string& from, const std::string& to);

@@ -86,6 +86,12 @@ void AddTicksOfLateLines(EntitySide& side, const std::string& key, std::optional
     lines.insert(next, TickOf(*line, *time));
     ++i;
   }
+  // A sorted line may have passed the tick of its own time, which then stands twice.
+  std::optional<std::int64_t> last_time;
+  std::erase_if(lines, [&](const EntityLine& line) {
+    const std::optional<std::int64_t> time = observe::TimeOfTick(line.event);
+    return time && std::exchange(last_time, time) == time;
+  });
 }
 
 void SortConcurrentLines(const LineOrder& order, std::vector<EntityLine>& lines) {

@@ -154,6 +154,7 @@ const EntityLine* Timekeeper::PlaceBefore(const EntityLine& tick, const EntityLi
   // The entity had no part in the line of this tick, so their order is no question.
   moved_ = tick;
   moved_.time_ns = line.time_ns;
+  if (order_.are_nodes_concurrent) moved_.run = line.run;
   moved_.event.id.node = line.event.id.node;
   return &moved_;
 }
