@@ -182,6 +182,22 @@ class ModelReader {
     }
   }
 
+  // The first cause is the check's own finding.
+  void AddDivergences(const Json& json, Check& check) const {
+    if (!json.contains("divergences") || json.at("divergences").is_null()) return;
+    for (const Json& cause : ListField(json.at("divergences"), "causes")) {
+      if (cause.at("proved") == true || cause.at("accepted") == true) continue;
+      const Json& example = cause.at("example");
+      const Check failure{.verdict = report::VerdictNamed(TextField(cause, "verdict")).value_or(check.verdict),
+                          .failed_check = static_cast<int>(CountField(example, "check"))};
+      Finding finding{&RuleOfFailure(failure, true), "", WithPrimary(LocateFailure(example), json)};
+      finding.message = LineField(cause, "summary") + "; found after the first failure, and not proved";
+      finding.cause = LineField(cause, "title");
+      trace::AppendForTerminal(TextField(cause, "text"), false, finding.text);
+      check.findings.push_back(std::move(finding));
+    }
+  }
+
   [[nodiscard]] Check ReadCheck(const Json& json) const {
     const std::optional<refine::Verdict> verdict = report::VerdictNamed(TextField(json, "verdict"));
     if (!verdict) throw MalformedResult("`" + TextField(json, "verdict") + "` is not a verdict");
@@ -207,6 +223,7 @@ class ModelReader {
       if (!check.do_causes_decide)
         check.findings.push_back({&rule, LineField(json, "summary"), WithPrimary(LocateFailure(json), json)});
       if (check.entities) AddCauses(json, check);
+      AddDivergences(json, check);
     }
     // A stored result has the causes between its heading and the counts of the whole log.
     if (check.entities) check.counts_text = check.text.substr(check.text.rfind("\n  checked ") + 1);

@@ -28,6 +28,7 @@ inline constexpr ProjectKey kCheckKeys[] = {
     {"strict", KeyType::kFlag},
     {"accept-doubt", KeyType::kTexts},
     {"accept", KeyType::kPath},
+    {"keep-going", KeyType::kFlag},
     {"write-failures", KeyType::kPath},
     {"max-entities", KeyType::kNumber},
     {"require-coverage", KeyType::kFlag},

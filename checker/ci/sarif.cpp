@@ -76,7 +76,8 @@ Json SarifResult(const Finding& finding, const Check& check) {
     related.back()["id"] = i;
   }
   Json properties = {{"check", check.name}, {"trace", check.trace}, {"spec", check.spec}};
-  if (!finding.cause.empty()) properties.update({{"cause", finding.cause}, {"entities", finding.entity_count}});
+  if (!finding.cause.empty()) properties["cause"] = finding.cause;
+  if (finding.entity_count > 0) properties["entities"] = finding.entity_count;
   return {{"ruleId", finding.rule->id},
           {"ruleIndex", finding.rule - AllRules().data()},
           {"level", LevelOf(*finding.rule)},

@@ -162,8 +162,6 @@ void CheckArguments::AddInputOptions() {
 void CheckArguments::AddEntityOptions() {
   command_.BeginGroup("Mappings that define Entities");
   command_.Add("--entity", entity_, "check only the entity with this key, and give its whole report").ValueName("KEY");
-  command_.Add("--accept", accepted_file, "a file of known causes, one title on each line; they do not fail the check")
-      .ValueName("FILE");
   command_.Add("--write-failures", entities->failures_file, "write a JSON line for each entity when it fails")
       .ValueName("FILE");
   command_
@@ -194,6 +192,12 @@ void CheckArguments::AddReportOptions() {
       .ShowDefault();
 
   command_.BeginGroup("Debugging a violation");
+  command_.AddFlag("--keep-going", check.keeps_going,
+                   "go on after a rejected line, and list every cause with its count");
+  command_
+      .Add("--accept", accepted_file,
+           "a file of known causes, one title on each line; they do not fail the check (implies --keep-going)")
+      .ValueName("FILE");
   command_.Add("--at", check.at, "stop after event N and print the possible states").ValueName("N").AtLeastOne();
   command_.Add("--eval", check.page.expressions, "a TLA+ expression to show in each state, with --html or --at")
       .ValueName("EXPR")
@@ -362,6 +366,7 @@ bool CheckArguments::Finish(std::ostream& err) {
   if (IsGiven("--entity")) entities->key = entity_;
   if (!entities->failures_file.empty() && traces.size() > 1) return fail("--write-failures: one trace at a time");
   if (IsGiven("--accept")) {
+    check.keeps_going = true;
     const auto lines = diff::ReadAcceptedLines(accepted_file);
     if (!lines) return fail(lines.error().text.substr(0, lines.error().text.size() - 1));
     for (const auto& [cause, place] : *lines) entities->accepted.push_back({cause, place});
@@ -414,6 +419,7 @@ std::string CheckArguments::VerdictOptions() const {
   if (check.budget.start)
     text += " --start" + (start_predicate_.empty() ? "" : "=" + os::QuoteForShell(start_predicate_));
   if (entities->key) text += " --entity=" + os::QuoteForShell(entity_);
+  if (IsGiven("--keep-going")) text += " --keep-going";
   add_values({"--accept", "--max-entities"});
   if (check.is_strict) text += " --strict";
   for (const std::string& code : check.accepted_doubts) text += " --accept-doubt " + code;

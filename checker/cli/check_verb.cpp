@@ -171,6 +171,8 @@ int RunJob(const CheckJob& job, const report::OtherCoverage& other, Findings& fi
     c.position = job.positions[c.position - 1];
     if (!c.spec_file.empty()) c.replay = arguments.ReplayCommand(c.trace);
     if (c.entities) AddEntityReplays(arguments, c);
+    if (c.entities && !c.entities->causes.empty() && arguments.IsGiven("--keep-going"))
+      err << "note: with Entities, --keep-going changes nothing; each entity is checked up to its first failure\n";
     if (c.program) AddSpecInputs(*c.program, c.config_file, *arguments.check.evaluation.outside.plan);
     if (findings.digests) c.inputs = findings.digests->Describe(job.digest, InputPathsOf(c, arguments));
   }

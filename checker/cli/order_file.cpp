@@ -57,7 +57,9 @@ trace::Status WriteOrders(const std::vector<report::CheckCase>& cases, trace::io
     };
     trace::Status appended;
     const bool has_order = c.result.orders && !c.result.orders->is_canonical;
-    if (has_order ? c.result.orders->order.empty() : !c.program || ExplainedEventCount(c.result) == 0) {
+    if (c.divergences && c.result.verdict == refine::Verdict::kConforms) {
+      report_none("it has rejected lines, whose causes --accept names");
+    } else if (has_order ? c.result.orders->order.empty() : !c.program || ExplainedEventCount(c.result) == 0) {
       report_none("the check explained no event");
     } else if (has_order) {
       std::string lines;

@@ -11,7 +11,7 @@ kelpie_room(checker/driver
           log/mapped_lines.cpp witness_mapping.cpp refusal.cpp pass/sensitivity_orders.cpp
           constants/header_overrides.cpp
           constants/misspelt_names.cpp pass/audits.cpp pass/pass_basis.cpp pass/pass_end.cpp
-          pass/parallel_specs.cpp pass/pass_feeder.cpp
+          pass/parallel_specs.cpp pass/pass_feeder.cpp keep_going.cpp
           driven/driven_run.cpp driven/fair_steps.cpp driven/possible_states.cpp
           page/event_table.cpp page/operation_text.cpp page/pack_run.cpp page/result_fields.cpp page/step_table.cpp
           input/search_history.cpp input/mapped_tape.cpp input/pipe_copy.cpp input/return_audit.cpp constants/instance_assumptions.cpp

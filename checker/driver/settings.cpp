@@ -58,6 +58,7 @@ trace::order::MergeOptions MergeOptionsOf(const CheckOptions& options) {
 
 CheckOptions ForVerdictOnly(CheckOptions options) {
   options.follow = false;
+  options.keeps_going = false;
   options.checkpoint = {};
   options.page = {};
   options.with_coverage = false;

@@ -9,6 +9,7 @@
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/input/search_history.h"
 #include "checker/driver/input/trace_input.h"
+#include "checker/driver/keep_going.h"
 #include "checker/driver/log/mapped_lines.h"
 #include "checker/driver/page/pack_run.h"
 #include "checker/driver/pass/canonical_pass.h"
@@ -76,6 +77,7 @@ Attempt CheckOnce(TraceInput& input, std::size_t thread_count) {
   if (pass.has_run()) attempt.sides = pass.TakeSides();
   for (std::size_t i = 0; i < attempt.sides.size(); ++i) {
     CheckCase& c = attempt.cases[i];
+    if (!Conforms(c)) NoteWhetherItCanGoOn(input, *events, pass.order(), attempt.sides[i], c);
     if (!input.history()->Conclude(options, attempt.sides[i], c)) continue;
     c.stuck.clear();
     c.rejected = nullptr;
@@ -146,9 +148,13 @@ std::vector<CheckCase> CheckInput(const std::string& path, const CheckOptions& o
   Attempt attempt = Settle(engine, path, options, following);
   NoteSlowFormulas(attempt);
   AddExactWriters(engine, attempt);
+  AddDivergences(attempt);
   AddRepairs(options, attempt);
-  for (std::size_t i = 0; options.page.is_wanted && i < attempt.sides.size(); ++i)
-    AddPackedRun(attempt.sides[i], options, attempt.cases[i]);
+  for (std::size_t i = 0; options.page.is_wanted && i < attempt.sides.size(); ++i) {
+    CheckCase& c = attempt.cases[i];
+    // A result of the second pass has no behavior to show.
+    if (c.program == attempt.sides[i].loaded.program) AddPackedRun(attempt.sides[i], options, c);
+  }
   const std::chrono::duration<double> spent = std::chrono::steady_clock::now() - begin;
   constexpr std::chrono::seconds kSlowAfter(5);
   for (CheckCase& one : attempt.cases) {

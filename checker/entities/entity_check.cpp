@@ -188,10 +188,9 @@ std::optional<report::CheckCase> CheckIfDeclared(const std::string& trace, const
   const load::MappingFiles mappings = LoadMappings(trace, options, sources);
   if (!DeclaresAny(mappings)) {
     const driver::EntityOptions* const given = options.entities.get();
-    const bool is_needed =
-        given != nullptr && (given->key || !given->failures_file.empty() || !given->accepted.empty());
+    const bool is_needed = given != nullptr && (given->key || !given->failures_file.empty());
     if (!is_needed || mappings.All().size() < options.maps.size()) return std::nullopt;
-    return RejectOptions(trace, "--entity, --accept and --write-failures need a mapping that defines Entities",
+    return RejectOptions(trace, "--entity and --write-failures need a mapping that defines Entities",
                          "add Entities == {event.FIELD} to it; no other definition may use that name");
   }
   if (std::optional<report::CheckCase> rejected = FindUnusableOption(trace, options)) return rejected;

@@ -60,6 +60,12 @@ class StateTerms {
     return std::make_shared<const StateTerms>(states_, plan_, std::move(frame), failure_);
   }
 
+  [[nodiscard]] std::shared_ptr<const StateTerms> WithPlan(PlannedStep plan) const {
+    auto changed = std::make_shared<StateTerms>(*this);
+    changed->plan_ = std::make_shared<const PlannedStep>(std::move(plan));
+    return changed;
+  }
+
   // The same terms in a branch that joins several plans, where the plan of this step begins with step `first_step`.
   [[nodiscard]] std::shared_ptr<const StateTerms> Joined(std::size_t first_step) const {
     auto joined = std::make_shared<StateTerms>(*this);

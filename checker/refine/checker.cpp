@@ -160,6 +160,10 @@ bool Checker::HasAllStates(bool may_solve) {
   return !search_->is_sample() && !verdict.incomplete() && std::ranges::none_of(verdict.report().doubts, is_error);
 }
 
+bool Checker::can_list_states() const {
+  return !search_->frontier().empty() && !search_->is_sample() && !adaptive_->has_left_frontier();
+}
+
 Checkpoint Checker::Remember() const { return search_->Save(); }
 void Checker::GoOnFrom(Checkpoint known) { search_->Restore(std::move(known)); }
 std::uint64_t Checker::event_count() const { return search_->verdict().report().event_count; }

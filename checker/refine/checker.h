@@ -63,6 +63,8 @@ class Checker {
   // Between two events: whether States() are all that explain the events so far. Requires: Strategy::kFrontier.
   // `may_solve`: if they are a sample, the solver may be asked for the others.
   [[nodiscard]] bool HasAllStates(bool may_solve);
+  // Whether the frontier has held all states, and neither the solver nor a depth-first search.
+  [[nodiscard]] bool can_list_states() const;
   // Between two events, of a checker that has come to no verdict; checkpoint.h says what is in it. Cost: O(places of
   // the state that were ever written). Requires: Strategy::kFrontier.
   [[nodiscard]] Checkpoint Remember() const;

@@ -177,6 +177,14 @@ void FrontierSearch::AddCandidates(const std::vector<eval::State>& states) {
   MergeEqual(frontier_);
 }
 
+void FrontierSearch::Resume(Frontier frontier) {
+  for (Candidate& candidate : frontier) candidate.pending = frontier_.empty() ? nullptr : frontier_.front().pending;
+  frontier_ = std::move(frontier);
+  is_started_ = is_narrowed_ = true;
+  history_.ForgetEvents();
+  verdict_.Reopen();
+}
+
 bool FrontierSearch::StopsAtLimit(StepResult& result, const EventReference& where) {
   if (!result.limit && !result.gap) [[likely]]
     return false;

@@ -81,6 +81,8 @@ class FrontierSearch {
   void Narrow(const eval::State& state);
   // Adds states that another search has found. They serve only to explain the next event, which all of them reject.
   void AddCandidates(const std::vector<eval::State>& states);
+  // Goes on from these candidates, also after a verdict. Their coverage is that of the first present one.
+  [[gnu::cold]] void Resume(Frontier frontier);
   // Keeps the steps from here on, so that an explanation can name the event behind each value. `event_count`: of the
   // events so far. Requires: the budget asks for no witness and no kept steps.
   [[gnu::cold]] void KeepSteps(std::uint64_t event_count);

@@ -1,5 +1,6 @@
 #include "checker/refine/property_checker.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "checker/eval/action/false_assertion.h"
@@ -46,6 +47,36 @@ std::optional<std::string> PropertyChecker::FirstFalse(const State& state, const
   }
   if (first.value()) return program_.invariants[invariant_of_[*first.value()]].name;
   return std::nullopt;
+}
+
+void PropertyChecker::SuspendInvariants(const Frontier& frontier) {
+  for (std::size_t i = 0; i < conjuncts_.size(); ++i) suspended_.emplace_back(conjuncts_[i], invariant_of_[i]);
+  conjuncts_.clear();
+  invariant_of_.clear();
+  ResumeInvariants(frontier);
+}
+
+void PropertyChecker::ResumeInvariants(const Frontier& frontier) {
+  const std::size_t count = std::erase_if(suspended_, [&](const auto& conjunct) {
+    for (const Candidate& candidate : frontier) {
+      const eval::Result<bool> holds = evaluator_.Holds(conjunct.first, &candidate.state);
+      if (!holds.ok() || !holds.value()) return false;
+    }
+    const auto at = std::ranges::upper_bound(invariant_of_, conjunct.second) - invariant_of_.begin();
+    conjuncts_.insert(conjuncts_.begin() + at, conjunct.first);
+    invariant_of_.insert(invariant_of_.begin() + at, conjunct.second);
+    return true;
+  });
+  if (count == 0) return;
+  // The cached clock intervals of these conjuncts have missed steps. A state of no behavior discards them.
+  const State none(program_.spec->variables.size(), Value::Unset());
+  (void)evaluator_.FirstFalse({}, none, &none);
+}
+
+std::set<std::string> PropertyChecker::SuspendedInvariants() const {
+  std::set<std::string> names;
+  for (const auto& [conjunct, invariant] : suspended_) names.insert(program_.invariants[invariant].name);
+  return names;
 }
 
 // Identity is enough: the values are held, so none of them can have become another one.

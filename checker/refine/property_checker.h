@@ -10,11 +10,14 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "checker/eval/evaluator.h"
 #include "checker/program/formula_parts.h"
+#include "checker/refine/frontier.h"
 #include "checker/refine/verdict.h"
 
 namespace kelpie::refine {
@@ -39,6 +42,12 @@ class PropertyChecker {
   // The conjuncts of all invariants.
   [[nodiscard]] std::vector<resolve::ExprId> InvariantConjuncts() const { return conjuncts_; }
 
+  // For a search that goes on after a violation: leaves out each conjunct that is false in one of these states, until
+  // ResumeInvariants finds it true in all states.
+  [[gnu::cold]] void SuspendInvariants(const Frontier& frontier);
+  [[gnu::cold]] void ResumeInvariants(const Frontier& frontier);
+  [[gnu::cold]] [[nodiscard]] std::set<std::string> SuspendedInvariants() const;
+
  private:
   // The step of which a property's action was last found true: of the next one only what differs is looked at.
   struct KnownStep {
@@ -58,8 +67,9 @@ class PropertyChecker {
   eval::Evaluator& evaluator_;
   const program::Program& program_;
   std::vector<resolve::ExprId> conjuncts_;
-  std::vector<std::size_t> invariant_of_;  // by conjunct: the index in Program::invariants
-  std::vector<KnownStep> known_steps_;     // by action property
+  std::vector<std::size_t> invariant_of_;                           // by conjunct: the index in Program::invariants
+  std::vector<KnownStep> known_steps_;                              // by action property
+  std::vector<std::pair<resolve::ExprId, std::size_t>> suspended_;  // conjuncts, with their invariants
 };
 
 }  // namespace kelpie::refine

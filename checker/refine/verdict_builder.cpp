@@ -46,6 +46,16 @@ void VerdictBuilder::LeaveUndecided(std::optional<LimitReached> limit) {
   Close();
 }
 
+void VerdictBuilder::Reopen() {
+  LeaveUndecided(report_, std::nullopt);
+  report_.verdict = Verdict::kConforms;
+  report_.failed_at.reset();
+  report_.bad_input.reset();
+  report_.explanations.clear();
+  earlier_error_.reset();
+  is_final_ = false;
+}
+
 void VerdictBuilder::Contradict(const std::string& what) {
   Contradict(report_, what);
   Close();

@@ -46,6 +46,8 @@ class VerdictBuilder {
   [[gnu::cold]] void Contradict(const std::string& what);
   // Makes the present verdict final.
   void Close() { is_final_ = true; }
+  // Takes back the verdict and the errors so far, for a search that goes on from guessed states.
+  [[gnu::cold]] void Reopen();
 
   // --- the same for a finished result, whose verdict they replace
 

@@ -4,7 +4,7 @@ kelpie_room(checker/report
           basis.cpp graph.cpp part_name.cpp phrases.cpp shown_repairs.cpp xml.cpp junit.cpp story.cpp html.cpp html_page.cpp
           html_reason.cpp html_states.cpp html_story.cpp cause_finder.cpp packed_run.cpp
           required_coverage.cpp expected_violation.cpp doubt_merge.cpp entity_causes.cpp entity_report.cpp entity_text.cpp entity_json.cpp html_entities.cpp
-          entity_timeline.cpp html_entities_chart.cpp
+          entity_timeline.cpp html_entities_chart.cpp divergences.cpp
           stuck_text.cpp stuck_html.cpp
   DEPENDS checker/refine trace/file
   LINKS ${KELPIE_ZLIB_LIBRARY})

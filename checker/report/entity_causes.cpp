@@ -138,14 +138,15 @@ CoveredTitles FindCoveredTitles(std::string_view listed, std::span<const std::st
   return covered;
 }
 
-trace::Doubt AcceptCauses(const std::string& listed, const trace::Place& place, std::vector<EntityCause>& causes) {
+trace::Doubt AcceptCauses(const std::string& listed, const trace::Place& place, std::vector<EntityCause>& causes,
+                          const std::string& counted) {
   std::vector<std::string> violated;
   for (const EntityCause& cause : causes) {
     if (cause.verdict == refine::Verdict::kViolates) violated.push_back(cause.title);
   }
   const CoveredTitles covered = FindCoveredTitles(listed, violated);
   if (!covered.has_own && covered.narrower.empty()) {
-    trace::Doubt unused(trace::DoubtKind::kUnusedAcceptance, place, "no entity violates for this cause");
+    trace::Doubt unused(trace::DoubtKind::kUnusedAcceptance, place, "no " + counted + " violates for this cause");
     unused.key = unused.PlaceText();
     return unused;
   }

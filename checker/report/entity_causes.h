@@ -36,7 +36,7 @@ struct CoveredTitles {
 // Sets EntityCause::is_accepted for a line of --accept, and returns the note about that line. Its key is `listed`,
 // unless the line covers no cause.
 [[nodiscard]] trace::Doubt AcceptCauses(const std::string& listed, const trace::Place& place,
-                                        std::vector<EntityCause>& causes);
+                                        std::vector<EntityCause>& causes, const std::string& counted = "entity");
 
 // About the lines of entities that no check has seen, because they follow an accepted cause. It fails --strict.
 [[nodiscard]] trace::Doubt UncheckedLinesDoubt(trace::Place first, std::uint64_t count);

@@ -4,6 +4,7 @@
 #include <cstdlib>
 #include <utility>
 
+#include "checker/report/divergences.h"
 #include "checker/report/entity_text.h"
 #include "trace/value/doubt_kind.h"
 #include "trace/value/printable.h"
@@ -296,6 +297,39 @@ std::optional<refine::LimitReached> ReadLimit(const Json& json) {
   if (json.is_null()) return std::nullopt;
   return refine::LimitReached{StringAt(json, "name"), NumberAt(json, "value"), StringAt(json, "option"),
                               json.value("cause", "")};
+}
+
+Json DivergencesToJson(const CheckCase& c) {
+  const Divergences* const all = DivergencesOf(c);
+  if (all == nullptr) return nullptr;
+  const auto place = [](const auto& at) { return Json{{"file", at.file}, {"line", at.line}, {"index", at.index}}; };
+  Json causes = Json::array();
+  for (const EntityCause& cause : all->causes) {
+    causes.push_back({{"title", cause.title},
+                      {"verdict", refine::NameOf(cause.verdict)},
+                      {"proved", causes.empty()},
+                      {"accepted", cause.is_accepted},
+                      {"count", cause.count},
+                      {"first", place(cause.first)},
+                      {"last", place(cause.last)},
+                      {"summary", DivergenceSummary(cause)},
+                      {"text", DivergenceText(cause)},
+                      {"example", CheckToJson(cause.example.check)}});
+  }
+  Json findings = Json::array();
+  for (const EntityFailure& finding : all->findings) findings.emplace_back(place(finding))["cause"] = finding.cause;
+  Json actions = Json::object();
+  for (const auto& [action, events] : all->counts.actions)
+    actions[action] = {{"explained", events.explained}, {"rejected", events.rejected}};
+  Json stopped;
+  if (const auto& stop = all->stop)
+    stopped = {
+        {"code", stop->code}, {"reason", stop->reason}, {"at", stop->where.index > 0 ? place(stop->where) : Json()}};
+  return {{"causes", causes},
+          {"findings", findings},
+          {"actions", actions},
+          {"false_invariants", all->counts.suspended},
+          {"stopped", stopped}};
 }
 
 }  // namespace kelpie::report

@@ -1,5 +1,5 @@
-// The field `entities` of a check (docs/json-output.md). This header includes nlohmann. The readers throw
-// Json::exception if a field is missing or has another type.
+// The fields `entities` and `divergences` of a check (docs/json-output.md). This header includes nlohmann. The readers
+// throw Json::exception if a field is missing or has another type.
 #pragma once
 
 #include <optional>
@@ -16,6 +16,9 @@ namespace kelpie::report {
 [[nodiscard]] Json EntitiesToJson(const CheckCase& c);
 // The examples have `saved_text` in place of their checks, and a shard lacks `unused_mapping`.
 [[nodiscard]] EntityReport ReadEntities(const Json& json);
+
+// Null if the check has not looked beyond its first failure.
+[[nodiscard]] Json DivergencesToJson(const CheckCase& c);
 
 // Null is no limit.
 [[nodiscard]] std::optional<refine::LimitReached> ReadLimit(const Json& json);

@@ -40,6 +40,8 @@ std::string LogVerdictText(const refine::CheckResult& r) {
   return "cannot be checked against " + r.spec;
 }
 
+}  // namespace
+
 std::string CauseTable(const std::vector<EntityCause>& causes) {
   std::size_t count_width = 5;
   std::size_t place_width = 5;
@@ -58,8 +60,6 @@ std::string CauseTable(const std::vector<EntityCause>& causes) {
   }
   return out;
 }
-
-}  // namespace
 
 bool DoCausesDecide(const EntityReport& report, refine::Verdict verdict, const std::string& limit_name) {
   return std::ranges::any_of(report.causes, [&](const EntityCause& cause) {

@@ -37,6 +37,8 @@ inline constexpr std::size_t kExamplesShownMax = 10;
 // Those that are not accepted, up to kExamplesShownMax. Violations come first.
 [[nodiscard]] std::vector<const EntityCause*> CausesToExplain(const EntityReport& report);
 
+// A row for each cause, with its count and its first and last line.
+[[nodiscard]] std::string CauseTable(const std::vector<EntityCause>& causes);
 // "app.log:12"
 [[nodiscard]] std::string FailurePlaceText(const EntityFailure& failure);
 // "Ship: paid = total is false (19 entities)"

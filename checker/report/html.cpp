@@ -4,6 +4,7 @@
 #include <iterator>
 
 #include "checker/report/basis.h"
+#include "checker/report/divergences.h"
 #include "checker/report/entity_text.h"
 #include "checker/report/html_entities.h"
 #include "checker/report/html_page.h"
@@ -124,13 +125,15 @@ void WriteDetails(const CheckCase& c, HtmlPage& html) {
   } else if (c.result.verdict != Verdict::kConforms) {
     html.Put("pre", "", CheckText(c));
   }
+  if (DivergencesOf(c) != nullptr && c.result.verdict <= Verdict::kViolates)
+    html.Put("h3", "", "All divergences").Put("pre", "", DivergencesText(c));
   if (c.program) WriteExercised(c, html);
   if (!c.replay.empty()) html.Put("h3", "", "Run it again").Put("pre", "replay", c.replay);
   html.EndBox();
 }
 
 bool IsPlainPass(const CheckCase* c) {
-  return c->result.verdict == Verdict::kConforms && c->expectation.empty() && !IsByEntity(*c);
+  return c->result.verdict == Verdict::kConforms && c->expectation.empty() && !IsByEntity(*c) && !c->divergences;
 }
 
 // A row for each pass, which unfolds. What holds for all of them is said once.

@@ -770,7 +770,8 @@ Json CheckToJson(const CheckCase& c) {
               {"events_reached", ReachedCount(c.result)},
               {"failed_step", c.result.failed_at && c.result.failed_at->part > 0 ? Json(c.result.failed_at->part) : Json()},
               {"entities", EntitiesToJson(c)},
-              {"slow_formula", SlowFormulaToJson(c)}};
+              {"slow_formula", SlowFormulaToJson(c)},
+              {"divergences", DivergencesToJson(c)}};
 }
 
 std::string CheckJson(const std::vector<CheckCase>& cases, const std::vector<MergedCoverage>* coverage,

@@ -23,6 +23,7 @@ struct MergeOptions;
 namespace kelpie::report {
 
 struct Basis;         // basis.h
+struct Divergences;   // divergences.h
 struct EntityReport;  // entity_report.h
 struct PackedRun;     // packed_run.h
 struct Stuck;         // stuck.h
@@ -84,7 +85,8 @@ struct CheckCase {
   std::shared_ptr<const EntityReport> entities = {};  // of a log that was checked entity by entity
   std::optional<SlowFormula> slow_formula = {};
   bool has_directed_search = false;  // the search over orders ran for the hidden steps, so there may be only one order
-  std::shared_ptr<const RejectedEvent> rejected = {};  // at which the canonical order ended; null: it is not known
+  std::shared_ptr<const RejectedEvent> rejected = {};   // at which the canonical order ended; null: it is not known
+  std::shared_ptr<const Divergences> divergences = {};  // what follows the first failure
 
   // "@" and the instance of the specification; empty if the trace has only one.
   [[nodiscard]] std::string instance_suffix() const {

@@ -10,6 +10,7 @@
 #include "checker/refine/coverage/sensitivity.h"
 #include "checker/refine/event_number.h"
 #include "checker/report/basis.h"
+#include "checker/report/divergences.h"
 #include "checker/report/entity_text.h"
 #include "checker/report/named_states.h"
 #include "checker/report/part_name.h"
@@ -681,7 +682,7 @@ std::string VerdictsText(const std::vector<CheckCase>& cases) {
 
 std::string CheckText(const CheckCase& c) {
   const bool is_violation = c.result.verdict == refine::Verdict::kViolates;
-  return ResultText(c, true) + (is_violation ? "  replay: " + c.replay + "\n" : "");
+  return ResultText(c, true) + DivergencesText(c) + (is_violation ? KeepGoingHint(c) + "  replay: " + c.replay + "\n" : "");
 }
 
 std::string TextBeforeRepairs(const CheckCase& c) {
@@ -722,7 +723,7 @@ std::string CountsText(const CheckCase& c, bool with_liveness, bool with_time) {
   return out;
 }
 
-std::string StoredCheckText(const CheckCase& c) { return ResultText(c, false); }
+std::string StoredCheckText(const CheckCase& c) { return ResultText(c, false) + DivergencesText(c); }
 
 std::string CheckSummary(const CheckCase& c) {
   if (!c.expectation.empty()) return c.expectation;
@@ -736,7 +737,7 @@ std::string CheckSummary(const CheckCase& c) {
       const bool has_claim = has_event && !r.explanations.empty() && !r.failed_at->action.empty();
       const std::string reason = ViolationReason(c);
       return r.spec + " violated" + at + (IsFirstSuspect(r) ? " (the first suspect)" : "") + (has_claim ? ", " + ClaimText(*r.failed_at, c) : "") +
-             (reason.empty() ? "" : ": " + reason);
+             (reason.empty() ? "" : ": " + reason) + UnacceptedSummary(c);
     }
     case refine::Verdict::kInconclusive:
       return "inconclusive about " + r.spec + ": " + NoVerdictReason(c) +

@@ -161,4 +161,14 @@ void RunAudits(Engine::Kind engine, AuditStage stage, Audited& audited) {
   }
 }
 
+void AuditInputOfWholeLog(Audited& audited) {
+  audited.of_reader = audited.events.merged().Warnings();
+  if (const std::unique_ptr<EventMapper>& mapper = audited.side.mapper) {
+    audited.of_reader = mapper->line_doubts().WithoutDeclared(audited.of_reader);
+    audited.of_lines = mapper->Doubts();
+    audited.may_check_error_text = mapper->line_doubts().may_check_error_text();
+  }
+  RunAudits(Engine::Kind::kWholeLog, AuditStage::kInput, audited);
+}
+
 }  // namespace kelpie::driver

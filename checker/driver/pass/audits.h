@@ -40,5 +40,7 @@ struct Audited {
 };
 
 void RunAudits(Engine::Kind engine, AuditStage stage, Audited& audited);
+// Runs kInput with the doubts of the stream and the side.
+void AuditInputOfWholeLog(Audited& audited);
 
 }  // namespace kelpie::driver

@@ -145,18 +145,11 @@ void CanonicalPass::TakeFurthestStream() {
 void CanonicalPass::AuditInput(std::vector<report::CheckCase>& cases) {
   const auto conforms = [](const report::CheckCase& c) { return c.result.verdict == refine::Verdict::kConforms; };
   if (options_.at == 0 && std::ranges::any_of(cases, conforms)) TakeFurthestStream();
-  const trace::Doubts doubts = events_.merged().Warnings();
-  if (!has_run_) return AddReadWarnings(doubts, cases.front().result);
+  if (!has_run_) return AddReadWarnings(events_.merged().Warnings(), cases.front().result);
   for (std::size_t i = 0; i < cases.size(); ++i) {
     Audited audited{input_, events_, sides_, sides_[i], cases[i]};
     audited.has_seen_all = !options_.follow || has_seen_all_;
-    audited.of_reader = doubts;
-    if (const std::unique_ptr<EventMapper>& mapper = sides_[i].mapper) {
-      audited.of_reader = mapper->line_doubts().WithoutDeclared(doubts);
-      audited.of_lines = mapper->Doubts();
-      audited.may_check_error_text = mapper->line_doubts().may_check_error_text();
-    }
-    RunAudits(Engine::Kind::kWholeLog, AuditStage::kInput, audited);
+    AuditInputOfWholeLog(audited);
   }
 }
 

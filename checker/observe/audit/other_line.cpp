@@ -52,7 +52,8 @@ OtherLine DescribeOtherLine(const trace::Event& event, const trace::Claim& claim
            R"(no such line, since the mapping has OtherLines == "error")",
            cure + ", or describe such lines in IgnoredLines if they are no steps"},
           std::string(place.path),
-          place.line};
+          place.line,
+          kind.empty() ? "kind = " + trace::QuotedString(trace::NameOf(event.kind)) : kind};
 }
 
 }  // namespace kelpie::observe

@@ -21,6 +21,7 @@ struct OtherLine {
   BadInput bad;      // `found` is the text of the line, or else its fields
   std::string file;  // of an operation: that of its call
   std::uint64_t line = 0;
+  std::string kind = {};  // op = "tick"
 
   [[nodiscard]] eval::EvalError AsError(const tla::Span& declaration) const;
 };

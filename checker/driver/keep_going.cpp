@@ -1,0 +1,270 @@
+#include "checker/driver/keep_going.h"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+#include "checker/driver/driven/driven_run.h"
+#include "checker/driver/entity_options.h"
+#include "checker/driver/log/mapped_lines.h"
+#include "checker/driver/pass/audits.h"
+#include "checker/driver/pass/canonical_pass.h"
+#include "checker/driver/pass/pass_basis.h"
+#include "checker/driver/repeat/repeated_check.h"
+#include "checker/eval/work_limit.h"
+#include "checker/observe/exchange.h"
+#include "checker/refine/order/item_reader.h"
+#include "checker/refine/recovery/recovering_search.h"
+#include "checker/refine/time_limit.h"
+#include "checker/report/divergences.h"
+#include "checker/report/entity_causes.h"
+#include "trace/value/doubt_kind.h"
+
+namespace kelpie::driver {
+
+namespace {
+
+using report::Divergences;
+
+refine::RecoveryStop StopForOperations(const refine::EventReference& where) {
+  return {"operations", "the trace has calls and returns, refused inputs or lost events", where};
+}
+
+bool IsAtOtherLine(const refine::CheckResult& result) {
+  return result.bad_input && result.bad_input->code == "other-line";
+}
+
+CheckOptions OptionsForDivergences(const CheckOptions& given) {
+  constexpr std::uint64_t kKeptSteps = 256;  // for the writers that the examples name
+  CheckOptions options = ForVerdictOnly(given);
+  options.with_coverage = given.with_coverage;
+  options.budget.kept_steps_min = kKeptSteps;
+  return options;
+}
+
+// One more pass over the trace, for one specification.
+class DivergencePass {
+ public:
+  DivergencePass(const TraceInput& first, const report::CheckCase& proved, Divergences& found)
+      : input_(first.corrected_reading(), OptionsForDivergences(first.options()), {.is_corrected = true}),
+        events_(input_.Open()),
+        proved_(proved),
+        found_(found) {}
+
+  void Run(std::size_t index) {
+    for (const std::string& file : input_.spec_files()) sides_.push_back(input_.LoadSide(file));
+    if (!events_ || index >= sides_.size() || !sides_[index].checker) {
+      found_.stop = {"input", "the trace or its specification has changed during the check"};
+      return;
+    }
+    side_ = &sides_[index];
+    if (input_.options().requires_end) events_->TrackEnd(StepTestOf(sides_));
+    order_ = std::make_unique<OrderEvidence>(*events_, input_.options());
+    const eval::WorkLimit::Stop stop(refine::TimeLimit::StopOf(input_.options().budget.time_limit));
+    if (found_.scope == Divergences::Scope::kOtherLines) return Read(nullptr);
+    auto program = std::make_shared<program::Program>(*side_->loaded.program);
+    program->liveness.clear();
+    const SearchSettings& settings = side_->search;
+    refine::Stepper stepper(program, side_->constants, settings.budget, settings.eval, settings.guards);
+    const auto clock_error_ns = found_.has_one_order ? std::nullopt : events_->merged().header().clock_error_ns;
+    refine::RecoveringSearch search(stepper, input_.header(), clock_error_ns, ProvedIndex(),
+                                    [this](const refine::CheckResult& finding) { Add(finding, ""); });
+    Read(&search);
+    side_->c.result = search.Finish();
+    side_->c.result.way = nullptr;  // its claims point into the search
+    found_.counts = search.counts();
+    if (search.stop()) found_.stop = search.stop();
+  }
+
+  // The result without the rejected lines, with the audits of a pass. Requires: Run has come to the end of the trace.
+  [[nodiscard]] report::CheckCase Conclude() {
+    using trace::DoubtKind;
+    report::CheckCase& c = side_->c;
+    trace::Doubts doubts = c.result.doubts;
+    // These may be about guessed states.
+    std::erase_if(doubts, [](const trace::Doubt& one) {
+      return one.is(DoubtKind::kBranchError) || one.is(DoubtKind::kSpecBreaksProperty);
+    });
+    c.result.SetDoubts(std::move(doubts));
+    side_->CloseMapping(true);
+    Audited audited{input_, *events_, sides_, *side_, c};
+    audited.order = order_.get();
+    audited.has_seen_all = true;
+    RunAudits(Engine::Kind::kWholeLog, AuditStage::kModel, audited);
+    AuditInputOfWholeLog(audited);
+    doubts = c.result.doubts;
+    for (const trace::Doubt& doubt : proved_.result.doubts) {
+      if (std::ranges::count(doubts, doubt.code, &trace::Doubt::code) == 0) c.result.AddDoubt(doubt);
+    }
+    for (const auto& property : side_->loaded.program->liveness) {
+      c.result.AddDoubt({DoubtKind::kUndecidedProperty,
+                         "the property " + property.name + " was not decided: the trace has rejected lines"});
+    }
+    c.reading = proved_.reading;
+    c.unseen_specs = proved_.unseen_specs;
+    if (c.result.verdict == refine::Verdict::kConforms)
+      c.basis = BasisOfPass(input_, events_->merged(), report::Basis::Order::kLogged);
+    return std::move(c);
+  }
+
+ private:
+  [[nodiscard]] std::uint64_t ProvedIndex() const {
+    const refine::CheckResult& result = proved_.result;
+    return result.verdict == refine::Verdict::kViolates && result.failed_at ? result.failed_at->index : 0;
+  }
+
+  // Without a search it only maps the lines.
+  void Read(refine::RecoveringSearch* search) {
+    const refine::Budget& budget = input_.options().budget;
+    const std::string spec = observe::ClaimedSpec(*side_->loaded.program, input_.header());
+    const refine::EventReference& where = events_->where();
+    const auto feed = [&](const trace::Event& event, const observe::EventTerms& terms) {
+      if (refine::IsBeyondOneOrder(event, spec) || observe::IsInputRejected(event)) {
+        found_.stop = StopForOperations(where);
+      } else if (search != nullptr) {
+        search->Feed(event, where, terms);
+        if (search->stop()) found_.stop = search->stop();
+      }
+    };
+    for (const trace::Event* event = events_->Next(); event != nullptr; event = events_->Next()) {
+      order_->Note(events_->written());
+      if (budget.progress != nullptr) budget.progress->set_event(where.index);
+      if (search != nullptr && found_.has_one_order && !order_->IsOneOrder()) {
+        found_.stop = {"orders", "the lines have several possible orders; --assume-order checks only one", where};
+      } else if (!side_->mapper) {
+        feed(*event, {});
+      } else if (const EventMapper::Mapped mapped = side_->mapper->MapLine(*event, where); mapped.ok()) {
+        side_->mapping->NoteIgnored(mapped.value(), where.file, where.line);
+        feed(mapped.value().event, mapped.value().terms);
+      } else {
+        AddMappingError(mapped.error(), where);
+      }
+      if (refine::TimeLimit::IsReached(budget.time_limit)) found_.stop = {"limit", budget.time_limit->Reason(), where};
+      if (found_.stop) return;
+    }
+    if (const std::optional<StreamError>& error = events_->error())
+      found_.stop = {"input", "the rest of the trace cannot be read: " + error->bad.message, where};
+  }
+
+  void AddMappingError(const eval::EvalError& error, const refine::EventReference& where) {
+    refine::CheckResult finding;
+    if (const observe::OtherLine* const other = side_->mapping->OtherLineOf(error)) {
+      refine::VerdictBuilder::RejectInput(finding, other->bad, where);
+      return Add(finding, "no rule takes the lines with " + other->kind);
+    }
+    refine::VerdictBuilder::Fail(finding, error, where);
+    Add(finding, "");
+  }
+
+  void Add(const refine::CheckResult& finding, std::string title) {
+    const refine::EventReference where = finding.failed_at.value_or(events_->where());
+    const bool is_proved = where.index == ProvedIndex();
+    report::CheckCase c = is_proved ? proved_ : side_->c;
+    if (!is_proved) c.result = finding;
+    c.divergences = nullptr;
+    if (title.empty()) title = report::NarrowCauseTitle(c);
+    const report::EntityFailure failure{"", finding.verdict, title, where.file, where.line, where.index};
+    std::vector<report::EntityCause>& causes = found_.causes;
+    auto cause = std::ranges::find(causes, title, &report::EntityCause::title);
+    if (cause == causes.end()) {
+      if (side_->mapping) QuoteFailedLine(c, input_.reading().lanes.reader);
+      cause = causes.insert(is_proved ? causes.begin() : cause,
+                            {title, finding.verdict, false, 0, failure, failure, {.check = std::move(c)}});
+      if (causes.size() == Divergences::kCausesMax) found_.stop = {"limit", "it lists at most 500 causes", where};
+    }
+    ++cause->count;
+    cause->last = failure;
+    if (found_.findings.size() < report::EntityReport::kFailuresMax) found_.findings.push_back(failure);
+  }
+
+  TraceInput input_;
+  TraceInput::Opened events_;
+  const report::CheckCase& proved_;
+  Divergences& found_;
+  std::vector<SpecSide> sides_;
+  SpecSide* side_ = nullptr;
+  std::unique_ptr<OrderEvidence> order_;
+};
+
+// Marks the causes that --accept names, and returns the notes about its lines.
+trace::Doubts AcceptDivergences(const Attempt& attempt, Divergences& found) {
+  trace::Doubts notes;
+  const EntityOptions* const options = attempt.input->options().entities.get();
+  if (options == nullptr) return notes;
+  for (const auto& [title, place] : options->accepted) {
+    trace::Doubt note = report::AcceptCauses(title, place, found.causes, "line");
+    // The rest of the trace, or another specification, may need the title.
+    if (note.is(trace::DoubtKind::kAcceptedCause) || (!found.stop && attempt.cases.size() == 1))
+      notes.push_back(std::move(note));
+  }
+  return notes;
+}
+
+void FindDivergences(Attempt& attempt, std::size_t index, Divergences& found) {
+  report::CheckCase& c = attempt.cases[index];
+  DivergencePass pass(*attempt.input, c, found);
+  pass.Run(index);
+  if (found.scope != Divergences::Scope::kAll) return;
+  trace::Doubts doubts = AcceptDivergences(attempt, found);
+  if (c.result.verdict == refine::Verdict::kViolates && !found.stop && !found.causes.empty() &&
+      std::ranges::all_of(found.causes, &report::EntityCause::is_accepted)) {
+    c = pass.Conclude();
+    const report::EntityFailure& first = found.causes.front().first;
+    doubts.push_back({trace::DoubtKind::kAcceptedCause,
+                      {.file = first.file, .line = first.line},
+                      "this line is rejected for a cause that --accept names, so the states after it are guessed"});
+    doubts.back().is_note = false;
+  }
+  for (trace::Doubt& doubt : doubts) c.result.AddDoubt(std::move(doubt));
+}
+
+}  // namespace
+
+void NoteWhetherItCanGoOn(const TraceInput& input, const EventStream& events, const OrderEvidence& order,
+                          const SpecSide& side, report::CheckCase& c) {
+  const CheckOptions& options = input.options();
+  const refine::CheckResult& result = c.result;
+  if (!side.checker || !result.failed_at || result.failed_at->index == 0 || options.at > 0) return;
+  const bool violates = result.verdict == refine::Verdict::kViolates;
+  const bool has_clock = events.merged().header().clock_error_ns.has_value();
+  // Only after a violation has the pass read far enough to know the order.
+  Divergences outlook{.has_one_order = order.IsOneOrder() && (violates || !has_clock || options.assume_order)};
+  if (!input.is_complete_file() || options.checkpoint.is_wanted() || AllowsSideEffects(options)) {
+    outlook.stop = {
+        "input",
+        "it checks the trace again, which a pipe, --follow, a checkpoint, --allow-exec and --allow-write rule out"};
+  } else if (violates && result.explanations.empty()) {
+    outlook.stop = {"liveness", "a liveness property is violated, and no line is rejected"};
+  } else if ((order.has_operations() && result.orders) || result.check == refine::Check::kInput ||
+             IsExtendedRun(input.header()) || events.merged().missing_causes() > 0) {
+    outlook.stop = StopForOperations({});
+  } else if ((!outlook.has_one_order && !has_clock) || (events.has_scattered_group() && !options.assume_order)) {
+    outlook.stop = {"orders", "the lines have several possible orders; --assume-order checks only one"};
+  } else if (violates && events.merged().event_count() > result.failed_at->index && !side.checker->needs_orders() &&
+             result.failed_at->kind != trace::EventKind::kInit && side.checker->can_list_states()) {
+    outlook.scope = Divergences::Scope::kOffered;
+  }
+  c.divergences = std::make_shared<const Divergences>(std::move(outlook));
+}
+
+void AddDivergences(Attempt& attempt) {
+  const bool keeps_going = attempt.input->options().keeps_going;
+  for (std::size_t i = 0; i < attempt.cases.size(); ++i) {
+    report::CheckCase& c = attempt.cases[i];
+    if (!keeps_going && !IsAtOtherLine(c.result)) continue;
+    Divergences found = c.divergences ? *c.divergences : Divergences();
+    if (c.result.verdict == refine::Verdict::kConforms) {
+      for (trace::Doubt& note : AcceptDivergences(attempt, found)) c.result.AddDoubt(std::move(note));
+      continue;
+    }
+    if (!c.divergences) continue;
+    found.scope = keeps_going ? Divergences::Scope::kAll : Divergences::Scope::kOtherLines;
+    if (IsAtOtherLine(c.result) && found.stop && found.stop->code == "orders")
+      found = {Divergences::Scope::kOtherLines};
+    if (c.result.verdict == refine::Verdict::kInconclusive) found.stop = {"limit", "the check itself is inconclusive"};
+    if (!found.stop) FindDivergences(attempt, i, found);
+    if (keeps_going || found.causes.size() > 1) c.divergences = std::make_shared<const Divergences>(std::move(found));
+  }
+}
+
+}  // namespace kelpie::driver

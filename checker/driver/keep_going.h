@@ -1,0 +1,21 @@
+// Reads a trace again after its verdict, for what follows the first failure: --keep-going, --accept, and all kinds of
+// line that OtherLines == "error" rejects.
+//
+//   NoteWhetherItCanGoOn(input, events, order, side, c);      // in the engine
+//   AddDivergences(settled);
+//
+// A result stays as it is, unless the whole trace was followed and --accept names all its causes.
+#pragma once
+
+#include "checker/driver/pass/order_evidence.h"
+#include "checker/driver/reading/engine.h"
+
+namespace kelpie::driver {
+
+// Sets `c.divergences` from what the first pass has seen. Requires: the case does not conform.
+void NoteWhetherItCanGoOn(const TraceInput& input, const EventStream& events, const OrderEvidence& order,
+                          const SpecSide& side, report::CheckCase& c);
+
+void AddDivergences(Attempt& attempt);
+
+}  // namespace kelpie::driver

@@ -1,0 +1,166 @@
+#include "checker/refine/recovery/recovering_search.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "checker/observe/state_terms.h"
+#include "checker/refine/time_limit.h"
+#include "checker/value/value_order.h"
+
+namespace kelpie::refine {
+
+namespace {
+
+// Collects the actions that the steps may take, and the values that they show.
+void SurveyClaims(const std::vector<observe::ObservedStep>& steps, bool is_observation, std::set<std::string>& actions,
+                  std::vector<eval::Value>& values) {
+  for (const observe::ObservedStep& step : steps) {
+    if (const observe::StateTerms::Branches* const branches = observe::BranchesOf(step)) {
+      for (const auto& branch : *branches) SurveyClaims(branch, false, actions, values);
+      continue;
+    }
+    const bool is_still = is_observation || (step.terms && step.terms->plan().is_observation);
+    actions.insert(is_still ? "(no step)" : step.action_name.empty() ? "(any action)" : step.action_name);
+    values.push_back(eval::Value::String(step.action_name));
+    if (step.action) {
+      for (const auto& argument : step.action->parameters) values.push_back(argument.value_or(values.front()));
+    }
+    for (const observe::Fact& fact : step.updates) {
+      if (fact.pattern.is_exact()) values.push_back(fact.pattern.value());
+    }
+  }
+}
+
+}  // namespace
+
+RecoveringSearch::RecoveringSearch(Stepper& stepper, const trace::Header& header,
+                                   std::optional<std::int64_t> clock_error_ns, std::uint64_t proved_index,
+                                   Listener on_finding)
+    : stepper_(stepper),
+      observer_(stepper.shared_program(), header, &stepper.evaluator()),
+      search_(stepper, observer_.claimed_spec()),
+      ties_(clock_error_ns),
+      proved_index_(proved_index),
+      on_finding_(std::move(on_finding)) {}
+
+void RecoveringSearch::Feed(const trace::Event& event, EventReference where, const observe::EventTerms& terms) {
+  search_.NoteEvent(event, where, event.has_input());
+  observe::Observation observation;
+  if (auto bad = observer_.Observe(event, terms, observation)) {
+    CheckResult finding;
+    VerdictBuilder::RejectInput(finding, std::move(*bad), where);
+    return on_finding_(finding);
+  }
+  CheckResult& report = search_.verdict().report();
+  ++(observation.is_seen ? report.event_count : report.ignored_count);
+  search_.NoteCut(where.id);
+  if (observation.is_seen) {
+    DescribeClaim(stepper_.program(), observer_.claimed_spec(), event, where);
+    const bool is_init = observation.kind == trace::EventKind::kInit;
+    if (!is_init && !search_.is_started()) search_.Start(observation, where);
+    if (!ties_ || is_init || search_.verdict().is_final()) return Take(observation, where, true);
+    if (ties_->EndsBefore(event)) TakeTies();
+  }
+  if (ties_ && !stop_) ties_->Add(event, std::move(observation), where);
+}
+
+void RecoveringSearch::TakeTies() {
+  while (ties_ && !ties_->empty() && !stop_) {
+    TiedEvents::Plan plan = ties_->Order(steps_, search_.frontier(), proved_index_);
+    for (TiedEvents::Move& move : plan.moves) {
+      if (!move.before.empty()) search_.Resume(std::move(move.before));
+      Take(move.event->observation, move.event->where, plan.is_complete);
+      if (!stop_ && search_.is_sample()) stop_ = FindStop(move.event->where, false);
+      if (stop_) return;
+    }
+    if (!plan.after.empty()) search_.Resume(std::move(plan.after));
+    stepper_.properties().ResumeInvariants(search_.frontier());
+  }
+}
+
+void RecoveringSearch::Take(observe::Observation& observation, const EventReference& where, bool has_all_orders) {
+  constexpr std::size_t kRecentMax = 8;
+  std::set<std::string> actions;
+  std::vector<eval::Value> values;
+  const bool is_still = observation.kind == trace::EventKind::kObserve || observation.kind == trace::EventKind::kInit;
+  SurveyClaims(observation.steps, is_still, actions, values);
+  std::string name;
+  for (const std::string& action : actions) name += (name.empty() ? "" : ", ") + action;
+  if (recent_.size() > kRecentMax) recent_.pop_front();
+  recent_.push_back(eval::HashState(values));
+  for (const std::string& invariant : stepper_.properties().SuspendedInvariants()) ++counts_.suspended[invariant];
+  rejections_ <<= 1U;
+
+  VerdictBuilder& verdict = search_.verdict();
+  if (has_recovered_) verdict.Reopen();  // an error in a guessed state only refutes that guess
+  if (!verdict.is_final()) search_.Advance(observation, where);
+  if (!has_recovered_) own_width_ = std::max(own_width_, search_.width());
+  if (!verdict.is_final()) {
+    ++counts_.actions[name].explained;
+    if (!ties_) stepper_.properties().ResumeInvariants(search_.frontier());
+    return;
+  }
+  stop_ = FindStop(where, has_all_orders);
+  if (stop_) return;
+  ++counts_.actions[name].rejected;
+  const CheckResult& finding = verdict.report();
+  on_finding_(finding);
+  rejections_[0] = finding.explanations.empty() || !RepeatsOffset(finding.explanations.front());
+  if (2 * rejections_.count() < rejections_.size())
+    return Recover(observation, where, std::ranges::count(recent_, recent_.back()) > 1);
+  stop_ = {RecoveryStop::kLostTrack, "10 of the last 20 lines are rejected", where};
+}
+
+std::optional<RecoveryStop> RecoveringSearch::FindStop(const EventReference& where, bool has_all_orders) {
+  const TimeLimit* const time = stepper_.budget().time_limit;
+  if (TimeLimit::IsReached(time)) return {{"limit", time->Reason(), where}};
+  if (search_.is_sample()) return {{"solver", "the possible states are too many to list, so Z3 holds them", where}};
+  if (const std::optional<LimitReached>& limit = search_.verdict().report().limit)
+    return {{"limit", "it needs all possible states, and they exceed the limit " + limit->name, where}};
+  if (search_.frontier().empty() || where.kind == trace::EventKind::kInit)
+    return {{"start", "no initial state explains the trace", where}};
+  if (has_recovered_ || proved_index_ == 0 ? has_all_orders : where.index == proved_index_) return std::nullopt;
+  return {{"orders", "the lines around it have too many possible orders; --assume-order checks only one", where}};
+}
+
+void RecoveringSearch::Recover(const observe::Observation& observation, const EventReference& where, bool is_repeated) {
+  constexpr std::size_t kGuessesMax = 24;
+  const CheckResult& finding = search_.verdict().report();
+  const Explanation* why = finding.explanations.empty() ? nullptr : &finding.explanations.front();
+  const bool is_observation = observation.kind == trace::EventKind::kObserve;
+  const StepContext context{where, is_observation ? WitnessKind::kObserve : WitnessKind::kStep};
+  // The search has taken the earlier steps of the event.
+  const std::size_t part = observation.steps.size() > 1 && finding.failed_at ? finding.failed_at->part : 1;
+  Frontier frontier = search_.frontier();
+  for (std::size_t i = std::max<std::size_t>(part, 1) - 1; i < observation.steps.size(); ++i) {
+    const eval::State before = frontier.front().state;
+    frontier = recovery_.After(frontier, observation.steps[i], context, std::exchange(why, nullptr), is_repeated);
+    frontier.resize(std::min(frontier.size(), kGuessesMax * own_width_));
+    search_.history().NoteStep(before, frontier.front().state, observation.steps[i], where);
+  }
+  stepper_.properties().SuspendInvariants(frontier);
+  search_.Resume(std::move(frontier));
+  has_recovered_ = true;
+}
+
+bool RecoveringSearch::RepeatsOffset(const Explanation& why) {
+  constexpr std::size_t kOffsetsMax = 10'000;
+  if (!why.formula || !why.formula->sides) return false;
+  const auto& [computed, logged] = *why.formula->sides;
+  if (!computed.variable.empty() || !computed.value.is_int() || !logged.value.is_int()) return false;
+  std::string paths;
+  for (const eval::ConjunctValue::Part& part : why.formula->parts) paths += observe::PathText(part.variable, part.path);
+  if (offsets_.size() == kOffsetsMax) offsets_.clear();
+  const auto offset =
+      static_cast<std::uint64_t>(logged.value.as_int()) - static_cast<std::uint64_t>(computed.value.as_int());
+  return std::exchange(offsets_[paths], offset) == offset;
+}
+
+CheckResult RecoveringSearch::Finish() {
+  TakeTies();
+  if (!stop_) search_.Finish();
+  return search_.verdict().Build();
+}
+
+}  // namespace kelpie::refine

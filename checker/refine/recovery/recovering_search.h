@@ -1,0 +1,69 @@
+// Follows a trace past its rejected events, for --keep-going.
+//
+//   RecoveringSearch search(stepper, header, clock_error_ns, proved_index, on_finding);
+//   while (... && !search.stop()) search.Feed(event, where, terms);
+//   CheckResult rest = search.Finish();
+//
+// Every finding after the first rests on the guesses of a Recovery, so this search gives no trace its verdict.
+#pragma once
+
+#include <bitset>
+#include <cstdint>
+#include <deque>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+
+#include "checker/observe/observer.h"
+#include "checker/refine/frontier_search.h"
+#include "checker/refine/recovery/recovery.h"
+#include "checker/refine/recovery/recovery_counts.h"
+#include "checker/refine/recovery/tied_events.h"
+
+namespace kelpie::refine {
+
+class RecoveringSearch {
+ public:
+  // Gets a violation, an evaluation error or bad input.
+  using Listener = std::function<void(const CheckResult&)>;
+
+  // The stepper has no liveness property, and outlives the object. `clock_error_ns`: absent if the trace has one order.
+  // `proved_index`: of the event that the first finding must be about; 0: any.
+  RecoveringSearch(Stepper& stepper, const trace::Header& header, std::optional<std::int64_t> clock_error_ns,
+                   std::uint64_t proved_index, Listener on_finding);
+
+  void Feed(const trace::Event& event, EventReference where, const observe::EventTerms& terms);
+  // Unless the search has stopped: the result as if the rejected events had been explained.
+  [[nodiscard]] CheckResult Finish();
+
+  [[nodiscard]] const std::optional<RecoveryStop>& stop() const { return stop_; }
+  [[nodiscard]] const RecoveryCounts& counts() const { return counts_; }
+
+ private:
+  void TakeTies();
+  // `has_all_orders`: no other order of the events could explain this one.
+  void Take(observe::Observation& observation, const EventReference& where, bool has_all_orders);
+  [[nodiscard]] std::optional<RecoveryStop> FindStop(const EventReference& where, bool has_all_orders);
+  void Recover(const observe::Observation& observation, const EventReference& where, bool is_repeated);
+  // Whether a number that cannot be adopted, such as Len(queue), is off by as much as at its last finding.
+  [[nodiscard]] bool RepeatsOffset(const Explanation& why);
+
+  Stepper& stepper_;
+  observe::Observer observer_;
+  FrontierSearch search_;
+  EventStepper steps_{stepper_};
+  Recovery recovery_{stepper_};
+  std::optional<TiedEvents> ties_;
+  std::uint64_t proved_index_;
+  Listener on_finding_;
+  RecoveryCounts counts_;
+  std::optional<RecoveryStop> stop_;
+  bool has_recovered_ = false;
+  std::size_t own_width_ = 1;                     // of the largest frontier before the first recovery
+  std::bitset<20> rejections_;                    // of the last events
+  std::deque<std::uint64_t> recent_;              // hashes of the last events
+  std::map<std::string, std::uint64_t> offsets_;  // by the paths that a false comparison has read
+};
+
+}  // namespace kelpie::refine

@@ -1,0 +1,129 @@
+#include "checker/refine/recovery/relaxed_claim.h"
+
+#include <algorithm>
+
+#include "checker/observe/state_terms.h"
+#include "checker/program/expr_editor.h"
+#include "checker/program/expr_facts.h"
+#include "checker/value/value_order.h"
+
+namespace kelpie::refine {
+
+using observe::Fact;
+using observe::ObservedStep;
+
+namespace {
+
+// Applies `edit` to the step, or to all steps of its branches. Returns whether it has changed one.
+template <typename Edit>
+bool EditClaims(ObservedStep& line, const Edit& edit) {
+  if (observe::BranchesOf(line) == nullptr) return edit(line);
+  observe::StateTerms::Branches branches = *observe::BranchesOf(line);
+  bool is_changed = false;
+  for (std::vector<ObservedStep>& branch : branches) {
+    for (ObservedStep& step : branch) is_changed = edit(step) || is_changed;
+  }
+  line.terms = std::make_shared<const observe::StateTerms>(std::move(branches));
+  return is_changed;
+}
+
+bool AreNestedPaths(const observe::StatePath& a, const observe::StatePath& b) {
+  const auto [in_a, in_b] = std::ranges::mismatch(a.steps, b.steps, eval::ValueSame());
+  return a.slot == b.slot && (in_a == a.steps.end() || in_b == b.steps.end());
+}
+
+}  // namespace
+
+std::shared_ptr<const program::Program> DroppedGuards::From(const program::Program& program) const {
+  program::ExprEditor editor(program);
+  for (const resolve::ExprId id : conjuncts) editor.Replace(id, {.kind = resolve::ExprKind::kBool, .integer = 1});
+  for (const resolve::ExprId id : sets)
+    editor.Replace(id, {.kind = resolve::ExprKind::kBuiltin, .builtin = resolve::Builtin::kAny});
+  return editor.program();
+}
+
+bool RelaxedClaim::Drop(const program::Program& program, const Explanation& why) {
+  if (why.check >= Check::kInvariant) return false;
+  const auto is_meant = [&](const ObservedStep& one) { return one.action_name == why.action; };
+  if (why.mismatch) return EditClaims(step_, [&](ObservedStep& one) { return is_meant(one) && DropFacts(why, one); });
+  if (EditClaims(step_, [&](ObservedStep& one) { return why.formula && DropFormula(program, *why.formula, one); }))
+    return true;
+  using Truth = eval::ConjunctValue::Truth;
+  for (const eval::ConjunctValue& conjunct : why.conjuncts) {
+    if (conjunct.truth == Truth::kFalse || conjunct.truth == Truth::kError) return DropConjunct(program, conjunct.expr);
+  }
+  return EditClaims(step_, [&](ObservedStep& one) { return is_meant(one) && DropSets(program, one); });
+}
+
+bool RelaxedClaim::DropFacts(const Explanation& why, ObservedStep& step) {
+  std::vector<observe::Mismatch> places = why.also;
+  if (why.mismatch) places.push_back(*why.mismatch);
+  const bool is_read = observe::FirstReadMismatch(step.reads, why.before).has_value();
+  std::vector<Fact>& logged = is_read ? before_ : after_;
+  std::size_t count = 0;
+  for (const observe::Mismatch& place : places) {
+    if (place.found_value && place.remark.empty())
+      logged.push_back({place.path, trace::UpdateOp::kSet, observe::Pattern::Exact(*place.found_value)});
+    count += std::erase_if(is_read ? step.reads : step.updates, [&](const Fact& fact) {
+      if (!AreNestedPaths(fact.path, place.path)) return false;
+      logged.push_back(fact);
+      return true;
+    });
+    if (is_read) continue;
+    count += std::erase(step.closed_slots, place.path.slot);
+    if (!step.terms) continue;
+    observe::PlannedStep plan = step.terms->plan();
+    count += std::erase_if(plan.computed_facts, [&](const observe::RuleFact& fact) {
+      return step.terms->states().uses().SpecSlot(fact.path.slot) == place.path.slot;
+    });
+    step.terms = step.terms->WithPlan(std::move(plan));
+  }
+  return count > 0;
+}
+
+bool RelaxedClaim::DropFormula(const program::Program& program, const observe::FalseFormula& formula,
+                               ObservedStep& step) {
+  if (!step.terms) return false;
+  observe::MappedStates& states = step.terms->states();
+  const auto is_false = [&](resolve::ExprId id) { return states.module().expr(id).span == formula.span; };
+  const auto is_false_test = [&](const observe::Goal& goal) {
+    return goal.kind == observe::Goal::Kind::kTest && is_false(goal.expr);
+  };
+  observe::PlannedStep plan = step.terms->plan();
+  const std::size_t count = std::erase_if(plan.goals, is_false_test) + std::erase_if(plan.late_goals, is_false_test);
+  if (count + std::erase_if(plan.formulas, is_false) == 0) return false;
+  has_freed_variable_ |= formula.candidates.count > 0;
+  step.terms = step.terms->WithPlan(std::move(plan));
+  if (!formula.sides) return true;
+  const auto& [place, logged] = *formula.sides;
+  if (const auto variable = program.spec->FindVariable(place.variable)) {
+    (place.is_primed ? after_ : before_)
+        .push_back({{variable->index, place.path}, trace::UpdateOp::kSet, observe::Pattern::Exact(logged.value)});
+  }
+  return true;
+}
+
+bool RelaxedClaim::DropSets(const program::Program& program, const ObservedStep& step) {
+  const auto is_claimed = [&](resolve::LocalId local) {
+    return step.action && step.action->FixedValue(local, {.has_claim = true}) != nullptr;
+  };
+  const std::size_t count = guards_.sets.size();
+  for (const resolve::Expr& e : program.spec->exprs) {
+    for (const resolve::Bound& bound : e.bounds) {
+      if (bound.set.is_valid() && std::ranges::all_of(bound.locals, is_claimed)) guards_.sets.insert(bound.set);
+    }
+  }
+  return guards_.sets.size() > count;
+}
+
+bool RelaxedClaim::DropConjunct(const program::Program& program, resolve::ExprId conjunct) {
+  const std::vector<std::uint32_t> read = program::ExprFacts(program).Of(conjunct).free_locals;
+  const auto is_read = [&](resolve::LocalId local) { return std::ranges::binary_search(read, local.index); };
+  for (const resolve::Expr& e : program.spec->exprs) {
+    for (const resolve::Bound& bound : e.bounds)
+      has_freed_variable_ |= e.kind == resolve::ExprKind::kExists && std::ranges::any_of(bound.locals, is_read);
+  }
+  return guards_.conjuncts.insert(conjunct).second;
+}
+
+}  // namespace kelpie::refine

@@ -1,0 +1,45 @@
+// What follows the first failure of a check: the causes of --keep-going, or all kinds of line that no rule takes.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "checker/refine/recovery/recovery_counts.h"
+#include "checker/report/entity_report.h"
+
+namespace kelpie::report {
+
+struct Divergences {
+  static constexpr std::size_t kCausesMax = 500;
+  enum class Scope : std::uint8_t {
+    kNone,
+    kOffered,     // the report only names --keep-going
+    kOtherLines,  // the rest of the log was mapped, and not checked
+    kAll,
+  };
+
+  Scope scope = Scope::kNone;
+  bool has_one_order = true;
+  // They count lines and have no keys. The first is the failure of the check itself; each example is a first line.
+  std::vector<EntityCause> causes = {};
+  std::vector<EntityFailure> findings = {};  // the first EntityReport::kFailuresMax
+  refine::RecoveryCounts counts = {};
+  std::optional<refine::RecoveryStop> stop = {};  // absent: the trace was read to its end
+};
+
+// Null if the check has not looked beyond its first failure.
+[[nodiscard]] const Divergences* DivergencesOf(const CheckCase& c);
+// The next three are empty if they have nothing to say.
+[[nodiscard]] std::string DivergencesText(const CheckCase& c);
+[[nodiscard]] std::string KeepGoingHint(const CheckCase& c);
+// For the summary of a violation whose own cause is accepted: why the check fails all the same.
+[[nodiscard]] std::string UnacceptedSummary(const CheckCase& c);
+// "Ship: paid = total is false (19 lines)"
+[[nodiscard]] std::string DivergenceSummary(const EntityCause& cause);
+// That, and the explanation of its first line.
+[[nodiscard]] std::string DivergenceText(const EntityCause& cause);
+
+}  // namespace kelpie::report
