@@ -185,7 +185,8 @@ class ModelReader {
   // The first cause is the check's own finding.
   void AddDivergences(const Json& json, Check& check) const {
     if (!json.contains("divergences") || json.at("divergences").is_null()) return;
-    for (const Json& cause : ListField(json.at("divergences"), "causes")) {
+    const Json::array_t& causes = ListField(json.at("divergences"), "causes");
+    for (const Json& cause : causes) {
       if (cause.at("proved") == true || cause.at("accepted") == true) continue;
       const Json& example = cause.at("example");
       const Check failure{.verdict = report::VerdictNamed(TextField(cause, "verdict")).value_or(check.verdict),
@@ -196,6 +197,7 @@ class ModelReader {
       trace::AppendForTerminal(TextField(cause, "text"), false, finding.text);
       check.findings.push_back(std::move(finding));
     }
+    if (check.findings.size() > 1 && causes.at(0).at("accepted") == true) check.findings.erase(check.findings.begin());
   }
 
   [[nodiscard]] Check ReadCheck(const Json& json) const {

@@ -32,6 +32,8 @@ kelpie_covers(evidence_json_failures_test PATHS kelpie command/dispatch.sh comma
 kelpie_law(gates_law_nightly_test OF evidence_gates_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/gates_test.py -k _law_)
 kelpie_law(obligations_law_nightly_test OF evidence_many_obligations_test
   COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/many_obligations_test.py -k _law_)
+kelpie_law(keep_going_law_nightly_test OF evidence_keep_going_test
+  COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/keep_going_test.py -k _law_)
 kelpie_covers(evidence_entities_test PATHS tests/evidence/entities.checkpoint)
 kelpie_covers(evidence_released_entities_test PATHS tests/evidence/testdata/released_orders/)
 kelpie_covers(evidence_released_stamps_test PATHS tests/evidence/testdata/released_stamps/ checker/entities/)
