@@ -135,7 +135,7 @@ class KeepGoingTest(EvidenceTest):
     def test_later_lines_decide_between_a_wrong_state_and_a_misprint(self):
         comparison = "cash'[event.desk] = event.cash"
         for form in (comparison, r"\A d \in {event.desk} : cash'[d] = event.cash",
-                     "cash'[event.desk] = event.cash + Cardinality(bag)", rf"\E c \in {{1, 2}} : {comparison}"):
+                     "cash'[event.desk] = event.cash + Cardinality(bag)", f"({comparison} \\/ (Close /\\ ~open))"):
             for wrong in (sell(1, 7), count(7)):
                 for cash in (7, 2 if "n" in wrong else 1):
                     with self.subTest(form=form, wrong=wrong, cash=cash):
@@ -161,6 +161,12 @@ class KeepGoingTest(EvidenceTest):
     def test_a_number_that_stays_wrong_does_not_lose_track(self):
         self.use([one for i in range(1, 21) for one in (send(i), line("size", size=i + 1))])
         self.assertEqual(len(self.assert_findings(list(range(2, 41, 2)))["causes"]), 1)
+
+    def test_each_branch_that_is_as_near_is_forced(self):
+        rules = RULES.replace("Refund(event.desk, event.n)", r'(Sell("a", event.n) \/ Sell("b", event.n))')
+        for cash in (0, 10):
+            self.use([line("refund", n=10), count(cash), count(3)], rules)
+            self.assert_findings([1, 3])
 
     def test_hidden_steps(self):
         self.use([line("close"), sell(10, 10), line("close"), sell(1, 11), line("close"), sell(1, 5), count(12)])

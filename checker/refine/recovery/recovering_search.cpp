@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "checker/observe/state_terms.h"
+#include "checker/refine/recovery/recovery.h"
 #include "checker/refine/time_limit.h"
 #include "checker/value/value_order.h"
 
@@ -135,7 +136,7 @@ void RecoveringSearch::Recover(const observe::Observation& observation, const Ev
   Frontier frontier = search_.frontier();
   for (std::size_t i = std::max<std::size_t>(part, 1) - 1; i < observation.steps.size(); ++i) {
     const eval::State before = frontier.front().state;
-    frontier = recovery_.After(frontier, observation.steps[i], context, std::exchange(why, nullptr), is_repeated);
+    frontier = RecoverFrom(stepper_, frontier, observation.steps[i], context, std::exchange(why, nullptr), is_repeated);
     frontier.resize(std::min(frontier.size(), kGuessesMax * own_width_));
     search_.history().NoteStep(before, frontier.front().state, observation.steps[i], where);
   }

@@ -4,7 +4,7 @@
 //   while (... && !search.stop()) search.Feed(event, where, terms);
 //   CheckResult rest = search.Finish();
 //
-// Every finding after the first rests on the guesses of a Recovery, so this search gives no trace its verdict.
+// Every finding after the first rests on the guesses of recovery.h, so this search gives no trace its verdict.
 #pragma once
 
 #include <bitset>
@@ -17,7 +17,6 @@
 
 #include "checker/observe/observer.h"
 #include "checker/refine/frontier_search.h"
-#include "checker/refine/recovery/recovery.h"
 #include "checker/refine/recovery/recovery_counts.h"
 #include "checker/refine/recovery/tied_events.h"
 
@@ -53,7 +52,6 @@ class RecoveringSearch {
   observe::Observer observer_;
   FrontierSearch search_;
   EventStepper steps_{stepper_};
-  Recovery recovery_{stepper_};
   std::optional<TiedEvents> ties_;
   std::uint64_t proved_index_;
   Listener on_finding_;

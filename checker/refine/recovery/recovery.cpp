@@ -3,9 +3,11 @@
 #include <algorithm>
 
 #include "checker/base/assert.h"
+#include "checker/observe/state_terms.h"
 #include "checker/refine/event_stepper.h"
 #include "checker/refine/explain/differences.h"
 #include "checker/refine/frontier_search.h"
+#include "checker/refine/recovery/relaxed_claim.h"
 
 namespace kelpie::refine {
 
@@ -24,77 +26,80 @@ eval::State WithLoggedValues(eval::State state, const std::vector<observe::Fact>
   return state;
 }
 
-}  // namespace
-
-Frontier Recovery::After(const Frontier& frontier, const observe::ObservedStep& step, const StepContext& context,
-                         const Explanation* why, bool is_repeated) {
-  KELPIE_ASSERT(!frontier.empty(), "a recovery begins in some state");
-  RelaxedClaim claim(step);
-  if (why != nullptr) claim.Drop(stepper_.program(), *why);
-  const Frontier forced = Force(frontier, claim, context);
-  Frontier next;
-  const auto add = [&](const Candidate& from, eval::State state, resolve::DefinitionId action) {
-    next.push_back({.state = std::move(state), .action = action});
-    stepper_.Link(from, WitnessKind::kStep, step.action, context.where, next.back());
-  };
-  for (const Candidate& to : forced) {
-    add(frontier[to.parent], WithLoggedValues(to.state, claim.logged_after()), to.action);
-    add(frontier[to.parent], to.state, to.action);
+// One for each branch of the line. Many branches, or those of a Repeat, stay together, and only the nearest is forced.
+std::vector<RelaxedClaim> ClaimsToForce(const program::Program& program, observe::ObservedStep line) {
+  constexpr std::size_t kApartMax = 8;
+  const auto branches = BranchesOf(line) != nullptr ? *BranchesOf(line) : observe::StateTerms::Branches();
+  const auto repeats = [](const observe::ObservedStep& step) { return step.terms->plan().repetition != nullptr; };
+  if (branches.empty() || branches.size() > kApartMax ||
+      std::ranges::any_of(branches, [&](const auto& branch) { return std::ranges::any_of(branch, repeats); }))
+    return {{program, line}};
+  std::vector<RelaxedClaim> claims;
+  for (const auto& branch : branches) {
+    line.terms = std::make_shared<const observe::StateTerms>(observe::StateTerms::Branches{branch});
+    claims.emplace_back(program, line);
   }
-  for (const Candidate& from : frontier) {
-    if (forced.empty()) add(from, WithLoggedValues(WithLoggedValues(from.state, step.reads), step.updates), {});
-    if (forced.empty() || is_repeated || claim.has_freed_variable()) next.push_back(from);
-  }
-  MergeEqual(next);
-  return next;
+  return claims;
 }
 
-Frontier Recovery::Force(const Frontier& frontier, RelaxedClaim& claim, const StepContext& context) {
-  constexpr int kDropsMax = 16;
-  for (int drops = 0; drops < kDropsMax; ++drops) {
-    Frontier starts;
-    for (std::uint32_t i = 0; i < frontier.size(); ++i) {
-      starts.push_back({.state = WithLoggedValues(frontier[i].state, claim.logged_before()), .parent = i});
-      starts.push_back({.state = frontier[i].state, .parent = i});
-    }
-    MergeEqual(starts);
-    Stepper& relaxed = StepperWithout(claim.guards());
-    EventStepper steps(relaxed);
-    observe::Observation event{.steps = {claim.step()}};
-    if (context.is_observation()) event.kind = trace::EventKind::kObserve;
-    Frontier forced;
-    for (const Candidate& start : starts) {
-      const Frontier next = steps.After(start.state, event, context.where);
-      // Nothing shows which of several values was meant.
-      if (steps.incomplete() != nullptr || (claim.has_freed_variable() && next.size() > 1)) return {};
-      for (const Candidate& to : next)
-        forced.push_back({.state = to.state, .action = to.action, .parent = start.parent});
-      if (forced.size() > stepper_.budget().frontier_max) return {};
-    }
-    if (!forced.empty()) return forced;
-    FrontierSearch search(relaxed, "");
-    search.Resume(std::move(starts));
-    search.Advance(event, context.where);
-    const std::vector<Explanation>& reasons = search.verdict().report().explanations;
-    if (reasons.empty() || !claim.Drop(stepper_.program(), reasons.front())) break;
+// Appends the adopted and forced states, or else drops a conjunct. False: the claim cannot be forced.
+bool ForceOrRelax(Stepper& stepper, const Frontier& frontier, const StepContext& context, RelaxedClaim& claim,
+                  Frontier& forced) {
+  Frontier starts;
+  for (std::uint32_t i = 0; i < frontier.size(); ++i) {
+    starts.push_back({.state = WithLoggedValues(frontier[i].state, claim.logged_before()), .parent = i});
+    starts.push_back({.state = frontier[i].state, .parent = i});
   }
-  return {};
-}
-
-Stepper& Recovery::StepperWithout(const DroppedGuards& guards) {
-  constexpr std::size_t kSteppersMax = 32;  // each has a copy of the specification
-  const auto known = std::ranges::find_if(relaxed_, [&](const auto& one) { return one.first == guards; });
-  if (known != relaxed_.end()) return *known->second;
-  if (relaxed_.size() == kSteppersMax) relaxed_.erase(relaxed_.begin());
-  Budget budget = stepper_.budget();
+  MergeEqual(starts);
+  Budget budget = stepper.budget();
   budget.hidden = {};
   budget.checks_properties = budget.is_vacuity_wanted = budget.holds_unknown = false;
   budget.kept_steps_min = 0;
-  eval::EvalOptions options = stepper_.evaluator().options();
-  options.counts_truths = false;
-  relaxed_.emplace_back(guards, std::make_unique<Stepper>(guards.From(stepper_.program()), stepper_.constants(), budget,
-                                                          options, stepper_.guard_options()));
-  return *relaxed_.back().second;
+  Stepper relaxed(claim.program(), stepper.constants(), budget, stepper.evaluator().options(), stepper.guard_options());
+  EventStepper steps(relaxed);
+  observe::Observation event{.steps = {claim.step()}};
+  if (context.is_observation()) event.kind = trace::EventKind::kObserve;
+  for (const Candidate& start : starts) {
+    const Frontier next = steps.After(start.state, event, context.where);
+    // Nothing shows which of several values was meant.
+    if (steps.incomplete() != nullptr || (claim.has_freed_variable() && next.size() > 1)) return false;
+    for (const Candidate& to : next) {
+      for (const eval::State& state : {WithLoggedValues(to.state, claim.logged_after()), to.state})
+        forced.push_back({.state = state, .action = to.action, .parent = start.parent});
+    }
+    if (forced.size() > budget.frontier_max) break;
+  }
+  if (!forced.empty()) return true;
+  FrontierSearch search(relaxed, "");
+  search.Resume(std::move(starts));
+  search.Advance(event, context.where);
+  const std::vector<Explanation>& reasons = search.verdict().report().explanations;
+  return !reasons.empty() && claim.Drop(reasons.front());
+}
+
+}  // namespace
+
+Frontier RecoverFrom(Stepper& stepper, const Frontier& frontier, const observe::ObservedStep& step,
+                     const StepContext& context, const Explanation* why, bool is_repeated) {
+  constexpr int kDropsMax = 16;
+  KELPIE_ASSERT(!frontier.empty(), "a recovery begins in some state");
+  std::vector<RelaxedClaim> claims = ClaimsToForce(stepper.program(), step);
+  Frontier next;
+  int drops = why != nullptr && claims.size() == 1 && claims.front().Drop(*why) ? 1 : 0;
+  for (; drops <= kDropsMax && next.empty(); ++drops) {
+    for (auto claim = claims.begin(); claim != claims.end();)
+      claim = ForceOrRelax(stepper, frontier, context, *claim, next) ? claim + 1 : claims.erase(claim);
+  }
+  const bool is_forced = !next.empty();
+  for (std::uint32_t i = 0; !is_forced && i < frontier.size(); ++i)
+    next.push_back({.state = WithLoggedValues(frontier[i].state, step.updates), .parent = i});
+  for (Candidate& to : next) stepper.Link(frontier[to.parent], WitnessKind::kStep, step.action, context.where, to);
+  if (!is_forced || is_repeated || std::ranges::any_of(claims, &RelaxedClaim::has_freed_variable)) {
+    for (std::uint32_t i = 0; i < frontier.size(); ++i) next.emplace_back(frontier[i]).parent = i;
+  }
+  std::ranges::stable_sort(next, {}, &Candidate::parent);
+  MergeEqual(next);
+  return next;
 }
 
 }  // namespace kelpie::refine

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "checker/observe/state_terms.h"
-#include "checker/program/expr_editor.h"
 #include "checker/program/expr_facts.h"
 #include "checker/value/value_order.h"
 
@@ -11,6 +10,7 @@ namespace kelpie::refine {
 
 using observe::Fact;
 using observe::ObservedStep;
+using Truth = eval::ConjunctValue::Truth;
 
 namespace {
 
@@ -34,25 +34,15 @@ bool AreNestedPaths(const observe::StatePath& a, const observe::StatePath& b) {
 
 }  // namespace
 
-std::shared_ptr<const program::Program> DroppedGuards::From(const program::Program& program) const {
-  program::ExprEditor editor(program);
-  for (const resolve::ExprId id : conjuncts) editor.Replace(id, {.kind = resolve::ExprKind::kBool, .integer = 1});
-  for (const resolve::ExprId id : sets)
-    editor.Replace(id, {.kind = resolve::ExprKind::kBuiltin, .builtin = resolve::Builtin::kAny});
-  return editor.program();
-}
-
-bool RelaxedClaim::Drop(const program::Program& program, const Explanation& why) {
+bool RelaxedClaim::Drop(const Explanation& why) {
   if (why.check >= Check::kInvariant) return false;
   const auto is_meant = [&](const ObservedStep& one) { return one.action_name == why.action; };
   if (why.mismatch) return EditClaims(step_, [&](ObservedStep& one) { return is_meant(one) && DropFacts(why, one); });
-  if (EditClaims(step_, [&](ObservedStep& one) { return why.formula && DropFormula(program, *why.formula, one); }))
-    return true;
-  using Truth = eval::ConjunctValue::Truth;
+  if (EditClaims(step_, [&](ObservedStep& one) { return why.formula && DropFormula(*why.formula, one); })) return true;
   for (const eval::ConjunctValue& conjunct : why.conjuncts) {
-    if (conjunct.truth == Truth::kFalse || conjunct.truth == Truth::kError) return DropConjunct(program, conjunct.expr);
+    if (conjunct.truth == Truth::kFalse || conjunct.truth == Truth::kError) return DropConjunct(conjunct.expr);
   }
-  return EditClaims(step_, [&](ObservedStep& one) { return is_meant(one) && DropSets(program, one); });
+  return EditClaims(step_, [&](ObservedStep& one) { return is_meant(one) && DropSets(one); });
 }
 
 bool RelaxedClaim::DropFacts(const Explanation& why, ObservedStep& step) {
@@ -81,8 +71,7 @@ bool RelaxedClaim::DropFacts(const Explanation& why, ObservedStep& step) {
   return count > 0;
 }
 
-bool RelaxedClaim::DropFormula(const program::Program& program, const observe::FalseFormula& formula,
-                               ObservedStep& step) {
+bool RelaxedClaim::DropFormula(const observe::FalseFormula& formula, ObservedStep& step) {
   if (!step.terms) return false;
   observe::MappedStates& states = step.terms->states();
   const auto is_false = [&](resolve::ExprId id) { return states.module().expr(id).span == formula.span; };
@@ -96,34 +85,37 @@ bool RelaxedClaim::DropFormula(const program::Program& program, const observe::F
   step.terms = step.terms->WithPlan(std::move(plan));
   if (!formula.sides) return true;
   const auto& [place, logged] = *formula.sides;
-  if (const auto variable = program.spec->FindVariable(place.variable)) {
+  if (const auto variable = editor_.program()->spec->FindVariable(place.variable)) {
     (place.is_primed ? after_ : before_)
         .push_back({{variable->index, place.path}, trace::UpdateOp::kSet, observe::Pattern::Exact(logged.value)});
   }
   return true;
 }
 
-bool RelaxedClaim::DropSets(const program::Program& program, const ObservedStep& step) {
+bool RelaxedClaim::DropSets(const ObservedStep& step) {
   const auto is_claimed = [&](resolve::LocalId local) {
     return step.action && step.action->FixedValue(local, {.has_claim = true}) != nullptr;
   };
-  const std::size_t count = guards_.sets.size();
-  for (const resolve::Expr& e : program.spec->exprs) {
+  bool is_changed = false;
+  for (const resolve::Expr& e : editor_.program()->spec->exprs) {
     for (const resolve::Bound& bound : e.bounds) {
-      if (bound.set.is_valid() && std::ranges::all_of(bound.locals, is_claimed)) guards_.sets.insert(bound.set);
+      if (!bound.set.is_valid() || !std::ranges::all_of(bound.locals, is_claimed)) continue;
+      is_changed |= editor_.expr(bound.set).builtin != resolve::Builtin::kAny;
+      editor_.Replace(bound.set, {.kind = resolve::ExprKind::kBuiltin, .builtin = resolve::Builtin::kAny});
     }
   }
-  return guards_.sets.size() > count;
+  return is_changed;
 }
 
-bool RelaxedClaim::DropConjunct(const program::Program& program, resolve::ExprId conjunct) {
-  const std::vector<std::uint32_t> read = program::ExprFacts(program).Of(conjunct).free_locals;
+bool RelaxedClaim::DropConjunct(resolve::ExprId conjunct) {
+  const std::vector<std::uint32_t> read = program::ExprFacts(*editor_.program()).Of(conjunct).free_locals;
   const auto is_read = [&](resolve::LocalId local) { return std::ranges::binary_search(read, local.index); };
-  for (const resolve::Expr& e : program.spec->exprs) {
+  for (const resolve::Expr& e : editor_.program()->spec->exprs) {
     for (const resolve::Bound& bound : e.bounds)
       has_freed_variable_ |= e.kind == resolve::ExprKind::kExists && std::ranges::any_of(bound.locals, is_read);
   }
-  return guards_.conjuncts.insert(conjunct).second;
+  editor_.Replace(conjunct, {.kind = resolve::ExprKind::kBool, .integer = 1});
+  return true;
 }
 
 }  // namespace kelpie::refine

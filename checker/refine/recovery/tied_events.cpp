@@ -48,15 +48,15 @@ TiedEvents::Plan TiedEvents::Order(EventStepper& steps, const Frontier& frontier
     plan.moves.push_back({{}, &events_[first]});
     return plan;
   }
-  struct Cut {
+  struct TiedCut {
     Set events;
     Frontier frontier;
     std::size_t parent = 0;
     std::size_t last = 0;
   };
-  std::vector<Cut> cuts = {{taken_, frontier}};
-  Cut rejected;
-  const auto rank = [&](const Cut& cut) {
+  std::vector<TiedCut> cuts = {{taken_, frontier}};
+  TiedCut rejected;
+  const auto rank = [&](const TiedCut& cut) {
     return std::pair(cut.events.any() && events_[cut.last].where.index == suspect, cut.events.count());
   };
   steps.Reset();
@@ -64,8 +64,8 @@ TiedEvents::Plan TiedEvents::Order(EventStepper& steps, const Frontier& frontier
     if (at == larger) larger = cuts.size();
     for (std::size_t i = first; i < events_.size(); ++i) {
       if (!IsNext(i, cuts[at].events)) continue;
-      Cut next{Set(cuts[at].events).set(i), cuts[at].frontier, at, i};
-      const auto known = std::ranges::find(cuts.begin() + larger, cuts.end(), next.events, &Cut::events);
+      TiedCut next{Set(cuts[at].events).set(i), cuts[at].frontier, at, i};
+      const auto known = std::ranges::find(cuts.begin() + larger, cuts.end(), next.events, &TiedCut::events);
       if (known == cuts.end() && cuts.size() - larger == kCutsMax) {
         plan.is_complete = false;
         continue;
