@@ -6,6 +6,7 @@
 
 #include "checker/driver/driven/driven_run.h"
 #include "checker/driver/entity_options.h"
+#include "checker/driver/input/read_warnings.h"
 #include "checker/driver/log/mapped_lines.h"
 #include "checker/driver/pass/audits.h"
 #include "checker/driver/pass/canonical_pass.h"
@@ -80,19 +81,14 @@ class DivergencePass {
   [[nodiscard]] report::CheckCase Conclude() {
     using trace::DoubtKind;
     report::CheckCase& c = side_->c;
-    trace::Doubts doubts = c.result.doubts;
     // These may be about guessed states.
-    std::erase_if(doubts, [](const trace::Doubt& one) {
-      return one.is(DoubtKind::kBranchError) || one.is(DoubtKind::kSpecBreaksProperty);
-    });
-    c.result.SetDoubts(std::move(doubts));
+    while (TakeDoubt(c.result, DoubtKind::kBranchError) || TakeDoubt(c.result, DoubtKind::kSpecBreaksProperty)) {
+    }
     side_->CloseMapping(true);
-    Audited audited{input_, *events_, sides_, *side_, c};
-    audited.order = order_.get();
-    audited.has_seen_all = true;
+    Audited audited{input_, *events_, sides_, *side_, c, std::nullopt, order_.get(), /*has_seen_all=*/true};
     RunAudits(Engine::Kind::kWholeLog, AuditStage::kModel, audited);
     AuditInputOfWholeLog(audited);
-    doubts = c.result.doubts;
+    const trace::Doubts doubts = c.result.doubts;
     for (const trace::Doubt& doubt : proved_.result.doubts) {
       if (std::ranges::count(doubts, doubt.code, &trace::Doubt::code) == 0) c.result.AddDoubt(doubt);
     }
@@ -161,7 +157,6 @@ class DivergencePass {
     const bool is_proved = where.index == ProvedIndex();
     report::CheckCase c = is_proved ? proved_ : side_->c;
     if (!is_proved) c.result = finding;
-    c.divergences = nullptr;
     if (title.empty()) title = report::NarrowCauseTitle(c);
     const report::EntityFailure failure{"", finding.verdict, title, where.file, where.line, where.index};
     std::vector<report::EntityCause>& causes = found_.causes;
