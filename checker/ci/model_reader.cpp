@@ -123,8 +123,14 @@ class ModelReader {
       AddEvent(next.at("event"), "event " + std::to_string(CountField(next, "index")) + ", where another node stops",
                locations);
     }
+    // Results of earlier releases lack the field.
+    const Json held = explanations.front().value("last_held", Json());
+    const Json flip = held.is_object() ? held.at("event") : Json();
+    if (!flip.is_null() && flip.at("index") != check.at("failed_at"))
+      AddEvent(flip, "event " + std::to_string(CountField(flip, "index")) + " made the formula false", locations);
     for (const auto& [path, writer] : explanations.front().at("written_by").items()) {
       if (writer.is_null() || writer.at("index") == check.at("failed_at")) continue;
+      if (!flip.is_null() && (writer.contains("container") || writer.at("index") == flip.at("index"))) continue;
       AddEvent(writer, "event " + std::to_string(CountField(writer, "index")) + " set " + report::Shorten(path, 80),
                locations);
     }

@@ -92,6 +92,7 @@ Result<std::vector<TraceResult>> CheckWithProgress(const std::vector<std::string
   options.progress = display.progress();
   if (findings.early_out != nullptr && traces.size() == 1) {
     options.before_repairs = [&](std::span<const TraceResult> results) {
+      if (results.size() > 1) return;  // the passes come first
       display.Erase();
       findings.printed = report::TextBeforeRepairs(results.front());
       *findings.early_out << findings.printed << std::flush;
@@ -257,10 +258,9 @@ int PrintStates(const std::vector<TraceResult>& results, const CheckArguments& a
 }
 
 std::string FindingsText(const Findings& findings) {
-  std::string text;
-  for (const TraceResult& c : findings.results) text += report::CheckText(c) + report::UnseenText(c);
+  std::string text = report::ChecksText(findings.results);
   KELPIE_ASSERT(text.starts_with(findings.printed), "repairs change nothing that precedes them");
-  text = text.substr(findings.printed.size()) + report::VerdictsText(findings.results);
+  text.erase(0, findings.printed.size());
   if (!findings.coverage) return text;
   for (const report::MergedCoverage& of_spec : *findings.coverage) text += report::MergedCoverageText(of_spec);
   return text;

@@ -22,6 +22,6 @@ kelpie_room(checker/eval
     modules/lib_svg.cpp modules/library.cpp modules/std_bags.cpp modules/std_random.cpp modules/std_sequences.cpp
     modules/std_tlc.cpp modules/tlc_runtime.cpp modules/lib_kelpie.cpp modules/text_pattern.cpp
     analysis/element_tests.cpp atom_reads.cpp formula_costs.cpp modules/folds.cpp
-    action/branch_facts.cpp action/branch_ranking.cpp
+    action/branch_facts.cpp action/branch_ranking.cpp action/formula_instance.cpp
   DEPENDS checker/base checker/value checker/program
   LINKS ${RE2_LIBRARY})

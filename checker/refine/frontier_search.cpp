@@ -7,6 +7,7 @@
 #include "checker/base/assert.h"
 #include "checker/eval/work_limit.h"
 #include "checker/refine/branch_search.h"
+#include "checker/refine/explain/abridged_text.h"
 #include "checker/refine/explain/ambiguous_value.h"
 #include "checker/refine/explain/behavior.h"
 #include "checker/refine/explain/blocked_actions.h"
@@ -367,7 +368,7 @@ void FrontierSearch::RejectBranches(const ObservedStep& line, const StepContext&
   for (std::size_t i = 0; step.action && i < step.action->parameters.size(); ++i) {
     const auto& parameters = stepper_.program().spec->definition(step.action->paths->definition).parameters;
     if (const auto& value = step.action->parameters[i])
-      where.arguments.emplace_back(parameters[i].name, ShortText(*value));
+      where.arguments.emplace_back(parameters[i].name, AbridgedText(*value));
   }
   NamePart(std::get<0>(miss->progress), miss->step_count, where);
   if (where.part > 1) history_.NoteStep(frontier_[miss->from.parent].state, miss->from.state, line, context.where);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <span>
 
+#include "checker/refine/explain/abridged_text.h"
 #include "trace/value/printable.h"
 
 namespace kelpie::refine {
@@ -32,7 +33,7 @@ std::string ScalarText(const trace::Value& value) {
 
 namespace {
 
-std::string ArgumentText(const trace::Value& value) {
+std::string OutlineText(const trace::Value& value) {
   if (value.kind() == trace::ValueKind::kUnknown) return "?";
   const std::string text = ScalarText(value);
   return text.empty() ? "..." : text;
@@ -45,10 +46,9 @@ std::span<const resolve::Parameter> ParametersOfClaim(const program::Program& pr
   return program.spec->definition(*definition).parameters;
 }
 
-}  // namespace
-
-void DescribeClaim(const program::Program& program, const std::string& claimed_spec, const trace::Event& event,
-                   EventReference& where) {
+template <std::string (*ArgumentText)(const trace::Value&)>
+void NameClaim(const program::Program& program, const std::string& claimed_spec, const trace::Event& event,
+               EventReference& where) {
   where.kind = event.kind;
   if (where.part > 0) return;  // the search has named the step
   for (const trace::Claim& claim : event.claims) {
@@ -67,6 +67,18 @@ void DescribeClaim(const program::Program& program, const std::string& claimed_s
                                    ArgumentText(claim.args.positional[i]));
     }
   }
+}
+
+}  // namespace
+
+void DescribeClaim(const program::Program& program, const std::string& claimed_spec, const trace::Event& event,
+                   EventReference& where) {
+  NameClaim<LoggedText>(program, claimed_spec, event, where);
+}
+
+void OutlineClaim(const program::Program& program, const std::string& claimed_spec, const trace::Event& event,
+                  EventReference& where) {
+  NameClaim<OutlineText>(program, claimed_spec, event, where);
 }
 
 const char* NameOf(LimitKind kind) {

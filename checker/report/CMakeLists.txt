@@ -1,6 +1,7 @@
 find_library(KELPIE_ZLIB_LIBRARY z REQUIRED)
 kelpie_room(checker/report
   SOURCES json.cpp json_files.cpp coverage_json.cpp induction_text.cpp named_states.cpp text.cpp explore_text.cpp coverage.cpp merged_coverage.cpp
+          reason_text.cpp value_phrases.cpp
           basis.cpp graph.cpp part_name.cpp phrases.cpp shown_repairs.cpp xml.cpp junit.cpp story.cpp html.cpp html_page.cpp
           html_reason.cpp html_states.cpp html_story.cpp cause_finder.cpp packed_run.cpp
           required_coverage.cpp expected_violation.cpp doubt_merge.cpp entity_causes.cpp entity_report.cpp entity_text.cpp entity_json.cpp html_entities.cpp

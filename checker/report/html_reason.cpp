@@ -2,10 +2,12 @@
 #include <algorithm>
 #include <tuple>
 
+#include "checker/refine/explain/shown_formulas.h"
 #include "checker/report/html_parts.h"
 #include "checker/report/part_name.h"
 #include "checker/report/phrases.h"
 #include "checker/report/shown_repairs.h"
+#include "checker/report/value_phrases.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::report {
@@ -39,7 +41,7 @@ std::string ByEvent(const refine::Writer& writer) {
 
 // The first element in question of the set, table or sequence that the part reads.
 const refine::BlamedElement* ElementOf(const Part& part, const refine::Explanation& explanation) {
-  if (part.variable.empty() || part.is_primed) return nullptr;
+  if (part.variable.empty()) return nullptr;
   const auto element = std::ranges::find(explanation.elements, observe::PathText(part.variable, part.path),
                                          &refine::BlamedElement::location);
   return element == explanation.elements.end() ? nullptr : &*element;
@@ -50,11 +52,12 @@ void WriteElementClause(const refine::BlamedElement& element, HtmlWriter& html) 
   using Origin = refine::BlamedElement::Origin;
   const bool is_key = element.kind == refine::BlamedElement::Kind::kKey;
   html.Put("code", "", Shorten(element.location, 80)).Text(element.is_present ? " has " : " lacks ");
-  html.Text(is_key ? "the key " : "").Put("code", "", Shorten(eval::ToString(element.value), 120));
+  html.Text(is_key ? "the key " : "").Put("code", "", ShownText(element.value, 120));
   const bool is_item = element.kind == refine::BlamedElement::Kind::kItem;
   if (is_item) html.Text(" at " + std::to_string(element.position));
   if (element.origin == Origin::kInitial) html.Text(element.is_present ? " (since the start)" : " (never added)");
-  const char* const deed = is_item ? " (written by " : element.is_present ? " (added by " : " (removed by ";
+  if (element.entry) html.Text(" with ").Put("code", "", ShownText(*element.entry, 120));
+  const char* const deed = is_item || element.is_changed ? " (written by " : element.is_present ? " (added by " : " (removed by ";
   if (element.origin == Origin::kEvent) html.Text(deed + ByEvent({"", element.event}) + ")");
 }
 
@@ -68,16 +71,16 @@ void WritePartValue(const eval::Value& value, const refine::BlamedElement* eleme
   constexpr std::size_t kWholeMax = 200;
   const std::string whole = eval::ToString(value);
   if (!value.is_set() || whole.size() <= kWholeMax || value.size() < 2) {
-    html.Put("td", "value", Shorten(whole, 2'000));
+    html.Put("td", "value", ShownText(value, 2'000));
     return;
   }
   const bool is_marked = element != nullptr && value.Contains(element->value);
   html.Open("td", "value").Text("{");
-  if (is_marked) html.Put("mark", "", Shorten(eval::ToString(element->value), 2'000));
+  if (is_marked) html.Put("mark", "", ShownText(element->value, 2'000));
   std::size_t count = is_marked ? 1 : 0;
   for (std::size_t i = 0, length = 0; i < value.size() && length < kWholeMax; ++i) {
     if (is_marked && eval::Same(value.items()[i], element->value)) continue;
-    const std::string item = (count++ > 0 ? ", " : "") + Shorten(eval::ToString(value.items()[i]), 2'000);
+    const std::string item = (count++ > 0 ? ", " : "") + ShownText(value.items()[i], 2'000);
     html.Text(item);
     length += item.size();
   }
@@ -143,7 +146,7 @@ void WriteMismatchSentence(const refine::Explanation& explanation, const CheckCa
     html.Text("; the specification has no such place.");
     return;
   }
-  html.Text("; the specification has ").Put("code", "", Shorten(eval::ToString(*m.expected), 80)).Text(".");
+  html.Text("; the specification has ").Put("code", "", ShownText(*m.expected, 80)).Text(".");
 }
 
 const char* TruthName(Truth truth) {
@@ -169,9 +172,15 @@ void WriteValues(const std::vector<Part>& parts, const tla::Span& whole, const r
     WritePartValue(part.value, element, html.Open("tr").Put("td", "name", text));
     const refine::Writer* writer = WriterOf(part, explanation);
     html.Put("td", "from", writer != nullptr && !writer->is_of_element ? "written by " + ByEvent(*writer) : "").Close();
-    if (element != nullptr) WriteElementRow(*element, html);
+    for (const refine::BlamedElement& one : explanation.elements) {
+      if (c.program->spec->variables[one.path.slot].name == part.variable &&
+          refine::IsPathWithin(one.path, {one.path.slot, part.path}))
+        WriteElementRow(one, html);
+    }
   }
   if (!shown.empty()) html.Close().Close();
+  if (!explanation.last_held || explanation.last_held->formula != whole) return;
+  for (const std::string& line : LastHeldLines(explanation, c)) html.Put("div", "cause", line);
 }
 
 void AddCauses(const std::vector<eval::ConjunctValue::Cause>& causes, const refine::Explanation& explanation,
@@ -205,7 +214,7 @@ void AddConjunct(const eval::ConjunctValue& conjunct, const refine::Explanation&
   WriteValues(conjunct.parts, span, explanation, c, html);
   AddCauses(conjunct.causes, explanation, c, html);
   if (conjunct.expected && explanation.changes.empty()) {
-    html.Open("p").Text("the specification says ").Put("code", "", Shorten(eval::ToString(*conjunct.expected), 2'000));
+    html.Open("p").Text("the specification says ").Put("code", "", ShownText(*conjunct.expected, 2'000));
     html.Close();
   }
   html.Close().Close().Close();
@@ -215,7 +224,7 @@ void AddCandidates(const observe::Candidates& candidates, const CheckCase& c, Ht
   if (candidates.nearest.empty()) return;
   html.Put("p", "", CandidatesText(candidates, *c.sources) + ":").Open("ul", "plain candidates");
   for (const observe::Candidates::Candidate& candidate : candidates.nearest) {
-    html.Open("li").Put("code", "", Shorten(eval::ToString(candidate.value), 2'000));
+    html.Open("li").Put("code", "", ShownText(candidate.value, 2'000));
     for (const observe::Candidates::Difference& difference : candidate.differences)
       html.Put("div", "cause", DifferenceText(difference, *c.sources));
     html.Close();
@@ -254,7 +263,7 @@ void WriteMismatch(const observe::Mismatch& m, const refine::Explanation& explan
   html.Open("tr").Put("td", "name", path).Put("td", "from", m.remark).Close();
   html.Open("tr").Put("td", "from", "the event says").Put("td", "found", Shorten(m.found, 2'000)).Close();
   html.Open("tr").Put("td", "from", "the specification has");
-  html.Put("td", "expected", m.expected ? Shorten(eval::ToString(*m.expected), 2'000) : "no such place").Close();
+  html.Put("td", "expected", m.expected ? ShownText(*m.expected, 2'000) : "no such place").Close();
   for (const refine::Writer& writer : explanation.written_by) {
     if (writer.location != path || writer.is_of_element) continue;
     html.Open("tr").Put("td", "from", "written by").Put("td", "from", ByEvent(writer)).Close();
@@ -285,7 +294,7 @@ void AddOpenArguments(const CheckCase& c, HtmlWriter& html) {
     html.Open("li").Text(EventText(open.where) + ", " + open.action + ": " + open.name);
     for (std::size_t i = 0; i < open.values.size(); ++i) {
       html.Text(i == 0 ? " = " : i + 1 == open.values.size() ? " or " : ", ");
-      html.Put("code", "", Shorten(eval::ToString(open.values[i]), 40));
+      html.Put("code", "", ShownText(open.values[i], 40));
     }
     html.Close();
   }

@@ -341,7 +341,7 @@ Json BindingsToJson(const std::vector<eval::ConjunctValue::Part>& parts, const C
 
 // `causes` is the chain from the formula inwards, and `other_causes` has the rest.
 Json WithCauses(Json formula, const std::vector<eval::ConjunctValue::Cause>& causes, const CheckCase& c) {
-  constexpr std::array kRoles = {"reason", "operand", "if", "case", "premise"};
+  constexpr std::array kRoles = {"reason", "operand", "if", "case", "premise", "binding"};
   formula["causes"] = Json::array();
   formula["other_causes"] = Json::array();
   for (const eval::ConjunctValue::Cause& cause : causes) {
@@ -409,6 +409,8 @@ Json ElementsToJson(const refine::Explanation& explanation) {
                         {"kind", kKinds.at(static_cast<std::size_t>(element.kind))},
                         {"value", ToItf(element.value)},
                         {"position", element.position > 0 ? Json(element.position) : Json()},
+                        {"entry", element.entry ? ToItf(*element.entry) : Json()},
+                        {"one_of_many", element.is_one_of_many},
                         {"present", element.is_present},
                         {"origin", kOrigins.at(static_cast<std::size_t>(element.origin))},
                         {"event", has_event ? EarlierStepToJson(element.event) : Json()}});
@@ -423,15 +425,25 @@ Json EntityToJson(const std::optional<refine::EntityHistory>& entity) {
   return Json{{"name", entity->name}, {"value", ToItf(entity->value)}, {"events", std::move(events)}, {"all", entity->is_whole}};
 }
 
-Json ChangesToJson(const refine::Explanation& explanation) {
+Json ChangesToJson(const std::vector<refine::ForbiddenChange>& all) {
   Json changes = Json::array();
-  for (const refine::ForbiddenChange& change : explanation.changes) {
+  for (const refine::ForbiddenChange& change : all) {
     changes.push_back({{"path", change.location},
                        {"element", change.is_element},
                        {"before", change.before ? ToItf(*change.before) : Json()},
                        {"after", change.after ? ToItf(*change.after) : Json()}});
   }
   return changes;
+}
+
+Json LastHeldToJson(const std::optional<refine::LastHeld>& held, const CheckCase& c) {
+  constexpr std::array kKinds = {"until_event", "never", "unknown"};
+  if (!held) return nullptr;
+  return Json{{"kind", kKinds.at(static_cast<std::size_t>(held->kind))},
+              {"text", c.sources->TextOf(held->formula)},
+              {"value", held->needed_truth},
+              {"event", held->kind == refine::LastHeld::Kind::kUntilEvent ? EarlierStepToJson(held->event) : Json()},
+              {"changes", ChangesToJson(held->changes)}};
 }
 
 Json BlockedToJson(const refine::Explanation& explanation, const CheckCase& c) {
@@ -518,7 +530,8 @@ Json ExplanationToJson(const refine::Explanation& explanation, const CheckCase& 
               {"remark", TextOrNull(explanation.remark)},
               {"elements", ElementsToJson(explanation)},
               {"entity", EntityToJson(explanation.entity)},
-              {"changes", ChangesToJson(explanation)},
+              {"changes", ChangesToJson(explanation.changes)},
+              {"last_held", LastHeldToJson(explanation.last_held, c)},
               {"blocked", BlockedToJson(explanation, c)}};
 }
 

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "checker/refine/explain/differences.h"
+#include "checker/report/value_phrases.h"
 
 namespace kelpie::report {
 
@@ -33,6 +34,7 @@ std::string CauseLead(const eval::ConjunctValue::Cause& cause) {
     case Role::kIf: return cause.is_true ? "IF takes THEN:" : "IF takes ELSE:";
     case Role::kCase: return cause.is_true ? "CASE takes the arm" : "CASE skips the arm";
     case Role::kPremise: return "under the premise";
+    case Role::kBinding: return "no other binding fits in";
     default: return "because";
   }
 }
@@ -54,8 +56,8 @@ std::vector<SideDifference> SideDifferences(const observe::FalseFormula& formula
                        place.found_value.value_or(eval::Value()), ""};
     one.text = Shorten(PartName(computed, c), 40) + one.path + " ";
     one.text += place.remark.empty()
-                    ? "is " + Shorten(eval::ToString(one.computed), 80) + ", but " + Shorten(PartName(logged, c), 40) +
-                          one.path + " is " + Shorten(eval::ToString(one.logged), 80)
+                    ? "is " + ShownText(one.computed, 80) + ", but " + Shorten(PartName(logged, c), 40) + one.path +
+                          " is " + ShownText(one.logged, 80)
                     : place.remark;
     differences.push_back(std::move(one));
   }

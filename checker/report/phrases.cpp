@@ -5,8 +5,10 @@
 #include <functional>
 
 #include "checker/refine/event_number.h"
+#include "checker/refine/explain/abridged_text.h"
 #include "checker/refine/order/all_orders.h"
 #include "checker/report/results.h"
+#include "checker/report/value_phrases.h"
 #include "checker/value/value_order.h"
 #include "tla/source/text.h"
 #include "trace/value/doubt_kind.h"
@@ -67,6 +69,7 @@ std::string Seconds(double seconds) {
 }
 
 std::string EventText(const refine::EventReference& event) {
+  if (event.is_model_step) return "the step to state " + std::to_string(event.index);
   // The log of a trace specification is a sequence, whose file is not known.
   if (event.file.empty() && event.line > 0 && event.id.node.empty()) return "line " + std::to_string(event.line);
   return "event " + trace::PrintableLine(refine::EventNumber(event));
@@ -92,7 +95,7 @@ std::string EventName(const refine::EventReference& event) {
   if (event.action.empty()) return text + part;
   bool is_first = true;
   for (const auto& [name, value] : event.arguments) {
-    text += (is_first ? "" : ", ") + name + " = " + Shorten(value, 40);
+    text += (is_first ? "" : ", ") + name + " = " + value;
     is_first = false;
   }
   return trace::PrintableLine(text + ")") + part;
@@ -106,24 +109,27 @@ std::string WriterText(const refine::EventReference& event, const std::optional<
 }
 
 std::string ElementText(const refine::BlamedElement& element, const std::optional<refine::EventReference>& rejected) {
-  using Kind = refine::BlamedElement::Kind;
-  using Origin = refine::BlamedElement::Origin;
-  const std::string relation = element.kind == Kind::kItem  ? "item " + std::to_string(element.position) + " of "
-                               : element.kind == Kind::kKey ? "a key of "
-                                                            : "in ";
-  std::string text = Shorten(eval::ToString(element.value), 120) + (element.is_present ? " is " : " is not ") +
-                     relation + Shorten(element.location, 80);
-  if (element.origin == Origin::kUnknown) return text;
-  if (element.origin == Origin::kInitial)
-    return text + (element.is_present ? " since the start" : ": no earlier step added it");
-  const char* verb = element.kind == Kind::kItem ? "written" : element.is_present ? "added" : "removed";
-  return text + ": " + verb + " by " + WriterText(element.event, rejected);
+  return ShownText(element.value, 120) + ElementPredicate(element, rejected);
 }
 
 std::string ChangeText(const refine::ForbiddenChange& change) {
-  const std::string place = Shorten(change.location, 80);
-  const std::string before = change.before ? Shorten(eval::ToString(*change.before), 80) : "";
-  const std::string after = change.after ? Shorten(eval::ToString(*change.after), 80) : "";
+  const std::string place = trace::PrintableLine(change.location);
+  // A sequence is shown by the items that it gains or loses.
+  if (!change.is_element && change.before && change.after && change.before->is_sequence() &&
+      change.after->is_sequence() && !(refine::FitsIn(*change.before, 40) && refine::FitsIn(*change.after, 40))) {
+    std::span<const eval::Value> was = change.before->items();
+    std::span<const eval::Value> is = change.after->items();
+    const auto begin = static_cast<std::size_t>(std::ranges::mismatch(was, is, eval::ValueSame()).in1 - was.begin());
+    const bool gains = is.size() > was.size();
+    if (!gains) std::swap(was, is);
+    if (is.size() == was.size() + 1 && std::ranges::equal(was.subspan(begin), is.subspan(begin + 1), eval::ValueSame()))
+      return place + (gains ? " gains item " : " loses item ") + std::to_string(begin + 1) + ", " + ShownText(is[begin]);
+  }
+  const auto text = [](const std::optional<eval::Value>& value, const std::optional<eval::Value>& other) {
+    return value ? trace::PrintableLine(refine::ContrastText(*value, other.value_or(eval::Value()))) : "";
+  };
+  const std::string before = text(change.before, change.after);
+  const std::string after = text(change.after, change.before);
   if (change.is_element) return place + (change.after ? " gains " + after : " loses " + before);
   if (!change.before) return place + " is new, with " + after;
   return place + (change.after ? " changes from " + before + " to " + after : " is removed, and was " + before);
@@ -134,7 +140,7 @@ std::string NearestActionText(const refine::Explanation& explanation) {
   if (text.empty() || explanation.arguments.empty()) return text;
   const char* separator = "(";
   for (const auto& [name, value] : explanation.arguments) {
-    text.append(separator).append(name).append(" = ").append(Shorten(eval::ToString(value), 40));
+    text.append(separator).append(name).append(" = ").append(ShownText(value, 40));
     separator = ", ";
   }
   return text + ")";
@@ -151,9 +157,9 @@ std::string DifferenceText(const observe::Candidates::Difference& difference, co
   const std::string name =
       Shorten(difference.span.is_known() ? OneLine(sources.TextOf(difference.span)) : difference.name, 100);
   if (!difference.has) return name + " is FALSE";
-  return name + " is " + Shorten(eval::ToString(*difference.has), 80) +
+  return name + " is " + ShownText(*difference.has, 80) +
          (difference.is_of_event ? ", the line says " : ", the rule needs ") +
-         Shorten(eval::ToString(difference.wanted), 80);
+         ShownText(difference.wanted, 80);
 }
 
 std::string WritingHint(const observe::Mismatch& mismatch, const program::Program& program) {
@@ -283,7 +289,7 @@ bool IsFirstSuspect(const refine::CheckResult& result) {
 std::string BoundText(const liveness::Obligation& owed) {
   std::string text;
   for (const auto& [name, value] : owed.bound)
-    text += (text.empty() ? " for " : ", ") + name + " = " + Shorten(eval::ToString(value), 40);
+    text += (text.empty() ? " for " : ", ") + name + " = " + ShownText(value, 40);
   return text;
 }
 

@@ -88,6 +88,8 @@ struct CheckCase {
   std::shared_ptr<const RejectedEvent> rejected = {};   // at which the canonical order ended; null: it is not known
   std::shared_ptr<const Divergences> divergences = {};  // what follows the first failure
 
+  std::string obligation_line = {};  // under a mapping: the line of OldestObligation, as it is written
+
   // "@" and the instance of the specification; empty if the trace has only one.
   [[nodiscard]] std::string instance_suffix() const {
     return program && !program->instance.empty() ? "@" + program->instance : "";

@@ -3,6 +3,7 @@
 #include "checker/report/phrases.h"
 #include "checker/report/stuck.h"
 #include "checker/report/text.h"
+#include "checker/report/value_phrases.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::report {
@@ -25,14 +26,14 @@ void WriteStuckState(const eval::State& state, const program::Program& program, 
   html.Put("h3", "", "The state").Open("table", "values").Open("tbody");
   for (std::size_t slot = 0; slot < state.size(); ++slot) {
     html.Open("tr").Put("td", "name", program.spec->variables[slot].name);
-    html.Put("td", "value", Shorten(eval::ToString(state[slot]), kShownValueBytesMax)).Close();
+    html.Put("td", "value", ShownText(state[slot], kShownValueBytesMax)).Close();
   }
   html.Close().Close();
 }
 
 void WriteStuckSections(const Stuck& stuck, HtmlWriter& html) {
   if (const std::string doubt = NotProvedText(stuck); !doubt.empty()) html.Put("p", "open", doubt);
-  if (stuck.line) html.Put("pre", "line", Shorten(eval::ToString(*stuck.line), kShownValueBytesMax));
+  if (stuck.line) html.Put("pre", "line", ShownText(*stuck.line, kShownValueBytesMax));
   if (!stuck.remark.empty()) html.Put("p", "", stuck.remark);
   for (std::size_t i = 0; i < stuck.explanations().size(); ++i) {
     const refine::Explanation& explanation = stuck.explanations()[i];

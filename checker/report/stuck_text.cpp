@@ -3,6 +3,7 @@
 #include "checker/report/phrases.h"
 #include "checker/report/stuck.h"
 #include "checker/report/text.h"
+#include "checker/report/value_phrases.h"
 #include "checker/value/value_order.h"
 #include "trace/value/printable.h"
 
@@ -93,7 +94,7 @@ std::string StuckReportText(const Stuck& stuck) {
   }
   if (stuck.kind == Stuck::Kind::kNoStep && stuck.is_proved() && stuck.state_count > 1 && !stuck.explanations().empty())
     out += "  " + std::to_string(stuck.state_count) + " states reach this line, and the nearest one is shown\n";
-  if (stuck.line) out += "\n  the line   " + Shorten(eval::ToString(*stuck.line), kLineBytesMax) + "\n";
+  if (stuck.line) out += "\n  the line   " + ShownText(*stuck.line, kLineBytesMax) + "\n";
   if (!stuck.remark.empty()) out += "  " + trace::PrintableLine(stuck.remark) + "\n";
   for (std::size_t i = 0; i < stuck.explanations().size(); ++i) WriteStuckExplanation(stuck, i, out);
   if (stuck.unlisted_count > 0) out += "  and " + Counted(stuck.unlisted_count, "more action") + "\n";

@@ -9,14 +9,17 @@
 #include "checker/liveness/progress.h"
 #include "checker/refine/coverage/sensitivity.h"
 #include "checker/refine/event_number.h"
+#include "checker/refine/explain/abridged_text.h"
 #include "checker/report/basis.h"
 #include "checker/report/divergences.h"
 #include "checker/report/entity_text.h"
 #include "checker/report/named_states.h"
 #include "checker/report/part_name.h"
 #include "checker/report/phrases.h"
+#include "checker/report/reason_text.h"
 #include "checker/report/shown_repairs.h"
 #include "checker/report/stuck.h"
+#include "checker/report/value_phrases.h"
 #include "checker/value/value_order.h"
 #include "trace/value/accepted_doubts.h"
 #include "trace/value/printable.h"
@@ -28,133 +31,24 @@ using Truth = eval::ConjunctValue::Truth;
 
 namespace {
 
-std::string SetBy(const refine::Writer& writer, const CheckCase& c) {
-  return (writer.container.empty() ? "set by " : PrintableLine(writer.container) + " was last changed by ") +
-         WriterText(writer.event, c.result.failed_at) +
-         (writer.former_location.empty() ? "" : ", as " + Shorten(writer.former_location, 80));
-}
-
-// A set that is too long for its line begins with the elements in question.
-std::string ValueText(const eval::Value& value, const std::string& location, const refine::Explanation& explanation,
-                      std::size_t length_max) {
-  const std::string text = eval::ToString(value);
-  if (text.size() <= length_max || !value.is_set()) return Shorten(text, length_max);
-  std::string first;
-  eval::Value rest = value;
-  for (const refine::BlamedElement& element : explanation.elements) {
-    if (element.location != location || !rest.Contains(element.value) || rest.size() == 1) continue;
-    first += eval::ToString(element.value) + ", ";
-    rest = rest.WithoutElement(element.value);
-  }
-  return Shorten(eval::ToString(rest).insert(1, first), length_max);
-}
-
-// By name: the value that was printed last. Inside an operator the same name may have another one.
-using ShownValues = std::map<std::string, std::string>;
-
-void WriteElements(const std::string& location, const refine::Explanation& explanation, const CheckCase& c,
-                   ShownValues& shown, std::size_t indent, std::string& out) {
-  for (const refine::BlamedElement& element : explanation.elements) {
-    const std::string text = element.location == location ? ElementText(element, c.result.failed_at) : "";
-    if (!text.empty() && shown.emplace(text, "").second) out += std::string(8 + indent, ' ') + text + "\n";
-  }
-}
-
-// Values of a false formula's parts, those that say nothing new left out.
-void WriteParts(const std::vector<eval::ConjunctValue::Part>& parts, const tla::Span& whole,
-                const refine::Explanation& explanation, const CheckCase& c, ShownValues& shown,
-                std::string& out, bool names_places = false, std::size_t indent = 0) {
-  for (const auto& part : parts) {
-    if (!part.variable.empty() && !part.is_primed)
-      WriteElements(observe::PathText(part.variable, part.path), explanation, c, shown, indent, out);
-  }
-  for (const auto& part : parts) {
-    const std::string text = PartName(part, c);
-    const std::string value = eval::ToString(part.value);
-    const std::string location = observe::PathText(part.variable, part.path);
-    if (part.span == whole && part.variable.empty()) continue;
-    if (std::exchange(shown[text], value + location) == value + location) continue;
-    out += std::string(8 + indent, ' ') + Pad(Shorten(text, 40), 28 - indent) + " = " +
-           ValueText(part.value, location, explanation, 120);
-    if (const std::string place = names_places ? PlaceName(part, c) : ""; !place.empty())
-      out += "   that is " + Shorten(place, 80);
-    if (!part.variable.empty() && !part.is_primed) {
-      for (const auto& writer : explanation.written_by) {
-        if (writer.location == location && !writer.is_of_element) out += "   " + SetBy(writer, c);
-      }
-    }
-    out += "\n";
-  }
-}
-
-void WriteCauses(const std::vector<eval::ConjunctValue::Cause>& causes, const refine::Explanation& explanation,
-                 const CheckCase& c, ShownValues& shown, std::string& out) {
-  for (const eval::ConjunctValue::Cause& cause : causes) {
-    const std::size_t indent = std::min(2 * cause.depth, 8);
-    const std::string lead = std::string(6 + indent, ' ') + CauseLead(cause) + " ";
-    out += Pad(lead + Shorten(OneLine(c.sources->TextOf(cause.span)), 70 - lead.size()), 70) +
-           Pad(cause.is_true ? " TRUE" : " FALSE", 8) + PlaceText(*c.sources, cause.span) + "\n";
-    WriteParts(cause.parts, cause.span, explanation, c, shown, out, !cause.expr.is_valid(), indent);
-  }
-}
-
-bool Reads(const std::vector<eval::ConjunctValue::Part>& parts, const std::string& location) {
-  return std::ranges::any_of(parts, [&](const eval::ConjunctValue::Part& part) {
-    return !part.variable.empty() && !part.is_primed && observe::PathText(part.variable, part.path) == location;
-  });
-}
-
-// The parts and causes of a false formula. Elements that would stand before the first blamed value come at the end.
-void WriteReasons(const std::vector<eval::ConjunctValue::Part>& parts, const tla::Span& span,
-                  const std::vector<eval::ConjunctValue::Cause>& causes, const refine::Explanation& explanation,
-                  const CheckCase& c, std::string& out) {
-  const auto reader_of = [&](const std::string& location) -> std::size_t {
-    if (Reads(parts, location)) return 0;
-    const auto cause = std::ranges::find_if(causes, [&](const auto& one) { return Reads(one.parts, location); });
-    return 1 + static_cast<std::size_t>(cause - causes.begin());
-  };
-  const std::size_t first = explanation.written_by.empty() ? 0 : reader_of(explanation.written_by.front().location);
-  ShownValues shown;
-  std::string last;
-  for (const refine::BlamedElement& element : explanation.elements) {
-    if (first <= causes.size() && reader_of(element.location) < first)
-      WriteElements(element.location, explanation, c, shown, 0, last);
-  }
-  WriteParts(parts, span, explanation, c, shown, out);
-  WriteCauses(causes, explanation, c, shown, out);
-  // No part names the entry that an EXCEPT reads as @.
-  for (const refine::Writer& writer : explanation.written_by) {
-    const auto holds_it = [&](const eval::ConjunctValue::Part& part) {
-      return !part.variable.empty() && writer.location.starts_with(observe::PathText(part.variable, part.path));
-    };
-    if (!explanation.mismatch && reader_of(writer.location) > causes.size() && std::ranges::any_of(parts, holds_it))
-      out += "        " + Shorten(writer.location, 80) + ": " + SetBy(writer, c) + "\n";
-  }
-  out += last;
-}
-
 void WriteConjunct(const eval::ConjunctValue& conjunct, const refine::Explanation& explanation, const CheckCase& c,
                    std::string& out) {
   const tla::Span& span = c.program->expr(conjunct.expr).span;
-  const bool is_false = conjunct.truth == Truth::kFalse;
-  const char* truth = is_false                          ? "FALSE"
-                      : conjunct.truth == Truth::kTrue  ? "TRUE"
-                      : conjunct.truth == Truth::kError ? "error"
-                                                        : "?";
-  out += is_false ? "  > " : "    ";
-  out += Pad(Shorten(OneLine(c.sources->TextOf(span)), 64), 66);
-  out += is_false ? Pad(truth, 7) + PlaceText(*c.sources, span) + "\n" : std::string(truth) + "\n";
-  if (!is_false) return;
-  WriteReasons(conjunct.parts, span, conjunct.causes, explanation, c, out);
-  if (conjunct.expected && explanation.changes.empty()) out += "        the spec says " + Shorten(eval::ToString(*conjunct.expected), 200) + "\n";
+  out += ReasonText({conjunct.expr, conjunct.parts, span, conjunct.truth == Truth::kTrue}, conjunct.causes, explanation, c);
+  if (conjunct.expected && explanation.changes.empty()) out += "        the spec says " + ShownText(*conjunct.expected, 200) + "\n";
+}
+
+// The conjuncts before it explain nothing, and later ones may be false only because it is.
+void WriteFirstFalse(const std::vector<eval::ConjunctValue>& conjuncts, const refine::Explanation& explanation,
+                     const CheckCase& c, std::string& out) {
+  const auto first = std::ranges::find(conjuncts, Truth::kFalse, &eval::ConjunctValue::truth);
+  if (first != conjuncts.end()) WriteConjunct(*first, explanation, c, out);
 }
 
 void WriteFormula(const refine::Explanation& explanation, const CheckCase& c, std::string& out) {
   if (!explanation.formula) return;
   const tla::Span& span = explanation.formula->span;
-  out += "  > " + Pad(Shorten(OneLine(c.sources->TextOf(span)), 64), 66) + Pad("FALSE", 7) +
-         PlaceText(*c.sources, span) + "\n";
-  WriteReasons(explanation.formula->parts, span, explanation.formula->causes, explanation, c, out);
+  out += ReasonText({{}, explanation.formula->parts, span}, explanation.formula->causes, explanation, c);
   for (const SideDifference& difference : SideDifferences(*explanation.formula, c))
     out += "      " + PrintableLine(difference.text) + "\n";
   if (!explanation.constant.empty() && !c.config_file.empty() &&
@@ -164,7 +58,7 @@ void WriteFormula(const refine::Explanation& explanation, const CheckCase& c, st
   if (candidates.nearest.empty()) return;
   out += "    " + CandidatesText(candidates, *c.sources) + ":\n";
   for (const observe::Candidates::Candidate& candidate : candidates.nearest) {
-    out += "      " + Shorten(eval::ToString(candidate.value), 300) + "\n";
+    out += "      " + ShownText(candidate.value, 300) + "\n";
     for (const observe::Candidates::Difference& difference : candidate.differences)
       out += "        " + DifferenceText(difference, *c.sources) + "\n";
   }
@@ -172,6 +66,11 @@ void WriteFormula(const refine::Explanation& explanation, const CheckCase& c, st
 
 // Where the event gives none of the action's arguments, their names show that it has some.
 std::string ClaimText(refine::EventReference event, const CheckCase& c) {
+  for (auto& [name, text] : event.arguments) {
+    for (const auto& [claimed, value] : c.result.explanations.front().claimed_arguments) {
+      if (claimed == name && !value.is_scalar()) text = refine::AbridgedText(value, 120);
+    }
+  }
   const auto action = c.program && event.arguments.empty() ? c.program->spec->FindDefinition(event.action) : std::nullopt;
   if (!action) return EventName(event);
   for (const resolve::Parameter& parameter : c.program->spec->definition(*action).parameters)
@@ -180,13 +79,17 @@ std::string ClaimText(refine::EventReference event, const CheckCase& c) {
 }
 
 void WriteLine(const CheckCase& c, std::string& out) {
+  // The last line of a run is not to blame for the work that is pending there.
+  if (const refine::EventReference* const since = OldestObligation(c)) {
+    if (!c.obligation_line.empty()) out += "  pending since      " + StuckText({*since, c.obligation_line}) + "\n";
+    return;
+  }
   if (!c.line_text.empty()) out += "  the line           " + Shorten(c.line_text, 600) + "\n";
 }
 
 void WriteRule(const tla::Span& rule, const CheckCase& c, std::string& out) {
   if (!rule.is_known()) return;
-  out += "  the rule           " + Shorten(OneLine(c.sources->TextOf(rule)), 160) + "   " + PlaceText(*c.sources, rule) +
-         "\n";
+  out += FormulaLines("  the rule           ", FormulaText(rule, c), PlaceText(*c.sources, rule));
 }
 
 // Conjuncts that cannot hold together, none of them dispensable: the reason, by the solver.
@@ -196,39 +99,33 @@ void WriteCore(const refine::Explanation& explanation, const CheckCase& c, std::
   out += explanation.core_has_observation ? ", with the places that were observed:\n" : ":\n";
   for (const auto expr : explanation.core) {
     const tla::Span& span = c.program->expr(expr).span;
-    out += "      core " + Pad(Shorten(OneLine(c.sources->TextOf(span)), 58), 66) + PlaceText(*c.sources, span) + "\n";
+    out += FormulaLines("      core ", FormulaText(span, c), "       " + PlaceText(*c.sources, span));
   }
-}
-
-std::string WithoutLineComments(std::string_view formula) {
-  std::string out;
-  bool is_in_string = false;
-  for (std::size_t i = 0; i < formula.size(); ++i) {
-    if (!is_in_string && formula.substr(i).starts_with("\\*")) {
-      i = std::min(formula.find('\n', i), formula.size()) - 1;
-      continue;
-    }
-    is_in_string = is_in_string != (formula[i] == '"');
-    if (is_in_string && formula[i] == '\\' && i + 1 < formula.size()) out += formula[i++];
-    out += formula[i];
-  }
-  return out;
 }
 
 void WriteDifference(const observe::Mismatch& m, const refine::Explanation& explanation, const CheckCase& c,
                      std::string& out) {
   const std::string path = observe::PathText(*c.program, m.path);
   out += "    " + PrintableLine(path + (m.remark.empty() ? "" : " " + m.remark)) + "\n";
-  ShownValues shown;
-  WriteElements(path, explanation, c, shown, 0, out);
-  out += "        the event says  " + Shorten(m.found, 200) + "\n";
-  out += "        the spec has    " + (m.expected ? Shorten(eval::ToString(*m.expected), 200) : "no such place") + "\n";
+  for (const refine::BlamedElement& element : explanation.elements) {
+    const std::string line = "        " + ElementText(element, c.result.failed_at) + "\n";
+    if (element.location == path && out.find(line) == std::string::npos) out += line;
+  }
+  const bool are_long = m.found_value && m.expected && !refine::FitsIn(*m.expected, 200);
+  const std::string found = are_long                                ? refine::ContrastText(*m.found_value, *m.expected)
+                            : m.found_value && m.found.size() > 200 ? ShownText(*m.found_value, 200)
+                                                                    : Shorten(m.found, 600);
+  const std::string expected = are_long     ? refine::ContrastText(*m.expected, *m.found_value)
+                               : m.expected ? ShownText(*m.expected, 200)
+                                            : "no such place";
+  out += "        the event says  " + PrintableLine(found) + "\n";
+  out += "        the spec has    " + PrintableLine(expected) + "\n";
   for (const auto& writer : explanation.written_by) {
     if (writer.location != path || writer.is_of_element) continue;
     // The writer is that of the value before the step.
     const eval::Value* const was = observe::ValueAt(explanation.before, m.path);
     const bool is_kept = was == nullptr || (m.expected && eval::Same(*was, *m.expected));
-    out += "        " + (is_kept ? "" : "before, it was  " + Shorten(eval::ToString(*was), 80) + "   ") + SetBy(writer, c) +
+    out += "        " + (is_kept ? "" : "before, it was  " + ShownText(*was, 80) + "   ") + SetByText(writer, c) +
            "\n";
   }
   if (const std::string hint = WritingHint(m, *c.program); !hint.empty()) out += "        hint: " + hint + "\n";
@@ -253,15 +150,12 @@ void WriteExplanation(const refine::Explanation& explanation, const CheckCase& c
   if (!explanation.remark.empty()) out += "    " + PrintableLine(explanation.remark) + "\n";
   if (!explanation.nearest_action.empty() && explanation.remark.find(explanation.nearest_action) == std::string::npos)
     out += "    the nearest action is " + NearestActionText(explanation) + "\n";
-  for (const auto& conjunct : explanation.conjuncts) WriteConjunct(conjunct, explanation, c, out);
+  WriteFirstFalse(explanation.conjuncts, explanation, c, out);
   WriteFormula(explanation, c, out);
   for (const refine::ForbiddenChange& change : explanation.changes) out += "    but " + ChangeText(change) + "\n";
   WriteCore(explanation, c, out);
-  if (explanation.clause.is_known() && explanation.conjuncts.empty()) {
-    out += "  > " + Pad(Shorten(OneLine(c.sources->TextOf(explanation.clause)), 64), 66) + Pad("FALSE", 7) +
-           PlaceText(*c.sources, explanation.clause) + "\n";
-    WriteReasons(explanation.clause_parts, explanation.clause, explanation.clause_causes, explanation, c, out);
-  }
+  if (explanation.clause.is_known() && explanation.conjuncts.empty())
+    out += ReasonText({{}, explanation.clause_parts, explanation.clause}, explanation.clause_causes, explanation, c);
   if (explanation.mismatch) WriteDifference(*explanation.mismatch, explanation, c, out);
   for (const observe::Mismatch& more : explanation.also) WriteDifference(more, explanation, c, out);
   WriteAlike(explanation, out);
@@ -269,20 +163,15 @@ void WriteExplanation(const refine::Explanation& explanation, const CheckCase& c
     out += "  the hidden action " + NearestActionText({.arguments = blocked.arguments, .nearest_action = blocked.action}) +
            (explanation.blocked.size() > 1 ? " comes near" : " comes nearest") +
            " to explaining this, but could not happen\n";
-    for (const auto& conjunct : blocked.conjuncts) WriteConjunct(conjunct, {}, c, out);
+    WriteFirstFalse(blocked.conjuncts, {}, c, out);
   }
 }
 
 void WriteEntity(const refine::EntityHistory& entity, std::string& out) {
-  out += std::string(entity.is_whole ? "  earlier" : "  the last") + " steps with " + entity.name + " = " +
-         Shorten(eval::ToString(entity.value), 120) + ":\n";
-  for (refine::EventReference event : entity.events) {
-    for (auto& [name, value] : event.arguments) {
-      constexpr std::size_t kRepeatedMax = 16;
-      if (value.size() > kRepeatedMax && value == eval::ToString(entity.value)) value = "...";
-    }
-    out += "    " + EventText(event) + ", " + EventName(event) + "\n";
-  }
+  out += std::string(entity.is_whole ? "  earlier" : "  the last") + " steps with " +
+         (refine::FitsIn(entity.value, 60) ? entity.name + " = " + ShownText(entity.value) : "this " + entity.name) + ":\n";
+  for (const refine::EventReference& event : entity.events)
+    out += "    " + EventText(event) + ", " + EventName(WithoutRepeated(event, entity.value, "the same")) + "\n";
 }
 
 // Choices that lead to the refused event, and were all tried.
@@ -296,7 +185,7 @@ void WriteOpenArguments(const CheckCase& c, std::string& out) {
       out += (i == 0                        ? " = "
               : i + 1 == open.values.size() ? " or "
                                             : ", ") +
-             Shorten(eval::ToString(open.values[i]), 40);
+             ShownText(open.values[i], 40);
     out += "\n";
   }
 }
@@ -315,7 +204,7 @@ void WriteRepairs(const CheckCase& c, std::string& out) {
   if (omitted > 0 && !shown.empty()) out += "  and " + std::to_string(omitted) + " more; --json lists all\n";
   std::string in_vain;
   for (const refine::Repair& repair : r.repairs) {
-    if (!repair.helps) in_vain += "    " + PrintableLine(repair.text) + "\n";
+    if (!repair.helps) in_vain += (in_vain.empty() ? "" : "; ") + PrintableLine(repair.text);
   }
   const auto may_be_late = [](const refine::Repair* repair) {
     return repair->kind == refine::RepairKind::kHidden && (repair->is_partly_tried || repair->refused_then > 0);
@@ -324,7 +213,7 @@ void WriteRepairs(const CheckCase& c, std::string& out) {
     out += "  hint: search the later lines for the unreported step; if it is there, it happened or was logged "
            "too late\n";
   }
-  if (!in_vain.empty()) out += "  tried, does not help:\n" + in_vain;
+  if (!in_vain.empty()) out += "  tried, does not help: " + in_vain + "\n";
 }
 
 void WriteHidden(const CheckCase& c, std::string& out) {
@@ -337,7 +226,7 @@ void WriteHidden(const CheckCase& c, std::string& out) {
     out += ": " + use.action + "(";
     for (std::size_t k = 0; k < use.arguments.size(); ++k) {
       out +=
-          (k > 0 ? ", " : "") + use.arguments[k].first + " = " + Shorten(eval::ToString(use.arguments[k].second), 40);
+          (k > 0 ? ", " : "") + use.arguments[k].first + " = " + ShownText(use.arguments[k].second, 40);
     }
     out += use.count > 1 ? ") x" + std::to_string(use.count) + "\n" : ")\n";
   }
@@ -379,8 +268,8 @@ void WriteLiveness(const CheckCase& c, std::string& out) {
     if (!property.reason.empty()) out += ", " + property.reason;
     out += "\n";
     for (const liveness::Obligation& owed : property.owed) {
-      const std::string text = owed.span.is_known() ? OneLine(c.sources->TextOf(owed.span)) : "a part of it";
-      out += "    owed since " + SinceText(owed, c.owed_since) + BoundText(owed) + ": " + Shorten(text, 64) + "   " +
+      const std::string text = owed.span.is_known() ? FormulaText(owed.span, c) : "a part of it";
+      out += "    owed since " + SinceText(owed, c.owed_since) + BoundText(owed) + ": " + text + "   " +
              PlaceText(*c.sources, owed.span) + "\n";
     }
   }
@@ -442,7 +331,9 @@ void WriteCoverage(const CheckCase& c, bool with_time, std::string& out) {
   // Only the walk along an order counts actions, and it may have had no time.
   const bool is_counted = !r.orders || !r.limit || r.limit->name != "seconds" || !r.explanations.empty();
   if (is_counted) out += "; " + std::to_string(taken) + " of " + std::to_string(r.coverage.size()) + " actions seen";
-  if (is_counted && !r.vacuity.never_taken.empty()) {
+  // What a rejected trace has not exercised says nothing about its fault.
+  const bool is_rejected = r.verdict == refine::Verdict::kViolates && !r.explanations.empty() && !c.entities;
+  if (is_counted && !is_rejected && !r.vacuity.never_taken.empty()) {
     out += " (never: ";
     for (std::size_t i = 0; i < r.vacuity.never_taken.size(); ++i)
       out += (i > 0 ? ", " : "") + r.vacuity.never_taken[i];
@@ -459,7 +350,7 @@ void WriteCoverage(const CheckCase& c, bool with_time, std::string& out) {
   write_list("  invariants that held vacuously, and that only unlogged actions exercise: ", unlogged.invariants);
   if (const std::optional<SlowFormula>& slow = c.slow_formula; slow && with_time && c.sources) {
     constexpr std::size_t kFormulaBytesMax = 100;
-    const std::string formula = OneLine(WithoutLineComments(c.sources->TextOf(slow->span)));
+    const std::string formula = FormulaText(slow->span, c);
     out += "  slow: " + std::to_string(std::lround(100 * slow->share)) + " % of the time went to " +
            PrintableLine(trace::Utf8Prefix(formula, kFormulaBytesMax)) +
            (formula.size() > kFormulaBytesMax ? "..." : "") + "   " + PlaceText(*c.sources, slow->span);
@@ -489,7 +380,7 @@ void WriteCoverage(const CheckCase& c, bool with_time, std::string& out) {
   }
   WriteSensitivity(r, out);
   for (const std::string& name : r.vacuity.trivial_invariants) {
-    out += "  note: " + name + " never had a true antecedent; it says nothing about this trace\n";
+    if (!is_rejected) out += "  note: " + name + " never had a true antecedent; it says nothing about this trace\n";
   }
   out += WarningsText(r);
   if (!r.limit || !(r.limit->is(refine::LimitKind::kStrict) || r.limit->is(refine::LimitKind::kStrictDoubts))) return;
@@ -665,19 +556,53 @@ std::string VerdictsText(const std::vector<CheckCase>& cases) {
   for (auto first = cases.begin(); first != cases.end();) {
     const auto last = std::find_if(first, cases.end(), [&](const CheckCase& c) { return c.trace != first->trace; });
     const auto conforms = [](const CheckCase& c) { return c.result.verdict == refine::Verdict::kConforms; };
-    if (last - first > 1 && !std::all_of(first, last, conforms)) {
-      out += PrintableLine(first->trace) + ", judged by " + std::to_string(last - first) + " specifications:\n";
+    if (const auto count = std::count_if(first, last, std::not_fn(conforms)); count > 1) {
+      out += PrintableLine(first->trace) + " does not pass " + std::to_string(count) + " of its " +
+             std::to_string(last - first) + " specifications:\n";
       for (auto c = first; c != last; ++c) {
+        if (conforms(*c)) continue;
         const refine::CheckResult& r = c->result;
         out += "  " + Pad(refine::NameOf(r.verdict), 13) + (r.spec.empty() ? c->spec_file : r.spec) +
                PrintableLine(c->instance_suffix());
-        if (!conforms(*c) && r.failed_at && r.failed_at->index > 0) out += ", at " + FailedEventText(*c);
+        if (r.failed_at && r.failed_at->index > 0) out += ", at " + FailedEventText(*c);
         out += "\n";
       }
     }
     first = last;
   }
   return out;
+}
+
+namespace {
+
+std::string PassLine(const CheckCase& c) {
+  const auto doubt_count = std::ranges::count(c.result.doubts, false, &trace::Doubt::is_note);
+  const std::uint64_t answered = c.result.solver.queries - c.result.solver.unknown;
+  return Heading(c) + CheckSummary(c) +
+         (answered > 0 ? "; Z3 answered " + std::to_string(answered) + (answered == 1 ? " query" : " queries") : "") +
+         (doubt_count > 0 ? "; --json lists " + Counted(static_cast<std::uint64_t>(doubt_count), "warning") : "") + "\n";
+}
+
+}  // namespace
+
+std::string ChecksText(const std::vector<CheckCase>& cases) {
+  const auto violates = [](const CheckCase& c) { return c.result.verdict == refine::Verdict::kViolates; };
+  std::string out;
+  for (auto first = cases.begin(); first != cases.end();) {
+    const auto last = std::find_if(first, cases.end(), [&](const CheckCase& c) { return c.trace != first->trace; });
+    const bool is_sorted = last - first > 1 && std::any_of(first, last, violates);
+    std::multimap<std::uint64_t, std::string> violations;  // by event
+    for (; first != last; ++first) {
+      if (is_sorted && violates(*first)) {
+        violations.emplace(first->result.failed_at ? first->result.failed_at->index : 0, CheckText(*first));
+      } else {
+        out += is_sorted && first->result.verdict == refine::Verdict::kConforms ? PassLine(*first) : CheckText(*first);
+      }
+      out += UnseenText(*first);
+    }
+    for (const auto& [event, text] : violations) out += (out.empty() ? "" : "\n") + text;
+  }
+  return out + VerdictsText(cases);
 }
 
 std::string CheckText(const CheckCase& c) {
@@ -735,7 +660,8 @@ std::string CheckSummary(const CheckCase& c) {
     case refine::Verdict::kConforms: return "conforms to " + r.spec;
     case refine::Verdict::kViolates: {
       const bool has_claim = has_event && !r.explanations.empty() && !r.failed_at->action.empty();
-      const std::string reason = ViolationReason(c);
+      const refine::EventReference* const since = OldestObligation(c);
+      const std::string reason = ViolationReason(c) + (since != nullptr ? ", with work pending since " + EventText(*since) : "");
       return r.spec + " violated" + at + (IsFirstSuspect(r) ? " (the first suspect)" : "") + (has_claim ? ", " + ClaimText(*r.failed_at, c) : "") +
              (reason.empty() ? "" : ": " + reason) + UnacceptedSummary(c);
     }

@@ -9,6 +9,8 @@ namespace kelpie::report {
 
 // Ends with a line break. What a tired engineer reads in a red CI run.
 [[nodiscard]] std::string CheckText(const CheckCase& c);
+// All results of a call. Beside a violation of the same trace, a pass takes one line and comes first.
+[[nodiscard]] std::string ChecksText(const std::vector<CheckCase>& cases);
 // The beginning of CheckText for a violation: the verdict and its explanation. Empty for other verdicts.
 [[nodiscard]] std::string TextBeforeRepairs(const CheckCase& c);
 // CheckText without the time taken and the replay command, so that it depends on the result alone.
@@ -23,7 +25,7 @@ namespace kelpie::report {
 [[nodiscard]] std::string NoVerdictReason(const CheckCase& c);
 // Which specifications of a folder see no event of the case's trace; empty: none was asked, or all do.
 [[nodiscard]] std::string UnseenText(const CheckCase& c);
-// A line for each specification that judged a trace, where there were several and not all are content; else empty.
+// A line for each specification that a trace does not pass, if there are several such; else empty.
 [[nodiscard]] std::string VerdictsText(const std::vector<CheckCase>& cases);
 // The states, or the values in them (--at, --eval).
 [[nodiscard]] std::string StatesAtText(const StatesAt& at);

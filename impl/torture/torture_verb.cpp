@@ -128,7 +128,7 @@ void CheckGuards(const std::string& checker, const std::string& folder, TortureR
   command.insert(command.end(), {"--", folder + "/trace"});
   const int exit = ChildProcess(command, folder + "/guards.txt").Wait();
   const std::string output = server::ReadWholeFile(folder + "/guards.txt").value_or("");
-  constexpr std::string_view kCount = "\n  Z3 answered ";
+  constexpr std::string_view kCount = " Z3 answered ";
   for (std::size_t at = output.find(kCount); at != std::string::npos; at = output.find(kCount, at + 1))
     report.query_count += std::strtoull(output.c_str() + at + kCount.size(), nullptr, 10);
   if (exit == cluster::kExitOk) return;

@@ -93,8 +93,8 @@ TEST_F(SpecsTest, AllSpecificationsThatCanBeFound) {
   EXPECT_EQ(Check({Path("run.jsonl")}).exit, 0);  // the one that the trace names is content
   const VerbRun all = Check({Path("run.jsonl"), "--all-specs"});
   EXPECT_EQ(all.exit, 1) << all.out;
-  const std::string verdicts = all.out.substr(all.out.find("judged by"));
-  EXPECT_EQ(verdicts, "judged by 2 specifications:\n  conforms     Count\n  violates     CountSlow, at event 2 (run.jsonl:3)\n");
+  EXPECT_TRUE(all.out.starts_with(Path("run.jsonl") + ": conforms to Count\n" + Path("run.jsonl") + ": no event")) << all.out;
+  EXPECT_NE(all.out.find("\n\n" + Path("run.jsonl") + ": CountSlow violated at event 2 (run.jsonl:3)"), std::string::npos) << all.out;
   EXPECT_NE(all.out.find("no event for CountBounded, Other"), std::string::npos) << all.out;
   EXPECT_NE(all.out.find("--all-specs\n"), std::string::npos) << "the command that repeats it";
 }

@@ -66,6 +66,8 @@ kelpie_law(order_oracle_law_nightly_test OF evidence_order_law_test SECONDS 90
   COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/order_law_test.py -k _law_each_)
 kelpie_covers(evidence_stuck_test PATHS checker/explore/ checker/eval/action/ checker/tlc/)
 kelpie_law(stuck_law_nightly_test OF evidence_stuck_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/stuck_test.py -k _law_)
+kelpie_law(offenders_law_nightly_test OF evidence_offenders_test
+  COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/offenders_test.py -k _law_)
 kelpie_law(blame_law_nightly_test OF evidence_blame_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/blame_test.py -k _law_)
 kelpie_law(slicing_law_nightly_test OF evidence_slicing_laws_test
   COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/slicing_laws_test.py -k _law_)

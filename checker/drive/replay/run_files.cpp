@@ -6,6 +6,7 @@
 
 #include "checker/base/assert.h"
 #include "checker/driver/trace_check.h"
+#include "checker/refine/explain/abridged_text.h"
 #include "trace/file/json_write.h"
 
 namespace kelpie::drive {
@@ -17,7 +18,7 @@ void NameRejectedStep(refine::CheckResult& result) {
   if (!result.failed_at || !result.failed_at->action.empty() || result.explanations.empty()) return;
   result.failed_at->action = result.explanations.front().action;
   for (const auto& [name, value] : result.explanations.front().arguments)
-    result.failed_at->arguments.emplace_back(name, value.is_scalar() ? eval::ToString(value) : "...");
+    result.failed_at->arguments.emplace_back(name, refine::AbridgedText(value));
 }
 
 }  // namespace
@@ -79,6 +80,7 @@ void RunFiles::Rename(report::CheckCase& c) const {
   for (refine::Explanation& explanation : c.result.explanations) {
     for (refine::Writer& writer : explanation.written_by) rename(writer.event.file);
     for (refine::BlamedElement& element : explanation.elements) rename(element.event.file);
+    if (explanation.last_held) rename(explanation.last_held->event.file);
     if (!explanation.entity) continue;
     for (refine::EventReference& event : explanation.entity->events) rename(event.file);
   }

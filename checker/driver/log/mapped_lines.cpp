@@ -5,6 +5,7 @@
 #include "checker/driver/input/read_warnings.h"
 #include "checker/refine/verdict_builder.h"
 #include "checker/report/phrases.h"
+#include "checker/report/value_phrases.h"
 #include "trace/file/json_write.h"
 #include "trace/file/raw_text.h"
 #include "trace/file/run.h"
@@ -55,6 +56,8 @@ void QuoteFailedLine(report::CheckCase& c, const trace::file::ReaderOptions& opt
       r.verdict == refine::Verdict::kViolates || r.verdict == refine::Verdict::kEvaluation || !r.explanations.empty();
   if (has_failed && trace::file::IsReadOnce(c.trace)) return;
   c.line_text = has_failed && r.failed_at ? LineOf(*r.failed_at, options) : "";
+  const refine::EventReference* const since = has_failed ? report::OldestObligation(c) : nullptr;
+  c.obligation_line = since != nullptr ? LineOf(*since, options) : "";
 }
 
 std::optional<refine::LimitReached> AddLineDoubts(const trace::Doubts& doubts, bool may_check_error_text,

@@ -62,7 +62,7 @@ const refine::BlamedElement* ElementOfWriter(const refine::Writer& writer, const
 }
 
 const char* DeedOf(const refine::BlamedElement* element) {
-  if (element == nullptr || element->kind == refine::BlamedElement::Kind::kItem) return "wrote";
+  if (element == nullptr || element->kind == refine::BlamedElement::Kind::kItem || element->is_changed) return "wrote";
   return element->is_present ? "added" : "removed";
 }
 
@@ -79,7 +79,13 @@ void WriteBlamedElement(const refine::BlamedElement& element, trace::file::JsonB
 void WriteBlameFields(const refine::Explanation& explanation, trace::file::JsonBuilder& json) {
   constexpr std::size_t kBytesMax = 200;
   json.Key("writers").Array();
-  for (const refine::Writer& writer : explanation.written_by) {
+  std::vector<refine::Writer> writers = explanation.written_by;
+  if (const auto& held = explanation.last_held; held && !held->changes.empty()) {
+    std::erase_if(writers, [](const refine::Writer& one) { return one.container == one.location; });
+    if (std::ranges::none_of(writers, [&](const refine::Writer& one) { return one.event.index == held->event.index; }))
+      writers.insert(writers.begin(), {held->changes.front().location, held->event});
+  }
+  for (const refine::Writer& writer : writers) {
     const refine::BlamedElement* const element = ElementOfWriter(writer, explanation);
     std::string place = report::Shorten(writer.container.empty() ? writer.location : writer.container, kBytesMax);
     if (element != nullptr && element->kind == refine::BlamedElement::Kind::kItem)

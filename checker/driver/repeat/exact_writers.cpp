@@ -48,6 +48,7 @@ void TakeWriters(refine::CheckResult& again, refine::CheckResult& result) {
       continue;
     to.written_by = std::move(from.written_by);
     to.elements = std::move(from.elements);
+    to.last_held = std::move(from.last_held);
     to.entity = std::move(from.entity);
     to.lacks_behavior = false;
   }

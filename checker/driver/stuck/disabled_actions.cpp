@@ -7,6 +7,7 @@
 #include "checker/eval/work_limit.h"
 #include "checker/refine/explain/differences.h"
 #include "checker/report/phrases.h"
+#include "checker/report/value_phrases.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::driver {
@@ -36,7 +37,7 @@ std::string DescribeConflict(const program::Program& program, const eval::State&
   constexpr std::size_t kPlacesShownMax = 3;
   constexpr std::size_t kValueBytesMax = 160;
   const auto text = [&](const std::optional<eval::Value>& value) {
-    return value ? report::Shorten(eval::ToString(*value), kValueBytesMax) : "absent";
+    return value ? report::ShownText(*value, kValueBytesMax) : "absent";
   };
   const std::string& name = program.spec->variables[slot].name;
   std::erase_if(conjunct.parts, [&](const auto& part) { return part.variable == name && part.path.empty(); });

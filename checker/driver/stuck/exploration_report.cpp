@@ -12,6 +12,8 @@
 #include "checker/explore/monitor.h"
 #include "checker/explore/store/state_store.h"
 #include "checker/explore/tlc/trace_spec.h"
+#include "checker/refine/explain/abridged_text.h"
+#include "checker/refine/explain/blame.h"
 #include "checker/report/phrases.h"
 
 namespace kelpie::driver {
@@ -69,6 +71,22 @@ void ExplorationReport::Make(eval::Evaluator& evaluator, const explore::StateSto
 
 namespace {
 
+refine::GivenPath PathOfCounterexample(const program::Program& program, const std::vector<explore::TraceState>& trace) {
+  const auto step = [&program, &trace](std::size_t index) {
+    refine::EventReference event{.index = index + 1, .is_model_step = true};
+    event.id.seq = event.index;
+    const std::optional<eval::ActionInstance>& action = trace[index].action;
+    if (!action || !action->definition.is_valid()) return event;
+    event.action = program.spec->definition(action->definition).name;
+    for (const auto& [name, value] : action->arguments) event.arguments.emplace_back(name, refine::AbridgedText(value));
+    return event;
+  };
+  return {.state_count = trace.size(),
+          .state = [&trace](std::size_t index) { return trace[index].state; },
+          .step = step,
+          .rejected = {.index = trace.size() + 1, .is_model_step = true}};
+}
+
 // A pass says nothing of the lines that were not read.
 void WarnOfUnreadLog(report::Stuck& stuck) {
   if (stuck.kind == report::Stuck::Kind::kWholeLog) {
@@ -117,6 +135,9 @@ std::uint64_t ExplorationReport::Explain(eval::Evaluator& evaluator, const explo
   if (result.outcome == explore::Outcome::kDeadlock && !stuck.has_position()) {
     evaluator.options().running->LookAt(result.trace.size());
     ExplainDisabled(evaluator, result.trace.back().state, stuck);
+    for (refine::Explanation& explanation : stuck.explained.result.explanations)
+      refine::AddWritersAlong(evaluator.program(), PathOfCounterexample(evaluator.program(), result.trace),
+                              explanation);
   }
   return level;
 }

@@ -6,6 +6,7 @@
 #include "checker/eval/running.h"
 #include "checker/explore/action_of_step.h"
 #include "checker/explore/store/state_store.h"
+#include "checker/refine/explain/abridged_text.h"
 #include "checker/refine/explain/blame.h"
 #include "checker/value/value_order.h"
 
@@ -50,8 +51,7 @@ refine::EventReference StepNamer::Name(const FoundPath& path, std::size_t index)
     if (!eval::SameState(successor.state, after)) return true;
     const eval::ActionInstance action = successor.action();
     if (action.definition.is_valid()) event.action = evaluator_.program().spec->definition(action.definition).name;
-    for (const auto& [name, value] : action.arguments)
-      event.arguments.emplace_back(name, value.is_scalar() ? eval::ToString(value) : "...");
+    for (const auto& [name, value] : action.arguments) event.arguments.emplace_back(name, refine::AbridgedText(value));
     return false;
   });
   if (event.is_hidden_step && !event.action.empty()) event.action.insert(0, "hidden ");
@@ -88,13 +88,21 @@ void StepNamer::AddWriters(const FoundPath& path, refine::Explanation& explanati
       explanation.name.empty() && !eval::SameState(explanation.before, path.Borrowed(path.size() - 1));
   const auto state = [&](std::size_t index) { return index < path.size() ? path.Borrowed(index) : explanation.before; };
   const auto step = [&](std::size_t index) {
-    if (index < path.size()) return Name(path, index);
+    if (index < path.size()) {
+      refine::EventReference event = Name(path, index);
+      evaluator_.options().running->LookAt(path.size());  // the formulas stay those of the rejected line
+      return event;
+    }
     refine::EventReference event = EventAt(log_.Of(path.Last(), path.size()));
     event.part = 1;
     event.part_count = 2;
     return event;
   };
-  const refine::GivenPath given{path.size() + (is_between ? 1 : 0), state, step};
+  refine::GivenPath given{path.size() + (is_between ? 1 : 0), state, step};
+  given.own_state = [&](std::size_t index) { return index < path.size() ? path.StateAt(index) : explanation.before; };
+  given.rejected = EventAt(log_.Of(path.Last(), path.size()));
+  given.cursor_slots.assign(log_.access().slots.begin(), log_.access().slots.end());
+  evaluator_.options().running->LookAt(path.size());
   refine::AddWritersAlong(evaluator_.program(), given, explanation);
   // Each line sets the cursor.
   const std::string cursor = log_.variable_name();

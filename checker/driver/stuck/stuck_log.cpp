@@ -10,6 +10,7 @@
 #include "checker/refine/explain/clause.h"
 #include "checker/refine/explain/explainer.h"
 #include "checker/report/phrases.h"
+#include "checker/report/value_phrases.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::driver {
@@ -222,7 +223,7 @@ void StuckLog::ExplainStates(const std::vector<FoundPath>& paths, std::int64_t p
   if (const std::optional<eval::Value> next = log_.LineAt(position + 1); next && log_.reads_ahead()) {
     constexpr std::size_t kNextLineBytesMax = 400;
     stuck_.remark = "the step may also read line " + std::to_string(position + 1) + ", " +
-                    report::Shorten(eval::ToString(*next), kNextLineBytesMax);
+                    report::ShownText(*next, kNextLineBytesMax);
   }
   if (!survey.constraint.empty()) stuck_.remark = survey.constraint + " excludes each step that Next allows";
   if (!misses.selected.empty()) return AddExplanations(paths, std::move(misses.selected));

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "checker/eval/action/formula_instance.h"
 #include "checker/eval/action/part_collector.h"
 #include "checker/eval/expr/enumeration.h"
 #include "checker/eval/scoped_value.h"
@@ -18,6 +19,7 @@ NodeId AssertedCondition(const Interpreter& in, NodeId id) {
 
 void ConjunctExplainer::Describe(NodeId id, Value* f) {
   conjunct_.expr = in_.node(id).origin;
+  if (conjunct_.truth == ConjunctValue::Truth::kFalse) conjunct_.instance = CaptureFormula(in_, id, f);
   conjunct_.parts =
       conjunct_.truth == ConjunctValue::Truth::kFalse ? Explain(id, f, false) : CollectParts(in_, id, f, nullptr);
 }
@@ -30,14 +32,53 @@ std::vector<ConjunctValue::Part> ConjunctExplainer::Explain(NodeId id, Value* f,
   } catch (const EvalFailure&) {
     // The causes that were found so far are still right.
   }
-  if (conjunct_.causes.size() > count) return CollectParts(in_, id, f, nullptr);
-  return CollectParts(in_, id, f, [&](NodeId choice) { AddConditions(choice, f); });
+  if (conjunct_.causes.size() == count)
+    return CollectParts(in_, id, f, [&](NodeId choice) { AddConditions(choice, f); });
+  std::vector<ConjunctValue::Part> parts = CollectParts(in_, id, f, nullptr);
+  AddPathsOfSets(id, f, parts);
+  return parts;
+}
+
+void ConjunctExplainer::AddPathsOfSets(NodeId id, Value* f, std::vector<ConjunctValue::Part>& parts) {
+  const Node& node = in_.node(id);
+  const bool is_let = node.op == Opcode::kInline && !in_.code().calls[node.b].definition.is_valid();
+  if (node.op == Opcode::kNot || node.op == Opcode::kCount || is_let) return AddPathsOfSets(node.a, f, parts);
+  if (node.op != Opcode::kForAll && node.op != Opcode::kExists) return;
+  for (const Binder& binder : in_.code().bound(node)) {
+    if (binder.set == kNoNode) continue;
+    for (ConjunctValue::Part& part : CollectParts(in_, binder.set, f, [](NodeId) {})) {
+      const auto is_same = [&](const ConjunctValue::Part& other) {
+        return other.variable == part.variable && std::ranges::equal(other.path, part.path, ValueSame());
+      };
+      if (!part.variable.empty() && std::ranges::none_of(parts, is_same)) parts.push_back(std::move(part));
+    }
+  }
+}
+
+bool ConjunctExplainer::AddEnclosing(NodeId action, NodeId id, Value* f) {
+  const Node& node = in_.node(action);
+  // A child has a smaller id than its parent.
+  if (action <= id || !node.is_step() || node.op == Opcode::kMemo) return action == id;
+  bool is_inside = false;
+  program::ForEachChild(in_.code(), node, [&](NodeId child) { is_inside = is_inside || AddEnclosing(child, id, f); });
+  if (!is_inside || node.op != Opcode::kExists) return is_inside;
+  const auto is_read = [&](SlotId slot) { return std::ranges::binary_search(in_.CapturedSlots(id), slot); };
+  const auto binds_name = [&](const Binder& binder) { return std::ranges::any_of(binder.slots, is_read); };
+  if (std::ranges::none_of(in_.code().bound(node), binds_name)) return true;
+  Cause cause{node.origin, {}, in_.SpanOf(action), false, Cause::Role::kBinding};
+  AddPathsOfSets(action, f, cause.parts);
+  if (!cause.parts.empty()) cause.instance = CaptureFormula(in_, action, f);
+  if (!cause.instance) return true;
+  std::ranges::fill(cause.instance->after, Value::Unset());
+  conjunct_.enclosing.push_back(std::move(cause));
+  return true;
 }
 
 bool ConjunctExplainer::AddCause(NodeId id, Value* f, bool truth, Cause::Role role) {
   if (is_full()) return false;
   const std::size_t index = conjunct_.causes.size();
-  conjunct_.causes.push_back({in_.node(id).origin, {}, in_.SpanOf(id), truth, role, depth_});
+  conjunct_.causes.push_back(
+      {in_.node(id).origin, {}, in_.SpanOf(id), truth, role, depth_, CaptureFormula(in_, id, f)});
   const ScopedValue depth(depth_, static_cast<std::uint8_t>(depth_ + (role == Cause::Role::kReason ? 0 : 1)));
   std::vector<ConjunctValue::Part> parts = Explain(id, f, truth);
   conjunct_.causes[index].parts = std::move(parts);

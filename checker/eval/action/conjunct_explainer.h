@@ -22,11 +22,16 @@ class ConjunctExplainer {
   void Describe(NodeId id, Value* f);
   // Adds why this IF, CASE or implication takes its branch.
   void AddConditions(NodeId choice, Value* f);
+  // Adds each \E of the action that takes a name of the conjunct `id` from a collection of the state. Returns whether
+  // the action contains that conjunct. Requires: both have the frame `f`.
+  bool AddEnclosing(NodeId action, NodeId id, Value* f);
 
  private:
   using Cause = ConjunctValue::Cause;
 
   [[nodiscard]] std::vector<ConjunctValue::Part> Explain(NodeId id, Value* f, bool truth);
+  // Adds the paths of the state that the sets of a quantifier are made of.
+  void AddPathsOfSets(NodeId id, Value* f, std::vector<ConjunctValue::Part>& parts);
   // These return whether they have added a cause. Requires: the node has that truth.
   bool AddCause(NodeId id, Value* f, bool truth, Cause::Role role = Cause::Role::kReason);
   bool Follow(NodeId id, Value* f, bool truth);

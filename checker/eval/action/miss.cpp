@@ -107,6 +107,10 @@ bool MissRecorder::Record(NodeId id, Value* f, std::optional<std::uint32_t> slot
   for (const Choice* choice = choice_; choice != nullptr; choice = choice->outer) {
     if (choice->request == saved) ConjunctExplainer(in_, missed).AddConditions(choice->node, choice->frame);
   }
+  const bool is_claimed = in_.now().claimed != kNoNode;
+  const NodeId action = is_claimed ? in_.now().claimed : in_.now().action;
+  if (best.is_guard && action != kNoNode && f == (is_claimed ? in_.now().claimed_frame : in_.now().action_frame))
+    ConjunctExplainer(in_, missed).AddEnclosing(action, id, f);
   missed.slot = slot;
   missed.expected = std::move(expected);
   conjuncts.push_back(std::move(missed));

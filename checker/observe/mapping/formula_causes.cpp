@@ -46,7 +46,7 @@ class CauseFinder {
                                    e.kind == ExprKind::kLet || e.kind == ExprKind::kAnd;
     if (role == Role::kReason && only_holds_others && Follow(term, truth, bound)) return true;
     const std::size_t index = found_.causes.size();
-    found_.causes.push_back({{}, {}, e.span, truth, role, depth_});
+    found_.causes.push_back({{}, {}, e.span, truth, role, depth_, inspector_.InstanceOf(term)});
     const eval::ScopedValue depth(depth_, static_cast<std::uint8_t>(depth_ + (role == Role::kReason ? 0 : 1)));
     Parts parts = Explain(term, truth, bound);
     found_.causes[index].parts = std::move(parts);
@@ -139,6 +139,7 @@ class CauseFinder {
 FalseFormula DescribeFormula(FormulaInspector& inspector, resolve::ExprId formula) {
   FalseFormula found{inspector.expr(formula).span, inspector.expr(formula).level < resolve::Level::kAction, {}};
   if (inspector.TruthOf({formula}) == false) {
+    found.instance = inspector.InstanceOf({formula});
     found.parts = CauseFinder(inspector, found).Explain({formula}, false, {});
   } else {
     inspector.AddParts({formula}, found.parts);

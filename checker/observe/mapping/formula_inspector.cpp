@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "checker/base/assert.h"
+#include "checker/eval/action/formula_instance.h"
 #include "checker/eval/scoped_value.h"
 #include "checker/value/value_order.h"
 #include "tla/resolve/expr_parts.h"
@@ -79,6 +80,20 @@ std::optional<Value> FormulaInspector::ValueOf(Term term) {
 std::optional<bool> FormulaInspector::TruthOf(Term term) {
   const std::optional<Value> value = ValueOf(term);
   return value && value->is_bool() ? std::optional(value->as_bool()) : std::nullopt;
+}
+
+std::shared_ptr<eval::FormulaInstance> FormulaInspector::InstanceOf(Term term) const {
+  // The inspector may still add to the program, so the evaluator is made when it is first needed.
+  auto truth_in = [term, program = editor_.program(), constants = constants_, options = options_,
+                   evaluator = std::shared_ptr<eval::Evaluator>()](eval::State before, eval::State after) mutable {
+    if (!evaluator) evaluator = std::make_shared<eval::Evaluator>(program, constants, options);
+    before.resize(program->spec->variables.size());
+    after.resize(before.size());
+    const eval::Result<Value> value = evaluator->Evaluate(term.id, term.is_primed ? &after : &before, &after);
+    return value.ok() && value.value().is_bool() ? std::optional(value.value().as_bool()) : std::nullopt;
+  };
+  return std::make_shared<eval::FormulaInstance>(
+      eval::FormulaInstance{&program(), before_, after_, std::move(truth_in)});
 }
 
 FormulaInspector::Sources FormulaInspector::SourcesOf(ExprId id) {

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "checker/base/assert.h"
+#include "checker/refine/explain/abridged_text.h"
 #include "checker/refine/replay.h"
 #include "checker/value/value_order.h"
 
@@ -19,10 +20,14 @@ namespace {
 
 using NamedValues = std::vector<std::pair<std::string, Value>>;
 
-std::vector<std::pair<std::string, std::string>> ScalarTexts(const NamedValues& arguments) {
+std::vector<std::pair<std::string, std::string>> ArgumentTexts(const NamedValues& arguments,
+                                                               const NamedValues& claimed = {}) {
   std::vector<std::pair<std::string, std::string>> texts;
   texts.reserve(arguments.size());
-  for (const auto& [name, value] : arguments) texts.emplace_back(name, value.is_scalar() ? ToString(value) : "...");
+  for (const auto& [name, value] : arguments) {
+    const auto other = std::ranges::find(claimed, name, &NamedValues::value_type::first);
+    texts.emplace_back(name, other != claimed.end() ? ContrastText(value, other->second) : AbridgedText(value));
+  }
   return texts;
 }
 
@@ -32,18 +37,14 @@ bool HasElement(const Value* container, const Question& question) {
   return container->is_function() && container->Apply(question.element) != nullptr;
 }
 
-// Turns the question into one about an element that mentions its values, if the two sets differ in one.
-bool FindMention(const Value* was, const Value* is, Question& question) {
-  const auto as_set = [](const Value* value) {
-    return value != nullptr && value->is_set() ? *value : Value::SetFromSorted({});
-  };
-  as_set(is).ForEachDifference(as_set(was), [&](const Value& element, bool) {
-    if (!MentionsAll(element, question.element)) return true;
-    question.kind = Question::Kind::kMember;
-    question.element = element;
-    return false;
-  });
-  return question.kind == Question::Kind::kMember;
+bool HaveCommonPart(const Value& was, const Value& is) {
+  if (was.is_scalar() || is.is_scalar() || was.is_set() != is.is_set()) return false;
+  if (was.is_sequence() && is.is_sequence() && was.size() != is.size()) return was.size() > 0 && is.size() > 0;
+  for (std::size_t i = 0; i < is.size(); ++i) {
+    const Value* const item = is.is_set() ? nullptr : was.Apply(is.Key(i));
+    if (is.is_set() ? was.Contains(is.item(i)) : item != nullptr && eval::Same(*item, is.item(i))) return true;
+  }
+  return false;
 }
 
 }  // namespace
@@ -62,7 +63,7 @@ void DescribeAction(const program::Program& program, const eval::ClaimedAction& 
   if (claim.paths == nullptr) return;
   const auto named = std::ranges::find(program.actions, claim.paths->definition, &program::ActionOperator::definition);
   event.action = named != program.actions.end() ? named->name : program.spec->definition(claim.paths->definition).name;
-  event.arguments = ScalarTexts(ClaimedArguments(program, claim));
+  event.arguments = ArgumentTexts(ClaimedArguments(program, claim));
 }
 
 Behavior::Behavior(Stepper& stepper, const Way& way, std::uint64_t rejected)
@@ -77,15 +78,19 @@ bool Behavior::Settles(const Moves& moves, const State& before, const State& aft
   observe::StatePath former = question.path;
   const Moves::Outcome outcome = moves.Follow(before, after, former);
   if (outcome == Moves::Outcome::kUnclear) return true;
-  const Value* const was = outcome == Moves::Outcome::kNew ? nullptr : observe::ValueAt(before, former);
-  const Value* const is = observe::ValueAt(after, question.path);
+  const Value* was = outcome == Moves::Outcome::kNew ? nullptr : observe::ValueAt(before, former);
+  const Value* is = observe::ValueAt(after, question.path);
+  const bool is_entry = question.kind == Question::Kind::kKey && question.offends_with;
+  for (const Value** table : {&was, &is}) {
+    if (is_entry) *table = HasElement(*table, question) ? (*table)->Apply(question.element) : nullptr;
+  }
   bool has_changed = was == nullptr || is == nullptr ? was != is : !was->is_same_object(*is);
-  if (has_changed && question.kind == Question::Kind::kMentions) {
-    has_changed = FindMention(was, is, question);
-  } else if (question.kind == Question::Kind::kMember || question.kind == Question::Kind::kKey) {
+  if (question.kind == Question::Kind::kMember || (question.kind == Question::Kind::kKey && !is_entry)) {
     has_changed = has_changed && HasElement(was, question) != HasElement(is, question);
   } else if (has_changed && was != nullptr && is != nullptr) {
-    has_changed = !eval::Same(*was, *is);
+    has_changed = !eval::Same(*was, *is) && !(question.offends_with && question.offends_with(was->Copied()));
+    answer.is_changed = has_changed;
+    answer.is_partial = has_changed && HaveCommonPart(*was, *is);
   }
   if (has_changed) {
     answer.origin = Origin::kEvent;
@@ -97,45 +102,61 @@ bool Behavior::Settles(const Moves& moves, const State& before, const State& aft
   return outcome == Moves::Outcome::kNew;
 }
 
-std::vector<Behavior::Answer> Behavior::Ask(const std::vector<Question>& questions) {
-  constexpr std::size_t kRunLength = 256;  // steps between two states that are kept
+std::vector<Behavior::Answer> Behavior::AskAlong(const Moves& moves, const GivenPath& path,
+                                                 const std::vector<Question>& questions) {
   std::vector<Answer> answers;
   answers.reserve(questions.size());
   for (const Question& question : questions) answers.push_back({.asked = question});
-  const auto apply = [&](std::size_t position, State& state) {
-    for (const StateEdit& edit : steps_[position]->edits) ApplyEdit(edit, state);
-  };
-  std::vector<State> starts;
-  State state = steps_.front()->state;
-  for (std::size_t position = 1; position < steps_.size(); ++position) {
-    if ((position - 1) % kRunLength == 0) starts.push_back(state);
-    apply(position, state);
+  State after = path.state(path.state_count - 1);
+  for (std::size_t i = path.state_count - 1; i > 0 && std::ranges::any_of(answers, &Answer::is_open); --i) {
+    State before = path.state(i - 1);
+    for (Answer& answer : answers) {
+      if (!answer.is_open || !Settles(moves, before, after, answer)) continue;
+      answer.is_open = false;
+      if (answer.origin == Origin::kEvent) answer.event = path.step(i);
+    }
+    after = std::move(before);
   }
   for (Answer& answer : answers) {
-    answer.is_open = !last_step_ || !Settles(moves_, state, last_step_->first, answer);
-    if (last_step_ && answer.origin == Origin::kEvent) answer.event = last_step_->second;
-  }
-  for (std::size_t run = starts.size(); run-- > 0 && std::ranges::any_of(answers, &Answer::is_open);) {
-    const std::size_t first = run * kRunLength + 1;
-    std::vector<State> states = {std::move(starts[run])};
-    for (std::size_t position = first; position < std::min(first + kRunLength, steps_.size()); ++position) {
-      states.push_back(states.back());
-      apply(position, states.back());
-    }
-    for (std::size_t i = states.size() - 1; i-- > 0;) {
-      for (Answer& answer : answers) {
-        if (!answer.is_open || !Settles(moves_, states[i], states[i + 1], answer)) continue;
-        answer.is_open = false;
-        if (answer.origin != Origin::kEvent) continue;
-        answer.event = Describe(first + i);
-        NameAction(*steps_[first + i], states[i], states[i + 1], answer.event);
-      }
-    }
-  }
-  for (Answer& answer : answers) {
-    if (is_whole() && std::exchange(answer.is_open, false)) answer.origin = Origin::kInitial;
+    if (path.is_whole && std::exchange(answer.is_open, false)) answer.origin = Origin::kInitial;
   }
   return answers;
+}
+
+State Behavior::StateAt(std::size_t position) {
+  constexpr std::size_t kRunLength = 256;
+  if (last_step_ && position == steps_.size()) return last_step_->first;
+  KELPIE_ASSERT(position < steps_.size(), "the behavior has this state");
+  const auto apply = [&](std::size_t step, State& state) {
+    for (const StateEdit& edit : steps_[step]->edits) ApplyEdit(edit, state);
+  };
+  const std::size_t run = position / kRunLength;
+  if (run_starts_.empty()) run_starts_.push_back(steps_.front()->state);
+  while (run_starts_.size() <= run) {
+    State state = run_starts_.back();
+    for (std::size_t i = 1; i <= kRunLength; ++i) apply((run_starts_.size() - 1) * kRunLength + i, state);
+    run_starts_.push_back(std::move(state));
+  }
+  if (std::exchange(run_index_, run) != run) run_ = {run_starts_[run]};
+  while (run_.size() <= position % kRunLength) {
+    run_.push_back(run_.back());
+    apply(run * kRunLength + run_.size() - 1, run_.back());
+  }
+  return run_[position % kRunLength];
+}
+
+GivenPath Behavior::Path() {
+  const auto step = [this](std::size_t position) {
+    if (last_step_ && position == steps_.size()) return last_step_->second;
+    EventReference event = Describe(position);
+    const State after = StateAt(position);
+    NameAction(*steps_[position], StateAt(position - 1), after, event);
+    return event;
+  };
+  return {.state_count = steps_.size() + (last_step_ ? 1 : 0),
+          .state = [this](std::size_t position) { return StateAt(position); },
+          .step = step,
+          .is_whole = is_whole()};
 }
 
 bool Behavior::is_whole() const { return steps_.front()->kind == WitnessKind::kInitial && steps_.front()->index == 0; }
@@ -144,7 +165,10 @@ EventReference Behavior::Describe(std::size_t position) const {
   const WayStep& step = *steps_[position];
   EventReference event{
       .id = step.event, .index = step.index, .file = step.file.text(), .offset = step.offset, .line = step.line};
-  if (step.claim) DescribeAction(stepper_.program(), *step.claim, event);
+  if (step.claim && step.claim->paths != nullptr) {
+    DescribeAction(stepper_.program(), *step.claim, event);
+    event.arguments = ArgumentTexts(ClaimedArguments(stepper_.program(), *step.claim), claimed_);
+  }
   event.is_hidden_step = step.kind == WitnessKind::kHidden;
   if (event.is_hidden_step) event.action.insert(0, "hidden ");
   if (step.kind != WitnessKind::kStep && step.kind != WitnessKind::kEffect) return event;
@@ -172,7 +196,7 @@ void Behavior::NameAction(const WayStep& step, const State& before, const State&
              [&](const eval::Successor& successor) {
                const eval::ActionInstance action = successor.action();
                instances.emplace(action.definition.is_valid() ? program.spec->definition(action.definition).name : "",
-                                 ScalarTexts(action.arguments));
+                                 ArgumentTexts(action.arguments));
                return instances.size() < 2 || event.is_hidden_step;
              });
   if (instances.empty() || instances.begin()->first.empty()) return;

@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "checker/eval/work_limit.h"
 #include "checker/observe/state_terms.h"
 #include "checker/refine/explain/behavior.h"
+#include "checker/refine/explain/collection_blame.h"
 #include "checker/refine/explain/explainer.h"
 #include "checker/refine/explain/history.h"
 #include "checker/value/value_order.h"
@@ -33,29 +35,6 @@ std::optional<EntityHistory> ChooseEntity(const std::vector<std::pair<std::strin
   return std::nullopt;
 }
 
-// Nothing: the state has no such container, or no element was found that mentions the values.
-std::optional<BlamedElement> ElementOf(const program::Program& program, const Question& question,
-                                       const Behavior::Answer& answer, const eval::State& state) {
-  const Value* const value = observe::ValueAt(state, question.path);
-  if (value == nullptr || answer.asked.kind == Question::Kind::kMentions) return std::nullopt;
-  BlamedElement element{.path = question.path, .value = answer.asked.element, .origin = answer.origin};
-  element.event = answer.event;
-  if (question.kind == Question::Kind::kItem) {
-    element.kind = BlamedElement::Kind::kItem;
-    element.value = *value;
-    element.position = static_cast<std::uint64_t>(element.path.steps.back().as_int());
-    element.path.steps.pop_back();
-    element.is_present = true;
-  } else if (question.kind == Question::Kind::kKey) {
-    element.kind = BlamedElement::Kind::kKey;
-    element.is_present = value->is_function() && value->Apply(element.value) != nullptr;
-  } else {
-    element.is_present = value->is_set() && value->Contains(element.value);
-  }
-  element.location = observe::PathText(program, element.path);
-  return element;
-}
-
 // What the search knows without the steps: the last writers of the upper levels of the state.
 std::optional<Writer> LastWriter(const program::Program& program, const observe::StatePath& path,
                                  const Writers& present, const Writers& earlier) {
@@ -74,13 +53,20 @@ void AddAnswers(const program::Program& program, const std::vector<Question>& qu
                 const std::vector<Behavior::Answer>& answers,
                 const std::function<std::optional<Writer>(const observe::StatePath&)>& last_writer,
                 std::uint64_t rejected, Explanation& explanation) {
-  const bool is_after = explanation.check == Check::kInvariant && explanation.after;
   for (std::size_t i = 0; i < questions.size(); ++i) {
     const Question& question = questions[i];
     const Behavior::Answer& answer = answers[i];
     if (question.kind != Question::Kind::kValue) {
-      if (auto element = ElementOf(program, question, answer, is_after ? *explanation.after : explanation.before))
-        explanation.elements.push_back(std::move(*element));
+      std::optional<BlamedElement> element = ElementIn(program, question, StateOf(explanation));
+      if (!element) continue;
+      element->origin = answer.origin;
+      element->event = answer.event;
+      element->is_changed = answer.is_changed;
+      std::erase_if(explanation.elements, [&](const BlamedElement& other) {
+        return other.location == element->location && other.position == element->position &&
+               eval::Same(other.value, element->value);
+      });
+      explanation.elements.push_back(std::move(*element));
       continue;
     }
     const std::string location = observe::PathText(program, question.path);
@@ -98,7 +84,11 @@ void AddAnswers(const program::Program& program, const std::vector<Question>& qu
       writer = last_writer(question.path);
     }
     if (!writer) continue;
-    if (has_element && !writer->is_of_element && writer->container.empty()) writer->container = location;
+    // The last step to change a collection need not have touched what matters in it.
+    const Value* const value = observe::ValueAt(StateOf(explanation), question.path);
+    const bool is_partial =
+        has_element || (answer.is_open ? value != nullptr && !value->is_scalar() : answer.is_partial);
+    if (is_partial && !writer->is_of_element && writer->container.empty()) writer->container = location;
     explanation.written_by.push_back(std::move(*writer));
   }
   // An element behind the first value only bounds a quantifier. It stays there, unless the rejected event added it.
@@ -119,32 +109,41 @@ void Explainer::AddWriters(Explanation& explanation) {
   const resolve::ResolvedSpec* const mapping =
       terms != nullptr && terms->branches() == nullptr ? terms->states().module().spec.get() : nullptr;
   explanation.changes = FindForbiddenChanges(*program_.spec, mapping, explanation);
-  const std::vector<Question> questions = FindQuestions(*program_.spec, mapping, explanation);
-  std::optional<EntityHistory> entity;
-  if (step_.action) entity = ChooseEntity(ClaimedArguments(program_, *step_.action), questions);
+  if (step_.action) explanation.claimed_arguments = ClaimedArguments(program_, *step_.action);
+  EventReference rejected = context_.where;
+  if (step_.action) DescribeAction(program_, *step_.action, rejected);
+  const auto candidate = std::ranges::find_if(
+      frontier_, [&](const Candidate& one) { return eval::SameState(one.state, explanation.before); });
+  const bool has_steps = candidate != frontier_.end() && candidate->way && candidate->way->snapshot != nullptr;
+  const Budget& budget = stepper_.budget();
+  CollectionBlame collections(program_, mapping, {}, has_steps || budget.finds_writers ? budget.explain_work_max : 0,
+                              explanation);
+  std::vector<Question> questions = FindQuestions(*program_.spec, mapping, explanation);
+  collections.AddOffenders(rejected, questions);
+  std::optional<EntityHistory> entity = ChooseEntity(explanation.claimed_arguments, questions);
 
   const eval::State* const after =
       explanation.check == Check::kInvariant && explanation.after ? &*explanation.after : nullptr;
-  const auto candidate = std::ranges::find_if(
-      frontier_, [&](const Candidate& one) { return eval::SameState(one.state, explanation.before); });
   Writers present(program_.spec->variables.size());
   if (candidate != frontier_.end()) NoteHiddenWriting(*candidate, context_.where, present);
   if (after != nullptr) present.Note(explanation.before, *after, WritingOf(program_, step_, context_.where, present));
 
   std::vector<Behavior::Answer> answers;
-  if (candidate != frontier_.end() && candidate->way && candidate->way->snapshot != nullptr) {
+  if (has_steps) {
     Behavior behavior(stepper_, candidate->way, context_.where.index);
-    EventReference event = context_.where;
-    if (step_.action) DescribeAction(program_, *step_.action, event);
-    if (after != nullptr) behavior.Extend(*after, std::move(event));
+    behavior.ContrastWith(explanation.claimed_arguments);
+    if (after != nullptr) behavior.Extend(*after, std::move(rejected));
     answers = behavior.Ask(questions);
+    if (collections.needs_history()) collections.AddLastHeld(behavior.Path());
+    const bool lacks_states = explanation.last_held && explanation.last_held->kind == LastHeld::Kind::kUnknown;
     const bool lacks_events = entity && !behavior.AddEvents(*entity) && !entity->is_whole;
     // The search over orders keeps only the steps of its last window.
-    explanation.lacks_behavior = stepper_.budget().kept_steps_min == 0 && !behavior.is_whole() &&
-                                 (lacks_events || std::ranges::any_of(answers, &Behavior::Answer::is_open));
+    explanation.lacks_behavior =
+        stepper_.budget().kept_steps_min == 0 && !behavior.is_whole() &&
+        (lacks_events || lacks_states || std::ranges::any_of(answers, &Behavior::Answer::is_open));
     if (entity && !entity->events.empty()) explanation.entity = std::move(entity);
   } else {
-    explanation.lacks_behavior = entity || !questions.empty();
+    explanation.lacks_behavior = entity || !questions.empty() || collections.needs_history();
     for (const Question& question : questions) answers.push_back({.asked = question});
   }
   const auto last_writer = [&](const observe::StatePath& path) {
@@ -155,25 +154,11 @@ void Explainer::AddWriters(Explanation& explanation) {
 
 void AddWritersAlong(const program::Program& program, const GivenPath& path, Explanation& explanation) {
   explanation.changes = FindForbiddenChanges(*program.spec, nullptr, explanation);
-  const std::vector<Question> questions = FindQuestions(*program.spec, nullptr, explanation);
-  std::vector<Behavior::Answer> answers;
-  answers.reserve(questions.size());
-  for (const Question& question : questions) answers.push_back({.asked = question});
-  const Moves moves(*program.spec);
-  eval::State after = path.state(path.state_count - 1);
-  for (std::size_t i = path.state_count - 1; i > 0 && std::ranges::any_of(answers, &Behavior::Answer::is_open); --i) {
-    eval::State before = path.state(i - 1);
-    for (Behavior::Answer& answer : answers) {
-      if (!answer.is_open || !Behavior::Settles(moves, before, after, answer)) continue;
-      answer.is_open = false;
-      if (answer.origin == BlamedElement::Origin::kEvent) answer.event = path.step(i);
-    }
-    after = std::move(before);
-  }
-  for (Behavior::Answer& answer : answers) {
-    if (std::exchange(answer.is_open, false)) answer.origin = BlamedElement::Origin::kInitial;
-    answer.asked.element = answer.asked.element.Copied();
-  }
+  CollectionBlame collections(program, nullptr, path.cursor_slots, eval::WorkLimit::units_left(), explanation);
+  std::vector<Question> questions = FindQuestions(*program.spec, nullptr, explanation);
+  collections.AddOffenders(path.rejected, questions);
+  const std::vector<Behavior::Answer> answers = Behavior::AskAlong(Moves(*program.spec), path, questions);
+  if (collections.needs_history()) collections.AddLastHeld(path);
   AddAnswers(program, questions, answers, {}, 0, explanation);
 }
 

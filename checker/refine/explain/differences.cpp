@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "checker/refine/explain/abridged_text.h"
 #include "checker/value/function_changes.h"
 #include "checker/value/value_order.h"
 
@@ -35,7 +36,7 @@ std::string ListText(const std::vector<Value>& elements) {
   constexpr std::size_t kShownMax = 5;
   std::string text;
   for (std::size_t i = 0; i < elements.size() && i < kShownMax; ++i)
-    text += (i > 0 ? ", " : "") + eval::ShortText(elements[i]);
+    text += (i > 0 ? ", " : "") + AbridgedText(elements[i]);
   return elements.size() > kShownMax ? text + " and " + std::to_string(elements.size() - kShownMax) + " more" : text;
 }
 

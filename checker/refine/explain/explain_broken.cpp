@@ -1,6 +1,7 @@
 // What of a broken invariant or action property is false, and of which values.
 #include <algorithm>
 
+#include "checker/eval/action/formula_instance.h"
 #include "checker/eval/work_limit.h"
 #include "checker/program/formula_parts.h"
 #include "checker/refine/explain/differences.h"
@@ -22,15 +23,22 @@ eval::ConjunctValue DescribeFalse(const eval::Evaluator& search, const eval::Con
   // The constants of a trace specification come from files.
   options.running = search.options().running;
   if (options.running) options.outside = search.options().outside;
-  eval::Evaluator evaluator(judged, constants, options);
+  const auto evaluator = std::make_shared<eval::Evaluator>(judged, constants, options);
   const std::vector<std::optional<eval::Value>> next(after.begin(), after.end());
   eval::NearestMiss nearest;
   eval::SuccessorRequest request;
   request.pinned = &next;
   request.nearest = &nearest;
-  (void)evaluator.Successors(before, request, [](const eval::Successor&) { return true; });
+  (void)evaluator->Successors(before, request, [](const eval::Successor&) { return true; });
   for (eval::ConjunctValue& conjunct : nearest.conjuncts) {
-    if (conjunct.truth == Truth::kFalse) return std::move(conjunct);
+    if (conjunct.truth != Truth::kFalse) continue;
+    const auto keep_evaluator = [&](const auto& one) {
+      if (one.instance) one.instance->owner = evaluator;
+    };
+    keep_evaluator(conjunct);
+    std::ranges::for_each(conjunct.causes, keep_evaluator);
+    std::ranges::for_each(conjunct.enclosing, keep_evaluator);
+    return std::move(conjunct);
   }
   eval::ConjunctValue plain;
   plain.expr = formula;

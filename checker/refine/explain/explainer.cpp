@@ -7,6 +7,7 @@
 
 #include "checker/eval/work_limit.h"
 #include "checker/observe/state_terms.h"
+#include "checker/refine/explain/abridged_text.h"
 #include "checker/refine/explain/claimed_steps.h"
 #include "checker/refine/explain/clause.h"
 #include "checker/refine/explain/differences.h"
@@ -307,6 +308,7 @@ void Explainer::ExplainEffect(const State& state, const ObservedStep& said, cons
   Clause clause = FindClause(program, mismatch.path, is_own ? wrong->expr : body,
                              wrong != nullptr ? wrong->parts : std::vector<eval::ConjunctValue::Part>());
   explanation.clause = clause.span;
+  if (wrong != nullptr) explanation.clause_instance = wrong->instance;
   explanation.clause_parts = std::move(clause.parts);
   if (wrong != nullptr) explanation.clause_causes = CausesOfClause(clause.span, program.expr(wrong->expr).span, wrong->causes);
 }
@@ -351,7 +353,7 @@ namespace {
 std::string InstanceText(const std::string& name, const eval::ActionInstance& action) {
   std::string text = name;
   for (std::size_t i = 0; i < action.arguments.size(); ++i)
-    text += (i == 0 ? "(" : ", ") + action.arguments[i].first + " = " + eval::ShortText(action.arguments[i].second);
+    text += (i == 0 ? "(" : ", ") + action.arguments[i].first + " = " + AbridgedText(action.arguments[i].second);
   return action.arguments.empty() ? text : text + ")";
 }
 

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "checker/refine/explain/part_values.h"
+#include "checker/refine/explain/shown_formulas.h"
 #include "checker/value/value_order.h"
 #include "tla/resolve/expr_parts.h"
 
@@ -26,77 +27,10 @@ bool Mentions(const Value& value, const Value& wanted) {
          }));
 }
 
-// A number by itself is as likely a count or a limit as an id.
-bool MentionsAll(const Value& element, const Value& values) {
-  return !element.is_integer() &&
-         std::ranges::all_of(values.items(), [&](const Value& wanted) { return Mentions(element, wanted); });
-}
-
 namespace {
 
 constexpr int kDefinitionsMax = 8;  // nested ones that are looked into
 constexpr int kOperatorsMax = 2;    // the same, for the operators that a formula applies
-
-// A false formula or one of its causes.
-struct ShownFormula {
-  const ResolvedSpec* module = nullptr;  // null: its expression was not found
-  ExprId expr;
-  std::vector<Part> parts;
-  bool is_true = false;
-  std::vector<Part> inner_parts = {};  // of the cause after it
-};
-
-// The innermost of each false formula first.
-std::vector<ShownFormula> ShownFormulas(const ResolvedSpec& spec, const ResolvedSpec* mapping,
-                                        const Explanation& explanation) {
-  const auto locate = [&](ExprId expr, const tla::Span& span, const std::vector<Part>& parts, bool is_true) {
-    if (expr.is_valid()) return ShownFormula{&spec, expr, parts, is_true};
-    for (const ResolvedSpec* module : {mapping, &spec}) {
-      for (std::uint32_t i = 0; module != nullptr && span.is_known() && i < module->exprs.size(); ++i) {
-        if (module->exprs[i].span == span) return ShownFormula{module, ExprId{i}, parts, is_true};
-      }
-    }
-    return ShownFormula{nullptr, {}, parts, is_true};
-  };
-  std::vector<ShownFormula> all;
-  const auto add = [&](ShownFormula whole, const std::vector<eval::ConjunctValue::Cause>& causes) {
-    std::vector<ShownFormula> chain = {std::move(whole)};
-    for (const auto& cause : causes) {
-      chain.back().inner_parts = cause.parts;
-      chain.push_back(locate(cause.expr, cause.span, cause.parts, cause.is_true));
-    }
-    // The conditions that chose a branch come after the formulas that decide.
-    std::ptrdiff_t deciding = 1;
-    for (const auto& cause : causes) {
-      if (cause.role != eval::ConjunctValue::Cause::Role::kReason) break;
-      ++deciding;
-    }
-    std::reverse(chain.begin(), chain.begin() + deciding);
-    all.insert(all.end(), chain.begin(), chain.end());
-  };
-  for (const eval::ConjunctValue& conjunct : explanation.conjuncts) {
-    if (conjunct.truth == eval::ConjunctValue::Truth::kFalse)
-      add(locate(conjunct.expr, {}, conjunct.parts, false), conjunct.causes);
-  }
-  if (const auto& formula = explanation.formula) add(locate({}, formula->span, formula->parts, false), formula->causes);
-  if (explanation.clause.is_known() || !explanation.clause_parts.empty())
-    add({nullptr, {}, explanation.clause_parts}, explanation.clause_causes);
-  return all;
-}
-
-std::optional<observe::StatePath> PathOf(const ResolvedSpec& spec, const Part& part) {
-  const auto variable = part.variable.empty() || part.is_primed ? std::nullopt : spec.FindVariable(part.variable);
-  return variable ? std::optional(observe::StatePath{variable->index, part.path}) : std::nullopt;
-}
-
-bool AreSamePath(const observe::StatePath& a, const observe::StatePath& b) {
-  return a.slot == b.slot && std::ranges::equal(a.steps, b.steps, eval::ValueSame());
-}
-
-bool IsPathWithin(const observe::StatePath& inner, const observe::StatePath& outer) {
-  return inner.slot == outer.slot && inner.steps.size() >= outer.steps.size() &&
-         std::equal(outer.steps.begin(), outer.steps.end(), inner.steps.begin(), eval::ValueSame());
-}
 
 // Whether the value that a place had before the step has a part in the value that the specification has there.
 bool MattersFor(const observe::Mismatch& mismatch, const Explanation& explanation) {
@@ -129,24 +63,13 @@ std::vector<Value> FewDifferences(const Value& first, const Value& second, bool 
   return elements;
 }
 
-bool UsesName(const ResolvedSpec& spec, ExprId id, const std::string& name, int depth) {
-  const Expr& e = spec.expr(id);
-  bool uses = e.kind == ExprKind::kLocal && spec.local_names[e.local.index] == name;
-  if (e.kind == ExprKind::kApply && e.operands.empty() && spec.definition(e.definition).is_local &&
-      depth < kDefinitionsMax)
-    uses = UsesName(spec, spec.definition(e.definition).body, name, depth + 1);
-  resolve::ForEachPart(e, [&](ExprId part) { uses = uses || UsesName(spec, part, name, depth); });
-  return uses;
-}
-
 class QuestionFinder {
  public:
   explicit QuestionFinder(const ResolvedSpec& spec) : spec_(spec) {}
 
   void AddElements(const ShownFormula& formula) {
     if (formula.module == nullptr) return;
-    AddWitnesses(formula);
-    Visit(formula, formula.expr);
+    if (formula.is_of_first) Visit(formula, formula.expr);
     FindWholeReads(formula, formula.expr);
   }
 
@@ -198,53 +121,14 @@ class QuestionFinder {
     }
   }
 
-  // For the sets and sequences of which no element is in question yet.
-  void AddMentions(const ShownFormula& formula, const std::vector<std::pair<std::string, Value>>& arguments) {
-    std::vector<Value> names;
-    std::vector<Value> numbers;
-    const auto add = [&](const Value& value) {
-      if (value.is_scalar() ? !value.is_bool() : value.is_function() && value.is_record())
-        (value.is_integer() ? numbers : names).push_back(value);
-    };
-    for (const Part& part : formula.parts) {
-      const bool is_of_line = part.variable.empty() && formula.module != &spec_ && part.value.is_scalar();
-      if (part.is_local || is_of_line) add(part.value);
-    }
-    // No part shows an argument that is used only inside a quantifier.
-    for (const auto& [name, value] : arguments) {
-      if (formula.module == &spec_ && UsesName(spec_, formula.expr, name, 0)) add(value);
-    }
-    Value values = Value::SetFromSorted({});
-    for (const Value& value : names.empty() ? numbers : names) values = values.WithElement(value);
-    for (const Part& part : formula.parts) {
-      std::optional<observe::StatePath> path = PathOf(spec_, part);
-      if (!path || values.size() == 0 || HasElementIn(*path)) continue;
-      if (part.value.is_set()) Add({Question::Kind::kMentions, *path, values});
-      for (std::size_t i = part.value.is_sequence() ? part.value.size() : 0; i > 0; --i) {
-        if (!MentionsAll(part.value.item(i - 1), values)) continue;
-        AddItem(*path, i);
-        break;
-      }
-    }
-  }
-
   void Add(Question question) {
     constexpr std::size_t kElementsMax = 6;
-    const auto is_same = [&](const Question& other) {
-      return other.kind == question.kind && AreSamePath(other.path, question.path) &&
-             eval::Same(other.element, question.element);
-    };
+    const auto is_same = [&](const Question& other) { return other.IsSameAs(question); };
     const bool is_within_limit = question.kind == Question::Kind::kValue || questions_.size() < kElementsMax;
     if (is_within_limit && std::ranges::none_of(questions_, is_same)) questions_.push_back(std::move(question));
   }
 
-  // What only bounds a quantifier goes behind all other questions.
-  [[nodiscard]] std::vector<Question> Take() {
-    std::stable_partition(questions_.begin(), questions_.end(), [&](const Question& question) {
-      return std::ranges::none_of(bounds_, [&](const auto& bound) { return AreSamePath(bound, question.path); });
-    });
-    return std::move(questions_);
-  }
+  [[nodiscard]] std::vector<Question> Take() { return std::move(questions_); }
 
  private:
   // Whether only some entries of the value at the path matter. Its last writer may have changed others.
@@ -330,7 +214,7 @@ class QuestionFinder {
     return places;
   }
 
-  // Asks for the element in each path of the state that the set is made of.
+  // Asks for the element in the set, and in each path that the set is made of and that lacks it.
   void AskIn(const ShownFormula& formula, ExprId set, const Value& element, int depth = 0) {
     const Expr& e = formula.module->expr(set);
     const auto is = [&](Builtin builtin) { return IsBuiltin(e, builtin); };
@@ -339,42 +223,17 @@ class QuestionFinder {
     for (const Part* part : places) {
       const std::optional<observe::StatePath> path = PathOf(spec_, *part);
       const bool is_table = part->value.is_function() && (!part->value.is_sequence() || !element.is_int());
-      if (path && (is_key ? is_table : part->value.is_set()))
+      if (!path || !(is_key ? is_table : part->value.is_set())) continue;
+      if (depth == 0 || !(is_key ? part->value.Domain() : part->value).Contains(element))
         Add({is_key ? Question::Kind::kKey : Question::Kind::kMember, *path, element});
     }
     if (!places.empty()) return;
     if (is(Builtin::kUnion2) || is(Builtin::kIntersect) || is(Builtin::kSetMinus)) {
-      for (const ExprId operand : e.operands) AskIn(formula, operand, element, depth);
-    } else if (e.kind == ExprKind::kSetFilter && e.bounds[0].set.is_valid()) {
-      AskIn(formula, e.bounds[0].set, element, depth);
+      AskIn(formula, e.operands[0], element, depth + 1);
+      if (!is(Builtin::kSetMinus)) AskIn(formula, e.operands[1], element, depth + 1);
     } else if (e.kind == ExprKind::kApply && depth < kDefinitionsMax) {
       const ExprId body = formula.module->definition(e.definition).body;
       if (body.is_valid()) AskIn(formula, body, element, depth + 1);
-    }
-  }
-
-  // The cause after a quantifier shows the value that decides it.
-  void AddWitnesses(const ShownFormula& formula) {
-    const Expr* e = &formula.module->expr(formula.expr);
-    while (IsBuiltin(*e, Builtin::kNot)) e = &formula.module->expr(e->operands[0]);
-    if (e->kind != ExprKind::kForAll && e->kind != ExprKind::kExists) return;
-    const std::size_t first = questions_.size();
-    for (const resolve::Bound& bound : e->bounds) {
-      if (bound.is_tuple || !bound.set.is_valid()) continue;
-      for (const Part& part : formula.inner_parts) {
-        const auto is_use = [&](const Expr& use) {
-          return use.kind == ExprKind::kLocal && use.span == part.span &&
-                 std::ranges::count(bound.locals, use.local) > 0;
-        };
-        if (std::ranges::any_of(formula.module->exprs, is_use)) AskIn(formula, bound.set, part.value);
-      }
-    }
-    for (const Question& witness : std::span(questions_).subspan(first)) {
-      const auto reads_other = [&](const Part& part) {
-        const std::optional<observe::StatePath> path = PathOf(spec_, part);
-        return path && !AreSamePath(*path, witness.path);
-      };
-      if (std::ranges::any_of(formula.inner_parts, reads_other)) bounds_.push_back(witness.path);
     }
   }
 
@@ -413,7 +272,6 @@ class QuestionFinder {
   bool has_function_constructor_ = false;
   std::vector<observe::StatePath> updated_;
   std::vector<observe::StatePath> read_whole_;
-  std::vector<observe::StatePath> bounds_;  // the sets of quantifiers whose bodies read other parts of the state
 };
 
 // The paths that the operand of an UNCHANGED lists.
@@ -442,16 +300,12 @@ std::vector<Question> FindQuestions(const ResolvedSpec& spec, const ResolvedSpec
   QuestionFinder finder(spec);
   for (const ShownFormula& formula : formulas) finder.AddElements(formula);
   for (const observe::Mismatch& mismatch : mismatches) finder.AddElements(mismatch, explanation.before);
-  for (const ShownFormula& formula : formulas) {
-    if (mismatches.empty()) finder.AddMentions(formula, explanation.arguments);
-  }
   finder.AddValues(formulas, mismatches, explanation);
   return finder.Take();
 }
 
 std::vector<ForbiddenChange> FindForbiddenChanges(const ResolvedSpec& spec, const ResolvedSpec* mapping,
                                                   const Explanation& explanation) {
-  constexpr std::size_t kChangesMax = 5;
   if (!explanation.after || explanation.before.empty()) return {};
   std::vector<observe::StatePath> paths;
   for (const ShownFormula& formula : ShownFormulas(spec, mapping, explanation)) {
@@ -464,22 +318,54 @@ std::vector<ForbiddenChange> FindForbiddenChanges(const ResolvedSpec& spec, cons
     const Value* const was = observe::ValueAt(explanation.before, kept);
     const Value* const is = observe::ValueAt(*explanation.after, kept);
     if (was == nullptr || is == nullptr) continue;
-    for (const StateEdit& edit : DiffStates({*was}, {*is}, 0)) {
-      observe::StatePath path = kept;
-      path.steps.insert(path.steps.end(), edit.path.begin(), edit.path.end());
-      ForbiddenChange change{observe::PathText(spec.variables[path.slot].name, path.steps), {}, {}};
-      change.is_element = edit.kind == EditKind::kAdd || edit.kind == EditKind::kRemove;
-      if (change.is_element) {
-        (edit.kind == EditKind::kAdd ? change.after : change.before) = edit.value;
-      } else {
-        if (const Value* value = observe::ValueAt(explanation.before, path)) change.before = *value;
-        if (const Value* value = observe::ValueAt(*explanation.after, path)) change.after = *value;
-      }
-      const bool is_repeated = !change.is_element && !changes.empty() && changes.back().location == change.location;
-      if (changes.size() < kChangesMax && !is_repeated) changes.push_back(std::move(change));
+    for (StateEdit& edit : DiffStates({*was}, {*is}, 0)) {
+      edit.slot = kept.slot;
+      edit.path.insert(edit.path.begin(), kept.steps.begin(), kept.steps.end());
+      AddChanges(spec, edit, explanation.before, *explanation.after, changes);
     }
   }
   return changes;
+}
+
+void AddChanges(const ResolvedSpec& spec, const StateEdit& edit, const eval::State& before, const eval::State& after,
+                std::vector<ForbiddenChange>& changes) {
+  constexpr std::size_t kChangesMax = 5;
+  ForbiddenChange change{observe::PathText(spec.variables[edit.slot].name, edit.path), {}, {}};
+  change.is_element = edit.kind == EditKind::kAdd || edit.kind == EditKind::kRemove;
+  if (change.is_element) {
+    (edit.kind == EditKind::kAdd ? change.after : change.before) = edit.value;
+  } else {
+    if (const Value* value = observe::ValueAt(before, {edit.slot, edit.path})) change.before = *value;
+    if (const Value* value = observe::ValueAt(after, {edit.slot, edit.path})) change.after = *value;
+  }
+  const bool is_repeated = !change.is_element && !changes.empty() && changes.back().location == change.location;
+  if (changes.size() < kChangesMax && !is_repeated) changes.push_back(std::move(change));
+}
+
+bool Question::IsSameAs(const Question& other) const {
+  return other.kind == kind && AreSamePath(other.path, path) && eval::Same(other.element, element);
+}
+
+std::optional<BlamedElement> ElementIn(const program::Program& program, const Question& question,
+                                       const eval::State& state) {
+  const Value* const value = observe::ValueAt(state, question.path);
+  if (value == nullptr) return std::nullopt;
+  BlamedElement element{.path = question.path, .value = question.element, .is_one_of_many = question.is_one_of_many};
+  if (question.kind == Question::Kind::kItem) {
+    element.kind = BlamedElement::Kind::kItem;
+    element.value = *value;
+    element.position = static_cast<std::uint64_t>(element.path.steps.back().as_int());
+    element.path.steps.pop_back();
+    element.is_present = true;
+  } else if (question.kind == Question::Kind::kKey) {
+    element.kind = BlamedElement::Kind::kKey;
+    element.is_present = value->is_function() && value->Apply(element.value) != nullptr;
+    if (element.is_present && question.offends_with) element.entry = *value->Apply(element.value);
+  } else {
+    element.is_present = value->is_set() && value->Contains(element.value);
+  }
+  element.location = observe::PathText(program, element.path);
+  return element;
 }
 
 }  // namespace kelpie::refine

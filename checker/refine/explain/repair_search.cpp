@@ -11,6 +11,7 @@
 
 #include "checker/eval/work_limit.h"
 #include "checker/refine/event_number.h"
+#include "checker/refine/explain/abridged_text.h"
 #include "checker/refine/explain/check_work.h"
 #include "checker/refine/explain/differences.h"
 #include "checker/refine/explain/explainer.h"
@@ -46,14 +47,18 @@ std::string NumberOf(const MetEvent& event) { return EventNumber(event.where());
 constexpr std::size_t kRepairStatesMax = 100;  // in front of one event: enough to tell how far a repair goes
 
 // Where any unused string will do, the solver invents one such as "?22", which would mean nothing to the user.
-std::string ProposedText(const eval::Value& value) {
-  std::string text = ShortText(value);
+std::string ProposedText(const eval::Value& value, const eval::Value& logged = {}) {
+  std::string text = ContrastText(value, logged);
   for (std::size_t at = text.find("\"?"); at != std::string::npos; at = text.find("\"?", at + 1)) {
     const std::size_t number = text.find_first_not_of("?-", at + 1);
     const std::size_t end = text.find_first_not_of("0123456789", number);
     if (end != std::string::npos && end > number && text[end] == '"') text.replace(at, end + 1 - at, "a new value");
   }
   return text;
+}
+
+std::string InsteadText(const eval::Value& value, const eval::Value& logged) {
+  return ProposedText(value, logged) + " instead of " + ContrastText(logged, value);
 }
 
 std::string ActionText(const std::string& name, const std::vector<std::pair<std::string, eval::Value>>& arguments) {
@@ -434,7 +439,7 @@ void Repairs::TryValues(std::size_t at) {
         eval::Value real = *one.second;
         GoToDifference(path, shown, real);
         what = NameOfEvent(at) + (is_read ? " had read " : (at == refused_ ? " showed " : " had shown ")) +
-               observe::PathText(program_, path) + " = " + ProposedText(real) + " instead of " + ShortText(shown);
+               observe::PathText(program_, path) + " = " + InsteadText(real, shown);
       }
       Note({RepairKind::kValue, true, std::move(what), event.index, place, {}, 0, 0},
            Walk(std::move(one.first), at + 1), ClaimedValuesOf(event.step));
@@ -451,7 +456,7 @@ void Repairs::TryFields() {
     Frontier behind = Behind(frontier_, {event.index, event.is_observation, std::move(change.step), {}});
     if (behind.empty()) continue;
     Note({RepairKind::kValue, true,
-          change.field + " were " + ProposedText(change.proposed) + " instead of " + ShortText(change.logged), event.index,
+          change.field + " were " + InsteadText(change.proposed, change.logged), event.index,
           change.field},
          Walk(std::move(behind), refused_ + 1), ClaimedValuesOf(event.step));
   }
@@ -502,9 +507,9 @@ void Repairs::TryArgument(std::size_t at, const Argument& argument) {
     Note(std::move(repair), Walk(std::move(behind), at + 1),
          ClaimedValuesOf(is_renamed ? argument.step_with(proposed) : event.step));
   };
-  const std::string claimed = ShortText(argument.claimed);
+  const std::string claimed = AbridgedText(argument.claimed);
   for (auto* const one : ByDistance(reached, argument.claimed, [](const auto& entry) { return &entry.second; }))
-    note(ProposedText(one->second) + " instead of " + claimed, std::move(one->first), one->second);
+    note(InsteadText(one->second, argument.claimed), std::move(one->first), one->second);
   if (reached.empty() && !unnamed.empty()) note("another value than " + claimed, std::move(unnamed), std::nullopt);
 }
 

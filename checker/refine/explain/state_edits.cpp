@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "checker/eval/evaluator.h"
+#include "checker/refine/explain/abridged_text.h"
 #include "checker/refine/explain/moves.h"
 #include "checker/value/function_changes.h"
 #include "checker/value/value_order.h"
@@ -13,14 +14,6 @@ namespace kelpie::refine {
 using eval::Value;
 
 namespace {
-
-// Whether the value has at most `parts_left` parts; subtracts those that it has.
-bool FitsIn(const Value& value, std::size_t& parts_left) {
-  if (value.is_scalar()) return true;
-  if (value.size() > parts_left) return false;
-  parts_left -= value.size();
-  return std::ranges::all_of(value.items(), [&](const Value& item) { return FitsIn(item, parts_left); });
-}
 
 Value Subsequence(const Value& sequence, std::size_t begin, std::size_t end) {
   std::vector<Value> items;
@@ -37,7 +30,7 @@ class ValueDiffer {
 
   void Diff(const Value& before, const Value& after) {
     if (before.is_same_object(after)) return;
-    if (std::size_t parts_left = whole_max_; FitsIn(after, parts_left)) {
+    if (std::size_t parts_left = whole_max_; HasPartsWithin(after, parts_left)) {
       if (!eval::Same(before, after)) Add(EditKind::kSet, after);
     } else if (before.is_set() && after.is_set()) {
       after.ForEachDifference(before, [&](const Value& element, bool is_in) {

@@ -9,6 +9,7 @@
 #include "checker/observe/mapping/formula_causes.h"
 #include "checker/program/expanded_action.h"
 #include "checker/program/term_writer.h"
+#include "checker/refine/explain/abridged_text.h"
 #include "checker/refine/explain/differences.h"
 #include "checker/value/value_order.h"
 
@@ -184,8 +185,8 @@ class ObstacleFinder {
       const std::optional<eval::Value> value = is_known ? inspector_.ValueOf({operand}) : std::nullopt;
       if (!value || !given || eval::Same(*value, *given)) continue;
       const std::string name = (wrong.empty() ? "" : ", ") + parameters[i].name + " = ";
-      applied += name + eval::ShortText(*value);
-      claimed += name + eval::ShortText(*given);
+      applied += name + ContrastText(*value, *given);
+      claimed += name + ContrastText(*given, *value);
       distance += Distance(*value, *given);
       wrong.push_back(operand);
     }
@@ -224,9 +225,12 @@ class ObstacleFinder {
     const std::string source = "the set from which Next takes " + NameOf(variable);
     Obstacle lacking{
         {variable.span, true, {}},
-        failure.claimed ? eval::ShortText(*failure.claimed) + " is not in " + source : source + " is empty"};
+        failure.claimed
+            ? (FitsIn(*failure.claimed, 60) ? ToString(*failure.claimed) : "the claimed value") + " is not in " + source
+            : source + " is empty"};
+    if (failure.claimed) lacking.formula.instance = inspector_.InstanceOf({variable.membership});
     inspector_.AddValue({variable.set}, lacking.formula.parts);
-    if ((inspector_.SourcesOf(variable.set) & Inspector::kBound) != 0)
+    if ((inspector_.SourcesOf(variable.set) & (Inspector::kBound | Inspector::kState)) != 0)
       inspector_.AddParts({variable.set}, lacking.formula.parts);
     const resolve::Expr e = inspector_.expr(variable.set);
     if (e.kind == ExprKind::kConstant && !stepper_.constants().contains(e.constant.index))

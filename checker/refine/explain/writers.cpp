@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "checker/refine/explain/abridged_text.h"
 #include "checker/value/function_changes.h"
 #include "checker/value/object_hash.h"
 #include "checker/value/value_order.h"
@@ -150,12 +151,6 @@ void Writers::Note(const eval::State& before, const eval::State& after, const st
   }
 }
 
-namespace {
-std::string ScalarOrDots(const Value& value) {
-  return value.kind() < eval::ValueKind::kSet ? eval::ToString(value) : "...";
-}
-}  // namespace
-
 std::optional<EventReference> Writers::Tell(const Writing* written) {
   if (written == nullptr) return std::nullopt;
   const Writing& writing = *written;
@@ -167,7 +162,7 @@ std::optional<EventReference> Writers::Tell(const Writing* written) {
   event.line = writing.line;
   event.action = writing.action.text();
   event.is_hidden_step = writing.is_hidden_step;
-  for (const auto& [name, value] : writing.arguments) event.arguments.emplace_back(name.text(), ScalarOrDots(value));
+  for (const auto& [name, value] : writing.arguments) event.arguments.emplace_back(name.text(), AbridgedText(value));
   return event;
 }
 

@@ -49,7 +49,7 @@ ItemReader::Failure ItemReader::Add(const Event& event, const EventReference& wh
   eval::WorkMeter::Count(eval::Work::kEvent);
   ++event_count_;
   where_ = where;
-  DescribeClaim(*setup_.program, claimed_spec(), event, where_);
+  OutlineClaim(*setup_.program, claimed_spec(), event, where_);
   AddUnrecorded(event, items);
   NewItem item = BeginEvent(event, where_);
   if (event.kind == EventKind::kLost) {
@@ -109,7 +109,7 @@ ItemReader::Failure ItemReader::Observe(const Event& event, const observe::Event
 ItemReader::Failure ItemReader::ObserveMapped(const Event& effect, NewItem& item) {
   const auto mapped = read_operation_(effect);
   if (!mapped.ok()) return mapped.error();
-  DescribeClaim(*setup_.program, claimed_spec(), mapped.value().event, item.where);
+  OutlineClaim(*setup_.program, claimed_spec(), mapped.value().event, item.where);
   return Observe(mapped.value().event, mapped.value().terms, item);
 }
 
