@@ -596,7 +596,8 @@ std::string ChecksText(const std::vector<CheckCase>& cases) {
       if (is_sorted && violates(*first)) {
         violations.emplace(first->result.failed_at ? first->result.failed_at->index : 0, CheckText(*first));
       } else {
-        out += is_sorted && first->result.verdict == refine::Verdict::kConforms ? PassLine(*first) : CheckText(*first);
+        const bool is_plain_pass = first->result.verdict == refine::Verdict::kConforms && !first->divergences;
+        out += is_sorted && is_plain_pass ? PassLine(*first) : CheckText(*first);
       }
       out += UnseenText(*first);
     }
