@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 #include <span>
+#include <sstream>
 #include <utility>
 
 #include "checker/refine/explain/abridged_text.h"
@@ -18,6 +19,29 @@
 namespace kelpie::report {
 
 namespace {
+
+// The rest of the formula keeps its columns.
+std::string WithoutComments(std::string_view formula) {
+  std::string out;
+  bool is_in_string = false;
+  int comment_depth = 0;
+  for (std::size_t i = 0; i < formula.size(); ++i) {
+    const std::string_view pair = is_in_string ? "" : formula.substr(i, 2);
+    if (pair == "(*" || (pair == "*)" && comment_depth > 0)) {
+      comment_depth += formula[i++] == '(' ? 1 : -1;
+      out += "  ";
+    } else if (comment_depth == 0 && pair == "\\*") {
+      i = std::min(formula.find('\n', i), formula.size()) - 1;
+    } else if (comment_depth == 0) {
+      is_in_string = is_in_string != (formula[i] == '"');
+      if (is_in_string && formula[i] == '\\' && i + 1 < formula.size()) out += formula[i++];
+      out += formula[i];
+    } else {
+      out += formula[i] == '\n' ? '\n' : ' ';
+    }
+  }
+  return out;
+}
 
 class ReasonWriter {
  public:
@@ -35,7 +59,7 @@ class ReasonWriter {
 
   std::string Write() {
     for (std::size_t i = 0; i < formulas_.size(); ++i) {
-      if (IsNeedlessCondition(i)) {
+      if (IsNeedlessCondition(i) || IsNeedlessRecursion(i)) {
         i = EndOf(i) - 1;
         continue;
       }
@@ -100,6 +124,19 @@ class ReasonWriter {
            std::ranges::all_of(condition.parts, is_table_or_name);
   }
 
+  [[nodiscard]] bool IsNeedlessRecursion(std::size_t index) const {
+    const auto is_same = [&](const Cause& one) { return one.span == formulas_[index].span && one.depth == 0; };
+    return index > 0 && formulas_[index].depth == 0 && !explanation_.elements.empty() &&
+           std::ranges::count_if(formulas_, is_same) > 2;
+  }
+
+  // The body of a false \E, for one binding.
+  [[nodiscard]] bool IsNearestBinding(std::size_t index) const {
+    return formulas_[index].role == Cause::Role::kOperand &&
+           KindOf(formulas_[index - 1]) == resolve::ExprKind::kExists &&
+           refine::IsWithin(formulas_[index].span, formulas_[index - 1].span);
+  }
+
   [[nodiscard]] bool HasShownEntry(const Part& whole) const {
     const std::string location = LocationOf(whole);
     const auto is_entry = [&](const Part& part) {
@@ -126,7 +163,11 @@ class ReasonWriter {
     const Cause& cause = formulas_[index];
     indent_ = 8 + std::min(2 * cause.depth, 8);
     last_written_ = cause.span;
-    std::string text = FormulaText(cause.span, c_);
+    if (IsNearestBinding(index) && !IsLeaf(index)) {
+      out_ += std::string(indent_ - 2, ' ') + "the nearest binding fails\n";
+      return;
+    }
+    std::string text = AlignedText(cause.span, c_);
     if (cause.role == Cause::Role::kBinding) {
       text = "\\E";
       for (const resolve::Bound& bound : c_.program->expr(cause.expr).bounds)
@@ -150,6 +191,7 @@ class ReasonWriter {
     }
     const Cause& cause = formulas_[index];
     const Cause& inner = formulas_[index + 1];
+    if (IsNearestBinding(index)) return part.is_local;
     const resolve::ExprKind kind = KindOf(cause);
     const bool has_other_branches = kind == resolve::ExprKind::kAnd || kind == resolve::ExprKind::kIf ||
                                     kind == resolve::ExprKind::kCase || kind == resolve::ExprKind::kLet;
@@ -308,24 +350,31 @@ class ReasonWriter {
 }  // namespace
 
 std::string FormulaText(const tla::Span& span, const CheckCase& c) {
-  const std::string_view formula = c.sources->TextOf(span);
-  std::string out;
-  bool is_in_string = false;
-  int comment_depth = 0;
-  for (std::size_t i = 0; i < formula.size(); ++i) {
-    const std::string_view pair = is_in_string ? "" : formula.substr(i, 2);
-    if (pair == "(*" || (pair == "*)" && comment_depth > 0)) {
-      comment_depth += formula[i++] == '(' ? 1 : -1;
-      out += ' ';
-    } else if (comment_depth == 0 && pair == "\\*") {
-      i = std::min(formula.find('\n', i), formula.size()) - 1;
-    } else if (comment_depth == 0) {
-      is_in_string = is_in_string != (formula[i] == '"');
-      if (is_in_string && formula[i] == '\\' && i + 1 < formula.size()) out += formula[i++];
-      out += formula[i];
-    }
+  return trace::PrintableLine(OneLine(WithoutComments(c.sources->TextOf(span))));
+}
+
+std::string AlignedText(const tla::Span& span, const CheckCase& c) {
+  std::istringstream text(std::string(span.column > 0 ? span.column - 1 : 0, ' ') +
+                          WithoutComments(c.sources->TextOf(span)));
+  std::vector<std::string> lines;
+  std::size_t margin = SIZE_MAX;
+  for (std::string line; std::getline(text, line);) {
+    std::ranges::replace(line, '\t', ' ');
+    line.erase(line.find_last_not_of(" \r") + 1);
+    margin = std::min(margin, line.find_first_not_of(' '));
+    if (!line.empty()) lines.push_back(std::move(line));
   }
-  return trace::PrintableLine(OneLine(out));
+  // A list is a bullet that stands right below an equal one.
+  bool has_list = false;
+  std::string out;
+  for (const std::string& line : lines) {
+    const std::size_t column = line.find_first_not_of(' ');
+    const std::string bullet = line.substr(column, 2);
+    const auto has_bullet = [&](const std::string& other) { return other.find(bullet, column) == column; };
+    has_list = has_list || ((bullet == "/\\" || bullet == "\\/") && std::ranges::count_if(lines, has_bullet) > 1);
+    out += (out.empty() ? "" : "\n") + trace::PrintableLine(line.substr(margin));
+  }
+  return has_list ? out : FormulaText(span, c);
 }
 
 std::string FormulaLines(const std::string& lead, const std::string& formula, const std::string& end) {
@@ -333,7 +382,11 @@ std::string FormulaLines(const std::string& lead, const std::string& formula, co
   constexpr std::size_t kWidth = 130;
   std::string out;
   std::string line = lead + formula;
-  while (line.size() > kWidth) {
+  for (std::size_t at = line.find('\n'); at != std::string::npos; at = line.find('\n')) {
+    out.append(line, 0, at + 1);
+    line.replace(0, at + 1, lead.size(), ' ');
+  }
+  for (const bool is_aligned = !out.empty(); !is_aligned && line.size() > kWidth;) {
     const std::size_t blank = line.rfind(' ', kWidth);
     if (blank <= lead.size() + 2) break;
     out.append(line, 0, blank).append("\n");

@@ -19,6 +19,8 @@ namespace kelpie::report {
 
 // The formula in one line, without its comments.
 [[nodiscard]] std::string FormulaText(const tla::Span& span, const CheckCase& c);
+// The same, but a formula with a bulleted list keeps its lines, because their alignment is its meaning.
+[[nodiscard]] std::string AlignedText(const tla::Span& span, const CheckCase& c);
 // `lead`, the formula in as many lines as it needs, and `end` in a column of its own. It ends with a line break.
 [[nodiscard]] std::string FormulaLines(const std::string& lead, const std::string& formula, const std::string& end);
 

@@ -89,7 +89,7 @@ void WriteLine(const CheckCase& c, std::string& out) {
 
 void WriteRule(const tla::Span& rule, const CheckCase& c, std::string& out) {
   if (!rule.is_known()) return;
-  out += FormulaLines("  the rule           ", FormulaText(rule, c), PlaceText(*c.sources, rule));
+  out += FormulaLines("  the rule           ", AlignedText(rule, c), PlaceText(*c.sources, rule));
 }
 
 // Conjuncts that cannot hold together, none of them dispensable: the reason, by the solver.
@@ -99,7 +99,7 @@ void WriteCore(const refine::Explanation& explanation, const CheckCase& c, std::
   out += explanation.core_has_observation ? ", with the places that were observed:\n" : ":\n";
   for (const auto expr : explanation.core) {
     const tla::Span& span = c.program->expr(expr).span;
-    out += FormulaLines("      core ", FormulaText(span, c), "       " + PlaceText(*c.sources, span));
+    out += FormulaLines("      core ", AlignedText(span, c), "       " + PlaceText(*c.sources, span));
   }
 }
 

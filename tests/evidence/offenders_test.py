@@ -189,6 +189,39 @@ class OffendersTest(HallTest):
         self.assertIn(f"> {form} FALSE", " ".join(text.split()))
         self.assertNotIn("isOpen", text)
 
+    def test_a_bulleted_list_keeps_its_alignment(self):
+        form = ("\n" + " " * 12).join((r"\E t \in sold : /\ \/ t.price = 1", r"                   \/ t.price = 2",
+                                       r"                /\ IsVoid(t)"))
+        self.assertIn("  > " + form.replace("\n" + " " * 8, "\n"), self.report(form, sales(3)))
+
+    def test_a_false_exists_shows_the_binding_that_stands_out(self):
+        for form in (r"\E t \in sold : t.serial = 5017 /\ IsVoid(t)",
+                     r"\E t \in sold : LET n == t.serial IN t.price = 8 /\ n = 5017 /\ IsVoid(t)",
+                     r"\E i \in DOMAIN queue : queue[i].serial = 5017 /\ IsVoid(queue[i])"):
+            text = self.report(form, sales(40))
+            self.assertRegex(text, r'(?s)the nearest binding fails.*because t.status = "void"')
+            self.assertEqual(named_lines(text), {17}, text)
+        self.assertNotIn("nearest", self.report(r"\E t \in sold : t.price = 8 /\ t.serial = 7", sales(40)))
+
+    def test_a_name_that_only_an_inner_quantifier_uses_is_shown(self):
+        text = self.report(r"\A n \in 5001..5041 : \E t \in sold : t.serial = n", sales(40))
+        self.assertRegex(text, r" n += 5041\n")
+
+    def test_an_action_is_explained_for_the_element_that_fits_the_logged_values(self):
+        for source in ("bids", r"{b \in bids : b.amount > 0}", "Open"):
+            self.write({"A.tla": rf"""---- MODULE A ----
+                EXTENDS Naturals
+                VARIABLES bids, best
+                Init == bids = {{[kind |-> k, amount |-> 10 * n] : k \in {{"ask", "bid"}}, n \in 1..6}} /\ best = 0
+                Open == bids \ {{}}
+                Take == \E b \in {source} : b.kind = "bid" /\ b.amount > best /\ best' = b.amount /\ bids' = bids
+                Spec == Init /\ [][Take \/ UNCHANGED <<bids, best>>]_best
+                ====""", "A.cfg": "SPECIFICATION Spec"})
+            for first in (50, 60):  # after the second, no bid is enabled
+                self.write({"run.jsonl": json_lines({"action": "Take", "updates": {"best": n}} for n in (first, 30))})
+                self.assertRegex(self.check(1, "run.jsonl", "--spec", "A.tla"),
+                                 r"> b.amount > best .*\n +b.amount += 30\n")
+
     def test_the_search_says_when_it_reaches_its_limit(self):
         text = self.report("Cardinality(Voided) = 0", sales(900, [444]), options=("--max-explain", "10000"))
         self.assertIn("raise it with --max-explain", text)

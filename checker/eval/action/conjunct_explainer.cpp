@@ -10,6 +10,75 @@
 
 namespace kelpie::eval {
 
+namespace {
+
+// How far a false formula gets through its conjuncts, from 0 to below 1.
+double ProgressOf(Interpreter& in, NodeId id, Value* f) {
+  const Node& node = in.node(id);
+  if (node.op == Opcode::kCount) return ProgressOf(in, node.a, f);
+  if (node.op == Opcode::kInline) return in.InCall(node, f, [&](NodeId body) { return ProgressOf(in, body, f); });
+  double held = 0;
+  double count = 0;
+  if (node.op == Opcode::kForAll) {
+    ForEachBinding(in, in.code().bound(node), f, id, [&] {
+      held += in.Test(node.a, f) ? 1 : 0;
+      ++count;
+      return true;
+    });
+  }
+  for (const NodeId operand : node.op == Opcode::kAnd ? in.code().list(node) : std::span<const NodeId>()) {
+    if (!in.Test(operand, f)) return (held + ProgressOf(in, operand, f)) / node.list_size;
+    ++held;
+  }
+  return count > 0 ? held / count : 0;
+}
+
+// Binds the names of a false \E so that its body gets furthest, and calls `explain`. It does not if no binding stands
+// out, because an arbitrary element of the state would mislead.
+void VisitNearestBinding(Interpreter& in, NodeId id, Value* f, FunctionRef<void()> explain) {
+  constexpr std::ptrdiff_t kTiesMax = 2;
+  const Node& node = in.node(id);
+  const auto is_constant = [&](const Binder& binder) {
+    return in.program().expr(in.node(binder.set).origin).level == resolve::Level::kConstant;
+  };
+  try {
+    std::vector<double> progress;
+    ForEachBinding(in, in.code().bound(node), f, id, [&] {
+      progress.push_back(ProgressOf(in, node.a, f));
+      return true;
+    });
+    const auto best = std::ranges::max_element(progress);
+    if (best == progress.end() || *best == 0) return;
+    if (std::ranges::count(progress, *best) > kTiesMax && !std::ranges::all_of(in.code().bound(node), is_constant))
+      return;
+    std::ptrdiff_t skipped = best - progress.begin();
+    ForEachBinding(in, in.code().bound(node), f, id, [&] {
+      if (skipped == 0) explain();
+      return skipped-- > 0;
+    });
+  } catch (const EvalFailure&) {
+    // The formula goes without a binding.
+  }
+}
+
+// The parts of a body lack a bound name that only an inner quantifier uses.
+void AddBoundNames(Interpreter& in, const Node& quantifier, const Value* f, std::vector<ConjunctValue::Part>& parts) {
+  for (const Binder& binder : in.code().bound(quantifier)) {
+    for (std::size_t i = 0; i < binder.locals.size(); ++i) {
+      const Value& value = f[binder.slots[i]];
+      const auto is_use = [&](const resolve::Expr& e) {
+        return e.kind == resolve::ExprKind::kLocal && e.local == binder.locals[i];
+      };
+      const auto shows_it = [&](const ConjunctValue::Part& part) { return part.is_local && Same(part.value, value); };
+      if (value.is_lazy() || std::ranges::any_of(parts, shows_it)) continue;
+      if (const auto use = std::ranges::find_if(in.spec().exprs, is_use); use != in.spec().exprs.end())
+        parts.push_back({.span = use->span, .value = value, .is_local = true});
+    }
+  }
+}
+
+}  // namespace
+
 NodeId AssertedCondition(const Interpreter& in, NodeId id) {
   const Node& node = in.node(id);
   if (node.op == Opcode::kCount) return AssertedCondition(in, node.a);
@@ -32,8 +101,14 @@ std::vector<ConjunctValue::Part> ConjunctExplainer::Explain(NodeId id, Value* f,
   } catch (const EvalFailure&) {
     // The causes that were found so far are still right.
   }
-  if (conjunct_.causes.size() == count)
+  if (conjunct_.causes.size() == count) {
+    if (const Node& node = in_.node(id); node.op == Opcode::kExists && !truth && !node.is_step())
+      VisitNearestBinding(in_, id, f, [&] {
+        if (AddCause(node.a, f, false, Cause::Role::kOperand))
+          AddBoundNames(in_, node, f, conjunct_.causes[count].parts);
+      });
     return CollectParts(in_, id, f, [&](NodeId choice) { AddConditions(choice, f); });
+  }
   std::vector<ConjunctValue::Part> parts = CollectParts(in_, id, f, nullptr);
   AddPathsOfSets(id, f, parts);
   return parts;
@@ -177,8 +252,10 @@ bool ConjunctExplainer::Follow(NodeId id, Value* f, bool truth) {
     case Opcode::kExists: {
       if ((node.op == Opcode::kExists) != truth) return false;
       bool has_witness = false;
+      const std::size_t index = conjunct_.causes.size();
       ForEachBinding(in_, in_.code().bound(node), f, id, [&] {
         has_witness = in_.Test(node.a, f) == truth && AddCause(node.a, f, truth);
+        if (has_witness) AddBoundNames(in_, node, f, conjunct_.causes[index].parts);
         return !has_witness;
       });
       return has_witness;

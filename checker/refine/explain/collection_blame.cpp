@@ -128,6 +128,17 @@ void CollectionBlame::AddOffenders(const EventReference& rejected, std::vector<Q
   for (const ShownFormula& formula : formulas_) SearchFormula(formula, rejected, questions);
   unexplained_ = FindUnexplained(questions);
   explanation_.is_blame_cut_short = eval::WorkLimit::is_reached() && needs_history();
+  // The nearest binding of a false \E is an element that matters, although its removal changes nothing.
+  if (!needs_history() || unexplained_->is_leaf) return;
+  for (const Part& set : unexplained_->parts) {
+    const std::optional<StatePath> path = set.value.is_set() ? PathOf(*program_.spec, set) : std::nullopt;
+    const auto operand = std::ranges::find(formulas_, false, &ShownFormula::is_deciding);
+    if (!path || operand == formulas_.end()) continue;
+    for (const Part& name : operand->parts) {
+      if (name.is_local && set.value.Contains(name.value))
+        InsertQuestion({Question::Kind::kMember, *path, name.value}, *path, false, questions);
+    }
+  }
 }
 
 void CollectionBlame::SearchFormula(const ShownFormula& formula, const EventReference& rejected,

@@ -11,6 +11,7 @@
 #include "checker/refine/explain/claimed_steps.h"
 #include "checker/refine/explain/clause.h"
 #include "checker/refine/explain/differences.h"
+#include "checker/refine/explain/meant_binding.h"
 #include "checker/refine/explain/unapplied_claim.h"
 #include "checker/refine/time_limit.h"
 #include "checker/value/value_order.h"
@@ -234,6 +235,10 @@ void Explainer::ExplainMiss(const State& state, const ObservedStep& said, Explan
   if (!ClaimsOneAction(program_, said) && (is_effect || !best.check) && meter.is_informative()) {
     const Nearness enabled = best.check ? best.nearness : meter.Of(state);
     if (ExplainUnclaimed(state, said, meter, enabled, explanation)) return;
+  }
+  if (ClaimsOneAction(program_, said) && (is_effect || !best.check)) {
+    if (auto meant = FindMeantBinding(stepper_, said, state, meter))
+      return ExplainGuard(said, std::move(*meant), pinned, explanation);
   }
   if (!best.check) return ExplainGuard(said, std::move(nearest), pinned, explanation);
   explanation.check = *best.check;

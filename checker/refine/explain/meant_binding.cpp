@@ -1,0 +1,94 @@
+#include "checker/refine/explain/meant_binding.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+#include <vector>
+
+#include "checker/base/assert.h"
+#include "checker/eval/work_limit.h"
+#include "tla/resolve/expr_parts.h"
+
+namespace kelpie::refine {
+
+namespace {
+
+using BindingChoices = std::vector<std::pair<resolve::LocalId, eval::Value>>;
+
+// Visits the expressions of at least this level in a formula, and in the definitions that it applies.
+void ForEachOfLevel(const program::Program& program, resolve::ExprId root, resolve::Level level,
+                    const std::function<void(const resolve::Expr&)>& visit) {
+  std::set<resolve::ExprId> seen;
+  for (std::vector<resolve::ExprId> open = {root}; !open.empty();) {
+    const resolve::ExprId id = open.back();
+    open.pop_back();
+    if (!id.is_valid() || program.expr(id).level < level || !seen.insert(id).second) continue;
+    const resolve::Expr& e = program.expr(id);
+    visit(e);
+    if (e.kind == resolve::ExprKind::kApply) open.push_back(program.Body(e.definition));
+    resolve::ForEachPart(e, [&](resolve::ExprId part) { open.push_back(part); });
+  }
+}
+
+// The elements and keys of a variable and of the collections in it. The action itself tests which are in its set.
+void AddChoices(resolve::LocalId name, const eval::Value& value, BindingChoices& choices) {
+  constexpr std::size_t kChoicesMax = 10'000;
+  for (std::size_t i = 0; (value.is_set() || value.is_function()) && i < value.size() && choices.size() < kChoicesMax;
+       ++i) {
+    choices.emplace_back(name, value.is_set() ? value.item(i) : value.Key(i));
+    if (value.is_function() && value.item(i).is_set()) AddChoices(name, value.item(i), choices);
+  }
+}
+
+BindingChoices ChoicesOf(const program::Program& program, const eval::ClaimedAction& claim, const eval::State& state) {
+  BindingChoices choices;
+  ForEachOfLevel(program, program.Body(claim.paths->definition), resolve::Level::kAction, [&](const resolve::Expr& e) {
+    for (const resolve::Bound& bound : e.bounds) {
+      if (e.kind != resolve::ExprKind::kExists || bound.is_tuple || claim.FindBound(bound.locals[0])) continue;
+      ForEachOfLevel(program, bound.set, resolve::Level::kState, [&](const resolve::Expr& part) {
+        if (part.kind == resolve::ExprKind::kVariable) AddChoices(bound.locals[0], state[part.variable.index], choices);
+      });
+    }
+  });
+  return choices;
+}
+
+}  // namespace
+
+std::optional<eval::NearestMiss> FindMeantBinding(Stepper& stepper, const observe::ObservedStep& step,
+                                                  const eval::State& state, NearnessMeter& meter) {
+  observe::ObservedStep bound = step;
+  eval::ClaimedAction* const claim = bound.action ? &*bound.action : nullptr;
+  KELPIE_ASSERT(claim != nullptr, "the step claims an action");
+  const program::Program& program = stepper.program();
+  if (!meter.is_informative() || !claim->paths->definition.is_valid()) return std::nullopt;
+  const BindingChoices choices = ChoicesOf(program, *claim, state);
+  if (choices.size() < 2) return std::nullopt;
+  const auto rejects_element = [&](const eval::ConjunctValue& conjunct) {
+    return conjunct.truth == eval::ConjunctValue::Truth::kFalse &&
+           program.expr(conjunct.expr).level != resolve::Level::kState;
+  };
+  const eval::WorkLimit limit(stepper.budget().explain_work_max / 10);
+  UnguardedSteps unguarded(stepper);
+  std::optional<eval::NearestMiss> meant;
+  for (const auto& choice : choices) {
+    claim->hints = {choice};
+    bool agrees = false;
+    unguarded.ForEach(bound, state, meter,
+                      [&](const eval::Successor&, const Nearness& one) { agrees |= one.weight == 0; });
+    eval::NearestMiss miss;
+    bool is_enabled = false;
+    const auto visit = [&](const eval::Successor&) {
+      is_enabled = true;
+      return false;
+    };
+    if (agrees) (void)stepper.evaluator().Successors(state, {.claim = claim, .nearest = &miss}, visit);
+    if (eval::WorkLimit::is_reached()) break;
+    if (is_enabled || miss.conjuncts.empty() || miss.error || std::ranges::any_of(miss.conjuncts, rejects_element))
+      continue;
+    if (!meant || miss.passed_count > meant->passed_count) meant = std::move(miss);
+  }
+  return meant;
+}
+
+}  // namespace kelpie::refine

@@ -1,0 +1,19 @@
+// Which element an action with \E m \in msgs was meant to take, if the event names none.
+//
+//   if (std::optional<eval::NearestMiss> meant = FindMeantBinding(stepper, step, state, meter)) ...
+//
+// It is the element with which the action would give the logged values if it had no guards. A guard that reads no
+// variable, such as m.type = "ack", selects the element, and so it has to hold.
+#pragma once
+
+#include <optional>
+
+#include "checker/refine/explain/nearness.h"
+
+namespace kelpie::refine {
+
+// The conjuncts of the action for that element. It tries at most 10,000 elements. Requires: the step claims an action.
+[[nodiscard]] std::optional<eval::NearestMiss> FindMeantBinding(Stepper& stepper, const observe::ObservedStep& step,
+                                                                const eval::State& state, NearnessMeter& meter);
+
+}  // namespace kelpie::refine
