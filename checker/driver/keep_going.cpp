@@ -154,7 +154,7 @@ class DivergencePass {
 
   void Add(const refine::CheckResult& finding, std::string title) {
     const refine::EventReference where = finding.failed_at.value_or(events_->where());
-    const bool is_proved = where.index == ProvedIndex();
+    const bool is_proved = where.index == ProvedIndex() && !std::exchange(has_added_proved_, true);
     report::CheckCase c = is_proved ? proved_ : side_->c;
     if (!is_proved) c.result = finding;
     if (title.empty()) title = report::NarrowCauseTitle(c);
@@ -178,6 +178,7 @@ class DivergencePass {
   Divergences& found_;
   std::vector<SpecSide> sides_;
   SpecSide* side_ = nullptr;
+  bool has_added_proved_ = false;  // its line may have further findings
   std::unique_ptr<OrderEvidence> order_;
 };
 
@@ -188,6 +189,11 @@ trace::Doubts AcceptDivergences(const Attempt& attempt, Divergences& found) {
   if (options == nullptr) return notes;
   for (const auto& [title, place] : options->accepted) {
     trace::Doubt note = report::AcceptCauses(title, place, found.causes, "line");
+    const auto is_narrower = [&listed = title](const report::EntityCause& cause) {
+      return cause.title != listed && report::CoversTitle(listed, cause.title);
+    };
+    // The table of causes shows what an exact title accepts.
+    if (note.is(trace::DoubtKind::kAcceptedCause) && std::ranges::none_of(found.causes, is_narrower)) continue;
     // The rest of the trace, or another specification, may need the title.
     if (note.is(trace::DoubtKind::kAcceptedCause) || (!found.stop && attempt.cases.size() == 1))
       notes.push_back(std::move(note));

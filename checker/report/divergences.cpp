@@ -30,6 +30,14 @@ std::string RecoveryCountsText(const refine::RecoveryCounts& counts) {
   return out;
 }
 
+// It ends the report, because the reader of a failed CI job looks there first.
+std::string UnacceptedCausesText(std::vector<EntityCause> causes) {
+  if (std::erase_if(causes, [](const EntityCause& cause) { return cause.is_accepted; }) == 0 || causes.empty())
+    return "";
+  return "\nThe check fails for " + Counted(causes.size(), "cause") + " that --accept does not cover:\n" +
+         CauseTable(causes) + "\n";
+}
+
 }  // namespace
 
 const Divergences* DivergencesOf(const CheckCase& c) {
@@ -54,18 +62,18 @@ std::string DivergencesText(const CheckCase& c) {
   if (all->causes.empty()) return stop;
   if (!is_checked) return "\n" + CauseTable(all->causes) + stop;
   std::string out;
-  std::uint64_t line_count = 0;
+  std::uint64_t finding_count = 0;
   std::size_t example_count = 0;
   for (const EntityCause& cause : all->causes) {
-    line_count += cause.count;
+    finding_count += cause.count;
     if (&cause != &all->causes.front() && !cause.is_accepted && ++example_count <= kExamplesShownMax)
       out += "\n" + DivergenceText(cause);
   }
   if (example_count > kExamplesShownMax)
     out += "\n--json has the examples of " + Counted(example_count - kExamplesShownMax, "more cause") + "\n";
-  return "\n--keep-going found " + Counted(all->causes.size(), "cause") + " in " + Counted(line_count, "line") +
+  return "\n--keep-going has " + Counted(finding_count, "finding") + " with " + Counted(all->causes.size(), "cause") +
          ". Only the first finding is proved; after it the states are guessed.\n" + stop + "\n" +
-         CauseTable(all->causes) + "\n" + RecoveryCountsText(all->counts) + out;
+         CauseTable(all->causes) + "\n" + RecoveryCountsText(all->counts) + out + UnacceptedCausesText(all->causes);
 }
 
 std::string KeepGoingHint(const CheckCase& c) {

@@ -158,6 +158,42 @@ class KeepGoingTest(EvidenceTest):
         found = self.assert_findings([1, 5])
         self.assertEqual(found["false_invariants"], {"NoDebt": 2})
 
+    def use_properties(self, log, definitions, model):
+        self.use(log)
+        self.write({"Post.tla": POST["Post.tla"].replace("====", definitions + "\n===="),
+                    "Post.cfg": POST["Post.cfg"] + model + "\n"})
+
+    def assert_each_cause_must_be_accepted(self, lines, last):
+        titles = [cause["title"] for cause in self.assert_findings(lines)["causes"]]
+        self.assertIn(last, titles[-1])
+        self.write({"known": "\n".join(titles[:-1])})
+        text = self.check(1, *CHECK, "--accept", "known")
+        ending = text.split("The check fails for 1 cause that --accept does not cover:")[1]
+        self.assertEqual(re.findall(r"log:(\d+) +log:\d+ +(.*)", ending), [(str(lines[-1]), titles[-1])])
+        self.assertNotIn("[accepted-cause]", text)
+        self.write({"known": "\n".join(titles)})
+        self.assertNotIn("The check fails", self.check(0, *CHECK, "--accept", "known"))
+
+    def test_what_a_forced_step_breaks_is_a_cause(self):
+        for kind, formula in (("INVARIANT", r"\A p \in bag : p.kg < 40"),
+                              ("PROPERTY", r"[][\A p \in bag' \ bag : p.kg < 40]_bag")):
+            for first, lines in ((1, [2, 2]), (30, [1, 2, 2])):
+                with self.subTest(kind=kind, first=first):
+                    self.use_properties([send(1, first), send(2, 45), send(3)], "Light == " + formula, kind + " Light")
+                    self.assert_each_cause_must_be_accepted(lines, "Light")
+            self.write({"log": json_lines([send(1, 30), send(2)]), "known": HEAVY})
+            self.check(0, *CHECK, "--accept", "known")
+
+    def test_an_invariant_counts_when_the_other_guesses_are_ruled_out(self):
+        self.use([sell(1, -5), send(1), count(-5), send(2)])
+        self.assert_each_cause_must_be_accepted([1, 3], "NoDebt")
+        self.use([sell(1, -5), send(1), count(1)])
+        self.assert_findings([1])
+
+    def test_an_accepted_invariant_hides_no_other(self):
+        self.use_properties([line("refund", desk="a", n=9), send(1)], 'Solvent == cash["a"] > -5', "INVARIANT Solvent")
+        self.assert_each_cause_must_be_accepted([1, 1], "Solvent")
+
     def test_a_number_that_stays_wrong_does_not_lose_track(self):
         self.use([one for i in range(1, 21) for one in (send(i), line("size", size=i + 1))])
         self.assertEqual(len(self.assert_findings(list(range(2, 41, 2)))["causes"]), 1)

@@ -99,6 +99,7 @@ void RecoveringSearch::Take(observe::Observation& observation, const EventRefere
   if (!has_recovered_) own_width_ = std::max(own_width_, search_.width());
   if (!verdict.is_final()) {
     ++counts_.actions[name].explained;
+    if (has_recovered_) ReportBroken(nullptr, search_.frontier(), where);
     if (!ties_) stepper_.properties().ResumeInvariants(search_.frontier());
     return;
   }
@@ -135,14 +136,32 @@ void RecoveringSearch::Recover(const observe::Observation& observation, const Ev
   const std::size_t part = observation.steps.size() > 1 && finding.failed_at ? finding.failed_at->part : 1;
   Frontier frontier = search_.frontier();
   for (std::size_t i = std::max<std::size_t>(part, 1) - 1; i < observation.steps.size(); ++i) {
-    const eval::State before = frontier.front().state;
-    frontier = RecoverFrom(stepper_, frontier, observation.steps[i], context, std::exchange(why, nullptr), is_repeated);
+    const Frontier before = std::move(frontier);
+    frontier = RecoverFrom(stepper_, before, observation.steps[i], context, std::exchange(why, nullptr), is_repeated);
     frontier.resize(std::min(frontier.size(), kGuessesMax * own_width_));
-    search_.history().NoteStep(before, frontier.front().state, observation.steps[i], where);
+    search_.history().NoteStep(before.front().state, frontier.front().state, observation.steps[i], where);
+    stepper_.properties().SuspendInvariants(frontier);
+    ReportBroken(&before, frontier, finding.failed_at.value_or(where));
   }
-  stepper_.properties().SuspendInvariants(frontier);
   search_.Resume(std::move(frontier));
   has_recovered_ = true;
+}
+
+void RecoveringSearch::ReportBroken(const Frontier* before, const Frontier& after, const EventReference& where) {
+  const CheckResult& report = search_.verdict().report();
+  const auto key = [](const Explanation& why) {
+    return std::pair(why.name, why.conjuncts.empty() ? resolve::ExprId() : why.conjuncts.back().expr);
+  };
+  for (Explanation& why : guesses_.FindBroken(stepper_, before, after)) {
+    if (!report.explanations.empty() && key(report.explanations.front()) == key(why)) continue;
+    CheckResult finding;
+    finding.spec = report.spec;
+    finding.verdict = Verdict::kViolates;
+    finding.check = why.check;
+    finding.failed_at = where;
+    finding.explanations.push_back(std::move(why));
+    on_finding_(finding);
+  }
 }
 
 bool RecoveringSearch::RepeatsOffset(const Explanation& why) {

@@ -17,6 +17,7 @@
 
 #include "checker/observe/observer.h"
 #include "checker/refine/frontier_search.h"
+#include "checker/refine/recovery/guess_checker.h"
 #include "checker/refine/recovery/recovery_counts.h"
 #include "checker/refine/recovery/tied_events.h"
 
@@ -45,6 +46,8 @@ class RecoveringSearch {
   void Take(observe::Observation& observation, const EventReference& where, bool has_all_orders);
   [[nodiscard]] std::optional<RecoveryStop> FindStop(const EventReference& where, bool has_all_orders);
   void Recover(const observe::Observation& observation, const EventReference& where, bool is_repeated);
+  // Reports what GuessChecker finds, except for what the event was rejected for.
+  void ReportBroken(const Frontier* before, const Frontier& after, const EventReference& where);
   // Whether a number that cannot be adopted, such as Len(queue), is off by as much as at its last finding.
   [[nodiscard]] bool RepeatsOffset(const Explanation& why);
 
@@ -52,6 +55,7 @@ class RecoveringSearch {
   observe::Observer observer_;
   FrontierSearch search_;
   EventStepper steps_{stepper_};
+  GuessChecker guesses_;
   std::optional<TiedEvents> ties_;
   std::uint64_t proved_index_;
   Listener on_finding_;
