@@ -61,7 +61,7 @@ TEST_F(Text, NoVerbPrintsAControlCharacter) {
 
 TEST_F(Text, LongTextIsCutBetweenCharacters) {
   for (std::string text : {"", "a", "aa"}) {
-    for (int i = 0; i < 100; ++i) text += "\u65e5";
+    for (int i = 0; i < 200; ++i) text += "\u65e5";
     std::string event = R"({"node":")" + text;
     event += R"(","action":"Say","args":{"s":")" + text + "\"}}\n";
     Write("t.jsonl", std::string(event).append(event).append(event));

@@ -12,7 +12,7 @@ using eval::Value;
 
 namespace {
 
-bool HasItems(const Value& value) { return value.is_set() || value.is_function(); }
+bool IsListable(const Value& value) { return value.is_set() || value.is_function(); }
 
 std::string CutText(const std::string& text, std::size_t length) {
   const std::size_t bytes_max = std::max(length, kRecordBytesMax);
@@ -59,7 +59,7 @@ std::string ListedText(const Value& value, const Value* other, std::size_t lengt
 }  // namespace
 
 bool HasPartsWithin(const Value& value, std::size_t& left) {
-  if (!HasItems(value)) return true;
+  if (!IsListable(value)) return true;
   if (value.size() > left) return false;
   left -= value.size();
   return std::ranges::all_of(value.items(), [&](const Value& item) { return HasPartsWithin(item, left); });
@@ -71,8 +71,8 @@ bool FitsIn(const Value& value, std::size_t length) {
 }
 
 std::string AbridgedText(const Value& value, std::size_t length) {
-  return HasItems(value) && !FitsIn(value, length) ? ListedText(value, nullptr, length)
-                                                   : CutText(eval::ToString(value), length);
+  return IsListable(value) && !FitsIn(value, length) ? ListedText(value, nullptr, length)
+                                                     : CutText(eval::ToString(value), length);
 }
 
 std::string LoggedText(const trace::Value& value) {
@@ -96,7 +96,7 @@ std::string LoggedText(const trace::Value& value) {
 
 std::string ContrastText(const Value& value, const Value& other) {
   constexpr std::size_t kPlainBytesMax = 60;
-  if (!HasItems(value) || value.kind() != other.kind() || FitsIn(value, kPlainBytesMax) || eval::Same(value, other))
+  if (!IsListable(value) || value.kind() != other.kind() || FitsIn(value, kPlainBytesMax) || eval::Same(value, other))
     return AbridgedText(value);
   return ListedText(value, &other, 2 * kPlainBytesMax);
 }

@@ -7,13 +7,20 @@
 
 #include "checker/base/assert.h"
 #include "checker/eval/work_limit.h"
+#include "checker/observe/state_terms.h"
+#include "checker/refine/explain/questions.h"
 #include "tla/resolve/expr_parts.h"
 
 namespace kelpie::refine {
 
 namespace {
 
-using BindingChoices = std::vector<std::pair<resolve::LocalId, eval::Value>>;
+struct BindingChoice {
+  resolve::LocalId name;
+  eval::Value element;
+  std::size_t weight = 0;
+};
+using BindingChoices = std::vector<BindingChoice>;
 
 // Visits the expressions of at least this level in a formula, and in the definitions that it applies.
 void ForEachOfLevel(const program::Program& program, resolve::ExprId root, resolve::Level level,
@@ -32,10 +39,10 @@ void ForEachOfLevel(const program::Program& program, resolve::ExprId root, resol
 
 // The elements and keys of a variable and of the collections in it. The action itself tests which are in its set.
 void AddChoices(resolve::LocalId name, const eval::Value& value, BindingChoices& choices) {
-  constexpr std::size_t kChoicesMax = 10'000;
+  constexpr std::size_t kChoicesMax = 100'000;
   for (std::size_t i = 0; (value.is_set() || value.is_function()) && i < value.size() && choices.size() < kChoicesMax;
        ++i) {
-    choices.emplace_back(name, value.is_set() ? value.item(i) : value.Key(i));
+    choices.push_back({name, value.is_set() ? value.item(i) : value.Key(i)});
     if (value.is_function() && value.item(i).is_set()) AddChoices(name, value.item(i), choices);
   }
 }
@@ -53,6 +60,31 @@ BindingChoices ChoicesOf(const program::Program& program, const eval::ClaimedAct
   return choices;
 }
 
+void AddScalarsOf(const eval::Value& value, std::vector<eval::Value>& scalars) {
+  constexpr std::size_t kScalarsMax = 32;
+  if (value.is_scalar()) return scalars.push_back(value);
+  for (std::size_t i = 0; i < value.size() && scalars.size() < kScalarsMax; ++i) AddScalarsOf(value.item(i), scalars);
+}
+
+// Keeps the few choices that have most in common with the event. A value counts the more, the fewer choices have it.
+void KeepLikeliest(const observe::ObservedStep& step, BindingChoices& choices) {
+  constexpr std::size_t kTriedMax = 32;
+  std::vector<eval::Value> logged;
+  if (step.formulas) AddScalarsOf(step.formulas->states().EventOf(step.formulas->frame()), logged);
+  for (const observe::Fact& fact : step.updates) {
+    if (fact.pattern.is_exact()) AddScalarsOf(fact.pattern.value(), logged);
+  }
+  for (const eval::Value& value : logged) {
+    std::vector<BindingChoice*> having;
+    for (BindingChoice& choice : choices) {
+      if (Mentions(choice.element, value)) having.push_back(&choice);
+    }
+    for (BindingChoice* choice : having) choice->weight += choices.size() / having.size();
+  }
+  std::ranges::stable_sort(choices, std::ranges::greater(), &BindingChoice::weight);
+  choices.resize(std::min(choices.size(), kTriedMax));
+}
+
 }  // namespace
 
 std::optional<eval::NearestMiss> FindMeantBinding(Stepper& stepper, const observe::ObservedStep& step,
@@ -62,8 +94,9 @@ std::optional<eval::NearestMiss> FindMeantBinding(Stepper& stepper, const observ
   KELPIE_ASSERT(claim != nullptr, "the step claims an action");
   const program::Program& program = stepper.program();
   if (!meter.is_informative() || !claim->paths->definition.is_valid()) return std::nullopt;
-  const BindingChoices choices = ChoicesOf(program, *claim, state);
+  BindingChoices choices = ChoicesOf(program, *claim, state);
   if (choices.size() < 2) return std::nullopt;
+  KeepLikeliest(step, choices);
   const auto rejects_element = [&](const eval::ConjunctValue& conjunct) {
     return conjunct.truth == eval::ConjunctValue::Truth::kFalse &&
            program.expr(conjunct.expr).level != resolve::Level::kState;
@@ -71,8 +104,10 @@ std::optional<eval::NearestMiss> FindMeantBinding(Stepper& stepper, const observ
   const eval::WorkLimit limit(stepper.budget().explain_work_max / 10);
   UnguardedSteps unguarded(stepper);
   std::optional<eval::NearestMiss> meant;
-  for (const auto& choice : choices) {
-    claim->hints = {choice};
+  std::size_t last_weight = 0;
+  for (const BindingChoice& choice : choices) {
+    if (std::exchange(last_weight, choice.weight) > choice.weight && meant) break;
+    claim->hints = {{choice.name, choice.element}};
     bool agrees = false;
     unguarded.ForEach(bound, state, meter,
                       [&](const eval::Successor&, const Nearness& one) { agrees |= one.weight == 0; });

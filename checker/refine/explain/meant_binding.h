@@ -12,7 +12,8 @@
 
 namespace kelpie::refine {
 
-// The conjuncts of the action for that element. It tries at most 10,000 elements. Requires: the step claims an action.
+// The conjuncts of the action for that element. It tries the likeliest 32 of at most 100,000 elements. Requires: the
+// step claims an action.
 [[nodiscard]] std::optional<eval::NearestMiss> FindMeantBinding(Stepper& stepper, const observe::ObservedStep& step,
                                                                 const eval::State& state, NearnessMeter& meter);
 
