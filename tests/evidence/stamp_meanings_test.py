@@ -57,6 +57,38 @@ class Deadlines(LogTest):
                 if "%S" in form:
                     self.expect(exit_code, text(*stamps))
 
+    def test_a_stamp_behind_an_id_keeps_its_date(self) -> None:
+        for fields in "<<>>", "[time |-> event.done]":
+            self.allow(2 * DAY, fields)
+            for mark in ",;":
+                for day, exit_code in (22, 0), (28, 1):
+                    rows = f"job,done,op\n940,2011/05/21 18:48:00,begin\n940,2011/05/{day} 11:33:00,finish\n"
+                    self.expect(exit_code, rows.replace(",", mark), name="a.csv")
+
+    def test_only_the_declared_column_orders_the_rows(self) -> None:
+        self.allow(DAY, "[time |-> event.done]")
+        self.expect(0, "due,done,job,op\n2011-06-09 10:00:00,2011-05-21 18:00:00,1,begin\n"
+                       "2011-06-01 10:00:00,2011-05-22 11:00:00,1,finish\n", name="a.csv")
+
+    def test_an_unread_beginning_is_reported_and_its_format_works(self) -> None:
+        for form in "%d.%m.%y %T", "%d. %-m. %Y %T", "%Y年%m月%d日 %T", "%Y %b %d %I:%M:%S %p":
+            stamps = written(form, [15 * DAY, 380 * DAY + 60])
+            self.allow(2 * DAY)
+            self.expect(2, text(*stamps), "[missing-date]")
+            self.follow_proposal(2, "[time |-> event.timestamp]", stamps)
+
+    def test_a_proposed_format_describes_one_cell(self) -> None:
+        for form in "%Y%m%d%H%M%S", "%Y%m%d%H%M", "%a %b %d %Y %T GMT+0100 (Central European Standard Time)":
+            self.follow_proposal(3, "[clock_error |-> 0]", written(form, [15 * DAY, 22 * DAY]))
+
+    def follow_proposal(self, exit_code: int, fields: str, stamps: Sequence[str]) -> None:
+        rows = "job,timestamp,op\n3,{},begin\n3,{},finish\n".format(*stamps)
+        self.allow(2 * DAY, fields)
+        self.write({"t.csv": rows})
+        out = self.check(exit_code, "t.csv", "--map", "M.tla", "--strict")
+        self.allow(2 * DAY, "[%s]" % re.findall(r'give LogFields (time .*")', out)[0])
+        self.expect(1, rows, name="a.csv")
+
     def test_the_half_of_the_day_counts(self) -> None:
         self.allow(300)
         for am, pm in (" AM", " PM"), (" am", " pm"), ("AM", "PM"), ("\u202fAM", "\u202fPM"):

@@ -106,8 +106,9 @@ std::string ProposeTimeFormat(std::string_view text) {
     while (first != runs.end() && (IsDigitRun(*first) || *first == ":" || *first == ".")) ++first;
     first = std::find_if(first, runs.end(), IsDigitRun);
   }
+  const bool is_compact = (text.size() == 12 || text.size() == 14) && text.starts_with("20");
   // %p does not read `p.m.`.
-  if (first == runs.end() || runs.size() == 1 || (has(".") && (has("m") || has("M")))) return "";
+  if (first == runs.end() || (runs.size() == 1 && !is_compact) || (has(".") && (has("m") || has("M")))) return "";
   const bool is_year_first = first->size() >= 4;
   const auto is_day = [](std::string_view run) { return run.size() == 2 && run > "12"; };
   const bool is_day_first = is_day(*first) || (runs.end() - first > 2 && first[1] == "." && !is_day(first[2]));
@@ -123,7 +124,9 @@ std::string ProposeTimeFormat(std::string_view text) {
                             std::string_view("dmbY").find(format.back()) != std::string_view::npos;
     if (is_after_time && !is_in_date && (run == "+" || run == "-") &&
         text.end() - run.end() >= (format.ends_with(' ') ? 2 : 4)) {
+      const std::string_view before = runs[i - 1];
       while (i + 1 < runs.size() && (IsDigitRun(runs[i + 1]) || runs[i + 1] == ":")) ++i;
+      if (format.ends_with("%Z")) format.replace(format.size() - 2, 2, before);  // %Z would take the offset too
       format += "%z";
       continue;
     }
@@ -162,8 +165,9 @@ std::string ProposeTimeFields(const Event& line) {
   std::string proposal;
   std::size_t count = 0;
   for (const auto& [name, value] : line.claims[0].args.named) {
-    const std::string& text = value.text();
-    if (name == "text" || text.size() > kBytesMax ||
+    const bool is_number = value.kind() == ValueKind::kInt && MayNameStamp(name);
+    const std::string text = is_number ? std::to_string(value.as_int()) : value.text();
+    if (name == "text" || text.size() > (MayNameStamp(name) ? 2 : 1) * kBytesMax ||
         !(MayNameStamp(name) ? !ProposeTimeFormat(text).empty() : has_time(text)))
       continue;
     if (count == 0) proposal = advice(text, "event[" + QuotedString(name) + "]");
@@ -174,6 +178,9 @@ std::string ProposeTimeFields(const Event& line) {
   if (count > kOthersMax + 1) proposal += " or " + std::to_string(count - kOthersMax - 1) + " more";
   if (count > 0) return proposal;
   const std::string_view text = TextOfLine(line).substr(0, kBytesMax);
+  // The words of a row run across its cells.
+  const std::size_t cell_end = text.find_first_of(",;|\t");
+  if (cell_end < text.find_first_of(" :") && !line.log->is_text) return "";
   std::string pattern = R"(\\S+)";
   for (std::size_t end = text.find(' '); end != std::string_view::npos; pattern += R"( +\\S+)") {
     if (has_time(text.substr(0, end)))
@@ -245,8 +252,10 @@ void StampDoubts::NoteIncomplete(const TimeStamp& stamp, bool is_line_time, cons
   if ((!missing_ || missing_->key.empty()) &&
       (stamp.guess == Guess::kUnreadDate || (counts_days && HasOtherDate(line.event)))) {
     const std::string advice = ProposeTimeFields(line.event);
-    missing_ = doubt(DoubtKind::kMissingDate,
-                     "only the time of day was read of this line's stamp" + (advice.empty() ? "" : ": " + advice))
+    missing_ = doubt(DoubtKind::kMissingDate, (stamp.clock == TimeStamp::Clock::kYearless
+                                                   ? "the year of this line's stamp was not read"
+                                                   : "only the time of day was read of this line's stamp") +
+                                                  (advice.empty() ? "" : ": " + advice))
                    .WithKey(kUnreadKey);
   } else if (!missing_ && counts_days && last && stamp.value < last->value &&
              std::abs(TimeBetween(last->value, stamp)) > kNsPerHour) {

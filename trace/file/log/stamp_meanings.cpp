@@ -78,7 +78,7 @@ std::optional<TimeStamp> StampMeanings::Choose(const std::string& file, const Ti
   }
   std::optional<TimeStamp> chosen = meaning == before ? stamp : read_again();
   if (!chosen) return chosen;
-  chosen->guess = guess;
+  if (chosen->guess != TimeStamp::Guess::kUnreadDate) chosen->guess = guess;
   const std::int64_t local_ns = chosen->local_value();
   if (added_ns_ == kNoStamp) added_ns_ = chosen->value - (chosen->date_orders == 0 ? local_ns : local_ns % kNsPerDay);
   return chosen;

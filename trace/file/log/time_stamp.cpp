@@ -454,6 +454,35 @@ bool MayBeUnreadDate(std::string_view word) {
          word.find_first_of(":,") == std::string_view::npos && std::ranges::count(word, '.') < 3;
 }
 
+// Whether the words before a stamp may be what it lacks: `21. 5. 2011` before a time of day, or `2011` before a month.
+bool MayCompleteStamp(std::string_view words, const TimeStamp& stamp) {
+  words.remove_prefix(words.find_last_of(",;|:[]<>") + 1);
+  int weight = 0;  // a year counts twice, because the month beside it may be a name
+  for (std::size_t at = 0, end = 0; at < words.size(); at = end + 1) {
+    end = std::min(words.find_first_not_of("0123456789", at), words.size());
+    const bool is_year = end - at == 4 && words.substr(at, 4) >= "1970" && words.substr(at, 4) < "2070";
+    if (end - at > 2 && !is_year) return false;
+    if (stamp.clock == StampClock::kYearless) return is_year && end + 1 == words.size();
+    weight += is_year ? 2 : end > at ? 1 : 0;
+  }
+  return weight >= 3 && std::ranges::count(words, '.') < 3;
+}
+
+// A stamp that begins inside a cell of its row is only the end of that cell's stamp. Returns the cell if it is read.
+std::optional<std::size_t> ExtendToCell(const Event& row, std::string_view text, StampMeaning meaning,
+                                        LeadingStamp& found) {
+  for (std::size_t i = 0; row.claims.size() == 1 && i < row.claims[0].args.named.size(); ++i) {
+    const std::string& cell = row.claims[0].args.named[i].second.text();
+    const std::size_t begin = text.rfind(cell, found.begin);
+    if (begin >= found.begin || begin + cell.size() < found.end) continue;
+    const std::optional<TimeStamp> whole = ParseStamp(cell, meaning);
+    found.stamp = whole.value_or(found.stamp);
+    if (whole) return i;
+    if (begin + cell.size() == found.end && cell != text) found.stamp.guess = TimeStamp::Guess::kUnreadDate;
+  }
+  return std::nullopt;
+}
+
 std::optional<LeadingStamp> FindLeadingStampAs(std::string_view line, StampMeaning meaning) {
   constexpr int kWordsMax = 4;
   constexpr std::size_t kBytesMax = 128;
@@ -466,7 +495,9 @@ std::optional<LeadingStamp> FindLeadingStampAs(std::string_view line, StampMeani
     if (at == std::string_view::npos) break;
     StampParser parser(line.substr(at), meaning);
     if (std::optional<TimeStamp> stamp = parser.Read()) {
-      if (stamp->clock == StampClock::kTimeOfDay && MayBeUnreadDate(word)) stamp->guess = TimeStamp::Guess::kUnreadDate;
+      if ((stamp->clock == StampClock::kTimeOfDay && MayBeUnreadDate(word)) ||
+          (i > 0 && stamp->is_cyclic() && MayCompleteStamp(line.substr(0, at), *stamp)))
+        stamp->guess = TimeStamp::Guess::kUnreadDate;
       return LeadingStamp{*stamp, at, at + parser.size()};
     }
     word = line.substr(at, line.find_first_of(" \t[", at) - at);
@@ -547,7 +578,7 @@ std::optional<TimeStamp> ParseStamp(std::string_view text, StampMeaning meaning)
 std::optional<LeadingStamp> FindLeadingStamp(std::string_view line) { return FindLeadingStampAs(line, {}); }
 
 std::optional<TimeStamp> StampFinder::Find(const Event& event, std::string_view text) {
-  const std::optional<LeadingStamp> leading = text.empty() ? std::nullopt : FindLeadingStampAs(text, meaning_);
+  std::optional<LeadingStamp> leading = text.empty() ? std::nullopt : FindLeadingStampAs(text, meaning_);
   source_.reset();
   if (leading && leading->stamp.has_year()) {
     const std::string_view written = text.substr(leading->begin, leading->end - leading->begin);
@@ -564,7 +595,7 @@ std::optional<TimeStamp> StampFinder::Find(const Event& event, std::string_view 
   // A pair in the text may be any time. A collector's stamp has the date that the text lacks.
   const bool is_text = event.log && event.log->is_text;
   if (leading && (is_text || !stamp || !stamp->has_year())) {
-    source_.reset();
+    source_ = is_text || leading->begin == 0 ? std::nullopt : ExtendToCell(event, text, meaning_, *leading);
     return leading->stamp;
   }
   if (stamp || !is_text) return stamp;
@@ -717,6 +748,11 @@ std::optional<std::int64_t> StampScale::ReadIn(const std::string& file, const Ev
                                                const TimeStamp* stated) {
   std::optional<TimeStamp> stamp = stamps_.FindIn(file, event, text);
   if (stated != nullptr && stated->is_cyclic() && (!stamp || stamp->clock >= stated->clock)) stamp = *stated;
+  // The stamp that was found may be that of another field. Checkpoints hold a local one without the declared zone.
+  if (stated != nullptr && stated->has_year() && stamp) {
+    if (stamp->is_cyclic() || stamp->clock == stated->clock) stamp = *stated;
+    if (stamp->clock == StampClock::kLocal) stamp->value = stated->local_value();
+  }
   return Advance(stamp);
 }
 
