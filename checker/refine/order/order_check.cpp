@@ -8,6 +8,7 @@
 #include "checker/refine/explain/branching.h"
 #include "checker/refine/first_turn.h"
 #include "checker/refine/furthest_line.h"
+#include "checker/refine/order/all_orders.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::refine {
@@ -257,6 +258,10 @@ void OrderCheck::Blame(const OrderAnswer& answer) {
     // Without clocks the report lists all stuck events, and only an observation gives way to another one.
     const bool may_wait = setup_.header.clock_error_ns || items[open].observation.kind == trace::EventKind::kObserve;
     walk_.Take(may_wait ? walk_.FindAwaited(open) : open);
+  }
+  if (verdict_.kind() == Verdict::kViolates && !doubt_ && !is_largest_ && answer.is_at_limit) {
+    verdict_.report().AddDoubt(trace::Doubt(trace::DoubtKind::kIncompleteReport, "another order may get past this event")
+                                   .WithKey(std::string(kFirstSuspectKey)));
   }
   if (verdict_.is_final()) return;
   if (!doubt_) verdict_.Contradict("the search found no order of the events, and a walk finds one");

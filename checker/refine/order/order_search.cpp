@@ -400,6 +400,7 @@ namespace {
 constexpr std::size_t kItemsMax = 100;
 constexpr std::size_t kTakesMax = 100'000;    // searches for steps
 constexpr std::size_t kLooksMax = 4'000'000;  // at chains
+constexpr std::size_t kApproachCutsMax = 20'000;  // for each horizon, beside four for each item
 }  // namespace
 
 // Events of the cut that an order leads to, and the first item that is outside.
@@ -525,8 +526,7 @@ class OrderSearch::AllCuts {
 
   // False: a limit was reached.
   bool Look(const eval::State& initial, Extent& largest, std::vector<Step>& order) {
-    Configs roots;
-    for (const auto& part : search_.parts_) roots.push_back(part->Root(initial));
+    Configs roots = RootsOf(search_, initial);
     struct Node {
       Configs at;
       std::vector<Step> choices;
@@ -565,7 +565,59 @@ class OrderSearch::AllCuts {
     return true;
   }
 
+  // The parts' own orders may contradict each other long before the fault. This bisects for the latest item that an
+  // order of the whole reaches, which is at most `high`. False: a limit was reached, so a later one may be reached too.
+  bool Approach(const eval::State& initial, ItemId high, Extent& largest, std::vector<Step>& order) {
+    bool is_refuted = true;  // no order gets past `high`
+    for (int round = 0; largest.second < high; ++round) {
+      CutBudget budget = search_.budget_;
+      budget.Shorten(kApproachCutsMax + 4 * search_.items_.size());
+      const ItemId next = largest.second + 1;
+      budget.goal = budget.horizon = round == 0 ? next : round == 1 ? high : std::midpoint(next, high);
+      OrderSearch prefix(search_.problem_, search_.ids_, budget);
+      std::vector<PlacedItem> placed;
+      Kind kind = prefix.FindFrom(initial, placed);
+      std::vector<Step> steps = Follow(initial, placed);
+      // A part may need an item beyond the horizon that another part holds up.
+      if (kind != Kind::kNone && search_.ExtentOf(steps).second < budget.goal && all_.parts.size() <= kPartsMax) {
+        Group whole = all_;
+        kind = prefix.SolveTogether(whole, RootsOf(prefix, initial));
+        steps = Follow(initial, prefix.PlacedOrder(initial, whole.order));
+      }
+      const Extent extent = search_.ExtentOf(steps);
+      if (extent.second < budget.goal) std::tie(high, is_refuted) = std::pair(budget.goal - 1, kind == Kind::kNone);
+      if (extent.second > largest.second) std::tie(largest, order) = std::pair(extent, std::move(steps));
+    }
+    return is_refuted;
+  }
+
  private:
+  static Configs RootsOf(OrderSearch& search, const eval::State& initial) {
+    Configs roots;
+    for (const auto& part : search.parts_) roots.push_back(part->Root(initial));
+    return roots;
+  }
+
+  // The items of `guide` that are accepted, and then each further one that is.
+  std::vector<Step> Follow(const eval::State& initial, const std::vector<PlacedItem>& guide) {
+    Configs at = RootsOf(search_, initial);
+    std::vector<Step> steps;
+    const auto take = [&](ItemId item) {
+      const std::size_t part = search_.part_of_[item];
+      PartSearch& own = *search_.parts_[part];
+      if (std::ranges::count(own.Available(at[part]), item) == 0 || !search_.IsNext(all_, at, part, item)) return;
+      const std::vector<ConfigId> nexts = own.Take(at[part], item);
+      if (!nexts.empty()) steps.push_back({part, {item, at[part] = nexts.front()}});
+    };
+    for (const PlacedItem& placed : guide) take(placed.item);
+    for (std::size_t pass = 0, size = 0; pass < kItemsMax && std::exchange(size, steps.size()) < steps.size(); ++pass) {
+      for (ItemId item = 0; item < search_.items_.size(); ++item) {
+        if (search_.items_[item].is_chosen() && !search_.items_[item].is_optional) take(item);
+      }
+    }
+    return steps;
+  }
+
   std::vector<Step> StepsFrom(const Configs& at) {
     std::vector<Step> steps;
     for (const std::size_t part : all_.parts) {
@@ -603,6 +655,11 @@ void OrderSearch::FindLargest(const std::vector<eval::State>& initial_states, Or
     }
   }
   answer.is_largest = answer.kind == Kind::kNone;
+  const auto approach = [&] {
+    const ItemId high = std::min({failure, budget_.horizon, static_cast<ItemId>(items_.size() - 1)});
+    if (answer.kind != Kind::kNone || answer.is_largest) return;
+    answer.is_at_limit = parts_.size() > 1 && !AreEventsInTurn() && !AllCuts(*this).Approach(*start, high, largest, order);
+  };
   // What is reached from two initial states counts for the first alone.
   const bool is_at_failure = initial_states.size() == 1 && largest.second == failure && AreEventsInTurn();
   if (is_at_failure || items_.size() > kItemsMax) {
@@ -610,6 +667,7 @@ void OrderSearch::FindLargest(const std::vector<eval::State>& initial_states, Or
     const bool is_counted = parts_.size() == 1 && !parts_.front()->has_looked_ahead() &&
                             std::ranges::none_of(items_, &OrderItem::is_effect);
     answer.is_largest = answer.is_largest && (is_at_failure || is_counted);
+    approach();
     answer.order = PlacedOrder(*start, order);
     return;
   }
@@ -620,6 +678,7 @@ void OrderSearch::FindLargest(const std::vector<eval::State>& initial_states, Or
     if (largest > known) start = &initial;
     if (!answer.is_largest) break;
   }
+  approach();
   answer.order = PlacedOrder(*start, order);
 }
 
