@@ -256,6 +256,51 @@ class Followed(FollowingTest):
         self.assertEqual(self.result(1)["event"]["line"], 5)
 
 
+class BufferedWriters(FollowingTest):
+    LATER = turns(100, 50, 100)  # these pass the window
+
+    def follow(self, exit_code: int, fields: str, text: str) -> dict:
+        self.write(LOCK, mapping(RULES, fields), {"a.log": text})
+        return self.check_json(exit_code, "a.log", "--map", "M.tla", "--follow")
+
+    def test_a_step_beyond_the_window_withdraws_a_violation(self) -> None:
+        for fields in STAMPS, TIMES:
+            self.assertIn("time-goes-back", str(self.follow(2, fields, log(f"10-ann {self.LATER} 0+ann"))["doubts"]))
+
+    def test_processes_may_share_a_followed_log(self) -> None:
+        lines = log(f"0+ann 1000+bob 1000-ann 2000-bob {turns(3000, 20, 1000)}", is_coarse=True).splitlines()
+        text = "".join(f"{line} pid={4001 + ('bob' in line)}\n" for line in lines)
+        self.assertIn("shared-log", str(self.follow(2, STAMPS, text)["doubts"]))
+
+    def test_the_rejected_line_is_that_of_the_whole_file(self) -> None:
+        for fields in STAMPS, TIMES:
+            self.assertEqual(self.follow(1, fields, log(f"10-ann {self.LATER} 0+ann 20000-bob"))["event"]["line"], 103)
+
+    def test_the_newest_part_alone_changes_no_violation(self) -> None:
+        self.start({**LOCK, **mapping(RULES, STAMPS), "a.log": log("0+ann")}, "a.log", ("--map", "M.tla"))
+        (self.folder / "a.log").rename(self.folder / "a.log.1")
+        self.append("a.log", log(f"10-ann 20-bob {self.LATER}"))
+        self.assertEqual(self.result(1)["event"]["line"], 2)
+
+    def test_a_refusal_by_entity_asks_for_the_node(self) -> None:
+        for fields, exit_code in (STAMPS, 3), (TIMES, 3), (NODES, 0):
+            self.write(LOCK, mapping(RULES + ONE_KEY, fields))
+            out = self.check(exit_code, "-", "--map", "M.tla", "--follow", input=log("20+bob 30-bob 0+ann 10-ann"))
+            self.assertEqual("node |-> event.pid" in out, exit_code == 3)
+
+    def test_a_log_that_time_sorts_has_a_checkpoint(self) -> None:
+        options = "a.log", "--map", "M.tla", "--checkpoint", "state", "--checkpoint-every", "0"
+        for count in 20, 1500:
+            steps = f"{turns(100, count)} 0+ann 10-ann"
+            (self.folder / "state").unlink(missing_ok=True)
+            self.write(LOCK, mapping(RULES, TIMES), {"a.log": log(steps)})
+            self.assertIn("checkpoint-unreadable", self.check(3, *options, "--resume", "absent"))
+            self.check(0, *options)
+            for more, exit_code, is_anew in ("", 0, False), ("20+bob 30-bob", 0, True), ("20+bob", 1, True):
+                self.write({"a.log": log(f"{steps} {more}")})
+                self.assertEqual("checked again" in self.check(exit_code, *options, "--resume", "state"), is_anew)
+
+
 class Released(EvidenceTest):
     """The release 1847df02 has stored these files. It rounded stamps, and gave other lanes to the lines."""
 

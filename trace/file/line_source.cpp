@@ -434,7 +434,8 @@ Status LineSource::CheckTime(LocatedEvent& out) {
                .place = PlaceOf(out),
                .message = "the log runs backwards: the time of this line is before that of line " +
                           std::to_string(line) + " of its node, by more than `clock_error`",
-               .hint = "put the oldest line first, for example with `tac`; if only the time stamps are out of order, "
+               .hint = "if several writers share the file, name them in LogFields, as in node |-> event.pid. Otherwise "
+                       "put the oldest line first, for example with `tac`; if only the time stamps are out of order, "
                        "raise `clock_error`. Lines are not sorted under `seq` or --order file, nor by entity while a log is followed"};
 }
 

@@ -286,7 +286,8 @@ TraceInput::Failure TraceInput::UseLogFields() {
                     "`clock_error` of LogFields sorts the lines, and a check by entity or with a checkpoint cannot do "
                     "that while it follows a log",
                     "--follow", "a finished log",
-                    "name the time of a line by `time` in LogFields, or check it without --follow; with --order file, "
+                    "name the time of a line by `time` in LogFields, and its writer by `node` if several share a file, "
+                    "as in node |-> event.pid; or check it without --follow; with --order file, "
                     "one file is followed as it is written"});
   }
   loaded_side_ = std::move(side);

@@ -6,7 +6,6 @@
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/log/log_fields.h"
 #include "checker/driver/reading/alternatives.h"
-#include "checker/driver/settings.h"
 #include "trace/file/run.h"
 
 namespace kelpie::driver {
@@ -34,8 +33,7 @@ bool MayDifferWhenFinished(Engine::Kind kind, const LogSurvey& survey, const Att
   }
   if (kind != Engine::Kind::kWholeLog || attempt.has_header || survey.options().maps.empty()) return false;
   if (survey.options().follow)
-    return survey.is_order_open() && !(reader.stamp_order && reader.stamp_order->sorts_lines) &&
-           survey.skipped_part().empty() && ViolatesByOrder(result);
+    return survey.is_order_open() && survey.skipped_part().empty() && ViolatesByOrder(result);
   if (!survey.options().checkpoint.is_wanted()) return false;
   if (result.bad_input) return MaySortByTime(reader) && HasLateStep(result);
   if (!MaySortByTime(reader))
@@ -45,19 +43,39 @@ bool MayDifferWhenFinished(Engine::Kind kind, const LogSurvey& survey, const Att
   return HasLateStep(result) || ViolatesByOrder(result) || (survey.is_folder() && reader.envelope->has_late_line);
 }
 
-void CompareFollowedLog(const std::string& path, const refine::CheckResult& finished, refine::CheckResult& result) {
-  // A file that rotation has replaced no longer has the rejected line.
-  if (!ViolatesByOrder(result) || finished.verdict == refine::Verdict::kViolates || finished.bad_input ||
-      finished.event_count < result.event_count)
+// TraceInput::KeepRotatedParts keeps the follower only then.
+bool WasRotatedWhileFollowed(const trace::file::ReaderOptions& reader) { return static_cast<bool>(reader.wait); }
+
+bool ViolatesAlike(const refine::CheckResult& violation, const refine::CheckResult& other) {
+  return violation.verdict == other.verdict && FailedPlaceOf(violation) == FailedPlaceOf(other);
+}
+
+void CompareFollowedLog(const std::string& path, const trace::file::ReaderOptions& reader,
+                        const refine::CheckResult& finished, refine::CheckResult& result) {
+  if (!ViolatesByOrder(result) || finished.bad_input || ViolatesAlike(result, finished)) return;
+  const bool is_sorted = reader.stamp_order && reader.stamp_order->sorts_lines;
+  // A file that rotation has replaced lacks the rejected line, or those before it.
+  if (WasRotatedWhileFollowed(reader) &&
+      (finished.verdict == refine::Verdict::kViolates || finished.event_count < result.event_count ||
+       (is_sorted && !IsDecided(finished))))
     return;
   // The finished log has settled the late lines and used the clock.
   TakeDoubt(result, trace::DoubtKind::kTimeGoesBack);
   TakeDoubt(result, trace::DoubtKind::kUnusedClock);
-  const bool is_late = HasDoubt(finished, trace::DoubtKind::kTimeGoesBack);
+  const bool is_late = is_sorted || HasDoubt(finished, trace::DoubtKind::kTimeGoesBack);
   trace::Doubt doubt(is_late ? trace::DoubtKind::kTimeGoesBack : trace::DoubtKind::kStampOrder, {.file = path},
-                     "--follow has left the lines in their places; without it");
+                     is_sorted ? "--follow sorts the lines only within its window; without it"
+                               : "--follow has left the lines in their places; without it");
   doubt.cure = "check the finished log without --follow";
   CompareVerdicts(result, finished, std::move(doubt));
+}
+
+// Whether the log as it stands has the better report: it rejects another line, or says why the order is open.
+// A pass is never taken over, because the log may go on.
+bool CorrectsFollowedLog(const report::CheckCase& finished, const report::CheckCase& followed) {
+  const refine::CheckResult& result = finished.result;
+  if (result.verdict == refine::Verdict::kInconclusive) return result.limit && result.limit->name == "orders";
+  return result.verdict == refine::Verdict::kViolates && !ViolatesAlike(result, followed.result);
 }
 
 }  // namespace
@@ -75,18 +93,28 @@ bool CheckFinishedLog(Engine::Kind kind, const LogSurvey& survey, const SettleLo
   if (path.empty() || given.at > 0 || (os::Interrupt::is_met() && !given.follow) ||
       std::ranges::none_of(attempt.cases, may_differ))
     return false;
-  CheckOptions options = given.follow ? ForVerdictOnly(given) : given;
+  CheckOptions options = given;
   options.checkpoint = {};
-  options.requires_end = options.requires_end && !given.follow;
-  Attempt finished = settle(path, options);
   if (given.follow) {
+    options.follow = options.requires_end = options.budget.is_sensitivity_wanted = false;
+    options.evaluation.print = nullptr;
+  }
+  Attempt finished = settle(path, options);
+  const trace::file::ReaderOptions& reader = attempt.input->reading().lanes.reader;
+  if (given.follow &&
+      (WasRotatedWhileFollowed(reader) || !std::ranges::equal(finished.cases, attempt.cases, CorrectsFollowedLog))) {
     for (std::size_t i = 0; i < attempt.cases.size(); ++i)
-      CompareFollowedLog(path, Counterpart(finished.cases, i), attempt.cases[i].result);
+      CompareFollowedLog(path, reader, Counterpart(finished.cases, i), attempt.cases[i].result);
     return false;
   }
   attempt = std::move(finished);
   for (report::CheckCase& c : attempt.cases) {
     if (survey.pipe_copy()) NameAsPipe(*survey.pipe_copy(), survey.path(), c);
+    if (given.checkpoint.is_wanted() && c.result.verdict == refine::Verdict::kConforms) {
+      c.result.AddDoubt(
+          {trace::DoubtKind::kCheckpoint,
+           "the lines had to be put in another order, so the whole log was checked again without a checkpoint"});
+    }
   }
   return true;
 }

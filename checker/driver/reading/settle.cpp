@@ -231,15 +231,18 @@ class Settlement {
     const trace::file::ReaderOptions& reader = attempt.input->reading().lanes.reader;
     const bool is_by_entity = engine_.kind == Engine::Kind::kByEntity;
     const bool is_refused = RefusesCheckpoint(attempt);
-    const bool must_sort = is_by_entity && MaySortByTime(reader) && !os::Interrupt::is_met() &&
-                           (is_refused || HasLateStep(attempt.cases.front().result));
+    const bool must_sort =
+        MaySortByTime(reader) && !os::Interrupt::is_met() && (is_refused || HasLateStep(attempt.cases.front().result));
     if (!must_sort && !(is_refused && reader.stamp_order)) return;
     Reading reading = attempt.input->corrected_reading();
     reading.placement = must_sort ? Placement::kSorted : Placement::kAsReleased;
     CheckOptions anew = options_;
     anew.checkpoint.resume.clear();
-    Attempt other = RunEngine(engine_, std::move(reading), resumes ? options_ : anew);
-    if (!RefusesCheckpoint(other)) attempt = std::move(other);
+    Attempt other = RunEngine(engine_, std::move(reading), resumes || !is_by_entity ? options_ : anew);
+    // Settle begins a whole log again if a late step has moved the events of its checkpoint.
+    const bool has_moved =
+        must_sort && !is_by_entity && other.input->reading().lanes.reader.late_lines->lateness_ns > 0;
+    if (has_moved || !RefusesCheckpoint(other)) attempt = std::move(other);
   }
 
   // Only the whole log could show whether the skipped part matters.
