@@ -9,7 +9,7 @@ namespace kelpie::driver {
 
 using SettleLog = std::function<Attempt(const std::string& path, const CheckOptions& options)>;
 
-// True: the settled attempt of the finished log has replaced `attempt`. A followed log can only lose its violation.
+// True: the settled attempt of the finished log has replaced `attempt`.
 [[nodiscard]] bool CheckFinishedLog(Engine::Kind kind, const LogSurvey& survey, const SettleLog& settle,
                                     Attempt& attempt);
 

@@ -39,7 +39,7 @@ struct OrderAnswer {
   std::vector<PlacedItem> order;  // kFound: of all that happened. Else: of as many as an order could be found for
   bool is_largest = true;         // of kNone: no order explains more
   std::uint64_t cuts = 0;         // configurations looked at
-  bool is_at_limit = false;       // of kSpent: more cuts may decide
+  bool is_at_limit = false;       // of kSpent: more cuts may decide; of kNone: an order may get further
   std::vector<PlacedItem> blocked = {};  // of a directed search: how near it came to the items that are ready next
 };
 
