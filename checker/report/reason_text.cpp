@@ -1,6 +1,7 @@
 #include "checker/report/reason_text.h"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <set>
 #include <span>
@@ -156,7 +157,10 @@ class ReasonWriter {
     if (index == 0 || cause.role != Cause::Role::kReason || IsLeaf(index) || HasLastHeld(index)) return true;
     // The branch and the condition of a choice have their own lines.
     if (KindOf(cause) == resolve::ExprKind::kIf || KindOf(cause) == resolve::ExprKind::kCase) return false;
-    return !refine::IsWithin(cause.span, last_written_) && FormulaText(cause.span, c_).size() <= 2 * kValueBytes;
+    // An application tells where the body on the next line comes from.
+    const bool is_applied = !refine::IsWithin(formulas_[index + 1].span, cause.span);
+    return (is_applied || !refine::IsWithin(cause.span, last_written_)) &&
+           FormulaText(cause.span, c_).size() <= 2 * kValueBytes;
   }
 
   void WriteFormula(std::size_t index) {
@@ -201,6 +205,18 @@ class ReasonWriter {
     return part.is_local || (part.value.is_scalar() && !part.value.is_bool());
   }
 
+  // WriteDifference shows what matters of such a set.
+  [[nodiscard]] bool IsComputedSide(const Cause& cause, const Part& part) const {
+    using Kind = resolve::ExprKind;
+    constexpr std::array kComputed = {Kind::kBuiltin, Kind::kSetFilter, Kind::kSetMap, Kind::kSetEnumeration,
+                                      Kind::kRecordSet};
+    return cause.expr.is_valid() && part.value.is_set() &&
+           std::ranges::any_of(c_.program->expr(cause.expr).operands, [&](resolve::ExprId side) {
+             return c_.program->expr(side).span == part.span &&
+                    std::ranges::count(kComputed, c_.program->expr(side).kind) > 0;
+           });
+  }
+
   void WriteValues(std::size_t index) {
     const Cause& cause = formulas_[index];
     const bool is_leaf = IsLeaf(index);
@@ -215,7 +231,7 @@ class ReasonWriter {
       if (std::ranges::any_of(cause.parts, is_own)) WriteElement(element);
     }
     for (const Part& part : cause.parts) {
-      if (part.span == cause.span && part.variable.empty()) continue;
+      if ((part.span == cause.span && part.variable.empty()) || IsComputedSide(cause, part)) continue;
       const auto is_its_field = [&](const Part& other) {
         return PartName(other, c_).starts_with(PartName(part, c_) + ".");
       };
@@ -299,15 +315,30 @@ class ReasonWriter {
     return std::ranges::any_of(formulas_, [&](const Cause& one) { return std::ranges::any_of(one.parts, is_around); });
   }
 
-  // Of a false equation between two long values.
+  // Of a false comparison of two sets or two long values.
   void WriteDifference(const Cause& cause) {
     const resolve::ResolvedSpec& spec = *c_.program->spec;
     const auto e = std::ranges::find(spec.exprs, cause.span, &resolve::Expr::span);
-    if (e == spec.exprs.end() || !resolve::IsBuiltin(*e, resolve::Builtin::kEqual) || !explanation_.elements.empty())
-      return;
+    if (e == spec.exprs.end() || std::ranges::any_of(explanation_.elements, &refine::BlamedElement::is_present)) return;
+    const bool is_equation = resolve::IsBuiltin(*e, resolve::Builtin::kEqual);
+    if (!is_equation && !resolve::IsBuiltin(*e, resolve::Builtin::kSubsetEq)) return;
     const std::optional<eval::Value> left = refine::ValueAmong(cause.parts, spec, e->operands[0]);
     const std::optional<eval::Value> right = refine::ValueAmong(cause.parts, spec, e->operands[1]);
-    if (!left || !right || refine::ContrastText(*left, *right) == refine::AbridgedText(*left)) return;
+    if (!left || !right) return;
+    if (left->is_set() && right->is_set()) {
+      std::array<std::vector<eval::Value>, 2> alone;
+      left->ForEachDifference(*right, [&](const eval::Value& element, bool is_left) {
+        if (is_left || is_equation) alone.at(is_left ? 0 : 1).push_back(element);
+        return true;
+      });
+      for (std::size_t i = 0; i < 2 && alone[0].size() + alone[1].size() > explanation_.elements.size(); ++i) {
+        if (alone.at(i).empty()) continue;
+        WriteLine((i == 0 ? "only the left side has " : "only the right side has ") +
+                  ShownText(eval::Value::SetFromSorted(alone.at(i)), kValueBytes));
+      }
+      return;
+    }
+    if (refine::ContrastText(*left, *right) == refine::AbridgedText(*left)) return;
     WriteLine("the left side is  " + trace::PrintableLine(refine::ContrastText(*left, *right)));
     WriteLine("the right side is " + trace::PrintableLine(refine::ContrastText(*right, *left)));
   }

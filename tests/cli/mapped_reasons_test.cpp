@@ -76,7 +76,8 @@ TEST_F(MappedReasons, TheElementThatBreaksAForAllIsNamed) {
   EXPECT_EQ(bindings["rows'[7]"], 1);
   EXPECT_THAT(Html(rule, line), HasSubstr("that is rows"));
   EXPECT_THAT(Text("Bump(1) /\\ \\A k \\in 1..2 : LET r == rows'[k] IN Holds(r, event.least)", "least=1\n"),
-              ContainsRegex("k += 2\n +r += 0\n +rows'\\[k\\] += 0 (.*\n)*.*because row >= least.*\n +least += 1\n"));
+              ContainsRegex(
+                  "because Holds.*because row >= least.*\n +r += 0\n +rows'\\[k\\] += 0 .*\n +k += 2\n +least += 1\n"));
   EXPECT_THAT(Text("Bump(4) /\\ ~\\E k \\in 1..12 : rows'[k] > event.most", "most=0\n"), ContainsRegex(" k += 4\n"));
 }
 

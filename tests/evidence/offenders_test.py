@@ -207,6 +207,26 @@ class OffendersTest(HallTest):
         text = self.report(r"\A n \in 5001..5041 : \E t \in sold : t.serial = n", sales(40))
         self.assertRegex(text, r" n += 5041\n")
 
+    def test_a_comparison_of_computed_sets_names_what_is_missing(self):
+        serials = r"{t.serial : t \in sold}"
+        for form in (rf"5001..5043 \subseteq {serials}", rf"(5001..5043) \ {serials} = {{}}", f"{serials} = 5001..5043",
+                     r"5001..5043 \subseteq DOMAIN bySerial"):
+            self.assertRegex(self.report(form, sales(40)), r"only the \w+ side has \{5041, 5042, 5043}")
+
+    def test_the_disjunct_that_would_give_the_logged_values_is_explained(self):
+        ship, drop = r'''(paid /\ x' = "shipped")''', r'''(x = "new" /\ ~paid /\ x' = "dropped")'''
+        for body in (rf"{ship} \/ {drop}", rf"{drop} \/ {ship}", rf"LET Ship == {ship} IN {drop} \/ Ship"):
+            self.write({"A.tla": rf"""---- MODULE A ----
+                VARIABLES x, paid
+                Init == x = "new" /\ paid = TRUE
+                Refund == paid' = FALSE /\ x' = x
+                Decide == paid' = paid /\ ({body})
+                Next == Refund \/ Decide
+                ====""", "A.cfg": "INIT Init NEXT Next",
+                        "run.jsonl": '{"action": "Refund"}\n{"action": "Decide", "updates": {"x": "shipped"}}\n'})
+            self.assertRegex(self.check(1, "run.jsonl", "--spec", "A.tla"),
+                             r"another disjunct of Decide .*\n  > paid .*\n +paid += FALSE +set by event 1 ")
+
     def test_an_action_is_explained_for_the_element_that_fits_the_logged_values(self):
         for source in ("bids", r"{b \in bids : b.amount > 0}", "Open"):
             self.write({"A.tla": rf"""---- MODULE A ----

@@ -77,6 +77,34 @@ void AddBoundNames(Interpreter& in, const Node& quantifier, const Value* f, std:
   }
 }
 
+// Adds the computed sides of a comparison of sets, if the collections are too large for a reader to compute them.
+void AddSides(Interpreter& in, const Node& node, Value* f, std::vector<ConjunctValue::Part>& parts) {
+  constexpr std::size_t kPlainSizeMax = 5;
+  const auto is_large = [](const ConjunctValue::Part& part) {
+    return !part.value.is_scalar() && part.value.size() > kPlainSizeMax;
+  };
+  if ((node.op != Opcode::kEqual && node.op != Opcode::kSubsetEq) || node.has_effects() ||
+      std::ranges::none_of(parts, is_large))
+    return;
+  const resolve::Expr& whole = in.program().expr(node.origin);
+  for (std::size_t i = 0; i < 2 && whole.operands.size() == 2; ++i) {
+    const resolve::Expr& e = in.program().expr(whole.operands[i]);
+    const NodeId side = i == 0 ? node.a : node.b;
+    // A superset need not be enumerable.
+    const bool is_superset = i == 1 && node.op == Opcode::kSubsetEq &&
+                             (e.level == resolve::Level::kConstant || in.node(side).is_described());
+    if (is_superset || in.node(side).origin != whole.operands[i] ||
+        std::ranges::count(parts, e.span, &ConjunctValue::Part::span) > 0)
+      continue;
+    try {
+      if (Value value = in.Finite(side, f); value.is_set())
+        parts.push_back({.span = e.span, .value = std::move(value)});
+    } catch (const EvalFailure&) {
+      // A side without a value is left out.
+    }
+  }
+}
+
 }  // namespace
 
 NodeId AssertedCondition(const Interpreter& in, NodeId id) {
@@ -107,7 +135,9 @@ std::vector<ConjunctValue::Part> ConjunctExplainer::Explain(NodeId id, Value* f,
         if (AddCause(node.a, f, false, Cause::Role::kOperand))
           AddBoundNames(in_, node, f, conjunct_.causes[count].parts);
       });
-    return CollectParts(in_, id, f, [&](NodeId choice) { AddConditions(choice, f); });
+    std::vector<ConjunctValue::Part> parts = CollectParts(in_, id, f, [&](NodeId choice) { AddConditions(choice, f); });
+    if (!truth) AddSides(in_, in_.node(id), f, parts);
+    return parts;
   }
   std::vector<ConjunctValue::Part> parts = CollectParts(in_, id, f, nullptr);
   AddPathsOfSets(id, f, parts);

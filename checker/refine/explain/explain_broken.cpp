@@ -1,11 +1,11 @@
 // What of a broken invariant or action property is false, and of which values.
 #include <algorithm>
 
-#include "checker/eval/action/formula_instance.h"
 #include "checker/eval/work_limit.h"
 #include "checker/program/formula_parts.h"
 #include "checker/refine/explain/differences.h"
 #include "checker/refine/explain/explainer.h"
+#include "checker/refine/explain/formula_probe.h"
 
 namespace kelpie::refine {
 
@@ -32,12 +32,7 @@ eval::ConjunctValue DescribeFalse(const eval::Evaluator& search, const eval::Con
   (void)evaluator->Successors(before, request, [](const eval::Successor&) { return true; });
   for (eval::ConjunctValue& conjunct : nearest.conjuncts) {
     if (conjunct.truth != Truth::kFalse) continue;
-    const auto keep_evaluator = [&](const auto& one) {
-      if (one.instance) one.instance->owner = evaluator;
-    };
-    keep_evaluator(conjunct);
-    std::ranges::for_each(conjunct.causes, keep_evaluator);
-    std::ranges::for_each(conjunct.enclosing, keep_evaluator);
+    KeepAlive(evaluator, conjunct);
     return std::move(conjunct);
   }
   eval::ConjunctValue plain;

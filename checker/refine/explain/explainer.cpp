@@ -31,6 +31,13 @@ using Truth = eval::ConjunctValue::Truth;
 namespace {
 constexpr std::string_view kNoStepRemark = "no step agrees with the event, whatever the values that it leaves open";
 constexpr std::string_view kNoConjunctRemark = "no step agrees with the event; no conjunct is shown, because ";
+
+// A claim of Next, or of another disjunction of actions, leaves open which of them was meant.
+bool ClaimsOneAction(const program::Program& program, const ObservedStep& step) {
+  const program::ActionOperator* const named = step.action ? program.FindAction(step.action_name) : nullptr;
+  return step.action && (named == nullptr || named->is_leaf);
+}
+
 }  // namespace
 
 std::string WorkLimitWarning(const std::string& consequence, const Budget& budget) {
@@ -67,6 +74,15 @@ std::vector<Explanation> Explainer::Explain(std::optional<Check> furthest_failed
     if (is_unexplained_ && !explanations.back().core.empty()) explanations.back().remark = kNoStepRemark;
   }
   explanations = MergeAlike(std::move(explanations));
+  // Either the logged values or the choice of the disjunct is wrong, so both are explained.
+  if (const Explanation& first = explanations.front(); first.check == Check::kEffect && ClaimsOneAction(program_, step_)) {
+    std::optional<ObservedStep> computed;
+    const ObservedStep* const bound = Stepper::Bind(first.before, step_, computed, ignored_);
+    Explanation other{.check = Check::kGuard, .action = first.action, .span = first.span, .before = first.before};
+    other.remark = "another disjunct of " + first.action + " would give the logged values, but it is not enabled";
+    if (bound != nullptr) other.conjuncts = FindMeantDisjunct(stepper_, *bound, first.before);
+    if (!other.conjuncts.empty()) explanations.insert(explanations.begin() + 1, std::move(other));
+  }
   constexpr std::size_t kReportedMax = 3;
   if (explanations.size() > kReportedMax) explanations.resize(kReportedMax);
   for (Explanation& explanation : explanations) {
@@ -92,12 +108,6 @@ const eval::ConjunctValue* FirstFalseOf(const std::vector<eval::ConjunctValue>& 
   const auto found =
       std::find_if(conjuncts.begin(), conjuncts.end(), [](const auto& one) { return one.truth == Truth::kFalse; });
   return found != conjuncts.end() ? &*found : nullptr;
-}
-
-// A claim of Next, or of another disjunction of actions, leaves open which of them was meant.
-bool ClaimsOneAction(const program::Program& program, const ObservedStep& step) {
-  const program::ActionOperator* const named = step.action ? program.FindAction(step.action_name) : nullptr;
-  return step.action && (named == nullptr || named->is_leaf);
 }
 
 bool EndsAtAssertion(const eval::NearestMiss& nearest) {

@@ -41,4 +41,13 @@ std::optional<bool> FormulaProbe::Flips(const eval::State& before, const eval::S
   return truth ? std::optional(*truth != truth_) : std::nullopt;
 }
 
+void KeepAlive(const std::shared_ptr<void>& evaluator, const eval::ConjunctValue& conjunct) {
+  const auto keep = [&](const auto& one) {
+    if (one.instance) one.instance->owner = evaluator;
+  };
+  keep(conjunct);
+  std::ranges::for_each(conjunct.causes, keep);
+  std::ranges::for_each(conjunct.enclosing, keep);
+}
+
 }  // namespace kelpie::refine

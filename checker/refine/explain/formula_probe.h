@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "checker/eval/action/formula_instance.h"
+#include "checker/eval/eval_types.h"
 
 namespace kelpie::refine {
 
@@ -44,5 +45,8 @@ class FormulaProbe {
   eval::State before_;
   eval::State after_;
 };
+
+// Lets the instances of a conjunct own the evaluator that has made them.
+void KeepAlive(const std::shared_ptr<void>& evaluator, const eval::ConjunctValue& conjunct);
 
 }  // namespace kelpie::refine

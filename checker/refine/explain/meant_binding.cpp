@@ -8,6 +8,7 @@
 #include "checker/base/assert.h"
 #include "checker/eval/work_limit.h"
 #include "checker/observe/state_terms.h"
+#include "checker/refine/explain/formula_probe.h"
 #include "checker/refine/explain/questions.h"
 #include "tla/resolve/expr_parts.h"
 
@@ -124,6 +125,41 @@ std::optional<eval::NearestMiss> FindMeantBinding(Stepper& stepper, const observ
     if (!meant || miss.passed_count > meant->passed_count) meant = std::move(miss);
   }
   return meant;
+}
+
+std::vector<eval::ConjunctValue> FindMeantDisjunct(Stepper& stepper, const observe::ObservedStep& step,
+                                                   const eval::State& state) {
+  const program::Program& program = stepper.program();
+  const eval::ClaimedAction* const claim = step.action ? &*step.action : nullptr;
+  if (claim == nullptr || !claim->paths->definition.is_valid()) return {};
+  bool has_disjuncts = false;
+  ForEachOfLevel(program, program.Body(claim->paths->definition), resolve::Level::kAction,
+                 [&](const resolve::Expr& e) { has_disjuncts |= e.kind == resolve::ExprKind::kOr; });
+  if (!has_disjuncts) return {};
+  const eval::WorkLimit limit(stepper.budget().explain_work_max / 10);
+  NearnessMeter meter(step, state);
+  Stepper::Pinned next;
+  UnguardedSteps(stepper).ForEach(step, state, meter, [&](const eval::Successor& successor, const Nearness& one) {
+    if (one.weight == 0 && next.empty()) next.assign(successor.state.begin(), successor.state.end());
+  });
+  if (next.empty() || !meter.is_informative()) return {};
+  // With the effects before the guards, the disjunct that leads to this state gets furthest.
+  auto spec = std::make_shared<resolve::ResolvedSpec>(*program.spec);
+  for (resolve::Expr& e : spec->exprs) {
+    if (e.kind != resolve::ExprKind::kAnd || e.level != resolve::Level::kAction) continue;
+    std::stable_partition(e.operands.begin(), e.operands.end(),
+                          [&](resolve::ExprId one) { return program.expr(one).level == resolve::Level::kAction; });
+  }
+  auto reordered = std::make_shared<program::Program>(program);
+  reordered->spec = std::move(spec);
+  const auto evaluator = std::make_shared<eval::Evaluator>(
+      reordered, stepper.constants(), eval::EvalOptions{.use_caches = stepper.evaluator().uses_caches()});
+  eval::NearestMiss miss;
+  (void)evaluator->Successors(state, {.claim = claim, .pinned = &next, .nearest = &miss},
+                              [](const eval::Successor&) { return true; });
+  if (!miss.is_guard || miss.error) return {};
+  for (const eval::ConjunctValue& conjunct : miss.conjuncts) KeepAlive(evaluator, conjunct);
+  return std::move(miss.conjuncts);
 }
 
 }  // namespace kelpie::refine

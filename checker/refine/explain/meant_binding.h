@@ -1,4 +1,4 @@
-// Which element an action with \E m \in msgs was meant to take, if the event names none.
+// Which element an action with \E m \in msgs was meant to take, and which of its disjuncts.
 //
 //   if (std::optional<eval::NearestMiss> meant = FindMeantBinding(stepper, step, state, meter)) ...
 //
@@ -16,5 +16,8 @@ namespace kelpie::refine {
 // step claims an action.
 [[nodiscard]] std::optional<eval::NearestMiss> FindMeantBinding(Stepper& stepper, const observe::ObservedStep& step,
                                                                 const eval::State& state, NearnessMeter& meter);
+// The conjuncts of the disjunct that would give the logged values, if one of its guards is false.
+[[nodiscard]] std::vector<eval::ConjunctValue> FindMeantDisjunct(Stepper& stepper, const observe::ObservedStep& step,
+                                                                 const eval::State& state);
 
 }  // namespace kelpie::refine

@@ -111,7 +111,8 @@ void RecoveringSearch::Take(observe::Observation& observation, const EventRefere
   rejections_[0] = finding.explanations.empty() || !RepeatsOffset(finding.explanations.front());
   if (2 * rejections_.count() < rejections_.size())
     return Recover(observation, where, std::ranges::count(recent_, recent_.back()) > 1);
-  stop_ = {RecoveryStop::kLostTrack, "10 of the last 20 lines are rejected", where};
+  stop_ = {RecoveryStop::kLostTrack,
+           "10 of the last 20 lines are rejected; if such lines are harmless, let the mapping allow them", where};
 }
 
 std::optional<RecoveryStop> RecoveringSearch::FindStop(const EventReference& where, bool has_all_orders) {
@@ -154,13 +155,10 @@ void RecoveringSearch::ReportBroken(const Frontier* before, const Frontier& afte
   };
   for (Explanation& why : guesses_.FindBroken(stepper_, before, after)) {
     if (!report.explanations.empty() && key(report.explanations.front()) == key(why)) continue;
-    CheckResult finding;
-    finding.spec = report.spec;
-    finding.verdict = Verdict::kViolates;
-    finding.check = why.check;
-    finding.failed_at = where;
-    finding.explanations.push_back(std::move(why));
-    on_finding_(finding);
+    VerdictBuilder finding;
+    finding.report().spec = report.spec;
+    finding.Violate(std::move(why), where);
+    on_finding_(finding.report());
   }
 }
 
