@@ -92,7 +92,7 @@ class IgnoredLines(EvidenceTest):
         self.write(LOCK, mapping(RULES + ONE_KEY, None),
                    files_of("logs", {"api.log": [Line(9000, "tick", "nobody"), *steps]}))
         self.check(0, "logs/api.log", "--map", "M.tla")
-        self.check(2, "logs/api.log", "--map", "M.tla", "--checkpoint", "c")
+        self.assertIn("time-goes-back", self.check(0, "logs/api.log", "--map", "M.tla", "--checkpoint", "c"))
 
     def test_seeds_with_twin_lines_and_with_equal_stamps(self) -> None:
         self.seen = set()
