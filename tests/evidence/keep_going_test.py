@@ -242,6 +242,18 @@ class KeepGoingTest(EvidenceTest):
                                     r"IF event.id = 1 THEN Send(1, 30) ELSE \E kg \in 1..20 : Send(event.id, kg)"))
         self.assert_stops("limit", *CHECK, "--max-frontier", "30")
 
+    def test_an_accepted_guard_hides_no_wrong_value_of_its_line(self):
+        self.write({"R.tla": r"""---- MODULE R ----
+            EXTENDS Sequences
+            VARIABLES reads, last
+            Init == reads = <<>> /\ last = 0
+            Next == reads = <<>> /\ reads' = Append(reads, 7) /\ last' = 7
+            ====""", "R.cfg": "INIT Init NEXT Next", "known": "reads = <<>> is false\n"})
+        for comparison in ("reads'[Len(reads')] = event.n", "last' = event.n", "<<last'>> = <<event.n>>"):
+            for second, exit_code in (7, 0), (8, 1):
+                self.write(mapping(r"Mapping == Next /\ " + comparison, extends="R"), {"log": f"n=7\nn={second}\n"})
+                self.check(exit_code, "log", "--map", "M.tla", "--accept", "known")
+
     def test_a_check_that_lost_track_never_passes(self):
         self.use([send(i, 30) for i in range(1, 30)])
         self.assertIn("lost track at event 10 (log:10)", self.assert_stops("lost-track", *CHECK)["summary"])

@@ -33,6 +33,13 @@ void SurveyClaims(const std::vector<observe::ObservedStep>& steps, bool is_obser
   }
 }
 
+CheckResult FindingOf(const std::string& spec, Explanation why, const EventReference& where) {
+  VerdictBuilder finding;
+  finding.report().spec = spec;
+  finding.Violate(std::move(why), where);
+  return std::move(finding.report());
+}
+
 }  // namespace
 
 RecoveringSearch::RecoveringSearch(Stepper& stepper, const trace::Header& header,
@@ -138,7 +145,11 @@ void RecoveringSearch::Recover(const observe::Observation& observation, const Ev
   Frontier frontier = search_.frontier();
   for (std::size_t i = std::max<std::size_t>(part, 1) - 1; i < observation.steps.size(); ++i) {
     const Frontier before = std::move(frontier);
-    frontier = RecoverFrom(stepper_, before, observation.steps[i], context, std::exchange(why, nullptr), is_repeated);
+    std::vector<Explanation> comparisons;
+    frontier = RecoverFrom(stepper_, before, observation.steps[i], context, std::exchange(why, nullptr), is_repeated,
+                           comparisons);
+    for (Explanation& one : comparisons)
+      on_finding_(FindingOf(finding.spec, std::move(one), finding.failed_at.value_or(where)));
     frontier.resize(std::min(frontier.size(), kGuessesMax * own_width_));
     search_.history().NoteStep(before.front().state, frontier.front().state, observation.steps[i], where);
     stepper_.properties().SuspendInvariants(frontier);
@@ -155,10 +166,7 @@ void RecoveringSearch::ReportBroken(const Frontier* before, const Frontier& afte
   };
   for (Explanation& why : guesses_.FindBroken(stepper_, before, after)) {
     if (!report.explanations.empty() && key(report.explanations.front()) == key(why)) continue;
-    VerdictBuilder finding;
-    finding.report().spec = report.spec;
-    finding.Violate(std::move(why), where);
-    on_finding_(finding.report());
+    on_finding_(FindingOf(report.spec, std::move(why), where));
   }
 }
 
