@@ -1,9 +1,11 @@
 """The verdict of a run does not depend on where its events stand in a file, or on how long the file is."""
 
 import json
+import random
 import unittest
 
 from evidence_fixture import LOCK, EvidenceTest, json_lines, mapping
+from log_fixture import LogTest
 
 CELL = {
     "Cell.tla": """---- MODULE Cell ----
@@ -160,6 +162,33 @@ class EqualTimes(EvidenceTest):
         self.assertEqual(self.codes(0, [("put", 1, 10, 20), ("put", 2, 10, 20), ("get", 1, 10, 20)]), [])
         rows = [("put", 1, 1, 1), ("put", 2, 1, 1), ("get", 1, 2, 3), ("get", 1, 4, 4), ("get", 1, 5, 6)]
         self.assertEqual(self.codes(0, rows), [])
+
+
+class WholeSeconds(LogTest):
+    def test_the_report_gets_past_keys_whose_orders_contradict_each_other(self):
+        self.write({"M.cfg": "INIT Init NEXT Next", "M.tla": r"""---- MODULE M ----
+EXTENDS Store, Kelpie
+VARIABLE event
+LogFields == [clock_error |-> 0, node |-> event.pid]
+Mapping == (event.op = "put" /\ Put(event.key, event.n)) \/ (event.op = "get" /\ f[event.key] = event.n)
+====
+""", "Store.tla": r"""---- MODULE Store ----
+EXTENDS Naturals
+VARIABLE f
+Init == f = [k \in 0..5 |-> 0]
+Put(k, n) == f' = [f EXCEPT ![k] = n]
+Next == \E k \in 0..5, n \in Nat : Put(k, n)
+====
+"""})
+        for seed in range(6):
+            draw, store, lines = random.Random(seed), [0] * 6, []
+            for i in range(160):
+                key, op = draw.randrange(6), draw.choice(["put", "get"])
+                store[key] = i + 1 if op == "put" else store[key]
+                lines.append((f"2026-03-01T10:00:0{i // 40}Z pid={draw.randrange(3)}",
+                              f" op={op} key={key} n={store[key]}\n"))
+            log = "".join(head + rest for head, rest in sorted(lines, key=lambda line: line[0]))
+            self.expect(1, log + "2026-03-01T10:00:09Z pid=0 op=get key=0 n=999\n", "at event 161 (a.log:161)")
 
 
 if __name__ == "__main__":

@@ -1,7 +1,6 @@
 """Time stamps witness the order of lines, batches and files, also where the mapping does not use them."""
 
 import json
-import random
 import time
 import unittest
 
@@ -140,33 +139,6 @@ class Folders(LogTest):
     def test_confirmed_nodes_stay_nodes(self):
         self.write(mapping(log_fields='[node |-> LineFile, order |-> "causal"]', extends="Lock, Kelpie"))
         self.expect(0, {"0.log": self.HELD, "1.log": self.OTHER, "2.log": self.FREED})
-
-
-class WholeSeconds(LogTest):
-    def test_the_report_gets_past_keys_whose_orders_contradict_each_other(self):
-        self.write({"M.cfg": "INIT Init NEXT Next", "M.tla": r"""---- MODULE M ----
-EXTENDS Store, Kelpie
-VARIABLE event
-LogFields == [clock_error |-> 0, node |-> event.pid]
-Mapping == (event.op = "put" /\ Put(event.key, event.n)) \/ (event.op = "get" /\ f[event.key] = event.n)
-====
-""", "Store.tla": r"""---- MODULE Store ----
-EXTENDS Naturals
-VARIABLE f
-Init == f = [k \in 0..5 |-> 0]
-Put(k, n) == f' = [f EXCEPT ![k] = n]
-Next == \E k \in 0..5, n \in Nat : Put(k, n)
-====
-"""})
-        for seed in range(6):
-            draw, store, lines = random.Random(seed), [0] * 6, []
-            for i in range(160):
-                key, op = draw.randrange(6), draw.choice(["put", "get"])
-                store[key] = i + 1 if op == "put" else store[key]
-                lines.append((f"2026-03-01T10:00:0{i // 40}Z pid={draw.randrange(3)}",
-                              f" op={op} key={key} n={store[key]}\n"))
-            log = "".join(head + rest for head, rest in sorted(lines, key=lambda line: line[0]))
-            self.expect(1, log + "2026-03-01T10:00:09Z pid=0 op=get key=0 n=999\n", "at event 161 (a.log:161)")
 
 
 class Batches(LogTest):
