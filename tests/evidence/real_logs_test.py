@@ -344,7 +344,7 @@ class BlockedTest(EvidenceTest):
                 self.assertEqual(self.blocked("Prefer |-> 2, Forget |-> 1", step),
                                  [("Prefer", {"v": 7}, ["v < best"])])
         self.assertRegex(self.check(1, "a.log", *CHECK, "--html", "a.html"),
-                         r"the hidden action Prefer\(v = 7\) .*\n.*\n  > v < best +FALSE +S.tla:6")
+                         r"the hidden action Prefer\(v = 7\) .*\n  > v < best +FALSE +S.tla:6")
         self.assertIn("but could not happen", (self.folder / "a.html").read_text())
 
     def test_an_action_whose_effect_needs_its_guard(self) -> None:
