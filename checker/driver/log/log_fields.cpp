@@ -6,7 +6,6 @@
 #include <filesystem>
 #include <map>
 #include <optional>
-#include <ranges>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -343,8 +342,10 @@ class LogFields final : public trace::file::TimedEnvelope {
     if (clock_.has_unit()) time_scale = clock_.Duration("1").value_or(1);
     if (clock_error_.empty()) return;
     if (!ticks_ns_.empty()) {
-      finest_tick_ns_ = std::ranges::min(std::views::values(ticks_ns_));
-      coarsest_tick_ns_ = std::ranges::max(std::views::values(ticks_ns_));
+      const auto [finest, coarsest] =
+          std::ranges::minmax_element(ticks_ns_, {}, [](const auto& one) { return one.second; });
+      finest_tick_ns_ = finest->second;
+      coarsest_tick_ns_ = coarsest->second;
     }
     const std::int64_t error =
         trace::file::InWholeTicks(clock_.Duration(clock_error_).value_or(INT64_MAX), finest_tick_ns_);
