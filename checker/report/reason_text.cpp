@@ -119,7 +119,11 @@ class ReasonWriter {
     if (!explanation_.elements.empty() &&
         std::ranges::none_of(std::span(formulas_).first(EndOf(index)).subspan(index), reads_state))
       return true;
-    const auto is_table = [&](const Part& part) { return HasShownEntry(part); };
+    // An operator may have the table under the name of a parameter.
+    const auto is_table = [&](const Part& part) {
+      const auto is_it = [&](const Part& path) { return eval::Same(path.value, part.value) && HasShownEntry(path); };
+      return std::ranges::any_of(formulas_, [&](const Cause& one) { return std::ranges::any_of(one.parts, is_it); });
+    };
     const auto is_table_or_name = [&](const Part& part) { return is_table(part) || part.variable.empty(); };
     return condition.is_true && IsLeaf(index) && std::ranges::any_of(condition.parts, is_table) &&
            std::ranges::all_of(condition.parts, is_table_or_name);
@@ -284,7 +288,8 @@ class ReasonWriter {
     const std::string name = PartName(part, c_);
     const std::string location = LocationOf(part);
     const auto writer = std::ranges::find(explanation_.written_by, location, &refine::Writer::location);
-    const bool has_writer = !part.is_primed && writer != explanation_.written_by.end() && !writer->is_of_element;
+    const bool has_writer = !part.is_primed && writer != explanation_.written_by.end() && !writer->is_of_element &&
+                            !blamed_.contains(location);
     const bool is_long = !refine::FitsIn(part.value, kValueBytes);
     if (is_long && !has_writer && HasShownEntry(part)) return;
     std::string value = RelevantText(part.value, location, explanation_);
@@ -292,7 +297,7 @@ class ReasonWriter {
     if (value.size() > kShortBytesMax && refine::FitsIn(part.value, refine::kRecordBytesMax)) {
       const auto [known, is_new] = names_.emplace(ShownText(part.value, kValueBytes), name);
       if (!is_new && (known->second == name || part.is_indirect) && !has_writer) return;
-      if (!is_new && !is_long && known->second != name) value = "the same as " + known->second;
+      if (!is_new && !is_long && !has_writer) value = "the same as " + known->second;
     }
     std::string line = Pad(trace::PrintableLine(name), 36 - indent_) + " = " + value;
     // The keys in the path tell which of many entries it is.
