@@ -238,7 +238,7 @@ TEST_F(MappingActionTest, ARefusalShowsTheLineAndTheRuleThatTookIt) {
   for (const std::vector<std::string>& options : {std::vector<std::string>(), {"--depth-first"}}) {
     Expect(Run(Send(1) + line + "\n" + Send(3), rule, "", options), 1,
            {"log.jsonl:2", "the line           " + line + "\n",
-            "the rule           event.n = 2 /\\ " + std::string(kPartly) + "   Map.tla:8\n"});
+            "the rule           event.n = 2 /\\ " + std::string(kPartly) + "  Map.tla:8\n"});
   }
   const nlohmann::json json = Run(Send(1) + line + "\n", rule, "", {"--json"}).json();
   EXPECT_EQ(json["line_text"], line);
