@@ -85,6 +85,8 @@ class QuestionFinder {
     std::vector<observe::StatePath> read = mismatches.empty() ? updated_ : std::vector<observe::StatePath>();
     for (const ShownFormula& formula : formulas) {
       for (const Part& part : formula.parts) {
+        // Only the first false conjunct is searched for its elements, and a collection's last writer would mislead.
+        if (!formula.is_of_first && !part.value.is_scalar()) continue;
         if (std::optional<observe::StatePath> path = PathOf(spec_, part)) read.push_back(std::move(*path));
       }
     }
