@@ -255,6 +255,24 @@ class LogsOfFolder(FollowingTest):
                 self.checker.terminate()
                 self.assertNotIn("stamp-order", [doubt["code"] for doubt in self.result(exit_code)["doubts"]])
 
+    def test_a_pass_without_a_declared_order_is_compared_with_the_stamps(self):
+        for logs, doubts in (({"a.log": self.log((100, 1), (300, 2)), "b.log": self.log((200, 3))}, ["stamp-order"]),
+                             ({"a.log": self.log((100, 1), (300, 3)), "b.log": self.log((200, 2))}, []),
+                             ({"a.log": self.log((100, 1), (201, 2), (200, 3))}, ["time-goes-back"]),
+                             ({"a.log": self.log((100, 1), (200, 2), (201, 3))}, [])):
+            for fields in "<<>>", None, '[time |-> Captures(event.text, "^(\\\\S+)")[1]]':
+                with self.subTest(logs=logs, fields=fields):
+                    self.follow(logs, fields)
+                    found = [doubt["code"] for doubt in self.stop(0)["doubts"] if doubt["fails_strict"]]
+                    self.assertEqual(found, doubts)
+
+    def test_a_pass_is_doubted_if_its_lines_are_gone(self):
+        self.follow({"a.log": self.log((100, 1), (300, 2)), "b.log": self.log((200, 3))}, "<<>>")
+        with self.unseen():
+            (self.folder / "run/a.log").unlink()
+            self.append("run/a.log", self.log((400, 4)))
+        self.assertIn("stamp-order", [doubt["code"] for doubt in self.stop(0)["doubts"]])
+
     def test_a_log_may_begin_late_and_be_rotated(self):
         self.follow({"a.log": self.log((100, 1))}, self.FIELDS[1])
         self.write({"run/b.log": self.log((200, 2)), "run/c.log": self.log((250, 3))})

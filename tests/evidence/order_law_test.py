@@ -51,6 +51,12 @@ class Modes(unittest.TestCase):
             comparison = compare(draw_run(seed), MODES[name])
             self.assertNotIn(comparison.kind, KINDS, f"{seed}, {name}: {describe(comparison)}")
 
+    def test_a_followed_check_by_entity_refuses_a_late_node_with_a_remedy(self) -> None:
+        for seed in 2125, 2161, 2181:
+            comparison = compare(draw_run(seed), MODES["key-follow"])
+            self.assertEqual(comparison.kind, REFUSED, describe(comparison))
+            self.assertIn("without --follow", comparison.result.message)
+
 
 def log_of(name: str, steps: str, tick: int = MILLISECOND) -> Log:
     """A step is written as `20+ann` if ann acquires the lock at 20 ms, and as `20-ann` if she releases it."""

@@ -65,7 +65,8 @@ def without_second_reading(run: Run, mode: Mode) -> Iterator[Expectation]:
     """The first reading decides. The mode may say that it has not tried another place for a late step."""
     begins_with_stamps = mode.by_entity and run.stream_count > 1
     first = search(run, by_stamps(0) if begins_with_stamps else by_files)
-    if first.conforms or begins_with_stamps or not mode.by_entity:  # by entity, one stream violates only in all orders
+    # By entity, one stream violates only in all orders. A whole log passes only after its second reading.
+    if (first.conforms or begins_with_stamps) if mode.by_entity else not first.conforms:
         yield decided(first)
     if run.has_late_step:
         yield Expectation(0 if first.conforms else 2, 2, LATE)

@@ -110,7 +110,8 @@ class MergedTrace::Impl final : public ReadAhead::Source {
                  .message = std::string("this event stands too far after ") + OrderAudit::RivalText(*fault) +
                             " to be put in its place in one reading",
                  .found = ToText(located.event.id),
-                 .hint = "write the trace to a file first, or give each node a file of its own"};
+                 .hint = std::string("write the trace to a file first and check it without --follow, or give each node a file of its own") +
+                         (header_.clock_error_ns ? "; a greater `clock_error` allows later lines" : "")};
   }
 
   Status CheckCount() {

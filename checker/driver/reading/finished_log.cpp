@@ -23,24 +23,36 @@ void NameAsPipe(const PipeCopy& copy, const std::string& pipe, report::CheckCase
   c.result.SetDoubts(std::move(doubts));
 }
 
-bool MayDifferWhenFinished(Engine::Kind kind, const LogSurvey& survey, const Attempt& attempt,
-                           const refine::CheckResult& result) {
-  const trace::file::ReaderOptions& reader = attempt.input->reading().lanes.reader;
-  // A pipe is sorted only within the window, and its orders cannot be searched.
-  if (survey.pipe_copy()) {
-    return HasLateStep(result) || (reader.stamp_order && result.limit && result.limit->name == "orders") ||
-           (ViolatesByOrder(result) && reader.late_lines->lateness_ns > 0);
-  }
-  if (kind != Engine::Kind::kWholeLog || attempt.has_header || survey.options().maps.empty()) return false;
-  if (survey.options().follow)
-    return survey.is_order_open() && survey.skipped_part().empty() && ViolatesByOrder(result);
-  if (!survey.options().checkpoint.is_wanted()) return false;
+// A pipe is sorted only within the window, and its orders cannot be searched.
+bool PipeMayDiffer(const trace::file::ReaderOptions& reader, const refine::CheckResult& result) {
+  return HasLateStep(result) || (reader.stamp_order && result.limit && result.limit->name == "orders") ||
+         (ViolatesByOrder(result) && reader.late_lines->lateness_ns > 0);
+}
+
+bool CheckpointMayDiffer(const LogSurvey& survey, const trace::file::ReaderOptions& reader,
+                         const refine::CheckResult& result) {
   if (result.bad_input) return MaySortByTime(reader) && HasLateStep(result);
   if (!MaySortByTime(reader))
     return ViolatesByOrder(result) && (reader.late_lines->lateness_ns > 0 || HasLateStep(result) ||
                                        HasDoubt(result, trace::DoubtKind::kUnusedClock));
   // With a checkpoint, `time` leaves the lines in their places, which is only one of their orders.
   return HasLateStep(result) || ViolatesByOrder(result) || (survey.is_folder() && reader.envelope->has_late_line);
+}
+
+bool PassesOnlyByFiles(const Attempt& attempt, const refine::CheckResult& result) {
+  return result.verdict == refine::Verdict::kConforms && attempt.input->is_order_guessed() &&
+         (attempt.has_unordered_nodes || HasLateStep(result));
+}
+
+bool MayDifferWhenFinished(Engine::Kind kind, const LogSurvey& survey, const Attempt& attempt,
+                           const refine::CheckResult& result) {
+  const trace::file::ReaderOptions& reader = attempt.input->reading().lanes.reader;
+  if (survey.pipe_copy()) return PipeMayDiffer(reader, result);
+  if (kind != Engine::Kind::kWholeLog || attempt.has_header || survey.options().maps.empty()) return false;
+  if (!survey.options().follow)
+    return survey.options().checkpoint.is_wanted() && CheckpointMayDiffer(survey, reader, result);
+  return survey.is_order_open() && survey.skipped_part().empty() &&
+         (ViolatesByOrder(result) || PassesOnlyByFiles(attempt, result));
 }
 
 // TraceInput::KeepRotatedParts keeps the follower only then.
@@ -50,9 +62,32 @@ bool ViolatesAlike(const refine::CheckResult& violation, const refine::CheckResu
   return violation.verdict == other.verdict && FailedPlaceOf(violation) == FailedPlaceOf(other);
 }
 
+// The finished log has had both readings, so its doubts about order replace those of the followed one.
+void AdoptOrderDoubts(const refine::CheckResult& finished, refine::CheckResult& result) {
+  using Kind = trace::DoubtKind;
+  for (const Kind kind : {Kind::kTimeGoesBack, Kind::kStampOrder, Kind::kUnusedClock}) {
+    TakeDoubt(result, kind);
+    for (const trace::Doubt& doubt : finished.doubts) {
+      if (doubt.is(kind)) result.AddDoubt(doubt);
+    }
+  }
+}
+
+void CompareFollowedPass(const std::string& path, const refine::CheckResult& finished, refine::CheckResult& result) {
+  if (finished.verdict == refine::Verdict::kConforms && finished.event_count >= result.event_count) {
+    AdoptOrderDoubts(finished, result);
+  } else if (!HasLateStep(result)) {
+    result.AddDoubt({trace::DoubtKind::kStampOrder,
+                     {.file = path},
+                     "nothing orders the nodes, so any order of them may pass; the files have changed, so the order of "
+                     "the time stamps was not checked"});
+  }
+}
+
 void CompareFollowedLog(const std::string& path, const trace::file::ReaderOptions& reader,
                         const refine::CheckResult& finished, refine::CheckResult& result) {
-  if (!ViolatesByOrder(result) || finished.bad_input || ViolatesAlike(result, finished)) return;
+  if (!ViolatesByOrder(result) || finished.bad_input) return;
+  if (ViolatesAlike(result, finished)) return (void)TakeDoubt(result, trace::DoubtKind::kTimeGoesBack);
   const bool is_sorted = reader.stamp_order && reader.stamp_order->sorts_lines;
   // A file that rotation has replaced lacks the rejected line, or those before it.
   if (WasRotatedWhileFollowed(reader) &&
@@ -74,6 +109,7 @@ void CompareFollowedLog(const std::string& path, const trace::file::ReaderOption
 // A pass is never taken over, because the log may go on.
 bool CorrectsFollowedLog(const report::CheckCase& finished, const report::CheckCase& followed) {
   const refine::CheckResult& result = finished.result;
+  if (followed.result.verdict == refine::Verdict::kConforms) return false;
   if (result.verdict == refine::Verdict::kInconclusive) return result.limit && result.limit->name == "orders";
   return result.verdict == refine::Verdict::kViolates && !ViolatesAlike(result, followed.result);
 }
@@ -103,8 +139,11 @@ bool CheckFinishedLog(Engine::Kind kind, const LogSurvey& survey, const SettleLo
   const trace::file::ReaderOptions& reader = attempt.input->reading().lanes.reader;
   if (given.follow &&
       (WasRotatedWhileFollowed(reader) || !std::ranges::equal(finished.cases, attempt.cases, CorrectsFollowedLog))) {
-    for (std::size_t i = 0; i < attempt.cases.size(); ++i)
-      CompareFollowedLog(path, reader, Counterpart(finished.cases, i), attempt.cases[i].result);
+    for (std::size_t i = 0; i < attempt.cases.size(); ++i) {
+      refine::CheckResult& result = attempt.cases[i].result;
+      if (PassesOnlyByFiles(attempt, result)) CompareFollowedPass(path, Counterpart(finished.cases, i), result);
+      CompareFollowedLog(path, reader, Counterpart(finished.cases, i), result);
+    }
     return false;
   }
   attempt = std::move(finished);

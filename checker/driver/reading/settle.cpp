@@ -119,7 +119,7 @@ class Settlement {
   // order explains the line that it rejects.
   Attempt CheckWholeLogFirst() {
     if (options_.at > 0) return CheckUpToEvent();
-    const bool has_other_reading = survey_.is_whole_check() || !(options_.follow || survey_.finished_path().empty());
+    const bool has_other_reading = survey_.is_whole_check() || options_.follow || !survey_.finished_path().empty();
     std::unique_ptr<TraceInput> input = FirstInput({.path = survey_.path(),
                                                     .is_order_guessed = survey_.is_order_open() && has_other_reading,
                                                     .finds_ignored_lines = options_.follow && !options_.maps.empty()});
