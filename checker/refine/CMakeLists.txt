@@ -20,7 +20,7 @@ kelpie_room(checker/refine
     explain/trial_steps.cpp explain/writers.cpp
     explain/behavior.cpp explain/blame.cpp explain/blame_window.cpp explain/moves.cpp explain/part_values.cpp
     explain/questions.cpp explain/shown_formulas.cpp explain/collection_blame.cpp explain/formula_probe.cpp
-    explain/offenders.cpp explain/last_held.cpp explain/abridged_text.cpp explain/meant_binding.cpp
+    explain/offenders.cpp explain/last_held.cpp explain/abridged_text.cpp
     explain/waiting.cpp explain/claimed_steps.cpp explain/blocked_actions.cpp explain/forced_steps.cpp
     footprint/access.cpp footprint/access_collector.cpp footprint/hidden_parts.cpp footprint/relaxed_step.cpp
     footprint/fixed_domain.cpp footprint/term_evaluator.cpp footprint/value_flow.cpp

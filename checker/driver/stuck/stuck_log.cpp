@@ -241,12 +241,15 @@ void StuckLog::AddExplanations(const std::vector<FoundPath>& paths, std::vector<
   std::swap(stuck_.states.front(), stuck_.states[nearest]);
   std::vector<refine::Explanation>& explanations = stuck_.explained.result.explanations;
   std::vector<resolve::DefinitionId> actions;
+  // Either the logged values or the choice of the disjunct is wrong, so both are explained.
+  const bool has_other_disjunct = candidates.front().miss.gives_logged_values && !candidates.front().miss.is_of_element;
   for (StepSurvey::Candidate& candidate : candidates) {
     // Another action is listed if it comes as near as the first, or if the line names it and no other element is meant.
     const resolve::DefinitionId action = candidate.miss.nearest.action.definition;
     const bool is_meant =
         (candidate.miss.line_weight > 0 && !candidate.miss.is_of_element) || candidate.miss.progress >= progress;
-    if (!is_meant || explanations.size() == kReportedMax || std::ranges::count(actions, action) > 0) continue;
+    const int listed_max = has_other_disjunct && !candidate.miss.nearest.is_guard && action == actions.front() ? 2 : 1;
+    if (!is_meant || explanations.size() == kReportedMax || std::ranges::count(actions, action) >= listed_max) continue;
     actions.push_back(action);
     const FoundPath& path = paths[candidate.path];
     if (ReadsVariable(log_.variable_name(), candidate.miss.nearest.conjuncts)) candidate.miss.state_set = {};

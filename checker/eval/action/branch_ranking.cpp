@@ -3,13 +3,17 @@
 #include <algorithm>
 
 #include "checker/eval/action/miss.h"
+#include "checker/eval/expr/enumeration.h"
 #include "checker/eval/interpreter.h"
 #include "checker/eval/scoped_value.h"
+#include "checker/eval/work_limit.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::eval {
 
 namespace {
+
+using FramedNode = std::pair<NodeId, Value*>;
 
 // Calls visit(node, frame) for the conjuncts that the present branch has not reached.
 template <typename Visit>
@@ -100,6 +104,13 @@ class GuardProbe {
     }
   }
 
+  // Whether the formulas allow a step that `k` accepts if their guards are skipped. It may throw an EvalFailure.
+  bool TakeAll(std::span<const FramedNode> all, Continuation k) {
+    return all.empty() ? k() : Take(all[0].first, all[0].second, [&] { return TakeAll(all.subspan(1), k); });
+  }
+  // Whether that step has been compared with the line. It is valid inside `k`.
+  [[nodiscard]] bool is_compared() const { return is_compared_; }
+
   // Nothing: it has no value here.
   std::optional<bool> Truth(NodeId id, Value* f) {
     try {
@@ -110,6 +121,55 @@ class GuardProbe {
   }
 
  private:
+  bool Take(NodeId id, Value* f, Continuation k) {
+    const Node& node = in_.node(id);
+    if (!node.is_step()) return (!Selects(id) || in_.Test(id, f)) && k();
+    WorkLimit::Spend();
+    switch (node.op) {
+      case Opcode::kAnd: {
+        std::vector<FramedNode> all;
+        for (const NodeId part : in_.code().list(node)) all.emplace_back(part, f);
+        return TakeAll(all, k);
+      }
+      case Opcode::kOr: return std::ranges::any_of(in_.code().list(node), [&](NodeId one) { return Take(one, f, k); });
+      case Opcode::kExists:
+        return !ForEachBinding(in_, in_.code().bound(node), f, id, [&] { return !Take(node.a, f, k); });
+      case Opcode::kInline: return in_.InCall(node, f, [&](NodeId body) { return Take(body, f, k); });
+      case Opcode::kCount: return Take(node.a, f, k);
+      case Opcode::kMemo: return Take(node.b, f, k);
+      case Opcode::kIf: return Take(in_.Test(node.a, f) ? node.b : node.c, f, k);
+      case Opcode::kCase: return Take(in_.CaseArm(id, node, f), f, k);
+      case Opcode::kImplies: return in_.Test(node.a, f) ? Take(node.b, f, k) : k();
+      default: return TakeEffect(id, f, k);
+    }
+  }
+
+  bool TakeEffect(NodeId id, Value* f, Continuation k) {
+    const Node& node = in_.node(id);
+    const bool assigns = node.op == Opcode::kAssign || node.op == Opcode::kAssignIn || node.op == Opcode::kUnchanged;
+    if (!assigns || in_.now().assigned[node.a] != 0) {
+      const ScopedValue compared(is_compared_, is_compared_ || facts_.Of(id).reads_line);
+      return in_.Test(id, f) && k();
+    }
+    const Value value = node.op == Opcode::kUnchanged ? in_.now().state[node.a] : in_.Finite(node.b, f);
+    const ScopedValue assigned(in_.now().assigned[node.a], std::uint8_t{1});
+    const auto assign = [&](const Value& next) {
+      in_.now().next[node.a] = next;
+      return k();
+    };
+    return node.op == Opcode::kAssignIn ? value.is_set() && std::ranges::any_of(value.items(), assign) : assign(value);
+  }
+
+  // A guard such as m.type = "ack" or m.id = Log[l].id tells which branch the line is about, so it is never skipped.
+  [[nodiscard]] bool Selects(NodeId id) const {
+    const BranchFacts::Facts& facts = facts_.Of(id);
+    const Node& node = in_.node(Uncounted(in_, id));
+    const auto is_of_state = [](const BranchFacts::Choice& one) { return one.state_set.is_valid(); };
+    if (facts.reads_line && (facts.is_selector() || (node.op == Opcode::kEqual && !facts.choices.empty()))) return true;
+    return std::ranges::any_of(facts.choices, is_of_state) &&
+           in_.program().expr(node.origin).level == resolve::Level::kConstant;
+  }
+
   [[nodiscard]] bool IsKnownSelector(NodeId id) const {
     const auto is_unbound = [&](const BranchFacts::Choice& one) { return std::ranges::count(unbound_, one.slot) > 0; };
     const BranchFacts::Facts& facts = facts_.Of(id);
@@ -120,7 +180,19 @@ class GuardProbe {
   const BranchFacts& facts_;
   ScopedValue<const SuccessorRequest*> request_;
   std::vector<SlotId> unbound_;
+  bool is_compared_ = false;
 };
+
+bool IsInDisjunct(Interpreter& in, NodeId action, NodeId id, bool is_inside = false) {
+  const Node& node = in.node(action);
+  // A child has a smaller id than its parent.
+  if (action <= id || !node.is_step()) return action == id && is_inside;
+  bool is_found = false;
+  program::ForEachChild(in.code(), node, [&](NodeId child) {
+    is_found = is_found || IsInDisjunct(in, child, id, is_inside || node.op == Opcode::kOr);
+  });
+  return is_found;
+}
 
 // All but the description and the later guards.
 BranchRanking::Miss MeasureMiss(Interpreter& in, const BranchFacts& facts, NodeId id, std::span<const NodeId> passed) {
@@ -282,6 +354,26 @@ BranchRanking::Surroundings BranchRanking::AroundSecond(Interpreter& in, const N
   return around;
 }
 
+bool BranchRanking::GivesLoggedValues(Interpreter& in, NodeId id, Value* f, const BranchFacts& facts) const {
+  if (in.node(id).is_step() || (!is_logged_ && (!cursor_ || in.now().request->pinned != nullptr))) return false;
+  std::vector<FramedNode> rest = {{id, f}};
+  ForEachLaterConjunct(in, [&](NodeId later, Value* frame) { rest.emplace_back(later, frame); });
+  if (cursor_ && std::ranges::none_of(rest, [&](const auto& one) { return facts.Of(one.first).reads_line; }))
+    return false;
+  GuardProbe probe(in, facts);
+  try {
+    return probe.TakeAll(rest, [&] {
+      if (!is_logged_) return probe.is_compared();
+      State after(in.spec().variables.size());
+      for (std::size_t slot = 0; slot < after.size(); ++slot)
+        after[slot] = in.now().assigned[slot] != 0 ? in.now().next[slot] : in.now().state[slot];
+      return is_logged_(after);
+    });
+  } catch (const EvalFailure&) {
+    return false;
+  }
+}
+
 NearestMiss* BranchRanking::Offer(Interpreter& in, NodeId id, Value* f, std::span<const NodeId> passed) {
   const BranchFacts* const facts = FactsOf(in);
   if (facts == nullptr || !MayMoveCursor(in, facts->Of(id).moves_cursor)) return nullptr;
@@ -290,15 +382,20 @@ NearestMiss* BranchRanking::Offer(Interpreter& in, NodeId id, Value* f, std::spa
   Miss miss = MeasureMiss(in, *facts, id, passed);
   miss.progress += surroundings_.progress;
   miss.line_weight += surroundings_.line_weight;
-  const NodeId named = Named(in).node;
+  const NodeId named = !is_logged_ ? Named(in).node : in.now().claimed != kNoNode ? in.now().claimed : in.now().action;
+  miss.is_in_disjunct = is_logged_ && named != kNoNode && IsInDisjunct(in, named, id);
+  miss.gives_logged_values =
+      (cursor_ || miss.is_of_element || miss.is_in_disjunct) && GivesLoggedValues(in, id, f, *facts);
+  if (is_logged_ && !miss.gives_logged_values) return nullptr;
   const DefinitionId action = named != kNoNode ? in.code().calls[in.node(named).b].definition : DefinitionId();
   const bool is_next = named == Uncounted(in, in.code().units[0].body);
   if (action.is_valid() && !is_next && !facts->Of(named).is_dispatcher) miss.branch = {};
-  miss.is_step_given = in.now().request->pinned != nullptr;
+  miss.is_step_given = !is_logged_ && in.now().request->pinned != nullptr;
   if (!cursor_ && !miss.is_step_given && miss.progress > 0) miss.process = ProcessOf(in);
   // Each blocked process of PlusCal has an entry of its own.
   const auto known = std::ranges::find_if(misses_, [&](const Miss& one) {
     return one.nearest.action.definition == action && one.branch == miss.branch &&
+           one.gives_logged_values == miss.gives_logged_values &&
            (one.progress == 0 || miss.progress == 0 || Same(one.process, miss.process));
   });
   if (known != misses_.end() && known->progress > miss.progress && !miss.is_step_given && !cursor_) return nullptr;

@@ -6,6 +6,7 @@
 //
 // A branch is nearer the more conjuncts stand before its false one, then the fewer of its later guards are false, and
 // then the closer the values that it compares. Of a given step, the branch with the fewest false conjuncts is nearest.
+// Before all these comes a branch that would give the logged values if its guards held.
 // With a cursor there are four more rules:
 //   - If the line gives the next state its values, the branch that makes the same changes comes first.
 //   - A branch that cannot move the cursor is never blamed.
@@ -15,6 +16,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <span>
 #include <tuple>
@@ -39,14 +41,17 @@ class BranchRanking {
     State between;     // the miss is in B of A \cdot B, and this is the state after A; else empty
     ExprId branch;     // tells apart the disjuncts that no operator names
 
-    std::uint64_t distance = 0;   // between the two sides of the false conjunct, if it is a comparison
-    std::uint64_t agreement = 0;  // of its assignments with the values that the line has given to the next state
-    Value given;                  // the false conjunct is x' = e or UNCHANGED x, and x' has this value already
-    bool is_of_element = false;   // the false conjunct reads an element that an \E has taken from the state
-    bool is_step_given = false;   // the request has pinned the next state, so `false_count` includes the effects
-    Value process;                // the argument `self` of an action that has passed its first conjunct
+    std::uint64_t distance = 0;        // between the two sides of the false conjunct, if it is a comparison
+    std::uint64_t agreement = 0;       // of its assignments with the values that the line has given to the next state
+    Value given;                       // the false conjunct is x' = e or UNCHANGED x, and x' has this value already
+    bool is_of_element = false;        // the false conjunct reads an element that an \E has taken from the state
+    bool is_step_given = false;        // the request has pinned the next state, so `false_count` includes the effects
+    Value process;                     // the argument `self` of an action that has passed its first conjunct
+    bool gives_logged_values = false;  // it would, if its guards held
+    bool is_in_disjunct = false;       // of the claimed action
 
     [[nodiscard]] bool IsNearerThan(const Miss& other) const {
+      if (gives_logged_values != other.gives_logged_values) return gives_logged_values;
       if (is_step_given && false_count != other.false_count) return false_count < other.false_count;
       if (agreement != other.agreement) return agreement > other.agreement;
       return std::tie(other.progress, false_count, distance) < std::tie(progress, other.false_count, other.distance);
@@ -58,6 +63,9 @@ class BranchRanking {
   // `distance` may be null.
   BranchRanking(std::optional<CursorVariables> cursor, Metric distance)
       : cursor_(std::move(cursor)), distance_(distance) {}
+
+  // For a claimed action. It keeps only a binding or a disjunct whose next state would pass this test.
+  explicit BranchRanking(std::function<bool(const State&)> is_logged) : is_logged_(std::move(is_logged)) {}
 
   // Begins a search. Its successors are named as its misses are. One ranking serves one evaluator.
   [[nodiscard]] SuccessorRequest Request();
@@ -120,10 +128,11 @@ class BranchRanking {
   // `is_moved_here`: by the present conjunct.
   [[nodiscard]] bool MayMoveCursor(Interpreter& in, bool is_moved_here) const;
   [[nodiscard]] bool IsUnselected(Interpreter& in, program::NodeId id, Value* f, const BranchFacts& facts) const;
+  [[nodiscard]] bool GivesLoggedValues(Interpreter& in, program::NodeId id, Value* f, const BranchFacts& facts) const;
   [[nodiscard]] NearestMiss* OfferUnselected(program::NodeId id, Miss miss);
 
   std::optional<CursorVariables> cursor_;
-  Metric distance_;
+  Metric distance_ = nullptr;
   std::optional<BranchFacts> facts_;
   std::vector<Application> applications_;
   Surroundings surroundings_;
@@ -133,6 +142,7 @@ class BranchRanking {
   program::NodeId unselected_node_ = program::kNoNode;
   bool is_past_bound_ = true;
   bool is_unselected_tied_ = false;
+  std::function<bool(const State&)> is_logged_;
 };
 
 }  // namespace kelpie::eval

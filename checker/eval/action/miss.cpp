@@ -48,7 +48,8 @@ ActionInstance CurrentAction(Interpreter& in) {
   const bool is_claimed = in.now().claimed != kNoNode;
   BranchRanking::Application named{is_claimed ? in.now().claimed : in.now().action,
                                    is_claimed ? in.now().claimed_frame : in.now().action_frame};
-  if (in.now().request != nullptr && in.now().request->ranking != nullptr) named = in.now().request->ranking->Named(in);
+  if (const auto* request = in.now().request; request != nullptr && request->ranking != nullptr && request->claim == nullptr)
+    named = request->ranking->Named(in);
   if (named.node == kNoNode) return action;
   Value* const frame = named.frame;
   const program::Call& call = in.code().calls[in.node(named.node).b];

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "checker/program/expr_facts.h"
+#include "checker/refine/explain/formula_probe.h"
 
 namespace kelpie::refine {
 
@@ -56,9 +57,12 @@ eval::Status ForEachClaimedStep(Stepper& stepper, const eval::State& state, cons
   std::shared_ptr<const program::Program> narrowed = WithoutUnneededVariables(stepper.program(), *claim);
   if (!narrowed) return status;
   if (request.nearest != nullptr) *request.nearest = {};
-  eval::Evaluator evaluator(std::move(narrowed), stepper.constants(),
-                            {.use_caches = stepper.evaluator().uses_caches()});
-  return evaluator.Successors(state, request, visit);
+  const auto evaluator = std::make_shared<eval::Evaluator>(
+      std::move(narrowed), stepper.constants(), eval::EvalOptions{.use_caches = stepper.evaluator().uses_caches()});
+  status = evaluator->Successors(state, request, visit);
+  if (request.nearest == nullptr) return status;
+  for (const eval::ConjunctValue& conjunct : request.nearest->conjuncts) KeepAlive(evaluator, conjunct);
+  return status;
 }
 
 }  // namespace kelpie::refine

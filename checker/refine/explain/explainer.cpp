@@ -5,13 +5,14 @@
 #include <string_view>
 #include <tuple>
 
+#include "checker/eval/action/branch_ranking.h"
 #include "checker/eval/work_limit.h"
 #include "checker/observe/state_terms.h"
 #include "checker/refine/explain/abridged_text.h"
 #include "checker/refine/explain/claimed_steps.h"
 #include "checker/refine/explain/clause.h"
 #include "checker/refine/explain/differences.h"
-#include "checker/refine/explain/meant_binding.h"
+#include "checker/refine/explain/impossible_path.h"
 #include "checker/refine/explain/unapplied_claim.h"
 #include "checker/refine/time_limit.h"
 #include "checker/value/value_order.h"
@@ -36,6 +37,25 @@ constexpr std::string_view kNoConjunctRemark = "no step agrees with the event; n
 bool ClaimsOneAction(const program::Program& program, const ObservedStep& step) {
   const program::ActionOperator* const named = step.action ? program.FindAction(step.action_name) : nullptr;
   return step.action && (named == nullptr || named->is_leaf);
+}
+
+// The binding of an \E, or the disjunct, with which the claimed action would give the logged values if its guards held.
+std::optional<eval::BranchRanking::Miss> FindLoggedBranch(Stepper& stepper, const ObservedStep& step,
+                                                          Explanation& explanation) {
+  constexpr std::uint64_t kWorkPerComparison = 100;
+  NearnessMeter meter(step, explanation.before);
+  if (!step.action || !ClaimsOneAction(stepper.program(), step) || !meter.is_informative()) return std::nullopt;
+  const eval::WorkLimit limit(stepper.budget().explain_work_max / 10);
+  eval::BranchRanking ranking(
+      [&](const State& after) { return eval::WorkLimit::TrySpend(kWorkPerComparison) && meter.Of(after).weight == 0; });
+  const Stepper::Pinned pinned = observe::PinnedValues(step, explanation.before.size());
+  eval::SuccessorRequest request = ranking.Request();
+  request.claim = &*step.action;
+  request.pinned = &pinned;
+  (void)stepper.evaluator().Successors(explanation.before, request, [](const eval::Successor&) { return true; });
+  std::vector<eval::BranchRanking::Miss> misses = ranking.TakeMisses();
+  explanation.is_blame_cut_short = misses.empty() && eval::WorkLimit::is_reached();
+  return misses.empty() ? std::nullopt : std::optional(std::move(misses.front()));
 }
 
 }  // namespace
@@ -75,13 +95,15 @@ std::vector<Explanation> Explainer::Explain(std::optional<Check> furthest_failed
   }
   explanations = MergeAlike(std::move(explanations));
   // Either the logged values or the choice of the disjunct is wrong, so both are explained.
-  if (const Explanation& first = explanations.front(); first.check == Check::kEffect && ClaimsOneAction(program_, step_)) {
+  if (Explanation& first = explanations.front(); first.check == Check::kEffect) {
     std::optional<ObservedStep> computed;
     const ObservedStep* const bound = Stepper::Bind(first.before, step_, computed, ignored_);
-    Explanation other{.check = Check::kGuard, .action = first.action, .span = first.span, .before = first.before};
-    other.remark = "another disjunct of " + first.action + " would give the logged values, but it is not enabled";
-    if (bound != nullptr) other.conjuncts = FindMeantDisjunct(stepper_, *bound, first.before);
-    if (!other.conjuncts.empty()) explanations.insert(explanations.begin() + 1, std::move(other));
+    if (auto miss = bound != nullptr ? FindLoggedBranch(stepper_, *bound, first) : std::nullopt) {
+      Explanation other{.check = Check::kGuard, .action = first.action, .span = first.span, .before = first.before};
+      other.remark = "another disjunct of " + first.action + " would give the logged values, but it is not enabled";
+      other.conjuncts = std::move(miss->nearest.conjuncts);
+      explanations.insert(explanations.begin() + 1, std::move(other));
+    }
   }
   constexpr std::size_t kReportedMax = 3;
   if (explanations.size() > kReportedMax) explanations.resize(kReportedMax);
@@ -148,6 +170,11 @@ std::vector<Explanation> Explainer::MergeAlike(std::vector<Explanation> explanat
 
 namespace {
 constexpr std::size_t kPlacesMax = 5;  // that differ; more of them are one mistake, mostly
+
+void SetPlaces(std::vector<Mismatch> places, Explanation& explanation) {
+  explanation.mismatch = std::move(places.front());
+  explanation.also.assign(std::make_move_iterator(places.begin() + 1), std::make_move_iterator(places.end()));
+}
 }  // namespace
 
 // Every fact for itself: what an event shows of two places may be wrong in both.
@@ -163,9 +190,7 @@ void SetMismatches(const ObservedStep& said, const State& before, const State& a
     add(observe::FirstUpdateMismatch(one, before, after));
   }
   if (all.empty()) add(observe::FirstUpdateMismatch(said, before, after));
-  if (all.empty()) return;
-  explanation.mismatch = std::move(all.front());
-  explanation.also.assign(std::make_move_iterator(all.begin() + 1), std::make_move_iterator(all.end()));
+  if (!all.empty()) SetPlaces(std::move(all), explanation);
 }
 
 Explanation Explainer::ExplainCandidate(const State& state, const ObservedStep& said) {
@@ -173,10 +198,16 @@ Explanation Explainer::ExplainCandidate(const State& state, const ObservedStep& 
   explanation.action = said.action_name;
   explanation.before = state;
   if (const auto mismatch = observe::FirstReadMismatch(said.reads, state)) {
-    std::vector<Mismatch> places = PlacesOf(*mismatch, kPlacesMax);
+    // A false guard is the reason why the rule's path has no value.
+    if (mismatch->is_impossible && said.rule.is_known() && !context_.is_observation() && !NeedsSearchForGuards(said)) {
+      const ObservedStep rest = WithoutAbsentReads(said, state);
+      std::optional<ObservedStep> computed;
+      const ObservedStep* const bound = Stepper::Bind(state, rest, computed, ignored_);
+      Explanation guard = ExplainCandidate(state, bound != nullptr ? *bound : rest);
+      if (guard.formula || guard.mismatch || FirstFalseOf(guard.conjuncts) != nullptr) return guard;
+    }
     explanation.check = context_.is_observation() ? Check::kEffect : Check::kGuard;
-    explanation.mismatch = std::move(places.front());
-    explanation.also.assign(std::make_move_iterator(places.begin() + 1), std::make_move_iterator(places.end()));
+    SetPlaces(PlacesOf(*mismatch, kPlacesMax), explanation);
     explanation.remark = "the state before the step is not what the event read";
     return explanation;
   }
@@ -246,10 +277,9 @@ void Explainer::ExplainMiss(const State& state, const ObservedStep& said, Explan
     const Nearness enabled = best.check ? best.nearness : meter.Of(state);
     if (ExplainUnclaimed(state, said, meter, enabled, explanation)) return;
   }
-  if (ClaimsOneAction(program_, said) && (is_effect || !best.check)) {
-    if (auto meant = FindMeantBinding(stepper_, said, state, meter))
-      return ExplainGuard(said, std::move(*meant), pinned, explanation);
-  }
+  auto logged = is_effect || !best.check ? FindLoggedBranch(stepper_, said, explanation) : std::nullopt;
+  if (logged && !(best.check && logged->is_in_disjunct))
+    return ExplainGuard(said, std::move(logged->nearest), pinned, explanation);
   if (!best.check) return ExplainGuard(said, std::move(nearest), pinned, explanation);
   explanation.check = *best.check;
   explanation.after = best.state;
@@ -356,9 +386,7 @@ void Explainer::ExplainGuard(const ObservedStep& said, eval::NearestMiss nearest
     mismatch.expected = conjunct->expected;
     mismatch.found_value = pinned[*conjunct->slot];
     mismatch.found = mismatch.found_value ? eval::ToString(*mismatch.found_value) : "?";
-    std::vector<Mismatch> places = PlacesOf(mismatch, kPlacesMax);
-    explanation.mismatch = std::move(places.front());
-    explanation.also.assign(std::make_move_iterator(places.begin() + 1), std::make_move_iterator(places.end()));
+    SetPlaces(PlacesOf(mismatch, kPlacesMax), explanation);
   }
   explanation.conjuncts = std::move(nearest.conjuncts);
 }

@@ -11,7 +11,12 @@
 
 namespace kelpie::refine {
 
+// Whether only a BranchSearch can evaluate the guards of the step's rule. Requires: the step has no branches.
+[[nodiscard]] bool NeedsSearchForGuards(const observe::ObservedStep& step);
+[[nodiscard]] observe::ObservedStep WithoutAbsentReads(observe::ObservedStep step, const eval::State& state);
+
 // Whether the path meets only functions in some state of the frontier, or after some step of the claimed action.
+// Under a mapping it is also true if the rule may be false without that path, so that a guard protects it.
 // Cost: one step from each candidate, within a fixed bound on work.
 [[nodiscard]] bool IsPathPossible(const observe::StatePath& path, const Frontier& frontier,
                                   const observe::ObservedStep& step, eval::Evaluator& evaluator);

@@ -540,7 +540,9 @@ void Repairs::TryArguments(std::size_t at) {
                return other;
              }});
   }
-  if (at == refused_ && !tried.empty())
+  // The field behind an argument may also stand in the rest of a mapping's rule, which has kept the logged value.
+  const bool may_share_field = step.rule.is_known() && (step.terms || !step.reads.empty() || !step.updates.empty());
+  if (at == refused_ && !tried.empty() && !may_share_field)
     NoteInVain(RepairKind::kArgument, "another value of " + ListOf(tried), steps_.gap_count());
 }
 
