@@ -197,20 +197,21 @@ void AddCauses(const std::vector<eval::ConjunctValue::Cause>& causes, const refi
   for (; open_count > 0; --open_count) html.Close();
 }
 
+// The caller closes three elements.
+void OpenConjunct(const tla::Span& span, Truth truth, const CheckCase& c, HtmlWriter& html) {
+  if (truth == Truth::kFalse) {
+    html.Open("li", "conjunct false").Open("details", "", {{"open", ""}});
+  } else {
+    html.Open("li", truth == Truth::kTrue ? "conjunct true" : "conjunct other").Open("details");
+  }
+  html.Open("summary").Put("span", "truth", TruthName(truth)).Put("code", "", OneLine(c.sources->TextOf(span)));
+  html.Put("span", "place", PlaceText(*c.sources, span)).Close().Open("div", "inside");
+}
+
 void AddConjunct(const eval::ConjunctValue& conjunct, const refine::Explanation& explanation, const CheckCase& c,
                  HtmlWriter& html) {
   const tla::Span& span = c.program->expr(conjunct.expr).span;
-  const bool is_false = conjunct.truth == Truth::kFalse;
-  const char* const truth = conjunct.truth == Truth::kTrue ? "true" : is_false ? "false" : "other";
-  html.Open("li", std::string("conjunct ") + truth);
-  if (is_false) {
-    html.Open("details", "", {{"open", ""}});
-  } else {
-    html.Open("details");
-  }
-  html.Open("summary").Put("span", "truth", TruthName(conjunct.truth));
-  html.Put("code", "", OneLine(c.sources->TextOf(span))).Put("span", "place", PlaceText(*c.sources, span)).Close();
-  html.Open("div", "inside");
+  OpenConjunct(span, conjunct.truth, c, html);
   WriteValues(conjunct.parts, span, explanation, c, html);
   AddCauses(conjunct.causes, explanation, c, html);
   if (conjunct.expected && explanation.changes.empty()) {
@@ -234,9 +235,7 @@ void AddCandidates(const observe::Candidates& candidates, const CheckCase& c, Ht
 
 void AddFormula(const refine::Explanation& explanation, const CheckCase& c, HtmlWriter& html) {
   const tla::Span& span = explanation.formula->span;
-  html.Open("ol", "conjuncts").Open("li", "conjunct false").Open("details", "", {{"open", ""}}).Open("summary");
-  html.Put("span", "truth", TruthName(Truth::kFalse)).Put("code", "", OneLine(c.sources->TextOf(span)));
-  html.Put("span", "place", PlaceText(*c.sources, span)).Close().Open("div", "inside");
+  OpenConjunct(span, Truth::kFalse, c, html.Open("ol", "conjuncts"));
   WriteValues(explanation.formula->parts, span, explanation, c, html);
   AddCauses(explanation.formula->causes, explanation, c, html);
   for (const SideDifference& difference : SideDifferences(*explanation.formula, c))
@@ -247,10 +246,8 @@ void AddFormula(const refine::Explanation& explanation, const CheckCase& c, Html
 
 void WriteClause(const refine::Explanation& explanation, const CheckCase& c, HtmlWriter& html) {
   if (!explanation.clause.is_known() || !explanation.conjuncts.empty()) return;
-  html.Open("ol", "conjuncts").Open("li", "conjunct false").Open("details", "", {{"open", ""}}).Open("summary");
-  html.Put("span", "truth", "FALSE").Put("code", "", OneLine(c.sources->TextOf(explanation.clause)));
-  html.Put("span", "place", PlaceText(*c.sources, explanation.clause)).Close();
-  html.Open("div", "inside").Text("of the step that was observed");
+  OpenConjunct(explanation.clause, Truth::kFalse, c, html.Open("ol", "conjuncts"));
+  html.Text("of the step that was observed");
   WriteValues(explanation.clause_parts, explanation.clause, explanation, c, html);
   AddCauses(explanation.clause_causes, explanation, c, html);
   html.Close().Close().Close().Close();
@@ -399,6 +396,7 @@ void WriteExplanations(const CheckCase& c, HtmlWriter& html) {
     WriteConjuncts(explanation, c, html);
     if (explanation.formula) AddFormula(explanation, c, html);
     AddCore(explanation, c, html);
+  if (explanation.is_blame_cut_short) html.Put("p", "", kBlameLimitText);
     WriteClause(explanation, c, html);
     if (explanation.mismatch) WriteMismatch(*explanation.mismatch, explanation, c, html);
     for (const observe::Mismatch& more : explanation.also) WriteMismatch(more, explanation, c, html);

@@ -340,8 +340,14 @@ Json BindingsToJson(const std::vector<eval::ConjunctValue::Part>& parts, const C
 }
 
 // `causes` is the chain from the formula inwards, and `other_causes` has the rest.
-Json WithCauses(Json formula, const std::vector<eval::ConjunctValue::Cause>& causes, const CheckCase& c) {
+Json FalseFormulaToJson(const tla::Span& span, const std::vector<eval::ConjunctValue::Part>& parts,
+                        const std::vector<eval::ConjunctValue::Cause>& causes, const CheckCase& c) {
   constexpr std::array kRoles = {"reason", "operand", "if", "case", "premise", "binding"};
+  Json formula{{"text", c.sources->TextOf(span)},
+               {"place", PlaceOrNull(*c.sources, span)},
+               {"value", false},
+               {"core", nullptr},
+               {"bindings", BindingsToJson(parts, c)}};
   formula["causes"] = Json::array();
   formula["other_causes"] = Json::array();
   for (const eval::ConjunctValue::Cause& cause : causes) {
@@ -364,15 +370,11 @@ Json WithCauses(Json formula, const std::vector<eval::ConjunctValue::Cause>& cau
 
 Json ConjunctToJson(const eval::ConjunctValue& conjunct, const refine::Explanation& explanation, const CheckCase& c) {
   using Truth = eval::ConjunctValue::Truth;
-  const auto& span = c.program->expr(conjunct.expr).span;
-  Json value = TruthText(conjunct.truth);
-  if (conjunct.truth == Truth::kTrue || conjunct.truth == Truth::kFalse) value = conjunct.truth == Truth::kTrue;
-  Json result{{"text", c.sources->TextOf(span)},
-              {"place", PlaceOrNull(*c.sources, span)},
-              {"value", std::move(value)},
-              {"core", CoreMark(explanation, conjunct.expr)},
-              {"bindings", BindingsToJson(conjunct.parts, c)}};
-  return WithCauses(std::move(result), conjunct.causes, c);
+  Json result = FalseFormulaToJson(c.program->expr(conjunct.expr).span, conjunct.parts, conjunct.causes, c);
+  if (conjunct.truth != Truth::kFalse)
+    result["value"] = conjunct.truth == Truth::kTrue ? Json(true) : Json(TruthText(conjunct.truth));
+  result["core"] = CoreMark(explanation, conjunct.expr);
+  return result;
 }
 
 Json CandidatesToJson(const refine::Explanation& explanation, const CheckCase& c) {
@@ -462,22 +464,10 @@ Json ExplanationToJson(const refine::Explanation& explanation, const CheckCase& 
   Json conjuncts = Json::array();
   for (const auto& conjunct : explanation.conjuncts) conjuncts.push_back(ConjunctToJson(conjunct, explanation, c));
   // An effect that disagrees is a conjunct that is false of the observed step.
-  if (explanation.clause.is_known() && explanation.conjuncts.empty()) {
-    conjuncts.push_back({{"text", c.sources->TextOf(explanation.clause)},
-                         {"place", PlaceOrNull(*c.sources, explanation.clause)},
-                         {"value", false},
-                         {"core", nullptr},
-                         {"bindings", BindingsToJson(explanation.clause_parts, c)}});
-    conjuncts.back() = WithCauses(std::move(conjuncts.back()), explanation.clause_causes, c);
-  }
-  if (explanation.formula) {
-    const auto& span = explanation.formula->span;
-    conjuncts.push_back({{"text", c.sources->TextOf(span)},
-                         {"place", PlaceOrNull(*c.sources, span)},
-                         {"value", false},
-                         {"core", nullptr},
-                         {"bindings", BindingsToJson(explanation.formula->parts, c)}});
-    conjuncts.back() = WithCauses(std::move(conjuncts.back()), explanation.formula->causes, c);
+  if (explanation.clause.is_known() && explanation.conjuncts.empty())
+    conjuncts.push_back(FalseFormulaToJson(explanation.clause, explanation.clause_parts, explanation.clause_causes, c));
+  if (const auto& formula = explanation.formula) {
+    conjuncts.push_back(FalseFormulaToJson(formula->span, formula->parts, formula->causes, c));
     for (const SideDifference& one : SideDifferences(*explanation.formula, c)) {
       conjuncts.back()["differences"].push_back(
           {{"path", one.path}, {"expected", ToItf(one.computed)}, {"found", ToItf(one.logged)}});

@@ -34,7 +34,7 @@ std::string CauseLead(const eval::ConjunctValue::Cause& cause) {
     case Role::kIf: return cause.is_true ? "IF takes THEN:" : "IF takes ELSE:";
     case Role::kCase: return cause.is_true ? "CASE takes the arm" : "CASE skips the arm";
     case Role::kPremise: return "under the premise";
-    case Role::kBinding: return "no other binding fits in";
+    case Role::kBinding: return "every other element also fails in";
     default: return "because";
   }
 }

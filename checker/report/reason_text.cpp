@@ -10,6 +10,7 @@
 
 #include "checker/refine/explain/abridged_text.h"
 #include "checker/refine/explain/clause.h"
+#include "checker/refine/explain/collection_blame.h"
 #include "checker/refine/explain/part_values.h"
 #include "checker/report/part_name.h"
 #include "checker/report/value_phrases.h"
@@ -50,11 +51,12 @@ class ReasonWriter {
   using Part = eval::ConjunctValue::Part;
 
   // `formulas`: the false one, and then its causes.
-  ReasonWriter(std::vector<Cause> formulas, const refine::Explanation& explanation, const CheckCase& c)
-      : formulas_(std::move(formulas)), explanation_(explanation), c_(c) {
+  ReasonWriter(std::vector<Cause> formulas, const refine::Explanation& explanation, const CheckCase& c,
+               WrittenElements& written)
+      : formulas_(std::move(formulas)), explanation_(explanation), c_(c), written_(written) {
     for (const auto& [name, value] :
          explanation.nearest_action.empty() ? explanation.claimed_arguments : explanation.arguments) {
-      if (!refine::FitsIn(value, kShortBytesMax)) names_.emplace(ShownText(value, kValueBytes), name);
+      if (!refine::FitsIn(value, kShortBytesMax)) names_.emplace(value, name);
     }
   }
 
@@ -119,14 +121,14 @@ class ReasonWriter {
     if (!explanation_.elements.empty() &&
         std::ranges::none_of(std::span(formulas_).first(EndOf(index)).subspan(index), reads_state))
       return true;
-    // An operator may have the table under the name of a parameter.
-    const auto is_table = [&](const Part& part) {
+    // An operator may have the function under the name of a parameter.
+    const auto is_function = [&](const Part& part) {
       const auto is_it = [&](const Part& path) { return eval::Same(path.value, part.value) && HasShownEntry(path); };
       return std::ranges::any_of(formulas_, [&](const Cause& one) { return std::ranges::any_of(one.parts, is_it); });
     };
-    const auto is_table_or_name = [&](const Part& part) { return is_table(part) || part.variable.empty(); };
-    return condition.is_true && IsLeaf(index) && std::ranges::any_of(condition.parts, is_table) &&
-           std::ranges::all_of(condition.parts, is_table_or_name);
+    const auto is_function_or_name = [&](const Part& part) { return is_function(part) || part.variable.empty(); };
+    return condition.is_true && IsLeaf(index) && std::ranges::any_of(condition.parts, is_function) &&
+           std::ranges::all_of(condition.parts, is_function_or_name);
   }
 
   [[nodiscard]] bool IsNeedlessRecursion(std::size_t index) const {
@@ -261,15 +263,15 @@ class ReasonWriter {
     if (!written_.insert(&element).second) return;
     const std::string value = ShownText(element.value, kValueBytes);
     std::string subject = value;
-    if (const auto known = names_.find(value); known != names_.end()) {
+    if (const auto known = names_.find(element.value); known != names_.end()) {
       subject = known->second;
     } else if (const Part* const name = value.size() > kShortBytesMax ? NameOf(element.value) : nullptr) {
-      subject = (names_[value] = PartName(*name, c_)) + " = " + value;
+      subject = (names_[element.value] = PartName(*name, c_)) + " = " + value;
     }
     WriteLine(subject + ElementPredicate(element, c_.result.failed_at));
     const eval::Value* const set = element.is_present || explanation_.before.empty()
                                        ? nullptr
-                                       : observe::ValueAt(explanation_.before, element.path);
+                                       : observe::ValueAt(refine::StateOf(explanation_), element.path);
     if (set == nullptr || element.origin == refine::BlamedElement::Origin::kEvent) return;
     if (const std::string nearest = NearestElementText(*set, element.value); !nearest.empty())
       WriteLine("  the nearest element is " + nearest);
@@ -295,7 +297,7 @@ class ReasonWriter {
     std::string value = RelevantText(part.value, location, explanation_);
     if (value == name || std::exchange(shown_[name], value + location) == value + location) return;
     if (value.size() > kShortBytesMax && refine::FitsIn(part.value, refine::kRecordBytesMax)) {
-      const auto [known, is_new] = names_.emplace(ShownText(part.value, kValueBytes), name);
+      const auto [known, is_new] = names_.emplace(part.value, name);
       if (!is_new && (known->second == name || part.is_indirect) && !has_writer) return;
       if (!is_new && !is_long && !has_writer) value = "the same as " + known->second;
     }
@@ -364,8 +366,6 @@ class ReasonWriter {
     }
     if (std::ranges::any_of(explanation_.elements, &refine::BlamedElement::is_one_of_many))
       WriteLine("further elements are at fault in the same way");
-    if (explanation_.is_blame_cut_short)
-      WriteLine("the search for the offending element has reached its limit; raise it with --max-explain");
   }
 
   void WriteLine(const std::string& text) { out_ += std::string(indent_, ' ') + text + "\n"; }
@@ -378,9 +378,9 @@ class ReasonWriter {
   tla::Span last_written_;
   bool has_written_last_held_ = false;
   std::map<std::string, std::string> shown_;  // by name: its last value. Inside an operator it may have another one.
-  std::map<std::string, std::string> names_;  // by the text of a long value that is shown: its name
-  std::set<std::string> blamed_;              // the paths whose writers are shown
-  std::set<const refine::BlamedElement*> written_;
+  std::map<eval::Value, std::string, eval::ValueLess> names_;  // by a long value that is shown: its name
+  std::set<std::string> blamed_;                               // the paths whose writers are shown
+  WrittenElements& written_;
 };
 
 }  // namespace
@@ -432,10 +432,10 @@ std::string FormulaLines(const std::string& lead, const std::string& formula, co
 }
 
 std::string ReasonText(const eval::ConjunctValue::Cause& formula, const std::vector<eval::ConjunctValue::Cause>& causes,
-                       const refine::Explanation& explanation, const CheckCase& c) {
+                       const refine::Explanation& explanation, const CheckCase& c, WrittenElements& written) {
   std::vector<eval::ConjunctValue::Cause> formulas = {formula};
   formulas.insert(formulas.end(), causes.begin(), causes.end());
-  return ReasonWriter(std::move(formulas), explanation, c).Write();
+  return ReasonWriter(std::move(formulas), explanation, c, written).Write();
 }
 
 }  // namespace kelpie::report

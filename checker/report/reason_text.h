@@ -1,11 +1,12 @@
 // A false formula as text: the formulas inside it that decide it, their values, and the events that set those.
 //
-//   out += ReasonText({conjunct.expr, conjunct.parts, span}, conjunct.causes, explanation, c);
+//   out += ReasonText({conjunct.expr, conjunct.parts, span}, conjunct.causes, explanation, c, written);
 //
 // A formula is wrapped and never cut. Each value stands once, under the innermost formula that has it. JSON and the
 // page also have what is left out here.
 #pragma once
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -13,9 +14,13 @@
 
 namespace kelpie::report {
 
+// The elements of an explanation that need no further line.
+using WrittenElements = std::set<const refine::BlamedElement*>;
+
 [[nodiscard]] std::string ReasonText(const eval::ConjunctValue::Cause& formula,
                                      const std::vector<eval::ConjunctValue::Cause>& causes,
-                                     const refine::Explanation& explanation, const CheckCase& c);
+                                     const refine::Explanation& explanation, const CheckCase& c,
+                                     WrittenElements& written);
 
 // The formula in one line, without its comments.
 [[nodiscard]] std::string FormulaText(const tla::Span& span, const CheckCase& c);

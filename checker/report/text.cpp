@@ -10,6 +10,7 @@
 #include "checker/refine/coverage/sensitivity.h"
 #include "checker/refine/event_number.h"
 #include "checker/refine/explain/abridged_text.h"
+#include "checker/refine/explain/shown_formulas.h"
 #include "checker/report/basis.h"
 #include "checker/report/divergences.h"
 #include "checker/report/entity_text.h"
@@ -32,23 +33,40 @@ using Truth = eval::ConjunctValue::Truth;
 namespace {
 
 void WriteConjunct(const eval::ConjunctValue& conjunct, const refine::Explanation& explanation, const CheckCase& c,
-                   std::string& out) {
+                   WrittenElements& written, std::string& out) {
   const tla::Span& span = c.program->expr(conjunct.expr).span;
-  out += ReasonText({conjunct.expr, conjunct.parts, span, conjunct.truth == Truth::kTrue}, conjunct.causes, explanation, c);
+  out += ReasonText({conjunct.expr, conjunct.parts, span, conjunct.truth == Truth::kTrue}, conjunct.causes, explanation, c, written);
   if (conjunct.expected && explanation.changes.empty()) out += "        the spec says " + ShownText(*conjunct.expected, 200) + "\n";
 }
 
 // The conjuncts before it explain nothing, and later ones may be false only because it is.
 void WriteFirstFalse(const std::vector<eval::ConjunctValue>& conjuncts, const refine::Explanation& explanation,
-                     const CheckCase& c, std::string& out) {
+                     const CheckCase& c, WrittenElements& written, std::string& out) {
   const auto first = std::ranges::find(conjuncts, Truth::kFalse, &eval::ConjunctValue::truth);
-  if (first != conjuncts.end()) WriteConjunct(*first, explanation, c, out);
+  if (first != conjuncts.end()) WriteConjunct(*first, explanation, c, written, out);
 }
 
-void WriteFormula(const refine::Explanation& explanation, const CheckCase& c, std::string& out) {
+// Removes the elements of the collections that only later conjuncts read.
+refine::Explanation WithoutLaterElements(refine::Explanation explanation, const CheckCase& c) {
+  if (explanation.elements.empty()) return explanation;
+  const resolve::ResolvedSpec& spec = *c.program->spec;
+  const std::vector<refine::ShownFormula> formulas = refine::ShownFormulas(spec, nullptr, explanation);
+  std::erase_if(explanation.elements, [&](const refine::BlamedElement& element) {
+    const auto reader = std::ranges::find_if(formulas, [&](const refine::ShownFormula& formula) {
+      return std::ranges::any_of(formula.parts, [&](const eval::ConjunctValue::Part& part) {
+        return part.variable == spec.variables[element.path.slot].name &&
+               refine::IsPathWithin(element.path, {element.path.slot, part.path});
+      });
+    });
+    return reader != formulas.end() && !reader->is_of_first;
+  });
+  return explanation;
+}
+
+void WriteFormula(const refine::Explanation& explanation, const CheckCase& c, WrittenElements& written, std::string& out) {
   if (!explanation.formula) return;
   const tla::Span& span = explanation.formula->span;
-  out += ReasonText({{}, explanation.formula->parts, span}, explanation.formula->causes, explanation, c);
+  out += ReasonText({{}, explanation.formula->parts, span}, explanation.formula->causes, explanation, c, written);
   for (const SideDifference& difference : SideDifferences(*explanation.formula, c))
     out += "      " + PrintableLine(difference.text) + "\n";
   if (!explanation.constant.empty() && !c.config_file.empty() &&
@@ -104,12 +122,12 @@ void WriteCore(const refine::Explanation& explanation, const CheckCase& c, std::
 }
 
 void WriteDifference(const observe::Mismatch& m, const refine::Explanation& explanation, const CheckCase& c,
-                     std::string& out) {
+                     WrittenElements& written, std::string& out) {
   const std::string path = observe::PathText(*c.program, m.path);
   out += "    " + PrintableLine(path + (m.remark.empty() ? "" : " " + m.remark)) + "\n";
   for (const refine::BlamedElement& element : explanation.elements) {
-    const std::string line = "        " + ElementText(element, c.result.failed_at) + "\n";
-    if (element.location == path && out.find(line) == std::string::npos) out += line;
+    if (element.location == path && written.insert(&element).second)
+      out += "        " + ElementText(element, c.result.failed_at) + "\n";
   }
   const bool are_long = m.found_value && m.expected && !refine::FitsIn(*m.expected, 200);
   const std::string found = are_long                                ? refine::ContrastText(*m.found_value, *m.expected)
@@ -139,7 +157,9 @@ void WriteAlike(const refine::Explanation& explanation, std::string& out) {
       std::string(" the events before ") + (explanation.alike_count == 1 ? "is" : "are") + " refused in the same way\n";
 }
 
-void WriteExplanation(const refine::Explanation& explanation, const CheckCase& c, std::string& out) {
+void WriteExplanation(const refine::Explanation& whole, const CheckCase& c, std::string& out) {
+  const refine::Explanation explanation = WithoutLaterElements(whole, c);
+  WrittenElements written;
   const bool is_initial = explanation.check == refine::Check::kActionProperty && explanation.before.empty();
   out += std::string("  ") +
          (is_initial ? "the initial condition of a property does not hold" : FailureOf(explanation.check));
@@ -150,20 +170,21 @@ void WriteExplanation(const refine::Explanation& explanation, const CheckCase& c
   if (!explanation.remark.empty()) out += "    " + PrintableLine(explanation.remark) + "\n";
   if (!explanation.nearest_action.empty() && explanation.remark.find(explanation.nearest_action) == std::string::npos)
     out += "    the nearest action is " + NearestActionText(explanation) + "\n";
-  WriteFirstFalse(explanation.conjuncts, explanation, c, out);
-  WriteFormula(explanation, c, out);
+  WriteFirstFalse(explanation.conjuncts, explanation, c, written, out);
+  WriteFormula(explanation, c, written, out);
   for (const refine::ForbiddenChange& change : explanation.changes) out += "    but " + ChangeText(change) + "\n";
   WriteCore(explanation, c, out);
   if (explanation.clause.is_known() && explanation.conjuncts.empty())
-    out += ReasonText({{}, explanation.clause_parts, explanation.clause}, explanation.clause_causes, explanation, c);
-  if (explanation.mismatch) WriteDifference(*explanation.mismatch, explanation, c, out);
-  for (const observe::Mismatch& more : explanation.also) WriteDifference(more, explanation, c, out);
+    out += ReasonText({{}, explanation.clause_parts, explanation.clause}, explanation.clause_causes, explanation, c, written);
+  if (explanation.mismatch) WriteDifference(*explanation.mismatch, explanation, c, written, out);
+  for (const observe::Mismatch& more : explanation.also) WriteDifference(more, explanation, c, written, out);
+  if (explanation.is_blame_cut_short) out.append("    ").append(kBlameLimitText).append("\n");
   WriteAlike(explanation, out);
   for (const refine::BlockedAction& blocked : explanation.blocked) {
     out += "  the hidden action " + NearestActionText({.arguments = blocked.arguments, .nearest_action = blocked.action}) +
            (explanation.blocked.size() > 1 ? " comes near" : " comes nearest") +
            " to explaining this, but could not happen\n";
-    WriteFirstFalse(blocked.conjuncts, {}, c, out);
+    WriteFirstFalse(blocked.conjuncts, {}, c, written, out);
   }
 }
 
@@ -171,7 +192,7 @@ void WriteEntity(const refine::EntityHistory& entity, std::string& out) {
   out += std::string(entity.is_whole ? "  earlier" : "  the last") + " steps with " +
          (refine::FitsIn(entity.value, 60) ? entity.name + " = " + ShownText(entity.value) : "this " + entity.name) + ":\n";
   for (const refine::EventReference& event : entity.events)
-    out += "    " + EventText(event) + ", " + EventName(WithoutRepeated(event, entity.value, "the same")) + "\n";
+    out += "    " + EventText(event) + ", " + EventName(WithoutRepeated(event, entity.value)) + "\n";
 }
 
 // Choices that lead to the refused event, and were all tried.
@@ -269,7 +290,7 @@ void WriteLiveness(const CheckCase& c, std::string& out) {
     out += "\n";
     for (const liveness::Obligation& owed : property.owed) {
       const std::string text = owed.span.is_known() ? FormulaText(owed.span, c) : "a part of it";
-      out += "    owed since " + SinceText(owed, c.owed_since) + BoundText(owed) + ": " + text + "   " +
+      out += "    pending since " + SinceText(owed, c.owed_since) + BoundText(owed) + ": " + text + "   " +
              PlaceText(*c.sources, owed.span) + "\n";
     }
   }
@@ -740,7 +761,9 @@ std::vector<std::uint64_t> OrderTaken(const refine::CheckResult& result) {
 std::string ConjunctText(const eval::ConjunctValue& conjunct, const refine::Explanation& explanation,
                          const CheckCase& c) {
   std::string text;
-  WriteConjunct(conjunct, explanation, c, text);
+  WrittenElements written;
+  WriteConjunct(conjunct, WithoutLaterElements(explanation, c), c, written, text);
+  if (explanation.is_blame_cut_short) text.append("    ").append(kBlameLimitText).append("\n");
   return text;
 }
 

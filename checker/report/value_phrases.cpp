@@ -36,7 +36,7 @@ std::string RelevantText(const eval::Value& value, const std::string& location,
   if (!has_element && refine::FitsIn(value.item(0), kSampleBytesMax)) return ShownText(value, 2 * kSampleBytesMax);
   if (value.is_set()) return "a set of " + Counted(value.size(), "element");
   return value.is_sequence() ? "a sequence of " + Counted(value.size(), "item")
-                             : "a table of " + Counted(value.size(), "key");
+                             : "a function with " + Counted(value.size(), "key");
 }
 
 std::string NearestElementText(const eval::Value& set, const eval::Value& absent) {
@@ -80,7 +80,7 @@ std::string ElementPredicate(const refine::BlamedElement& element,
                      : element.is_present        ? "added"
                                                  : "removed";
   return text + ": " + verb + " by " +
-         WriterText(WithoutRepeated(element.event, element.entry.value_or(element.value), "the same"), rejected);
+         WriterText(WithoutRepeated(element.event, element.entry.value_or(element.value)), rejected);
 }
 
 std::string SetByText(const refine::Writer& writer, const CheckCase& c) {
@@ -97,8 +97,9 @@ std::vector<std::string> LastHeldLines(const refine::Explanation& explanation, c
   const bool names_absent_element = !std::ranges::all_of(explanation.elements, &refine::BlamedElement::is_present);
   if (held.kind != Kind::kUntilEvent && names_absent_element) return {};
   if (held.kind != Kind::kUntilEvent)
-    return {was +
-            (held.kind == Kind::kNever ? "in no earlier state" : "in none of the earlier states that were tried")};
+    return {was + (held.kind == Kind::kNever
+                       ? "in no earlier state"
+                       : "in none of the earlier states that were tried; a higher --max-explain tries more")};
   std::vector<std::string> lines = {was + "until " + WriterText(held.event, c.result.failed_at)};
   for (const refine::ForbiddenChange& change : held.changes) {
     const auto lists_it = [&](const refine::BlamedElement& element) {
@@ -129,12 +130,12 @@ const refine::EventReference* OldestObligation(const CheckCase& c) {
   return c.result.explanations.empty() && event != c.owed_since.end() ? &*event : nullptr;
 }
 
-refine::EventReference WithoutRepeated(refine::EventReference event, const eval::Value& value,
-                                       const std::string& name) {
+refine::EventReference WithoutRepeated(refine::EventReference event, const eval::Value& value) {
   constexpr std::size_t kRepeatedBytesMax = 40;
-  const std::string text = refine::AbridgedText(value);
+  // Only a whole text identifies a value.
+  const std::string text = refine::FitsIn(value, refine::kRecordBytesMax) ? eval::ToString(value) : "";
   for (auto& argument : event.arguments) {
-    if (text.size() > kRepeatedBytesMax && argument.second == text) argument.second = name;
+    if (text.size() > kRepeatedBytesMax && argument.second == text) argument.second = "that value";
   }
   return event;
 }

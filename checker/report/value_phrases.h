@@ -9,6 +9,9 @@
 
 namespace kelpie::report {
 
+inline constexpr const char* kBlameLimitText =
+    "not every element was tried as the cause, because of a limit; raise it with --max-explain";
+
 // refine::AbridgedText, with control characters as escapes.
 [[nodiscard]] std::string ShownText(const eval::Value& value, std::size_t length = 80);
 // A long collection by the elements in question and a count of the others. `location`: its path; may be empty.
@@ -26,8 +29,7 @@ namespace kelpie::report {
 // The event that began the oldest obligation which the end of the run leaves open. Null: that is not the violation, or
 // the event is not known.
 [[nodiscard]] const refine::EventReference* OldestObligation(const CheckCase& c);
-// The event with `name` in place of each argument that is this long value.
-[[nodiscard]] refine::EventReference WithoutRepeated(refine::EventReference event, const eval::Value& value,
-                                                     const std::string& name);
+// The event with "that value" in place of each argument that is this long value.
+[[nodiscard]] refine::EventReference WithoutRepeated(refine::EventReference event, const eval::Value& value);
 
 }  // namespace kelpie::report

@@ -226,7 +226,7 @@ class KilledWhileIdleTest(EvidenceTest):
     def test_a_lost_job_does_not_pass_and_is_named_first(self):
         report = self.check_queue(2, queue_log(20, killed_after={1, 15}, lost={8}))
         # The Ack of job 20 can come only after the last line, and the report of a failure leaves such steps out.
-        self.assertIn(re.findall(r"owed since .* for j = (\d+)", report), (["8"], ["8", "20"]))
+        self.assertIn(re.findall(r"pending since .* for j = (\d+)", report), (["8"], ["8", "20"]))
 
 
 if __name__ == "__main__":

@@ -247,6 +247,52 @@ class OffendersTest(HallTest):
         self.assertIn("raise it with --max-explain", text)
         self.assertNotRegex(text, "(set|added) by")
 
+    def test_a_report_states_that_it_has_not_removed_each_element_of_a_large_set(self):
+        form, steps = "FoldSet(LAMBDA t, n : n + t.price, 0, sold) = 8 * 149", sales(150, [44])
+        self.assertIn("raise it with --max-explain", self.report(form, steps, options=("--html", "page.html")))
+        self.assertIn("not every element was tried", (self.folder / "page.html").read_text())
+        self.assertEqual(named_lines(self.report(form, steps, options=("--max-explain", "100000000"))), {44})
+        self.assertNotIn("--max-explain", self.report(r"\E t \in sold : t.serial = 7", sales(100)))
+
+    def test_only_a_higher_limit_checks_the_trace_again_for_old_states(self):
+        form = r"\E t \in sold : t.serial = 5002"
+        steps = [*sales(3), ("Refund", ticket(5002)), *[("Admit", ticket(5001))] * 1100, *sales(4)[3:]]
+        self.assertIn("a higher --max-explain tries more", self.report(form, steps))
+        self.assertEqual(named_lines(self.report(form, steps, options=("--max-explain", "30000000"))), {4})
+
+    def test_json_has_the_elements_of_later_false_conjuncts(self):
+        for later in (r"5003 \notin DOMAIN bySerial", r"queue[3] \notin byDoor.west"):
+            text = self.report("Voided = {}\n         /\\ " + later, sales(9, [5]))
+            self.assertEqual(named_lines(text), {5}, text)
+            why = self.explanation()
+            self.assertEqual([one["event"]["line"] for one in why["elements"]], [5, 3])
+            self.assertEqual(why["written_by"][why["elements"][1]["path"]]["line"], 3)
+
+    def small_report(self, definitions, lines, model=""):
+        self.write({"A.tla": f"---- MODULE A ----\nEXTENDS Naturals\nVARIABLE s\n{definitions}\n====",
+                    "A.cfg": "INIT Init NEXT Next " + model, "run.jsonl": json_lines(lines)})
+        return self.check(1, "run.jsonl", "--spec", "A.tla", "--repairs", "0")
+
+    def test_two_sets_that_begin_alike_are_not_called_the_same(self):
+        sets = [{"#set": [*range(1, 61), last]} for last in (77, 88)]
+        text = self.small_report(r"""Init == s = {}
+            Put(p) == s' = s \cup {(1..60) \cup {99}}
+            Get(q) == (\A e \in s : 99 \notin e) /\ s' = s
+            Next == \E p \in SUBSET Nat : Put(p) \/ Get(p)""",
+                                 [{"action": name, "args": [one]} for name, one in zip(("Put", "Get"), sets)])
+        self.assertIn("Put(p = {1, 2, ", text)
+        self.assertNotIn("q is in s", text)
+
+    def test_an_invariant_is_explained_in_the_state_after_the_step(self):
+        text = self.small_report(r"""Row(n, v) == [id |-> n, double |-> 2 * n, kind |-> "row", value |-> v]
+            Init == s = {Row(n, 0) : n \in 1..6}
+            Put(n) == s' = s \cup {Row(n, 1)}
+            Next == \E n \in 7..9 : Put(n)
+            Inv == \A r \in s : Row(r.id, 0) \in s
+            Ends == <>(s = {})""", [{"action": "Put", "args": [8]}], "INVARIANT Inv PROPERTY Ends")
+        self.assertIn("the nearest element is [double |-> 16, id |-> 8, ", text)
+        self.assertNotIn("pending since", text)
+
     def test_the_page_has_the_element_and_the_step_after_which_the_formula_was_false(self):
         for form, words in (("Voided = {}", "(added by event 4 "), ("Len(queue) < 7", "was TRUE until event 7 ")):
             self.report(form, sales(9, [4]), options=("--html", "page.html"))

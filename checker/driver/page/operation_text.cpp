@@ -27,15 +27,10 @@ std::string LabelPlaceText(const trace::Location& location) {
 
 std::string WholeEventName(const refine::EventReference& event) {
   constexpr std::size_t kBytesMax = 200;
-  if (event.action.empty() || event.kind == trace::EventKind::kInit || event.kind == trace::EventKind::kObserve)
-    return report::EventName(event);
-  std::string arguments;
-  for (const auto& [name, value] : event.arguments)
-    arguments.append(arguments.empty() ? "" : ", ")
-        .append(name)
-        .append(" = ")
-        .append(report::Shorten(value, kBytesMax));
-  return trace::PrintableLine(event.action + "(" + arguments + ")");
+  refine::EventReference whole = event;
+  if (!event.action.empty()) whole.part_count = 0;
+  for (auto& [name, value] : whole.arguments) value = report::Shorten(value, kBytesMax);
+  return report::EventName(whole);
 }
 
 OperationText::OperationText(const report::CheckCase& c, const observe::Mapping* mapping)

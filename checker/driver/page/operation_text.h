@@ -14,7 +14,7 @@
 
 namespace kelpie::driver {
 
-// As report::EventName, but a long id stays whole.
+// As report::EventName, but without the number of the step, and with at most 200 bytes of each argument.
 [[nodiscard]] std::string WholeEventName(const refine::EventReference& event);
 
 class OperationText {

@@ -49,6 +49,7 @@ void TakeWriters(refine::CheckResult& again, refine::CheckResult& result) {
     to.written_by = std::move(from.written_by);
     to.elements = std::move(from.elements);
     to.last_held = std::move(from.last_held);
+    to.is_blame_cut_short = from.is_blame_cut_short;
     to.entity = std::move(from.entity);
     to.lacks_behavior = false;
   }

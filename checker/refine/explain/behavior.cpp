@@ -31,6 +31,14 @@ std::vector<std::pair<std::string, std::string>> ArgumentTexts(const NamedValues
   return texts;
 }
 
+void DescribeBeside(const NamedValues& others, const program::Program& program, const eval::ClaimedAction& claim,
+                    EventReference& event) {
+  if (claim.paths == nullptr) return;
+  const auto named = std::ranges::find(program.actions, claim.paths->definition, &program::ActionOperator::definition);
+  event.action = named != program.actions.end() ? named->name : program.spec->definition(claim.paths->definition).name;
+  event.arguments = ArgumentTexts(ClaimedArguments(program, claim), others);
+}
+
 bool HasElement(const Value* container, const Question& question) {
   if (container == nullptr) return false;
   if (question.kind == Question::Kind::kMember) return container->is_set() && container->Contains(question.element);
@@ -60,10 +68,7 @@ NamedValues ClaimedArguments(const program::Program& program, const eval::Claime
 }
 
 void DescribeAction(const program::Program& program, const eval::ClaimedAction& claim, EventReference& event) {
-  if (claim.paths == nullptr) return;
-  const auto named = std::ranges::find(program.actions, claim.paths->definition, &program::ActionOperator::definition);
-  event.action = named != program.actions.end() ? named->name : program.spec->definition(claim.paths->definition).name;
-  event.arguments = ArgumentTexts(ClaimedArguments(program, claim));
+  DescribeBeside({}, program, claim, event);
 }
 
 Behavior::Behavior(Stepper& stepper, const Way& way, std::uint64_t rejected)
@@ -165,10 +170,7 @@ EventReference Behavior::Describe(std::size_t position) const {
   const WayStep& step = *steps_[position];
   EventReference event{
       .id = step.event, .index = step.index, .file = step.file.text(), .offset = step.offset, .line = step.line};
-  if (step.claim && step.claim->paths != nullptr) {
-    DescribeAction(stepper_.program(), *step.claim, event);
-    event.arguments = ArgumentTexts(ClaimedArguments(stepper_.program(), *step.claim), claimed_);
-  }
+  if (step.claim) DescribeBeside(claimed_, stepper_.program(), *step.claim, event);
   event.is_hidden_step = step.kind == WitnessKind::kHidden;
   if (event.is_hidden_step) event.action.insert(0, "hidden ");
   if (step.kind != WitnessKind::kStep && step.kind != WitnessKind::kEffect) return event;

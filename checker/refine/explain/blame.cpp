@@ -53,6 +53,7 @@ void AddAnswers(const program::Program& program, const std::vector<Question>& qu
                 const std::vector<Behavior::Answer>& answers,
                 const std::function<std::optional<Writer>(const observe::StatePath&)>& last_writer,
                 std::uint64_t rejected, Explanation& explanation) {
+  std::vector<Writer> later_writers;
   for (std::size_t i = 0; i < questions.size(); ++i) {
     const Question& question = questions[i];
     const Behavior::Answer& answer = answers[i];
@@ -66,6 +67,8 @@ void AddAnswers(const program::Program& program, const std::vector<Question>& qu
         return other.location == element->location && other.position == element->position &&
                eval::Same(other.value, element->value);
       });
+      if (question.is_of_later_conjunct && answer.origin == BlamedElement::Origin::kEvent)
+        later_writers.push_back({.location = element->location, .event = answer.event, .is_of_element = true});
       explanation.elements.push_back(std::move(*element));
       continue;
     }
@@ -95,10 +98,15 @@ void AddAnswers(const program::Program& program, const std::vector<Question>& qu
   const auto values = std::ranges::find(questions, Question::Kind::kValue, &Question::kind);
   std::stable_partition(explanation.written_by.begin(), explanation.written_by.end(), [&](const Writer& writer) {
     const auto is_bound = [&](const Question& one) {
-      return one.kind != Question::Kind::kValue && observe::PathText(program, one.path) == writer.location;
+      return one.kind != Question::Kind::kValue && !one.is_of_later_conjunct &&
+             observe::PathText(program, one.path) == writer.location;
     };
     return writer.is_of_element && (writer.event.index == rejected || std::none_of(values, questions.end(), is_bound));
   });
+  for (Writer& writer : later_writers) {
+    if (std::ranges::count(explanation.written_by, writer.location, &Writer::location) == 0)
+      explanation.written_by.push_back(std::move(writer));
+  }
 }
 
 }  // namespace
@@ -135,7 +143,9 @@ void Explainer::AddWriters(Explanation& explanation) {
     if (after != nullptr) behavior.Extend(*after, std::move(rejected));
     answers = behavior.Ask(questions);
     if (collections.needs_history()) collections.AddLastHeld(behavior.Path());
-    const bool lacks_states = explanation.last_held && explanation.last_held->kind == LastHeld::Kind::kUnknown;
+    // Older states cost a second check of the whole trace, so the user has to ask for them.
+    const bool lacks_states = budget.explain_work_max > Budget().explain_work_max && explanation.last_held &&
+                              explanation.last_held->kind == LastHeld::Kind::kUnknown;
     const bool lacks_events = entity && !behavior.AddEvents(*entity) && !entity->is_whole;
     // The search over orders keeps only the steps of its last window.
     explanation.lacks_behavior =

@@ -27,7 +27,7 @@ void ReleaseInstances(Explanation& explanation) {
   release(explanation.clause_instance, explanation.clause_causes);
 }
 
-// The path of a part, primed or not, whose value is a set, a sequence, a table or a record.
+// The path of a part, primed or not, whose value is a set, a sequence, a function or a record.
 std::optional<StatePath> CollectionOf(const resolve::ResolvedSpec& spec, Part part) {
   part.is_primed = false;
   return part.value.is_set() || part.value.is_function() ? PathOf(spec, part) : std::nullopt;
@@ -104,7 +104,7 @@ void CollectionBlame::AddEnclosingCause(eval::ConjunctValue& conjunct) {
   if (reads_state(conjunct) || std::ranges::any_of(conjunct.causes, reads_state)) conjunct.enclosing.clear();
   for (eval::ConjunctValue::Cause& cause : std::exchange(conjunct.enclosing, {})) {
     if (!FormulaProbe::Of(cause.instance, false, *program_.spec, state_, fixed_slots_)) continue;
-    enclosing_ = cause.span;
+    has_enclosing_cause_ = true;
     conjunct.causes.push_back(std::move(cause));
     return;
   }
@@ -125,19 +125,24 @@ bool CollectionBlame::IsRead(const StatePath& path, std::size_t length_min) cons
 
 void CollectionBlame::AddOffenders(const EventReference& rejected, std::vector<Question>& questions) {
   const eval::WorkLimit limit(work_max_);
+  const std::vector<Question> later(std::ranges::find_if(questions, &Question::is_of_later_conjunct), questions.end());
+  questions.resize(questions.size() - later.size());
   for (const ShownFormula& formula : formulas_) SearchFormula(formula, rejected, questions);
   unexplained_ = FindUnexplained(questions);
-  explanation_.is_blame_cut_short = eval::WorkLimit::is_reached() && needs_history();
+  explanation_.is_blame_cut_short |= (eval::WorkLimit::is_reached() || is_scan_skipped_) && needs_history();
   // The nearest binding of a false \E is an element that matters, although its removal changes nothing.
-  if (!needs_history() || unexplained_->is_leaf) return;
-  for (const Part& set : unexplained_->parts) {
+  const auto operand = std::ranges::find(formulas_, false, &ShownFormula::is_deciding);
+  const bool has_binding = needs_history() && !unexplained_->is_leaf && operand != formulas_.end();
+  for (const Part& set : has_binding ? std::span(unexplained_->parts) : std::span<const Part>()) {
     const std::optional<StatePath> path = set.value.is_set() ? PathOf(*program_.spec, set) : std::nullopt;
-    const auto operand = std::ranges::find(formulas_, false, &ShownFormula::is_deciding);
-    if (!path || operand == formulas_.end()) continue;
     for (const Part& name : operand->parts) {
-      if (name.is_local && set.value.Contains(name.value))
+      if (path && name.is_local && set.value.Contains(name.value))
         InsertQuestion({Question::Kind::kMember, *path, name.value}, *path, false, questions);
     }
+  }
+  for (const Question& question : later) {
+    if (std::ranges::none_of(questions, [&](const Question& one) { return one.IsSameAs(question); }))
+      questions.push_back(question);
   }
 }
 
@@ -170,7 +175,7 @@ void CollectionBlame::SearchFormula(const ShownFormula& formula, const EventRefe
     const bool is_after = part.is_primed && !probe->after()[path->slot].is_unset();
     const eval::State& state = is_after ? probe->after() : state_;
     if (observe::ValueAt(state, *path) == nullptr) continue;
-    for (const Offender& offender : FindOffenders(*probe, *path, is_after, suspects)) {
+    for (const Offender& offender : FindOffenders(*probe, *path, is_after, suspects, is_scan_skipped_)) {
       if (IsRead(EntryOf(offender.container, offender.key))) continue;
       explained_.push_back(*path);
       std::erase_if(questions,
@@ -212,7 +217,7 @@ const ShownFormula* CollectionBlame::FindUnexplained(const std::vector<Question>
     return !one.is_deciding && !one.is_condition && one.is_leaf && ReadsUnexplained(one, questions);
   };
   if (!explanation_.elements.empty()) return nullptr;
-  if (enclosing_ && explained_.empty() && !formulas_.empty()) return &formulas_.back();
+  if (has_enclosing_cause_ && explained_.empty() && !formulas_.empty()) return &formulas_.back();
   if (std::ranges::any_of(formulas_, is_open_operand)) return &formulas_.front();
   const auto reader = std::ranges::find_if(formulas_, ReadsState);
   return reader != formulas_.end() && reader->is_deciding && ReadsUnexplained(*reader, questions) ? &*reader : nullptr;
@@ -221,7 +226,7 @@ const ShownFormula* CollectionBlame::FindUnexplained(const std::vector<Question>
 void CollectionBlame::AddLastHeld(const GivenPath& path) {
   constexpr std::uint64_t kElementsPerUnit = 16;  // an operator on whole sets binds no variable
   KELPIE_ASSERT(needs_history(), "a formula is unexplained");
-  LastFlip flip;
+  LastHeldStep step;
   {
     const eval::WorkLimit limit(work_max_);
     const std::optional<FormulaProbe> probe = ProbeOf(*unexplained_);
@@ -233,18 +238,18 @@ void CollectionBlame::AddLastHeld(const GivenPath& path) {
       if (variable && !probe->after()[variable->index].is_unset()) return;
       if (CollectionOf(*program_.spec, part)) work_per_state += part.value.size() / kElementsPerUnit;
     }
-    flip = FindLastFlip(*probe, path, work_per_state);
+    step = FindLastHeld(*probe, path, work_per_state);
   }
-  const bool has_event = flip.kind == LastHeld::Kind::kUntilEvent;
+  const bool has_event = step.kind == LastHeld::Kind::kUntilEvent;
   if (!has_event && (explanation_.mismatch || path.state_count == 1)) return;
-  LastHeld& held = explanation_.last_held.emplace(LastHeld{flip.kind, unexplained_->span, !unexplained_->is_true});
+  LastHeld& held = explanation_.last_held.emplace(LastHeld{step.kind, unexplained_->span, !unexplained_->is_true});
   if (!has_event) return;
-  held.event = path.step(flip.index);
-  const eval::State before = path.OwnState(flip.index - 1);
-  const eval::State after = path.OwnState(flip.index);
-  for (const StateEdit& edit : flip.edits) AddChanges(*program_.spec, edit, before, after, held.changes);
+  held.event = path.step(step.index);
+  const eval::State before = path.OwnState(step.index - 1);
+  const eval::State after = path.OwnState(step.index);
+  for (const StateEdit& edit : step.edits) AddChanges(*program_.spec, edit, before, after, held.changes);
   // The explorer marks elements, and the reports for CI link to writers.
-  for (const StateEdit& edit : std::span(flip.edits).first(std::min(flip.edits.size(), held.changes.size()))) {
+  for (const StateEdit& edit : std::span(step.edits).first(std::min(step.edits.size(), held.changes.size()))) {
     if (edit.kind != EditKind::kAdd && edit.kind != EditKind::kRemove) continue;
     auto element = ElementIn(program_, {Question::Kind::kMember, {edit.slot, edit.path}, edit.value}, state_);
     if (!element || element->is_present != (edit.kind == EditKind::kAdd)) continue;

@@ -47,7 +47,8 @@ class CollectionBlame {
   std::vector<std::uint32_t> fixed_slots_;
   std::uint64_t work_max_;
   std::vector<ShownFormula> formulas_;
-  std::optional<tla::Span> enclosing_;
+  bool has_enclosing_cause_ = false;
+  bool is_scan_skipped_ = false;
   std::vector<observe::StatePath> explained_;  // the collections that have an offender
   const ShownFormula* unexplained_ = nullptr;
 };

@@ -25,10 +25,10 @@ std::optional<FormulaProbe> FormulaProbe::Of(std::shared_ptr<eval::FormulaInstan
     probe.variables_.push_back({slot, own->index});
   }
   probe.instance_ = std::move(instance);
-  return probe.Flips(state) == false ? std::optional(std::move(probe)) : std::nullopt;
+  return probe.Holds(state) == false ? std::optional(std::move(probe)) : std::nullopt;
 }
 
-std::optional<bool> FormulaProbe::Flips(const eval::State& before, const eval::State& after) const {
+std::optional<bool> FormulaProbe::Holds(const eval::State& before, const eval::State& after) const {
   KELPIE_ASSERT(variables_.empty() || variables_.back().slot < std::min(before.size(), after.size()),
                 "the states are those of the specification");
   eval::State from = instance_->before;

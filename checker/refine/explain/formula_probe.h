@@ -1,7 +1,7 @@
 // Asks whether a formula of an explanation would have the other truth in another state of the specification.
 //
 //   const std::optional<FormulaProbe> probe = FormulaProbe::Of(conjunct.instance, false, spec, state, {});
-//   if (probe && probe->Flips(earlier_state) == true) ...
+//   if (probe && probe->Holds(earlier_state) == true) ...
 //
 // A variable that the rejected step leaves unchanged stays unchanged. Any other one keeps its next value.
 #pragma once
@@ -25,9 +25,9 @@ class FormulaProbe {
                                                       const resolve::ResolvedSpec& spec, const eval::State& state,
                                                       std::span<const std::uint32_t> fixed);
 
-  // Nothing: the evaluation fails.
-  [[nodiscard]] std::optional<bool> Flips(const eval::State& before) const { return Flips(before, after_); }
-  [[nodiscard]] std::optional<bool> Flips(const eval::State& before, const eval::State& after) const;
+  // Whether it has the truth that the rejected step needs. Nothing: the evaluation fails.
+  [[nodiscard]] std::optional<bool> Holds(const eval::State& before) const { return Holds(before, after_); }
+  [[nodiscard]] std::optional<bool> Holds(const eval::State& before, const eval::State& after) const;
 
   [[nodiscard]] const eval::State& before() const { return before_; }
   // Only the variables that the step is known to change have a value.

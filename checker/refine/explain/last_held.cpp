@@ -11,23 +11,9 @@ namespace kelpie::refine {
 
 namespace {
 
-// DiffStates replaces a collection whole if it becomes empty.
-std::vector<StateEdit> EditsByElement(const eval::State& before, const eval::State& after) {
-  std::vector<StateEdit> edits;
-  for (const StateEdit& edit : DiffStates(before, after, 0)) {
-    const eval::Value* const was = observe::ValueAt(before, {edit.slot, edit.path});
-    if (edit.kind != EditKind::kSet || was == nullptr || !was->is_set() || !edit.value.is_set()) {
-      edits.push_back(edit);
-      continue;
-    }
-    for (const eval::Value& element : was->items()) edits.push_back({EditKind::kRemove, edit.slot, edit.path, element});
-  }
-  return edits;
-}
-
 // A minimal part of the step after which the formula no longer holds.
 std::vector<StateEdit> EditsThatMatter(const FormulaProbe& probe, const eval::State& before, const eval::State& after) {
-  const std::vector<StateEdit> edits = EditsByElement(before, after);
+  const std::vector<StateEdit> edits = DiffStates(before, after, 0);
   std::vector<std::size_t> kept = base::FirstUnits(edits.size());
   const auto try_without = [&](std::span<const std::size_t> removed) {
     std::vector<std::size_t> rest = kept;
@@ -35,7 +21,7 @@ std::vector<StateEdit> EditsThatMatter(const FormulaProbe& probe, const eval::St
     eval::State state = before;
     const bool suffices = eval::WorkLimit::TrySpend(rest.size()) &&
                           std::ranges::all_of(rest, [&](std::size_t one) { return ApplyEdit(edits[one], state); }) &&
-                          probe.Flips(state) == false;
+                          probe.Holds(state) == false;
     if (suffices) kept = std::move(rest);
     return suffices;
   };
@@ -47,11 +33,11 @@ std::vector<StateEdit> EditsThatMatter(const FormulaProbe& probe, const eval::St
 
 }  // namespace
 
-LastFlip FindLastFlip(const FormulaProbe& probe, const GivenPath& path, std::uint64_t work_per_state) {
+LastHeldStep FindLastHeld(const FormulaProbe& probe, const GivenPath& path, std::uint64_t work_per_state) {
   KELPIE_ASSERT(path.state_count > 0, "a path has a state");
   const std::uint64_t reserve = eval::WorkLimit::units_left() / 10 * 9;
   const auto holds = [&](std::size_t index) {
-    return eval::WorkLimit::TrySpend(work_per_state) && probe.Flips(path.OwnState(index)) == true;
+    return eval::WorkLimit::TrySpend(work_per_state) && probe.Holds(path.OwnState(index)) == true;
   };
   std::size_t failing = path.state_count - 1;
   std::size_t stride = 1;

@@ -1,8 +1,8 @@
 // Finds the step after which a formula stopped holding, where no element of a collection is at fault: something is
 // missing, or a total is wrong.
 //
-//   const LastFlip flip = FindLastFlip(probe, path, work_per_state);
-//   if (flip.kind == LastHeld::Kind::kUntilEvent) event = path.step(flip.index);
+//   const LastHeldStep step = FindLastHeld(probe, path, work_per_state);
+//   if (step.kind == LastHeld::Kind::kUntilEvent) event = path.step(step.index);
 //
 // It evaluates the formula in one earlier state after the other. When a tenth of the eval::WorkLimit is spent, it
 // doubles the distance each time, and then bisects.
@@ -16,7 +16,7 @@
 
 namespace kelpie::refine {
 
-struct LastFlip {
+struct LastHeldStep {
   LastHeld::Kind kind = LastHeld::Kind::kUnknown;
   std::size_t index = 0;              // of the state after the step
   std::vector<StateEdit> edits = {};  // those of the step that matter to the formula
@@ -24,6 +24,6 @@ struct LastFlip {
 
 // `work_per_state`: charged for what an evaluation costs beside its loops. Requires: the path ends in the probe's
 // state.
-[[nodiscard]] LastFlip FindLastFlip(const FormulaProbe& probe, const GivenPath& path, std::uint64_t work_per_state);
+[[nodiscard]] LastHeldStep FindLastHeld(const FormulaProbe& probe, const GivenPath& path, std::uint64_t work_per_state);
 
 }  // namespace kelpie::refine

@@ -40,7 +40,7 @@ class NumberedElements {
   }
 
   [[nodiscard]] std::size_t size() const { return size_; }
-  [[nodiscard]] std::optional<bool> FlipsWithOnly(const Units& kept) const { return FlipsIn(root_, kept); }
+  [[nodiscard]] std::optional<bool> HoldsWithOnly(const Units& kept) const { return HoldsIn(root_, kept); }
 
   // The elements and keys that equal one of the values.
   [[nodiscard]] Units Find(std::span<const Value> values) const {
@@ -67,7 +67,7 @@ class NumberedElements {
     std::vector<Value> keys = one.keys;
     keys.push_back(offender.key);
     offender.offends_with = [all = *this, keys, context = std::move(context)](const Value& other) {
-      return all.FlipsIn(PutAt(all.root_, keys, other), context) == false;
+      return all.HoldsIn(PutAt(all.root_, keys, other), context) == false;
     };
     return offender;
   }
@@ -112,12 +112,12 @@ class NumberedElements {
                         : Value::Function(Value::SetFromSorted(std::move(keys)), std::move(items));
   }
 
-  [[nodiscard]] std::optional<bool> FlipsIn(const Value& root, std::span<const std::size_t> kept) const {
+  [[nodiscard]] std::optional<bool> HoldsIn(const Value& root, std::span<const std::size_t> kept) const {
     if (!eval::WorkLimit::TrySpend(collections_.size() + kept.size() / 4)) return std::nullopt;
     std::size_t first = 0;
     eval::State state = is_after_ ? probe_.after() : probe_.before();
     state[path_.slot] = PutAt(state[path_.slot], path_.steps, Restrict(root, depth_, first, kept));
-    return is_after_ ? probe_.Flips(probe_.before(), state) : probe_.Flips(state);
+    return is_after_ ? probe_.Holds(probe_.before(), state) : probe_.Holds(state);
   }
 
   FormulaProbe probe_;
@@ -134,21 +134,23 @@ class OffenderSearch {
   explicit OffenderSearch(const NumberedElements& elements)
       : elements_(elements), all_(base::FirstUnits(elements.size())) {}
 
-  [[nodiscard]] std::vector<Offender> Run(const Units& suspects) const {
-    constexpr std::size_t kScannedMax = 100;  // the work of a scan grows with the square
+  [[nodiscard]] std::vector<Offender> Run(const Units& suspects, bool& is_scan_skipped) const {
+    constexpr std::uint64_t kWorkPerPair = 190;  // the default of --max-explain then allows for 100 elements
+    const bool can_scan = all_.size() * all_.size() <= eval::WorkLimit::units_left() / kWorkPerPair;
     std::vector<Offender> found;
     if (!IsFalseWithOnly({})) found = ByCores(suspects);
     if (!found.empty()) return found;
     // A formula such as an exact total is false for nearly every part of the collection, so it has no useful core.
-    found = EachThatSuffices(all_.size() <= kScannedMax ? all_ : suspects);
+    is_scan_skipped = is_scan_skipped || !can_scan;
+    found = EachThatSuffices(can_scan ? all_ : suspects);
     if (found.size() == all_.size()) found.clear();
     return found;
   }
 
  private:
-  [[nodiscard]] bool IsFalseWithOnly(const Units& kept) const { return elements_.FlipsWithOnly(kept) == false; }
+  [[nodiscard]] bool IsFalseWithOnly(const Units& kept) const { return elements_.HoldsWithOnly(kept) == false; }
   [[nodiscard]] bool HoldsWithout(const Units& removed) const {
-    return elements_.FlipsWithOnly(UnitsExcept(all_, removed)) == true;
+    return elements_.HoldsWithOnly(UnitsExcept(all_, removed)) == true;
   }
 
   // Empty: the formula needs more than a few elements to be false.
@@ -181,7 +183,7 @@ class OffenderSearch {
     }
     // There are many cores. The first one counts if the formula names it, or holds of all elements before it.
     const bool is_first_to_offend = !is_suspected && first.size() == 1 &&
-                                    elements_.FlipsWithOnly(base::FirstUnits(first[0])) == true &&
+                                    elements_.HoldsWithOnly(base::FirstUnits(first[0])) == true &&
                                     IsFalseWithOnly(base::FirstUnits(first[0] + 1));
     std::vector<Offender> found;
     for (const std::size_t unit : is_suspected || is_first_to_offend ? first : Units())
@@ -230,19 +232,19 @@ class OffenderSearch {
 }  // namespace
 
 std::vector<Offender> FindOffenders(const FormulaProbe& probe, const observe::StatePath& path, bool is_after,
-                                    std::span<const Value> suspects) {
+                                    std::span<const Value> suspects, bool& is_scan_skipped) {
   constexpr int kNestingMax = 2;
   std::vector<Offender> found;
   for (int depth = 0; depth <= kNestingMax && found.empty() && !eval::WorkLimit::is_reached(); ++depth) {
     const NumberedElements elements(probe, path, is_after, depth);
     if (elements.size() == 0) break;
-    found = OffenderSearch(elements).Run(elements.Find(suspects));
+    found = OffenderSearch(elements).Run(elements.Find(suspects), is_scan_skipped);
   }
   if (found.size() != 1 || !found[0].offends_with || found[0].is_one_of_many) return found;
   // The entry may be a collection itself, such as the inbox of one node.
   observe::StatePath entry = found[0].container;
   entry.steps.push_back(found[0].key);
-  std::vector<Offender> inner = FindOffenders(probe, entry, is_after, suspects);
+  std::vector<Offender> inner = FindOffenders(probe, entry, is_after, suspects, is_scan_skipped);
   return inner.size() == 1 ? inner : found;
 }
 

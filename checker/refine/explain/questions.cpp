@@ -67,9 +67,9 @@ class QuestionFinder {
  public:
   explicit QuestionFinder(const ResolvedSpec& spec) : spec_(spec) {}
 
-  void AddElements(const ShownFormula& formula) {
+  void AddElements(const ShownFormula& formula, bool is_of_first = true) {
     if (formula.module == nullptr) return;
-    if (formula.is_of_first) Visit(formula, formula.expr);
+    if (formula.is_of_first == is_of_first) Visit(formula, formula.expr);
     FindWholeReads(formula, formula.expr);
   }
 
@@ -303,7 +303,14 @@ std::vector<Question> FindQuestions(const ResolvedSpec& spec, const ResolvedSpec
   for (const ShownFormula& formula : formulas) finder.AddElements(formula);
   for (const observe::Mismatch& mismatch : mismatches) finder.AddElements(mismatch, explanation.before);
   finder.AddValues(formulas, mismatches, explanation);
-  return finder.Take();
+  std::vector<Question> questions = finder.Take();
+  QuestionFinder later(spec);
+  for (const ShownFormula& formula : formulas) later.AddElements(formula, false);
+  for (Question& question : later.Take()) {
+    question.is_of_later_conjunct = true;
+    questions.push_back(std::move(question));
+  }
+  return questions;
 }
 
 std::vector<ForbiddenChange> FindForbiddenChanges(const ResolvedSpec& spec, const ResolvedSpec* mapping,

@@ -27,6 +27,7 @@ struct Question {
   // Of a key or an item: a change from a value that satisfies this does not answer the question. May be empty.
   std::function<bool(const eval::Value&)> offends_with = {};
   bool is_one_of_many = false;
+  bool is_of_later_conjunct = false;
 
   [[nodiscard]] bool IsSameAs(const Question& other) const;
 };
@@ -37,7 +38,8 @@ struct Question {
 [[nodiscard]] std::optional<BlamedElement> ElementIn(const program::Program& program, const Question& question,
                                                      const eval::State& state);
 
-// The elements come first, and of those the ones of the innermost formula. `mapping`: its module; may be null.
+// The elements of the first false conjunct come first, from the innermost formula outwards, and those of later
+// conjuncts come last. `mapping`: its module; may be null.
 [[nodiscard]] std::vector<Question> FindQuestions(const resolve::ResolvedSpec& spec,
                                                   const resolve::ResolvedSpec* mapping, const Explanation& explanation);
 

@@ -30,7 +30,8 @@ class ValueDiffer {
 
   void Diff(const Value& before, const Value& after) {
     if (before.is_same_object(after)) return;
-    if (std::size_t parts_left = whole_max_; HasPartsWithin(after, parts_left)) {
+    const bool is_by_element = whole_max_ == 0 && before.is_set() && after.is_set();
+    if (std::size_t parts_left = whole_max_; !is_by_element && HasPartsWithin(after, parts_left)) {
       if (!eval::Same(before, after)) Add(EditKind::kSet, after);
     } else if (before.is_set() && after.is_set()) {
       after.ForEachDifference(before, [&](const Value& element, bool is_in) {
