@@ -35,7 +35,8 @@ namespace {
 void WriteConjunct(const eval::ConjunctValue& conjunct, const refine::Explanation& explanation, const CheckCase& c,
                    WrittenElements& written, std::string& out) {
   const tla::Span& span = c.program->expr(conjunct.expr).span;
-  out += ReasonText({conjunct.expr, conjunct.parts, span, conjunct.truth == Truth::kTrue}, conjunct.causes, explanation, c, written);
+  out += ReasonText({conjunct.expr, conjunct.parts, span, conjunct.truth == Truth::kTrue}, conjunct.causes,
+                    explanation, c, written);
   if (conjunct.expected && explanation.changes.empty()) out += "        the spec says " + ShownText(*conjunct.expected, 200) + "\n";
 }
 
@@ -63,7 +64,8 @@ refine::Explanation WithoutLaterElements(refine::Explanation explanation, const 
   return explanation;
 }
 
-void WriteFormula(const refine::Explanation& explanation, const CheckCase& c, WrittenElements& written, std::string& out) {
+void WriteFormula(const refine::Explanation& explanation, const CheckCase& c, WrittenElements& written,
+                  std::string& out) {
   if (!explanation.formula) return;
   const tla::Span& span = explanation.formula->span;
   out += ReasonText({{}, explanation.formula->parts, span}, explanation.formula->causes, explanation, c, written);
@@ -175,7 +177,8 @@ void WriteExplanation(const refine::Explanation& whole, const CheckCase& c, std:
   for (const refine::ForbiddenChange& change : explanation.changes) out += "    but " + ChangeText(change) + "\n";
   WriteCore(explanation, c, out);
   if (explanation.clause.is_known() && explanation.conjuncts.empty())
-    out += ReasonText({{}, explanation.clause_parts, explanation.clause}, explanation.clause_causes, explanation, c, written);
+    out += ReasonText({{}, explanation.clause_parts, explanation.clause}, explanation.clause_causes, explanation, c,
+                      written);
   if (explanation.mismatch) WriteDifference(*explanation.mismatch, explanation, c, written, out);
   for (const observe::Mismatch& more : explanation.also) WriteDifference(more, explanation, c, written, out);
   if (explanation.is_blame_cut_short) out.append("    ").append(kBlameLimitText).append("\n");

@@ -283,6 +283,13 @@ class OffendersTest(HallTest):
         self.assertIn("Put(p = {1, 2, ", text)
         self.assertNotIn("q is in s", text)
 
+    def test_a_guard_is_explained_beside_an_action_with_an_infinite_argument(self):
+        text = self.small_report(r"""Init == s = {1, 2, 3}
+            Clear(k) == {e \in s : e > k} = {} /\ s' = {}
+            Add(n) == s' = s \cup {n}
+            Next == \E n \in Nat, k \in 1..2 : Clear(k) \/ Add(n)""", [{"action": "Clear", "args": [2]}])
+        self.assertIn("3 is in s since the start", text)
+
     def test_an_invariant_is_explained_in_the_state_after_the_step(self):
         text = self.small_report(r"""Row(n, v) == [id |-> n, double |-> 2 * n, kind |-> "row", value |-> v]
             Init == s = {Row(n, 0) : n \in 1..6}

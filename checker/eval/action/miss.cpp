@@ -48,7 +48,8 @@ ActionInstance CurrentAction(Interpreter& in) {
   const bool is_claimed = in.now().claimed != kNoNode;
   BranchRanking::Application named{is_claimed ? in.now().claimed : in.now().action,
                                    is_claimed ? in.now().claimed_frame : in.now().action_frame};
-  if (const auto* request = in.now().request; request != nullptr && request->ranking != nullptr && request->claim == nullptr)
+  const SuccessorRequest* const request = in.now().request;
+  if (request != nullptr && request->ranking != nullptr && request->claim == nullptr)
     named = request->ranking->Named(in);
   if (named.node == kNoNode) return action;
   Value* const frame = named.frame;
