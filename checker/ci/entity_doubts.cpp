@@ -41,7 +41,7 @@ trace::Doubts MergeAcceptances(std::vector<EntityShard>& shards, std::vector<rep
   }
   for (report::EntityCause& cause : causes) {
     for (const auto& [place, note] : listed) {
-      if (report::CoversTitle(note.key, cause.title)) cause.is_accepted = false;
+      if (report::CoversTitle(note.key, report::TitlesOf(cause))) cause.is_accepted = false;
     }
   }
   trace::Doubts doubts;

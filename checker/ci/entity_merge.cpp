@@ -149,15 +149,7 @@ class EntityMerger {
       const bool is_new = known == entities_.causes.end();
       if (is_new || added.example.Precedes(known->example)) examples_[added.title] = &example;
       if (is_new || added.first.Precedes(known->first)) first_checks_[added.title] = &check;
-      if (is_new) {
-        entities_.causes.push_back(added);
-        continue;
-      }
-      known->count += added.count;
-      known->timeline += added.timeline;
-      if (added.first.Precedes(known->first)) known->first = added.first;
-      if (known->last.Precedes(added.last)) known->last = added.last;
-      if (added.example.Precedes(known->example)) known->example = added.example;
+      report::AddCause(added, entities_.causes);
     }
   }
 

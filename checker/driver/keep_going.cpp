@@ -25,10 +25,11 @@ namespace kelpie::driver {
 
 namespace {
 
+using refine::RecoveryStop;
 using report::Divergences;
 
-refine::RecoveryStop StopForOperations(const refine::EventReference& where) {
-  return {"operations", "the trace has calls and returns, refused inputs or lost events", where};
+RecoveryStop StopForOperations(const refine::EventReference& where) {
+  return {RecoveryStop::kOperations, "the trace has calls and returns, refused inputs or lost events", where};
 }
 
 bool IsAtOtherLine(const refine::CheckResult& result) {
@@ -49,13 +50,14 @@ class DivergencePass {
   DivergencePass(const TraceInput& first, const report::CheckCase& proved, Divergences& found)
       : input_(first.corrected_reading(), OptionsForDivergences(first.options()), {.is_corrected = true}),
         events_(input_.Open()),
+        accepted_(first.options().entities.get()),
         proved_(proved),
         found_(found) {}
 
   void Run(std::size_t index) {
     for (const std::string& file : input_.spec_files()) sides_.push_back(input_.LoadSide(file));
     if (!events_ || index >= sides_.size() || !sides_[index].checker) {
-      found_.stop = {"input", "the trace or its specification has changed during the check"};
+      found_.stop = {RecoveryStop::kInput, "the trace or its specification has changed during the check"};
       return;
     }
     side_ = &sides_[index];
@@ -69,7 +71,8 @@ class DivergencePass {
     refine::Stepper stepper(program, side_->constants, settings.budget, settings.eval, settings.guards);
     const auto clock_error_ns = found_.has_one_order ? std::nullopt : events_->merged().header().clock_error_ns;
     refine::RecoveringSearch search(stepper, input_.header(), clock_error_ns, ProvedIndex(),
-                                    [this](const refine::CheckResult& finding) { Add(finding, ""); });
+                                    {[this](const refine::CheckResult& finding) { return Add(finding, ""); },
+                                     [this](const refine::CheckResult& finding) { return IsKnown(finding); }});
     Read(&search);
     side_->c.result = search.Finish();
     side_->c.result.way = nullptr;  // its claims point into the search
@@ -103,6 +106,19 @@ class DivergencePass {
     return std::move(c);
   }
 
+  // The result of a later cause, with the counts of the whole pass.
+  [[nodiscard]] report::CheckCase FailWith(report::CheckCase c) const {
+    const refine::CheckResult& whole = side_->c.result;
+    c.result.spec = whole.spec;
+    c.result.event_count = whole.event_count;
+    c.result.ignored_count = whole.ignored_count;
+    c.result.coverage = whole.coverage;
+    c.result.vacuity = whole.vacuity;
+    c.result.SetDoubts(proved_.result.doubts);
+    c.reading = proved_.reading;
+    return c;
+  }
+
  private:
   [[nodiscard]] std::uint64_t ProvedIndex() const {
     const refine::CheckResult& result = proved_.result;
@@ -126,7 +142,8 @@ class DivergencePass {
       order_->Note(events_->written());
       if (budget.progress != nullptr) budget.progress->set_event(where.index);
       if (search != nullptr && found_.has_one_order && !order_->IsOneOrder()) {
-        found_.stop = {"orders", "the lines have several possible orders; --assume-order checks only one", where};
+        found_.stop = {RecoveryStop::kOrders, "the lines have several possible orders; --assume-order checks only one",
+                       where};
       } else if (!side_->mapper) {
         feed(*event, {});
       } else if (const EventMapper::Mapped mapped = side_->mapper->MapLine(*event, where); mapped.ok()) {
@@ -135,29 +152,40 @@ class DivergencePass {
       } else {
         AddMappingError(mapped.error(), where);
       }
-      if (refine::TimeLimit::IsReached(budget.time_limit)) found_.stop = {"limit", budget.time_limit->Reason(), where};
+      if (refine::TimeLimit::IsReached(budget.time_limit))
+        found_.stop = {RecoveryStop::kLimit, budget.time_limit->Reason(), where};
       if (found_.stop) return;
     }
     if (const std::optional<StreamError>& error = events_->error())
-      found_.stop = {"input", "the rest of the trace cannot be read: " + error->bad.message, where};
+      found_.stop = {RecoveryStop::kInput, "the rest of the trace cannot be read: " + error->bad.message, where};
   }
 
   void AddMappingError(const eval::EvalError& error, const refine::EventReference& where) {
     refine::CheckResult finding;
     if (const observe::OtherLine* const other = side_->mapping->OtherLineOf(error)) {
       refine::VerdictBuilder::RejectInput(finding, other->bad, where);
-      return Add(finding, "no rule takes the lines with " + other->kind);
+      Add(finding, "no rule takes the lines with " + other->kind);
+    } else {
+      refine::VerdictBuilder::Fail(finding, error, where);
+      Add(finding, "");
     }
-    refine::VerdictBuilder::Fail(finding, error, where);
-    Add(finding, "");
   }
 
-  void Add(const refine::CheckResult& finding, std::string title) {
+  [[nodiscard]] bool IsKnown(const refine::CheckResult& finding) const {
+    report::CheckCase c = side_->c;
+    c.result = finding;
+    const std::string title = report::PrintedTitle(report::NarrowCauseTitle(c));
+    return std::ranges::count(found_.causes, title, &report::EntityCause::title) > 0;
+  }
+
+  // Returns whether --accept covers the cause.
+  bool Add(const refine::CheckResult& finding, std::string titles) {
     const refine::EventReference where = finding.failed_at.value_or(events_->where());
     const bool is_proved = where.index == ProvedIndex() && !std::exchange(has_added_proved_, true);
     report::CheckCase c = is_proved ? proved_ : side_->c;
     if (!is_proved) c.result = finding;
-    if (title.empty()) title = report::NarrowCauseTitle(c);
+    if (titles.empty()) titles = report::NarrowCauseTitle(c);
+    const std::string title = report::PrintedTitle(titles);
     const report::EntityFailure failure{"", finding.verdict, title, where.file, where.line, where.index};
     std::vector<report::EntityCause>& causes = found_.causes;
     auto cause = std::ranges::find(causes, title, &report::EntityCause::title);
@@ -165,15 +193,23 @@ class DivergencePass {
       if (side_->mapping) QuoteFailedLine(c, input_.reading().lanes.reader);
       cause = causes.insert(is_proved ? causes.begin() : cause,
                             {title, finding.verdict, false, 0, failure, failure, {.check = std::move(c)}});
-      if (causes.size() == Divergences::kCausesMax) found_.stop = {"limit", "it lists at most 500 causes", where};
+      if (causes.size() == Divergences::kCausesMax)
+        found_.stop = {RecoveryStop::kLimit, "it lists at most 500 causes", where};
     }
-    ++cause->count;
-    cause->last = failure;
-    if (found_.findings.size() < report::EntityReport::kFailuresMax) found_.findings.push_back(failure);
+    report::AddFormerTitle(titles, *cause);
+    if (cause->count == 0 || cause->last.index != where.index) {
+      ++cause->count;
+      cause->last = failure;
+      if (found_.findings.size() < report::EntityReport::kFailuresMax) found_.findings.push_back(failure);
+    }
+    const auto covers = [&](const EntityOptions::Acceptance& one) { return report::CoversTitle(one.cause, titles); };
+    return finding.verdict == refine::Verdict::kViolates && accepted_ != nullptr &&
+           std::ranges::any_of(accepted_->accepted, covers);
   }
 
   TraceInput input_;
   TraceInput::Opened events_;
+  const EntityOptions* accepted_;  // may be null
   const report::CheckCase& proved_;
   Divergences& found_;
   std::vector<SpecSide> sides_;
@@ -188,9 +224,9 @@ trace::Doubts AcceptDivergences(const Attempt& attempt, Divergences& found) {
   const EntityOptions* const options = attempt.input->options().entities.get();
   if (options == nullptr) return notes;
   for (const auto& [title, place] : options->accepted) {
-    trace::Doubt note = report::AcceptCauses(title, place, found.causes, "line");
+    trace::Doubt note = report::AcceptCauses(title, place, found.causes);
     const auto is_narrower = [&listed = title](const report::EntityCause& cause) {
-      return cause.title != listed && report::CoversTitle(listed, cause.title);
+      return cause.title != listed && report::CoversTitle(listed, report::TitlesOf(cause));
     };
     // The table of causes shows what an exact title accepts.
     if (note.is(trace::DoubtKind::kAcceptedCause) && std::ranges::none_of(found.causes, is_narrower)) continue;
@@ -207,9 +243,10 @@ void FindDivergences(Attempt& attempt, std::size_t index, Divergences& found) {
   pass.Run(index);
   if (found.scope != Divergences::Scope::kAll) return;
   trace::Doubts doubts = AcceptDivergences(attempt, found);
-  if (c.result.verdict == refine::Verdict::kViolates && !found.stop && !found.causes.empty() &&
-      std::ranges::all_of(found.causes, &report::EntityCause::is_accepted)) {
-    c = pass.Conclude();
+  const auto other = std::ranges::find(found.causes, false, &report::EntityCause::is_accepted);
+  if (c.result.verdict == refine::Verdict::kViolates && other != found.causes.begin() &&
+      (other != found.causes.end() || !found.stop)) {
+    c = other == found.causes.end() ? pass.Conclude() : pass.FailWith(other->example.check);
     const report::EntityFailure& first = found.causes.front().first;
     doubts.push_back({trace::DoubtKind::kAcceptedCause,
                       {.file = first.file, .line = first.line},
@@ -221,8 +258,8 @@ void FindDivergences(Attempt& attempt, std::size_t index, Divergences& found) {
 
 }  // namespace
 
-void NoteWhetherItCanGoOn(const TraceInput& input, const EventStream& events, const OrderEvidence& order,
-                          const SpecSide& side, report::CheckCase& c) {
+void PlanSecondPass(const TraceInput& input, const EventStream& events, const OrderEvidence& order,
+                    const SpecSide& side, report::CheckCase& c) {
   const CheckOptions& options = input.options();
   const refine::CheckResult& result = c.result;
   if (!side.checker || !result.failed_at || result.failed_at->index == 0 || options.at > 0) return;
@@ -232,15 +269,15 @@ void NoteWhetherItCanGoOn(const TraceInput& input, const EventStream& events, co
   Divergences outlook{.has_one_order = order.IsOneOrder() && (violates || !has_clock || options.assume_order)};
   if (!input.is_complete_file() || options.checkpoint.is_wanted() || AllowsSideEffects(options)) {
     outlook.stop = {
-        "input",
+        RecoveryStop::kInput,
         "it checks the trace again, which a pipe, --follow, a checkpoint, --allow-exec and --allow-write rule out"};
   } else if (violates && result.explanations.empty()) {
-    outlook.stop = {"liveness", "a liveness property is violated, and no line is rejected"};
+    outlook.stop = {RecoveryStop::kLiveness, "a liveness property is violated, and no line is rejected"};
   } else if ((order.has_operations() && result.orders) || result.check == refine::Check::kInput ||
              IsExtendedRun(input.header()) || events.merged().missing_causes() > 0) {
     outlook.stop = StopForOperations({});
   } else if ((!outlook.has_one_order && !has_clock) || (events.has_scattered_group() && !options.assume_order)) {
-    outlook.stop = {"orders", "the lines have several possible orders; --assume-order checks only one"};
+    outlook.stop = {RecoveryStop::kOrders, "the lines have several possible orders; --assume-order checks only one"};
   } else if (violates && events.merged().event_count() > result.failed_at->index && !side.checker->needs_orders() &&
              result.failed_at->kind != trace::EventKind::kInit && side.checker->can_list_states()) {
     outlook.scope = Divergences::Scope::kOffered;
@@ -260,9 +297,10 @@ void AddDivergences(Attempt& attempt) {
     }
     if (!c.divergences) continue;
     found.scope = keeps_going ? Divergences::Scope::kAll : Divergences::Scope::kOtherLines;
-    if (IsAtOtherLine(c.result) && found.stop && found.stop->code == "orders")
+    if (IsAtOtherLine(c.result) && found.stop && found.stop->code == RecoveryStop::kOrders)
       found = {Divergences::Scope::kOtherLines};
-    if (c.result.verdict == refine::Verdict::kInconclusive) found.stop = {"limit", "the check itself is inconclusive"};
+    if (c.result.verdict == refine::Verdict::kInconclusive)
+      found.stop = {RecoveryStop::kLimit, "the check itself is inconclusive"};
     if (!found.stop) FindDivergences(attempt, i, found);
     if (keeps_going || found.causes.size() > 1) c.divergences = std::make_shared<const Divergences>(std::move(found));
   }

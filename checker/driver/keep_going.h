@@ -1,10 +1,10 @@
 // Reads a trace again after its verdict, for what follows the first failure: --keep-going, --accept, and all kinds of
 // line that OtherLines == "error" rejects.
 //
-//   NoteWhetherItCanGoOn(input, events, order, side, c);      // in the engine
+//   PlanSecondPass(input, events, order, side, c);      // in the engine
 //   AddDivergences(settled);
 //
-// A result stays as it is, unless the whole trace was followed and --accept names all its causes.
+// A result stays as it is, unless --accept names its cause. Then the first other cause decides, or the trace passes.
 #pragma once
 
 #include "checker/driver/pass/order_evidence.h"
@@ -13,8 +13,8 @@
 namespace kelpie::driver {
 
 // Sets `c.divergences` from what the first pass has seen. Requires: the case does not conform.
-void NoteWhetherItCanGoOn(const TraceInput& input, const EventStream& events, const OrderEvidence& order,
-                          const SpecSide& side, report::CheckCase& c);
+void PlanSecondPass(const TraceInput& input, const EventStream& events, const OrderEvidence& order,
+                    const SpecSide& side, report::CheckCase& c);
 
 void AddDivergences(Attempt& attempt);
 

@@ -20,6 +20,7 @@
 #include "checker/eval/work_limit.h"
 #include "checker/refine/time_limit.h"
 #include "checker/refine/verdict_builder.h"
+#include "checker/report/divergences.h"
 #include "checker/symbolic/solver.h"
 #include "trace/file/run.h"
 #include "trace/value/doubt_kind.h"
@@ -77,7 +78,7 @@ Attempt CheckOnce(TraceInput& input, std::size_t thread_count) {
   if (pass.has_run()) attempt.sides = pass.TakeSides();
   for (std::size_t i = 0; i < attempt.sides.size(); ++i) {
     CheckCase& c = attempt.cases[i];
-    if (!Conforms(c)) NoteWhetherItCanGoOn(input, *events, pass.order(), attempt.sides[i], c);
+    if (!Conforms(c)) PlanSecondPass(input, *events, pass.order(), attempt.sides[i], c);
     if (!input.history()->Conclude(options, attempt.sides[i], c)) continue;
     c.stuck.clear();
     c.rejected = nullptr;
@@ -119,7 +120,7 @@ void AddRepairs(const CheckOptions& options, Attempt& attempt) {
   for (std::size_t i = 0; i < attempt.sides.size(); ++i) {
     refine::CheckResult& result = attempt.cases[i].result;
     const SpecSide& side = attempt.sides[i];
-    if (!violates(attempt.cases[i])) continue;
+    if (!violates(attempt.cases[i]) || report::IsFirstCauseAccepted(attempt.cases[i])) continue;
     try {
       if (side.add_repairs) {
         side.add_repairs(result);

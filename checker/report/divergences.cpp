@@ -27,21 +27,19 @@ std::string RecoveryCountsText(const refine::RecoveryCounts& counts) {
   for (const auto& [name, count] : counts.suspended)
     out += "  the invariant " + name + " was already false before " + Counted(count, "line") +
            ", which may break it again\n";
+  if (counts.dropped_guesses > 0)
+    out += "  the check dropped " + Counted(counts.dropped_guesses, "guessed state") + " that no line had ruled out\n";
   return out;
-}
-
-// It ends the report, because the reader of a failed CI job looks there first.
-std::string UnacceptedCausesText(std::vector<EntityCause> causes) {
-  if (std::erase_if(causes, [](const EntityCause& cause) { return cause.is_accepted; }) == 0 || causes.empty())
-    return "";
-  return "\nThe check fails for " + Counted(causes.size(), "cause") + " that --accept does not cover:\n" +
-         CauseTable(causes) + "\n";
 }
 
 }  // namespace
 
 const Divergences* DivergencesOf(const CheckCase& c) {
   return c.divergences && c.divergences->scope >= Divergences::Scope::kOtherLines ? c.divergences.get() : nullptr;
+}
+
+bool IsFirstCauseAccepted(const CheckCase& c) {
+  return c.divergences && !c.divergences->causes.empty() && c.divergences->causes.front().is_accepted;
 }
 
 std::string DivergenceSummary(const EntityCause& cause) {
@@ -64,16 +62,19 @@ std::string DivergencesText(const CheckCase& c) {
   std::string out;
   std::uint64_t finding_count = 0;
   std::size_t example_count = 0;
-  for (const EntityCause& cause : all->causes) {
+  // The report begins with the first cause that is not accepted.
+  std::vector<EntityCause> causes = all->causes;
+  std::ranges::stable_sort(causes, {}, &EntityCause::is_accepted);
+  for (const EntityCause& cause : causes) {
     finding_count += cause.count;
-    if (&cause != &all->causes.front() && !cause.is_accepted && ++example_count <= kExamplesShownMax)
+    if (&cause != &causes.front() && !cause.is_accepted && ++example_count <= kExamplesShownMax)
       out += "\n" + DivergenceText(cause);
   }
   if (example_count > kExamplesShownMax)
     out += "\n--json has the examples of " + Counted(example_count - kExamplesShownMax, "more cause") + "\n";
   return "\n--keep-going has " + Counted(finding_count, "finding") + " with " + Counted(all->causes.size(), "cause") +
-         ". Only the first finding is proved; after it the states are guessed.\n" + stop + "\n" +
-         CauseTable(all->causes) + "\n" + RecoveryCountsText(all->counts) + out + UnacceptedCausesText(all->causes);
+         ". Only the earliest finding is proved; after it the states are guessed.\n" + stop + "\n" +
+         CauseTable(causes) + "\n" + RecoveryCountsText(all->counts) + out;
 }
 
 std::string KeepGoingHint(const CheckCase& c) {
@@ -82,11 +83,11 @@ std::string KeepGoingHint(const CheckCase& c) {
 }
 
 std::string UnacceptedSummary(const CheckCase& c) {
-  const Divergences* const all = DivergencesOf(c);
-  if (all == nullptr || all->causes.empty() || !all->causes.front().is_accepted) return "";
-  const auto other = std::ranges::find(all->causes, false, &EntityCause::is_accepted);
-  if (other != all->causes.end()) return "; this cause is accepted, but not " + DivergenceSummary(*other);
-  return all->stop ? "; this cause is accepted, but --keep-going " + RecoveryStopText(*all->stop) : "";
+  if (!IsFirstCauseAccepted(c)) return "";
+  const Divergences& all = *c.divergences;
+  return all.stop && std::ranges::all_of(all.causes, &EntityCause::is_accepted)
+             ? "; this cause is accepted, but --keep-going " + RecoveryStopText(*all.stop)
+             : "; found after an accepted cause, and not proved";
 }
 
 }  // namespace kelpie::report

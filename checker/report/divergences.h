@@ -23,7 +23,7 @@ struct Divergences {
 
   Scope scope = Scope::kNone;
   bool has_one_order = true;
-  // They count lines and have no keys. The first is the failure of the check itself; each example is a first line.
+  // They count lines and have no keys. The first is the failure of a plain check; each example is a first line.
   std::vector<EntityCause> causes = {};
   std::vector<EntityFailure> findings = {};  // the first EntityReport::kFailuresMax
   refine::RecoveryCounts counts = {};
@@ -32,10 +32,11 @@ struct Divergences {
 
 // Null if the check has not looked beyond its first failure.
 [[nodiscard]] const Divergences* DivergencesOf(const CheckCase& c);
+[[nodiscard]] bool IsFirstCauseAccepted(const CheckCase& c);
 // The next three are empty if they have nothing to say.
 [[nodiscard]] std::string DivergencesText(const CheckCase& c);
 [[nodiscard]] std::string KeepGoingHint(const CheckCase& c);
-// For the summary of a violation whose own cause is accepted: why the check fails all the same.
+// For the summary of a failing check whose first cause is accepted: why the check fails all the same.
 [[nodiscard]] std::string UnacceptedSummary(const CheckCase& c);
 // "Ship: paid = total is false (19 lines)"
 [[nodiscard]] std::string DivergenceSummary(const EntityCause& cause);

@@ -1,13 +1,16 @@
 #include "checker/report/entity_causes.h"
 
 #include <algorithm>
+#include <iterator>
 #include <optional>
 #include <set>
-#include <tuple>
 #include <utility>
 
+#include "checker/refine/explain/clause.h"
 #include "checker/refine/explain/differences.h"
+#include "checker/report/named_states.h"
 #include "checker/report/phrases.h"
+#include "checker/report/reason_text.h"
 #include "trace/value/doubt_kind.h"
 #include "trace/value/printable.h"
 
@@ -16,30 +19,27 @@ namespace kelpie::report {
 namespace {
 
 constexpr std::string_view kNarrowingLead = ", at ";
-constexpr std::size_t kTitlePartLengthMax = 120;
 
-std::string TitlePartOf(const tla::Span& span, const CheckCase& c) {
-  return Shorten(OneLine(c.sources->TextOf(span)), kTitlePartLengthMax);
-}
+using TitleQuoter = std::string (*)(const tla::Span&, const CheckCase&);
 
-bool EnclosesSpan(const tla::Span& outer, const tla::Span& inner) {
-  return outer.file == inner.file && std::tie(outer.line, outer.column) <= std::tie(inner.line, inner.column) &&
-         std::tie(inner.end_line, inner.end_column) <= std::tie(outer.end_line, outer.end_column);
+std::string FormerFormulaText(const tla::Span& span, const CheckCase& c) {
+  return Shorten(OneLine(c.sources->TextOf(span)), 120);
 }
 
 // "v >= 0 in Valid(y)": the innermost false formula, and the applications that lead to it from `whole`.
 std::string InnermostFalseText(const tla::Span& whole, bool is_whole_named,
-                               const std::vector<eval::ConjunctValue::Cause>& causes, const CheckCase& c) {
+                               const std::vector<eval::ConjunctValue::Cause>& causes, const CheckCase& c,
+                               TitleQuoter quote) {
   std::vector<tla::Span> chain = {whole};
   for (const eval::ConjunctValue::Cause& cause : causes) {
     if (cause.role != eval::ConjunctValue::Cause::Role::kReason || cause.depth > 0 || cause.is_true) continue;
-    if (EnclosesSpan(chain.back(), cause.span)) chain.pop_back();
+    if (refine::IsWithin(cause.span, chain.back())) chain.pop_back();
     chain.push_back(cause.span);
   }
   std::ranges::reverse(chain);
   std::string text;
   for (const tla::Span& span : chain) {
-    if (!is_whole_named || span != whole) text += (text.empty() ? "" : " in ") + TitlePartOf(span, c);
+    if (!is_whole_named || span != whole) text += (text.empty() ? "" : " in ") + quote(span, c);
   }
   return text;
 }
@@ -85,7 +85,8 @@ void AddObservedFields(const refine::Explanation& explanation, const CheckCase& 
   if (is_shared || places != std::set{name_of(*explanation.mismatch)}) parts.merge(places);
 }
 
-void AddComparedFields(const observe::FalseFormula& formula, const CheckCase& c, std::set<std::string>& parts) {
+void AddComparedFields(const observe::FalseFormula& formula, const CheckCase& c, TitleQuoter quote,
+                       std::set<std::string>& parts) {
   if (!formula.sides) return;
   const auto& [computed, logged] = *formula.sides;
   observe::Mismatch whole;
@@ -94,16 +95,14 @@ void AddComparedFields(const observe::FalseFormula& formula, const CheckCase& c,
   const std::string sides = OneLine(c.sources->TextOf(computed.span)) + OneLine(c.sources->TextOf(logged.span));
   for (const observe::Mismatch& place : DifferingPlaces(whole)) {
     if (const std::string path = FieldPathText(place.path.steps, sides, c); !path.empty())
-      parts.insert(TitlePartOf(computed.span, c) + path);
+      parts.insert(quote(computed.span, c) + path);
   }
 }
 
-}  // namespace
-
-std::string NarrowCauseTitle(const CheckCase& c) {
-  std::string title = CauseTitle(c);
-  if (c.result.verdict != refine::Verdict::kViolates || c.result.explanations.empty()) return title;
-  const refine::Explanation& first = c.result.explanations.front();
+// A former title cuts each formula at 120 bytes, keeps its comments, and also narrows the later false conjuncts.
+std::string ViolationTitle(const refine::Explanation& first, const CheckCase& c, bool is_former) {
+  const TitleQuoter quote = is_former ? FormerFormulaText : FormulaText;
+  tla::Span false_part;
   std::set<std::string> parts;
   // The broad title names the first false conjunct of an action, and an invariant or a property as a whole.
   const std::optional<resolve::DefinitionId> named = c.program->spec->FindDefinition(first.name);
@@ -111,42 +110,84 @@ std::string NarrowCauseTitle(const CheckCase& c) {
   for (const eval::ConjunctValue& conjunct : first.conjuncts) {
     if (conjunct.truth != eval::ConjunctValue::Truth::kFalse) continue;
     const tla::Span& span = c.program->expr(conjunct.expr).span;
-    parts.insert(InnermostFalseText(span, first.name.empty() || span == body, conjunct.causes, c));
+    parts.insert(InnermostFalseText(span, first.name.empty() || span == body, conjunct.causes, c, quote));
+    if (!false_part.is_known()) false_part = span;
+    if (!is_former) break;
   }
+  if (!false_part.is_known()) false_part = first.clause;
   if (first.formula) {
-    parts.insert(InnermostFalseText(first.formula->span, true, first.formula->causes, c));
-    AddComparedFields(*first.formula, c, parts);
+    if (!false_part.is_known()) false_part = first.formula->span;
+    parts.insert(InnermostFalseText(first.formula->span, true, first.formula->causes, c, quote));
+    AddComparedFields(*first.formula, c, quote, parts);
   }
   AddObservedFields(first, c, parts);
   parts.erase("");
+  const std::string& action = first.action.empty() && c.result.failed_at ? c.result.failed_at->action : first.action;
+  std::string title = CauseTitle(c);
+  if (first.name.empty() && false_part.is_known())
+    title = action + (action.empty() ? "" : ": ") + quote(false_part, c) + " is false" + NamedStatesText(first, c);
   std::string_view lead = kNarrowingLead;
   for (const std::string& part : parts) title.append(std::exchange(lead, " and ")).append(part);
   return title;
 }
 
+bool HasTitle(std::string_view titles, std::string_view begin, std::string_view end = "\n") {
+  return std::string("\n").append(titles).append("\n").find(std::string("\n").append(begin).append(end)) !=
+         std::string::npos;
+}
+
+}  // namespace
+
+std::string NarrowCauseTitle(const CheckCase& c) {
+  const refine::CheckResult& r = c.result;
+  if (r.verdict == refine::Verdict::kEvaluation && r.error && r.error->span.is_known())
+    return "cannot be evaluated: " + FormulaText(r.error->span, c);
+  if (r.verdict != refine::Verdict::kViolates || r.explanations.empty()) return CauseTitle(c);
+  const std::string title = ViolationTitle(r.explanations.front(), c, false);
+  const std::string former = ViolationTitle(r.explanations.front(), c, true);
+  return former == title ? title : title + "\n" + former;
+}
+
+std::string PrintedTitle(std::string_view titles) { return std::string(titles.substr(0, titles.find('\n'))); }
+
+void AddFormerTitle(std::string_view titles, EntityCause& cause) {
+  if (titles.size() > cause.title.size()) cause.former_titles.emplace(titles.substr(cause.title.size() + 1));
+}
+
+std::string TitlesOf(const EntityCause& cause) {
+  std::string titles = cause.title;
+  for (const std::string& former : cause.former_titles) titles.append("\n").append(former);
+  return titles;
+}
+
 bool CoversTitle(std::string_view listed, std::string_view title) {
-  return title == listed || (title.starts_with(listed) && title.substr(listed.size()).starts_with(kNarrowingLead));
+  return HasTitle(title, listed) || HasTitle(title, listed, kNarrowingLead);
 }
 
 CoveredTitles FindCoveredTitles(std::string_view listed, std::span<const std::string> violated) {
   CoveredTitles covered;
-  for (const std::string& title : violated) {
-    covered.has_own = covered.has_own || title == listed;
-    if (title != listed && CoversTitle(listed, title)) covered.narrower.push_back(title);
+  std::set<std::string> narrower;
+  for (const std::string& titles : violated) {
+    if (CoversTitle(listed, titles)) (HasTitle(titles, listed) ? covered.own : narrower).insert(PrintedTitle(titles));
   }
-  std::ranges::sort(covered.narrower);
+  // A stored result may have one of the causes again, under its former title.
+  for (const std::string& titles : violated) {
+    const auto is_same_cause = [&](const std::string& title) { return HasTitle(titles, title); };
+    if (narrower.size() > 1 && std::ranges::all_of(narrower, is_same_cause)) covered.own.merge(narrower);
+  }
+  std::ranges::set_difference(narrower, covered.own, std::back_inserter(covered.narrower));
+  covered.has_own = !covered.own.empty();
   return covered;
 }
 
-trace::Doubt AcceptCauses(const std::string& listed, const trace::Place& place, std::vector<EntityCause>& causes,
-                          const std::string& counted) {
+trace::Doubt AcceptCauses(const std::string& listed, const trace::Place& place, std::vector<EntityCause>& causes) {
   std::vector<std::string> violated;
   for (const EntityCause& cause : causes) {
-    if (cause.verdict == refine::Verdict::kViolates) violated.push_back(cause.title);
+    if (cause.verdict == refine::Verdict::kViolates) violated.push_back(TitlesOf(cause));
   }
   const CoveredTitles covered = FindCoveredTitles(listed, violated);
   if (!covered.has_own && covered.narrower.empty()) {
-    trace::Doubt unused(trace::DoubtKind::kUnusedAcceptance, place, "no " + counted + " violates for this cause");
+    trace::Doubt unused(trace::DoubtKind::kUnusedAcceptance, place, "the check found no violation with this title");
     unused.key = unused.PlaceText();
     return unused;
   }
@@ -160,6 +201,8 @@ trace::Doubt AcceptCauses(const std::string& listed, const trace::Place& place, 
   } else if (covered.narrower.size() > 1) {
     message = "this title covers " + std::to_string(covered.narrower.size()) +
               " causes, so it accepts none of them; replace it with the titles of those that are known";
+  } else if (covered.own != std::set{listed}) {
+    message = "this title of an earlier release is accepted; the table of causes has the present one";
   }
   return trace::Doubt(trace::DoubtKind::kAcceptedCause, place, std::move(message)).WithKey(listed);
 }

@@ -2,6 +2,9 @@
 //
 //   "Change: the invariant InRange does not hold"                     a broad title, as CauseTitle makes it
 //   "Change: the invariant InRange does not hold, at level <= 100"    one of the titles that it covers
+//
+// An earlier release may have given a cause another title, which stored files still have. The functions here therefore
+// pass the titles of a cause as the lines of one string: first the printed title, and then the former ones.
 #pragma once
 
 #include <span>
@@ -15,6 +18,10 @@ namespace kelpie::report {
 
 // CauseTitle, with the false conjuncts or the differing fields if it does not name them.
 [[nodiscard]] std::string NarrowCauseTitle(const CheckCase& c);
+[[nodiscard]] std::string PrintedTitle(std::string_view titles);
+// Requires: `titles` comes from NarrowCauseTitle, and begins with that of the cause.
+void AddFormerTitle(std::string_view titles, EntityCause& cause);
+[[nodiscard]] std::string TitlesOf(const EntityCause& cause);
 
 // Whether `title` is `listed` itself, or a narrower form of it.
 [[nodiscard]] bool CoversTitle(std::string_view listed, std::string_view title);
@@ -23,10 +30,11 @@ namespace kelpie::report {
 struct CoveredTitles {
   bool has_own = false;  // the line's own title
   std::vector<std::string> narrower;
+  std::set<std::string> own = {};  // the printed titles of the causes that have or had it
 
   // Of several narrower causes, nothing shows which one was known.
   [[nodiscard]] bool Accepts(std::string_view listed, std::string_view title) const {
-    return title == listed || (narrower.size() == 1 && narrower.front() == title);
+    return title == listed || own.contains(std::string(title)) || (narrower.size() == 1 && narrower.front() == title);
   }
 };
 
@@ -36,7 +44,7 @@ struct CoveredTitles {
 // Sets EntityCause::is_accepted for a line of --accept, and returns the note about that line. Its key is `listed`,
 // unless the line covers no cause.
 [[nodiscard]] trace::Doubt AcceptCauses(const std::string& listed, const trace::Place& place,
-                                        std::vector<EntityCause>& causes, const std::string& counted = "entity");
+                                        std::vector<EntityCause>& causes);
 
 // About the lines of entities that no check has seen, because they follow an accepted cause. It fails --strict.
 [[nodiscard]] trace::Doubt UncheckedLinesDoubt(trace::Place first, std::uint64_t count);

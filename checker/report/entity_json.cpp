@@ -140,14 +140,20 @@ Json CauseToJson(const EntityCause& cause) {
           {"first", FailureToJson(cause.first)},
           {"last", FailureToJson(cause.last)},
           {"timeline", TimelineToJson(cause.timeline)},
-          {"example", ExampleToJson(cause.example)}};
+          {"example", ExampleToJson(cause.example)},
+          {"former_titles", cause.former_titles}};
 }
 
 EntityCause ReadCause(const Json& json) {
-  return {StringAt(json, "title"),         VerdictAt(json),
-          json.at("accepted").get<bool>(), NumberAt(json, "count"),
-          ReadFailure(json.at("first")),   ReadFailure(json.at("last")),
-          ReadExample(json.at("example"))};
+  return {StringAt(json, "title"),
+          VerdictAt(json),
+          json.at("accepted").get<bool>(),
+          NumberAt(json, "count"),
+          ReadFailure(json.at("first")),
+          ReadFailure(json.at("last")),
+          ReadExample(json.at("example")),
+          {},
+          json.value("former_titles", std::set<std::string>())};
 }
 
 Json PendingToJson(const PendingEntity& entity) {
@@ -324,11 +330,12 @@ Json DivergencesToJson(const CheckCase& c) {
   Json stopped;
   if (const auto& stop = all->stop)
     stopped = {
-        {"code", stop->code}, {"reason", stop->reason}, {"at", stop->where.index > 0 ? place(stop->where) : Json()}};
+        {"code", stop->name()}, {"reason", stop->reason}, {"at", stop->where.index > 0 ? place(stop->where) : Json()}};
   return {{"causes", causes},
           {"findings", findings},
           {"actions", actions},
           {"false_invariants", all->counts.suspended},
+          {"dropped_guesses", all->counts.dropped_guesses},
           {"stopped", stopped}};
 }
 

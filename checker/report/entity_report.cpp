@@ -20,6 +20,17 @@ bool EntityExample::Precedes(const EntityExample& other) const {
   return rank(*this) < rank(other);
 }
 
+void AddCause(EntityCause added, std::vector<EntityCause>& causes) {
+  const auto known = std::ranges::find(causes, added.title, &EntityCause::title);
+  if (known == causes.end()) return causes.push_back(std::move(added));
+  known->former_titles.merge(added.former_titles);
+  known->count += added.count;
+  known->timeline += added.timeline;
+  if (added.first.Precedes(known->first)) known->first = added.first;
+  if (known->last.Precedes(added.last)) known->last = added.last;
+  if (added.example.Precedes(known->example)) known->example = added.example;
+}
+
 void EntityCounts::operator+=(const EntityCounts& other) {
   all += other.all;
   assumed += other.assumed;

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -61,7 +62,11 @@ struct EntityCause {
   EntityFailure last;
   EntityExample example;  // the entity with the fewest lines, and of those the first
   FailureTimeline timeline = {};
+  std::set<std::string> former_titles = {};  // that earlier releases gave its failures
 };
+
+// Joins it with the cause of the same title, if there is one.
+void AddCause(EntityCause added, std::vector<EntityCause>& causes);
 
 // An entity that has not yet fulfilled a liveness property, at its last line.
 struct PendingEntity {

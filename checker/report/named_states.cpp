@@ -24,15 +24,19 @@ std::string NamedStatesText(const refine::Explanation& explanation, const CheckC
   const auto conjunct = std::ranges::find(explanation.conjuncts, Conjunct::Truth::kFalse, &Conjunct::truth);
   if (conjunct == explanation.conjuncts.end()) return "";
   std::set<std::string> states;
-  const auto add = [&](const std::vector<Conjunct::Part>& parts) {
-    for (const Conjunct::Part& part : parts) {
+  const std::vector<Conjunct::Cause>& causes = conjunct->causes;
+  for (std::size_t i = 0; i <= causes.size(); ++i) {
+    // Stored titles lack what only the set of a quantifier reads.
+    if (i > 0 && causes[i - 1].role == Conjunct::Cause::Role::kBinding) continue;
+    const bool has_reason = i < causes.size() && causes[i].role == Conjunct::Cause::Role::kReason &&
+                            (i == 0 || causes[i].depth > causes[i - 1].depth ||
+                             (causes[i].depth == causes[i - 1].depth && causes[i - 1].role == causes[i].role));
+    for (const Conjunct::Part& part : i == 0 ? conjunct->parts : causes[i - 1].parts) {
       // A key may be an id.
-      if (IsNamedState(part, *c.program))
+      if (!(has_reason && part.is_indirect) && IsNamedState(part, *c.program))
         states.insert(part.variable + (part.path.empty() ? " = " : "[...] = ") + eval::ToString(part.value));
     }
-  };
-  add(conjunct->parts);
-  for (const Conjunct::Cause& cause : conjunct->causes) add(cause.parts);
+  }
   std::string text;
   for (const std::string& state : states) text += (text.empty() ? ", with " : " and ") + state;
   return text;

@@ -97,6 +97,32 @@ class TitleTest(CauseTest):
             lines = [{"op": op, "tank": f"t{n}", "ins": ins, "outs": outs} for n, (ins, outs) in enumerate(counts)]
             self.assertEqual([cause["count"] for cause in self.outcome(1, lines)["entities"]["causes"]], [2, 1, 1])
 
+    def test_titles_are_whole_and_plain_and_those_of_a_release_still_match(self) -> None:
+        long = r"d \in {" + ", ".join(map(str, range(50))) + "}"
+        for guard, title, released in (
+                (long, long + " is false", [long[:117] + "... is false"]),
+                ("d < (* litres *) 9", "d < 9 is false", ["d < (* litres *) 9 is false"]),
+                ("d < \\* litres\n   9", "d < 9 is false", [r"d < \* litres 9 is false"]),
+                (r"d < 9 /\ Fits(d)", "d < 9 is false", ["d < 9 is false", "d < 9 is false, at d < 200"])):
+            with self.subTest(guard=guard):
+                self.write({"Tank.tla": TANK["Tank.tla"].replace("== Fits(d)", "== " + guard),
+                            "known": "".join(f"Change: {one}\n" for one in released)})
+                result = self.outcome(0, [change("a", 60), change("b", 300), install("b")], "--accept", "known")
+                self.assertEqual([(one["title"], one["count"]) for one in result["entities"]["causes"]],
+                                 [("Change: " + title, 2)])
+                self.assertEqual(unchecked(result), [])
+                self.assertNotIn("unused-acceptance", result["text"])
+
+    def test_a_title_lacks_the_states_that_only_the_set_of_a_quantifier_reads(self) -> None:
+        self.write({"Tank.tla": r"""---- MODULE Tank ----
+            VARIABLE mode
+            Init == mode = "idle"
+            Sizes == {n \in {1, 2} : mode = "idle"}
+            Next == (\A n \in Sizes : n = 1) /\ mode' = "busy"
+            ====""", "Tank.cfg": "INIT Init NEXT Next"},
+                   mapping("Entities == {event.tank}\nMapping == Next", None, "Tank"))
+        self.assertEqual(self.titles([install("a")]), [r"(\A n \in Sizes : n = 1) is false, at n = 1"])
+
     def test_a_broad_title_accepts_a_cause_only_if_it_covers_no_other(self) -> None:
         self.write({"known": BROAD})
         result = self.outcome(0, [change("a", 51), change("b", 60)], "--accept", "known")

@@ -109,8 +109,10 @@ class KeepGoingTest(EvidenceTest):
             self.use(log)
             plain, result = self.check_json(1, *CHECK), self.check_json(1, *GOING)
             found = result["divergences"]
-            self.assertEqual([one["line"] for one in found["findings"]], faulty)
-            self.assertEqual(sum(cause["count"] for cause in found["causes"]), len(faulty))
+            # An argument above 50 fails the set in Next, and also the guard.
+            twice = [number for number in faulty if 50 < log[number - 1].get("n", log[number - 1].get("kg", 0)) <= 60]
+            self.assertEqual([one["line"] for one in found["findings"]], sorted(faulty + twice))
+            self.assertEqual(sum(cause["count"] for cause in found["causes"]), len(faulty + twice))
             self.assertTrue(result["text"].startswith(plain["text"]))
             for field in set(plain) - {"text", "divergences", "seconds", "replay", "slow_formula"}:
                 self.assertEqual(result[field], plain[field], field)
@@ -168,11 +170,12 @@ class KeepGoingTest(EvidenceTest):
         self.assertIn(last, titles[-1])
         self.write({"known": "\n".join(titles[:-1])})
         text = self.check(1, *CHECK, "--accept", "known")
-        ending = text.split("The check fails for 1 cause that --accept does not cover:")[1]
-        self.assertEqual(re.findall(r"log:(\d+) +log:\d+ +(.*)", ending), [(str(lines[-1]), titles[-1])])
-        self.assertNotIn("[accepted-cause]", text)
+        self.assertTrue(text.startswith(f"log: Post violated at event {lines[-1]} "), text)
+        self.assertIn(last, text.split("--keep-going has")[0])
+        self.assertEqual(re.findall(r"log:(\d+) +log:\d+ +(.*)", text)[0], (str(lines[-1]), titles[-1]))
+        self.assertIn("the states after it are guessed", text)
         self.write({"known": "\n".join(titles)})
-        self.assertNotIn("The check fails", self.check(0, *CHECK, "--accept", "known"))
+        self.check(0, *CHECK, "--accept", "known")
 
     def test_what_a_forced_step_breaks_is_a_cause(self):
         for kind, formula in (("INVARIANT", r"\A p \in bag : p.kg < 40"),
@@ -206,7 +209,8 @@ class KeepGoingTest(EvidenceTest):
 
     def test_hidden_steps(self):
         self.use([line("close"), sell(10, 10), line("close"), sell(1, 11), line("close"), sell(1, 5), count(12)])
-        self.assert_findings([2, 6], (*GOING, "--hidden", "Open"))
+        found = self.assert_findings([2, 2, 6], (*GOING, "--hidden", "Open"))
+        self.assertEqual(found["findings"][1]["cause"], "Sell: n < 10 is false")
 
     def test_a_line_of_several_steps(self):
         self.use([send(1, 30), count(1), sell(1, 2), send(2, 30), line("drop", id=2), count(3), count(4)],
@@ -254,9 +258,62 @@ class KeepGoingTest(EvidenceTest):
                 self.write(mapping(r"Mapping == Next /\ " + comparison, extends="R"), {"log": f"n=7\nn={second}\n"})
                 self.check(exit_code, "log", "--map", "M.tla", "--accept", "known")
 
-    def test_a_check_that_lost_track_never_passes(self):
-        self.use([send(i, 30) for i in range(1, 30)])
-        self.assertIn("lost track at event 10 (log:10)", self.assert_stops("lost-track", *CHECK)["summary"])
+    def test_an_accepted_cause_hides_no_other_fault_of_its_line(self):
+        sale, total = 'Sell("a", event.n)', """cash'["a"] = event.cash"""
+        for rule in (rf'({sale} \/ Sell("b", event.n)) /\ {total}',
+                     rf"({sale} /\ {total}) \/ (Open /\ {total})",
+                     rf"""{sale} /\ cash'["a"] >= event.cash""",
+                     rf"{sale} \cdot (Close /\ {total})",
+                     r"\E d \in DOMAIN cash : Sell(d, event.n) /\ cash'[d] = event.cash"):
+            for cash, exit_code in (10, 0), (11, 1):
+                with self.subTest(rule=rule, cash=cash):
+                    self.use([count(0), sell(10, cash)],
+                             rf'Mapping == IF event.op = "sell" THEN {rule} ELSE bag = {{}}')
+                    self.write({"known": "Sell: n < 10 is false"})
+                    self.check(exit_code, *CHECK, "--accept", "known")
+        self.use([line("close"), sell(1, 1), sell(10, 11)])
+        self.assert_each_cause_must_be_accepted([2, 3, 3], "n < 10")
+
+    def test_a_line_with_another_value_is_no_repeat(self):
+        self.write({"R.tla": r"""---- MODULE R ----
+            EXTENDS Integers
+            VARIABLES last, fresh, zero
+            Init == last = 0 /\ fresh = TRUE /\ zero = 0
+            Put(n) == fresh /\ last' = n /\ fresh' = FALSE /\ UNCHANGED zero
+            Pick == \E k \in 1..9 : fresh /\ last' = k /\ fresh' = FALSE /\ UNCHANGED zero
+            Next == Pick \/ \E n \in 1..9 : Put(n)
+            ====""", "R.cfg": "INIT Init NEXT Next", "known": "Put: fresh is false\nPick: fresh is false\n"})
+        for second, exit_code in (7, 0), (8, 1):
+            for rule in (r"Put(event.n + zero) /\ last' = 7", r"Put(7) /\ last' = event.n + zero",
+                         r"\E k \in {event.n + zero} : Put(k) /\ last' = 7"):
+                with self.subTest(rule=rule, second=second):
+                    self.write(mapping("Mapping == " + rule, extends="R"), {"log": f"n=7\nn={second}\n"})
+                    self.check(exit_code, *CHECK, "--accept", "known")
+            self.write({"log": json_lines({"action": "Pick", "args": {"k": k}, "updates": {"last": 7}}
+                                          for k in (7, second))})
+            self.check(exit_code, "log", "--spec", "R.tla", "--accept", "known")
+
+    def test_guesses_about_a_history_do_not_pile_up(self):
+        for empty, added in (("<<>>", "Append(past, n)"), ("{}", r"past \cup {<<Cardinality(past), n>>}")):
+            self.write({"R.tla": rf"""---- MODULE R ----
+                EXTENDS Integers, Sequences, FiniteSets
+                VARIABLES last, past
+                Init == last = 0 /\ past = {empty}
+                Put(n) == n > 0 /\ n # last /\ last' = n /\ past' = {added}
+                Next == \E n \in Int : Put(n)
+                ====""", "R.cfg": "INIT Init NEXT Next"}, mapping("Mapping == Put(event.n)", extends="R"))
+            for length, is_long in (100, False), (300, True):
+                self.write({"log": "".join(f"n={n}\n" * (1 if n % 30 else 2) for n in range(1, length)) + "n=0\n"})
+                found = self.check_json(1, *GOING)["divergences"]
+                self.assertEqual("other state" not in found["causes"][1]["text"], is_long)
+                self.assertEqual(found["dropped_guesses"] > 0, is_long)
+
+    def test_only_causes_that_are_not_accepted_lose_track(self):
+        burst = [send(1)] + [send(i, 30) for i in range(2, 30)]
+        self.use(burst)
+        self.check(0, *CHECK, "--accept", "known")
+        self.use(burst + [sell(10, 10 * i) for i in range(1, 30)])
+        self.assertIn("lost track at event 39 (log:39)", self.assert_stops("lost-track", *CHECK)["text"])
 
     def test_liveness_is_undecided_after_a_rejected_line(self):
         self.use([send(1, 30), send(2)])
@@ -269,7 +326,7 @@ class KeepGoingTest(EvidenceTest):
         for later in (line("send", id=2), line("steal")):
             self.use([send(1, 30), later, send(3, 30)], RULES + 'OtherLines == "error"')
             self.write({"known": "\n".join(cause["title"] for cause in self.assert_findings([1, 2, 3])["causes"])})
-            self.check(1, *CHECK, "--accept", "known")
+            self.assertIn("log:2", self.check(3, *CHECK, "--accept", "known").split("\n\n")[0])
 
     def test_an_accepted_pass_has_the_audits_of_a_pass(self):
         self.use([send(1, 30), send(2)])

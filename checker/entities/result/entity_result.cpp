@@ -118,9 +118,16 @@ class ResultMaker {
                .pending = tally_.pending,
                .are_rules_used = {tally_.rules_taken.begin(), tally_.rules_taken.end()}};
     if (const std::optional<Failure>& selected = pass_.findings.selected()) report_.selected = Explain(*selected);
-    for (const auto& [title, cause] : pass_.findings.state().causes) {
-      report_.causes.push_back({title, cause.first.verdict, false, cause.count, cause.first, cause.last,
-                                report_.selected ? *report_.selected : Explain(cause.example)});
+    for (const auto& [titles, cause] : pass_.findings.state().causes) {
+      report::EntityCause added{cause.first.cause,
+                                cause.first.verdict,
+                                false,
+                                cause.count,
+                                cause.first,
+                                cause.last,
+                                report_.selected ? *report_.selected : Explain(cause.example)};
+      report::AddFormerTitle(titles, added);
+      report::AddCause(std::move(added), report_.causes);
     }
     std::ranges::sort(report_.causes, &report::EntityFailure::Precedes, &report::EntityCause::first);
     AddTimelines();
@@ -128,9 +135,10 @@ class ResultMaker {
     for (const driver::EntityOptions::Acceptance& acceptance : options.accepted)
       acceptance_notes_.push_back(report::AcceptCauses(acceptance.cause, acceptance.place, report_.causes));
     for (const auto& [title, lines] : tally_.unchecked) {
-      const auto cause = std::ranges::find(report_.causes, title, &report::EntityCause::title);
+      const auto cause = std::ranges::find(report_.causes, report::PrintedTitle(title), &report::EntityCause::title);
       const bool is_violation = cause != report_.causes.end() && cause->verdict == Verdict::kViolates;
-      if (title.empty() ? report_.CountAccepted() > 0 : is_violation && IsListed(options, title)) unchecked_ += lines;
+      if (title.empty() ? report_.CountAccepted() > 0 : is_violation && IsListed(options, report::TitlesOf(*cause)))
+        unchecked_ += lines;
     }
     const RouterState& read = pass_.result.read;
     trace::Digest digest;

@@ -43,8 +43,9 @@ Replay WithEarlierLines(Replay replay) {
 
 // A checkpoint may have a broader title.
 bool Repeats(const report::CheckCase& c, const Failure& failure) {
-  return c.result.verdict == failure.verdict && (failure.verdict == refine::Verdict::kConforms ||
-                                                 report::CoversTitle(failure.cause, report::NarrowCauseTitle(c)));
+  return c.result.verdict == failure.verdict &&
+         (failure.verdict == refine::Verdict::kConforms ||
+          report::CoversTitle(report::PrintedTitle(failure.cause), report::NarrowCauseTitle(c)));
 }
 
 // Sets `replay` to the one that is shown. `key`: as for DecodeFrontier.

@@ -76,7 +76,7 @@ std::optional<observe::BadInput> Findings::OpenFile() {
 }
 
 bool Findings::IsAccepted(const report::EntityFailure& failure) const {
-  if (failure.verdict != refine::Verdict::kViolates || !IsListed(setup_.entities, failure.cause)) return false;
+  if (failure.verdict != refine::Verdict::kViolates || setup_.entities.accepted.empty()) return false;
   std::vector<std::string> violated;
   for (const auto& [title, cause] : state_.causes) {
     if (cause.first.verdict == refine::Verdict::kViolates) violated.push_back(title);
@@ -94,7 +94,7 @@ void Findings::Group(const report::EntityFailure& found, Failure failure) {
                       std::string_view(one.replay.key));
   };
   state_.timelines[found.cause].Add(found.index, MillisecondsOf(failure.time_ns));
-  Cause& cause = state_.causes[found.cause];
+  Cause& cause = state_.causes[failure.cause];
   const bool is_first = cause.count++ == 0;
   if (is_first || found.Precedes(cause.first)) cause.first = found;
   if (is_first || cause.last.Precedes(found)) cause.last = found;
@@ -114,8 +114,8 @@ void Findings::Add(std::vector<Failure> failures) {
     const bool is_error = failure.verdict >= refine::Verdict::kEvaluation;
     if (is_error && (!first_error_ || failure.position.index < first_error_->position.index)) first_error_ = failure;
     const LinePosition& position = failure.position;
-    added.push_back({failure.replay.key, failure.verdict, failure.cause, setup_.files->NameOf(position.file),
-                     position.line, position.index});
+    added.push_back({failure.replay.key, failure.verdict, report::PrintedTitle(failure.cause),
+                     setup_.files->NameOf(position.file), position.line, position.index});
     Group(added.back(), std::move(failure));
   }
   std::string lines;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "checker/observe/state_terms.h"
+#include "checker/refine/explain/behavior.h"
 #include "checker/refine/recovery/recovery.h"
 #include "checker/refine/time_limit.h"
 #include "checker/value/value_order.h"
@@ -12,6 +13,27 @@
 namespace kelpie::refine {
 
 namespace {
+
+// The fields of the line that the mapping compares only once it has a state.
+void AddComputedFields(const observe::StateTerms& terms, std::vector<eval::Value>& values) {
+  const observe::PlannedStep& plan = terms.plan();
+  const eval::Value& event = terms.states().EventOf(terms.frame());
+  const auto add = [&](resolve::ExprId id) {
+    if (!id.is_valid()) return;
+    const observe::Uses& uses = terms.states().uses().Of(id);
+    if (uses.reads_whole_event) values.push_back(event);
+    for (const observe::FieldPath& field : uses.fields)
+      values.push_back(field.In(event) != nullptr ? *field.In(event) : values[0]);
+  };
+  std::ranges::for_each(plan.formulas, add);
+  std::ranges::for_each(plan.goals, add, &observe::Goal::expr);
+  std::ranges::for_each(plan.late_goals, add, &observe::Goal::expr);
+  std::ranges::for_each(plan.computed_arguments, add, &observe::RuleArgument::value);
+  for (const observe::RuleFact& fact : plan.computed_facts) {
+    add(fact.value);
+    std::ranges::for_each(fact.path.steps, add, &observe::RulePath::Step::expr);
+  }
+}
 
 // Collects the actions that the steps may take, and the values that they show.
 void SurveyClaims(const std::vector<observe::ObservedStep>& steps, bool is_observation, std::set<std::string>& actions,
@@ -26,10 +48,17 @@ void SurveyClaims(const std::vector<observe::ObservedStep>& steps, bool is_obser
     values.push_back(eval::Value::String(step.action_name));
     if (step.action) {
       for (const auto& argument : step.action->parameters) values.push_back(argument.value_or(values.front()));
+      for (const auto& [name, value] : step.action->bound)
+        values.insert(values.end(), {eval::Value::String(name), value});
     }
-    for (const observe::Fact& fact : step.updates) {
-      if (fact.pattern.is_exact()) values.push_back(fact.pattern.value());
-    }
+    const auto add = [&](const observe::Fact& fact) {
+      values.insert(values.end(), {eval::Value::Int(fact.path.slot), eval::Value::Int(static_cast<int>(fact.op))});
+      values.insert(values.end(), fact.path.steps.begin(), fact.path.steps.end());
+      values.push_back(fact.pattern.is_exact() ? fact.pattern.value() : eval::Value::String(fact.pattern.ToString()));
+    };
+    std::ranges::for_each(step.reads, add);
+    std::ranges::for_each(step.updates, add);
+    if (step.terms) AddComputedFields(*step.terms, values);
   }
 }
 
@@ -44,13 +73,13 @@ CheckResult FindingOf(const std::string& spec, Explanation why, const EventRefer
 
 RecoveringSearch::RecoveringSearch(Stepper& stepper, const trace::Header& header,
                                    std::optional<std::int64_t> clock_error_ns, std::uint64_t proved_index,
-                                   Listener on_finding)
+                                   Listener listener)
     : stepper_(stepper),
       observer_(stepper.shared_program(), header, &stepper.evaluator()),
       search_(stepper, observer_.claimed_spec()),
       ties_(clock_error_ns),
       proved_index_(proved_index),
-      on_finding_(std::move(on_finding)) {}
+      listener_(std::move(listener)) {}
 
 void RecoveringSearch::Feed(const trace::Event& event, EventReference where, const observe::EventTerms& terms) {
   search_.NoteEvent(event, where, event.has_input());
@@ -58,13 +87,14 @@ void RecoveringSearch::Feed(const trace::Event& event, EventReference where, con
   if (auto bad = observer_.Observe(event, terms, observation)) {
     CheckResult finding;
     VerdictBuilder::RejectInput(finding, std::move(*bad), where);
-    return on_finding_(finding);
+    listener_.add(finding);
+    return;
   }
   CheckResult& report = search_.verdict().report();
   ++(observation.is_seen ? report.event_count : report.ignored_count);
   search_.NoteCut(where.id);
   if (observation.is_seen) {
-    DescribeClaim(stepper_.program(), observer_.claimed_spec(), event, where);
+    OutlineClaim(stepper_.program(), observer_.claimed_spec(), event, where);
     const bool is_init = observation.kind == trace::EventKind::kInit;
     if (!is_init && !search_.is_started()) search_.Start(observation, where);
     if (!ties_ || is_init || search_.verdict().is_final()) return Take(observation, where, true);
@@ -102,40 +132,61 @@ void RecoveringSearch::Take(observe::Observation& observation, const EventRefere
 
   VerdictBuilder& verdict = search_.verdict();
   if (has_recovered_) verdict.Reopen();  // an error in a guessed state only refutes that guess
+  if (counts_.actions.contains(name) && counts_.actions[name].rejected > 0) RejectIfKnown(observation, where);
   if (!verdict.is_final()) search_.Advance(observation, where);
-  if (!has_recovered_) own_width_ = std::max(own_width_, search_.width());
+  if (!has_recovered_) limit_.NoteOwnWidth(search_.width());
   if (!verdict.is_final()) {
     ++counts_.actions[name].explained;
     if (has_recovered_) ReportBroken(nullptr, search_.frontier(), where);
+    if (limit_.NoteEvent(search_.frontier()) && !search_.is_sample()) {
+      Frontier kept = search_.frontier();
+      counts_.dropped_guesses += limit_.Apply(kept, true);
+      search_.Resume(std::move(kept));
+    }
     if (!ties_) stepper_.properties().ResumeInvariants(search_.frontier());
     return;
   }
   stop_ = FindStop(where, has_all_orders);
   if (stop_) return;
   ++counts_.actions[name].rejected;
-  const CheckResult& finding = verdict.report();
-  on_finding_(finding);
-  rejections_[0] = finding.explanations.empty() || !RepeatsOffset(finding.explanations.front());
+  CheckResult& finding = verdict.report();
+  if (const auto& action = observation.steps.front().action;
+      action && observation.steps.size() == 1 && finding.failed_at)
+    DescribeAction(stepper_.program(), *action, *finding.failed_at);
+  rejections_[0] = !listener_.add(finding) && (finding.explanations.empty() || !RepeatsOffset(finding.explanations[0]));
   if (2 * rejections_.count() < rejections_.size())
     return Recover(observation, where, std::ranges::count(recent_, recent_.back()) > 1);
   stop_ = {RecoveryStop::kLostTrack,
-           "10 of the last 20 lines are rejected; if such lines are harmless, let the mapping allow them", where};
+           "10 of the last 20 lines are rejected; if their causes are known, name them with --accept", where};
 }
 
 std::optional<RecoveryStop> RecoveringSearch::FindStop(const EventReference& where, bool has_all_orders) {
   const TimeLimit* const time = stepper_.budget().time_limit;
-  if (TimeLimit::IsReached(time)) return {{"limit", time->Reason(), where}};
-  if (search_.is_sample()) return {{"solver", "the possible states are too many to list, so Z3 holds them", where}};
+  if (TimeLimit::IsReached(time)) return {{RecoveryStop::kLimit, time->Reason(), where}};
+  if (search_.is_sample())
+    return {{RecoveryStop::kSolver, "the possible states are too many to list, so Z3 holds them", where}};
   if (const std::optional<LimitReached>& limit = search_.verdict().report().limit)
-    return {{"limit", "it needs all possible states, and they exceed the limit " + limit->name, where}};
+    return {{RecoveryStop::kLimit, "it needs all possible states, and they exceed the limit " + limit->name, where}};
   if (search_.frontier().empty() || where.kind == trace::EventKind::kInit)
-    return {{"start", "no initial state explains the trace", where}};
+    return {{RecoveryStop::kStart, "no initial state explains the trace", where}};
   if (has_recovered_ || proved_index_ == 0 ? has_all_orders : where.index == proved_index_) return std::nullopt;
-  return {{"orders", "the lines around it have too many possible orders; --assume-order checks only one", where}};
+  return {{RecoveryStop::kOrders, "the lines around it have too many possible orders; --assume-order checks only one",
+           where}};
+}
+
+void RecoveringSearch::RejectIfKnown(observe::Observation observation, const EventReference& where) {
+  // The search itself has to take any steps before the rejected one.
+  if (steps_.has_hidden_steps() || observation.steps.size() > 1 || search_.is_sample() || probe_.is_sample()) return;
+  Frontier states;
+  for (const Candidate& one : search_.frontier()) states.push_back({.state = one.state});
+  probe_.Resume(std::move(states));
+  probe_.Advance(observation, where);
+  CheckResult& found = probe_.verdict().report();
+  if (probe_.verdict().kind() == Verdict::kViolates && !search_.verdict().incomplete() && listener_.is_known(found))
+    search_.verdict().Violate(std::move(found.explanations.front()), found.failed_at.value_or(where));
 }
 
 void RecoveringSearch::Recover(const observe::Observation& observation, const EventReference& where, bool is_repeated) {
-  constexpr std::size_t kGuessesMax = 24;
   const CheckResult& finding = search_.verdict().report();
   const Explanation* why = finding.explanations.empty() ? nullptr : &finding.explanations.front();
   const bool is_observation = observation.kind == trace::EventKind::kObserve;
@@ -145,12 +196,12 @@ void RecoveringSearch::Recover(const observe::Observation& observation, const Ev
   Frontier frontier = search_.frontier();
   for (std::size_t i = std::max<std::size_t>(part, 1) - 1; i < observation.steps.size(); ++i) {
     const Frontier before = std::move(frontier);
-    std::vector<Explanation> comparisons;
-    frontier = RecoverFrom(stepper_, before, observation.steps[i], context, std::exchange(why, nullptr), is_repeated,
-                           comparisons);
-    for (Explanation& one : comparisons)
-      on_finding_(FindingOf(finding.spec, std::move(one), finding.failed_at.value_or(where)));
-    frontier.resize(std::min(frontier.size(), kGuessesMax * own_width_));
+    std::vector<Explanation> further;
+    frontier =
+        RecoverFrom(stepper_, before, observation.steps[i], context, std::exchange(why, nullptr), is_repeated, further);
+    for (Explanation& one : further)
+      listener_.add(FindingOf(finding.spec, std::move(one), finding.failed_at.value_or(where)));
+    counts_.dropped_guesses += limit_.Apply(frontier, false);
     search_.history().NoteStep(before.front().state, frontier.front().state, observation.steps[i], where);
     stepper_.properties().SuspendInvariants(frontier);
     ReportBroken(&before, frontier, finding.failed_at.value_or(where));
@@ -161,12 +212,9 @@ void RecoveringSearch::Recover(const observe::Observation& observation, const Ev
 
 void RecoveringSearch::ReportBroken(const Frontier* before, const Frontier& after, const EventReference& where) {
   const CheckResult& report = search_.verdict().report();
-  const auto key = [](const Explanation& why) {
-    return std::pair(why.name, why.conjuncts.empty() ? resolve::ExprId() : why.conjuncts.back().expr);
-  };
   for (Explanation& why : guesses_.FindBroken(stepper_, before, after)) {
-    if (!report.explanations.empty() && key(report.explanations.front()) == key(why)) continue;
-    on_finding_(FindingOf(report.spec, std::move(why), where));
+    if (!report.explanations.empty() && IsSameFault(report.explanations.front(), why)) continue;
+    listener_.add(FindingOf(report.spec, std::move(why), where));
   }
 }
 

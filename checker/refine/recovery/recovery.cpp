@@ -1,7 +1,7 @@
 #include "checker/refine/recovery/recovery.h"
 
 #include <algorithm>
-#include <iterator>
+#include <tuple>
 
 #include "checker/base/assert.h"
 #include "checker/observe/state_terms.h"
@@ -45,7 +45,7 @@ std::vector<RelaxedClaim> ClaimsToForce(const program::Program& program, observe
 
 // Appends the adopted and forced states, or else drops a conjunct. False: the claim cannot be forced.
 bool ForceOrRelax(Stepper& stepper, const Frontier& frontier, const StepContext& context, RelaxedClaim& claim,
-                  Frontier& forced, std::vector<Explanation>& dropped) {
+                  Frontier& forced) {
   Frontier starts;
   for (std::uint32_t i = 0; i < frontier.size(); ++i) {
     starts.push_back({.state = WithLoggedValues(frontier[i].state, claim.logged_before()), .parent = i});
@@ -75,30 +75,49 @@ bool ForceOrRelax(Stepper& stepper, const Frontier& frontier, const StepContext&
   search.Resume(std::move(starts));
   search.Advance(event, context.where);
   const std::vector<Explanation>& reasons = search.verdict().report().explanations;
-  return !reasons.empty() && claim.Drop(dropped.emplace_back(reasons.front()));
+  return !reasons.empty() && claim.Drop(reasons.front());
 }
 
 }  // namespace
 
+bool IsSameFault(const Explanation& a, const Explanation& b) {
+  const auto key = [](const Explanation& why) {
+    const auto part = std::ranges::find(why.conjuncts, eval::ConjunctValue::Truth::kFalse, &eval::ConjunctValue::truth);
+    return std::tuple(
+        why.check, why.name, part != why.conjuncts.end() ? part->expr : resolve::ExprId(),
+        why.formula ? why.formula->span : why.clause,
+        why.mismatch ? observe::PathText(std::to_string(why.mismatch->path.slot), why.mismatch->path.steps) : "");
+  };
+  return key(a) == key(b);
+}
+
 Frontier RecoverFrom(Stepper& stepper, const Frontier& frontier, const observe::ObservedStep& step,
                      const StepContext& context, const Explanation* why, bool is_repeated,
-                     std::vector<Explanation>& comparisons) {
+                     std::vector<Explanation>& further) {
   constexpr int kDropsMax = 16;
   KELPIE_ASSERT(!frontier.empty(), "a recovery begins in some state");
   std::vector<RelaxedClaim> claims = ClaimsToForce(stepper.program(), step);
   Frontier next;
   int drops = why != nullptr && claims.size() == 1 && claims.front().Drop(*why) ? 1 : 0;
-  const auto is_comparison = [](const Explanation& one) { return one.mismatch || (one.formula && one.formula->sides); };
-  const bool is_guard = drops == 1 && !is_comparison(*why);
-  std::vector<Explanation> dropped;
+  // The further faults are those of one branch: a forced one if there is any, and of those the one with the fewest.
+  std::pair best(true, SIZE_MAX);
   for (; drops <= kDropsMax && next.empty(); ++drops) {
-    for (auto claim = claims.begin(); claim != claims.end();)
-      claim = ForceOrRelax(stepper, frontier, context, *claim, next, dropped) ? claim + 1 : claims.erase(claim);
+    for (auto claim = claims.begin(); claim != claims.end();) {
+      Frontier forced;
+      const bool goes_on = ForceOrRelax(stepper, frontier, context, *claim, forced);
+      next.insert(next.end(), forced.begin(), forced.end());
+      std::vector<Explanation> faults = claim->reasons();
+      // A repeated line shows the values of its first copy.
+      std::erase_if(faults, [&](const Explanation& one) {
+        return (is_repeated && one.mismatch) || (why != nullptr && IsSameFault(one, *why));
+      });
+      const std::pair rank(forced.empty(), faults.size());
+      if ((!forced.empty() || !goes_on || drops == kDropsMax) && rank < best)
+        std::tie(best, further) = std::pair(rank, faults);
+      claim = goes_on ? claim + 1 : claims.erase(claim);
+    }
   }
   const bool is_forced = !next.empty();
-  // A repeated line shows the values of its first copy.
-  if (is_repeated) std::erase_if(dropped, [](const Explanation& one) { return one.mismatch.has_value(); });
-  if (is_guard && is_forced) std::ranges::copy_if(dropped, std::back_inserter(comparisons), is_comparison);
   for (std::uint32_t i = 0; !is_forced && i < frontier.size(); ++i)
     next.push_back({.state = WithLoggedValues(frontier[i].state, step.updates), .parent = i});
   for (Candidate& to : next) stepper.Link(frontier[to.parent], WitnessKind::kStep, step.action, context.where, to);

@@ -1,6 +1,7 @@
 // How far a search has followed a trace past its rejected events.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <map>
 #include <string>
@@ -16,14 +17,19 @@ struct RecoveryCounts {
   };
   std::map<std::string, Events> actions;
   std::map<std::string, std::uint64_t> suspended;  // by invariant: the events before which a conjunct was false already
+  std::uint64_t dropped_guesses = 0;
 };
 
 struct RecoveryStop {
-  static constexpr const char* kLostTrack = "lost-track";
+  enum Code : std::uint8_t { kLostTrack, kOrders, kOperations, kSolver, kLimit, kInput, kStart, kLiveness };
 
-  std::string code;  // as docs/json-output.md lists them
+  Code code = kLimit;
   std::string reason;
   EventReference where = {};  // without an index: the search did not begin
+
+  [[nodiscard]] const char* name() const {
+    return std::array{"lost-track", "orders", "operations", "solver", "limit", "input", "start", "liveness"}[code];
+  }
 };
 
 }  // namespace kelpie::refine

@@ -4,7 +4,7 @@
 
 #include "checker/observe/state_terms.h"
 #include "checker/program/expr_facts.h"
-#include "checker/value/value_order.h"
+#include "checker/refine/explain/shown_formulas.h"
 
 namespace kelpie::refine {
 
@@ -27,15 +27,12 @@ bool EditClaims(ObservedStep& line, const Edit& edit) {
   return is_changed;
 }
 
-bool AreNestedPaths(const observe::StatePath& a, const observe::StatePath& b) {
-  const auto [in_a, in_b] = std::ranges::mismatch(a.steps, b.steps, eval::ValueSame());
-  return a.slot == b.slot && (in_a == a.steps.end() || in_b == b.steps.end());
-}
-
 }  // namespace
 
 bool RelaxedClaim::Drop(const Explanation& why) {
   if (why.check >= Check::kInvariant) return false;
+  // A guard about a freed variable may be false of an element that the event never meant.
+  if (!has_freed_variable_ || why.check == Check::kEffect) reasons_.push_back(why);
   const auto is_meant = [&](const ObservedStep& one) { return one.action_name == why.action; };
   if (why.mismatch) return EditClaims(step_, [&](ObservedStep& one) { return is_meant(one) && DropFacts(why, one); });
   if (EditClaims(step_, [&](ObservedStep& one) { return why.formula && DropFormula(*why.formula, one); })) return true;
@@ -55,7 +52,7 @@ bool RelaxedClaim::DropFacts(const Explanation& why, ObservedStep& step) {
     if (place.found_value && place.remark.empty())
       logged.push_back({place.path, trace::UpdateOp::kSet, observe::Pattern::Exact(*place.found_value)});
     count += std::erase_if(is_read ? step.reads : step.updates, [&](const Fact& fact) {
-      if (!AreNestedPaths(fact.path, place.path)) return false;
+      if (!IsPathWithin(fact.path, place.path) && !IsPathWithin(place.path, fact.path)) return false;
       logged.push_back(fact);
       return true;
     });

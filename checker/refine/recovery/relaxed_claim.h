@@ -25,6 +25,7 @@ class RelaxedClaim {
 
   [[nodiscard]] const observe::ObservedStep& step() const { return step_; }
   [[nodiscard]] std::shared_ptr<const program::Program> program() const { return editor_.program(); }
+  [[nodiscard]] const std::vector<Explanation>& reasons() const { return reasons_; }  // that Drop was given
   // The values of the dropped comparisons, for the states before and after the step.
   [[nodiscard]] const std::vector<observe::Fact>& logged_before() const { return before_; }
   [[nodiscard]] const std::vector<observe::Fact>& logged_after() const { return after_; }
@@ -42,6 +43,7 @@ class RelaxedClaim {
   observe::ObservedStep step_;
   std::vector<observe::Fact> before_;
   std::vector<observe::Fact> after_;
+  std::vector<Explanation> reasons_;
   bool has_freed_variable_ = false;
 };
 
