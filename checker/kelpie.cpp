@@ -6,7 +6,6 @@
 #include <exception>
 #include <iterator>
 #include <mutex>
-#include <thread>
 #include <utility>
 
 #include "checker/base/allocation_failure.h"
@@ -18,6 +17,7 @@
 #include "checker/drive/session.h"
 #include "checker/driver/at_event.h"
 #include "checker/driver/live_check.h"
+#include "checker/driver/model/exploration_audit.h"
 #include "checker/driver/repeat/constant_repair.h"
 #include "checker/driver/settings.h"
 #include "checker/driver/stuck/exploration_report.h"
@@ -163,7 +163,7 @@ TraceResults CheckInParallel(const std::vector<std::string>& traces, const Check
 }
 
 std::size_t WorkerCountOf(const ExploreOptions& options) {
-  return options.worker_count > 0 ? options.worker_count : std::max(1U, std::thread::hardware_concurrency());
+  return options.worker_count > 0 ? options.worker_count : os::CoreCount();
 }
 
 // The options that decide which states a search finds and what it keeps of them.
@@ -174,6 +174,10 @@ std::string SearchOptionsText(const program::Program& program, const ExploreOpti
   if (options.continues) text += " --continue";
   if (options.refine_all && explore::LookForLog(program).follows_log) text += " --refine-all";
   if (options.show_graph) text += " --dump-graph";
+  for (const auto& [name, value] : options.tlc.properties) {
+    if (std::ranges::count(program.spec->exprs, name, &resolve::Expr::text) > 0)
+      text.append(" " + name).append("=" + value);
+  }
   return text;
 }
 
@@ -409,8 +413,11 @@ Result<ExploreResult> Explore(const Spec& spec, const ExploreOptions& options) {
     return Failure("--checkpoint and --resume cannot be used with a simulation, --load-trace or --coverage");
   if (options.checkpoint.is_wanted() && options.is_depth_first)
     return Failure("a depth-first search has no checkpoints");
+  os::AddStackBytes(options.tlc.stack_bytes);
   return RunGuarded<ExploreResult>([&]() -> Result<ExploreResult> {
     eval::EvalOptions eval_options = EvalOptionsOf(options.evaluation, options.with_coverage);
+    const auto missing = std::make_shared<driver::MissingKeys>(options.evaluation.outside);
+    eval_options.outside = missing;
     std::optional<monitor::CheckpointFiles> checkpoints;
     if (options.checkpoint.is_wanted()) {
       checkpoints.emplace(options.checkpoint.file, options.checkpoint.resume, *spec.program, *spec.sources,
@@ -429,21 +436,24 @@ Result<ExploreResult> Explore(const Spec& spec, const ExploreOptions& options) {
     }
     eval_options.running = std::make_shared<eval::RunningExploration>();
     eval_options.running->seed = options.seed;
+    eval_options.running->tlc = options.tlc;
     eval_options.running->seconds = [start = Clock::now()] {
       return std::chrono::duration_cast<std::chrono::seconds>(Clock::now() - start).count();
     };
     std::optional<driver::ExplorationReport> report;
-    if (options.stuck.is_wanted) {
-      const report::CheckCase names{.spec_file = spec.program->spec->file,
-                                    .config_file = spec.config_file,
-                                    .sources = spec.sources,
-                                    .program = spec.program};
-      if (!report.emplace(names, options.stuck, eval_options).error().empty()) return Failure(report->error());
-    }
+    report::CheckCase names{.spec_file = spec.program->spec->file,
+                            .config_file = spec.config_file,
+                            .sources = spec.sources,
+                            .program = spec.program};
+    if (options.stuck.is_wanted && !report.emplace(names, options.stuck, eval_options).error().empty())
+      return Failure(report->error());
+    names.diagnostics = spec.warnings;
+    driver::ExplorationAudit audit(std::move(names), options.check_deadlock, missing);
     eval::Evaluator evaluator(spec.program, {}, eval_options);
     const Clock::time_point begin = Clock::now();
     ExploreResult explored;
     const auto explain = [&](const explore::StateStore* store, explore::ExploreResult& result) {
+      audit.EndSearch(evaluator, result);
       if (report) report->Make(evaluator, store, result, explored);
     };
     if (is_simulation) {
@@ -456,6 +466,7 @@ Result<ExploreResult> Explore(const Spec& spec, const ExploreOptions& options) {
     if (checkpoints && !checkpoints->error().empty()) return Failure(checkpoints->error());
     explored.seconds = std::chrono::duration<double>(Clock::now() - begin).count();
     explored.warnings = WarningsOf(*spec.program, options.check_liveness && !is_simulation);
+    audit.Finish(evaluator, explored);
     return explored;
   });
 }

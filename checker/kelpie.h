@@ -26,6 +26,7 @@
 #include "checker/drive/results.h"
 #include "checker/driver/check_options.h"
 #include "checker/driver/stuck/stuck_options.h"
+#include "checker/eval/running.h"
 #include "checker/explore/state_graph.h"
 #include "checker/init/first_mapping.h"
 #include "checker/minimize/minimize_options.h"
@@ -221,6 +222,7 @@ struct ExploreOptions {
   bool is_depth_first = false;            // TLC's StateDeque: one worker, and no checkpoints
   std::size_t listed_violations_max = 0;  // with `continues`: so many violations get a behavior, also of one kind
   driver::StuckOptions stuck = {};
+  eval::TlcSettings tlc = {};
 };
 
 using ExploreResult = report::Exploration;

@@ -8,6 +8,7 @@
 #include "checker/cli/verb_support.h"
 #include "checker/cli/verbs.h"
 #include "checker/driver/settings.h"
+#include "checker/explore/outcome.h"
 #include "checker/explore/step_instances.h"
 #include "checker/os/stack.h"
 #include "checker/report/coverage.h"
@@ -17,7 +18,9 @@
 #include "checker/report/stuck.h"
 #include "checker/report/text.h"
 #include "checker/tlc/trace_files.h"
+#include "trace/cli/strict.h"
 #include "trace/io/output_file.h"
+#include "trace/value/accepted_doubts.h"
 
 namespace kelpie::cli {
 
@@ -39,6 +42,8 @@ struct ExploreArguments {
   bool has_run_folder = false;  // the checkpoint goes to a folder that is made when it is needed
   bool is_json = false;
   bool only_changes = false;
+  bool is_strict = false;
+  std::vector<std::string> accepted_doubts;
 
   [[nodiscard]] bool is_graph_on_out() const { return !graph_form.empty() && graph_file.empty(); }
 };
@@ -90,6 +95,10 @@ void AddExploreOptions(trace::options::Command& command, ExploreArguments& o) {
            "all invariants)")
       .ValueName("P1,P2")
       .OptionalValue();
+  command
+      .AddFlag("--strict", o.is_strict, "report inconclusive if a doubt could hide a violation, such as an empty log")
+      .Excludes("--inductive");
+  trace::cli::AddAcceptDoubtOption(command, o.accepted_doubts);
   command.AddFlag("--refine-all", o.explore.refine_all,
                   "for a specification that follows a log: check action properties also on behaviors that do not "
                   "match the whole log");
@@ -159,7 +168,7 @@ void AddExploreOptions(trace::options::Command& command, ExploreArguments& o) {
   AddNoCachesOption(command, o.explore.evaluation);
   command.BeginGroup("Help");
   command.SetShortHelp({"--config", "--constant", "--workers", "--deadlock", "--simulate", "--depth", "--continue",
-                        "--coverage", "--json"});
+                        "--coverage", "--strict", "--json"});
   command.SetExamples({
       {"kelpie explore Queue.tla", "Check all reachable states of the model in Queue.cfg."},
       {"kelpie explore Queue.tla --config Large.cfg --workers auto", "Check another model on all processors."},
@@ -175,6 +184,7 @@ void ApplyTlcOptions(TlcOptions& translated, ExploreArguments& o) {
   o.spec.file = tlc::CompleteFileName(o.spec.file, ".tla");
   if (!o.spec.config.empty()) o.spec.config = tlc::CompleteFileName(o.spec.config, ".cfg");
   for (std::string& folder : tlc::LibraryOf(line)) o.spec.library.push_back(std::move(folder));
+  o.explore.tlc = {.properties = tlc::PropertiesOf(line), .has_coverage = o.explore.with_coverage};
   if (!o.dumped_trace.empty()) o.traces.dumped.push_back({"json", o.dumped_trace});
   const bool is_search = o.explore.behavior_count == 0 && o.traces.loaded.path.empty() && !o.explore.with_coverage;
   if (line.Has("-recover") || (line.Has("-checkpoint") && is_search)) {
@@ -261,7 +271,12 @@ void PrintExploration(const ExploreResult& explored, const Spec& spec, const Exp
     return;
   }
   err << tla::Render(*spec.sources, spec.warnings);
-  for (const report::Warning& warning : report::WarningsOf(explored)) err << "warning: " << warning.text << "\n";
+  const std::vector<report::Warning> warnings = report::WarningsOf(explored);
+  for (const trace::Doubt& doubt : explored.doubts) {
+    if (explored.result.limit_name != "--strict" &&
+        std::ranges::count(warnings, doubt.message, &report::Warning::text) > 0)
+      err << "warning: " << doubt.Text() << "\n";
+  }
   std::ostream& text = o.is_graph_on_out() ? err : out;
   text << report::ExploreText(explored, *spec.program, *spec.sources, o.only_changes);
   if (o.explore.with_coverage) text << report::CoverageText(explored.result, *spec.program, *spec.sources);
@@ -325,11 +340,14 @@ int RunExplore(int argc, const char* const* argv, std::ostream& out, std::ostrea
       graph = o.graph_form == "dot" ? report::GraphToDot(found, program) : report::GraphToJson(found, program, actions);
     };
   }
-  const Result<ExploreResult> explored = Explore(*spec, o.explore);
+  Result<ExploreResult> explored = Explore(*spec, o.explore);
   if (!explored) return ReportError(explored.error(), err);
   if (const std::string mismatch = traces.ReplayMismatch(explored->result); !mismatch.empty())
     return ReportError({.message = mismatch}, err);
 
+  trace::AcceptDoubts(o.accepted_doubts, explored->doubts);
+  if (o.is_strict && explored->checked && trace::FailsStrict(explored->doubts))
+    explore::FailAtLimit(explored->result, "--strict", 0);
   if (o.is_graph_on_out()) out << graph;
   PrintExploration(*explored, *spec, o, out, err);
   out.flush();                                   // a file may be standard output itself

@@ -37,7 +37,8 @@ void Translate(const tlc::Option& option, TlcOptions& options) {
     options.line.error = name + " is not supported";
   } else if (name == "-dump" || name == "-inv" || name == "-invlevel" || name == "-postCondition") {
     options.line.error = name + " is not supported by explore; use kelpie tlc";
-  } else if (!kReadFromLine.contains(name) && !(name == "-metadir" && options.line.Has("-checkpoint"))) {
+  } else if (!kReadFromLine.contains(name) && !tlc::IsUserProperty(name) &&
+             !(name == "-metadir" && options.line.Has("-checkpoint"))) {
     options.ignored.push_back(name);
   }
 }

@@ -7,11 +7,12 @@
 #include <sstream>
 
 #include "checker/driver/constants/instance_assumptions.h"
-#include "checker/driver/constants/misspelt_names.h"
 #include "checker/driver/input/search_history.h"
 #include "checker/driver/log/log_lines.h"
 #include "checker/driver/log/mapped_lines.h"
 #include "checker/driver/log/unlogged_actions.h"
+#include "checker/driver/model/formula_doubts.h"
+#include "checker/driver/model/missing_keys.h"
 #include "checker/eval/formula_costs.h"
 #include "checker/load/spec_choice.h"
 #include "checker/observe/audit/saved_audit.h"
@@ -57,6 +58,7 @@ SpecSide SpecSide::Load(const std::string& target, const std::string& trace_path
                         bool is_one_of_several, SharedLog* shared, SearchHistory* history) {
   SpecSide side;
   side.search = SearchSettingsOf(options);
+  side.search.eval.outside = std::make_shared<MissingKeys>(options.evaluation.outside);
   if (history != nullptr) history->Attach(target, side.search.budget);
   side.search.eval.costs = std::make_shared<eval::FormulaCosts>(
       [] { return std::chrono::duration<double>(std::chrono::steady_clock::now().time_since_epoch()).count(); });
@@ -198,13 +200,11 @@ void SpecSide::ListIgnored() {
   if (!model.possible.empty()) ignored.emplace_back("_POSSIBLE");
   if (model.periodic) ignored.emplace_back("_PERIODIC");
   for (const std::string& place : unchecked_assumptions) ignored.push_back("ASSUME at " + place);
-  for (const tla::Diagnostic& one : c.diagnostics) {
-    if (one.kind != tla::DiagnosticKind::kStaleTranslation) continue;
-    const tla::Place place = c.sources->PlaceOf(one.span);
-    c.result.AddDoubt({trace::DoubtKind::kStaleTranslation, {.file = place.file, .line = place.line}, one.message});
-  }
-  for (const trace::Doubt& doubt : FindMisspeltOverrides(*loaded.program, c.diagnostics, *c.sources))
+  for (const trace::Doubt& doubt : FindFormulaDoubts(*loaded.program, c.diagnostics, *c.sources))
     c.result.AddDoubt(doubt);
+  if (auto* const missing = dynamic_cast<MissingKeys*>(search.eval.outside.get())) {
+    for (const trace::Doubt& doubt : missing->Doubts(*loaded.program, *c.sources, true)) c.result.AddDoubt(doubt);
+  }
   if (!loaded.program->fairness.empty()) ignored.emplace_back("fairness");
   if (loaded.other_model) ReportOtherModel(*loaded.other_model, loaded.config_file, c.result);
 }

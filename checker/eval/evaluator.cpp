@@ -107,6 +107,8 @@ Result<Value> Evaluator::ConstantValue(resolve::ConstantId constant) {
 
 const std::optional<Span>& Evaluator::sampled_draw() const { return machine_->interpreter.runtime().sampled_draw(); }
 
+const FileValues& Evaluator::files() const { return machine_->interpreter.runtime().files(); }
+
 std::optional<std::uint32_t> Evaluator::VariableThatMustChange(ExprId formula) {
   if (!options_.use_caches) return std::nullopt;
   const std::optional<Increment::Read>& changed =

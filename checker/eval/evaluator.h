@@ -160,6 +160,8 @@ class Evaluator {
   // With Program::draws_are_choices: the first place where only some outcomes of a draw were tried. From then on a
   // missing successor proves nothing.
   [[nodiscard]] const std::optional<tla::Span>& sampled_draw() const;
+  // The files that it has read; see FileValues.
+  [[nodiscard]] const std::map<std::pair<resolve::Builtin, std::string>, Value>& files() const;
 
   // One like this at its beginning, for another thread.
   [[nodiscard]] std::unique_ptr<Evaluator> Clone() const;

@@ -14,6 +14,7 @@
 #include "checker/eval/expr/functions.h"
 #include "checker/eval/expr/rules.h"
 #include "checker/eval/incremental/given_step.h"
+#include "checker/eval/running.h"
 #include "checker/value/integer.h"
 
 namespace kelpie::eval {
@@ -102,6 +103,10 @@ void Interpreter::FailAt(ErrorKind kind, std::string message, const Span& span, 
 
 void Interpreter::Fail(ErrorKind kind, std::string message, NodeId at, std::string hint) const {
   FailAt(kind, std::move(message), SpanOf(at), std::move(hint));
+}
+
+bool Interpreter::HasAddedStack(std::ptrdiff_t bytes) const {
+  return options_.running && static_cast<std::size_t>(bytes) <= options_.running->tlc.stack_bytes;
 }
 
 void Interpreter::FailDepth(NodeId at, std::string_view name) const {

@@ -192,6 +192,7 @@ class Interpreter {
   void ForceInPlace(Value& value);
   void BindTuple(const Binder& binder, const Value& element, Value* f) const;
   [[noreturn, gnu::cold]] void FailDepth(NodeId at, std::string_view name) const;
+  [[nodiscard, gnu::cold]] bool HasAddedStack(std::ptrdiff_t bytes) const;
 
   Context now_;
   const Node* nodes_ = nullptr;  // of now_.compiled
@@ -319,7 +320,8 @@ class Interpreter::CallScope {
     in.CountWork(3);
     constexpr std::ptrdiff_t kStackMax = 6 << 20;  // of the usual 8 MiB
     const std::ptrdiff_t used = in.stack_base_ - static_cast<const char*>(__builtin_frame_address(0));
-    if (in.now_.depth >= in.options_.limits.depth_max || used > kStackMax) in.FailDepth(at, name);
+    if (in.now_.depth >= in.options_.limits.depth_max || (used > kStackMax && !in.HasAddedStack(used - kStackMax)))
+      in.FailDepth(at, name);
     in.cache_.NoteDepth(++in.now_.depth);
   }
   ~CallScope() { --in_.now_.depth; }

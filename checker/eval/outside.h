@@ -12,6 +12,8 @@
 #include <utility>
 #include <vector>
 
+#include "tla/source/source.h"
+
 namespace kelpie::eval {
 
 // Why something was not done; an empty message: it was.
@@ -41,6 +43,8 @@ class Outside {
   // Runs a program to its end, with `added` in its environment. Requires: `command` is not empty.
   [[nodiscard]] virtual ProgramResult Run(const std::vector<std::string>& command, const Variables& added,
                                           Refusal& refusal) = 0;
+  // This update of an EXCEPT changed nothing: the key at `step` of its path was outside the DOMAIN.
+  virtual void NoteMissingKey(const tla::Span& /*update*/, std::size_t /*step*/) {}
 };
 
 }  // namespace kelpie::eval

@@ -10,13 +10,22 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <optional>
+#include <string>
 #include <string_view>
 #include <vector>
 
 #include "checker/value/value.h"
 
 namespace kelpie::eval {
+
+// What TLC's command line tells the evaluator.
+struct TlcSettings {
+  std::map<std::string, std::string> properties = {};  // of -DKEY=VALUE, by -DKEY
+  std::size_t stack_bytes = 0;                         // -Xss: the threads have this much more stack for recursions
+  bool has_coverage = false;                           // -coverage: TLCGet("spec") has counts
+};
 
 struct RunningExploration {
   // Levels of the state that is looked at and of the one that primes mean. Initial states have level 1; 0 is no state:
@@ -41,6 +50,7 @@ struct RunningExploration {
   Value config;                           // TLCGet("config")
   std::function<Value()> spec;            // TLCGet("spec"); absent: refused
   std::function<std::int64_t()> seconds;  // since the beginning; absent: none. All else is the same in each run
+  TlcSettings tlc = {};
 
   // A state of this level is looked at, and steps that lead to the next.
   void LookAt(std::uint64_t at) {

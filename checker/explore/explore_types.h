@@ -127,6 +127,7 @@ struct ExploreResult {
   std::uint64_t collected_count = 0;   // values that were given back, because no state needed them any more
   std::uint64_t collection_count = 0;  // how often
   bool is_safety_violation = false;    // with `loop_to`: a finite part of the behavior already breaks the property
+  bool lacks_fair_behavior = false;    // the liveness properties hold, but no behavior of the model is fair
 };
 
 }  // namespace kelpie::explore

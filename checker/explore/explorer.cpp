@@ -135,7 +135,7 @@ class Exploration {
 
   bool CheckAssumptions() {
     running_.config = ConfigRecord(options_.check_deadlock.value_or(program_.check_deadlock()), options_.worker_count);
-    running_.spec = [this] { return SpecRecord(program_); };
+    running_.spec = [this] { return SpecRecord(program_, running_, actions_, &store_); };
     if (has_effects_) running_.behavior = [this](std::uint64_t level) { return store_.BehaviorTo(expanding_, level); };
     return Accept(FindBrokenAssumption(main_));
   }

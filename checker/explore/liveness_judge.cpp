@@ -5,6 +5,7 @@
 #include "checker/explore/action_of_step.h"
 #include "checker/explore/graph_maker.h"
 #include "checker/explore/outcome.h"
+#include "checker/liveness/liveness_checker.h"
 
 namespace kelpie::explore {
 
@@ -61,7 +62,8 @@ bool LivenessJudge::Judge(const liveness::BehaviorGraph& graph) {
     waiting = WaitingBehind(graph);
     options.look_at = [&](std::uint32_t s) { running_.queue_count = waiting[s]; };
   }
-  const liveness::LivenessResult found = liveness::CheckLiveness(evaluator_, graph, options);
+  const liveness::LivenessResult found = liveness::LivenessChecker(evaluator_, options).CheckWhole(graph);
+  result_.lacks_fair_behavior = found.lacks_fair_behavior;
   is_decided_ = found.outcome == liveness::LivenessOutcome::kHolds;
   switch (found.outcome) {
     case liveness::LivenessOutcome::kHolds: return true;

@@ -113,7 +113,7 @@ class Simulation {
     running_.behavior_count = 0;
     running_.seed = 0;  // until a behavior begins: one that is repeated alone begins as it did
     running_.config = ConfigRecord(options_.check_deadlock.value_or(program_.check_deadlock()), options_);
-    running_.spec = [this] { return SpecRecord(program_); };
+    running_.spec = [this] { return SpecRecord(program_, running_, actions_, nullptr); };
     running_.behavior = [this](std::uint64_t level) {
       return std::vector<State>(behavior_.begin(), behavior_.begin() + static_cast<std::ptrdiff_t>(level));
     };

@@ -35,7 +35,7 @@ bool IsSafety(const TemporalFormula& property) {
 
 }  // namespace
 
-LivenessResult LivenessChecker::Check(const BehaviorGraph& graph) {
+LivenessResult LivenessChecker::Check(const BehaviorGraph& graph, bool is_whole) {
   LivenessResult result;
   AtomTruth truth(evaluator_, graph, options_.look_at);
   try {
@@ -58,12 +58,27 @@ LivenessResult LivenessChecker::Check(const BehaviorGraph& graph) {
       result.lasso = std::move(*lasso);
       return result;
     }
+    result.lacks_fair_behavior = is_whole && LacksFairBehavior(graph, truth);
   } catch (AtomFailure& failure) {
     result.outcome = LivenessOutcome::kEvaluation;
     result.error = std::move(failure.error);
     result.state = failure.state;
   }
   return result;
+}
+
+bool LivenessChecker::LacksFairBehavior(const BehaviorGraph& graph, AtomTruth& truth) {
+  if (evaluator_.program().fairness.empty()) return false;
+  std::vector<Recurrence> recurrences;
+  const FormulaId assumed = WithoutRecurrences(assumed_, recurrences);
+  const std::optional<Tableau> tableau = MakeTableau(table_, assumed, options_.tableau_max);
+  if (!tableau || tableau->nodes.empty()) return tableau.has_value();
+  try {
+    Product product(graph, *tableau, truth);
+    return !FindFairCycle(product, constraints_, recurrences);
+  } catch (const AtomFailure&) {
+    return false;  // no property needed this state, so its error must not change the result
+  }
 }
 
 // WF and SF become constraints; anything else is a formula that behaviors satisfy.

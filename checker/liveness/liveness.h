@@ -29,6 +29,7 @@ struct LivenessResult {
   std::optional<eval::EvalError> error;  // kEvaluation
   std::optional<std::uint32_t> state;    // kEvaluation: where, unless the formula itself is wrong
   bool is_safety = false;                // kViolated: by its form, only a finite behavior can break the property
+  bool lacks_fair_behavior = false;      // kHolds, of LivenessChecker::CheckWhole: so any property would hold
 };
 
 [[nodiscard]] LivenessResult CheckLiveness(eval::Evaluator& evaluator, const BehaviorGraph& graph,

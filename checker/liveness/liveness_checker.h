@@ -18,7 +18,9 @@ class LivenessChecker {
   LivenessChecker(eval::Evaluator& evaluator, const LivenessOptions& options)
       : evaluator_(evaluator), options_(options) {}
 
-  [[nodiscard]] LivenessResult Check(const BehaviorGraph& graph);
+  [[nodiscard]] LivenessResult Check(const BehaviorGraph& graph) { return Check(graph, false); }
+  // For the graph of all states. It also finds out whether any behavior is fair.
+  [[nodiscard]] LivenessResult CheckWhole(const BehaviorGraph& graph) { return Check(graph, true); }
 
  private:
   // Behaviors that break a property.
@@ -28,6 +30,8 @@ class LivenessChecker {
     bool is_safety = false;
   };
 
+  LivenessResult Check(const BehaviorGraph& graph, bool is_whole);
+  bool LacksFairBehavior(const BehaviorGraph& graph, AtomTruth& truth);
   // False: the result tells why not.
   bool TakeFairness(LivenessResult& result);
   void Take(const eval::TemporalFormula& formula, std::uint32_t index);

@@ -66,6 +66,7 @@ class CheckpointFiles::RecordingOutside final : public eval::Outside {
     return variables;
   }
   std::int64_t Seconds() override { return inner_->Seconds(); }
+  void NoteMissingKey(const tla::Span& update, std::size_t step) override { inner_->NoteMissingKey(update, step); }
   std::optional<std::string> Read(const std::string& path, eval::Refusal& refusal) override {
     std::optional<std::string> text = inner_->Read(path, refusal);
     const std::lock_guard lock(mutex_);

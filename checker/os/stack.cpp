@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <array>
+#include <atomic>
 #include <csignal>
 #include <cstdint>
 #include <exception>
@@ -29,6 +30,8 @@ constexpr std::size_t kStackBytesMin = 16 * kMebibyte;
 constexpr std::size_t kStackBytesDefault = 256 * kMebibyte;
 constexpr std::size_t kGuardBytes = kMebibyte;  // larger than any frame, so that no frame skips it
 
+std::atomic<std::size_t> added_stack_bytes = 0;
+thread_local std::size_t own_added_bytes = 0;  // when this thread began
 thread_local bool has_large_stack = false;
 thread_local std::uintptr_t stack_end = 0;  // the lowest address of this thread's stack
 thread_local std::uintptr_t stack_top = 0;  // an address in its first frames
@@ -117,7 +120,7 @@ LargeStackThread::LargeStackThread(std::function<void()> body, std::size_t threa
   std::call_once(once, LimitArenas);
   const auto shared_body = std::make_shared<std::function<void()>>(std::move(body));
   int reason = 0;
-  for (std::size_t size = StackBytesFor(thread_count); size >= kStackBytesMin; size /= 2) {
+  for (std::size_t size = StackBytesFor(thread_count) + added_stack_bytes; size >= kStackBytesMin; size /= 2) {
     body_ = [shared_body, size] {
       stack_top = reinterpret_cast<std::uintptr_t>(__builtin_frame_address(0));
       stack_end = EndOfOwnStack(size);
@@ -140,13 +143,14 @@ void* LargeStackThread::Run(void* self) {
   stack_t earlier{};
   sigaltstack(&own, &earlier);
   has_large_stack = true;
+  own_added_bytes = added_stack_bytes;
   static_cast<LargeStackThread*>(self)->body_();
   sigaltstack(&earlier, nullptr);
   return nullptr;
 }
 
 void RunOnLargeStack(const std::function<void()>& body) {
-  if (has_large_stack) return body();
+  if (has_large_stack && own_added_bytes == added_stack_bytes) return body();
   std::exception_ptr thrown;
   const auto run = [&] {
     try {
@@ -158,6 +162,8 @@ void RunOnLargeStack(const std::function<void()>& body) {
   { const LargeStackThread thread(run, 1); }
   if (thrown) std::rethrow_exception(thrown);
 }
+
+void AddStackBytes(std::size_t bytes) { added_stack_bytes = std::max(added_stack_bytes.load(), bytes); }
 
 void ExitOnStackOverflow() {
   static std::once_flag once;

@@ -40,6 +40,9 @@ class LargeStackThread {
 // ThreadStartError.
 void RunOnLargeStack(const std::function<void()>& body);
 
+// From now on, each LargeStackThread and RunOnLargeStack has at least this much more stack than usual.
+void AddStackBytes(std::size_t bytes);
+
 // From now on, a stack overflow in a LargeStackThread prints an error and ends the process with exit code 3. Installs a
 // handler of SIGSEGV, so it is for programs to call, not for libraries.
 void ExitOnStackOverflow();

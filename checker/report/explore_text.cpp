@@ -4,6 +4,7 @@
 #include "checker/report/stuck.h"
 #include "checker/report/text.h"
 #include "checker/value/value_order.h"
+#include "trace/value/accepted_doubts.h"
 #include "trace/value/printable.h"
 
 namespace kelpie::report {
@@ -147,6 +148,8 @@ std::string ExploreHeadline(const explore::ExploreResult& result, const program:
     out += "interrupted";
   } else if (result.outcome == Outcome::kLimit && result.limit_name == "memory") {
     out += "limit reached: the system has no more memory; lower --max-memory and use --spill, or bound the model";
+  } else if (result.limit_name == "--strict") {
+    out += "inconclusive: nothing was violated, but --strict does not pass with doubts";
   } else if (result.outcome == Outcome::kLimit) {
     out += "limit reached: " + result.limit_name + " " + std::to_string(result.limit_value);
   } else {
@@ -189,6 +192,31 @@ void WriteShownValues(const std::vector<ShownValue>& values, bool is_of_stuck_st
   if (!values.empty()) out += "\n";
 }
 
+void WriteChecked(const CheckedFormulas& checked, std::string& out) {
+  std::string text;
+  const auto add = [&](const char* one, const char* several, const std::vector<std::string>& names) {
+    if (!names.empty()) text.append("; ").append(names.size() == 1 ? one : several);
+    for (const std::string& name : names) text += (&name == names.data() ? " " : ", ") + name;
+  };
+  add("invariant", "invariants", checked.invariants);
+  add("property", "properties", checked.properties);
+  add("postcondition", "postconditions", checked.postconditions);
+  if (checked.has_deadlock_check) text += "; absence of deadlock";
+  if (!text.empty()) out += "  checked:" + text.substr(1) + "\n";
+}
+
+// The caller prints the warnings, so the report has them only if they decide its result.
+void WriteModelDoubts(const Exploration& explored, std::string& out) {
+  const bool is_rejected = explored.result.limit_name == "--strict";
+  const std::vector<Warning> printed = WarningsOf(explored);
+  for (const trace::Doubt& doubt : explored.doubts) {
+    if (!is_rejected && std::ranges::count(printed, doubt.message, &Warning::text) > 0) continue;
+    out += (doubt.is_note ? "  note: " : "  warning: ") + trace::PrintableLine(doubt.Text()) + "\n";
+    if (is_rejected && trace::FailsStrict({&doubt, 1})) out.append("    to resolve it: ").append(doubt.cure) += "\n";
+  }
+  if (is_rejected) out += "  " + trace::AcceptanceAdvice(explored.doubts) + "\n";
+}
+
 // All that follows the counterexample.
 std::string WithSummary(std::string out, const explore::ExploreResult& result, const program::Program& program,
                         const tla::SourceMap& sources, double seconds, bool only_changes) {
@@ -201,10 +229,6 @@ std::string WithSummary(std::string out, const explore::ExploreResult& result, c
   } else {
     out += std::to_string(result.distinct_count) + " distinct, depth " + std::to_string(result.depth) + ", " +
            std::to_string(result.queue_count) + " left on the queue, " + Seconds(seconds) + "\n";
-  }
-  const bool is_empty = result.generated_count == 0 && result.behavior_count == 0 && !program.spec->variables.empty();
-  if (is_empty && result.outcome == explore::Outcome::kOk) {
-    out += "  no state satisfies the initial predicate, so that nothing was looked at\n";
   }
   WriteActions(result, program, out);
   WriteMemory(result, out);
@@ -244,7 +268,10 @@ std::string ExploreText(const Exploration& explored, const program::Program& pro
   if (!replaces_states) WriteCounterexample(explored.result, program, sources, only_changes, out);
   if (stuck != nullptr && stuck->kind == Stuck::Kind::kDisabled) out += StuckReportText(*stuck) + "\n";
   WriteShownValues(explored.values, replaces_states, out);
-  return WithSummary(std::move(out), explored.result, program, sources, explored.seconds, only_changes);
+  out = WithSummary(std::move(out), explored.result, program, sources, explored.seconds, only_changes);
+  if (explored.checked) WriteChecked(*explored.checked, out);
+  WriteModelDoubts(explored, out);
+  return out;
 }
 
 }  // namespace kelpie::report

@@ -534,7 +534,11 @@ Json StuckToJson(const Stuck* stuck) {
     explanations.push_back(ExplanationToJson(one, stuck->explained));
     explanations.back()["proved"] = stuck->is_proved();
   }
+  Json place;
+  if (const auto found = stuck->places.find(stuck->position); found != stuck->places.end())
+    place = {{"file", found->second.file}, {"line", found->second.line}};
   return Json{{"kind", NameOf(stuck->kind)},
+              {"place", std::move(place)},
               {"position", stuck->has_position() ? Json(stuck->position) : Json(nullptr)},
               {"length", stuck->has_position() ? Json(stuck->length) : Json(nullptr)},
               {"line", stuck->line ? ToItf(*stuck->line) : Json(nullptr)},
@@ -893,6 +897,13 @@ std::string ExploreJson(const Exploration& explored, const program::Program& pro
   Json undecided = Json::array();
   for (const std::string& name : result.unmet_at_first) undecided.push_back("the initial predicate of " + name);
   for (const std::string& name : result.undecided) undecided.push_back(name);
+  Json checked;
+  if (const auto& held = explored.checked) {
+    checked = {{"invariants", held->invariants},
+               {"properties", held->properties},
+               {"postconditions", held->postconditions},
+               {"deadlock", held->has_deadlock_check}};
+  }
   const Json root{
       {"format", "kelpie.explore/1"},
       {"spec", program.spec->name},
@@ -925,6 +936,8 @@ std::string ExploreJson(const Exploration& explored, const program::Program& pro
       {"config_ignored", Json::array()},
       {"stuck", StuckToJson(explored.stuck.get())},
       {"evaluated", std::move(evaluated)},
+      {"checked", std::move(checked)},
+      {"doubts", DoubtsToJson(explored.doubts)},
       {"diagnostics", std::move(remarks)}};
   return JsonDocument(root);
 }

@@ -139,12 +139,22 @@ struct ShownValue {
   std::string error;
 };
 
+// What held in an exploration, by the names of the model file.
+struct CheckedFormulas {
+  std::vector<std::string> invariants;
+  std::vector<std::string> properties;
+  std::vector<std::string> postconditions;
+  bool has_deadlock_check = false;
+};
+
 struct Exploration {
   explore::ExploreResult result;
   double seconds = 0;
   std::vector<Warning> warnings;            // about the model
   std::shared_ptr<const Stuck> stuck = {};  // of a deadlock, and of a log that was not accepted; else null
   std::vector<ShownValue> values = {};
+  trace::Doubts doubts = {};                    // they include the warnings, and those of `stuck`
+  std::optional<CheckedFormulas> checked = {};  // of a pass
 };
 
 struct Induction {

@@ -42,6 +42,8 @@ struct Stuck {
   std::uint64_t unlisted_count = 0;  // further disabled actions
   std::vector<Step> steps;           // the oldest first
   std::vector<Warning> warnings;     // unread-log, empty-log, unknown-cursor, incomplete-report
+  // By position: where the lines that the report names are in their files, as far as that is known.
+  std::map<std::uint64_t, trace::Place> places = {};
 
   [[nodiscard]] const std::vector<refine::Explanation>& explanations() const { return explained.result.explanations; }
   [[nodiscard]] bool has_position() const { return kind != Kind::kDisabled && kind != Kind::kUnknown; }
@@ -57,8 +59,8 @@ struct Stuck {
 [[nodiscard]] std::string NotProvedText(const Stuck& stuck);
 // What stands above the conjuncts of the explanation with this index.
 [[nodiscard]] std::string ExplanationTitle(const Stuck& stuck, std::size_t index);
-// All of it but the warnings, indented.
-[[nodiscard]] std::string StuckReportText(const Stuck& stuck);
+// All of it but the warnings, indented. `names_options`: it may name options of `explore`.
+[[nodiscard]] std::string StuckReportText(const Stuck& stuck, bool names_options = true);
 
 // The page of `explore --html`.
 [[nodiscard]] std::string ExploreHtml(const Exploration& explored, const program::Program& program,

@@ -59,7 +59,7 @@ std::string ExploreHtml(const Exploration& explored, const program::Program& pro
   html.BeginBox(verdict, ExploreHeadline(explored.result, program), true);
   if (stuck != nullptr && stuck->has_position()) html.Put("p", "reason", StuckHeadline(*stuck));
   if (stuck != nullptr && stuck->kind != Stuck::Kind::kDisabled) WriteReason(stuck->explained, html);
-  for (const Warning& warning : WarningsOf(explored)) html.Put("p", "open", "warning: " + warning.text);
+  for (const trace::Doubt& doubt : explored.doubts) html.Put("p", "open", "warning: " + doubt.Text());
   html.BeginBody();
   if (stuck != nullptr) WriteStuckSections(*stuck, html);
   html.Put("h3", "", "The report as text").Put("pre", "", ExploreText(explored, program, sources));

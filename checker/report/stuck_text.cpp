@@ -9,6 +9,14 @@
 
 namespace kelpie::report {
 
+namespace {
+
+std::string FileLineText(const trace::Place& place) {
+  return trace::PrintableLine(place.file) + ":" + std::to_string(place.line);
+}
+
+}  // namespace
+
 const char* NameOf(Stuck::Kind kind) {
   switch (kind) {
     case Stuck::Kind::kNoStep: return "no_step";
@@ -24,13 +32,15 @@ const char* NameOf(Stuck::Kind kind) {
 
 std::string StuckHeadline(const Stuck& stuck) {
   const std::string line = "line " + std::to_string(stuck.position);
+  const auto place = stuck.places.find(stuck.position);
+  const std::string where = place != stuck.places.end() ? " (" + FileLineText(place->second) + ")" : "";
   const std::string read = stuck.position <= 1 ? "no line of " + std::to_string(stuck.length) + " was read"
                                                : "the log was read up to line " + std::to_string(stuck.position - 1) +
                                                      " of " + std::to_string(stuck.length);
   switch (stuck.kind) {
-    case Stuck::Kind::kNoStep: return read + "; no step takes " + line;
+    case Stuck::Kind::kNoStep: return read + "; no step takes " + line + where;
     case Stuck::Kind::kNoInitialState: return read + ", because there is no initial state";
-    case Stuck::Kind::kFailedStep: return read + "; the step at " + line + " fails";
+    case Stuck::Kind::kFailedStep: return read + "; the step at " + line + " fails" + where;
     case Stuck::Kind::kUnfinished: return read + " when the search ended";
     case Stuck::Kind::kWholeLog: return "the whole log was read (" + Counted(stuck.length, "line") + ")";
     case Stuck::Kind::kDisabled:
@@ -76,7 +86,6 @@ void WriteStuckExplanation(const Stuck& stuck, std::size_t index, std::string& o
 }
 
 void WriteLastSteps(const std::vector<Stuck::Step>& steps, std::string& out) {
-  if (!steps.empty()) out += "\n  the last steps (--json and --dump-trace have all states):\n";
   for (const Stuck::Step& step : steps) {
     out += "    " + WriterText(step.event, std::nullopt) + "\n";
     for (const refine::ForbiddenChange& change : step.changes) out += "        " + ChangeText(change) + "\n";
@@ -86,7 +95,7 @@ void WriteLastSteps(const std::vector<Stuck::Step>& steps, std::string& out) {
 
 }  // namespace
 
-std::string StuckReportText(const Stuck& stuck) {
+std::string StuckReportText(const Stuck& stuck, bool names_options) {
   constexpr std::size_t kLineBytesMax = 1'000;
   std::string out;
   for (const std::string& sentence : {StuckHeadline(stuck), NotProvedText(stuck)}) {
@@ -98,7 +107,15 @@ std::string StuckReportText(const Stuck& stuck) {
   if (!stuck.remark.empty()) out += "  " + trace::PrintableLine(stuck.remark) + "\n";
   for (std::size_t i = 0; i < stuck.explanations().size(); ++i) WriteStuckExplanation(stuck, i, out);
   if (stuck.unlisted_count > 0) out += "  and " + Counted(stuck.unlisted_count, "more action") + "\n";
+  if (!stuck.steps.empty())
+    out += names_options ? "\n  the last steps (--json and --dump-trace have all states):\n" : "\n  the last steps:\n";
   WriteLastSteps(stuck.steps, out);
+  std::string moved;
+  for (const auto& [position, place] : stuck.places) {
+    if (place.line != position) moved += ", line " + std::to_string(position) + " is " + FileLineText(place);
+  }
+  if (!moved.empty())
+    out += "  the specification numbers the lines differently from the file:" + moved.substr(1) + "\n";
   return out;
 }
 

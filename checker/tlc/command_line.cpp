@@ -103,10 +103,11 @@ void AddSimulationSettings(const std::string& settings, std::vector<Option>& opt
 
 // An option of the Java runtime.
 Option JavaOption(const std::string& word) {
+  if (word.starts_with("-Xss")) return {"-Xss", {word.substr(4)}};
   const std::string name = word.substr(0, word.find('='));
   return {name,
           {word.substr(std::min(name.size() + 1, word.size()))},
-          name == "-DTLA-Library" || name == kStopAfter || word == std::string(kStateQueue) + "=StateDeque"
+          IsUserProperty(name) || name == kStopAfter || word == std::string(kStateQueue) + "=StateDeque"
               ? Support::kFull
               : Support::kNeedless};
 }
@@ -163,6 +164,19 @@ std::string CompleteFileName(const std::string& name, std::string_view extension
   const bool is_file = std::filesystem::exists(name, error) && !std::filesystem::is_directory(name, error);
   const bool has_extension = std::filesystem::path(name).has_extension();
   return !(is_file && has_extension) && std::filesystem::is_regular_file(completed, error) ? completed : name;
+}
+
+bool IsUserProperty(std::string_view name) {
+  const auto others = {"-Dtlc2.", "-Dtla2sany.", "-Dutil.", "-Djava.", "-Dsun.", "-Dfile."};
+  return name.starts_with("-D") && std::ranges::none_of(others, [&](const char* one) { return name.starts_with(one); });
+}
+
+std::map<std::string, std::string> PropertiesOf(const CommandLine& line) {
+  std::map<std::string, std::string> properties;
+  for (const Option& option : line.options) {
+    if (option.name.starts_with("-D")) properties[option.name] = option.values.back();
+  }
+  return properties;
 }
 
 std::vector<std::string> LibraryOf(const CommandLine& line) {

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -44,6 +45,11 @@ struct CommandLine {
 
 // `name` with the extension, if it lacks it and only that file exists.
 [[nodiscard]] std::string CompleteFileName(const std::string& name, std::string_view extension);
+
+// Whether the option is a -DKEY that configures neither TLC nor Java.
+[[nodiscard]] bool IsUserProperty(std::string_view name);
+// The values of all -DKEY=VALUE, by -DKEY.
+[[nodiscard]] std::map<std::string, std::string> PropertiesOf(const CommandLine& line);
 
 // The folders of -DTLA-Library.
 [[nodiscard]] std::vector<std::string> LibraryOf(const CommandLine& line);

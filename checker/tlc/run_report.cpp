@@ -208,7 +208,9 @@ void RunReport::PrintLasso(const explore::ExploreResult& result) {
 
 ExitCode RunReport::PrintError(const explore::ExploreResult& result) {
   const eval::EvalError& error = *result.error;
-  const std::string text = error.message + (error.hint.empty() ? "" : "\nhint: " + error.hint);
+  const bool is_deep = error.kind == eval::ErrorKind::kDepth;
+  const std::string hint = is_deep ? "if the recursion ends, give it a larger stack, as with -Xss512m" : error.hint;
+  const std::string text = error.message + (hint.empty() ? "" : "\nhint: " + hint);
   ExitCode exit = kExitEvaluation;
   if (stage_ == Stage::kAssumptions) {
     messages_.Error(Code::kAssumptionError,

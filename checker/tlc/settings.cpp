@@ -5,7 +5,8 @@
 #include <chrono>
 #include <filesystem>
 #include <sstream>
-#include <thread>
+
+#include "checker/os/worker_pool.h"
 
 namespace kelpie::tlc {
 
@@ -73,6 +74,16 @@ void ApplySimulation(const CommandLine& line, NumberReader& numbers, Settings& s
     explore.seed = static_cast<std::uint64_t>(std::chrono::system_clock::now().time_since_epoch().count());
 }
 
+// Java takes at most 1 GiB. A call of an operator takes several of Java's frames, so more than 256 bytes.
+void ApplyStackSize(std::string size, NumberReader& numbers, ExploreOptions& explore) {
+  const std::size_t unit = size.empty() ? std::string::npos : std::string_view("kKmMgG").find(size.back());
+  const std::size_t shift = unit == std::string::npos ? 0 : 10 * (unit / 2 + 1);
+  if (shift > 0) size.pop_back();
+  const std::size_t bytes = numbers.Read("-Xss", size, 0, std::int64_t{1} << (30 - shift)) << shift;
+  explore.tlc.stack_bytes = 2 * bytes;
+  explore.evaluation.limits.depth_max = std::max(explore.evaluation.limits.depth_max, bytes / 256);
+}
+
 std::string ApplyOption(const Option& option, NumberReader& numbers, Settings& settings) {
   const std::string& name = option.name;
   const std::string value = option.values.empty() ? "" : option.values.back();
@@ -80,8 +91,9 @@ std::string ApplyOption(const Option& option, NumberReader& numbers, Settings& s
   if (option.support == Support::kNeedless) settings.needless.push_back(name);
   if (option.support == Support::kIgnored) settings.ignored.push_back(name);
   if (name == "-workers") {
-    settings.explore.worker_count = value == "auto" ? std::max(1U, std::thread::hardware_concurrency())
-                                                    : numbers.Read(name, value, 1, kWorkerCountMax);
+    settings.explore.worker_count = value == "auto" ? os::CoreCount() : numbers.Read(name, value, 1, kWorkerCountMax);
+  } else if (name == "-Xss") {
+    ApplyStackSize(value, numbers, settings.explore);
   } else if (name == "-seed") {
     settings.explore.seed = numbers.Read(name, value, INT64_MIN);
   } else if (name == kStopAfter) {
@@ -119,6 +131,7 @@ std::string ApplyCommandLine(const CommandLine& line, const std::string& spec, S
   settings.user_file = line.Value("-userFile");
   settings.only_changes = line.Has("-difftrace");
   settings.with_coverage = line.Has("-coverage");
+  settings.explore.tlc = {.properties = PropertiesOf(line), .has_coverage = settings.with_coverage};
   NumberReader numbers;
   for (const Option& option : line.options) {
     if (std::string error = ApplyOption(option, numbers, settings); !error.empty()) return error;

@@ -15,6 +15,7 @@
 #include "checker/tlc/state_text.h"
 #include "trace/io/output_file.h"
 #include "trace/options/command.h"
+#include "trace/value/doubt_kind.h"
 
 namespace kelpie::tlc {
 
@@ -58,6 +59,8 @@ More options of TLC:
   -nowarning                  print no warnings
   -suppressMessages CODES     do not print the messages with these codes
   -DTLA-Library=DIRS          further folders to search for modules
+  -DKEY=VALUE                 the value of TLCGet("-DKEY")
+  -XssSIZE                    the stack for deep recursions, such as -Xss512m
   -Dtlc2.TLC.stopAfter=N      end a search or simulation after N seconds
   -Dtlc2.tool.queue.IStateQueue=StateDeque
                               search depth first, with one worker
@@ -79,6 +82,34 @@ Examples:
       Save the counterexample.
 )";
 
+// Messages that all verbs share name these options.
+void AddSharedLimits(trace::options::Command& command, ExploreOptions& o) {
+  os::ProcessLimits& outside = o.evaluation.outside.limits;
+  command.Add("--max-depth", o.evaluation.limits.depth_max, "nesting of operator applications").Range(1, 20'000);
+  command.Add("--max-set", o.evaluation.limits.set_size_max, "the same as -maxSetSize").AtLeastOne();
+  command.Add("--max-text", outside.bytes_max, "bytes that are read from one file or program").AtLeastOne();
+  command.Add("--max-exec", outside.seconds_max, "seconds that a program started by IOExec may run").AtLeastOne();
+  command.Add("--max-states", o.states_max, "distinct states").AtLeastOne();
+  command.Add("--max-tableau", o.liveness.tableau_max, "nodes of the tableau of one liveness property").AtLeastOne();
+  command.Add("--max-explain", o.stuck.work_max, "evaluation steps for -explain").AtLeastOne();
+}
+
+// The doubts of which TLC warns, with its codes, and the one about a liveness check without a behavior.
+void PrintModelDoubts(const trace::Doubts& doubts, Messages& messages) {
+  using Kind = trace::DoubtKind;
+  constexpr std::pair<Kind, Code> kCodes[] = {{Kind::kChangedAndUnchanged, Code::kChangedAndUnchanged},
+                                              {Kind::kExceptOutsideDomain, Code::kExceptOutsideDomain},
+                                              {Kind::kConstantFormula, Code::kConstantInvariant},
+                                              {Kind::kInitialProperty, Code::kInitialProperty},
+                                              {Kind::kTautology, Code::kAssumedProperty},
+                                              {Kind::kNoFairBehavior, Code::kGeneral}};
+  for (const trace::Doubt& doubt : doubts) {
+    for (const auto& [kind, code] : kCodes) {
+      if (doubt.is(kind)) messages.Warning(code, doubt.Text());
+    }
+  }
+}
+
 // Fills `settings`. Returns an exit code if the verb must not run.
 std::optional<int> ReadCommandLine(const CommandLine& line, Settings& settings, Messages& messages, std::ostream& out) {
   trace::options::Command command("kelpie tlc", kVerbDescription);
@@ -99,6 +130,9 @@ std::optional<int> ReadCommandLine(const CommandLine& line, Settings& settings, 
   command.Add("--cursor", settings.explore.stuck.cursor, "for -explain: the position in the log, if there are several")
       .ValueName("EXPR");
   command.AddFlag("--parse", settings.model.only_modules, "only print the errors of the modules, as SANY does");
+  std::vector<std::string> library;
+  command.Add("--library", library, "a further folder to search for modules").ValueName("DIR").SingleValue();
+  AddSharedLimits(command, settings.explore);
   command.SetShortHelp({"--max-memory"});
 
   std::string error = line.error;
@@ -117,6 +151,7 @@ std::optional<int> ReadCommandLine(const CommandLine& line, Settings& settings, 
     error = complaint.str().substr(0, complaint.str().find('\n'));
   }
   if (error.empty()) error = spec.empty() ? "Missing input TLA+ module." : ApplyCommandLine(line, spec, settings);
+  for (std::string& folder : library) settings.model.spec.library.push_back(std::move(folder));
   settings.explore.memory_bytes_max = memory_mib << 20U;
   settings.explore.stuck.is_wanted = line.Has("-explain");
   if (error.empty()) return std::nullopt;
@@ -170,6 +205,7 @@ class ModelRun {
     }
     const explore::ExploreResult& result = explored->result;
     for (const report::Warning& warning : explored->warnings) messages_.Warning(Code::kGeneral, warning.text);
+    PrintModelDoubts(explored->doubts, messages_);
     if (const std::string mismatch = traces_.ReplayMismatch(result); !mismatch.empty())
       messages_.Warning(Code::kGeneral, mismatch);
     const ExitCode exit = report.Verdict(result);
@@ -177,7 +213,7 @@ class ModelRun {
     report.Summary(*explored);
     if (const auto& stuck = explored->stuck) {
       for (const report::Warning& warning : stuck->warnings) err << "warning: " << warning.text << "\n";
-      err << report::StuckReportText(*stuck);
+      err << report::StuckReportText(*stuck, false);
     }
     return are_written || exit != kExitSuccess ? exit : kExitOther;
   }

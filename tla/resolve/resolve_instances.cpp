@@ -76,8 +76,7 @@ void Resolver::Instantiate(NodeId instance, const std::vector<Parameter>& parame
     return;
   }
   const std::size_t first_copy = spec_->definitions.size();
-  const Symbol* symbol = Find(name);
-  if (symbol != nullptr && symbol->kind == Symbol::Kind::kModule) {
+  if (const Symbol* symbol = Find(ModuleKey(name))) {
     const Submodule submodule = submodules_[symbol->index];
     WalkInstanced(*submodule.syntax, submodule.node, *submodule.file, submodule.outer, site, into);
   } else {

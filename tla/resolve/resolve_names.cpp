@@ -50,6 +50,7 @@ const Symbol* Resolver::Find(std::string_view name) const {
 
 const Symbol* Resolver::FindOrReport(std::string_view name, const Span& span) {
   const Symbol* symbol = Find(name);
+  if (symbol == nullptr) symbol = Find(ModuleKey(name));
   if (symbol != nullptr && symbol->kind == Symbol::Kind::kFact) {
     Report(DiagnosticKind::kNotAnExpression, span,
            {.found = "the theorem or assumption " + Quoted(name), .expected = "only proofs may refer to it"});

@@ -88,7 +88,7 @@ void Resolver::WalkUnit(NodeId unit) {
     case NodeKind::kAssume: return WalkAssume(unit);
     case NodeKind::kTheorem: return WalkTheorem(unit);
     case NodeKind::kModule: {
-      if (!CheckFree(text(unit), node(unit).span)) return;
+      if (!CheckFree(ModuleKey(text(unit)), node(unit).span)) return;
       // The submodule sees what was defined before it, not after.
       auto outer = std::make_unique<Scope>(*frame().scope);
       if (frame().outer != nullptr) {
@@ -98,10 +98,10 @@ void Resolver::WalkUnit(NodeId unit) {
       kept_scopes_.push_back(std::move(outer));
       const std::size_t index = submodules_.size() - 1;
       if (!frame().is_instance) TryModule(Submodule(submodules_.back()));
-      frame().scope->Insert(text(unit), {.kind = Symbol::Kind::kModule,
-                                         .index = static_cast<std::uint32_t>(index),
-                                         .span = node(unit).span,
-                                         .module = frame().module});
+      frame().scope->Insert(ModuleKey(text(unit)), {.kind = Symbol::Kind::kModule,
+                                                    .index = static_cast<std::uint32_t>(index),
+                                                    .span = node(unit).span,
+                                                    .module = frame().module});
       return;
     }
     default: return;

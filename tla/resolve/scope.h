@@ -37,6 +37,9 @@ struct Symbol {
   [[nodiscard]] bool IsSameAs(const Symbol& other) const { return kind == other.kind && index == other.index; }
 };
 
+// The name under which a Scope holds an inner module, so that a definition may have the module's own name.
+[[nodiscard]] inline std::string ModuleKey(std::string_view name) { return "MODULE " + std::string(name); }
+
 class Scope {
  public:
   [[nodiscard]] const Symbol* Find(std::string_view name) const;

@@ -6,6 +6,7 @@
 
 #include "checker/base/allocation_failure.h"
 #include "checker/driver/stuck/disabled_actions.h"
+#include "checker/driver/stuck/file_lines.h"
 #include "checker/driver/stuck/stuck_log.h"
 #include "checker/eval/running.h"
 #include "checker/eval/work_limit.h"
@@ -122,6 +123,7 @@ std::uint64_t ExplorationReport::Explain(eval::Evaluator& evaluator, const explo
     log.Explain(store, result);
     if (eval::WorkLimit::is_reached()) NoteIncomplete(eval::EvalError(), stuck);
     stuck.cursor = CursorText(candidates.front());
+    AddFileLines(evaluator, candidates.front(), stuck);
     if (const std::optional<FoundPath>& path = log.path()) {
       level = path->size();
       const eval::WorkLimit as_in_the_search(eval::WorkLimit::kNone);

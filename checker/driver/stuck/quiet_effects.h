@@ -31,6 +31,7 @@ class QuietEffects : public eval::Outside {
 
   eval::Variables Environment() override { return outside_->Environment(); }
   std::int64_t Seconds() override { return outside_->Seconds(); }
+  void NoteMissingKey(const tla::Span& update, std::size_t step) override { outside_->NoteMissingKey(update, step); }
   std::optional<std::string> Read(const std::string& path, eval::Refusal& refusal) override {
     return outside_->Read(path, refusal);
   }

@@ -74,7 +74,10 @@ class ShapeWalker {
       case Opcode::kRecordSet: finder_.AddLiterals(shape_.tokens, node.a, node.list_size); break;
       case Opcode::kExcept:
         Add(node.c);
-        for (const program::Update& update : code_.updates_of(node)) Add(update.path.size());
+        for (const program::Update& update : code_.updates_of(node)) {
+          Add(update.path.size());
+          Add(update.span.line);  // each EXCEPT reports its own missing keys
+        }
         break;
       default:
         if (node.op >= Opcode::kAssign) is_cacheable_ = false;  // steps, counts and temporal formulas

@@ -85,6 +85,10 @@ std::optional<Value> PartThrough(Interpreter& in, NodeId function, const Value& 
   }
 }
 
+[[gnu::cold, gnu::noinline]] void ReportMissingKey(Interpreter& in, const program::Update& update, std::size_t step) {
+  if (in.options().outside) in.options().outside->NoteMissingKey(update.span, step);
+}
+
 }  // namespace
 
 const Value& ApplyTo(Interpreter& in, const Value& function, const Value& argument, NodeId at) {
@@ -242,7 +246,10 @@ Value UpdateAt(Interpreter& in, Value base, const program::Update& update, std::
   }
   if (base.is_lazy()) [[unlikely]] {
     const Value key = in.Finite(update.path[step], f);
-    if (!IsInDomainOf(in, base, key, update.value)) return base;
+    if (!IsInDomainOf(in, base, key, update.value)) {
+      ReportMissingKey(in, update, step);
+      return base;
+    }
     return ChangedRule(in, base, key, UpdateAt(in, ApplyRule(in, base, key, update.value), update, step + 1, f),
                        update.value);
   }
@@ -253,6 +260,7 @@ Value UpdateAt(Interpreter& in, Value base, const program::Update& update, std::
   const std::size_t index = base.IndexOf(key);
   if (index == Value::kNowhere) [[unlikely]] {
     RequireComparableKey(in, base, key, update.span);
+    ReportMissingKey(in, update, step);
     return base;  // as in TLC, and by the semantics of TLA+
   }
   Value changed = UpdateAt(in, base.item(index), update, step + 1, f);

@@ -1,4 +1,6 @@
 // Json: values as JSON text, and files of it.
+#include <algorithm>
+
 #include "checker/eval/modules/json_text.h"
 #include "checker/eval/modules/library.h"
 
@@ -18,10 +20,21 @@ Value ToJsonObject(Operands& o) { return Value::String(JsonObjectText(o.Function
 
 // --- files
 
+// The numbers of the lines that ReadJsonLines does not skip.
+Value NumbersOfLines(std::string_view text) {
+  std::vector<Value> numbers;
+  for (std::int64_t number = 1; !text.empty(); ++number) {
+    const std::string_view line = text.substr(0, text.find('\n'));
+    if (std::ranges::any_of(line, [](unsigned char c) { return c > ' '; })) numbers.push_back(Value::Int(number));
+    text.remove_prefix(std::min(line.size() + 1, text.size()));
+  }
+  return Value::Sequence(std::move(numbers));
+}
+
 Value Read(Operands& o, Builtin builtin) {
   const std::string path = o.Text(0);
   FileValues& known = o.files();
-  if (const auto found = known.find({builtin, path}); found != known.end()) return found->second;
+  if (const auto found = known.find({builtin, path}); found != known.end()) return found->second.item(1);
   const std::optional<std::string> text = ReadFile(o, path);
   if (!text) {
     o.Fail(ErrorKind::kFile, std::string(o.name()) + ": there is no file `" + path + "`",
@@ -36,7 +49,8 @@ Value Read(Operands& o, Builtin builtin) {
            path + ":" + std::to_string(fault.line) + ":" + std::to_string(fault.column) + ": " + fault.message,
            fault.hint);
   }
-  return known.emplace(std::pair(builtin, path), *value).first->second;
+  const Value numbers = NumbersOfLines(builtin == Builtin::kJsonDeserialize ? std::string_view() : *text);
+  return (known[{builtin, path}] = Value::Sequence({numbers, *value})).item(1);
 }
 
 Value WriteJson(Operands& o) {

@@ -111,6 +111,8 @@ bool TlcRuntime::IsRegister(const Value& key) {
 
 Value TlcRuntime::RunningValue(const Value& key, bool is_primed, NodeId id) {
   const std::string name = key.kind() == ValueKind::kString ? key.symbol().text() : "";
+  if (const auto& given = in_.options().running; given && given->tlc.properties.contains(name))
+    return Value::String(given->tlc.properties.at(name));
   // A setting of TLC's that was never set is its own name; actions are always composed here.
   if (name.starts_with("-D")) return name == kComposition ? Value::String("true") : key;
   if (IsRegister(key)) in_.Fail(ErrorKind::kOutsideDomain, "TLCGet(" + ToString(key) + ") was never set", id);

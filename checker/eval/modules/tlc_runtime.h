@@ -15,7 +15,8 @@
 
 namespace kelpie::eval {
 
-// Values of files by operator and path, as they were when an evaluator first read them.
+// Values of files by operator and path, as they were when an evaluator first read them. Each is the second item of a
+// pair, after the line numbers of JSON lines or the format of a table.
 using FileValues = std::map<std::pair<Builtin, std::string>, Value>;
 
 class TlcRuntime {

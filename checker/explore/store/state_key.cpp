@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <numeric>
+#include <utility>
 
 #include "checker/explore/cache/predicate_memo.h"
 #include "checker/value/value_order.h"
@@ -17,12 +18,7 @@ eval::Value PermuteName(const eval::Value& value, const eval::Value& permutation
   return image != nullptr ? *image : value;
 }
 
-eval::Value Compose(const eval::Value& first, const eval::Value& second) {
-  const eval::Value first_domain = first.Domain();
-  const eval::Value second_domain = second.Domain();
-  std::vector<eval::Value> keys(first_domain.items().begin(), first_domain.items().end());
-  keys.insert(keys.end(), second_domain.items().begin(), second_domain.items().end());
-  const eval::Value domain = *eval::MakeSet(std::move(keys));
+eval::Value Compose(const eval::Value& domain, const eval::Value& first, const eval::Value& second) {
   std::vector<eval::Value> values;
   for (const eval::Value& key : domain.items()) values.push_back(PermuteName(PermuteName(key, first), second));
   return eval::Value::Function(domain, std::move(values));
@@ -209,13 +205,30 @@ eval::Value StateKey::MakeImage(const eval::Value& value, std::size_t permutatio
 }
 
 // Permutations(A) \cup Permutations(B) means every product of them, as for TLC.
+// Only a permutation that is no product of earlier ones becomes a generator. Each generator at least doubles the group,
+// and each element is multiplied once by each generator.
 void StateKey::CloseUnderComposition() {
-  for (std::size_t i = 0; i < permutations_.size(); ++i) {
-    for (std::size_t j = 0; j < permutations_.size(); ++j) {
-      const eval::Value product = Compose(permutations_[i], permutations_[j]);
-      const bool is_known = std::any_of(permutations_.begin(), permutations_.end(),
-                                        [&](const eval::Value& known) { return eval::Same(known, product); });
-      if (!is_known) permutations_.push_back(product);
+  std::unordered_set<eval::Value, eval::ValueHash, eval::ValueSame> names;
+  for (const eval::Value& given : permutations_) {
+    for (std::size_t i = 0; given.is_function() && i < given.size(); ++i) names.insert(given.Key(i));
+  }
+  std::vector<eval::Value> sorted(names.begin(), names.end());
+  std::ranges::sort(sorted, eval::ValueLess());
+  const eval::Value domain = eval::Value::SetFromSorted(std::move(sorted));
+  decltype(names) known;
+  const auto add = [&](const eval::Value& product) {
+    const bool is_new = known.insert(product).second;
+    if (is_new) permutations_.push_back(product);
+    return is_new;
+  };
+  std::vector<eval::Value> generators;
+  for (const eval::Value& given : std::exchange(permutations_, {})) {
+    const std::size_t closed_count = permutations_.size();
+    if (!add(Compose(domain, given, {}))) continue;
+    generators.push_back(given);
+    for (std::size_t i = 0; i < permutations_.size(); ++i) {
+      for (std::size_t g = i < closed_count ? generators.size() - 1 : 0; g < generators.size(); ++g)
+        add(Compose(domain, permutations_[i], generators[g]));
     }
   }
 }

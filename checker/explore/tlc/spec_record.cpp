@@ -1,10 +1,13 @@
 #include "checker/explore/tlc/spec_record.h"
 
+#include <algorithm>
 #include <string>
+#include <unordered_set>
 #include <utility>
 #include <vector>
 
 #include "checker/eval/running.h"
+#include "checker/explore/store/state_store.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::explore {
@@ -117,6 +120,44 @@ Value SpecRecord(const program::Program& program) {
   }
   fields.emplace_back(Intern("variables"), *eval::MakeSet(std::move(variables)));
   return Value::Record(std::move(fields));
+}
+
+Value SpecRecord(const program::Program& program, const eval::RunningExploration& running, const ActionCounter& counter,
+                 const StateStore* store) {
+  Value spec = SpecRecord(program);
+  if (!running.tlc.has_coverage) return spec;
+  const auto cover = [&](const char* field, const std::function<Fields(const std::string&)>& counts_of) {
+    const std::size_t index = spec.IndexOf(Value::String(field));
+    std::vector<Value> records;
+    for (const Value& record : spec.items()[index].items()) {
+      const Value& name = *record.Apply(Value::String("name"));
+      records.push_back(Value::Record({{Intern("name"), name},
+                                       {Intern("location"), *record.Apply(Value::String("location"))},
+                                       {Intern("coverage"), Value::Record(counts_of(name.symbol().text()))}}));
+    }
+    spec = spec.WithItem(index, *eval::MakeSet(std::move(records)), Value::kBlockMax);
+  };
+  const auto both = [](std::uint64_t generated, std::uint64_t distinct) {
+    return Fields{{Intern("generated"), Number(generated)}, {Intern("distinct"), Number(distinct)}};
+  };
+  const std::vector<ActionCount> actions = counter.Counts();
+  cover("actions", [&](const std::string& name) {
+    const auto found = std::ranges::find(actions, name, &ActionCount::name);
+    return found != actions.end() ? both(found->generated_count, found->distinct_count) : both(0, 0);
+  });
+  if (store == nullptr || running.level != 0U) return spec;  // the other counts are for the end of a search
+  std::uint64_t initial_count = running.generated_count;
+  for (const ActionCount& action : actions) initial_count -= std::min(initial_count, action.generated_count);
+  cover("inits", [&](const std::string&) { return both(initial_count, running.initial_count); });
+  cover("invariants", [&](const std::string&) { return Fields{{Intern("count"), Number(store->size())}}; });
+  std::map<std::string, std::unordered_set<std::uint64_t>> hashes;
+  for (std::uint32_t i = 0; i < store->size(); ++i) {
+    const eval::State state = store->state(i);
+    for (std::uint32_t slot = 0; slot < state.size(); ++slot) hashes[program.SlotName(slot)].insert(state[slot].hash());
+  }
+  cover("variables",
+        [&](const std::string& name) { return Fields{{Intern("distinct"), Number(hashes[name].size())}}; });
+  return spec;
 }
 
 Value InitRecord(const program::Program& program) {

@@ -18,6 +18,9 @@ namespace kelpie::explore {
 // The same of a simulation.
 [[nodiscard]] eval::Value ConfigRecord(bool is_deadlock_checked, const SimulateOptions& options);
 [[nodiscard]] eval::Value SpecRecord(const program::Program& program);
+// With -coverage, its records have the counts so far. `store` is null in a simulation.
+[[nodiscard]] eval::Value SpecRecord(const program::Program& program, const eval::RunningExploration& running,
+                                     const ActionCounter& counter, const StateStore* store);
 // One action that was taken: name, location, and where it has parameters their names and values.
 [[nodiscard]] eval::Value ActionRecord(const program::Program& program, const eval::ActionInstance& action);
 // The initial predicate as an action.

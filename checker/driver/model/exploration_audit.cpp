@@ -1,0 +1,132 @@
+#include "checker/driver/model/exploration_audit.h"
+
+#include <algorithm>
+
+#include "checker/base/assert.h"
+#include "checker/driver/model/formula_doubts.h"
+#include "checker/eval/running.h"
+#include "checker/explore/action_of_step.h"
+#include "checker/explore/tlc/log_cursor.h"
+#include "checker/liveness/tableau.h"
+#include "checker/report/text.h"
+#include "tla/resolve/expr_parts.h"
+#include "trace/value/doubt_kind.h"
+
+namespace kelpie::driver {
+
+using trace::DoubtKind;
+
+void ExplorationAudit::EndSearch(const eval::Evaluator& evaluator, const explore::ExploreResult& result) {
+  // Workers run ahead of a search that ends early, so only the way to its counterexample counts.
+  const bool is_search = !evaluator.options().running->behavior_count;
+  if (is_search && !result.is_complete && !program::HasEffects(program_) && missing_->Clear()) {
+    const std::unique_ptr<eval::Evaluator> fresh = evaluator.Clone();
+    for (std::size_t i = 1; i < result.trace.size(); ++i)
+      (void)explore::ActionOfStep(*fresh, result.trace[i - 1].state, result.trace[i].state);
+  }
+  doubts_ = FindFormulaDoubts(program_, names_.diagnostics, *names_.sources);
+  AddDoubtsOfNext(program_, *names_.sources, doubts_);
+  for (const trace::Doubt& doubt : missing_->Doubts(program_, *names_.sources, false)) doubts_.push_back(doubt);
+}
+
+void ExplorationAudit::Finish(eval::Evaluator& evaluator, report::Exploration& explored) {
+  for (const report::Warning& warning : report::WarningsOf(explored)) {
+    const std::optional<DoubtKind> kind = trace::FindDoubtKind(warning.code);
+    KELPIE_ASSERT(kind.has_value(), "each warning of an exploration has a row in doubt_kinds.def");
+    doubts_.emplace_back(*kind, warning.text);
+  }
+  if (const explore::ExploreResult& result = explored.result; result.outcome == explore::Outcome::kOk) {
+    const auto names = [&](const std::vector<resolve::DefinitionId>& ids) {
+      std::vector<std::string> decided;
+      for (const resolve::DefinitionId id : ids) {
+        const std::string& name = program_.spec->definition(id).name;
+        if (std::ranges::count(result.undecided, name) + std::ranges::count(result.unmet_at_first, name) == 0)
+          decided.push_back(name);
+      }
+      return decided;
+    };
+    const resolve::Model& model = *program_.model;
+    explored.checked = {names(model.invariants), names(model.properties), names(model.postconditions),
+                        program_.next.is_valid() && check_deadlock_.value_or(program_.check_deadlock())};
+    if (result.undecided.empty()) AddTautologies(evaluator);
+    AddDoubtsOfPass(explored);
+  }
+  explored.doubts = std::move(doubts_);
+}
+
+void ExplorationAudit::AddTautologies(eval::Evaluator& evaluator) {
+  constexpr std::size_t kTableauMax = 64;
+  const tla::SourceMap& sources = *names_.sources;
+  const auto is_trivial = [&](resolve::ExprId part) {
+    const tla::Span& span = program_.expr(part).span;
+    // Two expressions with one span belong to different instances.
+    const auto is_same = [&](resolve::ExprId fair) {
+      const tla::Span& other = program_.expr(fair).span;
+      return fair == part ||
+             (other != span && other.file == span.file && sources.TextOf(other) == sources.TextOf(span));
+    };
+    if (std::ranges::any_of(program_.fairness, is_same)) return true;
+    const auto formula = evaluator.Temporal(part);
+    if (!formula.ok()) return false;
+    liveness::FormulaTable table;
+    const liveness::FormulaId denied = table.Add(formula.value(), true);
+    const auto tableau = liveness::MakeTableau(table, denied, kTableauMax);
+    return tableau && tableau->nodes.empty();
+  };
+  std::set<std::string> meaningful(program_.initial_properties.begin(), program_.initial_properties.end());
+  for (const program::Invariant& part : program_.invariants) meaningful.insert(part.name);
+  for (const program::ActionProperty& part : program_.action_properties) meaningful.insert(part.name);
+  for (const program::LivenessProperty& part : program_.liveness) {
+    if (!meaningful.contains(part.name) && !is_trivial(part.expr)) meaningful.insert(part.name);
+  }
+  for (const program::LivenessProperty& part : program_.liveness) {
+    if (!meaningful.insert(part.name).second) continue;
+    AddDoubtAt(DoubtKind::kTautology, sources.PlaceOf(program_.expr(part.expr).span),
+               "the property " + part.name + " cannot fail: it is a tautology, or the specification assumes it",
+               doubts_);
+  }
+}
+
+void ExplorationAudit::AddDoubtsOfPass(const report::Exploration& explored) {
+  const explore::ExploreResult& result = explored.result;
+  const resolve::Model& model = *program_.model;
+  const explore::LogAccesses log =
+      explore::MayHaveLog(program_) ? explore::FindLogAccesses(program_) : explore::LogAccesses();
+  const bool has_log = log.reads_lines || std::ranges::any_of(log.all, &explore::LogAccess::is_log);
+  const bool has_states = !program_.spec->variables.empty();
+  const auto is_about_log = [](const trace::Doubt& one) {
+    return one.is(DoubtKind::kEmptyLog) || one.is(DoubtKind::kUnreadLog);
+  };
+  if (has_log && result.behavior_count > 0) {
+    doubts_.emplace_back(DoubtKind::kUnknownCursor, "a simulation does not show how far the log was read");
+  } else if (has_states && result.distinct_count == 0 && result.depth == 0) {
+    doubts_.emplace_back(DoubtKind::kNoBehavior, std::string("no state satisfies the initial predicate") +
+                                                     (result.generated_count > 0 ? " and the constraints" : ""));
+  } else if (has_states && result.depth <= 1 && (result.is_complete || result.behavior_count > 0) &&
+             std::ranges::none_of(doubts_, is_about_log) &&
+             (result.distinct_count == 1 ||
+              std::ranges::none_of(result.actions, &explore::ActionCount::generated_count))) {
+    doubts_.emplace_back(DoubtKind::kNoBehavior, "no step of the model leaves an initial state");
+  } else if (result.lacks_fair_behavior) {
+    const bool is_constrained = !model.constraints.empty() || !model.action_constraints.empty();
+    doubts_.emplace_back(DoubtKind::kNoFairBehavior, std::string("the specification has no fair behavior") +
+                                                         (is_constrained ? " within the constraints" : "") + ", so " +
+                                                         program_.liveness.front().name +
+                                                         " holds as any liveness property would");
+  }
+  const bool has_formula = !program_.invariants.empty() || !program_.action_properties.empty() ||
+                           !explored.checked->properties.empty() || !model.postconditions.empty() ||
+                           !model.possible.empty() || model.periodic ||
+                           (!has_states && !program_.spec->assumptions.empty());
+  const auto is_assertion = [&](resolve::ExprId id) {
+    return resolve::IsBuiltin(program_.expr(id), resolve::Builtin::kAssert);
+  };
+  if (has_formula || has_log || check_deadlock_.value_or(model.check_deadlock.value_or(false)) ||
+      std::ranges::any_of(ReachedExprs(program_, {program_.next}), is_assertion))
+    return;
+  doubts_.emplace_back(DoubtKind::kNothingChecked,
+                       std::string(names_.config_file.empty() ? "there is no model file, so " : "") +
+                           "no invariant and no property was checked");
+}
+
+}  // namespace kelpie::driver

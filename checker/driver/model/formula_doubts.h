@@ -1,0 +1,28 @@
+// The doubts that the text of a specification and its model file raises, whatever states it has.
+//
+//   const trace::Doubts doubts = FindFormulaDoubts(program, diagnostics, sources);
+#pragma once
+
+#include "checker/program/program.h"
+#include "trace/value/doubt.h"
+
+namespace kelpie::driver {
+
+// Adds no doubt twice, although each INSTANCE has its own copy of a formula.
+void AddDoubtAt(trace::DoubtKind kind, const tla::Place& place, std::string cause, trace::Doubts& doubts);
+
+// For `check` and `explore`. `diagnostics`: those of loading the program.
+[[nodiscard]] trace::Doubts FindFormulaDoubts(const program::Program& program,
+                                              const std::vector<tla::Diagnostic>& diagnostics,
+                                              const tla::SourceMap& sources);
+
+// Steps that an exploration lacks. They cannot hide a violation from `check`, which rejects such a step.
+void AddDoubtsOfNext(const program::Program& program, const tla::SourceMap& sources, trace::Doubts& doubts);
+
+// The expressions that evaluating `open` may reach, each once. With `enters`, the search goes only into the
+// expressions that it accepts, and not into the arguments of operators.
+[[nodiscard]] std::vector<resolve::ExprId> ReachedExprs(const program::Program& program,
+                                                        std::vector<resolve::ExprId> open,
+                                                        bool (*enters)(const resolve::Expr&) = nullptr);
+
+}  // namespace kelpie::driver

@@ -1,0 +1,236 @@
+"""A model that checks less than it seems to raises a doubt, and its corrected twin raises none."""
+
+import json
+import os
+import unittest
+from xml.etree import ElementTree
+
+from evidence_fixture import EvidenceTest, json_lines, run_verb
+
+KILN = r"""---- MODULE Kiln ----
+EXTENDS Integers, Sequences, FiniteSets, TLC, Json
+VARIABLES heat, tray
+vars == <<heat, tray>>
+Init == heat = 0 /\ tray = [pots |-> <<0, 0>>, door |-> [shut |-> TRUE]]
+Warm == heat < 3 /\ heat' = heat + 1
+Fire == Warm /\ UNCHANGED tray
+Cool == heat = 3 /\ heat' = 0 /\ UNCHANGED tray
+Next == %s
+Spec == Init /\ [][Next]_vars /\ WF_vars(Next)
+Safe == heat < 9
+Hot == <>(heat = 3)
+%s
+====
+"""
+SAFE = "SPECIFICATION Spec\nINVARIANT Safe\n"
+FAULTY_UPDATES = ("!.pot = 1", "!.door.shot = FALSE", "!.pots[heat + 1] = 1", "!.pots[1] = 1, !.pots[0] = 1")
+
+
+def kiln(model=SAFE, more="", step=r"Fire \/ Cool"):
+    return {"Kiln.tla": KILN % (step, more), "Kiln.cfg": model}
+
+
+def updating(update):
+    return rf"Cool \/ (Warm /\ tray' = [tray EXCEPT {update}])"
+
+
+def following(log, entry="Log[l]"):
+    return {"Kiln.cfg": "INIT Init\nNEXT Next\nCHECK_DEADLOCK FALSE\n", "Kiln.tla": f"""---- MODULE Kiln ----
+EXTENDS Integers, Sequences, TLC, Json, CSV
+VARIABLES door, l
+Lines(file) == SelectSeq(ndJsonDeserialize(file), LAMBDA e : "to" \\in DOMAIN e)
+Log == {log}
+Init == door = "shut" /\\ l = 1
+Next == l <= Len(Log) /\\ {entry}.to # door /\\ door' = {entry}.to /\\ l' = l + 1
+====
+"""}
+
+
+class ModelTest(EvidenceTest):
+    def explore(self, exit_code, *options):
+        return self.run_verb(exit_code, "explore", "Kiln.tla", *options)
+
+    def result(self, *options):
+        return json.loads(run_verb(self.folder, "explore", "Kiln.tla", "--json", *options).stdout)
+
+    def tlc(self, exit_code, *options, **more):
+        return self.run_verb(exit_code, "tlc", *options, "Kiln", **more)
+
+
+class Doubts(ModelTest):
+    def assert_doubt(self, code, files, *options):
+        with self.subTest(files=files):
+            self.write(files)
+            self.assertIn(f"[{code}]", self.explore(0, *options))
+            self.assertIn(f"--accept-doubt {code}\n", self.explore(2, "--strict", *options))
+            self.assertIn("(accepted)", self.explore(0, "--strict", "--accept-doubt", code, *options))
+
+    def assert_clean(self, files, *options):
+        self.write(files)
+        self.assertNotIn("warning", self.explore(0, "--strict", *options))
+
+    def test_a_pass_names_what_it_checked(self):
+        self.assert_clean(kiln(SAFE + "PROPERTY Hot\n"))
+        self.assertIn("checked: invariant Safe; property Hot; absence of deadlock\n", self.explore(0))
+        self.assertIn("checked: invariant Safe\n", self.explore(0, "--skip-liveness", "--deadlock", "off"))
+
+    def test_nothing_is_checked(self):
+        self.assert_doubt("nothing-checked", kiln("SPECIFICATION Spec\n"))
+        self.assert_doubt("nothing-checked", kiln("SPECIFICATION Spec\n"), "--simulate", "2")
+        self.assert_doubt("nothing-checked", kiln("SPECIFICATION Spec\nPROPERTY Hot\n"), "--skip-liveness")
+        self.assert_clean(kiln("SPECIFICATION Spec\nCHECK_DEADLOCK TRUE\n"))
+        self.assert_clean(kiln("SPECIFICATION Spec\n", step=r'Assert(heat < 9, "hot") /\ (Fire \/ Cool)'))
+
+    def test_no_behavior_is_left(self):
+        for bound in ("heat > 0", "heat < 1"):
+            self.assert_doubt("no-behavior", kiln(SAFE + "CONSTRAINT C\n", "C == " + bound))
+        self.assert_doubt("no-behavior", kiln(SAFE + "CONSTRAINT C\n", "C == heat > 0"), "--simulate", "2")
+        self.assert_doubt("no-behavior", kiln(step="Cool"), "--deadlock", "off")
+        live = SAFE + "PROPERTY Hot\n"
+        self.assert_doubt("no-fair-behavior", kiln(live + "CONSTRAINT C\n", "C == heat < 3"))
+        self.assert_doubt("no-fair-behavior", kiln(live + "ACTION_CONSTRAINT C\n", "C == heat' > heat"))
+        self.assert_doubt("no-fair-behavior", kiln("SPECIFICATION S\nPROPERTY Hot\nCHECK_DEADLOCK FALSE\n",
+                                                   r"S == Spec /\ WF_vars(Cool)", "Fire"))
+        self.assert_clean(kiln(live + "CONSTRAINT C\n", "C == heat < 6",
+                               r"Cool \/ (heat' = heat + 1 /\ UNCHANGED tray)"))
+
+    def test_a_formula_cannot_fail(self):
+        for code, formula in (("initial-property", "heat < 2"), ("constant-formula", "[](1 < 2)"),
+                              ("tautology", "WF_vars(Next)"), ("tautology", r"\A n \in 3..1 : <>(heat = n)")):
+            self.assert_doubt(code, kiln(SAFE + "PROPERTY P\n", "P == " + formula))
+        self.assert_doubt("constant-formula", kiln(SAFE + "INVARIANT P\n", "P == 1 < 2"))
+        for formula in (r"Init /\ [][Next]_vars", "[]Safe", "WF_vars(Cool)", r"WF_vars(Next) /\ Hot"):
+            self.assert_clean(kiln(SAFE + "PROPERTY P\n", "P == " + formula))
+        self.assert_clean(kiln(SAFE + "INVARIANT P\n", 'P == TLCGet("level") < 9'))
+
+    def test_an_action_contradicts_its_unchanged(self):
+        for action in (r"Warm /\ UNCHANGED vars", r"heat' = 7 /\ UNCHANGED <<tray, heat>>"):
+            self.assert_doubt("changed-and-unchanged", kiln(step=rf"Fire \/ Cool \/ ({action})"))
+        self.assert_clean(kiln(step=r"UNCHANGED tray /\ IF heat < 3 THEN Warm ELSE UNCHANGED heat"))
+
+    def test_except_outside_the_domain_is_found_by_every_search(self):
+        for update in FAULTY_UPDATES:
+            for options in ((), ("--workers", "3"), ("--no-caches",), ("--simulate", "2"), ("--checkpoint", "saved")):
+                self.assert_doubt("except-outside-domain", kiln(step=updating(update)), *options)
+        self.assertIn("STARTMSG 2144:3", self.tlc(0, "-tool"))
+        self.assert_clean(kiln(step=updating("!.pots[1 + (heat % 2)] = 1, !.door.shut = FALSE")))
+
+    def test_only_the_steps_of_a_counterexample_count(self):
+        for bound, is_met in ((2, False), (3, True)):
+            self.write(kiln(SAFE + "INVARIANT P\n", f"P == heat < {bound}", updating("!.pots[heat + 1] = 1")))
+            for workers in "13":
+                self.assertEqual("EXCEPT" in self.explore(1, "--strict", "--workers", workers), is_met)
+
+    def test_a_loaded_behavior_is_a_behavior(self):
+        for bound in (0, 2):
+            self.write(kiln(SAFE + "INVARIANT P\n", f"P == heat < {bound}"))
+            self.explore(1, "--dump-trace", f"{bound}.json")
+            self.assert_clean(kiln(), "--load-trace", f"{bound}.json")
+
+    def test_a_log_is_empty_or_unread(self):
+        self.write(following('Lines("a")'))
+        self.assert_doubt("empty-log", {"a": ""})
+        self.assert_doubt("empty-log", {"a": '{"noise": 1}\n'})
+        self.assert_doubt("unread-log", {"a": '{"to": "shut"}\n'})
+        self.assert_clean({"a": '{"to": "open"}\n'})
+        self.assert_doubt("unknown-cursor", {}, "--simulate", "1")
+
+    def test_check_has_those_that_apply_to_it(self):
+        self.write({"t.jsonl": json_lines({"updates": {"heat": heat}} for heat in (1, 2, 3, 0))})
+        for files, codes in ((kiln(), []), (kiln(step=updating("!.pot = 1")), ["except-outside-domain"]),
+                             (kiln(SAFE + "PROPERTY P\n", "P == heat < 2"), ["initial-property"]),
+                             (kiln(SAFE + "INVARIANT P\n", "P == TRUE"), ["constant-formula"])):
+            self.write(files)
+            result = self.check_json(2 if codes else 0, "t.jsonl", "--spec", "Kiln.tla", "--strict")
+            self.assertEqual([one["code"] for one in result["doubts"]], codes)
+
+    def test_each_report_fails_with_strict(self):
+        self.write(kiln("SPECIFICATION Spec\nPROPERTY Safe\n"))
+        result = self.result("--strict", "--junit", "r.xml", "--html", "r.html")
+        self.assertEqual((result["result"], result["limit"]["option"]), ("limit", "--strict"))
+        self.assertIn("initial-property", ElementTree.parse(self.folder / "r.xml").find(".//error").text)
+        self.assertIn("initial-property", (self.folder / "r.html").read_text())
+        self.assertEqual([(one["code"], one["line"]) for one in result["doubts"]], [("initial-property", 11)])
+        self.assertEqual(result["checked"]["properties"], ["Safe"])
+
+
+class FileLines(ModelTest):
+    def test_a_stuck_line_has_its_place_in_the_file(self):
+        self.write({"a": '{"n": 1}\r\n\r\n{"to": "open"}\r\n \n{"to": "open"}\n{"to": "open"}',
+                    "b": json_lines([{"to": "open", "t": 3}, {"to": "shut", "t": 4}]),
+                    "c": json_lines([{}, {}, {"to": "open", "t": 1}]),
+                    "d": json_lines([{}] + [{"to": {"to": "open"}}] * 2), "e": "to\nopen\nopen\n"})
+        for log, place in (('Lines("a")', "a:5"), ('Tail(Lines("a"))', "a:6"),
+                           (r'SortSeq(Lines("b") \o Lines("c"), LAMBDA x, y : x.t < y.t)', "b:1"),
+                           (r'[i \in 1..2 |-> Lines("d")[i].to]', "d:3"), ('Tail(CSVRead(<<"to">>, ",", "e"))', "e:3")):
+            self.write(following(log))
+            for options in ((), ("--workers", "2"), ("--no-caches",)):
+                self.assertIn(f"no step takes line 2 ({place})\n", self.explore(0, *options))
+        self.assertIn("line 1 is e:2", self.tlc(0, "-explain"))
+        self.assertEqual(self.result()["stuck"]["place"], {"file": "e", "line": 3})
+
+    def test_a_computed_entry_gets_no_place(self):
+        self.write(following(r'[i \in 1..2 |-> [to |-> Lines("a")[i].to]]'), {"a": '{}\n' + '{"to": "open"}\n' * 2})
+        self.assertIn("no step takes line 2\n", self.explore(0))
+
+
+class Tlc(ModelTest):
+    def test_a_property_of_the_command_line_is_read(self):
+        self.write(kiln(SAFE + "INVARIANT P\n", 'P == TLCGet("-Dglaze") = "a=b" => heat < 2'))
+        self.tlc(0)
+        self.assertNotIn("without effect", self.tlc(12, "-Dglaze=c", "-Dglaze=a=b", "-workers", "2"))
+        self.assertNotIn("ignored", self.explore(1, "-Dglaze=a=b"))
+
+    def test_a_larger_stack_takes_a_deeper_recursion(self):
+        for count in ("RECURSIVE F(_)\nF(n) == IF n = 0 THEN 0 ELSE 1 + F(n - 1)\nP == F(50000 + heat) > 0",
+                      "F[n \\in Nat] == IF n = 0 THEN 0 ELSE 1 + F[n - 1]\nP == F[50000 + heat] > 0"):
+            self.write(kiln(SAFE + "INVARIANT P\n", count))
+            self.assertIn("-Xss512m", self.tlc(75))
+            self.tlc(0, "-Xss512m", "-workers", "2")
+        for size in ("", "m", "2g", "1x", "-1"):
+            self.assertIn("-Xss needs", self.tlc(1, "-Xss" + size))
+
+    def test_the_option_of_a_hint_is_taken(self):
+        self.write(kiln(more=r"ASSUME Cardinality({2 * n : n \in 1..50}) = 50"))
+        self.assertIn("--max-set", self.tlc(10, "--max-set", "20"))
+        self.write(kiln(more="INSTANCE Glaze"), {"lib/Glaze.tla": "---- MODULE Glaze ----\n====\n"})
+        self.assertIn("--library", self.tlc(150))
+        self.tlc(0, "--library", "lib")
+
+    def test_auto_counts_the_allowed_processors(self):
+        self.write(kiln())
+        one = {min(os.sched_getaffinity(0))}
+        printed = self.tlc(0, "-workers", "auto", preexec_fn=lambda: os.sched_setaffinity(0, one))
+        self.assertIn("with 1 worker.", printed)
+
+    def test_the_record_of_the_specification_has_coverage(self):
+        self.write(kiln(SAFE + "POSTCONDITION P\n", r"""S == TLCGet("spec")
+P == /\ {<<a.coverage.generated, a.coverage.distinct>> : a \in S.actions \cup S.inits} = {<<3, 3>>, <<1, 0>>, <<1, 1>>}
+     /\ {v.coverage.distinct : v \in S.variables} = {1, 4}
+     /\ {i.coverage.count : i \in S.invariants} = {4}"""))
+        self.tlc(0, "-coverage", "1", "-workers", "2")
+        self.assertIn("no field coverage", self.tlc(10))
+
+    def test_modules_have_names_of_their_own(self):
+        inner = "---- MODULE Lid ----\nOn == 1\n====\n"
+        for text in (inner + "Lid == INSTANCE Lid\nTwo == INSTANCE Lid\nASSUME Lid!On = Two!On",
+                     "Lid == 1\n" + inner + "INSTANCE Lid\nASSUME On = Lid",
+                     inner + r"ASSUME \E Lid \in {1} : Lid = 1"):
+            self.write(kiln(more=text))
+            self.tlc(0)
+        self.write(kiln(more=inner + inner))
+        self.tlc(150)
+
+    def test_symmetry_is_the_group_that_the_set_generates(self):
+        turn = "(a :> b @@ b :> c @@ c :> d @@ d :> a)"
+        for group, count in (("Permutations({a, b, c, d})", 5), ("{%s}" % turn, 6), ("{}", 16),
+                             ("{%s, a :> b @@ b :> a}" % turn, 5),
+                             (r"Permutations({a, b}) \cup Permutations({c, d})", 9)):
+            self.write({"Kiln.cfg": "INIT Init\nNEXT Next\nSYMMETRY G\nCONSTANTS a = a b = b c = c d = d\n",
+                        "Kiln.tla": "---- MODULE Kiln ----\nEXTENDS TLC\nCONSTANTS a, b, c, d\nVARIABLE s\n"
+                                    "Init == s = {}\nNext == s' \\in SUBSET {a, b, c, d}\nG == %s\n====\n" % group})
+            self.assertIn(f", {count} distinct states found", self.tlc(0))
+
+
+if __name__ == "__main__":
+    unittest.main()
