@@ -131,9 +131,10 @@ bool BranchSearch::IsNewRound(const observe::PlannedStep& plan, std::size_t at, 
 
 void BranchSearch::Begin(std::size_t at, const Candidate& from) {
   const ObservedStep& step = (*steps_)[at];
-  if (bool is_impossible = false; !observe::ReadsAgree(step.reads, from.state, is_impossible)) {
-    Miss* const miss = NoteMiss(at, from, kGuarded, 0);
-    if (miss != nullptr && is_impossible) miss->impossible = observe::FirstReadMismatch(step.reads, from.state);
+  // Whether a path without a value is an error depends on the guards, so an explanation goes on to them.
+  if (bool is_impossible = false;
+      !observe::ReadsAgree(step.reads, from.state, is_impossible) && !(is_impossible && nearest_ != nullptr)) {
+    NoteMiss(at, from, kGuarded, 0);
     return;
   }
   const auto take = [&] { Take(at, from, nullptr); };

@@ -144,7 +144,9 @@ std::string NarrowCauseTitle(const CheckCase& c) {
     return "cannot be evaluated: " + FormulaText(r.error->span, c);
   if (r.verdict != refine::Verdict::kViolates || r.explanations.empty()) return CauseTitle(c);
   const std::string title = ViolationTitle(r.explanations.front(), c, false);
-  const std::string former = ViolationTitle(r.explanations.front(), c, true);
+  CheckCase released = c;
+  if (r.explanations.front().former) released.result.explanations = {*r.explanations.front().former};
+  const std::string former = ViolationTitle(released.result.explanations.front(), released, true);
   return former == title ? title : title + "\n" + former;
 }
 

@@ -55,6 +55,14 @@ class LoggedBranchTest(EvidenceTest):
                 self.assertIn("> best > 5 ", text)
                 self.assertEqual(text.count("\n  > "), 2, text)
 
+    def test_an_accepted_title_of_a_release_names_another_binding(self):
+        self.write({"A.tla": AUCTION.replace("BODY", BINDING).replace("COUNT", "60"), "A.cfg": "INIT Init NEXT Next",
+                    "run.jsonl": json_lines({"id": 1, "best": one} for one in (50, 440)),
+                    "known": "Take: best' = 10 * b.amount is false\n"},
+                   mapping("Entities == {event.id}\nMapping == " + RULES[0].replace("LINE", "event"), extends="A"))
+        self.assertIn("Take: b.amount > best is false", self.check(1, "run.jsonl", "--map", "M.tla"))
+        self.check(0, "run.jsonl", "--map", "M.tla", "--accept", "known")
+
     def test_the_search_for_the_binding_states_its_limit(self):
         _, text, *_ = self.reports(BINDING, (9000, 8000), 900, ("--max-explain", "8000"))
         self.assertIn("raise it with --max-explain", text)
@@ -79,7 +87,9 @@ class GuardedPathTest(EvidenceTest):
 
     def test_a_path_that_no_guard_protects_is_bad_input(self):
         for rule in (r"Peek(event.t) /\ view[event.t].v = 1", r"Read(1) /\ view'[1].v.w = 1",
-                     r"1 \in open /\ Peek(1) /\ view[event.t].v = 1"):
+                     r"1 \in open /\ Peek(1) /\ view[event.t].v = 1",
+                     r"\E t \in open : Peek(t) /\ view[1].v.w = 1", r"\E t \in open : Read(t) /\ view'[1].v.w = 1",
+                     r"\E t \in open : t < event.t /\ Peek(t) /\ view[event.t].v = 1"):
             self.assertIn("impossible-path", self.read(3, rule))
 
     def test_no_argument_is_ruled_out_whose_field_the_rule_also_compares(self):

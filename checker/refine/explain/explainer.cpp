@@ -278,8 +278,12 @@ void Explainer::ExplainMiss(const State& state, const ObservedStep& said, Explan
     if (ExplainUnclaimed(state, said, meter, enabled, explanation)) return;
   }
   auto logged = is_effect || !best.check ? FindLoggedBranch(stepper_, said, explanation) : std::nullopt;
-  if (logged && !(best.check && logged->is_in_disjunct))
+  if (logged && !(best.check && logged->is_in_disjunct)) {
+    Explanation former = explanation;
+    best.check ? ExplainEffect(state, said, best, former) : ExplainGuard(said, std::move(nearest), pinned, former);
+    explanation.former = std::make_shared<const Explanation>(std::move(former));
     return ExplainGuard(said, std::move(logged->nearest), pinned, explanation);
+  }
   if (!best.check) return ExplainGuard(said, std::move(nearest), pinned, explanation);
   explanation.check = *best.check;
   explanation.after = best.state;

@@ -42,7 +42,7 @@ bool IsPathPossible(const observe::StatePath& path, const Frontier& frontier, co
     bool is_impossible = false;
     return observe::ReadsAgree(any_value, state, is_impossible) || !is_impossible;
   };
-  if (NeedsSearchForGuards(step) || std::ranges::any_of(frontier, is_possible_in, &Candidate::state)) return true;
+  if (std::ranges::any_of(frontier, is_possible_in, &Candidate::state)) return true;
   constexpr std::uint64_t kWorkMax = 1'000'000;
   const eval::WorkLimit limit(kWorkMax);
   bool is_possible = false;
