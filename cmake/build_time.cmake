@@ -45,7 +45,7 @@ add_compile_options($<$<AND:$<CONFIG:Release>,$<NOT:$<BOOL:$<TARGET_PROPERTY:KEL
 set(kelpie_hot_state_sources
   "checker/(value|explore)/.*" "trace/(value|record)/.*"
   "checker/eval/(evaluator|interpreter|truth_counts|(cache|closure|expr|incremental)/.*)"
-  "checker/eval/action/(assignments|claimed_action|reads|successor_generator)"
+  "checker/eval/action/(assignments|claimed_action|path_reads|reads|successor_generator)"
   "checker/eval/modules/(folds|library|std_.*|text_pattern|tlc_runtime)"
   "checker/eval/modules/lib_(functions|kelpie|orders|relations|sequences|sets|subsequences)"
   "checker/refine/([^/]*|(backtrack|directed|footprint|order)/.*|coverage/(antecedents|coverage_tracker)|explain/(blame_window|history|writers))")

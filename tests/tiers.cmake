@@ -7,7 +7,7 @@ kelpie_tier(quick
   golden_machinery_test seeds_test tidy_test "(checker|simulate)_libraries" tla_.*_test
   # tests/checker
   "(value|json|tableau|expression|outside|differential|increment|random_models|simulator|growth|purity)_test"
-  "(name_|reduction_|loop_)?law_test" "(state_store|large_table|step_cache|expression_cache|predicate_memo)_test"
+  "(name_|reduction_|loop_)?law_test" "(state_store|large_table|step_cache|expression_cache|predicate_trees)_test"
   program_golden_test symbolic_.*_test register_history_test
   # the verbs
   "(inputs|outputs|search|strategy_law|length_law|report_law|meaning_diff|diff_law|pluscal|constants)_test"

@@ -149,11 +149,11 @@ void AddExploreOptions(trace::options::Command& command, ExploreArguments& o) {
   command.BeginGroup("Limits");
   command.Add("--max-states", o.explore.states_max, "distinct states; beyond a limit the result is inconclusive")
       .AtLeastOne();
-  command.Add("--max-memory", o.memory_mib, "MiB for states and values (default: half of the machine's memory)")
+  command.Add("--max-memory", o.memory_mib, "MiB for the search (default: half of the machine's memory)")
       .Range(1, std::int64_t{1} << 30)
       .ValueName("MIB");
   command
-      .Add("--spill", o.explore.spill_directory, "beyond --max-memory, keep the state tables in files in this folder")
+      .Add("--spill", o.explore.spill_directory, "to stay within --max-memory, keep states and values in files in this folder")
       .ValueName("DIR")
       .ExistingDirectory()
       .Needs("--max-memory");

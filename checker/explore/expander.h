@@ -8,10 +8,10 @@
 // Threads: one expander and one evaluator a thread.
 #pragma once
 
+#include <array>
 #include <optional>
 
-#include "checker/explore/cache/changed_value.h"
-#include "checker/explore/cache/step_plans.h"
+#include "checker/explore/cache/step_cache.h"
 #include "checker/explore/successor_checker.h"
 
 namespace kelpie::explore {
@@ -28,25 +28,28 @@ class Expander {
   [[nodiscard]] Expansion Expand(std::uint32_t index, std::uint32_t end, ExpansionLog& log);
 
   [[nodiscard]] SuccessorChecker& checker() { return checker_; }
+  [[nodiscard]] bool caches_steps() const { return cache_.has_value(); }
 
  private:
-  void FindAllSteps(std::uint32_t index, const eval::State& state, ExpansionLog& log);
-  void FindGroups(std::uint32_t index, std::uint32_t end, ExpansionLog& log);
-  // Evaluates. False: the expansion ends.
-  bool FindSteps(const StepPlan& plan, std::size_t index, ExpansionLog& log);
-  bool ReplaySteps(StepPlan& plan, std::size_t question, ExpansionLog& log);
-  void MakeNext(StepPlan& plan, std::size_t question, const PlannedStep& step);
+  static constexpr std::uint32_t kPlansMax = 16;
+
+  void FindAllSteps(std::uint32_t index, ExpansionLog& log);
+  void MakePlans(std::uint32_t first, std::uint32_t end);
+  void FollowPlan(StepPlan& plan, ExpansionLog& log);
+  // False: the expansion ends.
+  bool Evaluate(StepPlan& plan, const StepPlan::Question& question, ExpansionLog& log);
+  bool Replay(const StepPlan& plan, std::size_t begin, std::size_t end, ExpansionLog& log);
 
   eval::Evaluator& evaluator_;
   const program::Program& program_;
   StateStore& store_;
   eval::RunningExploration* const running_;
   SuccessorChecker checker_;
-  std::optional<StepPlans> plans_;  // absent: every step is evaluated
-  // Of the state that is expanded.
-  eval::State state_;
-  ChangedValue changed_;
-  eval::State next_;  // being replayed: the state but for what is assigned; empty: not needed yet
+  const Options options_;
+  std::optional<StepCache> cache_;  // absent: every step is evaluated
+  std::array<StepPlan, kPlansMax> plans_;
+  std::uint32_t first_planned_ = 0;
+  std::uint32_t planned_count_ = 0;
 };
 
 }  // namespace kelpie::explore

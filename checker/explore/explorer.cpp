@@ -40,12 +40,12 @@ class Exploration {
                  {.continues = options.continues,
                   .keeps_known = has_liveness_ || options.show_graph != nullptr || evaluator.counts_truths(),
                   .leaves_out_broken = leaves_out_broken_,
-                  .running = has_effects_ ? &running_ : nullptr},
+                  .running = has_effects_ ? &running_ : nullptr,
+                  .cache_bytes = CacheBytesOf(options) / worker_count_},
                  options.execute),
         main_(workers_.evaluator()),
         actions_(program_) {
-    probe_.row.resize(program_.spec->variables.size());
-    probe_.key_row.resize(workers_.checker().key_width());
+    kept_.behavior().bytes_left = [this](std::uint64_t wanted) { return memory_.BytesLeft(wanted); };
   }
 
   ExploreResult Run() {
@@ -66,7 +66,7 @@ class Exploration {
     result_.pairs = kept_.pairs().Named(program_);
     result_.is_one_worker = worker_count_ < options_.worker_count;
     result_.distinct_count = store_.size();
-    result_.memory_bytes = store_.memory_bytes();
+    result_.memory_bytes = store_.memory_bytes() + kept_.memory_bytes();
     result_.spilled_bytes = store_.spilled_bytes();
     result_.value_count = store_.value_count();
     result_.value_bytes = store_.values().memory_bytes();
@@ -130,7 +130,11 @@ class Exploration {
 
   bool CheckLiveness() {
     if (!has_liveness_) return true;
-    return liveness_judge_.JudgeAll(kept_.behavior(), !program_.model->symmetry, leaves_out_broken_);
+    try {
+      return liveness_judge_.JudgeAll(kept_.behavior(), !program_.model->symmetry, leaves_out_broken_);
+    } catch (const liveness::MemoryLimitReached&) {
+      return FailAtLimit(result_, "--max-memory", options_.memory_max >> 20);
+    }
   }
 
   bool CheckAssumptions() {
@@ -163,6 +167,7 @@ class Exploration {
         [&](const State& state) {
           running_.generated_count = ++result_.generated_count;
           goes_on = AddInitial(state) && IsWithinStates() && memory_.FitsWhole() && !IsOutOfTime();
+          if (goes_on) SplitIfDue();
           running_.LookAt(0);
           return goes_on;
         },
@@ -274,6 +279,7 @@ class Exploration {
       const auto [is_new, index] = Keep(step, parent);
       if (!is_new) throw BadCheckpoint{"two of its states are equal, or have the same VIEW"};
       if (parent == kNoParent) initial_.push_back(index);
+      SplitIfDue();
       return memory_.FitsWhole();
     };
     try {
@@ -304,6 +310,7 @@ class Exploration {
 
   [[gnu::always_inline]] bool ExpandOne(std::uint32_t index) {
     if (!IsWithinDepth(index) || (IsPauseDue() && !Pause())) return false;
+    SplitIfDue();
     expanding_ = index;
     if (has_effects_) running_.queue_count = store_.size() - expanded_count_ - 1;
     return MergeOne(index, workers_.ExpandAlone(index)) && memory_.Fits(let_go_);
@@ -326,7 +333,7 @@ class Exploration {
       const std::uint32_t at_once = workers_.states_at_once();
       const auto last = static_cast<std::uint32_t>(std::min<std::size_t>(store_.size(), std::size_t{first} + at_once));
       const bool merges_first =
-          found != nullptr && (memory_.is_due() || IsPauseDue() || found->has_values || last - first < at_once / 4 ||
+          found != nullptr && (memory_.is_due() || IsSplitDue() || IsPauseDue() || found->has_values || last - first < at_once / 4 ||
                                store_.level(first) >= options_.depth_max);
       if (merges_first) {
         if (!MergeAll(*std::exchange(found, nullptr))) return false;
@@ -334,6 +341,7 @@ class Exploration {
       }
       if (!IsWithinDepth(first) || (found == nullptr && !memory_.Fits(let_go_))) return false;
       if (found == nullptr && IsPauseDue() && !Pause()) return false;
+      SplitIfDue();
       bool goes_on = true;
       const Batch& next = workers_.Expand(first, last, [&] { goes_on = found == nullptr || MergeAll(*found); });
       if (!goes_on || !memory_.Fits({})) return false;
@@ -363,6 +371,14 @@ class Exploration {
 
   bool IsWithinDepth(std::uint32_t index) {
     return store_.level(index) < options_.depth_max || FailAtLimit(result_, "--depth", options_.depth_max);
+  }
+
+  [[nodiscard]] bool IsSplitDue() const { return store_.size() >= split_at_; }
+  // Only cached steps gain from columns, and a key needs whole values. Requires: if it is due, all has been merged.
+  void SplitIfDue() {
+    if (!IsSplitDue()) return;
+    split_at_ = SIZE_MAX;
+    if (workers_.caches_steps() && workers_.checker().is_plain() && store_.Split()) workers_.ForgetCodes();
   }
 
   // Of numbers and values of the store, but for those of states. Where threads share values nobody counts who has them.
@@ -427,14 +443,12 @@ class Exploration {
 
   // Of a state that is known by its key: there, or kept now.
   bool MergeRow(std::uint32_t index, resolve::DefinitionId definition, std::span<const std::uint32_t> row) {
-    const std::size_t width = probe_.row.size();
-    std::copy_n(row.begin(), width, probe_.row.begin());
-    std::copy(row.begin() + static_cast<std::ptrdiff_t>(width), row.end(), probe_.key_row.begin());
+    const auto key = row.begin() + static_cast<std::ptrdiff_t>(store_.layout().width());
+    probe_.row.assign(row.begin(), key);
+    probe_.key_row.assign(key, row.end());
     const bool is_new = store_.PutKeyedRow(probe_, index, LevelAfter(index));
     State elsewhere;
-    if (!is_new && probe_.is_other && has_liveness_) {
-      for (const std::uint32_t number : probe_.row) elsewhere.push_back(store_.value(number));
-    }
+    if (!is_new && probe_.is_other && has_liveness_) store_.Decode(probe_.row, elsewhere);
     return Reach(index, definition, NumberOf(probe_.found, index), elsewhere.empty() ? nullptr : &elsewhere);
   }
 
@@ -491,9 +505,10 @@ class Exploration {
   bool judges_on_the_way_ = false;  // liveness
   std::size_t expanded_count_ = 0;
   std::uint32_t expanding_ = 0;
+  std::size_t split_at_ = 256;  // states, which show the shapes
   // What was evaluated is not evaluated again when truths are counted; and evaluators of several threads begin anew
   // without their registers and what they have read.
-  MemoryWatch memory_{options_, store_, result_,
+  MemoryWatch memory_{options_, store_, kept_, result_,
                       !main_.counts_truths() && (worker_count_ == 1 || !RemembersMore(program_))};
   const std::function<void()> let_go_ = [this] { LetGo(); };
 };

@@ -14,6 +14,9 @@ GraphMaker::GraphMaker(eval::Evaluator& evaluator, std::uint64_t states_max, std
       key_(evaluator, false),
       store_(evaluator.program().spec->variables.size(), 1, key_.width()) {
   kept_.behavior().load = [this](std::uint32_t i, State& state) { store_.Load(i, state); };
+  kept_.behavior().bytes_left = [this](std::uint64_t) {
+    return memory_max_ - std::min(memory_max_, store_.memory_bytes() + kept_.memory_bytes());
+  };
 }
 
 eval::Status GraphMaker::Run() {
@@ -25,7 +28,7 @@ eval::Status GraphMaker::Run() {
   if (!error_ && status) error_ = status;
   for (std::uint32_t i = 0; i < store_.size() && !error_; ++i) {
     constexpr std::uint32_t kStatesBetweenLooks = 1024;
-    is_cut_by_memory_ = i % kStatesBetweenLooks == 0 && store_.memory_bytes() > memory_max_;
+    is_cut_by_memory_ = i % kStatesBetweenLooks == 0 && graph().bytes_left(0) == 0;
     is_cut_ = is_cut_by_memory_ || store_.size() > states_max_;
     if (is_cut_ || !Expand(i)) break;
   }

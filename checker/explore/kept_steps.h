@@ -67,6 +67,11 @@ class KeptSteps {
     state_begin_ = steps_.size();
   }
 
+  [[nodiscard]] std::uint64_t memory_bytes() const {
+    const auto bytes = [](const auto& list) { return list.capacity() * sizeof(list[0]); };
+    return bytes(steps_) + bytes(behavior_.initial) + bytes(behavior_.offsets) + bytes(behavior_.targets) +
+           bytes(behavior_.arrivals) + (arrivals_ ? arrivals_->memory_bytes() : 0);
+  }
   [[nodiscard]] std::span<const GraphStep> steps() const { return steps_; }
   [[nodiscard]] const ActionPairs& pairs() const { return pairs_; }
   [[nodiscard]] liveness::BehaviorGraph& behavior() { return behavior_; }

@@ -41,7 +41,7 @@ bool LivenessJudge::JudgeAll(const liveness::BehaviorGraph& graph, bool is_whole
   running_.LookAtUnknown();
   running_.behavior = nullptr;
   if (is_whole) return Judge(graph);
-  GraphMaker maker(evaluator_, options_.states_max, options_.memory_max, leaves_out_broken);
+  GraphMaker maker(evaluator_, options_.states_max, graph.bytes_left(0), leaves_out_broken);
   if (auto error = maker.Run()) return FailWithError(result_, *error);
   if (maker.is_cut_by_memory()) return FailAtLimit(result_, "--max-memory", options_.memory_max >> 20);
   if (maker.is_cut()) return FailAtLimit(result_, "--max-states", options_.states_max);
@@ -50,8 +50,12 @@ bool LivenessJudge::JudgeAll(const liveness::BehaviorGraph& graph, bool is_whole
 
 bool LivenessJudge::JudgePart(const liveness::BehaviorGraph& graph) {
   next_size_ = graph.size() * kGrowth;
-  const liveness::LivenessResult found = liveness::CheckLiveness(evaluator_, graph, options_.liveness);
-  return found.outcome != liveness::LivenessOutcome::kViolated || TellViolation(graph, found);
+  try {
+    const liveness::LivenessResult found = liveness::CheckLiveness(evaluator_, graph, options_.liveness);
+    return found.outcome != liveness::LivenessOutcome::kViolated || TellViolation(graph, found);
+  } catch (const liveness::MemoryLimitReached&) {
+    return true;
+  }
 }
 
 bool LivenessJudge::Judge(const liveness::BehaviorGraph& graph) {

@@ -1,9 +1,8 @@
 // Several predicates of states, or of steps, judged together; what is known of them is not asked again.
 //
-//   PredicateJudge invariants(evaluator, program::SplitInvariants(program));
-//   Result<std::optional<std::size_t>> broken = invariants.FirstFalse(state, row, &parent_state);
+//   PredicateJudge invariants(evaluator, program::SplitInvariants(program), coder, cache_bytes);
+//   Result<std::optional<std::size_t>> broken = invariants.FirstFalse(state, &parent, changed);
 //
-// A row has the numbers of a state's values (state_store.h), kNoNumber for a value that has none yet.
 // Answers are those of evaluating every predicate in order, errors included.
 // Cost: O(parts) where all is known.
 #pragma once
@@ -13,21 +12,18 @@
 #include <vector>
 
 #include "checker/eval/evaluator.h"
-#include "checker/explore/cache/predicate_memo.h"
 #include "checker/explore/cache/predicate_trees.h"
 
 namespace kelpie::explore {
 
-using Row = std::span<const std::uint32_t>;
-
 class PredicateJudge {
  public:
-  PredicateJudge(eval::Evaluator& evaluator, std::vector<program::PredicatePart> parts);
+  PredicateJudge(eval::Evaluator& evaluator, std::vector<program::PredicatePart> parts, const RowCoder& coder, std::size_t cache_bytes);
 
   // The source of the first part that is false; nothing when all hold. `known`: a state that satisfies them
-  // all; then only what reads a variable that differs is looked at.
-  [[nodiscard]] eval::Result<std::optional<std::size_t>> FirstFalse(const eval::State& state, Row row,
-                                                                    const eval::State* known);
+  // all; then only what reads a variable in `changed` is looked at.
+  [[nodiscard]] eval::Result<std::optional<std::size_t>> FirstFalse(LazyState& state, LazyState* known,
+                                                                    std::uint64_t changed);
   // Whether all parts are without effects, so that it does not matter whether they are evaluated.
   [[nodiscard]] bool is_pure() const { return is_pure_; }
   [[nodiscard]] bool is_empty() const { return parts_.empty(); }
@@ -35,11 +31,8 @@ class PredicateJudge {
  private:
   eval::Evaluator& evaluator_;
   std::vector<program::PredicatePart> parts_;
-  std::optional<bool> Known(std::size_t part, const eval::State& state, Row row);
-
-  std::vector<PredicateMemo> memos_;  // by part
+  std::vector<std::uint64_t> variables_;  // by part
   PredicateTrees trees_;
-  bool has_trees_ = false;  // of the state being judged: trees_ was told of it, which needs all of its numbers
   bool is_pure_ = true;
   std::vector<resolve::ExprId> asked_;  // of the state being judged; kept for its memory
   std::vector<std::size_t> asked_parts_;
@@ -48,11 +41,10 @@ class PredicateJudge {
 // Action properties [A]_v.
 class StepJudge {
  public:
-  explicit StepJudge(eval::Evaluator& evaluator);
+  StepJudge(eval::Evaluator& evaluator, const RowCoder& coder, std::size_t cache_bytes);
 
   // The index of the first property in Program::action_properties that the step breaks.
-  [[nodiscard]] eval::Result<std::optional<std::size_t>> FirstBroken(const eval::State& state, Row row,
-                                                                     const eval::State& next, Row next_row);
+  [[nodiscard]] eval::Result<std::optional<std::size_t>> FirstBroken(LazyState& state, LazyState& next);
 
  private:
   eval::Evaluator& evaluator_;

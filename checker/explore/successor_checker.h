@@ -25,32 +25,30 @@ class SuccessorChecker {
     // Where effects are seen, one state after the other is judged as TLC does: what it then has to tell.
     eval::RunningExploration* running = nullptr;
     std::size_t thread = 0;  // which one of the store's
+    // For the caches of this worker: a quarter for steps, a quarter for predicates, and half for symmetric images.
+    std::size_t cache_bytes = SIZE_MAX;
   };
   SuccessorChecker(eval::Evaluator& evaluator, StateStore& store, Options options);
 
   // `before`: one of the same program that was prepared; what it evaluated is not evaluated again.
   [[nodiscard]] eval::Status Prepare(const SuccessorChecker* before);
 
-  // Checks and logs one step from the state at `index`. False: the expansion ends. `is_looked_for`: FindRow has just
-  // shown that `next` is not in the store.
-  bool Take(std::uint32_t index, const eval::State& state, eval::State& next, resolve::DefinitionId definition,
-            bool is_looked_for, ExpansionLog& log);
+  // The following steps are those from the state at `index`. Its row lives until the next call.
+  void Begin(std::uint32_t index, Row row) {
+    parent_ = index;
+    state_.Reset(row);
+  }
+  [[nodiscard]] const eval::State& state() { return state_.values(); }
+  // Checks and logs one step. False: the expansion ends. `interns`: row() has no kNoNumber afterwards.
+  bool Take(eval::State& next, resolve::DefinitionId definition, bool interns, ExpansionLog& log);
+  // The same of a cached step, which leads to a row with this tag.
+  bool Take(std::span<const ColumnWrite> writes, std::uint32_t tag, resolve::DefinitionId definition,
+            ExpansionLog& log);
   // Judges an initial state, as a step without a parent.
   void JudgeInitial(const eval::State& state, JudgedStep& step, std::optional<eval::EvalError>& error);
 
-  // Looks a state up by the numbers of its values; found() is then its place in the store.
-  [[nodiscard]] bool FindRow(Row numbers, std::uint32_t tag) { return store_.FindRow(probe_, numbers, tag); }
-  [[nodiscard]] std::uint32_t found() const { return probe_.found; }
-  // The value numbers of the state that was looked up last.
+  // Of the state that the last evaluated step leads to.
   [[nodiscard]] Row row() const { return probe_.row; }
-  // True if a step to a stored state needs no Take as long as it satisfies the action properties.
-  [[nodiscard]] bool is_known_enough() const { return is_known_enough_; }
-  // False also if a property cannot be evaluated; Take reports why.
-  [[nodiscard]] bool SatisfiesProperties(const eval::State& state, Row numbers, const eval::State& next,
-                                         Row next_numbers) {
-    const auto broken = properties_.FirstBroken(state, numbers, next, next_numbers);
-    return broken.ok() && !broken.value();
-  }
 
   [[nodiscard]] bool is_plain() const { return key_.is_plain(); }
   [[nodiscard]] const StateKey& key() const { return key_; }
@@ -60,14 +58,13 @@ class SuccessorChecker {
   // Of a step to a state that waits.
   void LoadKey(JudgedStep& step) const;
   // False: an error, or what ends the expansion.
-  bool Judge(std::uint32_t index, const eval::State& state, eval::State& next, bool is_looked_for, JudgedStep& step);
-  bool JudgeState(std::uint32_t parent, const eval::State* parent_state, eval::State& next, bool is_looked_for,
-                  JudgedStep& step);
-  bool JudgeModel(std::uint32_t parent, const eval::State* from, const eval::State& next, bool is_stored,
-                  JudgedStep& step);
-  bool JudgeProperties(std::uint32_t index, const eval::State& state, const eval::State& next, JudgedStep& step);
-  bool JudgeInvariants(const eval::State& next, const eval::State* known, JudgedStep& step);
-  void Keep(const eval::State& next, std::uint32_t parent, JudgedStep& step);
+  bool TakeNext(resolve::DefinitionId definition, bool is_found, ExpansionLog& log);
+  bool Judge(bool is_found, JudgedStep& step);
+  bool JudgeState(bool is_found, JudgedStep& step);
+  bool JudgeModel(bool is_stored, JudgedStep& step);
+  bool JudgeProperties(JudgedStep& step);
+  bool JudgeInvariants(JudgedStep& step);
+  void Keep(JudgedStep& step);
   void LookAt(std::uint32_t level) const {
     if (options_.running != nullptr) options_.running->LookAt(level);
   }
@@ -88,8 +85,13 @@ class SuccessorChecker {
   PredicateJudge invariants_;
   StepJudge properties_;
   StateStore::Probe probe_;
-  bool numbers_new_ = false;  // a new state's values get numbers before it is judged
-  bool is_known_enough_ = false;
+  bool is_known_enough_ = false;  // a step to a stored state needs no check
+  RowDecoder decoder_;
+  // The step that is being checked.
+  std::uint32_t parent_ = kNoParent;
+  LazyState state_{decoder_};
+  LazyState next_{decoder_};
+  std::uint64_t changed_ = 0;             // SlotBit of each variable that may differ
   JudgedStep step_;                       // being taken
   std::optional<eval::EvalError> error_;  // of the step being judged
 };

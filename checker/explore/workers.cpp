@@ -31,10 +31,14 @@ eval::Status Workers::Prepare() {
 }
 
 void Workers::BeginAnew() {
+  for (const auto& clone : clones_) clone->BeginAnew(original_);
+  ForgetCodes();
+}
+
+void Workers::ForgetCodes() {
   alone_ = {};
   batches_ = {};
   for (std::size_t i = 0; i < workers_.size(); ++i) {
-    if (!clones_.empty()) clones_[i]->BeginAnew(original_);
     Expander::Options options = options_;
     options.thread = i;
     auto next = std::make_unique<Worker>(clones_.empty() ? *main_ : *clones_[i], store_, options);
@@ -56,8 +60,9 @@ const Batch& Workers::Expand(std::uint32_t first, std::uint32_t last, const std:
   bool is_first = true;
   for (std::size_t room = std::max(kRoomMin, open_.size() * steps_a_state_ * 2); !open_.empty(); room *= 4) {
     store_.BeginWork(room, execute_);
-    ExpandOpen(
-        batch, std::exchange(is_first, false) ? meanwhile : [] {});
+    do {
+      ExpandOpen(batch, std::exchange(is_first, false) ? meanwhile : [] {});
+    } while (store_.coder().WidenColumns());
     store_.EndWork();
   }
   std::size_t step_count = 0;

@@ -7,7 +7,9 @@
 // Memory: 2 bits for each atom and state, or each atom and step, that are asked about. AtomFailure stays in this room.
 #pragma once
 
+#include <algorithm>
 #include <functional>
+#include <utility>
 
 #include "checker/eval/evaluator.h"
 #include "checker/liveness/behavior_graph.h"
@@ -35,6 +37,8 @@ class AtomTruth {
     return bits != 0 ? bits == kTrue : EvaluateStep(atom, s, step, t);
   }
 
+  [[nodiscard]] std::uint64_t memory_bytes() const { return memory_bytes_; }
+
  private:
   [[gnu::noinline]] bool EvaluateState(eval::AtomId atom, std::uint32_t s) {
     return Put(Known(state_truth_, atom, graph_.size()), s, Evaluate(atom, s, nullptr));
@@ -43,25 +47,28 @@ class AtomTruth {
   [[gnu::noinline]] bool EvaluateStep(eval::AtomId atom, std::uint32_t s, std::uint64_t step, std::uint32_t t) {
     std::vector<std::uint8_t>& known = Known(step_truth_, atom, graph_.step_count() + graph_.size());
     const bool is_arrival = step < graph_.arrivals.size() && graph_.arrivals[step] != BehaviorGraph::kAtTarget;
-    const std::uint64_t number = is_arrival ? std::uint64_t{graph_.size()} + graph_.arrivals[step] : t;
-    if (number != next_number_) {
-      if (is_arrival) {
-        next_ = graph_.arrival(graph_.arrivals[step]);
-      } else {
-        graph_.load(t, next_);
-      }
-      next_number_ = number;
-    }
-    return Put(known, step, Evaluate(atom, s, &next_));
+    if (!is_arrival && (t == s || t % kLoadedMax != s % kLoadedMax)) return Put(known, step, Evaluate(atom, s, &Load(t)));
+    const eval::State next = is_arrival ? graph_.arrival(graph_.arrivals[step]) : graph_.state(t);
+    return Put(known, step, Evaluate(atom, s, &next));
   }
 
+  const eval::State& Load(std::uint32_t s) {
+    Loaded& loaded = loaded_[s % kLoadedMax];
+    if (std::exchange(loaded.number, s) != s) graph_.load(s, loaded.state);
+    return loaded.state;
+  }
+
+  static constexpr std::uint32_t kLoadedMax = 256;
   static constexpr std::uint8_t kTrue = 3;
   static constexpr std::uint8_t kFalse = 2;
   using ByAtom = std::vector<std::vector<std::uint8_t>>;
 
-  static std::vector<std::uint8_t>& Known(ByAtom& all, eval::AtomId atom, std::uint64_t size) {
+  std::vector<std::uint8_t>& Known(ByAtom& all, eval::AtomId atom, std::uint64_t size) {
     if (all.size() <= atom) all.resize(atom + 1);
-    if (all[atom].empty()) all[atom].resize(size / 4 + 1);
+    if (all[atom].empty()) {
+      all[atom].resize(size / 4 + 1);
+      memory_bytes_ += all[atom].size();
+    }
     return all[atom];
   }
   static std::uint8_t Get(const ByAtom& all, eval::AtomId atom, std::uint64_t i) {
@@ -73,12 +80,8 @@ class AtomTruth {
   }
 
   bool Evaluate(eval::AtomId atom, std::uint32_t s, const eval::State* next) {
-    if (s != state_number_) {
-      graph_.load(s, state_);
-      state_number_ = s;
-    }
     if (look_at_) look_at_(s);
-    const auto holds = evaluator_.HoldsAtom(atom, state_, next);
+    const auto holds = evaluator_.HoldsAtom(atom, Load(s), next);
     if (!holds.ok()) throw AtomFailure{holds.error(), s};
     return holds.value();
   }
@@ -88,11 +91,13 @@ class AtomTruth {
   const std::function<void(std::uint32_t)>& look_at_;
   ByAtom state_truth_;
   ByAtom step_truth_;
-  // What was asked about last is likely to be asked about again.
-  std::uint32_t state_number_ = UINT32_MAX;
-  std::uint64_t next_number_ = UINT64_MAX;  // arrivals behind the states
-  eval::State state_;
-  eval::State next_;
+  std::uint64_t memory_bytes_ = 0;
+  // Each atom of the fairness is asked about the same few states in turn.
+  struct Loaded {
+    std::uint32_t number = UINT32_MAX;
+    eval::State state;
+  };
+  std::vector<Loaded> loaded_ = std::vector<Loaded>(std::min(graph_.size(), kLoadedMax));
 };
 
 }  // namespace kelpie::liveness

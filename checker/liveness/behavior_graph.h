@@ -14,6 +14,9 @@
 
 namespace kelpie::liveness {
 
+// A search needs more than BehaviorGraph::bytes_left.
+struct MemoryLimitReached {};
+
 struct BehaviorGraph {
   std::function<void(std::uint32_t, eval::State&)> load;  // a state by its number; cost: O(variables)
   std::vector<std::uint32_t> initial;
@@ -24,6 +27,8 @@ struct BehaviorGraph {
   static constexpr std::uint32_t kAtTarget = UINT32_MAX;
   std::vector<std::uint32_t> arrivals;
   std::function<eval::State(std::uint32_t)> arrival;
+  // How much memory a search of the graph may take, given how much it asks for. Absent: any amount.
+  std::function<std::uint64_t(std::uint64_t)> bytes_left;
 
   [[nodiscard]] eval::State state(std::uint32_t number) const {
     eval::State loaded;

@@ -40,6 +40,7 @@ class Components {
   // Inside(Place): does the place belong to the part?
   Components(Product& product, Marks marks, Inside inside)
       : product_(product), marks_(std::move(marks)), inside_(std::move(inside)) {}
+  ~Components() { product_.ReturnBytes(counted_bytes_); }
 
   // Visits the components that the roots reach, until a visitor says false.
   template <typename Visit>
@@ -64,6 +65,15 @@ class Components {
     mark.order = mark.low = ++order_;
     open_.push_back(p);
     path_.push_back({.from = p});
+    if (order_ % 4096 == 0) CountBytes();
+  }
+
+  // Dense marks were counted before they were made.
+  void CountBytes() {
+    constexpr std::size_t kBytesOfMark = std::is_same_v<Marks, SparsePlaces> ? 56 : 0;
+    const std::uint64_t bytes =
+        path_.capacity() * sizeof(Product::Cursor) + 2 * open_.capacity() * sizeof(Place) + order_ * kBytesOfMark;
+    product_.CountBytes(bytes - std::exchange(counted_bytes_, bytes));
   }
 
   template <typename Visit>
@@ -105,6 +115,7 @@ class Components {
   std::vector<Product::Cursor> path_;
   std::vector<Place> open_;
   std::vector<Place> finished_;  // the last component
+  std::uint64_t counted_bytes_ = 0;
   std::uint32_t order_ = 0;
   std::uint32_t component_ = 0;
 };

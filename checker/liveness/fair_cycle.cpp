@@ -24,6 +24,7 @@ class CycleFinder {
 
   std::optional<Lasso> Run() {
     const auto everywhere = [](Place) { return true; };
+    product_.CountBytes(product_.place_count() * sizeof(PlaceMark));
     Components<DensePlaces, bool (*)(Place)> all(product_, DensePlaces(product_.place_count()), everywhere);
     (void)all.Run(product_.Initial(), [&](const std::vector<Place>& component) {
       const Place first = component.front();

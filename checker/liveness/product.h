@@ -28,6 +28,12 @@ class Product {
   [[nodiscard]] std::uint32_t StateOf(Place p) const { return static_cast<std::uint32_t>(p / tableau_.nodes.size()); }
   [[nodiscard]] const TableauNode& NodeOf(Place p) const { return tableau_.nodes[p % tableau_.nodes.size()]; }
   [[nodiscard]] std::size_t promise_count() const { return tableau_.promise_count; }
+  // A search is about to take this much more memory. May throw MemoryLimitReached.
+  void CountBytes(std::uint64_t bytes) {
+    const std::uint64_t wanted = (search_bytes_ += bytes) + truth_.memory_bytes();
+    if (graph_.bytes_left && wanted > graph_.bytes_left(wanted)) throw MemoryLimitReached();
+  }
+  void ReturnBytes(std::uint64_t bytes) { search_bytes_ -= bytes; }
 
   [[nodiscard]] std::vector<Place> Initial() {
     std::vector<Place> places;
@@ -98,6 +104,7 @@ class Product {
   const BehaviorGraph& graph_;
   const Tableau& tableau_;
   AtomTruth& truth_;
+  std::uint64_t search_bytes_ = 0;
 };
 
 }  // namespace kelpie::liveness

@@ -120,10 +120,10 @@ std::optional<int> ReadCommandLine(const CommandLine& line, Settings& settings, 
   command.Add("--allow-write", outside.write_folder, "let the specification write files in this folder")
       .ValueName("DIR");
   command.AddFlag("--allow-exec", outside.may_execute, "let the specification run programs (IOExec)");
-  command.Add("--max-memory", memory_mib, "MiB for states and values (default: half of the machine's memory)")
+  command.Add("--max-memory", memory_mib, "MiB for the search (default: half of the machine's memory)")
       .Range(1, std::int64_t{1} << 30)
       .ValueName("MIB");
-  command.Add("--spill", settings.explore.spill_directory, "beyond --max-memory, keep the state tables in this folder")
+  command.Add("--spill", settings.explore.spill_directory, "to stay within --max-memory, keep states and values in this folder")
       .ValueName("DIR")
       .ExistingDirectory()
       .Needs("--max-memory");

@@ -2,11 +2,14 @@
 
 #include <sys/mman.h>
 
+#include <algorithm>
 #include <array>
 #include <atomic>
+#include <bit>
 #include <cstdlib>
 #include <new>
 
+#include "checker/value/block_source.h"
 #include "checker/value/large_blocks.h"
 #include "checker/value/value_work.h"
 
@@ -28,22 +31,24 @@ constexpr bool kIsPooled = true;
 
 constexpr std::size_t kStep = 16;
 constexpr std::size_t kClassCount = 33;  // 0: malloc's; else blocks of class * kStep bytes
+// Only a BlockSource has larger blocks: class kClassCount + n has those of 2^n bytes.
+constexpr std::size_t kListCount = kClassCount + 64;
 constexpr std::size_t kChunkBytes = std::size_t{64} << 10;
 
 struct FreeBlock {
   FreeBlock* next;
 };
-using Lists = std::array<FreeBlock*, kClassCount>;
+using Lists = std::array<FreeBlock*, kListCount>;
 
 // What threads left behind, list by list.
-std::array<std::atomic<FreeBlock*>, kClassCount> left_blocks;
+std::array<std::atomic<FreeBlock*>, kListCount> left_blocks;
 
 thread_local constinit Lists lists{};
 
 // Gives the lists of a thread to others when it ends; values that die after it only begin new ones.
 struct Leaver {
   ~Leaver() {
-    for (std::size_t i = 1; i < kClassCount; ++i) {
+    for (std::size_t i = 1; i < kListCount; ++i) {
       if (lists[i] == nullptr) continue;
       FreeBlock* last = lists[i];
       while (last->next != nullptr) last = last->next;
@@ -58,26 +63,26 @@ struct Leaver {
 
 // Blocks are looked at anywhere, and there are many: once a thread has taken some chunks, further ones lie in large
 // pages, so that a look does not miss the processor's table of pages as well (checker/explore/store/large_memory.h).
-void* TakeChunk() {
+void* TakeChunk(std::size_t bytes) {
   constexpr std::size_t kPageBytes = std::size_t{2} << 20;
   constexpr std::size_t kSmallChunks = 32;
   static thread_local std::size_t count = 0;
   static thread_local char* page = nullptr;
   static thread_local std::size_t used = kPageBytes;
-  if (count < kSmallChunks) {
-    ++count;
-    return std::malloc(kChunkBytes);
-  }
-  if (used == kPageBytes) {
-    page = static_cast<char*>(std::aligned_alloc(kPageBytes, kPageBytes));
+  BlockSource* const source = block_source.load(std::memory_order_acquire);
+  if (source == nullptr && (count++ < kSmallChunks || bytes > kChunkBytes)) return std::malloc(bytes);
+  if (bytes >= kPageBytes) return source->TakePages(bytes);
+  if (used + bytes > kPageBytes) {
+    used = kPageBytes;
+    page = static_cast<char*>(source != nullptr ? source->TakePages(kPageBytes) : std::aligned_alloc(kPageBytes, kPageBytes));
     if (page == nullptr) return nullptr;
 #ifdef MADV_HUGEPAGE
     (void)madvise(page, kPageBytes, MADV_HUGEPAGE);
 #endif
     used = 0;
   }
-  used += kChunkBytes;
-  return page + used - kChunkBytes;
+  used += bytes;
+  return page + used - bytes;
 }
 
 // Cuts a chunk into blocks, unless others left some.
@@ -85,10 +90,11 @@ void* TakeChunk() {
   static thread_local const Leaver leaver;
   FreeBlock* left = left_blocks[size_class].exchange(nullptr, std::memory_order_acquire);
   if (left == nullptr) {
-    const std::size_t bytes = size_class * kStep;
-    auto* chunk = static_cast<char*>(TakeChunk());
+    const std::size_t bytes = size_class < kClassCount ? size_class * kStep : std::size_t{1} << (size_class - kClassCount);
+    const std::size_t chunk_bytes = std::max(bytes, kChunkBytes);
+    auto* chunk = static_cast<char*>(TakeChunk(chunk_bytes));
     if (chunk == nullptr) throw std::bad_alloc();
-    for (std::size_t at = kChunkBytes / bytes * bytes; at != 0; at -= bytes) {
+    for (std::size_t at = chunk_bytes / bytes * bytes; at != 0; at -= bytes) {
       left = new (chunk + at - bytes) FreeBlock{left};
     }
   }
@@ -105,14 +111,17 @@ std::uint8_t BlockPool::ClassOf(std::size_t bytes) {
 
 void* BlockPool::Take(std::size_t bytes, std::uint8_t& size_class) {
   block_bytes += bytes;
-  const std::size_t wanted = size_class = ClassOf(bytes);
+  std::size_t wanted = size_class = ClassOf(bytes);
   if (wanted == 0) {
     if (bytes >= kLargeBlockBytes) {
       if (void (*const notify)() = on_large_block.load(std::memory_order_relaxed)) notify();
     }
-    void* memory = std::malloc(bytes);
-    if (memory == nullptr) throw std::bad_alloc();
-    return memory;
+    if (!kIsPooled || bytes == 0 || block_source.load(std::memory_order_relaxed) == nullptr) {
+      void* memory = std::malloc(bytes);
+      if (memory == nullptr) throw std::bad_alloc();
+      return memory;
+    }
+    wanted = size_class = static_cast<std::uint8_t>(kClassCount + std::bit_width(bytes - 1));
   }
   FreeBlock* block = lists[wanted];
   if (block == nullptr) [[unlikely]]

@@ -5,12 +5,14 @@
 //
 // Each thread has lists of free blocks, without locks; what a thread leaves when it ends is taken over by the next one
 // that needs blocks. A block may be given back by another thread than took it. Memory: never given back to the system,
-// used again. Larger blocks, and all of them under sanitizers, which look at each by itself, are malloc's.
+// used again. Larger blocks, and all of them under sanitizers, which look at each by itself, are malloc's,
+// unless there is a block_source.
 // Cost: a few loads and stores; malloc and free were a tenth of an exploration (README.md).
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 
 namespace kelpie::eval {
 
@@ -29,10 +31,15 @@ struct PoolAllocator {
   template <typename Other>
   PoolAllocator(const PoolAllocator<Other>&) {}  // NOLINT: implicit, as allocators are
   [[nodiscard]] T* allocate(std::size_t count) {
-    std::uint8_t size_class = 0;
+    std::uint8_t size_class = BlockPool::ClassOf(count * sizeof(T));
+    if (size_class == 0) return std::allocator<T>().allocate(count);
     return static_cast<T*>(BlockPool::Take(count * sizeof(T), size_class));
   }
-  void deallocate(T* block, std::size_t count) { BlockPool::Give(block, BlockPool::ClassOf(count * sizeof(T))); }
+  void deallocate(T* block, std::size_t count) {
+    const std::uint8_t size_class = BlockPool::ClassOf(count * sizeof(T));
+    if (size_class == 0) return std::allocator<T>().deallocate(block, count);
+    BlockPool::Give(block, size_class);
+  }
   friend bool operator==(PoolAllocator, PoolAllocator) { return true; }
 };
 

@@ -9,7 +9,7 @@
 #include <random>
 
 #include "checker/explore/explorer.h"
-#include "checker/explore/store/value_table.h"
+#include "checker/explore/store/state_store.h"
 #include "load_program.h"
 
 namespace kelpie::explore::predicate_trees_test {
@@ -38,8 +38,9 @@ TEST_P(Predicates, AgreeWithTheEvaluator) {
   const auto program = Invariant(GetParam());
   eval::Evaluator evaluator(program, {}, {});
   const std::vector<program::PredicatePart> parts = program::SplitInvariants(*program);
-  PredicateTrees trees(evaluator, parts);
-  ValueTable values;
+  StateStore store(2);
+  StateStore::Probe probe;
+  std::optional<PredicateTrees> trees(std::in_place, evaluator, parts, store.coder());
   std::mt19937 engine(5);
   std::size_t known_count = 0;
   for (int i = 0; i < 3'000; ++i) {
@@ -50,16 +51,20 @@ TEST_P(Predicates, AgreeWithTheEvaluator) {
       if (engine() % 2 == 0) elements.push_back(Value::Sequence({Value::Int(element), Value::Int(1)}));
     }
     State state = {Value::Sequence(std::move(items)), Value::SetFromSorted(std::move(elements))};
-    std::vector<std::uint32_t> row;
-    for (Value& value : state) {
-      row.push_back(values.Intern(value));
-      value = values.value(row.back());
+    if (i == 1'500) {  // the second half has a column for each entry of f
+      ASSERT_TRUE(store.Split());
+      trees.emplace(evaluator, parts, store.coder());
     }
-    trees.Begin(state, row);
+    (void)store.Put(probe, state, nullptr, kNoParent, nullptr, 1);
+    RowDecoder decoder(store.coder());
+    LazyState lazy(decoder);
+    lazy.Reset(probe.row);
+    trees->Begin(lazy);
     for (std::size_t part = 0; part < parts.size(); ++part) {
       const auto wanted = evaluator.Holds(parts[part].expr, &state);
       ASSERT_TRUE(wanted.ok());
-      const std::optional<bool> truth = trees.Holds(part);
+      const std::optional<bool> truth = trees->Holds(part);
+      if (!truth) trees->Keep(part, wanted.value());
       ASSERT_EQ(truth.value_or(wanted.value()), wanted.value()) << eval::ToString(state[0]) << eval::ToString(state[1]);
       known_count += truth ? 1 : 0;
     }

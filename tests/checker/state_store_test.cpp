@@ -89,17 +89,19 @@ TEST(StateStoreTest, FindsWhatWasAdded) {
   second[0] = Value::Int(2);
   ASSERT_FALSE(store.Find(probe, second, 0, &first));
   EXPECT_EQ(probe.row[0], kNoNumber);
-  EXPECT_EQ(probe.row[1], store.row(0)[1]);
+  std::vector<std::uint32_t> first_row;
+  store.LoadRow(0, first_row);
+  EXPECT_EQ(probe.row[1], first_row[1]);
   store.Add(probe, second, 0, 2);
   EXPECT_EQ(store.size(), 2U);
   EXPECT_TRUE(store.Find(probe, {Value::Int(2), Nested(1)}, kNoParent, nullptr));
   EXPECT_EQ(probe.found, 1U);
   EXPECT_EQ(store.parent(1), 0U);
   std::vector<std::uint32_t> row = probe.row;
-  EXPECT_TRUE(store.FindRow(probe, row, TagOf(SumOf(row))));
+  EXPECT_TRUE(store.FindChanged(probe, 0, std::array{ColumnWrite{0, row[0]}, ColumnWrite{1, row[1]}}, TagOf(SumOf(row))));
   EXPECT_EQ(probe.found, 1U);
   std::swap(row[0], row[1]);
-  EXPECT_FALSE(store.FindRow(probe, row, TagOf(SumOf(row))));
+  EXPECT_FALSE(store.FindChanged(probe, 0, std::array{ColumnWrite{0, row[0]}, ColumnWrite{1, row[1]}}, TagOf(SumOf(row))));
 }
 
 TEST(StateStoreTest, EqualValuesBecomeTheStoresObjects) {
@@ -234,21 +236,24 @@ TEST(StateStoreTest, SeveralThreadsGoOnAfterACollection) {
   for (std::int64_t round = 0; round < 6; ++round) {
     const auto make = [round](std::int64_t i) { return State{Value::Int(round), Nested(round * kStates + i)}; };
     store.BeginWork(kStates * 4);
-    std::vector<std::thread> threads;
-    for (std::size_t t = 0; t < kThreads; ++t) {
-      threads.emplace_back([&, t] {
-        StateStore::Probe probe;
-        probe.thread = t;
+    const auto find_all = [&](std::size_t t) {
+      StateStore::Probe probe;
+      probe.thread = t;
+      try {
         for (std::int64_t i = 0; i < kStates; ++i) {
           // Most of what is found is not kept, and all threads find the same.
           State state = make(i);
-          if (store.FindShared(probe, state, kNoParent, nullptr)) continue;
-          store.NumberNew(probe, state);
-          if (i % 4 == 0) store.Add(probe, state, kNoParent, 1);
+          if (!store.FindShared(probe, state, kNoParent, nullptr, true) && i % 4 == 0) store.Add(probe, state, kNoParent, 1);
         }
-      });
-    }
-    for (std::thread& thread : threads) thread.join();
+      } catch (const NoRoom&) {
+        EXPECT_EQ(round, 0);  // the second column overflows once
+      }
+    };
+    do {
+      std::vector<std::thread> threads;
+      for (std::size_t t = 0; t < kThreads; ++t) threads.emplace_back(find_all, t);
+      for (std::thread& thread : threads) thread.join();
+    } while (store.coder().WidenColumns());
     store.EndWork();
     StateStore::Probe probe;
     for (std::int64_t i = 0; i < kStates; i += 4) {
@@ -289,10 +294,7 @@ void AddByThreads(std::size_t width, const std::function<State(std::int64_t)>& m
           for (std::int64_t k = 0; k < kStates; ++k) {
             const std::int64_t i = (k * (t % 2 == 0 ? 7 : 11) + static_cast<std::int64_t>(t) * 500) % kStates;
             State state = make(i);
-            if (!store.FindShared(probe, state, kNoParent, nullptr)) {
-              if (width > 1) store.NumberNew(probe, state);
-              store.Add(probe, state, kNoParent, 1);
-            }
+            if (!store.FindShared(probe, state, kNoParent, nullptr, width > 1)) store.Add(probe, state, kNoParent, 1);
             found[t][i] = probe.found;
           }
         } catch (const NoRoom&) {

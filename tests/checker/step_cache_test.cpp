@@ -10,7 +10,7 @@
 #include <random>
 
 #include "checker/explore/explorer.h"
-#include "checker/explore/store/value_table.h"
+#include "checker/explore/store/state_store.h"
 #include "load_program.h"
 
 namespace kelpie::explore::step_cache_test {
@@ -32,22 +32,21 @@ using Read = std::function<void(eval::Reads&)>;
 class Cached {
  public:
   explicit Cached(std::size_t slot_count, std::optional<std::uint32_t> elements_of = {}, bool is_cachable = true)
-      : groups_{{.is_cachable = is_cachable, .elements_of = elements_of}}, cache_(groups_, slot_count) {}
+      : store_(slot_count), groups_{{.is_cachable = is_cachable, .elements_of = elements_of}} {}
 
-  std::span<StepCache::Question> Ask(State state) {
+  // Returns the questions without an answer.
+  std::vector<StepCache::Question> Ask(State state, std::size_t bytes_max = SIZE_MAX) {
     state_ = std::move(state);
-    row_.clear();
-    for (Value& value : state_) {
-      row_.push_back(values_.Intern(value));
-      value = values_.value(row_.back());
-    }
-    cache_.ForgetWhatIsFull();
-    cache_.Ask(state_, row_, questions_);
-    return {questions_.begin(), questions_.size()};
+    StateStore::Probe probe;
+    (void)store_.FindShared(probe, state_, kNoParent, nullptr, true);
+    plan_.row = probe.row;
+    cache_.ForgetIfFull(bytes_max);
+    cache_.Ask(plan_);
+    return plan_.questions;
   }
-  // Remembers what `read` reads of the state asked for last, and one step that gives slot 0 the value of this number.
+  // Remembers what `read` reads of the state asked for last, and one step that gives slot 0 this code.
   void Remember(const StepCache::Question& question, std::uint32_t number, const Read& read) {
-    eval::Reads* reads = cache_.Begin(question);
+    eval::Reads* reads = Begin(question);
     read(*reads);
     reads->SetAll(0);
     for (std::uint32_t slot = 1; slot < state_.size(); ++slot) reads->SetUnchanged(slot);
@@ -61,21 +60,19 @@ class Cached {
   }
   // What is known of the group's one question; kNoNumber: nothing.
   std::uint32_t Find(State state) {
-    const auto questions = Ask(std::move(state));
-    return questions.size() == 1 ? NumberIn(questions[0].answer) : kNoNumber;
+    return Ask(std::move(state)).empty() ? Written() : kNoNumber;
   }
-  static std::uint32_t NumberIn(StepAnswer* answer) {
-    return answer != nullptr && answer->changes().size() == 1 ? answer->changes()[0].number : kNoNumber;
-  }
+  // By the only step that is known of the state asked for last.
+  std::uint32_t Written() const { return plan_.writes.size() == 1 ? plan_.writes[0].code : kNoNumber; }
+  eval::Reads* Begin(const StepCache::Question& question) { return cache_.Begin(plan_.row, question); }
   StepCache& cache() { return cache_; }
 
  private:
-  ValueTable values_;
+  StateStore store_;
   std::vector<eval::StepGroup> groups_;
-  StepCache cache_;
-  ReusedList<StepCache::Question> questions_;
+  StepCache cache_{groups_, store_.coder(), 0};
+  StepPlan plan_;
   State state_;
-  std::vector<std::uint32_t> row_;
 };
 
 void ReadAll(eval::Reads& reads) { reads.AddWhole(0); }
@@ -128,34 +125,25 @@ TEST(StepCacheTest, AsksForEachElement) {
   ASSERT_EQ(first.size(), 2U);
   cached.Remember(first[1], 22, nothing);
   const auto second = cached.Ask({SetOf({0, 2, 3})});
-  ASSERT_EQ(second.size(), 3U);
-  EXPECT_EQ(Cached::NumberIn(second[0].answer), kNoNumber);
-  EXPECT_EQ(Cached::NumberIn(second[1].answer), 22U);
-  EXPECT_EQ(Cached::NumberIn(second[2].answer), kNoNumber);
+  ASSERT_EQ(second.size(), 2U);
+  EXPECT_EQ(second[0].element->as_int(), 0);
+  EXPECT_EQ(cached.Written(), 22U);
+  EXPECT_EQ(second[1].element->as_int(), 3);
+  EXPECT_EQ(second[1].step_count, 1U);
 }
 
-// Answers of one state are used one after the other, while others are remembered.
-TEST(StepCacheTest, AnswersStayUntilTheNextStateBegins) {
-  constexpr std::uint32_t kCount = 600'000;
-  Cached cached(1, 0);
-  cached.Remember(cached.Ask({SetOf({0})})[0], 77, ReadAll);
-  const auto before = cached.Ask({SetOf({0})});
-  StepAnswer* answer = before[0].answer;
-  StepCache::Question question = before[0];
-  const Read read = [](eval::Reads&) {};
-  for (std::uint32_t i = 1; i < kCount; ++i) {
-    question.way.element = i;
-    cached.Remember(question, 1, read);
-  }
-  EXPECT_EQ(Cached::NumberIn(answer), 77U);
-  EXPECT_EQ(cached.Find({SetOf({0})}), kNoNumber);  // there was no room for so many
+TEST(StepCacheTest, ForgetsWhenItIsFull) {
+  Cached cached(1);
+  for (std::uint32_t i = 0; i < 500; ++i) cached.Remember({Value::Int(i)}, i, ReadAll);
+  EXPECT_TRUE(cached.Ask({Value::Int(7)}, 100'000).empty());
+  EXPECT_EQ(cached.Ask({Value::Int(7)}, 1'000).size(), 1U);
 }
 
 TEST(StepCacheTest, ThatThereIsNoStepIsAnAnswer) {
   Cached cached(1);
   const auto questions = cached.Ask({Value::Int(1)});
   ASSERT_EQ(questions.size(), 1U);
-  cached.cache().Begin(questions[0])->AddWhole(0);
+  cached.Begin(questions[0])->AddWhole(0);
   cached.cache().End();
   EXPECT_TRUE(cached.Ask({Value::Int(1)}).empty());
   EXPECT_EQ(cached.Ask({Value::Int(2)}).size(), 1U);
@@ -164,24 +152,15 @@ TEST(StepCacheTest, ThatThereIsNoStepIsAnAnswer) {
 TEST(StepCacheTest, AnAnswerThatWasNotEndedIsNone) {
   Cached cached(1);
   const auto questions = cached.Ask({Value::Int(1)});
-  cached.cache().Begin(questions[0])->SetAll(0);
+  cached.Begin(questions[0])->SetAll(0);
   cached.cache().AddStep(resolve::DefinitionId{7}, {Value::Int(1)}, std::vector<std::uint32_t>{1});
-  EXPECT_EQ(cached.Ask({Value::Int(1)})[0].answer, nullptr);
-}
-
-TEST(StepCacheTest, ValuesWithoutANumberStandInIt) {
-  Cached cached(1);
-  cached.Remember({Value::Int(42)}, kNoNumber, ReadAll);
-  StepAnswer* answer = cached.Ask({Value::Int(42)})[0].answer;
-  ASSERT_NE(answer, nullptr);
-  EXPECT_EQ(answer->PartsOf(answer->changes()[0]).front().value.as_int(), 42);
+  EXPECT_EQ(cached.Ask({Value::Int(1)}).size(), 1U);
 }
 
 TEST(StepCacheTest, WhatIsNotCachableIsNotWanted) {
   Cached cached(1, {}, false);
   const auto questions = cached.Ask({Value::Int(1)});
   ASSERT_EQ(questions.size(), 1U);
-  EXPECT_EQ(questions[0].answer, nullptr);
   EXPECT_FALSE(questions[0].is_wanted);
 }
 
@@ -219,11 +198,10 @@ TEST(StepCacheTest, ForgetsRatherThanGrow) {
   std::size_t known_count = 0;
   for (int i = 0; i < 600'000; ++i) {
     const auto number = static_cast<std::uint32_t>(engine() % (i % 2 == 0 ? 1'000 : 400'000));
-    const auto questions = cached.Ask({Value::Int(number)});
-    ASSERT_EQ(questions.size(), 1U);
-    if (questions[0].answer != nullptr) {
+    const auto questions = cached.Ask({Value::Int(number)}, 1'000'000);
+    if (questions.empty()) {
       ++known_count;
-      ASSERT_EQ(Cached::NumberIn(questions[0].answer), number);
+      ASSERT_EQ(cached.Written(), number);
     } else if (questions[0].is_wanted) {
       cached.Remember(questions[0], number, ReadAll);
     }

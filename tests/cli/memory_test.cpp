@@ -93,10 +93,30 @@ TEST_F(Memory, TablesInFilesGiveTheSameCounts) {
   }
 }
 
-TEST_F(Memory, ValuesStayInMemoryAndCount) {
+TEST_F(Memory, ValuesCountUnlessTheyAreSpilled) {
+  EXPECT_EQ(Explore({Values(), "--max-memory", "8", "--json"}).json()["limit"]["option"], "--max-memory");
   const VerbRun run = Explore({Values(), "--max-memory", "8", "--spill", folder_.string(), "--json"});
-  EXPECT_EQ(run.exit, 2);
-  EXPECT_EQ(run.json()["limit"]["option"], "--max-memory");
+  EXPECT_EQ(run.exit, 0);
+  EXPECT_EQ(run.json()["states_distinct"], 300'001);
+}
+
+TEST_F(Memory, TheGraphAndTheSearchOfLivenessCount) {
+  Write("Ring.cfg", "SPECIFICATION Spec\nPROPERTY Returns\n");
+  const std::string ring = Write("Ring.tla", R"(---- MODULE Ring ----
+EXTENDS Integers
+VARIABLES x, y
+Next == x' = (x + 1) % 200 /\ \E d \in 0..19 : y' = (y + d) % 200
+Spec == x = 0 /\ y = 0 /\ [][Next]_<<x, y>> /\ WF_x(x' = (x + 1) % 200)
+Returns == []<>(x = 0)
+====
+)");
+  EXPECT_EQ(Explore({ring, "--max-memory", "4", "--workers", "1", "--skip-liveness"}).exit, 0);
+  for (const int mib : {4, 8}) {
+    const json result = Explore({ring, "--max-memory", std::to_string(mib), "--workers", "1", "--json"}).json();
+    EXPECT_EQ(result["limit"]["option"], "--max-memory");
+    EXPECT_EQ(result["states_distinct"] == 40'000, mib == 8);
+  }
+  EXPECT_EQ(Explore({ring, "--max-memory", "16", "--workers", "1"}).exit, 0);
 }
 
 TEST_F(Memory, ADirectoryThatTakesNoFilesIsAnError) {

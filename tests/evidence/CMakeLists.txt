@@ -82,3 +82,6 @@ kelpie_test(presentation_laws_test SOURCES presentation_laws_test.cpp presentati
 kelpie_link_optimised_first(presentation_laws_test)
 kelpie_law(presentation_laws_long_test OF presentation_laws_test FILTER *HoldForEverySeed SECONDS 90)
 kelpie_law(draft_laws_long_test OF evidence_draft_laws_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/draft_laws_test.py)
+kelpie_covers(evidence_leaf_rows_law_test PATHS checker/explore/ checker/eval/)
+kelpie_law(leaf_rows_law_nightly_test OF evidence_leaf_rows_law_test
+  COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/leaf_rows_law_test.py -k _law_the_)

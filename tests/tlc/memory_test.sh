@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Memory that runs out below --max-memory is a limit.
+# Memory that runs out below --max-memory is a limit, and --spill avoids it.
 # usage: memory_test.sh CHECKER
 set -euo pipefail
 checker=$1
@@ -28,3 +28,17 @@ expect() {
 expect 2 explore
 expect 2 explore --workers 2
 expect 152 tlc
+
+# Spilled values, small and large, take none of the process's own memory.
+cat >Sets.tla <<'END'
+---- MODULE Sets ----
+EXTENDS Naturals
+VARIABLES n, s
+Init == n = 0 /\ s = {}
+Next == n' = (n + 1) % 150000 /\ s' = {n + 2 * i : i \in 0..(n % 100)}
+====
+END
+echo 'INIT Init NEXT Next' >Sets.cfg
+ulimit -d 110000
+if "$checker" explore Sets.tla; then exit 1; fi
+"$checker" explore Sets.tla --max-memory 40 --spill . | grep '150001 distinct'

@@ -1,11 +1,15 @@
 #include "checker/eval/action/assignments.h"
 
+#include <array>
 #include <bit>
 #include <optional>
 #include <utility>
+#include <vector>
 
+#include "checker/eval/expr/enumeration.h"
 #include "checker/eval/expr/functions.h"
 #include "checker/eval/expr/membership.h"
+#include "checker/eval/expr/sets.h"
 #include "checker/eval/interpreter.h"
 #include "checker/value/model_value.h"
 
@@ -39,6 +43,55 @@ bool IsPinned(const Interpreter& in, std::uint32_t slot) {
   return is_union ? own->WithElement(element) : own->WithoutElement(element);
 }
 
+// An update reads the value that it replaces. Requires: `key`, the first of the path, is an argument of the function.
+void ReadUpdatedPath(Interpreter& in, std::uint32_t slot, const Value& function, const Value& key,
+                     const program::Update& update, Value* f) {
+  std::array<Value, Reads::kPathMax> path = {key};
+  const std::size_t length_max = in.now().reads->is_split(slot) ? std::min(update.path.size(), path.size()) : 1;
+  std::size_t length = 1;
+  for (const Value* part = function.Apply(key); length < length_max && part->is_function(); ++length) {
+    path[length] = in.Eval(update.path[length], f);
+    part = path[length].is_lazy() ? nullptr : part->Apply(path[length]);
+    if (part == nullptr) break;
+  }
+  in.now().reads->AddPath(slot, Reads::PlaceKind::kAt, std::span(path).first(length));
+}
+
+// Evaluates [x \in S |-> e] for a split variable, and records the reads of each entry apart. Whatever one entry leaves
+// in a memo is forgotten, because the next user of the memo would not record its reads.
+std::optional<Value> ConstructByEntry(Interpreter& in, std::uint32_t slot, NodeId id, Value* f) {
+  const auto binders = in.code().bound(in.node(id));
+  const auto is_finite = [&](const Binder& binder) { return IsFinite(in, binder.set, f); };
+  if (!std::ranges::all_of(binders, is_finite)) return std::nullopt;
+  const Value domain = DomainOf(in, binders, f, id);
+  if (domain.size() == 0 || domain.size() > Reads::kEntriesMax) return std::nullopt;
+  std::vector<SlotId> unset_memos;
+  for (const SlotId captured : in.CapturedSlots(id)) {
+    if (f[captured].is_lazy()) return std::nullopt;  // it has memos of its own
+    if (f[captured].is_unset()) unset_memos.push_back(captured);
+  }
+  Reads& reads = *in.now().reads;
+  const std::uint32_t first_entry = reads.entry_count();
+  ValueBuilder entries(domain.size());
+  for (const Value& key : domain.items()) {
+    const std::uint64_t generation = std::exchange(in.now().generation, in.NewGeneration());
+    bool has_failed = false;
+    reads.BeginEntry();
+    try {
+      BindArgument(in, binders, key, f);
+      entries.Add(in.Finite(in.node(id).a, f));
+    } catch (const EvalFailure&) {
+      has_failed = true;  // the caller evaluates the whole, and meets the error there
+    }
+    reads.EndEntry();
+    in.now().generation = generation;
+    for (const SlotId memo : unset_memos) f[memo] = Value::Unset();
+    if (has_failed) return std::nullopt;
+  }
+  reads.SetAll(slot, first_entry);
+  return entries.TakeFunction(domain);
+}
+
 // Nothing: it is not made of the variable's own value part by part, or not in a way that is known here. What was read
 // until then is read again by who evaluates it as a whole.
 std::optional<Value> ChangedValue(Interpreter& in, std::uint32_t slot, NodeId id, Value* f) {
@@ -59,7 +112,7 @@ std::optional<Value> ChangedValue(Interpreter& in, std::uint32_t slot, NodeId id
         const Value& key = in.Ref(update.path[0], f, scratch);
         // Whether a key outside the DOMAIN is an error depends on all of the DOMAIN.
         if (key.is_lazy() || value.IndexOf(key) == Value::kNowhere) return std::nullopt;
-        in.now().reads->AddAt(slot, key);
+        ReadUpdatedPath(in, slot, value, key, update, f);
         in.now().reads->change(slot).parts.push_back({Reads::PartKind::kAt, key});
         value = UpdateAt(in, std::move(value), update, 0, f);
         if (value.is_lazy()) return std::nullopt;
@@ -106,7 +159,9 @@ Value GivenValue(Interpreter& in, std::uint32_t slot, NodeId id, Value* f) {
   if (in.now().reads == nullptr || !in.now().notes_changes) return in.Finite(id, f);
   if (in.now().state != nullptr) {
     in.now().reads->SetUnchanged(slot);
-    if (std::optional<Value> changed = ChangedValue(in, slot, id, f)) return std::move(*changed);
+    const bool is_by_entry = in.node(id).op == Opcode::kFunction && in.now().reads->is_split(slot);
+    std::optional<Value> made = is_by_entry ? ConstructByEntry(in, slot, id, f) : ChangedValue(in, slot, id, f);
+    if (made) return std::move(*made);
   }
   Value value = in.Finite(id, f);
   in.now().reads->SetAll(slot);

@@ -8,6 +8,8 @@
 
 #include "checker/eval/analysis/code_footprint.h"
 #include "checker/eval/expr/enumeration.h"
+#include "checker/eval/expr/membership.h"
+#include "checker/eval/expr/sets.h"
 #include "checker/eval/interpreter.h"
 
 namespace kelpie::eval {
@@ -56,6 +58,59 @@ void ForEachBound(Interpreter& in, const Node& node, std::size_t index, std::siz
   });
 }
 
+// The arguments of the functions or records in a set, each with the set of its values. Empty for any other set.
+std::vector<std::pair<Value, NodeId>> ComponentsOfType(Interpreter& in, NodeId set, Value* f) {
+  const Node& type = in.node(DescriptionOf(in, set));
+  std::vector<std::pair<Value, NodeId>> components;
+  if (type.op == Opcode::kRecordSet) {
+    for (const NodeId field : in.code().list(type))
+      components.emplace_back(in.literals()[type.a + components.size()], field);
+  } else if (type.op == Opcode::kFunctionSet && IsFinite(in, type.a, f)) {
+    const Value domain = in.Finite(type.a, f);
+    if (!domain.is_set()) return {};
+    for (const Value& key : domain.items()) components.emplace_back(key, type.b);
+  }
+  return components;
+}
+
+// Splits a test of membership in a constant type into at most `leaves_max` tests of its parts, and tests of sizes.
+void PlanType(Interpreter& in, const GroupPlace& place, std::size_t leaves_max, Value* f,
+              std::vector<GroupPlace>& places) {
+  places.push_back(place);
+  if (place.path.size() == Reads::kPathMax) return;
+  const auto components = ComponentsOfType(in, place.node, f);
+  if (components.size() > leaves_max) return;
+  places.back().size = components.size();
+  for (const auto& [key, set] : components) {
+    GroupPlace part = place;
+    part.node = set;
+    part.path.push_back(key);
+    PlanType(in, part, leaves_max / components.size(), f, places);
+  }
+}
+
+bool IsTypeOfVariable(Interpreter& in, const Node& node, Value* f) {
+  if (node.op != Opcode::kIn || in.node(node.a).op != Opcode::kVariable) return false;
+  CodeFootprint type(in.code());
+  type.Add(node.b);
+  if (!type.is_clean() || !type.variables().empty()) return false;
+  const std::size_t count = ComponentsOfType(in, node.b, f).size();
+  return count > 0 && count <= Reads::kEntriesMax;
+}
+
+// Only the whole test can tell a value that is not of the type from one that cannot be compared with it.
+Result<bool> HoldsPartOfType(Interpreter& in, const GroupPlace& place, Value* f) {
+  const Value* value = &in.now().state[*place.variable];
+  for (const Value& key : place.path) value = value != nullptr && value->is_function() ? value->Apply(key) : nullptr;
+  if (in.now().reads != nullptr)
+    in.now().reads->AddPath(*place.variable, place.size > 0 ? Reads::PlaceKind::kSize : Reads::PlaceKind::kAt,
+                            place.path);
+  if (value != nullptr && (place.size > 0 ? value->is_function() && value->size() == place.size
+                                          : Contains(in, place.node, f, *value, place.node)))
+    return true;
+  return EvalError{ErrorKind::kType, "a part of the variable is not of its type", {}, {}, {}};
+}
+
 // False: there are too many.
 bool PlanPredicate(Interpreter& in, NodeId id, GroupPlace& place, Value* f, std::vector<GroupPlace>& places) {
   constexpr std::size_t kPredicateGroupsMax = 64;  // each is asked by itself
@@ -79,8 +134,15 @@ bool PlanPredicate(Interpreter& in, NodeId id, GroupPlace& place, Value* f, std:
                  [&](GroupPlace& inner) { return goes_on = PlanPredicate(in, node.a, inner, f, places); });
     return goes_on;
   }
-  places.push_back(place);
-  places.back().node = id;
+  GroupPlace group = place;
+  group.node = id;
+  if (IsTypeOfVariable(in, node, f)) {
+    group.node = node.b;
+    group.variable = in.node(node.a).a;
+    PlanType(in, group, Reads::kEntriesMax, f, places);
+  } else {
+    places.push_back(std::move(group));
+  }
   return places.size() <= kPredicateGroupsMax;
 }
 
@@ -198,6 +260,7 @@ Result<bool> GroupPlanner::HoldsGroup(ExprId predicate, std::size_t group, const
     in_.now().next_from = next != nullptr ? static_cast<std::uint32_t>(state.size()) : 0;
     for (const auto& [slot, value] : place.bindings) f[slot] = value;
     for (const SlotId slot : place.cleared) f[slot] = Value::Unset();
+    if (place.variable) return HoldsPartOfType(in_, place, f);
     return in_.Test(place.node, f);
   } catch (EvalFailure& failure) {
     return std::move(failure.error);

@@ -22,6 +22,11 @@ struct GroupPlace {
   std::vector<SlotId> cleared;  // of the operators on the way
   std::vector<NodeId> inlines;  // those operators, outermost first
   std::vector<NodeId> counts;   // the kCount nodes on the way
+  // A part of `variable \in Type`: the value at `path` is a function with `size` arguments, or else is in the set
+  // `node`.
+  std::optional<std::uint32_t> variable;
+  std::vector<Value> path;
+  std::size_t size = 0;
 };
 
 class GroupPlanner {

@@ -32,10 +32,11 @@ struct alignas(64) Closure {
   NodeId id = kNoNode;
   std::uint32_t a = 0;  // operands, in the form that the functions above expect
   std::uint32_t b = 0;
-  std::uint32_t site = 0;     // index in Compiled::cache_sites, if the expression cache wraps this node
-  bool can_find = false;      // false: `find` always returns null
-  bool is_stable = false;     // what `find` returns stays valid while other nodes are evaluated
-  mutable Value number = {};  // the last result of `find`, if it computes one
+  std::uint32_t site = 0;           // index in Compiled::cache_sites, if the expression cache wraps this node
+  bool can_find = false;            // false: `find` always returns null
+  bool is_stable = false;           // what `find` returns stays valid while other nodes are evaluated
+  mutable bool is_touched = false;  // a constant set whose parts were evaluated without an error
+  mutable Value number = {};        // the last result of `find`, if it computes one
 };
 
 // Returns the closures by NodeId. Cost: O(nodes).

@@ -5,6 +5,7 @@
 #include <new>
 #include <optional>
 
+#include "checker/eval/action/path_reads.h"
 #include "checker/eval/closure/general.h"
 #include "checker/eval/closure/tuple_key.h"
 #include "checker/eval/expr/arithmetic.h"
@@ -125,6 +126,14 @@ const Value* FindEntryOfNextVariable(Interpreter& in, const Closure& self, Value
     return ApplyWatched(*now.reads, self.a + now.next_from, now.next[self.a], *argument);
   in.WatchNext(self.a);
   return ApplyQuickly(now.next[self.a], *argument);
+}
+
+// Closure::a is the distance to the path without its last argument.
+template <typename Argument>
+const Value* FindPathOfVariable(Interpreter& in, const Closure& self, Value* f) {
+  if (in.now().reads != nullptr) [[unlikely]]
+    return ReadPath(in, self.id, f, PathArguments::kFind);
+  return Application::Run<ChildOperand, Argument>(in, self, f);
 }
 
 // While reads are recorded, a variable is left to the general function, which records only the entry that it needs.
@@ -283,6 +292,11 @@ Closure::Find LeafFinder(const Node& node, Closure& self) {
 }
 
 Closure::Find ApplicationFinder(const Code& code, const Node& node, Closure& self) {
+  if (IsPathOfVariable(code, self.id)) {
+    self.a = self.id - node.a;
+    return WithOperand(code, self, node.b, self.b,
+                       []<typename Argument>(Argument) { return FindPathOfVariable<Argument>; });
+  }
   const Node& function = code.node(node.a);
   if (function.op != Opcode::kVariable && function.op != Opcode::kNextVariable)
     return ForOperands<Application>(code, self);

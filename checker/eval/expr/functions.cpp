@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "checker/eval/action/path_reads.h"
 #include "checker/eval/expr/enumeration.h"
 #include "checker/eval/expr/large_functions.h"
 #include "checker/eval/expr/membership.h"
@@ -122,6 +123,9 @@ const Value& ApplyRef(Interpreter& in, NodeId id, const Node& node, Value* f, Va
   }
   if (in.now().reads != nullptr && function_node.op == Opcode::kVariable && in.now().state != nullptr) [[unlikely]]
     return ApplyVariableWatched(in, id, node, f, scratch);
+  if (in.now().reads != nullptr && IsPathOfVariable(in.code(), id)) [[unlikely]] {
+    if (const Value* const value = ReadPath(in, id, f, PathArguments::kEvaluate)) return *value;
+  }
   if (in.now().reads != nullptr && (function_node.op == Opcode::kMemo || function_node.op == Opcode::kExcept))
       [[unlikely]] {
     const Value argument = in.Finite(node.b, f);

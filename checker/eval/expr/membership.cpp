@@ -313,7 +313,7 @@ bool ContainsValue(Interpreter& in, const Value& set, const Value& value, NodeId
 }
 
 // Evaluates what making the set would evaluate, so that its errors are met as TLC meets them.
-void Touch(Interpreter& in, NodeId id, Value* f) {
+static void TouchParts(Interpreter& in, NodeId id, Value* f) {
   const Node& node = in.node(id);
   switch (node.op) {
     case Opcode::kInterval:
@@ -370,6 +370,15 @@ void Touch(Interpreter& in, NodeId id, Value* f) {
   }
   Value scratch;
   (void)SetRef(in, id, f, scratch);
+}
+
+void Touch(Interpreter& in, NodeId id, Value* f) {
+  const Closure& closure = in.closure(id);
+  if (closure.is_touched) return;
+  TouchParts(in, id, f);
+  const Node& node = in.node(id);
+  closure.is_touched = (node.is_fixed_set() || node.op == Opcode::kOnce) && !node.has_effects() &&
+                       in.options().use_caches && !in.options().counts_truths;
 }
 
 // What the fields of a type are asked, in a function whose frame is small: numbers, and names in constant sets.

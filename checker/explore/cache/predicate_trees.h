@@ -1,13 +1,14 @@
 // The truth of predicates, remembered by the places of the state that they read.
 //
-//   PredicateTrees trees(evaluator, parts);
-//   trees.Begin(state, row);
-//   if (const std::optional<bool> truth = trees.Holds(part)) ...
+//   PredicateTrees trees(evaluator, parts, coder);
+//   trees.Begin(state);
+//   if (const std::optional<bool> truth = trees.Holds(part)) ... else trees.Keep(part, Evaluate());
 //
 // A part is taken apart where it can be (Evaluator::PredicateGroups): what is to hold of every process depends on a few
 // places of one, so that its truth has been met before in almost every new state. What is not known is evaluated, and
 // noted with what it read. A part whose truths are seldom known rests, and is the caller's to evaluate.
-// Requires: as PlaceNumbers. Memory: about kBytesMax. Threads: one.
+// So is one that cannot be taken apart, whose truth is then kept by all the variables in its text.
+// Memory: at most about kBytesMax. Threads: one.
 #pragma once
 
 #include <optional>
@@ -15,42 +16,47 @@
 #include <vector>
 
 #include "checker/eval/evaluator.h"
-#include "checker/explore/cache/place_tree.h"
+#include "checker/explore/cache/decision_trees.h"
 #include "checker/explore/cache/resting.h"
+#include "checker/explore/store/row_decoder.h"
 
 namespace kelpie::explore {
 
 class PredicateTrees {
  public:
-  PredicateTrees(eval::Evaluator& evaluator, std::span<const program::PredicatePart> parts,
-                 PlaceNumbers::Of of = PlaceNumbers::Of::kStates);
+  // `state_count`: 2 if the parts are about steps.
+  PredicateTrees(eval::Evaluator& evaluator, std::span<const program::PredicatePart> parts, const RowCoder& coder,
+                 std::size_t bytes_max = kBytesMax, std::uint32_t state_count = 1);
 
-  // The state that is asked from now on; it and its row live until the next one.
-  void Begin(const eval::State& state, std::span<const std::uint32_t> row);
-  // The same of the state after it, where the parts are of steps.
-  void BeginNext(const eval::State& next, std::span<const std::uint32_t> row);
+  // The state or step that is asked from now on. Requires: LazyState::is_coded.
+  void Begin(LazyState& state, LazyState* next = nullptr);
   // Nothing: it is to be evaluated as a whole, which may be an error.
   [[nodiscard]] std::optional<bool> Holds(std::size_t part);
+  // The result of that evaluation, of a part about states.
+  void Keep(std::size_t part, bool truth);
 
  private:
   static constexpr std::size_t kBytesMax = std::size_t{16} << 20;
   struct Part {
-    resolve::ExprId expr;
-    bool is_planned = false;
-    bool is_in_use = false;
-    std::vector<PlaceTree> groups;
-    Resting resting;
+    program::PredicatePart formula;
+    DecisionTrees::Root first_root = kNoNumber;  // of its groups; kNoNumber: it has none yet
+    std::uint32_t group_count = 0;
+    bool is_whole = false;
+    bool is_wanted = false;  // by Keep
+    Resting resting = {};
   };
 
   void Plan(Part& part);
-  std::optional<bool> Ask(Part& part, std::size_t group);
+  std::optional<bool> Ask(const Part& part, std::uint32_t group);
 
   eval::Evaluator& evaluator_;
+  const std::size_t bytes_max_;
   std::vector<Part> parts_;
-  PlaceNumbers places_;
-  const eval::State* state_ = nullptr;
-  const eval::State* next_ = nullptr;
-  eval::Reads reads_;
+  RowPlaces places_;
+  DecisionTrees trees_;
+  LazyState* state_ = nullptr;
+  LazyState* next_ = nullptr;
+  std::vector<std::uint32_t> step_row_;
 };
 
 }  // namespace kelpie::explore

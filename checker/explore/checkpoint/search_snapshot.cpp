@@ -84,7 +84,7 @@ void SearchSnapshot::Save(ValueWriter& out) const {
   out.Number(store.size());
   for (std::uint32_t i = 0; i < store.size(); ++i) {
     SaveIndex(store.parent(i), out);
-    for (const std::uint32_t number : store.row(i)) out.Value(store.value(number));
+    out.State(store.state(i));
   }
   out.Number(expanded_count);
   out.Number(result.generated_count);

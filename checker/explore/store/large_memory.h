@@ -47,10 +47,10 @@ class LargeMemory {
   void MoveToFiles(std::string directory) { directory_ = std::move(directory); }
   [[nodiscard]] bool is_in_files() const { return !directory_.empty(); }
   [[nodiscard]] std::size_t file_bytes() const { return file_bytes_; }
-
- private:
+  // Requires: is_in_files. May throw SpillFailure.
   [[nodiscard]] void* TakeFile(std::size_t bytes);
 
+ private:
   std::string directory_;
   std::unordered_map<void*, std::size_t> files_;  // bytes, by where they are mapped
   std::size_t file_bytes_ = 0;

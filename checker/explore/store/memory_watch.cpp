@@ -23,18 +23,34 @@ bool MemoryWatch::IsTimeToLook() {
   return true;
 }
 
+std::uint64_t MemoryWatch::UsedBytes() const {
+  return store_.memory_bytes() + kept_.memory_bytes() + CacheBytesOf(options_);
+}
+
+std::optional<eval::EvalError> MemoryWatch::Spill() {
+  if (options_.spill_directory.empty() || store_.is_in_files()) return std::nullopt;
+  return store_.MoveToFiles(options_.spill_directory);
+}
+
+std::uint64_t MemoryWatch::BytesLeft(std::uint64_t wanted) {
+  if (store_.is_at_work()) return left_when_idle_;
+  const auto left = [this] { return options_.memory_max - std::min(options_.memory_max, UsedBytes()); };
+  if (wanted > left()) (void)Spill();  // a failure leaves too little, which is the limit
+  return left();
+}
+
 bool MemoryWatch::IsWithinLimit() {
-  if (store_.memory_bytes() <= options_.memory_max) return true;
-  if (!options_.spill_directory.empty() && !store_.is_in_files()) {
-    if (const auto refused = store_.MoveToFiles(options_.spill_directory)) return FailWithError(result_, *refused);
-    collect_at_bytes_ = options_.memory_max / 2;  // values are what is left in memory
+  // Values never move, and a table that doubles needs its old memory too. So spilling begins well before the limit.
+  if (UsedBytes() > options_.memory_max / 2) {
+    if (const auto refused = Spill()) return FailWithError(result_, *refused);
   }
-  if (store_.memory_bytes() <= options_.memory_max) return true;
+  left_when_idle_ = BytesLeft(0);
+  if (left_when_idle_ > 0) return true;
   return FailAtLimit(result_, "--max-memory", options_.memory_max >> 20);
 }
 
 bool MemoryWatch::IsTimeToCollect() const {
-  return store_.value_count() >= collect_at_count_ || store_.memory_bytes() >= collect_at_bytes_;
+  return store_.value_count() >= collect_at_count_ || UsedBytes() >= collect_at_bytes_;
 }
 
 void MemoryWatch::Collect(const std::function<void()>& let_go) {
@@ -47,7 +63,7 @@ void MemoryWatch::Collect(const std::function<void()>& let_go) {
     result_.collected_count += store_.Collect(is_needed, options_.execute);
     ++result_.collection_count;
   }
-  const std::uint64_t bytes = store_.memory_bytes();
+  const std::uint64_t bytes = UsedBytes();
   const std::uint64_t left = options_.memory_max - std::min(bytes, options_.memory_max);
   collect_at_bytes_ = bytes + std::max(left / 2, options_.memory_max / 32);
   if (options_.collect_every != UINT64_MAX) collect_at_count_ = store_.value_count() + options_.collect_every;

@@ -1,7 +1,7 @@
-// Keeps what an exploration remembers within --max-memory: values that no state needs are given back, then tables go to
-// files, if they may; then it ends.
+// Keeps what an exploration remembers within --max-memory: values that no state needs are given back, then states and new
+// values go to files, if they may; then it ends.
 //
-//   MemoryWatch memory(options, store, result, true);
+//   MemoryWatch memory(options, store, kept, result, true);
 //   if (!memory.Fits(let_go)) return false;             // between two states; the result tells why
 //
 // Values are of no use any more when their states were cut off by constraints, or judged and not kept. They are looked
@@ -15,18 +15,20 @@
 
 #include "checker/explore/executor.h"
 #include "checker/explore/explorer.h"
+#include "checker/explore/kept_steps.h"
 #include "checker/explore/store/state_store.h"
 
 namespace kelpie::explore {
 
 class MemoryWatch {
  public:
-  MemoryWatch(const ExploreOptions& options, StateStore& store, ExploreResult& result, bool may_collect)
+  MemoryWatch(const ExploreOptions& options, StateStore& store, const KeptSteps& kept, ExploreResult& result,
+              bool may_collect)
       : options_(options),
         store_(store),
+        kept_(kept),
         result_(result),
-        // A value is a state, where there is one variable.
-        may_collect_(may_collect && !store.states_are_values()),
+        may_collect_(may_collect),
         collect_at_bytes_(options.memory_max / 2),
         collect_at_count_(options.collect_every) {}
 
@@ -38,8 +40,12 @@ class MemoryWatch {
   bool FitsWhole() { return !IsTimeToLook() || IsWithinLimit(); }
   // All that was found is to be merged now, and Fits to be asked again.
   [[nodiscard]] bool is_due() const { return is_due_; }
+  // What the limit leaves for the check of liveness, which needs `wanted` bytes. It spills if that is too much.
+  [[nodiscard]] std::uint64_t BytesLeft(std::uint64_t wanted);
 
  private:
+  [[nodiscard]] std::uint64_t UsedBytes() const;
+  [[nodiscard]] std::optional<eval::EvalError> Spill();
   bool IsTimeToLook();
   [[nodiscard]] bool IsTimeToCollect() const;
   bool IsWithinLimit();
@@ -47,13 +53,18 @@ class MemoryWatch {
 
   const ExploreOptions& options_;
   StateStore& store_;
+  const KeptSteps& kept_;
   ExploreResult& result_;
   const bool may_collect_;
   std::size_t next_look_ = 0;  // when there are so many states
   std::uint64_t collect_at_bytes_;
   std::uint64_t collect_at_count_;  // of values
+  std::uint64_t left_when_idle_ = 0;  // at the last look, since the store cannot be measured while threads fill it
   bool is_due_ = false;
 };
+
+// The part of --max-memory that is set aside for the caches of all workers.
+[[nodiscard]] inline std::uint64_t CacheBytesOf(const ExploreOptions& options) { return options.memory_max / 8; }
 
 // Does any expression, of assumptions and the POSTCONDITION too, use registers, the clock or files? An evaluator that
 // begins anew knows nothing of them.

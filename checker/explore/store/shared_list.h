@@ -37,6 +37,9 @@ class SharedList {
  public:
   using Taken = TakenPlaces;
 
+  explicit SharedList(LargeMemory* memory = &LargeMemory::Plain()) : items_(memory) {}
+  void Move() { items_.Move(); }
+
   // Those included that were taken and not used.
   [[nodiscard]] std::size_t size() const {
     return std::atomic_ref(const_cast<std::uint32_t&>(size_)).load(std::memory_order_relaxed);
@@ -45,8 +48,6 @@ class SharedList {
   [[nodiscard]] T& operator[](std::size_t at) { return items_[at]; }
   [[nodiscard]] std::size_t capacity_bytes() const { return items_.bytes(); }
 
-  // For how many elements there is room.
-  [[nodiscard]] std::size_t room() const { return items_.size(); }
   // Each of so many threads may take one more.
   [[nodiscard]] bool HasRoom(std::size_t thread_count) const {
     return size() + thread_count * Taken::kAtOnce <= items_.size();

@@ -4,7 +4,7 @@
 #include <numeric>
 #include <utility>
 
-#include "checker/explore/cache/predicate_memo.h"
+#include "checker/explore/store/row_hash.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::explore {
@@ -87,31 +87,30 @@ eval::Result<State> StateKey::Of(const State& state) {
   numbers_.clear();
   order_.clear();
   for (std::uint32_t i = 0; i < key.size(); ++i) {
-    const std::uint32_t number = values_.Intern(key[i]);
+    const std::uint32_t number = known_->values.Intern(key[i]);
     numbers_.push_back(number);
-    if (shapes_.size() < values_.size()) shapes_.resize(values_.size());
-    if (shapes_[number].part_count == 0) shapes_[number] = ShapeOf(key[i]);
-    if (shapes_[number].is_moved) order_.push_back(i);
+    if (known_->shapes.size() < known_->values.size()) known_->shapes.resize(known_->values.size());
+    if (known_->shapes[number].part_count == 0) known_->shapes[number] = ShapeOf(key[i]);
+    if (known_->shapes[number].is_moved) order_.push_back(i);
   }
   // Images have as many parts, so that all images of a state are looked at in the same order.
   std::stable_sort(order_.begin(), order_.end(), [this](std::uint32_t a, std::uint32_t b) {
-    return shapes_[numbers_[a]].part_count < shapes_[numbers_[b]].part_count;
+    return known_->shapes[numbers_[a]].part_count < known_->shapes[numbers_[b]].part_count;
   });
   std::span<const std::uint32_t> left = all_;
   for (const std::uint32_t i : order_) {
     FindLeast(numbers_[i], left, next_least_);
     std::swap(least_, next_least_);
     left = least_.by;
-    key[i] = values_.value(numbers_[i] = least_.image);
+    key[i] = known_->values.value(numbers_[i] = least_.image);
   }
   return key;
 }
 
-void StateKey::NumbersOfKey(std::span<const std::uint32_t> row, std::vector<std::uint32_t>& key_row) const {
-  key_row.assign(parts_.size(), kNoNumber);
-  for (std::size_t i = 0; i < parts_.size() && permutations_.empty(); ++i) {
-    if (parts_[i].slot < row.size()) key_row[i] = row[parts_[i].slot];
-  }
+void StateKey::ForgetIfFull(std::size_t bytes_max) {
+  const std::size_t bytes = known_->values.memory_bytes() + known_->images.capacity() * sizeof(KnownImage) +
+                            known_->image_indexes.buckets().bytes();
+  if (bytes > bytes_max) known_ = std::make_unique<Known>();
 }
 
 void StateKey::FindMoved() {
@@ -152,25 +151,33 @@ void StateKey::FindLeast(std::uint32_t number, std::span<const std::uint32_t> pe
 }
 
 bool StateKey::IsBefore(std::uint32_t a, std::uint32_t b) const {
-  const std::uint64_t hash = values_.value(a).hash();
-  const std::uint64_t other = values_.value(b).hash();
+  const std::uint64_t hash = known_->values.value(a).hash();
+  const std::uint64_t other = known_->values.value(b).hash();
   if (hash != other) return hash < other;
-  return eval::Compare(values_.value(a), values_.value(b)) < 0;
+  return eval::Compare(known_->values.value(a), known_->values.value(b)) < 0;
 }
 
 std::uint32_t StateKey::ImageOf(std::uint32_t number, std::size_t permutation) {
-  if (!evaluator_.uses_caches()) return values_.Intern(MakeImage(eval::Value(values_.value(number)), permutation));
-  const std::uint64_t name = std::uint64_t{number} * permutations_.size() + permutation;
-  if (const auto known = images_.find(name); known != images_.end()) return known->second;
-  const std::uint32_t image = values_.Intern(MakeImage(eval::Value(values_.value(number)), permutation));
-  images_.emplace(name, image);
+  if (!evaluator_.uses_caches()) return known_->values.Intern(MakeImage(eval::Value(known_->values.value(number)), permutation));
+  // The images of one value are asked for together, so each eight of them have neighboring buckets.
+  const auto index = static_cast<std::uint32_t>(permutation);
+  const std::uint32_t tag = TagOf(TermOf(0, number) + TermOf(1, index / 8)) + index % 8;
+  std::vector<KnownImage>& images = known_->images;
+  const auto is_it = [&](std::uint32_t at) { return images[at].number == number && images[at].permutation == index; };
+  if (const std::uint32_t at = known_->image_indexes.Find(tag, is_it); at != NumberTable::kNone) return images[at].image;
+  const std::uint32_t image = known_->values.Intern(MakeImage(eval::Value(known_->values.value(number)), permutation));
+  std::size_t end = 0;
+  (void)known_->image_indexes.Find(tag, is_it, &end);
+  known_->image_indexes.Add(end, tag, is_it, static_cast<std::uint32_t>(images.size()));
+  images.push_back({number, index, image});
+  known_->image_indexes.Reserve(images.size() + 1);
   return image;
 }
 
 eval::Value StateKey::Image(const eval::Value& value, std::size_t permutation) {
   if (value.kind() == eval::ValueKind::kModelValue) return PermuteName(value, permutations_[permutation]);
   if (value.items().empty()) return value;
-  return values_.value(ImageOf(values_.Intern(value), permutation));
+  return known_->values.value(ImageOf(known_->values.Intern(value), permutation));
 }
 
 eval::Value StateKey::MakeImage(const eval::Value& value, std::size_t permutation) {

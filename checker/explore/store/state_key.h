@@ -13,13 +13,13 @@
 // a new value O(its parts) for each permutation that is left. Source: Specifying Systems, section 14.3.3 and 14.3.4.
 #pragma once
 
+#include <memory>
 #include <span>
-#include <unordered_map>
 #include <unordered_set>
 #include <vector>
 
 #include "checker/eval/evaluator.h"
-#include "checker/explore/cache/predicate_memo.h"
+#include "checker/explore/store/row_layout.h"
 #include "checker/explore/store/value_table.h"
 
 namespace kelpie::explore {
@@ -34,8 +34,8 @@ class StateKey {
   // The same as another one of the same program did, without evaluating anything.
   void PrepareAs(const StateKey& other);
   [[nodiscard]] eval::Result<eval::State> Of(const eval::State& state);
-  // The store's numbers of the key's values, where they are values of the state with this `row`; else kNoNumber.
-  void NumbersOfKey(std::span<const std::uint32_t> row, std::vector<std::uint32_t>& key_row) const;
+  // Forgets all images if they take more memory than this.
+  void ForgetIfFull(std::size_t bytes_max);
   // How many values a key has; 0: states are their own keys, whatever Prepare finds.
   [[nodiscard]] std::size_t width() const {
     return program_.model->view || (with_symmetry_ && program_.model->symmetry) ? parts_.size() : 0;
@@ -68,7 +68,7 @@ class StateKey {
   void FindLeast(std::uint32_t number, std::span<const std::uint32_t> permutations, Least& least);
   // Of two different values.
   [[nodiscard]] bool IsBefore(std::uint32_t a, std::uint32_t b) const;
-  // The number in values_ of a value's image.
+  // The number in Known::values of a value's image.
   std::uint32_t ImageOf(std::uint32_t number, std::size_t permutation);
   eval::Value Image(const eval::Value& value, std::size_t permutation);
   eval::Value MakeImage(const eval::Value& value, std::size_t permutation);
@@ -80,9 +80,18 @@ class StateKey {
   std::vector<eval::Value> permutations_;
   std::vector<std::uint32_t> all_;                              // their indexes
   std::unordered_set<std::uint64_t> moved_;                     // model values that some of them moves, by ScalarBits
-  ValueTable values_{1, false, ValueTable::Parts::kAsTheyAre};  // the parts of states are the store's
-  std::vector<Shape> shapes_;                                   // by number
-  std::unordered_map<std::uint64_t, std::uint32_t> images_;  // by number x permutation
+  struct KnownImage {
+    std::uint32_t number;
+    std::uint32_t permutation;
+    std::uint32_t image;
+  };
+  struct Known {
+    ValueTable values{1, false, ValueTable::Parts::kAsTheyAre};  // the parts of states are the store's
+    std::vector<Shape> shapes;                                   // by number
+    std::vector<KnownImage> images;
+    NumberTable image_indexes;
+  };
+  std::unique_ptr<Known> known_ = std::make_unique<Known>();
   // Of the state being looked at; kept for their memory.
   std::vector<std::uint32_t> numbers_;  // of its values, then of their images
   std::vector<std::uint32_t> order_;

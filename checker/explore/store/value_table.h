@@ -32,12 +32,15 @@ class ValueTable {
 
   // `gives_numbers`: objects know their number, so that finding it takes no look at the table. One thread at a time may
   // intern in such tables, whichever they are, but for those that work at one together.
-  explicit ValueTable(std::size_t thread_count = 1, bool gives_numbers = false, Parts parts = Parts::kShared)
+  explicit ValueTable(std::size_t thread_count = 1, bool gives_numbers = false, Parts parts = Parts::kShared,
+                      LargeMemory* memory = &LargeMemory::Plain())
       : shares_parts_(parts == Parts::kShared),
         name_(gives_numbers ? NextName() : 0),
-        numbers_(thread_count > 1),
-        part_numbers_(thread_count > 1),
-        of_threads_(thread_count) {
+        numbers_(thread_count > 1, memory),
+        part_numbers_(thread_count > 1, memory),
+        of_threads_(thread_count),
+        values_(memory),
+        parts_(memory) {
     if (is_shared()) scalars_.assign(kScalarsMax, kNone);
   }
 
@@ -61,36 +64,26 @@ class ValueTable {
                                            [&](std::uint32_t known) { return eval::Same(values_[known], value); });
     return id == kNone ? std::nullopt : std::optional(id);
   }
-  // The number of a collection that need not be made: is_it(known value) tells it from others of its hash.
-  template <typename IsIt>
-  [[nodiscard]] std::optional<std::uint32_t> FindBy(std::uint64_t hash, const IsIt& is_it) const {
-    const std::uint32_t id =
-        numbers_.Find(NumberTable::TagOf(hash), [&](std::uint32_t known) { return is_it(values_[known]); });
-    return id == kNone ? std::nullopt : std::optional(id);
-  }
-  // So that memory has what FindBy looks at when it does: one after the other, for many hashes at a time.
-  void Expect(std::uint64_t hash) const { numbers_.Expect(NumberTable::TagOf(hash)); }
-  void ExpectEntry(std::uint64_t hash) const {
-    const std::uint32_t id = numbers_.First(NumberTable::TagOf(hash));
-    if (id != kNone) __builtin_prefetch(&values_[id]);
-  }
-  void ExpectObject(std::uint64_t hash) const {
-    const std::uint32_t id = numbers_.First(NumberTable::TagOf(hash));
-    if (id == kNone) return;
-    const auto* object = reinterpret_cast<const char*>(values_[id].Identity());
-    for (std::size_t line = 0; line < 3; ++line) __builtin_prefetch(object + line * kLine);
-  }
   [[nodiscard]] const eval::Value& value(std::uint32_t id) const { return values_[id]; }
   // Requires: no thread is at work.
   [[nodiscard]] std::size_t size() const { return values_.size() - LeftOf(&OfThread::values) - freed_count(); }
-  // For how many values there is room.
-  [[nodiscard]] std::size_t room() const { return values_.room(); }
   // Of the table, its values and their parts.
   [[nodiscard]] std::size_t memory_bytes() const {
-    std::size_t bytes = values_.capacity_bytes() + parts_.capacity_bytes() + numbers_.buckets().bytes() +
-                        part_numbers_.buckets().bytes() + freed_.bytes();
+    return values_.capacity_bytes() + parts_.capacity_bytes() + numbers_.buckets().bytes() +
+           part_numbers_.buckets().bytes() + freed_.bytes() + block_bytes();
+  }
+  // Of the values and their parts alone.
+  [[nodiscard]] std::size_t block_bytes() const {
+    std::size_t bytes = 0;
     for (const OfThread& own : of_threads_) bytes += own.block_bytes;
     return bytes;
+  }
+  // To files, if its memory puts large tables there. May throw SpillFailure.
+  void Move() {
+    values_.Move();
+    parts_.Move();
+    numbers_.Move();
+    part_numbers_.Move();
   }
 
   // The threads start, with room for so many values and parts; they have stopped.
@@ -102,6 +95,7 @@ class ValueTable {
     is_at_work_ = true;
   }
   void EndWork() { is_at_work_ = false; }
+  [[nodiscard]] bool is_at_work() const { return is_at_work_; }
 
   // Calls visit(value) for each value that has a number. Requires: no thread is at work.
   template <typename Visit>

@@ -24,7 +24,7 @@ class WaitingRows {
  public:
   static constexpr std::uint32_t kNone = NumberTable::kNone;
 
-  WaitingRows(std::size_t width, std::size_t key_width) : stride_(1 + width + key_width) {}
+  WaitingRows(std::size_t width, std::size_t key_width) : key_width_(key_width), stride_(1 + width + key_width) {}
 
   // Its place, or kNone. `tag`: TagOf(SumOf(row)).
   [[nodiscard]] std::uint32_t Find(std::span<const std::uint32_t> row, std::uint32_t tag) const {
@@ -62,12 +62,19 @@ class WaitingRows {
     if (size_ > 0) places_.Clear();
     size_ = 0;
   }
+  // The rows have this width from now on.
+  void Reset(std::size_t width) {
+    Clear();
+    stride_ = 1 + width + key_width_;
+    room_ = 0;
+  }
 
  private:
   [[nodiscard]] bool IsRow(std::uint32_t place, std::span<const std::uint32_t> row) const {
     return std::equal(row.begin(), row.end(), &rows_[place * stride_ + 1]);
   }
 
+  std::size_t key_width_;
   std::size_t stride_;
   std::uint32_t room_ = 0;
   LargeTable<std::uint32_t> rows_;  // by place: from, the row, and its key
