@@ -25,6 +25,10 @@ namespace kelpie::driver {
 
 namespace {
 
+constexpr const char* kSeveralOrders =
+    "the lines have several possible orders; `clock_error` in LogFields orders them by their time stamps, and "
+    "--assume-order checks only one";
+
 using refine::RecoveryStop;
 using report::Divergences;
 
@@ -142,8 +146,7 @@ class DivergencePass {
       order_->Note(events_->written());
       if (budget.progress != nullptr) budget.progress->set_event(where.index);
       if (search != nullptr && found_.has_one_order && !order_->IsOneOrder()) {
-        found_.stop = {RecoveryStop::kOrders, "the lines have several possible orders; --assume-order checks only one",
-                       where};
+        found_.stop = {RecoveryStop::kOrders, kSeveralOrders, where};
       } else if (!side_->mapper) {
         feed(*event, {});
       } else if (const EventMapper::Mapped mapped = side_->mapper->MapLine(*event, where); mapped.ok()) {
@@ -277,7 +280,7 @@ void PlanSecondPass(const TraceInput& input, const EventStream& events, const Or
              IsExtendedRun(input.header()) || events.merged().missing_causes() > 0) {
     outlook.stop = StopForOperations({});
   } else if ((!outlook.has_one_order && !has_clock) || (events.has_scattered_group() && !options.assume_order)) {
-    outlook.stop = {RecoveryStop::kOrders, "the lines have several possible orders; --assume-order checks only one"};
+    outlook.stop = {RecoveryStop::kOrders, kSeveralOrders};
   } else if (violates && events.merged().event_count() > result.failed_at->index && !side.checker->needs_orders() &&
              result.failed_at->kind != trace::EventKind::kInit && side.checker->can_list_states()) {
     outlook.scope = Divergences::Scope::kOffered;

@@ -258,6 +258,21 @@ class KeepGoingTest(EvidenceTest):
                 self.write(mapping(r"Mapping == Next /\ " + comparison, extends="R"), {"log": f"n=7\nn={second}\n"})
                 self.check(exit_code, "log", "--map", "M.tla", "--accept", "known")
 
+    def test_an_accepted_guard_about_a_named_element_hides_no_later_guard_and_no_lost_step(self):
+        for guard in "b.kg < 5", r"b.kg \in 1..4", "b.kg = 1":
+            self.write({"R.tla": rf"""---- MODULE R ----
+                EXTENDS Naturals
+                VARIABLE boxes
+                Init == boxes = [id : 1..2, kg : {{9}}]
+                Ship(i) == \E b \in boxes : b.id = i /\ {guard} /\ i # 2 /\ boxes' = boxes \ {{b}}
+                Next == \E i \in 1..2 : Ship(i)
+                ====""", "R.cfg": "INIT Init NEXT Next", "known": f"Ship: {guard} is false\n"},
+                       mapping(r'Mapping == IF event.op = "ship" THEN Ship(event.n) ELSE Cardinality(boxes) = event.n',
+                               extends="R, FiniteSets"))
+            for shipped, left, exit_code in (1, 1, 0), (2, 1, 1), (1, 2, 1):
+                self.write({"log": f"op=count n=2\nop=ship n={shipped}\nop=count n={left}\n"})
+                self.check(exit_code, "log", "--map", "M.tla", "--accept", "known")
+
     def test_an_accepted_cause_hides_no_other_fault_of_its_line(self):
         sale, total = 'Sell("a", event.n)', """cash'["a"] = event.cash"""
         for rule in (rf'({sale} \/ Sell("b", event.n)) /\ {total}',

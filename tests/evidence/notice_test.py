@@ -7,7 +7,7 @@ import signal
 import subprocess
 import unittest
 
-from evidence_fixture import BIN, EvidenceTest, run_verb
+from evidence_fixture import BIN, EvidenceTest, mapping, run_verb
 from hidden_fixture import STUCK, bakery, baking_day, sold_twice
 
 CHECK = ("a.log", "--map", "M.tla")
@@ -62,6 +62,21 @@ class Notice(EvidenceTest):
                 self.assertIn(f"the limit seconds (5) was reached at event 81 ({place})", done.stdout)
                 self.assertRegex(done.stdout, r"the line +(\S+ )?op=sell tray=\d+\n")
                 self.assertIn(r"> Item(t, s) \in oven", done.stdout)
+
+    def test_a_search_over_the_orders_of_logs_names_the_declaration_that_avoids_it(self):
+        logs = {f"run/{w}.log": "".join(f"2025-03-01T05:00:00.{i:02}{w}Z n={w}\n" for i in range(40)) for w in range(4)}
+        logs["run/0.log"] += "2025-03-01T05:00:01.000Z n=9\n"
+        self.write(logs, {"H.cfg": "INIT Init NEXT Next", "H.tla": r"""---- MODULE H ----
+            EXTENDS Naturals
+            VARIABLE h
+            Init == h = 0
+            Mix(n) == n + (h % 2) < 9 /\ h' = (31 * h + n) % 1000003
+            Next == \E n \in 0..9 : Mix(n)
+            ===="""}, mapping("Mapping == Mix(event.n)", extends="H"))
+        notice, _ = self.interrupt_after_notice("check", "run", "--map", "M.tla")
+        self.assertIn("unless `clock_error` in LogFields", notice)
+        self.write(mapping("Mapping == Mix(event.n)", "[clock_error |-> 0]", "H"))
+        self.check(1, "run", "--map", "M.tla")
 
     def test_an_unproved_violation_of_liveness_is_named(self):
         self.write(bakery(baking_day(30)[:-1], "Nat", "Nat", model="PROPERTY AllLeave\n"))

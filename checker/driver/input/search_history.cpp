@@ -48,7 +48,7 @@ SearchHistory::Entry* SearchHistory::Find(const SpecSide& side) {
   return found != entries_.end() && side.checker ? &found->second : nullptr;
 }
 
-void SearchHistory::Watch(const SpecSide& side) {
+void SearchHistory::Watch(const SpecSide& side, bool has_unordered_logs) {
   Entry* const entry = Find(side);
   if (entry == nullptr) return;
   if (entry->turn.stage == refine::FirstTurn::Stage::kRunning) entry->turn = {};
@@ -57,9 +57,13 @@ void SearchHistory::Watch(const SpecSide& side) {
   if (std::exchange(entry->file, file) != file) entry->furthest = {};
   refine::SearchProgress* const progress = side.search.budget.progress;
   if (progress == nullptr || !progress->on_stuck) return;
-  entry->furthest.Listen([progress, c = side.c](const refine::CheckResult* furthest, bool is_due) mutable {
+  const char* const advice =
+      has_unordered_logs
+          ? "; the logs may have any order, unless `clock_error` in LogFields orders them by their stamps"
+          : "";
+  entry->furthest.Listen([progress, advice, c = side.c](const refine::CheckResult* furthest, bool is_due) mutable {
     if (furthest != nullptr) c.result = *furthest;
-    progress->on_stuck(furthest != nullptr ? report::FurthestLineText(c) : "", is_due);
+    progress->on_stuck(furthest != nullptr ? report::FurthestLineText(c) + advice : "", is_due);
   });
 }
 

@@ -28,7 +28,7 @@ class SearchHistory {
   // Lets the searches of a side report to this object, which outlives them.
   void Attach(const std::string& spec_file, refine::Budget& budget);
   // Passes on to Budget::progress where the searches of the side are stuck. Requires: its case has the program.
-  void Watch(const SpecSide& side);
+  void Watch(const SpecSide& side, bool has_unordered_logs = false);
   // Ends the watching, and moves an inconclusive result to the furthest line of all checks so far. Returns whether it
   // did. `c`: the result of the side.
   bool Conclude(const CheckOptions& options, const SpecSide& side, report::CheckCase& c);

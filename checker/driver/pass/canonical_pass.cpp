@@ -113,9 +113,12 @@ std::vector<report::CheckCase> CanonicalPass::Run(std::chrono::steady_clock::tim
   if (!bad) bad = BeginCheckpoints();
   if (bad) return {input_.BadCase(std::move(*bad))};
   has_run_ = true;
+  const bool has_unordered_logs = input_.is_order_guessed() && events_.merged().files().size() > 1 &&
+                                  !events_.merged().files().front().has_header &&
+                                  !events_.merged().header().clock_error_ns;
   for (SpecSide& side : sides_) {
     if (side.checker && WantsBlameWindow(input_, side)) side.checker->KeepBlameWindow();
-    if (input_.history() != nullptr) input_.history()->Watch(side);
+    if (input_.history() != nullptr) input_.history()->Watch(side, has_unordered_logs);
   }
   if (options_.requires_end) events_.TrackEnd(StepTestOf(sides_));
   FeedSides(solver_count);

@@ -123,7 +123,7 @@ class Settlement {
     std::unique_ptr<TraceInput> input = FirstInput({.path = survey_.path(),
                                                     .is_order_guessed = survey_.is_order_open() && has_other_reading,
                                                     .finds_ignored_lines = options_.follow && !options_.maps.empty()});
-    const trace::file::StampOrder* const stamps = survey_.may_check_again() ? StampsOfFolder(*input) : nullptr;
+    const trace::file::StampOrder* const stamps = survey_.is_whole_check() ? StampsOfFolder(*input) : nullptr;
     if (stamps == nullptr || stamps->clocks.size() < 2) return RunEngine(engine_, std::move(input));
     input = FirstInput(InOneOfItsOrders(input->corrected_reading(), *stamps));
     Attempt by_stamps = RunEngine(engine_, std::move(input));

@@ -5,6 +5,7 @@
 #include "checker/observe/state_terms.h"
 #include "checker/program/expr_facts.h"
 #include "checker/refine/explain/shown_formulas.h"
+#include "tla/resolve/expr_parts.h"
 
 namespace kelpie::refine {
 
@@ -37,7 +38,7 @@ bool RelaxedClaim::Drop(const Explanation& why) {
   if (why.mismatch) return EditClaims(step_, [&](ObservedStep& one) { return is_meant(one) && DropFacts(why, one); });
   if (EditClaims(step_, [&](ObservedStep& one) { return why.formula && DropFormula(*why.formula, one); })) return true;
   for (const eval::ConjunctValue& conjunct : why.conjuncts) {
-    if (conjunct.truth == Truth::kFalse || conjunct.truth == Truth::kError) return DropConjunct(conjunct.expr);
+    if (conjunct.truth == Truth::kFalse || conjunct.truth == Truth::kError) return DropConjunct(conjunct.expr, why);
   }
   return EditClaims(step_, [&](ObservedStep& one) { return is_meant(one) && DropSets(one); });
 }
@@ -104,12 +105,23 @@ bool RelaxedClaim::DropSets(const ObservedStep& step) {
   return is_changed;
 }
 
-bool RelaxedClaim::DropConjunct(resolve::ExprId conjunct) {
-  const std::vector<std::uint32_t> read = program::ExprFacts(*editor_.program()).Of(conjunct).free_locals;
-  const auto is_read = [&](resolve::LocalId local) { return std::ranges::binary_search(read, local.index); };
+bool RelaxedClaim::DropConjunct(resolve::ExprId conjunct, const Explanation& why) {
+  program::ExprFacts facts(*editor_.program());
+  const auto reads = [&](resolve::ExprId id, resolve::LocalId local) {
+    return std::ranges::binary_search(facts.Of(id).free_locals, local.index);
+  };
+  // An equation with an argument, such as m.id = id, says which element the event is about.
+  const auto selects = [&](resolve::ExprId id, resolve::LocalId local) {
+    return resolve::IsBuiltin(editor_.expr(id), resolve::Builtin::kEqual) && reads(id, local) &&
+           facts.Of(id).free_locals.size() > 1;
+  };
+  const auto is_freed = [&](resolve::LocalId local) {
+    const auto keeps = [&](const auto& other) { return other.truth == Truth::kTrue && selects(other.expr, local); };
+    return reads(conjunct, local) && (selects(conjunct, local) || std::ranges::none_of(why.conjuncts, keeps));
+  };
   for (const resolve::Expr& e : editor_.program()->spec->exprs) {
     for (const resolve::Bound& bound : e.bounds)
-      has_freed_variable_ |= e.kind == resolve::ExprKind::kExists && std::ranges::any_of(bound.locals, is_read);
+      has_freed_variable_ |= e.kind == resolve::ExprKind::kExists && std::ranges::any_of(bound.locals, is_freed);
   }
   editor_.Replace(conjunct, {.kind = resolve::ExprKind::kBool, .integer = 1});
   return true;

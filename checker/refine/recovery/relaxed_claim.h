@@ -37,7 +37,7 @@ class RelaxedClaim {
   bool DropFormula(const observe::FalseFormula& formula, observe::ObservedStep& step);
   // Those from which Next takes the claimed arguments.
   bool DropSets(const observe::ObservedStep& step);
-  bool DropConjunct(resolve::ExprId conjunct);
+  bool DropConjunct(resolve::ExprId conjunct, const Explanation& why);
 
   program::ExprEditor editor_;
   observe::ObservedStep step_;
