@@ -453,7 +453,7 @@ Result<ExploreResult> Explore(const Spec& spec, const ExploreOptions& options) {
     const Clock::time_point begin = Clock::now();
     ExploreResult explored;
     const auto explain = [&](const explore::StateStore* store, explore::ExploreResult& result) {
-      audit.EndSearch(evaluator, result);
+      audit.EndSearch(evaluator, store, result);
       if (report) report->Make(evaluator, store, result, explored);
     };
     if (is_simulation) {

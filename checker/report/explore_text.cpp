@@ -121,6 +121,8 @@ void WriteMemory(const explore::ExploreResult& result, std::string& out) {
   out += "  " + mebibytes(result.memory_bytes) + " of states and values: " + std::to_string(result.value_count) +
          " values in " + mebibytes(result.value_bytes) + ", " + std::to_string(result.collected_count) +
          " were given back (collections: " + std::to_string(result.collection_count) + ")\n";
+  if (result.limit_name == "--max-memory" && result.is_complete)
+    out += "  all states were found, but the check of liveness needs more memory; --skip-liveness leaves it out\n";
 }
 
 // All that --continue found; the trace of the first is the one of the result.

@@ -103,8 +103,17 @@ class Doubts(ModelTest):
             self.assert_clean(kiln(SAFE + "PROPERTY P\n", "P == " + formula))
         self.assert_clean(kiln(SAFE + "INVARIANT P\n", 'P == TLCGet("level") < 9'))
 
+    def test_no_state_satisfies_the_left_side_of_a_property(self):
+        for formula in ("heat = 1 => <>(heat = 9)", "heat = 7 ~> heat = 9", "[](heat = 7 => <>(heat = 9))",
+                        r"\A n \in 5..6 : heat = n ~> heat = 9", r"Hot /\ (heat = 7 ~> heat = 9)"):
+            self.assert_doubt("tautology", kiln(SAFE + "PROPERTY P\n", "P == " + formula), "--workers", "2")
+        for formula in ("heat = 0 => Hot", "heat = 3 ~> heat = 0", r"\A n \in 3..6 : heat = n ~> heat = 0",
+                        "[](heat = 2 => Hot)", "IF heat = 1 THEN []Safe ELSE Hot"):
+            self.assert_clean(kiln(SAFE + "PROPERTY P\n", "P == " + formula))
+
     def test_an_action_contradicts_its_unchanged(self):
-        for action in (r"Warm /\ UNCHANGED vars", r"heat' = 7 /\ UNCHANGED <<tray, heat>>"):
+        for action in (r"Warm /\ UNCHANGED vars", r"heat' = 7 /\ UNCHANGED <<tray, heat>>",
+                       r"\E n \in 1..2 : heat' = n /\ UNCHANGED vars", r"heat' = tray.pots[1] /\ UNCHANGED vars"):
             self.assert_doubt("changed-and-unchanged", kiln(step=rf"Fire \/ Cool \/ ({action})"))
         self.assert_clean(kiln(step=r"UNCHANGED tray /\ IF heat < 3 THEN Warm ELSE UNCHANGED heat"))
 

@@ -4,9 +4,9 @@
 
 #include "checker/base/assert.h"
 #include "checker/driver/model/formula_doubts.h"
+#include "checker/driver/model/vacuous_properties.h"
 #include "checker/eval/running.h"
 #include "checker/explore/action_of_step.h"
-#include "checker/explore/tlc/log_cursor.h"
 #include "checker/liveness/tableau.h"
 #include "checker/report/text.h"
 #include "tla/resolve/expr_parts.h"
@@ -16,7 +16,8 @@ namespace kelpie::driver {
 
 using trace::DoubtKind;
 
-void ExplorationAudit::EndSearch(const eval::Evaluator& evaluator, const explore::ExploreResult& result) {
+void ExplorationAudit::EndSearch(const eval::Evaluator& evaluator, const explore::StateStore* store,
+                                 const explore::ExploreResult& result) {
   // Workers run ahead of a search that ends early, so only the way to its counterexample counts.
   const bool is_search = !evaluator.options().running->behavior_count;
   if (is_search && !result.is_complete && !program::HasEffects(program_) && missing_->Clear()) {
@@ -27,6 +28,10 @@ void ExplorationAudit::EndSearch(const eval::Evaluator& evaluator, const explore
   doubts_ = FindFormulaDoubts(program_, names_.diagnostics, *names_.sources);
   AddDoubtsOfNext(program_, *names_.sources, doubts_);
   for (const trace::Doubt& doubt : missing_->Doubts(program_, *names_.sources, false)) doubts_.push_back(doubt);
+  // Under SYMMETRY the store lacks states that a property may be about.
+  if (store != nullptr && result.is_complete && result.outcome == explore::Outcome::kOk && result.undecided.empty() &&
+      !program::HasEffects(program_) && !program_.model->symmetry)
+    AddVacuousProperties(evaluator, *store, *names_.sources, doubts_);
 }
 
 void ExplorationAudit::Finish(eval::Evaluator& evaluator, report::Exploration& explored) {
@@ -90,9 +95,7 @@ void ExplorationAudit::AddTautologies(eval::Evaluator& evaluator) {
 void ExplorationAudit::AddDoubtsOfPass(const report::Exploration& explored) {
   const explore::ExploreResult& result = explored.result;
   const resolve::Model& model = *program_.model;
-  const explore::LogAccesses log =
-      explore::MayHaveLog(program_) ? explore::FindLogAccesses(program_) : explore::LogAccesses();
-  const bool has_log = log.reads_lines || std::ranges::any_of(log.all, &explore::LogAccess::is_log);
+  const bool has_log = FollowsLog(program_);
   const bool has_states = !program_.spec->variables.empty();
   const auto is_about_log = [](const trace::Doubt& one) {
     return one.is(DoubtKind::kEmptyLog) || one.is(DoubtKind::kUnreadLog);

@@ -1,12 +1,13 @@
 // Finds what an exploration has checked, and the doubts about it.
 //
 //   ExplorationAudit audit(names, {}, missing);
-//   audit.EndSearch(evaluator, result);                     // before a report evaluates anything
+//   audit.EndSearch(evaluator, store, result);              // before a report evaluates anything
 //   audit.Finish(evaluator, explored);
 #pragma once
 
 #include "checker/driver/model/missing_keys.h"
 #include "checker/eval/evaluator.h"
+#include "checker/explore/state_graph.h"
 #include "checker/report/results.h"
 
 namespace kelpie::driver {
@@ -17,7 +18,9 @@ class ExplorationAudit {
   ExplorationAudit(report::CheckCase names, std::optional<bool> check_deadlock, std::shared_ptr<MissingKeys> missing)
       : names_(std::move(names)), check_deadlock_(check_deadlock), missing_(std::move(missing)) {}
 
-  void EndSearch(const eval::Evaluator& evaluator, const explore::ExploreResult& result);
+  // `store`: null after a simulation.
+  void EndSearch(const eval::Evaluator& evaluator, const explore::StateStore* store,
+                 const explore::ExploreResult& result);
   // Sets Exploration::checked and Exploration::doubts. Requires: `explored` has its warnings.
   void Finish(eval::Evaluator& evaluator, report::Exploration& explored);
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "checker/driver/constants/misspelt_names.h"
+#include "checker/explore/tlc/log_cursor.h"
 #include "checker/program/expr_facts.h"
 #include "tla/resolve/expr_parts.h"
 #include "trace/value/doubt_kind.h"
@@ -73,18 +74,21 @@ bool DemandsAllParts(const Expr& e) {
           e.kind == ExprKind::kLet || e.kind == ExprKind::kLabel);
 }
 
-// The variables that the action assigns on each of its branches. An equation with another variable, as in
-// x' = Log[l].x, does not count: beside UNCHANGED it is a comparison.
+// The variables that the action assigns on each of its branches. In a trace specification, an equation such as
+// x' = Log[l].x does not count: beside UNCHANGED it is a comparison.
 std::set<std::uint32_t> AlwaysAssigned(const program::Program& program, const std::vector<ExprId>& conjuncts,
-                                       program::ExprFacts& facts) {
+                                       program::ExprFacts& facts, bool has_log) {
   std::set<std::uint32_t> slots;
   for (const ExprId id : conjuncts) {
     const Expr& e = program.expr(id);
     if (!resolve::IsBuiltin(e, resolve::Builtin::kEqual) || program.expr(e.operands[0]).kind != ExprKind::kPrime)
       continue;
     const Expr& left = program.expr(program.expr(e.operands[0]).operands[0]);
-    if (left.kind != ExprKind::kVariable || program.expr(e.operands[1]).kind == ExprKind::kVariable) continue;
-    if (facts.IsFixed(e.operands[1]) || std::ranges::count(facts.Of(e.operands[1]).variables, left.variable.index) > 0)
+    const Expr& right = program.expr(e.operands[1]);
+    if (left.kind != ExprKind::kVariable || (right.kind == ExprKind::kVariable && right.variable == left.variable))
+      continue;
+    if (!has_log || facts.IsFixed(e.operands[1]) ||
+        std::ranges::count(facts.Of(e.operands[1]).variables, left.variable.index) > 0)
       slots.insert(left.variable.index);
   }
   return slots;
@@ -92,14 +96,21 @@ std::set<std::uint32_t> AlwaysAssigned(const program::Program& program, const st
 
 }  // namespace
 
+bool FollowsLog(const program::Program& program) {
+  if (!explore::MayHaveLog(program)) return false;
+  const explore::LogAccesses log = explore::FindLogAccesses(program);
+  return log.reads_lines || std::ranges::any_of(log.all, &explore::LogAccess::is_log);
+}
+
 void AddDoubtsOfNext(const program::Program& program, const tla::SourceMap& sources, trace::Doubts& doubts) {
   program::ExprFacts facts(program);
+  const bool has_log = FollowsLog(program);
   const auto is_action = [](const Expr& e) { return e.level == resolve::Level::kAction; };
   const auto is_list = [](const Expr& e) { return e.kind == ExprKind::kTuple || e.kind == ExprKind::kApply; };
   for (const ExprId action : ReachedExprs(program, {program.next}, is_action)) {
     if (program.expr(action).kind != ExprKind::kAnd) continue;
     const std::vector<ExprId> conjuncts = ReachedExprs(program, {action}, DemandsAllParts);
-    const std::set<std::uint32_t> assigned = AlwaysAssigned(program, conjuncts, facts);
+    const std::set<std::uint32_t> assigned = AlwaysAssigned(program, conjuncts, facts, has_log);
     for (const ExprId id : conjuncts) {
       if (program.expr(id).kind != ExprKind::kUnchanged) continue;
       for (const ExprId kept : ReachedExprs(program, program.expr(id).operands, is_list)) {

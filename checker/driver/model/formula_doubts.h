@@ -16,6 +16,9 @@ void AddDoubtAt(trace::DoubtKind kind, const tla::Place& place, std::string caus
                                               const std::vector<tla::Diagnostic>& diagnostics,
                                               const tla::SourceMap& sources);
 
+// Whether it is a trace specification.
+[[nodiscard]] bool FollowsLog(const program::Program& program);
+
 // Steps that an exploration lacks. They cannot hide a violation from `check`, which rejects such a step.
 void AddDoubtsOfNext(const program::Program& program, const tla::SourceMap& sources, trace::Doubts& doubts);
 

@@ -1,0 +1,16 @@
+// Finds the liveness properties that hold only because no state satisfies the left side of their `=>` or `~>`.
+//
+// Cost: one evaluation for each antecedent and state, until one is true.
+#pragma once
+
+#include "checker/eval/evaluator.h"
+#include "checker/explore/state_graph.h"
+#include "trace/value/doubt.h"
+
+namespace kelpie::driver {
+
+// Requires: the store has all states of the model, and the specification has no effects.
+void AddVacuousProperties(const eval::Evaluator& evaluator, const explore::StateStore& store,
+                          const tla::SourceMap& sources, trace::Doubts& doubts);
+
+}  // namespace kelpie::driver
