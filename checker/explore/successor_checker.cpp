@@ -35,7 +35,12 @@ bool SuccessorChecker::Take(State& next, resolve::DefinitionId definition, bool 
   const bool is_found = store_.FindShared(probe_, next, parent_, &state, interns);
   changed_ = 0;
   for (std::size_t slot = 0; slot < next.size(); ++slot) changed_ |= next[slot].is_same_object(state[slot]) ? 0 : SlotBit(slot);
-  next_.Reset(probe_.row, &next);
+  // The caches of loops compare objects, so the formulas must see the store's leaves, and not equal copies of them.
+  if (interns) {
+    next_.Reset(probe_.row, state_, changed_);
+  } else {
+    next_.Reset(probe_.row, &next);
+  }
   return TakeNext(definition, is_found, log);
 }
 

@@ -140,11 +140,11 @@ class GuardProbe {
       case Opcode::kIf: return Take(in_.Test(node.a, f) ? node.b : node.c, f, k);
       case Opcode::kCase: return Take(in_.CaseArm(id, node, f), f, k);
       case Opcode::kImplies: return in_.Test(node.a, f) ? Take(node.b, f, k) : k();
-      default: return TakeEffect(id, f, k);
+      default: return TakePrimed(id, f, k);
     }
   }
 
-  bool TakeEffect(NodeId id, Value* f, Continuation k) {
+  bool TakePrimed(NodeId id, Value* f, Continuation k) {
     const Node& node = in_.node(id);
     const bool assigns = node.op == Opcode::kAssign || node.op == Opcode::kAssignIn || node.op == Opcode::kUnchanged;
     if (!assigns || in_.now().assigned[node.a] != 0) {

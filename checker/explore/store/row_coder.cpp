@@ -26,7 +26,7 @@ std::uint32_t RowCoder::CodeOf(std::uint32_t column, std::uint32_t entry, bool m
 }
 
 std::uint32_t RowCoder::AddCode(std::uint32_t column, std::uint32_t entry) {
-  const std::lock_guard lock(adding_);
+  const FlagLock lock(adding_);
   Dictionary& dictionary = dictionaries_[column];
   std::size_t bucket = 0;
   if (const std::uint32_t code = dictionary.Find(entry, bucket); code != kNoNumber) return code;

@@ -15,10 +15,10 @@
 #include <array>
 #include <atomic>
 #include <cstdint>
-#include <mutex>
 #include <optional>
 #include <vector>
 
+#include "checker/explore/store/flag_lock.h"
 #include "checker/explore/store/packed_rows.h"
 #include "checker/explore/store/row_layout.h"
 #include "checker/explore/store/value_table.h"
@@ -84,7 +84,7 @@ class RowCoder {
   ValueTable& values_;
   PackedRows& rows_;
   std::vector<Dictionary> dictionaries_;  // by column
-  std::mutex adding_;
+  std::atomic_flag adding_;
 };
 
 }  // namespace kelpie::explore

@@ -2,9 +2,9 @@
 // of them in memory what it can. The files have no names, and stay mapped until the process ends.
 #pragma once
 
-#include <mutex>
 #include <string>
 
+#include "checker/explore/store/flag_lock.h"
 #include "checker/explore/store/large_memory.h"
 #include "checker/value/block_source.h"
 
@@ -13,13 +13,13 @@ namespace kelpie::explore {
 class ValueFiles {
  public:
   explicit ValueFiles(const std::string& directory) {
-    const std::lock_guard lock(source().mutex);
+    const FlagLock lock(source().is_locked);
     source().memory.MoveToFiles(directory);
     ++source().user_count;
     eval::block_source = &source();
   }
   ~ValueFiles() {
-    const std::lock_guard lock(source().mutex);
+    const FlagLock lock(source().is_locked);
     if (--source().user_count == 0) eval::block_source = nullptr;
   }
   ValueFiles(const ValueFiles&) = delete;
@@ -28,14 +28,14 @@ class ValueFiles {
  private:
   struct Source final : eval::BlockSource {
     void* TakePages(std::size_t bytes) override {
-      const std::lock_guard lock(mutex);
+      const FlagLock lock(is_locked);
       try {
         return memory.TakeFile(bytes);
       } catch (const SpillFailure&) {
         return nullptr;  // any evaluation may be the caller, and all of them expect only std::bad_alloc
       }
     }
-    std::mutex mutex;
+    std::atomic_flag is_locked;
     LargeMemory memory;
     int user_count = 0;
   };
