@@ -153,7 +153,8 @@ void AddExploreOptions(trace::options::Command& command, ExploreArguments& o) {
       .Range(1, std::int64_t{1} << 30)
       .ValueName("MIB");
   command
-      .Add("--spill", o.explore.spill_directory, "to stay within --max-memory, keep states and values in files in this folder")
+      .Add("--spill", o.explore.spill_directory,
+           "to stay within --max-memory, keep states and values in files in this folder")
       .ValueName("DIR")
       .ExistingDirectory()
       .Needs("--max-memory");

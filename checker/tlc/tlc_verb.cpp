@@ -123,7 +123,9 @@ std::optional<int> ReadCommandLine(const CommandLine& line, Settings& settings, 
   command.Add("--max-memory", memory_mib, "MiB for the search (default: half of the machine's memory)")
       .Range(1, std::int64_t{1} << 30)
       .ValueName("MIB");
-  command.Add("--spill", settings.explore.spill_directory, "to stay within --max-memory, keep states and values in this folder")
+  command
+      .Add("--spill", settings.explore.spill_directory,
+           "to stay within --max-memory, keep states and values in this folder")
       .ValueName("DIR")
       .ExistingDirectory()
       .Needs("--max-memory");
