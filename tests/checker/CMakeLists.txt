@@ -53,6 +53,7 @@ if(NOT KELPIE_SANITIZE)
   # What threads share when they explore, under the thread sanitizer: few files, compiled once more.
   add_executable(store_races_test state_store_test.cpp large_table_test.cpp)
   foreach(source explore/store/state_store explore/store/value_table explore/store/large_memory value/value value/frozen_values
+          explore/store/row_coder explore/store/row_layout base/assert
           value/value_order value/value_tree value/value_set value/value_changed_set value/value_text value/symbol
           value/block_pool value/name_index value/integer value/search_tree value/value_grown value/value_slice)
     target_sources(store_races_test PRIVATE ${PROJECT_SOURCE_DIR}/checker/${source}.cpp)
