@@ -223,6 +223,7 @@ struct ExploreOptions {
   std::size_t listed_violations_max = 0;  // with `continues`: so many violations get a behavior, also of one kind
   driver::StuckOptions stuck = {};
   eval::TlcSettings tlc = {};
+  bool is_strict = false;  // an action that is never taken and a vacuous invariant are doubts too
 };
 
 using ExploreResult = report::Exploration;

@@ -42,7 +42,6 @@ struct ExploreArguments {
   bool has_run_folder = false;  // the checkpoint goes to a folder that is made when it is needed
   bool is_json = false;
   bool only_changes = false;
-  bool is_strict = false;
   std::vector<std::string> accepted_doubts;
 
   [[nodiscard]] bool is_graph_on_out() const { return !graph_form.empty() && graph_file.empty(); }
@@ -96,7 +95,8 @@ void AddExploreOptions(trace::options::Command& command, ExploreArguments& o) {
       .ValueName("P1,P2")
       .OptionalValue();
   command
-      .AddFlag("--strict", o.is_strict, "report inconclusive if a doubt could hide a violation, such as an empty log")
+      .AddFlag("--strict", o.explore.is_strict,
+               "report inconclusive if a doubt could hide a violation, such as an empty log")
       .Excludes("--inductive");
   trace::cli::AddAcceptDoubtOption(command, o.accepted_doubts);
   command.AddFlag("--refine-all", o.explore.refine_all,
@@ -347,7 +347,7 @@ int RunExplore(int argc, const char* const* argv, std::ostream& out, std::ostrea
     return ReportError({.message = mismatch}, err);
 
   trace::AcceptDoubts(o.accepted_doubts, explored->doubts);
-  if (o.is_strict && explored->checked && trace::FailsStrict(explored->doubts))
+  if (o.explore.is_strict && explored->checked && trace::FailsStrict(explored->doubts))
     explore::FailAtLimit(explored->result, "--strict", 0);
   if (o.is_graph_on_out()) out << graph;
   PrintExploration(*explored, *spec, o, out, err);

@@ -111,6 +111,20 @@ class Doubts(ModelTest):
                         "[](heat = 2 => Hot)", "IF heat = 1 THEN []Safe ELSE Hot"):
             self.assert_clean(kiln(SAFE + "PROPERTY P\n", "P == " + formula))
 
+    def test_strict_demands_that_each_action_and_invariant_is_exercised(self):
+        def invariant(formula):
+            return kiln(SAFE + "INVARIANT P\n", "P == " + formula)
+
+        for code, files in (("vacuous-invariant", invariant("heat = 7 => heat = 9")),
+                            ("vacuous-invariant", invariant(r"\A n \in 1..2 : tray.pots[n] > 0 => heat = 9")),
+                            ("untaken-action", kiln(SAFE + "CONSTRAINT C\n", "C == heat < 3"))):
+            self.write(files)
+            for workers in "12":
+                self.assertIn(f"--accept-doubt {code}\n", self.explore(2, "--strict", "--workers", workers))
+            self.explore(0, "--strict", "--accept-doubt", code)
+            self.explore(0)
+        self.assert_clean(invariant("heat = 3 => tray.door.shut"))
+
     def test_an_action_contradicts_its_unchanged(self):
         for action in (r"Warm /\ UNCHANGED vars", r"heat' = 7 /\ UNCHANGED <<tray, heat>>",
                        r"\E n \in 1..2 : heat' = n /\ UNCHANGED vars", r"heat' = tray.pots[1] /\ UNCHANGED vars"):

@@ -7,7 +7,9 @@
 #include "checker/driver/model/vacuous_properties.h"
 #include "checker/eval/running.h"
 #include "checker/explore/action_of_step.h"
+#include "checker/explore/store/state_store.h"
 #include "checker/liveness/tableau.h"
+#include "checker/refine/coverage/antecedents.h"
 #include "checker/report/text.h"
 #include "tla/resolve/expr_parts.h"
 #include "trace/value/doubt_kind.h"
@@ -32,6 +34,28 @@ void ExplorationAudit::EndSearch(const eval::Evaluator& evaluator, const explore
   if (store != nullptr && result.is_complete && result.outcome == explore::Outcome::kOk && result.undecided.empty() &&
       !program::HasEffects(program_) && !program_.model->symmetry)
     AddVacuousProperties(evaluator, *store, *names_.sources, doubts_);
+}
+
+void ExplorationAudit::AddUnexercised(const explore::StateStore& store, const explore::ExploreResult& result) {
+  // A log need not show all of its specification, and a model with one state has the doubt no-behavior.
+  if (!result.is_complete || result.outcome != explore::Outcome::kOk || store.size() < 2 || FollowsLog(program_))
+    return;
+  for (const explore::ActionCount& action : result.actions) {
+    const program::ActionOperator* const named = program_.FindAction(action.name);
+    if (action.generated_count == 0 && named != nullptr && named->is_leaf)
+      doubts_.emplace_back(DoubtKind::kUntakenAction, "no state enables the action " + action.name);
+  }
+  if (program::HasEffects(program_)) return;
+  refine::Antecedents antecedents(program_, {}, true);
+  std::vector<bool> is_met(program_.invariants.size());
+  for (std::uint32_t i = 0; i < store.size() && std::count(is_met.begin(), is_met.end(), false) > 0; ++i)
+    antecedents.Note(store.state(i), is_met);
+  for (std::size_t i = 0; i < is_met.size(); ++i) {
+    if (is_met[i]) continue;
+    const program::Invariant& invariant = program_.invariants[i];
+    AddDoubtAt(DoubtKind::kVacuousInvariant, names_.sources->PlaceOf(program_.expr(invariant.expr).span),
+               "the invariant " + invariant.name + " cannot fail, because no state satisfies its condition", doubts_);
+  }
 }
 
 void ExplorationAudit::Finish(eval::Evaluator& evaluator, report::Exploration& explored) {

@@ -21,6 +21,9 @@ class ExplorationAudit {
   // `store`: null after a simulation.
   void EndSearch(const eval::Evaluator& evaluator, const explore::StateStore* store,
                  const explore::ExploreResult& result);
+  // After EndSearch: the actions that are never taken, and the invariants whose condition never holds. It may evaluate
+  // such an invariant in each state again.
+  void AddUnexercised(const explore::StateStore& store, const explore::ExploreResult& result);
   // Sets Exploration::checked and Exploration::doubts. Requires: `explored` has its warnings.
   void Finish(eval::Evaluator& evaluator, report::Exploration& explored);
 
