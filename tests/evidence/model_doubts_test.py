@@ -61,7 +61,7 @@ class Doubts(ModelTest):
     def assert_doubt(self, code, files, *options):
         with self.subTest(files=files):
             self.write(files)
-            self.assertIn(f"[{code}]", self.explore(0, *options))
+            self.assertIn(f"[{code.removesuffix(',untaken-action')}]", self.explore(0, *options))
             self.assertIn(f"--accept-doubt {code}\n", self.explore(2, "--strict", *options))
             self.assertIn("(accepted)", self.explore(0, "--strict", "--accept-doubt", code, *options))
 
@@ -87,7 +87,7 @@ class Doubts(ModelTest):
         self.assert_doubt("no-behavior", kiln(SAFE + "CONSTRAINT C\n", "C == heat > 0"), "--simulate", "2")
         self.assert_doubt("no-behavior", kiln(step="Cool"), "--deadlock", "off")
         live = SAFE + "PROPERTY Hot\n"
-        self.assert_doubt("no-fair-behavior", kiln(live + "CONSTRAINT C\n", "C == heat < 3"))
+        self.assert_doubt("no-fair-behavior,untaken-action", kiln(live + "CONSTRAINT C\n", "C == heat < 3"))
         self.assert_doubt("no-fair-behavior", kiln(live + "ACTION_CONSTRAINT C\n", "C == heat' > heat"))
         self.assert_doubt("no-fair-behavior", kiln("SPECIFICATION S\nPROPERTY Hot\nCHECK_DEADLOCK FALSE\n",
                                                    r"S == Spec /\ WF_vars(Cool)", "Fire"))
@@ -126,7 +126,9 @@ class Doubts(ModelTest):
         self.assert_clean(invariant("heat = 3 => tray.door.shut"))
 
     def test_an_action_contradicts_its_unchanged(self):
-        for action in (r"Warm /\ UNCHANGED vars", r"heat' = 7 /\ UNCHANGED <<tray, heat>>",
+        self.assert_doubt("changed-and-unchanged,untaken-action",
+                          kiln(step=r"Fire \/ Cool \/ (Warm /\ UNCHANGED vars)"))
+        for action in (r"heat' = 7 /\ UNCHANGED <<tray, heat>>",
                        r"\E n \in 1..2 : heat' = n /\ UNCHANGED vars", r"heat' = tray.pots[1] /\ UNCHANGED vars"):
             self.assert_doubt("changed-and-unchanged", kiln(step=rf"Fire \/ Cool \/ ({action})"))
         self.assert_clean(kiln(step=r"UNCHANGED tray /\ IF heat < 3 THEN Warm ELSE UNCHANGED heat"))

@@ -8,6 +8,7 @@
 #include "checker/eval/running.h"
 #include "checker/explore/action_of_step.h"
 #include "checker/explore/store/state_store.h"
+#include "checker/explore/tlc/log_cursor.h"
 #include "checker/liveness/tableau.h"
 #include "checker/refine/coverage/antecedents.h"
 #include "checker/report/text.h"
@@ -17,6 +18,16 @@
 namespace kelpie::driver {
 
 using trace::DoubtKind;
+
+namespace {
+
+bool FollowsLog(const program::Program& program) {
+  if (!explore::MayHaveLog(program)) return false;
+  const explore::LogAccesses log = explore::FindLogAccesses(program);
+  return log.reads_lines || std::ranges::any_of(log.all, &explore::LogAccess::is_log);
+}
+
+}  // namespace
 
 void ExplorationAudit::EndSearch(const eval::Evaluator& evaluator, const explore::StateStore* store,
                                  const explore::ExploreResult& result) {
@@ -28,7 +39,7 @@ void ExplorationAudit::EndSearch(const eval::Evaluator& evaluator, const explore
       (void)explore::ActionOfStep(*fresh, result.trace[i - 1].state, result.trace[i].state);
   }
   doubts_ = FindFormulaDoubts(program_, names_.diagnostics, *names_.sources);
-  AddDoubtsOfNext(program_, *names_.sources, doubts_);
+  AddDoubtsOfNext(program_, FollowsLog(program_), *names_.sources, doubts_);
   for (const trace::Doubt& doubt : missing_->Doubts(program_, *names_.sources, false)) doubts_.push_back(doubt);
   // Under SYMMETRY the store lacks states that a property may be about.
   if (store != nullptr && result.is_complete && result.outcome == explore::Outcome::kOk && result.undecided.empty() &&

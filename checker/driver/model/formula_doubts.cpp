@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "checker/driver/constants/misspelt_names.h"
-#include "checker/explore/tlc/log_cursor.h"
 #include "checker/program/expr_facts.h"
 #include "tla/resolve/expr_parts.h"
 #include "trace/value/doubt_kind.h"
@@ -96,15 +95,9 @@ std::set<std::uint32_t> AlwaysAssigned(const program::Program& program, const st
 
 }  // namespace
 
-bool FollowsLog(const program::Program& program) {
-  if (!explore::MayHaveLog(program)) return false;
-  const explore::LogAccesses log = explore::FindLogAccesses(program);
-  return log.reads_lines || std::ranges::any_of(log.all, &explore::LogAccess::is_log);
-}
-
-void AddDoubtsOfNext(const program::Program& program, const tla::SourceMap& sources, trace::Doubts& doubts) {
+void AddDoubtsOfNext(const program::Program& program, bool has_log, const tla::SourceMap& sources,
+                     trace::Doubts& doubts) {
   program::ExprFacts facts(program);
-  const bool has_log = FollowsLog(program);
   const auto is_action = [](const Expr& e) { return e.level == resolve::Level::kAction; };
   const auto is_list = [](const Expr& e) { return e.kind == ExprKind::kTuple || e.kind == ExprKind::kApply; };
   for (const ExprId action : ReachedExprs(program, {program.next}, is_action)) {

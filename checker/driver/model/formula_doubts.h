@@ -16,11 +16,9 @@ void AddDoubtAt(trace::DoubtKind kind, const tla::Place& place, std::string caus
                                               const std::vector<tla::Diagnostic>& diagnostics,
                                               const tla::SourceMap& sources);
 
-// Whether it is a trace specification.
-[[nodiscard]] bool FollowsLog(const program::Program& program);
-
 // Steps that an exploration lacks. They cannot hide a violation from `check`, which rejects such a step.
-void AddDoubtsOfNext(const program::Program& program, const tla::SourceMap& sources, trace::Doubts& doubts);
+void AddDoubtsOfNext(const program::Program& program, bool has_log, const tla::SourceMap& sources,
+                     trace::Doubts& doubts);
 
 // The expressions that evaluating `open` may reach, each once. With `enters`, the search goes only into the
 // expressions that it accepts, and not into the arguments of operators.
