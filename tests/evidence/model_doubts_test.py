@@ -115,8 +115,17 @@ class Doubts(ModelTest):
         def invariant(formula):
             return kiln(SAFE + "INVARIANT P\n", "P == " + formula)
 
+        def wrapping(heat):
+            return kiln("INIT Init NEXT Steps INVARIANT Safe",
+                        rf"Vent(n) == heat = n /\ Cool Steps == Fire \/ Cool \/ Vent({heat})")
+
+        self.assert_clean(wrapping(3))
         for code, files in (("vacuous-invariant", invariant("heat = 7 => heat = 9")),
                             ("vacuous-invariant", invariant(r"\A n \in 1..2 : tray.pots[n] > 0 => heat = 9")),
+                            ("vacuous-invariant", invariant(r"Safe /\ (heat = 7 => heat = 9)")),
+                            ("vacuous-invariant", kiln(SAFE + "INVARIANT P\n",
+                                                       r"Q == heat > 3 => Safe P == Safe /\ Q")),
+                            ("untaken-action", wrapping(7)),
                             ("untaken-action", kiln(SAFE + "CONSTRAINT C\n", "C == heat < 3"))):
             self.write(files)
             for workers in "12":

@@ -27,6 +27,40 @@ bool FollowsLog(const program::Program& program) {
   return log.reads_lines || std::ranges::any_of(log.all, &explore::LogAccess::is_log);
 }
 
+// A step counts under its innermost action, so the counts do not show whether an action around that one was taken.
+bool MayBeEnabled(eval::Evaluator& evaluator, resolve::DefinitionId action, const explore::StateStore& store) {
+  const program::ClaimPaths paths = program::FindClaimPaths(evaluator.program(), action);
+  eval::ClaimedAction claim{.paths = &paths};
+  claim.parameters.resize(evaluator.program().spec->definition(action).parameters.size());
+  bool has_step = false;
+  const auto stop = [&](const eval::Successor&) {
+    has_step = true;
+    return false;
+  };
+  for (std::uint32_t i = 0; i < store.size() && !has_step; ++i) {
+    if (evaluator.Successors(store.state(i), {.claim = &claim}, stop)) return true;
+  }
+  return has_step;
+}
+
+// The conjuncts of the invariants whose condition no stored state satisfies.
+std::vector<program::Invariant> FindVacuousConjuncts(const program::Program& program,
+                                                     const explore::StateStore& store) {
+  program::Program split = program;
+  split.invariants.clear();
+  for (const program::PredicatePart& part : program::SplitInvariants(program))
+    split.invariants.emplace_back(program.invariants[part.source]).expr = part.expr;
+  refine::Antecedents antecedents(split, {}, true);
+  std::vector<bool> is_met(split.invariants.size());
+  for (std::uint32_t i = 0; i < store.size() && std::count(is_met.begin(), is_met.end(), false) > 0; ++i)
+    antecedents.Note(store.state(i), is_met);
+  std::vector<program::Invariant> vacuous;
+  for (std::size_t i = 0; i < is_met.size(); ++i) {
+    if (!is_met[i]) vacuous.push_back(split.invariants[i]);
+  }
+  return vacuous;
+}
+
 }  // namespace
 
 void ExplorationAudit::EndSearch(const eval::Evaluator& evaluator, const explore::StateStore* store,
@@ -57,15 +91,16 @@ void ExplorationAudit::AddUnexercised(const explore::StateStore& store, const ex
       doubts_.emplace_back(DoubtKind::kUntakenAction, "no state enables the action " + action.name);
   }
   if (program::HasEffects(program_)) return;
-  refine::Antecedents antecedents(program_, {}, true);
-  std::vector<bool> is_met(program_.invariants.size());
-  for (std::uint32_t i = 0; i < store.size() && std::count(is_met.begin(), is_met.end(), false) > 0; ++i)
-    antecedents.Note(store.state(i), is_met);
-  for (std::size_t i = 0; i < is_met.size(); ++i) {
-    if (is_met[i]) continue;
-    const program::Invariant& invariant = program_.invariants[i];
-    AddDoubtAt(DoubtKind::kVacuousInvariant, names_.sources->PlaceOf(program_.expr(invariant.expr).span),
-               "the invariant " + invariant.name + " cannot fail, because no state satisfies its condition", doubts_);
+  eval::Evaluator evaluator(names_.program, {}, {});
+  for (const program::ActionOperator& action : program_.actions) {
+    if (!action.is_leaf && !MayBeEnabled(evaluator, action.definition, store))
+      doubts_.emplace_back(DoubtKind::kUntakenAction, "no state enables the action " + action.name);
+  }
+  for (const program::Invariant& conjunct : FindVacuousConjuncts(program_, store)) {
+    AddDoubtAt(
+        DoubtKind::kVacuousInvariant, names_.sources->PlaceOf(program_.expr(conjunct.expr).span),
+        "no state within the constraints satisfies the condition of this formula of the invariant " + conjunct.name,
+        doubts_);
   }
 }
 
