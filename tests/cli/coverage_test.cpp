@@ -144,6 +144,8 @@ TEST_F(Coverage, CountingChangesNoResult) {
       result->erase("seconds");
       result->erase("conditions");
       result->erase("pairs");
+      result->erase("memory_bytes");  // counting turns the step cache off, so the store keeps whole variables
+      result->erase("values");
     }
     EXPECT_EQ(without, with) << config;
     ++compared;
