@@ -273,6 +273,27 @@ class KeepGoingTest(EvidenceTest):
                 self.write({"log": f"op=count n=2\nop=ship n={shipped}\nop=count n={left}\n"})
                 self.check(exit_code, "log", "--map", "M.tla", "--accept", "known")
 
+    def test_an_accepted_guard_about_an_unnamed_element_hides_no_later_guard(self):
+        take = r"msgs' = msgs \ {m} /\ UNCHANGED up"
+        for later in "up = n", "n = 1", "m.size >= n", "Fits(m, n)":
+            for rule in "Recv(event.n)", r"\E m \in msgs : m.term >= 2 /\ Handle(m, event.n)":
+                self.write({"R.tla": rf"""---- MODULE R ----
+                    EXTENDS Naturals
+                    VARIABLES msgs, up
+                    Init == msgs = [term : 0..1, size : {{1}}] /\ up = 1
+                    Fits(m, n) == n <= m.size
+                    Recv(n) == \E m \in msgs : m.term >= 2 /\ {later} /\ {take}
+                    Handle(m, n) == {later} /\ {take}
+                    Next == \E n \in 1..2 : Recv(n) \/ \E m \in msgs : Handle(m, n)
+                    ====""", "R.cfg": "INIT Init NEXT Next", "log": "op=up n=1\nop=recv n=1\n"},
+                           mapping(f'Mapping == IF event.op = "up" THEN up = event.n ELSE {rule}', extends="R"))
+                with self.subTest(later=later, rule=rule):
+                    (cause,) = self.assert_findings([2])["causes"]
+                    self.write({"known": cause["title"]})
+                    self.check(0, *CHECK, "--accept", "known")
+                    self.write({"log": "op=up n=1\nop=recv n=2\n"})
+                    self.check(1, *CHECK, "--accept", "known")
+
     def test_an_accepted_cause_hides_no_other_fault_of_its_line(self):
         sale, total = 'Sell("a", event.n)', """cash'["a"] = event.cash"""
         for rule in (rf'({sale} \/ Sell("b", event.n)) /\ {total}',

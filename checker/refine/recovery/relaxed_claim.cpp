@@ -32,8 +32,14 @@ bool EditClaims(ObservedStep& line, const Edit& edit) {
 
 bool RelaxedClaim::Drop(const Explanation& why) {
   if (why.check >= Check::kInvariant) return false;
-  // A guard about a freed variable may be false of an element that the event never meant.
-  if (!has_freed_variable_ || why.check == Check::kEffect) reasons_.push_back(why);
+  const bool lacked_element = std::exchange(lacks_element_, false);
+  const bool is_dropped = DropPart(why);
+  // If no element has the event's id, it is no further fault that none has its other fields.
+  if (!lacked_element || !lacks_element_) reasons_.push_back(why);
+  return is_dropped;
+}
+
+bool RelaxedClaim::DropPart(const Explanation& why) {
   const auto is_meant = [&](const ObservedStep& one) { return one.action_name == why.action; };
   if (why.mismatch) return EditClaims(step_, [&](ObservedStep& one) { return is_meant(one) && DropFacts(why, one); });
   if (EditClaims(step_, [&](ObservedStep& one) { return why.formula && DropFormula(*why.formula, one); })) return true;
@@ -77,6 +83,12 @@ bool RelaxedClaim::DropFormula(const observe::FalseFormula& formula, ObservedSte
     return goal.kind == observe::Goal::Kind::kTest && is_false(goal.expr);
   };
   observe::PlannedStep plan = step.terms->plan();
+  const auto selector = std::ranges::find_if(plan.goals, [&](const observe::Goal& goal) {
+    return goal.kind == observe::Goal::Kind::kTest &&
+           resolve::IsBuiltin(states.module().expr(goal.expr), resolve::Builtin::kEqual) &&
+           states.uses().Of(goal.expr).reads_event && !states.uses().Of(goal.expr).bound.empty();
+  });
+  lacks_element_ |= selector != plan.goals.end() && is_false_test(*selector);
   const std::size_t count = std::erase_if(plan.goals, is_false_test) + std::erase_if(plan.late_goals, is_false_test);
   if (count + std::erase_if(plan.formulas, is_false) == 0) return false;
   has_freed_variable_ |= formula.candidates.count > 0;
@@ -115,13 +127,15 @@ bool RelaxedClaim::DropConjunct(resolve::ExprId conjunct, const Explanation& why
     return resolve::IsBuiltin(editor_.expr(id), resolve::Builtin::kEqual) && reads(id, local) &&
            facts.Of(id).free_locals.size() > 1;
   };
-  const auto is_freed = [&](resolve::LocalId local) {
+  const auto note_freed = [&](resolve::LocalId local) {
     const auto keeps = [&](const auto& other) { return other.truth == Truth::kTrue && selects(other.expr, local); };
-    return reads(conjunct, local) && (selects(conjunct, local) || std::ranges::none_of(why.conjuncts, keeps));
+    const bool is_selected = std::ranges::any_of(why.conjuncts, keeps);
+    has_freed_variable_ |= selects(conjunct, local) || (reads(conjunct, local) && !is_selected);
+    lacks_element_ |= selects(conjunct, local) && !is_selected;
   };
   for (const resolve::Expr& e : editor_.program()->spec->exprs) {
-    for (const resolve::Bound& bound : e.bounds)
-      has_freed_variable_ |= e.kind == resolve::ExprKind::kExists && std::ranges::any_of(bound.locals, is_freed);
+    if (e.kind != resolve::ExprKind::kExists) continue;
+    for (const resolve::Bound& bound : e.bounds) std::ranges::for_each(bound.locals, note_freed);
   }
   editor_.Replace(conjunct, {.kind = resolve::ExprKind::kBool, .integer = 1});
   return true;

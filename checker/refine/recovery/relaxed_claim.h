@@ -33,6 +33,7 @@ class RelaxedClaim {
   [[nodiscard]] bool has_freed_variable() const { return has_freed_variable_; }
 
  private:
+  bool DropPart(const Explanation& why);
   bool DropFacts(const Explanation& why, observe::ObservedStep& step);
   bool DropFormula(const observe::FalseFormula& formula, observe::ObservedStep& step);
   // Those from which Next takes the claimed arguments.
@@ -45,6 +46,7 @@ class RelaxedClaim {
   std::vector<observe::Fact> after_;
   std::vector<Explanation> reasons_;
   bool has_freed_variable_ = false;
+  bool lacks_element_ = false;  // the part that was dropped last is the first equation that selects an element
 };
 
 }  // namespace kelpie::refine
