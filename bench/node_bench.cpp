@@ -18,6 +18,7 @@
 
 #include "bench/support.h"
 #include "impl/etcd/etcd_store.h"
+#include "impl/rocks/open_database.h"
 #include "impl/server/cluster_client.h"
 #include "impl/server/verbs.h"
 #include "impl/service/client_recorder.h"
@@ -131,9 +132,8 @@ double WriteBareRocksDb(std::size_t count) {
   const bench::Folder folder;
   rocksdb::Options options;
   options.create_if_missing = true;
-  rocksdb::DB* opened = nullptr;
-  bench::Require(rocksdb::DB::Open(options, folder.Path("db"), &opened).ok(), "RocksDB does not open");
-  const std::unique_ptr<rocksdb::DB> db(opened);
+  std::unique_ptr<rocksdb::DB> db;
+  bench::Require(store::OpenDatabase(options, folder.Path("db"), db).ok(), "RocksDB does not open");
   rocksdb::WriteOptions synced;
   synced.sync = true;
   return WriteBare(

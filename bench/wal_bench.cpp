@@ -15,6 +15,7 @@
 #include "bench/suite.h"
 #include "bench/support.h"
 #include "impl/machines/wal/operation.h"
+#include "impl/rocks/open_database.h"
 #include "impl/wal/group_log.h"
 #include "impl/wal/posix_folder.h"
 
@@ -99,9 +100,8 @@ void RocksAppends(benchmark::State& state, int callers, int each) {
     rocksdb::Options options;
     options.create_if_missing = true;
     options.max_total_wal_size = std::uint64_t{1} << 32U;
-    rocksdb::DB* raw = nullptr;
-    if (!rocksdb::DB::Open(options, folder->Path("db"), &raw).ok()) return state.SkipWithError("not opened");
-    std::unique_ptr<rocksdb::DB> db(raw);
+    std::unique_ptr<rocksdb::DB> db;
+    if (!store::OpenDatabase(options, folder->Path("db"), db).ok()) return state.SkipWithError("not opened");
     rocksdb::WriteOptions synced;
     synced.sync = true;
     state.ResumeTiming();

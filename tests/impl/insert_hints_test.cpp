@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "impl/rocks/entries.h"
+#include "impl/rocks/open_database.h"
 #include "tests/support/temp_dir.h"
 
 namespace kelpie::impl_test::insert_hints_test {
@@ -27,9 +28,8 @@ TEST(InsertHintsTest, ADeletedRangeOfCommitsMayBeginAtAKey) {
   options.create_if_missing = true;
   options.allow_concurrent_memtable_write = false;
   options.memtable_insert_with_hint_prefix_extractor = std::make_shared<store::InsertHints>();
-  rocksdb::DB* opened = nullptr;
-  ASSERT_TRUE(rocksdb::DB::Open(options, folder.File("store"), &opened).ok());
-  const std::unique_ptr<rocksdb::DB> db(opened);
+  std::unique_ptr<rocksdb::DB> db;
+  ASSERT_TRUE(store::OpenDatabase(options, folder.File("store"), db).ok());
   for (std::uint64_t place = 1; place <= 3; ++place) ASSERT_TRUE(db->Put({}, CommitsKey(place), "record").ok());
   ASSERT_TRUE(db->DeleteRange({}, db->DefaultColumnFamily(), CommitsKey(1), CommitsKey(3)).ok());
   std::vector<std::string> keys;

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "impl/rocks/open_database.h"
 #include "tests/impl/rocks_steps.h"
 
 namespace kelpie::impl_test::rocks_opening_test {
@@ -56,10 +57,10 @@ class StoreWithEntries : public RocksStoreTest {
   std::string ErrorWith(const std::vector<std::pair<std::string, std::string>>& entries) {
     rocksdb::Options options;
     options.create_if_missing = true;
-    rocksdb::DB* db = nullptr;
-    EXPECT_TRUE(rocksdb::DB::Open(options, Options().path, &db).ok());
+    std::unique_ptr<rocksdb::DB> db;
+    EXPECT_TRUE(store::OpenDatabase(options, Options().path, db).ok());
     for (const auto& [key, value] : entries) EXPECT_TRUE(db->Put({}, key, value).ok());
-    delete db;
+    db.reset();
     const OpenedStore opened = RocksStore::Open(Options());
     EXPECT_FALSE(opened.store);
     return opened.error;
@@ -90,10 +91,10 @@ TEST_F(StoreWithEntries, DamagedEpoch) {
 // A row that cannot be read decides nothing: the store says so and closes, and nothing of the batch is written.
 TEST_F(RocksStoreTest, ARowThatIsNoRowClosesTheStore) {
   { ASSERT_EQ(TakeSteps(*Open(), 3), 3U); }
-  rocksdb::DB* db = nullptr;
-  ASSERT_TRUE(rocksdb::DB::Open({}, Options().path, &db).ok());
+  std::unique_ptr<rocksdb::DB> db;
+  ASSERT_TRUE(store::OpenDatabase({}, Options().path, db).ok());
   ASSERT_TRUE(db->Put({}, "r/last", "\x02later").ok());
-  delete db;
+  db.reset();
   const auto store = Open();
   EXPECT_EQ(store->Read({{"r", 1, 1}, {"last"}}).outcome, Outcome::kFailed);
   const TransactionReply reply = store->Commit(Step(4));

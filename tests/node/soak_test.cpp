@@ -14,6 +14,7 @@
 #include <string>
 #include <vector>
 
+#include "impl/rocks/open_database.h"
 #include "impl/server/client_names.h"
 #include "impl/server/cluster_client.h"
 #include "impl/torture/local_cluster.h"
@@ -75,9 +76,8 @@ std::uint64_t ResidentBytes(int pid) {
 
 // Requires: no process has the store open.
 void ExpectFewRows(const std::string& folder) {
-  rocksdb::DB* opened = nullptr;
-  ASSERT_TRUE(rocksdb::DB::OpenForReadOnly({}, folder, &opened).ok());
-  const std::unique_ptr<rocksdb::DB> db(opened);
+  std::unique_ptr<rocksdb::DB> db;
+  ASSERT_TRUE(store::OpenDatabase({}, folder, db, store::DatabaseAccess::kReadOnly).ok());
   const std::unique_ptr<rocksdb::Iterator> row(db->NewIterator({}));
   std::uint64_t rows = 0;
   std::uint64_t size_bytes = 0;
