@@ -120,7 +120,7 @@ if(KELPIE_NODE)
             posix.cpp event_log.cpp data_directory.cpp record_files.cpp store_service.cpp peer_links.cpp node_loop.cpp
             client.cpp cluster_client.cpp node_startup.cpp node_server.cpp node_verb.cpp client_verbs.cpp
             project_verb.cpp tls_options.cpp etcd_service.cpp etcd_records.cpp http_server.cpp metrics.cpp
-            log_service.cpp tool_runner.cpp run_command.cpp
+            log_service.cpp tool_runner.cpp run_command.cpp small_limits.cpp
             conditions.cpp condition_query.cpp certificate_watch.cpp rollback_guard.cpp etcd_flags.cpp
     DEPENDS impl/actors impl/wal impl/etcd impl/rpc impl/main impl/service impl/node impl/wire impl/rocks impl/machines impl/sim trace/options trace/io trace/file
     LINKS ${MICROHTTPD_LIBRARY})

@@ -18,13 +18,13 @@
 #include "impl/rocks/cache_sizer.h"
 #include "impl/rocks/entries.h"
 #include "impl/rocks/insert_hints.h"
+#include "impl/rocks/open_database.h"
 #include "impl/rocks/row_bytes.h"
 
 namespace kelpie::store {
 namespace {
 
 constexpr int kFilterBitsAKey = 10;
-constexpr std::size_t kMemtableBytes = std::size_t{32} << 20U;  // larger ones are slower to look into
 constexpr std::size_t kCacheBytes = std::size_t{128} << 20U;
 
 // RocksDB syncs its own folder, and not the one that has its name.
@@ -138,7 +138,7 @@ OpenedStore RocksStore::Open(const RocksOptions& options) {
   table_options.data_block_index_type = rocksdb::BlockBasedTableOptions::kDataBlockBinaryAndHash;
   db_options.table_factory.reset(rocksdb::NewBlockBasedTableFactory(table_options));
   db_options.memtable_whole_key_filtering = true;
-  db_options.write_buffer_size = kMemtableBytes;
+  db_options.write_buffer_size = options.memtable_bytes;
   db_options.memtable_prefix_bloom_size_ratio = 0.1;
   db_options.allow_concurrent_memtable_write = false;  // concurrent writes ignore the hints
   db_options.memtable_insert_with_hint_prefix_extractor = std::make_shared<InsertHints>();
@@ -148,14 +148,13 @@ OpenedStore RocksStore::Open(const RocksOptions& options) {
   }
   const LogState log = LogMark::Inspect(*db_options.env, options.path);
   if (!log.error.empty()) return {nullptr, "the store " + options.path + " cannot be opened: " + log.error};
-  rocksdb::DB* opened = nullptr;
-  rocksdb::Status status = rocksdb::DB::Open(db_options, options.path, &opened);
+  std::unique_ptr<rocksdb::DB> db;
+  rocksdb::Status status = OpenDatabase(db_options, options.path, db);
   // RocksDB reads the log only under its lock, so no other process has the store open.
   if (status.IsCorruption() && log.torn_bytes > 0) {
     status = Truncate(*db_options.env, log.path, log.whole_bytes);
-    if (status.ok()) status = rocksdb::DB::Open(db_options, options.path, &opened);
+    if (status.ok()) status = OpenDatabase(db_options, options.path, db);
   }
-  std::unique_ptr<rocksdb::DB> db(opened);
   if (!status.ok()) return {nullptr, "the store " + options.path + " cannot be opened: " + status.ToString()};
   if (const std::string error = SyncParent(*db->GetEnv(), options.path); !error.empty())
     return {nullptr, "the store " + options.path + " cannot be opened: " + error};
@@ -290,9 +289,8 @@ std::string RocksStore::Backup(const std::string& folder) const {
   rocksdb::Options options;
   options.env = db_->GetEnv();
   options.info_log = std::make_shared<SilentLogger>();
-  rocksdb::DB* opened = nullptr;
-  status = rocksdb::DB::Open(options, part, &opened);
-  std::unique_ptr<rocksdb::DB> copy(opened);
+  std::unique_ptr<rocksdb::DB> copy;
+  status = OpenDatabase(options, part, copy);
   std::string error = status.ok() ? MarkAsBackup(*copy) : status.ToString();
   if (error.empty()) error = LogMark().Put(*copy, true);  // without that log it would be no backup, but a store
   copy.reset();

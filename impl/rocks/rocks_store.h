@@ -58,6 +58,7 @@ struct RocksOptions {
   // Rows whose versions the committer remembers, of about 90 bytes each with a short key (known_versions.h).
   std::size_t known_rows_max = std::size_t{1} << 21U;
   std::shared_ptr<rocksdb::FileSystem> files = {};  // none: the system's; tests put one that loses what is not synced
+  std::size_t memtable_bytes = std::size_t{32} << 20U;  // larger ones are slower to look into
 };
 
 class RocksStore;

@@ -4,17 +4,25 @@
 #include <optional>
 #include <variant>
 
+#include "impl/server/small_limits.h"
+
 namespace kelpie::server {
 namespace {
 
 constexpr std::int64_t kLogIdleMs = 100;
 
+wal::LogOptions LogOptionsOf(const std::string& cluster, std::uint64_t limits_seed) {
+  wal::LogOptions options{.cluster = cluster, .segment_bytes = node::LogWorker::kSegmentBytes};
+  LowerLimits(limits_seed, options);
+  return options;
+}
+
 }  // namespace
 
 LogService::LogService(std::unique_ptr<env::Folder> folder, const machines::NodeOptions& options, Handlers handlers,
-                       Conditions& conditions, EventLog& log)
+                       Conditions& conditions, EventLog& log, std::uint64_t limits_seed)
     : folder_(std::move(folder)),
-      worker_(options, *folder_, options.cluster),
+      worker_(options, *folder_, LogOptionsOf(options.cluster, limits_seed)),
       handlers_(std::move(handlers)),
       conditions_(conditions),
       log_(log) {

@@ -7,6 +7,7 @@
 #pragma once
 
 #include <atomic>
+#include <cstdint>
 #include <functional>
 #include <memory>
 #include <string>
@@ -30,7 +31,7 @@ class LogService {
 
   // Requires: the conditions and the event log outlive the service.
   LogService(std::unique_ptr<env::Folder> folder, const machines::NodeOptions& options, Handlers handlers,
-             Conditions& conditions, EventLog& log);
+             Conditions& conditions, EventLog& log, std::uint64_t limits_seed = 0);
   // Closes the write-ahead log, if it is open.
   ~LogService();
 

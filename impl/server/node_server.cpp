@@ -14,6 +14,7 @@
 #include "impl/server/log_service.h"
 #include "impl/server/node_loop.h"
 #include "impl/server/peer_links.h"
+#include "impl/server/small_limits.h"
 #include "impl/server/tool_runner.h"
 #include "impl/service/call_service.h"
 #include "impl/wire/schema.h"
@@ -40,6 +41,7 @@ machines::NodeOptions MachineOptions(const NodeConfig& config, const Identity& i
   options.tool_grace_ms = kToolGraceMs;
   options.bug = config.bug;
   options.types = config.types;
+  LowerLimits(config.limits_seed, options);
   return options;
 }
 
@@ -161,7 +163,7 @@ class NodeServer {
       on_failure("the write-ahead log " + path + " cannot be opened: " + problem);
     };
     wal_ = std::make_unique<LogService>(std::move(startup.wal), options, LogService::Handlers{on_disk, on_damage},
-                                        conditions_, log_);
+                                        conditions_, log_, config_.limits_seed);
     const auto on_tool = [this](machines::ToolReply reply) {
       loop_->PostAlways([this, held = std::move(reply)] { loop_->node().OnTool(held); });
     };

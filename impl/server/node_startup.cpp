@@ -246,7 +246,7 @@ tl::expected<Identity, std::string> FindIdentity(const NodeConfig& config, const
 
 std::string OpenStore(const NodeConfig& config, const wire::RecordStart& start, NodeStartup& startup) {
   const Identity& identity = startup.identity;
-  StoreServiceOptions options{startup.directory.store_path(), identity.cluster.id, std::nullopt};
+  StoreServiceOptions options{startup.directory.store_path(), identity.cluster.id, std::nullopt, config.limits_seed};
   // RocksDB would create an empty store in place of a lost one.
   if (std::error_code error; identity.process > 0 && !std::filesystem::exists(options.path + "/CURRENT", error)) {
     return "the store " + options.path +

@@ -49,6 +49,7 @@ struct NodeConfig {
   std::int64_t rho_per_thousand = 10;
   std::string record;  // empty: nothing is recorded
   NodeClock clock;
+  std::uint64_t limits_seed = 0;  // see small_limits.h
   std::optional<rpc::Tls> tls;
   machines::Bug bug = machines::Bug::kNone;
   const actors::Registry* types = &actors::SampleTypes();

@@ -136,6 +136,7 @@ int RunNodeWith(const actors::Registry& types, int argc, const char* const* argv
       .Range(0, 1'000'000'000'000);
   command.Add("--clock-drift-ppm", config.clock.drift_ppm, "for tests: let the node's clock gain so many millionths")
       .Range(-500'000, 500'000);
+  command.Add("--limits-seed", config.limits_seed, "for tests: draw small limits and caches from this seed; 0: none");
   command.SetShortHelp({"--data", "--name", "--listen", "--advertise", "--http", "--join", "--etcd", "--tls-ca",
                         "--tls-cert", "--tls-key", "--record"});
   command.SetExamples(

@@ -2,17 +2,19 @@
 
 #include <utility>
 
+#include "impl/server/small_limits.h"
+
 namespace kelpie::server {
 namespace {
 
 constexpr std::int64_t kStoreIdleMs = 100;
-constexpr std::uint64_t kCommitsKeptMax = 10'000;  // the store keeps its account of so many that are recorded already
 
 }  // namespace
 
 tl::expected<std::unique_ptr<StoreService>, std::string> StoreService::Open(const StoreServiceOptions& options) {
   std::unique_ptr<StoreService> service(new StoreService());
   store::RocksOptions rocks{.path = options.path, .cluster = options.cluster};
+  LowerLimits(options.limits_seed, rocks, service->commits_kept_max_);
   if (options.last_recorded_commit) {
     rocks.commits_seen = *options.last_recorded_commit;
     rocks.on_commit = [self = service.get()](const store::CommitRecord& commit) {
@@ -71,7 +73,7 @@ std::string StoreService::RecordCommits() {
   const std::uint64_t version = unrecorded_.back().commit_version;
   for (store::CommitRecord& commit : std::exchange(unrecorded_, {})) records_->Append(NowNs(), std::move(commit));
   if (std::string problem = records_->Flush(); !problem.empty()) return problem;
-  if (version - forgotten_version_ < kCommitsKeptMax) return "";
+  if (version - forgotten_version_ < commits_kept_max_) return "";
   forgotten_version_ = version;
   return store_->ForgetCommits(version);
 }

@@ -30,6 +30,7 @@ struct StoreServiceOptions {
   std::string path;
   std::string cluster;
   std::optional<std::uint64_t> last_recorded_commit;  // none: nothing is recorded
+  std::uint64_t limits_seed = 0;                      // see small_limits.h
 };
 
 class StoreService final : public StoreBackend {
@@ -58,6 +59,7 @@ class StoreService final : public StoreBackend {
   std::vector<store::CommitRecord> unrecorded_;  // the store's thread appends while this one waits for it
   std::unique_ptr<store::RocksStore> store_;
   std::optional<RecordWriter> records_;
+  std::uint64_t commits_kept_max_ = 10'000;  // the store keeps its account of so many that are recorded already
   std::uint64_t forgotten_version_ = 0;
   std::atomic<std::uint64_t> recorded_version_ = 0;
   std::uint64_t torn_bytes_ = 0;
