@@ -119,6 +119,7 @@ class FrontierSearch {
   // The frontier is only a sample of the states that explain the events.
   [[nodiscard]] bool is_sample() const { return symbolic_.is_active(); }
   [[nodiscard]] VerdictBuilder& verdict() { return verdict_; }
+  [[nodiscard]] VacuityTracker& vacuity() { return vacuity_; }
   [[nodiscard]] History& history() { return history_; }
 
  private:

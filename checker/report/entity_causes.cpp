@@ -144,9 +144,10 @@ std::string NarrowCauseTitle(const CheckCase& c) {
     return "cannot be evaluated: " + FormulaText(r.error->span, c);
   if (r.verdict != refine::Verdict::kViolates || r.explanations.empty()) return CauseTitle(c);
   const std::string title = ViolationTitle(r.explanations.front(), c, false);
-  CheckCase released = c;
-  if (r.explanations.front().former) released.result.explanations = {*r.explanations.front().former};
-  const std::string former = ViolationTitle(released.result.explanations.front(), released, true);
+  std::optional<CheckCase> released;
+  if (r.explanations.front().former) released.emplace(c).result.explanations = {*r.explanations.front().former};
+  const CheckCase& earlier = released ? *released : c;
+  const std::string former = ViolationTitle(earlier.result.explanations.front(), earlier, true);
   return former == title ? title : title + "\n" + former;
 }
 

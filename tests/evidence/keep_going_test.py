@@ -358,6 +358,12 @@ class KeepGoingTest(EvidenceTest):
         self.write({"log": json_lines([send(1)])})
         self.assert_stops("liveness", *CHECK, "--assume-end")
 
+    def test_a_log_may_consist_of_accepted_rejections(self):
+        for log in [send(1, 30)], [send(1, 30), send(2, 30)], [line("ping"), send(1, 30)]:
+            self.use(log)
+            self.check(0, *CHECK, "--accept", "known")
+            self.check(2, *CHECK, "--accept", "known", "--strict")
+
     def test_later_errors_are_never_accepted(self):
         for later in (line("send", id=2), line("steal")):
             self.use([send(1, 30), later, send(3, 30)], RULES + 'OtherLines == "error"')

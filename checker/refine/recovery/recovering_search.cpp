@@ -202,6 +202,7 @@ void RecoveringSearch::Recover(const observe::Observation& observation, const Ev
     for (Explanation& one : further)
       listener_.add(FindingOf(finding.spec, std::move(one), finding.failed_at.value_or(where)));
     counts_.dropped_guesses += limit_.Apply(frontier, false);
+    search_.vacuity().NoteStep(observation.steps[i]);
     search_.history().NoteStep(before.front().state, frontier.front().state, observation.steps[i], where);
     stepper_.properties().SuspendInvariants(frontier);
     ReportBroken(&before, frontier, finding.failed_at.value_or(where));
