@@ -342,6 +342,15 @@ class BlameTest(EvidenceTest):
             lines = claims("Handle z", *(f"Handle order{i}" for i in range(count)), "Handle z", "Handle z")
             self.assertRegex(self.report(lines), r'\n earlier steps with id = "z":\n( event .*\n){2}(?! event)')
 
+    def test_a_false_quantifier_lists_the_steps_of_the_name_that_it_seeks(self):
+        for guard in (r"(\E f \in files : f.path = p) /\ UNCHANGED files",
+                      r"\E f \in files : f.path = p /\ files' = files \ {f}",
+                      r"{f \in files : f.path = p} # {} /\ UNCHANGED files"):
+            self.write_spec("VARIABLE files", "Init == files = {}", f"Get(w, p) == {guard}",
+                            r"Put(w, p) == files' = {[path |-> p]}",
+                            r'Next == \E w \in {"ann"}, p \in {"x", "y"} : Put(w, p) \/ Get(w, p)')
+            self.assertIn('earlier steps with p = "x":', self.report(claims("Put ann x", "Put ann y", "Get ann x")))
+
     def test_a_history_names_the_writer_without_a_second_check(self):
         self.write_inbox()
         lines = operations("Handle z", "Handle y", "Handle z", *(f"Handle order{i}" for i in range(500)))

@@ -17,9 +17,10 @@ using eval::Value;
 
 namespace {
 
-// The argument that the false formula uses as an element or a key, or else the first one that is a name.
+// The argument that the false formula uses as an element or a key, or else a name: one that a false formula about a
+// whole collection reads, or the first.
 std::optional<EntityHistory> ChooseEntity(const std::vector<std::pair<std::string, Value>>& arguments,
-                                          const std::vector<Question>& questions) {
+                                          const std::vector<Question>& questions, const CollectionBlame& collections) {
   for (const Question& question : questions) {
     for (const auto& [name, value] : arguments) {
       const auto is_key = [&wanted = value](const Value& key) { return Mentions(key, wanted); };
@@ -28,11 +29,13 @@ std::optional<EntityHistory> ChooseEntity(const std::vector<std::pair<std::strin
       if (is_used) return EntityHistory{name, value};
     }
   }
+  std::optional<EntityHistory> first;
   for (const auto& [name, value] : arguments) {
-    if (value.kind() == eval::ValueKind::kString || value.kind() == eval::ValueKind::kModelValue)
-      return EntityHistory{name, value};
+    if (value.kind() != eval::ValueKind::kString && value.kind() != eval::ValueKind::kModelValue) continue;
+    if (collections.IsSought(name)) return EntityHistory{name, value};
+    if (!first) first = EntityHistory{name, value};
   }
-  return std::nullopt;
+  return first;
 }
 
 // What the search knows without the steps: the last writers of the upper levels of the state.
@@ -128,7 +131,7 @@ void Explainer::AddWriters(Explanation& explanation) {
                               explanation);
   std::vector<Question> questions = FindQuestions(*program_.spec, mapping, explanation);
   collections.AddOffenders(rejected, questions);
-  std::optional<EntityHistory> entity = ChooseEntity(explanation.claimed_arguments, questions);
+  std::optional<EntityHistory> entity = ChooseEntity(explanation.claimed_arguments, questions, collections);
 
   const eval::State* const after =
       explanation.check == Check::kInvariant && explanation.after ? &*explanation.after : nullptr;

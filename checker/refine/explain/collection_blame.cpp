@@ -5,6 +5,7 @@
 
 #include "checker/base/assert.h"
 #include "checker/eval/work_limit.h"
+#include "checker/refine/explain/clause.h"
 #include "checker/refine/explain/last_held.h"
 #include "checker/refine/explain/offenders.h"
 #include "checker/value/value_order.h"
@@ -121,6 +122,14 @@ bool CollectionBlame::IsRead(const StatePath& path, std::size_t length_min) cons
              IsPathWithin({path.slot, part.path}, path);
     });
   });
+}
+
+bool CollectionBlame::IsSought(const std::string& name) const {
+  const resolve::ResolvedSpec& spec = *program_.spec;
+  return needs_history() && std::ranges::any_of(spec.exprs, [&](const resolve::Expr& e) {
+           return e.kind == resolve::ExprKind::kLocal && IsWithin(e.span, formulas_.front().span) &&
+                  spec.local_names[e.local.index] == name;
+         });
 }
 
 void CollectionBlame::AddOffenders(const EventReference& rejected, std::vector<Question>& questions) {

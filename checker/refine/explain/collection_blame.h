@@ -29,6 +29,8 @@ class CollectionBlame {
   void AddOffenders(const EventReference& rejected, std::vector<Question>& questions);
   // Whether a deciding formula reads a collection of which no element is in question. Requires: AddOffenders has run.
   [[nodiscard]] bool needs_history() const { return unexplained_ != nullptr; }
+  // Whether no element explains the innermost false formula, and it reads a parameter of this name.
+  [[nodiscard]] bool IsSought(const std::string& name) const;
   void AddLastHeld(const GivenPath& path);
 
  private:
