@@ -46,7 +46,7 @@ class Modes(unittest.TestCase):
             self.assertEqual(self.counts[name, "resumed"] > 5, MODES[name].input == "checkpoint", name)
 
     def test_rare_logs_under_file_order_and_checkpoints(self) -> None:
-        seeds = 1155, 1238, 1597, 1774, 1858, 3042, 3126
+        seeds = 1155, 1238, 1597, 1774, 1858, 2181, 3042, 3126
         for seed, name in itertools.product(seeds, ("file", "checkpoint", "follow")):
             comparison = compare(draw_run(seed), MODES[name])
             self.assertNotIn(comparison.kind, KINDS, f"{seed}, {name}: {describe(comparison)}")

@@ -77,6 +77,11 @@ bool WantsBlameWindow(const TraceInput& input, const SpecSide& side) {
          !input.options().checkpoint.is_wanted();
 }
 
+// An ignored line takes the time of the last step of its node. If there is none, it precedes the steps above it.
+bool IsMovedToFront(const trace::file::LocatedEvent& line) {
+  return line.is_ignored && !line.event.hybrid_ns && line.line > line.event.id.seq;
+}
+
 }  // namespace
 
 std::optional<observe::BadInput> FindStrayNames(const TraceInput& input, const std::vector<SpecSide>& sides) {
@@ -215,6 +220,7 @@ void CanonicalPass::FeedSides(std::uint64_t solver_count) {
     if (event == nullptr) return;
     const refine::EventReference& where = events_.where();
     const bool is_resumed = checkpoints_ && checkpoints_->Knows(events_.written().event);
+    if (is_resumed && IsMovedToFront(events_.written())) has_moved_line_ = true;
     for (SpecSide& side : sides_) {
       if (!is_resumed && !side.is_over()) side.Feed(*event, where);
       // An error of LogInit would have ended the check that wrote the checkpoint.

@@ -41,7 +41,9 @@ class CanonicalPass {
   [[nodiscard]] std::vector<SpecSide> TakeSides() { return std::move(sides_); }
   // After Run: whether it came to read events.
   [[nodiscard]] bool has_run() const { return has_run_; }
-  [[nodiscard]] bool has_outdated_checkpoint() const { return checkpoints_ && checkpoints_->is_outdated(); }
+  [[nodiscard]] bool has_outdated_checkpoint() const {
+    return has_moved_line_ || (checkpoints_ && checkpoints_->is_outdated());
+  }
   [[nodiscard]] const OrderEvidence& order() const { return order_; }
   // After Run: whether it took lines out of the order of their file, though no logged cause demands that.
   [[nodiscard]] bool has_left_file_order() const {
@@ -76,6 +78,7 @@ class CanonicalPass {
   bool has_run_ = false;
   bool has_seen_all_ = false;  // the trace has ended, and a search has seen all of it
   bool has_searched_orders_ = false;
+  bool has_moved_line_ = false;  // among the events that a resumed checkpoint covers
 };
 
 }  // namespace kelpie::driver

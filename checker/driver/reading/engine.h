@@ -24,7 +24,7 @@ struct Attempt {
   bool has_unordered_nodes = false;        // nothing that the user stated orders the lines of different nodes
   bool has_left_file_order = false;        // and they were taken out of the order of their one file
   observe::OpenChoices open_choices = {};  // of all its mappings
-  bool has_outdated_checkpoint = false;    // it was refused, although the log may be unchanged
+  bool has_outdated_checkpoint = false;    // it may be refused although the lines that it covers are unchanged
 };
 
 struct Engine {
