@@ -85,11 +85,12 @@ struct Findings {
 Result<std::vector<TraceResult>> CheckWithProgress(const std::vector<std::string>& traces,
                                                    const CheckArguments& arguments, Findings& findings) {
   CheckOptions options = arguments.check;
-  const Deadline deadline(arguments.seconds_max, options);
+  Deadline deadline(arguments.seconds_max, options);
   using Mode = ProgressDisplay::Mode;
   const Mode mode = arguments.is_json ? Mode::kWithoutLines : Mode::kAll;
   ProgressDisplay display(traces, options.follow ? Mode::kNotices : mode);
   options.progress = display.progress();
+  if (options.follow && !options.progress.empty()) deadline.StopIfStuckAfterSignal(options.progress.front());
   if (findings.early_out != nullptr && traces.size() == 1) {
     options.before_repairs = [&](std::span<const TraceResult> results) {
       if (results.size() > 1) return;  // the passes come first

@@ -40,4 +40,17 @@ Deadline::Deadline(double seconds_max, CheckOptions& options)
   });
 }
 
+void Deadline::StopIfStuckAfterSignal(refine::SearchProgress& progress) {
+  constexpr std::uint64_t kTickMs = 250;
+  constexpr std::uint64_t kGraceMs = 3'000;
+  progress.on_stuck = [this, show = progress.on_stuck](const std::string& text, bool is_due) {
+    if (is_due || text.empty()) is_stuck_ = is_due;
+    if (show) show(text, is_due);
+  };
+  signal_watch_.emplace(kTickMs, [this, waited_ms = std::uint64_t{0}]() mutable {
+    if (os::Interrupt::is_met()) waited_ms += kTickMs;
+    if (waited_ms >= kGraceMs && is_stuck_) limit_.MarkInterrupted();
+  });
+}
+
 }  // namespace kelpie::cli

@@ -1,4 +1,5 @@
-// Ends the checks of a verb when the time of --seconds is over, or when memory runs short.
+// Ends the checks of a verb when the time of --seconds is over, when memory runs short, or when a followed check
+// is stuck after a signal.
 //
 //   const Deadline deadline(seconds_max, options);
 //   CheckTraces(traces, options);
@@ -6,6 +7,7 @@
 // Threads: one object at a time.
 #pragma once
 
+#include <atomic>
 #include <optional>
 #include <string>
 
@@ -24,11 +26,16 @@ class Deadline {
   // `seconds_max`: 0 for no limit. `options` refers to this object afterwards.
   Deadline(double seconds_max, CheckOptions& options);
 
+  // A signal lets a followed check catch up with its trace. This ends a search that does not get further by then.
+  void StopIfStuckAfterSignal(refine::SearchProgress& progress);
+
   [[nodiscard]] const refine::TimeLimit& limit() const { return limit_; }
 
  private:
   refine::TimeLimit limit_;
   os::MemoryGuard memory_;
+  std::atomic<bool> is_stuck_ = false;
+  std::optional<os::Ticker> signal_watch_;
   std::optional<os::Ticker> alarm_;
   std::optional<os::Ticker> last_alarm_;
 };

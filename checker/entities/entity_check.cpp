@@ -7,8 +7,6 @@
 
 #include "checker/driver/log/log_fields.h"
 #include "checker/driver/pass/canonical_pass.h"
-#include "checker/driver/reading/ignored_stamps.h"
-#include "checker/driver/reading/order_guesses.h"
 #include "checker/driver/reading/settle.h"
 #include "checker/driver/repeat/repeated_check.h"
 #include "checker/entities/entity_pass.h"
@@ -160,16 +158,6 @@ driver::Attempt CheckOnce(driver::TraceInput& input, driver::Following* followin
   return attempt;
 }
 
-// Settle gives neither a checkpoint nor a stage of the Spark job another reading, although their files are finished.
-void ReadAgain(const driver::Engine& engine, const std::string& trace, CheckOptions options, driver::Attempt& attempt) {
-  const bool has_checkpoint = std::exchange(options.checkpoint, {}).is_wanted();
-  driver::LogSurvey survey(trace, options);
-  if (has_checkpoint && attempt.input->reading().lanes.reader.stamp_order)
-    driver::CompareReadings(engine.kind, survey, driver::SecondCheck(engine, survey), attempt);
-  if (options.entities && !options.entities->partition_file.empty() && attempt.cases.front().result.bad_input)
-    driver::SetIgnoredLinesAside(engine, survey, attempt);
-}
-
 }  // namespace
 
 bool IsDeclared(const std::string& trace, const CheckOptions& options) {
@@ -201,7 +189,6 @@ std::optional<report::CheckCase> CheckIfDeclared(const std::string& trace, const
   };
   const driver::Engine engine{driver::Engine::Kind::kByEntity, check, mappings.Defines("LogFields")};
   driver::Attempt attempt = driver::Settle(engine, trace, options, waiting);
-  if (attempt.input->is_complete_file()) ReadAgain(engine, trace, options, attempt);
   report::CheckCase c = std::move(attempt.cases.front());
   if (c.entities) ListDoubts(c);
   c.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();

@@ -25,6 +25,11 @@ class TimeLimit {
     MarkReached();
     MarkOverdue();
   }
+  void MarkInterrupted() {
+    is_interrupted_.store(true);
+    MarkReached();
+    MarkOverdue();
+  }
   // `limit`: null if there is none.
   [[nodiscard]] static bool IsReached(const TimeLimit* limit) {
     return limit != nullptr && limit->is_reached_.load(std::memory_order_relaxed);
@@ -37,10 +42,12 @@ class TimeLimit {
   [[nodiscard]] LimitReached Describe() const {
     if (const std::uint64_t mib = memory_mib_.load(); mib > 0)
       return {"memory", mib, "more MiB of memory, or a higher `ulimit -m`"};
+    if (is_interrupted_) return {"signal", 0, "check the finished trace without --follow"};
     return {"seconds", static_cast<std::uint64_t>(std::ceil(seconds_)), "--seconds"};
   }
   // For a warning about a report that it has cut short.
   [[nodiscard]] std::string Reason() const {
+    if (is_interrupted_) return "a signal has ended the search";
     const std::uint64_t mib = memory_mib_.load();
     return mib > 0 ? "the memory limit of " + std::to_string(mib) + " MiB was reached"
                    : "the time of --seconds is over";
@@ -51,6 +58,7 @@ class TimeLimit {
   std::atomic<std::uint64_t> memory_mib_ = 0;  // not 0: that limit was reached
   std::atomic<bool> is_reached_ = false;
   std::atomic<bool> is_overdue_ = false;
+  std::atomic<bool> is_interrupted_ = false;
 };
 
 }  // namespace kelpie::refine

@@ -287,5 +287,39 @@ class LogsOfFolder(FollowingTest):
             self.assertEqual(self.stop(0)["events"], 4)
 
 
+class ManyOrders(FollowingTest):
+    """Nearly each order of these logs leads to another state."""
+
+    def follow(self, error, *options):
+        total = 0
+        for number in list(range(4)) * 40:
+            total = (31 * total + number) % 1000003
+        logs = {f"run/{w}.log": "".join(f"2030-01-01T05:00:00.{i:02}{w}Z n={w}\n" for i in range(40)) for w in range(4)}
+        logs["run/0.log"] += f"2030-01-01T05:00:01.000Z n={total + error}\n"
+        self.write(logs, mapping("Mapping == IF event.n < 4 THEN Mix(event.n) ELSE h = event.n", extends="H"),
+                   {"H.cfg": "INIT Init NEXT Next", "H.tla": r"""---- MODULE H ----
+                    EXTENDS Naturals
+                    VARIABLE h
+                    Init == h = 0
+                    Mix(n) == h' = (31 * h + n) % 1000003
+                    Next == \E n \in 0..3 : Mix(n)
+                    ===="""})
+        self.start({}, "run", ("--map", "M.tla", *options))
+
+    def test_the_check_begins_with_the_order_of_the_stamps(self):
+        self.follow(0, "--max-cuts", "1000")
+        self.assertEqual([doubt["code"] for doubt in self.stop(0)["doubts"] if doubt["fails_strict"]], [])
+
+    def test_an_inconclusive_second_check_is_not_blamed_on_changed_files(self):
+        self.follow(0, "--max-cuts", "1000")
+        # Only the second check reads this mapping, which no order satisfies.
+        self.write(mapping("Mapping == IF event.n < 4 THEN Mix(event.n) ELSE h = event.n + 2000000", extends="H"))
+        self.assertIn("by their time stamps was inconclusive", self.stop(0)["text"])
+
+    def test_a_signal_ends_a_search_that_is_stuck(self):
+        self.follow(2000000, "--max-cuts", "1000000000")
+        self.assertEqual(self.stop(2)["limit"]["name"], "signal")
+
+
 if __name__ == "__main__":
     unittest.main()

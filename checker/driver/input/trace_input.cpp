@@ -88,6 +88,11 @@ const EventStream* TraceInput::Peek() {
   return events ? &*events : nullptr;
 }
 
+void TraceInput::SetStampOrder(std::shared_ptr<const trace::file::StampOrder> order) {
+  given_.stamp_order = std::move(order);
+  peeked_.reset();
+}
+
 TraceInput::Opened TraceInput::Open(Specs specs) {
   if (std::optional<Opened> peeked = std::exchange(peeked_, std::nullopt)) return std::move(*peeked);
   loaded_side_.reset();
@@ -205,6 +210,7 @@ report::CheckCase TraceInput::BadCase(observe::BadInput bad, std::optional<refin
 std::optional<trace::file::StampOrder> TraceInput::FindStampOrder(const std::string& path) {
   trace::file::ReaderOptions reader = reading_.lanes.reader;
   reader.copy = nullptr;
+  reader.wait = nullptr;
   if (!reader.stamp_order && reader.envelope && reader.envelope->has_time) {
     reader.stamp_order = std::make_shared<const trace::file::StampOrder>(
         trace::file::StampOrder{.stated_clock = trace::file::TimeStamp::Clock::kUtc});

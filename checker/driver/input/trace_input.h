@@ -58,6 +58,8 @@ class TraceInput {
   [[nodiscard]] Opened Open(Specs specs = Specs::kRequired);
   // The stream that the next Open will return, or null if that will fail. It counts as an Open for the methods below.
   [[nodiscard]] const EventStream* Peek();
+  // Changes the reading from the next Open on. A new input would lack the rotated parts of a followed log.
+  void SetStampOrder(std::shared_ptr<const trace::file::StampOrder> order);
   // True once after a stream found that a reserved field is the log's own, if the trace can be read again.
   [[nodiscard]] bool LearnedOwnField();
   // After a check: true if it showed that the reading or a shortcut was wrong. The next Open does without that.
@@ -123,7 +125,7 @@ class TraceInput {
   [[nodiscard]] Failure FindMissingNode(const trace::order::MergedTrace& trace) const;
   [[nodiscard]] trace::order::MergeOptions WaitingOptions() const;
 
-  const Reading given_;
+  Reading given_;
   CheckOptions options_;
   std::shared_ptr<SharedLog> shared_ = given_.shared;  // null: the log may still change
   Following* following_;

@@ -77,10 +77,12 @@ void CompareFollowedPass(const std::string& path, const refine::CheckResult& fin
   if (finished.verdict == refine::Verdict::kConforms && finished.event_count >= result.event_count) {
     AdoptOrderDoubts(finished, result);
   } else if (!HasLateStep(result)) {
+    const bool is_open = finished.verdict == refine::Verdict::kInconclusive;
     result.AddDoubt({trace::DoubtKind::kStampOrder,
                      {.file = path},
-                     "nothing orders the nodes, so any order of them may pass; the files have changed, so the order of "
-                     "the time stamps was not checked"});
+                     std::string("nothing orders the nodes, so any order of them may pass; ") +
+                         (is_open ? "the check of the finished files by their time stamps was inconclusive"
+                                  : "the files have changed, so the order of the time stamps was not checked")});
   }
 }
 

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "checker/driver/entity_options.h"
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/input/search_history.h"
 #include "checker/driver/log/log_fields.h"
@@ -16,6 +17,7 @@
 #include "checker/driver/reading/ignored_stamps.h"
 #include "checker/driver/reading/order_guesses.h"
 #include "checker/driver/reading/stamp_guesses.h"
+#include "checker/driver/repeat/repeated_check.h"
 #include "checker/driver/settings.h"
 #include "checker/os/interrupt.h"
 #include "trace/file/run.h"
@@ -80,6 +82,7 @@ class Settlement {
     if (!is_by_entity && !attempt.has_header) DoubtSkippedPart(attempt);
     if (!survey_.is_whole_check()) {
       SuspectOnlyPartsWithSteps(survey_, attempt);
+      if (is_by_entity && attempt.input->is_complete_file()) ReadEntitiesAgain(attempt);
       return attempt;
     }
     DoubtCappedGuesses(survey_, attempt);
@@ -123,6 +126,8 @@ class Settlement {
     std::unique_ptr<TraceInput> input = FirstInput({.path = survey_.path(),
                                                     .is_order_guessed = survey_.is_order_open() && has_other_reading,
                                                     .finds_ignored_lines = options_.follow && !options_.maps.empty()});
+    if (options_.follow && survey_.is_folder() && !options_.checkpoint.is_wanted() && !AllowsSideEffects(options_))
+      return FollowFolder(std::move(input));
     const trace::file::StampOrder* const stamps = survey_.is_whole_check() ? StampsOfFolder(*input) : nullptr;
     if (stamps == nullptr || stamps->clocks.size() < 2) return RunEngine(engine_, std::move(input));
     input = FirstInput(InOneOfItsOrders(input->corrected_reading(), *stamps));
@@ -148,6 +153,20 @@ class Settlement {
                       {trace::DoubtKind::kStampOrder, "no order of the logs conforms; in that of the time stamps"});
     }
     return std::move(is_any_explained ? concurrent : by_stamps);
+  }
+
+  // A followed folder also begins with the order of its stamps, and searches all orders only if that one does not pass.
+  Attempt FollowFolder(std::unique_ptr<TraceInput> input) const {
+    const bool has_logs = input->Peek() != nullptr && input->Peek()->merged().files().size() > 1;
+    const auto stamps = has_logs && input->is_order_guessed() ? input->FindStampOrder(survey_.path()) : std::nullopt;
+    if (!stamps || stamps->clocks.size() < 2) return RunEngine(engine_, std::move(input));
+    input->SetStampOrder(InOneOfItsOrders({}, *stamps).stamp_order);
+    Attempt by_stamps = RunEngine(engine_, std::move(input));
+    by_stamps.has_unordered_nodes = true;  // the first lines have decided how the stamps are read
+    if (std::ranges::count(VerdictsOf(by_stamps), refine::Verdict::kConforms) == std::ssize(by_stamps.cases))
+      return by_stamps;
+    by_stamps.input->SetStampOrder(nullptr);
+    return RunEngine(engine_, std::move(by_stamps.input));
   }
 
   // --at counts events as the report of the whole check does.
@@ -179,6 +198,17 @@ class Settlement {
     if (const trace::file::StampOrder* const stamps = StampsOfFolder(*input))
       input = FirstInput(InStampOrder(input->corrected_reading(), *stamps));
     return RunEngine(engine_, std::move(input));
+  }
+
+  // The files of a check with a checkpoint, or of a stage of the Spark job, are finished and so have other readings.
+  void ReadEntitiesAgain(Attempt& attempt) const {
+    CheckOptions options = options_;
+    options.checkpoint = {};
+    LogSurvey survey(survey_.path(), options);
+    if (options_.checkpoint.is_wanted() && attempt.input->reading().lanes.reader.stamp_order)
+      CompareReadings(engine_.kind, survey, SecondCheck(engine_, survey), attempt);
+    if (options.entities && !options.entities->partition_file.empty() && attempt.cases.front().result.bad_input)
+      SetIgnoredLinesAside(engine_, survey, attempt);
   }
 
   void Compare(const Alternative& alternative, Attempt& attempt) {
@@ -288,9 +318,9 @@ class Settlement {
 Attempt Settle(const Engine& engine, const std::string& path, const CheckOptions& options, Following* following) {
   Attempt attempt = Settlement(engine, path, options, following).Run();
   // A sorted log may have grown by a step that belongs among those of the checkpoint.
-  const bool has_moved = RefusesCheckpoint(attempt) && !attempt.sides.empty() &&
-                         attempt.input->reading().lanes.reader.late_lines->lateness_ns > 0;
-  if (!(has_moved || attempt.has_outdated_checkpoint) || trace::file::IsReadOnce(path)) return attempt;
+  const bool has_moved = !attempt.sides.empty() && attempt.input->reading().lanes.reader.late_lines->lateness_ns > 0;
+  if (!RefusesCheckpoint(attempt) || !(has_moved || attempt.has_outdated_checkpoint) || trace::file::IsReadOnce(path))
+    return attempt;
   CheckOptions anew = options;
   anew.checkpoint.resume.clear();
   attempt = Settlement(engine, path, anew, following).Run();
