@@ -31,6 +31,7 @@
 #include "checker/load/spec_loading.h"
 #include "checker/minimize/minimize.h"
 #include "checker/monitor/clock_monitor.h"
+#include "checker/os/memory_guard.h"
 #include "checker/os/stack.h"
 #include "checker/os/worker_pool.h"
 #include "checker/program/formula_parts.h"
@@ -208,6 +209,7 @@ explore::ExploreResult ExploreStates(eval::Evaluator& evaluator, const ExploreOp
   search.states_max = options.states_max > 0 ? options.states_max : UINT64_MAX;
   search.depth_max = options.depth_max > 0 ? options.depth_max : UINT64_MAX;
   search.memory_max = options.memory_bytes_max > 0 ? options.memory_bytes_max : os::MemoryBytesMax() / 2;
+  if (options.measures_memory) search.resident_bytes = os::OwnResidentBytes;
   search.spill_directory = options.spill_directory;
   search.check_deadlock = options.check_deadlock;
   search.check_liveness = options.check_liveness;

@@ -223,7 +223,8 @@ struct ExploreOptions {
   std::size_t listed_violations_max = 0;  // with `continues`: so many violations get a behavior, also of one kind
   driver::StuckOptions stuck = {};
   eval::TlcSettings tlc = {};
-  bool is_strict = false;  // an action that is never taken and a vacuous invariant are doubts too
+  bool is_strict = false;        // an action that is never taken and a vacuous invariant are doubts too
+  bool measures_memory = false;  // all growth of the process counts toward memory_bytes_max, also that of other threads
 };
 
 using ExploreResult = report::Exploration;

@@ -219,6 +219,7 @@ std::optional<int> ParseExploreArguments(trace::options::Command& command, int a
   if (!o.deadlock.empty()) o.explore.check_deadlock = o.deadlock == "on";
   o.explore.worker_count = ReadWorkerCount(o.workers).value_or(1);
   o.explore.memory_bytes_max = o.memory_mib << 20U;
+  o.explore.measures_memory = true;
   o.explore.stuck.is_behavior_wanted = o.is_json || !o.traces.dumped.empty();
   o.explore.is_called_generate = command.IsGiven("--generate");
   return std::nullopt;

@@ -51,6 +51,7 @@ struct RunningExploration {
   std::function<Value()> spec;            // TLCGet("spec"); absent: refused
   std::function<std::int64_t()> seconds;  // since the beginning; absent: none. All else is the same in each run
   TlcSettings tlc = {};
+  std::size_t cached_items_max = SIZE_MAX;  // that --max-memory grants to each cache of an evaluator
 
   // A state of this level is looked at, and steps that lead to the next.
   void LookAt(std::uint64_t at) {

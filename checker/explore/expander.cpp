@@ -3,18 +3,13 @@
 namespace kelpie::explore {
 
 Expander::Expander(eval::Evaluator& evaluator, StateStore& store, Options options)
-    : evaluator_(evaluator),
-      program_(evaluator.program()),
-      store_(store),
-      running_(options.running),
-      checker_(evaluator, store, options),
-      options_(options) {}
+    : evaluator_(evaluator), store_(store), checker_(evaluator, store, options), options_(options) {}
 
 eval::Status Expander::Prepare(const Expander* before) {
   if (auto error = checker_.Prepare(before != nullptr ? &before->checker_ : nullptr)) return error;
   // A specification with effects sees the order of its steps, so none of them may be replayed. Nor may a step
   // whose conditions are counted.
-  if (program_.next.is_valid() && running_ == nullptr && evaluator_.uses_caches() && !evaluator_.counts_truths())
+  if (evaluator_.program().next.is_valid() && uses_codes() && !evaluator_.counts_truths())
     cache_.emplace(evaluator_.StepGroups(), store_.coder(), options_.thread);
   return std::nullopt;
 }
@@ -39,16 +34,16 @@ Expansion Expander::Expand(std::uint32_t index, std::uint32_t end, ExpansionLog&
 void Expander::FindAllSteps(std::uint32_t index, ExpansionLog& log) {
   bool goes_on = true;
   // The explorer has set the queue's length, and each new state adds to it.
-  const std::uint64_t begun_count = running_ != nullptr ? store_.size() - running_->queue_count : 0;
+  const std::uint64_t begun_count = options_.running != nullptr ? store_.size() - options_.running->queue_count : 0;
   const auto look_at_state = [&] {
-    if (running_ == nullptr) return;
-    running_->LookAt(store_.level(index));
-    running_->queue_count = store_.size() - begun_count;
+    if (options_.running == nullptr) return;
+    options_.running->LookAt(store_.level(index));
+    options_.running->queue_count = store_.size() - begun_count;
   };
   look_at_state();
   const auto status = evaluator_.Successors(checker_.state(), {.count_ways = true}, [&](const eval::Successor& next) {
-    if (running_ != nullptr) ++running_->generated_count;
-    goes_on = checker_.Take(next.shared_state(), next.definition, false, log);
+    if (options_.running != nullptr) ++options_.running->generated_count;
+    goes_on = checker_.Take(next.shared_state(), next.definition, uses_codes(), log);
     look_at_state();
     return goes_on;
   });

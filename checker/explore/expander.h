@@ -28,11 +28,12 @@ class Expander {
   [[nodiscard]] Expansion Expand(std::uint32_t index, std::uint32_t end, ExpansionLog& log);
 
   [[nodiscard]] SuccessorChecker& checker() { return checker_; }
-  [[nodiscard]] bool caches_steps() const { return cache_.has_value(); }
 
  private:
   static constexpr std::uint32_t kPlansMax = 16;
 
+  // Every successor gets codes, also while truths are counted, so that counting changes nothing in the store.
+  [[nodiscard]] bool uses_codes() const { return options_.running == nullptr && evaluator_.uses_caches(); }
   void FindAllSteps(std::uint32_t index, ExpansionLog& log);
   void MakePlans(std::uint32_t first, std::uint32_t end);
   void FollowPlan(StepPlan& plan, ExpansionLog& log);
@@ -41,9 +42,7 @@ class Expander {
   bool Replay(const StepPlan& plan, std::size_t begin, std::size_t end, ExpansionLog& log);
 
   eval::Evaluator& evaluator_;
-  const program::Program& program_;
   StateStore& store_;
-  eval::RunningExploration* const running_;
   SuccessorChecker checker_;
   const Options options_;
   std::optional<StepCache> cache_;  // absent: every step is evaluated

@@ -45,6 +45,7 @@ class Exploration {
                  options.execute),
         main_(workers_.evaluator()),
         actions_(program_) {
+    running_.cached_items_max = EvaluatorBytesOf(options) / worker_count_ / 2 / kCachedItemBytes;
     kept_.behavior().bytes_left = [this](std::uint64_t wanted) { return memory_.BytesLeft(wanted); };
   }
 
@@ -374,11 +375,11 @@ class Exploration {
   }
 
   [[nodiscard]] bool IsSplitDue() const { return store_.size() >= split_at_; }
-  // Only cached steps gain from columns, and a key needs whole values. Requires: if it is due, all has been merged.
+  // Only caches gain from columns, and a key needs whole values. Requires: if it is due, all has been merged.
   void SplitIfDue() {
     if (!IsSplitDue()) return;
     split_at_ = SIZE_MAX;
-    if (workers_.caches_steps() && workers_.checker().is_plain() && store_.Split()) workers_.ForgetCodes();
+    if (main_.uses_caches() && !has_effects_ && workers_.checker().is_plain() && store_.Split()) workers_.ForgetCodes();
   }
 
   // Of numbers and values of the store, but for those of states. Where threads share values nobody counts who has them.

@@ -33,7 +33,7 @@ class Monitor;
 
 struct ExploreOptions {
   std::uint64_t states_max = 20'000'000;  // --max-states: distinct; reached: kLimit
-  std::uint64_t memory_max = UINT64_MAX;  // --max-memory: bytes of states and values; reached: kLimit
+  std::uint64_t memory_max = UINT64_MAX;  // --max-memory: in bytes; reached: kLimit
   std::string spill_directory;            // --spill: where tables go that do not fit; empty: nowhere
   std::uint64_t depth_max = UINT64_MAX;   // --depth: levels; reached: kLimit
   std::optional<bool> check_deadlock;     // overrides the model file
@@ -56,6 +56,7 @@ struct ExploreOptions {
   std::size_t listed_violations_max = 0;
   // Called last, with all states that were found. Their values may belong to the store, which ends after the call.
   std::function<void(const StateStore&, ExploreResult&)> show_end;
+  std::uint64_t (*resident_bytes)() = [] { return std::uint64_t{0}; };  // of the process; memory_max bounds its growth
 };
 
 // What an error of evaluation makes of an exploration, as TLC has it: an Assert that is false is found like a violated

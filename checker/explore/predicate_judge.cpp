@@ -14,7 +14,7 @@ PredicateJudge::PredicateJudge(eval::Evaluator& evaluator, std::vector<program::
     : evaluator_(evaluator), parts_(std::move(parts)), trees_(evaluator, parts_, coder, cache_bytes) {
   for (const program::PredicatePart& part : parts_) {
     variables_.push_back(0);
-    for (const std::uint32_t slot : part.slots) variables_.back() |= SlotBit(slot);
+    for (const std::uint32_t slot : part.slots) variables_.back() |= eval::VariableBit(slot);
     is_pure_ = is_pure_ && part.is_pure;
   }
 }

@@ -16,7 +16,7 @@ SuccessorChecker::SuccessorChecker(eval::Evaluator& evaluator, StateStore& store
       constraints_(evaluator, program::SplitConstraints(program_), store.coder(), options.cache_bytes / 12),
       invariants_(evaluator, program::SplitInvariants(program_), store.coder(), options.cache_bytes / 12),
       properties_(evaluator, store.coder(), options.cache_bytes / 12),
-      decoder_(store.coder()) {
+      decoder_(store.coder(), options.cache_bytes / 2) {  // the half of key_, since a store with keys is not split
   probe_.thread = options.thread;
 }
 
@@ -33,8 +33,7 @@ eval::Status SuccessorChecker::Prepare(const SuccessorChecker* before) {
 bool SuccessorChecker::Take(State& next, resolve::DefinitionId definition, bool interns, ExpansionLog& log) {
   const State& state = state_.values();
   const bool is_found = store_.FindShared(probe_, next, parent_, &state, interns);
-  changed_ = 0;
-  for (std::size_t slot = 0; slot < next.size(); ++slot) changed_ |= next[slot].is_same_object(state[slot]) ? 0 : SlotBit(slot);
+  changed_ = eval::ChangedBits(state, next);
   // The caches of loops compare objects, so the formulas must see the store's leaves, and not equal copies of them.
   if (interns) {
     next_.Reset(probe_.row, state_, changed_);
@@ -56,7 +55,7 @@ bool SuccessorChecker::Take(std::span<const ColumnWrite> writes, std::uint32_t t
   probe_.row.assign(state_.row().begin(), state_.row().end());
   changed_ = 0;
   for (const auto [column, code] : writes) {
-    if (std::exchange(probe_.row[column], code) != code) changed_ |= SlotBit(store_.layout().slot_of(column));
+    if (std::exchange(probe_.row[column], code) != code) changed_ |= eval::VariableBit(store_.layout().slot_of(column));
   }
   next_.Reset(probe_.row, state_, changed_);
   return TakeNext(definition, is_found, log);

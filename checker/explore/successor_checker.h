@@ -91,7 +91,7 @@ class SuccessorChecker {
   std::uint32_t parent_ = kNoParent;
   LazyState state_{decoder_};
   LazyState next_{decoder_};
-  std::uint64_t changed_ = 0;             // SlotBit of each variable that may differ
+  std::uint64_t changed_ = 0;             // VariableBit of each variable that may differ
   JudgedStep step_;                       // being taken
   std::optional<eval::EvalError> error_;  // of the step being judged
 };

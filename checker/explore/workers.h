@@ -46,7 +46,6 @@ class Workers {
   void BeginAnew();
   // The same without the evaluators, after the layout of the store has changed.
   void ForgetCodes();
-  [[nodiscard]] bool caches_steps() const { return workers_.front()->expander.caches_steps(); }
   // How many states are best expanded at a time: so many that waiting for one another costs little, also where other
   // programs want the processors, and so few that what they lead to is not much more than what is wanted.
   [[nodiscard]] std::uint32_t states_at_once() const {

@@ -1,5 +1,6 @@
 #include "checker/os/memory_guard.h"
 
+#include <dlfcn.h>
 #include <fcntl.h>
 #include <sys/resource.h>
 #include <unistd.h>
@@ -66,6 +67,14 @@ std::function<void()> MakeLook(std::function<void(std::uint64_t)> on_limit) {
 }
 
 }  // namespace
+
+std::uint64_t OwnResidentBytes() {
+#if defined(__linux__) && !defined(KELPIE_POSIX_FALLBACKS)
+  static const bool is_sanitized = dlsym(RTLD_DEFAULT, "__sanitizer_get_heap_size") != nullptr;
+  if (!is_sanitized) return ResidentBytes();
+#endif
+  return 0;
+}
 
 MemoryGuard::MemoryGuard(std::function<void(std::uint64_t)> on_limit)
     : ticker_(kLookIntervalMs, MakeLook(std::move(on_limit))) {}

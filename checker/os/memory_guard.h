@@ -14,6 +14,9 @@
 
 namespace kelpie::os {
 
+// The resident memory without the pages of files. It is 0 if the system does not tell it, or a sanitizer inflates it.
+[[nodiscard]] std::uint64_t OwnResidentBytes();
+
 class MemoryGuard {
  public:
   // `on_limit` may be called many times.

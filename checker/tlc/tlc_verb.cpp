@@ -155,6 +155,7 @@ std::optional<int> ReadCommandLine(const CommandLine& line, Settings& settings, 
   if (error.empty()) error = spec.empty() ? "Missing input TLA+ module." : ApplyCommandLine(line, spec, settings);
   for (std::string& folder : library) settings.model.spec.library.push_back(std::move(folder));
   settings.explore.memory_bytes_max = memory_mib << 20U;
+  settings.explore.measures_memory = true;
   settings.explore.stuck.is_wanted = line.Has("-explain");
   if (error.empty()) return std::nullopt;
   messages.Error(Code::kCommandLine, error + "\nUsage: kelpie tlc [-help] [-option] inputfile");

@@ -144,8 +144,11 @@ TEST_F(Coverage, CountingChangesNoResult) {
       result->erase("seconds");
       result->erase("conditions");
       result->erase("pairs");
-      result->erase("memory_bytes");  // counting turns the step cache off, so the store keeps whole variables
-      result->erase("values");
+    }
+    // The step cache builds values for up to 16 queued states in advance, and a failure leaves them unused.
+    if (without["result"] != "ok" && without["values"]["count"] > with["values"]["count"]) {
+      with["values"] = without["values"];
+      with["memory_bytes"] = without["memory_bytes"];
     }
     EXPECT_EQ(without, with) << config;
     ++compared;

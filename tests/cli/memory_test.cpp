@@ -111,10 +111,10 @@ Returns == []<>(x = 0)
 ====
 )");
   EXPECT_EQ(Explore({ring, "--max-memory", "4", "--workers", "1", "--skip-liveness"}).exit, 0);
-  for (const int mib : {4, 8}) {
+  for (const int mib : {4, 9}) {
     const json result = Explore({ring, "--max-memory", std::to_string(mib), "--workers", "1", "--json"}).json();
     EXPECT_EQ(result["limit"]["option"], "--max-memory");
-    EXPECT_EQ(result["states_distinct"] == 40'000, mib == 8);
+    EXPECT_EQ(result["states_distinct"] == 40'000, mib == 9);
   }
   EXPECT_EQ(Explore({ring, "--max-memory", "16", "--workers", "1"}).exit, 0);
 }

@@ -7,6 +7,7 @@
 #include "checker/eval/analysis/code_footprint.h"
 #include "checker/eval/cache/affected_elements.h"
 #include "checker/eval/expr/set_operations.h"
+#include "checker/eval/running.h"
 #include "checker/eval/scoped_value.h"
 #include "checker/value/type_signature.h"
 #include "checker/value/value_order.h"
@@ -99,7 +100,7 @@ const std::optional<LoopElements::Change>& LoopCache::ChangeOf(const LoopElement
   return change_;
 }
 
-void LoopCache::Insert(Site& site, std::uint64_t key, Entry entry) {
+void LoopCache::Insert(const Interpreter& in, Site& site, std::uint64_t key, Entry entry) {
   constexpr std::size_t kHeldMax = std::size_t{1} << 21;
   constexpr std::size_t kItemsPerEntry = 8;
   constexpr std::size_t kItemsPerRow = 6;  // of a table
@@ -116,7 +117,8 @@ void LoopCache::Insert(Site& site, std::uint64_t key, Entry entry) {
   for (std::size_t i = 0; i < entry.sets.size(); ++i)
     count(entry.sets[i].value(), newest ? &newest->sets[i].value() : nullptr);
   largest_count_ = std::max(largest_count_, entry.held_count);
-  if (held_count_ > kHeldMax + sites_.size() * largest_count_) ForgetOlderRuns();
+  const std::size_t held_max = in.options().running ? in.options().running->cached_items_max : SIZE_MAX;
+  if (held_count_ > std::min(held_max, kHeldMax) + sites_.size() * largest_count_) ForgetOlderRuns();
   std::shared_ptr<Entry>& place = site.entries[key];
   const std::size_t added_count = entry.held_count - (place ? place->held_count : 0);
   held_count_ += added_count;
@@ -254,7 +256,7 @@ bool LoopRun::MayBuildTable() {
 
 void LoopRun::Keep(Value result, std::shared_ptr<LoopTable> table) {
   if (!is_cacheable_ || (is_unchanged_ && result.is_same_object(earlier_result()))) return;
-  in_.loops().Insert(site_, key_,
+  in_.loops().Insert(in_, site_, key_,
                      {now_.elements, std::move(now_.inputs), std::move(now_.sets), std::move(result), std::move(table),
                       now_.element_type, depth_.nested()});
 }

@@ -98,7 +98,7 @@ class LoopCache {
   // An inner loop asks for the same change once for each value of the outer variable.
   const std::optional<LoopElements::Change>& ChangeOf(const LoopElements& earlier, const LoopElements& now,
                                                       std::int64_t shift);
-  void Insert(Site& site, std::uint64_t key, Entry entry);
+  void Insert(const Interpreter& in, Site& site, std::uint64_t key, Entry entry);
   void Erase(Site& site, std::uint64_t key);
   void ForgetOlderRuns();
 

@@ -43,8 +43,8 @@ std::uint32_t TagOf(std::uint64_t hash) { return static_cast<std::uint32_t>(hash
 
 }  // namespace
 
-ResultTable::ResultTable(std::size_t input_count, std::size_t& held_count)
-    : input_count_(input_count), all_held_count_(held_count) {
+ResultTable::ResultTable(std::size_t input_count, std::size_t& held_count, std::size_t held_max)
+    : input_count_(input_count), all_held_count_(held_count), held_max_(std::min(held_max, kHeldMax)) {
   Resize(kCapacityMin);
 }
 
@@ -89,8 +89,8 @@ void ResultTable::Insert(std::uint64_t hash, std::span<Value> inputs, Entry entr
     for (std::size_t i = 0; i < entry.value.size(); ++i) held += OwnedItemCount(entry.value.item(i));
   }
   for (const Value& input : inputs) held += input.size();
-  if (all_held_count_ + held > kHeldMax) Clear();
-  if (all_held_count_ + held > kHeldMax) return;
+  if (all_held_count_ + held > held_max_) Clear();
+  if (all_held_count_ + held > held_max_) return;
 
   const std::size_t index = TagOf(hash) & (slots_.size() - 1);
   Slot& slot = slots_[index];
@@ -113,7 +113,7 @@ void ResultTable::EndWindow() {
   const bool has_hits = hit_count_ > 0;
   hit_count_ = eviction_count_ = saved_work_ = missed_work_ = 0;
 
-  if (is_crowded && may_grow && slots_.size() < kCapacityMax && all_held_count_ + held_count_ < kHeldMax / 2) {
+  if (is_crowded && may_grow && slots_.size() < kCapacityMax && all_held_count_ + held_count_ < held_max_ / 2) {
     Resize(slots_.size() * 2);
   } else if (pays) {
     off_windows_ = 0;

@@ -30,7 +30,7 @@ class ResultTable {
 
   // `held_count` is shared by the tables of one evaluator, and bounds the items of values that they keep alive
   // together.
-  ResultTable(std::size_t input_count, std::size_t& held_count);
+  ResultTable(std::size_t input_count, std::size_t& held_count, std::size_t held_max = SIZE_MAX);
 
   // Counts one evaluation. False: the table did not pay for itself lately, and is off for a while.
   [[nodiscard]] bool IsOn() {
@@ -72,6 +72,7 @@ class ResultTable {
 
   std::uint64_t off_count_ = 0;
   std::uint64_t off_windows_ = 0;  // the length of the last pause
+  std::size_t held_max_;
 };
 
 }  // namespace kelpie::eval

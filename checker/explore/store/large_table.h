@@ -56,11 +56,6 @@ class LargeTable {
     resize(at + 1);
     items_[at] = item;
   }
-  void Append(const T* first, std::size_t count) {
-    const std::size_t at = size_;
-    resize(at + count);
-    std::copy_n(first, count, items_ + at);
-  }
   void swap(LargeTable& other) {
     std::swap(memory_, other.memory_);
     std::swap(items_, other.items_);

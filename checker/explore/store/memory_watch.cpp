@@ -24,7 +24,12 @@ bool MemoryWatch::IsTimeToLook() {
 }
 
 std::uint64_t MemoryWatch::UsedBytes() const {
-  return store_.memory_bytes() + kept_.memory_bytes() + CacheBytesOf(options_);
+  return program_bytes_ + store_.memory_bytes() + kept_.memory_bytes() + CacheBytesOf(options_) + EvaluatorBytesOf(options_);
+}
+
+std::uint64_t MemoryWatch::MeasuredBytes() const {
+  const std::uint64_t now = options_.resident_bytes();
+  return now < resident_at_first_ + kGrowthMin ? 0 : program_bytes_ + now - resident_at_first_;
 }
 
 std::optional<eval::EvalError> MemoryWatch::Spill() {
@@ -36,16 +41,17 @@ std::uint64_t MemoryWatch::BytesLeft(std::uint64_t wanted) {
   if (store_.is_at_work()) return left_when_idle_;
   const auto left = [this] { return options_.memory_max - std::min(options_.memory_max, UsedBytes()); };
   if (wanted > left()) (void)Spill();  // a failure leaves too little, which is the limit
-  return left();
+  return MeasuredBytes() < options_.memory_max ? left() : 0;
 }
 
 bool MemoryWatch::IsWithinLimit() {
   // Values never move, and a table that doubles needs its old memory too. So spilling begins well before the limit.
-  if (UsedBytes() > options_.memory_max / 2) {
+  const std::uint64_t measured = MeasuredBytes();
+  if (UsedBytes() > options_.memory_max / 2 || measured > options_.memory_max / 4 * 3) {
     if (const auto refused = Spill()) return FailWithError(result_, *refused);
   }
-  left_when_idle_ = BytesLeft(0);
-  if (left_when_idle_ > 0) return true;
+  left_when_idle_ = options_.memory_max - std::min(options_.memory_max, UsedBytes());
+  if (std::max(UsedBytes(), measured) + store_.growth_bytes() < options_.memory_max) return true;
   return FailAtLimit(result_, "--max-memory", options_.memory_max >> 20);
 }
 

@@ -7,9 +7,11 @@
 // Values are of no use any more when their states were cut off by constraints, or judged and not kept. They are looked
 // for when half of the memory is taken, and then each time when half of what was left is; less than one in sixteen
 // is not worth it, since all that workers have learnt is forgotten with them. By sizes, not the clock: the result is
-// the same in every run, and but for the memory the same as if nothing had been given back.
+// the same in every run, and but for the memory the same as if nothing had been given back. Only if the process has
+// really grown to the limit before the counted sizes reach it does the end depend on the system.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <functional>
 
@@ -45,6 +47,7 @@ class MemoryWatch {
 
  private:
   [[nodiscard]] std::uint64_t UsedBytes() const;
+  [[nodiscard]] std::uint64_t MeasuredBytes() const;
   [[nodiscard]] std::optional<eval::EvalError> Spill();
   bool IsTimeToLook();
   [[nodiscard]] bool IsTimeToCollect() const;
@@ -61,10 +64,19 @@ class MemoryWatch {
   std::uint64_t collect_at_count_;  // of values
   std::uint64_t left_when_idle_ = 0;  // at the last look, since the store cannot be measured while threads fill it
   bool is_due_ = false;
+  // Less growth than this is mostly stacks and partly used large pages, so a smaller limit bounds only what is counted.
+  static constexpr std::uint64_t kGrowthMin = 24U << 20U;
+  const std::uint64_t program_bytes_ = std::clamp(options_.memory_max, kGrowthMin, kGrowthMin + (16U << 20U)) - kGrowthMin;
+  const std::uint64_t resident_at_first_ = options_.resident_bytes();
 };
 
 // The part of --max-memory that is set aside for the caches of all workers.
 [[nodiscard]] inline std::uint64_t CacheBytesOf(const ExploreOptions& options) { return options.memory_max / 8; }
+// A further part is for their evaluators, each of which has two caches that keep items of values alive.
+inline constexpr std::uint64_t kCachedItemBytes = 32;
+[[nodiscard]] inline std::uint64_t EvaluatorBytesOf(const ExploreOptions& options) {
+  return std::min(CacheBytesOf(options), options.worker_count * (std::uint64_t{128} << 20U));
+}
 
 // Does any expression, of assumptions and the POSTCONDITION too, use registers, the clock or files? An evaluator that
 // begins anew knows nothing of them.

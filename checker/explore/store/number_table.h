@@ -81,6 +81,11 @@ class NumberTable {
     buckets_.swap(larger);
   }
 
+  // What Reserve will take beside the present buckets, if `count` grows by a little.
+  [[nodiscard]] std::size_t GrowthBytes(std::size_t count) const {
+    return (count + count / 16) * 2 > buckets_.size() ? 2 * buckets_.bytes() : 0;
+  }
+
   // Each number becomes new_number(number); kNone: it is gone. Requires: nobody else is at it. Cost: O(room).
   template <typename NewNumber>
   void Renumber(const NewNumber& new_number) {

@@ -11,24 +11,27 @@
 #include <cstdint>
 #include <vector>
 
+#include "checker/eval/analysis/comparisons.h"
 #include "checker/explore/store/row_coder.h"
 #include "checker/explore/store/tuple_numbers.h"
 
 namespace kelpie::explore {
 
-// A set of variables, in which those that are 64 slots apart share a bit.
-[[nodiscard]] constexpr std::uint64_t SlotBit(std::size_t slot) { return std::uint64_t{1} << (slot % 64); }
-
 class RowDecoder {
  public:
-  explicit RowDecoder(const RowCoder& coder) : coder_(coder), built_(coder.layout().shape_count()) {}
+  explicit RowDecoder(const RowCoder& coder, std::size_t bytes_max = SIZE_MAX)
+      : coder_(coder), built_(coder.layout().shape_count()), bytes_max_(bytes_max) {}
 
   // `similar`: a state that has the same values, except for the variables in `changed`.
   void Decode(Row row, eval::State& state, const eval::State* similar = nullptr, std::uint64_t changed = 0) {
+    if (bytes_ > bytes_max_) {
+      built_ = std::vector<Built>(built_.size());
+      bytes_ = 0;
+    }
     state.resize(coder_.layout().variable_count());
-    for (std::size_t slot = 0; slot < state.size(); ++slot) {
+    for (std::uint32_t slot = 0; slot < state.size(); ++slot) {
       const eval::Value& value =
-          similar != nullptr && (changed & SlotBit(slot)) == 0 ? (*similar)[slot] : ValueOf(slot, row);
+          similar != nullptr && (changed & eval::VariableBit(slot)) == 0 ? (*similar)[slot] : ValueOf(slot, row);
       if (!state[slot].is_same_object(value)) state[slot] = value;
     }
   }
@@ -51,13 +54,19 @@ class RowDecoder {
     if (number != new_number) return built.functions[at];
     eval::ValueBuilder parts(shape.part_count);
     for (std::uint32_t i = 0; i < shape.part_count; ++i) parts.Add(ValueOf(shape.first_part + i, row));
-    if (at == built.functions.size()) built.functions.emplace_back();
+    if (at == built.functions.size()) {
+      constexpr std::size_t kEntryBytes = 96;  // the head of a function, and its places in the tables
+      built.functions.emplace_back();
+      bytes_ += kEntryBytes + shape.part_count * sizeof(eval::Value) + 2 * shape.ColumnsOf(row).size_bytes();
+    }
     return built.functions[at] =
                shape.sample.is_sequence() ? parts.TakeSequence() : parts.TakeFunction(shape.sample.domain_ref());
   }
 
   const RowCoder& coder_;
   std::vector<Built> built_;  // by shape
+  const std::size_t bytes_max_;
+  std::size_t bytes_ = 0;
 };
 
 // A state whose values are built only if somebody asks for them.

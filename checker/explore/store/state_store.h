@@ -188,6 +188,7 @@ class StateStore {
 
   // Of states and values, the same in every run; what lies in files does not count. Requires: no thread is at work.
   [[nodiscard]] std::size_t memory_bytes() const;
+  [[nodiscard]] std::size_t growth_bytes() const { return is_in_files() ? 0 : numbers_.GrowthBytes(size()); }
   [[nodiscard]] std::size_t spilled_bytes() const {
     return memory_.file_bytes() + values_.block_bytes() - std::min(values_.block_bytes(), resident_block_bytes_);
   }
