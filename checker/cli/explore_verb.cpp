@@ -256,13 +256,16 @@ void PrintProgress(const explore::Progress& p, const ExploreOptions& options, st
   if (p.event == Event::kCheckpoint) err << "checkpoint written to " + options.checkpoint.file + ": " + counts;
   if (p.event == Event::kCheckpointFailed) err << "warning: " + p.failure + "\n";
   if (p.event != Event::kPeriodic) return;
-  err << whole(p.seconds) << " s: " << p.generated_count << " states generated (" << whole(p.generated_per_second)
-      << "/s), ";
-  if (p.behavior_count > 0) {
-    err << p.behavior_count << " behaviors\n";
+  const std::string generated =
+      std::to_string(p.generated_count) + " states generated (" + whole(p.generated_per_second);
+  err << whole(p.seconds) << " s: ";
+  if (p.liveness_count > 0) {
+    err << "checking liveness on " << p.distinct_count << " states, " << p.liveness_count << " formulas evaluated\n";
+  } else if (p.behavior_count > 0) {
+    err << generated << "/s), " << p.behavior_count << " behaviors\n";
   } else {
-    err << p.distinct_count << " distinct (" << whole(p.distinct_per_second) << "/s), " << p.queue_count
-        << " queued, depth " << p.depth << "\n";
+    err << generated << "/s), " << p.distinct_count << " distinct (" << whole(p.distinct_per_second) << "/s), "
+        << p.queue_count << " queued, depth " << p.depth << "\n";
   }
 }
 
@@ -275,8 +278,7 @@ void PrintExploration(const ExploreResult& explored, const Spec& spec, const Exp
   err << tla::Render(*spec.sources, spec.warnings);
   const std::vector<report::Warning> warnings = report::WarningsOf(explored);
   for (const trace::Doubt& doubt : explored.doubts) {
-    if (explored.result.limit_name != "--strict" &&
-        std::ranges::count(warnings, doubt.message, &report::Warning::text) > 0)
+    if (!explored.result.fails_strict && std::ranges::count(warnings, doubt.code, &report::Warning::code) > 0)
       err << "warning: " << doubt.Text() << "\n";
   }
   std::ostream& text = o.is_graph_on_out() ? err : out;
@@ -348,8 +350,8 @@ int RunExplore(int argc, const char* const* argv, std::ostream& out, std::ostrea
     return ReportError({.message = mismatch}, err);
 
   trace::AcceptDoubts(o.accepted_doubts, explored->doubts);
-  if (o.explore.is_strict && explored->checked && trace::FailsStrict(explored->doubts))
-    explore::FailAtLimit(explored->result, "--strict", 0);
+  explored->result.fails_strict = o.explore.is_strict && explored->checked && trace::FailsStrict(explored->doubts);
+  if (explored->result.fails_strict) explore::FailAtLimit(explored->result, "--strict", 0);
   if (o.is_graph_on_out()) out << graph;
   PrintExploration(*explored, *spec, o, out, err);
   out.flush();                                   // a file may be standard output itself

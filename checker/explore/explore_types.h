@@ -70,7 +70,8 @@ struct Progress {
   // Since the previous periodic report.
   double generated_per_second = 0;
   double distinct_per_second = 0;
-  std::string failure = {};  // kCheckpointFailed: why
+  std::string failure = {};          // kCheckpointFailed: why
+  std::uint64_t liveness_count = 0;  // evaluations by the last check of liveness, which follows the search
 };
 
 // A behavior of which only a test of each state is known, such as a counterexample in a file.
@@ -128,6 +129,7 @@ struct ExploreResult {
   std::uint64_t collection_count = 0;  // how often
   bool is_safety_violation = false;    // with `loop_to`: a finite part of the behavior already breaks the property
   bool lacks_fair_behavior = false;    // the liveness properties hold, but no behavior of the model is fair
+  bool fails_strict = false;           // kLimit: nothing was violated, but --strict rejects a doubt
 };
 
 }  // namespace kelpie::explore

@@ -13,7 +13,6 @@
 #include "checker/explore/outcome.h"
 #include "checker/explore/store/memory_watch.h"
 #include "checker/explore/tlc/alias.h"
-#include "checker/explore/tlc/assumptions.h"
 #include "checker/explore/tlc/left_out_steps.h"
 #include "checker/explore/tlc/possible.h"
 #include "checker/explore/tlc/postcondition.h"
@@ -142,19 +141,7 @@ class Exploration {
     running_.config = ConfigRecord(options_.check_deadlock.value_or(program_.check_deadlock()), options_.worker_count);
     running_.spec = [this] { return SpecRecord(program_, running_, actions_, &store_); };
     if (has_effects_) running_.behavior = [this](std::uint64_t level) { return store_.BehaviorTo(expanding_, level); };
-    return Accept(FindBrokenAssumption(main_));
-  }
-
-  bool Accept(const std::optional<BrokenAssumption>& broken) {
-    if (!broken) return true;
-    return broken->error ? FailWithError(result_, *broken->error) : Fail(result_, Outcome::kAssumption, broken->name);
-  }
-
-  std::optional<bool> Holds(resolve::ExprId expr, const State* state, const State* next) {
-    const auto holds = main_.Holds(expr, state, next);
-    if (holds.ok()) return holds.value();
-    FailWithError(result_, holds.error());
-    return std::nullopt;
+    return Accept(result_, FindBrokenAssumption(main_));
   }
 
   bool Prepare() {
@@ -178,14 +165,16 @@ class Exploration {
     return goes_on && !IsStopped();
   }
 
+  bool FailInInitial(const State& state, const eval::EvalError& error) {
+    result_.trace.push_back({state, {}, {}});
+    return FailWithError(result_, error);
+  }
+
   bool AddInitial(const State& state) {
     JudgedStep step;
     std::optional<eval::EvalError> error;
     workers_.checker().JudgeInitial(state, step, error);
-    if (error) {
-      result_.trace.push_back({state, {}, {}});
-      return FailWithError(result_, *error);
-    }
+    if (error) return FailInInitial(state, *error);
     if (step.known != kNoParent) return true;
     if (step.is_in_model) initial_.push_back(Keep(step, kNoParent).second);
     if (step.broken_invariant &&
@@ -194,10 +183,9 @@ class Exploration {
     }
     running_.LookAt(1);
     for (std::size_t i = 0; i < program_.initial_property_exprs.size(); ++i) {
-      const auto holds = Holds(program_.initial_property_exprs[i], &state, nullptr);
-      if (!holds) result_.trace.push_back({state, {}, {}});
-      if (!holds) return false;
-      if (!*holds && !Violate(Outcome::kProperty, program_.initial_properties[i], kNoParent, &state)) return false;
+      const auto holds = main_.Holds(program_.initial_property_exprs[i], &state, nullptr);
+      if (!holds.ok()) return FailInInitial(state, holds.error());
+      if (!holds.value() && !Violate(Outcome::kProperty, program_.initial_properties[i], kNoParent, &state)) return false;
     }
     return true;
   }
@@ -477,7 +465,7 @@ class Exploration {
       options_.progress({result_.generated_count, store_.size(), store_.size() - expanding, result_.depth});
     if (!program_.model->periodic) return true;
     Tell(0);
-    return Accept(FindBrokenPeriodic(main_));
+    return Accept(result_, FindBrokenPeriodic(main_));
   }
 
   const program::Program& program_;

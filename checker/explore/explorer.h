@@ -15,10 +15,7 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
-#include <set>
 #include <string>
-#include <utility>
-#include <vector>
 
 #include "checker/eval/evaluator.h"
 #include "checker/explore/action_counter.h"

@@ -5,7 +5,6 @@
 //   behaviors.WriteTo(parent, &next, result.trace);     // from an initial state to `parent`, and on to `next`
 #pragma once
 
-#include <span>
 #include <vector>
 
 #include "checker/eval/running.h"

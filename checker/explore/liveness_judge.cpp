@@ -4,6 +4,7 @@
 
 #include "checker/explore/action_of_step.h"
 #include "checker/explore/graph_maker.h"
+#include "checker/explore/monitor.h"
 #include "checker/explore/outcome.h"
 #include "checker/liveness/liveness_checker.h"
 
@@ -29,10 +30,7 @@ std::vector<std::uint32_t> WaitingBehind(const liveness::BehaviorGraph& graph) {
 }
 
 bool AsksWhatRuns(const program::Program& program) {
-  const std::vector<resolve::Expr>& all = program.spec->exprs;
-  return std::any_of(all.begin(), all.end(), [](const resolve::Expr& e) {
-    return e.kind == resolve::ExprKind::kBuiltin && e.builtin == resolve::Builtin::kTlcGet;
-  });
+  return std::ranges::count(program.spec->exprs, resolve::Builtin::kTlcGet, &resolve::Expr::builtin) > 0;
 }
 
 }  // namespace
@@ -60,12 +58,15 @@ bool LivenessJudge::JudgePart(const liveness::BehaviorGraph& graph) {
 
 bool LivenessJudge::Judge(const liveness::BehaviorGraph& graph) {
   liveness::LivenessOptions options = options_.liveness;
-  std::vector<std::uint32_t> waiting;
-  if (AsksWhatRuns(evaluator_.program())) {
-    // Specifications that follow a log ask so whether a state was the only one, and whether there was one at all.
-    waiting = WaitingBehind(graph);
-    options.look_at = [&](std::uint32_t s) { running_.queue_count = waiting[s]; };
-  }
+  // Specifications that follow a log ask so whether a state was the only one, and whether there was one at all.
+  const auto waiting = AsksWhatRuns(evaluator_.program()) ? WaitingBehind(graph) : std::vector<std::uint32_t>();
+  Progress progress{.generated_count = result_.generated_count, .distinct_count = graph.size(), .depth = result_.depth};
+  options.look_at = [&](std::uint32_t s) {
+    if (!waiting.empty()) running_.queue_count = waiting[s];
+    if (options_.liveness.look_at) options_.liveness.look_at(s);
+    ++progress.liveness_count;
+    if (options_.monitor != nullptr && options_.monitor->is_due()) (void)options_.monitor->Report(progress);
+  };
   const liveness::LivenessResult found = liveness::LivenessChecker(evaluator_, options).CheckWhole(graph);
   result_.lacks_fair_behavior = found.lacks_fair_behavior;
   is_decided_ = found.outcome == liveness::LivenessOutcome::kHolds;

@@ -1,4 +1,4 @@
-#include "checker/explore/explorer.h"
+#include "checker/explore/outcome.h"
 
 #include <algorithm>
 
@@ -18,8 +18,7 @@ Violation& CountViolation(ExploreResult& result, Outcome outcome, const std::str
 
 void TellFirstViolation(ExploreResult& result) {
   const Violation& first = result.violations.front();
-  result.outcome = first.outcome;
-  result.violated = first.violated;
+  Fail(result, first.outcome, first.violated);
   result.trace = first.trace;
 }
 

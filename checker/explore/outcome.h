@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "checker/explore/explorer.h"
+#include "checker/explore/tlc/assumptions.h"
 
 namespace kelpie::explore {
 
@@ -19,6 +20,11 @@ inline bool Fail(ExploreResult& result, Outcome outcome, std::string violated) {
 inline bool FailWithError(ExploreResult& result, const eval::EvalError& error) {
   result.error = error;
   return Fail(result, OutcomeOf(error), "");
+}
+
+inline bool Accept(ExploreResult& result, const std::optional<BrokenAssumption>& broken) {
+  if (!broken) return true;
+  return broken->error ? FailWithError(result, *broken->error) : Fail(result, Outcome::kAssumption, broken->name);
 }
 
 // `name`: of the option that raises it.

@@ -9,7 +9,6 @@
 #include "checker/explore/outcome.h"
 #include "checker/explore/recorded_path.h"
 #include "checker/explore/tlc/alias.h"
-#include "checker/explore/tlc/assumptions.h"
 #include "checker/explore/tlc/possible.h"
 #include "checker/explore/tlc/postcondition.h"
 #include "checker/explore/tlc/spec_record.h"
@@ -118,19 +117,14 @@ class Simulation {
       return std::vector<State>(behavior_.begin(), behavior_.begin() + static_cast<std::ptrdiff_t>(level));
     };
     running_.action = [this] { return ActionToState(); };
-    if (!CheckAssumptions()) return false;
+    if (!Accept(result_, FindBrokenAssumption(evaluator_))) return false;
     Notify(Progress::Event::kAssumptionsHold);
     return true;
   }
 
-  bool CheckAssumptions() { return Accept(FindBrokenAssumption(evaluator_)); }
   bool HoldsPeriodically() {
     running_.LookAt(0);
-    return Accept(FindBrokenPeriodic(evaluator_));
-  }
-  bool Accept(const std::optional<BrokenAssumption>& broken) {
-    if (!broken) return true;
-    return broken->error ? FailWithError(result_, *broken->error) : Fail(result_, Outcome::kAssumption, broken->name);
+    return Accept(result_, FindBrokenPeriodic(evaluator_));
   }
 
   bool FindInitial() {
@@ -184,11 +178,10 @@ class Simulation {
     if (!outside.ok()) return FailWithError(result_, outside.error()) || Tell();
     const std::size_t uncounted = options_.is_depth_in_steps ? 1 : 0;
     while (!outside.value() && behavior_.size() - uncounted < options_.depth_max && !running_.is_exit_wanted) {
-      const std::optional<bool> goes_on = Step();
-      if (!goes_on) return Tell();
-      if (!*goes_on) break;
+      if (!Step()) break;
       AnswerMonitor();
     }
+    if (result_.outcome != Outcome::kOk) return Tell();
     result_.depth = std::max<std::uint64_t>(result_.depth, behavior_.size());
     return !judges_liveness_ || outside.value() || JudgeLiveness();
   }
@@ -229,8 +222,8 @@ class Simulation {
     return Fail(result_, Outcome::kProperty, found.violated) || Tell();
   }
 
-  // One step further; false at an end of the behavior, nothing after a failure.
-  std::optional<bool> Step() {
+  // One step further; false at an end of the behavior, or after a failure.
+  bool Step() {
     const State state = behavior_.back();
     const std::uint64_t level = behavior_.size();
     running_.LookAt(level);
@@ -244,12 +237,12 @@ class Simulation {
       running_.generated_count = ++result_.generated_count;
       running_.LookAt(level + 1);
       candidate_ = &next.state;
-      const std::optional<bool> is_allowed = IsAllowed(state, next.state, level);
+      const eval::Result<bool> is_allowed = IsAllowed(state, next.state, level);
       candidate_ = nullptr;
       running_.LookAt(level);
-      is_fine = is_allowed.has_value();
+      is_fine = is_allowed.ok() || FailWithError(result_, is_allowed.error());
       // Each of the first k is kept with one in k.
-      const bool is_chosen = is_fine && *is_allowed && Below(++allowed_count) == 0;
+      const bool is_chosen = is_fine && is_allowed.value() && Below(++allowed_count) == 0;
       if (is_chosen) {
         chosen = next.state;
         chosen_action = next.definition;
@@ -261,41 +254,28 @@ class Simulation {
     for (std::size_t i = 0; i < groups_.size() && allowed_count == 0; ++i) {
       std::swap(groups_[i], groups_[i + Below(groups_.size() - i)]);
       const auto status = evaluator_.GroupSuccessors(groups_[i], state, {.count_ways = true}, visit);
-      if (!is_fine) return std::nullopt;
-      if (status) {
-        FailWithError(result_, *status);
-        return std::nullopt;
-      }
+      if (!is_fine) return false;
+      if (status) return FailWithError(result_, *status);
     }
-    if (!has_successor && options_.check_deadlock.value_or(program_.check_deadlock())) {
-      Fail(result_, Outcome::kDeadlock, "");
-      return std::nullopt;
-    }
+    if (!has_successor && options_.check_deadlock.value_or(program_.check_deadlock()))
+      return Fail(result_, Outcome::kDeadlock, "");
     if (allowed_count == 0) return false;
     behavior_.push_back(std::move(chosen));
     actions_.CountDistinct(chosen_action);
     running_.LookAt(level + 1);
-    if (!CheckState(behavior_.back())) return std::nullopt;
+    if (!CheckState(behavior_.back())) return false;
     running_.LookAt(level);
-    if (!CheckStep(state, behavior_.back())) return std::nullopt;
-    return true;
+    return CheckStep(state, behavior_.back());
   }
 
-  std::optional<bool> IsAllowed(const State& state, const State& next, std::uint64_t level) {
+  eval::Result<bool> IsAllowed(const State& state, const State& next, std::uint64_t level) {
     const auto first = evaluator_.FirstFalse(constraints_, next);
-    if (!first.ok()) {
-      FailWithError(result_, first.error());
-      return std::nullopt;
-    }
+    if (!first.ok()) return first.error();
     if (first.value()) return false;
     running_.LookAt(level);
     for (const resolve::DefinitionId id : program_.action_constraints) {
-      const auto holds = evaluator_.Holds(program_.Body(id), &state, &next);
-      if (!holds.ok()) {
-        FailWithError(result_, holds.error());
-        return std::nullopt;
-      }
-      if (!holds.value()) return false;
+      auto holds = evaluator_.Holds(program_.Body(id), &state, &next);
+      if (!holds.ok() || !holds.value()) return holds;
     }
     return true;
   }
@@ -320,12 +300,8 @@ class Simulation {
   std::vector<TraceState> WithActions() {
     std::vector<TraceState> trace;
     for (std::size_t i = 0; i < behavior_.size(); ++i) {
-      TraceState entry{behavior_[i], {}, {}};
       running_.LookAt(i);
-      if (i > 0) {
-        entry.action = ActionOfStep(evaluator_, behavior_[i - 1], behavior_[i]);
-      }
-      trace.push_back(std::move(entry));
+      trace.push_back({behavior_[i], i > 0 ? ActionOfStep(evaluator_, behavior_[i - 1], behavior_[i]) : std::nullopt, {}});
     }
     return trace;
   }

@@ -6,8 +6,6 @@
 // Elsewhere nobody is named, rather than the wrong one.
 #pragma once
 
-#include <string>
-#include <utility>
 #include <vector>
 
 #include "checker/eval/evaluator.h"

@@ -10,7 +10,6 @@
 // checking TLA+ specifications (1999).
 #pragma once
 
-#include <functional>
 #include <string>
 
 #include "checker/eval/evaluator.h"

@@ -150,7 +150,7 @@ std::string ExploreHeadline(const explore::ExploreResult& result, const program:
     out += "interrupted";
   } else if (result.outcome == Outcome::kLimit && result.limit_name == "memory") {
     out += "limit reached: the system has no more memory; lower --max-memory and use --spill, or bound the model";
-  } else if (result.limit_name == "--strict") {
+  } else if (result.fails_strict) {
     out += "inconclusive: nothing was violated, but --strict does not pass with doubts";
   } else if (result.outcome == Outcome::kLimit) {
     out += "limit reached: " + result.limit_name + " " + std::to_string(result.limit_value);
@@ -209,10 +209,10 @@ void WriteChecked(const CheckedFormulas& checked, std::string& out) {
 
 // The caller prints the warnings, so the report has them only if they decide its result.
 void WriteModelDoubts(const Exploration& explored, std::string& out) {
-  const bool is_rejected = explored.result.limit_name == "--strict";
+  const bool is_rejected = explored.result.fails_strict;
   const std::vector<Warning> printed = WarningsOf(explored);
   for (const trace::Doubt& doubt : explored.doubts) {
-    if (!is_rejected && std::ranges::count(printed, doubt.message, &Warning::text) > 0) continue;
+    if (!is_rejected && std::ranges::count(printed, doubt.code, &Warning::code) > 0) continue;
     out += (doubt.is_note ? "  note: " : "  warning: ") + trace::PrintableLine(doubt.Text()) + "\n";
     if (is_rejected && trace::FailsStrict({&doubt, 1})) out.append("    to resolve it: ").append(doubt.cure) += "\n";
   }

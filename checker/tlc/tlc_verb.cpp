@@ -94,7 +94,7 @@ void AddSharedLimits(trace::options::Command& command, ExploreOptions& o) {
   command.Add("--max-explain", o.stuck.work_max, "evaluation steps for -explain").AtLeastOne();
 }
 
-// The doubts of which TLC warns, with its codes, and the one about a liveness check without a behavior.
+// The doubts of which TLC warns, with its codes, and those about a liveness check that cannot fail.
 void PrintModelDoubts(const trace::Doubts& doubts, Messages& messages) {
   using Kind = trace::DoubtKind;
   constexpr std::pair<Kind, Code> kCodes[] = {{Kind::kChangedAndUnchanged, Code::kChangedAndUnchanged},
@@ -102,6 +102,7 @@ void PrintModelDoubts(const trace::Doubts& doubts, Messages& messages) {
                                               {Kind::kConstantFormula, Code::kConstantInvariant},
                                               {Kind::kInitialProperty, Code::kInitialProperty},
                                               {Kind::kTautology, Code::kAssumedProperty},
+                                              {Kind::kVacuousProperty, Code::kGeneral},
                                               {Kind::kNoFairBehavior, Code::kGeneral}};
   for (const trace::Doubt& doubt : doubts) {
     for (const auto& [kind, code] : kCodes) {

@@ -66,6 +66,7 @@ kelpie_law(order_oracle_law_nightly_test OF evidence_order_law_test SECONDS 90
   COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/order_law_test.py -k _law_each_)
 kelpie_covers(evidence_model_doubts_test PATHS checker/explore/ checker/eval/ checker/liveness/ checker/tlc/ tla/resolve/)
 kelpie_covers(evidence_explore_memory_test PATHS checker/explore/ checker/eval/cache/ checker/os/)
+kelpie_covers(evidence_explore_recursion_test PATHS checker/explore/ checker/eval/)
 kelpie_covers(evidence_stuck_test PATHS checker/explore/ checker/eval/action/ checker/tlc/)
 kelpie_law(stuck_law_nightly_test OF evidence_stuck_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/stuck_test.py -k _law_)
 kelpie_law(offenders_law_nightly_test OF evidence_offenders_test

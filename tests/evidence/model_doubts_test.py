@@ -106,10 +106,16 @@ class Doubts(ModelTest):
     def test_no_state_satisfies_the_left_side_of_a_property(self):
         for formula in ("heat = 1 => <>(heat = 9)", "heat = 7 ~> heat = 9", "[](heat = 7 => <>(heat = 9))",
                         r"\A n \in 5..6 : heat = n ~> heat = 9", r"Hot /\ (heat = 7 ~> heat = 9)"):
-            self.assert_doubt("tautology", kiln(SAFE + "PROPERTY P\n", "P == " + formula), "--workers", "2")
+            self.assert_doubt("vacuous-property", kiln(SAFE + "PROPERTY P\n", "P == " + formula), "--workers", "2")
         for formula in ("heat = 0 => Hot", "heat = 3 ~> heat = 0", r"\A n \in 3..6 : heat = n ~> heat = 0",
                         "[](heat = 2 => Hot)", "IF heat = 1 THEN []Safe ELSE Hot"):
             self.assert_clean(kiln(SAFE + "PROPERTY P\n", "P == " + formula))
+
+    def test_strict_notes_that_effects_prevent_its_audit(self):
+        self.write(kiln(step=r"Fire \/ (Cool /\ PrintT(heat))"))
+        self.assertIn("[skipped-audit]", self.explore(0, "--strict"))
+        self.write(kiln())
+        self.assertNotIn("[skipped-audit]", self.explore(0, "--strict"))
 
     def test_strict_demands_that_each_action_and_invariant_is_exercised(self):
         def invariant(formula):

@@ -21,12 +21,6 @@ using trace::DoubtKind;
 
 namespace {
 
-bool FollowsLog(const program::Program& program) {
-  if (!explore::MayHaveLog(program)) return false;
-  const explore::LogAccesses log = explore::FindLogAccesses(program);
-  return log.reads_lines || std::ranges::any_of(log.all, &explore::LogAccess::is_log);
-}
-
 // A step counts under its innermost action, so the counts do not show whether an action around that one was taken.
 bool MayBeEnabled(eval::Evaluator& evaluator, resolve::DefinitionId action, const explore::StateStore& store) {
   const program::ClaimPaths paths = program::FindClaimPaths(evaluator.program(), action);
@@ -72,8 +66,12 @@ void ExplorationAudit::EndSearch(const eval::Evaluator& evaluator, const explore
     for (std::size_t i = 1; i < result.trace.size(); ++i)
       (void)explore::ActionOfStep(*fresh, result.trace[i - 1].state, result.trace[i].state);
   }
+  if (explore::MayHaveLog(program_)) {
+    const explore::LogAccesses log = explore::FindLogAccesses(program_);
+    has_log_ = log.reads_lines || std::ranges::any_of(log.all, &explore::LogAccess::is_log);
+  }
   doubts_ = FindFormulaDoubts(program_, names_.diagnostics, *names_.sources);
-  AddDoubtsOfNext(program_, FollowsLog(program_), *names_.sources, doubts_);
+  AddDoubtsOfNext(program_, has_log_, *names_.sources, doubts_);
   for (const trace::Doubt& doubt : missing_->Doubts(program_, *names_.sources, false)) doubts_.push_back(doubt);
   // Under SYMMETRY the store lacks states that a property may be about.
   if (store != nullptr && result.is_complete && result.outcome == explore::Outcome::kOk && result.undecided.empty() &&
@@ -83,14 +81,17 @@ void ExplorationAudit::EndSearch(const eval::Evaluator& evaluator, const explore
 
 void ExplorationAudit::AddUnexercised(const explore::StateStore& store, const explore::ExploreResult& result) {
   // A log need not show all of its specification, and a model with one state has the doubt no-behavior.
-  if (!result.is_complete || result.outcome != explore::Outcome::kOk || store.size() < 2 || FollowsLog(program_))
-    return;
+  if (!result.is_complete || result.outcome != explore::Outcome::kOk || store.size() < 2 || has_log_) return;
   for (const explore::ActionCount& action : result.actions) {
     const program::ActionOperator* const named = program_.FindAction(action.name);
     if (action.generated_count == 0 && named != nullptr && named->is_leaf)
       doubts_.emplace_back(DoubtKind::kUntakenAction, "no state enables the action " + action.name);
   }
-  if (program::HasEffects(program_)) return;
+  if (program::HasEffects(program_)) {
+    doubts_.emplace_back(DoubtKind::kSkippedAudit,
+                         "Kelpie did not look for vacuous formulas, because the specification has effects");
+    return;
+  }
   eval::Evaluator evaluator(names_.program, {}, {});
   for (const program::ActionOperator& action : program_.actions) {
     if (!action.is_leaf && !MayBeEnabled(evaluator, action.definition, store))
@@ -165,12 +166,11 @@ void ExplorationAudit::AddTautologies(eval::Evaluator& evaluator) {
 void ExplorationAudit::AddDoubtsOfPass(const report::Exploration& explored) {
   const explore::ExploreResult& result = explored.result;
   const resolve::Model& model = *program_.model;
-  const bool has_log = FollowsLog(program_);
   const bool has_states = !program_.spec->variables.empty();
   const auto is_about_log = [](const trace::Doubt& one) {
     return one.is(DoubtKind::kEmptyLog) || one.is(DoubtKind::kUnreadLog);
   };
-  if (has_log && result.behavior_count > 0) {
+  if (has_log_ && result.behavior_count > 0) {
     doubts_.emplace_back(DoubtKind::kUnknownCursor, "a simulation does not show how far the log was read");
   } else if (has_states && result.distinct_count == 0 && result.depth == 0) {
     doubts_.emplace_back(DoubtKind::kNoBehavior, std::string("no state satisfies the initial predicate") +
@@ -194,7 +194,7 @@ void ExplorationAudit::AddDoubtsOfPass(const report::Exploration& explored) {
   const auto is_assertion = [&](resolve::ExprId id) {
     return resolve::IsBuiltin(program_.expr(id), resolve::Builtin::kAssert);
   };
-  if (has_formula || has_log || check_deadlock_.value_or(model.check_deadlock.value_or(false)) ||
+  if (has_formula || has_log_ || check_deadlock_.value_or(model.check_deadlock.value_or(false)) ||
       std::ranges::any_of(ReachedExprs(program_, {program_.next}), is_assertion))
     return;
   doubts_.emplace_back(DoubtKind::kNothingChecked,

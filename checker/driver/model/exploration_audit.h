@@ -36,6 +36,7 @@ class ExplorationAudit {
   std::optional<bool> check_deadlock_;
   std::shared_ptr<MissingKeys> missing_;
   trace::Doubts doubts_;
+  bool has_log_ = false;  // EndSearch sets it
 };
 
 }  // namespace kelpie::driver

@@ -60,7 +60,7 @@ void AddVacuousProperties(const eval::Evaluator& evaluator, const explore::State
         antecedents.empty() || MayAnyHold(*own, antecedents, store))
       continue;
     const bool is_initial = antecedents.front().is_initial;
-    AddDoubtAt(trace::DoubtKind::kTautology, sources.PlaceOf(program.expr(property.expr).span),
+    AddDoubtAt(trace::DoubtKind::kVacuousProperty, sources.PlaceOf(program.expr(property.expr).span),
                "this formula of the property " + property.name + " cannot fail, because no " +
                    (is_initial ? "initial state satisfies the left side of its =>; ~> applies to every state"
                                : "state satisfies its left side"),

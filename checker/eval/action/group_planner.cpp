@@ -25,7 +25,7 @@ bool IsOfStateAlone(const Interpreter& in, const GroupPlace& place, std::map<Nod
   if (is_new) footprint.Add(place.node);
   std::set<SlotId> bound(place.cleared.begin(), place.cleared.end());
   for (const auto& binding : place.bindings) bound.insert(binding.first);
-  return footprint.is_clean() && !footprint.ReadsOtherLocals(bound);
+  return footprint.is_pure() && !footprint.ReadsOtherLocals(bound);
 }
 
 // Are all its sets there whatever the state is?

@@ -24,9 +24,10 @@ class CodeFootprint {
  public:
   explicit CodeFootprint(const Code& code) : code_(code) {}
 
-  void Add(NodeId id) { Walk(id, false); }
+  void Add(NodeId id) { Walk(id, kWholeFrame); }
   // No effects, no called code that sees the frame around it.
-  [[nodiscard]] bool is_clean() const { return is_clean_; }
+  [[nodiscard]] bool is_clean() const { return is_pure_ && !shares_frame_; }
+  [[nodiscard]] bool is_pure() const { return is_pure_; }  // the same, but it may call a LET RECURSIVE
   [[nodiscard]] const std::set<std::uint32_t>& variables() const { return variables_; }
   [[nodiscard]] bool is_step() const { return is_step_; }
   // Those that are bound around it.
@@ -41,12 +42,14 @@ class CodeFootprint {
   }
 
  private:
-  void Walk(NodeId id, bool is_in_unit);
+  static constexpr SlotId kWholeFrame = UINT32_MAX;
+  void Walk(NodeId id, SlotId shared_count);  // so many slots of its frame are those of the outermost frame
 
   const Code& code_;
-  bool is_clean_ = true;
+  bool is_pure_ = true;
   bool is_step_ = false;
-  std::set<NodeId> seen_;
+  bool shares_frame_ = false;
+  std::set<std::pair<NodeId, SlotId>> seen_;
   std::set<std::uint32_t> variables_;
   std::set<SlotId> locals_;
   std::set<SlotId> bound_;

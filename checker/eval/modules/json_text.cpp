@@ -321,14 +321,16 @@ std::optional<Value> ReadJson(std::string_view text, const JsonLimits& limits, J
   return Reader(text, limits, fault).Read(text);
 }
 
-std::optional<Value> ReadJsonLines(std::string_view text, const JsonLimits& limits, JsonFault& fault) {
+std::optional<Value> ReadJsonLines(std::string_view text, const JsonLimits& limits, JsonFault& fault,
+                                   std::vector<Value>* line_numbers) {
   Reader reader(text, limits, fault);
   std::vector<Value> values;
-  while (!text.empty()) {
+  for (std::int64_t number = 1; !text.empty(); ++number) {
     const std::size_t end = std::min(text.find_first_of("\r\n"), text.size());
     const std::string_view line = text.substr(0, end);
-    text.remove_prefix(std::min(end + 1, text.size()));
+    text.remove_prefix(std::min(end + (text.substr(end, 2) == "\r\n" ? 2 : 1), text.size()));
     if (std::all_of(line.begin(), line.end(), [](unsigned char c) { return c <= ' '; })) continue;
+    if (line_numbers != nullptr) line_numbers->push_back(Value::Int(number));
     std::optional<Value> value = reader.Read(line);
     if (!value) return std::nullopt;
     if (values.size() >= limits.size_max) {

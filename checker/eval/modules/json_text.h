@@ -35,7 +35,8 @@ struct JsonFault {
 // The one value that the text is.
 [[nodiscard]] std::optional<Value> ReadJson(std::string_view text, const JsonLimits& limits, JsonFault& fault);
 // The values of its lines as a sequence; blank lines are skipped. A line ends at \n, \r or both.
-[[nodiscard]] std::optional<Value> ReadJsonLines(std::string_view text, const JsonLimits& limits, JsonFault& fault);
+[[nodiscard]] std::optional<Value> ReadJsonLines(std::string_view text, const JsonLimits& limits, JsonFault& fault,
+                                                 std::vector<Value>* line_numbers = nullptr);
 
 // As TLC writes a value: sets and sequences are arrays, model values are strings, and an argument of a function that is
 // no string is its TLA+ text. Different values may therefore have the same JSON.

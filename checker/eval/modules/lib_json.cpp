@@ -20,17 +20,6 @@ Value ToJsonObject(Operands& o) { return Value::String(JsonObjectText(o.Function
 
 // --- files
 
-// The numbers of the lines that ReadJsonLines does not skip.
-Value NumbersOfLines(std::string_view text) {
-  std::vector<Value> numbers;
-  for (std::int64_t number = 1; !text.empty(); ++number) {
-    const std::string_view line = text.substr(0, text.find('\n'));
-    if (std::ranges::any_of(line, [](unsigned char c) { return c > ' '; })) numbers.push_back(Value::Int(number));
-    text.remove_prefix(std::min(line.size() + 1, text.size()));
-  }
-  return Value::Sequence(std::move(numbers));
-}
-
 Value Read(Operands& o, Builtin builtin) {
   const std::string path = o.Text(0);
   FileValues& known = o.files();
@@ -42,15 +31,15 @@ Value Read(Operands& o, Builtin builtin) {
   }
   const JsonLimits limits{o.options().limits.depth_max, o.options().limits.set_size_max};
   JsonFault fault;
-  const auto read = builtin == Builtin::kJsonDeserialize ? ReadJson : ReadJsonLines;
-  const std::optional<Value> value = read(*text, limits, fault);
+  std::vector<Value> numbers;
+  const std::optional<Value> value = builtin == Builtin::kJsonDeserialize ? ReadJson(*text, limits, fault)
+                                                                          : ReadJsonLines(*text, limits, fault, &numbers);
   if (!value) {
     o.Fail(ErrorKind::kFile,
            path + ":" + std::to_string(fault.line) + ":" + std::to_string(fault.column) + ": " + fault.message,
            fault.hint);
   }
-  const Value numbers = NumbersOfLines(builtin == Builtin::kJsonDeserialize ? std::string_view() : *text);
-  return (known[{builtin, path}] = Value::Sequence({numbers, *value})).item(1);
+  return (known[{builtin, path}] = Value::Sequence({Value::Sequence(std::move(numbers)), *value})).item(1);
 }
 
 Value WriteJson(Operands& o) {

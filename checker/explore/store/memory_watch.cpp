@@ -51,8 +51,8 @@ bool MemoryWatch::IsWithinLimit() {
     if (const auto refused = Spill()) return FailWithError(result_, *refused);
   }
   left_when_idle_ = options_.memory_max - std::min(options_.memory_max, UsedBytes());
-  if (std::max(UsedBytes(), measured) + store_.growth_bytes() < options_.memory_max) return true;
-  return FailAtLimit(result_, "--max-memory", options_.memory_max >> 20);
+  return std::max(UsedBytes(), measured) + store_.growth_bytes() < options_.memory_max ||
+         FailAtLimit(result_, "--max-memory", options_.memory_max >> 20);
 }
 
 bool MemoryWatch::IsTimeToCollect() const {
@@ -76,8 +76,7 @@ void MemoryWatch::Collect(const std::function<void()>& let_go) {
 }
 
 bool RemembersMore(const program::Program& program) {
-  const std::vector<resolve::Expr>& exprs = program.spec->exprs;
-  return std::any_of(exprs.begin(), exprs.end(), [](const resolve::Expr& e) {
+  return std::ranges::any_of(program.spec->exprs, [](const resolve::Expr& e) {
     return resolve::HasEffects(e.builtin) || e.builtin == resolve::Builtin::kJsonDeserialize ||
            e.builtin == resolve::Builtin::kNdJsonDeserialize;
   });

@@ -7,6 +7,7 @@
 #include <tuple>
 #include <utility>
 
+#include "checker/explore/tlc/trace_spec.h"
 #include "checker/program/expr_facts.h"
 #include "tla/resolve/expr_parts.h"
 
@@ -19,11 +20,7 @@ using resolve::ExprKind;
 
 namespace {
 
-bool IsFileReader(const Expr& e) {
-  if (e.kind != ExprKind::kBuiltin) return false;
-  return e.builtin == Builtin::kNdJsonDeserialize || e.builtin == Builtin::kJsonDeserialize ||
-         e.builtin == Builtin::kIoDeserialize || e.builtin == Builtin::kCsvRead || e.builtin == Builtin::kDeserialize;
-}
+bool IsFileReader(const Expr& e) { return ReadsValues(e) || resolve::IsBuiltin(e, Builtin::kDeserialize); }
 
 // "TraceLog" and "the_trace", but not "Catalog".
 bool IsNameOfLog(std::string_view name) {

@@ -61,11 +61,8 @@ void PossibleJudge::Publish() const {
 eval::Status PossibleJudge::Look(bool is_step, const State& state, const State* next) {
   for (std::size_t i = 0; i < open_.size();) {
     const bool is_about_steps = evaluator_.program().spec->definition(open_[i]).level == resolve::Level::kAction;
-    if (is_about_steps != is_step) {
-      ++i;
-      continue;
-    }
-    const auto holds = evaluator_.Holds(evaluator_.program().Body(open_[i]), &state, next);
+    const auto holds = is_about_steps == is_step ? evaluator_.Holds(evaluator_.program().Body(open_[i]), &state, next)
+                                                 : eval::Result<bool>(false);
     if (!holds.ok()) return holds.error();
     if (holds.value() && !counts_all_) {
       open_.erase(open_.begin() + static_cast<std::ptrdiff_t>(i));
@@ -124,9 +121,7 @@ void JudgePossible(eval::Evaluator& evaluator, eval::RunningExploration& running
 void JudgePossible(const PossibleJudge& judge, ExploreResult& result) {
   if (judge.counts_all()) judge.Publish();
   const std::optional<std::string> unmet = judge.FirstUnmet();
-  if (!unmet || result.outcome != Outcome::kOk) return;
-  result.outcome = Outcome::kPostcondition;
-  result.violated = *unmet;
+  if (unmet && result.outcome == Outcome::kOk) Fail(result, Outcome::kPostcondition, *unmet);
 }
 
 }  // namespace kelpie::explore

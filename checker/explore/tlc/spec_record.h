@@ -6,8 +6,6 @@
 // each value of its parameters.
 #pragma once
 
-#include <cstdint>
-
 #include "checker/eval/evaluator.h"
 #include "checker/explore/simulator.h"
 #include "checker/program/program.h"

@@ -16,12 +16,6 @@ using resolve::ExprKind;
 
 namespace {
 
-bool ReadsValues(const Expr& e) {
-  if (e.kind != ExprKind::kBuiltin) return false;
-  return e.builtin == Builtin::kNdJsonDeserialize || e.builtin == Builtin::kJsonDeserialize ||
-         e.builtin == Builtin::kIoDeserialize || e.builtin == Builtin::kCsvRead;
-}
-
 // Does a formula ask TLCGet of one of these names, itself or by the definitions that it applies?
 class Question {
  public:
@@ -52,6 +46,12 @@ class Question {
 };
 
 }  // namespace
+
+bool ReadsValues(const Expr& e) {
+  if (e.kind != ExprKind::kBuiltin) return false;
+  return e.builtin == Builtin::kNdJsonDeserialize || e.builtin == Builtin::kJsonDeserialize ||
+         e.builtin == Builtin::kIoDeserialize || e.builtin == Builtin::kCsvRead;
+}
 
 TraceSpec LookForLog(const program::Program& program) {
   const std::vector<Expr>& all = program.spec->exprs;

@@ -28,6 +28,7 @@ struct TraceSpec {
   }
 };
 
+[[nodiscard]] bool ReadsValues(const resolve::Expr& e);  // from a file
 [[nodiscard]] TraceSpec LookForLog(const program::Program& program);
 
 }  // namespace kelpie::explore
