@@ -9,7 +9,6 @@
 #include <utility>
 
 #include "checker/ci/entity_doubts.h"
-#include "checker/ci/input_file.h"
 #include "checker/liveness/progress.h"
 #include "checker/refine/verdict_builder.h"
 #include "checker/report/basis.h"

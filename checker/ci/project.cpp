@@ -17,6 +17,7 @@
 #include "tla/resolve/scope.h"
 #include "tla/source/text.h"
 #include "trace/value/digest.h"
+#include "trace/value/text.h"
 
 namespace kelpie::ci {
 
@@ -340,8 +341,7 @@ Expected<Project> SelectChecks(Project project, const std::vector<std::string>& 
   for (const ProjectCheck& diff : project.diffs) known.push_back(diff.name);
   for (const std::string& name : names) {
     if (std::ranges::find(known, name) != known.end()) continue;
-    std::string all;
-    for (const std::string& one : known) all.append(all.empty() ? "" : ", ").append(one);
+    std::string all = trace::Joined(known);
     return InputError(project.file, "no " + kind + " has the name " + tla::Quoted(name),
                       all.insert(0, "the " + kind + "s are "));
   }

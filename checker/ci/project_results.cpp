@@ -10,7 +10,6 @@
 #include <set>
 #include <system_error>
 
-#include "checker/ci/input_file.h"
 #include "checker/ci/source_root.h"
 #include "tla/source/text.h"
 #include "trace/value/digest.h"

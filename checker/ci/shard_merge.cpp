@@ -5,7 +5,6 @@
 #include <set>
 
 #include "checker/ci/entity_merge.h"
-#include "checker/ci/input_file.h"
 #include "checker/ci/json_fields.h"
 #include "checker/report/coverage_json.h"
 #include "checker/report/phrases.h"

@@ -1,9 +1,7 @@
 #include "checker/cli/check_arguments.h"
 
-#include <charconv>
 #include <initializer_list>
 #include <ostream>
-#include <utility>
 
 #include "checker/cli/deadline.h"
 #include "checker/cli/list_words.h"
@@ -12,6 +10,7 @@
 #include "checker/os/shell_quote.h"
 #include "trace/cli/strict.h"
 #include "trace/file/run.h"
+#include "trace/value/text.h"
 
 namespace kelpie::cli {
 
@@ -27,11 +26,9 @@ std::optional<refine::GuardEngine> FindEngine(const std::string& name) {
 
 // "2/8" -> 2 and 8.
 bool ReadShard(const std::string& text, std::size_t& which, std::size_t& count) {
-  const char* const end = text.data() + text.size();
-  const auto [slash, first_error] = std::from_chars(text.data(), end, which);
-  if (first_error != std::errc() || slash == end || *slash != '/') return false;
-  const auto [last, error] = std::from_chars(slash + 1, end, count);
-  return error == std::errc() && last == end && which >= 1 && which <= count;
+  const std::size_t slash = text.find('/');
+  return slash != std::string::npos && trace::ParseNumber(text.substr(0, slash), which) &&
+         trace::ParseNumber(text.substr(slash + 1), count) && which >= 1 && which <= count;
 }
 
 }  // namespace

@@ -3,7 +3,6 @@
 #include <sstream>
 #include <utility>
 
-#include "checker/ci/input_file.h"
 #include "checker/ci/project_results.h"
 
 namespace kelpie::cli {

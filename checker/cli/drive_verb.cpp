@@ -6,7 +6,6 @@
 #include <sstream>
 #include <stdexcept>
 
-#include "checker/ci/input_file.h"
 #include "checker/ci/project.h"
 #include "checker/cli/drive_arguments.h"
 #include "checker/cli/older_reports.h"

@@ -1,7 +1,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <charconv>
 #include <ostream>
 
 #include "checker/cli/tlc_options.h"
@@ -21,6 +20,7 @@
 #include "trace/cli/strict.h"
 #include "trace/io/output_file.h"
 #include "trace/value/accepted_doubts.h"
+#include "trace/value/text.h"
 
 namespace kelpie::cli {
 
@@ -51,8 +51,7 @@ struct ExploreArguments {
 std::optional<std::size_t> ReadWorkerCount(const std::string& text) {
   if (text == "auto") return 0;
   std::size_t count = 0;
-  const auto [last, error] = std::from_chars(text.data(), text.data() + text.size(), count);
-  const bool is_valid = error == std::errc() && last == text.data() + text.size() && count >= 1 && count <= 256;
+  const bool is_valid = trace::ParseNumber(text, count) && count >= 1 && count <= 256;
   return is_valid ? std::optional(count) : std::nullopt;
 }
 

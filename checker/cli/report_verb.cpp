@@ -5,7 +5,6 @@
 #include <system_error>
 
 #include "checker/ci/formats.h"
-#include "checker/ci/input_file.h"
 #include "checker/ci/project_results.h"
 #include "checker/cli/ci_outputs.h"
 #include "checker/cli/older_reports.h"

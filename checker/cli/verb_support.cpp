@@ -1,12 +1,12 @@
 #include "checker/cli/verb_support.h"
 
 #include <algorithm>
-#include <charconv>
 #include <fstream>
 #include <ostream>
 #include <sstream>
 
 #include "checker/report/json.h"
+#include "trace/value/text.h"
 
 namespace kelpie::cli {
 
@@ -55,9 +55,8 @@ std::optional<refine::HiddenAction> ReadHidden(const std::string& text) {
   if (action.name.empty()) return std::nullopt;
   if (colon == std::string::npos) return action;
   if (text.substr(colon) == ":any") return refine::HiddenAction{action.name, refine::HiddenAction::kAny};
-  const char* const end = text.data() + text.size();
-  const auto [last, error] = std::from_chars(text.data() + colon + 1, end, action.times_max);
-  const bool is_number = error == std::errc() && last == end && action.times_max > 0 && action.times_max <= kTimesMax;
+  const bool is_number = trace::ParseNumber(text.substr(colon + 1), action.times_max) && action.times_max > 0 &&
+                         action.times_max <= kTimesMax;
   return is_number ? std::optional(action) : std::nullopt;
 }
 

@@ -8,9 +8,7 @@
 
 namespace kelpie::diff {
 
-std::string CountText(std::uint64_t count, const std::string& noun) {
-  return std::to_string(count) + " " + noun + (count == 1 ? "" : "s");
-}
+std::string CountText(std::uint64_t count, const std::string& noun) { return report::Counted(count, noun); }
 
 std::string NumberText(double number) {
   constexpr int kDecimalsMax = 9;

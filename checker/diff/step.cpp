@@ -1,10 +1,10 @@
 #include "checker/diff/step.h"
 
-#include <charconv>
 #include <functional>
 
 #include "checker/report/phrases.h"
 #include "trace/value/event_names.h"
+#include "trace/value/text.h"
 
 namespace kelpie::diff {
 
@@ -67,8 +67,7 @@ std::optional<double> DecimalOf(const eval::Value& value) {
   const std::string& text = value.symbol().text();
   if (text.find('.') == std::string::npos) return std::nullopt;
   double number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  return error == std::errc() && end == text.data() + text.size() ? std::optional(number) : std::nullopt;
+  return trace::ParseNumber(text, number) ? std::optional(number) : std::nullopt;
 }
 
 }  // namespace kelpie::diff

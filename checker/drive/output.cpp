@@ -13,6 +13,7 @@
 #include "trace/file/json_builder.h"
 #include "trace/value/event_names.h"
 #include "trace/value/printable.h"
+#include "trace/value/text.h"
 
 namespace kelpie::drive {
 
@@ -198,8 +199,7 @@ std::string ChoicesText(const DriveResult& result) {
   std::string out = overlaps.empty()
                         ? ""
                         : "  " + Counted(result.round_count, "round") + "; calls that overlapped: " + overlaps + "\n";
-  std::string drawn;
-  for (const std::string& action : result.drawn) drawn.append(drawn.empty() ? "" : ", ").append(action);
+  const std::string drawn = trace::Joined(result.drawn);
   if (!drawn.empty()) out += "  arguments were drawn from large sets for " + drawn + "\n";
   for (const Replay& replay : result.replays) {
     if (replay.repeat_count > 1)

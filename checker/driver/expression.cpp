@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
-#include <set>
 
 #include "checker/driver/input/event_stream.h"
 #include "checker/driver/settings.h"

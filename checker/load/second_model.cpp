@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "tla/resolve/modules.h"
+#include "trace/value/text.h"
 
 namespace kelpie::load {
 
@@ -66,9 +67,7 @@ std::string WrittenText(const ModelValue& value) {
   if (value.kind == ModelValue::Kind::kBool) return value.integer != 0 ? "TRUE" : "FALSE";
   if (value.kind == ModelValue::Kind::kString) return "\"" + value.text + "\"";
   if (value.kind != ModelValue::Kind::kSet) return value.text.empty() ? std::to_string(value.integer) : value.text;
-  std::string text;
-  for (const ModelValue& element : value.elements) text += (text.empty() ? "" : ", ") + WrittenText(element);
-  return "{" + text + "}";
+  return "{" + trace::Joined(value.elements, ", ", WrittenText) + "}";
 }
 
 }  // namespace

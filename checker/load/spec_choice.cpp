@@ -10,6 +10,7 @@
 #include "checker/load/spec_loading.h"
 #include "trace/file/run.h"
 #include "trace/order/merged_trace.h"
+#include "trace/value/text.h"
 
 namespace kelpie::load {
 
@@ -200,8 +201,7 @@ SpecChoice ChooseFiles(const std::string& trace_path, const trace::Header& heade
   for (const std::string& file : choice.files) names.erase(fs::path(file).stem().string());
   const bool is_any_missing = wanted.is_all && !names.empty();
   if (is_any_folder && choice.files.empty() && !is_any_missing) {
-    std::string list;
-    for (const std::string& name : choice.unseen) list += (list.empty() ? "" : ", ") + name;
+    const std::string list = trace::Joined(choice.unseen);
     choice.bad = {"no-spec", "no specification of the folder sees any event of the trace",
                   list.empty() ? "no module with a model file" : list, "one that claims of the trace name",
                   "compare the claims' `spec`: kelpie trace cat TRACE"};

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <filesystem>
 #include <span>
-#include <utility>
 #include <vector>
 
 #include "checker/base/delta_debugging.h"

@@ -8,6 +8,7 @@
 #include "checker/observe/types/value_text.h"
 #include "checker/value/value_order.h"
 #include "trace/value/event_names.h"
+#include "trace/value/lookup.h"
 #include "trace/value/reserved_names.h"
 
 namespace kelpie::observe {
@@ -129,9 +130,7 @@ Value Integer(std::uint64_t value) {
 
 const trace::Claim& ClaimOfLine(const trace::Event& event, std::string_view spec) {
   static const trace::Claim kNone;
-  for (const trace::Claim& claim : event.claims) {
-    if (claim.spec.empty() || claim.spec == spec) return claim;
-  }
+  if (const trace::Claim* const claim = trace::ClaimAbout(event, spec)) return *claim;
   return event.claims.size() == 1 ? event.claims.front() : kNone;
 }
 
@@ -288,9 +287,7 @@ const trace::Value* FindPlainField(const trace::Event& event, const std::string&
   const trace::LogLine* const log = event.log.get();
   if (event.claims.size() != 1 || (log != nullptr && !log->parts.empty())) return nullptr;
   if ((log == nullptr || !log->IsOwn(name)) && FieldOf(name)) return nullptr;
-  const auto& fields = event.claims.front().args.named;
-  const auto field = std::ranges::find(fields, name, &trace::Value::Field::first);
-  return field != fields.end() ? &field->second : nullptr;
+  return trace::FieldNamed(event.claims.front().args.named, name);
 }
 
 Result<std::optional<Value>> EventValues::Read(const Used& used, const trace::Event& event,

@@ -13,6 +13,7 @@
 #include "checker/value/value_order.h"
 #include "trace/value/refill.h"
 #include "trace/value/reserved_names.h"
+#include "trace/value/text.h"
 
 namespace kelpie::observe {
 
@@ -42,9 +43,7 @@ std::string NearestName(const std::string& name, const std::vector<std::string>&
   for (const std::string& candidate : known) {
     if (lower(candidate).rfind(lower(name).substr(0, 4), 0) == 0) return "did you mean " + candidate + "?";
   }
-  std::string all;
-  for (const std::string& candidate : known) all += (all.empty() ? "" : ", ") + candidate;
-  return "known: " + all;
+  return "known: " + trace::Joined(known);
 }
 
 // An event that was kept in memory, as by --minimize, lies in many places that have left the caches. Asked for at once,

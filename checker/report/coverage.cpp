@@ -4,6 +4,7 @@
 #include <tuple>
 #include <unordered_map>
 
+#include "checker/refine/explain/clause.h"
 #include "checker/report/phrases.h"
 
 namespace kelpie::report {
@@ -16,28 +17,23 @@ using tla::Span;
 bool IsBefore(const Span& a, const Span& b) {
   return a.file == b.file && std::tie(a.end_line, a.end_column) <= std::tie(b.line, b.column);
 }
-bool IsInside(const Span& part, const Span& whole) {
-  return part.file == whole.file && std::tie(whole.line, whole.column) <= std::tie(part.line, part.column) &&
-         std::tie(part.end_line, part.end_column) <= std::tie(whole.end_line, whole.end_column);
-}
-
 // Does `condition` follow from `earlier`, which is never true either?
 bool FollowsFrom(const UntrueCondition& condition, const UntrueCondition& earlier) {
-  return IsInside(condition.span, earlier.span) ||
-         (IsInside(earlier.span, condition.parent) && IsBefore(earlier.span, condition.span));
+  return refine::IsWithin(condition.span, earlier.span) ||
+         (refine::IsWithin(earlier.span, condition.parent) && IsBefore(earlier.span, condition.span));
 }
 
 // A condition that was reached is explained by one in the body of the operator that it applies. One that was not is
 // explained by an application of its own operator that was not reached either.
 bool IsExplainedBy(const UntrueCondition& condition, const UntrueCondition& other) {
-  if (condition.place.is_reached) return IsInside(other.span, condition.body);
-  return !other.place.is_reached && IsInside(condition.span, other.body);
+  if (condition.place.is_reached) return refine::IsWithin(other.span, condition.body);
+  return !other.place.is_reached && refine::IsWithin(condition.span, other.body);
 }
 
 // An invariant that was never asked about more than this looks like one that holds.
 std::string InvariantAround(const Span& span, const program::Program& program) {
   for (const program::Invariant& invariant : program.invariants) {
-    if (IsInside(span, program.expr(invariant.expr).span)) return "  (invariant " + invariant.name + ")";
+    if (refine::IsWithin(span, program.expr(invariant.expr).span)) return "  (invariant " + invariant.name + ")";
   }
   return "";
 }

@@ -64,9 +64,7 @@ std::string FieldPathText(const std::vector<eval::Value>& steps, const std::stri
 
 std::vector<observe::Mismatch> DifferingPlaces(const observe::Mismatch& whole) {
   constexpr std::size_t kPlacesMax = 64;
-  std::vector<observe::Mismatch> places = refine::PlacesOf(whole, kPlacesMax);
-  if (places.empty()) places.push_back(whole);
-  return places;
+  return refine::PlacesOf(whole, kPlacesMax);
 }
 
 void AddObservedFields(const refine::Explanation& explanation, const CheckCase& c, std::set<std::string>& parts) {

@@ -1,6 +1,5 @@
 #include "checker/report/html_entities.h"
 
-#include <algorithm>
 #include <map>
 #include <string_view>
 #include <vector>

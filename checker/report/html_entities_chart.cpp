@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <cstdio>
 #include <string>
 #include <utility>
 #include <vector>
@@ -115,11 +114,7 @@ class FailureAxis {
   std::int64_t tick_;
 };
 
-std::string ChartPercent(double share) {
-  std::array<char, 32> text{};
-  (void)std::snprintf(text.data(), text.size(), "%.2f%%", 100 * share);
-  return text.data();
-}
+std::string ChartPercent(double share) { return FixedText(100 * share, 2) + "%"; }
 
 // It ends the label of the row, which the caller has opened.
 void WriteFailureBars(Histogram failures, const FailureAxis& axis, const std::string& classes, HtmlWriter& html) {

@@ -1,7 +1,7 @@
 // Why a trace is refused, as HTML: in one sentence, and conjunct by conjunct.
 #include <algorithm>
-#include <tuple>
 
+#include "checker/refine/explain/clause.h"
 #include "checker/refine/explain/shown_formulas.h"
 #include "checker/report/html_parts.h"
 #include "checker/report/part_name.h"
@@ -16,12 +16,6 @@ using Truth = eval::ConjunctValue::Truth;
 using Part = eval::ConjunctValue::Part;
 
 namespace {
-
-bool IsPartOf(const tla::Span& inner, const tla::Span& outer) {
-  if (inner.file != outer.file || inner == outer) return false;
-  return std::tie(outer.line, outer.column) <= std::tie(inner.line, inner.column) &&
-         std::tie(inner.end_line, inner.end_column) <= std::tie(outer.end_line, outer.end_column);
-}
 
 const refine::Writer* WriterOf(const Part& part, const refine::Explanation& explanation) {
   if (part.variable.empty() || part.is_primed) return nullptr;
@@ -115,8 +109,9 @@ bool WriteDecidingValues(const std::vector<Part>& parts, const tla::Span& whole,
   for (const Part& part : parts) {
     const bool is_detail =
         std::ranges::any_of(elements, [&](const auto* one) { return eval::Same(one->value, part.value); }) ||
-        (part.is_indirect && shown.size() > 1) ||
-        std::any_of(parts.begin(), parts.end(), [&](const Part& other) { return IsPartOf(part.span, other.span); });
+        (part.is_indirect && shown.size() > 1) || std::any_of(parts.begin(), parts.end(), [&](const Part& other) {
+          return part.span != other.span && refine::IsWithin(part.span, other.span);
+        });
     const std::string text = PartName(part, c);
     const std::string value = eval::ToString(part.value);
     if (is_detail || part.span == whole || value == text || value.size() > kLengthMax || shown.size() == kShownMax ||

@@ -1,7 +1,6 @@
 // The events that led to a rejected one, as a diagram: a lane for each node, time downwards, messages as arrows.
 #include <algorithm>
 #include <cmath>
-#include <cstdio>
 #include <map>
 
 #include "checker/refine/event_number.h"
@@ -19,11 +18,7 @@ constexpr int kEventHeight = 44;
 constexpr int kGapHeight = 26;
 constexpr double kRadius = 6;
 
-std::string Pixels(double value) {
-  char buffer[32];
-  std::snprintf(buffer, sizeof buffer, "%.1f", value);
-  return buffer;
-}
+std::string Pixels(double value) { return FixedText(value, 1); }
 
 // Labels that fit a lane and differ: the names, or the names without the words that all begin with, or numbers.
 std::vector<std::string> LaneLabels(const std::vector<std::string>& nodes, std::size_t length_max) {

@@ -1,9 +1,9 @@
 #include "checker/report/junit.h"
 
 #include <algorithm>
-#include <cstdio>
 
 #include "checker/report/entity_text.h"
+#include "checker/report/phrases.h"
 #include "checker/report/text.h"
 #include "checker/report/xml.h"
 #include "trace/value/printable.h"
@@ -24,17 +24,11 @@ struct TestCase {
   double seconds = 0;
 };
 
-std::string Decimal(double seconds) {
-  char buffer[32];
-  std::snprintf(buffer, sizeof buffer, "%.3f", seconds);
-  return buffer;
-}
-
 std::string FirstLine(const std::string& text) { return text.substr(0, text.find('\n')); }
 
 void WriteCase(const TestCase& one, XmlWriter& xml) {
   xml.Open("testcase").Attribute("classname", one.class_name).Attribute("name", one.name);
-  xml.Attribute("time", Decimal(one.seconds));
+  xml.Attribute("time", FixedText(one.seconds, 3));
   switch (one.result) {
     case CaseResult::kPassed:
       if (!one.text.empty()) xml.Open("system-out").Text(one.text).Close();
@@ -60,7 +54,7 @@ std::string Write(const std::string& suite, const std::vector<TestCase>& cases, 
     xml.Attribute("failures", count(CaseResult::kFailed)).Attribute("errors", count(CaseResult::kError));
     // The schema of Jenkins' xUnit plugin allows `skipped` on a suite only.
     if (element == "testsuite") xml.Attribute("skipped", count(CaseResult::kSkipped));
-    xml.Attribute("time", Decimal(seconds));
+    xml.Attribute("time", FixedText(seconds, 3));
   }
   for (const TestCase& one : cases) WriteCase(one, xml);
   xml.Close().Close();

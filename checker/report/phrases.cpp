@@ -58,14 +58,14 @@ std::string Counted(std::uint64_t count, std::string_view noun) {
   return std::to_string(count) + " " + std::string(noun) + (count == 1 ? "" : "s");
 }
 
-std::string Seconds(double seconds) {
+std::string FixedText(double number, int decimal_count) {
   char buffer[32];
-  if (seconds < 1) {
-    std::snprintf(buffer, sizeof buffer, "%.0f ms", seconds * 1000);
-  } else {
-    std::snprintf(buffer, sizeof buffer, "%.1f s", seconds);
-  }
+  std::snprintf(buffer, sizeof buffer, "%.*f", decimal_count, number);
   return buffer;
+}
+
+std::string Seconds(double seconds) {
+  return seconds < 1 ? FixedText(seconds * 1000, 0) + " ms" : FixedText(seconds, 1) + " s";
 }
 
 std::string EventText(const refine::EventReference& event) {

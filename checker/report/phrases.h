@@ -23,6 +23,8 @@ struct CheckCase;  // results.h
 [[nodiscard]] std::string Pad(std::string text, std::size_t width);
 // "1 event", "2 events".
 [[nodiscard]] std::string Counted(std::uint64_t count, std::string_view noun);
+// "1.50" for 1.5 and two decimals.
+[[nodiscard]] std::string FixedText(double number, int decimal_count);
 // "12 ms", "3.4 s".
 [[nodiscard]] std::string Seconds(double seconds);
 // "event 74 (payments.log:28)", as refine/event_number.h describes it.

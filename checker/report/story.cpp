@@ -6,6 +6,7 @@
 
 #include "checker/report/cause_finder.h"
 #include "checker/report/phrases.h"
+#include "trace/value/lookup.h"
 
 namespace kelpie::report {
 
@@ -50,14 +51,6 @@ class Teller {
   }
 
  private:
-  // The event's claim for the spec at hand; null: the spec does not see it.
-  [[nodiscard]] const trace::Claim* ClaimOf(const trace::Event& event) const {
-    for (const trace::Claim& claim : event.claims) {
-      if (claim.spec.empty() || claim.spec == result_.claimed_spec) return &claim;
-    }
-    return nullptr;
-  }
-
   const PlacedEvent* Placed(std::uint64_t index) const {
     const auto at = std::lower_bound(window_.begin(), window_.end(), index,
                                      [](const PlacedEvent& one, std::uint64_t i) { return one.index < i; });
@@ -84,7 +77,7 @@ class Teller {
     event.index = placed.index;
     event.id = placed.event.id;
     event.where = {.id = event.id, .index = event.index, .file = placed.file, .line = placed.line};
-    if (const trace::Claim* claim = ClaimOf(placed.event)) {
+    if (const trace::Claim* claim = trace::ClaimAbout(placed.event, result_.claimed_spec)) {
       const bool is_observation = placed.event.kind == trace::EventKind::kObserve;
       event.action = claim->action.empty() && is_observation ? "an observation" : claim->action;
       event.arguments = ArgumentsText(*claim);
@@ -136,12 +129,14 @@ class Teller {
     std::size_t before = 0;
     std::size_t after = 0;
     for (auto one = window_.rbegin(); one != window_.rend() && before < kNeighboursMax; ++one) {
-      if (one->index >= end || ClaimOf(one->event) == nullptr) continue;
+      if (one->index >= end || trace::ClaimAbout(one->event, result_.claimed_spec) == nullptr) continue;
       ++before;
       Add(*one);
     }
     for (const PlacedEvent& one : window_) {
-      if (one.index <= end || after == kNeighboursMax - 1 || ClaimOf(one.event) == nullptr) continue;
+      if (one.index <= end || after == kNeighboursMax - 1 ||
+          trace::ClaimAbout(one.event, result_.claimed_spec) == nullptr)
+        continue;
       ++after;
       Add(one);
     }

@@ -1,6 +1,5 @@
 #include "checker/slice/binder_rules.h"
 
-#include <algorithm>
 #include <vector>
 
 namespace kelpie::slice {

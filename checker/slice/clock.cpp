@@ -1,6 +1,5 @@
 #include "checker/slice/clock.h"
 
-#include <algorithm>
 #include <string>
 #include <utility>
 

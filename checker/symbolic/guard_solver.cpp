@@ -35,7 +35,7 @@ class GuardSolver::Impl {
         counts_(counts),
         costs_(evaluator.options().costs),
         loops_(*program_, constants, evaluator.options()),
-        symbolic_(*program_, constants, Options(eval_limits, limits, loops_), counts) {
+        symbolic_(*program_, constants, SymOptionsOf(eval_limits, limits, limits.is_lifting, &loops_), counts) {
     auto made = program::Compile(*program_, program_->next, program::Mode::kStep, {});
     code_ = std::move(made.code);
     compile_error_ = std::move(made.message);
@@ -45,18 +45,6 @@ class GuardSolver::Impl {
   std::vector<GuardCore> Explain(const GuardRequest& request);
 
  private:
-  static SymOptions Options(eval::EvalLimits eval_limits, const GuardLimits& limits, ConcreteLoops& loops) {
-    SymOptions options;
-    options.loops = &loops;
-    options.limits = eval_limits;
-    options.solver = limits.solver;
-    options.paths_max = limits.paths_max;
-    options.sequence_length_max = limits.sequence_length_max;
-    options.terms_max = limits.terms_max;
-    options.is_lifting = limits.is_lifting;
-    return options;
-  }
-
   bool Start(GuardAnswer& answer);
   void SolveAll(const GuardRequest& request, GuardAnswer& answer);
   void SolveWay(const Way& way, const GuardRequest& request, GuardAnswer& answer);

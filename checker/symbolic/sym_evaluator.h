@@ -372,4 +372,18 @@ class SymEvaluator {
   std::vector<Term> has_element_;
 };
 
+// `is_lifting`: somebody asks for cores.
+[[nodiscard]] inline SymOptions SymOptionsOf(eval::EvalLimits eval_limits, const GuardLimits& limits, bool is_lifting,
+                                             ConcreteLoops* loops) {
+  SymOptions options;
+  options.loops = loops;
+  options.limits = eval_limits;
+  options.solver = limits.solver;
+  options.paths_max = limits.paths_max;
+  options.sequence_length_max = limits.sequence_length_max;
+  options.terms_max = limits.terms_max;
+  options.is_lifting = is_lifting;
+  return options;
+}
+
 }  // namespace kelpie::symbolic

@@ -43,7 +43,7 @@ class UnknownStates::Impl {
         confirmer_(program_, evaluator),
         limits_(limits),
         counts_(counts),
-        e_(*program_, constants, OptionsOf(eval_limits, limits), counts),
+        e_(*program_, constants, SymOptionsOf(eval_limits, limits, /*is_lifting=*/false, nullptr), counts),
         blank_(program_->spec->variables.size()) {}
 
   void Begin() {
@@ -87,17 +87,6 @@ class UnknownStates::Impl {
   static UnknownParts Expose(UnknownStates& states) {
     return {states.impl_->e_, states.impl_->branches_, states.impl_->has_skipped_formula_};
   }
-  static SymOptions OptionsOf(eval::EvalLimits eval_limits, const GuardLimits& limits) {
-    SymOptions options;
-    options.limits = eval_limits;
-    options.solver = limits.solver;
-    options.paths_max = limits.paths_max;
-    options.sequence_length_max = limits.sequence_length_max;
-    options.terms_max = limits.terms_max;
-    options.is_lifting = false;  // nobody asks for cores here
-    return options;
-  }
-
   TermPool& pool() { return e_.pool(); }
   void Stop(std::string name, std::uint64_t value, std::string option, std::string reason) {
     if (!incomplete_) incomplete_ = Incomplete{std::move(name), value, std::move(option), std::move(reason)};

@@ -1,4 +1,3 @@
-#include <charconv>
 #include <ostream>
 #include <utility>
 
@@ -8,15 +7,11 @@
 #include "trace/file/run.h"
 #include "trace/value/event_names.h"
 #include "trace/value/printable.h"
+#include "trace/value/text.h"
 
 namespace kelpie::trace::cli {
 
 namespace {
-
-bool ParseNumber(std::string_view text, std::uint64_t& number) {
-  const auto [stop, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  return error == std::errc() && stop == text.data() + text.size();
-}
 
 // Which events are shown: those from a first to a last one, both included.
 class Range {

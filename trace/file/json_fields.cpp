@@ -1,31 +1,9 @@
 #include "trace/file/json_fields.h"
 
-#include <algorithm>
-#include <vector>
-
 #include "trace/value/printable.h"
+#include "trace/value/text.h"
 
 namespace kelpie::trace::file {
-
-namespace {
-
-// Number of single-character edits between two short words; for "did you mean".
-std::size_t EditDistance(std::string_view a, std::string_view b) {
-  std::vector<std::size_t> row(b.size() + 1);
-  for (std::size_t j = 0; j <= b.size(); ++j) row[j] = j;
-  for (std::size_t i = 0; i < a.size(); ++i) {
-    std::size_t diagonal = row[0];
-    row[0] = i + 1;
-    for (std::size_t j = 0; j < b.size(); ++j) {
-      const std::size_t replaced = diagonal + (a[i] == b[j] ? 0 : 1);
-      diagonal = row[j + 1];
-      row[j + 1] = std::min({replaced, row[j] + 1, row[j + 1] + 1});
-    }
-  }
-  return row[b.size()];
-}
-
-}  // namespace
 
 bool FieldReader::FailUnknown(std::string_view key, std::span<const std::string_view> names) {
   constexpr std::size_t kComparedBytes = 40;

@@ -4,31 +4,10 @@
 
 #include "trace/file/json_cursor.h"
 #include "trace/file/log/log_text.h"
+#include "trace/file/log/utf16.h"
 #include "trace/value/event_names.h"
 
 namespace kelpie::trace::file {
-
-namespace {
-
-void AppendUtf8(std::uint32_t code, std::string& out) {
-  if (code < 0x80) {
-    out += static_cast<char>(code);
-  } else if (code < 0x800) {
-    out += static_cast<char>(0xC0U | (code >> 6U));
-    out += static_cast<char>(0x80U | (code & 0x3FU));
-  } else if (code < 0x10000) {
-    out += static_cast<char>(0xE0U | (code >> 12U));
-    out += static_cast<char>(0x80U | ((code >> 6U) & 0x3FU));
-    out += static_cast<char>(0x80U | (code & 0x3FU));
-  } else {
-    out += static_cast<char>(0xF0U | (code >> 18U));
-    out += static_cast<char>(0x80U | ((code >> 12U) & 0x3FU));
-    out += static_cast<char>(0x80U | ((code >> 6U) & 0x3FU));
-    out += static_cast<char>(0x80U | (code & 0x3FU));
-  }
-}
-
-}  // namespace
 
 bool JsonCursor::ReadString(std::string_view& out) {
   // Most callers have seen the quote already.
@@ -139,11 +118,11 @@ bool JsonCursor::ReadEscape() {
     std::uint32_t low = 0;
     if (text_[at_ - 1] == 'u' && text_[at_ - 2] == '\\' && !ReadHex4(low)) return false;
     if (low >= 0xDC00 && low < 0xE000) {
-      AppendUtf8(0x10000 + ((unit - 0xD800) << 10U) + (low - 0xDC00), unescaped_);
+      AppendCodePoint(0x10000 + ((unit - 0xD800) << 10U) + (low - 0xDC00), unescaped_);
       return true;
     }
   } else if (unit < 0xDC00 || unit > 0xDFFF) {
-    AppendUtf8(unit, unescaped_);
+    AppendCodePoint(unit, unescaped_);
     return true;
   }
   at_ = start;

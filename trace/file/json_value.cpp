@@ -1,26 +1,31 @@
 #include "trace/file/json_value.h"
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 #include "trace/value/printable.h"
 #include "trace/value/refill.h"
+#include "trace/value/text.h"
 
 namespace kelpie::trace::file {
 
 namespace {
 
-template <typename Integer>
-bool FromDigits(std::string_view digits, Integer& out) {
-  const char* end = digits.data() + digits.size();
-  const auto [stop, error] = std::from_chars(digits.data(), end, out);
-  return error == std::errc() && stop == end;
-}
-
 bool IsDecimal(std::string_view digits) {
   if (digits.starts_with('-')) digits.remove_prefix(1);
   return !digits.empty() && digits.find_first_not_of("0123456789") == std::string_view::npos;
+}
+
+template <typename Integer>
+bool ReadInRange(JsonCursor& cursor, const char* range, Integer& out) {
+  std::string_view digits;
+  if (!cursor.ReadInteger(digits)) return false;
+  if (ParseNumber(digits, out)) return true;
+  return cursor.Fail({.kind = ErrorKind::kWrongType,
+                      .position = cursor.token_position(),
+                      .message = "a number out of the field's range",
+                      .found = std::string(digits),
+                      .expected = range});
 }
 
 }  // namespace
@@ -61,7 +66,7 @@ bool JsonValueReader::Read(Value& out, int depth) {
 bool JsonValueReader::ReadNumber(Value& out) {
   std::string_view digits;
   if (is_foreign_ ? !cursor_.ReadNumber(digits) : !cursor_.ReadInteger(digits, true)) return false;
-  if (std::int64_t small = 0; FromDigits(digits, small)) [[likely]] {
+  if (std::int64_t small = 0; ParseNumber(digits, small)) [[likely]] {
     out.AssignInt(small);
     // As a string, -0 differs from 0.
     if (small == 0 && is_foreign_ && digits.size() > 1) out.AssignWholeFloat(digits);
@@ -85,26 +90,10 @@ bool JsonValueReader::ReadText(std::string& out) {
 }
 
 bool JsonValueReader::ReadUnsigned(std::uint64_t& out) {
-  std::string_view digits;
-  if (!cursor_.ReadInteger(digits)) return false;
-  if (FromDigits(digits, out)) return true;
-  return cursor_.Fail({.kind = ErrorKind::kWrongType,
-                       .position = cursor_.token_position(),
-                       .message = "a number out of the field's range",
-                       .found = std::string(digits),
-                       .expected = "an integer from 0 to 2^64 - 1"});
+  return ReadInRange(cursor_, "an integer from 0 to 2^64 - 1", out);
 }
 
-bool JsonValueReader::ReadSigned(std::int64_t& out) {
-  std::string_view digits;
-  if (!cursor_.ReadInteger(digits)) return false;
-  if (FromDigits(digits, out)) return true;
-  return cursor_.Fail({.kind = ErrorKind::kWrongType,
-                       .position = cursor_.token_position(),
-                       .message = "a number out of the field's range",
-                       .found = std::string(digits),
-                       .expected = "an integer of 64 bits"});
-}
+bool JsonValueReader::ReadSigned(std::int64_t& out) { return ReadInRange(cursor_, "an integer of 64 bits", out); }
 
 bool JsonValueReader::ReadList(std::vector<Value>& out, int depth) {
   if (!cursor_.EnterArray()) return false;

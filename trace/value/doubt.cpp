@@ -2,12 +2,12 @@
 
 #include <algorithm>
 #include <array>
-#include <numeric>
 #include <set>
 #include <utility>
 
 #include "trace/value/accepted_doubts.h"
 #include "trace/value/doubt_kind.h"
+#include "trace/value/text.h"
 
 namespace kelpie::trace {
 
@@ -30,15 +30,7 @@ constexpr std::array kDoubtRows = {
 
 // The edit distance, in which a part of the code costs less than other text of its length.
 std::size_t DistanceToCode(std::string_view text, std::string_view code) {
-  if (code.find(text) != std::string_view::npos) return 1;
-  std::vector<std::size_t> row(code.size() + 1);
-  std::iota(row.begin(), row.end(), 0);
-  for (const char c : text) {
-    std::size_t diagonal = row[0]++;
-    for (std::size_t i = 1; i < row.size(); ++i)
-      diagonal = std::exchange(row[i], std::min({row[i] + 1, row[i - 1] + 1, diagonal + (c == code[i - 1] ? 0 : 1)}));
-  }
-  return row.back();
+  return code.find(text) != std::string_view::npos ? 1 : EditDistance(text, code);
 }
 
 }  // namespace
@@ -114,9 +106,7 @@ std::string AcceptanceAdvice(std::span<const Doubt> doubts) {
   for (const Doubt& doubt : doubts) {
     if (!doubt.is_note) codes.insert(doubt.code);
   }
-  std::string list;
-  for (const std::string& code : codes) list += (list.empty() ? "" : ",") + code;
-  return "to let --strict pass with such doubts: --accept-doubt " + list;
+  return "to let --strict pass with such doubts: --accept-doubt " + Joined(codes, ",");
 }
 
 }  // namespace kelpie::trace

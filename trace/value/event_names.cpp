@@ -3,6 +3,8 @@
 #include <array>
 #include <cstring>
 
+#include "trace/value/printable.h"
+
 namespace kelpie::trace {
 
 namespace {
@@ -21,25 +23,6 @@ std::optional<Enum> Find(const std::array<std::string_view, N>& names, std::stri
     if (names[i] == name) return static_cast<Enum>(i);
   }
   return std::nullopt;
-}
-
-bool IsContinuation(char c) { return (static_cast<unsigned char>(c) & 0xC0U) == 0x80U; }
-
-// Length of the one character at the start of `text`, 0 when it is none (RFC 3629: no
-// surrogates, no overlong forms, nothing above U+10FFFF).
-std::size_t CharacterLength(std::string_view text) {
-  const auto b0 = static_cast<unsigned char>(text[0]);
-  if (b0 < 0x80) return 1;
-  if (b0 < 0xC2 || b0 > 0xF4) return 0;
-  const std::size_t length = b0 < 0xE0 ? 2 : b0 < 0xF0 ? 3 : 4;
-  if (text.size() < length) return 0;
-  for (std::size_t i = 1; i < length; ++i) {
-    if (!IsContinuation(text[i])) return 0;
-  }
-  const auto b1 = static_cast<unsigned char>(text[1]);
-  if ((b0 == 0xE0 && b1 < 0xA0) || (b0 == 0xED && b1 > 0x9F)) return 0;
-  if ((b0 == 0xF0 && b1 < 0x90) || (b0 == 0xF4 && b1 > 0x8F)) return 0;
-  return length;
 }
 
 // Walks what is written and remembers the first thing that cannot be.
@@ -189,7 +172,7 @@ std::size_t ValidUtf8Prefix(std::string_view text) {
       ++i;
       continue;
     }
-    const std::size_t length = CharacterLength(text.substr(i));
+    const std::size_t length = FirstCodePoint(text.substr(i)).size_bytes;
     if (length == 0) return i;
     i += length;
   }

@@ -47,7 +47,9 @@ class Decoder : public ValueDecoder {
           event.kind = ReadEnum<EventKind>(in.Varint() - 1, static_cast<int>(EventKind::kEnd), "kind of event");
           break;
         case BytesTag(v1::Event::kClaimsFieldNumber): ReadClaim(in.Bytes(), claims.Add(), 1); break;
-        case BytesTag(v1::Event::kVersionsFieldNumber): ReadVersion(in.Bytes(), versions); break;
+        case BytesTag(v1::Event::kVersionsFieldNumber):
+          ReadNamedNumber(in.Bytes(), versions, "an event names an object twice in its versions");
+          break;
         case BytesTag(v1::Event::kCausesFieldNumber): ReadId(in.Bytes(), causes.Add()); break;
         case BytesTag(v1::Event::kVclockFieldNumber): ReadClock(in.Bytes(), vclock); break;
         default: ReadScalar(in, event);
@@ -135,7 +137,9 @@ class Decoder : public ValueDecoder {
           ReadFact<v1::Read>(in.Bytes(), read.location, read.value, nullptr);
           break;
         }
-        case BytesTag(v1::Claim::kFrameFieldNumber): ReadFrame(in.Bytes(), frame); break;
+        case BytesTag(v1::Claim::kFrameFieldNumber):
+          ReadNamedNumber(in.Bytes(), frame, "a frame names a variable twice");
+          break;
         case BytesTag(v1::Claim::kStepsFieldNumber): ReadClaim(in.Bytes(), steps.Add(), depth + 1); break;
         default: SkipUnknown(in);
       }
@@ -169,42 +173,27 @@ class Decoder : public ValueDecoder {
     ReadValue(given, value, 1);
   }
 
-  void ReadFrame(std::string_view bytes, RefillMap<std::map<std::string, bool>>& frame) {
-    std::string_view variable;
-    bool closed = false;
+  // A FrameEntry or an ObjectVersion. `twice`: the message about a repeated name.
+  template <typename Number>
+  void ReadNamedNumber(std::string_view bytes, RefillMap<std::map<std::string, Number>>& map, const char* twice) {
+    static_assert(int{v1::FrameEntry::kVariableFieldNumber} == int{v1::ObjectVersion::kObjectFieldNumber} &&
+                  int{v1::FrameEntry::kClosedFieldNumber} == int{v1::ObjectVersion::kVersionFieldNumber});
+    std::string_view name;
+    Number number{};
     WireReader in(bytes);
     while (!failed() && in.Next()) {
       if (in.tag() == BytesTag(v1::FrameEntry::kVariableFieldNumber)) {
-        variable = TextView(in);
+        name = TextView(in);
       } else if (in.tag() == NumberTag(v1::FrameEntry::kClosedFieldNumber)) {
-        closed = in.Varint() != 0;
+        number = static_cast<Number>(in.Varint());
       } else {
         SkipUnknown(in);
       }
     }
     Check(in);
-    const auto [entry, is_new] = frame.Add(variable);
-    *entry = closed;
-    if (!is_new) Bad("a frame names a variable twice", "");
-  }
-
-  void ReadVersion(std::string_view bytes, RefillMap<std::map<std::string, std::uint64_t>>& versions) {
-    std::string_view object;
-    std::uint64_t version = 0;
-    WireReader in(bytes);
-    while (!failed() && in.Next()) {
-      if (in.tag() == BytesTag(v1::ObjectVersion::kObjectFieldNumber)) {
-        object = TextView(in);
-      } else if (in.tag() == NumberTag(v1::ObjectVersion::kVersionFieldNumber)) {
-        version = in.Varint();
-      } else {
-        SkipUnknown(in);
-      }
-    }
-    Check(in);
-    const auto [entry, is_new] = versions.Add(object);
-    *entry = version;
-    if (!is_new) Bad("an event names an object twice in its versions", "");
+    const auto [entry, is_new] = map.Add(name);
+    *entry = number;
+    if (!is_new) Bad(twice, "");
   }
 
   void ReadClock(std::string_view bytes,

@@ -99,9 +99,7 @@ Value Value::Model(std::string name) {
 Value Value::Sequence(std::vector<Value> elements) {
   Value result;
   result.kind_ = ValueKind::kSequence;
-  if (elements.empty()) return result;
-  result.parts_ = std::make_unique<Parts>();
-  result.parts_->elements = std::move(elements);
+  if (!elements.empty()) result.AssignParts(result.kind_).elements = std::move(elements);
   return result;
 }
 
@@ -125,9 +123,7 @@ Value Value::Set(std::vector<Value> elements) {
 Value Value::Map(std::vector<Entry> entries) {
   Value result;
   result.kind_ = ValueKind::kMap;
-  if (entries.empty()) return result;
-  result.parts_ = std::make_unique<Parts>();
-  result.parts_->entries = std::move(entries);
+  if (!entries.empty()) result.AssignParts(result.kind_).entries = std::move(entries);
   return result;
 }
 

@@ -11,6 +11,7 @@
 #include "checker/report/phrases.h"
 #include "trace/diff/event_diff.h"
 #include "trace/value/doubt_kind.h"
+#include "trace/value/text.h"
 
 namespace kelpie::diff {
 
@@ -238,8 +239,7 @@ Result<RunComparison> CompareRuns(const std::string& left, const std::string& ri
                 "compare the events with the specification or the mapping: kelpie lines TRACE");
   }
   comparison.notes = ConstantNotes(left_input, right_input, std::move(constants));
-  std::string clocks;
-  for (const std::string& name : clock_names) clocks += (clocks.empty() ? "" : ", ") + name;
+  const std::string clocks = trace::Joined(clock_names);
   if (!clocks.empty())
     comparison.notes.push_back("readings of real clocks were not compared: " + report::Shorten(clocks, 200));
   const auto position = [](const SpecComparison& one) {

@@ -10,6 +10,7 @@
 #include "trace/file/json_builder.h"
 #include "trace/file/json_read.h"
 #include "trace/file/run.h"
+#include "trace/value/lookup.h"
 
 namespace kelpie::diff {
 
@@ -84,11 +85,6 @@ bool HasKinds(const std::vector<trace::Value>& elements, std::string_view kinds)
   });
 }
 
-trace::Value FieldOf(const trace::Value& record, std::string_view name) {
-  const auto found = std::ranges::find(record.fields(), name, &trace::Value::Field::first);
-  return found != record.fields().end() ? found->second : trace::Value();
-}
-
 // The format identifies a measure of steps by its title, and has no other place for the remaining fields of its key.
 MeasureKey StoredKey(MeasureKey key, const std::string& title) {
   key.title = title;
@@ -130,22 +126,22 @@ class BaselineParser {
  public:
   // Each of these returns whether the line is valid.
   bool ReadHeader(const trace::Value& header) {
-    const std::vector<trace::Value> fields = {FieldOf(header, "runs"), FieldOf(header, "settings"),
-                                              FieldOf(header, "unfollowed"), FieldOf(header, "noise"),
-                                              FieldOf(header, "lines")};
+    const std::vector<trace::Value> fields = {trace::MemberOf(header, "runs"), trace::MemberOf(header, "settings"),
+                                              trace::MemberOf(header, "unfollowed"), trace::MemberOf(header, "noise"),
+                                              trace::MemberOf(header, "lines")};
     if (!HasKinds(fields, "isiii") || fields[0].as_int() < 1 || fields[0].as_int() > kBaselineRunsMax) return false;
     set.run_count = static_cast<std::size_t>(fields[0].as_int());
     set.settings = fields[1].text();
     set.unfollowed_count = static_cast<std::size_t>(fields[2].as_int());
     set.noise_count = static_cast<std::size_t>(fields[3].as_int());
-    set.has_older_kinds = FieldOf(header, "templates").kind() != trace::ValueKind::kInt;
+    set.has_older_kinds = trace::MemberOf(header, "templates").kind() != trace::ValueKind::kInt;
     line_count = static_cast<std::size_t>(fields[4].as_int());
-    const trace::Value specs = FieldOf(header, "specs");
+    const trace::Value& specs = trace::MemberOf(header, "specs");
     for (const trace::Value& spec : specs.elements()) set.specs.insert(spec.text());
-    const trace::Value digests = FieldOf(header, "digests");
+    const trace::Value& digests = trace::MemberOf(header, "digests");
     set.has_lines = digests.kind() == trace::ValueKind::kSequence;
     for (const trace::Value& digest : digests.elements()) set.digests.insert(digest.text());
-    const trace::Value ids = FieldOf(header, "ids");
+    const trace::Value& ids = trace::MemberOf(header, "ids");
     for (const trace::Value& id : ids.elements()) {
       if (!HasKinds(id.elements(), "ss")) return false;
       set.id_fields.emplace(id.elements()[0].text(), id.elements()[1].text());
@@ -270,7 +266,7 @@ Result<RunSet> ReadBaseline(const std::string& path) {
     trace::Value value;
     trace::file::JsonFailure failure;
     const bool is_json = trace::file::ReadJsonValue(line, 8, value, failure);
-    const std::string format = is_json ? FieldOf(value, "format").text() : "";
+    const std::string format = is_json ? trace::MemberOf(value, "format").text() : "";
     if (read_count == 0 && format != kBaselineFormat) {
       return Fail("other-format", place,
                   (format.empty() ? "this is no baseline: it begins with `" + report::Shorten(line, 40) + "`"

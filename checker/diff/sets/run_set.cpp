@@ -13,6 +13,7 @@
 #include "checker/os/worker_pool.h"
 #include "trace/file/run.h"
 #include "trace/value/doubt_kind.h"
+#include "trace/value/text.h"
 
 namespace kelpie::diff {
 
@@ -174,9 +175,7 @@ std::string SettingsText(const DiffOptions& options) {
     settings.insert("--hidden " + hidden.Text());
   for (const std::string& map : options.check.maps)
     settings.insert("--map " + std::filesystem::path(map).filename().string());
-  std::string text;
-  for (const std::string& setting : settings) text.append(text.empty() ? "" : " ").append(setting);
-  return text;
+  return trace::Joined(settings, " ");
 }
 
 }  // namespace

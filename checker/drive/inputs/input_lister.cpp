@@ -7,6 +7,7 @@
 #include "checker/observe/exchange.h"
 #include "checker/report/phrases.h"
 #include "trace/value/doubt_kind.h"
+#include "trace/value/text.h"
 
 namespace kelpie::drive {
 
@@ -27,19 +28,13 @@ refine::Stepper MakeListingStepper(const driver::SpecSide& side) {
   return {side.loaded.program, side.constants, std::move(budget), std::move(options), guards};
 }
 
-std::string JoinedNames(const std::set<std::string>& names) {
-  std::string text;
-  for (const std::string& name : names) text.append(text.empty() ? "" : ", ").append(name);
-  return text;
-}
-
 std::optional<observe::BadInput> FindUnknownName(const program::Program& program, const InputAction& input) {
   const program::ActionOperator* const action = program.FindClaimable(input.name);
   std::set<std::string> known;
   if (action == nullptr) {
     for (const program::ActionOperator& one : program.actions) known.insert(one.name);
     return observe::BadInput{"unknown-action", "the adapter lists an input that is no action of " + program.spec->name,
-                             input.name, "one of " + JoinedNames(known), ""};
+                             input.name, "one of " + trace::Joined(known), ""};
   }
   const program::ClaimPaths paths = program::FindClaimPaths(program, program.Effective(action->definition));
   for (const auto& parameter : program.spec->definition(paths.definition).parameters) known.insert(parameter.name);
@@ -47,7 +42,7 @@ std::optional<observe::BadInput> FindUnknownName(const program::Program& program
   for (const std::string& argument : input.arguments) {
     if (known.contains(argument)) continue;
     return observe::BadInput{"surplus-argument", "the adapter lists an argument that " + input.name + " does not have",
-                             argument, known.empty() ? "no argument" : "one of " + JoinedNames(known), ""};
+                             argument, known.empty() ? "no argument" : "one of " + trace::Joined(known), ""};
   }
   return std::nullopt;
 }
@@ -147,7 +142,7 @@ std::optional<observe::BadInput> InputLister::SelectGuards(std::uint32_t action,
     }
     if (is_found) continue;
     return observe::BadInput{"bad-hello", "the adapter names a guard that " + hello_[action].name + " does not have",
-                             text, known.empty() ? "no guard" : "the beginning of one of " + JoinedNames(known), ""};
+                             text, known.empty() ? "no guard" : "the beginning of one of " + trace::Joined(known), ""};
   }
   return std::nullopt;
 }

@@ -1,7 +1,6 @@
 #include "checker/drive/run/totals.h"
 
 #include <algorithm>
-#include <utility>
 
 #include "checker/base/assert.h"
 #include "checker/drive/driven_spec.h"

@@ -7,13 +7,12 @@
 #include "checker/driver/input/event_stream.h"
 #include "checker/observe/exchange.h"
 #include "trace/value/doubt_kind.h"
+#include "trace/value/lookup.h"
 
 namespace kelpie::driver {
 
 const trace::Value& FieldOrUnknown(const trace::Value& record, std::string_view name) {
-  static const trace::Value kAbsent;
-  const auto found = std::ranges::find(record.fields(), name, &trace::Value::Field::first);
-  return found != record.fields().end() ? found->second : kAbsent;
+  return trace::MemberOf(record, name);
 }
 
 trace::Event IdleEvent(const std::vector<std::string>& inputs) {

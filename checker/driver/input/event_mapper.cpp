@@ -13,6 +13,7 @@
 #include "trace/file/log/table.h"
 #include "trace/value/doubt_kind.h"
 #include "trace/value/event_names.h"
+#include "trace/value/lookup.h"
 #include "trace/value/printable.h"
 
 namespace kelpie::driver {
@@ -31,24 +32,19 @@ bool IsPartOfOperation(const trace::Event& event) {
   return event.kind == trace::EventKind::kCall || event.kind == trace::EventKind::kReturn;
 }
 
-const trace::Value* FieldNamed(const std::vector<trace::Value::Field>& fields, std::string_view name) {
-  const auto field = std::ranges::find(fields, name, &trace::Value::Field::first);
-  return field == fields.end() ? nullptr : &field->second;
-}
-
 // Whether the line of a log is a header of the trace format, with constants.
 bool GivesConstants(const trace::Event& event) {
   const trace::Value* const header =
-      event.log && event.claims.size() == 1 ? FieldNamed(event.claims[0].args.named, "header") : nullptr;
-  const trace::Value* const format = header != nullptr ? FieldNamed(header->fields(), "format") : nullptr;
+      event.log && event.claims.size() == 1 ? trace::FieldNamed(event.claims[0].args.named, "header") : nullptr;
+  const trace::Value* const format = header != nullptr ? trace::FieldNamed(header->fields(), "format") : nullptr;
   return format != nullptr && format->text().starts_with("kelpie.trace/") &&
-         FieldNamed(header->fields(), "constants") != nullptr;
+         trace::FieldNamed(header->fields(), "constants") != nullptr;
 }
 
 bool BeginsXml(const trace::Event& event) {
   if (!event.log || event.claims.size() != 1) return false;
-  const trace::Value* text = FieldNamed(event.claims[0].args.named, "text");
-  if (text == nullptr) text = FieldNamed(event.log->parts, "text");
+  const trace::Value* text = trace::FieldNamed(event.claims[0].args.named, "text");
+  if (text == nullptr) text = trace::FieldNamed(event.log->parts, "text");
   return text != nullptr && text->text().starts_with("<?xml ");
 }
 
@@ -128,8 +124,9 @@ EventMapper::Mapped EventMapper::MapNoted(const trace::Event& event, observe::Li
   using Cause = trace::file::InnerLines::Cause;
   const trace::file::Continuation continuation = trace::file::ContinuationOf(event);
   const trace::Event line = trace::file::WithoutReaderNotes(event);
-  if (mapping_->refuses_other_lines() && FieldNamed(event.log->parts, trace::file::TraceMargins::kNote) != nullptr &&
-      !IsPartOfOperation(line) && !WouldTake(line, place))
+  if (mapping_->refuses_other_lines() &&
+      trace::FieldNamed(event.log->parts, trace::file::TraceMargins::kNote) != nullptr && !IsPartOfOperation(line) &&
+      !WouldTake(line, place))
     return mapping_->TranslateContinuation(line, place);
   Mapped mapped = continuation.is_record() ? Map(line, place) : MapContinuation(event, place);
   if (!mapped.ok()) return mapped;

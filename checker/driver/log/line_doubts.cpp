@@ -1,7 +1,5 @@
 #include "checker/driver/log/line_doubts.h"
 
-#include <algorithm>
-
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::driver {

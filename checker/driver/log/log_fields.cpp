@@ -17,6 +17,7 @@
 #include "checker/observe/mapping/line_variables.h"
 #include "checker/observe/observer.h"
 #include "checker/value/value_order.h"
+#include "tla/resolve/expr_parts.h"
 #include "trace/file/log/log_folder.h"
 #include "trace/file/log/stamp_doubts.h"
 #include "trace/file/log/stamp_meanings.h"
@@ -151,15 +152,8 @@ class LogFieldsForm {
     }
     if (IsEvent(e)) used_fields_.reset();
     if (e.kind == ExprKind::kVariable && !IsEvent(e) && !line_variables_.Contains(e.variable)) other_variable_ = id;
-    std::vector<ExprId> parts = e.operands;
-    if (e.definition.is_valid()) parts.push_back(module_.Body(e.definition));
-    for (const resolve::Bound& bound : e.bounds) parts.push_back(bound.set);
-    for (const resolve::CaseArm& arm : e.arms) parts.insert(parts.end(), {arm.guard, arm.value});
-    for (const resolve::ExceptUpdate& update : e.updates) {
-      parts.insert(parts.end(), update.path.begin(), update.path.end());
-      parts.push_back(update.value);
-    }
-    for (const ExprId part : parts) FindUsedFields(part, visited);
+    if (e.definition.is_valid()) FindUsedFields(module_.Body(e.definition), visited);
+    resolve::ForEachPart(e, [&](ExprId part) { FindUsedFields(part, visited); });
   }
 
   const program::Program& module_;

@@ -5,6 +5,8 @@
 #include <string_view>
 #include <vector>
 
+#include "trace/value/lookup.h"
+
 namespace kelpie::driver {
 
 namespace {
@@ -12,15 +14,10 @@ namespace {
 using InnerCause = trace::file::InnerLines::Cause;
 using ReadingFields = std::vector<trace::Value::Field>;
 
-const trace::Value* FindInReading(const ReadingFields& fields, std::string_view name) {
-  const auto found = std::ranges::find(fields, name, &trace::Value::Field::first);
-  return found == fields.end() ? nullptr : &found->second;
-}
-
 // A step in the place of `line`, with these fields.
 trace::Event EventWithFields(const trace::Event& line, ReadingFields fields) {
   trace::Event reading{.id = line.id};
-  if (line.log && !line.log->IsOwn("node") && FindInReading(fields, "node") == nullptr)
+  if (line.log && !line.log->IsOwn("node") && trace::FieldNamed(fields, "node") == nullptr)
     fields.emplace_back("node", trace::Value::String(line.id.node));
   reading.claims.emplace_back().args.named = std::move(fields);
   reading.log = std::make_shared<const trace::LogLine>(
@@ -62,9 +59,9 @@ bool OtherReadings::IsTaken(const trace::Event& line) const {
 // Texts that contain the inner line differ from it anyway.
 bool OtherReadings::Differ(const trace::Event& inner, const trace::Event& other) const {
   const ReadingFields& fields = inner.claims[0].args.named;
-  const trace::Value* const text = FindInReading(fields, "text");
+  const trace::Value* const text = trace::FieldNamed(fields, "text");
   return std::ranges::any_of(fields, [&](const trace::Value::Field& field) {
-    const trace::Value* const value = FindInReading(other.claims[0].args.named, field.first);
+    const trace::Value* const value = trace::FieldNamed(other.claims[0].args.named, field.first);
     return value != nullptr && *value != field.second && use_.MayRead(field.first) &&
            (text == nullptr || field.second != *text) && value->text().find('\n') == std::string::npos;
   });
@@ -86,7 +83,7 @@ bool OtherReadings::HasSeveralOperations(const trace::file::InnerLines& inner) c
 bool OtherReadings::HasTakenEvent(const trace::Event& span, const trace::file::InnerLines& events) const {
   if (span.claims.size() != 1 || use_.MayRead("events") || use_.Selects("resourceSpans")) return false;
   const auto adds_to_span = [&](const trace::Value::Field& field) {
-    const trace::Value* const value = FindInReading(span.claims[0].args.named, field.first);
+    const trace::Value* const value = trace::FieldNamed(span.claims[0].args.named, field.first);
     return use_.MayRead(field.first) && (value == nullptr || *value != field.second);
   };
   return std::ranges::any_of(events.lines, [&](const trace::Value& event) {
@@ -134,7 +131,7 @@ std::optional<std::string> OtherReadings::FindOtherNotation(const trace::Event& 
   ReadingFields fields = written;
   std::string example;
   for (const auto& [name, value] : written) AddLoosePairs(value.text(), use_, fields, example);
-  if (const trace::Value* const text = line.log ? FindInReading(line.log->parts, "text") : nullptr)
+  if (const trace::Value* const text = line.log ? trace::FieldNamed(line.log->parts, "text") : nullptr)
     AddLoosePairs(text->text(), use_, fields, example);
   if (example.empty() || fields == written || !IsTaken(EventWithFields(line, std::move(fields)))) return std::nullopt;
   return example;

@@ -1,7 +1,6 @@
 #include "checker/driver/pass/pass_feeder.h"
 
 #include "checker/driver/driven/driven_run.h"
-#include "checker/driver/input/read_warnings.h"
 #include "checker/driver/log/log_lines.h"
 #include "checker/os/interrupt.h"
 

@@ -7,7 +7,6 @@
 #include <utility>
 #include <vector>
 
-#include "checker/driver/input/read_warnings.h"
 #include "checker/driver/reading/clock_guesses.h"
 #include "checker/driver/reading/mapping_guesses.h"
 #include "checker/driver/reading/second_check.h"

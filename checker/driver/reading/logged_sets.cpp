@@ -1,6 +1,5 @@
 #include "checker/driver/reading/logged_sets.h"
 
-#include <algorithm>
 #include <map>
 #include <optional>
 #include <set>

@@ -15,7 +15,6 @@
 #include "checker/report/entity_causes.h"
 #include "trace/file/log/related_logs.h"
 #include "trace/file/log/stamp_order.h"
-#include "trace/file/run.h"
 #include "trace/value/digest.h"
 #include "trace/value/doubt_kind.h"
 

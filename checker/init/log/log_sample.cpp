@@ -1,7 +1,6 @@
 #include "checker/init/log/log_sample.h"
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 #include "checker/driver/log/mixed_fields.h"
@@ -12,6 +11,7 @@
 #include "trace/file/trace_reader.h"
 #include "trace/value/doubt_kind.h"
 #include "trace/value/printable.h"
+#include "trace/value/text.h"
 
 namespace kelpie::init {
 
@@ -292,8 +292,7 @@ bool IsPartOf(const std::string& expression, const std::string& whole) {
 
 std::optional<std::int64_t> IntegerOf(const std::string& word) {
   std::int64_t integer = 0;
-  const auto [end, error] = std::from_chars(word.data(), word.data() + word.size(), integer);
-  return error == std::errc() && end == word.data() + word.size() ? std::optional(integer) : std::nullopt;
+  return trace::ParseNumber(word, integer) ? std::optional(integer) : std::nullopt;
 }
 
 std::optional<std::string> LiteralOf(const trace::Value& value) {

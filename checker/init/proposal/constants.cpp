@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "checker/init/proposal/names.h"
+#include "trace/value/text.h"
 
 namespace kelpie::init {
 
@@ -264,10 +265,7 @@ std::optional<std::int64_t> GreatestOf(const Column& column) {
 std::string ModelTextOf(const trace::Value& value) {
   if (value.kind() == trace::ValueKind::kModelValue) return value.text();
   if (value.kind() != trace::ValueKind::kSet) return LiteralOf(value).value_or("");
-  std::string text;
-  for (const trace::Value& element : value.elements())
-    text.append(text.empty() ? "" : ", ").append(ModelTextOf(element));
-  return "{" + text + "}";
+  return "{" + trace::Joined(value.elements(), ", ", ModelTextOf) + "}";
 }
 
 }  // namespace kelpie::init

@@ -4,6 +4,8 @@
 #include <array>
 #include <unordered_map>
 
+#include "trace/value/text.h"
+
 namespace kelpie::init {
 
 namespace {
@@ -82,11 +84,7 @@ int WordSimilarity(const std::string& one, const std::string& other) {
   return AreSynonyms(shorter, longer) || Abbreviates(shorter, longer) ? 70 : 0;
 }
 
-std::string Concatenated(const std::vector<std::string>& words) {
-  std::string text;
-  for (const std::string& word : words) text += word;
-  return text;
-}
+std::string Concatenated(const std::vector<std::string>& words) { return trace::Joined(words, ""); }
 
 bool IsAcronym(const std::vector<std::string>& one, const std::vector<std::string>& other) {
   return one.size() == 1 && other.size() >= 3 &&
@@ -158,9 +156,7 @@ bool IsNameOfNothing(std::string_view name) {
 }
 
 std::string Listed(const std::vector<std::string>& items, std::string_view separator) {
-  std::string text;
-  for (const std::string& item : items) text.append(text.empty() ? "" : separator).append(item);
-  return text;
+  return trace::Joined(items, separator);
 }
 
 }  // namespace kelpie::init

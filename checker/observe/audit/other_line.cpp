@@ -1,24 +1,18 @@
 #include "checker/observe/audit/other_line.h"
 
-#include <algorithm>
-#include <span>
-
 #include "checker/value/value_order.h"
 #include "trace/value/event_names.h"
+#include "trace/value/lookup.h"
 #include "trace/value/printable.h"
 
 namespace kelpie::observe {
 
 namespace {
 
-const trace::Value* FindLineText(std::span<const trace::Value::Field> fields) {
-  const auto text = std::ranges::find(fields, "text", &trace::Value::Field::first);
-  return text != fields.end() ? &text->second : nullptr;
-}
-
 std::string TextOfOtherLine(const trace::Event& event, const trace::Claim& claim) {
   if (event.log) {
-    const trace::Value* const text = FindLineText(event.log->is_text ? claim.args.named : event.log->parts);
+    const trace::Value* const text =
+        trace::FieldNamed(event.log->is_text ? claim.args.named : event.log->parts, "text");
     if (text != nullptr) return text->text();
   }
   const ValueReader reader({});

@@ -1,6 +1,5 @@
 #include "checker/observe/mapping/mapping_uses.h"
 
-#include <algorithm>
 #include <utility>
 
 #include "tla/resolve/expr_parts.h"

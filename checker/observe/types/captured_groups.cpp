@@ -2,8 +2,6 @@
 
 #include <map>
 #include <set>
-#include <string>
-#include <utility>
 
 #include "checker/observe/types/type_inference.h"
 #include "tla/resolve/expr_parts.h"

@@ -1,10 +1,10 @@
 #include "checker/refine/coverage/termination.h"
 
 #include <algorithm>
-#include <tuple>
 
 #include "checker/observe/stuttering.h"
 #include "checker/program/formula_parts.h"
+#include "checker/refine/explain/clause.h"
 #include "tla/resolve/expr_parts.h"
 
 namespace kelpie::refine {
@@ -42,11 +42,6 @@ bool IsSwitchedOff(const program::Program& program, resolve::ExprId formula) {
   return std::ranges::any_of(e.operands, [&](auto conjunct) { return IsSwitchedOff(program, conjunct); });
 }
 
-bool IsWithinSpan(const tla::Span& part, const tla::Span& whole) {
-  return part.file == whole.file && std::tie(whole.line, whole.column) <= std::tie(part.line, part.column) &&
-         std::tie(part.end_line, part.end_column) <= std::tie(whole.end_line, whole.end_column);
-}
-
 }  // namespace
 
 bool IsTermination(const program::Program& program, const program::ActionOperator& action) {
@@ -67,7 +62,7 @@ void RemoveImpossibleActions(const program::Program& program, CheckResult& resul
     const tla::Span& text = program.spec->definition(action.definition).span;
     std::erase_if(result.truths, [&](const eval::TruthCount& truth) {
       const resolve::Expr& e = program.expr(truth.expr);
-      return e.definition == action.definition || IsWithinSpan(e.span, text);
+      return e.definition == action.definition || IsWithin(e.span, text);
     });
     std::erase_if(result.guards, [&](const GuardCount& guard) { return guard.action == action.name; });
     std::erase_if(result.possible_pairs,

@@ -1,7 +1,5 @@
 #include "checker/refine/directed/gap_refill.h"
 
-#include <algorithm>
-
 #include "checker/value/value_order.h"
 
 namespace kelpie::refine {

@@ -9,6 +9,7 @@
 #include "checker/refine/backtrack/state_set.h"
 #include "checker/refine/event_number.h"
 #include "checker/refine/event_stepper.h"
+#include "trace/value/text.h"
 
 namespace kelpie::refine {
 
@@ -121,9 +122,7 @@ std::string DescribeOrders(const std::vector<OrderItem>& items) {
     causes.emplace_back(
         "events of several nodes are concurrent; log `causes`, `vclock`, `versions` or times with a clock error");
   }
-  std::string text;
-  for (const std::string& cause : causes) text += (text.empty() ? "" : "; ") + cause;
-  return text;
+  return trace::Joined(causes, "; ");
 }
 
 }  // namespace kelpie::refine

@@ -1,7 +1,6 @@
 #include "checker/refine/explain/field_changes.h"
 
 #include <algorithm>
-#include <memory>
 #include <optional>
 #include <utility>
 

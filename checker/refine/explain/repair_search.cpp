@@ -21,6 +21,7 @@
 #include "checker/refine/time_limit.h"
 #include "checker/value/value_order.h"
 #include "trace/value/doubt_kind.h"
+#include "trace/value/text.h"
 
 namespace kelpie::refine {
 
@@ -66,12 +67,6 @@ std::string ActionText(const std::string& name, const std::vector<std::pair<std:
   for (std::size_t i = 0; i < arguments.size(); ++i)
     text += (i == 0 ? "(" : ", ") + arguments[i].first + " = " + ProposedText(arguments[i].second);
   return arguments.empty() ? text : text + ")";
-}
-
-std::string ListOf(const std::set<std::string>& names) {
-  std::string text;
-  for (const std::string& name : names) text += (text.empty() ? "" : ", ") + name;
-  return text;
 }
 
 // The states after each instance of an action. A line that claims the instance would leave all of them possible.
@@ -543,7 +538,7 @@ void Repairs::TryArguments(std::size_t at) {
   // The field behind an argument may also stand in the rest of a mapping's rule, which has kept the logged value.
   const bool may_share_field = step.rule.is_known() && (step.terms || !step.reads.empty() || !step.updates.empty());
   if (at == refused_ && !tried.empty() && !may_share_field)
-    NoteInVain(RepairKind::kArgument, "another value of " + ListOf(tried), steps_.gap_count());
+    NoteInVain(RepairKind::kArgument, "another value of " + trace::Joined(tried), steps_.gap_count());
 }
 
 void Repairs::TrySwap(std::size_t at) {
@@ -618,7 +613,7 @@ void Repairs::TryHidden(std::size_t at, bool asks_solver) {
     if (action.is_in_vain) tried.insert(action.name);
   }
   if (asks_solver && !tried.empty())
-    NoteInVain(RepairKind::kHidden, "one unreported step before it (" + ListOf(tried) + ")", steps_.gap_count());
+    NoteInVain(RepairKind::kHidden, "one unreported step before it (" + trace::Joined(tried) + ")", steps_.gap_count());
 }
 
 // A state behind hidden steps, and how often each declared action was taken since the event before.
@@ -685,7 +680,8 @@ void Repairs::NoteBounds(const std::vector<std::uint64_t>& taken, WalkEnd end) {
             std::to_string(declared[i].times_max) + ")";
   }
   if (!text.empty()) text.insert(0, "there might be unreported, between two events, ");
-  if (hidden_.has_rule()) text += (text.empty() ? "" : ", and ") + ("HiddenStep allowed " + ListOf(names)) + " before it";
+  if (hidden_.has_rule())
+    text += (text.empty() ? "" : ", and ") + ("HiddenStep allowed " + trace::Joined(names)) + " before it";
   if (text.empty()) return;
   Repair repair{RepairKind::kHidden, true, text, line_[refused_]->index, "bounds"};
   repair.changes_model = true;

@@ -4,7 +4,6 @@
 #include <functional>
 #include <optional>
 #include <set>
-#include <utility>
 
 #include "checker/eval/action/false_assertion.h"
 #include "checker/eval/work_limit.h"

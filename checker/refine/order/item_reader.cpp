@@ -6,6 +6,7 @@
 #include "checker/eval/work_meter.h"
 #include "checker/observe/operation_join.h"
 #include "checker/refine/coverage/alteration.h"
+#include "trace/value/lookup.h"
 
 namespace kelpie::refine {
 
@@ -15,12 +16,6 @@ using trace::Event;
 using trace::EventKind;
 
 namespace {
-
-const Claim* ClaimFor(const Event& event, const std::string& spec) {
-  const auto claim = std::find_if(event.claims.begin(), event.claims.end(),
-                                  [&](const Claim& one) { return one.spec.empty() || one.spec == spec; });
-  return claim != event.claims.end() ? &*claim : nullptr;
-}
 
 void CopyClaimsFor(const Event& event, const std::string& spec, std::vector<Claim>& claims) {
   const auto is_own = [&](const Claim& one) { return one.spec.empty() || one.spec == spec; };
@@ -33,7 +28,7 @@ void CopyClaimsFor(const Event& event, const std::string& spec, std::vector<Clai
 bool IsBeyondOneOrder(const Event& event, const std::string& spec) {
   if (event.kind == EventKind::kLost) return true;
   if ((event.kind != EventKind::kCall && event.kind != EventKind::kReturn) || event.operation.empty()) return false;
-  const Claim* claim = ClaimFor(event, spec);
+  const Claim* claim = trace::ClaimAbout(event, spec);
   return claim != nullptr && claim->steps.empty();  // steps are taken at the event itself
 }
 
@@ -58,7 +53,7 @@ ItemReader::Failure ItemReader::Add(const Event& event, const EventReference& wh
     return std::nullopt;
   }
   const auto open = event.kind == EventKind::kReturn ? open_.find(event.operation) : open_.end();
-  const bool is_called = open != open_.end() && ClaimFor(open->second.call, claimed_spec()) != nullptr;
+  const bool is_called = open != open_.end() && trace::ClaimAbout(open->second.call, claimed_spec()) != nullptr;
   if (IsBeyondOneOrder(event, claimed_spec()) || is_called) {
     if (event.kind == EventKind::kCall) return AddCall(event, std::move(item), items);
     return AddReturn(event, std::move(item), items);
@@ -149,7 +144,7 @@ ItemReader::Failure ItemReader::AddReturn(const Event& event, NewItem&& item, It
   }
   Operation& operation = closed_.emplace_back(open_.extract(open)).mapped();
   const trace::Outcome outcome = event.outcome.value_or(trace::Outcome::kOk);
-  const Claim* const returned = ClaimFor(event, claimed_spec());
+  const Claim* const returned = trace::ClaimAbout(event, claimed_spec());
   if (returned != nullptr && !returned->steps.empty()) {
     return BadInput{"operation-contradiction",
                     "call and return of the operation " + event.operation + " have one effect, at one point", "`steps`",
@@ -165,7 +160,7 @@ ItemReader::Failure ItemReader::AddReturn(const Event& event, NewItem&& item, It
     }
   } else if (!operation.has_effect) {
     // The effect may still come, as after no return. If the call claimed nothing, the return claims the effect.
-    const bool is_silent = ClaimFor(operation.call, claimed_spec()) == nullptr;
+    const bool is_silent = trace::ClaimAbout(operation.call, claimed_spec()) == nullptr;
     const EventReference where = is_silent ? item.where : operation.where;
     if (auto bad = AddEffect(operation, is_silent ? &event : nullptr, where, items, counted, ignored_count_))
       return bad;
@@ -177,7 +172,7 @@ ItemReader::Failure ItemReader::AddReturn(const Event& event, NewItem&& item, It
 ItemReader::Failure ItemReader::AddEffect(Operation& operation, const Event* result, const EventReference& where,
                                           Items& items, std::uint64_t counted, std::uint64_t& ignored_count) {
   Event& effect = operation.call;
-  const Claim* more = result != nullptr ? ClaimFor(*result, claimed_spec()) : nullptr;
+  const Claim* more = result != nullptr ? trace::ClaimAbout(*result, claimed_spec()) : nullptr;
   if (effect.claims.empty() && more == nullptr) return std::nullopt;
   if (effect.claims.empty()) {
     CopyClaimsFor(*result, claimed_spec(), effect.claims);

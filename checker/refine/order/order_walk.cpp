@@ -61,13 +61,6 @@ void OrderWalk::Take(ItemId id) {
   WalkReadyPlaces();
 }
 
-void OrderWalk::CountAsReached(const std::vector<PlacedItem>& order) {
-  for (const PlacedItem& placed : order) {
-    const OrderItem& item = items_.all()[placed.item];
-    reached_count_ += !is_done_[placed.item] && item.observation.is_seen && !item.is_lost ? 1 : 0;
-  }
-}
-
 ItemId OrderWalk::FindAwaited(ItemId id) {
   constexpr std::size_t kStatesMax = 16;
   constexpr std::size_t kStuckMax = 16;

@@ -37,8 +37,6 @@ class OrderWalk {
   void Follow(const std::vector<PlacedItem>& order, ItemId goal);
   // Walks one item, and then the items without a step that are ready. Requires: its predecessors are done.
   void Take(ItemId id);
-  // For the report of a walk that has no time left: counts the events of the order that it has not taken.
-  void CountAsReached(const std::vector<PlacedItem>& order);
   // The item to blame if this one is rejected: another one that is ready and rejected, if its step would enable this
   // one. Else the item itself.
   [[nodiscard]] ItemId FindAwaited(ItemId id);

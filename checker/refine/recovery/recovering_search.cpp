@@ -9,6 +9,7 @@
 #include "checker/refine/recovery/recovery.h"
 #include "checker/refine/time_limit.h"
 #include "checker/value/value_order.h"
+#include "trace/value/text.h"
 
 namespace kelpie::refine {
 
@@ -123,8 +124,7 @@ void RecoveringSearch::Take(observe::Observation& observation, const EventRefere
   std::vector<eval::Value> values;
   const bool is_still = observation.kind == trace::EventKind::kObserve || observation.kind == trace::EventKind::kInit;
   SurveyClaims(observation.steps, is_still, actions, values);
-  std::string name;
-  for (const std::string& action : actions) name += (name.empty() ? "" : ", ") + action;
+  const std::string name = trace::Joined(actions);
   if (recent_.size() > kRecentMax) recent_.pop_front();
   recent_.push_back(eval::HashState(values));
   for (const std::string& invariant : stepper_.properties().SuspendedInvariants()) ++counts_.suspended[invariant];

@@ -10,6 +10,7 @@
 #include "trace/file/log/log_text.h"
 #include "trace/file/log/time_stamp.h"
 #include "trace/value/line_template.h"
+#include "trace/value/text.h"
 
 namespace kelpie::trace::file {
 
@@ -255,9 +256,7 @@ std::string ContinuedLines::WithoutTraces(std::string_view message) {
     if (role != LineRole::kPart || kept.size() == 1) certain_count = kept.size();
   }
   if (!has_trace) return std::string(message);
-  std::string rest;
-  for (const std::string_view line : kept) rest.append(rest.empty() ? "" : "\n").append(line);
-  return rest;
+  return Joined(kept, "\n");
 }
 
 }  // namespace kelpie::trace::file

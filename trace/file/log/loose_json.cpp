@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
-#include <utility>
 
 #include "trace/file/json_cursor.h"
 #include "trace/file/json_read.h"

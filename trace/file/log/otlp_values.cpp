@@ -6,17 +6,11 @@
 
 #include "trace/file/log/log_text.h"
 #include "trace/file/log/loose_json.h"
+#include "trace/value/lookup.h"
 
 namespace kelpie::trace::file {
 
 namespace {
-
-// Unknown if the message lacks it.
-const Value& OtlpMember(const Value& message, std::string_view key) {
-  static const Value kAbsent;
-  const auto member = std::ranges::find(message.fields(), key, &Value::Field::first);
-  return member == message.fields().end() ? kAbsent : member->second;
-}
 
 std::span<const Value> OtlpElements(const Value& list) {
   return list.kind() == ValueKind::kSequence ? list.elements() : std::span<const Value>();
@@ -88,8 +82,8 @@ void OtlpConverter::AddMember(const std::string& key, const std::string& json, c
 
 void OtlpConverter::AddKeyValues(const Value& list, FieldList& fields) {
   for (const Value& pair : OtlpElements(list)) {
-    LogField& field = fields.emplace_back(AnyValue(OtlpMember(pair, "value")));
-    if (const Value& key = OtlpMember(pair, "key"); key.kind() == ValueKind::kString) field.key = key.text();
+    LogField& field = fields.emplace_back(AnyValue(MemberOf(pair, "value")));
+    if (const Value& key = MemberOf(pair, "key"); key.kind() == ValueKind::kString) field.key = key.text();
     field.rank = LogField::Rank::kFirm;
   }
 }
@@ -103,12 +97,12 @@ LogField OtlpConverter::AnyValue(const Value& wrapper) {
   if (type == "doubleValue") return {.json = IsJsonNumber(value.text()) ? value.text() : "", .value = value};
   if (type == "arrayValue") {
     FieldList elements;
-    for (const Value& element : OtlpElements(OtlpMember(value, "values"))) elements.push_back(AnyValue(element));
+    for (const Value& element : OtlpElements(MemberOf(value, "values"))) elements.push_back(AnyValue(element));
     return OtlpList(std::move(elements));
   }
   if (type != "kvlistValue") return {.value = type.ends_with("Value") ? value : wrapper};
   FieldList fields;
-  AddKeyValues(OtlpMember(value, "values"), fields);
+  AddKeyValues(MemberOf(value, "values"), fields);
   return Object(fields);
 }
 
@@ -120,7 +114,7 @@ LogField OtlpConverter::Messages(const Value& list) {
     for (const auto& [key, value] : message.fields()) {
       if (key != "attributes") AddMember(key, "", value, fields);
     }
-    AddKeyValues(OtlpMember(message, "attributes"), fields);
+    AddKeyValues(MemberOf(message, "attributes"), fields);
     messages.push_back(Object(fields));
   }
   return OtlpList(std::move(messages));

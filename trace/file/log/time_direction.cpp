@@ -1,7 +1,5 @@
 #include "trace/file/log/time_direction.h"
 
-#include <algorithm>
-
 #include "trace/file/log/step_lines.h"
 #include "trace/value/doubt_kind.h"
 

@@ -1,6 +1,5 @@
 #include "trace/file/states/tlc_source.h"
 
-#include <algorithm>
 #include <set>
 #include <utility>
 
