@@ -71,6 +71,8 @@ include(cmake/rooms.cmake)
 include(cmake/test_table.cmake)
 
 find_package(Threads REQUIRED)
+# protobuf 22 and later need Abseil's libraries. Their own package names those, and CMake's module keeps its targets.
+find_package(Protobuf CONFIG QUIET NO_SYSTEM_ENVIRONMENT_PATH)
 
 add_subdirectory(tla)
 add_subdirectory(trace)

@@ -103,12 +103,21 @@ target_link_libraries(kelpie-wal PRIVATE kelpie_impl_main kelpie_warnings)
 if(KELPIE_NODE)
   find_path(GRPC_INCLUDE_DIR grpcpp/grpcpp.h REQUIRED)
   # gRPC's own CMake package needs the protoc plugins, which the generic API does without.
-  foreach(library grpc++ grpc gpr absl_synchronization)
+  set(kelpie_grpc_names grpc++ grpc gpr absl_synchronization)
+  if(NOT EXISTS ${GRPC_INCLUDE_DIR}/grpcpp/version_info.h)
+    message(FATAL_ERROR "The node needs gRPC 1.51 or later, and the one in ${GRPC_INCLUDE_DIR} is older")
+  endif()
+  find_path(ABSL_INCLUDE_DIR absl/base/config.h HINTS ${GRPC_INCLUDE_DIR} REQUIRED)
+  if(EXISTS ${ABSL_INCLUDE_DIR}/absl/log/log_sink.h)
+    list(APPEND kelpie_grpc_names absl_log_globals absl_log_initialize absl_log_sink absl_log_internal_log_sink_set
+      absl_log_internal_check_op absl_log_internal_message absl_log_internal_nullguard)
+  endif()
+  foreach(library IN LISTS kelpie_grpc_names)
     find_library(GRPC_LIBRARY_${library} ${library} REQUIRED)
     list(APPEND kelpie_grpc_libraries ${GRPC_LIBRARY_${library}})
   endforeach()
   find_library(CRYPTO_LIBRARY crypto REQUIRED)
-  kelpie_room(impl/rpc SOURCES address.cpp certificate.cpp channel.cpp transport.cpp unary_client.cpp
+  kelpie_room(impl/rpc SOURCES address.cpp certificate.cpp channel.cpp grpc_log.cpp transport.cpp unary_client.cpp
     LINKS ${kelpie_grpc_libraries} ${CRYPTO_LIBRARY} Threads::Threads)
   kelpie_compiling_target(kelpie_impl_rpc rpc_target)
   target_include_directories(${rpc_target} SYSTEM PRIVATE ${GRPC_INCLUDE_DIR})

@@ -1,42 +1,22 @@
 #include "impl/rpc/channel.h"
 
-#include <grpc/support/log.h>
 #include <grpcpp/create_channel.h>
 #include <grpcpp/security/credentials.h>
 #include <grpcpp/security/tls_credentials_options.h>
 
-#include <mutex>
 #include <string_view>
 #include <utility>
 #include <vector>
 
 #include "impl/rpc/address.h"
 #include "impl/rpc/certificate.h"
+#include "impl/rpc/grpc_log.h"
 
 namespace kelpie::rpc {
 namespace {
 
 constexpr int kReconnectMs = 200;
 constexpr int kResolveAgainMs = 1000;
-
-struct HandshakeListener {
-  std::mutex mutex;
-  std::function<void(const std::string&)> handler;
-};
-
-// It is never destroyed, because gRPC's threads may log while the process exits.
-HandshakeListener& TheHandshakeListener() {
-  static auto* const listener = new HandshakeListener();
-  return *listener;
-}
-
-// gRPC reports a failed handshake only in its log. The callers report all other failures in their own words.
-void FilterLogLine(gpr_log_func_args* line) {
-  if (!std::string_view(line->message).starts_with("Handshake failed")) return;
-  HandshakeListener& listener = TheHandshakeListener();
-  const std::lock_guard lock(listener.mutex);
-  if (listener.handler) listener.handler(line->message);
-}
 
 namespace tls_api = grpc::experimental;
 
@@ -86,20 +66,6 @@ std::string CertificateRefusalIn(std::string_view error) {
   }
   const std::size_t begin = error.find("the certificate ");
   return begin == std::string_view::npos ? "" : std::string(error.substr(begin));
-}
-
-void OnHandshakeFailure(std::function<void(const std::string&)> handler) {
-  HandshakeListener& listener = TheHandshakeListener();
-  const std::lock_guard lock(listener.mutex);
-  listener.handler = std::move(handler);
-}
-
-void FilterGrpcLog() {
-  static std::once_flag is_filtered;
-  std::call_once(is_filtered, [] {
-    gpr_set_log_function(FilterLogLine);
-    gpr_set_log_verbosity(GPR_LOG_SEVERITY_INFO);
-  });
 }
 
 std::shared_ptr<grpc::Channel> ChannelTo(const std::string& address, const std::optional<Tls>& tls,

@@ -1,4 +1,4 @@
-// gRPC channels and gRPC's log. Private to this library.
+// gRPC channels. Private to this library.
 #pragma once
 
 #include <grpcpp/channel.h>
@@ -14,9 +14,6 @@
 namespace kelpie::rpc {
 
 inline constexpr int kKeepaliveMs = 15'000;  // a connection breaks when a ping after so long is unanswered for so long
-
-// Keeps gRPC from writing to standard error.
-void FilterGrpcLog();
 
 // Why this side refused the certificate of a server, given the message of a failed call. Empty: it did not.
 [[nodiscard]] std::string CertificateRefusalIn(std::string_view error);

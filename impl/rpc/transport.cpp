@@ -16,6 +16,7 @@
 
 #include "impl/rpc/address.h"
 #include "impl/rpc/channel.h"
+#include "impl/rpc/grpc_log.h"
 
 namespace kelpie::rpc {
 namespace {

@@ -6,6 +6,7 @@
 #include "impl/server/condition_query.h"
 #include "impl/server/posix.h"
 #include "impl/service/call_service.h"
+#include "impl/service/quiet_parse.h"
 #include "impl/wire/schema.h"
 #include "node_service.pb.h"
 
@@ -98,10 +99,9 @@ void ClientService::Call(const std::string& bytes, const rpc::UnaryAnswer& answe
 }
 
 void ClientService::Status(const std::string& bytes, const rpc::UnaryAnswer& answer) {
-  const google::protobuf::LogSilencer silencer;
   const auto refuse = [&answer](std::string problem) { answer({rpc::Code::kInvalidArgument, std::move(problem)}); };
   api::StatusRequest request;
-  if (!request.ParseFromString(bytes)) return refuse("the request is not a StatusRequest");
+  if (!service::ParseQuietly(bytes, request)) return refuse("the request is not a StatusRequest");
   std::vector<std::string> actors(request.actors().begin(), request.actors().end());
   if (actors.size() > wire::kActorsMax) return refuse("the limit is " + std::to_string(wire::kActorsMax) + " actors");
   for (const std::string& actor : actors) {

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "impl/machines/node/call_results.h"
+#include "impl/service/quiet_parse.h"
 #include "impl/wire/schema.h"
 #include "node_service.pb.h"
 
@@ -13,9 +14,8 @@ namespace api = node::v1;
 
 // Returns what is wrong with the request, or an empty string.
 std::string ParseRequest(const std::string& bytes, machines::ClientCall& call) {
-  const google::protobuf::LogSilencer silencer;  // protobuf would report invalid UTF-8 in the node's log
   api::CallRequest request;
-  if (!request.ParseFromString(bytes)) return "the request is not a CallRequest";
+  if (!ParseQuietly(bytes, request)) return "the request is not a CallRequest";
   if (!api::Wait_IsValid(request.wait())) return "there is no Wait with the number " + std::to_string(request.wait());
   call = {request.actor(), request.client(), request.sequence(), request.message(),
           request.wait() == api::WAIT_ACCEPTED};
