@@ -131,6 +131,7 @@ if(KELPIE_NODE)
             project_verb.cpp tls_options.cpp etcd_service.cpp etcd_records.cpp http_server.cpp metrics.cpp
             log_service.cpp tool_runner.cpp run_command.cpp small_limits.cpp
             conditions.cpp condition_query.cpp certificate_watch.cpp rollback_guard.cpp etcd_flags.cpp
+            actor_list.cpp node_rotation.cpp hand_over.cpp
     DEPENDS impl/actors impl/wal impl/etcd impl/rpc impl/main impl/service impl/node impl/wire impl/rocks impl/machines impl/sim trace/options trace/io trace/file
     LINKS ${MICROHTTPD_LIBRARY})
   target_link_libraries(kelpie_impl_server PRIVATE kelpie_impl_node_service_proto)

@@ -89,6 +89,11 @@ void Node::OnTool(const machines::ToolReply& reply) {
   Flush();
 }
 
+void Node::OnDisconnect(const std::string& address) {
+  router_.Forget(env_.Now(), address);
+  Flush();
+}
+
 void Node::Call(machines::ClientCall call, machines::CallDone done) {
   const actors::ActorType* type = options_.types->TypeOf(call.actor);
   if (type == nullptr) return done({machines::CallOutcome::kRejected, ""});
@@ -131,6 +136,11 @@ void Node::Move(const std::string& actor, const std::string& target) {
 void Node::Wish(bool is_wanted) {
   StepMember(machines::MemberWishInput{is_wanted});
   Flush();
+}
+
+void Node::HandOver() {
+  member_.Hurry();
+  Wish(false);
 }
 
 void Node::Resign() {

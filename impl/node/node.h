@@ -55,6 +55,8 @@ class Node final : public env::Process {
   void OnMessage(const std::string& from, const env::MessagePtr& message) override;
   void OnDisk(const machines::WalInput& result);
   void OnTool(const machines::ToolReply& reply);
+  // The connection to a peer has closed. Without this hint, calls wait for that peer until their attempts time out.
+  void OnDisconnect(const std::string& address);
 
   // Any node takes any call. `done` is called once, within call_timeout_ms. Requires: wire::CheckCall accepts the call.
   void Call(machines::ClientCall call, machines::CallDone done);
@@ -63,6 +65,9 @@ class Node final : public env::Process {
   // False: the node releases its actors and leaves the cluster. True: it joins again.
   void Wish(bool is_wanted);
   void Resign();
+  // Like Wish(false), for a process that ends as soon as AskDeparture allows it.
+  void HandOver();
+  [[nodiscard]] machines::Departure AskDeparture() { return member_.DepartureAt(env_.Now().reading_ms); }
 
   [[nodiscard]] machines::MembershipStatus Ask();
   [[nodiscard]] bool has_session() const { return member_.incarnation() != 0; }

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "impl/server/actor_list.h"
 #include "impl/server/cluster_client.h"
 #include "impl/server/condition_query.h"
 #include "impl/server/posix.h"
@@ -17,6 +18,7 @@ namespace api = node::v1;
 
 constexpr std::int64_t kStatusMs = 2000;
 constexpr std::int64_t kStatusIdleMs = 60'000;
+constexpr std::size_t kListedStateBytesMax = 3U << 20U;  // by default a client of gRPC takes 4 MiB
 
 std::string CheckServedActor(const std::string& actor, const actors::Registry& types) {
   const std::string problem = wire::CheckActorName(actor);
@@ -35,10 +37,22 @@ api::MemberState ApiStateOf(machines::MemberState state) {
   return api::MEMBER_STATE_LEFT;
 }
 
+ClusterStatus WithinOneMessage(ClusterStatus status) {
+  std::size_t size_bytes = 0;
+  for (std::size_t count = 0; count < status.actors.size(); ++count) {
+    size_bytes += status.actors[count].state.size();
+    if (size_bytes <= kListedStateBytesMax) continue;
+    status.actors.resize(count);
+    status.is_truncated = true;
+  }
+  return status;
+}
+
 std::string StatusReplyOf(const ClusterStatus& status, const actors::Registry& types,
                           const std::vector<ReportedCondition>& conditions) {
   api::StatusReply reply;
   reply.set_cluster(status.id);
+  reply.set_actors_truncated(status.is_truncated);
   reply.set_view(status.view);
   reply.set_primary(status.primary.holder);
   reply.set_term(status.primary.term);
@@ -117,8 +131,9 @@ void ClientService::ReadStatuses(const std::string& address) {
     if (!job) continue;
     if (!client) client.emplace(address, tls_);
     const auto cluster = client->Open(job->deadline_ms);
-    const auto status = cluster.and_then([&](const wire::Cluster& opened) {
-      return client->Status(job->actors.empty() ? opened.actors : job->actors, job->deadline_ms);
+    const auto status = cluster.and_then([&](const wire::Cluster&) {
+      return job->actors.empty() ? StatusOfAll(*client, job->deadline_ms).map(WithinOneMessage)
+                                 : client->Status(job->actors, job->deadline_ms);
     });
     if (status) {
       const auto conditions = QueryConditions(address, status->members, status->id, tls_);

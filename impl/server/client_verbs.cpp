@@ -5,6 +5,8 @@
 #include <ostream>
 
 #include "impl/main/exit_codes.h"
+#include "impl/rpc/address.h"
+#include "impl/server/actor_list.h"
 #include "impl/server/client_names.h"
 #include "impl/server/cluster_client.h"
 #include "impl/server/condition_query.h"
@@ -29,12 +31,16 @@ class ClientVerb {
   [[nodiscard]] trace::options::Command& command() { return command_; }
   [[nodiscard]] ClusterClient& client() { return *client_; }
   [[nodiscard]] std::int64_t deadline_ms() const { return deadline_ms_; }
-  [[nodiscard]] const std::vector<std::string>& listed_actors() const { return listed_actors_; }
   [[nodiscard]] bool json() const { return json_; }
 
   // Returns an exit code if the verb cannot go on. The member, if given, must be the cluster's.
   [[nodiscard]] std::optional<int> Start(int argc, const char* const* argv, const std::string* member = nullptr) {
-    command_.Add("--node", address_, "the address of any node of the cluster").ValueName("ADDRESS").ShowDefault();
+    command_
+        .Add("--node", addresses_,
+             std::string("the addresses of any nodes of the cluster, tried in turn (default: ") + kDefaultAddress + ")")
+        .ValueName("LIST")
+        .CommaSeparated()
+        .SingleValue();
     command_.Add("--timeout-ms", timeout_ms_, "give up after this time").Range(100, 86'400'000).ShowDefault();
     command_.AddFlag("--json", json_, "print the result as one JSON object");
     tls_options_.AddTo(command_);
@@ -43,14 +49,16 @@ class ClientVerb {
     if (!tls) return BadInput(tls.error());
     deadline_ms_ = NowMs() + timeout_ms_;
     tls_ = *tls;
-    client_ = std::make_unique<ClusterClient>(address_, tls_);
+    if (addresses_.empty()) return BadInput("--node needs an address");
+    for (const std::string& text : addresses_) {
+      if (const auto address = rpc::ParseAddress(text, tls_.has_value()); !address) return BadInput(address.error());
+    }
+    client_ = std::make_unique<ClusterClient>(addresses_, tls_);
     const auto cluster = client_->Open(deadline_ms_);
     if (!cluster) {
       const bool is_silent = cluster.error().kind == RequestError::kNotSent && !cluster.error().is_certificate_refused;
-      return BadInput(cluster.error().message + (is_silent ? ", or it does not accept these TLS options" : ""));
+      return BadInput(cluster.error().message + (is_silent && tls_ ? ", or it does not accept these TLS options" : ""));
     }
-    cluster_id_ = cluster->id;
-    listed_actors_ = cluster->actors;
     if (member == nullptr) return std::nullopt;
     const auto members = client_->Members(deadline_ms_);
     if (members && std::count(members->begin(), members->end(), *member) == 0) {
@@ -83,7 +91,7 @@ class ClientVerb {
   }
 
   [[nodiscard]] std::vector<ReportedCondition> ConditionsOf(const std::vector<MemberStatus>& members) const {
-    return QueryConditions(address_, members, cluster_id_, tls_);
+    return QueryConditions(client_->address(), members, client_->cluster().id, tls_);
   }
 
   [[nodiscard]] int BadInput(const std::string& problem) {
@@ -100,14 +108,12 @@ class ClientVerb {
   trace::options::Command command_;
   std::ostream& out_;
   std::ostream& err_;
-  std::string address_ = kDefaultAddress;
+  std::vector<std::string> addresses_ = {kDefaultAddress};
   std::int64_t timeout_ms_ = 10'000;
   bool json_ = false;
   TlsOptions tls_options_;
   std::optional<rpc::Tls> tls_;
-  std::string cluster_id_;
   std::int64_t deadline_ms_ = 0;
-  std::vector<std::string> listed_actors_;
   std::unique_ptr<ClusterClient> client_;
 };
 
@@ -153,6 +159,15 @@ int ReportCall(ClientVerb& verb, const machines::ClientCall& call, const service
       {RequestError::kUnknown, reply.text}, id);
 }
 
+// The reply of an agent does not show that its tools cannot run.
+void WarnOfMissingTools(const ClientVerb& verb, const std::string& actor, std::ostream& err) {
+  const actors::ActorType* type = actors::SampleTypes().TypeOf(actor);
+  if (type == nullptr || type->tools().empty()) return;
+  for (const ReportedCondition& one : verb.ConditionsOf({})) {
+    if (one.condition.name == NameOf(Condition::kNoTools)) err << "call: warning: " << TextOf(one) << "\n";
+  }
+}
+
 std::string MigrationTarget(const ActorStatus& actor) { return IsOpen(actor.migration) ? actor.migration.target : ""; }
 
 void PrintStatusJson(const ClusterStatus& status, const std::vector<ReportedCondition>& conditions, std::ostream& out) {
@@ -169,7 +184,7 @@ void PrintStatusJson(const ClusterStatus& status, const std::vector<ReportedCond
         << JsonOrNull(actor.owner) << R"(,"count":)" << CountOf(actor.name, actor.state) << R"(,"state":)"
         << JsonString(actor.state) << R"(,"moving_to":)" << JsonOrNull(MigrationTarget(actor)) << "}";
   }
-  out << R"(],"conditions":[)";
+  out << R"(],"actors_truncated":)" << (status.is_truncated ? "true" : "false") << R"(,"conditions":[)";
   for (const ReportedCondition& one : conditions) {
     out << (&one == conditions.data() ? "" : ",") << R"({"node":)" << JsonString(one.node) << R"(,"name":)"
         << JsonString(one.condition.name) << R"(,"reason":)" << JsonString(one.condition.reason) << "}";
@@ -207,6 +222,10 @@ void PrintStatus(const ClusterStatus& status, const std::vector<ReportedConditio
     out << "\n" << std::left;
     for (const Row& row : *table)
       out << std::setw(widths[0]) << row[0] << ' ' << std::setw(widths[1]) << row[1] << ' ' << row[2] << "\n";
+  }
+  if (status.is_truncated) {
+    out << "There may be more actors: the list ends at " << wire::kActorsMax
+        << ", or after half of --timeout-ms. Name an actor to see it.\n";
   }
   if (!conditions.empty()) out << "\nconditions\n";
   for (const ReportedCondition& one : conditions) out << TextOf(one) << "\n";
@@ -255,18 +274,18 @@ int RunCall(int argc, const char* const* argv, std::ostream& out, std::ostream& 
   service::Reply reply = verb.client().Call(call, verb.deadline_ms());
   // An earlier run may have sent a call with the same id.
   if (!is_new && reply.outcome == service::Outcome::kRefused) reply.outcome = service::Outcome::kUnknown;
+  if (reply.outcome == service::Outcome::kCommitted) WarnOfMissingTools(verb, call.actor, err);
   return ReportCall(verb, call, reply);
 }
 
 int RunStatus(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
   std::vector<std::string> actors;
   ClientVerb verb("status", "Prints the members and actors of a cluster, as its store has them.", out, err);
-  verb.command()
-      .Add("actors", actors, "the actors to show (default: those of node --actors)")
-      .Check(wire::CheckActorName);
+  verb.command().Add("actors", actors, "the actors to show (default: those that exist)").Check(wire::CheckActorName);
   if (const auto exit = verb.Start(argc, argv)) return *exit;
   if (const auto exit = verb.CheckTypes(actors)) return *exit;
-  const auto status = verb.client().Status(actors.empty() ? verb.listed_actors() : actors, verb.deadline_ms());
+  const auto status = actors.empty() ? StatusOfAll(verb.client(), verb.deadline_ms())
+                                     : verb.client().Status(actors, verb.deadline_ms());
   if (!status) return verb.BadInput(WithConditions(status.error().message, verb.ConditionsOf({})));
   (verb.json() ? PrintStatusJson : PrintStatus)(*status, verb.ConditionsOf(status->members), out);
   return cluster::kExitOk;

@@ -10,6 +10,7 @@ namespace {
 
 constexpr std::int64_t kAttemptMs = 2000;  // a node that is silent for longer may have been replaced
 constexpr std::int64_t kAttemptPauseMs = 25;
+constexpr std::size_t kStatusKeysPerRead = 60;  // those of 12 actors, whose largest states fit into one message
 
 std::int64_t AttemptMs(std::int64_t deadline_ms) { return std::min(kAttemptMs, deadline_ms - NowMs()); }
 
@@ -59,23 +60,51 @@ service::Reply ReplyOf(const RequestError& error) {
   return {service::Outcome::kUnknown, error.message};
 }
 
+std::int64_t ClusterClient::TurnMs(std::int64_t deadline_ms) const {
+  return std::min(kAttemptMs, (deadline_ms - NowMs()) / static_cast<std::int64_t>(nodes_.size()));
+}
+
+RequestResult<wire::Description> ClusterClient::Enter(std::int64_t deadline_ms) {
+  auto description = nodes_.Connect(client_, deadline_ms - NowMs());
+  if (description) store_address_ = description->store_address.empty() ? nodes_.current() : description->store_address;
+  return description;
+}
+
+void ClusterClient::TurnToNextNode() {
+  if (nodes_.size() == 1) return;
+  nodes_.Advance();
+  store_address_.clear();
+}
+
 RequestResult<wire::Cluster> ClusterClient::Open(std::int64_t deadline_ms) {
-  const auto description = Repeat(deadline_ms, [&] { return client_.Connect(address_, AttemptMs(deadline_ms)); });
+  const auto description = Repeat(deadline_ms, [&, turn_ms = TurnMs(deadline_ms)] {
+    auto entered = Enter(std::min(deadline_ms, NowMs() + turn_ms));
+    if (!entered) TurnToNextNode();
+    return entered;
+  });
   if (!description) return tl::make_unexpected(description.error());
-  store_address_ = description->store_address.empty() ? address_ : description->store_address;
   cluster_ = description->cluster;
   // A node that does not list its types has the samples.
   actor_types_ = description->actor_types.empty() ? actors::SampleTypes().names() : description->actor_types;
   return cluster_;
 }
 
-RequestResult<store::Rows> ClusterClient::Read(const std::vector<store::Key>& keys, std::int64_t deadline_ms) {
-  const auto group_size = static_cast<std::ptrdiff_t>(store::Limits{}.operations_max);
+RequestResult<store::Rows> ClusterClient::ReadOnce(std::vector<store::Key> keys, std::int64_t deadline_ms) {
+  if (store_address_.empty()) {
+    if (const auto entered = Enter(deadline_ms); !entered) return tl::make_unexpected(entered.error());
+  }
+  return client_.Read(store_address_, std::move(keys), deadline_ms - NowMs());
+}
+
+RequestResult<store::Rows> ClusterClient::Read(const std::vector<store::Key>& keys, std::int64_t deadline_ms,
+                                               std::size_t group_size) {
   store::Rows rows;
   for (auto first = keys.begin(); first != keys.end();) {
-    const auto last = first + std::min(group_size, keys.end() - first);
-    auto group = Repeat(deadline_ms, [&] {
-      return client_.Read(store_address_, {first, last}, AttemptMs(deadline_ms));
+    const auto last = first + std::min(static_cast<std::ptrdiff_t>(group_size), keys.end() - first);
+    auto group = Repeat(deadline_ms, [&, turn_ms = TurnMs(deadline_ms)] {
+      auto read = ReadOnce({first, last}, std::min(deadline_ms, NowMs() + turn_ms));
+      if (!read) TurnToNextNode();
+      return read;
     });
     if (!group && group.error().kind == RequestError::kRejected) return tl::make_unexpected(group.error());
     if (!group) return NotYet("the store is not available: " + group.error().message);
@@ -104,7 +133,7 @@ RequestResult<ClusterStatus> ClusterClient::Status(const std::vector<std::string
   for (const std::string& node : *members) {
     keys.insert(keys.end(), {machines::MemberKey(node), machines::ProcessKey(node)});
   }
-  return Read(keys, deadline_ms).map([&](const store::Rows& rows) {
+  return Read(keys, deadline_ms, kStatusKeysPerRead).map([&](const store::Rows& rows) {
     ClusterStatus status{.id = cluster_.id,
                          .primary = machines::DecodeElection(rows.at(machines::kElectionKey)),
                          .view = machines::DecodeView(rows.at(machines::kViewKey)).view.number};
@@ -143,7 +172,8 @@ RequestResult<void> ClusterClient::Tell(const std::string& node, const wire::Bod
 }
 
 service::Reply ClusterClient::Attempt(const machines::ClientCall& call, std::int64_t deadline_ms) {
-  const auto result = client_.Ask<machines::CallResult>(address_, call, deadline_ms - NowMs());
+  if (const auto entered = Enter(deadline_ms); !entered) return ReplyOf(entered.error());
+  const auto result = client_.Ask<machines::CallResult>(nodes_.current(), call, deadline_ms - NowMs());
   if (!result) return ReplyOf(result.error());
   service::Reply reply = service::ReplyOf(*result);
   if (reply.outcome == service::Outcome::kUnknown) reply.text = "no owner of " + call.actor + " answered in time";
@@ -152,10 +182,15 @@ service::Reply ClusterClient::Attempt(const machines::ClientCall& call, std::int
 
 service::Reply ClusterClient::Call(const machines::ClientCall& call, std::int64_t deadline_ms) {
   service::CallRetries retries;
-  service::Reply attempt = Attempt(call, deadline_ms);
+  // With no other node to turn to, the client waits for the answer of its only one.
+  const auto end_of_turn_ms = [&, turn_ms = TurnMs(deadline_ms)] {
+    return nodes_.size() == 1 ? deadline_ms : std::min(deadline_ms, NowMs() + turn_ms);
+  };
+  service::Reply attempt = Attempt(call, end_of_turn_ms());
   while (retries.ShouldRepeat(attempt) && NowMs() + kAttemptPauseMs < deadline_ms) {
     SleepMs(kAttemptPauseMs);
-    attempt = Attempt(call, deadline_ms);
+    TurnToNextNode();
+    attempt = Attempt(call, end_of_turn_ms());
     // The reason of an attempt that the deadline cut short says less than the one before.
     const bool has_failed =
         attempt.outcome == service::Outcome::kUnknown || attempt.outcome == service::Outcome::kRefused;
@@ -178,7 +213,7 @@ RequestResult<void> ClusterClient::RequestMove(const std::string& actor, const s
 
 void ClusterClient::Place(const std::string& actor, std::int64_t deadline_ms) {
   const machines::ClientCall ping{.actor = actor, .message = actors::Bytes(actors::kPing), .places_actor = true};
-  (void)client_.Ask<machines::CallResult>(address_, ping, AttemptMs(deadline_ms));
+  if (Attempt(ping, NowMs() + TurnMs(deadline_ms)).outcome != service::Outcome::kCommitted) TurnToNextNode();
 }
 
 RequestResult<void> ClusterClient::Move(const std::string& actor, const std::string& target, std::int64_t deadline_ms) {

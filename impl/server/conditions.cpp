@@ -22,6 +22,7 @@ constexpr auto kConditionInfos = std::to_array<ConditionInfo>({
     {"etcd_unavailable", "etcd_unavailable", "etcd_available", false},
     {"etcd_not_compacted", "etcd_not_compacted", "etcd_compactable", false},
     {"wal_unavailable", "wal_unavailable", "wal_available", false},
+    {"no_tools", "no_tools", "", false},
 });
 
 const ConditionInfo& InfoOf(Condition condition) { return kConditionInfos.at(static_cast<std::size_t>(condition)); }

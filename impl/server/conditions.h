@@ -26,6 +26,7 @@ enum class Condition : std::uint8_t {
   kEtcdUnavailable,
   kEtcdNotCompacted,
   kWalUnavailable,
+  kNoTools,
 };
 
 [[nodiscard]] const char* NameOf(Condition condition);

@@ -9,6 +9,7 @@
 #include <filesystem>
 #include <sstream>
 
+#include "impl/rpc/address.h"
 #include "impl/wire/schema.h"
 #include "trace/io/destination.h"
 
@@ -16,12 +17,14 @@ namespace kelpie::server {
 namespace {
 
 constexpr const char* kIdentityFile = "identity";
-constexpr const char* kNextIdentityFile = "identity.new";
+constexpr const char* kJoinFile = "join";
 // The first format differs only in having no write-ahead log. A program that does not know the log must not open a
 // directory that has one.
 constexpr const char* kFirstDirectoryFormat = "kelpie.node/1";
 constexpr const char* kDirectoryFormat = "kelpie.node/2";
 constexpr std::array<const char*, 3> kStoreNames = {"embedded", "remote", "etcd"};
+
+std::string NextFileOf(const std::string& name) { return name + ".new"; }
 
 std::string IdentityText(const Identity& identity, const std::string& format = kDirectoryFormat) {
   std::ostringstream text;
@@ -91,7 +94,7 @@ tl::expected<DataDirectory, std::string> DataDirectory::Open(const std::string& 
   const std::string file = path + "/" + kIdentityFile;
   if (!std::filesystem::exists(file, error)) {
     for (const auto& entry : std::filesystem::directory_iterator(path, error)) {
-      if (entry.path().filename() == kNextIdentityFile || entry.path().filename() == "lost+found") continue;
+      if (entry.path().filename() == NextFileOf(kIdentityFile) || entry.path().filename() == "lost+found") continue;
       return tl::make_unexpected(path + " is not empty and is not a node's data directory; name another with --data");
     }
     return directory;
@@ -105,18 +108,40 @@ tl::expected<DataDirectory, std::string> DataDirectory::Open(const std::string& 
   return directory;
 }
 
-std::string DataDirectory::Save(const Identity& identity) {
+tl::expected<std::string, std::string> DataDirectory::ReadJoin() const {
+  const std::string file = path_ + "/" + kJoinFile;
+  if (std::error_code error; !std::filesystem::exists(file, error)) return std::string();
+  auto line = ReadWholeFile(file);
+  if (!line) return line;
+  if (line->ends_with('\n')) {
+    line->pop_back();
+    if (rpc::ParseAddress(*line, true)) return line;
+  }
+  return tl::make_unexpected(file + " is not one line with an address; start the node with --join");
+}
+
+std::string DataDirectory::SaveJoin(const std::string& address) {
+  return ReadJoin().value_or("") == address ? "" : ReplaceFile(kJoinFile, address + "\n");
+}
+
+std::string DataDirectory::ReplaceFile(const std::string& name, const std::string& text) {
   const int folder = folder_.number();
-  const std::string failure = "cannot write " + path_ + "/" + kIdentityFile;
-  const Descriptor file(openat(folder, kNextIdentityFile, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0644));
+  const std::string failure = "cannot write " + path_ + "/" + name;
+  const std::string next = NextFileOf(name);
+  const Descriptor file(openat(folder, next.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0644));
   if (!file.is_open()) return SystemError(failure);
-  errno = trace::io::WriteAll(file.number(), IdentityText(identity));
-  if (errno != 0 || fsync(file.number()) != 0 || renameat(folder, kNextIdentityFile, folder, kIdentityFile) != 0 ||
+  errno = trace::io::WriteAll(file.number(), text);
+  if (errno != 0 || fsync(file.number()) != 0 || renameat(folder, next.c_str(), folder, name.c_str()) != 0 ||
       fsync(folder) != 0) {
     return SystemError(failure);
   }
+  return "";
+}
+
+std::string DataDirectory::Save(const Identity& identity) {
+  if (std::string problem = ReplaceFile(kIdentityFile, IdentityText(identity)); !problem.empty()) return problem;
   if (!identity_) {
-    const Descriptor parent(openat(folder, "..", O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+    const Descriptor parent(openat(folder_.number(), "..", O_RDONLY | O_DIRECTORY | O_CLOEXEC));
     if (!parent.is_open() || fsync(parent.number()) != 0) return SystemError("cannot sync the parent of " + path_);
   }
   identity_ = identity;

@@ -6,6 +6,7 @@
 //   const std::string problem = directory->Save(identity);
 //
 //   identity   text: the format, and then the fields of Identity, one on each line
+//   join       one line: the address of the store's node, if this node has joined one
 //   wal/       the write-ahead log of accepted calls
 //   store/     the RocksDB store, if this node has it
 //   store-seen the newest versions that the cluster's store acknowledged to this node (rollback_guard.h)
@@ -60,9 +61,14 @@ class DataDirectory {
   [[nodiscard]] bool has_had_wal() const { return has_had_wal_; }
   // Replaces the identity atomically and durably, in the newest format. Returns what went wrong, or an empty string.
   [[nodiscard]] std::string Save(const Identity& identity);
+  // Empty: the node has joined none, or did so under a release that kept no address.
+  [[nodiscard]] tl::expected<std::string, std::string> ReadJoin() const;
+  // Like Save. Requires: the directory has an identity.
+  [[nodiscard]] std::string SaveJoin(const std::string& address);
 
  private:
   DataDirectory(std::string path, Descriptor folder) : path_(std::move(path)), folder_(std::move(folder)) {}
+  [[nodiscard]] std::string ReplaceFile(const std::string& name, const std::string& text);
 
   std::string path_;
   Descriptor folder_;  // holds the lock

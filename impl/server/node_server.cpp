@@ -11,6 +11,7 @@
 #include "impl/server/client.h"
 #include "impl/server/client_service.h"
 #include "impl/server/etcd_service.h"
+#include "impl/server/hand_over.h"
 #include "impl/server/log_service.h"
 #include "impl/server/node_loop.h"
 #include "impl/server/peer_links.h"
@@ -71,7 +72,8 @@ class NodeServer {
     if (store_) store_->Stop();
   }
 
-  std::string Run(const std::function<bool()>& should_stop) {
+  std::string Run(const std::function<bool()>& should_stop, const std::function<bool()>& should_hand_over) {
+    const std::function<bool()> should_end = [&] { return should_stop() || should_hand_over(); };
     const auto address = transport_.Listen(config_.listen);
     if (!address) return address.error();
     log_.Write("listening", {{"address", *address}});
@@ -85,17 +87,18 @@ class NodeServer {
     }
     CertificateWatch certificate(config_.tls, config_.advertise.empty() ? *address : config_.advertise, conditions_,
                                  log_);
-    auto startup = PrepareNode(config_, should_stop, conditions_, log_);
+    auto startup = PrepareNode(config_, should_end, conditions_, log_);
     if (!startup) return startup.error();
     directory_.emplace(std::move(startup->directory));
     identity_ = startup->identity;
+    join_ = startup->join;
     guard_ = std::move(startup->guard);
     links_ = std::make_unique<PeerLinks>(identity_.cluster.id, transport_, log_);
     const machines::NodeOptions options =
         MachineOptions(config_, identity_, config_.advertise.empty() ? *address : config_.advertise);
     NodeOutputs outputs{[this](const std::string& to, wire::Body body) { Route(to, std::move(body)); },
                         [this](machines::DiskCommand command) { wal_->Submit(std::move(command)); },
-                        [this](machines::ToolRequest request) { tools_->Submit(std::move(request)); }};
+                        [this](machines::ToolRequest request) { RunTool(std::move(request)); }};
     loop_ = std::make_unique<NodeLoop>(options, std::move(startup->records), std::move(outputs), log_, metrics_,
                                        config_.clock);
     StartServices(*startup, options);
@@ -107,15 +110,16 @@ class NodeServer {
     log_.Write(
         "started",
         {{"node", identity_.node}, {"cluster", identity_.cluster.id}, {"process", std::to_string(identity_.process)}});
-    std::string problem = guard_->rollback().empty() ? RunLoop(certificate, should_stop) : "";
+    std::string problem = guard_->rollback().empty() ? RunLoop(certificate, should_stop, should_hand_over) : "";
     if (guard_->rollback().empty()) return problem;
-    ReportRollback(should_stop);
+    ReportRollback(should_end);
     return "";
   }
 
  private:
   // A node that peers cannot reach must get no actors, so it stays out. The store's node must found the cluster.
-  std::string RunLoop(CertificateWatch& certificate, const std::function<bool()>& should_stop) {
+  std::string RunLoop(CertificateWatch& certificate, const std::function<bool()>& should_stop,
+                      const std::function<bool()>& should_hand_over) {
     const auto wish = [this](bool is_wanted) {
       loop_->PostAlways([this, is_wanted] { loop_->node().Wish(is_wanted); });
     };
@@ -123,8 +127,24 @@ class NodeServer {
     if (stays_out) wish(false);
     return loop_->Run([&] {
       if (certificate.IsAccepted() && std::exchange(stays_out, false)) wish(true);
-      return should_stop();
+      return should_stop() || (should_hand_over() && PursueHandOver());
     });
+  }
+
+  // True: the process may end. Nobody can serve the actors of the store's node while it is down, and its next process
+  // frees them at once.
+  bool PursueHandOver() {
+    if (identity_.store == StoreKind::kEmbedded) return true;
+    if (!hand_over_) hand_over_.emplace(config_, *loop_, log_);
+    return hand_over_->HasEnded();
+  }
+
+  void RunTool(machines::ToolRequest request) {
+    if (config_.tools.empty()) {
+      conditions_.Raise(Condition::kNoTools,
+                        "the node was started without --tools, so the tool calls of its actors get no answer");
+    }
+    tools_->Submit(std::move(request));
   }
 
   // The loop has ended. The process stays, so that `status` and /health name the condition. The store's node may have
@@ -138,10 +158,10 @@ class NodeServer {
                           "the file store-seen from every data directory");
     for (Client client(config_.tls); !should_stop(); SleepMs(kReportMs)) {
       loop_->DiscardTasks();
-      if (config_.join.empty()) continue;
-      const auto holder = client.Connect(config_.join, kStallMsMin);
+      if (join_.empty()) continue;
+      const auto holder = client.Connect(join_, kStallMsMin);
       if (!holder || holder->cluster.id != identity_.cluster.id) continue;
-      (void)client.Ask<wire::Acknowledgement>(config_.join, wire::RollbackReport{guard_->rollback()}, kStallMsMin);
+      (void)client.Ask<wire::Acknowledgement>(join_, wire::RollbackReport{guard_->rollback()}, kStallMsMin);
     }
   }
 
@@ -188,7 +208,7 @@ class NodeServer {
   void Route(const std::string& to, wire::Body body) {
     if (to != env::kStoreEndpoint) return links_->Send(to, std::move(body), seen_version_);
     guard_->NoteRequest(body);
-    if (!store_) return links_->Send(config_.join, std::move(body));
+    if (!store_) return links_->Send(join_, std::move(body));
     store_->Submit(
         {std::move(body), [this](wire::Body reply) { Deliver(std::move(reply), store_->seen_version(), 0); }}, 0);
   }
@@ -219,10 +239,18 @@ class NodeServer {
     loop_->node().OnMessage("", wire::MessageOf(std::move(*reply)));
   }
 
+  // On the loop's thread.
+  void TakeClosed(rpc::Connection connection) {
+    const std::string address = links_->Closed(connection);
+    if (address.empty()) return;
+    loop_->node().OnDisconnect(address);
+    if (hand_over_ && address == join_) hand_over_->GiveUp("the store's node does not answer at " + address);
+  }
+
   // The rest runs on the transport's thread.
 
   void OnClosed(rpc::Connection connection) {
-    if (!connection.is_inbound) loop_->PostAlways([this, connection] { links_->Closed(connection); });
+    if (!connection.is_inbound) loop_->PostAlways([this, connection] { TakeClosed(connection); });
   }
 
   void OnMessage(rpc::Connection from, const std::string& bytes) {
@@ -287,8 +315,8 @@ class NodeServer {
   std::string Serve(const Origin& origin, const store::ReadRequest& read) { return ServeByStore(origin, read); }
 
   std::string Serve(const Origin& origin, const wire::DescribeRequest&) {
-    Reply(origin, wire::Description{identity_.cluster, identity_.node, config_.join, etcd_ != nullptr,
-                                    config_.types->names(), conditions_.List()});
+    Reply(origin, wire::Description{identity_.cluster, identity_.node, join_, etcd_ != nullptr, config_.types->names(),
+                                    conditions_.List()});
     return "";
   }
 
@@ -343,8 +371,10 @@ class NodeServer {
   std::unique_ptr<HttpServer> http_;
   std::optional<DataDirectory> directory_;  // stays locked until the store is closed
   Identity identity_;
+  std::string join_;                    // of the store's node; empty: this node reaches the store itself
   std::optional<RollbackGuard> guard_;  // the loop's
   std::unique_ptr<NodeLoop> loop_;
+  std::optional<HandOver> hand_over_;  // the loop's
   std::unique_ptr<PeerLinks> links_;
   std::unique_ptr<LogService> wal_;
   std::unique_ptr<ToolRunner> tools_;
@@ -358,8 +388,9 @@ class NodeServer {
 
 }  // namespace
 
-std::string RunNodeServer(const NodeConfig& config, const std::function<bool()>& should_stop, EventLog& log) {
-  return NodeServer(config, log).Run(should_stop);
+std::string RunNodeServer(const NodeConfig& config, const std::function<bool()>& should_stop, EventLog& log,
+                          const std::function<bool()>& should_hand_over) {
+  return NodeServer(config, log).Run(should_stop, should_hand_over);
 }
 
 }  // namespace kelpie::server

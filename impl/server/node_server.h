@@ -15,7 +15,9 @@
 namespace kelpie::server {
 
 // Returns why the node could not start or go on, or an empty string once `should_stop` is true.
-[[nodiscard]] std::string RunNodeServer(const NodeConfig& config, const std::function<bool()>& should_stop,
-                                        EventLog& log);
+// Once `should_hand_over` is true, the node stops too, but only after the steps of hand_over.h.
+[[nodiscard]] std::string RunNodeServer(
+    const NodeConfig& config, const std::function<bool()>& should_stop, EventLog& log,
+    const std::function<bool()>& should_hand_over = [] { return false; });
 
 }  // namespace kelpie::server

@@ -11,6 +11,7 @@
 #include "impl/machines/migration/migration_rows.h"
 #include "impl/machines/node/node_rows.h"
 #include "impl/machines/node/node_types.h"
+#include "impl/server/actor_list.h"
 #include "impl/server/client.h"
 #include "impl/server/etcd_records.h"
 #include "impl/server/etcd_service.h"
@@ -34,7 +35,7 @@ wire::Cluster NewCluster(const NodeConfig& config) {
       std::count(cluster.members.begin(), cluster.members.end(), config.name) == 0) {
     cluster.members = {config.name};
   }
-  if (cluster.actors.empty()) cluster.actors = {"a1", "a2", "a3", "a4"};
+  if (cluster.actors.empty()) cluster.actors = DefaultFoundingActors();
   return cluster;
 }
 
@@ -299,7 +300,7 @@ std::string CreateRecords(const NodeConfig& config, wire::RecordStart start, Nod
 
 std::int64_t EtcdTimeoutMs(const NodeConfig& config) { return std::min(config.ttl_ms / 2, kProbeTimeoutMs); }
 
-tl::expected<NodeStartup, std::string> PrepareNode(const NodeConfig& config, const std::function<bool()>& should_stop,
+tl::expected<NodeStartup, std::string> PrepareNode(NodeConfig config, const std::function<bool()>& should_stop,
                                                    Conditions& conditions, EventLog& log) {
   const auto clock = config.record.empty() ? std::string() : ClockName();
   if (!clock) return tl::make_unexpected(clock.error());
@@ -309,6 +310,11 @@ tl::expected<NodeStartup, std::string> PrepareNode(const NodeConfig& config, con
     return tl::make_unexpected("the write-ahead log " + directory->wal_path() +
                                " is missing; restore it from a copy, or create the empty folder to start without the "
                                "calls that it had accepted");
+  }
+  if (config.join.empty() && config.etcd.empty()) {
+    const auto join = directory->ReadJoin();
+    if (!join) return tl::make_unexpected(join.error());
+    config.join = *join;
   }
   std::unique_ptr<etcd::EtcdStore> etcd;
   if (!config.etcd.empty()) {
@@ -320,6 +326,7 @@ tl::expected<NodeStartup, std::string> PrepareNode(const NodeConfig& config, con
   const auto identity = FindIdentity(config, directory->identity(), etcd.get(), should_stop, conditions, log);
   if (!identity) return tl::make_unexpected(identity.error());
   NodeStartup startup{std::move(*directory), *identity, std::nullopt, std::nullopt, nullptr, std::move(etcd)};
+  startup.join = config.join;
   wire::RecordStart start{.clock = *clock,
                           .cluster = identity->cluster,
                           .capacity = machines::NodeOptions().capacity,
@@ -331,6 +338,7 @@ tl::expected<NodeStartup, std::string> PrepareNode(const NodeConfig& config, con
   // when both exist, so the next process knows that they must.
   std::string problem = startup.directory.identity() ? "" : startup.directory.Save(startup.identity);
   if (problem.empty() && identity->store == StoreKind::kEmbedded) problem = OpenStore(config, start, startup);
+  if (problem.empty() && !config.join.empty()) problem = startup.directory.SaveJoin(config.join);
   if (problem.empty()) problem = OpenWal(startup);
   if (problem.empty()) problem = OpenGuard(startup);
   ++startup.identity.process;

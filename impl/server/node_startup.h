@@ -36,7 +36,7 @@ struct NodeConfig {
   std::string listen = kDefaultAddress;
   std::string advertise;          // empty: where it listens
   std::string http;               // of health and metrics; empty: none
-  std::string join;               // of the store's node
+  std::string join;               // of the store's node; empty: that of the data directory, if any
   std::vector<std::string> etcd;  // endpoints; with neither these nor `join`, this node has the store
   EtcdAccess etcd_access;
   std::int64_t etcd_history_ms = 30'000;  // the period of compaction; 0: none
@@ -64,6 +64,7 @@ struct NodeStartup {
   std::unique_ptr<etcd::EtcdStore> etcd;  // if the cluster is on etcd; attached
   std::unique_ptr<env::Folder> wal = nullptr;
   std::optional<RollbackGuard> guard = std::nullopt;
+  std::string join = {};  // that of the options, or else that of the directory
 };
 
 // How long one request to etcd may take.
@@ -71,7 +72,7 @@ struct NodeStartup {
 
 // A node without a store of its own waits here until the store answers. An empty error: `should_stop` became true
 // meanwhile.
-[[nodiscard]] tl::expected<NodeStartup, std::string> PrepareNode(const NodeConfig& config,
+[[nodiscard]] tl::expected<NodeStartup, std::string> PrepareNode(NodeConfig config,
                                                                  const std::function<bool()>& should_stop,
                                                                  Conditions& conditions, EventLog& log);
 

@@ -18,6 +18,7 @@ namespace kelpie::server {
 namespace {
 
 std::atomic<bool> has_stop_signal = false;
+std::atomic<bool> has_hand_over_signal = false;
 
 // Puts the addresses into their canonical form. Returns what is wrong with them, or an empty string.
 std::string ParseAddresses(NodeConfig& config) {
@@ -69,8 +70,8 @@ int RunNodeWith(const actors::Registry& types, int argc, const char* const* argv
   const auto check_name = [](const std::string& name) { return wire::CheckName(name); };
   trace::options::Command command(
       "kelpie node",
-      "Runs one node of the reference system until SIGINT or SIGTERM. Without --join and --etcd it "
-      "holds the cluster's store. It logs JSON lines to standard error.");
+      "Runs one node of the reference system until SIGINT or SIGTERM. After SIGTERM it first hands its actors over. "
+      "A new node without --join and --etcd holds the cluster's store. It logs JSON lines to standard error.");
   command.Add("--data", config.data, "the node's data directory").ValueName("DIR").ShowDefault();
   command.Add("--name", config.name, "the node's name (default: that in the data directory, or the first member)")
       .ValueName("NAME")
@@ -83,7 +84,9 @@ int RunNodeWith(const actors::Registry& types, int argc, const char* const* argv
   command.Add("--http", config.http, "serve /health and /metrics at this loopback address")
       .ValueName("ADDRESS")
       .Check(CheckHttpAddress);
-  command.Add("--join", config.join, "join the cluster whose store is at the node with this address")
+  command
+      .Add("--join", config.join,
+           "join the cluster whose store is at the node with this address (default: as last time)")
       .ValueName("ADDRESS");
   command.Add("--etcd", config.etcd, "join or found the cluster whose store is the etcd at these addresses")
       .ValueName("LIST")
@@ -105,8 +108,7 @@ int RunNodeWith(const actors::Registry& types, int argc, const char* const* argv
       .ValueName("LIST")
       .CommaSeparated()
       .Check(check_name);
-  command
-      .Add("--actors", config.actors, "counters that status lists; any other actor exists too (default: a1,a2,a3,a4)")
+  command.Add("--actors", config.actors, "counters that status lists before their first call")
       .ValueName("LIST")
       .CommaSeparated()
       .Check(check_name);
@@ -155,10 +157,11 @@ int RunNodeWith(const actors::Registry& types, int argc, const char* const* argv
     return cluster::kExitBadInput;
   }
 
-  for (const int signal : {SIGINT, SIGTERM}) std::signal(signal, [](int) { has_stop_signal = true; });
+  std::signal(SIGINT, [](int) { has_stop_signal = true; });
+  std::signal(SIGTERM, [](int) { has_hand_over_signal = true; });
   EventLog log(err);
   const std::string problem = RunNodeServer(
-      config, [] { return has_stop_signal.load(); }, log);
+      config, [] { return has_stop_signal.load(); }, log, [] { return has_hand_over_signal.load(); });
   if (!problem.empty()) {
     log.Write("failed", {{"reason", problem}});
     return cluster::kExitBadInput;

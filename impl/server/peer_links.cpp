@@ -57,12 +57,13 @@ std::optional<wire::Body> PeerLinks::Accept(rpc::Connection connection,
   return std::move(envelope->body);
 }
 
-void PeerLinks::Closed(rpc::Connection connection) {
-  const std::string address = AddressOf(connection);
-  if (address.empty()) return;
+std::string PeerLinks::Closed(rpc::Connection connection) {
+  std::string address = AddressOf(connection);
+  if (address.empty()) return address;
   Link& link = links_.at(address);
   if (link.has_replied) log_.Write("disconnected", {{"address", address}});
   link = {.retry_at_ms = NowMs() + kReconnectMs};
+  return address;
 }
 
 std::string PeerLinks::AddressOf(rpc::Connection connection) const {

@@ -32,7 +32,8 @@ class PeerLinks {
   // None: there is nothing for the node. An error closes the connection.
   [[nodiscard]] std::optional<wire::Body> Accept(rpc::Connection connection,
                                                  tl::expected<wire::Envelope, std::string> envelope);
-  void Closed(rpc::Connection connection);
+  // Returns the address of the connection, or an empty string if it is not in use.
+  std::string Closed(rpc::Connection connection);
   // Empty if the connection is closed.
   [[nodiscard]] std::string AddressOf(rpc::Connection connection) const;
 

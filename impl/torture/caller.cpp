@@ -6,6 +6,8 @@
 #include <vector>
 
 #include "impl/main/exit_codes.h"
+#include "impl/server/actor_list.h"
+#include "impl/server/data_directory.h"
 #include "impl/server/verbs.h"
 #include "impl/service/call_service.h"
 
@@ -19,12 +21,14 @@ bool FitsCommandLine(const machines::ClientCall& call) {
 
 // Runs the whole verb, and takes its exit code as a script would. A call without a client gets its id from the verb.
 // Requires: the call is not read-only.
-service::Reply RunCallVerb(const std::string& address, const machines::ClientCall& call, std::int64_t timeout_ms) {
+service::Reply RunCallVerb(const std::vector<std::string>& addresses, const machines::ClientCall& call,
+                           std::int64_t timeout_ms) {
+  const std::string nodes = server::JoinNames(addresses);
   const std::string sequence = std::to_string(call.sequence);
   const std::string timeout = std::to_string(timeout_ms);
   std::vector<const char*> arguments = {"call",
                                         "--node",
-                                        address.c_str(),
+                                        nodes.c_str(),
                                         "--timeout-ms",
                                         timeout.c_str(),
                                         "--wait",
@@ -47,11 +51,39 @@ service::Reply RunCallVerb(const std::string& address, const machines::ClientCal
 
 }  // namespace
 
+std::vector<std::string> Caller::AddressesFrom(const std::string& node) const {
+  std::vector<std::string> addresses = {cluster_.ClientAddress(node)};
+  for (const std::string& other : cluster_.options().members) {
+    if (route_ == kFailover && other != node) addresses.push_back(cluster_.ClientAddress(other));
+  }
+  return addresses;
+}
+
+server::ClusterClient& Caller::CommandAt(const std::string& node) {
+  return commands_.try_emplace(node, AddressesFrom(node), cluster_.client_tls()).first->second;
+}
+
+bool Caller::ReadFromStatus(const std::string& node, const std::string& counter) {
+  const CallBook::Request request = book_.Send(ReadOf(counter));
+  const std::int64_t deadline_ms = server::NowMs() + timeout_ms_;
+  server::ClusterClient client(AddressesFrom(node), cluster_.client_tls());
+  const auto status =
+      client.Open(deadline_ms).and_then([&](const wire::Cluster&) { return server::StatusOfAll(client, deadline_ms); });
+  service::Reply reply;
+  if (status && !status->is_truncated) {
+    const auto listed = std::ranges::find(status->actors, counter, &server::ActorStatus::name);
+    reply = {service::Outcome::kCommitted,
+             listed == status->actors.end() || listed->state.empty() ? "0" : listed->state};
+  }
+  book_.Return(request, reply);
+  return reply.outcome == service::Outcome::kCommitted;
+}
+
 void Caller::CallWithoutId(const std::string& node, const machines::ClientCall& call) {
   const CallBook::Request request = book_.Send(call);
   book_.NeverRepeat(call);
-  book_.Return(request, RunCallVerb(cluster_.ClientAddress(node), {call.actor, "", 0, call.message, call.is_logged},
-                                    timeout_ms_));
+  book_.Return(request,
+               RunCallVerb(AddressesFrom(node), {call.actor, "", 0, call.message, call.is_logged}, timeout_ms_));
 }
 
 service::Reply Caller::Call(const std::string& node, const machines::ClientCall& call, bool is_regular) {
@@ -63,10 +95,9 @@ service::Reply Caller::Call(const std::string& node, const machines::ClientCall&
     rpc::UnaryResult result = client.CallForStatus(service::kCallMethod, service::EncodeRequest(call), timeout_ms_);
     reply = service::DecodeResponse({static_cast<std::uint8_t>(result.code), std::move(result.bytes)});
   } else if (!is_regular && !cluster_.client_tls() && FitsCommandLine(call)) {
-    reply = RunCallVerb(address, call, timeout_ms_);
+    reply = RunCallVerb(AddressesFrom(node), call, timeout_ms_);
   } else {
-    server::ClusterClient& client = commands_.try_emplace(node, address, cluster_.client_tls()).first->second;
-    reply = client.Call(call, server::NowMs() + timeout_ms_);
+    reply = CommandAt(node).Call(call, server::NowMs() + timeout_ms_);
   }
   book_.Return(request, reply);
   return reply;

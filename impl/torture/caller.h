@@ -10,6 +10,7 @@
 #include <cstdint>
 #include <map>
 #include <string>
+#include <vector>
 
 #include "impl/rpc/unary_client.h"
 #include "impl/server/cluster_client.h"
@@ -22,7 +23,8 @@ using service::ReadOf;
 
 class Caller {
  public:
-  enum Route : std::uint8_t { kService, kCommand, kAlternating };
+  // kFailover is the command with the addresses of all nodes, of which the named node has the first.
+  enum Route : std::uint8_t { kService, kCommand, kAlternating, kFailover };
 
   // Requires: the cluster and the book outlive this.
   Caller(const LocalCluster& cluster, CallBook& book, Route route, std::int64_t timeout_ms)
@@ -33,11 +35,17 @@ class Caller {
   // Runs the verb without --client. The book has the call under its id here, which must be new and which no node sees.
   // Requires: the cluster has no TLS.
   void CallWithoutId(const std::string& node, const machines::ClientCall& call);
+  // Lists all actors as `kelpie status` does, and records that as a read of the counter: one that is missing reads as
+  // 0. Returns whether a complete list came.
+  bool ReadFromStatus(const std::string& node, const std::string& counter);
   bool Commits(const std::string& node, const machines::ClientCall& call) {
     return Call(node, call).outcome == service::Outcome::kCommitted;
   }
 
  private:
+  [[nodiscard]] std::vector<std::string> AddressesFrom(const std::string& node) const;
+  [[nodiscard]] server::ClusterClient& CommandAt(const std::string& node);
+
   const LocalCluster& cluster_;
   CallBook& book_;
   Route route_;

@@ -58,7 +58,8 @@ Workload::Workload(const LocalCluster& cluster, CallBook& book, const sim::Rando
   for (int client = 0; client < kClientCount; ++client) {
     // Patient clients hear what a node says after a pause, and the others keep the cluster busy meanwhile.
     const std::int64_t timeout_ms = client % 3 == 0 ? 3 * ttl_ms : ttl_ms / 2;
-    const Caller::Route route = client % 2 == 0 ? Caller::kService : Caller::kCommand;
+    const Caller::Route command = client == 1 ? Caller::kFailover : Caller::kCommand;
+    const Caller::Route route = client % 2 == 0 ? Caller::kService : command;
     threads_.push_back(start(&Workload::RunClient, "c" + std::to_string(client + 1), route, timeout_ms));
   }
   logging_threads_.push_back(start(&Workload::RunAgentClient, "user", Caller::kService, ttl_ms));
@@ -145,9 +146,11 @@ void Workload::RunTwinClient(Session& session) {
 }
 
 void Workload::RunScriptClient(Session& session) {
+  Caller failover(cluster_, book_, Caller::kFailover, cluster_.options().ttl_ms / 2);
   for (std::uint64_t count = 1; !is_logging_stopped_; ++count) {
     const std::string name = session.name + std::to_string(count);
-    session.caller.CallWithoutId(DrawNode(session), {kScriptCounter, name, 1, "add", session.random.Chance(300)});
+    Caller& caller = count % 2 == 0 ? failover : session.caller;
+    caller.CallWithoutId(DrawNode(session), {kScriptCounter, name, 1, "add", session.random.Chance(300)});
     server::SleepMs(session.random.Between(0, kLoggingThinkMsMax));
   }
 }

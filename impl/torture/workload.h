@@ -9,7 +9,7 @@
 // of unattended.h, one sends two messages under each id, and one runs `kelpie call` without an id. One makes deposits
 // that wait only for the write-ahead log, and does not ask for their replies, so that nothing but the log can bring
 // them to the account. It keeps its name, and holds some calls back until more later ones than the window holds have
-// overtaken them. Each request goes to a random node.
+// overtaken them. Each request goes to a random node, and two clients go on to the other nodes if that one fails.
 #pragma once
 
 #include <atomic>

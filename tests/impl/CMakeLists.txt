@@ -88,7 +88,7 @@ function(kelpie_node_test name)
   set_tests_properties(node_${name}_test PROPERTIES TIMEOUT 900 ${ARGN})
   kelpie_covers(node_${name}_test TARGETS kelpie-node kelpie-checker kelpie-trace kelpie-wal kelpie-simulate ONLY impl)
 endfunction()
-foreach(name cluster calls dropped refusals http tls kept_sample)
+foreach(name cluster calls dropped refusals http tls kept_sample failover actor_list hand_over hand_over_on_etcd)
   kelpie_node_test(${name})
 endforeach()
 # One at a time: clusters that starve each other of processor time lose their sessions.

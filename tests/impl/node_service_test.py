@@ -2,6 +2,7 @@
 
 usage: node_service_test.py PROGRAMS
 """
+import json
 import shutil
 import subprocess
 import unittest
@@ -45,7 +46,17 @@ class NodeServiceTest(NodeTestCase):
         self.assertIn(status.actors[0].owner, ["n1", "n2"])
         self.assertEqual(status.cluster, n1.await_event("started")["cluster"])
         self.assertEqual(status.actor_types, ["account", "agent", "counter"])
-        self.assertEqual([actor.name for actor in n1.status().actors], ["a1", "a2", "a3", "a4"])
+        self.assertEqual([actor.name for actor in n1.status().actors], ["account:ann", "hits"])
+
+    def test_a_long_list_of_actors_is_cut_off_and_says_so(self):
+        names = [f"c{number:04}" for number in range(1025)]
+        for count, name in enumerate(names, 1):
+            self.assertEqual(self.n1.call(name, b"add", 1), ("COMMITTED", b"1"))
+            if count >= 1024:
+                status = json.loads(subprocess.check_output(
+                    [PROGRAMS / "kelpie-node", "status", "--json", "--node", self.n1.address, "--timeout-ms=120000"]))
+                self.assertEqual([actor["name"] for actor in status["actors"]], names[:1024])
+                self.assertEqual(status["actors_truncated"], count > 1024)
 
     def test_without_the_store(self):
         n2 = self.join()

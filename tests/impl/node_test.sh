@@ -206,6 +206,9 @@ test_refusals() {
   refused 'needs --name' new --join "${address[n1]}"
   stop n2 TERM
   refused 'belongs to the cluster' n2 --join "${address[foreign]}"
+  truncate -s -2 n2/join
+  refused 'n2/join is not one line with an address' n2
+  rm n2/join
   refused 'start it with --join' n2
   stop n1 TERM
   refused 'belongs to the node n1' n1 --name n2
@@ -463,6 +466,8 @@ test_torture_long() {
 
 # shellcheck source=/dev/null
 source "$here/node_operation_cases.sh"
+# shellcheck source=/dev/null
+source "$here/node_failover_cases.sh"
 
 "test_$2"
 echo "passed: $2"

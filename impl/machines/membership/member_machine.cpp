@@ -32,6 +32,14 @@ MembershipStatus MemberMachine::StatusAt(std::int64_t reading_ms) const {
   return status;
 }
 
+void MemberMachine::Hurry() {
+  constexpr std::int64_t kHurriedPauseMs = 20;
+  options_.poll_ms = std::min(options_.poll_ms, kHurriedPauseMs);
+  options_.retry_ms = std::min(options_.retry_ms, kHurriedPauseMs);
+  if (phase_ == Phase::kIdle) due_ms_ = 0;
+  departure_ = Departure::kUnderWay;
+}
+
 void MemberMachine::Take(Context& c, const MemberLookInput&) {
   session_.Pursue(c.now, c.out);
   if (!session_.is_open() || c.now.reading_ms < due_ms_) return;
@@ -97,6 +105,7 @@ void MemberMachine::Take(Context& c, const store::ReadReply& reply) {
   if (session_.is_superseded()) return;
   Rest(c, options_.poll_ms);
   self_ = picture.self;
+  if (departure_) departure_ = DepartureIn(c, picture);
   hosts_.clear();
   for (const auto& [node, row] : picture.members) {
     if (IsHost(row)) hosts_.push_back(node);
@@ -220,6 +229,13 @@ bool MemberMachine::PursueMembership(Context& c, const Picture& picture) {
 bool MemberMachine::IsDrained(const Context& c, const Picture& picture) const {
   if (!options_.is_host || Has(Bug::leaves_with_actors)) return c.now.reading_ms >= drained_from_ms_;
   return DecodeCount(picture.rows.at(LoadKey(options_.node))) == 0;
+}
+
+Departure MemberMachine::DepartureIn(const Context& c, const Picture& picture) const {
+  const MemberRow& self = picture.self;
+  if (self.state == MemberState::kActive) return picture.heir.empty() ? Departure::kLastMember : Departure::kUnderWay;
+  if (self.state == MemberState::kLeaving) return self.has_actors || !IsDrained(c, picture) ? Departure::kUnderWay : Departure::kDone;
+  return IsDrained(c, picture) ? Departure::kDone : Departure::kNotServing;
 }
 
 // Two that leave at once compare each other's rows, so that one of them stays.

@@ -30,6 +30,14 @@
 
 namespace kelpie::machines {
 
+// How far a node that wants to leave has got.
+enum class Departure : std::uint8_t {
+  kUnderWay,
+  kDone,        // it has no lease and will get none; the primary does the rest
+  kLastMember,  // it has to stay
+  kNotServing,  // it cannot release its leases
+};
+
 class MemberMachine final : public Standing {
  public:
   explicit MemberMachine(MembershipOptions options);
@@ -37,6 +45,12 @@ class MemberMachine final : public Standing {
   MembershipOutputs Step(const env::Moment& now, const MembershipInput& input);
 
   [[nodiscard]] MembershipStatus StatusAt(std::int64_t reading_ms) const;
+  // The process is about to end. From its next step on it reads the rows at short intervals, whatever its TTL is.
+  void Hurry();
+  // Requires: Hurry was called.
+  [[nodiscard]] Departure DepartureAt(std::int64_t reading_ms) const {
+    return session_.IsLive(reading_ms) ? departure_.value_or(Departure::kUnderWay) : Departure::kNotServing;
+  }
 
   // Replaces the options' list of nodes, from the next read on. Requires: the list has this node.
   void SetNodes(const std::vector<std::string>& nodes) {
@@ -98,6 +112,7 @@ class MemberMachine final : public Standing {
   bool PursueMembership(Context& c, const Picture& picture);
   bool Found(Context& c, const Picture& picture);
   [[nodiscard]] bool IsDrained(const Context& c, const Picture& picture) const;
+  [[nodiscard]] Departure DepartureIn(const Context& c, const Picture& picture) const;
   void Leave(Context& c, const Picture& picture);
   bool FreePrimary(Context& c, const Picture& picture);
   bool Campaign(Context& c, const Picture& picture);
@@ -134,6 +149,7 @@ class MemberMachine final : public Standing {
   std::int64_t drained_from_ms_ = 0;  // its actors are elsewhere by then; 0: it does not leave
   std::string refusal_;               // empty: it takes part
   MemberView view_;
+  std::optional<Departure> departure_;  // none: the process is not about to end
   std::vector<std::string> hosts_;
   MemberRow self_;  // as last read or written, while nothing is known to have come in between
 };

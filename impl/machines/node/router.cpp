@@ -18,6 +18,7 @@ void Router::Start(const env::Moment& now, ClientCall call, CallDone done) {
 void Router::Attempt(const env::Moment& now, std::uint64_t number, Route& route, const std::string& address) {
   counts_.forwarded += address == options_.address ? 0 : 1;
   out_.calls.emplace_back(address, PeerCall{options_.address, {options_.process, number}, ++route.attempt, route.call});
+  route.last = address;
   route.next.clear();
   Schedule(number, route, now.reading_ms + timing_.reply_timeout_ms);
 }
@@ -63,6 +64,15 @@ void Router::Wake(const env::Moment& now) {
     } else {
       Attempt(now, number, route, std::string(is_unanswered ? options_.address : route.next));
     }
+  }
+}
+
+void Router::Forget(const env::Moment& now, const std::string& address) {
+  std::erase_if(owners_, [&address](const auto& entry) { return entry.second == address; });
+  for (auto& [number, route] : routes_) {
+    if ((route.next.empty() ? route.last : route.next) != address) continue;
+    route.next = options_.address;
+    Schedule(number, route, now.reading_ms + timing_.retry_ms);
   }
 }
 

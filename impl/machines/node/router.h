@@ -38,6 +38,8 @@ class Router {
   void Start(const env::Moment& now, ClientCall call, CallDone done);
   void Take(const env::Moment& now, const PeerAnswer& answer);
   void Wake(const env::Moment& now);
+  // The process at the address may have ended, so no call waits for its answer. Cost: O(open calls + cached owners).
+  void Forget(const env::Moment& now, const std::string& address);
 
   [[nodiscard]] std::int64_t due_ms() const { return agenda_.empty() ? kNeverMs : agenda_.begin()->first; }
   // Of the call that starts next.
@@ -55,6 +57,7 @@ class Router {
     std::int64_t due_ms = 0;
     std::uint64_t attempt = 0;
     std::uint64_t hops = 0;
+    std::string last;  // where the last attempt went
     std::string next;  // where the call goes after a pause; empty: it waits for an answer
   };
   void Attempt(const env::Moment& now, std::uint64_t number, Route& route, const std::string& address);
