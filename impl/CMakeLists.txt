@@ -19,6 +19,7 @@ if(KELPIE_NODE OR KELPIE_BENCH)
     SOURCES row_bytes.cpp log_check.cpp log_mark.cpp entries.cpp rocks_store.cpp
     DEPENDS impl/store
     LINKS ${ROCKSDB_LIBRARY} ${ISAL_LIBRARY})
+  target_include_directories(kelpie_impl_rocks SYSTEM PUBLIC ${ROCKSDB_INCLUDE_DIR})
 endif()
 kelpie_room(impl/machines
   SOURCES bugs.cpp lease/lease_rows.cpp lease/lease_machine.cpp lease/lease_session.cpp lease/lease_actor.cpp
@@ -121,6 +122,8 @@ if(KELPIE_NODE)
     LINKS ${kelpie_grpc_libraries} ${CRYPTO_LIBRARY} Threads::Threads)
   kelpie_compiling_target(kelpie_impl_rpc rpc_target)
   target_include_directories(${rpc_target} SYSTEM PRIVATE ${GRPC_INCLUDE_DIR})
+  # Without it, Abseil's headers call functions that its packaged libraries lack. Our own assertions ignore it.
+  target_compile_definitions(${rpc_target} PRIVATE NDEBUG)
   kelpie_impl_proto(etcd)
   kelpie_room(impl/etcd SOURCES etcd_store.cpp DEPENDS impl/rpc impl/store LINKS kelpie_impl_etcd_proto)
   find_library(MICROHTTPD_LIBRARY microhttpd REQUIRED)

@@ -3,6 +3,7 @@
 #include <grpcpp/create_channel.h>
 #include <grpcpp/security/credentials.h>
 #include <grpcpp/security/tls_credentials_options.h>
+#include <grpcpp/version_info.h>
 
 #include <string_view>
 #include <utility>
@@ -38,15 +39,29 @@ class HostVerifier final : public tls_api::ExternalCertificateVerifier {
   std::string address_;
 };
 
+// Certificates that gRPC cannot use fail the handshake.
+void SetCertificates(const Tls& tls, tls_api::TlsChannelCredentialsOptions& options) {
+#if GRPC_CPP_VERSION_MAJOR == 1 && GRPC_CPP_VERSION_MINOR < 83
+  std::vector<tls_api::IdentityKeyCertPair> identities;
+  if (!tls.certificate.empty()) identities.push_back({tls.key, tls.certificate});
+  options.set_certificate_provider(std::make_shared<tls_api::StaticDataCertificateProvider>(tls.authority, identities));
+  options.watch_root_certs();
+  if (!identities.empty()) options.watch_identity_key_cert_pairs();
+#else
+  const auto provider = std::make_shared<tls_api::InMemoryCertificateProvider>();
+  (void)provider->UpdateRoot(tls.authority);
+  options.set_root_certificate_provider(provider);
+  if (tls.certificate.empty()) return;
+  (void)provider->UpdateIdentityKeyCertPair(
+      std::vector{tls_api::IdentityKeyOrSignerCertPair{tls.key, tls.certificate}});
+  options.set_identity_certificate_provider(provider);
+#endif
+}
+
 std::shared_ptr<grpc::ChannelCredentials> CredentialsOf(const std::string& address, const std::optional<Tls>& tls) {
   if (!tls) return grpc::InsecureChannelCredentials();
   tls_api::TlsChannelCredentialsOptions options;
-  std::vector<tls_api::IdentityKeyCertPair> identities;
-  if (!tls->certificate.empty()) identities.push_back({tls->key, tls->certificate});
-  options.set_certificate_provider(
-      std::make_shared<tls_api::StaticDataCertificateProvider>(tls->authority, identities));
-  options.watch_root_certs();
-  if (!identities.empty()) options.watch_identity_key_cert_pairs();
+  SetCertificates(*tls, options);
   options.set_verify_server_certs(true);
   options.set_certificate_verifier(tls_api::ExternalCertificateVerifier::Create<HostVerifier>(address));
   options.set_check_call_host(false);
