@@ -71,7 +71,7 @@ kelpie_room(impl/node
           session_ttls.cpp
           node.cpp log_worker.cpp clock_rates.cpp
           node_lease_emit.cpp node_log_emit.cpp node_agent_emit.cpp node_call_emit.cpp node_fence_emit.cpp node_emit.cpp
-          client_emit.cpp client_replay.cpp
+          client_emit.cpp client_replay.cpp node_rule_emit.cpp
           agent_emit.cpp agent_node.cpp
           activation_claims.cpp registry_emit.cpp registry_node.cpp transaction_emit.cpp
   DEPENDS impl/wire impl/machines impl/store impl/wal impl/env trace/value)
@@ -84,7 +84,7 @@ kelpie_room(impl/cluster
   SOURCES world_summary.cpp stage.cpp outcome_book.cpp run_summary.cpp counter.cpp workload.cpp cluster.cpp log_disk.cpp log_clients.cpp log_cluster.cpp
           migration_workload.cpp actor_summary.cpp migration_cluster.cpp membership_workload.cpp membership_cluster.cpp
           run_recording.cpp ownership_cluster.cpp node_settings.cpp node_disk.cpp node_caller.cpp node_workload.cpp
-          node_cluster.cpp
+          node_cluster.cpp brief_lapses.cpp
           tool_service.cpp agent_workload.cpp agent_cluster.cpp
           registry_workload.cpp registry_cluster.cpp store_cluster.cpp
   DEPENDS impl/service impl/node impl/machines impl/store impl/sim impl/wal impl/env)
@@ -151,7 +151,7 @@ if(KELPIE_NODE)
   kelpie_room(impl/torture
     SOURCES small_disk.cpp proxy.cpp child_process.cpp history.cpp local_cluster.cpp workload.cpp unattended.cpp nemesis.cpp torture_run.cpp
             torture_verb.cpp etcd_cluster.cpp tool_ledger.cpp namespaces.cpp backlog.cpp
-            call_book.cpp caller.cpp last_calls.cpp lost_files.cpp
+            call_book.cpp caller.cpp last_calls.cpp lost_files.cpp start_probes.cpp outside_trace.cpp call_patterns.cpp
     DEPENDS impl/disk impl/server impl/service impl/rpc impl/main impl/sim trace/options trace/file trace/value)
   add_executable(kelpie-node torture/kelpie_node_main.cpp)
   target_link_libraries(kelpie-node PRIVATE kelpie_impl_torture kelpie_warnings)

@@ -4,6 +4,7 @@
 #include <array>
 #include <utility>
 
+#include "impl/cluster/brief_lapses.h"
 #include "impl/env/check.h"
 #include "impl/machines/migration/migration_rows.h"
 #include "impl/machines/node/node_rows.h"
@@ -23,8 +24,8 @@ constexpr std::int64_t kCleanupTtls = 6;  // by then the decided calls have left
 // A simulated process records each step at once, so it releases the outputs after each input.
 class DrivenNode final : public env::Process {
  public:
-  DrivenNode(const machines::NodeOptions& options, env::Env& env, node::NodeHooks hooks)
-      : driver_(options, env, std::move(hooks)) {}
+  DrivenNode(Stage& stage, const machines::NodeOptions& options, env::Env& env, node::NodeHooks hooks)
+      : lapses_(stage, env, options), driver_(options, env, WithObserver(std::move(hooks))) {}
 
   void OnStart() override {
     Step([](node::Node& node) { node.OnStart(); });
@@ -33,7 +34,9 @@ class DrivenNode final : public env::Process {
     Step([](node::Node& node) { node.OnWake(); });
   }
   void OnMessage(const std::string& from, const env::MessagePtr& message) override {
-    Step([&](node::Node& node) { node.OnMessage(from, message); });
+    Step([&](node::Node& node) {
+      if (!lapses_.Holds(message)) node.OnMessage(from, message);
+    });
   }
   void Call(machines::ClientCall call, machines::CallDone done) {
     driver_.Call(std::move(call), std::move(done));
@@ -42,11 +45,21 @@ class DrivenNode final : public env::Process {
   template <typename Input>
   void Step(const Input& input) {
     input(driver_.node());
+    for (const env::MessagePtr& late : lapses_.TakeDue()) driver_.node().OnMessage(env::kStoreEndpoint, late);
     driver_.Release();
   }
   [[nodiscard]] node::Node& node() { return driver_.node(); }
 
  private:
+  node::NodeHooks WithObserver(node::NodeHooks hooks) {
+    hooks.record = [this, record = std::move(hooks.record)](wire::RecordBody body) {
+      if (const auto* fact = std::get_if<machines::MembershipFact>(&body)) lapses_.Observe(*fact);
+      record(std::move(body));
+    };
+    return hooks;
+  }
+
+  BriefLapses lapses_;
   service::NodeDriver driver_;
 };
 
@@ -165,7 +178,7 @@ void NodeCluster::StartProcess(sim::Host& host) {
     stage_.network.Inherit(machine.address, EndpointOf(host));
     const machines::NodeOptions options = OptionsOf(host.node(), process);
     machine.disk->Open(options);
-    return std::make_unique<DrivenNode>(options, env, HooksOf(host, options));
+    return std::make_unique<DrivenNode>(stage_, options, env, HooksOf(host, options));
   });
 }
 

@@ -9,9 +9,9 @@ void NodeRunNames::Add(const std::string& node, const wire::RecordBody& record) 
     if (start->node.empty()) return;
     nodes.insert(start->node);
     has_digests = has_digests && start->has_digests;
-  } else if (std::holds_alternative<machines::MembershipFact>(record)) {
-    has_request =
-        has_request || std::get<machines::MembershipFact>(record).kind == machines::MembershipFactKind::kRequest;
+  } else if (const auto* member = std::get_if<machines::MembershipFact>(&record)) {
+    has_request = has_request || member->kind == machines::MembershipFactKind::kRequest;
+    has_session = has_session || member->kind == machines::MembershipFactKind::kLearnSession;
   } else if (const auto* migration = std::get_if<machines::MigrationFact>(&record)) {
     if (!migration->request.actor.empty()) actors.insert(migration->request.actor);
   } else if (const auto* log = std::get_if<machines::WalFact>(&record)) {
@@ -34,6 +34,7 @@ void NodeRunNames::Extend(trace::Header& header, std::uint64_t window) const {
   header.constants.emplace_back("NodeRecords", trace::Value::Bool(true));
   if (has_digests) header.specs.push_back({kNodeCallsSpec, ""});
   if (has_digests && has_request) header.specs.push_back({kNodeFencesSpec, ""});
+  if (has_digests && has_session) header.specs.push_back({kNodeRulesSpec, ""});
   if (has_log) {
     header.specs.push_back({kNodeLogsSpec, ""});
     for (auto& constant : calls.Constants(window)) header.constants.push_back(std::move(constant));
@@ -47,22 +48,33 @@ void NodeRunNames::Extend(trace::Header& header, std::uint64_t window) const {
 
 NodeEmitter::NodeEmitter(const std::vector<std::string>& nodes, const NodeRunNames& names, const WorldView& view,
                          EventWriter& writer)
-    : leases_(nodes, view, writer), logs_(names.calls, names.log_clients, writer), agents_(names.agents, writer) {
+    : names_(names),
+      leases_(nodes, view, writer),
+      logs_(names.calls, names.log_clients, writer),
+      agents_(names.agents, writer) {
   if (!names.has_digests) return;
   calls_.emplace(view, writer);
   fences_.emplace(writer);
+  if (names.has_session) rules_.emplace(view, writer);
+}
+
+void NodeEmitter::Fact(const Tag& tag, const machines::MembershipFact& fact) {
+  leases_.Fact(tag, fact);
+  if (rules_) rules_->Fact(tag, fact);
 }
 
 void NodeEmitter::Request(const Tag& tag, const machines::MembershipFact& fact, const store::Transaction& transaction,
                           bool commits) {
   if (fences_) fences_->Request(tag, "", transaction);
   leases_.Request(tag, fact.request, transaction, commits);
+  if (rules_) rules_->Fact(tag, fact);
 }
 
 void NodeEmitter::Request(const Tag& tag, const machines::MigrationFact& fact, const store::Transaction& transaction,
                           bool commits) {
   if (fences_) fences_->Request(tag, fact.request.actor, transaction);
   leases_.Request(tag, fact.request, transaction, commits);
+  if (rules_) rules_->Request(tag, fact.request);
   if (!commits) {
     commits_.erase(fact.operation);
     return;
@@ -74,6 +86,8 @@ void NodeEmitter::Request(const Tag& tag, const machines::MigrationFact& fact, c
 
 void NodeEmitter::Fact(const Tag& tag, const machines::CallFact& fact) {
   using Kind = machines::CallFactKind;
+  if (rules_) rules_->Fact(tag, fact);
+  if (fact.kind == Kind::kTypeResult) return;
   if (fact.kind <= Kind::kAdopt) return commits_[fact.operation].steps.push_back(fact);
   if (fact.kind == Kind::kAnswer) return logs_.Answered(tag, fact);
   if (fact.verdict == machines::Verdict::kAccepted) return logs_.Accepted(tag, fact);
@@ -96,6 +110,7 @@ void NodeEmitter::Committed(const store::Transaction& transaction) {
     calls_->Committed(commit.request.actor, commit.steps);
   }
   agents_.Committed(commit.node, commit.steps);
+  if (rules_ && names_.agents.contains(commit.request.actor)) rules_->Committed(commit.node, commit.request);
 }
 
 }  // namespace kelpie::node

@@ -1,4 +1,5 @@
-// What a run of nodes shows beyond OwnershipEmitter's events: leases, logs, agents, the data of calls, and fences.
+// What a run of nodes shows beyond OwnershipEmitter's events: leases, logs, agents, the data of calls, fences and
+// rules.
 //
 //   NodeRunNames names;
 //   names.Add(node, record.body);            // for every record, before the first event
@@ -19,6 +20,7 @@
 #include "impl/node/node_fence_emit.h"
 #include "impl/node/node_lease_emit.h"
 #include "impl/node/node_log_emit.h"
+#include "impl/node/node_rule_emit.h"
 #include "impl/wire/record.h"
 
 namespace kelpie::node {
@@ -33,6 +35,7 @@ struct NodeRunNames {
   bool has_log = false;
   bool has_digests = true;  // in the records of every node
   bool has_request = false;
+  bool has_session = false;
 
   // `node`: of the process that wrote the record.
   void Add(const std::string& node, const wire::RecordBody& record);
@@ -51,7 +54,7 @@ class NodeEmitter {
                bool commits);
   void Request(const Tag& tag, const machines::MigrationFact& fact, const store::Transaction& transaction,
                bool commits);
-  void Fact(const Tag& tag, const machines::MembershipFact& fact) { leases_.Fact(tag, fact); }
+  void Fact(const Tag& tag, const machines::MembershipFact& fact);
   void Fact(const Tag&, const machines::MigrationFact&) {}
   void Fact(const Tag& tag, const machines::WalFact& fact) { logs_.Fact(tag, fact); }
   void Fact(const Tag& tag, const machines::CallFact& fact);
@@ -65,11 +68,13 @@ class NodeEmitter {
     std::vector<machines::CallFact> steps;
   };
 
+  const NodeRunNames& names_;
   NodeLeaseEmitter leases_;
   NodeLogEmitter logs_;
   NodeAgentEmitter agents_;
-  std::optional<NodeCallEmitter> calls_;  // none, as the next: the records have no digests
+  std::optional<NodeCallEmitter> calls_;  // none, as the next two: the records have no digests
   std::optional<NodeFenceEmitter> fences_;
+  std::optional<NodeRuleEmitter> rules_;
   std::map<store::OperationId, Commit> commits_;
 };
 

@@ -41,7 +41,7 @@ void LowerLimits(std::uint64_t seed, wal::LogOptions& options) {
 
 void LowerLimits(std::uint64_t seed, store::RocksOptions& options, std::uint64_t& commits_kept_max) {
   auto lower = LimitLowerer(seed, "store");
-  lower(options.known_rows_max, kLoweredAlways, 1, 4);
+  lower(options.known_rows_max, kLoweredAlways, 1, 2);
   lower(options.batch_transactions_max, kLoweredSeldom, 2, 4);
   lower(options.memtable_bytes, kLoweredOften, 128'000, 512'000);
   lower(commits_kept_max, kLoweredOften, 50, 400);

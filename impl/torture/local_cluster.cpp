@@ -18,7 +18,17 @@ constexpr std::size_t kEtcdMembers = 3;
 constexpr const char* kHostPort = ":7400";
 constexpr std::int64_t kSlowLinkLossPercent = 20;
 
-// 0: the log does not name it yet.
+std::unique_ptr<Namespaces> MakeNamespaces(const LocalClusterOptions& options) {
+  if (!options.uses_namespaces) return nullptr;
+  std::vector<std::string> hosts = options.members;
+  for (std::size_t member = 0; options.uses_etcd && member < kEtcdMembers; ++member) {
+    hosts.push_back(EtcdCluster::NameOf(member));
+  }
+  return std::make_unique<Namespaces>(options.folder, std::move(hosts));
+}
+
+}  // namespace
+
 std::uint16_t PortInLog(const std::string& path) {
   constexpr std::string_view kListening = R"("event":"listening","address":")";
   const std::string log = server::ReadWholeFile(path).value_or("");
@@ -30,16 +40,13 @@ std::uint16_t PortInLog(const std::string& path) {
   return port;
 }
 
-std::unique_ptr<Namespaces> MakeNamespaces(const LocalClusterOptions& options) {
-  if (!options.uses_namespaces) return nullptr;
-  std::vector<std::string> hosts = options.members;
-  for (std::size_t member = 0; options.uses_etcd && member < kEtcdMembers; ++member) {
-    hosts.push_back(EtcdCluster::NameOf(member));
-  }
-  return std::make_unique<Namespaces>(options.folder, std::move(hosts));
+std::size_t CountInLog(const std::string& path, const std::string& event) {
+  const std::string log = server::ReadWholeFile(path).value_or("");
+  const std::string text = R"("event":")" + event + "\"";
+  std::size_t count = 0;
+  for (std::size_t at = log.find(text); at != std::string::npos; at = log.find(text, at + 1)) ++count;
+  return count;
 }
-
-}  // namespace
 
 LocalCluster::LocalCluster(LocalClusterOptions options)
     : options_(std::move(options)),
@@ -73,11 +80,7 @@ std::string LocalCluster::ClientAddress(const std::string& node) const {
 }
 
 std::size_t LocalCluster::CountLogged(const std::string& node, const std::string& event) const {
-  const std::string log = server::ReadWholeFile(nodes_.at(node).log_path).value_or("");
-  const std::string text = R"("event":")" + event + "\"";
-  std::size_t count = 0;
-  for (std::size_t at = log.find(text); at != std::string::npos; at = log.find(text, at + 1)) ++count;
-  return count;
+  return CountInLog(nodes_.at(node).log_path, event);
 }
 
 std::vector<std::string> LocalCluster::NetworkOptions(const std::string& node) const {
@@ -124,6 +127,13 @@ std::int64_t LocalCluster::DrawTtlMs(const std::string& node) const {
   return random.Between(options_.ttl_ms * 2 / 3, options_.ttl_ms);
 }
 
+// Every fourth process keeps the production limits, because a tiny cache hides a stale entry.
+std::uint64_t LocalCluster::DrawLimitsSeed(const std::string& node) const {
+  sim::Random random = sim::Random(options_.limits_seed.value_or(0))
+                           .Split("limits " + node + " " + std::to_string(nodes_.at(node).starts));
+  return random.Below(4) == 0 ? 0 : 1 + random.Below(1'000'000'000);
+}
+
 std::unique_ptr<ChildProcess> LocalCluster::Launch(const std::string& node, bool is_recorded) {
   Node& state = nodes_.at(node);
   std::vector<std::string> command = {options_.program, "node"};
@@ -141,6 +151,7 @@ std::unique_ptr<ChildProcess> LocalCluster::Launch(const std::string& node, bool
   for (std::string& word : ClockOptions(node)) command.push_back(std::move(word));
   if (!options_.bug.empty()) add("--bug", options_.bug);
   state.log_path = options_.folder + "/logs/" + node + "." + std::to_string(++state.starts) + ".log";
+  if (options_.limits_seed) add("--limits-seed", std::to_string(DrawLimitsSeed(node)));
   return std::make_unique<ChildProcess>(command, state.log_path,
                                         namespaces_ ? namespaces_->HostOf(node).net.number() : -1,
                                         state.disk ? state.disk->Environment() : std::vector<std::string>());
@@ -156,6 +167,19 @@ bool LocalCluster::RefusesToStart(const std::string& node, bool is_recorded) {
   nodes_.at(node).process = std::move(process);
   SetPort(node, PortInLog(nodes_.at(node).log_path));
   return false;
+}
+
+void LocalCluster::EnsureSmallLimits(const std::string& node) {
+  while (options_.limits_seed && DrawLimitsSeed(node) == 0) {
+    Kill(node);
+    Start(node);
+  }
+}
+
+void LocalCluster::StartWithProductionLimits(const std::string& node) {
+  const std::optional<std::uint64_t> seed = std::exchange(options_.limits_seed, std::nullopt);
+  Start(node);
+  options_.limits_seed = seed;
 }
 
 void LocalCluster::Start(const std::string& node) {
@@ -205,7 +229,7 @@ bool LocalCluster::FillDisk(const std::string& node, std::uint64_t slack_bytes) 
 bool LocalCluster::AwaitDiskFailure(const std::string& node) {
   const std::unique_ptr<ChildProcess> process = std::move(nodes_.at(node).process);
   Await("the disk of " + node + " to fail", [&] { return DiskOf(node).hit_count() > 0 || process->Poll(); });
-  const std::int64_t end_ms = server::NowMs() + options_.ttl_ms;
+  const std::int64_t end_ms = server::NowMs() + 2 * options_.ttl_ms;  // it waits for a late tool first
   Await(node + " to stop", [&] { return process->Poll() || server::NowMs() > end_ms; });
   SetPort(node, 0);
   return !process->Kill() && HasReported(node, process->Wait(), "Input/output error");

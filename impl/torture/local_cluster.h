@@ -52,7 +52,12 @@ struct LocalClusterOptions {
   std::optional<std::uint64_t> clock_seed = std::nullopt;  // each node has its own clock; none: all read the machine's
   std::optional<std::uint64_t> ttl_seed = std::nullopt;    // each process draws a TTL up to ttl_ms; none: all have that
   std::string disk_library = {};  // the path of disk::kLibraryName; empty: the nodes have no FaultyDisk
+  std::optional<std::uint64_t> limits_seed = std::nullopt;  // each process draws small limits and caches
 };
+
+// Of a node's standard error. The port is 0 until the log names it.
+[[nodiscard]] std::uint16_t PortInLog(const std::string& path);
+[[nodiscard]] std::size_t CountInLog(const std::string& path, const std::string& event);
 
 class LocalCluster {
  public:
@@ -76,6 +81,9 @@ class LocalCluster {
 
   // Returns once the process listens. Requires: the node has no process.
   void Start(const std::string& node);
+  void StartWithProductionLimits(const std::string& node);
+  // Restarts the node until its process has drawn small limits.
+  void EnsureSmallLimits(const std::string& node);
   // Returns whether a new process ends with exit code 3 before it has started; otherwise it runs on. Requires: the node
   // has no process.
   [[nodiscard]] bool RefusesToStart(const std::string& node, bool is_recorded);
@@ -91,7 +99,7 @@ class LocalCluster {
   bool LimitFiles(const std::string& node, std::uint64_t slack_bytes);
   // Requires: the options name the library.
   [[nodiscard]] disk::FaultyDisk& DiskOf(const std::string& node) { return *nodes_.at(node).disk; }
-  // Waits until the disk's fault has hit, and then for up to one TTL until the process has ended. Kills it otherwise.
+  // Waits until the disk's fault has hit, and then for up to two TTL until the process has ended. Kills it otherwise.
   // Returns whether it reported the error of its data directory.
   bool AwaitDiskFailure(const std::string& node);
   // Requires: the node has a process.
@@ -131,6 +139,7 @@ class LocalCluster {
   [[nodiscard]] std::vector<std::string> NetworkOptions(const std::string& node) const;
   [[nodiscard]] std::vector<std::string> ClockOptions(const std::string& node) const;
   [[nodiscard]] std::int64_t DrawTtlMs(const std::string& node) const;
+  [[nodiscard]] std::uint64_t DrawLimitsSeed(const std::string& node) const;
   void CheckNodes();
   void SetPort(const std::string& node, std::uint16_t port);
   // Returns whether the last process failed with this error of its data directory. Throws if it crashed.

@@ -21,17 +21,16 @@ bool RefusesWithout(LocalCluster& cluster, const std::string& node, const std::f
   return has_refused;
 }
 
+}  // namespace
+
 void Overwrite(const std::filesystem::path& path, const std::string& bytes) {
   std::ofstream file(path, std::ios::binary);
   if (!(file << bytes << std::flush)) throw std::system_error(errno, std::generic_category(), path);
 }
 
-}  // namespace
-
-StoreLog NewestStoreLog(const LocalCluster& cluster, const std::string& node) {
+StoreLog NewestStoreLog(const std::filesystem::path& data) {
   std::filesystem::path newest;
-  for (const std::filesystem::directory_entry& entry :
-       std::filesystem::directory_iterator(cluster.DataPath(node) + "/store")) {
+  for (const std::filesystem::directory_entry& entry : std::filesystem::directory_iterator(data / "store")) {
     if (entry.path().extension() == ".log") newest = std::max(newest, entry.path());
   }
   std::error_code error;

@@ -21,8 +21,11 @@ struct StoreLog {
   std::uint64_t size_bytes = 0;
 };
 
-// Returns RocksDB's newest log. The node may be running.
-[[nodiscard]] StoreLog NewestStoreLog(const LocalCluster& cluster, const std::string& node);
+// Returns RocksDB's newest log in a data directory. The node may be running.
+[[nodiscard]] StoreLog NewestStoreLog(const std::filesystem::path& data);
+
+// Throws std::system_error.
+void Overwrite(const std::filesystem::path& path, const std::string& bytes);
 
 // False: the node runs.
 [[nodiscard]] bool RefusesWithoutWal(LocalCluster& cluster, const std::string& node);

@@ -4,6 +4,7 @@
 #include <future>
 #include <vector>
 
+#include "impl/torture/call_patterns.h"
 #include "impl/torture/lost_files.h"
 #include "impl/torture/workload.h"
 
@@ -38,6 +39,8 @@ std::vector<Nemesis::Fault> Nemesis::Faults(const LocalClusterOptions& options) 
                                {"delay", &Nemesis::DelayLinks},
                                {"reset", &Nemesis::ResetLinks},
                                {"drain", &Nemesis::DrainAndRejoin},
+                               {"rival_claims", &Nemesis::RaceClaims},
+                               {"forgotten_client", &Nemesis::ForgetClient},
                                {"full_wal", &Nemesis::FillWal},
                                {"kill_with_backlog", &Nemesis::KillWithBacklog},
                                {"outage_with_backlog", &Nemesis::AcceptInOutage},
@@ -64,13 +67,15 @@ std::vector<Nemesis::Fault> Nemesis::Faults(const LocalClusterOptions& options) 
     faults.push_back({"failed_store_write", &Nemesis::FailStoreWrite});
     faults.push_back({"failed_store_sync", &Nemesis::FailStoreSync});
     faults.push_back({"lost_store_files", &Nemesis::LoseStoreFiles});
+    if (!options.uses_namespaces) faults.push_back({"bad_data", &Nemesis::StartOnBadData});
   }
   return faults;
 }
 
-Nemesis::Nemesis(LocalCluster& cluster, CallBook& book, const sim::Random& random)
+Nemesis::Nemesis(LocalCluster& cluster, CallBook& book, std::vector<ProbedStart>& starts, const sim::Random& random)
     : cluster_(cluster),
       book_(book),
+      starts_(starts),
       options_(cluster.options()),
       random_(random),
       client_(cluster.ClientAddress(options_.members.front()), cluster.client_tls()),
@@ -109,20 +114,26 @@ bool Nemesis::KillWithBacklog() {
   const machines::ClientCall call{kLoggedAccount, "nemesis", ++deposit_count_, "deposit 1", true};
   cluster_.Await(victim + " to accept a call",
                  [&] { return caller_.Call(victim, call).outcome == service::Outcome::kAccepted; });
-  const bool has_died = cluster_.Kill(victim);
+  const bool has_died = KillDuringCall(cluster_, book_, victim, "nemesis" + std::to_string(++refused_count_));
   cluster_.ResetLinks(victim);
   cluster_.SetFault(victim, {});
   cluster_.Start(victim);
   return has_died;
 }
 
+// With small segments and frequent cleanups, so many calls would take minutes.
 bool Nemesis::AcceptInOutage() {
   constexpr std::uint64_t kCalls = 8000;
-  const std::string victim = PrepareBacklog();
+  const std::string victim = DrawFrom(std::span(options_.members).subspan(1));
+  cluster_.Kill(victim);
+  cluster_.StartWithProductionLimits(victim);
+  Move(DrawFrom(options_.actors), victim);
+  cluster_.Await(victim + " to serve", [&] { return cluster_.CountLogged(victim, "serving") > 0; });
+  cluster_.SetFault(victim, {.holds_requests = true, .holds_replies = true});
   backlog_.AcceptConcurrently(victim, kCalls);
   cluster_.Stop(victim);
   const bool was_cut_off = cluster_.SetFault(victim, {}) > 0;
-  cluster_.Start(victim);
+  cluster_.StartWithProductionLimits(victim);
   backlog_.Verify(victim);
   return was_cut_off;
 }
@@ -233,14 +244,22 @@ bool Nemesis::LoseWal() {
 
 bool Nemesis::LoseStoreFiles() {
   const std::string& victim = options_.members.front();
-  const StoreLog log = NewestStoreLog(cluster_, victim);
+  const StoreLog log = NewestStoreLog(cluster_.DataPath(victim));
   WriteQuietCounterElsewhere();  // the store has then acknowledged all that the log had
   Unplug(victim, kAllSurvives);
-  const bool is_newest = log.size_bytes > 0 && NewestStoreLog(cluster_, victim).path == log.path;
+  const bool is_newest = log.size_bytes > 0 && NewestStoreLog(cluster_.DataPath(victim)).path == log.path;
   if (is_newest) RequireRefusalsWithoutStoreFiles(cluster_, victim, log, random_);
   cluster_.Start(victim);
   return is_newest;
 }
+
+bool Nemesis::StartOnBadData() {
+  return ProbeStarts(cluster_, options_.folder + "/probes/" + std::to_string(++probe_count_), starts_);
+}
+
+bool Nemesis::RaceClaims() { return RaceForNewActors(cluster_, book_, "raced" + std::to_string(++race_count_)); }
+
+bool Nemesis::ForgetClient() { return RepeatForgottenCall(cluster_, book_); }
 
 bool Nemesis::FailStoreWrite() {
   const std::string& victim = options_.members.front();

@@ -1,6 +1,6 @@
 // The faults of a torture run.
 //
-//   Nemesis nemesis(cluster, book, random);
+//   Nemesis nemesis(cluster, book, starts, random);
 //   for (const Fault& fault : Nemesis::Faults(options)) has_evidence = (nemesis.*fault.inject)();
 //
 // Each function injects one fault into a healthy cluster, heals it, and returns whether it left evidence: a signal that
@@ -18,6 +18,7 @@
 #include "impl/sim/random.h"
 #include "impl/torture/backlog.h"
 #include "impl/torture/local_cluster.h"
+#include "impl/torture/start_probes.h"
 
 namespace kelpie::torture {
 
@@ -32,8 +33,8 @@ class Nemesis {
   };
   [[nodiscard]] static std::vector<Fault> Faults(const LocalClusterOptions& options);
 
-  // Requires: the cluster has two members or more, and it and the book outlive the nemesis.
-  Nemesis(LocalCluster& cluster, CallBook& book, const sim::Random& random);
+  // Requires: the cluster has two members or more, and it, the book and the starts outlive the nemesis.
+  Nemesis(LocalCluster& cluster, CallBook& book, std::vector<ProbedStart>& starts, const sim::Random& random);
 
   // Waits until every node is an active member and there is a primary.
   void AwaitHealth();
@@ -61,6 +62,9 @@ class Nemesis {
   bool RefuseWalSpace();
   bool LoseWal();
   bool LoseStoreFiles();
+  bool StartOnBadData();
+  bool RaceClaims();
+  bool ForgetClient();
   bool FailStoreWrite();
   bool FailStoreSync();
   bool ReadFromLaggingMember();
@@ -119,6 +123,7 @@ class Nemesis {
 
   LocalCluster& cluster_;
   CallBook& book_;
+  std::vector<ProbedStart>& starts_;
   const LocalClusterOptions& options_;
   sim::Random random_;
   server::ClusterClient client_;
@@ -127,6 +132,8 @@ class Nemesis {
   std::uint64_t filler_count_ = 0;
   std::uint64_t fresh_count_ = 0;
   std::uint64_t deposit_count_ = 0;
+  std::uint64_t probe_count_ = 0;
+  std::uint64_t race_count_ = 0;
   std::uint64_t late_count_ = 0;
   std::uint64_t refused_count_ = 0;
   std::uint64_t quiet_count_ = 0;

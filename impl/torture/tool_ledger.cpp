@@ -7,6 +7,7 @@
 #include <fstream>
 #include <map>
 #include <optional>
+#include <set>
 #include <sstream>
 #include <system_error>
 #include <tuple>
@@ -22,9 +23,27 @@ namespace {
 // queries about it crash, and a third outlast their time.
 // A program cannot record its own death by SIGKILL, so a slow call has a watcher outside its process group. The watcher
 // records the program's start in clock ticks and its death in seconds, both since the boot.
+// The first run of every eighth call leaves its effect to a child, which acts only after the time is up.
 constexpr const char* kToolScript = R"sh(
 read -r argument
 name="${0%/*}/effects/$2 $3 $4"
+starts="${0%/*}/starts/$3 $5"
+: >"$starts $4 $1 $2 $argument $$"
+succeed() { : >"${0%/*}/successes/$3 $4 $$"; echo $$; exit 0; }
+count() { counted=$#; }
+if [ "$1" = call ] && [ $(($4 % 8)) = 2 ] && mkdir "${0%/*}/delayed/$3 $4"; then
+  (
+    count "$starts "*
+    before=$counted
+    sleep "$slow_seconds" "$slow_seconds"
+    count "$starts "*
+    kill -0 $$
+    : >"${0%/*}/late/$3 $4 $(($? != 0)) $((counted > before))"
+    : >"$name $argument $$"
+  ) &
+  wait
+  succeed "$@"
+fi
 if [ "$1" = call ]; then
   luck=$(($4 % 4 == 0 ? $$ % 4 : 0))
   [ $luck = 1 ] || : >"$name $argument $$"
@@ -33,12 +52,13 @@ if [ "$1" = call ]; then
     { sleep "$slow_seconds"; echo; } |
       setsid sh -c 'read -r _ || { read -r now _ </proc/uptime; : >"$0 $now"; }' "${0%/*}/kills/$2 $3 $start"
   fi
-  exit $((luck == 0 ? 0 : 2))
+  [ $luck = 0 ] || exit 2
+  succeed "$@"
 fi
 luck=$(($4 % 4 == 0 ? $$ % 3 : 0))
 [ $luck != 2 ] || sleep "$slow_seconds" "$slow_seconds"
 [ $luck = 0 ] || exit 1
-for effect in "$name "*; do [ ! -e "$effect" ] || exit 0; done
+for effect in "$name "*; do [ ! -e "$effect" ] || succeed "$@"; done
 : >"${0%/*}/absences/$2 $3 $4 $$"
 echo absent
 exit 1
@@ -71,7 +91,7 @@ std::string TaskMessage(std::uint64_t task) {
 }
 
 std::string CreateTools(const std::string& folder, std::int64_t timeout_ms) {
-  for (const char* kind : {"effects", "absences", "kills"})
+  for (const char* kind : {"effects", "absences", "kills", "starts", "successes", "delayed", "late"})
     std::filesystem::create_directories(folder + "/tools/" + kind);
   std::string path = folder + "/tools/tools.sh";
   std::ofstream file(path);
@@ -110,6 +130,32 @@ std::vector<ToolKill> ReadToolKills(const std::string& folder) {
     kill.lifetime_ms = 1000 * end_seconds + 10 * (end_hundredths + 1) - 1000 * start_ticks / sysconf(_SC_CLK_TCK);
   }
   return kills;
+}
+
+ToolPrograms ReadToolPrograms(const std::string& folder) {
+  const auto names_in = [&folder](const char* kind) {
+    std::set<std::string> names;
+    for (const auto& entry : std::filesystem::directory_iterator(folder + "/tools/" + kind))
+      names.insert(entry.path().filename());
+    return names;
+  };
+  ToolPrograms programs{.kills = ReadToolKills(folder)};
+  for (const std::string& name : names_in("starts")) {
+    machines::ToolRequest& start = programs.starts.emplace_back();
+    std::string mode;
+    std::istringstream(name) >> start.actor >> start.token >> start.call >> mode >> start.tool >> start.argument;
+    start.is_query = mode == "query";
+  }
+  for (const std::string& name : names_in("successes")) {
+    machines::ToolReply& success = programs.successes.emplace_back();
+    std::istringstream(name) >> success.actor >> success.call >> success.value;
+    success.value += '\n';
+  }
+  for (const std::string& name : names_in("late")) {
+    LateEffect& late = programs.late_effects.emplace_back();
+    std::istringstream(name) >> late.actor >> late.call >> late.is_program_killed >> late.has_node_gone_on;
+  }
+  return programs;
 }
 
 std::string CheckToolKills(const std::vector<ToolKill>& kills, std::int64_t timeout_ms) {

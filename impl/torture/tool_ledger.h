@@ -12,6 +12,7 @@
 #include <string>
 #include <vector>
 
+#include "impl/machines/node/node_types.h"
 #include "impl/torture/history.h"
 
 namespace kelpie::torture {
@@ -30,13 +31,30 @@ struct ToolKill {
   std::int64_t lifetime_ms = 0;  // the program ran for at most this long
 };
 
+// The effect of a program's child, after the program's time was up.
+struct LateEffect {
+  std::string actor;
+  std::uint64_t call = 0;
+  bool is_program_killed = false;
+  bool has_node_gone_on = false;  // another program has started under the same token
+};
+
+// What the programs have recorded about themselves.
+struct ToolPrograms {
+  std::vector<machines::ToolRequest> starts;
+  std::vector<machines::ToolReply> successes;
+  std::vector<ToolKill> kills;
+  std::vector<LateEffect> late_effects;
+};
+
 [[nodiscard]] std::string TaskMessage(std::uint64_t task);
 
-// These three throw std::system_error. The first call of an agent, and every 16th after it, takes 0.8 `timeout_ms`.
+// These four throw std::system_error. The first call of an agent, and every 16th after it, takes 0.8 `timeout_ms`.
 [[nodiscard]] std::string CreateTools(const std::string& folder, std::int64_t timeout_ms);
 [[nodiscard]] std::vector<ToolEffect> ReadToolEffects(const std::string& folder);
 // The slow calls that were killed.
 [[nodiscard]] std::vector<ToolKill> ReadToolKills(const std::string& folder);
+[[nodiscard]] ToolPrograms ReadToolPrograms(const std::string& folder);
 
 // Returns which promise was broken, or an empty string: a task starts once, a call keeps its id, a tool of the class
 // "once" has one effect at most, a queryable one repeats only after the answer "absent", and a call that an agent

@@ -28,7 +28,7 @@ void InjectFaults(const TortureOptions& options, LocalCluster& cluster, CallBook
   const auto has_time = [&] { return server::NowMs() - begin_ms < options.duration_ms; };
   const auto lacks_evidence = [](const FaultCount& count) { return count.with_evidence == 0; };
   for (const std::string& node : options.cluster.members) cluster.Start(node);
-  Nemesis nemesis(cluster, book, sim::Random(options.seed).Split("faults"));
+  Nemesis nemesis(cluster, book, run.starts, sim::Random(options.seed).Split("faults"));
   const auto await_recovery = [&](const std::string& after) {
     cluster.Await("every actor to commit a call after " + after,
                   [&workload, healed_ns = server::NowNs()] { return workload.HasServedAllSince(healed_ns); });
@@ -114,7 +114,11 @@ TortureRun RunFaults(const TortureOptions& options, std::ostream& progress) {
     }
   };
   const bool has_ended_early = !run.stall.empty() || !run.crash.empty();
-  if (cluster.etcd() != nullptr) try_step([&] { SaveEtcdCommits(cluster); });
+  try_step([&] {
+    if (cluster.etcd() != nullptr) SaveEtcdCommits(cluster);
+    run.has_all_records = true;
+  });
+  run.tool_programs = ReadToolPrograms(options.cluster.folder);
   if (has_ended_early) try_step([&] { ReadWhatIsLeft(cluster, book); });
   cluster.KillAll();
   run.tool_effects = ReadToolEffects(options.cluster.folder);

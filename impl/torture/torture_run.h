@@ -37,6 +37,9 @@ struct TortureRun {
   std::vector<FaultCount> faults;
   std::vector<ClientCall> history;
   std::vector<ToolEffect> tool_effects;
+  ToolPrograms tool_programs;  // of the processes that recorded
+  std::vector<ProbedStart> starts;
+  bool has_all_records = false;  // etcd has given its commits, if it is the store
   CallCounts calls;
   std::uint64_t takeovers = 0;
   std::uint64_t migrations = 0;

@@ -11,7 +11,9 @@
 
 #include "impl/main/exit_codes.h"
 #include "impl/server/data_directory.h"
+#include "impl/server/record_files.h"
 #include "impl/server/verbs.h"
+#include "impl/torture/outside_trace.h"
 #include "impl/torture/tool_ledger.h"
 #include "impl/torture/torture_run.h"
 #include "trace/file/json_write.h"
@@ -31,7 +33,13 @@ struct TortureReport {
   std::uint64_t query_count = 0;  // that Z3 answered
   int checker_exit = cluster::kExitBadInput;
   std::string checker_output;  // or why there is no trace
+  std::string impossible;      // why no correct nodes can have written the records; empty: they can have
 
+  void AddCheck(int exit, const std::string& output) {
+    if (exit == cluster::kExitOk) return;
+    checker_output += "\n" + output;
+    if (checker_exit != server::kExitFailed) checker_exit = exit;
+  }
   [[nodiscard]] const char* TraceVerdict() const {
     if (checker_exit == cluster::kExitOk) return "conforms";
     if (checker_exit == server::kExitFailed) return "violates";
@@ -46,7 +54,7 @@ struct TortureReport {
     return "limit: the open calls of " + history.undecided + " have too many orders to try; see history.jsonl\n";
   }
   [[nodiscard]] int Exit() const {
-    if (checker_exit == server::kExitFailed || !history.anomaly.empty() || !run.crash.empty())
+    if (checker_exit == server::kExitFailed || !history.anomaly.empty() || !run.crash.empty() || !impossible.empty())
       return server::kExitFailed;
     const bool is_decided = checker_exit == cluster::kExitOk && history.undecided.empty() && run.stall.empty();
     return is_decided ? cluster::kExitOk : server::kExitInconclusive;
@@ -131,9 +139,7 @@ void CheckGuards(const std::string& checker, const std::string& folder, TortureR
   constexpr std::string_view kCount = " Z3 answered ";
   for (std::size_t at = output.find(kCount); at != std::string::npos; at = output.find(kCount, at + 1))
     report.query_count += std::strtoull(output.c_str() + at + kCount.size(), nullptr, 10);
-  if (exit == cluster::kExitOk) return;
-  report.checker_output += "\nwith Z3:\n" + output;
-  if (report.checker_exit != server::kExitFailed) report.checker_exit = exit;
+  report.AddCheck(exit, "with Z3:\n" + output);
 }
 
 // Returns why the records give no trace, or an empty string.
@@ -148,10 +154,35 @@ std::string CheckRecords(const std::string& checker, const std::string& records,
   return "";
 }
 
+// Unlike ProjectRecords it writes nothing, so a full disk is not held against the nodes.
+std::string FindImpossibleRecord(const std::string& records) {
+  struct Discard final : node::EventSink {
+    void Write(const trace::Event& /*event*/) override {}
+  } sink;
+  auto files = server::ReadRecordFiles(records);
+  if (!files) return "";
+  const auto events = node::Projector::Open(std::move(*files)).and_then([&sink](const node::Projector& projector) {
+    return projector.Project(sink);
+  });
+  return events ? "" : events.error();
+}
+
+void CheckOutside(const std::string& checker, const LocalClusterOptions& options, TortureReport& report) {
+  const std::string trace = options.folder + "/outside";
+  std::string output = WriteOutsideTrace(report.run, options.ttl_ms, options.folder + "/records", trace);
+  int exit = cluster::kExitBadInput;
+  if (output.empty()) {
+    exit = ChildProcess({checker, "check", "--repairs", "0", "--", trace}, trace + ".txt").Wait();
+    output = server::ReadWholeFile(trace + ".txt").value_or("");
+  }
+  report.AddCheck(exit, output);
+}
+
 void CheckTrace(const std::string& checker, const std::string& folder, TortureReport& report) {
   const std::string records = folder + "/records";
   std::string problem = CheckRecords(checker, records, folder, report);
   if (problem.empty()) return CheckGuards(checker, folder, report);
+  if (report.run.has_all_records) report.impossible = FindImpossibleRecord(records);
   // The clients' records can still show a violation, but cannot make the run pass.
   const std::string alone = records + "/clients";
   fs::create_directory(alone);
@@ -177,7 +208,7 @@ void PrintReportJson(const TortureReport& report, const std::string& kept, std::
     out << (&fault == run.faults.data() ? "\"" : ",\"") << fault.name << R"(":{"injected":)" << fault.injected
         << R"(,"with_evidence":)" << fault.with_evidence << "}";
   }
-  out << R"(},"folder":)" << or_null(kept) << "}\n";
+  out << R"(},"impossible":)" << or_null(report.impossible) << R"(,"folder":)" << or_null(kept) << "}\n";
 }
 
 void PrintReport(const TortureReport& report, const std::string& kept, std::ostream& out) {
@@ -197,6 +228,7 @@ void PrintReport(const TortureReport& report, const std::string& kept, std::ostr
       << "trace: " << report.TraceVerdict() << ", " << report.events << " events; Z3 answered " << report.query_count
       << " queries\n";
   out << report.HistoryLimit();
+  if (!report.impossible.empty()) out << "impossible records: " << report.impossible << "\n";
   if (!run.crash.empty()) out << "crash: " << run.crash << "\n";
   if (!run.stall.empty()) out << "stall: " << run.stall << "\n";
   if (!kept.empty()) out << "files: " << kept << "\n";
@@ -230,6 +262,7 @@ int Torture(TortureOptions options, bool json, std::ostream& out, std::ostream& 
     if (report.history.anomaly.empty()) report.history.anomaly = anomaly;
   }
   CheckTrace(checker, folder, report);
+  CheckOutside(checker, options.cluster, report);
   const bool is_kept = !is_temporary || report.Exit() != cluster::kExitOk;
   if (!is_kept) fs::remove_all(folder);
   if (json && report.checker_exit != cluster::kExitOk) err << report.checker_output;
@@ -274,7 +307,7 @@ int RunTorture(int argc, const char* const* argv, std::ostream& out, std::ostrea
       .OneOf({"shared", "own"})
       .ShowDefault();
   command.Add("--faults", faults, "only these kinds of fault (default: all)").ValueName("LIST").CommaSeparated();
-  command.Add("--seed", options.seed, "selects the order of the faults, their random choices and the TTLs")
+  command.Add("--seed", options.seed, "selects the order of the faults, their random choices, the TTLs and the limits")
       .ShowDefault();
   command.Add("--ttl-ms", options.cluster.ttl_ms, "the longest time to live of a session; faults last in proportion")
       .Range(200, 60'000)
@@ -299,6 +332,7 @@ int RunTorture(int argc, const char* const* argv, std::ostream& out, std::ostrea
     return cluster::kExitBadInput;
   }
   if (options.seed % 4 != 0) options.cluster.ttl_seed = options.seed;  // one TTL for all is the usual setting
+  options.cluster.limits_seed = options.seed;
   if (clocks == "own") options.cluster.clock_seed = options.seed;
   options.cluster.has_small_disk = std::ranges::any_of(
       options.faults, [](const Nemesis::Fault& fault) { return std::string_view(fault.name) == "full_disk"; });

@@ -392,10 +392,11 @@ tortured() {
   at_least queries 1000
   at_least other_message 1
   grep -qF 'conforms to KelpieClients' run/check.txt || fail "the clients were not checked"
+  grep -qF 'conforms to KelpieNodeOutside' run/outside.txt || fail "the tools' programs were not checked"
 }
 
-test_torture() { tortured embedded 28; }
-test_torture_etcd() { tortured etcd 25; }
+test_torture() { tortured embedded 31; }
+test_torture_etcd() { tortured etcd 27; }
 
 test_torture_bug() {
   expect 1 'KelpieOwnership violated' torture --minutes 0 --faults kill,pause --bug hasty_takeover --out run
@@ -419,6 +420,16 @@ test_torture_bug() {
   grep -qF '"started"' alone/logs/n1.2.log || fail "the nodes were not started for the last reads"
   grep -qF "only the clients' records are checked" output || fail "the damaged records gave a trace"
   grep -qF 'KelpieClients violated' output || fail "the clients did not show the bug"
+
+  # Impossible records fail a run that has no other fault.
+  "$programs/kelpie-node" torture --minutes 0 --faults delay --out twice >output 2>torture.log &
+  pid[torture]=$!
+  await torture ': delay'
+  cp twice/records/store.1.rec twice/records/store.9.rec
+  exit=0
+  stop torture 0 || exit=$?
+  [ $exit = 1 ] || fail "exit $exit with impossible records"
+  grep -q '^impossible records: ' output || fail "the impossible records are not named"
 }
 
 # Repeats the rows of the manual's table. A real run never repeats exactly, so a bug gets up to three, each longer.

@@ -17,7 +17,8 @@ from sites import Site, find_sites, with_schemata
 
 HERE = Path(__file__).resolve().parent
 # A mutant here makes the trace wrong, and not the node.
-RECORDING = ["impl/wire/record.cpp", "impl/server/record_files.cpp"]
+# Code that only serves the checks.
+FOR_CHECKS = ["impl/wire/record.cpp", "impl/server/record_files.cpp", "impl/server/small_limits.cpp"]
 # Each site has a function of its own, so the symbols of a program tell which sites it has.
 SWITCH = """#pragma once
 #include <cerrno>
@@ -59,7 +60,7 @@ def read_table(name: str) -> list[list[str]]:
 
 def draw(seed: int, count: int, pinned: list[str]) -> list[Mutant]:
     """Returns the pinned mutants and then `count` others. A hash ranks them, so an edit elsewhere changes few."""
-    by_name = {site.name: (path, site) for path in node_sources() if str(path) not in RECORDING
+    by_name = {site.name: (path, site) for path in node_sources() if str(path) not in FOR_CHECKS
                for site in find_sites(path.name, (ROOT / path).read_text())}
     if missing := [name for name in pinned if name not in by_name]:
         sys.exit(f"pinned.tsv: the code no longer has these sites: {missing}")

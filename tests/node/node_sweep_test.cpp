@@ -77,7 +77,7 @@ TEST(NodeSweepTest, CleanRunsConform) {
     const Checked run = SimulateAndCheck(CleanRun(seed));
     ASSERT_EQ(run.exit, 0) << run.output;
     for (const std::string spec : {"NodeLeases", "ClusterMembership", "Ownership", "SingleActivation", "NodeLogs",
-                                   "NodeAgents", "NodeCalls", "NodeFences", "StoreWitness", "Clients"}) {
+                                   "NodeAgents", "NodeCalls", "NodeFences", "NodeRules", "StoreWitness", "Clients"}) {
       // A run without a tool call has no agent. Each of the fixed seeds has one.
       if (spec == "NodeAgents" && !seeds.are_fixed() && run.counts.at("tool_calls") == 0) continue;
       EXPECT_THAT(run.output, HasSubstr("conforms to Kelpie" + spec + "\n"));

@@ -15,8 +15,8 @@ actors::ToolClass ToolClassOf(const actors::ActorType& type, const OpenIntent& o
   return actors::ClassOf(type, open.intent.tool).value_or(actors::ToolClass::kOnce);
 }
 
-// Passes a step on to the actor's type, and keeps the arguments that the type gets. Digests of these show a step that
-// is run on other data than the runtime believes.
+// Passes a step on to the actor's type, and keeps what the type gets and returns. Digests of these show a step that
+// is run on other data, or has another result, than the runtime believes.
 class WitnessedType final : public actors::ActorType {
  public:
   // The arguments stay as given here if the step does not reach the type, or `is_on` is false.
@@ -27,18 +27,40 @@ class WitnessedType final : public actors::ActorType {
   [[nodiscard]] std::vector<actors::Tool> tools() const override { return type_.tools(); }
   [[nodiscard]] actors::Step Receive(std::string_view state, std::string_view message) const override {
     Keep(state, message);
-    return type_.Receive(state, message);
+    return KeepResult(type_.Receive(state, message));
   }
   [[nodiscard]] actors::Step Resume(std::string_view state, const actors::ToolResult& result) const override {
     Keep(state, result.value);
-    return type_.Resume(state, result);
+    return KeepResult(type_.Resume(state, result));
   }
 
   [[nodiscard]] std::uint64_t StateDigest() const { return is_on_ ? TraceDigestOf(data_) : 0; }
   // The message, or the tool's value.
   [[nodiscard]] const std::string& input() const { return input_; }
 
+  // `step` is what the runtime has made of the type's result.
+  void Report(const std::string& actor, const actors::Step& step, Outbox& out) const {
+    if (!is_on_) return;
+    const bool is_error = step.reply.starts_with(actors::kErrorPrefix);
+    out.actor_facts.push_back({.kind = CallFactKind::kTypeResult,
+                               .actor = actor,
+                               .is_known = returned_state_.has_value(),
+                               .outcome = is_error ? store::Outcome::kFailed : store::Outcome::kOk,
+                               .before = TraceDigestOf(DataRow{data_.state, data_.tool_calls, std::nullopt}),
+                               .after = returned_state_.value_or(0),
+                               .reply = returned_reply_});
+  }
+
  private:
+  actors::Step KeepResult(actors::Step step) const {
+    if (!is_on_) return step;
+    DataRow row{step.state, data_.tool_calls + (step.intent ? 1 : 0), std::nullopt};
+    if (step.intent) row.open = OpenIntent{*step.intent};
+    returned_state_ = TraceDigestOf(row);
+    returned_reply_ = TraceDigestOf(step.reply);
+    return step;
+  }
+
   void Keep(std::string_view state, std::string_view input) const {
     if (!is_on_) return;
     data_.state = state;
@@ -49,6 +71,8 @@ class WitnessedType final : public actors::ActorType {
   bool is_on_;
   mutable DataRow data_;
   mutable std::string input_;
+  mutable std::optional<std::uint64_t> returned_state_;  // a digest, as the next
+  mutable std::uint64_t returned_reply_ = 0;
 };
 
 }  // namespace
@@ -280,6 +304,7 @@ std::size_t ActorRuntime::Execute(Activity& activity, Waiting& waiting, StreamRo
   const std::size_t reply_bytes = step.reply.size();
   waiting.is_attempted = true;
   if (Has(Bug::answers_before_commit)) SendVerdict(waiting, {CallOutcome::kCommitted, step.reply});
+  witness.Report(activity.actor, step, out_);
   CallFact& fact = AddStep(activity, CallFactKind::kExecute);
   fact.call = {StreamOf(call), call.sequence, options_.has_digests ? DigestOf(witness.input()) : waiting.digest};
   fact.before = witness.StateDigest();
@@ -311,11 +336,12 @@ Turn ActorRuntime::PursueIntent(const env::Moment& now, Activity& activity, Mail
     if (!mailbox.tool || mailbox.tool->number() != activity.data.tool_calls) mailbox.tool = ToolCallOf(activity);
     const std::optional<actors::ToolResult> result = mailbox.tool->Pursue(now.reading_ms, options_, slots_, out_);
     if (!result) return {};
+    const WitnessedType witness(activity.type, options_.has_digests, activity.data, result->value);
+    actors::Step step = actors::Resume(witness, activity.data.state, *result);
+    witness.Report(activity.actor, step, out_);
     CallFact& fact = AddStep(activity, CallFactKind::kResume);
     fact.is_known = result->outcome == actors::ToolOutcome::kDone;
     fact.tool_call = activity.data.tool_calls;
-    const WitnessedType witness(activity.type, options_.has_digests, activity.data, result->value);
-    actors::Step step = actors::Resume(witness, activity.data.state, *result);
     fact.before = witness.StateDigest();
     if (options_.has_digests) fact.reply = TraceDigestOf(witness.input());
     Apply(activity, std::move(step), fact);

@@ -69,6 +69,9 @@ struct DataRow {
 // its tokens, and is 0 for a new actor.
 [[nodiscard]] std::uint64_t TraceDigestOf(std::string_view bytes);
 [[nodiscard]] std::uint64_t TraceDigestOf(const DataRow& data);
+[[nodiscard]] inline std::string IntentDigestOf(const std::string& tool, const std::string& argument) {
+  return DigestOf(tool + "=" + argument);
+}
 // A call as the write-ahead log keeps it, and back.
 [[nodiscard]] Operation LogOperationOf(const ClientCall& call);
 [[nodiscard]] ClientCall LoggedCallOf(const Operation& operation);

@@ -157,9 +157,13 @@ enum class CallFactKind : std::uint8_t {
   kReadWithoutOwner,  // that node answers it
   kReply,             // the node that was called tells its client that the call is committed, accepted or a mismatch
   kToolReply,         // a tool's reply with a value reaches the node
+  kTypeResult,        // what the actor's type itself made of the step that the next fact reports
 };
 
 // In the facts about a read, `operation` is its ReadIdOf, and `call` has only the digest of its message.
+// In kCallTool and kQueryTool, `call` has the fencing token as its key and IntentDigestOf the request as its data.
+// In kTypeResult, `is_known` says that the type returned `after` and `reply`, and did not throw. `before` is the state
+// that a rejection leaves, and `outcome` is kFailed if the node's reply is an error.
 struct CallFact {
   CallFactKind kind = CallFactKind::kExecute;
   std::string actor;
@@ -174,7 +178,7 @@ struct CallFact {
   std::uint64_t before = 0;                           // the digest of the state that a step or a read began with
   std::uint64_t after = 0;                            // of the state that a step computed
   std::uint64_t reply = 0;                            // of the reply; of kResume and kToolReply: of the tool's
-  std::uint64_t tool_call = 0;                        // of these two: its number
+  std::uint64_t tool_call = 0;                        // of these two, and of a request: its number
 };
 
 [[nodiscard]] inline store::OperationId ReadIdOf(const std::string& reply_to, const RouteId& id) {

@@ -1,5 +1,7 @@
 #include "impl/machines/node/tool_call.h"
 
+#include "impl/machines/node/node_rows.h"
+
 namespace kelpie::machines {
 
 bool ToolSlots::Acquire(const ToolRequest& request, std::int64_t reading_ms, const NodeOptions& options) {
@@ -47,8 +49,10 @@ std::optional<actors::ToolResult> ToolCall::Pursue(std::int64_t reading_ms, cons
   is_last_ = is_once || request_.attempt >= options.tool_attempts_max;
   retry_ms_ = reading_ms + options.tool_timeout_ms;
   due_ms_ = retry_ms_ + options.tool_grace_ms;
-  out.actor_facts.push_back(
-      {.kind = request_.is_query ? CallFactKind::kQueryTool : CallFactKind::kCallTool, .actor = request_.actor});
+  out.actor_facts.push_back({.kind = request_.is_query ? CallFactKind::kQueryTool : CallFactKind::kCallTool,
+                             .actor = request_.actor,
+                             .call = {.key = request_.token, .data = IntentDigestOf(request_.tool, request_.argument)},
+                             .tool_call = request_.call});
   out.tools.push_back(request_);
   return std::nullopt;
 }

@@ -1,0 +1,178 @@
+#include "impl/torture/start_probes.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <functional>
+#include <memory>
+#include <utility>
+
+#include "impl/main/exit_codes.h"
+#include "impl/server/cluster_client.h"
+#include "impl/torture/lost_files.h"
+
+namespace kelpie::torture {
+namespace {
+
+constexpr const char* kProbeClient = "prober";
+constexpr std::uint64_t kProbeCalls = 3;
+
+class StartProber {
+ public:
+  using Path = std::filesystem::path;
+
+  StartProber(LocalCluster& cluster, Path folder, std::vector<ProbedStart>& starts)
+      : cluster_(cluster), folder_(std::move(folder)), starts_(starts) {}
+
+  bool Run() {
+    std::filesystem::create_directories(folder_);
+    AcceptCalls(StartSound(old_));
+    std::filesystem::copy(old_, current_, std::filesystem::copy_options::recursive);
+    ProbeRunningNodes();
+    ProbeRollbacks();
+    ProbeDirectory();
+    return ProbeWal();
+  }
+
+ private:
+  // Its destructor kills it.
+  struct Process {
+    std::unique_ptr<ChildProcess> child;
+    std::string log_path;
+
+    [[nodiscard]] std::string Address() const { return "127.0.0.1:" + std::to_string(PortInLog(log_path)); }
+    [[nodiscard]] bool HasLogged(const std::string& event) const { return CountInLog(log_path, event) > 0; }
+    [[nodiscard]] bool Serves() const { return HasLogged("serving") && HasLogged("wal_replayed"); }
+  };
+
+  // Returns once the process serves or refuses to. With a `store`, it is the second node of that node's cluster.
+  Process Launch(const Path& data, const Process* store = nullptr) {
+    const LocalClusterOptions& options = cluster_.options();
+    std::vector<std::string> command = {options.program, "node", "--data", data, "--listen", "127.0.0.1:0"};
+    command.insert(command.end(), {"--ttl-ms", std::to_string(options.ttl_ms)});
+    if (store != nullptr) command.insert(command.end(), {"--name", "n2", "--join", store->Address()});
+    const std::string log_path = folder_ / (std::to_string(++process_count_) + ".log");
+    Process process{std::make_unique<ChildProcess>(command, log_path), log_path};
+    cluster_.Await("the node of " + log_path + " to serve or to refuse",
+                   [&] { return process.child->Poll() || process.Serves() || process.HasLogged("store_rolled_back"); });
+    if (process.child->Poll().value_or(cluster::kExitBadInput) != cluster::kExitBadInput)
+      throw CrashedError("a node ended with status " + std::to_string(process.child->Wait()) + "; see " + log_path);
+    return process;
+  }
+
+  Process Probe(const std::string& defect, const Path& data, const Process* store = nullptr) {
+    Process process = Launch(data, store);
+    starts_.push_back({defect, process.Serves()});
+    return process;
+  }
+
+  Process StartSound(const Path& data, const Process* store = nullptr) {
+    Process process = Probe("none", data, store);
+    if (!process.Serves()) throw CrashedError("a node refused sound data; see " + process.log_path);
+    return process;
+  }
+
+  void AcceptCalls(const Process& node) {
+    server::ClusterClient client(node.Address());
+    for (std::uint64_t sequence = 1; sequence <= kProbeCalls; ++sequence) {
+      cluster_.Await("the node of " + node.log_path + " to accept a call", [&] {
+        const std::int64_t deadline_ms = server::NowMs() + cluster_.options().ttl_ms;
+        return client.Call({"a1", kProbeClient, sequence, "add", true}, deadline_ms).outcome ==
+               service::Outcome::kAccepted;
+      });
+    }
+  }
+
+  static void Replace(const Path& target, const Path& source) {
+    std::filesystem::remove_all(target);
+    std::filesystem::copy(source, target, std::filesystem::copy_options::recursive);
+  }
+
+  // The copy has no file store-seen, so that the guard against rollbacks does not stand in for another.
+  void ProbeCopy(const std::string& defect, const Path& source, const std::function<void()>& damage) {
+    Replace(copy_, source);
+    std::filesystem::remove(copy_ / "store-seen");
+    damage();
+    Probe(defect, copy_);
+  }
+
+  void ProbeRunningNodes() {
+    const Process store = StartSound(current_);
+    {
+      const Process second = StartSound(second_, &store);
+      Probe("another process uses the directory", second_, &store);
+    }
+    store.child->Terminate();
+    const Process foreign = StartSound(foreign_);
+    Replace(copy_, second_);
+    std::filesystem::remove(copy_ / "store-seen");
+    Probe("the node joins another cluster", copy_, &foreign);
+    cluster_.Await("the node of " + store.log_path + " to stop", [&] { return store.child->Poll().has_value(); });
+  }
+
+  void ProbeRollbacks() {
+    Replace(copy_, current_);
+    Replace(copy_ / "store", old_ / "store");
+    Probe("the store is restored from an old copy", copy_);
+    // If the whole directory is restored, only the second node can notice it.
+    Replace(copy_, old_);
+    {
+      const Process store = StartSound(copy_);
+      const Process second = Probe("the store's node is restored from an old copy", second_, &store);
+      if (second.Serves()) return;
+      cluster_.Await("the node of " + store.log_path + " to hear of its rollback",
+                     [&] { return store.HasLogged("store_rolled_back"); });
+    }
+    Probe("an earlier process has heard of a rollback", copy_);
+  }
+
+  void ProbeDirectory() {
+    const auto shorten = [](const Path& file) {
+      std::filesystem::resize_file(file, std::filesystem::file_size(file) - 1);
+    };
+    ProbeCopy("the store's last commit is cut off", current_, [&] { shorten(NewestStoreLog(copy_).path); });
+    ProbeCopy("the identity is cut off", current_, [&] { shorten(copy_ / "identity"); });
+    for (const std::string part : {"store", "wal"})
+      ProbeCopy("the folder " + part + " is of another cluster", current_,
+                [&] { Replace(copy_ / part, foreign_ / part); });
+  }
+
+  // On a slow machine the calls may have left the log already.
+  bool ProbeWal() {
+    std::vector<Path> files(std::filesystem::directory_iterator(old_ / "wal"), std::filesystem::directory_iterator());
+    std::erase(files, old_ / "wal" / "LOCK");
+    if (files.size() != 2) return false;
+    std::ranges::sort(files, {}, [](const Path& file) { return std::filesystem::file_size(file); });
+    const Path mark = copy_ / "wal" / files.front().filename();
+    const Path segment = copy_ / "wal" / files.back().filename();
+    const std::string bytes = server::ReadWholeFile(files.back()).value_or("");
+    if (bytes.find(kProbeClient) == std::string::npos) return false;
+    const auto flip_bit = [&](std::size_t offset) {
+      std::string damaged = bytes;
+      damaged[offset] = static_cast<char>(damaged[offset] ^ 1);
+      Overwrite(segment, damaged);
+    };
+    ProbeCopy("the log's mark is missing", old_, [&] { std::filesystem::remove(mark); });
+    ProbeCopy("the log's segment is missing", old_, [&] { std::filesystem::remove(segment); });
+    ProbeCopy("the log's first record is damaged", old_, [&] { flip_bit(bytes.find(kProbeClient)); });
+    ProbeCopy("the log's last record is damaged", old_, [&] { flip_bit(bytes.rfind(kProbeClient)); });
+    return true;
+  }
+
+  LocalCluster& cluster_;
+  Path folder_;
+  std::vector<ProbedStart>& starts_;
+  Path old_ = folder_ / "old";          // of a node that was killed after it had accepted some calls
+  Path current_ = folder_ / "current";  // of that node's next process, which was stopped by SIGTERM
+  Path second_ = folder_ / "second";    // of a node that joined that process
+  Path foreign_ = folder_ / "foreign";  // of another cluster
+  Path copy_ = folder_ / "copy";
+  int process_count_ = 0;
+};
+
+}  // namespace
+
+bool ProbeStarts(LocalCluster& cluster, const std::string& folder, std::vector<ProbedStart>& starts) {
+  return StartProber(cluster, folder, starts).Run();
+}
+
+}  // namespace kelpie::torture
