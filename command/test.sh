@@ -6,7 +6,7 @@
 source "$root/command/testing/packages.sh"
 
 sanitized_part_count=6
-slices=(extended laws tables examples servers mutants torture-gaps torture-long torture-hosts debian13 compilers aarch64 spark
+slices=(extended laws tables examples servers mutants seeds torture-gaps torture-long torture-hosts debian13 compilers aarch64 spark
   threads lint)
 for ((part = 1; part <= sanitized_part_count; ++part)); do slices+=("sanitized-$part"); done
 
@@ -25,6 +25,7 @@ The three tiers:
     examples       long searches of drive and diff, the JUnit example, and a build from a fresh clone
     servers        new runs of etcd and Redis Sentinel under kills, checked from their own logs
     mutants        random mutants of the node, which a specification must reject
+    seeds          3,000 simulated runs of the node, from new seeds
     torture-gaps, torture-long, torture-hosts   real nodes under faults
     debian13       the README's commands, the node and the packages in a Debian 13 root
     compilers      the checker with conda-forge's g++ and clang

@@ -29,6 +29,7 @@ kelpie_tier(examples examples_cluster_test examples_reference_nightly_test diff_
   runners_junit_test install_clone_test examples_workflows_test)
 kelpie_tier(servers servers_new_runs_test)
 kelpie_tier(mutants node_mutants_test)
+kelpie_tier(seeds node_new_seeds_test)
 kelpie_tier(torture-gaps node_torture_gaps_test node_torture_calls_test)
 kelpie_tier(torture-long node_torture_long_test node_soak_million_test)
 kelpie_tier(torture-hosts node_torture_namespaces_long_test)

@@ -14,7 +14,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        slice: [extended, laws, tables, examples, servers, mutants, torture-gaps, torture-long, torture-hosts, debian13,
+        slice: [extended, laws, tables, examples, servers, mutants, seeds, torture-gaps, torture-long, torture-hosts, debian13,
                 compilers, aarch64, spark, threads, lint, sanitized-1, sanitized-2, sanitized-3, sanitized-4, sanitized-5,
                 sanitized-6]
     container:

@@ -4,11 +4,12 @@ set -eu
 
 usage() {
   cat <<TEXT
-usage: check.sh [--seeds N] [--rounds N] [--first-seed N] [--out DIR]
+usage: check.sh [--seeds N] [--rounds N] [--first-seed N] [--keep-going] [--out DIR]
 Simulates the node, tortures real nodes, and checks every run. It stops at the first failure.
   --seeds N        simulated runs (default: $seeds); with fewer than $batch, coverage is not required
   --rounds N       rounds of torture, on the embedded store and on etcd in turn (default: $rounds)
   --first-seed N   the seed of the first run (default: a random one)
+  --keep-going     report every run that fails, and exit with the code of the first
   --out DIR        the folder whose subfolders simulated and torture are replaced (default: $out)
 Exit code: 0 passed, 1 a specification rejects a run, 2 inconclusive, 3 bad input, 4 another failure, such as a crash.
 TEXT
@@ -19,7 +20,8 @@ fail() {
   exit "$1"
 }
 
-seeds=300 rounds=2 first=$((RANDOM * 32768 + RANDOM)) out=out
+seeds=300 rounds=2 first=$((RANDOM * 32768 + RANDOM)) out=out keeps_going=false
+group_size=10     # runs in one check
 batch=24          # runs that are kept, for coverage
 early=40          # runs before the torture; they find most bugs sooner
 steerings_max=12  # then the coverage is inconclusive
@@ -27,6 +29,7 @@ with_z3=(--guards both --spec KelpieLease --spec KelpieClusterMembership --spec 
 while [ $# -gt 0 ]; do
   case $1 in
     -h | --help) usage; exit 0 ;;
+    --keep-going) keeps_going=true; shift; continue ;;
     --out) [ -n "${2:-}" ] || fail 3 "--out needs a folder"; out=$2 ;;
     --seeds | --rounds | --first-seed)
       [[ ${2:-} =~ ^(0|[1-9][0-9]{0,14})$ ]] || fail 3 "$1 needs a whole number, and got '${2:-}'"
@@ -60,16 +63,20 @@ show_failure() {
   kelpie check "$1" --repairs 0 --json 2>/dev/null | python3 "$here/first_violation.py" 2>/dev/null || cat "$2"
 }
 
-# simulate INDEX: the seed also selects the faults and sizes that are options of the verb.
-simulate() {
-  local seed=$((first + $1)) options run made=0 checked=0
-  options=(--system node --seed "$seed" --format ktrace)
-  if ((seed % 2 == 0)); then options+=(--store-errors); fi
-  if ((seed % 3 == 0)); then options+=(--successors); fi
-  if ((seed % 5 == 0)); then options+=(--nodes $((2 + seed / 5 % 4)) --actors $((4 + seed / 20 % 5))); fi
-  run=$out/simulated/seed-$seed
-  local replay="kelpie simulate ${options[*]} --force --out $run && kelpie check $run"
-  kelpie simulate "${options[@]}" --out "$run" >/dev/null || made=$?
+# options_of SEED: sets `options`. The seed also selects the faults and sizes that are options of the verb.
+options_of() {
+  options=(--system node --seed "$1" --format ktrace --force --out "$out/simulated/seed-$1")
+  if (($1 % 2 == 0)); then options+=(--store-errors); fi
+  if (($1 % 3 == 0)); then options+=(--successors); fi
+  if (($1 % 5 == 0)); then options+=(--nodes $((2 + $1 / 5 % 4)) --actors $((4 + $1 / 20 % 5))); fi
+}
+
+# check_seed SEED: simulates and checks one run, and exits if it does not pass.
+check_seed() {
+  local options run=$out/simulated/seed-$1 made=0 checked=0
+  options_of "$1"
+  local replay="kelpie simulate ${options[*]} && kelpie check $run"
+  kelpie simulate "${options[@]}" >/dev/null || made=$?
   [ -d "$run" ] || fail 4 "the simulator failed with exit code $made; replay: $replay"
   kelpie check "$run" --repairs 0 >"$report" || checked=$?
   if [ "$checked" != 0 ]; then
@@ -82,8 +89,43 @@ simulate() {
     end_for "$checked" "the simulated run $run with Z3" "$replay ${with_z3[*]}"
   fi
   [ "$made" = 0 ] || fail 4 "a simulated node failed; replay: $replay"
-  [ "$1" -lt "$batch" ] || rm -r "$run"
-  if ((($1 + 1) % 50 == 0)); then echo "$(($1 + 1)) of $seeds simulated runs conform"; fi
+}
+
+# all_pass SEED...: one check takes all the runs, so that it loads the specifications once.
+all_pass() {
+  local seed options runs=()
+  for seed; do
+    options_of "$seed"
+    kelpie simulate "${options[@]}" || return
+    runs+=("$out/simulated/seed-$seed")
+  done
+  kelpie check "${runs[@]}" --repairs 0 && kelpie check "${runs[@]}" "${with_z3[@]}" --repairs 0
+}
+
+# attempt COMMAND...: returns whether it passed. Without --keep-going, a failure ends the script.
+attempt() {
+  local code=0
+  ("$@") || code=$?
+  [ "$code" != 0 ] || return 0
+  $keeps_going || exit "$code"
+  failures+=("$code")
+  return 1
+}
+
+# simulate_until END: takes the runs from `index` on. If a group does not pass, each of its seeds is repeated alone.
+simulate_until() {
+  local group seed has_passed known
+  while ((index < $1)); do
+    group=() has_passed=true known=${#failures[@]}
+    for ((; index < $1 && ${#group[@]} < group_size; ++index)); do group+=($((first + index))); done
+    all_pass "${group[@]}" >"$report" 2>&1 || has_passed=false
+    for seed in "${group[@]}"; do
+      $has_passed || attempt check_seed "$seed" || continue
+      ((seed - first < batch)) || rm -r "$out/simulated/seed-$seed"
+    done
+    $has_passed || ((${#failures[@]} > known)) || attempt fail 4 "the seeds ${group[*]} pass only one by one" || true
+    if ((index % 50 == 0)); then echo "$index of $seeds simulated runs are checked"; fi
+  done
 }
 
 # torture INDEX
@@ -123,9 +165,11 @@ cover() {
 }
 
 echo "seeds from $first on; --first-seed $first repeats the simulated runs"
-for ((index = 0; index < seeds && index < early; ++index)); do simulate "$index"; done
-for ((round = 0; round < rounds; ++round)); do torture "$round"; done
-for ((; index < seeds; ++index)); do simulate "$index"; done
+index=0 failures=()
+simulate_until $((seeds < early ? seeds : early))
+for ((round = 0; round < rounds; ++round)); do attempt torture "$round" || true; done
+simulate_until "$seeds"
+[ ${#failures[@]} = 0 ] || fail "${failures[0]}" "${#failures[@]} of $((seeds + rounds)) runs did not pass"
 echo "$seeds simulated runs and $rounds real runs conform"
 if [ "$seeds" -ge "$batch" ]; then
   cover

@@ -25,6 +25,15 @@ set_tests_properties(node_one_command_test PROPERTIES TIMEOUT 900 ENVIRONMENT KE
 kelpie_covers(node_one_command_test TARGETS kelpie-simulate kelpie-checker ONLY impl
   PATHS tests/node/one_command_test.py examples/node-checks/)
 
+add_test(NAME node_new_seeds_test
+  COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/new_seeds.sh ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} --seeds 3000)
+kelpie_make_nightly(node_new_seeds_test TIMEOUT 9000)
+kelpie_covers(node_new_seeds_test TARGETS kelpie-simulate kelpie-checker PATHS tests/node/new_seeds.sh examples/node-checks/)
+
+add_test(NAME node_rules_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/rules_test.py)
+set_tests_properties(node_rules_test PROPERTIES TIMEOUT 600 ENVIRONMENT KELPIE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+kelpie_covers(node_rules_test TARGETS kelpie-simulate kelpie-checker PATHS tests/node/rules_test.py)
+
 # Real nodes.
 kelpie_test_program(node_soak_tests)
 kelpie_test(node_soak_test SOURCES soak_test.cpp DEPENDS impl/torture impl/server)

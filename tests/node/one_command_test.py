@@ -33,6 +33,13 @@ class OneCommandTest(unittest.TestCase):
         self.assertNotIn("conforms to", done.stdout)
         self.assertRegex(done.stderr, "a specification rejects .*; replay: kelpie simulate --system node --seed")
 
+    def test_keep_going_prints_the_command_of_each_failure(self):
+        done = self.run_script("--bug deadline_from_reply --steps 300", "--keep-going", "--seeds", "3")
+        self.assertEqual(done.returncode, 1, done.stdout + done.stderr)
+        for seed in 1, 2, 3:
+            self.assertIn(f"replay: kelpie simulate --system node --seed {seed} ", done.stderr)
+        self.assertIn("3 of 3 runs did not pass", done.stderr)
+
     def test_a_disagreement_with_z3_ends_it(self):
         self.assertEqual(self.run_script("", "--seeds", "1").returncode, 0)
         done = self.run_script("", "--seeds", "1", disagrees="yes")
