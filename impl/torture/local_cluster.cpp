@@ -91,7 +91,8 @@ std::vector<std::string> LocalCluster::NetworkOptions(const std::string& node) c
   const std::string& first = options_.members.front();
   if (!options_.is_bare && !namespaces_) {
     add("--advertise", proxy_.AddressOf(nodes_.at(node).from_peers));
-    if (!etcd_ && node == first) return words;
+    // A node that has joined remembers the address.
+    if (!etcd_ && (node == first || std::filesystem::exists(DataPath(node) + "/join"))) return words;
     for (const Proxy::Link link : nodes_.at(node).to_store) add(etcd_ ? "--etcd" : "--join", proxy_.AddressOf(link));
     return words;
   }

@@ -6,6 +6,7 @@
 
 #include "impl/torture/call_patterns.h"
 #include "impl/torture/lost_files.h"
+#include "impl/torture/termination.h"
 #include "impl/torture/workload.h"
 
 namespace kelpie::torture {
@@ -29,6 +30,7 @@ std::vector<Nemesis::Fault> Nemesis::Faults(const LocalClusterOptions& options) 
   std::vector<Fault> faults = {{"kill", &Nemesis::KillOwner},
                                {"kill_primary", &Nemesis::KillPrimary},
                                {"restart", &Nemesis::RestartAtOnce},
+                               {"terminate", &Nemesis::Terminate},
                                {"kill_in_migration", &Nemesis::KillInMigration},
                                {"pause", &Nemesis::PauseOwner},
                                {"pause_primary", &Nemesis::PausePrimary},
@@ -98,6 +100,8 @@ bool Nemesis::KillUntilTakeover(const std::string& victim) {
   cluster_.Start(victim);
   return has_died;
 }
+
+bool Nemesis::Terminate() { return TerminateOwner(cluster_, book_, client_, PreparePrimary()); }
 
 bool Nemesis::RestartAtOnce() {
   const std::string victim = PrepareVictim();

@@ -49,6 +49,7 @@ class Nemesis {
   bool KillOwner();
   bool KillPrimary();
   bool RestartAtOnce();
+  bool Terminate();
   bool KillWithBacklog();
   bool AcceptInOutage();
   bool KillStore();

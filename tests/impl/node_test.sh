@@ -395,8 +395,8 @@ tortured() {
   grep -qF 'conforms to KelpieNodeOutside' run/outside.txt || fail "the tools' programs were not checked"
 }
 
-test_torture() { tortured embedded 31; }
-test_torture_etcd() { tortured etcd 27; }
+test_torture() { tortured embedded 32; }
+test_torture_etcd() { tortured etcd 28; }
 
 test_torture_bug() {
   expect 1 'KelpieOwnership violated' torture --minutes 0 --faults kill,pause --bug hasty_takeover --out run
