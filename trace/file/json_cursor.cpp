@@ -88,29 +88,22 @@ std::string JsonCursor::Excerpt() const {
   return "`" + std::string(piece.substr(0, valid)) + (from + valid < text_.size() ? "...`" : "`");
 }
 
-bool JsonCursor::EnterObject() {
-  if (Peek() != Kind::kObject) return FailType("an object");
-  if (++depth_ > depth_max_) {
-    return Fail({.kind = ErrorKind::kTooDeep,
-                 .position = at_,
-                 .message = "nesting is deeper than " + std::to_string(depth_max_) + ", the limit depth_max"});
-  }
+bool JsonCursor::FailDepth() {
+  return Fail({.kind = ErrorKind::kTooDeep,
+               .position = at_,
+               .message = "nesting is deeper than " + std::to_string(depth_max_) + ", the limit depth_max"});
+}
+
+bool JsonCursor::Enter() {
+  if (++depth_ > depth_max_) return FailDepth();
   ++at_;
   first_ = true;
   return true;
 }
 
-bool JsonCursor::EnterArray() {
-  if (Peek() != Kind::kArray) return FailType("an array");
-  if (++depth_ > depth_max_) {
-    return Fail({.kind = ErrorKind::kTooDeep,
-                 .position = at_,
-                 .message = "nesting is deeper than " + std::to_string(depth_max_) + ", the limit depth_max"});
-  }
-  ++at_;
-  first_ = true;
-  return true;
-}
+bool JsonCursor::EnterObject() { return Peek() == Kind::kObject ? Enter() : FailType("an object"); }
+
+bool JsonCursor::EnterArray() { return Peek() == Kind::kArray ? Enter() : FailType("an array"); }
 
 bool JsonCursor::Close(char bracket) {
   if (at_ >= text_.size() || text_[at_] != bracket) return false;
@@ -121,7 +114,19 @@ bool JsonCursor::Close(char bracket) {
 }
 
 bool JsonCursor::NextKey(std::string_view& key) {
-  if (failed_) return false;
+  if (failed_ || Close('}')) return false;
+  if (!first_ && !IsAt(at_, ',')) return NextAnyKey(key);
+  const std::size_t quote = first_ ? at_ : at_ + (IsAt(at_ + 1, ' ') ? 2 : 1);
+  const std::size_t end = EndOfPlainString(quote);
+  if (end == 0 || !IsAt(end, ':')) return NextAnyKey(key);
+  first_ = false;
+  token_ = quote;
+  at_ = end + 1;
+  key = {text_.data() + quote + 1, end - quote - 2};
+  return true;
+}
+
+bool JsonCursor::NextAnyKey(std::string_view& key) {
   SkipSpace();
   if (Close('}')) return false;
   if (!first_) {
@@ -206,7 +211,7 @@ bool JsonCursor::ReadNumber(std::string_view& text) {
     return end > first;
   };
   const auto pass = [&](std::string_view one_of) {
-    const bool is_there = end < text_.size() && one_of.find(text_[end]) != std::string_view::npos;
+    const bool is_there = end < text_.size() && std::ranges::count(one_of, text_[end]) > 0;
     end += is_there ? 1 : 0;
     return is_there;
   };

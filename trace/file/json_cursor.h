@@ -12,7 +12,9 @@
 // parser of it.
 #pragma once
 
+#include <bit>
 #include <cstdint>
+#include <cstring>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -51,7 +53,14 @@ class JsonCursor {
   bool NextElement();
 
   // The view is into the text, or into a buffer of the cursor until the next string is read.
-  bool ReadString(std::string_view& out);
+  bool ReadString(std::string_view& out) {
+    const std::size_t end = EndOfPlainString(at_);
+    if (end == 0) return ReadAnyString(out);
+    token_ = at_;
+    out = {text_.data() + at_ + 1, end - at_ - 2};
+    at_ = end;
+    return true;
+  }
   bool ReadBool(bool& out);
   // The digits as written, -?(0|[1-9][0-9]*). Fraction or exponent: kFloatValue, unless the number is whole (3.0) and
   // `allows_whole`.
@@ -90,7 +99,31 @@ class JsonCursor {
       ++at_;
     }
   }
-  void SkipPlain();
+  // The first byte from `at` on that is a quote, a backslash, a control character or not ASCII; or the end.
+  [[nodiscard, gnu::always_inline]] std::size_t SkipPlain(std::size_t at) const {
+    using Bytes [[gnu::vector_size(8)]] = signed char;
+    for (; std::endian::native == std::endian::little && at + sizeof(Bytes) <= text_.size(); at += sizeof(Bytes)) {
+      Bytes bytes = {};
+      std::memcpy(&bytes, text_.data() + at, sizeof bytes);
+      const auto marks = std::bit_cast<std::uint64_t>((bytes < ' ') | (bytes == '"') | (bytes == '\\'));
+      if (marks != 0) return at + static_cast<std::size_t>(std::countr_zero(marks)) / 8;
+    }
+    while (at < text_.size() && static_cast<signed char>(text_[at]) >= ' ' && text_[at] != '"' && text_[at] != '\\')
+      ++at;
+    return at;
+  }
+  [[nodiscard]] bool IsAt(std::size_t at, char c) const { return at < text_.size() && text_[at] == c; }
+  // The position behind a string of ASCII without escapes that begins at `quote`; 0 if there is none.
+  [[nodiscard, gnu::always_inline]] std::size_t EndOfPlainString(std::size_t quote) const {
+    if (failed_ || !IsAt(quote, '"')) return 0;
+    const std::size_t last = SkipPlain(quote + 1);
+    return IsAt(last, '"') ? last + 1 : 0;
+  }
+  // The general cases stand apart, so that the usual ones need no stack frame.
+  [[gnu::noinline]] bool ReadAnyString(std::string_view& out);
+  [[gnu::noinline]] bool NextAnyKey(std::string_view& key);
+  [[gnu::noinline]] bool FailDepth();
+  bool Enter();
   bool Syntax(std::string_view message, std::string_view expected);
   bool Close(char bracket);
   bool Literal(std::string_view word);

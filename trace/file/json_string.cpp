@@ -1,7 +1,4 @@
-// Strings of JsonCursor: plain text is passed over eight bytes at a time, escapes are written out.
-#include <bit>
-#include <cstring>
-
+// Strings of JsonCursor: their encoding is checked, and escapes are written out.
 #include "trace/file/json_cursor.h"
 #include "trace/file/log/log_text.h"
 #include "trace/file/log/utf16.h"
@@ -9,19 +6,11 @@
 
 namespace kelpie::trace::file {
 
-bool JsonCursor::ReadString(std::string_view& out) {
-  // Most callers have seen the quote already.
-  const bool is_at_quote = !failed_ && at_ < text_.size() && text_[at_] == '"';
-  if (!is_at_quote && Peek() != Kind::kString) return FailType("a string");
-  token_ = at_;
+bool JsonCursor::ReadAnyString(std::string_view& out) {
+  if (Peek() != Kind::kString) return FailType("a string");
   const std::size_t start = at_ + 1;
-  at_ = start;
+  at_ = SkipPlain(start);
   bool is_ascii = true;
-  SkipPlain();
-  if (at_ < text_.size() && text_[at_] == '"') [[likely]] {
-    out = {text_.data() + start, at_++ - start};
-    return true;
-  }
   for (; at_ < text_.size(); ++at_) {
     const auto c = static_cast<unsigned char>(text_[at_]);
     if (c == '"') {
@@ -43,27 +32,6 @@ bool JsonCursor::ReadString(std::string_view& out) {
     is_ascii = is_ascii && c < 0x80;
   }
   return Syntax("a string is not closed", "`\"`");
-}
-
-// Goes eight bytes at a time over text that is ASCII and needs no second look, and stops before
-// the byte that may.
-void JsonCursor::SkipPlain() {
-  constexpr std::uint64_t kOnes = 0x0101010101010101U;
-  constexpr std::uint64_t kHighs = 0x8080808080808080U;
-  const auto has_zero = [](std::uint64_t eight) { return (eight - kOnes) & ~eight & kHighs; };
-  std::uint64_t eight = 0;
-  while (text_.size() - at_ >= sizeof eight) {
-    std::memcpy(&eight, text_.data() + at_, sizeof eight);
-    const std::uint64_t is_control = (eight - kOnes * 0x20) & ~eight & kHighs;
-    const std::uint64_t is_quote = has_zero(eight ^ (kOnes * '"'));
-    const std::uint64_t is_backslash = has_zero(eight ^ (kOnes * '\\'));
-    if (const std::uint64_t marks = (eight & kHighs) | is_control | is_quote | is_backslash; marks != 0) {
-      // A borrow marks higher bytes only, so the lowest mark is right.
-      if constexpr (std::endian::native == std::endian::little) at_ += std::countr_zero(marks) / 8;
-      return;
-    }
-    at_ += sizeof eight;
-  }
 }
 
 bool JsonCursor::ReadEscapedString(std::size_t start, std::string_view& out) {

@@ -48,11 +48,12 @@ Severity SeverityOf(std::string_view word) {
 
 // "Error: ..." is an exception, and "error: ..." or "ERROR ..." a record.
 bool HasRecordPrefix(std::string_view line) {
+  if (FindLeadingStamp(line)) return true;
   const std::string_view rest = line.substr(line.starts_with('[') ? 1 : 0);
   const std::string_view word(rest.begin(), std::ranges::find_if_not(rest, IsCodeLetter));
   constexpr std::size_t kEpochDigits = 10;
   const bool is_epoch = word.size() >= kEpochDigits && std::ranges::all_of(word, IsCodeDigit);
-  return is_epoch || (SeverityOf(word) != Severity::kNone && !line.starts_with("Error:")) || FindLeadingStamp(line);
+  return is_epoch || (SeverityOf(word) != Severity::kNone && !line.starts_with("Error:"));
 }
 
 bool ReportsError(std::string_view record) {

@@ -1,6 +1,7 @@
 #include "trace/file/log/line_pairs.h"
 
 #include <algorithm>
+#include <array>
 #include <set>
 #include <span>
 #include <utility>
@@ -12,10 +13,19 @@ namespace kelpie::trace::file {
 
 namespace {
 
-bool IsWordEnd(char c) { return c == ' ' || c == '\t' || c == '\r' || c == '\n'; }
-bool IsOpeningBracket(char c) { return c == '(' || c == '[' || c == '{'; }
-bool IsClosingBracket(char c) { return c == ')' || c == ']' || c == '}'; }
-bool IsPrefixEnd(char c) { return c == ':' || c == ']' || c == '|'; }
+constexpr bool IsWordEnd(char c) { return c == ' ' || c == '\t' || c == '\r' || c == '\n'; }
+constexpr bool IsOpeningBracket(char c) { return c == '(' || c == '[' || c == '{'; }
+constexpr bool IsClosingBracket(char c) { return c == ')' || c == ']' || c == '}'; }
+constexpr bool IsPrefixEnd(char c) { return c == ':' || c == ']' || c == '|'; }
+
+constexpr auto kIsWordMark = [] {
+  std::array<bool, 256> marks{};
+  for (std::size_t byte = 0; byte < marks.size(); ++byte) {
+    const auto c = static_cast<char>(byte);
+    marks[byte] = IsWordEnd(c) || IsOpeningBracket(c) || IsClosingBracket(c) || IsPrefixEnd(c);
+  }
+  return marks;
+}();
 
 std::size_t LogKeySize(std::string_view text) {
   const auto begins = [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_' || c == '@'; };
@@ -122,6 +132,14 @@ void LinePairs::Step(Word& word) {
   at_ = is_object ? std::max(objects_[next_object_++].end, at_ + 1) : std::min(at_ + 1, line_.size());
 }
 
+bool LinePairs::SkipOrdinary() {
+  const std::size_t end = next_object_ < objects_.size() ? objects_[next_object_].begin : line_.size();
+  std::size_t at = at_;
+  while (at < end && !kIsWordMark[static_cast<unsigned char>(line_[at])]) ++at;
+  at_ = at;
+  return at < line_.size() && !IsWordEnd(line_[at]);
+}
+
 LinePairs::Word LinePairs::ReadWord() {
   Word word{.begin = at_, .key = PairKey(line_.substr(at_))};
   if (!word.key.empty()) {
@@ -129,7 +147,7 @@ LinePairs::Word LinePairs::ReadWord() {
     ReadValue(word);
   } else {
     // In text a pair may follow a bracket, as in lock{who=a}, or a prefix, as in INFO:root:who=a.
-    for (bool is_done = false; !is_done && at_ < line_.size() && !IsWordEnd(line_[at_]);) {
+    for (bool is_done = false; !is_done && SkipOrdinary();) {
       const std::size_t before = at_;
       Step(word);
       if (is_logfmt_ || at_ != before + 1) continue;
@@ -159,7 +177,7 @@ void LinePairs::ReadValue(Word& word) {
   const std::size_t bracketed =
       begin + std::max(BracketedSize(line_.substr(begin)), SingleQuotedSize(line_.substr(begin)));
   while (at_ < bracketed) Step(word);
-  for (std::size_t depth = 0; at_ < line_.size() && !IsWordEnd(line_[at_]);) {
+  for (std::size_t depth = 0; SkipOrdinary();) {
     const std::size_t before = at_;
     if (IsClosingBracket(line_[at_]) && depth == 0 && open_brackets_ > 0) break;
     Step(word);

@@ -54,6 +54,8 @@ class LinePairs {
   void DropSeparators();
   // Moves past one byte, or past the object that begins there.
   void Step(Word& word);
+  // Moves to the next object, blank, bracket or end of a prefix. False: the word has ended.
+  bool SkipOrdinary();
 
   std::string_view line_;
   std::vector<ObjectSpan> objects_;

@@ -34,7 +34,12 @@ std::vector<std::string_view> CutLineAt(std::string_view line, const std::vector
 std::vector<std::size_t> FindSecondStamps(std::string_view line) {
   constexpr std::size_t kFollowingBytes = 2;
   std::vector<std::size_t> cuts;
-  const std::optional<LeadingStamp> leading = std::ranges::count(line, ':') < 4 ? std::nullopt : FindLeadingStamp(line);
+  constexpr std::size_t kColonsMin = 4;  // of two times of day
+  for (std::size_t count = 0, at = 0; count < kColonsMin; ++count, ++at) {
+    at = line.find(':', at);
+    if (at == std::string_view::npos) return cuts;
+  }
+  const std::optional<LeadingStamp> leading = FindLeadingStamp(line);
   if (!leading || leading->end + kFollowingBytes > line.size()) return cuts;
   const std::string_view shape = line.substr(leading->begin, leading->end + kFollowingBytes - leading->begin);
   const std::size_t colon = shape.find(':');
@@ -56,6 +61,7 @@ std::vector<std::size_t> FindSecondStamps(std::string_view line) {
 LineSplit SplitAtRepeatedKeys(std::string_view line, const LinePairs& pairs) {
   constexpr std::size_t kKeysMax = 16;  // so many are faster without a set, and count as near to a repeated one
   std::vector<std::string_view> keys;
+  keys.reserve(kKeysMax);
   std::set<std::string_view> further_keys;
   const auto is_known = [&](std::string_view key) {
     return std::ranges::count(keys, key) > 0 || further_keys.contains(key);

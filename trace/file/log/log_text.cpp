@@ -47,6 +47,7 @@ void AppendAsUtf8(std::string_view text, std::string& out) {
 
 bool IsJsonNumber(std::string_view text) {
   if (text.empty() || (text[0] != '-' && (text[0] < '0' || text[0] > '9')) || text.back() <= ' ') return false;
+  if (text[0] != '0' && std::ranges::all_of(text, [](char c) { return c >= '0' && c <= '9'; })) return true;
   // The cursor would describe why an id or a date is no number.
   const auto is_foreign = [](char a, char b) {
     return b == '-' ? a != 'e' && a != 'E' : b > '9' && b != 'e' && b != 'E';

@@ -88,8 +88,8 @@ class StampParser {
   [[nodiscard]] std::size_t size() const { return at_; }
 
  private:
-  bool Take(std::string_view characters) {
-    const bool is_there = at_ < text_.size() && characters.find(text_[at_]) != std::string_view::npos;
+  [[gnu::always_inline]] bool Take(std::string_view characters) {
+    const bool is_there = at_ < text_.size() && std::ranges::find(characters, text_[at_]) != characters.end();
     at_ += is_there ? 1 : 0;
     return is_there;
   }
@@ -98,11 +98,14 @@ class StampParser {
     at_ += is_there ? word.size() : 0;
     return is_there;
   }
-  bool Number(std::size_t digits_min, std::size_t digits_max, int& number) {
-    const std::size_t begin = at_;
-    for (number = 0; at_ < text_.size() && at_ - begin < digits_max && IsStampDigit(text_[at_]); ++at_)
-      number = 10 * number + (text_[at_] - '0');
-    return at_ - begin >= digits_min;
+  [[gnu::always_inline]] bool Number(std::size_t digits_min, std::size_t digits_max, int& number) {
+    std::size_t size = 0;
+    int value = 0;
+    for (; size < digits_max && at_ + size < text_.size() && IsStampDigit(text_[at_ + size]); ++size)
+      value = 10 * value + (text_[at_ + size] - '0');
+    number = value;
+    at_ += size;
+    return size >= digits_min;
   }
   bool MonthName() {
     constexpr std::array<std::string_view, 12> kMonths = {"Jan", "Feb", "Mar", "Apr", "May", "Jun",
@@ -437,8 +440,9 @@ bool MayPrecedeStamp(std::string_view word, std::string_view rest) {
 
 // grep begins each line with the name of its file and perhaps its number, and no blank: app.log:12:2026-03-01 ...
 std::size_t SkipGrepPrefix(std::string_view line) {
+  if (IsStampDigit(line[0])) return 0;
   const std::size_t end = line.find_first_of(": \t=[{\"");
-  const bool is_file = end != std::string_view::npos && line[end] == ':' && !IsStampDigit(line[0]) &&
+  const bool is_file = end != std::string_view::npos && line[end] == ':' &&
                        line.substr(0, end).find_first_of("./") != std::string_view::npos;
   if (!is_file) return 0;
   const std::size_t number_end = std::min(line.find_first_not_of("0123456789", end + 1), line.size());
@@ -483,10 +487,8 @@ std::optional<std::size_t> ExtendToCell(const Event& row, std::string_view text,
   return std::nullopt;
 }
 
-std::optional<LeadingStamp> FindLeadingStampAs(std::string_view line, StampMeaning meaning) {
+std::optional<LeadingStamp> ParseLeadingStamp(std::string_view line, StampMeaning meaning) {
   constexpr int kWordsMax = 4;
-  constexpr std::size_t kBytesMax = 128;
-  line = line.substr(0, kBytesMax);
   if (line.find(':') == std::string_view::npos) return std::nullopt;
   std::size_t at = line.starts_with('<') ? line.find('>') + 1 : SkipGrepPrefix(line);
   std::string_view word;
@@ -505,6 +507,24 @@ std::optional<LeadingStamp> FindLeadingStampAs(std::string_view line, StampMeani
     if (!MayPrecedeStamp(word, line.substr(at))) break;
   }
   return std::nullopt;
+}
+
+// Several stages of the reader ask about the same line in turn, so each thread keeps its last answer.
+std::optional<LeadingStamp> FindLeadingStampAs(std::string_view line, StampMeaning meaning) {
+  struct Answer {
+    std::array<char, 128> head = {};  // a stamp is sought in these bytes only
+    std::size_t size = 0;
+    StampMeaning meaning;
+    std::optional<LeadingStamp> stamp;
+  };
+  thread_local Answer last;
+  line = line.substr(0, last.head.size());
+  if (meaning != last.meaning || line != std::string_view(last.head.data(), last.size)) {
+    last.stamp = ParseLeadingStamp(line, meaning);
+    last.size = line.copy(last.head.data(), line.size());
+    last.meaning = meaning;
+  }
+  return last.stamp;
 }
 
 std::int64_t TimeInCycle(std::int64_t difference, std::int64_t period) {
