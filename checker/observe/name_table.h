@@ -84,6 +84,7 @@ class NameTable {
     return at;
   }
   [[nodiscard, gnu::noinline]] const Meaning* FindLong(std::string_view text) const {
+    if (long_.empty()) return nullptr;
     const auto known = long_.find(text);
     return known == long_.end() ? nullptr : &known->second;
   }

@@ -31,6 +31,7 @@ class TextPattern {
 
   // Why the pattern does not compile; empty if it does. The searches require that it does.
   [[nodiscard]] const std::string& error() const;
+  [[nodiscard]] bool is_literal() const { return is_literal_; }
   [[nodiscard]] bool OccursIn(std::string_view text) const;
   // The groups of the leftmost match, as parts of `text`; none if there is no match. An unused group is empty.
   [[nodiscard]] std::vector<std::string_view> Captures(std::string_view text) const;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "checker/eval/modules/text_pattern.h"
 #include "checker/observe/audit/field_reads.h"
 #include "checker/observe/mapping/candidate_ranking.h"
 #include "checker/observe/mapping/formula_causes.h"
@@ -140,6 +141,13 @@ const MappedStates::Known& MappedStates::KnownOf(ExprId expr) {
     eval::Result<Value> value = evaluator_.Evaluate(expr);
     if (value.ok()) known.literal = std::move(value.value());
   }
+  const Expr& e = module_->expr(expr);
+  if (!IsBuiltin(e, Builtin::kMatches) || module_->Replaces(e.builtin, e.is_instanced) != nullptr) return known;
+  const std::optional<FieldPath>& field = KnownOf(e.operands[0]).uses->path;
+  const Value& text = KnownOf(e.operands[1]).literal;
+  if (!evaluator_.uses_caches() || !field || text.kind() != eval::ValueKind::kString) return known;
+  const eval::TextPattern& pattern = eval::TextPattern::Of(text.symbol().text());
+  if (pattern.is_literal() && pattern.error().empty()) known.search = {&*field, text.symbol().text()};
   return known;
 }
 
@@ -330,6 +338,10 @@ std::optional<eval::Result<bool>> MappedStates::Decide(ExprId expr, const State&
     if (left != nullptr && right != nullptr && (IsEquation(e) || right->is_set()))
       return Compare(expr, IsEquation(e), *left, *right) == IsPositive(e);
     if (IsEquation(e) && left == nullptr && KnownOf(e.operands[0]).uses->path) return std::nullopt;
+  } else if (const TextSearch search = TextSearchOf(expr); search.field != nullptr) {
+    const Value* const value = search.field->In(EventOf(frame));
+    if (value != nullptr && value->kind() == eval::ValueKind::kString)
+      return value->symbol().text().find(search.text) != std::string::npos;
   }
   eval::Result<bool> holds = evaluator_.Holds(expr, &frame, &frame);
   if (!holds.ok()) holds = CompareAnyKinds(expr, frame, holds.error());

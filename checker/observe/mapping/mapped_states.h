@@ -11,6 +11,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -35,6 +36,11 @@ class MappedStates {
     const FieldPath* field = nullptr;
     std::vector<eval::Value> values;
     bool is_negated = false;
+  };
+  // A condition Matches(event.f, "text") whose pattern matches only itself.
+  struct TextSearch {
+    const FieldPath* field = nullptr;  // null: the condition has another form
+    std::string_view text;
   };
   // The first time that the operands of a condition are equal, or differ only in kind, as 7 and "007" do.
   struct Comparison {
@@ -79,6 +85,7 @@ class MappedStates {
   // The same in three-valued logic, for conditions joined by /\, \/ and ~. Nothing: it is unknown, or an error.
   [[nodiscard]] std::optional<bool> DecideWhole(ExprId expr, const eval::State& frame);
   [[nodiscard]] std::optional<FieldTest> FieldTestOf(ExprId condition);
+  [[nodiscard]] TextSearch TextSearchOf(ExprId condition) { return KnownOf(condition).search; }
   [[nodiscard]] bool has_comparisons() const { return !comparisons_.empty(); }
   [[nodiscard]] std::vector<Comparison> TakeComparisons() { return std::exchange(comparisons_, {}); }
   // From now on a value or a false formula that depends on a null is an error, unless the mapping has a value for null.
@@ -104,6 +111,7 @@ class MappedStates {
   struct Known {
     const Uses* uses = nullptr;
     eval::Value literal = eval::Value::Unset();
+    TextSearch search;
     bool was_equal = false;  // these two: as a Comparison has said
     bool was_nearly_equal = false;
   };

@@ -12,11 +12,9 @@ namespace kelpie::observe {
 
 namespace {
 
-constexpr std::string_view kDecimalDigits = "0123456789";
-
 bool IsPlainInteger(std::string_view text) {
   const std::string_view digits = text.substr(text.starts_with('-') ? 1 : 0);
-  return !digits.empty() && digits.find_first_not_of(kDecimalDigits) == std::string_view::npos &&
+  return !digits.empty() && std::ranges::all_of(digits, [](char c) { return c >= '0' && c <= '9'; }) &&
          (digits.front() != '0' || text == "0");
 }
 
