@@ -52,7 +52,7 @@ set(kelpie_hot_state_sources
 # -O2, with the inlining of the above: what reads, orders or maps every event.
 set(kelpie_hot_event_sources
   "trace/(file|order)/.*"
-  "checker/entities/(entity_(checker|line|table)|lifecycle|line_router|storage/state_codec|time/(tick_action|timekeeper)|worker)"
+  "checker/entities/(entity_(checker|line|table)|lifecycle|line_router|parked_groups|storage/state_codec|time/(tick_action|timekeeper)|worker)"
   "checker/symbolic/(confirm|guard_solver|step_walker.*|sym_.*|term)"
   "checker/observe/([^/]*|(mapping|types)/.*|audit/(mapping_audit|similar_lines|unread_fields))")
 # -O2: the search for cycles, and what runs for every step of the reference system.

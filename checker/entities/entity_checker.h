@@ -73,6 +73,7 @@ class EntityChecker {
   // Sets `guards` and `truths`, for --coverage. It ends the checks.
   void ReportConditions(refine::CheckResult& result);
 
+  [[nodiscard]] bool has_hidden_steps() const { return steps_.has_hidden_steps(); }
   [[nodiscard]] EntitySide& side() { return side_; }
   [[nodiscard]] refine::Stepper& stepper() { return *side_.stepper(); }
   [[nodiscard]] const driver::LineDoubts& line_doubts() { return side_.spec().mapper->line_doubts(); }

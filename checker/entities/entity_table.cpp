@@ -156,6 +156,7 @@ void EntityTable::Clear(Entry& entry) {
   }
   if (slot.parked != nullptr && --slot.parked->second.count == 0)
     (slot.parked->second.has_timers ? parked_with_timers_ : parked_).erase(PlaceOf(*slot.parked));
+  if (slot.parked != nullptr) slot.own_state.reset();
   slot.parked = nullptr;
 }
 
@@ -184,6 +185,22 @@ std::vector<EntityTable::ParkedStates::value_type*> EntityTable::AllParked() {
   all.reserve(parked_.size());
   for (ParkedStates::value_type& parked : parked_) all.push_back(&parked);
   return all;
+}
+
+void EntityTable::Regroup(const std::function<void(Entry&, const ParkedStates::value_type&)>& park) {
+  const ParkedStates dissolved = std::exchange(parked_, {});
+  for (std::size_t partition = 0; partition < kPartitionCount; ++partition) {
+    for (Entry* const entry : EntriesOf(partition)) {
+      ParkedStates::value_type*& group = entry->second.parked;
+      if (group != nullptr && !group->second.has_timers) park(*entry, *std::exchange(group, nullptr));
+    }
+  }
+}
+
+std::size_t EntityTable::size() const {
+  std::size_t count = 0;
+  for (const Partition& partition : partitions_) count += partition.size;
+  return count;
 }
 
 // The node keeps its address, so the slots need not be visited.

@@ -12,6 +12,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -90,6 +91,8 @@ class EntityTable {
     std::uint16_t cause = 0;  // of a failed entity, as FailedEntities numbers it
     std::uint8_t partition = 0;
     bool is_due = false;  // the caller holds a pointer to the entry, so it is not forgotten
+    // Of a parked entity whose group lacks some of its variables (parked_groups.h).
+    std::unique_ptr<std::string> own_state = {};
 
     [[nodiscard]] bool has_failed() const { return !live && parked == nullptr; }
   };
@@ -114,8 +117,11 @@ class EntityTable {
   [[nodiscard]] std::vector<Entry*> Surplus(std::size_t partition) const;
 
   [[nodiscard]] std::vector<Entry*> LiveEntries() const;
-  // Of the entities without a timer.
+  // Of the entities without a timer. Equal ones are adjacent.
   [[nodiscard]] std::vector<ParkedStates::value_type*> AllParked();
+  // Dissolves these groups. `park` gets each entity with the group that it had, and must park it again.
+  void Regroup(const std::function<void(Entry&, const ParkedStates::value_type&)>& park);
+  [[nodiscard]] std::size_t size() const;
   // For all entities that share it.
   void ReplaceParked(ParkedStates::value_type& parked, std::string bytes);
   [[nodiscard]] std::vector<Entry*> EntriesOf(std::size_t partition) const;

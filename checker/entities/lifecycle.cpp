@@ -18,24 +18,6 @@ bool HasListedOrigin(const Entity& entity) {
   return !entity.other && !entity.kept.origin.is_entity_start() && !HasRegions(entity.kept.origin.states);
 }
 
-// Requires: it keeps no lines.
-std::string ParkedBytes(const Entity& entity) {
-  std::string bytes;
-  ByteWriter io(bytes);
-  io(entity.kept.origin, entity.other, entity.is_assumed, entity.is_done);
-  if (!entity.counted_hidden.empty()) io(entity.counted_hidden);
-  return bytes;
-}
-
-Entity FromParkedBytes(std::string_view bytes, refine::Stepper& stepper) {
-  Entity entity;
-  ByteReader io(bytes);
-  io(entity.kept.origin, entity.other, entity.is_assumed, entity.is_done);
-  if (!io.is_at_end()) io(entity.counted_hidden);
-  entity.frontier = DecodeFrontier(entity.kept.origin.states, stepper);
-  return entity;
-}
-
 // Of the kept lines up to the failed one. A line that may precede any of them may explain the failure.
 std::int64_t LatestTimeUntil(const Failure& failure) {
   std::int64_t latest_ns = failure.time_ns;
@@ -124,6 +106,7 @@ bool Lifecycle::AdvanceParked(const EntityLine& line, EntityTable::ParkedStates:
 }
 
 void Lifecycle::AdvanceGroups(const EntityLine& line, std::vector<Entry*>& takers) {
+  groups_.PrepareForLine();
   bool is_any_marked = false;
   for (EntityTable::ParkedStates::value_type* const parked : table_.AllParked()) {
     parked->second.is_marked = !AdvanceParked(line, *parked);
@@ -186,14 +169,14 @@ bool Lifecycle::DropLines(Entry& entry, Cost cost) {
 }
 
 void Lifecycle::Park(Entry& entry) {
-  const Entity& entity = *entry.second.live;
+  Entity& entity = *entry.second.live;
   entry.second.line_count = entity.kept.earlier_count;
   time_.PutToSleep(entry);
-  table_.Park(entry, ParkedBytes(entity), entity.is_done);
+  groups_.Park(entry, entity);
 }
 
 Entity& Lifecycle::Revive(Entry& entry) {
-  Entity entity = FromParkedBytes(entry.second.parked->first, checker_.stepper());
+  Entity entity = groups_.EntityOf(entry);
   entity.kept.earlier_count = entry.second.line_count;
   entity.dropped = entry.second.times;
   Entity& revived = table_.MakeLive(entry, std::move(entity));

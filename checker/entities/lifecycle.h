@@ -14,6 +14,7 @@
 
 #include "checker/entities/entity_checker.h"
 #include "checker/entities/failed_entities.h"
+#include "checker/entities/parked_groups.h"
 #include "checker/entities/time/timekeeper.h"
 
 namespace kelpie::entities {
@@ -63,6 +64,7 @@ class Lifecycle {
   // The same, for a line that may be concurrent with one which the entity has taken in its group.
   void ReviveFor(const EntityLine& line, Entry& entry);
 
+  [[nodiscard]] ParkedGroups& groups() { return groups_; }
   [[nodiscard]] FailedEntities& failed() { return failed_; }
   [[nodiscard]] std::deque<Leftover>& leftovers() { return leftovers_; }
 
@@ -87,6 +89,7 @@ class Lifecycle {
   std::deque<Due> due_;
   FailedEntities failed_{setup_.entities};
   std::deque<Leftover> leftovers_;
+  ParkedGroups groups_{checker_, table_};
 };
 
 }  // namespace kelpie::entities

@@ -332,6 +332,7 @@ Tally Worker::Counts() {
 std::string Worker::Save() {
   std::string bytes;
   ByteWriter io(bytes);
+  life_.groups().ShareAll();
   unborn_.Save(io);
   io(progress_.shared_times, progress_.now_ns, progress_.index);
   for (std::size_t partition = number_; partition < kPartitionCount; partition += count_)

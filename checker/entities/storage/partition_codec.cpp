@@ -5,6 +5,7 @@
 #include <string_view>
 #include <utility>
 
+#include "checker/base/assert.h"
 #include "checker/entities/storage/state_codec.h"
 
 namespace kelpie::entities {
@@ -16,6 +17,7 @@ void SavePartition(EntityTable& table, std::size_t partition, refine::Stepper& s
   io(partition, table.forgotten(partition), entries.size());
   for (const Entry* const entry : entries) {
     const auto& [key, slot] = *entry;
+    KELPIE_ASSERT(!slot.own_state, "a group that is saved has the whole states of its entities");
     io(key, slot.times, slot.last, slot.line_count, slot.is_due, slot.live != nullptr, slot.parked != nullptr);
     if (slot.live) io(*slot.live, EncodeStatesOf(*slot.live, stepper));
     if (slot.parked != nullptr) io(slot.parked->first, slot.parked->second.is_done);
