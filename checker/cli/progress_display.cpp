@@ -72,7 +72,7 @@ class ProgressDisplay::Line {
   std::size_t size_ = 0;
 };
 
-// Where the searches of one trace are stuck. Any thread may write it, and a signal handler may read it.
+// Where the searches of one trace are stuck or slow. Any thread may write it, and a signal handler may read it.
 class ProgressDisplay::Stall {
  public:
   Stall() = default;
@@ -118,10 +118,13 @@ ProgressDisplay::ProgressDisplay(const std::vector<std::string>& traces, Mode mo
     : traces_(traces),
       progress_(traces.size()),
       stalls_(traces.size()),
+      slow_formulas_(traces.size()),
       next_line_seconds_(mode == Mode::kAll ? CpuSeconds() + kFirstLineSeconds : INT64_MAX) {
   for (std::size_t i = 0; i < traces.size(); ++i)
     progress_[i].on_stuck = [this, i](const std::string& text, bool is_due) { NoteStall(i, text, is_due); };
   if (mode == Mode::kNotices) return;
+  for (std::size_t i = 0; i < traces.size(); ++i)
+    progress_[i].on_slow = [this, i](const std::string& place) { slow_formulas_[i].Set(place, false); };
   constexpr std::uint64_t kIntervalMs = 1'000;
   ticker_ = std::make_unique<os::Ticker>(kIntervalMs, [this] { Draw(); });
   active_display = this;
@@ -170,6 +173,8 @@ void ProgressDisplay::Describe(Line& line) const {
     case Phase::kRepairs: line << "violated; searching for repairs"; break;
     default: line << "no event checked yet"; break;
   }
+  if (const std::string_view place = slow_formulas_[index].text(); !place.empty())
+    line << "; slow formula at " << place;
 }
 
 std::string ProgressDisplay::Describe() const {

@@ -72,7 +72,8 @@ class ProgressDisplay {
 
   const std::vector<std::string>& traces_;
   std::vector<refine::SearchProgress> progress_;
-  std::vector<Stall> stalls_;  // by trace
+  std::vector<Stall> stalls_;         // by trace
+  std::vector<Stall> slow_formulas_;  // by trace
   StatusLine status_;
   std::atomic<bool> has_notice_ = false;
   std::int64_t next_line_seconds_;  // of CPU time: without a terminal, the status is printed then

@@ -9,7 +9,7 @@ kelpie_room(checker/eval
     expr/decided_loop.cpp expr/differing_keys.cpp expr/set_operations.cpp expr/sets.cpp
     cache/expression_cache.cpp cache/expression_shape.cpp cache/loop_cache.cpp cache/operator_cache.cpp
     cache/affected_elements.cpp cache/element_index.cpp cache/input_finder.cpp cache/interval_cache.cpp
-    cache/loop_reads.cpp cache/loop_table.cpp cache/result_table.cpp
+    cache/loop_reads.cpp cache/loop_selection.cpp cache/loop_table.cpp cache/result_table.cpp cache/witness_table.cpp
     action/assignments.cpp action/claimed_action.cpp action/group_planner.cpp action/miss.cpp action/path_reads.cpp action/reads.cpp
     action/conjunct_explainer.cpp action/part_collector.cpp action/successor_generator.cpp
     analysis/code_footprint.cpp analysis/code_places.cpp analysis/comparisons.cpp analysis/frame_conditions.cpp

@@ -11,15 +11,32 @@ std::size_t StepIndexOf(DefinitionId action) { return action.is_valid() ? std::s
 
 }  // namespace
 
-const FormulaCosts::Cost* FormulaCosts::Dominant(double seconds) const {
+const FormulaCosts::Cost* FormulaCosts::Dominant(double seconds) const { return DominantAt(seconds, 0); }
+
+const FormulaCosts::Cost* FormulaCosts::DominantAt(double seconds, double now) const {
+  const auto spent = [now](const Cost& cost) {
+    return cost.seconds + (cost.is_open ? std::max(0.0, now - cost.opened_at) : 0);
+  };
   double most = 0;
-  for (const auto& [expression, cost] : costs_) most = std::max(most, cost.seconds);
+  for (const auto& [expression, cost] : costs_) most = std::max(most, spent(cost));
   const double least = std::max(most / 2, seconds / 5);
   const Cost* innermost = nullptr;
   for (const auto& [expression, cost] : costs_) {
-    if (cost.seconds > least && (innermost == nullptr || cost.seconds < innermost->seconds)) innermost = &cost;
+    if (spent(cost) > least && (innermost == nullptr || spent(cost) < spent(*innermost))) innermost = &cost;
   }
   return innermost;
+}
+
+void FormulaCosts::Listen(std::function<void(const Cost*)> listener) {
+  listener_ = std::move(listener);
+  notified_at_ = listening_since_ = read_seconds_();
+}
+
+void FormulaCosts::Notify(double now) const {
+  constexpr double kIntervalSeconds = 2;
+  if (!listener_ || now < notified_at_ + kIntervalSeconds) return;
+  notified_at_ = now;
+  listener_(DominantAt(now - listening_since_, now));
 }
 
 CostScope::CostScope(FormulaCosts* costs, const program::Program& program, ExprId guard) {
@@ -88,12 +105,16 @@ void CostScope::Begin(Interpreter& in, NodeId id, std::size_t size) {
 }
 
 bool CostScope::Open(const FormulaCosts& costs, FormulaCosts::Cost& cost, const tla::Span& span) {
-  if (std::exchange(cost.is_open, true)) return false;
+  if (std::exchange(cost.is_open, true)) {
+    if (costs.listener_) costs.Notify(costs.read_seconds_());
+    return false;
+  }
   cost.span = span;
   ++cost.evaluation_count;
   cost_ = &cost;
   read_seconds_ = costs.read_seconds_;
-  begin_seconds_ = read_seconds_();
+  cost.opened_at = begin_seconds_ = read_seconds_();
+  costs.Notify(begin_seconds_);
   return true;
 }
 

@@ -10,6 +10,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <tuple>
 #include <utility>
@@ -32,6 +33,7 @@ class FormulaCosts {
     std::uint64_t size_max = 0;
     bool is_open = false;             // it is being evaluated
     std::uint64_t untimed_count = 0;  // of the evaluations
+    double opened_at = 0;
   };
 
   // `read_seconds` reads a clock that does not go back.
@@ -41,15 +43,24 @@ class FormulaCosts {
 
   // The innermost formula with over a fifth of so many seconds, and over half the time of the slowest. Null: none.
   [[nodiscard]] const Cost* Dominant(double seconds) const;
+  // From now on `listener` gets the dominant formula, or null, about every two seconds while formulas are timed.
+  void Listen(std::function<void(const Cost*)> listener);
 
  private:
   friend class CostScope;
+  void Notify(double now) const;
+  // The evaluations that are under way count up to `now`.
+  [[nodiscard]] const Cost* DominantAt(double seconds, double now) const;
+
   double (*read_seconds_)();
   enum class Subject : std::uint8_t { kLoop, kGuard, kAction, kSteps, kProperty };
   std::map<std::tuple<const program::Program*, Subject, std::uint32_t>, Cost> costs_;  // by expression or definition
   // The entries of kSteps, which each step needs, for the first program: that of Next, and then by action.
   const program::Program* stepping_program_ = nullptr;
   std::vector<Cost*> step_costs_;
+  std::function<void(const Cost*)> listener_;
+  double listening_since_ = 0;
+  mutable double notified_at_ = 0;
 };
 
 // Counts its own lifetime for a node.

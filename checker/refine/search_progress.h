@@ -28,6 +28,8 @@ class SearchProgress {
   // Set before the check, and called on its threads. `text` says where the searches are stuck, and is empty when they
   // have got further. `is_due`: they have been stuck for about two seconds of counted work.
   std::function<void(const std::string& text, bool is_due)> on_stuck;
+  // The same for the formula that takes most of the time. `place` is its file and line, and is empty if there is none.
+  std::function<void(const std::string& place)> on_slow;
 
  private:
   std::atomic<Phase> phase_ = Phase::kWaiting;

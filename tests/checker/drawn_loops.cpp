@@ -183,6 +183,69 @@ std::string DrawnFormulas::BagSum() {
   return "(" + sum + ")" + sign() + second;
 }
 
+// Requires: two variables are bound.
+std::string DrawnFormulas::Guards(int depth) {
+  if (depth > 0) {
+    const std::string left = Guards(depth - 1);
+    const std::string right = Guards(static_cast<int>(choices_.Below(2)) * (depth - 1));
+    if (choices_.Below(8) == 0) return "(IF " + Guards(0) + " THEN " + left + " ELSE " + right + ")";
+    return "(" + left + OneOf({" /\\ ", " /\\ ", " /\\ ", " /\\ ~", " \\/ ", " \\/ ", " => "}) + right + ")";
+  }
+  if (choices_.Below(2) == 0) std::swap(bound_[0], bound_[1]);
+  const Bound& a = bound_[0];
+  const Bound& b = bound_[1];
+  return "(" +
+         OneOf({Atom(), Atom(), Atom(), a.record + ".v = 1", a.integer + " \\notin T",
+                a.integer + OneOf({" # ", " # ", " < "}) + b.integer,
+                a.integer + OneOf({" \\notin {k, " + b.integer + "}", " \\in g[" + b.record + ".type]"})}) +
+         ")";
+}
+
+std::string DrawnFormulas::Guarded() {
+  const Bound own = Bind();
+  const std::string set = "(" + own.binder.substr(own.binder.find("\\in") + 3) + ")";
+  const bool has_records = own.record == own.name;
+  const bool is_pair = choices_.Below(3) == 0;
+  bound_ = {is_pair && has_records ? Bound{"", "t", "t.id", "t"} : Bound{"", "t", "t", "At(f, t)"}, own};
+  const std::string guards = Guards(2);
+  const std::string rest = Guards(0);
+  bound_.clear();
+  const std::string others = own.name + " \\in " + set + " \\ {t}";
+  if (is_pair) {
+    const std::string both = OneOf({"t, " + own.binder, "t \\in " + set + " : \\A " + others});
+    return "\\A " + both + " : " + OneOf({"t # " + own.name + " /\\ ", ""}) + guards + " => " + rest;
+  }
+  const std::string loop = (has_records ? own.binder : OneOf({own.binder, others})) + " : " + guards;
+  const std::string value = OneOf({"\\E " + loop, "\\A " + loop + " => " + rest, "{" + loop + "}", "CHOOSE " + loop});
+  return "{<<t, (" + value + ")>> : t \\in " + OneOf({"{k}", "{1, 2}", "{At(q, k).id}"}) + "}";
+}
+
+std::string DrawnFormulas::Witnessed() {
+  const Bound outer = Bind();
+  const Bound inner = Bind();
+  bound_ = {outer, inner};
+  const std::string test = OneOf(
+      {Guards(0), Guards(1), inner.integer + " >= " + outer.integer, inner.record + ".v = " + outer.record + ".v"});
+  bound_.clear();
+  const std::string exists = "(\\E " + inner.binder + " : " + test + ")";
+  const std::string other =
+      OneOf({outer.record + ".v = 1", outer.integer + " \\in T", "{" + outer.integer + "} \\subseteq S"});
+  return "\\A " + outer.binder + " : " +
+         OneOf({exists, other + " => " + exists, exists + " \\/ " + other, other + " \\/ " + exists,
+                exists + " => " + other, "IF " + other + " THEN " + exists + " ELSE ~" + exists,
+                "\\E w \\in DOMAIN g : \\A z \\in 0..1 : " + outer.integer + " + z \\in g[w] \\/ " + exists});
+}
+
+std::string DrawnFormulas::ActionWithBranches() {
+  const Bound own = Bind();
+  bound_ = {{"", "t", "t", "At(f, t)"}, own};
+  const std::string first = Guards(1);
+  const std::string second = Guards(1);
+  bound_.clear();
+  return "\\E t \\in {1, k}, " + own.binder + " : ((" + first + " /\\ k' = " + own.integer + ") \\/ (" + second +
+         " /\\ k' = <<t, " + own.integer + ">>)) /\\ UNCHANGED <<S, T, M, f, q, r, g, h>>";
+}
+
 std::string DrawnFormulas::Formula() {
   const std::uint64_t form = choices_.Below(3);
   return form == 0 ? Quantifier() : form == 1 ? Loop() : Operation();

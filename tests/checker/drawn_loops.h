@@ -41,8 +41,13 @@ Counts == [key \in DOMAIN f |-> f[key].v + 1]
   [[nodiscard]] std::string Dependencies();
   // A large function, which is mostly a bag, with a small bag added or subtracted.
   [[nodiscard]] std::string BagSum();
-  // It changes only k.
+  // A loop with a parameter or over pairs, whose guards stand in any order and in disjunctions.
+  [[nodiscard]] std::string Guarded();
+  // A \A that an inner \E mostly makes true.
+  [[nodiscard]] std::string Witnessed();
+  // These change only k.
   [[nodiscard]] std::string Action();
+  [[nodiscard]] std::string ActionWithBranches();
 
  private:
   // A bound variable, by the integer and the record that it gives.
@@ -60,6 +65,7 @@ Counts == [key \in DOMAIN f |-> f[key].v + 1]
   [[nodiscard]] std::string IntegerSet();
   [[nodiscard]] std::string Atom();
   [[nodiscard]] std::string Conjunction();
+  [[nodiscard]] std::string Guards(int depth);
   [[nodiscard]] std::string Quantifier();
   [[nodiscard]] std::string Loop();
   [[nodiscard]] std::string Operation();

@@ -224,6 +224,37 @@ TEST_F(LoopCacheTest, AnOrderOrASecondKeySelectsFewMessages) {
   }
 }
 
+// Each step opens the next row of `bag`, closes the one before it, and adds that one to `msgs`.
+TEST_F(LoopCacheTest, GuardsInAnyOrderAndWitnessesTakeLinearWork) {
+  const auto work_of = [&](std::int64_t count) {
+    Evaluator evaluator(program_, {}, AlongBehaviors({}));
+    const ExprId body = program_->Body(program_->spec->FindDefinition("E0").value_or(DefinitionId()));
+    const Value rows = Value::Sequence(std::vector(static_cast<std::size_t>(count), Value::Int(0)));
+    State state = {rows.Domain(), Value::SetFromSorted({}), rows, Value()};
+    for (std::int64_t row = 2; row <= count; ++row) {
+      const State before = state;
+      state[kMsgs] = state[kMsgs].WithElement(Value::Int(row - 1));
+      state[2] = state[2].With(Value::Int(row - 1), Value::Int(2)).With(Value::Int(row), Value::Int(1));
+      state[3] = Value::Int(row);
+      EXPECT_FALSE(evaluator.FirstFalse({&body, 1}, state, row > 2 ? &before : nullptr).value());
+    }
+    return evaluator.asked_count();
+  };
+  for (const char* formula : {R"(\E t \in {k} : ~\E u \in log \ {t} : bag[u] = 1)",
+                              R"(\E t \in {k} : \A u \in log : u \notin {t, 0} /\ bag[u] = 1 => u * t < 0)",
+                              R"(\E t \in {k} : ~\E u \in log : (bag[u] = 1 /\ u # t) \/ (bag[u] = 2 /\ u > t))",
+                              R"(\E t \in {k} : {u \in msgs : u >= t} = {})",
+                              R"(\A a, b \in log : a # b /\ bag[a] = 1 /\ bag[b] = 1 => a * b < k)",
+                              R"(\A a \in log : \A b \in log \ {a} : ~(bag[a] = 1 /\ bag[b] = 1))",
+                              R"(\A t \in log : bag[t] = 2 => \E u \in msgs : u % 7 = t % 7 \/ bag[u] > t)",
+                              R"(\E t \in {k} : {u \in <<msgs, log>>[bag[t]] : u >= t} = {})",
+                              R"(ENABLED \E u \in log : bag[u] > 0 /\ u \notin msgs /\ k' = u)"}) {
+    Load({formula}, "FALSE");
+    ASSERT_NE(program_, nullptr);
+    EXPECT_LT(work_of(1200), 5 * work_of(600) / 2) << formula;
+  }
+}
+
 // Each step moves a number from `bag` to `msgs`, and puts the next one into `bag`.
 TEST_F(LoopCacheTest, AMemberThatMovesWithinAUnionAffectsNoElement) {
   constexpr std::int64_t kStepCount = 1000;
@@ -392,6 +423,20 @@ TEST_F(LoopCacheTest, AFormulaIsDominantWithOverAFifthOfTheTime) {
   ASSERT_NE(cost, nullptr);
   EXPECT_EQ(cost->evaluation_count, 2U);
   EXPECT_EQ(cost->size_max, 200U);
+}
+
+TEST_F(LoopCacheTest, AListenerHearsOfASlowFormulaBeforeItsFirstEvaluationEnds) {
+  Load({R"(\A i, j \in 1..200 : i + j > k)"}, "FALSE");
+  ASSERT_NE(program_, nullptr);
+  const auto costs = std::make_shared<FormulaCosts>([] {
+    static double now = 0;
+    return ++now;
+  });
+  std::uint64_t size = 0;
+  costs->Listen([&](const FormulaCosts::Cost* cost) { size = cost != nullptr ? cost->size_max : 0; });
+  Evaluator evaluator(program_, {}, {.costs = costs});
+  ValuesIn(evaluator, InitialState(evaluator));
+  EXPECT_EQ(size, 200U);
 }
 
 }  // namespace

@@ -57,6 +57,31 @@ class Threads(EvidenceTest):
         self.assertEqual(self.verdicts(0, "Rows", "Open", "Count"), ["conforms"] * 3)
 
 
+class Receives(EvidenceTest):
+    SPECIFICATION = r"""---- MODULE S ----
+EXTENDS Integers
+VARIABLES jobs, done
+Init == jobs = [id : 1..200] /\ done = {}
+Either(A, B) == A \/ B
+Finish(m) == done' = done \cup {m.id} /\ UNCHANGED jobs
+Work(m) == Either(m.id % 2 = 0 /\ m.id \notin done /\ Finish(m), m.id % 2 = 1 /\ m.id \notin done /\ Finish(m))
+Redo(m) == m.id \in done /\ done' = done \ {m.id} /\ UNCHANGED jobs
+Next == \E m \in jobs : m.id > 0 /\ (Work(m) \/ Redo(m))
+===="""
+
+    def test_a_claim_finds_its_message_among_the_disjuncts_as_without_caches(self):
+        def step(action, op, i):
+            return {"action": action, "updates": [{"path": ["done"], "op": op, "value": i}]}
+        events = [step("Work", "add", i) for i in range(1, 190)]
+        events += [one for i in range(1, 30) for one in (step("Redo", "remove", i), step("Work", "add", i))]
+        for code, last in (0, step("Work", "add", 195)), (1, step("Redo", "add", 195)), (1, step("Work", "remove", 7)):
+            self.write({"S.tla": self.SPECIFICATION, "S.cfg": "INIT Init NEXT Next",
+                        "t.jsonl": json_lines([*events, last])})
+            cached, plain = (self.check(code, "t.jsonl", "--spec", "S.tla", *more).splitlines()[0]
+                             for more in ([], ["--no-caches"]))
+            self.assertEqual(cached, plain)
+
+
 class SlowFormulas(EvidenceTest):
     PAIRS = "(\\A a, b \\in x : a + b < 2 * i)"
 
@@ -92,6 +117,13 @@ class SlowFormulas(EvidenceTest):
         self.write({"t.jsonl": puts(100000)}, files)
         slow = self.check_json(2, "t.jsonl", "--spec", "S.tla", "--seconds", "6")["slow_formula"]
         self.assertEqual((slow["line"], slow["text"], slow["elements"], slow["in_solver"]), (8, "Late", None, False))
+
+    def test_the_report_names_an_invariant_whose_premise_is_slow_in_the_first_state(self) -> None:
+        files = specification("S", "x' = i", "0")
+        files["S.tla"] = files["S.tla"].replace("====", "Inv == \\A a, b \\in 1..200000 : a + b < x => a = b\n====")
+        files["S.cfg"] += "INVARIANT Inv\n"
+        self.write({"t.jsonl": puts(2)}, files)
+        self.assertEqual(self.check_json(2, "t.jsonl", "--spec", "S.tla", "--seconds", "6")["slow_formula"]["line"], 7)
 
     def test_a_growing_bag_is_not_slow(self) -> None:
         # A copy of the bag at each step would take minutes.

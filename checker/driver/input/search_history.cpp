@@ -3,7 +3,9 @@
 #include <algorithm>
 
 #include "checker/driver/spec_side.h"
+#include "checker/eval/formula_costs.h"
 #include "checker/refine/time_limit.h"
+#include "checker/report/phrases.h"
 #include "checker/report/text.h"
 #include "trace/value/accepted_doubts.h"
 #include "trace/value/doubt_kind.h"
@@ -56,6 +58,11 @@ void SearchHistory::Watch(const SpecSide& side, bool has_unordered_logs) {
   const tla::FileId file = side.c.program->spec->exprs.back().span.file;
   if (std::exchange(entry->file, file) != file) entry->furthest = {};
   refine::SearchProgress* const progress = side.search.budget.progress;
+  if (progress != nullptr && progress->on_slow && side.c.sources) {
+    side.search.eval.costs->Listen([progress, sources = side.c.sources](const eval::FormulaCosts::Cost* cost) {
+      progress->on_slow(cost != nullptr ? report::PlaceText(*sources, cost->span) : "");
+    });
+  }
   if (progress == nullptr || !progress->on_stuck) return;
   const char* const advice =
       has_unordered_logs

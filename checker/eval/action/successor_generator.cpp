@@ -839,9 +839,11 @@ bool SuccessorGenerator::BindClaimed(NodeId id, const Binder& binder, std::size_
     }
     if (!has_hint) {
       LoopElements elements(in_, binder.set, f);
-      goes_on = MayBeMany(in_, elements) ? ForEachOfMany(in_, LoopOf(in_, id, binder.slots[slot]), elements, f,
-                                                         !misses_.is_wanted(), take, [] { return false; })
-                                         : elements.ForEach(in_, f, take);
+      goes_on = MayBeMany(in_, elements)
+                    ? ForEachOfMany(
+                          in_, LoopOf(in_, id, binder.slots[slot]), elements, f, !misses_.is_wanted(), take,
+                          [] { return false; }, role.has_claim ? &claim : nullptr)
+                    : elements.ForEach(in_, f, take);
     }
   }
   if (!is_any) misses_.Miss(id, f);

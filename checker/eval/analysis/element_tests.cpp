@@ -1,6 +1,7 @@
 #include "checker/eval/analysis/element_tests.h"
 
 #include <algorithm>
+#include <map>
 #include <span>
 #include <utility>
 
@@ -10,24 +11,93 @@ namespace kelpie::eval {
 
 namespace {
 
+using program::Opcode;
+
+// Takes another combination of disjuncts in each walk over a formula.
+class DisjunctChoices {
+ public:
+  explicit DisjunctChoices(bool may_split) : may_split_(may_split) {}
+
+  [[nodiscard]] bool may_split() const { return may_split_; }
+  std::size_t Choose(std::size_t count) {
+    if (used_count_ == choices_.size()) choices_.push_back({0, count});
+    return choices_[used_count_++].index;
+  }
+  // False: all combinations have been taken.
+  bool Advance() {
+    used_count_ = 0;
+    while (!choices_.empty() && ++choices_.back().index == choices_.back().count) choices_.pop_back();
+    return !choices_.empty();
+  }
+
+ private:
+  struct Choice {
+    std::size_t index;
+    std::size_t count;
+  };
+  bool may_split_;
+  std::vector<Choice> choices_;
+  std::size_t used_count_ = 0;
+};
+
 class ElementTestFinder {
  public:
-  ElementTestFinder(const Code& code, std::vector<SlotId> element) : code_(code), element_(std::move(element)) {}
+  // With `choices` it finds an alternative of the normal form.
+  ElementTestFinder(const Code& code, std::vector<SlotId> element, DisjunctChoices* choices = nullptr)
+      : code_(code), element_(std::move(element)), choices_(choices) {}
+
+  ElementTests Run(const program::Node& loop, std::size_t binder, std::size_t slot, NodeId body) {
+    const std::span<const program::Binder> binders = code_.bound(loop).subspan(binder);
+    if (body == program::kNoNode) {
+      if (!binders[0].is_tuple) AddUnbound(std::span(binders[0].slots).subspan(slot + 1), binders[0].set);
+      if (!VisitBinders(binders.subspan(1))) return {};
+      body = loop.a;
+    }
+    Visit(body, loop.op != Opcode::kForAll);
+    return std::move(found_);
+  }
+
+  [[nodiscard]] ElementTest AsComparison(const ElementTest& test) const {
+    const program::Node& node = code_.node(test.node);
+    if (test.kind != ElementTest::Kind::kOfElement || (node.op != Opcode::kIn && node.op != Opcode::kNotIn))
+      return test;
+    // Another set may be much cheaper to ask than to build.
+    if (!code_.node(node.b).is_place() && code_.node(node.b).op != Opcode::kSetEnumeration) return test;
+    if (Inspect(node.b) <= Reach::kContext) return TestOfTypes(test.node, node.a, node.b, SetSide::kWanted);
+    return Inspect(node.a) <= Reach::kContext ? TestOfTypes(test.node, node.b, node.a, SetSide::kKey) : test;
+  }
+
+ private:
+  using SetSide = ElementTest::SetSide;
+
+  static bool IsOrder(Opcode op) { return op >= Opcode::kLess && op <= Opcode::kGreaterEqual; }
+  static bool IsComparison(Opcode op) { return IsOrder(op) || op == Opcode::kEqual || op == Opcode::kNotEqual; }
+
+  [[nodiscard]] ElementTest TestOfTypes(NodeId id, NodeId key, NodeId wanted, SetSide side) const {
+    return {ElementTest::Kind::kComparison, id, true, key, wanted, IsOrder(code_.node(id).op), {}, side};
+  }
 
   // Each of these returns whether further tests may follow.
   bool VisitBinders(std::span<const program::Binder> binders) {
     return std::ranges::all_of(binders, [this](const program::Binder& binder) {
-      if (binder.set == program::kNoNode || Inspect(binder.set) > Reach::kContext) return false;
-      found_.all.push_back({ElementTest::Kind::kSet, binder.set});
-      AddUnbound(binder.slots);
+      if (binder.set == program::kNoNode) return false;
+      const Reach reach = Inspect(binder.set);
+      const program::Node* const minus =
+          choices_ != nullptr && reach == Reach::kElement ? AsSetWithoutFew(code_, binder.set) : nullptr;
+      const NodeId set = minus != nullptr ? minus->a : binder.set;
+      if (Inspect(set) > Reach::kContext) return false;
+      found_.all.push_back({ElementTest::Kind::kSet, set});
+      for (const NodeId item : minus != nullptr ? code_.list(code_.node(minus->b)) : std::span<const NodeId>())
+        found_.all.push_back(TestOfTypes(binder.set, item, set, SetSide::kWanted));
+      AddUnbound(binder.slots, binder.is_tuple ? program::kNoNode : set);
       return true;
     });
   }
 
   // `truth`: the value of the node with which an element matters.
   bool Visit(NodeId id, bool truth) {
-    using program::Opcode;
     const program::Node& node = code_.node(id);
+    if (node.is_step() && !HandsOnClaim(node)) has_claim_ = false;
     if (node.op == (truth ? Opcode::kAnd : Opcode::kOr))
       return std::ranges::all_of(code_.list(node), [&](NodeId part) { return Visit(part, truth); });
     if (node.op == Opcode::kImplies && !truth) return Visit(node.a, true) && Visit(node.b, false);
@@ -35,19 +105,59 @@ class ElementTestFinder {
     if (node.op == Opcode::kInline) {
       const std::vector<SlotId>& slots = code_.calls[node.b].memo_slots;
       found_.memo_slots.insert(found_.memo_slots.end(), slots.begin(), slots.end());
+      if (has_claim_ && node.is_step()) found_.branches.push_back({id, false});
       return Visit(node.a, truth);
     }
     if (node.op == (truth ? Opcode::kExists : Opcode::kForAll) && Inspect(id) > Reach::kContext) {
       if (VisitBinders(code_.bound(node))) Visit(node.a, truth);
       return false;
     }
-    return AddTest(id, truth);
+    return IsSplit(id) ? VisitOneDisjunct(node, truth) : AddTest(id, truth);
   }
 
-  void AddUnbound(std::span<const SlotId> slots) { unbound_.insert(unbound_.end(), slots.begin(), slots.end()); }
-  ElementTests Take() { return std::move(found_); }
+  // A disjunction that reads only the element and the state is better kept as one test.
+  [[nodiscard]] bool IsSplit(NodeId id) const {
+    const program::Node& node = code_.node(id);
+    const bool is_list = (node.op == Opcode::kAnd || node.op == Opcode::kOr) && node.list_size > 0;
+    if (choices_ == nullptr || !choices_->may_split() || Inspect(id) <= Reach::kContext) return false;
+    CodeFootprint footprint(code_);
+    footprint.Add(id);
+    return (is_list || node.op == Opcode::kImplies || node.op == Opcode::kIf) &&
+           (node.is_step() || footprint.ReadsOtherLocals({element_.begin(), element_.end()}));
+  }
 
- private:
+  bool VisitOneDisjunct(const program::Node& node, bool truth) {
+    if (node.op == Opcode::kImplies || node.op == Opcode::kIf) {
+      if (choices_->Choose(2) == 0) return Visit(node.a, true) && Visit(node.b, truth);
+      return Visit(node.a, false) && (node.op == Opcode::kImplies || Visit(node.c, truth));
+    }
+    const NodeId part = code_.list(node)[choices_->Choose(node.list_size)];
+    if (has_claim_ && node.is_step()) found_.branches.push_back({part, true});
+    return Visit(part, truth);
+  }
+
+  // Whether the search for a claimed action enters the steps inside the node only to find that action there.
+  [[nodiscard]] bool HandsOnClaim(const program::Node& node) const {
+    if (node.op != Opcode::kAnd)
+      return node.op == Opcode::kOr || node.op == Opcode::kInline || node.op == Opcode::kExists;
+    return std::ranges::none_of(code_.list(node).first(node.list_size - 1),
+                                [this](NodeId part) { return code_.node(part).is_step(); });
+  }
+
+  void AddUnbound(std::span<const SlotId> slots, NodeId set) {
+    unbound_.insert(unbound_.end(), slots.begin(), slots.end());
+    if (set == program::kNoNode || Inspect(set) > Reach::kContext) return;
+    for (const SlotId slot : slots) later_sets_[slot] = set;
+  }
+
+  bool AddComparisonWithLater(NodeId id, NodeId key, NodeId later) {
+    const program::Node& variable = code_.node(later);
+    if (variable.op != Opcode::kLocal || !later_sets_.contains(variable.a) || Inspect(key) == Reach::kMore)
+      return false;
+    found_.all.push_back(TestOfTypes(id, key, later_sets_[variable.a], SetSide::kWanted));
+    return true;
+  }
+
   // What a node reads.
   enum class Reach : std::uint8_t { kConstants, kContext, kElement, kMore };
 
@@ -65,7 +175,6 @@ class ElementTestFinder {
 
   // The f of f[element]. kNoNode: the node has another form.
   [[nodiscard]] NodeId AppliedFunction(NodeId id) const {
-    using program::Opcode;
     const program::Node& node = code_.node(id);
     if (node.op == Opcode::kInline && code_.calls[node.b].memo_slots.empty()) return AppliedFunction(node.a);
     if (node.op != Opcode::kApply) return program::kNoNode;
@@ -76,13 +185,15 @@ class ElementTestFinder {
 
   bool AddTest(NodeId id, bool truth) {
     const Reach reach = Inspect(id);
-    if (reach == Reach::kMore) return false;
+    const program::Node& node = code_.node(id);
+    if (reach == Reach::kMore) {
+      return choices_ != nullptr && IsComparison(node.op) &&
+             (AddComparisonWithLater(id, node.a, node.b) || AddComparisonWithLater(id, node.b, node.a));
+    }
     ElementTest test{reach == Reach::kElement ? ElementTest::Kind::kOfElement : ElementTest::Kind::kOfContext, id,
                      truth};
-    const program::Node& node = code_.node(id);
-    using program::Opcode;
-    const bool is_order = node.op >= Opcode::kLess && node.op <= Opcode::kGreaterEqual;
-    if (reach == Reach::kElement && (is_order || node.op == Opcode::kEqual || node.op == Opcode::kNotEqual)) {
+    const bool is_order = IsOrder(node.op);
+    if (reach == Reach::kElement && IsComparison(node.op)) {
       const ElementTest::Kind kind = node.op == (truth ? Opcode::kEqual : Opcode::kNotEqual)
                                          ? ElementTest::Kind::kEquality
                                          : ElementTest::Kind::kComparison;
@@ -99,7 +210,10 @@ class ElementTestFinder {
 
   const Code& code_;
   std::vector<SlotId> element_;
-  std::vector<SlotId> unbound_;  // variables that are bound after the element
+  std::vector<SlotId> unbound_;          // variables that are bound after the element
+  std::map<SlotId, NodeId> later_sets_;  // of those: a set that has all their values
+  DisjunctChoices* choices_;
+  bool has_claim_ = true;  // all steps so far hand a claim on
   ElementTests found_;
 };
 
@@ -111,15 +225,33 @@ std::vector<SlotId> SlotsOfElement(const program::Binder& binder, std::size_t sl
 
 ElementTests FindElementTests(const Code& code, const program::Node& loop, std::size_t binder, std::size_t slot,
                               NodeId body) {
-  const std::span<const program::Binder> binders = code.bound(loop).subspan(binder);
-  ElementTestFinder finder(code, SlotsOfElement(binders[0], slot));
-  if (body == program::kNoNode) {
-    if (!binders[0].is_tuple) finder.AddUnbound(std::span(binders[0].slots).subspan(slot + 1));
-    if (!finder.VisitBinders(binders.subspan(1))) return {};
-    body = loop.a;
+  return ElementTestFinder(code, SlotsOfElement(code.bound(loop)[binder], slot)).Run(loop, binder, slot, body);
+}
+
+std::vector<ElementTests> FindAlternatives(const Code& code, const program::Node& loop, std::size_t binder,
+                                           std::size_t slot, NodeId body) {
+  constexpr std::size_t kAlternativesMax = 32;
+  DisjunctChoices choices(true);
+  const auto find = [&] {
+    return ElementTestFinder(code, SlotsOfElement(code.bound(loop)[binder], slot), &choices)
+        .Run(loop, binder, slot, body);
+  };
+  for (std::vector<ElementTests> alternatives; alternatives.size() < kAlternativesMax;) {
+    alternatives.push_back(find());
+    if (!choices.Advance()) return alternatives;
   }
-  finder.Visit(body, loop.op != program::Opcode::kForAll);
-  return finder.Take();
+  choices = DisjunctChoices(false);
+  return {find()};
+}
+
+ElementTest MembershipAsComparison(const Code& code, const std::vector<SlotId>& element, const ElementTest& test) {
+  return ElementTestFinder(code, element).AsComparison(test);
+}
+
+const program::Node* AsSetWithoutFew(const Code& code, NodeId set) {
+  const program::Node& node = code.node(set);
+  if (node.op == Opcode::kInline && code.calls[node.b].memo_slots.empty()) return AsSetWithoutFew(code, node.a);
+  return node.op == Opcode::kSetMinus && code.node(node.b).op == Opcode::kSetEnumeration ? &node : nullptr;
 }
 
 }  // namespace kelpie::eval

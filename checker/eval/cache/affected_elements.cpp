@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "checker/eval/cache/element_index.h"
+#include "checker/eval/cache/witness_table.h"
 #include "checker/eval/reading_order.h"
 #include "checker/value/function_changes.h"
 #include "checker/value/type_signature.h"
@@ -183,6 +184,7 @@ Value AffectedElements::KeyOfMember(const LoopReads::Selection& selection, const
 
 bool AffectedElements::AreComparable(const Key& key, const Value& value) {
   if (key.kind == Key::Kind::kAny || !key.path.empty()) return false;
+  if (key.kind == Key::Kind::kWitness) return true;  // it is taken from the set, and not sought in it
   if (key.kind == Key::Kind::kElement) {
     if (!element_type_)
       element_type_ = elements_.is_range() ? TypeSignature(Value::Int(0)) : CommonType(elements_.value());
@@ -200,14 +202,17 @@ bool AffectedElements::AddKey(const Key& key, const Value& changed) {
     if (part == nullptr) return true;  // no element has such a key
   }
   if (key.kind == Key::Kind::kElement) return Add(*part);
-  const ElementIndex* const index = IndexOf(key);
-  if (index == nullptr) return false;
-  const Value found = index->Select({part, 1}).value_or(index->Unkeyed());
+  const bool is_witness = key.kind == Key::Kind::kWitness;
+  const ElementIndex* const index = is_witness ? nullptr : IndexOf(key);
+  if (is_witness ? witnesses_ == nullptr : index == nullptr) return false;
+  const Value found = is_witness ? witnesses_->ElementsOf(*part) : index->Select({part, 1}).value_or(index->Unkeyed());
   return ++change_count_ <= elements_.size() &&
          std::ranges::all_of(found.items(), [this](const Value& element) { return Add(element); });
 }
 
 bool AffectedElements::IsSharedByMany(const Key& key, const Value& value) {
+  if (key.kind == Key::Kind::kWitness)
+    return witnesses_ != nullptr && witnesses_->ElementsOf(value).size() > in_.options().cached_loop_min;
   const ElementIndex* const index = key.path.empty() ? IndexOf(key) : nullptr;
   const std::optional<Value> found = index != nullptr ? index->Select({&value, 1}) : std::nullopt;
   return found && found->size() > in_.options().cached_loop_min;

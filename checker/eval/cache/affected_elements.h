@@ -21,6 +21,7 @@
 namespace kelpie::eval {
 
 class ElementIndex;  // element_index.h
+class WitnessTable;  // witness_table.h
 
 class AffectedElements {
  public:
@@ -36,6 +37,8 @@ class AffectedElements {
   [[nodiscard]] bool AddSelections(std::span<const LoopElements> earlier, std::span<const LoopElements> now);
   // The CommonType of the elements. It is found when it is first needed, unless the caller sets it.
   [[nodiscard]] std::optional<std::uint64_t>& element_type() { return element_type_; }
+  // Those of the earlier run. May be null.
+  void set_witnesses(const WitnessTable* witnesses) { witnesses_ = witnesses; }
   // Sorted and distinct. They include the affected elements, and maybe other values.
   [[nodiscard]] std::vector<Value> TakeKeys();
 
@@ -72,6 +75,7 @@ class AffectedElements {
   std::vector<Value> keys_;
   std::size_t change_count_ = 0;
   std::map<NodeId, std::shared_ptr<const ElementIndex>> indexes_;
+  const WitnessTable* witnesses_ = nullptr;
 };
 
 }  // namespace kelpie::eval

@@ -1,11 +1,8 @@
 #include "checker/eval/cache/element_index.h"
 
 #include <algorithm>
-#include <functional>
 #include <utility>
 
-#include "checker/eval/analysis/code_footprint.h"
-#include "checker/eval/expr/differing_keys.h"
 #include "checker/eval/expr/set_operations.h"
 
 namespace kelpie::eval {
@@ -14,80 +11,34 @@ namespace {
 
 using TestKind = ElementTest::Kind;
 
-bool IsSorting(const ElementTest& test) { return test.is_order && test.has_key(); }
+// A test of the context counts as a key that is TRUE for all elements.
+bool HasColumn(const ElementTest& test) { return test.has_key() || test.kind == TestKind::kOfContext; }
 
-IndexPlan PlanOf(const Code& code, const Loop& loop, ElementTests tests) {
-  const Binder& binder = code.bound(code.node(loop.id))[loop.binder];
-  const std::vector<SlotId> element = SlotsOfElement(binder, loop.slot);
-  IndexPlan plan{std::move(tests.all),
-                 {.memo_slots = std::move(tests.memo_slots),
-                  .bound = element,
-                  .element = element,
-                  .is_tuple = binder.is_tuple,
-                  .can_be_indexed = true,
-                  .catches_errors = true}};
-  for (const ElementTest& test : plan.tests) {
-    if (test.kind == TestKind::kOfElement) plan.body.parts.push_back(test.node);
-    if (test.has_key()) plan.body.parts.push_back(test.key);
+// The value of one side of a test. Of a set it is a member with the type of all members, and unset if the set is empty.
+// Nothing: the comparison may fail.
+std::optional<Value> SideOfTest(Interpreter& in, const ElementTest& test, ElementTest::SetSide side, Value* f) {
+  const NodeId id = side == ElementTest::SetSide::kKey ? test.key : test.wanted;
+  Value value;
+  if (test.set_side == side) {
+    const LoopElements set(in, id, f);
+    if (!set.is_listed()) return std::nullopt;
+    if (set.size() == 0) return Value::Unset();
+    value = set.is_range() ? set.SomeElement() : set.value().Least();
+    if (!value.is_scalar() || (!set.is_range() && TypeSignature(value) != TypeSignature(set.value().Greatest())))
+      return std::nullopt;
+  } else {
+    value = in.Finite(id, f);
   }
-  return plan;
+  return test.is_order && !value.is_integer() ? std::nullopt : std::optional(std::move(value));
 }
 
-// An index is built again whenever an input of its tests changes as a whole, as `now` does in IsDue(m, now). So it
-// has only the tests that it needs to reach a first equality, and behind that none that reads more than the element.
-void CutTests(const Code& code, const Loop& loop, std::vector<ElementTest>& tests) {
-  const Node& node = code.node(loop.id);
-  const std::vector<SlotId> element = SlotsOfElement(code.bound(node)[loop.binder], loop.slot);
-  const auto reads_more = [&](const ElementTest& test) {
-    CodeFootprint footprint(code);
-    footprint.Add(test.node);
-    return test.kind == TestKind::kOfElement &&
-           (!footprint.variables().empty() || footprint.ReadsOtherLocals({element.begin(), element.end()}));
-  };
-  auto first = std::ranges::find(tests, TestKind::kEquality, &ElementTest::kind);
-  // Without an equality, a \A or a filter follows the change of its elements by itself.
-  const bool needs_index = node.op != Opcode::kForAll && node.op != Opcode::kSetFilter;
-  const TestKind last_kind = first != tests.end() ? TestKind::kEquality : TestKind::kOfElement;
-  const auto is_useful = [&](const ElementTest& test) {
-    return test.kind == last_kind || (needs_index && IsSorting(test));
-  };
-  if (first == tests.end() && needs_index) first = std::ranges::find_if(tests, is_useful);
-  tests.erase(first == tests.end() ? tests.begin() : std::find_if(first + 1, tests.end(), reads_more), tests.end());
-  while (!tests.empty() && !is_useful(tests.back())) tests.pop_back();
-}
-
-// An earlier test of the element might fail with an error, also where the two functions agree.
-std::vector<ElementTest> TestsToDifference(std::span<const ElementTest> tests) {
-  const auto first = std::ranges::find_if(
-      tests, [](const ElementTest& test) { return test.kind != TestKind::kOfContext && test.kind != TestKind::kSet; });
-  if (first == tests.end() || !first->differing) return {};
-  return {tests.begin(), first + 1};
-}
-
-// The values that the keys are compared with, up to a test that no element passes. Nothing: one of them has an error.
-std::optional<std::vector<Value>> FindWanted(Interpreter& in, const IndexPlan& plan, std::span<const ElementTest> tests,
-                                             Value* f) {
-  for (const SlotId slot : plan.body.memo_slots) f[slot] = Value::Unset();
-  std::vector<Value> wanted;
-  try {
-    for (const ElementTest& test : tests) {
-      if (test.kind == TestKind::kOfContext && in.Test(test.node, f) != test.truth) break;
-      if (test.has_key() && !wanted.emplace_back(in.Finite(test.wanted, f)).is_integer() && test.is_order)
-        return std::nullopt;
-      if (test.kind == TestKind::kSet && !LoopElements(in, test.node, f).is_listed()) return std::nullopt;
-    }
-  } catch (const EvalFailure&) {
-    return std::nullopt;  // the loop meets the error if it gets that far
-  }
-  return wanted;
-}
+std::uint64_t TypeOfSide(const Value& side) { return side.is_unset() ? kAnyType : TypeSignature(side); }
 
 // Of the first test that compares integers. Nothing: no element reaches one.
 std::optional<ElementIndex::Range> PassingRange(const Interpreter& in, const IndexPlan& plan,
                                                 std::span<const Value> wanted) {
-  const auto test = std::ranges::find_if(plan.tests, IsSorting);
-  const auto column =
-      static_cast<std::size_t>(std::count_if(plan.tests.begin(), test, std::mem_fn(&ElementTest::has_key)));
+  const auto test = std::ranges::find_if(plan.tests, &ElementTest::is_sorting);
+  const auto column = static_cast<std::size_t>(std::count_if(plan.tests.begin(), test, HasColumn));
   if (test == plan.tests.end() || column >= wanted.size() || !wanted[column].is_int()) return std::nullopt;
   const std::int64_t limit = wanted[column].as_int();
   if (limit == INT64_MIN || limit == INT64_MAX) return std::nullopt;
@@ -120,6 +71,43 @@ std::shared_ptr<const ElementIndex> FollowIndex(Interpreter& in, const Loop& loo
 
 }  // namespace
 
+IndexPlan PlanOf(const Code& code, const Loop& loop, ElementTests tests) {
+  const Binder& binder = code.bound(code.node(loop.id))[loop.binder];
+  const std::vector<SlotId> element = SlotsOfElement(binder, loop.slot);
+  IndexPlan plan{std::move(tests.all),
+                 {.memo_slots = std::move(tests.memo_slots),
+                  .bound = element,
+                  .element = element,
+                  .is_tuple = binder.is_tuple,
+                  .can_be_indexed = true,
+                  .catches_errors = true}};
+  for (const ElementTest& test : plan.tests) {
+    if (test.kind == TestKind::kOfElement) plan.body.parts.push_back(test.node);
+    if (test.has_key()) plan.body.parts.push_back(test.key);
+  }
+  return plan;
+}
+
+std::optional<std::vector<Value>> FindWanted(Interpreter& in, const IndexPlan& plan, std::span<const ElementTest> tests,
+                                             Value* f) {
+  for (const SlotId slot : plan.body.memo_slots) f[slot] = Value::Unset();
+  std::vector<Value> wanted;
+  try {
+    for (const ElementTest& test : tests) {
+      if (test.kind == TestKind::kOfContext && in.Test(test.node, f) != test.truth) break;
+      if (test.kind == TestKind::kSet && !LoopElements(in, test.node, f).is_listed()) return std::nullopt;
+      if (!HasColumn(test)) continue;
+      std::optional<Value> side =
+          test.has_key() ? SideOfTest(in, test, ElementTest::SetSide::kWanted, f) : Value::Bool(true);
+      if (!side) return std::nullopt;
+      wanted.push_back(std::move(*side));
+    }
+  } catch (const EvalFailure&) {
+    return std::nullopt;  // the loop meets the error if it gets that far
+  }
+  return wanted;
+}
+
 Value ElementIndex::GroupOf(Interpreter& in, const IndexPlan& plan, Value* f, bool drops_errors) {
   for (const SlotId slot : plan.body.memo_slots) f[slot] = Value::Unset();
   std::uint64_t group = 0;
@@ -128,15 +116,17 @@ Value ElementIndex::GroupOf(Interpreter& in, const IndexPlan& plan, Value* f, bo
   try {
     for (const ElementTest& test : plan.tests) {
       if (test.kind == TestKind::kOfElement && in.Test(test.node, f) != test.truth) return Value::Unset();
-      if (!test.has_key()) continue;
-      const Value key = in.Finite(test.key, f);
-      const std::uint64_t type = TypeSignature(key);
-      if (key_count == columns_.size()) columns_.push_back({test.kind == TestKind::kEquality});
+      if (!HasColumn(test)) continue;
+      const std::optional<Value> key =
+          test.has_key() ? SideOfTest(in, test, ElementTest::SetSide::kKey, f) : Value::Bool(true);
+      if (!key) break;
+      const std::uint64_t type = TypeOfSide(*key);
+      if (key_count == columns_.size()) columns_.push_back({test.kind != TestKind::kComparison});
       Column& column = columns_[key_count++];
-      if (!AreOfOneType(column.type, type) || (test.is_order && !key.is_integer())) break;
+      if (!AreOfOneType(column.type, type)) break;
       if (column.type == kAnyType) column.type = type;
-      if (test.is_order && sort_key.is_unset()) sort_key = key;
-      if (column.is_grouping) group = MixHash(group, key.hash());
+      if (test.is_sorting() && sort_key.is_unset()) sort_key = *key;
+      if (column.is_grouping) group = MixHash(group, key->hash());
     }
   } catch (const EvalFailure& failure) {
     // These depend on where the loop is evaluated.
@@ -194,7 +184,7 @@ std::optional<Value> ElementIndex::Select(std::span<const Value> wanted, const R
   std::uint64_t group = 0;
   add(group);
   for (std::size_t i = 0; i < std::min(wanted.size(), columns_.size()); ++i) {
-    if (!AreOfOneType(columns_[i].type, TypeSignature(wanted[i]))) return std::nullopt;
+    if (!AreOfOneType(columns_[i].type, TypeOfSide(wanted[i]))) return std::nullopt;
     if (columns_[i].is_grouping) add(group = MixHash(group, wanted[i].hash()));
   }
   if (origin() == 0 && rows.is_set()) return rows;
@@ -211,33 +201,18 @@ Loop LoopOf(const Interpreter& in, NodeId id, SlotId variable) {
           static_cast<std::uint32_t>(std::ranges::find(binder->slots, variable) - binder->slots.begin())};
 }
 
-void SelectElements(Interpreter& in, const Loop& loop, LoopElements& elements, Value* f, NodeId body) {
-  if (!LoopRun::IsFollowed(in)) return;
-  const Node& node = in.node(loop.id);
-  const auto [place, is_new] =
-      in.loops().plans().try_emplace({in.now().compiled, loop.id, loop.binder, loop.slot, body});
-  if (is_new) {
-    ElementTests tests = FindElementTests(in.code(), node, loop.binder, loop.slot, body);
-    std::vector<ElementTest> tests_to_difference = TestsToDifference(tests.all);
-    CutTests(in.code(), loop, tests.all);
-    place->second = PlanOf(in.code(), loop, std::move(tests));
-    if (!place->second.body.is_tuple) place->second.tests_to_difference = std::move(tests_to_difference);
-  }
-  const IndexPlan& plan = place->second;
-  if (!plan.tests_to_difference.empty() && FindWanted(in, plan, plan.tests_to_difference, f) &&
-      SelectDifferingKeys(in, loop.id, plan.tests_to_difference.back(), elements, f))
-    return;
-  if (plan.tests.empty()) return;
+std::optional<Value> SelectByIndex(Interpreter& in, const Loop& loop, const IndexPlan& plan,
+                                   const LoopElements& elements, Value* f, std::uint64_t* group) {
   const std::optional<std::vector<Value>> wanted = FindWanted(in, plan, plan.tests, f);
   const auto index = wanted ? FollowIndex(in, loop, plan, elements, f, false) : nullptr;
-  if (!index) return;
+  if (!index) return std::nullopt;
+  auto side = wanted->begin();
+  for (auto test = plan.tests.begin(); group != nullptr && side != wanted->end(); ++test) {
+    if (test->kind == TestKind::kEquality) *group = MixIntoKey(*group, *side);
+    if (HasColumn(*test)) ++side;
+  }
   const std::optional<ElementIndex::Range> range = PassingRange(in, plan, *wanted);
-  std::optional<Value> selected = index->Select(*wanted, range ? &*range : nullptr);
-  if (!selected) return;
-  // A loop that visits all of a large group follows a range better than a set of positions.
-  constexpr std::size_t kFewPositions = 32;
-  if (!elements.is_range() || selected->size() < kFewPositions || node.op == Opcode::kExists)
-    elements = LoopElements(std::move(*selected));
+  return index->Select(*wanted, range ? &*range : nullptr);
 }
 
 std::shared_ptr<const ElementIndex> IndexByKey(Interpreter& in, const Loop& loop, NodeId key,

@@ -75,6 +75,18 @@ class ElementIndex final : public LoopTable {
 // that allow that. `body`: as in FindElementTests. Requires: the elements are listed.
 void SelectElements(Interpreter& in, const Loop& loop, LoopElements& elements, Value* f, NodeId body = kNoNode);
 
+[[nodiscard]] IndexPlan PlanOf(const Code& code, const Loop& loop, ElementTests tests);
+
+// The values that the keys are compared with, up to a test that no element passes. Nothing: one of them has an error.
+[[nodiscard]] std::optional<std::vector<Value>> FindWanted(Interpreter& in, const IndexPlan& plan,
+                                                           std::span<const ElementTest> tests, Value* f);
+
+// The set of the elements that may pass the tests. Nothing: there is no index now. The wanted keys are mixed into
+// `group`.
+[[nodiscard]] std::optional<Value> SelectByIndex(Interpreter& in, const Loop& loop, const IndexPlan& plan,
+                                                 const LoopElements& elements, Value* f,
+                                                 std::uint64_t* group = nullptr);
+
 // An index of the elements by the one node `key`, without those for which it has an error. Null: there is none now.
 [[nodiscard]] std::shared_ptr<const ElementIndex> IndexByKey(Interpreter& in, const Loop& loop, NodeId key,
                                                              const std::vector<SlotId>& memo_slots,

@@ -5,7 +5,10 @@
 #include <vector>
 
 #include "checker/eval/analysis/code_footprint.h"
+#include "checker/eval/analysis/code_places.h"
 #include "checker/eval/cache/affected_elements.h"
+#include "checker/eval/cache/loop_selection.h"
+#include "checker/eval/cache/witness_table.h"
 #include "checker/eval/expr/set_operations.h"
 #include "checker/eval/running.h"
 #include "checker/eval/scoped_value.h"
@@ -14,9 +17,6 @@
 
 namespace kelpie::eval {
 
-namespace {
-
-// A key only chooses an entry, so it leaves out what may grow or takes long to hash.
 std::uint64_t MixIntoKey(std::uint64_t key, const Value& value) {
   constexpr std::size_t kItemsMax = 16;
   constexpr std::size_t kHashedItemsMax = 256;
@@ -24,6 +24,8 @@ std::uint64_t MixIntoKey(std::uint64_t key, const Value& value) {
   const bool is_small = value.is_scalar() || (value.size() <= kItemsMax && value.IsHashedWithin(kHashedItemsMax));
   return is_small ? MixHash(key, value.hash()) : key;
 }
+
+namespace {
 
 LoopBody BodyOfOperator(const Code& code, const Loop& loop) {
   LoopBody body;
@@ -45,7 +47,8 @@ LoopBody BodyOfBinder(const Code& code, const Loop& loop, std::vector<SlotId>& o
                 .can_be_indexed = true,
                 .rest = loop.id,
                 .rest_binder = loop.binder,
-                .rest_slot = loop.slot + 1};
+                .rest_slot = loop.slot + 1,
+                .keeps_witnesses = loop.result == Loop::Result::kWitnesses};
   for (std::size_t index = 0; index < binders.size(); ++index) {
     for (std::size_t slot = 0; slot < binders[index].slots.size(); ++slot) {
       const bool is_outer = std::pair(index, slot) < std::pair<std::size_t, std::size_t>(loop.binder, loop.slot);
@@ -56,13 +59,54 @@ LoopBody BodyOfBinder(const Code& code, const Loop& loop, std::vector<SlotId>& o
 }
 
 // The free variables of the set and of the tests. Those that only say which group is wanted share one index.
+// So do all t in S \ {t}, because two such sets differ little.
 std::vector<SlotId> OuterSlotsOfIndex(const Code& code, const Loop& loop) {
   CodeFootprint footprint(code);
-  footprint.Add(code.bound(code.node(loop.id))[loop.binder].set);
+  const NodeId set = code.bound(code.node(loop.id))[loop.binder].set;
+  const Node* const minus = AsSetWithoutFew(code, set);
+  footprint.Add(minus != nullptr ? minus->a : set);
   for (const NodeId part : loop.body->parts) footprint.Add(part);
   std::vector<SlotId> slots = footprint.FreeLocals();
   std::erase_if(slots, [&](SlotId slot) { return std::ranges::count(loop.body->bound, slot) > 0; });
   return slots;
+}
+
+// Visits each node once, and its children if `visit` returns true.
+void ForEachNodeBelow(const Code& code, std::vector<NodeId> open, FunctionRef<bool(NodeId)> visit) {
+  for (std::set<NodeId> seen; !open.empty();) {
+    const NodeId id = open.back();
+    open.pop_back();
+    if (seen.insert(id).second && visit(id))
+      program::ForEachChild(code, code.node(id), [&](NodeId child) { open.push_back(child); });
+  }
+}
+
+// A loop over log[owner[c]] needs one run for each owner, and not one for each c. This returns such keys, and removes
+// from `outer_slots` the variables that the loop reads only through them.
+std::vector<NodeId> TakeRowKeys(const Code& code, const Loop& loop, std::vector<SlotId>& outer_slots) {
+  const NodeId set = code.bound(code.node(loop.id))[loop.binder].set;
+  std::set<NodeId> keys;
+  std::set<SlotId> replaced;
+  ForEachNodeBelow(code, {set}, [&](NodeId id) {
+    if (code.node(id).op != Opcode::kApply) return true;
+    const NodeId key = BehindNames(code, code.node(id).b);
+    if (code.node(key).op != Opcode::kApply || !code.node(key).is_place()) return true;
+    CodeFootprint footprint(code);
+    footprint.Add(key);
+    if (!footprint.is_clean() || footprint.ReadsOtherLocals({outer_slots.begin(), outer_slots.end()})) return true;
+    keys.insert(key);
+    for (const SlotId slot : footprint.FreeLocals()) replaced.insert(slot);
+    return true;
+  });
+  if (replaced.empty()) return {};
+  std::vector<NodeId> parts = loop.body != nullptr ? loop.body->parts : std::vector{loop.id};
+  parts.push_back(set);
+  ForEachNodeBelow(code, std::move(parts), [&](NodeId id) {
+    if (code.node(id).op == Opcode::kLocal) replaced.erase(code.node(id).a);
+    return !keys.contains(id);
+  });
+  if (std::erase_if(outer_slots, [&](SlotId slot) { return replaced.contains(slot); }) == 0) return {};
+  return {keys.begin(), keys.end()};
 }
 
 }  // namespace
@@ -86,6 +130,7 @@ LoopCache::Site& LoopCache::SiteOf(Interpreter& in, const Loop& loop, const Valu
   } else {
     body = BodyOfBinder(in.code(), loop, site.outer_slots);
   }
+  if (is_followed && loop.binder < Loop::kOperator) site.row_keys = TakeRowKeys(in.code(), loop, site.outer_slots);
   site.reads = FindLoopReads(*in.now().compiled, body, f, is_followed);
   return site;
 }
@@ -145,15 +190,25 @@ void LoopCache::Erase(Site& site, std::uint64_t key) {
 LoopRun::LoopRun(Interpreter& in, const Loop& loop, const LoopElements& elements, Value* f,
                  std::span<const Value> operands)
     : in_(in), depth_(in.cache(), in.now().depth), site_(in.loops().SiteOf(in, loop, f)), now_{elements} {
+  FindEarlier(loop, f, operands);
+  // A filter never ends early.
+  if (loop.result == Loop::Result::kOwn && loop.binder == 0 && in.node(loop.id).op == Opcode::kSetFilter)
+    NoteVisits(in, loop, pending().size());
+}
+
+void LoopRun::FindEarlier(const Loop& loop, Value* f, std::span<const Value> operands) {
   is_cacheable_ = FindInputs(f);
   if (!is_cacheable_) return;
   now_.inputs.insert(now_.inputs.end(), operands.begin(), operands.end());
-  key_ = in.loops().path();
+  key_ = in_.loops().path();
   for (const SlotId slot : site_.outer_slots) {
     // SubSeq(a, 1, i) = SubSeq(b, 1, i) goes on from the comparison for another i.
     const bool is_position = loop.result == Loop::Result::kInclusion && f[slot].is_int() &&
-                             static_cast<std::size_t>(f[slot].as_int()) >= elements.size();
+                             static_cast<std::size_t>(f[slot].as_int()) >= now_.elements.size();
     if (!is_position) key_ = MixIntoKey(key_, f[slot]);
+  }
+  for (const NodeId row_key : site_.row_keys) {
+    if (const Value* const row = in_.Find(row_key, f)) key_ = MixIntoKey(key_, *row);
   }
   const auto found = site_.entries.find(key_);
   // An inner loop may replace the entry.
@@ -162,8 +217,8 @@ LoopRun::LoopRun(Interpreter& in, const Loop& loop, const LoopElements& elements
   if (!earlier && loop.binder == Loop::kOperator && loop.result <= Loop::Result::kInclusion)
     earlier = site_.newest.lock();
   if (!earlier) return;
-  if (in.now().depth + earlier->depth >= in.options().limits.depth_max || !FindChange(loop, *earlier, f)) return;
-  in.cache().NoteDepth(in.now().depth + earlier->depth);
+  if (in_.now().depth + earlier->depth >= in_.options().limits.depth_max || !FindChange(loop, *earlier, f)) return;
+  in_.cache().NoteDepth(in_.now().depth + earlier->depth);
   earlier_ = std::move(earlier);
 }
 
@@ -213,6 +268,8 @@ bool LoopRun::FindChange(const Loop& loop, const LoopCache::Entry& earlier, Valu
     const ScopedValue of_this_run(in_.loops().path(), key_);  // for the indexes of its elements
     AffectedElements affected(in_, loop, *site_.reads, elements, f, shift_);
     affected.element_type() = element_type;
+    if (loop.result == WitnessTable::kResult)
+      affected.set_witnesses(static_cast<const WitnessTable*>(earlier.table.get()));
     if (!affected.AddInputs(earlier.inputs, now_.inputs) || !affected.AddSelections(earlier.sets, now_.sets))
       return false;
     changed_keys_ = affected.TakeKeys();
@@ -250,7 +307,8 @@ bool LoopRun::MayBuildTable() {
   Forget();
   if (!is_cacheable_ || site_.runs_without_table++ < site_.back_off) return false;
   site_.runs_without_table = 0;
-  site_.back_off = std::min(2 * site_.back_off + 4, kBackOffFactor * in_.options().cached_loop_min);
+  site_.back_off =
+      std::min(2 * site_.back_off + 4, std::max(kBackOffFactor * in_.options().cached_loop_min, now_.elements.size()));
   return true;
 }
 

@@ -20,6 +20,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <span>
 #include <tuple>
 #include <unordered_map>
@@ -41,7 +42,7 @@ struct Loop {
   static constexpr std::uint32_t kOperator = UINT32_MAX - 2;
   static constexpr std::uint32_t kNoParameter = UINT32_MAX;
   // A node may have a loop for each kind of result.
-  enum class Result : std::uint8_t { kOwn, kInclusion, kIndex, kImage, kSum };
+  enum class Result : std::uint8_t { kOwn, kInclusion, kIndex, kImage, kSum, kWitnesses };
 
   NodeId id = kNoNode;       // a node with binders
   std::uint32_t binder = 0;  // the loop binds this variable, and its body all later ones
@@ -61,6 +62,27 @@ struct IndexPlan {
   std::vector<ElementTest> tests_to_difference = {};
 };
 
+// How a loop finds the elements that matter to it (loop_selection.h).
+struct LoopPlan {
+  struct Alternative {
+    std::vector<IndexPlan> stages;  // each has the tests of those before it, and indexes what they have selected
+    std::vector<ElementTests::Branch> branches;
+  };
+
+  // The normal form and the witnesses cost time and memory, so only a loop with many long runs uses them.
+  [[nodiscard]] bool is_slow() const { return long_run_count >= slow_from; }
+
+  IndexPlan first_tests;
+  std::vector<Alternative> alternatives;      // empty until the loop is slow
+  std::optional<std::set<NodeId>> witnessed;  // the parts of the body that lead to an \E (witness_table.h)
+  std::size_t long_run_count = 0;
+  std::size_t slow_from = 0;
+  std::size_t large_selection_count = 0;  // the runs for which the normal form has left many elements
+};
+
+// A key only chooses a run, so it leaves out what may grow or takes long to hash.
+[[nodiscard]] std::uint64_t MixIntoKey(std::uint64_t key, const Value& value);
+
 class LoopCache {
  public:
   using Place = std::tuple<const Compiled*, NodeId, std::uint32_t, std::uint32_t, NodeId>;
@@ -68,6 +90,7 @@ class LoopCache {
   [[nodiscard]] IntervalCache& intervals() { return intervals_; }
   // By the loop, its binder and slot, and the node that the plan begins at.
   [[nodiscard]] std::map<Place, IndexPlan>& plans() { return plans_; }
+  [[nodiscard]] std::map<Place, LoopPlan>& loop_plans() { return loop_plans_; }
   // Where the value that a set is being asked for lies in the whole one. It tells the sequences of [S -> Seq(T)] apart.
   [[nodiscard]] std::uint64_t& path() { return path_; }
 
@@ -92,6 +115,7 @@ class LoopCache {
     std::size_t held_count = 0;
     std::size_t back_off = 1;  // the runs that go without a table before another one is built
     std::size_t runs_without_table = 0;
+    std::vector<NodeId> row_keys;  // these stand for the outer variables that only choose the set, as in log[owner[c]]
   };
 
   Site& SiteOf(Interpreter& in, const Loop& loop, const Value* f);
@@ -111,6 +135,7 @@ class LoopCache {
   LoopElements changed_from_;
   LoopElements changed_to_;
   std::optional<LoopElements::Change> change_;
+  std::map<Place, LoopPlan> loop_plans_;
 };
 
 // One evaluation of a loop.
@@ -168,6 +193,7 @@ class LoopRun {
   }
 
  private:
+  void FindEarlier(const Loop& loop, Value* f, std::span<const Value> operands);
   [[nodiscard]] bool FindInputs(Value* f);
   [[nodiscard]] bool FindChange(const Loop& loop, const LoopCache::Entry& earlier, Value* f);
   [[nodiscard]] std::int64_t FindShift(const LoopCache::Entry& earlier) const;

@@ -76,13 +76,13 @@ class KeyFinder {
         continue;
       }
       if (!test.has_key() || !ReadsOnly(test.key, member)) break;
-      if (test.kind == ElementTest::Kind::kComparison) {
+      selection.key = KeyOf(test.wanted);
+      if (test.kind == ElementTest::Kind::kComparison || selection.key.kind == Key::Kind::kAny) {
         selection.compared.push_back(test.key);
         continue;
       }
       selection.key_of_member = test.key;
-      selection.key = KeyOf(test.wanted);
-      if (selection.key.kind == Key::Kind::kAny || !selection.key.path.empty()) break;
+      if (!selection.key.path.empty()) break;
       return selection;
     }
     return std::nullopt;
@@ -138,6 +138,7 @@ class LoopReadWalker {
   std::optional<LoopReads> Run() {
     reads_.memo_slots = body_.memo_slots;
     reads_.observes_errors = body_.catches_errors;
+    reads_.reads_position = body_.keeps_witnesses;  // their table does not move along with a queue
     for (const SlotId slot : body_.bound) finder_.Bind(top_, slot);
     for (const SlotId slot : body_.memo_slots) finder_.Bind(top_, slot);
     if (body_.rest != kNoNode) {
@@ -211,6 +212,11 @@ class LoopReadWalker {
           const bool has_two_keys = key.kind == Key::Kind::kComputed && use.key.kind != Key::Kind::kAny;
           const auto of_entry = has_two_keys ? std::make_shared<const Use>(use) : nullptr;
           use = {.kind = Use::Kind::kEntry, .key = std::move(key), .of_entry = of_entry};
+        } else if (&frame == &top_ && code_.node(node.b).op == Opcode::kLocal &&
+                   witnesses_.contains(code_.node(node.b).a)) {
+          use = {.kind = Use::Kind::kEntry,
+                 .key = {Key::Kind::kWitness},
+                 .of_entry = use.kind != Use::Kind::kWhole ? std::make_shared<const Use>(use) : nullptr};
         } else {
           const Node& argument = code_.node(node.b);
           use.way.insert(use.way.begin(),
@@ -270,6 +276,9 @@ class LoopReadWalker {
         Walk(node.b, frame, use);
         return true;
       case Opcode::kForAll: WalkLoop(node, 0, 0, frame, use); return true;
+      case Opcode::kExists:
+        if (body_.keeps_witnesses) WalkWitnessed(node, frame, use);
+        return body_.keeps_witnesses;
       case Opcode::kOr: WalkRequiredDisjuncts(code_.list(node), frame, use); return true;
       case Opcode::kIn:
         if (!IsUnkeyedMembership(node, frame)) return false;
@@ -282,13 +291,25 @@ class LoopReadWalker {
     }
   }
 
+  // An \E stays true while its sets keep the witnesses, and its body holds for them.
+  void WalkWitnessed(const Node& exists, Frame& frame, const Use& use) {
+    const ScopedValue outer(witnesses_);
+    for (const Binder& binder : code_.bound(exists)) {
+      const Key key{binder.is_tuple ? Key::Kind::kAny : Key::Kind::kWitness};
+      if (binder.set != kNoNode) Walk(binder.set, frame, {Use::Kind::kMember, key, true});
+      witnesses_.insert(binder.slots.begin(), binder.slots.end());
+    }
+    Walk(exists.a, frame, use);
+  }
+
   // Whether the node asks a set for a value that does not follow from the element.
   [[nodiscard]] bool IsUnkeyedMembership(const Node& node, const Frame& frame) const {
     return node.op == Opcode::kIn &&
            (&frame != &top_ || (keys_.KeyOf(node.a).kind == Key::Kind::kAny && !keys_.OffsetOf(node.a)));
   }
 
-  // Only the last disjunct is required. At the end, x \in A \/ x \in B counts as x \in A \union B.
+  // Only the last disjunct is required, unless witnesses are kept.
+  // At the end, x \in A \/ x \in B counts as x \in A \union B.
   void WalkRequiredDisjuncts(std::span<const NodeId> parts, Frame& frame, const Use& use) {
     if (parts.empty()) return;
     const Node& last = code_.node(parts.back());
@@ -299,7 +320,7 @@ class LoopReadWalker {
       if (before.op != Opcode::kIn || !keys_.AreOnePath(before.a, last.a)) break;
       sets.push_back(before.b);
     }
-    for (const NodeId part : parts.first(first)) Walk(part, frame);
+    for (const NodeId part : parts.first(first)) Walk(part, frame, body_.keeps_witnesses ? use : Use());
     if (sets.empty()) return Walk(parts.back(), frame, use);
     sets.push_back(last.b);
     Walk(last.a, frame);
@@ -425,9 +446,13 @@ class LoopReadWalker {
   }
 
   void WalkComparison(const Node& node, Frame& frame) {
-    const bool is_swapped = LimitOf(node.a, frame).kind == Use::Kind::kWhole;
+    const bool is_equality = node.op == Opcode::kEqual || node.op == Opcode::kNotEqual;
+    const Key::Kind left = LimitOf(node.a, frame).key.kind;
+    // In owner[key[t]] = t, the element itself is the better key.
+    const bool is_swapped =
+        left == Key::Kind::kAny || (is_equality && left == Key::Kind::kComputed && keys_.OffsetOf(node.b) == 0);
     Use limit = LimitOf(is_swapped ? node.b : node.a, frame);
-    limit.is_equality = limit.offset == 0 && (node.op == Opcode::kEqual || node.op == Opcode::kNotEqual);
+    limit.is_equality = limit.offset == 0 && is_equality;
     Walk(is_swapped ? node.b : node.a, frame);
     Walk(is_swapped ? node.a : node.b, frame, limit);
   }
@@ -452,6 +477,7 @@ class LoopReadWalker {
   LoopReads reads_;
   std::set<std::pair<UnitId, Frame*>> units_;
   std::map<InputFinder::Tokens, std::size_t> inputs_;
+  std::set<SlotId> witnesses_;  // the variables of the required \E around the node
   std::size_t depth_ = 0;
   bool is_cacheable_ = true;
 };

@@ -37,6 +37,7 @@ struct LoopBody {
   // The loop asks this set for the element, or else for some other value, and goes on only if the set has it.
   NodeId asked = kNoNode;
   bool asks_for_element = false;
+  bool keeps_witnesses = false;  // as in witness_table.h
 };
 
 struct LoopReads {
@@ -48,7 +49,7 @@ struct LoopReads {
   };
   // How a key or a member follows from the element.
   struct Key {
-    enum class Kind : std::uint8_t { kAny, kElement, kComputed };
+    enum class Kind : std::uint8_t { kAny, kElement, kComputed, kWitness };
     Kind kind = Kind::kAny;
     NodeId node = kNoNode;         // computes it
     std::vector<Value> path = {};  // it is only this part of a tuple or record

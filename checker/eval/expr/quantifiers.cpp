@@ -4,6 +4,8 @@
 #include <utility>
 
 #include "checker/eval/cache/element_index.h"
+#include "checker/eval/cache/loop_selection.h"
+#include "checker/eval/cache/witness_table.h"
 #include "checker/eval/expr/decided_loop.h"
 #include "checker/eval/formula_costs.h"
 
@@ -15,16 +17,28 @@ namespace {
 [[gnu::noinline]] void VisitMany(Interpreter& in, const Loop& loop, LoopElements& elements, Value* f,
                                  ElementVisitor visit, FunctionRef<bool()> is_useless, const bool& is_decided) {
   const CostScope cost(in, loop.id, elements.is_listed() ? elements.size() : CostScope::kUnlisted);
-  if (LoopRun::IsWorthIt(in, elements.size())) SelectElements(in, loop, elements, f);
+  const Node& node = in.node(loop.id);
+  const Binder& binder = in.code().bound(node)[loop.binder];
+  if (LoopRun::IsWorthIt(in, elements.size()) && LoopRun::IsFollowed(in)) {
+    const bool is_last = loop.binder + 1 == node.c && (binder.is_tuple || loop.slot + 1 == binder.slots.size());
+    if (is_last && HoldsByWitnesses(in, loop, elements, f)) return;
+    SelectElements(in, loop, elements, f);
+  }
+  std::size_t visit_count = 0;
+  const auto visit_and_count = [&](const Value& element) {
+    ++visit_count;
+    return visit(element);
+  };
   // An \E mostly ends early, so only a much larger one gains.
   constexpr std::size_t kExistsFactor = 8;
-  const Node& node = in.node(loop.id);
-  if (!LoopRun::IsWorthIt(in, in.code().bound(node)[loop.binder].set, elements) ||
+  if (!LoopRun::IsWorthIt(in, binder.set, elements) ||
       (node.op == Opcode::kExists && !LoopRun::IsWorthIt(in, elements.size() / kExistsFactor))) {
-    (void)ForEachInLoop(in, elements, f, visit, is_useless);
-    return;
+    (void)ForEachInLoop(in, elements, f, visit_and_count, is_useless);
+  } else {
+    FollowQuantifier(in, loop, elements, f, LoopRun::IsFollowed(in) ? ElementVisitor(visit_and_count) : visit,
+                     is_useless, is_decided);
   }
-  FollowQuantifier(in, loop, elements, f, visit, is_useless, is_decided);
+  NoteVisits(in, loop, visit_count);
 }
 
 // `index` is the binder and `slot` its variable from which on the quantifier is not bound yet.
@@ -66,9 +80,9 @@ bool HasDecisive(Interpreter& in, const Node& node, Value* f, bool wanted) {
 }
 
 bool ForEachOfMany(Interpreter& in, const Loop& loop, LoopElements& elements, Value* f, bool may_select,
-                   ElementVisitor visit, FunctionRef<bool()> is_useless) {
+                   ElementVisitor visit, FunctionRef<bool()> is_useless, const ClaimedAction* claim) {
   const CostScope cost(in, loop.id, elements.is_listed() ? elements.size() : CostScope::kUnlisted);
-  if (may_select && LoopRun::IsWorthIt(in, elements.size())) SelectElements(in, loop, elements, f);
+  if (may_select && LoopRun::IsWorthIt(in, elements.size())) SelectForAction(in, loop, elements, f, claim);
   return ForEachInLoop(in, elements, f, visit, is_useless);
 }
 

@@ -42,7 +42,8 @@ template <typename Visit, typename IsUseless>
 }
 
 // As ForEachInLoop, for the \E of an action. With `may_select` it leaves out elements for which a guard is false.
+// `claim`: as in SelectForAction.
 bool ForEachOfMany(Interpreter& in, const Loop& loop, LoopElements& elements, Value* f, bool may_select,
-                   ElementVisitor visit, FunctionRef<bool()> is_useless);
+                   ElementVisitor visit, FunctionRef<bool()> is_useless, const ClaimedAction* claim = nullptr);
 
 }  // namespace kelpie::eval

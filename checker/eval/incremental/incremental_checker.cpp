@@ -47,6 +47,7 @@ class BindingWalk {
     const auto open = std::ranges::find(bounds_, nullptr, [this](const auto& one) { return fixed_->Find(one.slot); });
     if (open == bounds_.end() || in_.node(open->set).is_described()) return std::nullopt;
     LoopElements elements;
+    std::vector<Increment::Bound> lessened;  // b \in S \ {a} is decided once a has a value
     try {
       for (auto bound = bounds_.begin(); bound != bounds_.end(); ++bound) {
         if (bound == open) {
@@ -55,9 +56,12 @@ class BindingWalk {
           continue;
         }
         const ChangedBinding::Key* const key = fixed_->Find(bound->slot);
-        if (key == nullptr || (bound > open && std::ranges::binary_search(in_.CapturedSlots(bound->set), open->slot)))
+        const Node* const minus = bound > open ? AsSetWithoutFew(in_.code(), bound->set) : nullptr;
+        const NodeId set = minus != nullptr ? minus->a : bound->set;
+        if (key == nullptr || (bound > open && std::ranges::binary_search(in_.CapturedSlots(set), open->slot)))
           return std::nullopt;
-        if (!Contains(in_, bound->set, f_, key->value, bound->quantifier)) return true;
+        if (minus != nullptr) lessened.push_back(*bound);
+        if (!Contains(in_, set, f_, key->value, bound->quantifier)) return true;
         f_[bound->slot] = key->value;
       }
     } catch (const EvalFailure&) {
@@ -69,7 +73,10 @@ class BindingWalk {
     return elements.ForEach(in_, f_, [&](const Value& element) {
       in_.CountAsked();
       f_[open->slot] = element;
-      return in_.Test(increment_.body, f_);
+      const auto is_left_out = [this](const Increment::Bound& bound) {
+        return !Contains(in_, bound.set, f_, f_[bound.slot], bound.quantifier);
+      };
+      return std::ranges::any_of(lessened, is_left_out) || in_.Test(increment_.body, f_);
     });
   }
 

@@ -119,10 +119,11 @@ EmptiedInvariants EmptyInvariants(const program::Program& program) {
   return {emptier.program(), std::move(formulas)};
 }
 
-Antecedents::Antecedents(const program::Program& program, const eval::ConstantValues& constants, bool use_caches) {
+Antecedents::Antecedents(const program::Program& program, const eval::ConstantValues& constants, bool use_caches,
+                         std::shared_ptr<eval::FormulaCosts> costs) {
   EmptiedInvariants emptied = EmptyInvariants(program);
   emptied_ = std::move(emptied.formulas);
-  const eval::EvalOptions options = eval::AlongBehaviors({.use_caches = use_caches});
+  const eval::EvalOptions options = eval::AlongBehaviors({.use_caches = use_caches, .costs = std::move(costs)});
   if (std::ranges::any_of(emptied_, &ExprId::is_valid))
     evaluator_ = std::make_unique<eval::Evaluator>(emptied.program, constants, options);
 }

@@ -25,7 +25,8 @@ struct EmptiedInvariants {
 
 class Antecedents {
  public:
-  Antecedents(const program::Program& program, const eval::ConstantValues& constants, bool use_caches);
+  Antecedents(const program::Program& program, const eval::ConstantValues& constants, bool use_caches,
+              std::shared_ptr<eval::FormulaCosts> costs = nullptr);
 
   // Marks those that say something of this state. Requires: nobody else has marked any since the first call.
   void Note(const eval::State& state, std::vector<bool>& is_met);

@@ -65,7 +65,8 @@ void VacuityTracker::NoteCompared(const observe::ObservedStep& step) {
 void VacuityTracker::NoteState(const eval::State& state) {
   if (!antecedents_) {
     if (std::find(antecedent_met_.begin(), antecedent_met_.end(), false) == antecedent_met_.end()) return;
-    antecedents_ = std::make_unique<Antecedents>(program_, stepper_.constants(), stepper_.evaluator().uses_caches());
+    antecedents_ = std::make_unique<Antecedents>(program_, stepper_.constants(), stepper_.evaluator().uses_caches(),
+                                                 stepper_.evaluator().options().costs);
   }
   antecedents_->Note(state, antecedent_met_);
 }
