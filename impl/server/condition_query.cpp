@@ -56,8 +56,11 @@ std::string TextOf(const ReportedCondition& one) {
   return one.node + ": " + one.condition.name + ": " + one.condition.reason;
 }
 
+// No request fails for lack of tools.
 std::string WithConditions(std::string problem, const std::vector<ReportedCondition>& conditions) {
-  for (const ReportedCondition& one : conditions) problem.append("; ").append(TextOf(one));
+  for (const ReportedCondition& one : conditions) {
+    if (one.condition.name != NameOf(Condition::kNoTools)) problem.append("; ").append(TextOf(one));
+  }
   return problem;
 }
 

@@ -63,6 +63,14 @@ test_actor_list() {
   ask 0 '^task=1$' call agent:bob run search=tea
   eventually status_shows '^n1: no_tools: .*--tools' --node "${address[n1]}"
   shows '^call: warning: n1: no_tools: ' agent:bob status
+  # The missing tools do not explain why the store is down.
+  ask 0 '' drain n2 --undo
+  ask 0 'active on n2' move agent:eve n2
+  ask 0 '^task=1$' call agent:eve run search=tea
+  await n2 '"no_tools"'
+  stop n1 KILL || true
+  expect 3 'the store is not available' status --node "${address[n2]}" --timeout-ms 3000
+  if grep -q no_tools output; then fail "status blames the missing tools"; fi
 
   start named --actors z,b
   expect 0 '^1$' call a1 --node "${address[named]}" --timeout-ms 120000
