@@ -151,7 +151,7 @@ if(KELPIE_NODE)
   kelpie_room(impl/torture
     SOURCES small_disk.cpp proxy.cpp child_process.cpp history.cpp local_cluster.cpp workload.cpp unattended.cpp nemesis.cpp torture_run.cpp
             termination.cpp
-            torture_verb.cpp etcd_cluster.cpp tool_ledger.cpp namespaces.cpp backlog.cpp
+            torture_verb.cpp etcd_cluster.cpp tool_ledger.cpp namespaces.cpp backlog.cpp file_steps.cpp
             call_book.cpp caller.cpp last_calls.cpp lost_files.cpp start_probes.cpp outside_trace.cpp call_patterns.cpp
     DEPENDS impl/disk impl/server impl/service impl/rpc impl/main impl/sim trace/options trace/file trace/value)
   add_executable(kelpie-node torture/kelpie_node_main.cpp)

@@ -34,6 +34,8 @@ class FaultyDisk {
   void Inject(Fault fault, const std::string& subfolder = "", std::uint64_t pattern = 1);
   // Returns how many calls the last fault has affected.
   [[nodiscard]] std::uint64_t hit_count() const { return journal_->hit_count; }
+  // They are valid until the next change. Requires: the process has ended.
+  [[nodiscard]] std::vector<JournalEntry> Entries() const { return journal_->Entries(); }
   // Ends the fault too. Returns what UndoUnsynced does. Requires: the process has ended.
   std::uint64_t LosePower(const Survival& survives);
 

@@ -73,6 +73,24 @@ bool KillDuringCall(LocalCluster& cluster, CallBook& book, const std::string& no
   return has_died;
 }
 
+void ExhaustSpaceInGroup(LocalCluster& cluster, CallBook& book, const std::string& node, const std::string& counter) {
+  constexpr std::size_t kFillers = 19;  // they exceed the largest segment
+  const std::string filler(4096, 'x');
+  const std::int64_t ttl_ms = cluster.options().ttl_ms;
+  cluster.DiskOf(node).Inject(disk::Fault::kHeldSyncs, "wal");
+  std::vector<std::future<void>> calls;
+  for (std::size_t index = 0; index < 2 * kFillers; ++index) {
+    const bool adds = index % 2 == 0;  // a filler has no effect that would show
+    const machines::ClientCall call{adds ? counter : "filler", counter + "x" + std::to_string(index), 1,
+                                    adds ? "add" : filler, true};
+    calls.push_back(std::async(std::launch::async,
+                               [&, call] { Caller(cluster, book, Caller::kService, ttl_ms).Call(node, call, false); }));
+  }
+  server::SleepMs(ttl_ms / 4);
+  cluster.DiskOf(node).Inject(disk::Fault::kNoSpace, "wal");
+  for (std::future<void>& call : calls) call.get();
+}
+
 bool RepeatForgottenCall(LocalCluster& cluster, CallBook& book) {
   const std::string& node = cluster.options().members.front();
   Caller caller(cluster, book, Caller::kService, cluster.options().ttl_ms);

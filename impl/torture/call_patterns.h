@@ -24,4 +24,8 @@ namespace kelpie::torture {
 // Lets temporary clients call a counter until it forgets the first one, and then repeats that client's call.
 [[nodiscard]] bool RepeatForgottenCall(LocalCluster& cluster, CallBook& book);
 
+// Lets calls of the new counter queue behind a sync of the node's log, which then has space for only the first of them.
+// The disk keeps the fault kNoSpace.
+void ExhaustSpaceInGroup(LocalCluster& cluster, CallBook& book, const std::string& node, const std::string& counter);
+
 }  // namespace kelpie::torture

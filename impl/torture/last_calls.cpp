@@ -1,6 +1,7 @@
 #include "impl/torture/last_calls.h"
 
 #include <algorithm>
+#include <iterator>
 #include <string>
 
 #include "impl/torture/caller.h"
@@ -21,8 +22,14 @@ void SettleCalls(LocalCluster& cluster, CallBook& book, const std::vector<server
                   [&] { return caller.Commits(nodes[++turn % nodes.size()], ReadOf(actor.name)); });
     book.Settle(actor.name, {.is_moving = IsOpen(actor.migration), .awaits_tool = actor.awaits_tool});
   }
-  for (const machines::ClientCall& call : book.Unanswered()) {
-    cluster.Await(call.actor + " to answer a repeated call", [&] {
+  // Without a read before it, a repeat would explain the effect of a request that was refused.
+  std::vector<machines::ClientCall> calls;
+  for (const std::string& actor : book.Actors()) {
+    if (std::ranges::count(rows, actor, &server::ActorStatus::name) == 0) calls.push_back(ReadOf(actor));
+  }
+  std::ranges::copy(book.Unanswered(), std::back_inserter(calls));
+  for (const machines::ClientCall& call : calls) {
+    cluster.Await(call.actor + " to answer a last call", [&] {
       const service::Outcome outcome = caller.Call(nodes[++turn % nodes.size()], call, false).outcome;
       return outcome != service::Outcome::kUnknown && outcome != service::Outcome::kRefused;
     });

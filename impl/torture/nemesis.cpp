@@ -222,9 +222,9 @@ bool Nemesis::FailWalSync() {
 
 // The refused calls are not repeated before the end of the run, where a reply would reveal an earlier effect.
 bool Nemesis::RefuseWalSpace() {
-  const std::string victim = PrepareVictim();
+  const std::string victim = PrepareFullSizeWal();  // a small group of appends often ends where the space does
   disk::FaultyDisk& disk = cluster_.DiskOf(victim);
-  disk.Inject(disk::Fault::kNoSpace, "wal");
+  ExhaustSpaceInGroup(cluster_, book_, victim, "grouped" + std::to_string(++refused_count_));
   cluster_.Await("the log of " + victim + " to refuse a call", [&] {
     return CallFiller(victim, kFillerBytes) == service::Outcome::kRefused && disk.hit_count() > 0;
   });
@@ -276,14 +276,19 @@ bool Nemesis::FailStoreWrite() {
   return has_failed;
 }
 
-// The next process may still read what the sync has lost, and must not rely on it after a power loss.
+// The next process may still read what the sync has lost, and must not rely on it after a power loss. So the
+// transactions of the first failed sync take effect, and those of the second do not: neither may get a definite answer.
 bool Nemesis::FailStoreSync() {
   const std::string& victim = options_.members.front();
-  cluster_.DiskOf(victim).Inject(disk::Fault::kFailedSyncs, "store");
-  const bool has_failed = cluster_.AwaitDiskFailure(victim);
-  if (has_failed && random_.Chance(500)) {
+  const auto fail_sync = [&] {
+    cluster_.DiskOf(victim).Inject(disk::Fault::kFailedSyncs, "store");
+    return cluster_.AwaitDiskFailure(victim);
+  };
+  bool has_failed = fail_sync();
+  if (has_failed) {
     cluster_.Start(victim);
     WriteQuietCounterElsewhere();
+    has_failed = fail_sync();
   }
   LosePower({victim}, kSomeSurvive);
   return has_failed;
@@ -329,8 +334,16 @@ bool Nemesis::FillDisk() {
   return has_failed;
 }
 
+std::string Nemesis::PrepareFullSizeWal() {
+  const std::string victim = DrawFrom(std::span(options_.members).subspan(1));
+  cluster_.Kill(victim);
+  cluster_.StartWithProductionLimits(victim);
+  AwaitWalSpace(victim);
+  return GiveActorTo(victim);
+}
+
 bool Nemesis::FillWal() {
-  const std::string victim = PrepareVictim();
+  const std::string victim = PrepareFullSizeWal();  // a small segment never reaches the limit
   const std::size_t failures = cluster_.CountLogged(victim, "wal_unavailable");
   if (!cluster_.LimitFiles(victim, 8192 + random_.Below(8192))) return false;
   cluster_.Await("the log of " + victim + " to fail", [&] {

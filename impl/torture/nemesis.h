@@ -90,6 +90,8 @@ class Nemesis {
   bool PauseUntilTakeover(const std::string& victim);
   // Cuts a node off, and lets its log accept some calls. Returns the node.
   [[nodiscard]] std::string PrepareBacklog();
+  // Returns an owner that was restarted with the production limits, and whose log accepts calls.
+  std::string PrepareFullSizeWal();
   // Holds the node's syncs, and waits until it is in one or has accepted a call without one.
   void HoldSyncs(const std::string& node);
   // Kills the node, and undoes what it has not synced. Each unsynced change survives with this probability. Returns the

@@ -1,5 +1,6 @@
 #include "impl/torture/outside_trace.h"
 
+#include <map>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -17,12 +18,14 @@ constexpr const char* kOutsideSpec = "KelpieNodeOutside";
 struct RecordedTools {
   std::vector<machines::CallFact> requests;
   std::vector<machines::CallFact> replies;
+  std::vector<machines::CallFact> absent_queries;  // whose answer the node took as "absent"
 };
 
 tl::expected<RecordedTools, std::string> FindRecordedTools(const std::vector<node::RecordFile>& files) {
   using Kind = machines::CallFactKind;
   RecordedTools tools;
   for (const node::RecordFile& file : files) {
+    std::map<std::string, machines::CallFact> last_queries;  // by actor
     for (wire::RecordReader reader(file.bytes);;) {
       const auto next = reader.Next();
       if (!next) return tl::make_unexpected(file.name + ": " + next.error());
@@ -32,6 +35,8 @@ tl::expected<RecordedTools, std::string> FindRecordedTools(const std::vector<nod
       if (fact == nullptr) continue;
       if (fact->kind == Kind::kCallTool || fact->kind == Kind::kQueryTool) tools.requests.push_back(*fact);
       if (fact->kind == Kind::kToolReply) tools.replies.push_back(*fact);
+      if (fact->kind == Kind::kQueryTool) last_queries[fact->actor] = *fact;
+      if (fact->kind == Kind::kToolAbsent) tools.absent_queries.push_back(last_queries[fact->actor]);
     }
   }
   return tools;
@@ -47,8 +52,15 @@ class OutsideEmitter final : private node::TrueTime {
   }
 
   void AddStarts(const std::vector<ProbedStart>& starts) {
-    for (const ProbedStart& start : starts)
+    for (const ProbedStart& start : starts) {
       Step("StartNode", {{"defect", Value::String(start.defect)}, {"serves", Value::Bool(start.serves)}});
+      for (const FileStep& step : start.file_steps) {
+        std::vector<Value> names;
+        names.reserve(step.path.size());
+        for (const std::string& name : step.path) names.push_back(Value::String(name));
+        Step(step.action.c_str(), {{"path", Value::Sequence(std::move(names))}});
+      }
+    }
   }
 
   void AddTools(const RecordedTools& recorded, const ToolPrograms& programs, std::int64_t timeout_ms) {
@@ -75,6 +87,10 @@ class OutsideEmitter final : private node::TrueTime {
       ValueStep("Succeed", success.actor, success.call, machines::TraceDigestOf(success.value));
     for (const machines::CallFact& fact : recorded.replies)
       ValueStep("ReceiveValue", fact.actor, fact.tool_call, fact.reply);
+    for (const machines::ToolReply& absence : programs.absences)
+      Step("AnswerAbsent", {{"a", Value::String(absence.actor)}, {"call", node::Count(absence.call)}});
+    for (const machines::CallFact& query : recorded.absent_queries)
+      Step("ReceiveAbsent", {{"a", Value::String(query.actor)}, {"call", node::Count(query.tool_call)}});
   }
 
  private:

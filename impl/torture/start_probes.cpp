@@ -25,9 +25,9 @@ class StartProber {
 
   bool Run() {
     std::filesystem::create_directories(folder_);
-    AcceptCalls(StartSound(old_));
+    WatchFiles(old_, [this](const Process& node) { AcceptCalls(node); });
     std::filesystem::copy(old_, current_, std::filesystem::copy_options::recursive);
-    ProbeRunningNodes();
+    WatchFiles(current_, [this](const Process& node) { ProbeRunningNodes(node); });
     ProbeRollbacks();
     ProbeDirectory();
     return ProbeWal();
@@ -51,7 +51,8 @@ class StartProber {
     command.insert(command.end(), {"--ttl-ms", std::to_string(options.ttl_ms)});
     if (store != nullptr) command.insert(command.end(), {"--name", "n2", "--join", store->Address()});
     const std::string log_path = folder_ / (std::to_string(++process_count_) + ".log");
-    Process process{std::make_unique<ChildProcess>(command, log_path), log_path};
+    Process process{std::make_unique<ChildProcess>(command, log_path, -1, std::exchange(next_environment_, {})),
+                    log_path};
     cluster_.Await("the node of " + log_path + " to serve or to refuse",
                    [&] { return process.child->Poll() || process.Serves() || process.HasLogged("store_rolled_back"); });
     if (process.child->Poll().value_or(cluster::kExitBadInput) != cluster::kExitBadInput)
@@ -69,6 +70,15 @@ class StartProber {
     Process process = Probe("none", data, store);
     if (!process.Serves()) throw CrashedError("a node refused sound data; see " + process.log_path);
     return process;
+  }
+
+  // Starts a node, and notes what it does to its files until `use` returns.
+  void WatchFiles(const Path& data, const std::function<void(const Process&)>& use) {
+    const disk::FaultyDisk disk(cluster_.options().disk_library, data);
+    const std::size_t index = starts_.size();
+    next_environment_ = disk.Environment();
+    use(StartSound(data));
+    starts_[index].file_steps = FileStepsOf(disk.Entries());
   }
 
   void AcceptCalls(const Process& node) {
@@ -95,8 +105,7 @@ class StartProber {
     Probe(defect, copy_);
   }
 
-  void ProbeRunningNodes() {
-    const Process store = StartSound(current_);
+  void ProbeRunningNodes(const Process& store) {
     {
       const Process second = StartSound(second_, &store);
       Probe("another process uses the directory", second_, &store);
@@ -166,6 +175,7 @@ class StartProber {
   Path second_ = folder_ / "second";    // of a node that joined that process
   Path foreign_ = folder_ / "foreign";  // of another cluster
   Path copy_ = folder_ / "copy";
+  std::vector<std::string> next_environment_;  // for the next process only
   int process_count_ = 0;
 };
 

@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "impl/torture/file_steps.h"
 #include "impl/torture/local_cluster.h"
 
 namespace kelpie::torture {
@@ -17,6 +18,7 @@ namespace kelpie::torture {
 struct ProbedStart {
   std::string defect;  // "none": the data is sound
   bool serves = false;
+  std::vector<FileStep> file_steps = {};  // empty: the process was not watched
 };
 
 // Returns whether it could make every defect. It takes its settings from `cluster`, and throws what Await throws.

@@ -24,12 +24,23 @@ namespace {
 // A program cannot record its own death by SIGKILL, so a slow call has a watcher outside its process group. The watcher
 // records the program's start in clock ticks and its death in seconds, both since the boot.
 // The first run of every eighth call leaves its effect to a child, which acts only after the time is up.
+// Each way to fail comes once early in a run, and is not left to chance: the program prints an answer, and then hangs,
+// dies of a signal or exits with a wrong code.
 constexpr const char* kToolScript = R"sh(
 read -r argument
 name="${0%/*}/effects/$2 $3 $4"
 starts="${0%/*}/starts/$3 $5"
 : >"$starts $4 $1 $2 $argument $$"
 succeed() { : >"${0%/*}/successes/$3 $4 $$"; echo $$; exit 0; }
+is_first() { [ ! -e "${0%/*}/delayed/$1" ] && mkdir "${0%/*}/delayed/$1"; }
+if [ "$1" = query ] && [ $(($4 % 8)) = 2 ]; then
+  if is_first hung_query; then echo absent; sleep "$slow_seconds" "$slow_seconds"; exit 2; fi
+  if is_first killed_query; then echo absent; kill -KILL $$; fi
+  if is_first failed_query; then echo absent; exit 2; fi
+elif [ "$1" = call ] && [ $(($4 % 4)) = 0 ] && is_first killed_call; then
+  echo $$
+  kill -KILL $$
+fi
 count() { counted=$#; }
 if [ "$1" = call ] && [ $(($4 % 8)) = 2 ] && mkdir "${0%/*}/delayed/$3 $4"; then
   (
@@ -150,6 +161,11 @@ ToolPrograms ReadToolPrograms(const std::string& folder) {
     machines::ToolReply& success = programs.successes.emplace_back();
     std::istringstream(name) >> success.actor >> success.call >> success.value;
     success.value += '\n';
+  }
+  for (const std::string& name : names_in("absences")) {
+    machines::ToolReply& absence = programs.absences.emplace_back();
+    std::string tool;
+    std::istringstream(name) >> tool >> absence.actor >> absence.call;
   }
   for (const std::string& name : names_in("late")) {
     LateEffect& late = programs.late_effects.emplace_back();

@@ -43,6 +43,7 @@ struct LateEffect {
 struct ToolPrograms {
   std::vector<machines::ToolRequest> starts;
   std::vector<machines::ToolReply> successes;
+  std::vector<machines::ToolReply> absences;
   std::vector<ToolKill> kills;
   std::vector<LateEffect> late_effects;
 };

@@ -34,7 +34,7 @@ TEST(ToolLedgerTest, TheToolsRecordEachEffectAndAnswerQueries) {
   EXPECT_EQ(run("query", "1"), 1);
   EXPECT_EQ(run("call", "1"), 0);
   EXPECT_EQ(run("query", "1"), 0);
-  EXPECT_EQ(run("query", "2"), 1);
+  EXPECT_EQ(run("query", "3"), 1);
   EXPECT_EQ(CheckAgents({}, torture::ReadToolEffects(folder.path())), "");
   EXPECT_EQ(run("call", "1"), 0);
   EXPECT_EQ(CheckAgents({}, torture::ReadToolEffects(folder.path())), "agent:a: in task 7, the tool email ran twice");

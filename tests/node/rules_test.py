@@ -42,6 +42,17 @@ OUTSIDE = [
      (dict(isProgramKilled=True), "~isProgramKilled"), (dict(hasNodeGoneOn=True), "~hasNodeGoneOn")),
     ("Succeed", dict(a="a", call=1, value=5)),
     ("ReceiveValue", dict(a="a", call=1, value=5), (dict(value=6), "IsOutputOfSuccess")),
+    ("AnswerAbsent", dict(a="a", call=1)),
+    ("AnswerAbsent", dict(a="a", call=2)),
+    ("ReceiveAbsent", dict(a="a", call=1), (dict(a="b"), "WasAnsweredAbsent")),
+    ("ReceiveAbsent", dict(a="a", call=2), (dict(call=1), "WasAnsweredAbsent")),
+    ("WriteFile", dict(path=["d", "new"])),
+    ("SyncPath", dict(path=["d", "new"]), (dict(path=["d"]), "ContentIsSynced")),
+    ("RenameFile", dict(path=["d", "new"])),
+    ("RemoveFile", dict(path=["e", "old"]), (dict(path=["d", "old"]), "RenamesAreSynced")),
+    ("RenameFile", dict(path=["e", "new"]), (dict(path=["d", "other"]), "RenamesAreSynced")),
+    ("SyncPath", dict(path=["d"]), (dict(path=["d", "wal"]), "RenamesAreSynced")),
+    ("WriteFile", dict(path=["d", "wal", "segment"])),
 ]
 
 

@@ -13,7 +13,13 @@ MemberMachine::MemberMachine(MembershipOptions options)
 
 MembershipOutputs MemberMachine::Step(const env::Moment& now, const MembershipInput& input) {
   Context c{now, {}};
+  const std::int64_t old_deadline_ms = session_.deadline_ms();
   if (refusal_.empty()) std::visit([&](const auto& one) { Take(c, one); }, input);
+  // The trace shows every extension of the deadline, whatever caused it, so that the specifications ask for its commit.
+  if (session_.deadline_ms() > old_deadline_ms &&
+      std::ranges::count(c.out.facts, MembershipFactKind::kLearnSession, &MembershipFact::kind) == 0) {
+    LearnSession(c, SessionNews::kConfirmed);
+  }
   if (session_.is_superseded()) refusal_ = "a later process of " + options_.node + " has taken over the node's session";
   c.out.wake_at_ms = refusal_.empty() ? session_.NextDue() : std::numeric_limits<std::int64_t>::max();
   if (!refusal_.empty()) return std::move(c.out);
