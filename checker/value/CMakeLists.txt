@@ -3,6 +3,7 @@ find_library(GMP_LIBRARY gmp REQUIRED)
 kelpie_room(checker/value
   SOURCES
     block_pool.cpp frozen_values.cpp function_changes.cpp integer.cpp name_index.cpp search_tree.cpp symbol.cpp
-    type_signature.cpp value.cpp value_changed_set.cpp value_grown.cpp value_order.cpp value_set.cpp value_slice.cpp
+    set_tree.cpp type_signature.cpp value.cpp value_grown.cpp value_large_set.cpp
+    value_order.cpp value_set.cpp value_slice.cpp
     value_text.cpp value_tree.cpp
   LINKS ${GMP_LIBRARY})

@@ -22,9 +22,15 @@ std::size_t NameIndex::SlotOf(std::span<const Value> elements, const Value& name
   return slot;
 }
 
+// A set has no DOMAIN, so that field is free. If it holds the set's tree, the same field of the tree is free.
+Value& NameIndex::KeptIn(const Value& set) {
+  const Value& field = set.rep().domain;
+  return const_cast<Value&>(field.is_set() ? field.rep().domain : field);
+}
+
 bool NameIndex::IsWorthAsking(const Value& set) {
   constexpr std::size_t kElementsPerSearch = 16;
-  Value& kept = const_cast<Value&>(set.rep().domain);
+  Value& kept = KeptIn(set);
   if (kept.is_lazy()) return true;
   if (set.is_frozen()) return false;
   kept = Value::Int(kept.as_int() + 1);
@@ -32,8 +38,7 @@ bool NameIndex::IsWorthAsking(const Value& set) {
 }
 
 std::size_t NameIndex::Find(const Value& set, const Value& name) {
-  // A set has no DOMAIN: there is room for it.
-  Value& kept = const_cast<Value&>(set.rep().domain);
+  Value& kept = KeptIn(set);
   if (!kept.is_lazy()) kept = Value::Lazy(new NameIndex(set.items()));
   const auto& index = *static_cast<const NameIndex*>(kept.lazy());
   const std::uint32_t place = index.places_[index.SlotOf(set.items(), name)];

@@ -22,6 +22,7 @@ class NameIndex : public LazyObject {
   [[nodiscard]] static bool IsWorthAsking(const Value& set);
 
  private:
+  static Value& KeptIn(const Value& set);
   explicit NameIndex(std::span<const Value> elements);
   [[nodiscard]] std::size_t SlotOf(std::span<const Value> elements, const Value& name) const;
 

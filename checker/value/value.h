@@ -9,8 +9,8 @@
 //     (records are functions over strings);
 //   - so two values are equal exactly when their structures are.
 // A large function that was changed is a tree of blocks inside (value_tree.cpp): what takes part in that is Apply,
-// item, With and comparing. A large set that was changed is another one and what was put in and taken out
-// (value_changed_set.cpp): Contains, WithElement and ForEachDifference. A large function that gained keys is a search
+// item, With and comparing. A large set that was changed is a tree whose shape follows from its elements
+// (value_large_set.cpp): Contains, WithElement and ForEachDifference. A large function that gained keys is a search
 // tree (value_grown.cpp). A long part of a sequence is that sequence and an offset (value_slice.cpp). items() makes one
 // block of any of them, once.
 // The total order is internal. TLA+ equality, which refuses to compare some values as TLC
@@ -133,18 +133,18 @@ class Value {
   // exist. False: the visitor has stopped. It is as fast if `shift` is the difference of their slice_offset().
   bool ForEachChangeInOverlap(const Value& before, std::ptrdiff_t shift, FunctionRef<bool(std::size_t)> visit) const;
   // Calls visit(element, is_in) for each element that is in one of two sets only, in order, until it returns false;
-  // is_in: in this one. Cost: O(size of both); mostly O(changes) where WithElement and WithoutElement made a large one
-  // of the other.
+  // is_in: in this one. Cost: O(size of both); O(differences * log size) on average for two large sets that have
+  // gained or lost single elements.
   void ForEachDifference(const Value& before, FunctionRef<bool(const Value&, bool)> visit) const;
-  // Are these changes of one large set? Then ForEachDifference looks at no more than those.
+  // Are these large sets with few differences? Then ForEachDifference looks at no more than those.
   [[nodiscard]] bool IsRelatedTo(const Value& other) const;
   // The same set, in one block of its own.
   [[nodiscard]] Value InOneBlock() const;
-  // Are these the same changes of one large set? Then they are equal; else nothing is said.
+  // Whether both sets have trees, and those are equal. Other sets may be equal too.
   [[nodiscard]] bool HasSameChanges(const Value& other) const;
   // Any element of a set that has some.
   [[nodiscard]] const Value& SomeElement() const;
-  // The first and the last element of a set that has some. Cost of the last: O(what was taken out behind it).
+  // The first and the last element of a set that has some. Cost of the last: O(log n).
   [[nodiscard]] const Value& Least() const;
   [[nodiscard]] const Value& Greatest() const;
   // Part by part: of two with as many items, item by item as well. Empty: it is no tree.
@@ -246,6 +246,7 @@ class Value {
   friend class ValueBuilder;
   friend class FrozenValues;
   friend class NameIndex;
+  friend class SetTree;
   friend int CompareOther(const Value& a, const Value& b, bool* refused);
   struct Rep;
   union Payload {
@@ -270,7 +271,7 @@ class Value {
   [[nodiscard]] Value Spliced(std::size_t out, const Value* in, std::size_t at) const;
   [[nodiscard]] std::uint64_t EntrySum() const;
   [[nodiscard]] bool SpendOnUnhashed(std::size_t& items_left) const;
-  // value_changed_set.cpp
+  // value_large_set.cpp
   [[nodiscard]] Value ChangedSet(const Value& element, bool is_in) const;
   [[nodiscard]] const Value& SomeUnchangedElement() const;
   [[nodiscard]] bool ChangedContains(const Value& element) const;
@@ -305,6 +306,7 @@ class ValueBuilder {
   ValueBuilder(const ValueBuilder&) = delete;
   ValueBuilder& operator=(const ValueBuilder&) = delete;
   void Add(Value value);
+  void AddAll(std::span<const Value> values);
   [[nodiscard]] std::size_t size() const;
   [[nodiscard]] std::span<Value> items();
   [[nodiscard]] Value TakeSequence();

@@ -7,10 +7,12 @@
 
 namespace kelpie::eval {
 
+class SetTree;
+
 // One block of memory: the head, then the items. Of a tree: what items() made of it, or nothing yet, then sequences of
-// 2^tree_shift items each, the last one of what is left. Of a changed set: the same first, then the set that it was
-// made of, which is none itself, what was put in, what was taken out, and the index of the first element that it still
-// has of that set. Of a grown function: the same first, then the root of its search tree, and how often it was changed
+// 2^tree_shift items each, the last one of what is left. Of a changed set: the same first, then the root and the
+// height of its SetTree.
+// Of a grown function: the same first, then the root of its search tree, and how often it was changed
 // since it gained a key. Of a slice: the same first, then a block or tree, and the offset in it.
 struct Value::Rep : Counted {
   static constexpr std::uint32_t kTreeMin = kBlockMax + 1;
@@ -18,8 +20,7 @@ struct Value::Rep : Counted {
   static constexpr std::uint8_t kSlice = 61;
   static constexpr std::uint8_t kGrown = 62;
   static constexpr std::uint8_t kChangedSet = 63;
-  static constexpr std::uint32_t kIndirectBlockCount = 3;  // of a slice or a grown function
-  static constexpr std::uint32_t kChangedSetBlockCount = 5;
+  static constexpr std::uint32_t kIndirectBlockCount = 3;  // of a slice, a grown function or a changed set
 
   std::uint8_t size_class = 0;  // of its block
   mutable bool is_hashed : 1 = false;
@@ -36,7 +37,7 @@ struct Value::Rep : Counted {
   // How many values the block holds.
   [[nodiscard]] std::uint32_t block_count() const {
     if (tree_shift == 0) return count;
-    if (tree_shift >= kSlice) return is_changed_set() ? kChangedSetBlockCount : kIndirectBlockCount;
+    if (tree_shift >= kSlice) return kIndirectBlockCount;
     return 2 + ((count - 1) >> tree_shift);
   }
   [[nodiscard]] bool is_changed_set() const { return tree_shift == kChangedSet; }
@@ -64,9 +65,10 @@ struct Value::Rep : Counted {
   [[nodiscard]] static Value MakeSlice(Value base, std::size_t offset, std::size_t count,
                                        std::optional<std::uint64_t> sum);
 
-  // value_changed_set.cpp
-  struct Changes;
-  [[nodiscard]] static Changes ChangesOf(const Value& set);
+  // value_large_set.cpp. A set in one block may keep an equal changed set in `domain`.
+  [[nodiscard]] bool has_element_tree() const { return is_changed_set() || domain.is_set(); }
+  [[nodiscard]] SetTree ElementTree() const;
+  [[nodiscard]] static Rep* MakeChangedSet(const SetTree& tree, std::size_t count);
   [[nodiscard]] Value MergedSet() const;
 
   // value_grown.cpp
@@ -101,6 +103,8 @@ inline ValueBuilder::~ValueBuilder() {
 [[gnu::always_inline]] inline void ValueBuilder::Add(Value value) {
   new (rep_->items() + rep_->count++) Value(std::move(value));
 }
+
+inline void ValueBuilder::AddAll(std::span<const Value> values) { rep_->PushAll(values); }
 
 // always_inline, here and beside: g++ 12 stops putting these in place once a file has grown by a share, and what it
 // leaves are the calls that are made most often (check_bench).

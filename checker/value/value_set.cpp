@@ -1,4 +1,4 @@
-// Sets in one block: what is in them, and with an element more or less. Large ones: value_changed_set.cpp.
+// Sets in one block: what is in them, and with an element more or less. Large ones: value_large_set.cpp.
 #include "checker/value/name_index.h"
 #include "checker/value/value.h"
 #include "checker/value/value_order.h"

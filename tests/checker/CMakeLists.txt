@@ -6,7 +6,7 @@ target_compile_options(kelpie_test_laws PRIVATE ${kelpie_test_optimisation})
 kelpie_unity(kelpie_test_laws)
 
 kelpie_test_program(checker_tests OPTIMISED)
-kelpie_test(value_test SOURCES value_test.cpp counted_strings_test.cpp value_tree_test.cpp changed_set_test.cpp grown_function_test.cpp DEPENDS checker/eval)
+kelpie_test(value_test SOURCES value_test.cpp counted_strings_test.cpp value_tree_test.cpp changed_set_test.cpp set_tree_test.cpp grown_function_test.cpp DEPENDS checker/eval)
 kelpie_test(json_test SOURCES json_test.cpp DEPENDS checker/eval)
 kelpie_test(tableau_test SOURCES tableau_test.cpp DEPENDS checker/liveness)
 kelpie_test(expression_test SOURCES expression_test.cpp DEPENDS checker/eval)
@@ -54,7 +54,7 @@ if(NOT KELPIE_SANITIZE)
   add_executable(store_races_test state_store_test.cpp large_table_test.cpp)
   foreach(source explore/store/state_store explore/store/value_table explore/store/large_memory value/value value/frozen_values
           explore/store/row_coder explore/store/row_layout base/assert
-          value/value_order value/value_tree value/value_set value/value_changed_set value/value_text value/symbol
+          value/value_order value/value_tree value/value_set value/value_large_set value/set_tree value/value_text value/symbol
           value/block_pool value/name_index value/integer value/search_tree value/value_grown value/value_slice)
     target_sources(store_races_test PRIVATE ${PROJECT_SOURCE_DIR}/checker/${source}.cpp)
   endforeach()

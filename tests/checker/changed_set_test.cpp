@@ -1,4 +1,4 @@
-// Large sets that change element by element are another set and its changes inside, and nobody can tell.
+// Large sets that change element by element are trees inside, and nobody can tell.
 #include <gtest/gtest.h>
 
 #include <algorithm>

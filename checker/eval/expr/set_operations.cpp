@@ -95,13 +95,14 @@ bool AreComparable(const Value& a, const Value& b) {
 std::optional<Value> Combine(Opcode op, const Value& a, const Value& b) {
   constexpr std::size_t kLarge = 257;  // Merge is as fast below
   constexpr std::size_t kTimesMany = 16;
-  const bool are_some = a.size() > 0 && b.size() > 0;
+  if (a.size() == 0) return op == Opcode::kUnion ? b : a;
+  if (b.size() == 0) return op == Opcode::kIntersect ? b : a;
   // One element put in or taken out: only that entry is looked at and hashed.
-  if (are_some && b.size() == 1 && op != Opcode::kIntersect && AreComparable(a, b)) {
+  if (b.size() == 1 && op != Opcode::kIntersect && AreComparable(a, b)) {
     const Value& element = b.items().front();
     return op == Opcode::kUnion ? a.WithElement(element) : a.WithoutElement(element);
   }
-  if (are_some && std::max(a.size(), b.size()) >= kLarge) {
+  if (std::max(a.size(), b.size()) >= kLarge) {
     if (a.IsRelatedTo(b)) {
       if (std::optional<Value> related = CombineRelated(op, a, b)) return related;
     }
@@ -114,7 +115,6 @@ std::optional<Value> Combine(Opcode op, const Value& a, const Value& b) {
 }
 
 Value CombineComparable(Opcode op, const Value& a, const Value& b) {
-  if (b.size() == 0) return a;
   if (std::optional<Value> combined = Combine(op, a, b)) return std::move(*combined);
   bool refused = false;  // the order is total
   return MergeBy(op, a, b, &refused);
