@@ -73,6 +73,25 @@ class Doubts(EvidenceTest):
         self.write({"Lock.trace.cfg": LOCK["Lock.cfg"]})
         self.assertEqual(codes({**users, "Lax": True}, 0), [])
 
+    def test_a_constant_of_the_header_reaches_what_the_model_replaces_by_it(self):
+        for guard, replacements in (("x < Max", "Max <- N Top = 0"), ("x < Max", "Max <- Top Top <- N"),
+                                    ("x < Limit", "Limit <- N Max = 0 Top = 0"),
+                                    (r"x \in Nat", "Nat <- Few Max = 0 Top = 0")):
+            self.write({"A.tla": rf"""---- MODULE A ----
+                EXTENDS Naturals
+                CONSTANTS N, Few, Max, Top
+                VARIABLE x
+                Limit == 1
+                Init == x = 0
+                Inc == {guard} /\ x' = x + 1
+                Next == Inc
+                ====""", "A.cfg": "INIT Init NEXT Next CONSTANTS N = 1 Few = {0} " + replacements})
+            for n, steps, exit_code in (0, 1, 1), (3, 3, 0), (3, 4, 1):
+                header = {"format": "kelpie.trace/1", "constants": {"N": n, "Few": {"#set": list(range(n))}}}
+                self.write({"t.jsonl": json_lines([{"header": header}] + [{"action": "Inc"}] * steps)})
+                with self.subTest(replacements=replacements, n=n, steps=steps):
+                    self.check(exit_code, "t.jsonl", "--spec", "A.tla")
+
     def test_a_cause_before_an_assumed_start_is_a_note(self):
         lines = [{**STEPS[0], "seq": 7, "causes": [["m", 0, 4]]}, {**STEPS[1], "seq": 8}]
         self.write(LOCK, {"t.jsonl": json_lines(lines)})

@@ -252,6 +252,8 @@ class Binder {
       for (const SameAs& same : others_) {
         if (const auto found = model_.constants.find(same.other); found != model_.constants.end())
           *same.into = Replacement(found->second);
+        const Constant& other = spec_.constants[same.other.index];
+        if (other.arity == 0 && options_.constants_supplied.contains(other.name)) same.into->supplied_by = same.other;
       }
     }
     for (const SameAs& same : others_) {

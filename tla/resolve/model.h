@@ -39,6 +39,8 @@ struct Replacement {
   std::vector<ReplacementRow> rows;        // NAME(1, a) = term, ...: arguments without a row are an error
   std::optional<DefinitionId> definition;  // NAME <- Definition
   std::optional<Builtin> builtin;          // NAME <- Nat, for a name that is a built-in
+  // NAME <- Constant, where a trace may give that constant another value. The fields above have the model file's.
+  std::optional<ConstantId> supplied_by = {};
 };
 
 // `Nat <- Few` reaches the uses that came by EXTENDS alone, as in TLC; `Nat <- [Module] Few` reaches all.
