@@ -45,6 +45,34 @@ class LoggedBranchTest(EvidenceTest):
             for text in self.reports(BINDING, (first, 440)):
                 self.assertRegex(text, r"> b.amount > best .*\n(.*\n)? +b.amount += 44\n")
 
+    def test_a_wrong_effect_shows_the_message_of_the_nearest_step_and_its_line(self):
+        for effect, colors in (("color' = m.color /\\ last' = m.id", "i"), ("last' = m.id /\\ color' = m.color", "i"),
+                               ("color' = m.color /\\ last' = m.id", "1"),
+                               ("LET c == m.color IN color' = c + 0 * m.id /\\ last' = m.id", "i")):
+            self.write_mail("m.id > last /\\ " + effect, colors, {"id": 7, "color": 7 if colors == "1" else 70})
+            with self.subTest(effect=effect, colors=colors):
+                text = self.check(1, "run.jsonl", "--map", "M.tla")
+                self.assertRegex(text, r"m += \[color \|-> \d, id \|-> 7\]")
+                self.assertIn("is in msgs: added by event 7 ", text)
+
+    def test_a_missing_message_is_not_blamed_on_one_element(self):
+        for guard in "m.id = last", "m.id <= last", r"m.color > 0 /\ last >= m.id", r"m.id \in {last}":
+            self.write_mail(guard + r" /\ last' = 1 /\ color' = m.color", "i", {"id": 1, "color": 3})
+            self.assertIn("every other element also fails", self.check(1, "run.jsonl", "--map", "M.tla"))
+
+    def write_mail(self, body, color, last_line):
+        self.write({"R.tla": rf"""---- MODULE R ----
+            EXTENDS Naturals
+            VARIABLES msgs, last, color
+            Init == msgs = {{}} /\ last = 0 /\ color = 0
+            Send(i) == msgs' = msgs \cup {{[id |-> i, color |-> {color}]}} /\ UNCHANGED <<last, color>>
+            Take == UNCHANGED msgs /\ \E m \in msgs : {body}
+            Next == Take \/ \E i \in 1..9 : Send(i)
+            ====""", "R.cfg": "INIT Init NEXT Next",
+                    "run.jsonl": json_lines([*({"id": i, "color": 0} for i in range(1, 10)), last_line])},
+                   mapping("Mapping == IF event.color = 0 THEN Send(event.id) "
+                           r"ELSE Take /\ last' = event.id /\ color' = event.color", extends="R"))
+
     def test_an_element_of_another_kind_is_not_explained(self):
         for text in self.reports(BINDING, (50, 0)):
             self.assertNotIn("> b.kind", text)

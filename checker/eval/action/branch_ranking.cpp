@@ -355,7 +355,17 @@ BranchRanking::Surroundings BranchRanking::AroundSecond(Interpreter& in, const N
 }
 
 bool BranchRanking::GivesLoggedValues(Interpreter& in, NodeId id, Value* f, const BranchFacts& facts) const {
-  if (in.node(id).is_step() || (!is_logged_ && (!cursor_ || in.now().request->pinned != nullptr))) return false;
+  const Node& node = in.node(id);
+  const bool is_effect = is_logged_ && node.op == Opcode::kAssign && in.now().request->pinned != nullptr;
+  if ((node.is_step() && !is_effect) || (!is_logged_ && (!cursor_ || in.now().request->pinned != nullptr)))
+    return false;
+  // A false x' = e gives x its own value in place of the pinned one.
+  std::optional<ScopedValue<Value>> pinned;
+  std::optional<ScopedValue<std::uint8_t>> assigned;
+  if (is_effect) {
+    pinned.emplace(in.now().next[node.a]);
+    assigned.emplace(in.now().assigned[node.a], std::uint8_t{0});
+  }
   std::vector<FramedNode> rest = {{id, f}};
   ForEachLaterConjunct(in, [&](NodeId later, Value* frame) { rest.emplace_back(later, frame); });
   if (cursor_ && std::ranges::none_of(rest, [&](const auto& one) { return facts.Of(one.first).reads_line; }))
@@ -384,8 +394,8 @@ NearestMiss* BranchRanking::Offer(Interpreter& in, NodeId id, Value* f, std::spa
   miss.line_weight += surroundings_.line_weight;
   const NodeId named = !is_logged_ ? Named(in).node : in.now().claimed != kNoNode ? in.now().claimed : in.now().action;
   miss.is_in_disjunct = is_logged_ && named != kNoNode && IsInDisjunct(in, named, id);
-  miss.gives_logged_values =
-      (cursor_ || miss.is_of_element || miss.is_in_disjunct) && GivesLoggedValues(in, id, f, *facts);
+  miss.gives_logged_values = (cursor_ || miss.is_of_element || miss.is_in_disjunct || in.node(id).is_step()) &&
+                             GivesLoggedValues(in, id, f, *facts);
   if (is_logged_ && !miss.gives_logged_values) return nullptr;
   const DefinitionId action = named != kNoNode ? in.code().calls[in.node(named).b].definition : DefinitionId();
   const bool is_next = named == Uncounted(in, in.code().units[0].body);

@@ -71,6 +71,18 @@ void InsertQuestion(Question question, const StatePath& container, bool is_last,
   if (std::ranges::none_of(questions, is_whole)) questions.push_back({.path = container});
 }
 
+// A wrong effect may take its value from a message. The event that has added the message then matters too.
+void AskForSources(const ShownFormula& effect, const eval::State& state, std::vector<Question>& questions) {
+  for (const Part& name : effect.parts) {
+    for (std::uint32_t slot = 0; name.is_local && name.value.is_function() && slot < state.size(); ++slot) {
+      const Question question{Question::Kind::kMember, {slot, {}}, name.value};
+      const auto is_asked = [&](const Question& one) { return one.IsSameAs(question); };
+      if (state[slot].is_set() && state[slot].Contains(name.value) && std::ranges::none_of(questions, is_asked))
+        questions.push_back(question);
+    }
+  }
+}
+
 }  // namespace
 
 const eval::State& StateOf(const Explanation& explanation) {
@@ -101,8 +113,14 @@ void CollectionBlame::AddEnclosingCause(eval::ConjunctValue& conjunct) {
       return path && std::ranges::count(fixed_slots_, path->slot) == 0;
     });
   };
-  // Such a conjunct does not select the element, so the right one has been found.
-  if (reads_state(conjunct) || std::ranges::any_of(conjunct.causes, reads_state)) conjunct.enclosing.clear();
+  const auto selects = [](const eval::ConjunctValue& other) {
+    return other.truth == eval::ConjunctValue::Truth::kTrue &&
+           std::ranges::count(other.parts, true, &Part::is_local) > 1;
+  };
+  // The right element has been found if an argument or a log's cursor selects it, and the conjunct does not.
+  const bool is_selected = std::ranges::any_of(explanation_.conjuncts, selects) || !fixed_slots_.empty();
+  if (is_selected && (reads_state(conjunct) || std::ranges::any_of(conjunct.causes, reads_state)))
+    conjunct.enclosing.clear();
   for (eval::ConjunctValue::Cause& cause : std::exchange(conjunct.enclosing, {})) {
     if (!FormulaProbe::Of(cause.instance, false, *program_.spec, state_, fixed_slots_)) continue;
     has_enclosing_cause_ = true;
@@ -149,6 +167,7 @@ void CollectionBlame::AddOffenders(const EventReference& rejected, std::vector<Q
         InsertQuestion({Question::Kind::kMember, *path, name.value}, *path, false, questions);
     }
   }
+  if (explanation_.mismatch && !formulas_.empty()) AskForSources(formulas_.back(), state_, questions);
   for (const Question& question : later) {
     if (std::ranges::none_of(questions, [&](const Question& one) { return one.IsSameAs(question); }))
       questions.push_back(question);

@@ -55,7 +55,21 @@ std::optional<eval::BranchRanking::Miss> FindLoggedBranch(Stepper& stepper, cons
   (void)stepper.evaluator().Successors(explanation.before, request, [](const eval::Successor&) { return true; });
   std::vector<eval::BranchRanking::Miss> misses = ranking.TakeMisses();
   explanation.is_blame_cut_short = misses.empty() && eval::WorkLimit::is_reached();
-  return misses.empty() ? std::nullopt : std::optional(std::move(misses.front()));
+  const bool is_found = !misses.empty() && misses.front().nearest.is_guard;
+  return is_found ? std::optional(std::move(misses.front())) : std::nullopt;
+}
+
+eval::ClaimedAction ClaimOfInstance(const program::Program& program, const program::ClaimPaths& paths,
+                                    const eval::ActionInstance& action, const ObservedStep& step) {
+  eval::ClaimedAction claim{&paths, {}, {}};
+  for (const auto& parameter : program.spec->definition(paths.definition).parameters) {
+    const auto given = std::find_if(action.arguments.begin(), action.arguments.end(),
+                                    [&](const auto& argument) { return argument.first == parameter.name; });
+    claim.parameters.push_back(given != action.arguments.end() ? std::optional(given->second) : std::nullopt);
+  }
+  // Names that are bound inside the action are part of what was claimed.
+  if (step.action && step.action->paths->definition == paths.definition) claim.bound = step.action->bound;
+  return claim;
 }
 
 }  // namespace
@@ -130,6 +144,26 @@ const eval::ConjunctValue* FirstFalseOf(const std::vector<eval::ConjunctValue>& 
   const auto found =
       std::find_if(conjuncts.begin(), conjuncts.end(), [](const auto& one) { return one.truth == Truth::kFalse; });
   return found != conjuncts.end() ? &*found : nullptr;
+}
+
+// Several bindings of an \E may miss the pinned state at the same conjunct. This takes the one that leads to `after`.
+void TakeBindingOfStep(Stepper& stepper, const ObservedStep& step, const State& before, const State& after,
+                       const Stepper::Pinned& pinned, eval::NearestMiss& nearest) {
+  const eval::ConjunctValue* const wrong = FirstFalseOf(nearest.conjuncts);
+  if (wrong == nullptr || !wrong->slot || !nearest.action.definition.is_valid()) return;
+  if (std::ranges::none_of(wrong->parts, &eval::ConjunctValue::Part::is_local)) return;
+  const eval::WorkLimit limit(stepper.budget().explain_work_max / 10);
+  const program::ClaimPaths paths = program::FindClaimPaths(stepper.program(), nearest.action.definition);
+  const eval::ClaimedAction claim = ClaimOfInstance(stepper.program(), paths, nearest.action, step);
+  eval::BranchRanking ranking([&](const State& next) { return eval::Same(next[*wrong->slot], after[*wrong->slot]); });
+  eval::SuccessorRequest request = ranking.Request();
+  request.claim = &claim;
+  request.pinned = &pinned;
+  (void)stepper.evaluator().Successors(before, request, [](const eval::Successor&) { return true; });
+  for (eval::BranchRanking::Miss& miss : ranking.TakeMisses()) {
+    const eval::ConjunctValue* const own = FirstFalseOf(miss.nearest.conjuncts);
+    if (own != nullptr && own->expr == wrong->expr) return nearest.conjuncts.swap(miss.nearest.conjuncts);
+  }
 }
 
 bool EndsAtAssertion(const eval::NearestMiss& nearest) {
@@ -307,14 +341,7 @@ eval::NearestMiss Explainer::Miss(const State& state, const eval::ActionInstance
   eval::NearestMiss nearest;
   if (!action.definition.is_valid()) return nearest;
   const program::ClaimPaths paths = program::FindClaimPaths(program_, action.definition);
-  eval::ClaimedAction claim{&paths, {}, {}};
-  for (const auto& parameter : program_.spec->definition(paths.definition).parameters) {
-    const auto given = std::find_if(action.arguments.begin(), action.arguments.end(),
-                                    [&](const auto& argument) { return argument.first == parameter.name; });
-    claim.parameters.push_back(given != action.arguments.end() ? std::optional(given->second) : std::nullopt);
-  }
-  // Names that are bound inside the action are part of what was claimed.
-  if (step_.action && step_.action->paths->definition == paths.definition) claim.bound = step_.action->bound;
+  const eval::ClaimedAction claim = ClaimOfInstance(program_, paths, action, step_);
   eval::SuccessorRequest request;
   request.claim = &claim;
   request.pinned = &next;
@@ -340,6 +367,7 @@ void Explainer::ExplainEffect(const State& state, const ObservedStep& said, cons
                    : state[slot];
   eval::NearestMiss nearest;
   if (!eval::Same(*next[slot], refused.state[slot])) nearest = Miss(state, refused.action, next);
+  TakeBindingOfStep(stepper_, step_, state, refused.state, next, nearest);
   const eval::ConjunctValue* wrong = FirstFalseOf(nearest.conjuncts);
   if (wrong != nullptr && wrong->slot != slot) wrong = nullptr;
   const bool is_whole = std::any_of(said.updates.begin(), said.updates.end(), [&](const observe::Fact& fact) {
