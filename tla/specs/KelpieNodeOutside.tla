@@ -14,7 +14,7 @@ VARIABLES
     unstarted,   \* process: by request, how often it was made and has not started a program
     printed,     \* network: the output of each program that was about to exit with 0
     absences,    \* network: by actor and call, the answers "absent" that no node has received
-    unsynced     \* disk: the files with a write, and the folders with a rename, since their last sync
+    unsynced     \* store: the files with a write, and the folders with a rename, since their last sync
 
 vars == <<unstarted, printed, absences, unsynced>>
 
