@@ -109,8 +109,8 @@ class KeepGoingTest(EvidenceTest):
             self.use(log)
             plain, result = self.check_json(1, *CHECK), self.check_json(1, *GOING)
             found = result["divergences"]
-            # An argument above 50 fails the set in Next, and also the guard.
-            twice = [number for number in faulty if 50 < log[number - 1].get("n", log[number - 1].get("kg", 0)) <= 60]
+            # An argument above 50 fails the set in Next, and also the guard. No parcel has a wrong delivery's weight.
+            twice = [number for number in faulty if 50 < log[number - 1].get("n", log[number - 1].get("kg", 0))]
             self.assertEqual([one["line"] for one in found["findings"]], sorted(faulty + twice))
             self.assertEqual(sum(cause["count"] for cause in found["causes"]), len(faulty + twice))
             self.assertTrue(result["text"].startswith(plain["text"]))
@@ -165,12 +165,12 @@ class KeepGoingTest(EvidenceTest):
         self.write({"Post.tla": POST["Post.tla"].replace("====", definitions + "\n===="),
                     "Post.cfg": POST["Post.cfg"] + model + "\n"})
 
-    def assert_each_cause_must_be_accepted(self, lines, last):
+    def assert_each_cause_must_be_accepted(self, lines, last, spec="Post"):
         titles = [cause["title"] for cause in self.assert_findings(lines)["causes"]]
         self.assertIn(last, titles[-1])
         self.write({"known": "\n".join(titles[:-1])})
         text = self.check(1, *CHECK, "--accept", "known")
-        self.assertTrue(text.startswith(f"log: Post violated at event {lines[-1]} "), text)
+        self.assertTrue(text.startswith(f"log: {spec} violated at event {lines[-1]} "), text)
         self.assertIn(last, text.split("--keep-going has")[0])
         self.assertEqual(re.findall(r"log:(\d+) +log:\d+ +(.*)", text)[0], (str(lines[-1]), titles[-1]))
         self.assertIn("the states after it are guessed", text)
@@ -293,6 +293,26 @@ class KeepGoingTest(EvidenceTest):
                     self.check(0, *CHECK, "--accept", "known")
                     self.write({"log": "op=up n=1\nop=recv n=2\n"})
                     self.check(1, *CHECK, "--accept", "known")
+
+    def test_an_accepted_equation_hides_no_missing_element(self):
+        for rule in ("Recv(event.t, event.i)", r"Adopt(event.t) /\ last' = event.i",
+                     r"\E m \in msgs : m.term = event.t /\ m.id = event.i /\ Take(m)",
+                     r"\E m \in msgs : event.t = m.term /\ m.id >= event.i /\ Take(m)"):
+            self.write({"R.tla": r"""---- MODULE R ----
+                EXTENDS Naturals
+                VARIABLES msgs, last
+                Init == msgs = [term : {1}, id : 1..2] /\ last = 0
+                Take(m) == msgs' = msgs \ {m} /\ last' = m.id
+                Recv(t, i) == \E m \in msgs : m.term = t /\ m.id = i /\ Take(m)
+                Adopt(t) == \E m \in msgs : m.term = t /\ Take(m)
+                Next == (\E t, i \in 1..9 : Recv(t, i) \/ Adopt(t)) \/ \E m \in msgs : Take(m)
+                ====""", "R.cfg": "INIT Init NEXT Next", "log": "t=1 i=2\nt=2 i=7\n"},
+                       mapping("Mapping == " + rule, extends="R"))
+            with self.subTest(rule=rule):
+                self.assert_each_cause_must_be_accepted([2, 2], "m.id", "R")
+                self.assertIn("the line's own may be missing", self.check(1, *GOING))
+                self.write({"log": "t=1 i=2\nt=1 i=7\n"})
+                self.check(1, *CHECK, "--accept", "known")
 
     def test_an_accepted_cause_hides_no_other_fault_of_its_line(self):
         sale, total = 'Sell("a", event.n)', """cash'["a"] = event.cash"""

@@ -28,7 +28,8 @@ class RecoveringSearch {
  public:
   // A finding is a violation, an evaluation error or bad input.
   struct Listener {
-    std::function<bool(const CheckResult&)> add;       // returns whether the user has accepted its cause
+    // Returns whether the user has accepted its cause.
+    std::function<bool(const CheckResult&, bool has_unknown_element)> add;
     std::function<bool(const CheckResult&)> is_known;  // its cause has an example already
   };
 

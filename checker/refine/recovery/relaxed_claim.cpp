@@ -28,14 +28,23 @@ bool EditClaims(ObservedStep& line, const Edit& edit) {
   return is_changed;
 }
 
+bool IsEffectOfBoundRecord(const Explanation& why) {
+  const auto wrong = std::ranges::find(why.conjuncts, Truth::kFalse, &eval::ConjunctValue::truth);
+  const auto is_record = [](const auto& part) { return part.is_local && part.value.is_function(); };
+  return why.mismatch && std::ranges::any_of(wrong != why.conjuncts.end() ? wrong->parts : why.clause_parts, is_record);
+}
+
 }  // namespace
 
 bool RelaxedClaim::Drop(const Explanation& why) {
   if (why.check >= Check::kInvariant) return false;
-  const bool lacked_element = std::exchange(lacks_element_, false);
+  const bool had_freed_variable = std::exchange(has_freed_variable_, false);
   const bool is_dropped = DropPart(why);
-  // If no element has the event's id, it is no further fault that none has its other fields.
-  if (!lacked_element || !lacks_element_) reasons_.push_back(why);
+  faults_.push_back({why, had_freed_variable && (has_freed_variable_ || IsEffectOfBoundRecord(why))});
+  if (faults_.back().has_unknown_element)
+    faults_.back().why.remark =
+        "no element fits even without an earlier false guard, so the line's own may be missing; the nearest is shown";
+  has_freed_variable_ |= had_freed_variable;
   return is_dropped;
 }
 
@@ -83,12 +92,6 @@ bool RelaxedClaim::DropFormula(const observe::FalseFormula& formula, ObservedSte
     return goal.kind == observe::Goal::Kind::kTest && is_false(goal.expr);
   };
   observe::PlannedStep plan = step.terms->plan();
-  const auto selector = std::ranges::find_if(plan.goals, [&](const observe::Goal& goal) {
-    return goal.kind == observe::Goal::Kind::kTest &&
-           resolve::IsBuiltin(states.module().expr(goal.expr), resolve::Builtin::kEqual) &&
-           states.uses().Of(goal.expr).reads_event && !states.uses().Of(goal.expr).bound.empty();
-  });
-  lacks_element_ |= selector != plan.goals.end() && is_false_test(*selector);
   const std::size_t count = std::erase_if(plan.goals, is_false_test) + std::erase_if(plan.late_goals, is_false_test);
   if (count + std::erase_if(plan.formulas, is_false) == 0) return false;
   has_freed_variable_ |= formula.candidates.count > 0;
@@ -131,7 +134,6 @@ bool RelaxedClaim::DropConjunct(resolve::ExprId conjunct, const Explanation& why
     const auto keeps = [&](const auto& other) { return other.truth == Truth::kTrue && selects(other.expr, local); };
     const bool is_selected = std::ranges::any_of(why.conjuncts, keeps);
     has_freed_variable_ |= selects(conjunct, local) || (reads(conjunct, local) && !is_selected);
-    lacks_element_ |= selects(conjunct, local) && !is_selected;
   };
   for (const resolve::Expr& e : editor_.program()->spec->exprs) {
     if (e.kind != resolve::ExprKind::kExists) continue;
