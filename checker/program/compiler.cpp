@@ -304,9 +304,10 @@ const Scope* Compiler::Find(const Scope* scope, LocalId local) const {
 }
 
 const Scope* Compiler::ScopeOf(DefinitionId id, const Scope* scope) const {
-  const auto let = program_.let_of.find(id.index);
-  if (let == program_.let_of.end()) return nullptr;
-  while (scope != nullptr && !(scope->kind == BindingKind::kLet && scope->let == let->second)) scope = scope->outer;
+  if (!program_.let_of.contains(id.index)) return nullptr;
+  // A rewritten formula has copies of a LET, which share its definitions.
+  const auto defines = [&](ExprId let) { return std::ranges::count(program_.expr(let).definitions, id) > 0; };
+  while (scope != nullptr && !(scope->kind == BindingKind::kLet && defines(scope->let))) scope = scope->outer;
   return scope;
 }
 

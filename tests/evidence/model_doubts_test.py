@@ -111,6 +111,75 @@ class Doubts(ModelTest):
                         "[](heat = 2 => Hot)", "IF heat = 1 THEN []Safe ELSE Hot"):
             self.assert_clean(kiln(SAFE + "PROPERTY P\n", "P == " + formula))
 
+    def assert_properties(self, vacuous, tested, files):
+        for formula in vacuous + tested:
+            with self.subTest(formula=formula):
+                self.write(files(formula))
+                out = self.explore(2 if formula in vacuous else 0, "--strict", "--workers", "2")
+                self.assertEqual("[vacuous-property]" in out, formula in vacuous)
+
+    def test_no_step_tests_a_property(self):
+        more = r"""Rises(n) == LET m == n + 1 IN heat = n => heat' = m
+                   Always(n) == [][Rises(n)]_vars
+                   Both(F, G) == F /\ G
+                   Melt == heat = 7 /\ Cool
+                   P == """
+        shapes = ("[][heat = # => heat' = 3]_heat", "Always(#)", r"\A n \in {#, 8} : Always(n) /\ Hot",
+                  r"[][\A n \in {#} : Safe /\ Rises(n) /\ Rises(0)]_vars", r"Always(1) /\ Always(#)",
+                  r"\A n \in {#} : LET m == n IN [](heat = m => Safe) /\ Always(m - m)", "[](heat = # => []Safe)",
+                  r"\A n \in {#} : (heat = 1 ~> Safe) /\ (heat = n ~> Safe)", r"Hot /\ [][Rises(#)]_vars",
+                  "[][IF heat' = # THEN Safe ELSE TRUE]_vars", "[][Safe]_(heat = #)")
+        vacuous = ["[][Melt => Safe]_vars", "[][Warm]_tray", r"\A n \in 1..2 : [][Warm]_(tray.pots[n])"]
+        tested = ["[][Cool => Safe]_vars", r"Init /\ [][Next \/ Melt]_vars", r"Init /\ [][Next /\ Rises(7)]_vars",
+                  "[][UNCHANGED tray]_tray", "[][tray' = tray]_tray", "[][FALSE]_tray", "Both(Hot, Always(1))",
+                  "[][heat = 1 => heat' # 0]_(heat = 0)"]
+        self.assert_properties(vacuous + [one.replace("#", "7") for one in shapes],
+                               tested + [one.replace("#", "2") for one in shapes],
+                               lambda formula: kiln(SAFE + "PROPERTY P\n", more + formula))
+
+    def test_a_refinement_need_not_take_each_action(self):
+        self.write({"Oven.tla": r"""---- MODULE Oven ----
+            VARIABLE t
+            Next == (t' # 9 \/ t = 8) /\ (t = 7 => t' = 8)
+            Spec == t = 0 /\ [][Next]_t /\ WF_t(t = 7 /\ t' = 8)
+            ===="""})
+        more = "O == INSTANCE Oven WITH t <- heat Of(n) == INSTANCE Oven WITH t <- heat * n P == "
+        self.assert_properties(["Of(tray.pots[1])!Spec"], ["O!Spec", "[][O!Next]_heat", r"\A n \in 1..2 : Of(n)!Spec"],
+                               lambda formula: kiln(SAFE + "PROPERTY P\n", more + formula))
+
+    def test_a_condition_counts_before_resume_and_under_a_view(self):
+        for heat, exit_code in ((0, 0), (7, 2)):
+            self.write(kiln(SAFE + "PROPERTY P VIEW V", f"V == heat P == [][heat = {heat} => Warm]_vars"))
+            self.explore(2, "--max-states", "3", "--checkpoint", str(heat))
+            self.explore(exit_code, "--strict", "--resume", str(heat))
+
+    def test_vacuous_properties_under_symmetry(self):
+        def files(formula):
+            return {"Kiln.cfg": "SPECIFICATION Spec CONSTANTS a = a b = b SYMMETRY S PROPERTY P", "Kiln.tla": rf"""
+                ---- MODULE Kiln ----
+                EXTENDS TLC
+                CONSTANTS a, b
+                VARIABLE hot
+                Pots == {{a, b}}
+                S == Permutations(Pots)
+                Next == \E p \in Pots : hot' = IF hot = {{}} THEN {{p}} ELSE {{}}
+                Spec == hot = {{}} /\ [][Next]_hot /\ WF_hot(Next)
+                P == {formula}
+                ===="""}
+
+        for shape in ("%s ~> hot = {}", "[][(%s) => hot' = {}]_hot"):
+            tested = [shape % r"a \in hot", shape % r"b \in hot", r"\A p \in Pots : " + shape % r"p \in hot"]
+            self.assert_properties([shape % "hot = Pots"], tested, files)
+
+    def test_a_state_predicate_stands_beside_liveness(self):
+        for formula in (r"Safe /\ Hot", r"\A n \in 1..2 : heat < n /\ Hot", r"heat < 1 /\ []Safe"):
+            self.assert_doubt("initial-property", kiln(SAFE + "PROPERTY P\n", "P == " + formula))
+
+    def test_two_invariants_share_a_let(self):
+        for heat, exit_code in ((1, 0), (7, 2)):
+            self.write(kiln(SAFE + "INVARIANT P\n", rf"Q(n) == LET m == n IN heat = m => Safe P == Q({heat}) /\ Q(2)"))
+            self.explore(exit_code, "--strict")
+
     def test_strict_notes_that_effects_prevent_its_audit(self):
         self.write(kiln(step=r"Fire \/ (Cool /\ PrintT(heat))"))
         self.assertIn("[skipped-audit]", self.explore(0, "--strict"))

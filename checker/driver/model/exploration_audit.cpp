@@ -73,9 +73,8 @@ void ExplorationAudit::EndSearch(const eval::Evaluator& evaluator, const explore
   doubts_ = FindFormulaDoubts(program_, names_.diagnostics, *names_.sources);
   AddDoubtsOfNext(program_, has_log_, *names_.sources, doubts_);
   for (const trace::Doubt& doubt : missing_->Doubts(program_, *names_.sources, false)) doubts_.push_back(doubt);
-  // Under SYMMETRY the store lacks states that a property may be about.
   if (store != nullptr && result.is_complete && result.outcome == explore::Outcome::kOk && result.undecided.empty() &&
-      !program::HasEffects(program_) && !program_.model->symmetry)
+      !program::HasEffects(program_))
     AddVacuousProperties(evaluator, *store, *names_.sources, doubts_);
 }
 
@@ -97,6 +96,7 @@ void ExplorationAudit::AddUnexercised(const explore::StateStore& store, const ex
     if (!action.is_leaf && !MayBeEnabled(evaluator, action.definition, store))
       doubts_.emplace_back(DoubtKind::kUntakenAction, "no state enables the action " + action.name);
   }
+  AddVacuousSafety(evaluator, store, result.undecided.empty(), *names_.sources, doubts_);
   for (const program::Invariant& conjunct : FindVacuousConjuncts(program_, store)) {
     AddDoubtAt(
         DoubtKind::kVacuousInvariant, names_.sources->PlaceOf(program_.expr(conjunct.expr).span),

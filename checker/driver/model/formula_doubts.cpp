@@ -35,6 +35,22 @@ std::vector<ExprId> ReachedExprs(const program::Program& program, std::vector<Ex
   return {seen.begin(), seen.end()};
 }
 
+bool HasConjuncts(const Expr& e) {
+  return e.kind == ExprKind::kAnd || e.kind == ExprKind::kForAll || e.kind == ExprKind::kApply;
+}
+
+namespace {
+
+// Safe /\ <>Q has one. Beside a [][A]_v, a state predicate is the initial predicate of a specification.
+bool HasStrayPredicate(const program::Program& program, ExprId property) {
+  const auto is_state = [&](ExprId id) { return program.expr(id).level == resolve::Level::kState; };
+  const auto is_square = [&](ExprId id) { return program.expr(id).kind == ExprKind::kSquareAction; };
+  return std::ranges::any_of(ReachedExprs(program, {property}, HasConjuncts), is_state) &&
+         std::ranges::none_of(ReachedExprs(program, {property}), is_square);
+}
+
+}  // namespace
+
 trace::Doubts FindFormulaDoubts(const program::Program& program, const std::vector<tla::Diagnostic>& diagnostics,
                                 const tla::SourceMap& sources) {
   trace::Doubts doubts;
@@ -59,6 +75,11 @@ trace::Doubts FindFormulaDoubts(const program::Program& program, const std::vect
             DoubtKind::kInitialProperty, place,
             "the property " + formula.name + " has no temporal operator, so it is checked only in initial states",
             doubts);
+      } else if (level == resolve::Level::kTemporal && HasStrayPredicate(program, program.Body(id))) {
+        AddDoubtAt(DoubtKind::kInitialProperty, place,
+                   "a conjunct of the property " + formula.name +
+                       " has no temporal operator, so it is checked only in initial states",
+                   doubts);
       }
     }
   }

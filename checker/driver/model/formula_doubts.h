@@ -25,5 +25,7 @@ void AddDoubtsOfNext(const program::Program& program, bool has_log, const tla::S
 [[nodiscard]] std::vector<resolve::ExprId> ReachedExprs(const program::Program& program,
                                                         std::vector<resolve::ExprId> open,
                                                         bool (*enters)(const resolve::Expr&) = nullptr);
+// As `enters`, it leads to the conjuncts of a formula.
+[[nodiscard]] bool HasConjuncts(const resolve::Expr& e);
 
 }  // namespace kelpie::driver
