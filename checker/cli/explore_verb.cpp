@@ -134,7 +134,7 @@ void AddExploreOptions(trace::options::Command& command, ExploreArguments& o) {
   command.BeginGroup("Long runs");
   command
       .Add("--progress", o.explore.progress_seconds,
-           "seconds between two lines of progress on standard error; 0: none (default: 2 on a terminal, else 60)")
+           "seconds between two lines of progress on standard error; 0: none (default: 2 on a terminal, else 10)")
       .ValueName("SECONDS")
       .NonNegative();
   command.Add("--checkpoint", o.explore.checkpoint.file, "save the search periodically, at a limit, and on SIGINT")
@@ -205,7 +205,7 @@ std::optional<int> ParseExploreArguments(trace::options::Command& command, int a
     err << error << "\n";
     return 3;
   }
-  o.explore.progress_seconds = isatty(STDERR_FILENO) != 0 ? 2 : 60;
+  o.explore.progress_seconds = isatty(STDERR_FILENO) != 0 ? 2 : 10;
   std::vector<const char*> words = {argv[0]};
   for (const std::string& word : translated.arguments) words.push_back(word.c_str());
   if (const auto exit = command.Parse(static_cast<int>(words.size()), words.data(), out, err)) return exit;

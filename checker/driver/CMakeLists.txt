@@ -18,7 +18,7 @@ kelpie_room(checker/driver
           repeat/exact_writers.cpp
           reading/alternatives.cpp reading/clock_guesses.cpp reading/engine.cpp reading/log_survey.cpp
           reading/logged_sets.cpp reading/mapping_guesses.cpp reading/order_guesses.cpp reading/second_check.cpp
-          expression.cpp stuck/disabled_actions.cpp stuck/value_changes.cpp
+          expression.cpp stuck/broken_formula.cpp stuck/disabled_actions.cpp stuck/value_changes.cpp
           reading/settle.cpp reading/ignored_stamps.cpp reading/stamp_guesses.cpp reading/capped_guesses.cpp
           log/time_format.cpp reading/finished_log.cpp model/formula_doubts.cpp model/missing_keys.cpp
   DEPENDS checker/load checker/os checker/report checker/recheck trace/order trace/io)

@@ -177,7 +177,7 @@ void WriteCounterexample(const explore::ExploreResult& result, const program::Pr
                          const tla::SourceMap& sources, bool only_changes, std::string& out) {
   WriteTrace(result.trace, program, sources, only_changes, out);
   if (result.loop_to && *result.loop_to + 1 == result.trace.size()) {
-    out += "\nand so for ever\n";
+    out += "\nand so for ever: the behavior stays in this state, and no fairness condition forbids that\n";
   } else if (result.loop_to) {
     out += "\nback to state " + std::to_string(*result.loop_to + 1) + "\n";
   }
@@ -268,7 +268,8 @@ std::string ExploreText(const Exploration& explored, const program::Program& pro
   std::string out = ExploreHeadline(explored.result, program) + "\n";
   if (is_of_log) out += StuckReportText(*stuck) + (replaces_states ? "\n" : "");
   if (!replaces_states) WriteCounterexample(explored.result, program, sources, only_changes, out);
-  if (stuck != nullptr && stuck->kind == Stuck::Kind::kDisabled) out += StuckReportText(*stuck) + "\n";
+  if (stuck != nullptr && !is_of_log && (stuck->kind == Stuck::Kind::kDisabled || !stuck->explanations().empty()))
+    out += StuckReportText(*stuck) + "\n";
   WriteShownValues(explored.values, replaces_states, out);
   out = WithSummary(std::move(out), explored.result, program, sources, explored.seconds, only_changes);
   if (explored.checked) WriteChecked(*explored.checked, out);

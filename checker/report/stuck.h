@@ -18,7 +18,7 @@ struct Stuck {
     kUnfinished,      // the search ended at that line for another reason
     kWholeLog,        // a behavior reads the whole log, and the failure is another one
     kDisabled,        // no action is enabled; there is no position
-    kUnknown,         // there is nothing but `warnings`
+    kUnknown,         // there are only `warnings`, or the explanation of a broken formula
   };
 
   // One of the last steps, as its differences.

@@ -129,13 +129,30 @@ class Doubts(ModelTest):
                   r"\A n \in {#} : LET m == n IN [](heat = m => Safe) /\ Always(m - m)", "[](heat = # => []Safe)",
                   r"\A n \in {#} : (heat = 1 ~> Safe) /\ (heat = n ~> Safe)", r"Hot /\ [][Rises(#)]_vars",
                   "[][IF heat' = # THEN Safe ELSE TRUE]_vars", "[][Safe]_(heat = #)")
-        vacuous = ["[][Melt => Safe]_vars", "[][Warm]_tray", r"\A n \in 1..2 : [][Warm]_(tray.pots[n])"]
+        vacuous = ["[][Melt => Safe]_vars", "[][Warm]_tray", r"\A n \in 1..2 : [][Warm]_(tray.pots[n])",
+                   "[][heat' = heat]_tray", "[][UNCHANGED heat]_tray"]
         tested = ["[][Cool => Safe]_vars", r"Init /\ [][Next \/ Melt]_vars", r"Init /\ [][Next /\ Rises(7)]_vars",
                   "[][UNCHANGED tray]_tray", "[][tray' = tray]_tray", "[][FALSE]_tray", "Both(Hot, Always(1))",
                   "[][heat = 1 => heat' # 0]_(heat = 0)"]
         self.assert_properties(vacuous + [one.replace("#", "7") for one in shapes],
                                tested + [one.replace("#", "2") for one in shapes],
                                lambda formula: kiln(SAFE + "PROPERTY P\n", more + formula))
+
+    def test_a_counterexample_ends_with_the_false_conjunct(self):
+        for kind, formula, conjunct in (("INVARIANT", r"Safe /\ Mild", "heat < 2"),
+                                        ("INVARIANT", r"Safe /\ heat > 0", "heat > 0"),
+                                        ("INVARIANT", r"\A n \in 1..2 : heat # n + 1", r"heat # n \+ 1"),
+                                        ("PROPERTY", r"[](Safe /\ Mild)", "heat < 2"),
+                                        ("PROPERTY", r"[][Safe /\ heat' > heat]_vars", "heat' > heat")):
+            with self.subTest(formula=formula):
+                self.write(kiln(SAFE + kind + " P\n", "Mild == heat < 2 P == " + formula))
+                self.assertRegex(self.explore(1, "--html", "page.html"), conjunct + " +FALSE")
+                self.assertIn("breaks the", (self.folder / "page.html").read_text())
+                self.assertIsNone(self.result()["stuck"])
+
+    def test_a_log_that_cannot_be_read_has_only_its_error(self):
+        self.write(following('Lines("e")'), {"e": '{"to": "open"}\n{"to'})
+        self.assertEqual([one["code"] for one in self.result()["diagnostics"]], ["evaluation-bad-file"])
 
     def test_a_refinement_need_not_take_each_action(self):
         self.write({"Oven.tla": r"""---- MODULE Oven ----

@@ -88,7 +88,7 @@ struct StepFormulas {
   };
 
   // [][x' = x]_x demands that its subscript never changes.
-  [[nodiscard]] bool ForbidsChange(ExprId action) const {
+  [[nodiscard]] bool ForbidsChange(ExprId action, ExprId subscript) const {
     const auto text = [&](ExprId id) {
       std::string unprimed(sources.TextOf(editor.expr(id).span));
       std::erase(unprimed, '\'');
@@ -96,15 +96,15 @@ struct StepFormulas {
     };
     return std::ranges::any_of(ReachedExprs(*editor.program(), {action}, HasConjuncts), [&](ExprId id) {
       const Expr& e = editor.expr(id);
-      return e.kind == ExprKind::kBool || e.kind == ExprKind::kUnchanged ||
-             (IsBuiltin(e, resolve::Builtin::kEqual) && text(e.operands[0]) == text(e.operands[1]));
+      if (e.kind != ExprKind::kUnchanged && !IsBuiltin(e, resolve::Builtin::kEqual)) return e.kind == ExprKind::kBool;
+      return std::ranges::all_of(e.operands, [&](ExprId side) { return text(side) == text(subscript); });
     });
   }
 
   // The action and the subscript are tested apart: [][done => x' = x]_x forbids the steps that would meet both.
   std::vector<Part> SplitSquare(ExprId action, ExprId subscript, bool is_spec) {
     std::vector<Part> parts = is_spec ? std::vector<Part>{{action, editor.expr(action).span}} : Split(action, false);
-    if (ForbidsChange(action)) return parts;
+    if (ForbidsChange(action, subscript)) return parts;
     const tla::Span span = editor.expr(subscript).span;
     const ExprId kept = editor.Add(
         {.kind = ExprKind::kUnchanged, .level = resolve::Level::kAction, .span = span, .operands = {subscript}});

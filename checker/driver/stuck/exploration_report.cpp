@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "checker/base/allocation_failure.h"
+#include "checker/driver/stuck/broken_formula.h"
 #include "checker/driver/stuck/disabled_actions.h"
 #include "checker/driver/stuck/file_lines.h"
 #include "checker/driver/stuck/stuck_log.h"
@@ -67,13 +68,14 @@ void ExplorationReport::Make(eval::Evaluator& evaluator, const explore::StateSto
     for (std::size_t i = 0; i < result.trace.size(); ++i)
       AddValues(running, result.trace[i].state, i + 1, explored.values);
   }
-  if (stuck->kind != report::Stuck::Kind::kUnknown || !stuck->warnings.empty()) explored.stuck = std::move(stuck);
+  if (stuck->kind != report::Stuck::Kind::kUnknown || !stuck->warnings.empty() || !stuck->explanations().empty())
+    explored.stuck = std::move(stuck);
 }
 
 namespace {
 
-refine::GivenPath PathOfCounterexample(const program::Program& program, const std::vector<explore::TraceState>& trace) {
-  const auto step = [&program, &trace](std::size_t index) {
+refine::GivenPath PathOfCounterexample(const program::Program& program, std::span<const explore::TraceState> trace) {
+  const auto step = [&program, trace](std::size_t index) {
     refine::EventReference event{.index = index + 1, .is_model_step = true};
     event.id.seq = event.index;
     const std::optional<eval::ActionInstance>& action = trace[index].action;
@@ -83,7 +85,7 @@ refine::GivenPath PathOfCounterexample(const program::Program& program, const st
     return event;
   };
   return {.state_count = trace.size(),
-          .state = [&trace](std::size_t index) { return trace[index].state; },
+          .state = [trace](std::size_t index) { return trace[index].state; },
           .step = step,
           .rejected = {.index = trace.size() + 1, .is_model_step = true}};
 }
@@ -134,13 +136,17 @@ std::uint64_t ExplorationReport::Explain(eval::Evaluator& evaluator, const explo
   } else {
     WarnOfUnknownCursor(candidates, result, stuck);
   }
-  if (result.outcome == explore::Outcome::kDeadlock && !stuck.has_position()) {
-    evaluator.options().running->LookAt(result.trace.size());
-    ExplainDisabled(evaluator, result.trace.back().state, stuck);
-    for (refine::Explanation& explanation : stuck.explained.result.explanations)
-      refine::AddWritersAlong(evaluator.program(), PathOfCounterexample(evaluator.program(), result.trace),
-                              explanation);
+  if (stuck.has_position() || result.trace.empty()) return level;
+  std::span<const explore::TraceState> before = result.trace;
+  const bool breaks_step = result.outcome == explore::Outcome::kProperty && !result.loop_to && before.size() > 1;
+  if (result.outcome == explore::Outcome::kDeadlock) {
+    evaluator.options().running->LookAt(before.size());
+    ExplainDisabled(evaluator, before.back().state, stuck);
+  } else if (result.outcome == explore::Outcome::kInvariant || breaks_step) {
+    before = before.first(ExplainBrokenFormula(evaluator, result, stuck));
   }
+  for (refine::Explanation& explanation : stuck.explained.result.explanations)
+    refine::AddWritersAlong(evaluator.program(), PathOfCounterexample(evaluator.program(), before), explanation);
   return level;
 }
 
@@ -164,7 +170,7 @@ void ExplorationReport::WarnOfUnknownCursor(const std::vector<LogPosition>& cand
     reason += "; name the position in the log with --cursor";
   } else if (cursor_) {
     reason = "--cursor " + options_.cursor + " is no integer, or what Next reads with it is no sequence";
-  } else if (accesses_.has_other_index || accesses_.reads_lines || follows_log) {
+  } else if (!result.error && (accesses_.has_other_index || accesses_.reads_lines || follows_log)) {
     reason = "neither Next nor a constraint reads it at one index, such as Log[l]";
   }
   if (reason.empty()) return;

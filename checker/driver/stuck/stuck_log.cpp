@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <utility>
 
+#include "checker/driver/stuck/broken_formula.h"
 #include "checker/driver/stuck/disabled_actions.h"
 #include "checker/eval/running.h"
 #include "checker/explore/store/state_store.h"
 #include "checker/program/expr_facts.h"
 #include "checker/refine/explain/clause.h"
-#include "checker/refine/explain/explainer.h"
 #include "checker/report/phrases.h"
 #include "checker/report/value_phrases.h"
 #include "checker/value/value_order.h"
@@ -126,45 +126,9 @@ void StuckLog::ExplainFailedStep(const explore::ExploreResult& result) {
   path_.emplace(trace, trace.size());
   stuck_.states = {trace.back().state};
   stuck_.state_count = 1;
-  if (!result.violated.empty()) ExplainBrokenFormula(result);
-}
-
-// A name of the model file may stand for several formulas.
-std::optional<refine::Explanation> StuckLog::ExplainProperty(const std::string& name, const eval::State& before,
-                                                             const eval::State& after) {
-  for (const program::ActionProperty& property : evaluator_.program().action_properties) {
-    const auto broken = evaluator_.FirstBroken({&property, 1}, before, after);
-    if (property.name != name || !broken.ok() || !broken.value()) continue;
-    FormulaRanking ranked(evaluator_, property.action, std::nullopt);
-    if (const eval::Status error = ranked.Rank(before, after)) NoteIncomplete(*error, stuck_);
-    std::vector<eval::BranchRanking::Miss> misses = ranked.ranking().TakeMisses();
-    if (!misses.empty()) return ExplanationOf(std::move(misses.front()), before, stuck_.explained);
-  }
-  return std::nullopt;
-}
-
-void StuckLog::ExplainBrokenFormula(const explore::ExploreResult& result) {
-  const program::Program& program = evaluator_.program();
-  const bool is_invariant = result.outcome == explore::Outcome::kInvariant;
-  const FoundPath path(result.trace, result.trace.size() - (is_invariant ? 0 : 1));
-  const eval::State& before = result.trace[result.trace.size() - 2].state;
-  const eval::State& after = result.trace.back().state;
-  evaluator_.options().running->LookAt(path.size());
-  refine::Explanation explanation;
-  if (!is_invariant) explanation = ExplainProperty(result.violated, before, after).value_or(explanation);
-  for (const program::Invariant& one : program.invariants) {
-    if (!is_invariant || one.name != result.violated) continue;
-    const auto holds = evaluator_.Holds(one.expr, &after);
-    if (holds.ok() && !holds.value()) refine::ExplainFormula(evaluator_, {}, one.expr, after, after, explanation);
-  }
-  explanation.check = is_invariant ? refine::Check::kInvariant : refine::Check::kActionProperty;
-  explanation.name = result.violated;
-  explanation.before = before;
-  explanation.after = after;
-  if (const auto named = program.spec->FindDefinition(result.violated))
-    explanation.span = program.spec->definition(*named).name_span;
-  namer_.AddWriters(path, explanation);
-  stuck_.explained.result.explanations.push_back(std::move(explanation));
+  if (result.violated.empty()) return;
+  const FoundPath path(trace, ExplainBrokenFormula(evaluator_, result, stuck_));
+  namer_.AddWriters(path, stuck_.explained.result.explanations.back());
 }
 
 void StuckLog::ExplainFurthest(const explore::StateStore& store, const explore::ExploreResult& result) {

@@ -33,10 +33,6 @@ class StuckLog {
   void SetPosition(report::Stuck::Kind kind, std::int64_t position);
   void ExplainNoInitialState();
   void ExplainFailedStep(const explore::ExploreResult& result);
-  void ExplainBrokenFormula(const explore::ExploreResult& result);
-  // Without a name. Nothing: no conjunct was found.
-  [[nodiscard]] std::optional<refine::Explanation> ExplainProperty(const std::string& name, const eval::State& before,
-                                                                   const eval::State& after);
   void ExplainFurthest(const explore::StateStore& store, const explore::ExploreResult& result);
   void ExplainStates(const std::vector<FoundPath>& paths, std::int64_t position);
   void AddExplanations(const std::vector<FoundPath>& paths, std::vector<StepSurvey::Candidate> candidates);
