@@ -4,6 +4,7 @@
 #include <numeric>
 
 #include "tla/resolve/builtins.h"
+#include "tla/resolve/expr_parts.h"
 
 namespace kelpie::program {
 
@@ -205,15 +206,7 @@ std::uint32_t ExprFacts::CountUses(ExprId id, LocalId local, bool is_repeated, s
   // Arguments of operators may be used more than once by them.
   const bool repeats = is_repeated || !e.bounds.empty() || e.kind == ExprKind::kApply || e.kind == ExprKind::kLet ||
                        e.kind == ExprKind::kApplyLocal || e.kind == ExprKind::kExcept;
-  for (const ExprId operand : e.operands) count += CountUses(operand, local, repeats, depth + 1);
-  for (const auto& arm : e.arms) {
-    count += CountUses(arm.guard, local, repeats, depth + 1) + CountUses(arm.value, local, repeats, depth + 1);
-  }
-  for (const auto& update : e.updates) {
-    for (const ExprId step : update.path) count += CountUses(step, local, repeats, depth + 1);
-    count += CountUses(update.value, local, repeats, depth + 1);
-  }
-  for (const auto& bound : e.bounds) count += CountUses(bound.set, local, repeats, depth + 1);
+  resolve::ForEachPart(e, [&](ExprId part) { count += CountUses(part, local, repeats, depth + 1); });
   // Free in the expression and not seen in its parts: it is used by a LET definition that it applies.
   return count == 0 ? 2 : count;
 }

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "tla/resolve/expr_parts.h"
+
 namespace kelpie::program {
 
 std::string_view HomeOf(std::string_view definition_name) {
@@ -29,16 +31,7 @@ std::vector<std::string_view> FindHomes(const Program& program) {
       if (part.is_valid()) homes[part.index] = home;
     };
     const resolve::Expr& e = spec.exprs[i];
-    for (const ExprId operand : e.operands) tell(operand);
-    for (const resolve::Bound& bound : e.bounds) tell(bound.set);
-    for (const resolve::ExceptUpdate& update : e.updates) {
-      for (const ExprId step : update.path) tell(step);
-      tell(update.value);
-    }
-    for (const resolve::CaseArm& arm : e.arms) {
-      tell(arm.guard);
-      tell(arm.value);
-    }
+    resolve::ForEachPart(e, tell);
     for (const DefinitionId definition : e.definitions) tell(spec.definition(definition).body);
   }
   return homes;

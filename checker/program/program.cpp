@@ -183,42 +183,13 @@ void DemandConstants(const Program& program, tla::Diagnostics& diagnostics) {
   }
 }
 
-// Turns `A <- C` into `A <- D` with a new definition D == C, so that A has the value that a trace gives C.
-void ReferToSuppliedConstants(std::shared_ptr<const resolve::ResolvedSpec>& spec,
-                              std::shared_ptr<const resolve::Model>& model) {
-  if (!model->has_supplied_constants) return;
-  auto new_model = std::make_shared<resolve::Model>(*model);
-  std::shared_ptr<resolve::ResolvedSpec> new_spec;
-  const auto refer = [&](resolve::Replacement& replacement) {
-    if (!replacement.supplied_by) return;
-    if (!new_spec) new_spec = std::make_shared<resolve::ResolvedSpec>(*spec);
-    const resolve::Constant& constant = spec->constants[replacement.supplied_by->index];
-    replacement = {.definition = DefinitionId{static_cast<std::uint32_t>(new_spec->definitions.size())},
-                   .supplied_by = replacement.supplied_by};
-    new_spec->definitions.push_back({.name = constant.name,
-                                     .module = spec->name,
-                                     .body = ExprId{static_cast<std::uint32_t>(new_spec->exprs.size())},
-                                     .span = constant.span,
-                                     .name_span = constant.span});
-    new_spec->exprs.push_back(
-        {.kind = resolve::ExprKind::kConstant, .span = constant.span, .constant = *replacement.supplied_by});
-  };
-  for (auto& constant : new_model->constants) refer(constant.second);
-  for (auto& definition : new_model->definitions) refer(definition.second);
-  for (auto& builtin : new_model->builtins) refer(builtin.second.replacement);
-  if (!new_spec) return;
-  spec = std::move(new_spec);
-  model = std::move(new_model);
-}
-
 }  // namespace
 
 std::shared_ptr<const Program> BuildProgram(std::shared_ptr<const resolve::ResolvedSpec> spec,
                                             std::shared_ptr<const resolve::Model> model,
                                             tla::Diagnostics& diagnostics) {
   auto program = std::make_shared<Program>();
-  ReferToSuppliedConstants(spec, model);
-  program->spec = SpecForModel(std::move(spec), *model);
+  program->spec = SpecForModel(std::move(spec), model);
   program->model = std::move(model);
   for (const auto& [id, replacement] : program->model->definitions) {
     program->overrides.emplace(id.index, replacement);

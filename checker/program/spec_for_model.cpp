@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "tla/resolve/expr_parts.h"
 #include "tla/resolve/shown_parameters.h"
 
 namespace kelpie::program {
@@ -24,33 +25,17 @@ using resolve::ResolvedSpec;
 constexpr int kHopsMax = 16;    // of A <- B, B <- C
 constexpr int kNestedMax = 64;  // of temporal formulas that name one another; what goes on is left as it is
 
-// The expressions that one is put together of, to be read or replaced.
-template <typename Expression, typename Visit>
-void ForEachPart(Expression& e, const Visit& visit) {
-  const auto one = [&](auto& part) {
-    if (part.is_valid()) visit(part);
-  };
-  for (auto& operand : e.operands) one(operand);
-  for (auto& bound : e.bounds) one(bound.set);
-  for (auto& update : e.updates) {
-    for (auto& step : update.path) one(step);
-    one(update.value);
-  }
-  for (auto& arm : e.arms) {
-    one(arm.guard);
-    one(arm.value);
-  }
-}
-
 class Maker {
  public:
-  Maker(std::shared_ptr<const ResolvedSpec> spec, const Model& model) : given_(std::move(spec)), model_(model) {}
+  Maker(std::shared_ptr<const ResolvedSpec> spec, std::shared_ptr<const Model>& model)
+      : given_(std::move(spec)), model_(model) {}
 
   std::shared_ptr<const ResolvedSpec> Run() {
-    for (const auto& [id, replacement] : model_.definitions) {
+    if (model_->has_supplied_constants) ReferToSuppliedConstants();
+    for (const auto& [id, replacement] : model_->definitions) {
       if (replacement.definition) KeepOldMeaning(id, Effective(id));
     }
-    for (const auto& [constant, replacement] : model_.constants) {
+    for (const auto& [constant, replacement] : model_->constants) {
       if (!replacement.definition || spec().constants[constant.index].arity == 0) continue;
       const DefinitionId id = Effective(*replacement.definition);
       if (!spec().definition(id).is_recursive && Reaches(id, constant)) {
@@ -58,8 +43,8 @@ class Maker {
       }
     }
     RaiseReplacedLevels();
-    if (model_.specification) PutInPlace(*model_.specification);
-    for (const DefinitionId property : model_.properties) PutInPlace(property);
+    if (model_->specification) PutInPlace(*model_->specification);
+    for (const DefinitionId property : model_->properties) PutInPlace(property);
     return made_ != nullptr ? made_ : given_;
   }
 
@@ -82,11 +67,35 @@ class Maker {
 
   [[nodiscard]] DefinitionId Effective(DefinitionId id) const {
     for (int hop = 0; hop < kHopsMax; ++hop) {
-      const auto found = model_.definitions.find(id);
-      if (found == model_.definitions.end() || !found->second.definition) break;
+      const auto found = model_->definitions.find(id);
+      if (found == model_->definitions.end() || !found->second.definition) break;
       id = *found->second.definition;
     }
     return id;
+  }
+
+  // --- A <- C where a trace supplies C
+
+  static void ForEachReplacement(auto& model, const auto& visit) {
+    for (auto& constant : model.constants) visit(constant.second);
+    for (auto& definition : model.definitions) visit(definition.second);
+    for (auto& builtin : model.builtins) visit(builtin.second.replacement);
+  }
+
+  void ReferToSuppliedConstants() {
+    bool has_alias = false;
+    ForEachReplacement(*model_, [&](const resolve::Replacement& one) { has_alias = has_alias || one.supplied_by; });
+    if (!has_alias) return;
+    auto model = std::make_shared<Model>(*model_);
+    ForEachReplacement(*model, [&](resolve::Replacement& one) {
+      if (!one.supplied_by) return;
+      const resolve::Constant& constant = given_->constants[one.supplied_by->index];
+      const ExprId body = Add(Expr{.kind = ExprKind::kConstant, .span = constant.span, .constant = *one.supplied_by});
+      Definition alias{.name = constant.name, .module = given_->name, .body = body};
+      alias.span = alias.name_span = constant.span;
+      one = {.definition = Add(std::move(alias)), .supplied_by = one.supplied_by};
+    });
+    model_ = std::move(model);
   }
 
   // --- A <- B where B names A
@@ -139,11 +148,11 @@ class Maker {
     std::optional<DefinitionId> applied;
     if (e.definition.is_valid()) {
       applied = e.definition;
-    } else if (const auto constant = model_.constants.find(e.constant); constant != model_.constants.end()) {
+    } else if (const auto constant = model_->constants.find(e.constant); constant != model_->constants.end()) {
       applied = constant->second.definition;
     } else if (e.kind == ExprKind::kBuiltin || e.kind == ExprKind::kBuiltinRef) {
-      const auto builtin = model_.builtins.find(e.builtin);
-      if (builtin != model_.builtins.end() && (!e.is_instanced || builtin->second.is_everywhere)) {
+      const auto builtin = model_->builtins.find(e.builtin);
+      if (builtin != model_->builtins.end() && (!e.is_instanced || builtin->second.is_everywhere)) {
         applied = builtin->second.replacement.definition;
       }
     }
@@ -289,14 +298,14 @@ class Maker {
   }
 
   std::shared_ptr<const ResolvedSpec> given_;
-  const Model& model_;
+  std::shared_ptr<const Model>& model_;
   std::shared_ptr<ResolvedSpec> made_;
 };
 
 }  // namespace
 
 std::shared_ptr<const resolve::ResolvedSpec> SpecForModel(std::shared_ptr<const resolve::ResolvedSpec> spec,
-                                                          const resolve::Model& model) {
+                                                          std::shared_ptr<const resolve::Model>& model) {
   return Maker(std::move(spec), model).Run();
 }
 

@@ -5,6 +5,8 @@
 // Not the definitions that it applies or makes.
 #pragma once
 
+#include <concepts>
+
 #include "tla/resolve/resolved_module.h"
 
 namespace kelpie::resolve {
@@ -13,18 +15,19 @@ namespace kelpie::resolve {
   return e.kind == ExprKind::kBuiltin && e.builtin == builtin;
 }
 
-template <typename Visit>
-void ForEachPart(const Expr& e, const Visit& visit) {
-  const auto take = [&visit](ExprId part) {
+// Unless `e` is const, `visit` may take a reference and replace the part.
+template <std::convertible_to<const Expr&> Expression, typename Visit>
+void ForEachPart(Expression&& e, const Visit& visit) {
+  const auto take = [&visit](auto& part) {
     if (part.is_valid()) visit(part);
   };
-  for (const ExprId operand : e.operands) take(operand);
-  for (const Bound& bound : e.bounds) take(bound.set);
-  for (const ExceptUpdate& update : e.updates) {
-    for (const ExprId step : update.path) take(step);
+  for (auto& operand : e.operands) take(operand);
+  for (auto& bound : e.bounds) take(bound.set);
+  for (auto& update : e.updates) {
+    for (auto& step : update.path) take(step);
     take(update.value);
   }
-  for (const CaseArm& arm : e.arms) {
+  for (auto& arm : e.arms) {
     take(arm.guard);
     take(arm.value);
   }

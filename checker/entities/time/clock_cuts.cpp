@@ -153,15 +153,7 @@ ExprId ClockCuts::Open(ExprId id, Next next, bool is_primed) {
                         e.kind == ExprKind::kCompose;
   if (is_whole && ReadsClock(id)) return is_primed ? editor_.Add(ExprKind::kPrime, {id}, e.span) : id;
   if (e.kind == ExprKind::kLet) return id;
-  const auto open = [&](ExprId& part) { part = part.is_valid() ? Open(part, next, is_primed) : part; };
-  std::ranges::for_each(e.operands, open);
-  std::ranges::for_each(e.bounds, open, &resolve::Bound::set);
-  for (resolve::ExceptUpdate& update : e.updates) {
-    std::ranges::for_each(update.path, open);
-    open(update.value);
-  }
-  std::ranges::for_each(e.arms, open, &resolve::CaseArm::guard);
-  std::ranges::for_each(e.arms, open, &resolve::CaseArm::value);
+  resolve::ForEachPart(e, [&](ExprId& part) { part = Open(part, next, is_primed); });
   if (e.level == Level::kAction && !is_whole) e.level = Level::kState;  // Add raises it again if a prime is left
   const ExprId opened = editor_.Add(e);
   const ExprId bounded = IsBuiltin(e, Builtin::kIn) && ReadsClock(opened) ? OpenMembership(e) : ExprId();
