@@ -33,8 +33,14 @@ TextPattern::~TextPattern() = default;
 
 const std::string& TextPattern::error() const { return compiled_->error(); }
 
+bool TextPattern::LiteralOccursIn(std::string_view literal, std::string_view text) {
+  constexpr std::size_t kBytesPerUnit = 128;
+  WorkMeter::Count(Work::kEvaluation, 1 + text.size() / kBytesPerUnit);
+  return text.find(literal) != std::string_view::npos;
+}
+
 bool TextPattern::OccursIn(std::string_view text) const {
-  if (is_literal_) return text.find(compiled_->pattern()) != std::string_view::npos;
+  if (is_literal_) return LiteralOccursIn(compiled_->pattern(), text);
   CountSearch(text);
   return compiled_->Match({text.data(), text.size()}, 0, text.size(), re2::RE2::UNANCHORED, nullptr, 0);
 }

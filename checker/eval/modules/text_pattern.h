@@ -33,6 +33,8 @@ class TextPattern {
   [[nodiscard]] const std::string& error() const;
   [[nodiscard]] bool is_literal() const { return is_literal_; }
   [[nodiscard]] bool OccursIn(std::string_view text) const;
+  // The same for a pattern that is_literal. Every search counts as work (work_meter.h).
+  [[nodiscard]] static bool LiteralOccursIn(std::string_view literal, std::string_view text);
   // The groups of the leftmost match, as parts of `text`; none if there is no match. An unused group is empty.
   [[nodiscard]] std::vector<std::string_view> Captures(std::string_view text) const;
 

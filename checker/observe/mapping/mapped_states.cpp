@@ -341,7 +341,7 @@ std::optional<eval::Result<bool>> MappedStates::Decide(ExprId expr, const State&
   } else if (const TextSearch search = TextSearchOf(expr); search.field != nullptr) {
     const Value* const value = search.field->In(EventOf(frame));
     if (value != nullptr && value->kind() == eval::ValueKind::kString)
-      return value->symbol().text().find(search.text) != std::string::npos;
+      return eval::TextPattern::LiteralOccursIn(search.text, value->symbol().text());
   }
   eval::Result<bool> holds = evaluator_.Holds(expr, &frame, &frame);
   if (!holds.ok()) holds = CompareAnyKinds(expr, frame, holds.error());

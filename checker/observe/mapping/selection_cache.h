@@ -16,6 +16,7 @@
 #include <string_view>
 #include <vector>
 
+#include "checker/eval/modules/text_pattern.h"
 #include "checker/observe/mapping/branch_selector.h"
 #include "checker/value/value_order.h"
 
@@ -99,7 +100,7 @@ class SelectionCache {
     if (value == nullptr || value->kind() != eval::ValueKind::kString) return tested_.push_back(value);
     const std::string_view line = value->symbol().text();
     for (const std::string_view text : texts_)
-      found_ = found_ << 1U | (line.find(text) != std::string_view::npos ? 1U : 0U);
+      found_ = found_ << 1U | (eval::TextPattern::LiteralOccursIn(text, line) ? 1U : 0U);
   }
 
   bool is_usable_;
