@@ -75,10 +75,8 @@ Value Subgraphs(Operands& o, Shape shape, bool is_symmetric) {
         inside.push_back(edge);
     }
     for (const Value& edge : SubsetsOf(o, inside)) {
-      const bool has_reverses = std::all_of(edge.items().begin(), edge.items().end(), [&](const Value& e) {
-        return edge.Contains(Pair(e.items()[1], e.items()[0]));
-      });
-      if (is_symmetric && !has_reverses) continue;
+      const auto has_reverse = [&](const Value& e) { return edge.Contains(Pair(e.items()[1], e.items()[0])); };
+      if (is_symmetric && !std::ranges::all_of(edge.items(), has_reverse)) continue;
       all.push_back(MakeGraph(node, edge));
       o.CheckSize(all.size());
     }
