@@ -261,6 +261,9 @@ void AddFunctions(LibraryTable& table) {
   AddJection<Jection::kBijection>(table, Builtin::kBijection, Builtin::kExistsBijection);
   table.Set(Builtin::kFoldFunctionOnSet, FoldFunctionOnSet);
   table.Set(Builtin::kFoldFunction, FoldFunction);
+  // SequencesExt has two of these operators under other names.
+  table.Set(Builtin::kFoldSeq, FoldFunction);
+  table.Set(Builtin::kToSet, table.Function(Builtin::kRange));
   table.Set(Builtin::kSumFunctionOnSet, SumFunctionOnSet);
   table.Set(Builtin::kSumFunction, SumFunction);
   table.Set(Builtin::kBagAddOne, [](Operands& o) {

@@ -1,4 +1,6 @@
 // Relation: relations over a set, as functions of pairs or as operators.
+#include <algorithm>
+
 #include "checker/eval/modules/library.h"
 
 namespace kelpie::eval {
@@ -37,17 +39,11 @@ bool ForAllPairs(Relation& r, const Test& test) {
 }
 
 bool IsReflexive(Relation& r) {
-  for (const Value& x : r.elements()) {
-    if (!r.Holds(x, x)) return false;
-  }
-  return true;
+  return std::ranges::all_of(r.elements(), [&](const Value& x) { return r.Holds(x, x); });
 }
 
 bool IsIrreflexive(Relation& r) {
-  for (const Value& x : r.elements()) {
-    if (r.Holds(x, x)) return false;
-  }
-  return true;
+  return std::ranges::none_of(r.elements(), [&](const Value& x) { return r.Holds(x, x); });
 }
 
 bool IsSymmetric(Relation& r) {
@@ -144,12 +140,7 @@ Matrix Matrix::Reflexive() const {
   return result;
 }
 
-bool Matrix::IsFull() const {
-  for (const std::uint8_t cell : cells_) {
-    if (cell == 0) return false;
-  }
-  return true;
-}
+bool Matrix::IsFull() const { return std::ranges::find(cells_, 0) == cells_.end(); }
 
 Value Matrix::ToFunction(Operands& o, const Value& set) const {
   std::vector<std::pair<Value, Value>> entries;

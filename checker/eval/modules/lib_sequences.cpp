@@ -107,17 +107,11 @@ bool InSeqOf(Operands& o, const Value& value) {
   const std::int64_t length_max = o.Int(1);
   if (!value.is_sequence()) return value.is_function() ? false : o.Refuse(value, "a set of sequences");
   if (static_cast<std::int64_t>(value.size()) > length_max) return false;
-  for (const Value& item : value.items()) {
-    if (!o.IsIn(0, item)) return false;
-  }
-  return true;
+  return std::ranges::all_of(value.items(), [&](const Value& item) { return o.IsIn(0, item); });
 }
 
 bool HasItem(Operands& o, const Value& sequence, const Value& wanted) {
-  for (const Value& item : sequence.items()) {
-    if (o.Equal(item, wanted)) return true;
-  }
-  return false;
+  return std::ranges::any_of(sequence.items(), [&](const Value& item) { return o.Equal(item, wanted); });
 }
 
 Value IsSorted(Operands& o) {
@@ -175,27 +169,15 @@ Value Select(Operands& o, bool is_part, bool is_last) {
   return Value::Int(0);
 }
 
-Value WithoutPlace(const Value& sequence, std::size_t place) {
-  std::vector<Value> items(sequence.items().begin(), sequence.items().end());
-  items.erase(items.begin() + static_cast<std::ptrdiff_t>(place));
-  return Value::Sequence(std::move(items));
-}
-
-Value RemoveFirst(Operands& o) {
+Value RemoveFirst(Operands& o, bool is_by_test) {
   const Value sequence = o.Sequence(0);
-  const Value unwanted = o.Any(1);
-  for (std::size_t i = 0; i < sequence.size(); ++i) {
-    if (o.Equal(sequence.items()[i], unwanted)) return WithoutPlace(sequence, i);
-  }
-  return sequence;
-}
-
-Value RemoveFirstMatch(Operands& o) {
-  const Value sequence = o.Sequence(0);
-  for (std::size_t i = 0; i < sequence.size(); ++i) {
-    if (o.Test(1, {&sequence.items()[i]})) return WithoutPlace(sequence, i);
-  }
-  return sequence;
+  const Value unwanted = is_by_test ? Value() : o.Any(1);
+  const auto is_unwanted = [&](const Value& item) { return is_by_test ? o.Test(1, {&item}) : o.Equal(item, unwanted); };
+  const auto first = std::ranges::find_if(sequence.items(), is_unwanted);
+  if (first == sequence.items().end()) return sequence;
+  std::vector<Value> kept(sequence.items().begin(), first);
+  kept.insert(kept.end(), first + 1, sequence.items().end());
+  return Value::Sequence(std::move(kept));
 }
 
 Value ReplaceAt(Operands& o) {
@@ -223,11 +205,6 @@ Value Fold(Operands& o, std::size_t base, std::size_t sequence, bool is_left, bo
     acc = is_left ? o.Call(0, {&acc, &item}) : o.Call(0, {&item, &acc});
   }
   return acc;
-}
-
-Value FoldSeq(Operands& o) {
-  const FoldedItems items = FoldedItems::OfFunction(o, o.Function(2));
-  return items.Fold(0, o.Any(1), false);
 }
 
 Value FlattenSeq(Operands& o) {
@@ -275,11 +252,6 @@ Value Interleave(Operands& o) {
 }  // namespace
 
 void AddSequences(LibraryTable& table) {
-  table.Set(Builtin::kToSet, [](Operands& o) {
-    const Value function = o.Function(0);
-    if (std::optional<Value> range = FoldedItems::OfFunction(o, function).FollowedRange()) return std::move(*range);
-    return o.MakeSet({function.items().begin(), function.items().end()});
-  });
   table.Set(Builtin::kToBag, ToBag);
   table.Set(Builtin::kSetToSeq, SetToSeq);
   table.Set(Builtin::kSetToSeqs, SetToSeqs);
@@ -306,11 +278,10 @@ void AddSequences(LibraryTable& table) {
   table.Set(Builtin::kSelectInSubSeq, [](Operands& o) { return Select(o, true, false); });
   table.Set(Builtin::kSelectLastInSeq, [](Operands& o) { return Select(o, false, true); });
   table.Set(Builtin::kSelectLastInSubSeq, [](Operands& o) { return Select(o, true, true); });
-  table.Set(Builtin::kRemoveFirst, RemoveFirst);
-  table.Set(Builtin::kRemoveFirstMatch, RemoveFirstMatch);
+  table.Set(Builtin::kRemoveFirst, [](Operands& o) { return RemoveFirst(o, false); });
+  table.Set(Builtin::kRemoveFirstMatch, [](Operands& o) { return RemoveFirst(o, true); });
   table.Set(Builtin::kReplaceAt, ReplaceAt);
   table.Set(Builtin::kSeqMod, SeqMod);
-  table.Set(Builtin::kFoldSeq, FoldSeq);
   table.Set(Builtin::kFoldLeft, [](Operands& o) { return Fold(o, 1, 2, true, false); });
   table.Set(Builtin::kFoldRight, [](Operands& o) { return Fold(o, 2, 1, false, false); });
   table.Set(Builtin::kFoldLeftDomain, [](Operands& o) { return Fold(o, 1, 2, true, true); });
