@@ -105,6 +105,10 @@ void Interpreter::Fail(ErrorKind kind, std::string message, NodeId at, std::stri
   FailAt(kind, std::move(message), SpanOf(at), std::move(hint));
 }
 
+std::size_t Interpreter::CachedItemsMax() const {
+  return options_.running ? options_.running->cached_items_max : SIZE_MAX;
+}
+
 bool Interpreter::HasAddedStack(std::ptrdiff_t bytes) const {
   return options_.running && static_cast<std::size_t>(bytes) <= options_.running->tlc.stack_bytes;
 }

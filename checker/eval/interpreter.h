@@ -174,6 +174,7 @@ class Interpreter {
   [[nodiscard]] const program::Program& program() const { return program_; }
   [[nodiscard]] const resolve::ResolvedSpec& spec() const { return spec_; }
   [[nodiscard]] const EvalOptions& options() const { return options_; }
+  [[nodiscard]] std::size_t CachedItemsMax() const;  // of each cache
   [[nodiscard]] SuccessorGenerator& successors() { return successors_; }
   [[nodiscard]] OperatorCache& cache() { return cache_; }
   [[nodiscard]] ExpressionCache& expressions() { return expressions_; }

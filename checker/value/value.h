@@ -273,7 +273,7 @@ class Value {
   [[nodiscard]] bool SpendOnUnhashed(std::size_t& items_left) const;
   // value_large_set.cpp
   [[nodiscard]] Value ChangedSet(const Value& element, bool is_in) const;
-  [[nodiscard]] const Value& SomeUnchangedElement() const;
+  [[nodiscard]] const Value& LeastInTree() const;
   [[nodiscard]] bool ChangedContains(const Value& element) const;
   // value_slice.cpp
   [[nodiscard]] Value SliceWithItem(std::size_t index, Value value) const;

@@ -40,8 +40,8 @@ Value Value::InOneBlock() const {
   return rep().is_changed_set() ? rep().items()[0] : *this;
 }
 
-// This is the least element, as in any other set. Whether a value of another type is refused depends on that sample.
-const Value& Value::SomeUnchangedElement() const { return rep().items()[1].item(0); }
+// Any other set gives its least element too. Whether a value of another type is refused depends on that sample.
+const Value& Value::LeastInTree() const { return rep().items()[1].item(0); }
 
 const Value& Value::Least() const { return SomeElement(); }
 

@@ -181,9 +181,7 @@ inline bool Value::is_slice() const { return rep().is_slice(); }
 
 inline const Value& Value::search_root() const { return rep().items()[1]; }
 
-inline const Value& Value::SomeElement() const {
-  return rep().is_changed_set() ? SomeUnchangedElement() : *rep().items();
-}
+inline const Value& Value::SomeElement() const { return rep().is_changed_set() ? LeastInTree() : *rep().items(); }
 
 inline Value Value::Key(std::size_t index) const {
   if (kind() == ValueKind::kFunction) return is_grown() ? KeyInGrown(index) : rep().domain.rep().items()[index];

@@ -1,31 +1,15 @@
 #include "checker/eval/action/formula_instance.h"
 
 #include <algorithm>
-#include <set>
 #include <utility>
 #include <vector>
 
+#include "checker/eval/analysis/captured_slots.h"
 #include "checker/eval/interpreter.h"
 
 namespace kelpie::eval {
 
 namespace {
-
-// The slots of the node's frame that memoize a value. A called unit shares only the first slots of that frame.
-std::vector<SlotId> FindMemoSlots(const Code& code, NodeId root) {
-  std::vector<SlotId> slots;
-  std::set<std::pair<NodeId, SlotId>> seen;
-  const auto visit = [&](const auto& self, NodeId id, SlotId shared_count) -> void {
-    if (shared_count == 0 || !seen.emplace(id, shared_count).second) return;
-    const Node& node = code.node(id);
-    if (node.op == Opcode::kMemo && node.a < shared_count) slots.push_back(node.a);
-    if (node.op == Opcode::kCall)
-      self(self, code.units[node.a].body, std::min(shared_count, code.units[node.a].inherited_count));
-    program::ForEachChild(code, node, [&](NodeId child) { self(self, child, shared_count); });
-  };
-  visit(visit, root, UINT32_MAX);
-  return slots;
-}
 
 class CapturedNode {
  public:

@@ -22,7 +22,15 @@ std::vector<program::SlotId> SlotsBoundBy(const program::Code& code, const progr
   return slots;
 }
 
-std::vector<program::SlotId> FindCapturedSlots(const program::Code& code, program::NodeId id) {
+namespace {
+
+struct SlotUses {
+  std::set<program::SlotId> read;
+  std::set<program::SlotId> memoized;
+  std::set<program::SlotId> bound;
+};
+
+SlotUses FindSlotUses(const program::Code& code, program::NodeId id) {
   using program::NodeId;
   using program::Opcode;
   using program::SlotId;
@@ -34,16 +42,16 @@ std::vector<program::SlotId> FindCapturedSlots(const program::Code& code, progra
     if (next != program::kNoNode && shared_count > 0 && seen.emplace(next, shared_count).second)
       open.emplace_back(next, shared_count);
   };
-  std::set<SlotId> read;
-  std::set<SlotId> bound;
+  SlotUses uses;
   for (add(id, UINT32_MAX); !open.empty();) {
     const program::Node& node = code.node(open.back().first);
     const SlotId shared_count = open.back().second;
     open.pop_back();
-    if ((node.op == Opcode::kLocal || node.op == Opcode::kMemo) && node.a < shared_count) read.insert(node.a);
+    if ((node.op == Opcode::kLocal || node.op == Opcode::kMemo) && node.a < shared_count) uses.read.insert(node.a);
+    if (node.op == Opcode::kMemo && node.a < shared_count) uses.memoized.insert(node.a);
     // What a unit binds is in another frame.
     if (shared_count == UINT32_MAX) {
-      for (const SlotId slot : SlotsBoundBy(code, node)) bound.insert(slot);
+      for (const SlotId slot : SlotsBoundBy(code, node)) uses.bound.insert(slot);
     }
     if (node.op == Opcode::kCall) {
       const program::Unit& unit = code.units[node.a];
@@ -53,9 +61,21 @@ std::vector<program::SlotId> FindCapturedSlots(const program::Code& code, progra
     }
     program::ForEachChild(code, node, [&](NodeId child) { add(child, shared_count); });
   }
-  std::vector<SlotId> captured;
-  std::set_difference(read.begin(), read.end(), bound.begin(), bound.end(), std::back_inserter(captured));
+  return uses;
+}
+
+}  // namespace
+
+std::vector<program::SlotId> FindCapturedSlots(const program::Code& code, program::NodeId id) {
+  const SlotUses uses = FindSlotUses(code, id);
+  std::vector<program::SlotId> captured;
+  std::ranges::set_difference(uses.read, uses.bound, std::back_inserter(captured));
   return captured;
+}
+
+std::vector<program::SlotId> FindMemoSlots(const program::Code& code, program::NodeId id) {
+  const SlotUses uses = FindSlotUses(code, id);
+  return {uses.memoized.begin(), uses.memoized.end()};
 }
 
 }  // namespace kelpie::eval

@@ -13,6 +13,9 @@ namespace kelpie::eval {
 // order.
 [[nodiscard]] std::vector<program::SlotId> FindCapturedSlots(const program::Code& code, program::NodeId id);
 
+// The slots in which the node may find a memoized value.
+[[nodiscard]] std::vector<program::SlotId> FindMemoSlots(const program::Code& code, program::NodeId id);
+
 // The slots that a node sets before its children read them.
 [[nodiscard]] std::vector<program::SlotId> SlotsBoundBy(const program::Code& code, const program::Node& node);
 

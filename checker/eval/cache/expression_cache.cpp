@@ -8,7 +8,6 @@
 #include "checker/eval/cache/expression_shape.h"
 #include "checker/eval/closure/general.h"
 #include "checker/eval/interpreter.h"
-#include "checker/eval/running.h"
 
 namespace kelpie::eval {
 
@@ -146,7 +145,7 @@ void ExpressionCache::Analyze(CacheSite& site, NodeId id) {
   site.fixed_work = static_cast<std::uint32_t>(std::min(kFixedWorkMax, 1 + shape->tokens.size() / kTokensPerWork));
   site.reads_state = shape->reads_state;
   for (const NodeId input : shape->inputs) site.inputs.push_back(&compiled.closures[input]);
-  const std::size_t held_max = in_.options().running ? in_.options().running->cached_items_max : SIZE_MAX;
+  const std::size_t held_max = in_.CachedItemsMax();
   site.table = &tables_.try_emplace(std::move(shape->tokens), site.inputs.size(), held_count_, held_max).first->second;
 }
 

@@ -10,7 +10,6 @@
 #include "checker/eval/cache/loop_selection.h"
 #include "checker/eval/cache/witness_table.h"
 #include "checker/eval/expr/set_operations.h"
-#include "checker/eval/running.h"
 #include "checker/eval/scoped_value.h"
 #include "checker/value/type_signature.h"
 #include "checker/value/value_order.h"
@@ -162,8 +161,7 @@ void LoopCache::Insert(const Interpreter& in, Site& site, std::uint64_t key, Ent
   for (std::size_t i = 0; i < entry.sets.size(); ++i)
     count(entry.sets[i].value(), newest ? &newest->sets[i].value() : nullptr);
   largest_count_ = std::max(largest_count_, entry.held_count);
-  const std::size_t held_max = in.options().running ? in.options().running->cached_items_max : SIZE_MAX;
-  if (held_count_ > std::min(held_max, kHeldMax) + sites_.size() * largest_count_) ForgetOlderRuns();
+  if (held_count_ > std::min(in.CachedItemsMax(), kHeldMax) + sites_.size() * largest_count_) ForgetOlderRuns();
   std::shared_ptr<Entry>& place = site.entries[key];
   const std::size_t added_count = entry.held_count - (place ? place->held_count : 0);
   held_count_ += added_count;
