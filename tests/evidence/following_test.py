@@ -266,6 +266,23 @@ class LogsOfFolder(FollowingTest):
                     found = [doubt["code"] for doubt in self.stop(0)["doubts"] if doubt["fails_strict"]]
                     self.assertEqual(found, doubts)
 
+    def test_a_pass_has_the_doubts_about_order_that_the_finished_log_has(self):
+        def about_order(result):
+            return sorted((doubt["code"], doubt["message"], doubt["fails_strict"]) for doubt in result["doubts"]
+                          if doubt["code"] in ("time-goes-back", "stamp-order", "unused-clock"))
+
+        timed = '[time |-> Captures(event.text, "^(\\\\S+)")[1]]'
+        for logs, fields, codes in (
+                ({"a.log": self.log((100, 1), (300, 2)), "b.log": self.log((200, 3))}, "<<>>", ["stamp-order"]),
+                ({"a.log": self.log((100, 1), (201, 2), (200, 3))}, "<<>>", ["time-goes-back"]),
+                ({"a.log": self.log((100, 1), (300, 3)), "b.log": self.log((200, 2))}, timed, [])):
+            with self.subTest(codes):
+                self.follow(logs, fields)
+                followed = self.stop(0)
+                self.assertEqual([code for code, _, _ in about_order(followed)], codes)
+                self.assertEqual(about_order(followed), about_order(self.check_json(0, "run", "--map", "M.tla")))
+                self.assertIn("unfinished-trace", [doubt["code"] for doubt in followed["doubts"]])
+
     def test_a_pass_is_doubted_if_its_lines_are_gone(self):
         self.follow({"a.log": self.log((100, 1), (300, 2)), "b.log": self.log((200, 3))}, "<<>>")
         with self.unseen():
