@@ -99,15 +99,22 @@ void StepWalker::ForEachCase(NodeId id, FunctionRef<std::vector<Case>()> body,
   way_.errors.resize(errors_on_way);
 }
 
-void StepWalker::ActLeaf(NodeId id, Continuation k) {
+// Records what `body` cannot translate as a gap. The errors that it adds to the way end with it.
+void StepWalker::TryBranch(FunctionRef<void()> body) {
   const std::size_t errors_on_way = way_.errors.size();
   try {
-    const Term term = Truth(id, [&] { return e_.EvalBool(id); });
-    Conjoin(id, term, k);
+    body();
   } catch (Unsupported& gap) {
     NoteGap(gap);
   }
   way_.errors.resize(errors_on_way);
+}
+
+void StepWalker::ActLeaf(NodeId id, Continuation k) {
+  TryBranch([&] {
+    const Term term = Truth(id, [&] { return e_.EvalBool(id); });
+    Conjoin(id, term, k);
+  });
 }
 
 // The claim has reached a formula that is evaluated as a whole.
@@ -191,8 +198,7 @@ void StepWalker::ActBranches(NodeId id, const Node& n, Role role, Continuation k
     if (!MayTake(taken, role)) return;
     Conjoin(id, when, [&] { Act(taken, role, k); });
   };
-  const std::size_t errors_on_way = way_.errors.size();
-  try {
+  TryBranch([&] {
     if (n.op == Opcode::kImplies) {
       const Term premise = Truth(id, [&] { return e_.EvalBool(n.a); });
       Conjoin(id, premise, [&] { Act(n.b, role.Unnamed(), k); });
@@ -221,10 +227,7 @@ void StepWalker::ActBranches(NodeId id, const Node& n, Role role, Continuation k
         });
       }
     }
-  } catch (Unsupported& gap) {
-    NoteGap(gap);
-  }
-  way_.errors.resize(errors_on_way);
+  });
 }
 
 void StepWalker::ActExists(NodeId id, const Node& n, std::size_t index, std::size_t slot, Role role,

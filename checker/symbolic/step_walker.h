@@ -88,6 +88,7 @@ class StepWalker {
   Term IsChange(const PlaceFact& fact, const SymValue& before, const SymValue& after);
   Term Agrees(const PlaceFact& fact);
   void NoteGap(const Unsupported& gap);
+  void TryBranch(FunctionRef<void()> body);
   bool MayTake(NodeId id, Role role) const;
   bool IsPinned(std::uint32_t slot) const;
 

@@ -46,8 +46,7 @@ std::vector<std::optional<SymValue>> StepWalker::ArgumentsOf(const program::Call
 }
 
 void StepWalker::CompareArguments(NodeId id, const program::Call& call, bool is_primed, Continuation k) {
-  const std::size_t errors_on_way = way_.errors.size();
-  try {
+  TryBranch([&] {
     Term agrees = pool().True();
     for (std::size_t i = 0; i < call.parameters.size() && i < request_.claim->parameters.size(); ++i) {
       const std::optional<eval::Value>& claimed = request_.claim->parameters[i];
@@ -57,10 +56,7 @@ void StepWalker::CompareArguments(NodeId id, const program::Call& call, bool is_
       agrees = pool().And(agrees, Truth(id, same));
     }
     agrees == pool().True() ? k() : Conjoin(id, agrees, k);
-  } catch (Unsupported& gap) {
-    NoteGap(gap);
-  }
-  way_.errors.resize(errors_on_way);
+  });
 }
 
 // Each variable that the claim names is bound on this branch, to the claimed value.
@@ -121,16 +117,11 @@ void StepWalker::ActCall(NodeId id, const Node& n, Role role, Continuation k) {
 void StepWalker::Assign(NodeId id, std::uint32_t slot, FunctionRef<SymValue()> value, Continuation k) {
   const bool is_pinned = IsPinned(slot);
   if (is_pinned || e_.next(slot)) {
-    const std::size_t errors_on_way = way_.errors.size();
-    try {
+    return TryBranch([&] {
       // Observed values never err: what cannot be compared with them is different from them.
       const Term same = Truth(id, [&] { return e_.Equals(*e_.next(slot), value(), e_.SpanOf(id), !is_pinned); });
       Conjoin(id, same, k);
-    } catch (Unsupported& gap) {
-      NoteGap(gap);
-    }
-    way_.errors.resize(errors_on_way);
-    return;
+    });
   }
   ForEachCase(
       id, [&] { return e_.JoinCases(value); }, [&](const SymValue& made) { GoOnWith(id, slot, made, k); });
@@ -156,8 +147,7 @@ void StepWalker::ActMember(NodeId id, const Node& n, Continuation k) {
   const bool is_subset = n.op == Opcode::kAssignSubset;
   const bool is_pinned = IsPinned(n.a);
   if (is_pinned || e_.next(n.a)) {
-    const std::size_t errors_on_way = way_.errors.size();
-    try {
+    return TryBranch([&] {
       const Term in = Truth(id, [&] {
         const SymValue set = e_.Eval(n.b);
         try {
@@ -168,11 +158,7 @@ void StepWalker::ActMember(NodeId id, const Node& n, Continuation k) {
         }
       });
       Conjoin(id, in, k);
-    } catch (Unsupported& gap) {
-      NoteGap(gap);
-    }
-    way_.errors.resize(errors_on_way);
-    return;
+    });
   }
   const std::string name = e_.program().spec->variables[n.a].name + "'";
   const auto body = [&] {

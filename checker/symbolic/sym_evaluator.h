@@ -95,6 +95,7 @@ class SymEvaluator {
   // A Boolean under a guard; errors of it are errors only where the guard holds, and where it errs
   // it counts as `fallback`.
   Term BoolUnder(Term guard, FunctionRef<Term()> body, bool fallback);
+  Term BoolUnder(Term guard, NodeId formula, bool fallback);
   // Runs the body under a guard; an error of it is one only where the guard holds. False: it erred.
   bool Attempt(Term guard, FunctionRef<void()> body);
   // A term holds on the present path; the path is split where it is open.

@@ -1,6 +1,7 @@
 // Names, memory, calls; which file gives an opcode its meaning.
 #include <algorithm>
 
+#include "checker/eval/scoped_value.h"
 #include "checker/eval/work_limit.h"
 #include "checker/eval/work_meter.h"
 #include "checker/symbolic/sym_evaluator.h"
@@ -256,16 +257,8 @@ SymValue SymEvaluator::EvalCall(NodeId id, const Node& node) {
     callee->slots[i] = frame_->slots[i];
   const auto args = code_->list(node);
   for (std::size_t i = 0; i < args.size(); ++i) callee->slots[unit.parameters[i]].value = EvalForced(args[i]);
-  const std::shared_ptr<Frame> saved = frame_;
-  frame_ = std::move(callee);
-  try {
-    SymValue value = Eval(unit.body);
-    frame_ = saved;
-    return value;
-  } catch (...) {
-    frame_ = saved;
-    throw;
-  }
+  const eval::ScopedValue frame(frame_, std::move(callee));
+  return Eval(unit.body);
 }
 
 // --- leaves of the state
@@ -372,17 +365,13 @@ SymValue SymEvaluator::EvalStepTruth(NodeId id, const Node& node) {
       return SymValue::Bool(*pool_, Equals(before, EvalForced(node.b), SpanOf(id)));
     }
     case Opcode::kSquare: {
-      const Term same = BoolUnder(
-          pool_->True(), [&] { return EvalBool(node.b); }, false);
-      const Term action = BoolUnder(
-          pool_->Not(same), [&] { return EvalBool(node.a); }, false);
+      const Term same = BoolUnder(pool_->True(), node.b, false);
+      const Term action = BoolUnder(pool_->Not(same), node.a, false);
       return SymValue::Bool(*pool_, pool_->Or(same, action));
     }
     case Opcode::kAngle: {
-      const Term action = BoolUnder(
-          pool_->True(), [&] { return EvalBool(node.a); }, false);
-      const Term same = BoolUnder(
-          action, [&] { return EvalBool(node.b); }, true);
+      const Term action = BoolUnder(pool_->True(), node.a, false);
+      const Term same = BoolUnder(action, node.b, true);
       return SymValue::Bool(*pool_, pool_->And(action, pool_->Not(same)));
     }
     default: GiveUp("ENABLED", SpanOf(id));

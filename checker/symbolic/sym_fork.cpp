@@ -1,6 +1,7 @@
 // Branches on unknowns: decisions, paths, what is merged and what is not; errors under conditions.
 #include <algorithm>
 
+#include "checker/eval/scoped_value.h"
 #include "checker/eval/work_limit.h"
 #include "checker/eval/work_meter.h"
 #include "checker/symbolic/sym_evaluator.h"
@@ -161,42 +162,17 @@ std::int64_t SymEvaluator::Concretize(Term term, const Span& span) {
 
 class SymEvaluator::TrailScope {
  public:
-  TrailScope(SymEvaluator& evaluator, Trail& trail)
-      : evaluator_(evaluator),
-        trail_(evaluator.trail_),
-        entry_(evaluator.entry_),
-        guard_(evaluator.guard_),
-        frame_(evaluator.frame_),
-        depth_(evaluator.depth_),
-        open_(evaluator.open_decisions_) {
-    evaluator.entry_ = evaluator.Path();
-    evaluator.guard_ = evaluator.pool_->True();
-    evaluator.trail_ = &trail;
-    evaluator.trails_.push_back(&trail);
+  TrailScope(SymEvaluator& e, Trail& trail)
+      : trails_(e.trails_), entry_(e.entry_, e.Path()), guard_(e.guard_, e.pool_->True()), trail_(e.trail_, &trail) {
+    trails_.push_back(&trail);
   }
-  ~TrailScope() {
-    evaluator_.trails_.pop_back();
-    evaluator_.trail_ = trail_;
-    evaluator_.entry_ = entry_;
-    evaluator_.guard_ = guard_;
-    Restart();
-  }
-  TrailScope(const TrailScope&) = delete;
-  TrailScope& operator=(const TrailScope&) = delete;
-  void Restart() {
-    evaluator_.frame_ = frame_;
-    evaluator_.depth_ = depth_;
-    evaluator_.open_decisions_ = open_;
-  }
+  ~TrailScope() { trails_.pop_back(); }
 
  private:
-  SymEvaluator& evaluator_;
-  Trail* trail_;
-  Term entry_;
-  Term guard_;
-  std::shared_ptr<Frame> frame_;
-  std::size_t depth_;
-  std::size_t open_;
+  decltype(SymEvaluator::trails_)& trails_;
+  eval::ScopedValue<Term> entry_;
+  eval::ScopedValue<Term> guard_;
+  eval::ScopedValue<Trail*> trail_;
 };
 
 // The next combination of decisions; false: there is none.
@@ -241,8 +217,12 @@ std::optional<SymValue> SymEvaluator::RunPaths(Body body, std::vector<Case>& cas
   Trail trail;
   std::optional<Failure> failure;
   std::size_t paths = 0;
-  TrailScope scope(*this, trail);
+  const TrailScope scope(*this, trail);
   while (true) {
+    // Each path begins where the first one did.
+    const eval::ScopedValue frame(frame_);
+    const eval::ScopedValue depth(depth_);
+    const eval::ScopedValue open_decisions(open_decisions_);
     try {
       SymValue value = body();
       if (trail.decisions.empty()) return value;
@@ -254,7 +234,6 @@ std::optional<SymValue> SymEvaluator::RunPaths(Body body, std::vector<Case>& cas
       failure = std::move(failed);
     }
     if (!Advance(trail)) break;
-    scope.Restart();
     if (++paths >= options_.paths_max) {
       GiveUp("an expression with more than " + std::to_string(options_.paths_max) + " ways to go (--max-forks)", {});
     }
@@ -298,6 +277,11 @@ Term SymEvaluator::BoolUnder(Term guard, FunctionRef<Term()> body, bool fallback
     errors_.push_back({Path(), failure.error});
     return pool_->Bool(fallback);
   }
+}
+
+Term SymEvaluator::BoolUnder(Term guard, NodeId formula, bool fallback) {
+  const auto body = [&] { return EvalBool(formula); };
+  return BoolUnder(guard, body, fallback);
 }
 
 bool SymEvaluator::Attempt(Term guard, FunctionRef<void()> body) {

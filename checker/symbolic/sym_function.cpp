@@ -1,17 +1,11 @@
 // Functions: by rule, applied, changed at a place; records.
 #include <algorithm>
 
+#include "checker/eval/scoped_value.h"
 #include "checker/symbolic/sym_evaluator.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::symbolic {
-
-namespace {
-struct Entry {
-  Value key;
-  SymValue value;
-};
-}  // namespace
 
 // The elements of a set on the present path; what is open is decided.
 std::vector<Value> SymEvaluator::Definite(const std::vector<Member>& members, const Span& span) {
@@ -100,29 +94,22 @@ SymValue SymEvaluator::ApplyRule(const SymValue& rule, const SymValue& argument,
   const std::vector<SymValue> arguments = is_single ? std::vector<SymValue>{argument} : ItemsOf(argument);
   for (std::size_t i = 0; i < parts.items.size() && !is_inside; ++i)
     outside(pool_->Not(In(arguments[i], parts.items[i], span)));
-  const std::shared_ptr<Frame> saved = frame_;
-  frame_ = std::make_shared<Frame>(*parts.frame);
-  try {
-    if (parts.op == Opcode::kRecursiveFunction) frame_->slots[code_->lists[node.list]].value = rule;
-    std::size_t at = 0;
-    for (const Binder& binder : code_->bound(node)) {
-      if (binder.is_tuple) {
-        BindElement(binder, arguments[at++]);
-        continue;
-      }
-      for (const auto slot : binder.slots) frame_->slots[slot].value = arguments[at++];
+  const eval::ScopedValue frame(frame_, std::make_shared<Frame>(*parts.frame));
+  if (parts.op == Opcode::kRecursiveFunction) frame_->slots[code_->lists[node.list]].value = rule;
+  std::size_t at = 0;
+  for (const Binder& binder : code_->bound(node)) {
+    if (binder.is_tuple) {
+      BindElement(binder, arguments[at++]);
+      continue;
     }
-    SymValue value = EvalForced(node.a);
-    frame_ = saved;
-    if (argument.is_concrete() && value.is_concrete() && open_decisions_ == 0) {
-      auto& known = known_applications_.try_emplace(&parts, KnownApplications{rule, {}}).first->second;
-      known.values.emplace(argument.value(), value);
-    }
-    return value;
-  } catch (...) {
-    frame_ = saved;
-    throw;
+    for (const auto slot : binder.slots) frame_->slots[slot].value = arguments[at++];
   }
+  SymValue value = EvalForced(node.a);
+  if (argument.is_concrete() && value.is_concrete() && open_decisions_ == 0) {
+    auto& known = known_applications_.try_emplace(&parts, KnownApplications{rule, {}}).first->second;
+    known.values.emplace(argument.value(), value);
+  }
+  return value;
 }
 
 // --- application
@@ -233,14 +220,13 @@ SymValue SymEvaluator::UpdateAt(const SymValue& base, const program::Update& upd
   return SymValue::Function(DomainOf(base), std::move(items));
 }
 
-SymValue SymEvaluator::EvalExcept(NodeId id, const Node& node) {
+SymValue SymEvaluator::EvalExcept(NodeId, const Node& node) {
   SymValue value = EvalForced(node.a);
   for (const program::Update& update : code_->updates_of(node)) {
     std::vector<SymValue> path;
     for (const NodeId step : update.path) path.push_back(EvalForced(step));
     value = UpdateAt(value, update, path, 0);
   }
-  (void)id;
   return value;
 }
 

@@ -13,8 +13,7 @@ SymValue SymEvaluator::EvalLogic(NodeId, const Node& node) {
     case Opcode::kAnd: {
       Term all = pool_->True();
       for (const NodeId operand : code_->list(node)) {
-        all = pool_->And(all, BoolUnder(
-                                  all, [&] { return EvalBool(operand); }, false));
+        all = pool_->And(all, BoolUnder(all, operand, false));
         if (pool_->is_false(all)) break;
       }
       return SymValue::Bool(*pool_, all);
@@ -22,17 +21,14 @@ SymValue SymEvaluator::EvalLogic(NodeId, const Node& node) {
     case Opcode::kOr: {
       Term any = pool_->False();
       for (const NodeId operand : code_->list(node)) {
-        any = pool_->Or(any, BoolUnder(
-                                 pool_->Not(any), [&] { return EvalBool(operand); }, false));
+        any = pool_->Or(any, BoolUnder(pool_->Not(any), operand, false));
         if (pool_->is_true(any)) break;
       }
       return SymValue::Bool(*pool_, any);
     }
     case Opcode::kImplies: {
-      const Term premise = BoolUnder(
-          pool_->True(), [&] { return EvalBool(node.a); }, false);
-      const Term conclusion = BoolUnder(
-          premise, [&] { return EvalBool(node.b); }, false);
+      const Term premise = BoolUnder(pool_->True(), node.a, false);
+      const Term conclusion = BoolUnder(premise, node.b, false);
       return SymValue::Bool(*pool_, pool_->Implies(premise, conclusion));
     }
     default: {  // kEquivalent
@@ -79,8 +75,7 @@ SymValue SymEvaluator::EvalCase(NodeId id, const Node& node) {
   std::optional<Failure> failure;
   Term rest = pool_->True();
   for (std::size_t i = 0; i + 1 < arms.size() && !pool_->is_false(rest); i += 2) {
-    const Term guard = BoolUnder(
-        rest, [&] { return EvalBool(arms[i]); }, false);
+    const Term guard = BoolUnder(rest, arms[i], false);
     AddCase(cases, pool_->And(rest, guard), arms[i + 1], failure);
     rest = pool_->And(rest, pool_->Not(guard));
   }
@@ -240,8 +235,7 @@ SymValue SymEvaluator::EvalQuantifier(NodeId id, const Node& node) {
   Term found = pool_->False();  // a witness of \E, a counterexample of \A
   const auto visit = [&](Term guard) {
     const Term reached = pool_->And(guard, pool_->Not(found));
-    const Term body = BoolUnder(
-        reached, [&] { return EvalBool(node.a); }, !is_exists);
+    const Term body = BoolUnder(reached, node.a, !is_exists);
     found = pool_->Or(found, pool_->And(guard, is_exists ? body : pool_->Not(body)));
     return !pool_->is_true(found);
   };

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "checker/eval/expr/set_operations.h"
+#include "checker/eval/scoped_value.h"
 #include "checker/symbolic/sym_evaluator.h"
 #include "checker/value/value_order.h"
 
@@ -147,17 +148,9 @@ SymValue SymEvaluator::DescribedUnion(const Node& sets, const Span& span) {
 // The body of a filter about one element, in the frame that was current where it stands.
 Term SymEvaluator::RuleHolds(const SymParts& parts, const SymValue& element) {
   const Node& node = code_->node(parts.node);
-  const std::shared_ptr<Frame> saved = frame_;
-  frame_ = std::make_shared<Frame>(*parts.frame);
-  try {
-    BindElement(code_->bound(node)[0], element);
-    const Term holds = EvalBool(node.a);
-    frame_ = saved;
-    return holds;
-  } catch (...) {
-    frame_ = saved;
-    throw;
-  }
+  const eval::ScopedValue frame(frame_, std::make_shared<Frame>(*parts.frame));
+  BindElement(code_->bound(node)[0], element);
+  return EvalBool(node.a);
 }
 
 SymValue SymEvaluator::EvalFilter(NodeId id, const Node& node) {
