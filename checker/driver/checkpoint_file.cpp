@@ -46,12 +46,6 @@ Json ToJson(const Writing& writing) {
           writing.is_hidden_step};
 }
 
-Json ToJson(const std::vector<eval::Value>& values) {
-  Json json = Json::array();
-  for (const eval::Value& value : values) json.push_back(ToItf(value));
-  return json;
-}
-
 // First the oldest, so that each names one that is there. Chains are long: no recursion.
 Json AddTrail(const HiddenTrail& trail, Numbers<HiddenStep>& steps) {
   std::vector<const HiddenStep*> fresh;
@@ -79,11 +73,11 @@ Json ToJson(const Checkpoint& known) {
   Numbers<HiddenStep> steps;
   Json frontier = Json::array();
   for (const refine::Candidate& candidate : known.frontier)
-    frontier.push_back({ToJson(candidate.state), AddTrail(candidate.hidden, steps)});
+    frontier.push_back({report::ListOf(candidate.state, ToItf), AddTrail(candidate.hidden, steps)});
   Numbers<Writing> writings;
   Json written = Json::array();
   for (const refine::WrittenPlace& place : known.written) {
-    written.push_back({place.slot, ToJson(place.path),
+    written.push_back({place.slot, report::ListOf(place.path, ToItf),
                        writings.Of(place.writing.get(), [](const Writing& writing) { return ToJson(writing); })});
     if (place.is_of_other_items) written.back().push_back(true);
   }
@@ -120,6 +114,9 @@ Json ToJson(const Checkpoint& known) {
 
 // Throws what nlohmann throws where a field is of another kind, and NoValue.
 struct NoValue {};
+
+// Reads the items of an array from `index` on.
+void ReadItems(const Json& json, std::size_t index, auto&... items) { (json.at(index++).get_to(items), ...); }
 
 class CheckpointReader {
  public:
@@ -180,28 +177,19 @@ class CheckpointReader {
   }
   HiddenTrail ReadHidden(const Json& json, const std::vector<HiddenTrail>& earlier) const {
     auto step = std::make_shared<HiddenStep>();
-    json.at(0).get_to(step->before);
-    json.at(1).get_to(step->action);
+    ReadItems(json, 0, step->before, step->action);
     for (const Json& one : json.at(2)) step->arguments.emplace_back(one.at(0).get<std::string>(), ReadValue(one.at(1)));
     step->earlier = ReadNumber(json.at(3), earlier);
-    const Json& id = json.at(4);
-    step->before_id = {id.at(0).get<std::string>(), id.at(1).get<std::uint64_t>(), id.at(2).get<std::uint64_t>()};
+    ReadItems(json.at(4), 0, step->before_id.node, step->before_id.incarnation, step->before_id.seq);
     // Without a count the chain has all steps.
     step->count = json.size() > 5 ? json.at(5).get<std::uint64_t>() : refine::LengthOf(step->earlier) + 1;
-    if (json.size() > 6) {
-      json.at(6).get_to(step->before_file);
-      json.at(7).get_to(step->before_line);
-    }
+    if (json.size() > 6) ReadItems(json, 6, step->before_file, step->before_line);
     return step;
   }
   std::shared_ptr<const Writing> ReadWriting(const Json& json) const {
     const auto symbol = [](const Json& text) { return eval::Intern(text.get<std::string>()); };
     auto writing = std::make_shared<Writing>();
-    json.at(0).get_to(writing->index);
-    json.at(1).get_to(writing->incarnation);
-    json.at(2).get_to(writing->seq);
-    json.at(3).get_to(writing->offset);
-    json.at(4).get_to(writing->line);
+    ReadItems(json, 0, writing->index, writing->incarnation, writing->seq, writing->offset, writing->line);
     writing->node = symbol(json.at(5));
     writing->file = symbol(json.at(6));
     writing->action = symbol(json.at(7));
@@ -259,12 +247,9 @@ std::optional<TraceCheckpoint> ReadCheckpoint(const std::string& text) {
       one.value("audit", Json::array()).get_to(side.audit);
       for (const Json& lines : one.value("ignored_kinds", Json::array())) {
         observe::IgnoredLines& read = side.ignored.emplace_back();
-        lines.at(0).get_to(read.kind);
-        lines.at(1).get_to(read.count);
-        lines.at(2).get_to(read.file);
-        lines.at(3).get_to(read.line);
-        const auto number = [&](std::size_t i) { return lines.at(i).get<std::uint32_t>(); };
-        read.condition = {{number(4)}, number(5), number(6), number(7), number(8)};
+        ReadItems(lines, 0, read.kind, read.count, read.file, read.line);
+        tla::Span& at = read.condition;
+        ReadItems(lines, 4, at.file.index, at.line, at.column, at.end_line, at.end_column);
         if (lines.size() > 9) lines.at(9).get_to(read.declared_count);
       }
       side.known = CheckpointReader().Read(one.at("known"));

@@ -13,13 +13,6 @@ namespace kelpie::report {
 
 namespace {
 
-template <typename Item, typename Write>
-Json ListOf(const std::vector<Item>& items, const Write& write) {
-  Json list = Json::array();
-  for (const Item& item : items) list.push_back(write(item));
-  return list;
-}
-
 template <typename Read>
 auto ReadEach(const Json& list, const Read& read) {
   std::vector<decltype(read(list))> items;

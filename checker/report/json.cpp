@@ -82,16 +82,8 @@ Json ToItf(const Value& value) {
     case ValueKind::kBigInt: return Json{{"#bigint", value.symbol().text()}};
     case ValueKind::kString: return value.symbol().text();
     case ValueKind::kModelValue: return Json{{"#model", value.symbol().text()}};
-    case ValueKind::kSet: {
-      Json items = Json::array();
-      for (const Value& item : value.items()) items.push_back(ToItf(item));
-      return Json{{"#set", std::move(items)}};
-    }
-    case ValueKind::kSequence: {
-      Json items = Json::array();
-      for (const Value& item : value.items()) items.push_back(ToItf(item));
-      return items;
-    }
+    case ValueKind::kSet: return Json{{"#set", ListOf(value.items(), ToItf)}};
+    case ValueKind::kSequence: return ListOf(value.items(), ToItf);
     case ValueKind::kFunction: break;
     case ValueKind::kLazy:
     case ValueKind::kUnset: return nullptr;  // never part of a state
@@ -170,10 +162,8 @@ Json WarningDiagnostic(const std::string& code, const std::string& message) {
 Json ErrorDiagnostic(const eval::EvalError& error, const tla::SourceMap& sources) {
   Json frames = Json::array();
   for (const auto& frame : error.frames) {
-    Json arguments = Json::array();
-    for (const std::string& argument : frame.arguments) arguments.push_back(TextOrNull(argument));
     frames.push_back({{"operator", frame.operator_name},
-                      {"arguments", std::move(arguments)},
+                      {"arguments", ListOf(frame.arguments, TextOrNull)},
                       {"place", PlaceOrNull(sources, frame.span)}});
   }
   return Json{{"code", std::string("evaluation-") + eval::NameOf(error.kind)},
@@ -186,7 +176,7 @@ Json ErrorDiagnostic(const eval::EvalError& error, const tla::SourceMap& sources
               {"frames", std::move(frames)}};
 }
 
-Json ToJson(const tla::Diagnostic& diagnostic, const tla::SourceMap& sources) {
+Json DiagnosticToJson(const tla::Diagnostic& diagnostic, const tla::SourceMap& sources) {
   return Json{{"code", tla::CodeOf(diagnostic.kind)},
               {"severity", diagnostic.severity == tla::Severity::kError ? "error" : "warning"},
               {"place", PlaceOrNull(sources, diagnostic.span)},
@@ -194,12 +184,6 @@ Json ToJson(const tla::Diagnostic& diagnostic, const tla::SourceMap& sources) {
               {"found", TextOrNull(diagnostic.found)},
               {"expected", TextOrNull(diagnostic.expected)},
               {"hint", TextOrNull(diagnostic.hint)}};
-}
-
-Json DiagnosticsToJson(const std::vector<tla::Diagnostic>& diagnostics, const tla::SourceMap& sources) {
-  Json list = Json::array();
-  for (const tla::Diagnostic& diagnostic : diagnostics) list.push_back(ToJson(diagnostic, sources));
-  return list;
 }
 
 // --- check
@@ -213,86 +197,56 @@ std::uint64_t HiddenCount(const refine::CheckResult& r) {
   return count;
 }
 
-Json HiddenToJson(const refine::CheckResult& r) {
-  Json uses = Json::array();
-  for (const refine::HiddenUse& use : r.hidden) {
-    Json args = Json::object();
-    for (const auto& [name, value] : use.arguments) args[name] = ToItf(value);
-    uses.push_back(Json{{"before", use.before},
-                        {"before_id", IdToJson(use.before_id)},
-                        {"action", use.action},
-                        {"args", args},
-                        {"count", use.count}});
-  }
-  return uses;
+Json HiddenUseToJson(const refine::HiddenUse& use) {
+  return {{"before", use.before},
+          {"before_id", IdToJson(use.before_id)},
+          {"action", use.action},
+          {"args", ArgumentsToJson(use.arguments)},
+          {"count", use.count}};
 }
 
-Json RepairsToJson(const refine::CheckResult& r) {
-  Json repairs = Json::array();
-  for (const refine::Repair& repair : r.repairs) {
-    repairs.push_back({{"kind", NameOf(repair.kind)},
-                       {"tried", true},
-                       {"helps", repair.helps},
-                       {"text", repair.text},
-                       {"event", repair.event},
-                       {"event_id", IdToJson(repair.event_id)},
-                       {"refused_then", repair.refused_then == 0 ? Json() : Json(repair.refused_then)},
-                       {"refused_then_id", IdToJson(repair.refused_then_id)},
-                       {"tried_only_on_next", repair.is_partly_tried ? Json(repair.behind) : Json()}});
-  }
-  return repairs;
+Json RepairToJson(const refine::Repair& repair) {
+  return {{"kind", NameOf(repair.kind)},
+          {"tried", true},
+          {"helps", repair.helps},
+          {"text", repair.text},
+          {"event", repair.event},
+          {"event_id", IdToJson(repair.event_id)},
+          {"refused_then", repair.refused_then == 0 ? Json() : Json(repair.refused_then)},
+          {"refused_then_id", IdToJson(repair.refused_then_id)},
+          {"tried_only_on_next", repair.is_partly_tried ? Json(repair.behind) : Json()}};
 }
 
-Json OpenArgumentsToJson(const refine::CheckResult& r) {
-  Json all = Json::array();
-  for (const refine::OpenArgument& open : r.open_arguments) {
-    Json values = Json::array();
-    for (const eval::Value& value : open.values) values.push_back(ToItf(value));
-    all.push_back({{"event", open.event},
-                   {"event_id", IdToJson(open.event_id)},
-                   {"action", open.action},
-                   {"name", open.name},
-                   {"values", std::move(values)}});
-  }
-  return all;
+Json OpenArgumentToJson(const refine::OpenArgument& open) {
+  return {{"event", open.event},
+          {"event_id", IdToJson(open.event_id)},
+          {"action", open.action},
+          {"name", open.name},
+          {"values", ListOf(open.values, ToItf)}};
 }
 
-Json SensitivityToJson(const refine::CheckResult& r) {
-  if (!r.sensitivity) return nullptr;
-  Json counts = Json::array();
-  for (const refine::SensitivityCount& c : *r.sensitivity) {
-    counts.push_back({{"place", c.place},
-                      {"tried", c.tried},
-                      {"rejected", c.rejected},
-                      {"late", c.late},
-                      {"undecided", c.undecided}});
-  }
-  return counts;
+Json SensitivityToJson(const refine::SensitivityCount& c) {
+  return {
+      {"place", c.place}, {"tried", c.tried}, {"rejected", c.rejected}, {"late", c.late}, {"undecided", c.undecided}};
 }
 
-Json LivenessToJson(const CheckCase& c) {
-  Json properties = Json::array();
-  for (const liveness::PropertyProgress& property : c.result.liveness) {
-    Json owed = Json::array();
-    for (const liveness::Obligation& one : property.owed) {
-      Json bound = Json::object();
-      for (const auto& [name, value] : one.bound) bound[name] = ToItf(value);
-      const auto event = std::find_if(c.owed_since.begin(), c.owed_since.end(),
-                                      [&](const refine::EventReference& known) { return known.index == one.since; });
-      owed.push_back({{"text", one.span.is_known() ? Json(c.sources->TextOf(one.span)) : Json(nullptr)},
-                      {"place", one.span.is_known() ? PlaceToJson(c.sources->PlaceOf(one.span)) : Json(nullptr)},
-                      {"bound", std::move(bound)},
-                      {"since", one.since},
-                      {"since_id", event == c.owed_since.end() ? Json(nullptr) : IdToJson(event->id)},
-                      {"since_event", event == c.owed_since.end() ? Json(nullptr) : Json(EventName(*event))}});
-    }
-    properties.push_back({{"name", property.name},
-                          {"result", liveness::NameOf(property.status)},
-                          {"settled_at", property.at > 0 ? Json(property.at) : Json(nullptr)},
-                          {"owed", std::move(owed)},
-                          {"reason", property.reason.empty() ? Json(nullptr) : Json(property.reason)}});
+Json LivenessToJson(const liveness::PropertyProgress& property, const CheckCase& c) {
+  Json owed = Json::array();
+  for (const liveness::Obligation& one : property.owed) {
+    const auto event = std::find_if(c.owed_since.begin(), c.owed_since.end(),
+                                    [&](const refine::EventReference& known) { return known.index == one.since; });
+    owed.push_back({{"text", one.span.is_known() ? Json(c.sources->TextOf(one.span)) : Json(nullptr)},
+                    {"place", one.span.is_known() ? PlaceToJson(c.sources->PlaceOf(one.span)) : Json(nullptr)},
+                    {"bound", ArgumentsToJson(one.bound)},
+                    {"since", one.since},
+                    {"since_id", event == c.owed_since.end() ? Json(nullptr) : IdToJson(event->id)},
+                    {"since_event", event == c.owed_since.end() ? Json(nullptr) : Json(EventName(*event))}});
   }
-  return properties;
+  return {{"name", property.name},
+          {"result", liveness::NameOf(property.status)},
+          {"settled_at", property.at > 0 ? Json(property.at) : Json(nullptr)},
+          {"owed", std::move(owed)},
+          {"reason", property.reason.empty() ? Json(nullptr) : Json(property.reason)}};
 }
 
 Json BadInputDiagnostic(const CheckCase& c) {
@@ -401,41 +355,34 @@ Json EarlierStepToJson(const refine::EventReference& step) {
   return event;
 }
 
-Json ElementsToJson(const refine::Explanation& explanation) {
+Json ElementToJson(const refine::BlamedElement& element) {
   constexpr std::array kKinds = {"member", "key", "item"};
   constexpr std::array kOrigins = {"event", "initial", "unknown"};
-  Json elements = Json::array();
-  for (const refine::BlamedElement& element : explanation.elements) {
-    const bool has_event = element.origin == refine::BlamedElement::Origin::kEvent;
-    elements.push_back({{"path", element.location},
-                        {"kind", kKinds.at(static_cast<std::size_t>(element.kind))},
-                        {"value", ToItf(element.value)},
-                        {"position", element.position > 0 ? Json(element.position) : Json()},
-                        {"entry", element.entry ? ToItf(*element.entry) : Json()},
-                        {"one_of_many", element.is_one_of_many},
-                        {"present", element.is_present},
-                        {"origin", kOrigins.at(static_cast<std::size_t>(element.origin))},
-                        {"event", has_event ? EarlierStepToJson(element.event) : Json()}});
-  }
-  return elements;
+  const bool has_event = element.origin == refine::BlamedElement::Origin::kEvent;
+  return {{"path", element.location},
+          {"kind", kKinds.at(static_cast<std::size_t>(element.kind))},
+          {"value", ToItf(element.value)},
+          {"position", element.position > 0 ? Json(element.position) : Json()},
+          {"entry", element.entry ? ToItf(*element.entry) : Json()},
+          {"one_of_many", element.is_one_of_many},
+          {"present", element.is_present},
+          {"origin", kOrigins.at(static_cast<std::size_t>(element.origin))},
+          {"event", has_event ? EarlierStepToJson(element.event) : Json()}};
 }
 
 Json EntityToJson(const std::optional<refine::EntityHistory>& entity) {
   if (!entity) return nullptr;
-  Json events = Json::array();
-  for (const refine::EventReference& event : entity->events) events.push_back(EarlierStepToJson(event));
-  return Json{{"name", entity->name}, {"value", ToItf(entity->value)}, {"events", std::move(events)}, {"all", entity->is_whole}};
+  return Json{{"name", entity->name},
+              {"value", ToItf(entity->value)},
+              {"events", ListOf(entity->events, EarlierStepToJson)},
+              {"all", entity->is_whole}};
 }
 
-Json ChangesToJson(const std::vector<refine::ForbiddenChange>& all) {
-  Json changes = Json::array();
-  for (const refine::ForbiddenChange& change : all) {
-    changes.push_back({{"path", change.location},
-                       {"element", change.is_element},
-                       {"before", change.before ? ToItf(*change.before) : Json()},
-                       {"after", change.after ? ToItf(*change.after) : Json()}});
-  }
-  return changes;
+Json ChangeToJson(const refine::ForbiddenChange& change) {
+  return {{"path", change.location},
+          {"element", change.is_element},
+          {"before", change.before ? ToItf(*change.before) : Json()},
+          {"after", change.after ? ToItf(*change.after) : Json()}};
 }
 
 Json LastHeldToJson(const std::optional<refine::LastHeld>& held, const CheckCase& c) {
@@ -445,24 +392,17 @@ Json LastHeldToJson(const std::optional<refine::LastHeld>& held, const CheckCase
               {"text", c.sources->TextOf(held->formula)},
               {"value", held->needed_truth},
               {"event", held->kind == refine::LastHeld::Kind::kUntilEvent ? EarlierStepToJson(held->event) : Json()},
-              {"changes", ChangesToJson(held->changes)}};
+              {"changes", ListOf(held->changes, ChangeToJson)}};
 }
 
-Json BlockedToJson(const refine::Explanation& explanation, const CheckCase& c) {
-  Json actions = Json::array();
-  for (const refine::BlockedAction& blocked : explanation.blocked) {
-    Json args = Json::object();
-    for (const auto& [name, value] : blocked.arguments) args[name] = ToItf(value);
-    Json conjuncts = Json::array();
-    for (const auto& conjunct : blocked.conjuncts) conjuncts.push_back(ConjunctToJson(conjunct, {}, c));
-    actions.push_back({{"action", blocked.action}, {"args", std::move(args)}, {"conjuncts", std::move(conjuncts)}});
-  }
-  return actions;
+Json BlockedToJson(const refine::BlockedAction& blocked, const CheckCase& c) {
+  return {{"action", blocked.action},
+          {"args", ArgumentsToJson(blocked.arguments)},
+          {"conjuncts", ListOf(blocked.conjuncts, ConjunctToJson, refine::Explanation(), c)}};
 }
 
 Json ExplanationToJson(const refine::Explanation& explanation, const CheckCase& c) {
-  Json conjuncts = Json::array();
-  for (const auto& conjunct : explanation.conjuncts) conjuncts.push_back(ConjunctToJson(conjunct, explanation, c));
+  Json conjuncts = ListOf(explanation.conjuncts, ConjunctToJson, explanation, c);
   // An effect that disagrees is a conjunct that is false of the observed step.
   if (explanation.clause.is_known() && explanation.conjuncts.empty())
     conjuncts.push_back(FalseFormulaToJson(explanation.clause, explanation.clause_parts, explanation.clause_causes, c));
@@ -473,8 +413,6 @@ Json ExplanationToJson(const refine::Explanation& explanation, const CheckCase& 
           {{"path", one.path}, {"expected", ToItf(one.computed)}, {"found", ToItf(one.logged)}});
     }
   }
-  Json args = Json::object();
-  for (const auto& [name, value] : explanation.arguments) args[name] = ToItf(value);
   Json expected = Json::object();
   Json found = Json::object();
   const auto add = [&](const observe::Mismatch& mismatch) {
@@ -503,7 +441,7 @@ Json ExplanationToJson(const refine::Explanation& explanation, const CheckCase& 
   return Json{{"action", TextOrNull(explanation.action)},
               {"core", std::move(core)},
               {"core_has_observation", explanation.has_core ? Json(explanation.core_has_observation) : Json(nullptr)},
-              {"args", std::move(args)},
+              {"args", ArgumentsToJson(explanation.arguments)},
               {"place", PlaceOrNull(*c.sources, explanation.span)},
               {"check", static_cast<int>(explanation.check)},
               {"name", TextOrNull(explanation.name)},
@@ -512,23 +450,22 @@ Json ExplanationToJson(const refine::Explanation& explanation, const CheckCase& 
               {"found", std::move(found)},
               {"written_by", std::move(writers)},
               {"proved", c.result.verdict == refine::Verdict::kViolates},
-              {"repairs", &explanation == &c.result.explanations.front() ? RepairsToJson(c.result) : Json::array()},
+              {"repairs",
+               &explanation == &c.result.explanations.front() ? ListOf(c.result.repairs, RepairToJson) : Json::array()},
               {"alike", explanation.alike_count},
               {"rule", PlaceOrNull(*c.sources, explanation.rule)},
               {"nearest_action", TextOrNull(explanation.nearest_action)},
               {"candidates", CandidatesToJson(explanation, c)},
               {"remark", TextOrNull(explanation.remark)},
-              {"elements", ElementsToJson(explanation)},
+              {"elements", ListOf(explanation.elements, ElementToJson)},
               {"entity", EntityToJson(explanation.entity)},
-              {"changes", ChangesToJson(explanation.changes)},
+              {"changes", ListOf(explanation.changes, ChangeToJson)},
               {"last_held", LastHeldToJson(explanation.last_held, c)},
-              {"blocked", BlockedToJson(explanation, c)}};
+              {"blocked", ListOf(explanation.blocked, BlockedToJson, c)}};
 }
 
 Json StuckToJson(const Stuck* stuck) {
   if (stuck == nullptr || stuck->kind == Stuck::Kind::kUnknown) return nullptr;
-  Json states = Json::array();
-  for (const eval::State& state : stuck->states) states.push_back(StateToJson(state, *stuck->explained.program));
   Json explanations = Json::array();
   for (const refine::Explanation& one : stuck->explanations()) {
     explanations.push_back(ExplanationToJson(one, stuck->explained));
@@ -546,7 +483,7 @@ Json StuckToJson(const Stuck* stuck) {
               {"proved", stuck->is_proved()},
               {"remark", TextOrNull(stuck->remark)},
               {"state_count", stuck->state_count},
-              {"states", std::move(states)},
+              {"states", ListOf(stuck->states, StateToJson, *stuck->explained.program)},
               {"explanations", std::move(explanations)}};
 }
 
@@ -596,20 +533,16 @@ Json BasisToJson(const CheckCase& c) {
               {"order", BasisOfOrderToJson(c.basis.get())}};
 }
 
-Json DoubtsToJson(const trace::Doubts& doubts) {
-  Json list = Json::array();
-  for (const trace::Doubt& doubt : doubts) {
-    list.push_back({{"code", doubt.code},
-                    {"file", TextOrNull(doubt.place.file)},
-                    {"line", doubt.place.line > 0 ? Json(doubt.place.line) : Json(nullptr)},
-                    {"message", doubt.CauseText()},
-                    {"count", doubt.count},
-                    {"key", TextOrNull(doubt.key)},
-                    {"hint", doubt.cure},
-                    {"fails_strict", !doubt.is_note && !doubt.is_accepted},
-                    {"accepted", doubt.is_accepted}});
-  }
-  return list;
+Json DoubtToJson(const trace::Doubt& doubt) {
+  return {{"code", doubt.code},
+          {"file", TextOrNull(doubt.place.file)},
+          {"line", doubt.place.line > 0 ? Json(doubt.place.line) : Json(nullptr)},
+          {"message", doubt.CauseText()},
+          {"count", doubt.count},
+          {"key", TextOrNull(doubt.key)},
+          {"hint", doubt.cure},
+          {"fails_strict", !doubt.is_note && !doubt.is_accepted},
+          {"accepted", doubt.is_accepted}};
 }
 
 Json InputToJson(const CheckCase& c) {
@@ -634,10 +567,6 @@ Json InputToJson(const CheckCase& c) {
 Json ShardToJson(const Shard& shard, const std::vector<CheckCase>& cases, const std::vector<MergedCoverage>* coverage) {
   Json positions = Json::array();
   for (const CheckCase& c : cases) positions.push_back(c.position);
-  Json of_specs = Json::array();
-  if (coverage != nullptr) {
-    for (const MergedCoverage& of_spec : *coverage) of_specs.push_back(ShardCoverageToJson(of_spec));
-  }
   return Json{{"index", shard.index},
               {"count", shard.count},
               {"traces", shard.trace_count},
@@ -646,7 +575,7 @@ Json ShardToJson(const Shard& shard, const std::vector<CheckCase>& cases, const 
               {"files", shard.file_digests},
               {"covered", shard.has_earlier_coverage},
               {"positions", std::move(positions)},
-              {"coverage", std::move(of_specs)},
+              {"coverage", coverage != nullptr ? ListOf(*coverage, ShardCoverageToJson) : Json::array()},
               {"required", shard.required},
               {"split", shard.split}};
 }
@@ -660,10 +589,8 @@ Json TraceToJson(const std::vector<explore::TraceState>& states, const program::
     const auto& entry = states[i];
     Json action = nullptr;
     if (entry.action && entry.action->definition.is_valid()) {
-      Json args = Json::object();
-      for (const auto& [name, value] : entry.action->arguments) args[name] = ToItf(value);
       action = Json{{"name", program.spec->definition(entry.action->definition).name},
-                    {"args", std::move(args)},
+                    {"args", ArgumentsToJson(entry.action->arguments)},
                     {"place", PlaceOrNull(sources, entry.action->span)}};
     }
     trace.push_back({{"index", i + 1},
@@ -706,9 +633,7 @@ Json CheckToJson(const CheckCase& c) {
   Json limit = nullptr;
   if (r.limit) limit = Json{{"name", r.limit->name}, {"value", r.limit->value}, {"option", r.limit->option}};
   if (r.limit && !r.limit->cause.empty()) limit["cause"] = r.limit->cause;
-  Json explanations = Json::array();
-  for (const auto& explanation : r.explanations) explanations.push_back(ExplanationToJson(explanation, c));
-  Json diagnostics = DiagnosticsToJson(c.diagnostics, *c.sources);
+  Json diagnostics = ListOf(c.diagnostics, DiagnosticToJson, *c.sources);
   if (r.error) diagnostics.push_back(ErrorDiagnostic(*r.error, *c.sources));
   if (r.bad_input) diagnostics.push_back(BadInputDiagnostic(c));
   for (const trace::Doubt& doubt : r.doubts) {
@@ -728,57 +653,58 @@ Json CheckToJson(const CheckCase& c) {
     stuck.push_back(
         {{"index", next.event.index}, {"event", EventToJson(next.event)}, {"line_text", TextOrNull(next.line_text)}});
   }
-  return Json{{"trace", c.trace},
-              {"spec", r.spec},
-              {"instance", TextOrNull(c.program ? c.program->instance : "")},
-              {"verdict", refine::NameOf(r.verdict)},
-              {"complete", r.is_complete},
-              {"start", r.assumed_start ? "assumed" : "init"},
-              {"start_predicate", r.assumed_start ? Json(*r.assumed_start) : Json(nullptr)},
-              {"events", r.event_count},
-              {"ignored", r.ignored_count},
-              {"ignored_kinds", std::move(ignored)},
-              {"failed_at", r.failed_at && r.failed_at->index > 0 ? Json(r.failed_at->index) : Json(nullptr)},
-              {"event", EventToJson(r.failed_at)},
-              {"line_text", TextOrNull(c.line_text)},
-              {"cut", std::move(cut)},
-              {"check", r.check ? Json(static_cast<int>(*r.check)) : Json(nullptr)},
-              {"limit", std::move(limit)},
-              {"explanations", std::move(explanations)},
-              {"open_arguments", OpenArgumentsToJson(r)},
-              {"vacuity", Json{{"unread_fields", r.vacuity.unread_fields},
-                               {"never_taken", r.vacuity.never_taken},
-                               {"trivial_invariants", r.vacuity.trivial_invariants},
-                               {"unlogged", r.vacuity.unlogged}}},
-              {"basis", BasisToJson(c)},
-              {"coverage", r.coverage},
-              {"frontier_max", r.frontier_max},
-              {"hidden_steps", HiddenCount(r)},
-              {"hidden", HiddenToJson(r)},
-              {"hidden_unlisted", r.hidden_unlisted},
-              {"liveness", LivenessToJson(c)},
-              {"sensitivity", SensitivityToJson(r)},
-              {"cuts", r.orders ? Json(r.orders->cuts) : Json(nullptr)},
-              {"solver", Json{{"queries", r.solver.queries}, {"unknown", r.solver.unknown}, {"ms", r.solver.ms}}},
-              {"config_ignored", r.config_ignored},
-              {"digest_match", r.digest_match ? Json(*r.digest_match) : Json(nullptr)},
-              {"seconds", c.seconds},
-              {"diagnostics", std::move(diagnostics)},
-              {"input", InputToJson(c)},
-              {"doubts", DoubtsToJson(r.doubts)},
-              {"stuck", std::move(stuck)},
-              {"name", TextOrNull(c.name)},
-              {"inputs", c.inputs ? Json{{"entry", c.inputs->entry}, {"files", c.inputs->files}} : Json()},
-              {"expects_violation", !c.expectation.empty()},
-              {"spec_file", TextOrNull(c.spec_file)},
-              {"summary", CheckSummary(c)},
-              {"text", StoredCheckText(c)},
-              {"replay", TextOrNull(c.replay)},
-              {"events_reached", ReachedCount(c.result)},
-              {"failed_step", c.result.failed_at && c.result.failed_at->part > 0 ? Json(c.result.failed_at->part) : Json()},
-              {"entities", EntitiesToJson(c)},
-              {"slow_formula", SlowFormulaToJson(c)},
-              {"divergences", DivergencesToJson(c)}};
+  return Json{
+      {"trace", c.trace},
+      {"spec", r.spec},
+      {"instance", TextOrNull(c.program ? c.program->instance : "")},
+      {"verdict", refine::NameOf(r.verdict)},
+      {"complete", r.is_complete},
+      {"start", r.assumed_start ? "assumed" : "init"},
+      {"start_predicate", r.assumed_start ? Json(*r.assumed_start) : Json(nullptr)},
+      {"events", r.event_count},
+      {"ignored", r.ignored_count},
+      {"ignored_kinds", std::move(ignored)},
+      {"failed_at", r.failed_at && r.failed_at->index > 0 ? Json(r.failed_at->index) : Json(nullptr)},
+      {"event", EventToJson(r.failed_at)},
+      {"line_text", TextOrNull(c.line_text)},
+      {"cut", std::move(cut)},
+      {"check", r.check ? Json(static_cast<int>(*r.check)) : Json(nullptr)},
+      {"limit", std::move(limit)},
+      {"explanations", ListOf(r.explanations, ExplanationToJson, c)},
+      {"open_arguments", ListOf(r.open_arguments, OpenArgumentToJson)},
+      {"vacuity", Json{{"unread_fields", r.vacuity.unread_fields},
+                       {"never_taken", r.vacuity.never_taken},
+                       {"trivial_invariants", r.vacuity.trivial_invariants},
+                       {"unlogged", r.vacuity.unlogged}}},
+      {"basis", BasisToJson(c)},
+      {"coverage", r.coverage},
+      {"frontier_max", r.frontier_max},
+      {"hidden_steps", HiddenCount(r)},
+      {"hidden", ListOf(r.hidden, HiddenUseToJson)},
+      {"hidden_unlisted", r.hidden_unlisted},
+      {"liveness", ListOf(c.result.liveness, LivenessToJson, c)},
+      {"sensitivity", r.sensitivity ? ListOf(*r.sensitivity, SensitivityToJson) : Json()},
+      {"cuts", r.orders ? Json(r.orders->cuts) : Json(nullptr)},
+      {"solver", Json{{"queries", r.solver.queries}, {"unknown", r.solver.unknown}, {"ms", r.solver.ms}}},
+      {"config_ignored", r.config_ignored},
+      {"digest_match", r.digest_match ? Json(*r.digest_match) : Json(nullptr)},
+      {"seconds", c.seconds},
+      {"diagnostics", std::move(diagnostics)},
+      {"input", InputToJson(c)},
+      {"doubts", ListOf(r.doubts, DoubtToJson)},
+      {"stuck", std::move(stuck)},
+      {"name", TextOrNull(c.name)},
+      {"inputs", c.inputs ? Json{{"entry", c.inputs->entry}, {"files", c.inputs->files}} : Json()},
+      {"expects_violation", !c.expectation.empty()},
+      {"spec_file", TextOrNull(c.spec_file)},
+      {"summary", CheckSummary(c)},
+      {"text", StoredCheckText(c)},
+      {"replay", TextOrNull(c.replay)},
+      {"events_reached", ReachedCount(c.result)},
+      {"failed_step", c.result.failed_at && c.result.failed_at->part > 0 ? Json(c.result.failed_at->part) : Json()},
+      {"entities", EntitiesToJson(c)},
+      {"slow_formula", SlowFormulaToJson(c)},
+      {"divergences", DivergencesToJson(c)}};
 }
 
 std::string CheckJson(const std::vector<CheckCase>& cases, const std::vector<MergedCoverage>* coverage,
@@ -787,11 +713,7 @@ std::string CheckJson(const std::vector<CheckCase>& cases, const std::vector<Mer
 }
 
 Json CheckTree(const std::vector<CheckCase>& cases, const std::vector<MergedCoverage>* coverage, const Shard* shard) {
-  Json exercised;
-  if (coverage != nullptr) {
-    exercised = Json::array();
-    for (const MergedCoverage& of_spec : *coverage) exercised.push_back(CoverageToJson(of_spec));
-  }
+  Json exercised = coverage != nullptr ? ListOf(*coverage, CoverageToJson) : Json();
   Json checks = Json::array();
   Json unseen = Json::array();
   for (const CheckCase& c : cases) {
@@ -869,7 +791,7 @@ std::string ExploreJson(const Exploration& explored, const program::Program& pro
                           {"count", violation.count},
                           {"trace", TraceToJson(violation.trace, program, sources)}});
   }
-  Json remarks = DiagnosticsToJson(diagnostics, sources);
+  Json remarks = ListOf(diagnostics, DiagnosticToJson, sources);
   if (result.error) remarks.push_back(ErrorDiagnostic(*result.error, sources));
   for (const Warning& warning : WarningsOf(explored)) remarks.push_back(WarningDiagnostic(warning.code, warning.text));
   Json evaluated = Json::array();
@@ -937,7 +859,7 @@ std::string ExploreJson(const Exploration& explored, const program::Program& pro
       {"stuck", StuckToJson(explored.stuck.get())},
       {"evaluated", std::move(evaluated)},
       {"checked", std::move(checked)},
-      {"doubts", DoubtsToJson(explored.doubts)},
+      {"doubts", ListOf(explored.doubts, DoubtToJson)},
       {"diagnostics", std::move(remarks)}};
   return JsonDocument(root);
 }
@@ -953,19 +875,17 @@ std::string BadSpecJson(const std::vector<tla::Diagnostic>& diagnostics, const t
                        {"trace", Json::array()},
                        {"loop_to", nullptr},
                        {"counts_partial", true},
-                       {"diagnostics", DiagnosticsToJson(diagnostics, sources)}});
+                       {"diagnostics", ListOf(diagnostics, DiagnosticToJson, sources)}});
 }
 
 std::string InductionJson(const Induction& induction, const program::Program& program, const tla::SourceMap& sources) {
   const symbolic::InductionResult& result = induction.result;
   const bool is_step = result.kind == symbolic::InductionResult::Kind::kStep;
-  Json states = Json::array();
-  for (const eval::State& state : result.states) states.push_back(StateToJson(state, program));
   return JsonDocument(
       {{"format", "kelpie.inductive/1"},
        {"result", InductionName(result.kind)},
        {"predicate", induction.predicate},
-       {"states", std::move(states)},
+       {"states", ListOf(result.states, StateToJson, program)},
        {"action", is_step ? Json(InductionStepText(result.action, program)) : Json(nullptr)},
        {"broken", result.broken ? Json(sources.TextOf(program.expr(*result.broken).span)) : Json(nullptr)},
        {"reason", result.incomplete ? Json(result.incomplete->reason)
@@ -979,7 +899,7 @@ std::string ParseJson(const std::vector<ParsedModule>& modules, const tla::Sourc
     all.push_back({{"file", module.file},
                    {"ok", module.is_ok},
                    {"dump", module.dump ? Json(*module.dump) : Json(nullptr)},
-                   {"diagnostics", DiagnosticsToJson(module.diagnostics, sources)}});
+                   {"diagnostics", ListOf(module.diagnostics, DiagnosticToJson, sources)}});
   }
   return JsonDocument({{"format", "kelpie.parse/1"}, {"exit", exit}, {"modules", std::move(all)}});
 }

@@ -49,10 +49,8 @@ Json StepToJson(const refine::WitnessStep& step, const program::Program& program
     json["event"] = {{"node", step.event.node}, {"incarnation", step.event.incarnation}, {"seq", step.event.seq}};
   }
   if (step.kind != refine::WitnessKind::kObserve && step.kind != refine::WitnessKind::kPlace) {
-    Json args = Json::object();
-    for (const auto& [name, value] : step.arguments) args[name] = ToItf(value);
     json["action"] = step.action.empty() ? Json(nullptr) : Json(step.action);
-    json["args"] = std::move(args);
+    json["args"] = ArgumentsToJson(step.arguments);
   }
   json["changed"] = std::move(values);
   if (!edits.empty()) json["edits"] = std::move(edits);
@@ -120,10 +118,7 @@ std::string GraphToJson(const explore::StateGraph& graph, const program::Program
     Json json{{"from", step.from + 1}, {"to", step.to + 1}, {"action", name.empty() ? Json(nullptr) : Json(name)}};
     if (instances) {
       Json& lists = json["args"] = Json::array();
-      for (const eval::ActionInstance& action : instances(step)) {
-        Json& args = lists.emplace_back(Json::object());
-        for (const auto& [parameter, value] : action.arguments) args[parameter] = ToItf(value);
-      }
+      for (const eval::ActionInstance& action : instances(step)) lists.push_back(ArgumentsToJson(action.arguments));
     }
     out += line(json);
   }

@@ -14,6 +14,18 @@ namespace kelpie::report {
 using Json = nlohmann::ordered_json;
 
 [[nodiscard]] Json ToItf(const eval::Value& value);
+// An array with write(item, context...) for each item.
+[[nodiscard]] Json ListOf(const auto& items, const auto& write, const auto&... context) {
+  Json list = Json::array();
+  for (const auto& item : items) list.push_back(write(item, context...));
+  return list;
+}
+// An object, from pairs of a name and a value.
+[[nodiscard]] Json ArgumentsToJson(const auto& arguments) {
+  Json object = Json::object();
+  for (const auto& [name, value] : arguments) object[name] = ToItf(value);
+  return object;
+}
 // An object with a field for each variable.
 [[nodiscard]] Json StateToJson(const eval::State& state, const program::Program& program);
 
