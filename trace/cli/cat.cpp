@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <ostream>
 #include <utility>
 
@@ -77,43 +78,33 @@ class Range {
   bool has_ended_ = false;
 };
 
-class Printer {
- public:
-  explicit Printer(std::ostream& out) : out_(out) {}
-  template <typename T>
-  void Print(const T& thing) {
-    line_.clear();
-    file::AppendJson(thing, line_);
-    line_ += '\n';
-    out_ << line_;
+// After a failed write, which the program reports, the rest of the trace need not be read.
+Status PrintRange(auto& reader, Range& range, std::ostream& out) {
+  std::string line;
+  for (file::LocatedEvent event;;) {
+    Result<bool> more = reader.Next(event);
+    if (!more.ok()) return more.TakeError();
+    if (!*more) return Status();
+    if (range.Shows(event, reader.event_count())) {
+      line.clear();
+      file::AppendJson(event.event, line);
+      out << line.append("\n");
+    }
+    if (out.fail() || range.EndsWith(event, reader.event_count())) return Status();
   }
-  // After a failed write, which the program reports, the rest of the trace need not be read.
-  [[nodiscard]] bool has_failed() const { return out_.fail(); }
-
- private:
-  std::ostream& out_;
-  std::string line_;
-};
+}
 
 // Events of one file in its own order, from a place that its index finds.
-Status CatFile(const std::string& path, const ReadOptions& options, bool with_header, Range& range, Printer& printer,
+Status CatFile(const std::string& path, const ReadOptions& options, bool with_header, Range& range, std::ostream& out,
                file::ReadWarnings& warnings) {
   Result<file::TraceReader> reader = file::TraceReader::Open(path, options.merge.lanes.reader);
   if (!reader.ok()) return reader.TakeError();
-  if (with_header && reader->has_header()) printer.Print(reader->header());
+  if (with_header && reader->has_header()) out << file::JsonBuilder().Json(reader->header()).text() + "\n";
   if (range.from()) {
     Result<bool> there = reader->Seek(*range.from());
     if (!there.ok()) return there.TakeError();
   }
-  file::LocatedEvent event;
-  while (true) {
-    Result<bool> more = reader->Next(event);
-    if (!more.ok()) return more.TakeError();
-    if (!*more) break;
-    if (range.Shows(event, reader->event_count())) printer.Print(event.event);
-    if (printer.has_failed()) return Status();
-    if (range.EndsWith(event, reader->event_count())) break;
-  }
+  if (Status read = PrintRange(*reader, range, out); !read.ok() || out.fail()) return read;
   for (file::ReadWarning& warning : reader->Warnings()) warnings.push_back(std::move(warning));
   return Status();
 }
@@ -121,35 +112,19 @@ Status CatFile(const std::string& path, const ReadOptions& options, bool with_he
 Status CatFiles(const std::vector<std::string>& files, const ReadOptions& options, bool with_header, Range& range,
                 std::ostream& out, file::ReadWarnings& warnings) {
   warnings = file::UnreadEntries(options.paths);
-  Printer printer(out);
   for (const std::string& path : files) {
-    Status done = CatFile(path, options, with_header, range, printer, warnings);
-    if (!done.ok() || printer.has_failed()) return done;
+    Status done = CatFile(path, options, with_header, range, out, warnings);
+    if (!done.ok() || out.fail()) return done;
   }
   return range.CheckMet(options);
-}
-
-bool AnyHeader(const std::vector<order::FileFacts>& files) {
-  for (const order::FileFacts& file : files) {
-    if (file.has_header) return true;
-  }
-  return false;
 }
 
 Status CatMerged(const ReadOptions& options, Range& range, std::ostream& out, file::ReadWarnings& warnings) {
   Result<order::MergedTrace> trace = order::MergedTrace::Open(options.paths, options.merge);
   if (!trace.ok()) return trace.TakeError();
-  Printer printer(out);
-  if (options.with_header && AnyHeader(trace->files())) printer.Print(trace->header());
-  file::LocatedEvent event;
-  while (true) {
-    Result<bool> more = trace->Next(event);
-    if (!more.ok()) return more.TakeError();
-    if (!*more) break;
-    if (range.Shows(event, trace->event_count())) printer.Print(event.event);
-    if (printer.has_failed()) return Status();
-    if (range.EndsWith(event, trace->event_count())) break;
-  }
+  if (options.with_header && std::ranges::any_of(trace->files(), &order::FileFacts::has_header))
+    out << file::JsonBuilder().Json(trace->header()).text() + "\n";
+  if (Status read = PrintRange(*trace, range, out); !read.ok() || out.fail()) return read;
   warnings = trace->Warnings();
   return range.CheckMet(options);
 }

@@ -58,6 +58,17 @@ struct RecoverOptions {
 // What a killed process left in its rings, into the traces of its run directory.
 [[nodiscard]] int RecoverRun(const RecoverOptions& options, std::ostream& out, std::ostream& err);
 
+// Calls `take` with each further event of a TraceReader or MergedTrace, until one of them fails.
+template <typename Reader, typename Take>
+[[nodiscard]] Status ForEachEvent(Reader& reader, const Take& take) {
+  for (file::LocatedEvent event;;) {
+    Result<bool> more = reader.Next(event);
+    if (!more.ok()) return more.TakeError();
+    if (!*more) return Status();
+    if (Status taken = take(event.event); !taken.ok()) return taken;
+  }
+}
+
 // "7" is an event's number, "n1/1/7" an id as messages write it, "@4711" a byte of a file.
 [[nodiscard]] Result<file::Position> ParsePosition(const std::string& text);
 

@@ -24,70 +24,56 @@ struct Copied {
   file::ReadWarnings warnings;
 };
 
-// Calls `take` with each event of the file.
-template <typename Take>
-Status ReadFile(const std::string& path, const file::ReaderOptions& options, Take take) {
-  Result<file::TraceReader> reader = file::TraceReader::Open(path, options);
-  if (!reader.ok()) return reader.TakeError();
-  file::LocatedEvent event;
-  while (true) {
-    Result<bool> more = reader->Next(event);
-    if (!more.ok()) return more.TakeError();
-    if (!*more) break;
-    Status taken = take(event.event);
-    if (!taken.ok()) return taken.TakeError();
-  }
-  return Status();
-}
-
 // Of all events: a first reading, which ITF needs because each of its states shows them all.
-Result<std::set<std::string>> VariablesOf(const std::string& path, const file::ReaderOptions& options) {
-  std::set<std::string> variables;
-  if (file::IsReadOnce(path)) {
+Status FindVariables(const std::vector<std::string>& paths, const auto& open, std::set<std::string>& variables) {
+  auto pipe = std::ranges::find(paths, "-");
+  if (pipe == paths.end()) pipe = std::ranges::find_if(paths, file::IsReadOnce);
+  if (pipe != paths.end()) {
     return Error{.kind = ErrorKind::kCannotRead,
-                 .place = {.file = path},
+                 .place = {.file = *pipe},
                  .message = "a trace is read twice to become ITF, and standard input or a pipe cannot be",
                  .expected = "a file"};
   }
-  Status read = ReadFile(path, options, [&variables](const Event& event) {
+  auto reader = open();
+  if (!reader.ok()) return reader.TakeError();
+  return ForEachEvent(*reader, [&variables](const Event& event) {
     file::CollectVariables(event, variables);
     return Status();
   });
-  if (!read.ok()) return read.TakeError();
-  return variables;
+}
+
+// `open` gives a reader of `paths`. `finish` gets it and the output after the last event.
+Status CopyEvents(const std::vector<std::string>& paths, const auto& open, const std::string& to,
+                  const WriteOptions& write, Copied& copied, const auto& finish) {
+  std::set<std::string> variables;
+  if (FormatOf(write, to) == file::Format::kItf) {
+    copied.is_itf = true;
+    if (Status found = FindVariables(paths, open, variables); !found.ok()) return found;
+  }
+  auto reader = open();
+  if (!reader.ok()) return reader.TakeError();
+  Result<TraceOutput> output = TraceOutput::Create(write, to, reader->header(), variables);
+  if (!output.ok()) return output.TakeError();
+  Status read = ForEachEvent(*reader, [&](const Event& event) {
+    ++copied.event_count;
+    return output->Append(event);
+  });
+  if (!read.ok()) return read;
+  copied.unknown_count += output->unknown_count();
+  finish(*reader, *output);
+  return output->Commit();
 }
 
 Status ConvertFile(const std::string& from, const std::string& to, const ReadOptions& options,
                    const WriteOptions& write, Copied& copied) {
-  const file::ReaderOptions& reader_options = options.merge.lanes.reader;
-  std::set<std::string> variables;
-  const bool is_itf = FormatOf(write, to) == file::Format::kItf;
-  if (is_itf) {
-    Result<std::set<std::string>> found = VariablesOf(from, reader_options);
-    if (!found.ok()) return found.TakeError();
-    variables = std::move(*found);
-  }
-  Result<file::TraceReader> opened = file::TraceReader::Open(from, reader_options);
-  if (!opened.ok()) return opened.TakeError();
-  Result<TraceOutput> output = TraceOutput::Create(write, to, opened->header(), variables);
-  if (!output.ok()) return output.TakeError();
-  file::LocatedEvent event;
-  while (true) {
-    Result<bool> more = opened->Next(event);
-    if (!more.ok()) return more.TakeError();
-    if (!*more) break;
-    Status appended = output->Append(event.event);
-    if (!appended.ok()) return appended;
-    ++copied.event_count;
-  }
-  copied.is_itf = copied.is_itf || is_itf;
-  copied.unknown_count += output->unknown_count();
-  order::NoteEnd(*opened, copied.files.emplace_back(order::FileFacts{.path = from}));
-  const bool is_loop_kept = opened->loop() && output->SetLoop(*opened->loop());
-  for (const file::ReadWarning& warning : copied.files.back().warnings) {
-    if (!is_loop_kept || warning.code != "itf-loop") copied.warnings.push_back(warning);
-  }
-  return output->Commit();
+  const auto open = [&] { return file::TraceReader::Open(from, options.merge.lanes.reader); };
+  return CopyEvents({from}, open, to, write, copied, [&](file::TraceReader& reader, TraceOutput& output) {
+    order::NoteEnd(reader, copied.files.emplace_back(order::FileFacts{.path = from}));
+    const bool is_loop_kept = reader.loop() && output.SetLoop(*reader.loop());
+    for (const file::ReadWarning& warning : copied.files.back().warnings) {
+      if (!is_loop_kept || warning.code != "itf-loop") copied.warnings.push_back(warning);
+    }
+  });
 }
 
 Status ConvertAll(const ReadOptions& options, const WriteOptions& write, Copied& copied) {
@@ -111,59 +97,12 @@ Status ConvertAll(const ReadOptions& options, const WriteOptions& write, Copied&
   return Status();
 }
 
-// Calls `take` with each event of the run in canonical order, behind `begin` with its header.
-template <typename Begin, typename Take>
-Result<order::MergedTrace> ReadMerged(const ReadOptions& options, Begin begin, Take take) {
-  Result<order::MergedTrace> trace = order::MergedTrace::Open(options.paths, options.merge);
-  if (!trace.ok()) return trace.TakeError();
-  Status begun = begin(trace->header());
-  if (!begun.ok()) return begun.TakeError();
-  file::LocatedEvent event;
-  while (true) {
-    Result<bool> more = trace->Next(event);
-    if (!more.ok()) return more.TakeError();
-    if (!*more) break;
-    Status taken = take(event.event);
-    if (!taken.ok()) return taken.TakeError();
-  }
-  return trace;
-}
-
 Status MergeAll(const ReadOptions& options, const WriteOptions& write, Copied& copied) {
-  copied.is_itf = FormatOf(write, write.to) == file::Format::kItf;
-  for (const std::string& path : options.paths) {
-    if (path == "-" && copied.is_itf) return VariablesOf(path, {}).TakeError();
-  }
-  std::set<std::string> variables;
-  if (copied.is_itf) {
-    const auto pipe = std::find_if(options.paths.begin(), options.paths.end(), file::IsReadOnce);
-    if (pipe != options.paths.end()) return VariablesOf(*pipe, {}).TakeError();
-    auto first = ReadMerged(
-        options, [](const Header&) { return Status(); },
-        [&variables](const Event& event) {
-          file::CollectVariables(event, variables);
-          return Status();
-        });
-    if (!first.ok()) return first.TakeError();
-  }
-  std::optional<TraceOutput> output;
-  auto read = ReadMerged(
-      options,
-      [&](const Header& header) {
-        Result<TraceOutput> created = TraceOutput::Create(write, write.to, header, variables);
-        if (!created.ok()) return Status(created.TakeError());
-        output.emplace(std::move(*created));
-        return Status();
-      },
-      [&](const Event& event) {
-        ++copied.event_count;
-        return output->Append(event);
-      });
-  if (!read.ok()) return read.TakeError();
-  copied.files = read->files();
-  copied.warnings = read->Warnings();
-  copied.unknown_count = output->unknown_count();
-  return output->Commit();
+  const auto open = [&] { return order::MergedTrace::Open(options.paths, options.merge); };
+  return CopyEvents(options.paths, open, write.to, write, copied, [&](order::MergedTrace& trace, TraceOutput&) {
+    copied.files = trace.files();
+    copied.warnings = trace.Warnings();
+  });
 }
 
 int Report(std::string_view format, Copied& copied, const ReadOptions& options, const WriteOptions& write,

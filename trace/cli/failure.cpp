@@ -6,23 +6,9 @@ namespace kelpie::trace::cli {
 
 namespace {
 
-void NumberOrNull(std::string_view key, std::uint64_t value, file::JsonBuilder& json) {
-  json.Key(key);
-  if (value == 0) {
-    json.Null();
-  } else {
-    json.Number(value);
-  }
-}
+std::string NumberOrNull(std::uint64_t value) { return value == 0 ? "null" : std::to_string(value); }
 
-void TextOrNull(std::string_view key, const std::string& text, file::JsonBuilder& json) {
-  json.Key(key);
-  if (text.empty()) {
-    json.Null();
-  } else {
-    json.Text(text);
-  }
-}
+std::string TextOrNull(const std::string& text) { return text.empty() ? "null" : file::JsonString(text); }
 
 }  // namespace
 
@@ -44,14 +30,14 @@ void AppendError(const Error* error, file::JsonBuilder& json) {
   }
   json.Object().Key("code").Text(CodeOf(error->kind)).Key("severity").Text("error").Key("place");
   json.Object();
-  TextOrNull("file", error->place.file, json);
-  NumberOrNull("line", error->place.line, json);
-  NumberOrNull("column", error->place.column, json);
+  json.Key("file").Raw(TextOrNull(error->place.file));
+  json.Key("line").Raw(NumberOrNull(error->place.line));
+  json.Key("column").Raw(NumberOrNull(error->place.column));
   json.Key("end_line").Null().Key("end_column").Null().Key("offset").Number(error->place.offset).End();
   json.Key("message").Text(error->message);
-  TextOrNull("found", error->found, json);
-  TextOrNull("expected", error->expected, json);
-  TextOrNull("hint", error->hint, json);
+  json.Key("found").Raw(TextOrNull(error->found));
+  json.Key("expected").Raw(TextOrNull(error->expected));
+  json.Key("hint").Raw(TextOrNull(error->hint));
   json.End();
 }
 

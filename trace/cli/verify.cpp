@@ -39,16 +39,16 @@ struct RunReport {
 // 3 outweighs 1: what cannot be read is not known to be only damaged.
 void Weigh(const Error& error, RunReport& run) { run.exit = std::max(run.exit, ExitOf(error)); }
 
+Status ReadToEnd(auto& reader) {
+  return ForEachEvent(reader, [](const Event&) { return Status(); });
+}
+
 // A second reading around the damage, to say how much of it there is.
 void FindAllDamage(const std::string& path, file::ReaderOptions options, FileReport& report) {
   options.salvage = true;
   Result<file::TraceReader> reader = file::TraceReader::Open(path, options);
   if (!reader.ok()) return;  // the beginning is damaged, and nothing behind it can be told
-  file::LocatedEvent event;
-  while (true) {
-    Result<bool> more = reader->Next(event);
-    if (!more.ok() || !*more) break;
-  }
+  (void)ReadToEnd(*reader);  // the report has the first error already
   report.warnings = reader->Warnings();
   report.damage = reader->damage();
   report.damage_count = reader->damage_count();
@@ -66,12 +66,7 @@ FileReport VerifyFile(const std::string& path, file::ReaderOptions options) {
   }
   report.is_open = true;
   report.format = reader->format();
-  file::LocatedEvent event;
-  while (true) {
-    Result<bool> more = reader->Next(event);
-    if (!more.ok()) report.error = std::make_unique<Error>(more.TakeError());
-    if (report.error || !*more) break;
-  }
+  if (Status read = ReadToEnd(*reader); !read.ok()) report.error = std::make_unique<Error>(read.TakeError());
   report.event_count = reader->event_count();
   report.torn = reader->torn_tail();
   report.torn_offset = reader->torn_offset();
@@ -87,11 +82,7 @@ Status VerifyOrder(const ReadOptions& options, RunReport& run) {
   merge.allow_missing_causes = true;  // a node may have lost its end; that is counted, and no damage
   Result<order::MergedTrace> trace = order::MergedTrace::Open(options.paths, merge);
   if (!trace.ok()) return trace.TakeError();
-  while (true) {
-    Result<std::optional<file::LocatedEvent>> next = trace->Next();
-    if (!next.ok()) return next.TakeError();
-    if (!next->has_value()) break;
-  }
+  if (Status read = ReadToEnd(*trace); !read.ok()) return read;
   run.is_ordered = true;
   run.unordered_pairs = trace->unordered_pairs();
   run.missing_causes = trace->missing_causes();
