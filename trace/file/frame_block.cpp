@@ -17,19 +17,11 @@ Error BadBlock(std::string message, std::string found = "") {
 }  // namespace
 
 struct BlockBuilder::Context {
-  ZSTD_CCtx* zstd = ZSTD_createCCtx();
-  Context() = default;
-  Context(const Context&) = delete;
-  Context& operator=(const Context&) = delete;
-  ~Context() { ZSTD_freeCCtx(zstd); }
+  std::unique_ptr<ZSTD_CCtx, decltype(&ZSTD_freeCCtx)> zstd{ZSTD_createCCtx(), ZSTD_freeCCtx};
 };
 
 struct BlockReader::Context {
-  ZSTD_DCtx* zstd = ZSTD_createDCtx();
-  Context() = default;
-  Context(const Context&) = delete;
-  Context& operator=(const Context&) = delete;
-  ~Context() { ZSTD_freeDCtx(zstd); }
+  std::unique_ptr<ZSTD_DCtx, decltype(&ZSTD_freeDCtx)> zstd{ZSTD_createDCtx(), ZSTD_freeDCtx};
 };
 
 BlockBuilder::BlockBuilder(int level) : context_(std::make_unique<Context>()), level_(level) {}
@@ -54,7 +46,7 @@ bool BlockBuilder::AppendTo(std::string& out) {
   Append32(static_cast<std::uint32_t>(events_.size()), out);
   const std::size_t bound = ZSTD_compressBound(events_.size());
   out.resize(start + kBlockHeadBytes + bound);
-  const std::size_t size = ZSTD_compressCCtx(context_->zstd, out.data() + start + kBlockHeadBytes, bound,
+  const std::size_t size = ZSTD_compressCCtx(context_->zstd.get(), out.data() + start + kBlockHeadBytes, bound,
                                              events_.data(), events_.size(), level_);
   const bool is_good = ZSTD_isError(size) == 0;
   out.resize(is_good ? start + kBlockHeadBytes + size : start);
@@ -81,7 +73,8 @@ Status BlockReader::Open(std::string_view payload, std::size_t bytes_max) {
   if (!context_) context_ = std::make_unique<Context>();
   if (buffer_.size() < size) buffer_.resize(size);
   // Never more than `size` bytes: a block that unpacks to more is an error of the library.
-  const std::size_t got = ZSTD_decompressDCtx(context_->zstd, buffer_.data(), size, payload.data(), payload.size());
+  const std::size_t got =
+      ZSTD_decompressDCtx(context_->zstd.get(), buffer_.data(), size, payload.data(), payload.size());
   if (ZSTD_isError(got) != 0) return BadBlock("a compressed block does not unpack", ZSTD_getErrorName(got));
   if (got != size) return BadBlock("a compressed block unpacks to another length than it states", std::to_string(got));
   const std::string_view all(buffer_.data(), size);

@@ -56,52 +56,6 @@ Result<Input> Input::Open(const std::string& path, std::size_t buffer_bytes, Wai
   return input;
 }
 
-Input::Input(Input&& other) noexcept
-    : path_(std::move(other.path_)),
-      descriptor_(std::exchange(other.descriptor_, -1)),
-      is_named_(other.is_named_),
-      wait_(std::move(other.wait_)),
-      copy_(std::move(other.copy_)),
-      buffer_(std::move(other.buffer_)),
-      begin_(other.begin_),
-      end_(other.end_),
-      offset_(other.offset_),
-      file_offset_(other.file_offset_),
-      ended_(other.ended_),
-      utf16_(other.utf16_),
-      packed_(std::move(other.packed_)),
-      counts_(other.counts_),
-      followed_(std::move(other.followed_)),
-      pipe_wait_(std::move(other.pipe_wait_)),
-      pipe_end_(other.pipe_end_) {}
-
-Input& Input::operator=(Input&& other) noexcept {
-  if (this == &other) return *this;
-  if (descriptor_ >= 0) close(descriptor_);
-  path_ = std::move(other.path_);
-  descriptor_ = std::exchange(other.descriptor_, -1);
-  is_named_ = other.is_named_;
-  wait_ = std::move(other.wait_);
-  copy_ = std::move(other.copy_);
-  buffer_ = std::move(other.buffer_);
-  begin_ = other.begin_;
-  end_ = other.end_;
-  offset_ = other.offset_;
-  file_offset_ = other.file_offset_;
-  ended_ = other.ended_;
-  utf16_ = other.utf16_;
-  packed_ = std::move(other.packed_);
-  counts_ = other.counts_;
-  followed_ = std::move(other.followed_);
-  pipe_wait_ = std::move(other.pipe_wait_);
-  pipe_end_ = other.pipe_end_;
-  return *this;
-}
-
-Input::~Input() {
-  if (descriptor_ >= 0) close(descriptor_);
-}
-
 Result<bool> Input::Ensure(std::size_t count) {
   while (end_ - begin_ < count && !ended_) {
     if (begin_ > 0) {
@@ -125,7 +79,7 @@ Result<std::size_t> Input::ReadFile(char* out, std::size_t size) {
   if (followed_) return ReadFollowed(out, size);
   if (pipe_wait_) size = AwaitPipe(size);
   while (true) {
-    const ssize_t got = read(descriptor_, out, size);
+    const ssize_t got = read(descriptor_.get(), out, size);
     if (got < 0 && errno == EINTR) continue;
     if (got < 0) return ReadError(file_offset_);
     file_offset_ += static_cast<std::size_t>(got);
@@ -153,7 +107,7 @@ Result<std::size_t> Input::ReadFollowed(char* out, std::size_t size) {
 bool Input::AwaitLine() {
   if (ended_ || data().find('\n', data().find_first_not_of(" \t\r\n")) != std::string_view::npos) return true;
   if (const Follower* const follower = Follower::Of(pipe_wait_))
-    return follower->is_stopped() || follower->IsPipeReady(descriptor_);
+    return follower->is_stopped() || follower->IsPipeReady(descriptor_.get());
   char next = 0;
   const Result<std::size_t> got = followed_ ? followed_->file->Read(file_offset_, &next, 1)
                                             : Result<std::size_t>(FileBytes() == file_offset_ ? 0 : 1);
@@ -172,9 +126,9 @@ std::size_t Input::AwaitPipe(std::size_t size) {
   while (!pipe_end_) {
     if (follower.is_stopped()) {
       int waiting_bytes = 0;
-      (void)ioctl(descriptor_, FIONREAD, &waiting_bytes);
+      (void)ioctl(descriptor_.get(), FIONREAD, &waiting_bytes);
       pipe_end_ = file_offset_ + static_cast<std::uint64_t>(waiting_bytes);
-    } else if (follower.IsPipeReady(descriptor_)) {
+    } else if (follower.IsPipeReady(descriptor_.get())) {
       return size;
     }
   }
@@ -239,7 +193,7 @@ std::uint64_t Input::SeekableBytes() const { return packed_ ? 0 : FileBytes(); }
 
 std::uint64_t Input::FileBytes() const {
   struct stat facts {};
-  if (!is_named_ || fstat(descriptor_, &facts) != 0 || !S_ISREG(facts.st_mode)) return 0;
+  if (!is_named_ || fstat(descriptor_.get(), &facts) != 0 || !S_ISREG(facts.st_mode)) return 0;
   return static_cast<std::uint64_t>(facts.st_size);
 }
 
@@ -247,7 +201,7 @@ Result<bool> Input::ReadAt(std::uint64_t offset, std::size_t count, std::string&
   out.resize(count);
   std::size_t done = 0;
   while (done < count) {
-    const ssize_t got = pread(descriptor_, out.data() + done, count - done, static_cast<off_t>(offset + done));
+    const ssize_t got = pread(descriptor_.get(), out.data() + done, count - done, static_cast<off_t>(offset + done));
     if (got < 0 && errno == EINTR) continue;
     if (got < 0) return ReadError(offset + done);
     if (got == 0) return false;
@@ -257,7 +211,7 @@ Result<bool> Input::ReadAt(std::uint64_t offset, std::size_t count, std::string&
 }
 
 Status Input::SeekTo(std::uint64_t offset) {
-  if (lseek(descriptor_, static_cast<off_t>(offset), SEEK_SET) < 0) return ReadError(offset);
+  if (lseek(descriptor_.get(), static_cast<off_t>(offset), SEEK_SET) < 0) return ReadError(offset);
   counts_.bytes = counts_.bytes - data().size() + offset - offset_;
   counts_.skipped_bytes += offset - offset_;
   begin_ = 0;

@@ -18,6 +18,7 @@
 #include <vector>
 
 #include "trace/file/decompressor.h"
+#include "trace/file/descriptor.h"
 #include "trace/file/input_counts.h"
 #include "trace/file/log/utf16.h"
 #include "trace/value/result.h"
@@ -32,11 +33,6 @@ class Input {
 
   // "-" is standard input. Without `wait` the file ends where it ends. With a Follower it includes its rotations.
   [[nodiscard]] static Result<Input> Open(const std::string& path, std::size_t buffer_bytes, Wait wait = nullptr);
-  Input(Input&& other) noexcept;
-  Input& operator=(Input&& other) noexcept;
-  Input(const Input&) = delete;
-  Input& operator=(const Input&) = delete;
-  ~Input();
 
   [[nodiscard]] const std::string& path() const { return path_; }
   [[nodiscard]] std::string_view data() const { return {buffer_.data() + begin_, end_ - begin_}; }
@@ -131,7 +127,7 @@ class Input {
         buffer_(buffer_bytes) {}
 
   std::string path_;
-  int descriptor_ = -1;
+  Descriptor descriptor_;
   bool is_named_ = true;  // and so begins at its byte 0
   Wait wait_;
   std::function<void(std::string_view)> copy_;

@@ -6,6 +6,7 @@
 #include "trace/file/json_write.h"
 #include "trace/file/states/itf_values.h"
 #include "trace/value/doubt_kind.h"
+#include "trace/value/lookup.h"
 #include "trace/value/reserved_names.h"
 
 namespace kelpie::trace::file {
@@ -16,12 +17,6 @@ namespace {
 int ItfBracketsMax(int depth_max) { return 5 * depth_max + 16; }
 
 void AddToList(const std::string& name, std::string& list) { list.append(list.empty() ? "" : ", ").append(name); }
-
-const Value* FindConstantField(const std::vector<Value::Field>& fields, const std::string& name) {
-  const auto found =
-      std::find_if(fields.begin(), fields.end(), [&name](const Value::Field& field) { return field.first == name; });
-  return found == fields.end() ? nullptr : &found->second;
-}
 
 }  // namespace
 
@@ -160,12 +155,12 @@ bool ItfSource::ReadParameters() {
   State state;
   if (!ReadState(state)) return false;
   for (auto& [name, value] : state.members) {
-    if (parameters_.contains(name) && !value.is_unknown() && FindConstantField(header_.constants, name) == nullptr)
+    if (parameters_.contains(name) && !value.is_unknown() && FieldNamed(header_.constants, name) == nullptr)
       header_.constants.emplace_back(name, std::move(value));
   }
   if (!header_.constants.empty()) has_header_ = true;
   for (const std::string& name : parameters_) {
-    if (FindConstantField(header_.constants, name) != nullptr) continue;
+    if (FieldNamed(header_.constants, name) != nullptr) continue;
     Warn({DoubtKind::kItfMissingParameter, document_.PlaceAt(state.position),
           "state 0 has no value of the parameter " + name + "; the model file's is used"});
   }
@@ -225,7 +220,7 @@ bool ItfSource::ReadStateMeta(State& state) {
 }
 
 bool ItfSource::CheckParameter(const Value::Field& parameter, std::size_t position) {
-  const Value* constant = FindConstantField(header_.constants, parameter.first);
+  const Value* constant = FieldNamed(header_.constants, parameter.first);
   if (parameter.second.is_unknown() || (constant != nullptr && IsSameInItf(*constant, parameter.second))) return true;
   return cursor_->Fail(
       {.kind = ErrorKind::kMixedForms,

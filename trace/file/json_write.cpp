@@ -9,6 +9,44 @@ namespace kelpie::trace::file {
 
 namespace {
 
+void AppendNumber(std::string_view name, auto number, Commas& commas, std::string& out) {
+  commas.Key(name);
+  AppendInteger(number, out);
+}
+
+// These three leave out a field that is empty.
+void AppendText(std::string_view name, std::string_view text, Commas& commas, std::string& out) {
+  if (text.empty()) return;
+  commas.Key(name);
+  AppendJsonString(text, out);
+}
+
+void AppendArray(std::string_view name, const auto& items, const auto& append, Commas& commas, std::string& out) {
+  if (items.empty()) return;
+  commas.Key(name);
+  out += '[';
+  Commas inner(out);
+  for (const auto& item : items) {
+    inner.Next();
+    append(item, out);
+  }
+  out += ']';
+}
+
+void AppendObject(std::string_view name, const auto& map, const auto& append, Commas& commas, std::string& out) {
+  if (map.empty()) return;
+  commas.Key(name);
+  out += '{';
+  Commas inner(out);
+  for (const auto& [key, item] : map) {
+    inner.AnyKey(key);
+    append(item, out);
+  }
+  out += '}';
+}
+
+void AppendFrameWord(bool is_closed, std::string& out) { out += is_closed ? "\"closed\"" : "\"open\""; }
+
 void AppendPath(const Location& location, std::string& out) {
   out += "\"path\":[";
   AppendJsonString(location.variable, out);
@@ -19,8 +57,6 @@ void AppendPath(const Location& location, std::string& out) {
   out += ']';
 }
 
-const Location& LocationOf(const Read& read) { return read.location; }
-const Location& LocationOf(const Update& update) { return update.location; }
 UpdateOp OpOf(const Read&) { return UpdateOp::kSet; }
 UpdateOp OpOf(const Update& update) { return update.op; }
 
@@ -28,9 +64,9 @@ UpdateOp OpOf(const Update& update) { return update.op; }
 template <typename Fact>
 bool FitsObject(const std::vector<Fact>& facts) {
   for (std::size_t i = 0; i < facts.size(); ++i) {
-    if (!LocationOf(facts[i]).path.empty() || OpOf(facts[i]) != UpdateOp::kSet) return false;
+    if (!facts[i].location.path.empty() || OpOf(facts[i]) != UpdateOp::kSet) return false;
     for (std::size_t j = 0; j < i; ++j) {
-      if (LocationOf(facts[j]).variable == LocationOf(facts[i]).variable) return false;
+      if (facts[j].location.variable == facts[i].location.variable) return false;
     }
   }
   return true;
@@ -43,13 +79,13 @@ void AppendFacts(const std::vector<Fact>& facts, std::string& out) {
   Commas commas(out);
   for (const Fact& fact : facts) {
     if (as_object) {
-      commas.AnyKey(LocationOf(fact).variable);
+      commas.AnyKey(fact.location.variable);
       AppendJson(fact.value, out);
       continue;
     }
     commas.Next();
     out += '{';
-    AppendPath(LocationOf(fact), out);
+    AppendPath(fact.location, out);
     if (OpOf(fact) != UpdateOp::kSet) {
       out += ",\"op\":\"";
       out += NameOf(OpOf(fact));
@@ -66,25 +102,9 @@ void AppendFacts(const std::vector<Fact>& facts, std::string& out) {
 
 void AppendClaim(const Claim& claim, std::string& out);
 
-void AppendClaims(const std::vector<Claim>& claims, std::string& out) {
-  out += '[';
-  Commas commas(out);
-  for (const Claim& claim : claims) {
-    commas.Next();
-    AppendClaim(claim, out);
-  }
-  out += ']';
-}
-
 void AppendClaimFields(const Claim& claim, Commas& commas, std::string& out) {
-  if (!claim.spec.empty()) {
-    commas.Key("spec");
-    AppendJsonString(claim.spec, out);
-  }
-  if (!claim.action.empty()) {
-    commas.Key("action");
-    AppendJsonString(claim.action, out);
-  }
+  AppendText("spec", claim.spec, commas, out);
+  AppendText("action", claim.action, commas, out);
   if (!claim.args.empty()) {
     commas.Key("args");
     if (claim.args.positional.empty()) {
@@ -101,20 +121,8 @@ void AppendClaimFields(const Claim& claim, Commas& commas, std::string& out) {
     commas.Key("updates");
     AppendFacts(claim.updates, out);
   }
-  if (!claim.frame_closed.empty()) {
-    commas.Key("frame");
-    out += '{';
-    Commas entries(out);
-    for (const auto& [variable, closed] : claim.frame_closed) {
-      entries.AnyKey(variable);
-      out += closed ? "\"closed\"" : "\"open\"";
-    }
-    out += '}';
-  }
-  if (!claim.steps.empty()) {
-    commas.Key("steps");
-    AppendClaims(claim.steps, out);
-  }
+  AppendObject("frame", claim.frame_closed, AppendFrameWord, commas, out);
+  AppendArray("steps", claim.steps, AppendClaim, commas, out);
 }
 
 void AppendClaim(const Claim& claim, std::string& out) {
@@ -125,69 +133,36 @@ void AppendClaim(const Claim& claim, std::string& out) {
 }
 
 void AppendEventClaims(const Event& event, Commas& commas, std::string& out) {
-  if (event.claims.empty()) return;
   // A single claim that says nothing would leave no field behind in the short form.
   if (event.claims.size() == 1 && event.claims[0] != Claim()) {
     AppendClaimFields(event.claims[0], commas, out);
     return;
   }
-  commas.Key("claims");
-  AppendClaims(event.claims, out);
+  AppendArray("claims", event.claims, AppendClaim, commas, out);
 }
 
-void AppendOrder(const Event& event, Commas& commas, std::string& out) {
-  if (!event.causes.empty()) {
-    commas.Key("causes");
-    out += '[';
-    Commas ids(out);
-    for (const EventId& cause : event.causes) {
-      ids.Next();
-      out += '[';
-      AppendJsonString(cause.node, out);
-      out += ',';
-      AppendInteger(cause.incarnation, out);
-      out += ',';
-      AppendInteger(cause.seq, out);
-      out += ']';
-    }
-    out += ']';
-  }
-  if (!event.vclock.empty()) {
-    commas.Key("vclock");
-    out += '{';
-    Commas entries(out);
-    for (const auto& [node, position] : event.vclock) {
-      entries.AnyKey(node);
-      out += '[';
-      AppendInteger(position.first, out);
-      out += ',';
-      AppendInteger(position.second, out);
-      out += ']';
-    }
-    out += '}';
-  }
-  if (!event.versions.empty()) {
-    commas.Key("versions");
-    out += '{';
-    Commas entries(out);
-    for (const auto& [object, version] : event.versions) {
-      entries.AnyKey(object);
-      AppendInteger(version, out);
-    }
-    out += '}';
-  }
+void AppendCause(const EventId& cause, std::string& out) {
+  out += '[';
+  AppendJsonString(cause.node, out);
+  out += ',';
+  AppendInteger(cause.incarnation, out);
+  out += ',';
+  AppendInteger(cause.seq, out);
+  out += ']';
 }
 
-void AppendTime(std::string_view name, const std::optional<std::int64_t>& time, Commas& commas, std::string& out) {
-  if (!time) return;
-  commas.Key(name);
-  AppendInteger(*time, out);
+void AppendClockEntry(const std::pair<std::uint64_t, std::uint64_t>& position, std::string& out) {
+  out += '[';
+  AppendInteger(position.first, out);
+  out += ',';
+  AppendInteger(position.second, out);
+  out += ']';
 }
 
-void AppendText(std::string_view name, const std::string& text, Commas& commas, std::string& out) {
-  if (text.empty()) return;
-  commas.Key(name);
-  AppendJsonString(text, out);
+void AppendSpec(const SpecReference& spec, std::string& out) {
+  out += "{\"name\":" + JsonString(spec.name);
+  if (!spec.digest.empty()) out += ",\"digest\":" + JsonString(spec.digest);
+  out += '}';
 }
 
 }  // namespace
@@ -196,34 +171,19 @@ void AppendJson(const Event& event, std::string& out) {
   out += '{';
   Commas commas(out);
   AppendText("node", event.id.node, commas, out);
-  if (event.id.incarnation != 0) {
-    commas.Key("incarnation");
-    AppendInteger(event.id.incarnation, out);
-  }
-  commas.Key("seq");
-  AppendInteger(event.id.seq, out);
-  if (event.kind != EventKind::kStep) {
-    commas.Key("kind");
-    out += '"';
-    out += NameOf(event.kind);
-    out += '"';
-  }
-  if (event.lost_count) {
-    commas.Key("lost_count");
-    AppendInteger(*event.lost_count, out);
-  }
+  if (event.id.incarnation != 0) AppendNumber("incarnation", event.id.incarnation, commas, out);
+  AppendNumber("seq", event.id.seq, commas, out);
+  if (event.kind != EventKind::kStep) AppendText("kind", NameOf(event.kind), commas, out);
+  if (event.lost_count) AppendNumber("lost_count", *event.lost_count, commas, out);
   AppendText("operation", event.operation, commas, out);
-  if (event.outcome) {
-    commas.Key("outcome");
-    out += '"';
-    out += NameOf(*event.outcome);
-    out += '"';
-  }
+  if (event.outcome) AppendText("outcome", NameOf(*event.outcome), commas, out);
   AppendEventClaims(event, commas, out);
-  AppendOrder(event, commas, out);
-  AppendTime("hybrid_ns", event.hybrid_ns, commas, out);
-  AppendTime("wall_ns", event.wall_ns, commas, out);
-  AppendTime("true_ns", event.true_ns, commas, out);
+  AppendArray("causes", event.causes, AppendCause, commas, out);
+  AppendObject("vclock", event.vclock, AppendClockEntry, commas, out);
+  AppendObject("versions", event.versions, AppendInteger<std::uint64_t>, commas, out);
+  if (event.hybrid_ns) AppendNumber("hybrid_ns", *event.hybrid_ns, commas, out);
+  if (event.wall_ns) AppendNumber("wall_ns", *event.wall_ns, commas, out);
+  if (event.true_ns) AppendNumber("true_ns", *event.true_ns, commas, out);
   AppendText("group", event.group, commas, out);
   if (event.has_input()) {
     commas.Key("input");
@@ -245,46 +205,17 @@ std::string HeaderFieldsJson(const Header& header) {
   AppendJsonString(header.format, out);
   AppendText("run", header.run, commas, out);
   AppendText("node", header.node, commas, out);
-  if (header.incarnation != 0) {
-    commas.Key("incarnation");
-    AppendInteger(header.incarnation, out);
-  }
-  if (!header.nodes.empty()) {
-    commas.Key("nodes");
-    out += '[';
-    Commas nodes(out);
-    for (const std::string& node : header.nodes) {
-      nodes.Next();
-      AppendJsonString(node, out);
-    }
-    out += ']';
-  }
-  if (!header.specs.empty()) {
-    commas.Key("specs");
-    out += '[';
-    Commas specs(out);
-    for (const SpecReference& spec : header.specs) {
-      specs.Next();
-      out += "{\"name\":";
-      AppendJsonString(spec.name, out);
-      if (!spec.digest.empty()) {
-        out += ",\"digest\":";
-        AppendJsonString(spec.digest, out);
-      }
-      out += '}';
-    }
-    out += ']';
-  }
+  if (header.incarnation != 0) AppendNumber("incarnation", header.incarnation, commas, out);
+  AppendArray("nodes", header.nodes, AppendJsonString, commas, out);
+  AppendArray("specs", header.specs, AppendSpec, commas, out);
   if (!header.constants.empty()) {
     commas.Key("constants");
     AppendNamed(header.constants, out);
   }
-  AppendTime("clock_error_ns", header.clock_error_ns, commas, out);
+  if (header.clock_error_ns) AppendNumber("clock_error_ns", *header.clock_error_ns, commas, out);
   if (header.replay_count != 0 || header.reproduced_count != 0) {
-    commas.Key("replay_count");
-    AppendInteger(header.replay_count, out);
-    commas.Key("reproduced_count");
-    AppendInteger(header.reproduced_count, out);
+    AppendNumber("replay_count", header.replay_count, commas, out);
+    AppendNumber("reproduced_count", header.reproduced_count, commas, out);
   }
   return out + '}';
 }

@@ -29,32 +29,8 @@ Result<Output> Output::Open(const std::string& path, std::size_t buffer_bytes, b
   return output;
 }
 
-Output::Output(Output&& other) noexcept
-    : path_(std::move(other.path_)),
-      descriptor_(std::exchange(other.descriptor_, -1)),
-      is_terminal_(other.is_terminal_),
-      buffer_bytes_(other.buffer_bytes_),
-      written_(other.written_),
-      buffer_(std::move(other.buffer_)) {}
-
-Output& Output::operator=(Output&& other) noexcept {
-  if (this == &other) return *this;
-  if (descriptor_ >= 0) close(descriptor_);
-  path_ = std::move(other.path_);
-  descriptor_ = std::exchange(other.descriptor_, -1);
-  is_terminal_ = other.is_terminal_;
-  buffer_bytes_ = other.buffer_bytes_;
-  written_ = other.written_;
-  buffer_ = std::move(other.buffer_);
-  return *this;
-}
-
-Output::~Output() {
-  if (descriptor_ >= 0) close(descriptor_);
-}
-
 Status Output::Flush() {
-  if (descriptor_ < 0) return WriteError("nothing can be written behind a close or a failed write", EBADF);
+  if (descriptor_.get() < 0) return WriteError("nothing can be written behind a close or a failed write", EBADF);
   if (is_terminal_) {
     std::string escaped;
     AppendForTerminal(buffer_, false, escaped);
@@ -62,11 +38,11 @@ Status Output::Flush() {
   }
   std::size_t done = 0;
   while (done < buffer_.size()) {
-    const ssize_t wrote = write(descriptor_, buffer_.data() + done, buffer_.size() - done);
+    const ssize_t wrote = write(descriptor_.get(), buffer_.data() + done, buffer_.size() - done);
     if (wrote < 0 && errno == EINTR) continue;
     if (wrote < 0) {
       const int reason = errno;
-      close(std::exchange(descriptor_, -1));
+      descriptor_.Close();
       buffer_.clear();
       return WriteError("the trace cannot be written", reason);
     }
@@ -78,10 +54,10 @@ Status Output::Flush() {
 }
 
 Status Output::Close() {
-  if (descriptor_ < 0) return Status();
+  if (descriptor_.get() < 0) return Status();
   Status flushed = Flush();
   if (!flushed.ok()) return flushed;
-  if (close(std::exchange(descriptor_, -1)) != 0) return WriteError("the trace cannot be closed", errno);
+  if (!descriptor_.Close()) return WriteError("the trace cannot be closed", errno);
   return Status();
 }
 
@@ -89,7 +65,7 @@ bool Output::ReadAt(std::uint64_t offset, std::size_t count, std::string& out) c
   out.resize(count);
   std::size_t done = 0;
   while (done < count) {
-    const ssize_t got = pread(descriptor_, out.data() + done, count - done, static_cast<off_t>(offset + done));
+    const ssize_t got = pread(descriptor_.get(), out.data() + done, count - done, static_cast<off_t>(offset + done));
     if (got < 0 && errno == EINTR) continue;
     if (got <= 0) return false;
     done += static_cast<std::size_t>(got);
@@ -98,7 +74,8 @@ bool Output::ReadAt(std::uint64_t offset, std::size_t count, std::string& out) c
 }
 
 Status Output::CutAt(std::uint64_t offset) {
-  if (ftruncate(descriptor_, static_cast<off_t>(offset)) != 0) return WriteError("the trace cannot be cut", errno);
+  if (ftruncate(descriptor_.get(), static_cast<off_t>(offset)) != 0)
+    return WriteError("the trace cannot be cut", errno);
   written_ = offset;
   return Status();
 }

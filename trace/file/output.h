@@ -13,6 +13,7 @@
 #include <cstdint>
 #include <string>
 
+#include "trace/file/descriptor.h"
 #include "trace/value/result.h"
 
 namespace kelpie::trace::file {
@@ -21,14 +22,9 @@ class Output {
  public:
   // "-" is standard output. Without `append` an existing file is replaced.
   [[nodiscard]] static Result<Output> Open(const std::string& path, std::size_t buffer_bytes, bool append);
-  Output(Output&& other) noexcept;
-  Output& operator=(Output&& other) noexcept;
-  Output(const Output&) = delete;
-  Output& operator=(const Output&) = delete;
-  ~Output();
 
   [[nodiscard]] const std::string& path() const { return path_; }
-  [[nodiscard]] bool is_open() const { return descriptor_ >= 0; }
+  [[nodiscard]] bool is_open() const { return descriptor_.get() >= 0; }
   [[nodiscard]] std::string& buffer() { return buffer_; }
   // Of the byte behind all that was written and buffered.
   [[nodiscard]] std::uint64_t offset() const { return written_ + buffer_.size(); }
@@ -51,7 +47,7 @@ class Output {
       : path_(std::move(path)), descriptor_(descriptor), buffer_bytes_(buffer_bytes), written_(written) {}
 
   std::string path_;
-  int descriptor_ = -1;
+  Descriptor descriptor_;
   bool is_terminal_ = false;  // then control characters are written as escapes
   std::size_t buffer_bytes_ = 0;
   std::uint64_t written_ = 0;

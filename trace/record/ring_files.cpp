@@ -16,11 +16,15 @@
 #include <system_error>
 #include <utility>
 
+#include "trace/file/descriptor.h"
+
 namespace kelpie::trace::record {
 
 namespace fs = std::filesystem;
 
 namespace {
+
+using file::Descriptor;
 
 constexpr mode_t kFileMode = 0666;
 
@@ -30,20 +34,6 @@ Error RingFileError(ErrorKind kind, const std::string& path, std::string message
           .message = std::move(message),
           .found = std::generic_category().message(reason)};
 }
-
-class Descriptor {
- public:
-  explicit Descriptor(int value) : value_(value) {}
-  Descriptor(const Descriptor&) = delete;
-  Descriptor& operator=(const Descriptor&) = delete;
-  ~Descriptor() {
-    if (value_ >= 0) close(value_);
-  }
-  [[nodiscard]] int get() const { return value_; }
-
- private:
-  int value_;
-};
 
 #if defined(__linux__) && !defined(KELPIE_POSIX_FALLBACKS)
 

@@ -3,6 +3,7 @@
 #include <array>
 #include <cstring>
 
+#include "trace/value/lookup.h"
 #include "trace/value/printable.h"
 
 namespace kelpie::trace {
@@ -63,15 +64,7 @@ class WritableCheck {
     if (!claim.args.named.empty() && !claim.args.positional.empty()) {
       Fail("a claim has arguments by name and by position; they are one or the other", claim.action);
     }
-    for (std::size_t i = 0; i < claim.args.named.size(); ++i) {
-      Text(claim.args.named[i].first);
-      Of(claim.args.named[i].second, 1);
-      for (std::size_t j = 0; j < i; ++j) {
-        if (claim.args.named[j].first == claim.args.named[i].first) {
-          Fail("a claim has two arguments of one name", claim.args.named[i].first);
-        }
-      }
-    }
+    Named(claim.args.named, "a claim has two arguments of one name");
     for (const Value& argument : claim.args.positional) Of(argument, 1);
     for (const Read& read : claim.reads) {
       Of(read.location);
@@ -110,15 +103,7 @@ class WritableCheck {
       Text(spec.name);
       Text(spec.digest);
     }
-    for (std::size_t i = 0; i < header.constants.size(); ++i) {
-      Text(header.constants[i].first);
-      Of(header.constants[i].second, 1);
-      for (std::size_t j = 0; j < i; ++j) {
-        if (header.constants[j].first == header.constants[i].first) {
-          Fail("a header has two constants of one name", header.constants[i].first);
-        }
-      }
-    }
+    Named(header.constants, "a header has two constants of one name");
   }
 
   Status Take() {
@@ -129,6 +114,14 @@ class WritableCheck {
   }
 
  private:
+  // `twice`: the message about a repeated name.
+  void Named(const std::vector<Value::Field>& fields, const char* twice) {
+    for (const auto& [name, value] : fields) {
+      Text(name);
+      Of(value, 1);
+      if (FieldNamed(fields, name) != &value) Fail(twice, name);
+    }
+  }
   void TooDeep() { Fail("nesting is deeper than " + std::to_string(depth_max_) + ", the limit depth_max", ""); }
 
   void Fail(std::string message, std::string found) {

@@ -1,8 +1,8 @@
 #include "trace/file/states/itf_values.h"
 
 #include <algorithm>
+#include <set>
 #include <string>
-#include <vector>
 
 #include "trace/file/json_write.h"
 
@@ -12,7 +12,6 @@ namespace {
 
 // One text for all the ways in which a value can be written.
 std::string NormalText(const Value& value) {
-  std::vector<std::string> parts;
   switch (value.kind()) {
     case ValueKind::kString:
     case ValueKind::kModelValue: return JsonString(value.text());
@@ -20,23 +19,14 @@ std::string NormalText(const Value& value) {
     case ValueKind::kInt: return std::to_string(value.as_int());
     case ValueKind::kBigInt: return value.text();
     case ValueKind::kUnknown: return "?";
-    case ValueKind::kSet:
-      for (const Value& element : value.elements()) parts.push_back(NormalText(element));
-      break;
-    case ValueKind::kSequence:
-      for (const Value& item : value.elements())
-        parts.push_back(std::to_string(parts.size() + 1) + ":" + NormalText(item));
-      break;
-    case ValueKind::kRecord:
-      for (const auto& [name, item] : value.fields()) parts.push_back(JsonString(name) + ":" + NormalText(item));
-      break;
-    case ValueKind::kMap:
-      for (const auto& [key, item] : value.entries()) parts.push_back(NormalText(key) + ":" + NormalText(item));
-      break;
+    default: break;
   }
-  std::sort(parts.begin(), parts.end());
-  parts.erase(std::unique(parts.begin(), parts.end()), parts.end());
   const bool is_set = value.kind() == ValueKind::kSet;
+  std::set<std::string> parts;
+  for (const Value& item : value.elements())
+    parts.insert((is_set ? "" : std::to_string(parts.size() + 1) + ":") + NormalText(item));
+  for (const auto& [name, item] : value.fields()) parts.insert(JsonString(name) + ":" + NormalText(item));
+  for (const auto& [key, item] : value.entries()) parts.insert(NormalText(key) + ":" + NormalText(item));
   std::string text = is_set ? "{" : "(";
   for (const std::string& part : parts) text.append(part).append(",");
   return text.append(is_set ? "}" : ")");
