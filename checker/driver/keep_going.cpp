@@ -1,12 +1,14 @@
 #include "checker/driver/keep_going.h"
 
 #include <algorithm>
+#include <chrono>
 #include <memory>
 #include <utility>
 
 #include "checker/driver/driven/driven_run.h"
 #include "checker/driver/entity_options.h"
 #include "checker/driver/input/read_warnings.h"
+#include "checker/driver/input/search_history.h"
 #include "checker/driver/log/mapped_lines.h"
 #include "checker/driver/pass/audits.h"
 #include "checker/driver/pass/canonical_pass.h"
@@ -65,6 +67,7 @@ class DivergencePass {
       return;
     }
     side_ = &sides_[index];
+    WatchSlowFormulas(*side_);
     if (input_.options().requires_end) events_->TrackEnd(StepTestOf(sides_));
     order_ = std::make_unique<OrderEvidence>(*events_, input_.options());
     const eval::WorkLimit::Stop stop(refine::TimeLimit::StopOf(input_.options().budget.time_limit));
@@ -123,6 +126,8 @@ class DivergencePass {
     c.reading = proved_.reading;
     return c;
   }
+
+  [[nodiscard]] const SpecSide* side() const { return side_; }
 
  private:
   [[nodiscard]] std::uint64_t ProvedIndex() const {
@@ -183,15 +188,15 @@ class DivergencePass {
   }
 
   // Returns whether --accept covers the cause.
-  bool Add(const refine::CheckResult& finding, std::string titles, bool has_unknown_element = false) {
+  bool Add(const refine::CheckResult& finding, std::string title, bool has_unknown_element = false) {
     const refine::EventReference where = finding.failed_at.value_or(events_->where());
     const bool is_proved = where.index == ProvedIndex() && !std::exchange(has_added_proved_, true);
     report::CheckCase c = is_proved ? proved_ : side_->c;
     if (!is_proved) c.result = finding;
-    if (titles.empty()) titles = report::NarrowCauseTitle(c);
+    // Only entities have stored files with former titles, one of which may stand for several faults.
+    if (title.empty()) title = report::PrintedTitle(report::NarrowCauseTitle(c));
     // With a title of its own, a consequence can be accepted without the same fault at a known element.
-    if (has_unknown_element) titles = report::PrintedTitle(titles) + ", at an unknown element";
-    const std::string title = report::PrintedTitle(titles);
+    if (has_unknown_element) title.insert(0, "possibly a consequence: ");
     const report::EntityFailure failure{"", finding.verdict, title, where.file, where.line, where.index};
     std::vector<report::EntityCause>& causes = found_.causes;
     auto cause = std::ranges::find(causes, title, &report::EntityCause::title);
@@ -202,13 +207,12 @@ class DivergencePass {
       if (causes.size() == Divergences::kCausesMax)
         found_.stop = {RecoveryStop::kLimit, "it lists at most 500 causes", where};
     }
-    report::AddFormerTitle(titles, *cause);
     if (cause->count == 0 || cause->last.index != where.index) {
       ++cause->count;
       cause->last = failure;
       if (found_.findings.size() < report::EntityReport::kFailuresMax) found_.findings.push_back(failure);
     }
-    const auto covers = [&](const EntityOptions::Acceptance& one) { return report::CoversTitle(one.cause, titles); };
+    const auto covers = [&](const EntityOptions::Acceptance& one) { return report::CoversTitle(one.cause, title); };
     return finding.verdict == refine::Verdict::kViolates && accepted_ != nullptr &&
            std::ranges::any_of(accepted_->accepted, covers);
   }
@@ -246,7 +250,9 @@ trace::Doubts AcceptDivergences(const Attempt& attempt, Divergences& found) {
 void FindDivergences(Attempt& attempt, std::size_t index, Divergences& found) {
   report::CheckCase& c = attempt.cases[index];
   DivergencePass pass(*attempt.input, c, found);
+  const auto begin = std::chrono::steady_clock::now() - std::chrono::duration<double>(c.seconds);
   pass.Run(index);
+  const std::chrono::duration<double> spent = std::chrono::steady_clock::now() - begin;
   if (found.scope != Divergences::Scope::kAll) return;
   trace::Doubts doubts = AcceptDivergences(attempt, found);
   const auto other = std::ranges::find(found.causes, false, &report::EntityCause::is_accepted);
@@ -259,6 +265,7 @@ void FindDivergences(Attempt& attempt, std::size_t index, Divergences& found) {
                       "this line is rejected for a cause that --accept names, so the states after it are guessed"});
     doubts.back().is_note = false;
   }
+  if (pass.side() != nullptr) NoteSlowFormula(*pass.side(), spent.count(), c);
   for (trace::Doubt& doubt : doubts) c.result.AddDoubt(std::move(doubt));
 }
 

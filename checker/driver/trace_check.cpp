@@ -16,7 +16,7 @@
 #include "checker/driver/pass/pass_basis.h"
 #include "checker/driver/reading/settle.h"
 #include "checker/driver/repeat/exact_writers.h"
-#include "checker/eval/formula_costs.h"
+#include "checker/driver/input/search_history.h"
 #include "checker/eval/work_limit.h"
 #include "checker/refine/time_limit.h"
 #include "checker/refine/verdict_builder.h"
@@ -134,20 +134,12 @@ void AddRepairs(const CheckOptions& options, Attempt& attempt) {
   }
 }
 
-// Requires: each case still has the time of its own attempt.
-void NoteSlowFormulas(Attempt& attempt) {
-  for (std::size_t i = 0; i < attempt.sides.size(); ++i) {
-    CheckCase& c = attempt.cases[i];
-    if (const eval::FormulaCosts::Cost* const cost = attempt.sides[i].search.eval.costs->Dominant(c.seconds))
-      c.slow_formula = {cost->span, std::min(1.0, cost->seconds / c.seconds), cost->evaluation_count, cost->size_max};
-  }
-}
-
 std::vector<CheckCase> CheckInput(const std::string& path, const CheckOptions& options, Following* following) {
   const auto begin = std::chrono::steady_clock::now();
   const Engine engine = WholeLogEngine();
   Attempt attempt = Settle(engine, path, options, following);
-  NoteSlowFormulas(attempt);
+  for (std::size_t i = 0; i < attempt.sides.size(); ++i)
+    NoteSlowFormula(attempt.sides[i], attempt.cases[i].seconds, attempt.cases[i]);
   AddExactWriters(engine, attempt);
   AddDivergences(attempt);
   AddRepairs(options, attempt);

@@ -132,7 +132,7 @@ struct Candidates {
     tla::Span span;                  // the compared part of the candidate, or else the false formula
     std::string name = {};           // in place of `span`
     std::optional<eval::Value> has;  // absent: the formula is no equation
-    eval::Value wanted = {};
+    eval::Value wanted = {};         // unset: `has` is a value inside the false formula before this one
     bool is_of_event = false;  // `wanted` comes from the event alone
   };
   struct Candidate {

@@ -17,7 +17,7 @@ kelpie_room(checker/refine
     explain/explainer.cpp explain/history.cpp
     explain/impossible_path.cpp explain/ambiguous_value.cpp explain/open_arguments.cpp explain/repair_search.cpp
     explain/state_edits.cpp
-    explain/trial_steps.cpp explain/writers.cpp
+    explain/taken_effect.cpp explain/trial_steps.cpp explain/writers.cpp
     explain/behavior.cpp explain/blame.cpp explain/blame_window.cpp explain/moves.cpp explain/part_values.cpp
     explain/questions.cpp explain/shown_formulas.cpp explain/collection_blame.cpp explain/formula_probe.cpp
     explain/offenders.cpp explain/last_held.cpp explain/abridged_text.cpp

@@ -167,7 +167,7 @@ struct Explanation {
   bool is_blame_cut_short = false;  // the search for offending elements has reached its share of --max-explain
   std::shared_ptr<eval::FormulaInstance> clause_instance = {};  // of the conjunct around `clause`
   std::vector<std::pair<std::string, eval::Value>> claimed_arguments = {};
-  std::shared_ptr<const Explanation> former = {};  // as without the logged branch; stored titles name it
+  std::shared_ptr<const Explanation> former = {};  // as earlier releases gave it; stored titles name it
 };
 
 // What an event before the refused one left open, and every value of it that explains the events up to there.

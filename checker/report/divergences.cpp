@@ -74,7 +74,11 @@ std::string DivergencesText(const CheckCase& c) {
     out += "\n--json has the examples of " + Counted(example_count - kExamplesShownMax, "more cause") + "\n";
   return "\n--keep-going has " + Counted(finding_count, "finding") + " with " + Counted(all->causes.size(), "cause") +
          ". Only the earliest finding is proved; after it the states are guessed.\n" + stop + "\n" +
-         CauseTable(causes) + "\n" + RecoveryCountsText(all->counts) + out;
+         CauseTable(causes) + "\n" + RecoveryCountsText(all->counts) +
+         (IsFirstCauseAccepted(c)
+              ? ""
+              : "  this table goes on after the first finding, where the count of checked events ends\n") +
+         out;
 }
 
 std::string KeepGoingHint(const CheckCase& c) {

@@ -67,7 +67,45 @@ std::vector<observe::Mismatch> DifferingPlaces(const observe::Mismatch& whole) {
   return refine::PlacesOf(whole, kPlacesMax);
 }
 
-void AddObservedFields(const refine::Explanation& explanation, const CheckCase& c, std::set<std::string>& parts) {
+// " (occurrence 2)" if the definition around the formula has the same text several times.
+std::string OccurrenceText(const tla::Span& span, const CheckCase& c) {
+  std::set<std::pair<std::uint32_t, std::uint32_t>> places;
+  const std::string text = FormulaText(span, c);
+  const auto add = [&](const tla::Span& other, const tla::Span& body) {
+    if (refine::IsWithin(other, body) && FormulaText(other, c) == text) places.emplace(other.line, other.column);
+  };
+  for (const resolve::Definition& definition : c.program->spec->definitions) {
+    if (!definition.body.is_valid() || !refine::IsWithin(span, c.program->expr(definition.body).span)) continue;
+    for (const resolve::Expr& e : c.program->spec->exprs) {
+      if (e.level == resolve::Level::kAction) add(e.span, c.program->expr(definition.body).span);
+      for (const auto& update : e.updates) add(update.span, c.program->expr(definition.body).span);
+    }
+  }
+  const auto number = std::distance(places.begin(), places.upper_bound({span.line, span.column}));
+  return places.size() > 1 ? " (occurrence " + std::to_string(number) + ")" : "";
+}
+
+// Adds what tells a wrong effect from those of other branches. Returns whether it may decide several variables.
+bool AddEffectRoute(const refine::Explanation& why, const tla::Span& named, const CheckCase& c,
+                    std::set<std::string>& parts) {
+  std::vector<tla::Span> chain(why.clause.is_known() ? 1 : 0, why.clause);
+  for (const eval::ConjunctValue::Cause& cause : why.clause_causes) {
+    if (cause.role == eval::ConjunctValue::Cause::Role::kReason && cause.depth == 0) chain.push_back(cause.span);
+  }
+  if (named != why.clause) chain.push_back(named);
+  std::string text;
+  for (auto span = chain.rbegin(); span != chain.rend(); ++span) {
+    const std::string occurrence = OccurrenceText(*span, c);
+    if (*span != named || !occurrence.empty())
+      text.append(text.empty() ? "" : " in ").append(FormulaText(*span, c) + occurrence);
+  }
+  parts.insert(text);
+  const std::string effect = FormulaText(chain.back(), c);
+  return effect.starts_with("UNCHANGED") || (!effect.starts_with('!') && effect.find('\'') == std::string::npos);
+}
+
+void AddObservedFields(const refine::Explanation& explanation, bool is_shared, const CheckCase& c,
+                       std::set<std::string>& parts) {
   if (!explanation.mismatch) return;
   std::vector<observe::Mismatch> mismatches = explanation.also;
   mismatches.push_back(*explanation.mismatch);
@@ -78,8 +116,7 @@ void AddObservedFields(const refine::Explanation& explanation, const CheckCase& 
       places.insert(name_of(mismatch) + FieldPathText(place.path.steps, "", c));
   }
   // One UNCHANGED decides several variables.
-  const bool is_shared =
-      explanation.clause.is_known() && c.sources->TextOf(explanation.clause).starts_with("UNCHANGED");
+  is_shared |= explanation.clause.is_known() && c.sources->TextOf(explanation.clause).starts_with("UNCHANGED");
   if (is_shared || places != std::set{name_of(*explanation.mismatch)}) parts.merge(places);
 }
 
@@ -118,7 +155,8 @@ std::string ViolationTitle(const refine::Explanation& first, const CheckCase& c,
     parts.insert(InnermostFalseText(first.formula->span, true, first.formula->causes, c, quote));
     AddComparedFields(*first.formula, c, quote, parts);
   }
-  AddObservedFields(first, c, parts);
+  const bool is_effect = !is_former && first.mismatch && false_part.is_known();
+  AddObservedFields(first, is_effect && AddEffectRoute(first, false_part, c, parts), c, parts);
   parts.erase("");
   const std::string& action = first.action.empty() && c.result.failed_at ? c.result.failed_at->action : first.action;
   std::string title = CauseTitle(c);

@@ -339,7 +339,7 @@ Json CandidatesToJson(const refine::Explanation& explanation, const CheckCase& c
     for (const observe::Candidates::Difference& one : candidate.differences) {
       differences.push_back({{"text", one.span.is_known() ? std::string(c.sources->TextOf(one.span)) : one.name},
                              {"has", one.has ? ToItf(*one.has) : Json(nullptr)},
-                             {"wanted", one.has ? ToItf(one.wanted) : Json(nullptr)}});
+                             {"wanted", one.has && !one.wanted.is_unset() ? ToItf(one.wanted) : Json(nullptr)}});
     }
     nearest.push_back({{"value", ToItf(candidate.value)}, {"differences", std::move(differences)}});
   }

@@ -157,6 +157,7 @@ std::string DifferenceText(const observe::Candidates::Difference& difference, co
   const std::string name =
       Shorten(difference.span.is_known() ? OneLine(sources.TextOf(difference.span)) : difference.name, 100);
   if (!difference.has) return name + " is FALSE";
+  if (difference.wanted.is_unset()) return "  with " + name + " = " + ShownText(*difference.has, 80);
   return name + " is " + ShownText(*difference.has, 80) +
          (difference.is_of_event ? ", the line says " : ", the rule needs ") +
          ShownText(difference.wanted, 80);

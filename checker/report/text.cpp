@@ -78,7 +78,7 @@ void WriteFormula(const refine::Explanation& explanation, const CheckCase& c, Wr
   if (candidates.nearest.empty()) return;
   out += "    " + CandidatesText(candidates, *c.sources) + ":\n";
   for (const observe::Candidates::Candidate& candidate : candidates.nearest) {
-    out += "      " + ShownText(candidate.value, 300) + "\n";
+    out += "      " + ShownText(candidate.value, 100) + "\n";
     for (const observe::Candidates::Difference& difference : candidate.differences)
       out += "        " + DifferenceText(difference, *c.sources) + "\n";
   }
@@ -354,7 +354,8 @@ void WriteCoverage(const CheckCase& c, bool with_time, std::string& out) {
          (with_time ? " in " + Seconds(c.seconds) : "");
   // Only the walk along an order counts actions, and it may have had no time.
   const bool is_counted = !r.orders || !r.limit || r.limit->name != "seconds" || !r.explanations.empty();
-  if (is_counted) out += "; " + std::to_string(taken) + " of " + std::to_string(r.coverage.size()) + " actions seen";
+  const bool has_lost_track = IsFirstCauseAccepted(c) && r.coverage.empty();
+  if (is_counted && !has_lost_track) out += "; " + std::to_string(taken) + " of " + std::to_string(r.coverage.size()) + " actions seen";
   // What a rejected trace has not exercised says nothing about its fault.
   const bool is_rejected = r.verdict == refine::Verdict::kViolates && !r.explanations.empty() && !c.entities;
   if (is_counted && !is_rejected && !r.vacuity.never_taken.empty()) {

@@ -50,6 +50,20 @@ SearchHistory::Entry* SearchHistory::Find(const SpecSide& side) {
   return found != entries_.end() && side.checker ? &found->second : nullptr;
 }
 
+void WatchSlowFormulas(const SpecSide& side) {
+  refine::SearchProgress* const progress = side.search.budget.progress;
+  if (progress != nullptr && progress->on_slow && side.c.sources) {
+    side.search.eval.costs->Listen([progress, sources = side.c.sources](const eval::FormulaCosts::Cost* cost) {
+      progress->on_slow(cost != nullptr ? report::PlaceText(*sources, cost->span) : "");
+    });
+  }
+}
+
+void NoteSlowFormula(const SpecSide& side, double seconds, report::CheckCase& c) {
+  if (const eval::FormulaCosts::Cost* const cost = side.search.eval.costs->Dominant(seconds))
+    c.slow_formula = {cost->span, std::min(1.0, cost->seconds / seconds), cost->evaluation_count, cost->size_max};
+}
+
 void SearchHistory::Watch(const SpecSide& side, bool has_unordered_logs) {
   Entry* const entry = Find(side);
   if (entry == nullptr) return;
@@ -58,11 +72,7 @@ void SearchHistory::Watch(const SpecSide& side, bool has_unordered_logs) {
   const tla::FileId file = side.c.program->spec->exprs.back().span.file;
   if (std::exchange(entry->file, file) != file) entry->furthest = {};
   refine::SearchProgress* const progress = side.search.budget.progress;
-  if (progress != nullptr && progress->on_slow && side.c.sources) {
-    side.search.eval.costs->Listen([progress, sources = side.c.sources](const eval::FormulaCosts::Cost* cost) {
-      progress->on_slow(cost != nullptr ? report::PlaceText(*sources, cost->span) : "");
-    });
-  }
+  WatchSlowFormulas(side);
   if (progress == nullptr || !progress->on_stuck) return;
   const char* const advice =
       has_unordered_logs

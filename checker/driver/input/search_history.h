@@ -20,6 +20,10 @@ namespace kelpie::driver {
 
 struct SpecSide;
 
+// These name the formula that takes most of the side's time: in Budget::progress, and in the result after `seconds`.
+void WatchSlowFormulas(const SpecSide& side);
+void NoteSlowFormula(const SpecSide& side, double seconds, report::CheckCase& c);
+
 class SearchHistory {
  public:
   // `may_retry`: the caller checks again when NeedsRetry says so. Otherwise there is no first turn.

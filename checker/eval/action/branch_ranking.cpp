@@ -387,6 +387,7 @@ bool BranchRanking::GivesLoggedValues(Interpreter& in, NodeId id, Value* f, cons
 NearestMiss* BranchRanking::Offer(Interpreter& in, NodeId id, Value* f, std::span<const NodeId> passed) {
   const BranchFacts* const facts = FactsOf(in);
   if (facts == nullptr || !MayMoveCursor(in, facts->Of(id).moves_cursor)) return nullptr;
+  if (taken_ != nullptr) return OfferTaken(in, id, f, *facts);
   const BranchFacts::Facts& missed = facts->Of(id);
   is_past_bound_ = is_past_bound_ && missed.is_selector() && missed.reads_cursor && !missed.reads_line;
   Miss miss = MeasureMiss(in, *facts, id, passed);
@@ -433,6 +434,18 @@ NearestMiss* BranchRanking::Offer(Interpreter& in, NodeId id, Value* f, std::spa
   if (known == misses_.end()) return &misses_.emplace_back(std::move(miss)).nearest;
   if (!miss.IsNearerThan(*known)) return nullptr;
   return &(*known = std::move(miss)).nearest;
+}
+
+NearestMiss* BranchRanking::OfferTaken(Interpreter& in, NodeId id, Value* f, const BranchFacts& facts) {
+  if (!misses_.empty() || !in.node(id).is_step()) return nullptr;
+  State after = *taken_;
+  const ScopedValue next(in.now().next, after.data());
+  GuardProbe probe(in, facts);
+  bool holds = probe.Truth(id, f) == true;
+  ForEachLaterConjunct(in, [&](NodeId later, Value* frame) { holds = holds && probe.Truth(later, frame) == true; });
+  if (!holds) return nullptr;
+  for (const Application& one : applications_) taken_calls_.push_back(in.node(one.node).origin);
+  return &misses_.emplace_back().nearest;
 }
 
 NearestMiss* BranchRanking::OfferUnselected(NodeId id, Miss miss) {

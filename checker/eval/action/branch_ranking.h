@@ -66,6 +66,10 @@ class BranchRanking {
 
   // For a claimed action. It keeps only a binding or a disjunct whose next state would pass this test.
   explicit BranchRanking(std::function<bool(const State&)> is_logged) : is_logged_(std::move(is_logged)) {}
+  // For a search that pins `taken` with a wrong value. It keeps only the first branch that leads to `taken` itself.
+  explicit BranchRanking(const State* taken) : taken_(taken) {}
+  // The applications that this branch has entered before its miss, in that order.
+  [[nodiscard]] const std::vector<ExprId>& taken_calls() const { return taken_calls_; }
 
   // Begins a search. Its successors are named as its misses are. One ranking serves one evaluator.
   [[nodiscard]] SuccessorRequest Request();
@@ -130,6 +134,7 @@ class BranchRanking {
   [[nodiscard]] bool IsUnselected(Interpreter& in, program::NodeId id, Value* f, const BranchFacts& facts) const;
   [[nodiscard]] bool GivesLoggedValues(Interpreter& in, program::NodeId id, Value* f, const BranchFacts& facts) const;
   [[nodiscard]] NearestMiss* OfferUnselected(program::NodeId id, Miss miss);
+  [[nodiscard]] NearestMiss* OfferTaken(Interpreter& in, program::NodeId id, Value* f, const BranchFacts& facts);
 
   std::optional<CursorVariables> cursor_;
   Metric distance_ = nullptr;
@@ -143,6 +148,8 @@ class BranchRanking {
   bool is_past_bound_ = true;
   bool is_unselected_tied_ = false;
   std::function<bool(const State&)> is_logged_;
+  const State* taken_ = nullptr;
+  std::vector<ExprId> taken_calls_;
 };
 
 }  // namespace kelpie::eval

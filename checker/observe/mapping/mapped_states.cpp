@@ -1,6 +1,7 @@
 #include "checker/observe/mapping/mapped_states.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "checker/eval/modules/text_pattern.h"
@@ -379,7 +380,27 @@ Candidates MappedStates::RankValues(const MappingFormula::Existential& formula, 
     for (const ExprId conjunct : formula.conjuncts) ranking.Test(conjunct, before, after);
     ranking.Add(element);
   }
-  return ranking.candidates();
+  Candidates found = ranking.candidates();
+  if (found.nearest.empty()) return found;
+  // The nearest candidate also gets the values inside each false conjunct that is no equation.
+  before[formula.slot] = after[formula.slot] = found.nearest.front().value;
+  std::vector<Candidates::Difference>& differences = found.nearest.front().differences;
+  for (const ExprId conjunct : formula.conjuncts) {
+    auto at = std::ranges::find(differences, module_->expr(conjunct).span, &Candidates::Difference::span);
+    if (at == differences.end()) continue;
+    const FalseFormula why = Explain(conjunct, before, after);
+    const FalseFormula::Cause* const inner = eval::DecidingCause(why.causes);
+    std::set<std::uint32_t> names;
+    for (const auto& part : inner != nullptr ? inner->parts : why.parts) {
+      const auto e = std::ranges::find(module_->spec->exprs, part.span, &Expr::span);
+      if (e != module_->spec->exprs.end() && e->kind == resolve::ExprKind::kLocal &&
+          !names.insert(e->local.index).second)
+        continue;
+      if (!eval::Same(part.value, before[formula.slot]))
+        at = differences.insert(at + 1, {part.span, "", part.value, Value::Unset()});
+    }
+  }
+  return found;
 }
 
 }  // namespace kelpie::observe

@@ -9,6 +9,7 @@
 #include "checker/refine/explain/collection_blame.h"
 #include "checker/refine/explain/explainer.h"
 #include "checker/refine/explain/history.h"
+#include "checker/refine/explain/taken_effect.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::refine {
@@ -112,6 +113,25 @@ void AddAnswers(const program::Program& program, const std::vector<Question>& qu
   }
 }
 
+// If no element fits \E m \in msgs', the step's own change of msgs is the reason, and not its earlier writer.
+void AddEffectOnCandidates(Stepper& stepper, const eval::ClaimedAction& claim, Explanation& why) {
+  using Part = eval::ConjunctValue::Part;
+  if (!why.formula || !why.after || !why.formula->causes.empty() || why.formula->candidates.count == 0) return;
+  const program::Program& program = stepper.program();
+  const auto set =
+      std::ranges::find_if(why.formula->parts, [](const Part& one) { return one.is_primed && !one.variable.empty(); });
+  const auto variable = set != why.formula->parts.end() ? program.spec->FindVariable(set->variable) : std::nullopt;
+  if (!variable) return;
+  Stepper::Pinned other(why.after->begin(), why.after->end());
+  other[variable->index] = why.before[variable->index];
+  auto taken = FindTakenEffect(stepper, &claim, program.next, why.before, *why.after, other);
+  if (!taken) return;
+  const auto is_set = [name = set->variable](const Part& part) { return part.variable == name; };
+  std::erase_if(taken->effect.parts, is_set);
+  std::erase_if(why.formula->parts, [&](const Part& part) { return is_set(part) && !part.is_primed; });
+  why.formula->causes.push_back({taken->effect.expr, taken->effect.parts, program.expr(taken->effect.expr).span, true});
+}
+
 }  // namespace
 
 // What a broken invariant reads may have been written by the refused event itself.
@@ -121,6 +141,7 @@ void Explainer::AddWriters(Explanation& explanation) {
       terms != nullptr && terms->branches() == nullptr ? terms->states().module().spec.get() : nullptr;
   explanation.changes = FindForbiddenChanges(*program_.spec, mapping, explanation);
   if (step_.action) explanation.claimed_arguments = ClaimedArguments(program_, *step_.action);
+  if (step_.action) AddEffectOnCandidates(stepper_, *step_.action, explanation);
   EventReference rejected = context_.where;
   if (step_.action) DescribeAction(program_, *step_.action, rejected);
   const auto candidate = std::ranges::find_if(

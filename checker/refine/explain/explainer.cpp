@@ -13,6 +13,7 @@
 #include "checker/refine/explain/clause.h"
 #include "checker/refine/explain/differences.h"
 #include "checker/refine/explain/impossible_path.h"
+#include "checker/refine/explain/taken_effect.h"
 #include "checker/refine/explain/unapplied_claim.h"
 #include "checker/refine/time_limit.h"
 #include "checker/value/value_order.h"
@@ -146,24 +147,26 @@ const eval::ConjunctValue* FirstFalseOf(const std::vector<eval::ConjunctValue>& 
   return found != conjuncts.end() ? &*found : nullptr;
 }
 
-// Several bindings of an \E may miss the pinned state at the same conjunct. This takes the one that leads to `after`.
-void TakeBindingOfStep(Stepper& stepper, const ObservedStep& step, const State& before, const State& after,
-                       const Stepper::Pinned& pinned, eval::NearestMiss& nearest) {
-  const eval::ConjunctValue* const wrong = FirstFalseOf(nearest.conjuncts);
-  if (wrong == nullptr || !wrong->slot || !nearest.action.definition.is_valid()) return;
-  if (std::ranges::none_of(wrong->parts, &eval::ConjunctValue::Part::is_local)) return;
-  const eval::WorkLimit limit(stepper.budget().explain_work_max / 10);
-  const program::ClaimPaths paths = program::FindClaimPaths(stepper.program(), nearest.action.definition);
-  const eval::ClaimedAction claim = ClaimOfInstance(stepper.program(), paths, nearest.action, step);
-  eval::BranchRanking ranking([&](const State& next) { return eval::Same(next[*wrong->slot], after[*wrong->slot]); });
-  eval::SuccessorRequest request = ranking.Request();
-  request.claim = &claim;
-  request.pinned = &pinned;
-  (void)stepper.evaluator().Successors(before, request, [](const eval::Successor&) { return true; });
-  for (eval::BranchRanking::Miss& miss : ranking.TakeMisses()) {
-    const eval::ConjunctValue* const own = FirstFalseOf(miss.nearest.conjuncts);
-    if (own != nullptr && own->expr == wrong->expr) return nearest.conjuncts.swap(miss.nearest.conjuncts);
+// With `is_whole` the report lists the conjuncts, and the applications serve only the title.
+void BlameEffect(const program::Program& program, const observe::StatePath& path, TakenEffect taken, bool is_whole,
+                 Explanation& explanation) {
+  const eval::ConjunctValue& effect = taken.effect;
+  std::vector<eval::ConjunctValue::Cause>& chain = taken.calls;
+  if (is_whole) {
+    explanation.conjuncts = std::move(taken.conjuncts);
+    for (auto& conjunct : explanation.conjuncts) conjunct.expected.reset();  // the mismatch tells it
+  } else {
+    const tla::Span& span = program.expr(effect.expr).span;
+    Clause clause = FindClause(program, path, effect.expr, effect.parts);
+    if (!clause.span.is_known()) clause = {span, effect.parts};
+    chain.push_back({.expr = effect.expr, .parts = clause.parts, .span = clause.span, .instance = effect.instance});
+    for (auto& cause : CausesOfClause(clause.span, span, effect.causes)) chain.push_back(std::move(cause));
+    explanation.clause_parts = std::move(clause.parts);
+    explanation.clause_instance = effect.instance;
   }
+  if (chain.empty()) return;
+  explanation.clause = chain.front().span;
+  explanation.clause_causes.assign(chain.begin() + 1, chain.end());
 }
 
 bool EndsAtAssertion(const eval::NearestMiss& nearest) {
@@ -315,7 +318,7 @@ void Explainer::ExplainMiss(const State& state, const ObservedStep& said, Explan
   if (logged && !(best.check && logged->is_in_disjunct)) {
     Explanation former = explanation;
     best.check ? ExplainEffect(state, said, best, former) : ExplainGuard(said, std::move(nearest), pinned, former);
-    explanation.former = std::make_shared<const Explanation>(std::move(former));
+    explanation.former = former.former ? former.former : std::make_shared<const Explanation>(std::move(former));
     return ExplainGuard(said, std::move(logged->nearest), pinned, explanation);
   }
   if (!best.check) return ExplainGuard(said, std::move(nearest), pinned, explanation);
@@ -366,28 +369,38 @@ void Explainer::ExplainEffect(const State& state, const ObservedStep& said, cons
                    ? PutAt(refused.state[slot], mismatch.path.steps, *mismatch.found_value)
                    : state[slot];
   eval::NearestMiss nearest;
-  if (!eval::Same(*next[slot], refused.state[slot])) nearest = Miss(state, refused.action, next);
-  TakeBindingOfStep(stepper_, step_, state, refused.state, next, nearest);
+  const bool is_other = !eval::Same(*next[slot], refused.state[slot]);
+  if (is_other) nearest = Miss(state, refused.action, next);
   const eval::ConjunctValue* wrong = FirstFalseOf(nearest.conjuncts);
   if (wrong != nullptr && wrong->slot != slot) wrong = nullptr;
   const bool is_whole = std::any_of(said.updates.begin(), said.updates.end(), [&](const observe::Fact& fact) {
     return fact.path.slot == slot && fact.path.steps.empty() && fact.op == trace::UpdateOp::kSet;
   });
-  if (wrong != nullptr && is_whole) {
-    explanation.conjuncts = std::move(nearest.conjuncts);
-    for (auto& conjunct : explanation.conjuncts) conjunct.expected.reset();  // the mismatch tells it
-    return;
-  }
   const auto named = program_.spec->FindDefinition(step_.action_name);
   const auto body = named ? program_.Body(*named) : program_.next;
-  const program::Program& program = program_;
-  const bool is_own = wrong != nullptr && IsWithin(program.expr(wrong->expr).span, program.expr(body).span);
-  Clause clause = FindClause(program, mismatch.path, is_own ? wrong->expr : body,
-                             wrong != nullptr ? wrong->parts : std::vector<eval::ConjunctValue::Part>());
-  explanation.clause = clause.span;
-  if (wrong != nullptr) explanation.clause_instance = wrong->instance;
-  explanation.clause_parts = std::move(clause.parts);
-  if (wrong != nullptr) explanation.clause_causes = CausesOfClause(clause.span, program.expr(wrong->expr).span, wrong->causes);
+  // Stored titles name the branch with the most true conjuncts, or else the first clause in the text.
+  Explanation former = explanation;
+  const bool is_own = wrong != nullptr && IsWithin(program_.expr(wrong->expr).span, program_.expr(body).span);
+  if (is_own || (wrong != nullptr && is_whole)) {
+    BlameEffect(program_, mismatch.path, {nearest.conjuncts, *wrong}, is_whole, former);
+  } else {
+    former.clause = FindClause(program_, mismatch.path, body, {}).span;
+  }
+  std::optional<program::ClaimPaths> paths;
+  std::optional<eval::ClaimedAction> claim = said.action;
+  if (const resolve::DefinitionId action = refused.action.definition; action.is_valid())
+    claim = ClaimOfInstance(program_, paths.emplace(program::FindClaimPaths(program_, action)), refused.action, step_);
+  if (!is_other) next[slot] = Value::ModelValue("(another value)");
+  auto taken = FindTakenEffect(stepper_, claim ? &*claim : nullptr, body, state, refused.state, next);
+  if (taken && !is_other) taken->effect = {taken->effect.expr};
+  if (!taken && wrong != nullptr) taken = {nearest.conjuncts, *wrong};
+  if (taken) BlameEffect(program_, mismatch.path, *taken, is_whole && is_other && taken->effect.slot, explanation);
+  if (!taken) explanation.clause = former.clause;
+  // Another conjunct of the action itself has that title today, and accepting it must not accept this fault.
+  const auto clause = std::ranges::find(program_.spec->exprs, former.clause, &Expr::span);
+  const bool is_call = clause != program_.spec->exprs.end() && clause->kind == ExprKind::kApply;
+  if (is_own ? wrong->expr == taken->effect.expr : is_call || !former.clause.is_known() || former.clause == explanation.clause)
+    explanation.former = std::make_shared<const Explanation>(std::move(former));
 }
 
 void Explainer::ExplainGuard(const ObservedStep& said, eval::NearestMiss nearest, const Pinned& pinned,
