@@ -1,8 +1,11 @@
 #include <algorithm>
 #include <array>
+#include <chrono>
+#include <future>
 #include <iomanip>
 #include <optional>
 #include <ostream>
+#include <type_traits>
 
 #include "impl/main/exit_codes.h"
 #include "impl/rpc/address.h"
@@ -22,6 +25,9 @@ namespace {
 
 using trace::file::JsonString;
 
+constexpr std::int64_t kSilentWaitMs = 2000;
+constexpr const char* kAwaitedStore = "the cluster's store to answer";
+
 // What the verbs of a client share: the options, the connection and the report of the outcome.
 class ClientVerb {
  public:
@@ -32,6 +38,22 @@ class ClientVerb {
   [[nodiscard]] ClusterClient& client() { return *client_; }
   [[nodiscard]] std::int64_t deadline_ms() const { return deadline_ms_; }
   [[nodiscard]] bool json() const { return json_; }
+
+  // Returns the result of the request. The first time that the verb has run for long, it prints what it waits for.
+  template <typename Request>
+  [[nodiscard]] std::invoke_result_t<Request> Await(const std::string& what, const Request& request) {
+    if (notice_ms_ >= deadline_ms_) return request();
+    auto result = std::async(std::launch::async, request);
+    if (result.wait_for(std::chrono::milliseconds(notice_ms_ - NowMs())) == std::future_status::timeout) {
+      err_ << name_ << ": waiting for " << what << " (--timeout-ms " << timeout_ms_ << ")\n" << std::flush;
+      notice_ms_ = deadline_ms_;
+    }
+    return result.get();
+  }
+
+  [[nodiscard]] RequestResult<std::vector<std::string>> AwaitMembers() {
+    return Await(kAwaitedStore, [this] { return client_->Members(deadline_ms_); });
+  }
 
   // Returns an exit code if the verb cannot go on. The member, if given, must be the cluster's.
   [[nodiscard]] std::optional<int> Start(int argc, const char* const* argv, const std::string* member = nullptr) {
@@ -48,19 +70,21 @@ class ClientVerb {
     const auto tls = tls_options_.Load();
     if (!tls) return BadInput(tls.error());
     deadline_ms_ = NowMs() + timeout_ms_;
+    notice_ms_ = NowMs() + kSilentWaitMs;
     tls_ = *tls;
     if (addresses_.empty()) return BadInput("--node needs an address");
     for (const std::string& text : addresses_) {
       if (const auto address = rpc::ParseAddress(text, tls_.has_value()); !address) return BadInput(address.error());
     }
     client_ = std::make_unique<ClusterClient>(addresses_, tls_);
-    const auto cluster = client_->Open(deadline_ms_);
+    const auto cluster =
+        Await("a node to answer at " + JoinNames(addresses_), [this] { return client_->Open(deadline_ms_); });
     if (!cluster) {
       const bool is_silent = cluster.error().kind == RequestError::kNotSent && !cluster.error().is_certificate_refused;
       return BadInput(cluster.error().message + (is_silent && tls_ ? ", or it does not accept these TLS options" : ""));
     }
     if (member == nullptr) return std::nullopt;
-    const auto members = client_->Members(deadline_ms_);
+    const auto members = AwaitMembers();
     if (members && std::count(members->begin(), members->end(), *member) == 0) {
       return BadInput("the cluster has no member " + *member);
     }
@@ -114,6 +138,7 @@ class ClientVerb {
   TlsOptions tls_options_;
   std::optional<rpc::Tls> tls_;
   std::int64_t deadline_ms_ = 0;
+  std::int64_t notice_ms_ = 0;
   std::unique_ptr<ClusterClient> client_;
 };
 
@@ -159,10 +184,21 @@ int ReportCall(ClientVerb& verb, const machines::ClientCall& call, const service
       {RequestError::kUnknown, reply.text}, id);
 }
 
+bool UsesTools(const std::string& actor) {
+  const actors::ActorType* type = actors::SampleTypes().TypeOf(actor);
+  return type != nullptr && !type->tools().empty();
+}
+
+std::string AwaitedBy(const machines::ClientCall& call) {
+  if (call.is_logged) return "a node to accept the call";
+  return "the reply of " + call.actor + ", which needs " +
+         (UsesTools(call.actor) ? "its owner, the store and the end of its earlier tool calls"
+                                : "its owner and the store");
+}
+
 // The reply of an agent does not show that its tools cannot run.
 void WarnOfMissingTools(const ClientVerb& verb, const std::string& actor, std::ostream& err) {
-  const actors::ActorType* type = actors::SampleTypes().TypeOf(actor);
-  if (type == nullptr || type->tools().empty()) return;
+  if (!UsesTools(actor)) return;
   for (const ReportedCondition& one : verb.ConditionsOf({})) {
     if (one.condition.name == NameOf(Condition::kNoTools)) err << "call: warning: " << TextOf(one) << "\n";
   }
@@ -268,10 +304,10 @@ int RunCall(int argc, const char* const* argv, std::ostream& out, std::ostream& 
   if (const std::string problem = wire::CheckCall(call); !problem.empty()) return verb.BadInput(problem);
   // A new call that is not sent while the store is down has a definite outcome.
   if (is_new && !call.is_logged) {
-    const auto members = verb.client().Members(verb.deadline_ms());
+    const auto members = verb.AwaitMembers();
     if (!members) return ReportCall(verb, call, ReplyOf(members.error()));
   }
-  service::Reply reply = verb.client().Call(call, verb.deadline_ms());
+  service::Reply reply = verb.Await(AwaitedBy(call), [&] { return verb.client().Call(call, verb.deadline_ms()); });
   // An earlier run may have sent a call with the same id.
   if (!is_new && reply.outcome == service::Outcome::kRefused) reply.outcome = service::Outcome::kUnknown;
   if (reply.outcome == service::Outcome::kCommitted) WarnOfMissingTools(verb, call.actor, err);
@@ -284,8 +320,10 @@ int RunStatus(int argc, const char* const* argv, std::ostream& out, std::ostream
   verb.command().Add("actors", actors, "the actors to show (default: those that exist)").Check(wire::CheckActorName);
   if (const auto exit = verb.Start(argc, argv)) return *exit;
   if (const auto exit = verb.CheckTypes(actors)) return *exit;
-  const auto status = actors.empty() ? StatusOfAll(verb.client(), verb.deadline_ms())
-                                     : verb.client().Status(actors, verb.deadline_ms());
+  const auto status = verb.Await(kAwaitedStore, [&] {
+    return actors.empty() ? StatusOfAll(verb.client(), verb.deadline_ms())
+                          : verb.client().Status(actors, verb.deadline_ms());
+  });
   if (!status) return verb.BadInput(WithConditions(status.error().message, verb.ConditionsOf({})));
   (verb.json() ? PrintStatusJson : PrintStatus)(*status, verb.ConditionsOf(status->members), out);
   return cluster::kExitOk;
@@ -302,7 +340,8 @@ int RunMove(int argc, const char* const* argv, std::ostream& out, std::ostream& 
   verb.command().Add("target", target, "the name of the node that shall own it").Required();
   if (const auto exit = verb.Start(argc, argv, &target)) return *exit;
   if (const auto exit = verb.CheckTypes({actor})) return *exit;
-  const auto moved = verb.client().Move(actor, target, verb.deadline_ms());
+  const auto moved = verb.Await(actor + " to move to " + target,
+                                [&] { return verb.client().Move(actor, target, verb.deadline_ms()); });
   if (!moved) return verb.Fail(kExitInconclusive, "unfinished", "the move has not finished", moved.error());
   return verb.Succeed("done", actor + " is active on " + target);
 }
@@ -317,7 +356,8 @@ int RunDrain(int argc, const char* const* argv, std::ostream& out, std::ostream&
   verb.command().Add("member", member, "the node's name").Required();
   verb.command().AddFlag("--undo", is_undone, "let the node join again");
   if (const auto exit = verb.Start(argc, argv, &member)) return *exit;
-  const auto drained = verb.client().Drain(member, is_undone, verb.deadline_ms());
+  const auto drained = verb.Await(member + (is_undone ? " to join" : " to leave"),
+                                  [&] { return verb.client().Drain(member, is_undone, verb.deadline_ms()); });
   if (!drained) return verb.Fail(kExitInconclusive, "unfinished", "the change has not finished", drained.error());
   return verb.Succeed("done", member + (is_undone ? " is active" : " has left"));
 }

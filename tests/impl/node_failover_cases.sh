@@ -8,6 +8,12 @@ lists() {
   [ "$(sed -n '/^actor /,/^$/s/ .*//p' output | tail -n +2 | xargs)" = "$1" ] || fail "status does not list '$1'"
 }
 
+# waited_for PATTERN: the last verb has printed one line about its wait.
+waited_for() {
+  [ "$(grep -c ': waiting for ' output)" = 1 ] || fail "the verb did not report its wait once"
+  grep -qE -- ": waiting for $1" output || fail "the verb did not wait for '$1'"
+}
+
 test_failover() {
   local nodes
   start n1
@@ -31,7 +37,7 @@ test_failover() {
   nodes=(--node "${address[n2]},${address[n1]}" --timeout-ms 120000)
   expect 0 '^2$' call cart get --node "${address[n2]}" --timeout-ms 120000
   kill -STOP "${pid[n1]}"
-  "$programs/kelpie-node" call cart --client shop --sequence 1 "${nodes[@]}" >client.log 2>&1 &
+  "$programs/kelpie-node" call cart --client shop --sequence 1 "${nodes[@]}" >client.log 2>client-errors.log &
   pid[client]=$!
   http_shows GET /metrics '^kelpie_calls_open [1-9]'
   stop n2 KILL || true
@@ -46,6 +52,7 @@ test_failover() {
   stop n1 TERM
   expect 3 "^call: no node answers at ${address[n2]}; no node answers at ${address[n1]}\$" call cart "${nodes[@]:0:2}" \
     --timeout-ms 3000
+  waited_for "a node to answer at ${address[n2]},${address[n1]} "
 }
 
 test_actor_list() {
@@ -63,6 +70,8 @@ test_actor_list() {
   ask 0 '^task=1$' call agent:bob run search=tea
   eventually status_shows '^n1: no_tools: .*--tools' --node "${address[n1]}"
   shows '^call: warning: n1: no_tools: ' agent:bob status
+  expect 2 'may or may not' call agent:bob run search=milk --node "${address[n1]}" --timeout-ms 3000
+  waited_for 'the reply of agent:bob, .*tool calls'
   # The missing tools do not explain why the store is down.
   ask 0 '' drain n2 --undo
   ask 0 'active on n2' move agent:eve n2
@@ -70,6 +79,7 @@ test_actor_list() {
   await n2 '"no_tools"'
   stop n1 KILL || true
   expect 3 'the store is not available' status --node "${address[n2]}" --timeout-ms 3000
+  waited_for "the cluster's store"
   if grep -q no_tools output; then fail "status blames the missing tools"; fi
 
   start named --actors z,b

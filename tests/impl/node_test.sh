@@ -236,7 +236,7 @@ test_refusals() {
   start n1
   call_above a1 0
   prlimit --pid "${pid[n1]}" --fsize=2048
-  while kelpie call a1 --node "${address[n1]}" >last 2>&1; do count=$(<last); done
+  while kelpie call a1 --node "${address[n1]}" >last 2>output; do count=$(<last); done
   await n1 '"failed".*the store has failed'
   stop n1 KILL 2>/dev/null || true
   start n1
