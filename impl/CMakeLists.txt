@@ -153,7 +153,7 @@ if(KELPIE_NODE)
             termination.cpp
             torture_verb.cpp etcd_cluster.cpp tool_ledger.cpp namespaces.cpp backlog.cpp file_steps.cpp
             call_book.cpp caller.cpp last_calls.cpp lost_files.cpp start_probes.cpp outside_trace.cpp call_patterns.cpp
-    DEPENDS impl/disk impl/server impl/service impl/rpc impl/main impl/sim trace/options trace/file trace/value)
+    DEPENDS impl/disk impl/server impl/service impl/rpc impl/main impl/sim impl/wal trace/options trace/file trace/value)
   add_executable(kelpie-node torture/kelpie_node_main.cpp)
   target_link_libraries(kelpie-node PRIVATE kelpie_impl_torture kelpie_warnings)
 endif()

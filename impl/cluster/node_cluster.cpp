@@ -19,6 +19,7 @@ constexpr const char* kSimulatedClock = "simulator";
 constexpr std::int64_t kStandstillTtlsMax = 30;
 constexpr int kLastReadsMax = 40;
 constexpr std::int64_t kLastTaskPerThousand = 200;
+constexpr std::int64_t kAimedRunsPerThousand = 500;
 constexpr std::int64_t kCleanupTtls = 6;  // by then the decided calls have left the logs
 
 // A simulated process records each step at once, so it releases the outputs after each input.
@@ -186,6 +187,12 @@ void NodeCluster::StartHost(sim::Host& host) {
   StartProcess(host);
   NodeDisk& disk = *machines_.at(host.node()).disk;
   disk.FillAgainAndAgain();
+  if (options_.extra_faults.store_errors && stage_.faults.sync_failure_per_thousand > 0 &&
+      stage_.random.Split("log failures").Chance(kAimedRunsPerThousand)) {
+    disk.AimFaults([this, &host](const machines::Operation& operation) {
+      clients_.LogFailed(host.node(), machines::LoggedCallOf(operation));
+    });
+  }
   sim::ProcessHooks hooks;
   hooks.crashed = [&disk] { disk.Crash(); };
   hooks.restart = [this, &host] {

@@ -17,6 +17,7 @@ constexpr std::int64_t kCutCommandPerThousand = 700;   // of crashes during a co
 constexpr std::int64_t kChangesOfCommandMax = 6;       // making a segment takes about so many
 constexpr std::int64_t kCleanStopPerThousand = 250;
 constexpr std::int64_t kDamagePerThousand = 800;  // of clean stops
+constexpr std::int64_t kAimedFailurePerThousand = 150;
 
 // A folder for reading, in which one file is missing.
 class FolderWithout final : public env::Folder {
@@ -65,7 +66,7 @@ bool NodeDisk::Strikes(const char* kind, std::int64_t per_thousand) {
 void NodeDisk::Submit(std::uint64_t process, const machines::DiskCommand& command, Deliver deliver) {
   if (process != process_) return;
   pending_ = command;
-  const std::int64_t failures = stage_.faults.sync_failure_per_thousand;
+  const std::int64_t failures = FailuresPerThousand();
   std::int64_t takes_ms = random_.Between(1, command.kind == machines::DiskCommandKind::kAppend ? 3 : 20);
   if (failures > 0 && Strikes("slow", kSlowCommandPerThousand)) takes_ms += random_.Between(1, ttl_ms_);
   stage_.world.Schedule(stage_.world.now_ms() + takes_ms, [=, this, deliver = std::move(deliver)] {
@@ -78,8 +79,23 @@ void NodeDisk::Submit(std::uint64_t process, const machines::DiskCommand& comman
     const bool may_fill = command.kind == machines::DiskCommandKind::kSync && stage_.faults.disk_full_gap_ms > 0;
     const bool fills = may_fill && Strikes("briefly-full", kBrieflyFullPerThousand);
     disk_.SetFull(std::exchange(was_briefly_full_, fills) || fills || is_full_);
-    deliver(Execute(command, Strikes("write", failures / 2)));
+    const machines::WalInput result = Execute(command, Strikes("write", failures / 2));
+    if (in_doubt_) Observe(result);
+    deliver(result);
   });
+}
+
+std::int64_t NodeDisk::FailuresPerThousand() const {
+  return is_recovering_ || !unsynced_.empty() ? kAimedFailurePerThousand : stage_.faults.sync_failure_per_thousand;
+}
+
+void NodeDisk::Observe(const machines::WalInput& result) {
+  const std::vector<machines::LogEntry> group = std::exchange(unsynced_, {});
+  if (const auto* appended = std::get_if<machines::AppendedInput>(&result)) unsynced_ = appended->entries;
+  if (const auto* synced = std::get_if<machines::SyncedInput>(&result)) {
+    is_recovering_ = !synced->ok;
+    if (!synced->ok && !group.empty()) in_doubt_(group[random_.Below(group.size())].operation);
+  }
 }
 
 machines::WalInput NodeDisk::Execute(const machines::DiskCommand& command, bool is_cut_short) {

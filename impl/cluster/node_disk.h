@@ -15,6 +15,8 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
+#include <vector>
 
 #include "impl/cluster/stage.h"
 #include "impl/node/log_worker.h"
@@ -25,6 +27,7 @@ namespace kelpie::cluster {
 class NodeDisk {
  public:
   using Deliver = std::function<void(const machines::WalInput& result)>;
+  using InDoubt = std::function<void(const machines::Operation& operation)>;
 
   // Requires: the stage outlives the disk. Faults last in proportion to `ttl_ms`.
   NodeDisk(Stage& stage, std::string node, const std::string& cluster, std::int64_t ttl_ms);
@@ -34,6 +37,9 @@ class NodeDisk {
   void Submit(std::uint64_t process, const machines::DiskCommand& command, Deliver deliver);
   void Crash();
   void FillAgainAndAgain();
+  // From now on the sync of a group often fails, and a second fault often strikes the recovery. `in_doubt` gets one
+  // operation of each group whose write or sync has failed.
+  void AimFaults(InDoubt in_doubt) { in_doubt_ = std::move(in_doubt); }
   void EndFaults();
 
   [[nodiscard]] bool is_busy() const { return pending_.has_value(); }
@@ -42,6 +48,8 @@ class NodeDisk {
 
  private:
   [[nodiscard]] bool Strikes(const char* kind, std::int64_t per_thousand);
+  [[nodiscard]] std::int64_t FailuresPerThousand() const;
+  void Observe(const machines::WalInput& result);
   void DamageClosedLog();
   [[nodiscard]] bool IsReadable(env::Folder& folder) const;
   [[nodiscard]] machines::WalInput Execute(const machines::DiskCommand& command, bool is_cut_short);
@@ -60,6 +68,9 @@ class NodeDisk {
   bool has_faults_ = true;
   bool is_full_ = false;
   bool was_briefly_full_ = false;  // during the last command
+  InDoubt in_doubt_;               // empty: faults are not aimed
+  std::vector<machines::LogEntry> unsynced_;
+  bool is_recovering_ = false;  // from a failed sync
   std::string failure_;
 };
 

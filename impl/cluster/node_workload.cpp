@@ -217,6 +217,30 @@ void NodeClients::Restarted(const std::string& node) {
   }
 }
 
+void NodeClients::LogFailed(const std::string& node, machines::ClientCall call) {
+  constexpr std::int64_t kClosedMs = machines::WalOptions{}.reopen_ms;
+  constexpr int kDisplacementsMax = 8;
+  call.is_logged = true;
+  if (random_.Chance(500))
+    world_.Schedule(world_.now_ms() + random_.Between(1, kClosedMs), [=, this] { SendTo(node, call, 1); });
+  world_.Schedule(world_.now_ms() + 4 * kClosedMs, [=, this] { DisplaceAndRepeat(node, call, kDisplacementsMax); });
+}
+
+// A conflict makes the log drop the call once it is decided. The node then turns the repeat down, although the first
+// request has had an effect.
+void NodeClients::DisplaceAndRepeat(const std::string& node, const machines::ClientCall& call, int tries) {
+  if (is_finished_ || tries == 0) return;
+  const machines::ClientCall rival{call.actor, call.client, call.sequence, "deposit ?rival", true};
+  caller_.Request(node, rival, [=, this](const service::Reply& reply) {
+    if (reply.outcome == service::Outcome::kConflict) {
+      world_.Schedule(world_.now_ms() + options_.ttl_ms / 30, [=, this] { DisplaceAndRepeat(node, call, tries - 1); });
+    } else if (reply.outcome != service::Outcome::kUnknown) {
+      world_.Schedule(world_.now_ms(), [=, this] { SendTo(node, call, 1); });
+      RepeatAfterRead(call);
+    }
+  });
+}
+
 void NodeClients::SendTo(const std::string& node, const machines::ClientCall& call, int attempts) {
   if (is_finished_) return;
   const auto is_same = [call](const machines::ClientCall& other) {

@@ -50,6 +50,9 @@ class NodeClients {
   // The client of the last call that the node accepted repeats it there, while the node recovers its log. Others
   // have waited to read there.
   void Restarted(const std::string& node);
+  // The node's log has failed with this call in it, and the client still waits. It repeats the call before the log is
+  // opened again, and after another message has taken the call's id there.
+  void LogFailed(const std::string& node, machines::ClientCall call);
   // No further calls, repetitions or moves.
   void Finish() { is_finished_ = true; }
   // After Finish: reads the actor at any node, up to so many times until it answers.
@@ -68,6 +71,7 @@ class NodeClients {
   [[nodiscard]] std::vector<std::string> ServingNodes() const;
   void RaceForNewActor(const std::string& actor, int tries);
   void RepeatAfterRead(const machines::ClientCall& refused);
+  void DisplaceAndRepeat(const std::string& node, const machines::ClientCall& call, int tries);
   void OvertakeOwnCall(const std::string& client);
   // New clients call one actor at one node, at about the same time.
   void CallInBurst();

@@ -2,7 +2,8 @@
 //
 //   const std::vector<FileStep> steps = FileStepsOf(disk.Entries());
 //
-// The files of RocksDB are left out, and so are writes to files that an earlier process created.
+// Of the store's files, only RocksDB's logs and their marks count. Writes to files that an earlier process created are
+// left out.
 #pragma once
 
 #include <string>

@@ -54,6 +54,8 @@ class OutsideEmitter final : private node::TrueTime {
   void AddStarts(const std::vector<ProbedStart>& starts) {
     for (const ProbedStart& start : starts) {
       Step("StartNode", {{"defect", Value::String(start.defect)}, {"serves", Value::Bool(start.serves)}});
+      if (start.takes_foreign_call)
+        Step("FailOverToOtherCluster", {{"isCallTaken", Value::Bool(*start.takes_foreign_call)}});
       for (const FileStep& step : start.file_steps) {
         std::vector<Value> names;
         names.reserve(step.path.size());

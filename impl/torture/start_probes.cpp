@@ -3,18 +3,24 @@
 #include <algorithm>
 #include <filesystem>
 #include <functional>
+#include <future>
 #include <memory>
 #include <utility>
 
 #include "impl/main/exit_codes.h"
 #include "impl/server/cluster_client.h"
 #include "impl/torture/lost_files.h"
+#include "impl/wal/segment_names.h"
 
 namespace kelpie::torture {
 namespace {
 
 constexpr const char* kProbeClient = "prober";
 constexpr std::uint64_t kProbeCalls = 3;
+// These calls fill more than two segments of the log.
+constexpr std::uint64_t kLargeProbeCalls = 10;
+constexpr std::size_t kLargeProbeBytes = 16'000;
+constexpr std::int64_t kForeignCallMs = 500;
 
 class StartProber {
  public:
@@ -25,12 +31,12 @@ class StartProber {
 
   bool Run() {
     std::filesystem::create_directories(folder_);
-    WatchFiles(old_, [this](const Process& node) { AcceptCalls(node); });
+    WatchFiles(old_, [this](const Process& node) { AcceptCalls(node, kProbeCalls, "add"); });
     std::filesystem::copy(old_, current_, std::filesystem::copy_options::recursive);
     WatchFiles(current_, [this](const Process& node) { ProbeRunningNodes(node); });
     ProbeRollbacks();
     ProbeDirectory();
-    return ProbeWal();
+    return ProbeSegments() && ProbeWal();
   }
 
  private:
@@ -74,19 +80,44 @@ class StartProber {
 
   // Starts a node, and notes what it does to its files until `use` returns.
   void WatchFiles(const Path& data, const std::function<void(const Process&)>& use) {
-    const disk::FaultyDisk disk(cluster_.options().disk_library, data);
+    disk::FaultyDisk disk(cluster_.options().disk_library, data);
     const std::size_t index = starts_.size();
     next_environment_ = disk.Environment();
-    use(StartSound(data));
+    {
+      const Process node = StartSound(data);
+      CommitMixedBatches(node, disk);
+      use(node);
+    }
     starts_[index].file_steps = FileStepsOf(disk.Entries());
   }
 
-  void AcceptCalls(const Process& node) {
+  // Transactions that commit and that conflict queue up behind a held sync, so that they share a batch.
+  void CommitMixedBatches(const Process& node, disk::FaultyDisk& disk) {
+    const store::Key key = machines::LeaseKey(kProbeClient);
+    const store::Transaction commit{.writes = {{key, std::nullopt}}};
+    const store::Transaction conflict{.compares = {{key, 0}}, .writes = commit.writes};
+    const std::string address = node.Address();
+    const std::int64_t timeout_ms = cluster_.options().ttl_ms;
+    server::Client client;
+    for (const auto& batch : {std::vector{commit, conflict}, std::vector{conflict, commit}}) {
+      cluster_.Await("the store of " + node.log_path + " to answer",
+                     [&] { return client.Read(address, {key}, timeout_ms).has_value(); });
+      disk.Inject(disk::Fault::kHeldSyncs, "store");
+      client.Post(address, commit);
+      cluster_.Await("the store of " + node.log_path + " to sync", [&] { return disk.hit_count() > 0; });
+      for (const store::Transaction& transaction : batch) client.Post(address, transaction);
+      (void)client.Ask<wire::Description>(address, wire::DescribeRequest{}, timeout_ms);  // the batch has arrived
+      disk.Inject(disk::Fault::kNone);
+      (void)client.Ask<store::TransactionReply>(address, batch.back(), timeout_ms);
+    }
+  }
+
+  void AcceptCalls(const Process& node, std::uint64_t count, const std::string& message) {
     server::ClusterClient client(node.Address());
-    for (std::uint64_t sequence = 1; sequence <= kProbeCalls; ++sequence) {
+    for (std::uint64_t sequence = 1; sequence <= count; ++sequence) {
       cluster_.Await("the node of " + node.log_path + " to accept a call", [&] {
         const std::int64_t deadline_ms = server::NowMs() + cluster_.options().ttl_ms;
-        return client.Call({"a1", kProbeClient, sequence, "add", true}, deadline_ms).outcome ==
+        return client.Call({"a1", kProbeClient, sequence, message, true}, deadline_ms).outcome ==
                service::Outcome::kAccepted;
       });
     }
@@ -110,12 +141,32 @@ class StartProber {
       const Process second = StartSound(second_, &store);
       Probe("another process uses the directory", second_, &store);
     }
-    store.child->Terminate();
+    disk::FaultyDisk disk(cluster_.options().disk_library, foreign_);
+    next_environment_ = disk.Environment();
+    const std::size_t index = starts_.size();
     const Process foreign = StartSound(foreign_);
+    std::future<bool> is_taken = FailOver(store, foreign);
     Replace(copy_, second_);
     std::filesystem::remove(copy_ / "store-seen");
     Probe("the node joins another cluster", copy_, &foreign);
-    cluster_.Await("the node of " + store.log_path + " to stop", [&] { return store.child->Poll().has_value(); });
+    disk.Inject(disk::Fault::kHeldSyncs, "store");  // so the calls stay in the log
+    AcceptCalls(foreign, kLargeProbeCalls, std::string(kLargeProbeBytes, 'x'));
+    starts_[index].takes_foreign_call = is_taken.get();
+  }
+
+  // Stops the node of a client that also has the other's address. Returns whether that client's next call is accepted.
+  std::future<bool> FailOver(const Process& node, const Process& other) {
+    std::shared_ptr<server::ClusterClient> client;
+    cluster_.Await("the node of " + node.log_path + " to answer first", [&] {
+      client = std::make_shared<server::ClusterClient>(std::vector{node.Address(), other.Address()}, std::nullopt);
+      return client->Open(server::NowMs() + cluster_.options().ttl_ms) && client->address() == node.Address();
+    });
+    node.child->Terminate();
+    cluster_.Await("the node of " + node.log_path + " to stop", [&] { return node.child->Poll().has_value(); });
+    return std::async(std::launch::async, [client] {
+      return client->Call({"a2", kProbeClient, 1, "add", true}, server::NowMs() + kForeignCallMs).outcome ==
+             service::Outcome::kAccepted;
+    });
   }
 
   void ProbeRollbacks() {
@@ -145,6 +196,24 @@ class StartProber {
                 [&] { Replace(copy_ / part, foreign_ / part); });
   }
 
+  bool ProbeSegments() {
+    std::vector<std::string> names;
+    for (const auto& entry : std::filesystem::directory_iterator(foreign_ / "wal")) {
+      const std::string name = entry.path().filename();
+      if (wal::ParseSegmentName(name)) names.push_back(name);
+    }
+    if (names.size() < 3) return false;
+    std::ranges::sort(names);
+    const auto probe_without = [this](const std::string& place, const std::string& name) {
+      ProbeCopy("the log's " + place + " segment is missing", foreign_,
+                [&] { std::filesystem::remove(copy_ / "wal" / name); });
+    };
+    probe_without("first", names.front());
+    probe_without("middle", names[1]);
+    probe_without("last", names.back());
+    return true;
+  }
+
   // On a slow machine the calls may have left the log already.
   bool ProbeWal() {
     std::vector<Path> files(std::filesystem::directory_iterator(old_ / "wal"), std::filesystem::directory_iterator());
@@ -161,7 +230,6 @@ class StartProber {
       Overwrite(segment, damaged);
     };
     ProbeCopy("the log's mark is missing", old_, [&] { std::filesystem::remove(mark); });
-    ProbeCopy("the log's segment is missing", old_, [&] { std::filesystem::remove(segment); });
     ProbeCopy("the log's first record is damaged", old_, [&] { flip_bit(bytes.find(kProbeClient)); });
     ProbeCopy("the log's last record is damaged", old_, [&] { flip_bit(bytes.rfind(kProbeClient)); });
     return true;
@@ -173,7 +241,7 @@ class StartProber {
   Path old_ = folder_ / "old";          // of a node that was killed after it had accepted some calls
   Path current_ = folder_ / "current";  // of that node's next process, which was stopped by SIGTERM
   Path second_ = folder_ / "second";    // of a node that joined that process
-  Path foreign_ = folder_ / "foreign";  // of another cluster
+  Path foreign_ = folder_ / "foreign";  // of another cluster, with undecided calls in several segments
   Path copy_ = folder_ / "copy";
   std::vector<std::string> next_environment_;  // for the next process only
   int process_count_ = 0;

@@ -7,6 +7,7 @@
 // A restored store may serve until a node notices it, which would break the promises to the run's clients.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -18,7 +19,8 @@ namespace kelpie::torture {
 struct ProbedStart {
   std::string defect;  // "none": the data is sound
   bool serves = false;
-  std::vector<FileStep> file_steps = {};  // empty: the process was not watched
+  std::vector<FileStep> file_steps = {};        // empty: the process was not watched
+  std::optional<bool> takes_foreign_call = {};  // none: no client of another cluster had its address
 };
 
 // Returns whether it could make every defect. It takes its settings from `cluster`, and throws what Await throws.

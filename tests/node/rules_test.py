@@ -53,6 +53,10 @@ OUTSIDE = [
     ("RenameFile", dict(path=["e", "new"]), (dict(path=["d", "other"]), "RenamesAreSynced")),
     ("SyncPath", dict(path=["d"]), (dict(path=["d", "wal"]), "RenamesAreSynced")),
     ("WriteFile", dict(path=["d", "wal", "segment"])),
+    ("WriteCommits", dict(path=["d", "log"])),
+    ("SyncPath", dict(path=["d", "log"]), (dict(path=["d"]), "ContentIsSynced")),
+    ("AcknowledgeCommits", dict(path=["d", "log"])),
+    ("FailOverToOtherCluster", dict(isCallTaken=False), (dict(isCallTaken=True), "~isCallTaken")),
 ]
 
 

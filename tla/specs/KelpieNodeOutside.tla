@@ -74,6 +74,10 @@ StartNode(defect, serves) ==
     /\ unsynced' = {}
     /\ UNCHANGED <<unstarted, printed, absences>>
 
+\* A client has lost its node, and its next address is of another cluster.  That cluster does not know which ids were
+\* executed, and has other actors under the same names.
+FailOverToOtherCluster(isCallTaken) == ~isCallTaken /\ UNCHANGED vars
+
 \* The files of the process that started last.  A path is a sequence of names.  A rename publishes a file, and what the
 \* process does next in that folder, or below it, relies on the new name.  So a power loss must not undo the rename.
 RenamesAreSynced(path) == \A length \in 1..(Len(path) - 1) : SubSeq(path, 1, length) \notin unsynced
@@ -89,6 +93,10 @@ RenameFile(path) ==
     /\ RenamesAreSynced(path)
     /\ SetUnsynced(unsynced \cup {SubSeq(path, 1, Len(path) - 1)})
 
+\* `path' is a log of the store.  Whatever else is in their batch, commits are synced before they are acknowledged.
+WriteCommits(path) == SetUnsynced(unsynced \cup {path})
+AcknowledgeCommits(path) == ContentIsSynced(path) /\ UNCHANGED vars
+
 Next ==
     \/ \E request \in Requests : RequestTool(request) \/ StartProgram(request)
     \/ \E a \in STRING :
@@ -99,7 +107,10 @@ Next ==
                 \/ \E isProgramKilled \in BOOLEAN, hasNodeGoneOn \in BOOLEAN :
                       ActLate(a, call, isProgramKilled, hasNodeGoneOn)
     \/ \E defect \in STRING, serves \in BOOLEAN : StartNode(defect, serves)
-    \/ \E path \in Seq(STRING) : WriteFile(path) \/ RemoveFile(path) \/ SyncPath(path) \/ RenameFile(path)
+    \/ \E isCallTaken \in BOOLEAN : FailOverToOtherCluster(isCallTaken)
+    \/ \E path \in Seq(STRING) :
+          \/ WriteFile(path) \/ RemoveFile(path) \/ SyncPath(path) \/ RenameFile(path)
+          \/ WriteCommits(path) \/ AcknowledgeCommits(path)
 
 Spec == Init /\ [][Next]_vars
 =============================================================================
