@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <future>
+#include <utility>
 #include <vector>
 
 namespace kelpie::torture {
@@ -59,8 +60,31 @@ void Backlog::AcceptConcurrently(const std::string& node, std::uint64_t count) {
   }
 }
 
+std::string Backlog::ReadCount(const std::string& node, const std::string& counter) {
+  std::string count;
+  cluster_.Await(node + " to answer a read", [&] {
+    const service::Reply reply = clients_.front().caller.Call(node, ReadOf(counter));
+    count = reply.text;
+    return reply.outcome == service::Outcome::kCommitted;
+  });
+  return count;
+}
+
 void Backlog::AwaitReplay(const std::string& node) {
-  cluster_.Await(node + " to drain its backlog", [&] { return cluster_.CountLogged(node, "wal_replayed") > 0; });
+  constexpr int kWaitsMax = 10;
+  std::string counts_before;
+  for (int waits = 1;; ++waits) {
+    try {
+      return cluster_.Await(node + " to drain its backlog",
+                            [&] { return cluster_.CountLogged(node, "wal_replayed") > 0; });
+    } catch (const StalledError&) {
+      std::string counts;
+      for (std::size_t index = 0; index < clients_.size(); index += kClientsPerCounter) {
+        if (clients_[index].accepted_count > 0) counts += ReadCount(node, clients_[index].counter) + " ";
+      }
+      if (std::exchange(counts_before, counts) == counts || waits == kWaitsMax) throw;
+    }
+  }
 }
 
 void Backlog::Verify(const std::string& node) {
@@ -78,12 +102,7 @@ void Backlog::VerifyCounter(const std::string& node, const std::string& counter)
     open_count += client.is_open ? 1 : 0;
   }
   if (accepted_count + open_count == 0) return;
-  std::string count;
-  cluster_.Await(node + " to answer a read", [&] {
-    const service::Reply reply = clients_.front().caller.Call(node, ReadOf(counter));
-    count = reply.text;
-    return reply.outcome == service::Outcome::kCommitted;
-  });
+  const std::string count = ReadCount(node, counter);
   for (std::uint64_t executed = 0; executed <= open_count; ++executed) {
     if (count == std::to_string(accepted_count + executed)) return;
   }

@@ -28,7 +28,7 @@ class Backlog {
   // The same from all clients at once, so that their calls share the log's syncs. It rounds `count` up to a multiple of
   // 400.
   void AcceptConcurrently(const std::string& node, std::uint64_t count);
-  // Waits until the node's process has drained its log.
+  // Waits until the node's process has drained its log. It waits again, up to ten times in all, while the counts rise.
   void AwaitReplay(const std::string& node);
   // Does that, and reads the counts.
   void Verify(const std::string& node);
@@ -46,6 +46,7 @@ class Backlog {
   };
 
   static bool Offer(Client& client, const std::string& node);
+  std::string ReadCount(const std::string& node, const std::string& counter);
   void VerifyCounter(const std::string& node, const std::string& counter);
 
   LocalCluster& cluster_;
