@@ -18,9 +18,12 @@ std::optional<TakenEffect> FindTakenEffect(Stepper& stepper, const eval::Claimed
   request.pinned = &other;
   (void)stepper.evaluator().Successors(before, request, [](const eval::Successor&) { return true; });
   std::vector<eval::BranchRanking::Miss> misses = ranking.TakeMisses();
-  if (misses.empty() || misses.front().nearest.conjuncts.empty()) return std::nullopt;
+  if (misses.empty()) return std::nullopt;
   TakenEffect taken{std::move(misses.front().nearest.conjuncts)};
-  taken.effect = *std::ranges::find(taken.conjuncts, eval::ConjunctValue::Truth::kFalse, &eval::ConjunctValue::truth);
+  const auto effect =
+      std::ranges::find(taken.conjuncts, eval::ConjunctValue::Truth::kFalse, &eval::ConjunctValue::truth);
+  if (effect == taken.conjuncts.end()) return std::nullopt;
+  taken.effect = *effect;
   tla::Span inner = program.expr(taken.effect.expr).span;
   for (auto id = ranking.taken_calls().rbegin(); id != ranking.taken_calls().rend(); ++id) {
     const resolve::Expr& call = program.expr(*id);
