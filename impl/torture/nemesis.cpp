@@ -127,14 +127,15 @@ bool Nemesis::KillWithBacklog() {
 
 // With small segments and frequent cleanups, so many calls would take minutes.
 bool Nemesis::AcceptInOutage() {
-  constexpr std::uint64_t kCalls = 8000;
+  // The long backlog takes more time to run and to check than all other faults together.
+  const std::uint64_t call_count = random_.Below(4) == 0 ? 8000 : 1200;
   const std::string victim = DrawFrom(std::span(options_.members).subspan(1));
   cluster_.Kill(victim);
   cluster_.StartWithProductionLimits(victim);
   Move(DrawFrom(options_.actors), victim);
   cluster_.Await(victim + " to serve", [&] { return cluster_.CountLogged(victim, "serving") > 0; });
   cluster_.SetFault(victim, {.holds_requests = true, .holds_replies = true});
-  backlog_.AcceptConcurrently(victim, kCalls);
+  backlog_.AcceptConcurrently(victim, call_count);
   cluster_.Stop(victim);
   const bool was_cut_off = cluster_.SetFault(victim, {}) > 0;
   cluster_.StartWithProductionLimits(victim);
