@@ -26,7 +26,6 @@ namespace {
 using trace::file::JsonString;
 
 constexpr std::int64_t kSilentWaitMs = 2000;
-constexpr const char* kAwaitedStore = "the cluster's store to answer";
 
 // What the verbs of a client share: the options, the connection and the report of the outcome.
 class ClientVerb {
@@ -42,7 +41,7 @@ class ClientVerb {
   // Returns the result of the request. The first time that the verb has run for long, it prints what it waits for.
   template <typename Request>
   [[nodiscard]] std::invoke_result_t<Request> Await(const std::string& what, const Request& request) {
-    if (notice_ms_ >= deadline_ms_) return request();
+    if (json_ || notice_ms_ >= deadline_ms_) return request();
     auto result = std::async(std::launch::async, request);
     if (result.wait_for(std::chrono::milliseconds(notice_ms_ - NowMs())) == std::future_status::timeout) {
       err_ << name_ << ": waiting for " << what << " (--timeout-ms " << timeout_ms_ << ")\n" << std::flush;
@@ -51,8 +50,12 @@ class ClientVerb {
     return result.get();
   }
 
+  [[nodiscard]] std::string AwaitedStore() const {
+    return "the cluster's store; the node at " + client_->address() + " is up";
+  }
+
   [[nodiscard]] RequestResult<std::vector<std::string>> AwaitMembers() {
-    return Await(kAwaitedStore, [this] { return client_->Members(deadline_ms_); });
+    return Await(AwaitedStore(), [this] { return client_->Members(deadline_ms_); });
   }
 
   // Returns an exit code if the verb cannot go on. The member, if given, must be the cluster's.
@@ -320,7 +323,7 @@ int RunStatus(int argc, const char* const* argv, std::ostream& out, std::ostream
   verb.command().Add("actors", actors, "the actors to show (default: those that exist)").Check(wire::CheckActorName);
   if (const auto exit = verb.Start(argc, argv)) return *exit;
   if (const auto exit = verb.CheckTypes(actors)) return *exit;
-  const auto status = verb.Await(kAwaitedStore, [&] {
+  const auto status = verb.Await(verb.AwaitedStore(), [&] {
     return actors.empty() ? StatusOfAll(verb.client(), verb.deadline_ms())
                           : verb.client().Status(actors, verb.deadline_ms());
   });

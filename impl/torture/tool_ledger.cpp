@@ -24,6 +24,7 @@ namespace {
 // A program cannot record its own death by SIGKILL, so a slow call has a watcher outside its process group. The watcher
 // records the program's start in clock ticks and its death in seconds, both since the boot.
 // The first run of every eighth call leaves its effect to a child, which acts only after the time is up.
+// That child ignores SIGTERM. Every third call prints its answer in two pieces.
 // Each way to fail comes once early in a run, and is not left to chance: the program prints an answer, and then hangs,
 // dies of a signal or exits with a wrong code.
 constexpr const char* kToolScript = R"sh(
@@ -31,7 +32,7 @@ read -r argument
 name="${0%/*}/effects/$2 $3 $4"
 starts="${0%/*}/starts/$3 $5"
 : >"$starts $4 $1 $2 $argument $$"
-succeed() { : >"${0%/*}/successes/$3 $4 $$"; echo $$; exit 0; }
+succeed() { : >"${0%/*}/successes/$3 $4 $$"; printf $$; [ $(($4 % 3)) != 0 ] || sleep 0.02; echo; exit 0; }
 is_first() { [ ! -e "${0%/*}/delayed/$1" ] && mkdir "${0%/*}/delayed/$1"; }
 if [ "$1" = query ] && [ $(($4 % 8)) = 2 ]; then
   if is_first hung_query; then echo absent; sleep "$slow_seconds" "$slow_seconds"; exit 2; fi
@@ -44,6 +45,7 @@ fi
 count() { counted=$#; }
 if [ "$1" = call ] && [ $(($4 % 8)) = 2 ] && mkdir "${0%/*}/delayed/$3 $4"; then
   (
+    trap '' TERM
     count "$starts "*
     before=$counted
     sleep "$slow_seconds" "$slow_seconds"

@@ -79,7 +79,7 @@ test_actor_list() {
   await n2 '"no_tools"'
   stop n1 KILL || true
   expect 3 'the store is not available' status --node "${address[n2]}" --timeout-ms 3000
-  waited_for "the cluster's store"
+  waited_for "the cluster's store; the node at ${address[n2]} is up"
   if grep -q no_tools output; then fail "status blames the missing tools"; fi
 
   start named --actors z,b
