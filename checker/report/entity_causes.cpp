@@ -94,10 +94,11 @@ bool AddEffectRoute(const refine::Explanation& why, const tla::Span& named, cons
   }
   if (named != why.clause) chain.push_back(named);
   std::string text;
-  for (auto span = chain.rbegin(); span != chain.rend(); ++span) {
-    const std::string occurrence = OccurrenceText(*span, c);
-    if (*span != named || !occurrence.empty())
-      text.append(text.empty() ? "" : " in ").append(FormulaText(*span, c) + occurrence);
+  for (std::size_t i = chain.size(); i-- > 0;) {
+    const tla::Span& span = chain[i];
+    const std::string occurrence = OccurrenceText(span, c);
+    if (span != named || !occurrence.empty())
+      text.append(text.empty() ? "" : " in ").append(FormulaText(span, c) + occurrence);
   }
   parts.insert(text);
   const std::string effect = FormulaText(chain.back(), c);

@@ -25,13 +25,14 @@ std::optional<TakenEffect> FindTakenEffect(Stepper& stepper, const eval::Claimed
   if (effect == taken.conjuncts.end()) return std::nullopt;
   taken.effect = *effect;
   tla::Span inner = program.expr(taken.effect.expr).span;
-  for (auto id = ranking.taken_calls().rbegin(); id != ranking.taken_calls().rend(); ++id) {
-    const resolve::Expr& call = program.expr(*id);
+  for (std::size_t i = ranking.taken_calls().size(); i-- > 0;) {
+    const resolve::ExprId id = ranking.taken_calls()[i];
+    const resolve::Expr& call = program.expr(id);
     // The branch has also entered the operators of its earlier conjuncts.
     if (!call.definition.is_valid() || !IsWithin(inner, program.expr(program.Body(call.definition)).span)) continue;
-    if (*id == program.next || program.Body(call.definition) == body) break;
+    if (id == program.next || program.Body(call.definition) == body) break;
     inner = call.span;
-    taken.calls.insert(taken.calls.begin(), {*id, {}, inner});
+    taken.calls.insert(taken.calls.begin(), {id, {}, inner});
   }
   return taken;
 }
