@@ -74,12 +74,14 @@ std::vector<Nemesis::Fault> Nemesis::Faults(const LocalClusterOptions& options) 
   return faults;
 }
 
-Nemesis::Nemesis(LocalCluster& cluster, CallBook& book, std::vector<ProbedStart>& starts, const sim::Random& random)
+Nemesis::Nemesis(LocalCluster& cluster, CallBook& book, std::vector<ProbedStart>& starts, std::uint64_t seed)
     : cluster_(cluster),
       book_(book),
       starts_(starts),
       options_(cluster.options()),
-      random_(random),
+      random_(sim::Random(seed).Split("faults")),
+      // The long backlog takes more time to run and to check than all other faults together.
+      outage_call_count_(seed % 4 == 1 ? 8000 : 1200),
       client_(cluster.ClientAddress(options_.members.front()), cluster.client_tls()),
       caller_(cluster, book, Caller::kAlternating, options_.ttl_ms / 2),
       backlog_(cluster, book) {
@@ -127,15 +129,13 @@ bool Nemesis::KillWithBacklog() {
 
 // With small segments and frequent cleanups, so many calls would take minutes.
 bool Nemesis::AcceptInOutage() {
-  // The long backlog takes more time to run and to check than all other faults together.
-  const std::uint64_t call_count = random_.Below(4) == 0 ? 8000 : 1200;
   const std::string victim = DrawFrom(std::span(options_.members).subspan(1));
   cluster_.Kill(victim);
   cluster_.StartWithProductionLimits(victim);
   Move(DrawFrom(options_.actors), victim);
   cluster_.Await(victim + " to serve", [&] { return cluster_.CountLogged(victim, "serving") > 0; });
   cluster_.SetFault(victim, {.holds_requests = true, .holds_replies = true});
-  backlog_.AcceptConcurrently(victim, call_count);
+  backlog_.AcceptConcurrently(victim, outage_call_count_);
   cluster_.Stop(victim);
   const bool was_cut_off = cluster_.SetFault(victim, {}) > 0;
   cluster_.StartWithProductionLimits(victim);

@@ -1,6 +1,6 @@
 // The faults of a torture run.
 //
-//   Nemesis nemesis(cluster, book, starts, random);
+//   Nemesis nemesis(cluster, book, starts, seed);
 //   for (const Fault& fault : Nemesis::Faults(options)) has_evidence = (nemesis.*fault.inject)();
 //
 // Each function injects one fault into a healthy cluster, heals it, and returns whether it left evidence: a signal that
@@ -34,7 +34,7 @@ class Nemesis {
   [[nodiscard]] static std::vector<Fault> Faults(const LocalClusterOptions& options);
 
   // Requires: the cluster has two members or more, and it, the book and the starts outlive the nemesis.
-  Nemesis(LocalCluster& cluster, CallBook& book, std::vector<ProbedStart>& starts, const sim::Random& random);
+  Nemesis(LocalCluster& cluster, CallBook& book, std::vector<ProbedStart>& starts, std::uint64_t seed);
 
   // Waits until every node is an active member and there is a primary.
   void AwaitHealth();
@@ -128,7 +128,8 @@ class Nemesis {
   CallBook& book_;
   std::vector<ProbedStart>& starts_;
   const LocalClusterOptions& options_;
-  sim::Random random_;
+  sim::Random random_;  // how often a fault draws from it depends on timing
+  std::uint64_t outage_call_count_;
   server::ClusterClient client_;
   server::ClusterStatus status_;
   std::uint64_t takeover_count_ = 0;

@@ -28,7 +28,7 @@ void InjectFaults(const TortureOptions& options, LocalCluster& cluster, CallBook
   const auto has_time = [&] { return server::NowMs() - begin_ms < options.duration_ms; };
   const auto lacks_evidence = [](const FaultCount& count) { return count.with_evidence == 0; };
   for (const std::string& node : options.cluster.members) cluster.Start(node);
-  Nemesis nemesis(cluster, book, run.starts, sim::Random(options.seed).Split("faults"));
+  Nemesis nemesis(cluster, book, run.starts, options.seed);
   const auto await_recovery = [&](const std::string& after) {
     cluster.Await("every actor to commit a call after " + after,
                   [&workload, healed_ns = server::NowNs()] { return workload.HasServedAllSince(healed_ns); });
