@@ -61,7 +61,7 @@ class Doubts(ModelTest):
     def assert_doubt(self, code, files, *options):
         with self.subTest(files=files):
             self.write(files)
-            self.assertIn(f"[{code.removesuffix(',untaken-action')}]", self.explore(0, *options))
+            self.assertIn(f"[{code.partition(',')[0]}]", self.explore(0, *options))
             self.assertIn(f"--accept-doubt {code}\n", self.explore(2, "--strict", *options))
             self.assertIn("(accepted)", self.explore(0, "--strict", "--accept-doubt", code, *options))
 
@@ -89,10 +89,11 @@ class Doubts(ModelTest):
         live = SAFE + "PROPERTY Hot\n"
         self.assert_doubt("no-fair-behavior,untaken-action", kiln(live + "CONSTRAINT C\n", "C == heat < 3"))
         self.assert_doubt("no-fair-behavior", kiln(live + "ACTION_CONSTRAINT C\n", "C == heat' > heat"))
-        self.assert_doubt("no-fair-behavior", kiln("SPECIFICATION S\nPROPERTY Hot\nCHECK_DEADLOCK FALSE\n",
-                                                   r"S == Spec /\ WF_vars(Cool)", "Fire"))
+        self.assert_doubt("no-fair-behavior,unused-action",
+                          kiln("SPECIFICATION S\nPROPERTY Hot\nCHECK_DEADLOCK FALSE\n",
+                               r"S == Spec /\ WF_vars(Cool)", "Fire"))
         self.assert_clean(kiln(live + "CONSTRAINT C\n", "C == heat < 6",
-                               r"Cool \/ (heat' = heat + 1 /\ UNCHANGED tray)"))
+                               r"Fire \/ Cool \/ (heat' = heat + 1 /\ UNCHANGED tray)"))
 
     def test_a_formula_cannot_fail(self):
         for code, formula in (("initial-property", "heat < 2"), ("constant-formula", "[](1 < 2)"),
@@ -137,6 +138,51 @@ class Doubts(ModelTest):
         self.assert_properties(vacuous + [one.replace("#", "7") for one in shapes],
                                tested + [one.replace("#", "2") for one in shapes],
                                lambda formula: kiln(SAFE + "PROPERTY P\n", more + formula))
+
+    def test_a_condition_is_found_in_each_form(self):
+        shapes = ("<>(heat = @) => Hot", "[]<>(heat = @) => []Hot", "<>[](heat = @ => Safe)",
+                  r"[][heat > 0 => (Safe /\ (heat = @ => Warm))]_vars", r"[][heat # @ \/ Warm]_vars",
+                  r"[][~(heat = @ /\ heat' = 0)]_vars", "heat = 3 ~> [](heat = @ => Safe)")
+        self.assert_properties([one.replace("@", "7") for one in shapes], [one.replace("@", "2") for one in shapes],
+                               lambda formula: kiln(SAFE + "PROPERTY P\n", "P == " + formula))
+        for shape in (r"~\E n \in 1..2 : n > 1 /\ heat = @ /\ heat > n", r"~(heat = @) \/ Safe",
+                      "heat < 3 => (heat = @ % 4 => Safe)",
+                      r"\A n \in 1..2 : Safe /\ (heat = @ => Safe)", r"heat = 0 => ~\E n \in @..heat : n > 0"):
+            self.assert_clean(kiln(SAFE + "INVARIANT P\n", "P == " + shape.replace("@", "2")))
+            self.assert_strict_doubt("vacuous-invariant",
+                                     kiln(SAFE + "INVARIANT P\n", "P == " + shape.replace("@", "7")))
+
+    def assert_strict_doubt(self, code, files):
+        self.write(files)
+        self.assertIn(f"--accept-doubt {code}\n", self.explore(2, "--strict"))
+        self.explore(0)
+
+    def test_a_formula_forbids_a_misspelled_string(self):
+        for shape in ('heat > 0 => ToString(heat) # "%s"', r'~(heat > 0 /\ ToString(heat) = "%s")'):
+            self.assert_clean(kiln(SAFE + "INVARIANT P\n", "P == " + shape % "0"))
+            self.assert_strict_doubt("vacuous-invariant", kiln(SAFE + "INVARIANT P\n", "P == " + shape % "O"))
+
+    def test_an_action_is_left_out_of_next(self):
+        drop = r"Drop(n) == heat' = n /\ UNCHANGED tray "
+        for more in ("", "Fair == WF_vars(Drop(0))", r"Faults == Drop(0) \/ Drop(1)"):
+            self.assert_strict_doubt("unused-action", kiln(more=drop + more))
+        for more in (r"Faulty == Next \/ Drop(0)", r"Other == Init /\ [][Drop(0)]_vars"):
+            self.assert_clean(kiln(more=drop + more))
+        self.assert_clean(kiln(more=r"Set(n) == heat' = n Done == heat = 9 /\ UNCHANGED vars"))
+
+    def test_an_action_property_lacks_a_prime_or_a_variable(self):
+        def files(formula):
+            return kiln(SAFE + "PROPERTY P\n", "P == " + formula)
+
+        for formula in ("[][heat = 1 => heat > 0]_vars", "[][heat' > 0 => heat >= heat]_heat",
+                        r"\A n \in 1..2 : [][tray.pots[n] = tray.pots[n]]_vars"):
+            self.assert_doubt("missing-prime", files(formula))
+        self.assert_clean(files("[][tray.door.shut]_heat"))
+        self.assert_clean(files("[][heat < 4]_heat"))
+        for action in ("tray' = tray", r"heat' < 9 /\ UNCHANGED tray", r"\A n \in 1..2 : tray.pots[n]' = 0"):
+            self.assert_strict_doubt("narrow-subscript", files(f"[][{action}]_heat"))
+            self.assert_clean(files(f"[][{action}]_vars"))
+        self.assert_clean(files(r"[][Fire \/ Cool]_heat"))
 
     def test_a_counterexample_ends_with_the_false_conjunct(self):
         for kind, formula, conjunct in (("INVARIANT", r"Safe /\ Mild", "heat < 2"),
@@ -229,10 +275,10 @@ class Doubts(ModelTest):
     def test_an_action_contradicts_its_unchanged(self):
         self.assert_doubt("changed-and-unchanged,untaken-action",
                           kiln(step=r"Fire \/ Cool \/ (Warm /\ UNCHANGED vars)"))
-        for action in (r"heat' = 7 /\ UNCHANGED <<tray, heat>>",
+        for action in (r"heat' = 7 /\ UNCHANGED <<tray, heat>>", r"UNCHANGED vars /\ IF TRUE THEN heat' = 7 ELSE TRUE",
                        r"\E n \in 1..2 : heat' = n /\ UNCHANGED vars", r"heat' = tray.pots[1] /\ UNCHANGED vars"):
             self.assert_doubt("changed-and-unchanged", kiln(step=rf"Fire \/ Cool \/ ({action})"))
-        self.assert_clean(kiln(step=r"UNCHANGED tray /\ IF heat < 3 THEN Warm ELSE UNCHANGED heat"))
+        self.assert_clean(kiln(step=r"Fire \/ Cool \/ (UNCHANGED tray /\ IF heat < 3 THEN Warm ELSE UNCHANGED heat)"))
 
     def test_except_outside_the_domain_is_found_by_every_search(self):
         for update in FAULTY_UPDATES:

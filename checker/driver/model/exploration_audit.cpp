@@ -4,13 +4,13 @@
 
 #include "checker/base/assert.h"
 #include "checker/driver/model/formula_doubts.h"
-#include "checker/driver/model/vacuous_properties.h"
+#include "checker/driver/model/omitted_steps.h"
+#include "checker/driver/model/vacuous_formulas.h"
 #include "checker/eval/running.h"
 #include "checker/explore/action_of_step.h"
 #include "checker/explore/store/state_store.h"
 #include "checker/explore/tlc/log_cursor.h"
 #include "checker/liveness/tableau.h"
-#include "checker/refine/coverage/antecedents.h"
 #include "checker/report/text.h"
 #include "tla/resolve/expr_parts.h"
 #include "trace/value/doubt_kind.h"
@@ -37,24 +37,6 @@ bool MayBeEnabled(eval::Evaluator& evaluator, resolve::DefinitionId action, cons
   return has_step;
 }
 
-// The conjuncts of the invariants whose condition no stored state satisfies.
-std::vector<program::Invariant> FindVacuousConjuncts(const program::Program& program,
-                                                     const explore::StateStore& store) {
-  program::Program split = program;
-  split.invariants.clear();
-  for (const program::PredicatePart& part : program::SplitInvariants(program))
-    split.invariants.emplace_back(program.invariants[part.source]).expr = part.expr;
-  refine::Antecedents antecedents(split, {}, true);
-  std::vector<bool> is_met(split.invariants.size());
-  for (std::uint32_t i = 0; i < store.size() && std::count(is_met.begin(), is_met.end(), false) > 0; ++i)
-    antecedents.Note(store.state(i), is_met);
-  std::vector<program::Invariant> vacuous;
-  for (std::size_t i = 0; i < is_met.size(); ++i) {
-    if (!is_met[i]) vacuous.push_back(split.invariants[i]);
-  }
-  return vacuous;
-}
-
 }  // namespace
 
 void ExplorationAudit::EndSearch(const eval::Evaluator& evaluator, const explore::StateStore* store,
@@ -74,8 +56,8 @@ void ExplorationAudit::EndSearch(const eval::Evaluator& evaluator, const explore
   AddDoubtsOfNext(program_, has_log_, *names_.sources, doubts_);
   for (const trace::Doubt& doubt : missing_->Doubts(program_, *names_.sources, false)) doubts_.push_back(doubt);
   if (store != nullptr && result.is_complete && result.outcome == explore::Outcome::kOk && result.undecided.empty() &&
-      !program::HasEffects(program_))
-    AddVacuousProperties(evaluator, *store, *names_.sources, doubts_);
+      !program_.liveness.empty() && !program::HasEffects(program_))
+    AddVacuousFormulas(program_, AuditedFormulas::kLiveness, *store, *names_.sources, doubts_);
 }
 
 void ExplorationAudit::AddUnexercised(const explore::StateStore& store, const explore::ExploreResult& result) {
@@ -86,6 +68,8 @@ void ExplorationAudit::AddUnexercised(const explore::StateStore& store, const ex
     if (action.generated_count == 0 && named != nullptr && named->is_leaf)
       doubts_.emplace_back(DoubtKind::kUntakenAction, "no state enables the action " + action.name);
   }
+  AddUnusedActions(program_, *names_.sources, doubts_);
+  AddNarrowSubscripts(program_, *names_.sources, doubts_);
   if (program::HasEffects(program_)) {
     doubts_.emplace_back(DoubtKind::kSkippedAudit,
                          "Kelpie did not look for vacuous formulas, because the specification has effects");
@@ -96,13 +80,7 @@ void ExplorationAudit::AddUnexercised(const explore::StateStore& store, const ex
     if (!action.is_leaf && !MayBeEnabled(evaluator, action.definition, store))
       doubts_.emplace_back(DoubtKind::kUntakenAction, "no state enables the action " + action.name);
   }
-  AddVacuousSafety(evaluator, store, result.undecided.empty(), *names_.sources, doubts_);
-  for (const program::Invariant& conjunct : FindVacuousConjuncts(program_, store)) {
-    AddDoubtAt(
-        DoubtKind::kVacuousInvariant, names_.sources->PlaceOf(program_.expr(conjunct.expr).span),
-        "no state within the constraints satisfies the condition of this formula of the invariant " + conjunct.name,
-        doubts_);
-  }
+  AddVacuousFormulas(program_, AuditedFormulas::kSafety, store, *names_.sources, doubts_);
 }
 
 void ExplorationAudit::Finish(eval::Evaluator& evaluator, report::Exploration& explored) {

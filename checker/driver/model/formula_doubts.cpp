@@ -1,6 +1,7 @@
 #include "checker/driver/model/formula_doubts.h"
 
 #include <algorithm>
+#include <array>
 
 #include "checker/driver/constants/misspelt_names.h"
 #include "checker/program/expr_facts.h"
@@ -49,6 +50,35 @@ bool HasStrayPredicate(const program::Program& program, ExprId property) {
          std::ranges::none_of(ReachedExprs(program, {property}), is_square);
 }
 
+// [][held]_data and [][x = none]_x need no prime, because they tell when their subscript may change.
+void AddMissingPrimes(const program::Program& program, ExprId property, program::ExprFacts& facts,
+                      const tla::SourceMap& sources, trace::Doubts& doubts) {
+  for (const ExprId id : ReachedExprs(program, {property})) {
+    const Expr& e = program.expr(id);
+    if (e.kind != ExprKind::kSquareAction || program.expr(e.operands[1]).kind == ExprKind::kBuiltin) continue;
+    const program::Facts& action = facts.Of(e.operands[0]);
+    const std::vector<ExprId> parts = ReachedExprs(program, {e.operands[0]});
+    const auto is_implication = [&](ExprId part) { return IsBuiltin(program.expr(part), resolve::Builtin::kImplies); };
+    if (!action.reads_next && std::ranges::any_of(parts, is_implication) && !action.variables.empty() &&
+        std::ranges::includes(facts.Of(e.operands[1]).variables, action.variables)) {
+      AddDoubtAt(DoubtKind::kMissingPrime, sources.PlaceOf(e.span),
+                 "this action property has no prime, so it never reads the state after a step", doubts);
+      continue;
+    }
+    for (const ExprId part : parts) {
+      using enum resolve::Builtin;
+      const Expr& test = program.expr(part);
+      const auto is_test = [&](resolve::Builtin one) { return IsBuiltin(test, one); };
+      const auto side = [&](std::size_t i) { return sources.TextOf(program.expr(test.operands[i]).span); };
+      if (std::ranges::any_of(std::array{kEqual, kLessEqual, kGreaterEqual, kSubsetEq, kImplies}, is_test) &&
+          test.level == resolve::Level::kState && side(0) == side(1)) {
+        AddDoubtAt(DoubtKind::kMissingPrime, sources.PlaceOf(test.span),
+                   "both sides of this formula of an action property are the same, so it cannot fail", doubts);
+      }
+    }
+  }
+}
+
 }  // namespace
 
 trace::Doubts FindFormulaDoubts(const program::Program& program, const std::vector<tla::Diagnostic>& diagnostics,
@@ -67,6 +97,7 @@ trace::Doubts FindFormulaDoubts(const program::Program& program, const std::vect
       const tla::Place place = sources.PlaceOf(formula.name_span);
       const resolve::Level level = program.expr(program.Body(id)).level;
       if (level != resolve::Level::kState && !facts) facts.emplace(program);
+      if (level == resolve::Level::kTemporal) AddMissingPrimes(program, program.Body(id), *facts, sources, doubts);
       if (level != resolve::Level::kState && facts->IsFixed(program.Body(id))) {
         AddDoubtAt(DoubtKind::kConstantFormula, place, formula.name + " reads no variable, so it checks no state",
                    doubts);
@@ -84,59 +115,6 @@ trace::Doubts FindFormulaDoubts(const program::Program& program, const std::vect
     }
   }
   return doubts;
-}
-
-namespace {
-
-bool DemandsAllParts(const Expr& e) {
-  return e.level == resolve::Level::kAction &&
-         (e.kind == ExprKind::kAnd || e.kind == ExprKind::kApply || e.kind == ExprKind::kExists ||
-          e.kind == ExprKind::kLet || e.kind == ExprKind::kLabel);
-}
-
-// The variables that the action assigns on each of its branches. In a trace specification, an equation such as
-// x' = Log[l].x does not count: beside UNCHANGED it is a comparison.
-std::set<std::uint32_t> AlwaysAssigned(const program::Program& program, const std::vector<ExprId>& conjuncts,
-                                       program::ExprFacts& facts, bool has_log) {
-  std::set<std::uint32_t> slots;
-  for (const ExprId id : conjuncts) {
-    const Expr& e = program.expr(id);
-    if (!resolve::IsBuiltin(e, resolve::Builtin::kEqual) || program.expr(e.operands[0]).kind != ExprKind::kPrime)
-      continue;
-    const Expr& left = program.expr(program.expr(e.operands[0]).operands[0]);
-    const Expr& right = program.expr(e.operands[1]);
-    if (left.kind != ExprKind::kVariable || (right.kind == ExprKind::kVariable && right.variable == left.variable))
-      continue;
-    if (!has_log || facts.IsFixed(e.operands[1]) ||
-        std::ranges::count(facts.Of(e.operands[1]).variables, left.variable.index) > 0)
-      slots.insert(left.variable.index);
-  }
-  return slots;
-}
-
-}  // namespace
-
-void AddDoubtsOfNext(const program::Program& program, bool has_log, const tla::SourceMap& sources,
-                     trace::Doubts& doubts) {
-  program::ExprFacts facts(program);
-  const auto is_action = [](const Expr& e) { return e.level == resolve::Level::kAction; };
-  const auto is_list = [](const Expr& e) { return e.kind == ExprKind::kTuple || e.kind == ExprKind::kApply; };
-  for (const ExprId action : ReachedExprs(program, {program.next}, is_action)) {
-    if (program.expr(action).kind != ExprKind::kAnd) continue;
-    const std::vector<ExprId> conjuncts = ReachedExprs(program, {action}, DemandsAllParts);
-    const std::set<std::uint32_t> assigned = AlwaysAssigned(program, conjuncts, facts, has_log);
-    for (const ExprId id : conjuncts) {
-      if (program.expr(id).kind != ExprKind::kUnchanged) continue;
-      for (const ExprId kept : ReachedExprs(program, program.expr(id).operands, is_list)) {
-        const Expr& e = program.expr(kept);
-        if (e.kind != ExprKind::kVariable || !assigned.contains(e.variable.index)) continue;
-        AddDoubtAt(DoubtKind::kChangedAndUnchanged, sources.PlaceOf(program.expr(id).span),
-                   "an action assigns " + program.SlotName(e.variable.index) +
-                       " and also leaves it UNCHANGED, so it is disabled wherever the value would change",
-                   doubts);
-      }
-    }
-  }
 }
 
 }  // namespace kelpie::driver

@@ -16,11 +16,7 @@ void AddDoubtAt(trace::DoubtKind kind, const tla::Place& place, std::string caus
                                               const std::vector<tla::Diagnostic>& diagnostics,
                                               const tla::SourceMap& sources);
 
-// Steps that an exploration lacks. They cannot hide a violation from `check`, which rejects such a step.
-void AddDoubtsOfNext(const program::Program& program, bool has_log, const tla::SourceMap& sources,
-                     trace::Doubts& doubts);
-
-// The expressions that evaluating `open` may reach, each once. With `enters`, the search goes only into the
+// The expressions that evaluating `open` may reach, sorted by id. With `enters`, the search goes only into the
 // expressions that it accepts, and not into the arguments of operators.
 [[nodiscard]] std::vector<resolve::ExprId> ReachedExprs(const program::Program& program,
                                                         std::vector<resolve::ExprId> open,

@@ -1,0 +1,58 @@
+// Finds the conditions without which a part of an invariant or property cannot fail.
+//
+//   ConditionFinder finder(program, sources);
+//   finder.Find(formula);      // of \A n \in N : P(n) ~> Q(n): \E n \in N : TRUE, and \E n \in N : P(n)
+//
+// The search goes into the definitions that a formula applies, except recursive ones and those of a LET.
+#pragma once
+
+#include <set>
+#include <string>
+#include <vector>
+
+#include "checker/program/expr_editor.h"
+
+namespace kelpie::driver {
+
+struct FormulaCondition {
+  resolve::ExprId expr;  // of the finder's program; true in a state or step that meets the condition
+  tla::Span span;
+  std::string cause;            // why the part was not tested, if nothing meets the condition
+  std::size_t inner_count = 0;  // so many of the following conditions are those of the part that this one guards
+  bool is_initial = true;       // no temporal operator stands above it
+  bool is_alone = false;        // the formula may forbid that it is met together with the conditions around it
+};
+
+class ConditionFinder {
+ public:
+  using Conditions = std::vector<FormulaCondition>;
+
+  ConditionFinder(const program::Program& program, const tla::SourceMap& sources);
+
+  [[nodiscard]] Conditions Find(resolve::ExprId formula) { return Visit(formula, {}); }
+  // `is_spec`: the formula is an abstract specification, which a refinement need not exercise in every part.
+  [[nodiscard]] Conditions FindInSquare(resolve::ExprId action, resolve::ExprId subscript, bool is_spec);
+  [[nodiscard]] std::shared_ptr<const program::Program> program() const { return editor_.program(); }
+
+ private:
+  struct Context {
+    bool is_negated = false;  // the whole formula demands that this part is false
+    bool is_spec = false;
+  };
+
+  Conditions Visit(resolve::ExprId id, Context context);
+  Conditions VisitBuiltin(resolve::ExprId id, Context context);
+  Conditions VisitJunction(const resolve::Expr& e, Context context);
+  Conditions VisitIf(const resolve::Expr& e, Context context);
+  Conditions VisitBinder(resolve::Expr e, Context context);
+  Conditions VisitApplication(resolve::Expr e, Context context);
+  Conditions Require(resolve::ExprId premise, const Conditions& inner = {});
+  resolve::ExprId Not(resolve::ExprId id);
+  [[nodiscard]] bool ForbidsChange(resolve::ExprId action, resolve::ExprId subscript) const;
+
+  program::ExprEditor editor_;
+  const tla::SourceMap& sources_;
+  std::set<std::string> strings_;  // those of Init, Next and the model file
+};
+
+}  // namespace kelpie::driver

@@ -1,0 +1,19 @@
+// The doubts about steps that the text of a model keeps from an exploration, or from a property.
+#pragma once
+
+#include "checker/program/program.h"
+#include "trace/value/doubt.h"
+
+namespace kelpie::driver {
+
+// Steps that an exploration lacks. They cannot hide a violation from `check`, which rejects such a step.
+void AddDoubtsOfNext(const program::Program& program, bool has_log, const tla::SourceMap& sources,
+                     trace::Doubts& doubts);
+
+// Actions that neither Next nor another next-state relation of the modules uses.
+void AddUnusedActions(program::Program program, const tla::SourceMap& sources, trace::Doubts& doubts);
+
+// Each [][A]_v whose v lacks a variable that A primes, unless A consists of the actions of a specification.
+void AddNarrowSubscripts(const program::Program& program, const tla::SourceMap& sources, trace::Doubts& doubts);
+
+}  // namespace kelpie::driver

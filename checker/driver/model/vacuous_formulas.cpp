@@ -1,0 +1,121 @@
+#include "checker/driver/model/vacuous_formulas.h"
+
+#include <algorithm>
+
+#include "checker/driver/model/formula_conditions.h"
+#include "checker/driver/model/formula_doubts.h"
+#include "checker/explore/store/state_store.h"
+#include "checker/program/expr_facts.h"
+#include "checker/refine/backtrack/name_classes.h"
+#include "checker/refine/backtrack/name_uses.h"
+#include "trace/value/doubt_kind.h"
+
+namespace kelpie::driver {
+
+using resolve::ExprId;
+
+namespace {
+
+// Under SYMMETRY the store lacks states, which matters to a formula that can tell the permuted values apart.
+bool MayBreakSymmetry(eval::Evaluator& evaluator, ExprId formula) {
+  const auto symmetry = evaluator.program().model->symmetry;
+  if (!symmetry) return false;
+  refine::NameUses uses;
+  refine::NameUseFinder(evaluator).Add(formula, uses);
+  const auto permutations = evaluator.Evaluate(evaluator.program().Body(*symmetry));
+  if (uses.reads_order || !permutations.ok()) return true;
+  refine::NameClasses classes(permutations.value().items());
+  for (const eval::Value& constant : uses.constants) classes.Preserve(constant);
+  return std::ranges::any_of(permutations.value().items(), [&](const eval::Value& permutation) {
+    std::vector<refine::NameId> from;
+    std::vector<refine::NameId> to;
+    classes.FindNames(permutation.Domain(), from);
+    for (const eval::Value& image : permutation.items()) classes.FindNames(image, to);
+    return !std::ranges::equal(from, to, [&](auto a, auto b) { return classes.ClassOf(a) == classes.ClassOf(b); });
+  });
+}
+
+struct ConditionTest {
+  FormulaCondition condition;
+  trace::DoubtKind kind;
+  std::string formula;  // such as "invariant Safe"
+  bool is_met = false;
+};
+
+std::vector<ConditionTest> ListConditions(const program::Program& program, AuditedFormulas formulas,
+                                          ConditionFinder& finder) {
+  std::vector<ConditionTest> tests;
+  const auto add = [&](bool is_invariant, const std::string& name, const ConditionFinder::Conditions& conditions) {
+    for (const FormulaCondition& one : conditions) {
+      tests.push_back({one, is_invariant ? trace::DoubtKind::kVacuousInvariant : trace::DoubtKind::kVacuousProperty,
+                       (is_invariant ? "invariant " : "property ") + name});
+      if (formulas == AuditedFormulas::kSafety) tests.back().condition.is_initial = false;
+    }
+  };
+  if (formulas == AuditedFormulas::kLiveness) {
+    for (const auto& [name, expr] : program.liveness) add(false, name, finder.Find(expr));
+    return tests;
+  }
+  for (const auto& [name, action, subscript] : program.action_properties)
+    add(false, name, finder.FindInSquare(action, subscript, std::ranges::count(program.initial_properties, name) > 0));
+  for (const program::Invariant& one : program.invariants) add(true, one.name, finder.Find(one.expr));
+  return tests;
+}
+
+// Returns whether all steps could be generated. A condition that has no value in some state counts as met.
+bool TestConditions(eval::Evaluator& evaluator, const explore::StateStore& store, std::vector<ConditionTest>& tests) {
+  program::ExprFacts facts(evaluator.program());
+  std::vector<ConditionTest*> of_states;
+  std::vector<ConditionTest*> of_steps;
+  for (ConditionTest& one : tests) (facts.Of(one.condition.expr).reads_next ? of_steps : of_states).push_back(&one);
+  eval::State state;
+  // Many conditions hold only early or only late, so the states are taken from both ends in turn.
+  for (std::uint32_t i = 0; i < store.size() && of_states.size() + of_steps.size() > 0; ++i) {
+    const std::uint32_t index = i % 2 == 0 ? i / 2 : static_cast<std::uint32_t>(store.size() - 1 - i / 2);
+    store.Load(index, state);
+    const auto is_any_left = [&](std::vector<ConditionTest*>& unmet, const eval::State& next) {
+      std::erase_if(unmet, [&](ConditionTest* one) {
+        if (one->condition.is_initial && store.level(index) > 1) return false;
+        const eval::Result<bool> holds = evaluator.Holds(one->condition.expr, &state, &next);
+        return one->is_met = !holds.ok() || holds.value();
+      });
+      return !unmet.empty();
+    };
+    is_any_left(of_states, state);
+    if (!is_any_left(of_steps, state)) continue;
+    std::vector<eval::State> successors;
+    const auto keep = [&](const eval::Successor& next) {
+      successors.push_back(next.state);
+      return true;
+    };
+    if (evaluator.Successors(state, {}, keep)) return false;
+    for (const eval::State& next : successors) is_any_left(of_steps, next);
+  }
+  return true;
+}
+
+}  // namespace
+
+void AddVacuousFormulas(const program::Program& program, AuditedFormulas formulas, const explore::StateStore& store,
+                        const tla::SourceMap& sources, trace::Doubts& doubts) {
+  ConditionFinder finder(program, sources);
+  std::vector<ConditionTest> tests = ListConditions(program, formulas, finder);
+  if (tests.empty() || store.size() == 0) return;
+  eval::Evaluator evaluator(finder.program(), {}, {});
+  if (!TestConditions(evaluator, store, tests)) {
+    doubts.emplace_back(trace::DoubtKind::kSkippedAudit,
+                        "Kelpie did not look for vacuous formulas, because it could not generate the steps again");
+    return;
+  }
+  for (std::size_t i = 0; i < tests.size(); ++i) {
+    const auto& [condition, kind, formula, is_met] = tests[i];
+    if (is_met || MayBreakSymmetry(evaluator, condition.expr)) continue;
+    AddDoubtAt(kind, sources.PlaceOf(condition.span),
+               "this part of the " + formula + " cannot fail, because " + condition.cause +
+                   (condition.is_initial ? " in an initial state; [] and ~> apply to every state" : ""),
+               doubts);
+    i += condition.inner_count;
+  }
+}
+
+}  // namespace kelpie::driver
