@@ -86,25 +86,24 @@ const eval::Value* Before(const explore::TraceState& entry, const program::Progr
   return nullptr;
 }
 
+std::string StepLabel(const std::optional<eval::ActionInstance>& action, const program::Program& program,
+                      const tla::SourceMap& sources) {
+  if (!action || (!action->definition.is_valid() && !program.model->next)) return "";
+  const std::string place = "   " + PlaceText(sources, action->span);
+  if (!action->definition.is_valid()) return ": " + program.spec->definition(*program.model->next).name + place;
+  std::string arguments;
+  for (const auto& [name, value] : action->arguments)
+    arguments += (arguments.empty() ? "" : ", ") + name + " = " + trace::PrintableLine(eval::ToString(value));
+  return ": " + program.spec->definition(action->definition).name + "(" + arguments + ")" + place;
+}
+
 void WriteTrace(const std::vector<explore::TraceState>& trace, const program::Program& program,
                 const tla::SourceMap& sources, bool only_changes, std::string& out) {
   for (std::size_t i = 0; i < trace.size(); ++i) {
     const auto& entry = trace[i];
     out += "\nstate " + std::to_string(i + 1);
     if (i == 0) out += ": initial";
-    if (entry.action && !entry.action->definition.is_valid() && program.model->next) {
-      out +=
-          ": " + program.spec->definition(*program.model->next).name + "   " + PlaceText(sources, entry.action->span);
-    }
-    if (entry.action && entry.action->definition.is_valid()) {
-      out += ": " + program.spec->definition(entry.action->definition).name + "(";
-      for (std::size_t a = 0; a < entry.action->arguments.size(); ++a) {
-        out += (a > 0 ? ", " : "") + entry.action->arguments[a].first + " = " +
-               trace::PrintableLine(eval::ToString(entry.action->arguments[a].second));
-      }
-      out += ")   " + PlaceText(sources, entry.action->span);
-    }
-    out += "\n";
+    out += StepLabel(entry.action, program, sources) + "\n";
     for (const auto& [name, value] : Shown(entry, program)) {
       const eval::Value* before = i > 0 ? Before(trace[i - 1], program, name) : nullptr;
       const bool is_changed = i > 0 && (before == nullptr || !eval::Same(*before, *value));
@@ -179,7 +178,8 @@ void WriteCounterexample(const explore::ExploreResult& result, const program::Pr
   if (result.loop_to && *result.loop_to + 1 == result.trace.size()) {
     out += "\nand so for ever: the behavior stays in this state, and no fairness condition forbids that\n";
   } else if (result.loop_to) {
-    out += "\nback to state " + std::to_string(*result.loop_to + 1) + "\n";
+    out += "\nback to state " + std::to_string(*result.loop_to + 1) +
+           StepLabel(result.loop_action, program, sources) + "\n";
   }
   if (!result.trace.empty()) out += "\n";
 }

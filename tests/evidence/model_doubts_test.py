@@ -97,7 +97,8 @@ class Doubts(ModelTest):
 
     def test_a_formula_cannot_fail(self):
         for code, formula in (("initial-property", "heat < 2"), ("constant-formula", "[](1 < 2)"),
-                              ("tautology", "WF_vars(Next)"), ("tautology", r"\A n \in 3..1 : <>(heat = n)")):
+                              ("tautology", "WF_vars(Next)"),
+                              ("vacuous-property,tautology", r"\A n \in 3..1 : <>(heat = n)")):
             self.assert_doubt(code, kiln(SAFE + "PROPERTY P\n", "P == " + formula))
         self.assert_doubt("constant-formula", kiln(SAFE + "INVARIANT P\n", "P == 1 < 2"))
         for formula in (r"Init /\ [][Next]_vars", "[]Safe", "WF_vars(Cool)", r"WF_vars(Next) /\ Hot"):
@@ -146,7 +147,7 @@ class Doubts(ModelTest):
         self.assert_properties([one.replace("@", "7") for one in shapes], [one.replace("@", "2") for one in shapes],
                                lambda formula: kiln(SAFE + "PROPERTY P\n", "P == " + formula))
         for shape in (r"~\E n \in 1..2 : n > 1 /\ heat = @ /\ heat > n", r"~(heat = @) \/ Safe",
-                      "heat < 3 => (heat = @ % 4 => Safe)",
+                      "heat < 3 => (heat = @ % 4 => Safe)", r"{n \in 2..3 : heat = @ /\ heat > n} = {}",
                       r"\A n \in 1..2 : Safe /\ (heat = @ => Safe)", r"heat = 0 => ~\E n \in @..heat : n > 0"):
             self.assert_clean(kiln(SAFE + "INVARIANT P\n", "P == " + shape.replace("@", "2")))
             self.assert_strict_doubt("vacuous-invariant",
@@ -158,9 +159,33 @@ class Doubts(ModelTest):
         self.explore(0)
 
     def test_a_formula_forbids_a_misspelled_string(self):
-        for shape in ('heat > 0 => ToString(heat) # "%s"', r'~(heat > 0 /\ ToString(heat) = "%s")'):
+        for shape in ('heat > 0 => ToString(heat) # "%s"', r'~(heat > 0 /\ ToString(heat) = "%s")',
+                      r'heat > 0 => ToString(heat) \notin {"%s"}',
+                      r'Cardinality({n \in 0..3 : ToString(n + heat) = "%s"}) <= 1'):
             self.assert_clean(kiln(SAFE + "INVARIANT P\n", "P == " + shape % "0"))
             self.assert_strict_doubt("vacuous-invariant", kiln(SAFE + "INVARIANT P\n", "P == " + shape % "O"))
+
+    def test_a_premise_has_a_name_or_a_goal_holds_at_once(self):
+        self.assert_properties(["Often(7) => Hot", r"(\E n \in 7..8 : Often(n)) => Hot", "<>(heat = 1 => heat = 9)"],
+                               ["Often(2) => Hot", r"Often(7) \/ Often(2) => Hot", "Often(0)"],
+                               lambda one: kiln(SAFE + "PROPERTY P\n", "Often(k) == []<>(heat = k) P == " + one))
+
+    def test_a_constant_switches_an_action_off(self):
+        for guard, exit_code in (("Faulty", 0), ("~Sound", 0), (r"Sound /\ heat = 7", 2)):
+            self.write(kiln("INIT Init NEXT Steps INVARIANT Safe CONSTANTS Faulty = FALSE Sound = TRUE",
+                            rf"CONSTANTS Faulty, Sound Crack == {guard} /\ Cool Steps == Next \/ Crack"))
+            out = self.explore(exit_code, "--strict")
+        self.assertIn("Kiln.tla:13: no state enables the action Crack", out)
+
+    def test_strict_names_the_formulas_that_the_model_file_omits(self):
+        self.write(kiln(SAFE + "CONSTRAINT C\n", "C == heat < 8 Mild == heat < 2"))
+        self.assertIn("checked: C (a CONSTRAINT only leaves states out), Hot, Mild [", self.explore(0, "--strict"))
+        self.write(kiln(SAFE + "PROPERTY Hot\n"))
+        self.assertNotIn("unlisted-formula", self.explore(0, "--strict"))
+
+    def test_a_cycle_names_its_last_step(self):
+        self.write(kiln(SAFE + "PROPERTY P\n", "P == <>(heat = 9)"))
+        self.assertIn("back to state 1: Cool()", self.explore(1))
 
     def test_an_action_is_left_out_of_next(self):
         drop = r"Drop(n) == heat' = n /\ UNCHANGED tray "
@@ -179,6 +204,7 @@ class Doubts(ModelTest):
             self.assert_doubt("missing-prime", files(formula))
         self.assert_clean(files("[][tray.door.shut]_heat"))
         self.assert_clean(files("[][heat < 4]_heat"))
+        self.assert_clean(files("[][heat' # heat => tray' = tray]_heat"))
         for action in ("tray' = tray", r"heat' < 9 /\ UNCHANGED tray", r"\A n \in 1..2 : tray.pots[n]' = 0"):
             self.assert_strict_doubt("narrow-subscript", files(f"[][{action}]_heat"))
             self.assert_clean(files(f"[][{action}]_vars"))
@@ -322,7 +348,8 @@ class Doubts(ModelTest):
         self.assertEqual((result["result"], result["limit"]["option"]), ("limit", "--strict"))
         self.assertIn("initial-property", ElementTree.parse(self.folder / "r.xml").find(".//error").text)
         self.assertIn("initial-property", (self.folder / "r.html").read_text())
-        self.assertEqual([(one["code"], one["line"]) for one in result["doubts"]], [("initial-property", 11)])
+        self.assertEqual([(one["code"], one["line"]) for one in result["doubts"]],
+                         [("initial-property", 11), ("unlisted-formula", None)])
         self.assertEqual(result["checked"]["properties"], ["Safe"])
 
 

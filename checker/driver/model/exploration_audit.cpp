@@ -37,6 +37,18 @@ bool MayBeEnabled(eval::Evaluator& evaluator, resolve::DefinitionId action, cons
   return has_step;
 }
 
+// Whether a guard of the action is a Boolean constant of the model, or its negation, and is false.
+bool IsSwitchedOff(eval::Evaluator& evaluator, resolve::DefinitionId action) {
+  const program::Program& program = evaluator.program();
+  return std::ranges::any_of(ReachedExprs(program, {program.Body(action)}, HasConjuncts), [&](resolve::ExprId id) {
+    const resolve::Expr& e = program.expr(id);
+    const resolve::Expr& name = IsBuiltin(e, resolve::Builtin::kNot) ? program.expr(e.operands[0]) : e;
+    if (name.kind != resolve::ExprKind::kConstant || !name.operands.empty()) return false;
+    const eval::Result<bool> holds = evaluator.Holds(id, nullptr, nullptr);
+    return holds.ok() && !holds.value();
+  });
+}
+
 }  // namespace
 
 void ExplorationAudit::EndSearch(const eval::Evaluator& evaluator, const explore::StateStore* store,
@@ -63,22 +75,29 @@ void ExplorationAudit::EndSearch(const eval::Evaluator& evaluator, const explore
 void ExplorationAudit::AddUnexercised(const explore::StateStore& store, const explore::ExploreResult& result) {
   // A log need not show all of its specification, and a model with one state has the doubt no-behavior.
   if (!result.is_complete || result.outcome != explore::Outcome::kOk || store.size() < 2 || has_log_) return;
+  eval::Evaluator evaluator(names_.program, {}, {});
+  const auto add_untaken = [&](const program::ActionOperator& action) {
+    if (IsSwitchedOff(evaluator, action.definition)) return;
+    AddDoubtAt(DoubtKind::kUntakenAction,
+               names_.sources->PlaceOf(program_.spec->definition(action.definition).name_span),
+               std::string("no state ") + (program_.constraints.empty() ? "" : "within the constraints ") +
+                   "enables the action " + action.name,
+               doubts_);
+  };
   for (const explore::ActionCount& action : result.actions) {
     const program::ActionOperator* const named = program_.FindAction(action.name);
-    if (action.generated_count == 0 && named != nullptr && named->is_leaf)
-      doubts_.emplace_back(DoubtKind::kUntakenAction, "no state enables the action " + action.name);
+    if (action.generated_count == 0 && named != nullptr && named->is_leaf) add_untaken(*named);
   }
   AddUnusedActions(program_, *names_.sources, doubts_);
+  AddUnlistedFormulas(program_, doubts_);
   AddNarrowSubscripts(program_, *names_.sources, doubts_);
   if (program::HasEffects(program_)) {
     doubts_.emplace_back(DoubtKind::kSkippedAudit,
                          "Kelpie did not look for vacuous formulas, because the specification has effects");
     return;
   }
-  eval::Evaluator evaluator(names_.program, {}, {});
   for (const program::ActionOperator& action : program_.actions) {
-    if (!action.is_leaf && !MayBeEnabled(evaluator, action.definition, store))
-      doubts_.emplace_back(DoubtKind::kUntakenAction, "no state enables the action " + action.name);
+    if (!action.is_leaf && !MayBeEnabled(evaluator, action.definition, store)) add_untaken(action);
   }
   AddVacuousFormulas(program_, AuditedFormulas::kSafety, store, *names_.sources, doubts_);
 }

@@ -42,6 +42,10 @@ ExprId ConditionFinder::Not(ExprId id) { return editor_.Add(Builtin::kNot, {id},
 
 ConditionFinder::Conditions ConditionFinder::Visit(ExprId id, Context context) {
   const Expr e = editor_.expr(id);
+  if (context.is_premise && e.level != Level::kTemporal) return Require(id);
+  if (context.is_premise && !HasConjuncts(e) && e.kind != ExprKind::kAlways && e.kind != ExprKind::kEventually &&
+      e.kind != ExprKind::kExists)
+    return {};
   switch (e.kind) {
     case ExprKind::kAnd:
     case ExprKind::kOr: return VisitJunction(e, context);
@@ -51,8 +55,11 @@ ConditionFinder::Conditions ConditionFinder::Visit(ExprId id, Context context) {
     case ExprKind::kLabel: return Visit(e.operands[0], context);
     case ExprKind::kApply: return VisitApplication(e, context);
     case ExprKind::kBuiltin: return VisitBuiltin(id, context);
-    case ExprKind::kAlways:
-    case ExprKind::kEventually: return AtAnyTime(Visit(e.operands[0], context));
+    case ExprKind::kAlways: return AtAnyTime(Visit(e.operands[0], context));
+    case ExprKind::kEventually:
+      if (context.is_negated || context.is_premise || editor_.expr(e.operands[0]).level > Level::kState)
+        return AtAnyTime(Visit(e.operands[0], context));
+      return {{Not(e.operands[0]), e.span, "its goal is never false"}};
     default: break;
   }
   if (context.is_negated) return {};
@@ -69,11 +76,35 @@ ConditionFinder::Conditions ConditionFinder::VisitBuiltin(ExprId id, Context con
   if (e.builtin == Builtin::kNot) return Alone(Visit(e.operands[0], {!context.is_negated, context.is_spec}));
   if (e.builtin == Builtin::kImplies && !context.is_negated)
     return Require(e.operands[0], Visit(e.operands[1], context));
-  if (e.builtin != (context.is_negated ? Builtin::kEqual : Builtin::kNotEqual)) return {};
+  return e.operands.size() == 2 ? VisitComparison(id, context) : Conditions();
+}
+
+ConditionFinder::Conditions ConditionFinder::VisitComparison(ExprId id, Context context) {
+  const Expr e = editor_.expr(id);
+  Expr left = editor_.expr(e.operands[0]);
   const Expr right = editor_.expr(e.operands[1]);
-  if (right.kind != ExprKind::kString || strings_.contains(right.text)) return {};
-  return Alone({{context.is_negated ? id : Not(id), e.span,
-                 "neither Init nor Next has the string " + std::string(sources_.TextOf(right.span))}});
+  const auto demands = [&](Builtin one, Builtin opposite) {
+    return e.builtin == (context.is_negated ? opposite : one);
+  };
+  if (demands(Builtin::kLessEqual, Builtin::kGreater) && IsBuiltin(left, Builtin::kCardinality) && right.integer > 0) {
+    const ExprId none = editor_.Add(ExprKind::kSetEnumeration, {}, e.span);
+    return {{editor_.Add(Builtin::kNotEqual, {left.operands[0], none}, e.span), e.span, "its set is always empty"}};
+  }
+  const bool is_list = right.kind == ExprKind::kSetEnumeration;
+  if (demands(Builtin::kEqual, Builtin::kNotEqual) && left.kind == ExprKind::kSetFilter && is_list &&
+      right.operands.empty()) {
+    left.kind = ExprKind::kExists;
+    return Alone(VisitBinder(left, {.is_negated = true}));
+  }
+  if (!(is_list ? demands(Builtin::kNotIn, Builtin::kIn) : demands(Builtin::kNotEqual, Builtin::kEqual))) return {};
+  Conditions all;
+  for (const ExprId forbidden : is_list ? right.operands : std::vector{e.operands[1]}) {
+    const Expr word = editor_.expr(forbidden);
+    if (word.kind != ExprKind::kString || strings_.contains(word.text)) continue;
+    all.push_back({editor_.Add(Builtin::kEqual, {e.operands[0], forbidden}, e.span), e.span,
+                   "neither Init nor Next has the string " + std::string(sources_.TextOf(word.span))});
+  }
+  return Alone(all);
 }
 
 // ~(P /\ Q) and ~P \/ Q are implications, whose last part is the conclusion. P \/ Q only lists what is allowed.
@@ -107,9 +138,11 @@ ConditionFinder::Conditions ConditionFinder::VisitIf(const Expr& e, Context cont
 
 ConditionFinder::Conditions ConditionFinder::VisitBinder(Expr e, Context context) {
   Conditions all = Visit(e.operands[0], context);
-  if (e.kind == (context.is_negated ? ExprKind::kExists : ExprKind::kForAll) && e.level != Level::kTemporal) {
+  if (e.kind == (context.is_negated ? ExprKind::kExists : ExprKind::kForAll) && !context.is_premise &&
+      !(context.is_spec && e.level == Level::kTemporal)) {
     const ExprId any = editor_.Add({.kind = ExprKind::kBool, .span = e.span, .integer = 1});
-    all.insert(all.begin(), FormulaCondition{any, e.span, "its set is empty wherever it applies", all.size()});
+    all.insert(all.begin(), FormulaCondition{any, e.span, "its set is empty wherever it applies", all.size(),
+                                             e.level != Level::kTemporal});
   }
   if (e.kind == ExprKind::kForAll) e.kind = ExprKind::kExists;
   e.level = std::min(e.level, Level::kAction);
@@ -128,7 +161,8 @@ ConditionFinder::Conditions ConditionFinder::VisitApplication(Expr e, Context co
   const bool is_step = e.level == Level::kAction && (is_instance || program.FindAction(definition.name) != nullptr);
   const auto is_temporal = [&](ExprId id) { return editor_.expr(id).level == Level::kTemporal; };
   if (definition.is_recursive || is_step || std::ranges::any_of(e.operands, is_temporal)) return {};
-  Conditions all = Visit(definition.body, {context.is_negated, context.is_spec || is_instance});
+  context.is_spec = context.is_spec || is_instance;
+  Conditions all = Visit(definition.body, context);
   definition.level = e.level = std::min(e.level, Level::kAction);
   for (FormulaCondition& one : all) {
     definition.body = one.expr;
@@ -141,9 +175,11 @@ ConditionFinder::Conditions ConditionFinder::VisitApplication(Expr e, Context co
 // A premise under [] and <> must at least hold at some time.
 ConditionFinder::Conditions ConditionFinder::Require(ExprId premise, const Conditions& inner) {
   const Expr e = editor_.expr(premise);
-  if (e.kind == ExprKind::kAlways || e.kind == ExprKind::kEventually)
-    return AtAnyTime(Require(e.operands[0], AtAnyTime(inner)));
-  if (e.level == Level::kTemporal) return inner;
+  if (e.level == Level::kTemporal) {
+    Conditions all = Visit(premise, {.is_premise = true});
+    AppendConditions(inner, all);
+    return all;
+  }
   Conditions all{{premise, e.span, "its condition is never met", inner.size()}};
   for (const FormulaCondition& one : inner) {
     all.push_back(one);

@@ -38,10 +38,12 @@ class ConditionFinder {
   struct Context {
     bool is_negated = false;  // the whole formula demands that this part is false
     bool is_spec = false;
+    bool is_premise = false;  // the whole formula demands nothing unless this part is true
   };
 
   Conditions Visit(resolve::ExprId id, Context context);
   Conditions VisitBuiltin(resolve::ExprId id, Context context);
+  Conditions VisitComparison(resolve::ExprId id, Context context);
   Conditions VisitJunction(const resolve::Expr& e, Context context);
   Conditions VisitIf(const resolve::Expr& e, Context context);
   Conditions VisitBinder(resolve::Expr e, Context context);

@@ -127,7 +127,13 @@ void AddNarrowSubscripts(const program::Program& program, const tla::SourceMap& 
       if (square.kind != ExprKind::kSquareAction) continue;
       const std::vector<std::uint32_t>& watched = facts.Of(square.operands[1]).variables;
       const std::vector<ExprId> parts = ReachedExprs(program, {square.operands[0]});
-      if (watched.empty() || HasActionOfNext(program, parts)) continue;
+      const auto is_about_subscript = [&](ExprId part) {
+        const Expr& e = program.expr(part);
+        return IsBuiltin(e, resolve::Builtin::kImplies) && facts.Of(e.operands[0]).reads_next &&
+               std::ranges::includes(watched, facts.Of(e.operands[0]).variables);
+      };
+      if (watched.empty() || std::ranges::any_of(parts, is_about_subscript) || HasActionOfNext(program, parts))
+        continue;
       for (const ExprId part : parts) {
         if (program.expr(part).kind != ExprKind::kPrime && program.expr(part).kind != ExprKind::kUnchanged) continue;
         const std::vector<std::uint32_t>& primed = facts.Of(part).variables;

@@ -13,7 +13,8 @@ void AddDoubtsOfNext(const program::Program& program, bool has_log, const tla::S
 // Actions that neither Next nor another next-state relation of the modules uses.
 void AddUnusedActions(program::Program program, const tla::SourceMap& sources, trace::Doubts& doubts);
 
-// Each [][A]_v whose v lacks a variable that A primes, unless A consists of the actions of a specification.
+// Each [][A]_v whose v lacks a variable that A primes, unless A consists of the actions of a specification, or has a
+// premise about a change of v.
 void AddNarrowSubscripts(const program::Program& program, const tla::SourceMap& sources, trace::Doubts& doubts);
 
 }  // namespace kelpie::driver
