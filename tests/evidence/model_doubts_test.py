@@ -98,7 +98,7 @@ class Doubts(ModelTest):
     def test_a_formula_cannot_fail(self):
         for code, formula in (("initial-property", "heat < 2"), ("constant-formula", "[](1 < 2)"),
                               ("tautology", "WF_vars(Next)"),
-                              ("vacuous-property,tautology", r"\A n \in 3..1 : <>(heat = n)")):
+                              ("tautology,vacuous-property", r"\A n \in 3..1 : <>(heat = n)")):
             self.assert_doubt(code, kiln(SAFE + "PROPERTY P\n", "P == " + formula))
         self.assert_doubt("constant-formula", kiln(SAFE + "INVARIANT P\n", "P == 1 < 2"))
         for formula in (r"Init /\ [][Next]_vars", "[]Safe", "WF_vars(Cool)", r"WF_vars(Next) /\ Hot"):
