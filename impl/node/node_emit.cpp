@@ -87,7 +87,7 @@ void NodeEmitter::Request(const Tag& tag, const machines::MigrationFact& fact, c
 void NodeEmitter::Fact(const Tag& tag, const machines::CallFact& fact) {
   using Kind = machines::CallFactKind;
   if (rules_) rules_->Fact(tag, fact);
-  if (fact.kind == Kind::kTypeResult) return;
+  if (fact.kind == Kind::kTypeResult || fact.kind == Kind::kAbandonTool) return;
   if (fact.kind <= Kind::kAdopt) return commits_[fact.operation].steps.push_back(fact);
   if (fact.kind == Kind::kAnswer) return logs_.Answered(tag, fact);
   if (fact.verdict == machines::Verdict::kAccepted) return logs_.Accepted(tag, fact);

@@ -67,6 +67,9 @@ void NodeRuleEmitter::Fact(const Tag& tag, const machines::CallFact& fact) {
   } else if (fact.kind == Kind::kExecute || fact.kind == Kind::kResume) {
     const auto of_type = type_results_.extract(tag);
     if (!of_type.empty()) Write(tag, "Compute", ComputeArguments(of_type.mapped(), fact));
+  } else if (fact.kind == Kind::kAbandonTool) {
+    Write(tag, "AbandonTool",
+          {{"a", trace::Value::String(fact.actor)}, {"ageMs", Count(fact.after)}, {"timeoutMs", Count(fact.before)}});
   } else if ((fact.kind == Kind::kCallTool || fact.kind == Kind::kQueryTool) && !fact.call.data.empty()) {
     WriteTimed(tag, "RequestTool",
                {{"a", trace::Value::String(fact.actor)},

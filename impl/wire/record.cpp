@@ -160,7 +160,7 @@ RecordStart StartOf(const proto::RecordStart& start) {
 }
 
 machines::CallFact FactOf(const proto::CallFact& fact) {
-  return {.kind = EnumOf(fact.kind(), machines::CallFactKind::kTypeResult),
+  return {.kind = EnumOf(fact.kind(), machines::CallFactKind::kAbandonTool),
           .actor = fact.actor(),
           .operation = FromProto(fact.operation()),
           .call = DecodeOperation(fact.call()),

@@ -29,6 +29,7 @@ RULES = [
     ("StoreIntent", dict(a="a", call=1, intent=7)),
     ("RequestTool", dict(n="n", at=22, a="a", call=1, token=4, intent=7), (dict(at=30), "IsLive"),
      (dict(token=3), "IsTokenOfActivation"), (dict(intent=8), "IsStoredIntent"), (dict(call=2), "IsStoredIntent")),
+    ("AbandonTool", dict(a="a", ageMs=5, timeoutMs=5), (dict(ageMs=4), "HasTimedOut")),
 ]
 OUTSIDE = [
     ("StartNode", dict(defect="none", serves=True), (dict(defect="old store"), "serves"),

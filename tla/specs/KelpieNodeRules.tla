@@ -96,6 +96,12 @@ RequestTool(n, at, a, call, token, intent) ==
     /\ IsStoredIntent(a, call, intent)
     /\ UNCHANGED vars
 
+\* A request that has neither replied nor failed may still run.  Until its time is up, the activation neither repeats it
+\* nor tells the actor that the outcome is unknown.
+HasTimedOut(ageMs, timeoutMs) == ageMs >= timeoutMs
+
+AbandonTool(a, ageMs, timeoutMs) == HasTimedOut(ageMs, timeoutMs) /\ UNCHANGED vars
+
 -----------------------------------------------------------------------------
 Results == [state : Nat, reply : Nat]
 
@@ -109,6 +115,7 @@ Next ==
                 \/ \E term \in Nat : TakeOffice(n, at, term) \/ SendAsPrimary(n, at, term)
                 \/ \E a \in STRING, call \in Nat, token \in Nat, intent \in Nat : RequestTool(n, at, a, call, token, intent)
     \/ \E a \in STRING, call \in Nat, intent \in Nat : StoreIntent(a, call, intent)
+    \/ \E a \in STRING, ageMs \in Nat, timeoutMs \in Nat : AbandonTool(a, ageMs, timeoutMs)
     \/ \E before \in Nat, returned \in SUBSET Results, result \in Results, isError \in BOOLEAN :
           Compute(before, returned, result, isError)
 

@@ -158,12 +158,14 @@ enum class CallFactKind : std::uint8_t {
   kReply,             // the node that was called tells its client that the call is committed, accepted or a mismatch
   kToolReply,         // a tool's reply with a value reaches the node
   kTypeResult,        // what the actor's type itself made of the step that the next fact reports
+  kAbandonTool,       // the activation stops waiting for a request that has neither replied nor failed
 };
 
 // In the facts about a read, `operation` is its ReadIdOf, and `call` has only the digest of its message.
 // In kCallTool and kQueryTool, `call` has the fencing token as its key and IntentDigestOf the request as its data.
 // In kTypeResult, `is_known` says that the type returned `after` and `reply`, and did not throw. `before` is the state
 // that a rejection leaves, and `outcome` is kFailed if the node's reply is an error.
+// In kAbandonTool, `before` is the request's timeout and `after` is its age, both in milliseconds.
 struct CallFact {
   CallFactKind kind = CallFactKind::kExecute;
   std::string actor;

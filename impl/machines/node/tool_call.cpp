@@ -33,7 +33,13 @@ std::optional<std::string> ToolSlots::NextWaiting() {
 std::optional<actors::ToolResult> ToolCall::Pursue(std::int64_t reading_ms, const NodeOptions& options,
                                                    ToolSlots& slots, Outbox& out) {
   if (result_ || (reading_ms < due_ms_ && !is_absent_)) return result_;
-  is_running_ = false;
+  if (std::exchange(is_running_, false)) {
+    const std::int64_t sent_ms = retry_ms_ - options.tool_timeout_ms;
+    out.actor_facts.push_back({.kind = CallFactKind::kAbandonTool,
+                               .actor = request_.actor,
+                               .before = static_cast<std::uint64_t>(options.tool_timeout_ms),
+                               .after = static_cast<std::uint64_t>(reading_ms - sent_ms)});
+  }
   const bool is_once = kind_ == actors::ToolClass::kOnce;
   if (is_last_ || (is_once && may_have_run_)) return result_ = actors::ToolResult{};
   const ToolRequest next{request_.actor, request_.call, request_.token, request_.attempt + 1};
