@@ -117,6 +117,16 @@ class ClientVerb {
     return exit;
   }
 
+  // An outage has the exit code of bad input, so only the JSON object tells them apart.
+  [[nodiscard]] int FailToRead(const RequestError& error) {
+    const std::string reason = WithConditions(error.message, ConditionsOf({}));
+    if (json_ && error.kind != RequestError::kRejected) {
+      out_ << R"({"format":"kelpie.error/1","verdict":"unavailable","result":"unavailable","exit":3,)"
+           << R"("error":{"code":"unavailable","message":)" << JsonString(name_ + ": " + reason) << "}}\n";
+    }
+    return BadInput(reason);
+  }
+
   [[nodiscard]] std::vector<ReportedCondition> ConditionsOf(const std::vector<MemberStatus>& members) const {
     return QueryConditions(client_->address(), members, client_->cluster().id, tls_);
   }
@@ -327,7 +337,7 @@ int RunStatus(int argc, const char* const* argv, std::ostream& out, std::ostream
     return actors.empty() ? StatusOfAll(verb.client(), verb.deadline_ms())
                           : verb.client().Status(actors, verb.deadline_ms());
   });
-  if (!status) return verb.BadInput(WithConditions(status.error().message, verb.ConditionsOf({})));
+  if (!status) return verb.FailToRead(status.error());
   (verb.json() ? PrintStatusJson : PrintStatus)(*status, verb.ConditionsOf(status->members), out);
   return cluster::kExitOk;
 }

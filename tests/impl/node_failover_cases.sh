@@ -81,6 +81,8 @@ test_actor_list() {
   expect 3 'the store is not available' status --node "${address[n2]}" --timeout-ms 3000
   waited_for "the cluster's store; the node at ${address[n2]} is up"
   if grep -q no_tools output; then fail "status blames the missing tools"; fi
+  expect 3 '"result":"unavailable","exit":3,.*the store is not available' status --node "${address[n2]}" --timeout-ms 3000 --json
+  expect 3 '"result":"bad_input"' status no_type:a --node "${address[n2]}" --json
 
   start named --actors z,b
   expect 0 '^1$' call a1 --node "${address[named]}" --timeout-ms 120000
