@@ -16,6 +16,19 @@ constexpr std::uint64_t kBatchCallsPerClient = 25;
 
 }  // namespace
 
+void WaitWhileProgressing(const std::function<void()>& wait, const std::function<std::string()>& read_progress) {
+  constexpr int kWaitsMax = 10;
+  std::string before;
+  for (int waits = 1;; ++waits) {
+    try {
+      return wait();
+    } catch (const StalledError&) {
+      const std::string progress = read_progress();
+      if (std::exchange(before, progress) == progress || waits == kWaitsMax) throw;
+    }
+  }
+}
+
 Backlog::Backlog(LocalCluster& cluster, CallBook& book) : cluster_(cluster) {
   // A log that opens again drops the calls that wait, so an attempt is short.
   const std::int64_t timeout_ms = cluster.options().ttl_ms / 4;
@@ -71,20 +84,15 @@ std::string Backlog::ReadCount(const std::string& node, const std::string& count
 }
 
 void Backlog::AwaitReplay(const std::string& node) {
-  constexpr int kWaitsMax = 10;
-  std::string counts_before;
-  for (int waits = 1;; ++waits) {
-    try {
-      return cluster_.Await(node + " to drain its backlog",
-                            [&] { return cluster_.CountLogged(node, "wal_replayed") > 0; });
-    } catch (const StalledError&) {
-      std::string counts;
-      for (std::size_t index = 0; index < clients_.size(); index += kClientsPerCounter) {
-        if (clients_[index].accepted_count > 0) counts += ReadCount(node, clients_[index].counter) + " ";
-      }
-      if (std::exchange(counts_before, counts) == counts || waits == kWaitsMax) throw;
+  const auto is_drained = [&] { return cluster_.CountLogged(node, "wal_replayed") > 0; };
+  const auto read_counts = [&] {
+    std::string counts;
+    for (std::size_t index = 0; index < clients_.size(); index += kClientsPerCounter) {
+      if (clients_[index].accepted_count > 0) counts += ReadCount(node, clients_[index].counter) + " ";
     }
-  }
+    return counts;
+  };
+  WaitWhileProgressing([&] { cluster_.Await(node + " to drain its backlog", is_drained); }, read_counts);
 }
 
 void Backlog::Verify(const std::string& node) {

@@ -10,12 +10,16 @@
 
 #include <cstdint>
 #include <deque>
+#include <functional>
 #include <string>
 
 #include "impl/torture/caller.h"
 #include "impl/torture/local_cluster.h"
 
 namespace kelpie::torture {
+
+// Repeats a wait that throws StalledError, up to ten times in all, while the progress changes. It is empty at first.
+void WaitWhileProgressing(const std::function<void()>& wait, const std::function<std::string()>& read_progress);
 
 class Backlog {
  public:
@@ -28,7 +32,7 @@ class Backlog {
   // The same from all clients at once, so that their calls share the log's syncs. It rounds `count` up to a multiple of
   // 400.
   void AcceptConcurrently(const std::string& node, std::uint64_t count);
-  // Waits until the node's process has drained its log. It waits again, up to ten times in all, while the counts rise.
+  // Waits until the node's process has drained its log. It waits again while the counts rise.
   void AwaitReplay(const std::string& node);
   // Does that, and reads the counts.
   void Verify(const std::string& node);

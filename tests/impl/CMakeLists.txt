@@ -80,7 +80,8 @@ kelpie_test(impl_wal_verb_test SOURCES wal_verb_test.cpp DEPENDS impl/main impl/
 # The real node. Its tests start their own servers, on free ports of the loopback interface.
 kelpie_test(impl_wire_test SOURCES wire_test.cpp projector_test.cpp DEPENDS impl/main impl/cluster impl/wire)
 kelpie_law(projector_all_test OF impl_wire_test FILTER ProjectorTest.*BothWays)
-kelpie_test(impl_server_test SOURCES server_test.cpp rollback_guard_test.cpp DEPENDS impl/torture impl/server)
+kelpie_test(impl_server_test SOURCES server_test.cpp rollback_guard_test.cpp backlog_wait_test.cpp
+  DEPENDS impl/torture impl/server)
 kelpie_test(impl_disk_test ALONE SOURCES faulty_disk_test.cpp DEPENDS impl/disk impl/torture LINKS kelpie_places)
 function(kelpie_node_test name)
   add_test(NAME node_${name}_test
