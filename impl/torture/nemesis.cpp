@@ -449,7 +449,9 @@ bool Nemesis::PauseBriefly() {
   return process.Resume() && has_stopped;
 }
 
+// A migration can take the victim's actors first. The cut has then shown no takeover, and is repeated.
 bool Nemesis::CutOwner() {
+  const std::uint64_t takeovers_before = takeover_count_;
   const std::string victim = PrepareVictim();
   Move(kQuietCounter, victim);
   cluster_.SetFault(victim, DrawCut());
@@ -457,7 +459,7 @@ bool Nemesis::CutOwner() {
   WriteQuietCounterElsewhere();
   caller_.Call(victim, ReadOf(kQuietCounter));
   MoveActorsFor(DrawMs(0, 80));
-  return cluster_.SetFault(victim, {}) > 0;
+  return cluster_.SetFault(victim, {}) > 0 && takeover_count_ > takeovers_before;
 }
 
 bool Nemesis::CutBriefly() {

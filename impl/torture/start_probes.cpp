@@ -36,7 +36,7 @@ class StartProber {
     WatchFiles(current_, [this](const Process& node) { ProbeRunningNodes(node); });
     ProbeRollbacks();
     ProbeDirectory();
-    return ProbeSegments() && ProbeWal();
+    return ProbeTables() && ProbeSegments() && ProbeWal();
   }
 
  private:
@@ -47,11 +47,13 @@ class StartProber {
 
     [[nodiscard]] std::string Address() const { return "127.0.0.1:" + std::to_string(PortInLog(log_path)); }
     [[nodiscard]] bool HasLogged(const std::string& event) const { return CountInLog(log_path, event) > 0; }
+    [[nodiscard]] bool HasStarted() const { return HasLogged("started"); }
     [[nodiscard]] bool Serves() const { return HasLogged("serving") && HasLogged("wal_replayed"); }
   };
 
-  // Returns once the process serves or refuses to. With a `store`, it is the second node of that node's cluster.
-  Process Launch(const Path& data, const Process* store = nullptr) {
+  // Returns once the process is ready or refuses to serve. With a `store`, it is the second node of that node's
+  // cluster.
+  Process Launch(const Path& data, const Process* store, bool (Process::*is_ready)() const = &Process::Serves) {
     const LocalClusterOptions& options = cluster_.options();
     std::vector<std::string> command = {options.program, "node", "--data", data, "--listen", "127.0.0.1:0"};
     command.insert(command.end(), {"--ttl-ms", std::to_string(options.ttl_ms)});
@@ -59,8 +61,9 @@ class StartProber {
     const std::string log_path = folder_ / (std::to_string(++process_count_) + ".log");
     Process process{std::make_unique<ChildProcess>(command, log_path, -1, std::exchange(next_environment_, {})),
                     log_path};
-    cluster_.Await("the node of " + log_path + " to serve or to refuse",
-                   [&] { return process.child->Poll() || process.Serves() || process.HasLogged("store_rolled_back"); });
+    cluster_.Await("the node of " + log_path + " to serve or to refuse", [&] {
+      return process.child->Poll() || (process.*is_ready)() || process.HasLogged("store_rolled_back");
+    });
     if (process.child->Poll().value_or(cluster::kExitBadInput) != cluster::kExitBadInput)
       throw CrashedError("a node ended with status " + std::to_string(process.child->Wait()) + "; see " + log_path);
     return process;
@@ -194,6 +197,25 @@ class StartProber {
     for (const std::string part : {"store", "wal"})
       ProbeCopy("the folder " + part + " is of another cluster", current_,
                 [&] { Replace(copy_ / part, foreign_ / part); });
+  }
+
+  // The store's identity has the lowest keys, so it is in the first block of a table. A node that has started serves
+  // the store to others, even if it cannot read its own rows.
+  bool ProbeTables() {
+    Replace(copy_, current_);
+    std::filesystem::remove(copy_ / "store-seen");
+    bool has_table = false;
+    for (const auto& entry : std::filesystem::directory_iterator(current_ / "store")) {
+      if (entry.path().extension() != ".sst") continue;
+      std::string bytes = server::ReadWholeFile(entry.path()).value_or("");
+      if (bytes.empty()) continue;
+      bytes.front() = static_cast<char>(bytes.front() ^ 1);
+      Overwrite(copy_ / "store" / entry.path().filename(), bytes);
+      has_table = true;
+    }
+    if (!has_table) return false;
+    starts_.push_back({"the store's identity is damaged", Launch(copy_, nullptr, &Process::HasStarted).HasStarted()});
+    return true;
   }
 
   bool ProbeSegments() {
