@@ -82,10 +82,10 @@ tl::expected<DataDirectory, std::string> DataDirectory::Open(const std::string& 
   std::filesystem::create_directories(path, error);
   if (error) return tl::make_unexpected("cannot create the data directory " + path + ": " + error.message());
   Descriptor folder(open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-  if (!folder.is_open() || access(path.c_str(), W_OK) != 0) {
+  if (folder.get() < 0 || access(path.c_str(), W_OK) != 0) {
     return tl::make_unexpected(SystemError("cannot write to the data directory " + path));
   }
-  if (flock(folder.number(), LOCK_EX | LOCK_NB) != 0) {
+  if (flock(folder.get(), LOCK_EX | LOCK_NB) != 0) {
     return tl::make_unexpected(errno == EWOULDBLOCK
                                    ? "another process uses the data directory " + path + "; stop it first"
                                    : SystemError("cannot lock the data directory " + path));
@@ -125,13 +125,13 @@ std::string DataDirectory::SaveJoin(const std::string& address) {
 }
 
 std::string DataDirectory::ReplaceFile(const std::string& name, const std::string& text) {
-  const int folder = folder_.number();
+  const int folder = folder_.get();
   const std::string failure = "cannot write " + path_ + "/" + name;
   const std::string next = NextFileOf(name);
   const Descriptor file(openat(folder, next.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0644));
-  if (!file.is_open()) return SystemError(failure);
-  errno = trace::io::WriteAll(file.number(), text);
-  if (errno != 0 || fsync(file.number()) != 0 || renameat(folder, next.c_str(), folder, name.c_str()) != 0 ||
+  if (file.get() < 0) return SystemError(failure);
+  errno = trace::io::WriteAll(file.get(), text);
+  if (errno != 0 || fsync(file.get()) != 0 || renameat(folder, next.c_str(), folder, name.c_str()) != 0 ||
       fsync(folder) != 0) {
     return SystemError(failure);
   }
@@ -141,8 +141,8 @@ std::string DataDirectory::ReplaceFile(const std::string& name, const std::strin
 std::string DataDirectory::Save(const Identity& identity) {
   if (std::string problem = ReplaceFile(kIdentityFile, IdentityText(identity)); !problem.empty()) return problem;
   if (!identity_) {
-    const Descriptor parent(openat(folder_.number(), "..", O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-    if (!parent.is_open() || fsync(parent.number()) != 0) return SystemError("cannot sync the parent of " + path_);
+    const Descriptor parent(openat(folder_.get(), "..", O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+    if (parent.get() < 0 || fsync(parent.get()) != 0) return SystemError("cannot sync the parent of " + path_);
   }
   identity_ = identity;
   return "";

@@ -54,13 +54,12 @@ std::string SystemError(const std::string& what) { return what + ": " + std::gen
 tl::expected<std::string, std::string> ReadWholeFile(const std::string& path) {
   const Descriptor file(open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK));
   struct stat status {};
-  if (!file.is_open() || fstat(file.number(), &status) != 0)
-    return tl::make_unexpected(SystemError("cannot read " + path));
+  if (file.get() < 0 || fstat(file.get(), &status) != 0) return tl::make_unexpected(SystemError("cannot read " + path));
   if (!S_ISREG(status.st_mode)) return tl::make_unexpected(path + " is not a regular file");
   std::string bytes;
   std::array<char, 65536> buffer{};
   for (;;) {
-    const ssize_t count = read(file.number(), buffer.data(), buffer.size());
+    const ssize_t count = read(file.get(), buffer.data(), buffer.size());
     if (count == 0) return bytes;
     if (count > 0) {
       bytes.append(buffer.data(), static_cast<std::size_t>(count));
@@ -68,10 +67,6 @@ tl::expected<std::string, std::string> ReadWholeFile(const std::string& path) {
       return tl::make_unexpected(SystemError("cannot read " + path));
     }
   }
-}
-
-Descriptor::~Descriptor() {
-  if (is_open()) close(number_);
 }
 
 }  // namespace kelpie::server

@@ -4,7 +4,8 @@
 #include <cstdint>
 #include <string>
 #include <tl/expected.hpp>
-#include <utility>
+
+#include "trace/file/descriptor.h"
 
 namespace kelpie::server {
 
@@ -26,22 +27,6 @@ void SleepMs(std::int64_t ms);
 // Of a regular file.
 [[nodiscard]] tl::expected<std::string, std::string> ReadWholeFile(const std::string& path);
 
-// Closes its descriptor.
-class Descriptor {
- public:
-  explicit Descriptor(int number = -1) : number_(number) {}
-  Descriptor(Descriptor&& other) noexcept : number_(std::exchange(other.number_, -1)) {}
-  Descriptor& operator=(Descriptor&& other) noexcept {
-    std::swap(number_, other.number_);
-    return *this;
-  }
-  ~Descriptor();
-
-  [[nodiscard]] bool is_open() const { return number_ >= 0; }
-  [[nodiscard]] int number() const { return number_; }
-
- private:
-  int number_;
-};
+using Descriptor = trace::file::Descriptor;
 
 }  // namespace kelpie::server

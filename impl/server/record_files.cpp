@@ -56,7 +56,7 @@ tl::expected<RecordWriter, std::string> RecordWriter::Create(const std::string& 
   if (error) return tl::make_unexpected("cannot create " + folder + ": " + error.message());
   const std::string path = RecordPath(folder, start.node, process);
   Descriptor file = CreateRecordFile(path);
-  if (!file.is_open()) return tl::make_unexpected(SystemError("cannot create " + path));
+  if (file.get() < 0) return tl::make_unexpected(SystemError("cannot create " + path));
   RecordWriter writer(path, std::move(file));
   writer.Append(clock.ReadNs(), start);
   if (std::string problem = writer.Flush(); !problem.empty()) return tl::make_unexpected(std::move(problem));
@@ -65,12 +65,12 @@ tl::expected<RecordWriter, std::string> RecordWriter::Create(const std::string& 
 
 std::string RecordWriter::Flush() {
   while (!buffer_.empty()) {
-    const ssize_t count = write(file_.number(), buffer_.data(), buffer_.size());
+    const ssize_t count = write(file_.get(), buffer_.data(), buffer_.size());
     if (count >= 0) {
       buffer_.erase(0, static_cast<std::size_t>(count));
-    } else if (errno == EFBIG && lseek(file_.number(), 0, SEEK_CUR) > 0) {
+    } else if (errno == EFBIG && lseek(file_.get(), 0, SEEK_CUR) > 0) {
       file_ = CreateRecordFile(PartPath(path_, ++part_));
-      if (!file_.is_open()) return SystemError("cannot create " + PartPath(path_, part_));
+      if (file_.get() < 0) return SystemError("cannot create " + PartPath(path_, part_));
     } else if (errno != EINTR) {
       return SystemError("cannot write " + path_);
     }

@@ -23,7 +23,7 @@ RollbackGuard::RollbackGuard(Descriptor file, std::string node)
 
 tl::expected<RollbackGuard, std::string> RollbackGuard::Open(const std::string& path, const std::string& node) {
   Descriptor file(open(path.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0644));
-  if (!file.is_open()) return tl::make_unexpected(SystemError("cannot write " + path));
+  if (file.get() < 0) return tl::make_unexpected(SystemError("cannot write " + path));
   const auto bytes = ReadWholeFile(path);
   if (!bytes) return tl::make_unexpected(bytes.error());
   RollbackGuard guard(std::move(file), node);
@@ -81,7 +81,7 @@ void RollbackGuard::NoteRollback(const std::string& evidence) {
   if (!rollback_.empty()) return;
   rollback_ = evidence;
   Save();
-  (void)fsync(file_.number());
+  (void)fsync(file_.get());
 }
 
 // A node on a full disk goes on without the file's help.
@@ -91,7 +91,7 @@ void RollbackGuard::Save() {
        << acknowledged_.session << '\n'
        << rollback_;
   const std::string bytes = text.str();
-  [[maybe_unused]] const ssize_t written = pwrite(file_.number(), bytes.data(), bytes.size(), 0);
+  [[maybe_unused]] const ssize_t written = pwrite(file_.get(), bytes.data(), bytes.size(), 0);
 }
 
 }  // namespace kelpie::server

@@ -25,7 +25,7 @@ struct Pipe {
 
 Pipe OpenPipe(int flags) {
   std::array<int, 2> ends = {-1, -1};
-  if (pipe2(ends.data(), O_CLOEXEC | flags) != 0) return {Descriptor(), Descriptor()};
+  if (pipe2(ends.data(), O_CLOEXEC | flags) != 0) return {Descriptor(-1), Descriptor(-1)};
   return {Descriptor(ends[0]), Descriptor(ends[1])};
 }
 
@@ -62,21 +62,21 @@ tl::expected<CommandResult, std::string> RunCommand(const std::vector<std::strin
   // The pipe takes all input before the program starts, so the program need not read it.
   Pipe in = OpenPipe(O_NONBLOCK);
   Pipe out = OpenPipe(0);
-  if (!in.read.is_open() || !out.read.is_open()) return fail();
-  if (write(in.write.number(), input.data(), input.size()) != static_cast<ssize_t>(input.size())) return fail();
-  in.write = Descriptor();
-  const pid_t process = SpawnCommand(command, in.read.number(), out.write.number());
+  if (in.read.get() < 0 || out.read.get() < 0) return fail();
+  if (write(in.write.get(), input.data(), input.size()) != static_cast<ssize_t>(input.size())) return fail();
+  in.write.Close();
+  const pid_t process = SpawnCommand(command, in.read.get(), out.write.get());
   if (process == 0) return fail();
-  out.write = Descriptor();
+  out.write.Close();
 
   CommandResult result;
   bool is_open = true;
   // Returns whether there was any output.
   const auto read_output = [&](int wait_ms) {
-    pollfd readable{out.read.number(), POLLIN, 0};
+    pollfd readable{out.read.get(), POLLIN, 0};
     if (poll(&readable, 1, wait_ms) <= 0) return false;
     std::array<char, 4096> buffer{};
-    const ssize_t count = read(out.read.number(), buffer.data(), buffer.size());
+    const ssize_t count = read(out.read.get(), buffer.data(), buffer.size());
     is_open = count != 0;
     if (count <= 0) return false;
     result.output.append(buffer.data(),

@@ -39,7 +39,7 @@ std::string FindProgram(const std::string& name, const std::string& package) {
 ChildProcess::ChildProcess(const std::vector<std::string>& command, const std::string& output_path, int net,
                            const std::vector<std::string>& environment) {
   const server::Descriptor output(open(output_path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0644));
-  if (!output.is_open()) throw std::system_error(errno, std::generic_category(), "cannot create " + output_path);
+  if (output.get() < 0) throw std::system_error(errno, std::generic_category(), "cannot create " + output_path);
   std::vector<char*> arguments;
   arguments.reserve(command.size() + 1);
   for (const std::string& word : command) arguments.push_back(const_cast<char*>(word.c_str()));
@@ -61,8 +61,8 @@ ChildProcess::ChildProcess(const std::vector<std::string>& command, const std::s
   // The child gets its own process group: the kernel sends SIGHUP to a group that is orphaned while a member is
   // stopped.
   if (setpgid(0, 0) == 0 && prctl(PR_SET_PDEATHSIG, SIGKILL) == 0 && getppid() == parent &&
-      (net < 0 || setns(net, CLONE_NEWNET) == 0) && dup2(output.number(), STDOUT_FILENO) >= 0 &&
-      dup2(output.number(), STDERR_FILENO) >= 0) {
+      (net < 0 || setns(net, CLONE_NEWNET) == 0) && dup2(output.get(), STDOUT_FILENO) >= 0 &&
+      dup2(output.get(), STDERR_FILENO) >= 0) {
     execve(arguments.front(), arguments.data(), variables.data());
   }
   _exit(kExitCannotExecute);

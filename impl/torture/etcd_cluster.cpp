@@ -81,8 +81,7 @@ void EtcdCluster::StartAll() {
                                      "--cert-file=" + host->certificate_path, "--key-file=" + host->key_path});
     }
     member.log_path = folder_ + "/logs/" + member.name + "." + std::to_string(++member.starts) + ".log";
-    member.process =
-        std::make_unique<ChildProcess>(command, member.log_path, host == nullptr ? -1 : host->net.number());
+    member.process = std::make_unique<ChildProcess>(command, member.log_path, host == nullptr ? -1 : host->net.get());
   }
 }
 

@@ -153,8 +153,7 @@ std::unique_ptr<ChildProcess> LocalCluster::Launch(const std::string& node, bool
   if (!options_.bug.empty()) add("--bug", options_.bug);
   state.log_path = options_.folder + "/logs/" + node + "." + std::to_string(++state.starts) + ".log";
   if (options_.limits_seed) add("--limits-seed", std::to_string(DrawLimitsSeed(node)));
-  return std::make_unique<ChildProcess>(command, state.log_path,
-                                        namespaces_ ? namespaces_->HostOf(node).net.number() : -1,
+  return std::make_unique<ChildProcess>(command, state.log_path, namespaces_ ? namespaces_->HostOf(node).net.get() : -1,
                                         state.disk ? state.disk->Environment() : std::vector<std::string>());
 }
 

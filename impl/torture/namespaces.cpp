@@ -36,7 +36,7 @@ void WriteText(const std::string& path, const std::string& text) {
 server::Descriptor EnterNewNamespace() {
   CheckCall(unshare(CLONE_NEWNET) == 0, "the kernel refuses a network namespace");
   server::Descriptor net(open("/proc/thread-self/ns/net", O_RDONLY | O_CLOEXEC));
-  CheckCall(net.is_open(), "cannot open /proc/thread-self/ns/net");
+  CheckCall(net.get() >= 0, "cannot open /proc/thread-self/ns/net");
   return net;
 }
 
@@ -96,8 +96,8 @@ Namespaces::Namespaces(const std::string& folder, std::vector<std::string> names
 
 void Namespaces::Connect(Host& host, const std::string& link) {
   host.net = EnterNewNamespace();
-  CheckCall(setns(hub_.net.number(), CLONE_NEWNET) == 0, "cannot return to the namespace of the bridge");
-  const std::string hub_path = "/proc/" + std::to_string(getpid()) + "/fd/" + std::to_string(hub_.net.number());
+  CheckCall(setns(hub_.net.get(), CLONE_NEWNET) == 0, "cannot return to the namespace of the bridge");
+  const std::string hub_path = "/proc/" + std::to_string(getpid()) + "/fd/" + std::to_string(hub_.net.get());
   RunScript(ip_program_, "-batch",
             "link set dev lo up\nlink add name eth0 type veth peer name " + link + " netns " + hub_path +
                 "\naddress add " + host.ip + "/24 dev eth0\nlink set dev eth0 up\n",
@@ -146,10 +146,10 @@ std::string Namespaces::AddressSet(const std::vector<std::string>& names) const 
 
 std::string Namespaces::Run(const std::vector<std::string>& command, const server::Descriptor& net) {
   // Without a descriptor the program would stay in whichever namespace this thread is in.
-  CheckCall(net.is_open(), "there is no namespace for " + command.front());
+  CheckCall(net.get() >= 0, "there is no namespace for " + command.front());
   const std::string path = folder_ + "/output";
   std::filesystem::remove(path);
-  const int exit = ChildProcess(command, path, net.number()).Wait();
+  const int exit = ChildProcess(command, path, net.get()).Wait();
   std::string output = server::ReadWholeFile(path).value_or("");
   if (exit == 0) return output;
   throw std::system_error(ENOTSUP, std::generic_category(),

@@ -1,7 +1,7 @@
 // Hosts in network namespaces, joined by a bridge on which nftables drops packets.
 //
 //   Namespaces network("run", {"n1", "n2"});   // before the process starts any thread
-//   ChildProcess node(command, "n1.log", network.HostOf("n1").net.number());
+//   ChildProcess node(command, "n1.log", network.HostOf("n1").net.get());
 //   network.Drop({{{"n1"}, {"n2"}}});          // n2 gets nothing from n1; the other direction works
 //
 // The calling process moves into a new namespace for good. That one has the bridge, the rules and the clients, which no
@@ -28,7 +28,7 @@ struct NoNamespacesError : std::runtime_error {
 
 struct Host {
   std::string ip;
-  server::Descriptor net;  // its namespace
+  server::Descriptor net{-1};  // its namespace
   std::string authority_path;
   std::string certificate_path;  // it names the IP address
   std::string key_path;

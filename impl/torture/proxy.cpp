@@ -31,7 +31,7 @@ sockaddr_in SocketAddress(const std::string& host, std::uint16_t port) {
 
 void SendAtOnce(const server::Descriptor& socket) {
   const int on = 1;
-  setsockopt(socket.number(), IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
+  setsockopt(socket.get(), IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
 }
 
 bool MayRetry() { return errno == EAGAIN || errno == EINTR; }
@@ -53,8 +53,8 @@ Listener ListenOnFreePort(const std::string& host) {
   sockaddr_in address = SocketAddress(host, 0);
   auto* generic = reinterpret_cast<sockaddr*>(&address);
   socklen_t size = sizeof address;
-  if (bind(listener.number(), generic, size) != 0 || listen(listener.number(), SOMAXCONN) != 0 ||
-      getsockname(listener.number(), generic, &size) != 0) {
+  if (bind(listener.get(), generic, size) != 0 || listen(listener.get(), SOMAXCONN) != 0 ||
+      getsockname(listener.get(), generic, &size) != 0) {
     throw std::system_error(errno, std::generic_category(), "cannot listen on " + host);
   }
   return {std::move(listener), ntohs(address.sin_port)};
@@ -99,10 +99,10 @@ void Proxy::Poll() {
   for (const Connection& connection : connections_) {
     for (const Side* side : {&connection.client, &connection.target}) {
       const bool may_read = !side->has_ended && side->size_bytes < kHeldBytesMax;
-      sockets.push_back({may_read ? side->socket.number() : -1, POLLIN, 0});
+      sockets.push_back({may_read ? side->socket.get() : -1, POLLIN, 0});
     }
   }
-  for (const LinkState& link : links_) sockets.push_back({link.listener.socket.number(), POLLIN, 0});
+  for (const LinkState& link : links_) sockets.push_back({link.listener.socket.get(), POLLIN, 0});
   lock.unlock();
   poll(sockets.data(), sockets.size(), kProxyTickMs);
   lock.lock();
@@ -129,12 +129,11 @@ void Proxy::Poll() {
 
 void Proxy::Accept(Link link) {
   server::Descriptor client(
-      accept4(links_[link].listener.socket.number(), nullptr, nullptr, SOCK_NONBLOCK | SOCK_CLOEXEC));
-  if (!client.is_open() || links_[link].target_port == 0) return;
+      accept4(links_[link].listener.socket.get(), nullptr, nullptr, SOCK_NONBLOCK | SOCK_CLOEXEC));
+  if (client.get() < 0 || links_[link].target_port == 0) return;
   server::Descriptor target = NewSocket();
   const sockaddr_in address = SocketAddress(links_[link].target_host, links_[link].target_port);
-  if (connect(target.number(), reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0 &&
-      errno != EINPROGRESS) {
+  if (connect(target.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0 && errno != EINPROGRESS) {
     return;
   }
   SendAtOnce(client);
@@ -144,7 +143,7 @@ void Proxy::Accept(Link link) {
 
 void Proxy::Read(Side& side, LinkState& link, bool is_held) {
   std::array<char, 16384> buffer{};
-  const ssize_t count = recv(side.socket.number(), buffer.data(), buffer.size(), 0);
+  const ssize_t count = recv(side.socket.get(), buffer.data(), buffer.size(), 0);
   if (count <= 0) {
     side.has_ended = count == 0 || !MayRetry();
     return;
@@ -158,7 +157,7 @@ void Proxy::Read(Side& side, LinkState& link, bool is_held) {
 bool Proxy::Forward(Side& from, const Side& to) {
   while (!from.chunks.empty() && from.chunks.front().due_ms <= server::NowMs()) {
     std::string& bytes = from.chunks.front().bytes;
-    const ssize_t count = send(to.socket.number(), bytes.data(), bytes.size(), MSG_NOSIGNAL);
+    const ssize_t count = send(to.socket.get(), bytes.data(), bytes.size(), MSG_NOSIGNAL);
     if (count < 0) return MayRetry();
     bytes.erase(0, static_cast<std::size_t>(count));
     from.size_bytes -= static_cast<std::size_t>(count);

@@ -30,7 +30,7 @@ struct LinkFault {
 };
 
 struct Listener {
-  server::Descriptor socket;
+  server::Descriptor socket{-1};
   std::uint16_t port = 0;
 };
 // Requires: the host is an IPv4 address.
@@ -59,7 +59,7 @@ class Proxy {
   };
   // One socket, and the bytes that were read from it.
   struct Side {
-    server::Descriptor socket;
+    server::Descriptor socket{-1};
     std::deque<Chunk> chunks;
     std::size_t size_bytes = 0;
     bool has_ended = false;
