@@ -1,13 +1,11 @@
 #include "checker/driver/stuck/broken_formula.h"
 
 #include <algorithm>
-#include <memory>
 
 #include "checker/driver/stuck/disabled_actions.h"
 #include "checker/driver/stuck/formula_ranking.h"
 #include "checker/eval/running.h"
 #include "checker/refine/explain/explainer.h"
-#include "checker/refine/explain/formula_probe.h"
 
 namespace kelpie::driver {
 
@@ -20,13 +18,10 @@ std::optional<refine::Explanation> ExplainBrokenProperty(eval::Evaluator& evalua
   for (const program::ActionProperty& property : evaluator.program().action_properties) {
     const auto broken = evaluator.FirstBroken({&property, 1}, before, after);
     if (property.name != name || !broken.ok() || !broken.value()) continue;
-    const auto ranked = std::make_shared<FormulaRanking>(evaluator, property.action, std::nullopt);
-    if (const eval::Status error = ranked->Rank(before, after)) NoteIncomplete(*error, stuck);
-    std::vector<eval::BranchRanking::Miss> misses = ranked->ranking().TakeMisses();
-    if (misses.empty()) continue;
-    // The search for writers evaluates these conjuncts again.
-    for (const eval::ConjunctValue& conjunct : misses.front().nearest.conjuncts) refine::KeepAlive(ranked, conjunct);
-    return ExplanationOf(std::move(misses.front()), before, stuck.explained);
+    FormulaRanking ranked(evaluator, property.action, std::nullopt);
+    if (const eval::Status error = ranked.Rank(before, after)) NoteIncomplete(*error, stuck);
+    std::vector<eval::BranchRanking::Miss> misses = ranked.TakeMisses();
+    if (!misses.empty()) return ExplanationOf(std::move(misses.front()), before, stuck.explained);
   }
   return std::nullopt;
 }

@@ -10,7 +10,7 @@ namespace kelpie::driver {
 namespace {
 
 // `like` has all but the miss.
-void TakeRankedMisses(eval::BranchRanking& ranking, const StepSurvey::Candidate& like, StepSurvey::Misses& into) {
+void TakeRankedMisses(auto& ranking, const StepSurvey::Candidate& like, StepSurvey::Misses& into) {
   const auto candidate = [&](eval::BranchRanking::Miss& miss) {
     StepSurvey::Candidate one = like;
     one.miss = std::move(miss);
@@ -59,7 +59,7 @@ bool StepSurvey::IsAllowed(const FoundPath& path, std::size_t index, const eval:
     }
     FormulaRanking& ranked = constraints_.at(id);
     if (eval::Status status = ranked.Rank(state, after); !error) error = std::move(status);
-    TakeRankedMisses(ranked.ranking(), {.path = index, .after = after, .is_about_after = is_of_state}, of_constraints_);
+    TakeRankedMisses(ranked, {.path = index, .after = after, .is_about_after = is_of_state}, of_constraints_);
     return true;
   };
   return std::ranges::none_of(program.action_constraints, [&](auto id) { return rejects(id, false); }) &&
