@@ -26,11 +26,7 @@ Rejection RejectionOf(const report::CheckCase& violation) {
     default: rejection.kind = "the conjunct"; break;
   }
   tla::Span span = why.formula ? why.formula->span : why.clause;
-  for (const eval::ConjunctValue& conjunct : why.conjuncts) {
-    if (conjunct.truth != eval::ConjunctValue::Truth::kFalse) continue;
-    span = violation.program->expr(conjunct.expr).span;
-    break;
-  }
+  if (const auto* const first = eval::FirstFalseOf(why.conjuncts)) span = violation.program->expr(first->expr).span;
   if (!span.is_known() && !why.core.empty()) span = violation.program->expr(why.core.front()).span;
   if (span.is_known()) {
     rejection.conjunct = report::OneLine(violation.sources->TextOf(span));

@@ -26,11 +26,9 @@ Refusal RefusalOf(const report::CheckCase& c, const refine::CheckResult& result)
   if (explanation.mismatch) refusal.places.push_back(observe::PathText(*c.program, explanation.mismatch->path));
   for (const observe::Mismatch& more : explanation.also)
     refusal.places.push_back(observe::PathText(*c.program, more.path));
-  for (const auto& conjunct : explanation.conjuncts) {
-    if (conjunct.truth != eval::ConjunctValue::Truth::kFalse) continue;
-    refusal.conjunct = conjunct.expr.index;
-    if (const auto* const cause = eval::DecidingCause(conjunct.causes)) refusal.cause = cause->expr.index;
-    break;
+  if (const auto* const first = eval::FirstFalseOf(explanation.conjuncts)) {
+    refusal.conjunct = first->expr.index;
+    if (const auto* const cause = eval::DecidingCause(first->causes)) refusal.cause = cause->expr.index;
   }
   return refusal;
 }

@@ -70,9 +70,8 @@ bool IsLeftToSolver(EntitySide& side, refine::Stepper& stepper, const std::strin
 void PreferFurthestGuard(std::vector<refine::Explanation>& explanations) {
   if (explanations.empty() || explanations.front().check != refine::Check::kGuard) return;
   const auto progress = [](const refine::Explanation& one) -> std::ptrdiff_t {
-    const auto first =
-        std::ranges::find(one.conjuncts, eval::ConjunctValue::Truth::kFalse, &eval::ConjunctValue::truth);
-    return one.check != refine::Check::kGuard || first == one.conjuncts.end() ? -1 : first - one.conjuncts.begin();
+    const eval::ConjunctValue* const first = eval::FirstFalseOf(one.conjuncts);
+    return one.check != refine::Check::kGuard || first == nullptr ? -1 : first - one.conjuncts.data();
   };
   const auto furthest = std::ranges::max_element(explanations, {}, progress);
   if (furthest == explanations.begin()) return;

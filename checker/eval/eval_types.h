@@ -85,6 +85,13 @@ struct ConjunctValue {
   std::vector<Cause> enclosing = {};               // each \E around it, innermost first; their truth is not known yet
 };
 
+[[nodiscard]] inline const ConjunctValue* FirstFalseOf(const std::vector<ConjunctValue>& conjuncts) {
+  for (const ConjunctValue& conjunct : conjuncts) {
+    if (conjunct.truth == ConjunctValue::Truth::kFalse) return &conjunct;
+  }
+  return nullptr;
+}
+
 // The innermost false formula that alone makes the whole one false. Null: that is the whole one.
 [[nodiscard]] inline const ConjunctValue::Cause* DecidingCause(const std::vector<ConjunctValue::Cause>& causes) {
   const ConjunctValue::Cause* deciding = nullptr;

@@ -281,10 +281,8 @@ bool Retelling::MayBeRefused(const ClaimedAction& action, const State& now) {
     return false;
   });
   if (status) return true;
-  const auto miss = std::find_if(nearest.conjuncts.begin(), nearest.conjuncts.end(), [](const auto& conjunct) {
-    return conjunct.truth == eval::ConjunctValue::Truth::kFalse;
-  });
-  return !is_taken && (miss == nearest.conjuncts.end() || miss->expr.index == why_.conjunct);
+  const eval::ConjunctValue* const miss = eval::FirstFalseOf(nearest.conjuncts);
+  return !is_taken && (miss == nullptr || miss->expr.index == why_.conjunct);
 }
 
 bool Retelling::Tell(std::vector<bool>& is_kept, std::vector<trace::Event>& told) {

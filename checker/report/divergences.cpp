@@ -86,12 +86,11 @@ std::string KeepGoingHint(const CheckCase& c) {
   return is_offered ? "  the trace goes on: --keep-going lists its further divergences\n" : "";
 }
 
-std::string UnacceptedSummary(const CheckCase& c) {
+std::string StoppedSummary(const CheckCase& c) {
   if (!IsFirstCauseAccepted(c)) return "";
   const Divergences& all = *c.divergences;
-  return all.stop && std::ranges::all_of(all.causes, &EntityCause::is_accepted)
-             ? "; this cause is accepted, but --keep-going " + RecoveryStopText(*all.stop)
-             : "; found after an accepted cause, and not proved";
+  if (!all.stop || !std::ranges::all_of(all.causes, &EntityCause::is_accepted)) return "";
+  return "the check against " + c.result.spec + " " + RecoveryStopText(*all.stop) + "; all causes so far are accepted";
 }
 
 }  // namespace kelpie::report

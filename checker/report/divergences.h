@@ -36,8 +36,8 @@ struct Divergences {
 // The next three are empty if they have nothing to say.
 [[nodiscard]] std::string DivergencesText(const CheckCase& c);
 [[nodiscard]] std::string KeepGoingHint(const CheckCase& c);
-// For the summary of a failing check whose first cause is accepted: why the check fails all the same.
-[[nodiscard]] std::string UnacceptedSummary(const CheckCase& c);
+// The headline of a check that fails only because it stopped: all causes that it has found are accepted.
+[[nodiscard]] std::string StoppedSummary(const CheckCase& c);
 // "Ship: paid = total is false (19 lines)"
 [[nodiscard]] std::string DivergenceSummary(const EntityCause& cause);
 // That, and the explanation of its first line.

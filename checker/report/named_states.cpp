@@ -21,8 +21,8 @@ bool IsNamedState(const Conjunct::Part& part, const program::Program& program) {
 }  // namespace
 
 std::string NamedStatesText(const refine::Explanation& explanation, const CheckCase& c) {
-  const auto conjunct = std::ranges::find(explanation.conjuncts, Conjunct::Truth::kFalse, &Conjunct::truth);
-  if (conjunct == explanation.conjuncts.end()) return "";
+  const Conjunct* const conjunct = eval::FirstFalseOf(explanation.conjuncts);
+  if (conjunct == nullptr) return "";
   std::set<std::string> states;
   const std::vector<Conjunct::Cause>& causes = conjunct->causes;
   for (std::size_t i = 0; i <= causes.size(); ++i) {

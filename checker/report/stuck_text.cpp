@@ -1,5 +1,3 @@
-#include <algorithm>
-
 #include "checker/report/phrases.h"
 #include "checker/report/stuck.h"
 #include "checker/report/text.h"
@@ -79,9 +77,8 @@ void WriteStuckExplanation(const Stuck& stuck, std::size_t index, std::string& o
   const std::string place = PlaceText(*stuck.explained.sources, explanation.span);
   out += "  " + ExplanationTitle(stuck, index) + (place.empty() ? "" : "   " + place) + "\n";
   if (!explanation.remark.empty()) out += "    " + trace::PrintableLine(explanation.remark) + "\n";
-  const auto first =
-      std::ranges::find(explanation.conjuncts, eval::ConjunctValue::Truth::kFalse, &eval::ConjunctValue::truth);
-  if (first != explanation.conjuncts.end()) out += ConjunctText(*first, explanation, stuck.explained);
+  if (const auto* const first = eval::FirstFalseOf(explanation.conjuncts))
+    out += ConjunctText(*first, explanation, stuck.explained);
   for (const refine::ForbiddenChange& change : explanation.changes) out += "    but " + ChangeText(change) + "\n";
 }
 

@@ -43,8 +43,7 @@ void WriteConjunct(const eval::ConjunctValue& conjunct, const refine::Explanatio
 // The conjuncts before it explain nothing, and later ones may be false only because it is.
 void WriteFirstFalse(const std::vector<eval::ConjunctValue>& conjuncts, const refine::Explanation& explanation,
                      const CheckCase& c, WrittenElements& written, std::string& out) {
-  const auto first = std::ranges::find(conjuncts, Truth::kFalse, &eval::ConjunctValue::truth);
-  if (first != conjuncts.end()) WriteConjunct(*first, explanation, c, written, out);
+  if (const auto* const first = eval::FirstFalseOf(conjuncts)) WriteConjunct(*first, explanation, c, written, out);
 }
 
 // Removes the elements of the collections that only later conjuncts read.
@@ -446,7 +445,8 @@ std::string Heading(const CheckCase& c) { return PrintableLine(c.trace + c.insta
 
 void WriteViolation(const CheckCase& c, std::string& out) {
   const auto& r = c.result;
-  out += r.spec + " violated at " + FailedEventText(c);
+  const std::string stopped = StoppedSummary(c);
+  out += (stopped.empty() ? r.spec + " violated at " : stopped + "\n  the first of them is at ") + FailedEventText(c);
   if (IsFirstSuspect(r)) out += "; this is only the first suspect, and the fault may lie later";
   out += "\n\n";
   if (c.entities && c.entities->selected) out += ExampleLinesText(*c.entities->selected) + "\n";
@@ -518,9 +518,7 @@ std::string ResultText(const CheckCase& c, bool with_time) {
 
 // The part of the specification or mapping that is false; unknown if the explanation has none.
 tla::Span FalsePart(const refine::Explanation& explanation, const CheckCase& c) {
-  for (const auto& conjunct : explanation.conjuncts) {
-    if (conjunct.truth == Truth::kFalse) return c.program->expr(conjunct.expr).span;
-  }
+  if (const auto* const first = eval::FirstFalseOf(explanation.conjuncts)) return c.program->expr(first->expr).span;
   return explanation.clause.is_known() || !explanation.formula ? explanation.clause : explanation.formula->span;
 }
 
@@ -685,11 +683,13 @@ std::string CheckSummary(const CheckCase& c) {
   switch (r.verdict) {
     case refine::Verdict::kConforms: return "conforms to " + r.spec;
     case refine::Verdict::kViolates: {
+      if (std::string stopped = StoppedSummary(c); !stopped.empty()) return stopped;
       const bool has_claim = has_event && !r.explanations.empty() && !r.failed_at->action.empty();
       const refine::EventReference* const since = OldestObligation(c);
       const std::string reason = ViolationReason(c) + (since != nullptr ? ", with work pending since " + EventText(*since) : "");
       return r.spec + " violated" + at + (IsFirstSuspect(r) ? " (the first suspect)" : "") + (has_claim ? ", " + ClaimText(*r.failed_at, c) : "") +
-             (reason.empty() ? "" : ": " + reason) + UnacceptedSummary(c);
+             (reason.empty() ? "" : ": " + reason) +
+             (IsFirstCauseAccepted(c) ? "; found after an accepted cause, and not proved" : "");
     }
     case refine::Verdict::kInconclusive:
       return "inconclusive about " + r.spec + ": " + NoVerdictReason(c) +

@@ -310,7 +310,7 @@ class KeepGoingTest(EvidenceTest):
                        mapping("Mapping == " + rule, extends="R"))
             with self.subTest(rule=rule):
                 self.assert_each_cause_must_be_accepted([2, 2], "m.id", "R")
-                self.assertIn("the line's own may be missing", self.check(1, *GOING))
+                self.assertIn("the element that this line is about may be missing", self.check(1, *GOING))
                 self.write({"log": "t=1 i=2\nt=1 i=7\n"})
                 self.check(1, *CHECK, "--accept", "known")
 

@@ -96,6 +96,14 @@ class SlowFormulas(EvidenceTest):
         self.assertGreater(slow["share"], 0.5)
         self.assertGreater(slow["elements"], 100)
 
+    def test_a_time_limit_after_an_accepted_cause_is_the_headline_and_names_the_formula(self):
+        self.write({"t.jsonl": puts(20000), "known": "Put: i # 2 is false\n"},
+                   specification("S", f"i # 2 /\\ {self.PAIRS} /\\ x' = x \\cup {{i}}"))
+        result = self.check_json(1, "t.jsonl", "--spec", "S.tla", "--accept", "known", "--seconds", "6")
+        self.assertRegex(result["summary"], "^the check against S stopped at .*: the time of --seconds is over; all ")
+        self.assertEqual(result["text"].splitlines()[0], "t.jsonl: " + result["summary"])
+        self.assertEqual(result["slow_formula"]["text"], self.PAIRS)
+
     def test_the_report_names_the_guard_that_is_slow_for_the_solver(self) -> None:
         self.write({"t.jsonl": puts(20000)}, specification("S", f"{self.PAIRS} /\\ x' = x \\cup {{i}}"))
         report = self.check(2, "t.jsonl", "--spec", "S.tla", "--seconds", "6", "--guards", "both")

@@ -71,7 +71,14 @@ class TakenEffectTest(EvidenceTest):
     def test_the_report_names_the_branch_of_the_step(self):
         for form in (FORMS[0], FORMS[3], FORMS[6]):
             self.use(MILL % form, BY_KEY, grind(2, 9, 0))
-            self.assertRegex(self.check(1, *CHECK), r"(?s)> Coarse\(.*because flour' = ")
+            report = self.check(1, *CHECK)
+            self.assertRegex(report, r"(?s)> Coarse\(.*because flour' = ")
+            self.assertNotIn("is a guess", report)
+
+    def test_the_report_tells_that_a_formula_is_a_guess(self):
+        self.use(MILL % FORMS[0], BY_KEY, grind(2, 9, 0))
+        reports = [self.check(1, *CHECK, "--max-explain", str(limit)) for limit in range(1, 9)]
+        self.assertEqual({"the formula that it shows is a guess" in one for one in reports if "> Fine" in one}, {True})
 
     def test_only_entities_take_the_released_title(self):
         self.write({"known": "Grind: Fine(j) is false\n"})

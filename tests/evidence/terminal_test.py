@@ -1,4 +1,4 @@
-"""What the verbs write to standard error for a person: usage errors, and the progress of `init`."""
+"""What the verbs write to standard error for a person: usage errors, and the progress of long runs."""
 
 import os
 import pty
@@ -6,7 +6,7 @@ import select
 import subprocess
 import unittest
 
-from evidence_fixture import BIN, LOCK, EvidenceTest
+from evidence_fixture import BIN, LOCK, EvidenceTest, json_lines
 from log_fixture import GOOD, lines
 
 
@@ -32,6 +32,27 @@ class Terminal(EvidenceTest):
         self.assertTrue(shown.endswith(b"\r\x1b[K"), shown)
         self.assertEqual(process.returncode, 0)
         self.assertNotIn("searching", out)
+
+    def test_keep_going_names_a_slow_formula_while_it_runs(self):
+        # The first pass ends at the second line, and the second pass would take hours.
+        self.write({"S.tla": r"""---- MODULE S ----
+            EXTENDS Naturals
+            VARIABLE x
+            Init == x = 1..200
+            Put(i) == i # 302 /\ (\A a, b \in x : a + b < 2 * i) /\ x' = x \cup {i}
+            Next == \E i \in Nat : Put(i)
+            ====""", "S.cfg": "INIT Init NEXT Next",
+                    "t.jsonl": json_lines({"action": "Put", "args": [i]} for i in range(301, 20000))})
+        reader, terminal = pty.openpty()
+        self.addCleanup(os.close, reader)
+        self.addCleanup(os.close, terminal)
+        command = [BIN / "kelpie-checker", "check", "t.jsonl", "--spec", "S.tla", "--keep-going", "--seconds", "60"]
+        notice, shown = b"slow formula at S.tla:5", b""
+        with subprocess.Popen(command, cwd=self.folder, stdout=subprocess.DEVNULL, stderr=terminal) as process:
+            while notice not in shown and process.poll() is None:
+                shown += os.read(reader, 1000) if select.select([reader], [], [], 1)[0] else b""
+            process.kill()
+        self.assertIn(notice, shown)
 
 
 if __name__ == "__main__":

@@ -52,8 +52,8 @@ void ShortenExplanation(const std::string& cursor, refine::Explanation& explanat
 
 // Whether the first false conjunct compares anything of the state but an element that an \E has chosen.
 bool ReadsVariable(const std::string& cursor, const std::vector<eval::ConjunctValue>& conjuncts) {
-  const auto first = std::ranges::find(conjuncts, eval::ConjunctValue::Truth::kFalse, &eval::ConjunctValue::truth);
-  return first != conjuncts.end() && std::ranges::any_of(first->parts, [&](const ShownPart& part) {
+  const eval::ConjunctValue* const first = eval::FirstFalseOf(conjuncts);
+  return first != nullptr && std::ranges::any_of(first->parts, [&](const ShownPart& part) {
            return !part.variable.empty() && part.variable != cursor;
          });
 }

@@ -141,12 +141,6 @@ std::uint64_t DistanceOf(const Explanation& explanation) {
   return distance;
 }
 
-const eval::ConjunctValue* FirstFalseOf(const std::vector<eval::ConjunctValue>& conjuncts) {
-  const auto found =
-      std::find_if(conjuncts.begin(), conjuncts.end(), [](const auto& one) { return one.truth == Truth::kFalse; });
-  return found != conjuncts.end() ? &*found : nullptr;
-}
-
 // With `is_whole` the report lists the conjuncts, and the applications serve only the title.
 void BlameEffect(const program::Program& program, const observe::StatePath& path, TakenEffect taken, bool is_whole,
                  Explanation& explanation) {
@@ -176,7 +170,7 @@ bool EndsAtAssertion(const eval::NearestMiss& nearest) {
 // What people would read twice: the values may be others.
 bool IsAlike(const Explanation& a, const Explanation& b) {
   const auto of = [](const Explanation& e) {
-    const eval::ConjunctValue* conjunct = FirstFalseOf(e.conjuncts);
+    const eval::ConjunctValue* conjunct = eval::FirstFalseOf(e.conjuncts);
     return std::tuple(e.check, e.name, e.nearest_action, e.remark, conjunct != nullptr ? conjunct->expr : resolve::ExprId(),
                       e.mismatch ? observe::PathText("", e.mismatch->path.steps) : std::string());
   };
@@ -241,7 +235,7 @@ Explanation Explainer::ExplainCandidate(const State& state, const ObservedStep& 
       std::optional<ObservedStep> computed;
       const ObservedStep* const bound = Stepper::Bind(state, rest, computed, ignored_);
       Explanation guard = ExplainCandidate(state, bound != nullptr ? *bound : rest);
-      if (guard.formula || guard.mismatch || FirstFalseOf(guard.conjuncts) != nullptr) return guard;
+      if (guard.formula || guard.mismatch || eval::FirstFalseOf(guard.conjuncts) != nullptr) return guard;
     }
     explanation.check = context_.is_observation() ? Check::kEffect : Check::kGuard;
     SetPlaces(PlacesOf(*mismatch, kPlacesMax), explanation);
@@ -371,7 +365,7 @@ void Explainer::ExplainEffect(const State& state, const ObservedStep& said, cons
   eval::NearestMiss nearest;
   const bool is_other = !eval::Same(*next[slot], refused.state[slot]);
   if (is_other) nearest = Miss(state, refused.action, next);
-  const eval::ConjunctValue* wrong = FirstFalseOf(nearest.conjuncts);
+  const eval::ConjunctValue* wrong = eval::FirstFalseOf(nearest.conjuncts);
   if (wrong != nullptr && wrong->slot != slot) wrong = nullptr;
   const bool is_whole = std::any_of(said.updates.begin(), said.updates.end(), [&](const observe::Fact& fact) {
     return fact.path.slot == slot && fact.path.steps.empty() && fact.op == trace::UpdateOp::kSet;
@@ -393,6 +387,8 @@ void Explainer::ExplainEffect(const State& state, const ObservedStep& said, cons
   if (!is_other) next[slot] = Value::ModelValue("(another value)");
   auto taken = FindTakenEffect(stepper_, claim ? &*claim : nullptr, body, state, refused.state, next);
   if (taken && !is_other) taken->effect = {taken->effect.expr};
+  if (!taken && (wrong != nullptr || former.clause.is_known()))
+    explanation.remark = "Kelpie did not find the branch that the step took, so the formula that it shows is a guess";
   if (!taken && wrong != nullptr) taken = {nearest.conjuncts, *wrong};
   if (taken) BlameEffect(program_, mismatch.path, *taken, is_whole && is_other && taken->effect.slot, explanation);
   if (!taken) explanation.clause = former.clause;
@@ -424,7 +420,7 @@ void Explainer::ExplainGuard(const ObservedStep& said, eval::NearestMiss nearest
       explanation.constant = std::move(obstacle->constant);
     }
   }
-  const eval::ConjunctValue* const conjunct = FirstFalseOf(nearest.conjuncts);
+  const eval::ConjunctValue* const conjunct = eval::FirstFalseOf(nearest.conjuncts);
   if (conjunct != nullptr && conjunct->slot && !nearest.is_guard) {
     Mismatch mismatch;
     mismatch.path.slot = *conjunct->slot;

@@ -37,11 +37,9 @@ bool MattersFor(const observe::Mismatch& mismatch, const Explanation& explanatio
   const Value* const was = observe::ValueAt(explanation.before, mismatch.path);
   if (was == nullptr) return false;
   if (!mismatch.expected || !mismatch.remark.empty() || eval::Same(*was, *mismatch.expected)) return true;
-  const auto conjunct =
-      std::ranges::find(explanation.conjuncts, eval::ConjunctValue::Truth::kFalse, &eval::ConjunctValue::truth);
-  const bool has_conjunct = conjunct != explanation.conjuncts.end();
-  const std::vector<Part>& parts = has_conjunct ? conjunct->parts : explanation.clause_parts;
-  if (parts.empty()) return !has_conjunct && !explanation.clause.is_known();
+  const eval::ConjunctValue* const conjunct = eval::FirstFalseOf(explanation.conjuncts);
+  const std::vector<Part>& parts = conjunct != nullptr ? conjunct->parts : explanation.clause_parts;
+  if (parts.empty()) return conjunct == nullptr && !explanation.clause.is_known();
   // Every EXCEPT reads the whole variable, so that counts only if it is the place.
   for (observe::StatePath path = mismatch.path;; path.steps.pop_back()) {
     const Value& read = *observe::ValueAt(explanation.before, path);

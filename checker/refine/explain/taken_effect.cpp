@@ -1,6 +1,5 @@
 #include "checker/refine/explain/taken_effect.h"
 
-#include <algorithm>
 #include <utility>
 
 #include "checker/eval/action/branch_ranking.h"
@@ -20,9 +19,8 @@ std::optional<TakenEffect> FindTakenEffect(Stepper& stepper, const eval::Claimed
   std::vector<eval::BranchRanking::Miss> misses = ranking.TakeMisses();
   if (misses.empty()) return std::nullopt;
   TakenEffect taken{std::move(misses.front().nearest.conjuncts)};
-  const auto effect =
-      std::ranges::find(taken.conjuncts, eval::ConjunctValue::Truth::kFalse, &eval::ConjunctValue::truth);
-  if (effect == taken.conjuncts.end()) return std::nullopt;
+  const eval::ConjunctValue* const effect = eval::FirstFalseOf(taken.conjuncts);
+  if (effect == nullptr) return std::nullopt;
   taken.effect = *effect;
   tla::Span inner = program.expr(taken.effect.expr).span;
   for (std::size_t i = ranking.taken_calls().size(); i-- > 0;) {

@@ -81,9 +81,9 @@ bool ForceOrRelax(Stepper& stepper, const Frontier& frontier, const StepContext&
 
 bool IsSameFault(const Explanation& a, const Explanation& b) {
   const auto key = [](const Explanation& why) {
-    const auto part = std::ranges::find(why.conjuncts, eval::ConjunctValue::Truth::kFalse, &eval::ConjunctValue::truth);
+    const eval::ConjunctValue* const part = eval::FirstFalseOf(why.conjuncts);
     return std::tuple(
-        why.check, why.name, part != why.conjuncts.end() ? part->expr : resolve::ExprId(),
+        why.check, why.name, part != nullptr ? part->expr : resolve::ExprId(),
         why.formula ? why.formula->span : why.clause,
         why.mismatch ? observe::PathText(std::to_string(why.mismatch->path.slot), why.mismatch->path.steps) : "");
   };

@@ -29,9 +29,9 @@ bool EditClaims(ObservedStep& line, const Edit& edit) {
 }
 
 bool IsEffectOfBoundRecord(const Explanation& why) {
-  const auto wrong = std::ranges::find(why.conjuncts, Truth::kFalse, &eval::ConjunctValue::truth);
+  const eval::ConjunctValue* const wrong = eval::FirstFalseOf(why.conjuncts);
   const auto is_record = [](const auto& part) { return part.is_local && part.value.is_function(); };
-  return why.mismatch && std::ranges::any_of(wrong != why.conjuncts.end() ? wrong->parts : why.clause_parts, is_record);
+  return why.mismatch && std::ranges::any_of(wrong != nullptr ? wrong->parts : why.clause_parts, is_record);
 }
 
 }  // namespace
@@ -42,8 +42,7 @@ bool RelaxedClaim::Drop(const Explanation& why) {
   const bool is_dropped = DropPart(why);
   faults_.push_back({why, had_freed_variable && (has_freed_variable_ || IsEffectOfBoundRecord(why))});
   if (faults_.back().has_unknown_element)
-    faults_.back().why.remark =
-        "no element fits even without an earlier false guard, so the line's own may be missing; the nearest is shown";
+    faults_.back().why.remark = "the element that this line is about may be missing, so the nearest one is shown";
   has_freed_variable_ |= had_freed_variable;
   return is_dropped;
 }

@@ -117,10 +117,8 @@ std::string Guards::Obstacle(const State& state, const ObservedStep& step, const
   request.pinned = &pinned;
   request.nearest = &nearest;
   (void)evaluator_.Successors(state, request, [](const eval::Successor&) { return true; });
-  for (const eval::ConjunctValue& conjunct : nearest.conjuncts) {
-    if (conjunct.truth == eval::ConjunctValue::Truth::kFalse) return TextOf(program_->expr(conjunct.expr).span);
-  }
-  return "";
+  const eval::ConjunctValue* const first = eval::FirstFalseOf(nearest.conjuncts);
+  return first != nullptr ? TextOf(program_->expr(first->expr).span) : "";
 }
 
 void Guards::Compare(const State& state, const ObservedStep& step, const Pinned& pinned, const std::string& event,
