@@ -72,6 +72,10 @@ add_test(NAME scaling_smoke
   COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/scaling.py --tiny --runs 1 --bin $<TARGET_FILE_DIR:kelpie-checker>)
 set_tests_properties(scaling_smoke PROPERTIES LABELS bench_smoke TIMEOUT 120)
 kelpie_covers(scaling_smoke TARGETS kelpie-checker ONLY bench PATHS bench/scaling.py)
+add_test(NAME training_smoke COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/training.py --scale 0.1)
+set_tests_properties(training_smoke PROPERTIES LABELS bench_smoke TIMEOUT 300
+  ENVIRONMENT KELPIE_BIN=$<TARGET_FILE_DIR:kelpie-checker>)
+kelpie_covers(training_smoke TARGETS kelpie-checker kelpie-simulate ONLY bench PATHS bench/training.py bench/specs/)
 add_test(NAME real_servers_smoke COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/real_servers.py)
 set_tests_properties(real_servers_smoke PROPERTIES LABELS bench_smoke TIMEOUT 120
   ENVIRONMENT KELPIE_BIN=$<TARGET_FILE_DIR:kelpie-checker>)

@@ -38,34 +38,30 @@ function(kelpie_unit_members library result)
   endforeach()
 endfunction()
 
-# A release build compiles all code with -O1, except the hot files that the patterns below list.
+# A release build compiles all code with -O1, except the hot files.
 add_compile_options($<$<AND:$<CONFIG:Release>,$<NOT:$<BOOL:$<TARGET_PROPERTY:KELPIE_IS_HOT>>>>:-O1>)
 
-# -O3: what runs for every state.
-set(kelpie_hot_state_sources
-  "checker/(value|explore)/.*" "trace/(value|record)/.*"
-  "checker/eval/(evaluator|interpreter|truth_counts|(cache|closure|expr|incremental)/.*)"
-  "checker/eval/action/(assignments|claimed_action|path_reads|reads|successor_generator)"
-  "checker/eval/modules/(folds|library|std_.*|text_pattern|tlc_runtime)"
-  "checker/eval/modules/lib_(functions|kelpie|orders|relations|sequences|sets|subsequences)"
-  "checker/refine/([^/]*|(backtrack|directed|footprint|order)/.*|coverage/(antecedents|coverage_tracker)|explain/(blame_window|history|writers))")
-# -O2, with the inlining of the above: what reads, orders or maps every event.
-set(kelpie_hot_event_sources
-  "trace/(file|order)/.*"
-  "checker/entities/(entity_(checker|line|table)|lifecycle|line_router|parked_groups|storage/state_codec|time/(tick_action|timekeeper)|worker)"
-  "checker/symbolic/(confirm|guard_solver|step_walker.*|sym_.*|term)"
-  "checker/observe/([^/]*|(mapping|types)/.*|audit/(mapping_audit|similar_lines|unread_fields))")
-# -O2: the search for cycles, and what runs for every step of the reference system.
-set(kelpie_hot_step_sources
-  "checker/liveness/.*" "impl/(actors|cluster|env|machines|node|rocks|sim|store|wal|wire)/.*")
-# Files in the folders above that run once per specification, or only for a violation.
-set(kelpie_cold_sources
-  "checker/eval/cache/(expression_shape|input_finder|loop_reads)" "checker/explore/tlc/log_cursor"
-  "checker/refine/(furthest_line|start|backtrack/name_uses|directed/(directed_search|gap_refill|gap_reviser|preconditions)|footprint/(fixed_domain|hidden_parts|relaxed_step|value_flow))"
-  "checker/refine/order/(.*/)?(all_orders|focus_search|last_states|liveness_search|merged_refuter|order_check|pending_stepper)"
-  "checker/observe/(.*/)?(candidate_ranking|formula_inspector|predicate_import|word_rewriting)"
-  "checker/observe/(.*/)?(signatures|type_graph|type_inference)"
-  "checker/observe/(.*/)?(branch_plan|(mapping_)?(declarations|formula))")
+# hot_files.txt lists the hot files of the checker. Those of these libraries get -O3, because they run for every state.
+set(kelpie_state_libraries checker/eval checker/explore checker/refine checker/value trace/record trace/value)
+# These get -O2, with the inlining of the above.
+set(kelpie_event_libraries checker/driver checker/entities checker/liveness checker/observe checker/symbolic trace/file trace/order)
+# The profile does not cover these libraries, so all their files are hot. Those of the reference system get -O2.
+set(kelpie_unprofiled_hot_libraries "trace/record|impl/(actors|cluster|env|machines|node|rocks|sim|store|wal|wire)")
+file(STRINGS ${CMAKE_CURRENT_LIST_DIR}/hot_files.txt kelpie_hot_files REGEX "^[^#]")
+list(TRANSFORM kelpie_hot_files PREPEND ${PROJECT_SOURCE_DIR}/)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/hot_files.txt)
+
+# `./kelpie package` builds one folder with both values in turn, and runs bench/training.py in between.
+set(KELPIE_PROFILE "" CACHE STRING "Profile-guided optimisation with g++: generate, use, or empty")
+if(KELPIE_PROFILE STREQUAL "generate")
+  set(kelpie_profile_options -fprofile-generate -ftest-coverage)
+  add_link_options(-fprofile-generate)
+elseif(KELPIE_PROFILE STREQUAL "use")
+  # Threads lose some counts. Functions that the training never calls stay optimised for speed.
+  set(kelpie_profile_options -fprofile-use -fprofile-correction -fprofile-partial-training -Werror=missing-profile)
+elseif(KELPIE_PROFILE)
+  message(FATAL_ERROR "KELPIE_PROFILE is '${KELPIE_PROFILE}'; give generate or use, or leave it empty")
+endif()
 
 # g++ limits inlining per translation unit, and a unity build reaches the default limit before the hot loops.
 set(kelpie_hot_inlining $<$<CXX_COMPILER_ID:GNU>:--param=inline-unit-growth=120>)
@@ -74,25 +70,6 @@ set(kelpie_hot_inlining $<$<CXX_COMPILER_ID:GNU>:--param=inline-unit-growth=120>
 # and the compiler of specifications too often for that.
 set(kelpie_cold_options $<$<CONFIG:Release>:-O1> $<$<BOOL:${KELPIE_FUZZ}>:-O0>)
 set(kelpie_loading_libraries tla/source tla/ast tla/grammar tla/syntax tla/resolve checker/base checker/program)
-
-# Sets `result` to the sources of `target` that match one of the patterns and none of kelpie_cold_sources.
-function(kelpie_hot_sources_of target result)
-  get_target_property(sources ${target} SOURCES)
-  set(hot)
-  foreach(source IN LISTS sources)
-    string(REPLACE "${PROJECT_SOURCE_DIR}/" "" path "${source}")
-    foreach(pattern IN LISTS ARGN)
-      if(path MATCHES "^${pattern}\\.cpp$")
-        list(APPEND hot ${source})
-        break()
-      endif()
-    endforeach()
-  endforeach()
-  foreach(pattern IN LISTS kelpie_cold_sources)
-    list(FILTER hot EXCLUDE REGEX "/${pattern}\\.cpp$")
-  endforeach()
-  set(${result} ${hot} PARENT_SCOPE)
-endfunction()
 
 # Compiles the files of `target` that are not in `hot` as a unit of their own. The others are split into units of
 # `size` files, which bounds the rebuild after an edit.
@@ -117,23 +94,30 @@ function(kelpie_split_cold_sources target hot size)
     PROPERTIES COMPILE_OPTIONS "${kelpie_cold_options}")
 endfunction()
 
-# The hot files of one library must all be in the same list.
 function(kelpie_optimise target library)
-  foreach(kind state event step)
-    kelpie_hot_sources_of(${target} hot ${kelpie_hot_${kind}_sources})
-    if(NOT hot)
-      continue()
-    endif()
+  get_target_property(sources ${target} SOURCES)
+  set(hot)
+  if(library MATCHES "^(${kelpie_unprofiled_hot_libraries})$")
+    set(hot ${sources})
+  elseif(library IN_LIST kelpie_state_libraries OR library IN_LIST kelpie_event_libraries)
+    target_compile_options(${target} PRIVATE ${kelpie_profile_options})
+    foreach(source IN LISTS sources)
+      if(source IN_LIST kelpie_hot_files)
+        list(APPEND hot ${source})
+      endif()
+    endforeach()
+  endif()
+  if(hot)
     set_property(TARGET ${target} PROPERTY KELPIE_IS_HOT ON)
-    if(NOT kind STREQUAL "step")
+    if(NOT library MATCHES "^impl/")
       target_compile_options(${target} PRIVATE ${kelpie_hot_inlining})
     endif()
-    if(NOT kind STREQUAL "state")
+    if(NOT library IN_LIST kelpie_state_libraries)
       target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O2>)
     endif()
     kelpie_split_cold_sources(${target} "${hot}" 24)
     return()
-  endforeach()
+  endif()
   if(NOT library IN_LIST kelpie_loading_libraries)
     target_compile_options(${target} PRIVATE ${kelpie_cold_options})
   endif()

@@ -93,10 +93,10 @@ build() {
     echo 'Kelpie comes from the cache of an earlier build. The input archive makes builds needless.'
   else
     if grep -qx 'VERSION_CODENAME=bookworm' /etc/os-release; then
-      builder=(bash "$GITHUB_ACTION_PATH/kelpie" package --archive --out "$package_folder")
+      builder=(bash "$GITHUB_ACTION_PATH/kelpie" package --archive --out "$package_folder" --no-profile)
     elif type -P docker >/dev/null; then
       builder=(docker run --rm --volume "$GITHUB_ACTION_PATH:/source:ro" --volume "$package_folder:/out" debian:12
-        bash -ec 'cp -r /source /kelpie; rm -rf /kelpie/build; bash /kelpie/kelpie package --archive --out /out')
+        bash -ec 'cp -r /source /kelpie; rm -rf /kelpie/build; bash /kelpie/kelpie package --archive --out /out --no-profile')
     else
       refuse 'set the input archive: kelpie is not on the PATH, and building it needs Debian 12 or Docker'
     fi

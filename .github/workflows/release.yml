@@ -11,7 +11,7 @@ permissions:
 jobs:
   build:
     runs-on: ubuntu-latest
-    timeout-minutes: 150
+    timeout-minutes: 210
     container:
       image: debian:12
       options: --init --privileged  # the test in a minimal root mounts /proc

@@ -21,7 +21,7 @@ in_root() {
   ./kelpie demo
   ./kelpie test
   ./kelpie torture --minutes 0 --faults kill --out out/torture
-  ./kelpie package
+  ./kelpie package --no-profile
   use_installed ./out/kelpie_*.deb
   if find build -name '*.o.warnings' -exec cat {} + | grep .; then exit 1; fi
 }
