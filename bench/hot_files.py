@@ -2,13 +2,19 @@
 """Writes cmake/hot_files.txt from the profile that `./kelpie package` has left in its build folder."""
 import argparse
 import json
+import re
 import subprocess
 from collections import Counter
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[1]
 # A file is hot if the training runs its lines so many times in all.
-EXECUTIONS_MIN = 500_000
+EXECUTIONS_MIN = 1_500_000
+# The training has only some of the operators, searches and formats that users have. These files are hot without it.
+ALWAYS_HOT = re.compile(r"""checker/(value|eval/(closure|expr|incremental)|explore/store)/.*
+    | checker/eval/(cache/.*_table|modules/(folds|std_bags|lib_(functions|orders|relations|sequences|sets)))\.cpp
+    | checker/(refine/backtrack/(name_classes|orbit_frontier|symmetry)|observe/(group_joiner|operation_join))\.cpp
+    | trace/(file/(delimited_source|frame_block|input|json_fields|log/table)|order/time_sort)\.cpp""", re.VERBOSE)
 
 
 def count_executions(build: Path) -> Counter[str]:
@@ -28,7 +34,7 @@ def main() -> None:
     parser.add_argument("build", type=Path, nargs="?", default=ROOT / "build/release-profiled")
     build = parser.parse_args().build.resolve()
     counts = count_executions(build)
-    hot = sorted(path for path, count in counts.items() if count >= EXECUTIONS_MIN)
+    hot = sorted(path for path, count in counts.items() if count >= EXECUTIONS_MIN or ALWAYS_HOT.fullmatch(path))
     if not hot:
         parser.error(f"{build} has no profile of this checkout; run ./kelpie package --archive first")
     (ROOT / "cmake/hot_files.txt").write_text("\n".join(["# bench/hot_files.py writes this list.", *hot, ""]))

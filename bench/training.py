@@ -75,9 +75,10 @@ class Training:
         for name in MODELS:
             explore(BENCH / f"specs/{name}.tla")
         explore(BENCH / "specs/Tokens.tla", "--workers", 2)
-        explore(SPECS / "KelpieLease.tla")
         explore(SPECS / "KelpieLeaseOwnership.tla")
-        explore(SPECS / "KelpieWAL.tla", "--config", SPECS / "KelpieWAL_Liveness.cfg")
+        explore(SPECS / "KelpieLease.tla", "--checkpoint", "saved")
+        self.run(CHECKER, "explore", SPECS / "KelpieLease.tla", "--simulate", self.size(500), exit_codes=(0, 2))
+        self.run(CHECKER, "explore", SPECS / "KelpieWAL.tla", "--config", SPECS / "KelpieWAL_Liveness.cfg")
         ballots = (BENCH / "specs/Ballots.tla").read_text()
         (self.folder / "Ballots.tla").write_text(ballots)
         (self.folder / "S.tla").write_text("---- MODULE S ----\nEXTENDS Ballots, TLC\n"
