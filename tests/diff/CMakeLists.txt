@@ -17,7 +17,7 @@ add_test(NAME diff_notations_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}
 set_tests_properties(diff_notations_test PROPERTIES
   ENVIRONMENT "KELPIE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/evidence")
 kelpie_covers(diff_notations_test TARGETS kelpie-checker ONLY checker/diff trace
-  PATHS tests/diff/notations_test.py tests/evidence/till_fixture.py)
+  PATHS tests/diff/notations_test.py tests/evidence/diff/till_fixture.py)
 
 kelpie_test(diff_reference_test IN reference_tests SOURCES reference_test.cpp DEPENDS checker/cli impl/main)
 

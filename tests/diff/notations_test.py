@@ -2,7 +2,7 @@
 
 import unittest
 
-from till_fixture import MAP, TillTest
+from diff.till_fixture import MAP, TillTest
 
 
 class NotationsTest(TillTest):

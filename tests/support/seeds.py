@@ -25,8 +25,8 @@ def for_each_seed(test: unittest.TestCase, count: int, law: Callable[[int], None
         try:
             law(seed)
         except Exception:
-            print(f"replay: KELPIE_SEED={seed} KELPIE_BIN={os.environ['KELPIE_BIN']} python3", sys.argv[0],
-                  test.id().partition(".")[2])
+            paths = (f"{name}={os.environ[name]}" for name in ("KELPIE_BIN", "PYTHONPATH") if name in os.environ)
+            print(f"replay: KELPIE_SEED={seed}", *paths, "python3", sys.argv[0], test.id().partition(".")[2])
             raise
         if cpu_seconds() >= end:
             break

@@ -38,6 +38,6 @@ endforeach()
 add_test(NAME spark_cluster_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/spark_cluster_test.py
   ${PROJECT_BINARY_DIR} ${PROJECT_BINARY_DIR}/tests/spark)
 kelpie_covers(spark_cluster_test TARGETS kelpie_command ONLY checker/entities
-  PATHS python/kelpie/spark.py python/kelpie/spark_job/ tests/systems/spark_cluster_test.py tests/evidence/spark_fixture.py)
+  PATHS python/kelpie/spark.py python/kelpie/spark_job/ tests/systems/spark_cluster_test.py tests/evidence/spark/spark_fixture.py)
 kelpie_make_nightly(spark_cluster_test TIMEOUT 1800)
 set_tests_properties(spark_cluster_test PROPERTIES SKIP_RETURN_CODE 77 RUN_SERIAL ON)

@@ -19,7 +19,7 @@ from pathlib import Path
 SOURCE = Path(__file__).resolve().parents[2]
 sys.path.append(str(SOURCE / "tests/evidence"))
 
-from spark_fixture import ACCOUNTS, account_lines, compact_json, findings_of  # noqa: E402
+from spark.spark_fixture import ACCOUNTS, account_lines, compact_json, findings_of  # noqa: E402
 
 LOOPBACK = {"0100007F", "0000000000000000FFFF00000100007F"}  # as /proc/net writes 127.0.0.1
 SETTINGS = {

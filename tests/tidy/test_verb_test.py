@@ -68,7 +68,7 @@ class TiersTest(unittest.TestCase):
     def test_each_law_runs_from_new_seeds_at_night(self):
         rows = [line.split("\t") for line in TABLE.read_text().splitlines()]
         covered = {path for _, tier, _, paths, _ in rows if tier == "laws" for path in paths.split()}
-        laws = {str(file.relative_to(ROOT)) for file in ROOT.glob("tests/*/*_test.*")
+        laws = {str(file.relative_to(ROOT)) for file in ROOT.glob("tests/**/*_test.*")
                 if re.search(r"include .tests/support/seeds[.]h|^from seeds import", file.read_text(), re.MULTILINE)}
         self.assertGreater(len(laws), 20)
         self.assertEqual(laws - covered, {"tests/support/seeds_test.cpp"})

@@ -1,0 +1,1 @@
+"""`diff` of logs, its baselines and its gates."""

@@ -1,0 +1,1 @@
+"""What a pass leaves open: doubts, guesses and gaps of coverage."""

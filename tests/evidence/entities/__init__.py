@@ -1,0 +1,1 @@
+"""Checks by entity, their deadlines and shards, and slicing."""

@@ -1,0 +1,101 @@
+"""A declaration orders the lines of a key alike in a file, a pipe, a followed log and after a checkpoint."""
+
+import itertools
+import unittest
+
+from order.drawn_orders import draw_run
+from entities.entity_deadlines_test import BY_STAMP, CHECK, EXPIRING, RULES as HOLD_RULES, failures_of, files, stamp
+from evidence_fixture import LOCK, EvidenceTest, json_lines, mapping, run_verb
+from order.order_differences import KINDS, compare, describe
+from order.order_modes import MODES
+from order.sorted_inputs_test import NODES, ONE_KEY, RULES, STAMPS, TIMES, log, turns
+
+OPTIONS = "--map", "M.tla", "--strict", "--accept-doubt", "unknown-end"
+RESUME = "--checkpoint", "state", "--resume", "state"
+
+
+class OneKey(EvidenceTest):
+    def expect(self, exit_code: int, fields: str, text: str) -> None:
+        self.write(LOCK, mapping(RULES + ONE_KEY, fields), {"a.log": text})
+        for trace, more in ("a.log", ""), ("-", ""), ("-", "--follow"), ("-", "--checkpoint state"):
+            with self.subTest(fields=fields, text=text[-300:], trace=trace, more=more):
+                self.check(exit_code, trace, *more.split(), *OPTIONS, input=text)
+
+    def resume(self, fields: str, *texts: str) -> int:
+        """Checks each text in turn as the content of one file, and returns the last exit code."""
+        (self.folder / "state").unlink(missing_ok=True)
+        for text in texts:
+            self.write(LOCK, mapping(RULES + ONE_KEY, fields), {"a.log": text})
+            done = run_verb(self.folder, "check", "a.log", *RESUME, *OPTIONS)
+        return done.returncode
+
+    def test_an_ignored_line_lets_no_equal_stamps_change_places(self) -> None:
+        for noise, count in itertools.product(("9001?cy", "8999?cy", "9009?cy 9002?cy", "9001?cy " * 300), (1, 127)):
+            self.expect(1, "<<>>", log(f"{turns(0, count)} 9000-ann {noise} 9000+ann"))
+
+    def test_a_late_step_and_those_after_it_are_concurrent_with_the_earlier_ones(self) -> None:
+        self.expect(0, TIMES, log("11+ann 12-bob 10-ann 13+bob"))
+        self.expect(1, TIMES, log("11+ann 12-bob 10-ann 15+bob"))
+
+    def test_a_number_has_the_clock_error_in_its_own_unit(self) -> None:
+        for first, (last, exit_code) in itertools.product((0, 1740787200, 1740787200000), ((13, 0), (15, 1))):
+            steps = (11, "acquire", "ann"), (12, "release", "bob"), (10, "release", "ann"), (last, "acquire", "bob")
+            self.expect(exit_code, "[time |-> event.ts, clock_error |-> 2]",
+                        json_lines({"ts": first + time, "op": op, "who": who} for time, op, who in steps))
+
+    def test_the_buffer_of_a_node_neither_hides_an_overlap_nor_makes_one(self) -> None:
+        for before in "", turns(0, 8), turns(0, 100):
+            self.expect(1, NODES, log(f"{before} 9000+ann 9900-ann 9500+bob 9600-bob"))
+            self.expect(0, NODES, log(f"{before} 9000+ann 9500+bob 9600-bob 9400-ann"))
+
+    def test_a_sorted_log_may_grow_by_late_steps_again_and_again(self) -> None:
+        for fields, (late, exit_code) in itertools.product((STAMPS, TIMES, NODES), (
+                ("50+cy 60-cy", 0), ("250+cy 260-cy", 0), ("50+cy 150-cy", 1), ("250+cy 350-cy", 1))):
+            with self.subTest(fields=fields, late=late):
+                parts = "100+ann 200-ann 300+bob 400-bob", late, "500+ann 600-ann", "450+bob 460-bob"
+                self.assertEqual(self.resume(fields, *itertools.accumulate(map(log, parts))), exit_code)
+
+    def test_a_sorted_log_may_not_change_its_covered_lines(self) -> None:
+        for steps in "100+ann 201-ann 50+cy 60-cy", "100+ann 50+cy 60-cy 200-ann", "100+ann":
+            self.assertEqual(self.resume(STAMPS, log("100+ann 200-ann"), log(steps)), 3, steps)
+
+    def test_a_late_step_among_dropped_lines_is_a_doubt(self) -> None:
+        first = log(turns(0, 20, 10_000))
+        self.assertEqual(self.resume(STAMPS, first, first + log("50+ann 60-ann")), 2)
+
+    def test_the_next_file_may_begin_after_midnight(self) -> None:
+        first = "ts=23:59:58.000 op=acquire who=ann\n"
+        for fields, (who, exit_code) in itertools.product((STAMPS, TIMES), (("ann", 0), ("bob", 1))):
+            self.resume(fields, first)
+            self.write({"a.log": f"ts=00:00:01.000 op=release who={who}\n"})
+            self.check(exit_code, "a.log", *RESUME, "--map", "M.tla")
+
+    def test_a_folder_with_a_checkpoint_gets_its_other_reading(self) -> None:
+        for steps, exit_code in ("20-ann 10+ann", 2), ("20+ann 10-ann", 2), ("30+ann 40-ann 10+bob 20-bob", 0):
+            self.write(LOCK, mapping(RULES + ONE_KEY), {"run/a.log": log(steps), "run/b.log": log("0+cy 1-cy")})
+            self.check(exit_code, "run", "--checkpoint", "state", *OPTIONS)
+
+    def test_drawn_logs_of_rare_kinds_agree_with_the_oracle(self) -> None:
+        for seed, (name, mode) in itertools.product((1155, 1196, 1238, 1285, 1594, 1635, 1774, 1858), MODES.items()):
+            if mode.by_entity and mode.takes(run := draw_run(seed)):
+                with self.subTest(seed=seed, mode=name):
+                    comparison = compare(run, mode)
+                    self.assertFalse(comparison.kind in KINDS, describe(comparison))
+
+
+class Ticks(EvidenceTest):
+    def test_the_ticks_between_concurrent_steps_do_not_use_up_the_search(self) -> None:
+        pings = [(t / 100, "ping", "", 0) for t in range(1500)]
+        for mode, (end, failed) in itertools.product(((), ("--checkpoint", "c")), ((7, set()), (12, {"a"}))):
+            with self.subTest(mode=mode, end=end):
+                steps = (1, "begin", "a", 1), (2, "renew", "a", 2), (4, "renew", "a", 1), (end, "settle", "a", 2)
+                self.write(files(tick=EXPIRING.format(n=6000), invariant="TRUE"),
+                           mapping(BY_STAMP.replace("LineTime", "LineTimeMs") + HOLD_RULES,
+                                   "[time |-> event.ts, clock_error |-> 5, node |-> event.w]", "Hold, Kelpie"),
+                           {"t.log": json_lines({"ts": stamp(t), "op": op, "id": key, "w": w}
+                                                for t, op, key, w in sorted([*pings, *steps]))})
+                self.assertEqual(set(failures_of(self.check_json(len(failed), *CHECK, *mode))), failed)
+
+
+if __name__ == "__main__":
+    unittest.main()

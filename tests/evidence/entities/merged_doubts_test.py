@@ -1,0 +1,68 @@
+"""`report` merges the doubts of shards by their fields, and reads a sentence only in the shards of earlier releases."""
+
+import json
+import shutil
+import unittest
+from pathlib import Path
+
+from entities.entity_reports_test import ENTITIES, MAP, EntityTest
+from evidence_fixture import json_lines, mapping, run_verb
+
+RULES = r"""Mapping ==
+  \/ event.op = "open" /\ Open(event.n)
+  \/ event.op = "grow" /\ ((event.n < 4 /\ Grow(event.n)) \/ (event.n > 9 /\ Grow(0)))
+  \/ event.op = "close" /\ Close
+  \/ event.op = "drop" /\ Close
+  \/ event.op = "open" /\ event.n = "1" /\ Close
+"""
+JOBS = "abcdefgh"
+# Each job has an excluded line, a late line and an unread field, and only the first job is closed.
+LOG = json_lines([
+    *({"ts": f"2026-03-02T10:0{minute}:0{second}Z", "job": job, "op": op, "n": n, "size": 1}
+      for minute, job in enumerate(JOBS)
+      for second, op, n in ((1, "open", 1), (3, "grow", 1), (2, "grow", 1), (4, "grow", 5))),
+    {"ts": "2026-03-02T10:09:00Z", "job": "a", "op": "close"}])
+FILES = {**mapping(ENTITIES + RULES, extends="Job"), "a.log": LOG}
+CHECK = ("a.log", *MAP, "--strict")
+
+
+class MergedDoubts(EntityTest):
+    def setUp(self) -> None:
+        super().setUp()
+        self.write(FILES)
+
+    def merged(self) -> list[dict[str, object]]:
+        done = run_verb(self.folder, "report", "1.json", "2.json", "--json")
+        self.assertEqual(done.returncode, 2, done.stdout + done.stderr)
+        doubts: list[dict[str, object]] = json.loads(done.stdout)["checks"][0]["doubts"]
+        return doubts
+
+    def test_the_wording_of_a_message_decides_nothing(self) -> None:
+        self.assert_shards_equal_one_run(2, *CHECK)
+        expected = [(one["code"], one["key"], one["count"], one["line"]) for one in self.merged()]
+        self.assertLessEqual({("excluded-line", None, 8, 4), ("time-goes-back", "entity", 8, 3),
+                              ("unread-field", "size", 1, 1), ("unused-rule", "M.tla:11", 0, None)}, set(expected))
+        for reword in (lambda text: text + " indeed (5 such lines)", lambda text: "something is odd"):
+            for name in ("1.json", "2.json"):
+                result = json.loads(self.read(name))
+                for doubt in result["checks"][0]["entities"]["shard"]["doubts"]:
+                    doubt["message"] = reword(doubt["message"])
+                self.write({name: json.dumps(result)})
+            self.assertCountEqual([(one["code"], one["key"], one["count"], one["line"]) for one in self.merged()],
+                                  expected)
+
+    def test_the_shards_of_a_release_give_the_same_doubts(self) -> None:
+        shutil.copytree(Path(__file__).parents[1] / "testdata/released_doubts", self.folder, dirs_exist_ok=True)
+        self.assertEqual(self.merged(), self.check_json(2, *CHECK)["doubts"])
+
+    def test_a_listed_node_without_events_is_a_doubt_by_entity_too(self) -> None:
+        header = {"header": {"format": "kelpie.trace/1", "nodes": ["n1", "n2"]}}
+        step = {"node": "n1", "seq": 1, "action": "open", "args": {"job": "a", "n": 1}}
+        self.write({"t.jsonl": json_lines([header, step])})
+        for entities in ("", "Entities == {event.args.job}\n"):
+            self.write(mapping(entities + 'Mapping == event.action = "open" /\\ Open(event.args.n)', None, "Job"))
+            self.assertEqual([one["code"] for one in self.check_json(0, "t.jsonl", *MAP)["doubts"]], ["silent-node"])
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,1 @@
+"""The mappings that `init` drafts."""

@@ -1,0 +1,1 @@
+"""How logs are read: notations, joined lines, time stamps, rotation and values."""

@@ -1,0 +1,228 @@
+"""Choices of the reader that could let a wrong run pass, or fail a correct one."""
+
+import json
+import unittest
+
+from evidence_fixture import LOCK, LOCK_RULES, EvidenceTest, json_lines, mapping
+from log_fixture import EPOCH, GOOD, LogTest, lines
+from logs.time_stamps_test import MILLIS, stamped
+
+NOISE = 'IgnoredLines == event.op = "tick"\n'
+TICK = ("tick", "")
+BY_STAMPS = "[clock_error |-> 0]"
+ZONED = "%Y-%m-%dT%H:%M:%S.MSZ op=OP who=WHO"
+HOUR = 3600
+
+
+class Clocks(LogTest):
+    def test_a_log_without_a_zone_may_be_in_local_time(self) -> None:
+        for fields in (None, BY_STAMPS):
+            self.write(mapping(log_fields=fields))
+            ann = stamped([HOUR + 1, HOUR + 4], form=MILLIS)
+            self.expect(2, {"ann.log": ann, "bob.log": stamped([2, 8], GOOD[2:], ZONED)},
+                        "as UTC+1 the log violates", "[stamp-order]")
+            self.expect(0, {"ann.log": ann, "bob.log": stamped([0, 0.5, 5, 6], GOOD[2:], ZONED)})
+
+    def test_logs_that_overlap_in_utc_are_not_shifted(self) -> None:
+        self.write(mapping(log_fields=BY_STAMPS))
+        self.expect(0, {"ann.log": stamped([HOUR + 1, HOUR + 4, 2 * HOUR, 2 * HOUR + 1], GOOD[:2], MILLIS),
+                        "bob.log": stamped([2, 8, 2 * HOUR + 2, 2 * HOUR + 3], GOOD[2:], ZONED)})
+
+    def test_a_violation_that_the_zone_explains_is_withdrawn(self) -> None:
+        self.write(mapping(log_fields=BY_STAMPS))
+        ann = stamped([HOUR + 1, HOUR + 4], form=MILLIS)
+        self.expect(2, {"ann.log": ann, "bob.log": stamped([5, 6, HOUR + 2, HOUR + 3], GOOD[2:], ZONED)},
+                    "as UTC+1 the log conforms", strict=False)
+        self.expect(1, {"ann.log": ann, "bob.log": stamped([2, 3, HOUR + 2, HOUR + 3], GOOD[2:], ZONED)})
+
+    def test_the_ends_of_two_logs_show_the_zone_after_an_idle_start(self) -> None:
+        self.write(mapping(log_fields=BY_STAMPS))
+        idle = 20 * 60
+        ann = stamped([HOUR, HOUR + 1, HOUR + idle + 3, HOUR + idle + 6], GOOD[:2], MILLIS)
+        self.expect(2, {"ann.log": ann, "bob.log": stamped([idle + 4, idle + 5], GOOD[2:], ZONED)},
+                    "as UTC+1 the log violates")
+        self.expect(0, {"ann.log": ann, "bob.log": stamped([idle + 1, idle + 2], GOOD[2:], ZONED)})
+
+    def test_a_year_behind_the_time_is_read(self) -> None:
+        self.write(mapping(log_fields=BY_STAMPS))
+        for stamp in ("[%a %b %d %H:%M:%S.MS000 %Y]", "%a %b %e %H:%M:%S %Y", "%a %b %e %H:%M:%S UTC %Y",
+                      "%a %b %e %H:%M:%S CET %Y", "%a %b %e %H:%M:%S ChST %Y", "%a %d %b %H:%M:%S AEDT %Y"):
+            ann = stamped([1, 15 * HOUR + 4], form=stamp + " op=OP who=WHO")
+            self.expect(0, {"ann.log": ann, "bob.log": stamped([15 * HOUR + 6, 15 * HOUR + 8], GOOD[2:], MILLIS)})
+            self.expect(1, {"ann.log": ann, "bob.log": stamped([15 * HOUR + 2, 15 * HOUR + 8], GOOD[2:], MILLIS)})
+            self.expect(1, {"ann.log": ann, "bob.log": stamped([-24 * HOUR + 6, 15 * HOUR + 8], GOOD[2:], MILLIS)})
+        ann = stamped([HOUR + 1, HOUR + 4], form="[%a %b %d %H:%M:%S.MS %Y] op=OP who=WHO")
+        self.expect(2, {"ann.log": ann, "bob.log": stamped([2, 8], GOOD[2:], ZONED)}, "as UTC+1 the log violates")
+
+    def test_a_coarse_clock_does_not_blur_two_fine_ones(self) -> None:
+        # A declared clock error says how far the two fine clocks can differ, so the overlap is proved.
+        for fields, exit_code, words in ((None, 2, "bob.log:1 [stamp-order]"), (BY_STAMPS, 1, "bob.log:1)")):
+            self.write(mapping(log_fields=fields))
+            logs = {"ann.log": stamped([1.1, 1.4], form=MILLIS),
+                    "cy.log": stamped([1, 1, 5, 6], [("acquire", "cy"), ("release", "cy")])}
+            self.expect(exit_code, {**logs, "bob.log": stamped([1.2, 1.8], GOOD[2:], MILLIS)}, words)
+            self.expect(0, {**logs, "bob.log": stamped([1.5, 1.8], GOOD[2:], MILLIS)})
+
+    def test_a_run_within_one_tick_of_the_coarser_clock(self) -> None:
+        self.write(mapping(log_fields=BY_STAMPS))
+        ann = stamped([1, 1])
+        self.expect(0, {"ann.log": ann, "bob.log": stamped([1.2, 1.8], GOOD[2:], MILLIS)})
+        self.expect(2, {"ann.log": ann, "bob.log": stamped([1, 1], GOOD[2:])}, "shorter than a tick [equal-times]")
+
+    def test_a_violation_lists_the_next_line_of_each_log_that_the_clocks_leave_open(self) -> None:
+        ann, bob = [("release", "ann")], [("acquire", "bob"), ("release", "bob"), ("release", "bob")]
+        for error, late, count in (0, 1, 1), (0, 2, 0), (2, 3, 1), (2, 9, 0):
+            self.write(mapping(log_fields=f"[clock_error |-> {error}]"),
+                       {"run/ann.log": stamped([1], ann), "run/bob.log": stamped([1, 1, late], bob)})
+            result = self.check_json(1, "run", "--map", "M.tla")
+            self.assertEqual(len(result["stuck"]), count, result["text"])
+
+    def test_a_stamp_under_another_name(self) -> None:
+        iso = '"%Y-%m-%dT%H:%M:%SZ"'
+        for name, value in (("created_at", iso), ("eventTime", iso), ("timestamp_ms", "EPOCHMS"), ("ts_utc", iso)):
+            form = f'{{"op":"OP","who":"WHO","{name}":{value}}}'
+            self.expect(2, stamped([0, 2, 1, 3], form=form), "a.log:3 [time-goes-back]")
+            self.expect(0, stamped([2, 3, 0, 1], form=form))
+
+    def test_a_date_that_is_data_is_no_stamp(self) -> None:
+        self.expect(0, stamped([0, 2, 1, 3], form='{"op":"OP","who":"WHO","expires_at":"%Y-%m-%dT%H:%M:%SZ"}'))
+        self.write(mapping(LOCK_RULES.replace("event.op", 'event.created_at # "" /\\ event.op')))
+        self.expect(0, stamped([0, 2, 1, 3], form='{"op":"OP","who":"WHO","created_at":"%Y-%m-%dT%H:%M:%SZ"}'))
+
+
+class IgnoredLines(LogTest):
+    def test_an_ignored_line_does_not_free_the_steps_around_it(self) -> None:
+        wrong = [GOOD[0], GOOD[2], TICK, GOOD[1], GOOD[3]]
+        right = [GOOD[0], GOOD[1], TICK, GOOD[2], GOOD[3]]
+        for keys in ("", 'Entities == IF event.op = "tick" THEN {} ELSE {"key"}\n'):
+            self.write(mapping(LOCK_RULES + NOISE + keys, BY_STAMPS))
+            for tick in (4, 6):
+                self.expect(1, stamped([0, 5, tick, 5, 9], wrong), "a.log:2")
+                self.expect(0, stamped([0, 5, tick, 5, 9], right))
+
+    def test_an_ignored_line_does_not_open_a_run_again(self) -> None:
+        fields = '[kind |-> IF event.op = "stop" THEN "end" ELSE "step"]'
+        freed = 'Freed == holder # "nobody" ~> holder = "nobody"\n'
+        self.write({"Lock.tla": LOCK["Lock.tla"].replace("====", freed + "===="),
+                    "Lock.cfg": LOCK["Lock.cfg"] + "PROPERTY Freed\n"})
+        for keys in ("", 'Entities == IF event.who = "" THEN {} ELSE {"key"}\n'):
+            self.write(mapping(LOCK_RULES + NOISE + keys, fields))
+            for events, options, exit_code in (([*GOOD, ("stop", ""), TICK], ["--require-end"], 0),
+                                               ([*GOOD[:3], ("stop", ""), TICK], [], 1),
+                                               ([*GOOD[:2], ("stop", ""), *GOOD[2:], TICK], ["--require-end"], 2)):
+                self.write({"a.log": json_lines({"op": op, "who": who} for op, who in events)})
+                self.check(exit_code, "a.log", "--map", "M.tla", "--strict", *options)
+
+    def test_declared_noise_does_not_crowd_an_undescribed_line_out_of_the_report(self) -> None:
+        self.write(mapping(LOCK_RULES + 'IgnoredLines == event.who = "cron"'))
+        noise = lines("op=OP who=WHO", [("job" + letter, "cron") for letter in "abcdefghijklmnopqrstuvwxyz"] * 2)
+        self.expect(0, noise + lines("op=OP who=WHO", GOOD) + "op=steal who=bob from=ann\n",
+                    'ignored 1 line with op = "steal"', "ignored 14 more")
+
+    def test_a_line_that_differs_in_case_or_by_a_blank_is_similar(self) -> None:
+        self.write(mapping('Mapping == \\/ Matches(event.text, "^ann took it$") /\\ Acquire("ann")\n'
+                           '           \\/ Matches(event.text, "^ann freed it$") /\\ Release("ann")\n',
+                           extends="Lock, Kelpie"))
+        for last in ("ann freed it ", "Ann freed it"):
+            self.expect(2, f"ann took it\nann freed it\n{last}\n", "a.log:3", "[similar-line]")
+        self.expect(0, "ann took it\nann freed it\nann went home\n")
+
+    def test_the_properties_of_an_error_of_node_js_continue_its_record(self) -> None:
+        self.write(mapping(LOCK_RULES + 'OtherLines == "error"\nIgnoredLines == Matches(event.text, "failed")',
+                           extends="Lock, Kelpie"))
+        error = "2026-03-01 10:00:00 ERROR failed Error: busy\n    at take (/srv/locks.js:41:9) {\n  errno: -16\n}\n"
+        self.expect(0, stamped([0]) + error + stamped([1], GOOD[1:]))
+        self.expect(3, stamped([0]) + "}\n" + stamped([1], GOOD[1:]))
+
+    def test_the_cause_of_an_exception_is_no_step(self) -> None:
+        trace = "java.lang.IllegalStateException: retry\nCaused by: a.Rejected: Request(op=acquire, who=bob)\n" \
+                "\tat a.B.run(B.java:1)\n"
+        form = '{"op":"OP","who":"WHO"}'
+        self.expect(0, lines(form, GOOD[:1]) + trace + lines(form, GOOD[1:]), strict=False)
+
+    def test_a_header_with_constants_under_log_fields(self) -> None:
+        header = {"format": "kelpie.trace/1"}
+        steps = lines('{"op":"OP","who":"WHO"}', GOOD)
+        self.expect(0, json.dumps({"header": header}) + "\n" + steps)
+        self.expect(2, json.dumps({"header": {**header, "constants": {"N": 1}}}) + "\n" + steps, "a.log:1", "constants")
+
+
+class Files(LogTest):
+    def test_an_empty_file_hides_nothing(self) -> None:
+        self.expect(0, {"a.log": stamped([0, 1]), ".gitkeep": ""})
+        self.expect(2, {"a.log": stamped([0, 1]), "notes": "x"}, "[unread-file]")
+
+    def test_numbered_parts_have_one_end_and_a_file_without_steps_needs_none(self) -> None:
+        fields = '[clock_error |-> 0, kind |-> IF event.op = "stop" THEN "end" ELSE "step"]'
+        self.write(mapping(LOCK_RULES + NOISE, fields),
+                   {"run/api.1.log": stamped([0]), "run/api.2.log": stamped([2, 3], GOOD[1:]),
+                    "run/api.3.log": stamped([5, 6], [GOOD[3], ("stop", "")]), "run/access.log": stamped([1], [TICK])})
+        command = ("run", "--map", "M.tla", "--strict", "--require-end")
+        self.check(0, *command)
+        self.write({"run/api.1.log": stamped([0, 4], [GOOD[0], TICK])})  # so it is a process beside the others
+        self.check(2, *command)
+
+    def test_xml_is_named(self) -> None:
+        for keys in ("", "Entities == {event.who}\n"):
+            self.write(mapping(LOCK_RULES + keys))
+            self.expect(3, '<?xml version="1.0"?>\n<log>\n<event kind="acquire"/>\n</log>\n', "is XML", name="a.xes")
+
+    def test_dropped_events_of_a_span_matter_if_the_mapping_reads_events(self) -> None:
+        def spans(dropped: int) -> str:
+            records = [{"name": op, "startTimeUnixNano": str((EPOCH + i) * 10**9), "droppedEventsCount": dropped,
+                        "endTimeUnixNano": str((EPOCH + i) * 10**9), "events": [{"name": op}]}
+                       for i, (op, _) in enumerate(GOOD[:2])]
+            return json.dumps({"resourceSpans": [{"scopeSpans": [{"spans": records}]}]}) + "\n"
+        for field, exit_code in (("event.name", 0), ("event.events[1].name", 2)):
+            self.write(mapping(LOCK_RULES.replace("event.op", field).replace("event.who", '"ann"')))
+            self.expect(0, spans(0))
+            self.expect(exit_code, spans(73))
+
+
+class Traces(EvidenceTest):
+    def test_an_answer_after_a_timeout(self) -> None:
+        call = {"kind": "call", "operation": "p", "action": "Release", "args": ["bob"]}
+        events = [{"action": "Acquire", "args": ["ann"]}, {"action": "Release", "args": ["ann"]}, call,
+                  {"kind": "return", "operation": "p", "outcome": "unknown"}]
+        self.write(LOCK, {"a.jsonl": json_lines(events),
+                          "b.jsonl": json_lines([*events, {"kind": "return", "operation": "p", "outcome": "ok"}])})
+        self.check(0, "a.jsonl", "--spec", "Lock.tla", "--strict")
+        self.assertRegex(self.check(2, "b.jsonl", "--spec", "Lock.tla", "--strict"), r"b.jsonl:5: .*\[unpaired-return")
+
+    def test_a_listed_specification_that_no_folder_has(self) -> None:
+        events = [{"header": {"format": "kelpie.trace/1", "specs": ["Lock", "Latch"]}},
+                  {"action": "Acquire", "args": ["ann"], "spec": "Lock"},
+                  {"action": "Release", "args": ["ann"], "spec": "Lock"}, {"action": "Open", "spec": "Latch"}]
+        self.write({f"specs/{name}": text for name, text in LOCK.items()}, {"t.jsonl": json_lines(events)})
+        self.assertRegex(self.check(2, "t.jsonl", "--spec", "specs", "--strict"), r'"Latch".*\[unchecked-claim')
+        self.check(0, "t.jsonl", "--spec", "specs/Lock.tla", "--strict")
+
+    def test_a_draft_takes_no_bound_from_the_log_under_test(self) -> None:
+        def tries(count: int) -> str:
+            return "".join(f"op=try n={n}\n" for n in range(1, count + 1)) + "op=reset\n"
+        self.write({"Retry.tla": "---- MODULE Retry ----\nEXTENDS Naturals\nCONSTANT MaxTries\nVARIABLE tries\n"
+                                 "Init == tries = 0\nTry(n) == n = tries + 1 /\\ tries' = n\nReset == tries' = 0\n"
+                                 "Next == Reset \\/ \\E n \\in 1..MaxTries : Try(n)\n====\n",
+                    "good.log": tries(1) + tries(3) + tries(2), "bad.log": tries(7)})
+        self.run_verb(0, "init", "good.log", "--spec", "Retry.tla")
+        self.check(0, "good.log", "--map", "RetryMap.tla")
+        self.assertIn("bad.log:4", self.check(1, "bad.log", "--map", "RetryMap.tla"))
+
+    def test_a_draft_takes_no_modulus_and_no_stated_limit_from_the_log_under_test(self) -> None:
+        def ticks(count: int, head: str = "") -> str:
+            return head.format(count) + "".join(f"op=tick count={n}\n" for n in range(1, count + 1))
+        for step, head in (("count' = (count + 1) % Limit", ""),
+                           ("count < Limit /\\ count' = count + 1", "op=start limit={}\n")):
+            for old in self.folder.glob("ClockMap.*"):
+                old.unlink()
+            self.write({"Clock.tla": "---- MODULE Clock ----\nEXTENDS Naturals\nCONSTANT Limit\nVARIABLE count\n"
+                                     f"Init == count = 0\nTick == {step}\nNext == Tick\n====\n",
+                        "Clock.cfg": "INIT Init\nNEXT Next\nCONSTANT Limit = 3\n",
+                        "good.log": ticks(9, head), "bad.log": ticks(14, head)})
+            self.run_verb(0, "init", "good.log", "--spec", "Clock.tla")
+            self.check(0, "good.log", "--map", "ClockMap.tla")
+            self.assertIn("violated", self.check(1, "bad.log", "--map", "ClockMap.tla"))
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,1 @@
+"""The order of lines and files, and its oracle."""

@@ -1,0 +1,1 @@
+"""Hidden steps, liveness, and the limits of a search."""

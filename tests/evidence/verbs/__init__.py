@@ -1,0 +1,1 @@
+"""What all verbs share: arguments, JSON, the terminal and error messages."""
