@@ -160,11 +160,8 @@ std::size_t ValidUtf8Prefix(std::string_view text) {
       if ((eight & 0x8080808080808080U) != 0) break;
       i += sizeof eight;
     }
+    while (i < text.size() && static_cast<unsigned char>(text[i]) < 0x80) ++i;
     if (i == text.size()) break;
-    if (static_cast<unsigned char>(text[i]) < 0x80) {
-      ++i;
-      continue;
-    }
     const std::size_t length = FirstCodePoint(text.substr(i)).size_bytes;
     if (length == 0) return i;
     i += length;
