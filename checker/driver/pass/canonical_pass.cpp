@@ -187,8 +187,8 @@ bool CanonicalPass::IsOver() const {
                          : std::ranges::all_of(sides_, &SpecSide::is_over);
 }
 
-const trace::Event* CanonicalPass::NextEvent() {
-  const trace::Event* const event = events_.Next();
+trace::Event* CanonicalPass::NextEvent() {
+  trace::Event* const event = events_.Next();
   if (event == nullptr) {
     error_ = events_.error();
     has_seen_all_ = !error_ && !os::Interrupt::is_met();
@@ -201,9 +201,9 @@ const trace::Event* CanonicalPass::NextEvent() {
 
 void CanonicalPass::FeedInParallel(std::size_t thread_count) {
   ParallelSpecs(sides_, thread_count, options_.budget.time_limit).FeedAll([&](ParallelSpecs::Placed& next) {
-    const trace::Event* const event = NextEvent();
+    trace::Event* const event = NextEvent();
     if (event == nullptr) return false;
-    next.event = *event;
+    std::swap(next.event, *event);  // the stream reads into the memory of the old one
     next.where = events_.where();
     return true;
   });

@@ -57,7 +57,7 @@ class CanonicalPass {
   // Requires: ParallelSpecs::CanShare.
   void FeedInParallel(std::size_t thread_count);
   // Null at the end of the trace.
-  [[nodiscard]] const trace::Event* NextEvent();
+  [[nodiscard]] trace::Event* NextEvent();
   void Conclude(SpecSide& side);
   // True if the check has no verdict about the whole trace.
   [[nodiscard]] bool CloseCheckpoints(refine::CheckResult& result) const;

@@ -72,15 +72,23 @@ void ParallelSpecs::FeedBatch(Reader read) {
     // If the limit has stopped a thread, it now stops this one, whose state tells the caller.
     (void)eval::WorkLimit::TrySpend(0);
   } else {
-    ReadNextBatch(read);
     for (Member& member : members_) Feed(member);
+    std::swap(batch_.events, next_.events);  // one thread needs only one batch
+    ReadNextBatch(read);
   }
 }
 
 void ParallelSpecs::Feed(Member& member) const {
   const auto begin = std::chrono::steady_clock::now();
-  for (std::size_t i = 0; i < batch_.size && !member.side->is_over(); ++i)
+  for (std::size_t i = 0; i < batch_.size && !member.side->is_over(); ++i) {
+    // A specification reads only `claim.spec` of most events. Each prefetch follows one more pointer toward it.
+    if (i + 6 < batch_.size) {
+      __builtin_prefetch(&batch_.events[i + 6].event.claims);
+      __builtin_prefetch(batch_.events[i + 4].event.claims.data());
+      for (const trace::Claim& claim : batch_.events[i + 2].event.claims) __builtin_prefetch(claim.spec.data());
+    }
     member.side->Feed(batch_.events[i].event, batch_.events[i].where);
+  }
   member.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
 }
 

@@ -2,10 +2,9 @@
 //
 //   ParallelSpecs(sides, thread_count, nullptr).FeedAll([&](ParallelSpecs::Placed& next) { ...; return has_next; });
 //
-// The calling thread first reads the next batch. Each thread then takes the slowest specification that has not yet seen
-// the present one. The batches are the same for any number
-// of threads, and so are the results. Only a sole thread frees strings, so one thread does all the work once the
-// process has 250,000 of them.
+// With several threads, the calling one first reads the next batch. Each thread then takes the slowest specification
+// that has not yet seen the present one. The batches are the same for any number of threads, and so are the results.
+// Only a sole thread frees strings, so one thread does all the work once the process has 250,000 of them.
 #pragma once
 
 #include <cstddef>

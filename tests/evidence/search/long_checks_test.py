@@ -30,9 +30,10 @@ class Threads(EvidenceTest):
         "Open": (f"IF i = {EVENT_COUNT} THEN \\E n \\in Int : n > i /\\ x' = n ELSE x' = x", "0"),
     }
 
-    def verdicts(self, exit_code, *names):
+    def verdicts(self, exit_code, *names, trace=None):
         """Requires the same result from one thread and from several."""
-        self.write({"t.jsonl": puts(EVENT_COUNT)}, *(specification(name, *self.SPECIFICATIONS[name]) for name in names))
+        self.write({"t.jsonl": trace or puts(EVENT_COUNT)},
+                   *(specification(name, *self.SPECIFICATIONS[name]) for name in names))
         results = []
         for jobs in "1", "2", "4":
             options = [word for name in names for word in ("--spec", f"{name}.tla")]
@@ -46,6 +47,14 @@ class Threads(EvidenceTest):
 
     def test_a_pass(self):
         self.assertEqual(self.verdicts(0, "Keys", "Rows", "Count"), ["conforms"] * 3)
+
+    def test_an_event_keeps_nothing_of_an_earlier_batch(self):
+        def events(i):
+            put = {"action": "Put", "args": [i, f"key{i}"]}
+            return [[put], [{"kind": "mark"}, {"steps": [put]}], [{**put, "args": {"i": i, "key": f"key{i}"}}],
+                    [{"group": f"g{i}"}, {**put, "group": f"g{i}"}], [put]][i % 5]
+        trace = json_lines(event for i in range(1, EVENT_COUNT + 1) for event in events(i))
+        self.assertEqual(self.verdicts(1, "Keys", "Count", "Short", trace=trace), ["conforms", "conforms", "violates"])
 
     def test_one_specification_rejects_a_late_event(self):
         self.assertEqual(self.verdicts(1, "Keys", "Short", "Rows"), ["conforms", "violates", "conforms"])
