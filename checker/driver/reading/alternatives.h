@@ -1,4 +1,4 @@
-// The other readings of a log, one for each guess of the table in docs/logs.md. They hold for every engine.
+// The other readings of a log, one for each guess in checker/driver/README.md. They hold for every engine.
 //
 //   for (const Guess guess : AllGuesses())
 //     if (const std::optional<Alternative> alternative = guess(survey, attempt)) ...

@@ -3,7 +3,7 @@
 //   std::size_t end = 0;
 //   if (TranslateEdn("{:f :read, :value #{1}}", 200, json, end, failure))   // {"f":"read","value":{"#set":[1]}}
 //
-// docs/logs.md lists what each form becomes.
+// docs/logs.md shows what the forms become.
 #pragma once
 
 #include <cstddef>
