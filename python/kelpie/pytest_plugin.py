@@ -6,11 +6,14 @@
 
 The teardown of a fixture may record steps, and it may remove the specification. So the folder is checked when the test
 function returns, and again after each teardown that changes it. The last check decides.
+
+Pytest loads this plugin wherever the package is installed. So only annotations may use names that pytest 6 lacks.
 """
 from __future__ import annotations
 
 from collections.abc import Generator
 from os import scandir  # by name, so that a test which replaces it does not hide a change
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -28,6 +31,7 @@ class _Recording:
     def __init__(self, item: pytest.Item, recorder: Recorder) -> None:
         self.item = item
         self.recorder = recorder
+        self._test_folder = Path(getattr(item, "path", None) or item.fspath).parent  # pytest 6 has only the second
         self.has_returned = False  # the test function raised nothing
         self.call_report: pytest.TestReport | None = None  # until it is logged
         self._checked_files: list[tuple[str, int, int]] | None = None
@@ -41,7 +45,7 @@ class _Recording:
             if files == self._checked_files:
                 return
             self._checked_files, self._failure = files, None
-            self._reports = [check(self.recorder.folder, *mark.args, cwd=self.item.path.parent)
+            self._reports = [check(self.recorder.folder, *mark.args, cwd=self._test_folder)
                              for mark in self.item.iter_markers("kelpie")]
         except Exception as failure:  # a mock of the test may raise anything
             self._failure = failure
@@ -58,8 +62,7 @@ class _Recording:
             self.item.add_report_section("teardown", "kelpie", report)
 
 
-_RECORDING = pytest.StashKey[_Recording]()  # of an item, from the setup of the fixture to the end of all teardown
-_running: list[_Recording] = []  # the same, for the hooks that get no item
+_running: dict[pytest.Item, _Recording] = {}  # from the setup of the fixture to the end of all teardown
 
 
 def pytest_configure(config: pytest.Config) -> None:
@@ -69,8 +72,7 @@ def pytest_configure(config: pytest.Config) -> None:
 @pytest.fixture
 def kelpie_trace(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Recorder:
     """A recorder in a new folder. The check covers all that is recorded there until the teardown of the test ends."""
-    recording = request.node.stash[_RECORDING] = _Recording(request.node, Recorder(tmp_path_factory.mktemp("kelpie")))
-    _running.append(recording)
+    recording = _running[request.node] = _Recording(request.node, Recorder(tmp_path_factory.mktemp("kelpie")))
     return recording.recorder
 
 
@@ -97,36 +99,37 @@ def pytest_runtest_protocol(item: pytest.Item, nextitem: pytest.Item | None) -> 
 # This runs after the test function, unless that raised.
 @pytest.hookimpl(trylast=True)  # type: ignore[misc]  # pluggy 1.0 has no annotations
 def pytest_runtest_call(item: pytest.Item) -> None:
-    marks = list(item.iter_markers("kelpie"))
-    if _RECORDING not in item.stash and not marks:
+    if getattr(item, "_excinfo", None):  # pytest keeps the skip or failure of a unittest method, and raises nothing
         return
-    if _RECORDING not in item.stash or not marks or any(mark.kwargs for mark in marks):
+    marks = list(item.iter_markers("kelpie"))
+    if item not in _running and not marks:
+        return
+    if item not in _running or not marks or any(mark.kwargs for mark in marks):
         pytest.fail('nothing was checked: a test needs both the fixture kelpie_trace and a mark such as '
                     '@pytest.mark.kelpie("--spec", "Seats.tla"), without keyword arguments', pytrace=False)
-    item.stash[_RECORDING].has_returned = True
-    item.stash[_RECORDING].check_if_changed()
+    _running[item].has_returned = True
+    _running[item].check_if_changed()
 
 
 def pytest_fixture_post_finalizer() -> None:
-    for recording in _running:
+    for recording in _running.values():
         if recording.has_returned:
             recording.check_if_changed()
 
 
 def pytest_runtest_logreport(report: pytest.TestReport) -> None:
-    for recording in _running:
+    for recording in _running.values():
         if recording.call_report is report:
             recording.call_report = None
 
 
 def _finish(recording: _Recording, teardown: pytest.CallInfo[None]) -> None:
     item = recording.item
-    del item.stash[_RECORDING]
-    _running.remove(recording)
+    del _running[item]
     recording.recorder.close()  # a later event would not be checked
     if not recording.has_returned:
         return
-    call = pytest.CallInfo.from_call(recording.conclude, "call", reraise=KeyboardInterrupt)
+    call = runner.CallInfo.from_call(recording.conclude, "call", reraise=KeyboardInterrupt)
     if call.excinfo is None:
         return
     if recording.call_report is not None:
@@ -145,7 +148,7 @@ def _finish(recording: _Recording, teardown: pytest.CallInfo[None]) -> None:
 # Unlike the hooks of the teardown, this also runs after a teardown that has raised.
 @pytest.hookimpl(hookwrapper=True)  # type: ignore[misc]
 def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) -> Generator[None, Any, None]:
-    recording = item.stash.get(_RECORDING, None)
+    recording = _running.get(item)
     if recording is not None and call.when == "teardown":
         _finish(recording, call)
     outcome = yield

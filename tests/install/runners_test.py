@@ -127,6 +127,37 @@ class PythonTest(ArchiveTest):
                              "ValueError: its own reason")
         self.assertNotRegex(output, "PASSED .*test_bad")
 
+    def test_a_unittest_method_is_checked_only_if_it_has_passed(self):
+        name = self.save("specs/test_methods.py", """
+            import unittest, pytest
+
+            @pytest.mark.kelpie("--spec", "Seats.tla")
+            class Office(unittest.TestCase):
+                @pytest.fixture(autouse=True)
+                def recorder(self, kelpie_trace): self.trace = kelpie_trace
+
+                def test_good(self): self.trace.emit("Reserve", [1])
+                def test_bad(self): self.trace.emit("Reserve", [6])
+                def test_bad_by_itself(self): self.fail("its own reason")
+                @unittest.skip("closed")
+                def test_skipped(self): pass
+                def test_skips_itself(self): self.skipTest("closed")
+                @unittest.expectedFailure
+                def test_known_failure(self): self.fail()
+                @pytest.mark.xfail(strict=True)
+                def test_known_violation(self): self.trace.emit("Reserve", [6])
+            """)
+        output = self.expect(False, [*self.PYTEST, name], "= 2 failed, 1 passed, 2 skipped, 2 xfailed in",
+                             "AssertionError: its own reason", "Seats violated")
+        self.assertNotRegex(output, "PASSED .*test_bad|exited with 3")
+
+    def test_the_plugin_works_without_the_names_that_pytest_7_has_added(self):
+        self.save("older.py", """
+            import pytest
+            del pytest.StashKey, pytest.Stash, pytest.CallInfo, pytest.Config, pytest.TestReport
+            """)
+        self.check_runner([*self.PYTEST, "-p", "older"], "1 passed", "= 1 failed in")
+
     def test_the_check_comes_after_all_teardown_and_no_mock_answers_it(self):
         name = self.save("specs/test_late.py", """
             import subprocess, unittest.mock, kelpie, pytest
