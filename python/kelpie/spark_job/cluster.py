@@ -1,9 +1,10 @@
-"""Runs the stages on Spark. No other module needs pyspark."""
+"""Runs the stages on Spark. Only this module and sources.py need pyspark."""
 from __future__ import annotations
 
 import argparse
 import glob
 import importlib
+import itertools
 import os
 import re
 import shutil
@@ -20,9 +21,9 @@ from .merge import check_outputs, report
 from .options import parse_arguments
 from .partition import partition_piece
 from .parts import check_part
-from .pieces import (GZIP_MAGIC, HADOOP_CODECS, HEAD_LINES, PIECE_BYTES_MAX, PIECE_BYTES_MIN, list_ranges, read_object,
-                     read_range, restore_lines)
+from .pieces import HADOOP_CODECS, HEAD_LINES
 from .plan import count_parts, plan_job
+from .sources import Source, map_pieces, open_source
 from .stores import Store, StoreOf, UrlStore
 
 
@@ -54,28 +55,12 @@ def send_modules(spark: Any, folder: str) -> None:
     spark.addPyFile(Path(path).as_uri())
 
 
-def open_lines(spark: Any, store: Store, log: LogFile, part_count: int) -> Any:
-    """The lines of a file, with a partition for each piece."""
-    name = log.name
-    if not is_url(name):
-        ranges = list_ranges(log, min(max((log.size or 0) // part_count + 1, PIECE_BYTES_MIN), PIECE_BYTES_MAX))
-        return spark.parallelize(ranges, len(ranges)).flatMap(lambda bounds: read_range(log, *bounds))
-    size = store.size(name) or 0
-    if size == 0:
-        return spark.parallelize([], 1)
-    literal = re.sub(r"[*?\[\]{}\\]", r"\\\g<0>", name)
-    has_codec = name.endswith(HADOOP_CODECS)
-    if size <= PIECE_BYTES_MAX and not has_codec:
-        files = spark.binaryFiles(literal, 1)
-        files = files if files.getNumPartitions() == 1 else spark.parallelize([], 1)
-        return files.values().mapPartitions(lambda contents: read_object(log, contents))
-    if log.size is None and not (has_codec or (name.endswith(".gz") and log.head[0].startswith(GZIP_MAGIC))):
-        raise JobError(f"{name}: by URL, a compressed file of more than {PIECE_BYTES_MAX >> 20} MiB must be gzip, and "
-                       "end in .gz; name it by a path, or store the log in smaller files")
-    lines = spark.textFile(literal, part_count, use_unicode=False)
-    is_cut_off = log.size is not None and store.read(name, size - 1, 1) != b"\n"
-    last = lines.getNumPartitions() - 1
-    return lines.mapPartitionsWithIndex(lambda number, some: restore_lines(name, some, is_cut_off and number == last))
+def with_unpacked_head(spark: Any, log: LogFile, source: Source) -> LogFile:
+    """The later pieces of a compressed file need its first lines."""
+    if log.size is not None or len(source.pieces) == 1:
+        return log
+    lines = map_pieces(spark, [source], lambda _, some: itertools.islice(some, HEAD_LINES))
+    return log._replace(head=tuple(lines.take(HEAD_LINES)))
 
 
 def run_on_spark(spark: Any, store_of: StoreOf, arguments: argparse.Namespace, options: Sequence[str],
@@ -88,36 +73,32 @@ def run_on_spark(spark: Any, store_of: StoreOf, arguments: argparse.Namespace, o
         for log in logs:
             if log.name.endswith(HADOOP_CODECS):
                 raise JobError(f"one check cannot read {log.name}, so the job cannot order the files; {ORDER_HINT}")
-        files = spark.union([open_lines(spark, store_of(log.name), log, 1) for log in logs])
-        samples = files.mapPartitions(lambda lines: [tuple(sample_lines(lines))]).collect()
+        files = [open_source(spark, store_of(log.name), log, 1) for log in logs]
+        samples = map_pieces(spark, files, lambda piece, lines: [(piece.log, tuple(sample_lines(lines)))]).collect()
         assert len(samples) == len(logs), "a compressed file is one piece"
-        return [Sample(*one) for one in samples]
+        return [Sample(*one) for _, one in sorted(samples)]
 
     job = plan_job(find_kelpie(archive), [*arguments.older, arguments.log], options, store_of, sample_packed)
     check_outputs(job, report_options)
     # Only a merge of several results takes up the job's own doubts.
     part_count = max(arguments.parts or count_parts(job.logs, store_of, spark.defaultParallelism), 2)
-    sources = [open_lines(spark, store_of(log.name), log, part_count) for log in job.logs]
-    job = job._replace(part_count=part_count, logs=tuple(
-        log._replace(head=tuple(lines.take(HEAD_LINES))) if log.size is None and lines.getNumPartitions() > 1 else log
-        for log, lines in zip(job.logs, sources)))
-    pieces = [(log, n == 0) for log, lines in enumerate(sources) for n in range(lines.getNumPartitions())]
-    piece_count = len(pieces)
+    sources = [open_source(spark, store_of(log.name), log, part_count) for log in job.logs]
+    job = job._replace(part_count=part_count,
+                       logs=tuple(with_unpacked_head(spark, log, source) for log, source in zip(job.logs, sources)))
+    piece_count = sum(len(source.pieces) for source in sources)
 
-    def partition(number: int, lines: Iterable[bytes]) -> Iterator[Record]:
-        piece = Piece(number, *pieces[number])
+    def partition(piece: Piece, lines: Iterable[bytes]) -> Iterator[Record]:
         return partition_piece(job, find_kelpie(archive), piece, lines, scratch())
 
     def check(part: int, records: Iterable[Record]) -> list[Outcome]:
         return [check_part(job, find_kelpie(archive), piece_count, part, records, scratch())]
 
-    stages = [lines.mapPartitionsWithIndex(shifted(partition, pieces.index((log, True))))
-              for log, lines in enumerate(sources)]
-    parts = spark.union(stages).repartitionAndSortWithinPartitions(part_count, lambda key: key[0])
+    parts = map_pieces(spark, sources, partition).repartitionAndSortWithinPartitions(part_count, lambda key: key[0])
     return job, parts.mapPartitionsWithIndex(check).collect()
 
 
 def shifted(function: Callable[[int, Any], Any], shift: int) -> Callable[[int, Any], Any]:
+    """For programs that import it from kelpie.spark."""
     return lambda number, values: function(shift + number, values)
 
 

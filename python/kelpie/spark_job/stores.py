@@ -11,6 +11,14 @@ from pathlib import Path
 from typing import Any, Optional
 
 UPLOAD_BLOCK_BYTES = 1 << 20
+WILDCARD = re.compile(r"[*?\[\]{}\\]")  # a character that is special in Hadoop's wildcards
+
+
+def split_url(url: str) -> tuple[str, str]:
+    """The scheme with the host, and the path. Hadoop knows no queries or fragments."""
+    match = re.match("[^:]*:(//[^/]*)?", url)
+    assert match, "a URL has a scheme"
+    return match[0], url[match.end():]
 
 
 class Store:
@@ -85,8 +93,23 @@ class UrlStore(Store):
         return self.note(system.listStatus(path))
 
     def matches(self, wildcard: str) -> list[str]:
-        system, path = self.locate(wildcard)
-        return self.note(system.globStatus(path))
+        """Hadoop's globStatus fails at a name with a colon, even at one that does not match."""
+        root, path = split_url(wildcard)
+        found: set[str] = set()
+        for pattern in self.java.org.apache.hadoop.fs.GlobExpander.expand(path) if "{" in path else [path]:
+            names = [root]
+            for component in re.findall("[^/]+", pattern):
+                names = [name for folder in names for name in self.matches_in(folder, component)]
+            found.update(name for name in names if self.size(name) is not None or self.is_folder(name))
+        return sorted(found)
+
+    def matches_in(self, folder: str, component: str) -> list[str]:
+        """Lists the folder only for a wildcard, since a user may lack the right to list those above the log."""
+        if not WILDCARD.search(re.sub(r"\\.", "", component)):
+            return [folder + "/" + re.sub(r"\\(.)", r"\1", component)]
+        pattern = self.java.org.apache.hadoop.fs.GlobPattern(component)
+        entries = self.entries(folder) if self.is_folder(folder + "/") else []
+        return [entry for entry in entries if pattern.matches(os.path.basename(entry))]
 
     def read(self, name: str, begin: int, count: int) -> bytes:
         system, path = self.locate(name)
