@@ -22,7 +22,7 @@
 #include "checker/driver/settings.h"
 #include "checker/driver/stuck/exploration_report.h"
 #include "checker/driver/trace_check.h"
-#include "checker/driver/witness_reader.h"
+#include "checker/driver/witness/witness_reader.h"
 #include "checker/entities/entity_check.h"
 #include "checker/eval/running.h"
 #include "checker/explore/explorer.h"

@@ -12,7 +12,7 @@
 #include "checker/liveness/progress.h"
 #include "checker/refine/verdict_builder.h"
 #include "checker/report/basis.h"
-#include "checker/report/entity_json.h"
+#include "checker/report/json/entity_json.h"
 #include "checker/report/required_coverage.h"
 #include "trace/value/accepted_doubts.h"
 

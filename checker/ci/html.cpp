@@ -1,8 +1,8 @@
 #include <algorithm>
 
 #include "checker/ci/formats.h"
-#include "checker/report/html_entities.h"
-#include "checker/report/html_page.h"
+#include "checker/report/html/html_entities.h"
+#include "checker/report/html/html_page.h"
 #include "checker/report/phrases.h"
 
 namespace kelpie::ci {

@@ -6,7 +6,7 @@
 #include <stdexcept>
 #include <string>
 
-#include "checker/report/json_value.h"
+#include "checker/report/json/json_value.h"
 
 namespace kelpie::ci {
 

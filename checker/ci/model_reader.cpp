@@ -5,10 +5,10 @@
 
 #include "checker/ci/json_fields.h"
 #include "checker/ci/model.h"
-#include "checker/report/entity_json.h"
-#include "checker/report/entity_text.h"
 #include "checker/report/json.h"
+#include "checker/report/json/entity_json.h"
 #include "checker/report/phrases.h"
+#include "checker/report/text/entity_text.h"
 
 namespace kelpie::ci {
 

@@ -6,7 +6,7 @@
 
 #include "checker/ci/entity_merge.h"
 #include "checker/ci/json_fields.h"
-#include "checker/report/coverage_json.h"
+#include "checker/report/json/coverage_json.h"
 #include "checker/report/phrases.h"
 
 namespace kelpie::ci {

@@ -4,7 +4,7 @@
 #include <string>
 #include <utility>
 
-#include "checker/report/json_value.h"
+#include "checker/report/json/json_value.h"
 
 namespace kelpie::report {
 

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "checker/diff/output/frame.h"
-#include "checker/report/html_parts.h"
+#include "checker/report/html/html_parts.h"
 
 namespace kelpie::diff {
 

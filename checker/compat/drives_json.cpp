@@ -2,7 +2,7 @@
 
 #include "checker/base/assert.h"
 #include "checker/drive/output.h"
-#include "checker/report/json_value.h"
+#include "checker/report/json/json_value.h"
 
 namespace kelpie::drive {
 

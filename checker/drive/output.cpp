@@ -8,7 +8,7 @@
 #include "checker/drive/run/protocol.h"
 #include "checker/driver/driven/driven_run.h"
 #include "checker/observe/exchange.h"
-#include "checker/report/json_value.h"
+#include "checker/report/json/json_value.h"
 #include "checker/report/phrases.h"
 #include "trace/file/json_builder.h"
 #include "trace/value/event_names.h"

@@ -1,14 +1,14 @@
 # The two files that include nlohmann come first, so that a unity build compiles it once.
 kelpie_room(checker/driver
-  SOURCES checkpoint_file.cpp witness_reader.cpp at_event.cpp pass/canonical_pass.cpp checkpoints.cpp
+  SOURCES checkpoint_file.cpp witness/witness_reader.cpp at_event.cpp pass/canonical_pass.cpp checkpoints.cpp
           input/event_mapper.cpp
           input/event_stream.cpp events_around.cpp following.cpp live_check.cpp pass/order_evidence.cpp order_pass.cpp
-          input/read_warnings.cpp settings.cpp spec_side.cpp trace_check.cpp input/trace_input.cpp witness_groups.cpp
-          witness_trace.cpp log/log_fields.cpp log/log_lines.cpp log/log_time.cpp log/operation_fields.cpp
+          input/read_warnings.cpp settings.cpp spec_side.cpp trace_check.cpp input/trace_input.cpp witness/witness_groups.cpp
+          witness/witness_trace.cpp log/log_fields.cpp log/log_lines.cpp log/log_time.cpp log/operation_fields.cpp
           repeat/constant_repair.cpp repeat/step_trial.cpp repeat/repeated_check.cpp log/ambiguous_fields.cpp log/line_listing.cpp
           log/line_steps.cpp log/other_readings.cpp log/line_use.cpp
           log/line_doubts.cpp log/mixed_fields.cpp log/unlogged_actions.cpp
-          log/mapped_lines.cpp witness_mapping.cpp refusal.cpp pass/sensitivity_orders.cpp
+          log/mapped_lines.cpp witness/witness_mapping.cpp refusal.cpp pass/sensitivity_orders.cpp
           constants/header_overrides.cpp
           constants/misspelt_names.cpp pass/audits.cpp pass/pass_basis.cpp pass/pass_end.cpp
           pass/parallel_specs.cpp pass/pass_feeder.cpp keep_going.cpp

@@ -4,7 +4,7 @@
 #include <optional>
 
 #include "checker/observe/pattern.h"
-#include "checker/report/json_value.h"
+#include "checker/report/json/json_value.h"
 #include "trace/file/json_read.h"
 
 namespace kelpie::driver {

@@ -1,12 +1,12 @@
 find_library(KELPIE_ZLIB_LIBRARY z REQUIRED)
 kelpie_room(checker/report
-  SOURCES json.cpp json_files.cpp coverage_json.cpp induction_text.cpp named_states.cpp text.cpp explore_text.cpp coverage.cpp merged_coverage.cpp
-          reason_text.cpp value_phrases.cpp
-          basis.cpp graph.cpp part_name.cpp phrases.cpp shown_repairs.cpp xml.cpp junit.cpp story.cpp html.cpp html_page.cpp
-          html_reason.cpp html_states.cpp html_story.cpp cause_finder.cpp packed_run.cpp
-          required_coverage.cpp expected_violation.cpp doubt_merge.cpp entity_causes.cpp entity_report.cpp entity_text.cpp entity_json.cpp html_entities.cpp
-          entity_timeline.cpp html_entities_chart.cpp divergences.cpp
-          stuck_text.cpp stuck_html.cpp
+  SOURCES json/json.cpp json/json_files.cpp json/coverage_json.cpp text/induction_text.cpp named_states.cpp
+          text/text.cpp text/explore_text.cpp coverage.cpp merged_coverage.cpp text/reason_text.cpp value_phrases.cpp
+          basis.cpp graph.cpp part_name.cpp phrases.cpp shown_repairs.cpp xml.cpp junit.cpp story.cpp html/html.cpp
+          html/html_page.cpp html/html_reason.cpp html/html_states.cpp html/html_story.cpp cause_finder.cpp
+          packed_run.cpp required_coverage.cpp expected_violation.cpp doubt_merge.cpp entity_causes.cpp
+          entity_report.cpp text/entity_text.cpp json/entity_json.cpp html/html_entities.cpp entity_timeline.cpp
+          html/html_entities_chart.cpp divergences.cpp text/stuck_text.cpp html/stuck_html.cpp
   DEPENDS checker/refine trace/file
   LINKS ${KELPIE_ZLIB_LIBRARY})
 

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "checker/report/entity_text.h"
 #include "checker/report/phrases.h"
+#include "checker/report/text/entity_text.h"
 #include "trace/value/printable.h"
 
 namespace kelpie::report {

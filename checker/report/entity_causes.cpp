@@ -10,7 +10,7 @@
 #include "checker/refine/explain/differences.h"
 #include "checker/report/named_states.h"
 #include "checker/report/phrases.h"
-#include "checker/report/reason_text.h"
+#include "checker/report/text/reason_text.h"
 #include "trace/value/doubt_kind.h"
 #include "trace/value/printable.h"
 

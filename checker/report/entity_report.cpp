@@ -5,8 +5,8 @@
 #include <string_view>
 #include <tuple>
 
-#include "checker/report/entity_text.h"
 #include "checker/report/phrases.h"
+#include "checker/report/text/entity_text.h"
 #include "trace/file/json_builder.h"
 #include "trace/value/doubt_kind.h"
 #include "trace/value/printable.h"

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "checker/report/entity_text.h"
+#include "checker/report/text/entity_text.h"
 #include "checker/report/phrases.h"
 #include "checker/report/text.h"
 #include "checker/report/xml.h"

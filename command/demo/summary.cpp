@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "checker/os/shell_quote.h"
-#include "checker/report/html_parts.h"
+#include "checker/report/html/html_parts.h"
 #include "checker/report/phrases.h"
 #include "trace/file/json_builder.h"
 

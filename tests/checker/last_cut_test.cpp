@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "checker/refine/checker.h"
-#include "checker/report/json_value.h"
+#include "checker/report/json/json_value.h"
 #include "tests/checker/laws.h"
 #include "tests/naive/evaluator.h"
 #include "tests/support/seeds.h"

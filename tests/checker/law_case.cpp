@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "checker/report/json_value.h"
+#include "checker/report/json/json_value.h"
 
 namespace kelpie::laws {
 

@@ -8,7 +8,7 @@
 #include "checker/driver/trace_check.h"
 #include "checker/explore/explorer.h"
 #include "checker/refine/checker.h"
-#include "checker/report/json_value.h"
+#include "checker/report/json/json_value.h"
 #include "trace/file/json_read.h"
 
 namespace kelpie::laws {

@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <map>
 
-#include "checker/report/json_value.h"
+#include "checker/report/json/json_value.h"
 #include "tests/checker/mutations.h"
 
 namespace kelpie::laws {

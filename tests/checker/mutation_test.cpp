@@ -12,7 +12,7 @@
 #include <map>
 #include <sstream>
 
-#include "checker/report/json_value.h"
+#include "checker/report/json/json_value.h"
 #include "tests/checker/mutations.h"
 #include "tests/support/places.h"
 #include "tests/support/seeds.h"

@@ -3,7 +3,7 @@
 #include <map>
 #include <unordered_set>
 
-#include "checker/report/json_value.h"
+#include "checker/report/json/json_value.h"
 #include "checker/value/value_order.h"
 #include "tests/checker/order_case.h"
 

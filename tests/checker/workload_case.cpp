@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "checker/report/json_value.h"
+#include "checker/report/json/json_value.h"
 
 namespace kelpie::laws {
 

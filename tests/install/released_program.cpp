@@ -25,7 +25,6 @@
 
 // The linters read the source tree, where these wrappers are not part of the released headers.
 #if __has_include("checker/compat/diff_frame.h")
-#include "checker/compat/check_document.h"
 #include "checker/compat/diff_frame.h"
 #include "checker/compat/drives_json.h"
 #include "checker/compat/load_program.h"

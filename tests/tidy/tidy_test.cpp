@@ -104,7 +104,7 @@ TEST(TidyTest, PublicHeadersIncludeOnlyPublicHeaders) {
 
 TEST(TidyTest, ReleasedHeadersStayAvailable) {
   const std::vector<std::string>& listed = Repository().Find("checker/compat/released_headers.txt")->lines;
-  EXPECT_EQ(listed.size(), 766U) << "the list is closed";
+  EXPECT_EQ(listed.size(), 888U) << "only a release adds paths, and none is removed";
   for (const std::string& line : listed) {
     EXPECT_TRUE(line.starts_with('#') || Repository().Find(Split(line, ' ').back()) != nullptr)
         << line << " is gone; see checker/compat/README.md";

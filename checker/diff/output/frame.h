@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "checker/refine/verdict.h"
-#include "checker/report/html_page.h"
+#include "checker/report/html/html_page.h"
 #include "trace/file/json_builder.h"
 #include "trace/file/read_warning.h"
 

@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "checker/report/entity_report.h"
-#include "checker/report/json_value.h"
+#include "checker/report/json/json_value.h"
 
 namespace kelpie::report {
 

@@ -13,7 +13,7 @@
 #include <set>
 #include <string>
 
-#include "checker/report/json_value.h"
+#include "checker/report/json/json_value.h"
 #include "checker/report/merged_coverage.h"
 
 namespace kelpie::report {

@@ -1,4 +1,4 @@
-#include "checker/report/html_entities_chart.h"
+#include "checker/report/html/html_entities_chart.h"
 
 #include <algorithm>
 #include <array>
@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "checker/report/html_page.h"
+#include "checker/report/html/html_page.h"
 #include "checker/report/phrases.h"
 #include "trace/value/printable.h"
 

@@ -1,4 +1,4 @@
-#include "checker/report/reason_text.h"
+#include "checker/report/text/reason_text.h"
 
 #include <algorithm>
 #include <array>

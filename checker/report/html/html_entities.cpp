@@ -1,13 +1,13 @@
-#include "checker/report/html_entities.h"
+#include "checker/report/html/html_entities.h"
 
 #include <map>
 #include <string_view>
 #include <vector>
 
-#include "checker/report/entity_text.h"
-#include "checker/report/html_entities_chart.h"
-#include "checker/report/html_parts.h"
+#include "checker/report/html/html_entities_chart.h"
+#include "checker/report/html/html_parts.h"
 #include "checker/report/phrases.h"
+#include "checker/report/text/entity_text.h"
 #include "trace/value/printable.h"
 
 namespace kelpie::report {

@@ -5,10 +5,10 @@
 
 #include "checker/report/basis.h"
 #include "checker/report/divergences.h"
-#include "checker/report/entity_text.h"
-#include "checker/report/html_entities.h"
-#include "checker/report/html_page.h"
-#include "checker/report/html_parts.h"
+#include "checker/report/text/entity_text.h"
+#include "checker/report/html/html_entities.h"
+#include "checker/report/html/html_page.h"
+#include "checker/report/html/html_parts.h"
 #include "checker/report/phrases.h"
 #include "checker/report/text.h"
 

@@ -1,4 +1,4 @@
-#include "checker/report/entity_text.h"
+#include "checker/report/text/entity_text.h"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "checker/report/entity_report.h"
-#include "checker/report/html_writer.h"
+#include "checker/report/html/html_writer.h"
 
 namespace kelpie::report {
 

@@ -1,4 +1,4 @@
-#include "checker/driver/witness_reader.h"
+#include "checker/driver/witness/witness_reader.h"
 
 #include <algorithm>
 #include <fstream>
@@ -6,7 +6,7 @@
 
 #include "checker/driver/input/trace_input.h"
 #include "checker/driver/itf_value.h"
-#include "checker/driver/witness_trace.h"
+#include "checker/driver/witness/witness_trace.h"
 #include "checker/liveness/progress.h"
 #include "checker/refine/explain/state_edits.h"
 #include "checker/value/value_order.h"

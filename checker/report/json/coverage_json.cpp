@@ -1,4 +1,4 @@
-#include "checker/report/coverage_json.h"
+#include "checker/report/json/coverage_json.h"
 
 #include <algorithm>
 #include <optional>

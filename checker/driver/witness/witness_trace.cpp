@@ -1,4 +1,4 @@
-#include "checker/driver/witness_trace.h"
+#include "checker/driver/witness/witness_trace.h"
 
 #include <algorithm>
 #include <set>

@@ -14,7 +14,7 @@
 #include <string_view>
 
 #include "checker/refine/verdict.h"
-#include "checker/report/html_writer.h"
+#include "checker/report/html/html_writer.h"
 #include "checker/report/packed_run.h"
 
 namespace kelpie::report {

@@ -4,7 +4,7 @@
 #include <map>
 
 #include "checker/refine/event_number.h"
-#include "checker/report/html_parts.h"
+#include "checker/report/html/html_parts.h"
 #include "checker/report/phrases.h"
 #include "checker/report/story.h"
 

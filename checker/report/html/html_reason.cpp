@@ -3,7 +3,7 @@
 
 #include "checker/refine/explain/clause.h"
 #include "checker/refine/explain/shown_formulas.h"
-#include "checker/report/html_parts.h"
+#include "checker/report/html/html_parts.h"
 #include "checker/report/part_name.h"
 #include "checker/report/phrases.h"
 #include "checker/report/shown_repairs.h"

@@ -16,7 +16,7 @@
 #include <vector>
 
 #include "checker/driver/input/event_stream.h"
-#include "checker/driver/witness_mapping.h"
+#include "checker/driver/witness/witness_mapping.h"
 #include "checker/observe/observer.h"
 #include "checker/recheck/recheck.h"
 #include "trace/file/read_warning.h"

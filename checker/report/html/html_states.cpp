@@ -1,7 +1,7 @@
 // The states around a refused step, as HTML.
 #include <algorithm>
 
-#include "checker/report/html_parts.h"
+#include "checker/report/html/html_parts.h"
 #include "checker/report/phrases.h"
 #include "checker/value/value_order.h"
 

@@ -1,4 +1,4 @@
-#include "checker/driver/witness_mapping.h"
+#include "checker/driver/witness/witness_mapping.h"
 
 #include <algorithm>
 

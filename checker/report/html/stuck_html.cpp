@@ -1,5 +1,5 @@
-#include "checker/report/html_page.h"
-#include "checker/report/html_parts.h"
+#include "checker/report/html/html_page.h"
+#include "checker/report/html/html_parts.h"
 #include "checker/report/phrases.h"
 #include "checker/report/stuck.h"
 #include "checker/report/text.h"

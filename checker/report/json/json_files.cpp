@@ -3,7 +3,7 @@
 
 #include "checker/explore/store/state_store.h"
 #include "checker/report/graph.h"
-#include "checker/report/json_value.h"
+#include "checker/report/json/json_value.h"
 #include "checker/report/order.h"
 #include "checker/report/witness.h"
 

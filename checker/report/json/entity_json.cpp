@@ -1,11 +1,11 @@
-#include "checker/report/entity_json.h"
+#include "checker/report/json/entity_json.h"
 
 #include <algorithm>
 #include <cstdlib>
 #include <utility>
 
 #include "checker/report/divergences.h"
-#include "checker/report/entity_text.h"
+#include "checker/report/text/entity_text.h"
 #include "trace/value/doubt_kind.h"
 #include "trace/value/printable.h"
 

@@ -1,8 +1,8 @@
-#include "checker/report/html_page.h"
+#include "checker/report/html/html_page.h"
 
 #include <utility>
 
-#include "checker/report/html_parts.h"
+#include "checker/report/html/html_parts.h"
 
 namespace kelpie::report {
 

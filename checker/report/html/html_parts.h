@@ -1,7 +1,7 @@
 // Sections of the page of html.h, one function each.
 #pragma once
 
-#include "checker/report/html_writer.h"
+#include "checker/report/html/html_writer.h"
 #include "checker/report/json.h"
 
 namespace kelpie::report {

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "checker/report/entity_report.h"
-#include "checker/report/html_page.h"
+#include "checker/report/html/html_page.h"
 
 namespace kelpie::report {
 

@@ -2,7 +2,7 @@
 // "Order").
 #include <algorithm>
 
-#include "checker/driver/witness_trace.h"
+#include "checker/driver/witness/witness_trace.h"
 #include "trace/order/precedence.h"
 #include "trace/value/event_names.h"
 
