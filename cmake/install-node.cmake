@@ -5,6 +5,7 @@ if(NOT TARGET kelpie_impl_server)
 endif()
 
 install(FILES impl/server/node_service.proto DESTINATION share/kelpie COMPONENT node)
+install(DIRECTORY docs/reference-system DESTINATION share/kelpie/docs COMPONENT node)
 
 # One archive has all our code that the node links, so kelpie::node needs neither the checker nor its libraries.
 set(parts "")

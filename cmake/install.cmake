@@ -41,7 +41,9 @@ install(PROGRAMS command/java.sh DESTINATION share/kelpie/vscode/bin RENAME java
 install(DIRECTORY command/bench DESTINATION libexec/kelpie FILES_MATCHING PATTERN "*.py")
 install(FILES trace/value/doubt_kinds.def DESTINATION libexec/kelpie/bench)
 install(FILES command/dispatch.sh command/completion.sh DESTINATION libexec/kelpie)
-install(DIRECTORY tla/specs docs DESTINATION share/kelpie)
+install(DIRECTORY tla/specs DESTINATION share/kelpie)
+# Only the pages for users. install-node.cmake installs those of the node.
+install(DIRECTORY docs DESTINATION share/kelpie PATTERN adr EXCLUDE PATTERN contributing EXCLUDE PATTERN reference-system EXCLUDE)
 install(DIRECTORY examples DESTINATION share/kelpie USE_SOURCE_PERMISSIONS
   PATTERN __pycache__ EXCLUDE PATTERN .pytest_cache EXCLUDE PATTERN target EXCLUDE PATTERN Cargo.lock EXCLUDE
   PATTERN out EXCLUDE)

@@ -74,6 +74,10 @@ test_files() {
   done < <(grep -rlaPZ '\A\x7fELF' "$prefix")
   [ $count -ge 5 ] || fail "only $count programs and libraries were found"
   echo "$size bytes; $count programs and libraries need at most glibc 2.34"
+  [ -s "$prefix/share/kelpie/docs/tutorial.md" ] || fail "the manual is missing"
+  for file in adr contributing reference-system; do
+    [ ! -e "$prefix/share/kelpie/docs/$file" ] || fail "the archive has the pages of $file, which are not for its users"
+  done
   for file in libz3-4 libgmp10 libstdc++6 common-licenses/LGPL-3; do
     [ -s "$prefix/share/kelpie/notices/$file.txt" ] || fail "the notice $file is missing"
   done
