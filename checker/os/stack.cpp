@@ -12,12 +12,12 @@
 #include <csignal>
 #include <cstdint>
 #include <exception>
-#include <fstream>
 #include <memory>
 #include <mutex>
 #include <string_view>
 #include <utility>
 
+#include "checker/os/cgroup.h"
 #include "trace/io/program.h"
 
 namespace kelpie::os {
@@ -105,8 +105,7 @@ std::uintptr_t EndOfOwnStack([[maybe_unused]] std::size_t stack_bytes) {
 
 // Of the machine, or of the container that this runs in.
 std::uint64_t MemoryOfMachine() {
-  std::uint64_t container_max = UINT64_MAX;  // the file may say "max", which is no number
-  if (!(std::ifstream("/sys/fs/cgroup/memory.max") >> container_max)) container_max = UINT64_MAX;
+  static const std::uint64_t container_max = CgroupMemoryBytesMax();
   const long pages = sysconf(_SC_PHYS_PAGES);
   const long page_bytes = sysconf(_SC_PAGESIZE);
   if (pages <= 0 || page_bytes <= 0) return container_max;

@@ -10,7 +10,7 @@ kelpie_test(value_test SOURCES value_test.cpp counted_strings_test.cpp value_tre
 kelpie_test(json_test SOURCES json_test.cpp DEPENDS checker/eval)
 kelpie_test(tableau_test SOURCES tableau_test.cpp DEPENDS checker/liveness)
 kelpie_test(expression_test SOURCES expression_test.cpp DEPENDS checker/eval)
-kelpie_test(outside_test SOURCES outside_test.cpp DEPENDS checker/os)
+kelpie_test(outside_test SOURCES outside_test.cpp cgroup_test.cpp DEPENDS checker/os)
 
 # Laws over generated specs and behaviors.
 kelpie_test(law_test
