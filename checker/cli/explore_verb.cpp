@@ -186,6 +186,7 @@ void ApplyTlcOptions(TlcOptions& translated, ExploreArguments& o) {
   for (std::string& folder : tlc::LibraryOf(line)) o.spec.library.push_back(std::move(folder));
   o.explore.tlc = {.properties = tlc::PropertiesOf(line), .has_coverage = o.explore.with_coverage};
   if (!o.dumped_trace.empty()) o.traces.dumped.push_back({"json", o.dumped_trace});
+  tlc::CreateDumpFolder(line);
   const bool is_search = o.explore.behavior_count == 0 && o.traces.loaded.path.empty() && !o.explore.with_coverage;
   if (line.Has("-recover") || (line.Has("-checkpoint") && is_search)) {
     o.explore.checkpoint = tlc::CheckpointsOf(line);

@@ -38,7 +38,7 @@ void Translate(const tlc::Option& option, TlcOptions& options) {
   } else if (name == "-dump" || name == "-inv" || name == "-invlevel" || name == "-postCondition") {
     options.line.error = name + " is not supported by explore; use kelpie tlc";
   } else if (!kReadFromLine.contains(name) && !tlc::IsUserProperty(name) &&
-             !(name == "-metadir" && options.line.Has("-checkpoint"))) {
+             !(name == "-metadir" && (options.line.Has("-checkpoint") || options.line.dumps_to_run_folder))) {
     options.ignored.push_back(name);
   }
 }

@@ -112,6 +112,21 @@ Option JavaOption(const std::string& word) {
               : Support::kNeedless};
 }
 
+std::string RunFolderOf(const CommandLine& line) {
+  const std::string parent = line.Has("-metadir") ? line.Value("-metadir") : "states";
+  return line.Has("-recover") ? line.Value("-recover") : parent + "/" + RunName();
+}
+
+void ExpandMetadir(CommandLine& line) {
+  constexpr std::string_view kVariable = "${metadir}";
+  for (Option& option : line.options) {
+    if (option.name != "-dump") continue;
+    line.dumps_to_run_folder = option.values.back().starts_with(kVariable);
+    if (line.dumps_to_run_folder)
+      option.values.back() = line.run_folder + option.values.back().substr(kVariable.size());
+  }
+}
+
 }  // namespace
 
 bool CommandLine::Has(std::string_view name) const {
@@ -155,6 +170,8 @@ CommandLine SplitCommandLine(const std::vector<std::string>& words) {
     if (has_more && (option.name == "-simulate" || option.name == "-generate"))
       AddSimulationSettings(option.values[0], line.options);
   }
+  line.run_folder = RunFolderOf(line);
+  ExpandMetadir(line);
   return line;
 }
 
@@ -186,14 +203,18 @@ std::vector<std::string> LibraryOf(const CommandLine& line) {
   return folders;
 }
 
+void CreateDumpFolder(const CommandLine& line) {
+  std::error_code ignored;
+  if (line.dumps_to_run_folder && !line.Has("-recover")) std::filesystem::create_directories(line.run_folder, ignored);
+}
+
 driver::CheckpointOptions CheckpointsOf(const CommandLine& line) {
   constexpr const char* kFileName = "/kelpie.checkpoint";
   const double minutes = line.Has("-checkpoint") ? std::stod(line.Value("-checkpoint")) : 30;
   driver::CheckpointOptions options{.file = {}, .resume = {}, .seconds = 60 * minutes};
   if (line.Has("-recover")) options.resume = line.Value("-recover") + kFileName;
   if (minutes == 0) return options;
-  const std::string parent = line.Has("-metadir") ? line.Value("-metadir") : "states";
-  options.file = line.Has("-recover") ? options.resume : parent + "/" + RunName() + kFileName;
+  options.file = (line.run_folder.empty() ? RunFolderOf(line) : line.run_folder) + kFileName;
   return options;
 }
 

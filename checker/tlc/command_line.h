@@ -34,7 +34,9 @@ struct Option {
 struct CommandLine {
   std::vector<Option> options;
   std::vector<std::string> rest;
-  std::string error;  // empty: none
+  std::string error;       // empty: none
+  std::string run_folder;  // that of -recover, or one in -metadir that is named by the starting time, as in TLC
+  bool dumps_to_run_folder = false;  // the file of -dump began with ${metadir}, which has been replaced
 
   [[nodiscard]] bool Has(std::string_view name) const;
   // The last value of the option's last occurrence; empty: there is none.
@@ -54,7 +56,10 @@ struct CommandLine {
 // The folders of -DTLA-Library.
 [[nodiscard]] std::vector<std::string> LibraryOf(const CommandLine& line);
 
-// From -checkpoint, -metadir and -recover. As in TLC, a run has a folder that is named by its starting time.
+// Creates the folder of the run if -dump needs it. A failure shows when the file is opened.
+void CreateDumpFolder(const CommandLine& line);
+
+// From -checkpoint, -metadir and -recover.
 // Requires: the value of -checkpoint is a number, which SplitCommandLine ensures.
 [[nodiscard]] driver::CheckpointOptions CheckpointsOf(const CommandLine& line);
 

@@ -158,6 +158,7 @@ std::optional<int> ReadCommandLine(const CommandLine& line, Settings& settings, 
   settings.explore.memory_bytes_max = memory_mib << 20U;
   settings.explore.measures_memory = true;
   settings.explore.stuck.is_wanted = line.Has("-explain");
+  if (error.empty() && !settings.dump_file.empty()) CreateDumpFolder(line);
   if (error.empty()) return std::nullopt;
   messages.Error(Code::kCommandLine, error + "\nUsage: kelpie tlc [-help] [-option] inputfile");
   return kExitCommandLine;

@@ -206,6 +206,17 @@ TEST_F(TlcVerb, PrintedTextIsNoMessage) {
   EXPECT_THAT(Read("printed.txt"), HasSubstr("STARTMSG"));
 }
 
+TEST_F(TlcVerb, DumpsIntoTheFolderOfTheRun) {
+  const auto run_in = [](const char* parent) { return std::filesystem::directory_iterator(parent)->path().string(); };
+  WriteGate("SPECIFICATION Spec");
+  ASSERT_EQ(Tlc({"-dump", "${metadir}/all", "Gate"}).exit, 0);
+  EXPECT_THAT(Read(run_in("states") + "/all.dump"), HasSubstr("State 10:"));
+  ASSERT_EQ(Tlc({"-dump", "dot", "${metadir}/all", "-metadir", "meta", "Gate"}).exit, 0);
+  EXPECT_THAT(Read(run_in("meta") + "/all.dot"), HasSubstr("digraph"));
+  ASSERT_EQ(Explore({"-metadir", "other", "-dump", "dot", "${metadir}/all", "Gate"}).exit, 0);
+  EXPECT_THAT(Read(run_in("other") + "/all.dot"), HasSubstr("digraph"));
+}
+
 TEST_F(TlcVerb, DumpsAllStates) {
   WriteGate("SPECIFICATION Spec");
   EXPECT_EQ(Tlc({"-dump", "all", "Gate"}).exit, 0);
