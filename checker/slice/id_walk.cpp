@@ -243,8 +243,14 @@ Sort IdWalk::VisitSquare(ExprId id, const Expr& e) {
     if (one.variable) covered.insert(*one.variable);
     for (std::size_t i = 0; one.is_tuple && i < one.items.size(); ++i) open.push_back(&one.items[i]);
   }
-  if (!std::ranges::includes(covered, action.reads) || !HoldsOfStuttering(program_, e.operands[0])) {
-    state_.Refuse(id, "may be false for one id because another one takes a step",
+  const StutteringProof proof = std::ranges::includes(covered, action.reads)
+                                    ? ProveForStuttering(program_, e.operands[0])
+                                    : StutteringProof::kNotProved;
+  if (proof != StutteringProof::kProved) {
+    state_.Refuse(id,
+                  proof == StutteringProof::kTooLarge
+                      ? "is too large for the proof, which reads at most 2,000 formulas of an action property"
+                      : "may be false for one id because another one takes a step",
                   "write \\A k \\in Id : [][A(k)]_<<x[k], y[k]>>, with the entries of that id as the subscript");
   }
   action.term = Term::kUnknown;

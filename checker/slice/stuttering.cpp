@@ -36,6 +36,8 @@ class StutterTest {
     }
   }
 
+  [[nodiscard]] bool has_reached_limit() const { return visit_count_ > kVisitsMax; }
+
  private:
   static constexpr std::size_t kVisitsMax = 2'000;
 
@@ -113,8 +115,10 @@ class StutterTest {
 
 }  // namespace
 
-bool HoldsOfStuttering(const program::Program& program, ExprId action) {
-  return StutterTest(program).Decide(action) == true;
+StutteringProof ProveForStuttering(const program::Program& program, ExprId action) {
+  StutterTest test(program);
+  if (test.Decide(action) == true) return StutteringProof::kProved;
+  return test.has_reached_limit() ? StutteringProof::kTooLarge : StutteringProof::kNotProved;
 }
 
 }  // namespace kelpie::slice

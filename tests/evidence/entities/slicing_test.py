@@ -271,6 +271,16 @@ Next == \E c \in Id : Buy(c)
         self.assertNotIn("this entity>", text)
         self.assertIn("in the hidden action Transfer", self.check(3, "a.log", "--map", "M.tla", "--hidden", "Transfer"))
 
+    def test_an_action_property_beyond_the_limit_of_the_proof_names_it(self):
+        for depth, claim, code, expected in [(3, "state'[s] = state[s]", 1, "Kept"),
+                                             (3, "state'[s] # state[s]", 3, "because another one takes a step"),
+                                             (10, "state'[s] = state[s]", 3, "at most 2,000 formulas")]:
+            doubled = "".join(f"A{i + 1}(s) == A{i}(s) /\\ A{i}(s)\n" for i in range(depth))
+            added = f"A0(s) == {claim}\n{doubled}Kept == [][\\A s \\in Id : A{depth}(s)]_state\n===="
+            self.write_sessions("Entities == {event.id}", SLICED + "PROPERTY Kept\n")
+            self.write({"Sessions.tla": SESSIONS.replace("====", added)})
+            self.assertIn(expected, self.check(code, "a.log", "--map", "M.tla"))
+
     def test_entities_cannot_read_this_entity(self):
         self.write_sessions("Entities == {event.id} \\cup ThisEntity", SLICED)
         self.assertIn("Entities depends on more than `event`", self.check(3, "a.log", "--map", "M.tla"))
