@@ -10,7 +10,7 @@ kelpie_test(value_test SOURCES value_test.cpp counted_strings_test.cpp value_tre
 kelpie_test(json_test SOURCES json_test.cpp DEPENDS checker/eval)
 kelpie_test(tableau_test SOURCES tableau_test.cpp DEPENDS checker/liveness)
 kelpie_test(expression_test SOURCES expression_test.cpp DEPENDS checker/eval)
-kelpie_test(outside_test SOURCES outside_test.cpp cgroup_test.cpp DEPENDS checker/os)
+kelpie_test(outside_test SOURCES outside_test.cpp DEPENDS checker/os)
 
 # Laws over generated specs and behaviors.
 kelpie_test(law_test
@@ -82,6 +82,7 @@ kelpie_test(growth_test SOURCES growth_test.cpp DEPENDS checker/refine tla/resol
 kelpie_test(register_history_test SOURCES register_history_test.cpp DEPENDS checker/refine tla/resolve)
 kelpie_law(register_history_nightly_test OF register_history_test FILTER *IsBlamed)
 kelpie_test(symbolic_guard_test SOURCES symbolic_guard_test.cpp DEPENDS checker/refine tla/resolve)
+kelpie_test(cgroup_test SOURCES cgroup_test.cpp DEPENDS checker/os)
 
 kelpie_threads_test(value_races_test SOURCES value_test.cpp DEPENDS checker/eval FILTER *Threads*)
 kelpie_threads_test(collection_races_test SOURCES collection_test.cpp DEPENDS checker/explore FILTER *OfTwoWorkers*)
