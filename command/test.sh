@@ -213,7 +213,7 @@ provide_for() {
     long) provide test ci docs runner extended servers junit cross ;;
     nightly) provide test ci docs runner extended servers junit fuzz lint cross ;;
     torture-* | debian13) provide test ci extended ;;
-    mutants) provide test ci ;;
+    mutants | tables) provide test ci ;;
     aarch64) provide test docs runner cross ;;
     fuzz | laws | sanitized*) provide test fuzz ;;
     lint) provide test lint ;;

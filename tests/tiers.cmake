@@ -24,7 +24,7 @@ kelpie_tier(extended
   "install_(package|prefix|fetch)_test" "archive_(root|npm|image)_test" "runners_(wheel|go|cargo)_test"
   "bench_(gate|baseline|origins|runtimes|python313)_test" "node_(slowdown|strict)_test" ".*_bench_smoke" "(scaling|figures)_smoke")
 kelpie_tier(tables shrink_all_test comparisons_all_test guards_all_test power_failures_nightly_test explore_large_test
-  broken_models_whole_test)
+  broken_models_whole_test output_schema_all_test)
 kelpie_tier(examples examples_cluster_test examples_reference_nightly_test diff_nightly_test diff_shift_nightly_test
   runners_junit_test install_clone_test examples_workflows_test)
 kelpie_tier(servers servers_new_runs_test)

@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2154,SC2034  # provide reads the lists by name
 # The packages and programs that the tests need. test.sh sources this file; ./kelpie defines root and the other lists.
 
-ci_packages=(chromium cmark-gfm curl iproute2 lcov nodejs openssl python3-grpcio python3-grpc-tools python3-yaml tzdata)
+ci_packages=(chromium cmark-gfm curl iproute2 lcov nodejs openssl python3-grpcio python3-grpc-tools python3-jsonschema python3-yaml tzdata)
 docs_packages=(golang-go rustc "${bench_packages[@]}")
 runner_packages=(mypy python3-pip python3-pytest)
 # The libraries of Redis, which provide_server only unpacks.

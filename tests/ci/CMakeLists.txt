@@ -23,3 +23,9 @@ kelpie_ci_test(ci_actionlint_test validators_test.py ActionlintTest)
 kelpie_covers(ci_explorer_test PATHS checker/driver/page/ checker/refine/way.cpp)
 kelpie_covers(ci_action_test ci_actionlint_test PATHS action.yml command/action.sh kelpie)
 kelpie_covers(ci_actionlint_test PATHS .github/ examples/shop/workflows/)
+
+kelpie_ci_test(ci_output_schema_test output_schema_test.py)
+kelpie_covers(ci_output_schema_test PATHS docs/json-output.md docs/json-output.schema.json tests/support/output_schema.py
+  checker/diff/output/ checker/drive/output.cpp checker/init/result/ trace/cli/ trace/diff/)
+kelpie_nightly(output_schema_all_test OF ci_output_schema_test TIMEOUT 7200
+  COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/validated_runs.sh ${KELPIE_SYSTEM_PYTHON})

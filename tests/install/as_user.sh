@@ -39,6 +39,7 @@ test_tutorial() {
   expect 0 'conforms to Tickets' kelpie check "$tutorial/tickets.jsonl" --spec "$tutorial/Tickets.tla"
   expect 1 'violated at event 10' kelpie check "$tutorial/tickets-broken.jsonl" --spec "$tutorial/Tickets.tla"
   [ -s "$share/trace.proto" ] || fail "trace.proto is not installed"
+  [ -s "$share/docs/json-output.schema.json" ] || fail "the JSON Schema is not installed"
 }
 
 test_demo() {
