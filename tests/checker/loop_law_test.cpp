@@ -56,6 +56,38 @@ bool MayKeepWitnesses(const std::string& formula) {
   return (formula.starts_with("\\A") || formula.starts_with("(\\A")) && formula.find("\\E") != std::string::npos;
 }
 
+// The last formula is the action.
+std::shared_ptr<const program::Program> LoadFormulas(const test::TempDir& folder, std::string text,
+                                                     const std::vector<std::string>& formulas) {
+  for (std::size_t i = 0; i + 1 < formulas.size(); ++i) text += "E" + std::to_string(i) + " == " + formulas[i] + "\n";
+  return explore::LoadProgram(
+      test::WriteModel(folder, text + "Next == " + formulas.back() + "\n====\n", "INIT Init NEXT Next\n"));
+}
+
+// Without caches, each element of a loop would compute the definition Ids again, which takes minutes in nested loops.
+// Ids has a value in every state, so a formula means the same if it binds that value first.
+std::shared_ptr<const program::Program> LoadWithBoundIds(const test::TempDir& folder,
+                                                         std::vector<std::string> formulas) {
+  std::string head = test::DrawnFormulas::kHead;
+  head.insert(head.find("Ids =="), "All");
+  for (std::string& formula : formulas) {
+    if (formula.find("Ids") == std::string::npos) continue;
+    if (&formula == &formulas.back()) {
+      formula.insert(0, R"(\E Ids \in {AllIds} : )");
+    } else if (formula.find("CHOOSE") != std::string::npos) {  // its error would list a bound Ids
+      for (std::size_t at = formula.rfind("Ids"); at != std::string::npos; at = formula.rfind("Ids", at))
+        formula.insert(at, "All");
+    } else {
+      formula.insert(0, R"(CHOOSE only \in {()").append(R"() : Ids \in {AllIds}} : TRUE)");
+    }
+  }
+  return LoadFormulas(folder, head, formulas);
+}
+
+ExprId BodyOfFormula(const program::Program& loaded, std::size_t index) {
+  return loaded.Body(loaded.spec->FindDefinition("E" + std::to_string(index)).value_or(DefinitionId()));
+}
+
 class Comparison {
  public:
   Comparison(std::uint64_t seed, const Scale& scale, Overlooked overlooked) : choices_(seed), scale_(scale) {
@@ -70,20 +102,18 @@ class Comparison {
     for (int i = 0; i < scale.bag_count; ++i) formulas_.push_back(others.BagSum());
     for (int i = 0; i < scale.guarded_count; ++i) formulas_.push_back(others.Guarded());
     for (int i = 0; i < scale.witnessed_count; ++i) formulas_.push_back(others.Witnessed());
-    std::string text = test::DrawnFormulas::kHead;
-    for (std::size_t i = 0; i < formulas_.size(); ++i) text += "E" + std::to_string(i) + " == " + formulas_[i] + "\n";
     formulas_.push_back(scale.guarded_count > 0 ? drawn.ActionWithBranches() : drawn.Action());
-    program_ = explore::LoadProgram(
-        test::WriteModel(folder_, text + "Next == " + formulas_.back() + "\n====\n", "INIT Init NEXT Next\n"));
+    program_ = LoadFormulas(folder_, test::DrawnFormulas::kHead, formulas_);
+    plain_program_ = LoadWithBoundIds(plain_folder_, formulas_);
     options_ = {.cached_loop_min = scale.cached_loop_min, .overlooked = overlooked};
     // Every fourth run has the options of an exploration.
     if (seed % 4 != 0) options_ = AlongBehaviors(options_);
   }
 
   Outcome Run() {
-    if (program_ == nullptr) return {"the formulas cannot be loaded"};
+    if (program_ == nullptr || plain_program_ == nullptr) return {"the formulas cannot be loaded"};
     Evaluator cached(program_, {}, options_);
-    Evaluator plain(program_, {}, {.use_caches = false});
+    Evaluator plain(plain_program_, {}, {.use_caches = false});
     test::DrawnSteps steps(choices_, scale_.size);
     std::vector<State> valid(formulas_.size());  // the last state that satisfied each formula
     for (int step = 0; step < scale_.step_count && outcome_.difference.empty(); ++step) {
@@ -91,9 +121,8 @@ class Comparison {
       State copy;
       for (const Value& value : state) copy.push_back(value.Copied());
       for (std::size_t i = 0; i + 1 < formulas_.size(); ++i) {
-        const ExprId body =
-            program_->Body(program_->spec->FindDefinition("E" + std::to_string(i)).value_or(DefinitionId()));
-        const Result<Value> expected = plain.Evaluate(body, &copy, nullptr);
+        const ExprId body = BodyOfFormula(*program_, i);
+        const Result<Value> expected = plain.Evaluate(BodyOfFormula(*plain_program_, i), &copy, nullptr);
         ++(expected.ok() ? outcome_.value_count : outcome_.error_count);
         const std::string found = TextOf(cached.Evaluate(body, &state, nullptr));
         if (!expected.ok() && found == "TRUE" && options_.follows_changes() && MayKeepWitnesses(formulas_[i])) {
@@ -127,8 +156,10 @@ class Comparison {
   test::Choices choices_;
   Scale scale_;
   test::TempDir folder_;
+  test::TempDir plain_folder_;
   std::vector<std::string> formulas_;  // the last one is the action
   std::shared_ptr<const program::Program> program_;
+  std::shared_ptr<const program::Program> plain_program_;
   EvalOptions options_;
   Outcome outcome_;
 };
