@@ -16,7 +16,7 @@ endforeach()
 function(kelpie_bench_smoke name)
   add_test(NAME ${name}_smoke
     COMMAND ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/${name} --benchmark_filter=/tiny --benchmark_min_time=0.001)
-  set_tests_properties(${name}_smoke PROPERTIES LABELS bench_smoke TIMEOUT 120
+  set_tests_properties(${name}_smoke PROPERTIES LABELS bench_smoke TIMEOUT 900
     FAIL_REGULAR_EXPRESSION "Failed to match|ERROR OCCURRED")
   kelpie_covers(${name}_smoke TARGETS ${name} ONLY bench PATHS bench/${name}.cpp)
 endfunction()
@@ -70,19 +70,19 @@ if(TARGET kelpie-node)
 endif()
 add_test(NAME scaling_smoke
   COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/scaling.py --tiny --runs 1 --bin $<TARGET_FILE_DIR:kelpie-checker>)
-set_tests_properties(scaling_smoke PROPERTIES LABELS bench_smoke TIMEOUT 120)
+set_tests_properties(scaling_smoke PROPERTIES LABELS bench_smoke TIMEOUT 900)
 kelpie_covers(scaling_smoke TARGETS kelpie-checker ONLY bench PATHS bench/scaling.py)
 add_test(NAME training_smoke COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/training.py --scale 0.1)
-set_tests_properties(training_smoke PROPERTIES LABELS bench_smoke TIMEOUT 300
+set_tests_properties(training_smoke PROPERTIES LABELS bench_smoke TIMEOUT 900
   ENVIRONMENT KELPIE_BIN=$<TARGET_FILE_DIR:kelpie-checker>)
 kelpie_covers(training_smoke TARGETS kelpie-checker kelpie-simulate ONLY bench PATHS bench/training.py bench/specs/)
 add_test(NAME real_servers_smoke COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/real_servers.py)
-set_tests_properties(real_servers_smoke PROPERTIES LABELS bench_smoke TIMEOUT 120
+set_tests_properties(real_servers_smoke PROPERTIES LABELS bench_smoke TIMEOUT 900
   ENVIRONMENT KELPIE_BIN=$<TARGET_FILE_DIR:kelpie-checker>)
 kelpie_covers(real_servers_smoke TARGETS kelpie-checker ONLY bench
   PATHS bench/real_servers.py bench/compare.py examples/real-servers/)
 add_test(NAME hidden_steps_bench_smoke COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/hidden_steps.py "bound|liveness")
-set_tests_properties(hidden_steps_bench_smoke PROPERTIES LABELS bench_smoke TIMEOUT 120
+set_tests_properties(hidden_steps_bench_smoke PROPERTIES LABELS bench_smoke TIMEOUT 900
   ENVIRONMENT KELPIE_BIN=$<TARGET_FILE_DIR:kelpie-checker>)
 kelpie_covers(hidden_steps_bench_smoke TARGETS kelpie-checker ONLY bench
   PATHS bench/hidden_steps.py bench/compare.py tests/evidence/hidden_fixture.py)
@@ -99,7 +99,7 @@ kelpie_covers(timeout_workloads_test TARGETS kelpie-checker ONLY checker/refine 
   PATHS bench/timeouts.py bench/timeout_workloads.py bench/orders.py bench/order_workloads.py)
 if(TARGET node_bench AND TARGET ring_adapter)
   add_test(NAME figures_smoke COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/figures.py --tiny)
-  set_tests_properties(figures_smoke PROPERTIES LABELS bench_smoke TIMEOUT 300
+  set_tests_properties(figures_smoke PROPERTIES LABELS bench_smoke TIMEOUT 900
     ENVIRONMENT KELPIE_BIN=$<TARGET_FILE_DIR:kelpie-checker>)
   kelpie_covers(figures_smoke ONLY bench PATHS bench/figures.py bench/compare.py
     TARGETS kelpie-checker kelpie-simulate ring_adapter record_bench trace_read_bench simulate_bench node_bench)

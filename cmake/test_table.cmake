@@ -54,7 +54,8 @@ function(kelpie_tier tier)
   endforeach()
 endfunction()
 
-# A test has one tier. The label `nightly` marks those of the long slices, and no others.
+# A test has one tier, and `ci` lists exceptions to the patterns of `quick`.
+# The label `nightly` marks those of the long slices, and no others.
 function(kelpie_tier_of test result)
   get_property(tier GLOBAL PROPERTY KELPIE_TIER_OF_${test})
   get_property(patterns GLOBAL PROPERTY KELPIE_TIER_PATTERNS)
@@ -65,7 +66,7 @@ function(kelpie_tier_of test result)
       set_property(GLOBAL APPEND PROPERTY KELPIE_USED_TIER_PATTERNS "${pattern}")
     endif()
   endforeach()
-  if(NOT tier)
+  if(NOT tier OR tier STREQUAL "quick;ci")
     set(tier ci)
   endif()
   get_property(is_nightly GLOBAL PROPERTY KELPIE_IS_NIGHTLY_${test})

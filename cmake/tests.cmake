@@ -89,7 +89,7 @@ function(kelpie_test name)
   set_property(GLOBAL PROPERTY KELPIE_COMMAND_OF_${name} $<TARGET_FILE:${program}> --sources=${files})
   add_test(NAME ${name} COMMAND ${program} --sources=${files})
   if(NOT ARG_TIMEOUT)
-    set(ARG_TIMEOUT 600)
+    set(ARG_TIMEOUT 1800)
   endif()
   # Against hangs alone: a busy machine is no failure.
   if(KELPIE_SANITIZE_ALL)
@@ -132,6 +132,27 @@ function(kelpie_law name)
   kelpie_nightly(${name} ${ARG_UNPARSED_ARGUMENTS} TIMEOUT 7200
     LAUNCHER bash ${PROJECT_SOURCE_DIR}/tests/support/new_seeds.sh ${ARG_SECONDS})
   set_property(GLOBAL PROPERTY KELPIE_TIER_OF_${name} laws)
+endfunction()
+
+# kelpie_sample(test CASES n [FILTER gtest-filter | COMMAND word...]): the test
+# `<test>_sample` of the tier `quick` runs the first n seeds of the selected laws of a test that is in `ci`.
+function(kelpie_sample test)
+  cmake_parse_arguments(PARSE_ARGV 1 ARG "" "CASES;FILTER" "COMMAND")
+  get_property(command GLOBAL PROPERTY KELPIE_COMMAND_OF_${test})
+  if(ARG_FILTER)
+    list(APPEND command --gtest_filter=${ARG_FILTER})
+  endif()
+  add_test(NAME ${test}_sample COMMAND ${command} ${ARG_COMMAND})
+  set_property(TEST ${test}_sample PROPERTY TIMEOUT 1800)
+  get_property(environment TEST ${test} PROPERTY ENVIRONMENT)
+  set_property(TEST ${test}_sample PROPERTY ENVIRONMENT ${environment} KELPIE_CASES=${ARG_CASES})
+  set_property(GLOBAL PROPERTY KELPIE_ORIGINAL_OF_${test}_sample ${test})
+  set_property(GLOBAL PROPERTY KELPIE_TIER_OF_${test}_sample quick)
+endfunction()
+
+# kelpie_start_first(test...): ctest starts these long tests before the others, so that no core idles at the end.
+function(kelpie_start_first)
+  set_tests_properties(${ARGN} PROPERTIES COST 200)
 endfunction()
 
 # kelpie_threads_test(name SOURCES ... DEPENDS ... LINKS ... [FILTER gtest-filter] [ENVIRONMENT VAR=value...]): tests that

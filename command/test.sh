@@ -16,8 +16,9 @@ usage: ./kelpie test [quick|ci|release|fuzz|lint|all] [ctest options]
        ./kelpie test changed [REVISION] [ctest options]
        ./kelpie test nightly [SLICE|long|sanitized] [ctest options]
 The three tiers:
-  quick     the default: the checker, and the simulated node against its specifications
-  ci        what CI runs after quick, and lint on the files that differ from the last release
+  quick     the default: the checker's short tests, a few seeds of its long laws, and the simulated node
+  ci        what CI runs after quick: the long laws and tests, the real node, the manual, and lint on
+            the files that differ from the last release
   nightly   all slices, or one of them:
     extended       the remaining tests of release, and fuzz
     laws           each law and each fuzzer for a time, from new seeds

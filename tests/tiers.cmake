@@ -1,19 +1,29 @@
 # When each test runs; docs/contributing/testing.md describes the tiers. A pattern matches whole names. A test that is not
-# listed is in the tier `ci`, and kelpie_law puts its tests into the slice `laws`.
+# listed is in the tier `ci`, and kelpie_law puts its tests into the slice `laws`. kelpie_sample puts a few seeds of
+# a long law into `quick`.
 
 # `./kelpie test`. These are in the folders that KELPIE_TESTS=QUICK adds, and need only GoogleTest, Python and git.
 kelpie_tier(quick
   # tests/support, tests/tidy and tests/tla
   golden_machinery_test seeds_test tidy_test "(checker|simulate)_libraries" tla_.*_test
   # tests/checker
-  "(value|json|tableau|expression|outside|differential|increment|random_models|simulator|growth|purity)_test"
-  "(name_|reduction_|loop_)?law_test" "(state_store|large_table|step_cache|expression_cache|predicate_trees)_test"
-  program_golden_test symbolic_.*_test register_history_test
+  "(value|json|tableau|expression|outside|differential|simulator|growth|purity)_test"
+  "(state_store|large_table|expression_cache|predicate_trees)_test"
+  program_golden_test "symbolic_(term|guard)_test" register_history_test
   # the verbs
-  "(inputs|outputs|search|strategy_law|length_law|report_law|meaning_diff|diff_law|pluscal|constants)_test"
+  "(inputs|length_law|meaning_diff|pluscal|constants)_test"
   "tlc_(verb|language|long_runs|java)_test" evidence_.*_test
   # the simulated node
   node_named_specs_test clients_spec_test)
+
+# The tests of tests/evidence that take too long for `quick`.
+foreach(name assumed_end blame declared_time diff_hidden_changes diff_lines directed_search draft_laws entity_causes
+        entity_deadlines entity_late_lines entity_order entity_page entity_starts first_turn following gates
+        hidden_refutation ignored_lines_law init_replay keep_going limits long_checks model_doubts notice offenders
+        one_key_law order_law ordinary_logs ownership_formulas ownership_laws program_faults read_once report_terms
+        slicing_laws sorted_inputs spark_clock spark_readers spark_store stamp_meanings)
+  kelpie_tier(ci evidence_${name}_test)
+endforeach()
 
 # The slices of the night. The tests of `extended` take too long for CI; the others have the label nightly.
 kelpie_tier(extended

@@ -84,6 +84,16 @@ kelpie_law(register_history_nightly_test OF register_history_test FILTER *IsBlam
 kelpie_test(symbolic_guard_test SOURCES symbolic_guard_test.cpp DEPENDS checker/refine tla/resolve)
 kelpie_test(cgroup_test SOURCES cgroup_test.cpp DEPENDS checker/os)
 
+kelpie_sample(law_test CASES 10
+  FILTER Laws.*:*Laws.TheChecker*:LastCut.*:Mutations.*:OrderLaws.AViolationThat*:OrderLaws.AStepOfSeveralNodes*:OrderLaws.WindowsOf*:OrderLaws.WhatTheRefuter*)
+kelpie_sample(name_law_test CASES 10)
+kelpie_sample(reduction_law_test CASES 20 FILTER ReductionLaws.TheVerdict*:ReductionLaws.WhatIs*:ScheduleLaws.*:TimeoutLaws.*)
+kelpie_sample(abstraction_law_test CASES 20 FILTER AbstractionLaws.What*:AbstractionLaws.TheOperations*)
+kelpie_sample(random_models_test CASES 5 FILTER *Random*)
+kelpie_sample(increment_test CASES 5 FILTER *RandomModels)
+kelpie_sample(loop_law_test CASES 5 FILTER LoopLaws.*-*Large*)
+kelpie_start_first(law_test reduction_law_test loop_law_test)
+
 kelpie_threads_test(value_races_test SOURCES value_test.cpp DEPENDS checker/eval FILTER *Threads*)
 kelpie_threads_test(collection_races_test SOURCES collection_test.cpp DEPENDS checker/explore FILTER *OfTwoWorkers*)
 

@@ -29,3 +29,4 @@ kelpie_covers(ci_output_schema_test PATHS docs/json-output.md docs/json-output.s
   checker/diff/output/ checker/drive/output.cpp checker/init/result/ trace/cli/ trace/diff/)
 kelpie_nightly(output_schema_all_test OF ci_output_schema_test TIMEOUT 7200
   COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/validated_runs.sh ${KELPIE_SYSTEM_PYTHON})
+kelpie_start_first(ci_explorer_test)

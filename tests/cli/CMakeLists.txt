@@ -57,7 +57,7 @@ kelpie_test_program(reference_tests)
 kelpie_test(cli_guard_sweep_test SOURCES guard_sweep_test.cpp clock_fault_test.cpp DEPENDS checker/cli impl/main)
 kelpie_test(cli_simulate_options_test SOURCES simulate_options_test.cpp DEPENDS checker/cli impl/main)
 kelpie_test(sweep_test SOURCES sweep_test.cpp comparisons_test.cpp shrink_test.cpp judged_run.cpp shrink.cpp DEPENDS checker/cli impl/main TIMEOUT 1200)
-set_tests_properties(sweep_test PROPERTIES COST 200)  # the longest test starts first
+kelpie_start_first(sweep_test cli_mapping_random_test)
 kelpie_law(sweep_500_test OF sweep_test FILTER Sweep.Clean*)
 kelpie_nightly(shrink_all_test OF sweep_test FILTER ShrinkTest.* TIMEOUT 7200 ENVIRONMENT KELPIE_SHRINK_ALL=1)
 kelpie_nightly(comparisons_all_test OF sweep_test FILTER *Comparisons*

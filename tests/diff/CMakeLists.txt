@@ -5,6 +5,7 @@ kelpie_test(meaning_diff_test SANITIZED
   DEPENDS checker/cli)
 kelpie_test(diff_law_test SOURCES random_runs_test.cpp statistics_test.cpp DEPENDS checker/cli LABELS laws)
 kelpie_law(diff_law_nightly_test OF diff_law_test FILTER RandomRunsTest.*)
+kelpie_sample(diff_law_test CASES 10 FILTER RandomRunsTest.*)
 if(NOT kelpie_has_all_tests)
   return()
 endif()

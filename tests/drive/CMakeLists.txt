@@ -7,7 +7,7 @@ target_compile_options(tickets_adapter PRIVATE -O0)
 
 foreach(name protocol adapter_faults search ring passes values rounds laws languages)
   add_test(NAME drive_${name}_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py)
-  set_tests_properties(drive_${name}_test PROPERTIES LABELS drive TIMEOUT 600
+  set_tests_properties(drive_${name}_test PROPERTIES LABELS drive TIMEOUT 1800
     ENVIRONMENT KELPIE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
   kelpie_covers(drive_${name}_test TARGETS kelpie-checker kelpie-trace
     ONLY checker/drive checker/driver checker/os checker/cli checker/ci checker/observe checker/program checker/refine

@@ -8,7 +8,7 @@ import textwrap
 import unittest
 from pathlib import Path
 
-sys.path.append(str(Path(__file__).resolve().parents[1] / "support"))  # for seeds.py
+sys.path.append(str(Path(__file__).resolve().parents[1] / "support"))  # for seeds.py and time_limits.py
 
 SOURCE = Path(__file__).resolve().parents[2]
 RING = SOURCE / "examples/drive/ring"

@@ -6,7 +6,7 @@ foreach(file IN LISTS files)
   set(name evidence_${stem})
   set(file_of_${name} ${CMAKE_CURRENT_SOURCE_DIR}/${file})
   add_test(NAME ${name} COMMAND python3 -B ${file_of_${name}})
-  set_tests_properties(${name} PROPERTIES LABELS evidence TIMEOUT 600
+  set_tests_properties(${name} PROPERTIES LABELS evidence TIMEOUT 1800
     ENVIRONMENT "KELPIE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};${python_path}")
   set(more_folders "")
   if(name MATCHES "diff|gates|baseline|notice")
@@ -73,8 +73,19 @@ kelpie_evidence_law(ownership_formulas_law_nightly_test evidence_ownership_formu
 kelpie_evidence_law(draft_laws_long_test evidence_draft_laws_test)
 kelpie_evidence_law(leaf_rows_law_nightly_test evidence_leaf_rows_law_test -k _law_the_)
 
+foreach(name entity_starts first_turn)  # one seed takes seconds
+  kelpie_sample(evidence_${name}_test CASES 1 COMMAND python3 -B ${file_of_evidence_${name}_test} -k _law_)
+endforeach()
+foreach(name blame directed_search draft_laws entity_deadlines entity_late_lines entity_page gates ignored_lines_law
+        keep_going offenders order_law ownership_formulas ownership_laws slicing_laws spark_clock spark_readers
+        spark_store)
+  kelpie_sample(evidence_${name}_test CASES 2 COMMAND python3 -B ${file_of_evidence_${name}_test} -k _law_)
+endforeach()
+
 kelpie_test(presentation_laws_test
   SOURCES presentation/presentation_laws_test.cpp presentation/presentation.cpp presentation/log_style.cpp presentation/lock_run.cpp
   DEPENDS checker/cli LINKS ${ISAL_LIBRARY} ${ZSTD_LIBRARY} LABELS evidence)
 kelpie_link_optimised_first(presentation_laws_test)
 kelpie_law(presentation_laws_long_test OF presentation_laws_test FILTER *HoldForEverySeed SECONDS 90)
+kelpie_start_first(presentation_laws_test evidence_entity_late_lines_test evidence_entity_deadlines_test
+  evidence_long_checks_test evidence_entities_test)

@@ -8,7 +8,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-sys.path.append(str(Path(__file__).resolve().parents[1] / "support"))  # for seeds.py and output_schema.py
+sys.path.append(str(Path(__file__).resolve().parents[1] / "support"))  # for seeds.py and its neighbors
 
 BIN = Path(os.environ["KELPIE_BIN"]).resolve()
 
@@ -49,7 +49,7 @@ def write_files(folder, files):
 def run_verb(folder, verb, *arguments, **options):
     program = "kelpie-trace" if verb == "trace" else "kelpie-checker"
     done = subprocess.run([BIN / program, verb, *arguments], cwd=folder, capture_output=True, text=True,
-                          errors="replace", timeout=300, **options)
+                          errors="replace", timeout=900, **options)
     if os.environ.get("KELPIE_VALIDATE_JSON"):
         import output_schema  # it needs jsonschema, which the tier `quick` lacks
         output_schema.validate_run([verb, *arguments], done.stdout)

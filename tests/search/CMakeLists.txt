@@ -10,3 +10,5 @@ kelpie_test(length_law_test SANITIZED SOURCES length_law_test.cpp DEPENDS checke
 kelpie_law(length_law_nightly_test OF length_law_test)
 kelpie_test(report_law_test SANITIZED SOURCES explanation_law_test.cpp repair_law_test.cpp DEPENDS checker/cli LABELS laws)
 kelpie_law(report_law_nightly_test OF report_law_test FILTER *.EachPrintedValue*:*.TheEditedLog*)
+kelpie_sample(strategy_law_test CASES 10)
+kelpie_sample(report_law_test CASES 5)

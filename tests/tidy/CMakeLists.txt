@@ -33,3 +33,4 @@ kelpie_covers(collect_less_test PATHS cmake/collect_less.sh tests/tidy/collect_l
 add_test(NAME test_verb_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_verb_test.py ${PROJECT_BINARY_DIR}/tests.tsv)
 kelpie_covers(test_verb_test PATHS command/testing/ command/test.sh .ci/ .clang-tidy .github/workflows/nightly.yml
   bench/released/ kelpie tests/tiers.cmake tests/skips.tsv)
+kelpie_start_first(tidy_test docs_test demo)

@@ -35,6 +35,17 @@ def slices():
     return subprocess.check_output(["bash", "-c", script, "-", ROOT], text=True).split()
 
 
+def law_files():
+    return {str(file.relative_to(ROOT)) for file in ROOT.glob("tests/**/*_test.*")
+            if file.suffix != ".pyc"
+            and re.search(r"include .tests/support/seeds[.]h|^(from|import) seeds", file.read_text(), re.MULTILINE)}
+
+
+def covered_by(tier):
+    rows = [line.split("\t") for line in TABLE.read_text().splitlines()]
+    return {path for _, its_tier, _, paths, _ in rows if its_tier == tier for path in paths.split()}
+
+
 class TiersTest(unittest.TestCase):
     def test_each_test_of_ctest_is_in_a_tier_that_the_verb_runs(self):
         listing = subprocess.check_output(["ctest", "--test-dir", TABLE.parent, "--show-only"], text=True)
@@ -43,11 +54,19 @@ class TiersTest(unittest.TestCase):
 
     def test_the_quick_tier_has_the_main_job_and_needs_no_real_node(self):
         tests, targets = select("quick", *TIERS, mode="--tier")
-        self.assertLessEqual({"node_named_specs_test", "law_test", "tla_sany_test", "tidy_test"}, tests)
+        self.assertLessEqual({"node_named_specs_test", "law_test_sample", "tla_sany_test", "tidy_test"}, tests)
         self.assertFalse({"all", "kelpie-node", "docs_test", "impl_tests", "reference_tests"} & set(targets))
 
+    def test_quick_has_a_sample_of_each_law_of_the_checker_that_ci_runs_whole(self):
+        samples = {test.removesuffix("_sample"): tier for test, tier in TIERS.items() if test.endswith("_test_sample")}
+        self.assertEqual({(tier, TIERS[test]) for test, tier in samples.items()}, {("quick", "ci")})
+        laws = {file for file in law_files() if re.match(r"tests/(checker/|search/|diff/|evidence/.*[.]py)", file)}
+        self.assertGreater(len(laws), 20)
+        self.assertEqual(laws - covered_by("quick"), set())
+
     def test_options_narrow_a_tier_and_must_leave_a_test(self):
-        self.assertEqual(select("quick", "law_test", "docs_test", mode="--tier"), ({"law_test"}, ["checker_tests"]))
+        self.assertEqual(select("quick", "law_test_sample", "law_test", "docs_test", mode="--tier"),
+                         ({"law_test_sample"}, ["checker_tests"]))
         self.assertRaises(subprocess.CalledProcessError, select, "quick", "docs_test", mode="--tier")
 
     def test_a_slice_whose_tests_are_not_in_the_build_fails(self):
@@ -66,12 +85,9 @@ class TiersTest(unittest.TestCase):
         self.assertLessEqual(needing, set(json.loads(step[1])))
 
     def test_each_law_runs_from_new_seeds_at_night(self):
-        rows = [line.split("\t") for line in TABLE.read_text().splitlines()]
-        covered = {path for _, tier, _, paths, _ in rows if tier == "laws" for path in paths.split()}
-        laws = {str(file.relative_to(ROOT)) for file in ROOT.glob("tests/**/*_test.*")
-                if re.search(r"include .tests/support/seeds[.]h|^from seeds import", file.read_text(), re.MULTILINE)}
+        laws = law_files()
         self.assertGreater(len(laws), 20)
-        self.assertEqual(laws - covered, {"tests/support/seeds_test.cpp"})
+        self.assertEqual(laws - covered_by("laws"), {"tests/support/seeds_test.cpp"})
 
 
 class SelectionTest(unittest.TestCase):

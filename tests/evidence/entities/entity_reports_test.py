@@ -126,7 +126,7 @@ class TextTest(EntityTest):
         self.assertNotIn("it's <b>", self.read("p.html"))
         command = re.search(r"replay: kelpie (.* --entity=.*)", text).group(1)
         done = subprocess.run(["sh", "-c", f'"$0" {command}', BIN / "kelpie-checker"], cwd=self.folder,
-                              capture_output=True, text=True, timeout=60)
+                              capture_output=True, text=True, timeout=600)
         self.assertEqual(done.returncode, 1, done.stderr)
         self.assertRegex(done.stdout,
                          r"^a.log: Job violated at event 1 .*\n\n  entity it's.*\n    event 1 \(a.log:5\) ")

@@ -5,6 +5,7 @@ import unittest
 
 from evidence_fixture import EvidenceTest, mapping, run_verb
 from seeds import for_each_seed
+from time_limits import with_enough_time
 
 MODEL = "INIT Init\nNEXT Next\n"
 
@@ -284,11 +285,12 @@ Next == \E t \in Nat : Wait(t)
 """}, module("Time", 'Mapping == event.op = "at" /\\ now = event.t\nHidden == [Wait |-> 1]'))
         self.assertIn("not all hidden steps could be tried at event 2", self.check(2, "a.log", "--map", "M.tla"))
 
-    def test_the_time_limit_names_the_furthest_event(self):
+    @with_enough_time(5)
+    def test_the_time_limit_names_the_furthest_event(self, seconds):
         log = "op=other\n" + "op=stop\nop=resume\n" * 3 + "op=holds copy=b entries=3\nop=holds copy=c entries=900000\n"
         self.write(MIRROR, module("Mirror", MIRROR_RULES + ANY), {"a.log": log})
-        text = self.check(2, "a.log", "--map", "M.tla", "--seconds", "5", "--max-cuts", "1000000000")
-        self.assertIn("the limit seconds (5) was reached at event 9", text)
+        text = self.check(2, "a.log", "--map", "M.tla", "--seconds", seconds, "--max-cuts", "1000000000")
+        self.assertIn(f"the limit seconds ({seconds}) was reached at event 9", text)
         self.assertRegex(text, "checked [78] events")
         self.assertNotIn("never:", text)
 

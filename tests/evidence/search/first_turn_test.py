@@ -7,6 +7,7 @@ import unittest
 from evidence_fixture import EvidenceTest, mapping, run_verb
 from hidden_fixture import MODEL, bakery, baking_day
 from seeds import are_fixed, for_each_seed
+from time_limits import limit_cpu
 
 CHECK = ("a.log", "--map", "M.tla")
 
@@ -137,7 +138,7 @@ class FirstTurn(EvidenceTest):
                 lines += [f"op=take by={job % 12 + 1} job=j{job}" for job in range(1, 31)] + ["op=start by=7"]
                 lines += [f"op=take by={8 + job % 5} job=j{31 + job}" for job in range(lines_between)]
                 self.write(RESTARTS, {"a.log": "".join(line + "\n" for line in [*lines, "op=take by=7 job=j30"])})
-                self.check(0, *CHECK, "--max-cuts", cuts, "--seconds", "60", "--witness", "w.jsonl")
+                self.check(0, *CHECK, "--max-cuts", cuts, "--witness", "w.jsonl", preexec_fn=limit_cpu(60))
                 self.run_verb(0, "recheck", "w.jsonl")
 
     def test_law_the_verdict_is_that_of_all_hidden_steps(self):

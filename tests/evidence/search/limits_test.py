@@ -6,6 +6,7 @@ import resource
 import unittest
 
 from evidence_fixture import EvidenceTest, json_lines
+from time_limits import with_enough_time
 
 
 def module(name, body, extends="Integers, Sequences, FiniteSets, TLC"):
@@ -254,9 +255,10 @@ class Seconds(EvidenceTest):
                                  "--solver-timeout", "100000000")
         self.assertEqual(result["limit"]["name"], "seconds")
 
-    def test_a_stopped_explanation_leaves_the_violation(self):
+    @with_enough_time(2)
+    def test_a_stopped_explanation_leaves_the_violation(self, seconds):
         self.write_spec(rf"x > 0 /\ {self.ENDLESS} /\ x' = 1")
-        report = self.check(1, "t.jsonl", "--spec", "S.tla", "--seconds", "2", "--max-explain", str(10 ** 15))
+        report = self.check(1, "t.jsonl", "--spec", "S.tla", "--seconds", seconds, "--max-explain", str(10 ** 15))
         self.assertIn("the explanation is incomplete: the time of --seconds is over", report)
 
 

@@ -4,6 +4,7 @@ import json
 import unittest
 
 from evidence_fixture import EvidenceTest, json_lines, run_verb
+from time_limits import limit_cpu, with_enough_time
 
 EVENT_COUNT = 6000
 
@@ -94,59 +95,67 @@ Next == \E m \in jobs : m.id > 0 /\ (Work(m) \/ Redo(m))
 class SlowFormulas(EvidenceTest):
     PAIRS = "(\\A a, b \\in x : a + b < 2 * i)"
 
-    def test_the_report_names_the_formula_and_its_size(self):
+    @with_enough_time(6)
+    def test_the_report_names_the_formula_and_its_size(self, seconds):
         # The whole trace would take hours, so the limit ends the check on any machine.
         self.write({"t.jsonl": puts(20000)}, specification("S", f"{self.PAIRS} /\\ x' = x \\cup {{i}}"))
-        report = self.check(2, "t.jsonl", "--spec", "S.tla", "--seconds", "6")
+        report = self.check(2, "t.jsonl", "--spec", "S.tla", "--seconds", seconds)
         self.assertRegex(report, r"slow: \d+ % of the time went to \(\\A a, b \\in x : a \+ b < 2 \* i\) +S.tla:5\n"
                                  r" +it was evaluated \d+ times, over up to \d{3,} elements")
-        slow = self.check_json(2, "t.jsonl", "--spec", "S.tla", "--seconds", "6")["slow_formula"]
+        slow = self.check_json(2, "t.jsonl", "--spec", "S.tla", "--seconds", seconds)["slow_formula"]
         self.assertEqual((slow["line"], slow["text"]), (5, self.PAIRS))
         self.assertGreater(slow["share"], 0.5)
         self.assertGreater(slow["elements"], 100)
 
-    def test_a_time_limit_after_an_accepted_cause_is_the_headline_and_names_the_formula(self):
+    @with_enough_time(6)
+    def test_a_time_limit_after_an_accepted_cause_is_the_headline_and_names_the_formula(self, seconds):
         self.write({"t.jsonl": puts(20000), "known": "Put: i # 2 is false\n"},
                    specification("S", f"i # 2 /\\ {self.PAIRS} /\\ x' = x \\cup {{i}}"))
-        result = self.check_json(1, "t.jsonl", "--spec", "S.tla", "--accept", "known", "--seconds", "6")
+        result = self.check_json(1, "t.jsonl", "--spec", "S.tla", "--accept", "known", "--seconds", seconds)
         self.assertRegex(result["summary"], "^the check against S stopped at .*: the time of --seconds is over; all ")
         self.assertEqual(result["text"].splitlines()[0], "t.jsonl: " + result["summary"])
         self.assertEqual(result["slow_formula"]["text"], self.PAIRS)
 
-    def test_the_report_names_the_guard_that_is_slow_for_the_solver(self) -> None:
+    @with_enough_time(6)
+    def test_the_report_names_the_guard_that_is_slow_for_the_solver(self, seconds) -> None:
         self.write({"t.jsonl": puts(20000)}, specification("S", f"{self.PAIRS} /\\ x' = x \\cup {{i}}"))
-        report = self.check(2, "t.jsonl", "--spec", "S.tla", "--seconds", "6", "--guards", "both")
+        report = self.check(2, "t.jsonl", "--spec", "S.tla", "--seconds", seconds, "--guards", "both")
         self.assertRegex(report, r"slow: \d+ % of the time went to \(\\A a, b \\in x : a \+ b < 2 \* i\) +S.tla:5\n"
                                  r" +the solver Z3 was asked about it \d+ times")
-        slow = self.check_json(2, "t.jsonl", "--spec", "S.tla", "--seconds", "6", "--guards", "both")["slow_formula"]
+        result = self.check_json(2, "t.jsonl", "--spec", "S.tla", "--seconds", seconds, "--guards", "both")
+        slow = result["slow_formula"]
         self.assertEqual((slow["in_solver"], slow["elements"]), (True, None))
 
-    def test_the_report_names_an_action_without_a_loop(self) -> None:
+    @with_enough_time(6)
+    def test_the_report_names_an_action_without_a_loop(self, seconds) -> None:
         self.write({"t.jsonl": puts(100000)}, specification("S", "ToString(x) # key /\\ x' = x \\cup {key}"))
-        report = self.check(2, "t.jsonl", "--spec", "S.tla", "--seconds", "6")
+        report = self.check(2, "t.jsonl", "--spec", "S.tla", "--seconds", seconds)
         self.assertRegex(report, r"slow: \d+ % of the time went to Put +S.tla:5\n +it was evaluated \d+ times; ")
 
-    def test_the_report_names_a_liveness_property(self) -> None:
+    @with_enough_time(6)
+    def test_the_report_names_a_liveness_property(self, seconds) -> None:
         files = specification("S", "x' = i", "0")
         files["S.tla"] = files["S.tla"].replace("====", "Quick == <>(x < 0)\n"
                                                         "Late == \\A n \\in 1..3000 : (x > n) ~> (x + n < 0)\n====")
         files["S.cfg"] += "PROPERTIES Quick Late\n"
         self.write({"t.jsonl": puts(100000)}, files)
-        slow = self.check_json(2, "t.jsonl", "--spec", "S.tla", "--seconds", "6")["slow_formula"]
+        slow = self.check_json(2, "t.jsonl", "--spec", "S.tla", "--seconds", seconds)["slow_formula"]
         self.assertEqual((slow["line"], slow["text"], slow["elements"], slow["in_solver"]), (8, "Late", None, False))
 
-    def test_the_report_names_an_invariant_whose_premise_is_slow_in_the_first_state(self) -> None:
+    @with_enough_time(6)
+    def test_the_report_names_an_invariant_whose_premise_is_slow_in_the_first_state(self, seconds) -> None:
         files = specification("S", "x' = i", "0")
         files["S.tla"] = files["S.tla"].replace("====", "Inv == \\A a, b \\in 1..200000 : a + b < x => a = b\n====")
         files["S.cfg"] += "INVARIANT Inv\n"
         self.write({"t.jsonl": puts(2)}, files)
-        self.assertEqual(self.check_json(2, "t.jsonl", "--spec", "S.tla", "--seconds", "6")["slow_formula"]["line"], 7)
+        slow = self.check_json(2, "t.jsonl", "--spec", "S.tla", "--seconds", seconds)["slow_formula"]
+        self.assertEqual(slow["line"], 7)
 
     def test_a_growing_bag_is_not_slow(self) -> None:
         # A copy of the bag at each step would take minutes.
         put = "x' = (SetToBag({key}) (+) x (+) SetToBag({key, \"spare\"})) (-) SetToBag({\"spare\"})"
         self.write({"t.jsonl": puts(100000)}, specification("S", put, "EmptyBag"))
-        self.check(0, "t.jsonl", "--spec", "S.tla", "--seconds", "30")
+        self.check(0, "t.jsonl", "--spec", "S.tla", preexec_fn=limit_cpu(30))
 
     def test_a_check_of_under_five_seconds_names_nothing(self):
         self.write({"t.jsonl": puts(20000)}, specification("S", f"{self.PAIRS} /\\ x' = x \\cup {{i}}"))

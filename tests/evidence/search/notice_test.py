@@ -9,6 +9,7 @@ import unittest
 
 from evidence_fixture import BIN, EvidenceTest, mapping, run_verb
 from hidden_fixture import STUCK, bakery, baking_day, sold_twice
+from time_limits import with_enough_time
 
 CHECK = ("a.log", "--map", "M.tla")
 SOLD_TWICE = r"Item(t, s) \in oven is false (Bakery.tla:11)"
@@ -53,15 +54,15 @@ class Notice(EvidenceTest):
         self.assertEqual(result["failed_at"], 81)
         self.assertIn(r"> Item(t, s) \in oven", result["text"])
 
-    def test_the_time_limit_gives_the_line_of_the_notice(self):
+    @with_enough_time(5)
+    def test_the_time_limit_gives_the_line_of_the_notice(self, seconds):
         self.write(bakery(sold_twice(81)), in_two_files(sold_twice(81)))
         for log, place in ("a.log", "a.log:81"), ("run", "counter.log:35"):
-            with self.subTest(log):
-                done = run_verb(self.folder, "check", log, "--map", "M.tla", "--seconds", "5", "--html", "page.html")
-                self.assertEqual(done.returncode, 2, done.stdout + done.stderr)
-                self.assertIn(f"the limit seconds (5) was reached at event 81 ({place})", done.stdout)
-                self.assertRegex(done.stdout, r"the line +(\S+ )?op=sell tray=\d+\n")
-                self.assertIn(r"> Item(t, s) \in oven", done.stdout)
+            done = run_verb(self.folder, "check", log, "--map", "M.tla", "--seconds", seconds, "--html", "page.html")
+            self.assertEqual(done.returncode, 2, done.stdout + done.stderr)
+            self.assertIn(f"the limit seconds ({seconds}) was reached at event 81 ({place})", done.stdout)
+            self.assertRegex(done.stdout, r"the line +(\S+ )?op=sell tray=\d+\n")
+            self.assertIn(r"> Item(t, s) \in oven", done.stdout)
 
     def test_a_search_over_the_orders_of_logs_names_the_declaration_that_avoids_it(self):
         logs = {f"run/{w}.log": "".join(f"2025-03-01T05:00:00.{i:02}{w}Z n={w}\n" for i in range(40)) for w in range(4)}

@@ -44,7 +44,7 @@ def collect_inputs() -> list[Input]:
 
     result = unittest.TestResult()
     for module in READERS:
-        for suite in unittest.defaultTestLoader.loadTestsFromModule(importlib.import_module(f"logs.{module}_test")):
+        for suite in unittest.TestLoader().loadTestsFromModule(importlib.import_module(f"logs.{module}_test")):
             for test in suite:
                 if "self.expect" in inspect.getsource(getattr(test, test.id().rpartition(".")[2])):
                     test.expect = expect.__get__(test)

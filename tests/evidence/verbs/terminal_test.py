@@ -24,8 +24,8 @@ class Terminal(EvidenceTest):
         # It waits for its log, and so runs until the line has come.
         with subprocess.Popen([BIN / "kelpie-checker", "init", "-", "--spec", "Lock.tla"], cwd=self.folder, text=True,
                               stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=terminal) as process:
-            shown = os.read(reader, 1000) if select.select([reader], [], [], 60)[0] else b""
-            out = process.communicate(lines("op=OP who=WHO", GOOD), timeout=60)[0]
+            shown = os.read(reader, 1000) if select.select([reader], [], [], 600)[0] else b""
+            out = process.communicate(lines("op=OP who=WHO", GOOD), timeout=600)[0]
         while select.select([reader], [], [], 0.2)[0]:
             shown += os.read(reader, 1000)
         self.assertIn(b"-: searching for a mapping, 0 drafts checked", shown)
@@ -46,7 +46,7 @@ class Terminal(EvidenceTest):
         reader, terminal = pty.openpty()
         self.addCleanup(os.close, reader)
         self.addCleanup(os.close, terminal)
-        command = [BIN / "kelpie-checker", "check", "t.jsonl", "--spec", "S.tla", "--keep-going", "--seconds", "60"]
+        command = [BIN / "kelpie-checker", "check", "t.jsonl", "--spec", "S.tla", "--keep-going", "--seconds", "600"]
         notice, shown = b"slow formula at S.tla:5", b""
         with subprocess.Popen(command, cwd=self.folder, stdout=subprocess.DEVNULL, stderr=terminal) as process:
             while notice not in shown and process.poll() is None:
