@@ -213,7 +213,7 @@ test_package_parts() {
   expect 0 conforms $checker check counter.jsonl --spec Counter.tla
   expect 3 'install the Debian package kelpie-node' $checker node
   [ -x unpacked/kelpie-node/usr/libexec/kelpie/kelpie-node ] || fail "kelpie-node lacks its program"
-  [ -s unpacked/kelpie-node/usr/share/kelpie/docs/reference-system ] || fail "kelpie-node lacks its pages"
+  (cd unpacked/kelpie-node/usr/share/kelpie && [ -s docs/reference-system/node.md ]) || fail "kelpie-node lacks its pages"
 }
 
 # Runs the commands of the tutorial. Each line that the page shows as their output has to be printed, apart from times.
