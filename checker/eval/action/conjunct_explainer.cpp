@@ -61,6 +61,19 @@ void VisitNearestBinding(Interpreter& in, NodeId id, Value* f, FunctionRef<void(
   }
 }
 
+// Visits the first false guard of each disjunct of an action, and returns whether every disjunct has one.
+// It does not go into an \E that changes the state.
+bool VisitFalseGuards(Interpreter& in, NodeId id, Value* f, FunctionRef<bool(NodeId)> visit) {
+  const Node& node = in.node(id);
+  const auto is_disabled = [&](NodeId part) { return VisitFalseGuards(in, part, f, visit); };
+  if (!node.is_step()) return !in.Test(id, f) && visit(id);
+  if (node.op == Opcode::kCount) return is_disabled(node.a);
+  if (node.op == Opcode::kInline) return in.InCall(node, f, is_disabled);
+  if (node.op == Opcode::kIf && !in.node(node.a).is_step()) return is_disabled(BranchOf(in, id, f));
+  if (node.op == Opcode::kOr) return std::ranges::all_of(in.code().list(node), is_disabled);
+  return node.op == Opcode::kAnd && std::ranges::any_of(in.code().list(node), is_disabled);
+}
+
 // The parts of a body lack a bound name that only an inner quantifier uses.
 void AddBoundNames(Interpreter& in, const Node& quantifier, const Value* f, std::vector<ConjunctValue::Part>& parts) {
   for (const Binder& binder : in.code().bound(quantifier)) {
@@ -278,6 +291,10 @@ bool ConjunctExplainer::Follow(NodeId id, Value* f, bool truth) {
     case Opcode::kAnd:
     case Opcode::kOr: return FollowJunction(node, f, truth);
     case Opcode::kImplies: return FollowImplication(id, f, truth);
+    case Opcode::kEnabled:
+      return !truth && node.b == 0 && VisitFalseGuards(in_, node.a, f, [&](NodeId guard) {
+        return AddCause(guard, f, false, Cause::Role::kOperand);
+      });
     case Opcode::kForAll:
     case Opcode::kExists: {
       if ((node.op == Opcode::kExists) != truth) return false;

@@ -107,6 +107,18 @@ class HallTest(EvidenceTest):
         return self.check_json(1, "run.jsonl", "--spec", "Hall.tla", "--repairs", "0")["explanations"][0]
 
 
+class EnabledTest(HallTest):
+    def test_a_disabled_action_shows_its_false_guard(self):
+        shut = r"isOpen /\ isOpen' = FALSE /\ Len(queue) < 3"
+        for form in (f"ENABLED ({shut})", f"LET Shut == {shut} IN ENABLED Shut",
+                     rf"ENABLED ((~isOpen /\ isOpen' = TRUE) \/ ({shut}))",
+                     f"ENABLED (IF isOpen THEN {shut} ELSE UNCHANGED isOpen)"):
+            for place in ("guard", "trace spec"):
+                with self.subTest(form=form, place=place):
+                    self.assertRegex(self.report(form, sales(5), place),
+                                     r"Len\(queue\) < 3 +FALSE.*\n +queue += .* 5 items")
+
+
 class OffendersLawTest(HallTest):
     def law(self, seed):
         rng, forms = random.Random(seed), OFFENDED + MISSING
