@@ -69,6 +69,18 @@ int CompareSizes(std::size_t a, std::size_t b) { return a < b ? -1 : (a > b ? 1 
   return order != 0 ? order : CompareFrom(i + 1, a, b, refused);
 }
 
+// Of two sets of one size, the lesser has the least element that the other lacks. items() would copy changed sets.
+[[gnu::noinline]] int CompareLargeSets(const Value& a, const Value& b, bool* refused) {
+  if (!a.IsRelatedTo(b)) return CompareItems(a, b, refused);
+  std::vector<Value> only_a;
+  std::vector<Value> only_b;
+  a.ForEachDifference(b, [&](const Value& element, bool is_in_a) {
+    (is_in_a ? only_a : only_b).push_back(element);
+    return true;
+  });
+  return CompareFrom(0, only_a, only_b, refused);
+}
+
 int CompareFunctions(const Value& a, const Value& b, bool* refused) {
   if (const int order = CompareSizes(a.size(), b.size())) return order;
   if (a.kind() != b.kind() || a.kind() == ValueKind::kFunction) {
@@ -100,7 +112,8 @@ int CompareFunctions(const Value& a, const Value& b, bool* refused) {
     case ValueKind::kString: return CompareText(a.symbol(), b.symbol());
     case ValueKind::kSet:
       if (const int order = CompareSizes(a.size(), b.size())) return order;
-      return a.HasSameChanges(b) ? 0 : CompareItems(a, b, refused);
+      if (a.HasSameChanges(b)) return 0;
+      return a.size() > Value::kBlockMax ? CompareLargeSets(a, b, refused) : CompareItems(a, b, refused);
     case ValueKind::kSequence:
     case ValueKind::kFunction: return CompareFunctions(a, b, refused);
     case ValueKind::kLazy:

@@ -7,6 +7,7 @@
 #include "checker/eval/expr/set_operations.h"
 #include "checker/value/value.h"
 #include "checker/value/value_order.h"
+#include "checker/value/value_work.h"
 #include "tests/support/chance.h"
 
 namespace kelpie::eval::changed_set_test {
@@ -138,6 +139,28 @@ TEST(SetOperationsTest, RefuseWhatCannotBeCompared) {
   EXPECT_FALSE(Combine(program::Opcode::kUnion, many, texts));
   EXPECT_FALSE(Combine(program::Opcode::kIntersect, texts, many));
   EXPECT_FALSE(Combine(program::Opcode::kSetMinus, many, texts));
+}
+
+TEST(ChangedSetTest, TwoOfOneSizeAreOrderedWithoutACopy) {
+  constexpr std::int64_t kSize = 2000;
+  Made now;
+  for (std::int64_t n = 0; n <= kSize; ++n) now.numbers.insert(n);
+  now.set = InOneBlock(now.numbers).WithoutElement(Element(kSize));
+  now.numbers.erase(kSize);
+  const Made first = now;
+  for (std::int64_t n = 1; n <= 30; ++n) {
+    const Made last = now;
+    now.set = now.set.WithoutElement(Element(61 * n)).WithElement(Element(-n * n));
+    now.numbers.erase(61 * n);
+    now.numbers.insert(-n * n);
+    for (const Made* other : {&first, &last}) {
+      const int expected = Compare(InOneBlock(now.numbers), InOneBlock(other->numbers));
+      const std::uint64_t bytes = block_bytes;
+      EXPECT_EQ(Compare(now.set, other->set), expected) << n;
+      EXPECT_EQ(Compare(other->set, now.set), -expected) << n;
+      EXPECT_LT(block_bytes - bytes, now.set.size()) << n;
+    }
+  }
 }
 
 TEST(ChangedSetTest, MayBeADomainAndFrozen) {
