@@ -38,9 +38,9 @@ class RawLines {
 
  private:
   void OpenNextPart() {
-    constexpr std::size_t kBufferBytes = 16U << 10U;
+    constexpr std::size_t kPartBufferBytes = 16U << 10U;
     const std::size_t part = next_part_++;
-    Result<Input> input = Input::Open(part == 0 ? log_.path : log_.options.log.later_parts[part - 1], kBufferBytes);
+    Result<Input> input = Input::Open(part == 0 ? log_.path : log_.options.log.later_parts[part - 1], kPartBufferBytes);
     input_.reset();
     number_ = 0;
     if (!input.ok() || !input->DetectCompression(log_.options.unpacked_bytes_max).ok()) return;
