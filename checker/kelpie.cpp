@@ -456,7 +456,7 @@ Result<ExploreResult> Explore(const Spec& spec, const ExploreOptions& options) {
     ExploreResult explored;
     const auto explain = [&](const explore::StateStore* store, explore::ExploreResult& result) {
       audit.EndSearch(evaluator, store, result);
-      if (options.is_strict && store != nullptr) audit.AddUnexercised(*store, result);
+      if (options.is_strict && store != nullptr) audit.AddUnexercised({*store, monitor ? &*monitor : nullptr}, result);
       if (report) report->Make(evaluator, store, result, explored);
     };
     if (is_simulation) {

@@ -261,6 +261,8 @@ void PrintProgress(const explore::Progress& p, const ExploreOptions& options, st
   err << whole(p.seconds) << " s: ";
   if (p.liveness_count > 0) {
     err << "checking liveness on " << p.distinct_count << " states, " << p.liveness_count << " formulas evaluated\n";
+  } else if (p.audited_count > 0) {
+    err << "looking for doubts in " << p.distinct_count << " states, " << p.audited_count << " visits\n";
   } else if (p.behavior_count > 0) {
     err << generated << "/s), " << p.behavior_count << " behaviors\n";
   } else {

@@ -29,6 +29,7 @@ target_include_directories(kelpie_checker_driver SYSTEM PRIVATE ${DATE_INCLUDE_D
 
 # What explains an exploration is compiled into kelpie_checker, so that the demo builds without checker/explore.
 set(sources stuck/exploration_report.cpp stuck/found_path.cpp stuck/log_position.cpp stuck/step_survey.cpp
-  stuck/stuck_log.cpp stuck/file_lines.cpp model/exploration_audit.cpp model/vacuous_formulas.cpp)
+  stuck/stuck_log.cpp stuck/file_lines.cpp model/exploration_audit.cpp model/vacuous_formulas.cpp
+  model/state_scan.cpp model/truth_bounds.cpp model/unlisted_formulas.cpp)
 list(TRANSFORM sources PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/)
 set(kelpie_exploration_report_sources ${sources} PARENT_SCOPE)

@@ -72,6 +72,7 @@ struct Progress {
   double distinct_per_second = 0;
   std::string failure = {};          // kCheckpointFailed: why
   std::uint64_t liveness_count = 0;  // evaluations by the last check of liveness, which follows the search
+  std::uint64_t audited_count = 0;   // visits to states by the search for doubts, which comes last
 };
 
 // A behavior of which only a test of each state is known, such as a counterexample in a file.

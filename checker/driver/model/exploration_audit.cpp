@@ -5,6 +5,7 @@
 #include "checker/base/assert.h"
 #include "checker/driver/model/formula_doubts.h"
 #include "checker/driver/model/omitted_steps.h"
+#include "checker/driver/model/unlisted_formulas.h"
 #include "checker/driver/model/vacuous_formulas.h"
 #include "checker/eval/running.h"
 #include "checker/explore/action_of_step.h"
@@ -21,20 +22,22 @@ using trace::DoubtKind;
 
 namespace {
 
-// A step counts under its innermost action, so the counts do not show whether an action around that one was taken.
-bool MayBeEnabled(eval::Evaluator& evaluator, resolve::DefinitionId action, const explore::StateStore& store) {
-  const program::ClaimPaths paths = program::FindClaimPaths(evaluator.program(), action);
+// The counts do not tell this: they include steps that leave the constraints, and only under their innermost action.
+bool MayBeTaken(eval::Evaluator& evaluator, resolve::DefinitionId action, StateScan& states) {
+  const program::Program& program = evaluator.program();
+  const program::ClaimPaths paths = program::FindClaimPaths(program, action);
   eval::ClaimedAction claim{.paths = &paths};
-  claim.parameters.resize(evaluator.program().spec->definition(action).parameters.size());
-  bool has_step = false;
-  const auto stop = [&](const eval::Successor&) {
-    has_step = true;
-    return false;
+  claim.parameters.resize(program.spec->definition(action).parameters.size());
+  const auto is_kept = [&](const eval::State& next) {
+    return std::ranges::all_of(program.constraints, [&](resolve::DefinitionId constraint) {
+      const eval::Result<bool> holds = evaluator.Holds(program.Body(constraint), &next);
+      return !holds.ok() || holds.value();
+    });
   };
-  for (std::uint32_t i = 0; i < store.size() && !has_step; ++i) {
-    if (evaluator.Successors(store.state(i), {.claim = &claim}, stop)) return true;
-  }
-  return has_step;
+  return states.Any([&](const eval::State& state, bool /*is_initial*/) {
+    const auto successors = ListSuccessors(evaluator, state, &claim);
+    return !successors || std::ranges::any_of(*successors, is_kept);
+  });
 }
 
 // Whether a guard of the action is a Boolean constant of the model, or its negation, and is false.
@@ -69,37 +72,37 @@ void ExplorationAudit::EndSearch(const eval::Evaluator& evaluator, const explore
   for (const trace::Doubt& doubt : missing_->Doubts(program_, *names_.sources, false)) doubts_.push_back(doubt);
   if (store != nullptr && result.is_complete && result.outcome == explore::Outcome::kOk && result.undecided.empty() &&
       !program_.liveness.empty() && !program::HasEffects(program_))
-    AddVacuousFormulas(program_, AuditedFormulas::kLiveness, *store, *names_.sources, doubts_);
+    AddVacuousFormulas(program_, AuditedFormulas::kLiveness, {*store, nullptr}, *names_.sources, doubts_);
 }
 
-void ExplorationAudit::AddUnexercised(const explore::StateStore& store, const explore::ExploreResult& result) {
+void ExplorationAudit::AddUnexercised(StateScan states, const explore::ExploreResult& result) {
   // A log need not show all of its specification, and a model with one state has the doubt no-behavior.
-  if (!result.is_complete || result.outcome != explore::Outcome::kOk || store.size() < 2 || has_log_) return;
+  if (!result.is_complete || result.outcome != explore::Outcome::kOk || states.store().size() < 2 || has_log_) return;
   eval::Evaluator evaluator(names_.program, {}, {});
-  const auto add_untaken = [&](const program::ActionOperator& action) {
-    if (IsSwitchedOff(evaluator, action.definition)) return;
+  const bool has_effects = program::HasEffects(program_);
+  for (const program::ActionOperator& action : program_.actions) {
+    const auto count = std::ranges::find(result.actions, action.name, &explore::ActionCount::name);
+    const bool is_counted = action.is_leaf && count != result.actions.end();
+    const bool is_disabled = is_counted && count->generated_count == 0;
+    const bool is_taken = is_counted && (count->distinct_count > 0 || program_.constraints.empty());
+    if (IsSwitchedOff(evaluator, action.definition)) continue;
+    if (!is_disabled && (is_taken || has_effects || MayBeTaken(evaluator, action.definition, states))) continue;
     AddDoubtAt(DoubtKind::kUntakenAction,
                names_.sources->PlaceOf(program_.spec->definition(action.definition).name_span),
-               std::string("no state ") + (program_.constraints.empty() ? "" : "within the constraints ") +
-                   "enables the action " + action.name,
+               (program_.constraints.empty() ? "no state enables the action "
+                                             : "no step within the constraints takes the action ") +
+                   action.name,
                doubts_);
-  };
-  for (const explore::ActionCount& action : result.actions) {
-    const program::ActionOperator* const named = program_.FindAction(action.name);
-    if (action.generated_count == 0 && named != nullptr && named->is_leaf) add_untaken(*named);
   }
   AddUnusedActions(program_, *names_.sources, doubts_);
-  AddUnlistedFormulas(program_, doubts_);
+  AddUnlistedFormulas(evaluator, states, *names_.sources, doubts_);
   AddNarrowSubscripts(program_, *names_.sources, doubts_);
-  if (program::HasEffects(program_)) {
+  if (has_effects) {
     doubts_.emplace_back(DoubtKind::kSkippedAudit,
                          "Kelpie did not look for vacuous formulas, because the specification has effects");
     return;
   }
-  for (const program::ActionOperator& action : program_.actions) {
-    if (!action.is_leaf && !MayBeEnabled(evaluator, action.definition, store)) add_untaken(action);
-  }
-  AddVacuousFormulas(program_, AuditedFormulas::kSafety, store, *names_.sources, doubts_);
+  AddVacuousFormulas(program_, AuditedFormulas::kSafety, states, *names_.sources, doubts_);
 }
 
 void ExplorationAudit::Finish(eval::Evaluator& evaluator, report::Exploration& explored) {

@@ -6,6 +6,7 @@
 #pragma once
 
 #include "checker/driver/model/missing_keys.h"
+#include "checker/driver/model/state_scan.h"
 #include "checker/eval/evaluator.h"
 #include "checker/explore/state_graph.h"
 #include "checker/report/results.h"
@@ -23,7 +24,7 @@ class ExplorationAudit {
                  const explore::ExploreResult& result);
   // After EndSearch: the actions that are never taken, and the invariants whose condition never holds. It may evaluate
   // such an invariant in each state again.
-  void AddUnexercised(const explore::StateStore& store, const explore::ExploreResult& result);
+  void AddUnexercised(StateScan states, const explore::ExploreResult& result);
   // Sets Exploration::checked and Exploration::doubts. Requires: `explored` has its warnings.
   void Finish(eval::Evaluator& evaluator, report::Exploration& explored);
 

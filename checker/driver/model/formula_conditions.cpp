@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "checker/driver/model/formula_doubts.h"
+#include "checker/driver/model/truth_bounds.h"
 #include "tla/resolve/expr_parts.h"
 
 namespace kelpie::driver {
@@ -20,8 +21,8 @@ ConditionFinder::Conditions AtAnyTime(ConditionFinder::Conditions conditions) {
   return conditions;
 }
 
-ConditionFinder::Conditions Alone(ConditionFinder::Conditions conditions) {
-  for (FormulaCondition& one : conditions) one.is_alone = true;
+ConditionFinder::Conditions IgnoringPremises(ConditionFinder::Conditions conditions) {
+  for (FormulaCondition& one : conditions) one.ignores_premises = true;
   return conditions;
 }
 
@@ -40,7 +41,21 @@ ConditionFinder::ConditionFinder(const program::Program& program, const tla::Sou
 
 ExprId ConditionFinder::Not(ExprId id) { return editor_.Add(Builtin::kNot, {id}, editor_.expr(id).span); }
 
+// The constants alone may make a conjunct true, as one process does with mutual exclusion.
 ConditionFinder::Conditions ConditionFinder::Visit(ExprId id, Context context) {
+  const Expr e = editor_.expr(id);
+  const bool is_tested = context.tests_constants && !context.is_premise && !context.is_negated && !HasConjuncts(e) &&
+                         e.kind != ExprKind::kLet && (e.level == Level::kState || e.level == Level::kAction);
+  context.tests_constants = context.tests_constants && !is_tested && BindsConstants(editor_, e);
+  Conditions all = VisitOperator(id, context);
+  if (is_tested) {
+    all.insert(all.begin(), {Not(TruthBound(editor_, id, false)), e.span,
+                             "with these constants it holds whatever the variables are", all.size(), false});
+  }
+  return all;
+}
+
+ConditionFinder::Conditions ConditionFinder::VisitOperator(ExprId id, Context context) {
   const Expr e = editor_.expr(id);
   if (context.is_premise && e.level != Level::kTemporal) return Require(id);
   if (context.is_premise && !HasConjuncts(e) && e.kind != ExprKind::kAlways && e.kind != ExprKind::kEventually &&
@@ -65,15 +80,21 @@ ConditionFinder::Conditions ConditionFinder::Visit(ExprId id, Context context) {
   if (context.is_negated) return {};
   if (e.kind == ExprKind::kSquareAction) return FindInSquare(e.operands[0], e.operands[1], context.is_spec);
   if (e.kind == ExprKind::kLeadsTo) {
-    const bool is_state_goal = editor_.expr(e.operands[1]).level != Level::kTemporal;
-    return AtAnyTime(Require(e.operands[0], is_state_goal ? Conditions() : AtAnyTime(Visit(e.operands[1], context))));
+    const ExprId goal = e.operands[1];
+    if (editor_.expr(goal).level == Level::kTemporal)
+      return AtAnyTime(Require(e.operands[0], AtAnyTime(Visit(goal, context))));
+    return AtAnyTime(Require(e.operands[0], {{Not(goal), e.span, "its goal holds wherever its condition does"}}));
   }
   return e.kind == ExprKind::kIf ? VisitIf(e, context) : Conditions();
 }
 
 ConditionFinder::Conditions ConditionFinder::VisitBuiltin(ExprId id, Context context) {
   const Expr e = editor_.expr(id);
-  if (e.builtin == Builtin::kNot) return Alone(Visit(e.operands[0], {!context.is_negated, context.is_spec}));
+  const auto is_false = [](const Expr& part) { return part.kind == ExprKind::kBool && part.integer == 0; };
+  if (e.builtin == Builtin::kNot || (e.builtin == Builtin::kImplies && is_false(editor_.expr(e.operands[1])))) {
+    context.is_negated = !context.is_negated;
+    return IgnoringPremises(Visit(e.operands[0], context));
+  }
   if (e.builtin == Builtin::kImplies && !context.is_negated)
     return Require(e.operands[0], Visit(e.operands[1], context));
   return e.operands.size() == 2 ? VisitComparison(id, context) : Conditions();
@@ -94,7 +115,7 @@ ConditionFinder::Conditions ConditionFinder::VisitComparison(ExprId id, Context 
   if (demands(Builtin::kEqual, Builtin::kNotEqual) && left.kind == ExprKind::kSetFilter && is_list &&
       right.operands.empty()) {
     left.kind = ExprKind::kExists;
-    return Alone(VisitBinder(left, {.is_negated = true}));
+    return IgnoringPremises(VisitBinder(left, {.is_negated = true, .tests_constants = false}));
   }
   if (!(is_list ? demands(Builtin::kNotIn, Builtin::kIn) : demands(Builtin::kNotEqual, Builtin::kEqual))) return {};
   Conditions all;
@@ -104,7 +125,7 @@ ConditionFinder::Conditions ConditionFinder::VisitComparison(ExprId id, Context 
     all.push_back({editor_.Add(Builtin::kEqual, {e.operands[0], forbidden}, e.span), e.span,
                    "neither Init nor Next has the string " + std::string(sources_.TextOf(word.span))});
   }
-  return Alone(all);
+  return IgnoringPremises(all);
 }
 
 // ~(P /\ Q) and ~P \/ Q are implications, whose last part is the conclusion. P \/ Q only lists what is allowed.
@@ -118,7 +139,7 @@ ConditionFinder::Conditions ConditionFinder::VisitJunction(const Expr& e, Contex
       AppendConditions(Visit(id, context), all);
     } else if (id != e.operands.back() && (context.is_negated || IsBuiltin(part, Builtin::kNot) ||
                                            IsBuiltin(part, Builtin::kNotEqual) || IsBuiltin(part, Builtin::kNotIn))) {
-      AppendConditions(Alone(Require(context.is_negated ? id : Not(id))), all);
+      AppendConditions(IgnoringPremises(Require(context.is_negated ? id : Not(id))), all);
     }
   }
   return all;
@@ -136,7 +157,7 @@ ConditionFinder::Conditions ConditionFinder::VisitIf(const Expr& e, Context cont
   return all;
 }
 
-ConditionFinder::Conditions ConditionFinder::VisitBinder(Expr e, Context context) {
+ConditionFinder::Conditions ConditionFinder::VisitBinder(const Expr& e, Context context) {
   Conditions all = Visit(e.operands[0], context);
   if (e.kind == (context.is_negated ? ExprKind::kExists : ExprKind::kForAll) && !context.is_premise &&
       !(context.is_spec && e.level == Level::kTemporal)) {
@@ -144,13 +165,36 @@ ConditionFinder::Conditions ConditionFinder::VisitBinder(Expr e, Context context
     all.insert(all.begin(), FormulaCondition{any, e.span, "its set is empty wherever it applies", all.size(),
                                              e.level != Level::kTemporal});
   }
-  if (e.kind == ExprKind::kForAll) e.kind = ExprKind::kExists;
-  e.level = std::min(e.level, Level::kAction);
-  for (FormulaCondition& one : all) {
-    e.operands = {one.expr};
-    one.expr = editor_.Add(e);
+  return Bind(e, all);
+}
+
+ConditionFinder::Conditions ConditionFinder::Bind(Expr binder, Conditions conditions) {
+  if (binder.kind == ExprKind::kForAll) binder.kind = ExprKind::kExists;
+  binder.level = std::min(binder.level, Level::kAction);
+  for (FormulaCondition& one : conditions) {
+    binder.operands = {one.expr};
+    one.expr = editor_.Add(binder);
   }
-  return all;
+  return conditions;
+}
+
+ConditionFinder::Conditions ConditionFinder::FindUnnamedActions(ExprId next) {
+  const program::Program& program = *editor_.program();
+  const Expr e = editor_.expr(next);
+  if (e.level != Level::kAction) return {};
+  if (next == program.next && e.kind == ExprKind::kApply && e.operands.empty())
+    return FindUnnamedActions(program.Body(e.definition));
+  if (e.kind == ExprKind::kExists) return Bind(e, FindUnnamedActions(e.operands[0]));
+  if (e.kind == ExprKind::kOr) {
+    Conditions all;
+    for (const ExprId disjunct : e.operands) AppendConditions(FindUnnamedActions(disjunct), all);
+    return all;
+  }
+  const auto is_prime = [&](ExprId id) { return editor_.expr(id).kind == ExprKind::kPrime; };
+  if (std::ranges::none_of(
+          ReachedExprs(program, {next}, [](const Expr& part) { return part.kind != ExprKind::kApply; }), is_prime))
+    return {};
+  return {{next, e.span, "no state enables it", 0, false}};
 }
 
 ConditionFinder::Conditions ConditionFinder::VisitApplication(Expr e, Context context) {
@@ -183,7 +227,8 @@ ConditionFinder::Conditions ConditionFinder::Require(ExprId premise, const Condi
   Conditions all{{premise, e.span, "its condition is never met", inner.size()}};
   for (const FormulaCondition& one : inner) {
     all.push_back(one);
-    if (one.is_initial && !one.is_alone) all.back().expr = editor_.Add(ExprKind::kAnd, {premise, one.expr}, one.span);
+    if (one.is_initial && !one.ignores_premises)
+      all.back().expr = editor_.Add(ExprKind::kAnd, {premise, one.expr}, one.span);
   }
   return all;
 }

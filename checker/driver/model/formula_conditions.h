@@ -17,10 +17,10 @@ namespace kelpie::driver {
 struct FormulaCondition {
   resolve::ExprId expr;  // of the finder's program; true in a state or step that meets the condition
   tla::Span span;
-  std::string cause;            // why the part was not tested, if nothing meets the condition
-  std::size_t inner_count = 0;  // so many of the following conditions are those of the part that this one guards
-  bool is_initial = true;       // no temporal operator stands above it
-  bool is_alone = false;        // the formula may forbid that it is met together with the conditions around it
+  std::string cause;              // why the part was not tested, if nothing meets the condition
+  std::size_t inner_count = 0;    // so many of the following conditions are those of the part that this one guards
+  bool is_initial = true;         // no temporal operator stands above it
+  bool ignores_premises = false;  // the formula may forbid that it is met together with the conditions around it
 };
 
 class ConditionFinder {
@@ -32,22 +32,27 @@ class ConditionFinder {
   [[nodiscard]] Conditions Find(resolve::ExprId formula) { return Visit(formula, {}); }
   // `is_spec`: the formula is an abstract specification, which a refinement need not exercise in every part.
   [[nodiscard]] Conditions FindInSquare(resolve::ExprId action, resolve::ExprId subscript, bool is_spec);
+  // One condition for each disjunct of Next that assigns a variable itself.
+  [[nodiscard]] Conditions FindUnnamedActions(resolve::ExprId next);
   [[nodiscard]] std::shared_ptr<const program::Program> program() const { return editor_.program(); }
 
  private:
   struct Context {
     bool is_negated = false;  // the whole formula demands that this part is false
     bool is_spec = false;
-    bool is_premise = false;  // the whole formula demands nothing unless this part is true
+    bool is_premise = false;      // the whole formula demands nothing unless this part is true
+    bool tests_constants = true;  // no name here depends on the state, and no part around this one was tested so
   };
 
   Conditions Visit(resolve::ExprId id, Context context);
+  Conditions VisitOperator(resolve::ExprId id, Context context);
   Conditions VisitBuiltin(resolve::ExprId id, Context context);
   Conditions VisitComparison(resolve::ExprId id, Context context);
   Conditions VisitJunction(const resolve::Expr& e, Context context);
   Conditions VisitIf(const resolve::Expr& e, Context context);
-  Conditions VisitBinder(resolve::Expr e, Context context);
+  Conditions VisitBinder(const resolve::Expr& e, Context context);
   Conditions VisitApplication(resolve::Expr e, Context context);
+  Conditions Bind(resolve::Expr binder, Conditions conditions);
   Conditions Require(resolve::ExprId premise, const Conditions& inner = {});
   resolve::ExprId Not(resolve::ExprId id);
   [[nodiscard]] bool ForbidsChange(resolve::ExprId action, resolve::ExprId subscript) const;

@@ -117,27 +117,4 @@ trace::Doubts FindFormulaDoubts(const program::Program& program, const std::vect
   return doubts;
 }
 
-void AddUnlistedFormulas(const program::Program& program, trace::Doubts& doubts) {
-  const resolve::Model& model = *program.model;
-  std::set<resolve::DefinitionId> used;
-  for (const Expr& e : program.spec->exprs) used.insert(e.definition);
-  for (const auto& [index, replacement] : program.overrides) used.insert(program.Effective({index}));
-  for (const auto& listed : {model.invariants, model.properties, model.postconditions, model.possible})
-    used.insert(listed.begin(), listed.end());
-  for (const auto& listed : {model.init, model.specification, model.view, model.alias})
-    used.insert(listed.value_or(resolve::DefinitionId()));
-  std::string names;
-  for (const auto& [name, id] : program.spec->top_level) {
-    const resolve::Definition& formula = program.spec->definition(id);
-    if (used.contains(id) || !formula.parameters.empty() || formula.copy != resolve::Definition::Copy::kNone ||
-        (formula.level != resolve::Level::kState && formula.level != resolve::Level::kTemporal) ||
-        program.expr(formula.body).kind == ExprKind::kTuple ||
-        std::ranges::binary_search(ReachedExprs(program, {formula.body}), program.next))
-      continue;
-    names += (names.empty() ? "" : ", ") + name;
-    if (std::ranges::count(model.constraints, id) > 0) names += " (a CONSTRAINT only leaves states out)";
-  }
-  if (!names.empty()) doubts.emplace_back(DoubtKind::kUnlistedFormula, "these formulas were not checked: " + names);
-}
-
 }  // namespace kelpie::driver

@@ -16,9 +16,6 @@ void AddDoubtAt(trace::DoubtKind kind, const tla::Place& place, std::string caus
                                               const std::vector<tla::Diagnostic>& diagnostics,
                                               const tla::SourceMap& sources);
 
-// Names the predicates and properties that no formula applies, and that the model file lists at most as constraints.
-void AddUnlistedFormulas(const program::Program& program, trace::Doubts& doubts);
-
 // The expressions that evaluating `open` may reach, sorted by id. With `enters`, the search goes only into the
 // expressions that it accepts, and not into the arguments of operators.
 [[nodiscard]] std::vector<resolve::ExprId> ReachedExprs(const program::Program& program,

@@ -38,7 +38,7 @@ bool MayBreakSymmetry(eval::Evaluator& evaluator, ExprId formula) {
 struct ConditionTest {
   FormulaCondition condition;
   trace::DoubtKind kind;
-  std::string formula;  // such as "invariant Safe"
+  std::string finding;  // what it means if nothing meets the condition
   bool is_met = false;
 };
 
@@ -47,8 +47,9 @@ std::vector<ConditionTest> ListConditions(const program::Program& program, Audit
   std::vector<ConditionTest> tests;
   const auto add = [&](bool is_invariant, const std::string& name, const ConditionFinder::Conditions& conditions) {
     for (const FormulaCondition& one : conditions) {
-      tests.push_back({one, is_invariant ? trace::DoubtKind::kVacuousInvariant : trace::DoubtKind::kVacuousProperty,
-                       (is_invariant ? "invariant " : "property ") + name});
+      tests.push_back(
+          {one, is_invariant ? trace::DoubtKind::kVacuousInvariant : trace::DoubtKind::kVacuousProperty,
+           (is_invariant ? "this part of the invariant " : "this part of the property ") + name + " cannot fail"});
       if (formulas == AuditedFormulas::kSafety) tests.back().condition.is_initial = false;
     }
   };
@@ -59,59 +60,56 @@ std::vector<ConditionTest> ListConditions(const program::Program& program, Audit
   for (const auto& [name, action, subscript] : program.action_properties)
     add(false, name, finder.FindInSquare(action, subscript, std::ranges::count(program.initial_properties, name) > 0));
   for (const program::Invariant& one : program.invariants) add(true, one.name, finder.Find(one.expr));
+  for (const FormulaCondition& one : finder.FindUnnamedActions(program.next))
+    tests.push_back({one, trace::DoubtKind::kUntakenAction, "this disjunct of Next is never taken"});
   return tests;
 }
 
 // Returns whether all steps could be generated. A condition that has no value in some state counts as met.
-bool TestConditions(eval::Evaluator& evaluator, const explore::StateStore& store, std::vector<ConditionTest>& tests) {
+bool TestConditions(eval::Evaluator& evaluator, StateScan& states, std::vector<ConditionTest>& tests) {
   program::ExprFacts facts(evaluator.program());
   std::vector<ConditionTest*> of_states;
   std::vector<ConditionTest*> of_steps;
   for (ConditionTest& one : tests) (facts.Of(one.condition.expr).reads_next ? of_steps : of_states).push_back(&one);
-  eval::State state;
-  // Many conditions hold only early or only late, so the states are taken from both ends in turn.
-  for (std::uint32_t i = 0; i < store.size() && of_states.size() + of_steps.size() > 0; ++i) {
-    const std::uint32_t index = i % 2 == 0 ? i / 2 : static_cast<std::uint32_t>(store.size() - 1 - i / 2);
-    store.Load(index, state);
+  bool has_all_steps = true;
+  states.Any([&](const eval::State& state, bool is_initial) {
     const auto is_any_left = [&](std::vector<ConditionTest*>& unmet, const eval::State& next) {
       std::erase_if(unmet, [&](ConditionTest* one) {
-        if (one->condition.is_initial && store.level(index) > 1) return false;
+        if (one->condition.is_initial && !is_initial) return false;
         const eval::Result<bool> holds = evaluator.Holds(one->condition.expr, &state, &next);
         return one->is_met = !holds.ok() || holds.value();
       });
       return !unmet.empty();
     };
-    is_any_left(of_states, state);
-    if (!is_any_left(of_steps, state)) continue;
-    std::vector<eval::State> successors;
-    const auto keep = [&](const eval::Successor& next) {
-      successors.push_back(next.state);
-      return true;
-    };
-    if (evaluator.Successors(state, {}, keep)) return false;
-    for (const eval::State& next : successors) is_any_left(of_steps, next);
-  }
-  return true;
+    if (is_any_left(of_steps, state)) {
+      const auto successors = ListSuccessors(evaluator, state);
+      has_all_steps = successors.has_value();
+      if (!successors) return true;
+      for (const eval::State& next : *successors) is_any_left(of_steps, next);
+    }
+    return !is_any_left(of_states, state) && of_steps.empty();
+  });
+  return has_all_steps;
 }
 
 }  // namespace
 
-void AddVacuousFormulas(const program::Program& program, AuditedFormulas formulas, const explore::StateStore& store,
+void AddVacuousFormulas(const program::Program& program, AuditedFormulas formulas, StateScan states,
                         const tla::SourceMap& sources, trace::Doubts& doubts) {
   ConditionFinder finder(program, sources);
   std::vector<ConditionTest> tests = ListConditions(program, formulas, finder);
-  if (tests.empty() || store.size() == 0) return;
+  if (tests.empty() || states.store().size() == 0) return;
   eval::Evaluator evaluator(finder.program(), {}, {});
-  if (!TestConditions(evaluator, store, tests)) {
+  if (!TestConditions(evaluator, states, tests)) {
     doubts.emplace_back(trace::DoubtKind::kSkippedAudit,
                         "Kelpie did not look for vacuous formulas, because it could not generate the steps again");
     return;
   }
   for (std::size_t i = 0; i < tests.size(); ++i) {
-    const auto& [condition, kind, formula, is_met] = tests[i];
+    const auto& [condition, kind, finding, is_met] = tests[i];
     if (is_met || MayBreakSymmetry(evaluator, condition.expr)) continue;
     AddDoubtAt(kind, sources.PlaceOf(condition.span),
-               "this part of the " + formula + " cannot fail, because " + condition.cause +
+               finding + ", because " + condition.cause +
                    (condition.is_initial ? " in an initial state; [] and ~> apply to every state" : ""),
                doubts);
     i += condition.inner_count;

@@ -3,16 +3,15 @@
 // Cost: one evaluation for each condition and state or step, until it is met.
 #pragma once
 
-#include "checker/eval/evaluator.h"
-#include "checker/explore/state_graph.h"
+#include "checker/driver/model/state_scan.h"
 #include "trace/value/doubt.h"
 
 namespace kelpie::driver {
 
 enum class AuditedFormulas : std::uint8_t { kSafety, kLiveness };
 
-// Requires: the store has all states of the model, and the specification has no effects.
-void AddVacuousFormulas(const program::Program& program, AuditedFormulas formulas, const explore::StateStore& store,
+// Requires: the specification has no effects.
+void AddVacuousFormulas(const program::Program& program, AuditedFormulas formulas, StateScan states,
                         const tla::SourceMap& sources, trace::Doubts& doubts);
 
 }  // namespace kelpie::driver

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "checker/program/expr_editor.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::refine {
@@ -43,22 +44,12 @@ class Emptier {
   [[nodiscard]] std::shared_ptr<const program::Program> program() const { return program_; }
 
  private:
-  resolve::ResolvedSpec& Own() {
-    if (!spec_) {
-      spec_ = std::make_shared<resolve::ResolvedSpec>(*program_->spec);
-      program_->spec = spec_;
-    }
-    return *spec_;
+  program::ExprEditor& Editor() {
+    if (!editor_) program_ = editor_.emplace(*program_).program();
+    return *editor_;
   }
-  ExprId Add(Expr e) {
-    Own().exprs.push_back(std::move(e));
-    return ExprId{static_cast<std::uint32_t>(spec_->exprs.size() - 1)};
-  }
-  ExprId False(const Expr& at) {
-    Expr e{.kind = ExprKind::kBool};
-    e.span = at.span;
-    return Add(std::move(e));
-  }
+  ExprId Add(Expr e) { return Editor().Add(std::move(e)); }
+  ExprId False(const Expr& at) { return Add({.kind = ExprKind::kBool, .span = at.span}); }
 
   // A part that concludes something at once is FALSE; when all do, so does the whole.
   ExprId WithParts(Expr e, std::size_t first, std::size_t end, std::size_t depth) {
@@ -100,13 +91,12 @@ class Emptier {
     if (!is_plain || definition.is_recursive || !definition.body.is_valid()) return {};
     definition.body = Empty(definition.body, depth + 1);
     if (!definition.body.is_valid()) return {};
-    Own().definitions.push_back(std::move(definition));
-    e.definition = DefinitionId{static_cast<std::uint32_t>(spec_->definitions.size() - 1)};
+    e.definition = Editor().AddDefinition(std::move(definition));
     return Add(std::move(e));
   }
 
   std::shared_ptr<program::Program> program_;
-  std::shared_ptr<resolve::ResolvedSpec> spec_;  // null: nothing was written anew
+  std::optional<program::ExprEditor> editor_;  // absent: nothing was written anew
 };
 
 }  // namespace

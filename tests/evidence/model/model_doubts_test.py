@@ -129,7 +129,7 @@ class Doubts(ModelTest):
         shapes = ("[][heat = # => heat' = 3]_heat", "Always(#)", r"\A n \in {#, 8} : Always(n) /\ Hot",
                   r"[][\A n \in {#} : Safe /\ Rises(n) /\ Rises(0)]_vars", r"Always(1) /\ Always(#)",
                   r"\A n \in {#} : LET m == n IN [](heat = m => Safe) /\ Always(m - m)", "[](heat = # => []Safe)",
-                  r"\A n \in {#} : (heat = 1 ~> Safe) /\ (heat = n ~> Safe)", r"Hot /\ [][Rises(#)]_vars",
+                  r"\A n \in {#} : (heat = 1 ~> heat = 0) /\ (heat = n ~> heat = 0)", r"Hot /\ [][Rises(#)]_vars",
                   "[][IF heat' = # THEN Safe ELSE TRUE]_vars", "[][Safe]_(heat = #)")
         vacuous = ["[][Melt => Safe]_vars", "[][Warm]_tray", r"\A n \in 1..2 : [][Warm]_(tray.pots[n])",
                    "[][heat' = heat]_tray", "[][UNCHANGED heat]_tray"]
@@ -178,10 +178,56 @@ class Doubts(ModelTest):
         self.assertIn("Kiln.tla:13: no state enables the action Crack", out)
 
     def test_strict_names_the_formulas_that_the_model_file_omits(self):
-        self.write(kiln(SAFE + "CONSTRAINT C\n", "C == heat < 8 Mild == heat < 2"))
+        self.write(kiln(SAFE + "CONSTRAINT C\n", "C == heat < 8 Mild == heat < 4"))
         self.assertIn("checked: C (a CONSTRAINT only leaves states out), Hot, Mild [", self.explore(0, "--strict"))
         self.write(kiln(SAFE + "PROPERTY Hot\n"))
         self.assertNotIn("unlisted-formula", self.explore(0, "--strict"))
+
+    def test_a_forgotten_invariant_is_violated(self):
+        for formula in ("heat < 2", r"\A n \in 2..3 : heat # n", r"Safe /\ (heat = 3 => ~tray.door.shut)"):
+            self.assert_strict_doubt("unlisted-invariant", kiln(more="Mild == " + formula))
+            self.write(kiln(SAFE + "INVARIANT Mild", "Mild == " + formula))
+            self.explore(1)
+        for formula in ("heat = 2", "heat + 1", "tray.pots[heat] = 0", 'heat < 2 /\\ JsonSerialize("out", <<1>>)'):
+            self.assert_clean(kiln(more="Other == " + formula))
+        self.assertFalse((self.folder / "out").exists())
+
+    def test_an_invariant_is_listed_as_a_constraint(self):
+        def files(formula):
+            return kiln(SAFE + "CONSTRAINT C", "C == " + formula, r"Fire \/ Cool \/ (heat' = heat + 1 /\ tray' = tray)")
+
+        for formula in ("heat # 4", "heat = 4 => ~tray.door.shut", r"\A n \in 4..5 : heat # n"):
+            self.assert_strict_doubt("unlisted-invariant", files(formula))
+        for bound in ("heat < 4", "3 >= heat", r"heat \in 0..3"):
+            self.assert_clean(files(bound))
+        self.assert_clean(kiln(SAFE + "CONSTRAINT C", "C == heat # 4"))
+
+    def test_the_constants_alone_make_an_invariant_true(self):
+        for formula in (r"\A a, b \in W : heat = a /\ heat = b => a = b", r"Cardinality({a \in W : heat = a}) <= 1",
+                        r"\A a, b \in W : a = b \/ ~(heat = a /\ heat = b)", "Cardinality(Busy) < 2",
+                        r"\A a \in W : Safe /\ ~\E b \in W : heat = a /\ heat = b /\ a # b",
+                        r"\E a \in 1..2 : a \in W => Safe"):
+            more = r"W == 1..%d Busy == {a \in W : heat = a} P == " + formula
+            self.assert_clean(kiln(SAFE + "INVARIANT P", more % 2))
+            self.assert_strict_doubt("vacuous-invariant", kiln(SAFE + "INVARIANT P", more % 1))
+        self.assert_strict_doubt("vacuous-invariant", kiln(SAFE + "INVARIANT P", "P == heat = 1 => TRUE"))
+        for formula in (r"\A n \in {heat} : Safe => n < 4", "Low(heat)", "heat > 3 => FALSE"):
+            self.assert_clean(kiln(SAFE + "INVARIANT P", "Low(n) == Safe => n < 4 P == " + formula))
+
+    def test_a_goal_holds_wherever_its_condition_does(self):
+        shapes = (r"heat = 1 ~> heat \in {%d, 3}", r"\A n \in 1..2 : heat = n ~> heat >= %d",
+                  "[](heat = 1 => <>(heat = %d))")
+        self.assert_properties([one % 1 for one in shapes], [one % 2 for one in shapes],
+                               lambda formula: kiln(SAFE + "PROPERTY P", "P == " + formula))
+
+    def test_an_action_has_no_name_or_only_leaves_the_constraint(self):
+        for step in (r"heat = %d /\ heat' = 0 /\ tray' = tray", r"\E n \in {%d} : Cool \/ (Fire /\ heat' = n)"):
+            self.assert_clean(kiln(step=r"Fire \/ Cool \/ (" + step % 2 + ")"))
+            self.assert_strict_doubt("untaken-action", kiln(step=r"Fire \/ Cool \/ (" + step % 7 + ")"))
+        more = r"C == heat < 4 Flare == heat' = %d /\ tray' = tray Steps == Next \/ Flare"
+        model = "INIT Init NEXT Steps INVARIANT Safe CONSTRAINT C"
+        self.assert_clean(kiln(model, more % 0))
+        self.assert_strict_doubt("untaken-action", kiln(model, more % 4))
 
     def test_a_cycle_names_its_last_step(self):
         self.write(kiln(SAFE + "PROPERTY P\n", "P == <>(heat = 9)"))
@@ -303,7 +349,8 @@ class Doubts(ModelTest):
                           kiln(step=r"Fire \/ Cool \/ (Warm /\ UNCHANGED vars)"))
         for action in (r"heat' = 7 /\ UNCHANGED <<tray, heat>>", r"UNCHANGED vars /\ IF TRUE THEN heat' = 7 ELSE TRUE",
                        r"\E n \in 1..2 : heat' = n /\ UNCHANGED vars", r"heat' = tray.pots[1] /\ UNCHANGED vars"):
-            self.assert_doubt("changed-and-unchanged", kiln(step=rf"Fire \/ Cool \/ ({action})"))
+            codes = "changed-and-unchanged" + (",untaken-action" if "7" in action else "")
+            self.assert_doubt(codes, kiln(step=rf"Fire \/ Cool \/ ({action})"))
         self.assert_clean(kiln(step=r"Fire \/ Cool \/ (UNCHANGED tray /\ IF heat < 3 THEN Warm ELSE UNCHANGED heat)"))
 
     def test_except_outside_the_domain_is_found_by_every_search(self):
