@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <span>
 
+#include "checker/eval/scoped_value.h"
 #include "checker/observe/exchange.h"
 #include "checker/observe/mapping/word_rewriting.h"
 #include "checker/observe/types/claim_conversion.h"
@@ -466,10 +467,8 @@ std::optional<BadInput> Observer::Observe(const trace::Event& event, Observation
 }
 
 std::optional<BadInput> Observer::Observe(const trace::Event& event, const EventTerms& terms, Observation& out) {
-  is_mapped_ = terms.is_mapped;
-  const bool is_read = ReadEvent(event, out);
-  is_mapped_ = false;
-  if (!is_read) return std::move(bad_);
+  const eval::ScopedValue is_mapped(is_mapped_, terms.is_mapped);
+  if (!ReadEvent(event, out)) return std::move(bad_);
   for (std::size_t i = 0; i < terms.steps.size(); ++i) out.steps[i].terms = terms.steps[i];
   for (ObservedStep& step : out.steps) step.rule = terms.rule;
   out.hidden = terms.hidden;
@@ -479,10 +478,8 @@ std::optional<BadInput> Observer::Observe(const trace::Event& event, const Event
 }
 
 std::optional<BadInput> Observer::ObserveMapped(const trace::Claim& claim, ObservedStep& out) {
-  is_mapped_ = true;
-  const bool is_read = ReadClaim(claim, out);
-  is_mapped_ = false;
-  if (is_read) return std::nullopt;
+  const eval::ScopedValue is_mapped(is_mapped_, true);
+  if (ReadClaim(claim, out)) return std::nullopt;
   return std::move(bad_);
 }
 

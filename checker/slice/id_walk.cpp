@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "checker/eval/scoped_value.h"
 #include "checker/slice/stuttering.h"
 #include "checker/slice/unread_variables.h"
 #include "tla/resolve/builtins.h"
-#include "tla/resolve/expr_parts.h"
 
 namespace kelpie::slice {
 
@@ -70,10 +70,8 @@ Sort IdWalk::VisitVariable(ExprId id, std::uint32_t slot) {
 }
 
 Sort IdWalk::VisitWith(bool& flag, ExprId id) {
-  const bool was_set = std::exchange(flag, true);
-  Sort sort = Visit(id);
-  flag = was_set;
-  return sort;
+  const eval::ScopedValue is_set(flag, true);
+  return Visit(id);
 }
 
 // An operator about which nothing is known computes data from data.
@@ -320,9 +318,8 @@ Sort IdWalk::WithLocals(const std::vector<resolve::LocalId>& locals, std::vector
                         Position position) {
   values.resize(locals.size());
   for (std::size_t i = 0; i < locals.size(); ++i) std::swap(state_.locals[locals[i]], values[i]);
-  const std::vector<resolve::LocalId> outer = std::exchange(state_.scope, locals);
+  const eval::ScopedValue scope(state_.scope, locals);
   Sort result = Visit(body, position);
-  state_.scope = outer;
   for (std::size_t i = 0; i < locals.size(); ++i) std::swap(state_.locals[locals[i]], values[i]);
   return result;
 }
@@ -488,15 +485,12 @@ Sort IdWalk::Visit(ExprId id, Position position) {
   const Expr& e = program_.expr(id);
   if (e.text == kProjected && (e.kind == ExprKind::kIf || e.kind == ExprKind::kBuiltin))
     return Visit(e.operands[e.operands.size() - 2]);
-  const bool was_split = std::exchange(state_.is_split, state_.is_split && IsSplit(e));
+  const eval::ScopedValue is_split(state_.is_split, state_.is_split && IsSplit(e));
+  const eval::ScopedValue at_position(position_, position);
+  const eval::ScopedValue depth(depth_, depth_ + 1);
   const auto outer = std::exchange(state_.assigned, state_.assigned ? state_.assigned : AssignedVariable(program_, e));
-  const Position outer_position = std::exchange(position_, position);
-  ++depth_;
   Sort sort = Dispatch(id, e);
-  --depth_;
-  position_ = outer_position;
   state_.assigned = outer;
-  state_.is_split = was_split;
   return state_.IsOwn(id) ? NoteOwn(id, std::move(sort)) : sort;
 }
 
@@ -591,9 +585,8 @@ Sort IdWalk::Dispatch(ExprId id, const Expr& e) {
     }
     case ExprKind::kPrime: return formulas_.Prime(VisitWith(is_primed_, e.operands[0]), id);
     case ExprKind::kUnchanged: {
-      const bool was_frame = std::exchange(is_frame_, true);
+      const eval::ScopedValue in_frame(is_frame_, true);
       const Sort subject = VisitWith(is_primed_, e.operands[0]);
-      is_frame_ = was_frame;
       return formulas_.Equal(formulas_.Prime(subject, id), subject, id);
     }
     case ExprKind::kEnabled: return VisitEnabled(id, e);

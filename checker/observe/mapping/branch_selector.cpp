@@ -6,6 +6,7 @@
 #include <string_view>
 #include <utility>
 
+#include "checker/eval/scoped_value.h"
 #include "checker/observe/mapping/specificity.h"
 #include "checker/value/value_order.h"
 #include "trace/value/line_template.h"
@@ -328,10 +329,8 @@ bool BranchSelector::EmitRounds(Index index, std::vector<Branch>& branches) {
   std::vector<Branch> options;
   for (const Index round : formula_.nodes[index].children) {
     std::vector<Branch> of_round(1);
-    is_in_round_ = true;
-    const bool is_emitted = Emit(round, of_round);
-    is_in_round_ = false;
-    if (!is_emitted || branches.size() * of_round.size() > kBranchesMax) return false;
+    const eval::ScopedValue in_round(is_in_round_, true);
+    if (!Emit(round, of_round) || branches.size() * of_round.size() > kBranchesMax) return false;
     const bool is_first = options.empty();
     if (is_first) options.resize(of_round.size());
     if (of_round.size() != options.size()) return false;  // a condition has a value only at times

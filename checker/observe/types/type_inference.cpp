@@ -3,6 +3,7 @@
 #include <array>
 #include <utility>
 
+#include "checker/eval/scoped_value.h"
 #include "checker/observe/types/signatures.h"
 #include "tla/resolve/builtins.h"
 #include "tla/resolve/expr_parts.h"
@@ -143,10 +144,8 @@ TypeInference::Id TypeInference::SetOf(Id element) {
 TypeInference::Id TypeInference::Infer(ExprId id) {
   is_exhausted_ = is_exhausted_ || ++work_ > kWorkMax || graph_.size() > kWorkMax || depth_ > kDepthMax;
   if (is_exhausted_) return graph_.Add();
-  ++depth_;
-  const Id type = program_.expr(id).kind == ExprKind::kString ? InferString(id) : InferKind(program_.expr(id));
-  --depth_;
-  return type;
+  const eval::ScopedValue depth(depth_, depth_ + 1);
+  return program_.expr(id).kind == ExprKind::kString ? InferString(id) : InferKind(program_.expr(id));
 }
 
 TypeInference::Id TypeInference::TypeOfValue(const Value& value) {
