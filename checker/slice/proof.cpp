@@ -217,7 +217,7 @@ MappingProof ProveMapping(const Program& written, const Program& spec, const Spe
   do {
     walk.Restart();
     if (rules) walk.formulas().CheckRule(walk.FormulaOf(module.Body(*rules), Role::kRule));
-    if (const resolve::Definition* const tick = observe::FindDeclaredTick(module)) {
+    if (const resolve::Definition* const tick = observe::UnusedDefinition(module, "EntityTick")) {
       walk.formulas().CheckRule(walk.FormulaOf(tick->body, Role::kRule));
       state.found.global_formulas.erase(tick->body);
     }

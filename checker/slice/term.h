@@ -4,11 +4,11 @@
 //   if (AreSame(terms.Primed(entry), other)) ...
 #pragma once
 
+#include <compare>
 #include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
-#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -51,10 +51,7 @@ class Terms {
     Term index = Term::kUnknown;
     std::size_t number = 0;
     std::string text = {};
-    friend bool operator<(const Node& a, const Node& b) {
-      return std::tie(a.op, a.function, a.index, a.number, a.text) <
-             std::tie(b.op, b.function, b.index, b.number, b.text);
-    }
+    friend auto operator<=>(const Node&, const Node&) = default;
   };
 
   [[nodiscard]] Term Intern(const Node& node);

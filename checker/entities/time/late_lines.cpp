@@ -6,19 +6,9 @@
 
 #include "checker/entities/entity_starts.h"
 #include "checker/entities/time/tick_action.h"
-#include "checker/observe/mapping/clock_actions.h"
+#include "checker/observe/mapping/entity_tick.h"
 
 namespace kelpie::entities {
-
-namespace {
-
-std::optional<std::uint32_t> DeclaredClockOf(EntitySide& side) {
-  if (!HasDeclaredTick(side)) return std::nullopt;
-  const program::Program& spec = side.stepper()->program();
-  return observe::FindClockOf(spec, spec.FindClaimable(side.declarations().tick()->action)->definition);
-}
-
-}  // namespace
 
 bool HasDeclaredTick(const EntitySide& side) {
   const observe::EntityTick* const tick = side.declarations().tick();
@@ -46,7 +36,7 @@ std::optional<std::int64_t> OwnTimeOf(EntitySide& side, const EntityLine& line) 
 }
 
 std::optional<std::int64_t> ClockOf(EntitySide& side, const refine::Frontier& states) {
-  return LatestTimeOf(DeclaredClockOf(side), states);
+  return LatestTimeOf(observe::FindDeclaredClock(side.stepper()->program(), side.declarations().tick()), states);
 }
 
 bool MayPrecedeTick(const LineOrder& order, const EntityLine& tick, const EntityLine& step) {
@@ -56,8 +46,9 @@ bool MayPrecedeTick(const LineOrder& order, const EntityLine& tick, const Entity
 
 bool BeginBeforeLateLines(EntitySide& side, const std::string& key, refine::Frontier& start,
                           const std::vector<EntityLine>& lines) {
-  const std::optional<std::uint32_t> clock = DeclaredClockOf(side);
-  const std::optional<std::int64_t> first_time = ClockOf(side, start);
+  const std::optional<std::uint32_t> clock =
+      observe::FindDeclaredClock(side.stepper()->program(), side.declarations().tick());
+  const std::optional<std::int64_t> first_time = LatestTimeOf(clock, start);
   if (!clock || !first_time) return false;
   std::int64_t earliest = *first_time;
   for (const EntityLine& line : lines) {

@@ -1,9 +1,9 @@
 #include "checker/observe/audit/field_reads.h"
 
 #include <cctype>
+#include <compare>
 #include <map>
 #include <optional>
-#include <tuple>
 #include <utility>
 
 #include "tla/resolve/expr_parts.h"
@@ -35,9 +35,7 @@ class FieldReads::Finder {
   struct Meaning {
     bool is_field = false;  // otherwise a string
     std::string text;
-    bool operator<(const Meaning& other) const {
-      return std::tie(is_field, text) < std::tie(other.is_field, other.text);
-    }
+    friend auto operator<=>(const Meaning&, const Meaning&) = default;
   };
   using Scope = std::map<std::uint32_t, Meaning>;  // by LocalId
 
@@ -118,9 +116,6 @@ class FieldReads::Finder {
 
   // Returns whether the expression tests for a field, lists the fields of the line, or computes the name of one.
   bool VisitFieldNames(const Expr& e, const Scope& scope, std::size_t depth) {
-    const auto is = [](const Expr& one, Builtin builtin) {
-      return one.kind == ExprKind::kBuiltin && one.builtin == builtin;
-    };
     if (e.kind == ExprKind::kFunctionApply) {
       const std::optional<Meaning> record = MeaningOf(e.operands[0], scope);
       if (!record || !IsLine(record)) return false;
@@ -129,10 +124,10 @@ class FieldReads::Finder {
       Visit(e.operands[1], scope, depth + 1);
       return true;
     }
-    const bool is_test = is(e, Builtin::kIn) || is(e, Builtin::kNotIn);
+    const bool is_test = IsBuiltin(e, Builtin::kIn) || IsBuiltin(e, Builtin::kNotIn);
     const Expr& domain = is_test ? module_.expr(e.operands[1]) : e;
     const std::optional<Meaning> record =
-        is(domain, Builtin::kDomain) ? MeaningOf(domain.operands[0], scope) : std::nullopt;
+        IsBuiltin(domain, Builtin::kDomain) ? MeaningOf(domain.operands[0], scope) : std::nullopt;
     if (!record) return false;
     const std::optional<Meaning> key = is_test ? MeaningOf(e.operands[0], scope) : std::nullopt;
     const bool is_literal = key && !key->is_field;

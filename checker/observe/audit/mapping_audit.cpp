@@ -6,6 +6,7 @@
 
 #include "checker/observe/audit/captured_keys.h"
 #include "checker/observe/audit/saved_audit.h"
+#include "checker/observe/mapping/mapping_declarations.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::observe {
@@ -50,14 +51,6 @@ FieldNames AllFieldReads(const MappingAudit::Declarations& declarations) {
   FieldNames read = declarations.rule_reads;
   read.insert(declarations.order_reads.begin(), declarations.order_reads.end());
   return read;
-}
-
-FieldReads ReadsOfDefinitions(const Program& module, std::initializer_list<std::string_view> names) {
-  std::vector<ExprId> bodies;
-  for (const std::string_view name : names) {
-    if (const auto id = module.spec->FindDefinition(name)) bodies.push_back(module.Body(*id));
-  }
-  return bodies.empty() ? FieldReads() : FieldReads(module, bodies);
 }
 
 std::vector<std::string> VisibleActions(const Program& spec, const std::vector<std::string>& hidden) {

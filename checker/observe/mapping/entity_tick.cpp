@@ -48,18 +48,10 @@ EntityTick TickOfRules(const Program& module, ExprId body) {
 
 }  // namespace
 
-const resolve::Definition* FindDeclaredTick(const Program& module) {
-  const resolve::Definition* const tick = OptionalDefinition(module, "EntityTick");
-  const auto applies_it = [&](const resolve::Expr& e) {
-    return e.definition.is_valid() && &module.spec->definition(e.definition) == tick;
-  };
-  return tick == nullptr || std::ranges::any_of(module.spec->exprs, applies_it) ? nullptr : tick;
-}
-
 std::optional<EntityTick> FindEntityTick(MappedStates& states, tla::Diagnostics& diagnostics) {
   const Program& module = states.module();
   const resolve::Definition* const of_rules = OptionalDefinition(module, kTickOfRules);
-  const resolve::Definition* const tick = FindDeclaredTick(module);
+  const resolve::Definition* const tick = UnusedDefinition(module, "EntityTick");
   if (tick == nullptr) return of_rules != nullptr ? std::optional(TickOfRules(module, of_rules->body)) : std::nullopt;
   const auto fail = [&](std::string fault, std::string rule) {
     diagnostics.Add(tla::DiagnosticKind::kLevel, tick->name_span,
@@ -79,6 +71,11 @@ std::optional<EntityTick> FindEntityTick(MappedStates& states, tla::Diagnostics&
   }
   return fail("does not apply an action of Next to the time of the line",
               "write it as Tick(LineTime) or Tick(event.seconds), with one argument");
+}
+
+std::optional<std::uint32_t> FindDeclaredClock(const Program& program, const EntityTick* tick) {
+  if (tick == nullptr || tick->kind != EntityTick::Kind::kDeclared) return std::nullopt;
+  return FindClockOf(program, program.FindClaimable(tick->action)->definition);
 }
 
 void MarkAsTick(std::int64_t time, trace::Event& event) {

@@ -43,8 +43,8 @@ struct EntityTick {
 
 // Nothing: the mapping has none, or an error was added.
 [[nodiscard]] std::optional<EntityTick> FindEntityTick(MappedStates& states, tla::Diagnostics& diagnostics);
-// Null: the mapping has no EntityTick, or applies it like an ordinary definition.
-[[nodiscard]] const resolve::Definition* FindDeclaredTick(const Program& module);
+// The slot in `program` of the variable that a tick of kind kDeclared sets. `tick` may be null.
+[[nodiscard]] std::optional<std::uint32_t> FindDeclaredClock(const Program& program, const EntityTick* tick);
 
 // The event keeps its fields, so that a report can quote the line that showed the time.
 void MarkAsTick(std::int64_t time, trace::Event& event);

@@ -163,9 +163,8 @@ FormulaInspector::ExprId FormulaInspector::Expand(ExprId id) {
 FormulaInspector::Term FormulaInspector::EnterApplication(Term term) {
   const auto [known, is_new] = applications_.try_emplace(term.id);
   Application& opened = known->second;
-  if (Expr e = expr(term.id); is_new && e.kind == ExprKind::kLet) {
-    opened.body = editor_.OpenLet(term.id);
-  } else if (is_new) {
+  if (is_new) {
+    Expr e = expr(term.id);
     e.definition = program().Effective(e.definition);
     for (ExprId& operand : e.operands) {
       const Expr given = expr(operand);
@@ -189,7 +188,7 @@ std::optional<FormulaInspector::Term> FormulaInspector::Enter(Term term) {
   switch (e.kind) {
     case ExprKind::kPrime: return Term{e.operands[0], true};
     case ExprKind::kLabel: return term.With(e.operands[0]);
-    case ExprKind::kLet:
+    case ExprKind::kLet: return term.With(Expand(term.id));
     case ExprKind::kApply: return EnterApplication(term);
     case ExprKind::kIf: {
       const std::optional<bool> test = TruthOf(term.With(e.operands[0]));

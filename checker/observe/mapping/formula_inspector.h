@@ -129,7 +129,7 @@ class FormulaInspector {
   std::map<ExprId, Sources> known_sources_;
   std::map<ExprId, Quantifier> quantifiers_;
   std::map<ExprId, ExprId> expansions_;
-  std::map<ExprId, Application> applications_;  // and LETs
+  std::map<ExprId, Application> applications_;
 };
 
 }  // namespace kelpie::observe

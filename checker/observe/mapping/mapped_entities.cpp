@@ -5,7 +5,6 @@
 
 #include "checker/observe/event_value.h"
 #include "checker/observe/mapping/branch_plan.h"
-#include "checker/observe/mapping/clock_actions.h"
 #include "checker/observe/mapping/log_init.h"
 #include "checker/observe/mapping/mapping_declarations.h"
 #include "checker/observe/mapping/predicate_import.h"
@@ -19,29 +18,6 @@ namespace {
 bool IsAllEntities(const eval::Value& key) {
   return key.is_sequence() && key.size() == 2 && KeyText(key.item(0)) == "Kelpie" &&
          KeyText(key.item(1)) == "AllEntities";
-}
-
-// Keys keep the spelling of the line. Only where that has no value is an array read as a set, as in a rule.
-// `conversion` is null if the keys are plain fields, which no conversion could give a value.
-eval::Result<eval::Value> EvaluateKeySet(MappedStates& states, EventConversion* conversion, ExprId keys,
-                                         const eval::State& frame) {
-  eval::Result<eval::Value> set = states.Evaluate(keys, frame, frame);
-  if (set.ok() && set.value().is_set()) return set;
-  if (set.ok() && set.value().is_sequence() && states.uses().Of(keys).path) {
-    const std::span<const eval::Value> items = set.value().items();
-    std::vector<eval::Value> sorted(items.begin(), items.end());
-    std::ranges::sort(sorted, eval::ValueLess());
-    sorted.erase(std::unique(sorted.begin(), sorted.end(), eval::ValueSame()), sorted.end());
-    return eval::Value::SetFromSorted(std::move(sorted));
-  }
-  if (conversion == nullptr) return set;
-  const eval::State& converted = conversion->FrameFor(keys, frame);
-  return states.Evaluate(keys, converted, converted);
-}
-
-std::optional<std::uint32_t> FindDeclaredClock(const Program& module, const std::optional<EntityTick>& tick) {
-  if (!tick || tick->kind != EntityTick::Kind::kDeclared) return std::nullopt;
-  return FindClockOf(module, module.FindClaimable(tick->action)->definition);
 }
 
 }  // namespace
@@ -111,7 +87,7 @@ MappedEntities::MappedEntities(MappedStates& states, EventConversion& conversion
   if (!has_start()) {
     fail(*OptionalDefinition(module, "EntityStart"), "mentions no variable",
          "it describes the states of an entity that began before the log, as a type invariant does");
-  } else if (const std::optional<std::uint32_t> clock = FindDeclaredClock(module, tick_)) {
+  } else if (const std::optional<std::uint32_t> clock = FindDeclaredClock(module, tick())) {
     // A clock that may have any value could begin in the future, and no deadline would pass.
     const auto sets_clock = [&](ExprId conjunct) {
       return states.uses().Of(conjunct).reads_event && program::VariablesRead(module, conjunct)[*clock];
@@ -151,14 +127,29 @@ bool MappedEntities::ReadPlainKeys(const trace::Event& event, LineKeys& keys) co
   return !plain_fields_.empty();
 }
 
+// Keys keep the spelling of the line. Only where that has no value is an array read as a set, as in a rule.
+eval::Result<eval::Value> MappedEntities::EvaluateKeySet() const {
+  eval::Result<eval::Value> set = states_.Evaluate(keys_, frame_, frame_);
+  if (set.ok() && set.value().is_set()) return set;
+  if (set.ok() && set.value().is_sequence() && states_.uses().Of(keys_).path) {
+    const std::span<const eval::Value> items = set.value().items();
+    std::vector<eval::Value> sorted(items.begin(), items.end());
+    std::ranges::sort(sorted, eval::ValueLess());
+    sorted.erase(std::unique(sorted.begin(), sorted.end(), eval::ValueSame()), sorted.end());
+    return eval::Value::SetFromSorted(std::move(sorted));
+  }
+  if (!plain_fields_.empty()) return set;  // no conversion could give these a value
+  const eval::State& converted = conversion_.FrameFor(keys_, frame_);
+  return states_.Evaluate(keys_, converted, converted);
+}
+
 eval::Status MappedEntities::EvaluateKeys(LineKeys& keys) {
   keys.Clear();
   const auto fail = [&](std::string message, std::string hint) {
     keys.Clear();
     return UnsupportedForm(std::move(message), states_.module().expr(keys_).span, std::move(hint));
   };
-  const eval::Result<eval::Value> set =
-      EvaluateKeySet(states_, plain_fields_.empty() ? &conversion_ : nullptr, keys_, frame_);
+  const eval::Result<eval::Value> set = EvaluateKeySet();
   if (!set.ok()) return set.error();
   if (!set.value().is_set()) return fail("Entities is no finite set", "write one key as a set too: {event.order}");
   if (set.value().size() == 0) {
@@ -195,8 +186,7 @@ eval::Value MappedEntities::FindSelected() {
       const eval::Result<eval::Value> key = states_.Evaluate(element, frame_, frame_);
       if (key.ok() && is_selected(key.value())) return eval::Value::SetFromSorted({key.value()});
     }
-  } else if (const auto set = EvaluateKeySet(states_, plain_fields_.empty() ? &conversion_ : nullptr, keys_, frame_);
-             set.ok() && set.value().is_set()) {
+  } else if (const auto set = EvaluateKeySet(); set.ok() && set.value().is_set()) {
     for (const eval::Value& key : set.value().items()) {
       if (is_selected(key)) return eval::Value::SetFromSorted({key});
     }
@@ -214,8 +204,7 @@ eval::Status MappedEntities::CheckSeveralBranches(const tla::Span& rule) const {
       std::ranges::none_of(module.model->definitions, is_sliced))
     return std::nullopt;
   if (!selected_.empty()) {
-    const eval::Result<eval::Value> keys =
-        EvaluateKeySet(states_, plain_fields_.empty() ? &conversion_ : nullptr, keys_, frame_);
+    const eval::Result<eval::Value> keys = EvaluateKeySet();
     if (keys.ok() && keys.value().size() == 1) return std::nullopt;
   }
   return UnsupportedForm("several branches of the mapping take a line that is not about one id", rule,

@@ -94,6 +94,7 @@ class MappedEntities {
 
  private:
   void FindPlainFields();
+  [[nodiscard]] eval::Result<eval::Value> EvaluateKeySet() const;
   [[nodiscard]] Time EvaluateTime(ExprId time, const eval::State& frame);
   [[nodiscard]] Time EvaluateTime(const BranchPlan& plan, const EntityTick& tick);
   [[nodiscard]] const eval::State& FrameFor(const std::vector<ExprId>& formulas);

@@ -22,11 +22,6 @@ using resolve::ExprKind;
 
 namespace {
 
-bool HasLogNull(const Value& value) {
-  if (value.kind() == eval::ValueKind::kModelValue) return value.symbol().text() == program::kLogNull;
-  return (value.is_set() || value.is_function()) && std::ranges::any_of(value.items(), HasLogNull);
-}
-
 // Values of different kinds that a log may write alike.
 bool AreWrittenAlike(const Value& a, const Value& b) {
   if (a.kind() == b.kind() || !a.is_scalar() || !b.is_scalar()) return false;
@@ -46,6 +41,11 @@ bool IsEquation(const Expr& e) { return e.builtin == Builtin::kEqual || e.builti
 bool IsPositive(const Expr& e) { return e.builtin == Builtin::kEqual || e.builtin == Builtin::kIn; }
 
 }  // namespace
+
+bool HasLogNull(const Value& value) {
+  if (value.kind() == eval::ValueKind::kModelValue) return value.symbol().text() == program::kLogNull;
+  return (value.is_set() || value.is_function()) && std::ranges::any_of(value.items(), HasLogNull);
+}
 
 eval::EvalError UnsupportedForm(std::string message, const tla::Span& span, std::string hint) {
   return {eval::ErrorKind::kUnsupported, std::move(message), span, std::move(hint), {}};

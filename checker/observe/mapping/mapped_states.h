@@ -28,6 +28,8 @@ inline constexpr const char* kNoValueYet = "(no value yet)";
 
 [[nodiscard]] eval::EvalError UnsupportedForm(std::string message, const tla::Span& span, std::string hint);
 [[nodiscard]] eval::EvalError AbsentFieldError(const FieldPath& field);
+// Whether the value is LogNull, or has it as a part.
+[[nodiscard]] bool HasLogNull(const eval::Value& value);
 
 class MappedStates {
  public:

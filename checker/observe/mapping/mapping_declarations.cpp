@@ -19,11 +19,6 @@ bool IsApplied(const Program& module, const resolve::Definition* definition) {
   });
 }
 
-const resolve::Definition* UnusedDefinition(const Program& module, std::string_view name) {
-  const resolve::Definition* const definition = OptionalDefinition(module, name);
-  return definition == nullptr || IsApplied(module, definition) ? nullptr : definition;
-}
-
 bool IsUsedByModel(const Program& module, const resolve::Definition* definition) {
   const auto names_it = [&](const auto& entry) {
     return entry.second.definition && &module.spec->definition(*entry.second.definition) == definition;
@@ -90,6 +85,19 @@ const resolve::Definition* OptionalDefinition(const Program& module, std::string
   return id && module.spec->definition(*id).module == module.spec->name ? &module.spec->definition(*id) : nullptr;
 }
 
+const resolve::Definition* UnusedDefinition(const Program& module, std::string_view name) {
+  const resolve::Definition* const definition = OptionalDefinition(module, name);
+  return definition == nullptr || IsApplied(module, definition) ? nullptr : definition;
+}
+
+FieldReads ReadsOfDefinitions(const Program& module, std::initializer_list<std::string_view> names) {
+  std::vector<ExprId> bodies;
+  for (const std::string_view name : names) {
+    if (const auto id = module.spec->FindDefinition(name)) bodies.push_back(module.Body(*id));
+  }
+  return bodies.empty() ? FieldReads() : FieldReads(module, bodies);
+}
+
 std::vector<std::pair<std::string, std::uint32_t>> ReadHidden(const Program& spec, MappedStates& states,
                                                               tla::Diagnostics& diagnostics) {
   std::vector<std::pair<std::string, std::uint32_t>> hidden;
@@ -147,11 +155,7 @@ MappingAudit::Declarations ReadDeclarations(MappedStates& states, tla::Diagnosti
   const Program& module = states.module();
   MappingAudit::Declarations declarations;
   const auto fields_of = [&](std::initializer_list<std::string_view> names) {
-    std::vector<ExprId> bodies;
-    for (const std::string_view name : names) {
-      if (const auto id = module.spec->FindDefinition(name)) bodies.push_back(module.Body(*id));
-    }
-    return bodies.empty() ? FieldNames() : FieldReads(module, bodies).names();
+    return ReadsOfDefinitions(module, names).names();
   };
   declarations.rule_reads = fields_of({"Mapping", "HiddenStep", "LogInit"});
   declarations.order_reads = DeclaresEntities(*module.spec)

@@ -20,6 +20,11 @@ inline constexpr std::uint32_t kAnyTimes = UINT32_MAX;
 // Null: the mapping module itself does not define it.
 [[nodiscard]] const resolve::Definition* OptionalDefinition(const Program& module, std::string_view name);
 
+// Null also if the module applies it, which makes it an ordinary definition.
+[[nodiscard]] const resolve::Definition* UnusedDefinition(const Program& module, std::string_view name);
+// The fields that these definitions read, as far as the module has them.
+[[nodiscard]] FieldReads ReadsOfDefinitions(const Program& module, std::initializer_list<std::string_view> names);
+
 // Hidden == [Renew |-> 3, Tick |-> 1]
 [[nodiscard]] std::vector<std::pair<std::string, std::uint32_t>> ReadHidden(const Program& spec, MappedStates& states,
                                                                             tla::Diagnostics& diagnostics);

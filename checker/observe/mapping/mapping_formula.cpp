@@ -116,12 +116,11 @@ class MappingExpander {
       case ExprKind::kCase: return Choice(id, e.arms, place);
       default: break;
     }
-    const bool is_builtin = e.kind == ExprKind::kBuiltin;
-    if (is_builtin && e.builtin == Builtin::kNot && IsCompound(e.operands[0]) && !uses_.Of(id).reads_next())
+    if (IsBuiltin(e, Builtin::kNot) && IsCompound(e.operands[0]) && !uses_.Of(id).reads_next())
       return Expand(e.operands[0], place.Negated(e.span));
-    if (is_builtin && e.builtin == Builtin::kImplies) return Implication(id, e, place);
+    if (IsBuiltin(e, Builtin::kImplies)) return Implication(id, e, place);
     if (place.negation || place.is_test || (IsCondition(id) && !uses_.Of(id).composition)) return Leaf(id, place);
-    if (is_builtin && e.builtin == Builtin::kRepeat) return Repetition(id, e, place);
+    if (IsBuiltin(e, Builtin::kRepeat)) return Repetition(id, e, place);
     switch (e.kind) {
       case ExprKind::kExists: return Exists(id, e, place);
       case ExprKind::kCompose: return Join(Kind::kCompose, id, ExpandEach(e.operands, place.Inner()));

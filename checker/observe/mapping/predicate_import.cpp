@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "checker/observe/state_terms.h"
+#include "tla/resolve/expr_parts.h"
 
 namespace kelpie::observe {
 
@@ -15,11 +16,6 @@ using resolve::Expr;
 using resolve::ExprKind;
 
 namespace {
-
-bool ContainsNull(const Value& value) {
-  if (value.kind() == eval::ValueKind::kModelValue) return value.symbol().text() == program::kLogNull;
-  return (value.is_set() || value.is_function()) && std::ranges::any_of(value.items(), ContainsNull);
-}
 
 // Copies the expressions of one branch. After a failure the ids that it returns are valid but mean nothing.
 class PredicateImporter {
@@ -70,9 +66,9 @@ class PredicateImporter {
     const Value& event = states_.EventOf(frame_);
     const auto has_null = [&](const FieldPath& field) {
       const Value* const value = field.In(event);
-      return value != nullptr && ContainsNull(*value);
+      return value != nullptr && HasLogNull(*value);
     };
-    const bool reads_null = uses.reads_whole_event ? ContainsNull(event) : std::ranges::any_of(uses.fields, has_null);
+    const bool reads_null = uses.reads_whole_event ? HasLogNull(event) : std::ranges::any_of(uses.fields, has_null);
     return reads_null ? Fail() : Import(id);
   }
 
@@ -132,23 +128,13 @@ class PredicateImporter {
     for (resolve::DefinitionId& definition : e.definitions) definition = Import(definition);
     e.definition = Import(e.definition);
     if (e.bounds.empty() && e.updates.empty() && e.definitions.empty()) binder_count_ = outer_count;
-    ImportParts(e);
-    binder_count_ = outer_count;
-    return is_failed_ ? Truth() : editor_.Add(std::move(e));
-  }
-
-  void ImportParts(Expr& e) {
-    for (ExprId& operand : e.operands) operand = Import(operand);
     for (resolve::Bound& bound : e.bounds) {
-      bound.set = Import(bound.set);
       for (resolve::LocalId& local : bound.locals) local = Import(local);
     }
-    for (resolve::ExceptUpdate& update : e.updates) {
-      for (ExprId& step : update.path) step = Import(step);
-      update.value = Import(update.value);
-      update.at_local = Import(update.at_local);
-    }
-    for (resolve::CaseArm& arm : e.arms) arm = {Import(arm.guard), Import(arm.value)};
+    for (resolve::ExceptUpdate& update : e.updates) update.at_local = Import(update.at_local);
+    resolve::ForEachPart(e, [this](ExprId& part) { part = Import(part); });
+    binder_count_ = outer_count;
+    return is_failed_ ? Truth() : editor_.Add(std::move(e));
   }
 
   ExprId ImportVariable(const Expr& e) {
