@@ -293,18 +293,14 @@ const trace::Value* FindPlainField(const trace::Event& event, const std::string&
 Result<std::optional<Value>> EventValues::Read(const Used& used, const trace::Event& event,
                                                const trace::Claim& claim) const {
   if (event.log) {
-    for (const auto& [name, part] : event.log->parts) {
-      if (name == used.name) return Known(part);
-    }
+    if (const trace::Value* const part = trace::FieldNamed(event.log->parts, used.name)) return Known(*part);
   }
   if (used.field && !(event.log && event.log->IsOwn(used.name))) {
     if (!IsThere(*used.field, event)) return std::optional<Value>();
     Result<Value> value = Field(*used.field, event, claim);
     return value.ok() ? Result<std::optional<Value>>(std::optional(std::move(value.value()))) : value.error();
   }
-  for (const auto& [name, argument] : claim.args.named) {
-    if (name == used.name) return Known(argument);
-  }
+  if (const trace::Value* const argument = trace::FieldNamed(claim.args.named, used.name)) return Known(*argument);
   return std::optional<Value>();
 }
 
@@ -325,7 +321,7 @@ Result<Value> EventValues::MakeWhole(const trace::Event& event, const trace::Cla
   }
   for (std::size_t i = 0; event.log && i < event.log->parts.size(); ++i) {
     const std::string& name = event.log->parts[i].first;
-    if (std::ranges::find(claim.args.named, name, &trace::Value::Field::first) != claim.args.named.end()) continue;
+    if (trace::FieldNamed(claim.args.named, name) != nullptr) continue;
     if (auto bad = add(name, std::nullopt)) return std::move(*bad);
   }
   return Record(std::move(fields));

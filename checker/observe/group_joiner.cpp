@@ -23,8 +23,7 @@ std::optional<BadInput> Unite(trace::Claim& all, const trace::Claim& more, const
     all.args.positional = more.args.positional;
   }
   for (const auto& [name, value] : more.args.named) {
-    const auto known = std::find_if(all.args.named.begin(), all.args.named.end(),
-                                    [&argument = name](const auto& one) { return one.first == argument; });
+    const auto known = std::ranges::find(all.args.named, name, &trace::Value::Field::first);
     if (known == all.args.named.end()) {
       all.args.named.emplace_back(name, value);
     } else if (!(known->second == value) && is_verbatim) {
@@ -59,8 +58,7 @@ Result<const trace::Event*> GroupJoiner::Join(const trace::Event& event, std::ui
   begun.is_of_many |= begun.node != event.id.node;
   std::vector<trace::Claim>& claims = begun.claims;
   for (const trace::Claim& claim : event.claims) {
-    const auto same =
-        std::find_if(claims.begin(), claims.end(), [&](const trace::Claim& one) { return one.spec == claim.spec; });
+    const auto same = std::ranges::find(claims, claim.spec, &trace::Claim::spec);
     if (same == claims.end()) {
       claims.push_back(claim);
     } else if (auto bad = Unite(*same, claim, event.group, event.log && event.log->is_verbatim)) {

@@ -1,7 +1,5 @@
 #include "checker/observe/observation.h"
 
-#include <algorithm>
-
 #include "checker/observe/follow_path.h"
 #include "checker/value/value_order.h"
 
@@ -23,12 +21,9 @@ const Fact* FirstOtherRead(const std::vector<Fact>& reads, const State& before, 
 }
 
 [[gnu::cold]] Mismatch MakeMismatch(const Fact& fact, const Value* expected, std::string remark = {}) {
-  Mismatch mismatch;
-  mismatch.path = fact.path;
-  mismatch.found = fact.pattern.ToString();
+  Mismatch mismatch{.path = fact.path, .found = fact.pattern.ToString(), .remark = std::move(remark)};
   if (fact.pattern.is_exact()) mismatch.found_value = fact.pattern.value();
   if (expected != nullptr) mismatch.expected = *expected;
-  mismatch.remark = std::move(remark);
   return mismatch;
 }
 
@@ -95,17 +90,11 @@ Value Replace(const Value& value, const std::vector<Value>& steps, std::size_t a
     return value.With(steps[at], Replace(*inner, steps, at + 1, item));
   }
   if (!is_last || (inner == nullptr && item == nullptr)) return value;
-  const Value old_domain = value.Domain();
-  std::vector<Value> keys(old_domain.items().begin(), old_domain.items().end());
-  if (item != nullptr) {
-    keys.push_back(steps[at]);
-  } else {
-    std::erase_if(keys, [&](const Value& key) { return eval::Same(key, steps[at]); });
-  }
-  std::sort(keys.begin(), keys.end(), [](const Value& a, const Value& b) { return eval::Compare(a, b) < 0; });
+  if (item != nullptr) return value.WithEntry(steps[at], *item);
+  const Value domain = value.Domain().WithoutElement(steps[at]);
   std::vector<Value> values;
-  for (const Value& key : keys) values.push_back(eval::Same(key, steps[at]) ? *item : *value.Apply(key));
-  return Value::Function(Value::SetFromSorted(std::move(keys)), std::move(values));
+  for (const Value& key : domain.items()) values.push_back(*value.Apply(key));
+  return Value::Function(domain, std::move(values));
 }
 
 // Puts the old contents back at every listed place; the rest must then be as it was.
@@ -114,25 +103,20 @@ Value Replace(const Value& value, const std::vector<Value>& steps, std::size_t a
   Value restored = after[slot];
   for (const Fact& fact : step.updates) {
     if (fact.path.slot != slot) continue;
-    bool is_impossible = false;
-    const Value* old = Follow(before[slot], fact.path.steps, &is_impossible);
+    const Value* old = Follow(before[slot], fact.path.steps);
     const bool is_element = fact.op == UpdateOp::kAdd || (fact.op == UpdateOp::kRemove && !fact.pattern.is_unknown());
     if (!is_element) {
       restored = Replace(restored, fact.path.steps, 0, old);
       continue;
     }
-    const Value* now = Follow(restored, fact.path.steps, &is_impossible);
+    const Value* now = Follow(restored, fact.path.steps);
     if (now == nullptr || !now->is_set()) continue;
     const Value& element = fact.pattern.value();
     const Value put_back = fact.op == UpdateOp::kRemove ? now->WithElement(element) : now->WithoutElement(element);
     restored = Replace(restored, fact.path.steps, 0, &put_back);
   }
   if (eval::Same(restored, before[slot])) return std::nullopt;
-  Mismatch mismatch;
-  mismatch.path.slot = slot;
-  mismatch.found = "unchanged but for what is listed (frame closed)";
-  mismatch.expected = after[slot];
-  return mismatch;
+  return Mismatch{.path = {slot}, .found = "unchanged but for what is listed (frame closed)", .expected = after[slot]};
 }
 
 }  // namespace

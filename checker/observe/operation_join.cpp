@@ -18,8 +18,7 @@ std::optional<BadInput> AddResult(const trace::Claim& result, const std::string&
     return refuse("both give arguments by position", "two lists", "names for those of one of them");
   if (!result.args.positional.empty()) claim.args.positional = result.args.positional;
   for (const auto& [name, value] : result.args.named) {
-    const auto known = std::find_if(claim.args.named.begin(), claim.args.named.end(),
-                                    [&argument = name](const auto& one) { return one.first == argument; });
+    const auto known = std::ranges::find(claim.args.named, name, &trace::Value::Field::first);
     if (known == claim.args.named.end()) {
       claim.args.named.emplace_back(name, value);
     } else if (known->second.kind() == trace::ValueKind::kUnknown) {

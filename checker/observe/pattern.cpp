@@ -4,6 +4,7 @@
 
 #include "checker/observe/types/conversion.h"
 #include "checker/value/value_order.h"
+#include "trace/value/text.h"
 
 namespace kelpie::observe {
 
@@ -22,11 +23,8 @@ Pattern Pattern::Exact(Value value) {
 }
 
 Pattern Pattern::Function(std::vector<std::pair<Value, Pattern>> entries) {
-  std::sort(entries.begin(), entries.end(),
-            [](const auto& a, const auto& b) { return eval::Compare(a.first, b.first) < 0; });
-  const bool is_exact =
-      std::all_of(entries.begin(), entries.end(), [](const auto& entry) { return entry.second.is_exact(); });
-  if (is_exact) {
+  std::ranges::sort(entries, eval::ValueLess(), &std::pair<Value, Pattern>::first);
+  if (std::ranges::all_of(entries, &Pattern::is_exact, &std::pair<Value, Pattern>::second)) {
     std::vector<Value> keys;
     std::vector<Value> values;
     for (auto& [key, pattern] : entries) {
@@ -80,12 +78,8 @@ std::string Pattern::ToString() const {
   if (kind_ == Kind::kUnknown) return "?";
   if (kind_ == Kind::kExact || kind_ == Kind::kAnyReading) return eval::ToString(value_);
   if (kind_ == Kind::kEither) return entries_[0].second.ToString() + " or " + entries_[1].second.ToString();
-  std::string out = "(";
-  for (const auto& [key, pattern] : entries_) {
-    if (out.size() > 1) out += " @@ ";
-    out += eval::ToString(key) + " :> " + pattern.ToString();
-  }
-  return out + ")";
+  const auto text_of = [](const auto& entry) { return eval::ToString(entry.first) + " :> " + entry.second.ToString(); };
+  return "(" + trace::Joined(entries_, " @@ ", text_of) + ")";
 }
 
 }  // namespace kelpie::observe

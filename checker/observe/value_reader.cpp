@@ -155,8 +155,7 @@ const ValueReader::Shape* ValueReader::ShapeOf(const std::vector<trace::Value::E
   }
   const std::span<const Value> keys = read.items();
   Shape& known = ShapeAt(keys.size() << 32U ^ (keys.front().is_scalar() ? keys.front().ScalarBits() : 0));
-  const auto is_key = [](const Value& a, const Value& b) { return eval::Same(a, b); };
-  if (std::equal(keys.begin(), keys.end(), known.keys.begin(), known.keys.end(), is_key)) return &known;
+  if (std::ranges::equal(keys, known.keys, eval::ValueSame())) return &known;
   return MakeShape({.keys = {keys.begin(), keys.end()}}, known);
 }
 
@@ -217,14 +216,9 @@ Result<Pattern> ValueReader::Read(const trace::Value& value) const {
   using Kind = trace::ValueKind;
   if (Value exact = TryExact(value); !exact.is_unset()) return Pattern::Exact(std::move(exact));
   switch (value.kind()) {
-    case Kind::kUnknown: return Pattern::Unknown();
-    case Kind::kBool: return Pattern::Exact(Value::Bool(value.as_bool()));
-    case Kind::kInt: return Pattern::Exact(Value::Int(value.as_int()));
     case Kind::kBigInt:
       return BadInput{"integer-too-large", "an integer has more digits than the limit", value.text().substr(0, 20) + "...",
                       "at most " + std::to_string(eval::kIntegerDigitsMax) + " digits", "write it as a string"};
-    case Kind::kString: return Pattern::Exact(ReadName(value.text()));
-    case Kind::kModelValue: return Pattern::Exact(Value::ModelValue(value.text()));
     case Kind::kSet: {
       std::vector<Value> elements;
       for (const trace::Value& element : value.elements()) {
@@ -253,8 +247,8 @@ Result<Pattern> ValueReader::Read(const trace::Value& value) const {
       }
       return ReadEntries(std::move(entries));
     }
+    default: return Pattern::Unknown();  // TryExact reads every other value without parts
   }
-  return Pattern::Unknown();
 }
 
 Result<Value> ValueReader::ReadExact(const trace::Value& value, std::string_view what, std::string_view name) const {

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "checker/observe/audit/other_value.h"
-#include "checker/observe/event_value.h"
+#include "checker/observe/pattern.h"
 #include "checker/observe/types/value_text.h"
 #include "trace/value/audit_cap.h"
 
@@ -32,10 +32,6 @@ void ReplaceInParts(trace::Event& event, std::string_view part, const trace::Val
 }
 
 }  // namespace
-
-trace::Value LineAlterer::OtherValue(const trace::Value& value, const Field& field) {
-  return observe::OtherValue(value, field.names, field.sights).value_or(trace::Value::Unknown());
-}
 
 // Every field of a record, and one item of any other function.
 void LineAlterer::AlterParts(const trace::Value& value, const std::string& name, std::size_t depth, const Use& use) {
@@ -87,8 +83,7 @@ void LineAlterer::Alter(const trace::Value& value, const std::string& name, std:
     field.names.push_back(value);
   if (++field.sights < field.next) return;
   field.next = field.sights + 1 + field.sights / kSpread;
-  trace::Value other = OtherValue(value, field);
-  if (!other.is_unknown()) use(name, std::move(other));
+  if (auto other = OtherValue(value, field.names, field.sights)) use(name, std::move(*other));
 }
 
 void LineAlterer::ForEachAltered(const trace::Event& event, std::size_t claim_index, const Visitor& visit) {

@@ -45,8 +45,6 @@ class LineAlterer {
   void Alter(const trace::Value& value, const std::string& name, std::size_t depth, const Use& use);
   void AlterParts(const trace::Value& value, const std::string& name, std::size_t depth, const Use& use);
   void AlterText(const trace::Value& value, const std::string& name, std::size_t depth, const Use& use);
-  // Unknown: no other value suggests itself.
-  static trace::Value OtherValue(const trace::Value& value, const Field& field);
 
   FieldNames skipped_;
   std::map<std::string, Field> fields_;

@@ -1,6 +1,5 @@
 #include "checker/observe/audit/other_line.h"
 
-#include "checker/value/value_order.h"
 #include "trace/value/event_names.h"
 #include "trace/value/lookup.h"
 #include "trace/value/printable.h"

@@ -2,7 +2,9 @@
 
 #include <utility>
 
+#include "checker/observe/follow_path.h"
 #include "tla/resolve/expr_parts.h"
+#include "trace/value/text.h"
 
 namespace kelpie::observe {
 
@@ -10,17 +12,10 @@ using eval::Value;
 using resolve::Expr;
 using resolve::ExprKind;
 
-const Value* FieldPath::In(const Value& event) const {
-  const Value* at = &event;
-  for (std::size_t i = 0; i < names.size() && at != nullptr; ++i)
-    at = at->is_function() ? at->Apply(names[i]) : nullptr;
-  return at;
-}
+const Value* FieldPath::In(const Value& event) const { return Follow(event, names); }
 
 std::string FieldPath::Text() const {
-  std::string text;
-  for (const Value& name : names) text += (text.empty() ? "" : ".") + std::string(name.symbol().text());
-  return text;
+  return trace::Joined(names, ".", [](const Value& name) { return name.symbol().text(); });
 }
 
 UseFinder::UseFinder(const Program& spec, const Program& module) : module_(module) {
