@@ -1,6 +1,6 @@
 // A copy of the specification and the mapping that shares no value with another one, so that any thread may own it.
 //
-//   EntitySide side(setup);
+//   EntitySide side(setup, options);
 //   if (side.Map(line, "order-7") == EntitySide::Mapped::kTaken) ... side.observation() ...
 #pragma once
 
@@ -46,7 +46,6 @@ class EntitySide {
   enum class Mapped : std::uint8_t { kIgnored, kTaken, kError };
 
   // `setup` outlives the object. Requires: its files have been loaded without an error before.
-  explicit EntitySide(const Setup& setup) : EntitySide(setup, setup.options) {}
   EntitySide(const Setup& setup, const CheckOptions& options);
 
   // `key`: empty for a line that is translated for all entities at once. `is_counted`: if no rule takes the line, the

@@ -5,6 +5,7 @@
 
 #include "checker/program/formula_parts.h"
 #include "checker/report/entity_causes.h"
+#include "tla/resolve/expr_parts.h"
 
 namespace kelpie::entities {
 
@@ -21,9 +22,7 @@ bool SetsAllVariables(const program::Program& program, const std::string& action
   std::vector<bool> is_set(program.spec->variables.size());
   for (const resolve::ExprId id : program::ConjunctsOf(program, program.spec->definition(claimed->definition).body)) {
     const resolve::Expr& conjunct = program.expr(id);
-    if (conjunct.kind != ExprKind::kBuiltin ||
-        (conjunct.builtin != resolve::Builtin::kEqual && conjunct.builtin != resolve::Builtin::kIn))
-      continue;
+    if (!IsBuiltin(conjunct, resolve::Builtin::kEqual) && !IsBuiltin(conjunct, resolve::Builtin::kIn)) continue;
     const resolve::Expr& left = program.expr(conjunct.operands[0]);
     if (left.kind != ExprKind::kPrime || program.expr(left.operands[0]).kind != ExprKind::kVariable) continue;
     if (std::ranges::count(program::VariablesRead(program, conjunct.operands[1]), true) == 0)

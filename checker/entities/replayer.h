@@ -37,7 +37,6 @@ class Replayer {
     [[nodiscard]] bool conforms() const { return failure.verdict == refine::Verdict::kConforms; }
   };
 
-  explicit Replayer(const Setup& setup) : side_(setup) {}
   Replayer(const Setup& setup, const CheckOptions& options) : side_(setup, options) {}
 
   [[nodiscard]] Outcome Search(Replay replay, const Request& request);

@@ -11,7 +11,6 @@
 #include "checker/observe/state_terms.h"
 #include "checker/program/formula_parts.h"
 #include "checker/refine/solver/known_places.h"
-#include "checker/value/value_order.h"
 
 namespace kelpie::entities {
 
@@ -107,15 +106,11 @@ RegionSearch::RegionSearch(EntitySide& side)
   }
 }
 
-void RegionSearch::Reset() {
+bool RegionSearch::BeginIn(const Regions& start, const refine::HiddenTrail& hidden) try {
   graph_.Clear();
   last_.clear();
   lines_ = {};
   explained_ = 0;
-}
-
-bool RegionSearch::BeginIn(const Regions& start, const refine::HiddenTrail& hidden) try {
-  Reset();
   strings_ = start.strings;
   is_exact_ = start.is_exact;
   for (const Regions::Part& part : start.parts)

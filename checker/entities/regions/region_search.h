@@ -66,7 +66,6 @@ class RegionSearch {
   using Layer = RegionGraph::Layer;
   struct PreparedStep;
 
-  void Reset();
   [[nodiscard]] PreparedStep Prepare(const observe::ObservedStep& step, bool is_observation);
   [[nodiscard]] Layer TakeLine(const observe::Observation& observation);
   [[nodiscard]] Layer TakeHidden(const observe::Observation& observation);

@@ -9,11 +9,6 @@
 
 namespace kelpie::entities {
 
-template <typename Io, OfType<Occurrences> T>
-void Transfer(Io& io, T& occurrences) {
-  io(occurrences.count, occurrences.first);
-}
-
 template <typename Io, OfType<observe::IgnoredLines> T>
 void Transfer(Io& io, T& lines) {
   auto& span = lines.condition;

@@ -3,7 +3,6 @@
 
 #include <cstdint>
 #include <map>
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -25,6 +24,11 @@ struct Occurrences {
   }
 };
 
+template <typename Io, OfType<Occurrences> T>
+void Transfer(Io& io, T& occurrences) {
+  io(occurrences.count, occurrences.first);
+}
+
 // Lines of entities that had failed before them.
 struct UncheckedLines {
   Occurrences lines;              // a line counts once for each such entity
@@ -38,7 +42,7 @@ struct UncheckedLines {
 
 template <typename Io, OfType<UncheckedLines> T>
 void Transfer(Io& io, T& unchecked) {
-  io(unchecked.lines.count, unchecked.lines.first, unchecked.taken_count);
+  io(unchecked.lines, unchecked.taken_count);
 }
 
 struct Tally {

@@ -1,7 +1,7 @@
 // A compact binary form of plain data, for what is kept of many entities, crosses threads, or goes into a checkpoint.
 //
 //   template <typename Io, OfType<Point> T> void Transfer(Io& io, T& point) { io(point.x, point.name); }
-//   std::string bytes = ToBytes(point);
+//   ByteWriter{bytes}(point);
 //   Point copy = ByteReader(bytes).Read<Point>();
 //
 // A number is a varint, with the sign in its lowest bit if it has one. A text or a container begins with its size.
@@ -152,13 +152,5 @@ class ByteReader {
 
   std::string_view rest_;
 };
-
-template <typename T>
-[[nodiscard]] std::string ToBytes(const T& value) {
-  std::string bytes;
-  ByteWriter writer(bytes);
-  writer(value);
-  return bytes;
-}
 
 }  // namespace kelpie::entities

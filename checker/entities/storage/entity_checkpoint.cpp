@@ -44,13 +44,12 @@ EntityCheckpoint CheckpointOf(const Setup& setup, driver::CheckedBy by) {
 std::string CheckpointBytes(const EntityCheckpoint& checkpoint) {
   std::string bytes(checkpoint.has_hidden_actions ? kFormatWithHiddenCounts : kCheckpointFormat);
   const RouterState& router = checkpoint.router;
-  const Occurrences& ties = checkpoint.tally.ties;
   const bool has_times = !checkpoint.timers.empty() || router.run.number > 0 || checkpoint.has_coarse_times;
   if (has_times) bytes = checkpoint.has_coarse_times ? kFormatWithCoarseTimes : kFormatWithPendingTicks;
   ByteWriter io(bytes);
   io(checkpoint, checkpoint.tally.has_observed, checkpoint.tally.unchecked, checkpoint.failed);
   io(EncodeTimelines(checkpoint.findings));
-  if (has_times) io(router.tick_time, checkpoint.timers, router.run, ties.count, ties.first);
+  if (has_times) io(router.tick_time, checkpoint.timers, router.run, checkpoint.tally.ties);
   if (router.scale_ns) {
     io(*router.scale_ns, router.run, router.runs_by_node, router.clock_shift_ns);
     for (const LogPart& part : checkpoint.parts) io(part.last_line, part.sample_offset, part.sample_digest);
@@ -87,9 +86,8 @@ tl::expected<EntityCheckpoint, observe::BadInput> ReadEntityCheckpoint(const std
   if (!io.is_at_end()) io(checkpoint.tally.unchecked, checkpoint.failed);
   DecodeTimelines(io.is_at_end() ? "" : io.Read<std::string_view>(), checkpoint.findings);
   RouterState& router = checkpoint.router;
-  Occurrences& ties = checkpoint.tally.ties;
   if (format == kFormatWithPendingTicks || format == kFormatWithCoarseTimes)
-    io(router.tick_time, checkpoint.timers, router.run, ties.count, ties.first);
+    io(router.tick_time, checkpoint.timers, router.run, checkpoint.tally.ties);
   router.scale_ns = io.is_at_end() ? std::nullopt : std::optional(io.Read<std::int64_t>());
   if (!io.is_at_end()) {
     io(router.run, router.runs_by_node, router.clock_shift_ns);

@@ -143,7 +143,9 @@ std::string EncodeRegions(const Regions& regions, refine::Stepper& stepper) {
     for (const auto& [factors, range] : region.constraints.rows()) io(factors, range.low, range.high);
     if (stepper.progress() != nullptr) io(liveness::Progress::Save(owed));
   }
-  return std::string(kRegionsMark) + ToBytes(text);
+  std::string bytes(kRegionsMark);
+  ByteWriter{bytes}(text);
+  return bytes;
 }
 
 bool HasRegions(std::string_view bytes) { return bytes.starts_with(kRegionsMark); }

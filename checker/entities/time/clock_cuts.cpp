@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdlib>
 #include <utility>
+#include <vector>
 
 #include "checker/observe/mapping/clock_actions.h"
 #include "checker/program/formula_parts.h"

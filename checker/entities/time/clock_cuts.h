@@ -14,7 +14,6 @@
 #include <cstdint>
 #include <map>
 #include <optional>
-#include <vector>
 
 #include "checker/eval/evaluator.h"
 #include "checker/program/expr_editor.h"

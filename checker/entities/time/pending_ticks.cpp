@@ -51,11 +51,8 @@ const PendingTicks::Tick* PendingTicks::LastUntil(std::int64_t time) const {
 std::string PendingTicks::Save(refine::Stepper& stepper) const {
   std::string bytes;
   ByteWriter io(bytes);
-  for (const Tick& tick : ticks_) {
-    std::string line;
-    AppendLine(tick.line, line);
-    io(line, tick.time, tick.unborn, EncodeStatesOf(tick.unborn, stepper));
-  }
+  for (const Tick& tick : ticks_)
+    io(EncodeLines({tick.line}), tick.time, tick.unborn, EncodeStatesOf(tick.unborn, stepper));
   return bytes;
 }
 
