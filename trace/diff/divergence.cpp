@@ -10,83 +10,40 @@ namespace {
 // One equal event is little: nodes repeat themselves.
 constexpr std::size_t kAgreementMin = 3;
 
-// Which events of the two sides have equal content, each pair compared once.
-class Contents {
- public:
-  Contents(const Ahead& left, const Ahead& right, IgnoredFields ignored)
-      : left_(left.events),
-        right_(right.events),
-        is_left_whole_(left.is_whole),
-        is_right_whole_(right.is_whole),
-        ignored_(std::move(ignored)),
-        known_(left_.size() * right_.size(), kUnasked) {
-    for (const char* field : {"causes", "vclock", "versions"}) (void)ignored_.Add(field);  // there are such fields
+bool HaveEqualContent(const Event& left, Event right, const IgnoredFields& ignored) {
+  right.id = left.id;
+  return CompareEvents(left, right, ignored).empty();
+}
+
+// Do the sides agree from these places on, for long enough or to a history's end?
+bool AgreeFrom(const Ahead& left, std::size_t i, const Ahead& right, std::size_t j, const IgnoredFields& ignored) {
+  const std::size_t left_count = left.events.size() - i;
+  const std::size_t right_count = right.events.size() - j;
+  const std::size_t count = std::min({left_count, right_count, kAgreementMin});
+  const bool is_end = (left_count == count && left.is_whole) || (right_count == count && right.is_whole);
+  if (count < kAgreementMin && !is_end) return false;
+  for (std::size_t k = 0; k < count; ++k) {
+    if (!HaveEqualContent(left.events[i + k], right.events[j + k], ignored)) return false;
   }
+  return count > 0;
+}
 
-  bool AreEqual(std::size_t i, std::size_t j) {
-    char& known = known_[i * right_.size() + j];
-    if (known == kUnasked) {
-      Event right = right_[j];
-      right.id = left_[i].id;
-      known = CompareEvents(left_[i], right, ignored_).empty() ? kEqual : kDifferent;
-    }
-    return known == kEqual;
+// The least number of next events, two at least, that are the same on both sides in some order; 0: none.
+// Equality is transitive, so each left event can take the first free partner.
+std::size_t ReorderedCount(const Ahead& left, const Ahead& right, const IgnoredFields& ignored) {
+  const std::size_t count_max = std::min(left.events.size(), right.events.size());
+  std::vector<bool> is_paired(count_max);  // by right event
+  std::size_t last_paired = 0;
+  for (std::size_t i = 0; i < count_max; ++i) {
+    std::size_t j = 0;
+    while (j < count_max && (is_paired[j] || !HaveEqualContent(left.events[i], right.events[j], ignored))) ++j;
+    if (j == count_max) break;
+    is_paired[j] = true;
+    last_paired = std::max(last_paired, j);
+    if (i > 0 && last_paired == i) return i + 1;
   }
-
-  // Do the sides agree from these places on, for long enough or to a history's end?
-  bool AgreeFrom(std::size_t i, std::size_t j) {
-    const std::size_t left_count = left_.size() - i;
-    const std::size_t right_count = right_.size() - j;
-    const std::size_t count = std::min({left_count, right_count, kAgreementMin});
-    const bool is_end = (left_count == count && is_left_whole_) || (right_count == count && is_right_whole_);
-    if (count < kAgreementMin && !is_end) return false;
-    for (std::size_t k = 0; k < count; ++k) {
-      if (!AreEqual(i + k, j + k)) return false;
-    }
-    return count > 0;
-  }
-
-  // The least number of next events, two at least, that are the same on both sides in some order; 0: none.
-  std::size_t Reordered() {
-    const std::size_t count_max = std::min(left_.size(), right_.size());
-    std::vector<bool> is_left_paired(count_max);
-    std::vector<bool> is_right_paired(count_max);
-    std::size_t paired = 0;
-    for (std::size_t count = 1; count <= count_max; ++count) {
-      const std::size_t last = count - 1;
-      paired += Pair(last, count, true, is_left_paired, is_right_paired);
-      if (!is_right_paired[last]) paired += Pair(last, last, false, is_left_paired, is_right_paired);
-      if (paired == count && count > 1) return count;
-    }
-    return 0;
-  }
-
- private:
-  static constexpr char kUnasked = 0;
-  static constexpr char kEqual = 1;
-  static constexpr char kDifferent = 2;
-
-  // Pairs event `one` of a side with an unpaired one among the first `count` of the other side.
-  // Equality is transitive, so any partner is as good as another.
-  std::size_t Pair(std::size_t one, std::size_t count, bool is_left, std::vector<bool>& left_paired,
-                   std::vector<bool>& right_paired) {
-    std::vector<bool>& mine = is_left ? left_paired : right_paired;
-    std::vector<bool>& theirs = is_left ? right_paired : left_paired;
-    for (std::size_t other = 0; other < count; ++other) {
-      if (theirs[other] || !(is_left ? AreEqual(one, other) : AreEqual(other, one))) continue;
-      mine[one] = theirs[other] = true;
-      return 1;
-    }
-    return 0;
-  }
-
-  const std::vector<Event>& left_;
-  const std::vector<Event>& right_;
-  bool is_left_whole_;
-  bool is_right_whole_;
-  IgnoredFields ignored_;
-  std::vector<char> known_;
-};
+  return 0;
+}
 
 }  // namespace
 
@@ -120,13 +77,15 @@ Divergence Classify(const Ahead& left, const Ahead& right, const std::vector<Fie
   if (right_count == 0) return {DivergenceKind::kRightEnds, 0};
   const bool is_same_place = !fields.empty();
   if (is_same_place && std::all_of(fields.begin(), fields.end(), IsAboutOrder)) return {DivergenceKind::kOrderFacts, 0};
-  Contents contents(left, right, ignored);
-  if (const std::size_t count = contents.Reordered(); count > 0) return {DivergenceKind::kReordered, count};
+  IgnoredFields with_order = ignored;
+  for (const char* field : {"causes", "vclock", "versions"}) (void)with_order.Add(field);  // there are such fields
+  if (const std::size_t count = ReorderedCount(left, right, with_order); count > 0)
+    return {DivergenceKind::kReordered, count};
   // Before an insertion is looked for: where few actions repeat, what follows may agree with both.
-  if (is_same_place && contents.AgreeFrom(1, 1)) return {DivergenceKind::kContent, 0};
+  if (is_same_place && AgreeFrom(left, 1, right, 1, with_order)) return {DivergenceKind::kContent, 0};
   for (std::size_t count = 1; count < std::max(left_count, right_count); ++count) {
-    if (count < right_count && contents.AgreeFrom(0, count)) return {DivergenceKind::kInserted, count};
-    if (count < left_count && contents.AgreeFrom(count, 0)) return {DivergenceKind::kRemoved, count};
+    if (count < right_count && AgreeFrom(left, 0, right, count, with_order)) return {DivergenceKind::kInserted, count};
+    if (count < left_count && AgreeFrom(left, count, right, 0, with_order)) return {DivergenceKind::kRemoved, count};
   }
   return {is_same_place ? DivergenceKind::kContent : DivergenceKind::kUnaligned, 0};
 }

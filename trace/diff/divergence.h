@@ -7,7 +7,6 @@
 // an inserted event shifts the numbers of all later ones, and so what those refer to.
 #pragma once
 
-#include <cstddef>
 #include <cstdint>
 #include <string_view>
 #include <vector>
