@@ -20,36 +20,26 @@ std::string JsonOf(const Value& value) {
 }
 
 // The same value with the elements of sets and the entries of maps in one order.
-Value Normal(const Value& value) {
-  switch (value.kind()) {
-    case ValueKind::kSequence:
-    case ValueKind::kSet: {
-      std::vector<std::pair<std::string, Value>> elements;
-      for (const Value& element : value.elements()) {
-        Value normal = Normal(element);
-        std::string text = JsonOf(normal);
-        elements.emplace_back(std::move(text), std::move(normal));
-      }
-      const auto by_text = [](const auto& a, const auto& b) { return a.first < b.first; };
-      if (value.kind() == ValueKind::kSet) std::sort(elements.begin(), elements.end(), by_text);
-      std::vector<Value> normal;
-      for (auto& element : elements) normal.push_back(std::move(element.second));
-      return value.kind() == ValueKind::kSet ? Value::Set(std::move(normal)) : Value::Sequence(std::move(normal));
+Value Normal(Value value) {
+  const ValueKind kind = value.kind();
+  if (kind == ValueKind::kSequence || kind == ValueKind::kSet) {
+    std::vector<Value>& elements = value.AssignElements(kind);
+    for (Value& element : elements) element = Normal(std::move(element));
+    if (kind == ValueKind::kSequence) return value;
+    std::multimap<std::string, Value> by_text;
+    for (Value& element : std::exchange(elements, {})) {
+      std::string text = JsonOf(element);
+      by_text.emplace(std::move(text), std::move(element));
     }
-    case ValueKind::kRecord: {
-      std::vector<Value::Field> fields;
-      for (const auto& [name, field] : value.fields()) fields.emplace_back(name, Normal(field));
-      return Value::Record(std::move(fields));
-    }
-    case ValueKind::kMap: {
-      std::vector<Value::Entry> entries;
-      for (const auto& [key, entry] : value.entries()) entries.emplace_back(Normal(key), Normal(entry));
-      std::sort(entries.begin(), entries.end(),
-                [](const Value::Entry& a, const Value::Entry& b) { return JsonOf(a.first) < JsonOf(b.first); });
-      return Value::Map(std::move(entries));
-    }
-    default: return value;
+    for (auto& [text, element] : by_text) elements.push_back(std::move(element));
+  } else if (kind == ValueKind::kRecord) {
+    for (auto& [name, field] : value.AssignFields()) field = Normal(std::move(field));
+  } else if (kind == ValueKind::kMap) {
+    std::vector<Value::Entry>& entries = value.AssignEntries();
+    for (Value::Entry& entry : entries) entry = {Normal(std::move(entry.first)), Normal(std::move(entry.second))};
+    std::ranges::sort(entries, {}, [](const Value::Entry& entry) { return JsonOf(entry.first); });
   }
+  return value;
 }
 
 // One text for all forms of a TLA+ value: records and sequences are functions, and a set has each element once.
@@ -67,12 +57,9 @@ std::string CanonicalText(const Value& value) {
   return text + ")";
 }
 
-class Comparison {
- public:
-  explicit Comparison(const IgnoredFields& without) : ignored(without) {}
-
+struct Comparison {
   const IgnoredFields& ignored;
-  std::vector<FieldDifference> fields;
+  std::vector<FieldDifference> fields = {};
 
   void Field(const std::string& name, std::string_view left, std::string_view right) {
     if (!ignored.Has(name)) Texts(name, left, right);
@@ -209,7 +196,7 @@ std::string ToText(const Location& location) {
 }
 
 std::vector<FieldDifference> CompareEvents(const Event& left, const Event& right, const IgnoredFields& ignored) {
-  Comparison all(ignored);
+  Comparison all{ignored};
   all.Texts("node", left.id.node, right.id.node);
   all.Numbers("incarnation", left.id.incarnation, right.id.incarnation);
   all.Numbers("seq", left.id.seq, right.id.seq);
@@ -243,7 +230,7 @@ std::vector<FieldDifference> CompareEvents(const Event& left, const Event& right
 }
 
 std::vector<FieldDifference> CompareHeaders(const Header& left, const Header& right, const IgnoredFields& ignored) {
-  Comparison all(ignored);
+  Comparison all{ignored};
   std::map<std::string, std::pair<std::string, std::string>> specs;
   for (const SpecReference& spec : left.specs) specs[spec.name].first = spec.digest.empty() ? "named" : spec.digest;
   for (const SpecReference& spec : right.specs) specs[spec.name].second = spec.digest.empty() ? "named" : spec.digest;

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "trace/value/text.h"
+
 namespace kelpie::trace::diff {
 
 namespace {
@@ -27,15 +29,11 @@ constexpr Field kFields[] = {
 bool IgnoredFields::Add(std::string_view name) {
   const std::size_t dot = name.find('.');
   const std::string_view field = name.substr(0, dot);
-  const auto* const found =
-      std::find_if(std::begin(kFields), std::end(kFields), [field](const Field& f) { return f.name == field; });
+  const auto* const found = std::ranges::find(kFields, field, &Field::name);
   if (found == std::end(kFields)) return false;
-  if (dot == std::string_view::npos) {
-    fields_.emplace(field, "");
-    return true;
-  }
-  const std::string_view part = name.substr(dot + 1);
-  if (found->part.empty() || part.empty()) return false;
+  const bool has_part = dot != std::string_view::npos;
+  const std::string_view part = has_part ? name.substr(dot + 1) : "";
+  if (has_part && (found->part.empty() || part.empty())) return false;
   fields_.emplace(field, part);
   return true;
 }
@@ -56,13 +54,9 @@ std::vector<std::string> IgnoredFields::names() const {
 }
 
 std::string IgnoredFields::Choices() {
-  std::string text;
-  for (const Field& field : kFields) {
-    if (!text.empty()) text += ", ";
-    text += field.name;
-    if (!field.part.empty()) text += "[." + std::string(field.part) + "]";
-  }
-  return text;
+  return Joined(kFields, ", ", [](const Field& field) {
+    return std::string(field.name) + (field.part.empty() ? "" : "[." + std::string(field.part) + "]");
+  });
 }
 
 }  // namespace kelpie::trace::diff

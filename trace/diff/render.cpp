@@ -6,6 +6,7 @@
 #include "trace/file/json_builder.h"
 #include "trace/value/event_names.h"
 #include "trace/value/printable.h"
+#include "trace/value/text.h"
 
 namespace kelpie::trace::diff {
 
@@ -128,8 +129,9 @@ void JsonFields(std::string_view key, const std::vector<FieldDifference>& fields
   json.End();
 }
 
-void JsonIdFields(const EventId& id, file::JsonBuilder& json) {
-  json.Key("node").Text(id.node).Key("incarnation").Number(id.incarnation).Key("seq").Number(id.seq);
+// Leaves the object open.
+file::JsonBuilder& OpenJsonId(const EventId& id, file::JsonBuilder& json) {
+  return json.Object().Key("node").Text(id.node).Key("incarnation").Number(id.incarnation).Key("seq").Number(id.seq);
 }
 
 void JsonSide(std::string_view key, const SideContext& side, file::JsonBuilder& json) {
@@ -150,8 +152,7 @@ void JsonFirst(const RunDifference& difference, file::JsonBuilder& json) {
     json.Null();
     return;
   }
-  json.Object();
-  JsonIdFields(difference.nodes[*difference.first].at, json);
+  OpenJsonId(difference.nodes[*difference.first].at, json);
   JsonSide("left", difference.first_left, json);
   JsonSide("right", difference.first_right, json);
   json.End();
@@ -162,9 +163,7 @@ void JsonNode(const NodeDifference& node, file::JsonBuilder& json) {
   if (node.outcome == NodeOutcome::kEqual) {
     json.Null();
   } else {
-    json.Object();
-    JsonIdFields(node.at, json);
-    json.End();
+    OpenJsonId(node.at, json).End();
   }
   json.Key("divergence").Object().Key("kind").Text(NameOf(node.divergence.kind));
   json.Key("count").Number(node.divergence.count).End();
@@ -196,9 +195,7 @@ std::string RenderText(const RunDifference& difference) {
     out += "the runs differ: " + std::to_string(count) + " of " + std::to_string(difference.nodes.size()) + " nodes";
     if (difference.first) out += ", first at " + ShownId(difference.nodes[*difference.first].at);
   }
-  for (std::size_t i = 0; i < difference.ignored.size(); ++i) {
-    out += (i == 0 ? "; not compared: " : ", ") + difference.ignored[i];
-  }
+  if (!difference.ignored.empty()) out += "; not compared: " + Joined(difference.ignored);
   out += "\n";
   if (!difference.headers.empty()) {
     out += "\nheaders\n";

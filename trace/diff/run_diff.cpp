@@ -30,8 +30,6 @@ Result<HeadState> HeadOf(Lanes& lanes, const std::string& node) {
   return lanes.unread_shared().empty() ? HeadState::kEnded : HeadState::kUnread;
 }
 
-Event Pop(Lanes& lanes, const std::string& node) { return std::move(lanes.Pop(*lanes.Find(node)).event); }
-
 // The comparison of one node, as far as its events are at hand.
 class NodeComparison {
  public:
@@ -51,8 +49,8 @@ class NodeComparison {
       const bool has_right = *right == HeadState::kThere;
       if (!has_left && !has_right) return Status();
       if (out_.outcome != NodeOutcome::kEqual) {
-        if (has_left) TakeLeft();
-        if (has_right) TakeRight();
+        if (has_left) Keep(Take(left_), out_.left);
+        if (has_right) Keep(Take(right_), out_.right);
         continue;
       }
       if (*left == HeadState::kUnread || *right == HeadState::kUnread) return Status();
@@ -78,18 +76,16 @@ class NodeComparison {
   }
 
  private:
-  void TakeLeft() {
-    ++out_.left_count;
-    Keep(Pop(*left_, out_.node), &EventCounts::left, out_.left);
+  // Removes the node's next event from one side, and counts it.
+  Event Take(Lanes* side) {
+    Event event = std::move(side->Pop(*side->Find(out_.node)).event);
+    EventCounts& counts = out_.incarnations[event.id.incarnation];
+    ++(side == left_ ? counts.left : counts.right);
+    ++(side == left_ ? out_.left_count : out_.right_count);
+    return event;
   }
 
-  void TakeRight() {
-    ++out_.right_count;
-    Keep(Pop(*right_, out_.node), &EventCounts::right, out_.right);
-  }
-
-  void Keep(Event event, std::uint64_t EventCounts::*side, std::vector<Event>& kept) {
-    ++(out_.incarnations[event.id.incarnation].*side);
+  void Keep(Event event, std::vector<Event>& kept) const {
     const std::size_t kept_max = 1 + std::max(options_->context_count, options_->lookahead_count);
     if (kept.size() < kept_max) kept.push_back(std::move(event));
   }
@@ -104,16 +100,11 @@ class NodeComparison {
     if (same_place) {
       out_.fields = CompareEvents(*left, *right, options_->ignored);
       if (out_.fields.empty()) {
-        EventCounts& counts = out_.incarnations[left->id.incarnation];
-        ++counts.left;
-        ++counts.right;
-        recent_.push_back(Pop(*left_, out_.node));
+        recent_.push_back(Take(left_));
         out_.last_equal = recent_.back().id;
         if (recent_.size() > options_->context_count) recent_.pop_front();
-        Pop(*right_, out_.node);
+        Take(right_);
         ++out_.equal_count;
-        ++out_.left_count;
-        ++out_.right_count;
         return;
       }
     }
@@ -130,47 +121,28 @@ class NodeComparison {
   NodeDifference out_;
 };
 
-class RunComparison {
- public:
-  RunComparison(Lanes* left, Lanes* right, const DiffOptions* options)
-      : left_(left), right_(right), options_(options) {}
-
-  Status CompareAll() {
-    while (true) {
-      for (Lanes* side : {left_, right_}) {
-        for (std::size_t lane = 0; lane < side->size(); ++lane) {
-          const std::string& node = side->NodeOf(lane);
-          NodeComparison& pair = nodes_.try_emplace(node, left_, right_, node, options_).first->second;
-          Status advanced = pair.Advance();
-          if (!advanced.ok()) return advanced;
-        }
+Status CompareNodes(Lanes& left, Lanes& right, const DiffOptions& options,
+                    std::map<std::string, NodeComparison>& nodes) {
+  std::uint64_t read_left = 0;
+  std::uint64_t read_right = 0;
+  while (true) {
+    for (Lanes* side : {&left, &right}) {
+      for (std::size_t lane = 0; lane < side->size(); ++lane) {
+        const std::string& node = side->NodeOf(lane);
+        NodeComparison& pair = nodes.try_emplace(node, &left, &right, node, &options).first->second;
+        Status advanced = pair.Advance();
+        if (!advanced.ok()) return advanced;
       }
-      const bool left_done = left_->unread_shared().empty();
-      const bool right_done = right_->unread_shared().empty();
-      if (left_done && right_done) return Status();
-      // In step, so that little piles up when both runs were written in about one order.
-      const bool take_left = !left_done && (right_done || read_left_ <= read_right_);
-      Lanes* side = take_left ? left_ : right_;
-      ++(take_left ? read_left_ : read_right_);
-      Status read = side->ReadShared(side->unread_shared().front());
-      if (!read.ok()) return read;
     }
-  }
-
-  std::map<std::string, NodeComparison>& nodes() { return nodes_; }
-
- private:
-  Lanes* left_;
-  Lanes* right_;
-  const DiffOptions* options_;
-  std::uint64_t read_left_ = 0;
-  std::uint64_t read_right_ = 0;
-  std::map<std::string, NodeComparison> nodes_;
-};
-
-void AddTorn(const Lanes& lanes, std::vector<std::string>& out) {
-  for (const order::FileFacts& file : lanes.files()) {
-    if (file.torn_tail) out.push_back(file.path + " at byte " + std::to_string(file.torn_offset));
+    const bool left_done = left.unread_shared().empty();
+    const bool right_done = right.unread_shared().empty();
+    if (left_done && right_done) return Status();
+    // In step, so that little piles up when both runs were written in about one order.
+    const bool take_left = !left_done && (right_done || read_left <= read_right);
+    Lanes& side = take_left ? left : right;
+    ++(take_left ? read_left : read_right);
+    Status read = side.ReadShared(side.unread_shared().front());
+    if (!read.ok()) return read;
   }
 }
 
@@ -182,12 +154,12 @@ Result<RunDifference> CompareRuns(const std::vector<std::string>& left, const st
   if (!left_lanes.ok()) return left_lanes.TakeError();
   Result<Lanes> right_lanes = Lanes::Open(right, options.lanes);
   if (!right_lanes.ok()) return right_lanes.TakeError();
-  RunComparison comparison(&*left_lanes, &*right_lanes, &options);
-  Status compared = comparison.CompareAll();
+  std::map<std::string, NodeComparison> nodes;
+  Status compared = CompareNodes(*left_lanes, *right_lanes, options, nodes);
   if (!compared.ok()) return compared.TakeError();
 
   RunDifference out;
-  for (auto& [name, node] : comparison.nodes()) {
+  for (auto& [name, node] : nodes) {
     out.nodes.push_back(node.Finish());
     if (out.nodes.back().outcome != NodeOutcome::kEqual) out.equal = false;
   }
@@ -199,10 +171,12 @@ Result<RunDifference> CompareRuns(const std::vector<std::string>& left, const st
   if (!out.headers.empty()) out.equal = false;
   out.ignored = options.ignored.names();
   if (!out.equal) FindFirst(left, right, options, out);
-  AddTorn(*left_lanes, out.torn);
-  AddTorn(*right_lanes, out.torn);
-  out.warnings = left_lanes->Warnings();
-  for (file::ReadWarning& warning : right_lanes->Warnings()) out.warnings.push_back(std::move(warning));
+  for (const Lanes* side : {&*left_lanes, &*right_lanes}) {
+    for (const order::FileFacts& file : side->files()) {
+      if (file.torn_tail) out.torn.push_back(file.path + " at byte " + std::to_string(file.torn_offset));
+    }
+    for (file::ReadWarning& warning : side->Warnings()) out.warnings.push_back(std::move(warning));
+  }
   out.exit = file::ExitWithWarnings(out.equal ? 0 : 1, out.warnings, options.lanes.is_strict);
   return out;
 }
