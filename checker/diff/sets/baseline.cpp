@@ -104,13 +104,6 @@ MeasureKey StoredKey(MeasureKey key, const std::string& title) {
   return key;
 }
 
-bool HasSuffixOfAspect(const MeasureKey& key) {
-  return (key.aspect != MeasureAspect::kTail || key.title.ends_with(kTailTitle)) &&
-         (key.aspect != MeasureAspect::kShortest || key.title.ends_with(kShortestTitle)) &&
-         (key.aspect != MeasureAspect::kThousandths || key.title.ends_with(kThousandthsTitle)) &&
-         (key.aspect != MeasureAspect::kIds || key.title.ends_with(kIdsTitle));
-}
-
 std::string AboutLine(const MeasureKey& key) {
   trace::file::JsonBuilder line;
   line.Array().Text("about").Text(key.spec).Text(NameOf(key.kind)).Text(key.action);
@@ -192,7 +185,7 @@ class BaselineParser {
       if (example > 0) series.example = examples_[example - 1];
       if (!measure.outcomes.emplace(outcome[0].text(), std::move(series)).second) return false;
     }
-    return is_new && HasSuffixOfAspect(entry->first);
+    return is_new && entry->first.title.ends_with(SuffixOf(entry->first.aspect));
   }
 
   std::vector<ExamplePointer> examples_ = {};

@@ -4,7 +4,6 @@
 #include <cstddef>
 #include <set>
 #include <string>
-#include <vector>
 
 #include "checker/diff/number_text.h"
 #include "checker/diff/sets/profile.h"

@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "checker/diff/sets/containment.h"
-#include "checker/diff/sets/profile.h"
 
 namespace kelpie::diff {
 

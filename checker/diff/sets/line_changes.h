@@ -7,7 +7,6 @@
 // change by half, and by that much more than the machine or the workload explains. An amount needs only --min-change.
 #pragma once
 
-#include <string>
 #include <vector>
 
 #include "checker/diff/results.h"

@@ -5,7 +5,6 @@
 #include <set>
 
 #include "trace/value/doubt_kind.h"
-#include "trace/value/line_template.h"
 
 namespace kelpie::diff {
 
@@ -237,16 +236,13 @@ void LineMeasures::AddFieldTo(MeasureKey key, const Values& values, Profile& pro
   add("median", 50);
   if (!is_time && values.IsAmount(sample)) profile.amounts.insert(key);
   if (sample.size() < kExtremeValuesMin) return;
-  const std::string title = key.title;
-  key.title += kTailTitle;
-  key.aspect = MeasureAspect::kTail;
+  key = WithAspect(key, MeasureAspect::kTail);
   add(kHighTail, 95);
   if (is_time) profile.AddLevel(key, std::string(kTailMean), sample.TailMean(), nullptr);
   if (!is_time) add(kLowTail, 5);
   // Load adds waits to most durations, and so can hide a slower step in their median.
   if (!is_time || !sample.has_usual_minimum()) return;
-  key.title = title + std::string(kShortestTitle);
-  key.aspect = MeasureAspect::kShortest;
+  key = WithAspect(MedianKeyOf(key), MeasureAspect::kShortest);
   add("minimum", 0);
 }
 

@@ -8,6 +8,8 @@
 #include <string>
 #include <utility>
 
+#include "checker/diff/sets/scatter.h"
+
 namespace kelpie::diff {
 
 namespace {
@@ -27,14 +29,9 @@ double MedianOf(std::vector<double> values) {
   return (values[(values.size() - 1) / 2] + values[values.size() / 2]) / 2;
 }
 
-// From the upper quartile of the deviations, with the factors of a normal distribution. With a coarse clock most runs
-// agree exactly, so the median deviation would be 0.
+// The factors are those of a normal distribution.
 double ErrorOfMedian(const Finding::Side& side) {
-  std::vector<double> deviations;
-  deviations.reserve(side.values.size());
-  for (const double value : side.values) deviations.push_back(std::abs(value - side.center));
-  std::ranges::sort(deviations);
-  return 1.253 / 1.150 * deviations[deviations.size() * 3 / 4] / std::sqrt(static_cast<double>(side.values.size()));
+  return 1.253 / 1.150 * DeviationOf(side) / std::sqrt(static_cast<double>(side.values.size()));
 }
 
 // A latency whose change counts as positive in the direction of the one that is to be explained.

@@ -46,11 +46,23 @@ MeasureKey RunTimeKeyOf(const std::string& spec) {
   return {spec, MeasureKind::kLine, "", "time of a run", MeasureAspect::kRunTime, false, MeasureSource::kLines};
 }
 
-MeasureKey IdKeyOf(MeasureKey key) {
-  key.title += kIdsTitle;
-  key.aspect = MeasureAspect::kIds;
+std::string_view SuffixOf(MeasureAspect aspect) {
+  switch (aspect) {
+    case MeasureAspect::kTail: return kTailTitle;
+    case MeasureAspect::kShortest: return kShortestTitle;
+    case MeasureAspect::kThousandths: return kThousandthsTitle;
+    case MeasureAspect::kIds: return kIdsTitle;
+    default: return "";
+  }
+}
+
+MeasureKey WithAspect(MeasureKey key, MeasureAspect aspect) {
+  key.title += SuffixOf(aspect);
+  key.aspect = aspect;
   return key;
 }
+
+MeasureKey IdKeyOf(MeasureKey key) { return WithAspect(std::move(key), MeasureAspect::kIds); }
 
 MeasureKey SignKeyOf(MeasureKey key) {
   key.kind = MeasureKind::kValue;
@@ -67,10 +79,8 @@ double UnitOf(const MeasureKey& key) {
 }
 
 std::string ShownTitleOf(const MeasureKey& key) {
-  const std::string_view suffix = key.aspect == MeasureAspect::kThousandths ? kThousandthsTitle
-                                  : key.aspect == MeasureAspect::kIds       ? kIdsTitle
-                                                                            : "";
-  return key.title.substr(0, key.title.size() - suffix.size());
+  if (key.aspect != MeasureAspect::kThousandths && key.aspect != MeasureAspect::kIds) return key.title;
+  return key.title.substr(0, key.title.size() - SuffixOf(key.aspect).size());
 }
 
 std::uint64_t CountOf(const std::map<std::string, Tally>& tallies) {
@@ -81,7 +91,7 @@ std::uint64_t CountOf(const std::map<std::string, Tally>& tallies) {
 
 MeasureKey MedianKeyOf(MeasureKey key) {
   if (key.aspect != MeasureAspect::kTail && key.aspect != MeasureAspect::kShortest) return key;
-  key.title.resize(key.title.size() - (key.aspect == MeasureAspect::kTail ? kTailTitle : kShortestTitle).size());
+  key.title.resize(key.title.size() - SuffixOf(key.aspect).size());
   key.aspect = MeasureAspect::kPlain;
   return key;
 }

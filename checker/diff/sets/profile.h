@@ -7,12 +7,10 @@
 
 #include <cstdint>
 #include <map>
-#include <memory>
 #include <optional>
 #include <set>
 #include <string>
 #include <string_view>
-#include <tuple>
 #include <vector>
 
 #include "checker/diff/results.h"
@@ -51,6 +49,10 @@ inline constexpr std::size_t kExtremeValuesMin = 20;  // of a latency whose tail
 
 [[nodiscard]] MeasureKey StepCountKeyOf(const std::string& spec);
 [[nodiscard]] MeasureKey RunTimeKeyOf(const std::string& spec);
+// The end of the title for kTail, kShortest, kThousandths and kIds. It is empty for the other aspects.
+[[nodiscard]] std::string_view SuffixOf(MeasureAspect aspect);
+// From the plain key of the same field or latency.
+[[nodiscard]] MeasureKey WithAspect(MeasureKey key, MeasureAspect aspect);
 // From the key of a field's values.
 [[nodiscard]] MeasureKey IdKeyOf(MeasureKey key);
 // Of the shares of a field's negative, zero and positive values, from a key that has the field's title.

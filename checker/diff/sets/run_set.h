@@ -4,10 +4,6 @@
 //   ForgetNoise(*base);
 #pragma once
 
-#include <cstdint>
-#include <map>
-#include <optional>
-#include <set>
 #include <string>
 #include <vector>
 

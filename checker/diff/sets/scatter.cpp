@@ -15,17 +15,12 @@ namespace {
 constexpr double kScatterMin = 0.25;  // of the center; a random count of about 20 a run scatters so much
 constexpr double kShareOfRate = 0.1;
 
-// By the upper quartile of the deviations, which a few stalls do not move, and which a coarse clock does not make 0.
 bool ScattersWidely(const Finding::Side& side, MeasureKind kind) {
   if (std::ranges::min(side.values) == std::ranges::max(side.values)) return false;
-  std::vector<double> deviations;
-  deviations.reserve(side.values.size());
-  for (const double value : side.values) deviations.push_back(std::abs(value - side.center));
-  std::ranges::sort(deviations);
   // A share near 1 is as uncertain as the rare rest.
   const bool is_share = !IsLevel(kind) && kind != MeasureKind::kLine;
   const double size = is_share ? std::min(side.center, 1 - side.center) : std::abs(side.center);
-  return deviations[deviations.size() * 3 / 4] >= kScatterMin * size;
+  return DeviationOf(side) >= kScatterMin * size;
 }
 
 bool MayBeScatter(const Finding& finding, double false_alarm_rate) {
@@ -39,6 +34,13 @@ bool MayBeScatter(const Finding& finding, double false_alarm_rate) {
 }
 
 }  // namespace
+
+double DeviationOf(const Finding::Side& side) {
+  std::vector<double> deviations = side.values;
+  for (double& value : deviations) value = std::abs(value - side.center);
+  std::ranges::sort(deviations);
+  return deviations[deviations.size() * 3 / 4];
+}
 
 void SeparateScatter(SetComparison& comparison) {
   const auto is_weak = [&](const Finding& one) { return MayBeScatter(one, comparison.options.false_alarm_rate); };

@@ -10,6 +10,10 @@
 
 namespace kelpie::diff {
 
+// The upper quartile of the runs' distances from their center. A few stalls do not move it. With a coarse clock most
+// runs agree exactly, so the median distance would be 0. Requires: the side has a value.
+[[nodiscard]] double DeviationOf(const Finding::Side& side);
+
 // Replaces a finding by a note if the runs of both sides scatter widely, the sides overlap, and its p-value is above a
 // tenth of the rate. An outcome that one side lacks stays, and so does a tail, which must triple.
 void SeparateScatter(SetComparison& comparison);

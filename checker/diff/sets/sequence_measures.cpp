@@ -38,15 +38,9 @@ void AddPercentile(const MeasureKey& key, const Sample& sample, int percent, Lat
 void AddExtremes(const MeasureKey& median, const Sample& times, const LatencySpan& span, std::uint64_t usual_step_count,
                  Profile& profile) {
   if (times.size() < kExtremeValuesMin) return;
-  const auto key = [&](MeasureAspect aspect, std::string_view suffix) {
-    MeasureKey extreme = median;
-    extreme.title += suffix;
-    extreme.aspect = aspect;
-    return extreme;
-  };
-  AddPercentile(key(MeasureAspect::kTail, kTailTitle), times, 95, span, profile);
+  AddPercentile(WithAspect(median, MeasureAspect::kTail), times, 95, span, profile);
   if (span.node_step_count <= 2 * usual_step_count && times.has_usual_minimum())
-    AddPercentile(key(MeasureAspect::kShortest, kShortestTitle), times, 0, {span.last_action, 1, span.node_step_count},
+    AddPercentile(WithAspect(median, MeasureAspect::kShortest), times, 0, {span.last_action, 1, span.node_step_count},
                   profile);
 }
 

@@ -68,6 +68,7 @@ std::vector<Feature> ListFeatures(const RunSet& base, const RunSet& head) {
   return features;
 }
 
+bool IsTimeMeasure(const MeasureKey& key) { return key.kind == MeasureKind::kLatency || IsLoggedDuration(key); }
 bool IsShortest(const MeasureKey& key) { return key.aspect == MeasureAspect::kShortest; }
 
 // Requires: a measure of the head. Simulated time has no spans.
@@ -191,16 +192,9 @@ double TestedCorrelationOf(const std::vector<Feature>& features, std::size_t ind
   return has_tripled ? std::max(own, test.CorrelationOf(mean)) : own;
 }
 
-// Moves the findings for which `holds` to `others`.
-template <typename Predicate>
-void Separate(SetComparison& comparison, std::vector<Finding>& others, const Predicate& holds) {
-  for (Finding& finding : std::exchange(comparison.findings, {}))
-    (holds(finding) ? others : comparison.findings).push_back(std::move(finding));
-}
-
 // A finding stays if the head differs from the second batch too, and by more than the batches differ from each other.
 void SeparateNoise(const RunSet& noise, SetComparison& comparison) {
-  Separate(comparison, comparison.noisy, [&](const Finding& finding) {
+  comparison.noisy = TakeWithEffects(comparison.findings, [&](const Finding& finding) {
     const Measure* const measure = FindIn(&noise.measures, finding.measure);
     if (measure == nullptr) return false;
     const Finding::Side second = SideOf(finding.measure, measure, FindIn(&measure->outcomes, finding.outcome));
@@ -301,7 +295,7 @@ std::map<std::string, std::vector<LatencyChange>> CommonLatencies(const std::vec
 void SeparateShift(const std::vector<Feature>& features, const RunSet& head, const LineChanges& lines,
                    SetComparison& comparison) {
   auto latencies = CommonLatencies(features);
-  Separate(comparison, comparison.shifted, [&](const Finding& finding) {
+  comparison.shifted = TakeWithEffects(comparison.findings, [&](const Finding& finding) {
     if (IsLoggedDuration(finding.measure)) return lines.FollowsOtherLatencies(finding);
     if (finding.measure.kind != MeasureKind::kLatency || finding.change <= Finding::Change::kGained) return false;
     const LatencyChange changed = LatencyChange::Of(finding, head.measures.at(finding.measure).span);
@@ -335,8 +329,8 @@ void ReportShift(SetComparison& comparison) {
 }
 
 void SeparateTimedLines(const LineChanges& lines, SetComparison& comparison) {
-  std::vector<Finding> timed;
-  Separate(comparison, timed, [&](const Finding& finding) { return lines.FollowsRunTime(finding); });
+  const std::vector<Finding> timed =
+      TakeWithEffects(comparison.findings, [&](const Finding& finding) { return lines.FollowsRunTime(finding); });
   if (timed.empty()) return;
   comparison.notes.push_back(
       "the count of " + CountText(timed.size(), "kind") + " of line, such as `" + timed.front().outcome +
@@ -345,7 +339,7 @@ void SeparateTimedLines(const LineChanges& lines, SetComparison& comparison) {
 
 // Whether a time has changed, in a direction that can fail, by more than rounding explains.
 bool IsChangedTime(const Finding& finding, const Measure* head, const SetOptions& options) {
-  if (finding.measure.kind != MeasureKind::kLatency && !IsLoggedDuration(finding.measure)) return false;
+  if (!IsTimeMeasure(finding.measure)) return false;
   if (finding.change <= Finding::Change::kGained || finding.sides[0].center <= 0) return false;
   const double rise = finding.sides[1].center - finding.sides[0].center;
   return (options.fails_faster ? std::abs(rise) : rise) > RoundingOf(finding, head);
@@ -487,10 +481,8 @@ Result<SetComparison> CompareSets(const RunSet& base, const RunSet& head, const 
   ReportShift(comparison);
   DropRepeatedShortest(comparison.findings);
   DropRepeatedSigns(comparison.findings);
-  Separate(comparison, comparison.faster, [&](const Finding& finding) {
-    return !options.fails_faster &&
-           (finding.measure.kind == MeasureKind::kLatency || IsLoggedDuration(finding.measure)) &&
-           finding.change == Finding::Change::kLower;
+  comparison.faster = TakeWithEffects(comparison.findings, [&](const Finding& finding) {
+    return !options.fails_faster && IsTimeMeasure(finding.measure) && finding.change == Finding::Change::kLower;
   });
   WarnOfMissingMeasures(base, head, comparison.warnings);
   WarnOfUniqueKinds(base, head, comparison.warnings);

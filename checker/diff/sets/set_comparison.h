@@ -4,9 +4,6 @@
 //   if (!comparison->findings.empty()) ...
 #pragma once
 
-#include <array>
-#include <cstdint>
-#include <optional>
 #include <string>
 #include <vector>
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <numeric>
+#include <vector>
 
 #include "checker/diff/number_text.h"
 #include "checker/diff/sets/profile.h"
@@ -15,15 +16,10 @@ namespace {
 constexpr double kUniqueShareMin = 0.1;     // of the lines that no rule takes
 constexpr std::size_t kUniqueKindsMin = 3;  // for each run; fewer are rare messages
 
-// The kinds of line that occur in one run of a set only.
-struct UniqueKinds {
-  std::size_t count = 0;
-  double share = 0;  // of the lines
-  std::string first;
-};
-
-UniqueKinds UniqueKindsOf(const RunSet& set) {
-  UniqueKinds unique;
+// Warns if many kinds of line occur in one run of the set only, and returns whether it did.
+bool WarnOfUniqueKindsIn(const RunSet& set, const char* side, trace::Doubts& warnings) {
+  std::vector<std::string> kinds;
+  double unique = 0;
   double total = 0;
   for (const auto& [key, measure] : set.measures) {
     if (key.kind != MeasureKind::kLine || key.aspect != MeasureAspect::kPlain) continue;
@@ -31,12 +27,17 @@ UniqueKinds UniqueKindsOf(const RunSet& set) {
       const double lines = std::accumulate(series.values.begin(), series.values.end(), 0.0);
       total += lines;
       if (CountRunsWith(series) != 1) continue;
-      unique.share += lines;
-      if (unique.count++ == 0) unique.first = kind;
+      unique += lines;
+      kinds.push_back(kind);
     }
   }
-  if (total > 0) unique.share /= total;
-  return unique;
+  const double share = total > 0 ? unique / total : unique;
+  if (share < kUniqueShareMin || kinds.size() < kUniqueKindsMin * set.run_count) return false;
+  warnings.emplace_back(
+      trace::DoubtKind::kUncomparedField,
+      PercentText(share) + " of the " + (set.specs.contains("") ? "" : "unmapped ") + "lines of the " + side +
+          " were not compared, because their kinds occur in one run only, such as `" + kinds.front() + "`");
+  return true;
 }
 
 bool HasLatency(const RunSet& set) {
@@ -67,16 +68,7 @@ void WarnOfMissingMeasures(const RunSet& base, const RunSet& head, trace::Doubts
 }
 
 void WarnOfUniqueKinds(const RunSet& base, const RunSet& head, trace::Doubts& warnings) {
-  for (const RunSet* const set : {&base, &head}) {
-    const UniqueKinds unique = UniqueKindsOf(*set);
-    if (unique.share < kUniqueShareMin || unique.count < kUniqueKindsMin * set->run_count) continue;
-    warnings.emplace_back(trace::DoubtKind::kUncomparedField,
-                          PercentText(unique.share) + " of the " + (set->specs.contains("") ? "" : "unmapped ") +
-                              "lines of the " + (set == &base ? "base" : "head") +
-                              " were not compared, because their kinds occur in one run only, such as `" +
-                              unique.first + "`");
-    return;
-  }
+  if (!WarnOfUniqueKindsIn(base, "base", warnings)) WarnOfUniqueKindsIn(head, "head", warnings);
 }
 
 void WarnOfSameRuns(const RunSet& base, const RunSet& head, trace::Doubts& warnings) {
