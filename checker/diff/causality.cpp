@@ -16,8 +16,7 @@ void Causality::JoinPastAt(const std::string& node, Position position, Past& pas
   if (found == nodes_.end()) return;
   const std::deque<Entry>& entries = found->second;
   if (entries.back().position <= position) return Join(entries.back().past, past);
-  const auto later = std::upper_bound(entries.begin(), entries.end(), position,
-                                      [](const Position& wanted, const Entry& one) { return wanted < one.position; });
+  const auto later = std::ranges::upper_bound(entries, position, {}, &Entry::position);
   if (later != entries.begin()) Join(std::prev(later)->past, past);
 }
 

@@ -1,6 +1,5 @@
 #include "checker/diff/clock_names.h"
 
-#include <utility>
 #include <vector>
 
 namespace kelpie::diff {
@@ -26,28 +25,20 @@ void ClockNames::RemoveFrom(trace::Claim& claim) const {
   std::erase_if(claim.args.named, [this](const auto& argument) { return names_.contains(argument.first); });
   std::erase_if(claim.reads, [this](const trace::Read& read) { return IsReading(read.location); });
   std::erase_if(claim.updates, [this](const trace::Update& update) { return IsReading(update.location); });
-  for (auto& [name, value] : claim.args.named) value = Without(value);
-  for (trace::Value& value : claim.args.positional) value = Without(value);
-  for (trace::Read& read : claim.reads) read.value = Without(read.value);
-  for (trace::Update& update : claim.updates) update.value = Without(update.value);
+  for (auto& [name, value] : claim.args.named) RemoveFrom(value);
+  for (trace::Value& value : claim.args.positional) RemoveFrom(value);
+  for (trace::Read& read : claim.reads) RemoveFrom(read.value);
+  for (trace::Update& update : claim.updates) RemoveFrom(update.value);
 }
 
-trace::Value ClockNames::Without(const trace::Value& value) const {
-  using trace::Value;
-  std::vector<Value> elements;
-  for (const Value& element : value.elements()) elements.push_back(Without(element));
-  std::vector<Value::Field> fields;
-  for (const auto& [name, field] : value.fields()) {
-    if (!names_.contains(name)) fields.emplace_back(name, Without(field));
-  }
-  std::vector<Value::Entry> entries;
-  for (const auto& [key, entry] : value.entries()) entries.emplace_back(key, Without(entry));
-  switch (value.kind()) {
-    case trace::ValueKind::kSequence: return Value::Sequence(std::move(elements));
-    case trace::ValueKind::kSet: return Value::Set(std::move(elements));
-    case trace::ValueKind::kRecord: return Value::Record(std::move(fields));
-    case trace::ValueKind::kMap: return Value::Map(std::move(entries));
-    default: return value;
+void ClockNames::RemoveFrom(trace::Value& value) const {
+  if (!value.elements().empty()) {
+    for (trace::Value& element : value.AssignElements(value.kind())) RemoveFrom(element);
+  } else if (!value.fields().empty()) {
+    std::erase_if(value.AssignFields(), [this](const auto& field) { return names_.contains(field.first); });
+    for (auto& [name, field] : value.AssignFields()) RemoveFrom(field);
+  } else if (!value.entries().empty()) {
+    for (auto& [key, entry] : value.AssignEntries()) RemoveFrom(entry);
   }
 }
 

@@ -25,7 +25,7 @@ class ClockNames {
 
  private:
   void RemoveFrom(trace::Claim& claim) const;
-  [[nodiscard]] trace::Value Without(const trace::Value& value) const;
+  void RemoveFrom(trace::Value& value) const;
   [[nodiscard]] bool IsReading(const trace::Location& location) const;
 
   std::set<std::string> names_;

@@ -1,8 +1,6 @@
 // The reason of a violation in one line.
 #pragma once
 
-#include <string>
-
 #include "checker/diff/results.h"
 #include "checker/report/results.h"
 

@@ -124,8 +124,7 @@ Result<RevisionComparison> CompareRevisions(const std::array<std::string, 2>& sp
       if (warned.insert(warning).second) comparison.notes.push_back(std::move(warning));
     }
   }
-  std::stable_sort(comparison.traces.begin(), comparison.traces.end(),
-                   [](const TraceVerdicts& a, const TraceVerdicts& b) { return a.change < b.change; });
+  std::ranges::stable_sort(comparison.traces, {}, &TraceVerdicts::change);
   return comparison;
 }
 

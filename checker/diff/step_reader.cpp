@@ -6,6 +6,7 @@
 #include "checker/diff/step_fields.h"
 #include "checker/report/text.h"
 #include "trace/value/event_names.h"
+#include "trace/value/lookup.h"
 
 namespace kelpie::diff {
 
@@ -164,10 +165,7 @@ Result<bool> StepReader::ReadOperationEnd(const trace::Event& event, Causality::
   }
   const auto operation = operations_.Return(event, events_.where());
   if (!operation) {
-    const auto is_read = [this](const trace::Claim& claim) {
-      return !observer_ || claim.spec.empty() || claim.spec == observer_->claimed_spec();
-    };
-    if (std::ranges::none_of(event.claims, is_read)) return false;
+    if (observer_ ? trace::ClaimAbout(event, observer_->claimed_spec()) == nullptr : event.claims.empty()) return false;
     return Reject({"return-without-call", "an operation returns that was not called", event.operation, "", ""});
   }
   Result<bool> is_step = ReadOperation(*operation, &event, step);

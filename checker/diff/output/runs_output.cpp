@@ -7,6 +7,7 @@
 #include "checker/diff/output/output.h"
 #include "checker/report/phrases.h"
 #include "trace/value/printable.h"
+#include "trace/value/text.h"
 
 namespace kelpie::diff {
 
@@ -28,12 +29,9 @@ std::string AllowancesText(const SpecComparison& spec) {
   std::string text;
   if (spec.moved_count > 0) text = CountText(spec.moved_count, "step") + " in another order";
   if (spec.renamed_count == 0) return text;
-  text += (text.empty() ? "" : "; ") + CountText(spec.renamed_count, "id") + " renamed:";
-  for (const RenamedId& id : spec.first_renamed)
-    text.append(&id == spec.first_renamed.data() ? " " : ", ")
-        .append(Shorten(id.left, 24))
-        .append(" is ")
-        .append(Shorten(id.right, 24));
+  text += (text.empty() ? "" : "; ") + CountText(spec.renamed_count, "id") + " renamed: ";
+  const auto text_of = [](const RenamedId& id) { return Shorten(id.left, 24) + " is " + Shorten(id.right, 24); };
+  text += trace::Joined(spec.first_renamed, ", ", text_of);
   return text + (spec.renamed_count > spec.first_renamed.size() ? ", ..." : "");
 }
 
@@ -68,8 +66,7 @@ std::string BeforeText(const StateRow& row, std::size_t length_max) {
 
 // Cuts the common beginning of two long values, so that their difference is on the screen.
 std::array<std::string, 2> AtDifference(std::array<std::string, 2> values, std::size_t length_max) {
-  const auto common = static_cast<std::size_t>(
-      std::mismatch(values[0].begin(), values[0].end(), values[1].begin(), values[1].end()).first - values[0].begin());
+  const auto common = static_cast<std::size_t>(std::ranges::mismatch(values[0], values[1]).in1 - values[0].begin());
   const bool is_cut =
       values[0] != values[1] && common + 10 > length_max && std::max(values[0].size(), values[1].size()) > length_max;
   const std::size_t cut = is_cut ? trace::Utf8Prefix(values[0], common - length_max / 2).size() : 0;

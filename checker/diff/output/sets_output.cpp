@@ -1,6 +1,5 @@
 // The outputs of a comparison of two sets of runs.
 #include <algorithm>
-#include <cmath>
 #include <map>
 #include <set>
 #include <tuple>

@@ -247,8 +247,7 @@ Result<RunComparison> CompareRuns(const std::string& left, const std::string& ri
     const auto& sides = one.divergence->sides;
     return sides[sides[0].step ? 0 : 1].step->where.index;
   };
-  std::stable_sort(comparison.specs.begin(), comparison.specs.end(),
-                   [&](const SpecComparison& a, const SpecComparison& b) { return position(a) < position(b); });
+  std::ranges::stable_sort(comparison.specs, {}, position);
   return comparison;
 }
 
