@@ -27,15 +27,24 @@ std::uint64_t WeightOfLink(const std::vector<std::uint8_t>& credits, LinkId link
   return link >= credits.size() || credits[link] < kRoundCredit ? kNewLinkWeight : 1;
 }
 
-// Breadth first from `queue`. `for_each_neighbor(node, visit)` gives the edges.
-template <typename ForEachNeighbor>
-std::vector<std::uint8_t> MeasureDistances(std::size_t node_count, std::vector<NodeId> queue,
-                                           const ForEachNeighbor& for_each_neighbor) {
-  std::vector<std::uint8_t> distances(node_count, kUnreachable);
+// Visits each usable link from the node, or else to it, with the node at its other end.
+template <typename Visit>
+void ForEachNeighbor(const InputGraph& graph, NodeId node, bool is_forward, const Visit& visit) {
+  const auto take = [&](LinkId id, const InputGraph::Link& link) {
+    if (link.is_usable()) visit(id, is_forward ? link.to : link.from);
+  };
+  if (is_forward) return graph.ForEachLinkFrom(node, take);
+  const std::vector<InputGraph::Link>& links = graph.links();
+  for (LinkId id = graph.nodes()[node].first_in; id != kNoId; id = links[id].next_in) take(id, links[id]);
+}
+
+// Breadth first from `queue`.
+std::vector<std::uint8_t> MeasureDistances(const InputGraph& graph, std::vector<NodeId> queue, bool is_forward) {
+  std::vector<std::uint8_t> distances(graph.nodes().size(), kUnreachable);
   for (const NodeId node : queue) distances[node] = 0;
   for (std::size_t i = 0; i < queue.size() && distances[queue[i]] + 1 < kUnreachable; ++i) {
     const auto next = static_cast<std::uint8_t>(distances[queue[i]] + 1);
-    for_each_neighbor(queue[i], [&](NodeId neighbor) {
+    ForEachNeighbor(graph, queue[i], is_forward, [&](LinkId, NodeId neighbor) {
       if (distances[neighbor] != kUnreachable) return;
       distances[neighbor] = next;
       queue.push_back(neighbor);
@@ -62,25 +71,16 @@ std::vector<GoalId> AimPlanner::RankGoals() {
 
 void AimPlanner::Survey(GoalId goal, std::uint64_t request_count) {
   GoalPlan& plan = plans_[goal];
-  const std::vector<InputGraph::Link>& links = graph_.links();
-  const std::uint64_t cost = links.size() + graph_.nodes().size();
+  const std::uint64_t cost = graph_.links().size() + graph_.nodes().size();
   if (plan.version == graph_.version() || allowance_ < cost || graph_.PairsOfGoal(goal).empty()) return;
   allowance_ -= cost;
   plan.version = graph_.version();
-  depth_ = MeasureDistances(graph_.nodes().size(), {graph_.start()}, [&](NodeId node, const auto& visit) {
-    graph_.ForEachLinkFrom(node, [&](LinkId, const InputGraph::Link& link) {
-      if (link.is_usable()) visit(link.to);
-    });
-  });
+  depth_ = MeasureDistances(graph_, {graph_.start()}, true);
   std::vector<NodeId> ends;
   for (const PairId pair : graph_.PairsOfGoal(goal)) {
     if (ends.empty() || ends.back() != graph_.pairs()[pair].from) ends.push_back(graph_.pairs()[pair].from);
   }
-  plan.distance = MeasureDistances(graph_.nodes().size(), std::move(ends), [&](NodeId node, const auto& visit) {
-    for (LinkId link = graph_.nodes()[node].first_in; link != kNoId; link = links[link].next_in) {
-      if (links[link].is_usable()) visit(links[link].from);
-    }
-  });
+  plan.distance = MeasureDistances(graph_, std::move(ends), false);
   SortIntoTiers(plan, request_count);
 }
 
@@ -126,32 +126,19 @@ LinkId AimPlanner::TakeLink(GoalPlan& plan) {
   return kNoId;
 }
 
-bool AimPlanner::WalkToGoal(const GoalPlan& plan, NodeId from, std::vector<LinkId>& path) {
-  for (NodeId at = from; DistanceAt(plan.distance, at) != 0; at = graph_.links()[path.back()].to) {
-    if (DistanceAt(plan.distance, at) == kUnreachable) return false;
+bool AimPlanner::Walk(const GoalPlan& plan, NodeId from, bool is_forward, std::vector<LinkId>& path) {
+  const std::vector<std::uint8_t>& distances = is_forward ? plan.distance : depth_;
+  for (NodeId at = from; DistanceAt(distances, at) != 0;) {
+    if (is_forward && DistanceAt(distances, at) == kUnreachable) return false;
     LinkId chosen = kNoId;
     std::uint64_t total = 0;
-    graph_.ForEachLinkFrom(at, [&](LinkId id, const InputGraph::Link& link) {
-      const bool is_closer = link.is_usable() && DistanceAt(plan.distance, link.to) < plan.distance[at];
+    ForEachNeighbor(graph_, at, is_forward, [&](LinkId id, NodeId neighbor) {
+      const bool is_closer = DistanceAt(distances, neighbor) < DistanceAt(distances, at);
       if (is_closer && random_.Replaces(WeightOfLink(plan.credit, id), total)) chosen = id;
     });
     if (chosen == kNoId) return false;
     path.push_back(chosen);
-  }
-  return true;
-}
-
-bool AimPlanner::WalkBackToStart(const GoalPlan& plan, NodeId from, std::vector<LinkId>& path) {
-  const std::vector<InputGraph::Link>& links = graph_.links();
-  for (NodeId at = from; DistanceAt(depth_, at) != 0; at = links[path.back()].from) {
-    LinkId chosen = kNoId;
-    std::uint64_t total = 0;
-    for (LinkId id = graph_.nodes()[at].first_in; id != kNoId; id = links[id].next_in) {
-      const bool is_closer = links[id].is_usable() && DistanceAt(depth_, links[id].from) < DistanceAt(depth_, at);
-      if (is_closer && random_.Replaces(WeightOfLink(plan.credit, id), total)) chosen = id;
-    }
-    if (chosen == kNoId) return false;
-    path.push_back(chosen);
+    at = is_forward ? graph_.links()[chosen].to : graph_.links()[chosen].from;
   }
   return true;
 }
@@ -170,7 +157,7 @@ std::optional<Trip> AimPlanner::Plan(std::uint64_t request_count) {
       AddCredit(plan.credit, link, 1);
       if (!Redirect(trip, graph_.links()[link].to)) continue;
       trip.path.push_back(link);
-      is_planned = WalkBackToStart(plan, graph_.links()[link].from, trip.path);
+      is_planned = Walk(plan, graph_.links()[link].from, false, trip.path);
     }
     if (!is_planned) continue;
     ++plan.trip_count;
@@ -181,7 +168,7 @@ std::optional<Trip> AimPlanner::Plan(std::uint64_t request_count) {
 
 bool AimPlanner::Redirect(Trip& trip, NodeId node) {
   trip.path.clear();
-  const bool is_found = WalkToGoal(plans_[trip.goal], node, trip.path);
+  const bool is_found = Walk(plans_[trip.goal], node, true, trip.path);
   std::ranges::reverse(trip.path);
   return is_found;
 }

@@ -57,9 +57,9 @@ class AimPlanner {
   void Survey(GoalId goal, std::uint64_t request_count);
   void SortIntoTiers(GoalPlan& plan, std::uint64_t request_count);
   [[nodiscard]] LinkId TakeLink(GoalPlan& plan);
-  // These append the links of a random shortest path, and fail where it is no longer usable.
-  [[nodiscard]] bool WalkToGoal(const GoalPlan& plan, NodeId from, std::vector<LinkId>& path);
-  [[nodiscard]] bool WalkBackToStart(const GoalPlan& plan, NodeId from, std::vector<LinkId>& path);
+  // Appends the links of a random shortest path, forward to the goal or back to the start. Fails where that path is no
+  // longer usable.
+  [[nodiscard]] bool Walk(const GoalPlan& plan, NodeId from, bool is_forward, std::vector<LinkId>& path);
 
   InputGraph& graph_;
   Random& random_;

@@ -110,10 +110,8 @@ const Choice* Chooser::Next(std::span<const trace::Event> answer, const Position
 }
 
 const Choice* Chooser::Choose(const Position& position) {
-  if (trip_) {
-    if (const Choice* const choice = FollowTrip(position)) return choice;
-    trip_.reset();
-  }
+  if (const Choice* const choice = FollowTrip(position)) return choice;
+  trip_.reset();
   const bool covers = shared_.strategy == Strategy::kCover || shared_.strategy == Strategy::kCoverAndAim;
   if (covers && !position.has_drawn) return Cover(position);
   return Draw(position, [](const Choice&) { return true; });
