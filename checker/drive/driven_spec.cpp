@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "checker/driver/at_event.h"
-#include "checker/report/coverage.h"
 #include "checker/report/merged_coverage.h"
 #include "trace/value/reserved_names.h"
 

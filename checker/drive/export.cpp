@@ -110,56 +110,34 @@ class ItfRun {
   std::uint64_t state_count_ = 0;
 };
 
-class Exporter {
- public:
-  Exporter(const DriveOptions& options, InputLister& lister, Fingerprints fingerprints, DriveResult& result)
-      : lister_(lister),
-        graph_(lister, std::move(fingerprints), options.strategy == Strategy::kRandom ? 0 : options.states_max,
-               options.depth_max),
-        strategies_(graph_, options, lister.hello().size()),
-        result_(result) {
-    for (const InputAction& action : lister.hello()) result.inputs.push_back({action.name});
-  }
-
-  eval::Result<std::string> MakeRun(const std::vector<eval::State>& initial) {
-    ItfRun run(lister_.evaluator().program());
-    eval::State state = initial[strategies_.random.Below(initial.size())];
-    run.Add(state, {"init"}, {});
-    chooser_.BeginRun(++result_.run_count, strategies_.depth_max);
-    while (true) {
-      const eval::Result<PositionRef> position = graph_.Locate({state});
-      if (!position.ok()) return position.error();
-      const Choice* const choice = chooser_.Next({}, position.value());
-      if (choice == nullptr || choice->input == lister_.observe()) return run.Finish();
-      const InputAction& action = lister_.hello()[choice->input->action];
-      const std::optional<Offer> same = lister_.Decide(state, *choice->input);
-      if (!same || same->successors.empty()) {
-        return eval::EvalError{eval::ErrorKind::kNotEnumerable,
-                               "the steps of " + action.name + " cannot be listed",
-                               {},
-                               "--export needs finite sets for all choices",
-                               {}};
-      }
-      state = same->successors[strategies_.random.Below(same->successors.size())];
-      run.Add(state, action, choice->input->arguments);
-      ++result_.inputs[choice->input->action].sent;
-      ++result_.inputs[choice->input->action].taken;
-      ++result_.steps[action.name];
+eval::Result<std::string> MakeRun(const std::vector<eval::State>& initial, InputLister& lister, Strategies& strategies,
+                                  DriveResult& result) {
+  ItfRun run(lister.evaluator().program());
+  eval::State state = initial[strategies.random.Below(initial.size())];
+  run.Add(state, {"init"}, {});
+  Chooser chooser(strategies);
+  chooser.BeginRun(++result.run_count, strategies.depth_max);
+  while (true) {
+    const eval::Result<PositionRef> position = strategies.graph.Locate({state});
+    if (!position.ok()) return position.error();
+    const Choice* const choice = chooser.Next({}, position.value());
+    if (choice == nullptr || choice->input == lister.observe()) return run.Finish();
+    const InputAction& action = lister.hello()[choice->input->action];
+    const std::optional<Offer> same = lister.Decide(state, *choice->input);
+    if (!same || same->successors.empty()) {
+      return eval::EvalError{eval::ErrorKind::kNotEnumerable,
+                             "the steps of " + action.name + " cannot be listed",
+                             {},
+                             "--export needs finite sets for all choices",
+                             {}};
     }
+    state = same->successors[strategies.random.Below(same->successors.size())];
+    run.Add(state, action, choice->input->arguments);
+    ++result.inputs[choice->input->action].sent;
+    ++result.inputs[choice->input->action].taken;
+    ++result.steps[action.name];
   }
-
-  void Finish() {
-    result_.pairs = strategies_.FinishCoverage(true);
-    for (const InputLister::Goal& goal : lister_.goals()) result_.goals.push_back(goal.count);
-  }
-
- private:
-  InputLister& lister_;
-  InputGraph graph_;
-  Strategies strategies_;
-  Chooser chooser_{strategies_};
-  DriveResult& result_;
-};
+}
 
 eval::Status WriteRuns(const DriveOptions& options, InputLister& lister, RunFiles& files, DriveResult& result) {
   const auto begin = std::chrono::steady_clock::now();
@@ -172,15 +150,19 @@ eval::Status WriteRuns(const DriveOptions& options, InputLister& lister, RunFile
   };
   if (eval::Status error = lister.evaluator().InitialStates(add_initial)) return error;
   if (initial.empty()) return eval::EvalError{eval::ErrorKind::kIncompleteState, "no state satisfies Init", {}, "", {}};
-  Exporter exporter(options, lister, std::move(fingerprints), result);
+  const std::uint64_t states_max = options.strategy == Strategy::kRandom ? 0 : options.states_max;
+  InputGraph graph(lister, std::move(fingerprints), states_max, options.depth_max);
+  Strategies strategies(graph, options, lister.hello().size());
+  for (const InputAction& action : lister.hello()) result.inputs.push_back({action.name});
   do {
-    const eval::Result<std::string> text = exporter.MakeRun(initial);
+    const eval::Result<std::string> text = MakeRun(initial, lister, strategies, result);
     if (!text.ok()) return text.error();
     files.Write("run-" + std::to_string(result.run_count) + ".itf.json", text.value());
     result.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
   } while (result.run_count < options.runs_max && files.error().empty() &&
            (options.seconds_max <= 0 || result.seconds < options.seconds_max));
-  exporter.Finish();
+  result.pairs = strategies.FinishCoverage(true);
+  for (const InputLister::Goal& goal : lister.goals()) result.goals.push_back(goal.count);
   return std::nullopt;
 }
 

@@ -64,9 +64,8 @@ std::string PairsText(const PairCoverage& pairs) {
                     Counted(pairs.state_count, "state");
   if (pairs.exhausted_after > 0) out += "; the last new one in run " + to_string(pairs.exhausted_after);
   out += "\n";
-  std::string unreached;
-  for (const auto& [action, count] : pairs.unreached)
-    unreached.append(unreached.empty() ? "" : ", ").append(to_string(count)).append(" with ").append(action);
+  const std::string unreached = trace::Joined(
+      pairs.unreached, ", ", [](const auto& one) { return to_string(one.second) + " with " + one.first; });
   if (!unreached.empty()) out += "  the system never let a run reach " + unreached + "; the nearest:\n";
   for (const std::string& example : pairs.unreached_examples) out += "    " + trace::PrintableLine(example) + "\n";
   if (pairs.beyond_depth_count > 0)
@@ -342,13 +341,10 @@ std::string ClosingText(const DriveResult& result) {
   if (result.is_adapter_at_fault) out += LogTailText(result.log);
   if (result.files.empty())
     return out + (result.failure && result.failure->number > 0 ? "--out DIR keeps the run\n" : "");
-  out += "wrote ";
-  for (std::size_t i = 0; i < result.files.size(); ++i) {
-    const bool is_listed = result.files.size() <= kListedMax || i == 0 || i + 1 == result.files.size();
-    if (is_listed)
-      out += (i == 0 ? "" : result.files.size() <= kListedMax ? ", " : " to ") + trace::PrintableLine(result.files[i]);
-  }
-  return out + "\n";
+  const bool lists_all = result.files.size() <= kListedMax;
+  const std::string files =
+      lists_all ? trace::Joined(result.files) : result.files.front() + " to " + result.files.back();
+  return out + "wrote " + trace::PrintableLine(files) + "\n";
 }
 
 std::string RunsJson(const std::vector<DriveResult>& results) {

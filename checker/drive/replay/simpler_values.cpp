@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "checker/base/delta_debugging.h"
+#include "trace/value/text.h"
 
 namespace kelpie::drive {
 
@@ -44,9 +45,7 @@ trace::Value SimplifyString(const std::string& text, Accepts accepts) {
     characters.push_back(trace::Value::String(text.substr(begin, end - begin)));
   }
   const auto join = [](const std::vector<trace::Value>& parts) {
-    std::string joined;
-    for (const trace::Value& part : parts) joined += part.text();
-    return trace::Value::String(std::move(joined));
+    return trace::Value::String(trace::Joined(parts, "", &trace::Value::text));
   };
   RemoveItems(characters, [&](const std::vector<trace::Value>& fewer) { return accepts(join(fewer)); });
   const trace::Value plain = trace::Value::String(std::string(characters.size(), 'a'));

@@ -14,7 +14,6 @@
 #include <optional>
 #include <string>
 #include <tl/expected.hpp>
-#include <vector>
 
 #include "checker/drive/options.h"
 #include "checker/drive/run/protocol.h"

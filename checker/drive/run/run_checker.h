@@ -8,7 +8,6 @@
 // when it ends, and driver::PossibleStates supplies the states in which its inputs are chosen.
 #pragma once
 
-#include <cstddef>
 #include <optional>
 #include <vector>
 

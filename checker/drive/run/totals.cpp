@@ -11,12 +11,6 @@ namespace kelpie::drive {
 
 namespace {
 
-void AddMissing(std::vector<std::string>& texts, const std::vector<std::string>& others) {
-  for (const std::string& text : others) {
-    if (std::ranges::count(texts, text) == 0) texts.push_back(text);
-  }
-}
-
 // A rule is unused only if it is so for every adapter.
 void ShareRuleCounts(std::deque<Runner>& runners) {
   if (!runners.front().side().mapping) return;
@@ -57,7 +51,8 @@ report::CheckCase AddUpRuns(std::deque<Runner>& runners, const Tally& tally, con
   for (const InputCounts& counts : result.inputs) {
     if (counts.taken > 0) continue;
     const bool is_output = result.steps.contains(counts.action) && result.steps.at(counts.action) > 0;
-    if (!is_output) AddMissing(all.result.vacuity.never_taken, {counts.action});
+    std::vector<std::string>& never_taken = all.result.vacuity.never_taken;
+    if (!is_output && std::ranges::count(never_taken, counts.action) == 0) never_taken.push_back(counts.action);
     const std::string input = "the input " + counts.action;
     all.result.AddDoubt({is_output ? trace::DoubtKind::kInputOnlyAsOutput : trace::DoubtKind::kUnusedInput,
                          {},
