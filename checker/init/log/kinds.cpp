@@ -358,27 +358,17 @@ std::string KindCondition(const std::string& field, const trace::Value& value, c
   return ConditionFor(field, value, SentenceIn(value, names));
 }
 
-namespace {
-
-std::vector<Kinds> DivideLines(const EnvelopeProposal& envelope, const std::vector<ChangeList>& lists,
-                               const std::vector<Action>& actions, const program::Program& program,
-                               const std::string& chosen) {
-  std::vector<Kinds> divisions = {KindsByOneField(envelope, lists, actions, program, chosen)};
-  if (divisions[0].all.size() > kKindsMax) return divisions;
-  if (Kinds named = Refined(divisions[0], 2, actions, program); !named.second_fields.empty()) {
-    divisions.insert(divisions.begin(), std::move(named));
-  } else if (Kinds unnamed = Refined(divisions[0], 1, actions, program); !unnamed.second_fields.empty()) {
-    divisions.push_back(std::move(unnamed));
-  }
-  return divisions;
-}
-
-}  // namespace
-
 std::vector<Kinds> FindKinds(const EnvelopeProposal& envelope, const std::vector<ChangeList>& lists,
                              const std::vector<Action>& actions, const program::Program& program,
                              const std::string& chosen) {
-  std::vector<Kinds> divisions = DivideLines(envelope, lists, actions, program, chosen);
+  std::vector<Kinds> divisions = {KindsByOneField(envelope, lists, actions, program, chosen)};
+  if (divisions[0].all.size() <= kKindsMax) {
+    if (Kinds named = Refined(divisions[0], 2, actions, program); !named.second_fields.empty()) {
+      divisions.insert(divisions.begin(), std::move(named));
+    } else if (Kinds unnamed = Refined(divisions[0], 1, actions, program); !unnamed.second_fields.empty()) {
+      divisions.push_back(std::move(unnamed));
+    }
+  }
   const std::optional<Column> files = envelope.has_operations ? std::nullopt : FileColumnOf(envelope.events);
   for (Kinds& kinds : divisions) {
     for (Kind& kind : kinds.all) kind.file = files ? std::optional(files->Among(kind.lines)) : std::nullopt;

@@ -10,6 +10,7 @@
 #include "trace/file/log/stamp_order.h"
 #include "trace/file/trace_reader.h"
 #include "trace/value/doubt_kind.h"
+#include "trace/value/lookup.h"
 #include "trace/value/printable.h"
 #include "trace/value/text.h"
 
@@ -53,15 +54,7 @@ const trace::Value* Select(const trace::Value& value, const trace::Value& key) {
     const auto index = static_cast<std::size_t>(key.as_int());
     return index <= value.elements().size() ? &value.elements()[index - 1] : nullptr;
   }
-  const auto found = std::ranges::find(value.fields(), key.text(), &trace::Value::Field::first);
-  return found == value.fields().end() ? nullptr : &found->second;
-}
-
-std::string TestsFrom(const std::vector<Selector>& path, std::size_t first) {
-  std::vector<std::string> tests;
-  for (std::size_t i = first; i < path.size(); ++i)
-    tests.push_back(LiteralOf(path[i].key).value_or("") + " \\in DOMAIN " + path[i].parent);
-  return Listed(tests, " /\\ ");
+  return trace::FieldNamed(value.fields(), key.text());
 }
 
 // Reads "7" and "worker-7" as 7.
@@ -93,41 +86,15 @@ void ReadIdsAsText(std::vector<Line>& lines) {
   for (Line& line : lines) driver::DigitsToText(ids, "event", line.fields);
 }
 
-class ColumnBuilder {
- public:
-  explicit ColumnBuilder(std::string parser) : parser_(std::move(parser)) {}
-
-  void AddParts(const trace::Value& value, const Column& parent, std::size_t line) {
-    if (parent.depth == kDepthMax) return;
-    for (const auto& [name, field] : value.fields()) {
-      const trace::Value key = trace::Value::String(name);
-      if (CanFollowDot(name)) {
-        Add(field, parent, key, "." + name, line);
-      } else if (const auto literal = LiteralOf(key)) {
-        Add(field, parent, key, "[" + *literal + "]", line);
-      }
-    }
-    if (value.kind() != ValueKind::kSequence || value.elements().size() > kElementsMax) return;
-    for (std::size_t i = 1; i <= value.elements().size(); ++i) {
-      Add(value.elements()[i - 1], parent, trace::Value::Int(static_cast<std::int64_t>(i)),
-          "[" + std::to_string(i) + "]", line);
-    }
-  }
-
-  std::vector<Column> Take() {
-    std::vector<Column> columns;
-    columns.reserve(columns_.size());
-    for (auto& [expression, column] : columns_) columns.push_back(std::move(column));
-    return columns;
-  }
-
- private:
-  void Add(const trace::Value& value, const Column& parent, const trace::Value& key, const std::string& suffix,
-           std::size_t line) {
+// Adds the parts of one line's value to the columns, which are indexed by their expressions.
+void AddPartsToColumns(const trace::Value& value, const Column& parent, std::size_t line, const std::string& parser,
+                       std::map<std::string, Column>& columns) {
+  if (parent.depth == kDepthMax) return;
+  const auto add = [&](const trace::Value& part, const trace::Value& key, const std::string& suffix) {
     std::string expression = parent.expression + suffix;
-    if (parent.depth == 0 && !parser_.empty()) expression = parser_ + "(" + expression + ")";
-    if (value.is_unknown() || (columns_.size() == kColumnsMax && !columns_.contains(expression))) return;
-    const auto [entry, is_new] = columns_.try_emplace(expression);
+    if (parent.depth == 0 && !parser.empty()) expression = parser + "(" + expression + ")";
+    if (part.is_unknown() || (columns.size() == kColumnsMax && !columns.contains(expression))) return;
+    const auto [entry, is_new] = columns.try_emplace(expression);
     Column& column = entry->second;
     if (is_new) {
       const bool is_element = key.kind() == ValueKind::kInt;
@@ -135,13 +102,21 @@ class ColumnBuilder {
       column = {is_element ? parent.name : key.text(), expression, parent.depth + 1, position, {}, parent.path};
       column.path.push_back({parent.expression, key});
     }
-    column.values.emplace(line, value);
-    AddParts(value, column, line);
+    column.values.emplace(line, part);
+    AddPartsToColumns(part, column, line, parser, columns);
+  };
+  for (const auto& [name, field] : value.fields()) {
+    const trace::Value key = trace::Value::String(name);
+    if (CanFollowDot(name)) {
+      add(field, key, "." + name);
+    } else if (const auto literal = LiteralOf(key)) {
+      add(field, key, "[" + *literal + "]");
+    }
   }
-
-  std::string parser_;
-  std::map<std::string, Column> columns_;
-};
+  if (value.kind() != ValueKind::kSequence || value.elements().size() > kElementsMax) return;
+  for (std::size_t i = 1; i <= value.elements().size(); ++i)
+    add(value.elements()[i - 1], trace::Value::Int(static_cast<std::int64_t>(i)), "[" + std::to_string(i) + "]");
+}
 
 }  // namespace
 
@@ -242,16 +217,24 @@ std::string Column::PresenceTest(const std::vector<Line>& all, const std::vector
     while (length < common && (value = Select(*value, path[length].key)) != nullptr) ++length;
     common = length;
   }
-  return TestsFrom(path, common);
+  return PathTest(common);
 }
 
-std::string Column::PathTest(std::size_t skipped) const { return TestsFrom(path, skipped); }
+std::string Column::PathTest(std::size_t skipped) const {
+  std::vector<std::string> tests;
+  for (std::size_t i = skipped; i < path.size(); ++i)
+    tests.push_back(LiteralOf(path[i].key).value_or("") + " \\in DOMAIN " + path[i].parent);
+  return Listed(tests, " /\\ ");
+}
 
 std::vector<Column> ColumnsOf(const std::vector<Line>& lines, const std::string& root, const std::string& parser) {
-  ColumnBuilder builder(parser);
+  std::map<std::string, Column> by_expression;
   const Column whole{"", root, 0, 0, {}};
-  for (std::size_t i = 0; i < lines.size(); ++i) builder.AddParts(lines[i].fields, whole, i);
-  return builder.Take();
+  for (std::size_t i = 0; i < lines.size(); ++i) AddPartsToColumns(lines[i].fields, whole, i, parser, by_expression);
+  std::vector<Column> columns;
+  columns.reserve(by_expression.size());
+  for (auto& [expression, column] : by_expression) columns.push_back(std::move(column));
+  return columns;
 }
 
 std::optional<Column> FileColumnOf(const std::vector<Line>& lines) {

@@ -6,6 +6,7 @@
 
 #include "checker/init/proposal/names.h"
 #include "checker/init/spec/actions.h"
+#include "trace/value/lookup.h"
 
 namespace kelpie::init {
 
@@ -38,8 +39,7 @@ std::vector<std::string> TokensOf(const std::string& text) {
 }
 
 trace::Value FieldsOfText(const Line& line, const WordOrder& order) {
-  const auto text = std::ranges::find(line.fields.fields(), "text", &trace::Value::Field::first);
-  const std::vector<std::string> tokens = TokensOf(text == line.fields.fields().end() ? "" : text->second.text());
+  const std::vector<std::string> tokens = TokensOf(trace::MemberOf(line.fields, "text").text());
   for (std::size_t at = 0; at + 3 <= tokens.size(); ++at) {
     if (std::ranges::count(kPhaseWords, tokens[at + order.phase]) == 0) continue;
     std::vector<trace::Value::Field> fields = {{"process", trace::Value::String(tokens[at + order.process])},

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "checker/init/proposal/names.h"
+#include "trace/value/text.h"
 
 namespace kelpie::init {
 
@@ -75,9 +76,7 @@ std::string LoggedValuesText(const Inputs& inputs, const std::vector<FieldValues
 
 // A mapping writes a model value as a string.
 std::string MappingTextOf(const trace::Value& value) {
-  std::vector<std::string> elements;
-  for (const trace::Value& element : value.elements()) elements.push_back(MappingTextOf(element));
-  return LiteralOf(value).value_or("{" + Listed(elements) + "}");
+  return LiteralOf(value).value_or("{" + trace::Joined(value.elements(), ", ", MappingTextOf) + "}");
 }
 
 }  // namespace

@@ -84,8 +84,6 @@ int WordSimilarity(const std::string& one, const std::string& other) {
   return AreSynonyms(shorter, longer) || Abbreviates(shorter, longer) ? 70 : 0;
 }
 
-std::string Concatenated(const std::vector<std::string>& words) { return trace::Joined(words, ""); }
-
 bool IsAcronym(const std::vector<std::string>& one, const std::vector<std::string>& other) {
   return one.size() == 1 && other.size() >= 3 &&
          std::ranges::equal(one.front(), other, [](char c, const std::string& word) { return c == word.front(); });
@@ -95,7 +93,7 @@ int ComputeSimilarity(std::string_view one, std::string_view other) {
   const std::vector<std::string> words = WordsOf(one);
   std::vector<std::string> unmatched = WordsOf(other);
   if (words.empty() || unmatched.empty()) return 0;
-  if (StemOf(Concatenated(words)) == StemOf(Concatenated(unmatched))) return kSameName;
+  if (StemOf(Listed(words, "")) == StemOf(Listed(unmatched, ""))) return kSameName;
   if (IsAcronym(words, unmatched) || IsAcronym(unmatched, words)) return 80;
   // The Dice coefficient of the two lists of words.
   const int word_count = static_cast<int>(words.size() + unmatched.size());
@@ -142,7 +140,7 @@ int Similarity(std::string_view one, std::string_view other) {
 }
 
 bool IsOneOf(std::string_view name, std::initializer_list<std::string_view> list) {
-  return std::ranges::count(list, Concatenated(WordsOf(name))) > 0;
+  return std::ranges::count(list, Listed(WordsOf(name), "")) > 0;
 }
 
 bool HasWord(std::string_view name, std::initializer_list<std::string_view> list) {

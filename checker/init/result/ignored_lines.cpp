@@ -1,7 +1,6 @@
 #include "checker/init/result/ignored_lines.h"
 
 #include <algorithm>
-#include <iterator>
 #include <map>
 #include <utility>
 

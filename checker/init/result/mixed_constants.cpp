@@ -3,15 +3,13 @@
 #include <algorithm>
 #include <set>
 
-#include "checker/init/proposal/names.h"
+#include "trace/value/text.h"
 
 namespace kelpie::init {
 
 namespace {
 
-std::string ListedSet(const std::set<std::string>& texts) {
-  return Listed(std::vector<std::string>(texts.begin(), texts.end()), " and ");
-}
+std::string ListedSet(const std::set<std::string>& texts) { return trace::Joined(texts, " and "); }
 
 std::set<std::string> SourcesOfKind(const ConstantProposal& constant, trace::ValueKind kind) {
   std::set<std::string> fields;

@@ -6,6 +6,7 @@
 
 #include "checker/init/proposal/names.h"
 #include "checker/init/trial/module_text.h"
+#include "trace/value/text.h"
 
 namespace kelpie::init {
 
@@ -19,10 +20,8 @@ std::string ActionsComment(const Inputs& inputs) {
   std::string line = "The actions:";
   for (const Action& action : inputs.actions) {
     if (action.leaves.empty()) continue;
-    std::vector<std::string> names;
-    names.reserve(action.parameters.size());
-    for (const Parameter& parameter : action.parameters) names.push_back(parameter.name);
-    const std::string call = action.name + (names.empty() ? "" : "(" + Listed(names) + ")");
+    const std::string names = trace::Joined(action.parameters, ", ", &Parameter::name);
+    const std::string call = action.name + (names.empty() ? "" : "(" + names + ")");
     if (line.size() + call.size() > kLineBytesMax) text += Comment("", std::exchange(line, " "));
     line += " " + call;
   }

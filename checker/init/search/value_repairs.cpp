@@ -262,12 +262,9 @@ void AddLargerBounds(const Inputs& inputs, const Draft& draft, const Failure& fa
 }  // namespace
 
 std::optional<std::int64_t> ModelNumber(const Inputs& inputs, resolve::ConstantId constant) {
-  for (const auto& [id, model] : inputs.program().model->constants) {
-    if (id == constant && model.term && model.term->kind == resolve::ModelTerm::Kind::kInt &&
-        std::in_range<std::int32_t>(model.term->integer))
-      return model.term->integer;
-  }
-  return std::nullopt;
+  const resolve::Replacement* const model = ModelOf(inputs.program(), constant);
+  if (model == nullptr || !model->term || model->term->kind != resolve::ModelTerm::Kind::kInt) return std::nullopt;
+  return std::in_range<std::int32_t>(model->term->integer) ? std::optional(model->term->integer) : std::nullopt;
 }
 
 std::vector<Repair> InitialConstantRepairs(const Inputs& inputs, const RuleChoices& choices, const Draft& draft,

@@ -7,6 +7,7 @@
 #include "checker/init/proposal/names.h"
 #include "checker/program/formula_parts.h"
 #include "tla/resolve/expr_parts.h"
+#include "trace/value/text.h"
 
 namespace kelpie::init {
 
@@ -186,9 +187,7 @@ bool IsNameOfKeys(const std::string& name) {
 
 std::string VariablesText(const program::Program& program) {
   if (std::string name = NameOfExpression(*program.spec, program.subscript); !name.empty()) return name;
-  std::vector<std::string> names;
-  for (const resolve::Variable& variable : program.spec->variables) names.push_back(variable.name);
-  return "<<" + Listed(names) + ">>";
+  return "<<" + trace::Joined(program.spec->variables, ", ", &resolve::Variable::name) + ">>";
 }
 
 const resolve::Replacement* ModelOf(const program::Program& program, resolve::ConstantId constant) {

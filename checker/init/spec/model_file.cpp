@@ -67,30 +67,21 @@ std::string BehaviorText(const resolve::ResolvedSpec& spec) {
   return init.empty() || next.empty() ? "" : "INIT " + init + "\nNEXT " + next + "\n";
 }
 
-class ModelLoader {
- public:
-  ModelLoader(std::shared_ptr<const resolve::ResolvedSpec> spec, tla::SourceMap& sources)
-      : spec_(std::move(spec)), sources_(sources) {
-    for (const resolve::Constant& constant : spec_->constants) options_.constants_supplied.insert(constant.name);
-  }
-
-  // An empty path stands for no model file. `model.text` becomes the decoded text of the file.
-  tla::Diagnostics Load(const std::string& path, LoadedModel& model) {
-    tla::Diagnostics diagnostics;
-    const auto file = static_cast<std::uint32_t>(sources_.file_count());
-    const auto loaded = path.empty() ? resolve::DefaultModel(*spec_, options_, sources_, diagnostics)
-                                     : resolve::LoadModel(path, *spec_, options_, sources_, diagnostics);
-    if (file < sources_.file_count()) model.text = sources_.text({file});
-    if (!model.text.empty() && !model.text.ends_with('\n')) model.text += '\n';
-    model.program = loaded ? load::MakeProgram(spec_, loaded, true, diagnostics) : nullptr;
-    return diagnostics;
-  }
-
- private:
-  std::shared_ptr<const resolve::ResolvedSpec> spec_;
-  tla::SourceMap& sources_;
-  resolve::ModelOptions options_;
-};
+// An empty path stands for no model file. `model.text` becomes the decoded text of the file.
+tla::Diagnostics LoadModelInto(const std::shared_ptr<const resolve::ResolvedSpec>& spec, const std::string& path,
+                               LoadedModel& model) {
+  resolve::ModelOptions options;
+  for (const resolve::Constant& constant : spec->constants) options.constants_supplied.insert(constant.name);
+  tla::SourceMap& sources = *model.sources;
+  tla::Diagnostics diagnostics;
+  const auto file = static_cast<std::uint32_t>(sources.file_count());
+  const auto loaded = path.empty() ? resolve::DefaultModel(*spec, options, sources, diagnostics)
+                                   : resolve::LoadModel(path, *spec, options, sources, diagnostics);
+  if (file < sources.file_count()) model.text = sources.text({file});
+  if (!model.text.empty() && !model.text.ends_with('\n')) model.text += '\n';
+  model.program = loaded ? load::MakeProgram(spec, loaded, true, diagnostics) : nullptr;
+  return diagnostics;
+}
 
 void RemoveUnknownNames(const tla::Diagnostics& diagnostics, LoadedModel& model) {
   std::set<std::string> unknown;
@@ -153,11 +144,11 @@ tl::expected<LoadedModel, std::string> LoadAndRepairModel(const InitOptions& opt
   tla::Diagnostics diagnostics;
   const auto spec = resolve::LoadSpec(options.spec, {.library_paths = options.library}, sources, diagnostics);
   if (!spec) return tl::unexpected(tla::Render(sources, diagnostics.list()));
-  ModelLoader loader(spec, sources);
-  diagnostics = loader.Load(options.config.empty() ? load::DefaultConfig(options.spec, true) : options.config, model);
+  const std::string config = options.config.empty() ? load::DefaultConfig(options.spec, true) : options.config;
+  diagnostics = LoadModelInto(spec, config, model);
   const auto reload = [&] {
     std::ofstream(folder + "/repaired.cfg") << model.text;
-    loader.Load(folder + "/repaired.cfg", model);
+    LoadModelInto(spec, folder + "/repaired.cfg", model);
   };
   RemoveUnknownNames(diagnostics, model);
   AddBehavior(*spec, model);

@@ -8,6 +8,7 @@
 #include "checker/init/proposal/names.h"
 #include "trace/file/json_write.h"
 #include "trace/value/printable.h"
+#include "trace/value/text.h"
 
 namespace kelpie::init {
 
@@ -108,17 +109,13 @@ std::string ExtendsText(const resolve::ResolvedSpec& spec, const std::string& bo
 }
 
 std::string HiddenText(const std::map<std::string, int>& bounds) {
-  std::vector<std::string> actions;
-  actions.reserve(bounds.size());
-  for (const auto& [name, bound] : bounds) actions.push_back(name + " |-> " + std::to_string(bound));
-  return "Hidden == [" + Listed(actions) + "]";
+  const auto field_text = [](const auto& bound) { return bound.first + " |-> " + std::to_string(bound.second); };
+  return "Hidden == [" + trace::Joined(bounds, ", ", field_text) + "]";
 }
 
 std::string LogFieldsText(const Order::Keys& keys, const std::string& separator) {
-  std::string text;
-  for (const auto& [key, expression] : keys)
-    text.append(text.empty() ? "" : separator).append(key).append(" |-> ").append(expression);
-  return "LogFields == " + (keys.empty() ? "<<>>" : "[" + text + "]");
+  const auto field_text = [](const auto& key) { return key.first + " |-> " + key.second; };
+  return "LogFields == " + (keys.empty() ? "<<>>" : "[" + trace::Joined(keys, separator, field_text) + "]");
 }
 
 std::string MappingText(const Inputs& inputs, const Draft& draft, std::size_t lines_max) {
