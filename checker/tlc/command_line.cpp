@@ -212,9 +212,8 @@ driver::CheckpointOptions CheckpointsOf(const CommandLine& line) {
   constexpr const char* kFileName = "/kelpie.checkpoint";
   const double minutes = line.Has("-checkpoint") ? std::stod(line.Value("-checkpoint")) : 30;
   driver::CheckpointOptions options{.file = {}, .resume = {}, .seconds = 60 * minutes};
-  if (line.Has("-recover")) options.resume = line.Value("-recover") + kFileName;
-  if (minutes == 0) return options;
-  options.file = (line.run_folder.empty() ? RunFolderOf(line) : line.run_folder) + kFileName;
+  if (line.Has("-recover")) options.resume = line.run_folder + kFileName;
+  if (minutes != 0) options.file = line.run_folder + kFileName;
   return options;
 }
 

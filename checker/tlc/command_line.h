@@ -60,7 +60,7 @@ struct CommandLine {
 void CreateDumpFolder(const CommandLine& line);
 
 // From -checkpoint, -metadir and -recover.
-// Requires: the value of -checkpoint is a number, which SplitCommandLine ensures.
+// Requires: SplitCommandLine has made the line, without an error.
 [[nodiscard]] driver::CheckpointOptions CheckpointsOf(const CommandLine& line);
 
 }  // namespace kelpie::tlc
