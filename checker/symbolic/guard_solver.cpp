@@ -48,8 +48,6 @@ class GuardSolver::Impl {
   bool Start(GuardAnswer& answer);
   void SolveAll(const GuardRequest& request, GuardAnswer& answer);
   void SolveWay(const Way& way, const GuardRequest& request, GuardAnswer& answer);
-  std::optional<State> Predict(const Way& way, const Valuation& valuation) const;
-  Term LeadsTo(const Way& way, const State& next);
   std::optional<Term> AreLikely(const Way& way, const std::vector<eval::Value>& values);
   void CheckErrors(const GuardRequest& request, GuardAnswer& answer);
   TermPool& pool() { return symbolic_.pool(); }
@@ -112,27 +110,6 @@ void GuardSolver::Impl::SolveAll(const GuardRequest& request, GuardAnswer& answe
   CheckErrors(request, answer);
 }
 
-// The state that the way leads to, under an assignment of its unknowns.
-std::optional<State> GuardSolver::Impl::Predict(const Way& way, const Valuation& valuation) const {
-  State next;
-  for (const auto& value : way.next) {
-    std::optional<eval::Value> known = ValueUnder(*value, valuation);
-    if (!known) return std::nullopt;
-    next.push_back(std::move(*known));
-  }
-  return next;
-}
-
-Term GuardSolver::Impl::LeadsTo(const Way& way, const State& next) {
-  std::vector<Term> same;
-  for (std::size_t slot = 0; slot < next.size(); ++slot) {
-    const SymValue equal = symbolic_.Join(
-        [&] { return SymValue::Bool(pool(), symbolic_.Equals(*way.next[slot], SymValue(next[slot]), {}, false)); });
-    same.push_back(symbolic_.ToBool(equal, {}));
-  }
-  return pool().And(std::move(same));
-}
-
 void GuardSolver::Impl::SolveWay(const Way& way, const GuardRequest& request, GuardAnswer& answer) {
   const auto stop = [&](std::string name, std::uint64_t value, std::string option, std::string reason) {
     if (!answer.incomplete)
@@ -168,7 +145,8 @@ void GuardSolver::Impl::SolveWay(const Way& way, const GuardRequest& request, Gu
       model = *found;
     }
     const Valuation valuation = pool().EvaluateAll(model);
-    const std::optional<State> predicted = Predict(way, valuation);
+    const std::vector<SymValue> next = way.NextState();
+    const std::optional<State> predicted = ValuesUnder(next, valuation);
     if (!predicted) {
       stop("unsupported", 0, "", request.name + ": the next state has a part that cannot be made finite");
       break;
@@ -181,7 +159,7 @@ void GuardSolver::Impl::SolveWay(const Way& way, const GuardRequest& request, Gu
       break;
     }
     if (pool().lifted().size() == pool().unknowns().size()) break;  // there is no other assignment
-    const Term again = LeadsTo(way, *predicted);
+    const Term again = symbolic_.EqualsState(next, *predicted);
     if (pool().is_true(again)) break;
     asserted.push_back(pool().Not(again));
     solver_->Assert(asserted.back());

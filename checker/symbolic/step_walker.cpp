@@ -6,6 +6,13 @@
 
 namespace kelpie::symbolic {
 
+std::vector<SymValue> Way::NextState() const {
+  std::vector<SymValue> state;
+  state.reserve(next.size());
+  for (const auto& value : next) state.push_back(*value);
+  return state;
+}
+
 void StepWalker::Walk(NodeId root, std::optional<Term> under) {
   way_ = Way{.condition = under.value_or(pool().True())};
   for (std::uint32_t slot = 0; slot < request_.state->size(); ++slot) {
@@ -18,13 +25,7 @@ void StepWalker::Walk(NodeId root, std::optional<Term> under) {
 
 void StepWalker::Give(NodeId root, Term under) {
   way_ = Way{.condition = under};
-  Act(root, {}, [this] {
-    way_.is_finished = true;
-    way_.next.clear();
-    for (std::uint32_t slot = 0; slot < request_.state->size(); ++slot) way_.next.push_back(e_.next(slot));
-    ways_.push_back(way_);
-    way_.is_finished = false;
-  });
+  Act(root, {}, [this] { AddFinishedWay(); });
 }
 
 bool StepWalker::IsPinned(std::uint32_t slot) const {

@@ -35,6 +35,9 @@ struct Way {
   std::vector<std::optional<SymValue>> parameters;  // of that action, where they are values
   std::vector<std::optional<SymValue>> claimed;     // the same of the application that the claim is about
   bool is_finished = false;                         // else it ends at its last conjunct, which is false
+
+  // Requires: each variable has a next value.
+  [[nodiscard]] std::vector<SymValue> NextState() const;
 };
 
 class StepWalker {
@@ -85,6 +88,7 @@ class StepWalker {
                    FunctionRef<void(const SymValue&)> k);
   Term Truth(NodeId id, FunctionRef<Term()> body);
   void Finish();
+  void AddFinishedWay();
   Term IsChange(const PlaceFact& fact, const SymValue& before, const SymValue& after);
   Term Agrees(const PlaceFact& fact);
   void NoteGap(const Unsupported& gap);

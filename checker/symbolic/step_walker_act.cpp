@@ -199,14 +199,21 @@ Term StepWalker::Agrees(const PlaceFact& fact) {
   const std::size_t before = e_.errors().size();
   Term term = pool().False();
   try {
-    term = e_.BoolUnder(
-        way_.condition, [&] { return IsChange(fact, e_.StateValue(fact.slot, {}), *e_.next(fact.slot)); }, false);
+    term =
+        e_.BoolUnder(way_.condition, [&] { return IsChange(fact, e_.StateValue(fact.slot, {}), *e_.next(fact.slot)); });
   } catch (const Failure&) {
     // It is outside for every assignment.
   }
   for (std::size_t i = before; i < e_.errors().size(); ++i) term = pool().And(term, pool().Not(e_.errors()[i].when));
   e_.errors().resize(before, {pool().True(), {}});
   return term;
+}
+
+void StepWalker::AddFinishedWay() {
+  Way& way = ways_.emplace_back(way_);
+  way.is_finished = true;
+  way.next.reserve(request_.state->size());
+  for (std::uint32_t slot = 0; slot < request_.state->size(); ++slot) way.next.push_back(e_.next(slot));
 }
 
 void StepWalker::Finish() {
@@ -222,14 +229,7 @@ void StepWalker::Finish() {
   }
   // Places of the next state that were observed, one conjunct each.
   const std::function<void(std::size_t)> observe = [&](std::size_t i) {
-    if (i == request_.facts.size()) {
-      way_.is_finished = true;
-      std::vector<std::optional<SymValue>>& next = ways_.emplace_back(way_).next;
-      next.reserve(request_.state->size());
-      for (std::uint32_t slot = 0; slot < request_.state->size(); ++slot) next.push_back(e_.next(slot));
-      way_.is_finished = false;
-      return;
-    }
+    if (i == request_.facts.size()) return AddFinishedWay();
     const Term term = Agrees(request_.facts[i]);
     Conjoin(program::kNoNode, term, [&] { observe(i + 1); });
   };

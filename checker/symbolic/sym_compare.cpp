@@ -10,9 +10,7 @@ using eval::ValueKind;
 
 namespace {
 
-bool IsSetLike(const SymValue& v) {
-  return v.kind() == SymKind::kSet || v.kind() == SymKind::kDescribed || (v.is_concrete() && v.value().is_set());
-}
+bool IsSetLike(const SymValue& v) { return v.kind() == SymKind::kDescribed || IsListedSet(v); }
 
 bool HasKindsApart(const std::vector<Member>& a, const std::vector<Member>& b) {
   if (a.empty() || b.empty()) return false;
@@ -40,33 +38,29 @@ Term SymEvaluator::Equals(const SymValue& a, const SymValue& b, const Span& span
   }
   SpendWork(span);
   if (a.kind() == SymKind::kPartial && a.is_same_object(b)) return pool_->True();
-  if (a.kind() == SymKind::kChoice || b.kind() == SymKind::kChoice) {
-    const bool is_left = a.kind() == SymKind::kChoice;
-    const SymValue result = Spread(is_left ? a : b, [&](const SymValue& v) {
-      return SymValue::Bool(*pool_, is_left ? Equals(v, b, span, is_strict) : Equals(a, v, span, is_strict));
-    });
-    return ToBool(result, span);
-  }
-  const auto is_bool = [](const SymValue& v) {
-    return v.kind() == SymKind::kBool || (v.is_concrete() && v.value().is_bool());
-  };
-  const auto is_int = [](const SymValue& v) {
-    return v.kind() == SymKind::kInt || (v.is_concrete() && v.value().is_integer());
-  };
-  if (is_bool(a) && is_bool(b)) return pool_->Iff(ToBool(a, span), ToBool(b, span));
-  if (is_int(a) && is_int(b)) return pool_->Equal(ToInt(a, span), ToInt(b, span));
-  const auto is_string = [](const SymValue& v) {
-    return v.kind() == SymKind::kString || (v.is_concrete() && v.value().kind() == ValueKind::kString);
-  };
-  if (is_string(a) && is_string(b)) return pool_->Equal(NumberOf(a), NumberOf(b));
+  if (a.kind() == SymKind::kChoice)
+    return SpreadBool(a, span, [&](const SymValue& v) { return Equals(v, b, span, is_strict); });
+  if (b.kind() == SymKind::kChoice)
+    return SpreadBool(b, span, [&](const SymValue& v) { return Equals(a, v, span, is_strict); });
+  if (IsBoolean(a) && IsBoolean(b)) return pool_->Iff(ToBool(a, span), ToBool(b, span));
+  if (IsInteger(a) && IsInteger(b)) return pool_->Equal(ToInt(a, span), ToInt(b, span));
+  if (IsText(a) && IsText(b)) return pool_->Equal(NumberOf(a), NumberOf(b));
   if (a.kind() == SymKind::kRule || b.kind() == SymKind::kRule) {
     return Equals(Force(a, span), Force(b, span), span, is_strict);
   }
   if (IsFunction(a) && IsFunction(b)) return EqualFunctions(a, b, span, is_strict);
-  const auto is_map = [](const SymValue& v) { return v.kind() == SymKind::kPartial || IsFunction(v); };
-  if (is_map(a) && is_map(b)) return EqualPartial(a, b, span, is_strict);
+  if (IsMap(a) && IsMap(b)) return EqualPartial(a, b, span, is_strict);
   if (IsSetLike(a) && IsSetLike(b)) return EqualSets(a, b, span, is_strict);
   return Refuse(a, b, span, is_strict);
+}
+
+Term SymEvaluator::EqualsState(const std::vector<SymValue>& state, const State& values) {
+  std::vector<Term> same;
+  for (std::size_t slot = 0; slot < values.size(); ++slot) {
+    const SymValue equal = Join([&] { return SymValue::Bool(*pool_, Equals(state[slot], values[slot], {}, false)); });
+    same.push_back(ToBool(equal, {}));
+  }
+  return pool_->And(std::move(same));
 }
 
 bool SymEvaluator::MayRefuse(const SymValue& a, const SymValue& b) {
@@ -94,8 +88,7 @@ Term SymEvaluator::EqualFunctions(const SymValue& a, const SymValue& b, const Sp
   for (const bool takes_refusing : {false, true}) {
     for (std::size_t i = 0; i < left_items.size() && !pool_->is_false(all); ++i) {
       if (MayRefuse(left_items[i], right_items[i]) != takes_refusing) continue;
-      all = pool_->And(all, BoolUnder(
-                                all, [&] { return Equals(left_items[i], right_items[i], span, is_strict); }, false));
+      all = pool_->And(all, BoolUnder(all, [&] { return Equals(left_items[i], right_items[i], span, is_strict); }));
     }
   }
   return all;
@@ -107,8 +100,7 @@ Term SymEvaluator::EqualSets(const SymValue& a, const SymValue& b, const Span& s
   if (!is_strict || !HasKindsApart(List(a, span), List(b, span))) return EqualElements(a, b, span, is_strict);
   const Term same_size = pool_->Equal(ToInt(Cardinality(a, span), span), ToInt(Cardinality(b, span), span));
   const Term same = EqualElements(a, b, span, false);
-  (void)BoolUnder(
-      same_size, [&] { return EqualElements(a, b, span, true); }, false);
+  (void)BoolUnder(same_size, [&] { return EqualElements(a, b, span, true); });
   return same;
 }
 
@@ -121,8 +113,7 @@ Term SymEvaluator::EqualElements(const SymValue& a, const SymValue& b, const Spa
         SpendWork(span);
         const Term both = pool_->And(member.when, other.when);
         equal.push_back(pool_->And(
-            other.when, BoolUnder(
-                            both, [&] { return Equals(member.value, other.value, span, is_strict); }, false)));
+            other.when, BoolUnder(both, [&] { return Equals(member.value, other.value, span, is_strict); })));
       }
       all = pool_->And(all, pool_->Implies(member.when, pool_->Or(std::move(equal))));
     }
@@ -136,16 +127,10 @@ Term SymEvaluator::EqualElements(const SymValue& a, const SymValue& b, const Spa
 // --- membership
 
 Term SymEvaluator::In(const SymValue& element, const SymValue& set, const Span& span) {
-  if (element.kind() == SymKind::kChoice) {
-    const SymValue result =
-        Spread(element, [&](const SymValue& v) { return SymValue::Bool(*pool_, In(v, set, span)); });
-    return ToBool(result, span);
-  }
-  if (set.kind() == SymKind::kChoice) {
-    const SymValue result =
-        Spread(set, [&](const SymValue& v) { return SymValue::Bool(*pool_, In(element, v, span)); });
-    return ToBool(result, span);
-  }
+  if (element.kind() == SymKind::kChoice)
+    return SpreadBool(element, span, [&](const SymValue& v) { return In(v, set, span); });
+  if (set.kind() == SymKind::kChoice)
+    return SpreadBool(set, span, [&](const SymValue& v) { return In(element, v, span); });
   if (set.kind() == SymKind::kDescribed) return InDescribed(element, set, span);
   if (!IsSetLike(set)) Fail(ErrorKind::kType, "expected a set, found " + ToString(*pool_, set), span);
   return InListed(Force(element, span), set, span);
@@ -173,17 +158,13 @@ Term SymEvaluator::InListed(const SymValue& element, const SymValue& set, const 
   std::vector<Term> equal;
   for (const Member& member : MembersOf(*pool_, set)) {
     equal.push_back(
-        pool_->And(member.when, BoolUnder(
-                                    member.when, [&] { return Equals(element, member.value, span); }, false)));
+        pool_->And(member.when, BoolUnder(member.when, [&] { return Equals(element, member.value, span); })));
   }
   return pool_->Or(std::move(equal));
 }
 
 Term SymEvaluator::Subset(const SymValue& a, const SymValue& b, const Span& span) {
-  if (a.kind() == SymKind::kChoice) {
-    const SymValue result = Spread(a, [&](const SymValue& v) { return SymValue::Bool(*pool_, Subset(v, b, span)); });
-    return ToBool(result, span);
-  }
+  if (a.kind() == SymKind::kChoice) return SpreadBool(a, span, [&](const SymValue& v) { return Subset(v, b, span); });
   if (!IsSetLike(a)) Fail(ErrorKind::kType, "expected a set, found " + ToString(*pool_, a), span);
   Term all = pool_->True();
   for (const Member& member : List(a, span)) {
@@ -210,8 +191,7 @@ Term SymEvaluator::InProduct(const SymValue& element, const SymParts& parts, con
       if (found == keys.end()) return pool_->False();
       at = static_cast<std::size_t>(found - keys.begin());
     }
-    all = pool_->And(all, BoolUnder(
-                              all, [&] { return In(items[at], parts.items[i], span); }, false));
+    all = pool_->And(all, BoolUnder(all, [&] { return In(items[at], parts.items[i], span); }));
   }
   return all;
 }
@@ -227,39 +207,29 @@ Term SymEvaluator::InDescribed(const SymValue& given, const SymValue& set, const
     case Opcode::kAnySet: return pool_->True();
     case Opcode::kNatSet:
     case Opcode::kIntSet:
-    case Opcode::kInterval: {
-      const bool is_int = given.kind() == SymKind::kInt || (given.is_concrete() && given.value().is_integer());
-      if (parts.op == Opcode::kInterval) {
-        const Term low = ToInt(parts.items[0], span);
-        const Term high = ToInt(parts.items[1], span);
-        if (!is_int && pool_->is_true(pool_->Less(high, low))) return pool_->False();
-        if (!is_int) return fail("a set of integers");
-        const Term element = ToInt(given, span);
-        return pool_->And(pool_->LessEqual(low, element), pool_->LessEqual(element, high));
-      }
-      if (!is_int) return fail("a set of integers");
+      if (!IsInteger(given)) return fail("a set of integers");
       return parts.op == Opcode::kIntSet ? pool_->True() : pool_->LessEqual(pool_->Int(0), ToInt(given, span));
+    case Opcode::kInterval: {
+      const Term low = ToInt(parts.items[0], span);
+      const Term high = ToInt(parts.items[1], span);
+      if (!IsInteger(given)) return pool_->is_true(pool_->Less(high, low)) ? pool_->False() : fail("a set of integers");
+      const Term element = ToInt(given, span);
+      return pool_->And(pool_->LessEqual(low, element), pool_->LessEqual(element, high));
     }
-    case Opcode::kStringSet:
-      if (given.kind() == SymKind::kString) return pool_->True();
-      if (given.is_concrete() && given.value().kind() == ValueKind::kString) return pool_->True();
-      return fail("STRING");
+    case Opcode::kStringSet: return IsText(given) ? pool_->True() : fail("STRING");
     case Opcode::kUnion: {
       const Term left = in_part(0);
-      return pool_->Or(left, BoolUnder(
-                                 pool_->Not(left), [&] { return in_part(1); }, false));
+      return pool_->Or(left, BoolUnder(pool_->Not(left), [&] { return in_part(1); }));
     }
     case Opcode::kIntersect:
     case Opcode::kSetMinus: {
       const Term left = in_part(0);
-      const Term right = BoolUnder(
-          left, [&] { return in_part(1); }, false);
+      const Term right = BoolUnder(left, [&] { return in_part(1); });
       return pool_->And(left, parts.op == Opcode::kIntersect ? right : pool_->Not(right));
     }
     case Opcode::kSetFilter: {
       const Term left = in_part(0);
-      return pool_->And(left, BoolUnder(
-                                  left, [&] { return RuleHolds(parts, given); }, false));
+      return pool_->And(left, BoolUnder(left, [&] { return RuleHolds(parts, given); }));
     }
     case Opcode::kPowerSet:
       if (!IsSetLike(given)) return fail("a set of sets");
@@ -281,8 +251,7 @@ Term SymEvaluator::InStructured(const SymValue& element, const SymParts& parts, 
       Term all = Equals(DomainOf(element), Force(parts.items[0], span), span);
       for (const SymValue& item : ItemsOf(element)) {
         if (pool_->is_false(all)) break;
-        all = pool_->And(all, BoolUnder(
-                                  all, [&] { return In(item, parts.items[1], span); }, false));
+        all = pool_->And(all, BoolUnder(all, [&] { return In(item, parts.items[1], span); }));
       }
       return all;
     }
@@ -302,8 +271,7 @@ Term SymEvaluator::InStructured(const SymValue& element, const SymParts& parts, 
       if (!IsSequence(element)) return fail("a set of sequences");
       Term all = pool_->True();
       for (const SymValue& item : ItemsOf(element)) {
-        all = pool_->And(all, BoolUnder(
-                                  all, [&] { return In(item, parts.items[0], span); }, false));
+        all = pool_->And(all, BoolUnder(all, [&] { return In(item, parts.items[0], span); }));
       }
       return all;
     }

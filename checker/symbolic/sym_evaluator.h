@@ -94,7 +94,7 @@ class SymEvaluator {
   SymValue Join(Body body);
   // A Boolean under a guard; errors of it are errors only where the guard holds, and where it errs
   // it counts as `fallback`.
-  Term BoolUnder(Term guard, FunctionRef<Term()> body, bool fallback);
+  Term BoolUnder(Term guard, FunctionRef<Term()> body, bool fallback = false);
   Term BoolUnder(Term guard, NodeId formula, bool fallback);
   // Runs the body under a guard; an error of it is one only where the guard holds. False: it erred.
   bool Attempt(Term guard, FunctionRef<void()> body);
@@ -105,6 +105,7 @@ class SymEvaluator {
   SymValue MergeOrFork(std::vector<Case> cases);
   // The operation on each alternative of a choice, merged.
   SymValue Spread(const SymValue& choice, FunctionRef<SymValue(const SymValue&)> body);
+  Term SpreadBool(const SymValue& choice, const Span& span, FunctionRef<Term(const SymValue&)> body);
   void MayErr(Term when, ErrorKind kind, std::string message, const Span& span);
   [[noreturn]] void Fail(ErrorKind kind, std::string message, const Span& span) const;
   [[noreturn]] void GiveUp(std::string what, const Span& span) const { throw Unsupported{std::move(what), span}; }
@@ -151,6 +152,7 @@ class SymEvaluator {
   // --- sym_compare.cpp
   // Where `is_strict`, values that TLC refuses to compare are an error; else they are different.
   Term Equals(const SymValue& a, const SymValue& b, const Span& span, bool is_strict = true);
+  Term EqualsState(const std::vector<SymValue>& state, const State& values);
   Term In(const SymValue& element, const SymValue& set, const Span& span);
   Term Subset(const SymValue& a, const SymValue& b, const Span& span);
 
@@ -226,6 +228,7 @@ class SymEvaluator {
   SymValue EvalCall(NodeId id, const Node& node);
   SymValue EvalConstant(const Node& node);
   SymValue EvalStepTruth(NodeId id, const Node& node);
+  const SymValue& NextValue(std::uint32_t slot, NodeId reader) const;
   SymValue LiteralValue(std::uint32_t index) const;
   SymValue Lift(NodeId id, SymValue value);
   bool IsPlaceOfState(NodeId id) const;
@@ -235,6 +238,8 @@ class SymEvaluator {
   SymValue EvalIf(NodeId id, const Node& node);
   SymValue EvalCase(NodeId id, const Node& node);
   SymValue EvalQuantifier(NodeId id, const Node& node);
+  // BoolUnder of the body of a node with one binder, for this element.
+  Term HoldsFor(Term guard, const Node& node, const SymValue& element, bool fallback = false);
   SymValue EvalUnordered(const Node& node, const std::vector<Member>& members);
   Term IsBefore(const SymValue& a, const SymValue& b);
   SymValue EvalChoose(NodeId id, const Node& node);
@@ -291,7 +296,6 @@ class SymEvaluator {
   std::vector<Case> UnknownOfDescribed(const SymValue& set, const std::string& name, const Span& span);
   std::vector<Case> UnknownProduct(const std::vector<SymValue>& sets, const Value& domain, const std::string& name,
                                    const Span& span);
-  Term UnknownInt(const std::string& name);
   SymValue UnknownSubset(const SymValue& set, const std::string& name, const Span& span);
 
   // --- sym_function.cpp
@@ -306,7 +310,6 @@ class SymEvaluator {
   SymValue ForceRule(const SymValue& rule, const Span& span);
   SymValue EvalRecord(const Node& node);
   std::vector<Value> Definite(const std::vector<Member>& members, const Span& span);
-  static std::size_t KeyIndex(const Value& domain, const Value& key, bool* is_found);
 
   // --- sym_partial.cpp
   SymValue KeysOf(const SymValue& partial);  // its DOMAIN
@@ -351,16 +354,12 @@ class SymEvaluator {
   std::map<std::uint32_t, SymValue> known_constants_;  // by ConstantId
   std::map<std::uint32_t, SymValue> known_once_;       // of the present code, kept while concrete
   // What functions given by a rule were found to be, while that is concrete; by rule, kept alive.
-  struct ValueLess {
-    bool operator()(const Value& a, const Value& b) const { return eval::Compare(a, b) < 0; }
-  };
   struct KnownApplications {
     SymValue rule;
-    std::map<Value, SymValue, ValueLess> values;
+    std::map<Value, SymValue, eval::ValueLess> values;
   };
   std::map<const SymParts*, KnownApplications> known_applications_;
   std::map<std::pair<NodeId, std::int64_t>, Term> lifted_;
-  std::map<NodeId, bool> is_place_;
   // The path: what Join's callers decided, the guards around, the decisions of this Join.
   Term entry_;
   Term guard_;
@@ -376,15 +375,13 @@ class SymEvaluator {
 // `is_lifting`: somebody asks for cores.
 [[nodiscard]] inline SymOptions SymOptionsOf(eval::EvalLimits eval_limits, const GuardLimits& limits, bool is_lifting,
                                              ConcreteLoops* loops) {
-  SymOptions options;
-  options.loops = loops;
-  options.limits = eval_limits;
-  options.solver = limits.solver;
-  options.paths_max = limits.paths_max;
-  options.sequence_length_max = limits.sequence_length_max;
-  options.terms_max = limits.terms_max;
-  options.is_lifting = is_lifting;
-  return options;
+  return {.limits = eval_limits,
+          .solver = limits.solver,
+          .paths_max = limits.paths_max,
+          .sequence_length_max = limits.sequence_length_max,
+          .terms_max = limits.terms_max,
+          .is_lifting = is_lifting,
+          .loops = loops};
 }
 
 }  // namespace kelpie::symbolic

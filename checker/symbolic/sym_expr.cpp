@@ -19,30 +19,17 @@ SymEvaluator::SymEvaluator(const program::Program& program, const eval::Constant
 }
 
 void SymEvaluator::Begin(std::shared_ptr<const Code> code, const State* state) {
-  if (code != code_) {
-    known_once_.clear();
-    known_constants_.clear();
-    is_place_.clear();
-  }
-  code_ = std::move(code);
+  if (code != code_) known_constants_.clear();
   is_pruner_ready_ = false;
   term_work = 0;
   pool_ = std::make_unique<TermPool>();
   SymParts strings;
   strings.strings = std::make_shared<StringNumbers>();
   strings_ = std::make_shared<const SymParts>(std::move(strings));
+  GoOn(std::move(code));
   state_ = state;
-  variables_.assign(program_.spec->variables.size(), std::nullopt);
-  next_.assign(program_.spec->variables.size(), std::nullopt);
-  if (frame_.use_count() != 1) frame_ = std::make_shared<Frame>();
-  for (FrameSlot& slot : frame_->slots) slot.value.reset();
-  if (code_) frame_->slots.resize(code_->units[0].frame_size);
   errors_.clear();
   constraints_.clear();
-  known_applications_.clear();
-  lifted_.clear();
-  entry_ = pool_->True();
-  guard_ = pool_->True();
   trail_ = nullptr;
   trails_.clear();
   open_decisions_ = 0;
@@ -53,16 +40,14 @@ void SymEvaluator::Begin(std::shared_ptr<const Code> code, const State* state) {
 }
 
 void SymEvaluator::GoOn(std::shared_ptr<const Code> code) {
-  if (code != code_) {
-    known_once_.clear();
-    is_place_.clear();
-  }
+  if (code != code_) known_once_.clear();
   code_ = std::move(code);
   state_ = nullptr;
   variables_.assign(program_.spec->variables.size(), std::nullopt);
   next_.assign(program_.spec->variables.size(), std::nullopt);
-  frame_ = std::make_shared<Frame>();
-  frame_->slots.resize(code_->units[0].frame_size);
+  if (frame_.use_count() != 1) frame_ = std::make_shared<Frame>();
+  for (FrameSlot& slot : frame_->slots) slot.value.reset();
+  if (code_) frame_->slots.resize(code_->units[0].frame_size);
   known_applications_.clear();
   lifted_.clear();
   entry_ = pool_->True();
@@ -75,6 +60,12 @@ SymValue SymEvaluator::StateValue(std::uint32_t slot, const Span& span) const {
   if (variables_[slot]) return *variables_[slot];
   if (state_ == nullptr) Fail(ErrorKind::kUnsupported, "a variable is read where there is no state", span);
   return (*state_)[slot];
+}
+
+const SymValue& SymEvaluator::NextValue(std::uint32_t slot, NodeId reader) const {
+  if (next_[slot]) return *next_[slot];
+  const std::string& name = program_.spec->variables[slot].name;
+  Fail(ErrorKind::kUnassigned, "the variable " + name + "' is read before it has a value", SpanOf(reader));
 }
 
 void SymEvaluator::SpendWork(const Span& span) const {
@@ -196,12 +187,7 @@ SymValue SymEvaluator::EvalName(NodeId id, const Node& node) {
     case Opcode::kLiteral: return LiteralValue(node.a);
     case Opcode::kConstant: return EvalConstant(node);
     case Opcode::kVariable: return Lift(id, StateValue(node.a, SpanOf(id)));
-    case Opcode::kNextVariable:
-      if (!next_[node.a]) {
-        Fail(ErrorKind::kUnassigned,
-             "the variable " + program_.spec->variables[node.a].name + "' is read before it has a value", SpanOf(id));
-      }
-      return *next_[node.a];
+    case Opcode::kNextVariable: return NextValue(node.a, id);
     case Opcode::kLocal:
       if (!frame_->slots[node.a].value) GiveUp("a name that has no value here", SpanOf(id));
       return *frame_->slots[node.a].value;
@@ -273,9 +259,7 @@ bool SymEvaluator::IsPlaceOfState(NodeId id) const {
 SymValue SymEvaluator::Lift(NodeId id, SymValue value) {
   if (!options_.is_lifting || !value.is_concrete() || !(value.value().is_int() || value.value().is_bool()))
     return value;
-  const auto place = is_place_.try_emplace(id, false);
-  if (place.second) place.first->second = IsPlaceOfState(id);
-  if (!place.first->second) return value;
+  if (!IsPlaceOfState(id)) return value;
   const std::int64_t known = value.value().is_int() ? value.value().as_int() : (value.value().as_bool() ? 1 : 0);
   const auto key = std::make_pair(id, known);
   auto lifted = lifted_.find(key);
@@ -290,32 +274,18 @@ SymValue SymEvaluator::Lift(NodeId id, SymValue value) {
 // --- scalars
 
 Term SymEvaluator::ToBool(const SymValue& value, const Span& span) {
-  switch (value.kind()) {
-    case SymKind::kBool: return value.term();
-    case SymKind::kConcrete:
-      if (value.value().is_bool()) return pool_->Bool(value.value().as_bool());
-      break;
-    case SymKind::kChoice: {
-      const SymValue one = Spread(value, [&](const SymValue& v) { return SymValue::Bool(*pool_, ToBool(v, span)); });
-      return ToBool(one, span);
-    }
-    default: break;
-  }
+  if (value.kind() == SymKind::kBool) return value.term();
+  if (value.is_concrete() && value.value().is_bool()) return pool_->Bool(value.value().as_bool());
+  if (value.kind() == SymKind::kChoice)
+    return SpreadBool(value, span, [&](const SymValue& v) { return ToBool(v, span); });
   Fail(ErrorKind::kType, "expected TRUE or FALSE, found " + ToString(*pool_, value), span);
 }
 
 Term SymEvaluator::ToInt(const SymValue& value, const Span& span) {
-  switch (value.kind()) {
-    case SymKind::kInt: return value.term();
-    case SymKind::kConcrete:
-      if (value.value().is_integer()) return pool_->Integer(value.value());
-      break;
-    case SymKind::kChoice: {
-      const SymValue one = Spread(value, [&](const SymValue& v) { return SymValue::Int(*pool_, ToInt(v, span)); });
-      return ToInt(one, span);
-    }
-    default: break;
-  }
+  if (value.kind() == SymKind::kInt) return value.term();
+  if (value.is_concrete() && value.value().is_integer()) return pool_->Integer(value.value());
+  if (value.kind() == SymKind::kChoice)
+    return ToInt(Spread(value, [&](const SymValue& v) { return SymValue::Int(*pool_, ToInt(v, span)); }), span);
   Fail(ErrorKind::kType, "expected an integer, found " + ToString(*pool_, value), span);
 }
 
@@ -347,19 +317,12 @@ void SymEvaluator::BindElement(const Binder& binder, const SymValue& element) {
 // --- steps as truth values
 
 SymValue SymEvaluator::EvalStepTruth(NodeId id, const Node& node) {
-  const auto next = [&](std::uint32_t slot) -> const SymValue& {
-    if (!next_[slot]) {
-      Fail(ErrorKind::kUnassigned,
-           "the variable " + program_.spec->variables[slot].name + "' is read before it has a value", SpanOf(id));
-    }
-    return *next_[slot];
-  };
   switch (node.op) {
-    case Opcode::kAssign: return SymValue::Bool(*pool_, Equals(next(node.a), EvalForced(node.b), SpanOf(id)));
-    case Opcode::kAssignIn: return SymValue::Bool(*pool_, In(next(node.a), Eval(node.b), SpanOf(id)));
-    case Opcode::kAssignSubset: return SymValue::Bool(*pool_, Subset(next(node.a), Eval(node.b), SpanOf(id)));
+    case Opcode::kAssign: return SymValue::Bool(*pool_, Equals(NextValue(node.a, id), EvalForced(node.b), SpanOf(id)));
+    case Opcode::kAssignIn: return SymValue::Bool(*pool_, In(NextValue(node.a, id), Eval(node.b), SpanOf(id)));
+    case Opcode::kAssignSubset: return SymValue::Bool(*pool_, Subset(NextValue(node.a, id), Eval(node.b), SpanOf(id)));
     case Opcode::kUnchanged:
-      return SymValue::Bool(*pool_, Equals(next(node.a), StateValue(node.a, SpanOf(id)), SpanOf(id)));
+      return SymValue::Bool(*pool_, Equals(NextValue(node.a, id), StateValue(node.a, SpanOf(id)), SpanOf(id)));
     case Opcode::kUnchangedValue: {
       const SymValue before = EvalForced(node.a);
       return SymValue::Bool(*pool_, Equals(before, EvalForced(node.b), SpanOf(id)));

@@ -121,18 +121,14 @@ bool SymEvaluator::AddDecision(Term term) {
 bool SymEvaluator::Decide(Term term) {
   if (const auto known = pool_->known(term)) return *known != 0;
   if (trail_ == nullptr) GiveUp("a decision outside of any expression", {});
-  if (trail_->at < trail_->decisions.size()) {
-    ++open_decisions_;
-    return trail_->decisions[trail_->at++].taken;
-  }
-  if (const auto decided = FindDecision(term)) {
+  if (trail_->at == trail_->decisions.size()) {
+    const std::optional<bool> decided = FindDecision(term);
+    if (!decided) return AddDecision(term);
     // Remembered too, so that a replay finds the same number of decisions.
     trail_->decisions.push_back({term, *decided, false});
-    ++trail_->at;
-    ++open_decisions_;
-    return *decided;
   }
-  return AddDecision(term);
+  ++open_decisions_;
+  return trail_->decisions[trail_->at++].taken;
 }
 
 std::int64_t SymEvaluator::Concretize(Term term, const Span& span) {
@@ -315,6 +311,10 @@ SymValue SymEvaluator::Spread(const SymValue& choice, FunctionRef<SymValue(const
   }
   if (cases.empty()) throw Failure{*failure};
   return MergeOrFork(std::move(cases));
+}
+
+Term SymEvaluator::SpreadBool(const SymValue& choice, const Span& span, FunctionRef<Term(const SymValue&)> body) {
+  return ToBool(Spread(choice, [&](const SymValue& v) { return SymValue::Bool(*pool_, body(v)); }), span);
 }
 
 }  // namespace kelpie::symbolic

@@ -141,10 +141,10 @@ SymValue SymEvaluator::ApplyAt(const SymValue& function, const SymValue& argumen
       if (found == nullptr) Fail(ErrorKind::kOutsideDomain, outside(), span);
       return *found;
     }
-    bool is_found = false;
-    const std::size_t at = KeyIndex(function.domain(), argument.value(), &is_found);
-    if (!is_found) Fail(ErrorKind::kOutsideDomain, outside(), span);
-    return function.parts().items[at];
+    const auto keys = function.domain().items();
+    const auto key = std::ranges::lower_bound(keys, argument.value(), eval::ValueLess());
+    if (key == keys.end() || !eval::Same(*key, argument.value())) Fail(ErrorKind::kOutsideDomain, outside(), span);
+    return function.parts().items[static_cast<std::size_t>(key - keys.begin())];
   }
   const Value domain = DomainOf(function);
   const std::vector<SymValue> items = ItemsOf(function);
@@ -160,14 +160,6 @@ SymValue SymEvaluator::ApplyAt(const SymValue& function, const SymValue& argumen
   if (!pool_->is_false(is_outside)) MayErr(is_outside, ErrorKind::kOutsideDomain, outside(), span);
   if (cases.empty()) Fail(ErrorKind::kOutsideDomain, outside(), span);
   return MergeOrFork(std::move(cases));
-}
-
-std::size_t SymEvaluator::KeyIndex(const Value& domain, const Value& key, bool* is_found) {
-  const auto keys = domain.items();
-  const auto at = std::lower_bound(keys.begin(), keys.end(), key,
-                                   [](const Value& a, const Value& b) { return eval::Compare(a, b) < 0; });
-  *is_found = at != keys.end() && eval::Same(*at, key);
-  return static_cast<std::size_t>(at - keys.begin());
 }
 
 // --- EXCEPT, records

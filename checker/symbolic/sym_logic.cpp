@@ -183,6 +183,14 @@ std::vector<Case> SymEvaluator::DefiniteBindings(const Node& node, std::vector<s
   return cases;
 }
 
+Term SymEvaluator::HoldsFor(Term guard, const Node& node, const SymValue& element, bool fallback) {
+  const auto body = [&] {
+    BindElement(code_->bound(node)[0], element);
+    return EvalBool(node.a);
+  };
+  return BoolUnder(guard, body, fallback);
+}
+
 // Elements that nobody can put in order before the unknowns have values: what ends the search for
 // one of them hides the errors of those after it only.
 SymValue SymEvaluator::EvalUnordered(const Node& node, const std::vector<Member>& members) {
@@ -195,13 +203,7 @@ SymValue SymEvaluator::EvalUnordered(const Node& node, const std::vector<Member>
   std::vector<Term> found;
   for (const Member& member : members) {
     const std::size_t before = errors_.size();
-    const Term body = BoolUnder(
-        member.when,
-        [&] {
-          BindElement(code_->bound(node)[0], member.value);
-          return EvalBool(node.a);
-        },
-        !is_exists);
+    const Term body = HoldsFor(member.when, node, member.value, !is_exists);
     const Term stops = pool_->And(member.when, is_exists ? body : pool_->Not(body));
     visits.push_back({stops, {errors_.begin() + static_cast<std::ptrdiff_t>(before), errors_.end()}});
     errors_.resize(before, {pool_->True(), {}});
@@ -223,10 +225,7 @@ SymValue SymEvaluator::EvalUnordered(const Node& node, const std::vector<Member>
 // Is an element listed before another? FALSE where that is not known.
 Term SymEvaluator::IsBefore(const SymValue& a, const SymValue& b) {
   if (a.is_concrete() && b.is_concrete()) return pool_->Bool(eval::Compare(a.value(), b.value()) < 0);
-  const auto is_int = [](const SymValue& v) {
-    return v.kind() == SymKind::kInt || (v.is_concrete() && v.value().is_integer());
-  };
-  return is_int(a) && is_int(b) ? pool_->Less(ToInt(a, {}), ToInt(b, {})) : pool_->False();
+  return IsInteger(a) && IsInteger(b) ? pool_->Less(ToInt(a, {}), ToInt(b, {})) : pool_->False();
 }
 
 SymValue SymEvaluator::EvalQuantifier(NodeId id, const Node& node) {
@@ -243,9 +242,7 @@ SymValue SymEvaluator::EvalQuantifier(NodeId id, const Node& node) {
     const SymValue set = Eval(first.set);
     if (std::optional<Value> value = EvalLargeLoop(id, set)) return std::move(*value);
     const std::vector<Member> members = List(set, first.span);
-    const bool is_ordered =
-        std::all_of(members.begin(), members.end(), [](const Member& m) { return m.value.is_concrete(); });
-    if (!is_ordered) return EvalUnordered(node, members);
+    if (!std::ranges::all_of(members, &SymValue::is_concrete, &Member::value)) return EvalUnordered(node, members);
     BindMembers(node, 0, 0, members, pool_->True(), visit);
   } else {
     ForEachBinding(node, 0, pool_->True(), visit);
@@ -259,8 +256,7 @@ SymValue SymEvaluator::EvalChoose(NodeId id, const Node& node) {
   if (binder.set == program::kNoNode)
     Fail(ErrorKind::kNotEnumerable, "an unbounded CHOOSE cannot be evaluated", SpanOf(id));
   std::vector<Member> members = List(Eval(binder.set), binder.span);
-  const bool is_concrete =
-      std::all_of(members.begin(), members.end(), [](const Member& m) { return m.value.is_concrete(); });
+  const bool is_concrete = std::ranges::all_of(members, &SymValue::is_concrete, &Member::value);
   if (!is_concrete && members.size() > 1) GiveUp("CHOOSE from a set of unknown elements", SpanOf(id));
   if (is_concrete) {
     std::vector<Value> elements;
@@ -275,13 +271,7 @@ SymValue SymEvaluator::EvalChoose(NodeId id, const Node& node) {
   for (const Member& member : members) {
     const Term reached = pool_->And(member.when, pool_->Not(found));
     if (pool_->is_false(reached)) continue;
-    const Term body = BoolUnder(
-        reached,
-        [&] {
-          BindElement(binder, member.value);
-          return EvalBool(node.a);
-        },
-        false);
+    const Term body = HoldsFor(reached, node, member.value);
     const Term here = pool_->And(reached, body);
     if (!pool_->is_false(here)) cases.push_back({here, member.value});
     found = pool_->Or(found, here);

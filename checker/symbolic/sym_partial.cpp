@@ -207,8 +207,7 @@ Term SymEvaluator::EqualPartial(const SymValue& a, const SymValue& b, const Span
       in_right.push_back(same);
       in_left[j].push_back(same);
       all.push_back(pool_->Implies(
-          same, BoolUnder(
-                    same, [&] { return Equals(left.values[i], right.values[j], span, is_strict); }, false)));
+          same, BoolUnder(same, [&] { return Equals(left.values[i], right.values[j], span, is_strict); })));
     }
     all.push_back(pool_->Implies(left.keys[i].when, pool_->Or(std::move(in_right))));
   }

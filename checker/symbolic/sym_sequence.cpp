@@ -152,8 +152,7 @@ SymValue SymEvaluator::MergeFunctions(const SymValue& left, const SymValue& righ
     return Spread(left, [&](const SymValue& v) { return MergeFunctions(v, right, span); });
   if (right.kind() == SymKind::kChoice)
     return Spread(right, [&](const SymValue& v) { return MergeFunctions(left, v, span); });
-  const auto is_map = [](const SymValue& v) { return v.kind() == SymKind::kPartial || IsFunction(v); };
-  if (!is_map(left) || !is_map(right)) Fail(ErrorKind::kType, "@@ expects two functions", span);
+  if (!IsMap(left) || !IsMap(right)) Fail(ErrorKind::kType, "@@ expects two functions", span);
   if (!IsFunction(left) || !IsFunction(right)) return MergeOpen(left, right);
   if (const bool is_left_large = IsVeryLarge(left); is_left_large != IsVeryLarge(right)) {
     const SymValue few = WithoutLifted(*pool_, is_left_large ? right : left);
@@ -194,10 +193,9 @@ SymValue SymEvaluator::EvalModule(NodeId id, const Node& node) {
       if (set.value().size() > kPermutedMax) CheckSize(SIZE_MAX, span);
       std::vector<Value> image(set.value().items().begin(), set.value().items().end());
       std::vector<Member> all;
-      const auto before = [](const Value& a, const Value& b) { return eval::Compare(a, b) < 0; };
       do {
         all.push_back({pool_->True(), Value::Function(set.value(), image)});
-      } while (std::next_permutation(image.begin(), image.end(), before));
+      } while (std::next_permutation(image.begin(), image.end(), eval::ValueLess()));
       return SetOf(std::move(all), span);
     }
     case Builtin::kSortSeq: {

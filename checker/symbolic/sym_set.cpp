@@ -15,16 +15,11 @@ void SymEvaluator::CheckSize(std::size_t size, const Span& span) const {
 }
 
 SymValue SymEvaluator::Described(Opcode op, std::vector<SymValue> parts) {
-  SymParts made;
-  made.op = op;
-  made.items = std::move(parts);
-  return SymValue::OfParts(SymKind::kDescribed, std::move(made));
+  return SymValue::OfParts(SymKind::kDescribed, {.items = std::move(parts), .op = op});
 }
 
 SymValue SymEvaluator::ExpectSet(SymValue value, const Span& span) {
-  if (value.kind() == SymKind::kSet || value.kind() == SymKind::kDescribed || value.kind() == SymKind::kChoice)
-    return value;
-  if (value.is_concrete() && value.value().is_set()) return value;
+  if (IsListedSet(value) || value.kind() == SymKind::kDescribed || value.kind() == SymKind::kChoice) return value;
   Fail(ErrorKind::kType, "expected a set, found " + ToString(*pool_, value), span);
 }
 
@@ -159,22 +154,13 @@ SymValue SymEvaluator::EvalFilter(NodeId id, const Node& node) {
   if (std::optional<Value> value = EvalLargeLoop(id, base)) return std::move(*value);
   if (base.kind() == SymKind::kDescribed && base.parts().op != Opcode::kInterval) {
     // {f \in [S -> Int] : P(f)} answers membership.
-    SymParts parts;
-    parts.op = Opcode::kSetFilter;
-    parts.items.push_back(std::move(base));
-    parts.node = id;
+    SymParts parts{.items = {std::move(base)}, .op = Opcode::kSetFilter, .node = id};
     parts.frame = std::make_shared<const Frame>(*frame_);
     return SymValue::OfParts(SymKind::kDescribed, std::move(parts));
   }
   std::vector<Member> members;
   for (const Member& member : List(base, binder.span)) {
-    const Term holds = BoolUnder(
-        member.when,
-        [&] {
-          BindElement(binder, member.value);
-          return EvalBool(node.a);
-        },
-        false);
+    const Term holds = HoldsFor(member.when, node, member.value);
     members.push_back({pool_->And(member.when, holds), member.value});
   }
   return SetOf(OnlyPossible(std::move(members)), binder.span, IsDistinct(base));
@@ -237,18 +223,10 @@ std::vector<Member> SymEvaluator::List(const SymValue& set, const Span& span) {
     return List(SymValue::Set(*pool_, std::move(members)), span);
   }
   if (set.kind() == SymKind::kDescribed) return ListDescribed(set.parts(), span);
-  if (set.kind() != SymKind::kSet && !(set.is_concrete() && set.value().is_set())) {
-    Fail(ErrorKind::kType, "expected a set, found " + ToString(*pool_, set), span);
-  }
-  std::vector<Member> members = MembersOf(*pool_, set);
+  std::vector<Member> members = MembersOf(*pool_, ExpectSet(set, span));
   // Where all candidates are concrete, in the order in which the set would have them.
-  const bool is_concrete =
-      std::all_of(members.begin(), members.end(), [](const Member& m) { return m.value.is_concrete(); });
-  if (is_concrete && !set.is_concrete()) {
-    std::stable_sort(members.begin(), members.end(), [](const Member& a, const Member& b) {
-      return eval::Compare(a.value.value(), b.value.value()) < 0;
-    });
-  }
+  if (!set.is_concrete() && std::ranges::all_of(members, &SymValue::is_concrete, &Member::value))
+    std::ranges::stable_sort(members, eval::ValueLess(), [](const Member& m) { return m.value.value(); });
   return members;
 }
 
@@ -280,13 +258,10 @@ std::vector<Member> SymEvaluator::ListDescribed(const SymParts& parts, const Spa
       const std::size_t listed = parts.op == Opcode::kIntersect && !IsFinite(parts.items[0]) ? 1 : 0;
       std::vector<Member> members = List(parts.items[listed], span);
       for (Member& member : members) {
-        const Term in = BoolUnder(
-            member.when,
-            [&] {
-              if (parts.op == Opcode::kSetFilter) return RuleHolds(parts, member.value);
-              return In(member.value, parts.items[1 - listed], span);
-            },
-            false);
+        const Term in = BoolUnder(member.when, [&] {
+          if (parts.op == Opcode::kSetFilter) return RuleHolds(parts, member.value);
+          return In(member.value, parts.items[1 - listed], span);
+        });
         member.when = pool_->And(member.when, parts.op == Opcode::kSetMinus ? pool_->Not(in) : in);
       }
       return OnlyPossible(std::move(members));
@@ -371,8 +346,7 @@ SymValue SymEvaluator::Cardinality(const SymValue& set, const Span& span) {
     std::vector<Term> counted{members[i].when};
     for (std::size_t j = 0; j < i && !IsDistinct(listed); ++j) {
       const Term both = pool_->And(members[i].when, members[j].when);
-      const Term equal = BoolUnder(
-          both, [&] { return Equals(members[i].value, members[j].value, span); }, false);
+      const Term equal = BoolUnder(both, [&] { return Equals(members[i].value, members[j].value, span); });
       counted.push_back(pool_->Not(pool_->And(members[j].when, equal)));
     }
     count = pool_->Add(count, pool_->Ite(pool_->And(std::move(counted)), pool_->Int(1), pool_->Int(0)));

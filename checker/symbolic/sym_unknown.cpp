@@ -5,8 +5,6 @@
 
 namespace kelpie::symbolic {
 
-Term SymEvaluator::UnknownInt(const std::string& name) { return pool_->NewInt(name); }
-
 std::vector<Case> SymEvaluator::Unknown(const SymValue& set, const std::string& name, const Span& span) {
   if (set.kind() == SymKind::kChoice) {
     std::vector<Case> cases;
@@ -30,10 +28,10 @@ std::vector<Case> SymEvaluator::UnknownOfListed(const SymValue& set, const std::
   const bool is_all_int = set.is_concrete() && std::all_of(members.begin(), members.end(),
                                                            [](const Member& m) { return m.value.value().is_integer(); });
   if (is_all_int) {
-    const SymValue element = SymValue::Int(*pool_, UnknownInt(name));
+    const SymValue element = SymValue::Int(*pool_, pool_->NewInt(name));
     return {{In(element, set, span), element}};
   }
-  const Term index = UnknownInt(name);
+  const Term index = pool_->NewInt(name);
   std::vector<Case> cases;
   std::vector<Term> in;
   for (std::size_t i = 0; i < members.size(); ++i) {
@@ -90,9 +88,7 @@ SymValue SymEvaluator::UnknownSubset(const SymValue& set, const std::string& nam
 std::vector<Case> SymEvaluator::UnknownOfDescribed(const SymValue& set, const std::string& name, const Span& span) {
   const SymParts& parts = set.parts();
   const auto restrict_to = [&](std::vector<Case> cases, const std::function<Term(const SymValue&)>& test) {
-    for (Case& c : cases)
-      c.when = pool_->And(c.when, BoolUnder(
-                                      c.when, [&] { return test(c.value); }, false));
+    for (Case& c : cases) c.when = pool_->And(c.when, BoolUnder(c.when, [&] { return test(c.value); }));
     std::erase_if(cases, [&](const Case& c) { return pool_->is_false(c.when); });
     return cases;
   };
@@ -100,10 +96,10 @@ std::vector<Case> SymEvaluator::UnknownOfDescribed(const SymValue& set, const st
     case Opcode::kNatSet:
     case Opcode::kIntSet:
     case Opcode::kInterval: {
-      const SymValue element = SymValue::Int(*pool_, UnknownInt(name));
+      const SymValue element = SymValue::Int(*pool_, pool_->NewInt(name));
       return {{In(element, set, span), element}};
     }
-    case Opcode::kStringSet: return {{pool_->True(), SymValue::String(*pool_, strings_, UnknownInt(name))}};
+    case Opcode::kStringSet: return {{pool_->True(), SymValue::String(*pool_, strings_, pool_->NewInt(name))}};
     case Opcode::kPowerSet: {
       std::vector<Member> members;
       if (!IsFinite(parts.items[0])) return {{pool_->True(), UnknownSubset(parts.items[0], name, span)}};

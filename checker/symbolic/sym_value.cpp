@@ -164,10 +164,6 @@ std::vector<Member> MembersOf(const TermPool& pool, const SymValue& set) {
   return members;
 }
 
-// --- merging
-
-namespace {
-
 bool IsBoolean(const SymValue& v) { return v.kind() == SymKind::kBool || (v.is_concrete() && v.value().is_bool()); }
 bool IsInteger(const SymValue& v) { return v.kind() == SymKind::kInt || (v.is_concrete() && v.value().is_integer()); }
 bool IsText(const SymValue& v) {
@@ -175,6 +171,11 @@ bool IsText(const SymValue& v) {
 }
 bool IsMap(const SymValue& v) { return v.kind() == SymKind::kPartial || IsFunction(v); }
 bool IsListedSet(const SymValue& v) { return v.kind() == SymKind::kSet || (v.is_concrete() && v.value().is_set()); }
+
+// --- merging
+
+namespace {
+
 bool IsPlain(const SymValue& v) { return v.is_concrete() || v.kind() == SymKind::kChoice; }
 
 template <typename Test>
@@ -319,6 +320,17 @@ SymValue WithoutLifted(const TermPool& pool, const SymValue& value) {
   return known ? SymValue(std::move(*known)) : value;
 }
 
+std::optional<std::vector<Value>> ValuesUnder(const std::vector<SymValue>& all, const Valuation& valuation) {
+  std::vector<Value> values;
+  values.reserve(all.size());
+  for (const SymValue& one : all) {
+    std::optional<Value> value = ValueUnder(one, valuation);
+    if (!value) return std::nullopt;
+    values.push_back(std::move(*value));
+  }
+  return values;
+}
+
 std::optional<Value> ValueUnder(const SymValue& v, const Valuation& valuation) {
   switch (v.kind()) {
     case SymKind::kConcrete: return v.value();
@@ -337,13 +349,8 @@ std::optional<Value> ValueUnder(const SymValue& v, const Valuation& valuation) {
       }
       return std::nullopt;
     case SymKind::kFunction: {
-      std::vector<Value> items;
-      for (const SymValue& item : v.parts().items) {
-        std::optional<Value> value = ValueUnder(item, valuation);
-        if (!value) return std::nullopt;
-        items.push_back(std::move(*value));
-      }
-      return Value::Function(v.domain(), std::move(items));
+      std::optional<std::vector<Value>> items = ValuesUnder(v.parts().items, valuation);
+      return items ? std::optional(Value::Function(v.domain(), std::move(*items))) : std::nullopt;
     }
     case SymKind::kPartial: {
       std::map<Value, Value, eval::ValueLess> entries;

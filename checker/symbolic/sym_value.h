@@ -152,6 +152,12 @@ struct Entries {
 [[nodiscard]] std::optional<Value> SetOfMostlySorted(std::vector<Value> elements);
 // Elements 1..n, the DOMAIN of a sequence.
 [[nodiscard]] Value SequenceDomain(std::size_t size);
+// Whether the value has this type, known or not. A choice has none.
+[[nodiscard]] bool IsBoolean(const SymValue& v);
+[[nodiscard]] bool IsInteger(const SymValue& v);
+[[nodiscard]] bool IsText(const SymValue& v);
+[[nodiscard]] bool IsMap(const SymValue& v);  // a function whose DOMAIN may be open
+[[nodiscard]] bool IsListedSet(const SymValue& v);
 // Of these, a function with an open DOMAIN is none.
 [[nodiscard]] bool IsFunction(const SymValue& value);
 [[nodiscard]] bool IsSequence(const SymValue& value);
@@ -167,6 +173,8 @@ struct Entries {
 // The value when terms have these values; nothing for sets and functions given by a rule, or values
 // that are out of range.
 [[nodiscard]] std::optional<Value> ValueUnder(const SymValue& value, const Valuation& valuation);
+[[nodiscard]] std::optional<std::vector<Value>> ValuesUnder(const std::vector<SymValue>& all,
+                                                            const Valuation& valuation);
 
 // The plain value of one that has no unknown but lifted ones. Any other value stays as it is.
 [[nodiscard]] SymValue WithoutLifted(const TermPool& pool, const SymValue& value);

@@ -103,11 +103,8 @@ void UnknownStates::Impl::BeginWhere(const std::vector<ExprId>& conjuncts) {
     if (is_given[slot]) continue;
     return StopAtShape(slot);
   }
-  for (const Way& way : ways) {
-    UnknownBranch branch{pool().And(way.condition, pool().Not(pool().Or(way.errors))), {}, nullptr};
-    for (const auto& value : way.next) branch.state.push_back(*value);
-    branches_.push_back(std::move(branch));
-  }
+  for (const Way& way : ways)
+    branches_.push_back({pool().And(way.condition, pool().Not(pool().Or(way.errors))), way.NextState(), nullptr});
   Require(predicates);
 }
 
@@ -126,27 +123,12 @@ bool UnknownStates::Impl::StartSolving() {
   return is_solver_ready_;
 }
 
-Term UnknownStates::Impl::IsIn(const std::vector<SymValue>& state, const State& values) {
-  std::vector<Term> same;
-  for (std::size_t slot = 0; slot < values.size(); ++slot) {
-    const SymValue equal =
-        e_.Join([&] { return SymValue::Bool(pool(), e_.Equals(state[slot], SymValue(values[slot]), {}, false)); });
-    same.push_back(e_.ToBool(equal, {}));
-  }
-  return pool().And(std::move(same));
-}
-
 std::optional<Behavior> UnknownStates::Impl::Read(const UnknownBranch& branch, const Valuation& valuation) {
   Behavior behavior;
   const auto add = [&](const std::vector<SymValue>& state) {
-    State values;
-    for (const SymValue& value : state) {
-      std::optional<eval::Value> known = ValueUnder(value, valuation);
-      if (!known) return false;
-      values.push_back(std::move(*known));
-    }
-    behavior.states.push_back(std::move(values));
-    return true;
+    std::optional<State> values = ValuesUnder(state, valuation);
+    if (values) behavior.states.push_back(std::move(*values));
+    return values.has_value();
   };
   if (!add(branch.state)) return std::nullopt;
   for (const UnknownLink* link = branch.past.get(); link != nullptr; link = link->earlier.get()) {
@@ -240,7 +222,7 @@ FoundBehaviors UnknownStates::Impl::Find(std::size_t count_max, const std::vecto
       if (!behavior || !IsConfirmed(branch, *behavior)) break;
       const State& last = behavior->states.back();
       if (!is_known(last)) found.behaviors.push_back(*behavior);
-      wanted = pool().Not(IsIn(branch.state, last));
+      wanted = pool().Not(e_.EqualsState(branch.state, last));
     }
     solver_->Pop();
   }

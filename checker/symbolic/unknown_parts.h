@@ -97,7 +97,6 @@ class UnknownStates::Impl {
   Term TruthIn(const UnknownBranch& branch, ExprId predicate);
   Term Keeps(const UnknownBranch& branch, const program::ActionProperty& property);
   Term Guarded(const UnknownBranch& branch, const std::function<Term()>& body);
-  Term IsIn(const std::vector<SymValue>& state, const State& values);
   void NoteErrors();
   void StopAtShape(std::uint32_t slot);
   bool StartSolving();

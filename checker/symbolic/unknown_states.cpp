@@ -45,12 +45,8 @@ Term UnknownStates::Impl::Guarded(const UnknownBranch& branch, const std::functi
 }
 
 void UnknownStates::Impl::Narrow(const std::function<Term(const UnknownBranch&)>& truth) {
-  std::vector<UnknownBranch> left;
-  for (UnknownBranch& branch : branches_) {
-    branch.condition = pool().And(branch.condition, truth(branch));
-    if (!pool().is_false(branch.condition)) left.push_back(std::move(branch));
-  }
-  branches_ = std::move(left);
+  for (UnknownBranch& branch : branches_) branch.condition = pool().And(branch.condition, truth(branch));
+  std::erase_if(branches_, [&](const UnknownBranch& branch) { return pool().is_false(branch.condition); });
   NoteErrors();
 }
 
@@ -145,8 +141,7 @@ void UnknownStates::Impl::Take(const GuardRequest& request) {
       if (!way.is_finished) continue;
       const Term condition = pool().And(way.condition, pool().Not(pool().Or(way.errors)));
       if (!e_.IsFeasible({condition})) continue;
-      UnknownBranch after{condition, {}, nullptr};
-      for (const auto& value : way.next) after.state.push_back(*value);
+      UnknownBranch after{condition, way.NextState(), nullptr};
       way.next.clear();
       way.conjuncts.clear();
       after.past = std::make_shared<const UnknownLink>(UnknownLink{

@@ -228,11 +228,9 @@ class Z3Solver final : public Solver {
     return (node.kind == TermKind::kDivide || node.kind == TermKind::kModulo) && is_open(1);
   }
 
-  z3::expr Part(const TermNode& node, std::size_t i) const { return translated_.at(node.parts[i].index); }
-
   z3::expr_vector Parts(const TermNode& node) {
     z3::expr_vector all(context_);
-    for (std::size_t i = 0; i < node.parts.size(); ++i) all.push_back(Part(node, i));
+    for (const Term part : node.parts) all.push_back(translated_.at(part.index));
     return all;
   }
 
