@@ -84,13 +84,10 @@ class CycleFinder {
   bool SearchWithout(const std::unordered_set<Place>& removed, const std::vector<Place>& part, const Inside& inside) {
     const Inside is_left = [&](Place p) { return inside(p) && !removed.contains(p); };
     Components<SparsePlaces, Inside> rest(product_, {}, is_left);
-    bool is_found = false;
-    (void)rest.Run(part, [&](const std::vector<Place>& component) {
+    return !rest.Run(part, [&](const std::vector<Place>& component) {
       const Place first = component.front();
-      is_found = Search(component, [&](Place p) { return is_left(p) && rest.IsTogether(p, first); });
-      return !is_found;
+      return !Search(component, [&](Place p) { return is_left(p) && rest.IsTogether(p, first); });
     });
-    return is_found;
   }
 
   template <typename Test>
@@ -118,28 +115,21 @@ class CycleFinder {
   // The shortest way from `from`, of one move at least, that ends as wanted; empty when there is none.
   template <typename Wanted>
   std::vector<Taken> Way(const std::vector<Place>& from, const Inside& inside, const Wanted& is_wanted) {
-    std::vector<Taken> taken;                         // in the order they were met
-    std::unordered_map<Place, std::size_t> by_place;  // index in `taken` of the move that met it, from 1
+    std::unordered_map<Place, std::optional<Taken>> reached_by;  // nothing for the places of `from`
     std::vector<Place> queue = from;
-    for (const Place p : from) by_place.emplace(p, 0);
+    for (const Place p : from) reached_by.try_emplace(p);
     for (std::size_t i = 0; i < queue.size(); ++i) {
       Product::Cursor cursor{.from = queue[i]};
       Move move;
       while (product_.Next(cursor, move)) {
         if (!inside(move.to)) continue;
-        const bool is_end = is_wanted(queue[i], move);
-        if (!is_end && by_place.contains(move.to)) continue;
-        taken.push_back({queue[i], move});
-        if (is_end) {
-          std::vector<Taken> way{taken.back()};
-          for (std::size_t at = by_place.at(queue[i]); at != 0; at = by_place.at(taken[at - 1].from)) {
-            way.push_back(taken[at - 1]);
-          }
-          std::reverse(way.begin(), way.end());
-          return way;
+        const Taken taken{queue[i], move};
+        if (is_wanted(taken.from, move)) {
+          std::vector<Taken> way{taken};
+          while (const std::optional<Taken>& earlier = reached_by.at(way.back().from)) way.push_back(*earlier);
+          return {way.rbegin(), way.rend()};
         }
-        by_place.emplace(move.to, taken.size());
-        queue.push_back(move.to);
+        if (reached_by.try_emplace(move.to, taken).second) queue.push_back(move.to);
       }
     }
     return {};

@@ -98,6 +98,20 @@ FormulaId FormulaTable::Add(const eval::TemporalFormula& formula, std::uint32_t 
   return kTrueId;
 }
 
+std::vector<FormulaId> FormulaTable::Subformulas(FormulaId root) const {
+  std::vector<FormulaId> all;
+  std::vector<bool> is_seen(size());
+  for (std::vector<FormulaId> open = {root}; !open.empty();) {
+    const FormulaId id = open.back();
+    open.pop_back();
+    if (is_seen[id]) continue;
+    is_seen[id] = true;
+    all.push_back(id);
+    if (const Formula& f = formulas_[id]; f.op > FormulaOp::kLiteral) open.insert(open.end(), {f.b, f.a});
+  }
+  return all;
+}
+
 std::string FormulaTable::Text(FormulaId id) const {
   const Formula& f = formulas_[id];
   const auto both = [&](const char* op) { return "(" + Text(f.a) + op + Text(f.b) + ")"; };

@@ -50,6 +50,8 @@ class FormulaTable {
 
   [[nodiscard]] const Formula& operator[](FormulaId id) const { return formulas_[id]; }
   [[nodiscard]] std::size_t size() const { return formulas_.size(); }
+  // The formula and all its parts, each once, in preorder.
+  [[nodiscard]] std::vector<FormulaId> Subformulas(FormulaId root) const;
   // For messages and tests: "(true U (p3 /\ ~p1))"; a step's atom is an s.
   [[nodiscard]] std::string Text(FormulaId id) const;
 

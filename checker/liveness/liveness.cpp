@@ -2,6 +2,7 @@
 
 #include "checker/liveness/liveness_checker.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace kelpie::liveness {
@@ -19,18 +20,8 @@ bool Fail(const eval::EvalError& error, LivenessResult& result) {
 // True if the negation only waits for states, and demands nothing for ever.
 bool IsSafety(const TemporalFormula& property) {
   FormulaTable table;
-  std::vector<FormulaId> open = {table.Add(property, true)};
-  std::vector<bool> is_seen(table.size());
-  while (!open.empty()) {
-    const FormulaId id = open.back();
-    open.pop_back();
-    if (is_seen[id]) continue;
-    is_seen[id] = true;
-    const Formula& f = table[id];
-    if (f.op == FormulaOp::kRelease || f.is_step) return false;
-    if (f.op != FormulaOp::kLiteral) open.insert(open.end(), {f.a, f.b});
-  }
-  return true;
+  return std::ranges::none_of(table.Subformulas(table.Add(property, true)),
+                              [&](FormulaId id) { return table[id].op == FormulaOp::kRelease || table[id].is_step; });
 }
 
 }  // namespace
@@ -59,9 +50,8 @@ LivenessResult LivenessChecker::Check(const BehaviorGraph& graph, bool is_whole)
       return result;
     }
     result.lacks_fair_behavior = is_whole && LacksFairBehavior(graph, truth);
-  } catch (AtomFailure& failure) {
-    result.outcome = LivenessOutcome::kEvaluation;
-    result.error = std::move(failure.error);
+  } catch (const AtomFailure& failure) {
+    Fail(failure.error, result);
     result.state = failure.state;
   }
   return result;
@@ -83,15 +73,13 @@ bool LivenessChecker::LacksFairBehavior(const BehaviorGraph& graph, AtomTruth& t
 
 // WF and SF become constraints; anything else is a formula that behaviors satisfy.
 bool LivenessChecker::TakeFairness(LivenessResult& result) {
-  if (std::exchange(has_fairness_, true)) return true;
+  if (has_fairness_) return true;
   for (const program::ExprId expr : evaluator_.program().fairness) {
     const auto formula = evaluator_.Temporal(expr);
-    if (!formula.ok()) {
-      has_fairness_ = false;
-      return Fail(formula.error(), result);
-    }
+    if (!formula.ok()) return Fail(formula.error(), result);
     Take(formula.value(), formula.value().root);
   }
+  has_fairness_ = true;
   return true;
 }
 

@@ -16,7 +16,8 @@ class TableauBuilder {
   TableauBuilder(const FormulaTable& table, std::size_t nodes_max) : table_(table), nodes_max_(nodes_max) {}
 
   std::optional<Tableau> Run(FormulaId formula) {
-    CollectPromises(formula);
+    promises_ = table_.Subformulas(formula);
+    std::erase_if(promises_, [this](FormulaId id) { return table_[id].op != FormulaOp::kUntil; });
     made_.promise_count = promises_.size();
     made_.initial = Covers({formula});
     for (std::size_t i = 0; i < made_.nodes.size(); ++i) {
@@ -34,20 +35,6 @@ class TableauBuilder {
     Formulas now;   // satisfied here
     Formulas next;
   };
-
-  void CollectPromises(FormulaId id) {
-    if (!seen_.insert(id).second) return;
-    const Formula& f = table_[id];
-    switch (f.op) {
-      case FormulaOp::kTrue:
-      case FormulaOp::kFalse:
-      case FormulaOp::kLiteral: return;
-      case FormulaOp::kUntil: promises_.push_back(id); break;
-      default: break;
-    }
-    CollectPromises(f.a);
-    CollectPromises(f.b);
-  }
 
   bool Contradicts(const Cover& cover, FormulaId id) const {
     const Formula& f = table_[id];
@@ -88,38 +75,18 @@ class TableauBuilder {
     const Formula& f = table_[id];
     if (f.op == FormulaOp::kFalse || (f.op == FormulaOp::kLiteral && Contradicts(cover, id))) return;
     cover.now.insert(id);
-    switch (f.op) {
-      case FormulaOp::kTrue:
-      case FormulaOp::kFalse:
-      case FormulaOp::kLiteral: break;
-      case FormulaOp::kAnd:
-        Want(cover, f.a);
-        Want(cover, f.b);
-        break;
-      case FormulaOp::kOr: {
-        Cover other = cover;
-        Want(other, f.b);
-        open.push_back(std::move(other));
-        Want(cover, f.a);
-        break;
-      }
-      case FormulaOp::kUntil: {
-        Cover later = cover;
-        Want(later, f.a);
-        later.next.insert(id);
-        open.push_back(std::move(later));
-        Want(cover, f.b);
-        break;
-      }
-      case FormulaOp::kRelease: {
-        Cover later = cover;
-        Want(later, f.b);
-        later.next.insert(id);
-        open.push_back(std::move(later));
-        Want(cover, f.a);
-        Want(cover, f.b);
-        break;
-      }
+    if (f.op == FormulaOp::kOr) {
+      Want(open.emplace_back(cover), f.b);
+      Want(cover, f.a);
+    } else if (f.op == FormulaOp::kUntil || f.op == FormulaOp::kRelease) {
+      Cover& later = open.emplace_back(cover);
+      Want(later, f.op == FormulaOp::kUntil ? f.a : f.b);
+      later.next.insert(id);
+      if (f.op == FormulaOp::kRelease) Want(cover, f.a);
+      Want(cover, f.b);
+    } else if (f.op == FormulaOp::kAnd) {
+      Want(cover, f.a);
+      Want(cover, f.b);
     }
     open.push_back(std::move(cover));
   }
@@ -149,7 +116,6 @@ class TableauBuilder {
   const FormulaTable& table_;
   std::size_t nodes_max_;
   bool is_too_large_ = false;
-  Formulas seen_;
   std::vector<FormulaId> promises_;
   Tableau made_;
   std::vector<Formulas> next_;  // by node
