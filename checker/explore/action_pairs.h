@@ -25,15 +25,18 @@ class ActionPairs {
   // Steps that no operator names are nobody's.
   void Add(std::uint32_t from, std::uint32_t to, resolve::DefinitionId action) {
     if (!is_wanted_ || !action.is_valid()) return;
-    SidesOf(action).Set(from, to);
+    if (action.index >= actions_.size()) actions_.resize(action.index + 1);
+    Set(actions_[action.index].leaves, from);
+    Set(actions_[action.index].leads_to, to);
   }
 
   [[nodiscard]] std::set<std::pair<std::string, std::string>> Named(const program::Program& program) const {
     std::set<std::pair<std::string, std::string>> named;
-    for (const Sides& first : actions_) {
-      for (const Sides& second : actions_) {
-        if (Meet(first.leads_to, second.leaves))
-          named.emplace(program.spec->definition(first.action).name, program.spec->definition(second.action).name);
+    for (std::uint32_t first = 0; first < actions_.size(); ++first) {
+      if (actions_[first].leads_to.empty()) continue;
+      for (std::uint32_t second = 0; second < actions_.size(); ++second) {
+        if (Meet(actions_[first].leads_to, actions_[second].leaves))
+          named.emplace(program.spec->definitions[first].name, program.spec->definitions[second].name);
       }
     }
     return named;
@@ -43,18 +46,14 @@ class ActionPairs {
   // States by action, a bit each.
   using States = std::vector<std::uint64_t>;
   struct Sides {
-    resolve::DefinitionId action;
     States leaves;
     States leads_to;
-    void Set(std::uint32_t from, std::uint32_t to) {
-      Set(leaves, from);
-      Set(leads_to, to);
-    }
-    static void Set(States& states, std::uint32_t i) {
-      if (i / 64 >= states.size()) states.resize(i / 64 * 3 / 2 + 1);
-      states[i / 64] |= std::uint64_t{1} << (i % 64);
-    }
   };
+
+  static void Set(States& states, std::uint32_t i) {
+    if (i / 64 >= states.size()) states.resize(i / 64 * 3 / 2 + 1);
+    states[i / 64] |= std::uint64_t{1} << (i % 64);
+  }
 
   static bool Meet(const States& a, const States& b) {
     for (std::size_t i = 0; i < a.size() && i < b.size(); ++i) {
@@ -62,19 +61,9 @@ class ActionPairs {
     }
     return false;
   }
-  Sides& SidesOf(resolve::DefinitionId action) {
-    if (action.index >= places_.size()) places_.resize(action.index + 1, UINT32_MAX);
-    std::uint32_t& place = places_[action.index];
-    if (place == UINT32_MAX) {
-      place = static_cast<std::uint32_t>(actions_.size());
-      actions_.push_back({action, {}, {}});
-    }
-    return actions_[place];
-  }
 
   bool is_wanted_;
-  std::vector<std::uint32_t> places_;  // in actions_, by DefinitionId
-  std::vector<Sides> actions_;
+  std::vector<Sides> actions_;  // by DefinitionId
 };
 
 }  // namespace kelpie::explore

@@ -1,6 +1,6 @@
 #include "checker/explore/recorded_path.h"
 
-#include <map>
+#include <set>
 #include <string>
 #include <tuple>
 #include <utility>
@@ -14,23 +14,11 @@ namespace {
 constexpr std::size_t kMatchingStatesMax = 1'000'000;  // of one position; more is an error
 
 // The states that match one position, each with the index of its predecessor.
-class MatchingStates {
- public:
-  // False: there are too many.
-  bool Add(const eval::State& state, std::size_t parent) {
-    if (seen_.try_emplace(eval::Value::Sequence(state)).second) found_.emplace_back(state, parent);
-    return found_.size() <= kMatchingStatesMax;
-  }
-  [[nodiscard]] const std::vector<std::pair<eval::State, std::size_t>>& found() const { return found_; }
-
- private:
-  std::map<eval::Value, bool, eval::ValueLess> seen_;
-  std::vector<std::pair<eval::State, std::size_t>> found_;
-};
+using MatchingStates = std::vector<std::pair<eval::State, std::size_t>>;
 
 std::vector<eval::State> PathTo(const std::vector<MatchingStates>& positions, std::size_t index) {
   std::vector<eval::State> states(positions.size());
-  for (std::size_t i = positions.size(); i-- > 0;) std::tie(states[i], index) = positions[i].found()[index];
+  for (std::size_t i = positions.size(); i-- > 0;) std::tie(states[i], index) = positions[i][index];
   return states;
 }
 
@@ -40,9 +28,12 @@ RecordedPath FindRecordedPath(eval::Evaluator& evaluator, eval::RunningExplorati
                               const RecordedBehavior& recorded) {
   std::vector<MatchingStates> positions;
   MatchingStates next;
+  std::set<eval::Value, eval::ValueLess> seen;  // the states of `next`
   const auto offer = [&](const eval::State& state, std::size_t parent) {
     const std::size_t index = positions.size();
-    return index >= recorded.state_count || !recorded.matches(index, state) || next.Add(state, parent);
+    if (index >= recorded.state_count || !recorded.matches(index, state)) return true;
+    if (seen.insert(eval::Value::Sequence(state)).second) next.emplace_back(state, parent);
+    return next.size() <= kMatchingStatesMax;
   };
   RecordedPath path;
   std::size_t last = 0;
@@ -50,18 +41,19 @@ RecordedPath FindRecordedPath(eval::Evaluator& evaluator, eval::RunningExplorati
   // The behavior that Trace and TLCGet("action") show is not known before the path is.
   const auto behavior = std::exchange(running.behavior, nullptr);
   const auto action = std::exchange(running.action, nullptr);
-  while (!path.error && !next.found().empty()) {
-    if (next.found().size() > kMatchingStatesMax) {
+  while (!path.error && !next.empty()) {
+    if (next.size() > kMatchingStatesMax) {
       const std::string message = "more than " + std::to_string(kMatchingStatesMax) + " states match a recorded one";
       path.error = {eval::ErrorKind::kSize, message, {}, "record more of the variables", {}};
       break;
     }
     positions.push_back(std::exchange(next, {}));
+    seen.clear();
     running.LookAt(positions.size());
     last = 0;
     path.is_end = false;
-    for (std::size_t i = 0; i < positions.back().found().size() && !path.error; ++i) {
-      const eval::State& state = positions.back().found()[i].first;
+    for (std::size_t i = 0; i < positions.back().size() && !path.error; ++i) {
+      const eval::State& state = positions.back()[i].first;
       bool has_successor = false;
       path.error = evaluator.Successors(state, {}, [&](const eval::Successor& successor) {
         has_successor = true;
@@ -72,7 +64,7 @@ RecordedPath FindRecordedPath(eval::Evaluator& evaluator, eval::RunningExplorati
       path.is_end = path.is_end || !has_successor;
     }
     // An error that comes after the recorded step is not a part of this behavior.
-    if (!next.found().empty()) path.error.reset();
+    if (!next.empty()) path.error.reset();
   }
   running.behavior = behavior;
   running.action = action;

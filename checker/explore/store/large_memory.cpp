@@ -84,14 +84,9 @@ int ReserveBlocks(int file, std::size_t bytes) {
 }  // namespace
 
 void* TakePages(std::size_t bytes) {
-  if (bytes < kMappedBytes) {
-    void* memory = std::malloc(bytes);
-    if (memory == nullptr) throw std::bad_alloc();
-    return memory;
-  }
-  void* memory = std::aligned_alloc(kPageBytes, InPages(bytes));
+  void* memory = bytes < kMappedBytes ? std::malloc(bytes) : std::aligned_alloc(kPageBytes, InPages(bytes));
   if (memory == nullptr) throw std::bad_alloc();
-  AskForLargePages(memory, bytes);
+  if (bytes >= kMappedBytes) AskForLargePages(memory, bytes);
   return memory;
 }
 

@@ -68,7 +68,12 @@ void StateKey::PrepareAs(const StateKey& other) {
 void StateKey::LookAtPermutations() {
   all_.resize(permutations_.size());
   std::iota(all_.begin(), all_.end(), 0U);
-  FindMoved();
+  for (const eval::Value& permutation : permutations_) {
+    const eval::Value domain = permutation.Domain();
+    for (const eval::Value& name : domain.items()) {
+      if (!eval::Same(PermuteName(name, permutation), name)) moved_.insert(name.ScalarBits());
+    }
+  }
 }
 
 eval::Result<State> StateKey::Of(const State& state) {
@@ -111,15 +116,6 @@ void StateKey::ForgetIfFull(std::size_t bytes_max) {
   const std::size_t bytes = known_->values.memory_bytes() + known_->images.capacity() * sizeof(KnownImage) +
                             known_->image_indexes.buckets().bytes();
   if (bytes > bytes_max) known_ = std::make_unique<Known>();
-}
-
-void StateKey::FindMoved() {
-  for (const eval::Value& permutation : permutations_) {
-    const eval::Value domain = permutation.Domain();
-    for (const eval::Value& name : domain.items()) {
-      if (!eval::Same(PermuteName(name, permutation), name)) moved_.insert(name.ScalarBits());
-    }
-  }
 }
 
 StateKey::Shape StateKey::ShapeOf(const eval::Value& value) const {

@@ -63,7 +63,6 @@ class StateKey {
   void AddParts(resolve::ExprId view, std::size_t depth);
   void CloseUnderComposition();
   void LookAtPermutations();
-  void FindMoved();
   [[nodiscard]] Shape ShapeOf(const eval::Value& value) const;
   void FindLeast(std::uint32_t number, std::span<const std::uint32_t> permutations, Least& least);
   // Of two different values.

@@ -17,33 +17,22 @@ using resolve::ExprKind;
 namespace {
 
 // Does a formula ask TLCGet of one of these names, itself or by the definitions that it applies?
-class Question {
- public:
-  Question(const program::Program& program, std::initializer_list<std::string_view> names)
-      : program_(program), names_(names) {}
-
-  bool IsAskedBy(ExprId id) {
-    const Expr& e = program_.expr(id);
-    if (e.kind == ExprKind::kBuiltin && e.builtin == Builtin::kTlcGet) {
-      const Expr& key = program_.expr(e.operands.front());
-      if (key.kind == ExprKind::kString && std::find(names_.begin(), names_.end(), key.text) != names_.end())
-        return true;
+bool AsksTlcGet(const program::Program& program, ExprId formula, std::initializer_list<std::string_view> names) {
+  std::unordered_set<std::uint32_t> seen;
+  for (std::vector<ExprId> open = {formula}; !open.empty();) {
+    const ExprId id = open.back();
+    open.pop_back();
+    if (!id.is_valid() || !seen.insert(id.index).second) continue;
+    const Expr& e = program.expr(id);
+    if (resolve::IsBuiltin(e, Builtin::kTlcGet)) {
+      const Expr& key = program.expr(e.operands.front());
+      if (key.kind == ExprKind::kString && std::ranges::count(names, key.text) > 0) return true;
     }
-    bool is_asked = e.definition.is_valid() && IsAskedIn(program_.Effective(e.definition));
-    resolve::ForEachPart(e, [&](ExprId part) { is_asked = is_asked || IsAskedBy(part); });
-    return is_asked;
+    if (e.definition.is_valid()) open.push_back(program.Body(e.definition));
+    resolve::ForEachPart(e, [&](ExprId part) { open.push_back(part); });
   }
-
- private:
-  bool IsAskedIn(resolve::DefinitionId id) {
-    const ExprId body = program_.spec->definition(id).body;
-    return seen_.insert(id.index).second && body.is_valid() && IsAskedBy(body);
-  }
-
-  const program::Program& program_;
-  std::vector<std::string_view> names_;
-  std::unordered_set<std::uint32_t> seen_;
-};
+  return false;
+}
 
 }  // namespace
 
@@ -57,11 +46,10 @@ TraceSpec LookForLog(const program::Program& program) {
   const std::vector<Expr>& all = program.spec->exprs;
   if (std::none_of(all.begin(), all.end(), ReadsValues)) return {};
   TraceSpec found;
-  Question length(program, {"stats", "diameter"});
   for (const resolve::DefinitionId id : program.model->postconditions)
-    found.follows_log = found.follows_log || length.IsAskedBy(program.Body(id));
+    found.follows_log = found.follows_log || AsksTlcGet(program, program.Body(id), {"stats", "diameter"});
   for (const program::LivenessProperty& property : program.liveness) {
-    if (Question(program, {"queue"}).IsAskedBy(property.expr)) found.accepting.push_back(property.name);
+    if (AsksTlcGet(program, property.expr, {"queue"})) found.accepting.push_back(property.name);
   }
   found.follows_log = found.follows_log || !found.accepting.empty();
   return found;
