@@ -106,10 +106,9 @@ void Counterparts::Add(const Value& whole, const Value& few, const Place& place)
   constexpr std::size_t kKnownMax = 16;
   std::vector<Pair>& known = pairs_[eval::ObjectHash(whole)];
   std::erase_if(known, [&](const Pair& pair) {
-    bool is_there = eval::Same(pair.place.name, place.name) && pair.place.key_count == place.key_count;
-    for (std::size_t i = 0; i < place.key_count; ++i)
-      is_there = is_there && eval::Same(pair.place.keys[i], place.keys[i]);
-    return is_there;
+    return eval::Same(pair.place.name, place.name) && pair.place.key_count == place.key_count &&
+           std::equal(place.keys.begin(), place.keys.begin() + place.key_count, pair.place.keys.begin(),
+                      eval::ValueSame());
   });
   if (known.size() == kKnownMax) known.erase(known.begin());
   known.push_back({whole, few, place});

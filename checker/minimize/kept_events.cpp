@@ -5,6 +5,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 
 #include "checker/os/result_folder.h"
 #include "trace/file/run.h"
@@ -24,14 +25,12 @@ class Renumbering {
 
   void Add(const trace::Event& event, bool is_kept) {
     Past past = past_of_node_[event.id.node];
-    for (const trace::EventId& cause : event.causes) Join(past, cause);
+    for (const trace::EventId& cause : event.causes) Join(past, past_of_event_[cause]);
     for (const auto& [node, at] : event.vclock) {
-      if (node != event.id.node) Join(past, {node, at.first, at.second});
+      if (node != event.id.node) Join(past, past_of_event_[{node, at.first, at.second}]);
     }
-    for (const auto& [object, version] : event.versions) {
-      for (const auto& [node, at] : past_of_object_[object]) Raise(past, node, at);
-    }
-    if (is_chain_ && !kept_.empty()) Raise(past, kept_.back().id.node, kept_.size() - 1);
+    for (const auto& [object, version] : event.versions) Join(past, past_of_object_[object]);
+    if (is_chain_ && !kept_.empty()) past[kept_.back().id.node] = kept_.size() - 1;
     if (is_kept) Keep(event, past);
     for (const auto& [object, version] : event.versions) past_of_object_[object] = past;
     past_of_event_[event.id] = past;
@@ -40,15 +39,8 @@ class Renumbering {
   [[nodiscard]] std::vector<trace::Event> Take() { return std::move(kept_); }
 
  private:
-  static void Raise(Past& past, const std::string& node, std::size_t at) {
-    const auto [known, is_new] = past.emplace(node, at);
-    if (!is_new) known->second = std::max(known->second, at);
-  }
-
-  void Join(Past& past, const trace::EventId& cause) {
-    const auto known = past_of_event_.find(cause);
-    if (known == past_of_event_.end()) return;
-    for (const auto& [node, at] : known->second) Raise(past, node, at);
+  static void Join(Past& past, const Past& other) {
+    for (const auto& [node, at] : other) past[node] = std::max(past[node], at);
   }
 
   void Keep(const trace::Event& event, Past& past) {
@@ -91,17 +83,14 @@ std::string WriteRun(const std::string& folder, const trace::Header& header, con
   if (result.fresh().empty()) return result.Commit({});
   std::vector<std::string> names;
   std::map<Lane, std::vector<const trace::Event*>> lanes;
-  trace::Header shared = header;
-  shared.nodes.clear();
+  std::set<std::string> nodes;
   for (const trace::Event& event : events) {
     lanes[{event.id.node, event.id.incarnation}].push_back(&event);
-    if (!event.id.node.empty() && (shared.nodes.empty() || shared.nodes.back() != event.id.node))
-      shared.nodes.push_back(event.id.node);
+    if (!event.id.node.empty()) nodes.insert(event.id.node);
   }
-  std::sort(shared.nodes.begin(), shared.nodes.end());
-  shared.nodes.erase(std::unique(shared.nodes.begin(), shared.nodes.end()), shared.nodes.end());
   for (const auto& [lane, lane_events] : lanes) {
-    trace::Header own = shared;
+    trace::Header own = header;
+    own.nodes.assign(nodes.begin(), nodes.end());
     own.node = lane.first;
     own.incarnation = lane.second;
     const std::string name =

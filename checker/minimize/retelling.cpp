@@ -6,6 +6,7 @@
 
 #include "checker/observe/event_value.h"
 #include "checker/value/value_order.h"
+#include "trace/value/lookup.h"
 
 namespace kelpie::minimize {
 
@@ -60,15 +61,13 @@ bool Retelling::Begin(const driver::Refusal& why) {
     const bool is_observation = observation.value().kind == trace::EventKind::kObserve;
     if (!observation.value().is_seen || (is_observation && i < last)) continue;  // it changes nothing
     if (observation.value().kind != trace::EventKind::kStep) return false;
-    const auto mine = std::find_if(events_[i].claims.begin(), events_[i].claims.end(), [&](const trace::Claim& claim) {
-      return claim.spec.empty() || claim.spec == observer_.claimed_spec();
-    });
+    const trace::Claim* const mine = trace::ClaimAbout(events_[i], observer_.claimed_spec());
     std::vector<observe::ObservedStep>& steps = observation.value().steps;
     for (std::size_t part = 0; part < steps.size(); ++part) {
       if (!steps[part].action) return false;
       Said& said = said_[i].emplace_back();
       said.step = std::move(steps[part]);
-      said.claim = mine->steps.empty() ? &*mine : &mine->steps[part];
+      said.claim = mine->steps.empty() ? mine : &mine->steps[part];
       for (const auto& value : said.step.action->parameters) {
         if (value) AddNames(*value, said.names);
       }

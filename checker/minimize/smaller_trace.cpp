@@ -152,7 +152,8 @@ bool SmallerTrace::TellAgain() {
     count = kept_count();
     LeaveOutGroups();
     LeaveOutPieces(count / 2, 1, nullptr);
-    LeaveOutPairs();
+    // An event that gives a thing back can go together with the one that takes it again.
+    while (SearchAmong(nullptr).RemovePair()) continue;
   }
   retelling_ = nullptr;
   if (!is_possible) check_.budget.frontier_max = frontier_max;
@@ -161,13 +162,6 @@ bool SmallerTrace::TellAgain() {
     if (is_kept_[i]) original_[i].claims.assign(1, retelling.WholeClaim(i, events_[i]));
   }
   return is_possible;
-}
-
-// Who gives a thing back and who takes it again can go together.
-void SmallerTrace::LeaveOutPairs() {
-  const base::DeltaDebugging search = SearchAmong(nullptr);
-  while (search.RemovePair()) {
-  }
 }
 
 void SmallerTrace::Grow() {

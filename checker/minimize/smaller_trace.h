@@ -59,7 +59,6 @@ class SmallerTrace {
   void LeaveOut(std::vector<Fact>& facts);
   // False: these events cannot be told again.
   bool TellAgain();
-  void LeaveOutPairs();
   void Grow();
   void LeaveOutPlaces();
   void LeaveOutArguments();
