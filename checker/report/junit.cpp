@@ -45,8 +45,7 @@ void WriteCase(const TestCase& one, XmlWriter& xml) {
 
 std::string Write(const std::string& suite, const std::vector<TestCase>& cases, double seconds) {
   const auto count = [&cases](CaseResult result) {
-    return std::to_string(
-        std::count_if(cases.begin(), cases.end(), [result](const TestCase& one) { return one.result == result; }));
+    return std::to_string(std::ranges::count(cases, result, &TestCase::result));
   };
   XmlWriter xml;
   for (const std::string_view element : {"testsuites", "testsuite"}) {
@@ -62,14 +61,8 @@ std::string Write(const std::string& suite, const std::vector<TestCase>& cases, 
 }
 
 CaseResult ResultOf(refine::Verdict verdict) {
-  switch (verdict) {
-    case refine::Verdict::kConforms: return CaseResult::kPassed;
-    case refine::Verdict::kViolates: return CaseResult::kFailed;
-    case refine::Verdict::kInconclusive:
-    case refine::Verdict::kEvaluation:
-    case refine::Verdict::kBadInput: break;
-  }
-  return CaseResult::kError;
+  if (verdict == refine::Verdict::kConforms) return CaseResult::kPassed;
+  return verdict == refine::Verdict::kViolates ? CaseResult::kFailed : CaseResult::kError;
 }
 
 TestCase TestOfCause(const EntityCause& cause, const TestCase& of_log, refine::Verdict log_verdict) {
@@ -193,9 +186,7 @@ std::string ExploreJUnit(const Exploration& explored, const program::Program& pr
     all.Add("PROPERTY " + property.name, Outcome::kProperty, property.name);
   for (const std::string& name : program.initial_properties) all.Add("PROPERTY " + name, Outcome::kProperty, name);
   for (const auto& property : program.liveness) {
-    const bool is_undecided =
-        std::find(result.undecided.begin(), result.undecided.end(), property.name) != result.undecided.end();
-    if (is_undecided) {
+    if (std::ranges::count(result.undecided, property.name) > 0) {
       all.AddUndecided("PROPERTY " + property.name);
     } else {
       all.Add("PROPERTY " + property.name, Outcome::kProperty, property.name);

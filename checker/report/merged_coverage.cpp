@@ -6,52 +6,41 @@
 #include "checker/report/coverage.h"
 #include "checker/report/phrases.h"
 #include "tla/resolve/expr_parts.h"
+#include "trace/value/text.h"
 
 namespace kelpie::report {
 
 namespace {
 
-void AddCounts(std::vector<eval::TruthCount>& all, const std::vector<eval::TruthCount>& more) {
-  std::map<std::uint32_t, std::size_t> known;
-  for (std::size_t i = 0; i < all.size(); ++i) known.emplace(all[i].expr.index, i);
-  for (const eval::TruthCount& one : more) {
-    const auto [at, is_new] = known.emplace(one.expr.index, all.size());
+// `outcomes` is the count that each has beside `evaluated_count`.
+template <typename Count, typename KeyOf>
+void AddCounts(std::vector<Count>& all, const std::vector<Count>& more, std::uint64_t Count::*outcomes, KeyOf key_of) {
+  std::map<decltype(key_of(all.front())), std::size_t> known;
+  for (std::size_t i = 0; i < all.size(); ++i) known.emplace(key_of(all[i]), i);
+  for (const Count& one : more) {
+    const auto [at, is_new] = known.emplace(key_of(one), all.size());
     if (is_new) {
       all.push_back(one);
       continue;
     }
     all[at->second].evaluated_count += one.evaluated_count;
-    all[at->second].held_count += one.held_count;
+    all[at->second].*outcomes += one.*outcomes;
   }
 }
 
-void AddCounts(std::vector<refine::GuardCount>& all, const std::vector<refine::GuardCount>& more) {
-  std::map<std::pair<std::string, resolve::ExprId>, std::size_t> known;
-  for (std::size_t i = 0; i < all.size(); ++i) known.emplace(std::pair(all[i].action, all[i].expr), i);
-  for (const refine::GuardCount& one : more) {
-    const auto [at, is_new] = known.emplace(std::pair(one.action, one.expr), all.size());
-    if (is_new) {
-      all.push_back(one);
-      continue;
-    }
-    all[at->second].evaluated_count += one.evaluated_count;
-    all[at->second].false_count += one.false_count;
-  }
+// The file name, and the line and column of the beginning and of the end.
+using PlaceKey = std::pair<std::string, std::array<std::uint64_t, 4>>;
+
+PlaceKey KeyOfPlace(const tla::Place& at) {
+  return {at.file.substr(at.file.rfind('/') + 1), {at.line, at.column, at.end_line, at.end_column}};
 }
-
-std::string FileNameIn(const std::string& path) { return path.substr(path.rfind('/') + 1); }
-
-using PlaceKey = std::array<std::uint64_t, 4>;  // line and column, of the beginning and of the end
 
 // By file name and place: the conditions that the specification has.
-std::map<std::pair<std::string, PlaceKey>, std::uint32_t> ConditionsByPlace(const MergedCoverage& coverage) {
-  std::map<std::pair<std::string, PlaceKey>, std::uint32_t> found;
+std::map<PlaceKey, std::uint32_t> ConditionsByPlace(const MergedCoverage& coverage) {
+  std::map<PlaceKey, std::uint32_t> found;
   const auto add = [&](std::uint32_t index) {
     const tla::Span& span = coverage.program->spec->exprs[index].span;
-    if (!span.is_known()) return;
-    const tla::Place place = coverage.sources->PlaceAsRead(span);
-    found.try_emplace({FileNameIn(place.file), PlaceKey{place.line, place.column, place.end_line, place.end_column}},
-                      index);
+    if (span.is_known()) found.try_emplace(KeyOfPlace(coverage.sources->PlaceAsRead(span)), index);
   };
   for (const eval::TruthCount& truth : coverage.truths) add(truth.expr.index);  // before others at the same place
   for (std::uint32_t index = 0; index < coverage.program->spec->exprs.size(); ++index) add(index);
@@ -62,9 +51,7 @@ void AddEarlier(EarlierCoverage earlier, MergedCoverage& all) {
   const auto conditions = ConditionsByPlace(all);
   const auto locate = [&conditions](auto& counts, const std::vector<tla::Place>& places) {
     for (std::size_t i = 0; i < counts.size(); ++i) {
-      const tla::Place& at = places[i];
-      const PlaceKey key{at.line, at.column, at.end_line, at.end_column};
-      const auto known = conditions.find({FileNameIn(at.file), key});
+      const auto known = conditions.find(KeyOfPlace(places[i]));
       if (known != conditions.end()) counts[i].expr = resolve::ExprId{known->second};
     }
     std::erase_if(counts, [](const auto& count) { return !count.expr.is_valid(); });
@@ -80,8 +67,9 @@ void CoverageCounts::Add(const CoverageCounts& more) {
   trace_count += more.trace_count;
   for (const auto& [action, count] : more.actions) actions[action] += count;
   for (const auto& [pair, count] : more.pairs) pairs[pair] += count;
-  AddCounts(truths, more.truths);
-  AddCounts(guards, more.guards);
+  AddCounts(truths, more.truths, &eval::TruthCount::held_count, [](const auto& truth) { return truth.expr; });
+  AddCounts(guards, more.guards, &refine::GuardCount::false_count,
+            [](const auto& guard) { return std::pair(guard.action, guard.expr); });
 }
 
 std::vector<MergedCoverage> MergeCoverage(const std::vector<CheckCase>& cases, const OtherCoverage& other) {
@@ -125,13 +113,11 @@ namespace {
 // By the first of the two: which ones never met what it wrote.
 std::string UnseenPairsText(const MergedCoverage& coverage) {
   if (!coverage.unseen_pairs) return "";
-  std::map<std::string, std::string> by_first;
-  for (const auto& [first, second] : *coverage.unseen_pairs) {
-    std::string& line = by_first[first];
-    line += (line.empty() ? "" : ", ") + second;
-  }
+  std::map<std::string, std::vector<std::string>> by_first;
+  for (const auto& [first, second] : *coverage.unseen_pairs) by_first[first].push_back(second);
   std::string out;
-  for (const auto& [first, line] : by_first) out += "  never met what " + first + " wrote: " + line + "\n";
+  for (const auto& [first, later] : by_first)
+    out += "  never met what " + first + " wrote: " + trace::Joined(later) + "\n";
   return out;
 }
 
@@ -152,8 +138,7 @@ std::string FalseGuardsText(const MergedCoverage& coverage) {
 }  // namespace
 
 std::string MergedCoverageText(const MergedCoverage& coverage) {
-  std::string out = coverage.spec + " over " + std::to_string(coverage.trace_count) +
-                    (coverage.trace_count == 1 ? " trace\n" : " traces\n");
+  std::string out = coverage.spec + " over " + Counted(coverage.trace_count, "trace") + "\n";
   for (const auto& [action, count] : coverage.actions) {
     if (count == 0) out += "  never taken:   " + action + "\n";
   }

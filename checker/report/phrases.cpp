@@ -13,14 +13,14 @@
 #include "tla/source/text.h"
 #include "trace/value/doubt_kind.h"
 #include "trace/value/printable.h"
+#include "trace/value/text.h"
 
 namespace kelpie::report {
 
 std::string PlaceText(const tla::SourceMap& sources, const tla::Span& span) {
   if (!span.is_known()) return "";
   const tla::Place place = sources.PlaceOf(span);
-  const std::size_t slash = place.file.rfind('/');
-  return (slash == std::string::npos ? place.file : place.file.substr(slash + 1)) + ":" + std::to_string(place.line);
+  return place.file.substr(place.file.rfind('/') + 1) + ":" + std::to_string(place.line);
 }
 
 std::string OneLine(std::string_view text) {
@@ -89,16 +89,11 @@ std::string FailedEventText(const CheckCase& c) {
 std::string EventName(const refine::EventReference& event) {
   if (event.kind == trace::EventKind::kInit) return "the initial state (an init event)";
   if (event.kind == trace::EventKind::kObserve) return "a state and no step (an observe event)";
-  std::string text = event.action.empty() ? "a step" : event.action + "(";
   const std::string part =
       event.part_count > 1 ? " [step " + std::to_string(event.part) + " of " + std::to_string(event.part_count) + "]" : "";
-  if (event.action.empty()) return text + part;
-  bool is_first = true;
-  for (const auto& [name, value] : event.arguments) {
-    text += (is_first ? "" : ", ") + name + " = " + value;
-    is_first = false;
-  }
-  return trace::PrintableLine(text + ")") + part;
+  if (event.action.empty()) return "a step" + part;
+  const auto binding = [](const auto& argument) { return argument.first + " = " + argument.second; };
+  return trace::PrintableLine(event.action + "(" + trace::Joined(event.arguments, ", ", binding) + ")") + part;
 }
 
 std::string WriterText(const refine::EventReference& event, const std::optional<refine::EventReference>& rejected) {
@@ -136,14 +131,8 @@ std::string ChangeText(const refine::ForbiddenChange& change) {
 }
 
 std::string NearestActionText(const refine::Explanation& explanation) {
-  std::string text = explanation.nearest_action;
-  if (text.empty() || explanation.arguments.empty()) return text;
-  const char* separator = "(";
-  for (const auto& [name, value] : explanation.arguments) {
-    text.append(separator).append(name).append(" = ").append(ShownText(value, 40));
-    separator = ", ";
-  }
-  return text + ")";
+  if (explanation.nearest_action.empty() || explanation.arguments.empty()) return explanation.nearest_action;
+  return explanation.nearest_action + "(" + ShownBindings(explanation.arguments) + ")";
 }
 
 std::string CandidatesText(const observe::Candidates& candidates, const tla::SourceMap& sources) {
@@ -214,8 +203,7 @@ std::string VacuityText(const char* option, const refine::Vacuity& vacuity, cons
   const auto add = [&](const std::vector<std::string>& names, const char* what) {
     if (names.empty()) return;
     found.append(found.empty() ? "" : "; ").append(what).append(": ");
-    for (std::size_t i = 0; i < std::min(names.size(), shown_max); ++i)
-      found.append(i > 0 ? ", " : "").append(names[i]);
+    found += trace::Joined(std::span(names).first(std::min(names.size(), shown_max)));
     if (names.size() > shown_max) found += " and " + std::to_string(names.size() - shown_max) + " more";
   };
   std::vector<std::string> doubts;
@@ -289,10 +277,7 @@ bool IsFirstSuspect(const refine::CheckResult& result) {
 }
 
 std::string BoundText(const liveness::Obligation& owed) {
-  std::string text;
-  for (const auto& [name, value] : owed.bound)
-    text += (text.empty() ? " for " : ", ") + name + " = " + ShownText(value, 40);
-  return text;
+  return owed.bound.empty() ? "" : " for " + ShownBindings(owed.bound);
 }
 
 const char* FailureOf(refine::Check check) {

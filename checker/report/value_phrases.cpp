@@ -6,11 +6,16 @@
 #include "checker/report/phrases.h"
 #include "checker/value/value_order.h"
 #include "trace/value/printable.h"
+#include "trace/value/text.h"
 
 namespace kelpie::report {
 
 std::string ShownText(const eval::Value& value, std::size_t length) {
   return trace::PrintableLine(refine::AbridgedText(value, length));
+}
+
+std::string ShownBindings(const std::vector<std::pair<std::string, eval::Value>>& bindings) {
+  return trace::Joined(bindings, ", ", [](const auto& one) { return one.first + " = " + ShownText(one.second, 40); });
 }
 
 std::string RelevantText(const eval::Value& value, const std::string& location,

@@ -14,6 +14,8 @@ inline constexpr const char* kBlameLimitText =
 
 // refine::AbridgedText, with control characters as escapes.
 [[nodiscard]] std::string ShownText(const eval::Value& value, std::size_t length = 80);
+// "item = apple, n = 2", with short values.
+[[nodiscard]] std::string ShownBindings(const std::vector<std::pair<std::string, eval::Value>>& bindings);
 // A long collection by the elements in question and a count of the others. `location`: its path; may be empty.
 [[nodiscard]] std::string RelevantText(const eval::Value& value, const std::string& location,
                                        const refine::Explanation& explanation);

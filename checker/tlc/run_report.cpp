@@ -6,6 +6,7 @@
 #include "checker/explore/action_counter.h"
 #include "checker/explore/monitor.h"
 #include "checker/explore/tlc/spec_record.h"
+#include "checker/report/phrases.h"
 #include "checker/tlc/state_text.h"
 
 namespace kelpie::tlc {
@@ -13,11 +14,8 @@ namespace kelpie::tlc {
 namespace {
 
 using explore::Outcome;
+using report::Counted;
 using Event = explore::Progress::Event;
-
-std::string Counted(std::uint64_t count, const std::string& noun) {
-  return std::to_string(count) + " " + noun + (count == 1 ? "" : "s");
-}
 
 std::string PerMinute(double per_second) { return Grouped(static_cast<std::uint64_t>(per_second * 60)); }
 

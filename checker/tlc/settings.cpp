@@ -1,12 +1,12 @@
 #include "checker/tlc/settings.h"
 
 #include <algorithm>
-#include <charconv>
 #include <chrono>
 #include <filesystem>
 #include <sstream>
 
 #include "checker/os/worker_pool.h"
+#include "trace/value/text.h"
 
 namespace kelpie::tlc {
 
@@ -22,9 +22,7 @@ class NumberReader {
   std::uint64_t Read(const std::string& option, const std::string& text, std::int64_t min,
                      std::int64_t max = INT64_MAX) {
     std::int64_t number = 0;
-    const auto [end, failure] = std::from_chars(text.data(), text.data() + text.size(), number);
-    if (failure == std::errc() && end == text.data() + text.size() && number >= min && number <= max)
-      return static_cast<std::uint64_t>(number);
+    if (trace::ParseNumber(text, number) && number >= min && number <= max) return static_cast<std::uint64_t>(number);
     if (error_.empty()) {
       error_ = option + " needs an integer" + (min > INT64_MIN ? " from " + std::to_string(min) : "") +
                (max < INT64_MAX ? " to " + std::to_string(max) : "") + ", not `" + text + "`";

@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <map>
 
 #include "checker/report/phrases.h"
 #include "checker/report/stuck.h"
@@ -79,13 +80,6 @@ std::vector<std::pair<std::string, const eval::Value*>> Shown(const explore::Tra
   return shown;
 }
 
-const eval::Value* Before(const explore::TraceState& entry, const program::Program& program, const std::string& name) {
-  for (const auto& [known, value] : Shown(entry, program)) {
-    if (known == name) return value;
-  }
-  return nullptr;
-}
-
 std::string StepLabel(const std::optional<eval::ActionInstance>& action, const program::Program& program,
                       const tla::SourceMap& sources) {
   if (!action || (!action->definition.is_valid() && !program.model->next)) return "";
@@ -99,17 +93,19 @@ std::string StepLabel(const std::optional<eval::ActionInstance>& action, const p
 
 void WriteTrace(const std::vector<explore::TraceState>& trace, const program::Program& program,
                 const tla::SourceMap& sources, bool only_changes, std::string& out) {
+  std::map<std::string, const eval::Value*> before;
   for (std::size_t i = 0; i < trace.size(); ++i) {
     const auto& entry = trace[i];
     out += "\nstate " + std::to_string(i + 1);
     if (i == 0) out += ": initial";
     out += StepLabel(entry.action, program, sources) + "\n";
-    for (const auto& [name, value] : Shown(entry, program)) {
-      const eval::Value* before = i > 0 ? Before(trace[i - 1], program, name) : nullptr;
-      const bool is_changed = i > 0 && (before == nullptr || !eval::Same(*before, *value));
+    const auto shown = Shown(entry, program);
+    for (const auto& [name, value] : shown) {
+      const bool is_changed = i > 0 && (!before.contains(name) || !eval::Same(*before[name], *value));
       if (only_changes && i > 0 && !is_changed) continue;
       out += (is_changed ? "  * " : "    ") + trace::PrintableLine(name + " = " + eval::ToString(*value)) + "\n";
     }
+    before = {shown.begin(), shown.end()};
   }
 }
 
@@ -127,16 +123,15 @@ void WriteMemory(const explore::ExploreResult& result, std::string& out) {
 // All that --continue found; the trace of the first is the one of the result.
 void WriteViolations(const explore::ExploreResult& result, const program::Program& program,
                      const tla::SourceMap& sources, bool only_changes, std::string& out) {
-  for (std::size_t i = 0; i < result.violations.size(); ++i) {
+  for (std::size_t i = 1; i < result.violations.size(); ++i) {
     const explore::Violation& violation = result.violations[i];
-    if (i > 0) out += "\n" + OutcomeText(violation.outcome, violation.violated) + "\n";
-    if (i > 0) WriteTrace(violation.trace, program, sources, only_changes, out);
+    out += "\n" + OutcomeText(violation.outcome, violation.violated) + "\n";
+    WriteTrace(violation.trace, program, sources, only_changes, out);
   }
   if (result.violations.empty()) return;
   out += "\n";
   for (const explore::Violation& violation : result.violations) {
-    out += "  " + OutcomeText(violation.outcome, violation.violated) + ": " + std::to_string(violation.count) +
-           (violation.count == 1 ? " time\n" : " times\n");
+    out += "  " + OutcomeText(violation.outcome, violation.violated) + ": " + Counted(violation.count, "time") + "\n";
   }
 }
 
@@ -220,8 +215,8 @@ void WriteModelDoubts(const Exploration& explored, std::string& out) {
 }
 
 // All that follows the counterexample.
-std::string WithSummary(std::string out, const explore::ExploreResult& result, const program::Program& program,
-                        const tla::SourceMap& sources, double seconds, bool only_changes) {
+void WriteSearchSummary(const explore::ExploreResult& result, const program::Program& program,
+                        const tla::SourceMap& sources, double seconds, bool only_changes, std::string& out) {
   WriteViolations(result, program, sources, only_changes, out);
   if (result.seed) out += "  replay: the same call with --simulate 1 --seed " + std::to_string(*result.seed) + "\n";
   if (result.error) out += ErrorText(*result.error, sources);
@@ -248,7 +243,6 @@ std::string WithSummary(std::string out, const explore::ExploreResult& result, c
     out += "  not decided: " + name + " is a liveness property";
     out += result.behavior_count > 0 ? ", which random behaviors may break and cannot show to hold\n" : "\n";
   }
-  return out;
 }
 
 }  // namespace
@@ -257,7 +251,8 @@ std::string ExploreText(const explore::ExploreResult& result, const program::Pro
                         const tla::SourceMap& sources, double seconds, bool only_changes) {
   std::string out = ExploreHeadline(result, program) + "\n";
   WriteCounterexample(result, program, sources, only_changes, out);
-  return WithSummary(std::move(out), result, program, sources, seconds, only_changes);
+  WriteSearchSummary(result, program, sources, seconds, only_changes, out);
+  return out;
 }
 
 std::string ExploreText(const Exploration& explored, const program::Program& program, const tla::SourceMap& sources,
@@ -271,7 +266,7 @@ std::string ExploreText(const Exploration& explored, const program::Program& pro
   if (stuck != nullptr && !is_of_log && (stuck->kind == Stuck::Kind::kDisabled || !stuck->explanations().empty()))
     out += StuckReportText(*stuck) + "\n";
   WriteShownValues(explored.values, replaces_states, out);
-  out = WithSummary(std::move(out), explored.result, program, sources, explored.seconds, only_changes);
+  WriteSearchSummary(explored.result, program, sources, explored.seconds, only_changes, out);
   if (explored.checked) WriteChecked(*explored.checked, out);
   WriteModelDoubts(explored, out);
   return out;

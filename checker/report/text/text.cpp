@@ -13,17 +13,18 @@
 #include "checker/refine/explain/shown_formulas.h"
 #include "checker/report/basis.h"
 #include "checker/report/divergences.h"
-#include "checker/report/text/entity_text.h"
 #include "checker/report/named_states.h"
 #include "checker/report/part_name.h"
 #include "checker/report/phrases.h"
-#include "checker/report/text/reason_text.h"
 #include "checker/report/shown_repairs.h"
 #include "checker/report/stuck.h"
+#include "checker/report/text/entity_text.h"
+#include "checker/report/text/reason_text.h"
 #include "checker/report/value_phrases.h"
 #include "checker/value/value_order.h"
 #include "trace/value/accepted_doubts.h"
 #include "trace/value/printable.h"
+#include "trace/value/text.h"
 
 namespace kelpie::report {
 
@@ -151,11 +152,11 @@ void WriteDifference(const observe::Mismatch& m, const refine::Explanation& expl
 }
 
 void WriteAlike(const refine::Explanation& explanation, std::string& out) {
-  if (explanation.alike_count == 0) return;
-  out += explanation.alike_count == 1 ? "    another state that explains"
-                                      : "    " + std::to_string(explanation.alike_count) + " other states that explain";
-  out +=
-      std::string(" the events before ") + (explanation.alike_count == 1 ? "is" : "are") + " refused in the same way\n";
+  if (explanation.alike_count == 1)
+    out += "    another state that explains the events before is refused in the same way\n";
+  if (explanation.alike_count > 1)
+    out += "    " + std::to_string(explanation.alike_count) +
+           " other states that explain the events before are refused in the same way\n";
 }
 
 void WriteExplanation(const refine::Explanation& whole, const CheckCase& c, std::string& out) {
@@ -246,11 +247,7 @@ void WriteHidden(const CheckCase& c, std::string& out) {
     const refine::HiddenUse& use = r.hidden[i];
     out += use.is_lost ? "  lost at " : "  hidden before ";
     out += EventText({.id = use.before_id, .index = use.before, .file = use.before_file, .line = use.before_line});
-    out += ": " + use.action + "(";
-    for (std::size_t k = 0; k < use.arguments.size(); ++k) {
-      out +=
-          (k > 0 ? ", " : "") + use.arguments[k].first + " = " + ShownText(use.arguments[k].second, 40);
-    }
+    out += ": " + use.action + "(" + ShownBindings(use.arguments);
     out += use.count > 1 ? ") x" + std::to_string(use.count) + "\n" : ")\n";
   }
   if (r.hidden_unlisted > 0) {
@@ -357,17 +354,11 @@ void WriteCoverage(const CheckCase& c, bool with_time, std::string& out) {
   if (is_counted && !has_lost_track) out += "; " + std::to_string(taken) + " of " + std::to_string(r.coverage.size()) + " actions seen";
   // What a rejected trace has not exercised says nothing about its fault.
   const bool is_rejected = r.verdict == refine::Verdict::kViolates && !r.explanations.empty() && !c.entities;
-  if (is_counted && !is_rejected && !r.vacuity.never_taken.empty()) {
-    out += " (never: ";
-    for (std::size_t i = 0; i < r.vacuity.never_taken.size(); ++i)
-      out += (i > 0 ? ", " : "") + r.vacuity.never_taken[i];
-    out += ")";
-  }
+  if (is_counted && !is_rejected && !r.vacuity.never_taken.empty())
+    out += " (never: " + trace::Joined(r.vacuity.never_taken) + ")";
   out += "\n";
   const auto write_list = [&](const char* title, const std::vector<std::string>& names) {
-    if (names.empty() || r.failed_at) return;
-    for (std::size_t i = 0; i < names.size(); ++i) out += (i > 0 ? ", " : title) + names[i];
-    out += "\n";
+    if (!names.empty() && !r.failed_at) out += title + trace::Joined(names) + "\n";
   };
   const UnloggedNames unlogged = UnloggedNamesOf(r);
   write_list("  never taken, and declared as not logged: ", unlogged.actions);
@@ -542,14 +533,10 @@ std::string ViolationReason(const CheckCase& c) {
 }  // namespace
 
 std::string ErrorText(const eval::EvalError& error, const tla::SourceMap& sources) {
-  std::string out;
-  if (error.span.is_known()) {
-    const tla::Place place = sources.PlaceOf(error.span);
-    out += place.file + ":" + std::to_string(place.line) + ":" + std::to_string(place.column) + ": ";
-  }
-  out += std::string("error[evaluation-") + eval::NameOf(error.kind) + "]: " + error.message + "\n";
+  std::string out = std::string("error[evaluation-") + eval::NameOf(error.kind) + "]: " + error.message + "\n";
   if (error.span.is_known()) {
     const tla::Place at = sources.PlaceOf(error.span);
+    out.insert(0, at.file + ":" + std::to_string(at.line) + ":" + std::to_string(at.column) + ": ");
     out += "  | " + std::string(sources.CitedLine(error.span)) + "\n  | ";
     out.append(at.column > 0 ? at.column - 1 : 0, ' ');
     const std::uint32_t width = at.end_line == at.line && at.end_column > at.column ? at.end_column - at.column : 1;
@@ -569,9 +556,7 @@ std::string ErrorText(const eval::EvalError& error, const tla::SourceMap& source
 
 std::string UnseenText(const CheckCase& c) {
   if (c.unseen_specs.empty()) return "";
-  std::string out = PrintableLine(c.trace) + ": no event for";
-  for (std::size_t i = 0; i < c.unseen_specs.size(); ++i) out += (i > 0 ? ", " : " ") + c.unseen_specs[i];
-  return out + "\n";
+  return PrintableLine(c.trace) + ": no event for " + trace::Joined(c.unseen_specs) + "\n";
 }
 
 std::string VerdictsText(const std::vector<CheckCase>& cases) {
