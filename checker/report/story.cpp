@@ -38,7 +38,8 @@ class Teller {
     StoryEvent& refused = Add(*result_.failed_at);
     refused.is_refused = refused.is_part = true;
     const std::uint64_t end = refused.index;
-    AddWriters(end);
+    // The page shows only the nearest explanation.
+    if (!result_.explanations.empty()) AddWriters(result_.explanations.front(), end);
     AddHeard(end);
     AddNeighbours(end);
     std::set<std::string> nodes;
@@ -52,8 +53,7 @@ class Teller {
 
  private:
   const PlacedEvent* Placed(std::uint64_t index) const {
-    const auto at = std::lower_bound(window_.begin(), window_.end(), index,
-                                     [](const PlacedEvent& one, std::uint64_t i) { return one.index < i; });
+    const auto at = std::ranges::lower_bound(window_, index, {}, &PlacedEvent::index);
     return at != window_.end() && at->index == index ? &*at : nullptr;
   }
 
@@ -85,18 +85,15 @@ class Teller {
     return event;
   }
 
-  void AddWriters(std::uint64_t end) {
-    for (const refine::Explanation& explanation : result_.explanations) {
-      for (const refine::Writer& writer : explanation.written_by) {
-        if (writer.event.index == 0 || writer.event.index == end) continue;
-        StoryEvent& event = Add(writer.event);
-        event.is_part = true;
-        event.roles.push_back("wrote " + Shorten(writer.location, 60));
-        story_.links.push_back({event.index, end, true});
-      }
-      if (const auto& entity = explanation.entity) AddEntity(*entity, end);
-      return;  // the nearest explanation's alone: the page shows no other
+  void AddWriters(const refine::Explanation& explanation, std::uint64_t end) {
+    for (const refine::Writer& writer : explanation.written_by) {
+      if (writer.event.index == 0 || writer.event.index == end) continue;
+      StoryEvent& event = Add(writer.event);
+      event.is_part = true;
+      event.roles.push_back("wrote " + Shorten(writer.location, 60));
+      story_.links.push_back({event.index, end, true});
     }
+    if (const auto& entity = explanation.entity) AddEntity(*entity, end);
   }
 
   void AddEntity(const refine::EntityHistory& entity, std::uint64_t end) {

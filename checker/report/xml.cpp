@@ -45,6 +45,12 @@ void AppendEscaped(std::string_view text, bool is_attribute, std::string& out) {
   }
 }
 
+void AppendAttribute(std::string_view name, std::string_view value, std::string& out) {
+  out.append(" ").append(name).append("=\"");
+  AppendEscaped(value, true, out);
+  out += '"';
+}
+
 XmlWriter::XmlWriter() : text_("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n") {}
 
 XmlWriter& XmlWriter::Open(std::string_view element) {
@@ -60,11 +66,7 @@ XmlWriter& XmlWriter::Open(std::string_view element) {
 }
 
 XmlWriter& XmlWriter::Attribute(std::string_view name, std::string_view value) {
-  text_ += ' ';
-  text_ += name;
-  text_ += "=\"";
-  AppendEscaped(value, true, text_);
-  text_ += '"';
+  AppendAttribute(name, value, text_);
   return *this;
 }
 

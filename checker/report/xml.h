@@ -17,6 +17,7 @@ namespace kelpie::report {
 
 // The same for text that is not written by an XmlWriter: between tags, or between double quotes.
 void AppendEscaped(std::string_view text, bool is_attribute, std::string& out);
+void AppendAttribute(std::string_view name, std::string_view value, std::string& out);  // with a space before it
 
 class XmlWriter {
  public:

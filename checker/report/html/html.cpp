@@ -1,6 +1,7 @@
 #include "checker/report/html.h"
 
 #include <algorithm>
+#include <array>
 #include <iterator>
 
 #include "checker/report/basis.h"
@@ -32,29 +33,18 @@ std::string Headline(const CheckCase& c) {
   return "";
 }
 
-// Worst first: what somebody has to look at stands where the eye begins.
-int RankOf(Verdict verdict) {
-  switch (verdict) {
-    case Verdict::kViolates: return 0;
-    case Verdict::kBadInput: return 1;
-    case Verdict::kEvaluation: return 2;
-    case Verdict::kInconclusive: return 3;
-    case Verdict::kConforms: return 4;
-  }
-  return 4;
-}
+struct VerdictWords {
+  Verdict verdict;
+  const char* of_one;
+  const char* of_several;
+};
 
-std::string VerdictCount(std::size_t count, Verdict verdict) {
-  const std::string number = std::to_string(count);
-  switch (verdict) {
-    case Verdict::kConforms: return number + (count == 1 ? " conforms" : " conform");
-    case Verdict::kViolates: return number + (count == 1 ? " violates" : " violate");
-    case Verdict::kInconclusive: return number + " inconclusive";
-    case Verdict::kEvaluation: return number + " not evaluated";
-    case Verdict::kBadInput: return number + " not checked";
-  }
-  return number;
-}
+// Worst first: what somebody has to look at stands where the eye begins.
+constexpr std::array<VerdictWords, 5> kRankedVerdicts = {{{Verdict::kViolates, " violates", " violate"},
+                                                          {Verdict::kBadInput, " not checked", " not checked"},
+                                                          {Verdict::kEvaluation, " not evaluated", " not evaluated"},
+                                                          {Verdict::kInconclusive, " inconclusive", " inconclusive"},
+                                                          {Verdict::kConforms, " conforms", " conform"}}};
 
 void WriteTally(const std::vector<const CheckCase*>& cases, HtmlWriter& html) {
   html.Open("p", "tally");
@@ -63,13 +53,12 @@ void WriteTally(const std::vector<const CheckCase*>& cases, HtmlWriter& html) {
     return;
   }
   bool is_first = true;
-  for (std::size_t i = 0; i < cases.size();) {
-    const Verdict verdict = cases[i]->result.verdict;
-    std::size_t end = i;
-    while (end < cases.size() && cases[end]->result.verdict == verdict) ++end;
-    html.Text(is_first ? "" : ", ").Put("b", ColorOf(verdict), VerdictCount(end - i, verdict));
+  for (const auto& [verdict, of_one, of_several] : kRankedVerdicts) {
+    const auto count = std::ranges::count(cases, verdict, [](const CheckCase* c) { return c->result.verdict; });
+    if (count == 0) continue;
+    html.Text(is_first ? "" : ", ")
+        .Put("b", ColorOf(verdict), std::to_string(count) + (count == 1 ? of_one : of_several));
     is_first = false;
-    i = end;
   }
   html.Text(" of " + std::to_string(cases.size()) + " checks").Close();
 }
@@ -184,8 +173,7 @@ void WriteExercised(const CheckCase& c, HtmlWriter& html) {
   html.Put("h3", "", "What the trace exercised");
   html.Put("p", "soft",
            Counted(ReachedCount(r), "event") + " checked, " + std::to_string(r.ignored_count) +
-               " not about this specification; at most " + std::to_string(r.frontier_max) +
-               (r.frontier_max == 1 ? " state" : " states") + " at a time");
+               " not about this specification; at most " + Counted(r.frontier_max, "state") + " at a time");
   html.Open("div", "actions");
   for (const auto& [name, count] : actions) {
     if (count == 0) continue;
@@ -211,8 +199,8 @@ void WriteExercised(const CheckCase& c, HtmlWriter& html) {
 std::string CheckHtml(const std::vector<CheckCase>& cases, const std::string& title) {
   std::vector<const CheckCase*> sorted;
   for (const CheckCase& c : cases) sorted.push_back(&c);
-  std::stable_sort(sorted.begin(), sorted.end(), [](const CheckCase* a, const CheckCase* b) {
-    return RankOf(a->result.verdict) < RankOf(b->result.verdict);
+  std::ranges::stable_sort(sorted, {}, [](const CheckCase* c) {
+    return std::ranges::find(kRankedVerdicts, c->result.verdict, &VerdictWords::verdict);
   });
   const auto failing = static_cast<std::size_t>(std::count_if(
       cases.begin(), cases.end(), [](const CheckCase& c) { return c.result.verdict != Verdict::kConforms; }));

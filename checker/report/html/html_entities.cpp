@@ -54,11 +54,7 @@ std::string FailingKeyText(const EntityFailure& failure) {
 
 void WriteKeysOfCause(const EntityCause& cause, const ListedFailures& listed, HtmlWriter& html) {
   constexpr std::size_t kOpenKeysMax = 24;
-  if (listed.size() <= kOpenKeysMax) {
-    html.Open("details", "failing-keys", {{"open", ""}});
-  } else {
-    html.Open("details", "failing-keys");
-  }
+  html.OpenDetails("failing-keys", listed.size() <= kOpenKeysMax);
   const bool is_whole = listed.size() >= cause.count;
   html.Open("summary").Put("code", "", trace::PrintableLine(cause.title)).Text(" ");
   html.Put("span", is_whole ? "soft" : "open",

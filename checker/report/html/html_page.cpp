@@ -32,12 +32,7 @@ std::string HtmlDocument(std::string_view title, std::string_view more_style, co
 HtmlPage::HtmlPage(std::string title) : title_(std::move(title)) { Open("main").Put("h1", "", title_); }
 
 HtmlPage& HtmlPage::BeginBox(refine::Verdict verdict, std::string_view headline, bool is_open) {
-  const std::string classes = std::string("check ") + refine::NameOf(verdict);
-  if (is_open) {
-    Open("details", classes, {{"open", ""}});
-  } else {
-    Open("details", classes);
-  }
+  OpenDetails(std::string("check ") + refine::NameOf(verdict), is_open);
   Open("summary").Put("h2", ColorOf(verdict), headline);
   return *this;
 }

@@ -20,10 +20,8 @@ namespace {
 const refine::Writer* WriterOf(const Part& part, const refine::Explanation& explanation) {
   if (part.variable.empty() || part.is_primed) return nullptr;
   const std::string location = observe::PathText(part.variable, part.path);
-  for (const refine::Writer& writer : explanation.written_by) {
-    if (writer.location == location) return &writer;
-  }
-  return nullptr;
+  const auto writer = std::ranges::find(explanation.written_by, location, &refine::Writer::location);
+  return writer == explanation.written_by.end() ? nullptr : &*writer;
 }
 
 std::string ByEvent(const refine::Writer& writer) {
@@ -79,13 +77,6 @@ void WritePartValue(const eval::Value& value, const refine::BlamedElement* eleme
     length += item.size();
   }
   html.Text(count < value.size() ? ", and " + std::to_string(value.size() - count) + " more}" : "}").Close();
-}
-
-const eval::ConjunctValue* FalseOne(const refine::Explanation& explanation) {
-  for (const auto& conjunct : explanation.conjuncts) {
-    if (conjunct.truth == Truth::kFalse) return &conjunct;
-  }
-  return nullptr;
 }
 
 // ", but n is 13 and stock[item] is 12 (event 3630, Sell)": what is short and not a part of another.
@@ -194,11 +185,8 @@ void AddCauses(const std::vector<eval::ConjunctValue::Cause>& causes, const refi
 
 // The caller closes three elements.
 void OpenConjunct(const tla::Span& span, Truth truth, const CheckCase& c, HtmlWriter& html) {
-  if (truth == Truth::kFalse) {
-    html.Open("li", "conjunct false").Open("details", "", {{"open", ""}});
-  } else {
-    html.Open("li", truth == Truth::kTrue ? "conjunct true" : "conjunct other").Open("details");
-  }
+  const std::string kind = truth == Truth::kFalse ? "false" : truth == Truth::kTrue ? "true" : "other";
+  html.Open("li", "conjunct " + kind).OpenDetails("", truth == Truth::kFalse);
   html.Open("summary").Put("span", "truth", TruthName(truth)).Put("code", "", OneLine(c.sources->TextOf(span)));
   html.Put("span", "place", PlaceText(*c.sources, span)).Close().Open("div", "inside");
 }
@@ -323,7 +311,7 @@ void WriteReason(const CheckCase& c, HtmlWriter& html) {
   if (c.result.explanations.empty()) return;
   const refine::Explanation& explanation = c.result.explanations.front();
   html.Open("p", "reason");
-  const eval::ConjunctValue* const conjunct = FalseOne(explanation);
+  const eval::ConjunctValue* const conjunct = eval::FirstFalseOf(explanation.conjuncts);
   std::string who = explanation.action.empty() ? explanation.nearest_action : explanation.action;
   if (who.empty()) who = "The step";
   if (explanation.mismatch) {

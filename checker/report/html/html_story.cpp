@@ -128,9 +128,7 @@ class Diagram {
   }
 
   [[nodiscard]] const std::string& NodeOf(std::uint64_t index) const {
-    const auto at = std::lower_bound(story_.events.begin(), story_.events.end(), index,
-                                     [](const StoryEvent& event, std::uint64_t i) { return event.index < i; });
-    return at->id.node;
+    return std::ranges::lower_bound(story_.events, index, {}, &StoryEvent::index)->id.node;
   }
 
   const Story& story_;
@@ -171,10 +169,7 @@ void WriteStory(const CheckCase& c, HtmlWriter& html) {
   html.Open("ol", "events");
   std::uint64_t last = 0;
   for (const StoryEvent& event : story.events) {
-    if (last != 0 && event.index != last + 1) {
-      const std::uint64_t between = event.index - last - 1;
-      html.Put("li", "gap", std::to_string(between) + (between == 1 ? " other event" : " other events"));
-    }
+    if (last != 0 && event.index != last + 1) html.Put("li", "gap", Counted(event.index - last - 1, "other event"));
     WriteStoryEvent(event, html);
     last = event.index;
   }

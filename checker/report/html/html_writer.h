@@ -23,11 +23,14 @@ class HtmlWriter {
   HtmlWriter& Open(std::string_view element, std::string_view classes = {}, Attributes attributes = {}) {
     text_ += '<';
     text_ += element;
-    if (!classes.empty()) Attribute("class", classes);
-    for (const auto& [name, value] : attributes) Attribute(name, value);
+    if (!classes.empty()) AppendAttribute("class", classes, text_);
+    for (const auto& [name, value] : attributes) AppendAttribute(name, value, text_);
     text_ += '>';
     open_.emplace_back(element);
     return *this;
+  }
+  HtmlWriter& OpenDetails(std::string_view classes, bool is_unfolded) {
+    return is_unfolded ? Open("details", classes, {{"open", ""}}) : Open("details", classes);
   }
   HtmlWriter& Text(std::string_view text) {
     AppendEscaped(text, false, text_);
@@ -46,14 +49,6 @@ class HtmlWriter {
   [[nodiscard]] const std::string& text() const { return text_; }
 
  private:
-  void Attribute(std::string_view name, std::string_view value) {
-    text_ += ' ';
-    text_ += name;
-    text_ += "=\"";
-    AppendEscaped(value, true, text_);
-    text_ += '"';
-  }
-
   std::string text_;
   std::vector<std::string> open_;
 };
