@@ -176,9 +176,7 @@ Json ShardCoverageToJson(const MergedCoverage& coverage) {
     return span.is_known() ? PlaceToJson(coverage.sources->PlaceAsRead(span)) : Json();
   };
   Json untrue = Json::array();
-  Json condition_ids = Json::array();
   for (const eval::TruthCount& truth : coverage.truths) {
-    condition_ids.push_back(truth.expr.index);
     const CoveredExpr& expr = exprs.at(truth.expr.index);
     if (truth.held_count > 0 || !expr.spans.span.is_known()) continue;
     untrue.push_back({{"id", truth.expr.index},
@@ -187,12 +185,11 @@ Json ShardCoverageToJson(const MergedCoverage& coverage) {
                       {"body", as_read(expr.spans.body)},
                       {"actions", expr.actions}});
   }
-  Json guard_ids = Json::array();
-  for (const refine::GuardCount& guard : coverage.guards) guard_ids.push_back(guard.expr.index);
+  const auto id_of = [](const auto& count) { return count.expr.index; };
   return Json{{"files", Json::array({coverage.spec_file, coverage.config_file})},
               {"position", coverage.position},
-              {"condition_ids", std::move(condition_ids)},
-              {"guard_ids", std::move(guard_ids)},
+              {"condition_ids", ListOf(coverage.truths, id_of)},
+              {"guard_ids", ListOf(coverage.guards, id_of)},
               {"untrue", std::move(untrue)}};
 }
 

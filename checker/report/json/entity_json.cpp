@@ -78,11 +78,7 @@ EntityExample ReadExample(const Json& json) {
   return example;
 }
 
-Json HistogramToJson(const Histogram& histogram) {
-  Json bins = Json::array();
-  for (const auto& [begin, count] : histogram.bins()) bins.push_back(Json::array({begin, count}));
-  return {{"width", histogram.width()}, {"bins", std::move(bins)}};
-}
+Json HistogramToJson(const Histogram& histogram) { return {{"width", histogram.width()}, {"bins", histogram.bins()}}; }
 
 [[noreturn]] void RejectTimeline(const Json& json) {
   constexpr int kOtherError = 501;

@@ -138,52 +138,44 @@ tla::Place ReadPlace(const Json& json) {
 std::string JsonDocument(const Json& json) { return json.dump(2, ' ', false, Json::error_handler_t::replace) + "\n"; }
 
 std::string JsonDocument(const Json& object, const std::string& last_key, const std::string& last_value) {
-  std::string text = "{\n";
-  for (const auto& [key, value] : object.items()) {
-    text += "  " + Json(key).dump() + ": ";
-    for (const char c : value.dump(2, ' ', false, Json::error_handler_t::replace)) {
-      text += c;
-      if (c == '\n') text += "  ";
-    }
-    text += ",\n";
-  }
-  return text + "  " + Json(last_key).dump() + ": " + last_value + "\n}\n";
+  constexpr std::string_view kPlaceholder = "null";
+  Json whole = object;
+  whole[last_key] = nullptr;
+  std::string text = JsonDocument(whole);
+  return text.replace(text.rfind(kPlaceholder), kPlaceholder.size(), last_value);
 }
 
 namespace {
 
 Json TextOrNull(const std::string& text) { return text.empty() ? Json(nullptr) : Json(text); }
 
-Json WarningDiagnostic(const std::string& code, const std::string& message) {
-  return Json{{"code", code},     {"severity", "warning"}, {"place", nullptr}, {"message", message},
-              {"found", nullptr}, {"expected", nullptr},   {"hint", nullptr}};
+Json DiagnosticObject(std::string_view code, const char* severity, Json place, const std::string& message,
+                      const std::string& found = "", const std::string& expected = "", const std::string& hint = "") {
+  return {{"code", code},
+          {"severity", severity},
+          {"place", std::move(place)},
+          {"message", message},
+          {"found", TextOrNull(found)},
+          {"expected", TextOrNull(expected)},
+          {"hint", TextOrNull(hint)}};
 }
 
 Json ErrorDiagnostic(const eval::EvalError& error, const tla::SourceMap& sources) {
-  Json frames = Json::array();
+  Json json = DiagnosticObject(std::string("evaluation-") + eval::NameOf(error.kind), "error",
+                               PlaceOrNull(sources, error.span), error.message, "", "", error.hint);
+  Json& frames = json["frames"] = Json::array();
   for (const auto& frame : error.frames) {
     frames.push_back({{"operator", frame.operator_name},
                       {"arguments", ListOf(frame.arguments, TextOrNull)},
                       {"place", PlaceOrNull(sources, frame.span)}});
   }
-  return Json{{"code", std::string("evaluation-") + eval::NameOf(error.kind)},
-              {"severity", "error"},
-              {"place", PlaceOrNull(sources, error.span)},
-              {"message", error.message},
-              {"found", nullptr},
-              {"expected", nullptr},
-              {"hint", TextOrNull(error.hint)},
-              {"frames", std::move(frames)}};
+  return json;
 }
 
 Json DiagnosticToJson(const tla::Diagnostic& diagnostic, const tla::SourceMap& sources) {
-  return Json{{"code", tla::CodeOf(diagnostic.kind)},
-              {"severity", diagnostic.severity == tla::Severity::kError ? "error" : "warning"},
-              {"place", PlaceOrNull(sources, diagnostic.span)},
-              {"message", diagnostic.message},
-              {"found", TextOrNull(diagnostic.found)},
-              {"expected", TextOrNull(diagnostic.expected)},
-              {"hint", TextOrNull(diagnostic.hint)}};
+  const char* const severity = diagnostic.severity == tla::Severity::kError ? "error" : "warning";
+  return DiagnosticObject(tla::CodeOf(diagnostic.kind), severity, PlaceOrNull(sources, diagnostic.span),
+                          diagnostic.message, diagnostic.found, diagnostic.expected, diagnostic.hint);
 }
 
 // --- check
@@ -233,10 +225,9 @@ Json SensitivityToJson(const refine::SensitivityCount& c) {
 Json LivenessToJson(const liveness::PropertyProgress& property, const CheckCase& c) {
   Json owed = Json::array();
   for (const liveness::Obligation& one : property.owed) {
-    const auto event = std::find_if(c.owed_since.begin(), c.owed_since.end(),
-                                    [&](const refine::EventReference& known) { return known.index == one.since; });
+    const auto event = std::ranges::find(c.owed_since, one.since, &refine::EventReference::index);
     owed.push_back({{"text", one.span.is_known() ? Json(c.sources->TextOf(one.span)) : Json(nullptr)},
-                    {"place", one.span.is_known() ? PlaceToJson(c.sources->PlaceOf(one.span)) : Json(nullptr)},
+                    {"place", PlaceOrNull(*c.sources, one.span)},
                     {"bound", ArgumentsToJson(one.bound)},
                     {"since", one.since},
                     {"since_id", event == c.owed_since.end() ? Json(nullptr) : IdToJson(event->id)},
@@ -252,18 +243,9 @@ Json LivenessToJson(const liveness::PropertyProgress& property, const CheckCase&
 Json BadInputDiagnostic(const CheckCase& c) {
   const observe::BadInput& bad = *c.result.bad_input;
   Json place = nullptr;
-  if (c.result.failed_at && !c.result.failed_at->file.empty()) {
-    const auto line = c.result.failed_at->line;
-    place =
-        Json{{"file", c.result.failed_at->file}, {"line", line}, {"column", 1}, {"end_line", line}, {"end_column", 1}};
-  }
-  return Json{{"code", bad.code},
-              {"severity", "error"},
-              {"place", std::move(place)},
-              {"message", bad.message},
-              {"found", TextOrNull(bad.found)},
-              {"expected", TextOrNull(bad.expected)},
-              {"hint", TextOrNull(bad.hint)}};
+  if (const auto& at = c.result.failed_at; at && !at->file.empty())
+    place = Json{{"file", at->file}, {"line", at->line}, {"column", 1}, {"end_line", at->line}, {"end_column", 1}};
+  return DiagnosticObject(bad.code, "error", std::move(place), bad.message, bad.found, bad.expected, bad.hint);
 }
 
 Json EventToJson(const std::optional<refine::EventReference>& event) {
@@ -274,16 +256,6 @@ Json EventToJson(const std::optional<refine::EventReference>& event) {
               {"file", event->file},
               {"offset", event->offset},
               {"line", event->line > 0 ? Json(event->line) : Json(nullptr)}};
-}
-
-const char* TruthText(eval::ConjunctValue::Truth truth) {
-  return truth == eval::ConjunctValue::Truth::kError ? "error" : "unknown";
-}
-
-// Is the conjunct one of those that cannot hold together? Null when the solver was not asked.
-Json CoreMark(const refine::Explanation& explanation, resolve::ExprId expr) {
-  if (!explanation.has_core) return nullptr;
-  return std::find(explanation.core.begin(), explanation.core.end(), expr) != explanation.core.end();
 }
 
 Json BindingsToJson(const std::vector<eval::ConjunctValue::Part>& parts, const CheckCase& c) {
@@ -325,9 +297,11 @@ Json FalseFormulaToJson(const tla::Span& span, const std::vector<eval::ConjunctV
 Json ConjunctToJson(const eval::ConjunctValue& conjunct, const refine::Explanation& explanation, const CheckCase& c) {
   using Truth = eval::ConjunctValue::Truth;
   Json result = FalseFormulaToJson(c.program->expr(conjunct.expr).span, conjunct.parts, conjunct.causes, c);
-  if (conjunct.truth != Truth::kFalse)
-    result["value"] = conjunct.truth == Truth::kTrue ? Json(true) : Json(TruthText(conjunct.truth));
-  result["core"] = CoreMark(explanation, conjunct.expr);
+  if (conjunct.truth == Truth::kTrue) result["value"] = true;
+  if (conjunct.truth == Truth::kError) result["value"] = "error";
+  if (conjunct.truth == Truth::kUnknown) result["value"] = "unknown";
+  // Whether it is one of those that cannot hold together. It stays null when the solver was not asked.
+  if (explanation.has_core) result["core"] = std::ranges::count(explanation.core, conjunct.expr) > 0;
   return result;
 }
 
@@ -489,14 +463,10 @@ Json StuckToJson(const Stuck* stuck) {
 
 Json BasisOfModelToJson(const CheckCase& c) {
   if (!c.program) return nullptr;
-  const auto names_of = [&](const std::vector<resolve::DefinitionId>& definitions) {
-    Json names = Json::array();
-    for (const resolve::DefinitionId id : definitions) names.push_back(c.program->spec->definition(id).name);
-    return names;
-  };
+  const auto name_of = [&](resolve::DefinitionId id) { return c.program->spec->definition(id).name; };
   return Json{{"file", TextOrNull(c.config_file)},
-              {"invariants", names_of(c.program->model->invariants)},
-              {"properties", names_of(c.program->model->properties)},
+              {"invariants", ListOf(c.program->model->invariants, name_of)},
+              {"properties", ListOf(c.program->model->properties, name_of)},
               {"logged_sets", c.basis ? Json(c.basis->logged_sets) : Json::object()},
               {"logged_values", c.basis ? Json(c.basis->logged_values) : Json::object()}};
 }
@@ -565,8 +535,6 @@ Json InputToJson(const CheckCase& c) {
 // --- shards
 
 Json ShardToJson(const Shard& shard, const std::vector<CheckCase>& cases, const std::vector<MergedCoverage>* coverage) {
-  Json positions = Json::array();
-  for (const CheckCase& c : cases) positions.push_back(c.position);
   return Json{{"index", shard.index},
               {"count", shard.count},
               {"traces", shard.trace_count},
@@ -574,7 +542,7 @@ Json ShardToJson(const Shard& shard, const std::vector<CheckCase>& cases, const 
               {"options", shard.options},
               {"files", shard.file_digests},
               {"covered", shard.has_earlier_coverage},
-              {"positions", std::move(positions)},
+              {"positions", ListOf(cases, [](const CheckCase& c) { return c.position; })},
               {"coverage", coverage != nullptr ? ListOf(*coverage, ShardCoverageToJson) : Json::array()},
               {"required", shard.required},
               {"split", shard.split}};
@@ -628,8 +596,6 @@ Json SlowFormulaToJson(const CheckCase& c) {
 
 Json CheckToJson(const CheckCase& c) {
   const refine::CheckResult& r = c.result;
-  Json cut = Json::object();
-  for (const auto& [node, position] : r.cut) cut[node] = Json::array({position.first, position.second});
   Json limit = nullptr;
   if (r.limit) limit = Json{{"name", r.limit->name}, {"value", r.limit->value}, {"option", r.limit->option}};
   if (r.limit && !r.limit->cause.empty()) limit["cause"] = r.limit->cause;
@@ -638,7 +604,8 @@ Json CheckToJson(const CheckCase& c) {
   if (r.bad_input) diagnostics.push_back(BadInputDiagnostic(c));
   for (const trace::Doubt& doubt : r.doubts) {
     // Scripts look for the code in the warning about a file, and compare the other warnings as a whole.
-    diagnostics.push_back(WarningDiagnostic("warning", doubt.place.file.empty() ? doubt.message : doubt.Text()));
+    diagnostics.push_back(
+        DiagnosticObject("warning", "warning", nullptr, doubt.place.file.empty() ? doubt.message : doubt.Text()));
   }
   Json ignored = Json::array();
   for (const observe::IgnoredLines& lines : c.ignored) {
@@ -667,7 +634,7 @@ Json CheckToJson(const CheckCase& c) {
       {"failed_at", r.failed_at && r.failed_at->index > 0 ? Json(r.failed_at->index) : Json(nullptr)},
       {"event", EventToJson(r.failed_at)},
       {"line_text", TextOrNull(c.line_text)},
-      {"cut", std::move(cut)},
+      {"cut", r.cut},
       {"check", r.check ? Json(static_cast<int>(*r.check)) : Json(nullptr)},
       {"limit", std::move(limit)},
       {"explanations", ListOf(r.explanations, ExplanationToJson, c)},
@@ -793,7 +760,8 @@ std::string ExploreJson(const Exploration& explored, const program::Program& pro
   }
   Json remarks = ListOf(diagnostics, DiagnosticToJson, sources);
   if (result.error) remarks.push_back(ErrorDiagnostic(*result.error, sources));
-  for (const Warning& warning : WarningsOf(explored)) remarks.push_back(WarningDiagnostic(warning.code, warning.text));
+  for (const Warning& warning : WarningsOf(explored))
+    remarks.push_back(DiagnosticObject(warning.code, "warning", nullptr, warning.text));
   Json evaluated = Json::array();
   for (const ShownValue& shown : explored.values) {
     evaluated.push_back({{"expression", shown.expression},

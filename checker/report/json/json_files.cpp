@@ -110,10 +110,8 @@ std::string GraphToJson(const explore::StateGraph& graph, const program::Program
                  {"state", StateToJson(graph.store.state(i), program)}});
   }
   out += "\n],\"steps\":[";
-  bool is_first = true;
   for (const explore::GraphStep& step : graph.steps) {
-    out += is_first ? "\n" : ",\n";
-    is_first = false;
+    out += &step == graph.steps.data() ? "\n" : ",\n";
     const std::string name = NameOf(step, program);
     Json json{{"from", step.from + 1}, {"to", step.to + 1}, {"action", name.empty() ? Json(nullptr) : Json(name)}};
     if (instances) {
