@@ -1,6 +1,6 @@
 find_library(KELPIE_ZLIB_LIBRARY z REQUIRED)
 kelpie_room(checker/report
-  SOURCES json/json.cpp json/json_files.cpp json/coverage_json.cpp text/induction_text.cpp named_states.cpp
+  SOURCES json/json.cpp json/json_files.cpp json/coverage_json.cpp text/induction_text.cpp
           text/text.cpp text/explore_text.cpp coverage.cpp merged_coverage.cpp text/reason_text.cpp value_phrases.cpp
           basis.cpp graph.cpp part_name.cpp phrases.cpp shown_repairs.cpp xml.cpp junit.cpp story.cpp html/html.cpp
           html/html_page.cpp html/html_reason.cpp html/html_states.cpp html/html_story.cpp cause_finder.cpp

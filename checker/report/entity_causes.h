@@ -16,6 +16,11 @@
 
 namespace kelpie::report {
 
+// The part of a title that separates the states from which one guard rejects an action.
+// `, with stage = "closed"`: what the false conjunct reads of the state, as far as the values are strings that the
+// specification spells out. Those are few, so ids and amounts never split a cause. Empty: it reads no such value.
+[[nodiscard]] std::string NamedStatesText(const refine::Explanation& explanation, const CheckCase& c);
+
 // CauseTitle, with the false conjuncts or the differing fields if it does not name them.
 [[nodiscard]] std::string NarrowCauseTitle(const CheckCase& c);
 [[nodiscard]] std::string PrintedTitle(std::string_view titles);

@@ -13,7 +13,7 @@
 #include "checker/refine/explain/shown_formulas.h"
 #include "checker/report/basis.h"
 #include "checker/report/divergences.h"
-#include "checker/report/named_states.h"
+#include "checker/report/entity_causes.h"
 #include "checker/report/part_name.h"
 #include "checker/report/phrases.h"
 #include "checker/report/shown_repairs.h"
