@@ -63,7 +63,7 @@ check_program() {
 }
 
 test_files() {
-  local file count=0 size
+  local file link count=0 size
   env -C "$folder" sha256sum --check "$folder"/*.sha256
   size=$(stat --format %s "$folder"/*.tar.gz)
   [ "$size" -lt 25000000 ] || fail "the archive has $size bytes"
@@ -78,6 +78,9 @@ test_files() {
   for file in adr contributing reference-system; do
     [ ! -e "$prefix/share/kelpie/docs/$file" ] || fail "the archive has the pages of $file, which are not for its users"
   done
+  while IFS=: read -r file link; do
+    [ -e "$(dirname "$file")/$link" ] || fail "$file links to $link, which the archive lacks"
+  done < <(grep -roP --include '*.md' '\]\(\K[\w./-]*[./][\w./-]*(?=[#)])' "$prefix/share/kelpie")
   for file in libz3-4 libgmp10 libstdc++6 common-licenses/LGPL-3; do
     [ -s "$prefix/share/kelpie/notices/$file.txt" ] || fail "the notice $file is missing"
   done

@@ -86,7 +86,7 @@ Error NoTrace(const std::string& path, std::string_view bytes, std::size_t first
   const std::string_view first_bytes = bytes.substr(first);
   const char* const of_binary_log = HintForBinaryLog(bytes);
   const bool is_text = BeginsWithText(first_bytes) && of_binary_log == nullptr;
-  std::string hint = is_text ? kSkipTextHint : "docs/contributing/ktrace-format.md describes the binary formats";
+  std::string hint = is_text ? kSkipTextHint : "docs/trace-files.md lists the formats that are read";
   if (of_binary_log != nullptr) hint = of_binary_log;
   if (IsUtf32(first_bytes)) hint = "the file is UTF-32; save it as UTF-8";
   if (Decompressor::For(first_bytes) || first_bytes.starts_with("\xFD\x37zXZ") || first_bytes.starts_with("PK\3\4"))
