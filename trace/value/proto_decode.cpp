@@ -1,5 +1,6 @@
 #include <map>
 #include <string>
+#include <type_traits>
 #include <utility>
 
 #include "trace.pb.h"
@@ -38,8 +39,7 @@ class Decoder : public ValueDecoder {
     Refill<EventId> causes(event.causes);
     RefillMap vclock(event.vclock);
     RefillMap versions(event.versions);
-    WireReader in(bytes);
-    while (!failed() && in.Next()) {
+    for (WireReader in(bytes); NextField(in);) {
       switch (in.tag()) {
         case BytesTag(v1::Event::kIdFieldNumber): MergeId(in.Bytes(), event.id); break;
         case NumberTag(v1::Event::kKindFieldNumber):
@@ -55,7 +55,6 @@ class Decoder : public ValueDecoder {
         default: ReadScalar(in, event);
       }
     }
-    Check(in);
     if (event.id.seq == 0) Bad("an event has no seq; they count from 1", "");
     if (!has_kind) Bad("an event is of no kind that this version knows", "0");
     if (event.lost_count && event.kind != EventKind::kLost) Bad("lost_count belongs to events of kind lost", "");
@@ -67,8 +66,7 @@ class Decoder : public ValueDecoder {
     Refill<std::string> nodes(header.nodes);
     Refill<SpecReference> specs(header.specs);
     Refill<Value::Field> constants(header.constants);
-    WireReader in(bytes);
-    while (!failed() && in.Next()) {
+    for (WireReader in(bytes); NextField(in);) {
       switch (in.tag()) {
         case BytesTag(v1::Header::kFormatFieldNumber): Text(in, header.format); break;
         case BytesTag(v1::Header::kRunFieldNumber): Text(in, header.run); break;
@@ -85,7 +83,6 @@ class Decoder : public ValueDecoder {
         default: SkipUnknown(in);
       }
     }
-    Check(in);
     return header;
   }
 
@@ -119,24 +116,14 @@ class Decoder : public ValueDecoder {
     Refill<Update> updates(claim.updates);
     RefillMap frame(claim.frame_closed);
     Refill<Claim> steps(claim.steps);
-    WireReader in(bytes);
-    while (!failed() && in.Next()) {
+    for (WireReader in(bytes); NextField(in);) {
       switch (in.tag()) {
         case BytesTag(v1::Claim::kSpecFieldNumber): Text(in, claim.spec); break;
         case BytesTag(v1::Claim::kActionFieldNumber): Text(in, claim.action); break;
         case BytesTag(v1::Claim::kNamedArgsFieldNumber): ReadNamed(in.Bytes(), named, 1, "argument"); break;
         case BytesTag(v1::Claim::kPositionalArgsFieldNumber): ReadValue(in.Bytes(), positional.Add(), 1); break;
-        case BytesTag(v1::Claim::kUpdatesFieldNumber): {
-          Update& update = updates.Add();
-          update.op = UpdateOp::kSet;
-          ReadFact<v1::Update>(in.Bytes(), update.location, update.value, &update.op);
-          break;
-        }
-        case BytesTag(v1::Claim::kReadsFieldNumber): {
-          Read& read = reads.Add();
-          ReadFact<v1::Read>(in.Bytes(), read.location, read.value, nullptr);
-          break;
-        }
+        case BytesTag(v1::Claim::kUpdatesFieldNumber): ReadFact<v1::Update>(in.Bytes(), updates.Add()); break;
+        case BytesTag(v1::Claim::kReadsFieldNumber): ReadFact<v1::Read>(in.Bytes(), reads.Add()); break;
         case BytesTag(v1::Claim::kFrameFieldNumber):
           ReadNamedNumber(in.Bytes(), frame, "a frame names a variable twice");
           break;
@@ -144,33 +131,33 @@ class Decoder : public ValueDecoder {
         default: SkipUnknown(in);
       }
     }
-    Check(in);
     if (named.count() != 0 && positional.count() != 0)
       Bad("a claim has arguments by name and by position", claim.action);
   }
 
   // An Update, or a Read, which has no op and the same numbers otherwise.
-  template <typename Message>
-  void ReadFact(std::string_view bytes, Location& location, Value& value, UpdateOp* op) {
-    location.variable.clear();
-    Refill<Value> path(location.path);
+  template <typename Message, typename Fact>
+  void ReadFact(std::string_view bytes, Fact& fact) {
+    constexpr bool kHasOp = std::is_same_v<Fact, Update>;
+    [[maybe_unused]] UpdateOp op = UpdateOp::kSet;
+    fact.location.variable.clear();
+    Refill<Value> path(fact.location.path);
     MessageField given;
-    WireReader in(bytes);
-    while (!failed() && in.Next()) {
+    for (WireReader in(bytes); NextField(in);) {
       if (in.tag() == BytesTag(Message::kVariableFieldNumber)) {
-        Text(in, location.variable);
+        Text(in, fact.location.variable);
       } else if (in.tag() == BytesTag(Message::kPathFieldNumber)) {
         ReadValue(in.Bytes(), path.Add(), 1);
       } else if (in.tag() == BytesTag(Message::kValueFieldNumber)) {
         Gather(in, given);
-      } else if (op != nullptr && in.tag() == NumberTag(v1::Update::kOpFieldNumber)) {
-        *op = ReadEnum<UpdateOp>(in.Varint(), static_cast<int>(UpdateOp::kAppend), "op of an update");
+      } else if (kHasOp && in.tag() == NumberTag(v1::Update::kOpFieldNumber)) {
+        op = ReadEnum<UpdateOp>(in.Varint(), static_cast<int>(UpdateOp::kAppend), "op of an update");
       } else {
         SkipUnknown(in);
       }
     }
-    Check(in);
-    ReadValue(given, value, 1);
+    if constexpr (kHasOp) fact.op = op;
+    ReadValue(given, fact.value, 1);
   }
 
   // A FrameEntry or an ObjectVersion. `twice`: the message about a repeated name.
@@ -180,8 +167,7 @@ class Decoder : public ValueDecoder {
                   int{v1::FrameEntry::kClosedFieldNumber} == int{v1::ObjectVersion::kVersionFieldNumber});
     std::string_view name;
     Number number{};
-    WireReader in(bytes);
-    while (!failed() && in.Next()) {
+    for (WireReader in(bytes); NextField(in);) {
       if (in.tag() == BytesTag(v1::FrameEntry::kVariableFieldNumber)) {
         name = TextView(in);
       } else if (in.tag() == NumberTag(v1::FrameEntry::kClosedFieldNumber)) {
@@ -190,7 +176,6 @@ class Decoder : public ValueDecoder {
         SkipUnknown(in);
       }
     }
-    Check(in);
     const auto [entry, is_new] = map.Add(name);
     *entry = number;
     if (!is_new) Bad(twice, "");
@@ -213,8 +198,7 @@ class Decoder : public ValueDecoder {
   }
 
   void MergeId(std::string_view bytes, EventId& id) {
-    WireReader in(bytes);
-    while (!failed() && in.Next()) {
+    for (WireReader in(bytes); NextField(in);) {
       switch (in.tag()) {
         case BytesTag(v1::EventId::kNodeFieldNumber): Text(in, id.node); break;
         case NumberTag(v1::EventId::kIncarnationFieldNumber): id.incarnation = in.Varint(); break;
@@ -222,12 +206,10 @@ class Decoder : public ValueDecoder {
         default: SkipUnknown(in);
       }
     }
-    Check(in);
   }
 
   void ReadSpec(std::string_view bytes, SpecReference& spec) {
-    WireReader in(bytes);
-    while (!failed() && in.Next()) {
+    for (WireReader in(bytes); NextField(in);) {
       if (in.tag() == BytesTag(v1::SpecReference::kNameFieldNumber)) {
         Text(in, spec.name);
       } else if (in.tag() == BytesTag(v1::SpecReference::kDigestFieldNumber)) {
@@ -236,7 +218,6 @@ class Decoder : public ValueDecoder {
         SkipUnknown(in);
       }
     }
-    Check(in);
   }
 
   template <typename Enum>

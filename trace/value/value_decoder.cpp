@@ -70,8 +70,7 @@ void ValueDecoder::ReadNamed(std::string_view bytes, Refill<Value::Field>& out, 
 void ValueDecoder::ReadLongNamed(std::string_view bytes, std::string& name, Value& value, int depth) {
   bool has_name = false;
   MessageField given;
-  WireReader in(bytes);
-  while (!failed() && in.Next()) {
+  for (WireReader in(bytes); NextField(in);) {
     if (in.tag() == BytesTag(v1::NamedValue::kNameFieldNumber)) {
       Text(in, name);
       has_name = true;
@@ -81,7 +80,6 @@ void ValueDecoder::ReadLongNamed(std::string_view bytes, std::string& name, Valu
       SkipUnknown(in);
     }
   }
-  Check(in);
   if (!has_name) name.clear();
   ReadValue(given, value, depth);
 }
@@ -123,8 +121,7 @@ void ValueDecoder::ReadLong(std::string_view bytes, Value& out, int depth) {
     if (member.is_present && !failed()) ReadMessageKind(kind, member.bytes, out, depth);
     member = MessageField();
   };
-  WireReader in(bytes);
-  while (!failed() && in.Next()) {
+  for (WireReader in(bytes); NextField(in);) {
     switch (in.tag()) {
       case NumberTag(v1::Value::kBooleanFieldNumber):
       case NumberTag(v1::Value::kIntegerFieldNumber):
@@ -147,7 +144,6 @@ void ValueDecoder::ReadLong(std::string_view bytes, Value& out, int depth) {
       default: SkipUnknown(in);
     }
   }
-  Check(in);
   if (kind == 0) return NoKind();
   if (member.is_present && !failed()) ReadMessageKind(kind, member.bytes, out, depth);
 }
@@ -169,41 +165,32 @@ void ValueDecoder::ReadMessageKind(std::uint64_t tag, std::string_view bytes, Va
     case BytesTag(v1::Value::kSetFieldNumber): return ReadValues(bytes, out.AssignElements(ValueKind::kSet), depth + 1);
     case BytesTag(v1::Value::kRecordFieldNumber): return ReadRecord(bytes, out, depth + 1);
     case BytesTag(v1::Value::kMapFieldNumber): return ReadMap(bytes, out, depth + 1);
-    default: {
-      WireReader in(bytes);
-      while (in.Next()) SkipUnknown(in);
-      Check(in);
+    default:
+      for (WireReader in(bytes); NextField(in);) SkipUnknown(in);
       return out.AssignUnknown();
-    }
   }
+}
+
+// NextField, in a message that has only one repeated field.
+inline bool ValueDecoder::NextElement(WireReader& in, int field) {
+  for (; NextField(in); SkipUnknown(in)) {
+    if (in.tag() == BytesTag(field)) return true;
+  }
+  return false;
 }
 
 void ValueDecoder::ReadValues(std::string_view bytes, std::vector<Value>& out, int depth) {
   Refill<Value> elements(out);
-  WireReader in(bytes);
-  while (!failed() && in.Next()) {
-    if (in.tag() == BytesTag(v1::Values::kElementsFieldNumber)) {
-      ReadValue(in.Bytes(), elements.Add(), depth);
-    } else {
-      SkipUnknown(in);
-    }
-  }
-  Check(in);
+  for (WireReader in(bytes); NextElement(in, v1::Values::kElementsFieldNumber);)
+    ReadValue(in.Bytes(), elements.Add(), depth);
 }
 
 void ValueDecoder::ReadRecord(std::string_view bytes, Value& out, int depth) {
   std::vector<Value::Field>& fields = out.AssignFields();
   {
     Refill<Value::Field> refill(fields);
-    WireReader in(bytes);
-    while (!failed() && in.Next()) {
-      if (in.tag() == BytesTag(v1::Fields::kFieldsFieldNumber)) {
-        ReadNamed(in.Bytes(), refill, depth, nullptr);
-      } else {
-        SkipUnknown(in);
-      }
-    }
-    Check(in);
+    for (WireReader in(bytes); NextElement(in, v1::Fields::kFieldsFieldNumber);)
+      ReadNamed(in.Bytes(), refill, depth, nullptr);
   }
   const auto is_out_of_turn = [](const Value::Field& a, const Value::Field& b) { return !ByName(a, b); };
   if (std::adjacent_find(fields.begin(), fields.end(), is_out_of_turn) == fields.end()) return;
@@ -215,15 +202,8 @@ void ValueDecoder::ReadRecord(std::string_view bytes, Value& out, int depth) {
 
 void ValueDecoder::ReadMap(std::string_view bytes, Value& out, int depth) {
   Refill<Value::Entry> entries(out.AssignEntries());
-  WireReader in(bytes);
-  while (!failed() && in.Next()) {
-    if (in.tag() == BytesTag(v1::Entries::kEntriesFieldNumber)) {
-      ReadEntry(in.Bytes(), entries.Add(), depth);
-    } else {
-      SkipUnknown(in);
-    }
-  }
-  Check(in);
+  for (WireReader in(bytes); NextElement(in, v1::Entries::kEntriesFieldNumber);)
+    ReadEntry(in.Bytes(), entries.Add(), depth);
 }
 
 void ValueDecoder::ReadEntry(std::string_view bytes, Value::Entry& entry, int depth) {
@@ -236,8 +216,7 @@ void ValueDecoder::ReadEntry(std::string_view bytes, Value::Entry& entry, int de
   }
   MessageField given_key;
   MessageField given_value;
-  WireReader in(bytes);
-  while (!failed() && in.Next()) {
+  for (WireReader in(bytes); NextField(in);) {
     if (in.tag() == BytesTag(v1::Entry::kKeyFieldNumber)) {
       Gather(in, given_key);
     } else if (in.tag() == BytesTag(v1::Entry::kValueFieldNumber)) {
@@ -246,7 +225,6 @@ void ValueDecoder::ReadEntry(std::string_view bytes, Value::Entry& entry, int de
       SkipUnknown(in);
     }
   }
-  Check(in);
   ReadValue(given_key, entry.first, depth);
   ReadValue(given_value, entry.second, depth);
 }
@@ -272,9 +250,7 @@ std::string_view ValueDecoder::TextView(WireReader& in) {
 void ValueDecoder::Join(std::string_view more, MessageField& field) {
   // Each occurrence is a message by itself: no field may begin in one and end in the next.
   const auto append = [&](std::string_view part) {
-    WireReader in(part);
-    while (in.Next()) in.Skip();
-    Check(in);
+    for (WireReader in(part); NextField(in);) in.Skip();
     field.joined->append(part);
   };
   if (!field.joined) {

@@ -61,6 +61,12 @@ class ValueDecoder {
   void Check(const WireReader& in) {
     if (in.failed()) NoMessage();
   }
+  // False at the end of the message and after a failure, which a damaged message causes.
+  [[gnu::always_inline]] bool NextField(WireReader& in) {
+    if (!failed() && in.Next()) return true;
+    Check(in);
+    return false;
+  }
   [[gnu::cold]] void NoKind();
   [[gnu::cold]] void TooDeep();
   [[gnu::cold]] void Bad(std::string message, std::string found);
@@ -70,6 +76,7 @@ class ValueDecoder {
  private:
   static bool ReadShort(std::string_view bytes, Value& out);
   [[gnu::noinline]] void ReadLong(std::string_view bytes, Value& out, int depth);
+  [[gnu::always_inline]] inline bool NextElement(WireReader& in, int field);
   void ReadLongNamed(std::string_view bytes, std::string& name, Value& value, int depth);
   void ReadScalarKind(WireReader& in, Value& out);
   void ReadMessageKind(std::uint64_t tag, std::string_view bytes, Value& out, int depth);
