@@ -98,12 +98,8 @@ bool ItfSource::ReadLoop() {
 }
 
 bool ItfSource::ReadNames(std::set<std::string>& names) {
-  if (!cursor_->EnterArray()) return false;
   std::string_view name;
-  while (cursor_->NextElement()) {
-    if (!cursor_->ReadString(name)) return false;
-    names.emplace(name);
-  }
+  for (cursor_->EnterArray(); cursor_->NextElement() && cursor_->ReadString(name);) names.emplace(name);
   return !cursor_->failed();
 }
 
@@ -209,12 +205,10 @@ bool ItfSource::ReadStateMeta(State& state) {
   std::string_view key;
   while (cursor_->NextKey(key)) {
     if (key != "event") {
-      if (!cursor_->SkipAny()) return false;
-      continue;
+      cursor_->SkipAny();
+    } else if (std::string_view text; cursor_->ReadString(text) && !text.empty()) {
+      state.event_text = text;
     }
-    std::string_view text;
-    if (!cursor_->ReadString(text)) return false;
-    if (!text.empty()) state.event_text = text;
   }
   return !cursor_->failed();
 }

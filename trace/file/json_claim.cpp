@@ -13,14 +13,14 @@ namespace {
 
 constexpr std::array<std::string_view, 3> kUpdateFields = {"path", "op", "value"};
 
+// A call of Bit in a condition would compare texts for each line.
+consteval Seen ClaimBit(std::string_view name) { return Bit(kClaimFields, name); }
+
 }  // namespace
 
 bool ClaimReader::ReadClaims(std::vector<Claim>& out, int depth) {
-  if (!cursor_.EnterArray()) return false;
   Refill<Claim> claims(out);
-  while (cursor_.NextElement()) {
-    if (!ReadClaim(claims.Add(), depth)) return false;
-  }
+  for (cursor_.EnterArray(); cursor_.NextElement();) ReadClaim(claims.Add(), depth);
   return !cursor_.failed();
 }
 
@@ -34,9 +34,7 @@ bool ClaimReader::ReadClaim(Claim& out, int depth) {
   if (!cursor_.EnterObject()) return false;
   Seen seen = 0;
   std::size_t field = 0;
-  while (NextField(kClaimFields, seen, field)) {
-    if (!ReadClaimField(field, out, depth)) return false;
-  }
+  while (NextField(kClaimFields, seen, field)) ReadClaimField(field, out, depth);
   ResetUnseen(seen, out);
   return !cursor_.failed();
 }
@@ -52,13 +50,6 @@ bool ClaimReader::ReadClaimField(std::size_t field, Claim& claim, int depth) {
     default: return ReadClaims(claim.steps, depth + 1);
   }
 }
-
-namespace {
-
-// A call of Bit in a condition would compare texts for each line.
-consteval Seen ClaimBit(std::string_view name) { return Bit(kClaimFields, name); }
-
-}  // namespace
 
 void ClaimReader::ResetUnseen(Seen seen, Claim& claim) {
   if ((seen & ClaimBit("spec")) == 0) claim.spec.clear();
@@ -76,11 +67,8 @@ bool ClaimReader::ReadFacts(std::vector<Fact>& out) {
   if (cursor_.Peek() != JsonCursor::Kind::kArray) {
     return cursor_.FailType("an object {\"x\": v} or an array of {\"path\", \"value\"}");
   }
-  if (!cursor_.EnterArray()) return false;
   Refill<Fact> facts(out);
-  while (cursor_.NextElement()) {
-    if (!ReadFact(facts.Add())) return false;
-  }
+  for (cursor_.EnterArray(); cursor_.NextElement();) ReadFact(facts.Add());
   return !cursor_.failed();
 }
 
@@ -120,16 +108,14 @@ bool ClaimReader::ReadFact(Fact& out) {
   Seen seen = 0;
   std::size_t field = 0;
   while (NextField(kUpdateFields, seen, field)) {
-    bool read = false;
     if (field == IndexOf(kUpdateFields, "path")) {
-      read = ReadPath(out.location);
+      ReadPath(out.location);
     } else if (field == IndexOf(kUpdateFields, "value")) {
-      read = values_.Read(out.value);
+      values_.Read(out.value);
     } else {
       if (kIsRead) return FailMixed("a read has an op; only updates have one");
-      read = ReadOp(op);
+      ReadOp(op);
     }
-    if (!read) return false;
   }
   if (cursor_.failed()) return false;
   if constexpr (!kIsRead) out.op = op;
@@ -153,14 +139,10 @@ bool ClaimReader::ReadOp(UpdateOp& out) {
 bool ClaimReader::ReadPath(Location& out) {
   if (!cursor_.EnterArray()) return false;
   const std::size_t start = cursor_.token_position();
-  if (!cursor_.NextElement()) {
-    return cursor_.failed() ? false : FailMissing(start, "an empty path", "the variable's name as first element");
-  }
+  if (!cursor_.NextElement()) return FailMissing(start, "an empty path", "the variable's name as first element");
   if (!values_.ReadText(out.variable)) return false;
   Refill<Value> path(out.path);
-  while (cursor_.NextElement()) {
-    if (!values_.Read(path.Add())) return false;
-  }
+  while (cursor_.NextElement()) values_.Read(path.Add());
   return !cursor_.failed();
 }
 

@@ -244,16 +244,10 @@ bool JsonCursor::Skip() {
   bool flag = false;
   switch (Peek()) {
     case Kind::kObject:
-      if (!EnterObject()) return false;
-      while (NextKey(ignored)) {
-        if (!Skip()) return false;
-      }
+      for (EnterObject(); NextKey(ignored);) Skip();
       return !failed_;
     case Kind::kArray:
-      if (!EnterArray()) return false;
-      while (NextElement()) {
-        if (!Skip()) return false;
-      }
+      for (EnterArray(); NextElement();) Skip();
       return !failed_;
     case Kind::kString: return ReadString(ignored);
     case Kind::kNumber: return ReadInteger(ignored, true);
@@ -273,16 +267,10 @@ bool JsonCursor::SkipAny() {
       while (at_ < text_.size() && (IsDigit(text_[at_]) || std::string_view("+-.eE").find(text_[at_]) < 5)) ++at_;
       return true;
     case Kind::kObject:
-      if (!EnterObject()) return false;
-      while (NextKey(ignored)) {
-        if (!SkipAny()) return false;
-      }
+      for (EnterObject(); NextKey(ignored);) SkipAny();
       return !failed_;
     case Kind::kArray:
-      if (!EnterArray()) return false;
-      while (NextElement()) {
-        if (!SkipAny()) return false;
-      }
+      for (EnterArray(); NextElement();) SkipAny();
       return !failed_;
     default: return Skip();
   }

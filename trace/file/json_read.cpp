@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 #include <bit>
-#include <charconv>
 #include <string>
 #include <utility>
 
@@ -13,6 +12,7 @@
 #include "trace/file/json_value.h"
 #include "trace/value/event_names.h"
 #include "trace/value/refill.h"
+#include "trace/value/text.h"
 
 namespace kelpie::trace::file {
 
@@ -301,17 +301,12 @@ class LineReader : public ClaimReader {
       event.kind = *kind;
       return true;
     }
-    if (name.starts_with("lost(") && name.ends_with(')')) {
-      const std::string_view digits = name.substr(5, name.size() - 6);
-      std::uint64_t count = 0;
-      const auto [stop, error] = std::from_chars(digits.data(), digits.data() + digits.size(), count);
-      if (error == std::errc() && stop == digits.data() + digits.size()) {
-        event.kind = EventKind::kLost;
-        event.lost_count = count;
-        return true;
-      }
-    }
-    return FailName(name, "step, observe, call, return, lost, init, mark or end");
+    std::uint64_t count = 0;
+    if (!name.starts_with("lost(") || !name.ends_with(')') || !ParseNumber(name.substr(5, name.size() - 6), count))
+      return FailName(name, "step, observe, call, return, lost, init, mark or end");
+    event.kind = EventKind::kLost;
+    event.lost_count = count;
+    return true;
   }
 
   bool ReadOutcome(std::optional<Outcome>& out) {
@@ -329,13 +324,8 @@ class LineReader : public ClaimReader {
 
   // [["n1",1,7], ..] or [{"node":"n1","incarnation":1,"seq":7}, ..]
   bool ReadCauses(std::vector<EventId>& out) {
-    if (!cursor_.EnterArray()) return false;
     Refill<EventId> causes(out);
-    while (cursor_.NextElement()) {
-      EventId& id = causes.Add();
-      const bool read = cursor_.Peek() == JsonCursor::Kind::kObject ? ReadIdObject(id) : ReadIdArray(id);
-      if (!read) return false;
-    }
+    for (cursor_.EnterArray(); cursor_.NextElement();) ReadCause(causes.Add());
     return !cursor_.failed();
   }
 
@@ -355,7 +345,8 @@ class LineReader : public ClaimReader {
     return (seen & Bit(kIdFields, "seq")) != 0 ? true : FailMissing(start, "the id of an event", "seq");
   }
 
-  bool ReadIdArray(EventId& id) {
+  bool ReadCause(EventId& id) {
+    if (cursor_.Peek() == JsonCursor::Kind::kObject) return ReadIdObject(id);
     if (cursor_.Peek() != JsonCursor::Kind::kArray) return cursor_.FailType("[node, incarnation, seq]");
     if (!cursor_.EnterArray()) return false;
     if (!Element("[node, incarnation, seq]") || !values_.ReadText(id.node)) return false;
@@ -371,10 +362,7 @@ class LineReader : public ClaimReader {
     return FailForm(form);
   }
 
-  bool Element(std::string_view form) {
-    if (cursor_.NextElement()) return true;
-    return cursor_.failed() ? false : FailForm(form);
-  }
+  bool Element(std::string_view form) { return cursor_.NextElement() || FailForm(form); }
 
   bool FailForm(std::string_view form) {
     return cursor_.Fail({.kind = ErrorKind::kWrongType,
@@ -462,16 +450,10 @@ class LineReader : public ClaimReader {
       case IndexOf(kHeaderFields, "replay_count"): return values_.ReadUnsigned(header.replay_count);
       case IndexOf(kHeaderFields, "reproduced_count"): return values_.ReadUnsigned(header.reproduced_count);
       case IndexOf(kHeaderFields, "nodes"):
-        if (!cursor_.EnterArray()) return false;
-        while (cursor_.NextElement()) {
-          if (!values_.ReadText(header.nodes.emplace_back())) return false;
-        }
+        for (cursor_.EnterArray(); cursor_.NextElement();) values_.ReadText(header.nodes.emplace_back());
         return !cursor_.failed();
       default:
-        if (!cursor_.EnterArray()) return false;
-        while (cursor_.NextElement()) {
-          if (!ReadSpec(header.specs.emplace_back())) return false;
-        }
+        for (cursor_.EnterArray(); cursor_.NextElement();) ReadSpec(header.specs.emplace_back());
         return !cursor_.failed();
     }
   }
@@ -483,9 +465,7 @@ class LineReader : public ClaimReader {
     const std::size_t start = cursor_.token_position();
     Seen seen = 0;
     std::size_t field = 0;
-    while (NextField(kSpecFields, seen, field)) {
-      if (!values_.ReadText(field == 0 ? out.name : out.digest)) return false;
-    }
+    while (NextField(kSpecFields, seen, field)) values_.ReadText(field == 0 ? out.name : out.digest);
     if (cursor_.failed()) return false;
     return (seen & 1U) != 0 ? true : FailMissing(start, "a spec in the header", "name");
   }

@@ -98,9 +98,7 @@ bool JsonValueReader::ReadSigned(std::int64_t& out) { return ReadInRange(cursor_
 bool JsonValueReader::ReadList(std::vector<Value>& out, int depth) {
   if (!cursor_.EnterArray()) return false;
   Refill<Value> elements(out);
-  while (cursor_.NextElement()) {
-    if (!Read(elements.Add(), depth)) return false;
-  }
+  while (cursor_.NextElement()) Read(elements.Add(), depth);
   return !cursor_.failed();
 }
 
@@ -182,21 +180,20 @@ bool JsonValueReader::ReadUnknown(Value& out) {
 
 bool JsonValueReader::ReadTagged(std::string_view tag, Value& out, int depth) {
   const std::size_t tag_position = cursor_.token_position();
-  bool read = false;
   std::string_view text;
   if (tag == "#set" || tag == "#tup") {
-    read = ReadList(out.AssignElements(tag == "#set" ? ValueKind::kSet : ValueKind::kSequence), depth + 1);
+    ReadList(out.AssignElements(tag == "#set" ? ValueKind::kSet : ValueKind::kSequence), depth + 1);
   } else if (tag == "#map") {
-    read = ReadMap(out, depth);
+    ReadMap(out, depth);
   } else if (tag == "#bigint") {
-    read = ReadBigInt(out);
+    ReadBigInt(out);
   } else if (tag == "#model") {
-    read = cursor_.ReadString(text);
+    cursor_.ReadString(text);
     out.AssignText(ValueKind::kModelValue, text);
   } else if (tag == "#unknown") {
-    read = ReadUnknown(out);
+    ReadUnknown(out);
   } else if (tag == "#unserializable" && allows_unserializable_) {
-    read = cursor_.ReadString(text);
+    cursor_.ReadString(text);
     if (text != "unknown") ++unserializable_count_;
     out.AssignUnknown();
   } else {
@@ -207,7 +204,6 @@ bool JsonValueReader::ReadTagged(std::string_view tag, Value& out, int depth) {
                          .expected = "#bigint, #set, #map, #tup, #model or #unknown",
                          .hint = "a function with such a key is written as {\"#map\":[[key,value],..]}"});
   }
-  if (!read) return false;
   std::string_view next;
   if (!cursor_.NextKey(next)) return !cursor_.failed();
   return cursor_.Fail({.kind = ErrorKind::kUnknownTag,
@@ -241,10 +237,7 @@ bool JsonValueReader::ReadMap(Value& out, int depth) {
     if (!cursor_.EnterArray()) return false;
     std::size_t count = 0;
     Value surplus;
-    while (cursor_.NextElement()) {
-      if (!Read(count == 0 ? key : count == 1 ? value : surplus, depth + 1)) return false;
-      ++count;
-    }
+    for (; cursor_.NextElement(); ++count) Read(count == 0 ? key : count == 1 ? value : surplus, depth + 1);
     if (cursor_.failed()) return false;
     if (count != 2) {
       return cursor_.Fail({.kind = ErrorKind::kWrongType,
