@@ -8,6 +8,7 @@
 #include "trace/cli/commands.h"
 #include "trace/cli/strict.h"
 #include "trace/cli/trace_output.h"
+#include "trace/file/file_access.h"
 #include "trace/file/run.h"
 
 namespace kelpie::trace::cli {
@@ -84,12 +85,7 @@ Status ConvertAll(const ReadOptions& options, const WriteOptions& write, Copied&
   if (!files.ok()) return files.TakeError();
   copied.warnings = file::UnreadEntries({from});
   fs::create_directories(write.to, error);
-  if (error) {
-    return Error{.kind = ErrorKind::kCannotWrite,
-                 .place = {.file = write.to},
-                 .message = "the directory cannot be made",
-                 .found = error.message()};
-  }
+  if (error) return file::FileError(ErrorKind::kCannotWrite, write.to, "the directory cannot be made", error.value());
   for (const std::string& name : *files) {
     Status converted = ConvertFile(name, ConvertedPath(name, write), options, write, copied);
     if (!converted.ok()) return converted;

@@ -6,6 +6,7 @@
 #include <system_error>
 #include <utility>
 
+#include "trace/file/file_access.h"
 #include "trace/file/run.h"
 #include "trace/io/output_plan.h"
 
@@ -36,13 +37,9 @@ Result<TraceOutput> TraceOutput::Create(const WriteOptions& options, const std::
     if (!name.ok()) return name.TakeError();
     target = std::move(*name);
   }
-  const auto at_path = [&path](Error error) {
-    error.place.file = path;
-    return error;
-  };
   if (format == file::Format::kItf) {
     Result<file::ItfWriter> itf = file::ItfWriter::Create(target, header, variables);
-    if (!itf.ok()) return at_path(itf.TakeError());
+    if (!itf.ok()) return file::ErrorAt({.file = path}, itf.TakeError());
     output.itf_ = std::move(*itf);
   } else {
     file::WriterOptions writer_options{.format = format, .any_first_seq = true};
@@ -51,7 +48,7 @@ Result<TraceOutput> TraceOutput::Create(const WriteOptions& options, const std::
     writer_options.block_bytes = options.block_bytes;
     writer_options.index_interval = options.index_interval;
     Result<file::TraceWriter> writer = file::TraceWriter::Create(target, header, writer_options);
-    if (!writer.ok()) return at_path(writer.TakeError());
+    if (!writer.ok()) return file::ErrorAt({.file = path}, writer.TakeError());
     output.writer_ = std::move(*writer);
   }
   return output;
@@ -59,9 +56,7 @@ Result<TraceOutput> TraceOutput::Create(const WriteOptions& options, const std::
 
 Status TraceOutput::AtPath(Status status) const {
   if (status.ok()) return status;
-  Error error = status.TakeError();
-  error.place.file = file_ ? file_->path() : "standard output";
-  return error;
+  return file::ErrorAt({.file = file_ ? file_->path() : "standard output"}, status.TakeError());
 }
 
 Status TraceOutput::Append(const Event& event) { return AtPath(itf_ ? itf_->Append(event) : writer_->Append(event)); }

@@ -3,6 +3,7 @@
 #include <string>
 #include <utility>
 
+#include "trace/file/file_access.h"
 #include "trace/file/sniff.h"
 
 namespace kelpie::trace::file {
@@ -60,10 +61,7 @@ Result<bool> LooksDelimited(Input& input) {
   return bytes.starts_with("kelpie.") || bytes.find(kThirdNumberTag) != std::string_view::npos;
 }
 
-Error DelimitedSource::AtMessage(Error error) const {
-  error.place = Here();
-  return error;
-}
+Error DelimitedSource::AtMessage(Error error) const { return ErrorAt(Here(), std::move(error)); }
 
 Result<bool> DelimitedSource::PeekMessage(std::string_view& message, std::size_t& size) {
   std::size_t at = 0;

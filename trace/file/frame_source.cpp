@@ -27,10 +27,7 @@ FrameSource::FrameSource(Input& input, const ReaderOptions& options)
               .message_bytes_max = std::max(options.frame_bytes_max, options.block_bytes_max)} {}
 
 Error FrameSource::FrameError(ErrorKind kind, std::uint64_t offset, std::string message, std::string found) const {
-  return {.kind = kind,
-          .place = {.file = input_.path(), .line = 0, .column = 0, .offset = offset},
-          .message = std::move(message),
-          .found = std::move(found)};
+  return AtFrame({.kind = kind, .message = std::move(message), .found = std::move(found)}, offset);
 }
 
 Error FrameSource::NewerFrame(std::uint64_t offset, const FrameHead& head) const {

@@ -8,19 +8,13 @@
 #include <algorithm>
 #include <cerrno>
 #include <cstring>
-#include <system_error>
 #include <utility>
 
+#include "trace/file/file_access.h"
 #include "trace/file/followed_file.h"
 #include "trace/file/follower.h"
 
 namespace kelpie::trace::file {
-
-namespace {
-
-std::string ReasonOf(int error) { return std::generic_category().message(error); }
-
-}  // namespace
 
 Result<Input> Input::Open(const std::string& path, std::size_t buffer_bytes, Wait wait) {
   const Follower* const follower = Follower::Of(wait);
@@ -32,11 +26,9 @@ Result<Input> Input::Open(const std::string& path, std::size_t buffer_bytes, Wai
   }
   const int descriptor = is_named ? open(path.c_str(), O_RDONLY | O_CLOEXEC) : dup(STDIN_FILENO);
   if (descriptor < 0 && is_named) {
-    return Error{.kind = ErrorKind::kCannotOpen,
-                 .place = {.file = path},
-                 .message = "the trace cannot be opened",
-                 .found = ReasonOf(errno),
-                 .expected = "a readable file, a directory of them, or - for standard input"};
+    Error error = FileError(ErrorKind::kCannotOpen, path, "the trace cannot be opened", errno);
+    error.expected = "a readable file, a directory of them, or - for standard input";
+    return error;
   }
   Input input(is_named ? path : "<stdin>", descriptor, buffer_bytes, is_named, nullptr);
   struct stat facts {};
@@ -199,15 +191,9 @@ std::uint64_t Input::FileBytes() const {
 
 Result<bool> Input::ReadAt(std::uint64_t offset, std::size_t count, std::string& out) const {
   out.resize(count);
-  std::size_t done = 0;
-  while (done < count) {
-    const ssize_t got = pread(descriptor_.get(), out.data() + done, count - done, static_cast<off_t>(offset + done));
-    if (got < 0 && errno == EINTR) continue;
-    if (got < 0) return ReadError(offset + done);
-    if (got == 0) return false;
-    done += static_cast<std::size_t>(got);
-  }
-  return true;
+  const ssize_t got = ReadFully(descriptor_.get(), offset, out);
+  if (got < 0) return ReadError(offset);
+  return got == std::ssize(out);
 }
 
 Status Input::SeekTo(std::uint64_t offset) {
@@ -232,10 +218,9 @@ Error Input::ShrunkError() const {
 }
 
 Error Input::ReadError(std::uint64_t offset) const {
-  return {.kind = ErrorKind::kCannotRead,
-          .place = {.file = path_, .offset = offset},
-          .message = "the trace cannot be read",
-          .found = ReasonOf(errno)};
+  Error error = FileError(ErrorKind::kCannotRead, path_, "the trace cannot be read", errno);
+  error.place.offset = offset;
+  return error;
 }
 
 }  // namespace kelpie::trace::file

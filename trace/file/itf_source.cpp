@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "trace/file/file_access.h"
 #include "trace/file/json_write.h"
 #include "trace/file/states/itf_values.h"
 #include "trace/value/doubt_kind.h"
@@ -41,9 +42,7 @@ Status ItfSource::Start() {
   if (!cursor_->EnterArray()) return Refuse();
   Result<std::uint64_t> minor = MinorVersionOf(header_.format);
   if (minor.ok()) return Status();
-  Error error = minor.TakeError();
-  error.place = {.file = document_.PlaceAt(0).file, .line = 1, .column = 0, .offset = 0};
-  return error;
+  return ErrorAt({.file = document_.PlaceAt(0).file, .line = 1}, minor.TakeError());
 }
 
 bool ItfSource::ReadTop() {

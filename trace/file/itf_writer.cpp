@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include "trace/file/file_access.h"
 #include "trace/file/json_parts.h"
 #include "trace/file/json_write.h"
 #include "trace/file/observed_state.h"
@@ -134,11 +135,7 @@ Result<ItfWriter> ItfWriter::Create(const std::string& path, const Header& heade
   if (variables.contains("#meta") || std::any_of(header.constants.begin(), header.constants.end(), is_meta)) {
     writable = Error{.kind = ErrorKind::kUnwritable, .message = "ITF reserves the name #meta", .found = "#meta"};
   }
-  if (!writable.ok()) {
-    Error error = writable.TakeError();
-    error.place.file = path;
-    return error;
-  }
+  if (!writable.ok()) return ErrorAt({.file = path}, writable.TakeError());
   Result<Output> output = Output::Open(path, kBufferBytes, false);
   if (!output.ok()) return output.TakeError();
   return ItfWriter(std::make_unique<Impl>(std::move(*output), header, variables));

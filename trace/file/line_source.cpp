@@ -4,6 +4,7 @@
 #include <bit>
 #include <utility>
 
+#include "trace/file/file_access.h"
 #include "trace/file/json_read_fields.h"
 #include "trace/file/json_write.h"
 #include "trace/file/log/line_time.h"
@@ -59,11 +60,7 @@ Status LineSource::Start() {
   records_.ReadEventsOnly();
   records_.Consume(&InputCounts::framing_bytes);
   Result<std::uint64_t> minor = MinorVersionOf(header_.format);
-  if (!minor.ok()) {
-    Error error = minor.TakeError();
-    error.place = PlaceOf(0);
-    return error;
-  }
+  if (!minor.ok()) return ErrorAt(PlaceOf(0), minor.TakeError());
   line_options_.skip_unknown = *minor > 0;
   line_options_.is_driven = header_.run.starts_with(kDrivenRunPrefix);
   if (line_options_.skip_unknown) {

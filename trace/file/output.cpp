@@ -5,9 +5,9 @@
 #include <unistd.h>
 
 #include <cerrno>
-#include <system_error>
 #include <utility>
 
+#include "trace/file/file_access.h"
 #include "trace/value/printable.h"
 
 namespace kelpie::trace::file {
@@ -16,12 +16,7 @@ Result<Output> Output::Open(const std::string& path, std::size_t buffer_bytes, b
   constexpr mode_t kMode = 0666;
   const int flags = (append ? O_RDWR | O_APPEND : O_WRONLY | O_TRUNC) | O_CREAT | O_CLOEXEC;
   const int descriptor = path == "-" ? dup(STDOUT_FILENO) : open(path.c_str(), flags, kMode);
-  if (descriptor < 0) {
-    return Error{.kind = ErrorKind::kCannotOpen,
-                 .place = {.file = path},
-                 .message = "the trace cannot be created",
-                 .found = std::generic_category().message(errno)};
-  }
+  if (descriptor < 0) return FileError(ErrorKind::kCannotOpen, path, "the trace cannot be created", errno);
   struct stat facts {};
   const bool has_size = append && fstat(descriptor, &facts) == 0 && S_ISREG(facts.st_mode);
   Output output(path, descriptor, buffer_bytes, has_size ? static_cast<std::uint64_t>(facts.st_size) : 0);
@@ -63,14 +58,7 @@ Status Output::Close() {
 
 bool Output::ReadAt(std::uint64_t offset, std::size_t count, std::string& out) const {
   out.resize(count);
-  std::size_t done = 0;
-  while (done < count) {
-    const ssize_t got = pread(descriptor_.get(), out.data() + done, count - done, static_cast<off_t>(offset + done));
-    if (got < 0 && errno == EINTR) continue;
-    if (got <= 0) return false;
-    done += static_cast<std::size_t>(got);
-  }
-  return true;
+  return ReadFully(descriptor_.get(), offset, out) == std::ssize(out);
 }
 
 Status Output::CutAt(std::uint64_t offset) {
@@ -81,10 +69,7 @@ Status Output::CutAt(std::uint64_t offset) {
 }
 
 Error Output::WriteError(std::string message, int reason) const {
-  return {.kind = ErrorKind::kCannotWrite,
-          .place = {.file = path_},
-          .message = std::move(message),
-          .found = std::generic_category().message(reason)};
+  return FileError(ErrorKind::kCannotWrite, path_, std::move(message), reason);
 }
 
 }  // namespace kelpie::trace::file

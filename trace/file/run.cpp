@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <fstream>
 #include <system_error>
+#include "trace/file/file_access.h"
 #include "trace/value/doubt_kind.h"
 #include "trace/value/folder_list.h"
 
@@ -56,12 +57,7 @@ Result<std::vector<std::string>> OpenRun(const std::string& path) {
     std::error_code ignored;
     if (!entry->is_directory(ignored)) files.push_back(entry->path().string());
   }
-  if (error) {
-    return Error{.kind = ErrorKind::kCannotRead,
-                 .place = {.file = path},
-                 .message = "the directory cannot be read",
-                 .found = error.message()};
-  }
+  if (error) return FileError(ErrorKind::kCannotRead, path, "the directory cannot be read", error.value());
   if (files.empty()) {
     const ReadWarnings others = UnreadEntries({path});
     return Error{.kind = ErrorKind::kEmptyRun,

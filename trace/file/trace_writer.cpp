@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include "trace/file/file_access.h"
 #include "trace/file/frame.h"
 #include "trace/file/frame_block.h"
 #include "trace/file/frame_index.h"
@@ -185,10 +186,7 @@ class TraceWriter::Impl {
     AppendFrame(FrameType::kTrailer, payload, out, kFlagSkippable);
   }
 
-  Error Located(Error error) const {
-    error.place.file = output_.path();
-    return error;
-  }
+  Error Located(Error error) const { return ErrorAt({.file = output_.path()}, std::move(error)); }
 
   Output output_;
   std::string node_;
@@ -206,11 +204,7 @@ TraceWriter::~TraceWriter() = default;
 
 Result<TraceWriter> TraceWriter::Create(const std::string& path, const Header& header, const WriterOptions& options) {
   Status writable = CheckWritable(header);
-  if (!writable.ok()) {
-    Error error = writable.TakeError();
-    error.place.file = path;
-    return error;
-  }
+  if (!writable.ok()) return ErrorAt({.file = path}, writable.TakeError());
   Result<Output> output = Output::Open(path, options.buffer_bytes, options.append);
   if (!output.ok()) return output.TakeError();
   auto impl = std::make_unique<Impl>(std::move(*output), header, options);

@@ -8,6 +8,8 @@
 #include <filesystem>
 #include <system_error>
 
+#include "trace/file/file_access.h"
+
 namespace kelpie::trace::io {
 
 namespace fs = std::filesystem;
@@ -91,10 +93,7 @@ int WriteAll(int descriptor, std::string_view bytes) {
 }
 
 Error CannotWrite(const std::string& path, int reason) {
-  return {.kind = ErrorKind::kCannotWrite,
-          .place = {.file = path},
-          .message = "the output cannot be written",
-          .found = std::generic_category().message(reason)};
+  return file::FileError(ErrorKind::kCannotWrite, path, "the output cannot be written", reason);
 }
 
 }  // namespace kelpie::trace::io

@@ -7,6 +7,7 @@
 #include <cerrno>
 #include <filesystem>
 
+#include "trace/file/file_access.h"
 #include "trace/value/printable.h"
 
 namespace kelpie::trace::io {
@@ -35,11 +36,7 @@ Status OutputFile::Begin() {
   if (exists && access(destination_.path.c_str(), W_OK) != 0) return Fail(errno);
   Result<TemporaryPath> created = TemporaryPath::Create(std::filesystem::path(destination_.path).parent_path().string(),
                                                         TemporaryPath::Kind::kFile);
-  if (!created.ok()) {
-    Error error = created.TakeError();
-    error.place.file = path_;
-    return error;
-  }
+  if (!created.ok()) return file::ErrorAt({.file = path_}, created.TakeError());
   temporary_.emplace(std::move(*created));
   if (exists) chmod(temporary_->path().c_str(), (old.st_mode & 0777U) | S_IWUSR);  // some file systems have no modes
   return {};

@@ -9,9 +9,9 @@
 #include <iterator>
 #include <optional>
 #include <string_view>
-#include <system_error>
 #include <utility>
 
+#include "trace/file/file_access.h"
 #include "trace/file/frame.h"
 
 namespace kelpie::trace::record {
@@ -52,19 +52,12 @@ std::optional<Definition> Decode(std::string_view bytes) {
   return definition;
 }
 
-Error WorldError(ErrorKind kind, const std::string& path, std::string message) {
-  return {.kind = kind,
-          .place = {.file = path},
-          .message = std::move(message),
-          .found = std::generic_category().message(errno)};
-}
-
 }  // namespace
 
 Result<Definitions> Definitions::Create(const std::string& path) {
   constexpr mode_t kMode = 0666;
   const int descriptor = open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_APPEND | O_CLOEXEC, kMode);
-  if (descriptor < 0) return WorldError(ErrorKind::kCannotWrite, path, "the definitions cannot be created");
+  if (descriptor < 0) return file::FileError(ErrorKind::kCannotWrite, path, "the definitions cannot be created", errno);
   return Definitions(path, descriptor);
 }
 
@@ -94,7 +87,7 @@ Error Definitions::DamageAt(std::size_t offset, std::string message) const {
 
 Result<Definitions> Definitions::Load(const std::string& path) {
   std::ifstream file(path, std::ios::binary);
-  if (!file) return WorldError(ErrorKind::kCannotRead, path, "the definitions cannot be read");
+  if (!file) return file::FileError(ErrorKind::kCannotRead, path, "the definitions cannot be read", errno);
   const std::string bytes((std::istreambuf_iterator<char>(file)), std::istreambuf_iterator<char>());
   Definitions definitions(path, -1);
   std::size_t at = 0;
@@ -130,7 +123,7 @@ Result<std::uint32_t> Definitions::Add(Definition definition) {
     const ssize_t wrote = descriptor_ < 0 ? -1 : write(descriptor_, frame.data() + done, frame.size() - done);
     if (wrote < 0 && descriptor_ >= 0 && errno == EINTR) continue;
     if (wrote < 0) {
-      Error error = WorldError(ErrorKind::kCannotWrite, path_, "a definition cannot be written");
+      Error error = file::FileError(ErrorKind::kCannotWrite, path_, "a definition cannot be written", errno);
       // Half of it may be there; another behind it would be damage in the middle.
       if (descriptor_ >= 0) close(std::exchange(descriptor_, -1));
       return error;

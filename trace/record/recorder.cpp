@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "trace/file/file_access.h"
 #include "trace/file/run.h"
 #include "trace/file/trace_writer.h"
 
@@ -138,10 +139,7 @@ class Recorder::Impl {
   }
 
   Error DirectoryError(std::string message, const std::error_code& error) {
-    return {.kind = ErrorKind::kCannotWrite,
-            .place = {.file = options_.directory},
-            .message = std::move(message),
-            .found = error.message()};
+    return file::FileError(ErrorKind::kCannotWrite, options_.directory, std::move(message), error.value());
   }
 
   RecorderOptions options_;

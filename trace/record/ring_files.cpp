@@ -17,6 +17,7 @@
 #include <utility>
 
 #include "trace/file/descriptor.h"
+#include "trace/file/file_access.h"
 
 namespace kelpie::trace::record {
 
@@ -25,15 +26,9 @@ namespace fs = std::filesystem;
 namespace {
 
 using file::Descriptor;
+using file::FileError;
 
 constexpr mode_t kFileMode = 0666;
-
-Error RingFileError(ErrorKind kind, const std::string& path, std::string message, int reason) {
-  return {.kind = kind,
-          .place = {.file = path},
-          .message = std::move(message),
-          .found = std::generic_category().message(reason)};
-}
 
 #if defined(__linux__) && !defined(KELPIE_POSIX_FALLBACKS)
 
@@ -67,16 +62,16 @@ int AllocateBlocks(int descriptor, std::size_t bytes) {
 
 // A file of so many bytes, all allocated; under a name of its own until `Finish`.
 Status Allocate(const std::string& path, int descriptor, std::size_t bytes) {
-  if (descriptor < 0) return RingFileError(ErrorKind::kCannotWrite, path, "the file cannot be created", errno);
+  if (descriptor < 0) return FileError(ErrorKind::kCannotWrite, path, "the file cannot be created", errno);
   const int reason = AllocateBlocks(descriptor, bytes);
   if (reason == 0) return Status();
   unlink(path.c_str());
-  return RingFileError(ErrorKind::kCannotWrite, path, "there is no room for a ring", reason);
+  return FileError(ErrorKind::kCannotWrite, path, "there is no room for a ring", reason);
 }
 
 Status Finish(const std::string& temporary, const std::string& path) {
   if (rename(temporary.c_str(), path.c_str()) == 0) return Status();
-  return RingFileError(ErrorKind::kCannotWrite, path, "the file cannot be given its name", errno);
+  return FileError(ErrorKind::kCannotWrite, path, "the file cannot be given its name", errno);
 }
 
 // Maps [0, bytes) of the file, and [from, bytes) once more behind it; nullptr on failure.
@@ -102,15 +97,10 @@ char* ReadTwice(int descriptor, std::size_t bytes, std::size_t from) {
   void* memory = mmap(nullptr, total, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
   if (memory == MAP_FAILED) return nullptr;
   char* data = static_cast<char*>(memory);
-  for (std::size_t done = 0; done < bytes;) {
-    const ssize_t count = pread(descriptor, data + done, bytes - done, static_cast<off_t>(done));
-    if (count > 0) {
-      done += static_cast<std::size_t>(count);
-    } else if (count == 0 || errno != EINTR) {
-      if (count == 0) errno = EIO;
-      munmap(memory, total);
-      return nullptr;
-    }
+  if (const ssize_t count = file::ReadFully(descriptor, 0, {data, bytes}); count != static_cast<ssize_t>(bytes)) {
+    if (count >= 0) errno = EIO;
+    munmap(memory, total);
+    return nullptr;
   }
   std::memcpy(data + bytes, data + from, bytes - from);
   return data;
@@ -136,7 +126,7 @@ Status CheckStart(const std::string& path, int descriptor, const char (&magic)[8
                   std::size_t& bytes) {
   struct stat facts {};
   if (descriptor < 0 || fstat(descriptor, &facts) != 0) {
-    return RingFileError(ErrorKind::kCannotRead, path, "the file cannot be read", errno);
+    return FileError(ErrorKind::kCannotRead, path, "the file cannot be read", errno);
   }
   bytes = static_cast<std::size_t>(facts.st_size);
   char start[sizeof magic + sizeof(std::uint32_t)] = {};
@@ -155,12 +145,12 @@ Status CheckStart(const std::string& path, int descriptor, const char (&magic)[8
 Result<DirectoryLock> DirectoryLock::Take(const std::string& directory) {
   const int descriptor = open(directory.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
   if (descriptor < 0) {
-    return RingFileError(ErrorKind::kCannotOpen, directory, "the directory of the run cannot be opened", errno);
+    return FileError(ErrorKind::kCannotOpen, directory, "the directory of the run cannot be opened", errno);
   }
   DirectoryLock lock(descriptor);
   if (flock(descriptor, LOCK_EX | LOCK_NB) == 0) return lock;
   if (errno != EWOULDBLOCK) {
-    return RingFileError(ErrorKind::kCannotOpen, directory, "the directory of the run cannot be locked", errno);
+    return FileError(ErrorKind::kCannotOpen, directory, "the directory of the run cannot be locked", errno);
   }
   return Error{.kind = ErrorKind::kRunInUse,
                .place = {.file = directory},
@@ -197,7 +187,7 @@ Result<ControlFile> ControlFile::Create(const std::string& folder) {
   ControlFile control;
   control.mapping_.data_ = MapTwice(file.get(), sizeof(ControlPage), sizeof(ControlPage));
   control.mapping_.bytes_ = sizeof(ControlPage);
-  if (control.mapping_.data_ == nullptr) return RingFileError(ErrorKind::kCannotWrite, path, "cannot be mapped", errno);
+  if (control.mapping_.data_ == nullptr) return FileError(ErrorKind::kCannotWrite, path, "cannot be mapped", errno);
   auto* page = new (control.mapping_.data_) ControlPage{.version = kLayoutVersion, .reserved = 0};
   std::memcpy(page->magic, kControlMagic, sizeof kControlMagic);
   Status finished = Finish(temporary, path);
@@ -214,7 +204,7 @@ Result<ControlFile> ControlFile::Open(const std::string& folder) {
   ControlFile control;
   control.mapping_.data_ = MapTwice(file.get(), sizeof(ControlPage), sizeof(ControlPage));
   control.mapping_.bytes_ = sizeof(ControlPage);
-  if (control.mapping_.data_ == nullptr) return RingFileError(ErrorKind::kCannotRead, path, "cannot be mapped", errno);
+  if (control.mapping_.data_ == nullptr) return FileError(ErrorKind::kCannotRead, path, "cannot be mapped", errno);
   return control;
 }
 
@@ -236,7 +226,7 @@ Result<RingFile> RingFile::Create(const std::string& folder, std::uint32_t index
   if (ring.mapping_.data_ == nullptr) {
     const int reason = errno;
     unlink(temporary.c_str());
-    return RingFileError(ErrorKind::kCannotWrite, path, "a ring cannot be mapped", reason);
+    return FileError(ErrorKind::kCannotWrite, path, "a ring cannot be mapped", reason);
   }
   auto* header = new (ring.mapping_.data_) RingHeader{};
   std::memcpy(header->magic, kRingMagic, sizeof kRingMagic);
@@ -268,7 +258,7 @@ Result<RingFile> RingFile::Open(const std::string& path) {
   const bool has_whole_pages = from % MachinePageBytes() == 0 && capacity % MachinePageBytes() == 0;
   ring.mapping_.data_ = has_whole_pages ? MapTwice(file.get(), bytes, from) : ReadTwice(file.get(), bytes, from);
   ring.mapping_.bytes_ = bytes + capacity;
-  if (ring.mapping_.data_ == nullptr) return RingFileError(ErrorKind::kCannotRead, path, "cannot be mapped", errno);
+  if (ring.mapping_.data_ == nullptr) return FileError(ErrorKind::kCannotRead, path, "cannot be mapped", errno);
   const RingHeader& header = ring.header();
   const std::uint64_t head = header.head.load(std::memory_order_acquire);
   const std::uint64_t tail = header.tail.load(std::memory_order_acquire);
@@ -286,7 +276,7 @@ Result<std::vector<std::string>> RingPaths(const std::string& folder) {
     if (entry->path().extension() == ".ring") paths.push_back(entry->path().string());
   }
   if (error)
-    return RingFileError(ErrorKind::kCannotRead, folder, "the folder of the rings cannot be read", error.value());
+    return FileError(ErrorKind::kCannotRead, folder, "the folder of the rings cannot be read", error.value());
   std::sort(paths.begin(), paths.end());
   return paths;
 }
@@ -308,7 +298,7 @@ Status RemoveRings(const std::string& folder) {
   }
   if (!error) fs::remove(folder, error);
   if (!error) return Status();
-  return RingFileError(ErrorKind::kCannotWrite, folder, "the drained rings cannot be removed", error.value());
+  return FileError(ErrorKind::kCannotWrite, folder, "the drained rings cannot be removed", error.value());
 }
 
 }  // namespace kelpie::trace::record
