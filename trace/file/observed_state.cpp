@@ -1,6 +1,7 @@
 #include "trace/file/observed_state.h"
 
 #include <algorithm>
+#include <functional>
 #include <span>
 #include <utility>
 #include <vector>
@@ -16,20 +17,15 @@ bool IsName(const Value& value) { return value.kind() == ValueKind::kString || v
 // `value` after an update at a path into it. False: it does not fit, and `value` is of no meaning.
 bool ApplyUpdate(std::span<const Value> path, UpdateOp op, const Value& operand, Value& value);
 
-// Replaces, or removes, the part of `parts` at `at`.
-template <typename Part, typename GetValue>
-bool ApplyAt(std::vector<Part>& parts, std::size_t at, GetValue part_value, std::span<const Value> rest, UpdateOp op,
+// Updates or removes one of `parts`, whose value `value_of` gives.
+template <typename Parts>
+bool ApplyAt(Parts& parts, typename Parts::iterator part, auto value_of, std::span<const Value> rest, UpdateOp op,
              const Value& operand) {
-  if (rest.empty() && op == UpdateOp::kRemove && operand.is_unknown()) {
-    parts.erase(parts.begin() + static_cast<std::ptrdiff_t>(at));
-    return true;
-  }
-  return ApplyUpdate(rest, op, operand, part_value(parts[at]));
-}
-
-template <typename Part, typename IsHere>
-std::size_t Find(const std::vector<Part>& parts, IsHere is_here) {
-  return static_cast<std::size_t>(std::find_if(parts.begin(), parts.end(), is_here) - parts.begin());
+  if (part == parts.end()) return false;
+  if (!rest.empty() || op != UpdateOp::kRemove || !operand.is_unknown())
+    return ApplyUpdate(rest, op, operand, std::invoke(value_of, *part));
+  parts.erase(part);
+  return true;
 }
 
 bool ApplyInside(std::span<const Value> path, UpdateOp op, const Value& operand, Value& value) {
@@ -37,33 +33,23 @@ bool ApplyInside(std::span<const Value> path, UpdateOp op, const Value& operand,
   const std::span<const Value> rest = path.subspan(1);
   switch (value.kind()) {
     case ValueKind::kRecord: {
-      std::vector<Value::Field> fields = value.fields();
-      const std::size_t at =
-          Find(fields, [&step](const Value::Field& f) { return IsName(step) && f.first == step.text(); });
-      const auto get = [](Value::Field& field) -> Value& { return field.second; };
-      if (at == fields.size() || !ApplyAt(fields, at, get, rest, op, operand)) return false;
-      value = Value::Record(std::move(fields));
-      return true;
+      std::vector<Value::Field>& fields = value.AssignFields();
+      const auto field = std::ranges::find(fields, step.text(), &Value::Field::first);
+      return IsName(step) && ApplyAt(fields, field, &Value::Field::second, rest, op, operand);
     }
     case ValueKind::kMap: {
-      std::vector<Value::Entry> entries = value.entries();
-      const std::size_t at = Find(entries, [&step](const Value::Entry& e) { return IsSameInItf(e.first, step); });
-      const auto get = [](Value::Entry& entry) -> Value& { return entry.second; };
-      if (at == entries.size() || !ApplyAt(entries, at, get, rest, op, operand)) return false;
-      value = Value::Map(std::move(entries));
-      return true;
+      std::vector<Value::Entry>& entries = value.AssignEntries();
+      const auto entry = std::ranges::find_if(entries, [&](const auto& one) { return IsSameInItf(one.first, step); });
+      return ApplyAt(entries, entry, &Value::Entry::second, rest, op, operand);
     }
     case ValueKind::kSequence: {
-      std::vector<Value> elements = value.elements();
+      std::vector<Value>& elements = value.AssignElements(ValueKind::kSequence);
       const bool is_inside = step.kind() == ValueKind::kInt && step.as_int() >= 1 &&
                              static_cast<std::uint64_t>(step.as_int()) <= elements.size();
       // A key that leaves the domain of a sequence leaves no sequence, unless it is the last.
       const bool is_removal = rest.empty() && op == UpdateOp::kRemove && operand.is_unknown();
       if (!is_inside || (is_removal && static_cast<std::uint64_t>(step.as_int()) != elements.size())) return false;
-      const auto get = [](Value& element) -> Value& { return element; };
-      if (!ApplyAt(elements, static_cast<std::size_t>(step.as_int() - 1), get, rest, op, operand)) return false;
-      value = Value::Sequence(std::move(elements));
-      return true;
+      return ApplyAt(elements, elements.begin() + (step.as_int() - 1), std::identity(), rest, op, operand);
     }
     default: return false;
   }
@@ -75,23 +61,16 @@ bool ApplyUpdate(std::span<const Value> path, UpdateOp op, const Value& operand,
     value = operand;
     return true;
   }
-  if (op == UpdateOp::kAppend) {
-    if (value.kind() != ValueKind::kSequence) return false;
-    std::vector<Value> elements = value.elements();
+  if (value.kind() != (op == UpdateOp::kAppend ? ValueKind::kSequence : ValueKind::kSet)) return false;
+  std::vector<Value>& elements = value.AssignElements(value.kind());
+  const auto is_operand = [&operand](const Value& element) { return IsSameInItf(element, operand); };
+  if (op == UpdateOp::kRemove) {
+    const auto element = std::ranges::find_if(elements, is_operand);
+    if (element == elements.end()) return false;
+    elements.erase(element);
+  } else if (op == UpdateOp::kAppend || std::ranges::none_of(elements, is_operand)) {
     elements.push_back(operand);
-    value = Value::Sequence(std::move(elements));
-    return true;
   }
-  if (value.kind() != ValueKind::kSet) return false;
-  std::vector<Value> elements = value.elements();
-  const std::size_t at = Find(elements, [&operand](const Value& e) { return IsSameInItf(e, operand); });
-  if (op == UpdateOp::kAdd) {
-    if (at == elements.size()) elements.push_back(operand);
-  } else {
-    if (at == elements.size()) return false;
-    elements.erase(elements.begin() + static_cast<std::ptrdiff_t>(at));
-  }
-  value = Value::Set(std::move(elements));
   return true;
 }
 
