@@ -42,21 +42,13 @@ class ItfWriter::Impl {
     AppendJsonString(line, out);
     out += "," + JsonString(kItfVersionKey) + ":" + JsonString(kItfVersion) + "}";
     if (!constants_.empty()) {
-      out += ",\n\"params\":[";
-      Commas names(out);
-      for (const auto& [name, value] : constants_) {
-        names.Next();
-        AppendJsonString(name, out);
-      }
-      out += ']';
+      out += ",\n\"params\":";
+      const auto append_name = [](const Value::Field& field, std::string& to) { AppendJsonString(field.first, to); };
+      AppendJsonArray(constants_, append_name, out);
     }
-    out += ",\n\"vars\":[";
-    Commas names(out);
-    for (const std::string& variable : variables_) {
-      names.Next();
-      AppendJsonString(variable, out);
-    }
-    out += "],\n\"states\":[";
+    out += ",\n\"vars\":";
+    AppendJsonArray(variables_, AppendJsonString, out);
+    out += ",\n\"states\":[";
   }
 
   Status Append(const Event& event) {

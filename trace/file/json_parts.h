@@ -44,6 +44,27 @@ class Commas {
   bool any_ = false;
 };
 
+// `append(item, out)` writes one value of the array or the object.
+void AppendJsonArray(const auto& items, const auto& append, std::string& out) {
+  out += '[';
+  Commas commas(out);
+  for (const auto& item : items) {
+    commas.Next();
+    append(item, out);
+  }
+  out += ']';
+}
+
+void AppendJsonObject(const auto& pairs, const auto& append, std::string& out) {
+  out += '{';
+  Commas commas(out);
+  for (const auto& [key, item] : pairs) {
+    commas.AnyKey(key);
+    append(item, out);
+  }
+  out += '}';
+}
+
 // JSON lines have tags that ITF has not: there, model values are strings of their name, all
 // integers #bigint, and unknown values {"#unserializable":"unknown"}.
 enum class Tags : std::uint8_t { kAll, kItf };

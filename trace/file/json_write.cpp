@@ -24,25 +24,13 @@ void AppendText(std::string_view name, std::string_view text, Commas& commas, st
 void AppendArray(std::string_view name, const auto& items, const auto& append, Commas& commas, std::string& out) {
   if (items.empty()) return;
   commas.Key(name);
-  out += '[';
-  Commas inner(out);
-  for (const auto& item : items) {
-    inner.Next();
-    append(item, out);
-  }
-  out += ']';
+  AppendJsonArray(items, append, out);
 }
 
 void AppendObject(std::string_view name, const auto& map, const auto& append, Commas& commas, std::string& out) {
   if (map.empty()) return;
   commas.Key(name);
-  out += '{';
-  Commas inner(out);
-  for (const auto& [key, item] : map) {
-    inner.AnyKey(key);
-    append(item, out);
-  }
-  out += '}';
+  AppendJsonObject(map, append, out);
 }
 
 void AppendFrameWord(bool is_closed, std::string& out) { out += is_closed ? "\"closed\"" : "\"open\""; }
@@ -73,7 +61,9 @@ bool FitsObject(const std::vector<Fact>& facts) {
 }
 
 template <typename Fact>
-void AppendFacts(const std::vector<Fact>& facts, std::string& out) {
+void AppendFacts(std::string_view name, const std::vector<Fact>& facts, Commas& outer, std::string& out) {
+  if (facts.empty()) return;
+  outer.Key(name);
   const bool as_object = FitsObject(facts);
   out += as_object ? '{' : '[';
   Commas commas(out);
@@ -87,9 +77,8 @@ void AppendFacts(const std::vector<Fact>& facts, std::string& out) {
     out += '{';
     AppendPath(fact.location, out);
     if (OpOf(fact) != UpdateOp::kSet) {
-      out += ",\"op\":\"";
-      out += NameOf(OpOf(fact));
-      out += '"';
+      out += ",\"op\":";
+      AppendJsonString(NameOf(OpOf(fact)), out);
     }
     if (OpOf(fact) != UpdateOp::kRemove || !fact.value.is_unknown()) {
       out += ",\"value\":";
@@ -113,14 +102,8 @@ void AppendClaimFields(const Claim& claim, Commas& commas, std::string& out) {
       AppendList(claim.args.positional, out);
     }
   }
-  if (!claim.reads.empty()) {
-    commas.Key("reads");
-    AppendFacts(claim.reads, out);
-  }
-  if (!claim.updates.empty()) {
-    commas.Key("updates");
-    AppendFacts(claim.updates, out);
-  }
+  AppendFacts("reads", claim.reads, commas, out);
+  AppendFacts("updates", claim.updates, commas, out);
   AppendObject("frame", claim.frame_closed, AppendFrameWord, commas, out);
   AppendArray("steps", claim.steps, AppendClaim, commas, out);
 }

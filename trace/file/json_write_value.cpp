@@ -34,23 +34,11 @@ void AppendRecord(const Value& record, std::string& out, Tags tags) {
 }  // namespace
 
 void AppendList(const std::vector<Value>& values, std::string& out, Tags tags) {
-  out += '[';
-  Commas commas(out);
-  for (const Value& value : values) {
-    commas.Next();
-    AppendValue(value, tags, out);
-  }
-  out += ']';
+  AppendJsonArray(values, [tags](const Value& value, std::string& to) { AppendValue(value, tags, to); }, out);
 }
 
 void AppendNamed(const std::vector<Value::Field>& fields, std::string& out, Tags tags) {
-  out += '{';
-  Commas commas(out);
-  for (const auto& [name, value] : fields) {
-    commas.AnyKey(name);
-    AppendValue(value, tags, out);
-  }
-  out += '}';
+  AppendJsonObject(fields, [tags](const Value& value, std::string& to) { AppendValue(value, tags, to); }, out);
 }
 
 void AppendJsonString(std::string_view text, std::string& out) {
