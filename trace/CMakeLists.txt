@@ -63,7 +63,7 @@ kelpie_room(trace/diff
   DEPENDS trace/order trace/file trace/value)
 
 kelpie_room(trace/cli
-  SOURCES trace_verbs.cpp cat.cpp convert.cpp damage.cpp trace_output.cpp stats.cpp verify.cpp recover.cpp failure.cpp
+  SOURCES trace_verbs.cpp cat.cpp convert.cpp trace_output.cpp stats.cpp verify.cpp recover.cpp failure.cpp
           literal_diff.cpp strict.cpp
   DEPENDS trace/options trace/record trace/diff trace/order trace/io trace/file trace/value)
 

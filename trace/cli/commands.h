@@ -49,11 +49,10 @@ struct RecoverOptions {
 [[nodiscard]] int Cat(const ReadOptions& options, std::ostream& out, std::ostream& err);
 [[nodiscard]] int Stats(const ReadOptions& options, std::ostream& out, std::ostream& err);
 [[nodiscard]] int Verify(const ReadOptions& options, std::ostream& out, std::ostream& err);
-// Each file on its own, in its own order, into the format that the new name asks for. ITF holds
-// the events of one file only, in the order of that file.
-[[nodiscard]] int Convert(const ReadOptions& options, const WriteOptions& write, std::ostream& out, std::ostream& err);
-// All files into one, in canonical order.
-[[nodiscard]] int Merge(const ReadOptions& options, const WriteOptions& write, std::ostream& out, std::ostream& err);
+// `convert` writes each file on its own, in its own order, in the format that the new name asks for. ITF holds the
+// events of one file only. `merge` writes all files into one, in canonical order.
+[[nodiscard]] int ConvertOrMerge(const ReadOptions& options, WriteOptions write, bool is_merge, std::ostream& out,
+                                 std::ostream& err);
 
 // What a killed process left in its rings, into the traces of its run directory.
 [[nodiscard]] int RecoverRun(const RecoverOptions& options, std::ostream& out, std::ostream& err);
@@ -72,8 +71,7 @@ template <typename Reader, typename Take>
 // "7" is an event's number, "n1/1/7" an id as messages write it, "@4711" a byte of a file.
 [[nodiscard]] Result<file::Position> ParsePosition(const std::string& text);
 
-// "damage":[{"file","begin","end","dropped_bytes","code"},..],"torn":[{"file","offset"},..]
-void AppendDamage(const std::vector<order::FileFacts>& files, file::JsonBuilder& json);
+// [{"file","begin","end","dropped_bytes","code"},..]
 void AppendDamage(const std::vector<file::Damage>& damage, file::JsonBuilder& json);
 
 // 1 for damage and contradictions, 3 for what is no readable trace.

@@ -10,6 +10,7 @@
 #include "trace/cli/trace_output.h"
 #include "trace/file/file_access.h"
 #include "trace/file/run.h"
+#include "trace/io/program.h"
 
 namespace kelpie::trace::cli {
 
@@ -20,7 +21,6 @@ namespace {
 struct Copied {
   std::uint64_t event_count = 0;
   std::uint64_t unknown_count = 0;  // values that ITF states lack
-  bool is_itf = false;
   std::vector<order::FileFacts> files;
   file::ReadWarnings warnings;
 };
@@ -48,7 +48,6 @@ Status CopyEvents(const std::vector<std::string>& paths, const auto& open, const
                   const WriteOptions& write, Copied& copied, const auto& finish) {
   std::set<std::string> variables;
   if (FormatOf(write, to) == file::Format::kItf) {
-    copied.is_itf = true;
     if (Status found = FindVariables(paths, open, variables); !found.ok()) return found;
   }
   auto reader = open();
@@ -105,7 +104,7 @@ int Report(std::string_view format, Copied& copied, const ReadOptions& options, 
            std::ostream& out, std::ostream& err) {
   const int exit = ApplyStrict(kExitOk, copied.warnings, options.merge.lanes.is_strict, options.accepted_doubts, err);
   err << file::RenderWarnings(copied.warnings);
-  if (copied.is_itf && copied.unknown_count != 0) {
+  if (copied.unknown_count != 0) {
     err << copied.unknown_count << " values of states are unknown, since no event gives them; they are written "
         << "{\"#unserializable\":\"unknown\"}\n";
   }
@@ -119,7 +118,14 @@ int Report(std::string_view format, Copied& copied, const ReadOptions& options, 
   json.Key("exit").Number(exit);
   json.Key("events").Number(copied.event_count).Key("files").Number(copied.files.size()).Key("to").Text(write.to);
   json.Key("unknown_values").Number(copied.unknown_count);
-  AppendDamage(copied.files, json);
+  std::vector<file::Damage> damage;
+  for (const order::FileFacts& one : copied.files) damage.insert(damage.end(), one.damage.begin(), one.damage.end());
+  AppendDamage(damage, json.Key("damage"));
+  json.Key("torn").Array();
+  for (const order::FileFacts& one : copied.files) {
+    if (one.torn_tail) json.Object().Key("file").Text(one.path).Key("offset").Number(one.torn_offset).End();
+  }
+  json.End();
   file::AppendWarnings(copied.warnings, json.Key("warnings"));
   json.Key("error").Null().End();
   people << json.text() << "\n";
@@ -128,20 +134,17 @@ int Report(std::string_view format, Copied& copied, const ReadOptions& options, 
 
 }  // namespace
 
-int Convert(const ReadOptions& options, const WriteOptions& write, std::ostream& out, std::ostream& err) {
-  constexpr std::string_view kFormat = "kelpie.trace.convert/1";
+int ConvertOrMerge(const ReadOptions& options, WriteOptions write, bool is_merge, std::ostream& out,
+                   std::ostream& err) {
+  const std::string_view format = is_merge ? "kelpie.trace.merge/1" : "kelpie.trace.convert/1";
+  Status status = CheckTraceOutputs(options, write, is_merge);
+  if (!status.ok()) return FailVerb(format, status.error(), write.json, out, err);
+  DetectStandardOutput(write);
+  if (write.to == "-") io::SetOutputKind(io::OutputKind::kFile);
   Copied copied;
-  const Status status = ConvertAll(options, write, copied);
-  if (!status.ok()) return FailVerb(kFormat, status.error(), write.json, out, err);
-  return Report(kFormat, copied, options, write, out, err);
-}
-
-int Merge(const ReadOptions& options, const WriteOptions& write, std::ostream& out, std::ostream& err) {
-  constexpr std::string_view kFormat = "kelpie.trace.merge/1";
-  Copied copied;
-  const Status status = MergeAll(options, write, copied);
-  if (!status.ok()) return FailVerb(kFormat, status.error(), write.json, out, err);
-  return Report(kFormat, copied, options, write, out, err);
+  status = is_merge ? MergeAll(options, write, copied) : ConvertAll(options, write, copied);
+  if (!status.ok()) return FailVerb(format, status.error(), write.json, out, err);
+  return Report(format, copied, options, write, out, err);
 }
 
 }  // namespace kelpie::trace::cli

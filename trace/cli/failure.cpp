@@ -41,6 +41,16 @@ void AppendError(const Error* error, file::JsonBuilder& json) {
   json.End();
 }
 
+void AppendDamage(const std::vector<file::Damage>& all, file::JsonBuilder& json) {
+  json.Array();
+  for (const file::Damage& damage : all) {
+    json.Object().Key("file").Text(damage.error.place.file).Key("begin").Number(damage.begin);
+    json.Key("end").Number(damage.end).Key("dropped_bytes").Number(damage.end - damage.begin);
+    json.Key("code").Text(CodeOf(damage.error.kind)).End();
+  }
+  json.End();
+}
+
 int FailVerb(std::string_view format, const Error& error, bool json, std::ostream& out, std::ostream& err) {
   err << error.Render();
   if (json) {

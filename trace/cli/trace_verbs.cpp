@@ -8,7 +8,6 @@
 #include "trace/cli/commands.h"
 #include "trace/cli/literal_diff.h"
 #include "trace/cli/strict.h"
-#include "trace/cli/trace_output.h"
 #include "trace/io/program.h"
 #include "trace/options/command.h"
 
@@ -24,15 +23,11 @@ void AddPaths(Command& verb, ReadOptions& options) {
       .ValueName("");
 }
 
-void AddStrict(Command& verb, order::LaneOptions& lanes) {
-  verb.AddFlag("--strict", lanes.is_strict, "exit with 2 if a part of a trace or of its folder was not read");
-}
-
 // Declared last, because it begins groups of options.
 void AddReading(Command& verb, ReadOptions& options, bool can_salvage) {
   order::LaneOptions& lanes = options.merge.lanes;
   verb.BeginGroup("Reading");
-  AddStrict(verb, lanes);
+  verb.AddFlag("--strict", lanes.is_strict, "exit with 2 if a part of a trace or of its folder was not read");
   AddAcceptDoubtOption(verb, options.accepted_doubts);
   verb.AddFlag("--any-first-seq", lanes.reader.any_first_seq,
                "let seq begin at any number, for a part of a longer trace");
@@ -145,14 +140,8 @@ int RunTrace(int argc, const char* const* argv, std::ostream& out, std::ostream&
     }
     if (stats.is_chosen()) return Stats(read, out, err);
     if (verify.is_chosen()) return Verify(read, out, err);
-    const bool is_merge = merge.is_chosen();
-    if (!is_merge) read.paths = {from};
-    if (const Status safe = CheckTraceOutputs(read, write, is_merge); !safe.ok()) {
-      return FailVerb(is_merge ? "kelpie.trace.merge/1" : "kelpie.trace.convert/1", safe.error(), write.json, out, err);
-    }
-    DetectStandardOutput(write);
-    if (write.to == "-") io::SetOutputKind(io::OutputKind::kFile);
-    return is_merge ? Merge(read, write, out, err) : Convert(read, write, out, err);
+    if (convert.is_chosen()) read.paths = {from};
+    return ConvertOrMerge(read, write, merge.is_chosen(), out, err);
   });
 }
 

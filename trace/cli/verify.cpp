@@ -12,8 +12,7 @@ namespace {
 
 struct FileReport {
   std::string path;
-  bool is_open = false;  // the reader knew what it was
-  file::Format format = file::Format::kJsonLines;
+  std::optional<file::Format> format;  // absent: the reader did not know what it was
   std::uint64_t event_count = 0;
   bool torn = false;
   std::uint64_t torn_offset = 0;
@@ -35,9 +34,6 @@ struct RunReport {
   file::ReadWarnings warnings;
   int exit = kExitOk;
 };
-
-// 3 outweighs 1: what cannot be read is not known to be only damaged.
-void Weigh(const Error& error, RunReport& run) { run.exit = std::max(run.exit, ExitOf(error)); }
 
 Status ReadToEnd(auto& reader) {
   return ForEachEvent(reader, [](const Event&) { return Status(); });
@@ -64,7 +60,6 @@ FileReport VerifyFile(const std::string& path, file::ReaderOptions options) {
     report.error = std::make_unique<Error>(reader.TakeError());
     return report;
   }
-  report.is_open = true;
   report.format = reader->format();
   if (Status read = ReadToEnd(*reader); !read.ok()) report.error = std::make_unique<Error>(read.TakeError());
   report.event_count = reader->event_count();
@@ -89,32 +84,21 @@ Status VerifyOrder(const ReadOptions& options, RunReport& run) {
   return Status();
 }
 
-RunReport VerifyRun(const ReadOptions& options) {
-  RunReport run;
+// Fails with the error of the run as a whole. Exit 3 outweighs 1: what cannot be read is not known to be only damaged.
+Status VerifyRun(const ReadOptions& options, RunReport& run) {
   run.warnings = file::UnreadEntries(options.paths);
   bool has_pipe = false;
   for (const std::string& path : options.paths) {
     Result<std::vector<std::string>> files = file::OpenRun(path);
-    if (!files.ok()) {
-      run.error = std::make_unique<Error>(files.TakeError());
-      Weigh(*run.error, run);
-      return run;
-    }
+    if (!files.ok()) return files.TakeError();
     for (const std::string& name : *files) {
-      run.files.push_back(VerifyFile(name, options.merge.lanes.reader));
-      const FileReport& report = run.files.back();
-      if (report.error) Weigh(*report.error, run);
+      const FileReport& report = run.files.emplace_back(VerifyFile(name, options.merge.lanes.reader));
+      if (report.error) run.exit = std::max(run.exit, ExitOf(*report.error));
       run.warnings.insert(run.warnings.end(), report.warnings.begin(), report.warnings.end());
       has_pipe = has_pipe || file::IsReadOnce(name);
     }
   }
-  if (run.exit != kExitOk || has_pipe) return run;
-  Status ordered = VerifyOrder(options, run);
-  if (!ordered.ok()) {
-    run.error = std::make_unique<Error>(ordered.TakeError());
-    Weigh(*run.error, run);
-  }
-  return run;
+  return run.exit != kExitOk || has_pipe ? Status() : VerifyOrder(options, run);
 }
 
 std::string_view ResultName(int exit) {
@@ -139,11 +123,7 @@ std::string FindingsJson(const RunReport& run) {
   json.Key("exit").Number(static_cast<std::uint64_t>(run.exit)).Key("files").Array();
   for (const FileReport& file : run.files) {
     json.Object().Key("file").Text(file.path).Key("format");
-    if (file.is_open) {
-      json.Text(FormatName(file.format));
-    } else {
-      json.Null();
-    }
+    json.Raw(file.format ? file::JsonString(FormatName(*file.format)) : "null");
     json.Key("result").Text(ResultName(file.error ? ExitOf(*file.error) : kExitOk));
     json.Key("events").Number(file.event_count);
     json.Key("damage");
@@ -195,7 +175,11 @@ void PrintFindings(const RunReport& run, std::ostream& out, std::ostream& err) {
 }  // namespace
 
 int Verify(const ReadOptions& options, std::ostream& out, std::ostream& err) {
-  RunReport run = VerifyRun(options);
+  RunReport run;
+  if (Status verified = VerifyRun(options, run); !verified.ok()) {
+    run.error = std::make_unique<Error>(verified.TakeError());
+    run.exit = std::max(run.exit, ExitOf(*run.error));
+  }
   run.exit = ApplyStrict(run.exit, run.warnings, options.merge.lanes.is_strict, options.accepted_doubts, err);
   if (options.json) {
     out << FindingsJson(run) << "\n";

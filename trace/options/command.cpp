@@ -150,11 +150,6 @@ void AddHelpFlags(CLI::App& app) {
   });
 }
 
-template <typename Value>
-Option AddValue(CLI::App& app, const std::string& name, Value& value, const std::string& help) {
-  return Option(app.add_option(name, value, help));
-}
-
 }  // namespace
 
 Option& Option::Required() {
@@ -258,35 +253,35 @@ void Command::SetShortHelp(const std::vector<std::string>& names) {
 }
 
 Option Command::Add(const std::string& name, std::string& value, const std::string& help) {
-  return AddValue(*app_, name, value, help);
+  return Option(app_->add_option(name, value, help));
 }
 
 Option Command::Add(const std::string& name, std::vector<std::string>& values, const std::string& help) {
-  return AddValue(*app_, name, values, help);
+  return Option(app_->add_option(name, values, help));
 }
 
 Option Command::Add(const std::string& name, std::int32_t& value, const std::string& help) {
-  return AddValue(*app_, name, value, help);
+  return Option(app_->add_option(name, value, help));
 }
 
 Option Command::Add(const std::string& name, std::uint32_t& value, const std::string& help) {
-  return AddValue(*app_, name, value, help);
+  return Option(app_->add_option(name, value, help));
 }
 
 Option Command::Add(const std::string& name, std::int64_t& value, const std::string& help) {
-  return AddValue(*app_, name, value, help);
+  return Option(app_->add_option(name, value, help));
 }
 
 Option Command::Add(const std::string& name, unsigned long& value, const std::string& help) {
-  return AddValue(*app_, name, value, help);
+  return Option(app_->add_option(name, value, help));
 }
 
 Option Command::Add(const std::string& name, unsigned long long& value, const std::string& help) {
-  return AddValue(*app_, name, value, help);
+  return Option(app_->add_option(name, value, help));
 }
 
 Option Command::Add(const std::string& name, double& value, const std::string& help) {
-  return AddValue(*app_, name, value, help);
+  return Option(app_->add_option(name, value, help));
 }
 
 Option Command::AddFlag(const std::string& name, bool& value, const std::string& help) {
