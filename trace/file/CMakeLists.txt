@@ -6,7 +6,7 @@ kelpie_room(trace/file
   SOURCES json_cursor.cpp json_string.cpp json_value.cpp json_fields.cpp json_claim.cpp json_read.cpp json_write.cpp
           json_write_value.cpp frame.cpp frame_block.cpp frame_index.cpp frame_source.cpp line_source.cpp
           states/json_document.cpp states/tla_text.cpp states/tlc_source.cpp
-          itf_source.cpp itf_writer.cpp observed_state.cpp format_version.cpp input.cpp output.cpp sniff.cpp
+          itf_source.cpp itf_writer.cpp observed_state.cpp input.cpp output.cpp sniff.cpp
           followed_file.cpp follower.cpp sequence_check.cpp trace_reader.cpp trace_writer.cpp run.cpp
           delimited_source.cpp event_source.cpp states/itf_events.cpp states/itf_values.cpp raw_text.cpp read_warning.cpp log/utf16.cpp
           decompressor.cpp log/edn.cpp log/log_folder.cpp log/record_reader.cpp log/text_line.cpp

@@ -4,12 +4,18 @@
 #include <utility>
 
 #include "trace/value/doubt_kind.h"
+#include "trace/value/text.h"
 
 namespace kelpie::trace::file {
 
 namespace {
 
 constexpr std::uint64_t kWarningsOfCodeMax = 20;  // of one file; further ones are counted
+
+// A number without a sign or leading zeros.
+bool ParseVersionPart(std::string_view text, std::uint64_t& number) {
+  return ParseNumber(text, number) && (text.size() == 1 || text[0] != '0');
+}
 
 }  // namespace
 
@@ -35,6 +41,25 @@ ReadWarnings EventSource::Warnings() const {
     all.push_back(std::move(rest));
   }
   return all;
+}
+
+Result<std::uint64_t> MinorVersionOf(std::string_view format) {
+  constexpr std::string_view kFamily = "kelpie.trace/";
+  constexpr std::uint64_t kMajor = 1;
+  const std::string_view version = format.starts_with(kFamily) ? format.substr(kFamily.size()) : "";
+  const std::size_t dot = version.find('.');
+  std::uint64_t major = 0;
+  std::uint64_t minor = 0;
+  const bool is_ours = ParseVersionPart(version.substr(0, dot), major) &&
+                       (dot == std::string_view::npos || ParseVersionPart(version.substr(dot + 1), minor));
+  if (is_ours && major == kMajor) return minor;
+  return Error{
+      .kind = is_ours ? ErrorKind::kNewerFormat : ErrorKind::kUnknownFormat,
+      .message = is_ours ? "the header states a format that this reader does not know"
+                         : "the header states a format that is none of ours",
+      .found = std::string(format),
+      .expected = std::string(kFamily) + std::to_string(kMajor),
+      .hint = is_ours && major > kMajor ? "the trace was written by a newer version, and needs one to be read" : ""};
 }
 
 }  // namespace kelpie::trace::file

@@ -12,34 +12,23 @@ namespace {
 class Taker {
  public:
   explicit Taker(std::string_view bytes) : rest_(bytes) {}
-  std::uint32_t Number32() { return static_cast<std::uint32_t>(Number(4)); }
-  std::uint64_t Number64() { return Number(8); }
+  std::uint32_t Number32() { return Fits(1, 4) ? Get32(Text(4).data()) : 0; }
+  std::uint64_t Number64() { return Fits(1, 8) ? Get64(Text(8).data()) : 0; }
   std::string_view Text(std::size_t size) {
-    if (rest_.size() < size) return Fail();
+    if (!Fits(size, 1)) return {};
     const std::string_view text = rest_.substr(0, size);
     rest_.remove_prefix(size);
     return text;
   }
   // Whether that many things of at least that many bytes may still follow.
   bool Fits(std::uint64_t count, std::size_t bytes) {
-    if (count > rest_.size() / bytes) Fail();
+    if (count > rest_.size() / bytes) failed_ = true;
     return !failed_;
   }
   [[nodiscard]] bool failed() const { return failed_; }
   [[nodiscard]] bool is_empty() const { return rest_.empty(); }
 
  private:
-  std::string_view Fail() {
-    failed_ = true;
-    rest_ = {};
-    return {};
-  }
-  std::uint64_t Number(std::size_t size) {
-    const std::string_view bytes = Text(size);
-    if (failed_) return 0;
-    return size == 4 ? Get32(bytes.data()) : Get64(bytes.data());
-  }
-
   std::string_view rest_;
   bool failed_ = false;
 };
@@ -101,12 +90,12 @@ std::vector<std::pair<std::uint32_t, std::uint64_t>> IndexBuilder::TakeChanged()
 }
 
 FrameIndex IndexBuilder::Finish(std::uint64_t end) const {
-  IndexBuilder last = *this;
-  last.index_.points.push_back({.events_before = index_.event_count, .offset = end, .changed = {}});
-  for (const LaneState* state : changed_)
-    last.index_.points.back().changed.emplace_back(state->number, state->last_seq);
-  std::sort(last.index_.points.back().changed.begin(), last.index_.points.back().changed.end());
-  return last.index_;
+  IndexPoint last{.events_before = index_.event_count, .offset = end, .changed = {}};
+  for (const LaneState* state : changed_) last.changed.emplace_back(state->number, state->last_seq);
+  std::ranges::sort(last.changed);
+  FrameIndex index = index_;
+  index.points.push_back(std::move(last));
+  return index;
 }
 
 void AppendIndex(const FrameIndex& index, std::string& out) {
@@ -156,12 +145,10 @@ bool ReadIndex(std::string_view payload, FrameIndex& out) {
       if (lane >= lanes) return false;
     }
   }
-  const auto earlier = [](const IndexPoint& a, const IndexPoint& b) {
-    return a.offset < b.offset && a.events_before <= b.events_before;
+  const auto is_misplaced = [](const IndexPoint& a, const IndexPoint& b) {
+    return a.offset >= b.offset || a.events_before > b.events_before;
   };
-  for (std::size_t i = 1; i < out.points.size(); ++i) {
-    if (!earlier(out.points[i - 1], out.points[i])) return false;
-  }
+  if (std::ranges::adjacent_find(out.points, is_misplaced) != out.points.end()) return false;
   return !in.failed() && in.is_empty() && (out.points.empty() || out.points.back().events_before == out.event_count);
 }
 

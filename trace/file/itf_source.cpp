@@ -5,24 +5,17 @@
 
 #include "trace/file/file_access.h"
 #include "trace/file/json_write.h"
+#include "trace/file/log/field_list.h"
 #include "trace/file/states/itf_values.h"
 #include "trace/value/doubt_kind.h"
 #include "trace/value/lookup.h"
 #include "trace/value/reserved_names.h"
+#include "trace/value/text.h"
 
 namespace kelpie::trace::file {
 
-namespace {
-
-// Brackets around the deepest value: a state's, and three for a level of a map.
-int ItfBracketsMax(int depth_max) { return 5 * depth_max + 16; }
-
-void AddToList(const std::string& name, std::string& list) { list.append(list.empty() ? "" : ", ").append(name); }
-
-}  // namespace
-
 void ItfSource::Restart(std::size_t at) {
-  cursor_ = std::make_unique<JsonCursor>(document_.text(), ItfBracketsMax(options_.depth_max), at);
+  cursor_ = std::make_unique<JsonCursor>(document_.text(), JsonBracketsMax(options_.depth_max), at);
   values_ = std::make_unique<JsonValueReader>(*cursor_, options_.depth_max);
   values_->AllowUnserializable();
 }
@@ -226,7 +219,7 @@ bool ItfSource::CheckParameter(const Value::Field& parameter, std::size_t positi
 bool ItfSource::KeepVariables(State& state) {
   std::vector<Value::Field> kept;
   std::size_t listed_count = 0;
-  std::string unlisted;
+  std::vector<std::string> unlisted;
   for (Value::Field& member : state.members) {
     const bool is_listed = variables_.contains(member.first);
     listed_count += is_listed ? 1 : 0;
@@ -235,26 +228,26 @@ bool ItfSource::KeepVariables(State& state) {
     } else if (is_listed || !has_variables_ || IsToolNote(member.first)) {
       kept.push_back(std::move(member));
     } else {
-      AddToList(member.first, unlisted);
+      unlisted.push_back(member.first);
     }
   }
   state.members = std::move(kept);
-  std::string missing;
+  std::vector<std::string> missing;
   if (listed_count < variables_.size()) {
     std::set<std::string_view> present;
     for (const Value::Field& member : state.members) present.insert(member.first);
     for (const std::string& name : variables_) {
-      if (!present.contains(name) && !IsToolNote(name)) AddToList(name, missing);
+      if (!present.contains(name) && !IsToolNote(name)) missing.push_back(name);
     }
   }
   const std::string subject = "state " + std::to_string(state_count_);
-  if (!missing.empty()) {
+  if (const std::string names = Joined(missing); !names.empty()) {
     Warn({DoubtKind::kItfMissingVariable, document_.PlaceAt(state.position),
-          subject + " lacks " + missing + "; what a state lacks is taken as unobserved"});
+          subject + " lacks " + names + "; what a state lacks is taken as unobserved"});
   }
-  if (!unlisted.empty()) {
+  if (const std::string names = Joined(unlisted); !names.empty()) {
     Warn({DoubtKind::kItfUnlistedVariable, document_.PlaceAt(state.position),
-          subject + " has " + unlisted + ", which `vars` does not list; such values are not read"});
+          subject + " has " + names + ", which `vars` does not list; such values are not read"});
   }
   return true;
 }

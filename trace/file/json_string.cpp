@@ -1,4 +1,6 @@
 // Strings of JsonCursor: their encoding is checked, and escapes are written out.
+#include <charconv>
+
 #include "trace/file/json_cursor.h"
 #include "trace/file/log/log_text.h"
 #include "trace/file/log/utf16.h"
@@ -102,19 +104,10 @@ bool JsonCursor::ReadEscape() {
 }
 
 bool JsonCursor::ReadHex4(std::uint32_t& unit) {
-  unit = 0;
-  for (int i = 0; i < 4; ++i) {
-    if (at_ >= text_.size()) return Syntax("", "four hexadecimal digits");
-    const char c = text_[at_];
-    const std::uint32_t digit = (c >= '0' && c <= '9')   ? static_cast<std::uint32_t>(c - '0')
-                                : (c >= 'a' && c <= 'f') ? static_cast<std::uint32_t>(c - 'a' + 10)
-                                : (c >= 'A' && c <= 'F') ? static_cast<std::uint32_t>(c - 'A' + 10)
-                                                         : 16U;
-    if (digit > 15) return Syntax("no hexadecimal digit in an escape", "four hexadecimal digits");
-    unit = unit * 16 + digit;
-    ++at_;
-  }
-  return true;
+  const std::string_view digits = text_.substr(at_, 4);
+  const auto count = std::from_chars(digits.data(), digits.data() + digits.size(), unit, 16).ptr - digits.data();
+  at_ += static_cast<std::size_t>(count);
+  return count == 4 || Syntax("no hexadecimal digit in an escape", "four hexadecimal digits");
 }
 
 }  // namespace kelpie::trace::file

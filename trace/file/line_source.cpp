@@ -15,6 +15,7 @@
 #include "trace/file/run.h"
 #include "trace/file/unusable_return.h"
 #include "trace/value/doubt_kind.h"
+#include "trace/value/lookup.h"
 #include "trace/value/reserved_names.h"
 
 namespace kelpie::trace::file {
@@ -366,9 +367,7 @@ LogLine LineSource::DescribeLine(const Event& event) const {
   log.prefix = record.prefix;
   if (line_.has_numeric_node) log.own_fields.emplace_back("node");
   const auto is_free = [&event](std::string_view name) {
-    const auto has_it = [name](const Claim& claim) {
-      return std::ranges::count(claim.args.named, name, &Value::Field::first) > 0;
-    };
+    const auto has_it = [name](const Claim& claim) { return FieldNamed(claim.args.named, name) != nullptr; };
     return std::ranges::none_of(event.claims, has_it);
   };
   if (!record.text.empty() && is_free("text") && !has_header_) {
@@ -438,14 +437,13 @@ Status LineSource::CheckTime(LocatedEvent& out) {
 
 void LineSource::ReadJepsenKind(Event& event) {
   if (event.kind != EventKind::kStep || event.claims.size() != 1) return;
-  const std::vector<Value::Field>& fields = event.claims[0].args.named;
-  const auto process = std::ranges::find(fields, "process", &Value::Field::first);
-  const auto type_field = std::ranges::find(fields, "type", &Value::Field::first);
-  if (process == fields.end() || type_field == fields.end()) return;
-  const std::string& type = type_field->second.text();
+  const Value* const process = FieldNamed(event.claims[0].args.named, "process");
+  const Value* const type_field = FieldNamed(event.claims[0].args.named, "type");
+  if (process == nullptr || type_field == nullptr) return;
+  const std::string& type = type_field->text();
   if (type != "invoke" && type != "ok" && type != "fail" && type != "info") return;
   std::string operation = "process ";
-  AppendJson(process->second, operation);
+  AppendJson(*process, operation);
   if (type == "invoke") {
     calling_.insert(operation);
     event.kind = EventKind::kCall;

@@ -46,10 +46,6 @@ int OpenNamelessFile() {
 
 }  // namespace
 
-Spool::~Spool() {
-  if (descriptor_ >= 0) ::close(descriptor_);
-}
-
 std::optional<Spool::Block> Spool::Put(std::string_view bytes) {
   constexpr std::uint64_t kFileBytesMax = 1ULL << 30U;
   const std::scoped_lock lock(mutex_);
@@ -58,9 +54,9 @@ std::optional<Spool::Block> Spool::Put(std::string_view bytes) {
     memory_ += bytes;
     return Block{memory_.size() - bytes.size(), bytes.size(), false};
   }
-  if (descriptor_ < 0) descriptor_ = OpenNamelessFile();
-  if (descriptor_ < 0 || file_bytes_ + bytes.size() > kFileBytesMax ||
-      ::pwrite(descriptor_, bytes.data(), bytes.size(), static_cast<off_t>(file_bytes_)) != std::ssize(bytes))
+  if (descriptor_.get() < 0) descriptor_ = Descriptor(OpenNamelessFile());
+  if (descriptor_.get() < 0 || file_bytes_ + bytes.size() > kFileBytesMax ||
+      ::pwrite(descriptor_.get(), bytes.data(), bytes.size(), static_cast<off_t>(file_bytes_)) != std::ssize(bytes))
     return std::nullopt;
   return Block{std::exchange(file_bytes_, file_bytes_ + bytes.size()), bytes.size(), true};
 }
@@ -72,7 +68,7 @@ bool Spool::Get(const Block& block, std::string& bytes) {
     return true;
   }
   bytes.resize(block.size);
-  return ::pread(descriptor_, bytes.data(), block.size, static_cast<off_t>(block.offset)) == std::ssize(bytes);
+  return ::pread(descriptor_.get(), bytes.data(), block.size, static_cast<off_t>(block.offset)) == std::ssize(bytes);
 }
 
 struct Tape::Encoder {

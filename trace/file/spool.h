@@ -19,6 +19,7 @@
 #include <utility>
 #include <vector>
 
+#include "trace/file/descriptor.h"
 #include "trace/value/event.h"
 #include "trace/value/result.h"
 
@@ -35,7 +36,6 @@ class Spool {
   explicit Spool(std::size_t memory_bytes) : memory_bytes_(memory_bytes) {}
   Spool(const Spool&) = delete;
   Spool& operator=(const Spool&) = delete;
-  ~Spool();
 
   [[nodiscard]] std::optional<Block> Put(std::string_view bytes);
   [[nodiscard]] bool Get(const Block& block, std::string& bytes);
@@ -44,7 +44,7 @@ class Spool {
   std::size_t memory_bytes_;
   std::mutex mutex_;
   std::string memory_;
-  int descriptor_ = -1;
+  Descriptor descriptor_{-1};
   std::uint64_t file_bytes_ = 0;
 };
 

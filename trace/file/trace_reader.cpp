@@ -159,9 +159,7 @@ class TraceReader::Impl {
     const bool is_lane_of_log = options_.stamp_order && options_.log.is_node;
     is_node_closed_[is_lane_of_log ? options_.log.name : std::string(NamedNodeOf(event.id.node))] =
         event.kind == EventKind::kEnd;
-    const bool is_closed =
-        std::all_of(is_node_closed_.begin(), is_node_closed_.end(), [](const auto& node) { return node.second; });
-    if (is_closed) input_.StopWaiting();
+    if (std::ranges::all_of(is_node_closed_, [](const auto& node) { return node.second; })) input_.StopWaiting();
   }
 
   Status Sniff() {

@@ -177,11 +177,10 @@ class TraceWriter::Impl {
   void AppendIndexFrames() {
     const std::uint64_t offset = output_.offset();
     std::string& out = output_.buffer();
-    const std::size_t start = out.size();
-    AppendFrameHead(out);
-    AppendIndex(index_->Finish(offset), out);
-    CompleteFrame(FrameType::kIndex, start, out, kFlagSkippable);
     std::string payload;
+    AppendIndex(index_->Finish(offset), payload);
+    AppendFrame(FrameType::kIndex, payload, out, kFlagSkippable);
+    payload.clear();
     Append64(offset, payload);
     AppendFrame(FrameType::kTrailer, payload, out, kFlagSkippable);
   }

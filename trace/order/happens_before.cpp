@@ -32,6 +32,16 @@ Error VersionError(ErrorKind kind, const file::LocatedEvent& event, const std::s
           .expected = "each version once, counting up along every node and cause"};
 }
 
+// The first buffered event of the lane that has this version of the object; null if there is none.
+const file::LocatedEvent* FindVersion(const Lanes& lanes, std::size_t lane, const std::string& object,
+                                      std::uint64_t version) {
+  for (const Lanes::Held& held : lanes.Buffered(lane)) {
+    const auto named = held.located->event.versions.find(object);
+    if (named != held.located->event.versions.end() && named->second == version) return held.located.get();
+  }
+  return nullptr;
+}
+
 auto FindLane(ObjectVersions& object, std::size_t lane) {
   return std::ranges::find(object.buffered_lanes, lane, &std::pair<std::size_t, std::size_t>::first);
 }
@@ -194,12 +204,8 @@ Result<Judgement> HappensBefore::JudgeVersion(const file::LocatedEvent& event, s
   // The event's own version is among the buffered ones.
   const auto [smallest, smallest_lane] = object.buffered.front();
   if (smallest < version && smallest_lane == own_lane) {
-    for (const Lanes::Held& held : lanes_.Buffered(own_lane)) {
-      const file::LocatedEvent& later = *held.located;
-      const auto named = later.event.versions.find(name);
-      if (named == later.event.versions.end() || named->second != smallest) continue;
-      return VersionError(ErrorKind::kVersionOrder, later, name, smallest, event.event.id, version);
-    }
+    if (const file::LocatedEvent* later = FindVersion(lanes_, own_lane, name, smallest))
+      return VersionError(ErrorKind::kVersionOrder, *later, name, smallest, event.event.id, version);
   }
   if (smallest < version)
     return Blocked({.kind = Blocker::Kind::kVersion, .object = &entry, .version = smallest, .own_version = version});
@@ -257,19 +263,12 @@ HappensBefore::Reason HappensBefore::Explain(const Blocker& blocker) const {
             .id = IdAt(blocker.lane, blocker.position),
             .text = is_named ? "which it names as earlier" : "earlier by hybrid time"};
   }
-  Reason reason;
-  reason.text = "which has version " + std::to_string(blocker.version) + " of " + blocker.object->first;
+  const std::string text = "which has version " + std::to_string(blocker.version) + " of " + blocker.object->first;
   for (std::size_t lane = 0; lane < lanes_.size(); ++lane) {
-    for (const Lanes::Held& held : lanes_.Buffered(lane)) {
-      const file::LocatedEvent& event = *held.located;
-      const auto named = event.event.versions.find(blocker.object->first);
-      if (named == event.event.versions.end() || named->second != blocker.version) continue;
-      reason.lane = lane;
-      reason.id = event.event.id;
-      return reason;
-    }
+    if (const file::LocatedEvent* found = FindVersion(lanes_, lane, blocker.object->first, blocker.version))
+      return {.lane = lane, .id = found->event.id, .text = text};
   }
-  return reason;
+  return {.text = text};
 }
 
 bool HappensBefore::IsNextVersion(const Event& event, const std::vector<std::string>& objects) const {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <iterator>
 #include <set>
+#include <span>
 #include <utility>
 
 #include "trace/file/follower.h"
@@ -121,11 +122,8 @@ Status Lanes::AddNewFiles() {
 Status Lanes::SortOwnFiles() {
   for (Lane& lane : lanes_) {
     const auto incarnation_of = [this](std::size_t file) { return facts_[file].header.incarnation; };
-    std::stable_sort(lane.own_files.begin() + static_cast<std::ptrdiff_t>(lane.own_index), lane.own_files.end(),
-                     [&](std::size_t a, std::size_t b) { return incarnation_of(a) < incarnation_of(b); });
-    const auto twice =
-        std::adjacent_find(lane.own_files.begin(), lane.own_files.end(),
-                           [&](std::size_t a, std::size_t b) { return incarnation_of(a) == incarnation_of(b); });
+    std::ranges::stable_sort(std::span(lane.own_files).subspan(lane.own_index), {}, incarnation_of);
+    const auto twice = std::ranges::adjacent_find(lane.own_files, {}, incarnation_of);
     if (twice == lane.own_files.end()) continue;
     return Error{.kind = ErrorKind::kRepeatedEvent,
                  .place = {.file = facts_[*(twice + 1)].path},
@@ -386,8 +384,7 @@ std::optional<std::vector<std::vector<std::string>>> Lanes::Survey(PlainClocks& 
 }
 
 Result<bool> Lanes::TryStreaming(std::vector<Held>& read, bool is_ordered_by_time) {
-  const auto is_read_once = [](const FileFacts& facts) { return file::IsReadOnce(facts.path); };
-  if (std::ranges::any_of(facts_, is_read_once)) return false;
+  if (std::ranges::any_of(facts_, file::IsReadOnce, &FileFacts::path)) return false;
   PlainClocks clocks;
   const auto nodes = Survey(clocks);
   // Only all lines of a file with several nodes show which one is the earliest.

@@ -318,9 +318,8 @@ class MergedTrace::Impl final : public ReadAhead::Source {
       if (next != reason.id) found += ", and that after " + ToText(next);
     }
     if (path.size() > kLinksMax) found += "; and so on through " + std::to_string(path.size()) + " nodes";
-    const file::LocatedEvent& first = *lanes_.Head(path[0]);
     return {.kind = ErrorKind::kOrderCycle,
-            .place = {.file = first.file, .line = first.line, .column = 0, .offset = first.offset},
+            .place = PlaceOf(*lanes_.Head(path[0])),
             .message = "events wait for each other: their seq, causes, versions and clocks contradict each other",
             .found = std::move(found),
             .expected = "at least one order of all events"};
@@ -340,6 +339,8 @@ class MergedTrace::Impl final : public ReadAhead::Source {
 };
 
 namespace {
+
+bool HasPipe(const std::vector<FileFacts>& all) { return std::ranges::any_of(all, file::IsReadOnce, &FileFacts::path); }
 
 // The node that the events of a file name, or its first event alone. Nothing: they name none or several, as those of a
 // run that was joined do, or they cannot be read, of which whoever reads the trace tells.
@@ -403,8 +404,7 @@ bool MergedTrace::may_have_late_events() const {
 
 bool MergedTrace::FindScattered() const {
   MergeOptions options = impl_->options_;
-  const auto is_read_once = [](const FileFacts& facts) { return file::IsReadOnce(facts.path); };
-  if (options.lanes.reader.wait || std::ranges::any_of(files(), is_read_once)) return false;
+  if (options.lanes.reader.wait || HasPipe(files())) return false;
   options.is_scattered = std::make_shared<std::atomic<bool>>(false);
   Result<MergedTrace> trial = Open(impl_->paths_, options);
   // Nothing is late once the shared files are buffered or sorted.
@@ -453,9 +453,8 @@ Result<file::LocatedEvent*> MergedTrace::NextInPlace() {
 void MergedTrace::StartThread() {
   constexpr std::uint64_t kEventBytesMax = 16 << 10;  // in the mean; the batches of larger ones take too much memory
   const file::ReaderOptions& reader = impl_->options_.lanes.reader;
-  const auto is_read_once = [](const FileFacts& facts) { return file::IsReadOnce(facts.path); };
   impl_->may_start_thread_ = false;
-  if (reader.wait || reader.is_foreign || reader.envelope || std::ranges::any_of(files(), is_read_once) ||
+  if (reader.wait || reader.is_foreign || reader.envelope || HasPipe(files()) ||
       impl_->last_offset_ > kEventBytesMax * event_count() / files().size()) {
     return;
   }

@@ -4,6 +4,8 @@
 #include <string>
 #include <string_view>
 
+#include "trace/value/lookup.h"
+
 namespace kelpie::trace::order {
 
 namespace {
@@ -35,8 +37,7 @@ Status AddHeader(const FileFacts& file, Header& all) {
     all.reproduced_count = header.reproduced_count;
   }
   for (const SpecReference& spec : header.specs) {
-    const auto same = [&spec](const SpecReference& other) { return other.name == spec.name; };
-    const auto known = std::find_if(all.specs.begin(), all.specs.end(), same);
+    const auto known = std::ranges::find(all.specs, spec.name, &SpecReference::name);
     if (known == all.specs.end()) {
       all.specs.push_back(spec);
     } else if (known->digest.empty()) {
@@ -46,19 +47,16 @@ Status AddHeader(const FileFacts& file, Header& all) {
     }
   }
   for (const auto& [name, value] : header.constants) {
-    const auto same = [&n = name](const Value::Field& other) { return other.first == n; };
-    const auto known = std::find_if(all.constants.begin(), all.constants.end(), same);
-    if (known == all.constants.end()) {
+    const Value* const known = FieldNamed(all.constants, name);
+    if (known == nullptr) {
       all.constants.emplace_back(name, value);
-    } else if (!(known->second == value)) {
+    } else if (*known != value) {
       return Contradiction(file, "constant " + name, "another value", "one value");
     }
   }
   for (const std::string& node : header.nodes) AddNew(all.nodes, node);
   if (!header.node.empty()) AddNew(all.nodes, header.node);
-  if (header.clock_error_ns) {
-    all.clock_error_ns = std::max(*header.clock_error_ns, all.clock_error_ns.value_or(*header.clock_error_ns));
-  }
+  all.clock_error_ns = std::max(all.clock_error_ns, header.clock_error_ns);  // an absent one is the least
   return Status();
 }
 

@@ -2,6 +2,7 @@
 
 #include <array>
 #include <cstring>
+#include <memory>
 
 #include "trace/value/lookup.h"
 #include "trace/value/printable.h"
@@ -91,7 +92,7 @@ class WritableCheck {
     if (event.lost_count && event.kind != EventKind::kLost) {
       Fail("lost_count belongs to events of kind lost", std::string(NameOf(event.kind)));
     }
-    if (!status_.ok() && place_of_ == nullptr) place_of_ = &event.id;
+    if (error_) error_->message = "event " + ToText(event.id) + ": " + error_->message;
   }
 
   void Of(const Header& header) {
@@ -106,12 +107,7 @@ class WritableCheck {
     Named(header.constants, "a header has two constants of one name");
   }
 
-  Status Take() {
-    if (status_.ok()) return Status();
-    Error error = status_.TakeError();
-    if (place_of_ != nullptr) error.message = "event " + ToText(*place_of_) + ": " + error.message;
-    return error;
-  }
+  Status Take() { return error_ ? Status(std::move(*error_)) : Status(); }
 
  private:
   // `twice`: the message about a repeated name.
@@ -125,13 +121,13 @@ class WritableCheck {
   void TooDeep() { Fail("nesting is deeper than " + std::to_string(depth_max_) + ", the limit depth_max", ""); }
 
   void Fail(std::string message, std::string found) {
-    if (!status_.ok()) return;
-    status_ = Error{.kind = ErrorKind::kUnwritable, .message = std::move(message), .found = std::move(found)};
+    if (error_) return;
+    error_ = std::make_unique<Error>(
+        Error{.kind = ErrorKind::kUnwritable, .message = std::move(message), .found = std::move(found)});
   }
 
   int depth_max_;
-  const EventId* place_of_ = nullptr;
-  Status status_;
+  std::unique_ptr<Error> error_;
 };
 
 }  // namespace

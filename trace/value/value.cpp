@@ -4,6 +4,8 @@
 #include <charconv>
 #include <string_view>
 
+#include "trace/value/text.h"
+
 namespace kelpie::trace {
 
 const Value::Parts& Value::NoParts() {
@@ -44,10 +46,7 @@ Value Value::Int(std::int64_t value) {
 }
 
 Value Value::BigInt(std::string digits) {
-  std::int64_t small = 0;
-  const char* end = digits.data() + digits.size();
-  const auto [stop, error] = std::from_chars(digits.data(), end, small);
-  if (error == std::errc() && stop == end) return Int(small);
+  if (std::int64_t small = 0; ParseNumber(digits, small)) return Int(small);
   // Leading zeros would give one number several written forms.
   const std::size_t sign = digits.starts_with('-') ? 1 : 0;
   const std::size_t first = digits.find_first_not_of('0', sign);

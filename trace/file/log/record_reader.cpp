@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <cstring>
 #include <tuple>
 #include <utility>
 
@@ -456,16 +455,12 @@ Result<bool> RecordReader::NextLine() {
 
 // The bytes up to the next line feed, or up to the end of the file (false).
 Result<bool> RecordReader::FindLineEnd(std::size_t& size) {
-  std::size_t searched = 0;
-  while (true) {
+  for (size = 0;;) {
     const std::string_view data = input_.data();
-    const void* feed =
-        data.size() > searched ? std::memchr(data.data() + searched, '\n', data.size() - searched) : nullptr;
-    size = feed != nullptr ? static_cast<std::size_t>(static_cast<const char*>(feed) - data.data()) : data.size();
+    size = std::min(data.find('\n', size), data.size());
     if (size > options_.line_bytes_max) return TooLong("a line");
-    if (feed != nullptr) return true;
+    if (size < data.size()) return true;
     if (input_.at_end()) return false;
-    searched = size;
     Result<bool> more = input_.Ensure(size + 1);
     if (!more.ok()) return more;
   }

@@ -1,6 +1,7 @@
 #include "trace/file/log/stamp_order.h"
 
 #include <algorithm>
+#include <array>
 #include <chrono>
 #include <memory>
 #include <utility>
@@ -12,6 +13,7 @@
 #include "trace/file/trace_reader.h"
 #include "trace/value/audit_cap.h"
 #include "trace/value/log_lanes.h"
+#include "trace/value/lookup.h"
 
 namespace kelpie::trace::file {
 
@@ -35,11 +37,9 @@ struct LogSurvey {
 
 // Nothing if the line has no such field.
 std::optional<std::string> TextOfArgument(const Event& event, std::string_view name) {
-  if (event.claims.size() != 1) return std::nullopt;
-  const std::vector<Value::Field>& fields = event.claims[0].args.named;
-  const auto field = std::ranges::find(fields, name, &Value::Field::first);
-  if (field == fields.end()) return std::nullopt;
-  return field->second.kind() == ValueKind::kInt ? std::to_string(field->second.as_int()) : field->second.text();
+  const Value* const value = event.claims.size() == 1 ? FieldNamed(event.claims[0].args.named, name) : nullptr;
+  if (value == nullptr) return std::nullopt;
+  return value->kind() == ValueKind::kInt ? std::to_string(value->as_int()) : value->text();
 }
 
 void NoteProcess(const Event& event, LogSurvey& survey) {
@@ -108,10 +108,8 @@ std::int64_t InNearestYear(std::int64_t yearless_ns, std::int64_t origin_ns) {
     return yearless_ns +
            Time::duration(std::chrono::sys_days(year / date.month() / date.day()) - day_of(yearless_ns)).count();
   };
-  const auto is_nearer = [&](std::int64_t one, std::int64_t other) {
-    return std::abs(one - origin_ns) < std::abs(other - origin_ns);
-  };
-  return std::min({in_year(-1), in_year(0), in_year(1)}, is_nearer);
+  const auto distance = [&](std::int64_t time_ns) { return std::abs(time_ns - origin_ns); };
+  return std::ranges::min(std::array{in_year(-1), in_year(0), in_year(1)}, {}, distance);
 }
 
 // A stamp without a zone has the zone that another log names, or else UTC. A log without dates is taken to begin within

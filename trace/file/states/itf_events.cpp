@@ -8,6 +8,7 @@
 #include "trace/file/itf_writer.h"
 #include "trace/file/json_write.h"
 #include "trace/file/states/itf_values.h"
+#include "trace/value/printable.h"
 #include "trace/value/reserved_names.h"
 
 namespace kelpie::trace::file {
@@ -19,9 +20,7 @@ std::string ShortJson(const Value& value) {
   std::string text;
   AppendJson(value, text);
   if (text.size() <= kBytesMax) return text;
-  std::size_t size = kBytesMax;
-  while ((static_cast<unsigned char>(text[size]) & 0xC0U) == 0x80U) --size;
-  return text.substr(0, size) + "...";
+  return std::string(Utf8Prefix(text, kBytesMax)) + "...";
 }
 
 JsonFailure StateDisagrees(const std::string& variable, const Value& found, const Value& given) {

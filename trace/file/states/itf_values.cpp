@@ -41,12 +41,10 @@ bool IsSameInItf(const Value& a, const Value& b) {
 }
 
 bool HasUnknownPart(const Value& value) {
-  return value.is_unknown() || std::any_of(value.elements().begin(), value.elements().end(), HasUnknownPart) ||
-         std::any_of(value.fields().begin(), value.fields().end(),
-                     [](const Value::Field& field) { return HasUnknownPart(field.second); }) ||
-         std::any_of(value.entries().begin(), value.entries().end(), [](const Value::Entry& entry) {
-           return HasUnknownPart(entry.first) || HasUnknownPart(entry.second);
-         });
+  return value.is_unknown() || std::ranges::any_of(value.elements(), HasUnknownPart) ||
+         std::ranges::any_of(value.fields(), HasUnknownPart, &Value::Field::second) ||
+         std::ranges::any_of(value.entries(), HasUnknownPart, &Value::Entry::first) ||
+         std::ranges::any_of(value.entries(), HasUnknownPart, &Value::Entry::second);
 }
 
 }  // namespace kelpie::trace::file
