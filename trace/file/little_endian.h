@@ -1,4 +1,4 @@
-// Integers of .ktrace files, little-endian on every machine; private to this room.
+// Integers of .ktrace files, little-endian on every machine. The definitions of a recorder use them too.
 #pragma once
 
 #include <cstdint>

@@ -4,7 +4,6 @@
 #include <unistd.h>
 
 #include <cerrno>
-#include <cstring>
 #include <fstream>
 #include <iterator>
 #include <optional>
@@ -13,6 +12,7 @@
 
 #include "trace/file/file_access.h"
 #include "trace/file/frame.h"
+#include "trace/file/little_endian.h"
 
 namespace kelpie::trace::record {
 
@@ -25,10 +25,7 @@ constexpr auto kDefinitionFrame = static_cast<file::FrameType>(200);
 std::string Encode(const Definition& definition) {
   std::string out(1, static_cast<char>(definition.kind));
   for (const std::string& text : definition.texts) {
-    const auto size = static_cast<std::uint32_t>(text.size());
-    char bytes[sizeof size];
-    std::memcpy(bytes, &size, sizeof size);
-    out.append(bytes, sizeof bytes);
+    file::Append32(static_cast<std::uint32_t>(text.size()), out);
     out += text;
   }
   return out;
@@ -39,9 +36,8 @@ std::optional<Definition> Decode(std::string_view bytes) {
   Definition definition{.kind = static_cast<DefinitionKind>(bytes[0])};
   bytes.remove_prefix(1);
   while (!bytes.empty()) {
-    std::uint32_t size = 0;
-    if (bytes.size() < sizeof size) return std::nullopt;
-    std::memcpy(&size, bytes.data(), sizeof size);
+    if (bytes.size() < sizeof(std::uint32_t)) return std::nullopt;
+    const std::uint32_t size = file::Get32(bytes.data());
     bytes.remove_prefix(sizeof size);
     if (bytes.size() < size) return std::nullopt;
     definition.texts.emplace_back(bytes.substr(0, size));

@@ -69,14 +69,17 @@ class LiveRecorder::Impl final : public EmitterHost {
     return Stream{.slot = &slot, .index = static_cast<std::uint16_t>(*id - 1)};
   }
 
-  Result<std::uint32_t> Define(DefinitionKind kind, std::vector<std::string> texts) {
+  template <typename Handle>
+  Result<Handle> Define(DefinitionKind kind, std::vector<std::string> texts) {
     const std::lock_guard guard(mutex_);
     for (const std::string& text : texts) {
       if (ValidUtf8Prefix(text) == text.size()) continue;
       return Error{.kind = ErrorKind::kUnwritable, .message = "a name that is not UTF-8"};
     }
     if (is_closed_) return ClosedError();
-    return definitions_.Add({.kind = kind, .texts = std::move(texts)});
+    Result<std::uint32_t> id = definitions_.Add({.kind = kind, .texts = std::move(texts)});
+    if (!id.ok()) return id.TakeError();
+    return Handle{*id};
   }
 
   Result<Emitter> NewEmitter(std::shared_ptr<EmitterHost> self) {
@@ -313,21 +316,15 @@ Result<Action> LiveRecorder::DefineAction(const std::string& spec, const std::st
                                           const std::vector<std::string>& parameters) {
   std::vector<std::string> texts = {spec, action};
   texts.insert(texts.end(), parameters.begin(), parameters.end());
-  Result<std::uint32_t> id = impl_->Define(DefinitionKind::kAction, std::move(texts));
-  if (!id.ok()) return id.TakeError();
-  return Action{*id};
+  return impl_->Define<Action>(DefinitionKind::kAction, std::move(texts));
 }
 
 Result<Variable> LiveRecorder::DefineVariable(const std::string& name) {
-  Result<std::uint32_t> id = impl_->Define(DefinitionKind::kVariable, {name});
-  if (!id.ok()) return id.TakeError();
-  return Variable{*id};
+  return impl_->Define<Variable>(DefinitionKind::kVariable, {name});
 }
 
 Result<Name> LiveRecorder::Intern(const std::string& text) {
-  Result<std::uint32_t> id = impl_->Define(DefinitionKind::kName, {text});
-  if (!id.ok()) return id.TakeError();
-  return Name{*id};
+  return impl_->Define<Name>(DefinitionKind::kName, {text});
 }
 
 Result<Emitter> LiveRecorder::NewEmitter() { return impl_->NewEmitter(impl_); }

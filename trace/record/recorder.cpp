@@ -108,7 +108,7 @@ class Recorder::Impl {
 
   Status OpenStream(const EventId& id, Stream& stream) {
     if (open_.size() >= std::max<std::size_t>(options_.open_files_max, 1)) {
-      Status closed = CloseIdlest();
+      Status closed = CloseStream(*std::ranges::min(open_, {}, &Stream::used));
       if (!closed.ok()) return closed;
     }
     Header header = options_.header;
@@ -130,12 +130,6 @@ class Recorder::Impl {
     stream.writer.reset();
     std::erase(open_, &stream);
     return closed;
-  }
-
-  Status CloseIdlest() {
-    const auto idlest = std::min_element(open_.begin(), open_.end(),
-                                         [](const Stream* a, const Stream* b) { return a->used < b->used; });
-    return idlest == open_.end() ? Status() : CloseStream(**idlest);
   }
 
   Error DirectoryError(std::string message, const std::error_code& error) {
