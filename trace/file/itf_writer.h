@@ -12,10 +12,11 @@
 #pragma once
 
 #include <cstdint>
-#include <memory>
+#include <optional>
 #include <set>
 #include <string>
 
+#include "trace/file/output.h"
 #include "trace/value/event.h"
 #include "trace/value/result.h"
 
@@ -27,21 +28,25 @@ class ItfWriter {
   // output. Replaces an existing file.
   [[nodiscard]] static Result<ItfWriter> Create(const std::string& path, const Header& header,
                                                 const std::set<std::string>& variables);
-  ItfWriter(ItfWriter&&) noexcept;
-  ItfWriter& operator=(ItfWriter&&) noexcept;
-  ~ItfWriter();
 
   [[nodiscard]] Status Append(const Event& event);
   // The index of the state at which the trace's loop begins. Requires: before Close.
-  void set_loop(std::uint64_t index);
+  void set_loop(std::uint64_t index) { loop_ = index; }
   // How many variables of the states so far were unknown, each counted once a state.
-  [[nodiscard]] std::uint64_t unknown_count() const;
+  [[nodiscard]] std::uint64_t unknown_count() const { return unknown_count_; }
   [[nodiscard]] Status Close();
 
  private:
-  class Impl;
-  explicit ItfWriter(std::unique_ptr<Impl> impl);
-  std::unique_ptr<Impl> impl_;
+  ItfWriter(Output output, const Header& header, const std::set<std::string>& variables);
+  void AppendState(const Event* event);
+  void AppendMember(const std::string& name, const Value& value);
+
+  Output output_;
+  std::set<std::string> variables_;
+  std::vector<Value::Field> constants_;
+  std::uint64_t state_count_ = 0;
+  std::uint64_t unknown_count_ = 0;
+  std::optional<std::uint64_t> loop_;
 };
 
 // The variables that an event or a claim reads or updates.
