@@ -52,6 +52,11 @@ const Value& Value::Greatest() const {
 bool Value::ChangedContains(const Value& element) const { return rep().ElementTree().Contains(element); }
 
 bool Value::IsRelatedTo(const Value& other) const {
+  std::vector<Value> different;
+  return FindFewDifferences(other, different, different);
+}
+
+bool Value::FindFewDifferences(const Value& other, std::vector<Value>& own, std::vector<Value>& others) const {
   constexpr std::size_t kElementsPerDifference = 16;  // a change of the tree costs as much as merging so many
   const std::size_t smaller = std::min(size(), other.size());
   const std::size_t limit = smaller / kElementsPerDifference;
@@ -60,8 +65,10 @@ bool Value::IsRelatedTo(const Value& other) const {
       std::max(size(), other.size()) > smaller + limit)
     return false;
   std::size_t count = 0;
-  rep().ElementTree().ForEachDifference(other.rep().ElementTree(),
-                                        [&](const Value&, bool) { return ++count <= limit; });
+  rep().ElementTree().ForEachDifference(other.rep().ElementTree(), [&](const Value& element, bool is_own) {
+    (is_own ? own : others).push_back(element);
+    return ++count <= limit;
+  });
   return count <= limit;
 }
 

@@ -71,13 +71,9 @@ int CompareSizes(std::size_t a, std::size_t b) { return a < b ? -1 : (a > b ? 1 
 
 // Of two sets of one size, the lesser has the least element that the other lacks. items() would copy changed sets.
 [[gnu::noinline]] int CompareLargeSets(const Value& a, const Value& b, bool* refused) {
-  if (!a.IsRelatedTo(b)) return CompareItems(a, b, refused);
   std::vector<Value> only_a;
   std::vector<Value> only_b;
-  a.ForEachDifference(b, [&](const Value& element, bool is_in_a) {
-    (is_in_a ? only_a : only_b).push_back(element);
-    return true;
-  });
+  if (!a.FindFewDifferences(b, only_a, only_b)) return CompareItems(a, b, refused);
   return CompareFrom(0, only_a, only_b, refused);
 }
 

@@ -45,14 +45,11 @@ Value MergeBy(Opcode op, const Value& a, const Value& b, bool* refused) {
   }
 }
 
-// The same of two that are nearly one set; nothing: some elements cannot be compared.
+// The same of two that are nearly one set; nothing: they are not, or some elements cannot be compared.
 std::optional<Value> CombineRelated(Opcode op, const Value& a, const Value& b) {
   std::vector<Value> only_left;
   std::vector<Value> only_right;
-  a.ForEachDifference(b, [&](const Value& element, bool is_left) {
-    (is_left ? only_left : only_right).push_back(element);
-    return true;
-  });
+  if (!a.FindFewDifferences(b, only_left, only_right)) return std::nullopt;
   std::vector<Value> different = only_left;
   different.insert(different.end(), only_right.begin(), only_right.end());
   if (!MakeSet(std::move(different))) return std::nullopt;
@@ -103,9 +100,7 @@ std::optional<Value> Combine(Opcode op, const Value& a, const Value& b) {
     return op == Opcode::kUnion ? a.WithElement(element) : a.WithoutElement(element);
   }
   if (std::max(a.size(), b.size()) >= kLarge) {
-    if (a.IsRelatedTo(b)) {
-      if (std::optional<Value> related = CombineRelated(op, a, b)) return related;
-    }
+    if (std::optional<Value> related = CombineRelated(op, a, b)) return related;
     const bool are_few = std::min(a.size(), b.size()) * kTimesMany < std::max(a.size(), b.size());
     if (are_few && AreComparable(a, b)) return CombineWithFew(op, a, b);
   }
