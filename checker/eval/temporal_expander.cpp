@@ -242,8 +242,7 @@ bool TemporalExpander::Test(const StepAtom& atom, Value* f) {
 
 bool TemporalExpander::TestRecording(StepAtom& atom, Value* f, std::size_t variable_count, Reads& reads) {
   if (!atom.is_pure.has_value()) {
-    CodeFootprint footprint(in_.code());
-    footprint.Add(atom.node);
+    const CodeFootprint footprint(in_.code(), atom.node);
     atom.is_pure = footprint.is_clean() && std::ranges::none_of(atom.frame.values(), &Value::is_lazy);
   }
   const bool is_pure = atom.is_pure == true;

@@ -20,9 +20,8 @@ constexpr std::size_t kGroupsMax = 4096;
 
 // Does what stands there depend on the state and the group's bindings alone, without effects?
 bool IsOfStateAlone(const Interpreter& in, const GroupPlace& place, std::map<NodeId, CodeFootprint>& footprints) {
-  const auto [known, is_new] = footprints.try_emplace(place.node, in.code());  // groups differ mostly in their bindings
-  CodeFootprint& footprint = known->second;
-  if (is_new) footprint.Add(place.node);
+  // Groups differ mostly in their bindings.
+  const CodeFootprint& footprint = footprints.try_emplace(place.node, in.code(), place.node).first->second;
   std::set<SlotId> bound(place.cleared.begin(), place.cleared.end());
   for (const auto& binding : place.bindings) bound.insert(binding.first);
   return footprint.is_pure() && !footprint.ReadsOtherLocals(bound);
@@ -91,8 +90,7 @@ void PlanType(Interpreter& in, const GroupPlace& place, std::size_t leaves_max, 
 
 bool IsTypeOfVariable(Interpreter& in, const Node& node, Value* f) {
   if (node.op != Opcode::kIn || in.node(node.a).op != Opcode::kVariable) return false;
-  CodeFootprint type(in.code());
-  type.Add(node.b);
+  const CodeFootprint type(in.code(), node.b);
   if (!type.is_clean() || !type.variables().empty()) return false;
   const std::size_t count = ComponentsOfType(in, node.b, f).size();
   return count > 0 && count <= Reads::kEntriesMax;

@@ -1,6 +1,6 @@
 // What evaluating a piece of code may read, at worst, and whether it does anything else.
 //
-//   CodeFootprint footprint(code);  footprint.Add(node);
+//   const CodeFootprint footprint(code, node);
 //   if (footprint.is_clean() && footprint.variables().empty()) ...     // one value, whatever the state is
 //
 // Cost: O(nodes below), each once.
@@ -23,6 +23,7 @@ using program::SlotId;
 class CodeFootprint {
  public:
   explicit CodeFootprint(const Code& code) : code_(code) {}
+  CodeFootprint(const Code& code, NodeId id) : code_(code) { Add(id); }
 
   void Add(NodeId id) { Walk(id, kWholeFrame); }
   // No effects, no called code that sees the frame around it.

@@ -22,8 +22,7 @@ void AddConjuncts(const Code& code, NodeId id, std::vector<NodeId>& conjuncts) {
 }  // namespace
 
 bool ReadsVariables(const Code& code, NodeId id) {
-  CodeFootprint footprint(code);
-  footprint.Add(id);
+  const CodeFootprint footprint(code, id);
   return !footprint.is_clean() || footprint.is_step() || !footprint.variables().empty();
 }
 

@@ -20,8 +20,7 @@ class ComparisonFinder {
       : code_(code), is_moving_(is_moving), found_(found) {}
 
   void Run() {
-    CodeFootprint footprint(code_);
-    footprint.Add(code_.units[0].body);
+    const CodeFootprint footprint(code_, code_.units[0].body);
     const bool is_plain = code_.units.size() == 1 && footprint.is_clean();
     MarkMoving();
     found_.is_complete = is_plain && Visit(code_.units[0].body);
@@ -81,8 +80,7 @@ class ComparisonFinder {
     const std::size_t known = names_.size();
     for (const Binder& binder : code_.bound(node)) {
       if (binder.is_tuple || binder.set == kNoNode) return false;
-      CodeFootprint set(code_);
-      set.Add(binder.set);
+      const CodeFootprint set(code_, binder.set);
       if (!set.is_clean() || !set.variables().empty() || set.ReadsOtherLocals({})) return false;
       for (const SlotId slot : binder.slots) names_.push_back({slot, binder.set});
     }
@@ -123,8 +121,7 @@ class ComparisonFinder {
     Comparison comparison;
     comparison.node = id;
     comparison.cleared = cleared_;
-    CodeFootprint footprint(code_);
-    footprint.Add(id);
+    const CodeFootprint footprint(code_, id);
     if (!footprint.is_clean()) return false;
     std::set<SlotId> bound(cleared_.begin(), cleared_.end());
     for (const Comparison::Name& name : names_) bound.insert(name.slot);

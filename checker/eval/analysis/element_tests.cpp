@@ -120,8 +120,7 @@ class ElementTestFinder {
     const program::Node& node = code_.node(id);
     const bool is_list = (node.op == Opcode::kAnd || node.op == Opcode::kOr) && node.list_size > 0;
     if (choices_ == nullptr || !choices_->may_split() || Inspect(id) <= Reach::kContext) return false;
-    CodeFootprint footprint(code_);
-    footprint.Add(id);
+    const CodeFootprint footprint(code_, id);
     return (is_list || node.op == Opcode::kImplies || node.op == Opcode::kIf) &&
            (node.is_step() || footprint.ReadsOtherLocals({element_.begin(), element_.end()}));
   }
@@ -162,8 +161,7 @@ class ElementTestFinder {
   enum class Reach : std::uint8_t { kConstants, kContext, kElement, kMore };
 
   [[nodiscard]] Reach Inspect(NodeId id) const {
-    CodeFootprint footprint(code_);
-    footprint.Add(id);
+    const CodeFootprint footprint(code_, id);
     const std::vector<SlotId> read = footprint.FreeLocals();
     const auto reads = [&](const std::vector<SlotId>& slots) {
       return std::ranges::find_first_of(read, slots) != read.end();

@@ -33,8 +33,7 @@ class GuardFinder {
 
  private:
   [[nodiscard]] bool IsInvariant(NodeId id) const {
-    CodeFootprint footprint(code_);
-    footprint.Add(id);
+    const CodeFootprint footprint(code_, id);
     const std::vector<SlotId> read = footprint.FreeLocals();
     return footprint.is_clean() && !footprint.is_step() &&
            std::find_first_of(read.begin(), read.end(), varying_.begin(), varying_.end()) == read.end();

@@ -90,8 +90,7 @@ std::vector<NodeId> TakeRowKeys(const Code& code, const Loop& loop, std::vector<
     if (code.node(id).op != Opcode::kApply) return true;
     const NodeId key = BehindNames(code, code.node(id).b);
     if (code.node(key).op != Opcode::kApply || !code.node(key).is_place()) return true;
-    CodeFootprint footprint(code);
-    footprint.Add(key);
+    const CodeFootprint footprint(code, key);
     if (!footprint.is_clean() || footprint.ReadsOtherLocals({outer_slots.begin(), outer_slots.end()})) return true;
     keys.insert(key);
     for (const SlotId slot : footprint.FreeLocals()) replaced.insert(slot);
@@ -116,8 +115,7 @@ LoopCache::Site& LoopCache::SiteOf(Interpreter& in, const Loop& loop, const Valu
       {{in.now().compiled, loop.id, loop.binder, loop.slot, loop.at}, loop.result, loop.body, is_followed});
   Site& site = place->second;
   if (!is_new) return site;
-  CodeFootprint footprint(in.code());
-  footprint.Add(loop.at != kNoNode ? loop.at : loop.id);
+  const CodeFootprint footprint(in.code(), loop.at != kNoNode ? loop.at : loop.id);
   site.outer_slots = loop.body != nullptr ? OuterSlotsOfIndex(in.code(), loop) : footprint.FreeLocals();
   LoopBody body;
   if (loop.body != nullptr) {

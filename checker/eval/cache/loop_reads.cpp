@@ -99,8 +99,7 @@ class KeyFinder {
 
   // Whether the node has no effects, and reads no other variable that is bound inside the loop than these.
   [[nodiscard]] bool ReadsOnly(NodeId id, std::span<const SlotId> allowed) const {
-    CodeFootprint footprint(code_);
-    footprint.Add(id);
+    const CodeFootprint footprint(code_, id);
     return footprint.is_clean() && std::ranges::all_of(footprint.FreeLocals(), [&](SlotId slot) {
              return !frame_.bound.contains(slot) || std::ranges::count(allowed, slot) > 0;
            });

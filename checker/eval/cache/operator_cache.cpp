@@ -21,8 +21,7 @@ bool IsFunctionOfState(Interpreter& in, NodeId call) {
   if (known.empty()) known.assign(in.code().units.size(), kNotLooked);
   std::int8_t& is_of_state = known[in.node(call).a];
   if (is_of_state == kNotLooked) {
-    CodeFootprint footprint(in.code());
-    footprint.Add(call);
+    const CodeFootprint footprint(in.code(), call);
     is_of_state = footprint.is_clean() && !footprint.is_step() ? 1 : 0;
   }
   return is_of_state == 1;
