@@ -5,6 +5,7 @@
 #include <span>
 #include <utility>
 
+#include "checker/eval/action/draw_enumerator.h"
 #include "checker/eval/analysis/code_footprint.h"
 
 namespace kelpie::eval {
@@ -13,38 +14,13 @@ namespace {
 
 using program::Opcode;
 
-// Takes another combination of disjuncts in each walk over a formula.
-class DisjunctChoices {
- public:
-  explicit DisjunctChoices(bool may_split) : may_split_(may_split) {}
-
-  [[nodiscard]] bool may_split() const { return may_split_; }
-  std::size_t Choose(std::size_t count) {
-    if (used_count_ == choices_.size()) choices_.push_back({0, count});
-    return choices_[used_count_++].index;
-  }
-  // False: all combinations have been taken.
-  bool Advance() {
-    used_count_ = 0;
-    while (!choices_.empty() && ++choices_.back().index == choices_.back().count) choices_.pop_back();
-    return !choices_.empty();
-  }
-
- private:
-  struct Choice {
-    std::size_t index;
-    std::size_t count;
-  };
-  bool may_split_;
-  std::vector<Choice> choices_;
-  std::size_t used_count_ = 0;
-};
-
 class ElementTestFinder {
  public:
-  // With `choices` it finds an alternative of the normal form.
-  ElementTestFinder(const Code& code, std::vector<SlotId> element, DisjunctChoices* choices = nullptr)
-      : code_(code), element_(std::move(element)), choices_(choices) {}
+  // With `is_normal_form` it finds one alternative of that form. `choices` picks the disjuncts; without it, a
+  // disjunction stays whole.
+  ElementTestFinder(const Code& code, std::vector<SlotId> element, bool is_normal_form = false,
+                    DrawEnumerator* choices = nullptr)
+      : code_(code), element_(std::move(element)), is_normal_form_(is_normal_form), choices_(choices) {}
 
   ElementTests Run(const program::Node& loop, std::size_t binder, std::size_t slot, NodeId body) {
     const std::span<const program::Binder> binders = code_.bound(loop).subspan(binder);
@@ -83,7 +59,7 @@ class ElementTestFinder {
       if (binder.set == program::kNoNode) return false;
       const Reach reach = Inspect(binder.set);
       const program::Node* const minus =
-          choices_ != nullptr && reach == Reach::kElement ? AsSetWithoutFew(code_, binder.set) : nullptr;
+          is_normal_form_ && reach == Reach::kElement ? AsSetWithoutFew(code_, binder.set) : nullptr;
       const NodeId set = minus != nullptr ? minus->a : binder.set;
       if (Inspect(set) > Reach::kContext) return false;
       found_.all.push_back({ElementTest::Kind::kSet, set});
@@ -119,7 +95,7 @@ class ElementTestFinder {
   [[nodiscard]] bool IsSplit(NodeId id) const {
     const program::Node& node = code_.node(id);
     const bool is_list = (node.op == Opcode::kAnd || node.op == Opcode::kOr) && node.list_size > 0;
-    if (choices_ == nullptr || !choices_->may_split() || Inspect(id) <= Reach::kContext) return false;
+    if (choices_ == nullptr || Inspect(id) <= Reach::kContext) return false;
     const CodeFootprint footprint(code_, id);
     return (is_list || node.op == Opcode::kImplies || node.op == Opcode::kIf) &&
            (node.is_step() || footprint.ReadsOtherLocals({element_.begin(), element_.end()}));
@@ -127,10 +103,10 @@ class ElementTestFinder {
 
   bool VisitOneDisjunct(const program::Node& node, bool truth) {
     if (node.op == Opcode::kImplies || node.op == Opcode::kIf) {
-      if (choices_->Choose(2) == 0) return Visit(node.a, true) && Visit(node.b, truth);
+      if (choices_->Below(2) == 0) return Visit(node.a, true) && Visit(node.b, truth);
       return Visit(node.a, false) && (node.op == Opcode::kImplies || Visit(node.c, truth));
     }
-    const NodeId part = code_.list(node)[choices_->Choose(node.list_size)];
+    const NodeId part = code_.list(node)[choices_->Below(node.list_size)];
     if (has_claim_ && node.is_step()) found_.branches.push_back({part, true});
     return Visit(part, truth);
   }
@@ -185,7 +161,7 @@ class ElementTestFinder {
     const Reach reach = Inspect(id);
     const program::Node& node = code_.node(id);
     if (reach == Reach::kMore) {
-      return choices_ != nullptr && IsComparison(node.op) &&
+      return is_normal_form_ && IsComparison(node.op) &&
              (AddComparisonWithLater(id, node.a, node.b) || AddComparisonWithLater(id, node.b, node.a));
     }
     ElementTest test{reach == Reach::kElement ? ElementTest::Kind::kOfElement : ElementTest::Kind::kOfContext, id,
@@ -210,7 +186,8 @@ class ElementTestFinder {
   std::vector<SlotId> element_;
   std::vector<SlotId> unbound_;          // variables that are bound after the element
   std::map<SlotId, NodeId> later_sets_;  // of those: a set that has all their values
-  DisjunctChoices* choices_;
+  bool is_normal_form_;
+  DrawEnumerator* choices_;
   bool has_claim_ = true;  // all steps so far hand a claim on
   ElementTests found_;
 };
@@ -229,17 +206,13 @@ ElementTests FindElementTests(const Code& code, const program::Node& loop, std::
 std::vector<ElementTests> FindAlternatives(const Code& code, const program::Node& loop, std::size_t binder,
                                            std::size_t slot, NodeId body) {
   constexpr std::size_t kAlternativesMax = 32;
-  DisjunctChoices choices(true);
-  const auto find = [&] {
-    return ElementTestFinder(code, SlotsOfElement(code.bound(loop)[binder], slot), &choices)
-        .Run(loop, binder, slot, body);
-  };
+  const std::vector<SlotId> element = SlotsOfElement(code.bound(loop)[binder], slot);
+  DrawEnumerator choices;
   for (std::vector<ElementTests> alternatives; alternatives.size() < kAlternativesMax;) {
-    alternatives.push_back(find());
+    alternatives.push_back(ElementTestFinder(code, element, true, &choices).Run(loop, binder, slot, body));
     if (!choices.Advance()) return alternatives;
   }
-  choices = DisjunctChoices(false);
-  return {find()};
+  return {ElementTestFinder(code, element, true).Run(loop, binder, slot, body)};
 }
 
 ElementTest MembershipAsComparison(const Code& code, const std::vector<SlotId>& element, const ElementTest& test) {
