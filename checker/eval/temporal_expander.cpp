@@ -70,7 +70,11 @@ class TemporalWalker {
  public:
   TemporalWalker(Interpreter& in, TemporalExpander& expander, Value* frame, std::size_t frame_size)
       : in_(in), expander_(expander), code_(in.code()), f_(frame), frame_size_(frame_size) {
-    has_temporal_.assign(code_.nodes.size(), kUnknown);
+    for (const Node& node : code_.nodes) {  // children first
+      bool has = IsTemporal(node.op);
+      ForEachChild(code_, node, [&](NodeId child) { has = has || has_temporal_[child]; });
+      has_temporal_.push_back(has);
+    }
   }
 
   TemporalFormula Run() {
@@ -79,18 +83,6 @@ class TemporalWalker {
   }
 
  private:
-  enum : std::uint8_t { kUnknown, kYes, kNo };
-
-  bool HasTemporal(NodeId id) {
-    std::uint8_t& known = has_temporal_[id];
-    if (known != kUnknown) return known == kYes;
-    known = kNo;
-    bool has = IsTemporal(code_.node(id).op);
-    ForEachChild(code_, code_.node(id), [&](NodeId child) { has = HasTemporal(child) || has; });
-    has_temporal_[id] = has ? kYes : kNo;
-    return has;
-  }
-
   std::uint32_t Add(TemporalFormula::Node node) {
     if (made_.nodes.size() >= kNodesMax) {
       in_.FailAt(ErrorKind::kSize, "a temporal formula has more than " + std::to_string(kNodesMax) + " parts",
@@ -109,15 +101,15 @@ class TemporalWalker {
   }
 
   std::uint32_t Walk(NodeId id) {
-    if (!HasTemporal(id)) return Atom(id);
+    if (!has_temporal_[id]) return Atom(id);
     const Node& node = code_.node(id);
     switch (node.op) {
       case Opcode::kAlways: return Make(Op::kAlways, id, {Walk(node.a)});
       case Opcode::kEventually: return Make(Op::kEventually, id, {Walk(node.a)});
       case Opcode::kNot: return Make(Op::kNot, id, {Walk(node.a)});
-      case Opcode::kLeadsTo: return Binary(Op::kLeadsTo, id, node);
-      case Opcode::kImplies: return Binary(Op::kImplies, id, node);
-      case Opcode::kEquivalent: return Binary(Op::kEquivalent, id, node);
+      case Opcode::kLeadsTo: return Make(Op::kLeadsTo, id, {Walk(node.a), Walk(node.b)});
+      case Opcode::kImplies: return Make(Op::kImplies, id, {Walk(node.a), Walk(node.b)});
+      case Opcode::kEquivalent: return Make(Op::kEquivalent, id, {Walk(node.a), Walk(node.b)});
       case Opcode::kWeakFairness: return Fairness(Op::kWeakFairness, id, node);
       case Opcode::kStrongFairness: return Fairness(Op::kStrongFairness, id, node);
       case Opcode::kAnd:
@@ -157,11 +149,6 @@ class TemporalWalker {
     return made;
   }
 
-  std::uint32_t Binary(Op op, NodeId id, const Node& node) {
-    const std::uint32_t left = Walk(node.a);
-    return Make(op, id, {left, Walk(node.b)});
-  }
-
   // (condition => yes) /\ (condition \/ no)
   std::uint32_t If(NodeId id, std::uint32_t condition, std::uint32_t yes, std::uint32_t no) {
     const std::uint32_t then = Make(Op::kImplies, id, {condition, yes});
@@ -195,7 +182,7 @@ class TemporalWalker {
   Value* f_;
   std::size_t frame_size_;
   TemporalFormula made_;
-  std::vector<std::uint8_t> has_temporal_;
+  std::vector<bool> has_temporal_;  // by node
 };
 
 }  // namespace

@@ -17,6 +17,7 @@
 #include "checker/eval/action/false_assertion.h"
 #include "checker/eval/action/group_planner.h"
 #include "checker/eval/action/miss.h"
+#include "checker/eval/analysis/code_places.h"
 #include "checker/eval/cache/element_index.h"
 #include "checker/eval/expr/enumeration.h"
 #include "checker/eval/expr/functions.h"
@@ -171,17 +172,9 @@ bool MayRead(const Code& code, NodeId from, std::uint32_t variable) {
 
 // The function constructor that a node stands for in this frame, if it is one.
 NodeId ConstructorBehind(const Interpreter& in, NodeId id) {
-  for (;;) {
-    const Node& node = in.node(id);
-    if (node.op == Opcode::kFunction) return id;
-    if (node.op == Opcode::kMemo) {
-      id = node.b;
-    } else if (node.op == Opcode::kInline && in.code().calls[node.b].memo_slots.empty()) {
-      id = node.a;
-    } else {
-      return kNoNode;
-    }
-  }
+  id = BehindOperators(in.code(), id);
+  if (in.node(id).op == Opcode::kMemo) return ConstructorBehind(in, in.node(id).b);
+  return in.node(id).op == Opcode::kFunction ? id : kNoNode;
 }
 
 // ENABLED <<A>>_v compares all of v, as in TLC, although one changed variable would decide it. `unchanged`: of v.

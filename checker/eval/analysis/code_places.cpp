@@ -1,6 +1,7 @@
 #include "checker/eval/analysis/code_places.h"
 
 #include <algorithm>
+#include <set>
 
 #include "checker/eval/analysis/code_footprint.h"
 #include "checker/eval/context.h"
@@ -27,13 +28,13 @@ bool ReadsVariables(const Code& code, NodeId id) {
 }
 
 std::vector<SlotId> FreeSlots(const Code& code, NodeId id) {
-  std::vector<SlotId> read;
+  std::set<SlotId> read;
   std::vector<SlotId> set;
   std::vector<NodeId> open{id};
   while (!open.empty()) {
     const Node& node = code.node(open.back());
     open.pop_back();
-    if (node.op == Opcode::kLocal || node.op == Opcode::kMemo) read.push_back(node.a);
+    if (node.op == Opcode::kLocal || node.op == Opcode::kMemo) read.insert(node.a);
     if (node.op == Opcode::kInline) {
       const std::vector<SlotId>& memories = code.calls[node.b].memo_slots;
       set.insert(set.end(), memories.begin(), memories.end());
@@ -43,10 +44,8 @@ std::vector<SlotId> FreeSlots(const Code& code, NodeId id) {
     }
     program::ForEachChild(code, node, [&](NodeId child) { open.push_back(child); });
   }
-  std::sort(read.begin(), read.end());
-  read.erase(std::unique(read.begin(), read.end()), read.end());
-  std::erase_if(read, [&](SlotId slot) { return std::find(set.begin(), set.end(), slot) != set.end(); });
-  return read;
+  for (const SlotId slot : set) read.erase(slot);
+  return {read.begin(), read.end()};
 }
 
 NodeId BehindOperators(const Code& code, NodeId id) {

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "checker/eval/analysis/code_footprint.h"
+#include "checker/eval/analysis/code_places.h"
 
 namespace kelpie::eval {
 
@@ -126,13 +127,13 @@ class ComparisonFinder {
     std::set<SlotId> bound(cleared_.begin(), cleared_.end());
     for (const Comparison::Name& name : names_) bound.insert(name.slot);
     if (footprint.ReadsOtherLocals(bound)) return false;
-    for (const Comparison::Name& name : names_) {
-      std::set<SlotId> others = bound;
-      others.erase(name.slot);
-      if (footprint.ReadsOtherLocals(others)) comparison.names.push_back(name);
-    }
+    const std::vector<SlotId> free = footprint.FreeLocals();
     std::vector<SlotId> slots;
-    for (const Comparison::Name& name : comparison.names) slots.push_back(name.slot);
+    for (const Comparison::Name& name : names_) {
+      if (std::ranges::count(free, name.slot) == 0) continue;
+      comparison.names.push_back(name);
+      slots.push_back(name.slot);
+    }
     const auto reads = FindReads(code_, id, slots, static_cast<std::uint32_t>(is_moving_.size()));
     if (!reads) return false;
     for (const Increment::Read& read : *reads) {
@@ -154,16 +155,8 @@ class ComparisonFinder {
 }  // namespace
 
 NodeId SetBehind(const Code& code, NodeId id) {
-  for (;;) {
-    const Node& node = code.node(id);
-    if (node.op == Opcode::kOnce) {
-      id = node.b;
-    } else if (node.op == Opcode::kInline && code.calls[node.b].memo_slots.empty()) {
-      id = node.a;
-    } else {
-      return id;
-    }
-  }
+  id = BehindOperators(code, id);
+  return code.node(id).op == Opcode::kOnce ? SetBehind(code, code.node(id).b) : id;
 }
 
 NodeId RangeOf(const Code& code, NodeId id) {

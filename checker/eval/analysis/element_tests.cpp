@@ -7,6 +7,7 @@
 
 #include "checker/eval/action/draw_enumerator.h"
 #include "checker/eval/analysis/code_footprint.h"
+#include "checker/eval/analysis/code_places.h"
 
 namespace kelpie::eval {
 
@@ -149,8 +150,7 @@ class ElementTestFinder {
 
   // The f of f[element]. kNoNode: the node has another form.
   [[nodiscard]] NodeId AppliedFunction(NodeId id) const {
-    const program::Node& node = code_.node(id);
-    if (node.op == Opcode::kInline && code_.calls[node.b].memo_slots.empty()) return AppliedFunction(node.a);
+    const program::Node& node = code_.node(BehindOperators(code_, id));
     if (node.op != Opcode::kApply) return program::kNoNode;
     const program::Node& key = code_.node(node.b);
     const bool is_element = key.op == Opcode::kLocal && key.a == element_[0];
@@ -220,8 +220,7 @@ ElementTest MembershipAsComparison(const Code& code, const std::vector<SlotId>& 
 }
 
 const program::Node* AsSetWithoutFew(const Code& code, NodeId set) {
-  const program::Node& node = code.node(set);
-  if (node.op == Opcode::kInline && code.calls[node.b].memo_slots.empty()) return AsSetWithoutFew(code, node.a);
+  const program::Node& node = code.node(BehindOperators(code, set));
   return node.op == Opcode::kSetMinus && code.node(node.b).op == Opcode::kSetEnumeration ? &node : nullptr;
 }
 

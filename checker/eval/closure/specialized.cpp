@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "checker/eval/action/path_reads.h"
+#include "checker/eval/analysis/code_places.h"
 #include "checker/eval/closure/general.h"
 #include "checker/eval/closure/tuple_key.h"
 #include "checker/eval/expr/arithmetic.h"
@@ -344,14 +345,8 @@ Closure::Find UnaryFinder(const Code& code, const Node& node, Closure& self) {
 
 // Null: the value of the node cannot be found.
 Closure::Find FinderOf(const Code& code, const Node& node, Closure& self) {
+  if (node.is_place() && node.op != Opcode::kApply) return LeafFinder(node, self);
   switch (node.op) {
-    case Opcode::kLiteral:
-    case Opcode::kLocal:
-    case Opcode::kVariable:
-    case Opcode::kNextVariable:
-    case Opcode::kOnce:
-    case Opcode::kConstant:
-    case Opcode::kMemo: return LeafFinder(node, self);
     case Opcode::kApply:
     case Opcode::kPlus:
     case Opcode::kMinus:
@@ -369,9 +364,7 @@ Closure::Find FinderOf(const Code& code, const Node& node, Closure& self) {
 
 template <bool kWanted>
 Closure::Test MembershipTest(const Code& code, const Node& node, Closure& self) {
-  NodeId set = node.b;
-  while (code.node(set).op == Opcode::kInline && code.calls[code.node(set).b].memo_slots.empty())
-    set = code.node(set).a;
+  const NodeId set = BehindOperators(code, node.b);
   const Node& interval = code.node(set);
   if (interval.op == Opcode::kInterval && self.Child(node.a).can_find && self.Child(interval.a).can_find &&
       self.Child(interval.b).can_find) {

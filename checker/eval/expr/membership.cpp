@@ -406,17 +406,10 @@ bool ContainsPart(Interpreter& in, NodeId id, Value* f, const Value& part, std::
 
 // The node that describes a set: behind names and what remembers it.
 NodeId DescriptionOf(const Interpreter& in, NodeId id) {
-  for (;;) {
-    const Node& node = in.node(id);
-    if (!node.is_described()) return id;
-    if (node.op == Opcode::kOnce) {
-      id = node.b;
-    } else if (node.op == Opcode::kInline && in.code().calls[node.b].memo_slots.empty()) {
-      id = node.a;
-    } else {
-      return id;
-    }
-  }
+  const Node& node = in.node(id);
+  if (!node.is_described()) return id;
+  if (node.op == Opcode::kOnce) return DescriptionOf(in, node.b);
+  return node.op == Opcode::kInline && in.code().calls[node.b].memo_slots.empty() ? DescriptionOf(in, node.a) : id;
 }
 
 // Sets that are described alike are compared by their parts: SUBSET A \subseteq SUBSET B lists neither side.

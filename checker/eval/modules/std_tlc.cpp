@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "checker/eval/analysis/comparisons.h"
 #include "checker/eval/expr/functions.h"
 #include "checker/eval/expr/rules.h"
 #include "checker/eval/expr/set_operations.h"
@@ -251,13 +252,8 @@ Value EvalModuleOperator(Interpreter& in, NodeId id, const Node& node, Value* f)
   const auto args = in.code().list(node);
   // An interval that is written down is told as it is written, as by TLC.
   const auto text_of = [&](NodeId told) {
-    NodeId at = told;
-    for (;;) {
-      const Node& one = in.node(at);
-      const bool is_kept = one.op == Opcode::kOnce || one.op == Opcode::kMemo;
-      if (!is_kept && (one.op != Opcode::kInline || !in.code().calls[one.b].memo_slots.empty())) break;
-      at = is_kept ? one.b : one.a;
-    }
+    NodeId at = SetBehind(in.code(), told);
+    while (in.node(at).op == Opcode::kMemo) at = SetBehind(in.code(), in.node(at).b);
     if (in.node(at).op != Opcode::kInterval) return ToString(in.Finite(told, f));
     const Value low = in.Integer(in.node(at).a, f);
     const Value high = in.Integer(in.node(at).b, f);
