@@ -21,67 +21,27 @@ namespace kelpie::eval {
 
 namespace {
 
-// An odometer over lists of choices; the last place turns fastest.
-bool ForEachChoice(const std::vector<std::span<const Value>>& choices,
-                   FunctionRef<bool(const std::vector<std::size_t>&)> visit) {
-  for (const auto& list : choices) {
-    if (list.empty()) return true;
-  }
-  std::vector<std::size_t> at(choices.size(), 0);
-  while (true) {
-    if (!visit(at)) return false;
-    std::size_t i = choices.size();
-    while (i > 0 && at[i - 1] + 1 == choices[i - 1].size()) at[--i] = 0;
-    if (i == 0) return true;
-    ++at[i - 1];
-  }
-}
-
 bool ForEachFunction(Interpreter& in, NodeId id, const Node& node, Value* f, ElementVisitor visit) {
-  const Value domain = in.Finite(node.a, f);
-  if (!domain.is_set()) in.Fail(ErrorKind::kType, "expected a set, found " + ToString(domain), node.a);
+  const Value domain = FiniteSet(in, node.a, f);
   if (domain.size() == 0) return visit(Value::Sequence({}));
   if (!IsFinite(in, node.b, f)) {
     in.Fail(ErrorKind::kNotEnumerable, "an infinite set would have to be listed", id,
             "choose from a finite set, or let the event say which element it is");
   }
-  const Value range = in.Finite(node.b, f);
-  if (!range.is_set()) in.Fail(ErrorKind::kType, "expected a set, found " + ToString(range), node.b);
+  const Value range = FiniteSet(in, node.b, f);
   const std::vector<std::span<const Value>> choices(domain.size(), range.items());
-  return ForEachChoice(choices, [&](const std::vector<std::size_t>& at) {
-    ValueBuilder values(at.size());
-    for (const std::size_t i : at) values.Add(range.items()[i]);
-    return visit(values.TakeFunction(domain));
-  });
+  return ForEachChoice(choices, [&](ValueBuilder& values) { return visit(values.TakeFunction(domain)); });
 }
 
-bool ForEachProduct(Interpreter& in, NodeId, const Node& node, Value* f, ElementVisitor visit) {
+bool ForEachProduct(Interpreter& in, const Node& node, Value* f, ElementVisitor visit) {
   std::vector<Value> sets;
   std::vector<std::span<const Value>> choices;
-  for (const NodeId part : in.code().list(node)) {
-    sets.push_back(in.Finite(part, f));
-    if (!sets.back().is_set()) in.Fail(ErrorKind::kType, "expected a set, found " + ToString(sets.back()), part);
-  }
+  for (const NodeId part : in.code().list(node)) sets.push_back(FiniteSet(in, part, f));
   for (const Value& set : sets) choices.push_back(set.items());
-  Value domain;
-  if (node.op == Opcode::kRecordSet) {
-    ValueBuilder names(node.list_size);
-    for (std::uint32_t i = 0; i < node.list_size; ++i) names.Add(in.literals()[node.a + i]);
-    domain = names.TakeSet();
-  }
-  return ForEachChoice(choices, [&](const std::vector<std::size_t>& at) {
-    ValueBuilder values(at.size());
-    for (std::size_t i = 0; i < at.size(); ++i) values.Add(choices[i][at[i]]);
+  const Value domain = node.op == Opcode::kRecordSet ? FieldNamesOf(in, node) : Value();
+  return ForEachChoice(choices, [&](ValueBuilder& values) {
     return visit(node.op == Opcode::kCross ? values.TakeSequence() : values.TakeFunction(domain));
   });
-}
-
-bool ForEachMade(Interpreter& in, NodeId id, const Node& node, Value* f, ElementVisitor visit) {
-  switch (node.op) {
-    case Opcode::kPowerSet: return ForEachSubset(in, id, node.a, f, visit);
-    case Opcode::kFunctionSet: return ForEachFunction(in, id, node, f, visit);
-    default: return ForEachProduct(in, id, node, f, visit);
-  }
 }
 
 [[gnu::noinline]] bool ForEachBigInterval(Interpreter& in, NodeId id, const Value& low, const Value& high,
@@ -172,6 +132,20 @@ void CollectNames(const Code& code, const resolve::ResolvedSpec& spec, NodeId id
 
 }  // namespace
 
+bool ForEachChoice(const std::vector<std::span<const Value>>& choices, FunctionRef<bool(ValueBuilder&)> visit) {
+  if (std::ranges::any_of(choices, [](const auto& list) { return list.empty(); })) return true;
+  std::vector<std::size_t> at(choices.size(), 0);
+  while (true) {
+    ValueBuilder chosen(at.size());
+    for (std::size_t i = 0; i < at.size(); ++i) chosen.Add(choices[i][at[i]]);
+    if (!visit(chosen)) return false;
+    std::size_t i = choices.size();
+    while (i > 0 && at[i - 1] + 1 == choices[i - 1].size()) at[--i] = 0;
+    if (i == 0) return true;
+    ++at[i - 1];
+  }
+}
+
 bool ForEachBinding(Interpreter& in, std::span<const Binder> binders, Value* f, NodeId at, FunctionRef<bool()> visit) {
   if (binders.empty()) return visit();
   const Binder& binder = binders.front();
@@ -244,10 +218,10 @@ bool ForEachDescribed(Interpreter& in, NodeId id, Value* f, ElementVisitor visit
       for (const NodeId part : in.code().list(node)) parts.push_back(PartOf(in, part, f));
       return std::all_of(parts.begin(), parts.end(), visit);
     }
-    case Opcode::kPowerSet:
-    case Opcode::kFunctionSet:
+    case Opcode::kPowerSet: return ForEachSubset(in, id, node.a, f, visit);
+    case Opcode::kFunctionSet: return ForEachFunction(in, id, node, f, visit);
     case Opcode::kRecordSet:
-    case Opcode::kCross: return ForEachMade(in, id, node, f, visit);
+    case Opcode::kCross: return ForEachProduct(in, node, f, visit);
     case Opcode::kSetFilter: {
       const Binder& binder = in.code().bound(node)[0];
       return ForEach(in, binder.set, f, [&](const Value& element) {
@@ -288,13 +262,16 @@ bool ForEachDescribed(Interpreter& in, NodeId id, Value* f, ElementVisitor visit
 
 // Subsets in the order of size, and by elements within one size: TLC's order for CHOOSE.
 bool ForEachSubset(Interpreter& in, NodeId id, NodeId of, Value* f, ElementVisitor visit) {
-  const Value base = in.Finite(of, f);
-  if (!base.is_set()) in.Fail(ErrorKind::kType, "expected a set, found " + ToString(base), of);
+  const Value base = FiniteSet(in, of, f);
   const std::span<const Value> items = base.items();
   constexpr std::size_t kBaseMax = 40;  // 2^40 subsets are beyond every limit
   if (items.size() > kBaseMax) CheckSize(in, SIZE_MAX, id);
+  return ForEachSubsetOfSizes(items, 0, items.size(), visit);
+}
+
+bool ForEachSubsetOfSizes(std::span<const Value> items, std::size_t least, std::size_t most, ElementVisitor visit) {
   std::vector<std::size_t> picked;
-  for (std::size_t size = 0; size <= items.size(); ++size) {
+  for (std::size_t size = least; size <= most; ++size) {
     picked.resize(size);
     for (std::size_t i = 0; i < size; ++i) picked[i] = i;
     while (true) {

@@ -6,6 +6,7 @@
 #pragma once
 
 #include <span>
+#include <vector>
 
 #include "checker/eval/context.h"
 
@@ -18,6 +19,10 @@ bool ForEachValue(Interpreter& in, const Value& set, NodeId at, ElementVisitor v
 bool ForEachDescribed(Interpreter& in, NodeId id, Value* f, ElementVisitor visit);
 // The subsets of the set `of`.
 bool ForEachSubset(Interpreter& in, NodeId id, NodeId of, Value* f, ElementVisitor visit);
+// Requires: the items are sorted and distinct, and there are `most` of them or more.
+bool ForEachSubsetOfSizes(std::span<const Value> items, std::size_t least, std::size_t most, ElementVisitor visit);
+// An odometer over lists of choices; the last place turns fastest. The visitor gets one item of each list.
+bool ForEachChoice(const std::vector<std::span<const Value>>& choices, FunctionRef<bool(ValueBuilder&)> visit);
 // Binds the names of `binders` in `f` to each combination of elements.
 bool ForEachBinding(Interpreter& in, std::span<const Binder> binders, Value* f, NodeId at, FunctionRef<bool()> visit);
 Value EvalChoose(Interpreter& in, NodeId id, const Node& node, Value* f);

@@ -178,8 +178,7 @@ void BindArgument(Interpreter& in, std::span<const Binder> binders, const Value&
 // The DOMAIN of a constructor: the set of its one variable, or tuples of several.
 Value DomainOf(Interpreter& in, std::span<const Binder> binders, Value* f, NodeId at) {
   if (CountArguments(binders) == 1) {
-    Value domain = in.Finite(binders[0].set, f);
-    if (!domain.is_set()) in.Fail(ErrorKind::kType, "expected a set, found " + ToString(domain), binders[0].set);
+    Value domain = FiniteSet(in, binders[0].set, f);
     CheckSize(in, domain.size(), at);
     return domain;
   }
@@ -228,11 +227,7 @@ Value EvalFunction(Interpreter& in, NodeId id, const Node& node, Value* f) {
 
 Value EvalRecord(Interpreter& in, NodeId id, const Node& node, Value* f) {
   Value& domain = in.now().compiled->domains[id];
-  if (domain.is_unset()) {
-    ValueBuilder names(node.list_size);
-    for (std::uint32_t i = 0; i < node.list_size; ++i) names.Add(in.literals()[node.a + i]);
-    domain = in.SharedDomain(names.TakeSet());
-  }
+  if (domain.is_unset()) domain = in.SharedDomain(FieldNamesOf(in, node));
   ValueBuilder values(node.list_size);
   for (const NodeId item : in.code().list(node)) {
     Value part = PartOf(in, item, f);

@@ -139,6 +139,18 @@ const Value& SetRef(Interpreter& in, NodeId id, Value* f, Value& scratch) {
   return value;
 }
 
+Value FiniteSet(Interpreter& in, NodeId id, Value* f) {
+  Value value = in.Finite(id, f);
+  if (!value.is_set()) in.Fail(ErrorKind::kType, "expected a set, found " + ToString(value), id);
+  return value;
+}
+
+Value FieldNamesOf(const Interpreter& in, const Node& node) {
+  ValueBuilder names(node.list_size);
+  names.AddAll({in.literals() + node.a, node.list_size});
+  return names.TakeSet();
+}
+
 Value Listed(Interpreter& in, NodeId id, Value* f) {
   std::vector<Value> elements;
   const CostScope cost(in, id, in.node(id).op == Opcode::kInterval ? 0 : CostScope::kUnlisted);
@@ -175,10 +187,7 @@ bool IsFinite(Interpreter& in, NodeId id, Value* f) {
       break;
     case Opcode::kRecordSet:
     case Opcode::kCross:
-      for (const NodeId part : in.code().list(node)) {
-        if (!IsFinite(in, part, f)) return false;
-      }
-      return true;
+      return std::ranges::all_of(in.code().list(node), [&](NodeId part) { return IsFinite(in, part, f); });
     case Opcode::kOnce:
       if (node.is_described()) return IsFinite(in, node.b, f);
       break;
@@ -295,10 +304,7 @@ bool ForEachPart(Interpreter& in, const Node& big_union, Value* f, FunctionRef<b
   const Node& sets = in.node(at);
   if (sets.op == Opcode::kSetMap)
     return ForEachBinding(in, in.code().bound(sets), f, at, [&] { return visit(sets.a); });
-  for (const NodeId item : in.code().list(sets)) {
-    if (!visit(item)) return false;
-  }
-  return true;
+  return std::ranges::all_of(in.code().list(sets), visit);
 }
 
 Value EvalBigUnion(Interpreter& in, NodeId id, const Node& node, Value* f) {

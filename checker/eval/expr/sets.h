@@ -26,6 +26,10 @@ Value CombineSets(Interpreter& in, NodeId id, Opcode op, const Value& a, const V
 Value Listed(Interpreter& in, NodeId id, Value* f);
 // As Interpreter::Ref; fails unless the value is a set or a rule.
 const Value& SetRef(Interpreter& in, NodeId id, Value* f, Value& scratch);
+// As Interpreter::Finite; fails unless the value is a set.
+Value FiniteSet(Interpreter& in, NodeId id, Value* f);
+// The DOMAIN of a record constructor, or of the elements of a set of records.
+Value FieldNamesOf(const Interpreter& in, const Node& node);
 bool IsFinite(Interpreter& in, NodeId id, Value* f);
 // Visits the nodes of the sets that a described UNION is made of. False: the visitor stopped.
 bool ForEachPart(Interpreter& in, const Node& big_union, Value* f, FunctionRef<bool(NodeId)> visit);

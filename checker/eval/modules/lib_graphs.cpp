@@ -53,13 +53,8 @@ std::vector<Value> SubsetsOf(Operands& o, std::span<const Value> items) {
   constexpr std::size_t kBaseMax = 30;
   o.CheckSize(items.size() > kBaseMax ? SIZE_MAX : std::size_t{1} << items.size());
   std::vector<Value> all;
-  for (std::size_t bits = 0; bits < std::size_t{1} << items.size(); ++bits) {
-    ValueBuilder subset(items.size());
-    for (std::size_t i = 0; i < items.size(); ++i) {
-      if ((bits >> i & 1) != 0) subset.Add(items[i]);
-    }
-    all.push_back(subset.TakeSet());
-  }
+  for (std::size_t bits = 0; bits < std::size_t{1} << items.size(); ++bits)
+    all.push_back(Value::SetFromSorted(ItemsAtBits(items, bits)));
   return all;
 }
 

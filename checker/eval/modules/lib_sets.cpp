@@ -1,6 +1,7 @@
 // Folds, FiniteSetsExt and Quorum.
 #include <algorithm>
 
+#include "checker/eval/expr/enumeration.h"
 #include "checker/eval/modules/folds.h"
 #include "checker/value/integer.h"
 
@@ -72,20 +73,13 @@ Value KSubset(Operands& o) {
   const std::int64_t k = o.Int(0);
   if (k < 0 || k > static_cast<std::int64_t>(set.size())) return o.MakeSet({});
   const auto size = static_cast<std::size_t>(k);
-  std::vector<std::size_t> picked(size);
-  for (std::size_t i = 0; i < size; ++i) picked[i] = i;
   std::vector<Value> subsets;
-  while (true) {
-    ValueBuilder subset(size);
-    for (const std::size_t i : picked) subset.Add(set.items()[i]);
-    subsets.push_back(subset.TakeSet());
+  ForEachSubsetOfSizes(set.items(), size, size, [&](const Value& subset) {
+    subsets.push_back(subset);
     o.CheckSize(subsets.size());
-    std::size_t i = size;
-    while (i > 0 && picked[i - 1] == set.size() - size + i - 1) --i;
-    if (i == 0) return o.MakeSet(std::move(subsets));
-    ++picked[i - 1];
-    for (std::size_t j = i; j < size; ++j) picked[j] = picked[j - 1] + 1;
-  }
+    return true;
+  });
+  return o.MakeSet(std::move(subsets));
 }
 
 bool InKSubset(Operands& o, const Value& value) {
@@ -114,22 +108,19 @@ Value Extreme(Operands& o, bool is_max) {
 // The Range of each function that maps every set to one of its elements.
 Value Choices(Operands& o) {
   const Value sets = o.Set(0);
+  std::vector<std::span<const Value>> choices;
   for (const Value& set : sets.items()) {
     if (!set.is_set()) o.Expected(0, "a set of sets", sets);
     if (set.size() == 0) return o.MakeSet({});
+    choices.push_back(set.items());
   }
-  std::vector<std::size_t> at(sets.size(), 0);
   std::vector<Value> all;
-  while (true) {
-    std::vector<Value> range;
-    for (std::size_t i = 0; i < at.size(); ++i) range.push_back(sets.items()[i].items()[at[i]]);
-    all.push_back(o.MakeSet(std::move(range)));
+  ForEachChoice(choices, [&](ValueBuilder& range) {
+    all.push_back(o.MakeSet({range.items().begin(), range.items().end()}));
     o.CheckSize(all.size());
-    std::size_t i = at.size();
-    while (i > 0 && at[i - 1] + 1 == sets.items()[i - 1].size()) at[--i] = 0;
-    if (i == 0) return o.MakeSet(std::move(all));
-    ++at[i - 1];
-  }
+    return true;
+  });
+  return o.MakeSet(std::move(all));
 }
 
 Value ChooseUnique(Operands& o) {
@@ -163,22 +154,12 @@ Value QuorumSystem(Operands& o) {
   if (base.size() > kBaseMax) o.CheckSize(SIZE_MAX);
   const std::uint32_t subset_count = 1U << base.size();
   std::vector<Value> subsets;
-  for (std::uint32_t bits = 0; bits < subset_count; ++bits) {
-    ValueBuilder subset(base.size());
-    for (std::size_t i = 0; i < base.size(); ++i) {
-      if ((bits >> i & 1) != 0) subset.Add(base.items()[i]);
-    }
-    subsets.push_back(subset.TakeSet());
-  }
+  for (std::uint32_t bits = 0; bits < subset_count; ++bits)
+    subsets.push_back(Value::SetFromSorted(ItemsAtBits(base.items(), bits)));
   std::vector<Value> systems;
   for (std::uint64_t bits = 0; bits < std::uint64_t{1} << subset_count; ++bits) {
     const auto system = static_cast<std::uint32_t>(bits);
-    if (!IsQuorumSystem(system, subset_count)) continue;
-    std::vector<Value> quorums;
-    for (std::uint32_t i = 0; i < subset_count; ++i) {
-      if ((system >> i & 1) != 0) quorums.push_back(subsets[i]);
-    }
-    systems.push_back(o.MakeSet(std::move(quorums)));
+    if (IsQuorumSystem(system, subset_count)) systems.push_back(o.MakeSet(ItemsAtBits(subsets, system)));
   }
   return o.MakeSet(std::move(systems));
 }

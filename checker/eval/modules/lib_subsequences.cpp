@@ -136,13 +136,8 @@ Value AllSubSeqs(Operands& o) {
   const std::uint64_t count = std::uint64_t{1} << sequence.size();
   o.CheckSize(count);
   std::vector<Value> all;
-  for (std::uint64_t bits = 0; bits < count; ++bits) {
-    std::vector<Value> items;
-    for (std::size_t i = 0; i < sequence.size(); ++i) {
-      if ((bits >> i & 1) != 0) items.push_back(sequence.items()[i]);
-    }
-    all.push_back(Value::Sequence(std::move(items)));
-  }
+  for (std::uint64_t bits = 0; bits < count; ++bits)
+    all.push_back(Value::Sequence(ItemsAtBits(sequence.items(), bits)));
   return o.MakeSet(std::move(all));
 }
 

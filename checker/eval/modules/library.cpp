@@ -1,5 +1,6 @@
 #include "checker/eval/modules/library.h"
 
+#include <bit>
 #include <map>
 #include <string>
 #include <string_view>
@@ -190,6 +191,13 @@ Value PartOf(Operands& o, const Value& value, std::int64_t from, std::int64_t to
   const auto size = static_cast<std::size_t>(to - from + 1);
   if (is_text) return Value::String(value.symbol().text().substr(first, size));
   return value.Slice(first, size);
+}
+
+std::vector<Value> ItemsAtBits(std::span<const Value> items, std::uint64_t bits) {
+  std::vector<Value> picked;
+  picked.reserve(items.size());
+  for (; bits != 0; bits &= bits - 1) picked.push_back(items[static_cast<std::size_t>(std::countr_zero(bits))]);
+  return picked;
 }
 
 Value Join(Operands& o, const Value& left, const Value& right) {

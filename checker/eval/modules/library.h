@@ -121,6 +121,8 @@ class LibraryTable {
 [[nodiscard]] Value PartOf(Operands& o, const Value& value, std::int64_t from, std::int64_t to);
 [[nodiscard]] Value Join(Operands& o, const Value& left, const Value& right);
 [[nodiscard]] std::int64_t LengthOf(const Value& sequence_or_text);
+// The items whose bits are set, in order. Requires: each of those bits has an item.
+[[nodiscard]] std::vector<Value> ItemsAtBits(std::span<const Value> items, std::uint64_t bits);
 
 // The whole file; nothing when there is none of that name. Fails when it may not be read, or is too large.
 [[nodiscard]] std::optional<std::string> ReadFile(Operands& o, const std::string& path);

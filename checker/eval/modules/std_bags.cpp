@@ -178,8 +178,7 @@ Value EvalBagOperator(Interpreter& in, NodeId id, const Node& node, Value* f) {
     case Builtin::kIsABag: return Value::Bool(IsBagOperand(in, id, args[0], in.Finite(args[0], f), f));
     case Builtin::kBagToSet: return bag_at(0).Domain();
     case Builtin::kSetToBag: {
-      const Value set = in.Finite(args[0], f);
-      if (!set.is_set()) in.Fail(ErrorKind::kType, "expected a set, found " + ToString(set), args[0]);
+      const Value set = FiniteSet(in, args[0], f);
       ValueBuilder counts(set.size());
       for (std::size_t i = 0; i < set.size(); ++i) counts.Add(Value::Int(1));
       return counts.TakeFunction(set);

@@ -49,11 +49,6 @@ struct Lot {
 Lot LotOf(Interpreter& in, NodeId id, Value* f) {
   using Kind = Lot::Kind;
   const Node& node = in.node(id);
-  const auto set_at = [&](NodeId part) {
-    Value set = in.Finite(part, f);
-    if (!set.is_set()) in.Fail(ErrorKind::kType, "expected a set, found " + ToString(set), part);
-    return set;
-  };
   switch (node.op) {
     case Opcode::kInline: return in.InCall(node, f, [&](NodeId body) { return LotOf(in, body, f); });
     case Opcode::kIf: return LotOf(in, in.Test(node.a, f) ? node.b : node.c, f);
@@ -70,12 +65,12 @@ Lot LotOf(Interpreter& in, NodeId id, Value* f) {
       return {.kind = Kind::kInterval, .low = low, .count = high < low ? 0 : std::max<std::uint64_t>(count, 1)};
     }
     case Opcode::kPowerSet: {
-      Lot lot{.kind = Kind::kSubsets, .set = set_at(node.a), .count = 1};
+      Lot lot{.kind = Kind::kSubsets, .set = FiniteSet(in, node.a, f), .count = 1};
       for (std::size_t i = 0; i < lot.set.size(); ++i) lot.Multiply(2);
       return lot;
     }
     case Opcode::kFunctionSet: {
-      Lot lot{.kind = Kind::kFunctions, .set = set_at(node.a), .count = 1};
+      Lot lot{.kind = Kind::kFunctions, .set = FiniteSet(in, node.a, f), .count = 1};
       if (lot.set.size() == 0) return lot;
       lot.parts.push_back(LotOf(in, node.b, f));
       for (std::size_t i = 0; i < lot.set.size(); ++i) lot.Multiply(lot.parts.front().count);
@@ -88,10 +83,7 @@ Lot LotOf(Interpreter& in, NodeId id, Value* f) {
         lot.parts.push_back(LotOf(in, part, f));
         lot.Multiply(lot.parts.back().count);
       }
-      ValueBuilder names(node.list_size);
-      for (std::uint32_t i = 0; node.op == Opcode::kRecordSet && i < node.list_size; ++i)
-        names.Add(in.literals()[node.a + i]);
-      lot.set = names.TakeSet();
+      if (node.op == Opcode::kRecordSet) lot.set = FieldNamesOf(in, node);
       return lot;
     }
     default: break;
@@ -100,7 +92,7 @@ Lot LotOf(Interpreter& in, NodeId id, Value* f) {
     const Value set = in.Eval(id, f);
     if (set.is_lazy()) return AskLazy(in, set, [&](NodeId rule, Value* frame) { return LotOf(in, rule, frame); });
   }
-  Lot lot{.set = set_at(id)};
+  Lot lot{.set = FiniteSet(in, id, f)};
   lot.count = lot.set.size();
   return lot;
 }
@@ -112,9 +104,7 @@ Value DrawDistinct(Interpreter& in, const Lot& lot, std::uint64_t wanted, NodeId
     while (true) {
       while (drawn.size() < wanted) drawn.push_back(lot.Draw(in.runtime().chance()));
       std::sort(drawn.begin(), drawn.end(), ValueLess{});
-      drawn.erase(
-          std::unique(drawn.begin(), drawn.end(), [](const Value& a, const Value& b) { return !ValueLess{}(a, b); }),
-          drawn.end());
+      drawn.erase(std::unique(drawn.begin(), drawn.end(), ValueSame()), drawn.end());
       if (drawn.size() == wanted) return Value::SetFromSorted(std::move(drawn));
     }
   }

@@ -268,11 +268,7 @@ Value EvalModuleOperator(Interpreter& in, NodeId id, const Node& node, Value* f)
       const Value left = in.Finite(args[0], f);
       return MergeFunctions(in, left, in.Finite(args[1], f), id);
     }
-    case Builtin::kPermutations: {
-      const Value set = in.Finite(args[0], f);
-      if (!set.is_set()) in.Fail(ErrorKind::kType, "expected a set, found " + ToString(set), args[0]);
-      return Permutations(in, set, id);
-    }
+    case Builtin::kPermutations: return Permutations(in, FiniteSet(in, args[0], f), id);
     case Builtin::kSortSeq: return SortSequence(in, id, node, f);
     case Builtin::kPrint: {
       const Value text = in.Finite(args[0], f);
