@@ -79,11 +79,7 @@ class Graph {
 
   // As a relation, asked pair by pair.
   [[nodiscard]] Matrix Edges() const {
-    Matrix matrix(o_, nodes().size());
-    for (std::size_t i = 0; i < matrix.size(); ++i) {
-      for (std::size_t j = 0; j < matrix.size(); ++j) matrix.at(i, j) = HasEdge(nodes()[i], nodes()[j]);
-    }
-    return matrix;
+    return Matrix(o_, nodes(), [this](const Value& from, const Value& to) { return HasEdge(from, to); });
   }
 
   [[nodiscard]] Matrix Reached() const {

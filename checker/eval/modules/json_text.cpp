@@ -38,7 +38,6 @@ class CountedIterator {
     return old;
   }
   friend bool operator==(const CountedIterator& a, const CountedIterator& b) { return a.at_ == b.at_; }
-  friend bool operator!=(const CountedIterator& a, const CountedIterator& b) { return a.at_ != b.at_; }
 
  private:
   const char* at_;

@@ -60,10 +60,7 @@ HostLogs SplitByHost(Operands& o, const Value& log) {
     const Value clock = ClockOf(o, entry);
     logs[host].push_back({entry, clock, o.IntOf(o.Apply(clock, host))});
   }
-  for (auto& [host, entries] : logs) {
-    std::stable_sort(entries.begin(), entries.end(),
-                     [](const LogEntry& a, const LogEntry& b) { return a.time < b.time; });
-  }
+  for (auto& [host, entries] : logs) std::ranges::stable_sort(entries, {}, &LogEntry::time);
   return logs;
 }
 
@@ -90,7 +87,6 @@ Value CausalOrder(Operands& o) {
   const Value log = o.Sequence(0);
   const HostLogs logs = SplitByHost(o, log);
   std::map<Value, std::size_t, ValueLess> given;
-  for (const auto& [host, entries] : logs) given[host] = 0;
   std::vector<Value> sorted;
   while (sorted.size() < log.size()) {
     const std::size_t before = sorted.size();

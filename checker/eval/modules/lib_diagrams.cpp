@@ -72,11 +72,7 @@ class Processes {
   [[nodiscard]] std::string ClockText() const {
     ValueBuilder values(clock_.size());
     for (const std::int64_t count : clock_) values.Add(Value::Int(count));
-    const Value clock = values.TakeFunction(domain_);
-    if (!clock.is_sequence()) return JsonObjectText(clock);
-    std::string text;
-    for (const std::int64_t count : clock_) text += (text.empty() ? "[" : ",") + std::to_string(count);
-    return text.empty() ? "[]" : text + "]";
+    return JsonText(values.TakeFunction(domain_));
   }
 
  private:

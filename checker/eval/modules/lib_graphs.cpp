@@ -23,13 +23,14 @@ std::vector<bool> ReachedFrom(std::size_t start, const std::vector<std::vector<s
   return is_reached;
 }
 
+bool ReachesAll(std::size_t start, const std::vector<std::vector<std::size_t>>& arcs) {
+  return std::ranges::count(ReachedFrom(start, arcs), false) == 0;
+}
+
 bool IsDirectedGraph(Operands& o, const Graph& g) {
   if (g.has_more_fields()) return false;
   for (const Value& edge : g.edges()) {
-    if (!edge.is_sequence()) {
-      if (!edge.is_function()) (void)o.Refuse(edge, "a set of pairs");
-      return false;
-    }
+    if (!edge.is_function()) return o.Refuse(edge, "a set of pairs");
     if (!g.EndsOf(edge)) return false;
   }
   return true;
@@ -136,12 +137,7 @@ Value AreConnectedIn(Operands& o, Shape shape) {
 
 Value IsStronglyConnected(Operands& o) {
   const Graph g(o, 0);
-  if (g.nodes().empty()) return Value::Bool(true);
-  for (const bool is_reversed : {false, true}) {
-    const std::vector<bool> is_reached = ReachedFrom(0, g.Arcs(is_reversed));
-    if (std::find(is_reached.begin(), is_reached.end(), false) != is_reached.end()) return Value::Bool(false);
-  }
-  return Value::Bool(true);
+  return Value::Bool(g.nodes().empty() || (ReachesAll(0, g.Arcs()) && ReachesAll(0, g.Arcs(true))));
 }
 
 // Edges lead towards the root: each node but the root has one, and from each the root is reached.
@@ -153,8 +149,7 @@ Value IsTreeWithRoot(Operands& o) {
   const auto arcs = g.Arcs();
   if (!arcs[*root].empty()) return Value::Bool(false);
   const bool has_one = std::all_of(arcs.begin(), arcs.end(), [](const auto& next) { return next.size() <= 1; });
-  const std::vector<bool> is_reached = ReachedFrom(*root, g.Arcs(true));
-  return Value::Bool(has_one && std::find(is_reached.begin(), is_reached.end(), false) == is_reached.end());
+  return Value::Bool(ReachesAll(*root, g.Arcs(true)) && has_one);
 }
 
 Value GraphUnion(Operands& o) {
@@ -187,13 +182,7 @@ Value IsBipartite(Operands& o) {
   return Value::Bool(true);
 }
 
-bool HasCycle(const Graph& g) {
-  const Matrix reached = g.Reached();
-  for (std::size_t i = 0; i < reached.size(); ++i) {
-    if (reached.at(i, i) != 0) return true;
-  }
-  return false;
-}
+bool HasCycle(const Graph& g) { return !g.Reached().IsIrreflexive(); }
 
 Value Neighbours(Operands& o, const Graph& g, std::span<const Value> of, bool is_forward) {
   std::vector<Value> found;

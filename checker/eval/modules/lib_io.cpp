@@ -118,21 +118,6 @@ void WriteFile(Operands& o, const std::string& path, const std::string& text, bo
   CheckRefusal(o, refusal);
 }
 
-namespace {
-
-std::vector<std::string> LinesOf(Operands& o, const std::string& path) {
-  std::vector<std::string> lines;
-  std::istringstream text(ReadFile(o, path).value_or(""));
-  for (std::string line; std::getline(text, line);) {
-    if (line.ends_with('\r')) line.pop_back();
-    lines.push_back(line);
-    o.CheckSize(lines.size());
-  }
-  return lines;
-}
-
-}  // namespace
-
 Value TextOutcome(std::int64_t exit_code, const std::string& out, const std::string& err) {
   return Value::Record({{Intern("exitValue"), Value::Int(exit_code)},
                         {Intern("stdout"), Value::String(out)},
@@ -237,15 +222,11 @@ class ValueReader {
     rest_.remove_prefix(end + 1);
     return std::move(*integer);
   }
-  std::size_t Until(char end) {
-    std::size_t number = 0;
-    const auto [at, error] = std::from_chars(rest_.data(), rest_.data() + rest_.size(), number);
-    if (error != std::errc() || at == rest_.data() + rest_.size() || *at != end) Damaged();
-    rest_.remove_prefix(static_cast<std::size_t>(at - rest_.data()) + 1);
-    return number;
-  }
   std::size_t Count() {
-    const std::size_t count = Until(':');
+    std::size_t count = 0;
+    const auto [at, error] = std::from_chars(rest_.data(), rest_.data() + rest_.size(), count);
+    if (error != std::errc() || at == rest_.data() + rest_.size() || *at != ':') Damaged();
+    rest_.remove_prefix(static_cast<std::size_t>(at - rest_.data()) + 1);
     if (count > rest_.size()) Damaged();
     return count;
   }
@@ -299,6 +280,17 @@ Value IoDeserialize(Operands& o) {
 }
 
 // --- tables
+
+std::vector<std::string> LinesOf(Operands& o, const std::string& path) {
+  std::vector<std::string> lines;
+  std::istringstream text(ReadFile(o, path).value_or(""));
+  for (std::string line; std::getline(text, line);) {
+    if (line.ends_with('\r')) line.pop_back();
+    lines.push_back(line);
+    o.CheckSize(lines.size());
+  }
+  return lines;
+}
 
 Value CsvWrite(Operands& o) {
   std::vector<std::string> values;

@@ -31,27 +31,19 @@ Value IsTransitivelyClosedOn(Operands& o) {
   return Value::Bool(true);
 }
 
-// In a finite set a chain that goes down for ever goes round.
-Value IsWellFoundedOn(Operands& o) {
-  const Value set = o.Set(1);
-  Matrix before(o, set.size());
-  for (std::size_t i = 0; i < set.size(); ++i) {
-    for (std::size_t j = 0; j < set.size(); ++j) before.at(i, j) = o.IsIn(0, Pair(set.items()[i], set.items()[j]));
-  }
-  before.Close();
-  for (std::size_t i = 0; i < set.size(); ++i) {
-    if (before.at(i, i) != 0) return Value::Bool(false);
-  }
-  return Value::Bool(true);
+// The transitive closure of the first argument.
+Matrix ClosureOn(Operands& o, const Value& set) {
+  Matrix closure(o, set.items(), [&](const Value& a, const Value& b) { return o.IsIn(0, Pair(a, b)); });
+  closure.Close();
+  return closure;
 }
+
+// In a finite set a chain that goes down for ever goes round.
+Value IsWellFoundedOn(Operands& o) { return Value::Bool(ClosureOn(o, o.Set(1)).IsIrreflexive()); }
 
 Value TransitiveClosureOn(Operands& o) {
   const Value set = o.Set(1);
-  Matrix closure(o, set.size());
-  for (std::size_t i = 0; i < set.size(); ++i) {
-    for (std::size_t j = 0; j < set.size(); ++j) closure.at(i, j) = o.IsIn(0, Pair(set.items()[i], set.items()[j]));
-  }
-  closure.Close();
+  const Matrix closure = ClosureOn(o, set);
   std::vector<Value> pairs;
   for (std::size_t i = 0; i < set.size(); ++i) {
     for (std::size_t j = 0; j < set.size(); ++j) {

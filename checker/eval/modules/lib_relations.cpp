@@ -61,10 +61,8 @@ bool IsAsymmetric(Relation& r) {
 
 bool IsTransitive(Relation& r) {
   return ForAllPairs(r, [&](const Value& x, const Value& y) {
-    for (const Value& z : r.elements()) {
-      if (r.Holds(x, y) && r.Holds(y, z) && !r.Holds(x, z)) return false;
-    }
-    return true;
+    const auto breaks_it = [&](const Value& z) { return r.Holds(x, y) && r.Holds(y, z) && !r.Holds(x, z); };
+    return std::ranges::none_of(r.elements(), breaks_it);
   });
 }
 
@@ -95,10 +93,7 @@ void AddTest(LibraryTable& table, Builtin of_function, Builtin of_operator) {
 }
 
 Matrix ClosureOf(Operands& o, Relation& r) {
-  Matrix matrix(o, r.elements().size());
-  for (std::size_t i = 0; i < matrix.size(); ++i) {
-    for (std::size_t j = 0; j < matrix.size(); ++j) matrix.at(i, j) = r.Holds(r.elements()[i], r.elements()[j]);
-  }
+  Matrix matrix(o, r.elements(), [&](const Value& x, const Value& y) { return r.Holds(x, y); });
   matrix.Close();
   return matrix;
 }
@@ -123,6 +118,20 @@ Matrix::Matrix(Operands& o, std::size_t size) : size_(size) {
   constexpr std::size_t kSizeMax = 1'000'000;  // a square of more has no size
   o.CheckSize(size > kSizeMax ? SIZE_MAX : size * size);
   cells_.assign(size * size, 0);
+}
+
+Matrix::Matrix(Operands& o, std::span<const Value> elements, FunctionRef<bool(const Value&, const Value&)> holds)
+    : Matrix(o, elements.size()) {
+  for (std::size_t i = 0; i < size_; ++i) {
+    for (std::size_t j = 0; j < size_; ++j) at(i, j) = holds(elements[i], elements[j]);
+  }
+}
+
+bool Matrix::IsIrreflexive() const {
+  for (std::size_t i = 0; i < size_; ++i) {
+    if (at(i, i) != 0) return false;
+  }
+  return true;
 }
 
 void Matrix::Close() {

@@ -51,10 +51,11 @@ void AddSequenceOrders(Operands& o, const Value& set, std::size_t size, std::vec
   place(place);
 }
 
-Value SetToSeqs(Operands& o) {
+// The orders of all elements, or of any number of them.
+Value SetToSeqs(Operands& o, bool has_all) {
   const Value set = o.Set(0);
   std::vector<Value> all;
-  AddSequenceOrders(o, set, set.size(), all);
+  for (std::size_t size = has_all ? set.size() : 0; size <= set.size(); ++size) AddSequenceOrders(o, set, size, all);
   return o.MakeSet(std::move(all));
 }
 
@@ -66,13 +67,6 @@ bool InSetToSeqs(Operands& o, const Value& value) {
     if (!o.Contains(set, item)) return false;
   }
   return o.MakeSet({value.items().begin(), value.items().end()}).size() == set.size();
-}
-
-Value SetToAllKPermutations(Operands& o) {
-  const Value set = o.Set(0);
-  std::vector<Value> all;
-  for (std::size_t size = 0; size <= set.size(); ++size) AddSequenceOrders(o, set, size, all);
-  return o.MakeSet(std::move(all));
 }
 
 // As SortSeq: insertion keeps equal items in order and asks nothing of the user's order.
@@ -254,10 +248,10 @@ Value Interleave(Operands& o) {
 void AddSequences(LibraryTable& table) {
   table.Set(Builtin::kToBag, ToBag);
   table.Set(Builtin::kSetToSeq, SetToSeq);
-  table.Set(Builtin::kSetToSeqs, SetToSeqs);
+  table.Set(Builtin::kSetToSeqs, [](Operands& o) { return SetToSeqs(o, true); });
   table.SetMember(Builtin::kSetToSeqs, InSetToSeqs);
   table.Set(Builtin::kSetToSortSeq, SetToSortSeq);
-  table.Set(Builtin::kSetToAllKPermutations, SetToAllKPermutations);
+  table.Set(Builtin::kSetToAllKPermutations, [](Operands& o) { return SetToSeqs(o, false); });
   table.Set(Builtin::kSeqOf, SeqOf);
   table.SetMember(Builtin::kSeqOf, InSeqOf);
   table.Set(Builtin::kBoundedSeq, SeqOf);

@@ -55,12 +55,8 @@ Value SymDiff(Operands& o) {
   const Value a = o.Set(0);
   const Value b = o.Set(1);
   std::vector<Value> kept;
-  for (const Value& element : a.items()) {
-    if (!o.Contains(b, element)) kept.push_back(element);
-  }
-  for (const Value& element : b.items()) {
-    if (!o.Contains(a, element)) kept.push_back(element);
-  }
+  std::ranges::copy_if(a.items(), std::back_inserter(kept), [&](const Value& one) { return !o.Contains(b, one); });
+  std::ranges::copy_if(b.items(), std::back_inserter(kept), [&](const Value& one) { return !o.Contains(a, one); });
   return o.MakeSet(std::move(kept));
 }
 

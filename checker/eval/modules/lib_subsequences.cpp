@@ -34,10 +34,8 @@ Value Last(Operands& o) {
 // Does `whole` have `part` at this place, from 0?
 bool HasAt(Operands& o, const Value& whole, const Value& part, std::size_t place) {
   if (IsText(part)) return whole.symbol().text().compare(place, part.symbol().text().size(), part.symbol().text()) == 0;
-  for (std::size_t i = 0; i < part.size(); ++i) {
-    if (!o.Equal(part.items()[i], whole.items()[place + i])) return false;
-  }
-  return true;
+  const auto are_equal = [&](const Value& a, const Value& b) { return o.Equal(a, b); };
+  return part.size() == 0 || std::ranges::equal(part.items(), whole.items().subspan(place, part.size()), are_equal);
 }
 
 void CheckSameKind(Operands& o, const Value& a, const Value& b) {

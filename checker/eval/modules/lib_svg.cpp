@@ -87,12 +87,8 @@ std::vector<std::size_t> OrderOfAttributes(const Value& attributes) {
                                          "cx", "cy",          "r",     "fill",    "x1", "y1", "x2",    "y2"};
   std::vector<std::size_t> places(attributes.size());
   std::iota(places.begin(), places.end(), std::size_t{0});
-  std::stable_sort(places.begin(), places.end(), [&](std::size_t a, std::size_t b) {
-    const auto rank = [&](std::size_t i) {
-      return std::find(std::begin(kFirst), std::end(kFirst), attributes.Key(i).symbol().text()) - std::begin(kFirst);
-    };
-    return rank(a) < rank(b);
-  });
+  std::ranges::stable_sort(places, {},
+                           [&](std::size_t i) { return std::ranges::find(kFirst, attributes.Key(i).symbol().text()); });
   return places;
 }
 

@@ -136,6 +136,8 @@ class Matrix {
  public:
   // Fails when it is beyond the limit of a set.
   Matrix(Operands& o, std::size_t size);
+  // Asks the relation for each pair, row by row.
+  Matrix(Operands& o, std::span<const Value> elements, FunctionRef<bool(const Value&, const Value&)> holds);
   [[nodiscard]] std::size_t size() const { return size_; }
   [[nodiscard]] std::uint8_t& at(std::size_t i, std::size_t j) { return cells_[i * size_ + j]; }
   [[nodiscard]] std::uint8_t at(std::size_t i, std::size_t j) const { return cells_[i * size_ + j]; }
@@ -143,6 +145,7 @@ class Matrix {
   void Close();
   [[nodiscard]] Matrix Reflexive() const;
   [[nodiscard]] bool IsFull() const;
+  [[nodiscard]] bool IsIrreflexive() const;
   // As a function of pairs of elements.
   [[nodiscard]] Value ToFunction(Operands& o, const Value& set) const;
 

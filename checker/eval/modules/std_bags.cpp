@@ -146,9 +146,6 @@ class BagBuilder {
     }
     return Value::Function(Value::SetFromSorted(std::move(keys)), std::move(values));
   }
-  void AddAll(const Value& bag) {
-    for (std::size_t i = 0; i < bag.size(); ++i) Add(bag.Key(i), bag.items()[i].as_int());
-  }
 
  private:
   CopyAdder plus_;
@@ -206,7 +203,7 @@ Value EvalBagOperator(Interpreter& in, NodeId id, const Node& node, Value* f) {
       ForEach(in, args[0], f, [&](const Value& bag) {
         if (!IsBag(bag))
           in.Fail(ErrorKind::kType, "BagUnion of a set that has " + ToString(bag) + " as an element", id);
-        builder.AddAll(bag);
+        for (std::size_t i = 0; i < bag.size(); ++i) builder.Add(bag.Key(i), bag.items()[i].as_int());
         return true;
       });
       return builder.Take();

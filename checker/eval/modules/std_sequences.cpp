@@ -112,9 +112,7 @@ Value EvalSequence(Interpreter& in, NodeId id, const Node& node, Value* f) {
 Value EvalSubSeq(Interpreter& in, NodeId id, const Node& node, Value* f) {
   const Value value = in.Finite(node.a, f);
   const bool is_string = value.kind() == ValueKind::kString;  // TLC takes strings for sequences here
-  if (!is_string && !value.is_sequence()) {
-    in.Fail(ErrorKind::kType, "SubSeq expects a sequence, found " + ToString(value), node.a);
-  }
+  if (!is_string) RequireSequence(in, value, node.a, "SubSeq");
   const std::size_t length = is_string ? value.symbol().text().size() : value.size();
   const std::int64_t from = in.Int(node.b, f);
   const std::int64_t to = in.Int(node.c, f);

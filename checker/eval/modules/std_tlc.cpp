@@ -80,8 +80,7 @@ Value Permutations(Interpreter& in, const Value& set, NodeId at) {
   std::vector<Value> all;
   do {
     all.push_back(Value::Function(set, image));
-  } while (std::next_permutation(image.begin(), image.end(),
-                                 [](const Value& a, const Value& b) { return Compare(a, b) < 0; }));
+  } while (std::next_permutation(image.begin(), image.end(), ValueLess()));
   return SetOf(in, std::move(all), at);
 }
 
@@ -239,8 +238,6 @@ Value DefinitionNamed(Interpreter& in, const Value& name, NodeId id) {
     }
     default: return EvalBagOperator(in, id, node, f);
   }
-  in.Fail(ErrorKind::kUnsupported,
-          std::string(resolve::InfoOf(builtin).text) + " of this name depends on a running exploration", id);
 }
 
 }  // namespace
