@@ -71,19 +71,11 @@ bool ListsVariables(ExprKind kind) {
 
 // [x \in S |-> e] and what EXCEPT, :> and @@ make, also behind a name.
 bool IsWrittenAsFunction(const Code& code, NodeId id) {
-  const Node* node = &code.node(id);
-  for (;;) {
-    switch (node->op) {
-      case Opcode::kOnce:
-      case Opcode::kMemo: node = &code.node(node->b); break;
-      case Opcode::kInline:
-      case Opcode::kExcept: node = &code.node(node->a); break;
-      case Opcode::kFunction: return true;
-      case Opcode::kModuleOperator:
-        return code.builtins[node->a] == Builtin::kMakeFunction || code.builtins[node->a] == Builtin::kMergeFunctions;
-      default: return false;
-    }
-  }
+  const Node& node = code.node(id);
+  if (node.op == Opcode::kOnce || node.op == Opcode::kMemo) return IsWrittenAsFunction(code, node.b);
+  if (node.op == Opcode::kInline || node.op == Opcode::kExcept) return IsWrittenAsFunction(code, node.a);
+  if (node.op != Opcode::kModuleOperator) return node.op == Opcode::kFunction;
+  return code.builtins[node.a] == Builtin::kMakeFunction || code.builtins[node.a] == Builtin::kMergeFunctions;
 }
 
 }  // namespace
@@ -151,12 +143,7 @@ NodeId Compiler::CompileOperatorArgument(ExprId id, const Argument& op, std::uin
     args.push_back({.node = Emit(Opcode::kLocal, id, slot)});
   }
   const NodeId body = ApplyOperator(id, op, args, mode);
-  const auto first = static_cast<std::uint32_t>(code_.lists.size());
-  code_.lists.insert(code_.lists.end(), slots.begin(), slots.end());
-  const NodeId lambda = Emit(Opcode::kLambda, id, body);
-  code_.nodes[lambda].list = first;
-  code_.nodes[lambda].list_size = arity;
-  return lambda;
+  return WithList(Emit(Opcode::kLambda, id, body), slots);
 }
 
 // Is the left side a variable that this conjunct may give its value: x' in a step, x in an initial

@@ -42,6 +42,13 @@ Compiler::Nodes Compiler::CompileAll(const std::vector<ExprId>& ids, const Scope
   return nodes;
 }
 
+// The operands become the children a, b and c.
+NodeId Compiler::CompileOperands(Opcode op, ExprId id, const Scope* scope, Mode mode) {
+  Nodes children = CompileAll(program_.expr(id).operands, scope, mode);
+  children.resize(3);
+  return Emit(op, id, children[0], children[1], children[2]);
+}
+
 NodeId Compiler::CompileKind(ExprId id, const Expr& e, const Scope* scope, Mode mode) {
   switch (e.kind) {
     case ExprKind::kBool: return EmitLiteral(id, {.kind = Literal::Kind::kBool, .integer = e.integer});
@@ -60,11 +67,7 @@ NodeId Compiler::CompileKind(ExprId id, const Expr& e, const Scope* scope, Mode 
     case ExprKind::kLabel: return CompileExpr(e.operands[0], scope, mode);
     case ExprKind::kAnd: return CompileLogicList(Opcode::kAnd, id, e, scope, mode);
     case ExprKind::kOr: return CompileLogicList(Opcode::kOr, id, e, scope, mode);
-    case ExprKind::kIf: {
-      const NodeId condition = CompileExpr(e.operands[0], scope, mode);
-      const NodeId yes = CompileExpr(e.operands[1], scope, mode);
-      return Emit(Opcode::kIf, id, condition, yes, CompileExpr(e.operands[2], scope, mode));
-    }
+    case ExprKind::kIf: return CompileOperands(Opcode::kIf, id, scope, mode);
     case ExprKind::kCase: return CompileCase(id, e, scope, mode);
     case ExprKind::kForAll: return CompileBound(Opcode::kForAll, id, e, scope, mode);
     case ExprKind::kExists: return CompileBound(Opcode::kExists, id, e, scope, mode);
@@ -80,10 +83,7 @@ NodeId Compiler::CompileCollection(ExprId id, const Expr& e, const Scope* scope,
     case ExprKind::kSetMap: return CompileBound(Opcode::kSetMap, id, e, scope, mode);
     case ExprKind::kFunction:
     case ExprKind::kRecursiveFunction: return CompileFunction(id, e, scope, mode);
-    case ExprKind::kFunctionSet: {
-      const NodeId domain = CompileExpr(e.operands[0], scope, mode);
-      return Emit(Opcode::kFunctionSet, id, domain, CompileExpr(e.operands[1], scope, mode));
-    }
+    case ExprKind::kFunctionSet: return CompileOperands(Opcode::kFunctionSet, id, scope, mode);
     case ExprKind::kFunctionApply: {
       // A function of all naturals is no value; applied to one it has one.
       const Expr& applied = program_.expr(e.operands[0]);
@@ -93,8 +93,7 @@ NodeId Compiler::CompileCollection(ExprId id, const Expr& e, const Scope* scope,
         const auto index = static_cast<std::uint32_t>(code_.builtins.size() - 1);
         return EmitList(Opcode::kModuleOperator, id, {CompileExpr(e.operands[1], scope, mode)}, index);
       }
-      const NodeId function = CompileExpr(e.operands[0], scope, mode);
-      return Emit(Opcode::kApply, id, function, CompileExpr(e.operands[1], scope, mode));
+      return CompileOperands(Opcode::kApply, id, scope, mode);
     }
     case ExprKind::kField: {
       const NodeId record = CompileExpr(e.operands[0], scope, mode);
@@ -127,10 +126,7 @@ NodeId Compiler::CompileStep(ExprId id, const Expr& e, const Scope* scope, Mode 
     case ExprKind::kCompose: return CompileCompose(id, e, scope, mode);
     case ExprKind::kAlways: return Emit(Opcode::kAlways, id, CompileExpr(e.operands[0], scope, mode));
     case ExprKind::kEventually: return Emit(Opcode::kEventually, id, CompileExpr(e.operands[0], scope, mode));
-    case ExprKind::kLeadsTo: {
-      const NodeId cause = CompileExpr(e.operands[0], scope, mode);
-      return Emit(Opcode::kLeadsTo, id, cause, CompileExpr(e.operands[1], scope, mode));
-    }
+    case ExprKind::kLeadsTo: return CompileOperands(Opcode::kLeadsTo, id, scope, mode);
     case ExprKind::kWeakFairness:
     case ExprKind::kStrongFairness: {
       const auto angle = [&](Mode in) {
@@ -163,12 +159,7 @@ NodeId Compiler::CompileCompose(ExprId id, const Expr& e, const Scope* scope, Mo
       if (slot != kNoNode) slots.push_back(slot);
     }
   }
-  const auto begin = static_cast<std::uint32_t>(code_.lists.size());
-  code_.lists.insert(code_.lists.end(), slots.begin(), slots.end());
-  const NodeId made = Emit(Opcode::kCompose, id, first, second);
-  code_.nodes[made].list = begin;
-  code_.nodes[made].list_size = static_cast<std::uint32_t>(slots.size());
-  return made;
+  return WithList(Emit(Opcode::kCompose, id, first, second), slots);
 }
 
 NodeId Compiler::CompileLogicList(Opcode op, ExprId id, const Expr& e, const Scope* scope, Mode mode) {
@@ -200,12 +191,12 @@ NodeId Compiler::CompileRecord(Opcode op, ExprId id, const Expr& e, const Scope*
   std::sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) { return e.fields[a] < e.fields[b]; });
   const Nodes values = CompileAll(e.operands, scope, mode);
   Nodes sorted;
-  std::vector<std::string> names;
+  const auto first_name = static_cast<std::uint32_t>(code_.literals.size());
   for (const std::size_t i : order) {
     sorted.push_back(values[i]);
-    names.push_back(e.fields[i]);
+    code_.literals.push_back({.kind = Literal::Kind::kString, .text = e.fields[i]});
   }
-  return EmitList(op, id, sorted, AddFieldNames(names));
+  return EmitList(op, id, sorted, first_name);
 }
 
 NodeId Compiler::CompileExcept(ExprId id, const Expr& e, const Scope* scope, Mode mode) {
@@ -256,11 +247,7 @@ NodeId Compiler::TestedOnce(Opcode op, NodeId body, const Binder& last) const {
 NodeId Compiler::EmitQuantifier(Opcode op, ExprId id, NodeId body, std::vector<Binder> binders, SlotId first_slot) {
   const SlotId last_slot = code_.units[unit_].frame_size;
   const auto emit = [&](NodeId inner, std::vector<Binder> bound, NodeId test) {
-    const NodeId made = EmitBound(op, id, inner, std::move(bound));
-    code_.nodes[made].list = static_cast<std::uint32_t>(code_.lists.size());
-    code_.nodes[made].list_size = 3;
-    code_.lists.insert(code_.lists.end(), {first_slot, last_slot, test});
-    return made;
+    return WithList(EmitBound(op, id, inner, std::move(bound)), {first_slot, last_slot, test});
   };
   const NodeId test = TestedOnce(op, body, binders.back());
   if (test == kNoNode) return emit(body, std::move(binders), kNoNode);
@@ -310,13 +297,8 @@ NodeId Compiler::CompileFunction(ExprId id, const Expr& e, const Scope* scope, M
     self.is_step = facts.reads_next || (mode == Mode::kInit && facts.reads_state);
     scope = &self;
   }
-  const NodeId function =
-      CompileBound(is_recursive ? Opcode::kRecursiveFunction : Opcode::kFunction, id, e, scope, mode);
-  const auto first = static_cast<std::uint32_t>(code_.lists.size());
-  code_.lists.push_back(self_slot);
-  code_.nodes[function].list = first;
-  code_.nodes[function].list_size = 1;
-  return function;
+  const Opcode op = is_recursive ? Opcode::kRecursiveFunction : Opcode::kFunction;
+  return WithList(CompileBound(op, id, e, scope, mode), {self_slot});
 }
 
 }  // namespace kelpie::program

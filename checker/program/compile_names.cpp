@@ -98,8 +98,7 @@ NodeId Compiler::CompileRows(ExprId id, std::string_view name, const std::vector
   }
   const NodeId other = EmitError(id, "the model file gives " + std::string(name) + " no value for these arguments");
   const NodeId body = EmitList(Opcode::kCase, id, arms, other);
-  code_.calls.push_back(std::move(call));
-  return Emit(Opcode::kInline, id, body, static_cast<std::uint32_t>(code_.calls.size() - 1));
+  return EmitInline(id, body, std::move(call));
 }
 
 NodeId Compiler::CompileConstant(ExprId id, const Expr& e, const Scope* scope, Mode mode) {
@@ -148,8 +147,7 @@ NodeId Compiler::ApplyOperator(ExprId id, const Argument& op, const std::vector<
         }
       }
       const NodeId body = CompileExpr(e.operands[0], inner, mode);
-      code_.calls.push_back(std::move(call));
-      return Emit(Opcode::kInline, id, body, static_cast<std::uint32_t>(code_.calls.size() - 1));
+      return EmitInline(id, body, std::move(call));
     }
     case ExprKind::kOperatorRef: {
       if (e.definition.is_valid()) return ApplyDefinition(id, e.definition, args, op.scope, mode);
@@ -189,14 +187,14 @@ NodeId Compiler::ApplyDefinition(ExprId id, DefinitionId named, const std::vecto
                      "the model file replaces " + definition.name +
                          " by what depends on the state, and the INSTANCE puts other things in place of its variables");
   }
-  if (const auto found = program_.overrides.find(effective.index); found != program_.overrides.end()) {
+  const auto found = program_.overrides.find(effective.index);
+  if (found != program_.overrides.end()) {
     if (found->second.term) return CompileTerm(id, *found->second.term);
     if (found->second.builtin) return CompileBuiltin(*found->second.builtin, false, id, args, mode);
   }
   if (definition.parameters.size() != args.size())
     return EmitError(id, "wrong number of arguments for " + definition.name);
-  if (const auto found = program_.overrides.find(effective.index);
-      found != program_.overrides.end() && !found->second.rows.empty()) {
+  if (found != program_.overrides.end() && !found->second.rows.empty()) {
     return CompileRows(id, definition.name, found->second.rows, args, mode);
   }
   const Scope* outer = ScopeOf(effective, scope);
@@ -226,17 +224,14 @@ NodeId Compiler::Inline(ExprId id, DefinitionId named, DefinitionId effective, c
   if (args.empty() && (op == Opcode::kLiteral || op == Opcode::kVariable || op == Opcode::kOnce))
     return Copy(body, id, flags);
   // What the arguments are, for claims and for reports of steps.
-  {
-    for (std::size_t i = 0; i < args.size(); ++i) {
-      const Scope* binding = Find(inner, definition.parameters[i].local);
-      const bool is_value = definition.parameters[i].arity == 0;
-      call.parameters.push_back(is_value ? CompileBinding(*binding, id, mode) : kNoNode);
-    }
+  for (std::size_t i = 0; i < args.size(); ++i) {
+    const Scope* binding = Find(inner, definition.parameters[i].local);
+    const bool is_value = definition.parameters[i].arity == 0;
+    call.parameters.push_back(is_value ? CompileBinding(*binding, id, mode) : kNoNode);
   }
   if (args.empty() && outer == nullptr) call.reads = ReadsOfState(effective, mode);
   const bool is_of_state = !call.reads.empty();
-  code_.calls.push_back(std::move(call));
-  const NodeId made = Emit(Opcode::kInline, id, body, static_cast<std::uint32_t>(code_.calls.size() - 1));
+  const NodeId made = EmitInline(id, body, std::move(call));
   code_.nodes[made].flags |= flags;
   if (is_of_state) code_.nodes[made].flags |= kFlagOfState;
   return made;
@@ -247,14 +242,9 @@ NodeId Compiler::Inline(ExprId id, DefinitionId named, DefinitionId effective, c
 const Scope* Compiler::BindParameter(DefinitionId definition, std::size_t index, const Argument& argument,
                                      const Scope* outer, Mode mode, Call& call) {
   const resolve::Parameter& parameter = spec_.definition(definition).parameters[index];
-  if (parameter.arity > 0) {
-    Scope& binding = Push(outer, BindingKind::kOperator, parameter.local);
-    binding.argument = argument;
-    return &binding;
-  }
-  Scope& binding = Push(outer, BindingKind::kArgument, parameter.local);
+  Scope& binding = Push(outer, parameter.arity > 0 ? BindingKind::kOperator : BindingKind::kArgument, parameter.local);
   binding.argument = argument;
-  if (argument.node != kNoNode) return &binding;
+  if (parameter.arity > 0 || argument.node != kNoNode) return &binding;
   const NodeId value = CompileArgument(argument, mode);
   const Opcode op = node(value).op;
   const bool is_plain = op == Opcode::kLiteral || op == Opcode::kVariable || op == Opcode::kLocal ||
@@ -338,10 +328,8 @@ NodeId Compiler::CallUnit(ExprId id, DefinitionId named, const std::vector<Argum
     const std::uint32_t inherited = has_surroundings ? code_.units[unit_].frame_size : 0;
     code_.units.push_back(
         {.name = definition.name, .inherited_count = inherited, .frame_size = inherited, .span = definition.span});
-    const UnitId saved = unit_;
-    const bool saved_once = is_in_once_;
-    unit_ = made;
-    is_in_once_ = false;
+    const UnitId saved = std::exchange(unit_, made);
+    const bool saved_once = std::exchange(is_in_once_, false);
     const Scope* inner = outer;
     std::vector<SlotId> parameters;
     for (std::size_t i = 0; i < args.size(); ++i) {
@@ -407,8 +395,7 @@ NodeId Compiler::CompileLet(ExprId id, const Expr& e, const Scope* scope, Mode m
   }
   const NodeId body = CompileExpr(e.operands[0], &let, mode);
   if (call.memo_slots.empty()) return body;
-  code_.calls.push_back(std::move(call));
-  return Emit(Opcode::kInline, id, body, static_cast<std::uint32_t>(code_.calls.size() - 1));
+  return EmitInline(id, body, std::move(call));
 }
 
 // A definition of a LET without parameters: evaluated when first met.

@@ -9,14 +9,12 @@
 namespace kelpie::program {
 
 std::string_view NameOf(Opcode opcode) {
-  switch (opcode) {
-#define KELPIE_OPCODE(name, text, children) \
-  case Opcode::name:                        \
-    return text;
+  static constexpr std::string_view kNames[] = {
+#define KELPIE_OPCODE(name, text, children) text,
 #include "checker/program/opcodes.def"
 #undef KELPIE_OPCODE
-  }
-  return "?";
+  };
+  return kNames[static_cast<std::size_t>(opcode)];
 }
 
 std::string_view ChildrenOf(Opcode opcode) {
@@ -53,15 +51,11 @@ Code Compiler::Run(ExprId root, Mode mode) {
 }
 
 CompileResult Compile(const Program& program, ExprId root, Mode mode, const CompileLimits& limits) {
-  CompileResult result;
   try {
-    result.code = std::make_shared<const Code>(Compiler(program, limits).Run(root, mode));
+    return {.code = std::make_shared<const Code>(Compiler(program, limits).Run(root, mode))};
   } catch (const CompileFailure& failure) {
-    result.message = failure.message;
-    result.option = failure.option;
-    result.span = failure.span;
+    return {.message = failure.message, .option = failure.option, .span = failure.span};
   }
-  return result;
 }
 
 namespace {
@@ -101,8 +95,7 @@ bool IsUnionOfDescribed(const Code& code, const Node& big_union) {
   const Node& sets = code.nodes[SetsOfUnion(code, big_union)];
   if (sets.op == Opcode::kSetMap) return code.nodes[sets.a].is_described();
   if (sets.op != Opcode::kSetEnumeration) return false;
-  const auto items = code.list(sets);
-  return std::any_of(items.begin(), items.end(), [&](NodeId item) { return code.nodes[item].is_described(); });
+  return std::ranges::any_of(code.list(sets), [&](NodeId item) { return code.nodes[item].is_described(); });
 }
 
 bool IsPlace(Opcode op) {
@@ -159,10 +152,7 @@ void Compiler::AddPaths() {
 bool Compiler::IsSingleWay(const Node& self) const {
   const auto single = [&](NodeId child) { return child == kNoNode || code_.nodes[child].is_single_way(); };
   switch (self.op) {
-    case Opcode::kAnd: {
-      const auto operands = code_.list(self);
-      return std::all_of(operands.begin(), operands.end(), single);
-    }
+    case Opcode::kAnd: return std::ranges::all_of(code_.list(self), single);
     case Opcode::kApply:  // of what functions have as their values
     case Opcode::kFunction:
     case Opcode::kRecursiveFunction:
@@ -249,13 +239,21 @@ NodeId Compiler::Emit(Opcode op, ExprId origin, std::uint32_t a, std::uint32_t b
 }
 
 NodeId Compiler::EmitList(Opcode op, ExprId origin, const Nodes& list, std::uint32_t a, std::uint32_t c) {
-  const auto first = static_cast<std::uint32_t>(code_.lists.size());
-  code_.lists.insert(code_.lists.end(), list.begin(), list.end());
-  const NodeId id = Emit(op, origin, a, 0, c);
-  code_.nodes[id].list = first;
-  code_.nodes[id].list_size = static_cast<std::uint32_t>(list.size());
+  const NodeId id = WithList(Emit(op, origin, a, 0, c), list);
   SetFlags(id);
   return id;
+}
+
+NodeId Compiler::WithList(NodeId id, const Nodes& list) {
+  code_.nodes[id].list = static_cast<std::uint32_t>(code_.lists.size());
+  code_.nodes[id].list_size = static_cast<std::uint32_t>(list.size());
+  code_.lists.insert(code_.lists.end(), list.begin(), list.end());
+  return id;
+}
+
+NodeId Compiler::EmitInline(ExprId origin, NodeId body, Call call) {
+  code_.calls.push_back(std::move(call));
+  return Emit(Opcode::kInline, origin, body, static_cast<std::uint32_t>(code_.calls.size() - 1));
 }
 
 NodeId Compiler::EmitBound(Opcode op, ExprId origin, NodeId body, std::vector<Binder> binders) {
@@ -275,12 +273,6 @@ NodeId Compiler::EmitLiteral(ExprId origin, Literal literal) {
   return Emit(Opcode::kLiteral, origin, static_cast<std::uint32_t>(code_.literals.size() - 1));
 }
 
-std::uint32_t Compiler::AddFieldNames(const std::vector<std::string>& names) {
-  const auto first = static_cast<std::uint32_t>(code_.literals.size());
-  for (const std::string& name : names) code_.literals.push_back({.kind = Literal::Kind::kString, .text = name});
-  return first;
-}
-
 NodeId Compiler::Copy(NodeId id, ExprId origin, std::uint8_t flags) {
   if (code_.nodes.size() >= limits_.nodes_max) return id;
   Node copy = code_.nodes[id];
@@ -291,11 +283,7 @@ NodeId Compiler::Copy(NodeId id, ExprId origin, std::uint8_t flags) {
 }
 
 Scope& Compiler::Push(const Scope* outer, BindingKind kind, LocalId local) {
-  Scope& scope = scopes_.emplace_back();
-  scope.outer = outer;
-  scope.kind = kind;
-  scope.local = local;
-  return scope;
+  return scopes_.emplace_back(Scope{.outer = outer, .kind = kind, .local = local});
 }
 
 const Scope* Compiler::Find(const Scope* scope, LocalId local) const {

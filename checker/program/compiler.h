@@ -84,9 +84,11 @@ class Compiler {
   NodeId Emit(Opcode op, ExprId origin, std::uint32_t a = 0, std::uint32_t b = 0, std::uint32_t c = 0);
   NodeId EmitList(Opcode op, ExprId origin, const Nodes& list, std::uint32_t a = 0, std::uint32_t c = 0);
   NodeId EmitBound(Opcode op, ExprId origin, NodeId body, std::vector<Binder> binders);
+  NodeId EmitInline(ExprId origin, NodeId body, Call call);
+  // Gives a node its part of Code::lists, and returns it. Its flags stay as they are.
+  NodeId WithList(NodeId id, const Nodes& list);
   NodeId EmitError(ExprId origin, std::string message);
   NodeId EmitLiteral(ExprId origin, Literal literal);
-  std::uint32_t AddFieldNames(const std::vector<std::string>& names);
   void AddPaths();
   bool IsFixedSet(const Node& self);
   bool IsSingleWay(const Node& self) const;
@@ -111,6 +113,7 @@ class Compiler {
   NodeId CompileCollection(ExprId id, const Expr& e, const Scope* scope, Mode mode);
   NodeId CompileStep(ExprId id, const Expr& e, const Scope* scope, Mode mode);
   Nodes CompileAll(const std::vector<ExprId>& ids, const Scope* scope, Mode mode);
+  NodeId CompileOperands(Opcode op, ExprId id, const Scope* scope, Mode mode);
   NodeId CompileLogicList(Opcode op, ExprId id, const Expr& e, const Scope* scope, Mode mode);
   NodeId CompileCase(ExprId id, const Expr& e, const Scope* scope, Mode mode);
   NodeId CompileRecord(Opcode op, ExprId id, const Expr& e, const Scope* scope, Mode mode);

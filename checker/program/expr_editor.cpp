@@ -60,11 +60,10 @@ DefinitionId ExprEditor::AddDefinition(resolve::Definition definition) {
 std::vector<DefinitionId> ExprEditor::CopyDefinitions(const std::vector<DefinitionId>& originals, Scope& scope) {
   std::vector<DefinitionId> copies;
   for (const DefinitionId original : originals) {
-    copies.push_back({static_cast<std::uint32_t>(spec_->definitions.size())});
-    scope.definitions[original.index] = copies.back();
     resolve::Definition copy = spec_->definition(original);
     if (copy.is_recursive) copy.level = std::max(copy.level, Level::kState);
-    spec_->definitions.push_back(std::move(copy));
+    copies.push_back(AddDefinition(std::move(copy)));
+    scope.definitions[original.index] = copies.back();
   }
   for (const DefinitionId copy : copies) {
     Scope inner = scope;
@@ -99,8 +98,7 @@ ExprId ExprEditor::NameLambda(ExprId lambda) {
   for (const resolve::Bound& bound : e.bounds) {
     for (const LocalId local : bound.locals) definition.parameters.push_back({spec_->local_names[local.index], local});
   }
-  spec_->definitions.push_back(std::move(definition));
-  const DefinitionId id{static_cast<std::uint32_t>(spec_->definitions.size() - 1)};
+  const DefinitionId id = AddDefinition(std::move(definition));
   return Add({.kind = ExprKind::kOperatorRef, .span = e.span, .definition = id});
 }
 
