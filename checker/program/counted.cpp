@@ -1,5 +1,6 @@
 // Which expressions are counted when coverage is asked for: those that are truth values by where they stand.
 #include "checker/program/compiler.h"
+#include "tla/resolve/expr_parts.h"
 
 namespace kelpie::program {
 
@@ -18,27 +19,12 @@ class CountedFinder {
   void Run() {
     for (std::uint32_t i = 0; i < program_.spec->exprs.size(); ++i) {
       const Expr& e = program_.expr(ExprId{i});
-      switch (e.kind) {
-        case ExprKind::kAnd:
-        case ExprKind::kOr:
-          for (const ExprId operand : e.operands) Add(operand);
-          break;
-        case ExprKind::kForAll:
-        case ExprKind::kExists:
-          if (!e.operands.empty()) Add(e.operands.back());
-          break;
-        case ExprKind::kBuiltin:
-          if (e.builtin == Builtin::kImplies) {
-            for (const ExprId operand : e.operands) Add(operand);
-          }
-          break;
-        case ExprKind::kIf:
-          for (const ExprId branch : {e.operands[1], e.operands[2]}) AddTruth(branch);
-          break;
-        case ExprKind::kCase:
-          for (const auto& arm : e.arms) AddTruth(arm.value);
-          break;
-        default: break;
+      if (e.kind == ExprKind::kAnd || e.kind == ExprKind::kOr || e.kind == ExprKind::kForAll ||
+          e.kind == ExprKind::kExists || IsBuiltin(e, Builtin::kImplies)) {
+        for (const ExprId operand : e.operands) Add(operand);
+      }
+      for (const ExprId branch : BranchesOf(e)) {
+        if (IsTruth(branch, 0)) Add(branch);
       }
     }
   }
@@ -46,8 +32,12 @@ class CountedFinder {
  private:
   static constexpr int kApplicationsMax = 8;  // that are looked into, one in the other
 
-  void AddTruth(ExprId id) {
-    if (IsTruth(id, 0)) Add(id);
+  // Empty unless it is an IF or a CASE.
+  static std::vector<ExprId> BranchesOf(const Expr& e) {
+    if (e.kind == ExprKind::kIf) return {e.operands[1], e.operands[2]};
+    std::vector<ExprId> branches;
+    for (const resolve::CaseArm& arm : e.arms) branches.push_back(arm.value);
+    return branches;
   }
   [[nodiscard]] bool IsTruth(ExprId id, int depth) const {
     const Expr& e = program_.expr(id);
@@ -94,13 +84,7 @@ class CountedFinder {
     if (e.level == Level::kTemporal || is_counted_[id.index]) return;
     if (e.kind == ExprKind::kLabel) return Add(e.operands[0]);
     is_counted_[id.index] = e.kind != ExprKind::kAnd && e.kind != ExprKind::kBool;
-    if (e.kind == ExprKind::kIf) {
-      Add(e.operands[1]);
-      Add(e.operands[2]);
-    }
-    for (const auto& arm : e.arms) {
-      if (e.kind == ExprKind::kCase) Add(arm.value);
-    }
+    for (const ExprId branch : BranchesOf(e)) Add(branch);
   }
 
   const Program& program_;

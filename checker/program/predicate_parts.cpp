@@ -39,26 +39,9 @@ bool IsVariablesWithin(const Program& program, ExprId id, std::size_t depth) {
          });
 }
 
-class Splitter {
- public:
-  explicit Splitter(const Program& program) : program_(program), facts_(program) {}
-
-  void AddConjuncts(std::size_t source, ExprId id) {
-    for (const ExprId conjunct : ConjunctsOf(program_, id)) AddWhole(source, conjunct);
-  }
-
-  void AddWhole(std::size_t source, ExprId id) {
-    const Facts& facts = facts_.Of(id);
-    parts_.push_back({source, id, facts.variables, !facts.has_effects});
-  }
-
-  std::vector<PredicatePart> Take() { return std::move(parts_); }
-
- private:
-  const Program& program_;
-  ExprFacts facts_;
-  std::vector<PredicatePart> parts_;
-};
+PredicatePart MakePredicatePart(ExprFacts& facts, std::size_t source, ExprId id) {
+  return {source, id, facts.Of(id).variables, !facts.Of(id).has_effects};
+}
 
 }  // namespace
 
@@ -106,27 +89,32 @@ bool IsFairness(const Program& program, ExprId formula) {
 bool IsVariables(const Program& program, ExprId expr) { return IsVariablesWithin(program, expr, 0); }
 
 std::vector<PredicatePart> SplitInvariants(const Program& program) {
-  Splitter splitter(program);
+  ExprFacts facts(program);
+  std::vector<PredicatePart> parts;
   for (std::size_t i = 0; i < program.invariants.size(); ++i) {
-    splitter.AddConjuncts(i, program.invariants[i].expr);
+    for (const ExprId id : ConjunctsOf(program, program.invariants[i].expr))
+      parts.push_back(MakePredicatePart(facts, i, id));
   }
-  return splitter.Take();
+  return parts;
 }
 
 std::vector<PredicatePart> SplitConstraints(const Program& program) {
-  Splitter splitter(program);
+  ExprFacts facts(program);
+  std::vector<PredicatePart> parts;
   for (std::size_t i = 0; i < program.constraints.size(); ++i) {
-    splitter.AddConjuncts(i, program.Body(program.constraints[i]));
+    for (const ExprId id : ConjunctsOf(program, program.Body(program.constraints[i])))
+      parts.push_back(MakePredicatePart(facts, i, id));
   }
-  return splitter.Take();
+  return parts;
 }
 
 std::vector<PredicatePart> PropertyActions(const Program& program) {
-  Splitter splitter(program);
+  ExprFacts facts(program);
+  std::vector<PredicatePart> parts;
   for (std::size_t i = 0; i < program.action_properties.size(); ++i) {
-    splitter.AddWhole(i, program.action_properties[i].action);
+    parts.push_back(MakePredicatePart(facts, i, program.action_properties[i].action));
   }
-  return splitter.Take();
+  return parts;
 }
 
 bool HasEffects(const Program& program) {

@@ -37,10 +37,8 @@ const resolve::Replacement* Program::Replaces(resolve::Builtin builtin, bool is_
 }
 
 const ActionOperator* Program::FindAction(std::string_view name) const {
-  for (const ActionOperator& action : actions) {
-    if (action.name == name) return &action;
-  }
-  return nullptr;
+  const auto found = std::ranges::find(actions, name, &ActionOperator::name);
+  return found != actions.end() ? &*found : nullptr;
 }
 
 const ActionOperator* Program::FindClaimable(std::string_view name) const {
@@ -69,88 +67,67 @@ bool IsNamedOperand(const Program& program, const Expr& conjunction, std::size_t
 
 namespace {
 
+bool IsBoxedAction(const Program& program, const Expr& e) {
+  return e.kind == ExprKind::kAlways && program.expr(e.operands[0]).kind == ExprKind::kSquareAction;
+}
+
 // Takes Init /\ [][Next]_v /\ fairness apart, through definitions and conjunctions.
-class SpecificationSplitter {
- public:
-  SpecificationSplitter(Program& program, tla::Diagnostics& diagnostics)
-      : program_(program), diagnostics_(diagnostics) {}
-
-  void Split(ExprId id) {
-    const Expr& e = program_.expr(id);
-    if (e.kind == ExprKind::kAnd) {
-      for (const ExprId operand : e.operands) Split(operand);
-    } else if (e.kind == ExprKind::kLabel) {
-      Split(e.operands[0]);
-    } else if (e.kind == ExprKind::kApply && e.level == Level::kTemporal && e.operands.empty()) {
-      Split(program_.Body(e.definition));
-    } else if (e.level <= Level::kState) {
-      program_.init.push_back(id);
-    } else if (IsBoxedAction(e)) {
-      const Expr& square = program_.expr(e.operands[0]);
-      if (program_.next.is_valid()) {
-        diagnostics_.Add(tla::DiagnosticKind::kModelConflict, e.span,
-                         {.found = "the specification has a second next-state relation",
-                          .expected = "keep one [][Next]_vars conjunct"});
-        return;
-      }
-      program_.next = square.operands[0];
-      program_.subscript = square.operands[1];
-    } else if (e.kind == ExprKind::kAlways && program_.expr(e.operands[0]).level <= Level::kState) {
-      // It would cut behaviors off, which the exploration does not: as for TLC, it has to be said in another way.
-      diagnostics_.Add(tla::DiagnosticKind::kUnsupported, e.span,
-                       {.found = "a condition on every state as a conjunct of the specification",
-                        .expected = "make it a part of Init and Next, or a CONSTRAINT of the model file"});
-    } else {
-      // WF, SF and other temporal conjuncts: no finite prefix refutes them.
-      program_.fairness.push_back(id);
+void SplitSpecification(Program& program, ExprId id, tla::Diagnostics& diagnostics) {
+  const Expr& e = program.expr(id);
+  if (e.kind == ExprKind::kAnd) {
+    for (const ExprId operand : e.operands) SplitSpecification(program, operand, diagnostics);
+  } else if (e.kind == ExprKind::kLabel) {
+    SplitSpecification(program, e.operands[0], diagnostics);
+  } else if (e.kind == ExprKind::kApply && e.level == Level::kTemporal && e.operands.empty()) {
+    SplitSpecification(program, program.Body(e.definition), diagnostics);
+  } else if (e.level <= Level::kState) {
+    program.init.push_back(id);
+  } else if (IsBoxedAction(program, e)) {
+    const Expr& square = program.expr(e.operands[0]);
+    if (program.next.is_valid()) {
+      diagnostics.Add(tla::DiagnosticKind::kModelConflict, e.span,
+                      {.found = "the specification has a second next-state relation",
+                       .expected = "keep one [][Next]_vars conjunct"});
+      return;
     }
+    program.next = square.operands[0];
+    program.subscript = square.operands[1];
+  } else if (e.kind == ExprKind::kAlways && program.expr(e.operands[0]).level <= Level::kState) {
+    // It would cut behaviors off, which the exploration does not: as for TLC, it has to be said in another way.
+    diagnostics.Add(tla::DiagnosticKind::kUnsupported, e.span,
+                    {.found = "a condition on every state as a conjunct of the specification",
+                     .expected = "make it a part of Init and Next, or a CONSTRAINT of the model file"});
+  } else {
+    // WF, SF and other temporal conjuncts: no finite prefix refutes them.
+    program.fairness.push_back(id);
   }
-
- private:
-  bool IsBoxedAction(const Expr& e) const {
-    return e.kind == ExprKind::kAlways && program_.expr(e.operands[0]).kind == ExprKind::kSquareAction;
-  }
-
-  Program& program_;
-  tla::Diagnostics& diagnostics_;
-};
+}
 
 // Sorts one PROPERTY into what can be decided state by state, step by step, or neither.
-class PropertySorter {
- public:
-  PropertySorter(Program& program, DefinitionId id, tla::Diagnostics& diagnostics)
-      : program_(program), id_(id), name_(program.spec->definition(id).name), diagnostics_(diagnostics) {}
-
-  void Sort(ExprId id) {
-    const Expr& e = program_.expr(id);
-    if (e.kind == ExprKind::kAnd && e.level == Level::kTemporal) {
-      for (const ExprId operand : e.operands) Sort(operand);
-    } else if (e.kind == ExprKind::kApply && e.operands.empty() && e.level == Level::kTemporal) {
-      Sort(program_.Body(e.definition));
-    } else if (e.kind == ExprKind::kAlways && program_.expr(e.operands[0]).kind == ExprKind::kSquareAction) {
-      const Expr& square = program_.expr(e.operands[0]);
-      program_.action_properties.push_back({name_, square.operands[0], square.operands[1]});
-    } else if (e.kind == ExprKind::kAlways && program_.expr(e.operands[0]).level <= Level::kState) {
-      program_.invariants.push_back({name_, id_, e.operands[0]});  // as for TLC, which reports it as one
-    } else if (e.level <= Level::kState) {
-      program_.initial_properties.push_back(name_);
-      program_.initial_property_exprs.push_back(id);
-    } else if (e.level == Level::kAction) {
-      // Of a behavior it would mean the first step alone, which nobody wants to know.
-      diagnostics_.Add(tla::DiagnosticKind::kLevel, e.span,
-                       {.found = "the property `" + name_ + "` is about one step, not about behaviors",
-                        .expected = "write [][A]_v, which is about every step that changes v"});
-    } else {
-      program_.liveness.push_back({name_, id});
-    }
+void SortProperty(Program& program, DefinitionId property, ExprId id, tla::Diagnostics& diagnostics) {
+  const std::string& name = program.spec->definition(property).name;
+  const Expr& e = program.expr(id);
+  if (e.kind == ExprKind::kAnd && e.level == Level::kTemporal) {
+    for (const ExprId operand : e.operands) SortProperty(program, property, operand, diagnostics);
+  } else if (e.kind == ExprKind::kApply && e.operands.empty() && e.level == Level::kTemporal) {
+    SortProperty(program, property, program.Body(e.definition), diagnostics);
+  } else if (IsBoxedAction(program, e)) {
+    const Expr& square = program.expr(e.operands[0]);
+    program.action_properties.push_back({name, square.operands[0], square.operands[1]});
+  } else if (e.kind == ExprKind::kAlways && program.expr(e.operands[0]).level <= Level::kState) {
+    program.invariants.push_back({name, property, e.operands[0]});  // as for TLC, which reports it as one
+  } else if (e.level <= Level::kState) {
+    program.initial_properties.push_back(name);
+    program.initial_property_exprs.push_back(id);
+  } else if (e.level == Level::kAction) {
+    // Of a behavior it would mean the first step alone, which nobody wants to know.
+    diagnostics.Add(tla::DiagnosticKind::kLevel, e.span,
+                    {.found = "the property `" + name + "` is about one step, not about behaviors",
+                     .expected = "write [][A]_v, which is about every step that changes v"});
+  } else {
+    program.liveness.push_back({name, id});
   }
-
- private:
-  Program& program_;
-  DefinitionId id_;
-  std::string name_;
-  tla::Diagnostics& diagnostics_;
-};
+}
 
 void FindLets(Program& program) {
   for (std::uint32_t i = 0; i < program.spec->exprs.size(); ++i) {
@@ -163,7 +140,7 @@ void FindLets(Program& program) {
 void TakeBehavior(Program& program, tla::Diagnostics& diagnostics) {
   const resolve::Model& model = *program.model;
   if (model.specification) {
-    SpecificationSplitter(program, diagnostics).Split(program.Body(*model.specification));
+    SplitSpecification(program, program.Body(*model.specification), diagnostics);
     return;
   }
   if (model.init) program.init.push_back(program.Body(*model.init));
@@ -205,7 +182,7 @@ std::shared_ptr<const Program> BuildProgram(std::shared_ptr<const resolve::Resol
     program->invariants.push_back({program->spec->definition(id).name, id, program->Body(id)});
   }
   for (const DefinitionId id : program->model->properties) {
-    PropertySorter(*program, id, diagnostics).Sort(program->Body(id));
+    SortProperty(*program, id, program->Body(id), diagnostics);
   }
   program->constraints = program->model->constraints;
   program->action_constraints = program->model->action_constraints;
