@@ -23,27 +23,16 @@ namespace {
 
 // A wrong neighbour for an operator, for tests that must notice.
 Opcode WrongFor(Opcode op) {
-  switch (op) {
-    case Opcode::kLess: return Opcode::kLessEqual;
-    case Opcode::kLessEqual: return Opcode::kLess;
-    case Opcode::kGreater: return Opcode::kGreaterEqual;
-    case Opcode::kGreaterEqual: return Opcode::kGreater;
-    case Opcode::kEqual: return Opcode::kNotEqual;
-    case Opcode::kNotEqual: return Opcode::kEqual;
-    case Opcode::kIn: return Opcode::kNotIn;
-    case Opcode::kNotIn: return Opcode::kIn;
-    case Opcode::kPlus: return Opcode::kMinus;
-    case Opcode::kMinus: return Opcode::kPlus;
-    case Opcode::kUnion: return Opcode::kIntersect;
-    case Opcode::kIntersect: return Opcode::kUnion;
-    case Opcode::kDiv: return Opcode::kMod;
-    case Opcode::kMod: return Opcode::kDiv;
-    case Opcode::kExists: return Opcode::kForAll;
-    case Opcode::kForAll: return Opcode::kExists;
-    case Opcode::kHead: return Opcode::kTail;
-    case Opcode::kImplies: return Opcode::kEquivalent;
-    default: return op;
+  constexpr std::pair<Opcode, Opcode> kSwapped[] = {
+      {Opcode::kLess, Opcode::kLessEqual}, {Opcode::kGreater, Opcode::kGreaterEqual},
+      {Opcode::kEqual, Opcode::kNotEqual}, {Opcode::kIn, Opcode::kNotIn},
+      {Opcode::kPlus, Opcode::kMinus},     {Opcode::kUnion, Opcode::kIntersect},
+      {Opcode::kDiv, Opcode::kMod},        {Opcode::kExists, Opcode::kForAll}};
+  for (const auto& [one, other] : kSwapped) {
+    if (op == one || op == other) return op == one ? other : one;
   }
+  if (op == Opcode::kHead) return Opcode::kTail;
+  return op == Opcode::kImplies ? Opcode::kEquivalent : op;
 }
 
 Value LiteralValue(const program::Literal& literal) {

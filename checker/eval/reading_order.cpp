@@ -32,7 +32,7 @@ class WordReader {
  public:
   explicit WordReader(const program::Program& program) : spec_(*program.spec) {}
 
-  std::vector<std::string_view> Read() {
+  std::vector<Sighting> Read() {
     for (const auto& variable : spec_.variables) Identifier(variable.name, variable.span);
     for (const auto& constant : spec_.constants) Identifier(constant.name, constant.span);
     for (const auto& definition : spec_.definitions) {
@@ -45,10 +45,7 @@ class WordReader {
     for (Sighting& string : strings_) string.file = PlaceOf(string.file);
     sightings_.insert(sightings_.end(), strings_.begin(), strings_.end());
     std::sort(sightings_.begin(), sightings_.end());
-    std::vector<std::string_view> words;
-    words.reserve(sightings_.size());
-    for (const Sighting& sighting : sightings_) words.push_back(sighting.word);
-    return words;
+    return std::move(sightings_);
   }
 
  private:
@@ -127,8 +124,7 @@ bool HasWords(const Value& value) {
   if (value.kind() == ValueKind::kString || value.kind() == ValueKind::kModelValue) return true;
   if (value.kind() < ValueKind::kSet || value.is_lazy() || value.is_unset()) return false;
   if (value.kind() == ValueKind::kFunction && HasWords(value.domain_ref())) return true;
-  const auto items = value.items();
-  return std::any_of(items.begin(), items.end(), HasWords);
+  return std::ranges::any_of(value.items(), HasWords);
 }
 
 // Orders the elements of one set. Their own sets and DOMAINs, which are sorted by text, are mostly the same objects.
@@ -194,12 +190,6 @@ std::size_t FirstOrdered(const WordPlaces& words, std::span<const Value> element
   return count < 2 || count > kOrderedAsReadMax ? elements.size() : elements.size() - count;
 }
 
-std::vector<std::size_t> PlacesFromZero(std::size_t count) {
-  std::vector<std::size_t> places(count);
-  std::iota(places.begin(), places.end(), std::size_t{0});
-  return places;
-}
-
 }  // namespace
 
 WordPlaces WordsAsRead(const program::Program& program) {
@@ -211,14 +201,15 @@ WordPlaces WordsAsRead(const program::Program& program) {
     if (places[index] == kNotRead) places[index] = count++;
   };
   for (const std::string& value : program.model->words) note(value);
-  for (const std::string_view word : WordReader(program).Read()) note(word);
+  for (const Sighting& sighting : WordReader(program).Read()) note(sighting.word);
   return places;
 }
 
 bool IsOrderedAsRead(const WordPlaces& places, const Value& element) { return !places.empty() && HasWords(element); }
 
 std::vector<std::size_t> OrderAsRead(const WordPlaces& words, std::span<const Value> elements) {
-  std::vector<std::size_t> places = PlacesFromZero(elements.size());
+  std::vector<std::size_t> places(elements.size());
+  std::iota(places.begin(), places.end(), std::size_t{0});
   ReadingOrder order(words);
   std::stable_sort(places.begin() + static_cast<std::ptrdiff_t>(FirstOrdered(words, elements)), places.end(),
                    [&](std::size_t a, std::size_t b) { return order.Compare(elements[a], elements[b]) < 0; });

@@ -79,25 +79,19 @@ Value Value::ModelValue(std::string_view name) {
 }
 Value Value::Lazy(const LazyObject* object) { return Value(ValueKind::kLazy, object); }
 
-namespace {
-void Fill(ValueBuilder& builder, std::vector<Value>& items) {
-  for (Value& item : items) builder.Add(std::move(item));
-}
-}  // namespace
-
 Value Value::SetFromSorted(std::vector<Value> elements) {
   ValueBuilder builder(elements.size());
-  Fill(builder, elements);
+  for (Value& item : elements) builder.Add(std::move(item));
   return builder.TakeSet();
 }
 Value Value::Sequence(std::vector<Value> elements) {
   ValueBuilder builder(elements.size());
-  Fill(builder, elements);
+  for (Value& item : elements) builder.Add(std::move(item));
   return builder.TakeSequence();
 }
 Value Value::Function(const Value& domain, std::vector<Value> values) {
   ValueBuilder builder(values.size());
-  Fill(builder, values);
+  for (Value& item : values) builder.Add(std::move(item));
   return builder.TakeFunction(domain);
 }
 
@@ -130,9 +124,9 @@ Value Value::Domain() const {
   return indexes.TakeSet();
 }
 
-namespace {
 // The first position whose element is not less.
-std::size_t LowerBound(std::span<const Value> sorted, const Value& element, bool* is_found) {
+std::size_t Value::PlaceOf(const Value& element, bool* is_found) const {
+  const std::span<const Value> sorted = items();
   std::size_t low = 0;
   std::size_t high = sorted.size();
   *is_found = false;
@@ -152,7 +146,6 @@ std::size_t LowerBound(std::span<const Value> sorted, const Value& element, bool
   }
   return low;
 }
-}  // namespace
 
 // --- hashes
 
@@ -164,10 +157,8 @@ std::uint64_t MixHash(std::uint64_t seed, std::uint64_t value) {
   return z ^ (z >> 31);
 }
 
-namespace {
-std::uint64_t EntryTerm(const Value& key, const Value& value) { return MixHash(key.hash(), value.hash()); }
-std::uint64_t ElementTerm(const Value& element) { return MixHash(0x5e7, element.hash()); }
-}  // namespace
+std::uint64_t Value::TermOf(const Value& key, const Value& value) { return MixHash(key.hash(), value.hash()); }
+std::uint64_t Value::TermOf(const Value& element) { return MixHash(0x5e7, element.hash()); }
 
 std::uint64_t Value::EntrySum() const {
   const Rep& self = rep();
@@ -176,11 +167,11 @@ std::uint64_t Value::EntrySum() const {
   for (std::uint32_t i = 0; i < self.count; ++i) {
     const Value& item = this->item(i);
     if (kind() == ValueKind::kSet) {
-      sum += ElementTerm(item);
+      sum += TermOf(item);
     } else if (kind() == ValueKind::kSequence) {
-      sum += EntryTerm(Int(static_cast<std::int64_t>(i) + 1), item);
+      sum += TermOf(Int(static_cast<std::int64_t>(i) + 1), item);
     } else {
-      sum += EntryTerm(self.domain.items()[i], item);
+      sum += TermOf(self.domain.items()[i], item);
     }
   }
   self.sum = sum;
@@ -249,7 +240,7 @@ Value Value::WithItem(std::size_t index, Value value, std::size_t block_max) con
   std::uint64_t sum = 0;
   if (self.is_hashed) {
     const Value key = Key(index);
-    sum = self.sum - EntryTerm(key, item(index)) + EntryTerm(key, value);
+    sum = self.sum - TermOf(key, item(index)) + TermOf(key, value);
   }
   const bool is_tree = self.tree_shift != 0 || self.count > block_max;
   Rep* changed = is_tree ? self.TreeWith(index, std::move(value)) : self.BlockWith(index, std::move(value));
@@ -259,8 +250,6 @@ Value Value::WithItem(std::size_t index, Value value, std::size_t block_max) con
   return Value(kind(), changed);
 }
 
-std::uint64_t Value::TermOf(const Value& key, const Value& value) { return EntryTerm(key, value); }
-std::uint64_t Value::TermOf(const Value& element) { return ElementTerm(element); }
 std::uint64_t Value::HashOf(ValueKind kind, std::uint64_t term_sum, std::size_t size) {
   // TLCFP and the choices of RandomElement show hashes, so these seeds stay 4, 5 and 6.
   static_assert(static_cast<int>(ValueKind::kSet) == 5);
@@ -275,7 +264,7 @@ void Value::ReplaceItem(std::size_t index, Value value) {
   auto& self = const_cast<Rep&>(rep());
   if (self.is_hashed) {
     const Value key = Key(index);
-    self.sum += EntryTerm(key, value) - EntryTerm(key, item(index));
+    self.sum += TermOf(key, value) - TermOf(key, item(index));
   }
   self.has_shared_parts = false;
   self.table = 0;
@@ -284,10 +273,6 @@ void Value::ReplaceItem(std::size_t index, Value value) {
 }
 
 Value Value::With(const Value& argument, Value value) const { return WithItem(IndexOf(argument), std::move(value)); }
-
-std::size_t Value::PlaceOf(const Value& element, bool* is_found) const {
-  return LowerBound(items(), element, is_found);
-}
 
 Value Value::Appended(const Value& last) const {
   if (is_grown()) [[unlikely]]
@@ -304,7 +289,7 @@ Value Value::Appended(const Value& last) const {
     longer = Rep::TreeAppended(self.tree_shift != 0 ? *this : Rep::Part(Rep::MakeTree(items())), last);
   }
   longer->is_hashed = self.is_hashed;
-  if (self.is_hashed) longer->sum = self.sum + EntryTerm(Int(static_cast<std::int64_t>(self.count) + 1), last);
+  if (self.is_hashed) longer->sum = self.sum + TermOf(Int(static_cast<std::int64_t>(self.count) + 1), last);
   return Value(kind(), longer);
 }
 

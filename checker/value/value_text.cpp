@@ -7,11 +7,13 @@ namespace {
 
 void Write(const Value& value, std::string& out);
 
-void WriteList(std::span<const Value> items, std::string& out) {
+void WriteList(const char* open, std::span<const Value> items, const char* close, std::string& out) {
+  out += open;
   for (std::size_t i = 0; i < items.size(); ++i) {
     if (i > 0) out += ", ";
     Write(items[i], out);
   }
+  out += close;
 }
 
 void WriteString(const std::string& text, std::string& out) {
@@ -54,16 +56,8 @@ void Write(const Value& value, std::string& out) {
     case ValueKind::kString: WriteString(value.symbol().text(), out); return;
     case ValueKind::kBigInt:
     case ValueKind::kModelValue: out += value.symbol().text(); return;
-    case ValueKind::kSet:
-      out += "{";
-      WriteList(value.items(), out);
-      out += "}";
-      return;
-    case ValueKind::kSequence:
-      out += "<<";
-      WriteList(value.items(), out);
-      out += ">>";
-      return;
+    case ValueKind::kSet: WriteList("{", value.items(), "}", out); return;
+    case ValueKind::kSequence: WriteList("<<", value.items(), ">>", out); return;
     case ValueKind::kFunction: WriteFunction(value, out); return;
     case ValueKind::kLazy: out += "(a set or function given by a rule)"; return;
     case ValueKind::kUnset: out += "(no value)"; return;

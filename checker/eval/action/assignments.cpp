@@ -1,5 +1,6 @@
 #include "checker/eval/action/assignments.h"
 
+#include <algorithm>
 #include <array>
 #include <bit>
 #include <optional>
@@ -136,10 +137,7 @@ bool InAssigned(Interpreter& in, const Node& node, Value* f, const Value& value,
   if (node.op == Opcode::kAssignIn) return Contains(in, node.b, f, value, at);
   if (IsUntypedModelValue(value)) return false;
   if (!value.is_set()) FailMember(in, value, "a set of sets", at);
-  for (const Value& element : value.items()) {
-    if (!Contains(in, node.b, f, element, at)) return false;
-  }
-  return true;
+  return std::ranges::all_of(value.items(), [&](const Value& element) { return Contains(in, node.b, f, element, at); });
 }
 
 bool IsInSet(Interpreter& in, std::uint32_t slot, const Node& node, Value* f, NodeId at) {

@@ -38,22 +38,19 @@ bool HasFixedSets(const Interpreter& in, const Node& quantifier) {
   return sets.is_clean() && sets.variables().empty();
 }
 
-// As ActExists: the place with each choice of values for the quantifier's names.
-void ForEachBound(Interpreter& in, const Node& node, std::size_t index, std::size_t slot, GroupPlace& place, Value* f,
+// As ActExists: the place with each choice of values for the quantifier's names. False: the visitor stopped.
+bool ForEachBound(Interpreter& in, const Node& node, std::size_t index, std::size_t slot, GroupPlace& place, Value* f,
                   FunctionRef<bool(GroupPlace&)> visit) {
   const Binder& binder = in.code().binders[node.b + index];
   const bool is_last = binder.is_tuple || slot + 1 == binder.slots.size();
-  (void)ForEach(in, binder.set, f, [&](const Value& element) {
+  return ForEach(in, binder.set, f, [&](const Value& element) {
     in.Bind(binder, slot, element, f);
     GroupPlace inner = place;
     for (std::size_t i = binder.is_tuple ? 0 : slot; i < (binder.is_tuple ? binder.slots.size() : slot + 1); ++i) {
       inner.bindings.emplace_back(binder.slots[i], f[binder.slots[i]]);
     }
     if (is_last && index + 1 == node.c) return visit(inner);
-    bool goes_on = true;
-    ForEachBound(in, node, is_last ? index + 1 : index, is_last ? 0 : slot + 1, inner, f,
-                 [&](GroupPlace& bound) { return goes_on = visit(bound); });
-    return goes_on;
+    return ForEachBound(in, node, is_last ? index + 1 : index, is_last ? 0 : slot + 1, inner, f, visit);
   });
 }
 
@@ -127,10 +124,8 @@ bool PlanPredicate(Interpreter& in, NodeId id, GroupPlace& place, Value* f, std:
     return PlanPredicate(in, node.a, inner, f, places);
   }
   if (node.op == Opcode::kForAll && HasFixedSets(in, node)) {
-    bool goes_on = true;
-    ForEachBound(in, node, 0, 0, place, f,
-                 [&](GroupPlace& inner) { return goes_on = PlanPredicate(in, node.a, inner, f, places); });
-    return goes_on;
+    return ForEachBound(in, node, 0, 0, place, f,
+                        [&](GroupPlace& inner) { return PlanPredicate(in, node.a, inner, f, places); });
   }
   GroupPlace group = place;
   group.node = id;
@@ -169,10 +164,7 @@ const std::vector<StepGroup>& GroupPlanner::StepGroups() {
       group_places_.clear();  // met again, in its turn, where the quantifier is evaluated
     }
   }
-  if (group_places_.empty() || group_places_.size() > kGroupsMax) {
-    group_places_.assign(1, {});
-    group_places_[0].node = root;
-  }
+  if (group_places_.empty() || group_places_.size() > kGroupsMax) group_places_.assign(1, {.node = root});
   std::map<NodeId, CodeFootprint> footprints;
   for (const GroupPlace& place : group_places_) {
     StepGroup& group = groups_.emplace_back();
@@ -208,10 +200,11 @@ void GroupPlanner::PlanGroups(NodeId id, GroupPlace& place, Value* f, bool split
     return PlanGroups(node.a, inner, f, splits_bindings);
   }
   if (splits_bindings && node.op == Opcode::kExists && node.is_step() && HasFixedSets(in_, node)) {
-    return ForEachBound(in_, node, 0, 0, place, f, [&](GroupPlace& inner) {
+    ForEachBound(in_, node, 0, 0, place, f, [&](GroupPlace& inner) {
       PlanGroups(node.a, inner, f, splits_bindings);
       return group_places_.size() <= kGroupsMax;
     });
+    return;
   }
   place.node = id;
   group_places_.push_back(place);
@@ -233,10 +226,7 @@ std::optional<std::size_t> GroupPlanner::PredicateGroups(ExprId predicate) {
     std::vector<GroupPlace> places;
     GroupPlace place;
     const NodeId root = in_.code().units[0].body;
-    if (!PlanPredicate(in_, root, place, f, places)) {
-      places.assign(1, {});
-      places[0].node = root;
-    }
+    if (!PlanPredicate(in_, root, place, f, places)) places.assign(1, {.node = root});
     std::map<NodeId, CodeFootprint> footprints;
     for (const GroupPlace& made : places) {
       if (!IsOfStateAlone(in_, made, footprints)) return std::nullopt;

@@ -218,7 +218,7 @@ class RankedPart {
 
 }  // namespace
 
-// A buffer that no search further out is using.
+// A buffer that no search further out is using. The next state is built in it from now on.
 SuccessorGenerator::Buffer& SuccessorGenerator::TakeBuffer(std::size_t slot_count) {
   const std::size_t index = in_.now().buffer_count++;
   if (index == buffers_.size()) {
@@ -230,13 +230,13 @@ SuccessorGenerator::Buffer& SuccessorGenerator::TakeBuffer(std::size_t slot_coun
     buffer.assigned.resize(slot_count);
   }
   std::fill(buffer.assigned.begin(), buffer.assigned.end(), 0);
+  in_.now().next = buffer.next.data();
+  in_.now().assigned = buffer.assigned.data();
+  in_.now().next_state = &buffer.next;
   return buffer;
 }
 
 void SuccessorGenerator::BeginSearch(Buffer& buffer, const SuccessorRequest& request) {
-  in_.now().next = buffer.next.data();
-  in_.now().assigned = buffer.assigned.data();
-  in_.now().next_state = &buffer.next;
   in_.now().request = &request;
   if (request.claim != nullptr) {
     in_.now().is_entered = !request.claim->needs_application();
@@ -678,28 +678,19 @@ bool SuccessorGenerator::ActCall(NodeId id, const Node& node, Value* f, Continua
 
 bool SuccessorGenerator::Enabled(const Node& node, Value* f) {
   const ScopedValue restore(in_.now());
-  Buffer& buffer = TakeBuffer(in_.program().slot_count());
   // Under a prime the next state takes the part of the present one.
   if (node.b == 1) {
     in_.now().state = in_.now().next;
     in_.now().generation = in_.NewGeneration();  // what is remembered is of the other one
   }
-  in_.now().next = buffer.next.data();
-  in_.now().assigned = buffer.assigned.data();
-  in_.now().next_state = &buffer.next;
+  TakeBuffer(in_.program().slot_count());
   in_.now().request = nullptr;
   in_.now().notes_changes = false;
   in_.now().changed = 0;
   in_.now().is_init = false;
   in_.now().and_top = nullptr;
-  bool is_found = false;
-  (void)Act(node.a, f,
-            [&] {
-              is_found = true;
-              return false;
-            },
-            {});
-  return is_found;
+  const auto stop = [] { return false; };
+  return !Act(node.a, f, stop, {});
 }
 
 bool SuccessorGenerator::ActLeaf(NodeId id, Value* f, Continuation k) {
@@ -853,9 +844,6 @@ bool SuccessorGenerator::ForEachBetween(const Node& node, Value* f, FunctionRef<
   request.ranking = misses_.ranking();
   if (request.ranking != nullptr) request.nearest = outer.request->nearest;
   Buffer& between = TakeBuffer(in_.program().slot_count());
-  in_.now().next = between.next.data();
-  in_.now().assigned = between.assigned.data();
-  in_.now().next_state = &between.next;
   in_.now().request = outer.request != nullptr ? &request : nullptr;
   in_.now().is_init = false;
   in_.now().changed = 0;
@@ -947,12 +935,7 @@ bool SuccessorGenerator::ActCompose(NodeId id, const Node& node, Value* f, Conti
 
 bool SuccessorGenerator::TestCompose(const Node& node, Value* f) {
   const ScopedValue request(in_.now().request, misses_.ranking() != nullptr ? nullptr : in_.now().request);
-  bool holds = false;
-  (void)ForEachBetween(node, f, [&](std::vector<Value>&) {
-    holds = in_.Test(node.b, f);
-    return !holds;
-  });
-  return holds;
+  return !ForEachBetween(node, f, [&](std::vector<Value>&) { return !in_.Test(node.b, f); });
 }
 
 // f[x] of an f given by a rule is the rule's formula about x: in it, variables may get their values, and there may be

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "checker/eval/interpreter.h"
+#include "checker/eval/scoped_value.h"
 #include "checker/value/function_changes.h"
 
 namespace kelpie::eval {
@@ -173,20 +174,11 @@ bool ChangeFinder::NoteSelected(const Value& before, const Value& after, double 
 
 // Of a part of the formula, for these keys: in the known state, and now. Nothing: it has no value.
 std::optional<std::pair<Value, Value>> ChangeFinder::ValuesThenAndNow(NodeId id) {
-  struct Restore {
-    Context& now;
-    const Value* state;
-    Value* next;
-    std::uint64_t generation;
-    ~Restore() {
-      now.state = state;
-      now.next = next;
-      now.generation = generation;
-    }
-  };
   for (std::size_t i = 0; i < binding_.count; ++i) f_[binding_.keys[i].slot] = binding_.keys[i].value;
   Context& now = in_.now();
-  const Restore restore{now, now.state, now.next, now.generation};
+  const ScopedValue state(now.state);
+  const ScopedValue next(now.next);
+  const ScopedValue generation(now.generation);
   try {
     const Value is = in_.Eval(id, f_);
     now.state = known_.state;

@@ -133,10 +133,7 @@ bool SameSubscript(const Interpreter& in, ExprId a, ExprId b) {
 bool IsChanged(Interpreter& in, ExprId subscript, const State& state, const State& next) {
   const resolve::Expr& e = in.program().expr(subscript);
   if (e.kind == resolve::ExprKind::kTuple) {
-    for (const ExprId part : e.operands) {
-      if (IsChanged(in, part, state, next)) return true;
-    }
-    return false;
+    return std::ranges::any_of(e.operands, [&](ExprId part) { return IsChanged(in, part, state, next); });
   }
   if (e.kind == resolve::ExprKind::kVariable) {
     const Value& before = state[e.variable.index];
