@@ -125,14 +125,14 @@ class TemporalWalker {
         const std::uint32_t yes = Walk(node.b);
         return If(id, condition, yes, Walk(node.c));
       }
-      case Opcode::kCase:
-        if (node.a != kNoNode) return Case(id, node);
-        [[fallthrough]];
       case Opcode::kMemo:
       case Opcode::kOnce: return Walk(node.b);
       case Opcode::kInline:
         for (const SlotId slot : code_.calls[node.b].memo_slots) f_[slot] = Value::Unset();
         return Walk(node.a);
+      case Opcode::kCase:
+        if (node.a != kNoNode) return Case(id, node);
+        [[fallthrough]];
       default:
         in_.Fail(ErrorKind::kUnsupported, "a temporal formula stands where only a state or a step can be judged", id,
                  "temporal operators may be combined by /\\, \\/, ~, =>, <=>, IF, CASE with OTHER, \\A and \\E");

@@ -223,5 +223,17 @@ class ActionNamesTest(EvidenceTest):
         self.assertEqual(sorted(self.coverage(text)), ["Pull", "Push", "Reset"])
 
 
+class TemporalCaseTest(EvidenceTest):
+    def test_a_temporal_case_without_other_is_refused(self):
+        never = "<>(Cardinality(out) = 9)"
+        for form in (f"CASE TRUE -> {never}", f"CASE Size = 2 -> {never} [] Size = 3 -> TRUE",
+                     rf"\A c \in Client : CASE TRUE -> {never}"):
+            with self.subTest(form=form):
+                self.write(pool("P == " + form), {"Pool.cfg": model("PROPERTY P")})
+                self.assertIn("CASE with OTHER", self.run_verb(3, "explore", "Pool.tla"))
+        self.write(pool(f"P == CASE TRUE -> {never} [] OTHER -> TRUE"))
+        self.run_verb(1, "explore", "Pool.tla")
+
+
 if __name__ == "__main__":
     unittest.main()
