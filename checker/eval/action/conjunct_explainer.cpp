@@ -12,11 +12,37 @@ namespace kelpie::eval {
 
 namespace {
 
-// How far a false formula gets through its conjuncts, from 0 to below 1.
+bool HasFalseGuards(Interpreter& in, NodeId id, Value* f);
+
+// Visits the first false guard of each disjunct of an action, and returns whether every disjunct has one.
+// An \E that changes the state counts as one guard, which is false if each binding has false guards.
+bool VisitFalseGuards(Interpreter& in, NodeId id, Value* f, FunctionRef<bool(NodeId)> visit) {
+  const Node& node = in.node(id);
+  const auto is_disabled = [&](NodeId part) { return VisitFalseGuards(in, part, f, visit); };
+  if (!node.is_step()) return !in.Test(id, f) && visit(id);
+  if (node.op == Opcode::kCount) return is_disabled(node.a);
+  if (node.op == Opcode::kInline) return in.InCall(node, f, is_disabled);
+  if (node.op == Opcode::kExists)
+    return ForEachBinding(in, in.code().bound(node), f, id, [&] { return HasFalseGuards(in, node.a, f); }) && visit(id);
+  if (node.op == Opcode::kIf && !in.node(node.a).is_step()) return is_disabled(BranchOf(in, id, f));
+  if (node.op == Opcode::kOr) return std::ranges::all_of(in.code().list(node), is_disabled);
+  return node.op == Opcode::kAnd && std::ranges::any_of(in.code().list(node), is_disabled);
+}
+
+bool HasFalseGuards(Interpreter& in, NodeId id, Value* f) {
+  return VisitFalseGuards(in, id, f, [](NodeId) { return true; });
+}
+
+// How far a false formula, or an action with false guards, gets through its conjuncts: from 0 to below 1.
 double ProgressOf(Interpreter& in, NodeId id, Value* f) {
   const Node& node = in.node(id);
   if (node.op == Opcode::kCount) return ProgressOf(in, node.a, f);
   if (node.op == Opcode::kInline) return in.InCall(node, f, [&](NodeId body) { return ProgressOf(in, body, f); });
+  if (node.op == Opcode::kOr && node.is_step()) {
+    double best = 0;
+    for (const NodeId operand : in.code().list(node)) best = std::max(best, ProgressOf(in, operand, f));
+    return best;
+  }
   double held = 0;
   double count = 0;
   if (node.op == Opcode::kForAll) {
@@ -27,14 +53,15 @@ double ProgressOf(Interpreter& in, NodeId id, Value* f) {
     });
   }
   for (const NodeId operand : node.op == Opcode::kAnd ? in.code().list(node) : std::span<const NodeId>()) {
-    if (!in.Test(operand, f)) return (held + ProgressOf(in, operand, f)) / node.list_size;
+    if (HasFalseGuards(in, operand, f)) return (held + ProgressOf(in, operand, f)) / node.list_size;
     ++held;
   }
   return count > 0 ? held / count : 0;
 }
 
 // Binds the names of a false \E so that its body gets furthest, and calls `explain`. It does not if no binding stands
-// out, because an arbitrary element of the state would mislead.
+// out, because an arbitrary element of the state would mislead. For the same reason it explains both of two
+// elements of the state that get equally far.
 void VisitNearestBinding(Interpreter& in, NodeId id, Value* f, FunctionRef<void()> explain) {
   constexpr std::ptrdiff_t kTiesMax = 2;
   const Node& node = in.node(id);
@@ -49,29 +76,18 @@ void VisitNearestBinding(Interpreter& in, NodeId id, Value* f, FunctionRef<void(
     });
     const auto best = std::ranges::max_element(progress);
     if (best == progress.end() || *best == 0) return;
-    if (std::ranges::count(progress, *best) > kTiesMax && !std::ranges::all_of(in.code().bound(node), is_constant))
-      return;
-    std::ptrdiff_t skipped = best - progress.begin();
+    std::ptrdiff_t left =
+        std::ranges::all_of(in.code().bound(node), is_constant) ? 1 : std::ranges::count(progress, *best);
+    if (left > kTiesMax) return;
+    auto own = progress.begin();
     ForEachBinding(in, in.code().bound(node), f, id, [&] {
-      if (skipped == 0) explain();
-      return skipped-- > 0;
+      if (*own++ != *best) return true;
+      explain();
+      return --left > 0;
     });
   } catch (const EvalFailure&) {
     // The formula goes without a binding.
   }
-}
-
-// Visits the first false guard of each disjunct of an action, and returns whether every disjunct has one.
-// It does not go into an \E that changes the state.
-bool VisitFalseGuards(Interpreter& in, NodeId id, Value* f, FunctionRef<bool(NodeId)> visit) {
-  const Node& node = in.node(id);
-  const auto is_disabled = [&](NodeId part) { return VisitFalseGuards(in, part, f, visit); };
-  if (!node.is_step()) return !in.Test(id, f) && visit(id);
-  if (node.op == Opcode::kCount) return is_disabled(node.a);
-  if (node.op == Opcode::kInline) return in.InCall(node, f, is_disabled);
-  if (node.op == Opcode::kIf && !in.node(node.a).is_step()) return is_disabled(BranchOf(in, id, f));
-  if (node.op == Opcode::kOr) return std::ranges::all_of(in.code().list(node), is_disabled);
-  return node.op == Opcode::kAnd && std::ranges::any_of(in.code().list(node), is_disabled);
 }
 
 // The parts of a body lack a bound name that only an inner quantifier uses.
@@ -137,24 +153,35 @@ void ConjunctExplainer::Describe(NodeId id, Value* f) {
 // The values of a formula that has no further cause are followed into the operators that it applies.
 std::vector<ConjunctValue::Part> ConjunctExplainer::Explain(NodeId id, Value* f, bool truth) {
   const std::size_t count = conjunct_.causes.size();
+  const Node& node = in_.node(id);
+  const bool is_false_exists = node.op == Opcode::kExists && !truth;
   try {
-    if (!in_.node(id).is_step()) Follow(id, f, truth);
+    if (!node.is_step()) {
+      Follow(id, f, truth);
+    } else if (is_false_exists && is_in_enabled_) {
+      AddNearestBinding(id, f);
+    }
   } catch (const EvalFailure&) {
     // The causes that were found so far are still right.
   }
   if (conjunct_.causes.size() == count) {
-    if (const Node& node = in_.node(id); node.op == Opcode::kExists && !truth && !node.is_step())
-      VisitNearestBinding(in_, id, f, [&] {
-        if (AddCause(node.a, f, false, Cause::Role::kOperand))
-          AddBoundNames(in_, node, f, conjunct_.causes[count].parts);
-      });
+    if (is_false_exists && !node.is_step()) AddNearestBinding(id, f);
     std::vector<ConjunctValue::Part> parts = CollectParts(in_, id, f, [&](NodeId choice) { AddConditions(choice, f); });
-    if (!truth) AddSides(in_, in_.node(id), f, parts);
+    if (!truth) AddSides(in_, node, f, parts);
     return parts;
   }
   std::vector<ConjunctValue::Part> parts = CollectParts(in_, id, f, nullptr);
   AddPathsOfSets(id, f, parts);
   return parts;
+}
+
+void ConjunctExplainer::AddNearestBinding(NodeId id, Value* f) {
+  const Node& node = in_.node(id);
+  VisitNearestBinding(in_, id, f, [&] {
+    const std::size_t index = conjunct_.causes.size();
+    if (node.is_step() ? AddFalseGuards(node.a, f) : AddCause(node.a, f, false, Cause::Role::kOperand))
+      AddBoundNames(in_, node, f, conjunct_.causes[index].parts);
+  });
 }
 
 void ConjunctExplainer::AddPathsOfSets(NodeId id, Value* f, std::vector<ConjunctValue::Part>& parts) {
@@ -201,6 +228,14 @@ bool ConjunctExplainer::AddCause(NodeId id, Value* f, bool truth, Cause::Role ro
   std::vector<ConjunctValue::Part> parts = Explain(id, f, truth);
   conjunct_.causes[index].parts = std::move(parts);
   return true;
+}
+
+bool ConjunctExplainer::AddFalseGuards(NodeId action, Value* f) {
+  // The primes of the action do not mean the step around the ENABLED.
+  const ScopedValue<Value*> next(in_.now().next, nullptr);
+  const ScopedValue inside(is_in_enabled_, true);
+  return VisitFalseGuards(in_, action, f,
+                          [&](NodeId guard) { return AddCause(guard, f, false, Cause::Role::kOperand); });
 }
 
 void ConjunctExplainer::AddConditions(NodeId choice, Value* f) {
@@ -291,10 +326,7 @@ bool ConjunctExplainer::Follow(NodeId id, Value* f, bool truth) {
     case Opcode::kAnd:
     case Opcode::kOr: return FollowJunction(node, f, truth);
     case Opcode::kImplies: return FollowImplication(id, f, truth);
-    case Opcode::kEnabled:
-      return !truth && node.b == 0 && VisitFalseGuards(in_, node.a, f, [&](NodeId guard) {
-        return AddCause(guard, f, false, Cause::Role::kOperand);
-      });
+    case Opcode::kEnabled: return !truth && node.b == 0 && AddFalseGuards(node.a, f);
     case Opcode::kForAll:
     case Opcode::kExists: {
       if ((node.op == Opcode::kExists) != truth) return false;

@@ -30,10 +30,12 @@ class ConjunctExplainer {
   using Cause = ConjunctValue::Cause;
 
   [[nodiscard]] std::vector<ConjunctValue::Part> Explain(NodeId id, Value* f, bool truth);
+  void AddNearestBinding(NodeId id, Value* f);
   // Adds the paths of the state that the sets of a quantifier are made of.
   void AddPathsOfSets(NodeId id, Value* f, std::vector<ConjunctValue::Part>& parts);
   // These return whether they have added a cause. Requires: the node has that truth.
   bool AddCause(NodeId id, Value* f, bool truth, Cause::Role role = Cause::Role::kReason);
+  bool AddFalseGuards(NodeId action, Value* f);
   bool Follow(NodeId id, Value* f, bool truth);
   bool FollowJunction(const Node& node, Value* f, bool truth);
   bool FollowImplication(NodeId id, Value* f, bool truth);
@@ -46,6 +48,7 @@ class ConjunctExplainer {
   Interpreter& in_;
   ConjunctValue& conjunct_;
   std::uint8_t depth_ = 0;  // as in Cause
+  bool is_in_enabled_ = false;
 };
 
 // The first argument if the node is an Assert, and otherwise kNoNode.

@@ -118,6 +118,21 @@ class EnabledTest(HallTest):
                     self.assertRegex(self.report(form, sales(5), place),
                                      r"Len\(queue\) < 3 +FALSE.*\n +queue += .* 5 items")
 
+    def test_a_disabled_action_over_a_set_shows_the_guard_of_its_nearest_binding(self):
+        take = r"t.serial = 5017 /\ IsVoid(t) /\ Refund(t)"
+        for body in (take, r"Refund(t) /\ t.serial = 5017 /\ IsVoid(t)", rf"(~isOpen /\ Sell(t)) \/ ({take})"):
+            for place in ("guard", "trace spec"):
+                with self.subTest(body=body, place=place):
+                    text = self.report(rf"ENABLED (\E t \in sold : {body})", sales(40), place)
+                    self.assertRegex(text, r't.status = "void" +FALSE')
+                    self.assertIn("serial |-> 5017,", text)
+                    self.assertNotIn("byDoor", text)
+
+    def test_a_disabled_action_over_a_set_shows_the_element_that_it_lacks(self):
+        form = r"ENABLED (\E t \in sold : t.serial = 5017 /\ Refund(t))"
+        self.assertEqual(named_lines(self.report(form, [*sales(40), ("Refund", ticket(5017))])), {41})
+        self.assertRegex(self.report(form, []), r"\n +sold += \{\}")
+
 
 class OffendersLawTest(HallTest):
     def law(self, seed):
@@ -214,6 +229,15 @@ class OffendersTest(HallTest):
             self.assertRegex(text, r'(?s)the nearest binding fails.*because t.status = "void"')
             self.assertEqual(named_lines(text), {17}, text)
         self.assertNotIn("nearest", self.report(r"\E t \in sold : t.price = 8 /\ t.serial = 7", sales(40)))
+
+    def test_a_false_exists_shows_both_of_two_bindings_that_are_equally_near(self):
+        for form in (r"\E t \in sold : t.serial \in {5003, 5017} /\ IsVoid(t)",
+                     r"\E i \in DOMAIN queue : queue[i].serial \in {5003, 5017} /\ IsVoid(queue[i])",
+                     r"ENABLED (\E t \in sold : t.serial \in {5003, 5017} /\ IsVoid(t) /\ Refund(t))"):
+            with self.subTest(form=form):
+                text = self.report(form, sales(40))
+                self.assertIn("serial |-> 5003,", text)
+                self.assertIn("serial |-> 5017,", text)
 
     def test_a_name_that_only_an_inner_quantifier_uses_is_shown(self):
         text = self.report(r"\A n \in 5001..5041 : \E t \in sold : t.serial = n", sales(40))
