@@ -168,6 +168,7 @@ struct Explanation {
   std::shared_ptr<eval::FormulaInstance> clause_instance = {};  // of the conjunct around `clause`
   std::vector<std::pair<std::string, eval::Value>> claimed_arguments = {};
   std::shared_ptr<const Explanation> former = {};  // as earlier releases gave it; stored titles name it
+  bool is_effect_guessed = false;                  // the formula may be of another branch than the step took
 };
 
 // What an event before the refused one left open, and every value of it that explains the events up to there.

@@ -164,7 +164,8 @@ std::string ViolationTitle(const refine::Explanation& first, const CheckCase& c,
     title = action + (action.empty() ? "" : ": ") + quote(false_part, c) + " is false" + NamedStatesText(first, c);
   std::string_view lead = kNarrowingLead;
   for (const std::string& part : parts) title.append(std::exchange(lead, " and ")).append(part);
-  return title;
+  // The title of a guess may be that of another branch, which --accept may name.
+  return first.is_effect_guessed && !is_former ? "guessed: " + title : title;
 }
 
 bool HasTitle(std::string_view titles, std::string_view begin, std::string_view end = "\n") {

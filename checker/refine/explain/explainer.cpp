@@ -387,7 +387,8 @@ void Explainer::ExplainEffect(const State& state, const ObservedStep& said, cons
   if (!is_other) next[slot] = Value::ModelValue("(another value)");
   auto taken = FindTakenEffect(stepper_, claim ? &*claim : nullptr, body, state, refused.state, next);
   if (taken && !is_other) taken->effect = {taken->effect.expr};
-  if (!taken && (wrong != nullptr || former.clause.is_known()))
+  explanation.is_effect_guessed = !taken && (wrong != nullptr || former.clause.is_known());
+  if (explanation.is_effect_guessed)
     explanation.remark = "Kelpie did not find the branch that the step took, so the formula that it shows is a guess";
   if (!taken && wrong != nullptr) taken = {nearest.conjuncts, *wrong};
   if (taken) BlameEffect(program_, mismatch.path, *taken, is_whole && is_other && taken->effect.slot, explanation);

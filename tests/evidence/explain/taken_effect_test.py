@@ -80,6 +80,15 @@ class TakenEffectTest(EvidenceTest):
         reports = [self.check(1, *CHECK, "--max-explain", str(limit)) for limit in range(1, 9)]
         self.assertEqual({"the formula that it shows is a guess" in one for one in reports if "> Fine" in one}, {True})
 
+    def test_a_guess_does_not_have_the_title_of_another_branch(self):
+        for form in (FORMS[0], FORMS[2], FORMS[5], FORMS[6]):
+            for known, other in ((1, 2), (2, 1)):
+                self.use(MILL % form, BY_KEY, grind(known, 9, 0))
+                self.write({"known": self.titles()[0], "log": json_lines([grind(other, 9, 0)])})
+                for limit in range(1, 9):
+                    with self.subTest(form=form, known=known, limit=limit):
+                        self.check(1, *CHECK, "--accept", "known", "--max-explain", str(limit))
+
     def test_only_entities_take_the_released_title(self):
         self.write({"known": "Grind: Fine(j) is false\n"})
         for exit_code, entities in ((1, ""), (0, "\nEntities == {event.k}")):
