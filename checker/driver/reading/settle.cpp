@@ -20,6 +20,7 @@
 #include "checker/driver/repeat/repeated_check.h"
 #include "checker/driver/settings.h"
 #include "checker/os/interrupt.h"
+#include "trace/file/log/related_logs.h"
 #include "trace/file/run.h"
 #include "trace/value/doubt_kind.h"
 
@@ -51,6 +52,16 @@ bool RefusesCheckpoint(const Attempt& attempt) {
   return bad && (bad->code == "checkpoint-differs" || bad->code == "other-trace");
 }
 
+// A file that is named like an older part of a log, and is not among the logs. Empty if there is none.
+std::string FindUnreadPart(const std::vector<trace::file::Log>& logs) {
+  for (const trace::file::Log& log : logs) {
+    for (const std::string& part : trace::file::FindOlderParts(log.path)) {
+      if (std::ranges::count(logs, part, &trace::file::Log::path) == 0) return part;
+    }
+  }
+  return "";
+}
+
 class Settlement {
  public:
   // `copy`: of a pipe, if `path` is that copy.
@@ -80,6 +91,7 @@ class Settlement {
     DropCapsThatOnlyOrder(attempt);
     CompareReadings(engine_.kind, survey_, second_, attempt);
     if (!is_by_entity && !attempt.has_header) DoubtSkippedPart(attempt);
+    if (attempt.has_header) DoubtUnreadParts(attempt);
     if (!survey_.is_whole_check()) {
       SuspectOnlyPartsWithSteps(survey_, attempt);
       if (is_by_entity && attempt.input->is_complete_file()) ReadEntitiesAgain(attempt);
@@ -284,6 +296,21 @@ class Settlement {
       c.result.AddDoubt(doubt);
       doubt.cure = "the folder, without --follow";
       Withdraw(c.result, doubt, "the beginning of the log was not read");
+    }
+  }
+
+  // A file with a header is a whole, so the reader of a folder leaves out what is named like its older parts.
+  void DoubtUnreadParts(Attempt& attempt) {
+    for (report::CheckCase& c : attempt.cases) {
+      if (c.result.verdict != refine::Verdict::kViolates || c.result.assumed_start || options_.follow ||
+          options_.at > 0 || !HasDoubt(c.result, trace::DoubtKind::kUnreadFile))
+        continue;
+      trace::Doubt doubt(trace::DoubtKind::kMissingPart, {.file = FindUnreadPart(survey_.Logs(*attempt.input))},
+                         "this file is named like an older part of a trace with a header, and was not read");
+      if (doubt.place.file.empty()) return;
+      doubt.cure = "join the parts into one file with one header, or move the older one out of the folder";
+      c.result.AddDoubt(doubt);
+      Withdraw(c.result, doubt, "the beginning of the trace may not have been read");
     }
   }
 
