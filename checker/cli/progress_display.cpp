@@ -1,7 +1,6 @@
 #include "checker/cli/progress_display.h"
 
 #include <sys/ioctl.h>
-#include <sys/resource.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -29,11 +28,6 @@ std::atomic<const ProgressDisplay*> active_display = nullptr;
 
 void WriteToError(std::string_view text) {
   [[maybe_unused]] const ssize_t written = write(STDERR_FILENO, text.data(), text.size());
-}
-
-std::int64_t CpuSeconds() {
-  rusage usage{};
-  return getrusage(RUSAGE_SELF, &usage) == 0 ? usage.ru_utime.tv_sec + usage.ru_stime.tv_sec : 0;
 }
 
 }  // namespace
@@ -119,14 +113,14 @@ ProgressDisplay::ProgressDisplay(const std::vector<std::string>& traces, Mode mo
       progress_(traces.size()),
       stalls_(traces.size()),
       slow_formulas_(traces.size()),
-      next_line_seconds_(mode == Mode::kAll ? CpuSeconds() + kFirstLineSeconds : INT64_MAX) {
+      next_line_seconds_(mode == Mode::kAll ? kFirstLineSeconds : INT64_MAX) {
   for (std::size_t i = 0; i < traces.size(); ++i)
     progress_[i].on_stuck = [this, i](const std::string& text, bool is_due) { NoteStall(i, text, is_due); };
   if (mode == Mode::kNotices) return;
   for (std::size_t i = 0; i < traces.size(); ++i)
     progress_[i].on_slow = [this, i](const std::string& place) { slow_formulas_[i].Set(place, false); };
   constexpr std::uint64_t kIntervalMs = 1'000;
-  ticker_ = std::make_unique<os::Ticker>(kIntervalMs, [this] { Draw(); });
+  ticker_ = std::make_unique<os::Ticker>(kIntervalMs, [this, seconds = std::int64_t{0}]() mutable { Draw(++seconds); });
   active_display = this;
   earlier_handler_ = std::signal(SIGINT, ReportAndEnd);
   // The signal is ignored, or the embedding program handles it.
@@ -183,12 +177,12 @@ std::string ProgressDisplay::Describe() const {
   return trace::PrintableLine(line.text());
 }
 
-void ProgressDisplay::Draw() {
-  const bool is_line_due = !has_notice_ && CpuSeconds() >= next_line_seconds_;
+void ProgressDisplay::Draw(std::int64_t seconds) {
+  const bool is_line_due = !has_notice_ && seconds >= next_line_seconds_;
   if (status_.is_terminal()) {
     status_.Show(Describe());
   } else if (is_line_due) {
-    next_line_seconds_ = 2 * CpuSeconds();
+    next_line_seconds_ = 2 * seconds;
     WriteToError("still working: " + Describe() + "\n");
   }
 }

@@ -67,7 +67,7 @@ class ProgressDisplay {
 
   static void ReportAndEnd(int signal);
   void Describe(Line& line) const;
-  void Draw();
+  void Draw(std::int64_t seconds);
   void NoteStall(std::size_t index, const std::string& text, bool is_due);
 
   const std::vector<std::string>& traces_;
@@ -76,7 +76,7 @@ class ProgressDisplay {
   std::vector<Stall> slow_formulas_;  // by trace
   StatusLine status_;
   std::atomic<bool> has_notice_ = false;
-  std::int64_t next_line_seconds_;  // of CPU time: without a terminal, the status is printed then
+  std::int64_t next_line_seconds_;  // without a terminal, the status is printed then
   std::unique_ptr<os::Ticker> ticker_;
   void (*earlier_handler_)(int) = nullptr;
 };

@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 import subprocess
 import sys
 import tempfile
@@ -50,6 +51,7 @@ def run_verb(folder, verb, *arguments, **options):
     program = "kelpie-trace" if verb == "trace" else "kelpie-checker"
     done = subprocess.run([BIN / program, verb, *arguments], cwd=folder, capture_output=True, text=True,
                           errors="replace", timeout=900, **options)
+    done.stderr = re.sub(r"(?m)^still working: .*\n", "", done.stderr)  # it depends on the speed of the machine
     if os.environ.get("KELPIE_VALIDATE_JSON"):
         import output_schema  # it needs jsonschema, which the tier `quick` lacks
         output_schema.validate_run([verb, *arguments], done.stdout)

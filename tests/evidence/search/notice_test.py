@@ -2,6 +2,7 @@
 
 import json
 import os
+import select
 import shutil
 import signal
 import subprocess
@@ -35,6 +36,13 @@ class Notice(EvidenceTest):
                 return notice, process.stderr.read()
             finally:
                 process.kill()
+
+    def test_a_check_that_uses_no_processor_time_reports_its_progress(self):
+        self.write(bakery(sold_twice(81)))
+        with subprocess.Popen([BIN / "kelpie-checker", "check", "-", "--map", "M.tla"], cwd=self.folder, text=True,
+                              stdin=subprocess.PIPE, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE) as process:
+            self.assertTrue(select.select([process.stderr], [], [], 900)[0])
+            self.assertRegex(process.stderr.readline(), "^still working: ")
 
     def test_each_search_names_the_line_and_the_conjunct(self):
         for name, (files, options, line) in STUCK.items():
