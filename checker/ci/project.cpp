@@ -299,40 +299,6 @@ class ProjectReader {
   toml::table empty_;
 };
 
-}  // namespace
-
-std::optional<std::string> FindProjectFile() {
-  std::error_code ignored;
-  const std::filesystem::path root = FindRepositoryRoot().value_or("/");
-  std::filesystem::path file = "kelpie.toml";
-  for (std::filesystem::path folder = std::filesystem::current_path(ignored);; folder = folder.parent_path()) {
-    if (std::filesystem::exists(std::filesystem::symlink_status(file, ignored))) return file.string();
-    if (folder == root || folder == folder.parent_path()) return std::nullopt;
-    file = ".." / file;
-  }
-}
-
-Expected<Project> ReadProject(const std::string& file, ProjectUse use) {
-  return ReadInputFile(file, kProjectMibMax).and_then([&](const std::string& text) {
-    return ProjectReader(file, use).Read(text);
-  });
-}
-
-std::map<std::string, std::string> ReadReportPaths(const std::string& file) {
-  std::map<std::string, std::string> paths;
-  try {
-    const toml::table root = toml::parse(file.empty() ? "" : ReadInputFile(file, kProjectMibMax).value_or(""));
-    for (const ProjectKey& key : kReportKeys) {
-      const std::optional<std::string> path = root["report"][key.name].value<std::string>();
-      if (path && key.type == KeyType::kPath)
-        paths["--" + std::string(key.name)] = std::filesystem::path(FolderOfProject(file)) / *path;
-    }
-  } catch (const toml::parse_error&) {
-    return {};
-  }
-  return paths;
-}
-
 Expected<Project> SelectChecks(Project project, const std::vector<std::string>& names) {
   const std::string kind = !project.drives.empty() ? "drive" : !project.diffs.empty() ? "diff" : "check";
   std::vector<std::string> known;
@@ -352,6 +318,40 @@ Expected<Project> SelectChecks(Project project, const std::vector<std::string>& 
   std::erase_if(project.drives, is_other);
   std::erase_if(project.diffs, is_other);
   return project;
+}
+
+}  // namespace
+
+std::optional<std::string> FindProjectFile() {
+  std::error_code ignored;
+  const std::filesystem::path root = FindRepositoryRoot().value_or("/");
+  std::filesystem::path file = "kelpie.toml";
+  for (std::filesystem::path folder = std::filesystem::current_path(ignored);; folder = folder.parent_path()) {
+    if (std::filesystem::exists(std::filesystem::symlink_status(file, ignored))) return file.string();
+    if (folder == root || folder == folder.parent_path()) return std::nullopt;
+    file = ".." / file;
+  }
+}
+
+Expected<Project> ReadProject(const std::string& file, ProjectUse use, const std::vector<std::string>& names) {
+  return ReadInputFile(file, kProjectMibMax)
+      .and_then([&](const std::string& text) { return ProjectReader(file, use).Read(text); })
+      .and_then([&](Project all) { return SelectChecks(std::move(all), names); });
+}
+
+std::map<std::string, std::string> ReadReportPaths(const std::string& file) {
+  std::map<std::string, std::string> paths;
+  try {
+    const toml::table root = toml::parse(file.empty() ? "" : ReadInputFile(file, kProjectMibMax).value_or(""));
+    for (const ProjectKey& key : kReportKeys) {
+      const std::optional<std::string> path = root["report"][key.name].value<std::string>();
+      if (path && key.type == KeyType::kPath)
+        paths["--" + std::string(key.name)] = std::filesystem::path(FolderOfProject(file)) / *path;
+    }
+  } catch (const toml::parse_error&) {
+    return {};
+  }
+  return paths;
 }
 
 Expected<std::vector<std::string>> ExpandTraces(const Project& project, const ProjectCheck& check) {

@@ -65,12 +65,12 @@ struct Project {
 
 // The nearest kelpie.toml in the current folder or above it, up to the root of the git repository.
 [[nodiscard]] std::optional<std::string> FindProjectFile();
-[[nodiscard]] Expected<Project> ReadProject(const std::string& file, ProjectUse use = ProjectUse::kChecks);
+// Keeps the entries with these names, in the order of the file. No name keeps all.
+[[nodiscard]] Expected<Project> ReadProject(const std::string& file, ProjectUse use = ProjectUse::kChecks,
+                                            const std::vector<std::string>& names = {});
 // The options and files of [report], also of a file with mistakes. Nothing if the file is not TOML.
 [[nodiscard]] std::map<std::string, std::string> ReadReportPaths(const std::string& file);
 
-// Keeps the entries with these names, in the order of the file. No name keeps all.
-[[nodiscard]] Expected<Project> SelectChecks(Project project, const std::vector<std::string>& names);
 // The traces of a check, each once. Fails if a pattern matches nothing, or if a file that a setting names is missing.
 [[nodiscard]] Expected<std::vector<std::string>> ExpandTraces(const Project& project, const ProjectCheck& check);
 

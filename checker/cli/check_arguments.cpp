@@ -296,64 +296,48 @@ void CheckArguments::AddSolverOptions() {
       .ShowDefault();
 }
 
-std::optional<int> CheckArguments::Parse(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
-  const auto words = RepeatListOptions({argv, argv + argc});
-  if (!words) {
-    err << words.error() << "\n";
-    return 3;
-  }
-  std::vector<const char*> repeated;
-  for (const std::string& word : *words) repeated.push_back(word.c_str());
-  return command_.Parse(static_cast<int>(repeated.size()), repeated.data(), out, err);
+std::optional<int> CheckArguments::Parse(const std::vector<std::string>& words, std::ostream& out, std::ostream& err) {
+  const auto repeated = RepeatListOptions(words);
+  if (!repeated) return ReportBadInput(repeated.error(), err);
+  if (const auto exit = ParseWords(command_, *repeated, out, err)) return exit;
+  std::string problem = is_of_project ? "" : CheckChoiceOfTraces();
+  if (problem.empty()) problem = Finish();
+  return problem.empty() ? std::nullopt : std::optional(ReportBadInput(problem, err));
 }
 
-bool CheckArguments::CheckChoiceOfTraces(std::ostream& err) const {
-  for (const char* option : {"--project", "--only"}) {
-    if (traces.empty() || !IsGiven(option)) continue;
-    err << option << " excludes TRACE: the project file names the traces\n";
-    return false;
+// Some options need a TRACE, and some a project file.
+std::string CheckArguments::CheckChoiceOfTraces() const {
+  for (const std::string option : {"--project", "--only"}) {
+    if (!traces.empty() && IsGiven(option)) return option + " excludes TRACE: the project file names the traces";
   }
-  for (const char* option : {"--spec", "--config", "--map", "--all-specs", "--follow", "--checkpoint", "--resume",
-                             "--at", "--witness", "--covered"}) {
-    if (!traces.empty() || !IsGiven(option)) continue;
-    err << "TRACE is required with " << option << "\nRun with --help for more information.\n";
-    return false;
+  for (const std::string option : {"--spec", "--config", "--map", "--all-specs", "--follow", "--checkpoint", "--resume",
+                                   "--at", "--witness", "--covered"}) {
+    if (traces.empty() && IsGiven(option))
+      return "TRACE is required with " + option + "\nRun with --help for more information.";
   }
-  return true;
+  return "";
 }
 
-bool CheckArguments::Finish(std::ostream& err) {
-  const auto fail = [&err](const std::string& message) {
-    err << message << "\n";
-    return false;
-  };
+std::string CheckArguments::Finish() {
   if (check.follow && traces.size() != 1)
-    return fail("--follow: one trace at a time; each of several needs a call of its own");
-  if (check.checkpoint.is_wanted() && traces.size() != 1) return fail("--checkpoint and --resume: one trace at a time");
+    return "--follow: one trace at a time; each of several needs a call of its own";
+  if (check.checkpoint.is_wanted() && traces.size() != 1) return "--checkpoint and --resume: one trace at a time";
   if (!shard_.empty()) {
     shard = ShardChoice();
     if (!ReadShard(shard_, shard->index, shard->count))
-      return fail("--shard " + shard_ + ": expected I/N, where I is a number from 1 to N");
+      return "--shard " + shard_ + ": expected I/N, where I is a number from 1 to N";
   }
-  for (const std::string& text : hidden_) {
-    const auto action = ReadHidden(text);
-    if (!action) return fail("--hidden " + text + ": expected ACTION or ACTION:N, where N is 1 to 1000 or `any`");
-    check.budget.hidden.Allow(*action);
-  }
+  if (std::string problem = AllowHidden(hidden_, check.budget.hidden); !problem.empty()) return problem;
   check.page.is_wanted = !reports.html.empty() && check.at == 0;
   if (command_.IsGiven("--start")) check.budget.start = start_predicate_;
   if (IsGiven("--expect-violation")) expected_violation = expected_text_;
   check.budget.is_witness_wanted = !reports.witness.empty();
   check.budget.orders.keeps_order = !reports.order.empty() || check.at > 0;
   if (check.budget.is_witness_wanted && check.budget.start)
-    return fail("--witness: a behavior begins in an initial state, and with --start nobody knows one");
+    return "--witness: a behavior begins in an initial state, and with --start nobody knows one";
   if (!order_.empty()) check.order = order_ == "file" ? driver::LineOrder::kFile : driver::LineOrder::kCausal;
-  if (IsGiven("--seconds") && (check.follow || !CheckSeconds(seconds_max).empty())) {
-    err << (check.follow ? "--seconds cannot end --follow; send it SIGTERM, as `timeout` does"
-                         : CheckSeconds(seconds_max))
-        << "\n";
-    return false;
-  }
+  if (IsGiven("--seconds") && check.follow) return "--seconds cannot end --follow; send it SIGTERM, as `timeout` does";
+  if (IsGiven("--seconds") && !CheckSeconds(seconds_max).empty()) return CheckSeconds(seconds_max);
   if (!IsGiven("--max-cuts")) check.budget.orders.memory_max = std::uint64_t{1} << 30U;
   check.is_frontier_only = command_.IsGiven("--max-frontier");
   check.is_hidden_limited = command_.IsGiven("--max-hidden");
@@ -361,19 +345,19 @@ bool CheckArguments::Finish(std::ostream& err) {
   check.with_coverage |= ci_outputs.needs_coverage();
   check.is_sole_user = true;
   if (IsGiven("--entity")) entities->key = entity_;
-  if (!entities->failures_file.empty() && traces.size() > 1) return fail("--write-failures: one trace at a time");
+  if (!entities->failures_file.empty() && traces.size() > 1) return "--write-failures: one trace at a time";
   if (IsGiven("--accept")) {
     check.keeps_going = true;
     const auto lines = diff::ReadAcceptedLines(accepted_file);
-    if (!lines) return fail(lines.error().text.substr(0, lines.error().text.size() - 1));
+    if (!lines) return lines.error().text.substr(0, lines.error().text.size() - 1);
     for (const auto& [cause, place] : *lines) entities->accepted.push_back({cause, place});
   }
   const bool is_split = IsGiven("--partition") || IsGiven("--part");
   if (is_split && (traces.size() != 1 || check.follow || check.checkpoint.is_wanted() || entities->key))
-    return fail("--partition and --part: one finished trace at a time, without --entity or a checkpoint");
-  if (IsGiven("--part") && !trace::file::IsReadOnce(traces.front())) return fail("--part: the trace must be a pipe");
+    return "--partition and --part: one finished trace at a time, without --entity or a checkpoint";
+  if (IsGiven("--part") && !trace::file::IsReadOnce(traces.front())) return "--part: the trace must be a pipe";
   check.entities = entities;
-  return true;
+  return "";
 }
 
 std::string CheckArguments::GivenValues(std::initializer_list<const char*> options) const {

@@ -1,8 +1,7 @@
 // The command line of `kelpie check`.
 //
 //   CheckArguments arguments;
-//   if (const auto exit = arguments.Parse(argc, argv, out, err)) return *exit;
-//   if (!arguments.Finish(err)) return 3;
+//   if (const auto exit = arguments.Parse(words, out, err)) return *exit;
 #pragma once
 
 #include <initializer_list>
@@ -31,13 +30,9 @@ class CheckArguments {
   CheckArguments(const CheckArguments&) = delete;
   CheckArguments& operator=(const CheckArguments&) = delete;
 
-  // As Command::Parse.
-  [[nodiscard]] std::optional<int> Parse(int argc, const char* const* argv, std::ostream& out, std::ostream& err);
+  // As ParseWords. It also checks the combination of options, and completes `check` and `shard`.
+  [[nodiscard]] std::optional<int> Parse(const std::vector<std::string>& words, std::ostream& out, std::ostream& err);
   [[nodiscard]] bool IsGiven(const std::string& option) const { return command_.IsGiven(option); }
-  // Some options need a TRACE, and some a project file. Returns false after printing an error.
-  [[nodiscard]] bool CheckChoiceOfTraces(std::ostream& err) const;
-  // Checks the combination of options, and completes `check` and `shard`. Returns false after printing an error.
-  [[nodiscard]] bool Finish(std::ostream& err);
   // The command that repeats the check of one trace.
   [[nodiscard]] std::string ReplayCommand(const std::string& trace) const;
   // The same for one entity of it.
@@ -45,6 +40,7 @@ class CheckArguments {
   // The options that can change a result or its coverage, each after a space.
   [[nodiscard]] std::string ResultOptions() const;
 
+  bool is_of_project = false;  // set before Parse: the project file gives the traces
   std::vector<std::string> traces;
   std::string project_file;
   std::vector<std::string> only;
@@ -70,6 +66,9 @@ class CheckArguments {
   void AddCiOptions();
   void AddSearchOptions();
   void AddSolverOptions();
+  // These two return what is wrong, or an empty string.
+  [[nodiscard]] std::string CheckChoiceOfTraces() const;
+  [[nodiscard]] std::string Finish();
   [[nodiscard]] std::string GivenValues(std::initializer_list<const char*> options) const;
   [[nodiscard]] std::string VerdictOptions() const;
 

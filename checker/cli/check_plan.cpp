@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <filesystem>
 #include <ostream>
-#include <sstream>
 #include <system_error>
 
 #include "checker/ci/input_file.h"
 #include "checker/cli/default_jobs.h"
+#include "checker/cli/verb_support.h"
 #include "checker/entities/entity_check.h"
 #include "checker/os/stack.h"
 #include "checker/os/worker_pool.h"
@@ -17,36 +17,22 @@ namespace kelpie::cli {
 
 namespace {
 
-// `where` is the place in the project file that an error is reported at.
-ci::Expected<std::unique_ptr<CheckArguments>> ParseSettings(const std::vector<std::string>& settings,
-                                                            std::span<const char* const> command_line,
-                                                            const std::string& where) {
-  std::vector<const char*> argv = {"check"};
-  for (const std::string& word : settings) argv.push_back(word.c_str());
-  argv.insert(argv.end(), command_line.begin(), command_line.end());
-  auto arguments = std::make_unique<CheckArguments>();
-  std::ostringstream problem;
-  if (!arguments->Parse(static_cast<int>(argv.size()), argv.data(), problem, problem) && arguments->Finish(problem))
-    return arguments;
-  const std::string text = problem.str();
-  return ci::InputError(where, text.substr(0, text.find('\n')));
-}
-
 ci::Expected<CheckJob> MakeProjectJob(const ci::Project& project, const ci::ProjectCheck& check,
-                                      const CheckArguments& command_line, std::span<const char* const> words) {
+                                      const CheckArguments& command_line, const std::vector<std::string>& words) {
   std::vector<std::string> settings;
   for (const auto* table : {&check.settings, &project.reports}) {
     for (const ci::Setting& setting : *table) {
       // Each is parsed alone first, so that a bad value is reported at its own line.
       std::vector<std::string> alone = setting.arguments;
       if (setting.option == "--explored") alone.emplace_back("--coverage");
-      if (auto parsed = ParseSettings(alone, {}, ci::FileAndLine(project.file, setting.line)); !parsed)
+      if (auto parsed = ParseSettings<CheckArguments>(alone, ci::FileAndLine(project.file, setting.line)); !parsed)
         return tl::make_unexpected(parsed.error());
       if (!command_line.IsGiven(setting.option))
         settings.insert(settings.end(), setting.arguments.begin(), setting.arguments.end());
     }
   }
-  auto arguments = ParseSettings(settings, words, ci::FileAndLine(project.file, check.line));
+  settings.insert(settings.end(), words.begin(), words.end());
+  auto arguments = ParseSettings<CheckArguments>(settings, ci::FileAndLine(project.file, check.line));
   if (!arguments) return tl::make_unexpected(arguments.error());
   auto traces = ci::ExpandTraces(project, check);
   if (!traces) return tl::make_unexpected(traces.error());
@@ -96,36 +82,31 @@ void ChooseThreads(std::span<CheckJob> jobs) {
 
 }  // namespace
 
-std::optional<int> CheckPlan::Read(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
+std::optional<int> CheckPlan::Read(const std::vector<std::string>& words, std::ostream& out, std::ostream& err) {
   auto arguments = std::make_unique<CheckArguments>();
-  const std::optional<int> exit = arguments->Parse(argc, argv, out, err);
+  const std::optional<int> exit = arguments->Parse(words, out, err);
   if (arguments->traces.empty())
     project_file_ = arguments->project_file.empty() ? ci::FindProjectFile().value_or("") : arguments->project_file;
   if (exit) return exit;
-  if (!arguments->CheckChoiceOfTraces(err) || !arguments->Finish(err)) return 3;
   ci::Expected<void> status;
   if (arguments->traces.empty()) {
-    status = AddProjectJobs(*arguments, std::span(argv, static_cast<std::size_t>(argc)).subspan(1));
+    status = AddProjectJobs(*arguments, words);
   } else {
     jobs_.push_back({.arguments = std::move(arguments)});
   }
   if (status) status = SelectShard();
-  if (!status) {
-    err << status.error() << "\n";
-    return 3;
-  }
+  if (!status) return ReportBadInput(status.error(), err);
   ChooseThreads(jobs_);
   return std::nullopt;
 }
 
-ci::Expected<void> CheckPlan::AddProjectJobs(const CheckArguments& command_line, std::span<const char* const> words) {
+ci::Expected<void> CheckPlan::AddProjectJobs(const CheckArguments& command_line,
+                                             const std::vector<std::string>& words) {
   if (project_file_.empty()) {
     return ci::InputError("kelpie check", "no TRACE is given, and there is no kelpie.toml in this folder or above it",
                           "name a trace, or a project file with --project; --help lists the options");
   }
-  const auto project = ci::ReadProject(project_file_).and_then([&](ci::Project all) {
-    return ci::SelectChecks(std::move(all), command_line.only);
-  });
+  const auto project = ci::ReadProject(project_file_, ci::ProjectUse::kChecks, command_line.only);
   if (!project) return tl::make_unexpected(project.error());
   for (const ci::ProjectCheck& check : project->checks) {
     auto job = MakeProjectJob(*project, check, command_line, words);

@@ -1,7 +1,7 @@
 // The work of one call of `kelpie check`: the traces on its command line, or else the checks of a project file.
 //
 //   CheckPlan plan;
-//   if (const auto exit = plan.Read(argc, argv, out, err)) return *exit;
+//   if (const auto exit = plan.Read(words, out, err)) return *exit;
 //   for (CheckJob& job : plan.jobs()) ... check job.traces with job.arguments->check ...
 #pragma once
 
@@ -31,7 +31,7 @@ struct CheckJob {
 class CheckPlan {
  public:
   // Returns nothing if the check should run, and otherwise the exit code.
-  [[nodiscard]] std::optional<int> Read(int argc, const char* const* argv, std::ostream& out, std::ostream& err);
+  [[nodiscard]] std::optional<int> Read(const std::vector<std::string>& words, std::ostream& out, std::ostream& err);
 
   [[nodiscard]] std::span<CheckJob> jobs() { return jobs_; }
   // For the options that all jobs share, such as the reports.
@@ -45,7 +45,7 @@ class CheckPlan {
 
  private:
   [[nodiscard]] ci::Expected<void> AddProjectJobs(const CheckArguments& command_line,
-                                                  std::span<const char* const> words);
+                                                  const std::vector<std::string>& words);
   [[nodiscard]] ci::Expected<void> SelectShard();
 
   std::vector<CheckJob> jobs_;

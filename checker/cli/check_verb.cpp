@@ -320,10 +320,8 @@ int MinimizeFirst(const std::vector<TraceResult>& results, std::span<const Check
 
 int RunPlan(CheckPlan& work, Findings& findings, std::ostream& out, std::ostream& err) {
   CheckArguments& arguments = work.shared();
-  if (!arguments.check.page.expressions.empty() && !arguments.check.page.is_wanted && arguments.check.at == 0) {
-    err << "--eval needs --at N for one event, or --html FILE for all\n";
-    return 3;
-  }
+  if (!arguments.check.page.expressions.empty() && !arguments.check.page.is_wanted && arguments.check.at == 0)
+    return ReportBadInput("--eval needs --at N for one event, or --html FILE for all", err);
   work.CreateReportFolders();
   if (!Succeeded(PlanCheckFiles(work)->Check(), err) || !MayMinimize(arguments.minimize, err)) return 3;
   std::vector<report::OtherCoverage> other_coverage;
@@ -334,10 +332,7 @@ int RunPlan(CheckPlan& work, Findings& findings, std::ostream& out, std::ostream
   }
   const auto base = arguments.base_coverage.empty() ? std::vector<report::TraceCoverage>()
                                                     : ci::ReadTraceCoverage(arguments.base_coverage);
-  if (!base) {
-    err << base.error() << "\n";
-    return 3;
-  }
+  if (!base) return ReportBadInput(base.error(), err);
   for (const CheckJob& job : work.jobs()) job.arguments->check.has_base_coverage = !base->empty();
   ReportFiles files(arguments.reports);
   if (!files.Open(err) || !arguments.ci_outputs.Open(err)) return 3;
@@ -366,7 +361,7 @@ int RunCheck(int argc, const char* const* argv, std::ostream& out, std::ostream&
   os::ExitOnStackOverflow();
   CheckPlan work;
   Findings findings;
-  const std::optional<int> early_exit = work.Read(argc, argv, out, err);
+  const std::optional<int> early_exit = work.Read({argv + 1, argv + argc}, out, err);
   const int exit = early_exit ? *early_exit : RunPlan(work, findings, out, err);
   if (exit >= 3 && !findings.is_reported) RemoveOlderReports({argv + 1, argv + argc}, work.project_file(), err);
   return exit;

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "checker/base/allocation_failure.h"
+#include "checker/cli/verb_support.h"
 #include "checker/cli/verbs.h"
 #include "checker/os/stack.h"
 #include "checker/tlc/tlc_verb.h"
@@ -32,18 +33,14 @@ int Dispatch(int argc, const char* const* argv, std::ostream& out, std::ostream&
 
 template <typename Body>
 int ExitCodeOf(std::ostream& err, const Body& body) {
+  using Kind = kelpie::Error::Kind;
   try {
     return body();
   } catch (const kelpie::os::ThreadStartError& error) {
-    err << "kelpie: " << error.what() << "\n  hint: lower --workers or --jobs, or raise `ulimit -v` or `ulimit -u`\n";
-    return 3;
+    return kelpie::cli::ReportError({Kind::kNoThread, error.what()}, err);
   } catch (const std::exception& error) {
-    if (kelpie::base::IsOutOfMemory(error)) {
-      err << "kelpie: limit reached: out of memory\n";
-      return 2;
-    }
-    err << "kelpie: internal error: " << error.what() << "\n";
-    return 70;
+    if (kelpie::base::IsOutOfMemory(error)) return kelpie::cli::ReportError({Kind::kNoMemory, "out of memory"}, err);
+    return kelpie::cli::ReportError({Kind::kInternal, error.what()}, err);
   }
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <ostream>
+#include <sstream>
 
 #include "checker/ci/project.h"
 #include "checker/cli/deadline.h"
@@ -13,14 +14,9 @@ namespace kelpie::cli {
 namespace {
 
 std::optional<diff::NamedLatency> ReadLatency(const std::string& text) {
-  std::vector<std::string> words(1);
-  for (const char c : text) {
-    if (c == ':') {
-      words.emplace_back();
-    } else {
-      words.back() += c;
-    }
-  }
+  std::vector<std::string> words;
+  std::istringstream list(text + ":");
+  for (std::string word; std::getline(list, word, ':');) words.push_back(word);
   if (words.size() < 2 || words.size() > 3 || std::ranges::count(words, "") > 0) return std::nullopt;
   words.resize(3);
   return diff::NamedLatency{words[0], words[1], words[2]};
@@ -113,10 +109,7 @@ void DiffArguments::AddSpecOptions() {
       .SingleValue();
   command_.Add("--config", options.check.config, "the model file (default: as for check)").ValueName("FILE");
   AddConstantOption(command_, options.check.constants);
-  command_.Add("--library", options.check.library, "a further folder to search for modules")
-      .ValueName("DIR")
-      .SingleValue()
-      .ExistingDirectory();
+  AddLibraryOption(command_, options.check.library).SingleValue();
   command_.Add("--id", id_names_, "the values of this argument or record field are ids, also if they are integers")
       .ValueName("NAME")
       .SingleValue();
@@ -134,8 +127,8 @@ void DiffArguments::AddSpecOptions() {
       .ShowDefault();
 }
 
-std::optional<int> DiffArguments::Parse(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
-  if (const auto exit = command_.Parse(argc, argv, out, err)) return exit;
+std::optional<int> DiffArguments::Parse(const std::vector<std::string>& words, std::ostream& out, std::ostream& err) {
+  if (const auto exit = ParseWords(command_, words, out, err)) return exit;
   std::string problem = ChooseMode();
   if (mode != Mode::kProject && !is_of_project && (IsGiven("--project") || IsGiven("--only")))
     problem = "--project and --only exclude runs on the command line: the project file names them";
@@ -143,8 +136,7 @@ std::optional<int> DiffArguments::Parse(int argc, const char* const* argv, std::
   if (problem.empty() && IsGiven("--seconds")) problem = CheckSeconds(seconds_max);
   if (problem.empty()) problem = FillReadOptions();
   if (problem.empty()) return std::nullopt;
-  err << problem << "\nRun with --help for more information.\n";
-  return 3;
+  return ReportBadInput(problem + "\nRun with --help for more information.", err);
 }
 
 std::string DiffArguments::ChooseMode() {
@@ -204,11 +196,7 @@ std::string DiffArguments::FindUnusedOption() const {
 }
 
 std::string DiffArguments::FillReadOptions() {
-  for (const std::string& text : hidden_) {
-    const auto action = ReadHidden(text);
-    if (!action) return "--hidden " + text + ": expected ACTION or ACTION:N, where N is 1 to 1000 or `any`";
-    options.check.budget.hidden.Allow(*action);
-  }
+  if (std::string problem = AllowHidden(hidden_, options.check.budget.hidden); !problem.empty()) return problem;
   for (const std::string& text : latencies_) {
     const auto latency = ReadLatency(text);
     if (!latency) return "--latency " + text + ": expected FROM:TO or FROM:TO:ARG, with the names of two actions";

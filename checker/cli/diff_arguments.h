@@ -1,7 +1,7 @@
 // The command line of `kelpie diff`, whose options select one of four comparisons, or those of the project file.
 //
 //   DiffArguments arguments;
-//   if (const auto exit = arguments.Parse(argc, argv, out, err)) return *exit;
+//   if (const auto exit = arguments.Parse(words, out, err)) return *exit;
 //   switch (arguments.mode) ...
 #pragma once
 
@@ -25,8 +25,8 @@ class DiffArguments {
   DiffArguments(const DiffArguments&) = delete;
   DiffArguments& operator=(const DiffArguments&) = delete;
 
-  // As Command::Parse. An option that the comparison does not use is an error.
-  [[nodiscard]] std::optional<int> Parse(int argc, const char* const* argv, std::ostream& out, std::ostream& err);
+  // As ParseWords. An option that the comparison does not use is an error.
+  [[nodiscard]] std::optional<int> Parse(const std::vector<std::string>& words, std::ostream& out, std::ostream& err);
   [[nodiscard]] bool IsGiven(const std::string& option) const { return command_.IsGiven(option); }
 
   bool is_of_project = false;  // set before Parse: the project file gave the runs

@@ -1,9 +1,9 @@
 #include "checker/cli/diff_project.h"
 
-#include <sstream>
 #include <utility>
 
 #include "checker/ci/project_results.h"
+#include "checker/cli/verb_support.h"
 
 namespace kelpie::cli {
 
@@ -25,26 +25,17 @@ ci::Expected<DiffJob> MakeDiffJob(const ci::Project& project, const ci::ProjectD
     if (!runs) return tl::make_unexpected(runs.error());
     for (const std::string& run : *runs) words.push_back(option + inputs.emplace_back(run));
   }
-  std::vector<const char*> argv = {"diff"};
-  for (const std::string& word : words) argv.push_back(word.c_str());
-  DiffJob job{diff.name, std::make_unique<DiffArguments>(),
-              ci::InputDigests(project.file).Describe(diff.digest, inputs)};
-  job.arguments->is_of_project = true;
-  job.arguments->plan->AddInput(project.file);
-  std::ostringstream problem;
-  if (!job.arguments->Parse(static_cast<int>(argv.size()), argv.data(), problem, problem)) return job;
-  const std::string text = problem.str();
-  return ci::InputError(ci::FileAndLine(project.file, diff.line), text.substr(0, text.find('\n')));
+  auto arguments = ParseSettings<DiffArguments>(words, ci::FileAndLine(project.file, diff.line));
+  if (!arguments) return tl::make_unexpected(arguments.error());
+  (*arguments)->plan->AddInput(project.file);
+  return DiffJob{diff.name, std::move(*arguments), ci::InputDigests(project.file).Describe(diff.digest, inputs)};
 }
 
 }  // namespace
 
 ci::Expected<std::vector<DiffJob>> MakeDiffJobs(const DiffArguments& command_line,
                                                 const std::vector<std::string>& words) {
-  const auto project =
-      ci::ReadProject(command_line.project_file, ci::ProjectUse::kDiffs).and_then([&](ci::Project all) {
-        return ci::SelectChecks(std::move(all), command_line.only);
-      });
+  const auto project = ci::ReadProject(command_line.project_file, ci::ProjectUse::kDiffs, command_line.only);
   if (!project) return tl::make_unexpected(project.error());
   if (project->diffs.size() > 1 && !command_line.html.empty())
     return ci::InputError("--html", "a page shows one diff", "select it with --only, or use `kelpie report --html`");

@@ -194,12 +194,6 @@ void AddReportFields(const DiffJob* job, DiffOutput& output) {
   json.End().End();
 }
 
-Result<DiffOutput> DiffCommandLine(DiffArguments& arguments) {
-  Result<DiffOutput> output = DiffAndWrite(arguments);
-  if (output) AddReportFields(nullptr, *output);
-  return output;
-}
-
 Result<DiffOutput> DiffProject(const DiffArguments& command_line, const std::vector<std::string>& words) {
   const ci::Expected<std::vector<DiffJob>> jobs = MakeDiffJobs(command_line, words);
   if (!jobs) return tl::unexpected<Error>({.message = jobs.error(), .code = "bad-project"});
@@ -224,9 +218,10 @@ int DiffAndPrint(DiffArguments& arguments, const std::vector<std::string>& words
   using Mode = DiffArguments::Mode;
   if (arguments.mode == Mode::kLiteral)
     return arguments.literal.Run(arguments.traces[0], arguments.traces[1], out, err);
-  const Result<DiffOutput> output =
-      arguments.mode == Mode::kProject ? DiffProject(arguments, words) : DiffCommandLine(arguments);
+  Result<DiffOutput> output =
+      arguments.mode == Mode::kProject ? DiffProject(arguments, words) : DiffAndWrite(arguments);
   if (output) {
+    if (arguments.mode != Mode::kProject) AddReportFields(nullptr, *output);
     const std::string json = diff::CloseJson(output->json);
     out << (arguments.literal.is_json() ? json : output->text) << std::flush;
     const bool is_saved =
@@ -251,7 +246,7 @@ int RunDiff(int argc, const char* const* argv, std::ostream& out, std::ostream& 
   os::ExitOnStackOverflow();
   const std::vector<std::string> words(argv + 1, argv + argc);
   DiffArguments arguments;
-  const std::optional<int> early_exit = arguments.Parse(argc, argv, out, err);
+  const std::optional<int> early_exit = arguments.Parse(words, out, err);
   const int exit = early_exit ? *early_exit : DiffAndPrint(arguments, words, out, err);
   if (exit >= 3) RemoveOlderReports(words, "", err);
   return exit;

@@ -135,30 +135,21 @@ void DriveArguments::AddLimitOptions() {
 
 std::optional<int> DriveArguments::Parse(const std::vector<std::string>& words, std::ostream& out, std::ostream& err) {
   const auto separator = std::ranges::find(words, "--");
-  std::vector<const char*> argv = {"drive"};
-  for (auto word = words.begin(); word != separator; ++word) argv.push_back(word->c_str());
   if (separator != words.end()) drive.command.assign(separator + 1, words.end());
-  if (const auto exit = command_.Parse(static_cast<int>(argv.size()), argv.data(), out, err)) return exit;
-  return Finish(err) ? std::nullopt : std::optional(3);
+  if (const auto exit = ParseWords(command_, {words.begin(), separator}, out, err)) return exit;
+  const std::string problem = Finish();
+  return problem.empty() ? std::nullopt : std::optional(ReportBadInput(problem, err));
 }
 
-bool DriveArguments::Finish(std::ostream& err) {
-  const auto fail = [&err](const std::string& message) {
-    err << message << "\n";
-    return false;
-  };
+std::string DriveArguments::Finish() {
   const auto is_duration = [](double seconds) { return std::isfinite(seconds) && seconds > 0 && seconds < 1e9; };
   if (!stray_words_.empty())
-    return fail(stray_words_.front() + ": the adapter's command comes after --, as in `-- python3 adapter.py`");
-  if (!is_duration(drive.timeout_seconds)) return fail("--timeout: expected a number of seconds above 0");
-  if (IsGiven("--seconds") && !is_duration(drive.seconds_max)) return fail("--seconds: expected a number above 0");
+    return stray_words_.front() + ": the adapter's command comes after --, as in `-- python3 adapter.py`";
+  if (!is_duration(drive.timeout_seconds)) return "--timeout: expected a number of seconds above 0";
+  if (IsGiven("--seconds") && !is_duration(drive.seconds_max)) return "--seconds: expected a number above 0";
   if (!drive.export_folder.empty() && !drive.command.empty())
-    return fail("--export starts no adapter; leave out its command");
-  for (const std::string& text : hidden_) {
-    const auto action = ReadHidden(text);
-    if (!action) return fail("--hidden " + text + ": expected ACTION or ACTION:N, where N is 1 to 1000 or `any`");
-    drive.check.budget.hidden.Allow(*action);
-  }
+    return "--export starts no adapter; leave out its command";
+  if (std::string problem = AllowHidden(hidden_, drive.check.budget.hidden); !problem.empty()) return problem;
   if (strategy_ == "random") drive.strategy = drive::Strategy::kRandom;
   if (strategy_ == "cover") drive.strategy = drive::Strategy::kCover;
   if (strategy_ == "aim") drive.strategy = drive::Strategy::kAim;
@@ -168,7 +159,7 @@ bool DriveArguments::Finish(std::ostream& err) {
   drive.check.is_hidden_limited = IsGiven("--max-hidden");
   drive.check.with_coverage |= ci_outputs.needs_coverage() || !explored_files.empty();
   drive.handles_signals = true;
-  return true;
+  return "";
 }
 
 std::string DriveArguments::ReplayCommand(const std::string& file) const {

@@ -44,7 +44,7 @@ class DriveArguments {
   void AddStrategyOptions();
   void AddReportOptions();
   void AddLimitOptions();
-  [[nodiscard]] bool Finish(std::ostream& err);
+  [[nodiscard]] std::string Finish();  // returns what is wrong, or an empty string
 
   trace::options::Command command_;
   std::vector<std::string> hidden_;

@@ -3,7 +3,6 @@
 #include <iterator>
 #include <memory>
 #include <ostream>
-#include <sstream>
 #include <stdexcept>
 
 #include "checker/ci/project.h"
@@ -23,16 +22,6 @@ namespace {
 
 using DriveJobs = std::vector<std::unique_ptr<DriveArguments>>;
 
-// `where` is the place in the project file that an error is reported at.
-ci::Expected<std::unique_ptr<DriveArguments>> ParseDriveSettings(const std::vector<std::string>& words,
-                                                                 const std::string& where) {
-  auto arguments = std::make_unique<DriveArguments>();
-  std::ostringstream problem;
-  if (!arguments->Parse(words, problem, problem)) return arguments;
-  const std::string text = problem.str();
-  return ci::InputError(where, text.substr(0, text.find('\n')));
-}
-
 // An option of the command line replaces the key of that name.
 ci::Expected<std::unique_ptr<DriveArguments>> MakeDriveJob(const ci::Project& project, const ci::ProjectDrive& entry,
                                                            const DriveArguments& command_line,
@@ -41,18 +30,17 @@ ci::Expected<std::unique_ptr<DriveArguments>> MakeDriveJob(const ci::Project& pr
   std::vector<std::string> all;
   for (const auto* table : {&entry.settings, &project.reports}) {
     for (const ci::Setting& setting : *table) {
-      if (auto alone = ParseDriveSettings(setting.arguments, ci::FileAndLine(project.file, setting.line)); !alone)
+      if (auto alone = ParseSettings<DriveArguments>(setting.arguments, ci::FileAndLine(project.file, setting.line));
+          !alone)
         return alone;
       const bool is_of_runs = setting.option == "--runs" || setting.option == "--seconds" || setting.option == "--out";
       if (command_line.IsGiven(setting.option) || (has_replays && is_of_runs)) continue;
       all.insert(all.end(), setting.arguments.begin(), setting.arguments.end());
-      std::error_code ignored;  // opening the file reports it
-      if (table == &project.reports && !setting.paths.empty())
-        std::filesystem::create_directories(std::filesystem::path(setting.paths.front()).parent_path(), ignored);
+      if (table == &project.reports) std::ranges::for_each(setting.paths, CreateFolderOfReport);
     }
   }
   all.insert(all.end(), words.begin(), words.end());
-  auto arguments = ParseDriveSettings(all, ci::FileAndLine(project.file, entry.line));
+  auto arguments = ParseSettings<DriveArguments>(all, ci::FileAndLine(project.file, entry.line));
   if (!arguments) return arguments;
   auto replays = ci::ExpandTraces(project, entry);
   if (!replays) return tl::make_unexpected(replays.error());
@@ -85,9 +73,7 @@ ci::Expected<DriveJobs> MakeDriveJobs(std::unique_ptr<DriveArguments> command_li
   const std::string file = is_given("--project") ? command_line->project_file : ci::FindProjectFile().value_or("");
   if (file.empty())
     return ci::InputError(verb, "no adapter is given, and there is no kelpie.toml in this folder or above it", hint);
-  const auto project = ci::ReadProject(file, ci::ProjectUse::kDrives).and_then([&](ci::Project all) {
-    return ci::SelectChecks(std::move(all), command_line->only);
-  });
+  const auto project = ci::ReadProject(file, ci::ProjectUse::kDrives, command_line->only);
   if (!project) return tl::make_unexpected(project.error());
   if (is_given("--replay") && project->drives.size() > 1)
     return ci::InputError(file, "--replay needs one drive, and the file has several", "choose one with --only");
@@ -194,10 +180,7 @@ int RunDrive(int argc, const char* const* argv, std::ostream& out, std::ostream&
   };
   if (const auto exit = command_line->Parse(words, out, err)) return end(*exit);
   const ci::Expected<DriveJobs> jobs = MakeDriveJobs(std::move(command_line), words);
-  if (!jobs) {
-    err << jobs.error() << "\n";
-    return end(3);
-  }
+  if (!jobs) return end(ReportBadInput(jobs.error(), err));
   if (!Succeeded(PlanDriveFiles(*jobs)->Check(), err)) return end(3);
   ReportFiles files(jobs->front()->reports);
   if (!files.Open(err) || !jobs->front()->ci_outputs.Open(err)) return end(3);

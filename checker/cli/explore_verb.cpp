@@ -202,20 +202,13 @@ std::optional<int> ParseExploreArguments(trace::options::Command& command, int a
   TlcOptions translated = TlcOptions::From({argv + 1, argv + argc});
   o.traces = tlc::TraceFilesOf(translated.line);
   const std::string error = translated.line.error.empty() ? tlc::UnsupportedFormat(o.traces) : translated.line.error;
-  if (!error.empty()) {
-    err << error << "\n";
-    return 3;
-  }
+  if (!error.empty()) return ReportBadInput(error, err);
   o.explore.progress_seconds = isatty(STDERR_FILENO) != 0 ? 2 : 10;
-  std::vector<const char*> words = {argv[0]};
-  for (const std::string& word : translated.arguments) words.push_back(word.c_str());
-  if (const auto exit = command.Parse(static_cast<int>(words.size()), words.data(), out, err)) return exit;
+  if (const auto exit = ParseWords(command, translated.arguments, out, err)) return exit;
   ApplyTlcOptions(translated, o);
   for (const std::string& option : translated.ignored) err << option << " has no meaning here and is ignored\n";
-  if (o.is_graph_on_out() && o.is_json) {
-    err << "--json and --dump-graph both want standard output; give --out FILE for the graph\n";
-    return 3;
-  }
+  if (o.is_graph_on_out() && o.is_json)
+    return ReportBadInput("--json and --dump-graph both want standard output; give --out FILE for the graph", err);
   if (!o.deadlock.empty()) o.explore.check_deadlock = o.deadlock == "on";
   o.explore.worker_count = ReadWorkerCount(o.workers).value_or(1);
   o.explore.memory_bytes_max = o.memory_mib << 20U;

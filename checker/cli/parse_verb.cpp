@@ -27,16 +27,16 @@ std::optional<std::string> ReadFile(const std::string& path) {
   return text.str();
 }
 
-// A stage's dump, or nothing after an error that is in `diagnostics`.
+// A stage's dump, or nothing without a stage or after an error that is in `diagnostics`.
 std::string DumpStage(const std::string& file, const std::string& stage, const std::string& config,
                       const std::vector<std::string>& library, tla::SourceMap& sources, tla::Diagnostics& diagnostics) {
   if (stage == "program") {
     const load::LoadedSpec loaded = load::LoadProgram(file, config, false, {}, sources, diagnostics, library);
     return loaded.program ? program::DumpProgram(*loaded.program) : "";
   }
-  if (stage == "resolved") {
+  if (stage.empty() || stage == "resolved") {
     const auto spec = resolve::LoadSpec(file, {.library_paths = library}, sources, diagnostics);
-    return spec ? resolve::DumpResolved(*spec) : "";
+    return spec && !stage.empty() ? resolve::DumpResolved(*spec) : "";
   }
   std::optional<std::string> text = ReadFile(file);
   if (!text) {
@@ -66,16 +66,11 @@ int RunParse(int argc, const char* const* argv, std::ostream& out, std::ostream&
   command.Add("--config", config, "the model file for --dump program (default: F.cfg beside F.tla)").ValueName("FILE");
   AddLibraryOption(command, library);
   AddJsonOption(command, is_json);
-  std::vector<const char*> words;
+  std::vector<std::string> words;
   std::vector<std::string> java_options;
-  for (const char* word : std::span(argv, static_cast<std::size_t>(argc))) {
-    if (std::string_view(word).starts_with("-DTLA-Library=")) {
-      java_options.emplace_back(word);
-    } else {
-      words.push_back(word);
-    }
-  }
-  if (const auto exit = command.Parse(static_cast<int>(words.size()), words.data(), out, err)) return *exit;
+  for (const std::string_view word : std::span(argv + 1, argv + argc))
+    (word.starts_with("-DTLA-Library=") ? java_options : words).emplace_back(word);
+  if (const auto exit = ParseWords(command, words, out, err)) return *exit;
   for (std::string& folder : tlc::LibraryOf(tlc::SplitCommandLine(java_options))) library.push_back(std::move(folder));
   for (std::string& file : files) file = tlc::CompleteFileName(file, ".tla");
   tla::SourceMap sources;
@@ -83,12 +78,7 @@ int RunParse(int argc, const char* const* argv, std::ostream& out, std::ostream&
   std::vector<report::ParsedModule> modules;
   for (const std::string& file : files) {
     tla::Diagnostics diagnostics;
-    std::string dump;
-    if (stage.empty()) {
-      (void)resolve::LoadSpec(file, {.library_paths = library}, sources, diagnostics);
-    } else {
-      dump = DumpStage(file, stage, config, library, sources, diagnostics);
-    }
+    const std::string dump = DumpStage(file, stage, config, library, sources, diagnostics);
     has_errors = has_errors || diagnostics.has_errors();
     if (is_json) {
       modules.push_back(

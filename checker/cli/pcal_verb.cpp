@@ -31,16 +31,15 @@ Examples:
 )";
 
 // Moves the options with one dash, and their values, out of `words`.
-std::string TakePcalOptions(std::vector<const char*>& words) {
+std::string TakePcalOptions(std::vector<std::string>& words) {
   std::string options;
-  std::vector<const char*> rest;
+  std::vector<std::string> rest;
   bool is_value = false;
-  for (const char* text : words) {
-    const std::string_view word = text;
+  for (const std::string& word : words) {
     if (is_value || (word.starts_with('-') && !word.starts_with("--") && word != "-h")) {
       options.append(" ").append(word);
     } else {
-      rest.push_back(text);
+      rest.push_back(word);
     }
     is_value = word == "-labelRoot" || word == "-lineWidth" || word == "-version";
   }
@@ -88,13 +87,11 @@ int RunPcal(int argc, const char* const* argv, std::ostream& out, std::ostream& 
   bool is_json = false;
   command.Add("SPEC", files, "the modules").ValueName("FILE").Required();
   AddJsonOption(command, is_json);
-  std::vector<const char*> words(argv, argv + argc);
+  std::vector<std::string> words(argv + 1, argv + argc);
   pluscal::Options options;
-  if (const std::string error = pluscal::ReadOptions(TakePcalOptions(words), options); !error.empty()) {
-    err << "kelpie pcal: " << error << "; see kelpie pcal --help\n";
-    return 3;
-  }
-  if (const auto exit = command.Parse(static_cast<int>(words.size()), words.data(), out, err)) {
+  if (const std::string error = pluscal::ReadOptions(TakePcalOptions(words), options); !error.empty())
+    return ReportBadInput("kelpie pcal: " + error + "; see kelpie pcal --help", err);
+  if (const auto exit = ParseWords(command, words, out, err)) {
     if (*exit == 0) out << kPcalOptionsHelp;
     return *exit;
   }

@@ -48,16 +48,26 @@ void AddNoCachesOption(trace::options::Command& command, EvaluationOptions& opti
   command.AddOffFlag("--no-caches", options.use_caches, "turn off all caches; slower, with the same result");
 }
 
-std::optional<refine::HiddenAction> ReadHidden(const std::string& text) {
+std::optional<int> ParseWords(trace::options::Command& command, std::span<const std::string> words, std::ostream& out,
+                              std::ostream& err) {
+  std::vector<const char*> argv = {"kelpie"};
+  for (const std::string& word : words) argv.push_back(word.c_str());
+  return command.Parse(static_cast<int>(argv.size()), argv.data(), out, err);
+}
+
+std::string AllowHidden(const std::vector<std::string>& values, refine::HiddenOptions& hidden) {
   constexpr std::uint32_t kTimesMax = 1000;
-  const std::size_t colon = text.find(':');
-  refine::HiddenAction action{text.substr(0, colon), 1};
-  if (action.name.empty()) return std::nullopt;
-  if (colon == std::string::npos) return action;
-  if (text.substr(colon) == ":any") return refine::HiddenAction{action.name, refine::HiddenAction::kAny};
-  const bool is_number = trace::ParseNumber(text.substr(colon + 1), action.times_max) && action.times_max > 0 &&
-                         action.times_max <= kTimesMax;
-  return is_number ? std::optional(action) : std::nullopt;
+  for (const std::string& text : values) {
+    const std::size_t colon = text.find(':');
+    const std::string times = colon == std::string::npos ? "1" : text.substr(colon + 1);
+    refine::HiddenAction action{text.substr(0, colon), refine::HiddenAction::kAny};
+    const bool is_number =
+        trace::ParseNumber(times, action.times_max) && action.times_max > 0 && action.times_max <= kTimesMax;
+    if (action.name.empty() || (!is_number && times != "any"))
+      return "--hidden " + text + ": expected ACTION or ACTION:N, where N is 1 to 1000 or `any`";
+    hidden.Allow(action);
+  }
+  return "";
 }
 
 int ReportError(const Error& error, std::ostream& err) {
@@ -73,6 +83,8 @@ int ReportError(const Error& error, std::ostream& err) {
   err << "kelpie: internal error: " << error.message << "\n";
   return 70;
 }
+
+int ReportBadInput(const std::string& message, std::ostream& err) { return ReportError({.message = message}, err); }
 
 bool Succeeded(const trace::Status& status, std::ostream& err) {
   if (!status.ok()) err << status.error().Render();

@@ -55,15 +55,13 @@ Trial Try(std::uint64_t seed, WindowOptions windows) {
   const TempDir dir;
   const Presentation saved = Present(run, choices, dir);
   const std::vector<std::string> words = CommandLine(saved, choices);
-  std::vector<const char*> argv(words.size());
-  std::ranges::transform(words, argv.begin(), &std::string::c_str);
   Trial trial{.is_correct = IsCorrect(run), .report = saved.description + "\n"};
   if (const char* const folder = std::getenv("KELPIE_LAW_FILES"))
     std::filesystem::copy(dir.path(), folder, std::filesystem::copy_options::recursive);
 
   cli::CheckArguments arguments;
   std::ostringstream problem;
-  if (arguments.Parse(static_cast<int>(argv.size()), argv.data(), problem, problem) || !arguments.Finish(problem))
+  if (arguments.Parse({words.begin() + 1, words.end()}, problem, problem))
     return {Breach::kNoVerdict, trial.is_correct, trial.report + problem.str()};
   arguments.check.windows = windows;
   const auto results = CheckTraces(arguments.traces, arguments.check);
