@@ -1,5 +1,5 @@
 kelpie_room(checker/cli
-  SOURCES check_arguments.cpp check_verb.cpp explore_verb.cpp init_verb.cpp order_file.cpp parse_verb.cpp pcal_verb.cpp
+  SOURCES check_arguments.cpp check_verb.cpp explore_verb.cpp init_verb.cpp parse_verb.cpp pcal_verb.cpp
           recheck_verb.cpp progress_display.cpp report_files.cpp tlc_options.cpp verb_support.cpp
           check_plan.cpp deadline.cpp ci_outputs.cpp default_jobs.cpp list_words.cpp older_reports.cpp report_verb.cpp
           diff_arguments.cpp diff_project.cpp diff_verb.cpp lines_verb.cpp drive_arguments.cpp drive_verb.cpp
