@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "checker/ci/formats.h"
+#include "checker/ci/markdown_text.h"
 #include "checker/report/phrases.h"
 
 namespace kelpie::ci {
@@ -89,13 +90,7 @@ std::string Annotations(const Model& model) {
 
 std::string WithoutWorkflowCommands(const std::string& text) {
   // The text is complete, so a token that it lacks is as safe as a random one. The runner ignores the case of letters.
-  std::size_t length = 8;
-  std::size_t run = 0;
-  for (const char c : text) {
-    run = c == '0' ? run + 1 : 0;
-    length = std::max(length, run + 1);
-  }
-  const std::string token = "kelpie-" + std::string(length, '0');
+  const std::string token = "kelpie-" + FenceFor(text, '0', 8);
   return "::stop-commands::" + token + "\n" + text + "::" + token + "::\n";
 }
 

@@ -7,14 +7,14 @@
 
 namespace kelpie::ci {
 
-// More backticks than `text` has in a row, and at least `count_min`.
-[[nodiscard]] inline std::string BacktickFence(std::string_view text, std::size_t count_min) {
+// More copies of `mark` than `text` has in a row, and at least `count_min`.
+[[nodiscard]] inline std::string FenceFor(std::string_view text, char mark, std::size_t count_min) {
   std::size_t run = 0;
   for (const char c : text) {
-    run = c == '`' ? run + 1 : 0;
+    run = c == mark ? run + 1 : 0;
     count_min = std::max(count_min, run + 1);
   }
-  std::string fence(count_min, '`');
+  std::string fence(count_min, mark);
   return fence;
 }
 
@@ -23,7 +23,7 @@ namespace kelpie::ci {
   constexpr std::size_t kFenceMax = 32;  // parsers ignore much longer ones
   const std::string long_run(kFenceMax, '`');
   for (std::size_t at = 0; (at = line.find(long_run, at)) != std::string::npos;) line.insert(at + 1, " ");
-  const std::string fence = BacktickFence(line, 1);
+  const std::string fence = FenceFor(line, '`', 1);
   const bool needs_space = fence.size() > 1 || line.empty() || line.front() == ' ';
   return needs_space ? fence + " " + line + " " + fence : fence + line + fence;
 }

@@ -54,12 +54,8 @@ std::string HintForKey(std::string_view name, const std::vector<std::string_view
     return "this key belongs in a [[diff]] table";
   if (FindKey(kReportKeys, name) != nullptr) return "this key belongs in the table [report]";
   resolve::NearestName nearest(name);
-  std::string all;
-  for (const std::string_view key : known) {
-    nearest.Offer(key);
-    all.append(all.empty() ? "" : ", ").append(key);
-  }
-  return nearest.Hint().empty() ? "the keys are " + all : nearest.Hint();
+  for (const std::string_view key : known) nearest.Offer(key);
+  return nearest.Hint().empty() ? "the keys are " + trace::Joined(known) : nearest.Hint();
 }
 
 std::string FolderOfProject(const std::string& file) {
@@ -94,7 +90,8 @@ class ProjectReader {
 
   // Of several unknown keys, the first in the file is reported.
   static void RefuseUnknownKeys(const toml::table& table, std::span<const ProjectKey> keys,
-                                std::vector<std::string_view> known = {}) {
+                                std::vector<std::string_view> known = {}, std::span<const ProjectKey> shared = {}) {
+    for (const ProjectKey& key : shared) known.push_back(key.name);
     for (const ProjectKey& key : keys) known.push_back(key.name);
     const toml::key* first = nullptr;
     for (const auto& [key, value] : table) {
@@ -171,6 +168,11 @@ class ProjectReader {
     return patterns;
   }
 
+  static std::string ReadName(const toml::table& table, const std::string& kind) {
+    if (!table.contains("name")) throw Mistake{LineOf(table), "the " + kind + " has no name", "add name = \"...\""};
+    return ReadText({"name", KeyType::kText}, *table.get("name"));
+  }
+
   static std::string DigestOf(toml::table table, const toml::table& defaults, std::span<const ProjectKey> shared) {
     for (const auto& [key, value] : defaults) {
       if (FindKey(shared, key.str()) != nullptr) table.insert(key, value);
@@ -183,10 +185,7 @@ class ProjectReader {
   }
 
   [[nodiscard]] ProjectDiff ReadDiff(const toml::table& table, const toml::table& defaults) const {
-    constexpr ProjectKey kName = {"name", KeyType::kText};
-    std::vector<std::string_view> known = {kName.name, "base", "head", "noise"};
-    for (const ProjectKey& key : kSharedDiffKeys) known.push_back(key.name);
-    RefuseUnknownKeys(table, kDiffKeys, known);
+    RefuseUnknownKeys(table, kDiffKeys, {"name", "base", "head", "noise"}, kSharedDiffKeys);
     ProjectDiff diff{{.line = LineOf(table),
                       .traces = ReadPatterns("head", table),
                       .settings = ReadSettings(kSharedDiffKeys, table, defaults),
@@ -194,8 +193,7 @@ class ProjectReader {
                      ReadPatterns("base", table),
                      ReadPatterns("noise", table)};
     for (Setting& setting : ReadSettings(kDiffKeys, table, empty_)) diff.settings.push_back(std::move(setting));
-    if (!table.contains(kName.name)) throw Mistake{diff.line, "the diff has no name", "add name = \"...\""};
-    diff.name = ReadText(kName, *table.get(kName.name));
+    diff.name = ReadName(table, "diff");
     if (diff.traces.empty()) throw Mistake{diff.line, "the diff has no head", "add head = \"runs/*.log\""};
     if (diff.base.empty() != table.contains("baseline"))
       throw Mistake{diff.line, "the diff needs either a base or a baseline",
@@ -204,36 +202,28 @@ class ProjectReader {
   }
 
   [[nodiscard]] ProjectCheck ReadCheck(const toml::table& table, const toml::table& defaults) const {
-    constexpr ProjectKey kName = {"name", KeyType::kText};
-    constexpr ProjectKey kTraces = {"traces", KeyType::kPaths};
-    RefuseUnknownKeys(table, kCheckKeys, {kName.name, kTraces.name});
+    RefuseUnknownKeys(table, kCheckKeys, {"name", "traces"});
     ProjectCheck check{.line = LineOf(table), .settings = ReadSettings(kCheckKeys, table, defaults)};
     for (Setting& setting : check.settings) {
       if (setting.option == "--write-failures") setting.paths.clear();  // it need not exist
     }
-    if (!table.contains(kName.name)) throw Mistake{check.line, "the check has no name", "add name = \"...\""};
-    check.name = ReadText(kName, *table.get(kName.name));
-    check.traces = ReadPatterns(kTraces.name, table);
+    check.name = ReadName(table, "check");
+    check.traces = ReadPatterns("traces", table);
     check.digest = DigestOf(table, defaults, kCheckKeys);
     if (check.traces.empty()) throw Mistake{check.line, "the check has no traces", "add traces = \"runs/*.jsonl\""};
     return check;
   }
 
   [[nodiscard]] ProjectDrive ReadDrive(const toml::table& table, const toml::table& defaults) const {
-    constexpr ProjectKey kName = {"name", KeyType::kText};
     constexpr ProjectKey kCommand = {"command", KeyType::kTexts};
-    constexpr ProjectKey kReplay = {"replay", KeyType::kPaths};
-    std::vector<std::string_view> known = {kName.name, kCommand.name, kReplay.name};
-    for (const ProjectKey& key : kSharedDriveKeys) known.push_back(key.name);
-    RefuseUnknownKeys(table, kDriveKeys, known);
+    RefuseUnknownKeys(table, kDriveKeys, {"name", kCommand.name, "replay"}, kSharedDriveKeys);
     ProjectDrive drive{{.line = LineOf(table), .settings = ReadSettings(kSharedDriveKeys, table, defaults)}};
     for (Setting& setting : ReadSettings(kDriveKeys, table, empty_)) {
       if (setting.option == "--out") setting.paths.clear();  // it need not exist
       drive.settings.push_back(std::move(setting));
     }
-    if (!table.contains(kName.name)) throw Mistake{drive.line, "the drive has no name", "add name = \"...\""};
-    drive.name = ReadText(kName, *table.get(kName.name));
-    drive.traces = ReadPatterns(kReplay.name, table);
+    drive.name = ReadName(table, "drive");
+    drive.traces = ReadPatterns("replay", table);
     if (const toml::node* command = table.get(kCommand.name)) {
       if (command->is_string()) drive.command = {"sh", "-c"};
       for (const toml::node* word : ValuesOf(kCommand, *command)) drive.command.push_back(ReadText(kCommand, *word));
