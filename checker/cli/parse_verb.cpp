@@ -1,7 +1,5 @@
-#include <fstream>
 #include <ostream>
 #include <span>
-#include <sstream>
 
 #include "checker/cli/verb_support.h"
 #include "checker/cli/verbs.h"
@@ -19,14 +17,6 @@ namespace kelpie::cli {
 
 namespace {
 
-std::optional<std::string> ReadFile(const std::string& path) {
-  std::ifstream in(path, std::ios::binary);
-  if (!in) return std::nullopt;
-  std::ostringstream text;
-  text << in.rdbuf();
-  return text.str();
-}
-
 // A stage's dump, or nothing without a stage or after an error that is in `diagnostics`.
 std::string DumpStage(const std::string& file, const std::string& stage, const std::string& config,
                       const std::vector<std::string>& library, tla::SourceMap& sources, tla::Diagnostics& diagnostics) {
@@ -38,7 +28,7 @@ std::string DumpStage(const std::string& file, const std::string& stage, const s
     const auto spec = resolve::LoadSpec(file, {.library_paths = library}, sources, diagnostics);
     return spec && !stage.empty() ? resolve::DumpResolved(*spec) : "";
   }
-  std::optional<std::string> text = ReadFile(file);
+  std::optional<std::string> text = load::ReadBytes(file);
   if (!text) {
     diagnostics.Add(tla::DiagnosticKind::kFileUnreadable, {}, {.found = file, .expected = "no such file"});
     return "";

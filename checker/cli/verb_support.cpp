@@ -1,10 +1,9 @@
 #include "checker/cli/verb_support.h"
 
 #include <algorithm>
-#include <fstream>
 #include <ostream>
-#include <sstream>
 
+#include "checker/load/spec_loading.h"
 #include "checker/report/json.h"
 #include "trace/value/text.h"
 
@@ -102,10 +101,8 @@ std::optional<report::OtherCoverage> ReadOtherCoverage(const std::vector<std::st
   report::OtherCoverage other;
   const auto read = [&](const std::vector<std::string>& files, const auto& add, const char* command) {
     return std::ranges::all_of(files, [&](const std::string& file) {
-      const std::ifstream in(file);
-      std::ostringstream text;
-      text << in.rdbuf();
-      const std::string problem = in.is_open() ? add(text.str(), other) : "cannot be read";
+      const std::optional<std::string> text = load::ReadBytes(file);
+      const std::string problem = text ? add(*text, other) : "cannot be read";
       if (!problem.empty()) err << file << ": " << problem << "; expected what `" << command << "` prints\n";
       return problem.empty();
     });

@@ -1,9 +1,8 @@
 #include "checker/driver/checkpoints.h"
 
 #include <algorithm>
-#include <fstream>
-#include <sstream>
 
+#include "checker/load/spec_loading.h"
 #include "checker/os/interrupt.h"
 #include "trace/file/json_write.h"
 
@@ -52,12 +51,10 @@ std::optional<BadInput> Checkpoints::Begin(std::vector<Part> parts) {
 }
 
 std::optional<BadInput> Checkpoints::Resume() {
-  std::ifstream file(options_.resume, std::ios::binary);
-  std::ostringstream text;
-  text << file.rdbuf();
-  std::optional<TraceCheckpoint> checkpoint = ReadCheckpoint(text.str());
-  if (!file || !checkpoint) {
-    return BadInput{"checkpoint-unreadable", file ? "this is no checkpoint of this release" : "there is no such file",
+  const std::optional<std::string> text = load::ReadBytes(options_.resume);
+  std::optional<TraceCheckpoint> checkpoint = text ? ReadCheckpoint(*text) : std::nullopt;
+  if (!checkpoint) {
+    return BadInput{"checkpoint-unreadable", text ? "this is no checkpoint of this release" : "there is no such file",
                     options_.resume, "a file that --checkpoint wrote", kFromTheBeginning};
   }
   if (checkpoint->options != search_) return Differs("options have changed", search_, checkpoint->options);

@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <chrono>
 #include <filesystem>
-#include <fstream>
-#include <sstream>
 
 #include "checker/driver/constants/instance_assumptions.h"
 #include "checker/driver/input/search_history.h"
@@ -29,11 +27,7 @@ namespace {
 
 std::string DigestOf(const std::vector<std::string>& files, const std::string& more = "") {
   Digest digest;
-  for (const std::string& file : files) {
-    std::ostringstream text;
-    text << std::ifstream(file, std::ios::binary).rdbuf();
-    digest.Add(text.str());
-  }
+  for (const std::string& file : files) digest.Add(load::ReadBytes(file).value_or(""));
   digest.Add(more);
   return digest.Text();
 }
@@ -234,9 +228,7 @@ bool SpecSide::CloseMapping(bool is_read_whole) {
     Fail({"unused-mapping", "no rule of the mapping takes any event of the trace", "", "",
           "compare the conditions about `event` with the fields of the lines: kelpie lines " +
               os::QuotePathForShell(c.trace)});
-    r.failed_at.emplace();
-    r.failed_at->file = place.file;
-    r.failed_at->line = place.line;
+    r.failed_at = refine::EventReference{.file = place.file, .line = place.line};
     return true;
   }
   AddAudit(mapping->audit(), sources, r);

@@ -110,20 +110,17 @@ MappingFiles::MappingFiles(const std::vector<std::string>& files, const std::vec
     wanted.insert(fs::path(file).stem().string());
     options.library_paths.push_back(fs::path(file).parent_path().string());
   }
-  const fs::path trace(trace_path);
-  options.library_paths.push_back((fs::is_directory(trace, error) ? trace : trace.parent_path()).string());
-  for (const std::string& folder : ShippedSpecFolders()) options.library_paths.push_back(folder);
+  for (const std::string& folder : SpecFolders(trace_path)) options.library_paths.push_back(folder);
   std::replace(options.library_paths.begin(), options.library_paths.end(), std::string(), std::string("."));
   for (const std::string& file : files) {
-    Module mapping;
-    mapping.module = LoadSharedSpec(file, options, sources, diagnostics);
-    if (!mapping.module) continue;
-    CheckPatterns(*mapping.module, diagnostics);
-    const auto imports = mapping.module->imports.find(mapping.module->name);
+    const auto module = LoadSharedSpec(file, options, sources, diagnostics);
+    if (!module) continue;
+    CheckPatterns(*module, diagnostics);
+    const auto imports = module->imports.find(module->name);
     std::vector<std::pair<std::string, std::string>> extended;  // name, file
-    for (const std::string& module_file : mapping.module->module_files) {
+    for (const std::string& module_file : module->module_files) {
       const std::string name = fs::path(module_file).stem().string();
-      const bool is_extended = imports != mapping.module->imports.end() && imports->second.contains(name);
+      const bool is_extended = imports != module->imports.end() && imports->second.contains(name);
       if (is_extended && (wanted.empty() || wanted.contains(name))) extended.emplace_back(name, module_file);
     }
     if (extended.size() != 1) {
@@ -142,9 +139,7 @@ MappingFiles::MappingFiles(const std::vector<std::string>& files, const std::vec
            .expected = "one mapping for each specification; check the log with each in a call of its own"});
       continue;
     }
-    mapping.spec_name = extended.front().first;
-    mapping.spec_file = extended.front().second;
-    modules_.push_back(std::move(mapping));
+    modules_.push_back({module, extended.front().first, extended.front().second});
   }
 }
 
@@ -234,8 +229,7 @@ LoadedSpec MappingFiles::LoadProgram(const std::string& spec_file, const std::st
 std::unique_ptr<observe::Mapping> MappingFiles::Bind(const LoadedSpec& loaded, const trace::Header& header,
                                                      const eval::EvalOptions& options, tla::SourceMap& sources,
                                                      tla::Diagnostics& diagnostics) const {
-  const auto found = std::find_if(modules_.begin(), modules_.end(),
-                                  [&](const Module& one) { return one.spec_name == loaded.program->spec->name; });
+  const auto found = std::ranges::find(modules_, loaded.program->spec->name, &Module::spec_name);
   if (found == modules_.end()) return nullptr;
   const resolve::ModelOptions model_options = ModelOptionsOf(header, *loaded.program->model);
   const auto own = loaded.config_file.empty()

@@ -2,9 +2,7 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
 #include <set>
-#include <sstream>
 
 #include "checker/load/shared_specs.h"
 #include "checker/load/spec_loading.h"
@@ -33,22 +31,19 @@ trace::Result<std::set<std::string>> NamedSpecs(const std::string& path, const t
   }
 }
 
-std::string TextOf(const fs::path& path) {
-  std::ostringstream text;
-  text << std::ifstream(path, std::ios::binary).rdbuf();
-  return text.str();
-}
-
 std::string WithoutInstance(const std::string& name) { return name.substr(0, name.find('@')); }
+
+bool IsInHeader(const std::string& module, const trace::Header& header) {
+  return std::ranges::any_of(header.specs, [&](const auto& spec) { return WithoutInstance(spec.name) == module; });
+}
 
 // Adds the file itself, unless the header names a specification beside it that has taken its place in such traces.
 void AddFileOrSuccessor(const std::string& file, const trace::Header& header, SpecChoice& choice) {
   const std::string name = fs::path(file).stem().string();
-  const bool is_named =
-      std::ranges::any_of(header.specs, [&](const auto& spec) { return WithoutInstance(spec.name) == name; });
+  const bool is_named = IsInHeader(name, header);
   for (const auto& spec : header.specs) {
     if (is_named || spec.name.find('/') != std::string::npos) continue;
-    const std::string model = "\n" + TextOf(fs::path(file).replace_filename(spec.name + ".trace.cfg"));
+    const std::string model = "\n" + ReadBytes(fs::path(file).replace_filename(spec.name + ".trace.cfg")).value_or("");
     for (const char* const line_end : {"\n", "\r\n"}) {
       if (model.find("\n\\* REPLACES " + name + line_end) == std::string::npos) continue;
       choice.replaced[name] = fs::path(file).replace_filename(spec.name + ".tla").string();
@@ -98,64 +93,26 @@ std::vector<std::string> WithInstances(const std::vector<std::string>& files, co
   return targets;
 }
 
-class Folder {
- public:
-  // `named`: by claims; `in_header`: by the header, which says for what claims stand. `is_first_wanted`: of several
-  // modules of one name the first folder's alone.
-  Folder(const std::set<std::string>& named, const std::set<std::string>& in_header, resolve::ModelOptions model,
-         bool is_first_wanted, tla::SourceMap& sources)
-      : named_(named),
-        in_header_(in_header),
-        model_(std::move(model)),
-        is_first_wanted_(is_first_wanted),
-        sources_(sources) {}
+// Whether the module extends one that the header names. Most do not even mention one, and are not read further.
+bool ExtendsNamed(const fs::path& file, const trace::Header& header, tla::SourceMap& sources) {
+  const std::string text = ReadBytes(file).value_or("");
+  const auto is_mentioned = [&](const auto& one) { return text.find(WithoutInstance(one.name)) != std::string::npos; };
+  if (std::ranges::none_of(header.specs, is_mentioned)) return false;
+  const auto spec = LoadQuietly(file, sources);
+  if (!spec) return true;
+  const auto is_named = [&](const std::string& name) { return IsInHeader(name, header); };
+  return !AssumesOtherSwitch(*spec, ModelOptionsOf(header)) &&
+         std::ranges::any_of(spec->ImportClosure(spec->name), is_named);
+}
 
-  // False: the folder has no module with a model file.
-  bool Add(const std::string& folder, SpecChoice& choice) {
-    std::vector<fs::path> files;
-    std::error_code error;
-    for (const auto& entry : fs::directory_iterator(folder, error)) {
-      if (entry.path().extension() == ".tla") files.push_back(entry.path());
-    }
-    std::sort(files.begin(), files.end());
-    bool has_spec = false;
-    for (const fs::path& file : files) {
-      const bool has_trace_model = fs::exists(fs::path(file).replace_extension(".trace.cfg"), error);
-      if (!has_trace_model && !fs::exists(fs::path(file).replace_extension(".cfg"), error)) continue;
-      has_spec = true;
-      const std::string name = file.stem().string();
-      if (is_first_wanted_ && !met_.insert(name).second) continue;
-      if (named_.contains(name) || (has_trace_model && ExtendsNamed(file))) {
-        choice.files.push_back(file.string());
-      } else {
-        choice.unseen.push_back(name);
-      }
-    }
-    return has_spec;
+std::set<fs::path> ModulesWithModel(const std::string& folder) {
+  std::set<fs::path> files;
+  std::error_code error;
+  for (const auto& entry : fs::directory_iterator(folder, error)) {
+    if (entry.path().extension() == ".tla" && !DefaultConfig(entry.path(), true).empty()) files.insert(entry.path());
   }
-
- private:
-  // Most modules do not even mention one, and are not read further.
-  bool ExtendsNamed(const fs::path& file) {
-    const std::string text = TextOf(file);
-    const bool is_mentioned = std::any_of(in_header_.begin(), in_header_.end(), [&](const std::string& name) {
-      return text.find(name) != std::string::npos;
-    });
-    if (!is_mentioned) return false;
-    const auto spec = LoadQuietly(file, sources_);
-    if (!spec) return true;
-    return !AssumesOtherSwitch(*spec, model_) &&
-           std::ranges::any_of(spec->ImportClosure(spec->name),
-                               [&](const std::string& name) { return in_header_.contains(name); });
-  }
-
-  const std::set<std::string>& named_;
-  const std::set<std::string>& in_header_;
-  resolve::ModelOptions model_;
-  bool is_first_wanted_;
-  std::set<std::string> met_;
-  tla::SourceMap& sources_;
-};
+  return files;
+}
 
 SpecChoice ChooseFiles(const std::string& trace_path, const trace::Header& header, const WantedSpecs& wanted,
                        const std::vector<std::string>& mapped, tla::SourceMap& sources) {
@@ -174,20 +131,28 @@ SpecChoice ChooseFiles(const std::string& trace_path, const trace::Header& heade
   }
   std::set<std::string> names;
   for (const auto& spec : header.specs) names.insert(WithoutInstance(spec.name));
-  const std::set<std::string> in_header = names;
   if (names.empty() && (mapped.empty() || is_any_folder) && !trace::file::IsReadOnce(trace_path)) {
     auto named = NamedSpecs(trace_path, wanted.reading);
-    if (!named.ok()) {
-      choice.trace_error = named.TakeError();
-      return choice;
-    }
+    if (!named.ok()) return {.trace_error = named.TakeError()};
     names = std::move(*named);
   }
-  Folder folder(names, in_header, ModelOptionsOf(header), wanted.is_all, sources);
+  std::set<std::string> met;  // of several modules of one name, --all-specs takes the first folder's alone
+  const auto add_module = [&](const fs::path& file) {
+    const std::string name = file.stem().string();
+    if (wanted.is_all && !met.insert(name).second) return;
+    const bool has_trace_model = fs::exists(fs::path(file).replace_extension(".trace.cfg"), error);
+    if (names.contains(name) || (has_trace_model && ExtendsNamed(file, header, sources))) {
+      choice.files.push_back(file.string());
+    } else {
+      choice.unseen.push_back(name);
+    }
+  };
   for (const std::string& one : given) {
     if (!is_folder(one)) {
       AddFileOrSuccessor(one, header, choice);
-    } else if (!folder.Add(one, choice) && !wanted.is_all && given.size() > 1) {
+    } else if (const std::set<fs::path> modules = ModulesWithModel(one); !modules.empty()) {
+      std::ranges::for_each(modules, add_module);
+    } else if (!wanted.is_all && given.size() > 1) {
       choice.bad = {"no-spec", "a folder of --spec has no specification", one, "a module with a model file",
                     "name a trace before the options"};
       return choice;
@@ -196,7 +161,6 @@ SpecChoice ChooseFiles(const std::string& trace_path, const trace::Header& heade
   for (const std::string& file : mapped) {
     if (std::find(choice.files.begin(), choice.files.end(), file) == choice.files.end()) choice.files.push_back(file);
     std::erase(choice.unseen, fs::path(file).stem().string());
-    names.erase(fs::path(file).stem().string());
   }
   for (const std::string& file : choice.files) names.erase(fs::path(file).stem().string());
   const bool is_any_missing = wanted.is_all && !names.empty();

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
+#include <fstream>
+#include <sstream>
 
 #include "checker/eval/reading_order.h"
 #include "checker/load/shared_specs.h"
@@ -18,13 +20,10 @@ namespace kelpie::load {
 namespace fs = std::filesystem;
 
 std::string DefaultConfig(const std::string& spec_file, bool for_trace) {
-  fs::path base(spec_file);
   std::error_code error;
-  if (for_trace) {
-    const fs::path trace_config = fs::path(base).replace_extension(".trace.cfg");
-    if (fs::exists(trace_config, error)) return trace_config.string();
-  }
-  const fs::path config = fs::path(base).replace_extension(".cfg");
+  const fs::path trace_config = fs::path(spec_file).replace_extension(".trace.cfg");
+  if (for_trace && fs::exists(trace_config, error)) return trace_config.string();
+  const fs::path config = fs::path(spec_file).replace_extension(".cfg");
   return fs::exists(config, error) ? config.string() : std::string();
 }
 
@@ -109,6 +108,13 @@ std::string JavaOverrideOf(const std::string& module_file) {
   const fs::path java = fs::path(module_file).replace_extension(".class");
   std::error_code error;
   return fs::exists(java, error) ? java.string() : "";
+}
+
+std::optional<std::string> ReadBytes(const std::string& path) {
+  const std::ifstream file(path, std::ios::binary);
+  std::ostringstream text;
+  text << file.rdbuf();
+  return file ? std::optional(text.str()) : std::nullopt;
 }
 
 std::recursive_mutex& LoadingMutex() {

@@ -57,6 +57,9 @@ void ReportUntranslated(const LoadedSpec& loaded, const tla::SourceMap& sources,
 // The .class file beside a module, whose operators TLC would use in place of the module's; empty: there is none.
 [[nodiscard]] std::string JavaOverrideOf(const std::string& module_file);
 
+// The bytes of a file as they are; nothing if it cannot be opened.
+[[nodiscard]] std::optional<std::string> ReadBytes(const std::string& path);
+
 // Modules are parsed by one thread at a time, which holds this mutex. This library locks it where it parses.
 [[nodiscard]] std::recursive_mutex& LoadingMutex();
 
