@@ -8,7 +8,6 @@
 #include <array>
 #include <cerrno>
 #include <chrono>
-#include <map>
 #include <system_error>
 
 #include "checker/base/assert.h"
@@ -41,24 +40,14 @@ class Deadline {
   double seconds_;
 };
 
-void CloseDescriptor(int& descriptor) {
-  if (descriptor >= 0) ::close(descriptor);
-  descriptor = -1;
-}
-
 }  // namespace
 
 std::string Dialog::Start() {
   KELPIE_ASSERT(!is_running(), "a dialog has one program at a time");
-  std::map<std::string, std::string> variables(options_.variables.begin(), options_.variables.end());
-  for (auto& [name, value] : OwnEnvironment()) variables.emplace(name, value);
-  std::vector<std::string> environment;
-  environment.reserve(variables.size());
-  for (const auto& [name, value] : variables) environment.emplace_back(name).append("=").append(value);
   std::array<std::array<int, 2>, 3> pipes = {{{-1, -1}, {-1, -1}, {-1, -1}}};
   const bool has_pipes = std::ranges::all_of(pipes, OpenPipe);
   const int reason = !has_pipes ? errno
-                                : guard_.Start(options_.command, std::move(environment), options_.folder,
+                                : guard_.Start(options_.command, MergedEnvironment(options_.variables), options_.folder,
                                                {pipes[0][0], pipes[1][1], pipes[2][1]});
   CloseDescriptor(pipes[1][1]);
   CloseDescriptor(pipes[2][1]);

@@ -25,33 +25,11 @@ struct Pipe {
     if (!OpenPipe(ends)) ends = {-1, -1};
   }
   ~Pipe() {
-    CloseWriter();
-    if (ends[0] >= 0) ::close(ends[0]);
+    for (int& end : ends) CloseDescriptor(end);
   }
   Pipe(const Pipe&) = delete;
   Pipe& operator=(const Pipe&) = delete;
-  void CloseWriter() {
-    if (ends[1] >= 0) ::close(ends[1]);
-    ends[1] = -1;
-  }
 };
-
-std::vector<std::string> MergedEnvironment(const eval::Variables& added) {
-  std::map<std::string, std::string> all;
-  for (const auto& [name, value] : OwnEnvironment()) all[name] = value;
-  for (const auto& [name, value] : added) all[name] = value;
-  std::vector<std::string> lines;
-  lines.reserve(all.size());
-  for (const auto& [name, value] : all) lines.push_back(name + "=" + value);
-  return lines;
-}
-
-std::vector<char*> Pointers(std::vector<std::string>& texts) {
-  std::vector<char*> pointers;
-  for (std::string& text : texts) pointers.push_back(text.data());
-  pointers.push_back(nullptr);
-  return pointers;
-}
 
 // Reads both outputs until both have ended; says which limit was met, if one was.
 std::string ReadBoth(const Pipe& out, const Pipe& err, const ProcessLimits& limits, eval::ProgramResult& result) {
@@ -96,6 +74,16 @@ eval::Variables OwnEnvironment() {
   return variables;
 }
 
+std::vector<std::string> MergedEnvironment(const eval::Variables& added) {
+  std::map<std::string, std::string> all;
+  for (const auto& [name, value] : OwnEnvironment()) all[name] = value;
+  for (const auto& [name, value] : added) all[name] = value;
+  std::vector<std::string> lines;
+  lines.reserve(all.size());
+  for (const auto& [name, value] : all) lines.push_back(name + "=" + value);
+  return lines;
+}
+
 eval::ProgramResult RunProcess(const std::vector<std::string>& command, const eval::Variables& added,
                                const ProcessLimits& limits, eval::Refusal& refusal) {
   eval::ProgramResult result;
@@ -114,12 +102,12 @@ eval::ProgramResult RunProcess(const std::vector<std::string>& command, const ev
   std::vector<std::string> arguments = command;
   std::vector<std::string> variables = MergedEnvironment(added);
   pid_t pid = 0;
-  const int failed = ::posix_spawnp(&pid, arguments[0].c_str(), &actions, nullptr, Pointers(arguments).data(),
-                                    Pointers(variables).data());
+  const int failed = ::posix_spawnp(&pid, arguments[0].c_str(), &actions, nullptr, NullTerminated(arguments).data(),
+                                    NullTerminated(variables).data());
   posix_spawn_file_actions_destroy(&actions);
   if (failed != 0) return refuse(std::strerror(failed));
-  out.CloseWriter();
-  err.CloseWriter();
+  CloseDescriptor(out.ends[1]);
+  CloseDescriptor(err.ends[1]);
   const std::string limit = ReadBoth(out, err, limits, result);
   if (!limit.empty()) ::kill(pid, SIGKILL);
   int status = 0;

@@ -25,5 +25,7 @@ struct ProcessLimits {
 
 // This process's own environment, each name once.
 [[nodiscard]] eval::Variables OwnEnvironment();
+// Those variables as NAME=VALUE, and these in place of any with the same name.
+[[nodiscard]] std::vector<std::string> MergedEnvironment(const eval::Variables& added);
 
 }  // namespace kelpie::os

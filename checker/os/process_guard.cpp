@@ -181,14 +181,6 @@ void EndAll(pid_t program) {
 
 }  // namespace guard
 
-std::vector<char*> NullTerminated(std::vector<std::string>& texts) {
-  std::vector<char*> pointers;
-  pointers.reserve(texts.size() + 1);
-  for (std::string& text : texts) pointers.push_back(text.data());
-  pointers.push_back(nullptr);
-  return pointers;
-}
-
 bool ReadNumber(int descriptor, int& number) {
   ssize_t size = 0;
   while ((size = ::read(descriptor, &number, sizeof number)) < 0 && errno == EINTR) {
@@ -236,11 +228,11 @@ std::string ProcessGuard::ReadExit() const {
 }
 
 void ProcessGuard::End() {
-  if (lifeline_ >= 0) ::close(lifeline_);
+  CloseDescriptor(lifeline_);
   while (guard_ > 0 && ::waitpid(guard_, nullptr, 0) < 0 && errno == EINTR) {
   }
-  if (status_ >= 0) ::close(status_);
-  guard_ = lifeline_ = status_ = -1;
+  CloseDescriptor(status_);
+  guard_ = -1;
 }
 
 }  // namespace kelpie::os
