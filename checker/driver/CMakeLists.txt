@@ -10,7 +10,7 @@ kelpie_room(checker/driver
           log/line_doubts.cpp log/mixed_fields.cpp log/unlogged_actions.cpp
           log/mapped_lines.cpp witness/witness_mapping.cpp refusal.cpp pass/sensitivity_orders.cpp
           constants/header_overrides.cpp
-          constants/misspelt_names.cpp pass/audits.cpp pass/pass_basis.cpp pass/pass_end.cpp
+          constants/misspelt_names.cpp pass/audits.cpp pass/pass_basis.cpp
           pass/parallel_specs.cpp pass/pass_feeder.cpp keep_going.cpp
           driven/driven_run.cpp driven/fair_steps.cpp driven/possible_states.cpp
           page/event_table.cpp page/operation_text.cpp page/pack_run.cpp page/result_fields.cpp page/step_table.cpp

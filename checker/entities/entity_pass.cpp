@@ -6,7 +6,7 @@
 #include <system_error>
 #include <utility>
 
-#include "checker/driver/pass/pass_end.h"
+#include "checker/driver/pass/audits.h"
 #include "checker/os/free_memory.h"
 #include "checker/os/interrupt.h"
 #include "checker/os/shell_quote.h"

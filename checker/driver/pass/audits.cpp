@@ -6,11 +6,12 @@
 #include <string>
 #include <vector>
 
+#include "checker/base/assert.h"
 #include "checker/driver/constants/header_overrides.h"
 #include "checker/driver/constants/misspelt_names.h"
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/log/mapped_lines.h"
-#include "checker/driver/pass/pass_end.h"
+#include "checker/refine/verdict_builder.h"
 #include "checker/report/phrases.h"
 #include "trace/value/doubt_kind.h"
 #include "trace/value/printable.h"
@@ -117,20 +118,49 @@ void AuditReader(Audited& a) {
   if (!a.c.result.bad_input) WarnOfUnrecordedEvents(a.events, options.budget.start.has_value(), a.c.result);
 }
 
+// The merge has compared its events with the readers' records, and each reader its records with the bytes of its file.
 void AuditSums(Audited& a) {
-  if (IsWholePass(a) && !a.input.options().follow && a.input.options().windows.is_audited)
-    AccountForInput(a.events, a.c);
+  if (!IsWholePass(a) || a.input.options().follow || !a.input.options().windows.is_audited) return;
+  if (const std::optional<StreamError>& error = a.events.error())
+    return refine::VerdictBuilder::RejectInput(a.c.result, error->bad, error->where);
+  KELPIE_ASSERT(a.c.result.event_count + a.c.result.ignored_count == a.events.merged().event_count(),
+                "each event of a trace that conforms was checked or ignored");
+  trace::file::InputCounts& counts = a.c.input.emplace();
+  for (const trace::order::FileFacts& file : a.events.merged().files()) {
+    KELPIE_ASSERT(file.is_read_to_end, "a trace that conforms was read to its end");
+    counts += file.counts;
+  }
 }
 
-void AuditEnd(Audited& a) {
-  if (const auto& end = a.events.end(); end && a.input.options().requires_end && IsWholePass(a))
-    RequireEnd(*end, a.c.result);
+void AuditRequiredEnd(Audited& a) {
+  const std::optional<refine::RunEnd>& end = a.events.end();
+  if (!end || !a.input.options().requires_end || !IsWholePass(a)) return;
+  refine::CheckResult& result = a.c.result;
+  const std::optional<refine::RunEnd::OpenNode> open = end->FindOpenNode();
+  const auto pending =
+      std::ranges::find(result.liveness, liveness::LivenessStatus::kPending, &liveness::PropertyProgress::status);
+  if (!open && pending == result.liveness.end()) return;
+  const std::string cause =
+      open ? end->Describe() : "the property " + pending->name + " is pending in the order that explains the trace";
+  refine::VerdictBuilder::LeaveUndecided(
+      result,
+      refine::LimitReached{NameOf(refine::LimitKind::kEnd), 0, "without --require-end", trace::PrintableLine(cause)});
+}
+
+bool IsViolatedOnlyByEnd(const refine::CheckResult& result) {
+  return result.verdict == refine::Verdict::kViolates && result.explanations.empty() &&
+         std::ranges::none_of(result.liveness, [](const liveness::PropertyProgress& one) { return one.at > 0; });
+}
+
+void AuditAssumedEnd(Audited& a) {
   if (!a.input.options().budget.assumes_end || a.input.options().at > 0) return;
   if (!HasCutOffLine(a.of_reader, a.input.options())) return;
   // A check by entity has not assumed the end then, so its violations have other causes.
   const bool is_by_entity = a.side.mapping && a.side.mapping->entities() != nullptr;
-  if (is_by_entity ? IsWholePass(a) && a.has_pending_entity : IsViolatedOnlyByEnd(a.c.result))
-    DoubtAssumedEnd(a.c.result);
+  if (!(is_by_entity ? IsWholePass(a) && a.has_pending_entity : IsViolatedOnlyByEnd(a.c.result))) return;
+  a.c.result.failed_at.reset();
+  refine::VerdictBuilder::LeaveUndecided(
+      a.c.result, refine::LimitReached{NameOf(refine::LimitKind::kEnd), 0, "--accept-doubt cut-off"});
 }
 
 struct AuditRow {
@@ -150,10 +180,17 @@ constexpr std::array kAuditRows = {
     AuditRow{AuditStage::kInput, AuditNodes},
     AuditRow{AuditStage::kInput, AuditReader},
     AuditRow{AuditStage::kInput, AuditSums, Engine::Kind::kByEntity},  // it counts a line once for each of its keys
-    AuditRow{AuditStage::kInput, AuditEnd},
+    AuditRow{AuditStage::kInput, AuditRequiredEnd},
+    AuditRow{AuditStage::kInput, AuditAssumedEnd},
 };
 
 }  // namespace
+
+bool HasCutOffLine(const trace::Doubts& of_reader, const CheckOptions& options) {
+  return std::ranges::any_of(of_reader, [&](const trace::Doubt& doubt) {
+    return doubt.is(trace::DoubtKind::kCutOff) && std::ranges::count(options.accepted_doubts, doubt.code) == 0;
+  });
+}
 
 void RunAudits(Engine::Kind engine, AuditStage stage, Audited& audited) {
   for (const AuditRow& row : kAuditRows) {

@@ -43,4 +43,7 @@ void RunAudits(Engine::Kind engine, AuditStage stage, Audited& audited);
 // Runs kInput with the doubts of the stream and the side.
 void AuditInputOfWholeLog(Audited& audited);
 
+// For --assume-end. An incomplete last line may have done the pending work, unless the user accepts that doubt.
+[[nodiscard]] bool HasCutOffLine(const trace::Doubts& of_reader, const CheckOptions& options);
+
 }  // namespace kelpie::driver

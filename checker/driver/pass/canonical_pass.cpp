@@ -24,13 +24,9 @@ namespace {
 
 using refine::VerdictBuilder;
 
-bool AreAllLoaded(const std::vector<SpecSide>& sides) {
-  return std::ranges::all_of(sides, [](const SpecSide& side) { return side.loaded.program != nullptr; });
-}
-
 std::optional<observe::BadInput> FindStrayConstant(const trace::Header& header, const std::vector<SpecSide>& sides) {
   // Where the run has more specifications than were asked for, a constant may be another one's.
-  if (!AreAllLoaded(sides) || header.specs.size() > sides.size()) return std::nullopt;
+  if (header.specs.size() > sides.size()) return std::nullopt;
   for (const auto& constant : header.constants) {
     const auto declares = [&](const SpecSide& side) {
       const program::Program& program = *side.loaded.program;
@@ -44,7 +40,6 @@ std::optional<observe::BadInput> FindStrayConstant(const trace::Header& header, 
 }
 
 std::optional<observe::BadInput> FindStrayGiven(const CheckOptions& options, const std::vector<SpecSide>& sides) {
-  if (!AreAllLoaded(sides)) return std::nullopt;
   for (const std::string& text : options.constants) {
     std::string name = text.substr(0, text.find_first_of("=<"));
     std::erase(name, ' ');
@@ -58,7 +53,6 @@ std::optional<observe::BadInput> FindStrayGiven(const CheckOptions& options, con
 
 std::optional<observe::BadInput> FindStrayHidden(const refine::HiddenOptions& hidden,
                                                  const std::vector<SpecSide>& sides) {
-  if (!AreAllLoaded(sides)) return std::nullopt;
   for (const refine::HiddenAction& action : hidden.actions) {
     const auto has = [&](const SpecSide& side) { return side.loaded.program->FindClaimable(action.name) != nullptr; };
     if (std::ranges::any_of(sides, has)) continue;
@@ -85,6 +79,7 @@ bool IsMovedToFront(const trace::file::LocatedEvent& line) {
 }  // namespace
 
 std::optional<observe::BadInput> FindStrayNames(const TraceInput& input, const std::vector<SpecSide>& sides) {
+  if (std::ranges::any_of(sides, [](const SpecSide& side) { return !side.loaded.program; })) return std::nullopt;
   std::optional<observe::BadInput> bad = FindStrayConstant(input.header(), sides);
   if (!bad) bad = FindStrayGiven(input.options(), sides);
   return bad ? bad : FindStrayHidden(input.options().budget.hidden, sides);
