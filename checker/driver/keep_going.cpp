@@ -93,8 +93,7 @@ class DivergencePass {
     using trace::DoubtKind;
     report::CheckCase& c = side_->c;
     // These may be about guessed states.
-    while (TakeDoubt(c.result, DoubtKind::kBranchError) || TakeDoubt(c.result, DoubtKind::kSpecBreaksProperty)) {
-    }
+    for (const DoubtKind kind : {DoubtKind::kBranchError, DoubtKind::kSpecBreaksProperty}) TakeDoubt(c.result, kind);
     side_->CloseMapping(true);
     Audited audited{input_, *events_, sides_, *side_, c, std::nullopt, order_.get(), /*has_seen_all=*/true};
     RunAudits(Engine::Kind::kWholeLog, AuditStage::kModel, audited);
@@ -109,8 +108,7 @@ class DivergencePass {
     }
     c.reading = proved_.reading;
     c.unseen_specs = proved_.unseen_specs;
-    if (c.result.verdict == refine::Verdict::kConforms)
-      c.basis = BasisOfPass(input_, events_->merged(), report::Basis::Order::kLogged);
+    if (Conforms(c.result)) c.basis = BasisOfPass(input_, events_->merged(), report::Basis::Order::kLogged);
     return std::move(c);
   }
 
@@ -132,7 +130,7 @@ class DivergencePass {
  private:
   [[nodiscard]] std::uint64_t ProvedIndex() const {
     const refine::CheckResult& result = proved_.result;
-    return result.verdict == refine::Verdict::kViolates && result.failed_at ? result.failed_at->index : 0;
+    return Violates(result) && result.failed_at ? result.failed_at->index : 0;
   }
 
   // Without a search it only maps the lines.
@@ -213,8 +211,7 @@ class DivergencePass {
       if (found_.findings.size() < report::EntityReport::kFailuresMax) found_.findings.push_back(failure);
     }
     const auto covers = [&](const EntityOptions::Acceptance& one) { return report::CoversTitle(one.cause, title); };
-    return finding.verdict == refine::Verdict::kViolates && accepted_ != nullptr &&
-           std::ranges::any_of(accepted_->accepted, covers);
+    return Violates(finding) && accepted_ != nullptr && std::ranges::any_of(accepted_->accepted, covers);
   }
 
   TraceInput input_;
@@ -256,8 +253,7 @@ void FindDivergences(Attempt& attempt, std::size_t index, Divergences& found) {
   if (found.scope != Divergences::Scope::kAll) return;
   trace::Doubts doubts = AcceptDivergences(attempt, found);
   const auto other = std::ranges::find(found.causes, false, &report::EntityCause::is_accepted);
-  if (c.result.verdict == refine::Verdict::kViolates && other != found.causes.begin() &&
-      (other != found.causes.end() || !found.stop)) {
+  if (Violates(c.result) && other != found.causes.begin() && (other != found.causes.end() || !found.stop)) {
     c = other == found.causes.end() ? pass.Conclude() : pass.FailWith(other->example.check);
     const report::EntityFailure& first = found.causes.front().first;
     doubts.push_back({trace::DoubtKind::kAcceptedCause,
@@ -276,7 +272,7 @@ void PlanSecondPass(const TraceInput& input, const EventStream& events, const Or
   const CheckOptions& options = input.options();
   const refine::CheckResult& result = c.result;
   if (!side.checker || !result.failed_at || result.failed_at->index == 0 || options.at > 0) return;
-  const bool violates = result.verdict == refine::Verdict::kViolates;
+  const bool violates = Violates(result);
   const bool has_clock = events.merged().header().clock_error_ns.has_value();
   // Only after a violation has the pass read far enough to know the order.
   Divergences outlook{.has_one_order = order.IsOneOrder() && (violates || !has_clock || options.assume_order)};
@@ -304,7 +300,7 @@ void AddDivergences(Attempt& attempt) {
     report::CheckCase& c = attempt.cases[i];
     if (!keeps_going && !IsAtOtherLine(c.result)) continue;
     Divergences found = c.divergences ? *c.divergences : Divergences();
-    if (c.result.verdict == refine::Verdict::kConforms) {
+    if (Conforms(c.result)) {
       for (trace::Doubt& note : AcceptDivergences(attempt, found)) c.result.AddDoubt(std::move(note));
       continue;
     }

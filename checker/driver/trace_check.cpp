@@ -31,8 +31,6 @@ namespace {
 
 using report::CheckCase;
 
-bool Conforms(const CheckCase& c) { return c.result.verdict == refine::Verdict::kConforms; }
-
 // A search takes a stopped evaluation for an error of one branch, so no verdict after it can be trusted.
 void ApplyTimeLimit(const refine::TimeLimit* limit, std::vector<CheckCase>& cases) {
   if (!refine::TimeLimit::IsReached(limit)) return;
@@ -68,7 +66,7 @@ Attempt CheckOnce(TraceInput& input, std::size_t thread_count) {
   // that a field was the log's own all along.
   const bool may_disown =
       pass.has_run() && !options.maps.empty() && is_plain_log && input.is_complete_file() && !os::Interrupt::is_met();
-  const bool is_whole = !options.follow && options.at == 0 && std::ranges::any_of(attempt.cases, Conforms);
+  const bool is_whole = !options.follow && options.at == 0 && HasResult(attempt, Conforms);
   // Any verdict may rest on an order that an event near the end of a file overturns.
   const bool may_be_late = pass.has_run() && trace.may_have_late_events() &&
                            (input.is_complete_file() || (!options.follow && input.reading().lanes.reader.stamp_order));
@@ -78,7 +76,7 @@ Attempt CheckOnce(TraceInput& input, std::size_t thread_count) {
   if (pass.has_run()) attempt.sides = pass.TakeSides();
   for (std::size_t i = 0; i < attempt.sides.size(); ++i) {
     CheckCase& c = attempt.cases[i];
-    if (!Conforms(c)) PlanSecondPass(input, *events, pass.order(), attempt.sides[i], c);
+    if (!Conforms(c.result)) PlanSecondPass(input, *events, pass.order(), attempt.sides[i], c);
     if (!input.history()->Conclude(options, attempt.sides[i], c)) continue;
     c.stuck.clear();
     c.rejected = nullptr;
@@ -92,7 +90,8 @@ Attempt CheckOnce(TraceInput& input, std::size_t thread_count) {
   attempt.is_start_assumed = static_cast<bool>(attempt.cases.front().result.assumed_start);
   using Order = report::Basis::Order;
   for (CheckCase& c : attempt.cases) {
-    if (Conforms(c)) c.basis = BasisOfPass(input, trace, pass.order().has_logged_order() ? Order::kLogged : Order::kUnordered);
+    if (Conforms(c.result))
+      c.basis = BasisOfPass(input, trace, pass.order().has_logged_order() ? Order::kLogged : Order::kUnordered);
   }
   return attempt;
 }
@@ -113,14 +112,13 @@ Engine WholeLogEngine() {
 
 // The verdicts are final here.
 void AddRepairs(const CheckOptions& options, Attempt& attempt) {
-  const auto violates = [](const CheckCase& c) { return c.result.verdict == refine::Verdict::kViolates; };
-  if (options.budget.repairs_max == 0 || std::ranges::none_of(attempt.cases, violates)) return;
+  if (options.budget.repairs_max == 0 || !HasResult(attempt, Violates)) return;
   if (options.budget.progress != nullptr) options.budget.progress->set_phase(refine::SearchProgress::Phase::kRepairs);
   if (options.before_repairs) options.before_repairs(attempt.cases);
   for (std::size_t i = 0; i < attempt.sides.size(); ++i) {
     refine::CheckResult& result = attempt.cases[i].result;
     const SpecSide& side = attempt.sides[i];
-    if (!violates(attempt.cases[i]) || report::IsFirstCauseAccepted(attempt.cases[i])) continue;
+    if (!Violates(result) || report::IsFirstCauseAccepted(attempt.cases[i])) continue;
     try {
       if (side.add_repairs) {
         side.add_repairs(result);

@@ -26,16 +26,13 @@ bool HasDoubt(const refine::CheckResult& result, trace::DoubtKind kind) {
 }
 
 std::optional<trace::Doubt> TakeDoubt(refine::CheckResult& result, trace::DoubtKind kind) {
-  std::optional<trace::Doubt> taken;
-  trace::Doubts others;
-  for (const trace::Doubt& doubt : result.doubts) {
-    if (!doubt.is(kind)) {
-      others.push_back(doubt);
-    } else if (!taken) {
-      taken = doubt;
-    }
-  }
-  if (taken) result.SetDoubts(std::move(others));
+  const auto is_of_kind = [&](const trace::Doubt& one) { return one.is(kind); };
+  const auto first = std::ranges::find_if(result.doubts, is_of_kind);
+  if (first == result.doubts.end()) return std::nullopt;
+  trace::Doubt taken = *first;
+  trace::Doubts others = result.doubts;
+  std::erase_if(others, is_of_kind);
+  result.SetDoubts(std::move(others));
   return taken;
 }
 

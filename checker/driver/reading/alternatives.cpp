@@ -7,8 +7,6 @@
 #include <utility>
 #include <vector>
 
-#include "checker/driver/reading/clock_guesses.h"
-#include "checker/driver/reading/mapping_guesses.h"
 #include "checker/driver/reading/second_check.h"
 #include "trace/file/log/related_logs.h"
 #include "trace/file/log/resent_lines.h"
@@ -17,11 +15,6 @@
 namespace kelpie::driver {
 
 namespace {
-
-template <typename Predicate>
-bool HasResult(const Attempt& attempt, const Predicate& is_wanted) {
-  return std::ranges::any_of(attempt.cases, is_wanted, &report::CheckCase::result);
-}
 
 bool HasNodelessEvent(const refine::CheckResult& result) {
   return result.cut.contains("") || !result.failed_at || result.failed_at->id.node.empty();
@@ -78,9 +71,8 @@ std::optional<Alternative> WithoutCopies(LogSurvey& survey, const Attempt& attem
 
 // The search reads the log again, so only a violation gets it.
 std::optional<Alternative> WithoutResentLines(LogSurvey& survey, const Attempt& attempt) {
-  const auto violates = [](const refine::CheckResult& result) { return result.verdict == refine::Verdict::kViolates; };
   const std::string path = survey.finished_path();
-  if (!HasResult(attempt, violates) || survey.options().maps.empty() || attempt.has_header || path.empty())
+  if (!HasResult(attempt, Violates) || survey.options().maps.empty() || attempt.has_header || path.empty())
     return std::nullopt;
   const trace::file::ReaderOptions& reader = attempt.input->reading().lanes.reader;
   // In the order of one file, the lines behind the rejected one have no part in the violation.
@@ -105,8 +97,8 @@ std::optional<Alternative> WithoutResentLines(LogSurvey& survey, const Attempt& 
   Reading reading = attempt.input->corrected_reading();
   reading.resent_lines = std::move(resent);
   return Alternative{std::move(reading), std::move(doubt),
-                     [=](std::size_t, const refine::CheckResult& own, const refine::CheckResult& other) {
-                       return violates(own) && (!violates(other) || FailedPlaceOf(other) != FailedPlaceOf(own));
+                     [](std::size_t, const refine::CheckResult& own, const refine::CheckResult& other) {
+                       return Violates(own) && (!Violates(other) || FailedPlaceOf(other) != FailedPlaceOf(own));
                      }};
 }
 
@@ -166,13 +158,11 @@ Alternative WithWholeSets(const std::vector<LoggedSet>& sets, std::size_t index,
           [index](std::size_t one, const refine::CheckResult&, const refine::CheckResult&) { return one == index; }};
 }
 
-bool ViolatesByOrder(const refine::CheckResult& result) {
-  return result.verdict == refine::Verdict::kViolates && refine::DependsOnOrder(result);
-}
+bool ViolatesByOrder(const refine::CheckResult& result) { return Violates(result) && refine::DependsOnOrder(result); }
 
 Alternative WithMoreOrders(Reading reading, trace::Doubt doubt) {
   const auto avoids_violation = [](std::size_t, const refine::CheckResult& own, const refine::CheckResult& other) {
-    return ViolatesByOrder(own) && other.verdict != refine::Verdict::kViolates && !other.bad_input;
+    return ViolatesByOrder(own) && !Violates(other) && !other.bad_input;
   };
   return {
       .reading = std::move(reading), .doubt = std::move(doubt), .counts = avoids_violation, .has_more_orders = true};

@@ -33,6 +33,18 @@ using Guess = std::optional<Alternative> (*)(LogSurvey& survey, const Attempt& a
 // Requires, for each of them: the check is a whole one.
 [[nodiscard]] std::span<const Guess> AllGuesses();
 
+// A date without a zone was taken for UTC. The other reading shifts such logs by the half hours that lie between their
+// beginning and that of the logs with a zone. A pass gets it only if the logs then overlap more.
+[[nodiscard]] std::optional<Alternative> InOneZone(LogSurvey& survey, const Attempt& attempt);
+// A sorted log in which the steps with equal stamps may be reversed, or in which one hour may have happened twice.
+[[nodiscard]] std::optional<Alternative> WithLooserStamps(LogSurvey& survey, const Attempt& attempt);
+
+// Any of the rules that take a line may explain it. Here only the most specific ones may.
+[[nodiscard]] std::optional<Alternative> WithNarrowRules(LogSurvey& survey, const Attempt& attempt);
+
+// `ann.` and 41.0 are other values than `ann` and 41. Here they are the same, if the log has both spellings.
+[[nodiscard]] std::optional<Alternative> WithPlainSpellings(LogSurvey& survey, const Attempt& attempt);
+
 // The logs of a folder among which a guess looks for copies.
 [[nodiscard]] std::vector<trace::file::Log> LogsThatMayBeCopies(LogSurvey& survey, const Attempt& attempt);
 

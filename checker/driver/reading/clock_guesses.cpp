@@ -1,5 +1,4 @@
-#include "checker/driver/reading/clock_guesses.h"
-
+// The guesses by which the stamps of several logs get one scale.
 #include <algorithm>
 #include <cstdint>
 #include <cstdlib>
@@ -7,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "checker/driver/reading/alternatives.h"
 #include "checker/driver/reading/second_check.h"
 #include "trace/file/log/file_times.h"
 #include "trace/file/log/stamp_doubts.h"
@@ -32,11 +32,6 @@ const trace::file::StampOrder* OrderOfSeveralLogs(const LogSurvey& survey, const
   const trace::file::StampOrder* const order = attempt.input->reading().lanes.reader.stamp_order.get();
   const bool is_usable = order != nullptr && order->clocks.size() > 1;
   return is_usable && survey.may_check_again() ? order : nullptr;
-}
-
-bool HasPass(const Attempt& attempt) {
-  return std::ranges::any_of(attempt.cases,
-                             [](const report::CheckCase& c) { return c.result.verdict == refine::Verdict::kConforms; });
 }
 
 // The time that the logs with steps and one kind of clock cover.
@@ -110,9 +105,8 @@ std::optional<Alternative> InOneZone(LogSurvey& survey, const Attempt& attempt) 
   if (half_hours == 0 || half_hours > kHalfHoursMax) return std::nullopt;
   const std::int64_t shift_ns = (lead_ns < 0 ? half_hours : -half_hours) * kHalfHourNs;
   // A violation of concurrent logs holds whatever their stamps say.
-  const bool may_mend =
-      own->sorts_lines && std::ranges::any_of(attempt.cases, ViolatesByOrder, &report::CheckCase::result);
-  if (!may_mend && !HasPass(attempt)) return std::nullopt;
+  const bool may_mend = own->sorts_lines && HasResult(attempt, ViolatesByOrder);
+  if (!may_mend && !HasResult(attempt, Conforms)) return std::nullopt;
   find_ends();
   const bool overlaps_more =
       local.OverlapWith(zoned, shift_ns) > std::max<std::int64_t>(local.OverlapWith(zoned, 0), -1);
@@ -128,15 +122,14 @@ std::optional<Alternative> InOneZone(LogSurvey& survey, const Attempt& attempt) 
   doubt.cure = R"(log the zone, or append it to the `time` of LogFields, as in event.ts \o " +01:00")";
   return Alternative{InStampOrder(attempt.input->corrected_reading(), std::move(order)), std::move(doubt),
                      [=](std::size_t, const refine::CheckResult& result, const refine::CheckResult& other) {
-                       return ViolatesByOrder(result) ? may_mend && other.verdict == refine::Verdict::kConforms
-                                                      : overlaps_more && result.verdict == refine::Verdict::kConforms;
+                       return ViolatesByOrder(result) ? may_mend && Conforms(other) : overlaps_more && Conforms(result);
                      }};
 }
 
 std::optional<Alternative> WithLooserStamps(LogSurvey& survey, const Attempt& attempt) {
   const trace::file::ReaderOptions& reader = attempt.input->reading().lanes.reader;
   if (!reader.stamp_order || !reader.stamp_order->sorts_lines || !survey.may_check_again() ||
-      std::ranges::none_of(attempt.cases, ViolatesByOrder, &report::CheckCase::result))
+      !HasResult(attempt, ViolatesByOrder))
     return std::nullopt;
   const trace::file::LateLines& late = *reader.late_lines;
   trace::file::StampOrder order = *reader.stamp_order;

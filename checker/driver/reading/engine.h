@@ -5,6 +5,7 @@
 // An attempt owns its input, so it stays valid while other readings are checked.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <functional>
 #include <memory>
@@ -26,6 +27,13 @@ struct Attempt {
   observe::OpenChoices open_choices = {};  // of all its mappings
   bool has_outdated_checkpoint = false;    // it may be refused although the lines that it covers are unchanged
 };
+
+[[nodiscard]] inline bool Conforms(const refine::CheckResult& r) { return r.verdict == refine::Verdict::kConforms; }
+[[nodiscard]] inline bool Violates(const refine::CheckResult& r) { return r.verdict == refine::Verdict::kViolates; }
+
+[[nodiscard]] bool HasResult(const Attempt& attempt, const auto& is_wanted) {
+  return std::ranges::any_of(attempt.cases, is_wanted, &report::CheckCase::result);
+}
 
 struct Engine {
   enum class Kind : std::uint8_t {

@@ -40,8 +40,7 @@ bool CheckpointMayDiffer(const LogSurvey& survey, const trace::file::ReaderOptio
 }
 
 bool PassesOnlyByFiles(const Attempt& attempt, const refine::CheckResult& result) {
-  return result.verdict == refine::Verdict::kConforms && attempt.input->is_order_guessed() &&
-         (attempt.has_unordered_nodes || HasLateStep(result));
+  return Conforms(result) && attempt.input->is_order_guessed() && (attempt.has_unordered_nodes || HasLateStep(result));
 }
 
 bool MayDifferWhenFinished(Engine::Kind kind, const LogSurvey& survey, const Attempt& attempt,
@@ -74,7 +73,7 @@ void AdoptOrderDoubts(const refine::CheckResult& finished, refine::CheckResult& 
 }
 
 void CompareFollowedPass(const std::string& path, const refine::CheckResult& finished, refine::CheckResult& result) {
-  if (finished.verdict == refine::Verdict::kConforms && finished.event_count >= result.event_count) {
+  if (Conforms(finished) && finished.event_count >= result.event_count) {
     AdoptOrderDoubts(finished, result);
   } else if (!HasLateStep(result)) {
     const bool is_open = finished.verdict == refine::Verdict::kInconclusive;
@@ -93,8 +92,7 @@ void CompareFollowedLog(const std::string& path, const trace::file::ReaderOption
   const bool is_sorted = reader.stamp_order && reader.stamp_order->sorts_lines;
   // A file that rotation has replaced lacks the rejected line, or those before it.
   if (WasRotatedWhileFollowed(reader) &&
-      (finished.verdict == refine::Verdict::kViolates || finished.event_count < result.event_count ||
-       (is_sorted && !IsDecided(finished))))
+      (Violates(finished) || finished.event_count < result.event_count || (is_sorted && !IsDecided(finished))))
     return;
   // The finished log has settled the late lines and used the clock.
   TakeDoubt(result, trace::DoubtKind::kTimeGoesBack);
@@ -111,9 +109,9 @@ void CompareFollowedLog(const std::string& path, const trace::file::ReaderOption
 // A pass is never taken over, because the log may go on.
 bool CorrectsFollowedLog(const report::CheckCase& finished, const report::CheckCase& followed) {
   const refine::CheckResult& result = finished.result;
-  if (followed.result.verdict == refine::Verdict::kConforms) return false;
+  if (Conforms(followed.result)) return false;
   if (result.verdict == refine::Verdict::kInconclusive) return result.limit && result.limit->name == "orders";
-  return result.verdict == refine::Verdict::kViolates && !ViolatesAlike(result, followed.result);
+  return Violates(result) && !ViolatesAlike(result, followed.result);
 }
 
 }  // namespace
@@ -151,7 +149,7 @@ bool CheckFinishedLog(Engine::Kind kind, const LogSurvey& survey, const SettleLo
   attempt = std::move(finished);
   for (report::CheckCase& c : attempt.cases) {
     if (survey.pipe_copy()) NameAsPipe(*survey.pipe_copy(), survey.path(), c);
-    if (given.checkpoint.is_wanted() && c.result.verdict == refine::Verdict::kConforms) {
+    if (given.checkpoint.is_wanted() && Conforms(c.result)) {
       c.result.AddDoubt(
           {trace::DoubtKind::kCheckpoint,
            "the lines had to be put in another order, so the whole log was checked again without a checkpoint"});

@@ -1,11 +1,11 @@
-#include "checker/driver/reading/mapping_guesses.h"
-
+// The other readings of what a mapping leaves open about a line (observe/mapping/line_choices.h).
 #include <algorithm>
 #include <map>
 #include <set>
 #include <string>
 #include <utility>
 
+#include "checker/driver/reading/alternatives.h"
 #include "checker/driver/reading/second_check.h"
 #include "trace/value/doubt_kind.h"
 #include "trace/value/printable.h"
@@ -39,9 +39,7 @@ std::set<observe::Spelling> FindTwins(const observe::OpenChoices& choices, Event
 
 // The other reading only takes behaviors away, so it can change nothing but a pass.
 std::optional<Alternative> WithNarrowRules(LogSurvey& survey, const Attempt& attempt) {
-  const auto conforms = [](const refine::CheckResult& result) { return result.verdict == refine::Verdict::kConforms; };
-  if (!attempt.open_choices.has_overlap || std::ranges::none_of(attempt.cases, conforms, &report::CheckCase::result) ||
-      survey.finished_path().empty())
+  if (!attempt.open_choices.has_overlap || !HasResult(attempt, Conforms) || survey.finished_path().empty())
     return std::nullopt;
   Reading reading = attempt.input->corrected_reading();
   reading.line_choices.prefers_narrow_rules = true;
@@ -50,13 +48,12 @@ std::optional<Alternative> WithNarrowRules(LogSurvey& survey, const Attempt& att
       {trace::DoubtKind::kOverlappingRules,
        "rules with different conditions take the same lines, and any of them may explain such a line; with only the "
        "most specific rule"},
-      [conforms](std::size_t, const refine::CheckResult& own, const refine::CheckResult&) { return conforms(own); }};
+      [](std::size_t, const refine::CheckResult& own, const refine::CheckResult&) { return Conforms(own); }};
 }
 
 std::optional<Alternative> WithPlainSpellings(LogSurvey& survey, const Attempt& attempt) {
   const observe::OpenChoices& choices = attempt.open_choices;
-  if (choices.spellings.empty() || std::ranges::none_of(attempt.cases, IsDecided, &report::CheckCase::result) ||
-      survey.finished_path().empty())
+  if (choices.spellings.empty() || !HasResult(attempt, IsDecided) || survey.finished_path().empty())
     return std::nullopt;
   Reading reading = attempt.input->corrected_reading();
   std::set<observe::Spelling>& twins = reading.line_choices.respelled;

@@ -25,28 +25,26 @@ class StampComparison {
         others_(CheckWithError(0)) {}
 
   void Compare(std::size_t index, refine::CheckResult& result) const {
-    using refine::Verdict;
     const refine::CheckResult& other = Counterpart(others_, index);
-    const bool is_open = result.verdict == Verdict::kInconclusive && other.verdict == Verdict::kViolates;
+    const bool is_open = result.verdict == refine::Verdict::kInconclusive && Violates(other);
     if (!IsDecided(result) && !is_open) return;
     std::optional<trace::Doubt> late = TakeDoubt(result, trace::DoubtKind::kTimeGoesBack);
     if (stamps_.stated_clock) TakeDoubt(result, trace::DoubtKind::kUnusedClock);
     WithdrawViolationIfMisordered(result);
     // A log that conforms by its stamps too does so whichever of its files are nodes.
     for (const trace::DoubtKind kind : {trace::DoubtKind::kGuessedNodes, trace::DoubtKind::kPartsAsNodes}) {
-      if (result.verdict == Verdict::kConforms && other.verdict == Verdict::kConforms && !HasDoubt(other, kind))
-        TakeDoubt(result, kind);
+      if (Conforms(result) && Conforms(other) && !HasDoubt(other, kind)) TakeDoubt(result, kind);
     }
-    if (result.verdict == Verdict::kViolates && !refine::DependsOnOrder(result)) return;
-    if (late && (!has_unordered_nodes_ || result.verdict == Verdict::kViolates)) {
+    if (Violates(result) && !refine::DependsOnOrder(result)) return;
+    if (late && (!has_unordered_nodes_ || Violates(result))) {
       // A doubt without a line is about parts, whose true order may follow neither their names nor their stamps.
       const bool depends_on_parts = late->place.line == 0 && FailedPlaceOf(other) != FailedPlaceOf(result);
       TakeDoubt(result, trace::DoubtKind::kStampOrder);
       late->message += "; in the order of the time stamps";
       CompareVerdicts(result, other, *late);
       if (depends_on_parts) Withdraw(result, *late, "the order of the log's parts is unknown");
-    } else if (has_unordered_nodes_ && result.verdict != Verdict::kViolates) {
-      const std::string advice = other.verdict == Verdict::kViolates && !is_open ? ClockErrorAdvice(index) : "";
+    } else if (has_unordered_nodes_ && !Violates(result)) {
+      const std::string advice = Violates(other) && !is_open ? ClockErrorAdvice(index) : "";
       CompareVerdicts(result, other,
                       {trace::DoubtKind::kStampOrder, "nothing orders the nodes, so any order of them may pass" +
                                                           advice + "; in the order of the time stamps"});
@@ -85,15 +83,14 @@ class StampComparison {
 };
 
 void CompareWithFileOrder(const LogSurvey& survey, const SecondCheck& second, Attempt& attempt) {
-  const auto conforms = [](const report::CheckCase& c) { return c.result.verdict == refine::Verdict::kConforms; };
-  if (survey.options().at > 0 || std::ranges::none_of(attempt.cases, conforms)) return;
+  if (survey.options().at > 0 || !HasResult(attempt, Conforms)) return;
   Reading reading = attempt.input->corrected_reading();
   reading.is_file_order = true;
   reading.is_order_guessed = false;
   std::vector<report::CheckCase> as_written;
   if (attempt.input->is_complete_file()) as_written = second.Under(std::move(reading));
   for (std::size_t i = 0; i < attempt.cases.size(); ++i) {
-    if (!conforms(attempt.cases[i])) continue;
+    if (!Conforms(attempt.cases[i].result)) continue;
     WarnOfFileOrder(survey.path(), as_written.empty() ? nullptr : &Counterpart(as_written, i), attempt.cases[i].result);
   }
 }
@@ -133,7 +130,7 @@ void CompareDeadlines(LogSurvey& survey, const SecondCheck& second, Attempt& att
 void CompareWithLateLinesInPlace(const SecondCheck& second, Attempt& attempt) {
   const trace::file::StampOrder* const own = attempt.input->reading().lanes.reader.stamp_order.get();
   refine::CheckResult& result = attempt.cases.front().result;
-  const bool is_pass = result.verdict == refine::Verdict::kConforms;
+  const bool is_pass = Conforms(result);
   if (own->is_declared || !(is_pass || ViolatesByOrder(result))) return;
   const std::int64_t lateness_ns = attempt.input->reading().lanes.reader.late_lines->lateness_ns;
   if (lateness_ns == 0) return;
@@ -150,7 +147,7 @@ void CompareWithLateLinesInPlace(const SecondCheck& second, Attempt& attempt) {
   refine::CheckResult other = check_in_place(is_pass ? lateness_ns : 0);
   // As for a whole log, any order of the logs among each other will do. An entity then keeps all its lines.
   constexpr std::uint64_t kUnorderedEventsMax = 10'000;
-  if (is_pass && other.verdict == refine::Verdict::kViolates && result.event_count <= kUnorderedEventsMax)
+  if (is_pass && Violates(other) && result.event_count <= kUnorderedEventsMax)
     other = check_in_place(365 * trace::file::kNsPerDay);
   if (const std::optional<trace::Doubt> backwards = TakeDoubt(other, trace::DoubtKind::kRunsBackwards)) {
     result.AddDoubt(*backwards);

@@ -52,32 +52,29 @@ const refine::CheckResult& Counterpart(const std::vector<report::CheckCase>& oth
 }
 
 void CompareVerdicts(refine::CheckResult& result, const refine::CheckResult& other, trace::Doubt doubt) {
-  using refine::Verdict;
   const std::string place = FailedPlaceOf(other);
   const bool is_same = result.verdict == other.verdict;
   // A copy has the stamps of its original, so which line fails first depends on the order of ties.
   const bool fails_alike = (place == FailedPlaceOf(result) || RejectSameStepOfTwoFiles(result, other)) &&
                            !doubt.is(trace::DoubtKind::kCopiedLines);
-  if (is_same && (result.verdict == Verdict::kConforms || fails_alike)) return;
-  if (other.verdict == Verdict::kConforms) {
+  if (is_same && (Conforms(result) || fails_alike)) return;
+  if (Conforms(other)) {
     doubt.message += " the log conforms";
-  } else if (other.verdict == Verdict::kViolates) {
+  } else if (Violates(other)) {
     doubt.message += " the log violates" + (place.empty() ? "" : " at " + place);
   } else {
     doubt.message += " the log could not be decided" + (other.bad_input ? ": " + other.bad_input->message : "");
   }
-  if (doubt.place.file.empty() && other.failed_at && !place.empty() && other.verdict == Verdict::kViolates)
+  if (doubt.place.file.empty() && other.failed_at && !place.empty() && Violates(other))
     doubt.place = {.file = other.failed_at->file, .line = other.failed_at->line};
   // Beside a violation, time-goes-back only says which line fails in another order of the doubled steps.
-  if (!is_same && result.verdict == Verdict::kViolates && doubt.is(trace::DoubtKind::kCopiedLines))
+  if (!is_same && Violates(result) && doubt.is(trace::DoubtKind::kCopiedLines))
     TakeDoubt(result, trace::DoubtKind::kTimeGoesBack);
   if (!is_same) Withdraw(result, doubt, "the verdict depends on how the log is read");
   result.AddDoubt(std::move(doubt));
 }
 
-bool IsDecided(const refine::CheckResult& result) {
-  return result.verdict == refine::Verdict::kConforms || result.verdict == refine::Verdict::kViolates;
-}
+bool IsDecided(const refine::CheckResult& result) { return Conforms(result) || Violates(result); }
 
 std::string FailedPlaceOf(const refine::CheckResult& result) {
   if (!result.failed_at || result.failed_at->line == 0) return "";

@@ -152,13 +152,12 @@ class Settlement {
     input = InputFor(engine_, std::move(unordered), options_);
     input->history()->ContinueFrom(*by_stamps.input->history());
     Attempt concurrent = RunEngine(engine_, std::move(input));
-    const bool has_violation = std::ranges::count(verdicts, refine::Verdict::kViolates) > 0;
-    if (!has_violation || verdicts != VerdictsOf(concurrent)) return concurrent;
+    if (!HasResult(by_stamps, Violates) || verdicts != VerdictsOf(concurrent)) return concurrent;
     bool is_any_explained = false;
     for (std::size_t i = 0; i < verdicts.size(); ++i) {
       const refine::CheckResult& in_time = by_stamps.cases[i].result;
       refine::CheckResult& in_any_order = concurrent.cases[i].result;
-      if (in_time.verdict != refine::Verdict::kViolates || !ExplainsRejectedLine(in_any_order, in_time)) continue;
+      if (!Violates(in_time) || !ExplainsRejectedLine(in_any_order, in_time)) continue;
       is_any_explained = true;
       TakeDoubt(in_any_order, trace::DoubtKind::kUnusedClock);
       CompareVerdicts(in_any_order, in_time,
@@ -190,9 +189,7 @@ class Settlement {
       return ReadingOf(Settlement(engine_, survey_.path(), options, nullptr).CheckWholeLogFirst().cases.front());
     };
     Attempt attempt = RunEngine(engine_, FirstInput(survey_.is_folder() ? first_reading() : Reading{survey_.path()}));
-    if (trace::file::IsReadOnce(survey_.path()) ||
-        std::ranges::none_of(attempt.cases, ViolatesByOrder, &report::CheckCase::result))
-      return attempt;
+    if (trace::file::IsReadOnce(survey_.path()) || !HasResult(attempt, ViolatesByOrder)) return attempt;
     Settlement whole(engine_, survey_.path(), options, nullptr);
     (void)whole.Run();
     return whole.widest_ ? RunEngine(engine_, FirstInput(*whole.widest_)) : std::move(attempt);
@@ -239,8 +236,8 @@ class Settlement {
   // The line that a reading with more orders accepts is no proof of a fault.
   void NoteLaterRejection(const Alternative& alternative, const refine::CheckResult& other,
                           refine::CheckResult& result) {
-    if (!ViolatesByOrder(result) || other.verdict != refine::Verdict::kViolates || !result.failed_at ||
-        !other.failed_at || FailedPlaceOf(other) == FailedPlaceOf(result) ||
+    if (!ViolatesByOrder(result) || !Violates(other) || !result.failed_at || !other.failed_at ||
+        FailedPlaceOf(other) == FailedPlaceOf(result) ||
         other.failed_at->index <= std::max(result.failed_at->index, widest_index_))
       return;
     if (!survey_.may_check_again()) return CompareVerdicts(result, other, alternative.doubt);
@@ -251,7 +248,7 @@ class Settlement {
   // It comes after all guesses, which decide the verdict by the first reading.
   void BlameAsWidestReading(Attempt& attempt) {
     const std::vector<refine::Verdict> verdicts = VerdictsOf(attempt);
-    if (!widest_ || std::ranges::count(verdicts, refine::Verdict::kViolates) == 0) return widest_.reset();
+    if (!widest_ || !HasResult(attempt, Violates)) return widest_.reset();
     Attempt wider = RunEngine(engine_, *widest_, options_);
     if (VerdictsOf(wider) != verdicts) return widest_.reset();
     for (std::size_t i = 0; i < verdicts.size(); ++i) wider.cases[i].result.SetDoubts(attempt.cases[i].result.doubts);
@@ -260,7 +257,7 @@ class Settlement {
 
   void CompareSets(std::size_t index, Attempt& attempt) {
     report::CheckCase& c = attempt.cases[index];
-    if (c.result.verdict != refine::Verdict::kConforms) return;
+    if (!Conforms(c.result)) return;
     const std::vector<LoggedSet> sets = FindLoggedSets(c, options_);
     AddToBasis(sets, c);
     if (std::ranges::any_of(sets, [](const LoggedSet& set) { return !set.padded.empty(); }))
@@ -302,8 +299,8 @@ class Settlement {
   // A file with a header is a whole, so the reader of a folder leaves out what is named like its older parts.
   void DoubtUnreadParts(Attempt& attempt) {
     for (report::CheckCase& c : attempt.cases) {
-      if (c.result.verdict != refine::Verdict::kViolates || c.result.assumed_start || options_.follow ||
-          options_.at > 0 || !HasDoubt(c.result, trace::DoubtKind::kUnreadFile))
+      if (!Violates(c.result) || c.result.assumed_start || options_.follow || options_.at > 0 ||
+          !HasDoubt(c.result, trace::DoubtKind::kUnreadFile))
         continue;
       trace::Doubt doubt(trace::DoubtKind::kMissingPart, {.file = FindUnreadPart(survey_.Logs(*attempt.input))},
                          "this file is named like an older part of a trace with a header, and was not read");

@@ -58,8 +58,7 @@ void CompareStampMeanings(const LogSurvey& survey, const SecondCheck& second, At
     refine::CheckResult& result = attempt.cases[i].result;
     if (!IsDecided(result)) continue;
     std::optional<trace::Doubt> guessed = TakeDoubt(result, trace::DoubtKind::kGuessedDate);
-    if (result.verdict == refine::Verdict::kViolates && !MayViolateByStamps(attempt.input->reading().lanes.reader))
-      continue;
+    if (Violates(result) && !MayViolateByStamps(attempt.input->reading().lanes.reader)) continue;
     const auto differs = [&](const auto& cases) { return Counterpart(cases, i).verdict != result.verdict; };
     if (const auto other = std::ranges::find_if(others, differs); guessed && other != others.end()) {
       guessed->message += "; in another meaning of the stamps";

@@ -3,7 +3,7 @@
 //   LineChoices other{.prefers_narrow_rules = true};
 //   mapping.ReadAs(other);
 //
-// The audit notes which choices were open (OpenChoices), and driver/reading/mapping_guesses.h checks the other reading.
+// The audit notes which choices were open (OpenChoices), and driver/reading/alternatives.h checks the other reading.
 #pragma once
 
 #include <cstdint>
