@@ -23,7 +23,6 @@ namespace {
 // Why a witness is not believed. A refusal is about the behavior, any other about what was given.
 struct Doubt {
   bool is_refusal = false;
-  std::uint64_t line = 0;
   std::string text;
 };
 
@@ -48,21 +47,26 @@ class Reader {
   Reader(const RecheckOptions& options, Placement placement, bool is_shifted)
       : options_(options), placement_(placement), is_shifted_(is_shifted) {}
 
-  std::optional<Doubt> Run(std::istream& in) {
+  report::WitnessVerdict Run(const std::string& file) {
+    using Outcome = report::WitnessVerdict::Outcome;
+    std::ifstream in(file, std::ios::binary);
+    std::optional<Doubt> doubt;
     try {
-      return ReadLines(in);
+      doubt = in ? ReadLines(in) : Bad("there is no such file, or it cannot be read");
     } catch (const Json::exception&) {
-      return Bad("a field of this line is of another kind than a witness has it");
+      doubt = Bad("a field of this line is of another kind than a witness has it");
     }
+    if (recheck_) verdict_.undecided_count += recheck_->unjudged_count();
+    verdict_.outcome = verdict_.undecided_count > 0 ? Outcome::kInconclusive : Outcome::kHolds;
+    if (!doubt) return verdict_;
+    verdict_.outcome = doubt->is_refusal ? Outcome::kRejected : Outcome::kBadInput;
+    verdict_.line = line_;
+    verdict_.message = doubt->text;
+    return verdict_;
   }
 
   [[nodiscard]] bool is_sorted() const { return input_ && input_->reading().lanes.reader.stamp_order; }
-  [[nodiscard]] std::uint64_t steps() const { return steps_; }
-  [[nodiscard]] const trace::file::ReadWarnings& warnings() const { return warnings_; }
-  [[nodiscard]] const std::string& diagnostics() const { return diagnostics_; }
   [[nodiscard]] bool may_be_shifted() const { return may_be_shifted_; }
-  // Steps that no formula could decide.
-  [[nodiscard]] std::uint64_t unjudged() const { return unjudged_ + (recheck_ ? recheck_->unjudged_count() : 0); }
 
  private:
   std::optional<Doubt> ReadLines(std::istream& in) {
@@ -78,12 +82,12 @@ class Reader {
     return Close();
   }
 
-  Doubt Bad(std::string text) const { return {false, line_, std::move(text)}; }
-  Doubt Refuse(std::string text) const { return {true, line_, std::move(text)}; }
+  static Doubt Bad(std::string text) { return {false, std::move(text)}; }
+  static Doubt Refuse(std::string text) { return {true, std::move(text)}; }
 
   std::optional<Doubt> Close() {
     if (!recheck_) return std::nullopt;
-    unjudged_ += recheck_->unjudged_count();
+    verdict_.undecided_count += recheck_->unjudged_count();
     recheck_.reset();
     if (state_.empty()) return Refuse("the behavior has no state");
     if (auto refusal = trace_->Finish()) return Refuse(*refusal);
@@ -91,7 +95,7 @@ class Reader {
     for (const liveness::PropertyProgress& property : liveness_->progress.Tell(liveness_->obligations, state_, true)) {
       if (property.status == liveness::LivenessStatus::kViolated)
         return Refuse("the behavior violates the property " + property.name + ", because the run is over");
-      if (property.status == liveness::LivenessStatus::kUndecided) ++unjudged_;
+      if (property.status == liveness::LivenessStatus::kUndecided) ++verdict_.undecided_count;
     }
     return std::nullopt;
   }
@@ -108,7 +112,7 @@ class Reader {
     const std::string path = options_.trace.empty() ? TextField(header, "trace") : options_.trace;
     input_.emplace(Reading{.path = path, .placement = placement_}, OptionsOfCheck(header));
     if (auto doubt = Load(*input_)) return doubt;
-    warnings_.insert(warnings_.end(), trace_->warnings().begin(), trace_->warnings().end());
+    verdict_.warnings.insert(verdict_.warnings.end(), trace_->warnings().begin(), trace_->warnings().end());
     const trace::file::ReaderOptions& reader = input_->reading().lanes.reader;
     const std::int64_t added_ns = reader.keeps_stamps && reader.stamp_meanings ? reader.stamp_meanings->added_ns() : 0;
     may_be_shifted_ = may_be_shifted_ || added_ns != 0;
@@ -152,7 +156,7 @@ class Reader {
     while (input.LearnedOwnField()) failed = ReadTrace(input);
     if (!failed) side_ = std::make_unique<SpecSide>(input.LoadSide(input.options().specs.front()));
     const report::CheckCase& c = failed ? *failed : side_->c;
-    diagnostics_ += tla::Render(*c.sources, c.diagnostics);
+    verdict_.diagnostics += tla::Render(*c.sources, c.diagnostics);
     if (const std::optional<observe::BadInput>& bad = c.result.bad_input)
       return Bad((c.result.failed_at ? "the trace cannot be read: " : "") + bad->message);
     program_ = side_->loaded.program;
@@ -181,16 +185,15 @@ class Reader {
   // Variables by name; what is not named keeps its value.
   std::optional<Doubt> ReadState(const Json& values, eval::State& state) const {
     if (!values.is_object()) return Bad("the line has no values");
-    std::size_t named = 0;
     for (const auto& [name, json] : values.items()) {
       const auto variable = program_->spec->FindVariable(name);
       auto value = values_.Read(json);
       if (!variable) return Bad("the specification has no variable " + name);
       if (!value) return Bad("the value of " + name + " cannot be read");
       state[variable->index] = std::move(*value);
-      ++named;
     }
-    return state_.empty() && named < state.size() ? std::optional(Bad("a variable has no value")) : std::nullopt;
+    if (state_.empty() && values.size() < state.size()) return Bad("a variable has no value");
+    return std::nullopt;
   }
 
   std::optional<Doubt> ReadEdit(const Json& json, eval::State& state) const {
@@ -265,10 +268,11 @@ class Reader {
                                       [](const eval::Value& a, const eval::Value& b) { return eval::Same(a, b); });
       return is_same ? std::nullopt : std::optional(Refuse("an event that is no step changes nothing"));
     }
-    ++steps_;
+    ++verdict_.step_count;
     auto refusal = recheck_->Step(before, state_, shown);
     if (!refusal && !claimed.action.empty()) refusal = Agree(claimed, shown, before);
-    if (liveness_) liveness_->obligations = liveness_->progress.After(liveness_->obligations, before, state_, steps_);
+    if (liveness_)
+      liveness_->obligations = liveness_->progress.After(liveness_->obligations, before, state_, verdict_.step_count);
     return refusal ? std::optional(Refuse(*refusal)) : std::nullopt;
   }
 
@@ -289,12 +293,9 @@ class Reader {
   Placement placement_;
   bool is_shifted_;
   bool may_be_shifted_ = false;
-  std::string diagnostics_;
+  report::WitnessVerdict verdict_;
   ItfReader values_;
-  trace::file::ReadWarnings warnings_;
   std::uint64_t line_ = 0;
-  std::uint64_t steps_ = 0;
-  std::uint64_t unjudged_ = 0;
   std::shared_ptr<const program::Program> program_;
   std::optional<TraceInput> input_;
   std::unique_ptr<SpecSide> side_;
@@ -307,32 +308,14 @@ class Reader {
   eval::State state_;  // empty: none yet
 };
 
-report::WitnessVerdict Recheck(const std::string& file, Reader& reader) {
-  using Outcome = report::WitnessVerdict::Outcome;
-  std::ifstream in(file, std::ios::binary);
-  const std::optional<Doubt> doubt =
-      in ? reader.Run(in) : Doubt{false, 0, "there is no such file, or it cannot be read"};
-  report::WitnessVerdict verdict{.outcome = reader.unjudged() > 0 ? Outcome::kInconclusive : Outcome::kHolds,
-                                 .step_count = reader.steps(),
-                                 .undecided_count = reader.unjudged(),
-                                 .warnings = reader.warnings(),
-                                 .diagnostics = reader.diagnostics()};
-  if (!doubt) return verdict;
-  verdict.outcome = doubt->is_refusal ? Outcome::kRejected : Outcome::kBadInput;
-  verdict.line = doubt->line;
-  verdict.message = doubt->text;
-  return verdict;
-}
-
 report::WitnessVerdict RecheckAs(Placement placement, const std::string& file, const RecheckOptions& options,
                                  bool& is_sorted) {
   using Outcome = report::WitnessVerdict::Outcome;
   Reader reader(options, placement, false);
-  report::WitnessVerdict verdict = Recheck(file, reader);
+  report::WitnessVerdict verdict = reader.Run(file);
   is_sorted = reader.is_sorted();
   if (verdict.outcome != Outcome::kRejected || !reader.may_be_shifted()) return verdict;
-  Reader earlier(options, placement, true);
-  report::WitnessVerdict shifted = Recheck(file, earlier);
+  report::WitnessVerdict shifted = Reader(options, placement, true).Run(file);
   if (shifted.outcome == Outcome::kBadInput || (shifted.line != 0 && shifted.line <= verdict.line)) return verdict;
   shifted.warnings.push_back(trace::Doubt(
       trace::DoubtKind::kCheckpoint, {.file = file},

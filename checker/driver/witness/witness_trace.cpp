@@ -53,20 +53,13 @@ std::unique_ptr<WitnessTrace> WitnessTrace::Read(EventStream& events) {
 // An event that others name and no file holds was lost by its node.
 void WitnessTrace::AddUnrecorded() {
   std::set<trace::EventId> unrecorded;
-  std::vector<trace::EventId> named;  // by one event
   for (const auto& [id, entry] : events_) {
-    named.insert(named.end(), entry.event.causes.begin(), entry.event.causes.end());
+    std::vector<trace::EventId> named = entry.event.causes;
     for (const auto& [node, at] : entry.event.vclock) named.push_back({node, at.first, at.second});
     std::erase_if(named, [&node = id.node](const trace::EventId& one) { return one.node == node || one.seq == 0; });
     unrecorded.insert(named.begin(), named.end());
-    named.clear();
   }
-  for (const trace::EventId& id : unrecorded) {
-    trace::Event lost;
-    lost.id = id;
-    lost.kind = trace::EventKind::kLost;
-    events_.emplace(id, Entry{std::move(lost)});
-  }
+  for (const trace::EventId& id : unrecorded) events_.emplace(id, Entry{{.id = id, .kind = trace::EventKind::kLost}});
 }
 
 void WitnessTrace::Use(std::shared_ptr<const program::Program> program) {
