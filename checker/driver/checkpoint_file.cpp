@@ -112,12 +112,10 @@ Json ToJson(const Checkpoint& known) {
               {"written", std::move(written)}};
 }
 
-// Throws what nlohmann throws where a field is of another kind, and NoValue.
-struct NoValue {};
-
 // Reads the items of an array from `index` on.
 void ReadItems(const Json& json, std::size_t index, auto&... items) { (json.at(index++).get_to(items), ...); }
 
+// Throws what nlohmann throws where a field is of another kind, and std::out_of_range for a wrong number or value.
 class CheckpointReader {
  public:
   Checkpoint Read(const Json& json) {
@@ -163,7 +161,7 @@ class CheckpointReader {
  private:
   eval::Value ReadValue(const Json& json) const {
     auto value = values_.Read(json);
-    if (!value) throw NoValue();
+    if (!value) throw std::out_of_range("no value");
     return std::move(*value);
   }
   std::vector<eval::Value> ReadAll(const Json& json) const {
@@ -258,8 +256,6 @@ std::optional<TraceCheckpoint> ReadCheckpoint(const std::string& text) {
   } catch (const Json::exception&) {
     return std::nullopt;
   } catch (const std::out_of_range&) {
-    return std::nullopt;
-  } catch (const NoValue&) {
     return std::nullopt;
   }
 }

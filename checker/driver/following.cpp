@@ -8,6 +8,7 @@
 #include "trace/file/run.h"
 #include "trace/file/trace_reader.h"
 #include "trace/value/log_lanes.h"
+#include "trace/value/text.h"
 
 namespace kelpie::driver {
 
@@ -28,11 +29,10 @@ bool AwaitReadable(int descriptor, int timeout_ms) {
 std::pair<std::string, std::uint64_t> FollowedLane(const fs::path& file) {
   const std::string stem = file.stem().string();
   const std::size_t dot = stem.rfind('.');
-  const bool is_number = dot != std::string::npos && dot + 1 < stem.size() && stem.size() - dot < 20 &&
-                         std::all_of(stem.begin() + static_cast<std::ptrdiff_t>(dot) + 1, stem.end(),
-                                     [](char c) { return c >= '0' && c <= '9'; });
-  if (!is_number) return {stem, 0};
-  return {stem.substr(0, dot), std::stoull(stem.substr(dot + 1))};
+  std::uint64_t incarnation = 0;
+  if (dot == std::string::npos || stem.size() - dot >= 20 || !trace::ParseNumber(stem.substr(dot + 1), incarnation))
+    return {stem, 0};
+  return {stem.substr(0, dot), incarnation};
 }
 
 // Is there a file of a later process of the same node?

@@ -44,12 +44,6 @@ observe::Observation PossibleStates::Observe(const trace::Event& event, const ob
   return {.steps = {{.is_disjunct = false}}, .is_seen = true};
 }
 
-observe::Observation PossibleStates::ObserveStep(trace::Claim claim) {
-  trace::Event step;
-  step.claims.push_back(std::move(claim));
-  return Observe(step);
-}
-
 observe::Observation PossibleStates::ObserveMapped(const EventMapper::Mapped& mapped) {
   if (mapped.ok()) return Observe(mapped.value().event, mapped.value().terms);
   now_.is_complete = false;
@@ -205,7 +199,8 @@ void PossibleStates::ExcludeEnabling(const observe::ObservedStep& refused) {
 
 bool PossibleStates::HasFairStep(const eval::State& state, const trace::Claim& claim) {
   fair_trials_.Reset();
-  const refine::Frontier steps = fair_trials_.After(state, ObserveStep(claim), where_, refine::HiddenSteps::Use::kNone);
+  const refine::Frontier steps =
+      fair_trials_.After(state, Observe({.claims = {claim}}), where_, refine::HiddenSteps::Use::kNone);
   if (std::ranges::any_of(steps, [&](const auto& next) { return fair_.IsFair(state, next.state); })) return true;
   const bool has_missed_steps = fair_trials_.error() || fair_trials_.incomplete() != nullptr;
   has_undecided_step_ = has_undecided_step_ || (has_missed_steps && fair_.Mentions(claim.action));

@@ -65,7 +65,6 @@ class PossibleStates {
   };
 
   [[nodiscard]] observe::Observation Observe(const trace::Event& event, const observe::EventTerms& terms = {});
-  [[nodiscard]] observe::Observation ObserveStep(trace::Claim claim);
   [[nodiscard]] observe::Observation ObserveMapped(const EventMapper::Mapped& mapped);
   // The step of a call, with the outputs of its return if there is one.
   [[nodiscard]] observe::Observation ObserveOperation(trace::Event call, std::optional<trace::Event> returned);

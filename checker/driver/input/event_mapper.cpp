@@ -325,12 +325,9 @@ std::optional<observe::SaidEvent> EventMapper::Try(const trace::Event& event, ob
 bool EventMapper::IsStep(const trace::file::LocatedEvent& line) {
   if (line.event.kind != trace::EventKind::kStep) return IsPartOfOperation(line.event);
   if (!trace::file::ContinuationOf(line.event).is_record()) return false;
-  const auto is_step = [&](const trace::Event& event) {
-    std::optional<Mapped> mapped = TranslateOnTrial(event, {line.file, line.line});
-    return !mapped || !mapped->ok() || !mapped->value().event.claims.empty();
-  };
   const trace::Event event = trace::file::WithoutReaderNotes(line.event);
-  if (is_step(event)) return true;
+  const std::optional<Mapped> mapped = TranslateOnTrial(event, {line.file, line.line});
+  if (!mapped || !mapped->ok() || !mapped->value().event.claims.empty()) return true;
   const auto without_text = use_.may_notice_text() ? WithoutLineText(event) : std::nullopt;
   return without_text && WouldTake(*without_text, {line.file, line.line});
 }

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <filesystem>
 #include <map>
 #include <optional>
@@ -27,6 +26,7 @@
 #include "trace/file/unusable_return.h"
 #include "trace/value/event_names.h"
 #include "trace/value/printable.h"
+#include "trace/value/text.h"
 
 namespace kelpie::driver {
 
@@ -224,16 +224,15 @@ class LogKeyEvaluator {
       }
       return e.kind == ExprKind::kAnd;
     }
-    const auto is = [&e](resolve::Builtin builtin) { return e.kind == ExprKind::kBuiltin && e.builtin == builtin; };
     using resolve::Builtin;
-    if (is(Builtin::kNot)) {
+    if (IsBuiltin(e, Builtin::kNot)) {
       const eval::Result<bool> holds = Holds(e.operands[0]);
       return holds.ok() ? eval::Result<bool>(!holds.value()) : holds;
     }
     eval::Result<bool> holds = evaluator_.Holds(id, &state_, &state_);
     if (holds.ok() || holds.error().kind != eval::ErrorKind::kIncomparable) return holds;
-    if (is(Builtin::kEqual) || is(Builtin::kIn)) return false;
-    if (is(Builtin::kNotEqual) || is(Builtin::kNotIn)) return true;
+    if (IsBuiltin(e, Builtin::kEqual) || IsBuiltin(e, Builtin::kIn)) return false;
+    if (IsBuiltin(e, Builtin::kNotEqual) || IsBuiltin(e, Builtin::kNotIn)) return true;
     return holds;
   }
 
@@ -460,10 +459,7 @@ class LogFields final : public trace::file::TimedEnvelope {
     }
     if (const auto seq = Get("seq", is_causal)) {
       // Some formats, such as the journal's, write every value as a string.
-      const std::string digits = LogTextOf(*seq);
-      std::int64_t counter = 0;
-      const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), counter);
-      if (error == std::errc() && end == digits.data() + digits.size()) line.counter = counter;
+      if (std::int64_t counter = 0; trace::ParseNumber(LogTextOf(*seq), counter)) line.counter = counter;
       if (!line.counter) Refuse("seq", *seq, "an integer");
     }
     if (has_concurrent_lines_) {

@@ -13,6 +13,7 @@
 #include "checker/eval/log_source.h"
 #include "checker/observe/event_value.h"
 #include "checker/observe/observer.h"
+#include "tla/resolve/expr_parts.h"
 #include "trace/file/log/inner_lines.h"
 #include "trace/file/log/log_cache.h"
 #include "trace/file/log/log_folder.h"
@@ -27,9 +28,7 @@ constexpr std::uint64_t kAllLogLines = UINT64_MAX;
 
 // How many lines the module can see; nothing if it does not mention LogLines.
 std::optional<std::uint64_t> CountUsedLines(const resolve::ResolvedSpec& module) {
-  const auto is_log_lines = [](const resolve::Expr& e) {
-    return e.kind == resolve::ExprKind::kBuiltin && e.builtin == resolve::Builtin::kLogLines;
-  };
+  const auto is_log_lines = [](const resolve::Expr& e) { return IsBuiltin(e, resolve::Builtin::kLogLines); };
   std::ptrdiff_t uses = std::ranges::count_if(module.exprs, is_log_lines);
   if (uses == 0) return std::nullopt;
   std::int64_t last = 1;

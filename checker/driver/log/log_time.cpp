@@ -1,8 +1,9 @@
 #include "checker/driver/log/log_time.h"
 
 #include <algorithm>
-#include <charconv>
 #include <string>
+
+#include "trace/value/text.h"
 
 namespace kelpie::driver {
 
@@ -22,12 +23,6 @@ bool TakeOneOf(std::string_view& text, std::string_view characters) {
   return is_there;
 }
 
-bool TakeNumber(std::string_view& text, std::size_t digit_count, int max, int& number) {
-  const std::string_view digits = TakeDigits(text, digit_count);
-  std::from_chars(digits.data(), digits.data() + digits.size(), number);
-  return digits.size() == digit_count && number <= max;
-}
-
 // A JSON number times 10^decimals, without its fraction.
 std::optional<std::int64_t> ScaleDecimal(std::string_view text, int decimals) {
   const bool is_negative = TakeOneOf(text, "-");
@@ -39,13 +34,12 @@ std::optional<std::int64_t> ScaleDecimal(std::string_view text, int decimals) {
     const bool is_small = text.starts_with('-');
     TakeOneOf(text, "+-");
     int exponent = 0;
-    if (!TakeNumber(text, std::clamp<std::size_t>(text.size(), 1, 2), 99, exponent)) return std::nullopt;
+    if (!trace::ParseNumber(TakeDigits(text, 2), exponent)) return std::nullopt;
     size += is_small ? -exponent : exponent;
   }
   digits.resize(static_cast<std::size_t>(std::max<std::int64_t>(size, 0)), '0');
   std::int64_t number = 0;
-  const bool is_read =
-      digits.empty() || std::from_chars(digits.data(), digits.data() + digits.size(), number).ec == std::errc();
+  const bool is_read = digits.empty() || trace::ParseNumber(digits, number);
   if (!text.empty() || !is_read) return std::nullopt;
   return is_negative ? -number : number;
 }

@@ -14,6 +14,7 @@
 #include "trace/file/raw_text.h"
 #include "trace/file/run.h"
 #include "trace/value/event_names.h"
+#include "trace/value/lookup.h"
 #include "trace/value/printable.h"
 
 namespace kelpie::driver {
@@ -27,11 +28,6 @@ std::string ClaimTextOf(const report::CheckCase& c, const trace::Event& event, b
   if (claim.action.empty() && event.has_input())
     refine::DescribeClaim(*c.program, c.result.claimed_spec, {.claims = {observe::RequestedClaim(event.input)}}, claim);
   return claim.action.empty() ? "" : WholeEventName(claim);
-}
-
-std::string ClientTextOf(const trace::Event& event) {
-  const auto client = std::ranges::find(event.input.fields(), "client", &trace::Value::Field::first);
-  return client == event.input.fields().end() ? "" : refine::ScalarText(client->second);
 }
 
 // The times of events in nanoseconds. A time whose unit is not known is no time.
@@ -81,7 +77,8 @@ class EventTable::RowMaker {
     }
     json.End().Text(named_events_.contains(where.index) ? "" : ClaimTextOf(c_, event, is_mapped_));
     if (!event.operation.empty() || event.outcome) {
-      json.Text(event.operation).Text(event.outcome ? trace::NameOf(*event.outcome) : "").Text(ClientTextOf(event));
+      json.Text(event.operation).Text(event.outcome ? trace::NameOf(*event.outcome) : "");
+      json.Text(refine::ScalarText(trace::MemberOf(event.input, "client")));
       for (const std::string& field : operation_text_.FieldsOf(event)) json.Text(field);
     }
     Row& row = table_.rows_.emplace_back(Row{where.index, file->second, where.offset, json.End().text(), "", time_ns});

@@ -15,63 +15,51 @@ namespace {
 
 using report::PackedRun;
 
-class RunPacker {
- public:
-  RunPacker(const report::CheckCase& c, const CheckOptions& options) : c_(c), options_(options) {}
+// Returns the share of the available space that the run needs, or an estimate above 1.
+double TryPack(const report::CheckCase& c, const CheckOptions& options, const EventTable& events, StepTable& steps,
+               PackedRun& run) {
+  constexpr std::size_t kTextBytesMax = 64U << 20U;  // of the events, and of the steps; a browser unpacks both
+  const std::size_t event_bytes = events.SizeBytes(run.first_event);
+  if (event_bytes > kTextBytesMax) return static_cast<double>(event_bytes) / kTextBytesMax;
+  trace::file::JsonBuilder json;
+  json.Object().Key("firstEvent").Number(run.first_event).Key("expressions").Array();
+  for (std::size_t i = 0; i < run.expression_errors.size(); ++i)
+    json.Object().Key("text").Text(options.page.expressions[i]).Key("error").Text(run.expression_errors[i]).End();
+  if (!steps.Write(run.first_event, kTextBytesMax, json.End())) return 2;
+  events.Write(run.first_event, json);
+  WriteResultFields(c, steps.actions(), json);
+  run.tables = report::PackText(json.End().text());
+  run.lines = report::PackText(events.Lines(run.first_event));
+  return static_cast<double>(run.size_bytes() * options.page.run_count) / PackedRun::kPageBytesMax;
+}
 
-  PackedRun Pack(const SpecSide& side, const KeptLines* kept) {
-    constexpr std::uint64_t kLaterEventsMax = 100;
-    StepTable steps(c_, side, CompileColumns());
-    const refine::CheckResult& result = c_.result;
-    const bool has_stopped = result.failed_at && result.failed_at->index > 0;
-    const std::uint64_t end = has_stopped ? result.failed_at->index : result.event_count + result.ignored_count;
-    // Another order may explain events that come long after the rejected one.
-    const std::uint64_t last =
-        has_stopped ? std::clamp(steps.LastEvent(), end, end + PageOptions::kEventsMax) + kLaterEventsMax : end;
-    std::uint64_t count = std::min(end + 1 - std::min(steps.FirstEvent(), end + 1), PageOptions::kEventsMax);
-    const EventTable events(c_, {end + 1 - count, last, side.mapping.get(), kept}, steps.EventsWithActions());
-    while (true) {
-      run_.first_event = end + 1 - count;
-      const double fill = TryPack(events, steps);
-      if (fill <= 1) break;
-      if (count <= 1) return {.omission = "Its states are too large for a page; --at prints them."};
-      count = std::max<std::uint64_t>(static_cast<std::uint64_t>(0.9 * static_cast<double>(count) / fill), 1);
-    }
-    return std::move(run_);
+PackedRun PackRun(const SpecSide& side, const CheckOptions& options, const report::CheckCase& c,
+                  const KeptLines* kept) {
+  constexpr std::uint64_t kLaterEventsMax = 100;
+  PackedRun run;
+  std::vector<StateFunction> columns;
+  for (const std::string& text : options.page.expressions) {
+    auto compiled = CompileExpression(c, text, "--eval", options);
+    run.expression_errors.push_back(compiled ? "" : compiled.error());
+    if (compiled) columns.push_back(std::move(*compiled));
   }
-
- private:
-  std::vector<StateFunction> CompileColumns() {
-    std::vector<StateFunction> columns;
-    for (const std::string& text : options_.page.expressions) {
-      auto compiled = CompileExpression(c_, text, "--eval", options_);
-      run_.expression_errors.push_back(compiled ? "" : compiled.error());
-      if (compiled) columns.push_back(std::move(*compiled));
-    }
-    return columns;
+  StepTable steps(c, side, std::move(columns));
+  const refine::CheckResult& result = c.result;
+  const bool has_stopped = result.failed_at && result.failed_at->index > 0;
+  const std::uint64_t end = has_stopped ? result.failed_at->index : result.event_count + result.ignored_count;
+  // Another order may explain events that come long after the rejected one.
+  const std::uint64_t last =
+      has_stopped ? std::clamp(steps.LastEvent(), end, end + PageOptions::kEventsMax) + kLaterEventsMax : end;
+  std::uint64_t count = std::min(end + 1 - std::min(steps.FirstEvent(), end + 1), PageOptions::kEventsMax);
+  const EventTable events(c, {end + 1 - count, last, side.mapping.get(), kept}, steps.EventsWithActions());
+  while (true) {
+    run.first_event = end + 1 - count;
+    const double fill = TryPack(c, options, events, steps, run);
+    if (fill <= 1) return run;
+    if (count <= 1) return {.omission = "Its states are too large for a page; --at prints them."};
+    count = std::max<std::uint64_t>(static_cast<std::uint64_t>(0.9 * static_cast<double>(count) / fill), 1);
   }
-
-  // Returns the share of the available space that the run needs, or an estimate above 1.
-  double TryPack(const EventTable& events, StepTable& steps) {
-    constexpr std::size_t kTextBytesMax = 64U << 20U;  // of the events, and of the steps; a browser unpacks both
-    const std::size_t event_bytes = events.SizeBytes(run_.first_event);
-    if (event_bytes > kTextBytesMax) return static_cast<double>(event_bytes) / kTextBytesMax;
-    trace::file::JsonBuilder json;
-    json.Object().Key("firstEvent").Number(run_.first_event).Key("expressions").Array();
-    for (std::size_t i = 0; i < run_.expression_errors.size(); ++i)
-      json.Object().Key("text").Text(options_.page.expressions[i]).Key("error").Text(run_.expression_errors[i]).End();
-    if (!steps.Write(run_.first_event, kTextBytesMax, json.End())) return 2;
-    events.Write(run_.first_event, json);
-    WriteResultFields(c_, steps.actions(), json);
-    run_.tables = report::PackText(json.End().text());
-    run_.lines = report::PackText(events.Lines(run_.first_event));
-    return static_cast<double>(run_.size_bytes() * options_.page.run_count) / PackedRun::kPageBytesMax;
-  }
-
-  const report::CheckCase& c_;
-  const CheckOptions& options_;
-  PackedRun run_;
-};
+}
 
 }  // namespace
 
@@ -82,7 +70,7 @@ void AddPackedRun(const SpecSide& side, const CheckOptions& options, report::Che
   } else if (c.result.verdict == refine::Verdict::kConforms && !options.page.shows_pass) {
     run.omission = "Of many traces only the first ones and those that fail have them; check this one alone.";
   } else if (!c.result.bad_input) {
-    run = RunPacker(c, options).Pack(side, kept);
+    run = PackRun(side, options, c, kept);
   }
   if (!c.result.bad_input) c.run = std::make_shared<const PackedRun>(std::move(run));
   c.result.way = nullptr;
