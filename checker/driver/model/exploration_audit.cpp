@@ -13,6 +13,7 @@
 #include "checker/explore/tlc/log_cursor.h"
 #include "checker/liveness/tableau.h"
 #include "checker/report/text.h"
+#include "checker/value/value_order.h"
 #include "tla/resolve/expr_parts.h"
 #include "trace/value/doubt_kind.h"
 
@@ -22,8 +23,11 @@ using trace::DoubtKind;
 
 namespace {
 
-// The counts do not tell this: they include steps that leave the constraints, and only under their innermost action.
-bool MayBeTaken(eval::Evaluator& evaluator, resolve::DefinitionId action, StateScan& states) {
+// An action is taken if one of its steps stays within the constraints and, if it has a prime, changes the state.
+enum class ActionUse : std::uint8_t { kDisabled, kWithoutEffect, kTaken };
+
+// The counts include other steps too, and have each only under its innermost action. An error counts as kTaken.
+ActionUse FindActionUse(eval::Evaluator& evaluator, resolve::DefinitionId action, StateScan& states) {
   const program::Program& program = evaluator.program();
   const program::ClaimPaths paths = program::FindClaimPaths(program, action);
   eval::ClaimedAction claim{.paths = &paths};
@@ -34,10 +38,20 @@ bool MayBeTaken(eval::Evaluator& evaluator, resolve::DefinitionId action, StateS
       return !holds.ok() || holds.value();
     });
   };
-  return states.Any([&](const eval::State& state, bool /*is_initial*/) {
-    const auto successors = ListSuccessors(evaluator, state, &claim);
-    return !successors || std::ranges::any_of(*successors, is_kept);
+  const bool has_prime = std::ranges::any_of(ReachedExprs(program, {program.Body(action)}), [&](resolve::ExprId id) {
+    return program.expr(id).kind == resolve::ExprKind::kPrime;
   });
+  bool is_enabled = false;
+  const bool is_taken = states.Any([&](const eval::State& state, bool /*is_initial*/) {
+    const auto successors = ListSuccessors(evaluator, state, &claim);
+    if (!successors) return true;
+    is_enabled = is_enabled || !successors->empty();
+    return std::ranges::any_of(*successors, [&](const eval::State& next) {
+      return (!has_prime || !eval::SameState(next, state)) && is_kept(next);
+    });
+  });
+  if (is_taken) return ActionUse::kTaken;
+  return is_enabled ? ActionUse::kWithoutEffect : ActionUse::kDisabled;
 }
 
 // Whether a guard of the action is a Boolean constant of the model, or its negation, and is false.
@@ -83,15 +97,15 @@ void ExplorationAudit::AddUnexercised(StateScan states, const explore::ExploreRe
   for (const program::ActionOperator& action : program_.actions) {
     const auto count = std::ranges::find(result.actions, action.name, &explore::ActionCount::name);
     const bool is_counted = action.is_leaf && count != result.actions.end();
-    const bool is_disabled = is_counted && count->generated_count == 0;
-    const bool is_taken = is_counted && (count->distinct_count > 0 || program_.constraints.empty());
-    if (IsSwitchedOff(evaluator, action.definition)) continue;
-    if (!is_disabled && (is_taken || has_effects || MayBeTaken(evaluator, action.definition, states))) continue;
+    if ((is_counted && count->distinct_count > 0) || IsSwitchedOff(evaluator, action.definition)) continue;
+    ActionUse use = is_counted && count->generated_count == 0 ? ActionUse::kDisabled : ActionUse::kTaken;
+    if (use == ActionUse::kTaken && !has_effects) use = FindActionUse(evaluator, action.definition, states);
+    if (use == ActionUse::kTaken) continue;
     AddDoubtAt(DoubtKind::kUntakenAction,
                names_.sources->PlaceOf(program_.spec->definition(action.definition).name_span),
-               (program_.constraints.empty() ? "no state enables the action "
-                                             : "no step within the constraints takes the action ") +
-                   action.name,
+               (use == ActionUse::kDisabled ? "no state enables the action " + action.name
+                                            : "the action " + action.name + " never changes the state") +
+                   (program_.constraints.empty() ? "" : " within the constraints"),
                doubts_);
   }
   AddUnusedActions(program_, *names_.sources, doubts_);

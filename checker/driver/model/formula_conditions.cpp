@@ -107,10 +107,20 @@ ConditionFinder::Conditions ConditionFinder::VisitComparison(ExprId id, Context 
   const auto demands = [&](Builtin one, Builtin opposite) {
     return e.builtin == (context.is_negated ? opposite : one);
   };
-  if (demands(Builtin::kLessEqual, Builtin::kGreater) && IsBuiltin(left, Builtin::kCardinality) && right.integer > 0) {
-    const ExprId none = editor_.Add(ExprKind::kSetEnumeration, {}, e.span);
-    return {{editor_.Add(Builtin::kNotEqual, {left.operands[0], none}, e.span), e.span, "its set is always empty"}};
+  const ExprId none = editor_.Add(ExprKind::kSetEnumeration, {}, e.span);
+  // An upper limit on a set is not tested if the set is always empty, unless the limit demands just that.
+  const auto limits = [&](ExprId set, ExprId forbids_all) -> Conditions {
+    const ExprId has_element = editor_.Add(Builtin::kNotEqual, {set, none}, e.span);
+    return {{editor_.Add(ExprKind::kOr, {has_element, forbids_all}, e.span), e.span, "its set is always empty"}};
+  };
+  if (IsBuiltin(left, Builtin::kCardinality) &&
+      (demands(Builtin::kLessEqual, Builtin::kGreater) || demands(Builtin::kLess, Builtin::kGreaterEqual))) {
+    const ExprId one = editor_.Add({.kind = ExprKind::kInt, .span = e.span, .integer = 1});
+    const ExprId of_one = editor_.Add(e.builtin, {one, e.operands[1]}, e.span);
+    return limits(left.operands[0], context.is_negated ? of_one : Not(of_one));
   }
+  if (e.builtin == Builtin::kSubsetEq && !context.is_negated && left.kind == ExprKind::kSetFilter)
+    return limits(e.operands[0], editor_.Add({.kind = ExprKind::kBool, .span = e.span}));
   const bool is_list = right.kind == ExprKind::kSetEnumeration;
   if (demands(Builtin::kEqual, Builtin::kNotEqual) && left.kind == ExprKind::kSetFilter && is_list &&
       right.operands.empty()) {
@@ -224,7 +234,11 @@ ConditionFinder::Conditions ConditionFinder::Require(ExprId premise, const Condi
     AppendConditions(inner, all);
     return all;
   }
-  Conditions all{{premise, e.span, "its condition is never met", inner.size()}};
+  Conditions all{{premise, e.span, "its condition is never met"}};
+  for (const ExprId part : e.kind == ExprKind::kAnd ? e.operands : std::vector{premise}) {
+    if (IsBuiltin(editor_.expr(part), Builtin::kIn)) AppendConditions(VisitComparison(part, {.is_negated = true}), all);
+  }
+  all.front().inner_count = all.size() - 1 + inner.size();
   for (const FormulaCondition& one : inner) {
     all.push_back(one);
     if (one.is_initial && !one.ignores_premises)

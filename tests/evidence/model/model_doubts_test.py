@@ -161,6 +161,9 @@ class Doubts(ModelTest):
     def test_a_formula_forbids_a_misspelled_string(self):
         for shape in ('heat > 0 => ToString(heat) # "%s"', r'~(heat > 0 /\ ToString(heat) = "%s")',
                       r'heat > 0 => ToString(heat) \notin {"%s"}',
+                      r'Safe /\ ToString(heat) \in {"1", "%s"} => heat < 2',
+                      r'{n \in 0..3 : ToString(n + heat) = "%s"} \subseteq {0}',
+                      r'Cardinality({n \in 0..3 : ToString(n + heat) = "%s"}) < 1 + 1',
                       r'Cardinality({n \in 0..3 : ToString(n + heat) = "%s"}) <= 1'):
             self.assert_clean(kiln(SAFE + "INVARIANT P\n", "P == " + shape % "0"))
             self.assert_strict_doubt("vacuous-invariant", kiln(SAFE + "INVARIANT P\n", "P == " + shape % "O"))
@@ -192,6 +195,15 @@ class Doubts(ModelTest):
             self.assert_clean(kiln(more="Other == " + formula))
         self.assertFalse((self.folder / "out").exists())
 
+    def test_a_theorem_or_a_forgotten_safety_property_is_violated(self):
+        for claim in ("THEOREM Spec => []Mild", r"THEOREM T == Spec => [](Safe /\ Mild) /\ Hot", "P == []Mild",
+                      "P == [][Mild']_vars"):
+            for model in (SAFE, "INIT Init NEXT Next INVARIANT Safe"):
+                self.assert_strict_doubt("unlisted-invariant", kiln(model, "Mild == heat < 2 " + claim))
+                self.assert_clean(kiln(model, "Mild == heat < 4 " + claim))
+        for other in ("P == <>[]Mild", r"P == Init /\ [][Fire]_vars THEOREM P => []Mild"):
+            self.assert_clean(kiln(more="Mild == heat < 2 " + other))
+
     def test_an_invariant_is_listed_as_a_constraint(self):
         def files(formula):
             return kiln(SAFE + "CONSTRAINT C", "C == " + formula, r"Fire \/ Cool \/ (heat' = heat + 1 /\ tray' = tray)")
@@ -211,7 +223,8 @@ class Doubts(ModelTest):
             self.assert_clean(kiln(SAFE + "INVARIANT P", more % 2))
             self.assert_strict_doubt("vacuous-invariant", kiln(SAFE + "INVARIANT P", more % 1))
         self.assert_strict_doubt("vacuous-invariant", kiln(SAFE + "INVARIANT P", "P == heat = 1 => TRUE"))
-        for formula in (r"\A n \in {heat} : Safe => n < 4", "Low(heat)", "heat > 3 => FALSE"):
+        for formula in (r"\A n \in {heat} : Safe => n < 4", "Low(heat)", "heat > 3 => FALSE",
+                        r"Cardinality({n \in 4..5 : heat = n}) < 1"):
             self.assert_clean(kiln(SAFE + "INVARIANT P", "Low(n) == Safe => n < 4 P == " + formula))
 
     def test_a_goal_holds_wherever_its_condition_does(self):
@@ -220,14 +233,15 @@ class Doubts(ModelTest):
         self.assert_properties([one % 1 for one in shapes], [one % 2 for one in shapes],
                                lambda formula: kiln(SAFE + "PROPERTY P", "P == " + formula))
 
-    def test_an_action_has_no_name_or_only_leaves_the_constraint(self):
+    def test_an_action_has_no_name_or_no_effect_or_only_leaves_the_constraint(self):
         for step in (r"heat = %d /\ heat' = 0 /\ tray' = tray", r"\E n \in {%d} : Cool \/ (Fire /\ heat' = n)"):
             self.assert_clean(kiln(step=r"Fire \/ Cool \/ (" + step % 2 + ")"))
             self.assert_strict_doubt("untaken-action", kiln(step=r"Fire \/ Cool \/ (" + step % 7 + ")"))
-        more = r"C == heat < 4 Flare == heat' = %d /\ tray' = tray Steps == Next \/ Flare"
+        more = r"C == heat < 4 Flare == heat' = %s /\ tray' = tray Steps == Next \/ Flare"
         model = "INIT Init NEXT Steps INVARIANT Safe CONSTRAINT C"
         self.assert_clean(kiln(model, more % 0))
         self.assert_strict_doubt("untaken-action", kiln(model, more % 4))
+        self.assert_strict_doubt("untaken-action", kiln(model, more % "heat"))
 
     def test_a_cycle_names_its_last_step(self):
         self.write(kiln(SAFE + "PROPERTY P\n", "P == <>(heat = 9)"))
