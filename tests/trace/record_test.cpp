@@ -77,13 +77,14 @@ TEST(Recorder, AnOlderRunIsReplacedAndNothingElse) {
     ASSERT_TRUE(recorder->Record({.id = {node, 1, 0}}).ok());
   }
   EXPECT_EQ(*file::OpenRun(dir.path()), std::vector<std::string>{dir.File("n2.1.ktrace")});
-  dir.Write("mine.jsonl", "{}\n");
+  dir.Write("yours.jsonl", "{}\n");
   dir.Write("notes.txt", "");
   const Result<Recorder> refused = Recorder::Create({.directory = dir.path()});
   ASSERT_FALSE(refused.ok());
   EXPECT_EQ(refused.error().kind, ErrorKind::kCannotWrite);
-  EXPECT_TRUE(std::filesystem::exists(dir.File("mine.jsonl")));
+  EXPECT_TRUE(std::filesystem::exists(dir.File("yours.jsonl")));
   EXPECT_TRUE(std::filesystem::exists(dir.File("notes.txt")));
+  EXPECT_TRUE(std::filesystem::exists(dir.File("n2.1.ktrace")));
 }
 
 TEST(Recorder, AFolderThatCannotBeIsAnError) {

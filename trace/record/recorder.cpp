@@ -46,6 +46,8 @@ class Recorder::Impl {
                      .expected = "an empty directory or an older run",
                      .hint = "choose another directory, or remove the file"};
       }
+    }
+    for (const std::string& path : *older) {
       if (!fs::remove(path, error)) return DirectoryError("an older trace cannot be removed", error);
     }
     return Status();
