@@ -15,6 +15,7 @@
 #include <deque>
 #include <map>
 #include <memory>
+#include <tuple>
 
 #include "checker/eval/evaluator.h"
 #include "checker/program/compile.h"
@@ -359,7 +360,7 @@ class SymEvaluator {
     std::map<Value, SymValue, eval::ValueLess> values;
   };
   std::map<const SymParts*, KnownApplications> known_applications_;
-  std::map<std::pair<NodeId, std::int64_t>, Term> lifted_;
+  std::map<std::tuple<NodeId, bool, std::int64_t>, Term> lifted_;  // the flag tells 1 from TRUE
   // The path: what Join's callers decided, the guards around, the decisions of this Join.
   Term entry_;
   Term guard_;

@@ -261,7 +261,7 @@ SymValue SymEvaluator::Lift(NodeId id, SymValue value) {
     return value;
   if (!IsPlaceOfState(id)) return value;
   const std::int64_t known = value.value().is_int() ? value.value().as_int() : (value.value().as_bool() ? 1 : 0);
-  const auto key = std::make_pair(id, known);
+  const auto key = std::make_tuple(id, value.value().is_int(), known);
   auto lifted = lifted_.find(key);
   if (lifted == lifted_.end()) {
     const std::string name = "state" + std::to_string(id);

@@ -93,7 +93,7 @@ void UnknownStates::Impl::BeginWhere(const std::vector<ExprId>& conjuncts) {
     }
     ways = std::move(longer);
     for (std::uint32_t slot = 0; slot < is_given.size() && !ways.empty(); ++slot)
-      is_given[slot] = ways.front().next[slot].has_value();
+      is_given[slot] = std::ranges::all_of(ways, [&](const Way& way) { return way.next[slot].has_value(); });
   }
   if (e_.was_cut()) {
     Stop("max-unknown-sequence", limits_.sequence_length_max, "--max-unknown-sequence",

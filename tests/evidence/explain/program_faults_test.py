@@ -168,5 +168,27 @@ class TextsTest(EvidenceTest):
                     self.check(exit_code, "app.log", "--map", "M.tla")
 
 
+class SolverTest(EvidenceTest):
+    def test_a_function_holds_a_boolean_and_an_equal_number(self):
+        for flag, number in (("TRUE", 1), ("FALSE", 0)):
+            self.write(module("Mixed", rf"""VARIABLES x, y
+                Init == x = 0 /\ y = <<{flag}, {number}>>
+                Allowed == \A i \in 1..2 : LET v == y[i] IN IF i = 1 THEN v = {flag} ELSE v + x < {number} + 2
+                Next == Allowed /\ x' = x + 1 /\ UNCHANGED y"""))
+            for count, exit_code in ((2, 0), (3, 1)):
+                self.write(steps(*({"updates": {"x": x + 1}} for x in range(count))))
+                self.check(exit_code, "t.jsonl", "--spec", "Mixed.tla", "--guards", "z3")
+
+    def test_a_disjunct_of_the_start_omits_a_variable(self):
+        self.write(steps({"updates": {"x": 0, "y": -5}}), module("Late", r"""VARIABLES x, y
+            Init == x = 0 /\ y = 0
+            Next == x' = x + 1 /\ UNCHANGED y
+            Partial == (x \in Nat /\ y \in Nat) \/ x = -1
+            Signed == Partial /\ y \in Int
+            Positive == Partial /\ y \in Nat"""))
+        for start, exit_code in (("Partial", 2), ("Signed", 0), ("Positive", 1)):
+            self.check(exit_code, "t.jsonl", "--spec", "Late.tla", "--start", start)
+
+
 if __name__ == "__main__":
     unittest.main()
