@@ -77,10 +77,9 @@ class DivergencePass {
     const SearchSettings& settings = side_->search;
     refine::Stepper stepper(program, side_->constants, settings.budget, settings.eval, settings.guards);
     const auto clock_error_ns = found_.has_one_order ? std::nullopt : events_->merged().header().clock_error_ns;
-    refine::RecoveringSearch search(
-        stepper, input_.header(), clock_error_ns, ProvedIndex(),
-        {[this](const auto& finding, bool is_unknown) { return Add(finding, "", is_unknown); },
-         [this](const refine::CheckResult& finding) { return IsKnown(finding); }});
+    refine::RecoveringSearch search(stepper, input_.header(), clock_error_ns, ProvedIndex(),
+                                    {[this](const refine::CheckResult& finding) { return Add(finding, ""); },
+                                     [this](const refine::CheckResult& finding) { return IsKnown(finding); }});
     Read(&search);
     side_->c.result = search.Finish();
     side_->c.result.way = nullptr;  // its claims point into the search
@@ -186,7 +185,7 @@ class DivergencePass {
   }
 
   // Returns whether --accept covers the cause.
-  bool Add(const refine::CheckResult& finding, std::string title, bool has_unknown_element = false) {
+  bool Add(const refine::CheckResult& finding, std::string title) {
     const refine::EventReference where = finding.failed_at.value_or(events_->where());
     const bool is_proved = where.index == ProvedIndex() && !std::exchange(has_added_proved_, true);
     report::CheckCase c = is_proved ? proved_ : side_->c;
@@ -194,7 +193,8 @@ class DivergencePass {
     // Only entities have stored files with former titles, one of which may stand for several faults.
     if (title.empty()) title = report::PrintedTitle(report::NarrowCauseTitle(c));
     // With a title of its own, a consequence can be accepted without the same fault at a known element.
-    if (has_unknown_element) title.insert(0, "possibly a consequence: ");
+    if (std::ranges::any_of(finding.explanations, &refine::Explanation::has_unknown_element))
+      title.insert(0, "possibly a consequence: ");
     const report::EntityFailure failure{"", finding.verdict, title, where.file, where.line, where.index};
     std::vector<report::EntityCause>& causes = found_.causes;
     auto cause = std::ranges::find(causes, title, &report::EntityCause::title);

@@ -165,6 +165,8 @@ struct Explanation {
   std::vector<BlockedAction> blocked = {};
   std::optional<LastHeld> last_held = {};
   bool is_blame_cut_short = false;  // the search for offending elements has reached its share of --max-explain
+  // It tests a variable of an \E that an earlier false guard has tested, so it may be a consequence of that guard.
+  bool has_unknown_element = false;
   std::shared_ptr<eval::FormulaInstance> clause_instance = {};  // of the conjunct around `clause`
   std::vector<std::pair<std::string, eval::Value>> claimed_arguments = {};
   std::shared_ptr<const Explanation> former = {};  // as earlier releases gave it; stored titles name it

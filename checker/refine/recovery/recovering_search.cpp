@@ -88,7 +88,7 @@ void RecoveringSearch::Feed(const trace::Event& event, EventReference where, con
   if (auto bad = observer_.Observe(event, terms, observation)) {
     CheckResult finding;
     VerdictBuilder::RejectInput(finding, std::move(*bad), where);
-    listener_.add(finding, false);
+    listener_.add(finding);
     return;
   }
   CheckResult& report = search_.verdict().report();
@@ -153,8 +153,7 @@ void RecoveringSearch::Take(observe::Observation& observation, const EventRefere
   if (const auto& action = observation.steps.front().action;
       action && observation.steps.size() == 1 && finding.failed_at)
     DescribeAction(stepper_.program(), *action, *finding.failed_at);
-  rejections_[0] =
-      !listener_.add(finding, false) && (finding.explanations.empty() || !RepeatsOffset(finding.explanations[0]));
+  rejections_[0] = !listener_.add(finding) && (finding.explanations.empty() || !RepeatsOffset(finding.explanations[0]));
   if (2 * rejections_.count() < rejections_.size())
     return Recover(observation, where, std::ranges::count(recent_, recent_.back()) > 1);
   stop_ = {RecoveryStop::kLostTrack,
@@ -197,12 +196,11 @@ void RecoveringSearch::Recover(const observe::Observation& observation, const Ev
   Frontier frontier = search_.frontier();
   for (std::size_t i = std::max<std::size_t>(part, 1) - 1; i < observation.steps.size(); ++i) {
     const Frontier before = std::move(frontier);
-    std::vector<StepFault> further;
+    std::vector<Explanation> further;
     frontier =
         RecoverFrom(stepper_, before, observation.steps[i], context, std::exchange(why, nullptr), is_repeated, further);
-    for (StepFault& one : further)
-      listener_.add(FindingOf(finding.spec, std::move(one.why), finding.failed_at.value_or(where)),
-                    one.has_unknown_element);
+    for (Explanation& one : further)
+      listener_.add(FindingOf(finding.spec, std::move(one), finding.failed_at.value_or(where)));
     counts_.dropped_guesses += limit_.Apply(frontier, false);
     search_.vacuity().NoteStep(observation.steps[i]);
     search_.history().NoteStep(before.front().state, frontier.front().state, observation.steps[i], where);
@@ -217,7 +215,7 @@ void RecoveringSearch::ReportBroken(const Frontier* before, const Frontier& afte
   const CheckResult& report = search_.verdict().report();
   for (Explanation& why : guesses_.FindBroken(stepper_, before, after)) {
     if (!report.explanations.empty() && IsSameFault(report.explanations.front(), why)) continue;
-    listener_.add(FindingOf(report.spec, std::move(why), where), false);
+    listener_.add(FindingOf(report.spec, std::move(why), where));
   }
 }
 

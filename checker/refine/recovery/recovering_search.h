@@ -29,7 +29,7 @@ class RecoveringSearch {
   // A finding is a violation, an evaluation error or bad input.
   struct Listener {
     // Returns whether the user has accepted its cause.
-    std::function<bool(const CheckResult&, bool has_unknown_element)> add;
+    std::function<bool(const CheckResult&)> add;
     std::function<bool(const CheckResult&)> is_known;  // its cause has an example already
   };
 

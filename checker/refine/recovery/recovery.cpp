@@ -8,6 +8,7 @@
 #include "checker/refine/event_stepper.h"
 #include "checker/refine/explain/differences.h"
 #include "checker/refine/frontier_search.h"
+#include "checker/refine/recovery/relaxed_claim.h"
 
 namespace kelpie::refine {
 
@@ -92,7 +93,7 @@ bool IsSameFault(const Explanation& a, const Explanation& b) {
 
 Frontier RecoverFrom(Stepper& stepper, const Frontier& frontier, const observe::ObservedStep& step,
                      const StepContext& context, const Explanation* why, bool is_repeated,
-                     std::vector<StepFault>& further) {
+                     std::vector<Explanation>& further) {
   constexpr int kDropsMax = 16;
   KELPIE_ASSERT(!frontier.empty(), "a recovery begins in some state");
   std::vector<RelaxedClaim> claims = ClaimsToForce(stepper.program(), step);
@@ -105,10 +106,10 @@ Frontier RecoverFrom(Stepper& stepper, const Frontier& frontier, const observe::
       Frontier forced;
       const bool goes_on = ForceOrRelax(stepper, frontier, context, *claim, forced);
       next.insert(next.end(), forced.begin(), forced.end());
-      std::vector<StepFault> faults = claim->faults();
+      std::vector<Explanation> faults = claim->faults();
       // A repeated line shows the values of its first copy.
-      std::erase_if(faults, [&](const StepFault& one) {
-        return (is_repeated && one.why.mismatch) || (why != nullptr && IsSameFault(one.why, *why));
+      std::erase_if(faults, [&](const Explanation& one) {
+        return (is_repeated && one.mismatch) || (why != nullptr && IsSameFault(one, *why));
       });
       const std::pair rank(forced.empty(), faults.size());
       if ((!forced.empty() || !goes_on || drops == kDropsMax) && rank < best)

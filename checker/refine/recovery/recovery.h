@@ -7,7 +7,6 @@
 // later faults if no event refutes it, so it is kept only for a repeated event, or if the forced step is in doubt.
 #pragma once
 
-#include "checker/refine/recovery/relaxed_claim.h"
 #include "checker/refine/stepper.h"
 
 namespace kelpie::refine {
@@ -19,6 +18,6 @@ namespace kelpie::refine {
 // Requires and ensures: the frontier is not empty.
 [[nodiscard]] Frontier RecoverFrom(Stepper& stepper, const Frontier& frontier, const observe::ObservedStep& step,
                                    const StepContext& context, const Explanation* why, bool is_repeated,
-                                   std::vector<StepFault>& further);
+                                   std::vector<Explanation>& further);
 
 }  // namespace kelpie::refine

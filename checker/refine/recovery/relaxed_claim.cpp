@@ -40,9 +40,10 @@ bool RelaxedClaim::Drop(const Explanation& why) {
   if (why.check >= Check::kInvariant) return false;
   const bool had_freed_variable = std::exchange(has_freed_variable_, false);
   const bool is_dropped = DropPart(why);
-  faults_.push_back({why, had_freed_variable && (has_freed_variable_ || IsEffectOfBoundRecord(why))});
-  if (faults_.back().has_unknown_element)
-    faults_.back().why.remark = "the element that this line is about may be missing, so the nearest one is shown";
+  Explanation& fault = faults_.emplace_back(why);
+  fault.has_unknown_element = had_freed_variable && (has_freed_variable_ || IsEffectOfBoundRecord(why));
+  if (fault.has_unknown_element)
+    fault.remark = "the element that this line is about may be missing, so the nearest one is shown";
   has_freed_variable_ |= had_freed_variable;
   return is_dropped;
 }

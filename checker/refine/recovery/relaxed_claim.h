@@ -15,12 +15,6 @@
 
 namespace kelpie::refine {
 
-struct StepFault {
-  Explanation why;
-  // It tests a variable of an \E that an earlier false guard has tested, so it may be a consequence of that guard.
-  bool has_unknown_element = false;
-};
-
 class RelaxedClaim {
  public:
   RelaxedClaim(const program::Program& program, observe::ObservedStep step)
@@ -31,7 +25,7 @@ class RelaxedClaim {
 
   [[nodiscard]] const observe::ObservedStep& step() const { return step_; }
   [[nodiscard]] std::shared_ptr<const program::Program> program() const { return editor_.program(); }
-  [[nodiscard]] const std::vector<StepFault>& faults() const { return faults_; }  // that Drop was given
+  [[nodiscard]] const std::vector<Explanation>& faults() const { return faults_; }  // that Drop was given
   // The values of the dropped comparisons, for the states before and after the step.
   [[nodiscard]] const std::vector<observe::Fact>& logged_before() const { return before_; }
   [[nodiscard]] const std::vector<observe::Fact>& logged_after() const { return after_; }
@@ -50,7 +44,7 @@ class RelaxedClaim {
   observe::ObservedStep step_;
   std::vector<observe::Fact> before_;
   std::vector<observe::Fact> after_;
-  std::vector<StepFault> faults_;
+  std::vector<Explanation> faults_;
   bool has_freed_variable_ = false;
 };
 
