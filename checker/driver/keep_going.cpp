@@ -75,7 +75,9 @@ class DivergencePass {
     auto program = std::make_shared<program::Program>(*side_->loaded.program);
     program->liveness.clear();
     const SearchSettings& settings = side_->search;
-    refine::Stepper stepper(program, side_->constants, settings.budget, settings.eval, settings.guards);
+    refine::Budget budget = settings.budget;
+    budget.finds_former_titles = false;
+    refine::Stepper stepper(program, side_->constants, budget, settings.eval, settings.guards);
     const auto clock_error_ns = found_.has_one_order ? std::nullopt : events_->merged().header().clock_error_ns;
     refine::RecoveringSearch search(stepper, input_.header(), clock_error_ns, ProvedIndex(),
                                     {[this](const refine::CheckResult& finding) { return Add(finding, ""); },

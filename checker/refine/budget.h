@@ -66,6 +66,7 @@ struct Budget {
   std::uint64_t kept_steps_min = 0;                    // --html: the last steps that CheckResult::way keeps; 0: none
   bool finds_writers = true;         // a violating trace may be checked again with kept_steps_min, for exact writers
   bool assumes_end = false;          // --assume-end: the run is over after the last event, which decides liveness
+  bool finds_former_titles = true;   // false: nobody reads Explanation::former
   FurthestLine* furthest = nullptr;  // null: nobody asks where the searches are stuck
   FirstTurn* first_turn = nullptr;   // null: the check cannot be repeated, so there is none
 };

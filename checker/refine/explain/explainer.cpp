@@ -362,41 +362,46 @@ void Explainer::ExplainEffect(const State& state, const ObservedStep& said, cons
   next[slot] = mismatch.found_value && mismatch.remark.empty()
                    ? PutAt(refused.state[slot], mismatch.path.steps, *mismatch.found_value)
                    : state[slot];
-  eval::NearestMiss nearest;
   const bool is_other = !eval::Same(*next[slot], refused.state[slot]);
-  if (is_other) nearest = Miss(state, refused.action, next);
-  const eval::ConjunctValue* wrong = eval::FirstFalseOf(nearest.conjuncts);
-  if (wrong != nullptr && wrong->slot != slot) wrong = nullptr;
+  if (!is_other) next[slot] = Value::ModelValue("(another value)");
   const bool is_whole = std::any_of(said.updates.begin(), said.updates.end(), [&](const observe::Fact& fact) {
     return fact.path.slot == slot && fact.path.steps.empty() && fact.op == trace::UpdateOp::kSet;
   });
   const auto named = program_.spec->FindDefinition(step_.action_name);
   const auto body = named ? program_.Body(*named) : program_.next;
-  // Stored titles name the branch with the most true conjuncts, or else the first clause in the text.
+  std::optional<program::ClaimPaths> paths;
+  std::optional<eval::ClaimedAction> claim = said.action;
+  if (const resolve::DefinitionId action = refused.action.definition; action.is_valid())
+    claim = ClaimOfInstance(program_, paths.emplace(program::FindClaimPaths(program_, action)), refused.action, step_);
+  auto taken = FindTakenEffect(stepper_, claim ? &*claim : nullptr, body, state, refused.state, next);
+  if (taken && !is_other) taken->effect = {taken->effect.expr};
   Explanation former = explanation;
+  if (taken) BlameEffect(program_, mismatch.path, *taken, is_whole && is_other && taken->effect.slot, explanation);
+  if (taken && !stepper_.budget().finds_former_titles) return;
+
+  // Stored titles name the branch with the most true conjuncts, or else the first clause in the text. That is also the
+  // guess if the search above has used up its work.
+  const eval::WorkLimit limit(stepper_.budget().explain_work_max);
+  const eval::NearestMiss nearest = is_other ? Miss(state, refused.action, next) : eval::NearestMiss();
+  const eval::ConjunctValue* wrong = eval::FirstFalseOf(nearest.conjuncts);
+  if (wrong != nullptr && wrong->slot != slot) wrong = nullptr;
   const bool is_own = wrong != nullptr && IsWithin(program_.expr(wrong->expr).span, program_.expr(body).span);
   if (is_own || (wrong != nullptr && is_whole)) {
     BlameEffect(program_, mismatch.path, {nearest.conjuncts, *wrong}, is_whole, former);
   } else {
     former.clause = FindClause(program_, mismatch.path, body, {}).span;
   }
-  std::optional<program::ClaimPaths> paths;
-  std::optional<eval::ClaimedAction> claim = said.action;
-  if (const resolve::DefinitionId action = refused.action.definition; action.is_valid())
-    claim = ClaimOfInstance(program_, paths.emplace(program::FindClaimPaths(program_, action)), refused.action, step_);
-  if (!is_other) next[slot] = Value::ModelValue("(another value)");
-  auto taken = FindTakenEffect(stepper_, claim ? &*claim : nullptr, body, state, refused.state, next);
-  if (taken && !is_other) taken->effect = {taken->effect.expr};
   explanation.is_effect_guessed = !taken && (wrong != nullptr || former.clause.is_known());
   if (explanation.is_effect_guessed)
     explanation.remark = "Kelpie did not find the branch that the step took, so the formula that it shows is a guess";
-  if (!taken && wrong != nullptr) taken = {nearest.conjuncts, *wrong};
-  if (taken) BlameEffect(program_, mismatch.path, *taken, is_whole && is_other && taken->effect.slot, explanation);
-  if (!taken) explanation.clause = former.clause;
+  if (!taken && wrong != nullptr)
+    BlameEffect(program_, mismatch.path, {nearest.conjuncts, *wrong}, is_whole, explanation);
+  if (!taken && wrong == nullptr) explanation.clause = former.clause;
   // Another conjunct of the action itself has that title today, and accepting it must not accept this fault.
   const auto clause = std::ranges::find(program_.spec->exprs, former.clause, &Expr::span);
   const bool is_call = clause != program_.spec->exprs.end() && clause->kind == ExprKind::kApply;
-  if (is_own ? wrong->expr == taken->effect.expr : is_call || !former.clause.is_known() || former.clause == explanation.clause)
+  if (is_own ? !taken || wrong->expr == taken->effect.expr
+             : is_call || !former.clause.is_known() || former.clause == explanation.clause)
     explanation.former = std::make_shared<const Explanation>(std::move(former));
 }
 

@@ -78,7 +78,10 @@ class TakenEffectTest(EvidenceTest):
     def test_the_report_tells_that_a_formula_is_a_guess(self):
         self.use(MILL % FORMS[0], BY_KEY, grind(2, 9, 0))
         reports = [self.check(1, *CHECK, "--max-explain", str(limit)) for limit in range(1, 9)]
-        self.assertEqual({"the formula that it shows is a guess" in one for one in reports if "> Fine" in one}, {True})
+        shown = [one for one in reports if "FALSE" in one]
+        self.assertEqual({("> Coarse" in one, "the formula that it shows is a guess" in one) for one in shown},
+                         {(True, False), (False, True)})
+        self.assertNotIn("> Fine", "".join(shown))
 
     def test_a_guess_does_not_have_the_title_of_another_branch(self):
         for form in (FORMS[0], FORMS[2], FORMS[5], FORMS[6]):
