@@ -45,12 +45,10 @@ const Candidate* BestCandidate(const Frontier& frontier) {
 }
 
 [[gnu::cold]] Explanation ExplainNoDisjunct(const resolve::ResolvedSpec& spec, const std::string& action) {
-  Explanation explanation;
-  explanation.check = Check::kDisjunct;
-  explanation.action = action;
-  explanation.span = spec.definition(*spec.FindDefinition(action)).name_span;
-  explanation.remark = action + " is defined, but Next has no disjunct of that name";
-  return explanation;
+  return {.check = Check::kDisjunct,
+          .action = action,
+          .span = spec.definition(*spec.FindDefinition(action)).name_span,
+          .remark = action + " is defined, but Next has no disjunct of that name"};
 }
 
 // `position`: of the step at which an event of several steps ends, from 0 on.

@@ -123,8 +123,7 @@ HiddenSteps::HiddenSteps(Stepper& stepper) : stepper_(stepper), options_(stepper
       return;
     }
     paths_.push_back(std::make_unique<program::ClaimPaths>(program::FindClaimPaths(program, action->definition)));
-    eval::ClaimedAction claim;
-    claim.paths = paths_.back().get();
+    eval::ClaimedAction claim{.paths = paths_.back().get()};
     claim.parameters.resize(program.spec->definition(action->definition).parameters.size());
     all_.push_back({claims_.size(), claim});
     claims_.push_back(std::move(claim));

@@ -9,8 +9,7 @@ namespace kelpie::refine {
 namespace {
 
 Explanation ExplainInput(const program::Program& program, const observe::ObservedStep& input, std::string remark) {
-  Explanation explanation{.check = Check::kInput, .action = input.action_name};
-  explanation.remark = std::move(remark);
+  Explanation explanation{.check = Check::kInput, .action = input.action_name, .remark = std::move(remark)};
   if (!input.action) return explanation;
   const resolve::Definition& definition = program.spec->definition(input.action->paths->definition);
   explanation.span = definition.name_span;
@@ -25,8 +24,7 @@ Explanation ExplainInput(const program::Program& program, const observe::Observe
 
 std::optional<bool> IsInputEnabled(Stepper& stepper, const eval::State& state, const observe::ObservedStep& input,
                                    const EventReference& where, StepResult& result) {
-  eval::SuccessorRequest request;
-  request.claim = input.action ? &*input.action : nullptr;
+  const eval::SuccessorRequest request{.claim = input.action ? &*input.action : nullptr};
   bool is_enabled = false;
   StepResult own;
   own.error = stepper.evaluator().Successors(state, request, [&](const eval::Successor&) {

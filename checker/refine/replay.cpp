@@ -17,11 +17,8 @@ void ReplayStep(eval::Evaluator& evaluator, Inversion& inversion, const eval::Cl
   }
   const std::vector<std::optional<eval::Value>> pinned(after.begin(), after.end());
   eval::Status skipped;
-  eval::SuccessorRequest request;
-  request.claim = completed ? &*completed : claim;
-  request.pinned = &pinned;
-  request.passed_over = &skipped;
-  (void)evaluator.Successors(before, request, visit);
+  if (completed) claim = &*completed;
+  (void)evaluator.Successors(before, {.claim = claim, .pinned = &pinned, .passed_over = &skipped}, visit);
 }
 
 }  // namespace kelpie::refine

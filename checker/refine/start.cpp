@@ -151,9 +151,7 @@ void StartSearch::SearchInit(const ObservedStep* initial) {
   if (!Complete(enumerate, conditions, known, initial, nowhere, status)) return;
   if (frontier_.empty()) {
     if (verdict_.StopIfIncomplete(result_.error, nowhere)) return;
-    Explanation explanation;
-    explanation.check = Check::kCompletion;
-    explanation.remark = "no initial state of the spec agrees";
+    Explanation explanation{.check = Check::kCompletion, .remark = "no initial state of the spec agrees"};
     if (broken) explanation = ExplainInitialInvariant(stepper_, breaking, "every initial state breaks it");
     if (broken_property) explanation = std::move(*broken_property);
     return verdict_.Violate(std::move(explanation), std::nullopt);
@@ -237,8 +235,7 @@ void StartSearch::SearchPredicate(const observe::Observation& first, const Event
   if (frontier_.empty() && result_.error) return verdict_.Fail(*result_.error, where);
   verdict_.NoteError(result_.error, nullptr);
   if (!frontier_.empty()) return;
-  Explanation explanation;
-  explanation.check = Check::kCompletion;
+  Explanation explanation{.check = Check::kCompletion};
   explanation.remark =
       "no state that satisfies " + *report.assumed_start + " is what the event " + (is_initial ? "shows" : "read");
   if (breaking) {

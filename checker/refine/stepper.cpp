@@ -274,9 +274,7 @@ void Stepper::Solve(const State& state, const ObservedStep& step, const Pinned& 
 // The concrete search once more, for its states alone: what breaks an invariant is compared too.
 void Stepper::CompareEngines(const State& state, const ObservedStep& step, const Pinned& pinned,
                              const EventReference& where) {
-  eval::SuccessorRequest request;
-  request.claim = step.action ? &*step.action : nullptr;
-  request.pinned = &pinned;
+  eval::SuccessorRequest request{.claim = step.action ? &*step.action : nullptr, .pinned = &pinned};
   std::vector<State> states;
   const auto visit = [&](const eval::Successor& successor) {
     if (!observe::FirstUpdateMismatch(step, state, successor.state)) states.push_back(successor.state);

@@ -37,9 +37,7 @@ void ActionPairs::NoteChange(const Value& before, const Value& after, const Writ
 observe::ObservedStep ActionPairs::AnyStepOf(resolve::DefinitionId action) {
   auto paths = paths_.find(action.index);
   if (paths == paths_.end()) paths = paths_.emplace(action.index, program::FindClaimPaths(program_, action)).first;
-  observe::ObservedStep step;
-  step.action.emplace();
-  step.action->paths = &paths->second;
+  observe::ObservedStep step{.action = eval::ClaimedAction{&paths->second}};
   step.action->parameters.resize(program_.spec->definition(action).parameters.size());
   return step;
 }

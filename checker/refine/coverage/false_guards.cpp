@@ -111,9 +111,7 @@ void FalseGuards::AllowAllArguments(const program::Program& program) {
 std::optional<FalseGuards::Arguments> FalseGuards::Find(DefinitionId action, const observe::ObservedStep& step,
                                                         const State& before, const State& after) {
   const std::vector<std::optional<Value>> pinned(after.begin(), after.end());
-  eval::SuccessorRequest request;
-  request.claim = step.action ? &*step.action : nullptr;
-  request.pinned = &pinned;
+  const eval::SuccessorRequest request{.claim = step.action ? &*step.action : nullptr, .pinned = &pinned};
   Arguments found;
   const auto status = finder_->Successors(before, request, [&](const eval::Successor& successor) {
     if (successor.definition != action) return true;
@@ -211,10 +209,7 @@ void FalseGuards::Try(const Action& action, const Arguments& arguments, const St
   const eval::ClaimedAction claim{&action.paths, arguments.parameters, arguments.bound};
   const std::vector<std::optional<Value>> pinned(state.begin(), state.end());
   eval::NearestMiss nearest;
-  eval::SuccessorRequest request;
-  request.claim = &claim;
-  request.pinned = &pinned;
-  request.nearest = &nearest;
+  const eval::SuccessorRequest request{.claim = &claim, .pinned = &pinned, .nearest = &nearest};
   bool is_possible = false;
   const eval::Status status = evaluator_->Successors(state, request, [&](const eval::Successor&) {
     is_possible = true;

@@ -181,9 +181,7 @@ Frontier FewSuccessors(Stepper& stepper, const Frontier& from, const ObservedSte
     const ObservedStep* said = Stepper::Bind(state, step, computed, result);
     if (said == nullptr) continue;
     const auto pinned = observe::PinnedValues(*said, state.size());
-    eval::SuccessorRequest request;
-    request.claim = said->action ? &*said->action : nullptr;
-    request.pinned = &pinned;
+    const eval::SuccessorRequest request{.claim = said->action ? &*said->action : nullptr, .pinned = &pinned};
     const auto status = stepper.evaluator().Successors(state, request, [&](const eval::Successor& successor) {
       if (!stepper.CheckSuccessor(state, *said, successor.state, result))
         behind.push_back({successor.state, nullptr});

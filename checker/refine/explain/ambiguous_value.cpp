@@ -12,8 +12,7 @@ bool MayBeMisread(const observe::ObservedStep& step, const Frontier& frontier, e
   const observe::ObservedStep& other = *step.guess->other;
   constexpr std::uint64_t kWorkMax = 1'000'000;
   const eval::WorkLimit limit(kWorkMax);
-  eval::SuccessorRequest request;
-  request.claim = other.action ? &*other.action : nullptr;
+  const eval::SuccessorRequest request{.claim = other.action ? &*other.action : nullptr};
   return std::ranges::any_of(frontier, [&](const Candidate& candidate) {
     if (observe::FirstReadMismatch(other.reads, candidate.state)) return false;
     if (!other.action && other.updates.empty()) return true;

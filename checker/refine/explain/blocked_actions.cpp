@@ -101,9 +101,7 @@ class BlockedActionFinder {
   }
 
   std::optional<RankedAction> Find(const eval::ClaimedAction& hidden) {
-    observe::ObservedStep step;
-    step.action = hidden;
-    const Footprint footprint = footprints_.Of(step);
+    const Footprint footprint = footprints_.Of({.action = hidden});
     const bool may_write_place = MayWritePlace(footprint);
     if (!may_write_place && !MayEnableEvent(footprint)) return std::nullopt;
     std::vector<Instance> instances;

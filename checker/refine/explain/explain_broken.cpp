@@ -26,19 +26,12 @@ eval::ConjunctValue DescribeFalse(const eval::Evaluator& search, const eval::Con
   const auto evaluator = std::make_shared<eval::Evaluator>(judged, constants, options);
   const std::vector<std::optional<eval::Value>> next(after.begin(), after.end());
   eval::NearestMiss nearest;
-  eval::SuccessorRequest request;
-  request.pinned = &next;
-  request.nearest = &nearest;
+  const eval::SuccessorRequest request{.pinned = &next, .nearest = &nearest};
   (void)evaluator->Successors(before, request, [](const eval::Successor&) { return true; });
-  for (eval::ConjunctValue& conjunct : nearest.conjuncts) {
-    if (conjunct.truth != Truth::kFalse) continue;
-    KeepAlive(evaluator, conjunct);
-    return std::move(conjunct);
-  }
-  eval::ConjunctValue plain;
-  plain.expr = formula;
-  plain.truth = Truth::kFalse;
-  return plain;
+  const eval::ConjunctValue* const conjunct = eval::FirstFalseOf(nearest.conjuncts);
+  if (conjunct == nullptr) return {.expr = formula, .truth = Truth::kFalse};
+  KeepAlive(evaluator, *conjunct);
+  return *conjunct;
 }
 
 }  // namespace
@@ -46,9 +39,7 @@ eval::ConjunctValue DescribeFalse(const eval::Evaluator& search, const eval::Con
 Explanation ExplainInitialProperty(eval::Evaluator& evaluator, const eval::ConstantValues& constants, std::size_t index,
                                    const State& state) {
   const program::Program& program = evaluator.program();
-  Explanation explanation;
-  explanation.check = Check::kActionProperty;
-  explanation.name = program.initial_properties[index];
+  Explanation explanation{.check = Check::kActionProperty, .name = program.initial_properties[index]};
   explanation.remark = "the first state breaks the initial condition of this property";
   if (const auto named = program.spec->FindDefinition(explanation.name)) {
     explanation.span = program.spec->definition(*named).name_span;
@@ -95,9 +86,7 @@ void ExplainFormula(eval::Evaluator& evaluator, const eval::ConstantValues& cons
       explanation.conjuncts.push_back(DescribeFalse(evaluator, constants, conjunct, before, after));
       return;
     }
-    eval::ConjunctValue& passed = explanation.conjuncts.emplace_back();
-    passed.expr = conjunct;
-    passed.truth = Truth::kTrue;
+    explanation.conjuncts.push_back({.expr = conjunct, .truth = Truth::kTrue});
   }
 }
 
@@ -106,8 +95,7 @@ void ExplainInitial(eval::Evaluator& evaluator, const eval::ConstantValues& cons
                     const observe::ObservedStep& initial, Explanation& explanation) {
   constexpr std::size_t kSeenMax = 10'000;  // initial states; enough to name a near one
   const program::Program& program = evaluator.program();
-  observe::ObservedStep shown;
-  shown.updates = initial.reads;
+  observe::ObservedStep shown{.updates = initial.reads};
   shown.updates.insert(shown.updates.end(), initial.updates.begin(), initial.updates.end());
   std::optional<std::pair<std::size_t, std::uint64_t>> least;  // places that differ, and by how much
   std::size_t seen = 0;
@@ -131,9 +119,7 @@ void ExplainInitial(eval::Evaluator& evaluator, const eval::ConstantValues& cons
 
 Explanation ExplainInitialInvariant(Stepper& stepper, const State& state, std::string remark) {
   const eval::WorkLimit limit(stepper.budget().explain_work_max);
-  Explanation explanation;
-  explanation.check = Check::kInvariant;
-  explanation.remark = std::move(remark);
+  Explanation explanation{.check = Check::kInvariant, .remark = std::move(remark)};
   ExplainBroken(stepper, state, state, explanation);
   return explanation;
 }

@@ -25,9 +25,7 @@ using eval::Value;
 using observe::Mismatch;
 using observe::ObservedStep;
 using resolve::Expr;
-using resolve::ExprId;
 using resolve::ExprKind;
-using resolve::Level;
 using Truth = eval::ConjunctValue::Truth;
 
 namespace {
@@ -215,19 +213,13 @@ void SetMismatches(const ObservedStep& said, const State& before, const State& a
     if (!found || all.size() >= kPlacesMax) return;
     for (Mismatch& place : PlacesOf(*found, kPlacesMax - all.size())) all.push_back(std::move(place));
   };
-  for (const observe::Fact& fact : said.updates) {
-    ObservedStep one;
-    one.updates.push_back(fact);
-    add(observe::FirstUpdateMismatch(one, before, after));
-  }
+  for (const observe::Fact& fact : said.updates) add(observe::FirstUpdateMismatch({.updates = {fact}}, before, after));
   if (all.empty()) add(observe::FirstUpdateMismatch(said, before, after));
   if (!all.empty()) SetPlaces(std::move(all), explanation);
 }
 
 Explanation Explainer::ExplainCandidate(const State& state, const ObservedStep& said) {
-  Explanation explanation;
-  explanation.action = said.action_name;
-  explanation.before = state;
+  Explanation explanation{.action = said.action_name, .before = state};
   if (const auto mismatch = observe::FirstReadMismatch(said.reads, state)) {
     // A false guard is the reason why the rule's path has no value.
     if (mismatch->is_impossible && said.rule.is_known() && !context_.is_observation() && !NeedsSearchForGuards(said)) {
@@ -265,10 +257,7 @@ Explanation Explainer::ExplainCandidate(const State& state, const ObservedStep& 
 void Explainer::Look(const State& state, const ObservedStep& said, const Pinned* pinned, eval::NearestMiss* nearest,
                      NearnessMeter& meter, Refused& best) {
   constexpr std::size_t kSeenMax = 10'000;  // successors; enough to name a near one
-  eval::SuccessorRequest request;
-  request.claim = said.action ? &*said.action : nullptr;
-  request.pinned = pinned;
-  request.nearest = nearest;
+  eval::SuccessorRequest request{.claim = said.action ? &*said.action : nullptr, .pinned = pinned, .nearest = nearest};
   std::size_t seen = 0;
   const auto visit = [&](const eval::Successor& successor) {
     std::optional<Check> check;
@@ -339,10 +328,7 @@ eval::NearestMiss Explainer::Miss(const State& state, const eval::ActionInstance
   if (!action.definition.is_valid()) return nearest;
   const program::ClaimPaths paths = program::FindClaimPaths(program_, action.definition);
   const eval::ClaimedAction claim = ClaimOfInstance(program_, paths, action, step_);
-  eval::SuccessorRequest request;
-  request.claim = &claim;
-  request.pinned = &next;
-  request.nearest = &nearest;
+  const eval::SuccessorRequest request{.claim = &claim, .pinned = &next, .nearest = &nearest};
   (void)ForEachClaimedStep(stepper_, state, request, [](const eval::Successor&) { return true; });
   return nearest;
 }
@@ -428,8 +414,7 @@ void Explainer::ExplainGuard(const ObservedStep& said, eval::NearestMiss nearest
   }
   const eval::ConjunctValue* const conjunct = eval::FirstFalseOf(nearest.conjuncts);
   if (conjunct != nullptr && conjunct->slot && !nearest.is_guard) {
-    Mismatch mismatch;
-    mismatch.path.slot = *conjunct->slot;
+    Mismatch mismatch{.path = {*conjunct->slot, {}}};
     mismatch.expected = conjunct->expected;
     mismatch.found_value = pinned[*conjunct->slot];
     mismatch.found = mismatch.found_value ? eval::ToString(*mismatch.found_value) : "?";

@@ -28,9 +28,7 @@ std::vector<OpenArgument> FindOpenArguments(eval::Evaluator& evaluator, const Fr
     for (const Candidate& candidate : (**event).frontier) {
       bool leads_on = false;
       const auto pinned = observe::PinnedValues(step, candidate.state.size());
-      eval::SuccessorRequest request;
-      request.claim = step.action ? &*step.action : nullptr;
-      request.pinned = &pinned;
+      const eval::SuccessorRequest request{.claim = step.action ? &*step.action : nullptr, .pinned = &pinned};
       (void)evaluator.Successors(candidate.state, request, [&](const eval::Successor& successor) {
         const bool is_refused = std::any_of(
             behind.begin(), behind.end(), [&](const State& state) { return eval::SameState(state, successor.state); });

@@ -583,9 +583,7 @@ void Repairs::TryWithout(std::size_t at) {
 void Repairs::TryHidden(std::size_t at, bool asks_solver) {
   for (Unreported& action : unreported_) {
     if (asks_solver && action.is_listed) continue;
-    ObservedStep hidden;
-    hidden.action.emplace();
-    hidden.action->paths = &action.paths;
+    ObservedStep hidden{.action = eval::ClaimedAction{&action.paths}};
     hidden.action->parameters.resize(program_.spec->definition(action.paths.definition).parameters.size());
     const std::uint64_t gaps_before = steps_.gap_count();
     InstanceStates reached;
@@ -654,8 +652,7 @@ void Repairs::TryHiddenBounds() {
       if (end.at > refused_) return NoteBounds(way.taken, {end.at, false});  // later gaps had the old bounds
     }
     for (std::size_t action = 0; action < declared.size(); ++action) {
-      ObservedStep hidden;
-      hidden.action = hidden_.claims()[action];
+      const ObservedStep hidden{.action = hidden_.claims()[action]};
       std::vector<std::uint64_t> taken = way.taken;
       ++taken[action];
       steps_.ForEachBefore(nullptr, way.state, hidden, [&](const eval::Successor& successor) {
@@ -695,8 +692,7 @@ void Repairs::TryThen(std::size_t at) {
   ObservedStep first = event.step;
   first.updates.clear();
   first.closed_slots.clear();
-  ObservedStep second;
-  second.updates = event.step.updates;
+  const ObservedStep second{.updates = event.step.updates};
   const Frontier between = Behind(frontier_, {event.index, false, std::move(first), {}});
   InstanceStates reached;  // by the second action
   for (const Candidate& candidate : between) {

@@ -73,9 +73,8 @@ TrialSteps::Visitor TrialSteps::Checked(const State& state, const ObservedStep& 
 bool TrialSteps::Enumerate(const State& state, const ObservedStep& step, const Visitor& visit) {
   const auto pinned = observe::PinnedValues(step, state.size());
   const auto completed = step.action ? stepper_.inversion().Complete(*step.action, state, step.updates) : std::nullopt;
-  eval::SuccessorRequest request;
+  eval::SuccessorRequest request{.pinned = &pinned};
   if (step.action) request.claim = completed ? &*completed : &*step.action;
-  request.pinned = &pinned;
   const eval::Status status = stepper_.evaluator().Successors(state, request, Checked(state, step, visit));
   if (status && status->kind == eval::ErrorKind::kNotEnumerable) return false;
   if (status && !eval::IsFalseAssertion(stepper_.program(), *status)) NoteGap();
@@ -128,9 +127,8 @@ void TrialSteps::ForEachBefore(const MetEvent* event, const State& state, const 
   if (event == nullptr || !step.action) return;
   if (!asks_solver) return ForEachGuess(event->step, state, step, visit);
   if (!MaySolve()) return;
-  observe::Observation awaited;
-  awaited.kind = event->is_observation ? trace::EventKind::kObserve : trace::EventKind::kStep;
-  awaited.steps.push_back(event->step);
+  const observe::Observation awaited{event->is_observation ? trace::EventKind::kObserve : trace::EventKind::kStep,
+                                     {event->step}};
   const Visitor checked = Checked(state, step, visit);
   std::vector<symbolic::Behavior> behaviors;
   RunSolver([&] { behaviors = hidden_.StepsEnabling(state, *step.action, awaited, {.index = event->index}); });

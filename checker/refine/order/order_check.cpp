@@ -102,9 +102,7 @@ Observation OrderCheck::First() const {
     return !item.is_chosen() || &item == &*first || is_behind;
   });
   if (is_before_all && first->observation.is_seen && !first->is_optional) return first->observation;
-  Observation nothing;
-  nothing.steps.emplace_back();
-  return nothing;
+  return {.steps = {observe::ObservedStep()}};
 }
 
 // The initial states, once.

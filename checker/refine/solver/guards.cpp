@@ -41,10 +41,7 @@ std::optional<symbolic::PlaceFact> ToPlace(const observe::Fact& fact) {
 // Facts that name a value are put to the solver; the others are asked of what it finds.
 symbolic::GuardRequest Guards::Request(const State& state, const ObservedStep& step, const Pinned& pinned,
                                        const std::string& event) const {
-  symbolic::GuardRequest request;
-  request.state = &state;
-  request.claim = step.action ? &*step.action : nullptr;
-  request.pinned = &pinned;
+  symbolic::GuardRequest request{.state = &state, .claim = step.action ? &*step.action : nullptr, .pinned = &pinned};
   for (const observe::Fact& fact : step.updates) {
     const bool is_pinned = fact.op == trace::UpdateOp::kSet && fact.path.steps.empty();
     if (auto place = ToPlace(fact); place && !is_pinned) request.facts.push_back(std::move(*place));
@@ -112,10 +109,8 @@ std::string Difference(const program::Program& program, const State& before, con
 std::string Guards::Obstacle(const State& state, const ObservedStep& step, const State& next) {
   const Pinned pinned(next.begin(), next.end());
   eval::NearestMiss nearest;
-  eval::SuccessorRequest request;
-  request.claim = step.action ? &*step.action : nullptr;
-  request.pinned = &pinned;
-  request.nearest = &nearest;
+  const eval::SuccessorRequest request{
+      .claim = step.action ? &*step.action : nullptr, .pinned = &pinned, .nearest = &nearest};
   (void)evaluator_.Successors(state, request, [](const eval::Successor&) { return true; });
   const eval::ConjunctValue* const first = eval::FirstFalseOf(nearest.conjuncts);
   return first != nullptr ? TextOf(program_->expr(first->expr).span) : "";
