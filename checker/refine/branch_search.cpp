@@ -10,6 +10,7 @@
 #include "checker/eval/work_limit.h"
 #include "checker/eval/work_meter.h"
 #include "checker/observe/mapping/candidate_ranking.h"
+#include "checker/refine/backtrack/state_set.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::refine {
@@ -29,16 +30,9 @@ constexpr int kConcluded = kTaken + static_cast<int>(Check::kEffect) + 1;
 }  // namespace
 
 struct BranchSearch::Rounds {
-  struct Hash {
-    std::size_t operator()(const State& state) const { return eval::HashState(state); }
-  };
-  struct Same {
-    bool operator()(const State& a, const State& b) const { return eval::SameState(a, b); }
-  };
-
   std::size_t first_step = 0;
   const std::vector<std::size_t>& options;
-  std::vector<std::unordered_set<State, Hash, Same>> begun;  // by round: states, with the outer variables behind them
+  std::vector<StateSet> begun;  // by round: states, with the outer variables behind them
 };
 
 void BranchSearch::Run(const Candidate& from, Frontier& next) {
@@ -121,8 +115,8 @@ bool BranchSearch::IsNewRound(const observe::PlannedStep& plan, std::size_t at, 
   State key = from.state;
   for (const std::uint32_t slot : plan.repetition->outer_slots) key.push_back(frame_[slot]);
   if (!path_.empty()) key.push_back(Value::Int(static_cast<std::int64_t>(DepthOf(at))));
-  auto& begun = rounds_->begun[plan.round];
-  if (!begun.insert(std::move(key)).second) return false;
+  StateSet& begun = rounds_->begun[plan.round];
+  if (!begun.Insert(std::move(key)).second) return false;
   if (stepper_ == nullptr || begun.size() <= stepper_->budget().frontier_max) return true;
   is_stopped_ = true;
   result_.AddGap({.limit = FrontierLimit(stepper_->budget()), .overrides = true});

@@ -8,6 +8,7 @@
 #include "checker/eval/action/false_assertion.h"
 #include "checker/refine/branch_search.h"
 #include "checker/refine/coverage/coverage_tracker.h"
+#include "checker/refine/explain/behavior.h"
 #include "checker/refine/furthest_line.h"
 #include "checker/refine/solver/known_places.h"
 #include "checker/value/value_order.h"
@@ -143,17 +144,12 @@ bool HiddenSteps::CanFollow(const State& state, const observe::Observation& even
 namespace {
 
 std::vector<std::pair<std::string, Value>> ArgumentsOf(const eval::ClaimedAction& claim,
-                                                       const resolve::ResolvedSpec& spec) {
+                                                       const program::Program& program) {
   std::vector<std::pair<std::string, Value>> arguments;
   if (claim.paths == nullptr) return arguments;
-  const auto& parameters = spec.definition(claim.paths->definition).parameters;
-  for (std::size_t i = 0; i < claim.parameters.size(); ++i) {
-    if (claim.parameters[i]) arguments.emplace_back(parameters[i].name, *claim.parameters[i]);
-  }
-  for (const auto& [name, value] : claim.bound) {
-    const bool is_told =
-        std::any_of(arguments.begin(), arguments.end(), [&n = name](const auto& one) { return one.first == n; });
-    if (!is_told) arguments.emplace_back(name, value);
+  for (const auto& [name, value] : ClaimedArguments(program, claim)) {
+    if (std::ranges::count(arguments, name, &std::pair<std::string, Value>::first) == 0)
+      arguments.emplace_back(name, value);
   }
   return arguments;
 }
@@ -350,7 +346,7 @@ void HiddenSteps::Closure(Frontier& frontier, const EventReference& where, const
           named != nullptr && named->is_leaf ? named->definition : resolve::DefinitionId();
       for (const symbolic::Behavior& way : StepsEnabling(from.candidate.state, instance.claim, *next_event, where)) {
         if (eval::SameState(state, way.states[1]) || !filter.Allows(claims_[action], way.states[1])) continue;
-        (void)take(way.states[1], way.steps.front(), taken, ArgumentsOf(way.steps.front(), *stepper_.program().spec));
+        (void)take(way.states[1], way.steps.front(), taken, ArgumentsOf(way.steps.front(), stepper_.program()));
       }
     }
   }

@@ -61,8 +61,7 @@ class Inversion::Telling {
       const std::vector<Value>& steps = fact.path.steps;
       const bool is_about = fact.path.slot == slot_ && fact.op == trace::UpdateOp::kSet && fact.pattern.is_exact() &&
                             steps.size() <= path.size() &&
-                            std::equal(steps.begin(), steps.end(), path.begin(),
-                                       [](const Value& a, const Value& b) { return eval::Same(a, b); });
+                            std::equal(steps.begin(), steps.end(), path.begin(), eval::ValueSame());
       if (!is_about) continue;
       const Value* at = &fact.pattern.value();
       for (std::size_t i = steps.size(); i < path.size() && at != nullptr; ++i)
@@ -93,10 +92,8 @@ class Inversion::Telling {
     if (parameter != action_.parameters.end()) return claim_.parameters[parameter->second];
     const auto bound = action_.bound.find(id);
     if (bound == action_.bound.end()) return std::nullopt;
-    for (const auto& [name, value] : claim_.bound) {
-      if (name == bound->second) return value;
-    }
-    return std::nullopt;
+    const auto given = std::ranges::find(claim_.bound, bound->second, &std::pair<std::string, Value>::first);
+    return given != claim_.bound.end() ? std::optional(given->second) : std::nullopt;
   }
 
   // True: the name is one that the claim leaves out.
@@ -149,8 +146,7 @@ class Inversion::Telling {
     for (const Fact& fact : updates_) {
       const bool is_about = fact.path.slot == slot_ && fact.pattern.is_exact() &&
                             (fact.op == trace::UpdateOp::kAdd || fact.op == trace::UpdateOp::kRemove) &&
-                            std::equal(path.begin(), path.end(), fact.path.steps.begin(), fact.path.steps.end(),
-                                       [](const Value& a, const Value& b) { return eval::Same(a, b); });
+                            std::ranges::equal(path, fact.path.steps, eval::ValueSame());
       if (!is_about) continue;
       if (fact.op == trace::UpdateOp::kAdd) {
         TellMember(e, fact.pattern.value(), old);
@@ -225,9 +221,9 @@ class Inversion::Telling {
     }
     // Of several updates the last one stands, and its @ is what the others left alone.
     const auto is_apart = [&](const Path& other) {
-      const std::size_t shared = std::min(other.size(), places.back().size());
-      return !std::equal(other.begin(), other.begin() + static_cast<std::ptrdiff_t>(shared), places.back().begin(),
-                         [](const Value& a, const Value& b) { return eval::Same(a, b); });
+      const Path& last = places.back();
+      const auto [in_other, in_last] = std::ranges::mismatch(other, last, eval::ValueSame());
+      return in_other != other.end() && in_last != last.end();
     };
     if (std::all_of(places.begin(), places.end() - 1, is_apart)) Tell(e[part], places.back(), {e.names.back(), at});
   }
@@ -238,24 +234,11 @@ class Inversion::Telling {
     if (old == nullptr || !old->is_function()) return;
     if (seen == nullptr || !seen->is_function()) return TellKeyByPath(key, path, *old);
     std::optional<Value> changed;
-    const auto note = [&](const Value& candidate) {
-      const Value* const before = old->Apply(candidate);
-      const Value* const after = seen->Apply(candidate);
-      const bool is_same = before != nullptr && after != nullptr && eval::Same(*before, *after);
-      if (is_same) return true;
-      if (changed) return false;
-      changed = candidate;
-      return true;
-    };
-    if (old->is_sequence()) {
-      for (std::size_t i = 1; i <= old->size(); ++i) {
-        if (!note(Value::Int(static_cast<std::int64_t>(i)))) return;
-      }
-    } else {
-      const Value keys = old->Domain();
-      for (const Value& candidate : keys.items()) {
-        if (!note(candidate)) return;
-      }
+    for (std::size_t i = 0; i < old->size(); ++i) {
+      const Value* const after = seen->Apply(old->Key(i));
+      if (after != nullptr && eval::Same(old->item(i), *after)) continue;
+      if (changed) return;
+      changed = old->Key(i);
     }
     if (changed) Give(key, *changed);
   }
@@ -266,8 +249,7 @@ class Inversion::Telling {
       const std::vector<Value>& steps = fact.path.steps;
       const bool is_below = fact.path.slot == slot_ && fact.op == trace::UpdateOp::kSet && fact.pattern.is_exact() &&
                             steps.size() > path.size() &&
-                            std::equal(path.begin(), path.end(), steps.begin(),
-                                       [](const Value& a, const Value& b) { return eval::Same(a, b); });
+                            std::equal(path.begin(), path.end(), steps.begin(), eval::ValueSame());
       const Value* old = is_below ? &base : nullptr;
       for (std::size_t i = path.size(); i < steps.size() && old != nullptr; ++i)
         old = old->is_function() ? old->Apply(steps[i]) : nullptr;
@@ -286,11 +268,9 @@ class Inversion::Telling {
       last.push_back(Value::Int(static_cast<std::int64_t>(seen->size())));
       Tell(b, last, old);
     } else if (e.Is(Builtin::kUnion2) && seen->is_set()) {
-      const Term& added = b;
       const std::optional<Value> base = Known(a, old);
-      const bool is_one = added.Is(ExprKind::kSetEnumeration) && added.parts.size() == 1;
-      if (is_one && base && base->is_set() && IsMissing(added[0]))
-        TellElement(added[0], *base, *seen);
+      const bool is_one = b.Is(ExprKind::kSetEnumeration) && b.parts.size() == 1;
+      if (is_one && base && base->is_set() && IsMissing(b[0])) TellElement(b[0], *base, *seen);
     } else if (e.Is(Builtin::kPlus) || e.Is(Builtin::kMinus)) {
       const bool is_left = IsMissing(a);
       if (!is_left && !IsMissing(b)) return;

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "checker/eval/action/false_assertion.h"
+#include "checker/refine/explain/behavior.h"
 
 namespace kelpie::refine {
 
@@ -11,12 +12,8 @@ namespace {
 Explanation ExplainInput(const program::Program& program, const observe::ObservedStep& input, std::string remark) {
   Explanation explanation{.check = Check::kInput, .action = input.action_name, .remark = std::move(remark)};
   if (!input.action) return explanation;
-  const resolve::Definition& definition = program.spec->definition(input.action->paths->definition);
-  explanation.span = definition.name_span;
-  for (std::size_t i = 0; i < input.action->parameters.size(); ++i) {
-    if (const auto& value = input.action->parameters[i])
-      explanation.arguments.emplace_back(definition.parameters[i].name, *value);
-  }
+  explanation.span = program.spec->definition(input.action->paths->definition).name_span;
+  explanation.arguments = ClaimedArguments(program, {input.action->paths, input.action->parameters});
   return explanation;
 }
 

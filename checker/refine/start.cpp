@@ -7,8 +7,10 @@
 #include "checker/eval/work_limit.h"
 #include "checker/liveness/progress.h"
 #include "checker/program/formula_parts.h"
+#include "checker/refine/explain/clause.h"
 #include "checker/refine/explain/explainer.h"
 #include "checker/refine/pinned_search.h"
+#include "tla/resolve/expr_parts.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::refine {
@@ -169,9 +171,7 @@ namespace {
 // The variable that a conjunct `x = e` or `x \\in S` gives values; nothing for any other.
 std::optional<std::uint32_t> GivenVariable(const program::Program& program, ExprId id) {
   const Expr& e = program.expr(id);
-  const bool gives =
-      e.kind == ExprKind::kBuiltin && (e.builtin == resolve::Builtin::kEqual || e.builtin == resolve::Builtin::kIn);
-  if (!gives) return std::nullopt;
+  if (!IsBuiltin(e, resolve::Builtin::kEqual) && !IsBuiltin(e, resolve::Builtin::kIn)) return std::nullopt;
   const Expr& left = program.expr(e.operands[0]);
   return left.kind == ExprKind::kVariable ? std::optional(left.variable.index) : std::nullopt;
 }
@@ -254,13 +254,8 @@ void StartSearch::FailAtInfinite(const std::vector<ExprId>& conjuncts, const eva
                                  const EventReference& where) {
   std::string variable;
   for (const ExprId id : conjuncts) {
-    const tla::Span& span = program_.expr(id).span;
-    const auto begin = [](const tla::Span& s) { return std::pair(s.line, s.column); };
-    const auto end = [](const tla::Span& s) { return std::pair(s.end_line, s.end_column); };
-    const bool holds_it =
-        span.file == error.span.file && begin(span) <= begin(error.span) && end(error.span) <= end(span);
     const auto given = GivenVariable(program_, id);
-    if (holds_it && given) variable = program_.spec->variables[*given].name;
+    if (given && IsWithin(error.span, program_.expr(id).span)) variable = program_.spec->variables[*given].name;
   }
   frontier_.clear();
   verdict_.HitLimit({"start", 0,

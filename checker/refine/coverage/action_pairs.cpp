@@ -1,5 +1,6 @@
 #include "checker/refine/coverage/action_pairs.h"
 
+#include "checker/value/function_changes.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::refine {
@@ -9,28 +10,18 @@ using eval::Value;
 ActionPairs::ActionPairs(const program::Program& program, eval::Evaluator& evaluator)
     : program_(program), footprints_(program, evaluator) {}
 
-bool ActionPairs::KeyEqual::operator()(const Value& a, const Value& b) const { return eval::Same(a, b); }
-
 void ActionPairs::NoteChange(const Value& before, const Value& after, const Written& by, Place& place) {
   place.whole = by;
   if (before.is_set() && after.is_set()) {
-    for (const Value& element : before.items()) {
-      if (!after.Contains(element)) place.parts[element] = by;
-    }
-    for (const Value& element : after.items()) {
-      if (!before.Contains(element)) place.parts[element] = by;
-    }
-    return;
-  }
-  if (!before.is_function() || !after.is_function()) return;
-  for (std::size_t i = 0; i < before.size(); ++i) {
-    const Value key = before.Key(i);
-    if (after.Apply(key) == nullptr) place.parts[key] = by;
-  }
-  for (std::size_t i = 0; i < after.size(); ++i) {
-    const Value key = after.Key(i);
-    const Value* old = before.Apply(key);
-    if (old == nullptr || !eval::Same(*old, after.item(i))) place.parts[key] = by;
+    after.ForEachDifference(before, [&](const Value& element, bool) {
+      place.parts[element] = by;
+      return true;
+    });
+  } else if (before.is_function() && after.is_function()) {
+    eval::ForEachEntryChange(before, after, [&](const Value& key, const Value* was, const Value* is) {
+      if (was == nullptr || is == nullptr || !eval::Same(*was, *is)) place.parts[key] = by;
+      return true;
+    });
   }
 }
 

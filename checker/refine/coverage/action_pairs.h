@@ -20,6 +20,7 @@
 #include <vector>
 
 #include "checker/refine/order/footprint.h"
+#include "checker/value/value_order.h"
 
 namespace kelpie::refine {
 
@@ -31,12 +32,8 @@ class ActionPairs {
     std::uint64_t at = 0;  // step; 0: never
     std::string action;
   };
-  struct KeyHash {
-    std::size_t operator()(const eval::Value& key) const { return key.hash(); }
-  };
-  struct KeyEqual {
-    bool operator()(const eval::Value& a, const eval::Value& b) const;
-  };
+  using KeyHash = eval::ValueHash;
+  using KeyEqual = eval::ValueSame;
   // A variable, and its parts: a function at each argument, the membership of each element in a set.
   struct Place {
     Written whole;

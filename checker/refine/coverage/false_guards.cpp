@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "checker/eval/work_limit.h"
+#include "checker/program/expr_editor.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::refine {
@@ -60,11 +61,7 @@ FalseGuards::FalseGuards(const std::shared_ptr<const program::Program>& program,
 // never because Next has no such arguments, which mostly says the same once more.
 void FalseGuards::AllowAllArguments(const program::Program& program) {
   const std::map<std::uint32_t, ExprId> sets = SetsOfBinders(program, *facts_);
-  auto spec = std::make_shared<resolve::ResolvedSpec>(*program.spec);
-  const auto add = [&spec](Expr e) {
-    spec->exprs.push_back(std::move(e));
-    return ExprId{static_cast<std::uint32_t>(spec->exprs.size() - 1)};
-  };
+  program::ExprEditor editor(program);
   Expr next{.kind = ExprKind::kOr, .level = Level::kAction};
   std::map<DefinitionId, std::vector<ExprId>> ways;  // from Next to each action
   for (const program::ActionOperator& named : program.actions) {
@@ -82,30 +79,27 @@ void FalseGuards::AllowAllArguments(const program::Program& program) {
     application.definition = named.definition;
     Expr exists{.kind = ExprKind::kExists, .level = Level::kAction, .span = definition.name_span};
     for (const resolve::Parameter& parameter : definition.parameters) {
-      const resolve::LocalId local{static_cast<std::uint32_t>(spec->local_names.size())};
-      spec->local_names.push_back(parameter.name);
+      const resolve::LocalId local = editor.AddLocal(parameter.name);
       action.paths.parameter_of_binder.emplace(local.index, exists.bounds.size());
-      application.operands.push_back(add({.kind = ExprKind::kLocal, .local = local}));
-      const ExprId any = add({.kind = ExprKind::kBuiltin, .builtin = resolve::Builtin::kAny});
+      application.operands.push_back(editor.Add({.kind = ExprKind::kLocal, .local = local}));
+      const ExprId any = editor.Add({.kind = ExprKind::kBuiltin, .builtin = resolve::Builtin::kAny});
       exists.bounds.push_back({.locals = {local}, .is_tuple = false, .set = any, .span = definition.name_span});
     }
     std::vector<ExprId>& way = ways[named.definition];
-    way.push_back(add(std::move(application)));
+    way.push_back(editor.Add(std::move(application)));
     if (!exists.bounds.empty()) {
       exists.operands = {way.back()};
-      way.push_back(add(std::move(exists)));
+      way.push_back(editor.Add(std::move(exists)));
     }
     next.operands.push_back(way.back());
   }
-  auto tried = std::make_shared<program::Program>(program);
-  tried->next = add(std::move(next));
+  tried_ = editor.program();
+  editor.program()->next = editor.Add(std::move(next));
   for (auto& [definition, action] : actions_) {
-    action.paths.reaches.assign(spec->exprs.size(), false);
-    action.paths.reaches[tried->next.index] = true;
+    action.paths.reaches.assign(tried_->spec->exprs.size(), false);
+    action.paths.reaches[tried_->next.index] = true;
     for (const ExprId id : ways[definition]) action.paths.reaches[id.index] = true;
   }
-  tried->spec = std::move(spec);
-  tried_ = std::move(tried);
 }
 
 std::optional<FalseGuards::Arguments> FalseGuards::Find(DefinitionId action, const observe::ObservedStep& step,

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "checker/observe/follow_path.h"
+#include "checker/refine/explain/differences.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::refine {
@@ -18,12 +19,6 @@ namespace {
 
 constexpr GoalDistance kDifferenceMax = 1'000'000;
 constexpr std::size_t kMeasuredElementsMax = 256;  // of one set
-
-GoalDistance IntegerDistance(std::int64_t a, std::int64_t b) {
-  const auto low = static_cast<GoalDistance>(std::min(a, b));
-  const auto high = static_cast<GoalDistance>(std::max(a, b));
-  return std::min(high - low, kDifferenceMax);
-}
 
 GoalDistance FunctionDistance(const Value& a, const Value& b) {
   GoalDistance sum = 0;
@@ -46,7 +41,7 @@ GoalDistance AddDistances(GoalDistance a, GoalDistance b) { return std::min(a + 
 
 GoalDistance DistanceBetween(const Value& a, const Value& b) {
   if (eval::Same(a, b)) return 0;
-  if (a.is_int() && b.is_int()) return IntegerDistance(a.as_int(), b.as_int());
+  if (a.is_int() && b.is_int()) return std::min(Distance(a, b), kDifferenceMax);
   if (a.is_function() && b.is_function()) return FunctionDistance(a, b);
   if (!a.is_set() || !b.is_set()) return 1;
   GoalDistance count = 0;

@@ -9,6 +9,7 @@
 #include "checker/refine/explain/differences.h"
 #include "checker/refine/explain/explainer.h"
 #include "checker/refine/explain/forced_steps.h"
+#include "checker/refine/explain/shown_formulas.h"
 #include "checker/refine/order/footprint.h"
 #include "checker/value/value_order.h"
 #include "trace/value/doubt_kind.h"
@@ -52,9 +53,7 @@ std::vector<ReadPlace> ReadPlacesOf(const program::Program& program, const Expla
   const std::vector<ReadPlace> all = places;
   std::erase_if(places, [&](const ReadPlace& whole) {
     return std::ranges::any_of(all, [&](const ReadPlace& part) {
-      const std::vector<eval::Value>& steps = whole.path.steps;
-      return part.path.slot == whole.path.slot && part.path.steps.size() > steps.size() &&
-             std::equal(steps.begin(), steps.end(), part.path.steps.begin(), eval::ValueSame());
+      return part.path.steps.size() > whole.path.steps.size() && IsPathWithin(part.path, whole.path);
     });
   });
   return places;

@@ -1,6 +1,7 @@
 // Earlier choices that lead to the refused event: what the events before it do not say.
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "checker/refine/explain/explainer.h"
 #include "checker/value/value_order.h"
@@ -23,7 +24,7 @@ std::vector<OpenArgument> FindOpenArguments(eval::Evaluator& evaluator, const Fr
     const observe::ObservedStep& step = (**event).step;
     if ((**event).is_observation) continue;
     if (behind.size() > kStatesMax || (**event).frontier.size() > kStatesMax) break;
-    std::map<std::string, std::vector<Value>> values;
+    std::map<std::string, std::set<Value, eval::ValueLess>> values;
     std::vector<State> before;
     for (const Candidate& candidate : (**event).frontier) {
       bool leads_on = false;
@@ -35,10 +36,7 @@ std::vector<OpenArgument> FindOpenArguments(eval::Evaluator& evaluator, const Fr
         if (!is_refused) return true;
         leads_on = true;
         for (auto& [name, value] : successor.action().arguments) {
-          std::vector<Value>& known = values[name];
-          const bool is_known = std::any_of(known.begin(), known.end(),
-                                            [&, &one = value](const Value& other) { return eval::Same(other, one); });
-          if (!is_known && known.size() < kValuesMax) known.push_back(value);
+          if (values[name].size() < kValuesMax) values[name].insert(value);
         }
         return true;
       });
@@ -46,13 +44,12 @@ std::vector<OpenArgument> FindOpenArguments(eval::Evaluator& evaluator, const Fr
     }
     for (auto& [name, found] : values) {
       if (found.size() < 2 || !step.action) continue;  // said, or the only one that will do
-      std::sort(found.begin(), found.end(), [](const Value& a, const Value& b) { return eval::Compare(a, b) < 0; });
-      open.push_back({(**event).index, (**event).id, step.action_name, name, std::move(found), (**event).where()});
+      open.push_back(
+          {(**event).index, (**event).id, step.action_name, name, {found.begin(), found.end()}, (**event).where()});
     }
     behind = std::move(before);  // none: hidden steps lie between, which are not followed back
   }
-  std::stable_sort(open.begin(), open.end(),
-                   [](const OpenArgument& a, const OpenArgument& b) { return a.event < b.event; });
+  std::ranges::stable_sort(open, {}, &OpenArgument::event);
   return open;
 }
 

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "checker/eval/work_limit.h"
+#include "checker/refine/backtrack/state_set.h"
 #include "checker/refine/event_number.h"
 #include "checker/refine/explain/abridged_text.h"
 #include "checker/refine/explain/check_work.h"
@@ -614,27 +615,15 @@ void Repairs::TryHidden(std::size_t at, bool asks_solver) {
     NoteInVain(RepairKind::kHidden, "one unreported step before it (" + trace::Joined(tried) + ")", steps_.gap_count());
 }
 
-// A state behind hidden steps, and how often each declared action was taken since the event before.
-struct HiddenWay {
-  State state;
-  std::vector<std::uint64_t> taken;
-};
-
 // Breadth first, so that the bounds that are named exceed the declared ones by as little as possible.
 void Repairs::TryHiddenBounds() {
   const std::vector<HiddenAction>& declared = stepper_.budget().hidden.actions;
   if (declared.empty()) return;
   const std::uint64_t gaps_before = steps_.gap_count();
-  std::vector<HiddenWay> ways;
-  std::unordered_multimap<std::uint64_t, std::size_t> known;
+  StateSet reached;
+  std::vector<std::vector<std::uint64_t>> counts;  // by state: of each declared action, since the event before
   const auto add = [&](const State& state, std::vector<std::uint64_t> taken) {
-    const std::uint64_t hash = eval::HashState(state);
-    const auto [first, last] = known.equal_range(hash);
-    const bool is_known =
-        std::any_of(first, last, [&](const auto& entry) { return eval::SameState(ways[entry.second].state, state); });
-    if (is_known) return;
-    known.emplace(hash, ways.size());
-    ways.push_back({state, std::move(taken)});
+    if (reached.Insert(state).second) counts.push_back(std::move(taken));
   };
   for (const Candidate& candidate : frontier_) {
     std::vector<std::uint64_t> taken(declared.size());
@@ -644,18 +633,18 @@ void Repairs::TryHiddenBounds() {
     }
     add(candidate.state, std::move(taken));
   }
-  const std::size_t explained = ways.size();
-  for (std::size_t i = 0; i < ways.size() && !steps_.is_spent(); ++i) {
-    const HiddenWay way = ways[i];
+  const std::size_t explained = reached.size();
+  for (std::size_t i = 0; i < reached.size() && !steps_.is_spent(); ++i) {
+    const State state = reached.states()[i];
     if (i >= explained) {
-      const WalkEnd end = WalkAfterHidden({Candidate{way.state, nullptr}}, refused_);
-      if (end.at > refused_) return NoteBounds(way.taken, {end.at, false});  // later gaps had the old bounds
+      const WalkEnd end = WalkAfterHidden({Candidate{state, nullptr}}, refused_);
+      if (end.at > refused_) return NoteBounds(counts[i], {end.at, false});  // later gaps had the old bounds
     }
     for (std::size_t action = 0; action < declared.size(); ++action) {
       const ObservedStep hidden{.action = hidden_.claims()[action]};
-      std::vector<std::uint64_t> taken = way.taken;
+      std::vector<std::uint64_t> taken = counts[i];
       ++taken[action];
-      steps_.ForEachBefore(nullptr, way.state, hidden, [&](const eval::Successor& successor) {
+      steps_.ForEachBefore(nullptr, state, hidden, [&](const eval::Successor& successor) {
         add(successor.state, taken);
         return true;
       });

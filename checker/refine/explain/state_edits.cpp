@@ -6,6 +6,7 @@
 #include "checker/eval/evaluator.h"
 #include "checker/refine/explain/abridged_text.h"
 #include "checker/refine/explain/moves.h"
+#include "checker/refine/footprint/access.h"
 #include "checker/value/function_changes.h"
 #include "checker/value/value_order.h"
 
@@ -126,15 +127,10 @@ class ValueDiffer {
   std::vector<StateEdit>& edits_;
 };
 
-Value WithoutKey(const Value& function, const Value& key) {
+Value WithoutKey(Value function, const Value& key) {
   if (function.size() > Value::kBlockMax && !function.is_sequence()) return function.WithoutEntry(key);
-  const Value domain = function.Domain();
-  std::vector<Value> keys(domain.items().begin(), domain.items().end());
-  std::vector<Value> items(function.items().begin(), function.items().end());
-  const auto position = std::lower_bound(keys.begin(), keys.end(), key, eval::ValueLess()) - keys.begin();
-  keys.erase(keys.begin() + position);
-  items.erase(items.begin() + position);
-  return Value::Function(Value::SetFromSorted(std::move(keys)), std::move(items));
+  SetPath(key, Value::Unset(), function);
+  return function;
 }
 
 std::optional<Value> Splice(const Value& sequence, const StateEdit& edit) {

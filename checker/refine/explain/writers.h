@@ -69,9 +69,6 @@ class Writers {
   struct KeyHash {
     std::size_t operator()(const eval::Value& key) const;
   };
-  struct KeyEqual {
-    bool operator()(const eval::Value& a, const eval::Value& b) const { return eval::Same(a, b); }
-  };
   struct Place {
     eval::Value key;
     std::shared_ptr<const Writing> writing;
@@ -79,7 +76,7 @@ class Writers {
     // Of a long queue that has moved: who wrote the items that are not in `below`.
     std::shared_ptr<const Writing> of_other_items;
     // Where each key is in `below`; null: they are few, as the fields of a record are.
-    std::unique_ptr<std::unordered_map<eval::Value, std::size_t, KeyHash, KeyEqual>> index;
+    std::unique_ptr<std::unordered_map<eval::Value, std::size_t, KeyHash, eval::ValueSame>> index;
 
     [[nodiscard]] std::size_t IndexOf(const eval::Value& wanted) const;  // below.size(): it is not there
     Place& Below(const eval::Value& wanted);                             // made when it is new
