@@ -28,9 +28,7 @@ namespace {
 
 // The candidate whose behavior is reported: the first with the fewest hidden steps. Null: there is none.
 const Candidate* BestCandidate(const Frontier& frontier) {
-  const auto fewest = std::min_element(frontier.begin(), frontier.end(), [](const Candidate& a, const Candidate& b) {
-    return LengthOf(a.hidden) < LengthOf(b.hidden);
-  });
+  const auto fewest = std::ranges::min_element(frontier, {}, [](const Candidate& one) { return LengthOf(one.hidden); });
   return fewest != frontier.end() ? &*fewest : nullptr;
 }
 
@@ -89,7 +87,7 @@ void FrontierSearch::Start(const observe::Observation& first, const EventReferen
   const ObservedStep* const initial = first.kind == trace::EventKind::kInit ? &first.steps.front() : nullptr;
   frontier_ = stepper_.budget().start ? start.FromPredicate(first, where) : start.FromInit(initial);
   if (verdict_.is_final()) verdict_.report().failed_at = where;
-  if (keeps_ways()) StartWays(0);
+  if (keeps_ways_) StartWays(0);
 }
 
 void FrontierSearch::StartWays(std::uint64_t event_count) {
@@ -395,11 +393,11 @@ void FrontierSearch::MoveOn() {
   history_.KeepFrontier(next_);
   if (!next_.empty()) stepper_.Recycle(next_.front().state);
   next_.clear();
-  if (keeps_ways()) NoteOpenSlots();
+  if (keeps_ways_) NoteOpenSlots();
 }
 
 void FrontierSearch::NotePlace(const EventReference& where) {
-  if (!stepper_.budget().is_witness_wanted && !keeps_ways()) return;
+  if (!stepper_.budget().is_witness_wanted && !keeps_ways_) return;
   for (Candidate& candidate : frontier_) {
     const Candidate from = candidate;
     stepper_.Link(from, WitnessKind::kPlace, std::nullopt, where, candidate);
@@ -428,7 +426,7 @@ void FrontierSearch::RefuseInput(const ObservedStep& input, const EventReference
   verdict_.NoteGap(result.gap);
   if (!kept.empty()) {
     frontier_ = std::move(kept);
-    if (keeps_ways()) NoteOpenSlots();
+    if (keeps_ways_) NoteOpenSlots();
     return verdict_.NoteError(result.error, &where);
   }
   if (verdict_.StopIfIncomplete(result.error, where) || verdict_.FailWithEarlierError(where)) return;
@@ -515,7 +513,7 @@ void FrontierSearch::Finish() {
   } else if (!verdict_.is_final() && !vacuity_.has_observed()) {
     verdict_.RejectInput(NothingObservedError(report.spec), std::nullopt);
   }
-  if (keeps_ways()) report.way = ReportedWay(frontier_, report.explanations);
+  if (keeps_ways_) report.way = ReportedWay(frontier_, report.explanations);
   report.solver = stepper_.solver_counts();  // without the queries for repairs
   if (verdict_.kind() == Verdict::kConforms) {
     FinishConforming();
@@ -580,7 +578,7 @@ void FrontierSearch::Restore(Checkpoint checkpoint) {
   cut_ = std::move(checkpoint.cut);
   cut_of_node_ = {};
   frontier_ = std::move(checkpoint.frontier);
-  if (keeps_ways()) StartWays(checkpoint.event_count + checkpoint.ignored_count);
+  if (keeps_ways_) StartWays(checkpoint.event_count + checkpoint.ignored_count);
   coverage_.Restore(checkpoint.coverage, nullptr);
   for (std::size_t i = 0; i < checkpoint.coverage_by_candidate.size() && i < frontier_.size(); ++i)
     coverage_.Restore(checkpoint.coverage_by_candidate[i], &frontier_[i]);

@@ -144,7 +144,6 @@ class FrontierSearch {
                     const StepContext& context, StepResult& result);
   [[gnu::cold]] void RejectBranches(const observe::ObservedStep& line, const StepContext& context);
   void MoveOn();
-  [[nodiscard]] bool keeps_ways() const { return keeps_ways_; }
   [[gnu::cold]] void StartWays(std::uint64_t event_count);
   // Sets WayStep::open_slots, if the frontier has all possible states.
   [[gnu::cold]] void NoteOpenSlots();

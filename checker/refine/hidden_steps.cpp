@@ -35,8 +35,7 @@ class ReachedStates {
     const auto [first, last] = by_hash_.equal_range(hash);
     const auto known_entry = std::find_if(first, last, [&](const auto& entry) {
       const Reached& known = all_[entry.second];
-      return std::equal(known.taken.begin(), known.taken.end(), reached.taken.begin(),
-                        [](std::uint32_t a, std::uint32_t b) { return a <= b; }) &&
+      return std::ranges::equal(known.taken, reached.taken, std::ranges::less_equal()) &&
              eval::SameState(known.candidate.state, reached.candidate.state) &&
              liveness::IsSame(known.candidate.owed, reached.candidate.owed);
     });
@@ -103,8 +102,7 @@ void DropUnlisted(const HiddenTrail& trail, std::uint64_t listed_max) {
 }  // namespace
 
 void HiddenOptions::Allow(const HiddenAction& action) {
-  const auto known =
-      std::find_if(actions.begin(), actions.end(), [&](const HiddenAction& one) { return one.name == action.name; });
+  const auto known = std::ranges::find(actions, action.name, &HiddenAction::name);
   if (known == actions.end()) {
     actions.push_back(action);
   } else {

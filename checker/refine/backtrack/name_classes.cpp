@@ -168,10 +168,7 @@ Value NameClasses::Permuted(const Value& value, const Permutation& permutation) 
     entries.emplace_back(std::move(first), has_keys ? image(item) : Value());
   }
   if (!is_changed) return value;
-  if (!value.is_sequence()) {
-    std::sort(entries.begin(), entries.end(),
-              [](const auto& a, const auto& b) { return eval::Compare(a.first, b.first) < 0; });
-  }
+  if (!value.is_sequence()) std::ranges::sort(entries, eval::ValueLess(), &std::pair<Value, Value>::first);
   std::vector<Value> firsts;
   std::vector<Value> seconds;
   firsts.reserve(entries.size());
@@ -213,8 +210,7 @@ eval::State NameClasses::Representative(const eval::State& state, const std::vec
     targets = members;
     std::erase_if(targets, [&](NameId name) { return is_pinned[name]; });
     sources = targets;
-    std::sort(sources.begin(), sources.end(),
-              [&](NameId a, NameId b) { return std::pair(colors[a], a) < std::pair(colors[b], b); });
+    std::ranges::sort(sources, {}, [&](NameId name) { return std::pair(colors[name], name); });
     for (std::size_t i = 0; i < sources.size(); ++i) permutation[sources[i]] = targets[i];
   }
   return Permuted(state, permutation);

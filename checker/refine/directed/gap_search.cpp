@@ -109,8 +109,8 @@ HiddenPath GapSearch::Replay(std::span<const Planned> plan, bool must_approach) 
 
 std::vector<GapSearch::Node> GapSearch::SuccessorsOf(NodeId id) {
   const HiddenOptions& options = context_.stepper.budget().hidden;
-  const auto is_unbounded = [](const HiddenAction& action) { return action.is_unbounded(); };
-  const bool has_bounds = options.steps_max < HiddenAction::kAny || !std::ranges::all_of(options.actions, is_unbounded);
+  const bool has_bounds =
+      options.steps_max < HiddenAction::kAny || !std::ranges::all_of(options.actions, &HiddenAction::is_unbounded);
   const std::vector<std::uint32_t> taken = has_bounds ? PathTo(id, false).taken : std::vector<std::uint32_t>();
   std::vector<Node> successors;
   context_.ForEachHiddenStep(nodes_[id].state, taken, problem_.event,

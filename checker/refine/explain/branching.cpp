@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <span>
 #include <utility>
 
 #include "checker/eval/work_limit.h"
@@ -17,12 +18,8 @@ namespace {
 
 // "a, b and c"
 std::string ListInWords(const std::vector<std::string>& words, const char* conjunction) {
-  std::string text;
-  for (std::size_t i = 0; i < words.size(); ++i) {
-    if (i > 0) text += i + 1 < words.size() ? ", " : conjunction;
-    text += words[i];
-  }
-  return text;
+  if (words.size() < 2) return trace::Joined(words);
+  return trace::Joined(std::span(words).first(words.size() - 1)) + conjunction + words.back();
 }
 
 std::string DifferingVariables(const program::Program& program, const std::vector<eval::State>& states) {
@@ -84,9 +81,8 @@ std::string DescribeBranching(Stepper& stepper, const std::vector<eval::State>& 
   }
   if (from == nullptr) return "";
   std::vector<std::string> choices = OpenChoices(stepper, *from, event.steps.front(), successors);
-  std::vector<std::string> hidden;
-  for (const HiddenAction& action : stepper.budget().hidden.actions) hidden.push_back(action.name);
-  if (!hidden.empty()) choices.push_back("the hidden steps (" + ListInWords(hidden, ", ") + ")");
+  const std::string hidden = trace::Joined(stepper.budget().hidden.actions, ", ", &HiddenAction::name);
+  if (!hidden.empty()) choices.push_back("the hidden steps (" + hidden + ")");
   const std::string variables = DifferingVariables(stepper.program(), StatesOf(successors));
   std::string text = "event " + EventNumber(where) + " leads from one state to " + std::to_string(successors.size()) +
                      ", which differ in " + variables + "; log ";

@@ -1,6 +1,7 @@
 #include "checker/refine/explain/differences.h"
 
 #include <algorithm>
+#include <iterator>
 #include <string>
 #include <utility>
 
@@ -26,9 +27,7 @@ std::uint64_t NumberDistance(std::int64_t a, std::int64_t b) {
 // Elements of `a` that `b` does not have.
 std::vector<Value> Without(const Value& a, const Value& b) {
   std::vector<Value> alone;
-  for (const Value& element : a.items()) {
-    if (!b.Contains(element)) alone.push_back(element);
-  }
+  std::ranges::copy_if(a.items(), std::back_inserter(alone), [&](const Value& one) { return !b.Contains(one); });
   return alone;
 }
 
@@ -119,12 +118,11 @@ Value PutAt(const Value& value, std::span<const Value> steps, const Value& item)
 
 void GoToDifference(observe::StatePath& path, eval::Value& shown, eval::Value& real) {
   while (shown.is_function() && real.is_function() && eval::Same(shown.Domain(), real.Domain())) {
-    const eval::Value domain = shown.Domain();
     std::optional<eval::Value> key;
-    for (const eval::Value& one : domain.items()) {
-      if (eval::Same(*shown.Apply(one), *real.Apply(one))) continue;
+    for (std::size_t i = 0; i < shown.size(); ++i) {
+      if (eval::Same(shown.item(i), *real.Apply(shown.Key(i)))) continue;
       if (key) return;
-      key = one;
+      key = shown.Key(i);
     }
     if (!key) return;
     path.steps.push_back(*key);

@@ -61,13 +61,11 @@ void ExplainBroken(Stepper& stepper, const State& before, const State& after, Ex
   resolve::ExprId formula;
   if (const eval::WorkLimit as_in_the_check(eval::WorkLimit::kNone); is_invariant) {
     explanation.name = stepper.properties().BrokenInvariant(after, ignored).value_or("");
-    const auto named = std::find_if(program.invariants.begin(), program.invariants.end(),
-                                    [&](const auto& one) { return one.name == explanation.name; });
+    const auto named = std::ranges::find(program.invariants, explanation.name, &program::Invariant::name);
     if (named != program.invariants.end()) formula = named->expr;
   } else {
     explanation.name = stepper.properties().BrokenProperty(before, after, ignored).value_or("");
-    const auto named = std::find_if(program.action_properties.begin(), program.action_properties.end(),
-                                    [&](const auto& one) { return one.name == explanation.name; });
+    const auto named = std::ranges::find(program.action_properties, explanation.name, &program::ActionProperty::name);
     if (named != program.action_properties.end()) formula = named->action;
   }
   if (const auto named = program.spec->FindDefinition(explanation.name))

@@ -17,6 +17,7 @@
 #include "checker/refine/explain/unapplied_claim.h"
 #include "checker/refine/time_limit.h"
 #include "checker/value/value_order.h"
+#include "trace/value/text.h"
 
 namespace kelpie::refine {
 
@@ -62,8 +63,7 @@ eval::ClaimedAction ClaimOfInstance(const program::Program& program, const progr
                                     const eval::ActionInstance& action, const ObservedStep& step) {
   eval::ClaimedAction claim{&paths, {}, {}};
   for (const auto& parameter : program.spec->definition(paths.definition).parameters) {
-    const auto given = std::find_if(action.arguments.begin(), action.arguments.end(),
-                                    [&](const auto& argument) { return argument.first == parameter.name; });
+    const auto given = std::ranges::find(action.arguments, parameter.name, &std::pair<std::string, Value>::first);
     claim.parameters.push_back(given != action.arguments.end() ? std::optional(given->second) : std::nullopt);
   }
   // Names that are bound inside the action are part of what was claimed.
@@ -186,8 +186,7 @@ std::vector<Explanation> Explainer::MergeAlike(std::vector<Explanation> explanat
   });
   std::vector<Explanation> kept;
   for (Explanation& explanation : explanations) {
-    const auto known =
-        std::find_if(kept.begin(), kept.end(), [&](const Explanation& one) { return IsAlike(one, explanation); });
+    const auto known = std::ranges::find_if(kept, [&](const Explanation& one) { return IsAlike(one, explanation); });
     if (known != kept.end()) {
       ++known->alike_count;
     } else {
@@ -290,7 +289,7 @@ void Explainer::ExplainMiss(const State& state, const ObservedStep& said, Explan
   NearnessMeter meter(said, state);
   Look(state, said, &pinned, &nearest, meter, best);
   if (!best.check && EndsAtAssertion(nearest)) return ExplainGuard(said, std::move(nearest), pinned, explanation);
-  const bool is_any_pinned = std::any_of(pinned.begin(), pinned.end(), [](const auto& one) { return one.has_value(); });
+  const bool is_any_pinned = std::ranges::any_of(pinned, [](const auto& one) { return one.has_value(); });
   if (!best.check && is_any_pinned) Look(state, said, nullptr, nullptr, meter, best);
   const bool is_effect = best.check ? *best.check == Check::kEffect : !nearest.is_guard;
   if (!ClaimsOneAction(program_, said) && (is_effect || !best.check) && meter.is_informative()) {
@@ -426,10 +425,8 @@ void Explainer::ExplainGuard(const ObservedStep& said, eval::NearestMiss nearest
 namespace {
 
 std::string InstanceText(const std::string& name, const eval::ActionInstance& action) {
-  std::string text = name;
-  for (std::size_t i = 0; i < action.arguments.size(); ++i)
-    text += (i == 0 ? "(" : ", ") + action.arguments[i].first + " = " + AbridgedText(action.arguments[i].second);
-  return action.arguments.empty() ? text : text + ")";
+  const auto text = [](const auto& argument) { return argument.first + " = " + AbridgedText(argument.second); };
+  return action.arguments.empty() ? name : name + "(" + trace::Joined(action.arguments, ", ", text) + ")";
 }
 
 }  // namespace

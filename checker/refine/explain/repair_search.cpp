@@ -64,10 +64,8 @@ std::string InsteadText(const eval::Value& value, const eval::Value& logged) {
 }
 
 std::string ActionText(const std::string& name, const std::vector<std::pair<std::string, eval::Value>>& arguments) {
-  std::string text = name;
-  for (std::size_t i = 0; i < arguments.size(); ++i)
-    text += (i == 0 ? "(" : ", ") + arguments[i].first + " = " + ProposedText(arguments[i].second);
-  return arguments.empty() ? text : text + ")";
+  const auto text = [](const auto& argument) { return argument.first + " = " + ProposedText(argument.second); };
+  return arguments.empty() ? name : name + "(" + trace::Joined(arguments, ", ", text) + ")";
 }
 
 // The states after each instance of an action. A line that claims the instance would leave all of them possible.
@@ -198,6 +196,7 @@ class Repairs {
   void TryHidden(std::size_t at, bool asks_solver);
   void TryHiddenBounds();
   void NoteBounds(const std::vector<std::uint64_t>& taken, WalkEnd end);
+  [[nodiscard]] std::vector<InstanceStates::Instance> InstancesFrom(const Frontier& from, const ObservedStep& step);
   void TryOtherAction(std::size_t at);
   void TryThen(std::size_t at);
 
@@ -297,8 +296,7 @@ void Repairs::Note(Repair repair, WalkEnd end, const std::vector<eval::Value>& a
     repair.refused_then_where = line_[end.at]->where();
   }
   repair.is_partly_tried = repair.refused_then == 0 && (end.at < line_.size() || !has_last_event_);
-  const auto changed =
-      std::find_if(line_.begin(), line_.end(), [&](const MetEvent* e) { return e->index == repair.event; });
+  const auto changed = std::ranges::find(line_, repair.event, &MetEvent::index);
   if (changed != line_.end()) repair.event_id = (**changed).id;
   // The same step unreported in front of one event or another one is one repair.
   const std::string where = repair.kind == RepairKind::kHidden ? "" : std::to_string(repair.event);
@@ -306,8 +304,7 @@ void Repairs::Note(Repair repair, WalkEnd end, const std::vector<eval::Value>& a
   std::vector<eval::Value> values = about;
   for (const auto& [name, value] : repair.arguments) values.push_back(value);
   const std::vector<eval::Value> own = ClaimedValuesOf(line_[refused_]->step);
-  const auto is_same = [](const eval::Value& a, const eval::Value& b) { return eval::Same(a, b); };
-  const bool is_of_others = !own.empty() && std::ranges::find_first_of(values, own, is_same) == values.end();
+  const bool is_of_others = !own.empty() && std::ranges::find_first_of(values, own, eval::ValueSame()) == values.end();
   const auto [known, is_new] = found_.try_emplace(key, Found{repair, is_of_others});
   Found& best = known->second;
   if (!is_new && std::pair(best.repair.behind, !best.is_of_others) < std::pair(repair.behind, !is_of_others))
@@ -674,6 +671,17 @@ void Repairs::NoteBounds(const std::vector<std::uint64_t>& taken, WalkEnd end) {
   Note(std::move(repair), end, ClaimedValuesOf(line_[refused_]->step));
 }
 
+std::vector<InstanceStates::Instance> Repairs::InstancesFrom(const Frontier& from, const ObservedStep& step) {
+  InstanceStates reached;
+  for (const Candidate& candidate : from) {
+    steps_.ForEach(candidate.state, step, [&](const eval::Successor& successor) {
+      const resolve::DefinitionId action = successor.action().definition;
+      return !action.is_valid() || reached.Add(program_.spec->definition(action).name, successor);
+    });
+  }
+  return std::move(reached.all);
+}
+
 // The claimed action, and another one behind it that nobody claimed: what is shown is so behind both.
 void Repairs::TryThen(std::size_t at) {
   const MetEvent& event = *line_[at];
@@ -683,16 +691,7 @@ void Repairs::TryThen(std::size_t at) {
   first.closed_slots.clear();
   const ObservedStep second{.updates = event.step.updates};
   const Frontier between = Behind(frontier_, {event.index, false, std::move(first), {}});
-  InstanceStates reached;  // by the second action
-  for (const Candidate& candidate : between) {
-    steps_.ForEach(candidate.state, second, [&](const eval::Successor& successor) {
-      const eval::ActionInstance action = successor.action();
-      if (!action.definition.is_valid()) return true;
-      const std::string& name = program_.spec->definition(action.definition).name;
-      return reached.Add(name, successor);
-    });
-  }
-  for (auto& [action, arguments, behind] : reached.all) {
+  for (auto& [action, arguments, behind] : InstancesFrom(between, second)) {
     const std::string name = ActionText(action, arguments);
     Note({RepairKind::kOtherAction,
           true,
@@ -712,16 +711,8 @@ void Repairs::TryOtherAction(std::size_t at) {
   ObservedStep open = event.step;
   open.action.reset();
   const std::uint64_t gaps_before = steps_.gap_count();
-  InstanceStates reached;
-  for (const Candidate& candidate : frontier_) {
-    steps_.ForEach(candidate.state, open, [&](const eval::Successor& successor) {
-      const eval::ActionInstance action = successor.action();
-      if (!action.definition.is_valid()) return true;
-      const std::string& name = program_.spec->definition(action.definition).name;
-      return name == event.step.action_name || reached.Add(name, successor);
-    });
-  }
-  for (const InstanceStates::Instance& one : reached.all) {
+  for (const InstanceStates::Instance& one : InstancesFrom(frontier_, open)) {
+    if (one.name == event.step.action_name) continue;
     Repair repair{RepairKind::kOtherAction, true, "it were " + ActionText(one.name, one.arguments), event.index,
                   one.name, one.arguments};
     repair.is_of_other_entity = LacksEntity(one.arguments);
@@ -742,23 +733,19 @@ void FindRepairs(Stepper& stepper, HiddenSteps& hidden, const Frontier& frontier
   const eval::WorkLimit::Stop stop(TimeLimit::StopOf(budget.time_limit));
   Repairs search(stepper, hidden, frontier, history, EntityOfRefused(history.refused().event.step, report));
   report.repairs = search.Find();
+  const auto warn = [&](const std::string& reason) {
+    report.AddDoubt({trace::DoubtKind::kIncompleteReport, "not all repairs were tried: " + reason});
+  };
   if (TimeLimit::IsReached(budget.time_limit)) {
-    report.AddDoubt({trace::DoubtKind::kIncompleteReport, "not all repairs were tried: " + budget.time_limit->Reason()});
+    warn(budget.time_limit->Reason());
   } else if (eval::WorkLimit::is_reached() || search.has_cut_solver()) {
-    report.AddDoubt({trace::DoubtKind::kIncompleteReport,
-                     "not all repairs were tried: the limit max-explain (" + std::to_string(budget.explain_work_max) +
-                         ") stops their search after " + std::to_string(work_max) +
-                         " steps; raise it with --max-explain"});
+    warn("the limit max-explain (" + std::to_string(budget.explain_work_max) + ") stops their search after " +
+         std::to_string(work_max) + " steps; raise it with --max-explain");
   }
-  if (search.is_out_of_queries()) {
-    report.AddDoubt({trace::DoubtKind::kIncompleteReport, "not all repairs were tried: the solver is asked at most " +
-                                                              std::to_string(TrialSteps::kQueriesMax) +
-                                                              " times for them"});
-  }
-  if (!search.is_cut_off()) return;
-  report.AddDoubt({trace::DoubtKind::kIncompleteReport, "not all repairs were tried: the limit repairs (" +
-                                                            std::to_string(budget.repairs_max) +
-                                                            ") was reached; raise it with --repairs"});
+  if (search.is_out_of_queries())
+    warn("the solver is asked at most " + std::to_string(TrialSteps::kQueriesMax) + " times for them");
+  if (search.is_cut_off())
+    warn("the limit repairs (" + std::to_string(budget.repairs_max) + ") was reached; raise it with --repairs");
 }
 
 }  // namespace kelpie::refine

@@ -402,10 +402,8 @@ void PartSearch::Begin(Descent& descent, ConfigId config) {
     }
   }
   const auto own = choices.begin() + static_cast<std::ptrdiff_t>(frame.choices);
-  const auto is_earlier = [&](LocalId a, LocalId b) {
-    return std::pair(order_[a].early_rank, a) < std::pair(order_[b].early_rank, b);
-  };
-  if (descent.is_early) std::sort(own, choices.end(), is_earlier);
+  const auto earliness = [&](LocalId local) { return std::pair(order_[local].early_rank, local); };
+  if (descent.is_early) std::ranges::sort(own, choices.end(), {}, earliness);
   std::reverse(own, choices.end());
 }
 

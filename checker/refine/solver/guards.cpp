@@ -116,7 +116,7 @@ std::string Guards::Obstacle(const State& state, const ObservedStep& step, const
   return first != nullptr ? TextOf(program_->expr(first->expr).span) : "";
 }
 
-void Guards::Compare(const State& state, const ObservedStep& step, const Pinned& pinned, const std::string& event,
+void Guards::Compare(const State& state, const ObservedStep& step, const Pinned& /*pinned*/, const std::string& event,
                      const std::vector<State>& concrete, const eval::Status& concrete_status,
                      const GuardAnswer& answer) {
   if (eval::WorkLimit::is_reached()) return;  // either engine may have been cut short
@@ -143,7 +143,6 @@ void Guards::Compare(const State& state, const ObservedStep& step, const Pinned&
     }
     disagree("the concrete search", conjunct, next);
   }
-  (void)pinned;
   const bool is_error = concrete_status && !IsLimitOfEnumeration(concrete_status->kind);
   if (is_error && !answer.error) {
     throw Disagreement("the two guard engines disagree at " + event +
@@ -155,26 +154,16 @@ void Guards::Compare(const State& state, const ObservedStep& step, const Pinned&
 void Guards::AddCore(const State& state, const ObservedStep& step, const Pinned& pinned, const std::string& event,
                      Explanation& explanation) {
   const std::vector<symbolic::GuardCore> cores = solver_.Explain(Request(state, step, pinned, event));
-  // The way whose reasons are conjuncts of the explained one.
-  std::size_t best = 0;
-  std::size_t best_shared = 0;
-  for (std::size_t i = 0; i < cores.size(); ++i) {
-    std::size_t shared = 0;
-    for (const auto expr : cores[i].conjuncts) {
-      shared += std::any_of(explanation.conjuncts.begin(), explanation.conjuncts.end(),
-                            [&](const auto& c) { return c.expr == expr; })
-                    ? 1
-                    : 0;
-    }
-    if (i == 0 || shared > best_shared) {
-      best = i;
-      best_shared = shared;
-    }
-  }
   if (cores.empty()) return;
-  explanation.core = cores[best].conjuncts;
+  const auto is_explained = [&](resolve::ExprId id) {
+    return std::ranges::count(explanation.conjuncts, id, &eval::ConjunctValue::expr) > 0;
+  };
+  // The way whose reasons are conjuncts of the explained one.
+  const auto best = std::ranges::max_element(
+      cores, {}, [&](const auto& core) { return std::ranges::count_if(core.conjuncts, is_explained); });
+  explanation.core = best->conjuncts;
   explanation.has_core = true;
-  explanation.core_has_observation = cores[best].has_observation;
+  explanation.core_has_observation = best->has_observation;
 }
 
 }  // namespace kelpie::refine
