@@ -95,12 +95,9 @@ bool OrderCheck::Feed(const trace::Event& event, const EventReference& where, co
 // What an event says that comes before all others: what it read is known of the first state. Else nothing.
 Observation OrderCheck::First() const {
   const std::vector<OrderItem>& items = items_.all();
-  const auto is_chosen = [](const OrderItem& item) { return item.is_chosen(); };
-  const auto first = std::find_if(items.begin(), items.end(), is_chosen);
-  const bool is_before_all = std::all_of(items.begin(), items.end(), [&](const OrderItem& item) {
-    const bool is_behind = first->chain < item.clock.size() && item.clock[first->chain] > first->position;
-    return !item.is_chosen() || &item == &*first || is_behind;
-  });
+  const auto first = std::ranges::find_if(items, &OrderItem::is_chosen);
+  const bool is_before_all = std::ranges::all_of(
+      items, [&](const OrderItem& item) { return !item.is_chosen() || &item == &*first || item.Follows(*first); });
   if (is_before_all && first->observation.is_seen && !first->is_optional) return first->observation;
   return {.steps = {observe::ObservedStep()}};
 }

@@ -75,10 +75,8 @@ void OrderItems::Place(OrderItem& item) {
   const auto fits = [&](std::uint32_t chain) {
     return clock[chain] == chain_lengths_[chain] && (is_chain_optional_[chain] != 0) == item.is_optional;
   };
-  item.chain = static_cast<std::uint32_t>(chain_lengths_.size());
-  for (std::uint32_t chain = 0; chain < chain_lengths_.size() && item.chain == chain_lengths_.size(); ++chain) {
-    if (fits(chain)) item.chain = chain;
-  }
+  item.chain = 0;
+  while (item.chain < chain_lengths_.size() && !fits(item.chain)) ++item.chain;
   if (item.chain == chain_lengths_.size()) {
     chain_lengths_.push_back(0);
     is_chain_optional_.push_back(item.is_optional);
@@ -121,12 +119,6 @@ std::optional<observe::BadInput> OrderItems::Prepare(bool is_in_time, const std:
 // The step is at the last event of its group. Which that is nobody knows of events that nothing orders; so it comes
 // behind all that precedes any of them, and before all that follows one of them that could be the last.
 
-bool OrderItems::IsBefore(ItemId first, ItemId second) const {
-  const OrderItem& one = items_[first];
-  const NumberList& clock = items_[second].clock;
-  return one.chain < clock.size() && clock[one.chain] > one.position;
-}
-
 std::optional<observe::BadInput> OrderItems::JoinGroups(EventReference& where) {
   std::vector<ItemId> step_of(items_.size(), kNoItem);  // by event that could be the last of its group
   bool is_any_open = false;
@@ -143,6 +135,7 @@ std::optional<observe::BadInput> OrderItems::JoinGroups(EventReference& where) {
   if (!is_any_open) return std::nullopt;
   std::vector<std::vector<ItemId>> behind(items_.size());
   std::vector<std::size_t> waits_for(items_.size());
+  std::priority_queue<ItemId, std::vector<ItemId>, std::greater<>> ready;
   for (ItemId id = 0; id < items_.size(); ++id) {
     NumberList& after = items_[id].after;
     for (std::size_t i = 0, count = after.size(); i < count; ++i) {
@@ -157,10 +150,7 @@ std::optional<observe::BadInput> OrderItems::JoinGroups(EventReference& where) {
     after.SortUnique();
     for (const ItemId before : after) behind[before].push_back(id);
     waits_for[id] = after.size();
-  }
-  std::priority_queue<ItemId, std::vector<ItemId>, std::greater<>> ready;
-  for (ItemId id = 0; id < items_.size(); ++id) {
-    if (waits_for[id] == 0) ready.push(id);
+    if (after.empty()) ready.push(id);
   }
   std::vector<ItemId> order;
   while (!ready.empty()) {

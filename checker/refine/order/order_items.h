@@ -35,6 +35,9 @@ struct OrderItem : ItemContent {
   NumberList clock;                  // by chain; chains behind its end have none before it
   std::uint64_t rank = 0;            // where a search puts it first
 
+  [[nodiscard]] bool Follows(const OrderItem& other) const {
+    return other.chain < clock.size() && clock[other.chain] > other.position;
+  }
   [[nodiscard]] bool is_chosen() const { return observation.is_seen || is_closing; }  // else it happens once it can
 };
 
@@ -62,7 +65,7 @@ class OrderItems {
   // After Prepare(): can what is seen happen in this order alone?
   [[nodiscard]] bool is_one_order() const;
   [[nodiscard]] bool has_groups() const { return !groups_.empty(); }
-  [[nodiscard]] bool IsBefore(ItemId first, ItemId second) const;
+  [[nodiscard]] bool IsBefore(ItemId first, ItemId second) const { return items_[second].Follows(items_[first]); }
 
  private:
   // kNoItem: it is not held.

@@ -36,10 +36,8 @@ OrderAnswer OrderSearch::Run(const std::vector<eval::State>& initial_states) {
   OrderAnswer answer;
   budget_.has_choices = budget_.has_choices || initial_states.size() > 1;
   for (const eval::State& initial : initial_states) {
-    const Kind kind = FindFrom(initial, answer.order);
-    if (kind == Kind::kNone) continue;
-    answer.kind = kind;
-    break;
+    answer.kind = FindFrom(initial, answer.order);
+    if (answer.kind != Kind::kNone) break;
   }
   answer.cuts = budget_.cuts;
   answer.is_at_limit = budget_.is_spent() || budget_.has_stalled;
@@ -48,12 +46,9 @@ OrderAnswer OrderSearch::Run(const std::vector<eval::State>& initial_states) {
 }
 
 OrderAnswer OrderSearch::Refute(const std::vector<eval::State>& initial_states) {
-  OrderAnswer answer;
-  const bool is_none = std::all_of(initial_states.begin(), initial_states.end(),
-                                   [&](const eval::State& initial) { return SearchEach(initial) == Kind::kNone; });
-  answer.kind = is_none ? Kind::kNone : Kind::kSpent;
-  answer.cuts = budget_.cuts;
-  return answer;
+  const auto has_none = [&](const eval::State& initial) { return SearchEach(initial) == Kind::kNone; };
+  const bool is_none = std::ranges::all_of(initial_states, has_none);
+  return {.kind = is_none ? Kind::kNone : Kind::kSpent, .cuts = budget_.cuts};
 }
 
 // By turns: one without an order refutes all, however long the others would take.
@@ -263,7 +258,7 @@ std::optional<std::vector<std::size_t>> OrderSearch::PutTogether(const std::vect
     look_at(group);
   }
   for (ItemId item = 0; item < std::min<std::size_t>(items_.size(), budget_.goal); ++item) {
-    if (!is_done[item] && !items_[item].is_optional) return FindCircle(groups, at, is_done);
+    if (!is_done[item] && !items_[item].is_optional) return FindCircle(groups, at, group_of, is_done);
   }
   return std::nullopt;
 }
@@ -271,11 +266,8 @@ std::optional<std::vector<std::size_t>> OrderSearch::PutTogether(const std::vect
 // Each group's next item waits for one of another group, which stands behind that group's next item: follow them until
 // a group comes again.
 std::vector<std::size_t> OrderSearch::FindCircle(const std::vector<Group>& groups, const std::vector<std::size_t>& at,
+                                                 const std::vector<std::size_t>& group_of,
                                                  const std::vector<bool>& is_done) const {
-  std::vector<std::size_t> group_of(parts_.size());
-  for (std::size_t group = 0; group < groups.size(); ++group) {
-    for (const std::size_t part : groups[group].parts) group_of[part] = group;
-  }
   std::size_t group = 0;
   while (at[group] == groups[group].order.size()) ++group;
   std::vector<std::size_t> path;
@@ -443,8 +435,7 @@ bool OrderSearch::AreEventsInTurn() const {
   const OrderItem* last = nullptr;
   for (const OrderItem& item : items_) {
     if (item.is_effect || item.is_lost) continue;
-    if (last != nullptr && (last->chain >= item.clock.size() || item.clock[last->chain] <= last->position))
-      return false;
+    if (last != nullptr && !item.Follows(*last)) return false;
     last = &item;
   }
   return true;
@@ -655,11 +646,6 @@ void OrderSearch::FindLargest(const std::vector<eval::State>& initial_states, Or
     }
   }
   answer.is_largest = answer.kind == Kind::kNone;
-  const auto approach = [&] {
-    const ItemId high = std::min({failure, budget_.horizon, static_cast<ItemId>(items_.size() - 1)});
-    if (answer.kind != Kind::kNone || answer.is_largest) return;
-    answer.is_at_limit = parts_.size() > 1 && !AreEventsInTurn() && !AllCuts(*this).Approach(*start, high, largest, order);
-  };
   // What is reached from two initial states counts for the first alone.
   const bool is_at_failure = initial_states.size() == 1 && largest.second == failure && AreEventsInTurn();
   if (is_at_failure || items_.size() > kItemsMax) {
@@ -667,18 +653,20 @@ void OrderSearch::FindLargest(const std::vector<eval::State>& initial_states, Or
     const bool is_counted = parts_.size() == 1 && !parts_.front()->has_looked_ahead() &&
                             std::ranges::none_of(items_, &OrderItem::is_effect);
     answer.is_largest = answer.is_largest && (is_at_failure || is_counted);
-    approach();
-    answer.order = PlacedOrder(*start, order);
-    return;
+  } else {
+    AllCuts cuts(*this);
+    for (const eval::State& initial : initial_states) {
+      const Extent known = largest;
+      answer.is_largest = answer.is_largest && cuts.Look(initial, largest, order);
+      if (largest > known) start = &initial;
+      if (!answer.is_largest) break;
+    }
   }
-  AllCuts cuts(*this);
-  for (const eval::State& initial : initial_states) {
-    const Extent known = largest;
-    answer.is_largest = answer.is_largest && cuts.Look(initial, largest, order);
-    if (largest > known) start = &initial;
-    if (!answer.is_largest) break;
+  if (answer.kind == Kind::kNone && !answer.is_largest) {
+    const ItemId high = std::min({failure, budget_.horizon, static_cast<ItemId>(items_.size() - 1)});
+    answer.is_at_limit =
+        parts_.size() > 1 && !AreEventsInTurn() && !AllCuts(*this).Approach(*start, high, largest, order);
   }
-  approach();
   answer.order = PlacedOrder(*start, order);
 }
 

@@ -92,6 +92,7 @@ class OrderSearch {
                                                                     std::vector<Step>& order) const;
   [[nodiscard]] std::vector<std::size_t> FindCircle(const std::vector<Group>& groups,
                                                     const std::vector<std::size_t>& at,
+                                                    const std::vector<std::size_t>& group_of,
                                                     const std::vector<bool>& is_done) const;
   [[nodiscard]] std::span<const ItemId> Behind(ItemId item) const {
     return {behind_.data() + behind_first_[item], behind_.data() + behind_first_[item + 1]};

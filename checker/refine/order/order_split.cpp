@@ -76,6 +76,7 @@ void JoinWriters(const Footprint& judged, const std::vector<Uses>& uses, Joined&
     for (const Uses& slot : uses) add_slot(slot);
   }
   for (const Access& access : judged.accesses) {
+    if (access.slot >= uses.size()) continue;  // no item uses it
     const Uses& slot = uses[access.slot];
     if (access.is_each) {
       add(slot.writers);
@@ -104,21 +105,15 @@ std::vector<std::vector<ItemId>> SplitItems(const std::vector<OrderItem>& items,
                                             const std::vector<Footprint>& footprints,
                                             const std::vector<Footprint>& judged, OverlookedDependence overlooked) {
   Joined joined(items.size());
-  std::size_t slot_count = 0;
   bool is_any_all = false;
-  std::vector<const Footprint*> all = {};
-  for (const Footprint& footprint : footprints) all.push_back(&footprint);
-  for (const Footprint& footprint : judged) all.push_back(&footprint);
-  for (const Footprint* footprint : all) {
-    for (const Access& access : footprint->accesses) slot_count = std::max<std::size_t>(slot_count, access.slot + 1);
-  }
-  std::vector<Uses> uses(slot_count);
+  std::vector<Uses> uses;  // by slot
   for (ItemId item = 0; item < items.size(); ++item) {
     if (!items[item].is_chosen()) continue;
     is_any_all = is_any_all || footprints[item].is_all;
     for (const Access& access : footprints[item].accesses) {
       if (overlooked == OverlookedDependence::kReads && !access.is_write) continue;
       if (overlooked == OverlookedDependence::kWrites && access.is_write) continue;
+      if (access.slot >= uses.size()) uses.resize(access.slot + 1);
       Uses& slot = uses[access.slot];
       if (access.key) {
         auto& at = slot.at[*access.key];
