@@ -36,7 +36,7 @@ kelpie_room(checker/refine
     order/liveness/last_states.cpp order/liveness/liveness_search.cpp order/liveness/obligation_slot.cpp
     recovery/guess_checker.cpp recovery/guess_limit.cpp
     recovery/recovering_search.cpp recovery/recovery.cpp recovery/relaxed_claim.cpp recovery/tied_events.cpp
-    solver/guards.cpp solver/known_places.cpp solver/logged_constants.cpp solver/symbolic_frontier.cpp
+    solver/guards.cpp solver/symbolic_frontier.cpp
     order/spares/reachable_states.cpp order/spares/spare_sweep.cpp order/outlook/conserved_sums.cpp
     order/outlook/key_supply.cpp
     order/outlook/queue_outlook.cpp

@@ -10,7 +10,7 @@
 #include "checker/refine/coverage/coverage_tracker.h"
 #include "checker/refine/explain/behavior.h"
 #include "checker/refine/furthest_line.h"
-#include "checker/refine/solver/known_places.h"
+#include "checker/refine/solver/guards.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::refine {

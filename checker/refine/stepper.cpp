@@ -13,7 +13,6 @@
 #include "checker/refine/event_number.h"
 #include "checker/refine/furthest_line.h"
 #include "checker/refine/pinned_search.h"
-#include "checker/refine/solver/logged_constants.h"
 #include "checker/symbolic/solver.h"
 
 namespace kelpie::refine {

@@ -10,7 +10,7 @@
 #include "checker/observe/mapping/predicate_import.h"
 #include "checker/observe/state_terms.h"
 #include "checker/program/formula_parts.h"
-#include "checker/refine/solver/known_places.h"
+#include "checker/refine/solver/guards.h"
 
 namespace kelpie::entities {
 

@@ -38,6 +38,35 @@ std::optional<symbolic::PlaceFact> ToPlace(const observe::Fact& fact) {
   return symbolic::PlaceFact{path.slot, path.steps, fact.pattern.value(), change};
 }
 
+std::vector<symbolic::PlaceFact> KnownPlaces(const std::vector<observe::Fact>& facts, bool is_step, bool& is_told) {
+  std::vector<symbolic::PlaceFact> places;
+  for (const observe::Fact& fact : facts) {
+    if (fact.op == trace::UpdateOp::kSet && fact.pattern.is_unknown()) continue;
+    std::optional<symbolic::PlaceFact> place = ToPlace(fact);
+    if (place && (is_step || place->change == symbolic::PlaceChange::kIs)) {
+      places.push_back(std::move(*place));
+    } else {
+      is_told = false;
+    }
+  }
+  return places;
+}
+
+void AddLoggedConstants(eval::Evaluator& evaluator, eval::ConstantValues& constants) {
+  const program::Program& program = evaluator.program();
+  if (!program.log) return;
+  auto without_log = std::make_shared<program::Program>(program);
+  without_log->log = nullptr;
+  eval::Evaluator other(without_log, constants, evaluator.options());
+  for (const auto& [id, replacement] : program.model->constants) {
+    // Any other definition stays a formula, which the solver may handle better than a list.
+    if (!replacement.definition || program.spec->constants[id.index].arity > 0 || other.ConstantValue(id).ok())
+      continue;
+    eval::Result<eval::Value> value = evaluator.ConstantValue(id);
+    if (value.ok() && !value.value().is_lazy()) constants.emplace(id.index, std::move(value.value()));
+  }
+}
+
 // Facts that name a value are put to the solver; the others are asked of what it finds.
 symbolic::GuardRequest Guards::Request(const State& state, const ObservedStep& step, const Pinned& pinned,
                                        const std::string& event) const {

@@ -71,6 +71,12 @@ class Guards {
 
 // What an event says of a place, as the solver is told it; nothing: it is asked of what the solver finds.
 [[nodiscard]] std::optional<symbolic::PlaceFact> ToPlace(const observe::Fact& fact);
+// The same of several facts. `is_step`: they are about two states. `is_told` is cleared where one cannot be told.
+[[nodiscard]] std::vector<symbolic::PlaceFact> KnownPlaces(const std::vector<observe::Fact>& facts, bool is_step,
+                                                           bool& is_told);
+// The solver cannot read a log, so this adds the constants that a model takes from LogLines. One whose evaluation
+// fails is left out, and the check reports that error.
+void AddLoggedConstants(eval::Evaluator& evaluator, eval::ConstantValues& constants);
 // The limit that an incomplete answer stands for, as verdicts report it.
 [[nodiscard]] LimitReached ToLimit(const symbolic::Incomplete& incomplete);
 

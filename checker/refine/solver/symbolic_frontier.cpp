@@ -9,7 +9,7 @@
 #include "checker/liveness/progress.h"
 #include "checker/observe/mapping/predicate_import.h"
 #include "checker/observe/state_terms.h"
-#include "checker/refine/solver/known_places.h"
+#include "checker/refine/solver/guards.h"
 #include "checker/symbolic/unknown_states.h"
 #include "checker/value/value_order.h"
 
