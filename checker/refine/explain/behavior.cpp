@@ -31,14 +31,6 @@ std::vector<std::pair<std::string, std::string>> ArgumentTexts(const NamedValues
   return texts;
 }
 
-void DescribeBeside(const NamedValues& others, const program::Program& program, const eval::ClaimedAction& claim,
-                    EventReference& event) {
-  if (claim.paths == nullptr) return;
-  const auto named = std::ranges::find(program.actions, claim.paths->definition, &program::ActionOperator::definition);
-  event.action = named != program.actions.end() ? named->name : program.spec->definition(claim.paths->definition).name;
-  event.arguments = ArgumentTexts(ClaimedArguments(program, claim), others);
-}
-
 bool HasElement(const Value* container, const Question& question) {
   if (container == nullptr) return false;
   if (question.kind == Question::Kind::kMember) return container->is_set() && container->Contains(question.element);
@@ -67,12 +59,15 @@ NamedValues ClaimedArguments(const program::Program& program, const eval::Claime
   return arguments;
 }
 
-void DescribeAction(const program::Program& program, const eval::ClaimedAction& claim, EventReference& event) {
-  DescribeBeside({}, program, claim, event);
+void DescribeAction(const program::Program& program, const eval::ClaimedAction& claim, EventReference& event,
+                    const NamedValues& others) {
+  if (claim.paths == nullptr) return;
+  const auto named = std::ranges::find(program.actions, claim.paths->definition, &program::ActionOperator::definition);
+  event.action = named != program.actions.end() ? named->name : program.spec->definition(claim.paths->definition).name;
+  event.arguments = ArgumentTexts(ClaimedArguments(program, claim), others);
 }
 
-Behavior::Behavior(Stepper& stepper, const Way& way, std::uint64_t rejected)
-    : stepper_(stepper), moves_(*stepper.program().spec), rejected_(rejected) {
+Behavior::Behavior(Stepper& stepper, const Way& way, std::uint64_t rejected) : stepper_(stepper), rejected_(rejected) {
   KELPIE_ASSERT(way && way->snapshot != nullptr, "StartWay began the way");
   for (const WayStep* step = way.get(); step != nullptr; step = step->earlier.get()) steps_.push_back(step);
   std::ranges::reverse(steps_);
@@ -170,7 +165,7 @@ EventReference Behavior::Describe(std::size_t position) const {
   const WayStep& step = *steps_[position];
   EventReference event{
       .id = step.event, .index = step.index, .file = step.file.text(), .offset = step.offset, .line = step.line};
-  if (step.claim) DescribeBeside(claimed_, stepper_.program(), *step.claim, event);
+  if (step.claim) DescribeAction(stepper_.program(), *step.claim, event, claimed_);
   event.is_hidden_step = step.kind == WitnessKind::kHidden;
   if (event.is_hidden_step) event.action.insert(0, "hidden ");
   if (step.kind != WitnessKind::kStep && step.kind != WitnessKind::kEffect) return event;

@@ -1,7 +1,7 @@
 // The steps that led to a state, read backwards to find the one that last changed a part of it.
 //
 //   Behavior behavior(stepper, candidate.way, where.index);
-//   const std::vector<Behavior::Answer> answers = behavior.Ask(questions);
+//   const std::vector<Behavior::Answer> answers = Behavior::AskAlong(moves, behavior.Path(), questions);
 //
 // Cost: each kept step is applied twice. Memory: one state for every few hundred steps.
 #pragma once
@@ -34,9 +34,6 @@ class Behavior {
   // Adds the rejected step, for questions about the state after it.
   void Extend(const eval::State& after, EventReference event) { last_step_ = {after, std::move(event)}; }
   // One answer for each question, which is about the last state.
-  [[nodiscard]] std::vector<Answer> Ask(const std::vector<Question>& questions) {
-    return AskAlong(moves_, Path(), questions);
-  }
   [[nodiscard]] static std::vector<Answer> AskAlong(const Moves& moves, const GivenPath& path,
                                                     const std::vector<Question>& questions);
   // It refers to this object.
@@ -59,7 +56,6 @@ class Behavior {
   void NameAction(const WayStep& step, const eval::State& before, const eval::State& after, EventReference& event);
 
   Stepper& stepper_;
-  Moves moves_;
   std::uint64_t rejected_;
   std::vector<const WayStep*> steps_;  // the first one is only a state
   std::optional<std::pair<eval::State, EventReference>> last_step_;
@@ -69,8 +65,9 @@ class Behavior {
   std::size_t run_index_ = SIZE_MAX;
 };
 
-// The name and the known arguments of a claim, into `event`.
-void DescribeAction(const program::Program& program, const eval::ClaimedAction& claim, EventReference& event);
+// The name and the known arguments of a claim, into `event`. `others`: as for Behavior::ContrastWith.
+void DescribeAction(const program::Program& program, const eval::ClaimedAction& claim, EventReference& event,
+                    const std::vector<std::pair<std::string, eval::Value>>& others = {});
 // Each known argument of a claim under its name.
 [[nodiscard]] std::vector<std::pair<std::string, eval::Value>> ClaimedArguments(const program::Program& program,
                                                                                 const eval::ClaimedAction& claim);

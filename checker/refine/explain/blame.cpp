@@ -165,7 +165,7 @@ void Explainer::AddWriters(Explanation& explanation) {
     Behavior behavior(stepper_, candidate->way, context_.where.index);
     behavior.ContrastWith(explanation.claimed_arguments);
     if (after != nullptr) behavior.Extend(*after, std::move(rejected));
-    answers = behavior.Ask(questions);
+    answers = Behavior::AskAlong(Moves(*program_.spec), behavior.Path(), questions);
     if (collections.needs_history()) collections.AddLastHeld(behavior.Path());
     // Older states cost a second check of the whole trace, so the user has to ask for them.
     const bool lacks_states = budget.explain_work_max > Budget().explain_work_max && explanation.last_held &&

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <iterator>
 #include <string>
-#include <utility>
 
 #include "checker/refine/explain/abridged_text.h"
 #include "checker/value/function_changes.h"

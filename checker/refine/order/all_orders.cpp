@@ -12,7 +12,6 @@
 
 #include "checker/base/assert.h"
 #include "checker/refine/abstract/abstract_refuter.h"
-#include "checker/refine/backtrack/adaptive_search.h"
 #include "checker/refine/event_number.h"
 #include "checker/refine/first_turn.h"
 #include "checker/refine/furthest_line.h"

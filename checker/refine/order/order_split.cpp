@@ -3,7 +3,6 @@
 #include <map>
 #include <numeric>
 #include <unordered_map>
-#include <utility>
 
 #include "checker/value/value_order.h"
 
