@@ -10,16 +10,14 @@
 #include "trace/file/json_builder.h"
 #include "trace/io/program.h"
 #include "trace/value/printable.h"
+#include "trace/value/text.h"
 
 namespace kelpie::cli {
 
 namespace {
 
 std::string FieldName(const std::string& name) {
-  const auto is_plain = [](char c) {
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_';
-  };
-  return !name.empty() && std::ranges::all_of(name, is_plain) ? name : trace::QuotedString(name);
+  return !name.empty() && std::ranges::all_of(name, trace::IsNameCharacter) ? name : trace::QuotedString(name);
 }
 
 // As TLA+ writes it, except for null and for field names that need quotes.

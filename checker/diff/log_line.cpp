@@ -8,16 +8,16 @@
 #include <utility>
 
 #include "trace/file/log/inner_lines.h"
-#include "trace/file/log/lower_case.h"
 #include "trace/value/digest.h"
 #include "trace/value/line_template.h"
 #include "trace/value/printable.h"
+#include "trace/value/text.h"
 
 namespace kelpie::diff {
 
 namespace {
 
-using trace::file::LowerCase;
+using trace::LowerCase;
 using LineForm = LineValue::Form;
 using TokenKind = trace::LineToken::Kind;
 
@@ -46,18 +46,16 @@ bool IsListed(std::string_view list, std::string_view word) {
   return at != std::string_view::npos && word.find(' ') == std::string_view::npos;
 }
 
-bool IsAsciiDigit(char c) { return c >= '0' && c <= '9'; }
-bool IsAsciiUpper(char c) { return c >= 'A' && c <= 'Z'; }
-bool HasDigit(std::string_view text) { return std::ranges::any_of(text, IsAsciiDigit); }
+bool HasDigit(std::string_view text) { return std::ranges::any_of(text, trace::IsDigit); }
 
 // "http.tookMs" has the words http, took and ms. There is at least one, which may be empty.
 std::vector<std::string> WordsOfKey(std::string_view key) {
   std::vector<std::string> words(1);
   for (std::size_t i = 0; i < key.size(); ++i) {
     const bool is_mark = std::string_view("_.-@[]() ").find(key[i]) != std::string_view::npos;
-    if ((is_mark || (i > 0 && IsAsciiUpper(key[i]) && !IsAsciiUpper(key[i - 1]))) && !words.back().empty())
+    if ((is_mark || (i > 0 && trace::IsUpper(key[i]) && !trace::IsUpper(key[i - 1]))) && !words.back().empty())
       words.emplace_back();
-    if (!is_mark) words.back() += LowerCase(key.substr(i, 1));
+    if (!is_mark) words.back() += trace::ToLower(key[i]);
   }
   if (words.size() > 1 && words.back().empty()) words.pop_back();
   return words;
@@ -145,7 +143,7 @@ bool IsLoneValue(const std::string& text) {
 bool MayBeSetting(const LineValue& value, const std::vector<std::string>& words) {
   if (value.form != LineForm::kDuration && value.form != LineForm::kElapsed) return false;
   if (std::ranges::any_of(words, [](const std::string& word) { return IsListed(kSettingWords, word); })) return true;
-  return !IsListed(kMeasuredWords, words.front()) && value.text.size() > 1 && IsAsciiDigit(value.text[1]);
+  return !IsListed(kMeasuredWords, words.front()) && value.text.size() > 1 && trace::IsDigit(value.text[1]);
 }
 
 // An access log has its times in seconds, as decimals without a key after the request and its last quoted field.
@@ -255,7 +253,7 @@ class LineDescriber {
     for (std::size_t i = 0; i < std::min(value.elements().size(), LogLine::kElementsMax); ++i)
       AddValue(key + "[_]", value.elements()[i], depth + 1);
     for (const auto& [name, part] : value.fields()) {
-      const bool is_id = std::ranges::count_if(name, IsAsciiDigit) > 3;  // and no name such as sha256
+      const bool is_id = std::ranges::count_if(name, trace::IsDigit) > 3;  // and no name such as sha256
       AddValue(key + (is_id ? std::string("[_]") : std::string(".").append(name)), part, depth + 1);
     }
   }

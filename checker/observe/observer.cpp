@@ -34,15 +34,11 @@ void CollectModelValues(const trace::Value& value, std::vector<std::string>& nam
 
 std::string NearestName(const std::string& name, const std::vector<std::string>& known) {
   // A name that differs only in case or by a short prefix is what people mistype.
-  const auto lower = [](std::string text) {
-    std::transform(text.begin(), text.end(), text.begin(), [](unsigned char c) { return std::tolower(c); });
-    return text;
-  };
   for (const std::string& candidate : known) {
-    if (lower(candidate) == lower(name)) return "did you mean " + candidate + "?";
+    if (trace::EqualsIgnoringCase(candidate, name)) return "did you mean " + candidate + "?";
   }
   for (const std::string& candidate : known) {
-    if (lower(candidate).rfind(lower(name).substr(0, 4), 0) == 0) return "did you mean " + candidate + "?";
+    if (trace::LowerCase(candidate).starts_with(trace::LowerCase(name.substr(0, 4)))) return "did you mean " + candidate + "?";
   }
   return "known: " + trace::Joined(known);
 }

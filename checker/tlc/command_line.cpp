@@ -1,11 +1,11 @@
 #include "checker/tlc/command_line.h"
 
 #include <algorithm>
-#include <cctype>
 #include <filesystem>
 #include <sstream>
 
 #include "checker/tlc/messages.h"
+#include "trace/value/text.h"
 
 namespace kelpie::tlc {
 
@@ -72,9 +72,8 @@ bool IsDigits(std::string_view text) {
 
 // TLC takes several of its options in any case.
 const KnownOption* FindOption(std::string_view word) {
-  const auto is_same = [](unsigned char a, unsigned char b) { return std::tolower(a) == std::tolower(b); };
   for (const KnownOption& known : kKnownOptions) {
-    if (std::equal(word.begin(), word.end(), known.name.begin(), known.name.end(), is_same)) return &known;
+    if (trace::EqualsIgnoringCase(word, known.name)) return &known;
   }
   return nullptr;
 }

@@ -1,7 +1,6 @@
 #include "checker/tlc/trace_files.h"
 
 #include <algorithm>
-#include <cctype>
 #include <filesystem>
 #include <fstream>
 #include <set>
@@ -14,6 +13,7 @@
 #include "checker/value/value_order.h"
 #include "trace/file/trace_reader.h"
 #include "trace/io/output_file.h"
+#include "trace/value/text.h"
 
 namespace kelpie::tlc {
 
@@ -59,8 +59,7 @@ TraceFileOptions TraceFilesOf(const CommandLine& line) {
   TraceFileOptions options;
   for (const Option& option : line.options) {
     if (option.name != "-dumpTrace" && option.name != "-loadTrace") continue;
-    TraceFileOptions::File file{option.values[0], option.values[1]};
-    for (char& c : file.format) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+    TraceFileOptions::File file{trace::LowerCase(option.values[0]), option.values[1]};
     (option.name == "-dumpTrace" ? options.dumped.emplace_back() : options.loaded) = std::move(file);
   }
   options.behavior_prefix = line.Value("-simulate file");

@@ -5,13 +5,12 @@
 #include <utility>
 
 #include "trace/value/event_names.h"
+#include "trace/value/text.h"
 #include "trace/value/value.h"
 
 namespace kelpie::trace::file {
 
 namespace {
-
-bool IsDigit(char c) { return c >= '0' && c <= '9'; }
 
 constexpr auto kJsonKindByInitial = [] {
   using Kind = JsonCursor::Kind;

@@ -12,6 +12,25 @@
 
 namespace kelpie::trace {
 
+// The classes of characters and the cases are those of ASCII, whatever the locale.
+[[nodiscard]] constexpr bool IsDigit(char c) { return c >= '0' && c <= '9'; }
+[[nodiscard]] constexpr bool IsUpper(char c) { return c >= 'A' && c <= 'Z'; }
+[[nodiscard]] constexpr bool IsLower(char c) { return c >= 'a' && c <= 'z'; }
+[[nodiscard]] constexpr bool IsLetter(char c) { return IsLower(c) || IsUpper(c); }
+[[nodiscard]] constexpr bool IsLetterOrDigit(char c) { return IsLetter(c) || IsDigit(c); }
+[[nodiscard]] constexpr bool IsNameCharacter(char c) { return IsLetterOrDigit(c) || c == '_'; }
+[[nodiscard]] constexpr char ToLower(char c) { return IsUpper(c) ? static_cast<char>(c - 'A' + 'a') : c; }
+
+[[nodiscard]] inline std::string LowerCase(std::string_view text) {
+  std::string lower(text);
+  for (char& c : lower) c = ToLower(c);
+  return lower;
+}
+
+[[nodiscard]] inline bool EqualsIgnoringCase(std::string_view one, std::string_view other) {
+  return std::ranges::equal(one, other, [](char a, char b) { return ToLower(a) == ToLower(b); });
+}
+
 // "a, b". Empty texts at the beginning get no separator.
 template <typename Items, typename ToText = std::identity>
 [[nodiscard]] std::string Joined(const Items& items, std::string_view separator = ", ", ToText to_text = {}) {

@@ -1,13 +1,13 @@
 #include "checker/driver/input/read_warnings.h"
 
 #include <algorithm>
-#include <cctype>
 #include <filesystem>
 #include <string>
 
 #include "checker/refine/verdict_builder.h"
 #include "trace/value/doubt_kind.h"
 #include "trace/value/printable.h"
+#include "trace/value/text.h"
 
 namespace kelpie::driver {
 
@@ -78,12 +78,11 @@ void WarnOfSilentNodes(const EventStream& events, refine::CheckResult& result) {
 
 void WarnOfUncheckedClaims(const EventStream& events, const std::vector<std::string>& checked_specs,
                            refine::CheckResult& result) {
-  const auto lower = [](unsigned char c) { return std::tolower(c); };
   const bool has_list = !events.merged().header().specs.empty();
   if (kUnlistedSpecsCap.IsReached(events.unlisted_specs().size())) result.AddDoubt(kUnlistedSpecsCap.DoubtAt({}));
   for (const auto& [spec, place] : events.unlisted_specs()) {
     const auto is_alike = [&, &name = spec](const std::string& checked) {
-      return std::ranges::equal(name, checked, {}, lower, lower);
+      return trace::EqualsIgnoringCase(name, checked);
     };
     const auto alike = std::ranges::find_if(checked_specs, is_alike);
     if (std::ranges::count(checked_specs, spec) > 0 || (!has_list && alike == checked_specs.end())) continue;

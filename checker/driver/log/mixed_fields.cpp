@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "trace/value/printable.h"
+#include "trace/value/text.h"
 
 namespace kelpie::driver {
 
@@ -17,9 +18,7 @@ std::string DigitsOfInteger(const trace::Value& value) {
 }
 
 bool IsIdToken(const std::string& text) {
-  const auto is_digit = [](char c) { return c >= '0' && c <= '9'; };
-  const auto is_part = [&](char c) { return is_digit(c) || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); };
-  return std::ranges::all_of(text, is_part) && std::ranges::any_of(text, is_digit);
+  return std::ranges::all_of(text, trace::IsLetterOrDigit) && std::ranges::any_of(text, trace::IsDigit);
 }
 
 std::string PathOfPart(const std::string& path, const std::string& name) { return path + "." + name; }

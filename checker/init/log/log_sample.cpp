@@ -36,9 +36,8 @@ trace::Value RecordOf(std::vector<trace::Value::Field> fields) {
 
 // Every keyword of TLA+ begins with two capitals, so a name that does not can follow a dot.
 bool CanFollowDot(std::string_view name) {
-  const auto is_capital = [](char c) { return c >= 'A' && c <= 'Z'; };
   return !name.empty() && std::ranges::all_of(name, IsWordCharacter) && name[0] > '9' && name[0] != '_' &&
-         !(name.size() > 1 && is_capital(name[0]) && is_capital(name[1]));
+         !(name.size() > 1 && trace::IsUpper(name[0]) && trace::IsUpper(name[1]));
 }
 
 // The reader's message about a trace that is no text would speak of a mapping that does not exist yet.

@@ -10,8 +10,6 @@ namespace kelpie::init {
 
 namespace {
 
-bool IsUpper(char c) { return c >= 'A' && c <= 'Z'; }
-bool IsLower(char c) { return c >= 'a' && c <= 'z'; }
 bool IsVowel(char c) { return std::string_view("aeiou").find(c) != std::string_view::npos; }
 
 // Each row lists words that logs and specifications use for the same thing.
@@ -110,7 +108,7 @@ int ComputeSimilarity(std::string_view one, std::string_view other) {
 
 }  // namespace
 
-bool IsWordCharacter(char c) { return IsUpper(c) || IsLower(c) || (c >= '0' && c <= '9') || c == '_'; }
+bool IsWordCharacter(char c) { return trace::IsNameCharacter(c); }
 
 std::vector<std::string> WordsOf(std::string_view name) {
   std::vector<std::string> words;
@@ -121,9 +119,9 @@ std::vector<std::string> WordsOf(std::string_view name) {
       is_in_word = false;
       continue;
     }
-    const bool is_before_lower = i + 1 < name.size() && IsLower(name[i + 1]);
-    if (!is_in_word || (IsUpper(c) && (!IsUpper(name[i - 1]) || is_before_lower))) words.emplace_back();
-    words.back() += IsUpper(c) ? static_cast<char>(c - 'A' + 'a') : c;
+    const bool is_before_lower = i + 1 < name.size() && trace::IsLower(name[i + 1]);
+    if (!is_in_word || (trace::IsUpper(c) && (!trace::IsUpper(name[i - 1]) || is_before_lower))) words.emplace_back();
+    words.back() += trace::ToLower(c);
     is_in_word = true;
   }
   return words;

@@ -1,12 +1,12 @@
 #include "checker/observe/audit/field_reads.h"
 
-#include <cctype>
 #include <compare>
 #include <map>
 #include <optional>
 #include <utility>
 
 #include "tla/resolve/expr_parts.h"
+#include "trace/value/text.h"
 
 namespace kelpie::observe {
 
@@ -206,8 +206,7 @@ bool CoversField(const FieldNames& names, std::string_view field) {
 std::string PlainName(std::string_view name) {
   std::string plain;
   for (const char c : name) {
-    const auto byte = static_cast<unsigned char>(c);
-    if (std::isalnum(byte) != 0 || byte > 127) plain += static_cast<char>(std::tolower(byte));
+    if (trace::IsLetterOrDigit(c) || static_cast<unsigned char>(c) > 127) plain += trace::ToLower(c);
   }
   return plain;
 }

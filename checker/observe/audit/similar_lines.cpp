@@ -9,6 +9,7 @@
 #include "checker/observe/audit/unread_fields.h"
 #include "trace/value/line_template.h"
 #include "trace/value/printable.h"
+#include "trace/value/text.h"
 
 namespace kelpie::observe {
 
@@ -46,8 +47,7 @@ bool HasPair(std::string_view text, std::string_view name, std::string_view word
 std::string WithoutCaseAndMargins(std::string sentence) {
   if (sentence.ends_with(' ')) sentence.pop_back();
   if (sentence.starts_with(' ')) sentence.erase(0, 1);
-  for (char& c : sentence) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  return sentence;
+  return trace::LowerCase(sentence);
 }
 
 std::string RuleTakesText(const std::string& name, const std::string& word) {

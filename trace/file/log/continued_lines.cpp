@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <vector>
 
 #include "trace/file/log/line_pairs.h"
@@ -21,8 +20,6 @@ using LineRole = Continuation::Role;
 constexpr std::size_t kAbsent = std::string_view::npos;
 constexpr std::size_t kPrefixBytesMax = 128;
 
-bool IsCodeDigit(char c) { return c >= '0' && c <= '9'; }
-bool IsCodeLetter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_' || IsCodeDigit(c); }
 bool IsIndented(std::string_view line) { return line.starts_with("  ") || line.starts_with('\t'); }
 
 // The size of the indentation, or of the frame of a box, or of a mark such as `>`.
@@ -39,9 +36,7 @@ Severity SeverityOf(std::string_view word) {
   constexpr std::array<std::string_view, 6> kUsual = {"info", "debug", "trace", "notice", "fine", "verbose"};
   constexpr std::array<std::string_view, 8> kErrors = {"error", "err",    "warn",     "warning",
                                                        "fatal", "severe", "critical", "wrn"};
-  const auto is_word = [word](std::string_view level) {
-    return std::ranges::equal(word, level, [](unsigned char a, char b) { return std::tolower(a) == b; });
-  };
+  const auto is_word = [word](std::string_view level) { return EqualsIgnoringCase(word, level); };
   if (std::ranges::any_of(kUsual, is_word)) return Severity::kUsual;
   return std::ranges::any_of(kErrors, is_word) ? Severity::kError : Severity::kNone;
 }
@@ -50,9 +45,9 @@ Severity SeverityOf(std::string_view word) {
 bool HasRecordPrefix(std::string_view line) {
   if (FindLeadingStamp(line)) return true;
   const std::string_view rest = line.substr(line.starts_with('[') ? 1 : 0);
-  const std::string_view word(rest.begin(), std::ranges::find_if_not(rest, IsCodeLetter));
+  const std::string_view word(rest.begin(), std::ranges::find_if_not(rest, IsNameCharacter));
   constexpr std::size_t kEpochDigits = 10;
-  const bool is_epoch = word.size() >= kEpochDigits && std::ranges::all_of(word, IsCodeDigit);
+  const bool is_epoch = word.size() >= kEpochDigits && std::ranges::all_of(word, IsDigit);
   return is_epoch || (SeverityOf(word) != Severity::kNone && !line.starts_with("Error:"));
 }
 
@@ -68,8 +63,8 @@ bool ReportsError(std::string_view record) {
 bool NamesSourceLine(std::string_view text) {
   for (std::size_t colon = text.find(':'); colon < text.size() - 1; colon = text.find(':', colon + 1)) {
     std::size_t dot = colon;
-    while (dot > 0 && IsCodeLetter(text[dot - 1])) --dot;
-    if (IsCodeDigit(text[colon + 1]) && dot > 1 && text[dot - 1] == '.' && !IsCodeDigit(text[dot])) return true;
+    while (dot > 0 && IsNameCharacter(text[dot - 1])) --dot;
+    if (IsDigit(text[colon + 1]) && dot > 1 && text[dot - 1] == '.' && !IsDigit(text[dot])) return true;
   }
   return false;
 }
@@ -79,7 +74,7 @@ bool IsSourceCode(std::string_view line) {
   std::size_t depth = 0;
   bool has_call = false;
   for (std::size_t at = 1; at < line.size(); ++at) {
-    const bool is_after_name = IsCodeLetter(line[at - 1]);
+    const bool is_after_name = IsNameCharacter(line[at - 1]);
     if (line.substr(at).starts_with(" = ") || line.substr(at).starts_with(" := ")) return true;
     if (line[at] == '{' || (line[at] == '=' && is_after_name))
       return depth > 0 || TrimBlanks(line.substr(0, at)) == "return";
@@ -142,7 +137,7 @@ bool HasFrameAhead(std::string_view ahead) {
 }  // namespace
 
 bool TraceMargins::LooksAhead(std::string_view line) {
-  return !line.empty() && !IsCodeDigit(line[0]) && MaySurroundTrace(line);
+  return !line.empty() && !IsDigit(line[0]) && MaySurroundTrace(line);
 }
 
 bool TraceMargins::Note(std::string_view line, Continuation continuation, std::string_view ahead) {
@@ -172,7 +167,7 @@ bool ContinuedLines::NoteFrame(std::string_view line) {
   const bool is_file = is_inset && text.starts_with("File \"") && text.find("\", line ") != kAbsent;
   const bool is_call = is_inset && word == "at" &&
                        (margin.empty() ? text.find('(') != kAbsent || NamesSourceLine(text) : text.ends_with(')'));
-  const bool is_numbered = word.size() > 1 && word[0] == '#' && IsCodeDigit(word[1]) &&
+  const bool is_numbered = word.size() > 1 && word[0] == '#' && IsDigit(word[1]) &&
                            (text.substr(word.size()).starts_with("  ") || text.substr(word.size()).starts_with(" 0x"));
   const bool is_path = word.starts_with('/') && !word.ends_with(':') && NamesSourceLine(word) &&
                        (is_inset || word.size() == text.size());

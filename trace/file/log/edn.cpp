@@ -7,6 +7,7 @@
 
 #include "trace/file/json_write.h"
 #include "trace/value/printable.h"
+#include "trace/value/text.h"
 
 namespace kelpie::trace::file {
 
@@ -25,8 +26,6 @@ constexpr CharacterSet SetOf(std::string_view characters) {
 
 constexpr CharacterSet kIsEdnSpace = SetOf(kEdnSpace);
 constexpr CharacterSet kIsEdnTokenEnd = SetOf(kEdnTokenEnds);
-
-bool IsEdnLetter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
 
 class EdnTranslator {
  public:
@@ -55,7 +54,7 @@ class EdnTranslator {
       if (!SkipSpace(depth)) return false;
       return text_.substr(at_).starts_with('{') ? Map(depth, out, space) : Fail("a namespace has no map", "`{`");
     }
-    if (rest.size() > 1 && !IsEdnLetter(rest[1])) return Fail("this form of EDN is not supported", "a set or a tag");
+    if (rest.size() > 1 && !IsLetter(rest[1])) return Fail("this form of EDN is not supported", "a set or a tag");
     (void)Token();  // the tag says how a program would use the value
     return Value(depth + 1, out);
   }
@@ -233,7 +232,7 @@ class EdnTranslator {
 
 bool BeginsEdnMap(std::string_view text) {
   while (text.starts_with("#_")) text.remove_prefix(std::min(text.find_first_not_of(kEdnSpace, 2), text.size()));
-  if (text.size() > 1 && text[0] == '#' && (IsEdnLetter(text[1]) || text[1] == ':')) {
+  if (text.size() > 1 && text[0] == '#' && (IsLetter(text[1]) || text[1] == ':')) {
     text.remove_prefix(std::min(text.find_first_of(kEdnTokenEnds), text.size()));
     if (text.starts_with(' ')) text.remove_prefix(1);
   }

@@ -8,6 +8,7 @@
 
 #include "trace/file/log/log_text.h"
 #include "trace/file/log/loose_json.h"
+#include "trace/value/text.h"
 
 namespace kelpie::trace::file {
 
@@ -28,10 +29,8 @@ constexpr auto kIsWordMark = [] {
 }();
 
 std::size_t LogKeySize(std::string_view text) {
-  const auto begins = [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_' || c == '@'; };
-  const auto continues = [&](char c) {
-    return begins(c) || (c >= '0' && c <= '9') || c == '.' || c == '-' || c == '/';
-  };
+  const auto begins = [](char c) { return IsLetter(c) || c == '_' || c == '@'; };
+  const auto continues = [&](char c) { return begins(c) || IsDigit(c) || c == '.' || c == '-' || c == '/'; };
   if (text.empty() || !begins(text[0])) return 0;
   return static_cast<std::size_t>(std::ranges::find_if_not(text, continues) - text.begin());
 }

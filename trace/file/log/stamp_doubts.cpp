@@ -2,26 +2,25 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <chrono>
 #include <utility>
 #include <vector>
 
 #include "trace/file/log/field_use.h"
 #include "trace/file/log/file_times.h"
-#include "trace/file/log/lower_case.h"
 #include "trace/value/doubt_kind.h"
 #include "trace/value/printable.h"
+#include "trace/value/text.h"
 
 namespace kelpie::trace::file {
 
 namespace {
 
-bool IsDigitRun(std::string_view run) { return !run.empty() && run[0] >= '0' && run[0] <= '9'; }
+bool IsDigitRun(std::string_view run) { return !run.empty() && IsDigit(run[0]); }
 
 // Runs of digits, runs of letters, and single other characters.
 std::vector<std::string_view> RunsOf(std::string_view text) {
-  const auto kind = [](unsigned char c) { return std::isdigit(c) != 0 ? 1 : std::isalpha(c) != 0 ? 2 : 0; };
+  const auto kind = [](char c) { return IsDigit(c) ? 1 : IsLetter(c) ? 2 : 0; };
   std::vector<std::string_view> runs;
   for (std::size_t at = 0, end = 1; at < text.size(); at = end++) {
     while (end < text.size() && kind(text[at]) != 0 && kind(text[end]) == kind(text[at])) ++end;

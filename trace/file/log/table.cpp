@@ -9,9 +9,9 @@
 #include "trace/file/log/line_split.h"
 #include "trace/file/log/log_text.h"
 #include "trace/file/log/loose_json.h"
-#include "trace/file/log/lower_case.h"
 #include "trace/file/log/table_header.h"
 #include "trace/value/doubt_kind.h"
+#include "trace/value/text.h"
 
 namespace kelpie::trace::file {
 

@@ -12,6 +12,7 @@
 
 #include "trace/file/log/field_use.h"
 #include "trace/file/log/stamp_meanings.h"
+#include "trace/value/text.h"
 
 namespace kelpie::trace::file {
 
@@ -25,8 +26,6 @@ constexpr std::int64_t kEpochSecondsMin = 1'400'000'000;
 constexpr std::int64_t kEpochSecondsMax = 2'200'000'000;
 
 constexpr int kLeapYear = 1972;  // of stamps without a year
-
-bool IsStampDigit(char c) { return c >= '0' && c <= '9'; }
 
 // `wanted` if `allowed` has that bit, or else its first one.
 std::size_t ChoiceAmong(std::uint8_t allowed, std::uint8_t wanted) {
@@ -101,7 +100,7 @@ class StampParser {
   [[gnu::always_inline]] bool Number(std::size_t digits_min, std::size_t digits_max, int& number) {
     std::size_t size = 0;
     int value = 0;
-    for (; size < digits_max && at_ + size < text_.size() && IsStampDigit(text_[at_ + size]); ++size)
+    for (; size < digits_max && at_ + size < text_.size() && IsDigit(text_[at_ + size]); ++size)
       value = 10 * value + (text_[at_ + size] - '0');
     number = value;
     at_ += size;
@@ -149,7 +148,7 @@ class StampParser {
   // I0301, as glog writes it
   bool LevelFirst() {
     if (!Take("IWEFDV")) return false;
-    const bool has_year = text_.size() > 5 && IsStampDigit(text_[5]);
+    const bool has_year = text_.size() > 5 && IsDigit(text_[5]);
     return (!has_year || Number(4, 4, year_)) && Number(2, 2, month_) && Number(2, 2, day_) && Take(" ");
   }
   // 03/01/2026, 1-3-26, 26/03/01, 03-01
@@ -223,7 +222,7 @@ class StampParser {
     if (!is_comma && !Take(".")) return 0;
     std::int64_t fraction = 0;
     std::int64_t unit = kNsPerSecond;
-    for (; at_ < text_.size() && IsStampDigit(text_[at_]); ++at_) {
+    for (; at_ < text_.size() && IsDigit(text_[at_]); ++at_) {
       unit /= 10;
       fraction += unit * (text_[at_] - '0');
     }
@@ -334,7 +333,7 @@ std::optional<StampNumber> ReadStampNumber(std::string_view text) {
   number.size = static_cast<std::size_t>(stop - text.data());
   if (!text.substr(number.size).starts_with('.')) return number;
   std::int64_t unit = kNsPerSecond;
-  for (++number.size; number.size < text.size() && IsStampDigit(text[number.size]); ++number.size) {
+  for (++number.size; number.size < text.size() && IsDigit(text[number.size]); ++number.size) {
     unit /= 10;
     number.billionths += unit * (text[number.size] - '0');
   }
@@ -373,11 +372,8 @@ std::optional<std::size_t> RankOfStampName(std::string_view name) {
                                                        "date",
                                                        "at",
                                                        "when"};
-  const auto is_same = [](char written, char lower) {
-    return (written >= 'A' && written <= 'Z' ? written - 'A' + 'a' : written) == lower;
-  };
   for (std::size_t i = 0; i < kNames.size(); ++i) {
-    if (name.size() == kNames[i].size() && std::ranges::equal(name, kNames[i], is_same)) return i;
+    if (name.size() == kNames[i].size() && EqualsIgnoringCase(name, kNames[i])) return i;
   }
   return std::nullopt;
 }
@@ -411,7 +407,7 @@ std::optional<TimeStamp> ParseWholeCell(const Event& event, std::string_view sta
 bool MayNameTimeOfLine(std::string_view name) {
   std::string plain;
   for (const char c : name) {
-    if (std::isalpha(static_cast<unsigned char>(c)) != 0) plain += static_cast<char>(c | ('a' - 'A'));
+    if (IsLetter(c)) plain += ToLower(c);
   }
   std::string_view rest = plain;
   const auto take_one_of = [&rest](std::initializer_list<std::string_view> words) {
@@ -432,15 +428,14 @@ bool MayNameTimeOfLine(std::string_view name) {
 
 // A level, a word in brackets, or what syslog, Redis and Docker Compose put before the time.
 bool MayPrecedeStamp(std::string_view word, std::string_view rest) {
-  const auto is_lower = [](char c) { return c >= 'a' && c <= 'z'; };
   return word.find('=') == std::string_view::npos &&
-         (std::ranges::none_of(word, is_lower) || word.ends_with(']') ||
+         (std::ranges::none_of(word, IsLower) || word.ends_with(']') ||
           rest.substr(std::min(rest.find_first_not_of(' '), rest.size())).starts_with('|'));
 }
 
 // grep begins each line with the name of its file and perhaps its number, and no blank: app.log:12:2026-03-01 ...
 std::size_t SkipGrepPrefix(std::string_view line) {
-  if (IsStampDigit(line[0])) return 0;
+  if (IsDigit(line[0])) return 0;
   const std::size_t end = line.find_first_of(": \t=[{\"");
   const bool is_file = end != std::string_view::npos && line[end] == ':' &&
                        line.substr(0, end).find_first_of("./") != std::string_view::npos;
@@ -453,8 +448,8 @@ std::size_t SkipGrepPrefix(std::string_view line) {
 
 // Such as 16MAR2026 or 10.30, but no process id and no address.
 bool MayBeUnreadDate(std::string_view word) {
-  const auto digit_count = static_cast<std::size_t>(std::ranges::count_if(word, IsStampDigit));
-  return digit_count >= 4 && digit_count < word.size() && IsStampDigit(word.front()) && IsStampDigit(word.back()) &&
+  const auto digit_count = static_cast<std::size_t>(std::ranges::count_if(word, IsDigit));
+  return digit_count >= 4 && digit_count < word.size() && IsDigit(word.front()) && IsDigit(word.back()) &&
          word.find_first_of(":,") == std::string_view::npos && std::ranges::count(word, '.') < 3;
 }
 
@@ -734,7 +729,7 @@ std::optional<TimeStamp> StampFinder::InSameMinute(std::string_view text) const 
   }
   std::int64_t digits = 0;
   for (std::size_t at = kMinuteTextBytes; at < minute_.fraction_end; ++at) {
-    if (IsStampDigit(text[at])) {
+    if (IsDigit(text[at])) {
       digits = 10 * digits + (text[at] - '0');
     } else if (text[at] != known[at]) {
       return std::nullopt;
