@@ -179,9 +179,7 @@ class ProjectReader {
     }
     std::ostringstream text;
     text << toml::json_formatter(table);
-    trace::Digest digest;
-    digest.Add(text.str());
-    return digest.Text();
+    return trace::DigestOf(text.str());
   }
 
   [[nodiscard]] ProjectDiff ReadDiff(const toml::table& table, const toml::table& defaults) const {

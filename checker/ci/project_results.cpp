@@ -13,6 +13,7 @@
 #include "checker/ci/source_root.h"
 #include "tla/source/text.h"
 #include "trace/value/digest.h"
+#include "trace/value/text.h"
 
 namespace kelpie::ci {
 
@@ -26,11 +27,7 @@ class Crc32 {
   void Add(std::string_view text) {
     bits_ = crc32_gzip_refl(bits_, reinterpret_cast<const unsigned char*>(text.data()), text.size());
   }
-  [[nodiscard]] std::string Text() const {
-    std::string text(8, '0');
-    for (std::size_t i = 0; i < text.size(); ++i) text[i] = "0123456789abcdef"[(bits_ >> (28 - 4 * i)) & 15U];
-    return text;
-  }
+  [[nodiscard]] std::string Text() const { return trace::HexText(bits_, 8); }
 
  private:
   std::uint32_t bits_ = 0;

@@ -1,9 +1,9 @@
 #include <algorithm>
-#include <cctype>
 
 #include "checker/ci/formats.h"
 #include "checker/ci/json_fields.h"
 #include "checker/ci/markdown_text.h"
+#include "trace/value/text.h"
 
 namespace kelpie::ci {
 
@@ -29,16 +29,7 @@ std::string PlainMessage(std::string_view text) {
 }
 
 Json ArtifactLocation(const Location& location) {
-  constexpr std::string_view kHexDigits = "0123456789ABCDEF";
-  std::string uri;
-  for (const char c : location.file) {
-    const auto byte = static_cast<unsigned char>(c);
-    if (std::isalnum(byte) != 0 || std::string_view("/-._~").find(c) != std::string_view::npos) {
-      uri += c;
-    } else {
-      uri += {'%', kHexDigits[byte >> 4U], kHexDigits[byte & 15U]};
-    }
-  }
+  const std::string uri = trace::PercentEncoded(location.file, "/-._~");
   return location.is_in_root() ? Json{{"uri", uri}, {"uriBaseId", "%SRCROOT%"}} : Json{{"uri", "file://" + uri}};
 }
 

@@ -124,9 +124,7 @@ std::string KindOfText(std::string_view text) {
 void AddEndOfText(const std::string& name, std::string_view text, const std::string& kind, LogLine& line) {
   std::string end = kind.ends_with("...") ? trace::EndOfTemplate(text.substr(0, text.find('\n'))) : "";
   if (end.size() > trace::kTemplateBytesMax) {
-    trace::Digest digest;
-    digest.Add(end);
-    end = "(" + digest.Text() + ") ..." +
+    end = "(" + trace::DigestOf(end) + ") ..." +
           end.substr(trace::Utf8Prefix(end, end.size() - trace::kTemplateBytesMax).size());
   }
   if (!end.empty()) line.values.push_back({.name = name + " (end)", .has_key = false, .text = std::move(end)});

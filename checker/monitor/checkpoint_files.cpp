@@ -26,12 +26,6 @@ void AddText(std::string_view text, trace::Digest& digest) {
   digest.Add(text);
 }
 
-std::string DigestOf(std::string_view text) {
-  trace::Digest digest;
-  digest.Add(text);
-  return digest.Text();
-}
-
 // The words with which a specification can name an environment variable: IOEnv.NAME and IOEnv["NAME"].
 std::set<std::string> StringsOf(const program::Program& program) {
   std::set<std::string> strings(program.model->words.begin(), program.model->words.end());
@@ -59,7 +53,7 @@ class CheckpointFiles::RecordingOutside final : public eval::Outside {
     eval::Variables variables = inner_->Environment();
     trace::Digest digest;
     for (const auto& [name, value] : std::map<std::string, std::string>(variables.begin(), variables.end())) {
-      if (names_.contains(name)) digest.Add(DigestOf(name) + DigestOf(value));
+      if (names_.contains(name)) digest.Add(trace::DigestOf(name) + trace::DigestOf(value));
     }
     const std::lock_guard lock(mutex_);
     inputs_.environment = digest.Text();
@@ -70,7 +64,7 @@ class CheckpointFiles::RecordingOutside final : public eval::Outside {
   std::optional<std::string> Read(const std::string& path, eval::Refusal& refusal) override {
     std::optional<std::string> text = inner_->Read(path, refusal);
     const std::lock_guard lock(mutex_);
-    if (!outputs_.contains(path)) inputs_.files.try_emplace(path, text ? DigestOf(*text) : "");
+    if (!outputs_.contains(path)) inputs_.files.try_emplace(path, text ? trace::DigestOf(*text) : "");
     return text;
   }
   void Write(const std::string& path, const std::string& text, bool is_appended, eval::Refusal& refusal) override {
@@ -140,7 +134,7 @@ void CheckpointFiles::Read() {
   file.seekg(0).read(resumed_bytes_.data(), static_cast<std::streamsize>(size));
   const std::string_view bytes = resumed_bytes_;
   if (!file || size <= kFormatLine.size() + kChecksumSize ||
-      !bytes.ends_with(DigestOf(bytes.substr(0, size - kChecksumSize)))) {
+      !bytes.ends_with(trace::DigestOf(bytes.substr(0, size - kChecksumSize)))) {
     return Reject("it is cut off or damaged");
   }
   try {
@@ -170,7 +164,7 @@ void CheckpointFiles::CompareOrigin(explore::ValueReader& in) {
     const std::string path = in.Text();
     eval::Refusal refusal;
     const std::optional<std::string> text = outside_->Read(path, refusal);
-    require(in.Text() == (text ? DigestOf(*text) : ""), path + ", which the specification reads, has changed");
+    require(in.Text() == (text ? trace::DigestOf(*text) : ""), path + ", which the specification reads, has changed");
   }
   require(!in.rest().empty(), "it holds no search");
 }

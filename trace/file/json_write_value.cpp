@@ -2,6 +2,7 @@
 #include <cstdint>
 
 #include "trace/file/json_parts.h"
+#include "trace/value/text.h"
 
 namespace kelpie::trace::file {
 
@@ -49,17 +50,13 @@ void AppendJsonString(std::string_view text, std::string& out) {
     if (c >= 0x20 && c != '"' && c != '\\') continue;
     out.append(text, plain, i - plain);
     plain = i + 1;
-    constexpr std::string_view kHex = "0123456789abcdef";
     switch (c) {
       case '"': out += "\\\""; break;
       case '\\': out += "\\\\"; break;
       case '\n': out += "\\n"; break;
       case '\r': out += "\\r"; break;
       case '\t': out += "\\t"; break;
-      default:
-        out += "\\u00";
-        out += kHex[c >> 4U];
-        out += kHex[c & 15U];
+      default: out.append("\\u00").append(HexText(c, 2));
     }
   }
   out.append(text, plain, std::string_view::npos);

@@ -8,6 +8,8 @@
 #include "trace/value/doubt_kind.h"
 #include "trace/value/folder_list.h"
 
+#include "trace/value/text.h"
+
 namespace kelpie::trace::file {
 
 namespace fs = std::filesystem;
@@ -105,21 +107,7 @@ bool IsReadOnce(const std::string& path) {
 }
 
 std::string FileNameOf(const std::string& node, std::uint64_t incarnation, bool json_lines) {
-  std::string name;
-  for (const char c : node) {
-    const bool plain =
-        (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-' || c == '_';
-    if (plain) {
-      name += c;
-      continue;
-    }
-    constexpr char kHex[] = "0123456789ABCDEF";
-    const auto byte = static_cast<unsigned char>(c);
-    name += '%';
-    name += kHex[byte >> 4U];
-    name += kHex[byte & 15U];
-  }
-  return name + "." + std::to_string(incarnation) + (json_lines ? ".jsonl" : ".ktrace");
+  return PercentEncoded(node, "-_") + "." + std::to_string(incarnation) + (json_lines ? ".jsonl" : ".ktrace");
 }
 
 }  // namespace kelpie::trace::file

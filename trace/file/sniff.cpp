@@ -13,6 +13,7 @@
 #include "trace/file/states/tlc_source.h"
 #include "trace/value/event_names.h"
 #include "trace/value/printable.h"
+#include "trace/value/text.h"
 
 namespace kelpie::trace::file {
 
@@ -242,14 +243,7 @@ Status SkipZeroBytes(Input& input) {
 }
 
 std::string HexOf(std::string_view bytes) {
-  constexpr char kHex[] = "0123456789abcdef";
-  std::string text;
-  for (const char c : bytes.substr(0, 8)) {
-    if (!text.empty()) text += ' ';
-    text += kHex[static_cast<unsigned char>(c) >> 4U];
-    text += kHex[static_cast<unsigned char>(c) & 15U];
-  }
-  return text;
+  return Joined(bytes.substr(0, 8), " ", [](unsigned char byte) { return HexText(byte, 2); });
 }
 
 Result<Format> SniffFormat(Input& input, const ReaderOptions& options) {

@@ -23,4 +23,10 @@ class Digest {
   std::uint64_t bits_ = 14'695'981'039'346'656'037U;
 };
 
+[[nodiscard]] inline std::string DigestOf(std::string_view text) {
+  Digest digest;
+  digest.Add(text);
+  return digest.Text();
+}
+
 }  // namespace kelpie::trace

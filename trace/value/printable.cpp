@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "trace/value/text.h"
+
 namespace kelpie::trace {
 
 namespace {
@@ -16,19 +18,12 @@ std::size_t SizeAfterLead(char lead) {
   return byte >= 0xf0 ? 4 : byte >= 0xe0 ? 3 : 2;
 }
 
-void AppendHexEscape(std::string_view prefix, std::uint32_t byte, std::string& out) {
-  constexpr std::string_view kDigits = "0123456789abcdef";
-  out += prefix;
-  out += kDigits[(byte >> 4U) & 15U];
-  out += kDigits[byte & 15U];
-}
-
 void AppendControlEscape(std::uint32_t code_point, std::string& out) {
   switch (code_point) {
     case '\n': out += "\\n"; break;
     case '\t': out += "\\t"; break;
     case '\r': out += "\\r"; break;
-    default: AppendHexEscape(code_point < 0x20 ? "\\x" : "\\u00", code_point, out);
+    default: out.append(code_point < 0x20 ? "\\x" : "\\u00").append(HexText(code_point, 2));
   }
 }
 
@@ -38,7 +33,7 @@ void AppendPrintableLine(std::string_view text, bool is_quoted, std::string& out
   while (!text.empty()) {
     const CodePoint next = FirstCodePoint(text);
     if (next.size_bytes == 0) {
-      AppendHexEscape("\\x", static_cast<unsigned char>(text.front()), out);
+      out.append("\\x").append(HexText(static_cast<unsigned char>(text.front()), 2));
     } else if (IsControl(next.value)) {
       AppendControlEscape(next.value, out);
     } else {

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <cstdint>
 #include <functional>
 #include <numeric>
 #include <string>
@@ -37,6 +38,25 @@ template <typename Items, typename ToText = std::identity>
   std::string text;
   for (const auto& item : items) text.append(text.empty() ? "" : separator).append(std::invoke(to_text, item));
   return text;
+}
+
+// The last `digit_count` hexadecimal digits of `bits`, in lower case.
+[[nodiscard]] inline std::string HexText(std::uint64_t bits, std::size_t digit_count) {
+  std::string text(digit_count, '0');
+  for (; digit_count > 0; bits >>= 4U) text[--digit_count] = "0123456789abcdef"[bits & 15U];
+  return text;
+}
+
+// "a%20b". Letters, digits and the characters of `kept` stay as they are.
+[[nodiscard]] inline std::string PercentEncoded(std::string_view text, std::string_view kept) {
+  constexpr std::string_view kHexDigits = "0123456789ABCDEF";
+  std::string encoded;
+  for (const char c : text) {
+    const auto byte = static_cast<unsigned char>(c);
+    const bool is_kept = IsLetterOrDigit(c) || kept.find(c) != std::string_view::npos;
+    encoded += is_kept ? std::string{c} : std::string{'%', kHexDigits[byte >> 4U], kHexDigits[byte & 15U]};
+  }
+  return encoded;
 }
 
 // False unless all of `text` is a decimal number that fits.

@@ -23,12 +23,6 @@ constexpr std::string_view kFormatWithHiddenCounts = "{\"format\":\"kelpie.entit
 constexpr std::string_view kFormatWithPendingTicks = "{\"format\":\"kelpie.entity_checkpoint/1.3\"}\n";
 constexpr std::string_view kFormatWithCoarseTimes = "{\"format\":\"kelpie.entity_checkpoint/1.4\"}\n";
 
-std::string DigestTextOf(std::string_view bytes) {
-  trace::Digest digest;
-  digest.Add(bytes);
-  return digest.Text();
-}
-
 }  // namespace
 
 EntityCheckpoint CheckpointOf(const Setup& setup, driver::CheckedBy by) {
@@ -54,7 +48,7 @@ std::string CheckpointBytes(const EntityCheckpoint& checkpoint) {
     io(*router.scale_ns, router.run, router.runs_by_node, router.clock_shift_ns);
     for (const LogPart& part : checkpoint.parts) io(part.last_line, part.sample_offset, part.sample_digest);
   }
-  return bytes += DigestTextOf(bytes);
+  return bytes += trace::DigestOf(bytes);
 }
 
 tl::expected<EntityCheckpoint, observe::BadInput> ReadEntityCheckpoint(const std::string& path,
@@ -78,7 +72,7 @@ tl::expected<EntityCheckpoint, observe::BadInput> ReadEntityCheckpoint(const std
   content << start << file.rdbuf();
   const std::string bytes = std::move(content).str();
   const std::string_view body = std::string_view(bytes).substr(0, bytes.size() - kDigestBytes);
-  if (body.size() < format.size() || !bytes.ends_with(DigestTextOf(body)))
+  if (body.size() < format.size() || !bytes.ends_with(trace::DigestOf(body)))
     return fail("the checkpoint is damaged", anew);
   ByteReader io(body.substr(format.size()));
   auto checkpoint = io.Read<EntityCheckpoint>();
