@@ -4,6 +4,7 @@
 #include "checker/ci/formats.h"
 #include "checker/ci/markdown_text.h"
 #include "checker/report/phrases.h"
+#include "trace/value/text.h"
 
 namespace kelpie::ci {
 
@@ -62,12 +63,8 @@ std::string VerdictTable(const Model& model) {
 
 std::string OtherTraces(const FindingGroup& group) {
   constexpr std::size_t kNamedMax = 5;
-  std::string out;
-  for (std::size_t i = 1; i < group.checks.size() && i <= kNamedMax; ++i)
-    out += (i == 1 ? "" : ", ") + ShortCode(group.checks[i]->trace);
-  if (group.checks.size() > kNamedMax + 1)
-    out += " and " + std::to_string(group.checks.size() - kNamedMax - 1) + " more";
-  return out;
+  const auto name_of = [](const Check* check) { return ShortCode(check->trace); };
+  return trace::JoinedAtMost(std::span(group.checks).subspan(1), kNamedMax, name_of);
 }
 
 std::string FailureSection(const FindingGroup& group, bool is_folded) {

@@ -6,6 +6,7 @@
 
 #include "checker/report/entity_report.h"
 #include "checker/report/phrases.h"
+#include "trace/value/text.h"
 
 namespace kelpie::report {
 
@@ -14,13 +15,7 @@ namespace {
 template <typename Names>
 std::string FirstNames(const Names& names, std::size_t shown_max) {
   constexpr std::size_t kLengthMax = 80;
-  std::string text;
-  std::size_t count = 0;
-  for (const std::string& name : names) {
-    if (count == shown_max) return text + " and " + std::to_string(names.size() - count) + " more";
-    text += (count++ == 0 ? "" : ", ") + Shorten(name, kLengthMax);
-  }
-  return text;
+  return trace::JoinedAtMost(names, shown_max, [](const std::string& name) { return Shorten(name, kLengthMax); });
 }
 
 // Empty where the order is obvious, or is the one that the trace states.

@@ -202,9 +202,7 @@ std::string VacuityText(const char* option, const refine::Vacuity& vacuity, cons
   std::string found;
   const auto add = [&](const std::vector<std::string>& names, const char* what) {
     if (names.empty()) return;
-    found.append(found.empty() ? "" : "; ").append(what).append(": ");
-    found += trace::Joined(std::span(names).first(std::min(names.size(), shown_max)));
-    if (names.size() > shown_max) found += " and " + std::to_string(names.size() - shown_max) + " more";
+    found.append(found.empty() ? "" : "; ").append(what).append(": ").append(trace::JoinedAtMost(names, shown_max));
   };
   std::vector<std::string> doubts;
   std::vector<std::string> rules;

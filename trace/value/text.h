@@ -40,6 +40,18 @@ template <typename Items, typename ToText = std::identity>
   return text;
 }
 
+// "a, b and 3 more".
+template <typename Items, typename ToText = std::identity>
+[[nodiscard]] std::string JoinedAtMost(const Items& items, std::size_t shown_max, ToText to_text = {}) {
+  std::string text;
+  std::size_t count = 0;
+  for (const auto& item : items) {
+    if (count == shown_max) return text + " and " + std::to_string(items.size() - count) + " more";
+    text.append(count++ == 0 ? "" : ", ").append(std::invoke(to_text, item));
+  }
+  return text;
+}
+
 // The last `digit_count` hexadecimal digits of `bits`, in lower case.
 [[nodiscard]] inline std::string HexText(std::uint64_t bits, std::size_t digit_count) {
   std::string text(digit_count, '0');

@@ -7,6 +7,7 @@
 #include "checker/refine/explain/abridged_text.h"
 #include "checker/value/function_changes.h"
 #include "checker/value/value_order.h"
+#include "trace/value/text.h"
 
 namespace kelpie::refine {
 
@@ -32,10 +33,7 @@ std::vector<Value> Without(const Value& a, const Value& b) {
 
 std::string ListText(const std::vector<Value>& elements) {
   constexpr std::size_t kShownMax = 5;
-  std::string text;
-  for (std::size_t i = 0; i < elements.size() && i < kShownMax; ++i)
-    text += (i > 0 ? ", " : "") + AbridgedText(elements[i]);
-  return elements.size() > kShownMax ? text + " and " + std::to_string(elements.size() - kShownMax) + " more" : text;
+  return trace::JoinedAtMost(elements, kShownMax, [](const Value& element) { return AbridgedText(element); });
 }
 
 // Of two sets, or the DOMAINs of two functions.

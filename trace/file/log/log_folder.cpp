@@ -19,6 +19,7 @@
 #include "trace/file/run.h"
 #include "trace/file/trace_reader.h"
 #include "trace/value/doubt_kind.h"
+#include "trace/value/text.h"
 
 namespace kelpie::trace::file {
 
@@ -247,10 +248,7 @@ class LogLister {
 
   void WarnOfGuess(const std::vector<Guess>& guessed) {
     constexpr std::size_t kNamedMax = 3;
-    std::string message;
-    for (std::size_t i = 0; i < std::min(guessed.size(), kNamedMax); ++i)
-      message.append(i == 0 ? "" : ", ").append(guessed[i].name);
-    if (guessed.size() > kNamedMax) message += " and " + std::to_string(guessed.size() - kNamedMax) + " more";
+    std::string message = JoinedAtMost(guessed, kNamedMax, &Guess::name);
     message +=
         " were taken as concurrent nodes; confirm that with node |-> LineFile in LogFields, or name the parts of "
         "one log app.log.2, app.log.1, app.log";
