@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <map>
+#include <span>
 
 #include "checker/ci/formats.h"
 #include "checker/ci/markdown_text.h"

@@ -38,7 +38,8 @@ std::string NearestName(const std::string& name, const std::vector<std::string>&
     if (trace::EqualsIgnoringCase(candidate, name)) return "did you mean " + candidate + "?";
   }
   for (const std::string& candidate : known) {
-    if (trace::LowerCase(candidate).starts_with(trace::LowerCase(name.substr(0, 4)))) return "did you mean " + candidate + "?";
+    if (trace::LowerCase(candidate).starts_with(trace::LowerCase(name.substr(0, 4))))
+      return "did you mean " + candidate + "?";
   }
   return "known: " + trace::Joined(known);
 }

@@ -8,10 +8,8 @@ namespace kelpie::trace::file {
 bool FieldReader::FailUnknown(std::string_view key, std::span<const std::string_view> names) {
   constexpr std::size_t kComparedBytes = 40;
   const std::string_view start = key.substr(0, kComparedBytes);
-  std::string expected;
   std::string_view nearest = names[0];
   for (const std::string_view name : names) {
-    expected += (expected.empty() ? "" : ", ") + std::string(name);
     if (EditDistance(start, name) < EditDistance(start, nearest)) nearest = name;
   }
   const bool is_near = EditDistance(start, nearest) <= 2;
@@ -19,7 +17,7 @@ bool FieldReader::FailUnknown(std::string_view key, std::span<const std::string_
                        .position = cursor_.token_position(),
                        .message = "a field that does not exist here",
                        .found = QuotedString(Utf8Prefix(key, 80)),
-                       .expected = std::move(expected),
+                       .expected = Joined(names),
                        .hint = is_near ? "did you mean \"" + std::string(nearest) + "\"?" : ""});
 }
 

@@ -4,10 +4,10 @@
 #include <filesystem>
 #include <fstream>
 #include <system_error>
+
 #include "trace/file/file_access.h"
 #include "trace/value/doubt_kind.h"
 #include "trace/value/folder_list.h"
-
 #include "trace/value/text.h"
 
 namespace kelpie::trace::file {
