@@ -80,8 +80,6 @@ struct Step {
 // A log's number with a decimal point, which is a string in TLA+. It is an amount, and no id.
 [[nodiscard]] std::optional<double> DecimalOf(const eval::Value& value);
 
-[[nodiscard]] inline bool IsName(const eval::Value& value) {
-  return value.kind() == eval::ValueKind::kString || value.kind() == eval::ValueKind::kModelValue;
-}
+[[nodiscard]] inline bool IsName(const eval::Value& value) { return value.is_name(); }
 
 }  // namespace kelpie::diff

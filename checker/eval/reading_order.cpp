@@ -121,7 +121,7 @@ int CompareWords(Symbol a, Symbol b, const WordPlaces& places) {
 // --- values
 
 bool HasWords(const Value& value) {
-  if (value.kind() == ValueKind::kString || value.kind() == ValueKind::kModelValue) return true;
+  if (value.is_name()) return true;
   if (value.kind() < ValueKind::kSet || value.is_lazy() || value.is_unset()) return false;
   if (value.kind() == ValueKind::kFunction && HasWords(value.domain_ref())) return true;
   return std::ranges::any_of(value.items(), HasWords);
@@ -134,9 +134,8 @@ class ReadingOrder {
 
   [[nodiscard]] int Compare(const Value& a, const Value& b) {
     if (a.is_same_object(b)) return 0;
-    const bool is_word = a.kind() == ValueKind::kString || a.kind() == ValueKind::kModelValue;
     if (a.kind() != b.kind()) return eval::Compare(a, b);
-    if (is_word) return CompareWords(a.symbol(), b.symbol(), places_);
+    if (a.is_name()) return CompareWords(a.symbol(), b.symbol(), places_);
     if (a.kind() < ValueKind::kSet || a.is_lazy() || a.is_unset()) return eval::Compare(a, b);
     if (a.size() != b.size()) return a.size() < b.size() ? -1 : 1;
     if (a.is_sequence()) {

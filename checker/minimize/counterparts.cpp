@@ -12,10 +12,6 @@ using eval::Value;
 
 namespace {
 
-bool IsName(const Value& value) {
-  return value.kind() == eval::ValueKind::kString || value.kind() == eval::ValueKind::kModelValue;
-}
-
 // Elements that a set gained; of a sequence what was put behind it.
 std::vector<Value> Gained(const Value* before, const Value& after) {
   std::vector<Value> gained;
@@ -145,7 +141,7 @@ std::vector<Value> Counterparts::Of(const Value& value, std::string_view name, c
         const Value& key = pair->place.keys[i];
         const bool is_about =
             std::any_of(about.begin(), about.end(), [&](const Value& one) { return eval::Same(one, key); });
-        if (IsName(key) && key.symbol() != pair->place.name.symbol()) fit += is_about ? 1 : -1;
+        if (key.is_name() && key.symbol() != pair->place.name.symbol()) fit += is_about ? 1 : -1;
       }
       if (fit > 0 || value.is_function()) by_fit.emplace_back(-fit, &pair->few);
     }

@@ -5,8 +5,6 @@
 
 namespace kelpie::symbolic {
 
-using eval::ValueKind;
-
 std::int64_t StringNumbers::NumberOf(const Value& string) {
   const auto [known, is_new] = numbers_.try_emplace(string, static_cast<std::int64_t>(strings_.size()));
   if (is_new) strings_.push_back(string);
@@ -105,16 +103,12 @@ bool SymEvaluator::IsDistinct(const SymValue& set) {
 }
 
 bool SymEvaluator::AreOpenNames(const std::vector<Member>& members) const {
-  const auto is_text = [](const Value& v) {
-    return v.kind() == ValueKind::kString || v.kind() == ValueKind::kModelValue;
-  };
   bool is_open = false;
   for (const Member& member : members) {
     const SymValue& v = member.value;
-    const bool is_name = v.kind() == SymKind::kString || (v.is_concrete() && is_text(v.value())) ||
+    const bool is_name = v.kind() == SymKind::kString || (v.is_concrete() && v.value().is_name()) ||
                          (v.kind() == SymKind::kChoice &&
-                          std::all_of(v.parts().alternatives.begin(), v.parts().alternatives.end(),
-                                      [&](const Alternative& alternative) { return is_text(alternative.value); }));
+                          std::ranges::all_of(v.parts().alternatives, &Value::is_name, &Alternative::value));
     if (!is_name) return false;
     is_open = is_open || !v.is_concrete() || !pool_->is_constant(member.when);
   }

@@ -7,11 +7,7 @@ namespace kelpie::tlc {
 
 namespace {
 
-bool IsName(const eval::Value& value) {
-  return value.kind() == eval::ValueKind::kString || value.kind() == eval::ValueKind::kModelValue;
-}
-
-std::string KeyText(const eval::Value& key) { return IsName(key) ? key.symbol().text() : eval::ToString(key); }
+std::string KeyText(const eval::Value& key) { return key.is_name() ? key.symbol().text() : eval::ToString(key); }
 
 // Is there a pairing of 0..count-1 with itself in which all pairs match?
 template <typename Matches>
@@ -35,7 +31,7 @@ bool IsJsonOf(const trace::Value& written, const eval::Value& value) {
     case Kind::kInt: return value.is_int() && value.as_int() == written.as_int();
     case Kind::kBigInt: return value.is_integer() && eval::ToString(value) == written.text();
     case Kind::kString:
-    case Kind::kModelValue: return IsName(value) && value.symbol().text() == written.text();
+    case Kind::kModelValue: return value.is_name() && value.symbol().text() == written.text();
     case Kind::kSet:
     case Kind::kSequence: {
       const std::vector<trace::Value>& elements = written.elements();

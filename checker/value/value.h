@@ -100,6 +100,7 @@ class Value {
   [[nodiscard]] bool is_int() const { return kind() == ValueKind::kInt; }
   // Of any size. as_int() requires is_int().
   [[nodiscard]] bool is_integer() const { return is_int() || kind() == ValueKind::kBigInt; }
+  [[nodiscard]] bool is_name() const { return kind() == ValueKind::kString || kind() == ValueKind::kModelValue; }
   [[nodiscard]] bool is_set() const { return kind() == ValueKind::kSet; }
   [[nodiscard]] bool is_sequence() const { return kind() == ValueKind::kSequence; }
   // Sequences and records are functions too.

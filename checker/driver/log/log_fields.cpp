@@ -45,16 +45,12 @@ constexpr const char* kTimeText =
 // The first lines of each log, in which a time that runs backwards is found before any verdict.
 constexpr std::uint64_t kPreviewedLines = 1'000;
 
-bool IsLogText(const eval::Value& value) {
-  return value.kind() == eval::ValueKind::kString || value.kind() == eval::ValueKind::kModelValue;
-}
-
 std::string LogTextOf(const eval::Value& value) {
-  return IsLogText(value) ? value.symbol().text() : eval::ToString(value);
+  return value.is_name() ? value.symbol().text() : eval::ToString(value);
 }
 
 bool IsNodeValue(const eval::Value& value) {
-  const auto is_scalar = [](const eval::Value& part) { return IsLogText(part) || part.is_integer(); };
+  const auto is_scalar = [](const eval::Value& part) { return part.is_name() || part.is_integer(); };
   return is_scalar(value) ||
          (value.is_sequence() && value.items().size() > 1 && std::ranges::all_of(value.items(), is_scalar));
 }

@@ -20,7 +20,7 @@ namespace {
 // Nothing for a value without a text, which no pattern matches: a field may be a text in one line and a record in the
 // next.
 std::optional<std::string_view> SearchedText(const Value& value, std::string& storage) {
-  if (value.kind() == ValueKind::kString || value.kind() == ValueKind::kModelValue) return value.symbol().text();
+  if (value.is_name()) return value.symbol().text();
   if (value.is_set() || value.is_function()) return std::nullopt;
   return storage = value.is_bool() ? (value.as_bool() ? "true" : "false") : ToString(value);
 }

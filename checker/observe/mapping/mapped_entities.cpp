@@ -40,10 +40,7 @@ bool DeclaresEntities(const resolve::ResolvedSpec& module) {
          (!is_applied && definition.parameters.empty() && definition.level == resolve::Level::kState);
 }
 
-std::string KeyText(const eval::Value& key) {
-  const bool is_word = key.kind() == eval::ValueKind::kString || key.kind() == eval::ValueKind::kModelValue;
-  return is_word ? key.symbol().text() : eval::ToString(key);
-}
+std::string KeyText(const eval::Value& key) { return key.is_name() ? key.symbol().text() : eval::ToString(key); }
 
 MappedEntities::MappedEntities(MappedStates& states, EventConversion& conversion, const eval::ConstantValues& constants,
                                eval::State& frame, tla::Diagnostics& diagnostics)

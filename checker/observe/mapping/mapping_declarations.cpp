@@ -40,7 +40,7 @@ bool ReadFieldNames(MappedStates& states, const resolve::Definition& definition,
   const eval::Result<eval::Value> set = states.evaluator().Evaluate(definition.body);
   if (!set.ok() || !set.value().is_set()) return false;
   for (const eval::Value& name : set.value().items()) {
-    if (name.kind() != eval::ValueKind::kString && name.kind() != eval::ValueKind::kModelValue) return false;
+    if (!name.is_name()) return false;
     names.insert(name.symbol().text());
   }
   return true;

@@ -145,8 +145,7 @@ bool Conversion::IsText(const Value& word, const ValueType* type) const {
 }
 
 bool Conversion::IsShared(const Value& value) const {
-  return has_shared_ && (value.kind() == eval::ValueKind::kString || value.kind() == eval::ValueKind::kModelValue) &&
-         options_.reader->words().IsShared(value.symbol().text());
+  return has_shared_ && value.is_name() && options_.reader->words().IsShared(value.symbol().text());
 }
 
 // A model value that the log wrote as one stays, since only a string can stand for both.

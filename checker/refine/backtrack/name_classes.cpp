@@ -15,10 +15,6 @@ using eval::ValueKind;
 
 namespace {
 
-bool IsNameValue(const Value& value) {
-  return value.kind() == ValueKind::kString || value.kind() == ValueKind::kModelValue;
-}
-
 bool HasItems(const Value& value) { return value.is_set() || value.is_function(); }
 
 // The elements of a set, the items of a sequence, or the keys and values of a function.
@@ -92,14 +88,14 @@ NameClasses::NameClasses(std::span<const Value> values) {
 void NameClasses::AddNames(const Value& value) {
   if (names_.size() == kNamesMax) return;
   ForEachItemAndKey(value, [this](const Value& part) { AddNames(part); });
-  if (!IsNameValue(value) || Find(value)) return;
+  if (!value.is_name() || Find(value)) return;
   const auto is_known = [](NameId) { return false; };
   (void)table_.IdOf(MixHash(0, value.ScalarBits()), is_known, [&] { names_.push_back(value); });
 }
 
 std::optional<NameId> NameClasses::Find(const Value& value) const {
   eval::WorkMeter::Count(eval::Work::kRenamed);
-  if (!IsNameValue(value)) return std::nullopt;
+  if (!value.is_name()) return std::nullopt;
   return table_.Find(MixHash(0, value.ScalarBits()), [&](NameId known) { return eval::Same(names_[known], value); });
 }
 

@@ -75,9 +75,8 @@ void SensitivityProbe::Alter(const Value& value, const std::string& name, std::s
     return;
   }
   std::vector<Value>& others = places_[name].others;
-  const bool is_name = value.kind() == ValueKind::kString || value.kind() == ValueKind::kModelValue;
   const auto is_same = [&](const Value& other) { return eval::Same(other, value); };
-  if (is_name && others.size() < kOthersMax && std::ranges::none_of(others, is_same)) others.push_back(value);
+  if (value.is_name() && others.size() < kOthersMax && std::ranges::none_of(others, is_same)) others.push_back(value);
   const Place* const place = Due(name);
   if (place == nullptr) return;
   if (const auto other = observe::OtherValue(value, others, place->sights)) Ask(*place, judge, rebuild(*other));

@@ -32,7 +32,7 @@ std::optional<EntityHistory> ChooseEntity(const std::vector<std::pair<std::strin
   }
   std::optional<EntityHistory> first;
   for (const auto& [name, value] : arguments) {
-    if (value.kind() != eval::ValueKind::kString && value.kind() != eval::ValueKind::kModelValue) continue;
+    if (!value.is_name()) continue;
     if (collections.IsSought(name)) return EntityHistory{name, value};
     if (!first) first = EntityHistory{name, value};
   }

@@ -128,7 +128,7 @@ std::optional<RefusedEntity> EntityOfRefused(const ObservedStep& step, const Che
   if (nearest.entity) return RefusedEntity{nearest.entity->value, LooksUp(nearest, nearest.entity->value)};
   std::optional<RefusedEntity> first;
   for (const eval::Value& value : ClaimedValuesOf(step)) {
-    if (value.kind() != eval::ValueKind::kString && value.kind() != eval::ValueKind::kModelValue) continue;
+    if (!value.is_name()) continue;
     if (LooksUp(nearest, value)) return RefusedEntity{value, true};
     if (!first) first = RefusedEntity{value};
   }
@@ -489,8 +489,7 @@ void Repairs::TryArgument(std::size_t at, const Argument& argument) {
   }
   const auto note = [&](const std::string& value, Frontier behind, const std::optional<eval::Value>& proposed) {
     // Another name may make it the step of another entity, and another number only corrects it.
-    const bool is_renamed =
-        proposed && (proposed->kind() == eval::ValueKind::kString || proposed->kind() == eval::ValueKind::kModelValue);
+    const bool is_renamed = proposed && proposed->is_name();
     const std::string of = at == refused_ ? "" : " of " + NameOfEvent(at);
     Repair repair{RepairKind::kArgument, true, "the argument " + argument.name + of + " were " + value, event.index,
                   argument.name};
