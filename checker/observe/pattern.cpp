@@ -25,13 +25,10 @@ Pattern Pattern::Exact(Value value) {
 Pattern Pattern::Function(std::vector<std::pair<Value, Pattern>> entries) {
   std::ranges::sort(entries, eval::ValueLess(), &std::pair<Value, Pattern>::first);
   if (std::ranges::all_of(entries, &Pattern::is_exact, &std::pair<Value, Pattern>::second)) {
-    std::vector<Value> keys;
-    std::vector<Value> values;
-    for (auto& [key, pattern] : entries) {
-      keys.push_back(key);
-      values.push_back(pattern.value_);
-    }
-    return Exact(Value::Function(Value::SetFromSorted(std::move(keys)), std::move(values)));
+    std::vector<std::pair<Value, Value>> exact;
+    exact.reserve(entries.size());
+    for (const auto& [key, pattern] : entries) exact.emplace_back(key, pattern.value_);
+    return Exact(Value::FunctionFromSorted(std::move(exact)));
   }
   Pattern pattern;
   pattern.kind_ = Kind::kFunction;

@@ -95,6 +95,16 @@ Value Value::Function(const Value& domain, std::vector<Value> values) {
   return builder.TakeFunction(domain);
 }
 
+Value Value::FunctionFromSorted(std::vector<std::pair<Value, Value>> entries) {
+  ValueBuilder keys(entries.size());
+  ValueBuilder values(entries.size());
+  for (auto& [key, value] : entries) {
+    keys.Add(std::move(key));
+    values.Add(std::move(value));
+  }
+  return values.TakeFunction(keys.TakeSet());
+}
+
 Value Value::Record(std::vector<std::pair<Symbol, Value>> fields) {
   std::sort(fields.begin(), fields.end(),
             [](const auto& a, const auto& b) { return CompareText(a.first, b.first) < 0; });

@@ -92,6 +92,8 @@ class Value {
   // Requires: `domain` is a kSet and `values` has one value per element, in its order.
   // A domain 1..n gives a kSequence.
   [[nodiscard]] static Value Function(const Value& domain, std::vector<Value> values);
+  // Requires: the keys are distinct and sorted, as for SetFromSorted.
+  [[nodiscard]] static Value FunctionFromSorted(std::vector<std::pair<Value, Value>> entries);
   // Requires: field names are distinct. Cost: O(n log n).
   [[nodiscard]] static Value Record(std::vector<std::pair<Symbol, Value>> fields);
 

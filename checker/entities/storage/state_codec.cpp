@@ -65,15 +65,10 @@ Value ReadValue(ByteReader& io, const Value* key) {
     if (kind == ValueKind::kFunction) second = ReadValue(io, key);
   }
   if (kind != ValueKind::kSequence) std::ranges::sort(entries, eval::ValueLess(), &std::pair<Value, Value>::first);
-  std::vector<Value> firsts;
-  std::vector<Value> seconds;
-  for (auto& [first, second] : entries) {
-    firsts.push_back(std::move(first));
-    seconds.push_back(std::move(second));
-  }
-  if (kind == ValueKind::kSequence) return Value::Sequence(std::move(firsts));
-  const Value set = Value::SetFromSorted(std::move(firsts));
-  return kind == ValueKind::kSet ? set : Value::Function(set, std::move(seconds));
+  if (kind == ValueKind::kFunction) return Value::FunctionFromSorted(std::move(entries));
+  eval::ValueBuilder items(entries.size());
+  for (auto& entry : entries) items.Add(std::move(entry.first));
+  return kind == ValueKind::kSequence ? items.TakeSequence() : items.TakeSet();
 }
 
 void WriteShape(const symbolic::Shape& shape, ByteWriter& io) {

@@ -54,14 +54,11 @@ Value SubBags(Interpreter& in, const Value& bag, NodeId at) {
   std::vector<Value> all;
   std::vector<std::int64_t> counts(domain.size(), 0);
   while (true) {
-    std::vector<Value> keys;
-    std::vector<Value> values;
+    std::vector<std::pair<Value, Value>> entries;
     for (std::size_t i = 0; i < counts.size(); ++i) {
-      if (counts[i] == 0) continue;
-      keys.push_back(domain.items()[i]);
-      values.push_back(Value::Int(counts[i]));
+      if (counts[i] != 0) entries.emplace_back(domain.items()[i], Value::Int(counts[i]));
     }
-    all.push_back(Value::Function(Value::SetFromSorted(std::move(keys)), std::move(values)));
+    all.push_back(Value::FunctionFromSorted(std::move(entries)));
     CheckSize(in, all.size(), at);
     std::size_t i = 0;
     while (i < counts.size() && counts[i] == bag.items()[i].as_int()) counts[i++] = 0;
@@ -137,14 +134,11 @@ class BagBuilder {
     sum = plus_(sum, count);
   }
   [[nodiscard]] Value Take() const {
-    std::vector<Value> keys;
-    std::vector<Value> values;
+    std::vector<std::pair<Value, Value>> entries;
     for (const auto& [element, count] : counts_) {
-      if (count <= 0) continue;
-      keys.push_back(element);
-      values.push_back(Value::Int(count));
+      if (count > 0) entries.emplace_back(element, Value::Int(count));
     }
-    return Value::Function(Value::SetFromSorted(std::move(keys)), std::move(values));
+    return Value::FunctionFromSorted(std::move(entries));
   }
 
  private:

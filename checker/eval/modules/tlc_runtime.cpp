@@ -52,14 +52,11 @@ constexpr std::string_view kComposition = "-Dtlc2.tool.impl.Tool.cdot";  // whet
 
 // Those that have numbers, or those that have names, as each of TLC's workers would tell: there is one.
 Value RegistersOf(const std::map<Value, Value, ValueLess>& registers, ValueKind of) {
-  std::vector<Value> keys;
-  ValueBuilder values(registers.size());
+  std::vector<std::pair<Value, Value>> entries;
   for (const auto& [key, value] : registers) {
-    if (key.kind() != of) continue;
-    keys.push_back(key);
-    values.Add(Value::Sequence({value}));
+    if (key.kind() == of) entries.emplace_back(key, Value::Sequence({value}));
   }
-  return values.TakeFunction(Value::SetFromSorted(std::move(keys)));
+  return Value::FunctionFromSorted(std::move(entries));
 }
 
 Value RecordOf(const Interpreter& in, const Value* state) {

@@ -48,16 +48,13 @@ AbstractValue AbstractValue::Between(Range range) {
 }
 
 AbstractValue AbstractValue::Like(Function function) {
-  Values keys;
-  Values values;
+  std::vector<std::pair<Value, Value>> known;
   for (const auto& [key, value] : function.entries) {
     if (value.is_none()) return value;
-    if (!function.is_whole || value.exact() == nullptr) continue;
-    keys.push_back(key);
-    values.push_back(*value.exact());
+    if (function.is_whole && value.exact() != nullptr) known.emplace_back(key, *value.exact());
   }
-  if (function.is_whole && keys.size() == function.entries.size())
-    return Of(Value::Function(Value::SetFromSorted(std::move(keys)), std::move(values)));
+  if (function.is_whole && known.size() == function.entries.size())
+    return Of(Value::FunctionFromSorted(std::move(known)));
   return function.entries.empty() ? AbstractValue() : Make(std::move(function));
 }
 

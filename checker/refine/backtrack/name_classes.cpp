@@ -165,16 +165,10 @@ Value NameClasses::Permuted(const Value& value, const Permutation& permutation) 
   }
   if (!is_changed) return value;
   if (!value.is_sequence()) std::ranges::sort(entries, eval::ValueLess(), &std::pair<Value, Value>::first);
-  std::vector<Value> firsts;
-  std::vector<Value> seconds;
-  firsts.reserve(entries.size());
-  for (auto& [first, second] : entries) {
-    firsts.push_back(std::move(first));
-    if (has_keys) seconds.push_back(std::move(second));
-  }
-  if (value.is_sequence()) return Value::Sequence(std::move(firsts));
-  const Value set = Value::SetFromSorted(std::move(firsts));
-  return has_keys ? Value::Function(set, std::move(seconds)) : set;
+  if (has_keys) return Value::FunctionFromSorted(std::move(entries));
+  eval::ValueBuilder items(entries.size());
+  for (auto& entry : entries) items.Add(std::move(entry.first));
+  return value.is_sequence() ? items.TakeSequence() : items.TakeSet();
 }
 
 eval::State NameClasses::Permuted(eval::State state, const Permutation& permutation) const {
