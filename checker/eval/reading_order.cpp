@@ -122,7 +122,6 @@ int CompareWords(Symbol a, Symbol b, const WordPlaces& places) {
 
 bool HasWords(const Value& value) {
   if (value.is_name()) return true;
-  if (value.kind() < ValueKind::kSet || value.is_lazy() || value.is_unset()) return false;
   if (value.kind() == ValueKind::kFunction && HasWords(value.domain_ref())) return true;
   return std::ranges::any_of(value.items(), HasWords);
 }

@@ -20,7 +20,6 @@ bool HasItems(const Value& value) { return value.is_set() || value.is_function()
 // The elements of a set, the items of a sequence, or the keys and values of a function.
 template <typename Visit>
 void ForEachItemAndKey(const Value& value, const Visit& visit) {
-  if (!HasItems(value)) return;
   if (value.kind() == ValueKind::kFunction) visit(value.domain_ref());
   for (const Value& item : value.items()) visit(item);
 }

@@ -37,8 +37,7 @@ bool Commutes(Builtin builtin) { return std::ranges::find(kCommutingBuiltins, bu
 
 // The names in a set that is given by a rule cannot be found.
 bool HasLazyPart(const eval::Value& value) {
-  return value.is_lazy() ||
-         ((value.is_set() || value.is_function()) && std::ranges::any_of(value.items(), HasLazyPart));
+  return value.is_lazy() || std::ranges::any_of(value.items(), HasLazyPart);
 }
 
 }  // namespace

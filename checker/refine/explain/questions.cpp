@@ -22,9 +22,8 @@ using resolve::ResolvedSpec;
 using Part = eval::ConjunctValue::Part;
 
 bool Mentions(const Value& value, const Value& wanted) {
-  return eval::Same(value, wanted) || (!value.is_scalar() && std::ranges::any_of(value.items(), [&](const Value& item) {
-           return Mentions(item, wanted);
-         }));
+  return eval::Same(value, wanted) ||
+         std::ranges::any_of(value.items(), [&](const Value& item) { return Mentions(item, wanted); });
 }
 
 namespace {

@@ -16,13 +16,6 @@ using eval::Value;
 
 namespace {
 
-Value Subsequence(const Value& sequence, std::size_t begin, std::size_t end) {
-  std::vector<Value> items;
-  items.reserve(end - begin);
-  for (std::size_t i = begin; i < end; ++i) items.push_back(sequence.item(i));
-  return Value::Sequence(std::move(items));
-}
-
 // Collects the edits of one variable.
 class ValueDiffer {
  public:
@@ -90,7 +83,7 @@ class ValueDiffer {
       if (!IsShifted(before, after, left)) continue;
       const std::size_t kept = before.size() - left;
       Add(EditKind::kSplice, Value::Sequence({}), 1, left);
-      if (kept < after.size()) Add(EditKind::kSplice, Subsequence(after, kept, after.size()), kept + 1, 0);
+      if (kept < after.size()) Add(EditKind::kSplice, after.Slice(kept, after.size() - kept), kept + 1, 0);
       return true;
     }
     return false;
@@ -105,7 +98,7 @@ class ValueDiffer {
       return;
     }
     if (before.size() < after.size() && after.StartsWith(before)) {
-      return Add(EditKind::kSplice, Subsequence(after, before.size(), after.size()), before.size() + 1, 0);
+      return Add(EditKind::kSplice, after.Slice(before.size(), after.size() - before.size()), before.size() + 1, 0);
     }
     if (DiffQueues(before, after)) return;
     if (after.size() < before.size() && before.StartsWith(after))
@@ -118,7 +111,7 @@ class ValueDiffer {
     }
     const std::size_t prefix = common - suffix;
     for (std::size_t i = 0; i < prefix; ++i) DiffEntry(after.Key(i), &before.item(i), &after.item(i));
-    Add(EditKind::kSplice, Subsequence(after, prefix, after.size() - suffix), prefix + 1, before.size() - common);
+    Add(EditKind::kSplice, after.Slice(prefix, after.size() - common), prefix + 1, before.size() - common);
   }
 
   std::uint32_t slot_;

@@ -22,7 +22,6 @@ class Supposed {
     const bool is_string = value.kind() == eval::ValueKind::kString;
     if ((value.is_integer() && numbers_.size() < kMax) || (is_string && strings_.size() < kMax))
       (is_string ? strings_ : numbers_).insert(value);
-    if (!value.is_set() && !value.is_function()) return;
     for (const eval::Value& item : value.items()) Add(item);
   }
   [[nodiscard]] std::vector<eval::Value> Get() const {

@@ -149,15 +149,10 @@ void AddSpanEvents(int depth_max, Translation& out) {
 bool IsDeeperThan(const Value& value, int depth_max) {
   if (depth_max < 1) return true;
   const auto is_deeper = [depth_max](const Value& part) { return IsDeeperThan(part, depth_max - 1); };
-  switch (value.kind()) {
-    case ValueKind::kRecord: return std::ranges::any_of(value.fields(), is_deeper, &Value::Field::second);
-    case ValueKind::kSequence:
-    case ValueKind::kSet: return std::ranges::any_of(value.elements(), is_deeper);
-    case ValueKind::kMap:
-      return std::ranges::any_of(value.entries(), is_deeper, &Value::Entry::first) ||
-             std::ranges::any_of(value.entries(), is_deeper, &Value::Entry::second);
-    default: return false;
-  }
+  return std::ranges::any_of(value.elements(), is_deeper) ||
+         std::ranges::any_of(value.fields(), is_deeper, &Value::Field::second) ||
+         std::ranges::any_of(value.entries(), is_deeper, &Value::Entry::first) ||
+         std::ranges::any_of(value.entries(), is_deeper, &Value::Entry::second);
 }
 
 }  // namespace kelpie::trace::file

@@ -28,9 +28,7 @@ void VisitSteps(const std::vector<observe::ObservedStep>& steps,
 }
 
 void VisitStrings(const eval::Value& value, eval::FunctionRef<void(const eval::Value&)> visit) {
-  if (value.is_unset()) return;
   if (value.kind() == eval::ValueKind::kString) return visit(value);
-  if (!value.is_set() && !value.is_function()) return;
   for (const eval::Value& item : value.items()) VisitStrings(item, visit);
 }
 
