@@ -112,6 +112,20 @@ std::vector<FormulaId> FormulaTable::Subformulas(FormulaId root) const {
   return all;
 }
 
+std::vector<FormulaId> FormulaTable::OperandsOfAnd(FormulaId id) const {
+  std::vector<FormulaId> operands;
+  for (std::vector<FormulaId> open = {id}; !open.empty();) {
+    id = open.back();
+    open.pop_back();
+    if (formulas_[id].op == FormulaOp::kAnd) {
+      open.insert(open.end(), {formulas_[id].b, formulas_[id].a});
+    } else {
+      operands.push_back(id);
+    }
+  }
+  return operands;
+}
+
 std::string FormulaTable::Text(FormulaId id) const {
   const Formula& f = formulas_[id];
   const auto both = [&](const char* op) { return "(" + Text(f.a) + op + Text(f.b) + ")"; };

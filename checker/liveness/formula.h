@@ -52,6 +52,8 @@ class FormulaTable {
   [[nodiscard]] std::size_t size() const { return formulas_.size(); }
   // The formula and all its parts, each once, in preorder.
   [[nodiscard]] std::vector<FormulaId> Subformulas(FormulaId root) const;
+  // From left to right. A quantifier over many ids is a chain of conjunctions, too deep for recursion.
+  [[nodiscard]] std::vector<FormulaId> OperandsOfAnd(FormulaId id) const;
   // For messages and tests: "(true U (p3 /\ ~p1))"; a step's atom is an s.
   [[nodiscard]] std::string Text(FormulaId id) const;
 

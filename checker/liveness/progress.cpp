@@ -82,20 +82,6 @@ bool HaveSameConjuncts(const PropertyState& a, const PropertyState& b) {
   return a.conjuncts == b.conjuncts || ListConjuncts(a) == ListConjuncts(b);
 }
 
-std::vector<FormulaId> OperandsOfAnd(const FormulaTable& table, FormulaId id) {
-  std::vector<FormulaId> operands;
-  for (std::vector<FormulaId> open = {id}; !open.empty();) {
-    id = open.back();
-    open.pop_back();
-    if (table[id].op == FormulaOp::kAnd) {
-      open.insert(open.end(), {table[id].b, table[id].a});
-    } else {
-      operands.push_back(id);
-    }
-  }
-  return operands;
-}
-
 // Whether no formula can become an obligation of two of them.
 bool AreIndependent(const FormulaTable& table, const std::vector<FormulaId>& formulas) {
   std::map<FormulaId, FormulaId> owners;
@@ -160,10 +146,10 @@ Progress::Progress(eval::Evaluator& evaluator) : evaluator_(evaluator) {
 // [](p /\ q) is []p /\ []q. Parts that share an obligation stay together, so that equal obligations remain equal.
 std::vector<FormulaId> Progress::ConjunctsOf(FormulaId id) {
   std::vector<FormulaId> conjuncts;
-  for (const FormulaId operand : OperandsOfAnd(table_, id)) {
+  for (const FormulaId operand : table_.OperandsOfAnd(id)) {
     const Formula f = table_[operand];
     const bool is_always = f.op == FormulaOp::kRelease && f.a == FormulaTable::kFalseId;
-    const std::vector<FormulaId> parts = is_always ? OperandsOfAnd(table_, f.b) : std::vector<FormulaId>();
+    const std::vector<FormulaId> parts = is_always ? table_.OperandsOfAnd(f.b) : std::vector<FormulaId>();
     if (parts.size() > kFewMax && AreIndependent(table_, parts)) {
       for (const FormulaId part : parts) conjuncts.push_back(table_.Always(part));
     } else {

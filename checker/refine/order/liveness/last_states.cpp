@@ -15,20 +15,10 @@ namespace {
 class EndingFormula {
  public:
   EndingFormula(eval::Evaluator& evaluator, const eval::TemporalFormula& formula)
-      : evaluator_(evaluator), root_(table_.Add(formula, false)) {}
+      : evaluator_(evaluator), conjuncts_(table_.OperandsOfAnd(table_.Add(formula, false))) {}
 
   [[nodiscard]] bool MayEndIn(const eval::State& last) {
-    // A quantifier over many ids is a chain of conjunctions, too deep for recursion.
-    for (std::vector<liveness::FormulaId> open = {root_}; !open.empty();) {
-      const liveness::FormulaId id = open.back();
-      open.pop_back();
-      if (table_[id].op == liveness::FormulaOp::kAnd) {
-        open.insert(open.end(), {table_[id].b, table_[id].a});
-      } else if (!MayHold(id, last, false)) {
-        return false;
-      }
-    }
-    return true;
+    return std::ranges::all_of(conjuncts_, [&](liveness::FormulaId id) { return MayHold(id, last, false); });
   }
 
  private:
@@ -54,7 +44,7 @@ class EndingFormula {
 
   eval::Evaluator& evaluator_;
   liveness::FormulaTable table_;
-  liveness::FormulaId root_;
+  std::vector<liveness::FormulaId> conjuncts_;
 };
 
 bool HasFairness(const eval::TemporalFormula& formula) {
