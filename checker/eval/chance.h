@@ -11,6 +11,7 @@
 #include <cstdint>
 
 #include "checker/eval/action/draw_enumerator.h"
+#include "checker/eval/scoped_value.h"
 #include "checker/value/hash_multiplier.h"
 #include "checker/value/value.h"
 
@@ -29,16 +30,10 @@ class Chance {
   // While it lives, what is drawn depends on `place` and the run alone: a value that is kept for the whole run.
   class Fixed {
    public:
-    Fixed(Chance& chance, std::uint64_t place) : chance_(chance), saved_(chance.now_) {
-      chance.now_ = {.place = place + 1};
-    }
-    ~Fixed() { chance_.now_ = saved_; }
-    Fixed(const Fixed&) = delete;
-    Fixed& operator=(const Fixed&) = delete;
+    Fixed(Chance& chance, std::uint64_t place) : now_(chance.now_, Stand{.place = place + 1}) {}
 
    private:
-    Chance& chance_;
-    const Stand saved_;
+    ScopedValue<Stand> now_;
   };
   [[nodiscard]] bool is_fixed() const { return now_.place != 0; }
 

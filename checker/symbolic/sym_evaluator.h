@@ -18,6 +18,7 @@
 #include <tuple>
 
 #include "checker/eval/evaluator.h"
+#include "checker/eval/scoped_value.h"
 #include "checker/program/compile.h"
 #include "checker/symbolic/concrete_loops.h"
 #include "checker/symbolic/solver.h"
@@ -127,16 +128,11 @@ class SymEvaluator {
   // What is evaluated while it lives is reached only where the term holds.
   class Under {
    public:
-    Under(SymEvaluator& evaluator, Term term) : evaluator_(evaluator), saved_(evaluator.guard_) {
-      evaluator.guard_ = evaluator.pool_->And(evaluator.guard_, term);
-    }
-    ~Under() { evaluator_.guard_ = saved_; }
-    Under(const Under&) = delete;
-    Under& operator=(const Under&) = delete;
+    Under(SymEvaluator& evaluator, Term term)
+        : guard_(evaluator.guard_, evaluator.pool_->And(evaluator.guard_, term)) {}
 
    private:
-    SymEvaluator& evaluator_;
-    Term saved_;
+    eval::ScopedValue<Term> guard_;
   };
 
   // --- sym_expr.cpp
