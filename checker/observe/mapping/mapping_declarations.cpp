@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "checker/observe/mapping/mapped_entities.h"
+#include "tla/resolve/expr_parts.h"
 #include "trace/value/printable.h"
 
 namespace kelpie::observe {
