@@ -1,8 +1,8 @@
 #include "checker/liveness/bound_names.h"
 
 #include <algorithm>
-#include <set>
 
+#include "checker/program/formula_parts.h"
 #include "tla/resolve/expr_parts.h"
 
 namespace kelpie::liveness {
@@ -20,28 +20,16 @@ class NameFinder {
       : evaluator_(evaluator), program_(evaluator.program()), formula_(formula), names_(formula.nodes.size()) {}
 
   std::vector<BoundNames> Find(ExprId property) {
-    CollectQuantifiers(property);
+    program::WalkExprs(*program_.spec, {property}, [&](const Expr& e, std::vector<ExprId>& open) {
+      if (e.kind == ExprKind::kForAll || e.kind == ExprKind::kExists) quantifiers_.push_back(&e);
+      if (e.kind == ExprKind::kApply) open.push_back(program_.Body(e.definition));
+      resolve::ForEachPart(e, [&](ExprId part) { open.push_back(part); });
+    });
     Walk(formula_.root, {});
     return std::move(names_);
   }
 
  private:
-  void CollectQuantifiers(ExprId root) {
-    std::vector<ExprId> open{root};
-    while (!open.empty()) {
-      const ExprId id = open.back();
-      open.pop_back();
-      if (!seen_.insert(id).second) continue;
-      const Expr& e = program_.expr(id);
-      if (e.kind == ExprKind::kForAll || e.kind == ExprKind::kExists) quantifiers_.push_back(id);
-      if (e.kind == ExprKind::kApply) {
-        const ExprId body = program_.Body(e.definition);
-        if (body.is_valid()) open.push_back(body);
-      }
-      resolve::ForEachPart(e, [&](ExprId part) { open.push_back(part); });
-    }
-  }
-
   // In the order of its values, whoever goes through it.
   bool IsInOrder(ExprId set, std::size_t depth = 0) const {
     const Expr& e = program_.expr(set);
@@ -81,10 +69,9 @@ class NameFinder {
     names_[index] = names;
     const eval::TemporalFormula::Node& node = formula_.nodes[index];
     std::vector<BoundNames> bindings;
-    const auto quantifier = std::find_if(quantifiers_.begin(), quantifiers_.end(),
-                                         [&](ExprId id) { return program_.expr(id).span == node.span; });
+    const auto quantifier = std::ranges::find(quantifiers_, node.span, &Expr::span);
     if (quantifier != quantifiers_.end() && (node.op == Op::kAnd || node.op == Op::kOr))
-      bindings = Bindings(program_.expr(*quantifier));
+      bindings = Bindings(**quantifier);
     for (std::size_t i = 0; i < node.parts.size(); ++i) {
       BoundNames inner = names;
       if (bindings.size() == node.parts.size()) inner.insert(inner.end(), bindings[i].begin(), bindings[i].end());
@@ -96,8 +83,7 @@ class NameFinder {
   const program::Program& program_;
   const eval::TemporalFormula& formula_;
   std::vector<BoundNames> names_;
-  std::vector<ExprId> quantifiers_;
-  std::set<ExprId> seen_;
+  std::vector<const Expr*> quantifiers_;
 };
 
 }  // namespace

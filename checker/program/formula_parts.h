@@ -4,11 +4,19 @@
 //   std::vector<bool> reads = VariablesRead(program, conjunct);   // by slot
 #pragma once
 
+#include <functional>
 #include <vector>
 
 #include "checker/program/program.h"
 
 namespace kelpie::program {
+
+// The expressions of `open`, and those that `visit` adds to it, each once and depth first. Invalid ids are left out.
+std::vector<ExprId> WalkExprs(const resolve::ResolvedSpec& spec, std::vector<ExprId> open,
+ const std::function<void(const resolve::Expr&, std::vector<ExprId>& open)>& visit);
+
+// All expressions in the formulas and in the definitions that they name, even if the model replaces one by a value.
+[[nodiscard]] std::vector<ExprId> MentionedExprs(const Program& program, std::vector<ExprId> formulas);
 
 // Which variables an expression may read, primed or not. An upper bound; ENABLED reads all. Cost: O(size of what is
 // applied), once a call.

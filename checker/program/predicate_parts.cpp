@@ -1,7 +1,9 @@
 #include <algorithm>
+#include <set>
 
 #include "checker/program/expr_facts.h"
 #include "checker/program/formula_parts.h"
+#include "tla/resolve/expr_parts.h"
 
 namespace kelpie::program {
 
@@ -44,6 +46,27 @@ PredicatePart MakePredicatePart(ExprFacts& facts, std::size_t source, ExprId id)
 }
 
 }  // namespace
+
+std::vector<ExprId> WalkExprs(const resolve::ResolvedSpec& spec, std::vector<ExprId> open,
+                              const std::function<void(const Expr&, std::vector<ExprId>& open)>& visit) {
+  std::set<ExprId> seen;
+  std::vector<ExprId> visited;
+  while (!open.empty()) {
+    const ExprId id = open.back();
+    open.pop_back();
+    if (!id.is_valid() || !seen.insert(id).second) continue;
+    visited.push_back(id);
+    visit(spec.expr(id), open);
+  }
+  return visited;
+}
+
+std::vector<ExprId> MentionedExprs(const Program& program, std::vector<ExprId> formulas) {
+  return WalkExprs(*program.spec, std::move(formulas), [&](const Expr& e, std::vector<ExprId>& open) {
+    if (e.definition.is_valid()) open.push_back(program.Body(e.definition));
+    resolve::ForEachPart(e, [&](ExprId part) { open.push_back(part); });
+  });
+}
 
 std::vector<bool> VariablesRead(const Program& program, ExprId expr) {
   std::vector<bool> reads(program.spec->variables.size(), false);

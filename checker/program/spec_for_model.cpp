@@ -2,10 +2,10 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 #include <utility>
 #include <vector>
 
+#include "checker/program/formula_parts.h"
 #include "tla/resolve/expr_parts.h"
 #include "tla/resolve/shown_parameters.h"
 
@@ -124,21 +124,12 @@ class Maker {
   // --- CONSTANT Op <- D where D applies Op, itself or by what it applies: a recursion that no text declares
 
   [[nodiscard]] bool Reaches(DefinitionId from, resolve::ConstantId constant) const {
-    std::set<DefinitionId> seen{from};
-    std::vector<ExprId> open{spec().definition(from).body};
-    while (!open.empty()) {
-      const ExprId id = open.back();
-      open.pop_back();
-      if (!id.is_valid()) continue;
-      const Expr& e = spec().expr(id);
-      if (e.constant == constant) return true;
+    const auto reached = WalkExprs(spec(), {spec().definition(from).body}, [&](const Expr& e, auto& open) {
       ForEachPart(e, [&](ExprId part) { open.push_back(part); });
-      if (e.definition.is_valid() && seen.insert(Effective(e.definition)).second) {
-        open.push_back(spec().definition(Effective(e.definition)).body);
-      }
+      if (e.definition.is_valid()) open.push_back(spec().definition(Effective(e.definition)).body);
       for (const DefinitionId inner : e.definitions) open.push_back(spec().definition(inner).body);
-    }
-    return false;
+    });
+    return std::ranges::any_of(reached, [&](ExprId id) { return spec().expr(id).constant == constant; });
   }
 
   // --- Op <- D where D reads or changes the state and Op does not

@@ -4,26 +4,21 @@
 #include <utility>
 
 #include "checker/program/formula_parts.h"
-#include "tla/resolve/expr_parts.h"
 
 namespace kelpie::driver {
 
 FairSteps::FairSteps(eval::Evaluator& evaluator) : evaluator_(evaluator) {
   const program::Program& program = evaluator.program();
-  std::vector<resolve::ExprId> unvisited;
+  std::vector<resolve::ExprId> conditions;
   for (const resolve::ExprId conjunct : program.fairness) {
     if (!program::IsFairness(program, conjunct)) continue;
-    unvisited.push_back(conjunct);
+    conditions.push_back(conjunct);
     const eval::Result<eval::TemporalFormula> formula = evaluator.Temporal(conjunct);
     if (formula.ok()) AddConditions(formula.value(), formula.value().root, {});
     is_complete_ = is_complete_ && formula.ok();
   }
-  while (!unvisited.empty()) {
-    const resolve::Expr& e = program.expr(unvisited.back());
-    unvisited.pop_back();
-    resolve::ForEachPart(e, [&](resolve::ExprId part) { unvisited.push_back(part); });
-    if (e.definition.is_valid() && mentioned_.insert(program.Effective(e.definition)).second)
-      unvisited.push_back(program.Body(e.definition));
+  for (const resolve::ExprId id : program::MentionedExprs(program, std::move(conditions))) {
+    if (program.expr(id).definition.is_valid()) mentioned_.insert(program.Effective(program.expr(id).definition));
   }
 }
 

@@ -5,6 +5,7 @@
 
 #include "checker/driver/constants/misspelt_names.h"
 #include "checker/program/expr_facts.h"
+#include "checker/program/formula_parts.h"
 #include "tla/resolve/expr_parts.h"
 #include "trace/value/doubt_kind.h"
 
@@ -20,20 +21,16 @@ void AddDoubtAt(DoubtKind kind, const tla::Place& place, std::string cause, trac
   if (std::ranges::count(doubts, doubt) == 0) doubts.push_back(std::move(doubt));
 }
 
-std::vector<ExprId> ReachedExprs(const program::Program& program, std::vector<ExprId> open,
+std::vector<ExprId> ReachedExprs(const program::Program& program, std::vector<ExprId> roots,
                                  bool (*enters)(const Expr&)) {
-  std::set<ExprId> seen;
-  while (!open.empty()) {
-    const ExprId id = open.back();
-    open.pop_back();
-    if (!id.is_valid() || !seen.insert(id).second) continue;
-    const Expr& e = program.expr(id);
-    if (enters != nullptr && !enters(e)) continue;
+  auto reached = program::WalkExprs(*program.spec, std::move(roots), [&](const Expr& e, std::vector<ExprId>& open) {
+    if (enters != nullptr && !enters(e)) return;
     if (e.definition.is_valid() && !program.IsReplacedByValue(e.definition)) open.push_back(program.Body(e.definition));
     if (enters == nullptr || !e.definition.is_valid())
       resolve::ForEachPart(e, [&](ExprId part) { open.push_back(part); });
-  }
-  return {seen.begin(), seen.end()};
+  });
+  std::ranges::sort(reached);
+  return reached;
 }
 
 bool HasConjuncts(const Expr& e) {

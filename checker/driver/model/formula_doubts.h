@@ -16,10 +16,10 @@ void AddDoubtAt(trace::DoubtKind kind, const tla::Place& place, std::string caus
                                               const std::vector<tla::Diagnostic>& diagnostics,
                                               const tla::SourceMap& sources);
 
-// The expressions that evaluating `open` may reach, sorted by id. With `enters`, the search goes only into the
+// The expressions that evaluating `roots` may reach, sorted by id. With `enters`, the search goes only into the
 // expressions that it accepts, and not into the arguments of operators.
 [[nodiscard]] std::vector<resolve::ExprId> ReachedExprs(const program::Program& program,
-                                                        std::vector<resolve::ExprId> open,
+                                                        std::vector<resolve::ExprId> roots,
                                                         bool (*enters)(const resolve::Expr&) = nullptr);
 // As `enters`, it leads to the conjuncts of a formula.
 [[nodiscard]] bool HasConjuncts(const resolve::Expr& e);

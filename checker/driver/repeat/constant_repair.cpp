@@ -14,6 +14,7 @@
 #include "checker/driver/trace_check.h"
 #include "checker/eval/work_limit.h"
 #include "checker/os/shell_quote.h"
+#include "checker/program/formula_parts.h"
 #include "checker/refine/explain/check_work.h"
 #include "checker/refine/explain/explainer.h"
 #include "checker/refine/time_limit.h"
@@ -131,14 +132,7 @@ std::uint64_t WorkOfLoading(const report::CheckCase& c) {
 std::set<std::uint32_t> ConstantsOfInitialValues(const program::Program& program) {
   using resolve::ExprKind;
   std::set<std::uint32_t> constants;
-  std::vector<bool> is_seen(program.spec->exprs.size());
-  std::vector<resolve::ExprId> open = program.init;
-  while (!open.empty()) {
-    const resolve::ExprId id = open.back();
-    open.pop_back();
-    if (!id.is_valid() || is_seen[id.index]) continue;
-    is_seen[id.index] = true;
-    const resolve::Expr& expr = program.expr(id);
+  program::WalkExprs(*program.spec, program.init, [&](const resolve::Expr& expr, std::vector<resolve::ExprId>& open) {
     if (expr.kind == ExprKind::kConstant) constants.insert(expr.constant.index);
     if (expr.definition.is_valid()) open.push_back(program.Body(expr.definition));
     open.insert(open.end(), expr.operands.begin(), expr.operands.end());
@@ -147,7 +141,7 @@ std::set<std::uint32_t> ConstantsOfInitialValues(const program::Program& program
     }
     for (const resolve::ExceptUpdate& update : expr.updates) open.push_back(update.value);
     for (const resolve::CaseArm& arm : expr.arms) open.insert(open.end(), {arm.guard, arm.value});
-  }
+  });
   return constants;
 }
 

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <initializer_list>
 #include <string_view>
-#include <unordered_set>
 
+#include "checker/program/formula_parts.h"
 #include "tla/resolve/expr_parts.h"
 
 namespace kelpie::explore {
@@ -18,20 +18,11 @@ namespace {
 
 // Does a formula ask TLCGet of one of these names, itself or by the definitions that it applies?
 bool AsksTlcGet(const program::Program& program, ExprId formula, std::initializer_list<std::string_view> names) {
-  std::unordered_set<std::uint32_t> seen;
-  for (std::vector<ExprId> open = {formula}; !open.empty();) {
-    const ExprId id = open.back();
-    open.pop_back();
-    if (!id.is_valid() || !seen.insert(id.index).second) continue;
-    const Expr& e = program.expr(id);
-    if (resolve::IsBuiltin(e, Builtin::kTlcGet)) {
-      const Expr& key = program.expr(e.operands.front());
-      if (key.kind == ExprKind::kString && std::ranges::count(names, key.text) > 0) return true;
-    }
-    if (e.definition.is_valid()) open.push_back(program.Body(e.definition));
-    resolve::ForEachPart(e, [&](ExprId part) { open.push_back(part); });
-  }
-  return false;
+  return std::ranges::any_of(program::MentionedExprs(program, {formula}), [&](ExprId id) {
+    if (!resolve::IsBuiltin(program.expr(id), Builtin::kTlcGet)) return false;
+    const Expr& key = program.expr(program.expr(id).operands.front());
+    return key.kind == ExprKind::kString && std::ranges::count(names, key.text) > 0;
+  });
 }
 
 }  // namespace

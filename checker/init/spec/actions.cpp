@@ -53,15 +53,13 @@ std::set<std::string> ListedLiterals(const program::Program& program, const Expr
 
 std::set<std::string> SelectedFields(const program::Program& program, ExprId body, resolve::LocalId parameter) {
   std::set<std::string> fields;
-  for (std::vector<ExprId> open = {body}; !open.empty();) {
-    const Expr& e = program.expr(open.back());
-    open.pop_back();
+  program::WalkExprs(*program.spec, {body}, [&](const Expr& e, std::vector<ExprId>& open) {
     if (e.kind == ExprKind::kField) {
       const Expr& record = program.expr(e.operands.front());
       if (record.kind == ExprKind::kLocal && record.local == parameter) fields.insert(e.text);
     }
     resolve::ForEachPart(e, [&](ExprId part) { open.push_back(part); });
-  }
+  });
   return fields;
 }
 

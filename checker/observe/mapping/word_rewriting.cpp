@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "checker/program/formula_parts.h"
 #include "tla/resolve/expr_parts.h"
 
 namespace kelpie::observe {
@@ -41,21 +42,16 @@ bool IsRecordForm(const Expr& e) { return e.kind == ExprKind::kRecord || e.kind 
 // The records that LogFields may be.
 std::set<const Expr*> RecordsOfLogFields(const resolve::ResolvedSpec& module) {
   const auto definition = module.FindDefinition("LogFields");
-  std::vector<ExprId> open;
-  if (definition) open.push_back(module.definition(*definition).body);
-  std::set<const Expr*> seen;
-  while (!open.empty()) {
-    const ExprId id = open.back();
-    open.pop_back();
-    if (!id.is_valid() || !seen.insert(&module.expr(id)).second) continue;
-    const Expr& e = module.expr(id);
+  if (!definition) return {};
+  std::set<const Expr*> records;
+  program::WalkExprs(module, {module.definition(*definition).body}, [&](const Expr& e, std::vector<ExprId>& open) {
+    if (e.kind == ExprKind::kRecord) records.insert(&e);
     if (e.kind == ExprKind::kApply) open.push_back(module.definition(e.definition).body);
     if (e.kind == ExprKind::kLet || e.kind == ExprKind::kLabel) open.push_back(e.operands[0]);
     if (e.kind == ExprKind::kIf) open.insert(open.end(), {e.operands[1], e.operands[2]});
     for (const resolve::CaseArm& arm : e.arms) open.push_back(arm.value);
-  }
-  std::erase_if(seen, [](const Expr* e) { return e->kind != ExprKind::kRecord; });
-  return seen;
+  });
+  return records;
 }
 
 bool HasModuleFile(const resolve::ResolvedSpec& spec, const std::string& module) {

@@ -5,8 +5,8 @@
 #include <utility>
 #include <vector>
 
+#include "checker/program/formula_parts.h"
 #include "checker/report/coverage.h"
-#include "tla/resolve/expr_parts.h"
 
 namespace kelpie::report {
 
@@ -27,15 +27,8 @@ std::vector<std::set<std::string>> ActionsByExpr(const program::Program& program
   std::vector<std::set<std::string>> actions(program.spec->exprs.size());
   for (const program::ActionOperator& action : program.actions) {
     if (!action.is_leaf) continue;
-    std::vector<resolve::ExprId> open = {program.Body(action.definition)};
-    while (!open.empty()) {
-      const resolve::ExprId id = open.back();
-      open.pop_back();
-      if (!id.is_valid() || !actions[id.index].insert(action.name).second) continue;
-      const resolve::Expr& e = program.expr(id);
-      resolve::ForEachPart(e, [&](resolve::ExprId part) { open.push_back(part); });
-      if (e.definition.is_valid()) open.push_back(program.Body(e.definition));
-    }
+    for (const resolve::ExprId id : program::MentionedExprs(program, {program.Body(action.definition)}))
+      actions[id.index].insert(action.name);
   }
   return actions;
 }
