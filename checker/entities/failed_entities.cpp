@@ -5,7 +5,6 @@
 
 #include "checker/program/formula_parts.h"
 #include "checker/report/entity_causes.h"
-#include "tla/resolve/expr_parts.h"
 
 namespace kelpie::entities {
 
@@ -16,17 +15,14 @@ bool IsListed(const driver::EntityOptions& options, const std::string& title) {
 }
 
 bool SetsAllVariables(const program::Program& program, const std::string& action) {
-  using resolve::ExprKind;
   const program::ActionOperator* const claimed = program.FindClaimable(action);
   if (claimed == nullptr) return false;
   std::vector<bool> is_set(program.spec->variables.size());
   for (const resolve::ExprId id : program::ConjunctsOf(program, program.spec->definition(claimed->definition).body)) {
     const resolve::Expr& conjunct = program.expr(id);
-    if (!IsBuiltin(conjunct, resolve::Builtin::kEqual) && !IsBuiltin(conjunct, resolve::Builtin::kIn)) continue;
-    const resolve::Expr& left = program.expr(conjunct.operands[0]);
-    if (left.kind != ExprKind::kPrime || program.expr(left.operands[0]).kind != ExprKind::kVariable) continue;
-    if (std::ranges::count(program::VariablesRead(program, conjunct.operands[1]), true) == 0)
-      is_set[program.expr(left.operands[0]).variable.index] = true;
+    const auto slot = program::PrimedOnLeft(program, conjunct, {resolve::Builtin::kEqual, resolve::Builtin::kIn});
+    if (slot && std::ranges::count(program::VariablesRead(program, conjunct.operands[1]), true) == 0)
+      is_set[*slot] = true;
   }
   return std::ranges::count(is_set, false) == 0;
 }

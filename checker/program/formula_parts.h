@@ -13,7 +13,7 @@ namespace kelpie::program {
 
 // The expressions of `open`, and those that `visit` adds to it, each once and depth first. Invalid ids are left out.
 std::vector<ExprId> WalkExprs(const resolve::ResolvedSpec& spec, std::vector<ExprId> open,
- const std::function<void(const resolve::Expr&, std::vector<ExprId>& open)>& visit);
+                              const std::function<void(const resolve::Expr&, std::vector<ExprId>& open)>& visit);
 
 // All expressions in the formulas and in the definitions that they name, even if the model replaces one by a value.
 [[nodiscard]] std::vector<ExprId> MentionedExprs(const Program& program, std::vector<ExprId> formulas);
@@ -27,6 +27,13 @@ std::vector<ExprId> WalkExprs(const resolve::ResolvedSpec& spec, std::vector<Exp
 
 // In the order of the text. What the model replaces, and definitions nested deeper than 50, stay whole.
 [[nodiscard]] std::vector<ExprId> ConjunctsOf(const Program& program, ExprId formula);
+
+// The slot of x in `x = e`, `x \in S` or the like, if the operator is one of `relations`.
+[[nodiscard]] std::optional<std::uint32_t> VariableOnLeft(const Program& program, const resolve::Expr& e,
+                                                          std::initializer_list<resolve::Builtin> relations);
+// The same for `x' = e` and its like.
+[[nodiscard]] std::optional<std::uint32_t> PrimedOnLeft(const Program& program, const resolve::Expr& e,
+                                                        std::initializer_list<resolve::Builtin> relations);
 
 // Whether a temporal formula consists of WF and SF conditions alone.
 [[nodiscard]] bool IsFairness(const Program& program, ExprId formula);

@@ -89,6 +89,20 @@ std::vector<ExprId> ConjunctsOf(const Program& program, ExprId formula) {
   return conjuncts;
 }
 
+std::optional<std::uint32_t> VariableOnLeft(const Program& program, const Expr& e,
+                                            std::initializer_list<resolve::Builtin> relations) {
+  if (!IsBuiltin(e, relations)) return std::nullopt;
+  const Expr& left = program.expr(e.operands[0]);
+  return left.kind == ExprKind::kVariable ? std::optional(left.variable.index) : std::nullopt;
+}
+
+std::optional<std::uint32_t> PrimedOnLeft(const Program& program, const Expr& e,
+                                          std::initializer_list<resolve::Builtin> relations) {
+  if (!IsBuiltin(e, relations) || program.expr(e.operands[0]).kind != ExprKind::kPrime) return std::nullopt;
+  const Expr& left = program.expr(program.expr(e.operands[0]).operands[0]);
+  return left.kind == ExprKind::kVariable ? std::optional(left.variable.index) : std::nullopt;
+}
+
 bool IsFairness(const Program& program, ExprId formula) {
   const Expr& e = program.expr(formula);
   switch (e.kind) {

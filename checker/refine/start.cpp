@@ -10,16 +10,13 @@
 #include "checker/refine/explain/clause.h"
 #include "checker/refine/explain/explainer.h"
 #include "checker/refine/pinned_search.h"
-#include "tla/resolve/expr_parts.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::refine {
 
 using eval::State;
 using observe::ObservedStep;
-using resolve::Expr;
 using resolve::ExprId;
-using resolve::ExprKind;
 
 Frontier StartSearch::FromInit(const ObservedStep* initial) {
   SearchInit(initial);
@@ -170,10 +167,7 @@ namespace {
 
 // The variable that a conjunct `x = e` or `x \\in S` gives values; nothing for any other.
 std::optional<std::uint32_t> GivenVariable(const program::Program& program, ExprId id) {
-  const Expr& e = program.expr(id);
-  if (!IsBuiltin(e, resolve::Builtin::kEqual) && !IsBuiltin(e, resolve::Builtin::kIn)) return std::nullopt;
-  const Expr& left = program.expr(e.operands[0]);
-  return left.kind == ExprKind::kVariable ? std::optional(left.variable.index) : std::nullopt;
+  return program::VariableOnLeft(program, program.expr(id), {resolve::Builtin::kEqual, resolve::Builtin::kIn});
 }
 
 }  // namespace

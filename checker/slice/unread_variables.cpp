@@ -104,8 +104,7 @@ class ReadScan {
 
   void ScanInit(ExprId conjunct) {
     const Expr& e = spec_.expr(conjunct);
-    const bool is_start = IsBuiltin(e, Builtin::kEqual) || IsBuiltin(e, Builtin::kIn);
-    const auto slot = is_start ? SlotOfVariable(spec_.expr(e.operands[0])) : std::nullopt;
+    const auto slot = program::VariableOnLeft(spec_, e, {Builtin::kEqual, Builtin::kIn});
     Read(slot && started_.insert(*slot).second ? e.operands[1] : conjunct);
   }
 
@@ -213,13 +212,11 @@ class ReadScan {
 }  // namespace
 
 std::optional<std::uint32_t> AssignedVariable(const program::Program& program, const Expr& e) {
-  if (!IsBuiltin(e, Builtin::kEqual) || program.expr(e.operands[0]).kind != ExprKind::kPrime) return std::nullopt;
-  return SlotOfVariable(program.expr(program.expr(e.operands[0]).operands[0]));
+  return program::PrimedOnLeft(program, e, {Builtin::kEqual});
 }
 
 std::optional<std::uint32_t> TypedVariable(const program::Program& program, const Expr& e) {
-  if (!IsBuiltin(e, Builtin::kIn) && !IsBuiltin(e, Builtin::kSubsetEq)) return std::nullopt;
-  const auto slot = SlotOfVariable(program.expr(e.operands[0]));
+  const auto slot = program::VariableOnLeft(program, e, {Builtin::kIn, Builtin::kSubsetEq});
   return slot && std::ranges::count(program::VariablesRead(program, e.operands[1]), true) == 0 ? slot : std::nullopt;
 }
 

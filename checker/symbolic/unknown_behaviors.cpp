@@ -9,21 +9,7 @@
 namespace kelpie::symbolic {
 
 using eval::State;
-
-namespace {
-
-// The variable that a conjunct `x = e` or `x \in S` gives a value.
-std::optional<std::uint32_t> ShapedVariable(const program::Program& program, ExprId id) {
-  const resolve::Expr& e = program.expr(id);
-  const bool gives = e.kind == resolve::ExprKind::kBuiltin &&
-                     (e.builtin == resolve::Builtin::kEqual || e.builtin == resolve::Builtin::kIn ||
-                      e.builtin == resolve::Builtin::kSubsetEq);
-  if (!gives) return std::nullopt;
-  const resolve::Expr& left = program.expr(e.operands[0]);
-  return left.kind == resolve::ExprKind::kVariable ? std::optional(left.variable.index) : std::nullopt;
-}
-
-}  // namespace
+using resolve::Builtin;
 
 void UnknownStates::Impl::StopAtShape(std::uint32_t slot) {
   const std::string& name = program_->spec->variables[slot].name;
@@ -40,7 +26,8 @@ void UnknownStates::Impl::BeginWhere(const std::vector<ExprId>& conjuncts) {
   ways.front().next.resize(blank_.size());
   const auto is_ready = [&](ExprId conjunct) {
     const std::vector<bool> reads = program::VariablesRead(*program_, conjunct);
-    const auto given = ShapedVariable(*program_, conjunct);
+    const auto given = program::VariableOnLeft(*program_, program_->expr(conjunct),
+                                               {Builtin::kEqual, Builtin::kIn, Builtin::kSubsetEq});
     for (std::uint32_t slot = 0; slot < reads.size() && slot < is_given.size(); ++slot) {
       if (reads[slot] && !is_given[slot] && given != slot) return false;
     }

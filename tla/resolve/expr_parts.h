@@ -5,7 +5,9 @@
 // Not the definitions that it applies or makes.
 #pragma once
 
+#include <algorithm>
 #include <concepts>
+#include <initializer_list>
 
 #include "tla/resolve/resolved_module.h"
 
@@ -13,6 +15,10 @@ namespace kelpie::resolve {
 
 [[nodiscard]] inline bool IsBuiltin(const Expr& e, Builtin builtin) {
   return e.kind == ExprKind::kBuiltin && e.builtin == builtin;
+}
+
+[[nodiscard]] inline bool IsBuiltin(const Expr& e, std::initializer_list<Builtin> among) {
+  return e.kind == ExprKind::kBuiltin && std::ranges::find(among, e.builtin) != among.end();
 }
 
 // Unless `e` is const, `visit` may take a reference and replace the part.

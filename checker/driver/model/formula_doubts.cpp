@@ -1,7 +1,6 @@
 #include "checker/driver/model/formula_doubts.h"
 
 #include <algorithm>
-#include <array>
 
 #include "checker/driver/constants/misspelt_names.h"
 #include "checker/program/expr_facts.h"
@@ -65,9 +64,8 @@ void AddMissingPrimes(const program::Program& program, ExprId property, program:
     for (const ExprId part : parts) {
       using enum resolve::Builtin;
       const Expr& test = program.expr(part);
-      const auto is_test = [&](resolve::Builtin one) { return IsBuiltin(test, one); };
       const auto side = [&](std::size_t i) { return sources.TextOf(program.expr(test.operands[i]).span); };
-      if (std::ranges::any_of(std::array{kEqual, kLessEqual, kGreaterEqual, kSubsetEq, kImplies}, is_test) &&
+      if (IsBuiltin(test, {kEqual, kLessEqual, kGreaterEqual, kSubsetEq, kImplies}) &&
           test.level == resolve::Level::kState && side(0) == side(1)) {
         AddDoubtAt(DoubtKind::kMissingPrime, sources.PlaceOf(test.span),
                    "both sides of this formula of an action property are the same, so it cannot fail", doubts);

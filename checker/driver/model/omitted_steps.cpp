@@ -5,6 +5,7 @@
 #include "checker/driver/model/formula_doubts.h"
 #include "checker/program/action_names.h"
 #include "checker/program/expr_facts.h"
+#include "checker/program/formula_parts.h"
 #include "tla/resolve/expr_parts.h"
 #include "trace/value/doubt_kind.h"
 
@@ -30,15 +31,12 @@ std::set<std::uint32_t> AssignedSlots(const program::Program& program, const std
   std::set<std::uint32_t> slots;
   for (const ExprId id : conjuncts) {
     const Expr& e = program.expr(id);
-    if (!resolve::IsBuiltin(e, resolve::Builtin::kEqual) || program.expr(e.operands[0]).kind != ExprKind::kPrime)
-      continue;
-    const Expr& left = program.expr(program.expr(e.operands[0]).operands[0]);
+    const auto slot = program::PrimedOnLeft(program, e, {resolve::Builtin::kEqual});
+    if (!slot) continue;
     const Expr& right = program.expr(e.operands[1]);
-    if (left.kind != ExprKind::kVariable || (right.kind == ExprKind::kVariable && right.variable == left.variable))
-      continue;
-    if (!has_log || facts.IsFixed(e.operands[1]) ||
-        std::ranges::count(facts.Of(e.operands[1]).variables, left.variable.index) > 0)
-      slots.insert(left.variable.index);
+    if (right.kind == ExprKind::kVariable && right.variable.index == *slot) continue;
+    if (!has_log || facts.IsFixed(e.operands[1]) || std::ranges::count(facts.Of(e.operands[1]).variables, *slot) > 0)
+      slots.insert(*slot);
   }
   return slots;
 }

@@ -23,8 +23,7 @@ namespace {
 constexpr std::size_t kInlinedExprsMax = 20'000;
 
 bool IsPlainBuiltin(const program::Program& program, const Expr& e, std::initializer_list<Builtin> among) {
-  return e.kind == ExprKind::kBuiltin && std::ranges::count(among, e.builtin) > 0 &&
-         program.Replaces(e.builtin, e.is_instanced) == nullptr;
+  return IsBuiltin(e, among) && program.Replaces(e.builtin, e.is_instanced) == nullptr;
 }
 
 // Whether `left < right` and this comparison of them change their truth at the same place.

@@ -28,9 +28,8 @@ bool AsksTlcGet(const program::Program& program, ExprId formula, std::initialize
 }  // namespace
 
 bool ReadsValues(const Expr& e) {
-  if (e.kind != ExprKind::kBuiltin) return false;
-  return e.builtin == Builtin::kNdJsonDeserialize || e.builtin == Builtin::kJsonDeserialize ||
-         e.builtin == Builtin::kIoDeserialize || e.builtin == Builtin::kCsvRead;
+  return IsBuiltin(
+      e, {Builtin::kNdJsonDeserialize, Builtin::kJsonDeserialize, Builtin::kIoDeserialize, Builtin::kCsvRead});
 }
 
 TraceSpec LookForLog(const program::Program& program) {

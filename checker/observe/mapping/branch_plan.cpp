@@ -281,9 +281,8 @@ class BranchPlanner {
 
   [[nodiscard]] bool IsInfinite(ExprId set) const {
     const Expr& e = module_.expr(set);
-    return e.kind == ExprKind::kBuiltin && module_.Replaces(e.builtin, e.is_instanced) == nullptr &&
-           (e.builtin == Builtin::kNat || e.builtin == Builtin::kIntSet || e.builtin == Builtin::kStringSet ||
-            e.builtin == Builtin::kSeq);
+    return IsBuiltin(e, {Builtin::kNat, Builtin::kIntSet, Builtin::kStringSet, Builtin::kSeq}) &&
+           module_.Replaces(e.builtin, e.is_instanced) == nullptr;
   }
 
   // What a conjunct can do now, if anything, and how late that should come.
@@ -293,8 +292,7 @@ class BranchPlanner {
         .expr = conjunct.node->expr, .from = conjunct.from, .to = uses.reads_next() ? conjunct.to : conjunct.from};
     if (IsBound(uses, conjunct.to)) return std::pair(0, goal);
     const Expr& e = ExprOf(conjunct);
-    if (e.kind != ExprKind::kBuiltin || (e.builtin != Builtin::kEqual && e.builtin != Builtin::kIn))
-      return std::nullopt;
+    if (!IsBuiltin(e, {Builtin::kEqual, Builtin::kIn})) return std::nullopt;
     const bool is_equation = e.builtin == Builtin::kEqual;
     for (std::size_t side = 0; side < (is_equation ? 2U : 1U); ++side) {
       const std::optional<std::uint32_t> slot = Target(e.operands[side], conjunct.to);

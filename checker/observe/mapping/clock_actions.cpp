@@ -4,7 +4,6 @@
 
 #include "checker/observe/stuttering.h"
 #include "checker/program/formula_parts.h"
-#include "tla/resolve/expr_parts.h"
 
 namespace kelpie::observe {
 
@@ -51,11 +50,8 @@ bool HasPlainBody(const program::Program& program, resolve::DefinitionId id) {
 }
 
 std::optional<std::uint32_t> ClockOfSetting(const program::Program& program, const Expr& e) {
-  if (!IsBuiltin(e, resolve::Builtin::kEqual) || program.expr(e.operands[0]).kind != ExprKind::kPrime ||
-      program.expr(e.operands[1]).kind != ExprKind::kLocal)
-    return std::nullopt;
-  const Expr& primed = program.expr(program.expr(e.operands[0]).operands[0]);
-  return primed.kind == ExprKind::kVariable ? std::optional(primed.variable.index) : std::nullopt;
+  const auto slot = program::PrimedOnLeft(program, e, {resolve::Builtin::kEqual});
+  return slot && program.expr(e.operands[1]).kind == ExprKind::kLocal ? slot : std::nullopt;
 }
 
 std::optional<std::size_t> ParameterOfClock(const program::Program& program, resolve::DefinitionId action,

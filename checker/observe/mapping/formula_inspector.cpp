@@ -1,7 +1,6 @@
 #include "checker/observe/mapping/formula_inspector.h"
 
 #include <algorithm>
-#include <array>
 #include <utility>
 
 #include "checker/base/assert.h"
@@ -22,10 +21,8 @@ namespace {
 constexpr std::size_t kPartsMax = 24;  // more of them help nobody read a report
 
 bool IsRelation(const Expr& e) {
-  constexpr std::array kRelations = {Builtin::kEqual,   Builtin::kNotEqual,  Builtin::kLess,
-                                     Builtin::kGreater, Builtin::kLessEqual, Builtin::kGreaterEqual,
-                                     Builtin::kIn,      Builtin::kNotIn,     Builtin::kSubsetEq};
-  return e.kind == ExprKind::kBuiltin && std::ranges::count(kRelations, e.builtin) > 0;
+  return IsBuiltin(e, {Builtin::kEqual, Builtin::kNotEqual, Builtin::kLess, Builtin::kGreater, Builtin::kLessEqual,
+                       Builtin::kGreaterEqual, Builtin::kIn, Builtin::kNotIn, Builtin::kSubsetEq});
 }
 
 bool IsSelection(const Expr& e) { return e.kind == ExprKind::kField || e.kind == ExprKind::kFunctionApply; }

@@ -30,10 +30,9 @@ void AddGiven(const Program& module, ExprId id, std::set<ExprId>& seen, std::set
       break;
     case ExprKind::kApply: add(module.Body(e.definition)); break;
     case ExprKind::kBuiltin: {
-      const bool gives = e.builtin == resolve::Builtin::kEqual || e.builtin == resolve::Builtin::kIn ||
-                         e.builtin == resolve::Builtin::kSubsetEq;
-      if (gives && module.expr(e.operands[0]).kind == ExprKind::kVariable)
-        given.insert(module.expr(e.operands[0]).variable.index);
+      using resolve::Builtin;
+      if (const auto slot = program::VariableOnLeft(module, e, {Builtin::kEqual, Builtin::kIn, Builtin::kSubsetEq}))
+        given.insert(*slot);
       break;
     }
     default: break;

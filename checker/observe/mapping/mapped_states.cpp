@@ -34,8 +34,7 @@ bool AreWrittenAlike(const Value& a, const Value& b) {
 }
 
 bool IsComparison(const Expr& e) {
-  return e.kind == ExprKind::kBuiltin && (e.builtin == Builtin::kEqual || e.builtin == Builtin::kNotEqual ||
-                                          e.builtin == Builtin::kIn || e.builtin == Builtin::kNotIn);
+  return IsBuiltin(e, {Builtin::kEqual, Builtin::kNotEqual, Builtin::kIn, Builtin::kNotIn});
 }
 bool IsEquation(const Expr& e) { return e.builtin == Builtin::kEqual || e.builtin == Builtin::kNotEqual; }
 bool IsPositive(const Expr& e) { return e.builtin == Builtin::kEqual || e.builtin == Builtin::kIn; }
@@ -201,8 +200,7 @@ ExprId MappedStates::FindNull(ExprId expr, const State& frame) {
   const Expr& e = module_->expr(expr);
   const Uses& uses = *KnownOf(expr).uses;
   // The second is what `2 \in DOMAIN v` has become (word_rewriting.h).
-  const bool is_test =
-      e.kind == ExprKind::kBuiltin && (e.builtin == Builtin::kDomain || e.builtin == Builtin::kEquivalent);
+  const bool is_test = IsBuiltin(e, {Builtin::kDomain, Builtin::kEquivalent});
   if (!uses.reads_event || is_test) return {};
   if (uses.is_of_event()) {
     const eval::Result<Value> value = evaluator_.Evaluate(expr, &frame, &frame);

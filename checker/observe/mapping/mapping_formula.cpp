@@ -19,8 +19,7 @@ using resolve::ExprKind;
 namespace {
 
 bool IsInfiniteSet(const Expr& e) {
-  return e.kind == ExprKind::kBuiltin && (e.builtin == Builtin::kNat || e.builtin == Builtin::kIntSet ||
-                                          e.builtin == Builtin::kStringSet || e.builtin == Builtin::kSeq);
+  return IsBuiltin(e, {Builtin::kNat, Builtin::kIntSet, Builtin::kStringSet, Builtin::kSeq});
 }
 
 class MappingExpander {
