@@ -139,6 +139,16 @@ Status Evaluator::Successors(const State& state, const SuccessorRequest& request
       state, request, [&](const Successor& successor) { return cost.Excluding([&] { return visit(successor); }); });
 }
 
+bool Evaluator::HasSuccessor(const State& state, const SuccessorRequest& request, Status* error) {
+  bool is_found = false;
+  Status status = Successors(state, request, [&](const Successor&) {
+    is_found = true;
+    return false;
+  });
+  if (error != nullptr) *error = std::move(status);
+  return is_found;
+}
+
 const std::vector<StepGroup>& Evaluator::StepGroups() { return machine_->groups.StepGroups(); }
 
 Status Evaluator::GroupSuccessors(std::size_t group, const State& state, const SuccessorRequest& request,

@@ -212,6 +212,8 @@ class Evaluator {
   [[nodiscard]] Status InitialStates(const StateVisitor& visit, const SuccessorRequest& request = {});
   // Visits every successor, once per way to it (equal ones repeat, as TLC generates them).
   [[nodiscard]] Status Successors(const State& state, const SuccessorRequest& request, const SuccessorVisitor& visit);
+  // Stops at the first successor. `error` gets what Successors returns, and may be null.
+  [[nodiscard]] bool HasSuccessor(const State& state, const SuccessorRequest& request, Status* error = nullptr);
   // The groups of Next: asked one after another they give what Successors gives, in its order. One group where Next
   // cannot be taken apart. Requires: Next. Cost: evaluates the constant sets of the outer quantifiers, once.
   [[nodiscard]] const std::vector<StepGroup>& StepGroups();

@@ -271,14 +271,8 @@ std::vector<Retelling::Ending> Retelling::Endings(const Counterparts& counterpar
 bool Retelling::MayBeRefused(const ClaimedAction& action, const State& now) {
   if (why_.check != static_cast<int>(refine::Check::kGuard) || why_.conjunct == UINT32_MAX) return true;
   eval::NearestMiss nearest;
-  eval::SuccessorRequest request;
-  request.claim = &action;
-  request.nearest = &nearest;
-  bool is_taken = false;
-  const auto status = stepper_.evaluator().Successors(now, request, [&](const eval::Successor&) {
-    is_taken = true;
-    return false;
-  });
+  eval::Status status;
+  const bool is_taken = stepper_.evaluator().HasSuccessor(now, {.claim = &action, .nearest = &nearest}, &status);
   if (status) return true;
   const eval::ConjunctValue* const miss = eval::FirstFalseOf(nearest.conjuncts);
   return !is_taken && (miss == nullptr || miss->expr.index == why_.conjunct);

@@ -22,12 +22,8 @@ Explanation ExplainInput(const program::Program& program, const observe::Observe
 std::optional<bool> IsInputEnabled(Stepper& stepper, const eval::State& state, const observe::ObservedStep& input,
                                    const EventReference& where, StepResult& result) {
   const eval::SuccessorRequest request{.claim = input.action ? &*input.action : nullptr};
-  bool is_enabled = false;
   StepResult own;
-  own.error = stepper.evaluator().Successors(state, request, [&](const eval::Successor&) {
-    is_enabled = true;
-    return false;
-  });
+  bool is_enabled = stepper.evaluator().HasSuccessor(state, request, &own.error);
   eval::DropFalseAssertion(stepper.program(), own.error);
   const auto has_error = [&own](eval::ErrorKind kind) { return own.error && own.error->kind == kind; };
   if ((has_error(eval::ErrorKind::kNotEnumerable) || has_error(eval::ErrorKind::kSize)) && stepper.may_solve()) {

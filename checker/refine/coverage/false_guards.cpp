@@ -204,12 +204,8 @@ void FalseGuards::Try(const Action& action, const Arguments& arguments, const St
   const std::vector<std::optional<Value>> pinned(state.begin(), state.end());
   eval::NearestMiss nearest;
   const eval::SuccessorRequest request{.claim = &claim, .pinned = &pinned, .nearest = &nearest};
-  bool is_possible = false;
-  const eval::Status status = evaluator_->Successors(state, request, [&](const eval::Successor&) {
-    is_possible = true;
-    return false;
-  });
-  if (status || is_possible) return;
+  eval::Status error;
+  if (evaluator_->HasSuccessor(state, request, &error) || error) return;
   using Truth = eval::ConjunctValue::Truth;
   for (const eval::ConjunctValue& conjunct : nearest.conjuncts) {
     const bool has_value = conjunct.truth == Truth::kTrue || conjunct.truth == Truth::kFalse;

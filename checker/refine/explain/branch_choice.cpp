@@ -65,13 +65,8 @@ auto RankOf(const BranchMiss& one, Stepper& stepper, UnguardedSteps& steps) {
   const std::optional<Obstacle> obstacle = action ? FindObstacle(stepper, *action, miss.from.state) : std::nullopt;
   bool is_enabled = !action;
   eval::NearestMiss nearest;
-  if (action && !obstacle) {
-    const eval::SuccessorRequest request{.claim = &*action, .nearest = &nearest};
-    (void)stepper.evaluator().Successors(miss.from.state, request, [&](const eval::Successor&) {
-      is_enabled = true;
-      return false;
-    });
-  }
+  if (action && !obstacle)
+    is_enabled = stepper.evaluator().HasSuccessor(miss.from.state, {.claim = &*action, .nearest = &nearest});
   // A true guard about the state shows that the alternative fits it. One about constants alone holds in every state.
   const auto fitting_count = std::ranges::count_if(nearest.conjuncts, [&](const eval::ConjunctValue& guard) {
     return !is_enabled && guard.truth == eval::ConjunctValue::Truth::kTrue && guard.expr.is_valid() &&

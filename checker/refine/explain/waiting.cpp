@@ -26,13 +26,7 @@ std::optional<observe::ObservedStep> ClaimIn(const eval::State& state, const obs
 
 bool IsEnabledIn(Stepper& stepper, const eval::State& state, const observe::Observation& event) {
   const std::optional<observe::ObservedStep> step = ClaimIn(state, event);
-  bool is_enabled = false;
-  if (!step || !step->action) return false;
-  (void)stepper.evaluator().Successors(state, {.claim = &*step->action}, [&](const eval::Successor&) {
-    is_enabled = true;
-    return false;
-  });
-  return is_enabled;
+  return step && step->action && stepper.evaluator().HasSuccessor(state, {.claim = &*step->action});
 }
 
 std::vector<eval::State> StatesAfter(UnguardedSteps& unguarded, const eval::State& state,
