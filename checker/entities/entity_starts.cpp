@@ -53,8 +53,7 @@ const EntityLine* FindLateStart(const LineOrder& order, const std::vector<Entity
 
 bool AllowsStartAt(EntitySide& side, const EntityLine& line) {
   side.ReadAsStart(line);
-  const eval::Result<bool> is_allowed = side.declarations().AllowsStartAtLine();
-  return !is_allowed.ok() || is_allowed.value();
+  return side.declarations().AllowsStartAtLine().value_or(true);
 }
 
 std::optional<refine::Frontier> EntityStarts::ToFrontier(std::vector<eval::State> states) const {

@@ -121,8 +121,7 @@ std::optional<FalseFormula> StateTerms::FirstFalse(const State& before, const St
   }
   const State to = states_->Make(*after, frame_);
   for (const ExprId formula : plan_->formulas) {
-    const eval::Result<bool> holds = states_->Holds(formula, from, to);
-    if (holds.ok() && !holds.value()) return states_->Explain(formula, from, to);
+    if (!states_->Holds(formula, from, to).value_or(true)) return states_->Explain(formula, from, to);
   }
   return std::nullopt;
 }

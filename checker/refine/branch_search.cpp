@@ -349,8 +349,7 @@ bool BranchSearch::NoteNearestValue(const Phase& phase, std::size_t index, const
   }
   Assign(goal, *nearest);
   const auto first_false = std::ranges::find_if(tests, [&](const Goal& test) {
-    const eval::Result<bool> holds = mapped_->Holds(test.expr, ModuleState(test.from), ModuleState(test.to));
-    return holds.ok() && !holds.value();
+    return !mapped_->Holds(test.expr, ModuleState(test.from), ModuleState(test.to)).value_or(true);
   });
   if (first_false == tests.end()) return false;
   const std::size_t solved = index + 2 + tests.size() - ranking.fewest_failed();

@@ -39,8 +39,7 @@ std::optional<std::string> PropertyChecker::FirstFalse(const State& state, const
   const auto first = evaluator_.FirstFalse(conjuncts_, state, known);
   if (!first.ok()) {
     for (std::size_t i = 0; eval::IsFalseAssertion(program_, first.error()) && i < conjuncts_.size(); ++i) {
-      const eval::Result<bool> holds = evaluator_.Holds(conjuncts_[i], &state);
-      if (!holds.ok() || !holds.value()) return program_.invariants[invariant_of_[i]].name;
+      if (!evaluator_.Holds(conjuncts_[i], &state).value_or(false)) return program_.invariants[invariant_of_[i]].name;
     }
     error = first.error();
     return "";
@@ -59,8 +58,7 @@ void PropertyChecker::SuspendInvariants(const Frontier& frontier) {
 void PropertyChecker::ResumeInvariants(const Frontier& frontier) {
   const std::size_t count = std::erase_if(suspended_, [&](const auto& conjunct) {
     for (const Candidate& candidate : frontier) {
-      const eval::Result<bool> holds = evaluator_.Holds(conjunct.first, &candidate.state);
-      if (!holds.ok() || !holds.value()) return false;
+      if (!evaluator_.Holds(conjunct.first, &candidate.state).value_or(false)) return false;
     }
     const auto at = std::ranges::upper_bound(invariant_of_, conjunct.second) - invariant_of_.begin();
     conjuncts_.insert(conjuncts_.begin() + at, conjunct.first);

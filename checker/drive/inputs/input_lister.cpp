@@ -317,8 +317,7 @@ std::vector<eval::State> InputLister::OutputSuccessors(const eval::State& state)
     claim.parameters.resize(stepper_.program().spec->definition(paths.definition).parameters.size());
     std::size_t count = 0;
     const eval::Status error = evaluator().Successors(state, {.claim = &claim}, [&](const eval::Successor& successor) {
-      const eval::Result<bool> is_allowed = constraints_.Allow(state, successor.state);
-      if (is_allowed.ok() && is_allowed.value()) successors.push_back(successor.state);
+      if (constraints_.Allow(state, successor.state).value_or(false)) successors.push_back(successor.state);
       return ++count < kStepsMax;
     });
     has_all_successors_ = has_all_successors_ && !error && count < kStepsMax;

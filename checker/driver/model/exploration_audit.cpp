@@ -34,8 +34,7 @@ ActionUse FindActionUse(eval::Evaluator& evaluator, resolve::DefinitionId action
   claim.parameters.resize(program.spec->definition(action).parameters.size());
   const auto is_kept = [&](const eval::State& next) {
     return std::ranges::all_of(program.constraints, [&](resolve::DefinitionId constraint) {
-      const eval::Result<bool> holds = evaluator.Holds(program.Body(constraint), &next);
-      return !holds.ok() || holds.value();
+      return evaluator.Holds(program.Body(constraint), &next).value_or(true);
     });
   };
   const bool has_prime = std::ranges::any_of(ReachedExprs(program, {program.Body(action)}), [&](resolve::ExprId id) {
@@ -61,8 +60,7 @@ bool IsSwitchedOff(eval::Evaluator& evaluator, resolve::DefinitionId action) {
     const resolve::Expr& e = program.expr(id);
     const resolve::Expr& name = IsBuiltin(e, resolve::Builtin::kNot) ? program.expr(e.operands[0]) : e;
     if (name.kind != resolve::ExprKind::kConstant || !name.operands.empty()) return false;
-    const eval::Result<bool> holds = evaluator.Holds(id, nullptr, nullptr);
-    return holds.ok() && !holds.value();
+    return !evaluator.Holds(id, nullptr, nullptr).value_or(true);
   });
 }
 

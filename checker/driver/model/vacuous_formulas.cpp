@@ -76,8 +76,7 @@ bool TestConditions(eval::Evaluator& evaluator, StateScan& states, std::vector<C
     const auto is_any_left = [&](std::vector<ConditionTest*>& unmet, const eval::State& next) {
       std::erase_if(unmet, [&](ConditionTest* one) {
         if (one->condition.is_initial && !is_initial) return false;
-        const eval::Result<bool> holds = evaluator.Holds(one->condition.expr, &state, &next);
-        return one->is_met = !holds.ok() || holds.value();
+        return one->is_met = evaluator.Holds(one->condition.expr, &state, &next).value_or(true);
       });
       return !unmet.empty();
     };

@@ -120,8 +120,7 @@ std::string FindHint(Replayer& replayer, const report::EntityExample& example, c
            "mapping";
   }
   if (example.line_count == 1 || !declarations.has_done() || explanations.front().before.empty()) return "";
-  const eval::Result<bool> is_done = declarations.IsDone(explanations.front().before);
-  if (!is_done.ok() || !is_done.value()) return "";
+  if (!declarations.IsDone(explanations.front().before).value_or(false)) return "";
   Replay alone{.key = example.key};
   AppendLine(line, alone.segment.lines);
   if (!replayer.Search(std::move(alone), {}).conforms()) return "";

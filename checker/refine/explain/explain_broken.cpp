@@ -45,8 +45,7 @@ Explanation ExplainInitialProperty(eval::Evaluator& evaluator, const eval::Const
     explanation.span = program.spec->definition(*named).name_span;
   }
   for (const resolve::ExprId conjunct : program::ConjunctsOf(program, program.initial_property_exprs[index])) {
-    const auto holds = evaluator.Holds(conjunct, &state);
-    if (holds.ok() && holds.value()) continue;
+    if (evaluator.Holds(conjunct, &state).value_or(false)) continue;
     explanation.conjuncts.push_back(DescribeFalse(evaluator, constants, conjunct, state, state));
     break;
   }

@@ -142,8 +142,7 @@ bool TermEvaluator::Contains(const Term& set, const Value& value) {
   const resolve::ExprId membership = editor_->Add(resolve::Builtin::kIn, {editor_->Variable(slot, {}), id}, {});
   ResetEvaluator();
   frame_[slot] = value;
-  const eval::Result<bool> holds = edited_evaluator_->Holds(membership, &frame_);
-  return holds.ok() && holds.value();
+  return edited_evaluator_->Holds(membership, &frame_).value_or(false);
 }
 
 bool TermEvaluator::IsDomainOf(const Term& set, std::uint32_t slot) {

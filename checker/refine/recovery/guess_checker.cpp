@@ -13,8 +13,7 @@ std::vector<Explanation> GuessChecker::FindBroken(Stepper& stepper, const Fronti
   const program::Program& program = stepper.program();
   const std::set<std::string> suspended = stepper.properties().SuspendedInvariants();
   const auto holds = [&](resolve::ExprId conjunct, const Candidate& in) {
-    const eval::Result<bool> truth = stepper.evaluator().Holds(conjunct, &in.state);
-    return truth.ok() && truth.value();
+    return stepper.evaluator().Holds(conjunct, &in.state).value_or(false);
   };
   std::erase_if(reported_, [&](std::uint32_t index) {
     return std::ranges::all_of(after, [&](const Candidate& in) { return holds(resolve::ExprId{index}, in); });

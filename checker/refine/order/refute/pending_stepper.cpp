@@ -54,8 +54,7 @@ bool BreaksProperty(eval::Evaluator& evaluator, const eval::State& before, const
   const auto broken = evaluator.FirstBroken(evaluator.program().action_properties, before, after);
   return (broken.ok() && broken.value()) ||
          std::ranges::any_of(evaluator.program().invariants, [&](const program::Invariant& invariant) {
-           const eval::Result<bool> holds = evaluator.Holds(invariant.expr, &after);
-           return holds.ok() && !holds.value();
+           return !evaluator.Holds(invariant.expr, &after).value_or(true);
          });
 }
 
