@@ -224,6 +224,30 @@ TEST_F(LoopCacheTest, AnOrderOrASecondKeySelectsFewMessages) {
   }
 }
 
+TEST_F(LoopCacheTest, AFilterVisitsOnlyTheElementsThatItRemoves) {
+  constexpr std::int64_t kCount = 600;
+  const auto message = [](const Value& id) {
+    return Value::Record({{Intern("to"), Value::Int(0)}, {Intern("id"), id}});
+  };
+  for (const std::string test : {"m # [to |-> 0, id |-> k]", "m.id # k", R"(~(m.to = 0 /\ k = m.id))",
+                                 R"(m.id \div 3 # k \div 3 \/ m.id % 2 = 0)", R"(m.id = k => 1 \div (k % 50) = 1)"}) {
+    Load({R"({m \in msgs : )" + test + "}"}, "FALSE");
+    ASSERT_NE(program_, nullptr);
+    Evaluator cached(program_, {}, AlongBehaviors({}));
+    Evaluator general(program_, {}, {.use_caches = false});
+    State state = {Value(), Value::SetFromSorted({}), Value(), Value()};
+    for (std::int64_t id = 0; id < kCount; ++id) state[kMsgs] = state[kMsgs].WithElement(message(Value::Int(id)));
+    for (std::int64_t step = 0; step < kCount / 2; ++step) {
+      state[3] = Value::Int(step * 7 % kCount);
+      ASSERT_EQ(ValuesIn(cached, state), ValuesIn(general, state)) << test << " at " << step;
+      state[kMsgs] = state[kMsgs].WithoutElement(message(state[3]));
+    }
+    EXPECT_LT(10 * cached.asked_count(), general.asked_count()) << test;
+    state[3] = Value::String("no number");
+    EXPECT_EQ(ValuesIn(cached, state), ValuesIn(general, state)) << test;
+  }
+}
+
 // Each step opens the next row of `bag`, closes the one before it, and adds that one to `msgs`.
 TEST_F(LoopCacheTest, GuardsInAnyOrderAndWitnessesTakeLinearWork) {
   const auto work_of = [&](std::int64_t count) {

@@ -61,7 +61,7 @@ struct ElementTests {
 [[nodiscard]] std::vector<program::SlotId> SlotsOfElement(const program::Binder& binder, std::size_t slot);
 
 // For one variable of a quantifier, a filter or a CHOOSE. With `body`, all other variables around that node are bound
-// already.
+// already. A filter with its own body as `body` has the tests of the elements that it leaves out.
 [[nodiscard]] ElementTests FindElementTests(const program::Code& code, const program::Node& loop, std::size_t binder,
                                             std::size_t slot, program::NodeId body = program::kNoNode);
 

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "checker/eval/cache/element_index.h"
+#include "checker/eval/cache/loop_selection.h"
 #include "checker/eval/expr/enumeration.h"
 #include "checker/eval/expr/large_collections.h"
 #include "checker/eval/expr/rules.h"
@@ -238,6 +239,28 @@ Value CombineSets(Interpreter& in, NodeId id, Opcode op, const Value& a, const V
   return std::move(*result);
 }
 
+namespace {
+
+// In {m \in msgs : m.id # i} an index finds the elements that go. Nothing: there is no index, or they are many.
+std::optional<Value> FilterByRemoval(Interpreter& in, NodeId id, const LoopElements& base, Value* f,
+                                     FunctionRef<bool(const Value&)> is_kept) {
+  constexpr std::size_t kRemovedMax = 16;
+  const NodeId body = in.node(id).a;
+  if (base.is_range() || !LoopRun::IsFollowed(in) || PlanOfLoop(in, {id}, body).first_tests.tests.empty())
+    return std::nullopt;
+  LoopElements selected = base;
+  SelectElements(in, {id}, selected, f, body);
+  if (selected.size() > kRemovedMax) return std::nullopt;
+  Value rest = base.value();
+  (void)selected.ForEach(in, f, [&](const Value& element) {
+    if (!is_kept(element)) rest = rest.WithoutElement(element);
+    return true;
+  });
+  return rest;
+}
+
+}  // namespace
+
 Value EvalSetFilter(Interpreter& in, NodeId id, const Node& node, Value* f) {
   const Binder& binder = in.code().bound(node)[0];
   // Described sets stay so: {f \in [S -> Int] : P(f)} answers membership.
@@ -254,7 +277,10 @@ Value EvalSetFilter(Interpreter& in, NodeId id, const Node& node, Value* f) {
     return in.Test(node.a, f);
   };
   const CostScope cost(in, id, base.size());
-  if (LoopRun::IsWorthIt(in, base.size())) SelectElements(in, {id}, base, f);
+  if (LoopRun::IsWorthIt(in, base.size())) {
+    if (std::optional<Value> rest = FilterByRemoval(in, id, base, f, is_kept)) return std::move(*rest);
+    SelectElements(in, {id}, base, f);
+  }
   if (LoopRun::IsWorthIt(in, binder.set, base)) return FilterNewElements(in, id, base, f, is_kept);
   if (!base.value().is_set()) {
     ValueBuilder numbers(base.size());

@@ -14,9 +14,12 @@ using eval::Value;
 
 namespace {
 
-// Whether a long sequence has lost items at its beginning, which gives all others another position.
+// Whether a long sequence has lost or gained items at its beginning, which gives all others another position.
 bool HasMoved(const Value& before, const Value& after) {
-  return before.is_sequence() && after.is_sequence() && after.is_slice() && after.slice_offset() > before.slice_offset();
+  if (!before.is_sequence() || !after.is_sequence()) return false;
+  if (after.is_slice() && after.slice_offset() > before.slice_offset()) return true;
+  return after.size() > before.size() && before.size() > Value::kBlockMax && !eval::Same(before.item(0), after.item(0)) &&
+         eval::Same(before.item(0), after.item(after.size() - before.size()));
 }
 
 // Whether another large table has taken the place of a row, as in [rows EXCEPT ![t] = table].
