@@ -83,6 +83,22 @@ void AskForSources(const ShownFormula& effect, const eval::State& state, std::ve
   }
 }
 
+// The \E of an action is false if its set lacks the element that the event names.
+void AskForClaimedElement(const resolve::ResolvedSpec& spec, const ShownFormula& formula,
+                          const Explanation& explanation, std::vector<Question>& questions) {
+  if (formula.module != &spec || formula.is_true || spec.expr(formula.expr).kind != resolve::ExprKind::kExists) return;
+  for (const resolve::Bound& bound : spec.expr(formula.expr).bounds) {
+    if (bound.is_tuple || !bound.set.is_valid()) continue;
+    const auto set = std::ranges::find(formula.parts, spec.expr(bound.set).span, &Part::span);
+    const auto path = set != formula.parts.end() && set->value.is_set() ? PathOf(spec, *set) : std::nullopt;
+    const auto name_of = [&](resolve::LocalId local) { return spec.local_names[local.index]; };
+    for (const auto& [name, value] : explanation.claimed_arguments) {
+      if (path && std::ranges::count(bound.locals, name, name_of) > 0 && !set->value.Contains(value))
+        InsertQuestion({Question::Kind::kMember, *path, value}, *path, false, questions);
+    }
+  }
+}
+
 }  // namespace
 
 const eval::State& StateOf(const Explanation& explanation) {
@@ -155,6 +171,7 @@ void CollectionBlame::AddOffenders(const EventReference& rejected, std::vector<Q
   const std::vector<Question> later(std::ranges::find_if(questions, &Question::is_of_later_conjunct), questions.end());
   questions.resize(questions.size() - later.size());
   for (const ShownFormula& formula : formulas_) SearchFormula(formula, rejected, questions);
+  for (const ShownFormula& formula : formulas_) AskForClaimedElement(*program_.spec, formula, explanation_, questions);
   unexplained_ = FindUnexplained(questions);
   explanation_.is_blame_cut_short |= (eval::WorkLimit::is_reached() || is_scan_skipped_) && needs_history();
   // The nearest binding of a false \E is an element that matters, although its removal changes nothing.

@@ -674,7 +674,8 @@ std::vector<InstanceStates::Instance> Repairs::InstancesFrom(const Frontier& fro
   for (const Candidate& candidate : from) {
     steps_.ForEach(candidate.state, step, [&](const eval::Successor& successor) {
       const resolve::DefinitionId action = successor.action().definition;
-      return !action.is_valid() || reached.Add(program_.spec->definition(action).name, successor);
+      return !action.is_valid() || action == program_.expr(program_.next).definition ||
+             program_.Body(action) == program_.next || reached.Add(program_.spec->definition(action).name, successor);
     });
   }
   return std::move(reached.all);
@@ -713,6 +714,8 @@ void Repairs::TryOtherAction(std::size_t at) {
     if (one.name == event.step.action_name) continue;
     Repair repair{RepairKind::kOtherAction, true, "it were " + ActionText(one.name, one.arguments), event.index,
                   one.name, one.arguments};
+    // An instance does not show the variables that the action binds itself.
+    if (!event.step.action->bound.empty() && one.arguments.empty()) repair.text += ", without the logged arguments";
     repair.is_of_other_entity = LacksEntity(one.arguments);
     Note(std::move(repair), Walk(one.states, at + 1));
   }

@@ -62,5 +62,25 @@ class RepairLinesTest(EvidenceTest):
         self.assertNotIn("hint: search", text)
 
 
+class BoundArgumentTest(EvidenceTest):
+    def test_the_set_of_an_action_lacks_the_logged_element(self):
+        for binder in (r"j \in jobs[1]", r"n \in 1..2, j \in jobs[1]", r"i, j \in jobs[1]"):
+            self.write({"S.tla": rf"""---- MODULE S ----
+                EXTENDS Naturals
+                VARIABLE jobs
+                Init == jobs = <<{{}}>>
+                Put == \E j \in 1..5 : jobs' = <<jobs[1] \cup {{j}}>>
+                Run == /\ jobs # <<>>
+                       /\ \E {binder} : jobs' = <<jobs[1] \ {{j}}>>
+                Next == Put \/ Run \/ UNCHANGED jobs
+                ====""", "t.jsonl": json_lines({"action": action, "args": {"j": job}}
+                                               for action, job in (("Put", 1), ("Run", 1), ("Put", 2), ("Run", 1)))})
+            text = self.check(1, "t.jsonl", "--spec", "S.tla")
+            self.assertIn("1 is not in jobs[1]: removed by event 2", text)
+            text = self.check(1, "t.jsonl", "--spec", "S.tla", "--json")
+            self.assertIn("it were Put, without the logged arguments", text)
+            self.assertNotIn("it were Next", text)
+
+
 if __name__ == "__main__":
     unittest.main()
