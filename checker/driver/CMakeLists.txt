@@ -21,7 +21,7 @@ kelpie_room(checker/driver
           expression.cpp stuck/broken_formula.cpp stuck/disabled_actions.cpp stuck/value_changes.cpp
           reading/settle.cpp reading/ignored_stamps.cpp reading/stamp_guesses.cpp reading/capped_guesses.cpp
           log/time_format.cpp reading/finished_log.cpp model/formula_doubts.cpp model/missing_keys.cpp
-          model/formula_conditions.cpp model/omitted_steps.cpp
+          model/formula_conditions.cpp model/omitted_steps.cpp model/truth_bounds.cpp
   DEPENDS checker/load checker/os checker/report checker/recheck trace/order trace/io)
 # Howard Hinnant's date: one header, which no installed header includes.
 find_path(DATE_INCLUDE_DIR date/date.h REQUIRED)
@@ -30,6 +30,6 @@ target_include_directories(kelpie_checker_driver SYSTEM PRIVATE ${DATE_INCLUDE_D
 # What explains an exploration is compiled into kelpie_checker, so that the demo builds without checker/explore.
 set(sources stuck/exploration_report.cpp stuck/found_path.cpp stuck/log_position.cpp stuck/step_survey.cpp
   stuck/stuck_log.cpp stuck/file_lines.cpp model/exploration_audit.cpp model/vacuous_formulas.cpp
-  model/state_scan.cpp model/truth_bounds.cpp model/unlisted_formulas.cpp)
+  model/state_scan.cpp model/unlisted_formulas.cpp)
 list(TRANSFORM sources PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/)
 set(kelpie_exploration_report_sources ${sources} PARENT_SCOPE)
