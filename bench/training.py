@@ -69,12 +69,11 @@ class Training:
         self.script(BENCH / "real_servers.py")
 
     def models(self) -> None:
-        def explore(spec: Path, *options: object, states: int = 40_000) -> None:
-            self.run(CHECKER, "explore", spec, "--max-states", self.size(states), *options, exit_codes=(0, 2))
+        def explore(spec: Path, *options: object) -> None:
+            self.run(CHECKER, "explore", spec, "--max-states", self.size(40_000), *options, exit_codes=(0, 2))
 
-        # A short search only fills the caches from which a long one takes its steps.
         for name in MODELS:
-            explore(BENCH / f"specs/{name}.tla", states=600_000)
+            explore(BENCH / f"specs/{name}.tla")
         explore(BENCH / "specs/Tokens.tla", "--workers", 2)
         explore(SPECS / "KelpieLeaseOwnership.tla")
         explore(SPECS / "KelpieLease.tla", "--checkpoint", "saved")
