@@ -35,6 +35,7 @@ class FieldReads::Finder {
   struct Meaning {
     bool is_field = false;  // otherwise a string
     std::string text;
+    // NOLINTNEXTLINE(modernize-use-nullptr): clang-tidy 14 takes the comparison with 0 for one with a pointer
     friend auto operator<=>(const Meaning&, const Meaning&) = default;
   };
   using Scope = std::map<std::uint32_t, Meaning>;  // by LocalId
