@@ -51,6 +51,7 @@ class Terms {
     Term index = Term::kUnknown;
     std::size_t number = 0;
     std::string text = {};
+    // NOLINTNEXTLINE(modernize-use-nullptr): clang-tidy 14 takes the comparison with 0 for one with a pointer
     friend auto operator<=>(const Node&, const Node&) = default;
   };
 
