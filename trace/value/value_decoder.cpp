@@ -32,21 +32,6 @@ constexpr unsigned char kContinued = 0x80;
   return true;
 }
 
-std::uint32_t WordAt(const char* at) {
-  std::uint32_t word = 0;
-  std::memcpy(&word, at, sizeof word);
-  return word;
-}
-
-// Several bytes at a time, of which the last may have been looked at already.
-[[gnu::always_inline]] inline bool IsAscii(std::string_view text) {
-  const std::size_t size = text.size();
-  if (size < 4) return size == 0 || ((text[0] | text[size / 2] | text[size - 1]) & kContinued) == 0;
-  auto all = WordAt(text.data() + size - 4);
-  for (std::size_t i = 0; i + 4 < size && (all & 0x80808080U) == 0; i += 4) all |= WordAt(text.data() + i);
-  return (all & 0x80808080U) == 0;
-}
-
 }  // namespace
 
 void ValueDecoder::ReadNamed(std::string_view bytes, Refill<Value::Field>& out, int depth, const char* what) {
@@ -236,15 +221,6 @@ void ValueDecoder::ReadBigInt(WireReader& in, Value& out) {
     return Bad("a big integer is not decimal digits", std::move(digits));
   }
   out = Value::BigInt(std::move(digits));
-}
-
-void ValueDecoder::Text(WireReader& in, std::string& out) { RefillText(out, TextView(in)); }
-
-std::string_view ValueDecoder::TextView(WireReader& in) {
-  const std::string_view text = in.Bytes();
-  if (IsAscii(text) || ValidUtf8Prefix(text) == text.size()) return text;
-  Bad("a text is not UTF-8", "");
-  return {};
 }
 
 void ValueDecoder::Join(std::string_view more, MessageField& field) {

@@ -7,11 +7,13 @@
 // nothing more is read, and what was built so far is not to be used.
 #pragma once
 
+#include <cstring>
 #include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "trace/value/event_names.h"
 #include "trace/value/proto.h"
 #include "trace/value/refill.h"
 #include "trace/value/value.h"
@@ -34,9 +36,14 @@ class ValueDecoder {
   // A NamedValue, added. With `what`, a name that is there already is an error; records find
   // theirs after sorting.
   void ReadNamed(std::string_view bytes, Refill<Value::Field>& out, int depth, const char* what);
-  void Text(WireReader& in, std::string& out);
+  [[gnu::always_inline]] void Text(WireReader& in, std::string& out) { RefillText(out, TextView(in)); }
   // Into the bytes; empty when it is not UTF-8.
-  [[nodiscard]] std::string_view TextView(WireReader& in);
+  [[nodiscard, gnu::always_inline]] std::string_view TextView(WireReader& in) {
+    const std::string_view text = in.Bytes();
+    if (IsAscii(text) || ValidUtf8Prefix(text) == text.size()) return text;
+    Bad("a text is not UTF-8", "");
+    return {};
+  }
 
   // A message field that is not repeated. Protobuf merges its occurrences, which is to read them concatenated.
   struct MessageField {
@@ -74,6 +81,21 @@ class ValueDecoder {
   [[nodiscard]] int depth_max() const { return depth_max_; }
 
  private:
+  static std::uint32_t WordAt(const char* at) {
+    std::uint32_t word = 0;
+    std::memcpy(&word, at, sizeof word);
+    return word;
+  }
+
+  // Several bytes at a time, of which the last may have been looked at already.
+  [[gnu::always_inline]] static bool IsAscii(std::string_view text) {
+    const std::size_t size = text.size();
+    if (size < 4) return size == 0 || ((text[0] | text[size / 2] | text[size - 1]) & 0x80) == 0;
+    auto all = WordAt(text.data() + size - 4);
+    for (std::size_t i = 0; i + 4 < size && (all & 0x80808080U) == 0; i += 4) all |= WordAt(text.data() + i);
+    return (all & 0x80808080U) == 0;
+  }
+
   static bool ReadShort(std::string_view bytes, Value& out);
   [[gnu::noinline]] void ReadLong(std::string_view bytes, Value& out, int depth);
   [[gnu::always_inline]] inline bool NextElement(WireReader& in, int field);
