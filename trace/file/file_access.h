@@ -1,8 +1,9 @@
-// What the readers and writers of files share: errors that name a place, and reads that are not cut short.
+// What the readers and writers share: errors that name a place, and reads and writes that are not cut short.
 //
 //   if (ReadFully(descriptor, offset, bytes) < 0) return FileError(kind, path, "cannot be read", errno);
 #pragma once
 
+#include <poll.h>
 #include <unistd.h>
 
 #include <cerrno>
@@ -33,6 +34,22 @@ namespace kelpie::trace::file {
     if (got > 0) done += static_cast<std::size_t>(got);
   }
   return static_cast<ssize_t>(done);
+}
+
+// Retries after an interrupted or partial write, and waits for a full pipe. Returns 0 or an errno value.
+[[nodiscard]] inline int WriteFully(int descriptor, std::string_view bytes) {
+  while (!bytes.empty()) {
+    const ssize_t count = write(descriptor, bytes.data(), bytes.size());
+    if (count >= 0) {
+      bytes.remove_prefix(static_cast<std::size_t>(count));
+    } else if (errno == EAGAIN) {  // the caller left the descriptor non-blocking
+      pollfd writable{.fd = descriptor, .events = POLLOUT};
+      poll(&writable, 1, -1);
+    } else if (errno != EINTR) {
+      return errno;
+    }
+  }
+  return 0;
 }
 
 }  // namespace kelpie::trace::file

@@ -31,17 +31,10 @@ Status Output::Flush() {
     AppendForTerminal(buffer_, false, escaped);
     buffer_ = std::move(escaped);
   }
-  std::size_t done = 0;
-  while (done < buffer_.size()) {
-    const ssize_t wrote = write(descriptor_.get(), buffer_.data() + done, buffer_.size() - done);
-    if (wrote < 0 && errno == EINTR) continue;
-    if (wrote < 0) {
-      const int reason = errno;
-      descriptor_.Close();
-      buffer_.clear();
-      return WriteError("the trace cannot be written", reason);
-    }
-    done += static_cast<std::size_t>(wrote);
+  if (const int reason = WriteFully(descriptor_.get(), buffer_); reason != 0) {
+    descriptor_.Close();
+    buffer_.clear();
+    return WriteError("the trace cannot be written", reason);
   }
   written_ += buffer_.size();
   buffer_.clear();

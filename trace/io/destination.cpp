@@ -1,6 +1,5 @@
 #include "trace/io/destination.h"
 
-#include <poll.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -77,20 +76,7 @@ std::optional<FileIdentity> IdentityOf(int descriptor) {
   return fstat(descriptor, &status) == 0 ? IdentityFromStatus(status) : std::nullopt;
 }
 
-int WriteAll(int descriptor, std::string_view bytes) {
-  while (!bytes.empty()) {
-    const ssize_t count = write(descriptor, bytes.data(), bytes.size());
-    if (count >= 0) {
-      bytes.remove_prefix(static_cast<std::size_t>(count));
-    } else if (errno == EAGAIN) {  // the caller left the descriptor non-blocking
-      pollfd writable{.fd = descriptor, .events = POLLOUT};
-      poll(&writable, 1, -1);
-    } else if (errno != EINTR) {
-      return errno;
-    }
-  }
-  return 0;
-}
+int WriteAll(int descriptor, std::string_view bytes) { return file::WriteFully(descriptor, bytes); }
 
 Error CannotWrite(const std::string& path, int reason) {
   return file::FileError(ErrorKind::kCannotWrite, path, "the output cannot be written", reason);

@@ -4,6 +4,7 @@ import os
 import pty
 import select
 import subprocess
+import time
 import unittest
 
 from evidence_fixture import BIN, LOCK, EvidenceTest, json_lines
@@ -15,6 +16,19 @@ class Terminal(EvidenceTest):
         for verb in ("report", "init", "lines", "recheck", "parse", "pcal", "check", "explore", "drive"):
             flags = "--help or --help-all" if "--help-all" in self.run_verb(0, verb, "--help") else "--help"
             self.assertIn(f"\nRun with {flags} for more information.\n", self.run_verb(3, verb, "--no-such-option"))
+
+    def test_a_trace_waits_for_a_full_pipe_that_does_not_block(self):
+        self.write({"t.jsonl": json_lines({"action": "Put", "args": [i]} for i in range(20000))})
+        arguments = "trace", "convert", "t.jsonl", "-", "--format", "jsonl"
+        reader, writer = os.pipe()
+        os.set_blocking(writer, False)
+        with subprocess.Popen([BIN / "kelpie-trace", *arguments], cwd=self.folder, stdout=writer) as process:
+            while select.select([], [writer], [], 0)[1] and process.poll() is None:
+                time.sleep(0.05)
+            os.close(writer)
+            with open(reader) as pipe:
+                count = pipe.read().count('"Put"')
+        self.assertEqual((process.returncode, count), (0, 20000))
 
     def test_init_shows_progress_and_erases_it(self):
         self.write(LOCK)
