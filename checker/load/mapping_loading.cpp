@@ -46,6 +46,25 @@ std::shared_ptr<const resolve::ResolvedSpec> WithDefinitionsOf(const resolve::Re
   return merged;
 }
 
+// A declaration counts as the mapping's own if it comes from any extended module that is no part of the specification.
+std::shared_ptr<const resolve::ResolvedSpec> WithInheritedDeclarations(
+    std::shared_ptr<const resolve::ResolvedSpec> module, const std::string& spec_name) {
+  const std::vector<std::string> of_spec = module->ImportClosure(spec_name);
+  std::shared_ptr<resolve::ResolvedSpec> copy;
+  for (const std::string_view name : {"Hidden", "HiddenStep", "LogInit", "Unlogged", "UnreadFields", "IgnoredLines",
+                                      "Entities", "EntityStart", "EntityDone", "EntityTick"}) {
+    const auto id = module->FindDefinition(name);
+    if (!id) continue;
+    const resolve::Definition& one = module->definition(*id);
+    const bool is_ordinary =
+        !one.parameters.empty() || (name == "Hidden" && module->expr(one.body).kind != resolve::ExprKind::kRecord);
+    if (is_ordinary || one.module == module->name || std::ranges::count(of_spec, one.module) > 0) continue;
+    if (!copy) copy = std::make_shared<resolve::ResolvedSpec>(*module);
+    copy->definitions[id->index].module = module->name;
+  }
+  return copy ? copy : std::move(module);
+}
+
 // The user has chosen `used`, as F.trace.cfg or by --config, so what only `file` checks is merely listed.
 std::optional<OtherModel> ChecksLeftOut(const std::string& file, const std::string& used) {
   if (file.empty() || file == used) return std::nullopt;
@@ -139,7 +158,8 @@ MappingFiles::MappingFiles(const std::vector<std::string>& files, const std::vec
            .expected = "one mapping for each specification; check the log with each in a call of its own"});
       continue;
     }
-    modules_.push_back({module, extended.front().first, extended.front().second});
+    const auto& [spec_name, spec_file] = extended.front();
+    modules_.push_back({WithInheritedDeclarations(module, spec_name), spec_name, spec_file});
   }
 }
 

@@ -167,8 +167,9 @@ MappingAudit::Declarations ReadDeclarations(MappedStates& states, tla::Diagnosti
       (tick->module != module.spec->name || !DeclaresEntities(*module.spec))) {
     diagnostics.Add(
         DiagnosticKind::kLevel, tick->name_span,
-        {.found = "EntityTick lets no time pass, unless " + module.spec->name + " itself defines both it and Entities",
-         .expected = "add Entities == {1} to check the whole log as one entity"});
+        {.found = "EntityTick applies only in a mapping that defines Entities",
+         .expected = tick->module != module.spec->name ? "move it from the specification to the mapping"
+                                                       : "add Entities == {1} to check the whole log as one entity"});
   }
   const resolve::Definition* const unread = UnusedDefinition(module, "UnreadFields");
   if (unread != nullptr && !ReadFieldNames(states, *unread, declarations.unread)) {

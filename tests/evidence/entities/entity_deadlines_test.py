@@ -171,7 +171,7 @@ class LineTime(EvidenceTest):
                 self.write(files(f"{tick}Entities == {keys}\n{RULES}"))
                 self.check(exit_code, *CHECK)
         self.write({"Outer.tla": "---- MODULE Outer ----\nEXTENDS Hold, M\n====\n"})
-        self.assertIn("unless Outer itself defines", self.check(3, "t.log", "--map", "Outer.tla", "--spec", "Hold.tla"))
+        self.check(1, "t.log", "--map", "Outer.tla", "--spec", "Hold.tla")
 
     def test_a_definition_of_the_user_goes_first(self) -> None:
         own = "LineTime == event.t\nEntityTick == Begin\nEntities == {event.id}\n"
