@@ -229,6 +229,19 @@ explore::ExploreResult ExploreStates(eval::Evaluator& evaluator, const ExploreOp
   return explore::Explore(evaluator, search);
 }
 
+using Clock = std::chrono::steady_clock;
+
+// Gives a search the state that TLCGet reads.
+eval::EvalOptions WithNewSearch(eval::EvalOptions evaluation, const ExploreOptions& options) {
+  evaluation.running = std::make_shared<eval::RunningExploration>();
+  evaluation.running->seed = options.seed;
+  evaluation.running->tlc = options.tlc;
+  evaluation.running->seconds = [start = Clock::now()] {
+    return std::chrono::duration_cast<std::chrono::seconds>(Clock::now() - start).count();
+  };
+  return evaluation;
+}
+
 // The search with which the audit of --strict tests other formulas. Its progress appears as that of the audit.
 driver::ModelSearch AuditSearch(ExploreOptions options, const eval::EvalOptions& quiet, explore::Monitor* outer) {
   if (!options.tests_unlisted) return nullptr;
@@ -240,11 +253,7 @@ driver::ModelSearch AuditSearch(ExploreOptions options, const eval::EvalOptions&
       if (outer != nullptr && inner.distinct_count > 0) (void)outer->Report({.audited_count = inner.distinct_count});
     };
     monitor::ClockMonitor monitor({.observe = observe, .progress_seconds = 0.1});
-    eval::EvalOptions evaluation = quiet;
-    evaluation.running = std::make_shared<eval::RunningExploration>();
-    evaluation.running->seed = options.seed;
-    evaluation.running->tlc = options.tlc;
-    eval::Evaluator evaluator(program, {}, evaluation);
+    eval::Evaluator evaluator(program, {}, WithNewSearch(quiet, options));
     return ExploreStates(evaluator, options, &monitor, nullptr);
   };
 }
@@ -429,7 +438,6 @@ Result<Spec> LoadSpec(const SpecOptions& options) {
 }
 
 Result<ExploreResult> Explore(const Spec& spec, const ExploreOptions& options) {
-  using Clock = std::chrono::steady_clock;
   if (!spec.program) return Failure("no specification is loaded");
   const bool is_simulation = options.behavior_count > 0 || options.replay;
   if (options.checkpoint.is_wanted() && (is_simulation || options.with_coverage))
@@ -461,12 +469,7 @@ Result<ExploreResult> Explore(const Spec& spec, const ExploreOptions& options) {
     eval::EvalOptions quiet = eval_options;
     quiet.counts_truths = false;
     driver::QuietEffects::Install(quiet)->BecomeQuiet();
-    eval_options.running = std::make_shared<eval::RunningExploration>();
-    eval_options.running->seed = options.seed;
-    eval_options.running->tlc = options.tlc;
-    eval_options.running->seconds = [start = Clock::now()] {
-      return std::chrono::duration_cast<std::chrono::seconds>(Clock::now() - start).count();
-    };
+    eval_options = WithNewSearch(std::move(eval_options), options);
     std::optional<driver::ExplorationReport> report;
     report::CheckCase names{.spec_file = spec.program->spec->file,
                             .config_file = spec.config_file,

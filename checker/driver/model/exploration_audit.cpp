@@ -80,20 +80,6 @@ std::vector<program::PredicatePart> FindFlagTests(const program::Program& progra
   return parts;
 }
 
-// x' = x changes nothing, and a primed parameter may stand for any variable.
-bool MayChangeSlot(const program::Program& program, resolve::ExprId action, std::uint32_t slot) {
-  program::ExprFacts facts(program);
-  std::ptrdiff_t count = 0;
-  for (const resolve::ExprId id : ReachedExprs(program, {action})) {
-    const resolve::Expr& e = program.expr(id);
-    if (IsPrimeExpr(e)) count += facts.Of(id).variables.empty() ? 1 : std::ranges::count(facts.Of(id).variables, slot);
-    if (program::PrimedOnLeft(program, e, {resolve::Builtin::kEqual}) != slot) continue;
-    const resolve::Expr& right = program.expr(e.operands[1]);
-    if (right.kind == resolve::ExprKind::kVariable && right.variable.index == slot) --count;
-  }
-  return count > 0;
-}
-
 }  // namespace
 
 void ExplorationAudit::EndSearch(const eval::Evaluator& evaluator, const explore::StateStore* store,
@@ -106,16 +92,18 @@ void ExplorationAudit::EndSearch(const eval::Evaluator& evaluator, const explore
       (void)explore::ActionOfStep(*fresh, result.trace[i - 1].state, result.trace[i].state);
   }
   const bool has_passed = store != nullptr && result.is_complete && result.outcome == explore::Outcome::kOk;
+  doubts_ = FindFormulaDoubts(program_, names_.diagnostics, *names_.sources);
   // A checkpoint does not have the keys that were missing before it.
   if (has_passed && options_.is_strict && options_.is_resumed) {
     eval::Evaluator again(names_.program, {}, options_.evaluation);
-    StateScan(*store, options_.monitor).Any([&](const auto& state, bool) { return !ListSuccessors(again, state); });
+    const auto has_error = [&](const auto& state, bool) { return !ListSuccessors(again, state); };
+    if (StateScan(*store, options_.monitor).Any(has_error))
+      doubts_.emplace_back(DoubtKind::kSkippedAudit, "Kelpie could not examine the steps from before the checkpoint");
   }
   if (explore::MayHaveLog(program_)) {
     const explore::LogAccesses log = explore::FindLogAccesses(program_);
     has_log_ = log.reads_lines || std::ranges::any_of(log.all, &explore::LogAccess::is_log);
   }
-  doubts_ = FindFormulaDoubts(program_, names_.diagnostics, *names_.sources);
   AddDoubtsOfNext(program_, has_log_, *names_.sources, doubts_);
   for (const trace::Doubt& doubt : missing_->Doubts(program_, *names_.sources, false)) doubts_.push_back(doubt);
   if (!has_passed) return;
@@ -129,9 +117,10 @@ void ExplorationAudit::EndSearch(const eval::Evaluator& evaluator, const explore
 
 void ExplorationAudit::AddUnexercised(StateScan& states, const explore::ExploreResult& result) {
   eval::Evaluator evaluator(names_.program, {}, options_.evaluation);
+  program::ExprFacts facts(program_);
   const std::vector<program::PredicatePart> flags = FindFlagTests(program_, states);
   for (const program::PredicatePart& flag : flags) {
-    if (MayChangeSlot(program_, program_.next, flag.slots[0])) continue;
+    if (MayChangeSlot(program_, facts, program_.next, flag.slots[0])) continue;
     AddDoubtAt(DoubtKind::kVacuousInvariant, names_.sources->PlaceOf(program_.expr(flag.expr).span),
                "this part of the invariant " + program_.invariants[flag.source].name +
                    " cannot fail, because no action assigns " + program_.SlotName(flag.slots[0]),
@@ -144,7 +133,7 @@ void ExplorationAudit::AddUnexercised(StateScan& states, const explore::ExploreR
     ActionUse use = is_counted && count->generated_count == 0 ? ActionUse::kDisabled : ActionUse::kTaken;
     if (use == ActionUse::kTaken) use = FindActionUse(evaluator, action.definition, states);
     const auto may_raise = [&](const program::PredicatePart& flag) {
-      return MayChangeSlot(program_, program_.Body(action.definition), flag.slots[0]);
+      return MayChangeSlot(program_, facts, program_.Body(action.definition), flag.slots[0]);
     };
     if (use == ActionUse::kTaken || (use == ActionUse::kWithoutEffect && std::ranges::any_of(flags, may_raise)))
       continue;
@@ -156,7 +145,7 @@ void ExplorationAudit::AddUnexercised(StateScan& states, const explore::ExploreR
         doubts_);
   }
   AddUnusedActions(program_, *names_.sources, doubts_);
-  AddDeadBranches(program_, *names_.sources, doubts_);
+  AddSecondAssignments(program_, *names_.sources, doubts_);
   AddMisspeltStrings(program_, *names_.sources, doubts_);
   AddNarrowSubscripts(program_, *names_.sources, doubts_);
   AddVacuousFormulas(program_, options_.evaluation, AuditedFormulas::kSafety, states, *names_.sources, doubts_);

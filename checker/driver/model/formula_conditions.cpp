@@ -43,6 +43,7 @@ ExprId ConditionFinder::Not(ExprId id) { return editor_.Add(Builtin::kNot, {id},
 
 // The constants alone may make a conjunct true, as one process does with mutual exclusion.
 ConditionFinder::Conditions ConditionFinder::Visit(ExprId id, Context context) {
+  if (kPartsCap.IsReached(++visit_count_)) return {};
   const Expr e = editor_.expr(id);
   const bool is_tested = context.has_constant_scope && !context.is_premise && !context.is_negated && !HasConjuncts(e) &&
                          e.kind != ExprKind::kLet && (e.level == Level::kState || e.level == Level::kAction);

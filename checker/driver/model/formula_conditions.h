@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "checker/program/expr_editor.h"
+#include "trace/value/audit_cap.h"
 
 namespace kelpie::driver {
 
@@ -26,6 +27,8 @@ struct FormulaCondition {
 class ConditionFinder {
  public:
   using Conditions = std::vector<FormulaCondition>;
+  // The parts of a definition count once for each application.
+  static constexpr trace::AuditCap kPartsCap{20'000, "parts of formulas", "further ones were not tested for vacuity"};
 
   ConditionFinder(const program::Program& program, const tla::SourceMap& sources);
 
@@ -35,6 +38,7 @@ class ConditionFinder {
   // One condition for each disjunct of Next that assigns a variable itself.
   [[nodiscard]] Conditions FindUnnamedActions(resolve::ExprId next);
   [[nodiscard]] std::shared_ptr<const program::Program> program() const { return editor_.program(); }
+  [[nodiscard]] bool is_complete() const { return !kPartsCap.IsReached(visit_count_); }
 
  private:
   struct Context {
@@ -60,6 +64,7 @@ class ConditionFinder {
   program::ExprEditor editor_;
   const tla::SourceMap& sources_;
   std::set<std::string> strings_;  // those of Init, Next and the model file
+  std::size_t visit_count_ = 0;
 };
 
 }  // namespace kelpie::driver

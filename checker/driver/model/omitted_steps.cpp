@@ -26,6 +26,13 @@ bool DemandsAllParts(const Expr& e) {
           e.kind == ExprKind::kLet || e.kind == ExprKind::kLabel);
 }
 
+// Whether `e` is x' = x for this variable.
+bool KeepsSlot(const program::Program& program, const Expr& e, std::uint32_t slot) {
+  if (program::PrimedOnLeft(program, e, {resolve::Builtin::kEqual}) != slot) return false;
+  const Expr& right = program.expr(e.operands[1]);
+  return right.kind == ExprKind::kVariable && right.variable.index == slot;
+}
+
 // The variables that one of the conjuncts assigns. In a trace specification, an equation such as
 // x' = Log[l].x does not count: beside UNCHANGED it is a comparison.
 std::set<std::uint32_t> AssignedSlots(const program::Program& program, const std::vector<ExprId>& conjuncts,
@@ -34,9 +41,7 @@ std::set<std::uint32_t> AssignedSlots(const program::Program& program, const std
   for (const ExprId id : conjuncts) {
     const Expr& e = program.expr(id);
     const auto slot = program::PrimedOnLeft(program, e, {resolve::Builtin::kEqual});
-    if (!slot) continue;
-    const Expr& right = program.expr(e.operands[1]);
-    if (right.kind == ExprKind::kVariable && right.variable.index == *slot) continue;
+    if (!slot || KeepsSlot(program, e, *slot)) continue;
     if (!has_log || facts.IsFixed(e.operands[1]) || std::ranges::count(facts.Of(e.operands[1]).variables, *slot) > 0)
       slots.insert(*slot);
   }
@@ -68,8 +73,8 @@ std::vector<ExprId> ConjunctsOfBranches(const program::Program& program, ExprId 
 }
 
 // Beside a whole action, or an action of an INSTANCE, x' = 1 only selects some of its steps.
-void AddDoubleAssignments(const program::Program& program, const Expr& conjunction, program::ExprFacts& facts,
-                          const tla::SourceMap& sources, trace::Doubts& doubts) {
+void AddSecondAssignmentsIn(const program::Program& program, const Expr& conjunction, program::ExprFacts& facts,
+                            const tla::SourceMap& sources, trace::Doubts& doubts) {
   std::vector<ExprId> conjuncts = conjunction.operands;
   std::erase_if(conjuncts, [&](ExprId id) {
     const Expr& e = program.expr(id);
@@ -98,11 +103,21 @@ void AddDoubleAssignments(const program::Program& program, const Expr& conjuncti
 
 }  // namespace
 
-void AddDeadBranches(const program::Program& program, const tla::SourceMap& sources, trace::Doubts& doubts) {
+bool MayChangeSlot(const program::Program& program, program::ExprFacts& facts, ExprId action, std::uint32_t slot) {
+  std::ptrdiff_t count = 0;
+  for (const ExprId id : ReachedExprs(program, {action})) {
+    const Expr& e = program.expr(id);
+    if (IsPrimeExpr(e)) count += facts.Of(id).variables.empty() ? 1 : std::ranges::count(facts.Of(id).variables, slot);
+    if (KeepsSlot(program, e, slot)) --count;
+  }
+  return count > 0;
+}
+
+void AddSecondAssignments(const program::Program& program, const tla::SourceMap& sources, trace::Doubts& doubts) {
   program::ExprFacts facts(program);
   for (const ExprId id : ReachedExprs(program, {program.next}, IsActionLevel)) {
     if (program.expr(id).kind == ExprKind::kAnd)
-      AddDoubleAssignments(program, program.expr(id), facts, sources, doubts);
+      AddSecondAssignmentsIn(program, program.expr(id), facts, sources, doubts);
   }
 }
 

@@ -127,13 +127,15 @@ std::vector<UnlistedFormula> ListUnlistedFormulas(const program::Program& progra
 }
 
 // A predicate that is not true in every initial state is a goal or a helper, not an invariant.
-bool HoldsAtFirst(eval::Evaluator& evaluator, ExprId part) {
-  bool holds = true;
-  const auto test = [&](const eval::State& state) {
-    return holds = evaluator.Holds(part, &state, &state).value_or(false);
-  };
-  if (evaluator.program().expr(part).level != Level::kTemporal) (void)evaluator.InitialStates(test);
-  return holds;
+void KeepInitiallyTrue(eval::Evaluator& evaluator, std::vector<UnlistedFormula>& formulas) {
+  (void)evaluator.InitialStates([&](const eval::State& state) {
+    const auto is_false = [&](ExprId part) {
+      return evaluator.program().expr(part).level != Level::kTemporal &&
+             !evaluator.Holds(part, &state, &state).value_or(false);
+    };
+    for (UnlistedFormula& one : formulas) std::erase_if(one.parts, is_false);
+    return std::ranges::any_of(formulas, [](const UnlistedFormula& one) { return !one.parts.empty(); });
+  });
 }
 
 // The same model, which checks only these formulas. Each has its index as its name.
@@ -186,9 +188,11 @@ void AddUnlistedFormulas(eval::Evaluator& evaluator, const ModelSearch& search, 
   std::vector<UnlistedFormula*> tested;
   for (UnlistedFormula& one : formulas) {
     std::erase_if(one.parts, [&](ExprId part) {
-      return !search || facts.Of(part).has_effects || !facts.Of(part).free_locals.empty() ||
-             !HoldsAtFirst(evaluator, part);
+      return !search || facts.Of(part).has_effects || !facts.Of(part).free_locals.empty();
     });
+  }
+  KeepInitiallyTrue(evaluator, formulas);
+  for (UnlistedFormula& one : formulas) {
     if (!one.parts.empty()) tested.push_back(&one);
   }
   SetOutcomes(evaluator.program(), tested, search);

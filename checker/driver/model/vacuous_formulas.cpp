@@ -100,6 +100,10 @@ void AddVacuousFormulas(const program::Program& program, const eval::EvalOptions
                         StateScan& states, const tla::SourceMap& sources, trace::Doubts& doubts) {
   ConditionFinder finder(program, sources);
   std::vector<ConditionTest> tests = ListConditions(program, formulas, finder);
+  if (!finder.is_complete()) {
+    doubts.push_back(ConditionFinder::kPartsCap.DoubtAt({}));
+    doubts.back().cure = "check fewer formulas at a time";
+  }
   if (tests.empty() || states.store().size() == 0) return;
   eval::Evaluator evaluator(finder.program(), {}, options);
   if (!TestConditions(evaluator, states, tests)) {

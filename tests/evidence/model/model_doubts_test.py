@@ -2,10 +2,11 @@
 
 import json
 import os
+import subprocess
 import unittest
 from xml.etree import ElementTree
 
-from evidence_fixture import EvidenceTest, json_lines, run_verb
+from evidence_fixture import BIN, EvidenceTest, json_lines, run_verb
 
 KILN = r"""---- MODULE Kiln ----
 EXTENDS Integers, Sequences, FiniteSets, TLC, Json
@@ -73,6 +74,23 @@ class Doubts(ModelTest):
         self.assert_clean(kiln(SAFE + "PROPERTY Hot\n"))
         self.assertIn("checked: invariant Safe; property Hot; absence of deadlock\n", self.explore(0))
         self.assertIn("checked: invariant Safe\n", self.explore(0, "--skip-liveness", "--deadlock", "off"))
+
+    def test_the_search_for_vacuous_parts_has_a_limit(self):
+        doubled = "P0 == heat # 7\n" + "".join(f"P{i + 1} == P{i} /\\ P{i}\n" for i in range(13))
+        self.assert_clean(kiln(SAFE + "INVARIANT P3\n", doubled))
+        self.write(kiln(SAFE + "INVARIANT P13\n", doubled))
+        self.assertIn("20000 parts of formulas", self.explore(2, "--strict"))
+
+    def test_a_long_audit_shows_its_progress(self):
+        slow = r"Slow == \A a, b \in 1..1000 : a * b + heat # 0"
+        self.write(kiln(more=slow, step=r"heat' = (heat + 1) % 20000 /\ UNCHANGED tray",
+                        model="SPECIFICATION Spec\nCHECK_DEADLOCK TRUE\n"))
+        command = [BIN / "kelpie-checker", "explore", "Kiln.tla", "--strict", "--progress", "1", "--workers", "1"]
+        with subprocess.Popen(command, cwd=self.folder, text=True, stdout=subprocess.DEVNULL,
+                              stderr=subprocess.PIPE) as process:
+            is_shown = any("looking for vacuous or forgotten formulas" in line for line in process.stderr)
+            process.kill()
+        self.assertTrue(is_shown)
 
     def test_nothing_is_checked(self):
         self.assert_doubt("nothing-checked", kiln("SPECIFICATION Spec\n"))
