@@ -46,6 +46,37 @@ std::shared_ptr<const resolve::ResolvedSpec> WithDefinitionsOf(const resolve::Re
   return merged;
 }
 
+// The mapping's own name, or that of the mapping from which it inherits its rules.
+const std::string& ModuleOfRules(const resolve::ResolvedSpec& module) {
+  const auto rules = module.FindDefinition("Mapping");
+  return rules && module.FindVariable("event") ? module.definition(*rules).module : module.name;
+}
+
+// The names and files of the user's modules that `importer` extends, and that are no mappings themselves.
+std::vector<std::pair<std::string, std::string>> SpecsExtendedBy(const std::string& importer, const resolve::ResolvedSpec& module,
+                                                                 const std::set<std::string>& wanted) {
+  const auto imports = module.imports.find(importer);
+  std::vector<std::pair<std::string, std::string>> extended;
+  for (const std::string& file : module.module_files) {
+    const std::string name = fs::path(file).stem().string();
+    if (imports != module.imports.end() && imports->second.contains(name) && (wanted.empty() || wanted.contains(name)) &&
+        std::ranges::count(module.ImportClosure(name), ModuleOfRules(module)) == 0)
+      extended.emplace_back(name, file);
+  }
+  return extended;
+}
+
+// The nearest mapping that has a model file: this one, or one from which it inherits its rules.
+std::string MappingWithModel(const resolve::ResolvedSpec& module) {
+  for (const std::string& name : module.ImportClosure(module.name)) {
+    if (std::ranges::count(module.ImportClosure(name), ModuleOfRules(module)) == 0) continue;
+    for (const std::string& file : module.module_files) {
+      if (fs::path(file).stem() == name && !DefaultConfig(file, true).empty()) return file;
+    }
+  }
+  return module.file;
+}
+
 // A declaration counts as the mapping's own if it comes from any extended module that is no part of the specification.
 std::shared_ptr<const resolve::ResolvedSpec> WithInheritedDeclarations(
     std::shared_ptr<const resolve::ResolvedSpec> module, const std::string& spec_name) {
@@ -135,13 +166,8 @@ MappingFiles::MappingFiles(const std::vector<std::string>& files, const std::vec
     const auto module = LoadSharedSpec(file, options, sources, diagnostics);
     if (!module) continue;
     CheckPatterns(*module, diagnostics);
-    const auto imports = module->imports.find(module->name);
-    std::vector<std::pair<std::string, std::string>> extended;  // name, file
-    for (const std::string& module_file : module->module_files) {
-      const std::string name = fs::path(module_file).stem().string();
-      const bool is_extended = imports != module->imports.end() && imports->second.contains(name);
-      if (is_extended && (wanted.empty() || wanted.contains(name))) extended.emplace_back(name, module_file);
-    }
+    auto extended = SpecsExtendedBy(module->name, *module, wanted);
+    if (extended.empty()) extended = SpecsExtendedBy(ModuleOfRules(*module), *module, wanted);
     if (extended.size() != 1) {
       diagnostics.Add(DiagnosticKind::kLevel, {},
                       {.found = "the mapping " + file + " extends " +
@@ -192,12 +218,12 @@ LoadedSpec MappingFiles::LoadProgram(const std::string& spec_file, const std::st
   const auto mapping = std::ranges::find(modules_, fs::path(spec_file).stem().string(), &Module::spec_name);
   const bool has_mapping = mapping != modules_.end();
   const std::string spec_config = config.empty() ? DefaultConfig(spec_file, true) : "";
-  std::string own_config = config.empty() && has_mapping ? DefaultConfig(mapping->module->file, true) : "";
+  std::string own_config = config.empty() && has_mapping ? DefaultConfig(MappingWithModel(*mapping->module), true) : "";
   const bool is_own_used = !own_config.empty() && (spec_config.empty() || mapping->module->FindDefinition("LogFields") ||
                                                    observe::DeclaresEntities(*mapping->module));
   resolve::ModelOptions overlaid = options;
   const std::string& used = is_own_used ? own_config : config;
-  const std::string parent = has_mapping ? ParentConfig(used, mapping->module->file, spec_file) : "";
+  const std::string parent = has_mapping ? ParentConfig(used, MappingWithModel(*mapping->module), spec_file) : "";
   if (!parent.empty()) {
     for (std::string& constant : InheritedConstants(parent, used, *mapping->module, options))
       overlaid.given.push_back(std::move(constant));
@@ -256,7 +282,7 @@ std::unique_ptr<observe::Mapping> MappingFiles::Bind(const LoadedSpec& loaded, c
                        ? resolve::DefaultModel(*found->module, model_options, sources, diagnostics)
                        : resolve::LoadModel(loaded.config_file, *found->module, model_options, sources, diagnostics);
   const auto model =
-      WithBehaviorOf(ParentConfig(loaded.config_file, found->module->file, loaded.spec_file), own, *found->module);
+      WithBehaviorOf(ParentConfig(loaded.config_file, MappingWithModel(*found->module), loaded.spec_file), own, *found->module);
   if (!model) return nullptr;
   const auto words = std::make_shared<const program::LogWords>(observe::ModelValueNames(*loaded.program, header));
   const auto rewritten = observe::WithLogWords(*found->module, *loaded.program->spec, *words);

@@ -33,6 +33,26 @@ class InheritedDeclarations(EvidenceTest):
         self.assert_exit_code(2, "", TWO_HOLDERS[:1], *strict)
         self.assert_exit_code(0, 'Unlogged == {"Release"}', TWO_HOLDERS[:1], *strict)
 
+    def test_the_specification_and_the_model_file_are_inherited(self):
+        self.write(LOCK, OUTER, mapping(LOCK_RULES + 'NotAnn == holder # "ann"'), {"log": json_lines(TWO_HOLDERS[:1]),
+                   "Child.tla": "---- MODULE Child ----\nEXTENDS M\n====\n",
+                   "Grandchild.tla": "---- MODULE Grandchild ----\nEXTENDS Child\n====\n"})
+        for exit_code, files in (0, {}), (1, {"M.cfg": "INVARIANT NotAnn\n"}):
+            self.write(files)
+            for module in "Outer.tla", "Child.tla", "Grandchild.tla":
+                self.check(exit_code, "log", "--map", module)
+                self.check(exit_code, "log", "--map", module, "--spec", "Lock.tla")
+        self.write({"Child.cfg": LOCK["Lock.cfg"]})
+        self.check(0, "log", "--map", "Grandchild.tla")
+
+    def test_a_module_may_share_some_rules(self):
+        self.write(LOCK, mapping('Shared == event.op = "acquire" /\\ Acquire(event.who)'),
+                   {"Outer.tla": OUTER["Outer.tla"].replace("====", 'Mapping == Shared \\/ (event.op = "release" /\\ '
+                                                            'Release(event.who))\n====')})
+        for exit_code, between in (1, []), (0, [{"op": "release", "who": "ann"}]):
+            self.write({"log": json_lines([TWO_HOLDERS[0], *between, TWO_HOLDERS[1]])})
+            self.check(exit_code, "log", "--map", "Outer.tla", "--spec", "Lock.tla")
+
     def test_a_definition_of_the_specification_declares_nothing(self):
         self.write(LOCK, OUTER, mapping(), {"log": json_lines(TWO_HOLDERS)})
         self.write({"Lock.tla": LOCK["Lock.tla"].replace("====", HIDDEN + "====")})
