@@ -241,6 +241,10 @@ class Settlement {
         other.failed_at->index <= std::max(result.failed_at->index, widest_index_))
       return;
     if (!survey_.may_check_again()) return CompareVerdicts(result, other, alternative.doubt);
+    trace::Doubt note = alternative.doubt;
+    note.is_note = true;
+    note.message += " the log violates at " + FailedPlaceOf(other) + ", and otherwise at " + FailedPlaceOf(result);
+    result.AddDoubt(note);
     widest_ = alternative.reading;
     widest_index_ = other.failed_at->index;
   }

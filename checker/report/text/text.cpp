@@ -304,15 +304,14 @@ void WriteLiveness(const CheckCase& c, std::string& out) {
 
 // The most frequent kinds, and among equals the earliest. If not all fit, those that IgnoredLines describes give way.
 void WriteIgnored(std::vector<observe::IgnoredLines> kinds, std::string& out) {
-  constexpr std::size_t kShownMax = 20;
+  const auto is_undeclared = [](const observe::IgnoredLines& one) { return one.declared_count < one.count; };
+  const auto shown_max = std::clamp<std::size_t>(static_cast<std::size_t>(std::ranges::count_if(kinds, is_undeclared)), 5, 20);
   std::ranges::stable_sort(kinds, std::ranges::greater(), &observe::IgnoredLines::count);
-  if (kinds.size() > kShownMax)
-    std::stable_partition(kinds.begin(), kinds.end(),
-                          [](const observe::IgnoredLines& one) { return one.declared_count < one.count; });
+  if (kinds.size() > shown_max) std::stable_partition(kinds.begin(), kinds.end(), is_undeclared);
   std::uint64_t unlisted_count = 0;
   for (std::size_t i = 0; i < kinds.size(); ++i) {
     const observe::IgnoredLines& lines = kinds[i];
-    if (i >= kShownMax) {
+    if (i >= shown_max) {
       unlisted_count += lines.count;
       continue;
     }
@@ -323,7 +322,7 @@ void WriteIgnored(std::vector<observe::IgnoredLines> kinds, std::string& out) {
     out += "\n";
   }
   if (unlisted_count > 0) {
-    out += "  ignored " + Counted(unlisted_count, "more line") + " of " + Counted(kinds.size() - kShownMax, "other kind") +
+    out += "  ignored " + Counted(unlisted_count, "more line") + " of " + Counted(kinds.size() - shown_max, "other kind") +
            "; --json lists them\n";
   }
 }

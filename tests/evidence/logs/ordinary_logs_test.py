@@ -252,6 +252,20 @@ class Caps(LogTest):
 
 
 class Blame(LogTest):
+    def test_a_banner_with_a_process_id_stays_in_its_place(self) -> None:
+        steps = ("acquire", "ann"), ("acquire", "bob"), ("release", "bob")
+        for field in "pid", "process", "process_id":
+            log = [{"ts": "2026-03-01T10:00:01Z", "op": op, "who": who} for op, who in steps]
+            log[0][field] = "7"
+            self.write(mapping(), {"t.log": json_lines(log)})
+            self.assertIn("violated at event 2", self.check(1, "t.log", "--map", "M.tla"))
+
+    def test_lines_that_are_ignored_on_purpose_do_not_fill_the_report(self) -> None:
+        others = ["alpha", "beta", "gamma", "delta", "kappa", "sigma", "theta", "omega"]
+        self.write(mapping(LOCK_RULES + 'IgnoredLines == event.op # "omega"'),
+                   {"t.log": json_lines([{"op": "acquire", "who": "ann"}, *({"op": op} for op in others)])})
+        self.assertRegex(self.check(0, "t.log", "--map", "M.tla"), r'(?s)"omega".*3 more lines of 3 other kinds')
+
     def test_a_report_names_the_line_that_the_reading_with_more_orders_rejects(self) -> None:
         steps = [(1, "acquire", "ann"), (2, "acquire", "bob"), (2, "release", "ann"), (3, "release", "bob"),
                  (4, "acquire", "ann"), (5, "release", "cy")]
@@ -262,6 +276,7 @@ class Blame(LogTest):
                 self.write(mapping(log_fields=fields), {"t.log": json_lines(log), "good.log": json_lines(log[:-1])})
                 self.assertIn("[shared-log]", self.check(2, "good.log", "--map", "M.tla"))
                 self.assertRegex(self.check(1, "t.log", "--map", "M.tla"), r"violated at event 6 \(t.log:6\)")
+                self.assertIn("and otherwise at t.log:2", self.check(1, "t.log", "--map", "M.tla"))
                 self.assertIn("violates at <stdin>:6", self.check(1, "-", "--map", "M.tla", input=json_lines(log)))
                 self.check(0, "t.log", "--map", "M.tla", "--at", "5")
 

@@ -83,7 +83,9 @@ LogSurvey SurveyLog(const Log& log, const IsStep& is_step) {
     std::vector<TimeStamp>& stamps = is_taken ? survey.step_stamps : survey.other_stamps;
     if (stamp && stamps.size() < kSurveyedStampsMax) stamps.push_back(*stamp);
     survey.step_count += is_taken ? 1 : 0;
-    if (is_taken && (event.id.node.empty() || event.id.node == options.log.name)) NoteProcess(event, survey);
+    // The first step may be the banner of a single process.
+    if (is_taken && survey.step_count > 1 && (event.id.node.empty() || event.id.node == options.log.name))
+      NoteProcess(event, survey);
   }
   return survey;
 }
