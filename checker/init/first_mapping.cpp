@@ -80,6 +80,8 @@ void StopAtPossibleStep(const Inputs& inputs, const Draft& written, const Outcom
   if (outcome.is_error() && outcome.progress <= line) return;
   replay = {FirstMapping::Verdict::kError, std::min(line, outcome.progress), 0, inputs.sample.lines[line].place,
             "this line may be a step, and has no rule yet"};
+  if (outcome.verdict == FirstMapping::Verdict::kViolates && outcome.failed && *outcome.failed < line)
+    replay.reason += "; the check may first report a violation at " + inputs.sample.lines[*outcome.failed].place;
 }
 
 // Whether a rule took one of the first `explained_count` lines that the check explained.

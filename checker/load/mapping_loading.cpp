@@ -82,7 +82,7 @@ std::shared_ptr<const resolve::ResolvedSpec> WithInheritedDeclarations(
     std::shared_ptr<const resolve::ResolvedSpec> module, const std::string& spec_name) {
   const std::vector<std::string> of_spec = module->ImportClosure(spec_name);
   std::shared_ptr<resolve::ResolvedSpec> copy;
-  for (const std::string_view name : {"Hidden", "HiddenStep", "LogInit", "Unlogged", "UnreadFields", "IgnoredLines",
+  for (const std::string_view name : {"Hidden", "HiddenStep", "LogFields", "LogInit", "Unlogged", "UnreadFields", "IgnoredLines",
                                       "Entities", "EntityStart", "EntityDone", "EntityTick"}) {
     const auto id = module->FindDefinition(name);
     if (!id) continue;

@@ -302,11 +302,11 @@ void EventMapper::NoteIfWithheld(const trace::Event& event, const refine::EventR
   trace::Event step = event;
   step.kind = trace::EventKind::kStep;
   if (!WouldTake(step, PlaceOfLine(event, {where.file, where.line}))) return;
-  withheld_ = {
-      trace::DoubtKind::kWithheldLine,
-      {.file = where.file, .line = where.line},
-      "a rule would take this line, but its `kind` is \"" + std::string(trace::NameOf(event.kind)) +
-          "\", so it was not checked; give that kind to another line, or define LogFields if it is the log's own"};
+  withheld_ = {trace::DoubtKind::kWithheldLine,
+               {.file = where.file, .line = where.line},
+               "a rule would take this line, but its `kind` is \"" + std::string(trace::NameOf(event.kind)) +
+                   "\", so it was not checked"};
+  withheld_->cure = R"(give it the kind "step" in LogFields; --assume-end can take the place of an "end" line)";
 }
 
 std::optional<EventMapper::Mapped> EventMapper::TranslateOnTrial(const trace::Event& event, observe::LinePlace place) {

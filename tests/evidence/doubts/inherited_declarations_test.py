@@ -25,6 +25,12 @@ class InheritedDeclarations(EvidenceTest):
         self.assert_exit_code(0, "", TWO_HOLDERS[:1])
         self.assert_exit_code(1, 'LogInit == holder = "cy"', TWO_HOLDERS[:1])
 
+    def test_an_end_is_no_other_line(self):
+        fields = '[kind |-> IF event.op = "stop" THEN "end" ELSE "step"]'
+        self.write(LOCK, OUTER, mapping(LOCK_RULES + 'OtherLines == "error"', fields),
+                   {"log": json_lines([TWO_HOLDERS[0], {"op": "stop"}])})
+        self.check(0, "log", "--map", "Outer.tla", "--require-end")
+
     def test_entities(self):
         self.assert_exit_code(0, "Entities == {event.who}", TWO_HOLDERS)
 

@@ -98,7 +98,7 @@ class OtherLinesTest(EvidenceTest):
         self.use([*GOOD, {"op": "stop", "kind": "end"}], log_fields=None)
         self.assertIn("define LogFields", self.check(3, *CHECK))
         self.use([GOOD[0], {"op": "release", "who": "bob"}], log_fields=fields.replace("stop", "release"))
-        self.assertIn("[withheld-line]", self.check(2, *CHECK, "--strict"))
+        self.assertRegex(self.check(2, *CHECK, "--strict"), r"(?s)\[withheld-line].*--assume-end")
 
     def test_lines(self):
         self.use(operation("acquire", "ann") + operation("steal", "bob", False), log_fields=OPERATIONS)
@@ -142,6 +142,12 @@ class InitTest(EvidenceTest):
                 self.check(0, *self.CHECK)
                 self.write({"log": log + new + "\n"})
                 self.assertIn("[other-line]", self.check(3, *self.CHECK))
+
+    def test_a_violation_comes_before_a_kind_without_a_rule(self):
+        good = "acquire lock for ann\nrelease lock for ann\nacquire lock for bob\nrelease lock for bob\n"
+        self.write(LOCK, {"log": good * 5 + "release lock for bob\n" + good + "will try to acquire it later for cy\n"})
+        self.assertIn("report a violation at log:21", self.run_verb(2, "init", "--spec", "Lock.tla", "log"))
+        self.assertIn("(log:21)", self.check(1, *self.CHECK))
 
     def test_a_log_that_is_longer_than_the_sample(self):
         known = json_lines((GOOD + [{"op": "ping"}]) * 3)
