@@ -75,7 +75,7 @@ ItemId MergedRefuter::Probe(const std::vector<ItemId>& ids, const eval::State& s
 
 // One value, or two, or one with an event that mentions none, such as a read that finds nothing.
 std::multimap<ItemId, MergedRefuter::Values> MergedRefuter::FindSuspects(ItemId focus) {
-  constexpr std::size_t kMentionsMax = 3;  // of a rare value
+  constexpr std::size_t kRareMentionsMax = 3;  // of a rare value
   constexpr ItemId kRadius = 400;
   const std::vector<OrderItem>& items = items_.all();
   const auto is_near = [&](ItemId id) { return id + kRadius >= focus && id <= focus + kRadius; };
@@ -93,7 +93,7 @@ std::multimap<ItemId, MergedRefuter::Values> MergedRefuter::FindSuspects(ItemId 
   Values at_focus;
   for (const auto& [value, ids] : mentions) {
     if (ids.contains(focus)) at_focus.insert(value);
-    if (ids.size() <= kMentionsMax && std::ranges::any_of(ids, is_near)) groups.push_back({{value}, ids});
+    if (ids.size() <= kRareMentionsMax && std::ranges::any_of(ids, is_near)) groups.push_back({{value}, ids});
   }
   const auto fails = [&](const auto& one, const auto& other) {
     std::vector<ItemId> ids;
