@@ -40,9 +40,9 @@ class InheritedDeclarations(EvidenceTest):
         self.assert_exit_code(0, 'Unlogged == {"Release"}', TWO_HOLDERS[:1], *strict)
 
     def test_the_specification_and_the_model_file_are_inherited(self):
-        self.write(LOCK, OUTER, mapping(LOCK_RULES + 'NotAnn == holder # "ann"'), {"log": json_lines(TWO_HOLDERS[:1]),
-                   "Child.tla": "---- MODULE Child ----\nEXTENDS M\n====\n",
-                   "Grandchild.tla": "---- MODULE Grandchild ----\nEXTENDS Child\n====\n"})
+        self.write(LOCK, OUTER, mapping(LOCK_RULES + 'NotAnn == holder # "ann"'), {"log": json_lines(TWO_HOLDERS[:1])},
+                   {"Child.tla": "---- MODULE Child ----\nEXTENDS M\n====\n",
+                    "Grandchild.tla": "---- MODULE Grandchild ----\nEXTENDS Child\n====\n"})
         for exit_code, files in (0, {}), (1, {"M.cfg": "INVARIANT NotAnn\n"}):
             self.write(files)
             for module in "Outer.tla", "Child.tla", "Grandchild.tla":
