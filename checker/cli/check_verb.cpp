@@ -107,12 +107,16 @@ std::vector<std::string> InputPathsOf(const TraceResult& c, const CheckArguments
   std::vector<std::string> paths = {c.trace, c.spec_file, c.config_file};
   if (!arguments.accepted_file.empty()) paths.push_back(arguments.accepted_file);
   paths.insert(paths.end(), options.maps.begin(), options.maps.end());
-  // Without --config, the model files beside the specification and beside a mapping both count.
-  if (options.config.empty() && !options.maps.empty() && !c.spec_file.empty()) {
-    paths.push_back(load::DefaultConfig(c.spec_file, true));
-    for (const std::string& map : options.maps) paths.push_back(load::DefaultConfig(map, true));
+  const std::vector<std::string> of_spec = c.program ? c.program->spec->module_files : std::vector<std::string>();
+  for (std::uint32_t i = 0; c.sources && i < c.sources->file_count(); ++i) {
+    const std::string& file = c.sources->name({i});
+    paths.push_back(file);
+    // Without --config, the model files beside the specification and beside each mapping count.
+    const bool may_have_model =
+        file == c.spec_file || (file.ends_with(".tla") && std::ranges::count(of_spec, file) == 0);
+    if (options.config.empty() && !options.maps.empty() && may_have_model)
+      paths.push_back(load::DefaultConfig(file, true));
   }
-  if (c.program) std::ranges::copy(c.program->spec->module_files, std::back_inserter(paths));
   return paths;
 }
 

@@ -182,6 +182,17 @@ class ReportTest(GateTest):
         self.write({"front2.log": lines("release ann")})
         self.assertIn("it lacks front2.log", self.run_verb(3, "report", "front.json", "back.json"))
 
+    def test_what_a_mapping_extends_is_an_input(self):
+        inherited = {"Rules.tla": mapping(log_fields=None)["M.tla"].replace("MODULE M", "MODULE Rules"),
+                     "Rules.cfg": LOCK["Lock.cfg"], "Words.tla": "---- MODULE Words ----\nOne == 1\n====\n", **LOCK}
+        self.write(inherited, {"M.tla": "---- MODULE M ----\nEXTENDS Rules\nW == INSTANCE Words\n====\n"})
+        self.check(0, "--save-json", "all.json")
+        for name, text in inherited.items():
+            self.run_verb(0, "report", "all.json")
+            self.write({name: text + "\n\\* edited\n"})
+            self.assertIn(name + " has changed", self.run_verb(3, "report", "all.json"))
+            self.write({name: text})
+
     def test_a_result_of_other_inputs_can_be_accepted(self):
         self.write({"front.log": lines("release ann")})
         results, mark = ["front.json", "back.json"], "front.log has changed [other-sources] (accepted)"
