@@ -13,7 +13,7 @@ namespace kelpie::trace::file {
 
 namespace {
 
-constexpr std::size_t kFlushedBytes = 64U << 10U;
+constexpr std::size_t kItfBufferBytes = 64U << 10U;
 
 }  // namespace
 
@@ -109,7 +109,7 @@ Result<ItfWriter> ItfWriter::Create(const std::string& path, const Header& heade
     writable = Error{.kind = ErrorKind::kUnwritable, .message = "ITF reserves the name #meta", .found = "#meta"};
   }
   if (!writable.ok()) return ErrorAt({.file = path}, writable.TakeError());
-  Result<Output> output = Output::Open(path, kFlushedBytes, false);
+  Result<Output> output = Output::Open(path, kItfBufferBytes, false);
   if (!output.ok()) return output.TakeError();
   return ItfWriter(std::move(*output), header, variables);
 }

@@ -304,8 +304,10 @@ void WriteLiveness(const CheckCase& c, std::string& out) {
 
 // The most frequent kinds, and among equals the earliest. If not all fit, those that IgnoredLines describes give way.
 void WriteIgnored(std::vector<observe::IgnoredLines> kinds, std::string& out) {
+  constexpr std::size_t kKindsMin = 5;
+  constexpr std::size_t kKindsMax = 20;
   const auto is_undeclared = [](const observe::IgnoredLines& one) { return one.declared_count < one.count; };
-  const auto shown_max = std::clamp<std::size_t>(static_cast<std::size_t>(std::ranges::count_if(kinds, is_undeclared)), 5, 20);
+  const auto shown_max = std::clamp(static_cast<std::size_t>(std::ranges::count_if(kinds, is_undeclared)), kKindsMin, kKindsMax);
   std::ranges::stable_sort(kinds, std::ranges::greater(), &observe::IgnoredLines::count);
   if (kinds.size() > shown_max) std::stable_partition(kinds.begin(), kinds.end(), is_undeclared);
   std::uint64_t unlisted_count = 0;
