@@ -37,7 +37,8 @@ std::optional<trace::Doubt> TakeDoubt(refine::CheckResult& result, trace::DoubtK
 }
 
 refine::LimitReached Withdraw(refine::CheckResult& result, const trace::Doubt& doubt, std::string cause) {
-  const bool is_reading = doubt.is(trace::DoubtKind::kContinuedLine) || doubt.is(trace::DoubtKind::kMissingPart);
+  const bool is_reading = doubt.is(trace::DoubtKind::kContinuedLine) || doubt.is(trace::DoubtKind::kMissingPart) ||
+                          doubt.is(trace::DoubtKind::kLostLines);
   refine::LimitReached limit{is_reading ? "readings" : "orders", 0, std::string(doubt.cure), std::move(cause)};
   // An error too may come of an event that is still missing.
   const bool is_unproved = doubt.is(trace::DoubtKind::kUnfinishedTrace) ? refine::DependsOnOrder(result)

@@ -15,6 +15,7 @@
 #include "checker/driver/reading/capped_guesses.h"
 #include "checker/driver/reading/finished_log.h"
 #include "checker/driver/reading/ignored_stamps.h"
+#include "checker/driver/reading/log_gaps.h"
 #include "checker/driver/reading/order_guesses.h"
 #include "checker/driver/reading/stamp_guesses.h"
 #include "checker/driver/repeat/repeated_check.h"
@@ -92,6 +93,8 @@ class Settlement {
     CompareReadings(engine_.kind, survey_, second_, attempt);
     if (!is_by_entity && !attempt.has_header) DoubtSkippedPart(attempt);
     if (attempt.has_header || (options_.maps.empty() && !survey_.is_folder())) DoubtUnreadParts(attempt);
+    // A monitor by entity outlives a gap, and must still report the violations of later entities.
+    if (!is_by_entity || survey_.is_whole_check()) WithdrawViolationsAfterGaps(survey_, attempt);
     if (!survey_.is_whole_check()) {
       SuspectOnlyPartsWithSteps(survey_, attempt);
       if (is_by_entity && attempt.input->is_complete_file()) ReadEntitiesAgain(attempt);
@@ -243,7 +246,8 @@ class Settlement {
     if (!survey_.may_check_again()) return CompareVerdicts(result, other, alternative.doubt);
     trace::Doubt note = alternative.doubt;
     note.is_note = true;
-    note.message += " the log violates at " + FailedPlaceOf(other) + ", and otherwise at " + FailedPlaceOf(result);
+    note.message +=
+        " the log violates at " + FailedPlaceOf(other) + "; as first read, it violates at " + FailedPlaceOf(result);
     result.AddDoubt(note);
     widest_ = alternative.reading;
     widest_index_ = other.failed_at->index;

@@ -150,6 +150,42 @@ class Clocks(GuessTest):
         self.assertRegex(self.check(3, "logs", *CHECK), r"(?s)cy.log:1.*ISO 8601")
 
 
+class Gaps(GuessTest):
+    NOTICE = f"{stamp(15)} systemd-journald[1]: Suppressed 2 messages from lock.service\n"
+    HELD, TWICE, LATER = holds("ann", (0,)), holds("ann", (0,)) + holds("cy", (5,)), holds("bob", (20, 30))
+
+    def test_a_missing_part_may_explain_only_a_later_line(self):
+        for older, newer in (("a.log.2", "a.log"), ("a.log.3", "a.log.1"), ("0.log", "2.log"),
+                             ("a_r00001.log", "a_r00003.log")):
+            with self.subTest(older):
+                self.setUp()
+                self.use({"logs/" + older: self.HELD, "logs/" + newer: self.LATER})
+                self.assertIn("a gap at logs/" + older, self.check(2, "logs", *CHECK))
+                self.check(1, "logs", *CHECK, "--accept-doubt", "missing-part")
+                self.write({"logs/" + older: self.TWICE})
+                self.assertIn(f"({older}:2)", self.check(1, "logs", *CHECK))
+
+    def test_a_violation_some_parts_before_the_gap_stands(self):
+        for first, second in (self.TWICE, holds("ann", (6, 7))), self.TWICE.splitlines(True):
+            self.use({"logs/a.log.4": first, "logs/a.log.3": second, "logs/a.log.2": holds("ann", (8, 9)),
+                      "logs/a.log": self.LATER})
+            self.assertIn("[missing-part]", self.check(1, "logs", *CHECK))
+
+    def test_a_gap_in_the_log_of_another_node_counts(self):
+        self.use({"logs/ann.log.2": self.HELD, "logs/ann.log": holds("ann", (40, 50)), "logs/bob.log": self.LATER},
+                 "[clock_error |-> 0]")
+        self.assertIn("a gap at logs/ann.log.2", self.check(2, "logs", *CHECK))
+
+    def test_suppressed_lines_may_explain_only_a_later_line(self):
+        for exit_code, begin in (2, self.HELD), (1, self.TWICE):
+            log = begin + self.NOTICE + self.LATER
+            self.use({"a.log": log}, "<<>>")
+            self.assertEqual("a gap at a.log:2" in self.check(exit_code, "a.log", *CHECK), exit_code == 2)
+            self.check(exit_code, "-", *CHECK, input=log)
+            self.check(exit_code, "a.log", *CHECK, "--follow")
+            self.check(1, "a.log", *CHECK, "--accept-doubt", "lost-lines")
+
+
 class Processes(GuessTest):
     @staticmethod
     def shared(*lines):

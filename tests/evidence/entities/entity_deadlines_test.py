@@ -584,5 +584,35 @@ class Law(EvidenceTest):
         self.assertEqual(merged["checks"][0]["entities"]["failures"], one["failures"])
 
 
+class Gaps(EvidenceTest):
+    NOTICE = "2026-03-02 10:00:01 systemd-journald[1]: Suppressed 2 messages from hold.service\n"
+    ACCEPT = ("--accept-doubt", "lost-lines")
+
+    def use(self, log, checks="INVARIANT InTime"):
+        keys = BY_STAMP.replace("{event.id}", 'IF "id" \\in DOMAIN event THEN {event.id} ELSE {}')
+        self.write(mapping(RULES + keys, extends="Hold, Kelpie"),
+                   {"Hold.tla": HOLD.format(**{**PLAIN, "steps": '<>(phase = "done")'}),
+                    "Hold.cfg": "INIT Init NEXT Next " + checks, "t.log": log})
+
+    @staticmethod
+    def steps(minute, op, keys):
+        return "".join(f"2026-03-02 10:{minute:02}:00 INFO op={op} id={key}\n" for key in keys)
+
+    def test_shards_agree_with_one_check(self):
+        for exit_code, text, op, options in ((1, "4 violating", "begin", ()), (2, "5 possibly violating", "settle", ()),
+                                             (1, "5 violating", "settle", self.ACCEPT)):
+            self.use(self.steps(0, "settle", "abcd") + self.NOTICE + self.steps(1, op, "e"))
+            self.assertIn(text, self.check(exit_code, *CHECK, *options))
+            for shard in "12":
+                run_verb(self.folder, "check", *CHECK, *options, "--shard", f"{shard}/2", "--save-json", shard)
+            self.assertIn(text, self.run_verb(exit_code, "report", "1", "2"))
+
+    def test_the_missing_lines_may_meet_a_deadline_or_end_pending_work(self):
+        for checks, rest in ("INVARIANT InTime", self.steps(9, "begin", "b")), ("PROPERTY Steps", ""):
+            self.use(self.steps(0, "begin", "a") + self.NOTICE + rest, checks)
+            self.assertIn("a gap at t.log:2", self.check(2, *CHECK, "--assume-end"))
+            self.check(1, *CHECK, "--assume-end", *self.ACCEPT)
+
+
 if __name__ == "__main__":
     unittest.main()

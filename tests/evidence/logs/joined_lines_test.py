@@ -91,8 +91,9 @@ class Pieces(LogTest):
 
     def test_pieces_in_the_journal(self):
         entries = [{"MESSAGE": HELD[:-1]}, self.piece("op=acq", 1), self.piece("up", 1, line="q"),
-                   self.piece("uire who=cy", 2, True)]
+                   self.piece("uire who=cy", 2, True), self.piece("date", 2, True, line="q")]
         self.expect(1, journal(*entries), "a.log:4")
+        self.expect(2, journal(*entries[:-1]), "a.log:4", "[lost-lines]")
         exported = "".join("__CURSOR=c\n" + "".join(f"{key}={value}\n" for key, value in one.items()) + "\n"
                            for one in entries)
         self.expect(1, exported, '"cy"')

@@ -209,6 +209,7 @@ class LogLister {
     for (std::size_t i = 1; i < spans.size(); ++i) {
       const Guess& older = members[spans[i - 1].index];
       const Guess& newer = members[spans[i].index];
+      const std::string last_path = PathsOf(oldest).back();
       for (std::string& path : PathsOf(logs_.all[newer.index]))
         oldest.options.log.later_parts.push_back(std::move(path));
       logs_.all[newer.index].path.clear();
@@ -216,7 +217,7 @@ class LogLister {
           std::abs(*newer.family.number - *older.family.number) > 1) {
         logs_.warnings.push_back(
             {DoubtKind::kMissingPart,
-             {.file = folder_},
+             {.file = last_path},
              "the log has no part with a number between those of " + older.name + " and " + newer.name});
       }
     }
