@@ -209,9 +209,9 @@ class LogLister {
     for (std::size_t i = 1; i < spans.size(); ++i) {
       const Guess& older = members[spans[i - 1].index];
       const Guess& newer = members[spans[i].index];
-      const std::string last_path = PathsOf(oldest).back();
-      for (std::string& path : PathsOf(logs_.all[newer.index]))
-        oldest.options.log.later_parts.push_back(std::move(path));
+      std::vector<std::string>& later = oldest.options.log.later_parts;
+      const std::string last_path = later.empty() ? oldest.path : later.back();
+      for (std::string& path : PathsOf(logs_.all[newer.index])) later.push_back(std::move(path));
       logs_.all[newer.index].path.clear();
       if (!IsOrderDeclared() && older.family.number && newer.family.number &&
           std::abs(*newer.family.number - *older.family.number) > 1) {
