@@ -449,6 +449,9 @@ class Exploration {
       const auto state = Keep(step, index);
       is_new = state.first;
       if (!Reach(index, step.definition, state, !is_new && probe_.is_other ? &step.next : nullptr)) return false;
+    } else if (is_new && step.broken_invariant && store_.is_shared()) {
+      // An earlier step to this state may have been merged since the worker looked for it.
+      is_new = !store_.Find(probe_, step.next, kNoParent, nullptr) || !store_.is_numbered(probe_.found);
     }
     if (is_new && step.broken_invariant &&
         !Violate(Outcome::kInvariant, program_.invariants[*step.broken_invariant].name, index, &step.next)) {

@@ -103,6 +103,29 @@ class LeafRows(EvidenceTest):
         for kind in ("invariant", "limit", "fewer values") if are_fixed() else ():
             self.assertGreater(self.counts[kind], 2, self.counts)
 
+    def test_a_known_violation_is_not_counted_again_after_a_step_that_a_constraint_drops(self):
+        self.write({"R.tla": r"""---- MODULE R ----
+            EXTENDS Integers, TLC
+            CONSTANT Names
+            VARIABLES x, who
+            Init == x \in 0..3999 /\ who \in Names
+            Next == x >= 0 /\ x' = -1 - (x \div 2) /\ UNCHANGED who
+            Natural == x >= 0
+            FromEven == x % 2 = 0
+            FromOdd == x % 2 = 1
+            View == x
+            Swaps == Permutations(Names)
+            ===="""})
+        # Two steps lead to each of 2,000 states. The dropped one counts only if it comes first.
+        for constraint, count in ("FromEven", 2000), ("FromOdd", 4000):
+            for key in "Names = {a}", "Names = {a, b} VIEW View", "Names = {a, b} SYMMETRY Swaps":
+                self.write({"R.cfg": "INIT Init NEXT Next CHECK_DEADLOCK FALSE INVARIANT Natural "
+                                     f"ACTION_CONSTRAINT {constraint} CONSTANT {key}"})
+                for workers in "124":
+                    with self.subTest(constraint=constraint, key=key, workers=workers):
+                        violations = self.explore("--continue", "--workers", workers)["violations"]
+                        self.assertEqual([one["count"] for one in violations], [count])
+
     def test_a_long_search_with_wide_columns_and_a_late_break_has_the_count_of_its_product(self):
         self.write({"R.cfg": "INIT Init NEXT Next CHECK_DEADLOCK FALSE", "R.tla": r"""---- MODULE R ----
             EXTENDS Integers, Sequences
