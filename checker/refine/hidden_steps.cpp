@@ -189,6 +189,7 @@ Candidate HiddenSteps::Extend(const Candidate& from, const State& next, std::siz
                               const eval::ClaimedAction& claim, std::vector<std::pair<std::string, Value>> arguments,
                               const EventReference& where) {
   eval::WorkMeter::Count(eval::Work::kHiddenStep);
+  ++step_count_;
   auto step = std::make_shared<HiddenStep>();
   step->before = where.index;
   step->before_id = where.id;

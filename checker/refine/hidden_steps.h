@@ -42,6 +42,7 @@ class HiddenSteps {
   void set_closure_max(std::uint64_t count) { closure_max_ = count; }
   // Whether the bound of an action has kept a restricted closure from a state, since the last call.
   [[nodiscard]] bool TakeHasMetBound() { return std::exchange(has_met_bound_, false); }
+  [[nodiscard]] std::uint64_t step_count() const { return step_count_; }
 
   // Adds all states that hidden steps lead to before the event `where`. Of an action with infinitely many steps it adds
   // a few that enable `next_event` (null, or without steps: none), and a gap. `is_counted`: the steps count for
@@ -88,6 +89,7 @@ class HiddenSteps {
   Instances all_;  // the claims
   const Instances* restriction_ = nullptr;
   std::uint64_t closure_max_ = UINT64_MAX;
+  std::uint64_t step_count_ = 0;  // of all closures and paths so far
   bool has_met_bound_ = false;
   bool is_endless_ = false;  // a closure under an action without a bound has overflowed, so no other is tried
   std::optional<observe::BadInput> bad_input_;

@@ -66,7 +66,7 @@ struct OrderCase {
 [[nodiscard]] bool IsRefuted(const OrderCase& one, std::uint64_t window, refine::OverlookedDependence overlooked = {});
 // The same with hidden steps in parts, and around a focus. The suspect is the property that the listed steps break.
 [[nodiscard]] bool IsRefutedLocally(const OrderCase& one, std::optional<std::uint64_t> focus, std::uint64_t radius,
-                                    std::uint64_t window);
+                                    std::uint64_t window, std::uint64_t cuts_max = 1'000'000);
 // The event that no order gets past once the copied values are merged; 0: there is none.
 [[nodiscard]] std::uint64_t RefuteByMerging(const OrderCase& one, std::uint64_t focus,
                                             refine::OverlookedDependence overlooked = {});

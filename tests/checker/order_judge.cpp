@@ -181,7 +181,7 @@ bool IsRefuted(const OrderCase& one, std::uint64_t window, refine::OverlookedDep
 }
 
 bool IsRefutedLocally(const OrderCase& one, std::optional<std::uint64_t> focus, std::uint64_t radius,
-                      std::uint64_t window) {
+                      std::uint64_t window, std::uint64_t cuts_max) {
   OrderCase listed = one;  // each operation takes effect at its call
   for (OrderEvent& event : listed.events) {
     if (event.json["kind"] == "call") event.json = {{"kind", "step"}, {"claims", event.json["claims"]}};
@@ -190,7 +190,8 @@ bool IsRefutedLocally(const OrderCase& one, std::optional<std::uint64_t> focus, 
   const refine::CheckResult walked = Walk(listed);
   const refine::Explanation* const suspect = walked.explanations.empty() ? nullptr : &walked.explanations.front();
   const refine::OrderSetup setup = SetupOf(one);
-  refine::Refuter refuter(setup, {window, {.suspect = suspect, .splits_hidden = true, .focus = focus, .radius = radius}});
+  const refine::Relaxation relaxation{.suspect = suspect, .splits_hidden = true, .focus = focus, .radius = radius};
+  refine::Refuter refuter(setup, {.window = window, .relaxation = relaxation, .cuts_max = cuts_max});
   FeedPass(refuter, one);
   return refuter.Finish().has_value();
 }

@@ -4,6 +4,7 @@
 #include <map>
 #include <stdexcept>
 
+#include "checker/eval/work_meter.h"
 #include "tests/checker/workload_case.h"
 #include "tests/support/seeds.h"
 
@@ -65,9 +66,18 @@ TEST(ReductionLaws, WhatIsRefutedLocallyHasNoOrder) {
       EXPECT_FALSE(IsRefutedLocally(one, focus, choice % 3 * 2, choice % 4 == 0 ? choice % 5 : 100))
           << "focus " << focus;
     }
+    EXPECT_FALSE(IsRefutedLocally(one, one.events.size(), 100, 100, 5 + seed % 200)) << "with a small budget";
   });
   if (!are_fixed) return;
   EXPECT_GT(2 * refuted_count, violation_count);
+}
+
+// In this case, one cut has thousands of hidden steps.
+TEST(ReductionLaws, HiddenStepsCountAgainstTheBudgetAroundAFocus) {
+  const OrderCase one = Reduced(RandomOrderCase(202'701'020'001'634));
+  const std::uint64_t begin_ns = eval::WorkMeter::ns();
+  EXPECT_FALSE(IsRefutedLocally(one, one.events.size(), 100, 100, 20'000));
+  EXPECT_LT(eval::WorkMeter::ns() - begin_ns, 5'000 * eval::WorkMeter::kMillisecondNs);
 }
 
 TEST(ReductionLaws, WhatIsRefutedByMergingHasNoOrder) {

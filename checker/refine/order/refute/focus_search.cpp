@@ -36,7 +36,7 @@ OrderItem OrderItemOf(const PendingItem& pending) {
 }  // namespace
 
 std::optional<bool> SearchAroundFocus(std::vector<PendingItem*> pending, const FactoredFrontier& frontier,
-                                      PendingStepper& steps, CutBudget& budget) {
+                                      PendingStepper& steps, CutBudget& budget, std::uint64_t hidden_max) {
   budget.horizon = SortByNeed(pending);
   std::vector<OrderItem> items;
   OrderProblem problem{.setup = steps.setup(), .items = items};
@@ -46,7 +46,11 @@ std::optional<bool> SearchAroundFocus(std::vector<PendingItem*> pending, const F
     problem.is_quiet.push_back(item->is_quiet);
     problem.is_relaxed.push_back(!item->is_near);
   }
-  problem.find_steps = [&](const eval::State& state, ItemId item) { return steps.After(state, *pending[item]); };
+  problem.find_steps = [&, before = steps.hidden_step_count()](const eval::State& state, ItemId item) {
+    if (steps.hidden_step_count() - before <= hidden_max) return steps.After(state, *pending[item]);
+    budget.cuts_max = 0;  // so the missing successors refute nothing
+    return Frontier();
+  };
   const auto parts = SplitItems(items, problem.footprints, {}, steps.setup().overlooked);
   const std::vector<ItemId>& ids = *std::ranges::find_if(
       parts, [&](const auto& part) { return std::ranges::binary_search(part, budget.horizon - 1); });

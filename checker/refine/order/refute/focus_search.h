@@ -15,9 +15,11 @@
 namespace kelpie::refine {
 
 // Whether some order explains the near items of the focus's part. Nothing: that is not decided.
+// One cut may need thousands of hidden steps, so the budget also ends after `hidden_max` of those.
 // Requires: `pending` is sorted by number, has the focus as its last near item, and has all items of that part that
 // have not happened in all configurations and may precede a near one.
 [[nodiscard]] std::optional<bool> SearchAroundFocus(std::vector<PendingItem*> pending, const FactoredFrontier& frontier,
-                                                    PendingStepper& steps, CutBudget& budget);
+                                                    PendingStepper& steps, CutBudget& budget,
+                                                    std::uint64_t hidden_max = UINT64_MAX);
 
 }  // namespace kelpie::refine

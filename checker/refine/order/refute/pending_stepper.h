@@ -43,6 +43,7 @@ class PendingStepper {
   [[nodiscard]] bool is_property_wide() const { return is_property_wide_; }
   [[nodiscard]] const OrderSetup& setup() const { return setup_; }
   [[nodiscard]] Stepper& stepper() { return stepper_; }
+  [[nodiscard]] std::uint64_t hidden_step_count() { return steps_.hidden().step_count(); }
   // Empty: they cannot all be listed.
   [[nodiscard]] std::vector<eval::State> InitialStates(ItemReader& reader);
 

@@ -210,7 +210,8 @@ bool Refuter::RefutesFocus() {
                    .progress = limits.progress,
                    .time_limit = limits.time_limit};
   budget.Shorten(options_.cuts_max);
-  const std::optional<bool> is_viable = SearchAroundFocus(std::move(items), *frontier_, steps_, budget);
+  const std::optional<bool> is_viable =
+      SearchAroundFocus(std::move(items), *frontier_, steps_, budget, options_.cuts_max);
   focus_work_ = budget.cuts;
   is_spent_ = budget.is_spent();
   return is_viable == false;

@@ -33,7 +33,7 @@ class Refuter : public OrderPass {
     std::uint64_t window = 0;  // items that are read ahead
     Relaxation relaxation = {};
     std::uint64_t last_index = UINT64_MAX;  // the pass gives up once this event is accepted
-    std::uint64_t cuts_max = UINT64_MAX;    // for each 4,096 items, and around the focus
+    std::uint64_t cuts_max = UINT64_MAX;    // for each 4,096 items, and of cuts or hidden steps around the focus
     bool is_trial = false;                  // the pass gives up at the first late race or abandoned part
   };
   struct Refutation {
