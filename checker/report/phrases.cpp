@@ -247,7 +247,7 @@ std::string LimitText(const refine::CheckResult& result) {
   // These have no size that was exceeded.
   if (limit.is(refine::LimitKind::kHidden)) out = "not all hidden steps could be tried";
   if (limit.name == "orders") out = "another order of the events may avoid the rejection";
-  if (limit.is(refine::LimitKind::kReadings)) out = "another reading of the log may avoid the rejection";
+  if (limit.is(refine::LimitKind::kReadings)) out = "missing or misread lines may explain the rejection";
   if (limit.name == "signal") out = "a signal has ended the search";
   if (limit.name == "start") out = "not all first states could be tried";
   if (limit.name == "refused") out = "not all states could be tried for the refusal";

@@ -306,7 +306,6 @@ void EventMapper::NoteIfWithheld(const trace::Event& event, const refine::EventR
                {.file = where.file, .line = where.line},
                "a rule would take this line, but its `kind` is \"" + std::string(trace::NameOf(event.kind)) +
                    "\", so it was not checked"};
-  withheld_->cure = R"(give it the kind "step" in LogFields; --assume-end can take the place of an "end" line)";
 }
 
 std::optional<EventMapper::Mapped> EventMapper::TranslateOnTrial(const trace::Event& event, observe::LinePlace place) {

@@ -6,7 +6,8 @@
 
 namespace kelpie::driver {
 
-// A gap is a doubt `missing-part` or `lost-lines` of the reader that the user has not accepted.
-void WithdrawViolationsAfterGaps(LogSurvey& survey, Attempt& attempt);
+// Lines are missing at a doubt `missing-part` or `lost-lines` that the user has not accepted. They are also missing if
+// an older part exists and was not read. --accept-doubt does not cover that, because the part can be checked.
+void DoubtMissingLines(Engine::Kind kind, LogSurvey& survey, Attempt& attempt);
 
 }  // namespace kelpie::driver

@@ -21,7 +21,6 @@
 #include "checker/driver/repeat/repeated_check.h"
 #include "checker/driver/settings.h"
 #include "checker/os/interrupt.h"
-#include "trace/file/log/related_logs.h"
 #include "trace/file/run.h"
 #include "trace/value/doubt_kind.h"
 
@@ -53,16 +52,6 @@ bool RefusesCheckpoint(const Attempt& attempt) {
   return bad && (bad->code == "checkpoint-differs" || bad->code == "other-trace");
 }
 
-// A file that is named like an older part of a log, and is not among the logs. Empty if there is none.
-std::string FindUnreadPart(const std::vector<trace::file::Log>& logs) {
-  for (const trace::file::Log& log : logs) {
-    for (const std::string& part : trace::file::FindOlderParts(log.path)) {
-      if (std::ranges::count(logs, part, &trace::file::Log::path) == 0) return part;
-    }
-  }
-  return "";
-}
-
 class Settlement {
  public:
   // `copy`: of a pipe, if `path` is that copy.
@@ -91,10 +80,7 @@ class Settlement {
     CompareStampMeanings(survey_, second_, attempt);
     DropCapsThatOnlyOrder(attempt);
     CompareReadings(engine_.kind, survey_, second_, attempt);
-    if (!is_by_entity && !attempt.has_header) DoubtSkippedPart(attempt);
-    if (attempt.has_header || (options_.maps.empty() && !survey_.is_folder())) DoubtUnreadParts(attempt);
-    // A monitor by entity outlives a gap, and must still report the violations of later entities.
-    if (!is_by_entity || survey_.is_whole_check()) WithdrawViolationsAfterGaps(survey_, attempt);
+    DoubtMissingLines(engine_.kind, survey_, attempt);
     if (!survey_.is_whole_check()) {
       SuspectOnlyPartsWithSteps(survey_, attempt);
       if (is_by_entity && attempt.input->is_complete_file()) ReadEntitiesAgain(attempt);
@@ -246,8 +232,8 @@ class Settlement {
     if (!survey_.may_check_again()) return CompareVerdicts(result, other, alternative.doubt);
     trace::Doubt note = alternative.doubt;
     note.is_note = true;
-    note.message +=
-        " the log violates at " + FailedPlaceOf(other) + "; as first read, it violates at " + FailedPlaceOf(result);
+    note.message += " the log violates at " + FailedPlaceOf(other) +
+                    "; in the order that was tried first, it violates at " + FailedPlaceOf(result);
     result.AddDoubt(note);
     widest_ = alternative.reading;
     widest_index_ = other.failed_at->index;
@@ -290,39 +276,6 @@ class Settlement {
     const bool has_moved =
         must_sort && !is_by_entity && other.input->reading().lanes.reader.late_lines->lateness_ns > 0;
     if (has_moved || !RefusesCheckpoint(other)) attempt = std::move(other);
-  }
-
-  // Only the whole log could show whether the skipped part matters.
-  void DoubtSkippedPart(Attempt& attempt) const {
-    for (report::CheckCase& c : attempt.cases) {
-      if (survey_.skipped_part().empty() || !IsDecided(c.result) || c.result.assumed_start) continue;
-      trace::Doubt doubt(trace::DoubtKind::kMissingPart, {.file = survey_.skipped_part()},
-                         "this part was rotated before --follow began, and was not read");
-      c.result.AddDoubt(doubt);
-      doubt.cure = "the folder, without --follow";
-      Withdraw(c.result, doubt, "the beginning of the log was not read");
-    }
-  }
-
-  // A file with a header is a whole, so the reader leaves out what is named like its older parts.
-  void DoubtUnreadParts(Attempt& attempt) {
-    if (!HasResult(attempt, Violates) || options_.at > 0 || (options_.follow && survey_.skipped_part().empty())) return;
-    std::vector<trace::file::Log> logs;
-    if (survey_.is_folder() && !options_.follow) {
-      logs = survey_.Logs(*attempt.input);
-    } else if (const auto files = trace::file::Follower::FilesOfFolder(survey_.path(), !options_.maps.empty());
-               files.ok()) {
-      for (const std::string& file : *files) logs.push_back({file, {}});
-    }
-    for (report::CheckCase& c : attempt.cases) {
-      if (!Violates(c.result) || c.result.assumed_start) continue;
-      trace::Doubt doubt(trace::DoubtKind::kMissingPart, {.file = FindUnreadPart(logs)},
-                         "this file is named like an older part of the trace, and was not read");
-      if (doubt.place.file.empty()) return;
-      doubt.cure = "join the parts into one file with at most one header, or move the older one out of the folder";
-      c.result.AddDoubt(doubt);
-      Withdraw(c.result, doubt, "the beginning of the trace may not have been read");
-    }
   }
 
   // Nothing in a log shows that rotation has deleted its oldest part, so there is no other reading to check.
