@@ -118,6 +118,9 @@ class ResultVerifier {
         if (present.empty()) absent_.insert(name);
         if (!present.empty() && present != digest) AddStale(origin, name + " has changed");
       }
+      for (const std::string& name : origin.inputs->absent) {
+        if (!digests_.DigestOf(name).empty()) AddStale(origin, name + " is new, and would be read now");
+      }
     }
     if (last == nullptr && !is_partial_)
       return Missing(entry.line, "the " + verb + " " + tla::Quoted(entry.name) + " has no result", verb);
@@ -165,6 +168,22 @@ report::ProjectInputs InputDigests::Describe(const std::string& entry_digest, co
     if (!name.empty() && !DigestOf(name).empty()) inputs.files[name] = DigestOf(name);
   }
   return inputs;
+}
+
+void InputDigests::AddSources(const tla::SourceMap& sources, report::ProjectInputs& inputs) {
+  std::vector<std::string> paths(sources.searched_paths().begin(), sources.searched_paths().end());
+  for (std::uint32_t i = 0; i < sources.file_count(); ++i) paths.push_back(sources.name({i}));
+  std::set<fs::path> used_folders;
+  for (const auto& [name, digest] : Describe("", paths).files) {
+    inputs.files[name] = digest;
+    used_folders.insert(fs::path(name).parent_path());
+  }
+  for (const std::string& path : sources.searched_paths()) {
+    const std::string name = NameOf(path);
+    // Other folders, such as that of the shipped specifications, differ from machine to machine.
+    const bool is_of_project = !name.starts_with("../") || used_folders.contains(fs::path(name).parent_path());
+    if (is_of_project && DigestOf(name).empty()) inputs.absent.insert(name);
+  }
 }
 
 Expected<Freshness> VerifyResults(const Project& project, const std::vector<ResultOrigin>& origins, bool is_partial) {

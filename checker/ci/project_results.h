@@ -22,6 +22,8 @@ class InputDigests {
 
   // `paths` are relative to the current folder. Empty ones, pipes and missing files are left out.
   [[nodiscard]] report::ProjectInputs Describe(const std::string& entry_digest, const std::vector<std::string>& paths);
+  // Adds the files that `sources` has read or looked for.
+  void AddSources(const tla::SourceMap& sources, report::ProjectInputs& inputs);
   // Empty if there is no such file or folder. `name` is relative to the project's folder.
   [[nodiscard]] const std::string& DigestOf(const std::string& name);
   [[nodiscard]] std::string NameOf(const std::string& path) const;

@@ -97,7 +97,8 @@ report::TraceCoverage TraceCoverageOf(const Json& check) {
 ResultOrigin OriginOf(const std::string& file, const std::string& verb, const Json& result, std::size_t index) {
   ResultOrigin origin{file, verb, result.contains("name") ? TextField(result, "name") : "", std::nullopt, index};
   if (const Json inputs = result.value("inputs", Json()); !inputs.is_null()) {
-    origin.inputs = {TextField(inputs, "entry"), inputs.at("files").get<std::map<std::string, std::string>>()};
+    origin.inputs = {TextField(inputs, "entry"), inputs.at("files").get<std::map<std::string, std::string>>(),
+                     inputs.value("absent", std::set<std::string>())};
   }
   return origin;
 }

@@ -13,7 +13,6 @@
 #include "checker/cli/progress_display.h"
 #include "checker/cli/verb_support.h"
 #include "checker/cli/verbs.h"
-#include "checker/load/spec_loading.h"
 #include "checker/os/interrupt.h"
 #include "checker/os/result_folder.h"
 #include "checker/os/stack.h"
@@ -102,22 +101,12 @@ Result<std::vector<TraceResult>> CheckWithProgress(const std::vector<std::string
   return CheckTraces(traces, options);
 }
 
-std::vector<std::string> InputPathsOf(const TraceResult& c, const CheckArguments& arguments) {
-  const CheckOptions& options = arguments.check;
-  std::vector<std::string> paths = {c.trace, c.spec_file, c.config_file};
-  if (!arguments.accepted_file.empty()) paths.push_back(arguments.accepted_file);
-  paths.insert(paths.end(), options.maps.begin(), options.maps.end());
-  const std::vector<std::string> of_spec = c.program ? c.program->spec->module_files : std::vector<std::string>();
-  for (std::uint32_t i = 0; c.sources && i < c.sources->file_count(); ++i) {
-    const std::string& file = c.sources->name({i});
-    paths.push_back(file);
-    // Without --config, the model files beside the specification and beside each mapping count.
-    const bool may_have_model =
-        file == c.spec_file || (file.ends_with(".tla") && std::ranges::count(of_spec, file) == 0);
-    if (options.config.empty() && !options.maps.empty() && may_have_model)
-      paths.push_back(load::DefaultConfig(file, true));
-  }
-  return paths;
+report::ProjectInputs DescribeInputs(const TraceResult& c, const CheckJob& job, ci::InputDigests& digests) {
+  std::vector<std::string> paths = job.arguments->check.maps;
+  paths.insert(paths.end(), {c.trace, c.spec_file, c.config_file, job.arguments->accepted_file});
+  report::ProjectInputs inputs = digests.Describe(job.digest, paths);
+  if (c.sources) digests.AddSources(*c.sources, inputs);
+  return inputs;
 }
 
 // `logs/*.log` makes each process's log a run of its own, which lacks the steps of the others.
@@ -180,7 +169,7 @@ int RunJob(const CheckJob& job, const report::OtherCoverage& other, Findings& fi
     if (c.entities && !c.entities->causes.empty() && arguments.IsGiven("--keep-going"))
       err << "note: with Entities, --keep-going changes nothing; each entity is checked up to its first failure\n";
     if (c.program) AddSpecInputs(*c.program, c.config_file, *arguments.check.evaluation.outside.plan);
-    if (findings.digests) c.inputs = findings.digests->Describe(job.digest, InputPathsOf(c, arguments));
+    if (findings.digests) c.inputs = DescribeInputs(c, job, *findings.digests);
   }
   if (!arguments.expected_violation) SuggestFolder(job.traces, *results, err);
   if (arguments.expected_violation && arguments.check.at == 0)
@@ -302,9 +291,10 @@ int MinimizeFirst(const std::vector<TraceResult>& results, std::span<const Check
   const auto violation = std::ranges::find_if(results, CanMinimize);
   if (violation == results.end()) {
     const bool has_entities = std::ranges::any_of(results, [](const TraceResult& c) { return c.entities != nullptr; });
-    err << (has_entities ? "--minimize does not apply to a mapping that defines Entities; each example is the shortest "
-                           "of its cause, and --entity KEY checks one entity\n"
-                         : "--minimize: no trace that can be read again is refused at an event\n");
+    err << (has_entities
+                ? "--minimize does not apply to a mapping that defines Entities; each example is the shortest "
+                  "of its cause, and --entity KEY checks one entity\n"
+                : "--minimize wrote nothing: it needs a trace file that has the verdict `violates` at an event\n");
     return 0;
   }
   const CheckArguments& arguments = *std::ranges::find(jobs, violation->name, &CheckJob::name)->arguments;

@@ -2,7 +2,6 @@
 
 #include <utility>
 
-#include "checker/ci/project_results.h"
 #include "checker/cli/verb_support.h"
 
 namespace kelpie::cli {
@@ -28,7 +27,8 @@ ci::Expected<DiffJob> MakeDiffJob(const ci::Project& project, const ci::ProjectD
   auto arguments = ParseSettings<DiffArguments>(words, ci::FileAndLine(project.file, diff.line));
   if (!arguments) return tl::make_unexpected(arguments.error());
   (*arguments)->plan->AddInput(project.file);
-  return DiffJob{diff.name, std::move(*arguments), ci::InputDigests(project.file).Describe(diff.digest, inputs)};
+  ci::InputDigests digests(project.file);
+  return DiffJob{diff.name, std::move(*arguments), digests.Describe(diff.digest, inputs), digests};
 }
 
 }  // namespace

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "checker/ci/expected.h"
+#include "checker/ci/project_results.h"
 #include "checker/cli/diff_arguments.h"
 #include "checker/report/results.h"
 
@@ -18,6 +19,7 @@ struct DiffJob {
   std::string name;
   std::unique_ptr<DiffArguments> arguments;
   report::ProjectInputs inputs;
+  ci::InputDigests digests;  // for the modules, which only the comparison finds
 };
 
 // `words`: the command line, whose options replace the keys of every diff.

@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <mutex>
 #include <optional>
 #include <ostream>
 
@@ -191,16 +192,23 @@ void AddReportFields(const DiffJob* job, DiffOutput& output) {
   if (job == nullptr) return;
   json.Key("name").Text(job->name).Key("inputs").Object().Key("entry").Text(job->inputs.entry).Key("files").Object();
   for (const auto& [name, digest] : job->inputs.files) json.Key(name).Text(digest);
+  json.End().Key("absent").Array();
+  for (const std::string& name : job->inputs.absent) json.Text(name);
   json.End().End();
 }
 
 Result<DiffOutput> DiffProject(const DiffArguments& command_line, const std::vector<std::string>& words) {
-  const ci::Expected<std::vector<DiffJob>> jobs = MakeDiffJobs(command_line, words);
+  ci::Expected<std::vector<DiffJob>> jobs = MakeDiffJobs(command_line, words);
   if (!jobs) return tl::unexpected<Error>({.message = jobs.error(), .code = "bad-project"});
   DiffOutput all;
   trace::file::JsonBuilder results;
   results.Array();
-  for (const DiffJob& job : *jobs) {
+  std::mutex mutex;
+  for (DiffJob& job : *jobs) {
+    job.arguments->options.on_loaded = [&](const tla::SourceMap& sources) {
+      const std::scoped_lock lock(mutex);
+      job.digests.AddSources(sources, job.inputs);
+    };
     Result<DiffOutput> output = DiffAndWrite(*job.arguments);
     if (!output) return output;
     all.exit = report::WorstExit({all.exit, output->exit});

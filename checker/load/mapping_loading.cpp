@@ -67,11 +67,11 @@ std::vector<std::pair<std::string, std::string>> SpecsExtendedBy(const std::stri
 }
 
 // The nearest mapping that has a model file: this one, or one from which it inherits its rules.
-std::string MappingWithModel(const resolve::ResolvedSpec& module) {
+std::string MappingWithModel(const resolve::ResolvedSpec& module, tla::SourceMap* sources = nullptr) {
   for (const std::string& name : module.ImportClosure(module.name)) {
     if (std::ranges::count(module.ImportClosure(name), ModuleOfRules(module)) == 0) continue;
     for (const std::string& file : module.module_files) {
-      if (fs::path(file).stem() == name && !DefaultConfig(file, true).empty()) return file;
+      if (fs::path(file).stem() == name && !DefaultConfig(file, true, sources).empty()) return file;
     }
   }
   return module.file;
@@ -217,13 +217,14 @@ LoadedSpec MappingFiles::LoadProgram(const std::string& spec_file, const std::st
                                      tla::Diagnostics& diagnostics, const std::vector<std::string>& library) const {
   const auto mapping = std::ranges::find(modules_, fs::path(spec_file).stem().string(), &Module::spec_name);
   const bool has_mapping = mapping != modules_.end();
-  const std::string spec_config = config.empty() ? DefaultConfig(spec_file, true) : "";
-  std::string own_config = config.empty() && has_mapping ? DefaultConfig(MappingWithModel(*mapping->module), true) : "";
+  const std::string with_model = has_mapping ? MappingWithModel(*mapping->module, config.empty() ? &sources : nullptr) : "";
+  const std::string spec_config = config.empty() ? DefaultConfig(spec_file, true, &sources) : "";
+  std::string own_config = config.empty() && has_mapping ? DefaultConfig(with_model, true, &sources) : "";
   const bool is_own_used = !own_config.empty() && (spec_config.empty() || mapping->module->FindDefinition("LogFields") ||
                                                    observe::DeclaresEntities(*mapping->module));
   resolve::ModelOptions overlaid = options;
   const std::string& used = is_own_used ? own_config : config;
-  const std::string parent = has_mapping ? ParentConfig(used, MappingWithModel(*mapping->module), spec_file) : "";
+  const std::string parent = has_mapping ? ParentConfig(used, with_model, spec_file, &sources) : "";
   if (!parent.empty()) {
     for (std::string& constant : InheritedConstants(parent, used, *mapping->module, options))
       overlaid.given.push_back(std::move(constant));

@@ -77,11 +77,12 @@ bool IsInheritable(const syntax::ModelAssignment& assignment, const resolve::Res
          spec.FindConstant(assignment.name.text);
 }
 
-std::string ParentConfig(const std::string& config, const std::string& mapping_file, const std::string& spec_file) {
+std::string ParentConfig(const std::string& config, const std::string& mapping_file, const std::string& spec_file,
+                         tla::SourceMap* sources) {
   std::error_code ignored;
   const bool is_own =
       !config.empty() && std::filesystem::equivalent(config, DefaultConfig(mapping_file, true), ignored);
-  return is_own ? DefaultConfig(spec_file, true) : "";
+  return is_own ? DefaultConfig(spec_file, true, sources) : "";
 }
 
 std::shared_ptr<const resolve::Model> WithBehaviorOf(const std::string& file,

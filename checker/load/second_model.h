@@ -19,7 +19,7 @@ namespace kelpie::load {
 
 // The specification's model file, if `config` is the one beside the mapping and so inherits from it. Otherwise empty.
 [[nodiscard]] std::string ParentConfig(const std::string& config, const std::string& mapping_file,
-                                       const std::string& spec_file);
+                                       const std::string& spec_file, tla::SourceMap* sources = nullptr);
 
 // Whether a mapping's model file takes this assignment from the specification's, unless it has its own.
 [[nodiscard]] bool IsInheritable(const syntax::ModelAssignment& assignment, const resolve::ResolvedSpec& spec);

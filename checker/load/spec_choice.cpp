@@ -121,7 +121,7 @@ SpecChoice ChooseFiles(const std::string& trace_path, const trace::Header& heade
   std::vector<std::string> given = wanted.is_all ? SpecFolders(trace_path) : wanted.files;
   for (std::string& word : given) {
     const bool is_name = word.find_first_of("./") == std::string::npos && !fs::exists(word, error);
-    if (std::string file = is_name ? FindSpecFile(word, trace_path) : ""; !file.empty()) word = std::move(file);
+    if (std::string file = is_name ? FindSpecFile(word, trace_path, &sources) : ""; !file.empty()) word = std::move(file);
   }
   const auto is_folder = [&](const std::string& path) { return fs::is_directory(path, error); };
   const bool is_any_folder = std::any_of(given.begin(), given.end(), is_folder);
@@ -176,7 +176,7 @@ SpecChoice ChooseFiles(const std::string& trace_path, const trace::Header& heade
     choice.bad = {"no-spec", "the trace names no spec", "", "a spec to check against", "give one with --spec FILE.tla"};
   }
   for (const std::string& name : names) {
-    const std::string file = FindSpecFile(name, trace_path);
+    const std::string file = FindSpecFile(name, trace_path, &sources);
     if (!file.empty()) {
       choice.files.push_back(file);
       continue;

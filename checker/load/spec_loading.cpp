@@ -19,15 +19,13 @@ namespace kelpie::load {
 
 namespace fs = std::filesystem;
 
-std::string DefaultConfig(const std::string& spec_file, bool for_trace) {
-  std::error_code error;
-  const fs::path trace_config = fs::path(spec_file).replace_extension(".trace.cfg");
-  if (for_trace && fs::exists(trace_config, error)) return trace_config.string();
-  const fs::path config = fs::path(spec_file).replace_extension(".cfg");
-  return fs::exists(config, error) ? config.string() : std::string();
-}
-
 namespace {
+
+bool LookForPath(const fs::path& path, tla::SourceMap* sources) {
+  if (sources != nullptr) sources->AddSearchedPath(path);
+  std::error_code error;
+  return fs::exists(path, error);
+}
 
 // Who misses a constant's value is told which model file was looked for.
 std::shared_ptr<const resolve::Model> ModelWithoutFile(const std::string& spec_file, const resolve::ResolvedSpec& spec,
@@ -45,6 +43,13 @@ std::shared_ptr<const resolve::Model> ModelWithoutFile(const std::string& spec_f
 }
 
 }  // namespace
+
+std::string DefaultConfig(const std::string& spec_file, bool for_trace, tla::SourceMap* sources) {
+  const fs::path trace_config = fs::path(spec_file).replace_extension(".trace.cfg");
+  if (for_trace && LookForPath(trace_config, sources)) return trace_config.string();
+  const fs::path config = fs::path(spec_file).replace_extension(".cfg");
+  return LookForPath(config, sources) ? config.string() : std::string();
+}
 
 resolve::ModelOptions ModelOptionsOf(const trace::Header& header) {
   resolve::ModelOptions options;
@@ -66,7 +71,7 @@ LoadedSpec LoadProgram(const std::string& spec_file, const std::string& config, 
                        const std::vector<std::string>& library) {
   LoadedSpec loaded;
   loaded.spec_file = spec_file;
-  loaded.config_file = config.empty() ? DefaultConfig(spec_file, for_trace) : config;
+  loaded.config_file = config.empty() ? DefaultConfig(spec_file, for_trace, &sources) : config;
   const auto spec = LoadSharedSpec(spec_file, {.library_paths = library}, sources, diagnostics);
   if (!spec) return loaded;
   const auto model = loaded.config_file.empty()
@@ -145,11 +150,10 @@ std::vector<std::string> SpecFolders(const std::string& trace_path) {
   return folders;
 }
 
-std::string FindSpecFile(const std::string& module, const std::string& trace_path) {
-  std::error_code error;
+std::string FindSpecFile(const std::string& module, const std::string& trace_path, tla::SourceMap* sources) {
   for (const std::string& folder : SpecFolders(trace_path)) {
     const fs::path file = fs::path(folder) / (module + ".tla");
-    if (fs::exists(file, error)) return file.string();
+    if (LookForPath(file, sources)) return file.string();
   }
   return "";
 }

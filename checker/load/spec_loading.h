@@ -43,8 +43,8 @@ struct LoadedSpec {
                                      const resolve::ModelOptions& options, tla::SourceMap& sources,
                                      tla::Diagnostics& diagnostics, const std::vector<std::string>& library = {});
 
-// The model file beside a module, as LoadProgram finds it; empty: there is none.
-[[nodiscard]] std::string DefaultConfig(const std::string& spec_file, bool for_trace);
+// The model file beside a module, as LoadProgram finds it; empty: there is none. `sources` gets the searched paths.
+[[nodiscard]] std::string DefaultConfig(const std::string& spec_file, bool for_trace, tla::SourceMap* sources = nullptr);
 
 // The last part of LoadProgram.
 [[nodiscard]] std::shared_ptr<const program::Program> MakeProgram(std::shared_ptr<const resolve::ResolvedSpec> spec,
@@ -67,7 +67,8 @@ void ReportUntranslated(const LoadedSpec& loaded, const tla::SourceMap& sources,
 [[nodiscard]] std::vector<std::string> SpecFolders(const std::string& trace_path);
 
 // The file of a module: beside the trace, else among the shipped specs; empty when nowhere.
-[[nodiscard]] std::string FindSpecFile(const std::string& module, const std::string& trace_path);
+[[nodiscard]] std::string FindSpecFile(const std::string& module, const std::string& trace_path,
+                                       tla::SourceMap* sources = nullptr);
 
 // Folders of shipped specifications, in search order: $KELPIE_SPECS, those of the installation that an embedding
 // program was built with, then share/kelpie/specs of the build tree or installation that holds the program.

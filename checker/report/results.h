@@ -5,6 +5,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -38,6 +39,7 @@ struct StuckEvent {
 struct ProjectInputs {
   std::string entry;                              // the digest of its keys
   std::map<std::string, std::string> files = {};  // digests, by the path from the project's folder
+  std::set<std::string> absent = {};              // where it looked for a module or a model file in vain
 };
 
 // A formula that has taken most of the time of a slow check.

@@ -49,7 +49,8 @@ std::optional<std::size_t> FindModuleLine(std::string_view text, std::string_vie
   return std::nullopt;
 }
 
-bool IsFile(const std::string& path) {
+bool LookForFile(const std::string& path, tla::SourceMap& sources) {
+  sources.AddSearchedPath(path);
   std::error_code error;
   return fs::is_regular_file(path, error);
 }
@@ -163,9 +164,9 @@ const LoadedModule* ModuleLibrary::LoadRoot(const std::string& path) {
 }
 
 std::string ModuleLibrary::FindFile(std::string_view name, const std::string& directory) const {
-  if (std::string path = InDirectory(directory, name); IsFile(path)) return path;
+  if (std::string path = InDirectory(directory, name); LookForFile(path, sources_)) return path;
   for (const std::string& folder : folders_) {
-    if (std::string path = InDirectory(folder, name); IsFile(path)) return path;
+    if (std::string path = InDirectory(folder, name); LookForFile(path, sources_)) return path;
   }
   return "";
 }

@@ -10,6 +10,7 @@
 
 #include <cstdint>
 #include <deque>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -36,6 +37,10 @@ class SourceMap {
   // Gives a file another text. Earlier spans and views of the file lose their meaning.
   void Replace(FileId id, std::string text);
 
+  // The paths at which a module or a model file was looked for, whether or not it was there.
+  [[nodiscard]] const std::set<std::string>& searched_paths() const { return searched_paths_; }
+  void AddSearchedPath(const std::string& path) { searched_paths_.insert(path); }
+
   [[nodiscard]] Origins& origins() { return origins_; }
   [[nodiscard]] const Origins& origins() const { return origins_; }
 
@@ -60,6 +65,7 @@ class SourceMap {
     std::vector<std::uint32_t> line_starts;  // byte offset of each line
   };
   std::deque<File> files_;
+  std::set<std::string> searched_paths_;
   Origins origins_;
 };
 

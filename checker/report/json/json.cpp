@@ -661,7 +661,7 @@ Json CheckToJson(const CheckCase& c) {
       {"doubts", ListOf(r.doubts, DoubtToJson)},
       {"stuck", std::move(stuck)},
       {"name", TextOrNull(c.name)},
-      {"inputs", c.inputs ? Json{{"entry", c.inputs->entry}, {"files", c.inputs->files}} : Json()},
+      {"inputs", c.inputs ? Json{{"entry", c.inputs->entry}, {"files", c.inputs->files}, {"absent", c.inputs->absent}} : Json()},
       {"expects_violation", !c.expectation.empty()},
       {"spec_file", TextOrNull(c.spec_file)},
       {"summary", CheckSummary(c)},

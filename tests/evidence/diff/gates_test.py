@@ -193,6 +193,39 @@ class ReportTest(GateTest):
             self.assertIn(name + " has changed", self.run_verb(3, "report", "all.json"))
             self.write({name: text})
 
+    def assert_stale_only_with(self, files, reason):
+        for name, text in files.items():
+            with self.subTest(name):
+                path = self.folder / name
+                before = path.read_text() if path.exists() else None
+                self.assertNotIn("lacks", self.run_verb(0, "report", "all.json", "--save-json", "merged.json"))
+                self.write({name: text + "\n\\* edited\n"})
+                for result in "all.json", "merged.json":
+                    self.assertIn(f"{name} {reason}", self.run_verb(3, "report", result))
+                path.unlink() if before is None else path.write_text(before)
+
+    def test_a_check_and_a_diff_depend_on_each_path_that_was_searched(self):
+        words = "---- MODULE Words ----\nOne == 1\n====\n"
+        self.batch("base")
+        self.write({"Rules.tla": mapping()["M.tla"].replace("MODULE M", "MODULE Rules"), "lib/Words.tla": words,
+                    "M.tla": "---- MODULE M ----\nEXTENDS Rules\nW == INSTANCE Words\n====\n"})
+        for verb, keys in ("check", 'traces = "front.log"'), ("diff", 'base = "base/*"\nhead = "head/*"'):
+            self.batch("head", seed=1)
+            self.write({"kelpie.toml": f'[[{verb}]]\nname = "one"\nmap = "M.tla"\nlibrary = "lib"\n{keys}\n'})
+            self.run_verb(0, verb, "--save-json", "all.json")
+            self.write({f"Other{verb}.tla": words, "lib/Words.cfg": verb, "lib/Lock.tla": verb})
+            self.assert_stale_only_with({**LOCK, "lib/Words.tla": words}, "has changed")
+            self.assert_stale_only_with(dict.fromkeys(("M.cfg", "Rules.trace.cfg", "Lock.trace.cfg", "Words.tla"), ""),
+                                        "is new")
+
+    def test_a_named_model_file_makes_only_what_it_inherits_an_input(self):
+        self.write({"M.cfg": LOCK["Lock.cfg"], "Own.cfg": LOCK["Lock.cfg"]})
+        for config, exit_code in ("Own.cfg", 0), ("M.cfg", 3):
+            self.write(LOCK, {"kelpie.toml": PROJECT.replace("[defaults]", f'[defaults]\nconfig = "{config}"')})
+            self.check(0, "--save-json", "all.json")
+            self.write({"Lock.cfg": LOCK["Lock.cfg"] + "\n\\* edited\n"})
+            self.run_verb(exit_code, "report", "all.json")
+
     def test_a_result_of_other_inputs_can_be_accepted(self):
         self.write({"front.log": lines("release ann")})
         results, mark = ["front.json", "back.json"], "front.log has changed [other-sources] (accepted)"
