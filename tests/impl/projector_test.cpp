@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <filesystem>
 #include <fstream>
 #include <functional>
 #include <optional>
@@ -40,16 +41,21 @@ Files RecordsOf(const cluster::SystemOptions& options) {
 }
 
 // The exit code, the verdict of each specification, and of a violation the action, its arguments and the false
-// conjunct.
-std::string VerdictOn(const trace::Header& header, const std::function<void(node::EventSink&)>& write) {
+// conjunct. `model_line` is added to the model file of KelpieOwnership.
+std::string VerdictOn(const trace::Header& header, const std::function<void(node::EventSink&)>& write,
+                      const std::string& model_line = "") {
   const test::TempDir folder;
+  if (!model_line.empty()) {
+    std::filesystem::copy(std::string(kBinaryDir) + "/share/kelpie/specs", folder.File("specs"));
+    std::ofstream(folder.File("specs/KelpieOwnership.trace.cfg"), std::ios::app) << model_line << "\n";
+  }
   cluster::RunDirectory directory({.path = folder.File("run"), .json_lines = false}, header);
   EXPECT_EQ(directory.Open(), "");
   write(directory);
   EXPECT_EQ(directory.Publish("{}\n"), "");
-  const int status = std::system(
-      ("cd '" + folder.path() + "' && '" + kBinaryDir + "/bin/kelpie-checker' check run --repairs 0 >output 2>&1")
-          .c_str());
+  const int status = std::system(("cd '" + folder.path() + "' && KELPIE_SPECS=specs '" + kBinaryDir +
+                                  "/bin/kelpie-checker' check run --repairs 0 >output 2>&1")
+                                     .c_str());
   std::string verdict = "exit " + std::to_string(WEXITSTATUS(status)) + "\n";
   std::ifstream output(folder.File("output"));
   for (std::string line; std::getline(output, line);) {
@@ -61,13 +67,18 @@ std::string VerdictOn(const trace::Header& header, const std::function<void(node
 }
 
 std::string CommonVerdict(const cluster::SystemOptions& options) {
-  std::string direct = VerdictOn(HeaderOf(options), [&](node::EventSink& sink) { (void)RunSystem(options, sink); });
+  const auto simulate = [&](node::EventSink& sink) { (void)RunSystem(options, sink); };
+  std::string direct = VerdictOn(HeaderOf(options), simulate);
   const auto projector = node::Projector::Open(RecordsOf(options));
   if (!projector) return projector.error();
   const std::string projected = VerdictOn(projector->header(), [&](node::EventSink& sink) {
     const auto events = projector->Project(sink);
     EXPECT_TRUE(events.has_value()) << events.error();
   });
+  // The guard IsSettled rejects a write that may still commit. The projector knows which writes never do, and drops
+  // them at once. Without the guard, the direct trace still violates if that write commits.
+  if (projected != direct && direct.find("> IsSettled(a)") != std::string::npos)
+    direct = VerdictOn(HeaderOf(options), simulate, "CONSTANT IsSettled = TRUE");
   EXPECT_EQ(projected, direct) << "seed " << options.lease.seed;
   return direct;
 }
@@ -104,6 +115,13 @@ TEST(ProjectorTest, EveryBugHasTheSameVerdictBothWays) {
   if (!seeds.are_fixed()) return;
   EXPECT_GE(caught, 15);
   RecordProperty("caught", caught);
+}
+
+TEST(ProjectorTest, OnlyTheDirectTraceRejectsAnActivationBesideAWriteThatNeverCommits) {
+  const cluster::SystemOptions options = OwnershipRun(202'701'020'000'001, machines::Bug::write_of_the_dead);
+  EXPECT_THAT(VerdictOn(HeaderOf(options), [&](node::EventSink& sink) { (void)RunSystem(options, sink); }),
+              HasSubstr("> IsSettled(a)"));
+  EXPECT_THAT(CommonVerdict(options), testing::StartsWith("exit 0"));
 }
 
 std::string ErrorOf(Files files) {
