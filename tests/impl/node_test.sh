@@ -464,14 +464,26 @@ test_torture_calls() {
     --bug waits_for_call --out stalled
 }
 
+# sum_of PATTERN: of the numbers that follow the pattern in the file `results`.
+sum_of() { grep -oE "$1:[0-9]+" results | awk -F: '{ sum += $NF } END { print sum + 0 }'; }
+
+has_done_enough() {
+  (($(sum_of '"committed"') >= 10000 && $(sum_of '"takeovers"') >= 20 && $(sum_of '"unknown"') >= 5 &&
+    $(sum_of '"kill_in_migration":\{"injected":[0-9]+,"with_evidence"') >= 5))
+}
+
+# A slow machine does less in ten minutes, so it runs further rounds of all faults.
 test_torture_long() {
-  local store
+  local store seed
   for store in embedded etcd; do
     expect 0 '"verdict":"passed"' torture --minutes 10 --store "$store" --out "$store" --json
-    at_least committed 10000
-    at_least takeovers 20
-    at_least unknown 5
-    grep -qE '"kill_in_migration":\{"injected":[0-9]+,"with_evidence":([5-9]|[0-9]{2})' output || fail "too few crashes"
+    cp output results
+    for seed in 2 3 4 5; do
+      if has_done_enough; then break; fi
+      expect 0 '"verdict":"passed"' torture --minutes 0 --seed "$seed" --store "$store" --out "$store-$seed" --json
+      cat output >>results
+    done
+    has_done_enough || fail "too few calls, takeovers or crashes in a migration: $(grep -F '"verdict"' results)"
   done
 }
 
