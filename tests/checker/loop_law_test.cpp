@@ -2,10 +2,12 @@
 // of the evaluator without caches. The one exception is an error beside a witness that stands (cache/witness_table.h).
 #include <gtest/gtest.h>
 
+#include <iostream>
 #include <string>
 #include <vector>
 
 #include "checker/eval/evaluator.h"
+#include "checker/eval/work_meter.h"
 #include "checker/value/value_order.h"
 #include "drawn_loops.h"
 #include "load_program.h"
@@ -32,6 +34,10 @@ constexpr Scale kSmall = {6, 1, 24, 80, 3, 6, 0};
 constexpr Scale kLarge = {290, 32, 5, 36, 1, 1, 3};  // for trees, slices and changed sets
 constexpr Scale kGuarded = {8, 1, 0, 80, 0, 0, 0, 16, 10};
 
+// Without caches, a set that is built in nested loops takes cubic time. A run gets no further step after so much work
+// of that evaluator. The work of the evaluator with caches never ends a run.
+constexpr std::uint64_t kPlainNsMax = 30'000 * WorkMeter::kMillisecondNs;
+
 struct Outcome {
   std::string difference;  // empty: there is none
   std::uint64_t asked_with_caches = 0;
@@ -39,6 +45,7 @@ struct Outcome {
   int value_count = 0;
   int error_count = 0;
   int hidden_error_count = 0;
+  int step_count = 0;
 };
 
 std::string TextOf(const Result<Value>& value) { return value.ok() ? ToString(value.value()) : value.error().message; }
@@ -116,13 +123,16 @@ class Comparison {
     Evaluator plain(plain_program_, {}, {.use_caches = false});
     test::DrawnSteps steps(choices_, scale_.size);
     std::vector<State> valid(formulas_.size());  // the last state that satisfied each formula
-    for (int step = 0; step < scale_.step_count && outcome_.difference.empty(); ++step) {
+    for (int step = 0; step < scale_.step_count && outcome_.difference.empty() && plain_ns_ < kPlainNsMax; ++step) {
+      ++outcome_.step_count;
       const State state = steps.Next();
       State copy;
       for (const Value& value : state) copy.push_back(value.Copied());
       for (std::size_t i = 0; i + 1 < formulas_.size(); ++i) {
         const ExprId body = BodyOfFormula(*program_, i);
+        const std::uint64_t begin_ns = WorkMeter::ns();
         const Result<Value> expected = plain.Evaluate(BodyOfFormula(*plain_program_, i), &copy, nullptr);
+        plain_ns_ += WorkMeter::ns() - begin_ns;
         ++(expected.ok() ? outcome_.value_count : outcome_.error_count);
         const std::string found = TextOf(cached.Evaluate(body, &state, nullptr));
         if (!expected.ok() && found == "TRUE" && options_.follows_changes() && MayKeepWitnesses(formulas_[i])) {
@@ -138,7 +148,10 @@ class Comparison {
         }
         if (holds) valid[i] = state;
       }
-      Compare(formulas_.size() - 1, step, SuccessorsText(cached, state), SuccessorsText(plain, copy));
+      const std::uint64_t begin_ns = WorkMeter::ns();
+      const std::string successors = SuccessorsText(plain, copy);
+      plain_ns_ += WorkMeter::ns() - begin_ns;
+      Compare(formulas_.size() - 1, step, SuccessorsText(cached, state), successors);
     }
     outcome_.asked_with_caches = cached.asked_count();
     outcome_.asked_without = plain.asked_count();
@@ -162,6 +175,7 @@ class Comparison {
   std::shared_ptr<const program::Program> plain_program_;
   EvalOptions options_;
   Outcome outcome_;
+  std::uint64_t plain_ns_ = 0;
 };
 
 void ExpectLaw(const Scale& scale, std::uint64_t seed_count) {
@@ -170,6 +184,10 @@ void ExpectLaw(const Scale& scale, std::uint64_t seed_count) {
   for (const std::uint64_t seed : seeds) {
     const Outcome outcome = Comparison(seed, scale, Overlooked::kNothing).Run();
     EXPECT_EQ(outcome.difference, "");
+    if (outcome.step_count < scale.step_count) {
+      std::cout << "  seed " << seed << " has only " << outcome.step_count << " of " << scale.step_count << " steps\n";
+      EXPECT_FALSE(seeds.are_fixed());
+    }
     sum.asked_with_caches += outcome.asked_with_caches;
     sum.asked_without += outcome.asked_without;
     sum.value_count += outcome.value_count;
@@ -191,7 +209,9 @@ TEST(LoopLaws, TheNormalFormChangesNothing) { ExpectLaw(kGuarded, 60); }
 
 // In this run a set gains a new least record, and is then asked for a record with a field of another type.
 TEST(LoopLawsOfSamples, AChangedSetRefusesWhatItsCopyRefuses) {
-  EXPECT_EQ(Comparison(202'612'310'000'025, kLarge, Overlooked::kNothing).Run().difference, "");
+  const Outcome outcome = Comparison(202'612'310'000'025, kLarge, Overlooked::kNothing).Run();
+  EXPECT_EQ(outcome.difference, "");
+  EXPECT_EQ(outcome.step_count, kLarge.step_count);
 }
 
 TEST(LoopLawsOfFaults, AnUnsoundLoopBreaksTheLaw) {
