@@ -1,5 +1,4 @@
 #include <algorithm>
-#include <mutex>
 #include <optional>
 #include <ostream>
 
@@ -203,10 +202,8 @@ Result<DiffOutput> DiffProject(const DiffArguments& command_line, const std::vec
   DiffOutput all;
   trace::file::JsonBuilder results;
   results.Array();
-  std::mutex mutex;
   for (DiffJob& job : *jobs) {
     job.arguments->options.on_loaded = [&](const tla::SourceMap& sources) {
-      const std::scoped_lock lock(mutex);
       job.digests.AddSources(sources, job.inputs);
     };
     Result<DiffOutput> output = DiffAndWrite(*job.arguments);

@@ -48,7 +48,7 @@ struct DiffOptions {
   // comparison of runs or sets fails with the code kOutOfTime when that is reached.
   std::function<refine::SearchProgress*(const std::string& run)> progress_of = {};
   static constexpr const char* kOutOfTime = "out-of-time";
-  // Is called, on any thread, when a specification has been loaded for a run.
+  // A comparison of sets calls it, on the calling thread, with the modules and model files of each run.
   std::function<void(const tla::SourceMap&)> on_loaded = {};
 
   // `check`, with the progress of the run.

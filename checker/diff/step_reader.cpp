@@ -15,7 +15,6 @@ Result<std::unique_ptr<StepReader>> StepReader::Open(RunInput& input, const std:
   std::optional<driver::SpecSide> side;
   if (!spec_file.empty()) side = input.trace().LoadSide(spec_file);
   if (side && !side->checker) return Fail(side->c);
-  if (side && input.options().on_loaded) input.options().on_loaded(*side->c.sources);
   if (side && side->mapping && side->mapping->entities()) {
     return Fail(
         input.trace().BadCase({"entities", "`kelpie diff` cannot use a mapping that defines Entities", "", "",

@@ -26,6 +26,7 @@ struct ProfiledRun {
   bool is_followed = true;
   std::string digest;
   trace::file::ReadWarnings warnings;
+  std::shared_ptr<const tla::SourceMap> sources;
 };
 
 // Each run has the outcome for its steps, so that a run without ignored lines has the measure too.
@@ -130,6 +131,7 @@ Result<ProfiledRun> ProfileRun(const std::string& path, const DiffOptions& optio
   }
   if (refine::SearchProgress* const progress = input.trace().options().budget.progress)
     progress->set_phase(refine::SearchProgress::Phase::kDone);
+  run.sources = input.trace().sources();
   if (run.step_count > 0) return run;
   return Fail("no-steps", path, "the run has no event that could be compared",
               "compare the events with the specification or the mapping: kelpie lines TRACE");
@@ -226,6 +228,7 @@ Result<RunSet> ReadRunSet(const std::vector<std::string>& runs, const DiffOption
     });
     for (std::size_t i = 0; i < profiled.size(); ++i) {
       if (!profiled[i]) return tl::unexpected<Failure>(profiled[i].error());
+      if (options.on_loaded) options.on_loaded(*profiled[i]->sources);
       AddRun(std::move(*profiled[i]), first + i, set);
     }
   }
