@@ -105,6 +105,7 @@ Frontier RecoverFrom(Stepper& stepper, const Frontier& frontier, const observe::
     for (auto claim = claims.begin(); claim != claims.end();) {
       Frontier forced;
       const bool goes_on = ForceOrRelax(stepper, frontier, context, *claim, forced);
+      if (!goes_on) forced.clear();  // it may have the successors of only some states
       next.insert(next.end(), forced.begin(), forced.end());
       std::vector<Explanation> faults = claim->faults();
       // A repeated line shows the values of its first copy.

@@ -124,6 +124,14 @@ class KeepGoingTest(EvidenceTest):
                 self.check(exit_code, *CHECK, "--accept", "known")
         for_each_seed(self, 10, law)
 
+    def test_a_step_that_only_some_guesses_can_force_loses_no_guess(self):
+        for op, rounds in ("deliver", 2), ("drop", 2), ("deliver", 3), ("drop", 4):
+            with self.subTest(op=op, rounds=rounds):
+                numbers = range(1, rounds + 1)
+                log = [one for number in numbers for one in (send(number), line(op, id=90 + number, kg=1))]
+                self.use(log + [line(op, id=number, kg=1) for number in numbers])
+                self.assert_findings([2 * number for number in numbers])
+
     def test_a_pass_is_the_same(self):
         self.use([sell(1, 1), send(1)])
         self.assertEqual(self.check_json(0, *GOING)["text"], self.check_json(0, *CHECK)["text"])
