@@ -62,16 +62,16 @@ Attempt CheckOnce(TraceInput& input, std::size_t thread_count) {
   attempt.has_outdated_checkpoint = pass.has_outdated_checkpoint();
   attempt.has_header = std::ranges::any_of(trace.files(), &trace::order::FileFacts::has_header);
   const bool is_plain_log = !input.has_log_fields() && !attempt.has_header;
-  // The pass may have stopped anywhere. The rest of the trace may have warnings, and a later line of a log may show
-  // that a field was the log's own all along.
-  const bool may_disown =
-      pass.has_run() && !options.maps.empty() && is_plain_log && input.is_complete_file() && !os::Interrupt::is_met();
+  // The pass may have stopped anywhere. The rest of the trace may have warnings. A later line of a log may show that a
+  // field was the log's own all along, or that a violation comes only of the order of the lines.
+  const bool needs_later_lines = pass.has_run() && !options.maps.empty() && !attempt.has_header &&
+                                 (is_plain_log || HasResult(attempt, Violates)) && input.is_complete_file();
   const bool is_whole = !options.follow && options.at == 0 && HasResult(attempt, Conforms);
   // Any verdict may rest on an order that an event near the end of a file overturns.
   const bool may_be_late = pass.has_run() && trace.may_have_late_events() &&
                            (input.is_complete_file() || (!options.follow && input.reading().lanes.reader.stamp_order));
   const bool is_out_of_time = refine::TimeLimit::IsReached(options.budget.time_limit) && std::ranges::all_of(attempt.cases, [](const CheckCase& c) { return c.result.verdict == refine::Verdict::kInconclusive; });
-  if (!is_out_of_time && (may_disown || is_whole || (may_be_late && !os::Interrupt::is_met()))) pass.SkipToEnd();
+  if (!is_out_of_time && (is_whole || ((needs_later_lines || may_be_late) && !os::Interrupt::is_met()))) pass.SkipToEnd();
   pass.AuditInput(attempt.cases);
   if (pass.has_run()) attempt.sides = pass.TakeSides();
   for (std::size_t i = 0; i < attempt.sides.size(); ++i) {

@@ -1,5 +1,6 @@
 """`clock_error` orders a file, a pipe, a followed log and a checkpoint alike, and stored files keep their lanes."""
 
+import itertools
 import shutil
 import subprocess
 import unittest
@@ -125,6 +126,16 @@ class Finished(EvidenceTest):
             self.assertIn("checked again", self.check(exit_code, "a.log", "--map", "M.tla", "--resume", "state"))
         self.write({"a.log": log(turns(101, 20))})
         self.check(3, "a.log", "--map", "M.tla", "--resume", "state")
+
+    def test_a_late_step_at_the_end_of_a_concurrent_log_withdraws_a_violation(self) -> None:
+        others = "30+bob 31-bob", "1+bob 1-bob 20?bob 20?bob", "20+bob 20-bob"
+        for fields, other, count in itertools.product(("<<>>", "[node |-> LineFile]"), others, (10, 3000)):
+            for last, exit_code in ("10+ann", 2), ("90000+ann", 1):
+                self.write(LOCK, mapping(RULES, fields, extends="Lock, Kelpie"),
+                           {"run/a.log": log(f"20-ann {turns(100, count)} {last}"), "run/b.log": log(other)})
+                for more in (), ("--checkpoint", "state"):
+                    with self.subTest(fields=fields, other=other, count=count, last=last, more=more):
+                        self.check(exit_code, "run", "--map", "M.tla", "--repairs", "0", *more)
 
     def test_a_folder_blames_no_line_that_another_order_explains(self) -> None:
         self.write(LOCK, mapping(RULES), {"run/a.log": log("0+ann 11-ann"),

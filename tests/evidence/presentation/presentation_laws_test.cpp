@@ -91,6 +91,11 @@ TEST(PresentationLaws, HoldIfNeitherNamesNorStampsGiveTheOrderOfParts) {
   EXPECT_TRUE(trial.is_correct && trial.breach == Breach::kNone) << trial.report;
 }
 
+TEST(PresentationLaws, HoldIfOnlyTheSearchOfOrdersReadsTheLateLine) {
+  const Trial trial = Try(202701020002343, {});
+  EXPECT_TRUE(trial.is_correct && trial.breach == Breach::kNone) << trial.report;
+}
+
 bool IsFound(Breach breach, const WindowOptions& windows, std::uint64_t seed_count) {
   for (std::uint64_t seed = 0; seed < seed_count; ++seed) {
     if (seed % 200 != 199 && Try(seed, windows).breach == breach) return true;
