@@ -138,7 +138,10 @@ class OffenderSearch {
     constexpr std::uint64_t kWorkPerPair = 190;  // the default of --max-explain then allows for 100 elements
     const bool can_scan = all_.size() * all_.size() <= eval::WorkLimit::units_left() / kWorkPerPair;
     std::vector<Offender> found;
-    if (!IsFalseWithOnly({})) found = ByCores(suspects);
+    // An equation such as {t.status : t \in S} = {"valid"} is false for the empty set, and still has a small core.
+    const auto holds_alone = [&](std::size_t unit) { return elements_.HoldsWithOnly({unit}) == true; };
+    if (!IsFalseWithOnly({}) || (!can_scan && (holds_alone(all_.front()) || holds_alone(all_.back()))))
+      found = ByCores(suspects);
     if (!found.empty()) return found;
     // A formula such as an exact total is false for nearly every part of the collection, so it has no useful core.
     is_scan_skipped = is_scan_skipped || !can_scan;

@@ -290,6 +290,15 @@ class OffendersTest(HallTest):
         self.assertEqual(named_lines(self.report(form, steps, options=("--max-explain", "100000000"))), {44})
         self.assertNotIn("--max-explain", self.report(r"\E t \in sold : t.serial = 7", sales(100)))
 
+    def test_a_formula_that_is_false_of_the_empty_set_names_an_old_element_of_a_large_one(self):
+        for form, line in ((r'{t.status : t \in sold} = {"valid"}', 1), (r"{t.price : t \in Range(queue)} = {8}", 70),
+                           (r"Cardinality({t.status : t \in sold}) = 1", 200)):
+            with self.subTest(form):
+                text = self.report(form, sales(1300, [line]))
+                self.assertIn(f"serial |-> {5000 + line},", text)
+                self.assertEqual(named_lines(text), {line}, text)
+        self.assertEqual(named_lines(self.report("Cardinality(sold) = 1", sales(300))), {2})
+
     def test_only_a_higher_limit_checks_the_trace_again_for_old_states(self):
         form = r"\E t \in sold : t.serial = 5002"
         steps = [*sales(3), ("Refund", ticket(5002)), *[("Admit", ticket(5001))] * 1100, *sales(4)[3:]]
