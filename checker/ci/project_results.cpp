@@ -85,7 +85,10 @@ class ResultVerifier {
       if (origin.inputs && origin.verb != "bench" && !verified_.contains(&origin))
         AddStale(origin, project_.file + " has no " + origin.verb + " of that name");
     }
-    return Freshness{stale_, absent_.size()};
+    Freshness freshness{stale_, absent_.size(), absent_};
+    std::erase_if(freshness.absent_sources,
+                  [](const std::string& name) { return !name.ends_with(".tla") && !name.ends_with(".cfg"); });
+    return freshness;
   }
 
  private:
@@ -103,6 +106,25 @@ class ResultVerifier {
     if (reported_.insert(&origin).second) stale_.push_back(Stale(origin, reason));
   }
 
+  // X.trace.cfg takes precedence over X.cfg.
+  [[nodiscard]] bool HasTraceModel(const std::string& name) {
+    return name.ends_with(".cfg") && !digests_.DigestOf(fs::path(name).replace_extension(".trace.cfg")).empty();
+  }
+
+  // The job that wrote the result may have generated the input, so its absence alone proves nothing.
+  void VerifyAbsentInput(const ResultOrigin& origin, const ProjectCheck& entry, const std::string& name) {
+    absent_.insert(name);
+    const auto library = std::ranges::find(entry.settings, "--library", &Setting::option);
+    if (!name.ends_with(".tla") || library == entry.settings.end()) return;
+    for (const std::string& folder : library->paths) {
+      const std::string moved = digests_.NameOf(folder / fs::path(name).filename());
+      const std::string& digest = digests_.DigestOf(moved);
+      if (digest.empty()) continue;
+      if (digest != origin.inputs->files.at(name)) AddStale(origin, moved + " has replaced " + name);
+      return;
+    }
+  }
+
   [[nodiscard]] Expected<void> VerifyEntry(const std::string& verb, const ProjectCheck& entry) {
     const ResultOrigin* last = nullptr;
     std::set<std::string> names;
@@ -115,11 +137,12 @@ class ResultVerifier {
       for (const auto& [name, digest] : origin.inputs->files) {
         names.insert(name);
         const std::string& present = digests_.DigestOf(name);
-        if (present.empty()) absent_.insert(name);
+        if (present.empty()) VerifyAbsentInput(origin, entry, name);
         if (!present.empty() && present != digest) AddStale(origin, name + " has changed");
       }
       for (const std::string& name : origin.inputs->absent) {
-        if (!digests_.DigestOf(name).empty()) AddStale(origin, name + " is new, and would be read now");
+        if (!digests_.DigestOf(name).empty() && !HasTraceModel(name))
+          AddStale(origin, name + " is new, and would be read now");
       }
     }
     if (last == nullptr && !is_partial_)

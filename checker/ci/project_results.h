@@ -6,6 +6,7 @@
 
 #include <cstddef>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -34,8 +35,9 @@ class InputDigests {
 };
 
 struct Freshness {
-  std::vector<StaleResult> stale;  // each result once
-  std::size_t absent_count = 0;    // of the inputs that are not here, and so could not be compared
+  std::vector<StaleResult> stale;             // each result once
+  std::size_t absent_count = 0;               // of the inputs that are not here, and so could not be compared
+  std::set<std::string> absent_sources = {};  // the modules and model files among those
 };
 
 // Unless `is_partial`, fails if an entry of the project has no result. Drives count only if one of them has a result.

@@ -14,6 +14,7 @@
 #include "trace/cli/strict.h"
 #include "trace/value/accepted_doubts.h"
 #include "trace/value/doubt_kind.h"
+#include "trace/value/text.h"
 
 namespace kelpie::cli {
 
@@ -62,6 +63,9 @@ ci::Expected<void> WeighDoubts(const ci::Freshness& freshness, const std::vector
   if (freshness.absent_count > 0)
     err << "note: the results name " << report::Counted(freshness.absent_count, "input")
         << " that this machine lacks, so a change would not be noticed\n";
+  if (!freshness.absent_sources.empty())
+    err << "note: if you moved or deleted " << trace::PrintableLine(trace::JoinedAtMost(freshness.absent_sources, 5))
+        << ", the results are out of date\n";
   // A result does not record all that its verdict would have depended on, such as --expect-violation.
   for (const std::string& code : merged.failing_doubts) {
     if (std::ranges::count(accepted_codes, code) > 0)

@@ -217,14 +217,14 @@ LoadedSpec MappingFiles::LoadProgram(const std::string& spec_file, const std::st
                                      tla::Diagnostics& diagnostics, const std::vector<std::string>& library) const {
   const auto mapping = std::ranges::find(modules_, fs::path(spec_file).stem().string(), &Module::spec_name);
   const bool has_mapping = mapping != modules_.end();
-  const std::string with_model = has_mapping ? MappingWithModel(*mapping->module, config.empty() ? &sources : nullptr) : "";
+  const std::string model_owner = has_mapping ? MappingWithModel(*mapping->module, config.empty() ? &sources : nullptr) : "";
   const std::string spec_config = config.empty() ? DefaultConfig(spec_file, true, &sources) : "";
-  std::string own_config = config.empty() && has_mapping ? DefaultConfig(with_model, true, &sources) : "";
+  std::string own_config = config.empty() && has_mapping ? DefaultConfig(model_owner, true, &sources) : "";
   const bool is_own_used = !own_config.empty() && (spec_config.empty() || mapping->module->FindDefinition("LogFields") ||
                                                    observe::DeclaresEntities(*mapping->module));
   resolve::ModelOptions overlaid = options;
   const std::string& used = is_own_used ? own_config : config;
-  const std::string parent = has_mapping ? ParentConfig(used, with_model, spec_file, &sources) : "";
+  const std::string parent = has_mapping ? ParentConfig(used, model_owner, spec_file, &sources) : "";
   if (!parent.empty()) {
     for (std::string& constant : InheritedConstants(parent, used, *mapping->module, options))
       overlaid.given.push_back(std::move(constant));

@@ -46,9 +46,11 @@ std::shared_ptr<const resolve::Model> ModelWithoutFile(const std::string& spec_f
 
 std::string DefaultConfig(const std::string& spec_file, bool for_trace, tla::SourceMap* sources) {
   const fs::path trace_config = fs::path(spec_file).replace_extension(".trace.cfg");
-  if (for_trace && LookForPath(trace_config, sources)) return trace_config.string();
   const fs::path config = fs::path(spec_file).replace_extension(".cfg");
-  return LookForPath(config, sources) ? config.string() : std::string();
+  if (!for_trace || !LookForPath(trace_config, sources)) return LookForPath(config, sources) ? config.string() : "";
+  // `report` then notices if the model file is renamed to the other name.
+  if (std::error_code error; sources != nullptr && !fs::exists(config, error)) sources->AddSearchedPath(config);
+  return trace_config.string();
 }
 
 resolve::ModelOptions ModelOptionsOf(const trace::Header& header) {

@@ -218,6 +218,34 @@ class ReportTest(GateTest):
             self.assert_stale_only_with(dict.fromkeys(("M.cfg", "Rules.trace.cfg", "Lock.trace.cfg", "Words.tla"), ""),
                                         "is new")
 
+    def test_a_source_that_another_file_has_replaced_makes_a_result_stale(self):
+        words = "---- MODULE Words ----\nOne == 1\n====\n"
+        self.write({
+            "M.tla": mapping()["M.tla"].replace("LogFields", "W == INSTANCE Words\nLogFields"),
+            "Words.tla": words, "M.trace.cfg": LOCK["Lock.cfg"], "first/README": "", "second/README": "",
+            "kelpie.toml": PROJECT.replace("[defaults]", '[defaults]\nlibrary = ["first", "second"]')})
+        (self.folder / "Lock.cfg").rename(self.folder / "Lock.trace.cfg")
+        self.check(0, "--save-json", "all.json")
+        for old, new in (("Lock.trace.cfg", "Lock.cfg"), ("M.trace.cfg", "M.cfg"), ("Words.tla", "first/Words.tla"),
+                         ("Words.tla", "second/Words.tla")):
+            with self.subTest(new):
+                text = (self.folder / old).read_text()
+                self.write({new: text + "\n\\* edited\n"})
+                self.assertNotIn("note:", self.run_verb(0, "report", "all.json"))
+                (self.folder / old).unlink()
+                self.assertIn(f"other inputs: {new} ", self.run_verb(3, "report", "all.json"))
+                (self.folder / new).unlink()
+                self.assertIn(f"if you moved or deleted {old},", self.run_verb(0, "report", "all.json"))
+                self.write({old: text})
+        (self.folder / "Words.tla").rename(self.folder / "first/Words.tla")
+        self.run_verb(0, "report", "all.json")
+
+    def test_the_reporting_job_may_lack_a_generated_model_file(self):
+        self.write({"Lock.trace.cfg": LOCK["Lock.cfg"] + "\n\\* generated\n"})
+        self.check(0, "--save-json", "all.json")
+        (self.folder / "Lock.trace.cfg").unlink()
+        self.assertIn("if you moved or deleted Lock.trace.cfg,", self.run_verb(0, "report", "all.json"))
+
     def test_a_named_model_file_makes_only_what_it_inherits_an_input(self):
         self.write({"M.cfg": LOCK["Lock.cfg"], "Own.cfg": LOCK["Lock.cfg"]})
         for config, exit_code in ("Own.cfg", 0), ("M.cfg", 3):
