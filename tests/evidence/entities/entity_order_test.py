@@ -33,6 +33,15 @@ class OneKey(EvidenceTest):
         for noise, count in itertools.product(("9001?cy", "8999?cy", "9009?cy 9002?cy", "9001?cy " * 300), (1, 127)):
             self.expect(1, "<<>>", log(f"{turns(0, count)} 9000-ann {noise} 9000+ann"))
 
+    def test_a_late_step_has_a_doubt_until_an_order_is_declared_even_if_both_orders_conform(self) -> None:
+        for steps in "11+ann 11-ann 10+ann 11-ann", "12+ann 12-ann 10+bob 11-bob":
+            self.expect(2, "<<>>", log(steps))
+            self.assertIn("a.log:3: the time stamp of this line is before", self.check(0, "a.log", "--map", "M.tla"))
+            self.expect(0, TIMES, log(steps))
+            self.write(mapping(RULES + ONE_KEY, "[seq |-> LineNumber]", extends="Lock, Kelpie"))
+            self.check(0, "a.log", *OPTIONS)
+            self.check(0, "-", *OPTIONS, input=log(steps))
+
     def test_a_late_step_and_those_after_it_are_concurrent_with_the_earlier_ones(self) -> None:
         self.expect(0, TIMES, log("11+ann 12-bob 10-ann 13+bob"))
         self.expect(1, TIMES, log("11+ann 12-bob 10-ann 15+bob"))

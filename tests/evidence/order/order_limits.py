@@ -40,12 +40,15 @@ def grows_beyond_window(run: Run) -> bool:
 
 
 def by_entity_in_one_stream(run: Run) -> Iterator[Expectation]:
-    """Two lines of a key are ordered only where both readings agree."""
+    """Two lines of a key are ordered only where both readings agree.
+
+    Neither reading is checked alone, so a late step gets its doubt even if both conform (ADR 0036).
+    """
     stamps = by_stamps(0)
     wide = search(run, lambda one, other: by_files(one, other) and stamps(one, other))
     if not wide.conforms:
         yield decided(wide)
-    elif expect(run) != PASS:
+    elif run.has_late_step:
         yield doubted(run, first_conforms=True)
 
 
