@@ -43,7 +43,7 @@ std::vector<RelaxedClaim> ClaimsToForce(const program::Program& program, observe
   return claims;
 }
 
-// Appends the adopted and forced states, or else drops a conjunct. False: the claim cannot be forced.
+// Fills `forced` with the adopted and forced states, or else drops a conjunct. False: the claim cannot be forced.
 bool ForceOrRelax(Stepper& stepper, const Frontier& frontier, const StepContext& context, RelaxedClaim& claim,
                   Frontier& forced) {
   Frontier starts;
@@ -63,7 +63,10 @@ bool ForceOrRelax(Stepper& stepper, const Frontier& frontier, const StepContext&
   for (const Candidate& start : starts) {
     const Frontier next = steps.After(start.state, event, context.where);
     // Nothing shows which of several values was meant.
-    if (steps.incomplete() != nullptr || (claim.has_freed_variable() && next.size() > 1)) return false;
+    if (steps.incomplete() != nullptr || (claim.has_freed_variable() && next.size() > 1)) {
+      forced.clear();  // it has the successors of only some states
+      return false;
+    }
     for (const Candidate& to : next) {
       for (const eval::State& state : {WithLoggedValues(to.state, claim.logged_after()), to.state})
         forced.push_back({.state = state, .action = to.action, .parent = start.parent});
@@ -105,7 +108,6 @@ Frontier RecoverFrom(Stepper& stepper, const Frontier& frontier, const observe::
     for (auto claim = claims.begin(); claim != claims.end();) {
       Frontier forced;
       const bool goes_on = ForceOrRelax(stepper, frontier, context, *claim, forced);
-      if (!goes_on) forced.clear();  // it may have the successors of only some states
       next.insert(next.end(), forced.begin(), forced.end());
       std::vector<Explanation> faults = claim->faults();
       // A repeated line shows the values of its first copy.
