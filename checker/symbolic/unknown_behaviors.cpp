@@ -209,7 +209,12 @@ FoundBehaviors UnknownStates::Impl::Find(std::size_t count_max, const std::vecto
       if (!behavior || !IsConfirmed(branch, *behavior)) break;
       const State& last = behavior->states.back();
       if (!is_known(last)) found.behaviors.push_back(*behavior);
-      wanted = pool().Not(e_.EqualsState(branch.state, last));
+      try {
+        wanted = pool().Not(e_.EqualsState(branch.state, last));
+      } catch (const Unsupported& gap) {
+        Stop("unsupported", 0, "", gap.what);
+        break;
+      }
     }
     solver_->Pop();
   }

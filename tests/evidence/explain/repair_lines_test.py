@@ -62,6 +62,24 @@ class RepairLinesTest(EvidenceTest):
         self.assertNotIn("hint: search", text)
 
 
+class WorkLimitTest(EvidenceTest):
+    def test_the_search_for_a_record_may_reach_its_limit_anywhere(self):
+        self.write({"S.cfg": "INIT Init NEXT Next INVARIANT AllGood", "S.tla": r"""---- MODULE S ----
+            EXTENDS Naturals
+            VARIABLE items
+            Init == items = {}
+            Add(x) == items' = items \cup {x}
+            Next == \E x \in [id : Nat, price : Nat, size : Nat, ok : BOOLEAN] : Add(x)
+            AllGood == {x \in items : ~x.ok} = {}
+            ===="""})
+        for count, limit in (60, 500_000), (100, 2_000_000), (200, 5_000_000), (300, 20_000_000):
+            items = ({"id": i, "price": i % 7, "size": 1, "ok": i < count} for i in range(1, count + 1))
+            self.write({"t.jsonl": json_lines({"action": "Add", "args": {"x": item}} for item in items)})
+            with self.subTest(count):
+                self.assertIn("not all repairs were tried",
+                              self.check(1, "t.jsonl", "--spec", "S.tla", "--max-explain", str(limit)))
+
+
 class BoundArgumentTest(EvidenceTest):
     def test_the_set_of_an_action_lacks_the_logged_element(self):
         for binder in (r"j \in jobs[1]", r"n \in 1..2, j \in jobs[1]", r"i, j \in jobs[1]"):
