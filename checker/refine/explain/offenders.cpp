@@ -138,10 +138,7 @@ class OffenderSearch {
     constexpr std::uint64_t kWorkPerPair = 190;  // the default of --max-explain then allows for 100 elements
     const bool can_scan = all_.size() * all_.size() <= eval::WorkLimit::units_left() / kWorkPerPair;
     std::vector<Offender> found;
-    // An equation such as {t.status : t \in S} = {"valid"} is false for the empty set, and still has a small core.
-    const auto holds_alone = [&](std::size_t unit) { return elements_.HoldsWithOnly({unit}) == true; };
-    if (!IsFalseWithOnly({}) || (!can_scan && (holds_alone(all_.front()) || holds_alone(all_.back()))))
-      found = ByCores(suspects);
+    if (!IsFalseWithOnly({}) || (!can_scan && HoldsOfLargeParts())) found = ByCores(suspects);
     if (!found.empty()) return found;
     // A formula such as an exact total is false for nearly every part of the collection, so it has no useful core.
     is_scan_skipped = is_scan_skipped || !can_scan;
@@ -154,6 +151,16 @@ class OffenderSearch {
   [[nodiscard]] bool IsFalseWithOnly(const Units& kept) const { return elements_.HoldsWithOnly(kept) == false; }
   [[nodiscard]] bool HoldsWithout(const Units& removed) const {
     return elements_.HoldsWithOnly(UnitsExcept(all_, removed)) == true;
+  }
+
+  // {t.status : t \in S} = {"valid"} is false of the empty set, and still has a small core. Unlike an exact total, it
+  // holds of one half of the elements and also of both halves of that.
+  [[nodiscard]] bool HoldsOfLargeParts() const {
+    const auto holds = [&](std::ptrdiff_t from, std::ptrdiff_t to) {
+      const auto at_quarter = [&](std::ptrdiff_t quarter) { return all_.begin() + std::ssize(all_) * quarter / 4; };
+      return elements_.HoldsWithOnly({at_quarter(from), at_quarter(to)}) == true;
+    };
+    return (holds(0, 1) && holds(1, 2) && holds(0, 2)) || (holds(2, 3) && holds(3, 4) && holds(2, 4));
   }
 
   // Empty: the formula needs more than a few elements to be false.

@@ -299,6 +299,17 @@ class OffendersTest(HallTest):
                 self.assertEqual(named_lines(text), {line}, text)
         self.assertEqual(named_lines(self.report("Cardinality(sold) = 1", sales(300))), {2})
 
+    def test_an_exact_total_that_one_element_reaches_alone_blames_no_innocent_one(self):
+        amounts = [1000, *((i // 2 % 17 + 2) * (-1) ** i for i in range(200))]
+        amounts[75:77] = 0, 50
+        lines = [{"action": "Add", "args": {"i": i, "v": amount}} for i, amount in enumerate(amounts)]
+        text = self.small_report(r"""INSTANCE FiniteSetsExt
+            Init == s = {}
+            Add(i, v) == s' = s \cup {<<i, v>>}
+            Audit == FoldSet(LAMBDA x, sum : sum + x[2], 0, s) = 1000 /\ UNCHANGED s
+            Next == Audit \/ \E i \in Nat, v \in (0 - 99)..1000 : Add(i, v)""", [*lines, {"action": "Audit"}])
+        self.assertEqual(named_lines(text), {77}, text)
+
     def test_only_a_higher_limit_checks_the_trace_again_for_old_states(self):
         form = r"\E t \in sold : t.serial = 5002"
         steps = [*sales(3), ("Refund", ticket(5002)), *[("Admit", ticket(5001))] * 1100, *sales(4)[3:]]
