@@ -1,6 +1,8 @@
 #include "checker/driver/pass/order_evidence.h"
 
 #include <algorithm>
+#include <set>
+#include <string>
 #include <utility>
 
 #include "trace/file/log/stamp_order.h"
@@ -50,14 +52,20 @@ std::optional<StreamError> OrderEvidence::ReadOnWhileTotal() {
   const trace::order::MergedTrace& trace = events_.merged();
   if (watermark_ && trace.is_as_written()) return std::nullopt;
   if (watermark_) watermark_->Begin();
+  // The next event of these nodes may be concurrent with the rejected one.
+  std::set<std::string> unread_nodes;
+  for (const trace::order::FileFacts& file : trace.files()) {
+    if (trace.files().size() > 1 && !file.header.node.empty()) unread_nodes.insert(file.header.node);
+  }
   while ((trace.is_total() || IsOneOrder()) && !(watermark_ && watermark_->is_passed())) {
+    unread_nodes.erase(events_.where().id.node);
     if (events_.NextAsWritten() == nullptr) {
       is_cut_short_ = watermark_ && os::Interrupt::is_met() && !watermark_->has_all_nodes();
       const std::optional<StreamError>& error = events_.error();
       // The unread lines of a file of several nodes may be of another node, and concurrent with the rejected event.
       const auto is_shared = [](const trace::order::FileFacts& file) { return file.header.node.empty(); };
-      const bool may_hide_node =
-          names_nodes_ && !is_order_assumed_ && !trace.is_as_written() && std::ranges::any_of(trace.files(), is_shared);
+      const bool may_hide_node = names_nodes_ && !is_order_assumed_ && !trace.is_as_written() &&
+                                 (!unread_nodes.empty() || std::ranges::any_of(trace.files(), is_shared));
       return error && error->cause && (may_hide_node || LeavesOrderUnknown(error->cause->kind)) ? error : std::nullopt;
     }
     NoteEffects(events_.written());
