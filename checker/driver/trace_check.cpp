@@ -64,8 +64,8 @@ Attempt CheckOnce(TraceInput& input, std::size_t thread_count) {
   const bool is_plain_log = !input.has_log_fields() && !attempt.has_header;
   // The pass may have stopped anywhere. The rest of the trace may have warnings. A later line of a log may show that a
   // field was the log's own all along, or that a violation comes only of the order of the lines.
-  const bool needs_later_lines = pass.has_run() && !options.maps.empty() && !attempt.has_header &&
-                                 (is_plain_log || HasResult(attempt, Violates)) && input.is_complete_file();
+  const bool needs_later_lines = pass.has_run() && !options.maps.empty() && !attempt.has_header && input.is_complete_file() &&
+                                 (is_plain_log || (options.at == 0 && HasResult(attempt, Violates)));
   const bool is_whole = !options.follow && options.at == 0 && HasResult(attempt, Conforms);
   // Any verdict may rest on an order that an event near the end of a file overturns.
   const bool may_be_late = pass.has_run() && trace.may_have_late_events() &&
