@@ -14,6 +14,10 @@ namespace kelpie::driver {
 
 namespace {
 
+std::uint64_t ReachedCountOf(const refine::CheckResult& result) {
+  return result.orders ? result.orders->reached_count : result.event_count;
+}
+
 class StampComparison {
  public:
   StampComparison(const SecondCheck& second, const Attempt& attempt, const trace::file::StampOrder& stamps)
@@ -22,9 +26,9 @@ class StampComparison {
         stamps_(stamps),
         has_unordered_nodes_(attempt.has_unordered_nodes),
         scale_(stamps.stated_clock ? attempt.input->reading().lanes.reader.envelope->time_scale : kStampScale),
-        others_(CheckWithError(0)) {}
+        others_(second.Under(ReadingWithError(0))) {}
 
-  void Compare(std::size_t index, refine::CheckResult& result) const {
+  void Compare(std::size_t index, refine::CheckResult& result, const OfferReading& offer) const {
     const refine::CheckResult& other = Counterpart(others_, index);
     const bool is_open = result.verdict == refine::Verdict::kInconclusive && Violates(other);
     if (!IsDecided(result) && !is_open) return;
@@ -41,6 +45,8 @@ class StampComparison {
       const bool depends_on_parts = late->place.line == 0 && FailedPlaceOf(other) != FailedPlaceOf(result);
       TakeDoubt(result, trace::DoubtKind::kStampOrder);
       late->message += "; in the order of the time stamps";
+      const bool gets_further = !depends_on_parts && ReachedCountOf(other) > ReachedCountOf(result);
+      if (gets_further && offer && offer({ReadingWithError(0), *late}, other, result)) return;
       CompareVerdicts(result, other, *late);
       if (depends_on_parts) Withdraw(result, *late, "the order of the log's parts is unknown");
     } else if (has_unordered_nodes_ && !Violates(result)) {
@@ -54,17 +60,17 @@ class StampComparison {
  private:
   static constexpr std::int64_t kStampScale = trace::file::kNsPerSecond;
 
-  [[nodiscard]] std::vector<report::CheckCase> CheckWithError(std::int64_t clock_error_ns) const {
+  [[nodiscard]] Reading ReadingWithError(std::int64_t clock_error_ns) const {
     trace::file::StampOrder order = stamps_;
     order.clock_error_ns = clock_error_ns;
-    return second_.Under(InStampOrder(reading_, std::move(order)));
+    return InStampOrder(reading_, std::move(order));
   }
 
   [[nodiscard]] std::string ClockErrorAdvice(std::size_t index) const {
     std::int64_t divisor = 1'000;
     std::string too_small;
     for (const std::string seconds : {"0.001", "0.01", "0.1", "1"}) {
-      const refine::Verdict verdict = Counterpart(CheckWithError(scale_ / divisor), index).verdict;
+      const refine::Verdict verdict = Counterpart(second_.Under(ReadingWithError(scale_ / divisor)), index).verdict;
       if (verdict == refine::Verdict::kConforms)
         return " (the log conforms with clock_error |-> \"" + seconds + "\" in LogFields)";
       if (verdict != refine::Verdict::kViolates) break;
@@ -95,7 +101,7 @@ void CompareWithFileOrder(const LogSurvey& survey, const SecondCheck& second, At
   }
 }
 
-void CompareWholeLog(LogSurvey& survey, const SecondCheck& second, Attempt& attempt) {
+void CompareWholeLog(LogSurvey& survey, const SecondCheck& second, Attempt& attempt, const OfferReading& offer) {
   const auto needs_stamps = [&](const report::CheckCase& c) {
     const refine::Verdict verdict = c.result.verdict;
     const bool is_unproved = verdict == refine::Verdict::kConforms || verdict == refine::Verdict::kInconclusive;
@@ -104,7 +110,7 @@ void CompareWholeLog(LogSurvey& survey, const SecondCheck& second, Attempt& atte
   if (std::ranges::any_of(attempt.cases, needs_stamps)) {
     if (const std::optional<trace::file::StampOrder>& stamps = survey.Stamps(*attempt.input)) {
       const StampComparison comparison(second, attempt, *stamps);
-      for (std::size_t i = 0; i < attempt.cases.size(); ++i) comparison.Compare(i, attempt.cases[i].result);
+      for (std::size_t i = 0; i < attempt.cases.size(); ++i) comparison.Compare(i, attempt.cases[i].result, offer);
       return;
     }
   }
@@ -162,8 +168,9 @@ void CompareWithLateLinesInPlace(const SecondCheck& second, Attempt& attempt) {
 
 }  // namespace
 
-void CompareReadings(Engine::Kind kind, LogSurvey& survey, const SecondCheck& second, Attempt& attempt) {
-  if (kind == Engine::Kind::kWholeLog) return CompareWholeLog(survey, second, attempt);
+void CompareReadings(Engine::Kind kind, LogSurvey& survey, const SecondCheck& second, Attempt& attempt,
+                     const OfferReading& offer) {
+  if (kind == Engine::Kind::kWholeLog) return CompareWholeLog(survey, second, attempt, offer);
   if (!survey.may_check_again()) return;
   if (attempt.input->reading().lanes.reader.stamp_order) return CompareWithLateLinesInPlace(second, attempt);
   CompareDeadlines(survey, second, attempt);

@@ -5,11 +5,19 @@
 // Unlike the guesses of alternatives.h, the other reading also settles a doubt that the reader has raised.
 #pragma once
 
+#include <functional>
+
+#include "checker/driver/reading/alternatives.h"
 #include "checker/driver/reading/second_check.h"
 
 namespace kelpie::driver {
 
+// Gets a reading and its result. True: that reading rejects a later line, which a doubt or note of `own` now names.
+using OfferReading =
+    std::function<bool(const Alternative&, const refine::CheckResult& other, refine::CheckResult& own)>;
+
 // `attempt` has one of the readings. The other is checked only if it may have other orders.
-void CompareReadings(Engine::Kind kind, LogSurvey& survey, const SecondCheck& second, Attempt& attempt);
+void CompareReadings(Engine::Kind kind, LogSurvey& survey, const SecondCheck& second, Attempt& attempt,
+                     const OfferReading& offer = {});
 
 }  // namespace kelpie::driver

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <utility>
@@ -79,7 +80,7 @@ class Settlement {
       SetIgnoredLinesAside(engine_, survey_, attempt);
     CompareStampMeanings(survey_, second_, attempt);
     DropCapsThatOnlyOrder(attempt);
-    CompareReadings(engine_.kind, survey_, second_, attempt);
+    CompareReadings(engine_.kind, survey_, second_, attempt, std::bind_front(&Settlement::NoteLaterRejection, this));
     DoubtMissingLines(engine_.kind, survey_, attempt);
     if (!survey_.is_whole_check()) {
       SuspectOnlyPartsWithSteps(survey_, attempt);
@@ -222,14 +223,17 @@ class Settlement {
     }
   }
 
-  // The line that a reading with more orders accepts is no proof of a fault.
-  void NoteLaterRejection(const Alternative& alternative, const refine::CheckResult& other,
+  // The line that another reading accepts is no proof of a fault. False: `result` got no doubt or note.
+  bool NoteLaterRejection(const Alternative& alternative, const refine::CheckResult& other,
                           refine::CheckResult& result) {
     if (!ViolatesByOrder(result) || !Violates(other) || !result.failed_at || !other.failed_at ||
         FailedPlaceOf(other) == FailedPlaceOf(result) ||
         other.failed_at->index <= std::max(result.failed_at->index, widest_index_))
-      return;
-    if (!survey_.may_check_again()) return CompareVerdicts(result, other, alternative.doubt);
+      return false;
+    if (!survey_.may_check_again()) {
+      CompareVerdicts(result, other, alternative.doubt);
+      return true;
+    }
     trace::Doubt note = alternative.doubt;
     note.is_note = true;
     note.message += " the log violates at " + FailedPlaceOf(other) +
@@ -237,6 +241,7 @@ class Settlement {
     result.AddDoubt(note);
     widest_ = alternative.reading;
     widest_index_ = other.failed_at->index;
+    return true;
   }
 
   // It comes after all guesses, which decide the verdict by the first reading.
@@ -300,7 +305,7 @@ class Settlement {
   std::shared_ptr<const PipeCopy> copy_;
   LogSurvey survey_;
   SecondCheck second_;
-  std::optional<Reading> widest_;  // of the readings with more orders, the one that rejects the latest event
+  std::optional<Reading> widest_;  // of the readings with other orders, the one that rejects the latest event
   std::uint64_t widest_index_ = 0;
 };
 

@@ -6,7 +6,7 @@ import subprocess
 import unittest
 from pathlib import Path
 
-from evidence_fixture import LOCK, LOCK_RULES, EvidenceTest, mapping
+from evidence_fixture import LOCK, LOCK_RULES, EvidenceTest, json_lines, mapping
 from logs.following_test import FollowingTest
 
 STAMPS = '[clock_error |-> "0.002"]'
@@ -136,6 +136,28 @@ class Finished(EvidenceTest):
                 for more in (), ("--checkpoint", "state"):
                     with self.subTest(fields=fields, other=other, count=count, last=last, more=more):
                         self.check(exit_code, "run", "--map", "M.tla", "--repairs", "0", *more)
+
+    def test_a_late_step_before_a_fault_gets_no_innocent_line_blamed(self) -> None:
+        runs = (1, "30+bob 31-bob"), (600, "20+bob 31-bob 95000+bob 95001-bob")  # the tie needs a search of orders
+        for fields, (count, other) in itertools.product((None, "<<>>", "[time |-> event.ts]"), runs):
+            steps = f"20-ann {turns(100, count)} 10+ann 90000-bob"
+            self.write(LOCK, mapping(RULES, fields), {"run/a.log": log(steps), "run/b.log": log(other)})
+            for trace, more in itertools.product(("run", "run/a.log"), ("", "--keep-going", "--checkpoint state")):
+                with self.subTest(fields=fields, count=count, trace=trace, more=more):
+                    text = self.check(1, trace, "--map", "M.tla", "--repairs", "0", *more.split())
+                    self.assertIn(f"a.log:{2 * count + 3})", text.splitlines()[0])
+                    self.assertRegex(text, r"tried first, it violates at run/a.log:1\b")
+
+    def test_a_damaged_line_that_hides_another_log_is_bad_input(self) -> None:
+        def step(op: str, second: int) -> dict[str, object]:
+            return {"op": op, "who": "ann", "ts": f"2026-03-02T10:00:0{second}Z", "clock": {op: 1}}
+
+        for fields in None, "<<>>", '[clock_error |-> "5"]', "[node |-> event.op, vclock |-> event.clock]":
+            for damage, exit_code in ("", 0), ('{"op": }\n', 3):
+                self.write(LOCK, mapping(RULES, fields), {"run/a.log": json_lines([step("release", 1)]) + damage,
+                                                          "run/b.log": json_lines([step("acquire", 2)])})
+                with self.subTest(fields=fields, damage=damage):
+                    self.assertIn("a.log:2" if damage else "conforms", self.check(exit_code, "run", "--map", "M.tla"))
 
     def test_a_folder_blames_no_line_that_another_order_explains(self) -> None:
         self.write(LOCK, mapping(RULES), {"run/a.log": log("0+ann 11-ann"),
