@@ -14,10 +14,6 @@ namespace kelpie::driver {
 
 namespace {
 
-std::uint64_t ReachedCountOf(const refine::CheckResult& result) {
-  return result.orders ? result.orders->reached_count : result.event_count;
-}
-
 class StampComparison {
  public:
   StampComparison(const SecondCheck& second, const Attempt& attempt, const trace::file::StampOrder& stamps)
@@ -45,8 +41,7 @@ class StampComparison {
       const bool depends_on_parts = late->place.line == 0 && FailedPlaceOf(other) != FailedPlaceOf(result);
       TakeDoubt(result, trace::DoubtKind::kStampOrder);
       late->message += "; in the order of the time stamps";
-      const bool gets_further = !depends_on_parts && ReachedCountOf(other) > ReachedCountOf(result);
-      if (gets_further && offer && offer({ReadingWithError(0), *late}, other, result)) return;
+      if (!depends_on_parts && offer && offer({ReadingWithError(0), *late}, other, result)) return;
       CompareVerdicts(result, other, *late);
       if (depends_on_parts) Withdraw(result, *late, "the order of the log's parts is unknown");
     } else if (has_unordered_nodes_ && !Violates(result)) {

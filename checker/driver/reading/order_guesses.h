@@ -12,7 +12,7 @@
 
 namespace kelpie::driver {
 
-// Gets a reading and its result. True: that reading rejects a later line, which a doubt or note of `own` now names.
+// Gets a reading and its result. True: the report is to follow that reading, and `own` has a note about it.
 using OfferReading =
     std::function<bool(const Alternative&, const refine::CheckResult& other, refine::CheckResult& own)>;
 

@@ -2,12 +2,12 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <functional>
 #include <memory>
 #include <optional>
 #include <utility>
 #include <vector>
 
+#include "checker/base/assert.h"
 #include "checker/driver/entity_options.h"
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/input/search_history.h"
@@ -80,7 +80,13 @@ class Settlement {
       SetIgnoredLinesAside(engine_, survey_, attempt);
     CompareStampMeanings(survey_, second_, attempt);
     DropCapsThatOnlyOrder(attempt);
-    CompareReadings(engine_.kind, survey_, second_, attempt, std::bind_front(&Settlement::NoteLaterRejection, this));
+    const auto offer = [this](const Alternative& sorted, const refine::CheckResult& other, refine::CheckResult& own) {
+      const bool is_better =
+          survey_.may_check_again() && RejectsLater(other, own) && GetsPast(sorted.reading, other, own);
+      if (is_better) NoteLaterRejection(sorted, other, own);
+      return is_better;
+    };
+    CompareReadings(engine_.kind, survey_, second_, attempt, offer);
     DoubtMissingLines(engine_.kind, survey_, attempt);
     if (!survey_.is_whole_check()) {
       SuspectOnlyPartsWithSteps(survey_, attempt);
@@ -216,24 +222,36 @@ class Settlement {
       refine::CheckResult& result = attempt.cases[i].result;
       const refine::CheckResult& other = Counterpart(others, i);
       DoubtCappedReading(other, result);
-      if (alternative.has_more_orders && engine_.kind == Engine::Kind::kWholeLog)
+      if (alternative.has_more_orders && engine_.kind == Engine::Kind::kWholeLog && RejectsLater(other, result))
         NoteLaterRejection(alternative, other, result);
       if (!IsDecided(result) || (alternative.counts && !alternative.counts(i, result, other))) continue;
       CompareVerdicts(result, other, alternative.doubt);
     }
   }
 
-  // The line that another reading accepts is no proof of a fault. False: `result` got no doubt or note.
-  bool NoteLaterRejection(const Alternative& alternative, const refine::CheckResult& other,
-                          refine::CheckResult& result) {
-    if (!ViolatesByOrder(result) || !Violates(other) || !result.failed_at || !other.failed_at ||
-        FailedPlaceOf(other) == FailedPlaceOf(result) ||
-        other.failed_at->index <= std::max(result.failed_at->index, widest_index_))
-      return false;
-    if (!survey_.may_check_again()) {
-      CompareVerdicts(result, other, alternative.doubt);
-      return true;
+  [[nodiscard]] bool RejectsLater(const refine::CheckResult& other, const refine::CheckResult& result) const {
+    return ViolatesByOrder(result) && Violates(other) && result.failed_at && other.failed_at &&
+           FailedPlaceOf(other) != FailedPlaceOf(result) &&
+           other.failed_at->index > std::max(result.failed_at->index, widest_index_);
+  }
+
+  // Whether the reading has the line that `result` rejects before the one that `other`, its own result, rejects.
+  [[nodiscard]] bool GetsPast(const Reading& reading, const refine::CheckResult& other,
+                              const refine::CheckResult& result) const {
+    if (!result.failed_at || !other.failed_at) return false;
+    TraceInput input(reading, ForVerdictOnly(options_));
+    TraceInput::Opened events = input.Open();
+    while (events && events->NextAsWritten() != nullptr && events->where().index < other.failed_at->index) {
+      if (events->where().line == result.failed_at->line && events->where().file == result.failed_at->file) return true;
     }
+    return false;
+  }
+
+  // The line that another reading accepts is no proof of a fault.
+  void NoteLaterRejection(const Alternative& alternative, const refine::CheckResult& other,
+                          refine::CheckResult& result) {
+    KELPIE_ASSERT(other.failed_at.has_value(), "the other reading rejects a line");
+    if (!survey_.may_check_again()) return CompareVerdicts(result, other, alternative.doubt);
     trace::Doubt note = alternative.doubt;
     note.is_note = true;
     note.message += " the log violates at " + FailedPlaceOf(other) +
@@ -241,7 +259,6 @@ class Settlement {
     result.AddDoubt(note);
     widest_ = alternative.reading;
     widest_index_ = other.failed_at->index;
-    return true;
   }
 
   // It comes after all guesses, which decide the verdict by the first reading.

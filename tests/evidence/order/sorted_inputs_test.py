@@ -148,6 +148,12 @@ class Finished(EvidenceTest):
                     self.assertIn(f"a.log:{2 * count + 3})", text.splitlines()[0])
                     self.assertRegex(text, r"tried first, it violates at run/a.log:1\b")
 
+    def test_a_report_keeps_a_rejected_line_that_the_order_of_stamps_does_not_reach(self) -> None:
+        self.write(LOCK, mapping(RULES))
+        self.expect(1, "19-ann 11+bob 15+cy", 1)
+        self.expect(1, "12-ann 11+ann 15-cy", 3)
+        self.expect(1, f"20-ann {turns(100, 3000)} 10+ann 90000-bob", 6003)
+
     def test_a_damaged_line_that_hides_another_log_is_bad_input(self) -> None:
         def step(op: str, second: int) -> dict[str, object]:
             return {"op": op, "who": "ann", "ts": f"2026-03-02T10:00:0{second}Z", "clock": {op: 1}}
