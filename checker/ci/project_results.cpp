@@ -117,10 +117,10 @@ class ResultVerifier {
     const auto library = std::ranges::find(entry.settings, "--library", &Setting::option);
     if (!name.ends_with(".tla") || library == entry.settings.end()) return;
     for (const std::string& folder : library->paths) {
-      const std::string moved = digests_.NameOf(folder / fs::path(name).filename());
+      std::string moved = digests_.NameOf(folder / fs::path(name).filename());
       const std::string& digest = digests_.DigestOf(moved);
       if (digest.empty()) continue;
-      if (digest != origin.inputs->files.at(name)) AddStale(origin, moved + " has replaced " + name);
+      if (digest != origin.inputs->files.at(name)) AddStale(origin, moved.append(" has replaced ").append(name));
       return;
     }
   }
