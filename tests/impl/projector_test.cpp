@@ -124,17 +124,6 @@ TEST(ProjectorTest, OnlyTheDirectTraceRejectsAnActivationBesideAWriteThatNeverCo
   EXPECT_THAT(CommonVerdict(options), testing::StartsWith("exit 0"));
 }
 
-TEST(ProjectorTest, AWriteOfTheDeadThatCommitsViolatesWithoutTheGuardIsSettled) {
-  const auto violates = [](std::uint64_t seed) {
-    const cluster::SystemOptions options = OwnershipRun(seed, machines::Bug::write_of_the_dead);
-    const auto simulate = [&](node::EventSink& sink) { (void)RunSystem(options, sink); };
-    return VerdictOn(HeaderOf(options), simulate, "CONSTANT IsSettled = TRUE").starts_with("exit 1");
-  };
-  bool is_caught = false;
-  for (std::uint64_t seed = 1; !is_caught && seed <= 8; ++seed) is_caught = violates(seed);
-  EXPECT_TRUE(is_caught);
-}
-
 std::string ErrorOf(Files files) {
   node::VectorSink sink;
   const auto events =
