@@ -111,18 +111,15 @@ class ResultVerifier {
     return name.ends_with(".cfg") && !digests_.DigestOf(fs::path(name).replace_extension(".trace.cfg")).empty();
   }
 
-  // The job that wrote the result may have generated the input, so its absence alone proves nothing.
-  void VerifyAbsentInput(const ResultOrigin& origin, const ProjectCheck& entry, const std::string& name) {
-    absent_.insert(name);
+  // The name of the file that the entry would read now. A module may have moved into a library.
+  [[nodiscard]] std::string PresentNameOf(const ProjectCheck& entry, const std::string& name) {
     const auto library = std::ranges::find(entry.settings, "--library", &Setting::option);
-    if (!name.ends_with(".tla") || library == entry.settings.end()) return;
+    if (!name.ends_with(".tla") || library == entry.settings.end() || !digests_.DigestOf(name).empty()) return name;
     for (const std::string& folder : library->paths) {
       std::string moved = digests_.NameOf(folder / fs::path(name).filename());
-      const std::string& digest = digests_.DigestOf(moved);
-      if (digest.empty()) continue;
-      if (digest != origin.inputs->files.at(name)) AddStale(origin, moved.append(" has replaced ").append(name));
-      return;
+      if (!digests_.DigestOf(moved).empty()) return moved;
     }
+    return name;
   }
 
   [[nodiscard]] Expected<void> VerifyEntry(const std::string& verb, const ProjectCheck& entry) {
@@ -136,9 +133,12 @@ class ResultVerifier {
       if (origin.inputs->entry != entry.digest) AddStale(origin, "its keys in " + project_.file + " have changed");
       for (const auto& [name, digest] : origin.inputs->files) {
         names.insert(name);
-        const std::string& present = digests_.DigestOf(name);
-        if (present.empty()) VerifyAbsentInput(origin, entry, name);
-        if (!present.empty() && present != digest) AddStale(origin, name + " has changed");
+        const std::string file = PresentNameOf(entry, name);
+        const std::string& present = digests_.DigestOf(file);
+        if (present.empty()) absent_.insert(name);  // the job that wrote the result may have generated it
+        if (present.empty() || present == digest) continue;
+        const std::string change = file == name ? " has changed" : " has replaced " + name;
+        AddStale(origin, file + change);
       }
       for (const std::string& name : origin.inputs->absent) {
         if (!digests_.DigestOf(name).empty() && !HasTraceModel(name))

@@ -60,12 +60,12 @@ ci::Expected<void> WeighDoubts(const ci::Freshness& freshness, const std::vector
     }
     merged.json = ci::WithAcceptedStaleness(merged.json, freshness.stale);
   }
-  if (freshness.absent_count > 0)
+  if (freshness.absent_count > 0) {
+    const std::string sources = trace::PrintableLine(trace::JoinedAtMost(freshness.absent_sources, 5));
     err << "note: the results name " << report::Counted(freshness.absent_count, "input")
-        << " that this machine lacks, so a change would not be noticed\n";
-  if (!freshness.absent_sources.empty())
-    err << "note: if you moved or deleted " << trace::PrintableLine(trace::JoinedAtMost(freshness.absent_sources, 5))
-        << ", the results are out of date\n";
+        << " that this machine lacks, so a change would not be noticed"
+        << (sources.empty() ? "" : "; if you moved or deleted " + sources + ", run the checks again") << "\n";
+  }
   // A result does not record all that its verdict would have depended on, such as --expect-violation.
   for (const std::string& code : merged.failing_doubts) {
     if (std::ranges::count(accepted_codes, code) > 0)

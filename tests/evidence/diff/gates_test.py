@@ -238,13 +238,15 @@ class ReportTest(GateTest):
                 self.assertIn(f"if you moved or deleted {old},", self.run_verb(0, "report", "all.json"))
                 self.write({old: text})
         (self.folder / "Words.tla").rename(self.folder / "first/Words.tla")
-        self.run_verb(0, "report", "all.json")
+        self.assertNotIn("note:", self.run_verb(0, "report", "all.json"))
 
     def test_the_reporting_job_may_lack_a_generated_model_file(self):
         self.write({"Lock.trace.cfg": LOCK["Lock.cfg"] + "\n\\* generated\n"})
         self.check(0, "--save-json", "all.json")
         (self.folder / "Lock.trace.cfg").unlink()
-        self.assertIn("if you moved or deleted Lock.trace.cfg,", self.run_verb(0, "report", "all.json"))
+        output = self.run_verb(0, "report", "all.json")
+        self.assertIn("if you moved or deleted Lock.trace.cfg,", output)
+        self.assertEqual(output.count("note:"), 1)
 
     def test_a_named_model_file_makes_only_what_it_inherits_an_input(self):
         self.write({"M.cfg": LOCK["Lock.cfg"], "Own.cfg": LOCK["Lock.cfg"]})
