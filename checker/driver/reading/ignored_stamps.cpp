@@ -7,6 +7,7 @@
 
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/settings.h"
+#include "checker/refine/time_limit.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::driver {
@@ -51,7 +52,9 @@ void SetIgnoredLinesAside(const Engine& engine, const LogSurvey& survey, Attempt
   TraceInput input(std::move(reading), ForVerdictOnly(survey.options()));
   TraceInput::Opened events = input.Open();
   if (!events) return;
-  events->SkipToEnd();
+  while (events->NextAsWritten() != nullptr) {
+    if (refine::TimeLimit::IsReached(survey.options().budget.time_limit)) return;  // the doubts stay
+  }
   trace::Doubts of_steps = events->merged().Warnings();
   std::erase_if(of_steps, [](const trace::Doubt& doubt) { return !IsAboutLateLines(doubt); });
   for (report::CheckCase& c : attempt.cases) {

@@ -22,6 +22,7 @@
 #include "checker/driver/repeat/repeated_check.h"
 #include "checker/driver/settings.h"
 #include "checker/os/interrupt.h"
+#include "checker/refine/time_limit.h"
 #include "trace/file/run.h"
 #include "trace/value/doubt_kind.h"
 
@@ -99,7 +100,7 @@ class Settlement {
     }
     if (!survey_.may_check_again()) return attempt;
     SuspectOnlyPartsWithSteps(survey_, attempt);
-    BlameAsWidestReading(attempt);
+    ReportFurthestReading(attempt);
     if (!is_by_entity) NoteRotatedStart(attempt);
     for (std::size_t i = 0; i < attempt.cases.size(); ++i) CompareSets(i, attempt);
     return attempt;
@@ -188,7 +189,7 @@ class Settlement {
     if (trace::file::IsReadOnce(survey_.path()) || !HasResult(attempt, ViolatesByOrder)) return attempt;
     Settlement whole(engine_, survey_.path(), options, nullptr);
     (void)whole.Run();
-    return whole.widest_ ? RunEngine(engine_, FirstInput(*whole.widest_)) : std::move(attempt);
+    return whole.furthest_ ? RunEngine(engine_, FirstInput(*whole.furthest_)) : std::move(attempt);
   }
 
   // One pass cannot search the orders of concurrent logs, so one file is taken as it is written, and several are taken
@@ -232,16 +233,17 @@ class Settlement {
   [[nodiscard]] bool RejectsLater(const refine::CheckResult& other, const refine::CheckResult& result) const {
     return ViolatesByOrder(result) && Violates(other) && result.failed_at && other.failed_at &&
            FailedPlaceOf(other) != FailedPlaceOf(result) &&
-           other.failed_at->index > std::max(result.failed_at->index, widest_index_);
+           other.failed_at->index > std::max(result.failed_at->index, furthest_index_);
   }
 
-  // Whether the reading has the line that `result` rejects before the one that `other`, its own result, rejects.
+  // Whether `reading`, whose result is `other`, accepts the line that `result` rejects. False if the time is over.
   [[nodiscard]] bool GetsPast(const Reading& reading, const refine::CheckResult& other,
                               const refine::CheckResult& result) const {
     if (!result.failed_at || !other.failed_at) return false;
     TraceInput input(reading, ForVerdictOnly(options_));
     TraceInput::Opened events = input.Open();
     while (events && events->NextAsWritten() != nullptr && events->where().index < other.failed_at->index) {
+      if (refine::TimeLimit::IsReached(options_.budget.time_limit)) break;
       if (events->where().line == result.failed_at->line && events->where().file == result.failed_at->file) return true;
     }
     return false;
@@ -257,18 +259,18 @@ class Settlement {
     note.message += " the log violates at " + FailedPlaceOf(other) +
                     "; in the order that was tried first, it violates at " + FailedPlaceOf(result);
     result.AddDoubt(note);
-    widest_ = alternative.reading;
-    widest_index_ = other.failed_at->index;
+    furthest_ = alternative.reading;
+    furthest_index_ = other.failed_at->index;
   }
 
   // It comes after all guesses, which decide the verdict by the first reading.
-  void BlameAsWidestReading(Attempt& attempt) {
+  void ReportFurthestReading(Attempt& attempt) {
     const std::vector<refine::Verdict> verdicts = VerdictsOf(attempt);
-    if (!widest_ || !HasResult(attempt, Violates)) return widest_.reset();
-    Attempt wider = RunEngine(engine_, *widest_, options_);
-    if (VerdictsOf(wider) != verdicts) return widest_.reset();
-    for (std::size_t i = 0; i < verdicts.size(); ++i) wider.cases[i].result.SetDoubts(attempt.cases[i].result.doubts);
-    attempt = std::move(wider);
+    if (!furthest_ || !HasResult(attempt, Violates)) return furthest_.reset();
+    Attempt other = RunEngine(engine_, *furthest_, options_);
+    if (VerdictsOf(other) != verdicts) return furthest_.reset();
+    for (std::size_t i = 0; i < verdicts.size(); ++i) other.cases[i].result.SetDoubts(attempt.cases[i].result.doubts);
+    attempt = std::move(other);
   }
 
   void CompareSets(std::size_t index, Attempt& attempt) {
@@ -322,8 +324,8 @@ class Settlement {
   std::shared_ptr<const PipeCopy> copy_;
   LogSurvey survey_;
   SecondCheck second_;
-  std::optional<Reading> widest_;  // of the readings with other orders, the one that rejects the latest event
-  std::uint64_t widest_index_ = 0;
+  std::optional<Reading> furthest_;  // of the readings with other orders, the one that rejects the latest event
+  std::uint64_t furthest_index_ = 0;
 };
 
 }  // namespace

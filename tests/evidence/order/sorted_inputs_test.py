@@ -8,6 +8,7 @@ from pathlib import Path
 
 from evidence_fixture import LOCK, LOCK_RULES, EvidenceTest, json_lines, mapping
 from logs.following_test import FollowingTest
+from time_limits import limit_cpu, on_cpu_clock
 
 STAMPS = '[clock_error |-> "0.002"]'
 TIMES = '[time |-> event.ts, clock_error |-> "0.002"]'
@@ -153,6 +154,24 @@ class Finished(EvidenceTest):
         self.expect(1, "19-ann 11+bob 15+cy", 1)
         self.expect(1, "12-ann 11+ann 15-cy", 3)
         self.expect(1, f"20-ann {turns(100, 3000)} 10+ann 90000-bob", 6003)
+
+    def test_a_late_line_beside_a_wrong_stamp_needs_a_clock_error(self) -> None:
+        steps = "11+ann 10-ann 21-bob 20+bob"
+        self.write(LOCK, mapping(RULES))
+        self.expect(1, steps, 3)
+        self.write(mapping(RULES, STAMPS))
+        self.expect(0, steps)
+        self.expect(1, f"{steps} {turns(100, 3000)} 90000-bob", 6005)
+
+    @on_cpu_clock(2)
+    def test_the_time_limit_ends_the_search_for_ignored_lines(self, seconds: str) -> None:
+        """Mapping all lines would take many minutes."""
+        costly = r'  \/ event.op = "ping" /\ (\A i \in 1..300000 : <<i, event.who>> # <<0, "">>) /\ Acquire("cy")'
+        pings = " ".join(f"{100 + 100 * i}?p{i}" for i in range(30_000))
+        self.write(LOCK, mapping(LOCK_RULES + costly, extends="Lock, Integers"))
+        self.write({"a.log": log(f"11-ann 10+ann {pings}")})
+        report = self.check(2, "a.log", "--map", "M.tla", "--seconds", seconds, preexec_fn=limit_cpu(120))
+        self.assertIn("could not be decided within --seconds", report)
 
     def test_a_damaged_line_that_hides_another_log_is_bad_input(self) -> None:
         def step(op: str, second: int) -> dict[str, object]:
