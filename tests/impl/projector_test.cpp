@@ -124,6 +124,17 @@ TEST(ProjectorTest, OnlyTheDirectTraceRejectsAnActivationBesideAWriteThatNeverCo
   EXPECT_THAT(CommonVerdict(options), testing::StartsWith("exit 0"));
 }
 
+// About one seed in a hundred shows this bug in the system `ownership` without the guard.
+TEST(ProjectorTest, AWriteOfTheDeadViolatesWithoutTheGuardIsSettled) {
+  for (const std::uint64_t seed : {69U, 309U, 375U}) {
+    const cluster::SystemOptions options = OwnershipRun(seed, machines::Bug::write_of_the_dead);
+    const auto simulate = [&](node::EventSink& sink) { (void)RunSystem(options, sink); };
+    const std::string verdict = VerdictOn(HeaderOf(options), simulate, "CONSTANT IsSettled = TRUE");
+    EXPECT_THAT(verdict, HasSubstr("KelpieOwnership violated")) << "seed " << seed;
+    EXPECT_EQ(CommonVerdict(options), verdict) << "seed " << seed;
+  }
+}
+
 std::string ErrorOf(Files files) {
   node::VectorSink sink;
   const auto events =
