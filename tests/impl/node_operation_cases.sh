@@ -364,11 +364,11 @@ test_torture_namespaces() {
   eventually is_unused "${namespaces[@]}"
 }
 
+have_hosts_done_enough() { (($(sum_of '"committed"') >= 5000 && $(sum_of '"takeovers"') >= 20)); }
+
 test_torture_namespaces_long() {
   local setup
   for setup in embedded,shared etcd,shared etcd,own; do
-    in_namespaces --minutes 10 --store "${setup%,*}" --clocks "${setup#*,}" --out "$setup"
-    at_least committed 5000
-    at_least takeovers 20
+    torture_until have_hosts_done_enough "$setup" in_namespaces --store "${setup%,*}" --clocks "${setup#*,}"
   done
 }

@@ -472,18 +472,23 @@ has_done_enough() {
     $(sum_of '"kill_in_migration":\{"injected":[0-9]+,"with_evidence"') >= 5))
 }
 
-# A slow machine does less in ten minutes, so it runs further rounds of all faults.
+# torture_until CONDITION NAME COMMAND...: a slow machine does less in ten minutes, so it runs further rounds of all faults.
+torture_until() {
+  local seed
+  "${@:3}" --minutes 10 --out "$2"
+  cp output results
+  for seed in 2 3 4 5; do
+    if "$1"; then return; fi
+    "${@:3}" --minutes 0 --seed "$seed" --out "$2-$seed"
+    cat output >>results
+  done
+  "$1" || fail "too few calls or faults: $(grep -F '"verdict"' results)"
+}
+
 test_torture_long() {
-  local store seed
+  local store
   for store in embedded etcd; do
-    expect 0 '"verdict":"passed"' torture --minutes 10 --store "$store" --out "$store" --json
-    cp output results
-    for seed in 2 3 4 5; do
-      if has_done_enough; then break; fi
-      expect 0 '"verdict":"passed"' torture --minutes 0 --seed "$seed" --store "$store" --out "$store-$seed" --json
-      cat output >>results
-    done
-    has_done_enough || fail "too few calls, takeovers or crashes in a migration: $(grep -F '"verdict"' results)"
+    torture_until has_done_enough "$store" expect 0 '"verdict":"passed"' torture --store "$store" --json
   done
 }
 
