@@ -135,7 +135,8 @@ class ResultVerifier {
         names.insert(name);
         const std::string file = PresentNameOf(entry, name);
         const std::string& present = digests_.DigestOf(file);
-        if (present.empty()) absent_.insert(name);  // the job that wrote the result may have generated it
+        // Another job may have generated it. A moved module may now read another model file, or other modules.
+        if (present.empty() || file != name) absent_.insert(name);
         if (present.empty() || present == digest) continue;
         const std::string change = file == name ? " has changed" : " has replaced " + name;
         AddStale(origin, file + change);

@@ -238,7 +238,7 @@ class ReportTest(GateTest):
                 self.assertIn(f"if you moved or deleted {old},", self.run_verb(0, "report", "all.json"))
                 self.write({old: text})
         (self.folder / "Words.tla").rename(self.folder / "first/Words.tla")
-        self.assertNotIn("note:", self.run_verb(0, "report", "all.json"))
+        self.assertIn("if you moved or deleted Words.tla,", self.run_verb(0, "report", "all.json"))
 
     def test_the_reporting_job_may_lack_a_generated_model_file(self):
         self.write({"Lock.trace.cfg": LOCK["Lock.cfg"] + "\n\\* generated\n"})
