@@ -207,8 +207,8 @@ bool SetTree::Contains(const Value& element) const {
 }
 
 const Value& SetTree::Greatest() const {
-  const Value* node = &root_;
-  for (int height = height_; height >= 0; --height) node = &node->items().back();
+  const Value* node = &root_.items().back();
+  for (int height = height_; height > 0; --height) node = &node->items().back();
   return *node;
 }
 
