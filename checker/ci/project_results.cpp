@@ -111,15 +111,18 @@ class ResultVerifier {
     return name.ends_with(".cfg") && !digests_.DigestOf(fs::path(name).replace_extension(".trace.cfg")).empty();
   }
 
-  // The name of the file that the entry would read now. A module may have moved into a library.
-  [[nodiscard]] std::string PresentNameOf(const ProjectCheck& entry, const std::string& name) {
+  // The job that wrote the result may have generated the input, so its absence alone proves nothing.
+  void VerifyAbsentInput(const ResultOrigin& origin, const ProjectCheck& entry, const std::string& name) {
+    absent_.insert(name);
     const auto library = std::ranges::find(entry.settings, "--library", &Setting::option);
-    if (!name.ends_with(".tla") || library == entry.settings.end() || !digests_.DigestOf(name).empty()) return name;
+    if (!name.ends_with(".tla") || library == entry.settings.end()) return;
     for (const std::string& folder : library->paths) {
       std::string moved = digests_.NameOf(folder / fs::path(name).filename());
-      if (!digests_.DigestOf(moved).empty()) return moved;
+      const std::string& digest = digests_.DigestOf(moved);
+      if (digest.empty()) continue;
+      if (digest != origin.inputs->files.at(name)) AddStale(origin, moved.append(" has replaced ").append(name));
+      return;
     }
-    return name;
   }
 
   [[nodiscard]] Expected<void> VerifyEntry(const std::string& verb, const ProjectCheck& entry) {
@@ -133,13 +136,9 @@ class ResultVerifier {
       if (origin.inputs->entry != entry.digest) AddStale(origin, "its keys in " + project_.file + " have changed");
       for (const auto& [name, digest] : origin.inputs->files) {
         names.insert(name);
-        const std::string file = PresentNameOf(entry, name);
-        const std::string& present = digests_.DigestOf(file);
-        // Another job may have generated it. A moved module may now read another model file, or other modules.
-        if (present.empty() || file != name) absent_.insert(name);
-        if (present.empty() || present == digest) continue;
-        const std::string change = file == name ? " has changed" : " has replaced " + name;
-        AddStale(origin, file + change);
+        const std::string& present = digests_.DigestOf(name);
+        if (present.empty()) VerifyAbsentInput(origin, entry, name);
+        if (!present.empty() && present != digest) AddStale(origin, name + " has changed");
       }
       for (const std::string& name : origin.inputs->absent) {
         if (!digests_.DigestOf(name).empty() && !HasTraceModel(name))
