@@ -7,6 +7,7 @@
 #include "checker/base/assert.h"
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/settings.h"
+#include "checker/report/phrases.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::driver {
@@ -64,7 +65,7 @@ void CompareVerdicts(refine::CheckResult& result, const refine::CheckResult& oth
     doubt.message += " the log violates" + (place.empty() ? "" : " at " + place);
   } else {
     doubt.message += " the log could not be decided" + (other.bad_input ? ": " + other.bad_input->message : "");
-    if (other.limit && other.limit->name == "seconds") doubt.message += " within --seconds";
+    if (other.limit && report::IsLimitOfSize(*other.limit)) doubt.message += ": " + report::LimitText(other);
   }
   if (doubt.place.file.empty() && other.failed_at && !place.empty() && Violates(other))
     doubt.place = {.file = other.failed_at->file, .line = other.failed_at->line};

@@ -171,7 +171,16 @@ class Finished(EvidenceTest):
         self.write(LOCK, mapping(LOCK_RULES + costly, extends="Lock, Integers"))
         self.write({"a.log": log(f"11-ann 10+ann {pings}")})
         report = self.check(2, "a.log", "--map", "M.tla", "--seconds", seconds, preexec_fn=limit_cpu(120))
-        self.assertIn("could not be decided within --seconds", report)
+        self.assertRegex(report, r"could not be decided: the limit seconds \(.*; raise it with --seconds")
+
+    def test_a_limit_that_ends_the_second_reading_names_its_option(self) -> None:
+        """Only the sorted log gets to an acquire, which leaves three states."""
+        anyone = 'Mapping == (event.op = "acquire" /\\ \\E w \\in {"ann", "bob", "cy"} : Acquire(w))'
+        rules = f'{anyone} \\/ (event.op = "release" /\\ Release(event.who))'
+        self.write(LOCK, mapping(rules), {"a.log": log("11-ann 10+ann")})
+        report = self.check(2, "a.log", "--map", "M.tla", "--max-frontier", "2")
+        self.assertRegex(report, r"could not be decided: the limit max-frontier \(2\).*; raise it with --max-frontier")
+        self.assertIn("time stamps the log conforms", self.check(2, "a.log", "--map", "M.tla"))
 
     def test_a_damaged_line_that_hides_another_log_is_bad_input(self) -> None:
         def step(op: str, second: int) -> dict[str, object]:
