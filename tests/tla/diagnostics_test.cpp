@@ -219,6 +219,26 @@ TEST(NegativeOptions, ARepeatedConstantIsAWarning) {
   EXPECT_EQ(fe.diagnostics.list().front().severity, tla::Severity::kWarning);
 }
 
+std::string HintOfConflict(const std::string& body) {
+  FrontEnd fe;
+  EXPECT_EQ(fe.LoadBody(body), nullptr);
+  EXPECT_TRUE(fe.Summary().starts_with("precedence-conflict")) << fe.Summary();
+  return fe.diagnostics.list().at(0).hint;
+}
+
+TEST(NegativeHints, AMisalignedBulletIsNamed) {
+  const std::string rest = " that begins line 4 is a bullet, align it with the first bullet of its list instead";
+  EXPECT_EQ(HintOfConflict("x == \\/ a /\\ b\n    \\/ c /\\ d"), "if the `\\/`" + rest);
+  EXPECT_EQ(HintOfConflict("x == \\/ a /\\ b\n      \\/ c /\\ d"), "if the `\\/`" + rest);
+  EXPECT_EQ(HintOfConflict("x == /\\ a\n    /\\ b\n     \\/ c"), "if the `/\\`" + rest);
+}
+
+TEST(NegativeHints, OtherConflictsNameNoBullet) {
+  EXPECT_EQ(HintOfConflict("x == a /\\ b \\/ c"), "");
+  EXPECT_EQ(HintOfConflict("x == a /\\\n  b \\/ c"), "");
+  EXPECT_EQ(HintOfConflict("x == a\n  /\\ b = c < d"), "");
+}
+
 TEST(NegativeOptions, TooManyModules) {
   FrontEnd fe({{"A.tla", Module("a == 1", "A")}});
   fe.options.module_count_max = 1;

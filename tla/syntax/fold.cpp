@@ -31,7 +31,9 @@ NodeKind ChainKind(const Operator& op) {
   return op.text == "\\/" ? NodeKind::kDisjunction : NodeKind::kCross;
 }
 
-bool IsChain(const Operator& op) { return op.text == "/\\" || op.text == "\\/" || op.text == "\\X"; }
+bool IsJunction(const Operator& op) { return op.text == "/\\" || op.text == "\\/"; }
+
+bool IsChain(const Operator& op) { return IsJunction(op) || op.text == "\\X"; }
 
 class Folder {
  public:
@@ -124,6 +126,8 @@ class Folder {
       Fail(token.span, Describe(token), "an operator, or the end of the expression before it");
       return;
     }
+    if (line_opener_ == nullptr && IsJunction(*token.op) && token.span.line > operands_.back().span.end_line)
+      line_opener_ = &token;
     if (!MakeRoomFor(token)) return;
     if (token.op->fixity == Fixity::kPostfix) {
       Operand& operand = operands_.back();
@@ -137,6 +141,14 @@ class Folder {
     after_operand_ = false;
   }
 
+  // A bullet in the wrong column is read as an infix operator, and parentheses would hide that mistake.
+  [[nodiscard]] std::string ConflictHint(const Operator& left, const Operator& right) const {
+    if (&left == &right) return "it does not associate";
+    if (line_opener_ == nullptr || !IsJunction(left) || !IsJunction(right)) return "";
+    return "if the " + Describe(*line_opener_) + " that begins line " + std::to_string(line_opener_->span.line) +
+           " is a bullet, align it with the first bullet of its list instead";
+  }
+
   // Reduces what binds tighter than `token`; false after reporting a conflict.
   bool MakeRoomFor(const Token& token) {
     while (!pending_.empty()) {
@@ -148,7 +160,7 @@ class Folder {
       } else if (left.high < right.low) {
         break;
       } else {
-        ReportConflict(pending_.back(), token, &left == &right ? "it does not associate" : "");
+        ReportConflict(pending_.back(), token, ConflictHint(left, right));
         return false;
       }
     }
@@ -191,6 +203,7 @@ class Folder {
   tla::Diagnostics& diagnostics_;
   std::vector<Operand> operands_;
   std::vector<Pending> pending_;
+  const Token* line_opener_ = nullptr;  // the first infix /\ or \/ that begins a line
   bool after_operand_ = false;
   bool failed_ = false;
 };
