@@ -273,9 +273,10 @@ bool IdWalk::NoteIfTick(ExprId id, const Sort& factor, const std::vector<Sort>& 
   ExprId& tick = state_.found.tick;
   if (e.kind != ExprKind::kApply || e.operands.size() != 1 || proof_->clock || has_ids(factor) ||
       std::ranges::none_of(factors, has_ids) || (tick.is_valid() && program_.expr(tick).definition != e.definition) ||
-      FindClaimed(id, e.definition) == nullptr || state_.found.global_formulas.erase(id) == 0)
+      FindClaimed(id, e.definition) == nullptr || !state_.found.global_formulas.contains(id))
     return false;
   if (!tick.is_valid()) tick = id;
+  state_.found.ticks.insert(id);
   return true;
 }
 
@@ -498,7 +499,9 @@ Sort IdWalk::Visit(ExprId id, Position position) {
 Sort IdWalk::NoteOwn(ExprId id, Sort sort) {
   MappingProof& found = state_.found;
   const auto has_each = [](const Branch& branch) { return branch.each.is_valid(); };
-  if (state_.role == Role::kRule && !IsSplit(program_.expr(id)) && std::ranges::any_of(sort.branches, has_each))
+  // A parameter has another argument in each rule, and that argument is noted instead.
+  const bool is_leaf = !IsSplit(program_.expr(id)) && program_.expr(id).kind != ExprKind::kLocal;
+  if (state_.role == Role::kRule && is_leaf && std::ranges::any_of(sort.branches, has_each))
     found.global_formulas.insert(id);
   const bool is_of_line = sort.is_data() && !sort.key && sort.reads.empty();
   if (is_of_line) sort.origin = id;

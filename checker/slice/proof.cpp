@@ -231,6 +231,8 @@ MappingProof ProveMapping(const Program& written, const Program& spec, const Spe
     CheckStart(walk, module, AllConjuncts(module, own("EntityStart")), Role::kEntityStart, changed);
     for (const ExprId done : own("EntityDone")) CheckPointwise(walk, done, Role::kProperty);
   } while (state.has_learned());
+  // A line with a key may take a tick, also if a rule about all ids uses the same text.
+  for (const ExprId tick : state.found.ticks) state.found.global_formulas.erase(tick);
   if (!rules || (!proof.clock && !state.found.tick.is_valid())) return state.found;
   // The time of a line must be the same for all its keys.
   const auto key = module.spec->FindVariable(observe::kThisEntityVariable);

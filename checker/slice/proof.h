@@ -70,6 +70,7 @@ struct MappingProof {
   std::set<ExprId> paired_ids;       // those of `line_ids` that may be the line's other key
   Projection projection;
   ExprId tick = {};  // a step of all ids that a rule composes with one of the line's ids (clock.h)
+  std::set<ExprId> ticks = {};  // each such application of that action
 };
 
 // Whether the model puts ThisEntity in place of something.

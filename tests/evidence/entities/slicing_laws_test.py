@@ -294,6 +294,21 @@ class ClockLaws(SlicingLawTest):
                 slices = [[line for line in log if line["id"] == key] for key in sorted({line["id"] for line in log})]
                 self.assert_refusal_is_needed(log, slices, quoted)
 
+    def test_lines_with_and_without_a_key_may_share_the_text_of_their_tick(self):
+        defaults = {part: choices[0] for part, choices in (CLOCKS | COMPOSED).items()}
+        text = CLOCK_MAPPING.replace('"tick" /\\ Tick(event.n)', '"tick" /\\ {tick_rule}')
+        logs = [parse_log(f"see:a see:b {lines}") for lines in (
+            "inc:a:1 tick::3 drop:a:4", "inc:a:1 tick::7", "inc:a:1 inc:b:7", "inc:a:1 drop:b:7", "tick::4 inc:a:3",
+            "inc:a:1 drop:b:3 tick::2")]
+        for rules in ({"issue_rule": r"At \cdot Issue(event.id)", "tick_rule": "At"},
+                      {"issue_rule": "Then(Issue(event.id))", "pay_rule": "Pay(event.id)",
+                       "tick_rule": "Then(Tick(event.n))"},
+                      {"issue_rule": r"At \cdot Issue(event.id)", "pay_rule": "At", "tick_rule": "At"}):
+            with self.subTest(rules):
+                forms = defaults | {"hidden": r"Then(A) == Tick(event.n) \cdot A"} | rules
+                self.write_checks(CLOCK_SPEC, text, forms)
+                self.assertEqual({"conforms", "violates"}, self.compare(logs, forms))
+
     def test_law_a_clock_that_each_line_sets_has_the_verdict_and_line_of_the_whole_log(self):
         verdicts = set()
 
