@@ -209,8 +209,7 @@ void EntityChecker::Adopt(const Replayer::Outcome& outcome, Entity& entity) {
   entity.is_exact = outcome.is_exact && !HasRegions(outcome.states);
   RecountHidden(entity);
   for (; entity.counted < outcome.actions.size(); ++entity.counted) {
-    const std::string& action = outcome.actions[entity.counted];
-    if (entity.is_counted && !action.empty()) ++tally_.coverage[action];
+    if (entity.is_counted) tally_.Cover(outcome.actions[entity.counted]);
   }
   vacuity_.NoteState(entity.frontier.front().state);
   if (!outcome.actions.empty()) entity.is_done = IsDone(replayer().side(), entity.frontier);

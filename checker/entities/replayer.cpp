@@ -96,6 +96,14 @@ const std::string& ClaimedAction(const observe::Observation& observation) {
   return is_plain ? observation.steps.front().action_name : kNoAction;
 }
 
+std::string ClaimedActions(const observe::Observation& observation) {
+  std::string actions;
+  for (const observe::ObservedStep& step : observation.steps) {
+    if (step.action && !step.may_stutter) actions.append(actions.empty() ? "" : " ").append(step.action_name);
+  }
+  return actions;
+}
+
 bool Replayer::MayHaveBegun(const std::string& key, const EntityLine& first, const std::string& action) {
   (void)side_.Map(first, key);
   side_.ReadAsStart(first);
@@ -416,7 +424,7 @@ std::vector<std::string> Replayer::ActionsOf(const std::string& key, const std::
   std::vector<std::string> actions;
   actions.reserve(lines.size());
   for (const EntityLine& line : lines)
-    actions.push_back(side_.Map(line, key) == EntitySide::Mapped::kTaken ? ClaimedAction(side_.observation()) : "");
+    actions.push_back(side_.Map(line, key) == EntitySide::Mapped::kTaken ? ClaimedActions(side_.observation()) : "");
   return actions;
 }
 

@@ -32,7 +32,7 @@ class Replayer {
     std::string states = {};                // of kConforms: after the lines
     bool is_exact = false;                  // they are all to which the lines lead from the origin
     bool has_start = true;                  // false: EntityStart has no state for the first line
-    std::vector<std::string> actions = {};  // of kConforms, by line: the one that it claims, or empty
+    std::vector<std::string> actions = {};  // of kConforms, by line: its ClaimedActions
 
     [[nodiscard]] bool conforms() const { return failure.verdict == refine::Verdict::kConforms; }
   };
@@ -105,5 +105,7 @@ class Replayer {
 
 // The action of a line that is one plain claim; otherwise empty.
 [[nodiscard]] const std::string& ClaimedAction(const observe::Observation& observation);
+// The actions that the steps of a line must take, separated by spaces.
+[[nodiscard]] std::string ClaimedActions(const observe::Observation& observation);
 
 }  // namespace kelpie::entities

@@ -22,10 +22,10 @@ bool UnbornEntity::Advance(const EntityLine& line, Entity& entity) {
 }
 
 void UnbornEntity::Take(const EntityLine& line, bool is_counted) {
-  const std::string action = is_counted ? ClaimedAction(checker_.side().observation()) : "";
+  const std::string actions = is_counted ? ClaimedActions(checker_.side().observation()) : "";
   has_failed_ = has_failed_ || !Advance(line, entity_);
   const bool is_rejected = has_failed_ || (entity_.frontier.empty() && entity_.is_exact);
-  if (!action.empty() && !is_rejected) ++tally_.coverage[action];
+  if (!is_rejected) tally_.Cover(actions);
 }
 
 void UnbornEntity::AddPendingTick(const EntityLine& tick, std::int64_t time, bool is_counted) {

@@ -330,7 +330,7 @@ bool RegionSearch::Walk(const std::vector<RegionGraph::Path>& paths, refine::Fro
   for (std::size_t i = 0; i < lines_.size(); ++i) {
     (void)side_.Map(lines_[i], key_);
     observe::Observation& observation = side_.observation();
-    actions.push_back(ClaimedAction(observation));
+    actions.push_back(ClaimedActions(observation));
     std::vector<observe::Fact>& updates = observation.steps.back().updates;
     const std::size_t logged_count = updates.size();
     for (std::size_t j = 0; j < paths.size(); ++j) {

@@ -38,7 +38,7 @@ class RegionSearch {
   struct Confirmed {
     std::string states;                // after the lines, as state_codec.h writes them
     bool is_exact = false;             // they are all
-    std::vector<std::string> actions;  // by line: the one that it claims, or empty
+    std::vector<std::string> actions;  // by line: its ClaimedActions
   };
 
   // `side` outlives the object.

@@ -87,6 +87,14 @@ void Tally::operator+=(const Tally& other) {
   for (const report::PendingEntity& entity : other.pending) AddPending(entity);
 }
 
+void Tally::Cover(const std::string& actions) {
+  for (std::size_t begin = 0; begin < actions.size();) {
+    const std::size_t end = std::min(actions.find(' ', begin), actions.size());
+    ++coverage[actions.substr(begin, end - begin)];
+    begin = end + 1;
+  }
+}
+
 void Tally::AddPending(report::PendingEntity entity) {
   const auto order = [](const report::PendingEntity& one) { return std::tie(one.index, one.key); };
   const auto place = std::ranges::upper_bound(pending, order(entity), {}, order);

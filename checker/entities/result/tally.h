@@ -75,6 +75,8 @@ struct Tally {
 
   // Of other entities, or of other lines.
   void operator+=(const Tally& other);
+  // Counts one step of each action. Spaces separate their names.
+  void Cover(const std::string& actions);
   void AddPending(report::PendingEntity entity);
   void NoteLiveness(const std::string& property, liveness::LivenessStatus status);
 };
