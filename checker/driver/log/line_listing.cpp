@@ -10,8 +10,10 @@
 #include "checker/driver/input/trace_input.h"
 #include "checker/driver/settings.h"
 #include "checker/observe/event_value.h"
+#include "checker/observe/mapping/mapped_entities.h"
 #include "checker/refine/event_number.h"
 #include "checker/report/text.h"
+#include "checker/slice/proof.h"
 #include "trace/file/log/inner_lines.h"
 #include "trace/file/run.h"
 #include "trace/value/event_names.h"
@@ -76,6 +78,7 @@ class RuleTrial {
     }
     auto call =
         event.kind == trace::EventKind::kReturn ? calls_.extract(event.operation) : decltype(calls_)::node_type();
+    SelectEntity(event, where);
     if (call.empty()) return Describe(mapper.MapLine(event, where));
     trace::Event& effect = call.mapped();
     effect.kind = trace::EventKind::kStep;
@@ -101,6 +104,16 @@ class RuleTrial {
   }
 
  private:
+  // The rules may differ between the keys of a line, and are asked about its first one.
+  void SelectEntity(const trace::Event& event, const refine::EventReference& where) {
+    observe::MappedEntities* const entities = side_.mapping->entities();
+    if (entities == nullptr) return;
+    observe::LineKeys keys;
+    const bool has_keys = !event.claims.empty() && !side_.mapping->ReadKeys(event, {where.file, where.line}, keys);
+    key_ = has_keys && !keys.is_all() && !keys.keys().empty() ? keys.keys().front() : "";
+    entities->Select(key_);
+  }
+
   [[nodiscard]] std::string Describe(const EventMapper::Mapped& mapped) {
     const observe::OtherLine* const other = mapped.ok() ? nullptr : side_.mapping->OtherLineOf(mapped.error());
     is_other_ = other != nullptr;
@@ -116,10 +129,13 @@ class RuleTrial {
     std::string arguments;
     for (const auto& [name, value] : claim.arguments)
       arguments.append(arguments.empty() ? "" : ", ").append(name).append(" = ").append(value);
-    return claim.action + (arguments.empty() ? "" : "(" + arguments + ")");
+    const std::string entity = is_sliced_ && !key_.empty() ? " for the entity " + key_ : "";
+    return claim.action + (arguments.empty() ? "" : "(" + arguments + ")") + entity;
   }
 
   SpecSide& side_;
+  bool is_sliced_ = slice::IsSliced(*side_.loaded.program);  // then the arguments have a placeholder for the key
+  std::string key_;
   std::map<std::string, trace::Event> calls_;  // that have not returned
   std::string other_line_;
   bool is_other_ = false;
