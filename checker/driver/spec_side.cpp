@@ -18,6 +18,7 @@
 #include "checker/os/shell_quote.h"
 #include "checker/refine/coverage/alteration.h"
 #include "checker/refine/verdict_builder.h"
+#include "checker/report/phrases.h"
 #include "trace/file/json_write.h"
 #include "trace/value/doubt_kind.h"
 
@@ -222,7 +223,8 @@ bool SpecSide::CloseMapping(bool is_read_whole) {
   }
   c.ignored = mapping->ignored();
   const std::vector<tla::Span> unused = mapping->UnusedRules();
-  const bool has_events = r.verdict != refine::Verdict::kViolates && is_read_whole;
+  const bool is_stopped = r.verdict == refine::Verdict::kViolates || (r.limit && report::IsLimitOfSize(*r.limit));
+  const bool has_events = is_read_whole && !is_stopped;
   if (unused.size() == mapping->rule_count() && has_events) {
     const tla::Place place = sources.PlaceOf(mapping->span());
     Fail({"unused-mapping", "no rule of the mapping takes any event of the trace", "", "",

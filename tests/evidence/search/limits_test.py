@@ -52,6 +52,18 @@ Next == Add""", "Integers, Bags, TLC"))
                 self.assertIn(f"the integer {2 ** 63} does not fit 64 bits", self.check_sum(3, bag, 2 ** 62))
 
 
+class LimitBeforeTheFirstStep(EvidenceTest):
+    @on_cpu_clock(1)
+    def test_the_time_limit_does_not_blame_the_mapping(self, seconds: str) -> None:
+        """Ignoring all pings would take many minutes."""
+        rule = r'(\A i \in 1..300000 : <<i, event.id>> # <<0, "">>) /\ event.op \o "" = "inc" /\ Inc'
+        pings = [{"op": "ping", "id": f"p{i}"} for i in range(30_000)]
+        self.write(COUNT, module("M", f"VARIABLE event\nLogFields == <<>>\nMapping == {rule}", "Count"),
+                   {"late.log": json_lines([*pings, {"op": "inc", "id": "a"}]), "none.log": json_lines(pings[:1])})
+        self.assertIn("raise it with --seconds", self.check(2, "late.log", "--map", "M.tla", "--seconds", seconds))
+        self.assertIn("[unused-mapping]", self.check(3, "none.log", "--map", "M.tla"))
+
+
 class Repairs(EvidenceTest):
     def check_table(self, size, *options):
         events = [step("Open", f"k{i}", i) for i in range(size)] + [step("Close", "k7", 3)]
