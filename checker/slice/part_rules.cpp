@@ -100,7 +100,7 @@ Shape PartRules::Fit(const Sort& value, const Shape& other, ExprId at) {
   LearnLineIds(value, other);
   state_.Refuse(at, "has an id in one place, and another value in the same place",
                 "an id is a variable that is bound to the set of ids, or a field of the line that a rule passes as it "
-                "is, alone or in a record that the rule writes out");
+                "is, alone or in a record that the rule writes out; if a constant lists ids, check the whole log");
   return other.has_id() ? other : value.shape;
 }
 
