@@ -69,7 +69,7 @@ struct MappingProof {
   std::set<ExprId> global_formulas;  // parts of rules that only a line about all ids may use
   std::set<ExprId> paired_ids;       // those of `line_ids` that may be the line's other key
   Projection projection;
-  ExprId tick = {};  // a step of all ids that a rule composes with one of the line's ids (clock.h)
+  ExprId tick = {};             // a step of all ids that a rule composes with one of the line's ids (clock.h)
   std::set<ExprId> ticks = {};  // each such application of that action
 };
 
