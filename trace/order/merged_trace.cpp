@@ -66,7 +66,11 @@ class MergedTrace::Impl final : public ReadAhead::Source {
   }
   [[nodiscard]] file::ReadWarnings Warnings() const override {
     Doubts doubts = lanes_.Warnings();
-    if (std::optional<Doubt> ties = has_ended_ ? ties_.Finish() : std::nullopt) doubts.push_back(std::move(*ties));
+    if (!has_ended_) return doubts;
+    const file::ReaderOptions& reader = options_.lanes.reader;
+    const bool has_late_step =
+        (reader.envelope && reader.envelope->has_late_line) || (reader.late_lines && reader.late_lines->lateness_ns > 0);
+    if (std::optional<Doubt> ties = ties_.Finish(has_late_step)) doubts.push_back(std::move(*ties));
     return doubts;
   }
 

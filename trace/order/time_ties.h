@@ -16,7 +16,8 @@ namespace kelpie::trace::order {
 class TimeTies {
  public:
   void Note(const file::LocatedEvent& located);
-  [[nodiscard]] std::optional<Doubt> Finish() const;
+  // `has_late_step`: a time has decreased. A step that stays in its place has the `hybrid_ns` of one above it then.
+  [[nodiscard]] std::optional<Doubt> Finish(bool has_late_step = false) const;
   // Until then it matters whether an event is a step: the time of an ignored line orders nothing.
   [[nodiscard]] bool has_two_times() const { return time_count_ > 1; }
 

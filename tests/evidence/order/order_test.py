@@ -4,7 +4,7 @@ import json
 import random
 import unittest
 
-from evidence_fixture import LOCK, EvidenceTest, json_lines, mapping
+from evidence_fixture import LOCK, LOCK_RULES, EvidenceTest, json_lines, mapping
 from log_fixture import LogTest
 
 CELL = {
@@ -157,6 +157,24 @@ class EqualTimes(EvidenceTest):
         log_fields = '[node |-> event.op, time |-> event.start, clock_error |-> 0, order |-> "causal"]'
         self.assertEqual(self.codes(2, [("put", 1, 7, 7), ("put", 2, 7, 7), ("get", 1, 7, 7)], log_fields),
                          ["equal-times"])
+
+    def test_times_are_not_all_equal_if_a_late_step_stays_in_its_place(self):
+        def log(*steps):
+            return "".join(f"ts=2026-03-02T10:10:0{second}Z op={op} who={who}\n" for second, op, who in steps)
+
+        one_key = '\nEntities == IF "op" \\in DOMAIN event THEN {"key"} ELSE {}'
+        for number, (fields, keys, options) in enumerate((
+                ("time |-> event.ts", one_key, ("--checkpoint", "state")),
+                ("time |-> event.ts", "", ("--order", "file")),
+                ('time |-> event.ts, order |-> "file"', one_key, ()),
+                ('order |-> "file"', "", ()))):
+            for last, has_doubt in (0, False), (1, True):
+                with self.subTest(fields=fields, options=options, last=last):
+                    folder = f"logs{number}{last}"
+                    self.write(LOCK, mapping(LOCK_RULES + keys, f'[{fields}, clock_error |-> "7"]'),
+                               {f"{folder}/api.log": log((1, "acquire", "ann"), (1, "acquire", "bob")),
+                                f"{folder}/db.log": log((1, "release", "ann"), (last, "release", "bob"))})
+                    self.assertEqual("[equal-times]" in self.check(0, folder, "--map", "M.tla", *options), has_doubt)
 
     def test_operations_that_overlap_and_a_few_ties_are_no_doubt(self):
         self.assertEqual(self.codes(0, [("put", 1, 10, 20), ("put", 2, 10, 20), ("get", 1, 10, 20)]), [])
