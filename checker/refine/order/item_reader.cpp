@@ -60,7 +60,8 @@ ItemReader::Failure ItemReader::Add(const Event& event, const EventReference& wh
   }
   if (auto bad = Observe(event, terms, item)) return bad;
   const bool is_initial = initial_ && initial_->where.index == where.index;
-  if (!item.observation.is_seen && !is_initial) ++ignored_count_;
+  item.is_ignored = !item.observation.is_seen && !is_initial;
+  if (item.is_ignored) ++ignored_count_;
   if (open != open_.end()) open_.erase(open);
   // The return alone may claim the step.
   if (event.kind == EventKind::kCall && !event.operation.empty() && !item.observation.is_seen) {

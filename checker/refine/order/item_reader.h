@@ -32,6 +32,7 @@ struct ItemContent {
   bool is_effect = false;            // of an operation: the event itself is an item after it
   bool is_optional = false;          // need not happen
   bool is_lost = false;              // a step that nobody reported
+  bool is_ignored = false;           // an event that the specification does not look at
 };
 
 // The identity of an item. It lives as long as a later event may refer to the item.

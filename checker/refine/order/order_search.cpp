@@ -395,7 +395,7 @@ constexpr std::size_t kLooksMax = 4'000'000;  // at chains
 constexpr std::size_t kApproachCutsMax = 20'000;  // for each horizon, beside four for each item
 }  // namespace
 
-// Events of the cut that an order leads to, and the first item that is outside.
+// Events of the cut that an order leads to, without the ignored ones, and the first item that is outside.
 OrderSearch::Extent OrderSearch::ExtentOf(const std::vector<Step>& order) const {
   std::vector<bool> is_done(items_.size(), false);
   for (const Step& step : order) is_done[step.step.item] = true;
@@ -405,7 +405,7 @@ OrderSearch::Extent OrderSearch::ExtentOf(const std::vector<Step>& order) const 
     if (!item.is_chosen()) {
       is_done[id] = std::all_of(item.after.begin(), item.after.end(), [&](ItemId before) { return is_done[before]; });
     }
-    const bool is_event = !item.is_effect && !item.is_lost;
+    const bool is_event = !item.is_effect && !item.is_lost && !item.is_ignored;
     if (is_done[id] && is_event) ++extent.first;
     if (!is_done[id] && !item.is_optional) extent.second = std::min(extent.second, id);
   }

@@ -96,7 +96,7 @@ class IgnoredLines(EvidenceTest):
 
     def test_seeds_with_twin_lines_and_with_equal_stamps(self) -> None:
         self.seen = set()
-        for seed in 8001070, 8003040, 8007525, 32005380, 32008550, 32010331:
+        for seed in 8001070, 8003040, 8007525, 32005380, 32008550, 32010331, 202701030000326:
             self.law(seed)
 
     def test_a_late_step_after_a_failure_is_a_doubt_however_long_its_entity_has_waited(self) -> None:
@@ -114,6 +114,15 @@ class IgnoredLines(EvidenceTest):
                 swapped = [Line(10, "release", "bob"), Line(noise, "tick", "nobody"), Line(10, "acquire", "bob")]
                 self.write(LOCK, mapping(RULES, log_fields), files_of("logs", {"web.log": swapped, **others}))
                 self.assertIn("stamp-order", outcome_of_check(self.folder, "logs").doubts)
+
+    def test_ignored_lines_do_not_choose_the_order_of_the_report(self) -> None:
+        db = "op=acquire who=cy\nop=release who=cy\nop=acquire who=bob\nop=acquire who=cy\n"
+        self.write(LOCK, mapping(RULES, None))
+        for count in 0, 1, 2, 40:
+            with self.subTest(count=count):
+                api = "op=release who=cy\n" + "op=tick who=nobody\n" * count + "op=release who=ann\n"
+                self.write({"logs/api.log": api, "logs/db.log": db})
+                self.assertIn("(api.log:1)", self.check(1, "logs", "--map", "M.tla").splitlines()[0])
 
     def test_a_copy_with_noise_of_its_own_is_found_in_any_notation(self) -> None:
         steps = [Line(0, "acquire", "ann"), Line(10, "release", "ann")]
