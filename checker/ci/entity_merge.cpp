@@ -296,9 +296,12 @@ class EntityMerger {
     std::erase_if(entities_.merged_uncompared,
                   [&](const std::string& name) { return result_.basis.variables.contains(name); });
     const Json& order = basis.at("order");
-    if (order.is_null() || TextField(order, "by") != report::NameOf(report::Basis::Order::kStamps)) return;
+    using Order = report::Basis::Order;
+    const std::string by = order.is_null() ? "" : TextField(order, "by");
+    if (by == NameOf(Order::kTimes)) whole_.basis = std::make_shared<report::Basis>(report::Basis{Order::kTimes});
+    if (by != NameOf(Order::kStamps)) return;
     whole_.basis = std::make_shared<report::Basis>(
-        report::Basis{report::Basis::Order::kStamps, CountField(order, "files"), CountField(order, "stamped_files"),
+        report::Basis{Order::kStamps, CountField(order, "files"), CountField(order, "stamped_files"),
                       static_cast<std::int64_t>(CountField(order, "clock_error_ns"))});
   }
 

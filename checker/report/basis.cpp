@@ -92,6 +92,8 @@ std::vector<std::string> BasisLines(const CheckCase& c) {
   if (!switches.empty()) lines.push_back("switches that the trace's header sets: " + switches);
   if (c.entities) lines.emplace_back("no relation between entities was checked");
   if (!c.basis) return lines;
+  const bool is_timed = c.basis->order == Basis::Order::kStamps || c.basis->order == Basis::Order::kTimes;
+  if (c.entities && is_timed) lines.back() += ", and each entity ordered its concurrent lines by itself";
   if (const std::string order = OrderText(*c.basis); !order.empty()) lines.push_back("order: " + order);
   std::vector<std::string> sets;
   for (const auto& [name, size] : c.basis->logged_sets) sets.push_back(name + " has " + Counted(size, "element"));

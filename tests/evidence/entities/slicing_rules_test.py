@@ -74,6 +74,35 @@ class SlicedRulesTest(EvidenceTest):
                 self.write({"Jobs.tla": spec})
                 self.assertEqual(self.check_json(0, "a.log", "--map", "M.tla")["coverage"]["Run"], 1)
 
+    def test_a_constant_that_lists_ids_gets_its_remedy(self):
+        self.write_log(PLAIN, {"op": "run", "id": "a"})
+        spec = JOBS["Jobs.tla"].replace("CONSTANT Id", "CONSTANTS Id, Paused")
+        self.write({"Jobs.tla": spec.replace("Run(j) == ", r"Run(j) == j \notin Paused /\ "),
+                    "M.cfg": JOBS["M.cfg"] + 'CONSTANT Paused = {"b"}\n'})
+        self.assertIn("if a constant lists ids, check the whole log", self.check(3, "a.log", "--map", "M.tla"))
+
+    def test_a_pass_says_that_each_entity_has_an_order_of_its_own(self):
+        """The job a needs the boot before its second run, and b needs it after its stop, which follows that run."""
+        def log(*steps):
+            return "".join(f"ts=2026-03-02T10:10:0{second}Z op={op} id={job}\n" for second, op, job in steps)
+
+        stop = r"Stop(j) == runs[j] = 1 /\ runs' = [runs EXCEPT ![j] = 0] /\ UNCHANGED now"
+        spec = JOBS["Jobs.tla"].replace("Run(j) == ", stop + "\nRun(j) == runs[j] = 0 /\\ ")
+        rules = r"""Mapping == \/ event.op = "boot" /\ Boot
+           \/ event.op = "run" /\ Run(event.id)
+           \/ event.op = "stop" /\ Stop(event.id)"""
+        self.write(JOBS, {"Jobs.tla": spec.replace(": Run(j)", r": Stop(j) \/ Run(j)"),
+                          "logs/a.log": log((1, "run", "a"), (1, "run", "b"), (2, "run", "a"), (2, "stop", "b")),
+                          "logs/b.log": log((2, "boot", "none")),
+                          "Whole.cfg": 'INIT Init NEXT Next CONSTANT Id = {"a", "b"}\n'})
+        for fields in "[clock_error |-> 0]", "[time |-> event.ts, clock_error |-> 0]":
+            with self.subTest(fields):
+                self.write(mapping(rules, fields, "Jobs, Kelpie"))
+                self.check(1, "logs", "--map", "M.tla", "--config", "Whole.cfg")
+                self.write(mapping(KEYS + rules, fields, "Jobs, Kelpie"))
+                self.assertIn("each entity ordered its concurrent lines by itself",
+                              self.check(0, "logs", "--map", "M.tla"))
+
 
 if __name__ == "__main__":
     unittest.main()
