@@ -41,22 +41,14 @@ struct Uses {
 
 void JoinUsers(const Uses& uses, Joined& joined) {
   std::vector<ItemId> together = uses.writers;
-  bool is_written = !uses.writers.empty();
   for (const auto& [key, at] : uses.at) {
-    if (at.writers.empty()) continue;
-    is_written = true;
-    joined.Join(at.writers);
-    joined.Join(at.writers.front(), at.readers.empty() ? at.writers.front() : at.readers.front());
-    joined.Join(at.readers);
-    if (!uses.readers.empty()) together.push_back(at.writers.front());
+    if (at.writers.empty() && uses.writers.empty()) continue;
+    const ItemId first = (at.writers.empty() ? at.readers : at.writers).front();
+    for (const ItemId item : at.writers) joined.Join(first, item);
+    for (const ItemId item : at.readers) joined.Join(first, item);
+    if (!uses.writers.empty() || !uses.readers.empty()) together.push_back(first);
   }
-  if (is_written) together.insert(together.end(), uses.readers.begin(), uses.readers.end());
-  if (!uses.writers.empty()) {
-    for (const auto& [key, at] : uses.at) {
-      together.insert(together.end(), at.writers.begin(), at.writers.end());
-      together.insert(together.end(), at.readers.begin(), at.readers.end());
-    }
-  }
+  if (!together.empty()) together.insert(together.end(), uses.readers.begin(), uses.readers.end());
   joined.Join(together);
 }
 
