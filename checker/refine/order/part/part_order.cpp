@@ -5,6 +5,27 @@
 
 namespace kelpie::refine {
 
+namespace {
+
+// For each item the cut of those that it `has`. What an item has, the rest of its lane has too.
+template <typename Has>
+std::vector<std::uint32_t> CutsOfItems(const PartOrder& order, const Has& has) {
+  std::vector<std::uint32_t> cuts(order.size() * order.width());
+  for (const PartOrder::Lane& own : order.lanes()) {
+    for (std::size_t lane = 0; lane < order.width(); ++lane) {
+      const std::vector<LocalId>& others = order.lanes()[lane].locals;
+      std::uint32_t count = 0;
+      for (const LocalId local : own.locals) {
+        while (count < others.size() && has(local, others[count])) ++count;
+        cuts[local * order.width() + lane] = count;
+      }
+    }
+  }
+  return cuts;
+}
+
+}  // namespace
+
 PartOrder::PartOrder(const std::vector<OrderItem>& items, const std::vector<ItemId>& ids, const Clocks* clocks)
     : items_(items), clocks_(clocks) {
   std::vector<std::pair<std::uint64_t, LocalId>> by_rank;
@@ -25,7 +46,7 @@ PartOrder::PartOrder(const std::vector<OrderItem>& items, const std::vector<Item
   }
   if (!std::ranges::is_sorted(by_rank)) std::ranges::sort(by_rank);
   for (std::uint32_t i = 0; i < size(); ++i) locals_[by_rank[i].second].place = i;
-  FindPasts();
+  past_ = CutsOfItems(*this, [this](LocalId local, LocalId other) { return IsBefore(other, locals_[local].item); });
   for (std::size_t at = 0; at < width(); ++at) {
     Lane& lane = lanes_[at];
     lane.is_spare = lane.is_optional && lane.locals.size() == 1 &&
@@ -56,32 +77,8 @@ void PartOrder::PutInLane(LocalId local) {
   lane->locals.push_back(local);
 }
 
-void PartOrder::FindPasts() {
-  past_.resize(size() * width());
-  for (const Lane& own : lanes_) {
-    for (std::size_t lane = 0; lane < width(); ++lane) {
-      const std::vector<LocalId>& others = lanes_[lane].locals;
-      std::uint32_t count = 0;  // what precedes an item precedes the rest of its lane
-      for (const LocalId local : own.locals) {
-        while (count < others.size() && IsBefore(others[count], locals_[local].item)) ++count;
-        past_[local * width() + lane] = count;
-      }
-    }
-  }
-}
-
 void PartOrder::FindFutures() const {
-  not_future_.resize(size() * width());
-  for (const Lane& own : lanes_) {
-    for (std::size_t lane = 0; lane < width(); ++lane) {
-      const std::vector<LocalId>& others = lanes_[lane].locals;
-      std::uint32_t count = 0;
-      for (const LocalId local : own.locals) {
-        while (count < others.size() && !Precedes(local, others[count])) ++count;
-        not_future_[local * width() + lane] = count;
-      }
-    }
-  }
+  not_future_ = CutsOfItems(*this, [this](LocalId local, LocalId other) { return !Precedes(local, other); });
 }
 
 bool PartOrder::HasPastOf(Cut cut, ItemId item) const {

@@ -67,7 +67,6 @@ class PartOrder {
  private:
   [[nodiscard]] bool IsBefore(LocalId first, ItemId second) const;
   void PutInLane(LocalId local);
-  void FindPasts();
   void FindFutures() const;
 
   const std::vector<OrderItem>& items_;
