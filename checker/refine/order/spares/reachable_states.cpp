@@ -16,25 +16,20 @@ ReachableStates::ReachableStates(const OrderProblem& problem, const PartOrder& o
         problem.footprints[item].has_write())
       changing_.push_back(item);
   }
-  Add(initial);
-}
-
-std::uint32_t ReachableStates::Add(eval::State state) {
-  const auto is_it = [&](std::uint32_t known) { return eval::SameState(states_[known], state); };
-  return table_.IdOf(eval::HashState(state), is_it, [&] { states_.push_back(std::move(state)); });
+  states_.Insert(initial);
 }
 
 void ReachableStates::Expand(CutBudget& budget) {
   constexpr std::size_t kStepsMax = 500'000;
   const std::size_t states_max = problem_.setup.reduces_at_once ? 64 : 8'192;
-  const eval::State state = states_[expanded_count_++];
+  const eval::State state = states_.states()[expanded_count_++];
   for (const ItemId item : changing_) {
     ++budget.cuts;
     std::optional<Frontier> successors = problem_.try_steps(state, item);
     has_given_up_ = !successors || states_.size() > states_max || states_.size() * changing_.size() > kStepsMax ||
                     budget.is_spent();
     if (has_given_up_) return;
-    for (Candidate& successor : *successors) Add(std::move(successor.state));
+    for (Candidate& successor : *successors) states_.Insert(std::move(successor.state));
   }
 }
 
@@ -43,7 +38,7 @@ bool ReachableStates::AllReject(ItemId item, CutBudget& budget) {
   for (std::size_t tested_count = 0; !has_given_up_;) {
     for (; tested_count < states_.size(); ++tested_count) {
       ++budget.cuts;
-      const std::optional<Frontier> successors = problem_.try_steps(states_[tested_count], item);
+      const std::optional<Frontier> successors = problem_.try_steps(states_.states()[tested_count], item);
       if (successors && successors->empty()) continue;
       accepted_ = item;
       return false;
@@ -54,21 +49,21 @@ bool ReachableStates::AllReject(ItemId item, CutBudget& budget) {
   return false;
 }
 
-bool ReachableStates::Step(const StateSet& from, ItemId item, StateSet& to, CutBudget& budget) {
+bool ReachableStates::Step(const Numbers& from, ItemId item, Numbers& to, CutBudget& budget) {
   constexpr std::uint64_t kStepsMax = 4'096;
   constexpr std::uint64_t kBudgetShares = 16;  // the search that follows a failure needs the others
   for (const std::uint32_t state : from) {
     ++budget.cuts;
-    std::optional<Frontier> successors = problem_.try_steps(states_[state], item);
+    std::optional<Frontier> successors = problem_.try_steps(states_.states()[state], item);
     if (!successors || ++lane_step_count_ > std::min(kStepsMax, budget.left() / kBudgetShares)) return false;
-    for (Candidate& successor : *successors) to.insert(Add(std::move(successor.state)));
+    for (Candidate& successor : *successors) to.insert(states_.Insert(std::move(successor.state)).first);
   }
   return true;
 }
 
-bool ReachableStates::Close(StateSet& states, const std::vector<ItemId>& items, CutBudget& budget) {
-  for (StateSet fresh = states; !fresh.empty();) {
-    StateSet next;
+bool ReachableStates::Close(Numbers& states, const std::vector<ItemId>& items, CutBudget& budget) {
+  for (Numbers fresh = states; !fresh.empty();) {
+    Numbers next;
     if (!std::ranges::all_of(items, [&](ItemId item) { return Step(fresh, item, next, budget); })) return false;
     std::erase_if(next, [&](std::uint32_t state) { return !states.insert(state).second; });
     fresh = std::move(next);
@@ -84,14 +79,14 @@ bool ReachableStates::AllRejectInLane(const PartOrder& order, const Twins& twins
   }
   std::vector<ItemId> between = changing_;
   std::erase_if(between, [&](ItemId item) { return !of_others.contains(item); });
-  StateSet states = {0};
+  Numbers states = {0};
   if (order.is_optional(local) || !Close(states, changing_, budget)) return false;
   const std::vector<LocalId>& lane = order.lanes()[order[local].lane].locals;
   const std::uint32_t last = order[local].position;
   for (std::uint32_t position = last - std::min(last, kKeptMax); position <= last; ++position) {
     const ItemId item = order[lane[position]].item;
     if (!problem_.items[item].observation.is_seen) continue;
-    StateSet next;
+    Numbers next;
     if (!Step(states, item, next, budget) || !Close(next, between, budget)) return false;
     if (next.empty()) return true;
     states = std::move(next);

@@ -12,9 +12,9 @@
 #include <set>
 #include <vector>
 
+#include "checker/refine/backtrack/state_set.h"
 #include "checker/refine/order/order_problem.h"
 #include "checker/refine/order/part/twins.h"
-#include "checker/value/id_table.h"
 
 namespace kelpie::refine {
 
@@ -32,20 +32,18 @@ class ReachableStates {
   [[nodiscard]] bool AllRejectInLane(const PartOrder& order, const Twins& twins, LocalId local, CutBudget& budget);
 
  private:
-  using StateSet = std::set<std::uint32_t>;
+  using Numbers = std::set<std::uint32_t>;  // of states
 
-  std::uint32_t Add(eval::State state);
   // Adds to `to` the successors of the states in `from`. False: it has given up.
-  [[nodiscard]] bool Step(const StateSet& from, ItemId item, StateSet& to, CutBudget& budget);
+  [[nodiscard]] bool Step(const Numbers& from, ItemId item, Numbers& to, CutBudget& budget);
   // Adds the states to which any number of these items lead.
-  [[nodiscard]] bool Close(StateSet& states, const std::vector<ItemId>& items, CutBudget& budget);
+  [[nodiscard]] bool Close(Numbers& states, const std::vector<ItemId>& items, CutBudget& budget);
   // Adds the successors of the next state.
   void Expand(CutBudget& budget);
 
   const OrderProblem& problem_;
   std::vector<ItemId> changing_;  // one of all twins that may write
-  std::vector<eval::State> states_;
-  eval::IdTable table_;
+  StateSet states_;
   std::size_t expanded_count_ = 0;
   std::size_t lane_step_count_ = 0;
   ItemId accepted_ = kNoItem;  // the last item that some state may accept
