@@ -173,9 +173,7 @@ std::vector<DirectedSearch::Blocked> DirectedSearch::Extend(const std::vector<It
 bool DirectedSearch::ExtendBySubgoal(ItemId item, const Conditions& own) {
   const std::optional<HiddenPath> path = PathToSubgoal(item, own, kSubgoalDepthMax);
   if (!path) return false;
-  GapSearch::Result found = Search(path_.size(), {&*path, 1}, item, {{}, {}}, plateau_max_of_attempt());
-  has_subgoal_helped_ = found.distance == 0;
-  if (has_subgoal_helped_) Place(path_.size(), item, std::move(found));
+  has_subgoal_helped_ = FillGap(path_.size(), {&*path, 1}, item, plateau_max_of_attempt());
   return has_subgoal_helped_;
 }
 
@@ -209,6 +207,14 @@ GapSearch::Result DirectedSearch::Search(std::size_t index, std::span<const Hidd
     if (!is_promising) break;
   }
   return nearest;
+}
+
+bool DirectedSearch::FillGap(std::size_t index, std::span<const HiddenPath> starts, ItemId item,
+                             std::uint64_t plateau_max) {
+  GapSearch::Result found = Search(index, starts, item, {{}, {}}, plateau_max);
+  if (found.distance > 0) return false;
+  Place(index, item, std::move(found));
+  return true;
 }
 
 const Conditions& DirectedSearch::OwnConditions(ItemId item, const State& state) const {
@@ -324,19 +330,11 @@ bool DirectedSearch::PrepareInGap(std::size_t index, const Blocked& blocked) {
     added.push_back({label});
   const HiddenPath path = replay.Replay(added);
   state_count_ += replay.state_count();
-  if (path.labels.size() == gap->path.labels.size()) return false;
-  GapSearch::Result found = Search(index, {&path, 1}, gap->item, {{}, {}}, 0);
-  if (found.distance > 0) return false;
-  Place(index, gap->item, std::move(found));
-  return true;
+  return path.labels.size() != gap->path.labels.size() && FillGap(index, {&path, 1}, gap->item, 0);
 }
 
 bool DirectedSearch::MoveBefore(std::size_t index, ItemId item) {
-  if (!IsNew(index, item, 1)) return false;
-  GapSearch::Result found = Search(index, PointAt(index).starts, item, {{}, {}}, plateau_max_of_attempt());
-  if (found.distance > 0) return false;
-  Place(index, item, std::move(found));
-  return true;
+  return IsNew(index, item, 1) && FillGap(index, PointAt(index).starts, item, plateau_max_of_attempt());
 }
 
 bool DirectedSearch::IsNew(std::size_t index, ItemId item, std::uint64_t kind) {
@@ -464,11 +462,8 @@ bool DirectedSearch::FollowWith(const Path& old, const Plans& added, std::size_t
       plan.insert(plan.begin(), more->second.begin(), more->second.end());
     GapSearch replay(context_, {index, end_.starts, items_[item], none, none, none});
     const HiddenPath path = replay.Replay(plan);
-    GapSearch::Result found = Search(index, {&path, 1}, item, {{}, {}}, kObligationPlateauMax);
-    if (found.distance > 0 && end_.starts.size() > 1)
-      found = Search(index, end_.starts, item, {{}, {}}, kObligationPlateauMax);
-    if (found.distance > 0) break;
-    Place(index, item, std::move(found));
+    if (FillGap(index, {&path, 1}, item, kObligationPlateauMax)) continue;
+    if (end_.starts.size() < 2 || !FillGap(index, end_.starts, item, kObligationPlateauMax)) break;
   }
   return path_.size() == last;
 }

@@ -91,6 +91,9 @@ class DirectedSearch {
   };
   [[nodiscard]] GapSearch::Result Search(std::size_t index, std::span<const HiddenPath> starts, ItemId item,
                                          const Goal& goal, std::uint64_t plateau_max);
+  // Places the item if a search for nothing but its own conditions finds the steps before it.
+  [[nodiscard]] bool FillGap(std::size_t index, std::span<const HiddenPath> starts, ItemId item,
+                             std::uint64_t plateau_max);
   // The preconditions of the item's branch that is nearest in this state.
   [[nodiscard]] const Conditions& OwnConditions(ItemId item, const eval::State& state) const;
   // Replaces the gaps from `index` on by one.
