@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "checker/eval/action/false_assertion.h"
+#include "checker/eval/scoped_value.h"
 #include "checker/eval/work_limit.h"
 #include "checker/eval/work_meter.h"
 #include "checker/observe/mapping/candidate_ranking.h"
@@ -70,11 +71,9 @@ void BranchSearch::Enter(std::size_t at, const Candidate& from) {
   const auto begin = [&] { terms.plan().repetition ? EnterRound(at, from) : Begin(at, from); };
   if (terms.first_step() == plan_begin_) return begin();
   // Each element of a line's `steps` is an event of its own for the mapping.
-  State frame = std::exchange(frame_, terms.frame());
-  const std::size_t plan_begin = std::exchange(plan_begin_, terms.first_step());
+  const eval::ScopedValue frame(frame_, terms.frame());
+  const eval::ScopedValue plan_begin(plan_begin_, terms.first_step());
   begin();
-  plan_begin_ = plan_begin;
-  frame_ = std::move(frame);
 }
 
 void BranchSearch::EnterRound(std::size_t at, const Candidate& from) {
@@ -90,23 +89,21 @@ void BranchSearch::EnterRound(std::size_t at, const Candidate& from) {
   }
   const std::size_t first = rounds_->first_step;
   round_depth_ = DepthOf(at);
-  std::vector<State> states = std::move(states_);
-  State frame = std::move(frame_);
+  const eval::ScopedValue states(states_, {});
+  const eval::ScopedValue frame(frame_, {});
   for (const std::size_t option : rounds_->options) {
     if (is_stopped_) break;
     steps_ = &branches[option];
     const std::vector<std::uint32_t>& round_steps = (*steps_)[first].terms->plan().repetition->round_steps;
     round_at_ = first + round_steps[plan.round] - round_steps.front();
     // No later goal reads the states or the variables of an earlier round.
-    states_.assign(states.begin(), states.begin() + static_cast<std::ptrdiff_t>(first) + 1);
+    states_.assign(states.saved().begin(), states.saved().begin() + static_cast<std::ptrdiff_t>(first) + 1);
     states_.resize(steps_->size() + 1);
     states_[round_at_] = from.state;
     frame_ = (*steps_)[first].terms->frame();
-    for (const std::uint32_t slot : repetition.outer_slots) frame_[slot] = frame[slot];
+    for (const std::uint32_t slot : repetition.outer_slots) frame_[slot] = frame.saved()[slot];
     Begin(round_at_, from);
   }
-  states_ = std::move(states);
-  frame_ = std::move(frame);
   std::tie(steps_, rounds_, round_at_, round_depth_) = outer;
 }
 

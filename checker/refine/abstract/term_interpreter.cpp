@@ -4,6 +4,7 @@
 #include <iterator>
 #include <utility>
 
+#include "checker/eval/scoped_value.h"
 #include "checker/eval/work_meter.h"
 
 namespace kelpie::refine {
@@ -122,14 +123,6 @@ std::optional<AbstractState> TermInterpreter::Satisfying(const AbstractState& st
 
 AbstractValue TermInterpreter::ValueOf(resolve::ExprId expr, const AbstractStep& step) {
   return ValueOf(terms_.Expand(expr), step);
-}
-
-template <typename Read>
-auto TermInterpreter::Primed(const Read& read) {
-  const bool was_primed = std::exchange(is_primed_, true);
-  auto result = read();
-  is_primed_ = was_primed;
-  return result;
 }
 
 template <typename Visit>
@@ -348,7 +341,10 @@ std::optional<TermInterpreter::Steps> TermInterpreter::SplitByKey(const Term& te
 }
 
 bool TermInterpreter::Narrow(const Term& term, const AbstractValue& value, AbstractStep& step) {
-  if (term.Is(ExprKind::kPrime)) return Primed([&] { return Narrow(term[0], value, step); });
+  if (term.Is(ExprKind::kPrime)) {
+    const eval::ScopedValue is_primed(is_primed_, true);
+    return Narrow(term[0], value, step);
+  }
   if (IsSelection(term)) {
     const AbstractValue key = KeyOf(term, step);
     // An application that is certain to fail refutes nothing.
@@ -385,7 +381,10 @@ AbstractValue TermInterpreter::ValueOf(const Term& term, const AbstractStep& ste
     return found.is_none() ? AbstractValue() : found;
   }
   switch (term.expr->kind) {
-    case ExprKind::kPrime: return Primed([&] { return ValueOf(term[0], step); });
+    case ExprKind::kPrime: {
+      const eval::ScopedValue is_primed(is_primed_, true);
+      return ValueOf(term[0], step);
+    }
     case ExprKind::kField:
     case ExprKind::kFunctionApply: return ValueOf(term[0], step).At(KeyOf(term, step));
     case ExprKind::kIf:

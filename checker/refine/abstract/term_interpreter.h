@@ -99,9 +99,6 @@ class TermInterpreter {
   [[nodiscard]] const Inputs& InputsOf(const Term& term);
   // The index in AbstractStep::names; nothing if it does not have the name's present value.
   [[nodiscard]] std::optional<std::size_t> Find(program::NameId name, const AbstractStep& step) const;
-  // Returns read(), for which all variables are those after the step.
-  template <typename Read>
-  auto Primed(const Read& read);
 
   eval::Evaluator& evaluator_;
   TermEvaluator terms_;
@@ -111,7 +108,7 @@ class TermInterpreter {
   const eval::ClaimedAction* claim_ = nullptr;
   std::span<const AbstractValue> arguments_;
   std::vector<bool> is_ignored_;  // by slot, during WithSuccessors
-  bool is_primed_ = false;
+  bool is_primed_ = false;        // all variables are those after the step
 };
 
 }  // namespace kelpie::refine
