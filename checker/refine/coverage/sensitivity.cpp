@@ -34,21 +34,8 @@ std::string PlaceName(const program::Program& program, const observe::StatePath&
 
 }  // namespace
 
-SensitivityProbe::Place* SensitivityProbe::Due(const std::string& name) {
-  Place& place = places_[name];
-  place.name = name;
-  if (++place.sights < place.next) return nullptr;
-  constexpr std::uint64_t kSpread = 16;
-  place.next = place.sights + 1 + place.sights / kSpread;
-  return &place;
-}
-
 void SensitivityProbe::BeginStep(std::uint64_t event) {
   position_ = std::exchange(event_, event) == event ? position_ + 1 : 0;
-}
-
-void SensitivityProbe::Ask(const Place& place, const Judge& judge, ObservedStep altered) {
-  Ask({place.name, event_, position_, std::move(altered)}, judge);
 }
 
 void SensitivityProbe::Ask(Alteration alteration, const Judge& judge) {
@@ -74,12 +61,15 @@ void SensitivityProbe::Alter(const Value& value, const std::string& name, std::s
     }
     return;
   }
-  std::vector<Value>& others = places_[name].others;
+  Place& place = places_[name];
+  std::vector<Value>& others = place.others;
   const auto is_same = [&](const Value& other) { return eval::Same(other, value); };
   if (value.is_name() && others.size() < kOthersMax && std::ranges::none_of(others, is_same)) others.push_back(value);
-  const Place* const place = Due(name);
-  if (place == nullptr) return;
-  if (const auto other = observe::OtherValue(value, others, place->sights)) Ask(*place, judge, rebuild(*other));
+  if (++place.sights < place.next) return;
+  constexpr std::uint64_t kSpread = 16;
+  place.next = place.sights + 1 + place.sights / kSpread;
+  if (const auto other = observe::OtherValue(value, others, place.sights))
+    Ask({name, event_, position_, rebuild(*other)}, judge);
 }
 
 void SensitivityProbe::Try(const ObservedStep& step, const Judge& judge) {

@@ -58,7 +58,6 @@ class SensitivityProbe {
 
  private:
   struct Place {
-    std::string name;
     std::uint64_t sights = 0;
     std::uint64_t next = 1;           // the sight that is altered next
     std::vector<eval::Value> others;  // names that were seen there
@@ -70,10 +69,8 @@ class SensitivityProbe {
     std::uint64_t steps = 0;
   };
 
-  Place* Due(const std::string& name);
   void Alter(const eval::Value& value, const std::string& name, std::size_t depth, const Judge& judge,
              const std::function<observe::ObservedStep(const eval::Value&)>& rebuild);
-  void Ask(const Place& place, const Judge& judge, observe::ObservedStep altered);
   void Ask(Alteration alteration, const Judge& judge);
 
   const program::Program& program_;
