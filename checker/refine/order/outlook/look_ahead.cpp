@@ -106,9 +106,8 @@ LookAhead::LookAhead(const OrderProblem& problem, const PartOrder& order)
     for (const UsesOfPath* uses : variable.Paths()) {
       if (uses->writes.empty()) continue;
       if (!uses->has_unknown_write) AddQueue(uses->writes, uses->head_reads);
-      if (!uses->has_unknown_write && !uses->length_reads.empty())
-        AddPath(uses->writes, uses->length_reads, overlooked);
-      const bool is_known = !uses->has_unknown_write && AddPath(uses->writes, uses->reads, overlooked);
+      if (!uses->has_unknown_write && !uses->length_reads.empty()) AddPath(uses->writes, uses->length_reads);
+      const bool is_known = !uses->has_unknown_write && AddPath(uses->writes, uses->reads);
       is_complete_ = is_complete_ && is_known && !uses->has_other_read;
       if (!is_known) continue;
       const bool has_other_reader = uses->has_other_read || IsReadByProperty(problem, *paths_.back().access);
@@ -119,9 +118,8 @@ LookAhead::LookAhead(const OrderProblem& problem, const PartOrder& order)
   }
 }
 
-bool LookAhead::AddPath(const PathOutlook::Uses& writes, const PathOutlook::Uses& reads,
-                        OverlookedDependence overlooked) {
-  auto outlook = PathOutlook::Of(order_, writes, reads, overlooked);
+bool LookAhead::AddPath(const PathOutlook::Uses& writes, const PathOutlook::Uses& reads) {
+  auto outlook = PathOutlook::Of(order_, writes, reads, problem_.setup.overlooked);
   if (!outlook) return false;
   const auto index = static_cast<std::uint32_t>(paths_.size());
   Path& path = paths_.emplace_back(Path{writes.front().access, std::move(outlook)});

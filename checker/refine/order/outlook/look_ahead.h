@@ -43,7 +43,7 @@ class LookAhead {
   };
 
   // Returns false if nothing can be predicted.
-  bool AddPath(const PathOutlook::Uses& writes, const PathOutlook::Uses& reads, OverlookedDependence overlooked);
+  bool AddPath(const PathOutlook::Uses& writes, const PathOutlook::Uses& reads);
   void AddQueue(const PathOutlook::Uses& writes, const PathOutlook::Uses& head_reads);
   [[nodiscard]] ItemId FindUnreachableOn(const Path& path, Cut cut, const eval::State& state, LocalId last,
                                          ItemId horizon) const;
