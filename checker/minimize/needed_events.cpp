@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "checker/refine/explain/shown_formulas.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::minimize {
@@ -32,8 +33,7 @@ std::vector<StatePath> NeededEvents::PlacesOf(const refine::CheckResult& result)
       if (slot && !part.is_primed) places.push_back({slot->index, part.path});
     }
   };
-  if (explanation.mismatch) places.push_back(explanation.mismatch->path);
-  for (const observe::Mismatch& more : explanation.also) places.push_back(more.path);
+  for (const observe::Mismatch& mismatch : refine::MismatchesOf(explanation)) places.push_back(mismatch.path);
   for (const auto& conjunct : explanation.conjuncts) {
     if (conjunct.truth == eval::ConjunctValue::Truth::kTrue) continue;
     for (auto cause = conjunct.causes.rbegin(); cause != conjunct.causes.rend(); ++cause) add_parts(cause->parts);

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "checker/observe/event_value.h"
+#include "checker/refine/explain/shown_formulas.h"
 #include "checker/value/value_order.h"
 #include "trace/value/lookup.h"
 
@@ -222,19 +223,13 @@ trace::Arguments Retelling::Written(const Said& said, const ClaimedAction& actio
 }
 
 std::vector<trace::Update> Retelling::ShownAtReason(const Counterparts& counterparts, bool is_as_told) const {
-  const refine::Explanation& reason = case_.result.explanations.front();
-  std::vector<const observe::Mismatch*> wrong;
-  if (reason.mismatch) wrong.push_back(&*reason.mismatch);
-  for (const observe::Mismatch& more : reason.also) wrong.push_back(&more);
+  const std::vector<observe::Mismatch> wrong = refine::MismatchesOf(case_.result.explanations.front());
   const Said& said = said_.back().front();
   std::vector<trace::Update> shown;
   for (std::size_t i = 0; i < said.step.updates.size(); ++i) {
     const observe::Fact& fact = said.step.updates[i];
-    const bool is_wrong = std::any_of(wrong.begin(), wrong.end(), [&](const observe::Mismatch* one) {
-      const std::size_t common = std::min(one->path.steps.size(), fact.path.steps.size());
-      return one->path.slot == fact.path.slot &&
-             std::equal(fact.path.steps.begin(), fact.path.steps.begin() + static_cast<std::ptrdiff_t>(common),
-                        one->path.steps.begin(), eval::ValueSame());
+    const bool is_wrong = std::ranges::any_of(wrong, [&](const observe::Mismatch& one) {
+      return refine::IsPathWithin(one.path, fact.path) || refine::IsPathWithin(fact.path, one.path);
     });
     if (!is_wrong) continue;
     trace::Update update = said.claim->updates[i];

@@ -8,6 +8,7 @@
 
 #include "checker/refine/explain/clause.h"
 #include "checker/refine/explain/differences.h"
+#include "checker/refine/explain/shown_formulas.h"
 #include "checker/report/phrases.h"
 #include "checker/report/text/reason_text.h"
 #include "trace/value/doubt_kind.h"
@@ -107,11 +108,9 @@ bool AddEffectRoute(const refine::Explanation& why, const tla::Span& named, cons
 void AddObservedFields(const refine::Explanation& explanation, bool is_shared, const CheckCase& c,
                        std::set<std::string>& parts) {
   if (!explanation.mismatch) return;
-  std::vector<observe::Mismatch> mismatches = explanation.also;
-  mismatches.push_back(*explanation.mismatch);
   const auto name_of = [&](const observe::Mismatch& one) { return c.program->spec->variables[one.path.slot].name; };
   std::set<std::string> places;
-  for (const observe::Mismatch& mismatch : mismatches) {
+  for (const observe::Mismatch& mismatch : refine::MismatchesOf(explanation)) {
     for (const observe::Mismatch& place : DifferingPlaces(mismatch))
       places.insert(name_of(mismatch) + FieldPathText(place.path.steps, "", c));
   }

@@ -42,8 +42,7 @@ std::vector<ReadPlace> ReadPlacesOf(const program::Program& program, const Expla
     AddReadPlaces(program, parts, places);
     for (const eval::ConjunctValue::Cause& cause : causes) AddReadPlaces(program, cause.parts, places);
   };
-  if (explanation.mismatch) places.push_back({explanation.mismatch->path, explanation.mismatch->found_value});
-  for (const observe::Mismatch& more : explanation.also) places.push_back({more.path, more.found_value});
+  for (const observe::Mismatch& one : MismatchesOf(explanation)) places.push_back({one.path, one.found_value});
   for (const eval::ConjunctValue& conjunct : explanation.conjuncts) {
     if (conjunct.truth == eval::ConjunctValue::Truth::kFalse) add(conjunct.parts, conjunct.causes);
   }

@@ -13,6 +13,7 @@
 #include "checker/refine/explain/clause.h"
 #include "checker/refine/explain/differences.h"
 #include "checker/refine/explain/impossible_path.h"
+#include "checker/refine/explain/shown_formulas.h"
 #include "checker/refine/explain/taken_effect.h"
 #include "checker/refine/explain/unapplied_claim.h"
 #include "checker/refine/time_limit.h"
@@ -131,11 +132,9 @@ namespace {
 
 std::uint64_t DistanceOf(const Explanation& explanation) {
   std::uint64_t distance = 0;
-  const auto add = [&](const Mismatch& m) {
+  for (const Mismatch& m : MismatchesOf(explanation)) {
     if (m.found_value && m.expected) distance += Distance(*m.found_value, *m.expected);
-  };
-  if (explanation.mismatch) add(*explanation.mismatch);
-  for (const Mismatch& more : explanation.also) add(more);
+  }
   return distance;
 }
 

@@ -294,8 +294,7 @@ void AddKeptPaths(const ResolvedSpec& spec, const ShownFormula& formula, ExprId 
 std::vector<Question> FindQuestions(const ResolvedSpec& spec, const ResolvedSpec* mapping,
                                     const Explanation& explanation) {
   const std::vector<ShownFormula> formulas = ShownFormulas(spec, mapping, explanation);
-  std::vector<observe::Mismatch> mismatches = explanation.also;
-  if (explanation.mismatch) mismatches.insert(mismatches.begin(), *explanation.mismatch);
+  const std::vector<observe::Mismatch> mismatches = MismatchesOf(explanation);
   QuestionFinder finder(spec);
   for (const ShownFormula& formula : formulas) finder.AddElements(formula);
   for (const observe::Mismatch& mismatch : mismatches) finder.AddElements(mismatch, explanation.before);

@@ -58,6 +58,12 @@ std::vector<ShownFormula> ShownFormulas(const ResolvedSpec& spec, const Resolved
   return all;
 }
 
+std::vector<observe::Mismatch> MismatchesOf(const Explanation& explanation) {
+  std::vector<observe::Mismatch> mismatches = explanation.also;
+  if (explanation.mismatch) mismatches.insert(mismatches.begin(), *explanation.mismatch);
+  return mismatches;
+}
+
 std::optional<observe::StatePath> PathOf(const ResolvedSpec& spec, const Part& part) {
   const auto variable = part.variable.empty() || part.is_primed ? std::nullopt : spec.FindVariable(part.variable);
   return variable ? std::optional(observe::StatePath{variable->index, part.path}) : std::nullopt;

@@ -29,6 +29,9 @@ struct ShownFormula {
                                                       const resolve::ResolvedSpec* mapping,
                                                       const Explanation& explanation);
 
+// `mismatch`, and then those of `also`.
+[[nodiscard]] std::vector<observe::Mismatch> MismatchesOf(const Explanation& explanation);
+
 // Nothing: the part is no path of the state before the step.
 [[nodiscard]] std::optional<observe::StatePath> PathOf(const resolve::ResolvedSpec& spec,
                                                        const eval::ConjunctValue::Part& part);

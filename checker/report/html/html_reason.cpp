@@ -381,8 +381,7 @@ void WriteExplanations(const CheckCase& c, HtmlWriter& html) {
     AddCore(explanation, c, html);
   if (explanation.is_blame_cut_short) html.Put("p", "", kBlameLimitText);
     WriteClause(explanation, c, html);
-    if (explanation.mismatch) WriteMismatch(*explanation.mismatch, explanation, c, html);
-    for (const observe::Mismatch& more : explanation.also) WriteMismatch(more, explanation, c, html);
+    for (const observe::Mismatch& m : refine::MismatchesOf(explanation)) WriteMismatch(m, explanation, c, html);
     if (explanation.alike_count > 0)
       html.Put("p", "soft", std::to_string(explanation.alike_count) + " more that explained them died in the same way");
     for (const refine::BlockedAction& blocked : explanation.blocked) {

@@ -4,6 +4,7 @@
 
 #include "checker/liveness/progress.h"
 #include "checker/refine/explain/repairs.h"
+#include "checker/refine/explain/shown_formulas.h"
 #include "checker/report/basis.h"
 #include "checker/report/coverage.h"
 #include "checker/report/json/coverage_json.h"
@@ -389,13 +390,11 @@ Json ExplanationToJson(const refine::Explanation& explanation, const CheckCase& 
   }
   Json expected = Json::object();
   Json found = Json::object();
-  const auto add = [&](const observe::Mismatch& mismatch) {
+  for (const observe::Mismatch& mismatch : refine::MismatchesOf(explanation)) {
     const std::string path = observe::PathText(*c.program, mismatch.path);
     expected[path] = mismatch.expected ? ToItf(*mismatch.expected) : Json(nullptr);
     found[path] = mismatch.found_value ? ToItf(*mismatch.found_value) : Json(mismatch.found);
-  };
-  if (explanation.mismatch) add(*explanation.mismatch);
-  for (const observe::Mismatch& more : explanation.also) add(more);
+  }
   Json writers = Json::object();
   for (const auto& writer : explanation.written_by) {
     Json event = EarlierStepToJson(writer.event);

@@ -179,8 +179,7 @@ void WriteExplanation(const refine::Explanation& whole, const CheckCase& c, std:
   if (explanation.clause.is_known() && explanation.conjuncts.empty())
     out += ReasonText({{}, explanation.clause_parts, explanation.clause}, explanation.clause_causes, explanation, c,
                       written);
-  if (explanation.mismatch) WriteDifference(*explanation.mismatch, explanation, c, written, out);
-  for (const observe::Mismatch& more : explanation.also) WriteDifference(more, explanation, c, written, out);
+  for (const observe::Mismatch& m : refine::MismatchesOf(explanation)) WriteDifference(m, explanation, c, written, out);
   if (explanation.is_blame_cut_short) out.append("    ").append(kBlameLimitText).append("\n");
   WriteAlike(explanation, out);
   for (const refine::BlockedAction& blocked : explanation.blocked) {
