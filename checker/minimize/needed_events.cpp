@@ -8,19 +8,7 @@
 namespace kelpie::minimize {
 
 using eval::State;
-using eval::Value;
 using observe::StatePath;
-
-namespace {
-
-bool IsSameAt(const State& a, const State& b, const StatePath& place) {
-  const Value* left = observe::ValueAt(a, place);
-  const Value* right = observe::ValueAt(b, place);
-  if (left == nullptr || right == nullptr) return left == right;
-  return eval::Same(*left, *right);
-}
-
-}  // namespace
 
 // Places of the state that decide why an event is refused.
 std::vector<StatePath> NeededEvents::PlacesOf(const refine::CheckResult& result) const {
@@ -29,8 +17,7 @@ std::vector<StatePath> NeededEvents::PlacesOf(const refine::CheckResult& result)
   const refine::Explanation& explanation = result.explanations.front();
   const auto add_parts = [&](const std::vector<eval::ConjunctValue::Part>& parts) {
     for (const auto& part : parts) {
-      const auto slot = part.variable.empty() ? std::nullopt : case_.program->spec->FindVariable(part.variable);
-      if (slot && !part.is_primed) places.push_back({slot->index, part.path});
+      if (auto path = refine::PathOf(*case_.program->spec, part)) places.push_back(std::move(*path));
     }
   };
   for (const observe::Mismatch& mismatch : refine::MismatchesOf(explanation)) places.push_back(mismatch.path);
@@ -53,7 +40,7 @@ std::optional<std::size_t> NeededEvents::LastWriter(std::size_t before, const St
   for (std::size_t at = KeptBefore(before); at > 0; at = KeptBefore(at - 1)) {
     const std::size_t earlier = KeptBefore(at - 1);
     const bool is_writer =
-        earlier == 0 || states_[earlier - 1].empty() || !IsSameAt(states_[at - 1], states_[earlier - 1], place);
+        earlier == 0 || states_[earlier - 1].empty() || !refine::IsSameAt(states_[at - 1], states_[earlier - 1], place);
     if (is_writer && !is_in[at - 1]) return at - 1;
   }
   return std::nullopt;
@@ -66,7 +53,7 @@ bool NeededEvents::AddWriters(std::size_t at, const State& now, const std::vecto
   const State& then = states_[earlier - 1];
   bool is_any = false;
   for (const StatePath& place : places) {
-    if (then.empty() || IsSameAt(now, then, place)) continue;
+    if (then.empty() || refine::IsSameAt(now, then, place)) continue;
     const auto writer = LastWriter(at, place, is_in);
     if (!writer) continue;
     is_in[*writer] = true;

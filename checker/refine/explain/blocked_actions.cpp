@@ -175,12 +175,7 @@ class BlockedActionFinder {
   }
 
   [[nodiscard]] bool ChangesPlace(const eval::State& before, const eval::State& after) const {
-    return std::ranges::any_of(places_, [&](const ReadPlace& place) {
-      const eval::Value* const old_value = observe::ValueAt(before, place.path);
-      const eval::Value* const new_value = observe::ValueAt(after, place.path);
-      return old_value != nullptr && new_value != nullptr ? !eval::Same(*old_value, *new_value)
-                                                          : old_value != new_value;
-    });
+    return std::ranges::any_of(places_, [&](const ReadPlace& place) { return !IsSameAt(before, after, place.path); });
   }
 
   [[nodiscard]] std::uint64_t DistanceIn(const eval::State& state) const {

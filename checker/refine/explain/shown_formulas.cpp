@@ -78,4 +78,10 @@ bool IsPathWithin(const observe::StatePath& inner, const observe::StatePath& out
          std::equal(outer.steps.begin(), outer.steps.end(), inner.steps.begin(), eval::ValueSame());
 }
 
+bool IsSameAt(const eval::State& a, const eval::State& b, const observe::StatePath& path) {
+  const eval::Value* const left = observe::ValueAt(a, path);
+  const eval::Value* const right = observe::ValueAt(b, path);
+  return left != nullptr && right != nullptr ? eval::Same(*left, *right) : left == right;
+}
+
 }  // namespace kelpie::refine

@@ -37,5 +37,7 @@ struct ShownFormula {
                                                        const eval::ConjunctValue::Part& part);
 [[nodiscard]] bool AreSamePath(const observe::StatePath& a, const observe::StatePath& b);
 [[nodiscard]] bool IsPathWithin(const observe::StatePath& inner, const observe::StatePath& outer);
+// Also true if the path leads nowhere in both states.
+[[nodiscard]] bool IsSameAt(const eval::State& a, const eval::State& b, const observe::StatePath& path);
 
 }  // namespace kelpie::refine
