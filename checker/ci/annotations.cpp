@@ -3,6 +3,7 @@
 #include "checker/ci/formats.h"
 #include "checker/ci/markdown_text.h"
 #include "checker/report/phrases.h"
+#include "trace/value/text.h"
 
 namespace kelpie::ci {
 
@@ -11,15 +12,8 @@ namespace {
 std::string EscapeForCommand(std::string_view text, bool is_property) {
   std::string out;
   for (const char c : text) {
-    if (c == '%') {
-      out += "%25";
-    } else if (c == '\n') {
-      out += "%0A";
-    } else if (is_property && (c == ':' || c == ',')) {
-      out += c == ':' ? "%3A" : "%2C";
-    } else {
-      out += c;
-    }
+    const bool is_special = c == '%' || c == '\n' || (is_property && (c == ':' || c == ','));
+    out += is_special ? trace::PercentEncoded({&c, 1}, "") : std::string{c};
   }
   return out;
 }

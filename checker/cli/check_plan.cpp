@@ -54,9 +54,8 @@ bool IsSplitByEntity(const CheckArguments& arguments) {
 std::string DigestOfModule(const std::string& file) {
   constexpr std::uint64_t kSizeMibMax = 1024;
   std::error_code ignored;
-  trace::Digest digest;
-  if (std::filesystem::is_regular_file(file, ignored)) digest.Add(ci::ReadInputFile(file, kSizeMibMax).value_or(""));
-  return digest.Text();
+  const bool is_file = std::filesystem::is_regular_file(file, ignored);
+  return trace::DigestOf(is_file ? ci::ReadInputFile(file, kSizeMibMax).value_or("") : "");
 }
 
 // The jobs are sized together, because the threads of one keep those before it from freeing their strings.

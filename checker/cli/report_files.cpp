@@ -14,6 +14,7 @@
 #include "checker/report/witness.h"
 #include "trace/file/run.h"
 #include "trace/value/printable.h"
+#include "trace/value/text.h"
 
 namespace kelpie::cli {
 
@@ -101,9 +102,7 @@ std::string FindExpressionError(const std::vector<TraceResult>& cases) {
       if (own[i].empty()) errors[i].clear();
     }
   }
-  std::string text;
-  for (const std::string& error : errors) text += error;
-  return text;
+  return trace::Joined(errors, "");
 }
 
 bool ReportFiles::Open(std::ostream& err) {

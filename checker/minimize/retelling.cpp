@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "checker/observe/event_value.h"
+#include "checker/refine/explain/behavior.h"
 #include "checker/refine/explain/shown_formulas.h"
 #include "checker/value/value_order.h"
 #include "trace/value/lookup.h"
@@ -69,10 +70,8 @@ bool Retelling::Begin(const driver::Refusal& why) {
       Said& said = said_[i].emplace_back();
       said.step = std::move(steps[part]);
       said.claim = mine->steps.empty() ? mine : &mine->steps[part];
-      for (const auto& value : said.step.action->parameters) {
-        if (value) AddNames(*value, said.names);
-      }
-      for (const auto& [name, value] : said.step.action->bound) AddNames(value, said.names);
+      for (const auto& [name, value] : refine::ClaimedArguments(*case_.program, *said.step.action))
+        AddNames(value, said.names);
     }
     // Arguments come anew each time.
     trace::Claim claim = *mine;

@@ -211,11 +211,8 @@ class BlockedActionFinder {
       const Stepper::Pinned pinned(one.after.begin(), one.after.end());
       const eval::ClaimedAction claim = forced_.ClaimOf(one.forced, one.action);
       eval::NearestMiss miss;
-      bool is_enabled = false;
-      (void)forced_.GuardedEvaluator(one.forced)
-          .Successors(*one.before, {.claim = &claim, .pinned = &pinned, .nearest = &miss},
-                      [&](const eval::Successor&) { return !(is_enabled = true); });
-      if (is_enabled) {
+      const eval::SuccessorRequest request{.claim = &claim, .pinned = &pinned, .nearest = &miss};
+      if (forced_.GuardedEvaluator(one.forced).HasSuccessor(*one.before, request)) {
         NoteBrokenProperty(one, hidden);
         return std::nullopt;
       }

@@ -1,5 +1,6 @@
 #include "checker/report/text.h"
 #include "checker/value/value_order.h"
+#include "trace/value/text.h"
 
 namespace kelpie::report {
 
@@ -28,12 +29,9 @@ std::string ValuesText(const InductionResult& result, std::size_t index, const p
 
 std::string InductionStepText(const eval::ActionInstance& action, const program::Program& program) {
   if (!action.definition.is_valid()) return "a step of Next";
-  std::string text = program.spec->definition(action.definition).name;
-  for (std::size_t i = 0; i < action.arguments.size(); ++i) {
-    const auto& [name, value] = action.arguments[i];
-    text += (i == 0 ? "(" : ", ") + name + " = " + eval::ToString(value);
-  }
-  return text + (action.arguments.empty() ? "" : ")");
+  const std::string& name = program.spec->definition(action.definition).name;
+  const auto binding = [](const auto& argument) { return argument.first + " = " + eval::ToString(argument.second); };
+  return action.arguments.empty() ? name : name + "(" + trace::Joined(action.arguments, ", ", binding) + ")";
 }
 
 std::string InductionText(const Induction& induction, const program::Program& program, const tla::SourceMap& sources) {
