@@ -17,10 +17,7 @@ std::string RecoveryStopText(const refine::RecoveryStop& stop) {
 }
 
 std::string RecoveryCountsText(const refine::RecoveryCounts& counts) {
-  const auto cell = [](std::uint64_t count) {
-    const std::string text = std::to_string(count);
-    return std::string(11 - std::min<std::size_t>(text.size(), 10), ' ') + text;
-  };
+  const auto cell = [](std::uint64_t count) { return " " + PadLeft(std::to_string(count), 10); };
   std::string out = counts.actions.empty() ? "" : "  explained   rejected  action\n";
   for (const auto& [action, events] : counts.actions)
     out += cell(events.explained) + cell(events.rejected) + "  " + trace::PrintableLine(action) + "\n";

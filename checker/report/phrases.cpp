@@ -54,6 +54,11 @@ std::string Pad(std::string text, std::size_t width) {
   return text;
 }
 
+std::string PadLeft(std::string text, std::size_t size_bytes, char fill) {
+  if (text.size() < size_bytes) text.insert(0, size_bytes - text.size(), fill);
+  return text;
+}
+
 std::string Counted(std::uint64_t count, std::string_view noun) {
   return std::to_string(count) + " " + std::string(noun) + (count == 1 ? "" : "s");
 }

@@ -21,6 +21,7 @@ struct CheckCase;  // results.h
 // The same as one line: control characters are then written as escapes.
 [[nodiscard]] std::string Shorten(std::string_view text, std::size_t length_max);
 [[nodiscard]] std::string Pad(std::string text, std::size_t width);
+[[nodiscard]] std::string PadLeft(std::string text, std::size_t size_bytes, char fill = ' ');
 // "1 event", "2 events".
 [[nodiscard]] std::string Counted(std::uint64_t count, std::string_view noun);
 // "1.50" for 1.5 and two decimals.

@@ -79,8 +79,7 @@ class FailureAxis {
   static constexpr std::int64_t kDayMs = 86'400'000;
 
   static std::string Digits(std::int64_t number, std::size_t count) {
-    const std::string text = std::to_string(number);
-    return std::string(count - std::min(count, text.size()), '0') + text;
+    return PadLeft(std::to_string(number), count, '0');
   }
 
   // "2026-03-01"

@@ -50,8 +50,7 @@ std::string CauseTable(const std::vector<EntityCause>& causes) {
     place_width = std::max({place_width, FailurePlaceText(cause.first).size(), FailurePlaceText(cause.last).size()});
   }
   const auto row = [&](const std::string& count, const std::string& first, const std::string& last) {
-    return std::string(2 + count_width - count.size(), ' ') + count + "  " + Pad(first, place_width + 2) +
-           Pad(last, place_width + 2);
+    return PadLeft(count, 2 + count_width) + "  " + Pad(first, place_width + 2) + Pad(last, place_width + 2);
   };
   std::string out = row("count", "first", "last") + "cause\n";
   for (const EntityCause& cause : causes) {
