@@ -196,8 +196,8 @@ class Repairs {
   void TryHiddenBounds();
   void NoteBounds(const std::vector<std::uint64_t>& taken, WalkEnd end);
   [[nodiscard]] std::vector<InstanceStates::Instance> InstancesFrom(const Frontier& from, const ObservedStep& step);
-  void TryOtherAction(std::size_t at);
-  void TryThen(std::size_t at);
+  void TryOtherAction();
+  void TryThen();
 
   [[nodiscard]] std::string NameOfEvent(std::size_t at) const;
   [[nodiscard]] bool Helped(RepairKind kind) const;
@@ -361,8 +361,8 @@ std::vector<Repair> Repairs::Find() {
   TryFields();
   TryEvent(refused_);
   TryHiddenBounds();
-  TryOtherAction(refused_);
-  if (found_.empty()) TryThen(refused_);
+  TryOtherAction();
+  if (found_.empty()) TryThen();
   is_cut_off_ = steps_.is_out_of_states();
   steps_.StopSolving();
   for (std::size_t at = refused_; at > 0 && !steps_.is_spent(); --at) TryEvent(at - 1);
@@ -433,8 +433,8 @@ void Repairs::TryValues(std::size_t at) {
         what = NameOfEvent(at) + (is_read ? " had read " : (at == refused_ ? " showed " : " had shown ")) +
                observe::PathText(program_, path) + " = " + InsteadText(real, shown);
       }
-      Note({RepairKind::kValue, true, std::move(what), event.index, place, {}, 0, 0},
-           Walk(std::move(one.first), at + 1), ClaimedValuesOf(event.step));
+      Note({RepairKind::kValue, true, std::move(what), event.index, place}, Walk(std::move(one.first), at + 1),
+           ClaimedValuesOf(event.step));
     }
   }
   const bool is_any = !event.step.reads.empty() || !event.step.updates.empty();
@@ -550,8 +550,8 @@ void Repairs::TrySwap(std::size_t at) {
     const std::size_t end = Walk(std::move(behind), at + 1).at;
     std::vector<eval::Value> about = ClaimedValuesOf(first.step);
     for (const eval::Value& value : ClaimedValuesOf(second.step)) about.push_back(value);
-    Note({RepairKind::kSwap, true, events + " were swapped", second.index, "", {}, 0, 0},
-         {end, steps_.gap_count() == gaps_before}, about);
+    Note({RepairKind::kSwap, true, events + " were swapped", second.index}, {end, steps_.gap_count() == gaps_before},
+         about);
   }
   if (at == refused_) NoteInVain(RepairKind::kSwap, "swapping " + events, gaps_before);
 }
@@ -563,14 +563,8 @@ void Repairs::TryWithout(std::size_t at) {
   // Without the refused event itself nothing is refused there: that says something only of those behind it.
   if (at == refused_ && (end.at < line_.size() || at + 1 == line_.size())) return;
   const std::string name = event.step.action_name.empty() ? "" : ", " + event.step.action_name + ",";
-  Note({RepairKind::kWithout,
-        true,
-        (at == refused_ ? "it" : NameOfEvent(at) + name) + " had not happened",
-        event.index,
-        event.step.action_name,
-        {},
-        0,
-        0},
+  Note({RepairKind::kWithout, true, (at == refused_ ? "it" : NameOfEvent(at) + name) + " had not happened", event.index,
+        event.step.action_name},
        end, ClaimedValuesOf(event.step));
   if (at + 1 == refused_) NoteInVain(RepairKind::kWithout, "leaving out " + NameOfEvent(at), gaps_before);
 }
@@ -596,7 +590,7 @@ void Repairs::TryHidden(std::size_t at, bool asks_solver) {
       action.helps = true;
       Note({RepairKind::kHidden, true,
             ActionText(one.name, one.arguments) + " had happened before " + NameOfEvent(at) + ", unreported",
-            line_[at]->index, one.name, one.arguments, 0, 0},
+            line_[at]->index, one.name, one.arguments},
            {end.at, end.is_certain && is_complete});
     }
     action.is_listed = is_complete;
@@ -646,8 +640,7 @@ void Repairs::TryHiddenBounds() {
     }
   }
   if (steps_.gap_count() > gaps_before || steps_.is_spent() || !is_alone_) return;
-  in_vain_.push_back(
-      {RepairKind::kHidden, false, "any larger bound of hidden steps", line_[refused_]->index, "", {}, 0, 0});
+  in_vain_.push_back({RepairKind::kHidden, false, "any larger bound of hidden steps", line_[refused_]->index});
 }
 
 void Repairs::NoteBounds(const std::vector<std::uint64_t>& taken, WalkEnd end) {
@@ -682,8 +675,8 @@ std::vector<InstanceStates::Instance> Repairs::InstancesFrom(const Frontier& fro
 }
 
 // The claimed action, and another one behind it that nobody claimed: what is shown is so behind both.
-void Repairs::TryThen(std::size_t at) {
-  const MetEvent& event = *line_[at];
+void Repairs::TryThen() {
+  const MetEvent& event = *line_[refused_];
   if (event.is_observation || !event.step.action || event.step.terms || event.step.updates.empty()) return;
   ObservedStep first = event.step;
   first.updates.clear();
@@ -692,20 +685,14 @@ void Repairs::TryThen(std::size_t at) {
   const Frontier between = Behind(frontier_, {event.index, false, std::move(first), {}});
   for (auto& [action, arguments, behind] : InstancesFrom(between, second)) {
     const std::string name = ActionText(action, arguments);
-    Note({RepairKind::kOtherAction,
-          true,
-          "it were " + event.step.action_name + ", then " + name,
-          event.index,
-          event.step.action_name + ", " + name,
-          {},
-          0,
-          0},
-         Walk(std::move(behind), at + 1));
+    Note({RepairKind::kOtherAction, true, "it were " + event.step.action_name + ", then " + name, event.index,
+          event.step.action_name + ", " + name},
+         Walk(std::move(behind), refused_ + 1));
   }
 }
 
-void Repairs::TryOtherAction(std::size_t at) {
-  const MetEvent& event = *line_[at];
+void Repairs::TryOtherAction() {
+  const MetEvent& event = *line_[refused_];
   if (event.is_observation || !event.step.action) return;
   ObservedStep open = event.step;
   open.action.reset();
@@ -717,7 +704,7 @@ void Repairs::TryOtherAction(std::size_t at) {
     // An instance does not show the variables that the action binds itself.
     if (!event.step.action->bound.empty() && one.arguments.empty()) repair.text += ", without the logged arguments";
     repair.is_of_other_entity = LacksEntity(one.arguments);
-    Note(std::move(repair), Walk(one.states, at + 1));
+    Note(std::move(repair), Walk(one.states, refused_ + 1));
   }
   NoteInVain(RepairKind::kOtherAction, "reading it as another action", gaps_before);
 }
