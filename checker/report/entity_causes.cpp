@@ -123,11 +123,8 @@ void AddComparedFields(const observe::FalseFormula& formula, const CheckCase& c,
                        std::set<std::string>& parts) {
   if (!formula.sides) return;
   const auto& [computed, logged] = *formula.sides;
-  observe::Mismatch whole;
-  whole.found_value = logged.value;
-  whole.expected = computed.value;
   const std::string sides = OneLine(c.sources->TextOf(computed.span)) + OneLine(c.sources->TextOf(logged.span));
-  for (const observe::Mismatch& place : DifferingPlaces(whole)) {
+  for (const observe::Mismatch& place : DifferingPlaces({.found_value = logged.value, .expected = computed.value})) {
     if (const std::string path = FieldPathText(place.path.steps, sides, c); !path.empty())
       parts.insert(quote(computed.span, c) + path);
   }

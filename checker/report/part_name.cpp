@@ -46,9 +46,7 @@ std::vector<SideDifference> SideDifferences(const observe::FalseFormula& formula
   const auto& [computed, logged] = *formula.sides;
   if (std::max(eval::ToString(computed.value).size(), eval::ToString(logged.value).size()) <= kPlainLengthMax)
     return {};
-  observe::Mismatch whole;
-  whole.found_value = logged.value;
-  whole.expected = computed.value;
+  const observe::Mismatch whole{.found_value = logged.value, .expected = computed.value};
   std::vector<SideDifference> differences;
   for (const observe::Mismatch& place : refine::PlacesOf(whole, kPlacesMax)) {
     if (place.path.steps.empty() && place.remark.empty()) continue;

@@ -416,9 +416,8 @@ void Explainer::ExplainGuard(const ObservedStep& said, eval::NearestMiss nearest
   }
   const eval::ConjunctValue* const conjunct = eval::FirstFalseOf(nearest.conjuncts);
   if (conjunct != nullptr && conjunct->slot && !nearest.is_guard) {
-    Mismatch mismatch{.path = {*conjunct->slot, {}}};
-    mismatch.expected = conjunct->expected;
-    mismatch.found_value = pinned[*conjunct->slot];
+    Mismatch mismatch{
+        .path = {*conjunct->slot, {}}, .found_value = pinned[*conjunct->slot], .expected = conjunct->expected};
     mismatch.found = mismatch.found_value ? eval::ToString(*mismatch.found_value) : "?";
     SetPlaces(PlacesOf(mismatch, kPlacesMax), explanation);
   }

@@ -23,12 +23,9 @@ observe::Candidates NearestElements(const tla::Span& source, const std::string& 
   constexpr std::size_t kFieldsMax = 8;
   std::vector<std::pair<std::pair<std::size_t, std::uint64_t>, observe::Candidates::Candidate>> ranked;
   for (const eval::Value& element : set.items()) {
-    observe::Mismatch whole;
-    whole.found_value = argument;
-    whole.expected = element;
     observe::Candidates::Candidate candidate{element, {}};
     bool is_comparable = true;
-    for (const observe::Mismatch& place : PlacesOf(whole, kFieldsMax)) {
+    for (const observe::Mismatch& place : PlacesOf({.found_value = argument, .expected = element}, kFieldsMax)) {
       is_comparable = !place.path.steps.empty();
       candidate.differences.push_back(
           {{}, observe::PathText(name, place.path.steps), place.expected, place.found_value.value_or(argument), true});
