@@ -38,6 +38,11 @@ enum class Opcode : std::uint8_t {
 [[nodiscard]] std::string_view NameOf(Opcode opcode);
 // Which fields are nodes, as opcodes.def writes it.
 [[nodiscard]] std::string_view ChildrenOf(Opcode opcode);
+// <, <=, > and >=. A comparison is one of these, = or #.
+[[nodiscard]] constexpr bool IsOrder(Opcode op) { return op >= Opcode::kLess && op <= Opcode::kGreaterEqual; }
+[[nodiscard]] constexpr bool IsComparison(Opcode op) {
+  return IsOrder(op) || op == Opcode::kEqual || op == Opcode::kNotEqual;
+}
 
 using NodeId = std::uint32_t;
 inline constexpr NodeId kNoNode = UINT32_MAX;

@@ -217,15 +217,8 @@ BranchRanking::Miss MeasureMiss(Interpreter& in, const BranchFacts& facts, NodeI
 std::uint64_t DistanceOfSides(Interpreter& in, NodeId id, Value* f, BranchRanking::Metric distance) {
   const Node& node = in.node(Uncounted(in, id));
   try {
-    switch (node.op) {
-      case Opcode::kAssign: return distance(in.now().next[node.a], in.Finite(node.b, f));
-      case Opcode::kEqual:
-      case Opcode::kLess:
-      case Opcode::kLessEqual:
-      case Opcode::kGreater:
-      case Opcode::kGreaterEqual: return distance(in.Finite(node.a, f), in.Finite(node.b, f));
-      default: return 0;
-    }
+    if (node.op == Opcode::kAssign) return distance(in.now().next[node.a], in.Finite(node.b, f));
+    return node.op == Opcode::kEqual || IsOrder(node.op) ? distance(in.Finite(node.a, f), in.Finite(node.b, f)) : 0;
   } catch (const EvalFailure&) {
     return 0;
   }

@@ -47,11 +47,8 @@ class ComparisonFinder {
   bool Visit(NodeId id) {
     if (!found_.moves[id]) return true;
     const Node& node = code_.node(id);
+    if (IsOrder(node.op)) return IsReached(node.a) && IsReached(node.b) && Add(id);
     switch (node.op) {
-      case Opcode::kLess:
-      case Opcode::kLessEqual:
-      case Opcode::kGreater:
-      case Opcode::kGreaterEqual: return IsReached(node.a) && IsReached(node.b) && Add(id);
       case Opcode::kIn: return !found_.moves[node.b] && IsReached(node.a) && IsAsked(node) && Add(id);
       case Opcode::kAnd:
       case Opcode::kOr:

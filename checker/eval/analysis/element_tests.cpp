@@ -48,9 +48,6 @@ class ElementTestFinder {
  private:
   using SetSide = ElementTest::SetSide;
 
-  static bool IsOrder(Opcode op) { return op >= Opcode::kLess && op <= Opcode::kGreaterEqual; }
-  static bool IsComparison(Opcode op) { return IsOrder(op) || op == Opcode::kEqual || op == Opcode::kNotEqual; }
-
   [[nodiscard]] ElementTest TestOfTypes(NodeId id, NodeId key, NodeId wanted, SetSide side) const {
     return {ElementTest::Kind::kComparison, id, true, key, wanted, IsOrder(code_.node(id).op), {}, side};
   }

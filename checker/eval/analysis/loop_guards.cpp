@@ -74,13 +74,7 @@ class GuardFinder {
         found_.memo_slots.insert(found_.memo_slots.end(), slots.begin(), slots.end());
         return Visit(node.a);
       }
-      case Opcode::kEqual:
-      case Opcode::kNotEqual:
-      case Opcode::kLess:
-      case Opcode::kLessEqual:
-      case Opcode::kGreater:
-      case Opcode::kGreaterEqual: return IsInteger(node.a) && IsInteger(node.b);
-      default: return false;
+      default: return IsComparison(node.op) && IsInteger(node.a) && IsInteger(node.b);
     }
   }
 

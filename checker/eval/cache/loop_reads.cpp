@@ -348,6 +348,7 @@ class LoopReadWalker {
 
   // Of a node whose value is used as a whole.
   void WalkParts(const Node& node, Frame& frame) {
+    if (IsComparison(node.op)) return WalkComparison(node, frame);
     switch (node.op) {
       case Opcode::kOnce: return;
       case Opcode::kConstant:
@@ -360,12 +361,6 @@ class LoopReadWalker {
       }
       case Opcode::kIn:
       case Opcode::kNotIn: return WalkMembership(node, frame);
-      case Opcode::kEqual:
-      case Opcode::kNotEqual:
-      case Opcode::kLess:
-      case Opcode::kLessEqual:
-      case Opcode::kGreater:
-      case Opcode::kGreaterEqual: return WalkComparison(node, frame);
       case Opcode::kSubSeq:
         reads_.observes_kinds = true;
         Walk(node.a, frame, {.way = {Value::Unset()}});

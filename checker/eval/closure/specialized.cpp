@@ -378,18 +378,16 @@ Closure::Test MembershipTest(const Code& code, const Node& node, Closure& self) 
 
 // Null: the general function stays.
 Closure::Test ComparisonTest(const Code& code, const Node& node, Closure& self) {
-  const auto can_find_both = [&] { return self.Child(node.a).can_find && self.Child(node.b).can_find; };
+  if (node.op == Opcode::kIn) return MembershipTest<true>(code, node, self);
+  if (node.op == Opcode::kNotIn) return MembershipTest<false>(code, node, self);
+  if (!IsComparison(node.op) || !self.Child(node.a).can_find || !self.Child(node.b).can_find) return nullptr;
   switch (node.op) {
-    case Opcode::kIn: return MembershipTest<true>(code, node, self);
-    case Opcode::kNotIn: return MembershipTest<false>(code, node, self);
-    case Opcode::kEqual: return can_find_both() ? ForOperands<Equality<true>>(code, self) : nullptr;
-    case Opcode::kNotEqual: return can_find_both() ? ForOperands<Equality<false>>(code, self) : nullptr;
-    case Opcode::kLess: return can_find_both() ? ForOperands<Ordering<std::less<>>>(code, self) : nullptr;
-    case Opcode::kLessEqual: return can_find_both() ? ForOperands<Ordering<std::less_equal<>>>(code, self) : nullptr;
-    case Opcode::kGreater: return can_find_both() ? ForOperands<Ordering<std::greater<>>>(code, self) : nullptr;
-    case Opcode::kGreaterEqual:
-      return can_find_both() ? ForOperands<Ordering<std::greater_equal<>>>(code, self) : nullptr;
-    default: return nullptr;
+    case Opcode::kEqual: return ForOperands<Equality<true>>(code, self);
+    case Opcode::kNotEqual: return ForOperands<Equality<false>>(code, self);
+    case Opcode::kLess: return ForOperands<Ordering<std::less<>>>(code, self);
+    case Opcode::kLessEqual: return ForOperands<Ordering<std::less_equal<>>>(code, self);
+    case Opcode::kGreater: return ForOperands<Ordering<std::greater<>>>(code, self);
+    default: return ForOperands<Ordering<std::greater_equal<>>>(code, self);
   }
 }
 
