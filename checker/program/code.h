@@ -44,6 +44,22 @@ enum class Opcode : std::uint8_t {
   return IsOrder(op) || op == Opcode::kEqual || op == Opcode::kNotEqual;
 }
 
+// Described whatever their parts are; unions, filters and the like depend on theirs.
+[[nodiscard]] constexpr bool IsAlwaysDescribed(Opcode op) {
+  switch (op) {
+    case Opcode::kPowerSet:
+    case Opcode::kNatSet:
+    case Opcode::kIntSet:
+    case Opcode::kStringSet:
+    case Opcode::kAnySet:
+    case Opcode::kFunctionSet:
+    case Opcode::kRecordSet:
+    case Opcode::kCross:
+    case Opcode::kSeqSet: return true;
+    default: return false;
+  }
+}
+
 using NodeId = std::uint32_t;
 inline constexpr NodeId kNoNode = UINT32_MAX;
 using UnitId = std::uint32_t;

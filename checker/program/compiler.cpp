@@ -60,22 +60,6 @@ CompileResult Compile(const Program& program, ExprId root, Mode mode, const Comp
 
 namespace {
 
-// Described whatever their parts are; unions, filters and the like depend on theirs.
-bool IsAlwaysDescribed(Opcode op) {
-  switch (op) {
-    case Opcode::kPowerSet:
-    case Opcode::kNatSet:
-    case Opcode::kIntSet:
-    case Opcode::kStringSet:
-    case Opcode::kAnySet:
-    case Opcode::kFunctionSet:
-    case Opcode::kRecordSet:
-    case Opcode::kCross:
-    case Opcode::kSeqSet: return true;
-    default: return false;
-  }
-}
-
 // Described when a part is.
 bool PassesOnDescription(Opcode op) {
   switch (op) {

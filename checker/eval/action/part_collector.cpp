@@ -17,15 +17,6 @@ namespace {
 bool IsListed(const Code& code, NodeId id) {
   const Node& node = code.nodes[id];
   switch (node.op) {
-    case Opcode::kPowerSet:
-    case Opcode::kNatSet:
-    case Opcode::kIntSet:
-    case Opcode::kStringSet:
-    case Opcode::kAnySet:
-    case Opcode::kFunctionSet:
-    case Opcode::kRecordSet:
-    case Opcode::kCross:
-    case Opcode::kSeqSet:
     case Opcode::kBigUnion: return false;
     case Opcode::kUnion:
     case Opcode::kIntersect:
@@ -38,7 +29,7 @@ bool IsListed(const Code& code, NodeId id) {
     case Opcode::kConstant:
     case Opcode::kMemo:
     case Opcode::kOnce: return node.b == program::kNoNode || IsListed(code, node.b);
-    default: return true;
+    default: return !IsAlwaysDescribed(node.op);
   }
 }
 
