@@ -82,22 +82,16 @@ bool IsUnionOfDescribed(const Code& code, const Node& big_union) {
   return std::ranges::any_of(code.list(sets), [&](NodeId item) { return code.nodes[item].is_described(); });
 }
 
-bool IsPlace(Opcode op) {
+// What a node is by its opcode alone.
+std::uint8_t FlagsOf(Opcode op) {
   switch (op) {
     case Opcode::kLiteral:
     case Opcode::kVariable:
-    case Opcode::kNextVariable:
     case Opcode::kLocal:
     case Opcode::kMemo:
     case Opcode::kConstant:
-    case Opcode::kOnce: return true;
-    default: return false;
-  }
-}
-
-bool GivesNext(Opcode op) {
-  switch (op) {
-    case Opcode::kNextVariable:
+    case Opcode::kOnce: return kFlagPlace;
+    case Opcode::kNextVariable: return kFlagPlace | kFlagStep;
     case Opcode::kAssign:
     case Opcode::kAssignIn:
     case Opcode::kAssignSubset:
@@ -105,8 +99,8 @@ bool GivesNext(Opcode op) {
     case Opcode::kUnchangedValue:
     case Opcode::kSquare:
     case Opcode::kAngle:
-    case Opcode::kCompose: return true;
-    default: return false;
+    case Opcode::kCompose: return kFlagStep;
+    default: return 0;
   }
 }
 
@@ -186,11 +180,10 @@ bool Compiler::IsFixedSet(const Node& self) {
 
 void Compiler::SetFlags(NodeId id) {
   const Node& self = code_.nodes[id];
-  std::uint8_t flags = GivesNext(self.op) ? kFlagStep : 0;
+  std::uint8_t flags = FlagsOf(self.op);
   bool has_effects = self.op == Opcode::kModuleOperator && resolve::HasEffects(code_.builtins[self.a]);
   bool is_any_described = false;
-  bool is_place = IsPlace(self.op);
-  if (self.op == Opcode::kApply) is_place = code_.nodes[self.a].is_place() && code_.nodes[self.b].is_place();
+  if (self.op == Opcode::kApply && node(self.a).is_place() && node(self.b).is_place()) flags |= kFlagPlace;
   ForEachChild(code_, self, [&](NodeId child) {
     if (code_.nodes[child].is_step()) flags |= kFlagStep;
     has_effects |= code_.nodes[child].has_effects();
@@ -204,7 +197,6 @@ void Compiler::SetFlags(NodeId id) {
   if (self.op == Opcode::kModuleOperator) is_described = resolve::IsDescribedSet(code_.builtins[self.a]);
   if (self.op == Opcode::kSetFilter) is_described = code_.nodes[code_.bound(self)[0].set].is_described();
   if (is_described) flags |= kFlagDescribed;
-  if (is_place) flags |= kFlagPlace;
   if (IsFixedSet(self)) flags |= kFlagFixedSet;
   if ((flags & kFlagStep) == 0 && IsSingleWay(self)) flags |= kFlagSingleWay;
   code_.nodes[id].flags = flags;
