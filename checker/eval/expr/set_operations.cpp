@@ -11,8 +11,12 @@ using program::Opcode;
 
 namespace {
 
-// Two sorted lists as one; `keep` says from which elements go in: left only, both, right only.
-Value Merge(const Value& a, const Value& b, bool left, bool both, bool right, bool* refused) {
+// Two sorted lists as one.
+Value Merge(Opcode op, const Value& a, const Value& b, bool* refused) {
+  // Which elements go in: those of the left one only, of both, of the right one only.
+  const bool left = op != Opcode::kIntersect;
+  const bool both = op == Opcode::kUnion || op == Opcode::kIntersect;
+  const bool right = op == Opcode::kUnion;
   const auto x = a.items();
   const auto y = b.items();
   SetLike out(a, x.size() + (right ? y.size() : 0));
@@ -35,14 +39,6 @@ Value Merge(const Value& a, const Value& b, bool left, bool both, bool right, bo
   for (; left && i < x.size(); ++i) out.Keep(i);
   for (; right && j < y.size(); ++j) out.Add(y[j]);
   return out.Take();
-}
-
-Value MergeBy(Opcode op, const Value& a, const Value& b, bool* refused) {
-  switch (op) {
-    case Opcode::kUnion: return Merge(a, b, true, true, true, refused);
-    case Opcode::kIntersect: return Merge(a, b, false, true, false, refused);
-    default: return Merge(a, b, true, false, false, refused);
-  }
 }
 
 // The same of two that are nearly one set; nothing: they are not, or some elements cannot be compared.
@@ -105,14 +101,14 @@ std::optional<Value> Combine(Opcode op, const Value& a, const Value& b) {
     if (are_few && AreComparable(a, b)) return CombineWithFew(op, a, b);
   }
   bool refused = false;
-  Value merged = MergeBy(op, a, b, &refused);
+  Value merged = Merge(op, a, b, &refused);
   return refused ? std::nullopt : std::optional(std::move(merged));
 }
 
 Value CombineComparable(Opcode op, const Value& a, const Value& b) {
   if (std::optional<Value> combined = Combine(op, a, b)) return std::move(*combined);
   bool refused = false;  // the order is total
-  return MergeBy(op, a, b, &refused);
+  return Merge(op, a, b, &refused);
 }
 
 }  // namespace kelpie::eval
