@@ -10,6 +10,7 @@
 #include "checker/eval/expr/enumeration.h"
 #include "checker/eval/expr/functions.h"
 #include "checker/eval/expr/membership.h"
+#include "checker/eval/expr/set_operations.h"
 #include "checker/eval/expr/sets.h"
 #include "checker/eval/interpreter.h"
 #include "checker/value/model_value.h"
@@ -35,9 +36,7 @@ bool IsPinned(const Interpreter& in, std::uint32_t slot) {
   const Value& other = in.Ref(node.b, f, scratch);
   if (!other.is_set() || other.size() != 1) return std::nullopt;
   const Value& element = other.items().front();
-  bool refused = false;
-  if (own->size() > 0) (void)CompareChecked(own->SomeElement(), element, &refused);
-  if (refused) return std::nullopt;
+  if (!IsComparableWith(*own, element)) return std::nullopt;
   const bool is_union = node.op == Opcode::kUnion;
   in.now().reads->change(slot).parts.push_back(
       {is_union ? Reads::PartKind::kElement : Reads::PartKind::kNoElement, element});

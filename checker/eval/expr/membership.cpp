@@ -9,6 +9,7 @@
 #include "checker/eval/expr/enumeration.h"
 #include "checker/eval/expr/large_collections.h"
 #include "checker/eval/expr/rules.h"
+#include "checker/eval/expr/set_operations.h"
 #include "checker/eval/expr/sets.h"
 #include "checker/eval/formula_costs.h"
 #include "checker/eval/interpreter.h"
@@ -48,9 +49,8 @@ namespace {
     if (node.op == Opcode::kUnion && !in.node(node.b).is_described()) {
       Value scratch;
       const Value listed = SetRef(in, node.b, f, scratch);
-      bool is_refused = false;
-      if (listed.is_set() && listed.size() > 0) (void)CompareChecked(listed.SomeElement(), value, &is_refused);
-      if (listed.is_set() && !is_refused) return listed.Contains(value) || Contains(in, node.a, f, value, at);
+      if (listed.is_set() && IsComparableWith(listed, value))
+        return listed.Contains(value) || Contains(in, node.a, f, value, at);
     }
     return of_two([&] { return Contains(in, node.a, f, value, at); },
                   [&] { return Contains(in, node.b, f, value, at); });

@@ -77,12 +77,6 @@ Value CombineWithFew(Opcode op, const Value& a, const Value& b) {
   return Value::SetFromSorted(std::move(kept));
 }
 
-bool AreComparable(const Value& a, const Value& b) {
-  bool refused = false;
-  (void)CompareChecked(a.SomeElement(), b.SomeElement(), &refused);
-  return !refused;
-}
-
 }  // namespace
 
 std::optional<Value> Combine(Opcode op, const Value& a, const Value& b) {
@@ -91,14 +85,14 @@ std::optional<Value> Combine(Opcode op, const Value& a, const Value& b) {
   if (a.size() == 0) return op == Opcode::kUnion ? b : a;
   if (b.size() == 0) return op == Opcode::kIntersect ? b : a;
   // One element put in or taken out: only that entry is looked at and hashed.
-  if (b.size() == 1 && op != Opcode::kIntersect && AreComparable(a, b)) {
+  if (b.size() == 1 && op != Opcode::kIntersect && IsComparableWith(a, b.SomeElement())) {
     const Value& element = b.items().front();
     return op == Opcode::kUnion ? a.WithElement(element) : a.WithoutElement(element);
   }
   if (std::max(a.size(), b.size()) >= kLarge) {
     if (std::optional<Value> related = CombineRelated(op, a, b)) return related;
     const bool are_few = std::min(a.size(), b.size()) * kTimesMany < std::max(a.size(), b.size());
-    if (are_few && AreComparable(a, b)) return CombineWithFew(op, a, b);
+    if (are_few && IsComparableWith(a, b.SomeElement())) return CombineWithFew(op, a, b);
   }
   bool refused = false;
   Value merged = Merge(op, a, b, &refused);

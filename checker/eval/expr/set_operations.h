@@ -10,6 +10,7 @@
 
 #include "checker/program/code.h"
 #include "checker/value/value.h"
+#include "checker/value/value_order.h"
 
 namespace kelpie::eval {
 
@@ -17,6 +18,13 @@ namespace kelpie::eval {
 [[nodiscard]] std::optional<Value> Combine(program::Opcode op, const Value& a, const Value& b);
 // The same of elements that were compared with one another before: parts of one set.
 [[nodiscard]] Value CombineComparable(program::Opcode op, const Value& a, const Value& b);
+
+// Judged by one element of the set, which may be empty. Unlike MayBeAskedFor, it minds the types of two model values.
+[[nodiscard, gnu::always_inline]] inline bool IsComparableWith(const Value& set, const Value& value) {
+  bool refused = false;
+  if (set.size() > 0) (void)CompareChecked(set.SomeElement(), value, &refused);
+  return !refused;
+}
 
 // Puts together a set that is mostly another one: while only that one's elements come, in their order, nothing is made,
 // and where all of them come and nothing else, it is that set itself: its hash is known, and a fixed point is seen at

@@ -37,11 +37,7 @@ bool EvalWithOne(Interpreter& in, const Node& node, Value* f, Value& result) {
   const Value& set = in.Ref(removed == kNoNode ? node.a : inner.a, f, set_held);
   if (!set.is_set()) return false;
   // Empty sets, too: evaluated again, each level of a recursive operator would double the cost.
-  const auto is_comparable = [&](const Value& element) {
-    bool refused = element.is_lazy();
-    if (!refused && set.size() > 0) (void)CompareChecked(set.SomeElement(), element, &refused);
-    return !refused;
-  };
+  const auto is_comparable = [&](const Value& element) { return !element.is_lazy() && IsComparableWith(set, element); };
   Value removed_held;
   const Value* const out = removed == kNoNode ? nullptr : &in.Ref(removed, f, removed_held);
   if (out != nullptr && !is_comparable(*out)) return false;
