@@ -27,8 +27,7 @@ bool IsPinned(const Interpreter& in, std::uint32_t slot) {
 }
 
 // As EvalSetOperation, of the variable's own set and one element.
-[[gnu::noinline]] std::optional<Value> ChangedSet(Interpreter& in, std::uint32_t slot, NodeId, const Node& node,
-                                                  Value* f) {
+[[gnu::noinline]] std::optional<Value> ChangedSet(Interpreter& in, std::uint32_t slot, const Node& node, Value* f) {
   if (node.is_described()) return std::nullopt;
   const std::optional<Value> own = ChangedValue(in, slot, node.a, f);
   if (!own || !own->is_set()) return std::nullopt;
@@ -120,7 +119,7 @@ std::optional<Value> ChangedValue(Interpreter& in, std::uint32_t slot, NodeId id
       return value;
     }
     case Opcode::kUnion:
-    case Opcode::kSetMinus: return ChangedSet(in, slot, id, node, f);
+    case Opcode::kSetMinus: return ChangedSet(in, slot, node, f);
     default: return std::nullopt;
   }
 }

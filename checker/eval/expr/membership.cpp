@@ -23,7 +23,7 @@ namespace kelpie::eval {
 
 namespace {
 
-[[gnu::noinline]] bool InInteger(Interpreter& in, NodeId, const Node& node, Value* f, const Value& value, NodeId at) {
+[[gnu::noinline]] bool InInteger(Interpreter& in, const Node& node, Value* f, const Value& value, NodeId at) {
   if (node.op == Opcode::kInterval) {
     const Value low = in.Integer(node.a, f);
     const Value high = in.Integer(node.b, f);
@@ -166,8 +166,7 @@ class ListSearch {
 };
 
 // `node` is the list, or what remembers it once it is a set. All elements are evaluated.
-[[gnu::noinline]] bool InEnumeration(Interpreter& in, NodeId, const Node& node, Value* f, const Value& value,
-                                     NodeId at) {
+[[gnu::noinline]] bool InEnumeration(Interpreter& in, const Node& node, Value* f, const Value& value, NodeId at) {
   ListSearch search(value);
   if (node.op != Opcode::kSetEnumeration) {
     std::optional<Chance::Fixed> fixed;
@@ -212,7 +211,7 @@ class ListSearch {
     case Opcode::kAnySet: return true;
     case Opcode::kNatSet:
     case Opcode::kIntSet:
-    case Opcode::kInterval: return InInteger(in, id, node, f, value, at);
+    case Opcode::kInterval: return InInteger(in, node, f, value, at);
     case Opcode::kStringSet:
       if (value.kind() == ValueKind::kString) return true;
       if (IsUntypedModelValue(value)) return false;
@@ -234,7 +233,7 @@ class ListSearch {
     case Opcode::kUnion:
     case Opcode::kIntersect:
     case Opcode::kSetMinus: return InTwo(in, id, node, f, value, at);
-    case Opcode::kSetEnumeration: return InEnumeration(in, id, node, f, value, at);
+    case Opcode::kSetEnumeration: return InEnumeration(in, node, f, value, at);
     case Opcode::kSetFilter: {
       // A listed set is filtered as a whole, errors of all its elements included, as TLC does.
       if (!node.is_described()) break;
@@ -263,12 +262,12 @@ class ListSearch {
     case Opcode::kModuleOperator: return InLibrarySet(in, id, node, f, value, at);
     case Opcode::kOnce:
       if (!in.once(node.a).is_unset()) break;
-      if (in.node(node.b).op == Opcode::kSetEnumeration) return InEnumeration(in, id, node, f, value, at);
+      if (in.node(node.b).op == Opcode::kSetEnumeration) return InEnumeration(in, node, f, value, at);
       if (!node.is_described()) break;
       return Contains(in, node.b, f, value, at);
     case Opcode::kMemo:
       if (!f[node.a].is_unset() || in.node(node.b).op != Opcode::kSetEnumeration) break;
-      return InEnumeration(in, id, node, f, value, at);
+      return InEnumeration(in, node, f, value, at);
     case Opcode::kConstant:
       if (!node.is_described() || !in.constant(node.a).is_unset()) break;
       return Contains(in, node.b, f, value, at);
