@@ -142,32 +142,20 @@ bool InFunctionSet(Interpreter& in, const Node& node, Value* f, const Value& val
 }
 
 // A list is gone through in text order, as TLC does before it makes a set of it: 1 is in {1, "a"}, which is no set.
-class ListSearch {
- public:
-  explicit ListSearch(const Value& wanted) : wanted_(wanted) {}
-  void See(const Value& element) {
-    if (is_found_ || is_refused()) return;
-    if (element.is_same_object(wanted_)) {
-      is_found_ = true;
-    } else if (element.kind() != wanted_.kind() || element.kind() >= ValueKind::kSet) {
-      const std::optional<bool> is_equal = Equal(element, wanted_);
-      is_found_ = is_equal.value_or(false);
-      if (!is_equal) refused_ = element;
-    }
-  }
-  [[nodiscard]] bool is_found() const { return is_found_; }
-  [[nodiscard]] bool is_refused() const { return !refused_.is_unset(); }
-  [[nodiscard]] const Value& refused() const { return refused_; }
-
- private:
-  const Value& wanted_;
-  Value refused_ = Value::Unset();
-  bool is_found_ = false;
-};
-
 // `node` is the list, or what remembers it once it is a set. All elements are evaluated.
 [[gnu::noinline]] bool InEnumeration(Interpreter& in, const Node& node, Value* f, const Value& value, NodeId at) {
-  ListSearch search(value);
+  bool is_found = false;
+  Value refused = Value::Unset();
+  const auto see = [&](const Value& element) {
+    if (is_found || !refused.is_unset()) return;
+    if (element.is_same_object(value)) {
+      is_found = true;
+    } else if (element.kind() != value.kind() || element.kind() >= ValueKind::kSet) {
+      const std::optional<bool> is_equal = Equal(element, value);
+      is_found = is_equal.value_or(false);
+      if (!is_equal) refused = element;
+    }
+  };
   if (node.op != Opcode::kSetEnumeration) {
     std::optional<Chance::Fixed> fixed;
     if (node.op == Opcode::kOnce) fixed.emplace(in.runtime().chance(), node.a);
@@ -176,7 +164,7 @@ class ListSearch {
     for (const NodeId item : in.code().list(in.node(node.b))) {
       elements.push_back(PartOf(in, item, f));
       has_end = has_end && !elements.back().is_lazy();
-      if (!elements.back().is_lazy()) search.See(elements.back());
+      if (!elements.back().is_lazy()) see(elements.back());
     }
     std::optional<Value> set = has_end ? MakeSet(std::move(elements)) : std::nullopt;
     if (set) (node.op == Opcode::kOnce ? in.once(node.a) : f[node.a]) = std::move(*set);
@@ -185,14 +173,14 @@ class ListSearch {
       Value scratch;
       const Value& element = in.Ref(item, f, scratch);
       if (!element.is_lazy()) {
-        search.See(element);
+        see(element);
       } else if (HasEnd(in, element)) {  // what has none is no value that could be asked about
-        search.See(Force(in, element));
+        see(Force(in, element));
       }
     }
   }
-  if (search.is_refused()) (void)in.EqualValues(search.refused(), value, at);
-  return search.is_found();
+  if (!refused.is_unset()) (void)in.EqualValues(refused, value, at);
+  return is_found;
 }
 
 [[gnu::noinline]] bool InDomain(Interpreter& in, const Node& node, Value* f, const Value& value, NodeId at) {
