@@ -126,9 +126,7 @@ bool InJections(Operands& o, const Value& value, Jection wanted) {
   const Value from = o.Set(0);
   if (!value.is_function()) return o.Refuse(value, "a set of functions");
   if (!o.Equal(value.Domain(), from)) return false;
-  for (const Value& item : value.items()) {
-    if (!o.IsIn(1, item)) return false;
-  }
+  if (!std::ranges::all_of(value.items(), [&](const Value& item) { return o.IsIn(1, item); })) return false;
   return IsJection(o, value, wanted == Jection::kInjection ? Value() : o.Set(1), wanted);
 }
 

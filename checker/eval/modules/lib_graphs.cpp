@@ -91,9 +91,7 @@ Value Transpose(Operands& o) {
 bool InPath(Operands& o, const Value& value, Shape shape) {
   const Graph g(o, 0, shape);
   if (!value.is_sequence()) return value.is_function() ? false : o.Refuse(value, "a set of paths");
-  for (const Value& node : value.items()) {
-    if (!o.Contains(g.node(), node)) return false;
-  }
+  if (!std::ranges::all_of(value.items(), [&](const Value& node) { return o.Contains(g.node(), node); })) return false;
   for (std::size_t i = 1; i < value.size(); ++i) {
     if (!g.HasEdge(value.items()[i - 1], value.items()[i])) return false;
   }

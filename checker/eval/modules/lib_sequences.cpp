@@ -32,23 +32,13 @@ Value SetToSeq(Operands& o) {
 
 // Orders of `size` of the elements, one after another.
 void AddSequenceOrders(Operands& o, const Value& set, std::size_t size, std::vector<Value>& all) {
-  std::vector<Value> order;
-  std::vector<bool> is_used(set.size(), false);
-  const auto place = [&](const auto& self) -> void {
-    if (order.size() == size) {
-      all.push_back(Value::Sequence(order));
-      return o.CheckSize(all.size());
-    }
-    for (std::size_t i = 0; i < set.size(); ++i) {
-      if (is_used[i]) continue;
-      is_used[i] = true;
-      order.push_back(set.items()[i]);
-      self(self);
-      order.pop_back();
-      is_used[i] = false;
-    }
-  };
-  place(place);
+  std::vector<Value> order(set.items().begin(), set.items().end());
+  const auto end = order.begin() + static_cast<std::ptrdiff_t>(size);
+  do {
+    all.push_back(Value::Sequence({order.begin(), end}));
+    o.CheckSize(all.size());
+    std::reverse(end, order.end());  // now the last permutation that begins so
+  } while (std::next_permutation(order.begin(), order.end(), ValueLess()));
 }
 
 // The orders of all elements, or of any number of them.
@@ -63,9 +53,7 @@ bool InSetToSeqs(Operands& o, const Value& value) {
   const Value set = o.Set(0);
   if (!value.is_sequence()) return value.is_function() ? false : o.Refuse(value, "a set of sequences");
   if (value.size() != set.size()) return false;
-  for (const Value& item : value.items()) {
-    if (!o.Contains(set, item)) return false;
-  }
+  if (!std::ranges::all_of(value.items(), [&](const Value& item) { return o.Contains(set, item); })) return false;
   return o.MakeSet({value.items().begin(), value.items().end()}).size() == set.size();
 }
 

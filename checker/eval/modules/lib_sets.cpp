@@ -81,9 +81,7 @@ Value KSubset(Operands& o) {
 bool InKSubset(Operands& o, const Value& value) {
   const std::int64_t k = o.Int(0);
   if (!value.is_set()) return o.Refuse(value, "a set of sets");
-  for (const Value& element : value.items()) {
-    if (!o.IsIn(1, element)) return false;
-  }
+  if (!std::ranges::all_of(value.items(), [&](const Value& element) { return o.IsIn(1, element); })) return false;
   return k == static_cast<std::int64_t>(value.size());
 }
 
