@@ -219,7 +219,6 @@ class SymEvaluator {
   std::vector<Case> MergeClasses(std::vector<Case> cases);
 
   SymValue EvalPlain(NodeId id, const Node& node);
-  SymValue EvalName(NodeId id, const Node& node);
   SymValue EvalMemo(NodeId id, const Node& node);
   SymValue EvalOnce(const Node& node);
   SymValue EvalCall(NodeId id, const Node& node);

@@ -156,34 +156,6 @@ SymValue SymEvaluator::EvalPlain(NodeId id, const Node& node) {
     case Opcode::kEnabled:
     case Opcode::kSquare:
     case Opcode::kAngle: return EvalStepTruth(id, node);
-    case Opcode::kLiteral:
-    case Opcode::kConstant:
-    case Opcode::kVariable:
-    case Opcode::kNextVariable:
-    case Opcode::kLocal:
-    case Opcode::kMemo:
-    case Opcode::kOnce:
-    case Opcode::kInline:
-    case Opcode::kCall:
-    case Opcode::kLambda:
-    case Opcode::kError: return EvalName(id, node);
-    default: return EvalSet(id, node);
-  }
-}
-
-SymValue SymEvaluator::LiteralValue(std::uint32_t index) const {
-  const Literal& literal = code_->literals[index];
-  switch (literal.kind) {
-    case Literal::Kind::kBool: return Value::Bool(literal.integer != 0);
-    case Literal::Kind::kInt: return literal.text.empty() ? Value::Int(literal.integer) : Value::BigInt(literal.text);
-    case Literal::Kind::kString: return Value::String(literal.text);
-    case Literal::Kind::kModelValue: return Value::ModelValue(literal.text);
-  }
-  return Value();
-}
-
-SymValue SymEvaluator::EvalName(NodeId id, const Node& node) {
-  switch (node.op) {
     case Opcode::kLiteral: return LiteralValue(node.a);
     case Opcode::kConstant: return EvalConstant(node);
     case Opcode::kVariable: return Lift(id, StateValue(node.a, SpanOf(id)));
@@ -199,8 +171,20 @@ SymValue SymEvaluator::EvalName(NodeId id, const Node& node) {
     }
     case Opcode::kCall: return EvalCall(id, node);
     case Opcode::kError: Fail(ErrorKind::kUnsupported, code_->messages[node.a], SpanOf(id));
-    default: Fail(ErrorKind::kUnsupported, "an operator is used as a value", SpanOf(id));
+    case Opcode::kLambda: Fail(ErrorKind::kUnsupported, "an operator is used as a value", SpanOf(id));
+    default: return EvalSet(id, node);
   }
+}
+
+SymValue SymEvaluator::LiteralValue(std::uint32_t index) const {
+  const Literal& literal = code_->literals[index];
+  switch (literal.kind) {
+    case Literal::Kind::kBool: return Value::Bool(literal.integer != 0);
+    case Literal::Kind::kInt: return literal.text.empty() ? Value::Int(literal.integer) : Value::BigInt(literal.text);
+    case Literal::Kind::kString: return Value::String(literal.text);
+    case Literal::Kind::kModelValue: return Value::ModelValue(literal.text);
+  }
+  return Value();
 }
 
 // What was computed is remembered unless it depends on the way that led here: on decisions, or on
