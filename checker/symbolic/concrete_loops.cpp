@@ -13,19 +13,11 @@
 namespace kelpie::symbolic {
 namespace {
 
-bool IsLiftable(const Value& value) { return value.is_int() || value.is_bool(); }
-
 // Finds out whether the parts of a loop read only plain values. It visits each node of a definition once.
 class PlainReads {
  public:
   PlainReads(const program::Code& code, const Frame& frame, const eval::State& state)
       : code_(code), frame_(frame), state_(state) {}
-
-  // Whether the node is a variable or a part of one, such as `f[x].field`.
-  [[nodiscard]] bool IsPlace(program::NodeId id) const {
-    while (code_.node(id).op == program::Opcode::kApply) id = code_.node(id).a;
-    return code_.node(id).op == program::Opcode::kVariable;
-  }
 
   // The body of an image may be a place. The caller must then see that the values cannot be lifted.
   [[nodiscard]] bool IsPlainLoop(const program::Node& loop, bool is_very_large) {
@@ -37,7 +29,7 @@ class PlainReads {
     entered_.clear();
     inner_ = binder.slots;
     program::NodeId body = loop.a;
-    if (loop.op != program::Opcode::kSetMap || !IsPlace(body)) return IsPlain(body);
+    if (loop.op != program::Opcode::kSetMap || !IsPlaceOfState(code_, body)) return IsPlain(body);
     for (; code_.node(body).op == program::Opcode::kApply; body = code_.node(body).a) {
       if (!IsPlain(code_.node(body).b)) return false;
     }
@@ -60,7 +52,7 @@ class PlainReads {
         entered_.push_back(node.b);
         break;
       case Opcode::kApply:
-        if (!may_lift_ && IsPlace(id)) return false;
+        if (!may_lift_ && IsPlaceOfState(code_, id)) return false;
         break;
       case Opcode::kInline: AddInner(code_.calls[node.b].memo_slots); break;
       case Opcode::kExcept:
@@ -182,7 +174,8 @@ std::optional<Value> ConcreteLoops::Evaluate(const program::Code& code, program:
   try {
     Value value = machine().Evaluate(code, loop, frame, state);
     // Booleans and integers are the least values.
-    const bool is_image_of_place = !is_very_large && node.op == program::Opcode::kSetMap && reads.IsPlace(node.a);
+    const bool is_image_of_place =
+        !is_very_large && node.op == program::Opcode::kSetMap && IsPlaceOfState(code, node.a);
     if (is_image_of_place && value.size() > 0 && IsLiftable(value.Least())) return std::nullopt;
     return value;
   } catch (const eval::EvalFailure&) {

@@ -18,6 +18,14 @@
 
 namespace kelpie::symbolic {
 
+[[nodiscard]] inline bool IsLiftable(const Value& value) { return value.is_int() || value.is_bool(); }
+
+// Whether the node is a variable or a part of one, such as `f[x].field`.
+[[nodiscard]] inline bool IsPlaceOfState(const program::Code& code, program::NodeId id) {
+  while (code.node(id).op == program::Opcode::kApply) id = code.node(id).a;
+  return code.node(id).op == program::Opcode::kVariable;
+}
+
 class ConcreteLoops {
  public:
   // Of `options`, only those about caches apply. Requires: the program outlives this.

@@ -227,7 +227,6 @@ class SymEvaluator {
   const SymValue& NextValue(std::uint32_t slot, NodeId reader) const;
   SymValue LiteralValue(std::uint32_t index) const;
   SymValue Lift(NodeId id, SymValue value);
-  bool IsPlaceOfState(NodeId id) const;
 
   // --- sym_logic.cpp
   SymValue EvalLogic(NodeId id, const Node& node);

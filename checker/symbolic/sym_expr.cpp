@@ -233,17 +233,11 @@ SymValue SymEvaluator::EvalCall(NodeId id, const Node& node) {
 
 // --- leaves of the state
 
-bool SymEvaluator::IsPlaceOfState(NodeId id) const {
-  while (code_->node(id).op == Opcode::kApply) id = code_->node(id).a;
-  return code_->node(id).op == Opcode::kVariable;
-}
-
 // An integer or Boolean of the state, met in a formula, becomes an unknown that every query holds
 // to its value, so that the solver and not this code decides about it.
 SymValue SymEvaluator::Lift(NodeId id, SymValue value) {
-  if (!options_.is_lifting || !value.is_concrete() || !(value.value().is_int() || value.value().is_bool()))
-    return value;
-  if (!IsPlaceOfState(id)) return value;
+  if (!options_.is_lifting || !value.is_concrete() || !IsLiftable(value.value())) return value;
+  if (!IsPlaceOfState(*code_, id)) return value;
   const std::int64_t known = value.value().is_int() ? value.value().as_int() : (value.value().as_bool() ? 1 : 0);
   const auto key = std::make_tuple(id, value.value().is_int(), known);
   auto lifted = lifted_.find(key);
