@@ -104,18 +104,19 @@ TermPool::TermPool() {
   nodes_.push_back({.kind = TermKind::kBoolConstant, .is_bool = true, .is_known = true, .value = 1, .known = 1});
 }
 
-Term TermPool::Int(std::int64_t value) {
-  const std::uint64_t hash = eval::MixHash(1, static_cast<std::uint64_t>(value));
+Term TermPool::Intern(std::uint64_t hash, TermNode&& made) {
   const auto [first, last] = index_.equal_range(hash);
   for (auto it = first; it != last; ++it) {
     const TermNode& known = nodes_[it->second];
-    if (known.kind == TermKind::kIntConstant && known.value == value) return Term{it->second};
+    if (known.kind == made.kind && known.value == made.value && known.parts == made.parts) return Term{it->second};
   }
-  nodes_.push_back(
-      {.kind = TermKind::kIntConstant, .is_bool = false, .is_known = true, .value = value, .known = value});
-  const Term made{static_cast<std::uint32_t>(nodes_.size() - 1)};
-  index_.emplace(hash, made.index);
-  return made;
+  nodes_.push_back(std::move(made));
+  return Term{index_.emplace(hash, static_cast<std::uint32_t>(nodes_.size() - 1))->second};
+}
+
+Term TermPool::Int(std::int64_t value) {
+  return Intern(eval::MixHash(1, static_cast<std::uint64_t>(value)),
+                {.kind = TermKind::kIntConstant, .is_bool = false, .is_known = true, .value = value, .known = value});
 }
 
 Term TermPool::Integer(const eval::Value& integer) {
@@ -157,12 +158,6 @@ Term TermPool::NewInt(std::string name, std::optional<std::int64_t> lifted) {
   return MakeUnknown(TermKind::kIntUnknown, std::move(name), lifted);
 }
 
-void TermPool::SetKnown(TermNode& made) const {
-  const auto value = Compute(made, [this](Term part) { return known(part); });
-  made.is_known = value.has_value();
-  made.known = value.value_or(0);
-}
-
 Term TermPool::Make(TermKind kind, bool is_bool, std::vector<Term> parts) {
   ++term_work;
   std::uint64_t hash = eval::MixHash(2, static_cast<std::uint64_t>(kind));
@@ -172,21 +167,15 @@ Term TermPool::Make(TermKind kind, bool is_bool, std::vector<Term> parts) {
     is_all_constant = is_all_constant && (is_constant(part) || node(part).kind == TermKind::kBigConstant);
   }
   TermNode made{.kind = kind, .is_bool = is_bool, .parts = std::move(parts)};
-  SetKnown(made);
+  const auto value = Compute(made, [this](Term part) { return known(part); });
+  made.is_known = value.has_value();
+  made.known = value.value_or(0);
   if (is_all_constant && made.is_known) return is_bool ? Bool(made.known != 0) : Int(made.known);
   if (is_all_constant) {
     if (const auto folded = ComputeBig(made, [this](Term part) { return IntegerOf(part); }))
       return is_bool ? Bool(folded->as_int() != 0) : Integer(*folded);
   }
-  const auto [first, last] = index_.equal_range(hash);
-  for (auto it = first; it != last; ++it) {
-    const TermNode& known_node = nodes_[it->second];
-    if (known_node.kind == kind && known_node.parts == made.parts) return Term{it->second};
-  }
-  nodes_.push_back(std::move(made));
-  const auto index = static_cast<std::uint32_t>(nodes_.size() - 1);
-  index_.emplace(hash, index);
-  return Term{index};
+  return Intern(hash, std::move(made));
 }
 
 // --- logic

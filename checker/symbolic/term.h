@@ -138,7 +138,7 @@ class TermPool {
   Term Make(TermKind kind, bool is_bool, std::vector<Term> parts);
   Term MakeUnknown(TermKind kind, std::string name, std::optional<std::int64_t> lifted);
   Term Junction(TermKind kind, std::vector<Term> parts);
-  void SetKnown(TermNode& made) const;
+  Term Intern(std::uint64_t hash, TermNode&& made);
   void Print(Term term, std::size_t size_max, std::string& out) const;
 
   std::vector<TermNode> nodes_;
