@@ -275,27 +275,20 @@ std::vector<Member> SymEvaluator::ListSubsets(const std::vector<Member>& base, c
   constexpr std::size_t kBaseMax = 40;
   if (base.size() > kBaseMax) CheckSize(SIZE_MAX, span);
   CheckSize(std::size_t{1} << base.size(), span);
-  std::vector<std::uint64_t> masks(std::size_t{1} << base.size());
-  for (std::size_t mask = 0; mask < masks.size(); ++mask) masks[mask] = mask;
-  const auto reversed = [&](std::uint64_t mask) {  // the first element weighs most
-    std::uint64_t out = 0;
-    for (std::size_t i = 0; i < base.size(); ++i) out |= ((mask >> i) & 1U) << (base.size() - 1 - i);
-    return out;
-  };
-  std::sort(masks.begin(), masks.end(), [&](std::uint64_t a, std::uint64_t b) {
-    const int sizes = __builtin_popcountll(a) - __builtin_popcountll(b);
-    return sizes != 0 ? sizes < 0 : reversed(a) > reversed(b);
-  });
   std::vector<Member> subsets;
-  for (const std::uint64_t mask : masks) {
-    std::vector<Member> members;
-    std::vector<Term> all;
-    for (std::size_t i = 0; i < base.size(); ++i) {
-      if (((mask >> i) & 1U) == 0) continue;
-      members.push_back({pool_->True(), base[i].value});
-      all.push_back(base[i].when);
-    }
-    subsets.push_back({pool_->And(std::move(all)), SymValue::Set(*pool_, std::move(members))});
+  for (std::size_t size = 0; size <= base.size(); ++size) {
+    std::vector<bool> is_in(base.size());
+    std::fill_n(is_in.begin(), size, true);
+    do {
+      std::vector<Member> members;
+      std::vector<Term> all;
+      for (std::size_t i = 0; i < base.size(); ++i) {
+        if (!is_in[i]) continue;
+        members.push_back({pool_->True(), base[i].value});
+        all.push_back(base[i].when);
+      }
+      subsets.push_back({pool_->And(std::move(all)), SymValue::Set(*pool_, std::move(members))});
+    } while (std::prev_permutation(is_in.begin(), is_in.end()));
   }
   return OnlyPossible(std::move(subsets));
 }
