@@ -362,13 +362,7 @@ std::optional<Value> ValueUnder(const SymValue& v, const Valuation& valuation) {
         std::optional<Value> value = ValueUnder(v.parts().items[i], valuation);
         if (!key || !value || !entries.emplace(std::move(*key), std::move(*value)).second) return std::nullopt;
       }
-      std::vector<Value> keys;
-      std::vector<Value> values;
-      for (auto& [key, value] : entries) {
-        keys.push_back(key);
-        values.push_back(value);
-      }
-      return Value::Function(Value::SetFromSorted(std::move(keys)), std::move(values));
+      return Value::FunctionFromSorted({entries.begin(), entries.end()});
     }
     case SymKind::kSet: {
       std::vector<Value> elements;
