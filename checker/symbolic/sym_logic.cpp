@@ -155,31 +155,24 @@ bool SymEvaluator::BindMembers(const Node& node, std::size_t index, std::size_t 
 
 std::vector<Case> SymEvaluator::DefiniteBindings(const Node& node, std::vector<std::vector<SymValue>>& all) {
   // Distinct integers keep the lists of different paths apart.
-  std::vector<Case> cases;
-  for (Case& c : JoinCases([&] {
-         const std::size_t first = all.size();
-         ForEachBinding(node, 0, pool_->True(), [&](Term guard) {
-           if (!Decide(guard)) return true;
-           std::vector<SymValue> binding;
-           for (const Binder& binder : code_->bound(node)) {
-             for (const auto slot : binder.slots) binding.push_back(*frame_->slots[slot].value);
-           }
-           all.push_back(std::move(binding));
-           return true;
-         });
-         all.emplace_back();
-         return SymValue::Function(Value::SetFromSorted({Value::String("list " + std::to_string(first))}),
-                                   {SymValue(Value::Int(static_cast<std::int64_t>(first)))});
-       })) {
-    // Records with different fields do not merge into one; a choice of them does.
-    if (c.value.kind() != SymKind::kChoice) {
-      cases.push_back({c.when, ItemsOf(c.value).front()});
-      continue;
-    }
-    for (const Alternative& alternative : c.value.parts().alternatives) {
-      cases.push_back({pool_->And(c.when, alternative.when), alternative.value.items().front()});
-    }
-  }
+  const auto add_list = [&] {
+    const std::size_t first = all.size();
+    ForEachBinding(node, 0, pool_->True(), [&](Term guard) {
+      if (!Decide(guard)) return true;
+      std::vector<SymValue> binding;
+      for (const Binder& binder : code_->bound(node)) {
+        for (const auto slot : binder.slots) binding.push_back(*frame_->slots[slot].value);
+      }
+      all.push_back(std::move(binding));
+      return true;
+    });
+    all.emplace_back();
+    return SymValue::Function(Value::SetFromSorted({Value::String("list " + std::to_string(first))}),
+                              {SymValue(Value::Int(static_cast<std::int64_t>(first)))});
+  };
+  // Records with different fields do not merge into one; a choice of them does.
+  std::vector<Case> cases = TakeApart(*pool_, JoinCases(add_list));
+  for (Case& c : cases) c.value = ItemsOf(c.value).front();
   return cases;
 }
 

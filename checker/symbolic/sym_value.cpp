@@ -198,21 +198,6 @@ SymValue MergeStrings(TermPool& pool, const std::vector<Case>& cases) {
   return SymValue::String(pool, strings, merged);
 }
 
-// A choice between values of one kind is taken apart where others are structured.
-std::vector<Case> TakeApart(TermPool& pool, const std::vector<Case>& cases) {
-  std::vector<Case> all;
-  for (const Case& c : cases) {
-    if (c.value.kind() != SymKind::kChoice) {
-      all.push_back(c);
-      continue;
-    }
-    for (const Alternative& alternative : c.value.parts().alternatives) {
-      all.push_back({pool.And(c.when, alternative.when), alternative.value});
-    }
-  }
-  return all;
-}
-
 std::optional<SymValue> MergeFunctions(TermPool& pool, const std::vector<Case>& cases) {
   const Value domain = DomainOf(cases.front().value);
   std::vector<std::vector<SymValue>> items;
@@ -250,9 +235,24 @@ SymValue MergeSets(TermPool& pool, const std::vector<Case>& cases) {
 
 }  // namespace
 
+std::vector<Case> TakeApart(TermPool& pool, const std::vector<Case>& cases) {
+  std::vector<Case> all;
+  for (const Case& c : cases) {
+    if (c.value.kind() != SymKind::kChoice) {
+      all.push_back(c);
+      continue;
+    }
+    for (const Alternative& alternative : c.value.parts().alternatives) {
+      all.push_back({pool.And(c.when, alternative.when), alternative.value});
+    }
+  }
+  return all;
+}
+
 std::optional<SymValue> Merge(TermPool& pool, const std::vector<Case>& given) {
   if (given.empty()) return std::nullopt;
   if (All(given, [&](const SymValue& v) { return v.is_same_object(given.front().value); })) return given.front().value;
+  // A choice between values of one kind is taken apart where others are structured.
   const std::vector<Case> cases = All(given, IsPlain) ? given : TakeApart(pool, given);
   if (All(cases, IsBoolean)) {
     std::vector<Term> holds;

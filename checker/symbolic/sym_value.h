@@ -136,6 +136,8 @@ struct Case {
   SymValue value;
 };
 
+// One case for each alternative of a choice. Other cases stay as they are.
+[[nodiscard]] std::vector<Case> TakeApart(TermPool& pool, const std::vector<Case>& cases);
 // The one value that each case's is in its case; nothing when their shapes differ.
 [[nodiscard]] std::optional<SymValue> Merge(TermPool& pool, const std::vector<Case>& cases);
 // The same of functions, one of which at least has an open DOMAIN.
