@@ -258,8 +258,7 @@ void StepWalker::ActExists(NodeId id, const Node& n, std::size_t index, std::siz
         for (const eval::Value& element : few->items()) cases.push_back({set.when, SymValue(element)});
         continue;
       }
-      for (Case& c : e_.Unknown(set.value, name, binder.span))
-        cases.push_back({pool().And(set.when, c.when), std::move(c.value)});
+      e_.AddCasesUnder(cases, set.when, e_.Unknown(set.value, name, binder.span));
     }
     return cases;
   };

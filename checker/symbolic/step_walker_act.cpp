@@ -166,8 +166,7 @@ void StepWalker::ActMember(NodeId id, const Node& n, Continuation k) {
     for (const Case& set : e_.JoinCases([&] { return e_.Eval(n.b); })) {
       const SymEvaluator::Under under(e_, set.when);
       const SymValue whole = is_subset ? e_.PowerSet(set.value) : set.value;
-      for (Case& c : e_.Unknown(whole, name, e_.SpanOf(id)))
-        cases.push_back({pool().And(set.when, c.when), std::move(c.value)});
+      e_.AddCasesUnder(cases, set.when, e_.Unknown(whole, name, e_.SpanOf(id)));
     }
     return cases;
   };

@@ -217,6 +217,8 @@ class SymEvaluator {
   // Runs the body on each path and adds the cases. Returns the value instead if the body decides nothing.
   std::optional<SymValue> RunPaths(Body body, std::vector<Case>& cases);
   std::vector<Case> MergeClasses(std::vector<Case> cases);
+  // Adds `more`, each of which then holds only where `when` does.
+  void AddCasesUnder(std::vector<Case>& cases, Term when, std::vector<Case> more);
 
   SymValue EvalPlain(NodeId id, const Node& node);
   SymValue EvalMemo(NodeId id, const Node& node);

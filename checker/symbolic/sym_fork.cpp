@@ -247,6 +247,10 @@ std::vector<Case> SymEvaluator::JoinCases(Body body) {
   return MergeClasses(std::move(cases));
 }
 
+void SymEvaluator::AddCasesUnder(std::vector<Case>& cases, Term when, std::vector<Case> more) {
+  for (Case& c : more) cases.push_back({pool_->And(when, c.when), std::move(c.value)});
+}
+
 SymValue SymEvaluator::MergeOrFork(std::vector<Case> cases) {
   const std::vector<Case> classes = MergeClasses(std::move(cases));
   for (std::size_t i = 0; i + 1 < classes.size(); ++i) {
@@ -301,9 +305,7 @@ SymValue SymEvaluator::Spread(const SymValue& choice, FunctionRef<SymValue(const
     if (pool_->is_false(alternative.when)) continue;
     const Under under(*this, alternative.when);
     try {
-      for (Case& c : JoinCases([&] { return body(alternative.value); })) {
-        cases.push_back({pool_->And(alternative.when, c.when), std::move(c.value)});
-      }
+      AddCasesUnder(cases, alternative.when, JoinCases([&] { return body(alternative.value); }));
     } catch (Failure& failed) {
       errors_.push_back({Path(), failed.error});
       failure = std::move(failed);

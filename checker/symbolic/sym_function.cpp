@@ -200,11 +200,8 @@ SymValue SymEvaluator::UpdateAt(const SymValue& base, const program::Update& upd
       break;
     }
     std::vector<Case> cases;
-    (void)Attempt(here, [&] {
-      for (Case& c : JoinCases([&] { return UpdateAt(old, update, path, step + 1); })) {
-        cases.push_back({pool_->And(here, c.when), std::move(c.value)});
-      }
-    });
+    const auto updated = [&] { return UpdateAt(old, update, path, step + 1); };
+    (void)Attempt(here, [&] { AddCasesUnder(cases, here, JoinCases(updated)); });
     if (!pool_->is_true(here)) cases.push_back({pool_->Not(here), old});
     items[i] = MergeOrFork(std::move(cases));
   }

@@ -49,8 +49,7 @@ void SymEvaluator::AddCase(std::vector<Case>& cases, Term when, NodeId body, std
   }
   const Under under(*this, when);
   try {
-    for (Case& c : JoinCases([&] { return Eval(body); }))
-      cases.push_back({pool_->And(when, c.when), std::move(c.value)});
+    AddCasesUnder(cases, when, JoinCases([&] { return Eval(body); }));
   } catch (Failure& failed) {
     errors_.push_back({Path(), failed.error});
     failure = std::move(failed);

@@ -10,9 +10,7 @@ std::vector<Case> SymEvaluator::Unknown(const SymValue& set, const std::string& 
     std::vector<Case> cases;
     for (const Alternative& alternative : set.parts().alternatives) {
       const Under under(*this, alternative.when);
-      for (Case& c : Unknown(ExpectSet(alternative.value, span), name, span)) {
-        cases.push_back({pool_->And(alternative.when, c.when), std::move(c.value)});
-      }
+      AddCasesUnder(cases, alternative.when, Unknown(ExpectSet(alternative.value, span), name, span));
     }
     return cases;
   }
