@@ -46,26 +46,18 @@ std::vector<Case> SymEvaluator::UnknownOfListed(const SymValue& set, const std::
 // Unknown elements of several sets beside one another: values of a function with this DOMAIN.
 std::vector<Case> SymEvaluator::UnknownProduct(const std::vector<SymValue>& sets, const Value& domain,
                                                const std::string& name, const Span& span) {
-  std::vector<Case> all{{pool_->True(), Value::Sequence({})}};
-  std::vector<std::vector<SymValue>> items(1);
+  std::vector<std::pair<Term, std::vector<SymValue>>> shapes{{pool_->True(), {}}};
   for (std::size_t i = 0; i < sets.size(); ++i) {
     const std::string place = name + "[" + eval::ToString(domain.items()[i]) + "]";
     const std::vector<Case> here = Unknown(sets[i], place, span);
-    std::vector<Case> longer;
-    std::vector<std::vector<SymValue>> longer_items;
-    for (std::size_t j = 0; j < all.size(); ++j) {
-      for (const Case& c : here) {
-        longer.push_back({pool_->And(all[j].when, c.when), c.value});
-        longer_items.push_back(items[j]);
-        longer_items.back().push_back(c.value);
-      }
+    for (const auto& [when, items] : std::exchange(shapes, {})) {
+      for (const Case& c : here) shapes.emplace_back(pool_->And(when, c.when), items).second.push_back(c.value);
     }
-    if (longer.size() > options_.paths_max)
+    if (shapes.size() > options_.paths_max)
       GiveUp("an unknown of more than " + std::to_string(options_.paths_max) + " shapes (--max-forks)", span);
-    all = std::move(longer);
-    items = std::move(longer_items);
   }
-  for (std::size_t j = 0; j < all.size(); ++j) all[j].value = SymValue::Function(domain, std::move(items[j]));
+  std::vector<Case> all;
+  for (auto& [when, items] : shapes) all.push_back({when, SymValue::Function(domain, std::move(items))});
   return all;
 }
 
