@@ -193,7 +193,7 @@ class Exploration {
   // What the expander has kept: is it new, and its number.
   std::pair<bool, std::uint32_t> NumberOf(std::uint32_t place, std::uint32_t parent) {
     if (!store_.is_shared()) return {true, place};
-    return store_.Number(place, parent, LevelAfter(parent));
+    return store_.Number(place, parent, store_.LevelAfter(parent));
   }
   // The same of any state that a step leads to.
   std::pair<bool, std::uint32_t> Keep(const JudgedStep& step, std::uint32_t parent) {
@@ -201,11 +201,8 @@ class Exploration {
     const State* key = workers_.checker().is_plain() ? nullptr : &step.key;
     if (parent != merged_) store_.Load(merged_ = parent, merged_state_);
     const State* parent_state = parent == kNoParent ? nullptr : &merged_state_;
-    const bool is_new = store_.Put(probe_, step.next, key, parent, parent_state, LevelAfter(parent));
+    const bool is_new = store_.Put(probe_, step.next, key, parent, parent_state, store_.LevelAfter(parent));
     return store_.is_shared() ? NumberOf(probe_.found, parent) : std::pair(is_new, probe_.found);
-  }
-  [[nodiscard]] std::uint32_t LevelAfter(std::uint32_t parent) const {
-    return parent == kNoParent ? 1 : store_.level(parent) + 1;
   }
 
   // True: all states were expanded.
@@ -260,7 +257,7 @@ class Exploration {
     const auto add = [&](State state, std::uint32_t parent) {
       JudgedStep step{.next = std::move(state)};
       if (!keys.is_plain()) {
-        running_.LookAt(LevelAfter(parent));
+        running_.LookAt(store_.LevelAfter(parent));
         auto key = keys.Of(step.next);
         if (!key.ok()) throw BadCheckpoint{"its VIEW has no value: " + key.error().message};
         step.key = std::move(key.value());
@@ -435,7 +432,7 @@ class Exploration {
     const auto key = row.begin() + static_cast<std::ptrdiff_t>(store_.layout().width());
     probe_.row.assign(row.begin(), key);
     probe_.key_row.assign(key, row.end());
-    const bool is_new = store_.PutKeyedRow(probe_, index, LevelAfter(index));
+    const bool is_new = store_.PutKeyedRow(probe_, index, store_.LevelAfter(index));
     State elsewhere;
     if (!is_new && probe_.is_other && has_liveness_) store_.Decode(probe_.row, elsewhere);
     return Reach(index, definition, NumberOf(probe_.found, index), elsewhere.empty() ? nullptr : &elsewhere);

@@ -137,9 +137,9 @@ bool SuccessorChecker::JudgeState(bool is_found, JudgedStep& step) {
     step.waiting = store_.waiting().Find(probe_.row, probe_.tag);
     if (step.waiting != kNoParent) return JudgeModel(true, step);
   }
-  LookAt(LevelAfter(parent_));
+  LookAt(store_.LevelAfter(parent_));
   if (!JudgeModel(step.known != kNoParent, step)) return false;
-  LookAt(LevelAfter(parent_));
+  LookAt(store_.LevelAfter(parent_));
   if (!is_plain() && step.is_in_model && step.known == kNoParent) {
     key_.ForgetIfFull(options_.cache_bytes / 2);
     auto key = key_.Of(next_.values());
@@ -176,7 +176,7 @@ bool SuccessorChecker::JudgeModel(bool is_stored, JudgedStep& step) {
 
 // Requires: the probe has looked for the state.
 void SuccessorChecker::Keep(JudgedStep& step) {
-  const std::uint32_t level = LevelAfter(parent_);
+  const std::uint32_t level = store_.LevelAfter(parent_);
   if (is_plain() && probe_.is_located) {
     store_.AddLocated(probe_, parent_, level);
   } else if (is_plain()) {

@@ -68,9 +68,6 @@ class SuccessorChecker {
   void LookAt(std::uint32_t level) const {
     if (options_.running != nullptr) options_.running->LookAt(level);
   }
-  [[nodiscard]] std::uint32_t LevelAfter(std::uint32_t parent) const {
-    return parent == kNoParent ? 1 : store_.level(parent) + 1;
-  }
   bool FailWith(const eval::EvalError& error) {
     error_ = error;
     return false;

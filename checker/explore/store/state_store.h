@@ -227,6 +227,7 @@ class StateStore {
   [[nodiscard]] std::vector<eval::State> BehaviorTo(std::uint32_t i, std::uint64_t level) const;
   [[nodiscard]] std::uint32_t parent(std::uint32_t i) const { return order_.parent(i); }
   [[nodiscard]] std::uint32_t level(std::uint32_t i) const { return order_.level(i); }
+  [[nodiscard]] std::uint32_t LevelAfter(std::uint32_t i) const { return i == kNoParent ? 1 : level(i) + 1; }
 
  private:
   static constexpr std::uint32_t kPlacesAtOnce = 32;  // that a thread takes
