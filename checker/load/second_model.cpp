@@ -28,10 +28,6 @@ std::optional<ModelFile> ReadModelFile(const std::string& path) {
   return diagnostics.has_errors() ? std::nullopt : std::optional(std::move(file));
 }
 
-bool ListsName(const std::vector<ModelName>& names, const std::string& name) {
-  return std::ranges::find(names, name, &ModelName::text) != names.end();
-}
-
 // Equal values have equal texts, in whatever order a set is written.
 std::string ComparableText(const ModelValue& value) {
   std::set<std::string> elements;
@@ -126,11 +122,10 @@ SecondModel::SecondModel(const std::string& file, const std::string& first)
 
 std::vector<std::string> SecondModel::ExtraChecks() const {
   std::vector<std::string> extra;
-  for (const ModelName& name : own_.invariants) {
-    if (!ListsName(first_.invariants, name.text)) extra.push_back(name.text);
-  }
-  for (const ModelName& name : own_.properties) {
-    if (!ListsName(first_.properties, name.text)) extra.push_back(name.text);
+  for (const auto checks : {&ModelFile::invariants, &ModelFile::properties}) {
+    for (const ModelName& name : own_.*checks) {
+      if (std::ranges::count(first_.*checks, name.text, &ModelName::text) == 0) extra.push_back(name.text);
+    }
   }
   return extra;
 }
