@@ -2,22 +2,19 @@
 
 #include <unistd.h>
 
-#include <array>
 #include <ctime>
-#include <ostream>
+#include <iomanip>
+#include <sstream>
 
 namespace kelpie::tlc {
 
 namespace {
 
-std::string LocalTime(bool is_for_path) {
+std::string LocalTime(const char* format) {
   const std::time_t now = std::time(nullptr);
   std::tm parts{};
   localtime_r(&now, &parts);
-  std::array<char, 32> text{};
-  const std::size_t size = is_for_path ? std::strftime(text.data(), text.size(), "%Y-%m-%d-%H-%M-%S", &parts)
-                                       : std::strftime(text.data(), text.size(), "%Y-%m-%d %H:%M:%S", &parts);
-  return {text.data(), size};
+  return (std::ostringstream() << std::put_time(&parts, format)).str();
 }
 
 std::string TwoDigits(std::uint64_t number) { return (number < 10 ? "0" : "") + std::to_string(number); }
@@ -51,9 +48,9 @@ void Messages::Write(Code code, int severity, const char* prefix, const std::str
   out_ << "@!@!@ENDMSG " << static_cast<int>(code) << " @!@!@\n" << std::flush;
 }
 
-std::string Now() { return LocalTime(false); }
+std::string Now() { return LocalTime("%Y-%m-%d %H:%M:%S"); }
 
-std::string RunName() { return LocalTime(true) + "." + std::to_string(getpid()); }
+std::string RunName() { return LocalTime("%Y-%m-%d-%H-%M-%S") + "." + std::to_string(getpid()); }
 
 std::string Grouped(std::uint64_t number) {
   std::string text = std::to_string(number);
