@@ -169,11 +169,6 @@ void LinearSystem::Add(Linear sum, Interval range) {
   is_false_ = is_false_ || row->range.low > row->range.high;
 }
 
-const LinearRow* LinearSystem::Find(const Factors& factors) const {
-  const auto row = std::ranges::lower_bound(rows_, factors, {}, &Row::factors);
-  return row != rows_.end() && row->factors == factors ? &*row : nullptr;
-}
-
 Interval LinearSystem::BoundsOf(std::uint32_t unknown) const {
   for (const Row& row : rows_) {
     if (row.factors.size() == 1 && row.factors.front().first == unknown) return row.range;
@@ -298,8 +293,8 @@ bool LinearSystem::Implies(const Linear& sum, Interval range) const {
 
 bool LinearSystem::HasRowsOf(const LinearSystem& wider) const {
   return std::ranges::all_of(wider.rows_, [&](const Row& row) {
-    const Row* const own = Find(row.factors);
-    return own != nullptr && row.range.Contains(own->range);
+    const auto own = std::ranges::lower_bound(rows_, row.factors, {}, &Row::factors);
+    return own != rows_.end() && own->factors == row.factors && row.range.Contains(own->range);
   });
 }
 

@@ -86,7 +86,6 @@ class LinearSystem {
   friend bool operator==(const LinearSystem&, const LinearSystem&) = default;
 
  private:
-  [[nodiscard]] const Row* Find(const Factors& factors) const;
   [[nodiscard]] bool HasRowsOf(const LinearSystem& wider) const;
   [[nodiscard]] bool IsEliminationExact(std::uint32_t unknown) const;
   // Returns the rows that had the unknown. What remains holds in every solution.
