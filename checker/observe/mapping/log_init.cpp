@@ -14,35 +14,26 @@ using Slot = UseFinder::Slot;
 namespace {
 
 // The variables on the left of `=`, `\in` or `\subseteq`, where a predicate can give them values.
-void AddGiven(const Program& module, ExprId id, std::set<ExprId>& seen, std::set<std::uint32_t>& given) {
-  if (!seen.insert(id).second) return;
-  const Expr& e = module.expr(id);
-  const auto add = [&](ExprId part) { AddGiven(module, part, seen, given); };
-  switch (e.kind) {
-    case ExprKind::kAnd:
-    case ExprKind::kOr:
-    case ExprKind::kExists:
-    case ExprKind::kLet:
-    case ExprKind::kLabel: std::ranges::for_each(e.operands, add); break;
-    case ExprKind::kIf: std::for_each(e.operands.begin() + 1, e.operands.end(), add); break;
-    case ExprKind::kCase:
-      for (const resolve::CaseArm& arm : e.arms) add(arm.value);
-      break;
-    case ExprKind::kApply: add(module.Body(e.definition)); break;
-    case ExprKind::kBuiltin: {
-      using resolve::Builtin;
-      if (const auto slot = program::VariableOnLeft(module, e, {Builtin::kEqual, Builtin::kIn, Builtin::kSubsetEq}))
-        given.insert(*slot);
-      break;
-    }
-    default: break;
-  }
-}
-
 std::set<std::uint32_t> GivenBy(const Program& module, const std::vector<ExprId>& predicate) {
-  std::set<ExprId> seen;
+  using resolve::Builtin;
   std::set<std::uint32_t> given;
-  for (const ExprId conjunct : predicate) AddGiven(module, conjunct, seen, given);
+  program::WalkExprs(*module.spec, predicate, [&](const Expr& e, std::vector<ExprId>& open) {
+    if (const auto slot = program::VariableOnLeft(module, e, {Builtin::kEqual, Builtin::kIn, Builtin::kSubsetEq}))
+      given.insert(*slot);
+    switch (e.kind) {
+      case ExprKind::kAnd:
+      case ExprKind::kOr:
+      case ExprKind::kExists:
+      case ExprKind::kLet:
+      case ExprKind::kLabel: open.insert(open.end(), e.operands.begin(), e.operands.end()); break;
+      case ExprKind::kIf: open.insert(open.end(), {e.operands[1], e.operands[2]}); break;
+      case ExprKind::kCase:
+        for (const resolve::CaseArm& arm : e.arms) open.push_back(arm.value);
+        break;
+      case ExprKind::kApply: open.push_back(module.Body(e.definition)); break;
+      default: break;
+    }
+  });
   return given;
 }
 
