@@ -36,16 +36,15 @@ std::set<ExprId> FindPlainGroups(const Program& module, UseFinder& uses) {
   return groups;
 }
 
-// Puts IF Matches(group, pattern) THEN convert(group) ELSE group in the place of the group.
-template <typename Convert>
-void ConvertGroupIf(program::ExprEditor& editor, ExprId id, const char* pattern, const Convert& convert) {
+// Replaces the group by the integer, or else the Boolean, that it spells. Any other text stays as it is.
+void ConvertGroup(program::ExprEditor& editor, ExprId id, bool is_integer) {
   const Expr written = editor.expr(id);
   const ExprId group = editor.Add(written);
   const auto matches = [&](const char* text) {
     return editor.Add(Builtin::kMatches, {group, editor.Add({.kind = ExprKind::kString, .text = text})}, {});
   };
-  const ExprId test = matches(pattern);
-  const ExprId value = convert(group, matches);
+  const ExprId test = matches(is_integer ? R"(^[-+]?\d{1,18}$)" : "^(true|True|TRUE|false|False|FALSE)$");
+  const ExprId value = is_integer ? editor.Add(Builtin::kAtoi, {group}, {}) : matches("^[tT]");
   editor.Replace(
       id, {.kind = ExprKind::kIf, .level = written.level, .span = written.span, .operands = {test, value, group}});
 }
@@ -70,13 +69,9 @@ void ConvertCapturedGroups(program::ExprEditor& editor, UseFinder& uses, const e
   for (const auto& [id, slot] : slots) {
     const ValueType* const type = types.OfVariable(slot);
     if (type == nullptr || type->Has(ValueType::kOpen | ValueType::kAnyText)) continue;
-    if (type->Has(ValueType::kInteger) && !type->Has(ValueType::kNumberText)) {
-      ConvertGroupIf(editor, id, R"(^[-+]?\d{1,18}$)",
-                     [&](ExprId group, const auto&) { return editor.Add(Builtin::kAtoi, {group}, {}); });
-    } else if (type->Has(ValueType::kBoolean) && !type->Has(ValueType::kBooleanText)) {
-      ConvertGroupIf(editor, id, "^(true|True|TRUE|false|False|FALSE)$",
-                     [](ExprId, const auto& matches) { return matches("^[tT]"); });
-    }
+    const bool is_integer = type->Has(ValueType::kInteger) && !type->Has(ValueType::kNumberText);
+    const bool is_boolean = type->Has(ValueType::kBoolean) && !type->Has(ValueType::kBooleanText);
+    if (is_integer || is_boolean) ConvertGroup(editor, id, is_integer);
   }
 }
 
