@@ -44,9 +44,8 @@ bool IsNullField(const std::vector<trace::Value::Field>& fields, std::string_vie
   return std::ranges::any_of(fields, [&](const trace::Value::Field& field) {
     if (!path.starts_with(field.first)) return false;
     const std::string_view rest = path.substr(field.first.size());
-    return rest.empty() || (rest.front() == '.' && field.second.is_unknown())
-               ? field.second.is_unknown()
-               : rest.front() == '.' && IsNullField(field.second.fields(), rest.substr(1));
+    if (rest.empty()) return field.second.is_unknown();
+    return rest.front() == '.' && (field.second.is_unknown() || IsNullField(field.second.fields(), rest.substr(1)));
   });
 }
 
