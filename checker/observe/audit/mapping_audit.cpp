@@ -7,13 +7,13 @@
 #include "checker/observe/audit/captured_keys.h"
 #include "checker/observe/audit/saved_audit.h"
 #include "checker/observe/mapping/mapping_declarations.h"
+#include "tla/resolve/expr_parts.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::observe {
 
 using resolve::Builtin;
 using resolve::Expr;
-using resolve::ExprKind;
 
 namespace {
 
@@ -130,10 +130,9 @@ MappingAudit::MappingAudit(const Program& spec, const MappingFormula& formula, M
     if (node.kind != MappingFormula::Kind::kCondition) continue;
     for (const FieldPath& field : node.uses->fields) condition_reads_.insert(field.Text());
   }
-  has_captures_ = CoversField(declarations_.rule_reads, "text") &&
-                  std::ranges::any_of(states.module().spec->exprs, [](const Expr& e) {
-                    return e.kind == ExprKind::kBuiltin && e.builtin == Builtin::kCaptures;
-                  });
+  const auto is_captures = [](const Expr& e) { return IsBuiltin(e, Builtin::kCaptures); };
+  has_captures_ =
+      CoversField(declarations_.rule_reads, "text") && std::ranges::any_of(states.module().spec->exprs, is_captures);
   if (declarations_.ignored.is_valid()) conversion_.AddCondition(declarations_.ignored);
 }
 

@@ -18,9 +18,7 @@ using eval::Value;
 namespace {
 
 const std::string* WordOfValue(const Value* value) {
-  const bool is_word =
-      value != nullptr && (value->kind() == eval::ValueKind::kString || value->kind() == eval::ValueKind::kModelValue);
-  return is_word ? &value->symbol().text() : nullptr;
+  return value != nullptr && value->is_name() ? &value->symbol().text() : nullptr;
 }
 
 // Equal, or for longer words: one letter is missing or wrong, or two are swapped.

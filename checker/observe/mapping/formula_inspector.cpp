@@ -339,8 +339,8 @@ bool FormulaInspector::IsComputed(ExprId id) const {
     case ExprKind::kRecordSet:
     case ExprKind::kCross: return false;
     default:
-      return e.level > resolve::Level::kConstant && !IsBuiltin(e, Builtin::kLogWord) &&
-             !IsBuiltin(e, Builtin::kLogText) && !IsBuiltin(e, Builtin::kPowerSet) && !IsBuiltin(e, Builtin::kInterval);
+      return e.level > resolve::Level::kConstant &&
+             !IsBuiltin(e, {Builtin::kLogWord, Builtin::kLogText, Builtin::kPowerSet, Builtin::kInterval});
   }
 }
 

@@ -66,9 +66,7 @@ tla::Span ReadOtherLines(MappedStates& states, tla::Diagnostics& diagnostics) {
   std::string word;
   if (definition->parameters.empty() && definition->level == resolve::Level::kConstant) {
     const eval::Result<eval::Value> value = states.evaluator().Evaluate(definition->body);
-    const bool is_word = value.ok() && (value.value().kind() == eval::ValueKind::kString ||
-                                        value.value().kind() == eval::ValueKind::kModelValue);
-    if (is_word) word = value.value().symbol().text();
+    if (value.ok() && value.value().is_name()) word = value.value().symbol().text();
   }
   if (word == "error") return definition->name_span;
   if (word != "ignored" && states.uses().IsOwnText(definition->span) && !IsApplied(states.module(), definition)) {
