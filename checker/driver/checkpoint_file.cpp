@@ -22,15 +22,13 @@ constexpr const char* kFormat = "kelpie.checkpoint/1";
 template <typename Object>
 class Numbers {
  public:
-  // Nothing for null. `write` makes the object's JSON.
-  template <typename Write>
-  Json Of(const Object* object, const Write& write) {
-    if (object == nullptr) return nullptr;
-    const auto [known, is_new] = numbers_.try_emplace(object, numbers_.size());
-    if (is_new) all_.push_back(write(*object));
-    return known->second;
+  [[nodiscard]] bool IsNew(const Object* object) const { return object != nullptr && !numbers_.contains(object); }
+  void Add(const Object* object, Json json) {
+    numbers_.emplace(object, all_.size());
+    all_.push_back(std::move(json));
   }
-  [[nodiscard]] bool Has(const Object* object) const { return numbers_.contains(object); }
+  // Nothing for null. Requires: it is not new.
+  [[nodiscard]] Json Of(const Object* object) const { return object != nullptr ? Json(numbers_.at(object)) : Json(); }
   Json TakeAll() { return std::move(all_); }
 
  private:
@@ -46,27 +44,20 @@ Json ToJson(const Writing& writing) {
           writing.is_hidden_step};
 }
 
+Json ToJson(const HiddenStep& step, const Numbers<HiddenStep>& steps) {
+  Json arguments = Json::array();
+  for (const auto& [name, value] : step.arguments) arguments.push_back({name, ToItf(value)});
+  const Json id = {step.before_id.node, step.before_id.incarnation, step.before_id.seq};
+  return {step.before, step.action, std::move(arguments), steps.Of(step.earlier.get()),
+          id,          step.count,  step.before_file,     step.before_line};
+}
+
 // First the oldest, so that each names one that is there. Chains are long: no recursion.
 Json AddTrail(const HiddenTrail& trail, Numbers<HiddenStep>& steps) {
   std::vector<const HiddenStep*> fresh;
-  for (const HiddenStep* step = trail.get(); step != nullptr && !steps.Has(step); step = step->earlier.get())
-    fresh.push_back(step);
-  for (auto step = fresh.rbegin(); step != fresh.rend(); ++step) {
-    (void)steps.Of(*step, [&](const HiddenStep& one) -> Json {
-      Json arguments = Json::array();
-      for (const auto& [name, value] : one.arguments) arguments.push_back({name, ToItf(value)});
-      const trace::EventId& id = one.before_id;
-      return {one.before,
-              one.action,
-              std::move(arguments),
-              steps.Of(one.earlier.get(), [](const auto&) { return 0; }),
-              {id.node, id.incarnation, id.seq},
-              one.count,
-              one.before_file,
-              one.before_line};
-    });
-  }
-  return steps.Of(trail.get(), [](const auto&) { return 0; });
+  for (const HiddenStep* step = trail.get(); steps.IsNew(step); step = step->earlier.get()) fresh.push_back(step);
+  for (auto step = fresh.rbegin(); step != fresh.rend(); ++step) steps.Add(*step, ToJson(**step, steps));
+  return steps.Of(trail.get());
 }
 
 Json ToJson(const Checkpoint& known) {
@@ -77,8 +68,8 @@ Json ToJson(const Checkpoint& known) {
   Numbers<Writing> writings;
   Json written = Json::array();
   for (const refine::WrittenPlace& place : known.written) {
-    written.push_back({place.slot, report::ListOf(place.path, ToItf),
-                       writings.Of(place.writing.get(), [](const Writing& writing) { return ToJson(writing); })});
+    if (writings.IsNew(place.writing.get())) writings.Add(place.writing.get(), ToJson(*place.writing));
+    written.push_back({place.slot, report::ListOf(place.path, ToItf), writings.Of(place.writing.get())});
     if (place.is_of_other_items) written.back().push_back(true);
   }
   Json lost = nullptr;
