@@ -5,6 +5,7 @@
 
 #include "checker/base/assert.h"
 #include "checker/eval/work_limit.h"
+#include "checker/refine/explain/behavior.h"
 #include "checker/refine/replay.h"
 #include "checker/report/phrases.h"
 #include "checker/value/value_order.h"
@@ -97,13 +98,9 @@ eval::ActionInstance StepTable::FindAction(const refine::WayStep& step, const ev
   action.definition = step.action;
   if (step.claim && step.claim->needs_application()) {
     action.definition = step.claim->paths->definition;
-    const auto& parameters = c_.program->spec->definition(action.definition).parameters;
-    for (std::size_t i = 0; i < step.claim->parameters.size(); ++i) {
-      if (const auto& value = step.claim->parameters[i]) action.arguments.emplace_back(parameters[i].name, *value);
-    }
-    const bool is_complete = action.arguments.size() == parameters.size();
-    action.arguments.insert(action.arguments.end(), step.claim->bound.begin(), step.claim->bound.end());
-    if (is_complete) return action;
+    action.arguments = refine::ClaimedArguments(*c_.program, *step.claim);
+    const std::size_t given_count = action.arguments.size() - step.claim->bound.size();
+    if (given_count == c_.program->spec->definition(action.definition).parameters.size()) return action;
   }
   if (!evaluator_) return action;
   const eval::WorkLimit limit(kWorkMax);
