@@ -8,6 +8,7 @@
 #include "checker/base/allocation_failure.h"
 #include "checker/base/assert.h"
 #include "checker/driver/following.h"
+#include "checker/driver/reading/engine.h"
 #include "checker/driver/settings.h"
 #include "checker/refine/solver/guards.h"
 
@@ -57,9 +58,7 @@ void LiveCheck::Watch(const CheckOptions& options) {
   bool is_violated = false;
   try {
     Following following([this] { WaitForEvent(); });
-    is_violated = std::ranges::any_of(FollowTrace(path_, options, following), [](const report::CheckCase& c) {
-      return c.result.verdict == refine::Verdict::kViolates;
-    });
+    is_violated = std::ranges::any_of(FollowTrace(path_, options, following), Violates, &report::CheckCase::result);
   } catch (const refine::Disagreement&) {
     disagreement_ = std::current_exception();
   } catch (const std::exception& error) {

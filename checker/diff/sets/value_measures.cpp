@@ -133,8 +133,7 @@ void ValueMeasures::AddLeaf(std::uint32_t id, const eval::Value& value, std::uin
   if (const auto previous = std::exchange(previous_[place], leaf.value))
     node.with_previous[Compared(leaf.value, *previous, is_integer)].Add(example);
   if (node.is_overflowed) return;
-  auto known = node.values.begin();
-  while (known != node.values.end() && known->first != hash) ++known;
+  auto known = std::ranges::find(node.values, hash, [](const auto& one) { return one.first; });
   if (known == node.values.end()) {
     node.is_overflowed = node.is_id || is_stamp || node.values.size() == kValuesMax;
     if (node.is_overflowed) return node.values.clear();

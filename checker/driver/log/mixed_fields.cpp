@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "checker/refine/verdict.h"
 #include "trace/value/printable.h"
 #include "trace/value/text.h"
 
@@ -11,10 +12,6 @@ namespace {
 
 bool IsLoggedInteger(const trace::Value& value) {
   return value.kind() == trace::ValueKind::kInt || value.kind() == trace::ValueKind::kBigInt;
-}
-
-std::string DigitsOfInteger(const trace::Value& value) {
-  return value.kind() == trace::ValueKind::kInt ? std::to_string(value.as_int()) : value.text();
 }
 
 bool IsIdToken(const std::string& text) {
@@ -35,12 +32,13 @@ void MixedFields::Add(const std::string& path, const trace::Value& value, const 
   Census& census = fields_[path];
   MixedField::Lines& lines = is_integer ? census.field.integers : census.field.texts;
   if (lines.count++ == 0) {
-    lines = {1,
-             is_integer ? DigitsOfInteger(value) : trace::QuotedString(trace::Utf8Prefix(value.text(), kShownBytesMax)),
-             file, line};
+    lines = {
+        1,
+        is_integer ? refine::ScalarText(value) : trace::QuotedString(trace::Utf8Prefix(value.text(), kShownBytesMax)),
+        file, line};
   }
   if (is_integer) {
-    const std::string digits = DigitsOfInteger(value);
+    const std::string digits = refine::ScalarText(value);
     census.digits_max = std::max(census.digits_max, digits.size());
     census.has_negative = census.has_negative || digits.starts_with('-');
   } else if (!value.is_whole_float() && IsIdToken(value.text())) {
@@ -62,7 +60,7 @@ std::vector<MixedField> MixedFields::Found() const {
 }
 
 void DigitsToText(const std::set<std::string>& paths, const std::string& path, trace::Value& value) {
-  if (IsLoggedInteger(value) && paths.contains(path)) value = trace::Value::String(DigitsOfInteger(value));
+  if (IsLoggedInteger(value) && paths.contains(path)) value = trace::Value::String(refine::ScalarText(value));
   if (value.kind() != trace::ValueKind::kRecord) return;
   for (auto& [name, part] : value.AssignFields()) DigitsToText(paths, PathOfPart(path, name), part);
 }

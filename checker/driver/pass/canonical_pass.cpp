@@ -146,8 +146,7 @@ void CanonicalPass::TakeFurthestStream() {
 }
 
 void CanonicalPass::AuditInput(std::vector<report::CheckCase>& cases) {
-  const auto conforms = [](const report::CheckCase& c) { return c.result.verdict == refine::Verdict::kConforms; };
-  if (options_.at == 0 && std::ranges::any_of(cases, conforms)) TakeFurthestStream();
+  if (options_.at == 0 && std::ranges::any_of(cases, Conforms, &report::CheckCase::result)) TakeFurthestStream();
   if (!has_run_) return AddReadWarnings(events_.merged().Warnings(), cases.front().result);
   for (std::size_t i = 0; i < cases.size(); ++i) {
     Audited audited{input_, events_, sides_, sides_[i], cases[i]};
