@@ -8,12 +8,6 @@
 
 namespace kelpie::driver {
 
-namespace {
-
-bool IsEndOfOperation(std::string_view name) { return name == "call" || name == "return"; }
-
-}  // namespace
-
 std::optional<trace::Event> WithoutLineText(const trace::Event& line) {
   using Field = trace::Value::Field;
   if (!line.log || line.log->parts.empty() || line.claims.empty()) return std::nullopt;
@@ -27,7 +21,7 @@ std::optional<trace::Event> WithoutLineText(const trace::Event& line) {
   trace::LogLine log = *line.log;
   std::size_t removed = std::erase_if(log.parts, is_text);
   for (auto& [name, part] : log.parts) {
-    if (!IsEndOfOperation(name)) continue;
+    if (name != "call" && name != "return") continue;
     std::vector<Field> fields = part.fields();
     removed += std::erase_if(fields, is_added_text);
     part = trace::Value::Record(std::move(fields));
