@@ -295,12 +295,8 @@ Status LineSource::FinishLogEvent(LocatedEvent& out, LeftOut& left_out) {
     const Continuation continuation = facts_.continuation;
     if (!read.ok() && continuation.role == Continuation::Role::kRecord) return read;
     const bool is_read = read.ok();
-    if (!is_read) {
-      // LogFields is written for the prefix that this line lacks, so that matters only if a rule takes it.
-      LogLine log = *event.log;
-      log.lack = read.TakeError().message;
-      event.log = std::make_shared<const LogLine>(std::move(log));
-    }
+    // LogFields is written for the prefix that this line lacks, so that matters only if a rule takes it.
+    if (!is_read) EditLog(event).lack = read.TakeError().message;
     left_out.node = event.id.node.empty();
     if (!is_read || !continuation.is_record()) {
       event.kind = EventKind::kStep;
@@ -451,9 +447,8 @@ void LineSource::ReadJepsenKind(Event& event) {
     event.kind = EventKind::kReturn;
     event.outcome = type == "ok" ? Outcome::kOk : type == "fail" ? Outcome::kFailed : Outcome::kUnknown;
   } else {
-    LogLine log = event.log ? *event.log : LogLine();
-    MarkUnusableReturn(log, type == "info" ? Outcome::kUnknown : Outcome::kOk, "its process has no open call");
-    event.log = std::make_shared<const LogLine>(std::move(log));
+    MarkUnusableReturn(EditLog(event), type == "info" ? Outcome::kUnknown : Outcome::kOk,
+                       "its process has no open call");
     return;
   }
   event.operation = std::move(operation);

@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "trace/file/log/inner_lines.h"
 #include "trace/file/unusable_return.h"
 #include "trace/order/lanes.h"
 #include "trace/order/plain_clocks.h"
@@ -85,9 +86,7 @@ Status OperationPairs::Pair(file::LocatedEvent& line) {
     event.operation = std::move(open.mapped());
     return {};
   }
-  LogLine log = event.log ? *event.log : LogLine();
-  file::MarkUnusableReturn(log, event.outcome, "its node has no open call");
-  event.log = std::make_shared<const LogLine>(std::move(log));
+  file::MarkUnusableReturn(file::EditLog(event), event.outcome, "its node has no open call");
   event.kind = EventKind::kStep;
   event.outcome.reset();
   return {};

@@ -22,6 +22,12 @@ const std::vector<Value>* FindReaderNote(const Event& event, std::string_view na
 
 }  // namespace
 
+LogLine& EditLog(Event& event) {
+  const auto log = event.log ? std::make_shared<LogLine>(*event.log) : std::make_shared<LogLine>();
+  event.log = log;
+  return *log;
+}
+
 void AddReaderNote(Continuation continuation, LogLine& line) {
   line.parts.emplace(line.parts.begin(), kContinuationNote,
                      Value::Sequence({Value::Int(static_cast<std::int64_t>(continuation.role)),
@@ -65,9 +71,7 @@ std::optional<DoubtKind> ReaderDoubtOf(const Event& event) {
 
 Event WithoutReaderNotes(Event event) {
   if (!HasReaderNotes(event)) return event;
-  LogLine log = *event.log;
-  std::erase_if(log.parts, [](const Value::Field& part) { return part.first.starts_with('#'); });
-  event.log = std::make_shared<const LogLine>(std::move(log));
+  std::erase_if(EditLog(event).parts, [](const Value::Field& part) { return part.first.starts_with('#'); });
   return event;
 }
 

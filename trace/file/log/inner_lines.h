@@ -54,6 +54,9 @@ struct Continuation {
   [[nodiscard]] bool is_record() const { return role < Role::kPart; }
 };
 
+// Events share their LogLine, so this gives the event a copy of its own to change, or a new one if it has none.
+[[nodiscard]] LogLine& EditLog(Event& event);
+
 void AddReaderNote(Continuation continuation, LogLine& line);
 // The reader has raised this doubt about the line, and a mapping's IgnoredLines settles it.
 void AddReaderNote(DoubtKind doubt, LogLine& line);

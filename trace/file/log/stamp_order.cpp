@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "trace/file/log/field_use.h"
+#include "trace/file/log/inner_lines.h"
 #include "trace/file/log/log_folder.h"
 #include "trace/file/log/step_lines.h"
 #include "trace/file/run.h"
@@ -49,9 +50,8 @@ void NoteProcess(const Event& event, LogSurvey& survey) {
 }
 
 void ForbidAsStep(Event& event, std::string reason) {
-  LogLine log = event.log ? *event.log : LogLine();
+  LogLine& log = EditLog(event);
   if (log.lack.empty()) log.lack = std::move(reason);
-  event.log = std::make_shared<const LogLine>(std::move(log));
 }
 
 // A file that cannot be read has no stamps; the check reports why.
@@ -367,12 +367,11 @@ void LineStamps::End() const {
 
 void LineStamps::EndLanes(const Lanes& lanes, bool names_node, Event& end) const {
   if (end.id.node.empty()) return;  // it ends all nodes anyway
-  LogLine log = end.log ? *end.log : LogLine();
+  LogLine& log = EditLog(end);
   NoteEndOfLanes(end.id.node + lanes.suffix, log);
   for (const auto& [process, of_process] : process_lanes_) {
     if (!names_node) NoteEndOfLanes(end.id.node + of_process.suffix, log);
   }
-  end.log = std::make_shared<const LogLine>(std::move(log));
   // The next line continues this lane, so it follows the end even if their stamps are equal.
   if (!names_node && !lanes.ends_ns.empty() && lanes.ends_ns[lanes.current] <= end.hybrid_ns)
     end.id.node += LaneSuffix(lanes.current);
