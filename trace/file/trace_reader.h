@@ -89,4 +89,11 @@ class TraceReader {
   std::unique_ptr<Impl> impl_;
 };
 
+// For a look at a file whose errors another reader reports: false at the end, and at any error.
+[[nodiscard]] inline bool TryNext(Result<TraceReader>& reader, LocatedEvent& out) {
+  if (!reader.ok()) return false;
+  const Result<bool> more = reader->Next(out);
+  return more.ok() && *more;
+}
+
 }  // namespace kelpie::trace::file

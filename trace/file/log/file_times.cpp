@@ -50,11 +50,8 @@ FileTimes::FileTimes(ReaderOptions options, IgnoredLines* ignored)
 void FileTimes::Scan(const std::string& path, const std::function<bool(const std::optional<TimeStamp>&)>& visit) const {
   if (IsReadOnce(path)) return;
   Result<TraceReader> reader = TraceReader::Open(path, options_);
-  if (!reader.ok()) return;
   StampFinder stamps(options_);
-  for (LocatedEvent line;;) {
-    const Result<bool> more = reader->Next(line);
-    if (!more.ok() || !*more) return;
+  for (LocatedEvent line; TryNext(reader, line);) {
     std::optional<TimeStamp> stamp = stamps.FindIn(path, line.event, TextOfLine(line.event));
     // A listing gets no other reading, so it must not rest on a guess.
     if (stamp && stamp->guess == TimeStamp::Guess::kDateOrder)

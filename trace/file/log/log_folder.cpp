@@ -51,9 +51,7 @@ LogOrigin OriginOf(const std::string& path, ReaderOptions options) {
   if (!reader.ok()) return {};
   if (reader->has_header() || reader->format() != Format::kJsonLines) return {.has_header = true};
   LocatedEvent first;
-  for (std::uint64_t i = 0; i < options.log_limits.origin_lines_max; ++i) {
-    const Result<bool> more = reader->Next(first);
-    if (!more.ok() || !*more) break;
+  for (std::uint64_t i = 0; i < options.log_limits.origin_lines_max && TryNext(reader, first); ++i) {
     if (first.event.log && first.event.log->is_text) continue;
     const EventId& id = first.event.id;
     return {.names_node = !id.node.empty(), .has_ids = id.incarnation != 0 || (options.any_first_seq && id.seq != 1)};
@@ -71,9 +69,7 @@ bool HasOwnOrder(const Log& log) {
   options.log.is_node = false;
   Result<TraceReader> reader = TraceReader::Open(log.path, options);
   LocatedEvent line;
-  for (std::size_t i = 0; reader.ok() && i < options.log_limits.sample_lines_max; ++i) {
-    const Result<bool> more = reader->Next(line);
-    if (!more.ok() || !*more) break;
+  for (std::size_t i = 0; i < options.log_limits.sample_lines_max && TryNext(reader, line); ++i) {
     if (line.counter || line.has_plain_clock || line.event.kind != EventKind::kStep) return true;
   }
   return false;

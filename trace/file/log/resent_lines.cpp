@@ -26,9 +26,7 @@ void VisitTimedLines(const Log& log, const IsStep& is_step, const Visit& visit) 
   Result<TraceReader> reader = TraceReader::Open(log.path, log.options);
   std::int64_t greatest = INT64_MIN;
   bool is_late = false;
-  for (LocatedEvent line; reader.ok() && !reader->has_header();) {
-    const Result<bool> more = reader->Next(line);
-    if (!more.ok() || !*more) return;
+  for (LocatedEvent line; reader.ok() && !reader->has_header() && TryNext(reader, line);) {
     const std::optional<std::int64_t> time = line.time ? line.time : line.stamp_ns;
     if (!time || (is_step && IsIgnoredLine(line, is_step))) continue;
     is_late = *time < greatest || (is_late && *time == greatest);

@@ -108,9 +108,8 @@ StampMeanings::Allowed StampMeanings::ScanLog(const Log& log) {
   std::array<std::optional<TimeStamp>, StampMeaning::kChoiceCount> lasts;
   Result<TraceReader> reader = TraceReader::Open(log.path, log.options);
   LocatedEvent line;
-  for (std::uint64_t count = 0; reader.ok() && (lasts[0] || count < log.options.log_limits.origin_lines_max); ++count) {
-    const Result<bool> more = reader->Next(line);
-    if (!more.ok() || !*more) break;
+  for (std::uint64_t count = 0; lasts[0] || count < log.options.log_limits.origin_lines_max; ++count) {
+    if (!TryNext(reader, line)) break;
     for (std::size_t i = 0; i < finders.size(); ++i) {
       const std::optional<TimeStamp> stamp = FindOpenStamp(finders[i], {date_orders_[i]}, line.event);
       if (!stamp) break;

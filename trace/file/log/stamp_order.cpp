@@ -72,8 +72,7 @@ LogSurvey SurveyLog(const Log& log, const IsStep& is_step) {
   while ((survey.step_count < kSurveyedStepsMax || survey.step_stamps.empty()) &&
          survey.step_stamps.size() < kSurveyedStampsMax) {
     stamp.reset();
-    const Result<bool> more = survey.has_own_order ? Result<bool>(false) : reader->Next(line);
-    if (!more.ok() || !*more) break;
+    if (survey.has_own_order || !TryNext(reader, line)) break;
     const Event& event = line.event;
     survey.has_lines = true;
     survey.has_own_order = HasLoggedOrder(event) || (event.hybrid_ns && !options.stamp_order->stated_clock) ||
