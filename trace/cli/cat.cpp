@@ -36,7 +36,7 @@ class Range {
 
   // Whether the event, the number-th of its file or run, is shown.
   bool Shows(const file::LocatedEvent& event, std::uint64_t number) {
-    has_begun_ = has_begun_ || !from_ || Reaches(*from_, event, number);
+    has_begun_ = has_begun_ || !from_ || from_->IsReachedBy(event, number);
     if (!has_begun_) return false;
     if (!to_) return true;
     if (to_->kind == file::Position::Kind::kNumber && number > to_->number) return false;
@@ -45,7 +45,7 @@ class Range {
   }
   // Whether nothing behind the event is shown.
   bool EndsWith(const file::LocatedEvent& event, std::uint64_t number) {
-    if (!to_ || !Reaches(*to_, event, number)) return false;
+    if (!to_ || !to_->IsReachedBy(event, number)) return false;
     // Of the events of a block all begin at the same byte.
     has_ended_ = to_->kind != file::Position::Kind::kOffset || event.offset > to_->number;
     return has_ended_;
@@ -63,15 +63,6 @@ class Range {
   }
 
  private:
-  static bool Reaches(const file::Position& position, const file::LocatedEvent& event, std::uint64_t number) {
-    switch (position.kind) {
-      case file::Position::Kind::kNumber: return number >= position.number;
-      case file::Position::Kind::kId: return event.event.id == position.id;
-      case file::Position::Kind::kOffset: return event.offset >= position.number;
-    }
-    return false;
-  }
-
   std::optional<file::Position> from_;
   std::optional<file::Position> to_;
   bool has_begun_ = false;

@@ -154,6 +154,12 @@ struct Position {
   Kind kind = Kind::kNumber;
   std::uint64_t number = 1;  // of the event, or of the byte
   EventId id;
+
+  // `event_number` counts the event in its file or run.
+  [[nodiscard]] bool IsReachedBy(const LocatedEvent& event, std::uint64_t event_number) const {
+    if (kind == Kind::kId) return event.event.id == id;
+    return (kind == Kind::kNumber ? event_number : event.offset) >= number;
+  }
 };
 
 // Bytes that a salvaging reader passed over.

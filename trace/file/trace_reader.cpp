@@ -76,10 +76,7 @@ class TraceReader::Impl {
     while (true) {
       Result<bool> more = Next(event);
       if (!more.ok() || !*more) return more;
-      const bool is_there = position.kind == Position::Kind::kNumber ? event_count_ >= position.number
-                            : position.kind == Position::Kind::kId   ? event.event.id == position.id
-                                                                     : event.offset >= position.number;
-      if (!is_there) continue;
+      if (!position.IsReachedBy(event, event_count_)) continue;
       ahead_.push_back(std::move(event));
       return true;
     }
