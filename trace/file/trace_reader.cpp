@@ -120,7 +120,7 @@ class TraceReader::Impl {
   std::unique_ptr<EventSource> source_;  // nullptr: the file has nothing to read
   std::uint64_t event_count_ = 0;
   std::uint64_t jumped_count_ = 0;  // of those events, the ones that Seek did not read
-  std::optional<std::uint64_t> torn_magic_;
+  bool is_magic_torn_ = false;
   std::vector<Damage> damage_;
   std::uint64_t damage_count_ = 0;
   std::uint64_t dropped_bytes_ = 0;
@@ -177,7 +177,7 @@ class TraceReader::Impl {
       ended_ = true;  // without a byte no event was written, which is a trace, if an empty one
       if (head.empty()) return Status();
       format_ = Format::kKtrace;
-      torn_magic_ = 0;
+      is_magic_torn_ = true;
       input_.Count(&InputCounts::skipped_bytes, head.size());
       return Status();
     }
@@ -240,7 +240,6 @@ class TraceReader::Impl {
     }
     id.seq = expected;
     held_ = std::make_unique<LocatedEvent>(std::move(located));
-    held_left_out_ = left_out_;
     located = LostEvent(std::move(id), held_->offset, held_->line);
   }
 
@@ -254,7 +253,6 @@ class TraceReader::Impl {
   Result<bool> TakeHeld(LocatedEvent& out) {
     out = std::move(*held_);
     held_.reset();
-    left_out_ = held_left_out_;
     return true;
   }
 
@@ -323,9 +321,8 @@ class TraceReader::Impl {
   FrameSource* frames_ = nullptr;  // source_, when it is one
   LineSource* lines_ = nullptr;    // likewise
   SequenceCheck sequence_;
-  LeftOut left_out_;
+  LeftOut left_out_;                    // of the last event of the source, which may be held_
   std::unique_ptr<LocatedEvent> held_;  // an event that comes behind a loss
-  LeftOut held_left_out_;
   std::deque<LocatedEvent> ahead_;
   std::map<std::string, bool> is_node_closed_;  // of a file that is still written
   bool ended_ = false;
@@ -385,11 +382,11 @@ InputCounts TraceReader::counts() const {
 }
 
 bool TraceReader::torn_tail() const {
-  return impl_->source_ ? impl_->source_->torn_offset().has_value() : impl_->torn_magic_.has_value();
+  return impl_->source_ ? impl_->source_->torn_offset().has_value() : impl_->is_magic_torn_;
 }
 
 std::uint64_t TraceReader::torn_offset() const {
-  return impl_->source_ ? impl_->source_->torn_offset().value_or(0) : impl_->torn_magic_.value_or(0);
+  return impl_->source_ ? impl_->source_->torn_offset().value_or(0) : 0;
 }
 
 const std::vector<Damage>& TraceReader::damage() const { return impl_->damage_; }
