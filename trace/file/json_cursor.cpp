@@ -238,41 +238,27 @@ bool JsonCursor::ExpectEnd() {
   return Syntax("something follows the JSON text of the line", "end of line");
 }
 
-bool JsonCursor::Skip() {
+bool JsonCursor::SkipValue(bool is_any) {
   std::string_view ignored;
   bool flag = false;
   switch (Peek()) {
     case Kind::kObject:
-      for (EnterObject(); NextKey(ignored);) Skip();
+      for (EnterObject(); NextKey(ignored);) SkipValue(is_any);
       return !failed_;
     case Kind::kArray:
-      for (EnterArray(); NextElement();) Skip();
+      for (EnterArray(); NextElement();) SkipValue(is_any);
       return !failed_;
     case Kind::kString: return ReadString(ignored);
-    case Kind::kNumber: return ReadInteger(ignored, true);
+    case Kind::kNumber:
+      if (!is_any) return ReadInteger(ignored, true);
+      while (at_ < text_.size() && (IsDigit(text_[at_]) || std::string_view("+-.eE").find(text_[at_]) < 5)) ++at_;
+      return true;
     case Kind::kTrue:
     case Kind::kFalse: return ReadBool(flag);
-    case Kind::kNull:
+    case Kind::kNull: return is_any ? Literal("null") : FailType("a value");
     case Kind::kOther: break;
   }
   return FailType("a value");
-}
-
-bool JsonCursor::SkipAny() {
-  std::string_view ignored;
-  switch (Peek()) {
-    case Kind::kNull: return Literal("null");
-    case Kind::kNumber:
-      while (at_ < text_.size() && (IsDigit(text_[at_]) || std::string_view("+-.eE").find(text_[at_]) < 5)) ++at_;
-      return true;
-    case Kind::kObject:
-      for (EnterObject(); NextKey(ignored);) SkipAny();
-      return !failed_;
-    case Kind::kArray:
-      for (EnterArray(); NextElement();) SkipAny();
-      return !failed_;
-    default: return Skip();
-  }
 }
 
 std::uint64_t ColumnOf(std::string_view line, std::size_t position) {

@@ -70,9 +70,9 @@ class JsonCursor {
   // Requires that nothing but white space is left.
   bool ExpectEnd();
   // Passes over one value, checking its syntax only.
-  bool Skip();
+  bool Skip() { return SkipValue(false); }
   // The same for any JSON: null and floats, too.
-  bool SkipAny();
+  bool SkipAny() { return SkipValue(true); }
 
   // Strings that are read from now on lose the colour codes of a terminal.
   void set_drops_colours(bool drops_colours) { drops_colours_ = drops_colours; }
@@ -123,6 +123,7 @@ class JsonCursor {
   [[gnu::noinline]] bool ReadAnyString(std::string_view& out);
   [[gnu::noinline]] bool NextAnyKey(std::string_view& key);
   [[gnu::noinline]] bool FailDepth();
+  bool SkipValue(bool is_any);
   bool Enter();
   bool Syntax(std::string_view message, std::string_view expected);
   bool Close(char bracket);
