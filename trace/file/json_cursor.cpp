@@ -31,20 +31,17 @@ constexpr auto kJsonKindByInitial = [] {
 JsonCursor::Kind JsonCursor::Peek() {
   SkipSpace();
   token_ = at_;
-  if (failed_ || at_ >= text_.size()) return Kind::kOther;
+  if (failed() || at_ >= text_.size()) return Kind::kOther;
   return kJsonKindByInitial[static_cast<unsigned char>(text_[at_])];
 }
 
 bool JsonCursor::Fail(JsonFailure failure) {
-  if (!failed_) {
-    failed_ = true;
-    failure_ = std::make_unique<JsonFailure>(std::move(failure));
-  }
+  if (!failure_) failure_ = std::make_unique<JsonFailure>(std::move(failure));
   return false;
 }
 
 bool JsonCursor::Syntax(std::string_view message, std::string_view expected) {
-  if (failed_) return false;
+  if (failed()) return false;
   const bool at_end = at_ >= text_.size();
   const std::string_view rest = text_.substr(std::min(at_, text_.size()));
   const char* hint = at_end ? "one event is one line of JSON, without line breaks inside" : "";
@@ -61,7 +58,7 @@ bool JsonCursor::Syntax(std::string_view message, std::string_view expected) {
 
 bool JsonCursor::FailType(std::string_view expected) {
   const Kind kind = Peek();
-  if (failed_) return false;
+  if (failed()) return false;
   if (kind == Kind::kOther) return Syntax("no JSON value here", expected);
   JsonFailure failure{.kind = ErrorKind::kWrongType,
                       .position = token_,
@@ -105,7 +102,7 @@ bool JsonCursor::EnterObject() { return Peek() == Kind::kObject ? Enter() : Fail
 bool JsonCursor::EnterArray() { return Peek() == Kind::kArray ? Enter() : FailType("an array"); }
 
 bool JsonCursor::Close(char bracket) {
-  if (at_ >= text_.size() || text_[at_] != bracket) return false;
+  if (!IsAt(at_, bracket)) return false;
   ++at_;
   --depth_;
   first_ = false;
@@ -113,7 +110,7 @@ bool JsonCursor::Close(char bracket) {
 }
 
 bool JsonCursor::NextKey(std::string_view& key) {
-  if (failed_ || Close('}')) return false;
+  if (failed() || Close('}')) return false;
   if (!first_ && !IsAt(at_, ',')) return NextAnyKey(key);
   const std::size_t quote = first_ ? at_ : at_ + (IsAt(at_ + 1, ' ') ? 2 : 1);
   const std::size_t end = EndOfPlainString(quote);
@@ -129,28 +126,28 @@ bool JsonCursor::NextAnyKey(std::string_view& key) {
   SkipSpace();
   if (Close('}')) return false;
   if (!first_) {
-    if (at_ >= text_.size() || text_[at_] != ',') return Syntax("an object is not closed here", "`,` or `}`");
+    if (!IsAt(at_, ',')) return Syntax("an object is not closed here", "`,` or `}`");
     ++at_;
     SkipSpace();
   }
   first_ = false;
   token_ = at_;
-  if (at_ >= text_.size() || text_[at_] != '"') return Syntax("no key of an object here", "a key in double quotes");
+  if (!IsAt(at_, '"')) return Syntax("no key of an object here", "a key in double quotes");
   if (!ReadString(key)) return false;
   const std::size_t start = token_;
   SkipSpace();
-  if (at_ >= text_.size() || text_[at_] != ':') return Syntax("a key without a value", "`:`");
+  if (!IsAt(at_, ':')) return Syntax("a key without a value", "`:`");
   ++at_;
   token_ = start;
   return true;
 }
 
 bool JsonCursor::NextElement() {
-  if (failed_) return false;
+  if (failed()) return false;
   SkipSpace();
   if (Close(']')) return false;
   if (!first_) {
-    if (at_ >= text_.size() || text_[at_] != ',') return Syntax("an array is not closed here", "`,` or `]`");
+    if (!IsAt(at_, ',')) return Syntax("an array is not closed here", "`,` or `]`");
     ++at_;
   }
   first_ = false;
@@ -231,7 +228,7 @@ bool JsonCursor::ReadNumber(std::string_view& text) {
 }
 
 bool JsonCursor::ExpectEnd() {
-  if (failed_) return false;
+  if (failed()) return false;
   SkipSpace();
   token_ = at_;
   if (at_ == text_.size()) return true;
@@ -244,10 +241,10 @@ bool JsonCursor::SkipValue(bool is_any) {
   switch (Peek()) {
     case Kind::kObject:
       for (EnterObject(); NextKey(ignored);) SkipValue(is_any);
-      return !failed_;
+      return !failed();
     case Kind::kArray:
       for (EnterArray(); NextElement();) SkipValue(is_any);
-      return !failed_;
+      return !failed();
     case Kind::kString: return ReadString(ignored);
     case Kind::kNumber:
       if (!is_any) return ReadInteger(ignored, true);

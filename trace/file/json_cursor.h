@@ -81,7 +81,7 @@ class JsonCursor {
   [[nodiscard]] std::size_t token_position() const { return token_; }
   // Where the next character would be read.
   [[nodiscard]] std::size_t position() const { return at_; }
-  [[nodiscard]] bool failed() const { return failed_; }
+  [[nodiscard]] bool failed() const { return failure_ != nullptr; }
   // Requires: failed().
   [[nodiscard]] const JsonFailure& failure() const { return *failure_; }
 
@@ -115,7 +115,7 @@ class JsonCursor {
   [[nodiscard]] bool IsAt(std::size_t at, char c) const { return at < text_.size() && text_[at] == c; }
   // The position behind a string of ASCII without escapes that begins at `quote`; 0 if there is none.
   [[nodiscard, gnu::always_inline]] std::size_t EndOfPlainString(std::size_t quote) const {
-    if (failed_ || !IsAt(quote, '"')) return 0;
+    if (failed() || !IsAt(quote, '"')) return 0;
     const std::size_t last = SkipPlain(quote + 1);
     return IsAt(last, '"') ? last + 1 : 0;
   }
@@ -139,7 +139,6 @@ class JsonCursor {
   int depth_ = 0;
   int depth_max_;
   bool first_ = false;  // nothing yet in the innermost open bracket
-  bool failed_ = false;
   bool drops_colours_ = false;
   std::string unescaped_;
   std::unique_ptr<JsonFailure> failure_;
