@@ -8,11 +8,9 @@ namespace kelpie::trace::file {
 bool FieldReader::FailUnknown(std::string_view key, std::span<const std::string_view> names) {
   constexpr std::size_t kComparedBytes = 40;
   const std::string_view start = key.substr(0, kComparedBytes);
-  std::string_view nearest = names[0];
-  for (const std::string_view name : names) {
-    if (EditDistance(start, name) < EditDistance(start, nearest)) nearest = name;
-  }
-  const bool is_near = EditDistance(start, nearest) <= 2;
+  const auto distance = [start](std::string_view name) { return EditDistance(start, name); };
+  const std::string_view nearest = std::ranges::min(names, {}, distance);
+  const bool is_near = distance(nearest) <= 2;
   return cursor_.Fail({.kind = ErrorKind::kUnknownField,
                        .position = cursor_.token_position(),
                        .message = "a field that does not exist here",

@@ -151,7 +151,7 @@ struct Outline {
 
 Outline OutlineOf(std::string_view text, int depth_max) {
   Outline outline;
-  JsonCursor cursor(text, 5 * depth_max + 16);
+  JsonCursor cursor(text, JsonBracketsMax(depth_max));
   std::string_view key;
   if (!cursor.EnterObject()) return outline;
   while (cursor.NextKey(key)) {

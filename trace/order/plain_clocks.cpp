@@ -4,6 +4,7 @@
 
 #include "trace/order/lanes.h"
 #include "trace/value/doubt_kind.h"
+#include "trace/value/text.h"
 
 namespace kelpie::trace::order {
 
@@ -15,10 +16,8 @@ constexpr std::uint64_t kDropInterval = 256;
 using Clock = decltype(Event::vclock);
 
 std::string ClockText(const Clock& clock) {
-  std::string text;
-  for (const auto& [node, position] : clock)
-    text.append(text.empty() ? "" : ", ").append(node).append(": ").append(std::to_string(position.second));
-  return "{" + text + "}";
+  const auto entry_text = [](const auto& entry) { return entry.first + ": " + std::to_string(entry.second.second); };
+  return "{" + Joined(clock, ", ", entry_text) + "}";
 }
 
 }  // namespace

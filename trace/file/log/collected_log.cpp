@@ -4,6 +4,7 @@
 #include <array>
 #include <utility>
 
+#include "trace/file/little_endian.h"
 #include "trace/file/log/field_use.h"
 #include "trace/file/log/log_text.h"
 #include "trace/file/log/loose_json.h"
@@ -122,8 +123,7 @@ std::optional<std::size_t> ReadExportedEntry(std::string_view text, FieldList& f
     if (equals == std::string_view::npos) {
       // A binary value follows its name, with its length before it.
       if (text.size() - at <= kValueLengthBytes) return std::nullopt;
-      std::uint64_t size = 0;
-      for (std::size_t i = kValueLengthBytes; i-- > 0;) size = size << 8U | static_cast<unsigned char>(text[at + i]);
+      const std::uint64_t size = Get64(text.data() + at);
       if (size >= text.size() - at - kValueLengthBytes) return std::nullopt;
       value = text.substr(at + kValueLengthBytes, size);
       at += kValueLengthBytes + size + 1;
@@ -316,15 +316,9 @@ CollectedLog::Outcome CollectedLog::Finish(Streams::iterator stream, bool may_be
   if (!(whole.collector == Collector::kCri ? lines_.Read(message_, may_be_cut, record, out, failure, margin)
                                            : lines_.ReadMessage(message_, may_be_cut, record, out, failure)))
     return Outcome::kFailed;
-  LineSplit split{InnerLines::Cause::kPieces};
   whole.guessed_cuts.resize(std::min<std::size_t>(whole.guessed_cuts.size(), whole.count - 1));
   if (whole.guessed_cuts.empty() || !out.inner_lines.empty() || message_.starts_with('{')) return Outcome::kRecord;
-  whole.guessed_cuts.push_back(message_.size());
-  std::size_t begin = 0;
-  for (const std::size_t end : whole.guessed_cuts) {
-    split.texts.push_back(TrimBlanks(std::string_view(message_).substr(begin, end - begin)));
-    begin = end;
-  }
+  const LineSplit split{InnerLines::Cause::kPieces, CutLineAt(message_, whole.guessed_cuts)};
   lines_.AddInnerLines(split, wrapper_count, message_, out);
   return Outcome::kRecord;
 }

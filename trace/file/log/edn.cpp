@@ -1,11 +1,11 @@
 #include "trace/file/log/edn.h"
 
 #include <algorithm>
-#include <array>
 #include <utility>
 #include <vector>
 
 #include "trace/file/json_write.h"
+#include "trace/file/log/log_text.h"
 #include "trace/value/printable.h"
 #include "trace/value/text.h"
 
@@ -16,16 +16,8 @@ namespace {
 constexpr std::string_view kEdnSpace = " \t\r\n,";
 constexpr std::string_view kEdnTokenEnds = " \t\r\n,()[]{}\";";
 
-using CharacterSet = std::array<bool, 256>;
-
-constexpr CharacterSet SetOf(std::string_view characters) {
-  CharacterSet set = {};
-  for (const char c : characters) set[static_cast<unsigned char>(c)] = true;
-  return set;
-}
-
-constexpr CharacterSet kIsEdnSpace = SetOf(kEdnSpace);
-constexpr CharacterSet kIsEdnTokenEnd = SetOf(kEdnTokenEnds);
+constexpr ByteSet kIsEdnSpace = ByteSetOf(kEdnSpace);
+constexpr ByteSet kIsEdnTokenEnd = ByteSetOf(kEdnTokenEnds);
 
 class EdnTranslator {
  public:

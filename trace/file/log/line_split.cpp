@@ -20,16 +20,6 @@ char KindOfCharacter(char c) {
   return c >= 'a' && c <= 'z' ? 'a' : c;
 }
 
-std::vector<std::string_view> CutLineAt(std::string_view line, const std::vector<std::size_t>& cuts) {
-  std::vector<std::string_view> texts;
-  for (std::size_t i = 0, begin = 0; !cuts.empty() && i <= cuts.size(); ++i) {
-    const std::size_t end = i < cuts.size() ? cuts[i] : line.size();
-    texts.push_back(TrimBlanks(line.substr(begin, end - begin)));
-    begin = end;
-  }
-  return texts;
-}
-
 // Where a stamp of the line's own shape recurs, and is followed as the first one is.
 std::vector<std::size_t> FindSecondStamps(std::string_view line) {
   constexpr std::size_t kFollowingBytes = 2;
@@ -97,6 +87,16 @@ LineSplit SplitAtRepeatedKeys(std::string_view line, const LinePairs& pairs) {
 }
 
 }  // namespace
+
+std::vector<std::string_view> CutLineAt(std::string_view line, const std::vector<std::size_t>& cuts) {
+  std::vector<std::string_view> texts;
+  for (std::size_t i = 0, begin = 0; !cuts.empty() && i <= cuts.size(); ++i) {
+    const std::size_t end = i < cuts.size() ? cuts[i] : line.size();
+    texts.push_back(TrimBlanks(line.substr(begin, end - begin)));
+    begin = end;
+  }
+  return texts;
+}
 
 std::vector<std::string_view> SplitAtLineEnds(std::string_view text) {
   std::vector<std::string_view> lines;

@@ -21,6 +21,9 @@ struct LineSplit {
 // `pairs` are those of the line.
 [[nodiscard]] LineSplit SplitLine(std::string_view line, const LinePairs& pairs);
 
+// The texts between the positions, without outer blanks. Empty if there is no position.
+[[nodiscard]] std::vector<std::string_view> CutLineAt(std::string_view line, const std::vector<std::size_t>& cuts);
+
 // The lines that are not blank, without their line ends.
 [[nodiscard]] std::vector<std::string_view> SplitAtLineEnds(std::string_view text);
 

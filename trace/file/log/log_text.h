@@ -5,12 +5,22 @@
 //   AppendAsUtf8(line, text);    // "café"
 #pragma once
 
+#include <array>
 #include <string>
 #include <string_view>
 
 #include "trace/value/value.h"
 
 namespace kelpie::trace::file {
+
+// By the value of a byte.
+using ByteSet = std::array<bool, 256>;
+
+[[nodiscard]] constexpr ByteSet ByteSetOf(std::string_view bytes) {
+  ByteSet set = {};
+  for (const char c : bytes) set[static_cast<unsigned char>(c)] = true;
+  return set;
+}
 
 // Removes the escape sequences with which programs colour the text on a terminal (ECMA-48).
 void DropColourCodes(std::string& text);

@@ -1,7 +1,6 @@
 #include "trace/file/log/record_reader.h"
 
 #include <algorithm>
-#include <array>
 #include <tuple>
 #include <utility>
 
@@ -23,11 +22,7 @@ constexpr const char* kLineEndHint = "a carriage return alone ends no line; save
 
 // The first position from `at` on with a bracket, a quote, an escape or a bound of a comment; at most `last`.
 std::size_t SkipUnmarked(std::string_view text, std::size_t at, std::size_t last) {
-  static constexpr std::array<bool, 256> kIsMark = [] {
-    std::array<bool, 256> is_mark = {};
-    for (const char c : std::string_view("{[()]}\"\\;\n")) is_mark[static_cast<unsigned char>(c)] = true;
-    return is_mark;
-  }();
+  static constexpr ByteSet kIsMark = ByteSetOf("{[()]}\"\\;\n");
   while (at < last && !kIsMark[static_cast<unsigned char>(text[at])]) ++at;
   return at;
 }

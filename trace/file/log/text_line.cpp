@@ -296,10 +296,8 @@ std::string_view WithoutColours(std::string_view line, std::string& storage) {
 
 void TextLineReader::CountAhead(std::string_view lines) {
   std::string storage;
-  while (!lines.empty()) {
-    const std::size_t end = std::min(lines.find('\n'), lines.size());
-    const std::string_view line = TrimBlanks(WithoutColours(lines.substr(0, end), storage));
-    lines.remove_prefix(std::min(end + 1, lines.size()));
+  for (const std::string_view written : SplitAtLineEnds(lines)) {
+    const std::string_view line = TrimBlanks(WithoutColours(written, storage));
     if (line.empty()) continue;
     const std::size_t brace = std::min(line.find("{\""), line.find("{:"));
     const bool has_object = brace != kNowhere && line.ends_with('}') && !line.substr(0, brace).ends_with('=');

@@ -1,11 +1,12 @@
 #include "trace/file/states/tla_text.h"
 
 #include <algorithm>
-#include <cctype>
 #include <set>
 #include <string>
 #include <utility>
 #include <vector>
+
+#include "trace/value/text.h"
 
 namespace kelpie::trace::file {
 
@@ -35,11 +36,8 @@ class TlaValueParser {
 
   std::string TakeWord() {
     SkipSpaces();
-    std::string word;
-    for (; !rest_.empty() && (std::isalnum(static_cast<unsigned char>(rest_[0])) != 0 || rest_[0] == '_');
-         rest_.remove_prefix(1)) {
-      word += rest_[0];
-    }
+    std::string word(rest_.begin(), std::ranges::find_if_not(rest_, IsNameCharacter));
+    rest_.remove_prefix(word.size());
     return word;
   }
 
