@@ -136,12 +136,11 @@ int Stats(const ReadOptions& options, std::ostream& out, std::ostream& err) {
   Result<order::MergedTrace> trace = order::MergedTrace::Open(options.paths, options.merge);
   if (!trace.ok()) return FailVerb(kFormat, trace.error(), options.json, out, err);
   Totals totals;
-  while (true) {
-    Result<std::optional<file::LocatedEvent>> next = trace->Next();
-    if (!next.ok()) return FailVerb(kFormat, next.error(), options.json, out, err);
-    if (!next->has_value()) break;
-    Add((*next)->event, totals);
-  }
+  const Status read = ForEachEvent(*trace, [&totals](const Event& event) {
+    Add(event, totals);
+    return Status();
+  });
+  if (!read.ok()) return FailVerb(kFormat, read.error(), options.json, out, err);
   file::ReadWarnings warnings = trace->Warnings();
   const int exit = ApplyStrict(kExitOk, warnings, options.merge.lanes.is_strict, options.accepted_doubts, err);
   if (options.json) {
