@@ -1,6 +1,7 @@
 #include "trace/file/log/line_pairs.h"
 
 #include <algorithm>
+#include <array>
 #include <set>
 #include <span>
 #include <utility>
@@ -18,7 +19,14 @@ constexpr bool IsOpeningBracket(char c) { return c == '(' || c == '[' || c == '{
 constexpr bool IsClosingBracket(char c) { return c == ')' || c == ']' || c == '}'; }
 constexpr bool IsPrefixEnd(char c) { return c == ':' || c == ']' || c == '|'; }
 
-constexpr ByteSet kIsWordMark = ByteSetOf(" \t\r\n([{)]}:|");  // of the four classes above
+constexpr auto kIsWordMark = [] {
+  std::array<bool, 256> marks{};
+  for (std::size_t byte = 0; byte < marks.size(); ++byte) {
+    const auto c = static_cast<char>(byte);
+    marks[byte] = IsWordEnd(c) || IsOpeningBracket(c) || IsClosingBracket(c) || IsPrefixEnd(c);
+  }
+  return marks;
+}();
 
 std::size_t LogKeySize(std::string_view text) {
   const auto begins = [](char c) { return IsLetter(c) || c == '_' || c == '@'; };
