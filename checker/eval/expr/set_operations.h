@@ -19,7 +19,7 @@ namespace kelpie::eval {
 // The same of elements that were compared with one another before: parts of one set.
 [[nodiscard]] Value CombineComparable(program::Opcode op, const Value& a, const Value& b);
 
-// Judged by one element of the set, which may be empty. Unlike MayBeAskedFor, it minds the types of two model values.
+// One element of the set decides. Unlike MayBeAskedFor, this function minds the types of two model values.
 [[nodiscard, gnu::always_inline]] inline bool IsComparableWith(const Value& set, const Value& value) {
   bool refused = false;
   if (set.size() > 0) (void)CompareChecked(set.SomeElement(), value, &refused);
