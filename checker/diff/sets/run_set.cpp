@@ -108,8 +108,11 @@ Result<void> AddSpecProfile(RunInput& input, const std::string& spec_file, bool 
   run.specs.insert(spec);
   run.step_count += reader.step_count();
   run.digest = reader.DigestText();
-  run.warnings = reader.Warnings();
-  run.warnings.insert(run.warnings.end(), lines.doubts().begin(), lines.doubts().end());
+  for (const trace::Doubts& doubts : {reader.Warnings(), lines.doubts()}) {
+    for (const trace::Doubt& doubt : doubts) {  // an earlier specification may have raised it too
+      if (std::ranges::count(run.warnings, doubt) == 0) run.warnings.push_back(doubt);
+    }
+  }
   if (is_plain_log && sequences.has_more_roles()) {
     run.warnings.emplace_back(trace::DoubtKind::kIncompleteReport, trace::Place{.file = input.path()},
                               "times between lines were measured for the first " +

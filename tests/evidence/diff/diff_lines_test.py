@@ -6,7 +6,7 @@ import random
 import shutil
 import unittest
 
-from evidence_fixture import json_lines
+from evidence_fixture import LOCK, LOCK_RULES, json_lines, mapping
 from diff.till_fixture import MAP, TillTest
 
 
@@ -143,6 +143,18 @@ class LinesTest(TillTest):
         self.run_verb(0, "diff", "base/0", "head/0", "--strict")
         for words in (("--base", "base", "--head", "./base"), ("base/0", "./base/0")):
             self.assertIn("[same-runs]", self.run_verb(2, "diff", *words, "--strict"))
+
+    def test_the_doubts_of_each_specification_count_once(self):
+        other = {name.replace("Lock", "Door"): text.replace("Lock", "Door") for name, text in LOCK.items()}
+        text = mapping(LOCK_RULES + 'IgnoredLines == event.op = "Acquire"', None, "Door")["M.tla"]
+        self.write(LOCK, other, mapping(log_fields=None), {"D.tla": text.replace("MODULE M", "MODULE D")},
+                   {f"{side}/{run}/a.log": f"op=acquire who=ann n={side}{run}\nop=release who=ann\nop=Acquire who=ann\n"
+                    for side in ("base", "head") for run in range(6)})
+        for first, second in ("M.tla", "D.tla"), ("D.tla", "M.tla"):
+            with self.subTest(first):
+                self.assertIn("[similar-line]", self.diff(2, "--map", first, "--map", second, "--strict"))
+        self.write({"D.tla": mapping(log_fields=None, extends="Door")["M.tla"].replace("MODULE M", "MODULE D")})
+        self.assertEqual(self.result("--map", "M.tla", "--map", "D.tla")["warnings"], self.result(*MAP)["warnings"])
 
     def test_a_limit_that_is_reached_is_a_doubt(self):
         names = [str(i).translate(str.maketrans("0123456789", "abcdefghij")) for i in range(1_001)]
