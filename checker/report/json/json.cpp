@@ -470,11 +470,15 @@ Json BasisOfModelToJson(const CheckCase& c) {
               {"logged_values", c.basis ? Json(c.basis->logged_values) : Json::object()}};
 }
 
+// The ignored events that IgnoredLines describes. An operation has two.
+std::uint64_t CountDeclaredEvents(const CheckCase& c) {
+  std::uint64_t count = 0;
+  for (const observe::IgnoredLines& lines : c.ignored) count += lines.declared_count * (lines.is_operation ? 2 : 1);
+  return std::min(count, c.result.ignored_count);
+}
+
 Json BasisOfLinesToJson(const CheckCase& c) {
-  std::uint64_t declared_count = 0;
-  for (const observe::IgnoredLines& lines : c.ignored)
-    declared_count += lines.declared_count * (lines.is_operation ? 2 : 1);
-  declared_count = std::min(declared_count, c.result.ignored_count);
+  const std::uint64_t declared_count = CountDeclaredEvents(c);
   return Json{{"checked", c.result.event_count},
               {"declared_noise", declared_count},
               {"others", c.result.ignored_count - declared_count}};
@@ -517,8 +521,7 @@ Json DoubtToJson(const trace::Doubt& doubt) {
 Json InputToJson(const CheckCase& c) {
   if (!c.input) return nullptr;
   const refine::CheckResult& r = c.result;
-  std::uint64_t declared = 0;
-  for (const observe::IgnoredLines& lines : c.ignored) declared += lines.declared_count;
+  const std::uint64_t declared = CountDeclaredEvents(c);
   return Json{{"bytes", c.input->bytes},
               {"record_bytes", c.input->record_bytes},
               {"blank_bytes", c.input->blank_bytes},

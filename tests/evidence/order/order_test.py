@@ -141,6 +141,16 @@ class Counters(EvidenceTest):
         self.check(0, "a.log", "--map", "M.tla", "--strict")
 
 
+class IgnoredOperations(EvidenceTest):
+    def test_both_counts_of_declared_noise_have_the_call_and_the_return(self):
+        rules = CELL_RULES + 'IgnoredLines == event.op = "ping"'
+        self.write(CELL, mapping(rules, "[start |-> event.start, end |-> event.end]", "Cell"),
+                   {"a.csv": "op,v,start,end\nput,1,1,2\nping,0,3,4\nget,1,5,6\n"})
+        check = self.check_json(0, "a.csv", "--map", "M.tla")
+        self.assertEqual(check["basis"]["lines"], {"checked": 4, "declared_noise": 2, "others": 0})
+        self.assertEqual((check["input"]["ignored_by_declaration"], check["input"]["ignored_otherwise"]), (2, 0))
+
+
 class EqualTimes(EvidenceTest):
     def codes(self, exit_code, rows, log_fields="[start |-> event.start, end |-> event.end]"):
         table = "op,v,start,end\n" + "".join(",".join(map(str, row)) + "\n" for row in rows)
