@@ -149,7 +149,7 @@ Term SymEvaluator::InListed(const SymValue& element, const SymValue& set, const 
     // Distinct sorted integers from the first to the last without a gap are an interval.
     const bool is_interval =
         items.front().is_int() && items.back().is_int() && element.kind() == SymKind::kInt &&
-        items.back().as_int() - items.front().as_int() == static_cast<std::int64_t>(items.size()) - 1;
+        items.back().as_int() - (std::ssize(items) - 1) == items.front().as_int();
     if (is_interval) {
       return pool_->And(pool_->LessEqual(pool_->Int(items.front().as_int()), element.term()),
                         pool_->LessEqual(element.term(), pool_->Int(items.back().as_int())));

@@ -212,7 +212,8 @@ void StuckLog::AddExplanations(const std::vector<FoundPath>& paths, std::vector<
     const resolve::DefinitionId action = candidate.miss.nearest.action.definition;
     const bool is_meant =
         (candidate.miss.line_weight > 0 && !candidate.miss.is_of_element) || candidate.miss.progress >= progress;
-    const int listed_max = has_other_disjunct && !candidate.miss.nearest.is_guard && action == actions.front() ? 2 : 1;
+    const bool is_first_action = actions.empty() || action == actions.front();
+    const int listed_max = has_other_disjunct && !candidate.miss.nearest.is_guard && is_first_action ? 2 : 1;
     if (!is_meant || explanations.size() == kReportedMax || std::ranges::count(actions, action) >= listed_max) continue;
     actions.push_back(action);
     const FoundPath& path = paths[candidate.path];

@@ -172,8 +172,7 @@ Value SeqMod(Operands& o) {
   const std::int64_t a = o.Int(0);
   const std::int64_t b = o.Int(1);
   if (b <= 0) o.Fail(ErrorKind::kArithmetic, "SeqMod by " + std::to_string(b) + ", which is not positive");
-  const std::int64_t rest = (a % b + b) % b;
-  return Value::Int(rest == 0 ? b : rest);
+  return Value::Int(a % b > 0 ? a % b : a % b + b);
 }
 
 // From the first to the last item, or back; the accumulator stands where `is_left` says.

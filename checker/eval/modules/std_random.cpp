@@ -56,7 +56,7 @@ Lot LotOf(Interpreter& in, NodeId id, Value* f) {
       if (in.once(node.a).is_unset()) return LotOf(in, node.b, f);
       break;
     case Opcode::kConstant:
-      if (in.constant(node.a).is_unset()) return LotOf(in, node.b, f);
+      if (in.constant(node.a).is_unset() && node.b != program::kNoNode) return LotOf(in, node.b, f);
       break;
     case Opcode::kInterval: {
       const std::int64_t low = in.Int(node.a, f);
