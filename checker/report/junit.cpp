@@ -104,7 +104,7 @@ class ExplorationCases {
     cases_.push_back({.class_name = class_name_,
                       .name = title,
                       .result = CaseResult::kSkipped,
-                      .message = "a liveness property is not decided by this version"});
+                      .message = "the exploration has not decided this liveness property"});
   }
 
   // The exploration as a whole stands for every outcome that no other case took.
