@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <chrono>
 #include <string>
 #include <utility>
 #include <vector>
@@ -85,12 +84,18 @@ class FailureAxis {
   // "2026-03-01"
   static std::string DateText(std::int64_t time_ms) {
     constexpr std::int64_t kCycleDays = 146'097;  // of 400 years, after which the calendar repeats
-    const std::int64_t day = BeginOfBin(time_ms, kDayMs) / kDayMs;
-    // The years of std::chrono end at 32767, so it gets only the day within the cycle.
-    const std::int64_t cycle = BeginOfBin(day, kCycleDays) / kCycleDays;
-    const std::chrono::year_month_day date(std::chrono::sys_days(std::chrono::days(day - cycle * kCycleDays)));
-    return std::to_string(static_cast<int>(date.year()) + 400 * cycle) + "-" +
-           Digits(static_cast<unsigned>(date.month()), 2) + "-" + Digits(static_cast<unsigned>(date.day()), 2);
+    std::int64_t day = BeginOfBin(time_ms, kDayMs) / kDayMs;
+    std::int64_t year = 1970 + BeginOfBin(day, kCycleDays) / kCycleDays * 400;
+    day -= BeginOfBin(day, kCycleDays);
+    for (;; ++year) {
+      const bool is_leap = year % 4 == 0 && (year % 100 != 0 || year % 400 == 0);
+      std::int64_t month = 0;
+      for (const int length : {31, is_leap ? 29 : 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31}) {
+        ++month;
+        if (day < length) return std::to_string(year) + "-" + Digits(month, 2) + "-" + Digits(day + 1, 2);
+        day -= length;
+      }
+    }
   }
 
   static std::string ClockText(std::int64_t time_ms, std::int64_t precision_ms) {
