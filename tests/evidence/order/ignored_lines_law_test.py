@@ -124,6 +124,14 @@ class IgnoredLines(EvidenceTest):
                 self.write({"logs/api.log": api, "logs/db.log": db})
                 self.assertIn("(api.log:1)", self.check(1, "logs", "--map", "M.tla").splitlines()[0])
 
+    def test_a_late_ignored_line_does_not_let_equal_stamps_settle_the_nodes(self) -> None:
+        self.write(LOCK, mapping(RULES))
+        for noise in [], [Line(0, "tick", "nobody")]:
+            logs = {"api.log": [Line(10, "acquire", "ann"), *noise, Line(10, "release", "ann")],
+                    "db.log": [Line(10, "acquire", "bob"), Line(10, "release", "bob")]}
+            self.write(files_of("logs", logs))
+            self.assertIn("[guessed-nodes]", self.check(0, "logs", "--map", "M.tla"))
+
     def test_a_copy_with_noise_of_its_own_is_found_in_any_notation(self) -> None:
         steps = [Line(0, "acquire", "ann"), Line(10, "release", "ann")]
         copy = [Line(-5, "tick", "nobody"), steps[1], Line(20, "tick", "nobody")]
