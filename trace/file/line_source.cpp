@@ -305,6 +305,7 @@ Status LineSource::FinishLogEvent(LocatedEvent& out, LeftOut& left_out) {
     }
   }
   out.is_ignored = options_.late_lines && IsIgnored(out);
+  out.is_late = false;
   if (Status checked = options_.envelope ? CheckTime(out) : Status(); !checked.ok()) return checked;
   // A seq of the trace format counts without gaps, which confirms the order of its node.
   const bool is_numbered = line_.has_seq && (event.id.node.empty() || !direction_.is_file_order());
@@ -413,8 +414,8 @@ Status LineSource::CheckTime(LocatedEvent& out) {
   const std::uint64_t decrease = static_cast<std::uint64_t>(greatest) - static_cast<std::uint64_t>(*out.time);
   latest_time_ = std::max(latest_time_, *out.time);
   // In file order, a line also follows those of other nodes.
-  const bool is_late = *out.time < (options_.envelope->is_causal ? greatest : latest_time_);
-  if (is_late && !options_.envelope->has_late_line && !is_ignored()) options_.envelope->has_late_line = true;
+  out.is_late = *out.time < (options_.envelope->is_causal ? greatest : latest_time_);
+  if (out.is_late && !options_.envelope->has_late_line && !is_ignored()) options_.envelope->has_late_line = true;
   const bool is_too_late = decrease > static_cast<std::uint64_t>(*decrease_max);
   if (!is_too_late || is_ignored()) {
     if (is_too_late) out.time = greatest;

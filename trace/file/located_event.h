@@ -145,6 +145,7 @@ struct LocatedEvent {
   std::optional<std::int64_t> stamp_ns;  // a time in the line that nothing else reads; only differences have a meaning
   bool is_ignored = false;  // no rule takes it; readers ask that only if ReaderOptions::late_lines says so
   std::optional<std::int64_t> settled_ns = {};  // of followed logs that are sorted: no later line has an earlier time
+  bool is_late = false;  // its declared time is earlier than that of a line above it, whose hybrid_ns it may have got
 };
 
 // Where reading shall begin: at the n-th event of the file, counted from 1; at the event with

@@ -66,13 +66,7 @@ class MergedTrace::Impl final : public ReadAhead::Source {
   }
   [[nodiscard]] file::ReadWarnings Warnings() const override {
     Doubts doubts = lanes_.Warnings();
-    if (!has_ended_) return doubts;
-    const file::ReaderOptions& reader = options_.lanes.reader;
-    // Undeclared stamps leave late lines in their places, so these order nothing.
-    const bool is_declared = reader.stamp_order && reader.stamp_order->is_declared;
-    const bool has_late_step = (reader.envelope && reader.envelope->has_late_line) ||
-                               (is_declared && reader.late_lines && reader.late_lines->lateness_ns > 0);
-    if (std::optional<Doubt> ties = ties_.Finish(has_late_step)) doubts.push_back(std::move(*ties));
+    if (std::optional<Doubt> ties = has_ended_ ? ties_.Finish() : std::nullopt) doubts.push_back(std::move(*ties));
     return doubts;
   }
 

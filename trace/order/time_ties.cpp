@@ -8,6 +8,7 @@ namespace kelpie::trace::order {
 void TimeTies::Note(const file::LocatedEvent& located) {
   const Event& event = located.event;
   has_other_order_ = has_other_order_ || !event.causes.empty() || !event.vclock.empty() || !event.versions.empty();
+  has_late_step_ = has_late_step_ || located.is_late;
   const bool is_operation = located.is_sorted_by_time && event.kind == EventKind::kCall;
   // The return of a line with a start repeats its call.
   if (!event.hybrid_ns || (located.is_sorted_by_time && event.kind == EventKind::kReturn)) return;
@@ -27,9 +28,9 @@ void TimeTies::Note(const file::LocatedEvent& located) {
   if (located.end_time == time_) ++instant_count_;
 }
 
-std::optional<Doubt> TimeTies::Finish(bool has_late_step) const {
+std::optional<Doubt> TimeTies::Finish() const {
   if (!first_tie_ || has_other_order_) return std::nullopt;
-  if (time_count_ == 1 && !has_late_step && instant_count_ == operation_count_)
+  if (time_count_ == 1 && !has_late_step_ && instant_count_ == operation_count_)
     return Doubt(DoubtKind::kEqualTimes, *first_tie_,
                  "all times are equal, so they order nothing; they were rounded, or the run is shorter than a tick");
   const std::uint64_t tied_count = tied_count_ + (has_tie_ && instant_count_ > 1 ? instant_count_ : 0);

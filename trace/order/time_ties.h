@@ -16,8 +16,7 @@ namespace kelpie::trace::order {
 class TimeTies {
  public:
   void Note(const file::LocatedEvent& located);
-  // `has_late_step`: a time has decreased. A step that stays in its place has the `hybrid_ns` of one above it then.
-  [[nodiscard]] std::optional<Doubt> Finish(bool has_late_step = false) const;
+  [[nodiscard]] std::optional<Doubt> Finish() const;
   // Until then it matters whether an event is a step: the time of an ignored line orders nothing.
   [[nodiscard]] bool has_two_times() const { return time_count_ > 1; }
 
@@ -31,6 +30,7 @@ class TimeTies {
   std::uint64_t time_count_ = 0;  // distinct ones
   std::uint64_t operation_count_ = 0;
   std::uint64_t tied_count_ = 0;  // operations, before the last time
+  bool has_late_step_ = false;
   bool has_other_order_ = false;
 };
 

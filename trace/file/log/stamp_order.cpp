@@ -303,6 +303,7 @@ void LineStamps::Apply(LocatedEvent& line, std::string_view text, bool is_number
     if (last_step_ns_ != INT64_MIN && time_ns != last_step_ns_) ++(time_ns < last_step_ns_ ? fall_count_ : rise_count_);
     last_step_ns_ = time_ns;
     greatest_step_ns_ = std::max(greatest_step_ns_, time_ns);
+    if (order_.is_declared && time_ns < greatest_step_ns_) line.is_late = true;
     if (LateLines* const late = options_.late_lines.get())
       late->lateness_ns = std::max(late->lateness_ns, DistanceOf(time_ns, greatest_step_ns_));
   }
