@@ -99,10 +99,10 @@ const char* NameOf(LimitKind kind) {
 }
 
 void CheckResult::AddDoubt(trace::Doubt doubt) {
-  if (std::ranges::find(doubts, doubt) != doubts.end()) return;
-  warnings.push_back(doubt.Text());
-  if (!doubt.is_note && !doubt.is_accepted) vacuity.unread_fields.push_back(doubt.SubjectText());
-  doubts.push_back(std::move(doubt));
+  if (!trace::AddOnce(std::move(doubt), doubts)) return;
+  const trace::Doubt& added = doubts.back();
+  warnings.push_back(added.Text());
+  if (!added.is_note && !added.is_accepted) vacuity.unread_fields.push_back(added.SubjectText());
 }
 
 void CheckResult::SetDoubts(trace::Doubts all) {

@@ -38,7 +38,7 @@ trace::Doubts MergeDoubts(const std::vector<trace::Doubts>& parts) {
   for (std::size_t part = 0; part < parts.size(); ++part) {
     for (const trace::Doubt& doubt : parts[part]) {
       if (MergeOfDoubt(doubt) == trace::DoubtMerge::kEach) {
-        if (std::ranges::count(merged, doubt) == 0) merged.push_back(doubt);
+        trace::AddOnce(doubt, merged);
         continue;
       }
       DoubtGroup& group = groups.try_emplace({doubt.code, doubt.key}, DoubtGroup{doubt}).first->second;

@@ -75,6 +75,12 @@ std::string DoubtFields::SubjectText() const {
   return code + (place.file.empty() ? "" : " " + PlaceText());
 }
 
+bool AddOnce(Doubt doubt, Doubts& doubts) {
+  const bool is_new = std::ranges::find(doubts, doubt) == doubts.end();
+  if (is_new) doubts.push_back(std::move(doubt));
+  return is_new;
+}
+
 bool FailsStrict(std::span<const Doubt> doubts) {
   return std::ranges::any_of(doubts, [](const Doubt& doubt) { return !doubt.is_note && !doubt.is_accepted; });
 }

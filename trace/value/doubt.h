@@ -116,6 +116,9 @@ namespace kelpie::trace {
 
 using Doubts = std::vector<Doubt>;
 
+// Appends the doubt unless the list has an equal one, and returns whether it did.
+bool AddOnce(Doubt doubt, Doubts& doubts);
+
 // Whether one of the doubts keeps a result from passing under --strict. Every verb asks this function.
 [[nodiscard]] bool FailsStrict(std::span<const Doubt> doubts);
 

@@ -218,14 +218,11 @@ Result<RunComparison> CompareRuns(const std::string& left, const std::string& ri
   RunComparison comparison{.runs = {left, right}};
   ConstantsByName constants;
   const std::vector<std::string> spec_files = SpecFilesOfBoth(left_input, right_input);
-  std::set<std::string> warned;
   std::set<std::string> clock_names;
   for (const std::string& file : spec_files) {
     Result<Pass> pass = PairComparer(left_input, right_input, file, options).Compare();
     if (!pass) return tl::unexpected<Failure>(pass.error());
-    for (trace::file::ReadWarning& warning : pass->warnings) {
-      if (warned.insert(warning.Text()).second) comparison.warnings.push_back(std::move(warning));
-    }
+    for (const trace::Doubt& doubt : pass->warnings) trace::AddOnce(doubt, comparison.warnings);
     clock_names.merge(pass->clock_names);
     for (auto& [name, values] : pass->constants) {
       if (constants[name].are_equal) constants[name] = std::move(values);

@@ -109,9 +109,7 @@ Result<void> AddSpecProfile(RunInput& input, const std::string& spec_file, bool 
   run.step_count += reader.step_count();
   run.digest = reader.DigestText();
   for (const trace::Doubts& doubts : {reader.Warnings(), lines.doubts()}) {
-    for (const trace::Doubt& doubt : doubts) {  // an earlier specification may have raised it too
-      if (std::ranges::count(run.warnings, doubt) == 0) run.warnings.push_back(doubt);
-    }
+    for (const trace::Doubt& doubt : doubts) trace::AddOnce(doubt, run.warnings);
   }
   if (is_plain_log && sequences.has_more_roles()) {
     run.warnings.emplace_back(trace::DoubtKind::kIncompleteReport, trace::Place{.file = input.path()},

@@ -16,8 +16,7 @@ using resolve::ExprKind;
 using trace::DoubtKind;
 
 void AddDoubtAt(DoubtKind kind, const tla::Place& place, std::string cause, trace::Doubts& doubts) {
-  trace::Doubt doubt(kind, {.file = place.file, .line = place.line}, std::move(cause));
-  if (std::ranges::count(doubts, doubt) == 0) doubts.push_back(std::move(doubt));
+  trace::AddOnce({kind, {.file = place.file, .line = place.line}, std::move(cause)}, doubts);
 }
 
 std::vector<ExprId> ReachedExprs(const program::Program& program, std::vector<ExprId> roots,

@@ -43,7 +43,7 @@ void DoubtCappedGuesses(LogSurvey& survey, Attempt& attempt) {
 void DoubtCappedReading(const refine::CheckResult& other, refine::CheckResult& result) {
   if (!ViolatesByOrder(result) || !ViolatesByOrder(other)) return;
   for (const trace::Doubt& doubt : other.doubts) {
-    if (IsOrderingCap(doubt) && std::ranges::count(result.doubts, doubt) == 0) result.AddDoubt(doubt);
+    if (IsOrderingCap(doubt)) result.AddDoubt(doubt);
   }
 }
 

@@ -219,8 +219,7 @@ void MappingAudit::AddBasis(Basis& basis) {
 trace::Doubts MappingAudit::ComparisonWarnings(const tla::SourceMap& sources) {
   trace::Doubts warnings;
   const auto add = [&](ExprId expr, const std::string& cause, const std::string& values = "") {
-    trace::Doubt warning = NeverEqualWarning(sources, states_.module().expr(expr).span, cause).WithKey(values);
-    if (std::ranges::count(warnings, warning) == 0) warnings.push_back(std::move(warning));
+    trace::AddOnce(NeverEqualWarning(sources, states_.module().expr(expr).span, cause).WithKey(values), warnings);
   };
   for (const auto& [index, values] : comparisons_) {
     if (!values.empty())
