@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "checker/refine/checker.h"
+#include "checker/refine/explain/shown_formulas.h"
 #include "checker/refine/order/all_orders.h"
 
 namespace kelpie::driver {
@@ -23,9 +24,8 @@ Refusal RefusalOf(const report::CheckCase& c, const refine::CheckResult& result)
   refusal.name = explanation.name;
   refusal.rule = explanation.rule;
   if (explanation.formula && explanation.rule.is_known()) refusal.formula = explanation.formula->span;
-  if (explanation.mismatch) refusal.places.push_back(observe::PathText(*c.program, explanation.mismatch->path));
-  for (const observe::Mismatch& more : explanation.also)
-    refusal.places.push_back(observe::PathText(*c.program, more.path));
+  for (const observe::Mismatch& mismatch : refine::MismatchesOf(explanation))
+    refusal.places.push_back(observe::PathText(*c.program, mismatch.path));
   if (const auto* const first = eval::FirstFalseOf(explanation.conjuncts)) {
     refusal.conjunct = first->expr.index;
     if (const auto* const cause = eval::DecidingCause(first->causes)) refusal.cause = cause->expr.index;

@@ -57,11 +57,7 @@ ClockSpan BeginningOf(const trace::file::StampOrder& order, ClockKind kind) {
 std::int64_t LastTimeOf(const trace::file::Log& log) {
   std::int64_t last_ns = INT64_MIN;
   trace::Result<trace::file::TraceReader> reader = trace::file::TraceReader::Open(log.path, log.options);
-  for (trace::file::LocatedEvent line; reader.ok();) {
-    const trace::Result<bool> more = reader->Next(line);
-    if (!more.ok() || !*more) break;
-    last_ns = std::max(last_ns, line.time.value_or(last_ns));
-  }
+  for (trace::file::LocatedEvent line; TryNext(reader, line);) last_ns = std::max(last_ns, line.time.value_or(last_ns));
   return last_ns;
 }
 

@@ -59,12 +59,10 @@ bool RelaxedClaim::DropPart(const Explanation& why) {
 }
 
 bool RelaxedClaim::DropFacts(const Explanation& why, ObservedStep& step) {
-  std::vector<observe::Mismatch> places = why.also;
-  if (why.mismatch) places.push_back(*why.mismatch);
   const bool is_read = observe::FirstReadMismatch(step.reads, why.before).has_value();
   std::vector<Fact>& logged = is_read ? before_ : after_;
   std::size_t count = 0;
-  for (const observe::Mismatch& place : places) {
+  for (const observe::Mismatch& place : MismatchesOf(why)) {
     if (place.found_value && place.remark.empty())
       logged.push_back({place.path, trace::UpdateOp::kSet, observe::Pattern::Exact(*place.found_value)});
     count += std::erase_if(is_read ? step.reads : step.updates, [&](const Fact& fact) {
