@@ -296,13 +296,12 @@ class EntityMerger {
     std::erase_if(entities_.merged_uncompared,
                   [&](const std::string& name) { return result_.basis.variables.contains(name); });
     const Json& order = basis.at("order");
-    using Order = report::Basis::Order;
-    const std::string by = order.is_null() ? "" : TextField(order, "by");
-    if (by == NameOf(Order::kTimes)) whole_.basis = std::make_shared<report::Basis>(report::Basis{Order::kTimes});
-    if (by != NameOf(Order::kStamps)) return;
-    whole_.basis = std::make_shared<report::Basis>(
-        report::Basis{Order::kStamps, CountField(order, "files"), CountField(order, "stamped_files"),
-                      static_cast<std::int64_t>(CountField(order, "clock_error_ns"))});
+    for (const auto by : {report::Basis::Order::kTimes, report::Basis::Order::kStamps}) {
+      if (order.is_null() || TextField(order, "by") != NameOf(by)) continue;
+      whole_.basis = std::make_shared<report::Basis>(
+          report::Basis{by, CountField(order, "files"), CountField(order, "stamped_files"),
+                        static_cast<std::int64_t>(CountField(order, "clock_error_ns"))});
+    }
   }
 
   Json ListIgnored() {

@@ -32,6 +32,13 @@ std::string OrderText(const Basis& basis) {
   return text.str();
 }
 
+std::string EntitiesText(const Basis* basis) {
+  std::string text = "no relation between entities was checked";
+  if (basis != nullptr && (basis->order == Basis::Order::kStamps || basis->order == Basis::Order::kTimes))
+    text += ", and the order of concurrent lines was chosen for each entity separately";
+  return text;
+}
+
 // A result that was merged from shards has no specification, and keeps the order of the alphabet.
 std::vector<std::string> InParameterOrder(const CheckCase& c, const std::string& action,
                                           const std::set<std::string>& names) {
@@ -90,10 +97,8 @@ std::vector<std::string> BasisLines(const CheckCase& c) {
                                : c.entities ? FirstNames(c.entities->merged_switches, kNamesMax)
                                             : "";
   if (!switches.empty()) lines.push_back("switches that the trace's header sets: " + switches);
-  if (c.entities) lines.emplace_back("no relation between entities was checked");
+  if (c.entities) lines.push_back(EntitiesText(c.basis.get()));
   if (!c.basis) return lines;
-  const bool is_timed = c.basis->order == Basis::Order::kStamps || c.basis->order == Basis::Order::kTimes;
-  if (c.entities && is_timed) lines.back() += ", and each entity ordered its concurrent lines by itself";
   if (const std::string order = OrderText(*c.basis); !order.empty()) lines.push_back("order: " + order);
   std::vector<std::string> sets;
   for (const auto& [name, size] : c.basis->logged_sets) sets.push_back(name + " has " + Counted(size, "element"));

@@ -100,7 +100,7 @@ class SlicedRulesTest(EvidenceTest):
                 self.write(mapping(rules, fields, "Jobs, Kelpie"))
                 self.check(1, "logs", "--map", "M.tla", "--config", "Whole.cfg")
                 self.write(mapping(KEYS + rules, fields, "Jobs, Kelpie"))
-                self.assertIn("each entity ordered its concurrent lines by itself",
+                self.assertIn("the order of concurrent lines was chosen for each entity separately",
                               self.check(0, "logs", "--map", "M.tla"))
 
 
