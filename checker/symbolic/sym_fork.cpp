@@ -1,6 +1,7 @@
 // Branches on unknowns: decisions, paths, what is merged and what is not; errors under conditions.
 #include <algorithm>
 
+#include "checker/base/assert.h"
 #include "checker/eval/scoped_value.h"
 #include "checker/eval/work_limit.h"
 #include "checker/eval/work_meter.h"
@@ -311,6 +312,7 @@ SymValue SymEvaluator::Spread(const SymValue& choice, FunctionRef<SymValue(const
       failure = std::move(failed);
     }
   }
+  KELPIE_ASSERT(!cases.empty() || failure.has_value(), "a choice has a possible alternative");
   if (cases.empty()) throw Failure{*failure};
   return MergeOrFork(std::move(cases));
 }
