@@ -241,6 +241,22 @@ TEST_F(Expressions, OfClosuresAndEquations) {
   EXPECT_EQ(Evaluate("Integrate([p \\in {<<0, 0>>} |-> 0], 0, 1, <<0>>)").error.rfind("not-enumerable", 0), 0U);
 }
 
+// TLC has integers of 32 bits, so these values follow from the definitions of the operators.
+TEST_F(Expressions, AtTheEndsOf64BitsDoNotOverflow) {
+  modules_ = ", SequencesExt, NaturalsInduction";
+  const std::string let =
+      "LET max == 9223372036854775807 min == -max - 1 "
+      "Counts(f, a, b) == FiniteNatInductiveDefConclusion(f, 1, LAMBDA v, n : v + 1, a, b) IN ";
+  for (const char* truth : {"SeqMod(max - 1, max) = max - 1", "Counts(max :> 1, max, max)",
+                            "Counts((max - 1) :> 1 @@ max :> 2, max - 1, max)",
+                            "~Counts((max - 1) :> 1 @@ max :> 3, max - 1, max)", "Counts(<<>>, max, min)"}) {
+    const Answer answer = Evaluate(let + truth);
+    ASSERT_TRUE(answer.value) << truth << "\n" << answer.error;
+    EXPECT_TRUE(answer.value->as_bool()) << truth;
+  }
+  EXPECT_EQ(Evaluate(let + "Counts(<<>>, min, max)").error.rfind("max-set", 0), 0U);
+}
+
 TEST_F(Expressions, AssertErrorComparesTheText) {
   modules_ = ", TLCExt";
   EXPECT_TRUE(Evaluate("AssertError(\"division by zero\", 1 \\div 0)").value->as_bool());

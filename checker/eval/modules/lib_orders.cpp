@@ -122,12 +122,12 @@ Value FiniteNatInductive(Operands& o) {
   const Value function = o.Function(0);
   const std::int64_t first = o.Int(3);
   const std::int64_t last = o.Int(4);
-  o.CheckSize(last < first ? 0 : static_cast<std::size_t>(last - first));
+  o.CheckSize(last < first ? 0 : static_cast<std::uint64_t>(last) - static_cast<std::uint64_t>(first));
   std::vector<Value> domain;
-  for (std::int64_t i = first; i <= last; ++i) domain.push_back(Value::Int(i));
-  if (!o.Equal(function.Domain(), o.MakeSet(std::move(domain)))) return Value::Bool(false);
-  for (std::int64_t i = first; i <= last; ++i) {
-    const Value place = Value::Int(i);
+  for (std::int64_t i = 0; first <= last && i <= last - first; ++i) domain.push_back(Value::Int(first + i));
+  if (!o.Equal(function.Domain(), o.MakeSet(domain))) return Value::Bool(false);
+  for (const Value& place : domain) {
+    const std::int64_t i = place.as_int();
     const Value before = i > first ? o.Apply(function, Value::Int(i - 1)) : Value();
     if (!o.Equal(o.Apply(function, place), i == first ? o.Any(1) : o.Call(2, {&before, &place})))
       return Value::Bool(false);
