@@ -257,6 +257,15 @@ TEST_F(Expressions, AtTheEndsOf64BitsDoNotOverflow) {
   EXPECT_EQ(Evaluate(let + "Counts(<<>>, min, max)").error.rfind("max-set", 0), 0U);
 }
 
+TEST_F(Expressions, ModelValueIsNoMemberOfASetOfAnotherType) {
+  modules_ = ", TLCExt";
+  const std::string let = R"(LET a == TLCModelValue("A_x") b == TLCModelValue("B_y") IN )";
+  EXPECT_FALSE(Evaluate(let + "a = b").value);
+  const Answer answer = Evaluate(let + R"(\E s \in {{b}} : a \in s)");
+  ASSERT_TRUE(answer.value) << answer.error;
+  EXPECT_FALSE(answer.value->as_bool());
+}
+
 TEST_F(Expressions, AssertErrorComparesTheText) {
   modules_ = ", TLCExt";
   EXPECT_TRUE(Evaluate("AssertError(\"division by zero\", 1 \\div 0)").value->as_bool());
