@@ -32,7 +32,7 @@ std::string OrderText(const Basis& basis) {
   return text.str();
 }
 
-std::string EntitiesText(const Basis* basis) {
+std::string EntityScopeText(const Basis* basis) {
   std::string text = "no relation between entities was checked";
   if (basis != nullptr && (basis->order == Basis::Order::kStamps || basis->order == Basis::Order::kTimes))
     text += ", and the order of concurrent lines was chosen for each entity separately";
@@ -97,7 +97,7 @@ std::vector<std::string> BasisLines(const CheckCase& c) {
                                : c.entities ? FirstNames(c.entities->merged_switches, kNamesMax)
                                             : "";
   if (!switches.empty()) lines.push_back("switches that the trace's header sets: " + switches);
-  if (c.entities) lines.push_back(EntitiesText(c.basis.get()));
+  if (c.entities) lines.push_back(EntityScopeText(c.basis.get()));
   if (!c.basis) return lines;
   if (const std::string order = OrderText(*c.basis); !order.empty()) lines.push_back("order: " + order);
   std::vector<std::string> sets;
