@@ -180,9 +180,15 @@ class EntityMerger {
           ignored_.try_emplace({TextField(kind, "kind"), kind.at("condition").is_null()}, kind);
       if (is_new) continue;
       const std::uint64_t count = CountField(known->second, "count") + CountField(kind, "count");
+      const std::uint64_t declared_count = DeclaredCountOf(known->second) + DeclaredCountOf(kind);
       if (FirstLineOf(kind) < FirstLineOf(known->second)) known->second = kind;
       known->second["count"] = count;
+      if (declared_count > 0) known->second["declared_count"] = declared_count;
     }
+  }
+
+  static std::uint64_t DeclaredCountOf(const Json& kind) {
+    return kind.contains("declared_count") ? CountField(kind, "declared_count") : 0;
   }
 
   static std::pair<std::string, std::uint64_t> FirstLineOf(const Json& kind) {
@@ -308,11 +314,14 @@ class EntityMerger {
     Json kinds = Json::array();
     std::multimap<std::pair<std::string, std::uint64_t>, const Json*> by_line;
     for (const auto& [key, kind] : ignored_) by_line.emplace(FirstLineOf(kind), &kind);
+    std::uint64_t unassigned_count = declared_count_;  // results of earlier releases have only the sum over all kinds
     for (const auto& [place, kind] : by_line) {
       kinds.push_back(*kind);
       whole_.ignored.push_back({TextField(*kind, "kind"), CountField(*kind, "count"), place.first, place.second});
+      whole_.ignored.back().declared_count = DeclaredCountOf(*kind);
+      unassigned_count -= std::min(unassigned_count, DeclaredCountOf(*kind));
     }
-    if (!whole_.ignored.empty()) whole_.ignored.front().declared_count = declared_count_;  // only the sum is shown
+    if (!whole_.ignored.empty()) whole_.ignored.front().declared_count += unassigned_count;
     return kinds;
   }
 

@@ -613,6 +613,7 @@ Json CheckToJson(const CheckCase& c) {
   for (const observe::IgnoredLines& lines : c.ignored) {
     ignored.push_back({{"kind", lines.kind},
                        {"count", lines.count},
+                       {"declared_count", lines.declared_count},
                        {"file", TextOrNull(lines.file)},
                        {"line", lines.line > 0 ? Json(lines.line) : Json(nullptr)},
                        {"condition", PlaceOrNull(*c.sources, lines.condition)}});
