@@ -633,9 +633,6 @@ void Mapping::NoteIgnored(const SaidEvent& said, const std::string& file, std::u
   if (known == ignored_.end() && ignored_.size() >= kKindsMax) known = find(kind = "other values");
   if (known == ignored_.end())
     known = ignored_.insert(known, {std::string(kind), 0, file, line, is_operation, said.excluded_by});
-  // Threads and shards merge their kinds by file name and line, so each must choose its first line in that order too.
-  if (entities_ && std::tie(file, line) < std::tie(known->file, known->line))
-    std::tie(known->file, known->line, known->condition) = std::tie(file, line, said.excluded_by);
   ++known->count;
   known->declared_count += said.is_declared ? 1 : 0;
 }

@@ -55,37 +55,32 @@ class MergedDoubts(EntityTest):
         shutil.copytree(Path(__file__).parents[1] / "testdata/released_doubts", self.folder, dirs_exist_ok=True)
         self.assertEqual(self.merged(), self.check_json(2, *CHECK)["doubts"])
 
-    def write_folder(self, declarations: str, *more: dict[str, object]) -> tuple[str, ...]:
-        """The earlier jobs are in the file with the later name. Each job has the lines `more` before its end."""
+    def write_parts(self, declarations: str, *more: dict[str, object]) -> tuple[str, ...]:
+        """Writes a rotated log, in which each job has the lines `more` before its end."""
         def log(jobs: str) -> str:
             life = ({"op": "open", "n": 1}, {"op": "grow", "n": 1}, *more, {"op": "close"})
             return json_lines([{"ts": f"2026-03-02T10:0{JOBS.index(job)}:{second:02}Z", "job": job, **line}
                                for job in jobs for second, line in enumerate(life)])
 
         self.write(mapping(ENTITIES + RULES + declarations, "[clock_error |-> 0]", "Job"),
-                   {"logs/b.log": log(JOBS[:1]), "logs/a.log": log(JOBS[1:])})
+                   {"logs/a.log.1": log(JOBS[:4]), "logs/a.log": log(JOBS[4:])})
         return ("logs", *MAP)
 
-    def test_threads_and_shards_name_the_same_ignored_lines_of_a_folder(self) -> None:
-        for line in {"op": "ping"}, {"op": "grow", "n": 5}:
-            with self.subTest(line):
-                check = self.write_folder("", line)
-                one, four = (self.check_json(0, *check, "--jobs", jobs) for jobs in "14")
-                for field in "ignored_kinds", "doubts":
-                    self.assertEqual(one[field], four[field])
-                self.assert_shards_equal_one_run(2, *check, "--jobs", "1")
+    def test_the_first_ignored_line_is_in_the_oldest_part(self) -> None:
+        check = self.write_parts("", {"op": "ping"})
+        self.assertIn('op = "ping", first a.log.1:3', self.check(0, *check, "--jobs", "1"))
 
-    def test_threads_find_the_same_doubts_in_a_folder_but_may_choose_other_examples(self) -> None:
-        check = self.write_folder("", {"op": "Close"}, {"op": "grow", "n": 1, "size": 1})
+    def test_any_number_of_threads_finds_the_same_doubts_in_several_files(self) -> None:
+        check = self.write_parts("", {"op": "Close"}, {"op": "grow", "n": 1, "size": 1}, {"op": "grow", "n": 5})
         one, four = ({(doubt["code"], doubt["key"], doubt["count"])
                       for doubt in self.check_json(0, *check, "--jobs", jobs)["doubts"]} for jobs in "14")
         self.assertEqual(one, four)
-        self.assertLessEqual({"similar-line", "unread-field"}, {code for code, _, _ in one})
+        self.assertLessEqual({"similar-line", "unread-field", "excluded-line"}, {code for code, _, _ in one})
 
     def test_declared_lines_give_way_in_the_report_of_shards(self) -> None:
-        noise = [{"op": "x" * length, "level": "debug"} for length in range(1, 23)]
-        check = self.write_folder('IgnoredLines == "level" \\in DOMAIN event', *noise, *noise, {"op": "panic"})
-        self.assert_shards_equal_one_run(2, *check)
+        noise: list[dict[str, object]] = [{"op": "x" * length, "level": "debug"} for length in range(1, 23)]
+        check = self.write_parts(r'IgnoredLines == "level" \in DOMAIN event', *noise, *noise, {"op": "panic"})
+        self.assert_shards_equal_one_run(2, *check, "--jobs", "1")
         self.assertIn('ignored 8 lines with op = "panic"', run_verb(self.folder, "report", "1.json", "2.json").stdout)
 
     def test_a_listed_node_without_events_is_a_doubt_by_entity_too(self) -> None:
