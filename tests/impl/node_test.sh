@@ -422,6 +422,7 @@ test_torture_bug() {
   grep -qF 'KelpieClients violated' output || fail "the clients did not show the bug"
 
   # Impossible records fail a run that has no other fault.
+  : >torture.log  # The background job may open the log only after `await` has read the last run's faults there.
   "$programs/kelpie-node" torture --minutes 0 --faults delay --out twice >output 2>torture.log &
   pid[torture]=$!
   await torture ': delay'
