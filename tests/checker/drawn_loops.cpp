@@ -51,9 +51,15 @@ std::string DrawnFormulas::Atom() {
     case 10:
       return own + OneOf({" \\in g[", " \\notin g[", " \\in Ids[", " \\notin Ids["}) + bound_.back().record + ".type]";
     case 4:
-    case 5: return own + OneOf({" \\in ", " \\notin "}) + IntegerSet();
+    case 5: {
+      const std::string set = IntegerSet();
+      return own + OneOf({" \\in ", " \\notin "}) + set;
+    }
     case 6: return Record(true) + ".type = \"a\"";
-    case 7: return Record(true) + OneOf({" \\in M", " \\notin Range(r)", ".v > 0"});
+    case 7: {
+      const std::string test = OneOf({" \\in M", " \\notin Range(r)", ".v > 0"});
+      return Record(true) + test;
+    }
     case 8: return "(\\E n \\in {\"a\", \"b\"} : " + own + OneOf({" \\in g[n])", " <= Cardinality(g[n]))"});
     case 9: return OneOf({"k % 3 # 0", "(\\E v \\in 0..1 : [type |-> \"a\", id |-> " + own + ", v |-> v] \\in M)"});
     default: return bound_.size() < 2 ? Quantifier() : Record(true) + ".type # \"b\"";
@@ -102,6 +108,10 @@ std::string DrawnFormulas::Operation() {
   const std::string keys = OneOf({"DOMAIN f", "DOMAIN f \\cup {k}", "DOMAIN f \\ {k}", "S"});
   const std::string condition =
       OneOf({"x = k", "x \\notin DOMAIN f", "x \\in {k, 2} \\/ k = 3", "f[x].id = k", "x \\in T"});
+  const auto extremum = [&] {
+    const std::string order = OneOf({" : y <= x", " : y >= x"});
+    return "CHOOSE x \\in " + a + " : \\A y \\in " + OneOf({a, b}) + order;
+  };
   return OneOf(
       {a + OneOf({" \\cup ", " \\cap ", " \\ ", " = "}) + b, a + " \\subseteq " + b,
        a + " \\subseteq " + b + " \\cup S",
@@ -111,9 +121,7 @@ std::string DrawnFormulas::Operation() {
        OneOf({"SelectSeq(q, LAMBDA e : e.id \\in T)", "SelectSeq(r, LAMBDA e : e.v = 1)"}),
        OneOf({"FoldLeft(LAMBDA sum, e : sum + e.id, k, q)", "FoldLeft(LAMBDA sum, e : (sum * 3 + e.v) % 101, 0, q)",
               "FoldFunctionOnSet(LAMBDA e, sum : e.v + sum, 0, f, S \\cap DOMAIN f)", "SumSet" + a}),
-       OneOf({"Max" + a, "Min" + a,
-              "CHOOSE x \\in " + a + " : \\A y \\in " + OneOf({a, b}) + OneOf({" : y <= x", " : y >= x"})}),
-       "[x \\in " + keys + " |-> IF " + condition + " THEN None ELSE f[x]]",
+       OneOf({"Max" + a, "Min" + a, extremum()}), "[x \\in " + keys + " |-> IF " + condition + " THEN None ELSE f[x]]",
        "[x \\in " + keys + " |-> IF ~(" + condition + ") THEN f[x] ELSE None]"});
 }
 
@@ -312,6 +320,11 @@ Value DrawnSteps::ChangedTable(const Value& table) {
   return Value::Function(keys, std::move(rows));
 }
 
+Value DrawnSteps::WithChangedItem(const Value& sequence) {
+  const Value record = Record();
+  return sequence.WithItem(choices_.Below(sequence.size()), record);
+}
+
 Value DrawnSteps::ChangedSequence(const Value& sequence, const Value& other) {
   const std::size_t size = sequence.size();
   switch (size == 0 ? 0 : choices_.Below(6)) {
@@ -319,7 +332,7 @@ Value DrawnSteps::ChangedSequence(const Value& sequence, const Value& other) {
     case 1:
     case 2: return sequence.Appended(size < other.size() && choices_.Below(8) > 0 ? other.item(size) : Record());
     case 3: return sequence.Slice(0, size - 1);
-    case 4: return sequence.WithItem(choices_.Below(size), Record());
+    case 4: return WithChangedItem(sequence);
     default: return sequence.Slice(1, size - 1);
   }
 }
@@ -354,7 +367,7 @@ void DrawnSteps::Change(eval::State& state) {
     default:  // both queues move, and an item of one changes in the same step
       if (state[kQ].size() < 2 || state[kR].size() < 2) break;
       for (const std::size_t queue : {kQ, kR}) state[queue] = state[queue].Slice(1, state[queue].size() - 1);
-      if (choices_.Below(2) == 0) state[kQ] = state[kQ].WithItem(choices_.Below(state[kQ].size()), Record());
+      if (choices_.Below(2) == 0) state[kQ] = WithChangedItem(state[kQ]);
   }
 }
 

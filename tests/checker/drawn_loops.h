@@ -6,6 +6,9 @@
 // S and T are sets of integers, M is a set of records, f maps integers to records, q and r are sequences of records,
 // g maps two names to sets, h maps three numbers to earlier values of f or q, and k is an integer.
 // A few records lack a field, or have a string in place of an integer.
+//
+// Two draws are never operands of one `+` or arguments of one call, because g++ and clang evaluate those in opposite
+// orders, and a seed must give the same case with both.
 #pragma once
 
 #include <string>
@@ -89,6 +92,7 @@ class DrawnSteps {
   [[nodiscard]] eval::Value Record();
   [[nodiscard]] eval::Value ChangedSet(const eval::Value& set, const eval::Value& element);
   [[nodiscard]] eval::Value ChangedTable(const eval::Value& table);
+  [[nodiscard]] eval::Value WithChangedItem(const eval::Value& sequence);
   [[nodiscard]] eval::Value ChangedSequence(const eval::Value& sequence, const eval::Value& other);
   [[nodiscard]] eval::Value ChangedCopies(const eval::State& state);
   void Change(eval::State& state);
