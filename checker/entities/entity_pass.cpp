@@ -118,7 +118,8 @@ bool EntityPass::IsSuperseded(const EntityCheckpoint& checkpoint) {
   const auto is_known = [this](const trace::order::FileFacts& file) {
     return !trace::file::IsReadOnce(file.path) && MatchPart(file.path) == LogPosition::Match::kSure;
   };
-  return !trace::file::IsReadOnce(setup_.path) && std::ranges::all_of(files, is_known) && meanings->added_ns() != 0;
+  return !trace::file::IsReadOnce(setup_.path) && std::ranges::all_of(files, is_known) &&
+         (meanings->added_ns() != 0 || input_.moves_line_times());
 }
 
 void EntityPass::Check() {

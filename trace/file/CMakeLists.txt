@@ -15,6 +15,6 @@ kelpie_room(trace/file
           log/stamp_order.cpp log/ignored_lines.cpp log/related_logs.cpp
           log/time_direction.cpp log/time_stamp.cpp log/file_times.cpp log/log_family.cpp log/inner_lines.cpp
           log/line_split.cpp log/continued_lines.cpp log/loss_notice.cpp log/log_parts.cpp log/table_header.cpp spool.cpp
-          log/resent_lines.cpp log/stamp_doubts.cpp log/stamp_meanings.cpp log/wrapped_list.cpp
+          log/resent_lines.cpp log/stamp_doubts.cpp log/stamp_meanings.cpp log/wrapped_list.cpp log/line_time_scale.cpp
   DEPENDS trace/value
   LINKS ${ISAL_LIBRARY} ${ZSTD_LIBRARY})

@@ -8,6 +8,7 @@
 #include "trace/file/json_read_fields.h"
 #include "trace/file/json_write.h"
 #include "trace/file/log/line_time.h"
+#include "trace/file/log/line_time_scale.h"
 #include "trace/file/log/log_text.h"
 #include "trace/file/log/resent_lines.h"
 #include "trace/file/log/stamp_meanings.h"
@@ -353,7 +354,22 @@ void LineSource::ReadStamp(LocatedEvent& out, std::string_view text) {
   out.event.wall_ns = is_stated ? stated->value : out.stamp_ns;
   if (!is_stated && !is_time_doubted_) DoubtTimeOf(out);
   if (!out.event.wall_ns) return stamp_doubts_.NoteUnread(out, input_.path());
-  stamp_doubts_.Note(is_stated ? *stated : *clock_.last(), true, out, input_.path());
+  const TimeStamp& stamp = is_stated ? *stated : *clock_.last();
+  stamp_doubts_.Note(stamp, true, out, input_.path());
+  if (!wall_shift_ns_) wall_shift_ns_ = FindWallShift(stamp, out);
+  *out.event.wall_ns += *wall_shift_ns_;
+}
+
+std::int64_t LineSource::FindWallShift(const TimeStamp& first, const LocatedEvent& line) {
+  if (!options_.line_time_scale) return 0;
+  const LineTimeScale::Shift shift = options_.line_time_scale->ShiftOf(path_, first);
+  if (shift.is_doubtful) {
+    Warn(Doubt(DoubtKind::kMissingDate, PlaceOf(line),
+               "the stamps of this log or of another lack a date or a year, and the logs do not begin together, so "
+               "LineTime may be wrong by days")
+             .WithKey(StampDoubts::kUnreadKey));
+  }
+  return shift.ns;
 }
 
 LogLine LineSource::DescribeLine(const Event& event) const {

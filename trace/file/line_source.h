@@ -68,6 +68,8 @@ class LineSource final : public EventSource {
   [[nodiscard]] Result<bool> SkipResentLines(Result<bool> found, LocatedEvent& out);
   // Gives the line its `stamp_ns`, and the time that LineTime reads.
   void ReadStamp(LocatedEvent& out, std::string_view text);
+  // What LineTime adds to the stamps of this log. `first` is its first stamp, which `line` has.
+  [[nodiscard]] std::int64_t FindWallShift(const TimeStamp& first, const LocatedEvent& line);
   // Warns if the field that gives LineTime is one of several.
   void DoubtTimeOf(const LocatedEvent& line);
   // Parses the next record that is not skipped into line_. False at the end of the log.
@@ -123,6 +125,7 @@ class LineSource final : public EventSource {
   TimeDirection direction_{options_};
   StampScale clock_{options_};
   bool sets_wall_time_ = false;       // log/line_time.h
+  std::optional<std::int64_t> wall_shift_ns_;  // from the first stamp on
   bool is_time_doubted_ = false;
   StampDoubts stamp_doubts_{options_};
   TraceMargins margins_;

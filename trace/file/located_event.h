@@ -21,6 +21,7 @@ enum class Format : std::uint8_t { kJsonLines, kKtrace, kItf, kDelimited, kTlcJs
 
 struct LocatedEvent;
 struct LateLines;     // log/step_lines.h
+struct LineTimeScale;  // log/line_time_scale.h
 class LogCache;       // log/log_cache.h
 struct ResentLines;   // log/resent_lines.h
 class StampMeanings;  // log/stamp_meanings.h
@@ -129,6 +130,7 @@ struct ReaderOptions {
   // Where the copy of a pipe is read: the name that its lines get, and the path of the copy.
   std::string pipe_name = {};
   std::string pipe_copy_path = {};
+  std::shared_ptr<const LineTimeScale> line_time_scale = {};  // null: each log counts LineTime by itself
 };
 
 struct LocatedEvent {

@@ -16,6 +16,7 @@
 #include "checker/refine/time_limit.h"
 #include "checker/refine/verdict_builder.h"
 #include "trace/file/log/line_time.h"
+#include "trace/file/log/line_time_scale.h"
 #include "trace/file/log/stamp_meanings.h"
 #include "trace/file/run.h"
 
@@ -120,6 +121,7 @@ TraceInput::Opened TraceInput::Open(Specs specs) {
   if (!failure && has_log_fields_) failure = ChooseSpecs(specs);
   if (!failure && has_log_fields_) failure = UseLogFields();
   if (failure) return tl::make_unexpected(std::move(*failure));
+  ShareLineTime(specs);
 
   EventStream events(path(), WaitingOptions());
   if (const std::optional<StreamError>& error = events.error()) return tl::make_unexpected(UnreadableCase(*error));
@@ -138,6 +140,27 @@ TraceInput::Opened TraceInput::Open(Specs specs) {
   if (!failure) return events;
   AddReadWarnings(events.merged().Warnings(), failure->result);
   return tl::make_unexpected(std::move(*failure));
+}
+
+// A followed log may get its first step later, so each one counts.
+void TraceInput::ShareLineTime(Specs specs) {
+  trace::file::ReaderOptions& reader = reading_.lanes.reader;
+  if (!given_.shares_line_time || !reader.reads_field(std::string(trace::file::kLineTimeField))) return;
+  trace::file::IsStep is_step;
+  if (!options_.follow && !reader.late_lines->are_all_steps) {
+    is_step = [&, is_taken = LazyStepTest(),
+               has_specs = has_log_fields_](const trace::file::LocatedEvent& line) mutable {
+      if (!std::exchange(has_specs, true)) (void)ChooseSpecs(specs);  // Open repeats that, and reports a failure
+      return is_taken(line);
+    };
+  }
+  reader.line_time_scale =
+      std::make_shared<const trace::file::LineTimeScale>(trace::file::FindLineTimeScale(path(), reader, is_step));
+}
+
+bool TraceInput::moves_line_times() const {
+  const auto& scale = reading_.lanes.reader.line_time_scale;
+  return scale && scale->moves_a_log();
 }
 
 bool TraceInput::LearnedOwnField() {

@@ -86,6 +86,8 @@ class TraceInput {
   [[nodiscard]] trace::file::IsStep StepTest() { return *step_test_ ? *step_test_ : LazyStepTest(); }
   [[nodiscard]] const load::MappingFiles& mappings() const;
   [[nodiscard]] bool has_log_fields() const { return has_log_fields_; }
+  // Whether LineTime of one log depends on the other logs of the folder.
+  [[nodiscard]] bool moves_line_times() const;
 
   [[nodiscard]] report::CheckCase BadCase(observe::BadInput bad,
                                           std::optional<refine::EventReference> where = std::nullopt) const;
@@ -122,6 +124,7 @@ class TraceInput {
   [[nodiscard]] Failure LoadMappings();
   [[nodiscard]] Failure ChooseSpecs(Specs specs);
   [[nodiscard]] Failure UseLogFields();
+  void ShareLineTime(Specs specs);
   [[nodiscard]] Failure FindMissingNode(const trace::order::MergedTrace& trace) const;
   [[nodiscard]] trace::order::MergeOptions WaitingOptions() const;
 

@@ -50,6 +50,7 @@ struct Reading {
   std::size_t stamp_choice = 0;  // among the meanings of stamps such as 03/04/2026; 0 is the most plausible
   std::shared_ptr<const trace::file::ResentLines> resent_lines = {};  // not null: they are left out
   std::shared_ptr<const PipeCopy> copy_of_pipe = {};  // not null: it has the `path`, and lines get the name of the pipe
+  bool shares_line_time = true;  // false: each log counts it by itself, as stored witnesses may need
 };
 
 }  // namespace kelpie::driver

@@ -110,12 +110,13 @@ class Reader {
     mapping_.reset();
     side_.reset();
     const std::string path = options_.trace.empty() ? TextField(header, "trace") : options_.trace;
-    input_.emplace(Reading{.path = path, .placement = placement_}, OptionsOfCheck(header));
+    input_.emplace(Reading{.path = path, .placement = placement_, .shares_line_time = !is_shifted_},
+                   OptionsOfCheck(header));
     if (auto doubt = Load(*input_)) return doubt;
     verdict_.warnings.insert(verdict_.warnings.end(), trace_->warnings().begin(), trace_->warnings().end());
     const trace::file::ReaderOptions& reader = input_->reading().lanes.reader;
     const std::int64_t added_ns = reader.keeps_stamps && reader.stamp_meanings ? reader.stamp_meanings->added_ns() : 0;
-    may_be_shifted_ = may_be_shifted_ || added_ns != 0;
+    may_be_shifted_ = may_be_shifted_ || added_ns != 0 || input_->moves_line_times();
     if (is_shifted_) trace_->ShiftLineTimes(-added_ns);
     trace_->Use(program_);
     hidden_max_.clear();

@@ -1,9 +1,10 @@
 """No part of a time stamp is dropped in silence: its date, its year or its zone."""
 
+import itertools
 import re
 import time
 import unittest
-from typing import Sequence
+from typing import Iterator, Sequence
 
 from evidence_fixture import mapping
 from log_fixture import EPOCH, GOOD, LogTest
@@ -41,10 +42,14 @@ def written(form: str, seconds: Sequence[int]) -> list[str]:
     return [time.strftime(form.replace("%f", "250"), time.gmtime(EPOCH + second)) for second in seconds]
 
 
+def allow(test: LogTest, seconds: int, fields: str, rules: str) -> None:
+    test.write({"Job.tla": SPEC % seconds, "Job.cfg": "INIT Init\nNEXT Next\nINVARIANT InTime\n"},
+               mapping(rules, fields, "Job, Kelpie, Sequences"))
+
+
 class Deadlines(LogTest):
     def allow(self, seconds: int, fields: str = "<<>>", rules: str = BY_ENTITY) -> None:
-        self.write({"Job.tla": SPEC % seconds, "Job.cfg": "INIT Init\nNEXT Next\nINVARIANT InTime\n"},
-                   mapping(rules, fields, "Job, Kelpie, Sequences"))
+        allow(self, seconds, fields, rules)
 
     def test_a_date_counts_in_each_usual_form(self) -> None:
         self.allow(2 * DAY)
@@ -307,6 +312,80 @@ class Deadlines(LogTest):
             self.expect(3, table(stamps[0], bad, column="done"), "a.csv:3", bad, name="a.csv")
         self.allow(2 * DAY, '[time_format |-> "%m/%d/%Y %H:%M"]')
         self.expect(3, table(*stamps), "`time` beside it", name="a.csv")
+
+
+class DeadlinesAcrossLogs(LogTest):
+    """One log begins a job, and another one finishes it. The deadline is five minutes."""
+
+    FORMS = {"dated": "%Y-%m-%d %H:%M:%S", "zoned": "%Y-%m-%dT%H:%M:%SZ", "yearless": "%b %e %H:%M:%S",
+             "dateless": "%H:%M:%S"}
+    MIDNIGHT = 14 * 3600
+    NEW_YEAR = 305 * DAY + MIDNIGHT
+
+    def each_mapping(self) -> Iterator[None]:
+        for rules in BY_ENTITY, WHOLE_LOG:
+            for fields in "<<>>", "[clock_error |-> 0]":
+                allow(self, 300, fields, rules)
+                yield
+
+    @staticmethod
+    def logs(begin: str, finish: str, names: str = "ab") -> dict[str, str]:
+        return {f"{names[0]}.log": f"{begin} op=begin job=a\n", f"{names[1]}.log": f"{finish} op=finish job=a\n"}
+
+    def expect_deadline(self, begin_form: str, finish_form: str, start: int, names: str = "ab") -> None:
+        for seconds, exit_code in (300, 0), (301, 1):
+            stamps = written(begin_form, [start]) + written(finish_form, [start + seconds])
+            self.expect(exit_code, self.logs(stamps[0], stamps[1], names))
+
+    def test_a_log_takes_its_date_and_year_from_the_other(self) -> None:
+        for _ in self.each_mapping():
+            for begin, finish in itertools.permutations(self.FORMS.values(), 2):
+                self.expect_deadline(begin, finish, 20 * DAY)
+
+    def test_logs_begin_on_both_sides_of_midnight_and_of_a_new_year(self) -> None:
+        for _ in self.each_mapping():
+            for names in "ab", "ba":
+                for begin, finish in itertools.product(("yearless", "dateless"), ("dated", "yearless", "dateless")):
+                    self.expect_deadline(self.FORMS[begin], self.FORMS[finish], self.NEW_YEAR - 10, names)
+
+    def test_a_log_takes_the_zone_that_the_other_names(self) -> None:
+        for _ in self.each_mapping():
+            for begin, finish in itertools.permutations((self.FORMS["dated"], self.FORMS["dated"] + " CET")):
+                self.expect_deadline(begin, finish, 20 * DAY)
+
+    def test_declared_times_and_counters_share_the_scale_too(self) -> None:
+        for fields in "[time |-> event.at, clock_error |-> 0]", '[seq |-> event.n, order |-> "causal"]':
+            allow(self, 300, fields, WHOLE_LOG)
+            for finish, exit_code in ("00:04:50", 0), ("00:04:51", 1):
+                self.expect(exit_code, {"a.log": "23:59:50 op=begin job=a at=23:59:50 n=1\n",
+                                        "b.log": f"{finish} op=finish job=a at={finish} n=1\n"})
+
+    def test_a_day_that_the_logs_do_not_settle_is_a_doubt(self) -> None:
+        allow(self, 300, "<<>>", WHOLE_LOG)
+        for begin, finish in ("22:00:00", "02:00:00"), ("08:00:00", "21:00:00"), ("2026-03-01 08:00:00", "11:00:00"), (
+                "Jan  5 10:00:00", "Nov  5 10:00:00"):
+            self.expect(2, self.logs(begin, finish), "[missing-date]")
+        self.expect(1, self.logs("08:00:00", "11:00:00"))
+
+    def test_a_log_without_steps_moves_no_other(self) -> None:
+        allow(self, 300, "<<>>", 'Mapping == event.op = "begin" /\\ (Pass(LineTime) \\cdot Begin) /\\ clock\' = 36000')
+        self.expect(0, {"a.log": "10:00:00 op=begin\n", "b.log": "2026-03-01 15:00:00 op=ping\n"}, strict=False)
+        self.expect(1, {"a.log": "10:00:01 op=begin\n", "b.log": "2026-03-01 15:00:00 op=ping\n"}, strict=False)
+
+    def test_a_witness_has_the_shared_times(self) -> None:
+        allow(self, 300, "<<>>", WHOLE_LOG)
+        self.write({f"logs/{name}": line for name, line in self.logs("Mar  1 10:00:00", "2026-03-01 10:00:09").items()})
+        self.check(0, "logs", "--map", "M.tla", "--witness", "w.jsonl")
+        self.assertIn(str(EPOCH), (self.folder / "w.jsonl").read_text())
+        self.assertNotIn("lack the dates or zones", self.run_verb(0, "recheck", "w.jsonl"))
+
+    def test_a_witness_in_which_each_log_counts_by_itself_holds(self) -> None:
+        """The release 1847df02 counts so. Here the witness gets such times while the second log has no year either."""
+        allow(self, 300, "<<>>", WHOLE_LOG.replace("(Pass(LineTime) \\cdot Finish)", "Finish"))
+        self.write({f"logs/{name}": line for name, line in self.logs("Mar  1 10:00:00", "Mar  1 10:00:09").items()})
+        self.check(0, "logs", "--map", "M.tla", "--witness", "w.jsonl")
+        self.write({"logs/b.log": "2026-03-01 10:00:09 op=finish job=a\n"})
+        self.assertIn("lack the dates or zones", self.run_verb(0, "recheck", "w.jsonl"))
 
 
 class Orders(LogTest):

@@ -58,13 +58,7 @@ void ForbidAsStep(Event& event, std::string reason) {
 LogSurvey SurveyLog(const Log& log, const IsStep& is_step) {
   LogSurvey survey;
   std::optional<TimeStamp> stamp;
-  ReaderOptions options = log.options;
-  options.own_fields = nullptr;
-  options.late_lines = nullptr;
-  options.allows_plain_clocks = options.keeps_stamps = true;
-  options.stamp_order = std::make_shared<const StampOrder>(
-      StampOrder{.survey = [&stamp](const TimeStamp& found) { stamp = found; },
-                 .stated_clock = options.stamp_order ? options.stamp_order->stated_clock : std::nullopt});
+  const ReaderOptions options = SurveyOptions(log.options, [&stamp](const TimeStamp& found) { stamp = found; });
   Result<TraceReader> reader = TraceReader::Open(log.path, options);
   if (!reader.ok()) return survey;
   survey.has_own_order = reader->has_header();
@@ -113,11 +107,43 @@ std::int64_t InNearestYear(std::int64_t yearless_ns, std::int64_t origin_ns) {
   return std::ranges::min(std::array{in_year(-1), in_year(0), in_year(1)}, {}, distance);
 }
 
-// A stamp without a zone has the zone that another log names, or else UTC. A log without dates is taken to begin within
-// 12 hours of the others.
-void ShareScale(StampOrder& order) {
+std::int64_t RoundedDown(std::int64_t time_ns, std::int64_t tick_ns) {
+  return time_ns - (time_ns % tick_ns + tick_ns) % tick_ns;
+}
+
+std::int64_t DistanceOf(std::int64_t from_ns, std::int64_t to_ns) {
+  return TimeBetween(from_ns, {TimeStamp::Clock::kNumber, to_ns});
+}
+
+// A clock that is set back at the end of summer time stands still.
+std::int64_t TimeAfter(std::int64_t time_ns, std::int64_t from, const TimeStamp& to) {
+  const std::int64_t step_ns = TimeBetween(from, to);
+  std::int64_t sum_ns = 0;
+  const bool stands = (step_ns < 0 && MayEndSummerTime(from, to)) || __builtin_add_overflow(time_ns, step_ns, &sum_ns);
+  return stands ? time_ns : sum_ns;
+}
+
+bool MayBeInRepeatedHour(const TimeStamp& stamp) {
+  if (stamp.zone_minutes || !stamp.has_unit()) return false;
+  const std::int64_t hour_ns = RoundedDown(stamp.value, kNsPerHour);
+  return MayEndSummerTime(hour_ns + kNsPerHour - 1, {stamp.clock, hour_ns});
+}
+
+}  // namespace
+
+ReaderOptions SurveyOptions(ReaderOptions options, std::function<void(const TimeStamp&)> survey) {
+  options.own_fields = nullptr;
+  options.late_lines = nullptr;
+  options.allows_plain_clocks = options.keeps_stamps = true;
+  options.stamp_order = std::make_shared<const StampOrder>(
+      StampOrder{.survey = std::move(survey),
+                 .stated_clock = options.stamp_order ? options.stamp_order->stated_clock : std::nullopt});
+  return options;
+}
+
+std::optional<StampOrder::Clock> ShareScale(StampOrder& order) {
   std::erase_if(order.clocks, [](const auto& one) { return !one.second.first.has_unit(); });
-  if (order.clocks.empty()) return;
+  if (order.clocks.empty()) return std::nullopt;
   const StampOrder::Clock origin = std::ranges::min_element(order.clocks, {}, [](const auto& one) {
                                      return std::pair(!one.second.has_steps, one.second.first.clock);
                                    })->second;
@@ -146,31 +172,8 @@ void ShareScale(StampOrder& order) {
         (is_later ? SpansLeapDay(origin.first.value, clock.first) : SpansLeapDay(clock.first.value, origin.first)))
       clock.first_ns += is_later ? -kNsPerDay : kNsPerDay;
   }
+  return StampOrder::Clock{origin.first, origin_ns};
 }
-
-std::int64_t RoundedDown(std::int64_t time_ns, std::int64_t tick_ns) {
-  return time_ns - (time_ns % tick_ns + tick_ns) % tick_ns;
-}
-
-std::int64_t DistanceOf(std::int64_t from_ns, std::int64_t to_ns) {
-  return TimeBetween(from_ns, {TimeStamp::Clock::kNumber, to_ns});
-}
-
-// A clock that is set back at the end of summer time stands still.
-std::int64_t TimeAfter(std::int64_t time_ns, std::int64_t from, const TimeStamp& to) {
-  const std::int64_t step_ns = TimeBetween(from, to);
-  std::int64_t sum_ns = 0;
-  const bool stands = (step_ns < 0 && MayEndSummerTime(from, to)) || __builtin_add_overflow(time_ns, step_ns, &sum_ns);
-  return stands ? time_ns : sum_ns;
-}
-
-bool MayBeInRepeatedHour(const TimeStamp& stamp) {
-  if (stamp.zone_minutes || !stamp.has_unit()) return false;
-  const std::int64_t hour_ns = RoundedDown(stamp.value, kNsPerHour);
-  return MayEndSummerTime(hour_ns + kNsPerHour - 1, {stamp.clock, hour_ns});
-}
-
-}  // namespace
 
 std::optional<StampOrder> FindStampOrder(const std::string& path, const ReaderOptions& options, const IsStep& is_step) {
   Result<Logs> logs = ListLogs(path, options);

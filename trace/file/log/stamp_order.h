@@ -60,6 +60,13 @@ struct StampOrder {
   return error_ns > INT64_MAX - tick_ns ? error_ns : (error_ns + tick_ns - 1) / tick_ns * tick_ns;
 }
 
+// For a reader that only looks at the lines: it orders none, and gives each stamp to `survey`.
+[[nodiscard]] ReaderOptions SurveyOptions(ReaderOptions options, std::function<void(const TimeStamp&)> survey);
+
+// Sets `first_ns` of each clock, and returns the one that has set the scale. A stamp without a zone has the zone that
+// another log names, or else UTC. A log without dates is taken to begin within 12 hours of the others.
+std::optional<StampOrder::Clock> ShareScale(StampOrder& order);
+
 // Reads each log up to its 64th step with a stamp, or its 1,024th step if one of those has a stamp. Nothing if no log
 // has stamps, if one can be read only once, or if the lines state an order of their own. It keeps
 // the `stated_clock` of `options.stamp_order`.

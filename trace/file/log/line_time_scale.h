@@ -1,0 +1,40 @@
+// Lets LineTime count on one scale in all logs of a folder. Private to this library and the checker.
+//
+//   options.line_time_scale = std::make_shared<const LineTimeScale>(FindLineTimeScale("logs", options, is_step));
+//
+// Each log counts from its own first stamp, which may lack a date, a year or a zone. The log gets those from the
+// others, by the rule that also orders the logs (stamp_order.h).
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+
+#include "trace/file/located_event.h"
+#include "trace/file/log/time_stamp.h"
+
+namespace kelpie::trace::file {
+
+struct LineTimeScale {
+  struct Shift {
+    std::int64_t ns = 0;
+    bool is_doubtful = false;  // the log may belong to another day or year
+  };
+
+  std::map<std::string, Shift> shifts = {};           // by the path of a log's oldest part
+  std::optional<TimeStamp::Clock> clock = {};         // the most complete one of the logs with steps
+  std::function<void(const TimeStamp&)> survey = {};  // if set, it gets the first stamp of a log
+
+  // `first` is the first stamp of the log at `path`. A followed log may get it only after the scale was found.
+  [[nodiscard]] Shift ShiftOf(const std::string& path, const TimeStamp& first) const;
+  [[nodiscard]] bool moves_a_log() const;
+};
+
+// Reads each log up to its first stamp, or to its 1,024th line. Only if the logs are on different scales does it call
+// `is_step`, because a log without steps moves no other one. If that function is null, each line is a step.
+[[nodiscard]] LineTimeScale FindLineTimeScale(const std::string& folder, const ReaderOptions& options,
+                                              const IsStep& is_step);
+
+}  // namespace kelpie::trace::file
