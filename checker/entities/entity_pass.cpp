@@ -16,6 +16,7 @@
 #include "trace/file/log/log_parts.h"
 #include "trace/file/log/related_logs.h"
 #include "trace/file/log/stamp_meanings.h"
+#include "trace/file/log/stamp_order.h"
 #include "trace/file/run.h"
 #include "trace/value/doubt_kind.h"
 #include "trace/value/event_names.h"
@@ -47,6 +48,15 @@ std::string FindUnreadPart(const Setup& setup) {
     }
   }
   return "";
+}
+
+// Whether a log with dates has appeared since the checkpoint, so that LineTime of the others would leap by decades.
+bool LacksDates(const EntityCheckpoint& checkpoint, const driver::TraceInput& input) {
+  const auto& order = input.reading().lanes.reader.stamp_order;
+  const std::int64_t then_ns = checkpoint.router.now_ns;
+  if (!order || !checkpoint.router.scale_ns || then_ns == LineTimes::kNone || IsDate(then_ns)) return false;
+  const auto has_got_date = [](const auto& log) { return log.second.first.is_cyclic() && IsDate(log.second.first_ns); };
+  return input.moves_line_times() && std::ranges::any_of(order->clocks, has_got_date);
 }
 
 }  // namespace
@@ -89,6 +99,10 @@ std::optional<observe::BadInput> EntityPass::Begin() {
   if (!options.resume.empty() && !is_first_start) {
     auto read = ReadEntityCheckpoint(options.resume, resumed);
     if (!read) return std::move(read.error());
+    if (LacksDates(*read, input_))
+      return {{"checkpoint-differs",
+               "the logs had no dates when the checkpoint was written, and now LineTime takes them from another log",
+               options.resume, "", "check the whole folder without --resume"}};
     result_.is_resumed = !IsSuperseded(*read);
     if (result_.is_resumed) resumed = std::move(*read);
   }

@@ -365,8 +365,8 @@ std::int64_t LineSource::FindWallShift(const TimeStamp& first, const LocatedEven
   const LineTimeScale::Shift shift = options_.line_time_scale->ShiftOf(path_, first);
   if (shift.is_doubtful) {
     Warn(Doubt(DoubtKind::kMissingDate, PlaceOf(line),
-               "the stamps of this log or of another lack a date or a year, and the logs do not begin together, so "
-               "LineTime may be wrong by days")
+               "the stamps of this log or of another lack a date, a year or a zone, and the times of the logs do not "
+               "settle it, so LineTime may be wrong")
              .WithKey(StampDoubts::kUnreadKey));
   }
   return shift.ns;

@@ -142,20 +142,19 @@ TraceInput::Opened TraceInput::Open(Specs specs) {
   return tl::make_unexpected(std::move(*failure));
 }
 
-// A followed log may get its first step later, so each one counts.
 void TraceInput::ShareLineTime(Specs specs) {
   trace::file::ReaderOptions& reader = reading_.lanes.reader;
   if (!given_.shares_line_time || !reader.reads_field(std::string(trace::file::kLineTimeField))) return;
-  trace::file::IsStep is_step;
-  if (!options_.follow && !reader.late_lines->are_all_steps) {
-    is_step = [&, is_taken = LazyStepTest(),
-               has_specs = has_log_fields_](const trace::file::LocatedEvent& line) mutable {
-      if (!std::exchange(has_specs, true)) (void)ChooseSpecs(specs);  // Open repeats that, and reports a failure
-      return is_taken(line);
-    };
-  }
-  reader.line_time_scale =
-      std::make_shared<const trace::file::LineTimeScale>(trace::file::FindLineTimeScale(path(), reader, is_step));
+  const trace::file::IsStep is_taken = LazyStepTest();
+  bool has_specs = has_log_fields_;
+  const auto is_step = [&](const trace::file::LocatedEvent& line) {
+    if (!std::exchange(has_specs, true)) (void)ChooseSpecs(specs);  // Open repeats that, and reports a failure
+    return is_taken(line);
+  };
+  // A followed log may get its first step later.
+  const bool counts_all_logs = options_.follow || reader.late_lines->are_all_steps;
+  reader.line_time_scale = std::make_shared<const trace::file::LineTimeScale>(
+      trace::file::FindLineTimeScale(path(), reader, is_step, counts_all_logs));
 }
 
 bool TraceInput::moves_line_times() const {

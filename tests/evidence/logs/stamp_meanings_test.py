@@ -367,6 +367,47 @@ class DeadlinesAcrossLogs(LogTest):
             self.expect(2, self.logs(begin, finish), "[missing-date]")
         self.expect(1, self.logs("08:00:00", "11:00:00"))
 
+    def test_a_date_or_a_zone_that_fits_as_well_is_a_doubt(self) -> None:
+        other_job = "{0} op=begin job=b\n{0} op=finish job=b\n"
+        for _ in self.each_mapping():
+            for earlier, begin, finish in (
+                    ("2025-07-03T22:00:00Z", "2026-03-10T22:00:00Z", "Mar 10 22:00:09"),
+                    ("2026-03-09T22:00:00Z", "2026-03-10T22:00:00Z", "22:00:09"),
+                    ("08:00:00", "22:00:00", "22:00:09"),
+                    ("2026-03-27 09:00:00 CET", "2026-03-30 10:00:00 CEST", "Mar 30 10:00:09"),
+                    ("2026-03-10T22:59:00+01:00", "2026-03-10T23:00:00+01:00", "Mar 10 23:00:09"),
+                    ("2026-03-10T22:59:00+01:00", "2026-03-10T23:00:00+01:00", "2026-03-10 23:00:09")):
+                logs = self.logs(begin, finish)
+                logs["a.log"] = other_job.format(earlier) + logs["a.log"]
+                self.expect(2, logs, "[missing-date]")
+
+    def test_a_log_in_utc_fits_beside_one_with_an_offset(self) -> None:
+        for _ in self.each_mapping():
+            for finish, exit_code in ("Mar 10 22:05:00", 0), ("Mar 10 22:05:01", 1), ("2026-03-10 22:05:00", 0):
+                self.expect(exit_code, self.logs("2026-03-10T17:00:00-05:00", finish))
+
+    def test_a_log_without_steps_gives_no_zone_or_year_to_those_that_have_one(self) -> None:
+        for _ in self.each_mapping():
+            for noise in "2026-03-10 16:59:57 EST", "2026-03-10 22:59:57 CET", "2025-08-22T22:00:00Z":
+                for finish, exit_code in ("Mar 10 22:05:00", 0), ("2026-03-10T22:05:00Z", 0), ("Mar 10 22:05:01", 1):
+                    self.expect(exit_code, {"0.log": f"{noise} op=ping\n", **self.logs("2026-03-10 22:00:00", finish)})
+
+    def test_a_tick_comes_from_a_log_without_steps(self) -> None:
+        allow(self, 300, "[clock_error |-> 0]", BY_ENTITY)
+        for time_of_day, exit_code in ("22:05:00", 0), ("22:05:01", 1):
+            self.expect(exit_code, {"a.log": "Mar 10 22:00:00 op=begin job=a\n",
+                                    "b.log": f"2026-03-10T{time_of_day}Z op=ping\n"}, strict=False)
+
+    def test_a_checkpoint_without_dates_is_refused_once_a_log_has_them(self) -> None:
+        allow(self, 300, "[clock_error |-> 0]", BY_ENTITY)
+        check = ("logs", "--map", "M.tla", "--checkpoint", "state", "--resume", "state")
+        self.write({"logs/a.log": "Mar 10 22:00:00 op=begin job=a\n", "logs/b.log": ""})
+        self.check(0, *check)
+        self.write({"logs/b.log": "2026-03-10T22:00:09Z op=finish job=a\n"})
+        self.assertIn("without --resume", self.check(3, *check))
+        self.check(0, *check[:-2])
+        self.check(0, *check)
+
     def test_a_log_without_steps_moves_no_other(self) -> None:
         allow(self, 300, "<<>>", 'Mapping == event.op = "begin" /\\ (Pass(LineTime) \\cdot Begin) /\\ clock\' = 36000')
         self.expect(0, {"a.log": "10:00:00 op=begin\n", "b.log": "2026-03-01 15:00:00 op=ping\n"}, strict=False)

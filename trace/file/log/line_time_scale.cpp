@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdlib>
 #include <memory>
+#include <set>
 #include <utility>
 
 #include "trace/file/log/log_folder.h"
@@ -28,38 +29,97 @@ std::optional<TimeStamp> FirstStampOf(const Log& log) {
   return first;
 }
 
-bool HasSteps(const Log& log, const IsStep& is_step) {
-  Result<TraceReader> reader = TraceReader::Open(log.path, SurveyOptions(log.options, [](const TimeStamp&) {}));
+// What the lines after the first stamp show.
+struct Extent {
+  std::int64_t duration_ns = 0;
+  std::set<std::int64_t> zones_ns;
+};
+
+Extent ScanLog(const Log& log, const IsStep& is_step, StampOrder::Clock& clock) {
+  Extent extent;
+  const auto note_zone = [&extent](const TimeStamp& stamp) {
+    extent.zones_ns.insert(stamp.local_value() - stamp.value);
+  };
+  Result<TraceReader> reader = TraceReader::Open(log.path, SurveyOptions(log.options, note_zone));
+  clock.has_steps = false;
   for (LocatedEvent line; TryNext(reader, line);) {
-    if (is_step(line)) return true;
+    clock.has_steps = clock.has_steps || is_step(line);
+    if (line.event.wall_ns)
+      extent.duration_ns =
+          std::max(extent.duration_ns, TimeBetween(clock.first.value, {Clock::kNumber, *line.event.wall_ns}));
   }
-  return false;
+  return extent;
 }
 
-// The nearest day is plausible only for logs that begin within an hour. Logs that all lack their year must begin within
-// half a month to be on both sides of a new year. Otherwise logs with the same form of stamps stay as they are written.
-LineTimeScale::Shift ShiftTo(const StampOrder::Clock& origin, const StampOrder::Clock& log) {
-  constexpr std::int64_t kPartsOfPeriod = 24;
-  const std::int64_t shift_ns = log.first_ns - log.first.value;
-  const bool has_day = log.first.clock != Clock::kTimeOfDay;
-  const bool is_like_origin = log.first.clock == origin.first.clock;
-  const std::int64_t period_ns = has_day ? 366 * kNsPerDay : kNsPerDay;
-  const bool is_doubtful = (is_like_origin || !has_day) && std::abs(shift_ns) > period_ns / 2 &&
-                           std::abs(log.first_ns - origin.first_ns) > period_ns / kPartsOfPeriod;
-  return {is_doubtful && is_like_origin ? 0 : shift_ns, is_doubtful && log.has_steps};
+bool LacksZone(const TimeStamp& stamp) {
+  return !stamp.zone_minutes && (stamp.clock == Clock::kLocal || stamp.is_cyclic());
 }
 
-LineTimeScale ScaleOf(StampOrder order) {
-  const std::optional<StampOrder::Clock> origin = ShareScale(order);
-  if (!origin) return {};
-  LineTimeScale scale{.clock = origin->first.clock};
-  std::int64_t least_ns = 0;
-  for (const auto& [path, log] : order.clocks) {
-    const std::int64_t shift_ns = (scale.shifts[path] = ShiftTo(*origin, log)).ns;
-    if (log.has_steps && scale.clock == Clock::kTimeOfDay) least_ns = std::min(least_ns, shift_ns);
+std::int64_t PeriodOf(const TimeStamp& stamp) { return stamp.clock == Clock::kTimeOfDay ? kNsPerDay : 366 * kNsPerDay; }
+
+bool HasGotDate(const StampOrder::Clock& log) {
+  return log.first.is_cyclic() && std::abs(log.first_ns - log.first.value) > PeriodOf(log.first) / 2;
+}
+
+// The logs from which the others take what they lack.
+class CompleteLogs {
+ public:
+  explicit CompleteLogs(Clock clock) : clock_(clock) {}
+
+  void Add(const StampOrder::Clock& log, const Extent& extent) {
+    if (!log.has_steps || log.first.clock != clock_ || HasGotDate(log)) return;
+    begin_ns_ = std::min(begin_ns_, log.first_ns);
+    end_ns_ = std::max(end_ns_, log.first_ns + extent.duration_ns);
+    zones_ns_.insert(extent.zones_ns.begin(), extent.zones_ns.end());
   }
-  for (auto& [path, shift] : scale.shifts) shift.ns -= least_ns;  // a step before midnight gets no negative time
-  return scale;
+
+  // A date is doubtful if the log is then far from these logs, or if the next day or year fits them as well. A zone is
+  // doubtful if another one of theirs fits better. A log with their form of stamps gets no doubtful date.
+  [[nodiscard]] LineTimeScale::Shift ShiftOf(const StampOrder::Clock& log, const Extent& extent) const {
+    constexpr std::int64_t kSlackNs = 15 * kNsPerMinute;
+    constexpr std::int64_t kNearShare = 24;  // an hour of a day, or half a month of a year
+    const std::int64_t shift_ns = log.first_ns - log.first.value;
+    const auto overlap = [&](std::int64_t later_ns) {
+      const std::int64_t begin_ns = log.first_ns + later_ns;
+      return std::min(end_ns_, begin_ns + extent.duration_ns) - std::max(begin_ns_, begin_ns);
+    };
+    const std::int64_t period_ns = PeriodOf(log.first);
+    const bool has_other_date =
+        HasGotDate(log) && (overlap(0) < -period_ns / kNearShare ||
+                            std::max(overlap(-period_ns), overlap(period_ns)) > overlap(0) - kSlackNs);
+    if (log.first.clock == clock_) return {has_other_date ? 0 : shift_ns, has_other_date};
+    const auto fits_better = [&](std::int64_t zone_ns) {
+      const std::int64_t later_ns = TimeBetween(0, {Clock::kTimeOfDay, (-shift_ns - zone_ns) % kNsPerDay});
+      return overlap(later_ns) > std::max(overlap(0) + kSlackNs, -kSlackNs);
+    };
+    return {shift_ns, has_other_date || (LacksZone(log.first) && std::ranges::any_of(zones_ns_, fits_better))};
+  }
+
+ private:
+  Clock clock_;
+  std::int64_t begin_ns_ = INT64_MAX;
+  std::int64_t end_ns_ = INT64_MIN;
+  std::set<std::int64_t> zones_ns_ = {0};
+};
+
+// Whether a log may take something from another one.
+bool AreUnlike(StampOrder order) {
+  ShareScale(order);
+  const auto has = [&](const auto& test) {
+    return std::ranges::any_of(order.clocks, [&](const auto& one) { return test(one.second); });
+  };
+  return has([](const StampOrder::Clock& log) { return log.first_ns != log.first.value; }) ||
+         (has([](const StampOrder::Clock& log) { return LacksZone(log.first); }) &&
+          has([](const StampOrder::Clock& log) { return log.first.zone_minutes.value_or(0) != 0; }));
+}
+
+// If the steps have no date, the logs that have one must give it, because their times count too.
+void TakeDatesFromAnyLog(StampOrder& order) {
+  Clock of_steps = Clock::kNumber;
+  for (const auto& [path, log] : order.clocks)
+    of_steps = log.has_steps ? std::min(of_steps, log.first.clock) : of_steps;
+  for (auto& [path, log] : order.clocks)
+    log.has_steps = log.has_steps || (of_steps >= Clock::kYearless && log.first.clock < of_steps);
 }
 
 }  // namespace
@@ -74,7 +134,8 @@ bool LineTimeScale::moves_a_log() const {
   return std::ranges::any_of(shifts, [](const auto& one) { return one.second.ns != 0 || one.second.is_doubtful; });
 }
 
-LineTimeScale FindLineTimeScale(const std::string& folder, const ReaderOptions& options, const IsStep& is_step) {
+LineTimeScale FindLineTimeScale(const std::string& folder, const ReaderOptions& options, const IsStep& is_step,
+                                bool counts_all_logs) {
   const Result<Logs> logs = ListLogs(folder, options);
   if (!logs.ok() || logs->all.size() < 2) return {};
   StampOrder order;
@@ -82,12 +143,28 @@ LineTimeScale FindLineTimeScale(const std::string& folder, const ReaderOptions& 
     if (const std::optional<TimeStamp> first = IsReadOnce(log.path) ? std::nullopt : FirstStampOf(log))
       order.clocks.emplace(log.path, StampOrder::Clock{*first, first->value});
   }
-  if (LineTimeScale scale = ScaleOf(order); !scale.moves_a_log() || !is_step) return scale;
+  const bool are_unlike = AreUnlike(order);
+  std::map<std::string, Extent> extents;
   for (const Log& log : logs->all) {
-    if (const auto known = order.clocks.find(log.path); known != order.clocks.end())
-      known->second.has_steps = HasSteps(log, is_step);
+    if (const auto known = order.clocks.find(log.path); are_unlike && known != order.clocks.end())
+      extents[log.path] = ScanLog(log, is_step, known->second);
   }
-  return ScaleOf(std::move(order));
+  if (counts_all_logs) TakeDatesFromAnyLog(order);
+  const std::optional<StampOrder::Clock> origin = ShareScale(order);
+  if (!origin || !origin->has_steps) return {};
+  LineTimeScale scale{.clock = origin->first.clock};
+  if (!are_unlike) return scale;
+  CompleteLogs complete(origin->first.clock);
+  for (const auto& [path, log] : order.clocks) complete.Add(log, extents[path]);
+  std::int64_t least_ns = 0;
+  for (const auto& [path, log] : order.clocks) {
+    LineTimeScale::Shift& shift = scale.shifts[path] = complete.ShiftOf(log, extents[path]);
+    const bool counts = log.has_steps || counts_all_logs;
+    shift.is_doubtful = shift.is_doubtful && counts;
+    if (counts && scale.clock == Clock::kTimeOfDay) least_ns = std::min(least_ns, shift.ns);
+  }
+  for (auto& [path, shift] : scale.shifts) shift.ns -= least_ns;  // a line before midnight gets no negative time
+  return scale;
 }
 
 }  // namespace kelpie::trace::file

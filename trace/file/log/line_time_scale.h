@@ -20,7 +20,7 @@ namespace kelpie::trace::file {
 struct LineTimeScale {
   struct Shift {
     std::int64_t ns = 0;
-    bool is_doubtful = false;  // the log may belong to another day or year
+    bool is_doubtful = false;  // the log may belong to another day, year or zone
   };
 
   std::map<std::string, Shift> shifts = {};           // by the path of a log's oldest part
@@ -32,9 +32,9 @@ struct LineTimeScale {
   [[nodiscard]] bool moves_a_log() const;
 };
 
-// Reads each log up to its first stamp, or to its 1,024th line. Only if the logs are on different scales does it call
-// `is_step`, because a log without steps moves no other one. If that function is null, each line is a step.
+// Reads each log up to its first stamp, or to its 1,024th line. Only if one log may take something from another does it
+// read them whole. `counts_all_logs`: LineTime is also read in logs that have no steps now.
 [[nodiscard]] LineTimeScale FindLineTimeScale(const std::string& folder, const ReaderOptions& options,
-                                              const IsStep& is_step);
+                                              const IsStep& is_step, bool counts_all_logs);
 
 }  // namespace kelpie::trace::file

@@ -172,7 +172,7 @@ std::optional<StampOrder::Clock> ShareScale(StampOrder& order) {
         (is_later ? SpansLeapDay(origin.first.value, clock.first) : SpansLeapDay(clock.first.value, origin.first)))
       clock.first_ns += is_later ? -kNsPerDay : kNsPerDay;
   }
-  return StampOrder::Clock{origin.first, origin_ns};
+  return StampOrder::Clock{origin.first, origin_ns, origin.has_steps};
 }
 
 std::optional<StampOrder> FindStampOrder(const std::string& path, const ReaderOptions& options, const IsStep& is_step) {
