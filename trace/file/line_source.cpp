@@ -363,12 +363,16 @@ void LineSource::ReadStamp(LocatedEvent& out, std::string_view text) {
 std::int64_t LineSource::FindWallShift(const TimeStamp& first, const LocatedEvent& line) {
   if (!options_.line_time_scale) return 0;
   const LineTimeScale::Shift shift = options_.line_time_scale->ShiftOf(path_, first);
-  if (shift.is_doubtful) {
-    Warn(Doubt(DoubtKind::kMissingDate, PlaceOf(line),
-               "the stamps of this log or of another lack a date, a year or a zone, and the times of the logs do not "
-               "settle it, so LineTime may be wrong")
-             .WithKey(StampDoubts::kUnreadKey));
-  }
+  if (!shift.is_doubtful && !shift.is_left_alone) return shift.ns;
+  Doubt doubt(DoubtKind::kMissingDate, PlaceOf(line),
+              shift.is_doubtful ? "the stamps of this log or of another lack a date, a year or a zone, and the times "
+                                  "of the logs do not settle it, so LineTime may be wrong"
+                                : "this log has no step, and the other logs do not settle the date or zone of its "
+                                  "stamps, so LineTime takes them as they are written");
+  doubt.is_note = !shift.is_doubtful;
+  doubt.key = shift.is_doubtful ? StampDoubts::kUnreadKey : "";
+  doubt.cure = R"(log the date and the zone, or add them to the `time` of LogFields, as in event.ts \o " +01:00")";
+  Warn(std::move(doubt));
   return shift.ns;
 }
 

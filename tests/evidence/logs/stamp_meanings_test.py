@@ -398,6 +398,18 @@ class DeadlinesAcrossLogs(LogTest):
             self.expect(exit_code, {"a.log": "Mar 10 22:00:00 op=begin job=a\n",
                                     "b.log": f"2026-03-10T{time_of_day}Z op=ping\n"}, strict=False)
 
+    def test_an_unrelated_log_without_steps_changes_no_verdict_by_entity(self) -> None:
+        offset, dated = "2026-03-10T{}-05:00", "2026-03-10 {}"
+        for fields in "<<>>", "[clock_error |-> 0]":
+            allow(self, 300, fields, BY_ENTITY)
+            for form, noise in ((offset, "2026-03-10 10:00:03"), (offset, "Mar 10 10:00:03"), (dated, "07:00:00"),
+                                (dated, "10:30:00"), ("Mar 10 {}", "2026-02-18 10:00:00"),
+                                ("{}", "2026-03-10 08:00:00")):
+                for finish, exit_code in ("10:05:00", 0), ("10:05:01", 1):
+                    logs = self.logs(form.format("10:00:00"), form.format(finish))
+                    logs["b.log"] += form.format(finish) + " op=begin job=open\n"
+                    self.expect(exit_code, {"gc.log": f"{noise} op=ping\n", **logs})
+
     def test_a_checkpoint_without_dates_is_refused_once_a_log_has_them(self) -> None:
         allow(self, 300, "[clock_error |-> 0]", BY_ENTITY)
         check = ("logs", "--map", "M.tla", "--checkpoint", "state", "--resume", "state")

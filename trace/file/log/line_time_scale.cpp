@@ -64,7 +64,8 @@ bool HasGotDate(const StampOrder::Clock& log) {
 // The logs from which the others take what they lack.
 class CompleteLogs {
  public:
-  explicit CompleteLogs(Clock clock) : clock_(clock) {}
+  // `have_steps`: false if they only give their dates and their ticks.
+  CompleteLogs(Clock clock, bool have_steps) : clock_(clock), have_steps_(have_steps) {}
 
   void Add(const StampOrder::Clock& log, const Extent& extent) {
     if (!log.has_steps || log.first.clock != clock_ || HasGotDate(log)) return;
@@ -73,30 +74,48 @@ class CompleteLogs {
     zones_ns_.insert(extent.zones_ns.begin(), extent.zones_ns.end());
   }
 
-  // A date is doubtful if the log is then far from these logs, or if the next day or year fits them as well. A zone is
-  // doubtful if another one of theirs fits better. A log with their form of stamps gets no doubtful date.
   [[nodiscard]] LineTimeScale::Shift ShiftOf(const StampOrder::Clock& log, const Extent& extent) const {
-    constexpr std::int64_t kSlackNs = 15 * kNsPerMinute;
-    constexpr std::int64_t kNearShare = 24;  // an hour of a day, or half a month of a year
     const std::int64_t shift_ns = log.first_ns - log.first.value;
-    const auto overlap = [&](std::int64_t later_ns) {
-      const std::int64_t begin_ns = log.first_ns + later_ns;
-      return std::min(end_ns_, begin_ns + extent.duration_ns) - std::max(begin_ns_, begin_ns);
-    };
-    const std::int64_t period_ns = PeriodOf(log.first);
-    const bool has_other_date =
-        HasGotDate(log) && (overlap(0) < -period_ns / kNearShare ||
-                            std::max(overlap(-period_ns), overlap(period_ns)) > overlap(0) - kSlackNs);
-    if (log.first.clock == clock_) return {has_other_date ? 0 : shift_ns, has_other_date};
-    const auto fits_better = [&](std::int64_t zone_ns) {
-      const std::int64_t later_ns = TimeBetween(0, {Clock::kTimeOfDay, (-shift_ns - zone_ns) % kNsPerDay});
-      return overlap(later_ns) > std::max(overlap(0) + kSlackNs, -kSlackNs);
-    };
-    return {shift_ns, has_other_date || (LacksZone(log.first) && std::ranges::any_of(zones_ns_, fits_better))};
+    const bool is_doubtful = HasOtherDate(log, extent) || HasOtherZone(log, extent);
+    // A log without steps may be left from another day, and must then pass no deadline.
+    if (!log.has_steps && (is_doubtful || (HasGotDate(log) && Overlap(log, extent) < -kSlackNs)))
+      return {.is_left_alone = true};
+    // Ticks before the first step decide nothing.
+    if (!have_steps_ && log.first_ns > end_ns_ && !HasOtherZone(log, extent)) return {shift_ns};
+    return {is_doubtful && log.first.clock == clock_ ? 0 : shift_ns, is_doubtful};
   }
 
  private:
+  static constexpr std::int64_t kSlackNs = 15 * kNsPerMinute;
+
+  // Negative for a gap between these logs and that one, if it is moved by `later_ns`.
+  [[nodiscard]] std::int64_t Overlap(const StampOrder::Clock& log, const Extent& extent,
+                                     std::int64_t later_ns = 0) const {
+    const std::int64_t begin_ns = log.first_ns + later_ns;
+    return std::min(end_ns_, begin_ns + extent.duration_ns) - std::max(begin_ns_, begin_ns);
+  }
+
+  // The log is far from these, or the next day or year fits them as well.
+  [[nodiscard]] bool HasOtherDate(const StampOrder::Clock& log, const Extent& extent) const {
+    constexpr std::int64_t kNearShare = 24;  // an hour of a day, or half a month of a year
+    const std::int64_t period_ns = PeriodOf(log.first);
+    const std::int64_t overlap_ns = Overlap(log, extent);
+    const std::int64_t other_ns = std::max(Overlap(log, extent, -period_ns), Overlap(log, extent, period_ns));
+    return HasGotDate(log) && (overlap_ns < -period_ns / kNearShare || other_ns > overlap_ns - kSlackNs);
+  }
+
+  // Another zone of these logs fits better.
+  [[nodiscard]] bool HasOtherZone(const StampOrder::Clock& log, const Extent& extent) const {
+    const auto fits_better = [&](std::int64_t zone_ns) {
+      const std::int64_t later_ns =
+          TimeBetween(0, {Clock::kTimeOfDay, (log.first.value - log.first_ns - zone_ns) % kNsPerDay});
+      return Overlap(log, extent, later_ns) > std::max(Overlap(log, extent) + kSlackNs, -kSlackNs);
+    };
+    return log.first.clock != clock_ && LacksZone(log.first) && std::ranges::any_of(zones_ns_, fits_better);
+  }
+
   Clock clock_;
+  bool have_steps_;
   std::int64_t begin_ns_ = INT64_MAX;
   std::int64_t end_ns_ = INT64_MIN;
   std::set<std::int64_t> zones_ns_ = {0};
@@ -113,13 +132,17 @@ bool AreUnlike(StampOrder order) {
           has([](const StampOrder::Clock& log) { return log.first.zone_minutes.value_or(0) != 0; }));
 }
 
-// If the steps have no date, the logs that have one must give it, because their times count too.
-void TakeDatesFromAnyLog(StampOrder& order) {
+// If the steps have no date, the logs that have one must give it, because their times count too. Returns whether any
+// does.
+bool TakeDatesFromAnyLog(StampOrder& order) {
   Clock of_steps = Clock::kNumber;
   for (const auto& [path, log] : order.clocks)
     of_steps = log.has_steps ? std::min(of_steps, log.first.clock) : of_steps;
-  for (auto& [path, log] : order.clocks)
-    log.has_steps = log.has_steps || (of_steps >= Clock::kYearless && log.first.clock < of_steps);
+  bool is_taken = false;
+  for (auto& [path, log] : order.clocks) {
+    if (of_steps >= Clock::kYearless && log.first.clock < of_steps) is_taken = log.has_steps = true;
+  }
+  return is_taken;
 }
 
 }  // namespace
@@ -149,18 +172,18 @@ LineTimeScale FindLineTimeScale(const std::string& folder, const ReaderOptions& 
     if (const auto known = order.clocks.find(log.path); are_unlike && known != order.clocks.end())
       extents[log.path] = ScanLog(log, is_step, known->second);
   }
-  if (counts_all_logs) TakeDatesFromAnyLog(order);
+  const bool have_steps = !counts_all_logs || !TakeDatesFromAnyLog(order);
   const std::optional<StampOrder::Clock> origin = ShareScale(order);
   if (!origin || !origin->has_steps) return {};
   LineTimeScale scale{.clock = origin->first.clock};
   if (!are_unlike) return scale;
-  CompleteLogs complete(origin->first.clock);
+  CompleteLogs complete(origin->first.clock, have_steps);
   for (const auto& [path, log] : order.clocks) complete.Add(log, extents[path]);
   std::int64_t least_ns = 0;
   for (const auto& [path, log] : order.clocks) {
     LineTimeScale::Shift& shift = scale.shifts[path] = complete.ShiftOf(log, extents[path]);
     const bool counts = log.has_steps || counts_all_logs;
-    shift.is_doubtful = shift.is_doubtful && counts;
+    shift.is_left_alone = shift.is_left_alone && counts;
     if (counts && scale.clock == Clock::kTimeOfDay) least_ns = std::min(least_ns, shift.ns);
   }
   for (auto& [path, shift] : scale.shifts) shift.ns -= least_ns;  // a line before midnight gets no negative time

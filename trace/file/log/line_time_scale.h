@@ -20,7 +20,8 @@ namespace kelpie::trace::file {
 struct LineTimeScale {
   struct Shift {
     std::int64_t ns = 0;
-    bool is_doubtful = false;  // the log may belong to another day, year or zone
+    bool is_doubtful = false;    // the log may belong to another day, year or zone
+    bool is_left_alone = false;  // likewise, but it has no steps, so it keeps its own times
   };
 
   std::map<std::string, Shift> shifts = {};           // by the path of a log's oldest part
