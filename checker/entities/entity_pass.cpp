@@ -55,8 +55,8 @@ bool LacksDates(const EntityCheckpoint& checkpoint, const driver::TraceInput& in
   const auto& order = input.reading().lanes.reader.stamp_order;
   const std::int64_t then_ns = checkpoint.router.now_ns;
   if (!order || !checkpoint.router.scale_ns || then_ns == LineTimes::kNone || IsDate(then_ns)) return false;
-  const auto has_got_date = [](const auto& log) { return log.second.first.is_cyclic() && IsDate(log.second.first_ns); };
-  return input.moves_line_times() && std::ranges::any_of(order->clocks, has_got_date);
+  const auto takes_date = [](const auto& log) { return log.second.first.is_cyclic() && IsDate(log.second.first_ns); };
+  return input.moves_line_times() && std::ranges::any_of(order->clocks, takes_date);
 }
 
 }  // namespace

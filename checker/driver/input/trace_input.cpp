@@ -159,7 +159,7 @@ void TraceInput::ShareLineTime(Specs specs) {
 
 bool TraceInput::moves_line_times() const {
   const auto& scale = reading_.lanes.reader.line_time_scale;
-  return scale && scale->moves_a_log();
+  return scale && scale->shifts_any_log();
 }
 
 bool TraceInput::LearnedOwnField() {

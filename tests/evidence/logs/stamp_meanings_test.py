@@ -42,15 +42,13 @@ def written(form: str, seconds: Sequence[int]) -> list[str]:
     return [time.strftime(form.replace("%f", "250"), time.gmtime(EPOCH + second)) for second in seconds]
 
 
-def allow(test: LogTest, seconds: int, fields: str, rules: str) -> None:
-    test.write({"Job.tla": SPEC % seconds, "Job.cfg": "INIT Init\nNEXT Next\nINVARIANT InTime\n"},
-               mapping(rules, fields, "Job, Kelpie, Sequences"))
-
-
-class Deadlines(LogTest):
+class DeadlineTest(LogTest):
     def allow(self, seconds: int, fields: str = "<<>>", rules: str = BY_ENTITY) -> None:
-        allow(self, seconds, fields, rules)
+        self.write({"Job.tla": SPEC % seconds, "Job.cfg": "INIT Init\nNEXT Next\nINVARIANT InTime\n"},
+                   mapping(rules, fields, "Job, Kelpie, Sequences"))
 
+
+class Deadlines(DeadlineTest):
     def test_a_date_counts_in_each_usual_form(self) -> None:
         self.allow(2 * DAY)
         for form in ("%m/%d/%Y %H:%M:%S", "%d/%m/%Y %H:%M:%S", "%-m/%-d/%Y %-H:%M", "%m/%d/%Y, %I:%M:%S %p",
@@ -314,7 +312,7 @@ class Deadlines(LogTest):
         self.expect(3, table(*stamps), "`time` beside it", name="a.csv")
 
 
-class DeadlinesAcrossLogs(LogTest):
+class DeadlinesAcrossLogs(DeadlineTest):
     """One log begins a job, and another one finishes it. The deadline is five minutes."""
 
     FORMS = {"dated": "%Y-%m-%d %H:%M:%S", "zoned": "%Y-%m-%dT%H:%M:%SZ", "yearless": "%b %e %H:%M:%S",
@@ -325,7 +323,7 @@ class DeadlinesAcrossLogs(LogTest):
     def each_mapping(self) -> Iterator[None]:
         for rules in BY_ENTITY, WHOLE_LOG:
             for fields in "<<>>", "[clock_error |-> 0]":
-                allow(self, 300, fields, rules)
+                self.allow(300, fields, rules)
                 yield
 
     @staticmethod
@@ -355,13 +353,19 @@ class DeadlinesAcrossLogs(LogTest):
 
     def test_declared_times_and_counters_share_the_scale_too(self) -> None:
         for fields in "[time |-> event.at, clock_error |-> 0]", '[seq |-> event.n, order |-> "causal"]':
-            allow(self, 300, fields, WHOLE_LOG)
+            self.allow(300, fields, WHOLE_LOG)
             for finish, exit_code in ("00:04:50", 0), ("00:04:51", 1):
                 self.expect(exit_code, {"a.log": "23:59:50 op=begin job=a at=23:59:50 n=1\n",
                                         "b.log": f"{finish} op=finish job=a at={finish} n=1\n"})
 
+    def test_a_log_takes_its_date_after_many_lines_without_stamps(self) -> None:
+        for _ in self.each_mapping():
+            for finish, exit_code in ("Mar 10 22:05:00", 0), ("Mar 10 22:05:01", 1):
+                logs = self.logs("2026-03-10 22:00:00", finish)
+                self.expect(exit_code, {**logs, "b.log": "op=banner\n" * 2000 + logs["b.log"]})
+
     def test_a_day_that_the_logs_do_not_settle_is_a_doubt(self) -> None:
-        allow(self, 300, "<<>>", WHOLE_LOG)
+        self.allow(300, "<<>>", WHOLE_LOG)
         for begin, finish in ("22:00:00", "02:00:00"), ("08:00:00", "21:00:00"), ("2026-03-01 08:00:00", "11:00:00"), (
                 "Jan  5 10:00:00", "Nov  5 10:00:00"):
             self.expect(2, self.logs(begin, finish), "[missing-date]")
@@ -393,7 +397,7 @@ class DeadlinesAcrossLogs(LogTest):
                     self.expect(exit_code, {"0.log": f"{noise} op=ping\n", **self.logs("2026-03-10 22:00:00", finish)})
 
     def test_a_tick_comes_from_a_log_without_steps(self) -> None:
-        allow(self, 300, "[clock_error |-> 0]", BY_ENTITY)
+        self.allow(300, "[clock_error |-> 0]", BY_ENTITY)
         for time_of_day, exit_code in ("22:05:00", 0), ("22:05:01", 1):
             self.expect(exit_code, {"a.log": "Mar 10 22:00:00 op=begin job=a\n",
                                     "b.log": f"2026-03-10T{time_of_day}Z op=ping\n"}, strict=False)
@@ -401,7 +405,7 @@ class DeadlinesAcrossLogs(LogTest):
     def test_an_unrelated_log_without_steps_changes_no_verdict_by_entity(self) -> None:
         offset, dated = "2026-03-10T{}-05:00", "2026-03-10 {}"
         for fields in "<<>>", "[clock_error |-> 0]":
-            allow(self, 300, fields, BY_ENTITY)
+            self.allow(300, fields, BY_ENTITY)
             for form, noise in ((offset, "2026-03-10 10:00:03"), (offset, "Mar 10 10:00:03"), (dated, "07:00:00"),
                                 (dated, "10:30:00"), ("Mar 10 {}", "2026-02-18 10:00:00"),
                                 ("{}", "2026-03-10 08:00:00")):
@@ -411,7 +415,7 @@ class DeadlinesAcrossLogs(LogTest):
                     self.expect(exit_code, {"gc.log": f"{noise} op=ping\n", **logs})
 
     def test_a_checkpoint_without_dates_is_refused_once_a_log_has_them(self) -> None:
-        allow(self, 300, "[clock_error |-> 0]", BY_ENTITY)
+        self.allow(300, "[clock_error |-> 0]", BY_ENTITY)
         check = ("logs", "--map", "M.tla", "--checkpoint", "state", "--resume", "state")
         self.write({"logs/a.log": "Mar 10 22:00:00 op=begin job=a\n", "logs/b.log": ""})
         self.check(0, *check)
@@ -421,12 +425,12 @@ class DeadlinesAcrossLogs(LogTest):
         self.check(0, *check)
 
     def test_a_log_without_steps_moves_no_other(self) -> None:
-        allow(self, 300, "<<>>", 'Mapping == event.op = "begin" /\\ (Pass(LineTime) \\cdot Begin) /\\ clock\' = 36000')
+        self.allow(300, "<<>>", 'Mapping == event.op = "begin" /\\ (Pass(LineTime) \\cdot Begin) /\\ clock\' = 36000')
         self.expect(0, {"a.log": "10:00:00 op=begin\n", "b.log": "2026-03-01 15:00:00 op=ping\n"}, strict=False)
         self.expect(1, {"a.log": "10:00:01 op=begin\n", "b.log": "2026-03-01 15:00:00 op=ping\n"}, strict=False)
 
     def test_a_witness_has_the_shared_times(self) -> None:
-        allow(self, 300, "<<>>", WHOLE_LOG)
+        self.allow(300, "<<>>", WHOLE_LOG)
         self.write({f"logs/{name}": line for name, line in self.logs("Mar  1 10:00:00", "2026-03-01 10:00:09").items()})
         self.check(0, "logs", "--map", "M.tla", "--witness", "w.jsonl")
         self.assertIn(str(EPOCH), (self.folder / "w.jsonl").read_text())
@@ -434,7 +438,7 @@ class DeadlinesAcrossLogs(LogTest):
 
     def test_a_witness_in_which_each_log_counts_by_itself_holds(self) -> None:
         """The release 1847df02 counts so. Here the witness gets such times while the second log has no year either."""
-        allow(self, 300, "<<>>", WHOLE_LOG.replace("(Pass(LineTime) \\cdot Finish)", "Finish"))
+        self.allow(300, "<<>>", WHOLE_LOG.replace("(Pass(LineTime) \\cdot Finish)", "Finish"))
         self.write({f"logs/{name}": line for name, line in self.logs("Mar  1 10:00:00", "Mar  1 10:00:09").items()})
         self.check(0, "logs", "--map", "M.tla", "--witness", "w.jsonl")
         self.write({"logs/b.log": "2026-03-01 10:00:09 op=finish job=a\n"})

@@ -16,16 +16,18 @@ namespace kelpie::trace::file {
 namespace {
 
 using Clock = TimeStamp::Clock;
+using Fit = LineTimeScale::Fit;
 
+// The stamp that LineTime reads need not be the one that orders its line, so the reader is asked for it.
 std::optional<TimeStamp> FirstStampOf(const Log& log) {
-  constexpr int kLinesMax = 1'024;
   std::optional<TimeStamp> first;
   ReaderOptions options = SurveyOptions(log.options, [](const TimeStamp&) {});
   options.line_time_scale = std::make_shared<const LineTimeScale>(
       LineTimeScale{.survey = [&first](const TimeStamp& stamp) { first = stamp; }});
   Result<TraceReader> reader = TraceReader::Open(log.path, options);
   LocatedEvent line;
-  for (int count = 0; !first && count < kLinesMax && TryNext(reader, line);) ++count;
+  for (std::uint64_t count = 0; !first && count < options.log_limits.origin_lines_max && TryNext(reader, line);)
+    ++count;
   return first;
 }
 
@@ -57,20 +59,19 @@ bool LacksZone(const TimeStamp& stamp) {
 
 std::int64_t PeriodOf(const TimeStamp& stamp) { return stamp.clock == Clock::kTimeOfDay ? kNsPerDay : 366 * kNsPerDay; }
 
-bool HasGotDate(const StampOrder::Clock& log) {
+bool TakesDate(const StampOrder::Clock& log) {
   return log.first.is_cyclic() && std::abs(log.first_ns - log.first.value) > PeriodOf(log.first) / 2;
 }
 
 // The logs from which the others take what they lack.
 class CompleteLogs {
  public:
-  // `have_steps`: false if they only give their dates and their ticks.
-  CompleteLogs(Clock clock, bool have_steps) : clock_(clock), have_steps_(have_steps) {}
+  // `only_give_dates`: they have no steps, but LineTime is read in them.
+  CompleteLogs(Clock clock, bool only_give_dates) : clock_(clock), only_give_dates_(only_give_dates) {}
 
   void Add(const StampOrder::Clock& log, const Extent& extent) {
-    if (!log.has_steps || log.first.clock != clock_ || HasGotDate(log)) return;
-    begin_ns_ = std::min(begin_ns_, log.first_ns);
-    end_ns_ = std::max(end_ns_, log.first_ns + extent.duration_ns);
+    if (!log.has_steps || log.first.clock != clock_ || TakesDate(log)) return;
+    span_.Add({log.first_ns, log.first_ns + extent.duration_ns});
     zones_ns_.insert(extent.zones_ns.begin(), extent.zones_ns.end());
   }
 
@@ -78,11 +79,12 @@ class CompleteLogs {
     const std::int64_t shift_ns = log.first_ns - log.first.value;
     const bool is_doubtful = HasOtherDate(log, extent) || HasOtherZone(log, extent);
     // A log without steps may be left from another day, and must then pass no deadline.
-    if (!log.has_steps && (is_doubtful || (HasGotDate(log) && Overlap(log, extent) < -kSlackNs)))
-      return {.is_left_alone = true};
+    if (!log.has_steps && (is_doubtful || (TakesDate(log) && Overlap(log, extent) < -kSlackNs)))
+      return {.fit = Fit::kUnrelated};
     // Ticks before the first step decide nothing.
-    if (!have_steps_ && log.first_ns > end_ns_ && !HasOtherZone(log, extent)) return {shift_ns};
-    return {is_doubtful && log.first.clock == clock_ ? 0 : shift_ns, is_doubtful};
+    if (only_give_dates_ && log.first_ns > span_.end_ns && !HasOtherZone(log, extent)) return {shift_ns};
+    if (!is_doubtful) return {shift_ns};
+    return {log.first.clock == clock_ ? 0 : shift_ns, Fit::kDoubtful};
   }
 
  private:
@@ -91,8 +93,7 @@ class CompleteLogs {
   // Negative for a gap between these logs and that one, if it is moved by `later_ns`.
   [[nodiscard]] std::int64_t Overlap(const StampOrder::Clock& log, const Extent& extent,
                                      std::int64_t later_ns = 0) const {
-    const std::int64_t begin_ns = log.first_ns + later_ns;
-    return std::min(end_ns_, begin_ns + extent.duration_ns) - std::max(begin_ns_, begin_ns);
+    return StampSpan{log.first_ns, log.first_ns + extent.duration_ns}.OverlapWith(span_, later_ns);
   }
 
   // The log is far from these, or the next day or year fits them as well.
@@ -101,7 +102,7 @@ class CompleteLogs {
     const std::int64_t period_ns = PeriodOf(log.first);
     const std::int64_t overlap_ns = Overlap(log, extent);
     const std::int64_t other_ns = std::max(Overlap(log, extent, -period_ns), Overlap(log, extent, period_ns));
-    return HasGotDate(log) && (overlap_ns < -period_ns / kNearShare || other_ns > overlap_ns - kSlackNs);
+    return TakesDate(log) && (overlap_ns < -period_ns / kNearShare || other_ns > overlap_ns - kSlackNs);
   }
 
   // Another zone of these logs fits better.
@@ -115,14 +116,13 @@ class CompleteLogs {
   }
 
   Clock clock_;
-  bool have_steps_;
-  std::int64_t begin_ns_ = INT64_MAX;
-  std::int64_t end_ns_ = INT64_MIN;
+  bool only_give_dates_;
+  StampSpan span_;
   std::set<std::int64_t> zones_ns_ = {0};
 };
 
 // Whether a log may take something from another one.
-bool AreUnlike(StampOrder order) {
+bool HasMixedClocks(StampOrder order) {
   ShareScale(order);
   const auto has = [&](const auto& test) {
     return std::ranges::any_of(order.clocks, [&](const auto& one) { return test(one.second); });
@@ -132,17 +132,17 @@ bool AreUnlike(StampOrder order) {
           has([](const StampOrder::Clock& log) { return log.first.zone_minutes.value_or(0) != 0; }));
 }
 
-// If the steps have no date, the logs that have one must give it, because their times count too. Returns whether any
-// does.
-bool TakeDatesFromAnyLog(StampOrder& order) {
+// If the steps have no date, the logs that have one must give it, because their times count too. ShareScale takes it
+// only from a log with steps, so they get that mark. Returns whether any does.
+bool MarkDatedLogs(StampOrder& order) {
   Clock of_steps = Clock::kNumber;
   for (const auto& [path, log] : order.clocks)
     of_steps = log.has_steps ? std::min(of_steps, log.first.clock) : of_steps;
-  bool is_taken = false;
+  bool is_marked = false;
   for (auto& [path, log] : order.clocks) {
-    if (of_steps >= Clock::kYearless && log.first.clock < of_steps) is_taken = log.has_steps = true;
+    if (of_steps >= Clock::kYearless && log.first.clock < of_steps) is_marked = log.has_steps = true;
   }
-  return is_taken;
+  return is_marked;
 }
 
 }  // namespace
@@ -150,11 +150,13 @@ bool TakeDatesFromAnyLog(StampOrder& order) {
 LineTimeScale::Shift LineTimeScale::ShiftOf(const std::string& path, const TimeStamp& first) const {
   if (survey) survey(first);
   if (const auto known = shifts.find(path); known != shifts.end()) return known->second;
-  return {.is_doubtful = clock && clock != first.clock && (first.is_cyclic() || TimeStamp{*clock}.is_cyclic())};
+  const bool lacks_date = clock && clock != first.clock && (first.is_cyclic() || TimeStamp{*clock}.is_cyclic());
+  return {.fit = lacks_date ? Fit::kDoubtful : Fit::kCertain};
 }
 
-bool LineTimeScale::moves_a_log() const {
-  return std::ranges::any_of(shifts, [](const auto& one) { return one.second.ns != 0 || one.second.is_doubtful; });
+bool LineTimeScale::shifts_any_log() const {
+  return std::ranges::any_of(shifts,
+                             [](const auto& one) { return one.second.ns != 0 || one.second.fit == Fit::kDoubtful; });
 }
 
 LineTimeScale FindLineTimeScale(const std::string& folder, const ReaderOptions& options, const IsStep& is_step,
@@ -166,24 +168,22 @@ LineTimeScale FindLineTimeScale(const std::string& folder, const ReaderOptions& 
     if (const std::optional<TimeStamp> first = IsReadOnce(log.path) ? std::nullopt : FirstStampOf(log))
       order.clocks.emplace(log.path, StampOrder::Clock{*first, first->value});
   }
-  const bool are_unlike = AreUnlike(order);
+  const bool is_mixed = HasMixedClocks(order);
   std::map<std::string, Extent> extents;
   for (const Log& log : logs->all) {
-    if (const auto known = order.clocks.find(log.path); are_unlike && known != order.clocks.end())
+    if (const auto known = order.clocks.find(log.path); is_mixed && known != order.clocks.end())
       extents[log.path] = ScanLog(log, is_step, known->second);
   }
-  const bool have_steps = !counts_all_logs || !TakeDatesFromAnyLog(order);
-  const std::optional<StampOrder::Clock> origin = ShareScale(order);
-  if (!origin || !origin->has_steps) return {};
-  LineTimeScale scale{.clock = origin->first.clock};
-  if (!are_unlike) return scale;
-  CompleteLogs complete(origin->first.clock, have_steps);
+  const bool has_marked_logs = counts_all_logs && MarkDatedLogs(order);
+  LineTimeScale scale{.clock = ShareScale(order)};
+  if (!scale.clock || !is_mixed) return scale;
+  CompleteLogs complete(*scale.clock, has_marked_logs);
   for (const auto& [path, log] : order.clocks) complete.Add(log, extents[path]);
   std::int64_t least_ns = 0;
   for (const auto& [path, log] : order.clocks) {
     LineTimeScale::Shift& shift = scale.shifts[path] = complete.ShiftOf(log, extents[path]);
     const bool counts = log.has_steps || counts_all_logs;
-    shift.is_left_alone = shift.is_left_alone && counts;
+    if (!counts) shift.fit = Fit::kCertain;  // nothing reads its times
     if (counts && scale.clock == Clock::kTimeOfDay) least_ns = std::min(least_ns, shift.ns);
   }
   for (auto& [path, shift] : scale.shifts) shift.ns -= least_ns;  // a line before midnight gets no negative time

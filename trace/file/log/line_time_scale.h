@@ -18,10 +18,15 @@
 namespace kelpie::trace::file {
 
 struct LineTimeScale {
+  enum class Fit : std::uint8_t {
+    kCertain,
+    kDoubtful,   // the log may belong to another day, year or zone
+    kUnrelated,  // likewise, but it has no steps, so it keeps its own times
+  };
+
   struct Shift {
     std::int64_t ns = 0;
-    bool is_doubtful = false;    // the log may belong to another day, year or zone
-    bool is_left_alone = false;  // likewise, but it has no steps, so it keeps its own times
+    Fit fit = Fit::kCertain;
   };
 
   std::map<std::string, Shift> shifts = {};           // by the path of a log's oldest part
@@ -30,11 +35,11 @@ struct LineTimeScale {
 
   // `first` is the first stamp of the log at `path`. A followed log may get it only after the scale was found.
   [[nodiscard]] Shift ShiftOf(const std::string& path, const TimeStamp& first) const;
-  [[nodiscard]] bool moves_a_log() const;
+  [[nodiscard]] bool shifts_any_log() const;
 };
 
-// Reads each log up to its first stamp, or to its 1,024th line. Only if one log may take something from another does it
-// read them whole. `counts_all_logs`: LineTime is also read in logs that have no steps now.
+// Reads each log up to its first stamp, within `origin_lines_max` lines. Only if one log may take something from
+// another does it read them whole. `counts_all_logs`: LineTime is also read in logs that have no steps now.
 [[nodiscard]] LineTimeScale FindLineTimeScale(const std::string& folder, const ReaderOptions& options,
                                               const IsStep& is_step, bool counts_all_logs);
 

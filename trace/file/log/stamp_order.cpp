@@ -141,7 +141,7 @@ ReaderOptions SurveyOptions(ReaderOptions options, std::function<void(const Time
   return options;
 }
 
-std::optional<StampOrder::Clock> ShareScale(StampOrder& order) {
+std::optional<TimeStamp::Clock> ShareScale(StampOrder& order) {
   std::erase_if(order.clocks, [](const auto& one) { return !one.second.first.has_unit(); });
   if (order.clocks.empty()) return std::nullopt;
   const StampOrder::Clock origin = std::ranges::min_element(order.clocks, {}, [](const auto& one) {
@@ -172,7 +172,19 @@ std::optional<StampOrder::Clock> ShareScale(StampOrder& order) {
         (is_later ? SpansLeapDay(origin.first.value, clock.first) : SpansLeapDay(clock.first.value, origin.first)))
       clock.first_ns += is_later ? -kNsPerDay : kNsPerDay;
   }
-  return StampOrder::Clock{origin.first, origin_ns, origin.has_steps};
+  return origin.has_steps ? std::optional(origin.first.clock) : std::nullopt;
+}
+
+StampSpan FindSpan(const Log& log, const StampOrder::Clock& clock) {
+  StampSpan span{clock.first_ns, clock.first_ns};
+  const auto extend = [&, last = clock.first.value, time_ns = clock.first_ns](const TimeStamp& stamp) mutable {
+    if (stamp.clock != clock.first.clock) return;
+    time_ns = TimeAfter(time_ns, std::exchange(last, stamp.value), stamp);
+    span.end_ns = std::max(span.end_ns, time_ns);
+  };
+  Result<TraceReader> reader = TraceReader::Open(log.path, SurveyOptions(log.options, extend));
+  for (LocatedEvent line; TryNext(reader, line);) continue;
+  return span;
 }
 
 std::optional<StampOrder> FindStampOrder(const std::string& path, const ReaderOptions& options, const IsStep& is_step) {

@@ -8,6 +8,7 @@
 // order of their file, unless a stamp decreases between them: a late step continues in another lane.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -23,6 +24,8 @@
 #include "trace/value/doubt.h"
 
 namespace kelpie::trace::file {
+
+struct Log;  // log_folder.h
 
 struct StampOrder {
   struct Clock {
@@ -51,6 +54,19 @@ struct StampOrder {
   bool blurs_repeated_hours = false;  // the stamps of an hour that the end of summer time may repeat count as equal
 };
 
+// The time that some logs cover, on the scale that all logs share.
+struct StampSpan {
+  std::int64_t begin_ns = INT64_MAX;
+  std::int64_t end_ns = INT64_MIN;
+
+  void Add(const StampSpan& other) { *this = {std::min(begin_ns, other.begin_ns), std::max(end_ns, other.end_ns)}; }
+
+  // If this span is moved by `later_ns`. Negative for a gap. Requires: neither span is empty.
+  [[nodiscard]] std::int64_t OverlapWith(const StampSpan& other, std::int64_t later_ns = 0) const {
+    return std::min(end_ns + later_ns, other.end_ns) - std::max(begin_ns + later_ns, other.begin_ns);
+  }
+};
+
 [[nodiscard]] inline bool HasLoggedOrder(const Event& event) {
   return !event.causes.empty() || !event.vclock.empty() || !event.versions.empty();
 }
@@ -63,9 +79,12 @@ struct StampOrder {
 // For a reader that only looks at the lines: it orders none, and gives each stamp to `survey`.
 [[nodiscard]] ReaderOptions SurveyOptions(ReaderOptions options, std::function<void(const TimeStamp&)> survey);
 
-// Sets `first_ns` of each clock, and returns the one that has set the scale. A stamp without a zone has the zone that
-// another log names, or else UTC. A log without dates is taken to begin within 12 hours of the others.
-std::optional<StampOrder::Clock> ShareScale(StampOrder& order);
+// Sets `first_ns` of each clock, and returns the most complete clock of the logs with steps. A stamp without a zone has
+// the zone that another log names, or else UTC. A log without dates is taken to begin within 12 hours of the others.
+std::optional<TimeStamp::Clock> ShareScale(StampOrder& order);
+
+// Reads the whole log, whose clock that is.
+[[nodiscard]] StampSpan FindSpan(const Log& log, const StampOrder::Clock& clock);
 
 // Reads each log up to its 64th step with a stamp, or its 1,024th step if one of those has a stamp. Nothing if no log
 // has stamps, if one can be read only once, or if the lines state an order of their own. It keeps
