@@ -121,9 +121,9 @@ std::optional<Alternative> WithOlderParts(LogSurvey& survey, const Attempt& atte
 }  // namespace
 
 std::span<const Guess> AllGuesses() {
-  static constexpr std::array<Guess, 8> kGuesses = {WithProcessesApart, WithoutCopies,     WithoutResentLines,
-                                                    WithOlderParts,     InOneZone,         WithLooserStamps,
-                                                    WithNarrowRules,    WithPlainSpellings};
+  static constexpr std::array<Guess, 9> kGuesses = {WithProcessesApart, WithoutCopies,   WithoutResentLines,
+                                                    WithOlderParts,     InOneZone,       OnAnotherDay,
+                                                    WithLooserStamps,   WithNarrowRules, WithPlainSpellings};
   return kGuesses;
 }
 

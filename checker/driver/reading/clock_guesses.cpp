@@ -1,16 +1,17 @@
 // The guesses by which the stamps of several logs get one scale.
 #include <algorithm>
+#include <array>
 #include <cstdint>
 #include <cstdlib>
+#include <map>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "checker/driver/reading/alternatives.h"
 #include "checker/driver/reading/second_check.h"
-#include "trace/file/log/file_times.h"
 #include "trace/file/log/stamp_doubts.h"
-#include "trace/file/trace_reader.h"
+#include "trace/file/log/stamp_order.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::driver {
@@ -18,7 +19,11 @@ namespace kelpie::driver {
 namespace {
 
 using ClockKind = trace::file::TimeStamp::Clock;
+using trace::file::kNsPerDay;
 using trace::file::kNsPerMinute;
+using trace::file::StampOrder;
+using trace::file::StampSpan;
+using PathAndClock = std::pair<const std::string, StampOrder::Clock>;
 
 constexpr std::int64_t kHalfHourNs = 30 * kNsPerMinute;
 
@@ -28,68 +33,73 @@ std::int64_t DistanceToHalfHour(std::int64_t duration_ns) {
 }
 
 // Null unless the verdicts rest on an order of several logs by their stamps.
-const trace::file::StampOrder* OrderOfSeveralLogs(const LogSurvey& survey, const Attempt& attempt) {
-  const trace::file::StampOrder* const order = attempt.input->reading().lanes.reader.stamp_order.get();
+const StampOrder* OrderOfSeveralLogs(const LogSurvey& survey, const Attempt& attempt) {
+  const StampOrder* const order = attempt.input->reading().lanes.reader.stamp_order.get();
   const bool is_usable = order != nullptr && order->clocks.size() > 1;
   return is_usable && survey.may_check_again() ? order : nullptr;
 }
 
-// The time that the logs with steps and one kind of clock cover.
-struct ClockSpan {
-  std::string first_log;  // empty: there is none
-  std::int64_t begin_ns = INT64_MAX;
-  std::int64_t end_ns = INT64_MIN;
-
-  [[nodiscard]] std::int64_t OverlapWith(const ClockSpan& other, std::int64_t shift_ns) const {
-    return std::min(end_ns + shift_ns, other.end_ns) - std::max(begin_ns + shift_ns, other.begin_ns);
+// The log with steps and that kind of clock which begins first, or null.
+const PathAndClock* FirstLogOf(const StampOrder& order, ClockKind kind) {
+  const PathAndClock* first = nullptr;
+  for (const PathAndClock& log : order.clocks) {
+    const auto& [path, clock] = log;
+    if (clock.has_steps && clock.first.clock == kind && (first == nullptr || clock.first_ns < first->second.first_ns))
+      first = &log;
   }
-};
-
-ClockSpan BeginningOf(const trace::file::StampOrder& order, ClockKind kind) {
-  ClockSpan span;
-  for (const auto& [path, clock] : order.clocks) {
-    if (clock.has_steps && clock.first.clock == kind && clock.first_ns < span.begin_ns) span = {path, clock.first_ns};
-  }
-  return span;
+  return first;
 }
 
-// A declared time may stand anywhere in its line, so only the reader finds it.
-std::int64_t LastTimeOf(const trace::file::Log& log) {
-  std::int64_t last_ns = INT64_MIN;
-  trace::Result<trace::file::TraceReader> reader = trace::file::TraceReader::Open(log.path, log.options);
-  for (trace::file::LocatedEvent line; TryNext(reader, line);) last_ns = std::max(last_ns, line.time.value_or(last_ns));
-  return last_ns;
-}
-
-void FindEnd(const std::vector<trace::file::Log>& logs, const trace::file::StampOrder& order, ClockKind kind,
-             ClockSpan& span) {
+// Of the logs with steps, by their paths. It reads them whole.
+std::map<std::string, StampSpan> FindSpans(const std::vector<trace::file::Log>& logs, const StampOrder& order) {
+  std::map<std::string, StampSpan> spans;
   for (const trace::file::Log& log : logs) {
     const auto clock = order.clocks.find(log.path);
-    if (clock == order.clocks.end() || !clock->second.has_steps || clock->second.first.clock != kind) continue;
-    if (order.stated_clock) {
-      span.end_ns = std::max({span.end_ns, clock->second.first_ns, LastTimeOf(log)});
-      continue;
-    }
-    trace::file::FileTimes::Parts parts = log.options.log.later_parts;
-    parts.insert(parts.begin(), log.path);
-    const std::int64_t duration_ns = trace::file::FileTimes(log.options).DurationOf(parts, clock->second.first);
-    span.end_ns = std::max(span.end_ns, clock->second.first_ns + duration_ns);
+    if (clock != order.clocks.end() && clock->second.has_steps) spans[log.path] = FindSpan(log, clock->second);
   }
+  return spans;
+}
+
+// A violation of concurrent logs holds whatever their stamps say.
+bool MayMend(const StampOrder& order, const Attempt& attempt) {
+  return order.sorts_lines && HasResult(attempt, ViolatesByOrder);
+}
+
+// `may_doubt_pass`: the shifted logs overlap more, so they are as plausible as the first reading.
+Alternative WithShiftedLogs(const Attempt& attempt, StampOrder order, trace::Doubt doubt, bool may_doubt_pass) {
+  const bool may_mend = MayMend(order, attempt);
+  return {InStampOrder(attempt.input->corrected_reading(), std::move(order)), std::move(doubt),
+          [=](std::size_t, const refine::CheckResult& result, const refine::CheckResult& other) {
+            return ViolatesByOrder(result) ? may_mend && Conforms(other) : may_doubt_pass && Conforms(result);
+          }};
+}
+
+// The whole days by which a log must move to overlap `longest` most. It stays unless it gains over half an hour.
+std::int64_t BestDayShift(const StampSpan& log, const StampSpan& longest) {
+  const std::int64_t to_end_ns = (longest.end_ns - log.end_ns) / kNsPerDay * kNsPerDay;
+  const auto overlap = [&](std::int64_t shift_ns) { return log.OverlapWith(longest, shift_ns); };
+  const std::int64_t best_ns =
+      std::ranges::max(std::array{to_end_ns, to_end_ns - kNsPerDay, to_end_ns + kNsPerDay}, {}, overlap);
+  return overlap(best_ns) > overlap(0) + kHalfHourNs ? best_ns : 0;
 }
 
 }  // namespace
 
 std::optional<Alternative> InOneZone(LogSurvey& survey, const Attempt& attempt) {
   constexpr std::int64_t kHalfHoursMax = 28;
-  const trace::file::StampOrder* const own = OrderOfSeveralLogs(survey, attempt);
+  const StampOrder* const own = OrderOfSeveralLogs(survey, attempt);
   if (own == nullptr) return std::nullopt;
-  ClockSpan local = BeginningOf(*own, ClockKind::kLocal);
-  ClockSpan zoned = BeginningOf(*own, ClockKind::kUtc);
-  if (local.first_log.empty() || zoned.first_log.empty()) return std::nullopt;
-  const auto find_ends = [&] {
-    if (local.end_ns != INT64_MIN) return;
-    FindEnd(survey.Logs(*attempt.input), *own, ClockKind::kLocal, local);
-    FindEnd(survey.Logs(*attempt.input), *own, ClockKind::kUtc, zoned);
+  const PathAndClock* const first_local = FirstLogOf(*own, ClockKind::kLocal);
+  const PathAndClock* const first_zoned = FirstLogOf(*own, ClockKind::kUtc);
+  if (first_local == nullptr || first_zoned == nullptr) return std::nullopt;
+  StampSpan local{first_local->second.first_ns, first_local->second.first_ns};
+  StampSpan zoned{first_zoned->second.first_ns, first_zoned->second.first_ns};
+  auto find_ends = [&, is_done = false]() mutable {
+    if (std::exchange(is_done, true)) return;
+    for (const auto& [path, span] : FindSpans(survey.Logs(*attempt.input), *own)) {
+      const ClockKind kind = own->clocks.at(path).first.clock;
+      if (kind == ClockKind::kLocal || kind == ClockKind::kUtc) (kind == ClockKind::kLocal ? local : zoned).Add(span);
+    }
   };
   std::int64_t lead_ns = local.begin_ns - zoned.begin_ns;
   // A server may idle before one of its logs begins, and then the ends of the logs show the zone better.
@@ -100,26 +110,54 @@ std::optional<Alternative> InOneZone(LogSurvey& survey, const Attempt& attempt) 
   const std::int64_t half_hours = (std::abs(lead_ns) + kHalfHourNs / 2) / kHalfHourNs;
   if (half_hours == 0 || half_hours > kHalfHoursMax) return std::nullopt;
   const std::int64_t shift_ns = (lead_ns < 0 ? half_hours : -half_hours) * kHalfHourNs;
-  // A violation of concurrent logs holds whatever their stamps say.
-  const bool may_mend = own->sorts_lines && HasResult(attempt, ViolatesByOrder);
-  if (!may_mend && !HasResult(attempt, Conforms)) return std::nullopt;
+  if (!MayMend(*own, attempt) && !HasResult(attempt, Conforms)) return std::nullopt;
   find_ends();
-  const bool overlaps_more =
-      local.OverlapWith(zoned, shift_ns) > std::max<std::int64_t>(local.OverlapWith(zoned, 0), -1);
-  if (!may_mend && !overlaps_more) return std::nullopt;
-  trace::file::StampOrder order = *own;
+  const bool overlaps_more = local.OverlapWith(zoned, shift_ns) > std::max<std::int64_t>(local.OverlapWith(zoned), -1);
+  if (!MayMend(*own, attempt) && !overlaps_more) return std::nullopt;
+  StampOrder order = *own;
   for (auto& [path, clock] : order.clocks) clock.first_ns += clock.first.clock == ClockKind::kLocal ? shift_ns : 0;
-  const trace::file::StampOrder::Clock& first = own->clocks.at(local.first_log);
-  const std::int64_t taken_ns = first.first.value - first.first_ns;
-  trace::Doubt doubt(trace::DoubtKind::kStampOrder, {.file = local.first_log},
+  const std::int64_t taken_ns = first_local->second.first.value - first_local->second.first_ns;
+  trace::Doubt doubt(trace::DoubtKind::kStampOrder, {.file = first_local->first},
                      "the stamps of this log have no zone, unlike those of others, and were taken as " +
                          trace::file::ZoneText(taken_ns / kNsPerMinute) + "; as " +
                          trace::file::ZoneText((taken_ns - shift_ns) / kNsPerMinute));
   doubt.cure = R"(log the zone, or append it to the `time` of LogFields, as in event.ts \o " +01:00")";
-  return Alternative{InStampOrder(attempt.input->corrected_reading(), std::move(order)), std::move(doubt),
-                     [=](std::size_t, const refine::CheckResult& result, const refine::CheckResult& other) {
-                       return ViolatesByOrder(result) ? may_mend && Conforms(other) : overlaps_more && Conforms(result);
-                     }};
+  return WithShiftedLogs(attempt, std::move(order), std::move(doubt), overlaps_more);
+}
+
+std::optional<Alternative> OnAnotherDay(LogSurvey& survey, const Attempt& attempt) {
+  const StampOrder* const own = OrderOfSeveralLogs(survey, attempt);
+  if (own == nullptr || FirstLogOf(*own, ClockKind::kTimeOfDay) == nullptr) return std::nullopt;
+  StampSpan beginnings;
+  for (const auto& [path, clock] : own->clocks) {
+    if (clock.has_steps) beginnings.Add({clock.first_ns, clock.first_ns});
+  }
+  // Most logs begin together, and a pass then does not pay for reading them again.
+  const bool may_doubt_pass = beginnings.end_ns - beginnings.begin_ns > kHalfHourNs && HasResult(attempt, Conforms);
+  if (!MayMend(*own, attempt) && !may_doubt_pass) return std::nullopt;
+  const std::map<std::string, StampSpan> spans = FindSpans(survey.Logs(*attempt.input), *own);
+  const auto has_date = [&](const std::string& path) {
+    return own->clocks.at(path).first.clock != ClockKind::kTimeOfDay;
+  };
+  StampSpan longest;  // of the logs with dates together, or else of one log
+  for (const auto& [path, span] : spans) {
+    if (has_date(path)) longest.Add(span);
+  }
+  const auto duration = [](const auto& log) { return log.second.end_ns - log.second.begin_ns; };
+  if (longest.end_ns == INT64_MIN && !spans.empty()) longest = std::ranges::max_element(spans, {}, duration)->second;
+  StampOrder order = *own;
+  std::optional<trace::Doubt> doubt;
+  for (const auto& [path, span] : spans) {
+    const std::int64_t shift_ns = has_date(path) ? 0 : BestDayShift(span, longest);
+    order.clocks.at(path).first_ns += shift_ns;
+    if (shift_ns == 0 || doubt) continue;
+    doubt.emplace(trace::DoubtKind::kMissingDate, trace::Place{.file = path},
+                  "the stamps of this log have no date, and it was taken to begin within 12 hours of the other logs; "
+                  "on the day that fits their times best");
+    doubt->cure = "log the date";
+  }
+  if (!doubt) return std::nullopt;
+  return WithShiftedLogs(attempt, std::move(order), std::move(*doubt), may_doubt_pass);
 }
 
 std::optional<Alternative> WithLooserStamps(LogSurvey& survey, const Attempt& attempt) {
@@ -128,7 +166,7 @@ std::optional<Alternative> WithLooserStamps(LogSurvey& survey, const Attempt& at
       !HasResult(attempt, ViolatesByOrder))
     return std::nullopt;
   const trace::file::LateLines& late = *reader.late_lines;
-  trace::file::StampOrder order = *reader.stamp_order;
+  StampOrder order = *reader.stamp_order;
   order.unordered_ties = late.newest_first;
   order.blurs_repeated_hours = late.in_repeated_hour && late.lateness_ns >= kNsPerMinute;
   if (order.unordered_ties.empty() && !order.blurs_repeated_hours) return std::nullopt;

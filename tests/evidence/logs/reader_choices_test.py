@@ -1,7 +1,9 @@
 """Choices of the reader that could let a wrong run pass, or fail a correct one."""
 
+import itertools
 import json
 import unittest
+from typing import Callable, Iterator
 
 from evidence_fixture import LOCK, LOCK_RULES, EvidenceTest, json_lines, mapping
 from log_fixture import EPOCH, GOOD, LogTest, lines
@@ -11,6 +13,7 @@ NOISE = 'IgnoredLines == event.op = "tick"\n'
 TICK = ("tick", "")
 BY_STAMPS = "[clock_error |-> 0]"
 ZONED = "%Y-%m-%dT%H:%M:%S.MSZ op=OP who=WHO"
+DATELESS = "%H:%M:%S op=OP who=WHO"
 HOUR = 3600
 
 
@@ -42,6 +45,43 @@ class Clocks(LogTest):
         self.expect(2, {"ann.log": ann, "bob.log": stamped([idle + 4, idle + 5], GOOD[2:], ZONED)},
                     "as UTC+1 the log violates")
         self.expect(0, {"ann.log": ann, "bob.log": stamped([idle + 1, idle + 2], GOOD[2:], ZONED)})
+
+    def test_a_local_log_inside_a_longer_one_counts_as_utc(self) -> None:
+        """The manual states this limit: both zones fit, and only the log itself could tell them apart."""
+        self.write(mapping(log_fields=BY_STAMPS))
+        bob = stamped([0, 1, 4 * HOUR + 1, 4 * HOUR + 4, 9 * HOUR, 9 * HOUR + 1], GOOD[2:], ZONED)
+        for form, exit_code in (MILLIS, 0), (ZONED.replace("Z", "+01:00"), 1):
+            self.expect(exit_code, {"ann.log": stamped([5 * HOUR + 2, 5 * HOUR + 3], form=form), "bob.log": bob})
+
+    def each_late_start(self) -> Iterator[Callable[[int, int], dict[str, str]]]:
+        """Bob has the lock from 1 to 4 seconds after a late hour. Ann's log has no dates, and begins at that hour."""
+        for fields, form in ((BY_STAMPS, DATELESS), (BY_STAMPS, ZONED), (BY_STAMPS, "%b %e %H:%M:%S op=OP who=WHO"),
+                             ("[time |-> event.at, clock_error |-> 0]", "op=OP who=WHO at=%H:%M:%S")):
+            self.write(mapping(log_fields=fields))
+            for name, late in itertools.product(("ann.log", "zoe.log"), (13 * HOUR, 15 * HOUR, 21 * HOUR)):
+                early = [second + step for second in range(0, late, 5 * HOUR) for step in (0, 1)]
+                yield lambda acquire, release: {
+                    name: stamped([late + acquire, late + release], form=form if "at=" in form else DATELESS),
+                    "bob.log": stamped([*early, late + 1, late + 4], GOOD[2:], form)}
+
+    def test_a_pass_on_the_wrong_day_has_a_doubt(self) -> None:
+        for logs in self.each_late_start():
+            self.expect(2, logs(2, 3), "on the day that fits their times best the log violates", "[missing-date]")
+            self.expect(0, logs(5, 6))
+
+    def test_a_violation_on_the_wrong_day_is_withdrawn(self) -> None:
+        self.write(mapping(log_fields=BY_STAMPS))
+        for form, name, late in itertools.product((DATELESS, ZONED), "az", (13 * HOUR, 23 * HOUR + 20 * 60)):
+            first = stamped([0, 1, late // 2, late // 2 + 1, late], form=form)
+            for releaser, exit_code in ("ann", 2), ("bob", 1):
+                second = stamped([late + 1], [("release", releaser)], DATELESS)
+                self.expect(exit_code, {"first.log": first, f"{name}.log": second}, strict=False)
+
+    def test_logs_without_dates_that_begin_together_stay_on_their_day(self) -> None:
+        self.write(mapping(log_fields=BY_STAMPS))
+        bob = stamped([1, 4, *range(HOUR, 50 * HOUR + 1, HOUR)], GOOD[2:], DATELESS)
+        for seconds, exit_code in ([0, 2], 1), ([2, 3], 1), ([-2, 0], 0):
+            self.expect(exit_code, {"ann.log": stamped(seconds, form=DATELESS), "bob.log": bob})
 
     def test_a_year_behind_the_time_is_read(self) -> None:
         self.write(mapping(log_fields=BY_STAMPS))
