@@ -515,7 +515,7 @@ class LogFields final : public trace::file::TimedEnvelope {
       if (is_needed_here && lack_.empty())
         lack_ = "its `time` of LogFields, " + eval::ToString(*value) +
                 (last_stamp != nullptr && last_stamp->is_cyclic()
-                     ? ", has no year, so it can only order a finished log that has no other order"
+                     ? ", has no year, so it can only order a finished log that has `clock_error` and no other order"
                      : ", is not " + ExpectedTime(text, format));
     } else if (!time) {
       Refuse(key, *value, ExpectedTime(text, format));
