@@ -74,13 +74,14 @@ Alternative WithShiftedLogs(const Attempt& attempt, StampOrder order, trace::Dou
           }};
 }
 
-// The whole days by which a log must move to overlap `longest` most. It stays unless it gains over half an hour.
+// The whole days by which a log must move to overlap `longest` most. It stays unless it gains over half an hour, and is
+// then within half an hour of `longest`.
 std::int64_t BestDayShift(const StampSpan& log, const StampSpan& longest) {
   const std::int64_t to_end_ns = (longest.end_ns - log.end_ns) / kNsPerDay * kNsPerDay;
   const auto overlap = [&](std::int64_t shift_ns) { return log.OverlapWith(longest, shift_ns); };
   const std::int64_t best_ns =
       std::ranges::max(std::array{to_end_ns, to_end_ns - kNsPerDay, to_end_ns + kNsPerDay}, {}, overlap);
-  return overlap(best_ns) > overlap(0) + kHalfHourNs ? best_ns : 0;
+  return overlap(best_ns) > std::max(overlap(0) + kHalfHourNs, -kHalfHourNs) ? best_ns : 0;
 }
 
 }  // namespace
@@ -98,7 +99,8 @@ std::optional<Alternative> InOneZone(LogSurvey& survey, const Attempt& attempt) 
     if (std::exchange(is_done, true)) return;
     for (const auto& [path, span] : FindSpans(survey.Logs(*attempt.input), *own)) {
       const ClockKind kind = own->clocks.at(path).first.clock;
-      if (kind == ClockKind::kLocal || kind == ClockKind::kUtc) (kind == ClockKind::kLocal ? local : zoned).Add(span);
+      if (kind == ClockKind::kLocal) local.end_ns = std::max(local.end_ns, span.end_ns);
+      if (kind == ClockKind::kUtc) zoned.end_ns = std::max(zoned.end_ns, span.end_ns);
     }
   };
   std::int64_t lead_ns = local.begin_ns - zoned.begin_ns;
@@ -132,8 +134,9 @@ std::optional<Alternative> OnAnotherDay(LogSurvey& survey, const Attempt& attemp
   for (const auto& [path, clock] : own->clocks) {
     if (clock.has_steps) beginnings.Add({clock.first_ns, clock.first_ns});
   }
-  // Most logs begin together, and a pass then does not pay for reading them again.
-  const bool may_doubt_pass = beginnings.end_ns - beginnings.begin_ns > kHalfHourNs && HasResult(attempt, Conforms);
+  // Logs more often begin an hour or two apart than almost a day, so a pass of such logs stands.
+  constexpr std::int64_t kNearNs = 4 * kHalfHourNs;
+  const bool may_doubt_pass = beginnings.end_ns - beginnings.begin_ns > kNearNs && HasResult(attempt, Conforms);
   if (!MayMend(*own, attempt) && !may_doubt_pass) return std::nullopt;
   const std::map<std::string, StampSpan> spans = FindSpans(survey.Logs(*attempt.input), *own);
   const auto has_date = [&](const std::string& path) {

@@ -83,6 +83,35 @@ class Clocks(LogTest):
         for seconds, exit_code in ([0, 2], 1), ([2, 3], 1), ([-2, 0], 0):
             self.expect(exit_code, {"ann.log": stamped(seconds, form=DATELESS), "bob.log": bob})
 
+    def test_logs_without_dates_pass_if_they_begin_close_together_or_never_meet(self) -> None:
+        self.write(mapping(log_fields=BY_STAMPS))
+        self.expect(0, {"a.log": stamped([0], form=DATELESS),
+                        "b.log": stamped([HOUR, 12 * HOUR, 30 * HOUR], GOOD[1:], ZONED)})
+        for exit_code, releaser in (0, "ann"), (1, "bob"):
+            later = stamped([11 * HOUR, 15 * HOUR], [("release", releaser), GOOD[0]], DATELESS)
+            self.expect(exit_code, {"a.log": stamped([0], form=ZONED), "b.log": later})
+
+    def test_ignored_lines_show_the_day_of_a_log_whose_steps_begin_late(self) -> None:
+        self.write(mapping(log_fields=BY_STAMPS))
+        ann = stamped([0, 10 * HOUR, 20 * HOUR], [TICK], DATELESS) + stamped([30 * HOUR], GOOD[1:], DATELESS)
+        bob = stamped([1], GOOD[2:], ZONED) + stamped([29 * HOUR, 29 * HOUR + 1], [GOOD[3], GOOD[0]], ZONED)
+        self.expect(2, {"ann.log": ann, "bob.log": bob}, "best the log conforms", strict=False)
+
+    def test_an_idle_start_across_midnight_or_a_new_year_moves_no_log(self) -> None:
+        new_year = (305 * 24 + 14) * HOUR
+        syslog = "%b %e %H:%M:%S op=OP who=WHO"
+        for fields, form, others in ((BY_STAMPS, DATELESS, ZONED), (BY_STAMPS, DATELESS, DATELESS),
+                                     (BY_STAMPS, syslog, ZONED),
+                                     ("[time |-> event.at, clock_error |-> 0]", *["op=OP who=WHO at=%H:%M:%S"] * 2)):
+            idle_times = [40 * 24 * HOUR, 200 * 24 * HOUR] if form == syslog else [2 * HOUR, 8 * HOUR, 20 * HOUR]
+            for idle, keys in itertools.product(idle_times, ("", 'Entities == {"lock"}')):
+                self.write(mapping(LOCK_RULES + keys, fields))
+                for acquire, exit_code in (0, 0), (3, 1), (7, 0):
+                    ann = stamped([new_year + 60 - idle], [TICK], form)
+                    ann += stamped([new_year + 60 + acquire, new_year + 61 + acquire], form=form)
+                    bob = stamped([new_year + 62, new_year + 65], GOOD[2:], others)
+                    self.expect(exit_code, {"ann.log": ann, "bob.log": bob}, strict=False)
+
     def test_a_year_behind_the_time_is_read(self) -> None:
         self.write(mapping(log_fields=BY_STAMPS))
         for stamp in ("[%a %b %d %H:%M:%S.MS000 %Y]", "%a %b %e %H:%M:%S %Y", "%a %b %e %H:%M:%S UTC %Y",

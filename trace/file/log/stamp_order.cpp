@@ -26,12 +26,36 @@ constexpr AuditCap kProcessesCap{64, "processes in one log", "the lines of furth
 constexpr AuditCap kLanesCap{64, "overlapping runs of late lines",
                              "some lines within the clock error kept the order of their stamps"};
 
+// A clock that is set back at the end of summer time stands still.
+std::int64_t TimeAfter(std::int64_t time_ns, std::int64_t from, const TimeStamp& to) {
+  const std::int64_t step_ns = TimeBetween(from, to);
+  std::int64_t sum_ns = 0;
+  const bool stands = (step_ns < 0 && MayEndSummerTime(from, to)) || __builtin_add_overflow(time_ns, step_ns, &sum_ns);
+  return stands ? time_ns : sum_ns;
+}
+
+// The stamps of one clock up to its first step.
+struct Prelude {
+  TimeStamp first;
+  std::int64_t last = first.value;
+  std::int64_t duration_ns = 0;
+  bool has_step = false;
+
+  void Add(const TimeStamp& stamp, bool is_step) {
+    if (std::exchange(has_step, has_step || is_step)) return;
+    duration_ns = TimeAfter(duration_ns, std::exchange(last, stamp.value), stamp);
+  }
+
+  [[nodiscard]] std::int64_t lap_ns() const { return has_step ? TimeAfter(duration_ns, last, first) : 0; }
+};
+
 struct LogSurvey {
   bool has_lines = false;
   bool has_own_order = false;
   std::size_t step_count = 0;
   std::vector<TimeStamp> step_stamps;
   std::vector<TimeStamp> other_stamps;
+  std::map<TimeStamp::Clock, Prelude> preludes;  // of the clocks without years
   // One value among the first steps says nothing, because they may all come from the buffer of one process.
   std::string process_field;
 };
@@ -75,6 +99,8 @@ LogSurvey SurveyLog(const Log& log, const IsStep& is_step) {
     const bool is_taken = is_step(line);
     std::vector<TimeStamp>& stamps = is_taken ? survey.step_stamps : survey.other_stamps;
     if (stamp && stamps.size() < kSurveyedStampsMax) stamps.push_back(*stamp);
+    if (stamp && stamp->is_cyclic())
+      survey.preludes.try_emplace(stamp->clock, Prelude{*stamp}).first->second.Add(*stamp, is_taken);
     survey.step_count += is_taken ? 1 : 0;
     // The first step may be the banner of a single process.
     if (is_taken && survey.step_count > 1 && (event.id.node.empty() || event.id.node == options.log.name))
@@ -113,14 +139,6 @@ std::int64_t RoundedDown(std::int64_t time_ns, std::int64_t tick_ns) {
 
 std::int64_t DistanceOf(std::int64_t from_ns, std::int64_t to_ns) {
   return TimeBetween(from_ns, {TimeStamp::Clock::kNumber, to_ns});
-}
-
-// A clock that is set back at the end of summer time stands still.
-std::int64_t TimeAfter(std::int64_t time_ns, std::int64_t from, const TimeStamp& to) {
-  const std::int64_t step_ns = TimeBetween(from, to);
-  std::int64_t sum_ns = 0;
-  const bool stands = (step_ns < 0 && MayEndSummerTime(from, to)) || __builtin_add_overflow(time_ns, step_ns, &sum_ns);
-  return stands ? time_ns : sum_ns;
 }
 
 bool MayBeInRepeatedHour(const TimeStamp& stamp) {
@@ -177,10 +195,11 @@ std::optional<TimeStamp::Clock> ShareScale(StampOrder& order) {
 
 StampSpan FindSpan(const Log& log, const StampOrder::Clock& clock) {
   StampSpan span{clock.first_ns, clock.first_ns};
-  const auto extend = [&, last = clock.first.value, time_ns = clock.first_ns](const TimeStamp& stamp) mutable {
+  const auto extend = [&, last = clock.first.value,
+                       time_ns = clock.first_ns - clock.lap_ns](const TimeStamp& stamp) mutable {
     if (stamp.clock != clock.first.clock) return;
     time_ns = TimeAfter(time_ns, std::exchange(last, stamp.value), stamp);
-    span.end_ns = std::max(span.end_ns, time_ns);
+    span.Add({time_ns, time_ns});
   };
   Result<TraceReader> reader = TraceReader::Open(log.path, SurveyOptions(log.options, extend));
   for (LocatedEvent line; TryNext(reader, line);) continue;
@@ -193,6 +212,7 @@ std::optional<StampOrder> FindStampOrder(const std::string& path, const ReaderOp
   StampOrder order;
   if (options.stamp_order) order.stated_clock = options.stamp_order->stated_clock;
   std::ptrdiff_t step_log_count = 0;
+  std::optional<std::int64_t> common_lap_ns;
   for (const Log& log : logs->all) {
     if (IsReadOnce(log.path)) return std::nullopt;
     const LogSurvey survey = SurveyLog(log, is_step);
@@ -203,10 +223,15 @@ std::optional<StampOrder> FindStampOrder(const std::string& path, const ReaderOp
     const std::vector<TimeStamp>& stamps = survey.step_stamps.empty() ? survey.other_stamps : survey.step_stamps;
     if (stamps.empty()) continue;
     const TimeStamp first = FirstOfMainClock(stamps);
-    order.clocks.emplace(log.path,
-                         StampOrder::Clock{first, first.value, survey.step_count > 0, !survey.step_stamps.empty()});
+    const auto prelude = survey.preludes.find(first.clock);
+    const std::int64_t lap_ns = prelude == survey.preludes.end() ? 0 : prelude->second.lap_ns();
+    if (survey.step_count > 0) common_lap_ns = std::min(common_lap_ns.value_or(lap_ns), lap_ns);
+    order.clocks.emplace(
+        log.path, StampOrder::Clock{first, first.value, survey.step_count > 0, !survey.step_stamps.empty(), lap_ns});
   }
   if (order.log_count > 1) ShareScale(order);
+  // What all logs gain changes no order, and stored checkpoints have it in their times.
+  for (auto& [file, clock] : order.clocks) clock.first_ns += std::max<std::int64_t>(common_lap_ns.value_or(0), 0);
   if (order.log_count == 1 && !order.clocks.empty()) order.finest_tick_ns = order.clocks.begin()->second.first.tick_ns;
   order.orders_all_steps =
       std::ranges::count_if(order.clocks, [](const auto& one) { return one.second.has_steps; }) == step_log_count;
@@ -251,7 +276,7 @@ LineStamps::LineStamps(const ReaderOptions& options, const std::string& path)
   const auto clock = order_.clocks.find(path);
   if (clock != order_.clocks.end()) {
     last_ = clock->second.first;
-    last_ns_ = clock->second.first_ns;
+    last_ns_ = clock->second.first_ns - clock->second.lap_ns;
     tick_ns_ = clock->second.has_steps ? last_->tick_ns : 1;
   } else if (order_.learns_clocks) {
     learned_count_max_ = options.wait ? 1 : kLearnedStampsMax;

@@ -33,6 +33,8 @@ struct StampOrder {
     std::int64_t first_ns = 0;  // the same on the scale that all logs share
     bool has_steps = true;      // false: the log is noise, so its clock sets neither the scale nor the tick
     bool has_stamped_steps = true;
+    // A reader goes from `first` to the first line, and then forward. Without dates, it may so gain a day or a year.
+    std::int64_t lap_ns = 0;
   };
 
   std::map<std::string, Clock> clocks;  // by the path of a log's oldest part; a log without stamps has none
