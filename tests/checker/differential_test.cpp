@@ -80,6 +80,8 @@ Max(a, b) == IF a > b THEN a ELSE b
 Even(n) == n % 2 = 0
 Apply(Op(_, _), a, b) == Op(a, b)
 Twice(Op(_), a) == Op(Op(a))
+\* Going through the subsets of these sets can take days. The evaluators refuse larger ones at once.
+Few(S) == IF Cardinality(S) \in 13..40 THEN {} ELSE S
 Init == x = 2 /\ s = {1, 2, 4} /\ f = [n \in 1..3 |-> n + 1] /\ q = <<3, 1, 2>> /\ r = [a |-> 1, flag |-> TRUE]
 Next == UNCHANGED <<x, s, f, q, r>>
 )";

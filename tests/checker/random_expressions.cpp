@@ -103,7 +103,7 @@ std::string RandomExpressions::Bool(int depth) {
                                                   "(%f \\in [1..3 -> %s])",
                                                   "(%q \\in Seq(%s))",
                                                   "(%r \\in [a : %s, flag : BOOLEAN])",
-                                                  "(\\E %S \\in SUBSET %s : %b)",
+                                                  "(\\E %S \\in SUBSET Few(%s) : %b)",
                                                   "(\\E %F \\in [1..2 -> {1, 2}] : %b)",
                                                   "(LET %V == %i IN %b)",
                                                   "IsFiniteSet(s)",
@@ -179,13 +179,13 @@ std::string RandomExpressions::Set(int depth) {
                                                   "(DOMAIN %f)",
                                                   "(DOMAIN %q)",
                                                   "(UNION {%s, %s})",
-                                                  "(UNION {%S \\in SUBSET %s : %b})",
+                                                  "(UNION {%S \\in SUBSET Few(%s) : %b})",
                                                   "(IF %b THEN %s ELSE %s)",
                                                   "(LET %S == %s IN %s)",
                                                   "{%F[1] : %F \\in [1..2 -> %s]}",
                                                   "(%s \\cup {%i})",
                                                   "(%s \\ {%i})",
-                                                  "(CHOOSE %S \\in SUBSET %s : %b)",
+                                                  "(CHOOSE %S \\in SUBSET Few(%s) : %b)",
                                                   "({%V \\in Nat : %b} \\cap %s)"};
   std::string form = Pick(kForms);
   // The variable of a set of values stands after its body: it is given a name by hand.
