@@ -51,6 +51,11 @@ class Modes(unittest.TestCase):
             comparison = compare(draw_run(seed), MODES[name])
             self.assertNotIn(comparison.kind, KINDS, f"{seed}, {name}: {describe(comparison)}")
 
+    def test_rare_logs_with_named_nodes_or_a_very_late_step(self) -> None:
+        for seed, name in itertools.product((225, 695, 1090, 2133, 20482, 34033), ("file", "key")):
+            comparison = compare(draw_run(seed), MODES[name])
+            self.assertNotIn(comparison.kind, KINDS, f"{seed}, {name}: {describe(comparison)}")
+
     def test_a_followed_check_by_entity_refuses_a_late_node_with_a_remedy(self) -> None:
         for seed in 2125, 2161, 2181:
             comparison = compare(draw_run(seed), MODES["key-follow"])

@@ -42,7 +42,8 @@ def grows_beyond_window(run: Run) -> bool:
 def by_entity_in_one_stream(run: Run) -> Iterator[Expectation]:
     """Two lines of a key are ordered only where both readings agree.
 
-    Neither reading is checked alone, so a late step gets its doubt even if both conform (ADR 0036).
+    Neither reading is checked alone, so a late step gets its doubt even if both conform (ADR 0036). A step beyond the
+    window may come after its key has failed, and then it withdraws the violation.
     """
     stamps = by_stamps(0)
     wide = search(run, lambda one, other: by_files(one, other) and stamps(one, other))
@@ -50,6 +51,8 @@ def by_entity_in_one_stream(run: Run) -> Iterator[Expectation]:
         yield decided(wide)
     elif run.has_late_step:
         yield doubted(run, first_conforms=True)
+    if beyond_window(run) and not search(run, by_files).conforms:
+        yield Expectation(2, 2, LATE)
 
 
 def by_entity_in_several_streams(run: Run) -> Iterator[Expectation]:
@@ -88,14 +91,13 @@ def up_to(run: Run, steps: list[Step]) -> Run:
     return replace(run, logs=tuple(replace(log, lines=log.lines[:ends.get(log.name)]) for log in run.logs))
 
 
-def with_nodes_apart(run: Run, mode: Mode) -> Iterator[Expectation]:
-    """The stamps order named nodes as if each had a file. By entity, the other reading of a folder does so too."""
-    apart = replace(run, declaration=replace(run.declaration, has_nodes_apart=True))
-    if mode.by_entity and len(run.logs) > 1:
-        yield expect(apart)
-        yield from by_entity_in_several_streams(apart)
-    elif not mode.by_entity and search(apart, by_stamps(0)).conforms:
-        yield PASS if search(run, by_files).conforms else doubted(apart, first_conforms=False)
+def by_entity_with_nodes_apart(run: Run) -> Iterator[Expectation]:
+    """Both readings of a folder order the nodes as if each had a file. After a late step, only the stamps may do so."""
+    apart = run.with_nodes_apart()
+    yield expect(apart)
+    yield from by_entity_in_several_streams(apart)
+    if run.has_late_step and search(apart, by_stamps(0)).conforms and not search(run, by_files).conforms:
+        yield doubted(run, first_conforms=True)
 
 
 def allowed_results(run: Run, mode: Mode) -> Iterator[Expectation]:
@@ -107,8 +109,8 @@ def allowed_results(run: Run, mode: Mode) -> Iterator[Expectation]:
     if run.declaration.leaves_order_open:
         if mode.by_entity:
             yield from (by_entity_in_one_stream if run.stream_count == 1 else by_entity_in_several_streams)(run)
-        if run.declaration.has_node:
-            yield from with_nodes_apart(run, mode)
+        if mode.by_entity and run.declaration.has_node and len(run.logs) > 1:
+            yield from by_entity_with_nodes_apart(run)
         if reads_once:
             yield from without_second_reading(run, mode)
     if run.declaration.order != "file":

@@ -5,7 +5,7 @@ one of the orders that remain. Nothing here runs the checker. All times count mi
 """
 
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 
 MILLISECOND, SECOND = 1000, 1_000_000
@@ -90,6 +90,9 @@ class Run:
     def has_late_step(self) -> bool:
         return any(step.lane for step in self.steps)
 
+    def with_nodes_apart(self, are_apart: bool = True) -> "Run":
+        return replace(self, declaration=replace(self.declaration, has_nodes_apart=are_apart))
+
 
 Reading = Callable[[Step, Step], bool]  # whether the first step precedes the second
 
@@ -165,7 +168,7 @@ def decided(verdict: Verdict) -> Expectation:
 
 
 def doubted(run: Run, first_conforms: bool) -> Expectation:
-    codes = {"time-goes-back"} if run.has_late_step else set()
+    codes = {"time-goes-back"} if run.with_nodes_apart(False).has_late_step else set()
     if run.stream_count > 1:
         codes.add("stamp-order")
     return Expectation(0 if first_conforms else 2, 2, frozenset(codes))
@@ -180,8 +183,10 @@ def expect(run: Run) -> Expectation:
         return decided(search(run, reading)) if has_order else CONTRADICTION
     if error is not None:
         return decided(search(run, by_stamps(error)))
-    files, stamps = search(run, by_files), search(run, by_stamps(0))
+    files = search(run, by_files)
+    if not files.conforms and not run.has_late_step:  # the stamps get no reading, because they agree with the files
+        return decided(files)
+    stamps = search(run.with_nodes_apart(), by_stamps(0))
     if files.conforms != stamps.conforms:
         return doubted(run, files.conforms)
-    # Without a late step the files allow more orders. With one, each reading has orders that the other lacks.
-    return decided(Verdict(files.conforms, files.rejected | stamps.rejected) if run.has_late_step else files)
+    return decided(Verdict(files.conforms, files.rejected | stamps.rejected))
