@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from order.order_modes import Mode, Result, before_checkpoint
-from order.order_oracle import (CONTRADICTION, IGNORED, PASS, SECOND, Expectation, Line, Run, Step, by_files, by_stamps,
+from order.order_oracle import (CONTRADICTION, IGNORED, SECOND, Expectation, Line, Run, Step, by_files, by_stamps,
                                 decided, doubted, expect, search)
 
 WINDOW = 5 * SECOND
