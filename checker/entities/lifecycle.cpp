@@ -19,13 +19,13 @@ bool HasListedOrigin(const Entity& entity) {
 }
 
 // Of the kept lines up to the failed one. A line that may precede any of them may explain the failure.
-std::int64_t LatestTimeUntil(const Failure& failure) {
-  std::int64_t latest_ns = failure.time_ns;
+LineTimes TimesUntil(const Failure& failure, const LineOrder& order) {
+  LineTimes times;
   std::uint64_t count = failure.replay.segment.earlier_count;
   for (const EntityLine& line : DecodeLines(failure.replay.segment.lines)) {
-    if (++count <= failure.line_count) latest_ns = std::max(latest_ns, line.time_ns.value_or(LineTimes::kNone));
+    if (++count <= failure.line_count) order.Note(line, times);
   }
-  return latest_ns;
+  return failure.time_ns > times.latest_ns ? LineTimes{.latest_ns = failure.time_ns} : times;
 }
 
 }  // namespace
@@ -152,7 +152,8 @@ void Lifecycle::Settle(Entry& entry, bool is_forced) {
   Entity& entity = *entry.second.live;
   if (entity.frontier.empty()) {
     std::optional<Failure> failure = checker_.Resolve(entry.first, entity);
-    if (failure && !is_forced && !order_.HasPassed(LatestTimeUntil(*failure), progress_.now_ns)) return Wait(entry);
+    if (failure && !is_forced && !order_.HasPassed(TimesUntil(*failure, order_).latest_ns, progress_.now_ns))
+      return Wait(entry);
     if (failure) return Fail(entry, std::move(*failure));
   }
   if (!entity.is_done || setup_.entities.key) return;
@@ -194,9 +195,12 @@ void Lifecycle::ReviveFor(const EntityLine& line, Entry& entry) {
 // After a stop, an evaluation fails whatever the entity did.
 void Lifecycle::Fail(Entry& entry, Failure failure) {
   LineTimes& times = entry.second.times;
-  const std::int64_t latest_ns = LatestTimeUntil(failure);
-  const bool keeps_writer = latest_ns == (order_.are_nodes_concurrent ? LineTimes::kNone : times.latest_ns);
-  times = {.latest_ns = latest_ns, .writer = keeps_writer ? times.writer : 0};
+  const LineTimes until = TimesUntil(failure, order_);
+  if (order_.are_nodes_concurrent) {
+    times = {.latest_ns = until.latest_ns, .writer = until.latest_ns == LineTimes::kNone ? times.writer : 0};
+  } else if (until.latest_ns != times.latest_ns) {
+    times = until;
+  }
   table_.Clear(entry);
   table_.DropTimer(entry);
   if (eval::WorkLimit::is_stopped()) return;

@@ -311,6 +311,14 @@ class Order(EntityTest):
         self.use(KEYS, {"t.log": stamped((2, "a run 1"), (9000, "b submit"), (1, "a submit"))})
         self.assertIn("[time-goes-back]", self.check(2, "t.log", *CHECK))
 
+    def test_such_a_line_may_have_the_stamp_of_the_rejected_one(self):
+        for count in (0, 1, 700):
+            skipped = [(3 + ms, "a finish") for ms in range(count)]
+            for late_ms, exit_code in (1, 2), (2, 2), (3, 1):
+                lines = (2, "a run 1"), *skipped, (9000, "b submit"), (late_ms, "a submit")
+                self.use(KEYS, {"t.log": stamped(*lines)})
+                self.check(exit_code, "t.log", *CHECK)
+
 
 class LongRuns(EntityTest):
     FIRST = "a submit, b submit, x finish, a run 1, b run 1, b finish"
