@@ -77,6 +77,26 @@ class Clocks(LogTest):
                 second = stamped([late + 1], [("release", releaser)], DATELESS)
                 self.expect(exit_code, {"first.log": first, f"{name}.log": second}, strict=False)
 
+    def test_long_logs_on_the_wrong_day_keep_a_true_violation_and_hide_no_overlap(self) -> None:
+        self.write(mapping(log_fields=BY_STAMPS))
+        late = 15 * HOUR
+        bob = stamped([second + step for second in range(0, 20 * HOUR, 10) for step in (0, 3)], GOOD[2:], ZONED)
+        turns = [second + step for second in range(late, late + 4 * HOUR, 10) for step in (5, 6)]
+        ann, end = stamped(turns, GOOD[:2], DATELESS), late + 4 * HOUR
+        self.expect(0, {"ann.log": ann, "bob.log": bob})
+        self.expect(2, {"ann.log": ann + stamped([end + 1, end + 2], form=DATELESS), "bob.log": bob},
+                    "on the day that fits their times best the log violates")
+        self.expect(1, {"ann.log": ann + stamped([end + 5], GOOD[1:], DATELESS), "bob.log": bob},
+                    f"ann.log:{len(turns) + 1}")
+
+    def test_a_time_without_a_year_needs_a_clock_error(self) -> None:
+        form = "op=OP who=WHO at=%H:%M:%S"
+        logs = {"ann.log": stamped([1, 2], form=form), "bob.log": stamped([3, 4], GOOD[2:], form)}
+        self.write(mapping(log_fields="[time |-> event.at]"))
+        self.expect(3, logs, "has no year", "`clock_error`")
+        self.write(mapping(log_fields="[time |-> event.at, clock_error |-> 0]"))
+        self.expect(0, logs)
+
     def test_logs_without_dates_that_begin_together_stay_on_their_day(self) -> None:
         self.write(mapping(log_fields=BY_STAMPS))
         bob = stamped([1, 4, *range(HOUR, 50 * HOUR + 1, HOUR)], GOOD[2:], DATELESS)
