@@ -45,16 +45,19 @@ class Modes(unittest.TestCase):
             self.assertGreater(self.counts[name, AGREES], self.counts[name, REFUSED] // 3, name)
             self.assertEqual(self.counts[name, "resumed"] > 5, MODES[name].input == "checkpoint", name)
 
-    def test_rare_logs_under_file_order_and_checkpoints(self) -> None:
-        seeds = 1155, 1238, 1597, 1774, 1858, 2181, 3042, 3126
-        for seed, name in itertools.product(seeds, ("file", "checkpoint", "follow")):
+    def assert_no_difference(self, seeds: tuple[int, ...], mode_names: tuple[str, ...]) -> None:
+        for seed, name in itertools.product(seeds, mode_names):
             comparison = compare(draw_run(seed), MODES[name])
             self.assertNotIn(comparison.kind, KINDS, f"{seed}, {name}: {describe(comparison)}")
 
+    def test_rare_logs_under_file_order_and_checkpoints(self) -> None:
+        self.assert_no_difference((1155, 1238, 1597, 1774, 1858, 2181, 3042, 3126), ("file", "checkpoint", "follow"))
+
     def test_rare_logs_with_named_nodes_or_a_very_late_step(self) -> None:
-        for seed, name in itertools.product((225, 695, 1090, 2133, 20482, 34033), ("file", "key")):
-            comparison = compare(draw_run(seed), MODES[name])
-            self.assertNotIn(comparison.kind, KINDS, f"{seed}, {name}: {describe(comparison)}")
+        self.assert_no_difference((225, 695, 1090, 2133, 20482, 34033, 508470), ("file", "key"))
+
+    def test_rare_logs_whose_very_late_step_has_the_stamp_of_a_rejected_one(self) -> None:
+        self.assert_no_difference((500978, 502011, 508053, 510686), ("key", "key-pipe", "key-checkpoint"))
 
     def test_a_followed_check_by_entity_refuses_a_late_node_with_a_remedy(self) -> None:
         for seed in 2125, 2161, 2181:

@@ -39,19 +39,34 @@ def grows_beyond_window(run: Run) -> bool:
     return any(step.stamp <= edge for step in run.steps if step not in covered)
 
 
+def up_to(run: Run, steps: list[Step]) -> Run:
+    """Each log ends above its first line among the steps."""
+    ends = {step.file: step.number - 1 for step in reversed(steps)}
+    return replace(run, logs=tuple(replace(log, lines=log.lines[:ends.get(log.name)]) for log in run.logs))
+
+
+def by_files_and_stamps(one: Step, other: Step) -> bool:
+    return by_files(one, other) and by_stamps(0)(one, other)
+
+
+def might_explain_a_violation(run: Run, late: Step) -> bool:
+    """Whether the run, or its part above the late step, violates at a step that need not precede the late one."""
+    rejected = search(run, by_files_and_stamps).rejected | search(up_to(run, [late]), by_files_and_stamps).rejected
+    return any((step.file, step.number) in rejected and not by_files_and_stamps(step, late) for step in run.steps)
+
+
 def by_entity_in_one_stream(run: Run) -> Iterator[Expectation]:
     """Two lines of a key are ordered only where both readings agree.
 
     Neither reading is checked alone, so a late step gets its doubt even if both conform (ADR 0036). A step beyond the
-    window may come after its key has failed, and then it withdraws the violation.
+    window may come after its key has failed, and then it withdraws a violation that it might explain.
     """
-    stamps = by_stamps(0)
-    wide = search(run, lambda one, other: by_files(one, other) and stamps(one, other))
+    wide = search(run, by_files_and_stamps)
     if not wide.conforms:
         yield decided(wide)
     elif run.has_late_step:
         yield doubted(run, first_conforms=True)
-    if beyond_window(run) and not search(run, by_files).conforms:
+    if any(might_explain_a_violation(run, step) for step in beyond_window(run)):
         yield Expectation(2, 2, LATE)
 
 
@@ -83,12 +98,6 @@ def with_a_step_beyond_the_window(earlier: Run) -> Iterator[Expectation]:
     yield from (Expectation(0, 2, LATE), Expectation(2, 2, LATE))
     if (expected := expect(earlier)).exit_code == 1:
         yield expected
-
-
-def up_to(run: Run, steps: list[Step]) -> Run:
-    """Each log ends above its first line among the steps."""
-    ends = {step.file: step.number - 1 for step in reversed(steps)}
-    return replace(run, logs=tuple(replace(log, lines=log.lines[:ends.get(log.name)]) for log in run.logs))
 
 
 def by_entity_with_nodes_apart(run: Run) -> Iterator[Expectation]:

@@ -90,8 +90,11 @@ class Run:
     def has_late_step(self) -> bool:
         return any(step.lane for step in self.steps)
 
-    def with_nodes_apart(self, are_apart: bool = True) -> "Run":
-        return replace(self, declaration=replace(self.declaration, has_nodes_apart=are_apart))
+    def with_nodes_apart(self) -> "Run":
+        return replace(self, declaration=replace(self.declaration, has_nodes_apart=True))
+
+    def as_declared(self) -> "Run":
+        return replace(self, declaration=replace(self.declaration, has_nodes_apart=False))
 
 
 Reading = Callable[[Step, Step], bool]  # whether the first step precedes the second
@@ -168,7 +171,7 @@ def decided(verdict: Verdict) -> Expectation:
 
 
 def doubted(run: Run, first_conforms: bool) -> Expectation:
-    codes = {"time-goes-back"} if run.with_nodes_apart(False).has_late_step else set()
+    codes = {"time-goes-back"} if run.as_declared().has_late_step else set()
     if run.stream_count > 1:
         codes.add("stamp-order")
     return Expectation(0 if first_conforms else 2, 2, frozenset(codes))
@@ -184,7 +187,7 @@ def expect(run: Run) -> Expectation:
     if error is not None:
         return decided(search(run, by_stamps(error)))
     files = search(run, by_files)
-    if not files.conforms and not run.has_late_step:  # the stamps get no reading, because they agree with the files
+    if not files.conforms and not run.has_late_step:  # the stamps agree with the files, so no other order is tried
         return decided(files)
     stamps = search(run.with_nodes_apart(), by_stamps(0))
     if files.conforms != stamps.conforms:
