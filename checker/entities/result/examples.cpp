@@ -129,6 +129,19 @@ std::string FindHint(Replayer& replayer, const report::EntityExample& example, c
          "that step after EntityDone, or the key in Entities must tell the two lives apart";
 }
 
+// The indexes of the last lines before `end`. If not all fit, a series of ticks is shown by its last one.
+std::vector<std::size_t> ChooseQuotedLines(const std::vector<EntityLine>& lines, std::size_t end,
+                                           std::size_t count_max) {
+  end = std::min(end, lines.size());
+  const auto is_tick = [&](std::size_t i) { return i < end && observe::TimeOfTick(lines[i].event).has_value(); };
+  std::vector<std::size_t> chosen;
+  for (std::size_t i = end; i-- > 0 && chosen.size() < count_max;) {
+    if (end <= count_max || i == 0 || !is_tick(i) || !is_tick(i + 1)) chosen.push_back(i);
+  }
+  std::ranges::reverse(chosen);
+  return chosen;
+}
+
 }  // namespace
 
 report::EntityExample ExplainEntity(const Setup& setup, const Failure& failure,
@@ -156,7 +169,7 @@ report::EntityExample ExplainEntity(const Setup& setup, const Failure& failure,
   const std::uint64_t earlier_count = replay.segment.earlier_count;
   const bool has_failed_line = !replay.is_at_end && failure.line_count > earlier_count;
   const std::size_t end = has_failed_line ? failure.line_count - earlier_count : lines.size();
-  for (std::size_t i = end - std::min(end, quoted_max); i < std::min(end, lines.size()); ++i) {
+  for (const std::size_t i : ChooseQuotedLines(lines, end, quoted_max)) {
     const refine::EventReference& where = replayer.side().Where(lines[i], earlier_count + i + 1);
     c.owed_since.push_back(where);
     const bool is_tick = observe::TimeOfTick(lines[i].event).has_value();

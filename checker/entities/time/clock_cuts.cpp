@@ -32,8 +32,9 @@ bool IsEquality(Builtin builtin) { return builtin == Builtin::kEqual || builtin 
 
 }  // namespace
 
-ClockCuts::ClockCuts(const program::Program& program, std::uint32_t clock)
+ClockCuts::ClockCuts(const program::Program& program, eval::ConstantValues constants, std::uint32_t clock)
     : editor_(program),
+      constants_(std::move(constants)),
       exprs_max_(program.spec->exprs.size() + kInlinedExprsMax),
       clock_(clock),
       next_(editor_.AddVariable("(next time)", {})) {}
@@ -72,8 +73,8 @@ void ClockCuts::AddActionProperty(const program::ActionProperty& property) {
   do_ticks_compose_ = do_ticks_compose_ && Composes(action, false);
 }
 
-void ClockCuts::Compile(const eval::ConstantValues& constants, const eval::EvalOptions& options) {
-  if (cuts_.is_valid()) evaluator_.emplace(editor_.program(), constants, options);
+void ClockCuts::Compile(const eval::EvalOptions& options) {
+  if (cuts_.is_valid()) evaluator_.emplace(editor_.program(), constants_, options);
 }
 
 eval::Status ClockCuts::Narrow(eval::State state, TimeInterval& interval) {
@@ -109,7 +110,7 @@ ExprId ClockCuts::StepsOf(ExprId id, DefinitionId action, const program::ClaimPa
         e.bounds.push_back(bound);
       if (!is_time) continue;
       const ExprId next = editor_.Variable(next_, {});
-      conjuncts.push_back(editor_.Add(Builtin::kIn, {next, bound.set}, bound.span));
+      conjuncts.push_back(editor_.Add(Builtin::kIn, {editor_.Variable(next_, bound.span), bound.set}, bound.span));
       e.operands[0] = editor_.Substitute(e.operands[0], {.locals = {{time->index, next}}});
     }
   }
@@ -160,12 +161,30 @@ ExprId ClockCuts::Open(ExprId id, Next next, bool is_primed) {
   return bounded.is_valid() ? bounded : opened;
 }
 
+const resolve::Replacement* ClockCuts::ReplacementOf(const Expr& name) const {
+  if (name.kind == ExprKind::kApply && program_.IsReplacedByValue(name.definition))
+    return &program_.overrides.at(program_.Effective(name.definition).index);
+  if (name.kind != ExprKind::kConstant || constants_.contains(name.constant.index)) return nullptr;
+  const auto found = program_.model->constants.find(name.constant);
+  return found != program_.model->constants.end() ? &found->second : nullptr;
+}
+
+Expr ClockCuts::OpenSet(Expr set) {
+  for (;;) {
+    while (set.kind == ExprKind::kApply && IsInlinable(set)) set = Expr(editor_.expr(Inline(set)));
+    const resolve::Replacement* const given = ReplacementOf(set);
+    if (given == nullptr || given->supplied_by || !set.operands.empty()) return set;
+    if (given->builtin) return {.kind = ExprKind::kBuiltin, .builtin = *given->builtin};
+    if (!given->definition) return set;
+    set = {.kind = ExprKind::kApply, .definition = *given->definition};
+  }
+}
+
 // As comparisons. Invalid: the set is no interval.
 ExprId ClockCuts::OpenMembership(const Expr& e) {
   const ExprId element = e.operands[0];
   if (!SlopeOf(element)) return {};
-  Expr set = editor_.expr(e.operands[1]);
-  while (set.kind == ExprKind::kApply && IsInlinable(set)) set = Expr(editor_.expr(Inline(set)));
+  const Expr set = OpenSet(editor_.expr(e.operands[1]));
   const auto at_most = [&](ExprId a, ExprId b) { return editor_.Add(Builtin::kLessEqual, {a, b}, e.span); };
   if (IsPlainBuiltin(program_, set, {Builtin::kNat})) return at_most(Number(0), element);
   if (IsPlainBuiltin(program_, set, {Builtin::kIntSet})) return at_most(element, element);

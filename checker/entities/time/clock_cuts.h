@@ -1,8 +1,8 @@
 // Finds the times at which a formula about a clock may change its value.
 //
-//   ClockCuts cuts(program, slot_of_now);
+//   ClockCuts cuts(program, constants, slot_of_now);
 //   cuts.AddPredicate(invariant);                    // due => now <= issued + 300
-//   cuts.Compile(constants, options);
+//   cuts.Compile(options);
 //   eval::Status error = cuts.Narrow(state, interval);       // interval.high is issued + 301 if `due`
 //
 // A *cut* is a time at which a comparison of the clock has another truth than one unit earlier. The formulas are
@@ -31,7 +31,7 @@ class ClockCuts {
  public:
   using ExprId = resolve::ExprId;
 
-  ClockCuts(const program::Program& program, std::uint32_t clock);
+  ClockCuts(const program::Program& program, eval::ConstantValues constants, std::uint32_t clock);
 
   // The steps of Next that apply the action. Requires: observe::FindClockOf gives the clock.
   void AddTick(resolve::DefinitionId action);
@@ -41,7 +41,7 @@ class ClockCuts {
   void AddTemporal(ExprId formula);
   // For the steps that change only the clock. Where it is false of them, the interval has only the present time.
   void AddActionProperty(const program::ActionProperty& property);
-  void Compile(const eval::ConstantValues& constants, const eval::EvalOptions& options);
+  void Compile(const eval::EvalOptions& options);
 
   // To the cuts on both sides of the state's clock. Requires: the clock is an integer of 64 bits.
   [[nodiscard]] eval::Status Narrow(eval::State state, TimeInterval& interval);
@@ -65,6 +65,10 @@ class ClockCuts {
   [[nodiscard]] ExprId StepsOf(ExprId id, resolve::DefinitionId action, const program::ClaimPaths* tick);
   // Inlines definitions down to the clock, and puts the variable `next_` in place of the primed clock.
   [[nodiscard]] ExprId Open(ExprId id, Next next, bool is_primed = false);
+  // Null: the model file does not replace the name, or the header of the trace gives it a value.
+  [[nodiscard]] const resolve::Replacement* ReplacementOf(const resolve::Expr& name) const;
+  // Follows definitions and the replacements of the model file.
+  [[nodiscard]] resolve::Expr OpenSet(resolve::Expr set);
   [[nodiscard]] ExprId OpenMembership(const resolve::Expr& e);
   // Invalid: it has none. `id`, here and below, is a result of Open.
   [[nodiscard]] ExprId CutsOf(ExprId id);
@@ -88,6 +92,7 @@ class ClockCuts {
 
   program::ExprEditor editor_;
   const program::Program& program_ = *editor_.program();
+  eval::ConstantValues constants_;
   std::size_t exprs_max_;  // definitions are not inlined beyond it
   std::uint32_t clock_;
   std::uint32_t next_;

@@ -29,7 +29,7 @@ TickAction::TickAction(EntitySide& side, std::string name) : side_(side), name_(
   if (!clock_) return;
   eval::EvalOptions options = side.spec().search.eval;
   options.counts_truths = false;
-  ClockCuts& cuts = cuts_.emplace(spec, *clock_);
+  ClockCuts& cuts = cuts_.emplace(spec, stepper.constants(), *clock_);
   cuts.AddTick(action->definition);
   paths_.push_back(program::FindClaimPaths(spec, action->definition));
   for (const refine::HiddenAction& named : stepper.budget().hidden.actions) {
@@ -41,15 +41,15 @@ TickAction::TickAction(EntitySide& side, std::string name) : side_(side), name_(
   for (const program::Invariant& invariant : spec.invariants) cuts.AddPredicate(invariant.expr);
   for (const program::ActionProperty& property : spec.action_properties) cuts.AddActionProperty(property);
   for (const program::LivenessProperty& property : spec.liveness) cuts.AddTemporal(property.expr);
-  cuts.Compile(stepper.constants(), options);
+  cuts.Compile(options);
 
   const observe::MappedEntities& declarations = side.declarations();
   if (!declarations.has_done() || declarations.does_done_read_line()) return;
   const program::Program& module = declarations.module();
   const auto slot = module.spec->FindVariable(spec.spec->variables[*clock_].name);
   if (!slot || !program::VariablesRead(module, declarations.done())[slot->index]) return;
-  cuts_of_done_.emplace(module, slot->index).AddPredicate(declarations.done());
-  cuts_of_done_->Compile(declarations.constants(), options);
+  cuts_of_done_.emplace(module, declarations.constants(), slot->index).AddPredicate(declarations.done());
+  cuts_of_done_->Compile(options);
 }
 
 std::optional<TimeInterval> TickAction::QuietTimes(const refine::Frontier& frontier) {

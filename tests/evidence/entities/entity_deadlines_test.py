@@ -229,6 +229,35 @@ class Deadlines(EvidenceTest):
             self.assertEqual(list(failures_of(result)), ["h100"])
             self.assertLess(result["coverage"]["Tick"], len(lines))
 
+    def use_times(self, declarations: str, config: str) -> None:
+        spec = files(times="Times")
+        spec["Hold.tla"] = spec["Hold.tla"].replace("Init ==", f"{declarations}\nInit ==")
+        self.write(spec, {"Hold.cfg": f"{spec['Hold.cfg']}CONSTANT {config}\n", "t.log": stamped(*self.UNPAID)})
+
+    def test_entities_sleep_if_the_model_file_gives_the_times(self) -> None:
+        for declarations, config in (("CONSTANT Times", "Times <- Nat"), ("CONSTANT Times", "Times <- Int"),
+                                     ("Times == 0..3", "Times <- Nat"),
+                                     ("CONSTANT Times, Last\nAll == 0..Last", "Times <- All Last = 2000000000"),
+                                     ("CONSTANT Times, Any\nAll == Any", "Times <- All Any <- Nat")):
+            self.use_times(declarations, config)
+            result = self.check_json(1, *CHECK)
+            self.assertEqual(failures_of(result), {"a": 4}, config)
+            self.assertNotIn("every-tick", str(result["doubts"]), config)
+
+    def test_times_that_are_no_interval_are_the_place_of_the_note(self) -> None:
+        self.use_times("CONSTANT Times\nAll == Nat \\ {7}", "Times <- All")
+        lines = (self.folder / "Hold.tla").read_text().splitlines()
+        number = next(i for i, line in enumerate(lines, 1) if line.startswith("Next"))
+        self.assertIn(f"Hold.tla:{number}: entities took each step of Tick", self.check(1, *CHECK))
+
+    def test_ticks_do_not_crowd_the_lines_of_an_entity_out_of_its_report(self) -> None:
+        lines = [(0, "begin", "a"), (50, "renew", "a"), *((t, "ping", "") for t in range(1, 400, 14))]
+        self.write(files(invariant='phase = "held" => Age \\div 60 < 5'), {"t.log": stamped(*sorted(lines))})
+        text = self.check(1, *CHECK)
+        for words in '"op":"begin"', '"op":"renew"', "[every-tick]":
+            self.assertIn(words, text)
+        self.assertEqual(text.count("the time of {"), 1, text)
+
     def test_an_unknown_use_of_the_clock_is_checked_at_each_tick_and_noted(self) -> None:
         self.write(files(invariant='phase = "held" => Age \\div 60 < 5'), {"t.log": stamped(*self.UNPAID)})
         result = self.check_json(1, *CHECK)
