@@ -33,7 +33,8 @@ std::optional<refine::LimitReached> LimitOf(Loss loss) {
                "not all orders of the entity's concurrent lines were tried"}};
     case Loss::kLateLine:
       return {{"entity-late-line", 0,
-               "clock_error |-> 0 in LogFields, which sorts a file, or --entity KEY, which keeps all its lines",
+               "clock_error |-> 0 in LogFields, which sorts a file, or --entity KEY, which keeps all its lines; if "
+               "its first line is concurrent with one of AllEntities, check the whole log",
                "a line may be concurrent with one that was not read, or no longer kept"}};
     case Loss::kForgotten:
       return {
