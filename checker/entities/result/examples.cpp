@@ -129,14 +129,13 @@ std::string FindHint(Replayer& replayer, const report::EntityExample& example, c
          "that step after EntityDone, or the key in Entities must tell the two lives apart";
 }
 
-// The indexes of the last lines before `end`. If not all fit, a series of ticks is shown by its last one.
+// The indexes of the last lines before `end`. If not all fit, only the first and the last may be ticks.
 std::vector<std::size_t> ChooseQuotedLines(const std::vector<EntityLine>& lines, std::size_t end,
                                            std::size_t count_max) {
   end = std::min(end, lines.size());
-  const auto is_tick = [&](std::size_t i) { return i < end && observe::TimeOfTick(lines[i].event).has_value(); };
   std::vector<std::size_t> chosen;
   for (std::size_t i = end; i-- > 0 && chosen.size() < count_max;) {
-    if (end <= count_max || i == 0 || !is_tick(i) || !is_tick(i + 1)) chosen.push_back(i);
+    if (end <= count_max || i == 0 || i + 1 == end || !observe::TimeOfTick(lines[i].event)) chosen.push_back(i);
   }
   std::ranges::reverse(chosen);
   return chosen;

@@ -251,12 +251,14 @@ class Deadlines(EvidenceTest):
         self.assertIn(f"Hold.tla:{number}: entities took each step of Tick", self.check(1, *CHECK))
 
     def test_ticks_do_not_crowd_the_lines_of_an_entity_out_of_its_report(self) -> None:
-        lines = [(0, "begin", "a"), (50, "renew", "a"), *((t, "ping", "") for t in range(1, 400, 14))]
-        self.write(files(invariant='phase = "held" => Age \\div 60 < 5'), {"t.log": stamped(*sorted(lines))})
-        text = self.check(1, *CHECK)
-        for words in '"op":"begin"', '"op":"renew"', "[every-tick]":
-            self.assertIn(words, text)
-        self.assertEqual(text.count("the time of {"), 1, text)
+        idle = [(50, "renew", "a"), *((t, "ping", "") for t in range(1, 400, 14))]
+        busy = [*((t + 0.5, "renew", "a") for t in range(1, 13)), *((t, "ping", "") for t in (*range(1, 13), 400))]
+        for lines, invariant, renewal_count in (idle, 'phase = "held" => Age \\div 60 < 5', 1), (busy, "Age < 300", 12):
+            self.write(files(invariant=f"phase # \"none\" => ({invariant})"),
+                       {"t.log": stamped((0, "begin", "a"), *sorted(lines))})
+            text = self.check(1, *CHECK)
+            counts = [text.count(words) for words in ('"op":"begin"', '"op":"renew"', "the time of {")]
+            self.assertEqual(counts, [1, renewal_count, 1], text)
 
     def test_an_unknown_use_of_the_clock_is_checked_at_each_tick_and_noted(self) -> None:
         self.write(files(invariant='phase = "held" => Age \\div 60 < 5'), {"t.log": stamped(*self.UNPAID)})
