@@ -259,6 +259,21 @@ Next == \E c \in Id : Buy(c)
                        mapping(rules, extends="Account, Kelpie"))
             self.assertEqual([(one["entity"], one["line"]) for one in self.failures()[1]], [("2", 4)])
 
+    def test_a_line_of_all_entities_has_no_key_but_a_variable_can_tell_them_apart(self):
+        message = ('---- MODULE Message ----\nVARIABLE stage\nInit == stage = "new"\n'
+                   """Send == stage = "new" /\\ stage' = "sent"\nReset == stage' = "new"\n"""
+                   "Next == Send \\/ Reset\n====\n")
+        sends = [{"op": "send", "client": client, "id": 1} for client in "ab"]
+        for is_reset, lines in (("client = event.client", [5]), ("ThisEntity # {}", [4, 5])):
+            rules = ('VARIABLE client\nLogInit == client = ""\n'
+                     'Entities == IF event.op = "reset" THEN AllEntities ELSE {<<event.client, event.id>>}\n'
+                     """Mapping == \\/ event.op = "send" /\\ Send /\\ client' = event.client\n"""
+                     f'           \\/ event.op = "reset" /\\ IF {is_reset} THEN Reset ELSE UNCHANGED stage')
+            self.write({"Message.tla": message, "Message.cfg": "INIT Init NEXT Next",
+                        "a.log": json_lines([*sends, {"op": "reset", "client": "a"}, *sends])},
+                       mapping(rules, extends="Message, Kelpie"))
+            self.assertEqual(sorted(one["line"] for one in self.failures()[1]), lines)
+
     def test_a_transfer_is_checked_for_each_of_its_two_accounts(self):
         moves = [(1, 2, 5, 0), (2, 3, 10, 0), (3, 1, 15, 0), (2, 1, 1, -1), (1, 3, 6, 11), (4, 4, 1, 5)]
         rules = ("Entities == {event.from, event.to}\n"
