@@ -1,6 +1,6 @@
 """On the inputs of the readers' tests, the Spark job has the verdict of one check, or refuses the log with a remedy.
 
-A seed is the number of an input, so KELPIE_CASES=600 takes them all.
+A seed is the number of an input, so KELPIE_CASES=1000 takes them all.
 """
 
 import collections
@@ -53,6 +53,18 @@ def collect_inputs() -> list[Input]:
     return inputs
 
 
+def in_sampling_order(inputs: list[Input]) -> list[Input]:
+    """The job refuses most folders of several logs, so these get only every fifth place while single logs last."""
+    counts: collections.Counter[bool] = collections.Counter()
+
+    def place(one: Input) -> int:
+        has_several = sum(name.startswith("logs/") for name in one.files) > 1
+        counts[has_several] += 1
+        return counts[has_several] * (4 if has_several else 1)
+
+    return sorted(random.Random(0).sample(inputs, len(inputs)), key=place)
+
+
 def failures_of(output: str) -> list[tuple[str, str, int]]:
     entities = json.loads(output)["checks"][0]["entities"] or {"failures": []}
     return [(one["cause"], one["file"], one["line"]) for one in entities["failures"]]
@@ -85,8 +97,7 @@ class SparkReaders(StagesTest):
             os.chdir(self.folder / str(seed))
             outcomes[self.compare(one)] += 1
 
-        inputs = collect_inputs()
-        random.Random(0).shuffle(inputs)
+        inputs = in_sampling_order(collect_inputs())
         outcomes: collections.Counter[str] = collections.Counter()
         for_each_seed(self, 80, law)
         print(f"  {len(inputs)} inputs:", dict(outcomes))
