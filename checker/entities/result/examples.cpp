@@ -129,13 +129,17 @@ std::string FindHint(Replayer& replayer, const report::EntityExample& example, c
          "that step after EntityDone, or the key in Entities must tell the two lives apart";
 }
 
-// The indexes of the last lines before `end`. If not all fit, only the first and the last may be ticks.
-std::vector<std::size_t> ChooseQuotedLines(const std::vector<EntityLine>& lines, std::size_t end,
+// The indexes of the last lines before `end`. A tick is left out if the next event quotes the same line, or if not all
+// lines fit. The last event stays, and so does the entity's first, or the report would speak of an earlier line.
+std::vector<std::size_t> ChooseQuotedLines(const std::vector<EntityLine>& lines, std::size_t end, bool has_first_event,
                                            std::size_t count_max) {
-  end = std::min(end, lines.size());
+  const auto is_quoted = [&](std::size_t i) {
+    if (!observe::TimeOfTick(lines[i].event) || i + 1 == end || (i == 0 && has_first_event)) return true;
+    return end <= count_max && lines[i + 1].position.index != lines[i].position.index;
+  };
   std::vector<std::size_t> chosen;
   for (std::size_t i = end; i-- > 0 && chosen.size() < count_max;) {
-    if (end <= count_max || i == 0 || i + 1 == end || !observe::TimeOfTick(lines[i].event)) chosen.push_back(i);
+    if (is_quoted(i)) chosen.push_back(i);
   }
   std::ranges::reverse(chosen);
   return chosen;
@@ -168,19 +172,15 @@ report::EntityExample ExplainEntity(const Setup& setup, const Failure& failure,
   const std::uint64_t earlier_count = replay.segment.earlier_count;
   const bool has_failed_line = !replay.is_at_end && failure.line_count > earlier_count;
   const std::size_t end = has_failed_line ? failure.line_count - earlier_count : lines.size();
-  for (const std::size_t i : ChooseQuotedLines(lines, end, quoted_max)) {
+  const std::size_t shown_count = std::min(end, lines.size());
+  for (std::size_t i = 0; i < shown_count && !c.result.liveness.empty(); ++i)
+    c.owed_since.push_back(replayer.side().Where(lines[i], earlier_count + i + 1));
+  for (const std::size_t i : ChooseQuotedLines(lines, shown_count, earlier_count == 0, quoted_max)) {
     const refine::EventReference& where = replayer.side().Where(lines[i], earlier_count + i + 1);
-    c.owed_since.push_back(where);
-    const bool is_tick = observe::TimeOfTick(lines[i].event).has_value();
-    // Without the first event, the report would speak of an earlier line.
-    if (is_tick && where.index > 1 && i + 1 < std::min(end, lines.size()) &&
-        lines[i + 1].position.index == lines[i].position.index)
-      continue;  // the next event quotes the same line
-    const std::string prefix = is_tick ? "the time of " : "";
+    const std::string prefix = observe::TimeOfTick(lines[i].event) ? "the time of " : "";
     example.lines.push_back({where.index, where.file, where.line, prefix + TextOfLine(lines[i], where, reader)});
     if (c.result.failed_at && c.result.failed_at->index == where.index) c.line_text = example.lines.back().text;
   }
-  if (c.result.liveness.empty()) c.owed_since.clear();
   if (lines.empty() && failure.verdict != refine::Verdict::kConforms) {
     c.result.failed_at = {
         .index = earlier_count, .file = setup.files->NameOf(failure.position.file), .line = failure.position.line};

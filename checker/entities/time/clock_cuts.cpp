@@ -169,7 +169,7 @@ const resolve::Replacement* ClockCuts::ReplacementOf(const Expr& name) const {
   return found != program_.model->constants.end() ? &found->second : nullptr;
 }
 
-Expr ClockCuts::OpenSet(Expr set) {
+Expr ClockCuts::ResolveSet(Expr set) {
   for (;;) {
     while (set.kind == ExprKind::kApply && IsInlinable(set)) set = Expr(editor_.expr(Inline(set)));
     const resolve::Replacement* const given = ReplacementOf(set);
@@ -184,7 +184,7 @@ Expr ClockCuts::OpenSet(Expr set) {
 ExprId ClockCuts::OpenMembership(const Expr& e) {
   const ExprId element = e.operands[0];
   if (!SlopeOf(element)) return {};
-  const Expr set = OpenSet(editor_.expr(e.operands[1]));
+  const Expr set = ResolveSet(editor_.expr(e.operands[1]));
   const auto at_most = [&](ExprId a, ExprId b) { return editor_.Add(Builtin::kLessEqual, {a, b}, e.span); };
   if (IsPlainBuiltin(program_, set, {Builtin::kNat})) return at_most(Number(0), element);
   if (IsPlainBuiltin(program_, set, {Builtin::kIntSet})) return at_most(element, element);

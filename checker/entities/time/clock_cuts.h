@@ -68,7 +68,7 @@ class ClockCuts {
   // Null: the model file does not replace the name, or the header of the trace gives it a value.
   [[nodiscard]] const resolve::Replacement* ReplacementOf(const resolve::Expr& name) const;
   // Follows definitions and the replacements of the model file.
-  [[nodiscard]] resolve::Expr OpenSet(resolve::Expr set);
+  [[nodiscard]] resolve::Expr ResolveSet(resolve::Expr set);
   [[nodiscard]] ExprId OpenMembership(const resolve::Expr& e);
   // Invalid: it has none. `id`, here and below, is a result of Open.
   [[nodiscard]] ExprId CutsOf(ExprId id);

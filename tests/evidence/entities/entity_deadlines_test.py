@@ -244,6 +244,24 @@ class Deadlines(EvidenceTest):
             self.assertEqual(failures_of(result), {"a": 4}, config)
             self.assertNotIn("every-tick", str(result["doubts"]), config)
 
+    def test_one_missed_deadline_is_found_among_many_if_the_model_file_gives_the_times(self) -> None:
+        self.use_times("CONSTANT Times", "Times <- Nat")
+        lines = holds(5000, range(4000, 4001))
+        self.write({"t.log": stamped(*lines)})
+        result = self.check_json(1, *CHECK)
+        self.assertEqual(list(failures_of(result)), ["h4000"])
+        self.assertLess(result["coverage"]["Tick"], len(lines))
+
+    def test_the_times_of_a_header_replace_those_of_the_model_file(self) -> None:
+        self.use_times("CONSTANT Times", "Times <- Nat")
+        self.write(mapping(ALL + TICK_RULES, None, "Hold, Kelpie"))
+        lines = [{"op": "begin", "id": "a"}, *({"op": "tick", "t": t} for t in range(1, 5)), {"op": "renew", "id": "a"}]
+        for times, exit_code in ([1, 2, 3, 4], 0), ([1, 2, 4], 1):
+            header = {"header": {"format": "kelpie.trace/1", "constants": {"Times": {"#set": times}}}}
+            self.write({"t.jsonl": json_lines([header, *lines])})
+            result = self.check_json(exit_code, "t.jsonl", *CHECK[1:])
+            self.assertEqual(failures_of(result).get("a"), 5 if exit_code else None)
+
     def test_times_that_are_no_interval_are_the_place_of_the_note(self) -> None:
         self.use_times("CONSTANT Times\nAll == Nat \\ {7}", "Times <- All")
         lines = (self.folder / "Hold.tla").read_text().splitlines()

@@ -9,8 +9,8 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from order.order_modes import Mode, Result, before_checkpoint
-from order.order_oracle import (CONTRADICTION, IGNORED, SECOND, Expectation, Line, Run, Step, by_files, by_stamps,
-                                decided, doubted, expect, search)
+from order.order_oracle import (CONTRADICTION, IGNORED, SECOND, Expectation, Line, Run, Step, Verdict, by_files,
+                                by_stamps, decided, doubted, expect, search)
 
 WINDOW = 5 * SECOND
 LATE = frozenset({"time-goes-back"})
@@ -49,9 +49,9 @@ def by_files_and_stamps(one: Step, other: Step) -> bool:
     return by_files(one, other) and by_stamps(0)(one, other)
 
 
-def might_explain_a_violation(run: Run, late: Step) -> bool:
-    """Whether the run, or its part above the late step, violates at a step that need not precede the late one."""
-    rejected = search(run, by_files_and_stamps).rejected | search(up_to(run, [late]), by_files_and_stamps).rejected
+def might_explain_a_violation(run: Run, whole: Verdict, late: Step) -> bool:
+    """Whether the whole run, or its part above the late step, violates at a step that need not precede the late one."""
+    rejected = whole.rejected | search(up_to(run, [late]), by_files_and_stamps).rejected
     return any((step.file, step.number) in rejected and not by_files_and_stamps(step, late) for step in run.steps)
 
 
@@ -66,7 +66,7 @@ def by_entity_in_one_stream(run: Run) -> Iterator[Expectation]:
         yield decided(wide)
     elif run.has_late_step:
         yield doubted(run, first_conforms=True)
-    if any(might_explain_a_violation(run, step) for step in beyond_window(run)):
+    if any(might_explain_a_violation(run, wide, step) for step in beyond_window(run)):
         yield Expectation(2, 2, LATE)
 
 
