@@ -14,7 +14,7 @@ namespace kelpie::entities {
 
 // Why an entity may be in states that are not known. A rejected line is then inconclusive, and with kForgotten any
 // line is.
-enum class Loss : std::uint8_t { kNone, kDroppedLines, kOrders, kLateLine, kForgotten };
+enum class Loss : std::uint8_t { kNone, kDroppedLines, kOrders, kLateLine, kForgotten, kEarlyLine };
 
 // The states before the first kept line of an entity.
 struct Origin {

@@ -211,6 +211,7 @@ void EntityChecker::Adopt(const Replayer::Outcome& outcome, Entity& entity) {
   for (; entity.counted < outcome.actions.size(); ++entity.counted) {
     if (entity.is_counted) tally_.Cover(outcome.actions[entity.counted]);
   }
+  for (const eval::State& state : outcome.passed) vacuity_.NoteState(state);
   vacuity_.NoteState(entity.frontier.front().state);
   if (!outcome.actions.empty()) entity.is_done = IsDone(replayer().side(), entity.frontier);
 }

@@ -58,7 +58,10 @@ Entity* Lifecycle::Prepare(const EntityLine& line, Entry& entry) {
   if (is_concurrent) {
     entity.has_concurrent_lines = true;
     entity.is_exact = false;
-    if (order_.IsConcurrent(entity.dropped, line)) entity.kept.origin.loss = Loss::kLateLine;
+    if (order_.IsConcurrent(entity.dropped, line)) {
+      const bool is_early = entity.kept.earlier_count == 0 && order_.IsConcurrent(progress_.shared_times, line);
+      entity.kept.origin.loss = is_early ? Loss::kEarlyLine : Loss::kLateLine;
+    }
     const bool is_misplaced = order_.EndsBefore(line, slot.times.latest_ns);
     if (is_misplaced && HasListedOrigin(entity) && !order_.EndsBefore(line, entity.dropped.latest_ns)) {
       entity.frontier.clear();  // the replay sorts the lines

@@ -12,6 +12,7 @@
 #include "checker/entities/time/late_lines.h"
 #include "checker/liveness/progress.h"
 #include "checker/observe/mapping/predicate_import.h"
+#include "checker/observe/state_terms.h"
 #include "checker/refine/verdict_builder.h"
 #include "checker/report/entity_causes.h"
 #include "checker/symbolic/solver_reuse.h"
@@ -33,9 +34,12 @@ std::optional<refine::LimitReached> LimitOf(Loss loss) {
                "not all orders of the entity's concurrent lines were tried"}};
     case Loss::kLateLine:
       return {{"entity-late-line", 0,
-               "clock_error |-> 0 in LogFields, which sorts a file, or --entity KEY, which keeps all its lines; if "
-               "its first line is concurrent with one of AllEntities, check the whole log",
+               "clock_error |-> 0 in LogFields, which sorts a file, or --entity KEY, which keeps all its lines",
                "a line may be concurrent with one that was not read, or no longer kept"}};
+    case Loss::kEarlyLine:
+      return {{"entity-late-line", 0,
+               "a mapping without Entities, or clock_error |-> 0 in LogFields and time stamps that order the two lines",
+               "a line of this key may have happened before an AllEntities line that was read before the key began"}};
     case Loss::kForgotten:
       return {
           {"max-entities", 0, "--max-entities", "this key may have been used before, and its states were forgotten"}};
@@ -80,6 +84,17 @@ void PreferFurthestGuard(std::vector<refine::Explanation>& explanations) {
   std::rotate(explanations.begin(), furthest, std::next(furthest));
 }
 
+void AppendClaimedActions(const std::vector<observe::ObservedStep>& steps, std::string& actions) {
+  for (const observe::ObservedStep& step : steps) {
+    const observe::StateTerms::Branches* const branches = observe::BranchesOf(step);
+    if (branches != nullptr && branches->size() == 1) {
+      AppendClaimedActions(branches->front(), actions);
+    } else if (step.action && !step.may_stutter) {
+      actions.append(actions.empty() ? "" : " ").append(step.action_name);
+    }
+  }
+}
+
 }  // namespace
 
 bool ViolatesLiveness(const refine::Frontier& frontier, refine::Stepper& stepper, bool is_closed) {
@@ -99,9 +114,7 @@ const std::string& ClaimedAction(const observe::Observation& observation) {
 
 std::string ClaimedActions(const observe::Observation& observation) {
   std::string actions;
-  for (const observe::ObservedStep& step : observation.steps) {
-    if (step.action && !step.may_stutter) actions.append(actions.empty() ? "" : " ").append(step.action_name);
-  }
+  AppendClaimedActions(observation.steps, actions);
   return actions;
 }
 
@@ -152,7 +165,8 @@ std::optional<Replayer::Outcome> Replayer::Confirm(const std::vector<EntityLine>
   return Outcome{.failure = {.verdict = refine::Verdict::kConforms},
                  .states = std::move(confirmed->states),
                  .is_exact = confirmed->is_exact && !request.has_concurrent_lines,
-                 .actions = std::move(confirmed->actions)};
+                 .actions = std::move(confirmed->actions),
+                 .passed = std::move(confirmed->passed)};
 }
 
 std::optional<Replayer::Outcome> Replayer::Summarize(const Replay& replay, const std::vector<EntityLine>& lines,
@@ -358,7 +372,7 @@ bool Replayer::SearchOrders(Start& start, std::vector<EntityLine>& lines, Outcom
     return false;
   }
   AddTicksOfLateLines(side_, replay.key, ClockOf(side_, *start.states), lines);
-  const Orders found = SearchEntityOrders(side_, replay.key, lines, *start.states, replay.segment);
+  Orders found = SearchEntityOrders(side_, replay.key, lines, *start.states, replay.segment);
   std::vector<EntityLine> ordered;
   ordered.reserve(lines.size());
   for (const std::size_t line : found.order) ordered.push_back(std::move(lines[line]));
@@ -371,10 +385,12 @@ bool Replayer::SearchOrders(Start& start, std::vector<EntityLine>& lines, Outcom
   }
   outcome.states = EncodeFrontier(found.frontier, *start.stepper);
   outcome.is_exact = found.is_complete;
+  outcome.passed = std::move(found.passed);
   return true;
 }
 
-void Replayer::Feed(const Replay& replay, const Start& start, const std::vector<EntityLine>& lines) {
+std::vector<eval::State> Replayer::Feed(const Replay& replay, const Start& start,
+                                        const std::vector<EntityLine>& lines) {
   driver::SpecSide& spec = side_.spec();
   spec.checker = std::make_unique<refine::Checker>(start.stepper, side_.setup().header);
   spec.checker->DeferRepairs();
@@ -393,11 +409,17 @@ void Replayer::Feed(const Replay& replay, const Start& start, const std::vector<
                           .frontier = start.states.value_or(refine::Frontier())});
   side_.declarations().Select(replay.key);
   std::uint64_t number = replay.segment.earlier_count;
-  for (auto line = lines.begin(); line != lines.end() && !spec.is_over(); ++line)
+  std::vector<eval::State> passed;
+  for (auto line = lines.begin(); line != lines.end() && !spec.is_over(); ++line) {
     spec.Feed(line->event, side_.Where(*line, ++number));
-  if (!replay.is_closed || spec.is_judged()) return;
+    if (spec.is_judged() || start.stepper->program().invariants.empty()) continue;
+    if (std::vector<eval::State> states = spec.checker->States(); !states.empty())
+      passed.push_back(std::move(states.front()));
+  }
+  if (!replay.is_closed || spec.is_judged()) return passed;
   const trace::Event end{.kind = trace::EventKind::kEnd, .log = std::make_shared<const trace::LogLine>()};
   (void)spec.checker->Feed(end, {.index = number});
+  return passed;
 }
 
 report::CheckCase Replayer::Finish(const Replay& replay, const std::vector<EntityLine>& lines) {
@@ -449,9 +471,9 @@ Replayer::Outcome Replayer::SearchStates(Replay replay, const std::vector<Entity
                            IsLeftToSolver(side_, *start.stepper, failure.replay.key, lines);
     if (may_reuse) {
       const symbolic::SolverReuse reuse;
-      Feed(failure.replay, start, lines);
+      outcome.passed = Feed(failure.replay, start, lines);
     }
-    if (!may_reuse || side_.spec().is_judged()) Feed(failure.replay, start, lines);
+    if (!may_reuse || side_.spec().is_judged()) outcome.passed = Feed(failure.replay, start, lines);
     refine::Checker& checker = *side_.spec().checker;
     if (!side_.spec().is_judged()) {
       outcome.is_exact = checker.HasAllStates(request.wants_all_states);

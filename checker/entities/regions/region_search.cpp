@@ -322,15 +322,14 @@ std::optional<RegionSearch::Layer> RegionSearch::ListLast() {
   return points;
 }
 
-bool RegionSearch::Walk(const std::vector<RegionGraph::Path>& paths, refine::Frontier& ends,
-                        std::vector<std::string>& actions) {
+bool RegionSearch::Walk(const std::vector<RegionGraph::Path>& paths, refine::Frontier& ends, Confirmed& confirmed) {
   std::vector<refine::Frontier> walked;
   walked.reserve(paths.size());
   for (const RegionGraph::Path& path : paths) walked.push_back({path.start});
   for (std::size_t i = 0; i < lines_.size(); ++i) {
     (void)side_.Map(lines_[i], key_);
     observe::Observation& observation = side_.observation();
-    actions.push_back(ClaimedActions(observation));
+    confirmed.actions.push_back(ClaimedActions(observation));
     std::vector<observe::Fact>& updates = observation.steps.back().updates;
     const std::size_t logged_count = updates.size();
     for (std::size_t j = 0; j < paths.size(); ++j) {
@@ -341,6 +340,7 @@ bool RegionSearch::Walk(const std::vector<RegionGraph::Path>& paths, refine::Fro
       steps_.Reset();
       updates.resize(logged_count);
       if (walked[j].empty()) return false;
+      if (j == 0) confirmed.passed.push_back(walked[j].front().state);
     }
   }
   for (refine::Frontier& one : walked) std::ranges::move(one, std::back_inserter(ends));
@@ -362,7 +362,7 @@ std::optional<RegionSearch::Confirmed> RegionSearch::Confirm(bool wants_all_stat
   }
   Confirmed confirmed{.is_exact = is_exact_ && (points || wants_all_states)};
   refine::Frontier ends;
-  if (!Walk(paths, ends, confirmed.actions)) throw TooComplex();
+  if (!Walk(paths, ends, confirmed)) throw TooComplex();
   if (!points && wants_all_states) {
     Regions regions;
     for (const Node* const node : last_) {

@@ -39,6 +39,7 @@ class RegionSearch {
     std::string states;                // after the lines, as state_codec.h writes them
     bool is_exact = false;             // they are all
     std::vector<std::string> actions;  // by line: its ClaimedActions
+    std::vector<eval::State> passed;   // by line: the state after it in one behavior
   };
 
   // `side` outlives the object.
@@ -78,8 +79,7 @@ class RegionSearch {
   [[nodiscard]] Layer SplitByWatched(Node* node);
   // The last states, each as a node. Nothing: they are more than RegionGraph::kRegionsMax.
   [[nodiscard]] std::optional<Layer> ListLast();
-  [[nodiscard]] bool Walk(const std::vector<RegionGraph::Path>& paths, refine::Frontier& ends,
-                          std::vector<std::string>& actions);
+  [[nodiscard]] bool Walk(const std::vector<RegionGraph::Path>& paths, refine::Frontier& ends, Confirmed& confirmed);
 
   EntitySide& side_;
   refine::Stepper& stepper_;

@@ -1,10 +1,12 @@
 """A declaration orders the lines of a key alike in a file, a pipe, a followed log and after a checkpoint."""
 
 import itertools
+import re
 import unittest
 
 from order.drawn_orders import draw_run
-from entities.entity_deadlines_test import BY_STAMP, CHECK, EXPIRING, RULES as HOLD_RULES, failures_of, files, stamp
+from entities.entity_deadlines_test import (BY_STAMP, CHECK, EXPIRING, RULES as HOLD_RULES, failures_of, files, stamp,
+                                            stamped)
 from evidence_fixture import LOCK, EvidenceTest, json_lines, mapping, run_verb
 from order.order_differences import KINDS, compare, describe
 from order.order_modes import MODES
@@ -104,6 +106,73 @@ class Ticks(EvidenceTest):
                            {"t.log": json_lines({"ts": stamp(t), "op": op, "id": key, "w": w}
                                                 for t, op, key, w in sorted([*pings, *steps]))})
                 self.assertEqual(set(failures_of(self.check_json(len(failed), *CHECK, *mode))), failed)
+
+
+JOB = r"""---- MODULE Job ----
+EXTENDS Naturals
+VARIABLES stage, size
+Init == stage = "none" /\ size \in SIZES
+Open == stage = "none" /\ stage' = "open" /\ UNCHANGED size
+Hold == stage = "open" /\ stage' = "held" /\ UNCHANGED size
+Close == stage = "held" /\ stage' = "done" /\ UNCHANGED size
+Boot == UNCHANGED <<stage, size>>
+Next == Open \/ Hold \/ Close \/ Boot
+Sized == stage = "PREMISE" => size >= 0
+====
+"""
+JOB_RULES = r"""Entities == IF event.op = "boot" THEN AllEntities ELSE {event.id}
+Unlogged == {"Open", "Boot"}
+Mapping == \/ event.op = "open" /\ Open
+           \/ event.op = "hold" /\ Hold
+           \/ event.op = "close" /\ Close
+           \/ event.op = "boot" /\ Boot
+"""
+
+
+class Jobs(EvidenceTest):
+    def write_logs(self, **logs: str) -> None:
+        """Each word is `op@second`."""
+        for name, words in logs.items():
+            steps = (word.split("@") for word in words.split())
+            self.write({f"run/{name}.log": stamped(*((float(second), op, "j") for op, second in steps))})
+
+    def write_spec(self, sizes: str = "{0}", premise: str = "held", more: str = "") -> None:
+        self.write(mapping(JOB_RULES + more, "[clock_error |-> 1]", "Job, Kelpie"),
+                   {"Job.tla": JOB.replace("SIZES", sizes).replace("PREMISE", premise),
+                    "Job.cfg": "INIT Init NEXT Next INVARIANT Sized"})
+
+    def test_a_premise_counts_in_a_state_that_only_a_replay_has_passed(self) -> None:
+        begun = 'EntityStart == stage = "open" /\\ size \\in '
+        for sizes, more, one, other in (
+                ("{0}", "", "open@0 close@0.2", "hold@0.4"),  # another order
+                ("0..1000000", "", "open@0 hold@0.1 close@0.2", "boot@9"),  # too many initial states
+                ("{0}", begun + "{0}\n", "hold@0.1 close@0.2", "boot@9"),  # a list of later states
+                ("{0}", begun + "Nat\n", "hold@0.1 close@0.2", "boot@9")):  # a region of later states
+            self.write_logs(one=one, other=other)
+            for premise, exit_code in ("held", 0), ("lost", 2):
+                with self.subTest(sizes=sizes, more=more, premise=premise):
+                    self.write_spec(sizes, premise, more)
+                    text = self.check(exit_code, "run", *OPTIONS, "--accept-doubt", "unused-rule")
+                    self.assertEqual("Sized" in text, exit_code == 2, text)
+
+    def test_a_replay_counts_an_action_whose_rule_also_sets_a_variable_of_the_mapping(self) -> None:
+        self.write_logs(one="open@0 close@0.2", other="hold@0.4 boot@9")
+        self.write_spec()
+        plain = self.check_json(0, "run", *OPTIONS[:2])["coverage"]
+        self.assertEqual(plain["Hold"], 1)
+        rules = re.sub(r"(Hold|Boot)$", r"\1 /\\ who' = event.op", JOB_RULES, flags=re.MULTILINE)
+        self.write(mapping(f"VARIABLE who\n{rules}", "[clock_error |-> 1]", "Job, Kelpie"))
+        self.assertEqual(self.check_json(0, "run", *OPTIONS[:2])["coverage"], plain)
+
+    def test_a_key_that_may_have_begun_before_a_line_of_all_keys_gets_remedies_that_work(self) -> None:
+        self.write_spec()
+        self.write_logs(one="boot@0", other="open@0.5 close@30")
+        text = self.check(2, "run", *OPTIONS[:2])
+        self.assertIn("a mapping without Entities, or clock_error |-> 0", text)
+        self.assertNotIn("--entity KEY", text)
+        for rules, error in (JOB_RULES.partition("\n")[2], 1), (JOB_RULES, 0):
+            self.write(mapping(rules, f"[clock_error |-> {error}]", "Job, Kelpie"))
+            self.check(1, "run", *OPTIONS[:2])
 
 
 if __name__ == "__main__":
