@@ -373,7 +373,7 @@ std::string CheckArguments::ReplayCommand(const std::string& trace) const {
 }
 
 std::string CheckArguments::ReplayCommand(const std::string& trace, const std::string& key) const {
-  return ReplayCommand(trace) + (entities->key ? "" : " --entity=" + os::QuoteForShell(key));
+  return ReplayCommand(trace) + (entities->key || key.empty() ? "" : " --entity=" + os::QuoteForShell(key));
 }
 
 std::string CheckArguments::ResultOptions() const {

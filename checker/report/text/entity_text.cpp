@@ -98,7 +98,8 @@ std::string CauseText(const EntityCause& cause) {
 }
 
 std::string ExampleLinesText(const EntityExample& example) {
-  std::string out = "  entity " + Shorten(example.key, kKeyLengthMax) +
+  const bool lacks_key = example.key.empty() && example.check.result.verdict >= refine::Verdict::kEvaluation;
+  std::string out = (lacks_key ? "  a line without a key" : "  entity " + Shorten(example.key, kKeyLengthMax)) +
                     (example.is_assumed ? ", assumed to have begun before the log" : "") + "\n";
   if (!example.lines.empty() && example.lines.front().event > 1)
     out += "    " + Counted(example.lines.front().event - 1, "earlier line") + " not shown\n";
