@@ -112,10 +112,7 @@ class TreeExpander {
       case ExprKind::kLocal: return ExpandName(index, Find(scope, e.local));
       case ExprKind::kApply: return ApplyDefinition(index, e.definition, scope, scope);
       case ExprKind::kApplyLocal: return ApplyArgument(index, Find(scope, e.local), scope);
-      case ExprKind::kConstant: {
-        const auto found = program_.model->constants.find(e.constant);
-        return ApplyReplacement(index, found != program_.model->constants.end() ? &found->second : nullptr, scope);
-      }
+      case ExprKind::kConstant: return ApplyReplacement(index, program_.Replaces(e.constant), scope);
       case ExprKind::kBuiltin:
         if (e.builtin == resolve::Builtin::kImplies) return add(Kind::kImplication, 1, 2);
         if (e.builtin == resolve::Builtin::kNot) return add(Kind::kOpaque, 0, 0);

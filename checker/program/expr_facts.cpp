@@ -169,11 +169,9 @@ Facts ExprFacts::Compute(ExprId id) {
         Unite(facts.free_locals, {e.local.index});
       }
       break;
-    case ExprKind::kConstant: {
-      const auto found = program_.model->constants.find(e.constant);
-      if (found != program_.model->constants.end()) AddReplacement(facts, found->second);
+    case ExprKind::kConstant:
+      if (const resolve::Replacement* const given = program_.Replaces(e.constant)) AddReplacement(facts, *given);
       break;
-    }
     default: break;
   }
   for (const auto& arm : e.arms) {

@@ -36,6 +36,11 @@ const resolve::Replacement* Program::Replaces(resolve::Builtin builtin, bool is_
   return &found->second.replacement;
 }
 
+const resolve::Replacement* Program::Replaces(resolve::ConstantId constant) const {
+  const auto found = model->constants.find(constant);
+  return found != model->constants.end() ? &found->second : nullptr;
+}
+
 const ActionOperator* Program::FindAction(std::string_view name) const {
   const auto found = std::ranges::find(actions, name, &ActionOperator::name);
   return found != actions.end() ? &*found : nullptr;

@@ -104,6 +104,8 @@ class Program {
   [[nodiscard]] DefinitionId Effective(DefinitionId id) const;
   // What the model puts in place of a built-in where it is used; null: nothing. is_instanced: Expr has it.
   [[nodiscard]] const resolve::Replacement* Replaces(resolve::Builtin builtin, bool is_instanced) const;
+  // What the model puts in place of a constant; null: nothing. The header of a trace may override it.
+  [[nodiscard]] const resolve::Replacement* Replaces(resolve::ConstantId constant) const;
   // Whether the model gives a value, a table or a built-in for `id`, so that no body says what it means.
   [[nodiscard]] bool IsReplacedByValue(DefinitionId id) const { return overrides.contains(Effective(id).index); }
   // The body that applications of `id` evaluate.

@@ -131,12 +131,11 @@ const Term* TermExpander::Open(Site site) {
     case ExprKind::kApply: return Apply(site, e.definition, site.scope);
     case ExprKind::kApplyLocal: return ApplyParameter(site, LinkOf(e.local, site.scope));
     case ExprKind::kConstant: {
-      const auto found = program_.model->constants.find(e.constant);
-      if (found == program_.model->constants.end() || !found->second.definition) return Plain(site);
+      const resolve::Replacement* const given = program_.Replaces(e.constant);
+      if (given == nullptr || !given->definition) return Plain(site);
       // The header of a trace may give a constant another value.
-      const bool is_value =
-          e.operands.empty() && program_.spec->definition(*found->second.definition).level < Level::kAction;
-      return is_value ? Opaque(site) : ApplyReplacement(site, found->second);
+      const bool is_value = e.operands.empty() && program_.spec->definition(*given->definition).level < Level::kAction;
+      return is_value ? Opaque(site) : ApplyReplacement(site, *given);
     }
     case ExprKind::kBuiltin: {
       const resolve::Replacement* const replacement = program_.Replaces(e.builtin, e.is_instanced);

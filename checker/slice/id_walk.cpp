@@ -340,9 +340,8 @@ Sort IdWalk::ApplyOperator(ExprId id, const Sort& op, std::vector<Sort> argument
   const Expr& e = program_.expr(op.origin);
   if (e.kind == ExprKind::kLambda) return WithLocals(e.bounds[0].locals, std::move(arguments), e.operands[0]);
   if (e.definition.is_valid()) return Apply(id, e.definition, std::move(arguments));
-  const auto given = program_.model->constants.find(e.constant);
-  Sort result =
-      Replaced(id, given != program_.model->constants.end() ? given->second : resolve::Replacement(), arguments);
+  const resolve::Replacement* const given = program_.Replaces(e.constant);
+  Sort result = Replaced(id, given != nullptr ? *given : resolve::Replacement(), arguments);
   if (e.kind == ExprKind::kConstant && arguments.empty() && result.is_data() && result.reads.empty() &&
       result.term == Term::kUnknown)
     result.term = state_.terms.Named(program_.spec->constants[e.constant.index].name);

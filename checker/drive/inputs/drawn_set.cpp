@@ -97,9 +97,8 @@ class SetReader {
     if (e.kind != resolve::ExprKind::kConstant || !e.operands.empty() ||
         stepper_.constants().contains(e.constant.index))
       return nullptr;
-    const auto& constants = stepper_.program().model->constants;
-    const auto found = constants.find(e.constant);
-    return found != constants.end() && ++replaced_count_ < program::TermExpander::kDepthMax ? &found->second : nullptr;
+    const resolve::Replacement* const given = stepper_.program().Replaces(e.constant);
+    return given != nullptr && ++replaced_count_ < program::TermExpander::kDepthMax ? given : nullptr;
   }
 
   // Unset: the term is no constant, or has no value.

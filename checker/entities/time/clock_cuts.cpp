@@ -165,8 +165,7 @@ const resolve::Replacement* ClockCuts::ReplacementOf(const Expr& name) const {
   if (name.kind == ExprKind::kApply && program_.IsReplacedByValue(name.definition))
     return &program_.overrides.at(program_.Effective(name.definition).index);
   if (name.kind != ExprKind::kConstant || constants_.contains(name.constant.index)) return nullptr;
-  const auto found = program_.model->constants.find(name.constant);
-  return found != program_.model->constants.end() ? &found->second : nullptr;
+  return program_.Replaces(name.constant);
 }
 
 Expr ClockCuts::ResolveSet(Expr set) {

@@ -53,8 +53,7 @@ class LogAccessFinder {
   [[nodiscard]] resolve::DefinitionId AppliedBy(const Expr& e) const {
     resolve::DefinitionId id = e.definition;
     if (e.kind == ExprKind::kConstant) {
-      const auto replaced = program_.model->constants.find(e.constant);
-      if (replaced != program_.model->constants.end()) id = replaced->second.definition.value_or(id);
+      if (const auto* replaced = program_.Replaces(e.constant)) id = replaced->definition.value_or(id);
     }
     if (!id.is_valid() || program_.IsReplacedByValue(id) || !program_.Body(id).is_valid()) return {};
     return program_.Effective(id);

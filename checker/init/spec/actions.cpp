@@ -189,10 +189,9 @@ std::string VariablesText(const program::Program& program) {
 }
 
 const resolve::Replacement* ModelOf(const program::Program& program, resolve::ConstantId constant) {
-  const auto found = program.model->constants.find(constant);
-  if (found == program.model->constants.end()) return nullptr;
-  const resolve::Replacement& given = found->second;
-  return given.term || given.definition || given.builtin || !given.rows.empty() ? &given : nullptr;
+  const resolve::Replacement* const given = program.Replaces(constant);
+  if (given == nullptr) return nullptr;
+  return given->term || given->definition || given->builtin || !given->rows.empty() ? given : nullptr;
 }
 
 std::set<std::string> ListedElements(const program::Program& program, resolve::ConstantId constant) {

@@ -123,8 +123,8 @@ bool MappedStates::IsFixedValue(ExprId expr) const {
     case ExprKind::kSetEnumeration: return are_fixed();
     case ExprKind::kBuiltin: return (e.builtin == Builtin::kLogWord || e.builtin == Builtin::kLogNull) && are_fixed();
     case ExprKind::kConstant: {
-      const auto given = module_->model->constants.find(e.constant);
-      return e.operands.empty() && (given == module_->model->constants.end() || given->second.term);
+      const resolve::Replacement* const given = module_->Replaces(e.constant);
+      return e.operands.empty() && (given == nullptr || given->term);
     }
     case ExprKind::kApply:
       return e.operands.empty() && !module_->spec->definition(e.definition).is_recursive &&

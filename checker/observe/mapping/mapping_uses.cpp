@@ -164,8 +164,7 @@ void UseFinder::Visit(ExprId id, bool is_primed, Walk& walk, Uses& uses) const {
       if (IsOwnText(e.span)) uses.composition = e.span;
       break;
     case ExprKind::kConstant:
-      if (const auto given = module_.model->constants.find(e.constant); given != module_.model->constants.end())
-        visit_body(given->second.definition);
+      if (const auto* replaced = module_.Replaces(e.constant)) visit_body(replaced->definition);
       break;
     case ExprKind::kBuiltin:
     case ExprKind::kBuiltinRef:

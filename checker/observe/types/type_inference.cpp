@@ -388,9 +388,9 @@ TypeInference::Id TypeInference::ApplyConstant(resolve::ConstantId id, const Arg
     if (is_new) known->second = TypeOfValue(given->second);
     return graph_.Copy(known->second);
   }
-  const auto replacement = program_.model->constants.find(id);
+  const resolve::Replacement* const replacement = program_.Replaces(id);
   const std::size_t open_count = open_count_;
-  Id type = replacement != program_.model->constants.end() ? ApplyReplacement(replacement->second, args) : Open();
+  Id type = replacement != nullptr ? ApplyReplacement(*replacement, args) : Open();
   if (open_count_ != open_count && args.empty() && evaluator_ != nullptr) {
     const auto [known, is_new] = constant_values_.emplace(id.index, TypeGraph::kNone);
     if (is_new) {

@@ -86,11 +86,9 @@ void NameUseFinder::AddOperator(const Expr& e, NameUses& uses) {
       for (const std::string& field : e.fields) uses.constants.push_back(eval::Value::String(field));
       return;
     case ExprKind::kConstant: {
-      const auto found = program_.model->constants.find(e.constant);
-      if (found != program_.model->constants.end()) {
-        const resolve::Replacement& replacement = found->second;
-        if (replacement.definition) return AddDefinition(*replacement.definition, uses);
-        if (replacement.builtin && Commutes(*replacement.builtin)) return;
+      if (const resolve::Replacement* const given = program_.Replaces(e.constant)) {
+        if (given->definition) return AddDefinition(*given->definition, uses);
+        if (given->builtin && Commutes(*given->builtin)) return;
       }
       uses.reads_order = true;
       return;

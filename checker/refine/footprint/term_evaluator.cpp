@@ -22,9 +22,9 @@ eval::ConstantValues ConstantsOf(eval::Evaluator& evaluator) {
   const program::Program& program = evaluator.program();
   eval::ConstantValues values;
   for (std::uint32_t i = 0; i < program.spec->constants.size(); ++i) {
-    const auto given = program.model->constants.find({i});
-    const bool is_of_state = given != program.model->constants.end() && given->second.definition &&
-                             program.spec->definition(*given->second.definition).level > resolve::Level::kConstant;
+    const resolve::Replacement* const given = program.Replaces(resolve::ConstantId{i});
+    const bool is_of_state = given != nullptr && given->definition &&
+                             program.spec->definition(*given->definition).level > resolve::Level::kConstant;
     if (is_of_state || program.spec->constants[i].arity > 0) continue;
     if (Value value = ListedValue(evaluator.ConstantValue({i})); !value.is_unset()) values.emplace(i, std::move(value));
   }
