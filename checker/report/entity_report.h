@@ -135,6 +135,11 @@ struct EntityReport {
   [[nodiscard]] const EntityCause* FindDecidingCause(bool is_followed = false) const;
 };
 
+// Whether a failure is that of a line for which Entities has no value.
+[[nodiscard]] inline bool LacksKey(const std::string& key, refine::Verdict verdict) {
+  return key.empty() && verdict >= refine::Verdict::kEvaluation;
+}
+
 // EntityCause::title of a result that does not conform.
 [[nodiscard]] std::string CauseTitle(const CheckCase& c);
 

@@ -222,11 +222,15 @@ std::string VacuityText(const char* option, const refine::Vacuity& vacuity, cons
   add(rules, "rules that no line used");
   add(vacuity.never_taken, "actions that were never taken");
   add(vacuity.trivial_invariants, "invariants that held only vacuously");
-  // The base has shown that the log can have these actions.
-  if (!vacuity.never_taken.empty() && std::string_view(option) != "--base-coverage")
-    found += "; if the log never shows an action, list it in the mapping: Unlogged == {\"" + vacuity.never_taken[0] + "\"}";
-  if (vacuity.never_taken.empty() && !vacuity.trivial_invariants.empty() && std::string_view(option) == "--strict")
+  // An action that has a rule is probably logged in other runs.
+  const bool may_have_other_runs = vacuity.never_taken.empty() ? !vacuity.trivial_invariants.empty() : !rules.empty();
+  if (may_have_other_runs && std::string_view(option) == "--strict")
     found += "; if other runs test them, check all runs together with --require-coverage";
+  // The base has shown that the log can have these actions.
+  if (!vacuity.never_taken.empty() && std::string_view(option) != "--base-coverage") {
+    found += std::string("; if the log never shows an action, ") + (rules.empty() ? "" : "remove its rule and ") +
+             "list it in the mapping: Unlogged == {\"" + vacuity.never_taken[0] + "\"}";
+  }
   return std::string("no violation, but ") + option + " found " + found;
 }
 

@@ -120,6 +120,7 @@ TEST_F(SureVerdicts, ClocksThatContradictACauseAreBadInputInOneFileToo) {
   EXPECT_EQ(run("4995").exit, 0);
   EXPECT_EQ(run("100").exit, 3);
   EXPECT_THAT(run("100").out, HasSubstr("order-cycle"));
+  EXPECT_THAT(run("100").out, HasSubstr("raise `clock_error`"));
 }
 
 TEST_F(SureVerdicts, HiddenStepsMayPayWhatIsOwedBeforeTheEnd) {

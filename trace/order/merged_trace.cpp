@@ -309,6 +309,12 @@ class MergedTrace::Impl final : public ReadAhead::Source {
     }
     path.erase(path.begin(), std::find(path.begin(), path.end(), lane));
     constexpr std::size_t kLinksMax = 6;
+    constexpr const char* kClockHint =
+        "if the clocks differ by more than is declared, raise `clock_error`; if a line was written late, check the "
+        "finished log without --resume or --follow";
+    const auto waits_for_time = [&](std::size_t one) {
+      return heads_[one].judgement.blocker.kind == Blocker::Kind::kHybridTime;
+    };
     std::string found;
     for (std::size_t i = 0; i < std::min(path.size(), kLinksMax); ++i) {
       const HappensBefore::Reason reason = order_.Explain(heads_[path[i]].judgement.blocker);
@@ -322,7 +328,8 @@ class MergedTrace::Impl final : public ReadAhead::Source {
             .place = PlaceOf(*lanes_.Head(path[0])),
             .message = "events wait for each other: their seq, causes, versions and clocks contradict each other",
             .found = std::move(found),
-            .expected = "at least one order of all events"};
+            .expected = "at least one order of all events",
+            .hint = std::ranges::any_of(path, waits_for_time) ? kClockHint : ""};
   }
 
   std::vector<HeadState> heads_;

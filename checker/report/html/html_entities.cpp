@@ -48,8 +48,8 @@ std::map<std::string_view, ListedFailures> ListFailuresByCause(const EntityRepor
 }
 
 std::string FailingKeyText(const EntityFailure& failure) {
-  if (!failure.key.empty()) return trace::PrintableLine(failure.key);
-  return failure.verdict >= refine::Verdict::kEvaluation ? "(no key)" : "(empty key)";
+  if (LacksKey(failure.key, failure.verdict)) return "(no key)";
+  return failure.key.empty() ? "(empty key)" : trace::PrintableLine(failure.key);
 }
 
 void WriteKeysOfCause(const EntityCause& cause, const ListedFailures& listed, HtmlWriter& html) {

@@ -98,7 +98,7 @@ std::string CauseText(const EntityCause& cause) {
 }
 
 std::string ExampleLinesText(const EntityExample& example) {
-  const bool lacks_key = example.key.empty() && example.check.result.verdict >= refine::Verdict::kEvaluation;
+  const bool lacks_key = LacksKey(example.key, example.check.result.verdict);
   std::string out = (lacks_key ? "  a line without a key" : "  entity " + Shorten(example.key, kKeyLengthMax)) +
                     (example.is_assumed ? ", assumed to have begun before the log" : "") + "\n";
   if (!example.lines.empty() && example.lines.front().event > 1)

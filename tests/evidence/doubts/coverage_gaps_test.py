@@ -2,7 +2,7 @@
 
 import unittest
 
-from evidence_fixture import LOCK, EvidenceTest, json_lines
+from evidence_fixture import LOCK, EvidenceTest, json_lines, mapping
 
 CHECK = ("t.jsonl", "--spec", "Lock.tla")
 
@@ -25,6 +25,16 @@ Next == (\E self \in 1..2 : A(self)) \/ {name}
 
 
 class CoverageGapsTest(EvidenceTest):
+    def test_the_hint_for_an_action_with_an_unused_rule_names_remedies_that_work(self):
+        take, give = ({"op": op, "who": "ann"} for op in ("acquire", "release"))
+        self.write(LOCK, mapping(), {"a.log": json_lines([take]), "b.log": json_lines([take, give])})
+        text = " ".join(self.check(2, "a.log", "--map", "M.tla", "--strict").split())
+        self.assertIn("check all runs together with --require-coverage", text)
+        self.check(0, "a.log", "b.log", "--map", "M.tla", "--strict", "--require-coverage")
+        self.assertIn('remove its rule and list it in the mapping: Unlogged == {"Release"}', text)
+        self.write(mapping('Unlogged == {"Release"}\nMapping == event.op = "acquire" /\\ Acquire(event.who)'))
+        self.check(0, "a.log", "--map", "M.tla", "--strict")
+
     def test_hidden_steps_are_counted(self):
         self.write(LOCK, {"t.jsonl": json_lines(acquires(200))})
         for more in (["--strict"], ["--require-coverage"], ["--list-hidden", "0"], ["--depth-first"], ["--coverage"],

@@ -59,6 +59,9 @@ class Modes(unittest.TestCase):
     def test_rare_logs_whose_very_late_step_has_the_stamp_of_a_rejected_one(self) -> None:
         self.assert_no_difference((500978, 502011, 508053, 510686), ("key", "key-pipe", "key-checkpoint"))
 
+    def test_a_resumed_check_by_entity_refuses_a_very_late_node_with_a_remedy(self) -> None:
+        self.assert_no_difference((700058, 703273), ("key-checkpoint",))
+
     def test_a_followed_check_by_entity_refuses_a_late_node_with_a_remedy(self) -> None:
         for seed in 2125, 2161, 2181:
             comparison = compare(draw_run(seed), MODES["key-follow"])
