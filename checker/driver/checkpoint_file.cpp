@@ -63,8 +63,10 @@ Json AddTrail(const HiddenTrail& trail, Numbers<HiddenStep>& steps) {
 Json ToJson(const Checkpoint& known) {
   Numbers<HiddenStep> steps;
   Json frontier = Json::array();
-  for (const refine::Candidate& candidate : known.frontier)
+  for (const refine::Candidate& candidate : known.frontier) {
     frontier.push_back({report::ListOf(candidate.state, ToItf), AddTrail(candidate.hidden, steps)});
+    if (candidate.tested.any()) frontier.back().push_back(refine::PositionsOf(candidate.tested));
+  }
   Numbers<Writing> writings;
   Json written = Json::array();
   for (const refine::WrittenPlace& place : known.written) {
@@ -138,8 +140,11 @@ class CheckpointReader {
     }
     std::vector<HiddenTrail> steps;
     for (const Json& one : json.at("hidden")) steps.push_back(ReadHidden(one, steps));
-    for (const Json& one : json.at("frontier"))
+    for (const Json& one : json.at("frontier")) {
       known.frontier.push_back({ReadAll(one.at(0)), ReadNumber(one.at(1), steps)});
+      for (const Json& invariant : one.size() > 2 ? one.at(2) : Json::array())
+        known.frontier.back().tested.set(invariant.get<std::size_t>());
+    }
     std::vector<std::shared_ptr<const Writing>> writings;
     for (const Json& one : json.at("writings")) writings.push_back(ReadWriting(one));
     for (const Json& one : json.at("written")) {

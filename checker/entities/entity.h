@@ -14,7 +14,14 @@ namespace kelpie::entities {
 
 // Why an entity may be in states that are not known. A rejected line is then inconclusive, and with kForgotten any
 // line is.
-enum class Loss : std::uint8_t { kNone, kDroppedLines, kOrders, kLateLine, kForgotten, kEarlyLine };
+enum class Loss : std::uint8_t {
+  kNone,
+  kDroppedLines,  // lines were dropped while only some states were known
+  kOrders,        // not all orders of concurrent lines were tried
+  kLateLine,      // a line may precede one that is not kept
+  kForgotten,     // the key may have been dropped for --max-entities
+  kEarlyLine,     // a line may precede one about all entities, which was read while the key was unknown
+};
 
 // The states before the first kept line of an entity.
 struct Origin {
@@ -102,6 +109,7 @@ struct Failure {
   std::uint64_t line_count = 0;  // of the entity, up to the failed line
   std::int64_t time_ns = LineTimes::kNone;
   Replay replay;
+  refine::InvariantSet tested = {};  // before the failed line; a checkpoint has them in its tally
 };
 
 template <typename Io, OfType<Failure> T>

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <unordered_map>
 #include <utility>
 
 #include "checker/base/assert.h"
@@ -9,6 +10,7 @@
 #include "checker/entities/storage/state_codec.h"
 #include "checker/entities/time/late_lines.h"
 #include "checker/liveness/progress.h"
+#include "checker/value/value_order.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::entities {
@@ -39,6 +41,18 @@ Replay ReplayFrom(const Origin& origin, const Entity& entity, Replay replay) {
   return replay;
 }
 
+// Only the fast path counts actions, so a replay's candidate takes the correction of the one with the same state.
+void CopyCorrections(const refine::Frontier& followed, refine::Frontier& replayed) {
+  std::unordered_map<std::uint64_t, const refine::Candidate*> by_hash;
+  for (const refine::Candidate& one : followed) {
+    if (one.pending) by_hash.emplace(eval::HashState(one.state), &one);
+  }
+  for (refine::Candidate& one : replayed) {
+    const auto same = by_hash.empty() ? by_hash.end() : by_hash.find(eval::HashState(one.state));
+    one.pending = same != by_hash.end() ? same->second->pending : nullptr;
+  }
+}
+
 }  // namespace
 
 EntityChecker::EntityChecker(const Setup& setup, Tally& tally)
@@ -54,12 +68,12 @@ EntityChecker::EntityChecker(const Setup& setup, Tally& tally)
 Replayer& EntityChecker::replayer() {
   if (!replayer_)
     replayer_ = std::make_unique<Replayer>(setup_, WithWholeTrails(driver::ForVerdictOnly(setup_.options)));
+  replayer_->side().stepper()->WatchPremises(vacuity_.untested());
   return *replayer_;
 }
 
 Entity EntityChecker::Unborn() {
   if (!init_) return {.is_exact = false};
-  vacuity_.NoteState(init_->front().state);
   return {.frontier = *init_};
 }
 
@@ -83,7 +97,6 @@ void EntityChecker::Take(const EntityLine& line, Entity& entity, bool is_counted
   entity.counted = entity.kept_count;
   tally_.frontier_max = std::max<std::uint64_t>(tally_.frontier_max, entity.frontier.size());
   if (steps_.has_hidden_steps()) FoldHidden(entity);
-  vacuity_.NoteState(entity.frontier.front().state);
   entity.is_done = IsDone(side_, entity.frontier);
 }
 
@@ -102,9 +115,7 @@ void EntityChecker::FoldHidden(Entity& entity) {
 
 void EntityChecker::RecountHidden(Entity& entity) {
   if (!entity.is_counted) return;
-  const auto best = std::ranges::min_element(entity.frontier, {},
-                                             [](const refine::Candidate& one) { return refine::LengthOf(one.hidden); });
-  HiddenCounts counts = CountsOf(best->hidden);
+  HiddenCounts counts = CountsOf(refine::BestCandidate(entity.frontier)->hidden);
   if (counts == entity.counted_hidden) return;
   for (const auto& [action, count] : entity.counted_hidden) {
     tally_.hidden_count -= count;
@@ -199,9 +210,11 @@ std::optional<Replayer::Outcome> EntityChecker::FindAllStates(const std::string&
 }
 
 void EntityChecker::Adopt(const Replayer::Outcome& outcome, Entity& entity) {
-  const std::size_t followed_count = std::exchange(entity.frontier, DecodeFrontier(outcome.states, stepper())).size();
+  const refine::Frontier followed = std::exchange(entity.frontier, DecodeFrontier(outcome.states, stepper()));
+  CopyCorrections(followed, entity.frontier);
+  if (entity.is_counted) coverage_.CountFirst(entity.frontier);
   // Equal stamps do not contradict the order of the file, so they are a doubt only if another order adds a state.
-  if (setup_.order.is_guessed && entity.has_concurrent_lines && entity.frontier.size() > followed_count) {
+  if (setup_.order.is_guessed && entity.has_concurrent_lines && entity.frontier.size() > followed.size()) {
     const std::vector<EntityLine> lines = DecodeLines(entity.kept.lines);
     if (const EntityLine* const tie = FindFirstTie(setup_.order, lines)) tally_.ties.Note(tie->position);
   }
@@ -211,8 +224,6 @@ void EntityChecker::Adopt(const Replayer::Outcome& outcome, Entity& entity) {
   for (; entity.counted < outcome.actions.size(); ++entity.counted) {
     if (entity.is_counted) tally_.Cover(outcome.actions[entity.counted]);
   }
-  for (const eval::State& state : outcome.passed) vacuity_.NoteState(state);
-  vacuity_.NoteState(entity.frontier.front().state);
   if (!outcome.actions.empty()) entity.is_done = IsDone(replayer().side(), entity.frontier);
 }
 
@@ -266,6 +277,30 @@ bool EntityChecker::AdvanceOther(const std::string& key, Entity& entity, Cost co
   return true;
 }
 
+void EntityChecker::CountTested(const refine::InvariantSet& tested) {
+  vacuity_.NoteTested(tested);
+  stepper().WatchPremises(vacuity_.untested());
+}
+
+void EntityChecker::CountTested(const refine::Frontier& ends) {
+  if (has_untested() && !ends.empty()) CountTested(stepper().TestedBy(*refine::BestCandidate(ends)));
+}
+
+// Entities in the same states then have the same bytes.
+void EntityChecker::DropCommonCoverage(Entity& entity) {
+  refine::InvariantSet common = vacuity_.untested();
+  for (refine::Candidate& candidate : entity.frontier) {
+    candidate.tested = stepper().TestedBy(candidate);
+    common &= candidate.tested;
+  }
+  // A line may yet refute all candidates in favor of `other`, whose trails count from the same point.
+  if (!entity.other) {
+    DropCommonSteps(entity.frontier, entity.counted_hidden);
+    CountTested(common);
+  }
+  for (refine::Candidate& candidate : entity.frontier) candidate.tested &= vacuity_.untested();
+}
+
 bool EntityChecker::DropLines(const std::string& key, Entity& entity, Cost cost) {
   if (entity.kept_count == 0) return true;
   std::string regions;
@@ -280,8 +315,7 @@ bool EntityChecker::DropLines(const std::string& key, Entity& entity, Cost cost)
     if (!is_exact && cost == Cost::kNothing) return false;
   }
   if (entity.other && !AdvanceOther(key, entity, cost)) return false;
-  // Entities in the same states then have the same bytes. The trails of `other` count from the same point.
-  if (!entity.other) DropCommonSteps(entity.frontier, entity.counted_hidden);
+  DropCommonCoverage(entity);
   const Loss lost = entity.has_concurrent_lines ? Loss::kOrders : Loss::kDroppedLines;
   const Loss loss = is_exact || entity.kept.origin.loss != Loss::kNone ? entity.kept.origin.loss : lost;
   Segment next{{Origin::Kind::kStates, loss, regions + EncodeFrontier(entity.frontier, stepper(), !entity.is_done)},
@@ -327,6 +361,7 @@ std::optional<Failure> EntityChecker::Finish(const std::string& key, Entity& ent
     if (failure && failure->position.index == 0) failure->position = last;
     if (failure) return failure;
   }
+  CountTested(entity.frontier);
   const auto is_open = [](const PropertyProgress& one) {
     return !one.owed.empty() || one.status > LivenessStatus::kPending;
   };

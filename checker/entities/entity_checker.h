@@ -68,6 +68,11 @@ class EntityChecker {
   // Of the line that was mapped last, for which Entities has no value.
   [[nodiscard]] Failure RejectKeyless(const EntityLine& line);
 
+  // Counts the premises of invariants that an entity has tested, when no line can refute its behavior any more.
+  void CountTested(const refine::InvariantSet& tested);
+  // The same for the behavior that is reported of these candidates.
+  void CountTested(const refine::Frontier& ends);
+  [[nodiscard]] bool has_untested() const { return vacuity_.untested().any(); }
   // Adds the coverage and the mapping's audit so far.
   void AddCounts(Tally& tally);
   // Sets `guards` and `truths`, for --coverage. It ends the checks.
@@ -92,6 +97,8 @@ class EntityChecker {
   void RecountHidden(Entity& entity);
   // `count` may be negative, modulo 2^64.
   void Cover(const std::string& hidden_action, std::uint64_t count);
+  // Before the lines are dropped: the candidates keep only the coverage in which they may still differ.
+  void DropCommonCoverage(Entity& entity);
   void Adopt(const Replayer::Outcome& outcome, Entity& entity);
   // False: `entity.other` stays as it is, and so must the lines.
   [[nodiscard]] bool AdvanceOther(const std::string& key, Entity& entity, Cost cost);

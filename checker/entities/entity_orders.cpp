@@ -59,7 +59,6 @@ class EntityOrderSearch {
     Orders found{.order = OrderTo(layer),
                  .is_complete = is_complete_ && steps_.incomplete() == nullptr && !steps_.error()};
     if (depth < lines_.size() || layer == nodes_.size()) return found;
-    found.passed = StatesTo(layer);
     for (; layer < nodes_.size(); ++layer) found.frontier.push_back(std::move(nodes_[layer].candidate));
     return found;
   }
@@ -163,13 +162,6 @@ class EntityOrderSearch {
       if (!cut.Has(line)) order.push_back(line);
     }
     return order;
-  }
-
-  [[nodiscard]] std::vector<eval::State> StatesTo(std::size_t node) const {
-    std::vector<eval::State> states;
-    for (; nodes_[node].parent != SIZE_MAX; node = nodes_[node].parent) states.push_back(nodes_[node].candidate.state);
-    std::ranges::reverse(states);
-    return states;
   }
 
   EntitySide& side_;

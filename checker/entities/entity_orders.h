@@ -20,7 +20,6 @@ struct Orders {
   refine::Frontier frontier;       // after all lines
   std::vector<std::size_t> order;  // of all lines: one that leads to `frontier`, or else one that gets furthest
   bool is_complete = true;
-  std::vector<eval::State> passed = {};  // after each line of `order`, if that leads to `frontier`
 };
 
 // `start` has the states of the segment's origin, and `lines` take the place of its own.

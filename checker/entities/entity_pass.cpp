@@ -366,8 +366,6 @@ void EntityPass::WriteCheckpoint(bool has_ended) {
   checkpoint.parts = position_->Save(has_ended);
   checkpoint.router = router_.state();
   checkpoint.findings = findings_.state();
-  checkpoint.has_hidden_actions = !side_.search.budget.hidden.actions.empty();
-  checkpoint.has_coarse_times = setup_.order.uncertainty_ns_max > 0;
   checkpoint.workers.resize(team_->size());
   checkpoint.failed.resize(team_->size());
   checkpoint.timers.resize(team_->size());

@@ -207,6 +207,7 @@ void Lifecycle::Fail(Entry& entry, Failure failure) {
   table_.Clear(entry);
   table_.DropTimer(entry);
   if (eval::WorkLimit::is_stopped()) return;
+  checker_.CountTested(failure.tested);
   entry.second.cause = failed_.NumberOf(failure.cause);
   entry.second.unchecked_ns = failure.time_ns;
   if (!failure.replay.is_at_end) {

@@ -39,7 +39,7 @@ std::optional<refine::LimitReached> LimitOf(Loss loss) {
     case Loss::kEarlyLine:
       return {{"entity-late-line", 0,
                "a mapping without Entities, or clock_error |-> 0 in LogFields and time stamps that order the two lines",
-               "a line of this key may have happened before an AllEntities line that was read before the key began"}};
+               "a line of this key may precede an AllEntities line that was read while the key was unknown"}};
     case Loss::kForgotten:
       return {
           {"max-entities", 0, "--max-entities", "this key may have been used before, and its states were forgotten"}};
@@ -165,8 +165,7 @@ std::optional<Replayer::Outcome> Replayer::Confirm(const std::vector<EntityLine>
   return Outcome{.failure = {.verdict = refine::Verdict::kConforms},
                  .states = std::move(confirmed->states),
                  .is_exact = confirmed->is_exact && !request.has_concurrent_lines,
-                 .actions = std::move(confirmed->actions),
-                 .passed = std::move(confirmed->passed)};
+                 .actions = std::move(confirmed->actions)};
 }
 
 std::optional<Replayer::Outcome> Replayer::Summarize(const Replay& replay, const std::vector<EntityLine>& lines,
@@ -385,14 +384,14 @@ bool Replayer::SearchOrders(Start& start, std::vector<EntityLine>& lines, Outcom
   }
   outcome.states = EncodeFrontier(found.frontier, *start.stepper);
   outcome.is_exact = found.is_complete;
-  outcome.passed = std::move(found.passed);
   return true;
 }
 
-std::vector<eval::State> Replayer::Feed(const Replay& replay, const Start& start,
-                                        const std::vector<EntityLine>& lines) {
+void Replayer::Feed(const Replay& replay, const Start& start, const std::vector<EntityLine>& lines) {
   driver::SpecSide& spec = side_.spec();
+  const refine::InvariantSet watched = side_.stepper()->watched_premises();
   spec.checker = std::make_unique<refine::Checker>(start.stepper, side_.setup().header);
+  start.stepper->WatchPremises(watched);  // a new checker watches all
   spec.checker->DeferRepairs();
   spec.mapping_error = start.error;
   if (!lines.empty()) spec.erred_at = side_.Where(lines.front(), replay.segment.earlier_count + 1);
@@ -409,17 +408,11 @@ std::vector<eval::State> Replayer::Feed(const Replay& replay, const Start& start
                           .frontier = start.states.value_or(refine::Frontier())});
   side_.declarations().Select(replay.key);
   std::uint64_t number = replay.segment.earlier_count;
-  std::vector<eval::State> passed;
-  for (auto line = lines.begin(); line != lines.end() && !spec.is_over(); ++line) {
+  for (auto line = lines.begin(); line != lines.end() && !spec.is_over(); ++line)
     spec.Feed(line->event, side_.Where(*line, ++number));
-    if (spec.is_judged() || start.stepper->program().invariants.empty()) continue;
-    if (std::vector<eval::State> states = spec.checker->States(); !states.empty())
-      passed.push_back(std::move(states.front()));
-  }
-  if (!replay.is_closed || spec.is_judged()) return passed;
+  if (!replay.is_closed || spec.is_judged()) return;
   const trace::Event end{.kind = trace::EventKind::kEnd, .log = std::make_shared<const trace::LogLine>()};
   (void)spec.checker->Feed(end, {.index = number});
-  return passed;
 }
 
 report::CheckCase Replayer::Finish(const Replay& replay, const std::vector<EntityLine>& lines) {
@@ -471,9 +464,9 @@ Replayer::Outcome Replayer::SearchStates(Replay replay, const std::vector<Entity
                            IsLeftToSolver(side_, *start.stepper, failure.replay.key, lines);
     if (may_reuse) {
       const symbolic::SolverReuse reuse;
-      outcome.passed = Feed(failure.replay, start, lines);
+      Feed(failure.replay, start, lines);
     }
-    if (!may_reuse || side_.spec().is_judged()) outcome.passed = Feed(failure.replay, start, lines);
+    if (!may_reuse || side_.spec().is_judged()) Feed(failure.replay, start, lines);
     refine::Checker& checker = *side_.spec().checker;
     if (!side_.spec().is_judged()) {
       outcome.is_exact = checker.HasAllStates(request.wants_all_states);
@@ -482,6 +475,7 @@ Replayer::Outcome Replayer::SearchStates(Replay replay, const std::vector<Entity
     if (side_.spec().is_judged() || failure.replay.is_at_end || is_forgotten) {
       const report::CheckCase c = Finish(failure.replay, lines);
       failure.verdict = c.result.verdict;
+      failure.tested = ~checker.untested_invariants();
       if (!outcome.conforms()) failure.cause = report::NarrowCauseTitle(c);
       failure.line_count = c.result.failed_at ? c.result.failed_at->index : 0;
     }
@@ -500,8 +494,11 @@ report::CheckCase Replayer::Explain(const Replay& replay) {
   const std::vector<EntityLine> lines = DecodeLines(replay.segment.lines);
   Start start = FindStart(replay, lines);
   if (start.states) {
-    // Hidden steps before these lines are mere counts, which a report cannot place.
-    for (refine::Candidate& candidate : *start.states) candidate.hidden.reset();
+    // The steps before these lines are mere counts, which a report cannot place.
+    for (refine::Candidate& candidate : *start.states) {
+      candidate.hidden.reset();
+      candidate.pending.reset();
+    }
   }
   Feed(replay, start, lines);
   report::CheckCase c = Finish(replay, lines);

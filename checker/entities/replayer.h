@@ -33,12 +33,13 @@ class Replayer {
     bool is_exact = false;                  // they are all to which the lines lead from the origin
     bool has_start = true;                  // false: EntityStart has no state for the first line
     std::vector<std::string> actions = {};  // of kConforms, by line: its ClaimedActions
-    std::vector<eval::State> passed = {};   // of kConforms: one state after each line, which the fast path may lack
 
     [[nodiscard]] bool conforms() const { return failure.verdict == refine::Verdict::kConforms; }
   };
 
-  Replayer(const Setup& setup, const CheckOptions& options) : side_(setup, options) {}
+  Replayer(const Setup& setup, const CheckOptions& options) : side_(setup, options) {
+    side_.stepper()->WatchPremises(~refine::InvariantSet());
+  }
 
   [[nodiscard]] Outcome Search(Replay replay, const Request& request);
   // For lines that are about to be dropped: the states of the outcome may have regions. Nothing: that needs the solver.
@@ -91,8 +92,8 @@ class Replayer {
   [[nodiscard]] Start FindStart(const Replay& replay, const std::vector<EntityLine>& lines);
   // Reorders the lines. True: the outcome is complete, because an order explains them.
   [[nodiscard]] bool SearchOrders(Start& start, std::vector<EntityLine>& lines, Outcome& outcome);
-  // The checker is the side's then. Returns one state after each accepted line, or none without invariants.
-  std::vector<eval::State> Feed(const Replay& replay, const Start& start, const std::vector<EntityLine>& lines);
+  // The checker is the side's then.
+  void Feed(const Replay& replay, const Start& start, const std::vector<EntityLine>& lines);
   [[nodiscard]] report::CheckCase Finish(const Replay& replay, const std::vector<EntityLine>& lines);
   [[nodiscard]] std::vector<std::string> ActionsOf(const std::string& key, const std::vector<EntityLine>& lines);
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <unordered_set>
 #include <utility>
 
 #include "checker/entities/storage/partition_codec.h"
@@ -300,11 +301,14 @@ void Worker::Finish(bool is_read_whole, bool is_closed, std::vector<Failure>& fa
     shared_index_ = std::numeric_limits<std::uint64_t>::max();
   }
   SettleDue(true);
+  std::unordered_set<const EntityTable::ParkedStates::value_type*> counted_groups;
   const bool has_liveness = checker_.stepper().progress() != nullptr;
   for (std::size_t partition = 0; partition < kPartitionCount; ++partition) {
     for (Entry* const known : table_.EntriesOf(partition)) {
       Entry& entry = *known;
       EntityTable::Slot& slot = entry.second;
+      if (slot.parked != nullptr && checker_.has_untested() && counted_groups.insert(slot.parked).second)
+        checker_.CountTested(FromParkedBytes(slot.parked->first, checker_.stepper()).frontier);
       if (slot.has_failed() || (slot.parked != nullptr && slot.parked->second.is_done)) continue;
       if (slot.parked != nullptr && !has_liveness) {
         ++tally_.counts.open;

@@ -165,6 +165,7 @@ bool Checker::can_list_states() const {
 }
 
 Checkpoint Checker::Remember() const { return search_->Save(); }
+const InvariantSet& Checker::untested_invariants() const { return search_->vacuity().untested(); }
 void Checker::GoOnFrom(Checkpoint known) { search_->Restore(std::move(known)); }
 std::uint64_t Checker::event_count() const { return search_->verdict().report().event_count; }
 std::uint64_t Checker::asked_count() const { return stepper_->evaluator().asked_count(); }

@@ -68,6 +68,8 @@ class Checker {
   // Between two events, of a checker that has come to no verdict; checkpoint.h says what is in it. Cost: O(places of
   // the state that were ever written). Requires: Strategy::kFrontier.
   [[nodiscard]] Checkpoint Remember() const;
+  // After Finish: the invariants whose premises never held.
+  [[nodiscard]] const InvariantSet& untested_invariants() const;
   // Before the first event.
   void GoOnFrom(Checkpoint known);
   [[nodiscard]] std::uint64_t event_count() const;  // that the spec saw

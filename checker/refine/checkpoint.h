@@ -41,7 +41,7 @@ struct Checkpoint {
   trace::Doubts doubts;
   std::set<std::string> warned_errors;    // of which no more is told
   std::vector<bool> are_unread_present;   // by field that no check reads
-  std::vector<bool> are_antecedents_met;  // by invariant
+  std::vector<bool> are_antecedents_met;  // by invariant; each candidate adds its Candidate::tested
   observe::Basis basis;                   // of the events that are read by name
   std::optional<std::string> assumed_start;
   std::optional<LimitReached> lost;

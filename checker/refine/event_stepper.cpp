@@ -54,7 +54,7 @@ Frontier EventStepper::After(const eval::State& from, const observe::Observation
     if (frontier.size() > stepper_.budget().frontier_max) KeepSome(frontier);
     steps = steps.subspan(1);
   } else {
-    frontier.emplace_back().state = from;
+    frontier.push_back({.state = from, .tested = ~InvariantSet()});  // the caller needs no premises
     if (has_hidden) hidden_.Closure(frontier, where, &event, result_);
     if (result_.limit) KeepSome(frontier);
   }
@@ -90,7 +90,7 @@ void EventStepper::Step(const Frontier& frontier, const observe::ObservedStep& s
       to.owed = from.owed;
       stepper_.Link(from, taken != nullptr ? context.kind : WitnessKind::kObserve,
                     taken != nullptr ? taken->action : std::nullopt, context.where, to);
-      if (taken != nullptr && coverage != nullptr) coverage->Extend(from, *taken, to);
+      if (taken != nullptr && coverage != nullptr) coverage->AddStep(from, *taken, to);
     });
     for (const Candidate& candidate : frontier) search.Run(candidate, next_);
     return MergeEqual(next_);
@@ -100,7 +100,7 @@ void EventStepper::Step(const Frontier& frontier, const observe::ObservedStep& s
   MergeEqual(next_);
   if (coverage == nullptr) return;
   if (next_.size() == 1) return coverage->Advance(frontier, step, next_, true);
-  for (Candidate& to : next_) coverage->Extend(frontier[to.parent], step, to);
+  for (Candidate& to : next_) coverage->AddStep(frontier[to.parent], step, to);
 }
 
 void EventStepper::Advance(Frontier& frontier, const observe::Observation& event, const EventReference& where,
@@ -120,9 +120,7 @@ void EventStepper::Advance(Frontier& frontier, const observe::Observation& event
     next_.clear();
   }
   if (result_.error && !first_error_) first_error_ = result_.error;
-  if (coverage == nullptr || frontier.empty() || !frontier.front().pending) return;
-  coverage->EndRun(&frontier.front());
-  for (Candidate& candidate : frontier) candidate.pending.reset();
+  if (coverage != nullptr) coverage->CountFirst(frontier);
 }
 
 }  // namespace kelpie::refine

@@ -28,7 +28,7 @@ class EventStepper {
   [[nodiscard]] Frontier After(const eval::State& from, const observe::Observation& event, const EventReference& where,
                                HiddenSteps::Use hidden = HiddenSteps::Use::kAny);
   // The same for a whole frontier, in place. Its candidates carry their liveness obligations and hidden steps along.
-  // `coverage` (null: none) counts the steps that lead to the first successor.
+  // `coverage` (null: none) counts the steps that lead to the first successor, as CountFirst describes.
   void Advance(Frontier& frontier, const observe::Observation& event, const EventReference& where,
                CoverageTracker* coverage = nullptr);
   [[nodiscard]] bool has_hidden_steps() const { return !hidden_.empty(); }

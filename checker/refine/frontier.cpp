@@ -15,6 +15,19 @@ bool IsBetter(const HiddenTrail& a, const HiddenTrail& b) {
   return a != nullptr && a->before > b->before;
 }
 
+std::vector<std::size_t> PositionsOf(const InvariantSet& invariants) {
+  std::vector<std::size_t> positions;
+  for (std::size_t i = 0, count = invariants.count(); positions.size() < count; ++i) {
+    if (invariants[i]) positions.push_back(i);
+  }
+  return positions;
+}
+
+const Candidate* BestCandidate(const Frontier& frontier) {
+  const auto fewest = std::ranges::min_element(frontier, {}, [](const Candidate& one) { return LengthOf(one.hidden); });
+  return fewest != frontier.end() ? &*fewest : nullptr;
+}
+
 std::vector<eval::State> StatesOf(const Frontier& frontier) {
   std::vector<eval::State> states;
   for (const Candidate& candidate : frontier) states.push_back(candidate.state);

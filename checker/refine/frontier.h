@@ -1,6 +1,7 @@
 // The states that explain everything so far, each with the steps that nobody reported on its way.
 #pragma once
 
+#include <bitset>
 #include <cstdint>
 #include <memory>
 #include <string>
@@ -39,6 +40,10 @@ using HiddenTrail = std::shared_ptr<const HiddenStep>;
 
 struct PendingStep;  // coverage_tracker.h
 
+// By position in Program::invariants. A later invariant is never called vacuous.
+using InvariantSet = std::bitset<256>;
+[[nodiscard]] std::vector<std::size_t> PositionsOf(const InvariantSet& invariants);
+
 struct Candidate {
   eval::State state;
   HiddenTrail hidden;                              // null: every step was an event
@@ -48,8 +53,13 @@ struct Candidate {
   // Of the step that led here, while the frontier is being made.
   resolve::DefinitionId action = {};  // invalid: an unnamed disjunct
   std::uint32_t parent = 0;           // index in the frontier before
+  // The invariants whose premises held in an earlier state of its behavior, as far as the Stepper has watched them.
+  InvariantSet tested = {};
 };
 using Frontier = std::vector<Candidate>;
+
+// The candidate whose behavior is reported: the first with the fewest hidden steps. Null: there is none.
+[[nodiscard]] const Candidate* BestCandidate(const Frontier& frontier);
 
 [[nodiscard]] std::vector<eval::State> StatesOf(const Frontier& frontier);
 

@@ -26,12 +26,6 @@ using observe::ObservedStep;
 
 namespace {
 
-// The candidate whose behavior is reported: the first with the fewest hidden steps. Null: there is none.
-const Candidate* BestCandidate(const Frontier& frontier) {
-  const auto fewest = std::ranges::min_element(frontier, {}, [](const Candidate& one) { return LengthOf(one.hidden); });
-  return fewest != frontier.end() ? &*fewest : nullptr;
-}
-
 // The way to the state that the report explains, or else one with the fewest hidden steps.
 [[gnu::cold]] Way ReportedWay(const Frontier& frontier, const std::vector<Explanation>& explanations) {
   const eval::State* const explained = explanations.empty() ? nullptr : &explanations.front().before;
@@ -72,7 +66,7 @@ FrontierSearch::FrontierSearch(Stepper& stepper, const std::string& claimed_spec
       totals_(earlier ? std::move(earlier) : std::make_unique<Totals>(stepper)),
       history_(stepper.program()),
       liveness_(stepper.progress(), stepper.budget().assumes_end),
-      symbolic_(stepper, coverage_, vacuity_, history_) {
+      symbolic_(stepper, coverage_, history_) {
   verdict_.report().spec = stepper.program().spec->name;
   verdict_.report().claimed_spec = claimed_spec;
   if (stepper.budget().is_sensitivity_wanted) probe_.emplace(stepper.program());
@@ -175,7 +169,10 @@ void FrontierSearch::AddCandidates(const std::vector<eval::State>& states) {
 }
 
 void FrontierSearch::Resume(Frontier frontier) {
-  for (Candidate& candidate : frontier) candidate.pending = frontier_.empty() ? nullptr : frontier_.front().pending;
+  for (Candidate& candidate : frontier) {
+    candidate.pending = frontier_.empty() ? nullptr : frontier_.front().pending;
+    if (!frontier_.empty()) candidate.tested |= stepper_.TestedBy(frontier_.front());
+  }
   frontier_ = std::move(frontier);
   is_started_ = is_narrowed_ = true;
   history_.ForgetEvents();
@@ -205,7 +202,6 @@ void FrontierSearch::Take(observe::Observation& observation, const EventReferenc
     Start(observation, where);
     if (verdict_.is_final()) return;
   }
-  vacuity_.NoteState(frontier_.front().state);
   const bool has_branches = observe::BranchesOf(observation.steps.front()) != nullptr;
   history_.BeginEvent(observation.steps.size() == 1 && !has_branches);
   if (!is_sample()) history_.NoteFrontier(frontier_);
@@ -435,6 +431,8 @@ void FrontierSearch::RefuseInput(const ObservedStep& input, const EventReference
 
 std::unique_ptr<FrontierSearch::Totals> FrontierSearch::TakeTotals() {
   coverage_.EndRun(BestCandidate(frontier_));
+  vacuity_.NoteEnd(BestCandidate(frontier_));
+  stepper_.WatchPremises(vacuity_.untested());
   return std::move(totals_);
 }
 
@@ -525,6 +523,7 @@ void FrontierSearch::Finish() {
   coverage_.Report(BestCandidate(frontier_), report);
   if (probe_) report.sensitivity = probe_->Counts();
   if (probe_ && stepper_.budget().alterations) stepper_.budget().alterations->tried = probe_->tried();
+  vacuity_.NoteEnd(BestCandidate(frontier_));
   vacuity_.Report(report);
 }
 
@@ -533,7 +532,6 @@ void FrontierSearch::AddRepairs(CheckResult& report) { FindRepairs(stepper_, hid
 void FrontierSearch::FinishConforming() {
   if (probe_) probe_->Settle();
   if (frontier_.empty()) return;
-  vacuity_.NoteState(frontier_.front().state);
   hidden_.Report(*BestCandidate(frontier_), verdict_.report());
   const std::function take_hidden = [this](const EventReference& where) {
     StepResult result;

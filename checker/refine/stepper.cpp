@@ -10,6 +10,7 @@
 #include "checker/liveness/progress.h"
 #include "checker/observe/state_terms.h"
 #include "checker/refine/branch_search.h"
+#include "checker/refine/coverage/antecedents.h"
 #include "checker/refine/event_number.h"
 #include "checker/refine/furthest_line.h"
 #include "checker/refine/pinned_search.h"
@@ -114,6 +115,7 @@ void Stepper::Link(const Candidate& from, WitnessKind kind, const std::optional<
                    const EventReference& where, Candidate& to) {
   if (kind != WitnessKind::kHidden) to.hidden = from.hidden;
   to.pending = from.pending;
+  to.tested = TestedBy(from);
   if (from.owed && kind != WitnessKind::kObserve && kind != WitnessKind::kPlace) {
     eval::WorkMeter::Count(eval::Work::kObligations);
     to.owed = progress_->After(from.owed, from.state, to.state, where.index);
@@ -124,6 +126,19 @@ void Stepper::Link(const Candidate& from, WitnessKind kind, const std::optional<
   } else if (unkept_arguments_ && claim) [[unlikely]] {
     unkept_arguments_->Add(*claim);
   }
+}
+
+void Stepper::WatchPremises(const InvariantSet& invariants) {
+  if (!antecedents_ && invariants.any() && !program_->invariants.empty()) {
+    antecedents_ =
+        std::make_unique<Antecedents>(*program_, constants_, evaluator_.uses_caches(), evaluator_.options().costs);
+  }
+  if (antecedents_) watched_premises_ = invariants & antecedents_->examined();
+}
+
+InvariantSet Stepper::TestedBy(const Candidate& candidate) {
+  const InvariantSet untested = watched_premises_ & ~candidate.tested;
+  return untested.none() ? candidate.tested : candidate.tested | antecedents_->FindMet(candidate.state, untested);
 }
 
 // --- single states

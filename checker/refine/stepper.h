@@ -31,6 +31,8 @@
 
 namespace kelpie::refine {
 
+class Antecedents;
+
 // What a search tells the Stepper about one step.
 struct StepContext {
   const EventReference& where;
@@ -76,11 +78,17 @@ class Stepper {
   // The candidates that agree with an observation.
   void Observe(const Frontier& frontier, const observe::ObservedStep& step, const EventReference& where,
                StepResult& result, Frontier& next);
-  // Gives `to` the hidden steps, pending coverage, liveness obligations and witness path of `from`, one step later.
+  // Gives `to` the hidden steps, coverage, liveness obligations and witness path of `from`, one step later.
   void Link(const Candidate& from, WitnessKind kind, const std::optional<eval::ClaimedAction>& claim,
             const EventReference& where, Candidate& to);
   // While it is set, Link adds the claim of each step that no way keeps. Set it before the first step, or never.
   [[nodiscard]] std::optional<ArgumentFilter>& unkept_arguments() { return unkept_arguments_; }
+  // From now on, Link evaluates the premises of these invariants for each candidate that has not tested them yet.
+  void WatchPremises(const InvariantSet& invariants);
+  // Those of the last call that have a premise.
+  [[nodiscard]] const InvariantSet& watched_premises() const { return watched_premises_; }
+  // Candidate::tested, and the watched invariants whose premises hold in the candidate's own state.
+  [[nodiscard]] InvariantSet TestedBy(const Candidate& candidate);
 
   // --- single states
 
@@ -139,6 +147,8 @@ class Stepper {
   Inversion inversion_;
   PropertyChecker properties_;
   std::unique_ptr<liveness::Progress> progress_;
+  std::unique_ptr<Antecedents> antecedents_;  // null until a premise is watched
+  InvariantSet watched_premises_;
   std::unique_ptr<Guards> guards_;
   std::vector<eval::Value> likely_;
   std::optional<ArgumentFilter> unkept_arguments_;

@@ -27,6 +27,7 @@ kelpie_covers(evidence_troubleshooting_test PATHS docs/troubleshooting.md docs/t
 kelpie_covers(evidence_python_values_test PATHS python/kelpie/recorder.py)
 kelpie_covers(evidence_json_failures_test PATHS kelpie command/dispatch.sh command/kelpie.sh command/bench.sh command/bench/)
 kelpie_covers(evidence_entities_test PATHS tests/evidence/entities/entities.checkpoint)
+kelpie_covers(evidence_vacuity_law_test PATHS checker/entities/)
 kelpie_covers(evidence_released_entities_test PATHS tests/evidence/testdata/released_orders/)
 kelpie_covers(evidence_released_stamps_test PATHS tests/evidence/testdata/released_stamps/ checker/entities/)
 kelpie_covers(evidence_sorted_inputs_test PATHS tests/evidence/testdata/released_lanes/ tests/evidence/logs/following_test.py
@@ -65,6 +66,7 @@ kelpie_evidence_law(first_turn_law_nightly_test evidence_first_turn_test -k _law
 kelpie_evidence_law(ignored_lines_law_nightly_test evidence_ignored_lines_law_test)
 kelpie_evidence_law(order_oracle_law_nightly_test evidence_order_law_test -k _law_each_ SECONDS 90)
 kelpie_evidence_law(stuck_law_nightly_test evidence_stuck_test -k _law_)
+kelpie_evidence_law(vacuity_law_nightly_test evidence_vacuity_law_test -k test_drawn_)
 kelpie_evidence_law(offenders_law_nightly_test evidence_offenders_test -k _law_)
 kelpie_evidence_law(blame_law_nightly_test evidence_blame_test -k _law_)
 kelpie_evidence_law(slicing_law_nightly_test evidence_slicing_laws_test -k _law_)

@@ -340,7 +340,6 @@ bool RegionSearch::Walk(const std::vector<RegionGraph::Path>& paths, refine::Fro
       steps_.Reset();
       updates.resize(logged_count);
       if (walked[j].empty()) return false;
-      if (j == 0) confirmed.passed.push_back(walked[j].front().state);
     }
   }
   for (refine::Frontier& one : walked) std::ranges::move(one, std::back_inserter(ends));

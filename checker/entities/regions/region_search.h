@@ -39,7 +39,6 @@ class RegionSearch {
     std::string states;                // after the lines, as state_codec.h writes them
     bool is_exact = false;             // they are all
     std::vector<std::string> actions;  // by line: its ClaimedActions
-    std::vector<eval::State> passed;   // by line: the state after it in one behavior
   };
 
   // `side` outlives the object.

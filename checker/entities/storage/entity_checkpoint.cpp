@@ -1,5 +1,7 @@
 #include "checker/entities/storage/entity_checkpoint.h"
 
+#include <algorithm>
+#include <array>
 #include <filesystem>
 #include <fstream>
 #include <sstream>
@@ -18,10 +20,12 @@ void Transfer(Io& io, T& checkpoint) {
 
 namespace {
 
-constexpr std::string_view kCheckpointFormat = "{\"format\":\"kelpie.entity_checkpoint/1\"}\n";
-constexpr std::string_view kFormatWithHiddenCounts = "{\"format\":\"kelpie.entity_checkpoint/1.1\"}\n";
-constexpr std::string_view kFormatWithPendingTicks = "{\"format\":\"kelpie.entity_checkpoint/1.3\"}\n";
-constexpr std::string_view kFormatWithCoarseTimes = "{\"format\":\"kelpie.entity_checkpoint/1.4\"}\n";
+constexpr std::array<std::string_view, 5> kVersions = {"1", "1.1", "1.3", "1.4", "1.5"};
+constexpr std::ptrdiff_t kFirstWithTimers = 2;  // index in kVersions
+
+std::string FormatLine(std::string_view version) {
+  return R"({"format":"kelpie.entity_checkpoint/)" + std::string(version) + "\"}\n";
+}
 
 }  // namespace
 
@@ -36,14 +40,12 @@ EntityCheckpoint CheckpointOf(const Setup& setup, driver::CheckedBy by) {
 }
 
 std::string CheckpointBytes(const EntityCheckpoint& checkpoint) {
-  std::string bytes(checkpoint.has_hidden_actions ? kFormatWithHiddenCounts : kCheckpointFormat);
+  std::string bytes = FormatLine(kVersions.back());
   const RouterState& router = checkpoint.router;
-  const bool has_times = !checkpoint.timers.empty() || router.run.number > 0 || checkpoint.has_coarse_times;
-  if (has_times) bytes = checkpoint.has_coarse_times ? kFormatWithCoarseTimes : kFormatWithPendingTicks;
   ByteWriter io(bytes);
   io(checkpoint, checkpoint.tally.has_observed, checkpoint.tally.unchecked, checkpoint.failed);
   io(EncodeTimelines(checkpoint.findings));
-  if (has_times) io(router.tick_time, checkpoint.timers, router.run, checkpoint.tally.ties);
+  io(router.tick_time, checkpoint.timers, router.run, checkpoint.tally.ties);
   if (router.scale_ns) {
     io(*router.scale_ns, router.run, router.runs_by_node, router.clock_shift_ns);
     for (const LogPart& part : checkpoint.parts) io(part.last_line, part.sample_offset, part.sample_digest);
@@ -61,13 +63,12 @@ tl::expected<EntityCheckpoint, observe::BadInput> ReadEntityCheckpoint(const std
   std::error_code ignored;
   std::ifstream file(path, std::ios::binary);
   if (!std::filesystem::is_regular_file(path, ignored) || !file) return fail("the checkpoint cannot be read", anew);
-  std::string start(kFormatWithHiddenCounts.size(), '\0');
+  std::string start = FormatLine(kVersions.back());
   start.resize(static_cast<std::size_t>(file.read(start.data(), std::ssize(start)).gcount()));
-  std::string_view format = kCheckpointFormat;
-  for (const std::string_view later : {kFormatWithHiddenCounts, kFormatWithPendingTicks, kFormatWithCoarseTimes}) {
-    if (start.starts_with(later)) format = later;
-  }
-  if (!start.starts_with(format)) return fail("this is no checkpoint of a mapping that defines Entities", anew);
+  const auto* const version =
+      std::ranges::find_if(kVersions, [&](std::string_view one) { return start.starts_with(FormatLine(one)); });
+  if (version == kVersions.end()) return fail("this is no checkpoint of a mapping that defines Entities", anew);
+  const std::string format = FormatLine(*version);
   std::ostringstream content;
   content << start << file.rdbuf();
   const std::string bytes = std::move(content).str();
@@ -80,7 +81,7 @@ tl::expected<EntityCheckpoint, observe::BadInput> ReadEntityCheckpoint(const std
   if (!io.is_at_end()) io(checkpoint.tally.unchecked, checkpoint.failed);
   DecodeTimelines(io.is_at_end() ? "" : io.Read<std::string_view>(), checkpoint.findings);
   RouterState& router = checkpoint.router;
-  if (format == kFormatWithPendingTicks || format == kFormatWithCoarseTimes)
+  if (version - kVersions.begin() >= kFirstWithTimers)
     io(router.tick_time, checkpoint.timers, router.run, checkpoint.tally.ties);
   router.scale_ns = io.is_at_end() ? std::nullopt : std::optional(io.Read<std::int64_t>());
   if (!io.is_at_end()) {

@@ -1,9 +1,9 @@
 // The checkpoint of a check by entity, as a file.
 //
-// Format: the line {"format":"kelpie.entity_checkpoint/1"}, the fields below as bytes.h writes them, and the FNV-1a
-// digest of both as 16 hexadecimal digits. In version 1.1 the states may have counts of hidden steps, which a reader of
-// version 1 would take for the size of a state. In version 1.3 entities may sleep through ticks, which those readers
-// would not make up for, and a line may have a run. In version 1.4 the time of a line may be uncertain.
+// Format: the line {"format":"kelpie.entity_checkpoint/1.5"}, the fields below as bytes.h writes them, and the FNV-1a
+// digest of both as 16 hexadecimal digits. Versions 1 and 1.1 lack the timers. Otherwise a version only allows content
+// that earlier readers would misread: counts of hidden steps (1.1), entities that sleep through ticks and runs of lines
+// (1.3), uncertain times (1.4), and the coverage of each candidate (1.5).
 #pragma once
 
 #include <string>
@@ -28,8 +28,7 @@ struct EntityCheckpoint {
   std::vector<std::string> workers = {};  // as Worker::Save returns them
   std::vector<std::string> failed = {};   // as Worker::SaveFailed returns them
   std::vector<std::string> timers = {};   // as Timekeeper::Save returns them; empty: there was no tick
-  bool has_coarse_times = false;          // a line may have Event::uncertainty_ns
-  bool has_hidden_actions = false;        // with `timers`, it chooses the version that is written
+  bool has_hidden_actions = false;        // nothing reads it, but released programs may set it
 };
 
 // An empty checkpoint of the check.

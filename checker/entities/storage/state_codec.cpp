@@ -8,6 +8,7 @@
 #include "checker/entities/storage/bytes.h"
 #include "checker/liveness/progress.h"
 #include "checker/observe/mapping/mapped_entities.h"
+#include "checker/refine/coverage/coverage_tracker.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::entities {
@@ -30,6 +31,9 @@ using eval::ValueKind;
 // In place of the size of a state: counts of hidden steps follow. They are those of the next state, or else the
 // entity's.
 constexpr std::uint64_t kCountsMark = UINT32_MAX;
+// Likewise, for the next state: its correction of the counts of actions, and the invariants that it has tested.
+constexpr std::uint64_t kCorrectionMark = UINT32_MAX - 2;
+constexpr std::uint64_t kTestedMark = UINT32_MAX - 3;
 // In place of the size of the first state: a text with regions follows. No size of a state begins with these bytes.
 constexpr std::string_view kRegionsMark = "\xFE\xFF\xFF\xFF\x0F";
 
@@ -93,19 +97,24 @@ std::string_view RegionsTextOf(std::string_view bytes) {
 refine::Frontier ReadFrontier(std::string_view bytes, refine::Stepper& stepper, const Value* key,
                               HiddenCounts& counts) {
   refine::Frontier frontier;
+  refine::Candidate next;
   counts.clear();
   for (ByteReader io(bytes.substr(RegionBytesOf(bytes).size())); !io.is_at_end();) {
     const auto size = io.Read<std::size_t>();
     if (size == kCountsMark) {
       io(counts);
-      continue;
+    } else if (size == kCorrectionMark) {
+      refine::CoverageTracker::SetCorrection(io.Read<refine::CoverageTracker::ActionCounts>(), next);
+    } else if (size == kTestedMark) {
+      for (const std::size_t invariant : io.Read<std::vector<std::size_t>>()) next.tested.set(invariant);
+    } else {
+      next.hidden = TrailOf(std::exchange(counts, {}));
+      next.state.resize(size);
+      for (Value& value : next.state) value = ReadValue(io, key);
+      if (const liveness::Progress* const progress = stepper.progress())
+        next.owed = progress->Restore(io.Read<liveness::SavedObligations>());
+      frontier.push_back(std::exchange(next, {}));
     }
-    refine::Candidate& candidate = frontier.emplace_back();
-    candidate.hidden = TrailOf(std::exchange(counts, {}));
-    candidate.state.resize(size);
-    for (Value& value : candidate.state) value = ReadValue(io, key);
-    if (const liveness::Progress* const progress = stepper.progress())
-      candidate.owed = progress->Restore(io.Read<liveness::SavedObligations>());
   }
   return frontier;
 }
@@ -117,6 +126,9 @@ std::string EncodeFrontier(const refine::Frontier& frontier, refine::Stepper& st
   ByteWriter io(bytes);
   for (const refine::Candidate& candidate : frontier) {
     if (candidate.hidden) io(kCountsMark, CountsOf(candidate.hidden));
+    if (const auto* const correction = refine::CoverageTracker::CorrectionOf(candidate))
+      io(kCorrectionMark, *correction);
+    if (candidate.tested.any()) io(kTestedMark, refine::PositionsOf(candidate.tested));
     io(candidate.state.size());
     for (const Value& value : candidate.state) WriteValue(value, io);
     if (stepper.progress() == nullptr) continue;

@@ -1,4 +1,4 @@
-// A frontier as bytes: its states, their liveness obligations and their counts of hidden steps.
+// A frontier as bytes: its states, their liveness obligations and the coverage that travels with them.
 //
 //   std::string bytes = EncodeFrontier(frontier, stepper);
 //   refine::Frontier copy = DecodeFrontier(bytes, other_stepper);       // of the same specification, on any thread

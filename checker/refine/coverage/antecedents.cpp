@@ -114,35 +114,32 @@ Antecedents::Antecedents(const program::Program& program, const eval::ConstantVa
   EmptiedInvariants emptied = EmptyInvariants(program);
   emptied_ = std::move(emptied.formulas);
   const eval::EvalOptions options = eval::AlongBehaviors({.use_caches = use_caches, .costs = std::move(costs)});
-  if (std::ranges::any_of(emptied_, &ExprId::is_valid))
-    evaluator_ = std::make_unique<eval::Evaluator>(emptied.program, constants, options);
+  for (std::size_t i = 0; i < std::min(emptied_.size(), examined_.size()); ++i) examined_[i] = emptied_[i].is_valid();
+  if (examined_.any()) evaluator_ = std::make_unique<eval::Evaluator>(emptied.program, constants, options);
 }
 
-void Antecedents::FindLeft(std::vector<bool>& is_met) {
-  left_.clear();
+void Antecedents::SetLeft(const InvariantSet& left) {
+  if (std::exchange(left_, left) == left) return;
   questions_.clear();
-  for (std::size_t i = 0; i < emptied_.size(); ++i) {
-    if (!emptied_[i].is_valid()) is_met[i] = true;
-    if (is_met[i]) continue;
-    left_.push_back(i);
-    questions_.push_back(emptied_[i]);
+  for (const std::size_t i : PositionsOf(left)) questions_.push_back(emptied_[i]);
+}
+
+InvariantSet Antecedents::FindMet(const eval::State& state, const InvariantSet& asked) {
+  const eval::State* const known = (asked & ~left_).none() ? &known_ : nullptr;
+  SetLeft(asked);
+  while (left_.any()) {
+    const auto met = evaluator_->FirstFalse(questions_, state, known);
+    if (met.ok() && !met.value()) break;
+    // What has no value may say something: nothing is claimed of it.
+    SetLeft(InvariantSet(left_).reset(PositionsOf(left_)[met.ok() ? *met.value() : 0]));
   }
+  eval::CopyChanged(state, known_);
+  return asked & ~left_;
 }
 
 void Antecedents::Note(const eval::State& state, std::vector<bool>& is_met) {
-  if (known_.empty()) {
-    FindLeft(is_met);
-  } else if (left_.empty()) {
-    return;
-  }
-  while (!left_.empty()) {
-    const auto met = evaluator_->FirstFalse(questions_, state, known_.empty() ? nullptr : &known_);
-    if (met.ok() && !met.value()) break;
-    // What has no value may say something: nothing is claimed of it.
-    is_met[left_[met.ok() ? *met.value() : 0]] = true;
-    FindLeft(is_met);
-  }
-  eval::CopyChanged(state, known_);
+  const InvariantSet unmet = examined_ & ~FindMet(state, examined_);
+  for (std::size_t i = 0; i < is_met.size(); ++i) is_met[i] = is_met[i] || i >= unmet.size() || !unmet[i];
 }
 
 }  // namespace kelpie::refine

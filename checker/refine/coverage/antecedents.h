@@ -1,18 +1,19 @@
 // Which invariants say something of a trace, and which never come to a conclusion.
 //
 //   Antecedents antecedents(program, constants, true);
-//   antecedents.Note(state, is_met);      // for each state; is_met: by invariant
+//   tested |= antecedents.FindMet(state, antecedents.examined() & ~tested);      // for each state
 //
 // P => Q says nothing while P is false, and \A x \in S : P(x) => Q(x) while no x satisfies P. That is asked of the
 // invariant with FALSE in the place of its conclusions: while that holds, none of them was ever looked at. An invariant
 // of another form says something in every state, and so does one that the question cannot be asked of.
-// Cost: that of the invariants which are left, of what changes from state to state; nothing once all are met.
+// Cost: that of the invariants which are asked for, of what changes from one call to the next.
 #pragma once
 
 #include <memory>
 #include <vector>
 
 #include "checker/eval/evaluator.h"
+#include "checker/refine/frontier.h"
 
 namespace kelpie::refine {
 
@@ -28,17 +29,22 @@ class Antecedents {
   Antecedents(const program::Program& program, const eval::ConstantValues& constants, bool use_caches,
               std::shared_ptr<eval::FormulaCosts> costs = nullptr);
 
-  // Marks those that say something of this state. Requires: nobody else has marked any since the first call.
+  // The invariants that have an antecedent.
+  [[nodiscard]] const InvariantSet& examined() const { return examined_; }
+  // Those of `asked` that say something of this state. Requires: `examined` has all of them.
+  [[nodiscard]] InvariantSet FindMet(const eval::State& state, const InvariantSet& asked);
+  // Marks all invariants that say something of this state.
   void Note(const eval::State& state, std::vector<bool>& is_met);
 
  private:
-  void FindLeft(std::vector<bool>& is_met);
+  void SetLeft(const InvariantSet& left);
 
   std::unique_ptr<eval::Evaluator> evaluator_;  // null: no invariant has an antecedent
   std::vector<resolve::ExprId> emptied_;        // by invariant; invalid: it says something in every state
-  eval::State known_;                           // where all that are left said nothing; empty: none was asked
-  std::vector<std::size_t> left_;               // invariants that have said nothing yet
-  std::vector<resolve::ExprId> questions_;      // .. emptied
+  InvariantSet examined_;
+  InvariantSet left_;                       // invariants that say nothing of `known_`
+  std::vector<resolve::ExprId> questions_;  // .. emptied
+  eval::State known_;
 };
 
 }  // namespace kelpie::refine

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -33,10 +34,12 @@ struct CoverageCounts {
 };
 
 struct PendingStep {
-  resolve::DefinitionId action;              // invalid: an unnamed disjunct, or the step is counted already
+  resolve::DefinitionId action;  // invalid: an unnamed disjunct, or the step is counted already
+  bool is_hidden = false;
   std::shared_ptr<const StepDetail> detail;  // null: without --coverage, or the step is counted already
   std::shared_ptr<PendingStep> earlier;
   std::unique_ptr<CoverageCounts> folded;  // of this step and all before it; `earlier` is null then
+  std::unique_ptr<const CoverageTracker::ActionCounts> correction;  // in place of a step; `earlier` is null then
 
   PendingStep() = default;
   PendingStep(resolve::DefinitionId taken, std::shared_ptr<PendingStep> before)
@@ -127,6 +130,34 @@ class CoverageTracker::Counter {
     return counts;
   }
 
+  // The logged steps and the correction of one chain, less those of the other.
+  [[nodiscard]] ActionCounts DifferenceOf(const PendingStep* one, const PendingStep* other) const {
+    ActionCounts difference;
+    const auto add = [&](const PendingStep*& step, std::uint64_t sign) {
+      if (step == nullptr) return;
+      if (step->action.is_valid()) difference[program_->spec->definition(step->action).name] += sign;
+      if (step->correction) {
+        for (const auto& [name, count] : *step->correction) difference[name] += sign * count;
+      }
+      step = step->earlier.get();
+    };
+    while (one != other) {
+      if (one != nullptr && one->is_hidden) {
+        one = one->earlier.get();
+      } else if (other != nullptr && other->is_hidden) {
+        other = other->earlier.get();
+      } else if (one != nullptr && other != nullptr && one->action.is_valid() && one->action == other->action) {
+        one = one->earlier.get();
+        other = other->earlier.get();
+      } else {
+        add(one, 1);
+        add(other, -std::uint64_t{1});
+      }
+    }
+    std::erase_if(difference, [](const auto& action) { return action.second == 0; });
+    return difference;
+  }
+
   void Restore(const ActionCounts& counts, Candidate* candidate) {
     CoverageCounts restored;
     for (const auto& [name, count] : counts) CountAt(IndexOfName(name), restored) = count;
@@ -181,6 +212,9 @@ class CoverageTracker::Counter {
       std::uint32_t& name = name_of_definition_[step.action.index];
       if (name == kNoName) name = IndexOfName(program_->spec->definition(step.action).name);
       ++CountAt(name, counts);
+    }
+    if (step.correction) [[unlikely]] {
+      for (const auto& [name, count] : *step.correction) CountAt(IndexOfName(name), counts) += count;
     }
     if (step.detail) CountDetail(step.detail, counts);
   }
@@ -246,8 +280,12 @@ void CoverageTracker::EndEvent(Frontier& next) {
   }
 }
 
-void CoverageTracker::Extend(const Candidate& from, const observe::ObservedStep& step, Candidate& to) {
+void CoverageTracker::AddStep(const Candidate& from, const observe::ObservedStep& step, Candidate& to) {
   to.pending = std::make_shared<PendingStep>(counter_->MakeStep(from, step, to));
+}
+
+void CoverageTracker::Extend(const Candidate& from, const observe::ObservedStep& step, Candidate& to) {
+  AddStep(from, step, to);
   PendingStep* ancestor = to.pending.get();
   for (std::size_t i = 0; i < 2 * kFoldInterval && ancestor != nullptr; ++i) ancestor = ancestor->earlier.get();
   if (ancestor != nullptr) Fold({to}, false);
@@ -255,6 +293,25 @@ void CoverageTracker::Extend(const Candidate& from, const observe::ObservedStep&
 
 void CoverageTracker::AddHiddenStep(resolve::DefinitionId action, Candidate& to) {
   to.pending = std::make_shared<PendingStep>(action, std::move(to.pending));
+  to.pending->is_hidden = true;
+}
+
+void CoverageTracker::CountFirst(Frontier& frontier) {
+  if (std::ranges::none_of(frontier, [](const Candidate& one) { return one.pending != nullptr; })) return;
+  Candidate& first = frontier.front();
+  for (Candidate& other : std::span(frontier).subspan(1))
+    SetCorrection(counter_->DifferenceOf(other.pending.get(), first.pending.get()), other);
+  EndRun(&first);
+  first.pending.reset();
+}
+
+const CoverageTracker::ActionCounts* CoverageTracker::CorrectionOf(const Candidate& candidate) {
+  return candidate.pending ? candidate.pending->correction.get() : nullptr;
+}
+
+void CoverageTracker::SetCorrection(ActionCounts correction, Candidate& candidate) {
+  candidate.pending = correction.empty() ? nullptr : std::make_shared<PendingStep>();
+  if (candidate.pending) candidate.pending->correction = std::make_unique<const ActionCounts>(std::move(correction));
 }
 
 // The latest steps stay pending: most candidates that are apart now have one ancestor some steps back.

@@ -43,10 +43,20 @@ class CoverageTracker {
   void Advance(const Frontier& frontier, const observe::ObservedStep& step, Frontier& next, bool is_complete);
   // The same for one candidate, of a search that may go back.
   void Extend(const Candidate& from, const observe::ObservedStep& step, Candidate& to);
+  // The same, for a search that ends each event with CountFirst.
+  void AddStep(const Candidate& from, const observe::ObservedStep& step, Candidate& to);
   // Counts a hidden step to `to`, which has the pending steps of the candidate before it.
   static void AddHiddenStep(resolve::DefinitionId action, Candidate& to);
   // Ends an event whose steps were each added by one of these two, of a search that never goes back.
   void EndEvent(Frontier& next);
+
+  // For many runs that take turns: counts the steps of the first candidate at once. Each other candidate keeps a
+  // correction, which is counted if it ever becomes the first. Corrections leave out hidden steps.
+  void CountFirst(Frontier& frontier);
+  // By action: the steps of the candidate less those that are counted, modulo 2^64. Null: there is no difference.
+  // Requires: no step was added since CountFirst.
+  [[nodiscard]] static const ActionCounts* CorrectionOf(const Candidate& candidate);
+  static void SetCorrection(ActionCounts correction, Candidate& candidate);
 
   // Counts the steps up to `end` (null: none). The next step is the first of another behavior.
   void EndRun(const Candidate* end);

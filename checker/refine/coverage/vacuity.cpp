@@ -12,6 +12,11 @@ observe::BadInput NothingObservedError(const std::string& spec) {
           "at least one action name or update", ""};
 }
 
+VacuityTracker::VacuityTracker(Stepper& stepper) : stepper_(stepper), program_(stepper.program()) {
+  if (stepper.budget().is_vacuity_wanted) stepper.WatchPremises(~InvariantSet());
+  untested_ = stepper.watched_premises();
+}
+
 void VacuityTracker::NoteFields(const trace::Event& event, bool is_operation_read) {
   has_observed_ |= event.has_input();  // even without a step, the system has answered
   is_unread_present_[kGroup] |= !event.group.empty();
@@ -62,19 +67,19 @@ void VacuityTracker::NoteCompared(const observe::ObservedStep& step) {
   }
 }
 
+void VacuityTracker::NoteEnd(const Candidate* end) {
+  if (end == nullptr) return;
+  has_seen_state_ = true;
+  NoteTested(stepper_.TestedBy(*end));
+}
+
 void VacuityTracker::NoteState(const eval::State& state) {
-  if (!antecedents_) {
-    if (std::find(antecedent_met_.begin(), antecedent_met_.end(), false) == antecedent_met_.end()) return;
-    antecedents_ = std::make_unique<Antecedents>(program_, stepper_.constants(), stepper_.evaluator().uses_caches(),
-                                                 stepper_.evaluator().options().costs);
-  }
-  antecedents_->Note(state, antecedent_met_);
+  const Candidate alone{state};
+  NoteEnd(&alone);
 }
 
 void VacuityTracker::NoteBroken(const std::string& name) {
-  for (std::size_t i = 0; i < program_.invariants.size(); ++i) {
-    if (program_.invariants[i].name == name) antecedent_met_[i] = true;
-  }
+  for (const std::size_t i : PositionsOf(untested_)) untested_[i] = program_.invariants[i].name != name;
 }
 
 void VacuityTracker::Report(CheckResult& report) const {
@@ -90,17 +95,17 @@ void VacuityTracker::Report(CheckResult& report) const {
   for (const auto& [action, count] : report.coverage) {
     if (count == 0) report.vacuity.never_taken.push_back(action);
   }
-  if (report.event_count == 0 || antecedents_ == nullptr) return;  // no state was looked at, or all say something
-  for (std::size_t i = 0; i < program_.invariants.size(); ++i) {
-    if (!antecedent_met_[i]) report.vacuity.trivial_invariants.push_back(program_.invariants[i].name);
-  }
+  if (report.event_count == 0 || !has_seen_state_) return;
+  for (const std::size_t i : PositionsOf(untested_))
+    report.vacuity.trivial_invariants.push_back(program_.invariants[i].name);
 }
 
 void VacuityTracker::Save(Checkpoint& checkpoint) const {
   checkpoint.has_observed = has_observed_;
   checkpoint.basis = basis_;
   checkpoint.are_unread_present.assign(is_unread_present_.begin(), is_unread_present_.end());
-  checkpoint.are_antecedents_met = antecedent_met_;
+  checkpoint.are_antecedents_met.assign(program_.invariants.size(), true);
+  for (const std::size_t i : PositionsOf(untested_)) checkpoint.are_antecedents_met[i] = false;
 }
 
 void VacuityTracker::Restore(const Checkpoint& checkpoint) {
@@ -108,8 +113,8 @@ void VacuityTracker::Restore(const Checkpoint& checkpoint) {
   basis_ = checkpoint.basis;
   const std::vector<bool>& are_present = checkpoint.are_unread_present;
   std::copy_n(are_present.begin(), std::min(are_present.size(), is_unread_present_.size()), is_unread_present_.begin());
-  antecedent_met_ = checkpoint.are_antecedents_met;
-  antecedent_met_.resize(program_.invariants.size());
+  const std::vector<bool>& are_met = checkpoint.are_antecedents_met;
+  for (const std::size_t i : PositionsOf(untested_)) untested_[i] = i >= are_met.size() || !are_met[i];
 }
 
 }  // namespace kelpie::refine

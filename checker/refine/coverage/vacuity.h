@@ -1,7 +1,7 @@
 // Finds what a check leaves untested: fields that nothing reads, actions never taken, invariants that hold trivially.
 //
 //   VacuityTracker vacuity(stepper);
-//   vacuity.NoteState(state);           // for each state of one behavior
+//   vacuity.NoteEnd(BestCandidate(frontier));     // at the end of each run
 //   vacuity.Report(result);
 #pragma once
 
@@ -25,10 +25,7 @@ namespace kelpie::refine {
 class VacuityTracker {
  public:
   // The stepper outlives the object. Without Budget::is_vacuity_wanted no invariant is reported as trivial.
-  explicit VacuityTracker(Stepper& stepper)
-      : stepper_(stepper),
-        program_(stepper.program()),
-        antecedent_met_(program_.invariants.size(), !stepper.budget().is_vacuity_wanted) {}
+  explicit VacuityTracker(Stepper& stepper);
 
   // Operations are read only by the search over orders.
   void NoteFields(const trace::Event& event, bool is_operation_read);
@@ -36,7 +33,11 @@ class VacuityTracker {
     has_observed_ = has_observed_ || SaysAnything(step);
     if (!step.rule.is_known()) NoteCompared(step);  // a mapping knows itself which of its values come from the log
   }
+  // Counts the premises that held along the behavior of the candidate (null: none).
+  void NoteEnd(const Candidate* end);
   void NoteState(const eval::State& state);
+  void NoteTested(const InvariantSet& tested) { untested_ &= ~tested; }
+  [[nodiscard]] const InvariantSet& untested() const { return untested_; }
   // An invariant that was broken is not trivial.
   void NoteBroken(const std::string& name);
   // Whether some step showed a variable, an action or an argument.
@@ -57,8 +58,8 @@ class VacuityTracker {
   Stepper& stepper_;
   const program::Program& program_;
   std::array<bool, kUnreadCount> is_unread_present_ = {};
-  std::vector<bool> antecedent_met_;          // by invariant
-  std::unique_ptr<Antecedents> antecedents_;  // null: all are met
+  InvariantSet untested_;
+  bool has_seen_state_ = false;
   bool has_observed_ = false;
   observe::Basis basis_;
   // What `basis_` has already, in a form that is fast to test.

@@ -46,7 +46,7 @@ struct SymbolicFrontier::Window {
     ObservedStep step;
     EventReference where;
     bool is_observation = false;
-    bool is_noted = false;  // in the writers and the vacuity
+    bool is_noted = false;  // in the writers
     // Of an event that may be more steps than can be listed: the one that is followed.
     std::optional<eval::ClaimedAction> chosen = std::nullopt;
     std::optional<observe::StepFormulas> formulas = std::nullopt;  // imported when the solver first needs them
@@ -79,11 +79,9 @@ struct SymbolicFrontier::Window {
   std::optional<ObservedStep> initial = std::nullopt;  // an init event whose formulas the solver does not have
 };
 
-SymbolicFrontier::SymbolicFrontier(Stepper& stepper, CoverageTracker& coverage, VacuityTracker& vacuity,
-                                   History& history)
+SymbolicFrontier::SymbolicFrontier(Stepper& stepper, CoverageTracker& coverage, History& history)
     : stepper_(stepper),
       coverage_(coverage),
-      vacuity_(vacuity),
       history_(history),
       is_available_(stepper.budget().holds_unknown && stepper.budget().hidden.actions.empty() &&
                     stepper.progress() == nullptr && stepper.may_solve()) {}
@@ -346,10 +344,7 @@ Frontier SymbolicFrontier::Settle(const symbolic::FoundBehaviors& found, std::si
       stepper_.Link(at, WitnessKind::kStep, is_named ? std::optional(claim) : std::nullopt, event.where, next);
       next.action = is_named ? claim.paths->definition : resolve::DefinitionId{};
       coverage_.Extend(at, event.step, next);
-      if (!std::exchange(event.is_noted, true)) {
-        vacuity_.NoteState(next.state);
-        history_.NoteStep(at.state, next.state, event.step, event.where);
-      }
+      if (!std::exchange(event.is_noted, true)) history_.NoteStep(at.state, next.state, event.step, event.where);
       at = std::move(next);
     }
     settled.push_back(std::move(at));
@@ -433,7 +428,6 @@ bool SymbolicFrontier::Follow(Frontier& frontier, const StepContext& context, St
   if (!event.is_observation) {
     const State& before = frontier[next.front().parent].state;
     coverage_.Advance(frontier, event.step, next, false);
-    vacuity_.NoteState(next.front().state);
     history_.NoteStep(before, next.front().state, event.step, event.where);
   }
   event.is_noted = true;

@@ -33,8 +33,11 @@ class SymbolicFrontier {
     kLimit,  // in StepResult::limit
   };
 
-  // The steps that are found are noted in the last three. All outlive the object.
-  SymbolicFrontier(Stepper& stepper, CoverageTracker& coverage, VacuityTracker& vacuity, History& history);
+  // The steps that are found are noted in the last two. All outlive the object.
+  SymbolicFrontier(Stepper& stepper, CoverageTracker& coverage, History& history);
+  // Released programs may call this form.
+  SymbolicFrontier(Stepper& stepper, CoverageTracker& coverage, VacuityTracker& /*vacuity*/, History& history)
+      : SymbolicFrontier(stepper, coverage, history) {}
   ~SymbolicFrontier();
 
   // Whether it may begin at a step. False with hidden actions, with liveness properties, and without the solver.
@@ -90,7 +93,6 @@ class SymbolicFrontier {
 
   Stepper& stepper_;
   CoverageTracker& coverage_;
-  VacuityTracker& vacuity_;
   History& history_;
   bool is_available_;
   std::unique_ptr<HiddenSteps> hidden_;               // null: there is no hidden action, or no window was opened

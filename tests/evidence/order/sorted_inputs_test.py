@@ -98,7 +98,7 @@ class Finished(EvidenceTest):
         for release_ms, exit_code in (2001, 0), (2002, 1):
             self.write({"run/a.log": log("100+ann"), "run/b.log": log("1000+bob", is_coarse=True)})
             self.check(1, "run", "--map", "M.tla", "--checkpoint", "state")
-            self.assertIn(b"entity_checkpoint/1.4", (self.folder / "state").read_bytes()[:50])
+            self.assertIn(b"entity_checkpoint/1.5", (self.folder / "state").read_bytes()[:50])
             self.write({"run/a.log": log(f"100+ann {release_ms}-ann")})
             self.check(exit_code, "run", "--map", "M.tla", "--resume", "state")
 

@@ -106,7 +106,8 @@ Candidate ObligationSlot::Split(const eval::State& state, const Numbers& conjunc
     if (id != kFulfilled && (is_at_end || !is_of_end_[number]))
       open.emplace_back(number, open_[static_cast<std::size_t>(id - kFirstOpen)]);
   }
-  return {.state = {state.begin(), state.end() - 1}, .owed = progress_.Only(open)};
+  // This search reports no vacuity, so its steps need not evaluate any premise.
+  return {.state = {state.begin(), state.end() - 1}, .owed = progress_.Only(open), .tested = ~InvariantSet()};
 }
 
 std::optional<eval::State> ObligationSlot::Join(const eval::State& before, const Numbers& conjuncts,
