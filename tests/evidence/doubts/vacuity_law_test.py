@@ -104,8 +104,10 @@ class Law(EvidenceTest):
         readers = [iter(lines) for lines in logs]
         both = [next(readers[turn]) for turn in turns]
         rules = RULES + ("Hidden == [H |-> 1]\n" if has_hidden else "")
-        for declarations, lines, expected in ("", logs[0], behaviors[:1]), (KEYED, both, behaviors), (PARKED, both, behaviors):
-            self.write(spec_files(steps, starts), mapping(declarations + rules, extends="S"), {"t.log": json_lines(lines)})
+        self.write(spec_files(steps, starts))
+        for declarations in "", KEYED, PARKED:
+            lines, expected = (both, behaviors) if declarations else (logs[0], behaviors[:1])
+            self.write(mapping(declarations + rules, extends="S"), {"t.log": json_lines(lines)})
             self.assert_of_one_behavior(self.check_json(0, "t.log", "--map", "M.tla"), expected)
             self.assert_of_one_behavior(self.check_in_two_parts(lines, rng.randint(PINGS_FIRST, len(lines))), expected)
 
@@ -161,7 +163,8 @@ class Refuted(EvidenceTest):
     def test_a_state_of_entity_start(self):
         for sizes in "{1, 7}", "Nat":
             self.expect({"used = 0 /\\ size # 7": False, "used = 1 /\\ size = 7": True},
-                        {"a": "give@0", "b": "size@0.1"}, more=f"{KEYED}EntityStart == used = 1 /\\ size \\in {sizes}\n")
+                        {"a": "give@0", "b": "size@0.1"},
+                        more=f"{KEYED}EntityStart == used = 1 /\\ size \\in {sizes}\n")
 
     def test_init_in_favor_of_entity_start(self):
         self.expect({"size = 1": False, "used = 1 /\\ size = 7": True}, {"a": "take@0 give@5", "b": "size@10"},

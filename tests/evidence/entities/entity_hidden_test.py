@@ -81,13 +81,13 @@ class HiddenSteps(EvidenceTest):
                 self.write({"t.log": log(lines)})
                 self.assertEqual(self.counts("t.log", "M.tla", "--resume", "c", "--jobs", "2", *options), expected)
 
-    def test_only_a_checkpoint_with_hidden_actions_has_the_minor_version(self) -> None:
+    def test_a_checkpoint_has_a_version_that_earlier_readers_refuse(self) -> None:
         declared = "LogFields == <<>>\nEntities == {event.key}\nHidden == [Free |-> 1]\n"
         self.write(module("Declared", declared), {"t.log": log([("a", "use")])})
-        for version, options in (("1", ("M.tla",)), ("1.1", ("M.tla", *HIDDEN)), ("1.1", ("Declared.tla",))):
+        for options in ("M.tla",), ("M.tla", *HIDDEN), ("Declared.tla",):
             self.check(0, "t.log", "--map", *options, "--checkpoint", "c")
             first_line = (self.folder / "c").read_bytes().split(b"\n")[0].decode()
-            self.assertEqual(first_line, f'{{"format":"kelpie.entity_checkpoint/{version}"}}')
+            self.assertEqual(first_line, '{"format":"kelpie.entity_checkpoint/1.5"}')
             self.check(0, "t.log", "--map", *options, "--resume", "c")
 
     def test_the_steps_of_reordered_lines_are_counted(self) -> None:

@@ -1,6 +1,7 @@
 """A check that is stuck says where, and every way to end it names the same line."""
 
 import json
+import math
 import os
 import select
 import shutil
@@ -62,13 +63,16 @@ class Notice(EvidenceTest):
         self.assertEqual(result["failed_at"], 81)
         self.assertIn(r"> Item(t, s) \in oven", result["text"])
 
-    @on_cpu_clock(5)
-    def test_the_time_limit_gives_the_line_of_the_notice(self, seconds):
+    @on_cpu_clock(3600)
+    def test_the_time_limit_gives_the_line_of_the_notice(self, longest):
         self.write(bakery(sold_twice(81)), in_two_files(sold_twice(81)))
+        # The limit is half the time of the proof on this machine. The report rounds it up.
+        seconds = str(self.check_json(1, *CHECK, "--seconds", longest)["seconds"] / 2)
         for log, place in ("a.log", "a.log:81"), ("run", "counter.log:35"):
             done = run_verb(self.folder, "check", log, "--map", "M.tla", "--seconds", seconds, "--html", "page.html")
             self.assertEqual(done.returncode, 2, done.stdout + done.stderr)
-            self.assertIn(f"the limit seconds ({seconds}) was reached at event 81 ({place})", done.stdout)
+            self.assertIn(f"the limit seconds ({math.ceil(float(seconds))}) was reached at event 81 ({place})",
+                          done.stdout)
             self.assertRegex(done.stdout, r"the line +(\S+ )?op=sell tray=\d+\n")
             self.assertIn(r"> Item(t, s) \in oven", done.stdout)
 
