@@ -226,10 +226,12 @@ std::string VacuityText(const char* option, const refine::Vacuity& vacuity, cons
   const bool may_have_other_runs = vacuity.never_taken.empty() ? !vacuity.trivial_invariants.empty() : !rules.empty();
   if (may_have_other_runs && std::string_view(option) == "--strict")
     found += "; if other runs test them, check all runs together with --require-coverage";
+  if (!vacuity.never_taken.empty() && std::string_view(option) == "--require-coverage")
+    found += "; add a run that tests them";
   // The base has shown that the log can have these actions.
   if (!vacuity.never_taken.empty() && std::string_view(option) != "--base-coverage") {
-    found += std::string("; if the log never shows an action, ") + (rules.empty() ? "" : "remove its rule and ") +
-             "list it in the mapping: Unlogged == {\"" + vacuity.never_taken[0] + "\"}";
+    found += std::string("; if the program never logs an action, ") + (rules.empty() ? "" : "remove any rule for it and ") +
+             "list it in the mapping, as in Unlogged == {\"" + vacuity.never_taken[0] + "\"}";
   }
   return std::string("no violation, but ") + option + " found " + found;
 }

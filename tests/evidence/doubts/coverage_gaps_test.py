@@ -31,7 +31,8 @@ class CoverageGapsTest(EvidenceTest):
         text = " ".join(self.check(2, "a.log", "--map", "M.tla", "--strict").split())
         self.assertIn("check all runs together with --require-coverage", text)
         self.check(0, "a.log", "b.log", "--map", "M.tla", "--strict", "--require-coverage")
-        self.assertIn('remove its rule and list it in the mapping: Unlogged == {"Release"}', text)
+        self.assertIn("add a run", self.check(2, "a.log", "--map", "M.tla", "--require-coverage"))
+        self.assertIn('remove any rule for it and list it in the mapping, as in Unlogged == {"Release"}', text)
         self.write(mapping('Unlogged == {"Release"}\nMapping == event.op = "acquire" /\\ Acquire(event.who)'))
         self.check(0, "a.log", "--map", "M.tla", "--strict")
 

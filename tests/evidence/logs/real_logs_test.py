@@ -121,6 +121,17 @@ class UnloggedInvariantTest(EvidenceTest):
                 vacuity = self.check_json(0, "a.log", *CHECK, "--require-coverage")["vacuity"]
                 self.assertEqual((vacuity["trivial_invariants"], vacuity["unlogged"]), ([], ["Sync", "Synced", "Led"]))
 
+    def test_the_argument_of_an_unlogged_action_may_range_over_an_infinite_set(self) -> None:
+        for step in (r"\E n \in Nat : Add(n)", r"\E n \in Int : n > 0 /\ Add(n)", r"\E n, m \in Nat : Add(n + m)",
+                     r"\E s \in Seq(1..2) : Add(Len(s))"):
+            for action, exit_code in ("UNCHANGED sum", 0), ("sum' \\in {0, 1}", 2):
+                with self.subTest(step=step, action=action):
+                    body = (f"VARIABLE sum\nInit == sum = 0\nAdd(n) == sum' = sum + n\nLook == {action}\n"
+                            f"Next == Look \\/ {step}\nSummed == sum > 0 => sum # 0\n")
+                    self.write(spec(body, "INVARIANT Summed"), {"a.log": "sum=0\n"},
+                               rules('Unlogged == {"Add"}\nMapping == Look /\\ sum\' = event.sum'))
+                    self.check(exit_code, "a.log", *CHECK, "--strict")
+
     def test_an_invariant_that_a_logged_action_or_none_exercises_is_required(self) -> None:
         for invariant in ("Sealed", "Copied", "Lost"):
             self.write(spec(STORE, "INVARIANTS Synced " + invariant), rules(STORE_RULES + 'Unlogged == {"Sync"}'),
