@@ -98,7 +98,7 @@ std::optional<Alternative> WithoutResentLines(LogSurvey& survey, const Attempt& 
   reading.resent_lines = std::move(resent);
   return Alternative{std::move(reading), std::move(doubt),
                      [](std::size_t, const refine::CheckResult& own, const refine::CheckResult& other) {
-                       return Violates(own) && (!Violates(other) || FailedPlaceOf(other) != FailedPlaceOf(own));
+                       return Violates(own) && (!Violates(other) || !FailAtSameEvent(own, other));
                      }};
 }
 

@@ -38,7 +38,7 @@ class StampComparison {
     if (Violates(result) && !refine::DependsOnOrder(result)) return;
     if (late && (!has_unordered_nodes_ || Violates(result))) {
       // A doubt without a line is about parts, whose true order may follow neither their names nor their stamps.
-      const bool depends_on_parts = late->place.line == 0 && FailedPlaceOf(other) != FailedPlaceOf(result);
+      const bool depends_on_parts = late->place.line == 0 && !FailAtSameEvent(result, other);
       TakeDoubt(result, trace::DoubtKind::kStampOrder);
       late->message += "; in the order of the time stamps";
       if (!depends_on_parts && offer && offer({ReadingWithError(0), *late}, other, result)) return;

@@ -56,7 +56,7 @@ void CompareVerdicts(refine::CheckResult& result, const refine::CheckResult& oth
   const std::string place = FailedPlaceOf(other);
   const bool is_same = result.verdict == other.verdict;
   // A copy has the stamps of its original, so which line fails first depends on the order of ties.
-  const bool fails_alike = (place == FailedPlaceOf(result) || RejectSameStepOfTwoFiles(result, other)) &&
+  const bool fails_alike = (FailAtSameEvent(result, other) || RejectSameStepOfTwoFiles(result, other)) &&
                            !doubt.is(trace::DoubtKind::kCopiedLines);
   if (is_same && (Conforms(result) || fails_alike)) return;
   if (Conforms(other)) {
@@ -81,6 +81,12 @@ bool IsDecided(const refine::CheckResult& result) { return Conforms(result) || V
 std::string FailedPlaceOf(const refine::CheckResult& result) {
   if (!result.failed_at || result.failed_at->line == 0) return "";
   return result.failed_at->file + ":" + std::to_string(result.failed_at->line);
+}
+
+bool FailAtSameEvent(const refine::CheckResult& one, const refine::CheckResult& other) {
+  const std::string place = FailedPlaceOf(one);
+  if (place != FailedPlaceOf(other)) return false;
+  return place.empty() || !one.failed_at || !other.failed_at || one.failed_at->offset == other.failed_at->offset;
 }
 
 }  // namespace kelpie::driver

@@ -40,5 +40,7 @@ void CompareVerdicts(refine::CheckResult& result, const refine::CheckResult& oth
 [[nodiscard]] bool IsDecided(const refine::CheckResult& result);
 // "file:line", or empty.
 [[nodiscard]] std::string FailedPlaceOf(const refine::CheckResult& result);
+// One line may hold many events, as that of a JSON array does.
+[[nodiscard]] bool FailAtSameEvent(const refine::CheckResult& one, const refine::CheckResult& other);
 
 }  // namespace kelpie::driver

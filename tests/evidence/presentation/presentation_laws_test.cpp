@@ -91,6 +91,11 @@ TEST(PresentationLaws, HoldIfNeitherNamesNorStampsGiveTheOrderOfParts) {
   EXPECT_TRUE(trial.is_correct && trial.breach == Breach::kNone) << trial.report;
 }
 
+TEST(PresentationLaws, HoldIfTwoOrdersOfPartsFailAtDifferentRecordsOfOneLine) {
+  const Trial trial = Try(202701040008627, {});
+  EXPECT_TRUE(trial.is_correct && trial.breach == Breach::kNone) << trial.report;
+}
+
 TEST(PresentationLaws, HoldIfOnlyTheSearchOfOrdersReadsTheLateLine) {
   const Trial trial = Try(202701020002343, {});
   EXPECT_TRUE(trial.is_correct && trial.breach == Breach::kNone) << trial.report;
