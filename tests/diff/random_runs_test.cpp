@@ -131,6 +131,12 @@ TEST_F(RandomRunsTest, ARenamedAccountDoesNotReplaceAChangedValue) {
   EXPECT_EQ(FindChangedValue(202612310000056, at), "changed 2 2");
 }
 
+// Without their ids, the eight steps after the first left one look like the first eight right ones.
+TEST_F(RandomRunsTest, AStepThatIsOnlyMovedDoesNotReplaceAChangedValue) {
+  std::size_t at = 0;
+  EXPECT_THAT(FindChangedValue(202701040009296, at), testing::MatchesRegex("changed [0-9]+ 20"));
+}
+
 TEST_F(RandomRunsTest, ADepositThatPassesADoublingIsADifference) {
   for (const std::uint64_t seed : test::Seeds(0, 100)) {
     Reseed(seed);

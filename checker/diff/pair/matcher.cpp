@@ -92,10 +92,10 @@ bool Matcher::Match(Slot& slot, bool is_left) {
   const std::string& node = NodeOf(slot);
   const bool is_next_of_node = NodeOf(*partner) == node && partner == partner->lane->slots.front();
   if (!is_next_of_node && IsInStep(node)) {
-    if (const auto edit = FindEdit(node)) edits_[node] = *edit;
+    if (const auto edit = FindEdit(node)) edits_[node] = {*edit, ShapesAt(*edit)};
   }
   if (const auto edit = edits_.find(node); edit != edits_.end() && NodeOf(*partner) != node && !borrowed_at_) {
-    if (edit->second.left > 0 && edit->second.right > 0) borrowed_at_ = edit->second;
+    if (edit->second.shapes.size() == 2) borrowed_at_ = edit->second.point;
   }
   if (partner != side(!is_left).window().head()) {
     ++moved_count_;
@@ -227,6 +227,14 @@ std::optional<MatchPoint> Matcher::FindEdit(const std::string& node) {
   return std::nullopt;
 }
 
+std::vector<std::uint64_t> Matcher::ShapesAt(const MatchPoint& point) const {
+  std::vector<std::uint64_t> shapes;
+  for (const Slot* const slot : {side(true).window().Find(point.left), side(false).window().Find(point.right)}) {
+    if (slot != nullptr) shapes.push_back(slot->shape.hash);
+  }
+  return shapes;
+}
+
 bool Matcher::IsIsolated(const MatchPoint& point) {
   const Slot* const slot = side(point.left > 0).window().Find(point.left > 0 ? point.left : point.right);
   return FindEdit(NodeOf(*slot)).has_value();
@@ -344,7 +352,11 @@ std::optional<MatchPoint> Matcher::FindEarlierCause(const std::optional<MatchPoi
   for (const bool is_left : {true, false}) {
     const Slot* const slot = side(is_left).window().Find(is_left ? stop->left : stop->right);
     const auto edit = slot != nullptr ? edits_.find(NodeOf(*slot)) : edits_.end();
-    if (edit != edits_.end()) consider(edit->second);
+    if (edit == edits_.end()) continue;
+    // Reordered steps may only look like an edit. A real one can leave over only steps of its own shapes.
+    const std::vector<std::uint64_t>& shapes = edit->second.shapes;
+    if (!IsUnavoidable(*stop) || std::ranges::find_first_of(shapes, ShapesAt(*stop)) != shapes.end())
+      consider(edit->second.point);
   }
   return cause;
 }

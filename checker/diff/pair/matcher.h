@@ -68,6 +68,10 @@ class Matcher {
     bool is_equal = false;
     std::optional<Renaming::NewPair> rename;
   };
+  struct Edit {
+    MatchPoint point;
+    std::vector<std::uint64_t> shapes;  // of its one or two steps
+  };
 
   [[nodiscard]] RunSide& side(bool is_left) const { return *sides_[is_left ? 0 : 1]; }
   [[nodiscard]] Result<void> Fill(std::size_t count);
@@ -84,6 +88,7 @@ class Matcher {
   // The first steps of the node in both runs, if they differ and what follows agrees without one of them or without
   // both.
   [[nodiscard]] std::optional<MatchPoint> FindEdit(const std::string& node);
+  [[nodiscard]] std::vector<std::uint64_t> ShapesAt(const MatchPoint& point) const;
   [[nodiscard]] bool IsInStep(const std::string& node) const;
   // Whether the rest of this run has more steps of that shape than the rest of the other one.
   [[nodiscard]] bool IsSurplus(const Slot& slot, bool is_left) const;
@@ -96,8 +101,8 @@ class Matcher {
   std::uint64_t matched_count_ = 0;
   std::uint64_t moved_count_ = 0;
   bool has_chosen_ = false;
-  std::map<std::string, MatchPoint> edits_;  // by node: where its two sequences left each other and did not meet again
-  std::optional<MatchPoint> borrowed_at_;    // the first changed step of a node that then got partners of other nodes
+  std::map<std::string, Edit> edits_;      // by node: where its two sequences left each other and did not meet again
+  std::optional<MatchPoint> borrowed_at_;  // the first changed step of a node that then got partners of other nodes
   std::vector<std::pair<std::uint64_t, std::uint64_t>> alignment_;
   std::size_t sampled_count_ = 0;  // at the beginning of alignment_
   std::array<std::uint64_t, 2> last_paired_ = {};
