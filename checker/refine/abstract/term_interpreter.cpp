@@ -142,8 +142,11 @@ TermInterpreter::Steps TermInterpreter::Assume(const Term& term, bool truth, Abs
   eval::WorkMeter::Count(eval::Work::kTerm);
   if (--work_left_ < 0) return {std::move(step)};
   if (term.form == Term::Form::kExcluded) return StepIf(!truth, std::move(step));
-  if (const std::optional<Value> value = Evaluate(term, step))
-    return StepIf(!value->is_bool() || value->as_bool() == truth, std::move(step));
+  if (const std::optional<Value> value = Evaluate(term, step)) {
+    if (value->is_bool()) return StepIf(value->as_bool() == truth, std::move(step));
+    // The evaluator has no value for `\E x \in Nat : FALSE`, but its parts decide it.
+    if (!IsJunction(term) && !IsQuantifier(term)) return {std::move(step)};
+  }
   if (term.Is(Builtin::kNot)) return Assume(term[0], !truth, std::move(step));
   if (IsJunction(term)) return AssumeJunction(term, truth, step);
   if (IsQuantifier(term)) return AssumeQuantifier(term, truth, 0, step);

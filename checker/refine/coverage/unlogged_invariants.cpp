@@ -26,9 +26,7 @@ std::shared_ptr<const program::Program> WithoutActions(const program::Program& p
              program::MayApply(program, program.Body(other.definition), action.definition);
     };
     if (!action.is_leaf || !names.contains(action.name) || std::ranges::any_of(program.actions, applies_it)) continue;
-    // With FALSE alone, the interpreter would evaluate `\E x \in Nat : Action(x)` as a constant, which has no value.
-    editor.SetBody(program.Effective(action.definition),
-                   editor.Add(resolve::ExprKind::kAnd, {never, program.Body(action.definition)}, {}));
+    editor.SetBody(program.Effective(action.definition), never);
   }
   return editor.program();
 }
