@@ -49,7 +49,8 @@ void CopyCorrections(const refine::Frontier& followed, refine::Frontier& replaye
   }
   for (refine::Candidate& one : replayed) {
     const auto same = by_hash.empty() ? by_hash.end() : by_hash.find(eval::HashState(one.state));
-    one.pending = same != by_hash.end() ? same->second->pending : nullptr;
+    const bool is_same = same != by_hash.end() && eval::SameState(same->second->state, one.state);
+    one.pending = is_same ? same->second->pending : nullptr;
   }
 }
 

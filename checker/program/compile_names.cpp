@@ -103,26 +103,24 @@ NodeId Compiler::CompileRows(ExprId id, std::string_view name, const std::vector
 
 NodeId Compiler::CompileConstant(ExprId id, const Expr& e, const Scope* scope, Mode mode) {
   const std::string& name = spec_.constants[e.constant.index].name;
-  const auto found = program_.model->constants.find(e.constant);
+  const resolve::Replacement* const replacement = program_.Replaces(e.constant);
   const bool is_operator = !e.operands.empty();
-  if (is_operator && found == program_.model->constants.end()) {
+  if (is_operator && replacement == nullptr) {
     return EmitError(id, "the operator constant " + name + " has no definition; replace it in the model file: " + name +
                              " <- SomeOperator");
   }
   const std::vector<Argument> args = Arguments(e.operands, scope, mode);
   NodeId value = kNoNode;
-  if (found != program_.model->constants.end()) {
-    const resolve::Replacement& replacement = found->second;
-    if (replacement.term) value = CompileTerm(id, *replacement.term);
-    if (!replacement.rows.empty()) value = CompileRows(id, name, replacement.rows, args, mode);
-    if (replacement.builtin) value = CompileBuiltin(*replacement.builtin, false, id, args, mode);
-    if (replacement.definition) value = ApplyDefinition(id, *replacement.definition, args, nullptr, mode);
+  if (replacement != nullptr) {
+    if (replacement->term) value = CompileTerm(id, *replacement->term);
+    if (!replacement->rows.empty()) value = CompileRows(id, name, replacement->rows, args, mode);
+    if (replacement->builtin) value = CompileBuiltin(*replacement->builtin, false, id, args, mode);
+    if (replacement->definition) value = ApplyDefinition(id, *replacement->definition, args, nullptr, mode);
   }
   // The header of a trace may give it another value, so it stays a node of its own.
   if (is_operator) return value;
-  const bool is_definition = found != program_.model->constants.end() && found->second.definition.has_value();
   const bool is_fixed =
-      !is_definition || facts_.IsFixed(spec_.definition(program_.Effective(*found->second.definition)).body);
+      replacement == nullptr || !replacement->definition || facts_.IsFixed(program_.Body(*replacement->definition));
   return Emit(Opcode::kConstant, id, e.constant.index, value, is_fixed ? 1 : 0);
 }
 
