@@ -54,7 +54,8 @@ std::optional<BadInput> Checkpoints::Resume() {
   const std::optional<std::string> text = load::ReadBytes(options_.resume);
   std::optional<TraceCheckpoint> checkpoint = text ? ReadCheckpoint(*text) : std::nullopt;
   if (!checkpoint) {
-    return BadInput{"checkpoint-unreadable", text ? "this is no checkpoint of this release" : "there is no such file",
+    constexpr const char* kMissing = "there is no such file (a check that ends before its first checkpoint writes none)";
+    return BadInput{"checkpoint-unreadable", text ? "this is no checkpoint of this release" : kMissing,
                     options_.resume, "a file that --checkpoint wrote", kFromTheBeginning};
   }
   if (checkpoint->options != search_) return Differs("options have changed", search_, checkpoint->options);
