@@ -40,7 +40,7 @@ using HiddenTrail = std::shared_ptr<const HiddenStep>;
 
 struct PendingStep;  // coverage_tracker.h
 
-// By position in Program::invariants. A later invariant is never called vacuous.
+// By position in ExaminedInvariants (coverage/antecedents.h).
 using InvariantSet = std::bitset<256>;
 [[nodiscard]] std::vector<std::size_t> PositionsOf(const InvariantSet& invariants);
 

@@ -193,16 +193,17 @@ class ResultMaker {
     for (const auto& [action, count] : result_.coverage) {
       if (count == 0) result_.vacuity.never_taken.push_back(action);
     }
-    const std::vector<program::Invariant>& invariants = side_.loaded.program->invariants;
+    const std::vector<refine::ExaminedInvariant> invariants = refine::ExaminedInvariants(*side_.loaded.program);
     const auto is_broken = [&](const std::string& name) {
       return std::ranges::any_of(report_.causes, [&](const report::EntityCause& cause) {
         return std::ranges::count(cause.example.check.result.explanations, name, &refine::Explanation::name) > 0;
       });
     };
     for (std::size_t i = 0; i < std::min(invariants.size(), tally_.antecedents_met.size()); ++i) {
-      if (tally_.antecedents_met[i] == 0 && !is_broken(invariants[i].name))
+      if (tally_.antecedents_met[i] == 0 && !is_broken(invariants[i].listed_name))
         result_.vacuity.trivial_invariants.push_back(invariants[i].name);
     }
+    refine::DoubtUnexaminedInvariants(*side_.loaded.program, result_);
   }
 
   // It explains better than anything else why no line was taken.

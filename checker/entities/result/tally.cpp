@@ -41,6 +41,13 @@ void AddEach(const std::vector<std::uint64_t>& added, std::vector<std::uint64_t>
   for (std::size_t i = 0; i < added.size(); ++i) sums[i] += added[i];
 }
 
+// An older checkpoint has no entries for conjuncts, which its lines may have tested.
+void AddMetPremises(const std::vector<std::uint64_t>& added, std::vector<std::uint64_t>& sums) {
+  const std::size_t common_count = std::min(added.size(), sums.size());
+  AddEach(added, sums);
+  for (std::size_t i = common_count; common_count > 0 && i < sums.size(); ++i) ++sums[i];
+}
+
 void AddIgnored(const observe::IgnoredLines& added, std::vector<observe::IgnoredLines>& all) {
   const auto known = std::ranges::find_if(all, [&](const observe::IgnoredLines& lines) {
     return lines.kind == added.kind && lines.condition.is_known() == added.condition.is_known();
@@ -70,7 +77,7 @@ void Tally::operator+=(const Tally& other) {
   untested_for_reuse += other.untested_for_reuse;
   overflow += other.overflow;
   for (const auto& [action, count] : other.coverage) coverage[action] += count;
-  AddEach(other.antecedents_met, antecedents_met);
+  AddMetPremises(other.antecedents_met, antecedents_met);
   basis.variables.insert(other.basis.variables.begin(), other.basis.variables.end());
   for (const auto& [action, names] : other.basis.arguments) basis.arguments[action].insert(names.begin(), names.end());
   AddEach(other.rules_taken, rules_taken);

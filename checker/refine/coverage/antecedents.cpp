@@ -1,9 +1,11 @@
 #include "checker/refine/coverage/antecedents.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "checker/program/expr_editor.h"
+#include "checker/program/formula_parts.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::refine {
@@ -99,13 +101,42 @@ class Emptier {
   std::optional<program::ExprEditor> editor_;  // absent: nothing was written anew
 };
 
+// Whether the expression is the name of a formula whose body says what it means.
+bool IsName(const program::Program& program, const Expr& e) {
+  return e.kind == ExprKind::kApply && e.operands.empty() && !program.let_of.contains(e.definition.index) &&
+         !program.IsReplacedByValue(e.definition);
+}
+
 }  // namespace
+
+std::vector<ExaminedInvariant> ExaminedInvariants(const program::Program& program) {
+  std::vector<ExaminedInvariant> all;
+  std::set<std::string> names;
+  for (const program::Invariant& listed : program.invariants) {
+    all.push_back({listed.name, listed.name, listed.expr});
+    names.insert(listed.name);
+  }
+  for (const program::Invariant& listed : program.invariants) {
+    program::WalkExprs(*program.spec, {listed.expr}, [&](const Expr& e, std::vector<ExprId>& open) {
+      if (IsName(program, e)) open.push_back(program.Body(e.definition));
+      if (e.kind == ExprKind::kLet || e.kind == ExprKind::kLabel) open.push_back(e.operands[0]);
+      if (e.kind != ExprKind::kAnd) return;
+      open.insert(open.end(), e.operands.rbegin(), e.operands.rend());
+      for (const ExprId conjunct : e.operands) {
+        if (!IsName(program, program.expr(conjunct))) continue;
+        const std::string& name = program.spec->definition(program.expr(conjunct).definition).name;
+        if (names.insert(name).second) all.push_back({name, listed.name, conjunct});
+      }
+    });
+  }
+  return all;
+}
 
 EmptiedInvariants EmptyInvariants(const program::Program& program) {
   Emptier emptier(program);
   std::vector<ExprId> formulas;
-  formulas.reserve(program.invariants.size());
-  for (const program::Invariant& invariant : program.invariants) formulas.push_back(emptier.Empty(invariant.expr));
+  for (const ExaminedInvariant& invariant : ExaminedInvariants(program))
+    formulas.push_back(emptier.Empty(invariant.expr));
   return {emptier.program(), std::move(formulas)};
 }
 

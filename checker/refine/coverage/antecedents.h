@@ -10,12 +10,22 @@
 #pragma once
 
 #include <memory>
+#include <string>
 #include <vector>
 
 #include "checker/eval/evaluator.h"
 #include "checker/refine/frontier.h"
 
 namespace kelpie::refine {
+
+struct ExaminedInvariant {
+  std::string name;
+  std::string listed_name;  // of the first invariant of the model that is or contains it
+  resolve::ExprId expr;
+};
+// The invariants of the model, and then their conjuncts that are names, such as Safe in `TypeOK /\ Safe`. Everything
+// about premises numbers the invariants as this list does.
+[[nodiscard]] std::vector<ExaminedInvariant> ExaminedInvariants(const program::Program& program);
 
 // The invariants with FALSE in the place of their conclusions.
 struct EmptiedInvariants {

@@ -101,8 +101,9 @@ std::vector<std::string> FindUnloggedInvariants(const program::Program& program,
   const EmptiedInvariants emptied = EmptyInvariants(program);
   program::ExprEditor editor(*emptied.program);
   std::vector<std::pair<std::string, resolve::ExprId>> premises;
-  for (std::size_t i = 0; i < program.invariants.size(); ++i) {
-    const std::string& name = program.invariants[i].name;
+  const std::vector<ExaminedInvariant> examined = ExaminedInvariants(program);
+  for (std::size_t i = 0; i < examined.size(); ++i) {
+    const std::string& name = examined[i].name;
     if (emptied.formulas[i].is_valid() && std::ranges::count(invariants, name) > 0)
       premises.emplace_back(name, editor.Add(resolve::Builtin::kNot, {emptied.formulas[i]}, {}));
   }

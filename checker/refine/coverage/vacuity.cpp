@@ -1,8 +1,10 @@
 #include "checker/refine/coverage/vacuity.h"
 
 #include <algorithm>
+#include <functional>
 #include <utility>
 
+#include "trace/value/audit_cap.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::refine {
@@ -10,6 +12,16 @@ namespace kelpie::refine {
 observe::BadInput NothingObservedError(const std::string& spec) {
   return {"nothing-observed", "no variable, action or argument of " + spec + " is ever observed", "",
           "at least one action name or update", ""};
+}
+
+void DoubtUnexaminedInvariants(const program::Program& program, CheckResult& result) {
+  constexpr trace::AuditCap kCap{InvariantSet().size(), "invariants", "further ones were not tested for vacuity"};
+  if (ExaminedInvariants(program).size() <= kCap.max) return;
+  const std::vector<resolve::ExprId> emptied = EmptyInvariants(program).formulas;
+  if (std::none_of(emptied.begin() + kCap.max, emptied.end(), std::mem_fn(&resolve::ExprId::is_valid))) return;
+  trace::Doubt doubt = kCap.DoubtAt({});
+  doubt.cure = "divide the invariants among several model files";
+  result.AddDoubt(std::move(doubt));
 }
 
 VacuityTracker::VacuityTracker(Stepper& stepper) : stepper_(stepper), program_(stepper.program()) {
@@ -79,7 +91,7 @@ void VacuityTracker::NoteState(const eval::State& state) {
 }
 
 void VacuityTracker::NoteBroken(const std::string& name) {
-  for (const std::size_t i : PositionsOf(untested_)) untested_[i] = program_.invariants[i].name != name;
+  for (const std::size_t i : PositionsOf(untested_)) untested_[i] = invariants_[i].listed_name != name;
 }
 
 void VacuityTracker::Report(CheckResult& report) const {
@@ -96,15 +108,15 @@ void VacuityTracker::Report(CheckResult& report) const {
     if (count == 0) report.vacuity.never_taken.push_back(action);
   }
   if (report.event_count == 0 || !has_seen_state_) return;
-  for (const std::size_t i : PositionsOf(untested_))
-    report.vacuity.trivial_invariants.push_back(program_.invariants[i].name);
+  for (const std::size_t i : PositionsOf(untested_)) report.vacuity.trivial_invariants.push_back(invariants_[i].name);
+  if (stepper_.budget().is_vacuity_wanted) DoubtUnexaminedInvariants(program_, report);
 }
 
 void VacuityTracker::Save(Checkpoint& checkpoint) const {
   checkpoint.has_observed = has_observed_;
   checkpoint.basis = basis_;
   checkpoint.are_unread_present.assign(is_unread_present_.begin(), is_unread_present_.end());
-  checkpoint.are_antecedents_met.assign(program_.invariants.size(), true);
+  checkpoint.are_antecedents_met.assign(invariants_.size(), true);
   for (const std::size_t i : PositionsOf(untested_)) checkpoint.are_antecedents_met[i] = false;
 }
 
@@ -114,7 +126,9 @@ void VacuityTracker::Restore(const Checkpoint& checkpoint) {
   const std::vector<bool>& are_present = checkpoint.are_unread_present;
   std::copy_n(are_present.begin(), std::min(are_present.size(), is_unread_present_.size()), is_unread_present_.begin());
   const std::vector<bool>& are_met = checkpoint.are_antecedents_met;
-  for (const std::size_t i : PositionsOf(untested_)) untested_[i] = i >= are_met.size() || !are_met[i];
+  // The start of a replay has no entries. An older checkpoint has none for conjuncts, which its events may have tested.
+  if (are_met.empty()) return;
+  for (const std::size_t i : PositionsOf(untested_)) untested_[i] = i < are_met.size() && !are_met[i];
 }
 
 }  // namespace kelpie::refine

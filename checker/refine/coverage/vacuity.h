@@ -22,6 +22,9 @@ namespace kelpie::refine {
 // The error for a whole trace after which `VacuityTracker::has_observed` is false.
 [[nodiscard]] observe::BadInput NothingObservedError(const std::string& spec);
 
+// Raises a doubt if an invariant with a premise lies beyond those that an InvariantSet holds.
+void DoubtUnexaminedInvariants(const program::Program& program, CheckResult& result);
+
 class VacuityTracker {
  public:
   // The stepper outlives the object. Without Budget::is_vacuity_wanted no invariant is reported as trivial.
@@ -57,6 +60,7 @@ class VacuityTracker {
 
   Stepper& stepper_;
   const program::Program& program_;
+  std::vector<ExaminedInvariant> invariants_ = ExaminedInvariants(program_);
   std::array<bool, kUnreadCount> is_unread_present_ = {};
   InvariantSet untested_;
   bool has_seen_state_ = false;

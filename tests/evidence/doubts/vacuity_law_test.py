@@ -32,15 +32,17 @@ def draw_steps(rng):
     return steps | {"P": {m: [m] for m in STATES}}
 
 
-def spec_files(steps, starts):
+def spec_files(steps, starts, is_conjunction):
     def pairs(action):
         return ", ".join(f"<<{m}, {to}>>" for m in STATES for to in steps[action][m])
 
     text = "".join(f"{action} == \\E p \\in {{{pairs(action)}}} : m = p[1] /\\ m' = p[2]\n" for action in steps)
     text += "".join(f"I{m} == m = {m} => m >= 0\n" for m in STATES)
+    names = [f"I{m}" for m in STATES]
+    text += "Rest == " + " /\\ ".join(names[2:]) + "\nAll == m >= 0 /\\ I0 /\\ I1 /\\ Rest\n"
     return {"S.tla": f"---- MODULE S ----\nEXTENDS Naturals\nVARIABLE m\nInit == m \\in {set(starts)}\n{text}"
                      "Next == A \\/ B \\/ C \\/ H \\/ P\n====\n",
-            "S.cfg": "INIT Init NEXT Next INVARIANTS " + " ".join(f"I{m}" for m in STATES)}
+            "S.cfg": "INIT Init NEXT Next INVARIANTS " + ("All" if is_conjunction else " ".join(names))}
 
 
 def extend(behaviors, actions, steps):
@@ -104,7 +106,7 @@ class Law(EvidenceTest):
         readers = [iter(lines) for lines in logs]
         both = [next(readers[turn]) for turn in turns]
         rules = RULES + ("Hidden == [H |-> 1]\n" if has_hidden else "")
-        self.write(spec_files(steps, starts))
+        self.write(spec_files(steps, starts, is_conjunction=seed % 2 == 1))
         for declarations in "", KEYED, PARKED:
             lines, expected = (both, behaviors) if declarations else (logs[0], behaviors[:1])
             self.write(mapping(declarations + rules, extends="S"), {"t.log": json_lines(lines)})
