@@ -146,7 +146,14 @@ Antecedents::Antecedents(const program::Program& program, const eval::ConstantVa
   emptied_ = std::move(emptied.formulas);
   const eval::EvalOptions options = eval::AlongBehaviors({.use_caches = use_caches, .costs = std::move(costs)});
   for (std::size_t i = 0; i < std::min(emptied_.size(), examined_.size()); ++i) examined_[i] = emptied_[i].is_valid();
-  if (examined_.any()) evaluator_ = std::make_unique<eval::Evaluator>(emptied.program, constants, options);
+  if (examined_.none()) return;
+  evaluator_ = std::make_unique<eval::Evaluator>(emptied.program, constants, options);
+  // No run can test a conjunct whose premise the constants make false, and a model file cannot leave it out.
+  for (const std::size_t i : PositionsOf(examined_)) {
+    if (i < program.invariants.size()) continue;
+    const eval::Result<eval::Value> without_state = evaluator_->Evaluate(emptied_[i]);
+    examined_[i] = !without_state.ok() || !without_state.value().is_bool() || !without_state.value().as_bool();
+  }
 }
 
 void Antecedents::SetLeft(const InvariantSet& left) {

@@ -65,6 +65,16 @@ class Conjuncts(EvidenceTest):
         self.write({"Counter.tla": COUNTER.replace("n + 1", "1")}, log("up"))
         self.assertEqual(self.check_json(0, *CHECK, "--strict")["vacuity"]["unlogged"], ["Jump", "High"])
 
+    def test_a_conjunct_that_a_constant_switches_off_is_exempt(self):
+        self.write(log("jump", "up"))
+        for formula in "On => n # 1", r"On /\ n = 1 => n > 0", r"\A k \in {j \in {1} : On} : n = k => n > 0":
+            for declarations in "", KEYED:
+                definitions = f"CONSTANT On\nOptional == {formula}\nInv == TypeOK /\\ Optional"
+                self.prepare(definitions, declarations, "INVARIANT Inv CONSTANT On = FALSE")
+                self.assertEqual(self.vacuous(0, "--strict"), [])
+        self.prepare(definitions, "", "INVARIANT Inv CONSTANT On = TRUE")
+        self.assertEqual(self.vacuous(2, "--strict"), ["Optional"])
+
     def test_a_violated_conjunct_is_not_vacuous(self):
         for declarations in "", KEYED:
             self.prepare("Never == n = 100 => FALSE\nInv == TypeOK /\\ Never", declarations)
