@@ -50,7 +50,8 @@ void ReportOtherModel(const load::OtherModel& other, const std::string& config_f
 
 SpecSide SpecSide::Load(const std::string& target, const std::string& trace_path, const trace::Header& header,
                         const CheckOptions& options, const load::MappingFiles& mappings, tla::SourceMap& sources,
-                        bool is_one_of_several, SharedLog* shared, SearchHistory* history) {
+                        bool is_one_of_several, SharedLog* shared, SearchHistory* history,
+                        const std::vector<std::string>& later_parts) {
   SpecSide side;
   side.search = SearchSettingsOf(options);
   side.search.eval.outside = std::make_shared<MissingKeys>(options.evaluation.outside);
@@ -78,7 +79,7 @@ SpecSide SpecSide::Load(const std::string& target, const std::string& trace_path
     side.Fail({"bad-spec", "the specification cannot be read", "", "", "see the diagnostics"});
   } else {
     if (const resolve::ResolvedSpec* module = mappings.Find(side.loaded.program->spec->name))
-      side.loaded.program = WithLogLines(side.loaded.program, *module, trace_path, header, options, shared);
+      side.loaded.program = WithLogLines(side.loaded.program, *module, trace_path, header, options, shared, later_parts);
     side.c.program = side.loaded.program;
     side.StartChecker(header, options, mappings, sources);
   }

@@ -47,7 +47,8 @@ struct SpecSide {
                                      const trace::Header& header, const CheckOptions& options,
                                      const load::MappingFiles& mappings, tla::SourceMap& sources,
                                      bool is_one_of_several, SharedLog* shared = nullptr,
-                                     SearchHistory* history = nullptr);
+                                     SearchHistory* history = nullptr,
+                                     const std::vector<std::string>& later_parts = {});
 
   [[nodiscard]] bool is_judged() const { return !checker || checker->is_final() || mapping_error; }
   [[nodiscard]] bool is_over() const { return !checker || !checker->wants_more() || mapping_error; }

@@ -486,7 +486,8 @@ Status LineSource::CheckCounter(const LocatedEvent& out) {
                .message = "the seq of LogFields does not increase, and the lines are read in the order of the file",
                .found = std::to_string(*out.counter),
                .expected = "more than " + std::to_string(before),
-               .hint = "with order |-> \"causal\" in LogFields, the lines of each node are sorted by seq"};
+               .hint = "with order |-> \"causal\" in LogFields, the lines of each node are sorted by seq; if the "
+                       "counter begins anew at a restart, write order |-> \"file\" in place of seq"};
 }
 
 Status LineSource::Disown(std::string_view field) {

@@ -307,7 +307,11 @@ Status HappensBefore::Emit(std::size_t lane, const file::LocatedEvent& located) 
                  .place = PlaceOf(located),
                  .message = "hybrid time goes back within a node, and the header orders by it",
                  .found = ToText(event.id) + " at " + std::to_string(*event.hybrid_ns),
-                 .expected = "at least " + std::to_string(*last_hybrid_[lane])};
+                 .expected = "at least " + std::to_string(*last_hybrid_[lane]),
+                 .hint = event.log
+                             ? "if a stamp may go back within a node, let clock_error order the lines without seq "
+                               "or vclock, or remove time and clock_error"
+                             : ""};
   }
   if (event.hybrid_ns) last_hybrid_[lane] = event.hybrid_ns;
   if (clock_error_ns_ && event.hybrid_ns) --timed_counts_[lane];

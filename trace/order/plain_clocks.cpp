@@ -59,7 +59,8 @@ Status PlainClocks::Add(const file::LocatedEvent& line) {
                    .message = "the seq of LogFields does not increase from " + NameOf(node.counter->second) +
                               " to this line of its node",
                    .found = std::to_string(*line.counter),
-                   .expected = "more than " + std::to_string(node.counter->first)};
+                   .expected = "more than " + std::to_string(node.counter->first),
+                   .hint = "if the counter begins anew at a restart, write order |-> \"file\" in place of seq"};
     }
     node.counter = {*line.counter, SourceOf(line)};
   }

@@ -204,7 +204,7 @@ SpecSide TraceInput::LoadSide(const std::string& spec_file) {
   if (loaded_side_ && loaded_side_->c.spec_file == spec_file) return *std::exchange(loaded_side_, std::nullopt);
   // With several mappings, LogLines may find another header in a table than the check does.
   SpecSide side = SpecSide::Load(spec_file, path(), header_, options_, mappings(), *sources_, spec_files_.size() > 1,
-                                 options_.maps.size() == 1 ? shared_.get() : nullptr, history());
+                                 options_.maps.size() == 1 ? shared_.get() : nullptr, history(), given_.later_parts);
   side.c.sources = sources_;
   if (side.mapping) side.mapping->ReadAs(given_.line_choices);
   if (side.checker && allows_shortcuts_) side.checker->AllowEarlyNarrowing(has_taken_shortcut_);

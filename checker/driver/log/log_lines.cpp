@@ -117,6 +117,8 @@ class LogLinesReader final : public program::LogSource {
     reading_.reads_field = [use](const std::string& field) { return use.MayRead(field); };
   }
 
+  void AddLaterParts(const std::vector<std::string>& paths) { reading_.log.later_parts = paths; }
+
   // Under LogFields the check reads the lines verbatim too.
   void UseCache(std::shared_ptr<trace::file::LogCache> cache, bool has_log_fields) {
     reading_.cache = std::move(cache);
@@ -264,17 +266,19 @@ SharedLog::~SharedLog() { cache->Close(); }
 std::shared_ptr<const program::Program> WithLogLines(std::shared_ptr<const program::Program> program,
                                                      const resolve::ResolvedSpec& module, const std::string& path,
                                                      const trace::Header& header, const CheckOptions& options,
-                                                     SharedLog* shared) {
+                                                     SharedLog* shared, const std::vector<std::string>& later_parts) {
   const std::optional<std::uint64_t> used_count = CountUsedLines(module);
   if (!used_count) return program;
   auto with_log = std::make_shared<program::Program>(*program);
   const program::LogWords names = observe::ModelValueNames(*program, header);
   const auto reader = std::make_shared<LogLinesReader>(program, path, *used_count, LineUse(module), PlaceFields(module),
                                                        observe::ValueReader(names), options);
+  reader->AddLaterParts(later_parts);
   with_log->log = reader;
   if (shared == nullptr) return with_log;
   reader->UseCache(shared->cache, module.FindDefinition("LogFields").has_value());
   std::string key = path + '\0' + module.name;
+  for (const std::string& part : later_parts) key.append(1, '\0').append(part);
   for (const auto* words : {&names.model_values, &names.strings, &names.fields}) {
     for (const std::string& word : *words) key.append(1, '\0').append(word);
     key += '\n';

@@ -12,6 +12,7 @@
 #include <map>
 #include <memory>
 #include <string>
+#include <vector>
 
 #include "checker/driver/settings.h"
 #include "checker/program/program.h"
@@ -33,10 +34,11 @@ class SharedLog {
 // The part of a spool that stays in memory.
 [[nodiscard]] std::size_t SpoolMemoryOf(const CheckOptions& options);
 
-// `shared` may be null. `program` itself if the mapping `module` does not use LogLines.
+// `shared` may be null. `later_parts`: as in Reading. `program` itself if the mapping `module` does not use LogLines.
 [[nodiscard]] std::shared_ptr<const program::Program> WithLogLines(std::shared_ptr<const program::Program> program,
                                                                    const resolve::ResolvedSpec& module,
                                                                    const std::string& path, const trace::Header& header,
-                                                                   const CheckOptions& options, SharedLog* shared);
+                                                                   const CheckOptions& options, SharedLog* shared,
+                                                                   const std::vector<std::string>& later_parts = {});
 
 }  // namespace kelpie::driver
