@@ -191,8 +191,8 @@ RealRun Runner::RunReal(bool is_wanted) const {
     return {.text = "skipped, because the node is not built; see docs/reference-system/node.md"};
   if (!is_wanted) return {.text = "skipped with --bug"};
   const std::string out = options_.out + "/real";
-  for (const char* const name :
-       {"data", "logs", "records", "tools", "trace", "check.txt", "guards.txt", "history.jsonl"})
+  for (const char* const name : {"data", "logs", "outside", "records", "tools", "trace", "check.txt", "guards.txt",
+                                 "history.jsonl", "outside.txt"})
     fs::remove_all(fs::path(out) / name);
   const eval::ProgramResult tortured =
       RunTool({node, "torture", "--minutes", "0", "--faults", "kill", "--ttl-ms", "2000", "--out", out, "--json"});

@@ -16,7 +16,8 @@ if(TARGET kelpie-node)
   add_dependencies(docs_test kelpie-node)
 endif()
 kelpie_covers(docs_test PATHS kelpie command/)
-add_test(NAME demo COMMAND kelpie-demo --out ${CMAKE_BINARY_DIR}/demo)
+# The second run must replace the files of the first.
+add_test(NAME demo COMMAND sh -c "\"$0\" --out \"$1\" && \"$0\" --out \"$1\"" $<TARGET_FILE:kelpie-demo> ${CMAKE_BINARY_DIR}/demo)
 set_tests_properties(demo PROPERTIES LABELS demo TIMEOUT 900)
 kelpie_covers(demo TARGETS kelpie-demo kelpie-node kelpie-checker)
 
