@@ -96,7 +96,9 @@ Setup SetupOf(const driver::TraceInput& input, const trace::order::MergedTrace& 
               options,
               options.entities ? *options.entities : driver::EntityOptions(),
               OrderOf(input, trace)};
-  setup.line_choices = input.corrected_reading().line_choices;
+  driver::Reading reading = input.corrected_reading();
+  setup.line_choices = std::move(reading.line_choices);
+  setup.later_parts = std::move(reading.later_parts);
   setup.does_start_count_lines = DoesStartCountLines(mapping);
   if (setup.does_start_count_lines && trace.files().size() > 1) setup.oldest_parts = OldestPartsOf(input);
   driver::EntityOptions& entities = setup.entities;

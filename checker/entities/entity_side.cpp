@@ -16,7 +16,8 @@ load::MappingFiles LoadMappings(const std::string& trace, const CheckOptions& op
 EntitySide::EntitySide(const Setup& setup, const CheckOptions& options)
     : setup_(setup),
       mappings_(LoadMappings(setup.path, options, *sources_)),
-      spec_(driver::SpecSide::Load(setup.spec_file, setup.path, setup.header, options, *mappings_, *sources_, false)) {
+      spec_(driver::SpecSide::Load(setup.spec_file, setup.path, setup.header, options, *mappings_, *sources_, false,
+                                   nullptr, nullptr, setup.later_parts)) {
   if (!spec_.checker || !spec_.mapping || spec_.mapping->entities() == nullptr)
     throw std::runtime_error("the specification or the mapping has changed while the check began");
   spec_.c.sources = sources_;

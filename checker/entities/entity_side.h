@@ -39,6 +39,7 @@ struct Setup {
   observe::LineChoices line_choices = {};
   std::shared_ptr<FileNames> files = std::make_shared<FileNames>();
   std::shared_ptr<SharedAnswers> answers = std::make_shared<SharedAnswers>();
+  std::vector<std::string> later_parts = {};  // as in driver::Reading
 };
 
 class EntitySide {

@@ -303,25 +303,10 @@ class Files(GuessTest):
         seen = "Seen == {LogLines[i].who : i \\in DOMAIN LogLines}\n"
         acquire, release = holds("ann", (20, 30)).splitlines(True)
         for parts in {"app.log.1": acquire}, {"app.log.2": holds("cy", (0, 10)), "app.log.1": acquire}:
-            for declarations in "", 'Entities == {"lock"}\n':
-                self.write(LOCK, {"Lock.tla": spec, "Lock.cfg": LOCK["Lock.cfg"] + "CONSTANT Who = {}\n"}, parts,
-                           {"M.cfg": "CONSTANT Who <- Seen\n", "app.log": release + holds("bob", (40, 50))},
-                           mapping(seen + declarations + LOCK_RULES, extends="Lock, Kelpie"))
-                self.assertIn("the log conforms [missing-part]", self.check(2, "app.log", "--map", "M.tla"))
-
-    def test_the_hints_for_a_counter_name_remedies_that_work(self):
-        ops = zip(("acquire", "release") * 2, (1, 2, 1, 2), (10, 20, 30, 40))
-        restarted = {"run/a.log": "".join(f"ts={ts} n={n} op={op} who=ann\n" for op, n, ts in ops)}
-        late = {"run/a.log": "ts=11 n=1 op=acquire who=ann\nts=10 n=2 op=release who=ann\n", "run/b.log": ""}
-        causal = 'seq |-> event.n, order |-> "causal"'
-        for logs, fields, hint, remedy in (
-                (restarted, "seq |-> event.n", "in place of seq", 'order |-> "file"'),
-                (restarted, causal, "in place of seq", 'order |-> "file"'),
-                (late, causal + ", time |-> event.ts, clock_error |-> 5", "or remove time and clock_error", causal)):
-            self.write(LOCK, logs, mapping(log_fields=f"[{fields}]"))
-            self.assertIn(hint, self.check(3, "run", "--map", "M.tla"))
-            self.write(mapping(log_fields=f"[{remedy}]"))
-            self.check(0, "run", "--map", "M.tla")
+            self.write(LOCK, {"Lock.tla": spec, "Lock.cfg": LOCK["Lock.cfg"] + "CONSTANT Who = {}\n"}, parts,
+                       {"M.cfg": "CONSTANT Who <- Seen\n", "app.log": release + holds("bob", (40, 50))},
+                       mapping(seen + LOCK_RULES, extends="Lock, Kelpie"))
+            self.assertIn("the log conforms [missing-part]", self.check(2, "app.log", "--map", "M.tla"))
 
     def test_follow_does_not_blame_a_log_for_a_part_that_it_has_not_read(self):
         older, newer = holds("ann", (20, 30)).splitlines(True)

@@ -219,5 +219,21 @@ Next == \E k \in 0..5, n \in Nat : Put(k, n)
             self.expect(1, log + "2026-03-01T10:00:09Z pid=0 op=get key=0 n=999\n", "at event 161 (a.log:161)")
 
 
+class Hints(EvidenceTest):
+    def test_the_hints_for_a_counter_name_remedies_that_work(self):
+        ops = zip(("acquire", "release") * 2, (1, 2, 1, 2), (10, 20, 30, 40))
+        restarted = {"run/a.log": "".join(f"ts={ts} n={n} op={op} who=ann\n" for op, n, ts in ops)}
+        late = {"run/a.log": "ts=11 n=1 op=acquire who=ann\nts=10 n=2 op=release who=ann\n", "run/b.log": ""}
+        causal = 'seq |-> event.n, order |-> "causal"'
+        for logs, fields, hint, remedy in (
+                (restarted, "seq |-> event.n", "in place of seq", 'order |-> "file"'),
+                (restarted, causal, "in place of seq", 'order |-> "file"'),
+                (late, causal + ", time |-> event.ts, clock_error |-> 5", "or remove time and clock_error", causal)):
+            self.write(LOCK, logs, mapping(log_fields=f"[{fields}]"))
+            self.assertIn(hint, self.check(3, "run", "--map", "M.tla"))
+            self.write(mapping(log_fields=f"[{remedy}]"))
+            self.check(0, "run", "--map", "M.tla")
+
+
 if __name__ == "__main__":
     unittest.main()
