@@ -18,7 +18,8 @@ Result<std::unique_ptr<StepReader>> StepReader::Open(RunInput& input, const std:
   if (side && side->mapping && side->mapping->entities()) {
     return Fail(
         input.trace().BadCase({"entities", "`kelpie diff` cannot use a mapping that defines Entities", "", "",
-                               "compare the logs without a mapping, or use one for a specification of all ids"}));
+                               "use a mapping without it, for a specification of all ids; sets of runs (--base and "
+                               "--head) can also be compared without a mapping"}));
   }
   driver::EventStream events = input.trace().Reopen();
   if (const auto& error = events.error()) return Fail(input.trace().UnreadableCase(*error));

@@ -39,7 +39,7 @@ void ReportOtherModel(const load::OtherModel& other, const std::string& config_f
     result.AddDoubt({trace::DoubtKind::kUnusedConfig,
                      other.file + " was not used in full: " + part + "; choose a model file with --config"});
   }
-  const std::string cure = "; --config " + os::QuotePathForShell(config_file) + " leaves it out";
+  const std::string cure = "; to check without it, give --config " + os::QuotePathForShell(config_file);
   for (refine::Explanation& explanation : result.explanations) {
     if (std::ranges::find(other.added, explanation.name) == other.added.end()) continue;
     explanation.remark += (explanation.remark.empty() ? "" : "; ") + other.file + " lists " + explanation.name + cure;

@@ -187,11 +187,11 @@ void StartSearch::SearchPredicate(const observe::Observation& first, const Event
   const bool is_state = std::all_of(conjuncts.begin(), conjuncts.end(),
                                     [&](ExprId id) { return program_.expr(id).level <= resolve::Level::kState; });
   if (conjuncts.empty() || !is_state) {
-    const bool is_named = !start.empty();
-    return verdict_.RejectInput(
-        {"bad-start", is_named ? start + " is no predicate about states" : "the model has no invariant", start,
-         "a definition of " + program_.spec->name + " without parameters and primes", "name one: --start TypeOK"},
-        where);
+    const std::string problem = start.empty()       ? "the model has no invariant"
+                                : conjuncts.empty() ? program_.spec->name + " does not define " + start
+                                                    : start + " is no predicate about states";
+    const std::string expected = "a definition of " + program_.spec->name + " without parameters and primes";
+    return verdict_.RejectInput({"bad-start", problem, start, expected, "name one: --start TypeOK"}, where);
   }
   std::stable_partition(conjuncts.begin(), conjuncts.end(),
                         [&](ExprId id) { return GivenVariable(program_, id).has_value(); });

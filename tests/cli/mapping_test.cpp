@@ -367,7 +367,7 @@ TEST_F(MappingTest, AStartThatCannotBeListedNamesTheVariable) {
   ExpectText(run, 2, {"not all first states could be tried", "queue"});
   ExpectText(Check({open, "--spec", spec, "--start"}), 2, {"queue"});  // nor held: its length is not known
   ExpectText(Check({open, "--spec", spec, "--start", "Grant"}), 3, {"Grant is no predicate about states"});
-  ExpectText(Check({open, "--spec", spec, "--start", "Nowhere"}), 3, {"Nowhere"});
+  ExpectText(Check({open, "--spec", spec, "--start", "Nowhere"}), 3, {"does not define Nowhere"});
 }
 
 }  // namespace

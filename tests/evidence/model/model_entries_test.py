@@ -54,7 +54,8 @@ class TwoModelFilesTest(EvidenceTest):
                            {first: model(), second: model("INVARIANT Bounded", clients='"c", "b", "a"')})
                 self.assertNotIn("warning", self.check_mapped(0))
                 self.write(log(BAD))
-                self.assertIn(f"{second} lists Bounded; --config {first} leaves it out", self.check_mapped(1))
+                self.assertIn(f"{second} lists Bounded; to check without it, give --config {first}",
+                              self.check_mapped(1))
                 self.check_mapped(0, "--config", first)
                 self.write({second: model("PROPERTY Grows")})
                 self.assertIn("Grows", self.check_mapped(1))
