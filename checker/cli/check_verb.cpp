@@ -109,15 +109,20 @@ report::ProjectInputs DescribeInputs(const TraceResult& c, const CheckJob& job, 
   return inputs;
 }
 
-// `logs/*.log` makes each process's log a run of its own, which lacks the steps of the others.
+// `logs/*.log` and `app.log*` make each file a run of its own, which lacks the steps of the others.
 void SuggestFolder(const std::vector<std::string>& traces, const std::vector<TraceResult>& results, std::ostream& err) {
   const std::filesystem::path folder = std::filesystem::path(traces.front()).parent_path();
   const auto is_log_there = [&](const std::filesystem::path& trace) {
     return trace.extension() == ".log" && trace.parent_path() == folder;
   };
   const auto violates = [](const TraceResult& c) { return c.result.verdict == refine::Verdict::kViolates; };
-  if (traces.size() < 2 || !std::ranges::all_of(traces, is_log_there) || std::ranges::count_if(results, violates) < 2)
-    return;
+  const auto violation_count = std::ranges::count_if(results, violates);
+  if (traces.size() < 2 || violation_count == 0) return;
+  const auto is_part_there = [&, log = trace::file::LogNameOf(traces.front())](const std::filesystem::path& trace) {
+    return trace.parent_path() == folder && trace::file::LogNameOf(trace.string()) == log;
+  };
+  const bool are_processes = violation_count > 1 && std::ranges::all_of(traces, is_log_there);
+  if (!are_processes && !std::ranges::all_of(traces, is_part_there)) return;
   err << "note: each file was checked as a run of its own; if they are the logs of one run, name their folder\n";
 }
 

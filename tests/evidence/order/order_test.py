@@ -220,6 +220,16 @@ Next == \E k \in 0..5, n \in Nat : Put(k, n)
 
 
 class Hints(EvidenceTest):
+    def test_the_parts_of_a_rotated_log_that_are_named_one_by_one_get_the_hint_for_their_folder(self):
+        acquire, release = "op=acquire who=ann\n", "op=release who=ann\n"
+        for folder, names in enumerate((("app.log.2", "app.log.1", "app.log"), ("a.log-20260101", "a.log-20260102"),
+                                        ("app-2026-01-01.log", "app-2026-01-02.log"))):
+            paths = [f"{folder}/{name}" for name in names]
+            self.write(LOCK, mapping(), dict(zip(paths, (acquire, release, acquire))), {"other.log": acquire})
+            self.assertIn("name their folder", self.check(1, *paths, "--map", "M.tla"))
+            self.assertNotIn("name their folder", self.check(1, *paths, "other.log", "--map", "M.tla"))
+            self.check(0, str(folder), "--map", "M.tla")
+
     def test_the_hints_for_a_counter_name_remedies_that_work(self):
         ops = zip(("acquire", "release") * 2, (1, 2, 1, 2), (10, 20, 30, 40))
         restarted = {"run/a.log": "".join(f"ts={ts} n={n} op={op} who=ann\n" for op, n, ts in ops)}
