@@ -228,7 +228,7 @@ std::string DrawnFormulas::Guarded() {
   return "{<<t, (" + value + ")>> : t \\in " + OneOf({"{k}", "{1, 2}", "{At(q, k).id}"}) + "}";
 }
 
-std::string DrawnFormulas::Witnessed() {
+Universal DrawnFormulas::Witnessed() {
   const Bound outer = Bind();
   const Bound inner = Bind();
   bound_ = {outer, inner};
@@ -238,10 +238,10 @@ std::string DrawnFormulas::Witnessed() {
   const std::string exists = "(\\E " + inner.binder + " : " + test + ")";
   const std::string other =
       OneOf({outer.record + ".v = 1", outer.integer + " \\in T", "{" + outer.integer + "} \\subseteq S"});
-  return "\\A " + outer.binder + " : " +
-         OneOf({exists, other + " => " + exists, exists + " \\/ " + other, other + " \\/ " + exists,
-                exists + " => " + other, "IF " + other + " THEN " + exists + " ELSE ~" + exists,
-                "\\E w \\in DOMAIN g : \\A z \\in 0..1 : " + outer.integer + " + z \\in g[w] \\/ " + exists});
+  return {outer.name, outer.binder,
+          OneOf({exists, other + " => " + exists, exists + " \\/ " + other, other + " \\/ " + exists,
+                 exists + " => " + other, "IF " + other + " THEN " + exists + " ELSE ~" + exists,
+                 "\\E w \\in DOMAIN g : \\A z \\in 0..1 : " + outer.integer + " + z \\in g[w] \\/ " + exists})};
 }
 
 std::string DrawnFormulas::ActionWithBranches() {

@@ -19,6 +19,13 @@
 
 namespace kelpie::test {
 
+// The formula `\A binder : body`, whose binder introduces `name`.
+struct Universal {
+  std::string name;
+  std::string binder;
+  std::string body;
+};
+
 class DrawnFormulas {
  public:
   static constexpr const char* kHead = R"(---- MODULE R ----
@@ -47,7 +54,7 @@ Counts == [key \in DOMAIN f |-> f[key].v + 1]
   // A loop with a parameter or over pairs, whose guards stand in any order and in disjunctions.
   [[nodiscard]] std::string Guarded();
   // A \A that an inner \E mostly makes true.
-  [[nodiscard]] std::string Witnessed();
+  [[nodiscard]] Universal Witnessed();
   // These change only k.
   [[nodiscard]] std::string Action();
   [[nodiscard]] std::string ActionWithBranches();

@@ -1,8 +1,12 @@
 // The law of loops that follow a change: on drawn formulas and steps they give the values, the errors and the choices
-// of the evaluator without caches. The one exception is an error beside a witness that stands (cache/witness_table.h).
+// of the evaluator without caches. The one exception is an error beside a witness that stands (cache/witness_table.h):
+// the \A then gives what its other elements give.
 #include <gtest/gtest.h>
 
+#include <cstdint>
 #include <iostream>
+#include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -95,6 +99,24 @@ ExprId BodyOfFormula(const program::Program& loaded, std::size_t index) {
   return loaded.Body(loaded.spec->FindDefinition("E" + std::to_string(index)).value_or(DefinitionId()));
 }
 
+// The values and errors that the body has for the single elements, without caches. Empty if the set has no value.
+std::set<std::string> ResultsOfElements(const test::Universal& formula, State state) {
+  const std::string elements = "SetToSeq({" + formula.name + " : " + formula.binder + "})";
+  const std::string of_one = "\\A " + formula.name + " \\in {" + elements + "[position]} : " + formula.body;
+  const test::TempDir folder;
+  const auto loaded = LoadFormulas(folder, std::string(test::DrawnFormulas::kHead) + "VARIABLE position\n",
+                                   {"Len(" + elements + ")", of_one, "FALSE"});
+  Evaluator plain(loaded, {}, {.use_caches = false});
+  state.push_back(Value::Int(0));
+  const Result<Value> count = plain.Evaluate(BodyOfFormula(*loaded, 0), &state, nullptr);
+  std::set<std::string> results;
+  for (std::int64_t position = 1; count.ok() && position <= count.value().as_int(); ++position) {
+    state.back() = Value::Int(position);
+    results.insert(TextOf(plain.Evaluate(BodyOfFormula(*loaded, 1), &state, nullptr)));
+  }
+  return results;
+}
+
 class Comparison {
  public:
   Comparison(std::uint64_t seed, const Scale& scale, Overlooked overlooked) : choices_(seed), scale_(scale) {
@@ -108,7 +130,10 @@ class Comparison {
     for (int i = 0; i < scale.dependency_count; ++i) formulas_.push_back(others.Dependencies());
     for (int i = 0; i < scale.bag_count; ++i) formulas_.push_back(others.BagSum());
     for (int i = 0; i < scale.guarded_count; ++i) formulas_.push_back(others.Guarded());
-    for (int i = 0; i < scale.witnessed_count; ++i) formulas_.push_back(others.Witnessed());
+    for (int i = 0; i < scale.witnessed_count; ++i) {
+      const test::Universal& formula = witnessed_[formulas_.size()] = others.Witnessed();
+      formulas_.push_back("\\A " + formula.binder + " : " + formula.body);
+    }
     formulas_.push_back(scale.guarded_count > 0 ? drawn.ActionWithBranches() : drawn.Action());
     program_ = LoadFormulas(folder_, test::DrawnFormulas::kHead, formulas_);
     plain_program_ = LoadWithBoundIds(plain_folder_, formulas_);
@@ -135,7 +160,7 @@ class Comparison {
         plain_ns_ += WorkMeter::ns() - begin_ns;
         ++(expected.ok() ? outcome_.value_count : outcome_.error_count);
         const std::string found = TextOf(cached.Evaluate(body, &state, nullptr));
-        if (!expected.ok() && found == "TRUE" && options_.follows_changes() && MayKeepWitnesses(formulas_[i])) {
+        if (!expected.ok() && IsHiddenByWitness(i, copy, found, TextOf(expected))) {
           ++outcome_.hidden_error_count;
           continue;
         }
@@ -159,6 +184,18 @@ class Comparison {
   }
 
  private:
+  [[nodiscard]] bool IsHiddenByWitness(std::size_t formula, const State& state, const std::string& found,
+                                       const std::string& error) const {
+    if (found == error || !options_.follows_changes() || !MayKeepWitnesses(formulas_[formula])) return false;
+    // An evaluator that has seen no earlier state has no witnesses, so it must meet the error.
+    Evaluator fresh(program_, {}, options_);
+    if (TextOf(fresh.Evaluate(BodyOfFormula(*program_, formula), &state, nullptr)) != error) return false;
+    const auto parts = witnessed_.find(formula);
+    if (parts == witnessed_.end()) return found == "TRUE";
+    const std::set<std::string> results = ResultsOfElements(parts->second, state);
+    return found == "TRUE" ? !results.empty() && !results.contains("FALSE") : results.contains(found);
+  }
+
   void Compare(std::size_t formula, int step, const std::string& found, const std::string& expected) {
     constexpr std::size_t kShownMax = 300;
     if (found == expected || !outcome_.difference.empty()) return;
@@ -170,7 +207,8 @@ class Comparison {
   Scale scale_;
   test::TempDir folder_;
   test::TempDir plain_folder_;
-  std::vector<std::string> formulas_;  // the last one is the action
+  std::vector<std::string> formulas_;                 // the last one is the action
+  std::map<std::size_t, test::Universal> witnessed_;  // by position in formulas_
   std::shared_ptr<const program::Program> program_;
   std::shared_ptr<const program::Program> plain_program_;
   EvalOptions options_;
@@ -212,6 +250,14 @@ TEST(LoopLawsOfSamples, AChangedSetRefusesWhatItsCopyRefuses) {
   const Outcome outcome = Comparison(202'612'310'000'025, kLarge, Overlooked::kNothing).Run();
   EXPECT_EQ(outcome.difference, "");
   EXPECT_EQ(outcome.step_count, kLarge.step_count);
+}
+
+// In this run a witness of an inner \A hides the error of one element, and a later element has an error of its own.
+TEST(LoopLawsOfSamples, AnErrorBehindAHiddenOneIsReported) {
+  const Outcome outcome = Comparison(202'701'050'000'959, kGuarded, Overlooked::kNothing).Run();
+  EXPECT_EQ(outcome.difference, "");
+  EXPECT_GT(outcome.hidden_error_count, 0);
+  EXPECT_EQ(outcome.step_count, kGuarded.step_count);
 }
 
 TEST(LoopLawsOfFaults, AnUnsoundLoopBreaksTheLaw) {
