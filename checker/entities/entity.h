@@ -65,7 +65,7 @@ struct Entity {
   refine::Frontier frontier;
   Segment kept;
   std::optional<Origin> other;     // from EntityStart, for the case that `kept.origin` does not explain the lines
-  std::optional<Segment> earlier;  // leads to `kept.origin`; it serves only the explanation
+  std::optional<Segment> earlier;  // for the report: it leads to `kept.origin`, or has violated a temporal property
   LineTimes dropped;               // of the lines before `kept`
   std::uint32_t kept_count = 0;
   std::uint32_t counted = 0;     // the first kept lines, which the coverage has

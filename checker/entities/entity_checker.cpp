@@ -33,14 +33,6 @@ CheckOptions WithWholeTrails(CheckOptions options) {
   return options;
 }
 
-Replay ReplayFrom(const Origin& origin, const Entity& entity, Replay replay) {
-  replay.segment = {origin, entity.kept.earlier_count, entity.kept.lines};
-  const bool is_other = &origin != &entity.kept.origin;
-  replay.is_assumed = entity.is_assumed || is_other;
-  if (!is_other) replay.earlier = entity.earlier;
-  return replay;
-}
-
 // Only the fast path counts actions, so a replay's candidate takes the correction of the one with the same state.
 void CopyCorrections(const refine::Frontier& followed, refine::Frontier& replayed) {
   std::unordered_map<std::uint64_t, const refine::Candidate*> by_hash;
@@ -196,6 +188,33 @@ observe::LineKeys EntityChecker::KeysOf(const EntityLine& line) {
   return keys;
 }
 
+bool EntityChecker::HasViolatedProperty(const Entity& entity) {
+  return !entity.is_done && !entity.frontier.empty() && ViolatesLiveness(entity.frontier, stepper(), false);
+}
+
+bool EntityChecker::KeepsViolatingLine(const Entity& entity) {
+  return stepper().progress() != nullptr && entity.earlier && entity.kept.origin.kind == Origin::Kind::kStates &&
+         HasViolatedProperty({.frontier = DecodeFrontier(entity.kept.origin.states, stepper())});
+}
+
+Replay EntityChecker::ReplayFrom(const Origin& origin, const Entity& entity, Replay replay) {
+  replay.segment = {origin, entity.kept.earlier_count, entity.kept.lines};
+  const bool is_other = &origin != &entity.kept.origin;
+  replay.is_assumed = entity.is_assumed || is_other;
+  if (!is_other && !KeepsViolatingLine(entity)) replay.earlier = entity.earlier;
+  return replay;
+}
+
+// All lines have decided the verdict. Those of `earlier` only give its place.
+void EntityChecker::MoveToViolatingLine(const Entity& entity, Failure& failure) {
+  if (!entity.earlier || !KeepsViolatingLine(entity)) return;
+  Replay replay{
+      .key = failure.replay.key, .segment = *entity.earlier, .is_assumed = entity.is_assumed, .is_at_end = true};
+  Failure earlier = replayer().Search(std::move(replay), {setup_.order.is_open()}).failure;
+  earlier.tested = failure.tested;
+  if (earlier.verdict == failure.verdict && earlier.cause == failure.cause) failure = std::move(earlier);
+}
+
 Replayer::Outcome EntityChecker::Search(Replay replay, const Entity& entity, const Origin& origin) {
   return replayer().Search(ReplayFrom(origin, entity, std::move(replay)), {entity.has_concurrent_lines});
 }
@@ -321,8 +340,10 @@ bool EntityChecker::DropLines(const std::string& key, Entity& entity, Cost cost)
   const Loss loss = is_exact || entity.kept.origin.loss != Loss::kNone ? entity.kept.origin.loss : lost;
   Segment next{{Origin::Kind::kStates, loss, regions + EncodeFrontier(entity.frontier, stepper(), !entity.is_done)},
                entity.kept.earlier_count + entity.kept_count};
-  entity.earlier = std::exchange(entity.kept, std::move(next));
-  if (entity.has_concurrent_lines) entity.earlier.reset();
+  const bool has_violated = HasViolatedProperty(entity);
+  if (!has_violated || !KeepsViolatingLine(entity)) entity.earlier = std::move(entity.kept);
+  if (!has_violated && entity.has_concurrent_lines) entity.earlier.reset();
+  entity.kept = std::move(next);
   entity.kept_count = entity.counted = 0;
   entity.is_exact = regions.empty();
   entity.has_concurrent_lines = false;
@@ -359,6 +380,7 @@ std::optional<Failure> EntityChecker::Finish(const std::string& key, Entity& ent
   std::vector<PropertyProgress> best;
   if (ViolatesLiveness(entity.frontier, stepper(), is_closed)) {
     std::optional<Failure> failure = Decide({.key = key, .is_at_end = true, .is_closed = is_closed}, entity);
+    if (failure) MoveToViolatingLine(entity, *failure);
     if (failure && failure->position.index == 0) failure->position = last;
     if (failure) return failure;
   }

@@ -60,6 +60,8 @@ class EntityChecker {
   // Drops only the lines that no line at the time `now_ns` can precede, and the entity awaits a replay of the others.
   // False: they are too few or do not conform, and the entity is unchanged.
   [[nodiscard]] bool DropPassedLines(const std::string& key, std::int64_t now_ns, Entity& entity);
+  // Whether each of its candidates has violated a temporal property, whatever lines follow.
+  [[nodiscard]] bool HasViolatedProperty(const Entity& entity);
   // At the end of the log: decides the entity's liveness, and counts it. `last`: its last line.
   [[nodiscard]] std::optional<Failure> Finish(const std::string& key, Entity& entity, const LinePosition& last,
                                               bool is_closed);
@@ -87,6 +89,10 @@ class EntityChecker {
   [[nodiscard]] Replayer& replayer();
   [[nodiscard]] bool MayHaveBegun(const std::string& key, const EntityLine& line);
   [[nodiscard]] std::optional<Failure> Decide(Replay replay, Entity& entity);
+  // Whether a temporal property was violated before the kept lines, so that `earlier` has the violating line.
+  [[nodiscard]] bool KeepsViolatingLine(const Entity& entity);
+  void MoveToViolatingLine(const Entity& entity, Failure& failure);
+  [[nodiscard]] Replay ReplayFrom(const Origin& origin, const Entity& entity, Replay replay);
   [[nodiscard]] Replayer::Outcome Search(Replay replay, const Entity& entity, const Origin& origin);
   // Nothing: that would cost more.
   [[nodiscard]] std::optional<Replayer::Outcome> FindAllStates(const std::string& key, const Entity& entity,

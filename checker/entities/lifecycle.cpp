@@ -102,7 +102,11 @@ bool Lifecycle::AdvanceParked(const EntityLine& line, EntityTable::ParkedStates:
   if (entity.other) return false;
   Advance(line, entity, false);
   if (entity.frontier.empty() || !entity.is_exact) return false;
+  // Each member needs its own record of the line that violates a temporal property.
+  const bool has_record = entity.earlier.has_value();
+  if (!has_record && checker_.HasViolatedProperty(entity)) return false;
   checker_.DropLines("", entity, Cost::kNothing);
+  if (!has_record) entity.earlier.reset();
   parked.second.is_done = entity.is_done;
   table_.ReplaceParked(parked, ParkedBytes(entity));
   return true;
@@ -175,6 +179,7 @@ bool Lifecycle::DropLines(Entry& entry, Cost cost) {
 void Lifecycle::Park(Entry& entry) {
   Entity& entity = *entry.second.live;
   entry.second.line_count = entity.kept.earlier_count;
+  if (!checker_.HasViolatedProperty(entity)) entity.earlier.reset();  // before its clock is cleared
   time_.PutToSleep(entry);
   groups_.Park(entry, entity);
 }

@@ -11,7 +11,8 @@ std::string ParkedBytes(const Entity& entity) {
   std::string bytes;
   ByteWriter io(bytes);
   io(entity.kept.origin, entity.other, entity.is_assumed, entity.is_done);
-  if (!entity.counted_hidden.empty()) io(entity.counted_hidden);
+  if (!entity.counted_hidden.empty() || entity.earlier) io(entity.counted_hidden);
+  if (entity.earlier) io(entity.earlier);
   return bytes;
 }
 
@@ -20,6 +21,7 @@ Entity FromParkedBytes(std::string_view bytes, refine::Stepper& stepper) {
   ByteReader io(bytes);
   io(entity.kept.origin, entity.other, entity.is_assumed, entity.is_done);
   if (!io.is_at_end()) io(entity.counted_hidden);
+  if (!io.is_at_end()) io(entity.earlier);
   entity.frontier = DecodeFrontier(entity.kept.origin.states, stepper);
   return entity;
 }

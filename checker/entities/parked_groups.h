@@ -19,7 +19,7 @@
 
 namespace kelpie::entities {
 
-// Requires: it keeps no lines.
+// Requires: it keeps no lines but those of `earlier`.
 [[nodiscard]] std::string ParkedBytes(const Entity& entity);
 [[nodiscard]] Entity FromParkedBytes(std::string_view bytes, refine::Stepper& stepper);
 

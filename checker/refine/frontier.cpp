@@ -4,9 +4,28 @@
 #include <unordered_map>
 
 #include "checker/base/chain.h"
+#include "checker/liveness/progress.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::refine {
+
+namespace {
+
+std::uint64_t FirstViolationOf(const Candidate& candidate) {
+  std::uint64_t first = UINT64_MAX;
+  if (!candidate.owed) return first;
+  for (const liveness::PropertyState& one : candidate.owed->of_property)
+    first = std::min(first, one.violated_at.value_or(UINT64_MAX));
+  return first;
+}
+
+// Of two equal candidates. A trace has violated a property only when its last behavior has.
+bool IsPreferred(const Candidate& a, const Candidate& b) {
+  if (FirstViolationOf(a) != FirstViolationOf(b)) return FirstViolationOf(a) > FirstViolationOf(b);
+  return IsBetter(a.hidden, b.hidden);
+}
+
+}  // namespace
 
 HiddenStep::~HiddenStep() { base::ReleaseChain(earlier); }
 
@@ -66,7 +85,7 @@ void MergeEqual(Frontier& frontier, std::size_t begin) {
       if (!is_few) seen.emplace(hash, kept);
       if (kept != i) frontier[kept] = std::move(candidate);
       ++kept;
-    } else if (IsBetter(candidate.hidden, frontier[known].hidden)) {
+    } else if (IsPreferred(candidate, frontier[known])) {
       frontier[known] = std::move(candidate);
     }
   }

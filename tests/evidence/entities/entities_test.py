@@ -1,5 +1,6 @@
 """A mapping that defines Entities is checked key by key."""
 
+import itertools
 import json
 import random
 import signal
@@ -222,6 +223,55 @@ class Lives(EntityTest):
         cause = "the property Ends does not hold"
         for options in ([], ["--max-entities", "640"]):
             self.assertEqual(self.failures(1, *options), [("b", 1, cause), ("c", 2, cause)])
+
+    def use_lasting_finish(self, lines, declarations=KEYS + DONE):
+        """A job that has been lost must not finish, and only a temporal property says so."""
+        self.use(declarations, lines, config="PROPERTY StaysUnfinished\n")
+        self.write({"Job.tla": JOB["Job.tla"].replace(
+            "====", 'StaysUnfinished == [](stage = "lost" => [](stage # "done"))\n====')})
+
+    def test_a_violated_property_names_its_line_however_many_lines_follow(self):
+        cause = "the property StaysUnfinished does not hold"
+        key, *neighbors = keys_of_one_partition(4)
+        later = ["drain"] * 100 + [f"{other} submit" for other in neighbors] + ["drain"] * 100
+        lines = life(key, losses=1) + later
+        for options in [], ["--max-entities", "640"], ["--jobs", "2"]:
+            self.use_lasting_finish(",".join(lines))
+            self.assertEqual(self.failures(1, *options), [(key, 6, cause)], options)
+            self.assertIn("violated by event 6 (t.log:6)", self.text)
+        self.use_lasting_finish({"t.log": stamped(*((i // 4, words) for i, words in enumerate(lines)))})
+        self.assertEqual(self.failures(1), [(key, 6, cause)])
+
+    def test_a_resumed_check_names_the_line_that_violated_a_property_before_its_checkpoint(self):
+        key, *neighbors = keys_of_one_partition(3)
+        lines = life(key, losses=1) + ["drain"] * 50 + [f"{other} submit" for other in neighbors]
+        for name, options in ("live", []), ("parked", ["--max-entities", "640"]):
+            for count in 0, 50:
+                self.use_lasting_finish(",".join(lines + ["drain"] * count))
+                result = self.check_json(1, "t.log", *CHECK, *options, "--checkpoint", name, "--resume", name)
+                self.assertEqual([one["line"] for one in result["entities"]["failures"]], [6], name)
+
+    def test_a_property_is_violated_only_when_all_behaviors_have_violated_it(self):
+        spec = """---- MODULE Job ----
+EXTENDS Naturals
+VARIABLES n, limit
+Init == n = 0 /\\ \\E i \\in 1..2 : limit = LIMIT
+Step == n' = n + 1 /\\ UNCHANGED limit
+Forget == limit' = 0 /\\ UNCHANGED n
+Next == Step \\/ Forget
+Avoids == [](n > 0 => [](n # limit))
+====
+"""
+        rules = 'Mapping == IF event.op = "step" THEN Step ELSE Forget\n'
+        for limit, keys, rest in itertools.product(("2 * i", "6 - 2 * i"), ("", KEYS), ([], ["a forget"] * 40)):
+            self.write({"Job.tla": spec.replace("LIMIT", limit), "Job.cfg": "INIT Init NEXT Next PROPERTY Avoids",
+                        "t.log": log(",".join(["a step"] * 6 + rest))}, mapping(keys, rules=rules))
+            self.assertIn("violated by event 4 (t.log:4)", self.check(1, "t.log", *CHECK), (limit, keys, rest))
+
+    def test_a_rejected_line_is_explained_long_after_a_property_was_violated(self):
+        self.use_lasting_finish(",".join(life("a", losses=1) + ["drain"] * 100 + ["a lose"]))
+        self.assertEqual([failure[:2] for failure in self.failures(1)], [("a", 107)])
+        self.assertRegex(self.text, r"event 106 \(t.log:106\).*drain.*\n.*event 107 \(t.log:107\).*lose")
 
     def test_an_unlogged_argument_from_an_infinite_set_is_solved(self):
         self.use(KEYS, "a submit, a run 30, b submit, b run 0, c submit, c run 7, c lose, c retry, c run 9")

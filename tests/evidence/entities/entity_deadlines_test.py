@@ -7,7 +7,6 @@ import signal
 import subprocess
 import unittest
 from typing import Any
-from unittest import mock
 
 from evidence_fixture import BIN, EvidenceTest, json_lines, mapping, run_verb
 from seeds import for_each_seed
@@ -591,8 +590,8 @@ class Law(EvidenceTest):
         self.assertIn(done.returncode, (0, 1), done.stdout)
         if done.returncode == 0:
             return None
-        event = json.loads(done.stdout)["checks"][0]["event"]
-        return own[event["line"] - 1][0] if event else mock.ANY  # a temporal property has no line
+        result = json.loads(done.stdout)["checks"][0]
+        return own[(result["event"]["line"] if result["event"] else result["liveness"][0]["settled_at"]) - 1][0]
 
     def law(self, seed: int) -> None:
         draw = random.Random(seed)
@@ -620,6 +619,12 @@ class Law(EvidenceTest):
 
     def test_law_sleeping_changes_no_failure(self) -> None:
         for_each_seed(self, 40, self.law)
+
+    def test_a_tick_that_violates_a_property_of_a_retired_entity_is_its_failed_line(self) -> None:
+        self.law(202701050000146)
+
+    def test_a_property_is_violated_by_the_line_that_its_last_behavior_fails_at(self) -> None:
+        self.law(202701050000080)
 
     def test_threads_and_shards_agree(self) -> None:
         self.write(files(), {"t.log": stamped(*holds(700, range(0, 390, 13)))})
