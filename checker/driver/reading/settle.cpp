@@ -23,6 +23,7 @@
 #include "checker/driver/settings.h"
 #include "checker/os/interrupt.h"
 #include "checker/refine/time_limit.h"
+#include "checker/report/phrases.h"
 #include "trace/file/run.h"
 #include "trace/value/doubt_kind.h"
 
@@ -157,8 +158,9 @@ class Settlement {
       if (!Violates(in_time) || !ExplainsRejectedLine(in_any_order, in_time)) continue;
       is_any_explained = true;
       TakeDoubt(in_any_order, trace::DoubtKind::kUnusedClock);
-      CompareVerdicts(in_any_order, in_time,
-                      {trace::DoubtKind::kStampOrder, "no order of the logs conforms; in that of the time stamps"});
+      trace::Doubt note(trace::DoubtKind::kStampOrder, "no order of the logs conforms; in that of the time stamps");
+      note.is_note = true;  // both orders violate, and ties decide which line the search rejects
+      CompareVerdicts(in_any_order, in_time, std::move(note));
     }
     return std::move(is_any_explained ? concurrent : by_stamps);
   }
@@ -233,7 +235,7 @@ class Settlement {
   [[nodiscard]] bool RejectsLater(const refine::CheckResult& other, const refine::CheckResult& result) const {
     return ViolatesByOrder(result) && Violates(other) && result.failed_at && other.failed_at &&
            FailedPlaceOf(other) != FailedPlaceOf(result) &&
-           other.failed_at->index > std::max(result.failed_at->index, furthest_index_);
+           report::ReachedCount(other) > std::max(report::ReachedCount(result), furthest_count_);
   }
 
   // Whether `reading`, whose result is `other`, accepts the line that `result` rejects. False if the time is over.
@@ -260,7 +262,7 @@ class Settlement {
                     "; in the order that was tried first, it violates at " + FailedPlaceOf(result);
     result.AddDoubt(note);
     furthest_ = alternative.reading;
-    furthest_index_ = other.failed_at->index;
+    furthest_count_ = report::ReachedCount(other);
   }
 
   // It comes after all guesses, which decide the verdict by the first reading.
@@ -324,8 +326,8 @@ class Settlement {
   std::shared_ptr<const PipeCopy> copy_;
   LogSurvey survey_;
   SecondCheck second_;
-  std::optional<Reading> furthest_;  // of the readings with other orders, the one that rejects the latest event
-  std::uint64_t furthest_index_ = 0;
+  std::optional<Reading> furthest_;   // of the readings with other orders, the one that rejects the latest event
+  std::uint64_t furthest_count_ = 0;  // of the events that it reaches, without the ignored ones
 };
 
 }  // namespace

@@ -99,6 +99,14 @@ class IgnoredLines(EvidenceTest):
         for seed in 8001070, 8003040, 8007525, 32005380, 32008550, 32010331, 202701030000326:
             self.law(seed)
 
+    def test_an_ignored_line_that_breaks_a_tie_of_two_rejections_adds_no_doubt(self) -> None:
+        self.seen = set()
+        self.law(202701050001011)
+
+    def test_an_ignored_line_does_not_decide_which_order_gets_further(self) -> None:
+        self.seen = set()
+        self.law(202701050001803)
+
     def test_a_late_step_after_a_failure_is_a_doubt_however_long_its_entity_has_waited(self) -> None:
         steps = [Line(20, "release", "bob"), Line(26, "acquire", "ann"), Line(23, "acquire", "bob")]
         self.write(LOCK, mapping(RULES + ONE_KEY, None))
