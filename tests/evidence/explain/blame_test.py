@@ -241,11 +241,22 @@ class BlameWindowLawTest(EvidenceTest):
         self.write({"run.jsonl": json_lines({"action": action, "args": {"k": key, "n": n}}
                                             for (action, key, n), in events)})
         whole = self.explanations("--checkpoint", f"{seed}.checkpoint")
-        self.assertEqual(self.explanations(), whole)
+        windowed = self.explanations()
+        # A search for the last state in which a guard held stops at the window, and the report says how to go on.
+        if windowed != whole and any((one["last_held"] or {}).get("kind") == "unknown" for one in windowed):
+            windowed = self.explanations("--max-explain", "100000000")
+        self.assertEqual(windowed, whole)
+
+    def setUp(self):
+        super().setUp()
+        self.write(STORE, {"Store.tla": STORE["Store.tla"].replace('"c"}', '"c", "other"}')})
 
     def test_law_the_window_names_the_same_events_as_a_second_check(self):
-        self.write(STORE, {"Store.tla": STORE["Store.tla"].replace('"c"}', '"c", "other"}')})
         for_each_seed(self, 48, self.law)
+
+    def test_a_state_before_the_window_is_found_as_the_report_advises(self):
+        self.law(202701050000936)
+        self.assertIn("a higher --max-explain tries more", self.check(1, "run.jsonl", "--spec", "Store.tla"))
 
 
 def claims(*steps):

@@ -62,6 +62,11 @@ class Modes(unittest.TestCase):
     def test_a_resumed_check_by_entity_refuses_a_very_late_node_with_a_remedy(self) -> None:
         self.assert_no_difference((700058, 703273), ("key-checkpoint",))
 
+    def test_a_resumed_check_refuses_a_very_late_ignored_line_with_a_remedy(self) -> None:
+        comparison = compare(draw_run(202701050000405), MODES["checkpoint"])
+        self.assertEqual(comparison.kind, REFUSED, describe(comparison))
+        self.assertIn("without --resume", comparison.result.message)
+
     def test_a_followed_check_by_entity_refuses_a_late_node_with_a_remedy(self) -> None:
         for seed in 2125, 2161, 2181:
             comparison = compare(draw_run(seed), MODES["key-follow"])

@@ -39,6 +39,15 @@ def grows_beyond_window(run: Run) -> bool:
     return any(step.stamp <= edge for step in run.steps if step not in covered)
 
 
+def gets_ignored_line_before_window(run: Run) -> bool:
+    """Whether a log grows by an ignored line that belongs among the lines of other logs in the checkpoint."""
+    covered = before_checkpoint(run)
+    edge = max(step.stamp for step in covered.steps) - window_of(run)
+    added = (line for log, first in zip(run.logs, covered.logs) for line in log.lines[len(first.lines):])
+    return len(run.logs) > 1 and any(line.op == IGNORED and line.time is not None and line.time <= edge
+                                     for line in added)
+
+
 def up_to(run: Run, steps: list[Step]) -> Run:
     """Each log ends above its first line among the steps."""
     ends = {step.file: step.number - 1 for step in reversed(steps)}
@@ -166,14 +175,14 @@ def is_weaker_answer(run: Run, mode: Mode, result: Result, allowed: list[Expecta
 
 
 def may_refuse_the_lines(run: Run, mode: Mode, result: Result) -> bool:
-    """Spark neither merges nor sorts. A checkpoint need not take a step that belongs before its window.
+    """Spark neither merges nor sorts. A checkpoint need not take a line that belongs before its window.
 
     A check by entity does not sort a log that grows.
     """
     if mode.by_entity and mode.input in ("checkpoint", "follow") and "`clock_error`" in result.message:
         return run.has_late_step or has_stray_ignored_line(run) or len(run.logs) > 1
     if mode.input == "checkpoint":
-        return "--resume" in result.message and grows_beyond_window(run)
+        return "--resume" in result.message and (grows_beyond_window(run) or gets_ignored_line_before_window(run))
     stamps = [step.stamp for step in run.steps]
     return mode.input == "spark" and (len(run.logs) > 1 or stamps != sorted(stamps))
 

@@ -171,6 +171,9 @@ class Presenter {
     return (scheme == "log4j" ? "app." : "app-") + rising + extension_;
   }
 
+  // The stamps of noise order the records of a batch that has several loggers.
+  [[nodiscard]] bool IsMergeMisled() const { return noise_clock_ == "ahead" && style_.collector == "otlp"; }
+
   void SaveInParts(LogRecords records) {
     std::vector<std::string> schemes = {"whole", "whole",  "logrotate", "dated", "rising",
                                         "log4j", "dashed", "kubelet",   "flexi"};
@@ -179,11 +182,10 @@ class Presenter {
     const std::string scheme = choices_.Pick(schemes);
     saved_.description += scheme;
     const bool is_ordered = scheme == "whole" || scheme == "logrotate" || scheme == "dated";
-    // The stamps of noise order the records of a batch, and can contradict the names of parts.
-    const bool is_merge_misled = noise_clock_ == "ahead" && style_.collector == "otlp";
+    // The stamps of noise can contradict the names of parts.
     const bool are_parts_doubted = !noise_clock_.empty() && scheme != "whole";
     saved_.must_violate = is_ordered && !(are_parts_doubted && has_early_stamp_);
-    saved_.must_pass = is_ordered && !has_early_stamp_ && !is_merge_misled;
+    saved_.must_pass = is_ordered && !has_early_stamp_ && !IsMergeMisled();
     const auto at = [&](std::size_t index) { return records.begin() + static_cast<std::ptrdiff_t>(index); };
     if (scheme == "reversed") std::ranges::reverse(records);
     if (scheme == "swapped") std::rotate(at(0), at(records.size() / 2), records.end());
@@ -202,7 +204,7 @@ class Presenter {
   void SaveByProcesses(const LogRecords& records) {
     const std::string layout =
         choices_.Pick({"one file each", "one file each", "joined", "joined", "in turn", "mixed", "two files"});
-    saved_.must_pass = layout == "one file each" || layout == "in turn";
+    saved_.must_pass = layout == "one file each" || (layout == "in turn" && !IsMergeMisled());
     saved_.must_violate = false;
     SaveByNodes(records, layout);
   }
