@@ -242,6 +242,14 @@ class Lives(EntityTest):
         self.use_lasting_finish({"t.log": stamped(*((i // 4, words) for i, words in enumerate(lines)))})
         self.assertEqual(self.failures(1), [(key, 6, cause)])
 
+    def test_a_violated_property_names_its_line_in_a_long_log(self):
+        cause = "the property StaysUnfinished does not hold"
+        jobs = [f"j{i}" for i in range(2000)]
+        lines = life("a", losses=1) + ["drain"] * 50000 + [words for job in jobs for words in life(job, losses=1)]
+        self.use_lasting_finish(",".join(lines))
+        expected = [("a", 6, cause)] + [(job, 50012 + 6 * i, cause) for i, job in enumerate(jobs)]
+        self.assertEqual(self.failures(1), sorted(expected))
+
     def test_a_resumed_check_names_the_line_that_violated_a_property_before_its_checkpoint(self):
         key, *neighbors = keys_of_one_partition(3)
         lines = life(key, losses=1) + ["drain"] * 50 + [f"{other} submit" for other in neighbors]
@@ -267,6 +275,25 @@ Avoids == [](n > 0 => [](n # limit))
             self.write({"Job.tla": spec.replace("LIMIT", limit), "Job.cfg": "INIT Init NEXT Next PROPERTY Avoids",
                         "t.log": log(",".join(["a step"] * 6 + rest))}, mapping(keys, rules=rules))
             self.assertIn("violated by event 4 (t.log:4)", self.check(1, "t.log", *CHECK), (limit, keys, rest))
+
+    def test_a_hidden_step_that_merges_two_behaviors_keeps_the_later_violation(self):
+        spec = """---- MODULE Job ----
+EXTENDS Naturals
+VARIABLES n, limit
+Init == n = 0 /\\ \\E i \\in 1..2 : limit = LIMIT
+Step == n' = n + 1 /\\ UNCHANGED limit
+Forget == n >= 5 /\\ limit' = 0 /\\ UNCHANGED n
+Seal == limit = 0 /\\ UNCHANGED <<n, limit>>
+Next == Step \\/ Forget \\/ Seal
+Avoids == [](n > 0 => [](n # limit))
+====
+"""
+        rules = 'Mapping == IF event.op = "step" THEN Step ELSE Seal\n'
+        for limit, keys in itertools.product(("2 * i", "6 - 2 * i"), ("", KEYS)):
+            self.write({"Job.tla": spec.replace("LIMIT", limit), "Job.cfg": "INIT Init NEXT Next PROPERTY Avoids",
+                        "t.log": log(",".join(["a step"] * 6 + ["a seal"]))}, mapping(keys, rules=rules))
+            text = self.check(1, "t.log", *CHECK, "--hidden", "Forget")
+            self.assertIn("violated by event 4 (t.log:4)", text, (limit, keys))
 
     def test_a_rejected_line_is_explained_long_after_a_property_was_violated(self):
         self.use_lasting_finish(",".join(life("a", losses=1) + ["drain"] * 100 + ["a lose"]))
