@@ -259,41 +259,36 @@ class Lives(EntityTest):
                 result = self.check_json(1, "t.log", *CHECK, *options, "--checkpoint", name, "--resume", name)
                 self.assertEqual([one["line"] for one in result["entities"]["failures"]], [6], name)
 
-    def test_a_property_is_violated_only_when_all_behaviors_have_violated_it(self):
+    def assert_later_violation_is_named(self, actions, last_action, rest, *options):
+        """Two behaviors violate a property at the second and the fourth of six steps. The lines of `rest` follow."""
         spec = """---- MODULE Job ----
 EXTENDS Naturals
 VARIABLES n, limit
 Init == n = 0 /\\ \\E i \\in 1..2 : limit = LIMIT
 Step == n' = n + 1 /\\ UNCHANGED limit
-Forget == limit' = 0 /\\ UNCHANGED n
-Next == Step \\/ Forget
-Avoids == [](n > 0 => [](n # limit))
+""" + actions + """Avoids == [](n > 0 => [](n # limit))
 ====
 """
-        rules = 'Mapping == IF event.op = "step" THEN Step ELSE Forget\n'
-        for limit, keys, rest in itertools.product(("2 * i", "6 - 2 * i"), ("", KEYS), ([], ["a forget"] * 40)):
-            self.write({"Job.tla": spec.replace("LIMIT", limit), "Job.cfg": "INIT Init NEXT Next PROPERTY Avoids",
-                        "t.log": log(",".join(["a step"] * 6 + rest))}, mapping(keys, rules=rules))
-            self.assertIn("violated by event 4 (t.log:4)", self.check(1, "t.log", *CHECK), (limit, keys, rest))
-
-    def test_a_hidden_step_that_merges_two_behaviors_keeps_the_later_violation(self):
-        spec = """---- MODULE Job ----
-EXTENDS Naturals
-VARIABLES n, limit
-Init == n = 0 /\\ \\E i \\in 1..2 : limit = LIMIT
-Step == n' = n + 1 /\\ UNCHANGED limit
-Forget == n >= 5 /\\ limit' = 0 /\\ UNCHANGED n
-Seal == limit = 0 /\\ UNCHANGED <<n, limit>>
-Next == Step \\/ Forget \\/ Seal
-Avoids == [](n > 0 => [](n # limit))
-====
-"""
-        rules = 'Mapping == IF event.op = "step" THEN Step ELSE Seal\n'
+        rules = f'Mapping == IF event.op = "step" THEN Step ELSE {last_action}\n'
         for limit, keys in itertools.product(("2 * i", "6 - 2 * i"), ("", KEYS)):
             self.write({"Job.tla": spec.replace("LIMIT", limit), "Job.cfg": "INIT Init NEXT Next PROPERTY Avoids",
-                        "t.log": log(",".join(["a step"] * 6 + ["a seal"]))}, mapping(keys, rules=rules))
-            text = self.check(1, "t.log", *CHECK, "--hidden", "Forget")
-            self.assertIn("violated by event 4 (t.log:4)", text, (limit, keys))
+                        "t.log": log(",".join(["a step"] * 6 + rest))}, mapping(keys, rules=rules))
+            text = self.check(1, "t.log", *CHECK, *options)
+            self.assertIn("violated by event 4 (t.log:4)", text, (limit, keys, rest))
+
+    def test_a_property_is_violated_only_when_all_behaviors_have_violated_it(self):
+        actions = """Forget == limit' = 0 /\\ UNCHANGED n
+Next == Step \\/ Forget
+"""
+        for rest in [], ["a forget"] * 40:
+            self.assert_later_violation_is_named(actions, "Forget", rest)
+
+    def test_a_hidden_step_that_merges_two_behaviors_keeps_the_later_violation(self):
+        actions = """Forget == n >= 5 /\\ limit' = 0 /\\ UNCHANGED n
+Seal == limit = 0 /\\ UNCHANGED <<n, limit>>
+Next == Step \\/ Forget \\/ Seal
+"""
+        self.assert_later_violation_is_named(actions, "Seal", ["a seal"], "--hidden", "Forget")
 
     def test_a_rejected_line_is_explained_long_after_a_property_was_violated(self):
         self.use_lasting_finish(",".join(life("a", losses=1) + ["drain"] * 100 + ["a lose"]))
