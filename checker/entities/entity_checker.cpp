@@ -205,7 +205,8 @@ Replay EntityChecker::ReplayFrom(const Origin& origin, const Entity& entity, Rep
   return replay;
 }
 
-// All lines have decided the verdict. Those of `earlier` only give its place.
+// All lines have decided the verdict. Those of `earlier` only give its place. If they alone have another cause, as when
+// a later line violates a second property, the failure stays as all lines have shown it.
 void EntityChecker::MoveToViolatingLine(const Entity& entity, Failure& failure) {
   if (!entity.earlier || !KeepsViolatingLine(entity)) return;
   Replay replay{

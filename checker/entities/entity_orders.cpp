@@ -56,7 +56,9 @@ class EntityOrderSearch {
       if (nodes_.size() == end) break;
       layer = end;
     }
-    Orders found{.order = OrderTo(layer),
+    const auto shown = std::ranges::max_element(nodes_.begin() + static_cast<std::ptrdiff_t>(layer), nodes_.end(), {},
+                                                [](const Node& one) { return FirstViolationOf(one.candidate); });
+    Orders found{.order = OrderTo(static_cast<std::size_t>(shown - nodes_.begin())),
                  .is_complete = is_complete_ && steps_.incomplete() == nullptr && !steps_.error()};
     if (depth < lines_.size() || layer == nodes_.size()) return found;
     for (; layer < nodes_.size(); ++layer) found.frontier.push_back(std::move(nodes_[layer].candidate));
@@ -139,8 +141,7 @@ class EntityOrderSearch {
              liveness::IsSame(nodes_[other].candidate.owed, node.candidate.owed);
     };
     if (const auto equal = std::ranges::find_if(known, is_equal); equal != known.end()) {
-      refine::HiddenTrail& hidden = nodes_[*equal].candidate.hidden;
-      if (refine::IsBetter(node.candidate.hidden, hidden)) hidden = std::move(node.candidate.hidden);
+      if (refine::IsPreferred(node.candidate, nodes_[*equal].candidate)) nodes_[*equal] = std::move(node);
       return;
     }
     known.push_back(nodes_.size());

@@ -9,8 +9,6 @@
 
 namespace kelpie::refine {
 
-namespace {
-
 std::uint64_t FirstViolationOf(const Candidate& candidate) {
   std::uint64_t first = UINT64_MAX;
   if (!candidate.owed) return first;
@@ -19,13 +17,10 @@ std::uint64_t FirstViolationOf(const Candidate& candidate) {
   return first;
 }
 
-// Of two equal candidates. A trace has violated a property only when its last behavior has.
 bool IsPreferred(const Candidate& a, const Candidate& b) {
   if (FirstViolationOf(a) != FirstViolationOf(b)) return FirstViolationOf(a) > FirstViolationOf(b);
   return IsBetter(a.hidden, b.hidden);
 }
-
-}  // namespace
 
 HiddenStep::~HiddenStep() { base::ReleaseChain(earlier); }
 

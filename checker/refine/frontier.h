@@ -58,6 +58,12 @@ struct Candidate {
 };
 using Frontier = std::vector<Candidate>;
 
+// The event at which its behavior first violated a temporal property, or UINT64_MAX.
+[[nodiscard]] std::uint64_t FirstViolationOf(const Candidate& candidate);
+// Of two equal candidates, `a` violates later or else has the better trail. A trace has violated a property only when
+// its last behavior has.
+[[nodiscard]] bool IsPreferred(const Candidate& a, const Candidate& b);
+
 // The candidate whose behavior is reported: the first with the fewest hidden steps. Null: there is none.
 [[nodiscard]] const Candidate* BestCandidate(const Frontier& frontier);
 
@@ -66,8 +72,8 @@ using Frontier = std::vector<Candidate>;
 // Values that are equal in both become those of the first one, so that nobody compares them again.
 void ShareEqual(const eval::State& known, eval::State& state);
 
-// Of equal states that owe the same one is kept, in the place of the first: the one with the fewest hidden steps, and
-// those latest. The candidates before `begin` take no part.
+// Of equal states that owe the same one is kept, in the place of the first: the preferred one.
+// The candidates before `begin` take no part.
 void MergeEqual(Frontier& frontier, std::size_t begin = 0);
 
 }  // namespace kelpie::refine

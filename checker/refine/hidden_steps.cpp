@@ -37,11 +37,12 @@ class ReachedStates {
       const Reached& known = all_[entry.second];
       return std::ranges::equal(known.taken, reached.taken, std::ranges::less_equal()) &&
              eval::SameState(known.candidate.state, reached.candidate.state) &&
-             liveness::IsSame(known.candidate.owed, reached.candidate.owed);
+             liveness::IsSame(known.candidate.owed, reached.candidate.owed) &&
+             FirstViolationOf(known.candidate) >= FirstViolationOf(reached.candidate);
     });
     if (known_entry != last) {
       // Nothing more follows from it, but it may be the better way to the state itself.
-      if (IsBetter(reached.candidate.hidden, all_[known_entry->second].candidate.hidden))
+      if (IsPreferred(reached.candidate, all_[known_entry->second].candidate))
         better_.push_back(std::move(reached.candidate));
       return;
     }

@@ -290,6 +290,31 @@ Next == Step \\/ Forget \\/ Seal
 """
         self.assert_later_violation_is_named(actions, "Seal", ["a seal"], "--hidden", "Forget")
 
+    def test_hidden_steps_after_the_merge_keep_the_later_violation(self):
+        actions = """Forget == n >= 5 /\\ limit > 0 /\\ limit' = 0 /\\ UNCHANGED n
+Lower == limit <= 0 /\\ limit' = limit - 1 /\\ UNCHANGED n
+Seal == limit = 0 - 1 /\\ UNCHANGED <<n, limit>>
+Next == Step \\/ Forget \\/ Lower \\/ Seal
+"""
+        self.assert_later_violation_is_named(actions, "Seal", ["a seal"], "--hidden", "Forget", "--hidden", "Lower")
+
+    def test_the_orders_of_an_entity_keep_the_later_violation(self):
+        """The line x violates only if it precedes y, which has the same stamp. The line z violates in both orders."""
+        spec = """---- MODULE Job ----
+VARIABLE seen
+Init == seen = {}
+Take(s) == seen' = seen \\cup {s}
+Next == \\E s \\in {"w", "x", "y", "z", "u"} : Take(s)
+Avoids == []("w" \\in seen => [](seen # {"w", "x"} /\\ "z" \\notin seen))
+====
+"""
+        for main, other in ("a", "b"), ("b", "a"):
+            self.write({"Job.tla": spec, "Job.cfg": "INIT Init NEXT Next PROPERTY Avoids",
+                        f"run/{main}.log": stamped((1, "j w"), (2, "j x"), (3, "j z"), (4, "j u")),
+                        f"run/{other}.log": stamped((2, "j y"))},
+                       mapping(KEYS, "[clock_error |-> 0]", rules="Mapping == Take(event.op)\n"))
+            self.assertIn(f"violated by event 4 ({main}.log:3)", self.check(1, "run", *CHECK))
+
     def test_a_rejected_line_is_explained_long_after_a_property_was_violated(self):
         self.use_lasting_finish(",".join(life("a", losses=1) + ["drain"] * 100 + ["a lose"]))
         self.assertEqual([failure[:2] for failure in self.failures(1)], [("a", 107)])
