@@ -112,6 +112,9 @@ class Law(EvidenceTest):
             self.write(mapping(declarations + rules, extends="S"), {"t.log": json_lines(lines)})
             self.assert_of_one_behavior(self.check_json(0, "t.log", "--map", "M.tla"), expected)
             self.assert_of_one_behavior(self.check_in_two_parts(lines, rng.randint(PINGS_FIRST, len(lines))), expected)
+            # The behavior of a violating log ends before the rejected line.
+            self.write({"t.log": json_lines([*lines, {"op": "show", "id": "x", "m": len(STATES)}])})
+            self.assert_of_one_behavior(self.check_json(1, "t.log", "--map", "M.tla"), expected)
 
     def test_drawn_logs(self):
         seeds.for_each_seed(self, 40, self.law)
