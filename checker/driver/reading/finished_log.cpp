@@ -79,7 +79,7 @@ void CompareFollowedPass(const std::string& path, const refine::CheckResult& fin
     const bool is_open = finished.verdict == refine::Verdict::kInconclusive;
     result.AddDoubt({trace::DoubtKind::kStampOrder,
                      {.file = path},
-                     std::string("nothing orders the nodes, so any order of them may pass; ") +
+                     std::string("the nodes have no declared order, so Kelpie accepted any; ") +
                          (is_open ? "the check of the finished files by their time stamps was inconclusive"
                                   : "the files have changed, so the order of the time stamps was not checked")});
   }

@@ -47,7 +47,7 @@ class StampComparison {
     } else if (has_unordered_nodes_ && !Violates(result)) {
       const std::string advice = Violates(other) && !is_open ? ClockErrorAdvice(index) : "";
       CompareVerdicts(result, other,
-                      {trace::DoubtKind::kStampOrder, "nothing orders the nodes, so any order of them may pass" +
+                      {trace::DoubtKind::kStampOrder, "the nodes have no declared order, so Kelpie accepted any" +
                                                           advice + "; in the order of the time stamps"});
     }
   }
@@ -67,9 +67,10 @@ class StampComparison {
     for (const std::string seconds : {"0.001", "0.01", "0.1", "1"}) {
       const refine::Verdict verdict = Counterpart(second_.Under(ReadingWithError(scale_ / divisor)), index).verdict;
       if (verdict == refine::Verdict::kConforms)
-        return " (the log conforms with clock_error |-> \"" + seconds + "\" in LogFields)";
+        return "; the log conforms with clock_error |-> \"" + seconds + "\" in LogFields";
       if (verdict != refine::Verdict::kViolates) break;
-      too_small = ", but only if the clocks differ by more than " + seconds + (scale_ == kStampScale ? " s" : "");
+      too_small = "; a pass needs clocks that differ by more than " + seconds;
+      if (scale_ == kStampScale) too_small += " s";
       divisor /= 10;
     }
     return too_small;
