@@ -58,7 +58,7 @@ class Declared(LogTest):
 
     def test_a_step_that_is_late_within_the_clock_error_is_sorted_as_by_a_guessed_stamp(self) -> None:
         swapped = [GOOD[1], GOOD[0], *GOOD[2:]]
-        for entities in ("", '\nEntities == {"all"}'):
+        for entities in ("", '\nEntities == {IF event.who = "" THEN "none" ELSE "all"}'):
             self.write(mapping(log_fields=DECLARED % 2 + entities))
             self.expect(0, timed(STAMPS[0], [1, 0, 10, 20], swapped))
             self.expect(0, timed(STAMPS[0], [1, 0, 10, 20]))
@@ -76,7 +76,7 @@ class Declared(LogTest):
 
     def test_the_tick_of_a_coarse_clock_counts_as_with_a_guessed_stamp(self) -> None:
         ann = timed(FINE % 1, [1]) + timed(FINE % 2, [1], GOOD[1:])
-        for entities in ("", '\nEntities == {"all"}'):
+        for entities in ("", '\nEntities == {IF event.who = "" THEN "none" ELSE "all"}'):
             self.write(mapping(log_fields=DECLARED % '"0.002"' + entities))
             self.expect(0, {"ann.log": ann, "bob.log": timed(STAMPS[0], [1, 2], GOOD[2:])})
             self.expect(1, {"ann.log": ann, "bob.log": timed(STAMPS[0], [0, 2], GOOD[2:])}, "ann.log:1")
