@@ -32,13 +32,13 @@ class LogTest(EvidenceTest):
         self.count = 0
         self.write(LOCK, mapping())
 
-    def expect(self, exit_code, content, *words, name="a.log", strict=True):
+    def expect(self, exit_code, content, *words, name="a.log", strict=True, options=()):
         """Checks one log, or a folder if `content` is a dict. The output has each of the words."""
         self.count += 1
         path = f"{self.count}" if isinstance(content, dict) else f"{self.count}/{name}"
         files = content if isinstance(content, dict) else {name: content}
         self.write({f"{self.count}/{file}": text for file, text in files.items()})
         with self.subTest(content=str(content)[:400]):
-            out = self.check(exit_code, path, "--map", "M.tla", *(["--strict"] if strict else []))
+            out = self.check(exit_code, path, "--map", "M.tla", *options, *(["--strict"] if strict else []))
             for word in words:
                 self.assertIn(word, out)

@@ -36,6 +36,9 @@ using Guess = std::optional<Alternative> (*)(LogSurvey& survey, const Attempt& a
 // A date without a zone was taken for UTC. The other reading shifts such logs by the half hours that lie between their
 // beginning and that of the logs with a zone. A pass gets it only if the logs then overlap more.
 [[nodiscard]] std::optional<Alternative> InOneZone(LogSurvey& survey, const Attempt& attempt);
+// Raises `missing-zone` where logs with and without a zone are ordered by their stamps, and their times do not show the
+// zone. No single other reading could settle that. It also serves a check that is not a whole one.
+void DoubtUnknownZone(LogSurvey& survey, Attempt& attempt);
 // A log without dates was taken to begin within 12 hours of the others. Here it is on the day on which it overlaps the
 // logs with dates most, or else the longest log.
 [[nodiscard]] std::optional<Alternative> OnAnotherDay(LogSurvey& survey, const Attempt& attempt);

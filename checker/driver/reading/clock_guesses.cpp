@@ -3,13 +3,17 @@
 #include <array>
 #include <cstdint>
 #include <cstdlib>
+#include <functional>
 #include <map>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "checker/driver/input/read_warnings.h"
 #include "checker/driver/reading/alternatives.h"
 #include "checker/driver/reading/second_check.h"
+#include "trace/file/log/line_time.h"
 #include "trace/file/log/stamp_doubts.h"
 #include "trace/file/log/stamp_order.h"
 #include "trace/value/doubt_kind.h"
@@ -23,14 +27,18 @@ using trace::file::kNsPerDay;
 using trace::file::kNsPerMinute;
 using trace::file::StampOrder;
 using trace::file::StampSpan;
+using trace::file::TimeStamp;
 using PathAndClock = std::pair<const std::string, StampOrder::Clock>;
 
 constexpr std::int64_t kHalfHourNs = 30 * kNsPerMinute;
 
-std::int64_t DistanceToHalfHour(std::int64_t duration_ns) {
-  const std::int64_t rest_ns = std::abs(duration_ns) % kHalfHourNs;
-  return std::min(rest_ns, kHalfHourNs - rest_ns);
+// To the nearest multiple of the period.
+std::int64_t DistanceTo(std::int64_t period_ns, std::int64_t duration_ns) {
+  const std::int64_t rest_ns = std::abs(duration_ns) % period_ns;
+  return std::min(rest_ns, period_ns - rest_ns);
 }
+
+bool LacksDate(const TimeStamp& stamp) { return stamp.clock == ClockKind::kTimeOfDay; }
 
 // Null unless the verdicts rest on an order of several logs by their stamps.
 const StampOrder* OrderOfSeveralLogs(const LogSurvey& survey, const Attempt& attempt) {
@@ -39,12 +47,12 @@ const StampOrder* OrderOfSeveralLogs(const LogSurvey& survey, const Attempt& att
   return is_usable && survey.may_check_again() ? order : nullptr;
 }
 
-// The log with steps and that kind of clock which begins first, or null.
-const PathAndClock* FirstLogOf(const StampOrder& order, ClockKind kind) {
+// The log with steps and that kind of stamps which begins first, or null.
+const PathAndClock* FirstLogOf(const StampOrder& order, const auto& is_of_kind) {
   const PathAndClock* first = nullptr;
   for (const PathAndClock& log : order.clocks) {
     const auto& [path, clock] = log;
-    if (clock.has_steps && clock.first.clock == kind && (first == nullptr || clock.first_ns < first->second.first_ns))
+    if (clock.has_steps && is_of_kind(clock.first) && (first == nullptr || clock.first_ns < first->second.first_ns))
       first = &log;
   }
   return first;
@@ -53,7 +61,8 @@ const PathAndClock* FirstLogOf(const StampOrder& order, ClockKind kind) {
 // Of the logs with steps, by their paths. It reads them whole.
 std::map<std::string, StampSpan> FindSpans(const std::vector<trace::file::Log>& logs, const StampOrder& order) {
   std::map<std::string, StampSpan> spans;
-  for (const trace::file::Log& log : logs) {
+  for (trace::file::Log log : logs) {
+    log.options.wait = nullptr;
     const auto clock = order.clocks.find(log.path);
     if (clock != order.clocks.end() && clock->second.has_steps) spans[log.path] = FindSpan(log, clock->second);
   }
@@ -62,7 +71,7 @@ std::map<std::string, StampSpan> FindSpans(const std::vector<trace::file::Log>& 
 
 // A violation of concurrent logs holds whatever their stamps say.
 bool MayMend(const StampOrder& order, const Attempt& attempt) {
-  return order.sorts_lines && HasResult(attempt, ViolatesByOrder);
+  return (order.sorts_lines || order.is_declared) && HasResult(attempt, ViolatesByOrder);
 }
 
 // `may_doubt_pass`: the shifted logs overlap more, so they are as plausible as the first reading.
@@ -84,52 +93,161 @@ std::int64_t BestDayShift(const StampSpan& log, const StampSpan& longest) {
   return overlap(best_ns) > std::max(overlap(0) + kHalfHourNs, -kHalfHourNs) ? best_ns : 0;
 }
 
+// The time that the logs without a zone cover, beside that of the logs with one. Only logs with steps count.
+class MixedZones {
+ public:
+  // The arguments outlive the object.
+  MixedZones(LogSurvey& survey, const TraceInput& input, const StampOrder& order)
+      : survey_(survey), input_(input), order_(order) {}
+
+  // Null unless there are logs of both kinds. The other methods require that.
+  [[nodiscard]] const PathAndClock* first_local() const { return first_zoned_ != nullptr ? first_local_ : nullptr; }
+
+  // The whole half hours that bring the logs without a zone to the others.
+  [[nodiscard]] std::int64_t LikelyShift() {
+    constexpr std::int64_t kHalfHoursMax = 28;
+    std::int64_t lead_ns = begin_lead_ns();
+    // A server may idle before one of its logs begins, and then the ends of the logs show the zone better.
+    if (DistanceTo(kHalfHourNs, lead_ns) > kNsPerMinute && DistanceTo(kHalfHourNs, EndLead()) <= kNsPerMinute)
+      lead_ns = EndLead();
+    const std::int64_t half_hours = (std::abs(lead_ns) + kHalfHourNs / 2) / kHalfHourNs;
+    return half_hours > kHalfHoursMax ? 0 : (lead_ns < 0 ? half_hours : -half_hours) * kHalfHourNs;
+  }
+
+  [[nodiscard]] bool OverlapMore(std::int64_t shift_ns) {
+    return Overlap(shift_ns) > std::max<std::int64_t>(Overlap(0), -1);
+  }
+
+  // The overlap is concave in the shift, so a shift that beats its neighbours beats all others.
+  [[nodiscard]] bool OverlapMost(std::int64_t shift_ns) {
+    return Overlap(shift_ns) > std::max(Overlap(shift_ns - kHalfHourNs), Overlap(shift_ns + kHalfHourNs));
+  }
+
+  // A log without dates may lie on another day.
+  [[nodiscard]] bool BeginOrEndTogether() {
+    return DistanceTo(kNsPerDay, begin_lead_ns()) <= kNsPerMinute || DistanceTo(kNsPerDay, EndLead()) <= kNsPerMinute;
+  }
+
+  // `shift_ns`: as LikelyShift gives it.
+  [[nodiscard]] std::string ZoneText(std::int64_t shift_ns) const {
+    const StampOrder::Clock& clock = first_local_->second;
+    std::int64_t zone_ns = clock.first.value - clock.first_ns;
+    if (clock.first.is_cyclic()) zone_ns = trace::file::TimeBetween(0, {ClockKind::kTimeOfDay, zone_ns % kNsPerDay});
+    return trace::file::ZoneText((zone_ns - shift_ns) / kNsPerMinute);
+  }
+
+  [[nodiscard]] trace::Doubt DoubtOf(trace::DoubtKind kind, const std::string& rest) const {
+    return {kind,
+            {.file = first_local_->first},
+            "the stamps of this log have no zone, unlike those of others, and were taken as " + ZoneText(0) + rest};
+  }
+
+ private:
+  struct Spans {
+    StampSpan local;
+    StampSpan zoned;
+  };
+
+  [[nodiscard]] std::int64_t begin_lead_ns() const {
+    return first_local_->second.first_ns - first_zoned_->second.first_ns;
+  }
+
+  // The first call reads the logs whole.
+  [[nodiscard]] const Spans& FindBothSpans() {
+    if (spans_) return *spans_;
+    const std::int64_t local_ns = first_local_->second.first_ns;
+    const std::int64_t zoned_ns = first_zoned_->second.first_ns;
+    Spans spans{{local_ns, local_ns}, {zoned_ns, zoned_ns}};
+    for (const auto& [path, span] : FindSpans(survey_.Logs(input_), order_)) {
+      StampSpan& all = order_.clocks.at(path).first.lacks_zone() ? spans.local : spans.zoned;
+      all.end_ns = std::max(all.end_ns, span.end_ns);
+    }
+    return spans_.emplace(spans);
+  }
+
+  [[nodiscard]] std::int64_t EndLead() { return FindBothSpans().local.end_ns - FindBothSpans().zoned.end_ns; }
+  [[nodiscard]] std::int64_t Overlap(std::int64_t shift_ns) {
+    return FindBothSpans().local.OverlapWith(FindBothSpans().zoned, shift_ns);
+  }
+
+  LogSurvey& survey_;
+  const TraceInput& input_;
+  const StampOrder& order_;
+  const PathAndClock* first_local_ = FirstLogOf(order_, std::mem_fn(&TimeStamp::lacks_zone));
+  const PathAndClock* first_zoned_ =
+      FirstLogOf(order_, [](const TimeStamp& stamp) { return stamp.has_unit() && !stamp.lacks_zone(); });
+  std::optional<Spans> spans_;
+};
+
+// The user has thereby confirmed the zone that Kelpie takes.
+bool AcceptsMissingZone(const LogSurvey& survey) {
+  return std::ranges::count(survey.options().accepted_doubts, trace::DoubtCode(trace::DoubtKind::kMissingZone)) > 0;
+}
+
+// Whether InOneZone can check the log in another zone. OnAnotherDay moves the logs without dates.
+bool MayTryOtherZone(const LogSurvey& survey, const Attempt& attempt) {
+  const StampOrder* const own = OrderOfSeveralLogs(survey, attempt);
+  return own != nullptr && FirstLogOf(*own, LacksDate) == nullptr && !AcceptsMissingZone(survey);
+}
+
+// The stamps on which a result may rest. A followed folder may have had few lines when its order was found.
+std::optional<StampOrder> FindUsedStamps(LogSurvey& survey, const Attempt& attempt, bool reads_line_time) {
+  const StampOrder* const own = attempt.input->reading().lanes.reader.stamp_order.get();
+  if (own != nullptr && !survey.options().follow) return *own;
+  const bool is_used = own != nullptr || reads_line_time || attempt.input->is_order_guessed();
+  return is_used ? attempt.input->FindStampOrder(survey.path()) : std::nullopt;
+}
+
 }  // namespace
 
 std::optional<Alternative> InOneZone(LogSurvey& survey, const Attempt& attempt) {
-  constexpr std::int64_t kHalfHoursMax = 28;
+  if (!MayTryOtherZone(survey, attempt)) return std::nullopt;
   const StampOrder* const own = OrderOfSeveralLogs(survey, attempt);
-  if (own == nullptr) return std::nullopt;
-  const PathAndClock* const first_local = FirstLogOf(*own, ClockKind::kLocal);
-  const PathAndClock* const first_zoned = FirstLogOf(*own, ClockKind::kUtc);
-  if (first_local == nullptr || first_zoned == nullptr) return std::nullopt;
-  StampSpan local{first_local->second.first_ns, first_local->second.first_ns};
-  StampSpan zoned{first_zoned->second.first_ns, first_zoned->second.first_ns};
-  auto find_ends = [&, is_done = false]() mutable {
-    if (std::exchange(is_done, true)) return;
-    for (const auto& [path, span] : FindSpans(survey.Logs(*attempt.input), *own)) {
-      const ClockKind kind = own->clocks.at(path).first.clock;
-      if (kind == ClockKind::kLocal) local.end_ns = std::max(local.end_ns, span.end_ns);
-      if (kind == ClockKind::kUtc) zoned.end_ns = std::max(zoned.end_ns, span.end_ns);
-    }
-  };
-  std::int64_t lead_ns = local.begin_ns - zoned.begin_ns;
-  // A server may idle before one of its logs begins, and then the ends of the logs show the zone better.
-  if (DistanceToHalfHour(lead_ns) > kNsPerMinute) {
-    find_ends();
-    if (DistanceToHalfHour(local.end_ns - zoned.end_ns) <= kNsPerMinute) lead_ns = local.end_ns - zoned.end_ns;
-  }
-  const std::int64_t half_hours = (std::abs(lead_ns) + kHalfHourNs / 2) / kHalfHourNs;
-  if (half_hours == 0 || half_hours > kHalfHoursMax) return std::nullopt;
-  const std::int64_t shift_ns = (lead_ns < 0 ? half_hours : -half_hours) * kHalfHourNs;
-  if (!MayMend(*own, attempt) && !HasResult(attempt, Conforms)) return std::nullopt;
-  find_ends();
-  const bool overlaps_more = local.OverlapWith(zoned, shift_ns) > std::max<std::int64_t>(local.OverlapWith(zoned), -1);
-  if (!MayMend(*own, attempt) && !overlaps_more) return std::nullopt;
+  MixedZones zones(survey, *attempt.input, *own);
+  if (zones.first_local() == nullptr || (!MayMend(*own, attempt) && !HasResult(attempt, Conforms))) return std::nullopt;
+  const std::int64_t shift_ns = zones.LikelyShift();
+  if (shift_ns == 0 || (!MayMend(*own, attempt) && !zones.OverlapMore(shift_ns))) return std::nullopt;
   StampOrder order = *own;
-  for (auto& [path, clock] : order.clocks) clock.first_ns += clock.first.clock == ClockKind::kLocal ? shift_ns : 0;
-  const std::int64_t taken_ns = first_local->second.first.value - first_local->second.first_ns;
-  trace::Doubt doubt(trace::DoubtKind::kStampOrder, {.file = first_local->first},
-                     "the stamps of this log have no zone, unlike those of others, and were taken as " +
-                         trace::file::ZoneText(taken_ns / kNsPerMinute) + "; as " +
-                         trace::file::ZoneText((taken_ns - shift_ns) / kNsPerMinute));
-  doubt.cure = R"(log the zone, or append it to the `time` of LogFields, as in event.ts \o " +01:00")";
-  return WithShiftedLogs(attempt, std::move(order), std::move(doubt), overlaps_more);
+  for (auto& [path, clock] : order.clocks) clock.first_ns += clock.first.lacks_zone() ? shift_ns : 0;
+  trace::Doubt doubt = zones.DoubtOf(trace::DoubtKind::kStampOrder, "; as " + zones.ZoneText(shift_ns));
+  doubt.cure = trace::Doubt(trace::DoubtKind::kMissingZone, "").cure;
+  return WithShiftedLogs(attempt, std::move(order), std::move(doubt), zones.OverlapMore(shift_ns));
+}
+
+void DoubtUnknownZone(LogSurvey& survey, Attempt& attempt) {
+  const CheckOptions& options = survey.options();
+  if (!survey.is_folder() || options.maps.empty() || options.at > 0 || !HasResult(attempt, IsDecided)) return;
+  const trace::file::ReaderOptions& reader = attempt.input->reading().lanes.reader;
+  const bool reads_line_time = reader.reads_field && reader.reads_field(std::string(trace::file::kLineTimeField));
+  const bool may_mend = reads_line_time || (reader.stamp_order && MayMend(*reader.stamp_order, attempt));
+  if (!may_mend && !HasResult(attempt, Conforms)) return;
+  const std::optional<StampOrder> order = FindUsedStamps(survey, attempt, reads_line_time);
+  if (!order) return;
+  MixedZones zones(survey, *attempt.input, *order);
+  if (zones.first_local() == nullptr || zones.BeginOrEndTogether() || zones.OverlapMost(0)) return;
+  // InOneZone has checked the log in the likely zone, but it changes only the order of the lines.
+  if (MayTryOtherZone(survey, attempt) && !reads_line_time && zones.OverlapMore(zones.LikelyShift()) &&
+      zones.OverlapMost(zones.LikelyShift()))
+    return;
+  const trace::Doubt doubt = zones.DoubtOf(trace::DoubtKind::kMissingZone, ", which their times do not confirm");
+  trace::Doubt remedy = doubt;
+  const std::string cure =
+      std::string(doubt.cure) + "; or give --accept-doubt " + doubt.code + " if it is " + zones.ZoneText(0);
+  remedy.cure = cure;
+  const auto names_zone = [&](const trace::Doubt& one) {
+    return one.is(trace::DoubtKind::kStampOrder) && one.place.file == doubt.place.file;
+  };
+  for (report::CheckCase& c : attempt.cases) {
+    if (!(Conforms(c.result) || (may_mend && Violates(c.result))) || std::ranges::any_of(c.result.doubts, names_zone))
+      continue;
+    c.result.AddDoubt(doubt);
+    if (!AcceptsMissingZone(survey)) Withdraw(c.result, remedy, "the time zone of " + doubt.place.file + " is unknown");
+  }
 }
 
 std::optional<Alternative> OnAnotherDay(LogSurvey& survey, const Attempt& attempt) {
   const StampOrder* const own = OrderOfSeveralLogs(survey, attempt);
-  if (own == nullptr || FirstLogOf(*own, ClockKind::kTimeOfDay) == nullptr) return std::nullopt;
+  if (own == nullptr || FirstLogOf(*own, LacksDate) == nullptr) return std::nullopt;
   StampSpan beginnings;
   for (const auto& [path, clock] : own->clocks) {
     if (clock.has_steps) beginnings.Add({clock.first_ns, clock.first_ns});
@@ -139,9 +257,7 @@ std::optional<Alternative> OnAnotherDay(LogSurvey& survey, const Attempt& attemp
   const bool may_doubt_pass = beginnings.end_ns - beginnings.begin_ns > kNearNs && HasResult(attempt, Conforms);
   if (!MayMend(*own, attempt) && !may_doubt_pass) return std::nullopt;
   const std::map<std::string, StampSpan> spans = FindSpans(survey.Logs(*attempt.input), *own);
-  const auto has_date = [&](const std::string& path) {
-    return own->clocks.at(path).first.clock != ClockKind::kTimeOfDay;
-  };
+  const auto has_date = [&](const std::string& path) { return !LacksDate(own->clocks.at(path).first); };
   StampSpan longest;  // of the logs with dates together, or else of one log
   for (const auto& [path, span] : spans) {
     if (has_date(path)) longest.Add(span);

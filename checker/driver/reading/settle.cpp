@@ -93,12 +93,14 @@ class Settlement {
     if (!survey_.is_whole_check()) {
       SuspectOnlyPartsWithSteps(survey_, attempt);
       if (is_by_entity && attempt.input->is_complete_file()) ReadEntitiesAgain(attempt);
+      DoubtUnknownZone(survey_, attempt);
       return attempt;
     }
     DoubtCappedGuesses(survey_, attempt);
     for (const Guess guess : AllGuesses()) {
       if (const std::optional<Alternative> alternative = guess(survey_, attempt)) Compare(*alternative, attempt);
     }
+    DoubtUnknownZone(survey_, attempt);
     if (!survey_.may_check_again()) return attempt;
     SuspectOnlyPartsWithSteps(survey_, attempt);
     ReportFurthestReading(attempt);

@@ -14,7 +14,9 @@ TICK = ("tick", "")
 BY_STAMPS = "[clock_error |-> 0]"
 ZONED = "%Y-%m-%dT%H:%M:%S.MSZ op=OP who=WHO"
 DATELESS = "%H:%M:%S op=OP who=WHO"
+ONE_KEY = 'Entities == IF "op" \\in DOMAIN event THEN {"lock"} ELSE {}'
 HOUR = 3600
+IN_UTC = "--accept-doubt", "missing-zone"  # where the times of the logs do not confirm that
 
 
 class Clocks(LogTest):
@@ -46,13 +48,6 @@ class Clocks(LogTest):
                     "as UTC+1 the log violates")
         self.expect(0, {"ann.log": ann, "bob.log": stamped([idle + 1, idle + 2], GOOD[2:], ZONED)})
 
-    def test_a_local_log_inside_a_longer_one_counts_as_utc(self) -> None:
-        """The manual states this limit: both zones fit, and only the log itself could tell them apart."""
-        self.write(mapping(log_fields=BY_STAMPS))
-        bob = stamped([0, 1, 4 * HOUR + 1, 4 * HOUR + 4, 9 * HOUR, 9 * HOUR + 1], GOOD[2:], ZONED)
-        for form, exit_code in (MILLIS, 0), (ZONED.replace("Z", "+01:00"), 1):
-            self.expect(exit_code, {"ann.log": stamped([5 * HOUR + 2, 5 * HOUR + 3], form=form), "bob.log": bob})
-
     def each_late_start(self) -> Iterator[Callable[[int, int], dict[str, str]]]:
         """Bob has the lock from 1 to 4 seconds after a late hour. Ann's log has no dates, and begins at that hour."""
         for fields, form in ((BY_STAMPS, DATELESS), (BY_STAMPS, ZONED), (BY_STAMPS, "%b %e %H:%M:%S op=OP who=WHO"),
@@ -83,11 +78,11 @@ class Clocks(LogTest):
         bob = stamped([second + step for second in range(0, 20 * HOUR, 10) for step in (0, 3)], GOOD[2:], ZONED)
         turns = [second + step for second in range(late, late + 4 * HOUR, 10) for step in (5, 6)]
         ann, end = stamped(turns, GOOD[:2], DATELESS), late + 4 * HOUR
-        self.expect(0, {"ann.log": ann, "bob.log": bob})
+        self.expect(0, {"ann.log": ann, "bob.log": bob}, options=IN_UTC)
         self.expect(2, {"ann.log": ann + stamped([end + 1, end + 2], form=DATELESS), "bob.log": bob},
-                    "on the day that fits their times best the log violates")
+                    "on the day that fits their times best the log violates", options=IN_UTC)
         self.expect(1, {"ann.log": ann + stamped([end + 5], GOOD[1:], DATELESS), "bob.log": bob},
-                    f"ann.log:{len(turns) + 1}")
+                    f"ann.log:{len(turns) + 1}", options=IN_UTC)
 
     def test_a_time_without_a_year_needs_a_clock_error(self) -> None:
         form = "op=OP who=WHO at=%H:%M:%S"
@@ -106,10 +101,10 @@ class Clocks(LogTest):
     def test_logs_without_dates_pass_if_they_begin_close_together_or_never_meet(self) -> None:
         self.write(mapping(log_fields=BY_STAMPS))
         self.expect(0, {"a.log": stamped([0], form=DATELESS),
-                        "b.log": stamped([HOUR, 12 * HOUR, 30 * HOUR], GOOD[1:], ZONED)})
+                        "b.log": stamped([HOUR, 12 * HOUR, 30 * HOUR], GOOD[1:], ZONED)}, options=IN_UTC)
         for exit_code, releaser in (0, "ann"), (1, "bob"):
             later = stamped([11 * HOUR, 15 * HOUR], [("release", releaser), GOOD[0]], DATELESS)
-            self.expect(exit_code, {"a.log": stamped([0], form=ZONED), "b.log": later})
+            self.expect(exit_code, {"a.log": stamped([0], form=ZONED), "b.log": later}, options=IN_UTC)
 
     def test_ignored_lines_show_the_day_of_a_log_whose_steps_begin_late(self) -> None:
         self.write(mapping(log_fields=BY_STAMPS))
@@ -124,7 +119,7 @@ class Clocks(LogTest):
                                      (BY_STAMPS, syslog, ZONED),
                                      ("[time |-> event.at, clock_error |-> 0]", *["op=OP who=WHO at=%H:%M:%S"] * 2)):
             idle_times = [40 * 24 * HOUR, 200 * 24 * HOUR] if form == syslog else [2 * HOUR, 8 * HOUR, 20 * HOUR]
-            for idle, keys in itertools.product(idle_times, ("", 'Entities == {"lock"}')):
+            for idle, keys in itertools.product(idle_times, ("", ONE_KEY)):
                 self.write(mapping(LOCK_RULES + keys, fields))
                 for acquire, exit_code in (0, 0), (3, 1), (7, 0):
                     ann = stamped([new_year + 60 - idle], [TICK], form)

@@ -53,10 +53,6 @@ Extent ScanLog(const Log& log, const IsStep& is_step, StampOrder::Clock& clock) 
   return extent;
 }
 
-bool LacksZone(const TimeStamp& stamp) {
-  return !stamp.zone_minutes && (stamp.clock == Clock::kLocal || stamp.is_cyclic());
-}
-
 std::int64_t PeriodOf(const TimeStamp& stamp) { return stamp.clock == Clock::kTimeOfDay ? kNsPerDay : 366 * kNsPerDay; }
 
 bool TakesDate(const StampOrder::Clock& log) {
@@ -112,7 +108,7 @@ class CompleteLogs {
           TimeBetween(0, {Clock::kTimeOfDay, (log.first.value - log.first_ns - zone_ns) % kNsPerDay});
       return Overlap(log, extent, later_ns) > std::max(Overlap(log, extent) + kSlackNs, -kSlackNs);
     };
-    return log.first.clock != clock_ && LacksZone(log.first) && std::ranges::any_of(zones_ns_, fits_better);
+    return log.first.clock != clock_ && log.first.lacks_zone() && std::ranges::any_of(zones_ns_, fits_better);
   }
 
   Clock clock_;
@@ -128,7 +124,7 @@ bool HasMixedClocks(StampOrder order) {
     return std::ranges::any_of(order.clocks, [&](const auto& one) { return test(one.second); });
   };
   return has([](const StampOrder::Clock& log) { return log.first_ns != log.first.value; }) ||
-         (has([](const StampOrder::Clock& log) { return LacksZone(log.first); }) &&
+         (has([](const StampOrder::Clock& log) { return log.first.lacks_zone(); }) &&
           has([](const StampOrder::Clock& log) { return log.first.zone_minutes.value_or(0) != 0; }));
 }
 

@@ -59,6 +59,7 @@ struct TimeStamp {
   [[nodiscard]] bool has_unit() const { return clock < Clock::kNumber; }
   [[nodiscard]] bool has_year() const { return clock < Clock::kYearless; }
   [[nodiscard]] bool is_cyclic() const { return has_unit() && !has_year(); }
+  [[nodiscard]] bool lacks_zone() const { return !zone_minutes && (clock == Clock::kLocal || is_cyclic()); }
 };
 
 inline constexpr std::int64_t kNsPerMs = 1'000'000;

@@ -1,0 +1,128 @@
+"""A log without a zone beside one with a zone gets no verdict from a zone that their times do not confirm."""
+
+import itertools
+import unittest
+
+from evidence_fixture import LOCK_RULES, mapping
+from log_fixture import GOOD, LogTest
+from logs.time_stamps_test import MILLIS, stamped
+
+HOUR = 3600
+ZONED = "%Y-%m-%dT%H:%M:%S.MSZ op=OP who=WHO"
+SYSLOG = "%b %e %H:%M:%S host app[1]: op=OP who=WHO"
+LOCAL_FORMS = MILLIS, SYSLOG, "[%H:%M:%S] op=OP who=WHO", "ts=%Y-%m-%dT%H:%M:%S.MS op=OP who=WHO"
+BY_STAMPS = "[clock_error |-> 0]"
+ONE_KEY = 'Entities == {IF event.who = "" THEN "none" ELSE "lock"}\n'
+DOUBT = "[missing-zone]"
+ACCEPT = "--accept-doubt", "missing-zone"
+# Bob has the lock for ten seconds from each of these times.
+TURNS = 0, 4 * HOUR + 700, 9 * HOUR + 300
+BOB = stamped([turn + second for turn in TURNS for second in (0, 10)], GOOD[2:], ZONED)
+
+
+def ann(begin, form=MILLIS):
+    return stamped([begin, begin + 2], form=form)
+
+
+class MissingZone(LogTest):
+    def run_folder(self, exit_code, logs, *options):
+        self.count += 1
+        self.write({f"{self.count}/{name}": text for name, text in logs.items()})
+        return self.check(exit_code, str(self.count), "--map", "M.tla", *options)
+
+    def each_mapping(self):
+        """Yields whether the stamps alone order the logs."""
+        orders = None, BY_STAMPS, '[order |-> "file", clock_error |-> 0]'
+        for fields, keys in itertools.product(orders, ("", ONE_KEY)):
+            self.write(mapping(LOCK_RULES + keys, fields))
+            yield fields is not None or keys != ""
+
+    def test_a_violation_that_the_zone_hides_does_not_pass(self):
+        for _ in self.each_mapping():
+            for form, hours in itertools.product(LOCAL_FORMS, (1, -3, 5.5)):
+                logs = {"ann.log": ann(TURNS[1] + 4 + int(hours * HOUR), form), "bob.log": BOB}
+                self.assertIn(DOUBT, self.run_folder(2, logs, "--strict"))
+                self.assertIn(DOUBT, self.run_folder(0, logs))
+                self.run_folder(0, logs, "--strict", *ACCEPT)
+
+    def test_a_violation_that_the_zone_may_cause_is_withdrawn_until_the_doubt_is_accepted(self):
+        for is_by_stamps in self.each_mapping():
+            for form in LOCAL_FORMS if is_by_stamps else ():
+                logs = {"ann.log": ann(TURNS[1] + 4, form), "bob.log": BOB}
+                self.assertIn("to get a verdict: log the zone", self.run_folder(2, logs))
+                self.run_folder(1, logs, *ACCEPT)
+
+    def test_a_violation_in_every_order_of_the_logs_stands(self):
+        self.write(mapping(log_fields=None))
+        self.run_folder(1, {"ann.log": stamped([5 * HOUR], GOOD[1:], MILLIS), "bob.log": BOB})
+
+    def test_a_zone_in_the_log_or_in_the_mapping_ends_the_doubt(self):
+        appended = '[time |-> IF LineFile = "ann.log" THEN event.at \\o "+01:00" ELSE event.at, clock_error |-> 0]'
+        bob = stamped([turn + second for turn in TURNS for second in (0, 10)], GOOD[2:],
+                      "op=OP who=WHO at=%Y-%m-%dT%H:%M:%SZ")
+        for second, exit_code in (4, 1), (20, 0):
+            begin = TURNS[1] + HOUR + second
+            self.write(mapping(log_fields=BY_STAMPS))
+            self.expect(exit_code, {"ann.log": ann(begin, ZONED.replace("Z", "+01:00")), "bob.log": BOB})
+            logs = {"ann.log": ann(begin, "op=OP who=WHO at=%Y-%m-%dT%H:%M:%S"), "bob.log": bob}
+            self.write(mapping(log_fields=appended, extends="Lock, Kelpie, Sequences"))
+            self.expect(exit_code, logs)
+            self.write(mapping(log_fields="[time |-> event.at, clock_error |-> 0]"))
+            self.expect(2, logs, DOUBT)
+
+    def test_logs_that_begin_or_end_together_confirm_utc(self):
+        for _ in self.each_mapping():
+            for form, begin in itertools.product(LOCAL_FORMS, (20, TURNS[2] + 20)):
+                self.run_folder(0, {"ann.log": ann(begin, form), "bob.log": BOB}, "--strict")
+
+    def test_logs_that_overlap_most_in_utc_confirm_it(self):
+        self.write(mapping(log_fields=BY_STAMPS))
+        for form, (second, exit_code) in itertools.product(LOCAL_FORMS, ((4, 1), (20, 0))):
+            log = ann(600, form) + ann(TURNS[1] + second, form) + ann(TURNS[2] - 600, form)
+            self.expect(exit_code, {"ann.log": log, "bob.log": BOB})
+
+    def test_a_log_without_steps_needs_no_zone_and_gives_none(self):
+        self.write(mapping(LOCK_RULES + 'IgnoredLines == event.op = "tick"', BY_STAMPS))
+        self.expect(0, {"noise.log": stamped([5 * HOUR], [("tick", "")], MILLIS), "bob.log": BOB})
+        self.expect(0, {"ann.log": ann(5 * HOUR), "noise.log": stamped(TURNS, [("tick", "")], ZONED)})
+
+    def test_a_check_that_cannot_try_the_likely_zone_has_the_doubt(self):
+        """In UTC+1 the logs begin and end together, and both have the lock."""
+        for form, keys in itertools.product(LOCAL_FORMS, ("", ONE_KEY)):
+            logs = {"ann.log": ann(HOUR + 4, form), "bob.log": stamped([0, 10], GOOD[2:], ZONED)}
+            self.write(mapping(LOCK_RULES + keys, BY_STAMPS))
+            self.assertRegex(self.run_folder(2, logs, "--strict"), "as UTC.1 the log violates|missing-zone")
+            self.assertIn(DOUBT, self.run_folder(2, logs, "--strict", "--checkpoint", f"{self.count}.checkpoint"))
+
+    def test_a_followed_folder_has_the_doubt(self):
+        self.write(mapping(log_fields='[clock_error |-> 0, kind |-> IF event.op = "end" THEN "end" ELSE "step"]'))
+        logs = {"ann.log": ann(5 * HOUR) + stamped([5 * HOUR + 9], [("end", "")], MILLIS),
+                "bob.log": BOB + stamped([10 * HOUR], [("end", "")], ZONED)}
+        self.assertIn(DOUBT, self.run_folder(2, logs, "--follow", "--strict", "--accept-doubt", "unknown-end"))
+
+    def test_a_deadline_between_two_logs_has_the_doubt(self):
+        """Ann's step is late by half an hour, but her clock is an hour behind UTC."""
+        spec = """---- MODULE Reply ----
+EXTENDS Naturals
+VARIABLE asked
+Init == asked = 0
+Ask(t) == asked' = t
+Answer(t) == t <= asked + 7200 /\\ UNCHANGED asked
+Next == \\E t \\in Nat : Ask(t) \\/ Answer(t)
+====
+"""
+        rules = 'Mapping == IF event.op = "ask" THEN Ask(LineTime) ELSE Answer(LineTime)'
+        asks = stamped([0, 9 * HOUR], [("ask", "")], ZONED)
+        for fields in None, BY_STAMPS, '[order |-> "file"]':
+            self.write({"Reply.tla": spec, "Reply.cfg": "INIT Init NEXT Next"}, mapping(rules, fields, "Reply, Kelpie"))
+            self.expect(2, {"ann.log": stamped([5400], [("answer", "")], MILLIS), "bob.log": asks}, DOUBT)
+
+    def test_long_logs_have_the_doubt(self):
+        self.write(mapping(log_fields=BY_STAMPS))
+        bob = stamped([second + step for second in range(0, 20 * HOUR, 10) for step in (0, 3)], GOOD[2:], ZONED)
+        turns = [second + step for second in range(5 * HOUR, 9 * HOUR, 10) for step in (5, 6)]
+        self.expect(2, {"ann.log": stamped(turns, GOOD[:2], SYSLOG), "bob.log": bob}, DOUBT)
+
+
+if __name__ == "__main__":
+    unittest.main()
