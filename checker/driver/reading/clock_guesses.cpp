@@ -6,6 +6,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
@@ -17,6 +18,7 @@
 #include "trace/file/log/stamp_doubts.h"
 #include "trace/file/log/stamp_order.h"
 #include "trace/value/doubt_kind.h"
+#include "trace/value/text.h"
 
 namespace kelpie::driver {
 
@@ -115,17 +117,18 @@ class MixedZones {
   }
 
   [[nodiscard]] bool OverlapMore(std::int64_t shift_ns) {
-    return Overlap(shift_ns) > std::max<std::int64_t>(Overlap(0), -1);
+    const Spans& spans = FindAllSpans();
+    return spans.local.OverlapWith(spans.zoned, shift_ns) >
+           std::max<std::int64_t>(spans.local.OverlapWith(spans.zoned), -1);
   }
 
-  // The overlap is concave in the shift, so a shift that beats its neighbours beats all others.
-  [[nodiscard]] bool OverlapMost(std::int64_t shift_ns) {
-    return Overlap(shift_ns) > std::max(Overlap(shift_ns - kHalfHourNs), Overlap(shift_ns + kHalfHourNs));
-  }
-
-  // A log without dates may lie on another day.
-  [[nodiscard]] bool BeginOrEndTogether() {
-    return DistanceTo(kNsPerDay, begin_lead_ns()) <= kNsPerMinute || DistanceTo(kNsPerDay, EndLead()) <= kNsPerMinute;
+  // The logs without a zone whose times do not confirm that shift. Each may come from another machine.
+  [[nodiscard]] std::vector<std::string> FindUnconfirmed(std::int64_t shift_ns) {
+    std::vector<std::string> paths;
+    for (const PathAndClock& log : order_.clocks) {
+      if (log.second.has_steps && log.second.first.lacks_zone() && !Confirms(log, shift_ns)) paths.push_back(log.first);
+    }
+    return paths;
   }
 
   // `shift_ns`: as LikelyShift gives it.
@@ -136,9 +139,9 @@ class MixedZones {
     return trace::file::ZoneText((zone_ns - shift_ns) / kNsPerMinute);
   }
 
-  [[nodiscard]] trace::Doubt DoubtOf(trace::DoubtKind kind, const std::string& rest) const {
+  [[nodiscard]] trace::Doubt DoubtOf(trace::DoubtKind kind, const std::string& path, const std::string& rest) const {
     return {kind,
-            {.file = first_local_->first},
+            {.file = path},
             "the stamps of this log have no zone, unlike those of others, and were taken as " + ZoneText(0) + rest};
   }
 
@@ -146,28 +149,42 @@ class MixedZones {
   struct Spans {
     StampSpan local;
     StampSpan zoned;
+    std::map<std::string, StampSpan> by_path;
   };
 
   [[nodiscard]] std::int64_t begin_lead_ns() const {
     return first_local_->second.first_ns - first_zoned_->second.first_ns;
   }
 
-  // The first call reads the logs whole.
-  [[nodiscard]] const Spans& FindBothSpans() {
+  // Of the logs from their first steps on. The first call reads them whole.
+  [[nodiscard]] const Spans& FindAllSpans() {
     if (spans_) return *spans_;
     const std::int64_t local_ns = first_local_->second.first_ns;
     const std::int64_t zoned_ns = first_zoned_->second.first_ns;
-    Spans spans{{local_ns, local_ns}, {zoned_ns, zoned_ns}};
-    for (const auto& [path, span] : FindSpans(survey_.Logs(input_), order_)) {
-      StampSpan& all = order_.clocks.at(path).first.lacks_zone() ? spans.local : spans.zoned;
-      all.end_ns = std::max(all.end_ns, span.end_ns);
+    Spans spans{{local_ns, local_ns}, {zoned_ns, zoned_ns}, FindSpans(survey_.Logs(input_), order_)};
+    for (auto& [path, span] : spans.by_path) {
+      const StampOrder::Clock& clock = order_.clocks.at(path);
+      span.begin_ns = clock.first_ns;
+      (clock.first.lacks_zone() ? spans.local : spans.zoned).Add(span);
     }
-    return spans_.emplace(spans);
+    return spans_.emplace(std::move(spans));
   }
 
-  [[nodiscard]] std::int64_t EndLead() { return FindBothSpans().local.end_ns - FindBothSpans().zoned.end_ns; }
-  [[nodiscard]] std::int64_t Overlap(std::int64_t shift_ns) {
-    return FindBothSpans().local.OverlapWith(FindBothSpans().zoned, shift_ns);
+  [[nodiscard]] std::int64_t EndLead() { return FindAllSpans().local.end_ns - FindAllSpans().zoned.end_ns; }
+
+  [[nodiscard]] bool Confirms(const PathAndClock& log, std::int64_t shift_ns) {
+    // A log without dates may lie on another day. Some other shift too often fits one end by chance.
+    const auto are_together = [shift_ns](std::int64_t one_ns, std::int64_t other_ns) {
+      return shift_ns == 0 && DistanceTo(kNsPerDay, one_ns - other_ns) <= kNsPerMinute;
+    };
+    if (are_together(log.second.first_ns, first_zoned_->second.first_ns)) return true;
+    const Spans& spans = FindAllSpans();
+    const auto own = spans.by_path.find(log.first);
+    if (own == spans.by_path.end()) return false;
+    // The overlap is concave in the shift, so a shift that beats its neighbours beats all others.
+    const auto overlap = [&](std::int64_t more_ns) { return own->second.OverlapWith(spans.zoned, shift_ns + more_ns); };
+    return are_together(own->second.end_ns, spans.zoned.end_ns) ||
+           overlap(0) > std::max(overlap(-kHalfHourNs), overlap(kHalfHourNs));
   }
 
   LogSurvey& survey_;
@@ -209,7 +226,8 @@ std::optional<Alternative> InOneZone(LogSurvey& survey, const Attempt& attempt) 
   if (shift_ns == 0 || (!MayMend(*own, attempt) && !zones.OverlapMore(shift_ns))) return std::nullopt;
   StampOrder order = *own;
   for (auto& [path, clock] : order.clocks) clock.first_ns += clock.first.lacks_zone() ? shift_ns : 0;
-  trace::Doubt doubt = zones.DoubtOf(trace::DoubtKind::kStampOrder, "; as " + zones.ZoneText(shift_ns));
+  trace::Doubt doubt =
+      zones.DoubtOf(trace::DoubtKind::kStampOrder, zones.first_local()->first, "; as " + zones.ZoneText(shift_ns));
   doubt.cure = trace::Doubt(trace::DoubtKind::kMissingZone, "").cure;
   return WithShiftedLogs(attempt, std::move(order), std::move(doubt), zones.OverlapMore(shift_ns));
 }
@@ -224,18 +242,22 @@ void DoubtUnknownZone(LogSurvey& survey, Attempt& attempt) {
   const std::optional<StampOrder> order = FindUsedStamps(survey, attempt, reads_line_time);
   if (!order) return;
   MixedZones zones(survey, *attempt.input, *order);
-  if (zones.first_local() == nullptr || zones.BeginOrEndTogether() || zones.OverlapMost(0)) return;
+  if (zones.first_local() == nullptr) return;
+  const std::vector<std::string> paths = zones.FindUnconfirmed(0);
+  if (paths.empty()) return;
   // InOneZone has checked the log in the likely zone, but it changes only the order of the lines.
   if (MayTryOtherZone(survey, attempt) && !reads_line_time && zones.OverlapMore(zones.LikelyShift()) &&
-      zones.OverlapMost(zones.LikelyShift()))
+      zones.FindUnconfirmed(zones.LikelyShift()).empty())
     return;
-  const trace::Doubt doubt = zones.DoubtOf(trace::DoubtKind::kMissingZone, ", which their times do not confirm");
+  std::string rest = ", which their times do not confirm";
+  if (paths.size() > 1) rest += "; the same holds for " + trace::JoinedAtMost(std::span(paths).subspan(1), 3);
+  const trace::Doubt doubt = zones.DoubtOf(trace::DoubtKind::kMissingZone, paths.front(), rest);
   trace::Doubt remedy = doubt;
   const std::string cure =
       std::string(doubt.cure) + "; or give --accept-doubt " + doubt.code + " if it is " + zones.ZoneText(0);
   remedy.cure = cure;
   const auto names_zone = [&](const trace::Doubt& one) {
-    return one.is(trace::DoubtKind::kStampOrder) && one.place.file == doubt.place.file;
+    return one.is(trace::DoubtKind::kStampOrder) && one.place.file == zones.first_local()->first;
   };
   for (report::CheckCase& c : attempt.cases) {
     if (!(Conforms(c.result) || (may_mend && Violates(c.result))) || std::ranges::any_of(c.result.doubts, names_zone))
@@ -287,7 +309,8 @@ std::optional<Alternative> WithLooserStamps(LogSurvey& survey, const Attempt& at
   const trace::file::LateLines& late = *reader.late_lines;
   StampOrder order = *reader.stamp_order;
   order.unordered_ties = late.newest_first;
-  order.blurs_repeated_hours = late.in_repeated_hour && late.lateness_ns >= kNsPerMinute;
+  order.blurs_repeated_hours = late.in_repeated_hour && (late.lateness_ns >= kNsPerMinute ||
+                                                         (late.has_repeated_hour && order.clocks.size() > 1));
   if (order.unordered_ties.empty() && !order.blurs_repeated_hours) return std::nullopt;
   trace::Doubt doubt =
       order.unordered_ties.empty()

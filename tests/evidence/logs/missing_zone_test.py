@@ -81,6 +81,31 @@ class MissingZone(LogTest):
             log = ann(600, form) + ann(TURNS[1] + second, form) + ann(TURNS[2] - 600, form)
             self.expect(exit_code, {"ann.log": log, "bob.log": BOB})
 
+    def test_one_log_in_utc_confirms_no_other_log(self):
+        cy = stamped([20, 21, TURNS[2] + 20, TURNS[2] + 21], [("acquire", "cy"), ("release", "cy")], MILLIS)
+        for _ in self.each_mapping():
+            for form, hours in itertools.product(LOCAL_FORMS, (1, -5, 9)):
+                logs = {"ann.log": ann(TURNS[1] + 4 + hours * HOUR, form), "bob.log": BOB, "cy.log": cy}
+                self.assertRegex(self.run_folder(2, logs, "--strict"), r"missing-zone \d+/ann.log|as UTC")
+
+    def test_the_doubt_names_each_log_that_confirms_no_zone(self):
+        cy = stamped([2 * HOUR, 2 * HOUR + 1], [("acquire", "cy"), ("release", "cy")], MILLIS)
+        self.expect(2, {"ann.log": ann(5 * HOUR), "bob.log": BOB, "cy.log": cy}, "1/ann.log: the stamps",
+                    "the same holds for 1/cy.log [missing-zone]")
+
+    def test_logs_that_repeat_an_hour_when_summer_time_ends_do_not_violate(self):
+        """Each log passes the change in another pause, so that their times drift apart."""
+        def log(who, day, *minutes):
+            return "".join(f"{day} 02:{minute:02}:00 op={op} who={who}\n"
+                           for minute, op in zip(minutes, itertools.cycle(("acquire", "release"))))
+
+        for keys, day in itertools.product(("", ONE_KEY), ("2026-10-25", "2026-11-01", "Oct 25")):
+            self.write(mapping(LOCK_RULES + keys, BY_STAMPS))
+            ann_log = log("ann", day, 40, 45, 10, 15)
+            self.expect(2, {"ann.log": ann_log, "bob.log": log("bob", day, 46, 47, 1, 5)}, "[guessed-date]",
+                        strict=False)
+            self.expect(1, {"ann.log": ann_log, "bob.log": log("bob", day, 46, 47, 1, 5).replace("bob", "cy", 1)})
+
     def test_a_log_without_steps_needs_no_zone_and_gives_none(self):
         self.write(mapping(LOCK_RULES + 'IgnoredLines == event.op = "tick"', BY_STAMPS))
         self.expect(0, {"noise.log": stamped([5 * HOUR], [("tick", "")], MILLIS), "bob.log": BOB})

@@ -309,7 +309,9 @@ std::int64_t LineStamps::clock_error_ns() const {
 std::int64_t LineStamps::Advance(const std::optional<TimeStamp>& stamp, LocatedEvent& line) {
   // The declared times of one log share a scale, on which a date without a zone counts as UTC.
   if (stamp && (stamp->clock == last_->clock || (order_.stated_clock && stamp->has_year() && last_->has_year()))) {
-    const bool goes_back = order_.blurs_repeated_hours && MayEndSummerTime(last_->value, *stamp);
+    const bool repeats_hour = stamp->value < last_->value && MayEndSummerTime(last_->value, *stamp);
+    if (repeats_hour && options_.late_lines) options_.late_lines->has_repeated_hour = true;
+    const bool goes_back = order_.blurs_repeated_hours && repeats_hour;
     last_ns_ = goes_back ? last_ns_ + TimeBetween(last_->value, *stamp) : TimeAfter(last_ns_, last_->value, *stamp);
     last_ = used_ = stamp;
   } else if (stamp) {

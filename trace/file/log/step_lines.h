@@ -39,6 +39,7 @@ struct LateLines {
   // Of sorted logs: those whose stamps mostly decrease, and a step in an hour that the end of summer time may repeat.
   std::set<std::string> newest_first = {};
   std::optional<Place> in_repeated_hour = {};
+  bool has_repeated_hour = false;  // a stamp has gone back within such an hour
 };
 
 // Whether the line is neither a step nor a part of one, nor the end of a run.
