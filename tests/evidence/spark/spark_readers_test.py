@@ -35,7 +35,7 @@ def collect_inputs() -> list[Input]:
     """Runs the tests with an `expect` that keeps its input and checks nothing."""
     inputs = []
 
-    def expect(test: LogTest, _: int, content: Any, *words: str, name: str = "a.log", strict: bool = True) -> None:
+    def expect(test: LogTest, _: int, content: Any, *words: str, name: str = "a.log", **options: Any) -> None:
         logs = content if isinstance(content, dict) else {name: content}
         files = {path.name: path.read_text() for path in test.folder.iterdir() if path.suffix in (".tla", ".cfg")}
         files["M.tla"] = re.sub("\nEntities == .*", "", files["M.tla"]).replace("\n====", f"\n{ENTITIES}\n====")
