@@ -229,7 +229,13 @@ std::optional<Alternative> InOneZone(LogSurvey& survey, const Attempt& attempt) 
   trace::Doubt doubt =
       zones.DoubtOf(trace::DoubtKind::kStampOrder, zones.first_local()->first, "; as " + zones.ZoneText(shift_ns));
   doubt.cure = trace::Doubt(trace::DoubtKind::kMissingZone, "").cure;
-  return WithShiftedLogs(attempt, std::move(order), std::move(doubt), zones.OverlapMore(shift_ns));
+  Alternative other = WithShiftedLogs(attempt, std::move(order), std::move(doubt), zones.OverlapMore(shift_ns));
+  // If that zone is the likelier one, it also counts where it rejects another line or is not decided.
+  if (MayMend(*own, attempt) && zones.OverlapMore(shift_ns)) {
+    other.counts = nullptr;
+    other.has_more_orders = true;
+  }
+  return other;
 }
 
 void DoubtUnknownZone(LogSurvey& survey, Attempt& attempt) {

@@ -227,10 +227,11 @@ class Settlement {
       refine::CheckResult& result = attempt.cases[i].result;
       const refine::CheckResult& other = Counterpart(others, i);
       DoubtCappedReading(other, result);
-      if (alternative.has_more_orders && engine_.kind == Engine::Kind::kWholeLog && RejectsLater(other, result))
+      if (alternative.has_more_orders && engine_.kind == Engine::Kind::kWholeLog && RejectsLater(other, result)) {
         NoteLaterRejection(alternative, other, result);
-      if (!IsDecided(result) || (alternative.counts && !alternative.counts(i, result, other))) continue;
-      CompareVerdicts(result, other, alternative.doubt);
+      } else if (IsDecided(result) && (!alternative.counts || alternative.counts(i, result, other))) {
+        CompareVerdicts(result, other, alternative.doubt);
+      }
     }
   }
 
