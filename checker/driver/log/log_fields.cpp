@@ -41,7 +41,8 @@ constexpr std::array<std::string_view, 13> kLogKeys = {"node",    "seq",   "vclo
 constexpr const char* kLogKeysText =
     "node, seq, vclock, time, time_format, start, end, clock_error, kind, operation, outcome, group or order";
 constexpr const char* kTimeText =
-    "like the first time of the log: a time stamp such as ISO 8601, or a number in the same unit";
+    "like the first time of the log: a time stamp such as ISO 8601, or a number in the same unit; "
+    "beside stamps, a count since 1970 needs time_format |-> \"%s\"";
 // The first lines of each log, in which a time that runs backwards is found before any verdict.
 constexpr std::uint64_t kPreviewedLines = 1'000;
 

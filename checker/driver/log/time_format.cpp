@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <sstream>
 #include <string_view>
+#include <utility>
 
 namespace kelpie::driver {
 
@@ -39,6 +40,23 @@ std::size_t FindConversion(std::string_view format, std::string_view letters) {
   return at < format.size() - 1 ? at : std::string_view::npos;
 }
 
+// The library has no %s. The first ten digits are the seconds, so the count may have any unit down to nanoseconds.
+std::optional<trace::file::TimeStamp> ParseCountSince1970(std::string text) {
+  constexpr std::size_t kSecondDigits = 10;
+  constexpr std::size_t kDigitsMax = 19;
+  const std::size_t whole_count = std::min(text.find('.'), text.size());
+  text.erase(whole_count, 1);
+  if (whole_count < kSecondDigits || whole_count > kDigitsMax || whole_count % 3 != 1 || text[0] == '9' ||
+      text.find_first_not_of("0123456789") != std::string::npos)
+    return std::nullopt;
+  trace::file::TimeStamp stamp;
+  for (std::size_t i = 0; i < kDigitsMax; ++i) {
+    stamp.value = 10 * stamp.value + (i < text.size() ? text[i] - '0' : 0);
+    if (i >= text.size()) stamp.tick_ns *= 10;
+  }
+  return stamp;
+}
+
 }  // namespace
 
 std::optional<trace::file::TimeStamp> ParseStampAs(std::string text, std::string format,
@@ -46,6 +64,7 @@ std::optional<trace::file::TimeStamp> ParseStampAs(std::string text, std::string
   using Clock = trace::file::TimeStamp::Clock;
   using std::chrono::nanoseconds;
   if (format.empty()) return std::nullopt;
+  if (format == "%s") return ParseCountSince1970(std::move(text));
   const auto has = [&](std::string_view letters) { return FindConversion(format, letters) != std::string::npos; };
   nanoseconds tick = std::chrono::hours(has("HI") ? 1 : 24);
   if (has("MRSTXcr")) tick = std::chrono::seconds(has("STXcr") ? 1 : 60);

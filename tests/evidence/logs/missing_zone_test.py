@@ -70,6 +70,35 @@ class MissingZone(LogTest):
             self.write(mapping(log_fields="[time |-> event.at, clock_error |-> 0]"))
             self.expect(2, logs, DOUBT)
 
+    def test_a_zone_in_the_mapping_fits_a_count_since_1970_in_another_log(self):
+        fields = ('[time |-> IF "ts" \\in DOMAIN event THEN event.ts ELSE event.at \\o "+01:00", clock_error |-> 0%s]')
+        with_format = fields % ', time_format |-> IF "ts" \\in DOMAIN event THEN "%s" ELSE ""'
+        counts = "EPOCH", "EPOCH.MS", "EPOCHMS", "EPOCHMS.5", "EPOCHMS000", "EPOCHMS000000"
+        for count, name, (second, exit_code) in itertools.product(counts, "az", ((4, 1), (20, 0))):
+            logs = {f"{name}.log": ann(TURNS[1] + HOUR + second, "op=OP who=WHO at=%Y-%m-%dT%H:%M:%S"),
+                    "bob.log": stamped([turn + second for turn in TURNS for second in (0, 10)], GOOD[2:],
+                                       f'{{"op": "OP", "who": "WHO", "ts": {count}}}')}
+            self.write(mapping(log_fields=with_format, extends="Lock, Sequences"))
+            self.expect(exit_code, logs)
+            self.write(mapping(log_fields=fields % "", extends="Lock, Sequences"))
+            self.expect(3, logs, 'needs time_format |-> "%s"')
+
+    def test_other_numbers_are_no_count_since_1970(self):
+        self.write(mapping(log_fields='[time |-> event.ts, time_format |-> "%s", clock_error |-> 0]'))
+        for count in "17", "17723592001", "9772359200", "-1772359200", "1772359200.5.5", "1772359200x", "1" * 22:
+            self.expect(3, stamped([0], form=f'{{"op": "OP", "who": "WHO", "ts": "{count}"}}'), "a.log:1", '"%s"')
+
+    def test_a_violation_in_both_zones_is_shown_in_the_likely_one(self):
+        """As UTC, Ann releases the lock before she has it. As UTC-1 only the last line is wrong."""
+        bob = stamped([0, 2, 4], [("acquire", "ann"), ("acquire", "ann"), ("acquire", "cy")], ZONED)
+        for form, keys in itertools.product((MILLIS, SYSLOG), ("", ONE_KEY)):
+            self.write(mapping(LOCK_RULES + keys, BY_STAMPS))
+            text = self.run_folder(1, {"ann.log": stamped([1 - HOUR], GOOD[1:], form), "bob.log": bob})
+            self.assertRegex(text, r"as UTC-1 the log violates at \S*bob.log:3")
+            self.assertEqual(text.count("[stamp-order]"), 1, text)
+            if not keys:
+                self.assertIn("violated at event 4 (bob.log:3)", text)
+
     def test_logs_that_begin_or_end_together_confirm_utc(self):
         for _ in self.each_mapping():
             for form, begin in itertools.product(LOCAL_FORMS, (20, TURNS[2] + 20)):
