@@ -25,6 +25,8 @@ struct Alternative {
   std::function<bool(std::size_t index, const refine::CheckResult& own, const refine::CheckResult& other)> counts = {};
   // If both readings violate, the line that the first one rejects may be innocent, so a report follows this one.
   bool has_more_orders = false;
+  // It fits the log better than the first reading, so a report follows it whenever both violate.
+  bool is_likelier = false;
 };
 
 // Nothing if the log leaves no such choice, or if it cannot change a verdict of the attempt.

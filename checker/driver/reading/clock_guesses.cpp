@@ -102,8 +102,8 @@ class MixedZones {
   MixedZones(LogSurvey& survey, const TraceInput& input, const StampOrder& order)
       : survey_(survey), input_(input), order_(order) {}
 
-  // Null unless there are logs of both kinds. The other methods require that.
-  [[nodiscard]] const PathAndClock* first_local() const { return first_zoned_ != nullptr ? first_local_ : nullptr; }
+  // The other methods require this.
+  [[nodiscard]] bool has_both_kinds() const { return first_local_ != nullptr && first_zoned_ != nullptr; }
 
   // The whole half hours that bring the logs without a zone to the others.
   [[nodiscard]] std::int64_t LikelyShift() {
@@ -122,12 +122,18 @@ class MixedZones {
            std::max<std::int64_t>(spans.local.OverlapWith(spans.zoned), -1);
   }
 
-  // The logs without a zone whose times do not confirm that shift. Each may come from another machine.
-  [[nodiscard]] std::vector<std::string> FindUnconfirmed(std::int64_t shift_ns) {
+  [[nodiscard]] std::vector<std::string> LocalPaths() const {
     std::vector<std::string> paths;
-    for (const PathAndClock& log : order_.clocks) {
-      if (log.second.has_steps && log.second.first.lacks_zone() && !Confirms(log, shift_ns)) paths.push_back(log.first);
+    for (const auto& [path, clock] : order_.clocks) {
+      if (clock.has_steps && clock.first.lacks_zone()) paths.push_back(path);
     }
+    return paths;
+  }
+
+  // Those whose times do not confirm that shift. Each log may come from another machine.
+  [[nodiscard]] std::vector<std::string> FindUnconfirmed(std::int64_t shift_ns) {
+    std::vector<std::string> paths = LocalPaths();
+    std::erase_if(paths, [&](const std::string& path) { return Confirms(path, shift_ns); });
     return paths;
   }
 
@@ -139,10 +145,14 @@ class MixedZones {
     return trace::file::ZoneText((zone_ns - shift_ns) / kNsPerMinute);
   }
 
-  [[nodiscard]] trace::Doubt DoubtOf(trace::DoubtKind kind, const std::string& path, const std::string& rest) const {
+  // Requires: `paths` is not empty.
+  [[nodiscard]] trace::Doubt DoubtOf(trace::DoubtKind kind, std::span<const std::string> paths,
+                                     const std::string& rest) const {
+    const std::string others = paths.size() > 1 ? " and of " + trace::JoinedAtMost(paths.subspan(1), 3) : "";
     return {kind,
-            {.file = path},
-            "the stamps of this log have no zone, unlike those of others, and were taken as " + ZoneText(0) + rest};
+            {.file = paths.front()},
+            "the stamps of this log" + others + " have no zone, unlike those of others, and were taken as " +
+                ZoneText(0) + rest};
   }
 
  private:
@@ -172,14 +182,14 @@ class MixedZones {
 
   [[nodiscard]] std::int64_t EndLead() { return FindAllSpans().local.end_ns - FindAllSpans().zoned.end_ns; }
 
-  [[nodiscard]] bool Confirms(const PathAndClock& log, std::int64_t shift_ns) {
+  [[nodiscard]] bool Confirms(const std::string& path, std::int64_t shift_ns) {
     // A log without dates may lie on another day. Some other shift too often fits one end by chance.
     const auto are_together = [shift_ns](std::int64_t one_ns, std::int64_t other_ns) {
       return shift_ns == 0 && DistanceTo(kNsPerDay, one_ns - other_ns) <= kNsPerMinute;
     };
-    if (are_together(log.second.first_ns, first_zoned_->second.first_ns)) return true;
+    if (are_together(order_.clocks.at(path).first_ns, first_zoned_->second.first_ns)) return true;
     const Spans& spans = FindAllSpans();
-    const auto own = spans.by_path.find(log.first);
+    const auto own = spans.by_path.find(path);
     if (own == spans.by_path.end()) return false;
     // The overlap is concave in the shift, so a shift that beats its neighbours beats all others.
     const auto overlap = [&](std::int64_t more_ns) { return own->second.OverlapWith(spans.zoned, shift_ns + more_ns); };
@@ -221,20 +231,17 @@ std::optional<Alternative> InOneZone(LogSurvey& survey, const Attempt& attempt) 
   if (!MayTryOtherZone(survey, attempt)) return std::nullopt;
   const StampOrder* const own = OrderOfSeveralLogs(survey, attempt);
   MixedZones zones(survey, *attempt.input, *own);
-  if (zones.first_local() == nullptr || (!MayMend(*own, attempt) && !HasResult(attempt, Conforms))) return std::nullopt;
+  if (!zones.has_both_kinds() || (!MayMend(*own, attempt) && !HasResult(attempt, Conforms))) return std::nullopt;
   const std::int64_t shift_ns = zones.LikelyShift();
   if (shift_ns == 0 || (!MayMend(*own, attempt) && !zones.OverlapMore(shift_ns))) return std::nullopt;
   StampOrder order = *own;
   for (auto& [path, clock] : order.clocks) clock.first_ns += clock.first.lacks_zone() ? shift_ns : 0;
   trace::Doubt doubt =
-      zones.DoubtOf(trace::DoubtKind::kStampOrder, zones.first_local()->first, "; as " + zones.ZoneText(shift_ns));
+      zones.DoubtOf(trace::DoubtKind::kStampOrder, zones.LocalPaths(), "; as " + zones.ZoneText(shift_ns));
   doubt.cure = trace::Doubt(trace::DoubtKind::kMissingZone, "").cure;
   Alternative other = WithShiftedLogs(attempt, std::move(order), std::move(doubt), zones.OverlapMore(shift_ns));
-  // If that zone is the likelier one, it also counts where it rejects another line or is not decided.
-  if (MayMend(*own, attempt) && zones.OverlapMore(shift_ns)) {
-    other.counts = nullptr;
-    other.has_more_orders = true;
-  }
+  other.is_likelier = MayMend(*own, attempt) && zones.OverlapMore(shift_ns);
+  if (other.is_likelier) other.counts = nullptr;  // also if it is not decided
   return other;
 }
 
@@ -248,25 +255,23 @@ void DoubtUnknownZone(LogSurvey& survey, Attempt& attempt) {
   const std::optional<StampOrder> order = FindUsedStamps(survey, attempt, reads_line_time);
   if (!order) return;
   MixedZones zones(survey, *attempt.input, *order);
-  if (zones.first_local() == nullptr) return;
+  if (!zones.has_both_kinds()) return;
   const std::vector<std::string> paths = zones.FindUnconfirmed(0);
   if (paths.empty()) return;
   // InOneZone has checked the log in the likely zone, but it changes only the order of the lines.
   if (MayTryOtherZone(survey, attempt) && !reads_line_time && zones.OverlapMore(zones.LikelyShift()) &&
       zones.FindUnconfirmed(zones.LikelyShift()).empty())
     return;
-  std::string rest = ", which their times do not confirm";
-  if (paths.size() > 1) rest += "; the same holds for " + trace::JoinedAtMost(std::span(paths).subspan(1), 3);
-  const trace::Doubt doubt = zones.DoubtOf(trace::DoubtKind::kMissingZone, paths.front(), rest);
+  const trace::Doubt doubt = zones.DoubtOf(trace::DoubtKind::kMissingZone, paths, ", which their times do not confirm");
   trace::Doubt remedy = doubt;
   const std::string cure =
       std::string(doubt.cure) + "; or give --accept-doubt " + doubt.code + " if it is " + zones.ZoneText(0);
   remedy.cure = cure;
   const auto names_zone = [&](const trace::Doubt& one) {
-    return one.is(trace::DoubtKind::kStampOrder) && one.place.file == zones.first_local()->first;
+    return one.is(trace::DoubtKind::kStampOrder) && one.place.file == zones.LocalPaths().front();
   };
   for (report::CheckCase& c : attempt.cases) {
-    if (!(Conforms(c.result) || (may_mend && Violates(c.result))) || std::ranges::any_of(c.result.doubts, names_zone))
+    if (Conforms(c.result) ? std::ranges::any_of(c.result.doubts, names_zone) : !(may_mend && Violates(c.result)))
       continue;
     c.result.AddDoubt(doubt);
     if (!AcceptsMissingZone(survey)) Withdraw(c.result, remedy, "the time zone of " + doubt.place.file + " is unknown");

@@ -227,7 +227,9 @@ class Settlement {
       refine::CheckResult& result = attempt.cases[i].result;
       const refine::CheckResult& other = Counterpart(others, i);
       DoubtCappedReading(other, result);
-      if (alternative.has_more_orders && engine_.kind == Engine::Kind::kWholeLog && RejectsLater(other, result)) {
+      const bool is_likelier = alternative.is_likelier && Violates(result) && Violates(other) && other.failed_at;
+      if (is_likelier ||
+          (alternative.has_more_orders && engine_.kind == Engine::Kind::kWholeLog && RejectsLater(other, result))) {
         NoteLaterRejection(alternative, other, result);
       } else if (IsDecided(result) && (!alternative.counts || alternative.counts(i, result, other))) {
         CompareVerdicts(result, other, alternative.doubt);

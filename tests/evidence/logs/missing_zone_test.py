@@ -99,6 +99,27 @@ class MissingZone(LogTest):
             if not keys:
                 self.assertIn("violated at event 4 (bob.log:3)", text)
 
+    def test_only_the_entities_that_violate_in_the_likely_zone_are_listed(self):
+        """As UTC, each lock is released before it is acquired. The first line is wrong in both zones."""
+        def log(form, op, shift, *keys):
+            return "".join(stamped([2 * int(key) + shift], [(op, "ann")], f"{form} key=k{key}") for key in keys)
+
+        self.write(mapping(LOCK_RULES + "Entities == {event.key}", BY_STAMPS))
+        logs = {"ann.log": log(MILLIS, "release", 1 - HOUR, *"0123"), "bob.log": log(ZONED, "acquire", 0, *"123")}
+        text = self.run_folder(1, logs, "--write-failures", "failures.jsonl")
+        self.assertIn("4 entities, 1 violating", text)
+        self.assertIn("as UTC-1 the log violates", text)
+        self.assertEqual(len((self.folder / "failures.jsonl").read_text().splitlines()), 1)
+
+    def test_a_constant_can_give_the_zone(self):
+        fields = "[time |-> event.at \\o (IF LineFile = \"ann.log\" THEN Offset ELSE \"Z\"), clock_error |-> 0]"
+        files = mapping(log_fields=fields, extends="Lock, Kelpie, Sequences")
+        self.write({"M.tla": files["M.tla"].replace("VARIABLE", "CONSTANT Offset\nVARIABLE")})
+        form = "op=OP who=WHO at=%Y-%m-%dT%H:%M:%S"
+        logs = {"ann.log": ann(HOUR + 4, form), "bob.log": stamped([0, 10], GOOD[2:], form)}
+        for offset, exit_code in ("+01:00", 1), ("+00:00", 0):
+            self.run_folder(exit_code, logs, "--strict", "--constant", f'Offset="{offset}"')
+
     def test_logs_that_begin_or_end_together_confirm_utc(self):
         for _ in self.each_mapping():
             for form, begin in itertools.product(LOCAL_FORMS, (20, TURNS[2] + 20)):
@@ -117,10 +138,19 @@ class MissingZone(LogTest):
                 logs = {"ann.log": ann(TURNS[1] + 4 + hours * HOUR, form), "bob.log": BOB, "cy.log": cy}
                 self.assertRegex(self.run_folder(2, logs, "--strict"), r"missing-zone \d+/ann.log|as UTC")
 
+    def test_a_correct_run_whose_logs_lack_two_different_zones_does_not_violate(self):
+        """Cy acquires and Ann releases, so neither UTC nor the zone of one of them explains both logs."""
+        bob = stamped([0, 1, 30, 31], GOOD[2:], ZONED)
+        for keys, (ann_hours, cy_hours) in itertools.product(("", ONE_KEY), ((-5, 0), (0, -5), (1, 2), (-8, -5))):
+            self.write(mapping(LOCK_RULES + keys, BY_STAMPS))
+            cy = stamped([second + cy_hours * HOUR for second in (2, 10, 20)], GOOD[:1], MILLIS)
+            log = stamped([second + ann_hours * HOUR for second in (3, 11, 21)], GOOD[1:2], MILLIS)
+            self.expect(2, {"ann.log": log, "bob.log": bob, "cy.log": cy}, DOUBT, strict=False)
+
     def test_the_doubt_names_each_log_that_confirms_no_zone(self):
         cy = stamped([2 * HOUR, 2 * HOUR + 1], [("acquire", "cy"), ("release", "cy")], MILLIS)
-        self.expect(2, {"ann.log": ann(5 * HOUR), "bob.log": BOB, "cy.log": cy}, "1/ann.log: the stamps",
-                    "the same holds for 1/cy.log [missing-zone]")
+        self.expect(2, {"ann.log": ann(5 * HOUR), "bob.log": BOB, "cy.log": cy}, DOUBT,
+                    "1/ann.log: the stamps of this log and of 1/cy.log have no zone")
 
     def test_logs_that_repeat_an_hour_when_summer_time_ends_do_not_violate(self):
         """Each log passes the change in another pause, so that their times drift apart."""
