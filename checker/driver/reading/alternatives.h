@@ -39,7 +39,7 @@ using Guess = std::optional<Alternative> (*)(LogSurvey& survey, const Attempt& a
 // beginning and that of the logs with a zone. A pass gets it only if the logs then overlap more.
 [[nodiscard]] std::optional<Alternative> InOneZone(LogSurvey& survey, const Attempt& attempt);
 // Raises `missing-zone` where logs with and without a zone are ordered by their stamps, and their times do not show the
-// zone. No single other reading could settle that. It also serves a check that is not a whole one.
+// zone, and `guessed-date` where they repeat an hour. No other reading settles that. It serves any kind of check.
 void DoubtUnknownZone(LogSurvey& survey, Attempt& attempt);
 // A log without dates was taken to begin within 12 hours of the others. Here it is on the day on which it overlaps the
 // logs with dates most, or else the longest log.

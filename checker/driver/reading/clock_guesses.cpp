@@ -225,6 +225,22 @@ std::optional<StampOrder> FindUsedStamps(LogSurvey& survey, const Attempt& attem
   return is_used ? attempt.input->FindStampOrder(survey.path()) : std::nullopt;
 }
 
+// A log that begins after the end of summer time, or is silent around it, lies an hour off the logs that show it.
+void DoubtRepeatedHour(const LogSurvey& survey, const StampOrder& order, Attempt& attempt) {
+  const trace::file::LateLines* const late = attempt.input->reading().lanes.reader.late_lines.get();
+  const auto has_steps = [](const PathAndClock& log) { return log.second.has_steps; };
+  if (late == nullptr || !late->has_repeated_hour || std::ranges::count_if(order.clocks, has_steps) < 2) return;
+  const trace::Doubt doubt(trace::DoubtKind::kGuessedDate, late->in_repeated_hour.value_or(trace::Place()),
+                           "this stamp has no zone, and summer time seems to end in that night; the logs that do not "
+                           "show the change may then be an hour off");
+  for (report::CheckCase& c : attempt.cases) {
+    // WithLooserStamps has tested the violations of a whole check.
+    if (!Conforms(c.result) && (survey.may_check_again() || !ViolatesByOrder(c.result))) continue;
+    c.result.AddDoubt(doubt);
+    Withdraw(c.result, doubt, "the stamps repeat an hour");
+  }
+}
+
 }  // namespace
 
 std::optional<Alternative> InOneZone(LogSurvey& survey, const Attempt& attempt) {
@@ -254,6 +270,7 @@ void DoubtUnknownZone(LogSurvey& survey, Attempt& attempt) {
   if (!may_mend && !HasResult(attempt, Conforms)) return;
   const std::optional<StampOrder> order = FindUsedStamps(survey, attempt, reads_line_time);
   if (!order) return;
+  DoubtRepeatedHour(survey, *order, attempt);
   MixedZones zones(survey, *attempt.input, *order);
   if (!zones.has_both_kinds()) return;
   const std::vector<std::string> paths = zones.FindUnconfirmed(0);

@@ -153,7 +153,7 @@ class MissingZone(LogTest):
                     "1/ann.log: the stamps of this log and of 1/cy.log have no zone")
 
     def test_logs_that_repeat_an_hour_when_summer_time_ends_do_not_violate(self):
-        """Each log passes the change in another pause, so that their times drift apart."""
+        """Each log passes the change in another pause."""
         def log(who, day, *minutes):
             return "".join(f"{day} 02:{minute:02}:00 op={op} who={who}\n"
                            for minute, op in zip(minutes, itertools.cycle(("acquire", "release"))))
@@ -161,7 +161,7 @@ class MissingZone(LogTest):
         for keys, day in itertools.product(("", ONE_KEY), ("2026-10-25", "2026-11-01", "Oct 25")):
             self.write(mapping(LOCK_RULES + keys, BY_STAMPS))
             ann_log = log("ann", day, 40, 45, 10, 15)
-            self.expect(2, {"ann.log": ann_log, "bob.log": log("bob", day, 46, 47, 1, 5)}, "[guessed-date]",
+            self.expect(0, {"ann.log": ann_log, "bob.log": log("bob", day, 46, 47, 1, 5)}, "[guessed-date]",
                         strict=False)
             self.expect(1, {"ann.log": ann_log, "bob.log": log("bob", day, 46, 47, 1, 5).replace("bob", "cy", 1)})
 

@@ -26,12 +26,12 @@ constexpr AuditCap kProcessesCap{64, "processes in one log", "the lines of furth
 constexpr AuditCap kLanesCap{64, "overlapping runs of late lines",
                              "some lines within the clock error kept the order of their stamps"};
 
-// A clock that is set back at the end of summer time stands still.
+// A clock that is set back at the end of summer time has lost an hour.
 std::int64_t TimeAfter(std::int64_t time_ns, std::int64_t from, const TimeStamp& to) {
-  const std::int64_t step_ns = TimeBetween(from, to);
+  std::int64_t step_ns = TimeBetween(from, to);
+  if (step_ns < 0 && MayEndSummerTime(from, to)) step_ns += kNsPerHour;
   std::int64_t sum_ns = 0;
-  const bool stands = (step_ns < 0 && MayEndSummerTime(from, to)) || __builtin_add_overflow(time_ns, step_ns, &sum_ns);
-  return stands ? time_ns : sum_ns;
+  return __builtin_add_overflow(time_ns, step_ns, &sum_ns) ? time_ns : sum_ns;
 }
 
 // The stamps of one clock up to its first step.
@@ -309,7 +309,8 @@ std::int64_t LineStamps::clock_error_ns() const {
 std::int64_t LineStamps::Advance(const std::optional<TimeStamp>& stamp, LocatedEvent& line) {
   // The declared times of one log share a scale, on which a date without a zone counts as UTC.
   if (stamp && (stamp->clock == last_->clock || (order_.stated_clock && stamp->has_year() && last_->has_year()))) {
-    const bool repeats_hour = stamp->value < last_->value && MayEndSummerTime(last_->value, *stamp);
+    // Before the first line, `last_` is the stamp of the first step.
+    const bool repeats_hour = stamp->value < last_->value && used_ && MayEndSummerTime(last_->value, *stamp);
     if (repeats_hour && options_.late_lines) options_.late_lines->has_repeated_hour = true;
     const bool goes_back = order_.blurs_repeated_hours && repeats_hour;
     last_ns_ = goes_back ? last_ns_ + TimeBetween(last_->value, *stamp) : TimeAfter(last_ns_, last_->value, *stamp);

@@ -774,7 +774,8 @@ std::optional<std::int64_t> StampScale::ReadIn(const std::string& file, const Ev
 std::optional<std::int64_t> StampScale::Advance(const std::optional<TimeStamp>& stamp) {
   if (!stamp || !stamp->has_unit() || (last_ && last_->clock != stamp->clock)) return std::nullopt;
   std::int64_t time_ns = stamp->value;
-  const std::int64_t step_ns = last_ && !MayEndSummerTime(last_->value, *stamp) ? TimeBetween(last_->value, *stamp) : 0;
+  std::int64_t step_ns = last_ ? TimeBetween(last_->value, *stamp) : 0;
+  if (step_ns < 0 && MayEndSummerTime(last_->value, *stamp)) step_ns += kNsPerHour;
   if (last_ && __builtin_add_overflow(last_ns_, step_ns, &time_ns)) return std::nullopt;
   last_ = stamp;
   return last_ns_ = time_ns;
