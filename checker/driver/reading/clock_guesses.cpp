@@ -256,8 +256,9 @@ std::optional<Alternative> InOneZone(LogSurvey& survey, const Attempt& attempt) 
       zones.DoubtOf(trace::DoubtKind::kStampOrder, zones.LocalPaths(), "; as " + zones.ZoneText(shift_ns));
   doubt.cure = trace::Doubt(trace::DoubtKind::kMissingZone, "").cure;
   Alternative other = WithShiftedLogs(attempt, std::move(order), std::move(doubt), zones.OverlapMore(shift_ns));
-  other.is_likelier = MayMend(*own, attempt) && zones.OverlapMore(shift_ns);
-  if (other.is_likelier) other.counts = nullptr;  // also if it is not decided
+  if (!MayMend(*own, attempt) || !zones.OverlapMore(shift_ns)) return other;
+  other.counts = nullptr;  // also if it is not decided
+  other.is_likelier = !zones.FindUnconfirmed(0).empty();
   return other;
 }
 
@@ -279,7 +280,8 @@ void DoubtUnknownZone(LogSurvey& survey, Attempt& attempt) {
   if (MayTryOtherZone(survey, attempt) && !reads_line_time && zones.OverlapMore(zones.LikelyShift()) &&
       zones.FindUnconfirmed(zones.LikelyShift()).empty())
     return;
-  const trace::Doubt doubt = zones.DoubtOf(trace::DoubtKind::kMissingZone, paths, ", which their times do not confirm");
+  const trace::Doubt doubt = zones.DoubtOf(trace::DoubtKind::kMissingZone, paths,
+                                           ", although they then neither begin nor end with the other logs");
   trace::Doubt remedy = doubt;
   const std::string cure =
       std::string(doubt.cure) + "; or give --accept-doubt " + doubt.code + " if it is " + zones.ZoneText(0);

@@ -99,6 +99,15 @@ class MissingZone(LogTest):
             if not keys:
                 self.assertIn("violated at event 4 (bob.log:3)", text)
 
+    def test_a_violation_is_shown_in_utc_if_the_logs_end_together(self):
+        """Ann's server idles before Bob's test begins, and its last line is wrong."""
+        steps = [("acquire", "ann"), ("release", "ann"), ("release", "ann"), ("release", "cy")]
+        bob = stamped([0, 1, 2, 20], [*GOOD[2:], ("acquire", "ann"), ("acquire", "bob")], ZONED)
+        for form, keys, idle in itertools.product((MILLIS, SYSLOG), ("", ONE_KEY), (HOUR // 2, HOUR, 10 * HOUR)):
+            self.write(mapping(LOCK_RULES + keys, BY_STAMPS))
+            text = self.run_folder(1, {"ann.log": stamped([-idle, 1 - idle, 3, 4], steps, form), "bob.log": bob})
+            self.assertRegex(text, r"violated at event 7 \(ann.log:4\)|ann.log:4 +\S*ann.log:4 +Release")
+
     def test_only_the_entities_that_violate_in_the_likely_zone_are_listed(self):
         """As UTC, each lock is released before it is acquired. The first line is wrong in both zones."""
         def log(form, op, shift, *keys):
@@ -206,6 +215,10 @@ Next == \\E t \\in Nat : Ask(t) \\/ Answer(t)
         bob = stamped([second + step for second in range(0, 20 * HOUR, 10) for step in (0, 3)], GOOD[2:], ZONED)
         turns = [second + step for second in range(5 * HOUR, 9 * HOUR, 10) for step in (5, 6)]
         self.expect(2, {"ann.log": stamped(turns, GOOD[:2], SYSLOG), "bob.log": bob}, DOUBT)
+        turns[-2] -= 3  # into Bob's turn
+        logs = {"ann.log": stamped(turns, GOOD[:2], SYSLOG), "bob.log": bob}
+        self.expect(2, logs, DOUBT, strict=False)
+        self.expect(1, logs, f"(ann.log:{len(turns) - 1})", options=ACCEPT)
 
 
 if __name__ == "__main__":
