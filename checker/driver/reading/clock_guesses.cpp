@@ -225,17 +225,22 @@ std::optional<StampOrder> FindUsedStamps(LogSurvey& survey, const Attempt& attem
   return is_used ? attempt.input->FindStampOrder(survey.path()) : std::nullopt;
 }
 
-// A log that begins after the end of summer time, or is silent around it, lies an hour off the logs that show it.
-void DoubtRepeatedHour(const LogSurvey& survey, const StampOrder& order, Attempt& attempt) {
-  const trace::file::LateLines* const late = attempt.input->reading().lanes.reader.late_lines.get();
-  const auto has_steps = [](const PathAndClock& log) { return log.second.has_steps; };
-  if (late == nullptr || !late->has_repeated_hour || std::ranges::count_if(order.clocks, has_steps) < 2) return;
-  const trace::Doubt doubt(trace::DoubtKind::kGuessedDate, late->in_repeated_hour.value_or(trace::Place()),
-                           "this stamp has no zone, and summer time seems to end in that night; the logs that do not "
-                           "show the change may then be an hour off");
+bool ReadsLineTime(const trace::file::ReaderOptions& reader) {
+  return reader.reads_field && reader.reads_field(std::string(trace::file::kLineTimeField));
+}
+
+// A late line looks like the end of summer time, and a log that is silent around a true change lies an hour off.
+void DoubtRepeatedHour(const LogSurvey& survey, Attempt& attempt) {
+  const trace::file::ReaderOptions& reader = attempt.input->reading().lanes.reader;
+  if (!reader.late_lines || !reader.late_lines->has_repeated_hour) return;
+  const trace::Doubt doubt(trace::DoubtKind::kGuessedDate, reader.late_lines->in_repeated_hour.value_or(trace::Place()),
+                           "this stamp has no zone, and a later one goes back by over 30 minutes; Kelpie took that "
+                           "for the end of summer time, and added an hour to the rest of its log");
   for (report::CheckCase& c : attempt.cases) {
-    // WithLooserStamps has tested the violations of a whole check.
-    if (!Conforms(c.result) && (survey.may_check_again() || !ViolatesByOrder(c.result))) continue;
+    // WithLooserStamps has tested the other orders of a whole check, but no other times.
+    const bool may_be_false =
+        ReadsLineTime(reader) ? Violates(c.result) : !survey.may_check_again() && ViolatesByOrder(c.result);
+    if (!Conforms(c.result) && !may_be_false) continue;
     c.result.AddDoubt(doubt);
     Withdraw(c.result, doubt, "the stamps repeat an hour");
   }
@@ -263,15 +268,15 @@ std::optional<Alternative> InOneZone(LogSurvey& survey, const Attempt& attempt) 
 }
 
 void DoubtUnknownZone(LogSurvey& survey, Attempt& attempt) {
+  DoubtRepeatedHour(survey, attempt);
   const CheckOptions& options = survey.options();
   if (!survey.is_folder() || options.maps.empty() || options.at > 0 || !HasResult(attempt, IsDecided)) return;
   const trace::file::ReaderOptions& reader = attempt.input->reading().lanes.reader;
-  const bool reads_line_time = reader.reads_field && reader.reads_field(std::string(trace::file::kLineTimeField));
+  const bool reads_line_time = ReadsLineTime(reader);
   const bool may_mend = reads_line_time || (reader.stamp_order && MayMend(*reader.stamp_order, attempt));
   if (!may_mend && !HasResult(attempt, Conforms)) return;
   const std::optional<StampOrder> order = FindUsedStamps(survey, attempt, reads_line_time);
   if (!order) return;
-  DoubtRepeatedHour(survey, *order, attempt);
   MixedZones zones(survey, *attempt.input, *order);
   if (!zones.has_both_kinds()) return;
   const std::vector<std::string> paths = zones.FindUnconfirmed(0);

@@ -24,7 +24,7 @@ def log(who, seconds, form=FORMS[0]):
                    for second, op in zip(seconds, itertools.cycle(("acquire", "release"))))
 
 
-class SeveralLogs(LogTest):
+class Order(LogTest):
     def each_mapping(self):
         """Yields whether the check is by entity."""
         for fields, keys in itertools.product((BY_STAMPS, '[order |-> "file", clock_error |-> 0]'), ("", ONE_KEY)):
@@ -59,18 +59,34 @@ class SeveralLogs(LogTest):
             logs = {"ann.log": log("ann", (-60, -50, 60, 70)), "bob.log": log("bob", (HOUR + 64, HOUR + 66))}
             self.expect(2, logs, GUESSED, strict=False, options=("--checkpoint", f"{self.count}.checkpoint"))
 
+    def test_late_lines_that_look_like_the_change_hide_no_violation(self):
+        """Bob takes the lock while Ann has it, and his lines stand below hers."""
+        for keys, form in itertools.product(("", ONE_KEY), FORMS):
+            self.write(mapping(LOCK_RULES + keys, BY_STAMPS))
+            self.expect(2, log("ann", (600, 610, 3300, 3310), form) + log("bob", (604, 606), form), GUESSED)
+
     def test_logs_of_that_night_that_repeat_no_hour_have_no_doubt(self):
         self.write(mapping(LOCK_RULES + 'IgnoredLines == event.op = "tick"', BY_STAMPS))
         ticks = "".join(f"{local(second)} op=tick who=ann\n" for second in (60, 1500))
         self.expect(0, {"ann.log": ticks + log("ann", (3000, 3010)), "bob.log": log("bob", (3020, 3030))})
 
 
-class OneLog(DeadlineTest):
+class Deadlines(DeadlineTest):
     def test_the_pause_in_which_the_clock_is_set_back_counts(self):
         for rules, form in itertools.product((BY_ENTITY, WHOLE_LOG), FORMS):
             self.allow(300, rules=rules)
             self.expect(0, text(local(-100, form), local(200, form)))
             self.expect(1, text(local(-100, form), local(201, form)), "InTime")
+
+    def test_a_deadline_that_the_added_hour_may_break_gives_no_violation(self):
+        """Each job takes ten seconds. The second one finishes in a log that begins after the change."""
+        for rules, form in itertools.product((BY_ENTITY, WHOLE_LOG), FORMS):
+            self.allow(300, BY_STAMPS, rules)
+            first, second = (text(local(begin, form), local(begin + 10, form)) for begin in (3000, 600))
+            self.expect(2, first + second, GUESSED)
+            begin, finish = second.splitlines(keepends=True)
+            logs = {"a.log": text(local(-100, form), local(-90, form)) + finish, "b.log": begin}
+            self.expect(2, logs, GUESSED, strict=False)
 
 
 if __name__ == "__main__":

@@ -267,7 +267,7 @@ class Exports(EvidenceTest):
         self.expect(1, table("10-26", repeated))
         self.expect(1, table("10-25", repeated + " 08:30+cy 08:40-cy"))
         self.expect(2, table("11-01", "00:30+ann 01:50-ann 09:00+cy 09:10-cy 01:10+bob 04:00-bob"), "[guessed-date]")
-        self.expect(2, table("10-25", "05:30+cy 05:55-cy 02:45+ann 02:50-ann 02:05+bob 02:10-bob 05:00+bob 05:20-bob"),
+        self.expect(2, table("10-25", "05:45+cy 06:10-cy 02:45+ann 02:50-ann 02:05+bob 02:10-bob 05:00+bob 05:20-bob"),
                     "[guessed-date]")
 
 
