@@ -155,7 +155,7 @@ bool LogPosition::IsCovered(const trace::Event& event, const trace::file::Locate
     Identify(located.file, cursor);
   }
   const LogPart& part = parts_[*cursor.part];
-  bool is_covered = !located.is_sorted_by_time || part.last_line == 0 || located.line <= part.last_line;
+  bool is_covered = part.last_line == 0 || located.line <= part.last_line;
   if (is_covered) {
     ++cursor.line_count;
     is_covered = has_keys ? ++cursor.count <= part.count : cursor.line_count <= part.line_count;

@@ -33,7 +33,7 @@ struct LogPart {
   std::uint64_t line_count = 0;  // with or without keys
   bool is_open = true;           // more lines may have been written to it
   // Transfer leaves out the rest, which is 0 in a released checkpoint.
-  std::uint64_t last_line = 0;  // the greatest that was read; sorting may put a further one before it
+  std::uint64_t last_line = 0;  // the greatest that was read; a further line is new, even if it is read first
   // Of its first line with a key, as it is written. That identifies a file whose head sorting has changed.
   std::uint64_t sample_offset = 0;
   std::uint64_t sample_digest = 0;

@@ -407,6 +407,26 @@ class DeclaredTimes(EvidenceTest):
         self.write({"logs/b.log": json_lines([{"ts": stamp(7), "op": "acquire", "who": "bob"}])})
         self.check(0, "logs", "--map", "M.tla", "--checkpoint", "c")
 
+    def test_a_shared_log_may_grow_by_a_line_that_is_read_before_those_of_the_checkpoint(self) -> None:
+        """The ignored line of the second node waits for no step. The stamps of the first node go back."""
+        rules = 'Entities == {event.who}\nIgnoredLines == event.op = "tick"\n' + LOCK_RULES
+        fields = '[time |-> event.ts, clock_error |-> 0, node |-> event.w, order |-> "causal"]'
+        first = (9, "tick", 1), (8, "tick", 1), (8, "acquire", 1)
+        other = json_lines([{"ts": stamp(1), "op": "acquire", "who": "bob", "w": 3}])
+
+        def check(exit_code: int, lines: tuple[tuple[int, str, int], ...], *arguments: str) -> str:
+            text = json_lines({"ts": stamp(t), "op": op, "who": "ann", "w": w} for t, op, w in lines)
+            self.write(LOCK, mapping(rules, fields), {"logs/a.log": text, "logs/b.log": other})
+            return self.check(exit_code, *arguments, "--map", "M.tla")
+
+        for log, (op, exit_code) in itertools.product(("logs", "logs/a.log"), (("release", 0), ("acquire", 1))):
+            with self.subTest(log=log, op=op):
+                added = (11, op, 1), (12, "tick", 2)
+                check(0, first, log, "--checkpoint", "c")
+                check(exit_code, (*first, *added), log, "--resume", "c")
+                edited = *first[:2], (8, "release", 1), *added
+                self.assertIn("other-trace", check(3, edited, log, "--resume", "c"))
+
     def test_a_stamp_that_goes_back_does_not_overrule_a_declared_number(self) -> None:
         lines = [{"ts": stamp(8), "n": 1, "op": "release", "who": "ann"},
                  {"ts": stamp(6), "n": 2, "op": "acquire", "who": "ann"}]

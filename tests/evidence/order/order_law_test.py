@@ -62,6 +62,9 @@ class Modes(unittest.TestCase):
     def test_a_resumed_check_by_entity_refuses_a_very_late_node_with_a_remedy(self) -> None:
         self.assert_no_difference((700058, 703273), ("key-checkpoint",))
 
+    def test_a_resumed_check_by_entity_takes_a_new_node_whose_first_line_is_ignored(self) -> None:
+        self.assert_no_difference((202701080000116,), ("key-checkpoint",))
+
     def test_a_resumed_check_refuses_a_very_late_ignored_line_with_a_remedy(self) -> None:
         comparison = compare(draw_run(202701050000405), MODES["checkpoint"])
         self.assertEqual(comparison.kind, REFUSED, describe(comparison))
