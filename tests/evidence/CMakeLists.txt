@@ -36,7 +36,7 @@ kelpie_covers(evidence_sorted_inputs_test PATHS tests/evidence/testdata/released
 kelpie_covers(evidence_merged_doubts_test PATHS tests/evidence/testdata/released_doubts/ checker/entities/)
 kelpie_covers(evidence_entity_order_test PATHS tests/evidence/entities/entity_deadlines_test.py tests/evidence/order/sorted_inputs_test.py
   tests/evidence/order/drawn_orders.py tests/evidence/order/order_differences.py python/kelpie/spark_job/)
-kelpie_covers(evidence_entity_late_lines_test PATHS tests/evidence/entities/entity_deadlines_test.py)
+kelpie_covers(evidence_entity_late_lines_test evidence_entity_shared_time_test PATHS tests/evidence/entities/entity_deadlines_test.py)
 kelpie_covers(evidence_order_law_test PATHS python/kelpie/spark_job/ checker/entities/ tests/evidence/order/drawn_orders.py
   tests/evidence/order/order_oracle.py tests/evidence/order/order_modes.py tests/evidence/order/order_limits.py
   tests/evidence/order/order_differences.py)
@@ -62,6 +62,7 @@ kelpie_evidence_law(entity_shards_law_nightly_test evidence_entity_reports_test 
 kelpie_evidence_law(entity_starts_law_nightly_test evidence_entity_starts_test -k _law_)
 kelpie_evidence_law(entity_deadlines_law_nightly_test evidence_entity_deadlines_test -k _law_)
 kelpie_evidence_law(entity_late_lines_law_nightly_test evidence_entity_late_lines_test -k _law_)
+kelpie_evidence_law(entity_shared_time_law_nightly_test evidence_entity_shared_time_test -k _law_)
 kelpie_evidence_law(directed_law_nightly_test evidence_directed_search_test -k _law_)
 kelpie_evidence_law(first_turn_law_nightly_test evidence_first_turn_test -k _law_)
 kelpie_evidence_law(ignored_lines_law_nightly_test evidence_ignored_lines_law_test)
@@ -79,9 +80,9 @@ kelpie_evidence_law(leaf_rows_law_nightly_test evidence_leaf_rows_law_test -k _l
 foreach(name entity_starts first_turn)  # one seed takes seconds
   kelpie_sample(evidence_${name}_test CASES 1 COMMAND python3 -B ${file_of_evidence_${name}_test} -k _law_)
 endforeach()
-foreach(name blame directed_search draft_laws entity_deadlines entity_late_lines entity_page gates ignored_lines_law
-        keep_going offenders order_law ownership_formulas ownership_laws slicing_laws spark_clock spark_readers
-        spark_store)
+foreach(name blame directed_search draft_laws entity_deadlines entity_late_lines entity_page entity_shared_time
+        gates ignored_lines_law keep_going offenders order_law ownership_formulas ownership_laws slicing_laws spark_clock
+        spark_readers spark_store)
   kelpie_sample(evidence_${name}_test CASES 2 COMMAND python3 -B ${file_of_evidence_${name}_test} -k _law_)
 endforeach()
 

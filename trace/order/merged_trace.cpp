@@ -220,7 +220,14 @@ class MergedTrace::Impl final : public ReadAhead::Source {
     const Event& x = lanes_.Head(a)->event;
     const Event& y = lanes_.Head(b)->event;
     if (x.hybrid_ns != y.hybrid_ns) return x.hybrid_ns < y.hybrid_ns;
+    if (shares_time_ && !x.hybrid_ns && SharedTimeOf(a) != SharedTimeOf(b)) return SharedTimeOf(a) < SharedTimeOf(b);
     return EndsLanes(x) != EndsLanes(y) ? EndsLanes(y) : x.id < y.id;
+  }
+
+  // A line without a time comes as soon as the line above it has.
+  [[nodiscard]] std::int64_t SharedTimeOf(std::size_t lane) const {
+    const file::LocatedEvent& head = *lanes_.Head(lane);
+    return head.event.wall_ns.value_or(head.time.value_or(head.stamp_ns.value_or(INT64_MIN)));
   }
 
   // The first head that is not blocked; it may be undecided. Once the window is full, a ready head goes before the
@@ -332,6 +339,8 @@ class MergedTrace::Impl final : public ReadAhead::Source {
             .hint = std::ranges::any_of(path, waits_for_time) ? kClockHint : ""};
   }
 
+  // Each line lets time pass for all nodes, so no lane may run ahead of the others, even if no clock orders them.
+  bool shares_time_ = options_.lanes.reader.late_lines && options_.lanes.reader.late_lines->are_all_steps;
   std::vector<HeadState> heads_;
   std::vector<std::size_t> sorted_heads_;  // a heap of the lanes that NextSorted has lines of
   std::optional<std::int64_t> newest_ns_;

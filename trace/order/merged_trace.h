@@ -7,7 +7,7 @@
 // Causal order (docs/semantics.md): same node by (incarnation, seq); causes; vector clocks;
 // versions of one object; hybrid time beyond the header's clock_error_ns. Canonical order is
 // the causal order, ties by (hybrid time, node, incarnation, seq); no hybrid time comes first.
-// A lone file without nodes is in file order.
+// A lone file without nodes is in file order. Under EntityTick, stamps break the ties of events without a hybrid time.
 //
 // Invariants: every event comes after all that precede it causally, or there is an error that
 // names the events in conflict; the same files give the same order. Memory: one event a node

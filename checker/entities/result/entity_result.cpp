@@ -257,6 +257,15 @@ class ResultMaker {
     KeepWithdrawal(driver::Withdraw(result_, doubt, std::move(cause)));
   }
 
+  // Without a clock, no late line of concurrent nodes happens at its own time, and no other reading can place it.
+  void WithdrawIfBehindClock() {
+    if (!setup_.order.are_nodes_concurrent || setup_.order.has_clock) return;
+    for (const trace::Doubt& doubt : tally_.doubts) {
+      if (doubt.is(DoubtKind::kBehindClock) && std::ranges::count(setup_.options.accepted_doubts, doubt.code) == 0)
+        return AddWithdrawingDoubt(doubt, "a late line was checked at the time of the lines before it");
+    }
+  }
+
   // The order of lines matters only within an entity, so the reader's doubt about late lines gives way to one of those.
   void AddOrderDoubts() {
     // The lines of a declared clock got their places, or a doubt of their own, although the reader did not sort them.
@@ -310,6 +319,7 @@ class ResultMaker {
       driver::RunAudits(driver::Engine::Kind::kByEntity, stage, audited);
     KeepWithdrawal(audited.withdrawal);
     AddOrderDoubts();
+    WithdrawIfBehindClock();
     AddEntityDoubts();
     AddUnreadFileDoubts();
   }
