@@ -339,7 +339,7 @@ int RunExplore(int argc, const char* const* argv, std::ostream& out, std::ostrea
       graph = o.graph_form == "dot" ? report::GraphToDot(found, program) : report::GraphToJson(found, program, actions);
     };
   }
-  o.explore.tests_unlisted = std::ranges::count(o.accepted_doubts, "unlisted-invariant") == 0;
+  o.explore.tests_unlisted = !trace::IsAccepted(o.accepted_doubts, "unlisted-invariant");
   Result<ExploreResult> explored = Explore(*spec, o.explore);
   if (!explored) return ReportError(explored.error(), err);
   if (const std::string mismatch = traces.ReplayMismatch(explored->result); !mismatch.empty())

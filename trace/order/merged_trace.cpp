@@ -220,13 +220,15 @@ class MergedTrace::Impl final : public ReadAhead::Source {
     const Event& x = lanes_.Head(a)->event;
     const Event& y = lanes_.Head(b)->event;
     if (x.hybrid_ns != y.hybrid_ns) return x.hybrid_ns < y.hybrid_ns;
-    if (shares_time_ && !x.hybrid_ns && SharedTimeOf(a) != SharedTimeOf(b)) return SharedTimeOf(a) < SharedTimeOf(b);
+    const std::int64_t x_ns = SharedTimeOf(*lanes_.Head(a));
+    const std::int64_t y_ns = SharedTimeOf(*lanes_.Head(b));
+    if (x_ns != y_ns) return x_ns < y_ns;
     return EndsLanes(x) != EndsLanes(y) ? EndsLanes(y) : x.id < y.id;
   }
 
-  // A line without a time comes as soon as the line above it has.
-  [[nodiscard]] std::int64_t SharedTimeOf(std::size_t lane) const {
-    const file::LocatedEvent& head = *lanes_.Head(lane);
+  // The time that breaks a tie under EntityTick. A line without one sorts first, so it stays next to the line above it.
+  [[nodiscard]] std::int64_t SharedTimeOf(const file::LocatedEvent& head) const {
+    if (!shares_time_ || head.event.hybrid_ns) return INT64_MIN;
     return head.event.wall_ns.value_or(head.time.value_or(head.stamp_ns.value_or(INT64_MIN)));
   }
 

@@ -16,6 +16,8 @@ namespace kelpie::trace {
 // Empty if a kind of doubt has this code. Otherwise a message that names the nearest code.
 [[nodiscard]] std::string CheckDoubtCode(std::string_view code);
 
+[[nodiscard]] bool IsAccepted(std::span<const std::string> codes, std::string_view code);
+
 void AcceptDoubts(std::span<const std::string> codes, std::span<Doubt> doubts);
 
 // Names the option with which these doubts pass --strict. It repeats the codes that are accepted already, because the

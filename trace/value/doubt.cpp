@@ -101,10 +101,12 @@ std::string CheckDoubtCode(std::string_view code) {
          std::string(std::ranges::min_element(kDoubtRows, {}, distance)->code) + "`, and docs/doubts.md lists all";
 }
 
+bool IsAccepted(std::span<const std::string> codes, std::string_view code) {
+  return std::ranges::find(codes, code) != codes.end();
+}
+
 void AcceptDoubts(std::span<const std::string> codes, std::span<Doubt> doubts) {
-  for (Doubt& doubt : doubts) {
-    if (std::ranges::find(codes, doubt.code) != codes.end()) doubt.is_accepted = true;
-  }
+  for (Doubt& doubt : doubts) doubt.is_accepted = doubt.is_accepted || IsAccepted(codes, doubt.code);
 }
 
 std::string AcceptanceAdvice(std::span<const Doubt> doubts) {

@@ -9,6 +9,7 @@
 #include "trace/file/json_write.h"
 #include "trace/file/raw_text.h"
 #include "trace/file/run.h"
+#include "trace/value/accepted_doubts.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::driver {
@@ -64,7 +65,7 @@ std::optional<refine::LimitReached> AddLineDoubts(const trace::Doubts& doubts, b
                                                   const CheckOptions& options, refine::CheckResult& result) {
   AddReadWarnings(doubts, result);
   const trace::Doubt doubt(trace::DoubtKind::kContinuedLine, "");
-  if (!may_check_error_text || std::ranges::count(options.accepted_doubts, doubt.code) > 0) return std::nullopt;
+  if (!may_check_error_text || trace::IsAccepted(options.accepted_doubts, doubt.code)) return std::nullopt;
   return Withdraw(result, doubt, "a checked line may only continue the record before it");
 }
 

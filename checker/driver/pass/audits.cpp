@@ -13,6 +13,7 @@
 #include "checker/driver/log/mapped_lines.h"
 #include "checker/refine/verdict_builder.h"
 #include "checker/report/phrases.h"
+#include "trace/value/accepted_doubts.h"
 #include "trace/value/doubt_kind.h"
 #include "trace/value/printable.h"
 
@@ -188,7 +189,7 @@ constexpr std::array kAuditRows = {
 
 bool HasCutOffLine(const trace::Doubts& of_reader, const CheckOptions& options) {
   return std::ranges::any_of(of_reader, [&](const trace::Doubt& doubt) {
-    return doubt.is(trace::DoubtKind::kCutOff) && std::ranges::count(options.accepted_doubts, doubt.code) == 0;
+    return doubt.is(trace::DoubtKind::kCutOff) && !trace::IsAccepted(options.accepted_doubts, doubt.code);
   });
 }
 

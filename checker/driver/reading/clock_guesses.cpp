@@ -17,6 +17,7 @@
 #include "trace/file/log/line_time.h"
 #include "trace/file/log/stamp_doubts.h"
 #include "trace/file/log/stamp_order.h"
+#include "trace/value/accepted_doubts.h"
 #include "trace/value/doubt_kind.h"
 #include "trace/value/text.h"
 
@@ -208,7 +209,7 @@ class MixedZones {
 
 // The user has thereby confirmed the zone that Kelpie takes.
 bool AcceptsMissingZone(const LogSurvey& survey) {
-  return std::ranges::count(survey.options().accepted_doubts, trace::DoubtCode(trace::DoubtKind::kMissingZone)) > 0;
+  return trace::IsAccepted(survey.options().accepted_doubts, trace::DoubtCode(trace::DoubtKind::kMissingZone));
 }
 
 // Whether InOneZone can check the log in another zone. OnAnotherDay moves the logs without dates.

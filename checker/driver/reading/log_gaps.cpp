@@ -6,6 +6,7 @@
 #include "checker/report/entity_report.h"
 #include "trace/file/follower.h"
 #include "trace/file/log/related_logs.h"
+#include "trace/value/accepted_doubts.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::driver {
@@ -41,7 +42,7 @@ void DoubtGaps(LogSurvey& survey, Attempt& attempt) {
     if (!Violates(c.result)) continue;
     const auto found = std::ranges::find_if(c.result.doubts, [&](const trace::Doubt& one) {
       return (one.is(trace::DoubtKind::kMissingPart) || one.is(trace::DoubtKind::kLostLines)) &&
-             std::ranges::count(survey.options().accepted_doubts, one.code) == 0 &&
+             !trace::IsAccepted(survey.options().accepted_doubts, one.code) &&
              !FailsAboveGap(c, one.place, survey.is_folder() ? survey.Logs(*attempt.input) : none);
     });
     if (found == c.result.doubts.end()) continue;

@@ -15,6 +15,7 @@
 #include "checker/report/entity_causes.h"
 #include "trace/file/log/related_logs.h"
 #include "trace/file/log/stamp_order.h"
+#include "trace/value/accepted_doubts.h"
 #include "trace/value/digest.h"
 #include "trace/value/doubt_kind.h"
 
@@ -257,13 +258,17 @@ class ResultMaker {
     KeepWithdrawal(driver::Withdraw(result_, doubt, std::move(cause)));
   }
 
-  // Without a clock, no late line of concurrent nodes happens at its own time, and no other reading can place it.
+  // Without a clock, a late line is checked at the time of the lines before it. If the merge chose their order, one
+  // log may have run on the last time of another, so a pass proves as little as a violation.
   void WithdrawIfBehindClock() {
-    if (!setup_.order.are_nodes_concurrent || setup_.order.has_clock) return;
-    for (const trace::Doubt& doubt : tally_.doubts) {
-      if (doubt.is(DoubtKind::kBehindClock) && std::ranges::count(setup_.options.accepted_doubts, doubt.code) == 0)
-        return AddWithdrawingDoubt(doubt, "a late line was checked at the time of the lines before it");
-    }
+    const auto doubt = std::ranges::find(tally_.doubts, trace::DoubtCode(DoubtKind::kBehindClock), &trace::Doubt::code);
+    if (doubt == tally_.doubts.end() || !setup_.order.are_nodes_concurrent || setup_.order.has_clock) return;
+    if (trace::IsAccepted(setup_.options.accepted_doubts, doubt->code)) return;
+    const std::string cause = "a late line was checked at the time of the lines before it";
+    KeepWithdrawal(driver::Withdraw(result_, *doubt, cause));
+    if (result_.verdict != Verdict::kConforms || pass_.events.merged().is_total()) return;
+    const char* const remedy = "the check with `clock_error` in LogFields, and with `time` if the tick reads no stamp";
+    VerdictBuilder::HitLimit(result_, {"orders", 1, remedy, cause}, std::nullopt);
   }
 
   // The order of lines matters only within an entity, so the reader's doubt about late lines gives way to one of those.

@@ -28,9 +28,9 @@ def logs_of(holds):
 
 
 class SharedTime(EvidenceTest):
-    def use(self, holds, fields, tick="LineTime"):
+    def use(self, holds, fields, tick="LineTime", shortest=SHORTEST):
         declarations = BY_STAMP.replace("LineTime", tick) + RULES
-        self.write(files(settle=f"Age >= {SHORTEST}"), mapping(declarations, fields, "Hold, Kelpie"), logs_of(holds))
+        self.write(files(settle=f"Age >= {shortest}"), mapping(declarations, fields, "Hold, Kelpie"), logs_of(holds))
 
     def assert_failures(self, holds, *options, log="logs"):
         expected = {f"h{number}" for number, hold in enumerate(holds) if not SHORTEST <= hold[2] <= LONGEST}
@@ -98,6 +98,41 @@ class SharedTime(EvidenceTest):
                 self.use(holds, remedy, tick)
                 self.write(texts)
                 self.check(0, log, "--map", "M.tla")
+
+    def test_a_missed_deadline_does_not_pass_if_one_log_runs_ahead_of_another(self):
+        """The merge finds no stamp, or stamps that the tick does not read, or the other node is beyond its window."""
+        short = ("a", 0, 20), ("b", 1, LONGEST + 1), ("a", 900, 20)
+        long = [("ab"[n % 2], 5 * n, LONGEST + 1 if n == 1 else SHORTEST) for n in range(20_000)]
+
+        def restamped(holds, field):
+            return {name: re.sub(r'"ts": "[^"]*", ', field, text) for name, text in logs_of(holds).items()}
+
+        by_tick = "[time |-> event.t, clock_error |-> 0]"
+        for texts, log, fields, remedy in (
+                (restamped(short, ""), "logs", "<<>>", by_tick),
+                (restamped(short, ""), "logs", FILE_ORDER, by_tick),
+                (restamped(long, ""), "logs", "[seq |-> LineNumber]", by_tick),
+                (restamped(short, f'"ts": "{stamp(0)}", '), "logs", FILE_ORDER, by_tick),
+                ({"all.log": "".join(logs_of(long).values())}, "all.log", BY_HOST,
+                 "[node |-> event.host, clock_error |-> 0]")):
+            with self.subTest(log=log, fields=fields):
+                self.use(short, fields, "event.t", shortest=0)
+                self.write(texts)
+                self.assertRegex(self.check(2, log, "--map", "M.tla"), "`clock_error`.*`time`.*\n.*a late line was checked")
+                self.check(2, log, "--map", "M.tla", "--checkpoint", "c")
+                self.check(2, log, "--map", "M.tla", "--resume", "c")
+                self.check(0, log, "--map", "M.tla", "--accept-doubt", "behind-clock")
+                for shard in "12":
+                    run_verb(self.folder, "check", log, "--map", "M.tla", "--shard", f"{shard}/2", "--save-json", shard)
+                self.run_verb(2, "report", "1", "2")
+                self.use(short, remedy, "event.t")
+                self.write(texts)
+                self.assertEqual(set(failures_of(self.check_json(1, log, "--map", "M.tla"))), {"h1"})
+
+    def test_a_late_line_of_the_only_node_leaves_a_pass_with_its_doubt(self):
+        self.use((), '[order |-> "causal", node |-> "a"]')
+        self.write({"t.log": stamped((2, "begin", "x"), (1, "begin", "y"), (30, "settle", "x"), (31, "settle", "y"))})
+        self.assertIn("behind-clock", self.check(0, "t.log", "--map", "M.tla"))
 
     def test_law_exactly_the_holds_that_are_too_short_or_too_long_fail(self):
         def law(seed):
