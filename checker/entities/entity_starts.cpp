@@ -102,7 +102,9 @@ const EntityStarts::Assumed& EntityStarts::FindAssumed() {
   eval::Result<std::vector<eval::State>> states = declarations.ListStarts();
   if (states.ok()) assumed.listed = ToFrontier(std::move(states.value()));
   if (assumed.listed) return assumed;
-  if (std::shared_ptr<program::Program> program = declarations.WithStart(side_.stepper()->program())) {
+  if (!states.ok() && states.error().kind == eval::ErrorKind::kAssert) {
+    assumed.error = states.error();  // WithStart would lose its message
+  } else if (std::shared_ptr<program::Program> program = declarations.WithStart(side_.stepper()->program())) {
     assumed.stepper = side_.MakeStepper(std::move(program));
   } else {
     assumed.error = observe::UnsupportedForm(

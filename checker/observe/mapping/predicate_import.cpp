@@ -134,7 +134,11 @@ class PredicateImporter {
     for (resolve::ExceptUpdate& update : e.updates) update.at_local = Import(update.at_local);
     resolve::ForEachPart(e, [this](ExprId& part) { part = Import(part); });
     binder_count_ = outer_count;
-    return is_failed_ ? Truth() : editor_.Add(std::move(e));
+    if (is_failed_) return Truth();
+    // A false Assert is an error in a mapping, but would only reject a step of the specification. A CASE errs in both.
+    if (resolve::IsBuiltin(e, Builtin::kAssert))
+      return editor_.Add({.kind = ExprKind::kCase, .span = e.span, .arms = {{e.operands[0], Truth()}}});
+    return editor_.Add(std::move(e));
   }
 
   ExprId ImportVariable(const Expr& e) {
