@@ -36,7 +36,8 @@ kelpie_covers(evidence_sorted_inputs_test PATHS tests/evidence/testdata/released
 kelpie_covers(evidence_merged_doubts_test PATHS tests/evidence/testdata/released_doubts/ checker/entities/)
 kelpie_covers(evidence_entity_order_test PATHS tests/evidence/entities/entity_deadlines_test.py tests/evidence/order/sorted_inputs_test.py
   tests/evidence/order/drawn_orders.py tests/evidence/order/order_differences.py python/kelpie/spark_job/)
-kelpie_covers(evidence_entity_late_lines_test evidence_entity_shared_time_test PATHS tests/evidence/entities/entity_deadlines_test.py)
+kelpie_covers(evidence_entity_late_lines_test evidence_entity_shared_time_test evidence_troubleshooting_test
+  PATHS tests/evidence/entities/entity_deadlines_test.py)
 kelpie_covers(evidence_order_law_test PATHS python/kelpie/spark_job/ checker/entities/ tests/evidence/order/drawn_orders.py
   tests/evidence/order/order_oracle.py tests/evidence/order/order_modes.py tests/evidence/order/order_limits.py
   tests/evidence/order/order_differences.py)

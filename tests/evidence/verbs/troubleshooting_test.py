@@ -4,6 +4,7 @@ import re
 import unittest
 from pathlib import Path
 
+from entities.entity_deadlines_test import BY_STAMP, RULES, files as deadline_files
 from evidence_fixture import EvidenceTest, json_lines, run_verb
 from logs.real_logs_test import TURNS, spec
 
@@ -15,6 +16,8 @@ RACE = [{"node": node, "action": action, "args": ["ann", 1]} for node, action in
 UNDRAFTABLE = {**spec("CONSTANT Limit\n" + TURNS + "Low == 0 < Limit\n"),
                "turns.log": "".join(f"worker-{i} took a ticket at desk {i + 4}\nshift over holder=none\n"
                                     f"bell rang holder=none\nworker-{i} went home\n" for i in range(1, 5))}
+LATE = {**deadline_files(BY_STAMP.replace("LineTime", "event.t") + RULES),
+        "late/a.log": "t=900 op=begin id=a\n", "late/b.log": "t=1 op=begin id=b\n"}
 
 # A command, and the changes of the tutorial's files that provoke its message: file, old text, new text.
 CASES = [
@@ -44,6 +47,8 @@ CASES = [
     ("init turns.log --spec S.tla",),
     ("check tied --map OfficeLog.tla", ("OfficeLog.tla", "LogFields == <<>>", "LogFields == [clock_error |-> 0]")),
     ("diff --base office.log --head run",),
+    ("check empty.log --map OfficeLog.tla", ("OfficeLog.tla", "LogFields == <<>>", "LogFields == [clock_error |-> 0]")),
+    ("check late --map M.tla",),
 ]
 # Other tests provoke these, at a greater cost. Here they must only be in the sources.
 COSTLY = ("command/bench/*.py", "trace/value/doubt_kinds.def", "checker/refine/order/all_orders.cpp",
@@ -56,7 +61,8 @@ class Troubleshooting(EvidenceTest):
         for name, old, new in changes:
             self.assertIn(old, files[name])
             files[name] = files[name].replace(old, new)
-        self.write(files, UNDRAFTABLE, {
+        self.write(files, UNDRAFTABLE, LATE, {
+            "empty.log": "",
             "run/a.log": "seats reserved buyer=ann seats=1 left=98\n",
             "run/b.log": "payment taken buyer=ann seats=1\n",
             "tied/a.log": "2025-03-01 09:00:00 seats reserved buyer=ann seats=1 left=99\n",
