@@ -118,7 +118,8 @@ class SharedTime(EvidenceTest):
             with self.subTest(log=log, fields=fields):
                 self.use(short, fields, "event.t", shortest=0)
                 self.write(texts)
-                self.assertRegex(self.check(2, log, "--map", "M.tla"), "`clock_error`.*`time`.*\n.*a late line was checked")
+                self.assertRegex(self.check(2, log, "--map", "M.tla"),
+                                 "`clock_error`.*`time`.*\n.*a late line was checked")
                 self.check(2, log, "--map", "M.tla", "--checkpoint", "c")
                 self.check(2, log, "--map", "M.tla", "--resume", "c")
                 self.check(0, log, "--map", "M.tla", "--accept-doubt", "behind-clock")
