@@ -25,7 +25,8 @@ void NameAsPipe(const PipeCopy& copy, const std::string& pipe, report::CheckCase
 
 // A pipe is sorted only within the window, and its orders cannot be searched.
 bool PipeMayDiffer(const trace::file::ReaderOptions& reader, const refine::CheckResult& result) {
-  return HasLateStep(result) || (reader.stamp_order && result.limit && result.limit->name == "orders") ||
+  return HasLateStep(result) || HasDoubt(result, trace::DoubtKind::kBehindClock) ||
+         (reader.stamp_order && result.limit && result.limit->name == "orders") ||
          (ViolatesByOrder(result) && reader.late_lines->lateness_ns > 0);
 }
 

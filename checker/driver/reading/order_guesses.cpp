@@ -8,6 +8,8 @@
 
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/reading/alternatives.h"
+#include "checker/refine/verdict_builder.h"
+#include "trace/value/accepted_doubts.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::driver {
@@ -114,18 +116,36 @@ void CompareWholeLog(LogSurvey& survey, const SecondCheck& second, Attempt& atte
   if (attempt.has_left_file_order) CompareWithFileOrder(survey, second, attempt);
 }
 
-// A line that happens at the time of the log, and not at its own, moves the deadlines that it begins.
-void CompareDeadlines(LogSurvey& survey, const SecondCheck& second, Attempt& attempt) {
-  refine::CheckResult& result = attempt.cases.front().result;
-  if (!IsDecided(result) || !HasDoubt(result, trace::DoubtKind::kBehindClock) || !survey.is_order_open()) return;
+// True if a check in the order of the stamps has no late line, and gives the verdict that `attempt` has.
+bool StampsConfirmVerdict(LogSurvey& survey, const SecondCheck& second, Attempt& attempt) {
+  if (!survey.may_check_again() || !survey.is_order_open() || attempt.input->reading().lanes.reader.stamp_order)
+    return false;
   const std::optional<trace::file::StampOrder>& stamps = survey.Stamps(*attempt.input);
-  if (!stamps) return;
+  if (!stamps) return false;
+  refine::CheckResult& result = attempt.cases.front().result;
   const refine::CheckResult other =
       std::move(second.Under(InStampOrder(attempt.input->corrected_reading(), *stamps)).front().result);
-  if (!IsDecided(other) || other.verdict == result.verdict) return;
-  CompareVerdicts(result, other,
-                  {trace::DoubtKind::kTimeGoesBack,
-                   "late lines were taken at the time of the lines above them; in the order of the time stamps"});
+  if (other.verdict == result.verdict) return !HasDoubt(other, trace::DoubtKind::kBehindClock);
+  if (IsDecided(other)) {
+    CompareVerdicts(result, other,
+                    {trace::DoubtKind::kTimeGoesBack,
+                     "late lines were taken at the time of the lines above them; in the order of the time stamps"});
+  }
+  return false;
+}
+
+// A line that happens at the time of the log, and not at its own, moves the deadlines that it begins. So a pass proves
+// as little as a violation.
+void WithdrawIfBehindClock(LogSurvey& survey, const SecondCheck& second, Attempt& attempt) {
+  constexpr trace::DoubtKind kKind = trace::DoubtKind::kBehindClock;
+  refine::CheckResult& result = attempt.cases.front().result;
+  if (!IsDecided(result) || !HasDoubt(result, kKind) || StampsConfirmVerdict(survey, second, attempt)) return;
+  if (trace::IsAccepted(survey.options().accepted_doubts, trace::DoubtCode(kKind))) return;
+  const char* const remedy =
+      "the check with `clock_error` and no `order` or `seq` in LogFields, and with `time` if EntityTick reads no "
+      "stamp; or give --accept-doubt behind-clock, which may hide a missed deadline";
+  refine::VerdictBuilder::HitLimit(
+      result, {"orders", 1, remedy, "a late line was checked at the time of the lines before it"}, result.failed_at);
 }
 
 // A folder that was checked by entity, and so sorted by its stamps.
@@ -167,9 +187,9 @@ void CompareWithLateLinesInPlace(const SecondCheck& second, Attempt& attempt) {
 void CompareReadings(Engine::Kind kind, LogSurvey& survey, const SecondCheck& second, Attempt& attempt,
                      const OfferReading& offer) {
   if (kind == Engine::Kind::kWholeLog) return CompareWholeLog(survey, second, attempt, offer);
-  if (!survey.may_check_again()) return;
-  if (attempt.input->reading().lanes.reader.stamp_order) return CompareWithLateLinesInPlace(second, attempt);
-  CompareDeadlines(survey, second, attempt);
+  WithdrawIfBehindClock(survey, second, attempt);
+  if (survey.may_check_again() && attempt.input->reading().lanes.reader.stamp_order)
+    CompareWithLateLinesInPlace(second, attempt);
 }
 
 }  // namespace kelpie::driver

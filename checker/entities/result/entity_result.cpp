@@ -15,7 +15,6 @@
 #include "checker/report/entity_causes.h"
 #include "trace/file/log/related_logs.h"
 #include "trace/file/log/stamp_order.h"
-#include "trace/value/accepted_doubts.h"
 #include "trace/value/digest.h"
 #include "trace/value/doubt_kind.h"
 
@@ -258,19 +257,6 @@ class ResultMaker {
     KeepWithdrawal(driver::Withdraw(result_, doubt, std::move(cause)));
   }
 
-  // Without a clock, a late line is checked at the time of the lines before it. If the merge chose their order, one
-  // log may have run on the last time of another, so a pass proves as little as a violation.
-  void WithdrawIfBehindClock() {
-    const auto doubt = std::ranges::find(tally_.doubts, trace::DoubtCode(DoubtKind::kBehindClock), &trace::Doubt::code);
-    if (doubt == tally_.doubts.end() || !setup_.order.are_nodes_concurrent || setup_.order.has_clock) return;
-    if (trace::IsAccepted(setup_.options.accepted_doubts, doubt->code)) return;
-    const std::string cause = "a late line was checked at the time of the lines before it";
-    KeepWithdrawal(driver::Withdraw(result_, *doubt, cause));
-    if (result_.verdict != Verdict::kConforms || pass_.events.merged().is_total()) return;
-    const char* const remedy = "the check with `clock_error` in LogFields, and with `time` if the tick reads no stamp";
-    VerdictBuilder::HitLimit(result_, {"orders", 1, remedy, cause}, std::nullopt);
-  }
-
   // The order of lines matters only within an entity, so the reader's doubt about late lines gives way to one of those.
   void AddOrderDoubts() {
     // The lines of a declared clock got their places, or a doubt of their own, although the reader did not sort them.
@@ -324,7 +310,6 @@ class ResultMaker {
       driver::RunAudits(driver::Engine::Kind::kByEntity, stage, audited);
     KeepWithdrawal(audited.withdrawal);
     AddOrderDoubts();
-    WithdrawIfBehindClock();
     AddEntityDoubts();
     AddUnreadFileDoubts();
   }
@@ -380,8 +365,10 @@ void ListDoubts(report::CheckCase& c) {
     report::EntityShard& shard = *report->shard;
     shard.doubts = doubts;
     const report::EntityCause* const cause = report->FindDecidingCause();
+    // A pass that depends on the order of the lines leaves the violations of other shards unproved too.
     const bool is_withdrawn =
-        cause != nullptr && cause->verdict == Verdict::kViolates && c.result.verdict == Verdict::kInconclusive;
+        c.result.verdict == Verdict::kInconclusive &&
+        (cause != nullptr ? cause->verdict == Verdict::kViolates : c.result.limit && c.result.limit->name == "orders");
     if (is_withdrawn && !shard.withdrawal) shard.withdrawal = c.result.limit;
     c.entities = std::move(report);
     std::erase_if(doubts, [](const trace::Doubt& doubt) {

@@ -47,6 +47,7 @@ BY_STAMP = 'Entities == {event.id}\nEntityTick == Tick(LineTime)\nEntityDone == 
 ALL = 'Entities == IF event.op \\in {"tick", "skip"} THEN AllEntities ELSE {event.id}\n'
 NEIGHBORS = ("k0", "k5", "k48")  # keys of one partition of the table
 CHECK = ("t.log", "--map", "M.tla")
+ACCEPT_LATE = ("--accept-doubt", "behind-clock")
 EXPIRING = ("now' = t /\\ IF phase = \"held\" /\\ t > began + {n} THEN phase' = \"expired\" /\\ UNCHANGED began "
             "ELSE Keep")
 
@@ -328,9 +329,8 @@ class Deadlines(EvidenceTest):
             self.write(files(BY_STAMP.replace("LineTime", time) + RULES), {"t.log": text})
             for options in (), ("--jobs", "2"), ("--checkpoint", "c"):
                 with self.subTest(text=text, options=options):
-                    self.assertRegex(self.check(0, *CHECK, *options),
+                    self.assertRegex(self.check(2, *CHECK, *options),
                                      "t.log:3: the time of this line is before that of t.log:2, .*behind-clock")
-            self.assertRegex(self.check(2, *CHECK, "--strict"), "--strict .*behind-clock")
         self.write(files(), mapping(BY_STAMP + RULES, "[clock_error |-> 0]", "Hold, Kelpie"),
                    {"t.log": stamped(*by_case)})
         self.assertEqual(failures_of(self.check_json(1, *CHECK)), {"b": 4})
@@ -371,9 +371,9 @@ class Deadlines(EvidenceTest):
 
     def test_a_late_line_may_precede_the_tick_that_expires_its_entity_and_later_ones(self) -> None:
         self.write(files(tick=EXPIRING.format(n=10), invariant="TRUE"))
-        for last in 13, 60:
+        for last, options in (13, ()), (60, ACCEPT_LATE):
             lines = stamped((0, "begin", "a"), *((t, "ping", "") for t in (10, 11, 12, last)), (9.5, "settle", "a"))
-            self.check(0, "/dev/stdin", *CHECK[1:], "--checkpoint", "c", input=lines)
+            self.check(0, "/dev/stdin", *CHECK[1:], "--checkpoint", "c", *options, input=lines)
 
     def test_a_late_line_that_cannot_have_its_own_time_is_a_doubt(self) -> None:
         for lines in (((-9, "begin", "a"), (4, "skip", ""), (0, "skip", "")),
@@ -382,7 +382,9 @@ class Deadlines(EvidenceTest):
                       ((-9, "begin", "a"), (4, "renew", "a"), (0, "renew", "a"))):
             with self.subTest(lines=lines):
                 self.write(files(ALL + "EntityTick == Tick(LineTime)\n" + TICK_RULES))
-                output = self.check(0, "/dev/stdin", *CHECK[1:], "--checkpoint", "c", input=stamped(*lines))
+                one_pass = "/dev/stdin", *CHECK[1:], "--checkpoint", "c"
+                output = self.check(0, *one_pass, *ACCEPT_LATE, input=stamped(*lines))
+                self.check(2 if "behind-clock" in output else 0, *one_pass, input=stamped(*lines))
                 self.assertRegex(output, f":{len(lines)}: the time .*(behind-clock|time-goes-back)")
 
     def test_a_late_line_has_its_own_time_in_a_declared_order(self) -> None:
@@ -469,6 +471,7 @@ class Deadlines(EvidenceTest):
     def test_a_stamp_that_is_ahead_causes_no_violation(self) -> None:
         self.write(files(), {"t.log": stamped((0, "begin", "a"), (9e8, "ping", ""), (1, "settle", "a"))})
         self.assertIn("behind-clock", self.check(0, *CHECK))
+        self.assertRegex(self.check(2, *CHECK, "--strict"), "--strict .*behind-clock")
 
     def test_an_entity_from_before_the_log(self) -> None:
         start = ('EntityStart == event.op # "begin" /\\ phase = "held" /\\ now = LineTime '
@@ -536,7 +539,8 @@ class SparkJob(StagesTest):
     def test_a_line_far_behind_the_time_of_the_log_has_the_doubt_of_one_check(self) -> None:
         self.write(files(), {"t.log": stamped(*holds(200, range(0)), (7, "begin", "late"))})
         (warning,) = [row for row in self.check(0, *CHECK).splitlines() if "behind-clock" in row]
-        self.assertIn(warning, self.finish(self.partition("t.log", options=CHECK[1:], part_count=3))[1])
+        exit_code, output = self.finish(self.partition("t.log", options=CHECK[1:], part_count=3))
+        self.assertEqual((exit_code, warning in output), (2, True), output)
 
     def test_a_deadline_begins_at_the_time_of_a_late_line(self) -> None:
         self.write(files(), {"t.log": stamped(*holds(11, range(0)), (7, "begin", "late"),
@@ -608,8 +612,9 @@ class Law(EvidenceTest):
         if not keys:
             return
         exit_code = 1 if expected else 0
-        # With few entities allowed, all but one of a partition are parked.
-        options = (*CHECK, *draw.choice([(), ("--max-entities", "640")]))
+        # With few entities allowed, all but one of a partition are parked. The oracle too takes a late line at the
+        # time of the lines before it.
+        options = (*CHECK, *ACCEPT_LATE, *draw.choice([(), ("--max-entities", "640")]))
         self.assertEqual(failures_of(self.check_json(exit_code, *options, "--jobs", "2")), expected, forms)
         (self.folder / "c").unlink(missing_ok=True)
         for end in draw.randrange(1, len(lines)), len(lines):

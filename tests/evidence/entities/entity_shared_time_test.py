@@ -5,7 +5,7 @@ import random
 import re
 import unittest
 
-from entities.entity_deadlines_test import BY_STAMP, RULES, failures_of, files, stamp, stamped
+from entities.entity_deadlines_test import ACCEPT_LATE, BY_STAMP, RULES, failures_of, files, stamp, stamped
 from evidence_fixture import EvidenceTest, json_lines, mapping, run_verb
 from seeds import for_each_seed
 
@@ -27,6 +27,14 @@ def logs_of(holds):
     return {name: json_lines(log) for name, log in logs.items()}
 
 
+def restamped(holds, field=""):
+    return {name: re.sub(r'"ts": "[^"]*", ', field, text) for name, text in logs_of(holds).items()}
+
+
+def joined(logs):
+    return {"all.log": "".join(logs.values())}
+
+
 class SharedTime(EvidenceTest):
     def use(self, holds, fields, tick="LineTime", shortest=SHORTEST):
         declarations = BY_STAMP.replace("LineTime", tick) + RULES
@@ -37,6 +45,11 @@ class SharedTime(EvidenceTest):
         result = self.check_json(1 if expected else 0, log, "--map", "M.tla", *options)
         self.assertEqual(set(failures_of(result)), expected)
         self.assertNotIn("behind-clock", [doubt["code"] for doubt in result["doubts"]])
+
+    def merge_shards(self, exit_code, log):
+        for shard in "12":
+            run_verb(self.folder, "check", log, "--map", "M.tla", "--shard", f"{shard}/2", "--save-json", shard)
+        self.run_verb(exit_code, "report", "1", "2")
 
     def test_a_log_does_not_run_on_the_last_time_of_another(self):
         cases = [(fields, "LineTime", ()) for fields in ORDERS]
@@ -53,7 +66,7 @@ class SharedTime(EvidenceTest):
         for duration in SHORTEST, LONGEST + 1:
             holds = ("a", 0, 20), ("b", 1, duration), ("a", 900, 20)
             self.use(holds, BY_HOST)
-            self.write({"all.log": "".join(logs_of(holds).values())})
+            self.write(joined(logs_of(holds)))
             self.assert_failures(holds, log="all.log")
 
     def test_the_end_of_a_log_and_a_line_without_a_stamp_keep_their_places(self):
@@ -80,21 +93,18 @@ class SharedTime(EvidenceTest):
         holds = ("a", 0, SHORTEST), ("b", 1, SHORTEST), ("a", 900, 20)
         logs = logs_of(holds)
         late = {**logs, "logs/b.log": stamped((4, "ping", "x")) + logs["logs/b.log"]}
-        unstamped = {name: re.sub(r'"ts": "[^"]*", ', "", text) for name, text in logs.items()}
-        joined = {"all.log": "".join(logs_of([("ab"[n % 2], 5 * n, SHORTEST) for n in range(20_000)]).values())}
+        long = [("ab"[n % 2], 5 * n, SHORTEST) for n in range(20_000)]
         for texts, log, fields, tick, remedy in (
                 (late, "logs", FILE_ORDER, "LineTime", "[clock_error |-> 0]"),
                 (late, "logs", "[seq |-> LineNumber]", "LineTime", "[clock_error |-> 0]"),
-                (unstamped, "logs", "<<>>", "event.t", "[time |-> event.t, clock_error |-> 0]"),
-                (joined, "all.log", BY_HOST, "LineTime", "[node |-> event.host, clock_error |-> 0]")):
+                (restamped(holds), "logs", "<<>>", "event.t", "[time |-> event.t, clock_error |-> 0]"),
+                (joined(logs_of(long)), "all.log", BY_HOST, "LineTime", "[node |-> event.host, clock_error |-> 0]")):
             with self.subTest(log=log, fields=fields):
                 self.use(holds, fields, tick)
                 self.write(texts)
                 self.assertRegex(self.check(2, log, "--map", "M.tla"), "(?s)possibly violating.*behind-clock")
-                self.check(1, log, "--map", "M.tla", "--accept-doubt", "behind-clock")
-                for shard in "12":
-                    run_verb(self.folder, "check", log, "--map", "M.tla", "--shard", f"{shard}/2", "--save-json", shard)
-                self.run_verb(2, "report", "1", "2")
+                self.check(1, log, "--map", "M.tla", *ACCEPT_LATE)
+                self.merge_shards(2, log)
                 self.use(holds, remedy, tick)
                 self.write(texts)
                 self.check(0, log, "--map", "M.tla")
@@ -103,18 +113,13 @@ class SharedTime(EvidenceTest):
         """The merge finds no stamp, or stamps that the tick does not read, or the other node is beyond its window."""
         short = ("a", 0, 20), ("b", 1, LONGEST + 1), ("a", 900, 20)
         long = [("ab"[n % 2], 5 * n, LONGEST + 1 if n == 1 else SHORTEST) for n in range(20_000)]
-
-        def restamped(holds, field):
-            return {name: re.sub(r'"ts": "[^"]*", ', field, text) for name, text in logs_of(holds).items()}
-
         by_tick = "[time |-> event.t, clock_error |-> 0]"
         for texts, log, fields, remedy in (
-                (restamped(short, ""), "logs", "<<>>", by_tick),
-                (restamped(short, ""), "logs", FILE_ORDER, by_tick),
-                (restamped(long, ""), "logs", "[seq |-> LineNumber]", by_tick),
+                (restamped(short), "logs", "<<>>", by_tick),
+                (restamped(short), "logs", FILE_ORDER, by_tick),
+                (restamped(long), "logs", "[seq |-> LineNumber]", by_tick),
                 (restamped(short, f'"ts": "{stamp(0)}", '), "logs", FILE_ORDER, by_tick),
-                ({"all.log": "".join(logs_of(long).values())}, "all.log", BY_HOST,
-                 "[node |-> event.host, clock_error |-> 0]")):
+                (joined(logs_of(long)), "all.log", BY_HOST, "[node |-> event.host, clock_error |-> 0]")):
             with self.subTest(log=log, fields=fields):
                 self.use(short, fields, "event.t", shortest=0)
                 self.write(texts)
@@ -122,18 +127,63 @@ class SharedTime(EvidenceTest):
                                  "`clock_error`.*`time`.*\n.*a late line was checked")
                 self.check(2, log, "--map", "M.tla", "--checkpoint", "c")
                 self.check(2, log, "--map", "M.tla", "--resume", "c")
-                self.check(0, log, "--map", "M.tla", "--accept-doubt", "behind-clock")
-                for shard in "12":
-                    run_verb(self.folder, "check", log, "--map", "M.tla", "--shard", f"{shard}/2", "--save-json", shard)
-                self.run_verb(2, "report", "1", "2")
+                self.check(0, log, "--map", "M.tla", *ACCEPT_LATE)
+                self.merge_shards(2, log)
                 self.use(short, remedy, "event.t")
                 self.write(texts)
                 self.assertEqual(set(failures_of(self.check_json(1, log, "--map", "M.tla"))), {"h1"})
 
-    def test_a_late_line_of_the_only_node_leaves_a_pass_with_its_doubt(self):
-        self.use((), '[order |-> "causal", node |-> "a"]')
-        self.write({"t.log": stamped((2, "begin", "x"), (1, "begin", "y"), (30, "settle", "x"), (31, "settle", "y"))})
-        self.assertIn("behind-clock", self.check(0, "t.log", "--map", "M.tla"))
+    def test_a_joined_file_has_a_verdict_only_if_the_order_of_its_stamps_confirms_it(self):
+        """As written, host b runs on the last time of host a, so each of its holds takes no time."""
+        for shortest, duration, exit_code in (0, 20, 0), (0, LONGEST + 1, 2), (SHORTEST, 20, 2), (SHORTEST, 1, 1):
+            holds = ("a", 0, 20), ("b", 1, duration), ("a", 900, 20)
+            log = joined(logs_of(holds))
+            with self.subTest(shortest=shortest, duration=duration):
+                self.use(holds, "<<>>", shortest=shortest)
+                self.write(log)
+                self.assertIn("behind-clock", self.check(exit_code, "all.log", "--map", "M.tla"))
+                self.check(exit_code, "/dev/stdin", "--map", "M.tla", input=log["all.log"])
+                self.merge_shards(exit_code, "all.log")
+
+    def test_a_joined_file_is_inconclusive_if_no_second_check_can_confirm_its_verdict(self):
+        """Its order is declared, it has a checkpoint, or the tick reads no stamp. Only the first run is faulty."""
+        for shortest, duration, accepted_exit_code in (0, LONGEST + 1, 0), (SHORTEST, 20, 1):
+            holds = ("a", 0, 20), ("b", 1, duration), ("a", 900, 20)
+            for logs, fields, options in (
+                    (logs_of(holds), "[seq |-> LineNumber]", ()),
+                    (logs_of(holds), '[order |-> "causal", node |-> "a", seq |-> LineNumber]', ()),
+                    (logs_of(holds), "<<>>", ("--checkpoint", "c")),
+                    (restamped(holds), "<<>>", ()),
+                    (restamped(holds, f'"ts": "{stamp(0)}", '), "<<>>", ())):
+                with self.subTest(fields=fields, options=options, logs=logs):
+                    self.use(holds, fields, "event.t", shortest)
+                    self.write(joined(logs))
+                    check = "all.log", "--map", "M.tla", *options
+                    self.assertIn("a late line was checked", self.check(2, *check))
+                    self.check(accepted_exit_code, *check, *ACCEPT_LATE)
+                    self.use(holds, "[time |-> event.t, clock_error |-> 0]", "event.t", shortest)
+                    self.check(1 - accepted_exit_code, *check)
+
+    def test_law_a_joined_file_gets_no_wrong_verdict(self):
+        def law(seed):
+            draw = random.Random(seed)
+            count = 20_000 if seed % 16 == 15 else draw.choice([3, 40])
+            shortest = draw.choice([0, SHORTEST])
+            wrong = set(draw.sample(range(count), draw.choice([0, 1])))
+            holds = [(draw.choice("abc"), draw.randrange(20 * count),
+                      LONGEST + 1 if number in wrong else draw.choice([SHORTEST, 20, LONGEST]))
+                     for number in range(count)]
+            fields = draw.choice(["<<>>", "<<>>", "<<>>", FILE_ORDER, "[seq |-> LineNumber]"])
+            options = draw.choice([(), (), ("--jobs", "2"), ("--checkpoint", "c")])
+            self.use(holds, fields, shortest=shortest)
+            self.write(joined(logs_of(holds)))
+            done = run_verb(self.folder, "check", "all.log", "--map", "M.tla", *options)
+            allowed = {1 if wrong else 0}
+            if shortest or wrong or fields != "<<>>" or "--checkpoint" in options:
+                allowed.add(2)
+            self.assertIn(done.returncode, allowed, done.stdout)
+
+        for_each_seed(self, 16, law)
 
     def test_law_exactly_the_holds_that_are_too_short_or_too_long_fail(self):
         def law(seed):

@@ -27,10 +27,12 @@ CASES = (
 
 
 class MissingStamp(EvidenceTest):
-    def report(self, exit_code, declarations, has_stamps):
-        lines = [{"i": i, **({"ts": f"2025-03-01T00:00:0{i}Z"} if has_stamps else {})} for i in (1, 2)]
+    def use(self, declarations, lines):
         self.write({"Clock.tla": CLOCK, "Clock.cfg": "INIT Init NEXT Next\n", "t.log": json_lines(lines)},
                    mapping(declarations, "<<>>", "Clock, Kelpie, TLC"))
+
+    def report(self, exit_code, declarations, has_stamps):
+        self.use(declarations, [{"i": i, **({"ts": f"2025-03-01T00:00:0{i}Z"} if has_stamps else {})} for i in (1, 2)])
         return self.check(exit_code, "t.log", "--map", "M.tla")
 
     def test_a_line_without_a_stamp_is_no_violation(self):
@@ -38,6 +40,13 @@ class MissingStamp(EvidenceTest):
         for declarations, _ in CASES:
             with self.subTest(declarations):
                 self.report(2 if declarations == AFTER_AN_OPEN_STEP else 3, declarations, has_stamps=False)
+
+    def test_the_error_names_the_one_line_of_a_long_log_that_lacks_a_stamp(self):
+        lines = [{"i": i, "ts": f"2025-03-01T00:{i // 60:02}:{i % 60:02}Z"} for i in range(1, 1001)]
+        del lines[899]["ts"]
+        for declarations in "Mapping == Tick(LineTime)", r"Mapping == Tick(LineTime) \cdot Count":
+            self.use(declarations, lines)
+            self.assertIn("t.log:900", self.check(3, "t.log", "--map", "M.tla"))
 
     def test_the_error_says_what_the_line_lacks(self):
         for declarations in CASES[0][0], CASES[-1][0].replace(r"now \in Nat /\ now >", "now ="):
