@@ -110,6 +110,10 @@ std::optional<observe::BadInput> EntityPass::Begin() {
     setup_.files->Restore(resumed.files);
     router_.Restore(resumed.router, input_.reading().lanes.reader.stamp_meanings);
     findings_.Restore(std::move(resumed.findings));
+    std::erase_if(resumed.tally.doubts, [this](const trace::Doubt& doubt) {
+      if (doubt.is(trace::DoubtKind::kMissingPart)) result_.unread_part = doubt.place.file;
+      return doubt.is(trace::DoubtKind::kMissingPart);
+    });
   }
   position_.emplace(std::move(resumed.parts), options_.follow, [this](const std::string& from, const std::string& to) {
     setup_.files->Rename(from, to);
@@ -168,23 +172,49 @@ LogPosition::Match EntityPass::MatchPart(const std::string& path) {
   return position_->MatchOf(head);
 }
 
-void EntityPass::CatchUp() {
+std::vector<std::string> EntityPass::MovedParts(const std::string& log) {
   using Match = LogPosition::Match;
-  if (trace::file::IsReadOnce(setup_.path)) return;
-  const std::vector<std::string> logs = NewestParts(setup_);
-  const std::vector<std::string> parts = trace::file::FindOlderParts(logs.front());
-  if (logs.size() > 1 || parts.empty() || MatchPart(logs.front()) == Match::kSure) return;
-  std::size_t first = parts.size();
-  for (std::size_t part = parts.size(); part-- > 0;) {
-    const Match match = MatchPart(parts[part]);
+  std::vector<std::string> parts = trace::file::FindOlderParts(log);
+  if (parts.empty() || MatchPart(log) == Match::kSure) return {};
+  auto first = parts.end();
+  for (auto part = parts.end(); part != parts.begin();) {
+    const Match match = MatchPart(*--part);
     if (match != Match::kNone) first = part;
     if (match == Match::kSure) break;
   }
-  for (std::size_t part = first; part < parts.size(); ++part) {
-    driver::EventStream events(parts[part], input_.reading());
-    if (!Read(events)) return;
-    EndFiles();
-    std::ranges::copy(events.merged().Warnings(), std::back_inserter(result_.doubts));
+  return {first, parts.end()};
+}
+
+std::uint64_t EntityPass::FirstNewLine(const std::string& part) {
+  LogPosition position(position_->Save(false), false, [](const std::string&, const std::string&) {});
+  driver::EventStream events(part, input_.reading());
+  Batch scratch;
+  while (const trace::Event* const event = events.Next()) {
+    const bool has_keys = router_.ReadKeys(*event, events.written(), scratch);
+    if (!position.IsCovered(*event, events.written(), has_keys)) return events.written().line;
+  }
+  position.EndFiles();
+  const std::vector<trace::file::LocatedEvent> held = position.TakeReleased();
+  return held.empty() ? 0 : held.front().line;
+}
+
+void EntityPass::CatchUp() {
+  if (trace::file::IsReadOnce(setup_.path)) return;
+  const std::vector<std::string> logs = NewestParts(setup_);
+  for (const std::string& log : logs) {
+    for (const std::string& part : MovedParts(log)) {
+      // Its new lines belong between those of the other logs, and the follower merges only the newest parts.
+      if (const std::uint64_t line = logs.size() > 1 ? FirstNewLine(part) : 0; line > 0) {
+        result_.error = {{"cannot-follow", "the checkpoint does not cover this line, and its file has been rotated", "",
+                          "", "run this command once without --follow, and then again with it"},
+                         {.file = part, .line = line}};
+        return;
+      }
+      driver::EventStream events(part, input_.reading());
+      if (!Read(events)) return;
+      EndFiles();
+      std::ranges::copy(events.merged().Warnings(), std::back_inserter(result_.doubts));
+    }
   }
 }
 
@@ -362,6 +392,9 @@ void EntityPass::WriteCheckpoint(bool has_ended) {
   EntityCheckpoint checkpoint{resumed_->by, resumed_->options};
   checkpoint.tally = Counts();
   if (has_overflow_ || findings_.write_error() || !position_->CanSave()) return;
+  if (!result_.unread_part.empty())
+    checkpoint.tally.doubts.push_back(
+        {trace::DoubtKind::kMissingPart, {.file = result_.unread_part}, "it was not read"});
   checkpoint.files = setup_.files->All();
   checkpoint.parts = position_->Save(has_ended);
   checkpoint.router = router_.state();

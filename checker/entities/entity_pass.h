@@ -26,7 +26,7 @@ struct PassResult {
   std::optional<refine::LimitReached> limit;  // or this has
   bool is_read_whole = false;
   bool is_resumed = false;
-  std::string unread_part;  // it was rotated before the check began
+  std::string unread_part;  // it was rotated before the check began, which may be before the checkpoint
   trace::Doubts doubts;
   refine::CheckResult conditions;  // of --coverage
   RouterState read;
@@ -51,7 +51,10 @@ class EntityPass {
   void Check();
   // Reads the parts that rotation has moved away since the checkpoint.
   void CatchUp();
+  [[nodiscard]] std::vector<std::string> MovedParts(const std::string& log);
   [[nodiscard]] LogPosition::Match MatchPart(const std::string& path);
+  // 0: the checkpoint covers the whole part.
+  [[nodiscard]] std::uint64_t FirstNewLine(const std::string& part);
   // False: the pass is over.
   bool Read(driver::EventStream& events);
   [[nodiscard]] bool Take(trace::Event& event, const driver::EventStream& events);

@@ -142,8 +142,8 @@ void WithdrawIfBehindClock(LogSurvey& survey, const SecondCheck& second, Attempt
   if (!IsDecided(result) || !HasDoubt(result, kKind) || StampsConfirmVerdict(survey, second, attempt)) return;
   if (trace::IsAccepted(survey.options().accepted_doubts, trace::DoubtCode(kKind))) return;
   const char* const remedy =
-      "the check with `clock_error` and no `order` or `seq` in LogFields, and with `time` if EntityTick reads no "
-      "stamp; or give --accept-doubt behind-clock, which may hide a missed deadline";
+      "one check of the finished log, with `clock_error` and no `order` or `seq` in LogFields, and with `time` if "
+      "EntityTick reads no stamp; or give --accept-doubt behind-clock, which may hide a missed deadline";
   refine::VerdictBuilder::HitLimit(
       result, {"orders", 1, remedy, "a late line was checked at the time of the lines before it"}, result.failed_at);
 }
