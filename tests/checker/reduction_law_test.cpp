@@ -80,6 +80,14 @@ TEST(ReductionLaws, HiddenStepsCountAgainstTheBudgetAroundAFocus) {
   EXPECT_LT(eval::WorkMeter::ns() - begin_ns, 5'000 * eval::WorkMeter::kMillisecondNs);
 }
 
+// In this case, each configuration of one step has a large closure of its own.
+TEST(ReductionLaws, TheHiddenStepsOfOneStepAreLimitedOutsideAFocus) {
+  const OrderCase one = Reduced(RandomOrderCase(202'701'090'007'240));
+  const std::uint64_t begin_ns = eval::WorkMeter::ns();
+  EXPECT_FALSE(IsRefutedLocally(one, std::nullopt, 0, 202'701'090'007'240 % 3));
+  EXPECT_LT(eval::WorkMeter::ns() - begin_ns, 20'000 * eval::WorkMeter::kMillisecondNs);
+}
+
 TEST(ReductionLaws, WhatIsRefutedByMergingHasNoOrder) {
   int refuted_count = 0;
   const bool are_fixed = ForEachCase([&](const OrderCase& one, const Judgement& expected, std::uint64_t seed) {

@@ -40,12 +40,14 @@ class FactoredFrontier::Interleaver {
     }
   }
 
-  // Nothing: they are too many.
+  // Nothing: they are too many, or their hidden steps are.
   std::optional<std::vector<Config>> Run() {
-    for (std::uint32_t at = 0; at < product_.configs.size(); ++at)
+    for (std::uint32_t at = 0; at < product_.configs.size(); ++at) {
+      if (IsTooLarge()) return std::nullopt;
       Add({.done = product_.configs[at].done, .state = Intern(State(product_.configs[at].state)), .parent = at});
+    }
     for (std::uint32_t at = 0; at < nodes_.size(); ++at) {
-      if (nodes_.size() > kConfigsMax) return std::nullopt;
+      if (IsTooLarge()) return std::nullopt;
       const Node node = nodes_[at];
       if ((node.done & 1U) != 0 || node.is_subsumed) continue;
       for (std::uint32_t item = 0; item < needs_.size(); ++item) {
@@ -77,6 +79,12 @@ class FactoredFrontier::Interleaver {
     std::uint32_t first = kNone;
     std::uint32_t count = 0;
   };
+
+  // Each configuration has a closure of its own, so the hidden steps can grow with the square of their number.
+  [[nodiscard]] bool IsTooLarge() const {
+    constexpr std::uint64_t kHiddenStepsMax = 100 * kConfigsMax;
+    return nodes_.size() > kConfigsMax || frontier_.steps_.hidden_step_count() - hidden_before_ > kHiddenStepsMax;
+  }
 
   [[nodiscard]] bool IsReady(std::size_t item, Mask done) const {
     return (done & BitOf(item)) == 0 && (needs_[item] & ~done) == 0;
@@ -155,6 +163,7 @@ class FactoredFrontier::Interleaver {
 
   FactoredFrontier& frontier_;
   const Factor& product_;
+  std::uint64_t hidden_before_ = frontier_.steps_.hidden_step_count();
   std::vector<Mask> needs_;  // by race: those that precede it
   Mask quiet_ = 0;
   Mask optional_ = 0;
