@@ -91,6 +91,11 @@ TEST(PresentationLaws, HoldIfNeitherNamesNorStampsGiveTheOrderOfParts) {
   EXPECT_TRUE(trial.is_correct && trial.breach == Breach::kNone) << trial.report;
 }
 
+TEST(PresentationLaws, HoldIfIgnoredLinesHideThatPartsAreNumberedUpwards) {
+  const Trial trial = Try(202701090003867, {});
+  EXPECT_TRUE(trial.is_correct && trial.breach == Breach::kNone) << trial.report;
+}
+
 TEST(PresentationLaws, HoldIfTwoOrdersOfPartsFailAtDifferentRecordsOfOneLine) {
   const Trial trial = Try(202701040008627, {});
   EXPECT_TRUE(trial.is_correct && trial.breach == Breach::kNone) << trial.report;

@@ -1,5 +1,7 @@
 #include "trace/file/log/time_direction.h"
 
+#include <filesystem>
+
 #include "trace/file/log/step_lines.h"
 #include "trace/value/doubt_kind.h"
 
@@ -37,7 +39,7 @@ void TimeDirection::Note(const LocatedEvent& line, const std::string& file, cons
   // An ignored line neither is late nor ends a row of late lines.
   if ((step < 0 || series.last < series.greatest) && IsIgnored(line, file)) [[unlikely]]
     return;
-  ++series.count;
+  if (series.count++ == 0) series.first_part = file;
   const bool is_reset = step < 0 && MayEndSummerTime(series.last_stamp, *stamp);
   series.last_stamp = stamp->value;
   if (is_reset) {
@@ -141,7 +143,16 @@ void TimeDirection::End() {
 }
 
 void TimeDirection::Report(const Series& series) {
-  if (goes_back_) return;
+  // Ignored lines can hide this from the listing of the parts. A doubt without a line is about the order of parts.
+  const bool is_older_part = series.is_before_first && series.late_begin.file != series.first_part;
+  if (goes_back_ && (!is_older_part || goes_back_->place.line == 0)) return;
+  if (is_older_part) {
+    const std::string first = std::filesystem::path(series.first_part).filename().string();
+    goes_back_ = {DoubtKind::kTimeGoesBack,
+                  {.file = series.late_begin.file},
+                  "this part was read after " + first + ", but it has earlier time stamps"};
+    return;
+  }
   const std::string before = series.late_begin.line > series.greatest_line
                                  ? "line " + std::to_string(series.greatest_line)
                                  : "a line that was read earlier";

@@ -41,6 +41,7 @@ class TimeDirection {
   struct Series {
     std::int64_t last_stamp = 0;
     std::int64_t first = 0;  // of the first line; in a short log, of the first step
+    std::string first_part;  // the file of that line
     std::int64_t last = 0;
     std::int64_t greatest = 0;
     std::uint64_t greatest_line = 0;
