@@ -69,7 +69,8 @@ def skips_in(results: Path) -> Iterator[Skip]:
 
 
 def has_run_a_test(results: Path) -> bool:
-    return any(test.find("skipped") is None and not NO_CASE_RAN.search(test.findtext("system-out", ""))
+    return any(test.find("failure") is not None
+               or (test.find("skipped") is None and not NO_CASE_RAN.search(test.findtext("system-out", "")))
                for test in ElementTree.parse(results).iter("testcase"))
 
 

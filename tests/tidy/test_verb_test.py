@@ -344,6 +344,12 @@ class StagesTest(FolderTest):
         self.calls("nightly", "spark", code=1)
         self.assertIn("FAILED: spark ran no test: no test was selected", self.output)
 
+    def test_a_test_whose_only_case_fails_has_run(self):
+        self.write("results.xml", '<testsuite><testcase name="a"><failure/>'
+                                  "<system-out>[  PASSED  ] 0 tests.</system-out></testcase></testsuite>")
+        self.calls("nightly", "spark")
+        self.assertNotIn("ran no test", self.output)
+
 
 class WithoutDpkgTest(FolderTest):
     def test_the_command_names_what_it_needs_and_goes_on_to_cmake(self):
