@@ -81,10 +81,10 @@ TEST(ReductionLaws, HiddenStepsCountAgainstTheBudgetAroundAFocus) {
 }
 
 // In this case, each configuration of one step has a large closure of its own.
-TEST(ReductionLaws, TheHiddenStepsOfOneStepAreLimitedOutsideAFocus) {
+TEST(ReductionLaws, TheHiddenStepsOfOneStepAreLimitedBeforeAFocus) {
   const OrderCase one = Reduced(RandomOrderCase(202'701'090'007'240));
   const std::uint64_t begin_ns = eval::WorkMeter::ns();
-  EXPECT_FALSE(IsRefutedLocally(one, std::nullopt, 0, 202'701'090'007'240 % 3));
+  EXPECT_FALSE(IsRefutedLocally(one, 5, 0, 100));
   EXPECT_LT(eval::WorkMeter::ns() - begin_ns, 20'000 * eval::WorkMeter::kMillisecondNs);
 }
 
