@@ -18,10 +18,10 @@ kelpie_tier(quick
 
 # The tests of tests/evidence that take too long for `quick`.
 foreach(name assumed_end blame declared_time diff_hidden_changes diff_lines directed_search draft_laws entity_causes
-        entity_deadlines entity_late_lines entity_order entity_page entity_shared_time entity_starts first_turn following gates
-        hidden_refutation ignored_lines_law init_replay keep_going limits long_checks missing_stamp model_doubts notice
-        offenders one_key_law order_law ordinary_logs ownership_formulas ownership_laws program_faults read_once report_terms
-        slicing_laws sorted_inputs spark_clock spark_readers spark_store stamp_meanings)
+        entity_deadlines entity_late_lines entity_long_rotation entity_order entity_page entity_shared_time entity_starts
+        first_turn following gates hidden_refutation ignored_lines_law init_replay keep_going limits long_checks
+        missing_stamp model_doubts notice offenders one_key_law order_law ordinary_logs ownership_formulas ownership_laws
+        program_faults read_once report_terms slicing_laws sorted_inputs spark_clock spark_readers spark_store stamp_meanings)
   kelpie_tier(ci evidence_${name}_test)
 endforeach()
 

@@ -80,12 +80,23 @@ TEST(ReductionLaws, HiddenStepsCountAgainstTheBudgetAroundAFocus) {
   EXPECT_LT(eval::WorkMeter::ns() - begin_ns, 5'000 * eval::WorkMeter::kMillisecondNs);
 }
 
-// In this case, each configuration of one step has a large closure of its own.
-TEST(ReductionLaws, TheHiddenStepsOfOneStepAreLimitedBeforeAFocus) {
+// In this case, each configuration of one event has a large closure of its own.
+TEST(ReductionLaws, TheHiddenStepsOfOneEventAreLimitedBeforeAFocus) {
   const OrderCase one = Reduced(RandomOrderCase(202'701'090'007'240));
   const std::uint64_t begin_ns = eval::WorkMeter::ns();
   EXPECT_FALSE(IsRefutedLocally(one, 5, 0, 100));
   EXPECT_LT(eval::WorkMeter::ns() - begin_ns, 20'000 * eval::WorkMeter::kMillisecondNs);
+}
+
+// The same case, with an update that the action of the last event cannot make.
+TEST(ReductionLaws, AViolationIsFoundWhereTheRefuterGivesUp) {
+  OrderCase one = Reduced(RandomOrderCase(202'701'090'007'240));
+  one.events.back().json["claims"][0]["steps"][1]["updates"][0]["value"] = 1;
+  const Judgement expected = JudgeAllOrders(one);
+  ASSERT_EQ(expected.verdict, Verdict::kViolates);
+  const Judgement actual = JudgeInWindows(one, 100, 1'000);
+  EXPECT_EQ(actual.verdict, Verdict::kViolates) << actual.remark;
+  EXPECT_EQ(actual.failed_at, expected.failed_at);
 }
 
 TEST(ReductionLaws, WhatIsRefutedByMergingHasNoOrder) {

@@ -18,7 +18,7 @@ def fault(second, key):
             for log in "ab"}
 
 
-class Rotation(EntityTest):
+class RotationTest(EntityTest):
     def append(self, texts):
         for name, text in texts.items():
             with open(self.folder / name, "a") as file:
@@ -57,6 +57,8 @@ class Rotation(EntityTest):
     def failed_keys(self):
         return [failure[0] for failure in self.read_failures()]
 
+
+class Rotation(RotationTest):
     def test_following_refuses_to_skip_the_lines_that_a_rotation_has_moved(self):
         run_x, run_y = {"logs/a.log": stamped((60_000, "x run 1"))}, {"logs/b.log": stamped((60_001, "y run 1"))}
         for name, steps in (
