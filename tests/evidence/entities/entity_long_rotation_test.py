@@ -8,7 +8,7 @@ from entities.entity_rotation_test import STATE, RotationTest, fault
 
 class LongRotation(RotationTest):
     def test_long_logs_lose_no_line_and_repeat_none(self):
-        """A job that loses a line or gets one twice fails, and so does each thousandth job, which never runs."""
+        """A job that loses a line or gets one twice fails or stays open. Each thousandth job never runs, and fails."""
         def jobs(operation, second):
             return {f"logs/{log}.log": stamped(*((1000 * second + n, f"{log}{n} {operation}") for n in range(20_000)
                                                  if operation != "run 1" or n % 1000 != 999)) for log in "ab"}
@@ -26,7 +26,8 @@ class LongRotation(RotationTest):
                 self.append(jobs("finish", 300))
                 self.assertRegex(self.check(3, "logs", *CHECK, "--follow", *STATE),
                                  r"(?s)logs/[ab].log.1(.gz)?:20006: .*cannot-follow")
-                self.check(1, "logs", *CHECK, *STATE)
+                # Only x and y of begin() are open.
+                self.assertIn("40006 entities, 44 violating, 2 open", self.check(1, "logs", *CHECK, *STATE))
                 self.assertEqual(self.failed_keys(), sorted([*faulty, "firsta", "firstb", "seconda", "secondb"]))
 
 
