@@ -96,18 +96,19 @@ Result<T> RunComparison(const DiffOptions& options, const Compare& compare) {
   });
 }
 
-// Marks the accepted doubts, and applies --strict to the others.
+// Marks the accepted doubts, and lets the others remove the verdict.
 void WeighDoubts(const CheckOptions& options, TraceResult& checked) {
   refine::CheckResult& result = checked.result;
   if (!options.accepted_doubts.empty()) {
     trace::AcceptDoubts(options.accepted_doubts, result.doubts);
     result.SetDoubts(result.doubts);
   }
-  if (!options.is_strict || options.at > 0) return;
-  if (options.is_coverage_joint) report::DeferUnusedRules(result);
+  if (options.at > 0) return;
+  if (options.is_strict && options.is_coverage_joint) report::DeferUnusedRules(result);
   const bool has_some_entities = checked.entities && (checked.entities->shard || checked.entities->selected);
   const bool is_left_to_base = options.has_base_coverage && result.vacuity.trivial_invariants.empty();
-  refine::VerdictBuilder::ApplyStrict(result, !options.is_coverage_joint && !has_some_entities && !is_left_to_base);
+  refine::VerdictBuilder::WeighDoubts(result, options.is_strict,
+                                      !options.is_coverage_joint && !has_some_entities && !is_left_to_base);
 }
 
 void NoteIndependentIds(TraceResult& checked) {
@@ -414,7 +415,7 @@ Result<RecheckResult> Recheck(const std::string& witness_file, const RecheckOpti
   return RunGuarded<RecheckResult>([&] {
     RecheckResult result = driver::RecheckWitness(witness_file, options);
     trace::AcceptDoubts(options.accepted_doubts, result.warnings);
-    if (options.is_strict && result.outcome == RecheckResult::Outcome::kHolds && trace::FailsStrict(result.warnings))
+    if (result.outcome == RecheckResult::Outcome::kHolds && trace::PreventsPass(result.warnings, options.is_strict))
       result.outcome = RecheckResult::Outcome::kInconclusive;
     return result;
   });

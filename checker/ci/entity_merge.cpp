@@ -255,7 +255,7 @@ class EntityMerger {
       const auto limit = report::ReadLimit(part.json.at("limit"));
       if (!ShardField(part.json, "limit").is_null()) return 3;
       if (!limit) return VerdictOfCheck(part.json) == Verdict::kConforms ? 0 : 2;
-      return limit->is(refine::LimitKind::kStrict) || limit->is(refine::LimitKind::kStrictDoubts) ? 0 : 1;
+      return limit->withholds_pass() ? 0 : 1;
     };
     const ResultFile& worst = *std::ranges::max_element(parts_, {}, severity);
     if (severity(worst) > 0) {
@@ -280,10 +280,9 @@ class EntityMerger {
     report::SortDoubts(doubts);
     trace::AcceptDoubts(options.accepted_doubts, doubts);
     result_.SetDoubts(std::move(doubts));
-    if (!options.is_strict) return;
-    if (options.is_coverage_joint) report::DeferUnusedRules(result_);
+    if (options.is_strict && options.is_coverage_joint) report::DeferUnusedRules(result_);
     const bool is_left_to_base = has_base_coverage_ && result_.vacuity.trivial_invariants.empty();
-    refine::VerdictBuilder::ApplyStrict(result_, !options.is_coverage_joint && !is_left_to_base);
+    refine::VerdictBuilder::WeighDoubts(result_, options.is_strict, !options.is_coverage_joint && !is_left_to_base);
   }
 
   // What the text of one call takes from the specification and from the reader.

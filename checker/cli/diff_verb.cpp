@@ -40,7 +40,7 @@ int ExitOfDiff(bool is_equal, const trace::file::ReadWarnings& warnings, const D
 
 // Only --strict makes a comparison of runs inconclusive.
 std::string StrictAdvice(int exit, const trace::file::ReadWarnings& warnings) {
-  return exit == 2 ? trace::AcceptanceAdvice(warnings) + "\n" : "";
+  return exit == 2 ? trace::AcceptanceAdvice(warnings, true) + "\n" : "";
 }
 
 tl::unexpected<Error> ErrorOf(diff::Failure failure) {

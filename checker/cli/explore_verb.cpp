@@ -346,7 +346,7 @@ int RunExplore(int argc, const char* const* argv, std::ostream& out, std::ostrea
     return ReportError({.message = mismatch}, err);
 
   trace::AcceptDoubts(o.accepted_doubts, explored->doubts);
-  explored->result.fails_strict = o.explore.is_strict && explored->checked && trace::FailsStrict(explored->doubts);
+  explored->result.fails_strict = explored->checked && trace::PreventsPass(explored->doubts, o.explore.is_strict);
   if (explored->result.fails_strict) explore::FailAtLimit(explored->result, "--strict", 0);
   if (o.is_graph_on_out()) out << graph;
   PrintExploration(*explored, *spec, o, out, err);

@@ -35,8 +35,8 @@ int RunRecheck(int argc, const char* const* argv, std::ostream& out, std::ostrea
   if (!result) return ReportError(result.error(), err);
   err << result->diagnostics << trace::file::RenderWarnings(result->warnings);
   const bool is_undecided = result->outcome == RecheckResult::Outcome::kInconclusive;
-  if (options.is_strict && is_undecided && trace::FailsStrict(result->warnings))
-    err << trace::AcceptanceAdvice(result->warnings) << "\n";
+  if (is_undecided && trace::PreventsPass(result->warnings, options.is_strict))
+    err << trace::AcceptanceAdvice(result->warnings, options.is_strict) << "\n";
   out << (is_json ? report::RecheckJson(*result) : report::RecheckText(file, *result));
   return report::ExitOf(result->outcome);
 }

@@ -99,7 +99,8 @@ struct CheckOptions {
   std::shared_ptr<const driver::EntityOptions> entities = {};
   // --jobs for one trace: the threads among which its specifications are shared. Ignored for several traces.
   std::size_t spec_jobs = 1;
-  bool keeps_going = false;  // --keep-going
+  bool keeps_going = false;    // --keep-going
+  bool shows_ignored = false;  // --show-ignored: reports may hold the text of ignored lines
 };
 
 struct RecheckOptions {

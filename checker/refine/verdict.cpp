@@ -83,6 +83,7 @@ void OutlineClaim(const program::Program& program, const std::string& claimed_sp
 
 const char* NameOf(LimitKind kind) {
   switch (kind) {
+    case LimitKind::kDoubt: return "doubt";
     case LimitKind::kStrict: return "vacuity";
     case LimitKind::kStrictDoubts: return "unread";
     case LimitKind::kCoverage: return "coverage";

@@ -185,8 +185,9 @@ struct OpenArgument {
 
 // The limits that code treats differently from the others.
 enum class LimitKind : std::uint8_t {
-  kStrict,        // --strict found a doubt or a gap in coverage
-  kStrictDoubts,  // --strict found a doubt, and leaves coverage to --require-coverage
+  kDoubt,         // a doubt about the verdict was not accepted
+  kStrict,        // --strict found advice or a gap in coverage
+  kStrictDoubts,  // --strict found advice, and leaves coverage to --require-coverage
   kCoverage,      // --require-coverage; the result is that of several traces
   kInterrupted,
   kMaxCuts,
@@ -210,6 +211,10 @@ struct LimitReached {
   std::string required_by = {};  // of a limit on coverage: the option that asks for it
 
   [[nodiscard]] bool is(LimitKind kind) const { return name == NameOf(kind); }
+  // The search has passed, and a doubt or --strict has removed that verdict.
+  [[nodiscard]] bool withholds_pass() const {
+    return is(LimitKind::kDoubt) || is(LimitKind::kStrict) || is(LimitKind::kStrictDoubts);
+  }
 };
 
 // Why a search may have missed states. It goes on, but can no longer refute the trace.

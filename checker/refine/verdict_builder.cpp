@@ -96,12 +96,15 @@ void VerdictBuilder::LeaveUndecided(CheckResult& result, std::optional<LimitReac
   result.limit = std::move(limit);
 }
 
-void VerdictBuilder::ApplyStrict(CheckResult& result, bool needs_coverage) {
+void VerdictBuilder::WeighDoubts(CheckResult& result, bool is_strict, bool needs_coverage) {
+  if (result.verdict != Verdict::kConforms) return;
   const bool is_uncovered = !result.vacuity.never_taken.empty() || !result.vacuity.trivial_invariants.empty();
-  const bool fails = trace::FailsStrict(result.doubts) || (needs_coverage && is_uncovered);
-  if (result.verdict != Verdict::kConforms || !fails) return;
-  const LimitKind kind = needs_coverage ? LimitKind::kStrict : LimitKind::kStrictDoubts;
-  LeaveUndecided(result, LimitReached{NameOf(kind), 0, "without --strict"});
+  if (is_strict && (trace::PreventsPass(result.doubts, true) || (needs_coverage && is_uncovered))) {
+    const LimitKind kind = needs_coverage ? LimitKind::kStrict : LimitKind::kStrictDoubts;
+    LeaveUndecided(result, LimitReached{NameOf(kind), 0, "without --strict"});
+  } else if (trace::PreventsPass(result.doubts, false)) {
+    LeaveUndecided(result, LimitReached{NameOf(LimitKind::kDoubt), 0, "--accept-doubt"});
+  }
 }
 
 bool VerdictBuilder::StopIfIncomplete(const eval::Status& error, const EventReference& where) {

@@ -74,8 +74,7 @@ std::vector<std::string> BasisLines(const CheckCase& c) {
   constexpr std::size_t kNamesMax = 10;
   constexpr std::size_t kActionsMax = 5;
   const refine::CheckResult& r = c.result;
-  const bool fails_strict =
-      r.limit && (r.limit->is(refine::LimitKind::kStrict) || r.limit->is(refine::LimitKind::kStrictDoubts));
+  const bool fails_strict = r.limit && r.limit->withholds_pass();
   if (!c.expectation.empty()) return {c.expectation};
   if (r.verdict != refine::Verdict::kConforms && !fails_strict) return {};
   const observe::Basis& basis = r.basis;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdio>
 #include <functional>
+#include <set>
 
 #include "checker/refine/event_number.h"
 #include "checker/refine/explain/abridged_text.h"
@@ -241,6 +242,13 @@ std::string VacuityText(const char* option, const refine::Vacuity& vacuity, cons
 std::string LimitText(const refine::CheckResult& result) {
   if (!result.limit) return "the search did not end";
   const refine::LimitReached& limit = *result.limit;
+  if (limit.is(refine::LimitKind::kDoubt)) {
+    std::set<std::string> codes;
+    for (const trace::Doubt& doubt : result.doubts) {
+      if (doubt.prevents_pass(false)) codes.insert(doubt.code);
+    }
+    return "no violation was found, but that is in doubt: " + trace::Joined(codes);
+  }
   if (limit.is(refine::LimitKind::kStrict)) return VacuityText("--strict", result.vacuity, result.doubts);
   if (limit.is(refine::LimitKind::kStrictDoubts))
     return VacuityText("--strict", {.unread_fields = result.vacuity.unread_fields}, result.doubts);
@@ -278,9 +286,9 @@ UnloggedNames UnloggedNamesOf(const refine::CheckResult& result) {
 
 bool IsLimitOfSize(const refine::LimitReached& limit) {
   using Kind = refine::LimitKind;
-  const auto kinds = {Kind::kStrict, Kind::kStrictDoubts, Kind::kCoverage, Kind::kInterrupted, Kind::kEnd};
+  const auto kinds = {Kind::kCoverage, Kind::kInterrupted, Kind::kEnd};
   return std::ranges::none_of(kinds, [&](Kind kind) { return limit.is(kind); }) && limit.name != "orders" &&
-         !limit.is(Kind::kReadings);
+         !limit.is(Kind::kReadings) && !limit.withholds_pass();
 }
 
 bool IsFirstSuspect(const refine::CheckResult& result) {

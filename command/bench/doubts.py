@@ -9,7 +9,7 @@ def _read_kinds() -> dict[str, tuple[bool, str]]:
     installed = Path(__file__).resolve().with_name("doubt_kinds.def")
     table = installed if installed.exists() else installed.parents[2] / "trace/value" / installed.name
     rows = re.findall(r'^KELPIE_DOUBT\(\w+, "(.+?)", (\w+), \w+, "(.*)"\)$', table.read_text("utf-8"), re.MULTILINE)
-    return {code: (effect == "kMayHide", cure) for code, effect, cure in rows}
+    return {code: (effect != "kNote", cure) for code, effect, cure in rows}
 
 
 KINDS = _read_kinds()  # by code: whether the doubt fails --strict, and its cure

@@ -41,9 +41,9 @@ void CallReadWarnings() {
   using trace::file::ReadWarning;
   trace::file::ReadWarnings warnings;
   warnings.push_back({.code = "own", .message = "a line is odd", .is_note = true});
-  EXPECT(!trace::FailsStrict(warnings));
+  EXPECT(!trace::PreventsPass(warnings, true));
   warnings.push_back({DoubtKind::kCutOff, {.file = "log", .line = 7}, "it ends early"});
-  EXPECT(trace::FailsStrict(warnings) && !warnings.back().cure.empty());
+  EXPECT(trace::PreventsPass(warnings, true) && !warnings.back().cure.empty());
   const std::vector<ReadWarning> copies = warnings;
   EXPECT(trace::file::RenderWarnings(copies) ==
          "warning: a line is odd [own]\nwarning: log:7: it ends early [cut-off]\n");

@@ -18,7 +18,7 @@ int ApplyStrict(int exit, file::ReadWarnings& warnings, bool is_strict, const st
                 std::ostream& advice) {
   AcceptDoubts(accepted_codes, warnings);
   const int strict_exit = file::ExitWithWarnings(exit, warnings, is_strict);
-  if (strict_exit != exit) advice << AcceptanceAdvice(warnings) << "\n";
+  if (strict_exit != exit) advice << AcceptanceAdvice(warnings, is_strict) << "\n";
   return strict_exit;
 }
 

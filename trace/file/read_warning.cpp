@@ -36,7 +36,7 @@ void AppendWarnings(const ReadWarnings& warnings, JsonBuilder& json) {
 
 int ExitWithWarnings(int exit, const ReadWarnings& warnings, bool is_strict) {
   constexpr int kExitInconclusive = 2;
-  return exit == 0 && is_strict && FailsStrict(warnings) ? kExitInconclusive : exit;
+  return exit == 0 && PreventsPass(warnings, is_strict) ? kExitInconclusive : exit;
 }
 
 }  // namespace kelpie::trace::file

@@ -24,7 +24,7 @@ using ReadWarnings = Doubts;
 [[nodiscard]] std::string RenderWarnings(const ReadWarnings& warnings);
 // An array of diagnostics, in the form that errors have.
 void AppendWarnings(const ReadWarnings& warnings, JsonBuilder& json);
-// Under --strict a success with a warning is exit 2. Every other exit code stays.
+// A success with a doubt is exit 2, and under --strict also one with advice. Every other exit code stays.
 [[nodiscard]] int ExitWithWarnings(int exit, const ReadWarnings& warnings, bool is_strict);
 
 }  // namespace kelpie::trace::file

@@ -1,8 +1,8 @@
-// The doubts that the user accepts by their code (--accept-doubt). They stay in every report, and pass --strict.
+// The doubts that the user accepts by their code (--accept-doubt). They stay in every report, and prevent no pass.
 //
 //   if (const std::string problem = CheckDoubtCode(code); !problem.empty()) ...
 //   AcceptDoubts(codes, doubts);
-//   if (is_strict && FailsStrict(doubts)) err << AcceptanceAdvice(doubts) << "\n";
+//   if (PreventsPass(doubts, is_strict)) err << AcceptanceAdvice(doubts, is_strict) << "\n";
 #pragma once
 
 #include <span>
@@ -20,8 +20,8 @@ namespace kelpie::trace {
 
 void AcceptDoubts(std::span<const std::string> codes, std::span<Doubt> doubts);
 
-// Names the option with which these doubts pass --strict. It repeats the codes that are accepted already, because the
-// command line replaces the list of a project file. Requires: FailsStrict(doubts).
-[[nodiscard]] std::string AcceptanceAdvice(std::span<const Doubt> doubts);
+// Names the option with which these doubts pass. It repeats the codes that are accepted already, because the
+// command line replaces the list of a project file. Requires: PreventsPass(doubts, is_strict).
+[[nodiscard]] std::string AcceptanceAdvice(std::span<const Doubt> doubts, bool is_strict);
 
 }  // namespace kelpie::trace

@@ -13,17 +13,15 @@ namespace kelpie::trace {
 
 namespace {
 
-enum class DoubtEffect : std::uint8_t { kMayHide, kNote };
-
 struct DoubtRow {
   std::string_view code;
-  DoubtEffect effect;
+  DoubtClass of_kind;
   DoubtMerge merge;
   std::string_view cure;
 };
 
 constexpr std::array kDoubtRows = {
-#define KELPIE_DOUBT(name, code, effect, merge, cure) DoubtRow{code, DoubtEffect::effect, DoubtMerge::merge, cure},
+#define KELPIE_DOUBT(name, code, of_kind, merge, cure) DoubtRow{code, DoubtClass::of_kind, DoubtMerge::merge, cure},
 #include "trace/value/doubt_kinds.def"
 #undef KELPIE_DOUBT
 };
@@ -35,10 +33,15 @@ std::size_t DistanceToCode(std::string_view text, std::string_view code) {
 
 }  // namespace
 
+const char* NameOf(DoubtClass of_doubt) {
+  constexpr std::array kNames = {"doubt", "advice", "note"};
+  return kNames.at(static_cast<std::size_t>(of_doubt));
+}
+
 DoubtCode::DoubtCode(DoubtKind of_kind) : is_of_kind_(true) {
   const DoubtRow& row = kDoubtRows[static_cast<std::size_t>(of_kind)];
   assign(row.code);
-  is_note_ = row.effect == DoubtEffect::kNote;
+  is_note_ = row.of_kind == DoubtClass::kNote;
   cure_ = row.cure;
 }
 
@@ -53,9 +56,24 @@ Doubt Doubt::WithKey(std::string its_key, std::uint64_t its_count) && {
   return std::move(*this);
 }
 
+Doubt Doubt::WithCure(std::string its_cure) && {
+  cure = std::move(its_cure);
+  return std::move(*this);
+}
+
 DoubtMerge MergeOf(DoubtKind kind) { return kDoubtRows[static_cast<std::size_t>(kind)].merge; }
 
 bool DoubtFields::is(DoubtKind kind) const { return code == kDoubtRows[static_cast<std::size_t>(kind)].code; }
+
+DoubtClass DoubtFields::doubt_class() const {
+  if (is_note) return DoubtClass::kNote;
+  const auto* const row = std::ranges::find(kDoubtRows, std::string_view(code), &DoubtRow::code);
+  return row == kDoubtRows.end() || row->of_kind == DoubtClass::kDoubt ? DoubtClass::kDoubt : DoubtClass::kAdvice;
+}
+
+bool DoubtFields::prevents_pass(bool is_strict) const {
+  return !is_accepted && !is_note && (is_strict || doubt_class() == DoubtClass::kDoubt);
+}
 
 std::string DoubtFields::PlaceText() const {
   return place.line == 0 ? place.file : place.file + ":" + std::to_string(place.line);
@@ -81,8 +99,8 @@ bool AddOnce(Doubt doubt, Doubts& doubts) {
   return is_new;
 }
 
-bool FailsStrict(std::span<const Doubt> doubts) {
-  return std::ranges::any_of(doubts, [](const Doubt& doubt) { return !doubt.is_note && !doubt.is_accepted; });
+bool PreventsPass(std::span<const Doubt> doubts, bool is_strict) {
+  return std::ranges::any_of(doubts, [&](const Doubt& doubt) { return doubt.prevents_pass(is_strict); });
 }
 
 std::optional<DoubtKind> FindDoubtKind(std::string_view code) {
@@ -109,12 +127,12 @@ void AcceptDoubts(std::span<const std::string> codes, std::span<Doubt> doubts) {
   for (Doubt& doubt : doubts) doubt.is_accepted = doubt.is_accepted || IsAccepted(codes, doubt.code);
 }
 
-std::string AcceptanceAdvice(std::span<const Doubt> doubts) {
+std::string AcceptanceAdvice(std::span<const Doubt> doubts, bool is_strict) {
   std::set<std::string> codes;
   for (const Doubt& doubt : doubts) {
-    if (!doubt.is_note) codes.insert(doubt.code);
+    if (doubt.prevents_pass(is_strict) || (doubt.is_accepted && !doubt.is_note)) codes.insert(doubt.code);
   }
-  return "to let --strict pass with such doubts: --accept-doubt " + Joined(codes, ",");
+  return "to get a verdict despite such doubts: --accept-doubt " + Joined(codes, ",");
 }
 
 }  // namespace kelpie::trace

@@ -2,10 +2,10 @@
 //
 //   doubts.push_back({DoubtKind::kCutOff, place, "the last line is incomplete"});
 //   err << doubts.back().Text();
-//   if (is_strict && FailsStrict(doubts)) ...
+//   if (PreventsPass(doubts, is_strict)) ...
 //
-// doubt_kinds.def alone gives a doubt its code, its cure and its effect under --strict. Code that creates a doubt
-// includes doubt_kind.h.
+// doubt_kinds.def alone gives a doubt its code, its cure and its class. Code that creates a doubt includes
+// doubt_kind.h.
 #pragma once
 
 #include <cstdint>
@@ -23,6 +23,15 @@
 namespace kelpie::trace {
 
 enum class DoubtKind : std::uint8_t;
+
+enum class DoubtClass : std::uint8_t {
+  kDoubt,   // the verdict may be wrong, so there is none
+  kAdvice,  // the verdict is true, and the run or the model is weak; --strict does not pass
+  kNote,    // it changes no exit code
+};
+
+// "doubt", "advice" or "note".
+[[nodiscard]] const char* NameOf(DoubtClass of_doubt);
 
 // The code of a doubt, such as "cut-off".
 struct DoubtCode : std::string {
@@ -49,15 +58,18 @@ struct DoubtFields {
   Place place;  // without a file: the doubt has no place
   // The cause, in lower case and without a full stop.
   std::string message = code.is_of_kind_ ? std::exchange(place.file, {}) : "";
-  std::string subject;                 // a short name of what was not checked; empty: the code and the place name it
-  bool is_note = code.is_note_;        // it cannot hide a violation, or the user asked for it
-  std::string_view cure = code.cure_;  // what the user can do about any doubt of this kind
-  bool is_accepted = false;            // the user has accepted doubts of this kind, so it does not fail --strict
+  std::string subject;                         // a short name of what was not checked; empty: the code and the place
+  bool is_note = code.is_note_;                // it changes no exit code, whatever the class of its kind
+  std::string cure = std::string(code.cure_);  // what the user can do; that of its kind, unless it has a line to paste
+  bool is_accepted = false;                    // the user has accepted doubts of this kind, so it prevents no pass
   // How many lines it stands for. If it has a line, that is the first of them, and the message leaves the number out.
   std::uint64_t count = 1;
   std::string key = {};  // tells it from others of its kind: the rule, the field or the comparison; may be empty
 
   [[nodiscard]] bool is(DoubtKind kind) const;
+  [[nodiscard]] DoubtClass doubt_class() const;
+  // It is not accepted, and is of the class kDoubt or, with `is_strict`, of the class kAdvice.
+  [[nodiscard]] bool prevents_pass(bool is_strict) const;
   // "file:line", or the file alone.
   [[nodiscard]] std::string PlaceText() const;
   // "message (3 such lines)"
@@ -78,6 +90,7 @@ struct Doubt : DoubtFields {
   Doubt(DoubtFields fields) : DoubtFields(std::move(fields)) {}  // NOLINT(google-explicit-constructor)
 
   [[nodiscard]] Doubt WithKey(std::string its_key, std::uint64_t its_count = 1) &&;
+  [[nodiscard]] Doubt WithCure(std::string its_cure) &&;
 };
 
 // It only gives the base of the class below a type of its own.
@@ -119,8 +132,8 @@ using Doubts = std::vector<Doubt>;
 // Appends the doubt unless the list has an equal one, and returns whether it did.
 bool AddOnce(Doubt doubt, Doubts& doubts);
 
-// Whether one of the doubts keeps a result from passing under --strict. Every verb asks this function.
-[[nodiscard]] bool FailsStrict(std::span<const Doubt> doubts);
+// Whether one of the doubts keeps a result from passing. Every verb asks this function.
+[[nodiscard]] bool PreventsPass(std::span<const Doubt> doubts, bool is_strict);
 
 [[nodiscard]] std::optional<DoubtKind> FindDoubtKind(std::string_view code);
 

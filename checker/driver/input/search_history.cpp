@@ -23,7 +23,7 @@ bool MayPassWithOtherBehavior(const CheckOptions& options, const refine::FirstTu
   trace::AcceptDoubts(options.accepted_doubts, doubts);
   const auto is_of_behavior = [](const trace::Doubt& one) { return one.is(trace::DoubtKind::kUndecidedProperty); };
   const bool has_undecided = std::erase_if(doubts, is_of_behavior) > 0;
-  if (!is_coverage_shared && trace::FailsStrict(doubts)) return false;
+  if (!is_coverage_shared && trace::PreventsPass(doubts, true)) return false;
   // The hidden actions of a mapping need not be taken.
   const bool may_take_others = turn.has_chosen_actions || !options.budget.hidden.actions.empty();
   return has_undecided || !result.vacuity.trivial_invariants.empty() ||

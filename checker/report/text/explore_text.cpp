@@ -209,9 +209,9 @@ void WriteModelDoubts(const Exploration& explored, std::string& out) {
   for (const trace::Doubt& doubt : explored.doubts) {
     if (!is_rejected && std::ranges::count(printed, doubt.code, &Warning::code) > 0) continue;
     out += (doubt.is_note ? "  note: " : "  warning: ") + trace::PrintableLine(doubt.Text()) + "\n";
-    if (is_rejected && trace::FailsStrict({&doubt, 1})) out.append("    to resolve it: ").append(doubt.cure) += "\n";
+    if (is_rejected && doubt.prevents_pass(true)) out.append("    to resolve it: ").append(doubt.cure) += "\n";
   }
-  if (is_rejected) out += "  " + trace::AcceptanceAdvice(explored.doubts) + "\n";
+  if (is_rejected) out += "  " + trace::AcceptanceAdvice(explored.doubts, true) + "\n";
 }
 
 // All that follows the counterexample.

@@ -398,13 +398,14 @@ void WriteCoverage(const CheckCase& c, bool with_time, std::string& out) {
     if (!is_rejected) out += "  note: " + name + " never had a true antecedent; it says nothing about this trace\n";
   }
   out += WarningsText(r);
-  if (!r.limit || !(r.limit->is(refine::LimitKind::kStrict) || r.limit->is(refine::LimitKind::kStrictDoubts))) return;
+  if (!r.limit || !r.limit->withholds_pass()) return;
+  const bool is_strict = !r.limit->is(refine::LimitKind::kDoubt);
   std::set<std::string> codes;
   for (const trace::Doubt& doubt : r.doubts) {
-    if (!doubt.is_note && !doubt.is_accepted && codes.insert(doubt.code).second)
+    if (doubt.prevents_pass(is_strict) && codes.insert(doubt.code).second)
       out.append("  to resolve ").append(doubt.code).append(": ").append(doubt.cure).append("\n");
   }
-  if (!codes.empty()) out += "  " + trace::AcceptanceAdvice(r.doubts) + "\n";
+  if (!codes.empty()) out += "  " + trace::AcceptanceAdvice(r.doubts, is_strict) + "\n";
 }
 
 void WriteBadInput(const CheckCase& c, std::string& out) {
