@@ -129,7 +129,7 @@ Draft WithIgnoredLines(const Inputs& inputs, Draft draft, Trials& trials) {
                                   ? "the ignored lines are of more than 500 kinds"
                                   : "init cannot describe " + survey.lines[*survey.others.begin()].place;
     draft.notes.push_back("any line without a rule is ignored, since " + cause +
-                          R"(; write IgnoredLines, and OtherLines == "error")");
+                          R"(; write IgnoredLines, and remove OtherLines == "ignored")");
     draft.ignored.reset();
   } else if (!survey.later_place.empty()) {
     draft.notes.push_back("the check will stop at " + survey.later_place +

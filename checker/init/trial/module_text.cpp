@@ -254,7 +254,7 @@ std::string ModuleText(const Inputs& inputs, const Draft& draft, const std::vect
                        std::size_t lines_max) {
   std::string body = OrderText(inputs, draft);
   body += "\n" + MappingText(inputs, draft, lines_max);
-  if (draft.ignored) body += "\n" + OtherLinesText(*draft.ignored, draft.rules);
+  body += "\n" + (draft.ignored ? OtherLinesText(*draft.ignored, draft.rules) : "OtherLines == \"ignored\"\n");
   if (const std::map<std::string, int> hidden = HiddenActionsOf(inputs, draft); !hidden.empty()) {
     body += "\n" + Comment("", "The log needs steps that no line reports.");
     body += HiddenText(hidden) + "\n";

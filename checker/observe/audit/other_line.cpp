@@ -41,8 +41,7 @@ OtherLine DescribeOtherLine(const trace::Event& event, const trace::Claim& claim
   const std::string cure = kind.empty() ? "its `kind` is \"" + std::string(trace::NameOf(event.kind)) +
                                               "\", which keeps it from the rules; define LogFields"
                                         : "add a rule for the lines with " + trace::PrintableLine(kind);
-  return {{"other-line", std::string(kOtherLineMessage), std::move(text),
-           R"(no such line, since the mapping has OtherLines == "error")",
+  return {{"other-line", std::string(kOtherLineMessage), std::move(text), "a rule or a declaration for each line",
            cure + ", or describe such lines in IgnoredLines if they are no steps"},
           std::string(place.path),
           place.line,

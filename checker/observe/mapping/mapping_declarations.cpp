@@ -59,22 +59,24 @@ const resolve::Definition* AnyDefinition(const Program& module, std::string_view
   return id ? &module.spec->definition(*id) : nullptr;
 }
 
-// The place of the declaration, if other lines are errors.
+// If other lines are errors: the place of the declaration, or else that of Mapping.
 tla::Span ReadOtherLines(MappedStates& states, tla::Diagnostics& diagnostics) {
   const resolve::Definition* const definition = AnyDefinition(states.module(), "OtherLines");
-  if (definition == nullptr) return {};
+  const tla::Span by_default = AnyDefinition(states.module(), "Mapping")->name_span;
+  if (definition == nullptr) return by_default;
   std::string word;
   if (definition->parameters.empty() && definition->level == resolve::Level::kConstant) {
     const eval::Result<eval::Value> value = states.evaluator().Evaluate(definition->body);
     if (value.ok() && value.value().is_name()) word = value.value().symbol().text();
   }
   if (word == "error") return definition->name_span;
-  if (word != "ignored" && states.uses().IsOwnText(definition->span) && !IsApplied(states.module(), definition)) {
+  if (word == "ignored") return {};
+  if (states.uses().IsOwnText(definition->span) && !IsApplied(states.module(), definition)) {
     diagnostics.Add(DiagnosticKind::kLevel, definition->name_span,
                     {.found = R"(OtherLines is neither "error" nor "ignored")",
                      .expected = "it says what a line is that no rule takes and IgnoredLines does not describe"});
   }
-  return {};
+  return by_default;
 }
 
 }  // namespace
@@ -182,7 +184,7 @@ MappingAudit::Declarations ReadDeclarations(MappedStates& states, tla::Diagnosti
   if (ignored == nullptr) return declarations;
   if (IsLineCondition(states, *ignored)) {
     declarations.ignored = ignored->body;
-  } else {
+  } else if (states.uses().IsOwnText(ignored->span) && !IsApplied(module, ignored)) {
     diagnostics.Add(DiagnosticKind::kLevel, ignored->name_span,
                     {.found = "IgnoredLines is no condition about `event`",
                      .expected = R"(it is true of the lines that are not checked on purpose: event.op = "ping")"});

@@ -34,8 +34,8 @@ inline constexpr std::uint32_t kAnyTimes = UINT32_MAX;
 [[nodiscard]] std::vector<std::string> ReadUnlogged(const Program& spec, MappedStates& states,
                                                     tla::Diagnostics& diagnostics);
 
-// All but `hidden`. A definition that the module applies somewhere is an ordinary one, whatever its name, unless the
-// mapping has OtherLines == "error".
+// All but `hidden`. A definition that the module applies somewhere is an ordinary one, whatever its name. Only
+// IgnoredLines may be both, unless the mapping has OtherLines == "ignored".
 [[nodiscard]] MappingAudit::Declarations ReadDeclarations(MappedStates& states, tla::Diagnostics& diagnostics);
 
 }  // namespace kelpie::observe
