@@ -8,7 +8,7 @@ from pathlib import Path
 def _read_kinds() -> dict[str, tuple[bool, str]]:
     installed = Path(__file__).resolve().with_name("doubt_kinds.def")
     table = installed if installed.exists() else installed.parents[2] / "trace/value" / installed.name
-    rows = re.findall(r'^KELPIE_DOUBT\(\w+, "(.+?)", (\w+), \w+, "(.*)"\)$', table.read_text("utf-8"), re.MULTILINE)
+    rows = re.findall(r'^KELPIE_DOUBT\(\w+, "(.+?)", (\w+), \w+, \w+, "(.*)"\)$', table.read_text("utf-8"), re.MULTILINE)
     return {code: (effect != "kNote", cure) for code, effect, cure in rows}
 
 

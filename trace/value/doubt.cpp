@@ -21,7 +21,8 @@ struct DoubtRow {
 };
 
 constexpr std::array kDoubtRows = {
-#define KELPIE_DOUBT(name, code, of_kind, merge, cure) DoubtRow{code, DoubtClass::of_kind, DoubtMerge::merge, cure},
+#define KELPIE_DOUBT(name, code, of_kind, explains, merge, cure) \
+  DoubtRow{code, DoubtClass::of_kind, DoubtMerge::merge, cure},
 #include "trace/value/doubt_kinds.def"
 #undef KELPIE_DOUBT
 };

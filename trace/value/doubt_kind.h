@@ -8,7 +8,7 @@
 namespace kelpie::trace {
 
 enum class DoubtKind : std::uint8_t {
-#define KELPIE_DOUBT(name, code, of_kind, merge, cure) name,
+#define KELPIE_DOUBT(name, code, of_kind, explains, merge, cure) name,
 #include "trace/value/doubt_kinds.def"
 #undef KELPIE_DOUBT
 };
