@@ -19,7 +19,7 @@ target_link_libraries(kelpie_trace_proto PUBLIC protobuf::libprotobuf-lite)
 
 kelpie_room(trace/value
   SOURCES value.cpp result.cpp doubt.cpp event_names.cpp printable.cpp proto_encode.cpp proto_decode.cpp
-          value_decoder.cpp line_template.cpp
+          value_decoder.cpp line_template.cpp doubt_text.cpp
   LINKS kelpie_trace_proto)
 # Headers only, and no installed header includes them.
 find_path(PROTOZERO_INCLUDE_DIR protozero/pbf_writer.hpp)

@@ -84,8 +84,8 @@ void CheckArguments::AddCommonOptions() {
       .ValueName("ACTION[:N]")
       .SingleValue();
   command_.AddFlag("--strict", check.is_strict,
-                   "report inconclusive if a doubt could hide a violation, an action was never taken, or an "
-                   "invariant held only vacuously");
+                   "report inconclusive also for advice, an action that was never taken, or an invariant that held "
+                   "only vacuously; a doubt does so without this option");
   trace::cli::AddAcceptDoubtOption(command_, check.accepted_doubts);
   command_.AddFlag("--require-coverage", check.is_coverage_joint,
                    "report inconclusive unless the traces together take every action and meet the premise of every "

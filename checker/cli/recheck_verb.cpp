@@ -7,6 +7,7 @@
 #include "checker/report/text.h"
 #include "trace/cli/strict.h"
 #include "trace/value/accepted_doubts.h"
+#include "trace/value/doubt_text.h"
 
 namespace kelpie::cli {
 
@@ -25,7 +26,8 @@ int RunRecheck(int argc, const char* const* argv, std::ostream& out, std::ostrea
   command.Add("--config", options.config, "the model file (default: the one that the check used)").ValueName("FILE");
   command.Add("--map", options.maps, "the mapping (default: the one that the witness names)").ValueName("FILE");
   AddLibraryOption(command, options.library);
-  command.AddFlag("--strict", options.is_strict, "report inconclusive if a part of the trace was not read");
+  command.AddFlag("--strict", options.is_strict,
+                  "report inconclusive also for advice; a doubt does so without this option");
   trace::cli::AddAcceptDoubtOption(command, options.accepted_doubts);
   AddJsonOption(command, is_json);
   AddEvaluationOptions(command, options.evaluation);
@@ -33,7 +35,7 @@ int RunRecheck(int argc, const char* const* argv, std::ostream& out, std::ostrea
   if (const auto exit = command.Parse(argc, argv, out, err)) return *exit;
   const Result<RecheckResult> result = Recheck(file, options);
   if (!result) return ReportError(result.error(), err);
-  err << result->diagnostics << trace::file::RenderWarnings(result->warnings);
+  err << result->diagnostics << trace::DoubtLines(result->warnings);
   const bool is_undecided = result->outcome == RecheckResult::Outcome::kInconclusive;
   if (is_undecided && trace::PreventsPass(result->warnings, options.is_strict))
     err << trace::AcceptanceAdvice(result->warnings, options.is_strict) << "\n";

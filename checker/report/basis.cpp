@@ -74,9 +74,9 @@ std::vector<std::string> BasisLines(const CheckCase& c) {
   constexpr std::size_t kNamesMax = 10;
   constexpr std::size_t kActionsMax = 5;
   const refine::CheckResult& r = c.result;
-  const bool fails_strict = r.limit && r.limit->withholds_pass();
+  const bool is_withheld = r.limit && r.limit->withholds_pass() && r.explanations.empty();
   if (!c.expectation.empty()) return {c.expectation};
-  if (r.verdict != refine::Verdict::kConforms && !fails_strict) return {};
+  if (r.verdict != refine::Verdict::kConforms && !is_withheld) return {};
   const observe::Basis& basis = r.basis;
   const std::string share = std::to_string(basis.variables.size()) + " of " +
                             Counted(basis.variables.size() + UncomparedVariables(c).size(), "variable");

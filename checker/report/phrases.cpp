@@ -8,6 +8,7 @@
 #include "checker/refine/event_number.h"
 #include "checker/refine/explain/abridged_text.h"
 #include "checker/refine/order/all_orders.h"
+#include "checker/report/divergences.h"
 #include "checker/report/results.h"
 #include "checker/report/value_phrases.h"
 #include "checker/value/value_order.h"
@@ -203,6 +204,7 @@ std::string SinceText(const liveness::Obligation& owed, const std::vector<refine
 
 namespace {
 
+// Empty if the option has found nothing but doubts, which need no option.
 std::string VacuityText(const char* option, const refine::Vacuity& vacuity, const trace::Doubts& all,
                         std::size_t shown_max = 3) {
   std::string found;
@@ -210,16 +212,18 @@ std::string VacuityText(const char* option, const refine::Vacuity& vacuity, cons
     if (names.empty()) return;
     found.append(found.empty() ? "" : "; ").append(what).append(": ").append(trace::JoinedAtMost(names, shown_max));
   };
-  std::vector<std::string> doubts;
+  std::vector<std::string> advice;
   std::vector<std::string> rules;
   for (const std::string& subject : vacuity.unread_fields) {
     const auto is_rule = [&](const trace::Doubt& one) {
       return one.is(trace::DoubtKind::kUnusedRule) && one.subject == subject;
     };
+    const auto is_doubt = [&](const trace::Doubt& one) { return one.prevents_pass(false) && one.SubjectText() == subject; };
+    if (std::ranges::any_of(all, is_doubt)) continue;
     // A result about several traces has no doubts of its own, and lists only rules.
-    (all.empty() || std::ranges::any_of(all, is_rule) ? rules : doubts).push_back(subject);
+    (all.empty() || std::ranges::any_of(all, is_rule) ? rules : advice).push_back(subject);
   }
-  add(doubts, "doubts about the check");
+  add(advice, "advice to follow");
   add(rules, "rules that no line used");
   add(vacuity.never_taken, "actions that were never taken");
   add(vacuity.trivial_invariants, "invariants that held only vacuously");
@@ -234,7 +238,23 @@ std::string VacuityText(const char* option, const refine::Vacuity& vacuity, cons
     found += std::string("; if the program never logs an action, ") + (rules.empty() ? "" : "remove any rule for it and ") +
              "list it in the mapping, as in Unlogged == {\"" + vacuity.never_taken[0] + "\"}";
   }
-  return std::string("no violation, but ") + option + " found " + found;
+  return found.empty() ? "" : option + (" found " + found);
+}
+
+// Why a result that the search has reached is no verdict.
+std::string WithheldText(const refine::CheckResult& result, const refine::LimitReached& limit) {
+  std::set<std::string> codes;
+  for (const trace::Doubt& doubt : result.doubts) {
+    if (doubt.prevents_pass(false)) codes.insert(doubt.code);
+  }
+  const refine::Vacuity advice{.unread_fields = result.vacuity.unread_fields};
+  const std::string strict =
+      limit.is(refine::LimitKind::kDoubt)
+          ? ""
+          : VacuityText("--strict", limit.is(refine::LimitKind::kStrict) ? result.vacuity : advice, result.doubts);
+  if (codes.empty() && !strict.empty()) return "no violation, but " + strict;
+  return (result.explanations.empty() ? "no violation was found, but that is in doubt: " : "the rejection is in doubt: ") +
+         trace::Joined(codes) + (strict.empty() ? "" : "; and " + strict);
 }
 
 }  // namespace
@@ -242,18 +262,9 @@ std::string VacuityText(const char* option, const refine::Vacuity& vacuity, cons
 std::string LimitText(const refine::CheckResult& result) {
   if (!result.limit) return "the search did not end";
   const refine::LimitReached& limit = *result.limit;
-  if (limit.is(refine::LimitKind::kDoubt)) {
-    std::set<std::string> codes;
-    for (const trace::Doubt& doubt : result.doubts) {
-      if (doubt.prevents_pass(false)) codes.insert(doubt.code);
-    }
-    return "no violation was found, but that is in doubt: " + trace::Joined(codes);
-  }
-  if (limit.is(refine::LimitKind::kStrict)) return VacuityText("--strict", result.vacuity, result.doubts);
-  if (limit.is(refine::LimitKind::kStrictDoubts))
-    return VacuityText("--strict", {.unread_fields = result.vacuity.unread_fields}, result.doubts);
+  if (limit.withholds_pass()) return WithheldText(result, limit);
   if (limit.is(refine::LimitKind::kCoverage))
-    return VacuityText(limit.required_by.c_str(), result.vacuity, {}, 50);
+    return "no violation, but " + VacuityText(limit.required_by.c_str(), result.vacuity, {}, 50);
   if (limit.is(refine::LimitKind::kEnd) && limit.option.starts_with("--"))
     return "a last line is cut off, and may have done the pending work; remove it, or use " + limit.option;
   if (limit.is(refine::LimitKind::kEnd)) return "no violation, but --require-end found that the run has not ended";
@@ -275,6 +286,30 @@ std::string LimitText(const refine::CheckResult& result) {
       limit.option.starts_with("--") && limit.name != "orders" && !limit.is(refine::LimitKind::kReadings);
   const bool is_reason = limit.is(refine::LimitKind::kUnsupported) || limit.is(refine::LimitKind::kSolver);
   return out + (is_option ? "; raise it with " : is_reason ? ": " : "; to get a verdict: ") + limit.option;
+}
+
+std::vector<std::string> AcceptedTitles(const CheckCase& c) {
+  std::vector<std::string> titles;
+  const auto add = [&](const std::vector<EntityCause>& causes) {
+    for (const EntityCause& cause : causes) {
+      if (cause.is_accepted) titles.push_back(trace::PrintableLine(cause.title));
+    }
+  };
+  if (c.entities) add(c.entities->causes);
+  if (c.divergences) add(c.divergences->causes);
+  return titles;
+}
+
+std::string PassText(const CheckCase& c) {
+  return (AcceptedTitles(c).empty() ? "conforms to " : "only accepted violations of ") + c.result.spec;
+}
+
+std::string AcceptedSuffix(const CheckCase& c, std::string_view separator) {
+  constexpr std::size_t kShownMax = 3;
+  const std::vector<std::string> titles = AcceptedTitles(c);
+  std::string out;
+  for (std::size_t i = 0; i < std::min(titles.size(), kShownMax); ++i) out.append(i == 0 ? separator : "; ") += titles[i];
+  return titles.size() > kShownMax ? out + "; and " + Counted(titles.size() - kShownMax, "more cause") : out;
 }
 
 UnloggedNames UnloggedNamesOf(const refine::CheckResult& result) {

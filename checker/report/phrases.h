@@ -62,6 +62,12 @@ struct CheckCase;  // results.h
 [[nodiscard]] std::uint64_t ReachedCount(const refine::CheckResult& result);
 // Of a search that came to no verdict: what kept it, where, and what would do.
 [[nodiscard]] std::string LimitText(const refine::CheckResult& result);
+// "conforms to Lamp", or "only accepted violations of Lamp" if --accept has covered some.
+[[nodiscard]] std::string PassText(const CheckCase& c);
+// The titles of the causes that --accept has covered.
+[[nodiscard]] std::vector<std::string> AcceptedTitles(const CheckCase& c);
+// ": On: ~lit is false", for the first of those; empty if there is none.
+[[nodiscard]] std::string AcceptedSuffix(const CheckCase& c, std::string_view separator = ": ");
 // " for p = "ann"": whom a liveness property still owes something; empty where nobody is named.
 [[nodiscard]] std::string BoundText(const liveness::Obligation& owed);
 // What it means that an event fails this check.

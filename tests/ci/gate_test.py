@@ -41,7 +41,7 @@ class GateTest(RepositoryTest):
     def test_strict_still_rejects_unread_input(self):
         self.write("torn.jsonl", json.dumps(put(1)) + '\n{"action": "Pu')
         run = self.check(2, "part/1.jsonl", "part/2.jsonl", "torn.jsonl", "--strict", "--require-coverage")
-        self.assertIn("--strict found doubts about the check", run.stdout)
+        self.assertIn("--strict found advice to follow", run.stdout)
         self.assertNotIn("never taken", run.stdout)
 
     def test_one_trace_must_meet_the_premise_of_an_invariant(self):

@@ -134,7 +134,7 @@ TEST_F(Facade, StrictNamesWhatWasNotChecked) {
   EXPECT_THAT(report::CheckText(unexercised), HasSubstr("--strict found actions that were never taken: Give"));
   EXPECT_EQ(Check(std::string(kTake) + kGive).result.verdict, Verdict::kConforms);
   EXPECT_THAT(report::CheckText(Check(std::string(kTake) + kGive + "{\"acti")),
-              HasSubstr("--strict found doubts about the check: cut-off"));
+              HasSubstr("--strict found advice to follow: cut-off"));
 }
 
 TEST_F(Facade, TheSolverDecidesAStepOverAnInfiniteSet) {

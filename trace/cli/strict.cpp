@@ -7,7 +7,7 @@
 namespace kelpie::trace::cli {
 
 void AddAcceptDoubtOption(options::Command& command, std::vector<std::string>& codes) {
-  command.Add("--accept-doubt", codes, "let --strict pass with doubts of this code")
+  command.Add("--accept-doubt", codes, "give a verdict despite the doubts or the advice with this code")
       .ValueName("CODE")
       .SingleValue()
       .CommaSeparated()

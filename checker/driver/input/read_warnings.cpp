@@ -13,12 +13,6 @@ namespace kelpie::driver {
 
 void AddReadWarnings(const trace::file::ReadWarnings& warnings, refine::CheckResult& result) {
   for (const trace::Doubt& doubt : warnings) result.AddDoubt(doubt);
-  // The text of bad input lists no warnings, and a file that was not read is a likely cause of it.
-  const auto first = std::ranges::find(warnings, false, &trace::file::ReadWarning::is_note);
-  if (!result.bad_input || first == warnings.end()) return;
-  std::string& hint = result.bad_input->hint;
-  hint.append(hint.empty() ? "" : "; ").append(first->Text());
-  if (warnings.size() > 1) hint.append(", and " + std::to_string(warnings.size() - 1) + " more warnings: see --json");
 }
 
 bool HasDoubt(const refine::CheckResult& result, trace::DoubtKind kind) {

@@ -24,7 +24,7 @@ std::string Headline(const CheckCase& c) {
   if (!c.expectation.empty()) return c.trace + ": " + c.expectation;
   if (IsByEntity(c)) return EntitiesHeadline(c);
   switch (r.verdict) {
-    case Verdict::kConforms: return c.trace + " conforms to " + r.spec;
+    case Verdict::kConforms: return c.trace + (AcceptedTitles(c).empty() ? " " : ": ") + CheckSummary(c);
     case Verdict::kViolates: return r.spec + " violated at " + FailedEventText(c);
     case Verdict::kInconclusive: return "Inconclusive about " + r.spec;
     case Verdict::kEvaluation: return r.spec + " cannot be evaluated";

@@ -164,9 +164,11 @@ Json ShardLimitToJson(const std::optional<refine::LimitReached>& limit) {
 }
 
 Json ShardDoubtToJson(const trace::Doubt& doubt) {
-  return {{"code", doubt.code},           {"file", doubt.place.file}, {"line", doubt.place.line},
-          {"offset", doubt.place.offset}, {"message", doubt.message}, {"subject", doubt.subject},
-          {"note", doubt.is_note},        {"count", doubt.count},     {"key", doubt.key}};
+  return {{"code", doubt.code},       {"file", doubt.place.file},
+          {"line", doubt.place.line}, {"offset", doubt.place.offset},
+          {"message", doubt.message}, {"subject", doubt.subject},
+          {"note", doubt.is_note},    {"count", doubt.count},
+          {"key", doubt.key},         {"hint", doubt.cure}};
 }
 
 // The shards of earlier releases have the count and the key only in these sentences.
@@ -206,6 +208,7 @@ trace::Doubt ReadShardDoubt(const Json& json) {
   doubt.message = StringAt(json, "message");
   doubt.subject = StringAt(json, "subject");
   json.at("note").get_to(doubt.is_note);
+  doubt.cure = json.value("hint", doubt.cure);
   if (json.contains("key")) return std::move(doubt).WithKey(StringAt(json, "key"), NumberAt(json, "count"));
   RecoverFields(doubt);
   return doubt;

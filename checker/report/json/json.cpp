@@ -513,6 +513,7 @@ Json DoubtToJson(const trace::Doubt& doubt) {
           {"message", doubt.CauseText()},
           {"count", doubt.count},
           {"key", TextOrNull(doubt.key)},
+          {"class", trace::NameOf(doubt.doubt_class())},
           {"hint", doubt.cure},
           {"fails_strict", !doubt.is_note && !doubt.is_accepted},
           {"accepted", doubt.is_accepted}};

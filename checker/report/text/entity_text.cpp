@@ -4,6 +4,7 @@
 
 #include "checker/report/phrases.h"
 #include "checker/report/text.h"
+#include "trace/value/doubt_text.h"
 #include "trace/value/printable.h"
 
 namespace kelpie::report {
@@ -29,9 +30,10 @@ std::string LinePlaceText(const std::string& file, std::uint64_t line) {
   return trace::PrintableLine(file) + (line > 0 ? ":" + std::to_string(line) : "");
 }
 
-std::string LogVerdictText(const refine::CheckResult& r) {
+std::string LogVerdictText(const CheckCase& c) {
+  const refine::CheckResult& r = c.result;
   switch (r.verdict) {
-    case refine::Verdict::kConforms: return "conforms to " + r.spec;
+    case refine::Verdict::kConforms: return PassText(c);
     case refine::Verdict::kViolates: return r.spec + " violated";
     case refine::Verdict::kInconclusive: return "inconclusive about " + r.spec;
     case refine::Verdict::kEvaluation: return r.spec + " cannot be evaluated";
@@ -117,7 +119,7 @@ std::string ExampleText(const EntityExample& example) {
   if (!example.saved_text.empty()) return example.saved_text;
   CheckCase c = example.check;
   if (!example.lines.empty() && c.line_text.size() <= kExampleLineLengthMax) c.line_text.clear();
-  return ExampleLinesText(example) + FailureText(c) + WarningsText(c.result) +
+  return ExampleLinesText(example) + FailureText(c) + trace::DoubtLines(c.result.doubts, "  ") +
          (example.hint.empty() ? "" : "  hint: " + example.hint + "\n") +
          (c.replay.empty() ? "" : "  replay: " + c.replay + "\n");
 }
@@ -136,7 +138,7 @@ std::string PendingText(const EntityReport& report) {
 std::string EntitiesHeadline(const CheckCase& c) {
   using enum refine::Verdict;
   const EntityReport& report = *c.entities;
-  std::string out = LogVerdictText(c.result) + ": " + CountedEntities(report.counts.all);
+  std::string out = LogVerdictText(c) + ": " + CountedEntities(report.counts.all);
   if (report.shard)
     out += " in shard " + std::to_string(report.shard->index) + " of " + std::to_string(report.shard->count);
   const auto add = [&](std::uint64_t count, const char* what) {
@@ -150,7 +152,7 @@ std::string EntitiesHeadline(const CheckCase& c) {
   add(report.has_done ? report.counts.open : 0, "open");
   add(report.counts.pending, "pending");
   add(report.counts.forgotten, "forgotten");
-  return out;
+  return c.result.verdict == kConforms ? out + AcceptedSuffix(c, "; ") : out;
 }
 
 std::string LogReason(const CheckCase& c) {
@@ -165,6 +167,7 @@ std::string LogReason(const CheckCase& c) {
   of_log.limit = r.limit;
   of_log.vacuity = r.vacuity;
   of_log.doubts = r.doubts;
+  if (c.entities->CountOf(refine::Verdict::kViolates) > 0) of_log.explanations.emplace_back();  // it is no pass
   return LimitText(of_log);
 }
 

@@ -54,7 +54,6 @@ inline constexpr std::size_t kExamplesShownMax = 10;
 // Parts of the ordinary text, which text.cpp defines.
 // Why the check does not conform, without a heading and counts.
 [[nodiscard]] std::string FailureText(const CheckCase& c);
-[[nodiscard]] std::string WarningsText(const refine::CheckResult& result);
 // The counts, the basis and the doubts.
 [[nodiscard]] std::string CountsText(const CheckCase& c, bool with_liveness, bool with_time);
 

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
-#include <set>
 #include <utility>
 
 #include "checker/liveness/progress.h"
@@ -23,6 +22,7 @@
 #include "checker/report/value_phrases.h"
 #include "checker/value/value_order.h"
 #include "trace/value/accepted_doubts.h"
+#include "trace/value/doubt_text.h"
 #include "trace/value/printable.h"
 #include "trace/value/text.h"
 
@@ -328,6 +328,13 @@ void WriteIgnored(std::vector<observe::IgnoredLines> kinds, std::string& out) {
   }
 }
 
+void WriteDoubts(const refine::CheckResult& r, std::string& out) {
+  out += trace::DoubtLines(r.doubts, "  ");
+  if (!r.limit || !r.limit->withholds_pass()) return;
+  const bool is_strict = !r.limit->is(refine::LimitKind::kDoubt);
+  if (trace::PreventsPass(r.doubts, is_strict)) out += "  " + trace::AcceptanceAdvice(r.doubts, is_strict) + "\n";
+}
+
 void WriteCoverage(const CheckCase& c, bool with_time, std::string& out) {
   const auto& r = c.result;
   std::size_t taken = 0;
@@ -397,15 +404,7 @@ void WriteCoverage(const CheckCase& c, bool with_time, std::string& out) {
   for (const std::string& name : r.vacuity.trivial_invariants) {
     if (!is_rejected) out += "  note: " + name + " never had a true antecedent; it says nothing about this trace\n";
   }
-  out += WarningsText(r);
-  if (!r.limit || !r.limit->withholds_pass()) return;
-  const bool is_strict = !r.limit->is(refine::LimitKind::kDoubt);
-  std::set<std::string> codes;
-  for (const trace::Doubt& doubt : r.doubts) {
-    if (doubt.prevents_pass(is_strict) && codes.insert(doubt.code).second)
-      out.append("  to resolve ").append(doubt.code).append(": ").append(doubt.cure).append("\n");
-  }
-  if (!codes.empty()) out += "  " + trace::AcceptanceAdvice(r.doubts, is_strict) + "\n";
+  WriteDoubts(r, out);
 }
 
 void WriteBadInput(const CheckCase& c, std::string& out) {
@@ -456,7 +455,7 @@ std::string ResultText(const CheckCase& c, bool with_time) {
   // `check` may have printed the beginning of a violation already, so only one function renders it.
   std::string out = r.verdict == refine::Verdict::kViolates ? TextBeforeRepairs(c) : Heading(c);
   switch (r.verdict) {
-    case refine::Verdict::kConforms: out += "conforms to " + r.spec + "\n"; break;
+    case refine::Verdict::kConforms: out += CheckSummary(c) + "\n"; break;
     case refine::Verdict::kViolates:
       WriteRepairs(c, out);
       if (c.entities) {
@@ -493,6 +492,7 @@ std::string ResultText(const CheckCase& c, bool with_time) {
       out += "cannot be checked" + (r.spec.empty() ? std::string() : " against " + r.spec) + "\n";
       if (r.bad_input) WriteBadInput(c, out);
       out += tla::Render(*c.sources, c.diagnostics);
+      WriteDoubts(r, out);
       return out;
   }
   if (c.entities && r.verdict != refine::Verdict::kViolates) out += ExampleLinesText(*c.entities->selected);
@@ -627,12 +627,6 @@ std::string TextBeforeRepairs(const CheckCase& c) {
   return out;
 }
 
-std::string WarningsText(const refine::CheckResult& result) {
-  std::string out;
-  for (const std::string& warning : result.warnings) out += "  warning: " + PrintableLine(warning) + "\n";
-  return out;
-}
-
 std::string FailureText(const CheckCase& c) {
   const refine::CheckResult& r = c.result;
   std::string out;
@@ -667,7 +661,7 @@ std::string CheckSummary(const CheckCase& c) {
   const bool has_event = r.failed_at && r.failed_at->index > 0;
   const std::string at = has_event ? " at " + FailedEventText(c) : "";
   switch (r.verdict) {
-    case refine::Verdict::kConforms: return "conforms to " + r.spec;
+    case refine::Verdict::kConforms: return PassText(c) + AcceptedSuffix(c);
     case refine::Verdict::kViolates: {
       if (std::string stopped = StoppedSummary(c); !stopped.empty()) return stopped;
       const bool has_claim = has_event && !r.explanations.empty() && !r.failed_at->action.empty();
