@@ -28,6 +28,7 @@ struct Divergences;   // divergences.h
 struct EntityReport;  // entity_report.h
 struct PackedRun;     // packed_run.h
 struct Stuck;         // stuck.h
+struct UnknownLines;  // unknown_lines.h
 
 // The first event of a node that the search did not explain.
 struct StuckEvent {
@@ -91,6 +92,7 @@ struct CheckCase {
   std::shared_ptr<const Divergences> divergences = {};  // what follows the first failure
 
   std::string obligation_line = {};  // under a mapping: the line of OldestObligation, as it is written
+  std::shared_ptr<const UnknownLines> unknown = {};  // lines that the mapping neither takes nor declares; null: none
 
   // "@" and the instance of the specification; empty if the trace has only one.
   [[nodiscard]] std::string instance_suffix() const {
